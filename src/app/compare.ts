@@ -115,13 +115,13 @@ export function formatComparison(
   const { differences } = sharesProtocol ? named : comparison;
   if (format === "json") return comparisonToJson({ ...comparison, differences }, decides, language);
   if (format === "csv") return comparisonToCsv(comparison.rows, decides);
-  const words = {
+  const messages = {
     tables: resolvedStyle.messages,
     compare: compareMessagesOf(language),
     decides,
     signs: symbolsFor(resolvedStyle.ascii),
   };
-  const blocks = buildComparisonBlocks(named, words);
+  const blocks = buildComparisonBlocks(named, messages);
   return renderBlocks(blocks, format, resolvedStyle);
 }
 

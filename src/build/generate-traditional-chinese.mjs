@@ -44,10 +44,10 @@ export function traditionalModule(source) {
  */
 const suffix = "?traditional";
 
-/** Lets a file that exports `texts` export them as `traditional` too, for `createMessageLookup`. */
+/** Lets a file that exports `messages` export them as `traditional` too, for `createMessageLookup`. */
 function withTraditionalExport(source, path) {
-  if (!/^export const texts\b/m.test(source)) return source;
-  return `${source}export { texts as traditional } from "./${basename(path)}" with { script: "traditional" };\n`;
+  if (!/^export const messages\b/m.test(source)) return source;
+  return `${source}export { messages as traditional } from "./${basename(path)}" with { script: "traditional" };\n`;
 }
 
 /** Loads a simplified Chinese file for esbuild: converted if the import asks for that, and otherwise through `extend`. */

@@ -73,7 +73,7 @@ const difference: DifferenceMessages = {
   },
 };
 
-export const texts = {
+export const messages = {
   columns: {
     protocol: "protocol",
     leader: "leader",
@@ -141,11 +141,11 @@ export const texts = {
       .map(({ leader, runs }) => `${leader === null ? "no leader" : `leader S${leader}`}: ${plural(runs, "run")}`)
       .join(", "),
   became: (writes: Runs["writes"]): string =>
-    `write: ${writes.map(({ write, runs }) => `${texts.write[write]} in ${plural(runs, "run")}`).join(", ")}`,
+    `write: ${writes.map(({ write, runs }) => `${messages.write[write]} in ${plural(runs, "run")}`).join(", ")}`,
 
   running: (protocol: string, done: number, total: number) => `${protocol}: ${done} of ${total} runs`,
   leftOut: (protocol: string, why: string) =>
     `note: ${protocol} is skipped, because it cannot run this scenario: ${why}`,
 };
 
-export type CompareMessages = typeof texts;
+export type CompareMessages = typeof messages;

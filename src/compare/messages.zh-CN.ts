@@ -17,7 +17,7 @@ function shortText({ unit, have, need, of }: Support): string {
     : `${of} 台服务器中${have === 0 ? "没有一台在线" : `只有 ${have} 台在线`}，需要 ${need} 台`;
 }
 
-export const texts: CompareMessages = {
+export const messages: CompareMessages = {
   columns: {
     protocol: "协议",
     leader: "Leader",
@@ -110,7 +110,7 @@ export const texts: CompareMessages = {
     leaders
       .map(({ leader, runs }) => `${leader === null ? "没有 Leader" : `Leader S${leader}`}：${runs} 次`)
       .join("，"),
-  became: (writes) => `写入：${writes.map(({ write, runs }) => `${texts.write[write]} ${runs} 次`).join("，")}`,
+  became: (writes) => `写入：${writes.map(({ write, runs }) => `${messages.write[write]} ${runs} 次`).join("，")}`,
 
   running: (protocol, done, of) => `${protocol}：已运行 ${done} / ${of} 次`,
   leftOut: (protocol, why) => `注意：${protocol} 不支持这个场景，不参加比较：${why}`,

@@ -10,29 +10,29 @@ import { type Comparison, type Difference, needsSentence } from "./differences.t
 import type { CompareMessages } from "./messages.en.ts";
 import type { Numbers, Row, Runs } from "./results.ts";
 
-export function buildComparisonBlocks(comparison: Comparison, words: ComparisonContext): Block[] {
+export function buildComparisonBlocks(comparison: Comparison, messages: ComparisonContext): Block[] {
   const { header, rows, differences } = comparison;
-  const { compare } = words;
+  const { compare } = messages;
   const hasSeveralRuns = rows.some(({ runs }) => runs !== undefined);
   return [
-    buildTitleBlock(header, words.tables, words.signs),
-    ...stepTexts(header, words.tables).map((text): Block => ({ kind: "line", text })),
+    buildTitleBlock(header, messages.tables, messages.signs),
+    ...stepTexts(header, messages.tables).map((text): Block => ({ kind: "line", text })),
     outcomeTable(rows, compare),
     ...outcomeLegend(rows, compare),
     // The differences come early, so that they appear on the first screen.
     ...differenceBlocks(differences, compare, hasSeveralRuns ? compare.withSeed(comparison.seeds[0]) : undefined),
-    ...ruleBlocks(rows, words),
+    ...ruleBlocks(rows, messages),
     ...buildRaftTimeoutHint(comparison, compare),
-    costTable(rows, words),
-    ...costLegend(rows, words),
+    costTable(rows, messages),
+    ...costLegend(rows, messages),
     ...(hasSeveralRuns
       ? [{ kind: "line" as const, text: compare.ofSeed(comparison.seeds[0]), tone: "quiet" as const }]
       : []),
-    ...buildStatisticsBlocks(comparison, words),
+    ...buildStatisticsBlocks(comparison, messages),
   ];
 }
 
-function outcomeLegend(rows: readonly Row[], { columns, meaning, ...words }: CompareMessages): Block[] {
+function outcomeLegend(rows: readonly Row[], { columns, meaning, ...messages }: CompareMessages): Block[] {
   const steps = referencedSteps(rows);
   const believing = rows.some(({ leader, leading }) => leader === null && leading.length > 0);
   const entry = (label: string, text: string): Block => ({ kind: "entry", label, text });
@@ -41,8 +41,8 @@ function outcomeLegend(rows: readonly Row[], { columns, meaning, ...words }: Com
     entry(columns.without, meaning.without),
     entry(columns.service, meaning.service),
     ...(rows.some(({ twoLeadersMs }) => twoLeadersMs !== 0) ? [entry(columns.two, meaning.two)] : []),
-    ...(believing ? [{ kind: "entry" as const, text: words.believing }] : []),
-    ...(steps.length > 0 ? [{ kind: "entry" as const, text: words.ofSteps(steps) }] : []),
+    ...(believing ? [{ kind: "entry" as const, text: messages.believing }] : []),
+    ...(steps.length > 0 ? [{ kind: "entry" as const, text: messages.ofSteps(steps) }] : []),
   ];
 }
 
@@ -59,23 +59,23 @@ function stepTexts({ cluster: { steps } }: Header, messages: TableMessages): str
   return actions.length > maxSteps ? [...texts, "…"] : texts;
 }
 
-function outcomeTable(rows: readonly Row[], { columns, ...words }: CompareMessages): Block {
+function outcomeTable(rows: readonly Row[], { columns, ...messages }: CompareMessages): Block {
   const inMs = (ms: number) => `${ms} ms`;
   const head = [columns.protocol, columns.leader, columns.eligible, columns.without, columns.service, columns.two];
   const cells = rows.map((row) => [
     textCell(row.protocol),
-    textCell(leaderText(row, words)),
-    textCell(row.eligible === null ? words.nothing : serverCell(row.eligible) || words.nobody),
-    textCell(row.withoutLeaderMs === null ? words.toTheEnd : `${row.withoutLeaderMs} ms`),
-    textCell(formatTimeWithoutService(row, { ...words, never: inMs(0) }, inMs)),
-    textCell(formatTwoLeadersTime(row, words, inMs)),
+    textCell(leaderText(row, messages)),
+    textCell(row.eligible === null ? messages.nothing : serverCell(row.eligible) || messages.nobody),
+    textCell(row.withoutLeaderMs === null ? messages.toTheEnd : `${row.withoutLeaderMs} ms`),
+    textCell(formatTimeWithoutService(row, { ...messages, never: inMs(0) }, inMs)),
+    textCell(formatTwoLeadersTime(row, messages, inMs)),
   ]);
   return { kind: "table", table: { head, rows: cells, flexible: 2 } };
 }
 
-type Texts = Omit<CompareMessages, "columns">;
+type Messages = Omit<CompareMessages, "columns">;
 
-function leaderText({ leader, leading }: Row, { nobody }: Texts): string {
+function leaderText({ leader, leading }: Row, { nobody }: Messages): string {
   if (leader !== null) return `S${leader}`;
   return leading.length > 0 ? `(${serverCell(leading)})` : nobody;
 }
@@ -85,7 +85,7 @@ function costTable(rows: readonly Row[], { compare }: ComparisonContext): Block 
   const parts: readonly { readonly head: string; readonly of: (row: Row) => string; readonly isEmpty?: boolean }[] = [
     { head: columns.protocol, of: ({ protocol }) => protocol },
     { head: columns.write, of: ({ write }) => compare.write[write], isEmpty: !rows.some(hasWrites) },
-    { head: columns.messages, of: ({ messages }) => String(messages) },
+    { head: columns.messages, of: (numbers) => String(numbers.messages) },
     {
       head: columns.watches,
       of: ({ watches }) => (watches === null ? nothing : String(watches)),
@@ -129,21 +129,21 @@ function ruleBlocks(rows: readonly Row[], { compare, decides }: ComparisonContex
 
 function differenceBlocks(
   differences: readonly Difference[],
-  words: CompareMessages,
+  messages: CompareMessages,
   note: string | undefined,
 ): Block[] {
-  const texts = differences.map((difference) => formatDifference(difference, words)).filter((text) => text !== "");
+  const texts = differences.map((difference) => formatDifference(difference, messages)).filter((text) => text !== "");
   if (texts.length === 0) return [];
   return [
-    { kind: "heading", text: words.differences, ...(note !== undefined && { note }) },
+    { kind: "heading", text: messages.differences, ...(note !== undefined && { note }) },
     ...texts.map((text): Block => ({ kind: "entry", text })),
   ];
 }
 
 /** Returns "" if the tables already show the difference. */
-export function formatDifference(difference: Difference, { difference: texts }: CompareMessages): string {
+export function formatDifference(difference: Difference, { difference: messages }: CompareMessages): string {
   if (!needsSentence(difference)) return "";
-  const text = texts[difference.kind] as (fact: typeof difference) => string;
+  const text = messages[difference.kind] as (fact: typeof difference) => string;
   return text(difference);
 }
 
@@ -183,17 +183,17 @@ function haveSameResult({ leaders, writes, histogram: { buckets, none } }: Runs)
   return first === undefined || (none === 0 && first.toMs - first.fromMs === 1);
 }
 
-function statisticsTable(rows: readonly WithRuns[], { columns, ...words }: CompareMessages): Block {
+function statisticsTable(rows: readonly WithRuns[], { columns, ...messages }: CompareMessages): Block {
   const head = [columns.protocol, columns.without, columns.service, columns.two, columns.messages, columns.attempts];
   const cells = rows.map(({ protocol, runs }) => [
     textCell(protocol),
     medianAndWorstCell(runs, ({ withoutLeaderMs }) =>
-      withoutLeaderMs === null ? words.toTheEnd : String(withoutLeaderMs),
+      withoutLeaderMs === null ? messages.toTheEnd : String(withoutLeaderMs),
     ),
-    medianAndWorstCell(runs, (numbers) => formatTimeWithoutService(numbers, { ...words, never: "0" }, String)),
-    medianAndWorstCell(runs, (numbers) => formatTwoLeadersTime(numbers, { ...words, never: "0" }, String)),
-    medianAndWorstCell(runs, ({ messages }) => String(messages)),
-    medianAndWorstCell(runs, ({ attempts }) => (attempts === null ? words.nothing : String(attempts))),
+    medianAndWorstCell(runs, (numbers) => formatTimeWithoutService(numbers, { ...messages, never: "0" }, String)),
+    medianAndWorstCell(runs, (numbers) => formatTwoLeadersTime(numbers, { ...messages, never: "0" }, String)),
+    medianAndWorstCell(runs, (numbers) => String(numbers.messages)),
+    medianAndWorstCell(runs, ({ attempts }) => (attempts === null ? messages.nothing : String(attempts))),
   ]);
   return { kind: "table", table: { head, rows: cells, flexible: undefined } };
 }
@@ -206,13 +206,13 @@ function medianAndWorstCell({ median, worst }: Runs, of: (numbers: Numbers) => s
 
 const longestBar = 40;
 
-function histogramBlocks({ protocol, runs }: WithRuns, words: CompareMessages, { bar, to }: Symbols): Block[] {
+function histogramBlocks({ protocol, runs }: WithRuns, messages: CompareMessages, { bar, to }: Symbols): Block[] {
   const { buckets, none } = runs.histogram;
   const lines = buckets.map(({ fromMs, toMs, runs: count }) => ({
     label: toMs - fromMs === 1 ? String(fromMs) : `${fromMs}${to}${toMs - 1}`,
     count,
   }));
-  if (none > 0) lines.push({ label: words.toTheEnd, count: none });
+  if (none > 0) lines.push({ label: messages.toTheEnd, count: none });
   const maxCount = Math.max(...lines.map(({ count }) => count));
   const rows = lines.map(({ label, count }) => [
     textCell(label),
@@ -221,9 +221,12 @@ function histogramBlocks({ protocol, runs }: WithRuns, words: CompareMessages, {
   ]);
   return [
     { kind: "subheading", text: protocol },
-    { kind: "line", text: words.led(runs.leaders) },
-    ...(runs.writes.length > 1 ? [{ kind: "line" as const, text: words.became(runs.writes) }] : []),
-    { kind: "table", table: { head: [words.columns.histogram, words.columns.runs, ""], rows, flexible: undefined } },
+    { kind: "line", text: messages.led(runs.leaders) },
+    ...(runs.writes.length > 1 ? [{ kind: "line" as const, text: messages.became(runs.writes) }] : []),
+    {
+      kind: "table",
+      table: { head: [messages.columns.histogram, messages.columns.runs, ""], rows, flexible: undefined },
+    },
   ];
 }
 

@@ -78,7 +78,7 @@ function describeHolders(holders: Sids, serving: Sids, areAllServing: boolean): 
   return `on ${servers(holders)}${others.length > 0 ? `, but missing on ${servers(others)}` : ""}`;
 }
 
-export const texts = {
+export const messages = {
   problem: describeProblem,
   step: (number: number) => `step ${number}`,
   /** `zxids` lists the real ones, such as `S1 1:8, S2 1:7`. */
@@ -119,4 +119,4 @@ export const texts = {
   staying: (connectString: string) => `the servers keep running until you press Ctrl-C; connect to ${connectString}`,
 };
 
-export type LabMessages = typeof texts;
+export type LabMessages = typeof messages;

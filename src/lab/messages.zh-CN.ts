@@ -75,7 +75,7 @@ function describeHolders(holders: Sids, serving: Sids, areAllServing: boolean): 
   return `${servers(holders)} 上有${others.length > 0 ? `，但 ${servers(others)} 上没有` : ""}`;
 }
 
-export const texts: LabMessages = {
+export const messages: LabMessages = {
   problem: describeProblem,
   step: (number) => `第 ${number} 步`,
   changedZxids: (zxids) =>

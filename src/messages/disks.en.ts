@@ -29,7 +29,7 @@ function needed({ need, unit }: Support): string {
   return `${plural(need, unit === "groups" ? "group" : "vote")} ${pluralForm(need, "is", "are")} needed`;
 }
 
-export const texts = {
+export const messages = {
   assumedMembers: (directories: number, support: Support) =>
     `${plural(directories, "directory", "directories")}, so ${plural(support.of, "voter is", "voters are")} assumed, and ${needed(support)}. If there are more, add the zoo.cfg or --servers.`,
   knownMembers: (source: string, support: Support) => `The members are those of ${source}, so ${needed(support)}.`,
@@ -55,4 +55,4 @@ export const texts = {
   remarks,
 };
 
-export type DiskMessages = typeof texts;
+export type DiskMessages = typeof messages;

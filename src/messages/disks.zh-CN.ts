@@ -19,7 +19,7 @@ function needed({ need, unit }: Support): string {
   return unit === "groups" ? `需要 ${need} 个组` : `需要 ${need} 票`;
 }
 
-export const texts: DiskMessages = {
+export const messages: DiskMessages = {
   assumedMembers: (directories, support) =>
     `共 ${directories} 个目录，因此假定有 ${support.of} 台服务器参与投票，${needed(support)}。如果不止这些，请加上 zoo.cfg 或 --servers。`,
   knownMembers: (source, support) => `成员以 ${source} 为准，${needed(support)}。`,

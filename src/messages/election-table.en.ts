@@ -17,7 +17,7 @@ import {
   shortServers,
 } from "./grammar.en.ts";
 import { formatLinks, formatNetwork } from "./links.en.ts";
-import { texts as service } from "./outages.en.ts";
+import { messages as service } from "./outages.en.ts";
 import { describeStuck, describeWeights } from "./quorum.en.ts";
 import { formatCrashPoint, toLinkNames } from "./scenario-steps.ts";
 import { type CandidateCount, isOneVoteEach, selectCounts } from "./vote-counts.ts";
@@ -175,7 +175,7 @@ function stepText(action: StepAction, leader: number | undefined): string {
   return partition ? "the network splits" : "a step";
 }
 
-export const texts = {
+export const messages = {
   server: (sid: number) => `S${sid}`,
   columns: (sids: readonly number[]) => serverLabel(sids),
   /** Tables for ZooKeeper use its state names, such as FOLLOWING, in place of "follows". */
@@ -445,4 +445,4 @@ export const texts = {
     `In the end, clients ${canRead ? "cannot write" : "can neither read nor write"}.`,
 };
 
-export type ElectionTableMessages = typeof texts;
+export type ElectionTableMessages = typeof messages;

@@ -13,7 +13,7 @@ import {
   servers,
 } from "./grammar.zh-CN.ts";
 import { linksText, networkText } from "./links.zh-CN.ts";
-import { texts as service } from "./outages.zh-CN.ts";
+import { messages as service } from "./outages.zh-CN.ts";
 import { describeStuck, describeWeights } from "./quorum.zh-CN.ts";
 import { formatCrashPoint, toLinkNames } from "./scenario-steps.ts";
 import { type CandidateCount, isOneVoteEach, selectCounts } from "./vote-counts.ts";
@@ -110,7 +110,7 @@ function passedOverText(sid: number, leader: number, why: PassedOverReason): str
   }
 }
 
-export const texts: ElectionTableMessages = {
+export const messages: ElectionTableMessages = {
   server: (sid) => `S${sid}`,
   columns: (sids) => serverLabel(sids),
   holding: {

@@ -15,8 +15,11 @@ export type MessagesByCode<Union extends CodedMessage> = {
 export type ErrorMessages = MessagesByCode<ErrorCode>;
 export type MessagePartCatalog = MessagesByCode<MessagePart>;
 
-export function formatByCode<Union extends CodedMessage>(texts: MessagesByCode<Union>, [kind, ...data]: Union): string {
-  const text = texts[kind as keyof typeof texts] as string | ((...data: readonly unknown[]) => string);
+export function formatByCode<Union extends CodedMessage>(
+  messages: MessagesByCode<Union>,
+  [kind, ...data]: Union,
+): string {
+  const text = messages[kind as keyof typeof messages] as string | ((...data: readonly unknown[]) => string);
   return typeof text === "string" ? text : text(...data);
 }
 

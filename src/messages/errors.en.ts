@@ -118,7 +118,7 @@ const inputKinds: Record<InputKind, { noun: string; use: string }> = {
   address: { noun: "a server's address", use: "ask the server" },
 };
 
-export const texts: ErrorMessages = {
+export const messages: ErrorMessages = {
   // A whole file.
   emptyFile: "this input is empty",
   empty: "this input is empty; expected a scenario (JSON, YAML or zoo.cfg)",
@@ -377,7 +377,7 @@ export const texts: ErrorMessages = {
   otherInput: (kind, name, suggested) =>
     `${name} does not read ${inputKinds[kind].noun}; to ${inputKinds[kind].use}, run: ${suggested}`,
   pipeToExplain: (fault) =>
-    `${formatByCode<ErrorCode>(texts, fault)}. For a scenario, a trace or server logs, use zk-elect explain`,
+    `${formatByCode<ErrorCode>(messages, fault)}. For a scenario, a trace or server logs, use zk-elect explain`,
   onlyLogs: "this option applies only to server logs",
   roleAsServer: (found, example) =>
     `expected server ids, found the role ${found}; name the server by its id, as in ${example}`,

@@ -139,7 +139,7 @@ const inputKinds: Record<InputKind, { noun: string; use: string }> = {
   address: { noun: "服务器地址", use: "询问这台服务器" },
 };
 
-export const texts: ErrorMessages = {
+export const messages: ErrorMessages = {
   emptyFile: "内容为空",
   empty: "内容为空，应为场景描述（JSON、YAML 或 zoo.cfg）",
   notUtf8: "此处不是 UTF-8；请把文件存为 UTF-8",
@@ -365,7 +365,7 @@ export const texts: ErrorMessages = {
   otherInput: (kind, name, suggested) =>
     `${name} 不能读取${inputKinds[kind].noun}；要${inputKinds[kind].use}，请运行：${suggested}`,
   pipeToExplain: (fault) =>
-    `${formatByCode<ErrorCode>(texts, fault)}。如果是场景、trace 或服务器日志，请用 zk-elect explain`,
+    `${formatByCode<ErrorCode>(messages, fault)}。如果是场景、trace 或服务器日志，请用 zk-elect explain`,
   onlyLogs: "这个选项只用于服务器日志",
   roleAsServer: (found, example) => `应为 sid，实际是角色 ${found}；请写出这台服务器的 sid，例如 ${example}`,
   noShell: "请指定 shell（bash、zsh 或 fish），例如：source <(zk-elect completion bash)",

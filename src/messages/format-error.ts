@@ -1,6 +1,6 @@
 import type { ErrorCode } from "../errors/error-codes.ts";
 import { type ErrorMessages, formatByCode } from "./error-catalog.ts";
-import { texts as en } from "./errors.en.ts";
+import { messages as en } from "./errors.en.ts";
 
 /** Formats an error code as a message, in English unless another catalogue is given. */
 export function formatErrorCode(fault: ErrorCode, messages: ErrorMessages = en): string {

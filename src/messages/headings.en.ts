@@ -1,6 +1,6 @@
 import { serverList } from "./grammar.en.ts";
 
-export const texts = {
+export const messages = {
   happened: "What happened",
   whyNot: "Why not the others",
   whyNobody: "Why nobody was elected",
@@ -10,4 +10,4 @@ export const texts = {
   servers: serverList,
 };
 
-export type ExplanationMessages = typeof texts;
+export type ExplanationMessages = typeof messages;

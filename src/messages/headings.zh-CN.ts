@@ -1,7 +1,7 @@
 import { servers } from "./grammar.zh-CN.ts";
 import type { ExplanationMessages } from "./headings.en.ts";
 
-export const texts: ExplanationMessages = {
+export const messages: ExplanationMessages = {
   happened: "经过",
   whyNot: "为什么不是其他服务器",
   whyNobody: "为什么无人当选",

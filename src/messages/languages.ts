@@ -1,7 +1,7 @@
 /** A `NAME.<language>.ts` file. The build adds `traditional` to the simplified Chinese ones. */
-interface MessageModule<Texts> {
-  readonly texts: Texts;
-  readonly traditional?: Texts;
+interface MessageModule<Messages> {
+  readonly messages: Messages;
+  readonly traditional?: Messages;
 }
 
 interface LanguageEntry<Code> {
@@ -39,20 +39,20 @@ export function languageOfLocale(locale: string): Language {
 }
 
 /** The lookup returns a language's messages, or those of its fallback if there is no translation. */
-export function createMessageLookup<Texts>(
-  modules: { readonly en: MessageModule<Texts> } & { readonly [Code in Language]?: MessageModule<Texts> },
-): (language: Language) => Texts {
+export function createMessageLookup<Messages>(
+  modules: { readonly en: MessageModule<Messages> } & { readonly [Code in Language]?: MessageModule<Messages> },
+): (language: Language) => Messages {
   return (language) => resolveMessages(language, (code) => modules[code], modules.en);
 }
 
-function resolveMessages<Texts>(
+function resolveMessages<Messages>(
   language: Language,
-  moduleOf: (code: Language) => MessageModule<Texts> | undefined,
-  english: MessageModule<Texts>,
-): Texts {
+  moduleOf: (code: Language) => MessageModule<Messages> | undefined,
+  english: MessageModule<Messages>,
+): Messages {
   const { fallback, script } = languageTable[language];
   const own = moduleOf(language);
-  if (own) return own.texts;
-  if (fallback === undefined) return english.texts;
+  if (own) return own.messages;
+  if (fallback === undefined) return english.messages;
   return (script && moduleOf(fallback)?.[script]) ?? resolveMessages(fallback, moduleOf, english);
 }

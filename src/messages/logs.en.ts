@@ -61,7 +61,7 @@ const warnings: Record<LogWarning["kind"], (...args: readonly (string | number)[
       : "skipped the configuration in this archive, because the configuration outside the archive is probably newer. To read the skipped file, name the archive directly on the command line",
 };
 
-export const texts = {
+export const messages = {
   warning: ({ kind, args }: Pick<LogWarning, "kind" | "args">) =>
     `${informationalWarningKinds.has(kind) ? "note" : "warning"}: ${warnings[kind](...args)}`,
   skew: (sid: number, ms: number, other: number) => {
@@ -148,4 +148,4 @@ function formatAction(text: FormattedAction, form: "does" | "to"): string {
   }
 }
 
-export type LogMessages = typeof texts;
+export type LogMessages = typeof messages;

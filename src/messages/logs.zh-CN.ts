@@ -39,7 +39,7 @@ const warnings: Record<
     `跳过了压缩包中的 ${count} 份配置，因为压缩包外的配置很可能更新；如需读取，请直接指定该压缩包`,
 };
 
-export const texts: LogMessages = {
+export const messages: LogMessages = {
   warning: ({ kind, args }) => `${informationalWarningKinds.has(kind) ? "注意" : "警告"}：${warnings[kind](...args)}`,
   skew: (sid, ms, other) => {
     const zones = formatZoneDifference(ms);

@@ -32,7 +32,7 @@ function revivedText({ sids, endedByServers, ms, times, areAllEqual }: RevivedOu
 }
 
 /** Shared by ZooKeeper's election table and its short explanation. */
-export const texts = {
+export const messages = {
   noService: (outages: readonly Outage[]) => {
     const { timed, revived } = splitOutages(outages);
     const texts = [timed.length > 0 ? timeText(timed) : [], revived ? revivedText(revived) : []].flat();
@@ -40,7 +40,7 @@ export const texts = {
     return `clients could not ${verbs} ${texts.join(", and again ")}`;
   },
   outage: (outage: Outage, patience?: SyncTimeout) =>
-    `${texts.noService([outage])}: ${formatOutagePhases(outage, patience, parts).join(", ")}`,
+    `${messages.noService([outage])}: ${formatOutagePhases(outage, patience, parts).join(", ")}`,
 };
 
-export type OutageMessages = typeof texts;
+export type OutageMessages = typeof messages;

@@ -32,12 +32,12 @@ function revivedText({ sids, endedByServers, ms, times, areAllEqual }: RevivedOu
   return `中断${times === 1 ? "，" : ` ${times} 次，每次`}直到${who}恢复${endedByServers ? "" : "连接"}${time}`;
 }
 
-export const texts: OutageMessages = {
+export const messages: OutageMessages = {
   noService: (outages) => {
     const { timed, revived } = splitOutages(outages);
     const texts = [timed.length > 0 ? timeText(timed) : [], revived ? revivedText(revived) : []].flat();
     return `${outages.some(({ hadReads }) => hadReads) ? "写入" : "读写"}${texts.join("；又")}`;
   },
   outage: (outage, patience) =>
-    `${texts.noService([outage])}：${formatOutagePhases(outage, patience, parts).join("，")}`,
+    `${messages.noService([outage])}：${formatOutagePhases(outage, patience, parts).join("，")}`,
 };

@@ -1,4 +1,4 @@
-export const texts = {
+export const messages = {
   topics: {
     start: "Start here",
     winner: "Who wins, and how many votes it takes",
@@ -10,4 +10,4 @@ export const texts = {
   heading: (topic: string) => `${topic}:`,
 };
 
-export type ScenarioGroupMessages = typeof texts;
+export type ScenarioGroupMessages = typeof messages;

@@ -1,6 +1,6 @@
 import type { ScenarioGroupMessages } from "./scenario-groups.en.ts";
 
-export const texts: ScenarioGroupMessages = {
+export const messages: ScenarioGroupMessages = {
   topics: {
     start: "从这里开始",
     winner: "谁当选，需要几票",

@@ -108,7 +108,7 @@ const stateReasons: Record<StateReason, string> = {
 };
 
 /** The round-by-round tables of `simulate --messages`. */
-export const texts = {
+export const messages = {
   columns: {
     server: "server",
     servers: "servers",
@@ -247,4 +247,4 @@ export const texts = {
   },
 };
 
-export type TableCatalog = typeof texts;
+export type TableCatalog = typeof messages;

@@ -73,7 +73,7 @@ const stateReasons: Record<StateReason, string> = {
   heard: "据所收到的通知",
 };
 
-export const texts: TableCatalog = {
+export const messages: TableCatalog = {
   columns: {
     server: "服务器",
     servers: "服务器",

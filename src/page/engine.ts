@@ -1,8 +1,10 @@
 /** The simulator that runs in the browser. `entry.tsx` loads it. */
 
-import { texts as electionTable } from "../messages/election-table.en.ts";
-import { texts as traditionalElectionTable } from "../messages/election-table.zh-CN.ts" with { script: "traditional" };
-import { texts as simplifiedElectionTable } from "../messages/election-table.zh-CN.ts";
+import { messages as electionTable } from "../messages/election-table.en.ts";
+import { messages as traditionalElectionTable } from "../messages/election-table.zh-CN.ts" with {
+  script: "traditional",
+};
+import { messages as simplifiedElectionTable } from "../messages/election-table.zh-CN.ts";
 import type { Animation } from "../render/animation.ts";
 import { titleOf } from "../render/headings.ts";
 import { symbolsFor } from "../render/style.ts";
@@ -10,15 +12,15 @@ import { hasOwnLists } from "../trace/cluster/member-lists.ts";
 import { encodeLine } from "../trace/format/encode-as-ndjson.ts";
 import { TraceView } from "../trace/trace-view.ts";
 import { buildResizeAnimation } from "../zookeeper/resize/animation.ts";
-import { texts as resize } from "../zookeeper/resize/messages.en.ts";
-import { texts as traditionalResize } from "../zookeeper/resize/messages.zh-CN.ts" with { script: "traditional" };
-import { texts as simplifiedResize } from "../zookeeper/resize/messages.zh-CN.ts";
+import { messages as resize } from "../zookeeper/resize/messages.en.ts";
+import { messages as traditionalResize } from "../zookeeper/resize/messages.zh-CN.ts" with { script: "traditional" };
+import { messages as simplifiedResize } from "../zookeeper/resize/messages.zh-CN.ts";
 import { buildElectionAnimation } from "../zookeeper/views/animation/animation.ts";
-import { texts as animation } from "../zookeeper/views/animation/messages.en.ts";
-import { texts as traditionalAnimation } from "../zookeeper/views/animation/messages.zh-CN.ts" with {
+import { messages as animation } from "../zookeeper/views/animation/messages.en.ts";
+import { messages as traditionalAnimation } from "../zookeeper/views/animation/messages.zh-CN.ts" with {
   script: "traditional",
 };
-import { texts as simplifiedAnimation } from "../zookeeper/views/animation/messages.zh-CN.ts";
+import { messages as simplifiedAnimation } from "../zookeeper/views/animation/messages.zh-CN.ts";
 import type { Change } from "./changes.ts";
 import { clusterToYaml, runScenario } from "./edit-scenario.ts";
 
@@ -33,10 +35,18 @@ export interface Run {
 /** Returns undefined if the scenario is invalid. */
 export type Engine = (description: unknown, changes: readonly Change[]) => Run | undefined;
 
-const english = { words: electionTable, messages: animation, texts: resize };
+const english = { messages: electionTable, animationMessages: animation, resizeMessages: resize };
 const catalogues: Readonly<Record<string, typeof english>> = {
-  "zh-CN": { words: simplifiedElectionTable, messages: simplifiedAnimation, texts: simplifiedResize },
-  "zh-TW": { words: traditionalElectionTable, messages: traditionalAnimation, texts: traditionalResize },
+  "zh-CN": {
+    messages: simplifiedElectionTable,
+    animationMessages: simplifiedAnimation,
+    resizeMessages: simplifiedResize,
+  },
+  "zh-TW": {
+    messages: traditionalElectionTable,
+    animationMessages: traditionalAnimation,
+    resizeMessages: traditionalResize,
+  },
 };
 
 const engine: Engine = (description, requested) => {
@@ -44,12 +54,12 @@ const engine: Engine = (description, requested) => {
   if (!run) return undefined;
   const { cluster, changes, trace } = run;
   const animate = (language: string) => {
-    const { words, messages, texts } = catalogues[language] ?? english;
+    const { messages, animationMessages, resizeMessages } = catalogues[language] ?? english;
     const view = new TraceView(trace());
-    const title = changes.length > 0 ? messages.changedRun : titleOf(view.trace.header, language);
-    const wording = { words, signs: symbolsFor(false), title };
-    if (hasOwnLists(cluster)) return buildResizeAnimation(view, { ...wording, texts, messages });
-    return buildElectionAnimation(view, { ...wording, messages });
+    const title = changes.length > 0 ? animationMessages.changedRun : titleOf(view.trace.header, language);
+    const wording = { messages, signs: symbolsFor(false), title };
+    if (hasOwnLists(cluster)) return buildResizeAnimation(view, { ...wording, resizeMessages, animationMessages });
+    return buildElectionAnimation(view, { ...wording, animationMessages });
   };
   const animations: Record<string, Animation> = {};
   return {

@@ -3,7 +3,7 @@ import { formatPartitionSide } from "../messages/format-server-lists.ts";
 import { capitalize, pluralForm, shortServers } from "../messages/grammar.en.ts";
 
 /** For the protocols other than ZooKeeper's own. `office` is the protocol's word: leader, controller or master. */
-export const texts = {
+export const messages = {
   /** The cell of a running server that has no leader. */
   waits: "waits",
   cutOff: "cut off",
@@ -32,4 +32,4 @@ export const texts = {
   vacantFromThen: (office: string) => `There is no ${office} for the rest of the run.`,
 };
 
-export type ProtocolElectionTableMessages = typeof texts;
+export type ProtocolElectionTableMessages = typeof messages;

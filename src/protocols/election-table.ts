@@ -29,18 +29,18 @@ export function renderProtocolElectionTable<E extends OwnEvent>(
   extension: ElectionTableExtension<E>,
 ): Block[] {
   const view = viewOf<ProtocolEvent<E>>(trace);
-  const words = electionTableMessagesOf(language);
+  const messages = electionTableMessagesOf(language);
   const context: ElectionTableContext<E> = {
     view,
     extension,
-    words,
+    messages,
     protocolWords: protocolElectionTableMessagesOf(language),
   };
   const allSteps = view.segments.map((segment) => buildStepRows(segment, context));
   const requestedSteps = step === undefined ? allSteps : allSteps.filter(({ segment }) => segment.number === step);
   const maxRows = isSlide ? maxSlideRows : maxScreenRows(trace.header.cluster.servers.length);
   const isWhole = full || step !== undefined;
-  const shown = isWhole ? requestedSteps : collapseStepRows(requestedSteps, words, maxRows, isSlide);
+  const shown = isWhole ? requestedSteps : collapseStepRows(requestedSteps, messages, maxRows, isSlide);
   const outcome = describeOutcome(requestedSteps, context);
   // The title describes the whole run, so omit it when only one of several steps is shown.
   const title = step === undefined || view.steps.length === 1 ? titleOf(trace.header, language) : undefined;
@@ -50,27 +50,27 @@ export function renderProtocolElectionTable<E extends OwnEvent>(
   const sids = sidsOf(view.trace.header.cluster.servers);
   const electionTable: ElectionTable = {
     parties: extension.extraColumn ? [...sids, "zookeeper"] : sids,
-    columns: [...sids.map(words.server), ...(extension.extraColumn ? [extension.extraColumn.head] : [])],
+    columns: [...sids.map(messages.server), ...(extension.extraColumn ? [extension.extraColumn.head] : [])],
     ...(counts !== undefined && { counts }),
     rows: dimUnchangedCells(rows),
   };
   return [
-    ...buildElectionTableHeading({ subject, outcome, legend: extension.above }, trace.header, words),
+    ...buildElectionTableHeading({ subject, outcome, legend: extension.above }, trace.header, messages),
     {
       kind: "election-table",
       electionTable: isSlide
         ? addNetwork(electionTable, trackNetwork(view, extension.extraColumn !== undefined))
         : electionTable,
-      join: createHeaderJoiner(words),
+      join: createHeaderJoiner(messages),
     },
     ...extension.below(requestedSteps.map(({ segment }) => segment)).map(sanitizeBlock),
     ...[
       ...describeLeaderOverlaps(requestedSteps, context),
       // The headline of a long table scrolls out of view, so repeat the result.
-      ...(rows.length > maxRowsWithoutRepeat ? [words.ends(outcome)] : []),
+      ...(rows.length > maxRowsWithoutRepeat ? [messages.ends(outcome)] : []),
       describeLeaderlessTime(requestedSteps, context),
     ].flatMap((text): Block[] => (text === undefined ? [] : [{ kind: "line", text }])),
-    ...buildFailedExpectationBlocks(trace, words.expected),
+    ...buildFailedExpectationBlocks(trace, messages.expected),
   ];
 }
 
@@ -87,10 +87,10 @@ function firstRow<E extends OwnEvent>(
   [first]: readonly StepRows<E>[],
   context: ElectionTableContext<E>,
 ): ElectionTableRow[] {
-  const { view, words } = context;
+  const { view, messages } = context;
   const index = first?.segment.from ?? 0;
   const isUp = [...view.servers.at(index).values()].some(({ presence }) => presence !== "off");
-  return isUp ? [{ label: words.first, cells: cellsAt(index, context), line: view.lineBefore(index) }] : [];
+  return isUp ? [{ label: messages.first, cells: cellsAt(index, context), line: view.lineBefore(index) }] : [];
 }
 
 /** Also sanitizes the text of all cells. */
@@ -104,11 +104,11 @@ function dimUnchangedCells(rows: readonly ElectionTableRow[]): ElectionTableRow[
   }));
 }
 
-function createHeaderJoiner(words: ElectionTableMessages): HeaderJoiner {
+function createHeaderJoiner(messages: ElectionTableMessages): HeaderJoiner {
   return ({ columns, parties }) => {
     const sids = parties.filter((party) => typeof party === "number");
     const others = columns.filter((_, at) => parties[at] === "zookeeper");
-    return [words.columns(sids), ...others].filter((text) => text !== "").join(" ");
+    return [messages.columns(sids), ...others].filter((text) => text !== "").join(" ");
   };
 }
 
@@ -118,15 +118,15 @@ function sanitizeBlock(block: Block): Block {
 
 function collapseStepRows<E extends OwnEvent>(
   chapters: readonly StepRows<E>[],
-  words: ElectionTableMessages,
+  messages: ElectionTableMessages,
   maxRows: number,
   isSlide: boolean,
 ): readonly StepRows<E>[] {
-  const describeGap = isSlide ? words.omittedSteps : words.moreSteps;
+  const describeGap = isSlide ? messages.omittedSteps : messages.moreSteps;
   return collapseSteps(chapters, maxRows, {
     countRows: ({ rows }) => rows.length,
     electsLeader: ({ elected }) => elected.length > 0,
-    toOneRow: (chapter) => collapseToOneRow(chapter, words),
+    toOneRow: (chapter) => collapseToOneRow(chapter, messages),
     toPlaceholder: (from, { segment }) => ({
       ...from,
       rows: [{ label: describeGap(from.segment.number, segment.number), cells: [], line: lineOf(segment.to - 1) }],
@@ -134,12 +134,12 @@ function collapseStepRows<E extends OwnEvent>(
   });
 }
 
-function collapseToOneRow<E extends OwnEvent>(chapter: StepRows<E>, words: ElectionTableMessages): StepRows<E> {
+function collapseToOneRow<E extends OwnEvent>(chapter: StepRows<E>, messages: ElectionTableMessages): StepRows<E> {
   const { rows, elected, label, segment } = chapter;
   const end = rows.at(-1);
   if (!end || !segment.step || rows.length < 2) return chapter;
   const [leader] = elected;
-  const row = { label: leader === undefined ? label : words.wins(label, leader), cells: end.cells };
+  const row = { label: leader === undefined ? label : messages.wins(label, leader), cells: end.cells };
   return { ...chapter, rows: [{ ...row, line: lineOf(segment.to - 1) }] };
 }
 
@@ -163,7 +163,7 @@ function describeOutcome<E extends OwnEvent>(
 /** Undefined unless the table shows exactly one step. */
 function describeStepForHeadline<E extends OwnEvent>(
   chapters: readonly StepRows<E>[],
-  { view, extension, words, protocolWords }: ElectionTableContext<E>,
+  { view, extension, messages, protocolWords }: ElectionTableContext<E>,
 ): string | undefined {
   const steps = chapters.filter(({ segment }) => segment.step);
   const [only] = steps;
@@ -171,7 +171,7 @@ function describeStepForHeadline<E extends OwnEvent>(
   const failed = parseStep(only.segment.step?.action).fail ?? [];
   const leaders = view.leadersAt(only.segment.from).map(({ sid }) => sid);
   const leader = failed.find((sid) => leaders.includes(sid));
-  if (leader === undefined) return words.subject(only.label);
+  if (leader === undefined) return messages.subject(only.label);
   return protocolWords.failsInOffice(
     extension.leaderTitle,
     leader,

@@ -3,7 +3,7 @@ import { formatPartitionSide } from "../messages/format-server-lists.ts";
 import { padAfterChinese, padBeforeChinese, padWithinChinese, servers } from "../messages/grammar.zh-CN.ts";
 import type { ProtocolElectionTableMessages } from "./election-table.en.ts";
 
-export const texts: ProtocolElectionTableMessages = {
+export const messages: ProtocolElectionTableMessages = {
   waits: "等待",
   cutOff: "被隔离",
   split: (sides) => `分区 ${sides.map(formatPartitionSide).join(" | ")}`,

@@ -61,16 +61,17 @@ export async function explainActorProtocol(
   const outputStyle = style();
   const { messages } = outputStyle;
   const { language } = messages;
-  const words = protocolMessagesOf(language);
-  const cut = (fact: Fact) => words.atCut(presenter.leaderTitle(language), (fact as TruncatedTraceFact).leading);
-  const all = { ...presenter.words(language), cut };
+  const protocolMessages = protocolMessagesOf(language);
+  const cut = (fact: Fact) =>
+    protocolMessages.atCut(presenter.leaderTitle(language), (fact as TruncatedTraceFact).leading);
+  const all = { ...presenter.messages(language), cut };
   const { cutAfter } = located;
   const explanationMessages = explanationMessagesOf(language);
   const cutText = cutAfter === undefined ? undefined : explanationMessages.cut(cutAfter);
   const print = (blocks: Block[]) => renderBlocks(blocks, options.format, outputStyle);
   // `--source` needs the full explanation, because the short one cannot cite trace lines.
   if (presenter.short && (brief || (!options.full && !options.source))) {
-    const short = presenter.short.words(language);
+    const short = presenter.short.messages(language);
     // In a truncated trace, any server might still win.
     const others = located.trace.result ? presenter.short.others(located.trace, language) : [];
     const shortText = {
@@ -85,7 +86,7 @@ export async function explainActorProtocol(
   if (options.brief) return { text: formatBrief(fullText.answer.text, cutText, language), met };
   const blocks = buildFullExplanationBlocks(fullText, {
     messages,
-    words,
+    protocolMessages,
     explanationMessages,
     source: options.source === true,
   });
@@ -192,13 +193,13 @@ function formatShortExplanation(
 
 function formatFullExplanation(
   explanation: ProtocolExplanation<Fact>,
-  words: FactMessages<Fact>,
+  messages: FactMessages<Fact>,
   located: LocatedTrace,
 ): FullExplanationText {
   const { answer, parts, today } = explanation;
   const { trace } = located;
   const formatFact = (fact: Fact) => {
-    const word = words[fact.kind];
+    const word = messages[fact.kind];
     if (!word) throw new Error(`no words for a fact of kind ${fact.kind}`);
     return sanitize(word(fact));
   };
@@ -231,24 +232,25 @@ interface ShortExplanationText {
 
 function buildShortExplanationBlocks(
   { answer, steps, others, notes, cut, unexpected, hasLeader }: ShortExplanationText,
-  words: ExplanationMessages,
+  explanationMessages: ExplanationMessages,
   messages: TableMessages,
 ): Block[] {
   const blocks: Block[] = [{ kind: "line", text: answer, tone: "strong" }];
   if (unexpected) {
     blocks.push({ kind: "line", text: messages.expected(false, unexpected.expected, unexpected.found), tone: "bad" });
   }
-  if (steps.length > 0) blocks.push({ kind: "subheading", text: words.happened });
+  if (steps.length > 0) blocks.push({ kind: "subheading", text: explanationMessages.happened });
   for (const { number, sentences } of steps) {
     const label = steps.length > 1 ? { label: String(number) } : {};
-    blocks.push({ kind: "entry", ...label, text: words.sentences(sentences) });
+    blocks.push({ kind: "entry", ...label, text: explanationMessages.sentences(sentences) });
   }
   if (cut !== undefined) {
-    blocks.push({ kind: "subheading", text: words.unknown });
+    blocks.push({ kind: "subheading", text: explanationMessages.unknown });
     blocks.push({ kind: "entry", text: cut });
   }
-  if (others.length > 0) blocks.push({ kind: "subheading", text: hasLeader ? words.whyNot : words.whyNobody });
-  for (const { sids, text } of others) blocks.push({ kind: "entry", label: words.servers(sids), text });
+  if (others.length > 0)
+    blocks.push({ kind: "subheading", text: hasLeader ? explanationMessages.whyNot : explanationMessages.whyNobody });
+  for (const { sids, text } of others) blocks.push({ kind: "entry", label: explanationMessages.servers(sids), text });
   for (const text of notes) blocks.push({ kind: "line", text, tone: "quiet" });
   return blocks;
 }
@@ -274,7 +276,7 @@ interface FullExplanationText {
 
 interface RenderContext {
   readonly messages: TableMessages;
-  readonly words: ProtocolMessages;
+  readonly protocolMessages: ProtocolMessages;
   readonly explanationMessages: ExplanationMessages;
   /** Whether to cite the trace lines after each sentence. */
   readonly source: boolean;
@@ -282,13 +284,13 @@ interface RenderContext {
 
 function buildFullExplanationBlocks(
   { answer, parts, today, cutAfter, unexpected }: FullExplanationText,
-  { messages, words, explanationMessages, source }: RenderContext,
+  { messages, protocolMessages, explanationMessages, source }: RenderContext,
 ): Block[] {
   const note = ({ lines }: TextWithEvidence) =>
-    source && lines.length > 0 ? { note: formatLineRanges(lines, words) } : {};
+    source && lines.length > 0 ? { note: formatLineRanges(lines, protocolMessages) } : {};
   const blocks: Block[] = [{ kind: "line", text: answer.text, tone: "strong" }];
   if (source && answer.lines.length > 0) {
-    blocks.push({ kind: "line", text: formatLineRanges(answer.lines, words), tone: "quiet" });
+    blocks.push({ kind: "line", text: formatLineRanges(answer.lines, protocolMessages), tone: "quiet" });
   }
   if (unexpected) {
     const text = messages.expected(false, unexpected.expected, unexpected.found);
@@ -298,7 +300,7 @@ function buildFullExplanationBlocks(
   for (const part of parts) {
     const { heading, at = 0, told } = part;
     const begins = at > 0 ? messages.at(at) : undefined;
-    const when = cutAfter !== undefined && part === lastStep ? words.upToCut(begins) : begins;
+    const when = cutAfter !== undefined && part === lastStep ? protocolMessages.upToCut(begins) : begins;
     blocks.push({ kind: "heading", text: heading, ...(when !== undefined && { note: when }) });
     for (const one of told) {
       const label = one.label === undefined ? {} : { label: formatLabel(one.label) };
@@ -310,7 +312,7 @@ function buildFullExplanationBlocks(
     blocks.push({ kind: "entry", text: explanationMessages.cut(cutAfter) });
   }
   if (today.length > 0) {
-    blocks.push({ kind: "heading", text: words.today });
+    blocks.push({ kind: "heading", text: protocolMessages.today });
     for (const text of today) blocks.push({ kind: "entry", text });
   }
   return blocks;
@@ -324,7 +326,7 @@ function formatLabel(label: string): string {
 const maxRanges = 12;
 
 /** Such as "3, 7-9". A long list becomes a count with its first and last line. */
-function formatLineRanges(lines: readonly number[], words: ProtocolMessages): string {
+function formatLineRanges(lines: readonly number[], protocolMessages: ProtocolMessages): string {
   const sorted = sortUnique(lines);
   const texts: string[] = [];
   for (let at = 0; at < sorted.length; ) {
@@ -333,6 +335,6 @@ function formatLineRanges(lines: readonly number[], words: ProtocolMessages): st
     texts.push(last === at ? String(sorted[at]) : `${sorted[at]}-${sorted[last]}`);
     at = last + 1;
   }
-  if (texts.length <= maxRanges) return words.lines(texts);
-  return words.manyLines(sorted.length, sorted[0] ?? 0, sorted.at(-1) ?? 0);
+  if (texts.length <= maxRanges) return protocolMessages.lines(texts);
+  return protocolMessages.manyLines(sorted.length, sorted[0] ?? 0, sorted.at(-1) ?? 0);
 }

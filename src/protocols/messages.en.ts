@@ -7,7 +7,7 @@ const considersItselfText = (sids: readonly number[], office: string) =>
     : `${servers(sids)} consider themselves the ${office}`;
 
 /** `office` is the protocol's word for its leader: leader, controller or master. */
-export const texts = {
+export const messages = {
   leader: "leader",
   servers: (count: number) => plural(count, "server"),
   inOffice: (office: string, sid: number) => `S${sid} is the ${office} at the start`,
@@ -28,4 +28,4 @@ export const texts = {
   manyLines: (count: number, first: number, last: number) => `${count} lines from ${first} to ${last}`,
 };
 
-export type ProtocolMessages = typeof texts;
+export type ProtocolMessages = typeof messages;

@@ -1,7 +1,7 @@
 import { list, padAfterChinese, servers } from "../messages/grammar.zh-CN.ts";
 import type { ProtocolMessages } from "./messages.en.ts";
 
-export const texts: ProtocolMessages = {
+export const messages: ProtocolMessages = {
   leader: "Leader",
   servers: (count) => `${count} 台服务器`,
   inOffice: (office, sid) => `开始时的${padAfterChinese(office)}：S${sid}`,

@@ -92,10 +92,10 @@ export interface Presenter<E extends OwnEvent, F extends Fact> {
   /** For the sequence diagram. Undefined if the message is not part of the election. */
   labelMessage(message: MessageEvent): ArrowLabel | undefined;
   explain(trace: ProtocolTrace<E>): ProtocolExplanation<F>;
-  words(language: Language): FactMessages<F>;
+  messages(language: Language): FactMessages<F>;
   /** `explain` prints this form unless the user passes `--full` or `--source`. */
   readonly short?: {
-    words(language: Language): ShortFactMessages<F>;
+    messages(language: Language): ShortFactMessages<F>;
     /** Why each of the other servers is not the leader. */
     others(trace: ProtocolTrace<E>, language: Language): readonly ServerGroupFact[];
   };

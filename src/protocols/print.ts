@@ -61,16 +61,16 @@ export function createTracePrinter(
       const electionTable = presenter.electionTable(trace, { language, signs, full, step, isSlide: isPicture(format) });
       if (format === "mermaid")
         return blocksToMermaid(electionTable, findElectionMessages(presenter, trace), {
-          words: electionTableMessagesOf(language),
+          messages: electionTableMessagesOf(language),
           full,
         });
       return printElectionTable(electionTable, { ...options, format }, outputStyle);
     }
     const renderSegment = (segment: Segment<ProtocolEvent>) => presenter.section(segment, trace, language, signs);
-    const words = protocolMessagesOf(language);
+    const protocolMessages = protocolMessagesOf(language);
     const blocks = buildProtocolTableBlocks(trace, renderSegment, {
       messages,
-      words,
+      protocolMessages,
       signs,
       leaderTitle: presenter.leaderTitle(language),
       step,
@@ -107,7 +107,7 @@ function animationsOf(
 
 interface RenderContext {
   readonly messages: TableMessages;
-  readonly words: ProtocolMessages;
+  readonly protocolMessages: ProtocolMessages;
   readonly signs: Symbols;
   readonly leaderTitle: string;
   /** If set, only this step (counted from 1) is shown, without the summary of the run. */
@@ -117,13 +117,13 @@ interface RenderContext {
 export function buildProtocolTableBlocks(
   trace: ProtocolTrace,
   renderSegment: (segment: Segment<ProtocolEvent>) => readonly Block[],
-  { messages, words, signs, leaderTitle, step }: RenderContext,
+  { messages, protocolMessages, signs, leaderTitle, step }: RenderContext,
 ): Block[] {
   const { header, result } = trace;
   const { cluster, protocol, preset = protocol } = header;
   const { segments, steps } = viewOf(trace);
-  const servers = [sanitize(preset), words.servers(cluster.servers.length)];
-  const initialLeaderNote = cluster.leader == null ? [] : [words.inOffice(leaderTitle, cluster.leader)];
+  const servers = [sanitize(preset), protocolMessages.servers(cluster.servers.length)];
+  const initialLeaderNote = cluster.leader == null ? [] : [protocolMessages.inOffice(leaderTitle, cluster.leader)];
   const blocks: Block[] = [buildClusterTitleBlock(cluster, [...servers, ...initialLeaderNote], messages, signs)];
   for (const segment of segments) {
     if (step !== undefined && segment.number !== step) continue;
@@ -138,7 +138,8 @@ export function buildProtocolTableBlocks(
     .leadersAt(trace.events.length)
     .map(({ sid }) => sid);
   const others = leaders.filter((sid) => sid !== result.leader).sort((a, b) => a - b);
-  if (step === undefined) blocks.push({ kind: "heading", text: words.end(leaderTitle, result.leader, others, states) });
+  if (step === undefined)
+    blocks.push({ kind: "heading", text: protocolMessages.end(leaderTitle, result.leader, others, states) });
   if (result.expect === "failed" || (step === undefined && result.expect)) {
     const met = result.expect === "met";
     const text = messages.expected(met, expectedLeader(header), result.leader);

@@ -59,7 +59,7 @@ export interface StepRows<E extends OwnEvent> {
 export interface ElectionTableContext<E extends OwnEvent> {
   readonly view: TraceView<ProtocolEvent<E>>;
   readonly extension: ElectionTableExtension<E>;
-  readonly words: ElectionTableMessages;
+  readonly messages: ElectionTableMessages;
   readonly protocolWords: ProtocolElectionTableMessages;
 }
 
@@ -116,20 +116,23 @@ function rowOf<E extends OwnEvent>(
   };
 }
 
-function endLabel<E extends OwnEvent>(index: number, { view, words, protocolWords }: ElectionTableContext<E>): string {
+function endLabel<E extends OwnEvent>(
+  index: number,
+  { view, messages, protocolWords }: ElectionTableContext<E>,
+): string {
   const leaders = view.leadersAt(index).map(({ sid }) => sid);
-  return leaders.length === 0 ? words.nobody : protocolWords.stillLeads(leaders);
+  return leaders.length === 0 ? messages.nobody : protocolWords.stillLeads(leaders);
 }
 
 function stepLabel<E extends OwnEvent>(
   { step, from }: Segment<ProtocolEvent<E>>,
-  { view, extension, words, protocolWords }: ElectionTableContext<E>,
+  { view, extension, messages, protocolWords }: ElectionTableContext<E>,
 ): string {
-  if (!step) return words.first;
+  if (!step) return messages.first;
   const text = extension.step?.(step.action);
   if (text !== undefined) return text;
   const { partition } = parseStep(step.action);
-  return partition ? protocolWords.split(partition) : words.step(step.action, view.leadersAt(from)[0]?.sid);
+  return partition ? protocolWords.split(partition) : messages.step(step.action, view.leadersAt(from)[0]?.sid);
 }
 
 /** Shows the state just before the event at `index`. */
@@ -146,7 +149,7 @@ export function cellsAt<E extends OwnEvent>(
 
 function cellOf<E extends OwnEvent>(sid: number, index: number, context: ElectionTableContext<E>): ElectionTableCell {
   const status = context.view.servers.of(sid, index);
-  if (!status || status.presence === "off") return { text: context.words.holding.off, shape: "off" };
+  if (!status || status.presence === "off") return { text: context.messages.holding.off, shape: "off" };
   const line = context.view.lineBefore(index);
   return { shape: shapeOf(status), line, ...describeCell(sid, index, status, context) };
 }
@@ -161,17 +164,17 @@ function describeCell<E extends OwnEvent>(
   sid: number,
   index: number,
   status: ServerStatus,
-  { extension, words, protocolWords }: ElectionTableContext<E>,
+  { extension, messages, protocolWords }: ElectionTableContext<E>,
 ): ElectionTableCell {
   const { presence, state, isCutOff } = status;
-  if (presence === "stopped" || presence === "paused") return { text: words.holding[presence], tone: "gone" };
-  if (presence === "failed") return { text: words.holding.down, tone: "gone" };
+  if (presence === "stopped" || presence === "paused") return { text: messages.holding[presence], tone: "gone" };
+  if (presence === "failed") return { text: messages.holding.down, tone: "gone" };
   const protocolCell = extension.cell?.(sid, status, index);
   if (protocolCell) return protocolCell;
-  if (state === "LEADING") return { text: words.holding.leads, tone: "leads" };
+  if (state === "LEADING") return { text: messages.holding.leads, tone: "leads" };
   if (isCutOff) return { text: protocolWords.cutOff, tone: "gone" };
-  if (state === "FOLLOWING") return { text: words.holding.follows };
-  return { text: state === "OBSERVING" ? words.holding.observes : protocolWords.waits };
+  if (state === "FOLLOWING") return { text: messages.holding.follows };
+  return { text: state === "OBSERVING" ? messages.holding.observes : protocolWords.waits };
 }
 
 export interface LeaderChange {

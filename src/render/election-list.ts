@@ -14,29 +14,29 @@ const streamingWidths = [3, 23, 45, 36, 8];
 
 export function electionsToText(
   elections: readonly ElectionSummary[],
-  words: LogMessages,
-  messages: TableMessages,
+  messages: LogMessages,
+  tableMessages: TableMessages,
   width?: number,
 ): string {
-  return table([namesOf(words), ...collapsedRows(elections, words, messages)], width);
+  return table([namesOf(messages), ...collapsedRows(elections, messages, tableMessages)], width);
 }
 
 export function electionsToMarkdown(
   elections: readonly ElectionSummary[],
-  words: LogMessages,
-  messages: TableMessages,
+  messages: LogMessages,
+  tableMessages: TableMessages,
 ): string {
-  const rows = collapsedRows(elections, words, messages).map((row) => row.map((text): Cell => [{ text }]));
-  return blocksToMarkdown([{ kind: "table", table: { head: namesOf(words), rows, flexible: undefined } }]);
+  const rows = collapsedRows(elections, messages, tableMessages).map((row) => row.map((text): Cell => [{ text }]));
+  return blocksToMarkdown([{ kind: "table", table: { head: namesOf(messages), rows, flexible: undefined } }]);
 }
 
 /** The column names are the same in every language. */
 export function electionsToCsv(
   elections: readonly ElectionSummary[],
-  words: LogMessages,
-  messages: TableMessages,
+  messages: LogMessages,
+  tableMessages: TableMessages,
 ): string {
-  const rows = elections.map((election) => cellsOf(election, words, messages));
+  const rows = elections.map((election) => cellsOf(election, messages, tableMessages));
   const names: (keyof LogMessages["columns"])[] = ["number", "when", "looking", "outcome", "took"];
   return [names, ...rows].map((row) => `${formatCsvLine(row)}\r\n`).join("");
 }
@@ -45,17 +45,21 @@ function namesOf({ columns: { number, when, looking, outcome, took } }: LogMessa
   return [number, when, looking, outcome, took];
 }
 
-function collapsedRows(elections: readonly ElectionSummary[], words: LogMessages, messages: TableMessages): string[][] {
+function collapsedRows(
+  elections: readonly ElectionSummary[],
+  messages: LogMessages,
+  tableMessages: TableMessages,
+): string[][] {
   return collapseSimilarRows(
-    elections.map((election) => cellsOf(election, words, messages)),
-    words,
+    elections.map((election) => cellsOf(election, messages, tableMessages)),
+    messages,
   );
 }
 
 /** Of a longer series with the same cause and outcome, only the first row, a count and the last row remain. */
 const maxSimilarRows = 10;
 
-function collapseSimilarRows(rows: readonly string[][], words: LogMessages): string[][] {
+function collapseSimilarRows(rows: readonly string[][], messages: LogMessages): string[][] {
   const runs: string[][][] = [];
   for (const row of rows) {
     const run = runs.at(-1);
@@ -65,28 +69,28 @@ function collapseSimilarRows(rows: readonly string[][], words: LogMessages): str
   }
   return runs.flatMap((run) => {
     if (run.length <= maxSimilarRows) return run;
-    return [run[0] ?? [], ["…", "", words.alike(run.length - 2), "", ""], run.at(-1) ?? []];
+    return [run[0] ?? [], ["…", "", messages.alike(run.length - 2), "", ""], run.at(-1) ?? []];
   });
 }
 
 export function electionToTextRow(
   election: ElectionSummary,
   isFirst: boolean,
-  words: LogMessages,
-  messages: TableMessages,
+  messages: LogMessages,
+  tableMessages: TableMessages,
   width?: number,
 ): string {
-  const row = cellsOf(election, words, messages);
-  return table(isFirst ? [namesOf(words), row] : [row], width, streamingWidths);
+  const row = cellsOf(election, messages, tableMessages);
+  return table(isFirst ? [namesOf(messages), row] : [row], width, streamingWidths);
 }
 
-function cellsOf(election: ElectionSummary, words: LogMessages, messages: TableMessages): string[] {
+function cellsOf(election: ElectionSummary, messages: LogMessages, tableMessages: TableMessages): string[] {
   return [
     String(election.number),
     sanitize(election.start.at),
-    lookingText(election, words, messages),
-    outcomeText(election, words),
-    tookText(election, words),
+    lookingText(election, messages, tableMessages),
+    outcomeText(election, messages),
+    tookText(election, messages),
   ];
 }
 
@@ -117,36 +121,36 @@ function fitColumns(
   return [number, when, lookingWidth, Math.min(outcome, room - lookingWidth), took];
 }
 
-function lookingText({ looking }: ElectionSummary, words: LogMessages, messages: TableMessages): string {
+function lookingText({ looking }: ElectionSummary, messages: LogMessages, tableMessages: TableMessages): string {
   const detailOf = ({ reason, detail = "" }: (typeof looking)[number]) => (reason === "left" ? sanitize(detail) : "");
   const groups = groupBy(looking, (one) => `${one.reason} ${detailOf(one)}`);
   return groups
     .map((group) => {
       const sids = group.map(({ sid }) => sid);
-      return words.why(sids, messages.because(group[0].reason, [0, 0], detailOf(group[0])));
+      return messages.why(sids, tableMessages.because(group[0].reason, [0, 0], detailOf(group[0])));
     })
-    .join(words.between);
+    .join(messages.between);
 }
 
-function outcomeText({ outcome, end }: ElectionSummary, words: LogMessages): string {
+function outcomeText({ outcome, end }: ElectionSummary, messages: LogMessages): string {
   switch (outcome.kind) {
     case "elected":
-      if (outcome.rivals) return words.severalLead([outcome.leader, ...outcome.rivals]);
-      return words.elected(outcome.leader, outcome.supporters);
+      if (outcome.rivals) return messages.severalLead([outcome.leader, ...outcome.rivals]);
+      return messages.elected(outcome.leader, outcome.supporters);
     case "handed-over":
-      return words.handedOver(outcome.leader);
+      return messages.handedOver(outcome.leader);
     case "joined":
-      return words.joined(outcome.sids, outcome.leader);
+      return messages.joined(outcome.sids, outcome.leader);
     case "unknown":
-      return words.unknownLeader(outcome.sids);
+      return messages.unknownLeader(outcome.sids);
     case "none":
-      return end ? words.none : words.goesOn;
+      return end ? messages.none : messages.goesOn;
   }
 }
 
-function tookText({ start, decided, end: last }: ElectionSummary, words: LogMessages): string {
+function tookText({ start, decided, end: last }: ElectionSummary, messages: LogMessages): string {
   const end = decided ?? last;
-  return end ? words.seconds(((end.ms - start.ms) / 1000).toFixed(3)) : "";
+  return end ? messages.seconds(((end.ms - start.ms) / 1000).toFixed(3)) : "";
 }
 
 export interface ElectionsDocument {

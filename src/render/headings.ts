@@ -72,20 +72,20 @@ interface Heading {
 export function buildElectionTableHeading(
   { subject, outcome, legend }: Heading,
   header: Header,
-  words: ElectionTableMessages,
+  messages: ElectionTableMessages,
 ): Block[] {
-  const network = describeNetwork(header, words);
+  const network = describeNetwork(header, messages);
   return [
-    { kind: "line", text: words.headline(subject, outcome), tone: "strong" },
+    { kind: "line", text: messages.headline(subject, outcome), tone: "strong" },
     ...[...legend, ...(network === "" ? [] : [network])].map((text): Block => ({ kind: "line", text })),
   ];
 }
 
 /** A note on slow and cut links, and on delays that `check` chose. Returns "" if there are none. */
-export function describeNetwork({ cluster, check }: Header, words: ElectionTableMessages): string {
-  const links = words.network(cluster["network"]);
-  const late = (check?.lateTimers ?? []).map(words.lateTimer);
-  return check ? words.sentences([words.chosenDelays, ...late, links]).trim() : links;
+export function describeNetwork({ cluster, check }: Header, messages: ElectionTableMessages): string {
+  const links = messages.network(cluster["network"]);
+  const late = (check?.lateTimers ?? []).map(messages.lateTimer);
+  return check ? messages.sentences([messages.chosenDelays, ...late, links]).trim() : links;
 }
 
 export function buildFailedExpectationBlocks(

@@ -27,7 +27,7 @@ export interface DiagramMessage extends ArrowLabel {
 }
 
 interface DiagramOptions {
-  readonly words: ElectionTableMessages;
+  readonly messages: ElectionTableMessages;
   /** Lifts the limit of `maxArrows`. */
   readonly full: boolean;
 }
@@ -46,8 +46,8 @@ const maxArrows = 16;
 /** Text before the election table goes to the top of the diagram. `messages` are in chronological order. */
 export function blocksToMermaid(
   blocks: readonly Block[],
-  messages: readonly DiagramMessage[],
-  { words, full }: DiagramOptions,
+  sent: readonly DiagramMessage[],
+  { messages, full }: DiagramOptions,
 ): string {
   const found = blocks.find((block) => block.kind === "election-table");
   if (!found) throw new Error("a sequence diagram needs an election table");
@@ -61,10 +61,10 @@ export function blocksToMermaid(
   const heading = blocks.slice(0, blocks.indexOf(found)).flatMap((block) => ("text" in block ? [block.text] : []));
 
   const rows = electionTable.rows.flatMap((row, at) => {
-    const isInitialState = at === 0 && row.label === words.first;
-    const all = isInitialState ? [] : toArrows(messagesOfRow(electionTable, row, messages), laneOf);
+    const isInitialState = at === 0 && row.label === messages.first;
+    const all = isInitialState ? [] : toArrows(messagesOfRow(electionTable, row, sent), laneOf);
     const arrows = full || all.length <= maxArrows ? all : selectArrows(all, findNextLeader(electionTable, at));
-    const omitted = arrows.length < all.length ? [words.someMessages(arrows.length, all.length)] : [];
+    const omitted = arrows.length < all.length ? [messages.someMessages(arrows.length, all.length)] : [];
     return renderRow(electionTable, at, arrows, omitted);
   });
   const lines = [
@@ -80,7 +80,7 @@ export function blocksToMermaid(
 function messagesOfRow(
   { rows }: ElectionTable,
   row: ElectionTableRow,
-  messages: readonly DiagramMessage[],
+  sent: readonly DiagramMessage[],
 ): DiagramMessage[] {
   const { line = 0, cells } = row;
   const sameLine = rows.filter((other) => other.line === line);
@@ -88,12 +88,12 @@ function messagesOfRow(
   // A row without cells may stand for scenario steps that were left out.
   if (row !== owner || cells.length === 0) return [];
   const after = rows.findLast((other) => other.line !== undefined && other.line < line)?.line ?? 0;
-  return messages.filter((message) => message.line > after && message.line <= line);
+  return sent.filter((message) => message.line > after && message.line <= line);
 }
 
 /** Skips duplicates, and messages between servers that share a column. */
-function toArrows(messages: readonly DiagramMessage[], laneOf: ReadonlyMap<Party | undefined, number>): Arrow[] {
-  const arrows = messages.flatMap(({ line: _, ...message }): Arrow[] => {
+function toArrows(sent: readonly DiagramMessage[], laneOf: ReadonlyMap<Party | undefined, number>): Arrow[] {
+  const arrows = sent.flatMap(({ line: _, ...message }): Arrow[] => {
     const from = laneOf.get(message.from);
     const to = laneOf.get(message.to);
     return from === undefined || to === undefined || from === to ? [] : [{ ...message, from, to }];

@@ -71,7 +71,7 @@ const reasons = {
   lists: "it wins a simulation in which each server uses its own member list",
 };
 
-export const texts = {
+export const messages = {
   columns: { sid: "sid", state: "state", zxid: "zxid", address: "address" },
   space: " ",
 
@@ -204,4 +204,4 @@ export const texts = {
   },
 };
 
-export type StatusMessages = typeof texts;
+export type StatusMessages = typeof messages;

@@ -31,7 +31,7 @@ const reasons = {
   lists: "按每台服务器自己的成员列表模拟，它会胜出",
 };
 
-export const texts: StatusMessages = {
+export const messages: StatusMessages = {
   columns: { sid: "sid", state: "状态", zxid: "zxid", address: "地址" },
   space: "",
 

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import type { ErrorCode, MessagePart, UnknownNameKind } from "../../src/errors/error-codes.ts";
 import { formatByCode, type MessagePartCatalog } from "../../src/messages/error-catalog.ts";
-import { texts as en, phrases } from "../../src/messages/errors.en.ts";
+import { messages as en, phrases } from "../../src/messages/errors.en.ts";
 import { phrases as phrasesZhTW } from "../../src/messages/errors.zh-CN.ts" with { script: "traditional" };
 import { phrases as phrasesZhCN } from "../../src/messages/errors.zh-CN.ts";
 import { formatErrorCode } from "../../src/messages/format-error.ts";

@@ -7,13 +7,13 @@ import { readPageData } from "./page-data.ts";
 
 test("each quiz question is answered by the next scene, and offers a wrong choice", async () => {
   let count = 0;
-  const words = pageMessagesOf("en");
+  const messages = pageMessagesOf("en");
   for (const { name } of oneListScenarios.filter(({ protocol }) => protocol === "zookeeper")) {
     const { out } = await run(["simulate", name, "-f", "html"]);
     const animation = readPageData(out).animations["en"];
     animation?.scenes.forEach((scene, at) => {
       const next = animation.scenes[at + 1];
-      const question = createSceneQuestion(animation, scene, next, words);
+      const question = createSceneQuestion(animation, scene, next, messages);
       if (!question || !next) return;
       count++;
       const about = next.focus?.columns[0] ?? -1;

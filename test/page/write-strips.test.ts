@@ -106,8 +106,8 @@ slowTest(
   "in random runs with wiped and diverged disks, the strips hold the writes of the raw events",
   async () => {
     const options = {
-      words: electionTableMessagesOf("en"),
-      messages: animationMessagesOf("en"),
+      messages: electionTableMessagesOf("en"),
+      animationMessages: animationMessagesOf("en"),
       signs: symbolsFor(false),
       title: undefined,
     };

@@ -84,8 +84,8 @@ test.each(languages)("the tables of a comparison are no wider than a terminal, i
   );
   const decides = new Map(loaded.map(({ name, presenter }) => [name, presenter.decides(language)]));
   const messages = tableMessagesOf(language);
-  const words = { tables: messages, compare: compareMessagesOf(language), decides, signs: symbolsFor(false) };
-  const blocks = buildComparisonBlocks({ header, rows, differences: [], count: 1, seeds: [1, 1] }, words);
+  const context = { tables: messages, compare: compareMessagesOf(language), decides, signs: symbolsFor(false) };
+  const blocks = buildComparisonBlocks({ header, rows, differences: [], count: 1, seeds: [1, 1] }, context);
   expect(linesOf(blocks, messages).filter((line) => widthOf(line) > width)).toEqual([]);
 });
 
@@ -116,10 +116,10 @@ function tablesOf(trace: ProtocolTrace, { presenter }: ProtocolModule, language:
   const messages = tableMessagesOf(language);
   const signs = symbolsFor(false);
   const renderSegment = (segment: Segment<ProtocolEvent>) => presenter.section(segment, trace, language, signs);
-  const words = protocolMessagesOf(language);
+  const protocolMessages = protocolMessagesOf(language);
   const blocks = buildProtocolTableBlocks(trace, renderSegment, {
     messages,
-    words,
+    protocolMessages,
     signs,
     leaderTitle: presenter.leaderTitle(language),
   });

@@ -13,7 +13,7 @@ import { type LogSource, type ReadOptions, readLog } from "../../logs/read/read-
 import type { LogRecord } from "../../logs/records.ts";
 import { areNamesZeroBased } from "../../logs/sid-from-name.ts";
 import type { Zone } from "../../logs/time/time-zone.ts";
-import { Timeline } from "../../logs/timeline/merge-logs.ts";
+import { MergedLogs } from "../../logs/timeline/merge-logs.ts";
 import { addInferredStates } from "../../logs/timeline/missing-states.ts";
 import { dropDuplicateStarts } from "../../logs/timeline/second-process.ts";
 import { defaultTiming } from "../../scenario/model/defaults.ts";
@@ -35,7 +35,7 @@ export interface KnownEnsemble {
 
 /** The logs of one ensemble. Their first lines have been read, to identify the servers. */
 export interface OpenLogs {
-  readonly timeline: Timeline;
+  readonly timeline: MergedLogs;
   readonly known: EnsembleInfo;
   readonly electionTimeouts: ElectionTimeouts;
   /** The servers whose logs were given. */
@@ -103,7 +103,7 @@ export async function openEnsembles(
       ? records
       : dropUnknownServers(filterDepartureRecords(dropDuplicateStarts(records)), source.file, reading.warn);
   });
-  const timeline = new Timeline(logs, reading.warn);
+  const timeline = new MergedLogs(logs, reading.warn);
   const records = await timeline.open();
   // A single file always counts as one ensemble.
   const groups = files.length > 1 ? groupRecordsByEnsemble(records) : undefined;
@@ -124,7 +124,7 @@ export async function openEnsembles(
 }
 
 function buildOpenLogs(
-  timeline: Timeline,
+  timeline: MergedLogs,
   records: readonly LogRecord[],
   files: readonly string[],
   { members: configured, latest, ownLists, timing }: Omit<KnownEnsemble, "zone">,

@@ -91,7 +91,7 @@ async function formatSheet(number: number, options: Options, context: CommandCon
   const { language } = style.messages;
   const { format } = options;
   const found = buildLesson(number, style);
-  const texts = new QuizFormatter(language);
+  const formatter = new QuizFormatter(language);
   if (format === "json") {
     const { questions, ...lesson } = found;
     const asked = toQuestionDocuments(questions);
@@ -102,17 +102,19 @@ async function formatSheet(number: number, options: Options, context: CommandCon
   return [
     print(buildLessonBlocks(found, language)),
     await renderLessonTable(found, format === "markdown" ? "markdown" : "table", style),
-    print(texts.sheet(found.questions, undefined)),
+    print(formatter.sheet(found.questions, undefined)),
     print(endBlocks(found, language)),
   ].join("\n");
 }
 
 function endBlocks({ number, more }: Lesson, language: Language, program = "zk-elect"): Block[] {
-  const texts = loadLessonMessages(language);
+  const messages = loadLessonMessages(language);
   const next =
-    number < lessonIds.length ? texts.next(`${program} learn ${number + 1}`) : texts.end(`${program} quiz --random`);
+    number < lessonIds.length
+      ? messages.next(`${program} learn ${number + 1}`)
+      : messages.end(`${program} quiz --random`);
   return [
-    { kind: "line", text: texts.more(more.replace(/^zk-elect/, () => program)), tone: "quiet" },
+    { kind: "line", text: messages.more(more.replace(/^zk-elect/, () => program)), tone: "quiet" },
     { kind: "line", text: next, tone: "quiet" },
   ];
 }
@@ -121,7 +123,7 @@ async function teach(first: number | undefined, options: Options, context: Comma
   const style = resolveStyle(options, context);
   const { io, language } = context;
   const screen = new Screen(io, language);
-  const session: PromptSession = { screen, style, texts: new QuizFormatter(language) };
+  const session: PromptSession = { screen, style, formatter: new QuizFormatter(language) };
   let progress = loadProgress(io);
   const save = (now: LessonProgress) => {
     progress = now;
@@ -149,21 +151,21 @@ function nextAfter({ at, done }: LessonProgress): number {
 }
 
 function listBlocks(progress: LessonProgress, language: Language): Block[] {
-  const texts = loadLessonMessages(language);
+  const messages = loadLessonMessages(language);
   const nextLesson = progress.at > 0 ? nextAfter(progress) : undefined;
   const notes = lessonIds.map((_, at) => {
     const score = progress.done[at + 1];
     const notes = [
-      ...(score ? [texts.done(score.right, score.of)] : []),
-      ...(nextLesson === at + 1 ? [texts.here] : []),
+      ...(score ? [messages.done(score.right, score.of)] : []),
+      ...(nextLesson === at + 1 ? [messages.here] : []),
     ];
-    return texts.notes(notes);
+    return messages.notes(notes);
   });
-  return [{ kind: "title", text: texts.title }, ...notes.map((note, at) => lessonEntry(at, language, note))];
+  return [{ kind: "title", text: messages.title }, ...notes.map((note, at) => lessonEntry(at, language, note))];
 }
 
-async function askForLesson(next: number, { screen, texts }: PromptSession): Promise<number | undefined> {
-  const { prompt, unknown } = loadLessonMessages(texts.language);
+async function askForLesson(next: number, { screen, formatter }: PromptSession): Promise<number | undefined> {
+  const { prompt, unknown } = loadLessonMessages(formatter.language);
   for (let text = `\n${prompt(next)}`; ; text = `${unknown(lessonIds.length)} `) {
     const line = await screen.ask(text);
     if (line === undefined) return undefined;

@@ -65,7 +65,7 @@ interface QuizPlan {
 
 async function run(inputs: readonly string[], options: QuizOptions, context: CommandContext): Promise<number> {
   const { io, language } = context;
-  const texts = new QuizFormatter(language);
+  const formatter = new QuizFormatter(language);
   const style = resolveStyle(options, context);
   const isInteractive =
     io.stdout.isTTY && !io.stdinIsPiped && options.format === "text" && options.output === undefined;
@@ -76,14 +76,15 @@ async function run(inputs: readonly string[], options: QuizOptions, context: Com
     return exitCode.negative;
   }
   if (isInteractive && options.answers === undefined) {
-    await runSession(asked, { screen: new Screen(io, language), style, texts }, io);
+    await runSession(asked, { screen: new Screen(io, language), style, formatter }, io);
     return exitCode.done;
   }
   const questions = firstOf(asked.questions, options.questions ?? asked.total ?? questionsPerSheet);
   const given = options.answers === undefined ? undefined : parseAnswers(options.answers, questions);
-  const blocks = () => (given ? texts.marked(questions, given) : texts.sheet(questions, asked.whatIf));
+  const blocks = () => (given ? formatter.marked(questions, given) : formatter.sheet(questions, asked.whatIf));
   const { format } = options;
-  const text = format === "json" ? texts.json(questions, asked.whatIf, given) : renderBlocks(blocks(), format, style);
+  const text =
+    format === "json" ? formatter.json(questions, asked.whatIf, given) : renderBlocks(blocks(), format, style);
   await writeOutput(io, options, (output) => output.write(text));
   const isRight = !given || questions.every(({ answer }, at) => given[at] === answer);
   return isRight ? exitCode.done : exitCode.negative;
@@ -166,36 +167,40 @@ async function runSession(
   session: PromptSession,
   io: Io,
 ): Promise<void> {
-  const { texts } = session;
+  const { formatter } = session;
   const { right, asked, stopped } = await askQuestions(questions, total, session);
   // Write the score directly to standard output, because `Screen` ignores output after the user has quit.
-  const score: Block = { kind: "line", text: texts.words.score(right, asked), tone: "strong" };
+  const score: Block = { kind: "line", text: formatter.messages.score(right, asked), tone: "strong" };
   if (asked > 0) io.stdout.write(`\n${renderBlocks([score], "text", session.style)}`);
-  else if (!stopped) await printBlocks(session, [{ kind: "line", text: texts.words.nothing }]);
+  else if (!stopped) await printBlocks(session, [{ kind: "line", text: formatter.messages.nothing }]);
   if (stopped || !cluster) return;
   if (whatIf) await askWhatIf(cluster, whatIf, session, io);
-  await printBlocks(session, [{ kind: "line", text: texts.words.more, tone: "quiet" }]);
+  await printBlocks(session, [{ kind: "line", text: formatter.messages.more, tone: "quiet" }]);
 }
 
 async function askWhatIf(cluster: Cluster, question: WhatIfQuestion, session: PromptSession, io: Io): Promise<void> {
-  const { screen, style, texts } = session;
-  const { words } = texts;
-  await printBlocks(session, [{ kind: "line", text: words.open(question.sid, question.exampleSid), tone: "strong" }]);
+  const { screen, style, formatter } = session;
+  const { messages } = formatter;
+  await printBlocks(session, [
+    { kind: "line", text: messages.open(question.sid, question.exampleSid), tone: "strong" },
+  ]);
   for (;;) {
-    const typed = await screen.ask(words.openPrompt);
+    const typed = await screen.ask(messages.openPrompt);
     if (typed === undefined) return;
     if (typed === "") {
-      await printBlocks(session, [{ kind: "line", text: words.openSmallest(question.sid, question.smallestChange) }]);
+      await printBlocks(session, [
+        { kind: "line", text: messages.openSmallest(question.sid, question.smallestChange) },
+      ]);
       return;
     }
     try {
       const { isRight, leader, changes } = await tryChange(cluster, question, typed, style);
-      const wrong = changes > 1 ? words.openSeveral(changes) : words.openWrong(typed, leader);
-      await printBlocks(session, [{ kind: "line", text: isRight ? words.openRight(question.sid, typed) : wrong }]);
+      const wrong = changes > 1 ? messages.openSeveral(changes) : messages.openWrong(typed, leader);
+      await printBlocks(session, [{ kind: "line", text: isRight ? messages.openRight(question.sid, typed) : wrong }]);
       if (isRight) return;
     } catch (error) {
       if (!(error instanceof InputError)) throw error;
-      reportError(error, io, texts.language);
+      reportError(error, io, formatter.language);
     }
   }
 }

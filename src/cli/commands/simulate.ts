@@ -101,7 +101,7 @@ async function run(inputs: readonly string[], options: SimulateOptions, context:
     const typed = { scenarioArguments: words, lang, output };
     const shown = {
       isZooKeeper: (cluster.protocol ?? "zookeeper") === "zookeeper" && !hasOwnLists(cluster),
-      messages: hasOwnLists(cluster) || [messages, rounds, server, phases].some((asked) => asked !== undefined),
+      showsMessages: hasOwnLists(cluster) || [messages, rounds, server, phases].some((asked) => asked !== undefined),
       fromFlags: hasNoScenarioArguments ? cluster : undefined,
     };
     printSimulateHints(typed, summarizeEnding(cluster.servers, result), shown, context);

@@ -52,7 +52,7 @@ interface CopiedArguments {
 
 interface SimulateOutputInfo {
   readonly isZooKeeper: boolean;
-  readonly messages: boolean;
+  readonly showsMessages: boolean;
   /** The example cluster that `simulate` used because it was given no arguments. */
   readonly fromFlags: Cluster | undefined;
 }
@@ -60,15 +60,15 @@ interface SimulateOutputInfo {
 export function printSimulateHints(
   typed: CopiedArguments,
   { leader, highestLoser }: ElectionEnding,
-  { isZooKeeper, messages, fromFlags }: SimulateOutputInfo,
+  { isZooKeeper, showsMessages, fromFlags }: SimulateOutputInfo,
   context: CommandContext,
 ): void {
-  printSuggestions(typed, context, (words, texts) => {
+  printSuggestions(typed, context, (words, messages) => {
     const flags = fromFlags && flagsFromCluster(fromFlags);
     return [
-      [["explain", ...words], texts.why(leader, isZooKeeper ? highestLoser : undefined)],
-      !messages && [["simulate", ...words, "--messages"], texts.messages(isZooKeeper)],
-      flags && [["simulate", ...flagsToArgv(flags, {})], texts.fromFlags],
+      [["explain", ...words], messages.why(leader, isZooKeeper ? highestLoser : undefined)],
+      !showsMessages && [["simulate", ...words, "--messages"], messages.messages(isZooKeeper)],
+      flags && [["simulate", ...flagsToArgv(flags, {})], messages.fromFlags],
     ];
   });
 }
@@ -81,17 +81,17 @@ export function printExplainHints(
   context: CommandContext,
 ): void {
   const { highestLoser, highestDownVoter } = ending ?? {};
-  printSuggestions(typed, context, (words, texts) => [
+  printSuggestions(typed, context, (words, messages) => [
     highestLoser !== undefined && [
       ["explain", ...words, "--why-not", String(highestLoser)],
-      texts.whyNot(highestLoser),
+      messages.whyNot(highestLoser),
     ],
     highestDownVoter !== undefined && [
       ["explain", ...words, "--what-if", `${highestDownVoter}.up`],
-      texts.whatIf(highestDownVoter),
+      messages.whatIf(highestDownVoter),
     ],
-    full ? [["rules", "recvset"], texts.term] : ending && [["explain", ...words, "--full"], texts.full],
-    [[picture, ...words], texts.picture],
+    full ? [["rules", "recvset"], messages.term] : ending && [["explain", ...words, "--full"], messages.full],
+    [[picture, ...words], messages.picture],
   ]);
 }
 
@@ -102,7 +102,7 @@ const maxSuggestions = 3;
 function printSuggestions(
   { scenarioArguments, lang, output }: CopiedArguments,
   { io, language, freeRows }: CommandContext,
-  suggest: (words: readonly string[], texts: NoticeMessages["next"]) => readonly Suggestion[],
+  suggest: (words: readonly string[], messages: NoticeMessages["next"]) => readonly Suggestion[],
 ): void {
   if (!scenarioArguments || !io.stdout.isTTY || !isStdout(output)) return;
   const languageArguments = lang === undefined ? [] : ["--lang", lang];

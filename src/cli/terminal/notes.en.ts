@@ -7,7 +7,7 @@ interface ZxidPair {
   readonly counter: string;
 }
 
-export const texts = {
+export const messages = {
   /** Captions of the commands that are suggested below an election. */
   next: {
     why: (leader: number | null, rival: number | undefined) =>
@@ -95,4 +95,4 @@ export const texts = {
     `the trace is cut off after line ${line}, so the scenario in the trace's header is simulated again`,
 };
 
-export type NoticeMessages = typeof texts;
+export type NoticeMessages = typeof messages;

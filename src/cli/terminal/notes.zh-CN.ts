@@ -1,7 +1,7 @@
 import { list, servers, serversInOrder } from "../../messages/grammar.zh-CN.ts";
 import type { NoticeMessages } from "./notes.en.ts";
 
-export const texts: NoticeMessages = {
+export const messages: NoticeMessages = {
   next: {
     why: (leader, rival) => {
       if (leader === null) return "为什么没有选出 Leader";

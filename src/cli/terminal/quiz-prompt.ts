@@ -8,7 +8,7 @@ import type { Screen } from "./screen.ts";
 export interface PromptSession {
   readonly screen: Screen;
   readonly style: Style;
-  readonly texts: QuizFormatter;
+  readonly formatter: QuizFormatter;
 }
 
 export interface Score {
@@ -28,17 +28,17 @@ export async function askQuestions(
   total: number | undefined,
   session: PromptSession,
 ): Promise<Score> {
-  const { screen, style, texts } = session;
+  const { screen, style, formatter } = session;
   let right = 0;
   let asked = 0;
   for (const question of questions) {
-    const text = blocksToText(texts.question(question, asked + 1, total, right), style);
+    const text = blocksToText(formatter.question(question, asked + 1, total, right), style);
     await screen.print(screen.isEmpty ? text : `\n${text}`);
     const key = await askForChoice(question, session);
     if (key === undefined) return { right, asked, stopped: true };
     asked++;
     if (key === question.answer) right++;
-    await printBlocks(session, texts.feedback(question, key === "" ? undefined : key, total === undefined));
+    await printBlocks(session, formatter.feedback(question, key === "" ? undefined : key, total === undefined));
     if (asked === total) break;
   }
   return { right, asked, stopped: false };
@@ -46,9 +46,9 @@ export async function askQuestions(
 
 /** Returns the answer's letter, "" if the user only presses Enter, and undefined if the user quits. */
 async function askForChoice({ choices }: QuizQuestion, session: PromptSession): Promise<string | undefined> {
-  const { screen, texts } = session;
+  const { screen, formatter } = session;
   const keys = choices.map(({ key }) => key);
-  for (let prompt = `\n${texts.words.prompt(keys)}`; ; prompt = `${texts.words.unknownKey(keys)} `) {
+  for (let prompt = `\n${formatter.messages.prompt(keys)}`; ; prompt = `${formatter.messages.unknownKey(keys)} `) {
     const line = await screen.ask(prompt);
     if (line === undefined) return undefined;
     const typed = line.toLowerCase().replace(/[).:]$/, "");

@@ -20,26 +20,26 @@ export function groupCommands(program: Command): void {
 
 /** The messages are looked up only when help is printed. */
 export function createHelpConfiguration(command: Command, language: () => Language): HelpConfiguration {
-  const texts = () => helpMessagesOf(language());
-  const own = () => commandHelp(texts(), command.name());
+  const messages = () => helpMessagesOf(language());
+  const own = () => commandHelp(messages(), command.name());
   return {
     displayWidth: widthOf,
     boxWrap: (text, width) => wrap(text, width).join("\n"),
-    styleTitle: (title) => (texts().titles as Readonly<Record<string, string>>)[title] ?? title,
+    styleTitle: (title) => (messages().titles as Readonly<Record<string, string>>)[title] ?? title,
     // List all arguments in the help. By default, Commander lists none unless one was declared with a description.
     visibleArguments: ({ registeredArguments }) => [...registeredArguments],
-    commandDescription: () => own()?.description ?? texts().program.description,
+    commandDescription: () => own()?.description ?? messages().program.description,
     subcommandTerm: (sub) => sub.name(),
-    subcommandDescription: (sub) => commandHelp(texts(), sub.name())?.description ?? "",
+    subcommandDescription: (sub) => commandHelp(messages(), sub.name())?.description ?? "",
     argumentDescription: (argument) => {
       const text = own()?.arguments[argument.name()] ?? "";
       return typeof text === "string" ? text : text(argument.argChoices ?? []);
     },
-    optionDescription: (option) => optionText(option, own(), texts()),
+    optionDescription: (option) => optionText(option, own(), messages()),
     formatHelp: (_, helper) => {
       // Remove the space that Commander puts after a full-width colon in a Chinese heading.
       const text = Help.prototype.formatHelp.call(helper, command, helper).replace(/^(.*：) /, "$1");
-      const { examples, program } = texts();
+      const { examples, program } = messages();
       const commandMessages = own();
       if (!commandMessages) {
         const topics = program.topics(Object.keys(helpTopicsOf(language())));
@@ -56,15 +56,15 @@ function commandHelp({ commands }: HelpMessages, name: string): CommandHelp | un
   return Object.hasOwn(commands, name) ? commands[name as keyof typeof commands] : undefined;
 }
 
-function optionText(option: Option, own: CommandHelp | undefined, texts: HelpMessages): string {
+function optionText(option: Option, own: CommandHelp | undefined, messages: HelpMessages): string {
   const name = option.name();
   const { argChoices, defaultValue } = option;
   const extra = [
-    ...(argChoices ? [texts.choices(argChoices)] : []),
-    ...(typeof defaultValue === "string" ? [texts.byDefault(defaultValue)] : []),
+    ...(argChoices ? [messages.choices(argChoices)] : []),
+    ...(typeof defaultValue === "string" ? [messages.byDefault(defaultValue)] : []),
   ];
-  const text = own?.options[name] ?? texts.options[name] ?? "";
-  return extra.length > 0 ? text + texts.extra(extra) : text;
+  const text = own?.options[name] ?? messages.options[name] ?? "";
+  return extra.length > 0 ? text + messages.extra(extra) : text;
 }
 
 /** Line width of the example commands, both in the help and below an election table. */

@@ -1,5 +1,5 @@
 /** The pages of `zk-elect help TOPIC`. Keep the example in `scenario` valid, so that users can copy and run it. */
-export const texts = {
+export const messages = {
   scenario: `A scenario is a YAML or JSON file. Omitted fields have default values.
 
 servers: 5              # or [{ sid: 1, zxid: 8 }, { sid: 2, role: observer }]
@@ -43,4 +43,4 @@ use --format document instead, which always includes both fields.
 `,
 };
 
-export type HelpTopics = typeof texts;
+export type HelpTopics = typeof messages;

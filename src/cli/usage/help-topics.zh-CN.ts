@@ -1,6 +1,6 @@
 import type { HelpTopics } from "./help-topics.en.ts";
 
-export const texts: HelpTopics = {
+export const messages: HelpTopics = {
   scenario: `场景是一个 YAML 或 JSON 文件，没写的字段取默认值。
 
 servers: 5              # 或 [{ sid: 1, zxid: 8 }, { sid: 2, role: observer }]

@@ -14,7 +14,7 @@ const input = "a trace, server logs, a scenario file, a built-in scenario, or - 
 const scenario = "a scenario file (YAML, JSON, zoo.cfg), a built-in scenario, or - for standard input";
 const directories = "or the servers' data directories";
 
-export const texts = {
+export const messages = {
   /** The headings that Commander prints, and the groups of commands. */
   titles: {
     "Usage:": "Usage:",
@@ -378,6 +378,6 @@ export const texts = {
   } satisfies Record<string, CommandHelp>,
 };
 
-export type HelpMessages = Omit<typeof texts, "commands"> & {
-  readonly commands: Readonly<Record<keyof typeof texts.commands, CommandHelp>>;
+export type HelpMessages = Omit<typeof messages, "commands"> & {
+  readonly commands: Readonly<Record<keyof typeof messages.commands, CommandHelp>>;
 };

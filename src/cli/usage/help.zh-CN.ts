@@ -5,7 +5,7 @@ const input = "trace、真实服务器的日志、场景文件、内置场景的
 const scenario = "场景文件（YAML、JSON、zoo.cfg）、内置场景的名称，或 -（标准输入）";
 const directories = "也可以是各服务器的数据目录";
 
-export const texts: HelpMessages = {
+export const messages: HelpMessages = {
   titles: {
     "Usage:": "用法：",
     "Arguments:": "参数：",

@@ -42,9 +42,9 @@ export function formatDiagnosis(diagnosis: Diagnosis, format: DiagnosisFormat, s
     return `${escapeJsonForTerminal(JSON.stringify(document, undefined, 2))}\n`;
   }
   const look = style();
-  const words = diagnoseMessagesOf(look.messages.language);
-  if (format === "github") return renderGithubAnnotations(diagnosis, words);
-  const blocks = buildDiagnosisBlocks(diagnosis, words);
+  const messages = diagnoseMessagesOf(look.messages.language);
+  if (format === "github") return renderGithubAnnotations(diagnosis, messages);
+  const blocks = buildDiagnosisBlocks(diagnosis, messages);
   return renderBlocks(blocks, format, look);
 }
 
@@ -57,24 +57,24 @@ function documentOf<T extends Omit<Diagnosis, "ensembles">>(diagnosis: T): JsonF
 const levels: Record<Finding["severity"], string> = { error: "error", warning: "warning", note: "notice" };
 
 /** GitHub Actions shows each finding next to the input line that it is about. */
-function renderGithubAnnotations(diagnosis: Diagnosis, words: DiagnoseMessages): string {
+function renderGithubAnnotations(diagnosis: Diagnosis, messages: DiagnoseMessages): string {
   const { findings, verdict, service, ensembles } = diagnosis;
-  if (ensembles) return ensembles.map((one) => renderGithubAnnotations(one, words)).join("");
+  if (ensembles) return ensembles.map((one) => renderGithubAnnotations(one, messages)).join("");
   const names = sanitizeDeep(diagnosis.names);
   const lines = findings.map((raw) => {
     const finding = sanitizeDeep(raw);
-    const { what, effect, fix } = describeFinding(finding, words, { ...diagnosis, names });
+    const { what, effect, fix } = describeFinding(finding, messages, { ...diagnosis, names });
     const [shown] = finding.evidence;
     const place = shown ? [`file=${escapeProperty(shown.file)}`, `line=${shown.line}`] : [];
-    const message = [what, words.effect(effect), words.fix(fix)].join("\n");
+    const message = [what, messages.effect(effect), messages.fix(fix)].join("\n");
     return `::${levels[finding.severity]} ${[...place, `title=${finding.kind}`].join(",")}::${escapeData(message)}`;
   });
   if (verdict.kind === "undecided") {
-    const { why, get } = words.doubt(words.createNames(names), sanitizeDeep(verdict.doubt), service);
-    lines.push(`::warning title=undecided::${escapeData(`${words.undecided(why)}\n${get}`)}`);
+    const { why, get } = messages.doubt(messages.createNames(names), sanitizeDeep(verdict.doubt), service);
+    lines.push(`::warning title=undecided::${escapeData(`${messages.undecided(why)}\n${get}`)}`);
   }
   if (diagnosis.unchecked)
-    lines.push(`::notice title=unchecked::${escapeData(words.unchecked(sanitizeDeep(diagnosis.unchecked)))}`);
+    lines.push(`::notice title=unchecked::${escapeData(messages.unchecked(sanitizeDeep(diagnosis.unchecked)))}`);
   return lines.map((line) => `${line}\n`).join("");
 }
 

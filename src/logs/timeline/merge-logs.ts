@@ -20,7 +20,7 @@ interface Log {
 }
 
 /** Merges several logs in time order, correcting for clock skew. Only a small part of each log is kept in memory. */
-export class Timeline {
+export class MergedLogs {
   readonly #logs: Log[];
   readonly #streams: MergeQueue;
   readonly #warn: (warning: LogWarning) => void;
@@ -51,12 +51,12 @@ export class Timeline {
   }
 
   /** A timeline of the logs at the given indexes. Call it before `read`, which consumes the records. */
-  subset(logs: readonly number[]): Timeline {
+  subset(logs: readonly number[]): MergedLogs {
     const parts = logs.flatMap((at) => {
       const log = this.#logs[at];
       return log ? [prependRecords(this.#streams.held(at), log.batches)] : [];
     });
-    return new Timeline(parts, this.#warn);
+    return new MergedLogs(parts, this.#warn);
   }
 
   /** Yields all log records chronologically, in batches. An empty batch means that a live log has no new data yet. */

@@ -108,7 +108,7 @@ function labelMessage({ kind }: MessageEvent): ArrowLabel | undefined {
 }
 
 const shortExplanation: NonNullable<Presenter<ZenEvent & { readonly t: number }, ZenFact>["short"]> = {
-  words: (language) => messagesOf(language).short,
+  messages: (language) => messagesOf(language).short,
   others(trace, language): ServerGroupFact[] {
     const statements = explain(trace).parts.flatMap((part) => part.told);
     const reasons = statements.flatMap(({ fact }) => {
@@ -125,7 +125,7 @@ export const elasticsearch = defineProtocolModule(zen, {
   electionTable: renderZenElectionTable,
   labelMessage,
   explain,
-  words: (language) => fullMessagesOf(language).facts,
+  messages: (language) => fullMessagesOf(language).facts,
   short: shortExplanation,
   summary: summarize,
   leaderTitle: () => "master",

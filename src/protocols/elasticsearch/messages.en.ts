@@ -1,8 +1,8 @@
-import { texts as shared } from "../../messages/election-table.en.ts";
+import { messages as shared } from "../../messages/election-table.en.ts";
 import { serverCell } from "../../messages/format-server-lists.ts";
 import { duration, list, plural, pluralForm, sentence, serverList, shortServers } from "../../messages/grammar.en.ts";
 import { describeStepWithSides } from "../../messages/scenario-steps.ts";
-import { texts as steps } from "../../messages/vote-tables.en.ts";
+import { messages as steps } from "../../messages/vote-tables.en.ts";
 import type { FactMessages, ShortFactMessages } from "../presenter.ts";
 import type { ZenEvent } from "./events.ts";
 import type { RoundFact, Side, ZenFact } from "./facts.ts";
@@ -161,7 +161,7 @@ const failures: Record<Extract<ZenFact, { kind: "again" }>["why"], (chosen: numb
   "failed-to-publish": () => "too few confirm",
 };
 
-const words = {
+const full = {
   facts,
   decides:
     "the node with the newest cluster state (on a tie, the lowest id), if at least minimum_master_nodes nodes see each other (Elasticsearch 5.0 to 6.8)",
@@ -289,6 +289,6 @@ const short: ShortFactMessages<ZenFact> = {
   "left-out": () => undefined,
 };
 
-export const texts = { electionTable, short, words };
+export const messages = { electionTable, short, full };
 
-export type Messages = typeof texts;
+export type Messages = typeof messages;

@@ -1,8 +1,8 @@
-import { texts as shared } from "../../messages/election-table.zh-CN.ts";
+import { messages as shared } from "../../messages/election-table.zh-CN.ts";
 import { serverCell } from "../../messages/format-server-lists.ts";
 import { duration, servers } from "../../messages/grammar.zh-CN.ts";
 import { describeStepWithSides } from "../../messages/scenario-steps.ts";
-import { texts as steps } from "../../messages/vote-tables.zh-CN.ts";
+import { messages as steps } from "../../messages/vote-tables.zh-CN.ts";
 import type { FactMessages, ShortFactMessages } from "../presenter.ts";
 import type { Side, ZenFact } from "./facts.ts";
 import type { Messages } from "./messages.en.ts";
@@ -152,7 +152,7 @@ const failures: Record<Extract<ZenFact, { kind: "again" }>["why"], (chosen: numb
   "failed-to-publish": () => "确认的节点不够",
 };
 
-const words: Messages["words"] = {
+const full: Messages["full"] = {
   facts,
   decides: "集群状态最新的节点，相同则 id 最小者；互相可见的节点数须达到 minimum_master_nodes（5.0 到 6.8）",
 
@@ -268,4 +268,4 @@ const short: ShortFactMessages<ZenFact> = {
   "left-out": () => undefined,
 };
 
-export const texts: Messages = { electionTable, short, words };
+export const messages: Messages = { electionTable, short, full };

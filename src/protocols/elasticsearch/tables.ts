@@ -29,7 +29,7 @@ import {
 import type { Messages } from "./messages.en.ts";
 import { fullMessagesOf, messagesOf, type ZenFactFormatter } from "./translations.ts";
 
-type Texts = Messages["electionTable"];
+type TableMessages = Messages["electionTable"];
 
 export function renderSection(
   section: Section<ZenEvent & { readonly t: number }>,
@@ -37,24 +37,26 @@ export function renderSection(
   language: Language,
   signs: Symbols,
 ): Block[] {
-  const words = fullMessagesOf(language);
+  const messages = fullMessagesOf(language);
   const statements = collectFacts(trace, section);
-  const before = statements.filter(({ fact }) => introductoryKinds.has(fact.kind)).map(({ fact }) => words.say(fact));
+  const before = statements
+    .filter(({ fact }) => introductoryKinds.has(fact.kind))
+    .map(({ fact }) => messages.say(fact));
   const rounds = statements.flatMap(({ fact, lines }) => (fact.kind === "round" ? [{ fact, lines }] : []));
-  const head = words.columns;
+  const head = messages.columns;
   const rows = rounds.map(({ fact, lines }): Cell[] => [
     [{ text: serverCell(fact.sids) }],
     [{ text: formatCandidates(fact, trace) }],
-    [{ text: words.enough(fact.sees.length, fact.need), ...(fact.sees.length < fact.need && { tone: "lost" }) }],
-    [{ text: words.chooses(fact) }],
-    outcomeCell(trace, fact, lines, section, words, signs),
+    [{ text: messages.enough(fact.sees.length, fact.need), ...(fact.sees.length < fact.need && { tone: "lost" }) }],
+    [{ text: messages.chooses(fact) }],
+    outcomeCell(trace, fact, lines, section, messages, signs),
   ]);
   const sides = mastersWithFollowersAt(trace, section.to);
   const tone = sides.length === 1 ? "strong" : "bad";
   return [
     ...before.map((text): Block => ({ kind: "line", text })),
     ...(rows.length > 0 ? [{ kind: "table", table: { head, rows, flexible: 4 } } as const] : []),
-    { kind: "line", text: words.say({ kind: "sides", sides }), tone },
+    { kind: "line", text: messages.say({ kind: "sides", sides }), tone },
   ];
 }
 
@@ -71,7 +73,7 @@ function outcomeCell(
   { sids, times }: RoundFact,
   lines: ZenStatement["lines"],
   range: Range,
-  words: ZenFactFormatter,
+  messages: ZenFactFormatter,
   signs: Symbols,
 ): Cell {
   const nodeEvents = listZenEvents(trace, range).flatMap(({ event, line }) =>
@@ -82,12 +84,12 @@ function outcomeCell(
     return nodeEvents.find(({ event, line }) => line > last && event.sid === sid && roundOutcomeTypes.has(event.type))
       ?.event;
   };
-  const groups = groupBy(sids, (sid) => words.came(next(sid), 1));
-  const repeatPrefix = times > 1 ? `${words.times(times)} ${signs.dot} ` : "";
+  const groups = groupBy(sids, (sid) => messages.came(next(sid), 1));
+  const repeatPrefix = times > 1 ? `${messages.times(times)} ${signs.dot} ` : "";
   return groups.map(([first, ...rest]): CellLine => {
-    const text = words.came(next(first), rest.length + 1);
+    const text = messages.came(next(first), rest.length + 1);
     return {
-      text: repeatPrefix + (groups.length === 1 ? text : words.each(serverCell([first, ...rest]), text)),
+      text: repeatPrefix + (groups.length === 1 ? text : messages.each(serverCell([first, ...rest]), text)),
     };
   });
 }
@@ -95,35 +97,35 @@ function outcomeCell(
 const roundOutcomeTypes: ReadonlySet<string> = new Set(["state", "again", "pinged"]);
 
 export function renderZenElectionTable(trace: ZenTrace, options: ElectionTableOptions): Block[] {
-  const words = messagesOf(options.language).electionTable;
+  const messages = messagesOf(options.language).electionTable;
   const eligible = countEligibleNodes(trace);
   const view = viewOf(trace);
   const initialCells = trace.header.cluster.servers.map(({ sid }): [number, { looks: string }] => [
     sid,
-    { looks: words.pings },
+    { looks: messages.pings },
   ]);
   const looking = view.trackPerServer(new Map(initialCells), (event) => {
-    if (event.type === "state") return { looks: words.pings };
-    return event.type === "pinged" ? { looks: describeChoice(event, words) } : undefined;
+    if (event.type === "state") return { looks: messages.pings };
+    return event.type === "pinged" ? { looks: describeChoice(event, messages) } : undefined;
   });
   const sidesByIndex = new Map<number, ReturnType<typeof mastersWithFollowersAt>>();
   return renderProtocolElectionTable(trace, options, {
     leaderTitle: "master",
-    above: [words.needed(eligible, minimumMasterNodesOf(trace), ordersByStateVersion(trace))],
-    counts: words.seen,
+    above: [messages.needed(eligible, minimumMasterNodesOf(trace), ordersByStateVersion(trace))],
+    counts: messages.seen,
     cell(sid, { state }, index) {
-      if (state === "LEADING") return { text: words.master, tone: "leads" };
-      if (state === "LOOKING") return { text: looking.of(sid, index)?.looks ?? words.pings };
+      if (state === "LEADING") return { text: messages.master, tone: "leads" };
+      if (state === "LOOKING") return { text: looking.of(sid, index)?.looks ?? messages.pings };
       const sides = sidesByIndex.get(index) ?? mastersWithFollowersAt(trace, index);
       sidesByIndex.set(index, sides);
       const own = sides.find(({ nodes }) => nodes.includes(sid));
-      return own && sides.length > 1 ? { text: words.followsWhom(own.master) } : { text: words.follows };
+      return own && sides.length > 1 ? { text: messages.followsWhom(own.master) } : { text: messages.follows };
     },
-    rows: (segment) => buildAttemptRows(trace, segment, eligible, words, options.signs.check),
+    rows: (segment) => buildAttemptRows(trace, segment, eligible, messages, options.signs.check),
     below(segments) {
       const shown = new Set(segments.map(({ number }) => number));
       const parts = explain(trace).parts.filter((_, at) => at >= view.steps.length || shown.has(at + 1));
-      return renderReasons(parts, words.reasons);
+      return renderReasons(parts, messages.reasons);
     },
   });
 }
@@ -134,7 +136,13 @@ const sameAttemptMs = 1_000;
 type Ping = Occurrence<PingRoundEvent & { readonly t: number }>;
 
 /** One row per attempt. Consecutive identical attempts share a row. */
-function buildAttemptRows(trace: ZenTrace, range: Range, eligible: number, words: Texts, check: string): ProtocolRow[] {
+function buildAttemptRows(
+  trace: ZenTrace,
+  range: Range,
+  eligible: number,
+  messages: TableMessages,
+  check: string,
+): ProtocolRow[] {
   const attempts: Ping[][] = [];
   for (const ping of viewOf(trace).ofType("pinged", range)) {
     // Joining an existing master is not an election attempt.
@@ -149,31 +157,31 @@ function buildAttemptRows(trace: ZenTrace, range: Range, eligible: number, words
   }
   const rows: (ProtocolRow & { readonly looks: string; readonly first: number })[] = [];
   attempts.forEach((pings, at) => {
-    const row = rowOf(pings, at + 1, eligible, words, check);
+    const row = rowOf(pings, at + 1, eligible, messages, check);
     const before = rows.at(-1);
     if (before?.looks !== row.looks) rows.push(row);
-    else rows[rows.length - 1] = { ...before, label: words.attempts(before.first, at + 1) };
+    else rows[rows.length - 1] = { ...before, label: messages.attempts(before.first, at + 1) };
   });
   return rows;
 }
 
-function describeChoice({ chosen }: Pick<PingRoundEvent, "chosen">, words: Texts): string {
-  return chosen === null ? words.nobody : words.chooses(chosen);
+function describeChoice({ chosen }: Pick<PingRoundEvent, "chosen">, messages: TableMessages): string {
+  return chosen === null ? messages.nobody : messages.chooses(chosen);
 }
 
-function rowOf(pings: readonly Ping[], number: number, eligible: number, words: Texts, check: string) {
+function rowOf(pings: readonly Ping[], number: number, eligible: number, messages: TableMessages, check: string) {
   const cells = new Map(
     pings.map(({ event }): [number, ElectionTableCell] => {
-      return [event.sid, { text: describeChoice(event, words) }];
+      return [event.sid, { text: describeChoice(event, messages) }];
     }),
   );
   const maxNodesSeen = Math.max(...pings.map(({ event }) => event.sees.length));
   const decides = pings.some(({ event }) => event.sees.length >= event.need);
   return {
     index: pings[0]?.index ?? 0,
-    label: words.attempts(number, number),
+    label: messages.attempts(number, number),
     cells,
-    count: words.count(maxNodesSeen, eligible, decides ? check : undefined),
+    count: messages.count(maxNodesSeen, eligible, decides ? check : undefined),
     decides,
     first: number,
     looks: JSON.stringify([[...cells].sort(([a], [b]) => a - b), maxNodesSeen]),

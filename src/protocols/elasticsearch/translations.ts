@@ -7,8 +7,8 @@ import * as zhCN from "./messages.zh-CN.ts";
 export const messagesOf = createMessageLookup({ en, "zh-CN": zhCN });
 
 export function fullMessagesOf(language: Language) {
-  const { words } = messagesOf(language);
-  return { ...words, say: (fact: ZenFact) => (words.facts as FactMessages<ZenFact>)[fact.kind](fact as never) };
+  const { full } = messagesOf(language);
+  return { ...full, say: (fact: ZenFact) => (full.facts as FactMessages<ZenFact>)[fact.kind](fact as never) };
 }
 
 export type ZenFactFormatter = ReturnType<typeof fullMessagesOf>;

@@ -20,7 +20,7 @@ import { controllerPath } from "./znodes.ts";
 
 export function electionTable(trace: KafkaTrace, options: ElectionTableOptions): Block[] {
   const { language } = options;
-  const words = znodeMessagesOf(language);
+  const messages = znodeMessagesOf(language);
   const own = shortMessagesOf(language);
   const view = viewOf(trace);
   const before = trace.header.cluster.leader ?? null;
@@ -30,17 +30,25 @@ export function electionTable(trace: KafkaTrace, options: ElectionTableOptions):
     leaderTitle: messagesOf(language).office,
     above: own.above(withEpochs),
     extraColumn: {
-      head: words.service,
+      head: messages.service,
       cell: (index) => {
         const sid = ownerAt(view, controllerPath, before, index);
-        return { text: words.znodeOf(sid, withEpochs ? epochAt(view, index) : undefined) };
+        return { text: messages.znodeOf(sid, withEpochs ? epochAt(view, index) : undefined) };
       },
     },
     cell: (sid, { state }, index) =>
-      runningCell(view, { sid, state, index }, { leads: words.controls, follows: { text: words.watches } }, words),
+      runningCell(
+        view,
+        { sid, state, index },
+        { leads: messages.controls, follows: { text: messages.watches } },
+        messages,
+      ),
     step: own.label,
-    elected: words.controlsNow,
-    rows: (segment) => [...buildZnodeRows(view, segment, controllerPath, words), ...fencedRows(view, segment, words)],
+    elected: messages.controlsNow,
+    rows: (segment) => [
+      ...buildZnodeRows(view, segment, controllerPath, messages),
+      ...fencedRows(view, segment, messages),
+    ],
     below: (segments) => [
       ...renderPartitionElectionTable(trace, segments, language),
       ...renderFooterSentences(explain(trace), own.facts, isShownInFooter, segments),
@@ -62,11 +70,11 @@ function epochAt(view: KafkaView, index: number): number {
 }
 
 /** Each outdated controller gets one row. */
-function fencedRows(view: KafkaView, range: Range, words: ZnodeElectionTableMessages): ProtocolRow[] {
+function fencedRows(view: KafkaView, range: Range, messages: ZnodeElectionTableMessages): ProtocolRow[] {
   return groupByKey(view.ofType("fenced", range), ({ event }) => event.from).map((group) => {
     const [first] = group;
-    const cells = new Map(group.map(({ event: { sid } }) => [sid, { text: words.refuses }]));
-    return { index: first.index, label: words.oldMessages(first.event.from), cells };
+    const cells = new Map(group.map(({ event: { sid } }) => [sid, { text: messages.refuses }]));
+    return { index: first.index, label: messages.oldMessages(first.event.from), cells };
   });
 }
 
@@ -86,7 +94,7 @@ function renderPartitionElectionTable(
   language: Language,
 ): Block[] {
   const own = shortMessagesOf(language);
-  const words = electionTableMessagesOf(language);
+  const messages = electionTableMessagesOf(language);
   const steps = segments.filter(({ step }) => step !== undefined);
   const [first] = steps;
   if (!first) return [];
@@ -97,15 +105,15 @@ function renderPartitionElectionTable(
     names.length > maxPartitionColumns ? countCells(partitions, sids) : leaderCells(partitions, names, own);
   // Before any broker has started, a row with the initial leaders would mislead.
   const isUp = [...viewOf(trace).servers.at(first.from).values()].some(({ presence }) => presence !== "off");
-  const rows: ElectionTableRow[] = isUp ? [{ label: words.first, cells: cellsOf(before) }] : [];
+  const rows: ElectionTableRow[] = isUp ? [{ label: messages.first, cells: cellsOf(before) }] : [];
   for (const { step, to } of steps) {
     const cells = cellsOf(partitionsAt(trace, to));
     const last = rows.at(-1)?.cells ?? [];
     if (rows.length > 0 && cells.every(({ text }, at) => text === last[at]?.text)) continue;
-    const label = own.label(step?.action ?? {}) ?? words.step(step?.action ?? {}, undefined);
+    const label = own.label(step?.action ?? {}) ?? messages.step(step?.action ?? {}, undefined);
     rows.push({ label, cells });
   }
-  const columns = names.length > maxPartitionColumns ? sids.map(words.server) : names.map(sanitize);
+  const columns = names.length > maxPartitionColumns ? sids.map(messages.server) : names.map(sanitize);
   const parties = names.length > maxPartitionColumns ? sids : [];
   const text = names.length > maxPartitionColumns ? own.partitionsLed(names.length) : own.partitionLeaders;
   return [

@@ -138,7 +138,7 @@ const facts: ShortFactMessages<KafkaFact> = {
   model: () => undefined,
 };
 
-export const texts = {
+export const messages = {
   facts,
   /** A short form of a step's command, for a table row. */
   label: (action: StepAction) => {
@@ -164,4 +164,4 @@ export const texts = {
   },
 };
 
-export type ShortMessages = typeof texts;
+export type ShortMessages = typeof messages;

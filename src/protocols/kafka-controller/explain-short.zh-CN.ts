@@ -124,7 +124,7 @@ const facts: ShortMessages["facts"] = {
   model: () => undefined,
 };
 
-export const texts: ShortMessages = {
+export const messages: ShortMessages = {
   facts,
   label: (action) => {
     const { "preferred-election": preferred, reassign } = (action.command ?? {}) as Readonly<Record<string, unknown>>;

@@ -97,9 +97,9 @@ export const kafkaController = defineProtocolModule(protocol, {
   labelMessage: (message) => labelZnodeMessage(message, controllerPath),
 
   explain,
-  words: (language) => messagesOf(language).full,
+  messages: (language) => messagesOf(language).full,
   short: {
-    words: (language) => shortMessagesOf(language).facts,
+    messages: (language) => shortMessagesOf(language).facts,
     others(trace: KafkaTrace, language) {
       const { whyNot, absent } = shortMessagesOf(language);
       const contenders = lastRace(trace);

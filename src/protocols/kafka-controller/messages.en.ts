@@ -1,5 +1,5 @@
 import { capitalize, list, plural, pluralForm, servers, serversInOrder } from "../../messages/grammar.en.ts";
-import { texts as tables } from "../../messages/vote-tables.en.ts";
+import { messages as tables } from "../../messages/vote-tables.en.ts";
 import type { FactMessages } from "../presenter.ts";
 import type { Alike, KafkaFact, ReplicaState } from "./facts.ts";
 import type { Selector } from "./selectors.ts";
@@ -302,7 +302,7 @@ const table = {
   written: (appended: number, committed: number) => `Records: ${appended} appended, ${committed} committed.`,
 };
 
-export const texts = {
+export const messages = {
   full,
   table,
   decides:
@@ -310,4 +310,4 @@ export const texts = {
   office: "controller",
 };
 
-export type Messages = typeof texts;
+export type Messages = typeof messages;

@@ -1,5 +1,5 @@
 import { list, serversInOrder } from "../../messages/grammar.zh-CN.ts";
-import { texts as tables } from "../../messages/vote-tables.zh-CN.ts";
+import { messages as tables } from "../../messages/vote-tables.zh-CN.ts";
 import type { FactMessages } from "../presenter.ts";
 import type { Alike, KafkaFact, ReplicaState } from "./facts.ts";
 import { type Messages, selectorClassNames, selectorLabels } from "./messages.en.ts";
@@ -217,7 +217,7 @@ const table: Messages["table"] = {
   written: (appended, committed) => `记录：写入 ${appended} 条，提交 ${committed} 条。`,
 };
 
-export const texts: Messages = {
+export const messages: Messages = {
   full,
   table,
   decides:

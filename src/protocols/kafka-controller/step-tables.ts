@@ -12,22 +12,22 @@ import type { Messages } from "./messages.en.ts";
 import { messagesOf } from "./translations.ts";
 import { controllerPath } from "./znodes.ts";
 
-type Words = Messages["table"];
+type TableMessages = Messages["table"];
 
 /** With more partitions than this, the table is cut to `shortenedRowCount` rows. */
 const maxRows = 12;
 const shortenedRowCount = 6;
 
 export function stepTables(part: Section<TracedEvent>, trace: KafkaTrace, language: Language, signs: Symbols): Block[] {
-  const words = messagesOf(language).table;
+  const messages = messagesOf(language).table;
   const view = viewOf(trace);
   return [
-    ...endedLines(view, part, words),
-    ...raceBlocks(view, part, words),
-    ...watchLine(view, part, words),
-    ...fencedLines(view, part, words),
-    ...partitionBlocks(trace, part, words, signs),
-    ...recordLines(trace, part, words),
+    ...endedLines(view, part, messages),
+    ...raceBlocks(view, part, messages),
+    ...watchLine(view, part, messages),
+    ...fencedLines(view, part, messages),
+    ...partitionBlocks(trace, part, messages, signs),
+    ...recordLines(trace, part, messages),
   ];
 }
 
@@ -37,7 +37,7 @@ function line(text: string, tone?: "bad"): Block {
 
 const cell = (text: string): Cell => [{ text }];
 
-function endedLines(view: KafkaView, part: Range, words: Words): Block[] {
+function endedLines(view: KafkaView, part: Range, messages: TableMessages): Block[] {
   const start = view.trace.events[part.from]?.t ?? 0;
   return view.ofType("session", part).flatMap(({ event }) => {
     if (event.change !== "expired" && event.change !== "closed") return [];
@@ -47,11 +47,11 @@ function endedLines(view: KafkaView, part: Range, words: Words): Block[] {
         ({ event: znode }) =>
           znode.path === controllerPath && znode.change === "deleted" && znode.session === event.session,
       );
-    return [line(words.ended(event.sid, event.t - start, controller))];
+    return [line(messages.ended(event.sid, event.t - start, controller))];
   });
 }
 
-function raceBlocks(view: KafkaView, part: Range, words: Words): Block[] {
+function raceBlocks(view: KafkaView, part: Range, messages: TableMessages): Block[] {
   const start = view.trace.events[part.from]?.t ?? 0;
   const controllerEvents = view.ofType("controller", part).map(({ event }) => event);
   const attempts = controllerEvents.flatMap((event, at) => {
@@ -61,38 +61,38 @@ function raceBlocks(view: KafkaView, part: Range, words: Words): Block[] {
       .find(({ sid, change }) => sid === event.sid && (change === "elected" || change === "lost-race"));
     const { sid, t } = event;
     return [
-      { t, won: answer?.change === "elected", cells: [`S${sid}`, `${t - start} ms`, outcomeText(answer, words)] },
+      { t, won: answer?.change === "elected", cells: [`S${sid}`, `${t - start} ms`, outcomeText(answer, messages)] },
     ];
   });
   if (attempts.length === 0) return [];
   // Within one millisecond, list the winner first, because ZooKeeper received its request first.
   const rows = attempts.sort((a, b) => a.t - b.t || Number(b.won) - Number(a.won)).map(({ cells }) => cells.map(cell));
   return [
-    { kind: "subheading", text: words.raceTitle },
-    { kind: "table", table: { head: words.race, rows, flexible: undefined } },
+    { kind: "subheading", text: messages.raceTitle },
+    { kind: "table", table: { head: messages.race, rows, flexible: undefined } },
   ];
 }
 
-function outcomeText(answer: EventOf<"controller"> | undefined, words: Words): string {
-  if (answer?.change === "elected" && answer.epoch !== null) return words.won(answer.epoch);
-  return answer?.change === "lost-race" ? words.late(answer.winner ?? null) : words.cut;
+function outcomeText(answer: EventOf<"controller"> | undefined, messages: TableMessages): string {
+  if (answer?.change === "elected" && answer.epoch !== null) return messages.won(answer.epoch);
+  return answer?.change === "lost-race" ? messages.late(answer.winner ?? null) : messages.cut;
 }
 
-function watchLine(view: KafkaView, part: Range, words: Words): Block[] {
+function watchLine(view: KafkaView, part: Range, messages: TableMessages): Block[] {
   const watches = view.ofType("watch", part).map(({ event }) => event);
   const fired = watches.filter(({ change, path }) => change === "fired" && path === controllerPath);
   if (fired.length === 0) return [];
   const count = (change: string) => fired.filter(({ event }) => event === change).length;
   const elected = view.ofType("controller", part).at(-1)?.event.change === "elected";
-  return [line(words.watches(count("deleted"), count("created"), watches.at(-1)?.held ?? 0, elected))];
+  return [line(messages.watches(count("deleted"), count("created"), watches.at(-1)?.held ?? 0, elected))];
 }
 
-function fencedLines(view: KafkaView, part: Range, words: Words): Block[] {
+function fencedLines(view: KafkaView, part: Range, messages: TableMessages): Block[] {
   const refused = view.ofType("fenced", part).map(({ event }) => event);
   return groupByKey(refused, ({ from, epoch, current }) => [from, epoch, current]).map((group) => {
     const [{ from, epoch, current }] = group;
     const by = sidsOf(group);
-    return line(words.fenced(from, epoch, by, current));
+    return line(messages.fenced(from, epoch, by, current));
   });
 }
 
@@ -105,20 +105,20 @@ interface Row {
   readonly why: readonly string[];
 }
 
-function rowsOf(trace: KafkaTrace, part: Section<TracedEvent>, words: Words): Row[] {
+function rowsOf(trace: KafkaTrace, part: Section<TracedEvent>, messages: TableMessages): Row[] {
   const rows = new Map<string, Row>();
   trace.events.slice(0, part.to).forEach((event, at) => {
     const isInStep = at >= part.from;
     if (event.type === "partitions") {
       for (const initial of event.partitions) rows.set(initial.partition, initialRow(initial));
     } else if (event.type === "partition") {
-      const row = withNewLeader(isInStep ? rows.get(event.partition) : undefined, event, words);
+      const row = withNewLeader(isInStep ? rows.get(event.partition) : undefined, event, messages);
       rows.set(event.partition, isInStep ? row : { ...row, why: [] });
     } else if (event.type === "isr") {
       const row = rows.get(event.partition);
-      if (row) rows.set(event.partition, isInStep ? withNewIsr(row, event, words) : { ...row, isrs: [event.isr] });
+      if (row) rows.set(event.partition, isInStep ? withNewIsr(row, event, messages) : { ...row, isrs: [event.isr] });
     } else if (event.type === "kept" && isInStep) {
-      markKept(rows, event, words);
+      markKept(rows, event, messages);
     }
   });
   return [...rows.values()];
@@ -128,23 +128,23 @@ function initialRow({ partition, replicas, isr, leader }: EventOf<"partitions">[
   return { partition, replicas, isrs: [isr], leaders: [leader], why: [] };
 }
 
-function markKept(rows: Map<string, Row>, { partitions, selector }: EventOf<"kept">, words: Words): void {
-  const why = [words.by(selector, words.keeps)];
+function markKept(rows: Map<string, Row>, { partitions, selector }: EventOf<"kept">, messages: TableMessages): void {
+  const why = [messages.by(selector, messages.keeps)];
   for (const name of partitions) {
     const row = rows.get(name);
     if (row?.why.length === 0 && row.leaders.at(-1) !== null) rows.set(name, { ...row, why });
   }
 }
 
-function withNewLeader(row: Row | undefined, event: EventOf<"partition">, words: Words): Row {
+function withNewLeader(row: Row | undefined, event: EventOf<"partition">, messages: TableMessages): Row {
   const { partition, replicas, isr, leader, selector, reason } = event;
   const { isrs = [], leaders = [], why = [] } = row ?? {};
-  const cause = selector === null ? words.why[reason] : words.by(selector, words.why[reason]);
+  const cause = selector === null ? messages.why[reason] : messages.by(selector, messages.why[reason]);
   return { partition, replicas, isrs: [...isrs, isr], leaders: [...leaders, leader], why: [...why, cause] };
 }
 
-function withNewIsr(row: Row, { isr, isrWas }: EventOf<"isr">, words: Words): Row {
-  const cause = isr.length > isrWas.length ? words.caughtUp : words.lagged;
+function withNewIsr(row: Row, { isr, isrWas }: EventOf<"isr">, messages: TableMessages): Row {
+  const cause = isr.length > isrWas.length ? messages.caughtUp : messages.lagged;
   return { ...row, isrs: [...row.isrs, isr], why: [...row.why, cause] };
 }
 
@@ -158,28 +158,33 @@ function changesText<V>(values: readonly V[], text: (value: V) => string, arrow:
   return shown.join(` ${arrow} `);
 }
 
-function partitionBlocks(trace: KafkaTrace, part: Section<TracedEvent>, words: Words, { arrow }: Symbols): Block[] {
-  const rows = rowsOf(trace, part, words);
+function partitionBlocks(
+  trace: KafkaTrace,
+  part: Section<TracedEvent>,
+  messages: TableMessages,
+  { arrow }: Symbols,
+): Block[] {
+  const rows = rowsOf(trace, part, messages);
   if (rows.every(({ why }) => why.length === 0) && part.from > 1) return [];
   const shown = rows.length <= maxRows ? rows : rows.slice(0, shortenedRowCount);
   const list = (sids: readonly number[]) => sids.map((sid) => `S${sid}`).join(",");
-  const named = (sid: number | null) => (sid === null ? words.nobody : `S${sid}`);
+  const named = (sid: number | null) => (sid === null ? messages.nobody : `S${sid}`);
   const cells = shown.map(({ partition, replicas, isrs, leaders, why }): Cell[] => [
     cell(sanitize(partition)),
     cell(list(replicas)),
     cell(changesText(isrs, list, arrow)),
     cell(changesText(leaders, named, arrow)),
-    cell(words.reasons(why.filter((one, at) => one !== why[at - 1]))),
+    cell(messages.reasons(why.filter((one, at) => one !== why[at - 1]))),
   ]);
   const blocks: Block[] = [
-    { kind: "subheading", text: words.partitionsTitle },
-    { kind: "table", table: { head: words.partitions, rows: cells, flexible: 4 } },
+    { kind: "subheading", text: messages.partitionsTitle },
+    { kind: "table", table: { head: messages.partitions, rows: cells, flexible: 4 } },
   ];
   if (rows.length > shown.length) {
-    blocks.push(line(words.more(rows.length - shown.length)), countsTable(rows, words));
+    blocks.push(line(messages.more(rows.length - shown.length)), countsTable(rows, messages));
   }
   const offline = rows.filter(({ leaders }) => leaders.at(-1) === null).map(({ partition }) => sanitize(partition));
-  if (offline.length > 0) blocks.push(line(words.offline(fewNames(offline)), "bad"));
+  if (offline.length > 0) blocks.push(line(messages.offline(fewNames(offline)), "bad"));
   return blocks;
 }
 
@@ -189,30 +194,30 @@ function fewNames(names: readonly string[]): string {
     : `${names.slice(0, shortenedRowCount).join(", ")} … (${names.length})`;
 }
 
-function countsTable(rows: readonly Row[], words: Words): Block {
+function countsTable(rows: readonly Row[], messages: TableMessages): Block {
   const led = ({ leaders }: Row) => leaders[0] ?? null;
   const leads = ({ leaders }: Row) => leaders.at(-1) ?? null;
   const all = [...new Set(rows.flatMap((row) => [led(row), leads(row)]))].sort(
     (a, b) => (a ?? Number.POSITIVE_INFINITY) - (b ?? Number.POSITIVE_INFINITY),
   );
   const cells = all.map((sid): Cell[] => [
-    cell(sid === null ? words.nobody : `S${sid}`),
+    cell(sid === null ? messages.nobody : `S${sid}`),
     cell(String(rows.filter((row) => led(row) === sid).length)),
     cell(String(rows.filter((row) => leads(row) === sid).length)),
   ]);
-  return { kind: "table", table: { head: words.counts, rows: cells, flexible: undefined } };
+  return { kind: "table", table: { head: messages.counts, rows: cells, flexible: undefined } };
 }
 
-function recordLines(trace: KafkaTrace, part: Section<TracedEvent>, words: Words): Block[] {
+function recordLines(trace: KafkaTrace, part: Section<TracedEvent>, messages: TableMessages): Block[] {
   const records = viewOf(trace).ofType("records", part);
   const { appended, committed: done } = findWrittenRecords(records);
-  const blocks = appended.length > 0 ? [line(words.written(countRecords(appended), countRecords(done)))] : [];
+  const blocks = appended.length > 0 ? [line(messages.written(countRecords(appended), countRecords(done)))] : [];
   const stepChanges = leaderChanges(trace.events).filter(
     (own) => own.line >= lineOf(part.from) && own.line < lineOf(part.to),
   );
   const committed = sumOf(stepChanges, ({ committedLost }) => committedLost);
   const lost = sumOf(stepChanges, (own) => own.lost);
   const kept = sumOf(stepChanges, (own) => own.kept);
-  if (committed > 0) return [...blocks, line(words.lost(committed, lost), "bad")];
-  return kept + lost > 0 ? [...blocks, line(words.uncommitted(kept, lost))] : blocks;
+  if (committed > 0) return [...blocks, line(messages.lost(committed, lost), "bad")];
+  return kept + lost > 0 ? [...blocks, line(messages.uncommitted(kept, lost))] : blocks;
 }

@@ -23,11 +23,11 @@ import {
 } from "./run.ts";
 import { messagesOf } from "./translations.ts";
 
-type Texts = Messages["electionTable"];
+type TableMessages = Messages["electionTable"];
 
 export function renderRaftElectionTable(trace: RaftTrace, options: ElectionTableOptions): Block[] {
   const { language, signs } = options;
-  const words = messagesOf(language).electionTable;
+  const messages = messagesOf(language).electionTable;
   const run = analyzeRun(trace);
   const view = viewOf(trace);
   const before = initialMembers(trace);
@@ -42,35 +42,35 @@ export function renderRaftElectionTable(trace: RaftTrace, options: ElectionTable
   return renderProtocolElectionTable(trace, options, {
     leaderTitle: defaultLeaderTitle(language),
     above: [
-      words.needed(run.voters.length, run.majority, firstTerm),
-      words.rule,
-      ...(usesPreVote ? [words.preVote] : []),
+      messages.needed(run.voters.length, run.majority, firstTerm),
+      messages.rule,
+      ...(usesPreVote ? [messages.preVote] : []),
       // A slide has no room for a third rule.
-      ...(optionsIn(trace.header).checkQuorum && !options.isSlide ? [words.checkQuorum] : []),
+      ...(optionsIn(trace.header).checkQuorum && !options.isSlide ? [messages.checkQuorum] : []),
     ],
-    counts: words.votes,
+    counts: messages.votes,
     cell(sid, status, index) {
       const { state, term = before.get(sid)?.term ?? 0 } = status;
-      if (state === "LEADING") return { text: words.leads(term), tone: "leads" };
-      if (state === "LOOKING") return { text: asking.of(sid, index)?.pre ? words.asks : words.stands };
-      return status.isCutOff || reachesLeader(status, index) ? undefined : { text: words.waits };
+      if (state === "LEADING") return { text: messages.leads(term), tone: "leads" };
+      if (state === "LOOKING") return { text: asking.of(sid, index)?.pre ? messages.asks : messages.stands };
+      return status.isCutOff || reachesLeader(status, index) ? undefined : { text: messages.waits };
     },
     rows({ from }) {
       const step = run.steps.find((one) => one.from === from);
-      const context = { run, words, check: signs.check };
+      const context = { run, messages, check: signs.check };
       return step ? periodsOf(step, run).flatMap((period) => buildTermRows(period, step, context)) : [];
     },
     below(segments) {
       const shown = new Set(segments.map(({ number }) => number));
       const parts = explain(trace).parts.filter((_, at) => shown.has(at + 1));
-      return renderReasons(parts, words.reasons);
+      return renderReasons(parts, messages.reasons);
     },
   });
 }
 
 interface Context {
   readonly run: RaftRun;
-  readonly words: Texts;
+  readonly messages: TableMessages;
   readonly check: string;
 }
 
@@ -98,28 +98,28 @@ function isWon({ candidacies }: Round): boolean {
   return candidacies.some(({ won }) => won);
 }
 
-function labelOf(rounds: readonly Round[], words: Texts): string {
+function labelOf(rounds: readonly Round[], messages: TableMessages): string {
   const terms = rounds.map(({ term }) => term);
   const first = minOf(terms);
   const last = maxOf(terms);
-  return rounds.every(({ pre }) => pre) ? words.before(last) : words.terms(first, last);
+  return rounds.every(({ pre }) => pre) ? messages.before(last) : messages.terms(first, last);
 }
 
 /** Rounds with the same key can share a row. */
-function rowKeyOf(round: Round, { run, words }: Context): string {
-  const { cells, most, wins } = answersOf([round], run, words);
+function rowKeyOf(round: Round, { run, messages }: Context): string {
+  const { cells, most, wins } = answersOf([round], run, messages);
   const sorted = [...cells].sort(([a], [b]) => a - b).map(([sid, { text }]) => `${sid} ${text}`);
   return `${sorted.join()} ${most} ${wins}`;
 }
 
-function rowOf(rounds: readonly Round[], step: Step, { run, words, check }: Context): ProtocolRow {
-  const { cells, most, wins } = answersOf(rounds, run, words);
+function rowOf(rounds: readonly Round[], step: Step, { run, messages, check }: Context): ProtocolRow {
+  const { cells, most, wins } = answersOf(rounds, run, messages);
   const first = rounds[0]?.candidacies[0];
   return {
     index: (first ? timeoutLineOf(first, step) : 2) - 2,
-    label: labelOf(rounds, words),
+    label: labelOf(rounds, messages),
     cells,
-    count: words.count(most, run.voters.length, wins ? check : undefined),
+    count: messages.count(most, run.voters.length, wins ? check : undefined),
     decides: wins,
   };
 }
@@ -129,11 +129,11 @@ function timeoutLineOf({ event, line }: Candidacy, { events }: Step): number {
   return state?.event.t === event.t ? state.line : line;
 }
 
-function answersOf(rounds: readonly Round[], { majority }: RaftRun, words: Texts) {
+function answersOf(rounds: readonly Round[], { majority }: RaftRun, messages: TableMessages) {
   const candidacies = rounds.flatMap((round) => round.candidacies);
   const cells = new Map<number, ElectionTableCell>();
-  for (const candidacy of candidacies) addAnswerCells(candidacy, cells, words);
-  for (const { event } of candidacies) cells.set(event.sid, { text: event.pre ? words.asks : words.stands });
+  for (const candidacy of candidacies) addAnswerCells(candidacy, cells, messages);
+  for (const { event } of candidacies) cells.set(event.sid, { text: event.pre ? messages.asks : messages.stands });
   const maxVotes = maxOf(candidacies.map((one) => votesOf(one).length));
   return {
     cells,
@@ -143,9 +143,14 @@ function answersOf(rounds: readonly Round[], { majority }: RaftRun, words: Texts
 }
 
 /** A refusal never overwrites a granted vote. */
-function addAnswerCells({ event, ballots }: Candidacy, cells: Map<number, ElectionTableCell>, words: Texts): void {
+function addAnswerCells(
+  { event, ballots }: Candidacy,
+  cells: Map<number, ElectionTableCell>,
+  messages: TableMessages,
+): void {
   for (const { event: ballot } of ballots) {
-    if (ballot.granted) cells.set(ballot.sid, { text: event.pre ? words.would : words.votesFor(event.sid) });
-    else if (!cells.has(ballot.sid)) cells.set(ballot.sid, { text: ballot.ignored ? words.ignores : words.refuses });
+    if (ballot.granted) cells.set(ballot.sid, { text: event.pre ? messages.would : messages.votesFor(event.sid) });
+    else if (!cells.has(ballot.sid))
+      cells.set(ballot.sid, { text: ballot.ignored ? messages.ignores : messages.refuses });
   }
 }

@@ -97,10 +97,10 @@ function labelMessage({ kind, content = {} }: MessageEvent): ArrowLabel | undefi
 }
 
 const shortExplanation: NonNullable<Presenter<TimedRaftEvent, RaftFact>["short"]> = {
-  words: (language) => messagesOf(language).short,
+  messages: (language) => messagesOf(language).short,
   others(trace, language): ServerGroupFact[] {
-    const { short: words, words: inFull } = messagesOf(language);
-    const say = { ...inFull, ...words } as FactMessages<RaftFact>;
+    const { short, facts: inFull } = messagesOf(language);
+    const say = { ...inFull, ...short } as FactMessages<RaftFact>;
     const reasons = explainLosses(trace, analyzeRun(trace)).map(({ label, fact }) => {
       return { sid: Number(label), text: say[fact.kind](fact as never) };
     });
@@ -115,7 +115,7 @@ export const presenter: Presenter<TimedRaftEvent, RaftFact> = {
   electionTable: renderRaftElectionTable,
   labelMessage,
   explain,
-  words: (language) => messagesOf(language).words,
+  messages: (language) => messagesOf(language).facts,
   short: shortExplanation,
   summary: summarize,
   leaderTitle: defaultLeaderTitle,

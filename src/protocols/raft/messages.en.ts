@@ -1,7 +1,7 @@
-import { texts as shared } from "../../messages/election-table.en.ts";
+import { messages as shared } from "../../messages/election-table.en.ts";
 import { plural, pluralForm, sentence, shortServers } from "../../messages/grammar.en.ts";
 import { describeStepWithSides } from "../../messages/scenario-steps.ts";
-import { texts as steps } from "../../messages/vote-tables.en.ts";
+import { messages as steps } from "../../messages/vote-tables.en.ts";
 import type { FactMessages, ShortFactMessages } from "../presenter.ts";
 import type { RaftFact } from "./explain.ts";
 import type { End } from "./log.ts";
@@ -119,7 +119,7 @@ function logComparison(leader: number, votes: readonly number[]): string {
   return `${shortServers(others)} could vote for S${leader}, because S${leader}'s log was at least as new as ${pluralForm(others, `S${others[0]}'s`, "theirs")}.`;
 }
 
-const words: FactMessages<RaftFact> = {
+const facts: FactMessages<RaftFact> = {
   leads: ({ leader, term, votes, of: total, ms, first, behind, split }) => {
     const timeout = `S${leader} ${first ? "was the first server to ask for votes. It did so" : "asked for votes"} when its election timeout expired, ${ms} ms into the step.`;
     const before =
@@ -448,6 +448,6 @@ const short: ShortFactMessages<RaftFact> = {
   "left-out": () => undefined,
 };
 
-export const texts = { electionTable, decides, short, tables, words };
+export const messages = { electionTable, decides, short, tables, facts };
 
-export type Messages = typeof texts;
+export type Messages = typeof messages;

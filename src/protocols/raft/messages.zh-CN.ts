@@ -1,7 +1,7 @@
-import { texts as shared } from "../../messages/election-table.zh-CN.ts";
+import { messages as shared } from "../../messages/election-table.zh-CN.ts";
 import { servers } from "../../messages/grammar.zh-CN.ts";
 import { describeStepWithSides } from "../../messages/scenario-steps.ts";
-import { texts as steps } from "../../messages/vote-tables.zh-CN.ts";
+import { messages as steps } from "../../messages/vote-tables.zh-CN.ts";
 import type { FactMessages, ShortFactMessages } from "../presenter.ts";
 import type { RaftFact } from "./explain.ts";
 import type { End } from "./log.ts";
@@ -88,7 +88,7 @@ function refusal(answer: Answer): string {
   }
 }
 
-const words: FactMessages<RaftFact> = {
+const facts: FactMessages<RaftFact> = {
   leads: ({ leader, term, votes, of, ms, first, behind, split }) => {
     const others = votes.filter((sid) => sid !== leader);
     const good = others.length > 0 ? `日志不比 ${servers(others)} 的旧` : "有投票权的只有它一台";
@@ -347,4 +347,4 @@ const short: ShortFactMessages<RaftFact> = {
   "left-out": () => undefined,
 };
 
-export const texts: Messages = { electionTable, decides, short, tables, words };
+export const messages: Messages = { electionTable, decides, short, tables, facts };

@@ -30,13 +30,13 @@ import {
 import { messagesOf } from "./translations.ts";
 import { buildLateWinFacts, findLateRequests } from "./vote-facts.ts";
 
-type Texts = Messages["tables"];
+type TableMessages = Messages["tables"];
 
 interface Context {
   readonly step: Step;
   readonly run: RaftRun;
-  readonly texts: Texts;
-  readonly words: Messages["words"];
+  readonly messages: TableMessages;
+  readonly factMessages: Messages["facts"];
   readonly signs: Symbols;
 }
 
@@ -46,14 +46,14 @@ export function renderSection(
   language: Language,
   signs: Symbols,
 ): Block[] {
-  const { tables, words } = messagesOf(language);
+  const { tables, facts: factMessages } = messagesOf(language);
   const run = analyzeRun(trace);
   const step = run.steps.find((one) => one.from === from);
-  return step ? stepBlocks({ step, run, texts: tables, words, signs }) : [];
+  return step ? stepBlocks({ step, run, messages: tables, factMessages, signs }) : [];
 }
 
 function stepBlocks(context: Context): Block[] {
-  const { step, run, texts } = context;
+  const { step, run, messages } = context;
   const rounds = (list: readonly Round[]): PositionedBlocks[] =>
     list.map((round) => ({ line: round.candidacies[0]?.line ?? 0, blocks: roundBlocks(round, context) }));
   const positioned = [
@@ -68,7 +68,7 @@ function stepBlocks(context: Context): Block[] {
   ];
   positioned.sort((a, b) => a.line - b.line);
   const first = run.steps.find((one) => one.candidacies.length > 0 || changedLogs(one).length > 0);
-  const legend: Block[] = step === first ? [{ kind: "line", text: texts.legend, tone: "quiet" }] : [];
+  const legend: Block[] = step === first ? [{ kind: "line", text: messages.legend, tone: "quiet" }] : [];
   return [
     ...legend,
     ...positioned.flatMap(({ blocks }) => blocks),
@@ -84,9 +84,9 @@ interface PositionedBlocks {
 }
 
 function roundBlocks(round: Round, context: Context): Block[] {
-  const { texts } = context;
-  const { columns } = texts;
-  const text = round.pre ? texts.before(round.term) : texts.term(round.term);
+  const { messages } = context;
+  const { columns } = messages;
+  const text = round.pre ? messages.before(round.term) : messages.term(round.term);
   const table: Table = {
     head: [columns.candidate, columns.log, columns.answers, columns.votes],
     rows: round.candidacies.map((candidacy) => candidacyRow(candidacy, context)),
@@ -98,80 +98,90 @@ function roundBlocks(round: Round, context: Context): Block[] {
   ];
 }
 
-function noteOf({ candidacies }: Round, { step, texts }: Context): string {
+function noteOf({ candidacies }: Round, { step, messages }: Context): string {
   const [first] = candidacies;
   if (!first) return "";
   const { sid, t, cause } = first.event;
-  if (cause === "pre-vote") return texts.encouraged(sid);
+  if (cause === "pre-vote") return messages.encouraged(sid);
   const ms = t - step.t;
-  return step.candidacies[0] === first ? texts.firstTimeout(sid, ms) : texts.timeout(sid, ms);
+  return step.candidacies[0] === first ? messages.firstTimeout(sid, ms) : messages.timeout(sid, ms);
 }
 
 function candidacyRow(candidacy: Candidacy, context: Context): Cell[] {
-  const { run, texts, signs } = context;
+  const { run, messages, signs } = context;
   const { event, end, ballots, won } = candidacy;
   const silent = silentVoters(candidacy, run);
-  const lines = answerLines(sortBySid(ballots), texts);
-  if (silent.length > 0) lines.push({ text: texts.said(serverCell(silent), texts.silent) });
+  const lines = answerLines(sortBySid(ballots), messages);
+  if (silent.length > 0) lines.push({ text: messages.said(serverCell(silent), messages.silent) });
   const votes = votesOf(candidacy);
-  const amount = `${serverCell(votes)} ${signs.arrow} ${texts.amount(votes.length, run.voters.length)}`;
+  const amount = `${serverCell(votes)} ${signs.arrow} ${messages.amount(votes.length, run.voters.length)}`;
   const winsPreVote = event.pre && votes.length >= run.majority;
   const voteCount: CellLine =
     won || winsPreVote
-      ? { text: `${amount} ${signs.check} ${won ? texts.leads : texts.majority}`, tone: "quorum" }
+      ? { text: `${amount} ${signs.check} ${won ? messages.leads : messages.majority}`, tone: "quorum" }
       : { text: amount };
   return [line(`S${event.sid}`), line(endText(end)), lines, [voteCount]];
 }
 
-function answerLines(ballots: readonly Occurrence<RaftEventOf<"ballot">>[], texts: Texts): CellLine[] {
-  const groups = groupBy(ballots, ({ event }) => answerText(event, false, texts));
+function answerLines(ballots: readonly Occurrence<RaftEventOf<"ballot">>[], messages: TableMessages): CellLine[] {
+  const groups = groupBy(ballots, ({ event }) => answerText(event, false, messages));
   return groups.map((group): CellLine => {
     const [{ event }] = group;
     const sids = [...new Set(group.map((ballot) => ballot.event.sid))];
-    const text = texts.said(serverCell(sids), answerText(event, sids.length > 1, texts));
+    const text = messages.said(serverCell(sids), answerText(event, sids.length > 1, messages));
     return { text, tone: event.granted ? "won" : "lost" };
   });
 }
 
-function answerText(ballot: RaftEventOf<"ballot">, isPlural: boolean, texts: Texts): string {
+function answerText(ballot: RaftEventOf<"ballot">, isPlural: boolean, messages: TableMessages): string {
   const { sid, why, pre, voterTerm, votedFor, leader, ignored } = ballot;
   const voterLogEnd = endText({ term: ballot.lastLogTerm, index: ballot.lastLogIndex });
   const candidateLogEnd = endText({ term: ballot.candidateLogTerm, index: ballot.candidateLogIndex });
   switch (why) {
     case "granted":
-      return texts.yes(pre);
+      return messages.yes(pre);
     case "log-behind":
-      return texts.logBehind(voterLogEnd, candidateLogEnd, isPlural);
+      return messages.logBehind(voterLogEnd, candidateLogEnd, isPlural);
     case "already-voted":
-      return votedFor === undefined || votedFor === sid ? texts.votedItself(isPlural) : texts.votedFor(votedFor);
+      return votedFor === undefined || votedFor === sid ? messages.votedItself(isPlural) : messages.votedFor(votedFor);
     case "older-term":
-      return texts.olderTerm(voterTerm, isPlural);
+      return messages.olderTerm(voterTerm, isPlural);
     case "leader-alive":
-      if (ignored) return texts.ignored(leader === sid ? undefined : leader, isPlural);
-      return leader === undefined || leader === sid ? texts.leadsItself(isPlural) : texts.leaderAlive(leader, isPlural);
+      if (ignored) return messages.ignored(leader === sid ? undefined : leader, isPlural);
+      return leader === undefined || leader === sid
+        ? messages.leadsItself(isPlural)
+        : messages.leaderAlive(leader, isPlural);
   }
 }
 
 function repeatedTermsBlock(
   { pre, first, last, candidates, unanswered }: RepeatedFailedTerms,
-  { words, run }: Context,
+  { factMessages, run }: Context,
 ): Block {
-  const text = words.likewise({ kind: "likewise", pre, first, last, candidates, unanswered, need: run.majority });
+  const text = factMessages.likewise({
+    kind: "likewise",
+    pre,
+    first,
+    last,
+    candidates,
+    unanswered,
+    need: run.majority,
+  });
   return { kind: "line", text };
 }
 
-function lateLines({ step, run, words }: Context): PositionedBlocks[] {
+function lateLines({ step, run, factMessages }: Context): PositionedBlocks[] {
   const sentences = [
-    ...findLateRequests(step).map(({ fact, lines }) => ({ text: words.late(fact), lines })),
-    ...buildLateWinFacts(step, run).map(({ fact, lines }) => ({ text: words["won-late"](fact), lines })),
+    ...findLateRequests(step).map(({ fact, lines }) => ({ text: factMessages.late(fact), lines })),
+    ...buildLateWinFacts(step, run).map(({ fact, lines }) => ({ text: factMessages["won-late"](fact), lines })),
   ];
   return sentences.map(({ text, lines }) => ({ line: lines[0] ?? 0, blocks: [{ kind: "line", text }] }));
 }
 
-function replicationBlocks({ step, texts, signs }: Context): Block[] {
+function replicationBlocks({ step, messages, signs }: Context): Block[] {
   const changed = changedLogs(step);
   if (changed.length === 0) return [];
-  const cells = ({ before, after }: Changed) => logCells(before, after, { texts, signs });
+  const cells = ({ before, after }: Changed) => logCells(before, after, { messages, signs });
   // In a large cluster, servers whose logs changed in the same way share a row.
   const groups =
     changed.length > condenseThreshold
@@ -181,10 +191,14 @@ function replicationBlocks({ step, texts, signs }: Context): Block[] {
     group.slice(0, 1).map((first) => [line(serverCell(group.map(({ sid }) => sid))), ...cells(first)]),
   );
   const [leader] = step.leaders;
-  const { logColumns: columns } = texts;
+  const { logColumns: columns } = messages;
   const head = [columns.server, columns.had, columns.discards, columns.appends, columns.has, columns.committed];
   return [
-    { kind: "subheading", text: texts.replication, ...(leader && { note: texts.under(leader.sid, leader.term) }) },
+    {
+      kind: "subheading",
+      text: messages.replication,
+      ...(leader && { note: messages.under(leader.sid, leader.term) }),
+    },
     { kind: "table", table: { head, rows, flexible: 3 } },
   ];
 }
@@ -207,9 +221,9 @@ function isChanged(before: Member, after: Member): boolean {
   return before.log !== after.log || before.commit !== after.commit;
 }
 
-function logCells(before: Member, now: Member, { texts, signs }: Pick<Context, "texts" | "signs">): Cell[] {
+function logCells(before: Member, now: Member, { messages, signs }: Pick<Context, "messages" | "signs">): Cell[] {
   const shared = commonPrefixLength(before.log, now.log);
-  const entries = (log: Log) => formatEntriesByTerm(log, shared, { texts, signs });
+  const entries = (log: Log) => formatEntriesByTerm(log, shared, { messages, signs });
   const committed = before.commit === now.commit ? String(now.commit) : `${before.commit} ${signs.arrow} ${now.commit}`;
   return [
     line(endText(endOf(before.log))),
@@ -221,33 +235,33 @@ function logCells(before: Member, now: Member, { texts, signs }: Pick<Context, "
 }
 
 /** One line per term, such as `9–10, term 2`. */
-function formatEntriesByTerm(log: Log, from: number, { texts, signs }: Pick<Context, "texts" | "signs">): Cell {
+function formatEntriesByTerm(log: Log, from: number, { messages, signs }: Pick<Context, "messages" | "signs">): Cell {
   let last = from;
   return entriesAfter(log, from).map(({ term, count }) => {
     const first = last + 1;
     last += count;
-    return { text: texts.entries(first === last ? String(first) : `${first}${signs.to}${last}`, term) };
+    return { text: messages.entries(first === last ? String(first) : `${first}${signs.to}${last}`, term) };
   });
 }
 
-function stepDownLines({ step, texts }: Context): PositionedBlocks[] {
+function stepDownLines({ step, messages }: Context): PositionedBlocks[] {
   return eventsOfType(step, "term").flatMap(({ event, line: at }) => {
     const led = step.events.some((other) => {
       const { event: state } = other;
       return state.type === "state" && state.sid === event.sid && state.from === "LEADING" && state.term === event.term;
     });
-    const text = texts.stepsDown(event.sid, event.was, event.term);
+    const text = messages.stepsDown(event.sid, event.was, event.term);
     return led ? [{ line: at, blocks: [{ kind: "line", text }] }] : [];
   });
 }
 
-function quorumLossLines({ step, texts }: Context): PositionedBlocks[] {
+function quorumLossLines({ step, messages }: Context): PositionedBlocks[] {
   return quorumLossesIn(step).map(({ event: { sid, term, t }, line: at }) => {
-    return { line: at, blocks: [{ kind: "line", text: texts.losesQuorum(sid, term, t - step.t) }] };
+    return { line: at, blocks: [{ kind: "line", text: messages.losesQuorum(sid, term, t - step.t) }] };
   });
 }
 
-function endBlocks({ step, run, texts }: Context): Block[] {
+function endBlocks({ step, run, messages }: Context): Block[] {
   const sentences: string[] = [];
   const [leader, ...stale] = step.leaders;
   const up = votersUpAfter(step, run);
@@ -256,11 +270,11 @@ function endBlocks({ step, run, texts }: Context): Block[] {
   if (leader && leading === leader.sid) {
     const follows = up.filter((sid) => sid !== leader.sid && step.after.get(sid)?.term === leader.term);
     const followers = follows.filter((sid) => step.after.get(sid)?.state === "FOLLOWING");
-    sentences.push(texts.nowLeads(leader.sid, leader.term, followers));
-    sentences.push(...stale.map(({ sid, term }) => texts.believes(sid, term)));
+    sentences.push(messages.nowLeads(leader.sid, leader.term, followers));
+    sentences.push(...stale.map(({ sid, term }) => messages.believes(sid, term)));
   } else {
-    sentences.push(texts.nobody(up.length, run.voters.length, run.majority));
-    sentences.push(...step.leaders.map(({ sid, term }) => texts.believes(sid, term)));
+    sentences.push(messages.nobody(up.length, run.voters.length, run.majority));
+    sentences.push(...step.leaders.map(({ sid, term }) => messages.believes(sid, term)));
   }
   return sentences.map((text): Block => ({ kind: "line", text }));
 }

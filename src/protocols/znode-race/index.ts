@@ -31,9 +31,9 @@ export const znodeRace = defineProtocolModule(protocol, {
   electionTable,
   labelMessage: (message) => labelZnodeMessage(message, leaderPath(1)),
   explain,
-  words: (language) => messagesOf(language).full,
+  messages: (language) => messagesOf(language).full,
   short: {
-    words: (language) => messagesOf(language).short,
+    messages: (language) => messagesOf(language).short,
     others(trace, language) {
       const { whyNot, absent } = messagesOf(language);
       const race = lastRace(trace);

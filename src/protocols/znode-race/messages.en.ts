@@ -107,7 +107,7 @@ const short: ShortFactMessages<RaceFact> = {
   kafka: () => undefined,
 };
 
-export const texts = {
+export const messages = {
   full,
   short,
   absent: shortSessions.away,
@@ -168,4 +168,4 @@ export const texts = {
   },
 };
 
-export type Messages = typeof texts;
+export type Messages = typeof messages;

@@ -90,7 +90,7 @@ const short: Messages["short"] = {
   kafka: () => undefined,
 };
 
-export const texts: Messages = {
+export const messages: Messages = {
   full,
   short,
   absent: shortSessions.away,

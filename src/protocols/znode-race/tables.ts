@@ -27,7 +27,7 @@ function isShownInFooter(fact: RaceFact): boolean {
 
 export function electionTable(trace: RaceTrace, options: ElectionTableOptions): Block[] {
   const { language } = options;
-  const words = znodeMessagesOf(language);
+  const messages = znodeMessagesOf(language);
   const view = viewOf(trace);
   const path = leaderPath(1);
   const before = trace.header.cluster.leader ?? null;
@@ -35,13 +35,18 @@ export function electionTable(trace: RaceTrace, options: ElectionTableOptions): 
     leaderTitle: defaultLeaderTitle(language),
     above: messagesOf(language).above(partitionsOf(trace)),
     extraColumn: {
-      head: words.service,
-      cell: (index) => ({ text: words.znodeOf(ownerAt(view, path, before, index)) }),
+      head: messages.service,
+      cell: (index) => ({ text: messages.znodeOf(ownerAt(view, path, before, index)) }),
     },
     cell: (sid, { state }, index) =>
-      runningCell(view, { sid, state, index }, { leads: words.leads, follows: { text: words.watches } }, words),
-    elected: words.leadsNow,
-    rows: (segment) => buildZnodeRows(view, segment, path, words),
+      runningCell(
+        view,
+        { sid, state, index },
+        { leads: messages.leads, follows: { text: messages.watches } },
+        messages,
+      ),
+    elected: messages.leadsNow,
+    rows: (segment) => buildZnodeRows(view, segment, path, messages),
     below: (segments) => renderFooterSentences(explain(trace), messagesOf(language).short, isShownInFooter, segments),
   });
 }
@@ -63,24 +68,24 @@ export function stepTables(
   signs: Symbols,
 ): Block[] {
   const { events } = part;
-  const words = messagesOf(language).table;
+  const messages = messagesOf(language).table;
   const lines = linesOf(events);
-  if (lines.length === 0) return [{ kind: "line", text: words.nothing, tone: "quiet" }];
+  if (lines.length === 0) return [{ kind: "line", text: messages.nothing, tone: "quiet" }];
   const partitions = partitionsOf(trace);
   const start = events[0]?.t ?? 0;
   const rows = lines.map(({ t, sids, row }) => [
     cell(`${t - start} ms`),
     cell(sids.length === 0 ? "ZooKeeper" : serverCell(sids)),
-    cell(words.row(row)),
+    cell(messages.row(row)),
   ]);
   const statistics = collectStepStatistics(part);
   const blocks: Block[] = [];
-  if (partitions > 1) blocks.push({ kind: "subheading", text: words.firstPartition(leaderPath(1)) });
-  blocks.push({ kind: "table", table: { head: words.head, rows, flexible: 1 } });
+  if (partitions > 1) blocks.push({ kind: "subheading", text: messages.firstPartition(leaderPath(1)) });
+  blocks.push({ kind: "table", table: { head: messages.head, rows, flexible: 1 } });
   const numbers = numberRows(statistics, partitions, language, signs);
   if (statistics.tried + statistics.fired === 0) return blocks;
-  if (partitions > 1) blocks.push({ kind: "subheading", text: words.allPartitions(partitions) });
-  blocks.push({ kind: "table", table: { head: words.numbersHead, rows: numbers, flexible: 1 } });
+  if (partitions > 1) blocks.push({ kind: "subheading", text: messages.allPartitions(partitions) });
+  blocks.push({ kind: "table", table: { head: messages.numbersHead, rows: numbers, flexible: 1 } });
   return blocks;
 }
 

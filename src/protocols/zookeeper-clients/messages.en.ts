@@ -1,8 +1,8 @@
-import { type ElectionTableMessages, texts as electionTable } from "../../messages/election-table.en.ts";
+import { type ElectionTableMessages, messages as electionTable } from "../../messages/election-table.en.ts";
 import { formatThousands } from "../../messages/format-numbers.ts";
 import { orderedLabel } from "../../messages/format-server-lists.ts";
 import { pluralForm, sentence, servers } from "../../messages/grammar.en.ts";
-import { texts as tables } from "../../messages/vote-tables.en.ts";
+import { messages as tables } from "../../messages/vote-tables.en.ts";
 import type { StepAction } from "../../trace/format/events.ts";
 import { parseStep } from "../../trace/parse-step.ts";
 import type { FactMessages, ShortFactMessages } from "../presenter.ts";
@@ -51,9 +51,9 @@ export interface SessionShortMessages {
 }
 
 /** Returns undefined if the step does not split the network. */
-export function describePartition(action: StepAction, words: ElectionTableMessages): string | undefined {
+export function describePartition(action: StepAction, messages: ElectionTableMessages): string | undefined {
   const { partition } = parseStep(action);
-  return partition && words.sides(partition);
+  return partition && messages.sides(partition);
 }
 
 export const shortSessions: SessionShortMessages = {
@@ -92,7 +92,7 @@ export const shortSessions: SessionShortMessages = {
     ],
 };
 
-export const texts = {
+export const messages = {
   // Cells of the servers.
   woken: "woken",
   creates: "creates",
@@ -125,4 +125,4 @@ export const texts = {
   oldMessages: (sid: number) => `S${sid}'s old messages`,
 };
 
-export type ZnodeElectionTableMessages = typeof texts;
+export type ZnodeElectionTableMessages = typeof messages;

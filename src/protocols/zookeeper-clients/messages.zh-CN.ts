@@ -1,8 +1,8 @@
-import { texts as electionTable } from "../../messages/election-table.zh-CN.ts";
+import { messages as electionTable } from "../../messages/election-table.zh-CN.ts";
 import { formatThousands } from "../../messages/format-numbers.ts";
 import { orderedLabel } from "../../messages/format-server-lists.ts";
 import { servers } from "../../messages/grammar.zh-CN.ts";
-import { texts as tables } from "../../messages/vote-tables.zh-CN.ts";
+import { messages as tables } from "../../messages/vote-tables.zh-CN.ts";
 import type { FactMessages } from "../presenter.ts";
 import type { SessionFact } from "./explain.ts";
 import { describePartition, type SessionShortMessages, type ZnodeElectionTableMessages } from "./messages.en.ts";
@@ -71,7 +71,7 @@ export const shortSessions: SessionShortMessages = {
     ({ off: "未启动", down: "已宕机", stopped: "已停止", paused: "暂停中", "cut-off": "与 ZooKeeper 断开" })[absence],
 };
 
-export const texts: ZnodeElectionTableMessages = {
+export const messages: ZnodeElectionTableMessages = {
   woken: "被唤醒",
   creates: "创建",
   late: "晚了",

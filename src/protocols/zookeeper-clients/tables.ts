@@ -16,12 +16,12 @@ export function runningCell<E extends AnyEvent>(
   view: TraceView<E>,
   { sid, state, index }: { readonly sid: number; readonly state: ServerState; readonly index: number },
   roleCells: { readonly leads: string; readonly follows: ElectionTableCell },
-  words: ZnodeElectionTableMessages,
+  messages: ZnodeElectionTableMessages,
 ): ElectionTableCell | undefined {
   if (state === "LEADING") return { text: roleCells.leads, tone: "leads" };
-  if (absenceOf(view, sid, index) === "cut-off") return { text: words.cutOff, tone: "gone" };
+  if (absenceOf(view, sid, index) === "cut-off") return { text: messages.cutOff, tone: "gone" };
   if (state === "FOLLOWING") return roleCells.follows;
-  return state === "LOOKING" ? { text: words.waits } : undefined;
+  return state === "LOOKING" ? { text: messages.waits } : undefined;
 }
 
 type ServiceEventOf<T extends ZnodeEvent["type"]> = Extract<ZnodeEvent, { type: T }> & { readonly t: number };
@@ -57,26 +57,26 @@ export function buildZnodeRows<E extends AnyEvent>(
   view: TraceView<E>,
   range: Range,
   path: string,
-  words: ZnodeElectionTableMessages,
+  messages: ZnodeElectionTableMessages,
 ): ProtocolRow[] {
   return serviceEventsOfType(view, "znode", range).flatMap(({ event, index }): ProtocolRow[] => {
     if (event.path !== path) return [];
-    if (event.change === "deleted") return [buildDeletionRow(view, { event, index }, words)];
-    return event.change === "created" ? raceRow(view, range, { event, index }, words) : [];
+    if (event.change === "deleted") return [buildDeletionRow(view, { event, index }, messages)];
+    return event.change === "created" ? raceRow(view, range, { event, index }, messages) : [];
   });
 }
 
 export function buildDeletionRow<E extends AnyEvent>(
   view: TraceView<E>,
   { event, index }: IndexedEvent<"znode">,
-  words: ZnodeElectionTableMessages,
+  messages: ZnodeElectionTableMessages,
 ): ProtocolRow {
   const { first, last } = findSimultaneousEvents(view, index);
   const fired = serviceEventsOfType(view, "watch", { from: first, to: last + 1 }).filter(
     ({ event: watch }) => watch.change === "fired" && watch.path === event.path,
   );
-  const woken = fired.map(({ event: { sid } }): [number, ElectionTableCell] => [sid, { text: words.woken }]);
-  return { index: first, at: last + 1, label: words.ends(event.owner ?? 0, event.why), cells: new Map(woken) };
+  const woken = fired.map(({ event: { sid } }): [number, ElectionTableCell] => [sid, { text: messages.woken }]);
+  return { index: first, at: last + 1, label: messages.ends(event.owner ?? 0, event.why), cells: new Map(woken) };
 }
 
 /** The events in the same millisecond and scenario step as event `index`. */
@@ -98,7 +98,7 @@ function raceRow<E extends AnyEvent>(
   view: TraceView<E>,
   range: Range,
   { event, index }: IndexedEvent<"znode">,
-  words: ZnodeElectionTableMessages,
+  messages: ZnodeElectionTableMessages,
 ): ProtocolRow[] {
   const { path, owner } = event;
   const next = serviceEventsOfType(view, "znode", { from: index + 1, to: range.to }).find(
@@ -112,20 +112,20 @@ function raceRow<E extends AnyEvent>(
     .filter((refused) => !opened.some(({ event, index }) => event.sid === refused.event.sid && index < refused.index))
     .map(({ event }) => event.sid);
   if (owner === null || late.length === 0) return [];
-  const cells = new Map(late.map((sid): [number, ElectionTableCell] => [sid, { text: words.late }]));
-  cells.set(owner, { text: words.creates, tone: "leads" });
-  return [{ index, at: index + 1, label: words.race([...cells.keys()]), cells }];
+  const cells = new Map(late.map((sid): [number, ElectionTableCell] => [sid, { text: messages.late }]));
+  cells.set(owner, { text: messages.creates, tone: "leads" });
+  return [{ index, at: index + 1, label: messages.race([...cells.keys()]), cells }];
 }
 
 export function renderFooterSentences<F extends Fact>(
   { parts }: ProtocolExplanation<F>,
-  words: ShortFactMessages<F>,
+  messages: ShortFactMessages<F>,
   isShown: (fact: F) => boolean,
   segments: readonly { readonly number: number }[],
 ): Block[] {
   const isNew = firstTimeTest();
   const steps = segments.map(({ number }) => number);
-  const formatters = words as Readonly<
+  const formatters = messages as Readonly<
     Record<string, ((fact: F, isNew: (rule: string) => boolean) => string | undefined) | undefined>
   >;
   const facts = parts.flatMap((part, at) => (steps.includes(at + 1) ? part.told.map(({ fact }) => fact) : []));

@@ -1,5 +1,5 @@
 /** The page replaces placeholders such as `{name}`. */
-export const texts = {
+export const messages = {
   name: "English",
   language: "Language",
   /** The heading before the result, if a run has no title and none can be derived. */
@@ -100,4 +100,4 @@ export const texts = {
   nextLesson: "Next lesson",
 };
 
-export type PageMessages = typeof texts;
+export type PageMessages = typeof messages;

@@ -1,6 +1,6 @@
 import type { PageMessages } from "./messages.en.ts";
 
-export const texts: PageMessages = {
+export const messages: PageMessages = {
   name: "简体中文",
   language: "语言",
   untitled: "Leader 选举",

@@ -24,10 +24,10 @@ export interface Lesson {
 }
 
 export function loadLessonMessages(language: Language) {
-  const texts = lessonMessagesOf(language);
+  const messages = lessonMessagesOf(language);
   return {
-    ...texts,
-    headings: lessonIds.map((id, at) => texts.heading(at + 1, lessonIds.length, texts.lessons[id].title)),
+    ...messages,
+    headings: lessonIds.map((id, at) => messages.heading(at + 1, lessonIds.length, messages.lessons[id].title)),
   };
 }
 

@@ -23,7 +23,7 @@ export interface LessonMessages {
   readonly lessons: Readonly<Record<LessonId, LessonText>>;
 }
 
-export const texts: LessonMessages = {
+export const messages: LessonMessages = {
   title: "How ZooKeeper elects its leader, in sixteen short lessons",
   heading: (number, total, title) => `Lesson ${number} of ${total}: ${title}`,
   notes: (texts) => texts.join("; "),

@@ -1,6 +1,6 @@
 import type { LessonMessages } from "./lessons.en.ts";
 
-export const texts: LessonMessages = {
+export const messages: LessonMessages = {
   title: "十六节短课：ZooKeeper 怎样选出 Leader",
   heading: (number, of, title) => `第 ${number}/${of} 课：${title}`,
   notes: (texts) => texts.join("；"),

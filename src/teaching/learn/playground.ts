@@ -43,7 +43,7 @@ function lessonsIn(language: Language): PageLesson[] {
 }
 
 function pageQuestion(question: QuizQuestion, language: Language): PageQuestion {
-  const texts = new QuizFormatter(language);
+  const formatter = new QuizFormatter(language);
   const electionTable = question.electionTable.flatMap((block) =>
     block.kind === "election-table" ? [dropShortOnlyRows(block.electionTable)] : [],
   )[0];
@@ -59,7 +59,7 @@ function pageQuestion(question: QuizQuestion, language: Language): PageQuestion 
     choices: question.choices.map(({ key, text }) => ({
       text,
       isRight: key === question.answer,
-      feedback: texts.verdict(question, key),
+      feedback: formatter.verdict(question, key),
     })),
   };
 }

@@ -46,22 +46,22 @@ export interface QuizDocument {
 
 export class QuizFormatter {
   readonly language: Language;
-  readonly words: QuizMessages;
+  readonly messages: QuizMessages;
   readonly #table: ElectionTableMessages;
 
   constructor(language: Language) {
     this.language = language;
-    this.words = quizMessagesOf(language);
+    this.messages = quizMessagesOf(language);
     this.#table = electionTableMessagesOf(language);
   }
 
   question(question: QuizQuestion, number: number, of: number | undefined, right: number): Block[] {
-    return renderQuestion(question, this.words.progress(number, of, number === 1 ? undefined : right));
+    return renderQuestion(question, this.messages.progress(number, of, number === 1 ? undefined : right));
   }
 
   /** `key` is the letter that the user typed. Without one, only the right answer is shown. */
   verdict(question: QuizQuestion, key: string | undefined): string {
-    const { shown, right, wrong } = this.words;
+    const { shown, right, wrong } = this.messages;
     const chosen = question.choices.find((choice) => choice.key === key);
     const judge = key === question.answer ? right : wrong;
     const verdict = chosen === undefined ? shown : judge;
@@ -73,10 +73,10 @@ export class QuizFormatter {
     const { choices, answer, election } = question;
     const blocks: Block[] = [{ kind: "line", text: this.verdict(question, key) }];
     const command = choices.find((choice) => choice.key === key)?.command;
-    if (command !== undefined) blocks.push({ kind: "line", text: this.words.see(command), tone: "quiet" });
+    if (command !== undefined) blocks.push({ kind: "line", text: this.messages.see(command), tone: "quiet" });
     if (isRandom && election && key !== answer) {
       blocks.push(
-        { kind: "line", text: this.words.explainElection, tone: "quiet" },
+        { kind: "line", text: this.messages.explainElection, tone: "quiet" },
         { kind: "command", text: formatShellCommand(["explain", ...election]) },
       );
     }
@@ -85,23 +85,23 @@ export class QuizFormatter {
 
   /** All questions, followed by the answer key. */
   sheet(questions: readonly QuizQuestion[], open: WhatIfQuestion | undefined): Block[] {
-    const { words } = this;
-    if (questions.length === 0) return [{ kind: "line", text: words.nothing }];
+    const { messages } = this;
+    if (questions.length === 0) return [{ kind: "line", text: messages.nothing }];
     const asked = questions.flatMap((question, at) => {
       const before = questions[at - 1];
       const isSame = before && appearanceOf(before.electionTable) === appearanceOf(question.electionTable);
       const shown = isSame ? { ...question, electionTable: [] } : question;
-      return renderQuestion(shown, words.progress(at + 1, undefined, undefined));
+      return renderQuestion(shown, messages.progress(at + 1, undefined, undefined));
     });
     const answers = questions.map((question, at): Block => {
       const text = this.#table.sentences([this.#table.ends(rightChoiceText(question)), ...this.#reason(question)]);
       return { kind: "entry", label: `${at + 1} ${question.answer}`, text };
     });
     if (open) {
-      asked.push({ kind: "line", text: words.open(open.sid, open.exampleSid), tone: "strong" });
-      answers.push({ kind: "entry", text: words.openSmallest(open.sid, open.smallestChange) });
+      asked.push({ kind: "line", text: messages.open(open.sid, open.exampleSid), tone: "strong" });
+      answers.push({ kind: "entry", text: messages.openSmallest(open.sid, open.smallestChange) });
     }
-    return [...asked, { kind: "heading", text: words.key }, ...answers];
+    return [...asked, { kind: "heading", text: messages.key }, ...answers];
   }
 
   /** A skipped question counts as wrong. */
@@ -110,7 +110,7 @@ export class QuizFormatter {
     const verdicts = questions.map((question, at): Block => {
       return { kind: "entry", label: `${at + 1} ${given[at] ?? "-"}`, text: this.verdict(question, given[at]) };
     });
-    return [...verdicts, { kind: "line", text: this.words.score(right, questions.length), tone: "strong" }];
+    return [...verdicts, { kind: "line", text: this.messages.score(right, questions.length), tone: "strong" }];
   }
 
   json(questions: readonly QuizQuestion[], open: WhatIfQuestion | undefined, given: GivenAnswers | undefined): string {
@@ -120,7 +120,11 @@ export class QuizFormatter {
       language: this.language,
       questions: toQuestionDocuments(questions, given),
       ...(open && {
-        open: { question: this.words.open(open.sid, open.exampleSid), server: open.sid, example: open.smallestChange },
+        open: {
+          question: this.messages.open(open.sid, open.exampleSid),
+          server: open.sid,
+          example: open.smallestChange,
+        },
       }),
     };
     return `${JSON.stringify(data, undefined, 2)}\n`;

@@ -39,7 +39,7 @@ export function createQuiz(
   { kinds, mistake, asked }: QuestionFilter = {},
 ): QuizQuestion[] {
   const view = new TraceView(trace);
-  const words = {
+  const messages = {
     quiz: quizMessagesOf(language),
     electionTable: electionTableMessagesOf(language),
     signs: symbolsFor(ascii),
@@ -49,7 +49,7 @@ export function createQuiz(
       (kinds === undefined || kinds.includes(kind)) &&
       (mistake === undefined || choices.some((choice) => choice.mistake === mistake)),
   );
-  const rendered = renderQuestionTexts(view, selectQuestions(all, maxQuestions, asked), words);
+  const rendered = renderQuestionTexts(view, selectQuestions(all, maxQuestions, asked), messages);
   return rendered.map((question) => ({ ...question, election }));
 }
 

@@ -29,7 +29,7 @@ function listReceivedVotes(heard: readonly ReceivedVoteText[]): string {
   return texts.join(", and ");
 }
 
-export const texts = {
+export const messages = {
   /** `total` is undefined if the quiz is endless or is printed as a worksheet. */
   progress: (number: number, total: number | undefined, right: number | undefined) =>
     `Question ${number}${total === undefined ? "" : ` of ${total}`}${right === undefined ? "" : `, ${right} right so far`}`,
@@ -192,4 +192,4 @@ export const texts = {
   openSmallest: (sid: number, change: string) => `One answer that makes S${sid} the leader is "${change}".`,
 };
 
-export type QuizMessages = typeof texts;
+export type QuizMessages = typeof messages;

@@ -2,7 +2,7 @@ import { duration, list, padBeforeChinese, servers } from "../../messages/gramma
 import { formatCandidate, formatLabelledPairs, formatLabelledVote } from "../../zookeeper/views/votes.zh-CN.ts";
 import type { QuizMessages } from "./messages.en.ts";
 
-export const texts: QuizMessages = {
+export const messages: QuizMessages = {
   progress: (number, of, right) =>
     `第 ${number} 题${of === undefined ? "" : `（共 ${of} 题）`}${right === undefined ? "" : `，已答对 ${right} 题`}`,
 

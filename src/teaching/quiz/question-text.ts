@@ -46,7 +46,7 @@ export interface RenderedQuestion {
   readonly lines: readonly number[];
 }
 
-interface Words {
+interface Messages {
   readonly quiz: QuizMessages;
   readonly electionTable: ElectionTableMessages;
   readonly signs: Symbols;
@@ -59,31 +59,31 @@ const maxServersWithEpochs = 4;
 export function renderQuestionTexts(
   view: ZooKeeperView,
   questions: readonly Question[],
-  words: Words,
+  messages: Messages,
 ): RenderedQuestion[] {
   const notation = chooseQuizNotation(view, questions);
-  const context = { words: words.electionTable, signs: words.signs, notation };
+  const context = { messages: messages.electionTable, signs: messages.signs, notation };
   return questions.map((asked) => {
     const question = rotateChoices(asked);
-    const texts = textsOf(question, view, notation, words.quiz);
+    const text = wordQuestion(question, view, notation, messages.quiz);
     const right = question.choices.findIndex(({ mistake }) => mistake === undefined);
     const why = (mistake: Mistake, at: number) =>
-      words.electionTable.sentences([
-        words.electionTable.ends(texts.against?.[at] ?? texts.because),
-        words.quiz.mistakes[mistake],
+      messages.electionTable.sentences([
+        messages.electionTable.ends(text.against?.[at] ?? text.because),
+        messages.quiz.mistakes[mistake],
       ]);
     return {
       kind: question.kind,
       // The table's rows name the election, which a `clock` question asks for.
       electionTable: question.kind === "clock" ? [] : renderElectionTableBefore(view, question.before, context),
-      text: texts.text,
+      text: text.text,
       choices: question.choices.map(({ mistake }, at) => ({
         key: keys[at] ?? "",
-        text: texts.choices[at] ?? "",
+        text: text.choices[at] ?? "",
         ...(mistake && { mistake, why: why(mistake, at), command: `zk-elect simulate ${refutingScenarios[mistake]}` }),
       })),
       answer: keys[right] ?? "",
-      because: texts.because,
+      because: text.because,
       lines: question.lines,
     };
   });
@@ -96,7 +96,7 @@ function rotateChoices<Q extends Question>(question: Q): Q {
   return { ...question, choices: [...choices.slice(first), ...choices.slice(0, first)] };
 }
 
-interface Texts {
+interface QuestionText {
   readonly text: string;
   readonly choices: readonly string[];
   readonly because: string;
@@ -104,41 +104,46 @@ interface Texts {
   readonly against?: readonly (string | undefined)[];
 }
 
-function textsOf(question: Question, view: ZooKeeperView, notation: ElectionTableNotation, words: QuizMessages): Texts {
-  const { because } = words;
+function wordQuestion(
+  question: Question,
+  view: ZooKeeperView,
+  notation: ElectionTableNotation,
+  messages: QuizMessages,
+): QuestionText {
+  const { because } = messages;
   const zxid = (value: bigint) => formatElectionTableZxid(value, notation);
   const numbers = (choices: readonly { readonly value: number }[]) => choices.map(({ value }) => String(value));
   switch (question.kind) {
     case "vote":
-      return voteTexts(question, notation, words);
+      return voteTexts(question, notation, messages);
     case "leader": {
       const { leads, votes, ahead, unheard = [], choices } = question;
       // If the votes do not fit in the table, the question lists them.
       const isWide = notation.withEpoch && view.trace.header.cluster.servers.length > maxServersWithEpochs;
       const rendered = isWide ? votes.map((vote) => toElectionTableVoteText(vote, notation)) : [];
       return {
-        text: words.leader(leads, rendered, ahead, leads === rightValueOf(choices) ? [] : unheard),
-        choices: choices.map(({ value }) => (value === null ? words.nobody : `S${value}`)),
-        because: explainLeaderAnswer(question, view, notation, words),
+        text: messages.leader(leads, rendered, ahead, leads === rightValueOf(choices) ? [] : unheard),
+        choices: choices.map(({ value }) => (value === null ? messages.nobody : `S${value}`)),
+        because: explainLeaderAnswer(question, view, notation, messages),
       };
     }
     case "needed": {
       const { voters, up, choices } = question;
       const right = rightValueOf(choices) ?? 0;
-      return { text: words.needed(voters, up), choices: numbers(choices), because: because.needed(right, voters) };
+      return { text: messages.needed(voters, up), choices: numbers(choices), because: because.needed(right, voters) };
     }
     case "decision": {
       const { sid, support, voters, choices, waitMs } = question;
       return {
-        text: words.decision(sid, support),
-        choices: choices.map(({ value }) => words.moment(value, voters, waitMs)),
+        text: messages.decision(sid, support),
+        choices: choices.map(({ value }) => messages.moment(value, voters, waitMs)),
         because: because.decision(waitMs),
       };
     }
     case "epoch": {
       const { leader, accepted, choices } = question;
       return {
-        text: words.epoch(leader, accepted),
+        text: messages.epoch(leader, accepted),
         choices: numbers(choices),
         because: because.epoch(accepted),
       };
@@ -146,7 +151,7 @@ function textsOf(question: Question, view: ZooKeeperView, notation: ElectionTabl
     case "clock": {
       const { sid, was, changes, newer, choices } = question;
       return {
-        text: words.clock(sid, was, changes, newer),
+        text: messages.clock(sid, was, changes, newer),
         choices: numbers(choices),
         because: because.clock(newer !== undefined),
       };
@@ -155,8 +160,8 @@ function textsOf(question: Question, view: ZooKeeperView, notation: ElectionTabl
       const { sid, leader, choices } = question;
       const right = rightValueOf(choices) ?? "gets";
       return {
-        text: words.data(sid, leader, zxid(question.zxid), zxid(question.leaderZxid)),
-        choices: choices.map(({ value }) => words.fate(value, sid, leader)),
+        text: messages.data(sid, leader, zxid(question.zxid), zxid(question.leaderZxid)),
+        choices: choices.map(({ value }) => messages.fate(value, sid, leader)),
         because: because.data(right, sid, leader),
       };
     }
@@ -165,7 +170,7 @@ function textsOf(question: Question, view: ZooKeeperView, notation: ElectionTabl
       const groups = groupBy(writes, (write) => String(write.zxid));
       const rendered = groups.map((group) => ({ sids: sidsOf(group), zxid: zxid(group[0].zxid) }));
       return {
-        text: words.lastWrite(failed, leader, rendered),
+        text: messages.lastWrite(failed, leader, rendered),
         choices: choices.map(({ value }) => zxid(value)),
         because: because.lastWrite,
       };
@@ -173,7 +178,7 @@ function textsOf(question: Question, view: ZooKeeperView, notation: ElectionTabl
   }
 }
 
-function voteTexts(question: VoteQuestion, notation: ElectionTableNotation, words: QuizMessages): Texts {
+function voteTexts(question: VoteQuestion, notation: ElectionTableNotation, messages: QuizMessages): QuestionText {
   const { sid, holds, electionEpoch, hasQuorum, heard, choices, initial } = question;
   const write = (vote: Vote) => toElectionTableVoteText(vote, notation);
   const isOneElection = heard.every((one) => one.electionEpoch === electionEpoch);
@@ -184,17 +189,17 @@ function voteTexts(question: VoteQuestion, notation: ElectionTableNotation, word
   }));
   const right = rightValueOf(choices) ?? holds;
   const newest = Math.max(...heard.map((one) => one.electionEpoch));
-  const restarts = newest > electionEpoch ? [words.restarts(sid, newest, write(initial))] : [];
+  const restarts = newest > electionEpoch ? [messages.restarts(sid, newest, write(initial))] : [];
   const explainWinOver = (votes: readonly Vote[]) => {
     const worse = distinct(votes).filter((vote) => isBetterVote(right, vote));
     const texts = worse.map((vote) => ({ vote: write(vote), sign: formatComparison(right, vote, notation) }));
-    return worse.length === 0 ? undefined : words.wins(write(right), texts);
+    return worse.length === 0 ? undefined : messages.wins(write(right), texts);
   };
-  const wins = explainWinOver([holds, ...heard.map(({ vote }) => vote)]) ?? words.older(sid);
+  const wins = explainWinOver([holds, ...heard.map(({ vote }) => vote)]) ?? messages.older(sid);
   return {
-    text: words.vote(sid, write(holds), isOneElection ? undefined : electionEpoch, hasQuorum, rendered),
+    text: messages.vote(sid, write(holds), isOneElection ? undefined : electionEpoch, hasQuorum, rendered),
     choices: choices.map(({ value }) => formatElectionTableVote(value, notation)),
-    because: words.reasons([...restarts, wins]),
+    because: messages.reasons([...restarts, wins]),
     against: choices.map(({ value }) => (isOneElection ? explainWinOver([value]) : undefined)),
   };
 }
@@ -254,7 +259,7 @@ function chooseQuizNotation(view: ZooKeeperView, questions: readonly Question[])
 }
 
 interface ElectionTableContext {
-  readonly words: ElectionTableMessages;
+  readonly messages: ElectionTableMessages;
   readonly signs: Symbols;
   readonly notation: ElectionTableNotation;
 }
@@ -269,16 +274,16 @@ function renderElectionTableBefore(view: ZooKeeperView, index: number, context: 
   const shown = rows <= maxRows ? all : selectStep(all.at(-1)?.segment.number ?? 0, all);
   const frames = splitFirstRounds(shown, maxRows);
   if (frames.length === 0) return [];
-  const { words } = context;
-  const legend = words.sentences(
-    [...describeExampleVote(firstVoteIn(frames), context), describeSpecialCells(view, frames, words)].filter(
+  const { messages } = context;
+  const legend = messages.sentences(
+    [...describeExampleVote(firstVoteIn(frames), context), describeSpecialCells(view, frames, messages)].filter(
       (text) => text !== "",
     ),
   );
   const electionTable: Block = {
     kind: "election-table",
     electionTable: buildElectionTable(frames, context),
-    join: createHeaderJoiner(words),
+    join: createHeaderJoiner(messages),
   };
   return legend === "" ? [electionTable] : [{ kind: "line", text: legend }, electionTable];
 }

@@ -69,8 +69,8 @@ function buildRulesOutput(subject: RulesSubject, language: Language): RulesOutpu
   const rules = rulesMessagesOf(language);
   if (subject === "page") return { blocks: renderRulesPage(rules), data: buildRulesData(rules) };
   if (subject === "source") {
-    const texts = sourceTourMessagesOf(language);
-    return { blocks: renderSourceTour(texts), data: { source: buildSourceTourData(texts) } };
+    const messages = sourceTourMessagesOf(language);
+    return { blocks: renderSourceTour(messages), data: { source: buildSourceTourData(messages) } };
   }
   return subject === "myths" ? allMyths(language) : lookUpPage(subject.term, language);
 }
@@ -78,16 +78,16 @@ function buildRulesOutput(subject: RulesSubject, language: Language): RulesOutpu
 /** The few that plain `rules` also prints come first. */
 function allMyths(language: Language): RulesOutput {
   const rules = rulesMessagesOf(language);
-  const texts = mythMessagesOf(language);
+  const messages = mythMessagesOf(language);
   const common = buildRulesData(rules).misunderstandings;
-  const entries = listMyths(texts);
+  const entries = listMyths(messages);
   const groups = [...new Set(entries.map(({ group }) => group))];
   return {
     blocks: [
-      { kind: "title", text: texts.title, note: texts.note },
+      { kind: "title", text: messages.title, note: messages.note },
       ...renderTermRules(rules, { rules: [], questions: [], epochs: [], misunderstandings: common }).slice(1),
       ...groups.flatMap((group): Block[] => [
-        { kind: "heading", text: texts.groups[group] },
+        { kind: "heading", text: messages.groups[group] },
         ...renderMyths(
           entries.filter((entry) => entry.group === group),
           rules,

@@ -26,8 +26,8 @@ interface Rule {
 
 const ids = Object.keys(terms) as TermId[];
 
-export function getGlossaryEntry(id: TermId, { terms: texts }: GlossaryMessages, rules: readonly Rule[]): Entry {
-  const { label, what, not, names = [] } = texts[id];
+export function getGlossaryEntry(id: TermId, { terms: messages }: GlossaryMessages, rules: readonly Rule[]): Entry {
+  const { label, what, not, names = [] } = messages[id];
   const rule = rules.find((one) => one.id === id);
   const { names: others, java = [], run } = termOf(id);
   return {
@@ -42,15 +42,15 @@ export function getGlossaryEntry(id: TermId, { terms: texts }: GlossaryMessages,
   };
 }
 
-export function listGlossaryEntries(texts: GlossaryMessages, rules: readonly Rule[]): Entry[] {
-  return ids.map((id) => getGlossaryEntry(id, texts, rules));
+export function listGlossaryEntries(messages: GlossaryMessages, rules: readonly Rule[]): Entry[] {
+  return ids.map((id) => getGlossaryEntry(id, messages, rules));
 }
 
 /** The term with this name, or else all terms that list it as a search keyword. */
 export function findTermsByName(name: string, languages: readonly GlossaryMessages[]): readonly TermId[] {
   const asked = normalizeTermName(name);
   const isAmong = (names: readonly string[]) => names.map(normalizeTermName).includes(asked);
-  const isOwn = (id: TermId) => isAmong([id, ...languages.map(({ terms: texts }) => texts[id].label ?? id)]);
+  const isOwn = (id: TermId) => isAmong([id, ...languages.map(({ terms: messages }) => messages[id].label ?? id)]);
   const called = ids.find(isOwn) ?? ids.find((id) => isAmong(namesOf(id, languages)));
   return called === undefined ? ids.filter((id) => isAmong(keywordsOf(id, languages))) : [called];
 }
@@ -65,12 +65,12 @@ export function listTermNames(languages: readonly GlossaryMessages[]) {
 function namesOf(id: TermId, languages: readonly GlossaryMessages[]): readonly string[] {
   return [
     ...termOf(id).names,
-    ...languages.flatMap(({ terms: texts }) => [texts[id].label ?? [], texts[id].names ?? []].flat()),
+    ...languages.flatMap(({ terms: messages }) => [messages[id].label ?? [], messages[id].names ?? []].flat()),
   ];
 }
 
 function keywordsOf(id: TermId, languages: readonly GlossaryMessages[]): readonly string[] {
-  return [...(termOf(id).found ?? []), ...languages.flatMap(({ terms: texts }) => texts[id].found ?? [])];
+  return [...(termOf(id).found ?? []), ...languages.flatMap(({ terms: messages }) => messages[id].found ?? [])];
 }
 
 export function renderGlossaryEntry(entry: Entry, { labels }: GlossaryMessages, isOneOfSeveral: boolean): Block[] {

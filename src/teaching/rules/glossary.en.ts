@@ -23,7 +23,7 @@ export interface GlossaryMessages {
   readonly terms: Readonly<Record<TermId, TermText>>;
 }
 
-export const texts: GlossaryMessages = {
+export const messages: GlossaryMessages = {
   labels: { not: "caution", java: "Java", names: "synonyms", run: "example", between: ", " },
 
   terms: {

@@ -1,6 +1,6 @@
 import type { GlossaryMessages } from "./glossary.en.ts";
 
-export const texts: GlossaryMessages = {
+export const messages: GlossaryMessages = {
   labels: { not: "注意", java: "Java", names: "也叫", run: "演示", between: "、" },
 
   terms: {

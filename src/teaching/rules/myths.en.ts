@@ -6,7 +6,7 @@ interface MythText {
   readonly truth: string;
 }
 
-export const texts = {
+export const messages = {
   title: "Common misconceptions",
   note: "each with a command that demonstrates it",
   groups: {
@@ -192,4 +192,4 @@ export const texts = {
   which: "Which is right?",
 };
 
-export type MythMessages = typeof texts;
+export type MythMessages = typeof messages;

@@ -1,6 +1,6 @@
 import type { MythMessages } from "./myths.en.ts";
 
-export const texts: MythMessages = {
+export const messages: MythMessages = {
   title: "常见误解",
   note: "每条都附有可以验证的命令",
   which: "哪种说法是对的？",

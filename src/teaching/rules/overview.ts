@@ -129,20 +129,20 @@ export interface RulesData {
 }
 
 /** Ids, scenarios and commands are the same in every language. */
-export function buildRulesData(texts: RulesMessages): RulesData {
+export function buildRulesData(messages: RulesMessages): RulesData {
   return {
-    rules: Object.entries(texts.sections).flatMap(([section, { rules }]) =>
+    rules: Object.entries(messages.sections).flatMap(([section, { rules }]) =>
       Object.entries(rules).map(([id, { term, text }]) => ({ id, section, term, text })),
     ),
     misunderstandings: Object.entries(scenarioByMisconception).map(([id, scenario]) => {
-      const { claim, truth } = texts.misunderstandings[id as keyof typeof scenarioByMisconception];
+      const { claim, truth } = messages.misunderstandings[id as keyof typeof scenarioByMisconception];
       return { id, claim, truth, scenario, command: commandOf(scenario) };
     }),
     questions: Object.entries(scenarioByQuestion).map(([id, scenario]) => {
-      const { question, answer } = texts.questions[id as keyof typeof scenarioByQuestion];
+      const { question, answer } = messages.questions[id as keyof typeof scenarioByQuestion];
       return { id, question, answer, ...(scenario && { scenario, command: commandOf(scenario) }) };
     }),
-    epochs: Object.entries(texts.epochs.kinds).map(([id, text]) => ({ id, text })),
+    epochs: Object.entries(messages.epochs.kinds).map(([id, text]) => ({ id, text })),
   };
 }
 
@@ -150,29 +150,29 @@ function commandOf(scenario: string): string {
   return `zk-elect simulate ${scenario}`;
 }
 
-export function renderRulesPage(texts: RulesMessages): Block[] {
-  const { questions, misunderstandings } = buildRulesData(texts);
+export function renderRulesPage(messages: RulesMessages): Block[] {
+  const { questions, misunderstandings } = buildRulesData(messages);
   const isListed = ({ id }: { readonly id: string }) => !lookupOnlyIds.includes(id);
   return [
-    { kind: "title", text: texts.title },
-    ...texts.first.map((text): Block => ({ kind: "entry", text })),
-    { kind: "heading", text: texts.asked, note: texts.notTrue.note },
+    { kind: "title", text: messages.title },
+    ...messages.first.map((text): Block => ({ kind: "entry", text })),
+    { kind: "heading", text: messages.asked, note: messages.notTrue.note },
     ...questions.filter(isListed).flatMap(questionBlocks),
-    ...epochBlocks(texts),
-    { kind: "heading", text: texts.notTrue.title, note: "zk-elect rules --myths" },
-    ...renderMyths(misunderstandings.filter(isListed), texts),
-    { kind: "heading", text: texts.more, note: "zk-elect rules epoch" },
+    ...epochBlocks(messages),
+    { kind: "heading", text: messages.notTrue.title, note: "zk-elect rules --myths" },
+    ...renderMyths(misunderstandings.filter(isListed), messages),
+    { kind: "heading", text: messages.more, note: "zk-elect rules epoch" },
   ];
 }
 
 /** `names` are names or search keywords of one term. All lists are empty for an unknown term. */
-export function findRulesForTerm(texts: RulesMessages, ...names: readonly string[]): RulesData {
+export function findRulesForTerm(messages: RulesMessages, ...names: readonly string[]): RulesData {
   const given = names.map(normalizeTermName);
   const isEpoch = given.some((name) => epochNames.includes(name));
   const asked = isEpoch ? [...given, "epoch"] : given;
   const isAsked = ({ id, term: own = id }: { readonly id: string; readonly term?: string }) =>
     [id, own, ...(otherNames[id] ?? [])].map(normalizeTermName).some((name) => asked.includes(name));
-  const { rules, questions, misunderstandings, epochs } = buildRulesData(texts);
+  const { rules, questions, misunderstandings, epochs } = buildRulesData(messages);
   return {
     epochs: isEpoch || epochs.some(isAsked) ? epochs : [],
     rules: rules.filter(isAsked),
@@ -182,22 +182,22 @@ export function findRulesForTerm(texts: RulesMessages, ...names: readonly string
 }
 
 export function renderTermRules(
-  texts: RulesMessages,
+  messages: RulesMessages,
   { epochs, rules, questions, misunderstandings }: RulesData,
 ): Block[] {
   return [
-    ...(questions.length > 0 ? [{ kind: "heading", text: texts.asked } as const] : []),
+    ...(questions.length > 0 ? [{ kind: "heading", text: messages.asked } as const] : []),
     ...questions.flatMap(questionBlocks),
     ...rules.map(({ term: label, text }): Block => ({ kind: "entry", label, text })),
-    ...(epochs.length > 0 ? epochBlocks(texts) : []),
-    ...(misunderstandings.length > 0 ? [{ kind: "heading", text: texts.notTrue.title } as const] : []),
-    ...renderMyths(misunderstandings, texts),
+    ...(epochs.length > 0 ? epochBlocks(messages) : []),
+    ...(misunderstandings.length > 0 ? [{ kind: "heading", text: messages.notTrue.title } as const] : []),
+    ...renderMyths(misunderstandings, messages),
   ];
 }
 
 /** Returns [word, id] pairs: the names of entries in `called`, and related keywords in `found`. */
-export function listRuleNames(texts: RulesMessages) {
-  const { rules, questions, epochs } = buildRulesData(texts);
+export function listRuleNames(messages: RulesMessages) {
+  const { rules, questions, epochs } = buildRulesData(messages);
   return {
     called: [
       ...epochNames.map((name) => [name, "epoch"] as const),
@@ -219,10 +219,10 @@ function questionBlocks({ question, answer, command }: Question): Block[] {
   ];
 }
 
-function epochBlocks(texts: RulesMessages): Block[] {
+function epochBlocks(messages: RulesMessages): Block[] {
   return [
-    { kind: "heading", text: texts.epochs.title, note: commandOf("old-epoch-loses") },
-    ...buildRulesData(texts).epochs.map(({ id, text }): Block => ({ kind: "entry", label: id, text })),
+    { kind: "heading", text: messages.epochs.title, note: commandOf("old-epoch-loses") },
+    ...buildRulesData(messages).epochs.map(({ id, text }): Block => ({ kind: "entry", label: id, text })),
   ];
 }
 

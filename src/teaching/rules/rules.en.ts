@@ -1,5 +1,5 @@
 /** The keys also serve as ids in the JSON output. */
-export const texts = {
+export const messages = {
   title: "The rules of ZooKeeper's leader election",
   source: "FastLeaderElection, as implemented in version 3.8",
   first: [
@@ -313,4 +313,4 @@ export const texts = {
   },
 };
 
-export type RulesMessages = typeof texts;
+export type RulesMessages = typeof messages;

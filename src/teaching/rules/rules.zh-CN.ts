@@ -1,6 +1,6 @@
 import type { RulesMessages } from "./rules.en.ts";
 
-export const texts: RulesMessages = {
+export const messages: RulesMessages = {
   title: "ZooKeeper 选举 Leader 的规则",
   source: "FastLeaderElection，以 3.8 版的服务器为准",
   quoted: (claim) => `“${claim}”`,

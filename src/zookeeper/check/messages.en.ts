@@ -28,7 +28,7 @@ function describePlace(voters: readonly number[], step: number | undefined): str
   return `${step === undefined ? "" : ` in step ${step}`}${voters.length === 0 ? "" : ` among ${servers(voters)}`}`;
 }
 
-export const texts = {
+export const messages = {
   election: (voters: readonly number[], step: number | undefined) => `Election${describePlace(voters, step)}:`,
   winners: (sids: readonly number[], complete: boolean): string => {
     if (!complete)
@@ -87,4 +87,4 @@ export const texts = {
   walking: (done: number, of: number) => `${formatThousands(done)} of ${count(of, "random order")}`,
 };
 
-export type CheckMessages = typeof texts;
+export type CheckMessages = typeof messages;

@@ -21,7 +21,7 @@ function describeFaults({ faults: { loss, timeout, crash } }: CheckBounds): stri
   return allowed.length === 0 ? "没有故障" : `最多${list(allowed)}`;
 }
 
-export const texts: CheckMessages = {
+export const messages: CheckMessages = {
   election: (voters, step) =>
     `${step === undefined ? "" : `第 ${step} 步中，`}${voters.length === 0 ? "" : `${servers(voters)} 参加`}选举：`,
   winners: (sids, complete) => {

@@ -97,11 +97,11 @@ function suggestNextSteps({ violations, complete, bounds, walks }: CheckResult, 
 
 export function describeCoverage(result: CheckResult, { messages: { language } }: Style): string {
   const { states = 0, walks, seed = 0, depth, complete, bounds } = result;
-  const words = checkMessagesOf(language);
-  const search = complete ? words.searched(states) : words.stopped(states, depth);
+  const messages = checkMessagesOf(language);
+  const search = complete ? messages.searched(states) : messages.stopped(states, depth);
   return electionTableMessagesOf(language).sentences([
-    walks === undefined ? search : words.walked(walks, seed),
-    words.bounds(bounds),
+    walks === undefined ? search : messages.walked(walks, seed),
+    messages.bounds(bounds),
   ]);
 }
 
@@ -110,23 +110,23 @@ function renderViolations({ violations, walks }: CheckResult, style: Style, isMa
   const last = violations.at(-1);
   if (!last) return [];
   const { language } = style.messages;
-  const words = checkMessagesOf(language);
-  const tableWords = electionTableMessagesOf(language);
+  const messages = checkMessagesOf(language);
+  const tableMessages = electionTableMessagesOf(language);
   const view = viewUntilViolation(last);
   const notation = chooseSlideNotation(view, view);
   // The search has no clock, so a time in a row's label would be arbitrary.
-  const untimedWords = { ...tableWords, votesAfter: () => words.later };
-  const options = { words: untimedWords, signs: symbolsFor(style.ascii), title: undefined, full: true, notation };
-  const key = tableWords.sentences([
+  const untimedMessages = { ...tableMessages, votesAfter: () => messages.later };
+  const options = { messages: untimedMessages, signs: symbolsFor(style.ascii), title: undefined, full: true, notation };
+  const key = tableMessages.sentences([
     ...describeExampleVote(view.trace.events.findLast((event) => event.type === "decide")?.vote, options),
-    words.marks(isMarkdown ? undefined : "*", options.signs.check),
+    messages.marks(isMarkdown ? undefined : "*", options.signs.check),
   ]);
   return [
     { kind: "line", text: key },
     ...violations.flatMap((violation): Block[] => [
       {
         kind: "subheading",
-        text: words.run(violation.property, violation.steps, walks === undefined),
+        text: messages.run(violation.property, violation.steps, walks === undefined),
         note: describeCause(violation, style),
       },
       ...renderRun(violation, options),
@@ -139,16 +139,16 @@ function viewUntilViolation({ trace: { header, events } }: Counterexample) {
 }
 
 function describeCause(violation: Counterexample, { messages: { language } }: Style): string {
-  const words = checkMessagesOf(language);
-  const tableWords = electionTableMessagesOf(language);
+  const messages = checkMessagesOf(language);
+  const tableMessages = electionTableMessagesOf(language);
   const { header, events } = viewUntilViolation(violation).trace;
   const early = findEarlyDecision(violation, events);
   const describeEarly = ({ sid, better, lateFrom }: EarlyDecision) =>
-    lateFrom.length > 0 ? words.late(lateFrom, sid, better) : words.decidesEarly(sid, better);
-  return tableWords.sentences([
-    ...violation.actions.flatMap((action) => (action.kind === "loss" ? [words.lost(action.from, action.sid)] : [])),
+    lateFrom.length > 0 ? messages.late(lateFrom, sid, better) : messages.decidesEarly(sid, better);
+  return tableMessages.sentences([
+    ...violation.actions.flatMap((action) => (action.kind === "loss" ? [messages.lost(action.from, action.sid)] : [])),
     ...(early ? [describeEarly(early)] : []),
-    ...(header.check?.lateTimers ?? []).map(tableWords.lateTimer),
+    ...(header.check?.lateTimers ?? []).map(tableMessages.lateTimer),
   ]);
 }
 

@@ -22,7 +22,7 @@ function lacked({ lacks, mayLackMore, hasHole }: FirstQuorum): string {
   return hasHole || mayLackMore ? "unknown" : "none";
 }
 
-export const texts = {
+export const messages = {
   noQuorum: "Too few servers can start to form a quorum.",
   onlyHoles: "Do not start the servers yet: every first quorum would elect a leader with a hole in its data.",
   unread: (sids: readonly number[]) =>
@@ -85,4 +85,4 @@ export const texts = {
   seeLoss: "To see the loss:",
 };
 
-export type QuorumMessages = typeof texts;
+export type QuorumMessages = typeof messages;

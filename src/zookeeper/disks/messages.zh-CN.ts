@@ -18,7 +18,7 @@ function lacked({ lacks, mayLackMore, hasHole }: FirstQuorum): string {
   return hasHole || mayLackMore ? "未知" : "无";
 }
 
-export const texts: QuorumMessages = {
+export const messages: QuorumMessages = {
   noQuorum: "能启动的服务器太少，无法过半。",
   onlyHoles: "先不要启动服务器：无论哪些服务器先过半，选出的领导者的数据都有缺口。",
   unread: (sids) => `无法确定哪台服务器的数据最新，因为读不到 ${servers(sids)} 的数据。`,

@@ -11,12 +11,17 @@ import { findOutcome } from "./outcome.ts";
 import { buildResizeTable, type ResizeTableOptions } from "./table.ts";
 import { describeOutcome, describeStep, explainOutcome } from "./verdict.ts";
 
-type Options = ResizeTableOptions & { readonly messages: AnimationMessages };
+type Options = ResizeTableOptions & { readonly animationMessages: AnimationMessages };
 
 /** Each step gets a scene for each thing that follows from it. */
 export function buildResizeAnimation(view: ZooKeeperView, options: Options): Animation {
-  const { words, texts, messages, title } = options;
-  const narrator = WriteNarrator.create({ view, words, messages, notation: { split: true, withEpoch: false } });
+  const { messages, resizeMessages, animationMessages, title } = options;
+  const narrator = WriteNarrator.create({
+    view,
+    messages,
+    animationMessages,
+    notation: { split: true, withEpoch: false },
+  });
   const wording = { ...options, drawsWrites: narrator !== undefined };
   const outcome = findOutcome(view);
   const { table, rows } = buildResizeTable(view, outcome, options);
@@ -36,11 +41,11 @@ export function buildResizeAnimation(view: ZooKeeperView, options: Options): Ani
       moment: { steps: segment?.number ?? 0 },
     };
     const story = segment
-      ? words.sentences(describeStepResult(segment, view, outcome, wording).map(texts.sentence))
+      ? messages.sentences(describeStepResult(segment, view, outcome, wording).map(resizeMessages.sentence))
       : "";
     const label = segment?.step ? describeStep(segment.step.action, options) : row.label;
     const plain = [
-      { ...scene, caption: texts.sentence(labelWithCount({ ...row, label })), begins: label },
+      { ...scene, caption: resizeMessages.sentence(labelWithCount({ ...row, label })), begins: label },
       ...splitIntoCaptions(story).map((caption) => ({ ...scene, caption })),
     ];
     if (!narrator) return plain;
@@ -53,11 +58,11 @@ export function buildResizeAnimation(view: ZooKeeperView, options: Options): Ani
   const headline = describeOutcome(outcome, options);
   const end: Scene = scenes.at(-1) ?? { caption: "", cells: [], rowCount };
   const last = narrator?.withStrips(end) ?? end;
-  const notes = [texts.sentence(headline), ...explainOutcome(outcome, options)].flatMap(splitIntoCaptions);
+  const notes = [resizeMessages.sentence(headline), ...explainOutcome(outcome, options)].flatMap(splitIntoCaptions);
   return {
     subject: title,
-    title: words.headline(title, headline).replace(/[.。]$/, ""),
-    rule: texts.legend,
+    title: messages.headline(title, headline).replace(/[.。]$/, ""),
+    rule: resizeMessages.legend,
     columns: table.columns,
     rows: addNetwork(table, networkAt).rows,
     scenes: [...scenes, ...notes.map((caption): Scene => ({ ...holdPicture(last, caption), isOver: true }))],

@@ -15,27 +15,33 @@ export function renderResizeExplanation(
   wording: Wording,
   only: number | undefined,
 ): Block[] {
-  const { words, texts } = wording;
+  const { messages, resizeMessages } = wording;
   const steps = view.steps.filter(({ number }) => number === (only ?? number));
   const entries = steps.map((segment): Block => {
     const clauses = [
       describeStep(segment.step.action, wording),
       ...describeStepResult(segment, view, outcome, wording),
     ];
-    return { kind: "entry", label: texts.step(segment.number), text: words.sentences(clauses.map(texts.sentence)) };
+    return {
+      kind: "entry",
+      label: resizeMessages.step(segment.number),
+      text: messages.sentences(clauses.map(resizeMessages.sentence)),
+    };
   });
   const groups = groupBy(
     sidsOf(view.trace.header.cluster.servers).filter((sid) => view.servers.of(sid, 0)?.state !== "DOWN"),
     (sid) => formatList(outcome.lists.of(sid, 0)),
   );
-  const initial = groups.map((sids) => texts.sentence(texts.haveList(sids, formatList(outcome.lists.of(sids[0], 0)))));
+  const initial = groups.map((sids) =>
+    resizeMessages.sentence(resizeMessages.haveList(sids, formatList(outcome.lists.of(sids[0], 0)))),
+  );
   return [
-    { kind: "line", text: words.headline(undefined, describeOutcome(outcome, wording)), tone: "strong" },
+    { kind: "line", text: messages.headline(undefined, describeOutcome(outcome, wording)), tone: "strong" },
     ...explainOutcome(outcome, wording).map((text): Block => ({ kind: "line", text })),
-    ...buildFailedExpectationBlocks(view.trace, words.expected),
-    { kind: "heading", text: texts.happened },
+    ...buildFailedExpectationBlocks(view.trace, messages.expected),
+    { kind: "heading", text: resizeMessages.happened },
     ...(initial.length > 0 && only === undefined
-      ? [{ kind: "entry", label: words.first, text: words.sentences(initial) } as const]
+      ? [{ kind: "entry", label: messages.first, text: messages.sentences(initial) } as const]
       : []),
     ...entries,
   ];
@@ -48,7 +54,7 @@ export function describeStepResult(
   outcome: ResizeOutcome,
   wording: Wording,
 ): string[] {
-  const { texts } = wording;
+  const { resizeMessages } = wording;
   const { lists } = outcome;
   const { to } = segment;
   const timeline = timelineOf(view);
@@ -58,9 +64,9 @@ export function describeStepResult(
     .map(({ event }) => event);
   const leadership = states.flatMap(({ event, index }) => {
     const { sid, from, to: state } = event;
-    if (from === "LEADING" && state === "LOOKING") return [texts.stepsDown(sid)];
+    if (from === "LEADING" && state === "LOOKING") return [resizeMessages.stepsDown(sid)];
     const decision = state === "LEADING" && view.ofType("decide", { from: segment.from, to: index }).at(-1);
-    return decision ? [texts.elected(lists.supportFor(sid, decision.event.supporters, index))] : [];
+    return decision ? [resizeMessages.elected(lists.supportFor(sid, decision.event.supporters, index))] : [];
   });
   const changed = sidsOf(states.map(({ event }) => event)).filter((sid, at, all) => all.indexOf(sid) === at);
   const following = changed.flatMap((sid) => {
@@ -73,14 +79,14 @@ export function describeStepResult(
   );
   return [
     ...groupBy(started, ({ members }) => String(members)).map((same) =>
-      texts.haveList(sidsOf(same), formatList(same[0].members ?? [])),
+      resizeMessages.haveList(sidsOf(same), formatList(same[0].members ?? [])),
     ),
     // A livelock elects the same leaders again and again.
     ...new Set(leadership),
     ...groupBy(following, ({ leader, isListed }) => `${leader} ${isListed}`).map((same) =>
-      texts.follow(sidsOf(same), same[0].leader, same[0].isListed),
+      resizeMessages.follow(sidsOf(same), same[0].leader, same[0].isListed),
     ),
-    ...groupBy(looking, ({ why }) => why.join()).map((same) => texts.looking(sidsOf(same), same[0].why)),
+    ...groupBy(looking, ({ why }) => why.join()).map((same) => resizeMessages.looking(sidsOf(same), same[0].why)),
     ...describeEffects(segment, outcome, wording),
   ];
 }
@@ -91,14 +97,14 @@ function explainLooking(
   moment: number,
   view: ZooKeeperView,
   lists: MemberLists,
-  { texts }: Wording,
+  { resizeMessages }: Wording,
 ): string[] {
   const timeline = timelineOf(view);
   const list = formatList(lists.of(sid, moment));
   return sidsOf(view.trace.header.cluster.servers).flatMap((leader) => {
     if (timeline.serverAt(leader, moment).kind !== "leads") return [];
-    if (!lists.of(sid, moment).includes(leader)) return [texts.leaderUnlisted(leader, list)];
+    if (!lists.of(sid, moment).includes(leader)) return [resizeMessages.leaderUnlisted(leader, list)];
     const support = lists.supportFor(sid, [leader, ...timeline.followersAt(leader, moment)], moment);
-    return isQuorum(support) ? [] : [texts.tooFew(leader, support, list)];
+    return isQuorum(support) ? [] : [resizeMessages.tooFew(leader, support, list)];
   });
 }

@@ -12,7 +12,7 @@ const writes = ({ ranges, count }: WriteList) => `${pluralForm(count, "write", "
 const has = (sids: readonly number[]) => `${shortServers(sids)} ${pluralForm(sids, "has", "have")}`;
 const members = ({ have, of }: OwnSupport) => `${have} of its ${of} ${pluralForm(of, "member", "members")}`;
 
-export const texts = {
+export const messages = {
   // The first line.
   split: (sids: readonly number[], bothCommit: boolean) =>
     `${shortServers(sids)} ${bothCommit ? "both commit writes" : "lead at the same time"}`,
@@ -75,4 +75,4 @@ export const texts = {
     `S${leader} and its followers are ${have} of the list ${members}, and joining them takes ${need}`,
 };
 
-export type ResizeMessages = typeof texts;
+export type ResizeMessages = typeof messages;

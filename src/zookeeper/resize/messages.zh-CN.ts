@@ -5,7 +5,7 @@ import type { ResizeMessages, WriteList } from "./messages.en.ts";
 const writes = ({ ranges }: WriteList) => `写入 ${list(ranges)}`;
 const members = ({ have, of, sids }: OwnSupport) => `其 ${of} 个成员中 ${have} 个（${servers(sids)}）`;
 
-export const texts: ResizeMessages = {
+export const messages: ResizeMessages = {
   split: (sids, bothCommit) => `${servers(sids)} ${bothCommit ? "都提交了写入" : "同时是 Leader"}`,
   leads: (sid) => (sid === undefined ? "最后没有 Leader" : `最后由 S${sid} 领导`),
   fate: {

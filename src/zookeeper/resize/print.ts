@@ -30,8 +30,8 @@ export const resizeMessagesOf = createMessageLookup({ en, "zh-CN": zh });
 function wordingFor(view: ZooKeeperView, language: Language, ascii: boolean) {
   const title = titleOf(view.trace.header, language);
   return {
-    words: electionTableMessagesOf(language),
-    texts: resizeMessagesOf(language),
+    messages: electionTableMessagesOf(language),
+    resizeMessages: resizeMessagesOf(language),
     signs: symbolsFor(ascii),
     title,
   };
@@ -75,7 +75,7 @@ function createResizeExplainer(options: ExplainOptions, style: () => Style): Tra
     const outputStyle = style();
     const wording = wordingFor(view, outputStyle.messages.language, outputStyle.ascii);
     const outcome = findOutcome(view);
-    if (brief) return `${wording.words.headline(undefined, describeOutcome(outcome, wording))}\n`;
+    if (brief) return `${wording.messages.headline(undefined, describeOutcome(outcome, wording))}\n`;
     checkStep(step, view);
     return renderBlocks(renderResizeExplanation(view, outcome, wording, step), format, outputStyle);
   });

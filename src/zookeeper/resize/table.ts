@@ -38,23 +38,23 @@ interface PlannedRow extends Pick<ResizeRow, "frame" | "segment"> {
 }
 
 export function renderResizeTable(view: ZooKeeperView, outcome: ResizeOutcome, options: ResizeTableOptions): Block[] {
-  const { words, texts, title, isSlide } = options;
+  const { messages, resizeMessages, title, isSlide } = options;
   const { table } = buildResizeTable(view, outcome, options);
   const why = options.step === undefined ? explainOutcome(outcome, options) : [];
   // A slide takes the first paragraph as its key. On a screen, the result comes first.
-  const legend = isSlide ? [texts.legend, ...why] : [...why, texts.legend];
+  const legend = isSlide ? [resizeMessages.legend, ...why] : [...why, resizeMessages.legend];
   return [
     ...buildElectionTableHeading(
       { subject: title, outcome: describeOutcome(outcome, options), legend },
       view.trace.header,
-      words,
+      messages,
     ),
     {
       kind: "election-table",
       electionTable: isSlide ? addNetwork(table, trackNetwork(view)) : table,
-      join: createHeaderJoiner(words),
+      join: createHeaderJoiner(messages),
     },
-    ...buildFailedExpectationBlocks(view.trace, words.expected),
+    ...buildFailedExpectationBlocks(view.trace, messages.expected),
   ];
 }
 
@@ -63,11 +63,11 @@ export function buildResizeTable(
   outcome: ResizeOutcome,
   options: ResizeTableOptions,
 ): { table: ElectionTable; rows: ResizeRow[] } {
-  const { words, texts, signs, full, step } = options;
+  const { messages, resizeMessages, signs, full, step } = options;
   const planned = full || step !== undefined ? planRounds(view, options) : planSteps(view, options);
   const frames = planned.map(({ frame }) => frame);
   const notation = { ...chooseElectionTableNotation(view, frames.map(votesIn)), split: true };
-  const plain = buildElectionTable(frames, { words, signs, notation });
+  const plain = buildElectionTable(frames, { messages, signs, notation });
   let shownLists: readonly string[] = [];
   const rows = planned.flatMap(({ frame, segment, label }, at): ResizeRow[] => {
     const states = plain.rows[at];
@@ -88,7 +88,7 @@ export function buildResizeTable(
       ...countSupport(frame, view, outcome.lists, options),
     };
     const extras = [
-      ...(isNews ? [{ label: texts.list, within: true, cells }] : []),
+      ...(isNews ? [{ label: resizeMessages.list, within: true, cells }] : []),
       ...notes.map((label) => ({ label, within: true, cells: [] })),
     ];
     return [{ row, extras, frame, segment }];
@@ -98,7 +98,7 @@ export function buildResizeTable(
     table: {
       ...plain,
       ...legends,
-      counts: texts.countHeading,
+      counts: resizeMessages.countHeading,
       rows: rows.flatMap(({ row, extras }) => [row, ...extras]),
     },
     rows,

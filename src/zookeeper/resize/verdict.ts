@@ -15,8 +15,8 @@ import type { ResizeOutcome } from "./outcome.ts";
 export interface Wording {
   /** The page gives commits and drops scenes of their own. */
   readonly drawsWrites?: boolean;
-  readonly words: ElectionTableMessages;
-  readonly texts: ResizeMessages;
+  readonly messages: ElectionTableMessages;
+  readonly resizeMessages: ResizeMessages;
   readonly signs: Symbols;
 }
 
@@ -33,69 +33,80 @@ function listWrites(log: TransactionLog): WriteList {
 /** The first line, without a full stop. It puts two leaders and missing writes before who leads. */
 export function describeOutcome(
   { split, missing, leaders, hasAcknowledged }: ResizeOutcome,
-  { texts }: Wording,
+  { resizeMessages }: Wording,
 ): string {
   const sids = split?.quorums.map(({ sid }) => sid) ?? [];
   const fates = (["lost", "differs"] as const).flatMap((kind) => {
     const log = uniteLogs(missing.flatMap((writes) => (writes.kind === kind ? [writes.log] : [])));
-    return log.length > 0 ? [texts.fate[kind](listWrites(log))] : [];
+    return log.length > 0 ? [resizeMessages.fate[kind](listWrites(log))] : [];
   });
   const isKept = hasAcknowledged && leaders.length > 0 && fates.length === 0;
-  return texts.clauses([
-    split ? texts.split(sids, split.bothCommit) : texts.leads(leaders[0]),
-    ...(isKept && !split ? [texts.nothingLost] : fates),
+  return resizeMessages.clauses([
+    split ? resizeMessages.split(sids, split.bothCommit) : resizeMessages.leads(leaders[0]),
+    ...(isKept && !split ? [resizeMessages.nothingLost] : fates),
   ]);
 }
 
 /** Returns one paragraph for the quorums, and one for the writes. */
-export function explainOutcome({ split, missing, leaders, risk }: ResizeOutcome, { words, texts }: Wording): string[] {
+export function explainOutcome(
+  { split, missing, leaders, risk }: ResizeOutcome,
+  { messages, resizeMessages }: Wording,
+): string[] {
   const quorums: string[] = [];
   if (split) {
-    quorums.push(texts.whySplit(split.step, split.quorums));
-    if (!split.bothCommit) quorums.push(texts.canCommit);
+    quorums.push(resizeMessages.whySplit(split.step, split.quorums));
+    if (!split.bothCommit) quorums.push(resizeMessages.canCommit);
   } else if (risk) {
-    quorums.push(texts.risk(risk.step, risk.lists.map(formatList)));
+    quorums.push(resizeMessages.risk(risk.step, risk.lists.map(formatList)));
   }
 
-  const writes = missing.slice(0, maxMissing).map((each) => texts.missing(each, listWrites(each.log)));
-  if (missing.length > maxMissing) writes.push(texts.moreMissing);
-  if (leaders.length > 1) writes.push(texts.stillSplit(leaders));
-  else if (split) writes.push(texts.sentence(texts.leads(leaders[0])));
-  return [quorums, writes].filter(({ length }) => length > 0).map(words.sentences);
+  const writes = missing.slice(0, maxMissing).map((each) => resizeMessages.missing(each, listWrites(each.log)));
+  if (missing.length > maxMissing) writes.push(resizeMessages.moreMissing);
+  if (leaders.length > 1) writes.push(resizeMessages.stillSplit(leaders));
+  else if (split) writes.push(resizeMessages.sentence(resizeMessages.leads(leaders[0])));
+  return [quorums, writes].filter(({ length }) => length > 0).map(messages.sentences);
 }
 
-export function describeStep(action: StepAction, { words, texts }: Wording): string {
-  const text = words.step(action, undefined);
+export function describeStep(action: StepAction, { messages, resizeMessages }: Wording): string {
+  const text = messages.step(action, undefined);
   const { members, partition } = parseStep(action);
-  if (members) return texts.withList(text, formatList(members));
-  if (partition) return words.sides(partition);
+  if (members) return resizeMessages.withList(text, formatList(members));
+  if (partition) return messages.sides(partition);
   return text;
 }
 
-function describeCommitsAndDrops(segment: ZooKeeperSegment, { drops }: ResizeOutcome, { texts }: Wording): string[] {
+function describeCommitsAndDrops(
+  segment: ZooKeeperSegment,
+  { drops }: ResizeOutcome,
+  { resizeMessages }: Wording,
+): string[] {
   const commits = segment.events.filter((event) => event.type === "commit");
   const committed = groupBy(commits, ({ sid }) => String(sid)).map((same) => {
     const ranges = same.map(({ zxid, count }) => rangeOf(zxid, count));
-    return texts.commits(same[0].sid, listWrites(uniteLogs(ranges.map(([first, last]) => [{ first, last }]))));
+    return resizeMessages.commits(same[0].sid, listWrites(uniteLogs(ranges.map(([first, last]) => [{ first, last }]))));
   });
   const dropped = drops.flatMap(({ step, sid, log }) =>
     step === segment.number ? [{ sid, writes: listWrites(log) }] : [],
   );
   return [
     ...committed,
-    ...groupBy(dropped, ({ writes }) => writes.ranges.join()).map((same) => texts.drops(sidsOf(same), same[0].writes)),
+    ...groupBy(dropped, ({ writes }) => writes.ranges.join()).map((same) =>
+      resizeMessages.drops(sidsOf(same), same[0].writes),
+    ),
   ];
 }
 
 /** What a step does to the writes, and whether it never ends. */
 export function describeEffects(segment: ZooKeeperSegment, outcome: ResizeOutcome, wording: Wording): string[] {
-  const { texts, drawsWrites } = wording;
+  const { resizeMessages, drawsWrites } = wording;
   const { write } = parseStep(segment.step?.action);
   const isUncommitted = write && write.count !== 0 && !segment.events.some(({ type }) => type === "commit");
   const { repeats, replying } = segment.settled?.event ?? {};
   return [
-    ...(isUncommitted ? [texts.notCommitted] : []),
+    ...(isUncommitted ? [resizeMessages.notCommitted] : []),
     ...(drawsWrites ? [] : describeCommitsAndDrops(segment, outcome, wording)),
-    ...(repeats === undefined ? [] : [replying ? texts.replyLoop(replying) : texts.livelock(repeats)]),
+    ...(repeats === undefined
+      ? []
+      : [replying ? resizeMessages.replyLoop(replying) : resizeMessages.livelock(repeats)]),
   ];
 }

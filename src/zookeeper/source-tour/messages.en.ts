@@ -1,7 +1,7 @@
 import type { JavaBranch } from "../explain/java-branches.ts";
 import type { TourStepId } from "./stops.ts";
 
-export const texts = {
+export const messages = {
   title: "From startup to election in ZooKeeper's source",
   version: "The methods of version 3.8.0 are listed in the order in which they run.",
   loop: "FastLeaderElection.lookForLeader",
@@ -53,4 +53,4 @@ export const texts = {
   } satisfies Record<JavaBranch, string>,
 };
 
-export type SourceTourMessages = typeof texts;
+export type SourceTourMessages = typeof messages;

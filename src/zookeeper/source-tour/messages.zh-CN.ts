@@ -1,6 +1,6 @@
 import type { SourceTourMessages } from "./messages.en.ts";
 
-export const texts: SourceTourMessages = {
+export const messages: SourceTourMessages = {
   title: "从启动到选举：ZooKeeper 源码导读",
   version: "3.8.0 版，按执行顺序",
   loop: "FastLeaderElection.lookForLeader",

@@ -10,45 +10,45 @@ import { branchSteps, getTourStep, sourceTour, type TourStop } from "./stops.ts"
 
 export const sourceTourMessagesOf = createMessageLookup({ en, "zh-CN": zhCN });
 
-export function renderSourceTour(texts: SourceTourMessages): Block[] {
+export function renderSourceTour(messages: SourceTourMessages): Block[] {
   return [
-    { kind: "title", text: texts.title, note: texts.version },
+    { kind: "title", text: messages.title, note: messages.version },
     ...sourceTour.flatMap(({ method, steps }): Block[] => [
       { kind: "heading", text: method },
-      ...steps.map((id): Block => ({ kind: "entry", label: getTourStep(id).name, text: texts.steps[id] })),
+      ...steps.map((id): Block => ({ kind: "entry", label: getTourStep(id).name, text: messages.steps[id] })),
     ]),
-    ...renderTourStop("loop", texts),
-    { kind: "line", text: texts.after },
+    ...renderTourStop("loop", messages),
+    { kind: "line", text: messages.after },
   ];
 }
 
-function branchBlock(branch: JavaBranch, texts: SourceTourMessages, who?: string): Block {
-  const text = texts.branches[branch];
+function branchBlock(branch: JavaBranch, messages: SourceTourMessages, who?: string): Block {
+  const text = messages.branches[branch];
   return { kind: "entry", label: String(branchSteps[branch].line), text, ...(who !== undefined && { note: who }) };
 }
 
 /** "loop" renders every branch of lookForLeader. */
-export function renderTourStop(place: TourStop, texts: SourceTourMessages): Block[] {
+export function renderTourStop(place: TourStop, messages: SourceTourMessages): Block[] {
   if (place === "loop" || "branch" in place) {
     const shown = place === "loop" ? javaBranches : [place.branch];
     return [
-      { kind: "heading", text: texts.loop, note: texts.loopNote },
-      ...shown.map((branch) => branchBlock(branch, texts)),
+      { kind: "heading", text: messages.loop, note: messages.loopNote },
+      ...shown.map((branch) => branchBlock(branch, messages)),
     ];
   }
   const method = sourceTour.find(({ steps }) => steps.includes(place.step))?.method ?? "";
   return [
     { kind: "heading", text: method },
-    { kind: "entry", label: getTourStep(place.step).name, text: texts.steps[place.step] },
+    { kind: "entry", label: getTourStep(place.step).name, text: messages.steps[place.step] },
   ];
 }
 
-export function renderExecutedBranches({ parts }: Pick<Explanation, "parts">, texts: SourceTourMessages): Block[] {
+export function renderExecutedBranches({ parts }: Pick<Explanation, "parts">, messages: SourceTourMessages): Block[] {
   const ran = findExecutedBranches(parts.flatMap(({ facts }) => facts));
   if (ran.length === 0) return [];
   return [
-    { kind: "heading", text: texts.ran, note: texts.loopNote },
-    ...ran.map(({ branch, sids }) => branchBlock(branch, texts, formatServerRanges(sids, "-").join(", "))),
+    { kind: "heading", text: messages.ran, note: messages.loopNote },
+    ...ran.map(({ branch, sids }) => branchBlock(branch, messages, formatServerRanges(sids, "-").join(", "))),
   ];
 }
 
@@ -68,15 +68,15 @@ interface TourStepData {
   readonly java: readonly string[];
 }
 
-export function buildSourceTourData(texts: SourceTourMessages): TourStepData[] {
+export function buildSourceTourData(messages: SourceTourMessages): TourStepData[] {
   return [
     ...sourceTour.flatMap(({ method, steps }) =>
-      steps.map((id) => ({ method, step: getTourStep(id).name, text: texts.steps[id], java: getTourStep(id).java })),
+      steps.map((id) => ({ method, step: getTourStep(id).name, text: messages.steps[id], java: getTourStep(id).java })),
     ),
     ...javaBranches.map((branch) => ({
-      method: texts.loop,
+      method: messages.loop,
       line: branchSteps[branch].line,
-      text: texts.branches[branch],
+      text: messages.branches[branch],
       java: branchSteps[branch].java,
     })),
   ];

@@ -73,7 +73,7 @@ async function explainShort(source: Source, options: ExplainOptions, { style }: 
   const outputStyle = style();
   const { language } = outputStyle.messages;
   const blocks = renderShortExplanation(view, conclusion, {
-    words: shortExplanationMessagesOf(language),
+    messages: shortExplanationMessagesOf(language),
     electionTable: electionTableMessagesOf(language),
     step: options.step,
     unknown: conclusion.unknown.map((what) => describeUnknown(what, explainMessagesOf(language))),
@@ -93,32 +93,32 @@ async function explainBrief(source: Source, options: ExplainOptions, { style }: 
   if (options.format === "json")
     return { text: renderExplanationJson({ answer, unknown, ...(lostWrites && { lostWrites }) }), met };
   const { messages } = style();
-  const words = explainMessagesOf(messages.language);
+  const explainMessages = explainMessagesOf(messages.language);
   const table = electionTableMessagesOf(messages.language);
   const loss = lostWrites ? [table.ends(table.lostWrites(lostWrites))] : [];
   const advice = isDownEnsemble(source)
     ? (await import("../disks/render.ts")).summarizeDisks(source.cluster, source.disks, messages.language)
     : [];
   const texts = [
-    renderHeadline({ answer, unknown }, words),
+    renderHeadline({ answer, unknown }, explainMessages),
     ...loss,
     ...advice,
-    ...unknown.map((what) => describeUnknown(what, words)),
+    ...unknown.map((what) => describeUnknown(what, explainMessages)),
   ];
-  return { text: `${words.paragraph(texts)}\n`, met };
+  return { text: `${explainMessages.paragraph(texts)}\n`, met };
 }
 
 async function print(explanation: Explanation, options: ExplainOptions, { style }: ExplainTools): Promise<string> {
   const { format, server, round, step, source = false } = options;
   const outputStyle = style();
   const { messages } = outputStyle;
-  const words = explainMessagesOf(messages.language);
+  const explainMessages = explainMessagesOf(messages.language);
   const blocks = [
     ...renderFullExplanation(
       explanation,
       { server, round, step, source },
       messages,
-      words,
+      explainMessages,
       symbolsFor(outputStyle.ascii),
     ),
     ...(source && round === undefined

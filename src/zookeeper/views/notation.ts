@@ -20,7 +20,7 @@ interface Notation {
 export type ElectionTableNotation = Notation;
 
 export interface Wording {
-  readonly words: ElectionTableMessages;
+  readonly messages: ElectionTableMessages;
   readonly notation: ElectionTableNotation;
 }
 
@@ -85,14 +85,14 @@ function writesIn(view: ZooKeeperView): bigint[] {
 }
 
 /** Explains the notation by the highest of `zxids`. Returns nothing if none has an epoch. */
-export function describeZxidKey(zxids: readonly bigint[], { words, notation }: Wording): string[] {
+export function describeZxidKey(zxids: readonly bigint[], { messages, notation }: Wording): string[] {
   const highest = zxids.reduce((most, zxid) => (zxid > most ? zxid : most), 0n);
   const epoch = epochOf(highest);
   const counter = counterOf(highest);
   if (epoch === 0) return [];
-  if (!notation.split) return [words.omittedEpoch(epoch, counter)];
+  if (!notation.split) return [messages.omittedEpoch(epoch, counter)];
   const hasPlain = zxids.some((zxid) => zxid > 0n && epochOf(zxid) === 0);
-  return [words.split(epoch, counter), ...(hasPlain ? [words.plainZxid] : [])];
+  return [messages.split(epoch, counter), ...(hasPlain ? [messages.plainZxid] : [])];
 }
 
 /** For example, 2:1 is newer than 1:8, but 1 is less than 8. */

@@ -27,20 +27,20 @@ export interface ReplayReport {
   readonly skipped: readonly SkippedElection[];
 }
 
-export function renderReplayText(replayed: ReplayReport, words: LogMessages, messages: TableMessages): string {
+export function renderReplayText(replayed: ReplayReport, messages: LogMessages, tableMessages: TableMessages): string {
   const { elections, notifications, votes, decisions, divergences, unknown } = replayed;
   const unchecked = replayed.skipped.map(({ election, cause: { record, reason, sids } }) =>
-    words.skipped(election, `${sanitize(record.file)}:${record.line}`, record.sid, reason, sids),
+    messages.skipped(election, `${sanitize(record.file)}:${record.line}`, record.sid, reason, sids),
   );
-  if (unknown > 0) unchecked.push(words.unknown(unknown));
+  if (unknown > 0) unchecked.push(messages.unknown(unknown));
   const open = unchecked.map((line) => `${line}\n`).join("");
   if (divergences.length === 0 && elections === 0 && replayed.skipped.length > 0) return open;
-  if (divergences.length === 0) return `${words.agrees(elections, notifications, votes, decisions)}\n${open}`;
+  if (divergences.length === 0) return `${messages.agrees(elections, notifications, votes, decisions)}\n${open}`;
   const lines = divergences.map(({ sid, record, expected, found }) => {
     const place = `${sanitize(record.file)}:${record.line}: ${sanitize(record.at)}`;
-    return `${place}: ${words.divergence(sid, actText(expected, messages), actText(found, messages))}\n`;
+    return `${place}: ${messages.divergence(sid, actText(expected, tableMessages), actText(found, tableMessages))}\n`;
   });
-  return `${words.disagrees(divergences.length)}\n${lines.join("")}${open}`;
+  return `${messages.disagrees(divergences.length)}\n${lines.join("")}${open}`;
 }
 
 function actText(act: Act, { noVote }: TableMessages): FormattedAction {

@@ -36,7 +36,7 @@ describe("help", () => {
   });
 
   describe.each(languages)("in %s", (language) => {
-    const texts = helpMessagesOf(language);
+    const messages = helpMessagesOf(language);
 
     test.each([[], ...commands.map((command) => [command])])("%s fits 80 columns", async (...command) => {
       const { out } = await run([...command, "--help", "--lang", language]);
@@ -44,7 +44,7 @@ describe("help", () => {
     });
 
     test.each(
-      Object.entries(texts.commands),
+      Object.entries(messages.commands),
     )("%s describes exactly its own arguments and options", async (command, own) => {
       const { out } = await run([command, "--help", "--lang", language]);
       const terms = [...out.matchAll(/^ {2}(?:-\w, )?--([\w-]+)(?: <[^>]+>| \[\w+\])?(.*)$/gm)];
@@ -66,7 +66,7 @@ describe("help", () => {
     test("every option description belongs to an existing option", async () => {
       const pages = await Promise.all(["", ...commands].map((command) => run(["help", command].filter(Boolean))));
       const all = pages.map(({ out }) => out).join("");
-      for (const option of Object.keys(texts.options)) expect(all).toMatch(new RegExp(`^ .*--${option}\\b`, "m"));
+      for (const option of Object.keys(messages.options)) expect(all).toMatch(new RegExp(`^ .*--${option}\\b`, "m"));
     });
   });
 

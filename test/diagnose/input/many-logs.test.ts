@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest";
 import { ServerLog } from "../../../src/diagnose/evidence/server-log/summary.ts";
 import { findDuplicateLogs, findDuplicateServerLogs } from "../../../src/diagnose/facts/logs.ts";
 import type { LogRecord } from "../../../src/logs/records.ts";
-import { Timeline } from "../../../src/logs/timeline/merge-logs.ts";
+import { MergedLogs } from "../../../src/logs/timeline/merge-logs.ts";
 
 const dayMs = 86_400_000;
 const days = 300;
@@ -52,7 +52,7 @@ describe("the work for rolled logs grows with the number of files, not with its 
     const logs = Array.from({ length: days }, async function* (_, at) {
       yield countReads(recordsOf(days - 1 - at), counter);
     });
-    const timeline = new Timeline(logs, () => {});
+    const timeline = new MergedLogs(logs, () => {});
     await timeline.open();
     const times: number[] = [];
     for await (const batch of timeline.read()) times.push(...batch.map(({ ms }) => ms));

@@ -28,9 +28,9 @@ export function checkMessages(finding: Finding): void {
     for (const text of [what, effect, fix]) checkSentences(text, isChinese);
     expect(fix, "a fix must name the server").not.toMatch(/\b(?:stop|restart|empty) (?:it|them)\b/i);
 
-    const texts = describeFinding(unidentified, messages);
-    expect(texts.what).toMatch(isChinese ? /。$/ : /^[\p{L}\p{N}(].*[.]$/u);
-    const nameless = [texts.what, texts.effect, texts.fix].join("\n");
+    const described = describeFinding(unidentified, messages);
+    expect(described.what).toMatch(isChinese ? /。$/ : /^[\p{L}\p{N}(].*[.]$/u);
+    const nameless = [described.what, described.effect, described.fix].join("\n");
     expect(nameless).not.toMatch(/undefined|S-\d|\.-\d| {2}|Server the|[a-z,] (?:A|The) server|(?:^|\. )the server/m);
     expect(nameless).not.toMatch(/\p{Script=Han} \p{Script=Han}/u);
 

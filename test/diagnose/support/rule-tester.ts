@@ -11,7 +11,7 @@ import { withThreadDetails } from "../../../src/logs/patterns/define.ts";
 import { electionPatterns } from "../../../src/logs/patterns/election-messages.ts";
 import { failurePatterns } from "../../../src/logs/patterns/failures.ts";
 import { readLog } from "../../../src/logs/read/read-log.ts";
-import { type RecordBatches, Timeline } from "../../../src/logs/timeline/merge-logs.ts";
+import { MergedLogs, type RecordBatches } from "../../../src/logs/timeline/merge-logs.ts";
 
 const patterns = [...electionPatterns, ...failurePatterns].map(withThreadDetails);
 
@@ -36,7 +36,7 @@ export async function diagnoseTexts(files: Readonly<Record<string, string>>): Pr
       logs.push(readLog({ file, chunks }, options));
     }
   }
-  const timeline = new Timeline(logs, () => {});
+  const timeline = new MergedLogs(logs, () => {});
   await timeline.open();
   for await (const batch of timeline.read())
     for (const { record, processNumber, died } of batch) diagnoser.add(record, processNumber > 0, died);

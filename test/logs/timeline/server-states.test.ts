@@ -3,7 +3,7 @@ import { electionPatterns } from "../../../src/logs/patterns/election-messages.t
 import { failurePatterns } from "../../../src/logs/patterns/failures.ts";
 import { readLog } from "../../../src/logs/read/read-log.ts";
 import { shiftTimestamp } from "../../../src/logs/time/shift-timestamp.ts";
-import { Timeline } from "../../../src/logs/timeline/merge-logs.ts";
+import { MergedLogs } from "../../../src/logs/timeline/merge-logs.ts";
 import { ServerStates, type StateContext } from "../../../src/logs/timeline/server-states.ts";
 import { maxChanges, StateRecorder } from "../../../src/logs/timeline/state-recorder.ts";
 import { broken, follows, leads, looks, losesLeader, starts } from "../../diagnose/support/ensemble-logs.ts";
@@ -22,7 +22,7 @@ async function record(logs: Logs): Promise<StateRecorder> {
     }
     return readLog({ file: `zk${sid}.log`, chunks: chunks() }, options);
   });
-  const timeline = new Timeline(sources, () => {});
+  const timeline = new MergedLogs(sources, () => {});
   await timeline.open();
   const recorder = new StateRecorder();
   for await (const batch of timeline.read()) for (const { record, died } of batch) recorder.add(record, died);

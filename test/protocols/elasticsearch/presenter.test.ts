@@ -5,7 +5,7 @@ import { eventSchemas } from "../../../src/app/protocols/event-schemas.ts";
 import { languages } from "../../../src/messages/languages.ts";
 import { explain, minimumMasterNodesOf, summarize } from "../../../src/protocols/elasticsearch/explain.ts";
 import type { ZenFact } from "../../../src/protocols/elasticsearch/facts.ts";
-import { texts } from "../../../src/protocols/elasticsearch/messages.en.ts";
+import { messages } from "../../../src/protocols/elasticsearch/messages.en.ts";
 import { renderSection } from "../../../src/protocols/elasticsearch/tables.ts";
 import { fullMessagesOf } from "../../../src/protocols/elasticsearch/translations.ts";
 import { encodeLine } from "../../../src/trace/format/encode-as-ndjson.ts";
@@ -35,13 +35,13 @@ describe.each(names)("the explanation of %s", (name) => {
 
   test.each(languages)("is rendered in %s with no missing text", async (language) => {
     const { answer, parts, today } = explain(await simulateFixture(name));
-    const words = fullMessagesOf(language);
+    const messages = fullMessagesOf(language);
     const facts = [
       answer.fact,
       ...parts.flatMap((part) => [part.heading, ...part.told.map(({ fact }) => fact)]),
       ...today,
     ];
-    for (const fact of facts) expect(words.say(fact)).not.toMatch(/undefined|NaN|null|\[object/);
+    for (const fact of facts) expect(messages.say(fact)).not.toMatch(/undefined|NaN|null|\[object/);
   });
 });
 
@@ -180,7 +180,7 @@ test("the explanation of a node that needs no other node uses the singular", asy
 test("the lowest id is not given as the only reason if the master also has a newer cluster state", () => {
   const round = { kind: "round", sids: [1, 2], sees: [1, 2], chosen: 1, why: "first", need: 2 };
   const reason = (versions: number[]) =>
-    texts.electionTable.reasons.round?.({ ...round, versions } as never, () => true);
+    messages.electionTable.reasons.round?.({ ...round, versions } as never, () => true);
   expect(reason([5, 4])).toContain("both the newest cluster state (version 5) and the lowest id");
   expect(reason([5, 5])).toContain("because it has the lowest id");
 });

@@ -96,7 +96,7 @@ const presenter: Presenter<FakeEvent & { t: number }, FakeFact> = {
       today: [{ kind: "past" }],
     };
   },
-  words: (language) => ({
+  messages: (language) => ({
     heard: ({ count }) => `${language}: ${count} heard.`,
     silence: () => "Nobody leads.",
     step: () => "What was said",

@@ -21,7 +21,7 @@ test("after a cold start, the leader stored in ZooKeeper is not reported as havi
   const facts = presenter.explain(trace).parts.flatMap(({ told }) => told.map(({ fact }) => fact));
   const texts = facts
     .filter(({ kind }) => kind === "changed")
-    .map((fact) => presenter.words("en")["changed"]?.(fact as never));
+    .map((fact) => presenter.messages("en")["changed"]?.(fact as never));
   expect(texts[0]).toContain("Before the scenario began, ZooKeeper already listed S");
   expect(texts.join()).not.toContain("remains the leader");
   const later = presenter
@@ -45,8 +45,8 @@ test("a write is open when its partition has no leader at the end, and lost when
 });
 
 const explainSteps = (trace: ReturnType<typeof traceOf>) => {
-  const words = presenter.words("en") as Record<string, (fact: never) => string>;
-  return presenter.explain(trace).parts.map(({ told }) => told.map(({ fact }) => words[fact.kind]?.(fact as never)));
+  const messages = presenter.messages("en") as Record<string, (fact: never) => string>;
+  return presenter.explain(trace).parts.map(({ told }) => told.map(({ fact }) => messages[fact.kind]?.(fact as never)));
 };
 
 test("two leaders of one partition have separate records, and a commit by one does not cover the other's", () => {

@@ -89,10 +89,10 @@ test(
         expect(findViolations(trace, uncleanElection)).toEqual([]);
         // Check that the explanation of any run can be formatted in every language.
         for (const language of ["en", "zh-CN", "zh-TW"] as const) {
-          const words = presenter.words(language) as Record<string, (fact: unknown) => string>;
+          const messages = presenter.messages(language) as Record<string, (fact: unknown) => string>;
           const reported = presenter.explain(trace);
           const facts = [reported.answer.fact, ...reported.parts.flatMap((part) => part.told.map(({ fact }) => fact))];
-          for (const fact of facts) expect(words[fact.kind]?.(fact)).not.toMatch(/undefined|NaN|\[object|Infinity/);
+          for (const fact of facts) expect(messages[fact.kind]?.(fact)).not.toMatch(/undefined|NaN|\[object|Infinity/);
         }
       }),
       sampleRuns(200),

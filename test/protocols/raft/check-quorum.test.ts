@@ -47,7 +47,7 @@ test("the explanation agrees with the events on who stepped down, was ignored or
       if (
         answer.kind === "leads" &&
         presenter.short
-          ?.words("en")
+          ?.messages("en")
           .leads?.(answer, () => true)
           ?.includes("first candidate whose")
       ) {
@@ -70,11 +70,11 @@ test("the explanation agrees with the events on who stepped down, was ignored or
           for (const event of cited) expect(event).toMatchObject({ candidate: Number(label), ignored: true });
         }
         if (fact.kind === "candidacy" && !fact.pre) {
-          const text = presenter.short?.words("en").candidacy?.(fact, () => true) ?? "";
+          const text = presenter.short?.messages("en").candidacy?.(fact, () => true) ?? "";
           const hasWinner = events.some((event) => event.type === "won" && event.term === fact.term);
           if (hasWinner) expect(text).not.toContain("has no winner");
           if (events.some((event) => event.type === "won" && event.term === fact.term && event.sid === fact.sid)) {
-            expect(`${text} ${presenter.words("en").candidacy(fact)}`).not.toContain("does not win");
+            expect(`${text} ${presenter.messages("en").candidacy(fact)}`).not.toContain("does not win");
           }
         }
       }

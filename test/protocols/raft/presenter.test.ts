@@ -36,11 +36,11 @@ function renderAllTexts(trace: RaftTrace): string[] {
     ...today,
   ];
   return languages.flatMap((language) => {
-    const words = presenter.words(language) as FactMessages<Fact>;
+    const messages = presenter.messages(language) as FactMessages<Fact>;
     const sections = viewOf(trace).steps.map((step) =>
       blocksToMarkdown(presenter.section(step, trace, language, symbolsFor(false))),
     );
-    return [...sections, ...facts.map((fact) => words[fact.kind]?.(fact) ?? `no words for ${fact.kind}`)];
+    return [...sections, ...facts.map((fact) => messages[fact.kind]?.(fact) ?? `no words for ${fact.kind}`)];
   });
 }
 
@@ -260,9 +260,9 @@ test("a resumed leader overlaps with its successor until it sees the higher term
 test("a write that a later step commits is not reported as lost", async () => {
   const writtenIn = async (steps: readonly object[]) => {
     const trace = await simulateScenario({ servers: 3, leader: 3, steps });
-    const words = presenter.words("en") as FactMessages<Fact>;
+    const messages = presenter.messages("en") as FactMessages<Fact>;
     const facts = presenter.explain(trace).parts.flatMap((part) => part.told.map(({ fact }) => fact));
-    return facts.filter(({ kind }) => kind === "written").map((fact) => words["written"]?.(fact as never));
+    return facts.filter(({ kind }) => kind === "written").map((fact) => messages["written"]?.(fact as never));
   };
   const alone = [{ fail: [1, 2] }, { write: 1 }];
   expect(await writtenIn([...alone, { restart: [1] }])).toEqual([

@@ -77,7 +77,7 @@ test("if every create request fails, the explanation reports that no server won 
   const { parts } = await simulateRace([{ fail: [2] }, { restart: [2] }], 4);
   const spread = parts[1]?.find(({ kind }) => kind === "spread") as never;
   expect(spread).toEqual({ kind: "spread", won: [], tried: 4, refused: 4 });
-  const say = (language: "en" | "zh-CN") => znodeRace.presenter.words(language)["spread"]?.(spread);
+  const say = (language: "en" | "zh-CN") => znodeRace.presenter.messages(language)["spread"]?.(spread);
   expect(say("en")).toBe(
     "Across all partitions, the servers sent 4 requests to create a leader znode, and all failed.",
   );

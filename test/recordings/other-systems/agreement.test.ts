@@ -9,7 +9,8 @@ import { type Situation, sessionMsOf, situations } from "./situations.ts";
 
 const times = ["withoutLeaderMs", "twoLeadersMs"] as const;
 /** The table has one row per situation, in the same order. */
-const documentedRows = readFileSync("test/recordings/README.md", "utf8").match(/^\|.*\| \d+ \/ \d+ \| \d+ \/ \d+ \|$/gm) ?? [];
+const documentedRows =
+  readFileSync("test/recordings/README.md", "utf8").match(/^\|.*\| \d+ \/ \d+ \| \d+ \/ \d+ \|$/gm) ?? [];
 
 async function measureBoth(name: string, situation: Situation) {
   const real = readRecordedRuns(name).map((run) => measure(situation, run));

@@ -1,5 +1,5 @@
 /** Renders the election table of a trace, and passes its statements to the independent checker. */
-import { texts as en } from "../../../src/messages/election-table.en.ts";
+import { messages as en } from "../../../src/messages/election-table.en.ts";
 import { symbolsFor } from "../../../src/render/style.ts";
 import type { Header, ResultEvent, TraceEvent, TraceLine } from "../../../src/trace/format/events.ts";
 import { TraceView } from "../../../src/trace/trace-view.ts";
@@ -26,7 +26,7 @@ export function toTrace(lines: readonly TraceLine[]): RawTrace {
 /** Renders the election table of a trace, and returns everything that the table states. */
 export function claimsOf(trace: RawTrace, hidesDetours = false): ElectionTableClaims {
   const view = hidesDetours ? withoutDetours(new TraceView(trace)) : new TraceView(trace);
-  const blocks = renderElectionTable(view, { words: en, signs: symbolsFor(false), title: undefined, full: true });
+  const blocks = renderElectionTable(view, { messages: en, signs: symbolsFor(false), title: undefined, full: true });
   const chapters = buildChapters(view);
   return {
     rows: blocks.flatMap((block) => (block.kind === "election-table" ? block.electionTable.rows : [])),

@@ -39,8 +39,8 @@ export function explainLines(lines: readonly TraceLine[]) {
   for (const [at, event] of lines.slice(1, -1).entries()) tracker.add(event as TraceEvent, at + 2);
   const conclusion = tracker.finish(raw.result, raw.lastLine);
   const timeline = timelineOf(withoutDetours(view));
-  const words = { words: shortExplanationMessagesOf("en"), electionTable: electionTableMessagesOf("en") };
-  const blocks = renderShortExplanation(view, conclusion, { ...words, step: undefined, unknown: [] });
+  const messages = { messages: shortExplanationMessagesOf("en"), electionTable: electionTableMessagesOf("en") };
+  const blocks = renderShortExplanation(view, conclusion, { ...messages, step: undefined, unknown: [] });
   const entries = blocks.flatMap((block) => (block.kind === "entry" ? [{ ...block, label: block.label ?? "" }] : []));
   const { table, page } = readNotes(view);
   const explainer = new Explainer(raw.header, { condenses: true });
@@ -63,18 +63,18 @@ export function explainLines(lines: readonly TraceLine[]) {
 
 /** Returns the notes under the table, and the captions of the page. */
 function readNotes(view: ZooKeeperView): { table: Printed[]; page: Printed[] } {
-  const [words, signs] = [electionTableMessagesOf("en"), symbolsFor(false)];
+  const [messages, signs] = [electionTableMessagesOf("en"), symbolsFor(false)];
   // A note without a label is in the step of the note above it. Text outside the steps has step 0.
   let step = Math.min(1, view.steps.length);
-  const notes = renderElectionTable(view, { words, signs, title: undefined }).flatMap((block) => {
+  const notes = renderElectionTable(view, { messages, signs, title: undefined }).flatMap((block) => {
     if (block.kind === "entry" && block.label) step = Number(block.label.replace("Step ", ""));
     if (block.kind !== "line" && block.kind !== "entry") return [];
     return [{ text: block.text, step: block.kind === "line" && view.steps.length > 1 ? 0 : step }];
   });
   const { title, scenes } = buildElectionAnimation(view, {
-    words,
+    messages,
     signs,
-    messages: animationMessagesOf("en"),
+    animationMessages: animationMessagesOf("en"),
     title: undefined,
   });
   const captions = scenes.map(({ caption, moment }) => ({ text: caption, step: moment?.steps ?? 0 }));
@@ -84,7 +84,7 @@ function readNotes(view: ZooKeeperView): { table: Printed[]; page: Printed[] } {
 export function captionsOf(lines: readonly TraceLine[]): Caption[] {
   const view = viewOfLines(lines, true);
   const context = {
-    words: electionTableMessagesOf("en"),
+    messages: electionTableMessagesOf("en"),
     signs: symbolsFor(false),
     notation: { split: true, withEpoch: true },
   };

@@ -8,7 +8,7 @@ import { builtin } from "../../../src/app/protocols/parse-scenario.ts";
 import type { Cluster } from "../../../src/scenario/model/cluster.ts";
 import type { TraceLine } from "../../../src/trace/format/events.ts";
 import type { StepStatement } from "../../../src/zookeeper/explain/short/statements.ts";
-import { texts as en } from "../../../src/zookeeper/views/explain-short/messages.en.ts";
+import { messages as en } from "../../../src/zookeeper/views/explain-short/messages.en.ts";
 import { argumentsOf, run } from "../../cli/fake-io.ts";
 import { read } from "../../trace/helpers.ts";
 import { linesOf } from "../explain/build-trace.ts";

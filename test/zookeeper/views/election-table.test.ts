@@ -4,7 +4,7 @@
  */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { texts as en } from "../../../src/messages/election-table.en.ts";
+import { messages as en } from "../../../src/messages/election-table.en.ts";
 import { symbolsFor } from "../../../src/render/style.ts";
 import type { Cluster } from "../../../src/scenario/model/cluster.ts";
 import type { Header, ResultEvent, TraceEvent, TraceLine } from "../../../src/trace/format/events.ts";
@@ -33,7 +33,7 @@ function traceOf(lines: readonly TraceLine[]): Trace {
 
 test("a single step is described as if the scenario ended with it", property, () => {
   const toldOf = (cluster: Cluster, step: number) => {
-    const reported = { words: en, signs: symbolsFor(false), title: "The whole story", step };
+    const reported = { messages: en, signs: symbolsFor(false), title: "The whole story", step };
     return renderElectionTable(new TraceView(traceOf(linesOf(cluster))), reported).filter(
       ({ kind }) => kind !== "election-table",
     );

@@ -25,7 +25,7 @@ import {
   findSubjectTerms,
   rankFaqEntries,
 } from "./match-question.ts";
-import { texts as en } from "./messages.en.ts";
+import { messages as en } from "./messages.en.ts";
 import { answerSystemQuestion, findOtherSystems, isAboutUncoveredSystem } from "./other-systems.ts";
 import { type FaqEntry, faqAnswers } from "./patterns.ts";
 import { parseQuorumQuestion } from "./quorum-sizes.ts";

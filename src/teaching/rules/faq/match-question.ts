@@ -4,7 +4,7 @@
  */
 
 import type { TermId } from "../glossary.ts";
-import { texts as en, type FaqMessages } from "./messages.en.ts";
+import { messages as en, type FaqMessages } from "./messages.en.ts";
 import { type FaqEntry, faqAnswers } from "./patterns.ts";
 import type { QuorumCounts } from "./quorum-sizes.en.ts";
 import { isNumeral } from "./quorum-sizes.ts";

@@ -2,7 +2,7 @@
  * The words that `rules` recognizes in a question, as comma-separated synonyms. A `?` stands for the end of the
  * question, so `for ?` matches "what is a zxid for". Technical terms are in the glossary instead.
  */
-export const texts = {
+export const messages = {
   why: "why, how come, reason, rationale",
   what: `what, explain, define, describe, definition, meaning, mean, role, function, concept, mechanism, rule, principle,
     process, procedure, flow, step, phase, stage, protocol, algorithm, introduce, introduction, overview, list, which, kind,
@@ -93,4 +93,4 @@ export const texts = {
     default, typical, typically, go, goes, going, went, use, used, number, problem, issue, syndrome, scenario, phenomenon, at a time, at the same time, at once, adopt, take, takes, took, taken, client, application, app, file, set, usually, possible, allow, exist, enough, sufficient, until, wins over, mine, order, matter, example, tutorial, explained, diagram, interview, question, answer, result, theorem, theory, source code, let, via, using, called, term, word`,
 };
 
-export type FaqMessages = typeof texts;
+export type FaqMessages = typeof messages;

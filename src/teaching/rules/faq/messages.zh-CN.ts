@@ -1,7 +1,7 @@
 import type { FaqMessages } from "./messages.en.ts";
 
 /** The English file describes the format. */
-export const texts: FaqMessages = {
+export const messages: FaqMessages = {
   why: "为什么, 为何, 为啥, 凭什么, 原因, 怎么会, 为什么会",
   what: `什么, 什么是, 是什么, 是啥, 解释, 介绍, 说说, 说明, 简述, 描述, 谈谈, 讲讲, 讲一下, 含义, 意思, 定义, 概念, 职责, 功能, 机制, 规则, 原理, 原则,
     过程, 流程, 步骤, 阶段, 协议, 算法, 方式, 策略, 管理, 哪些, 有哪些, 哪几种, 哪几个, 几种, 两种, 哪种, 种类, 类型, 分类, 内容, 包含, 包括, 结构, 组成, 特点, 特性, 模式, 是怎样的, 信息, 哪些信息, 核心, 思想`,

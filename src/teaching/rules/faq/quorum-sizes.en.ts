@@ -18,7 +18,7 @@ interface QuorumAnswer {
   readonly why: string;
 }
 
-export const texts = {
+export const messages = {
   describe(counts: QuorumCounts): QuorumAnswer {
     const { servers, needed, mayFail, failed, isSought } = counts;
     if (failed !== undefined) return afterFailures(counts, failed);
@@ -56,4 +56,4 @@ function afterFailures({ servers, needed, mayFail }: QuorumCounts, failed: numbe
     : { answer: `With ${failed} of ${plural(servers, "server")} down, there is no leader and no service`, why };
 }
 
-export type QuorumAnswerMessages = typeof texts;
+export type QuorumAnswerMessages = typeof messages;

@@ -1,6 +1,6 @@
 import type { QuorumAnswerMessages, QuorumCounts } from "./quorum-sizes.en.ts";
 
-export const texts: QuorumAnswerMessages = {
+export const messages: QuorumAnswerMessages = {
   describe(counts) {
     const { servers, needed, mayFail, failed, isSought } = counts;
     if (failed !== undefined) return afterFailures(counts, failed);

@@ -24,8 +24,8 @@ import { WriteNarrator } from "./write-scenes.ts";
 type Writes = ReadonlyMap<number, { readonly zxid: bigint }>;
 
 interface Options {
-  readonly words: ElectionTableMessages;
-  readonly messages: AnimationMessages;
+  readonly messages: ElectionTableMessages;
+  readonly animationMessages: AnimationMessages;
   readonly signs: Symbols;
   readonly title: string | undefined;
 }
@@ -35,12 +35,12 @@ export function planScenes(
   view: ZooKeeperView,
   chapters: readonly Chapter[],
   rows: RowContext,
-  messages: AnimationMessages,
+  animationMessages: AnimationMessages,
 ): PlannedScene[] {
   const context: SceneContext = {
     view,
     rows,
-    messages,
+    animationMessages,
     lastWrites: trackLastWrites(view),
     ownVotes: trackOwnVotes(view),
     networkAt: trackNetwork(view),
@@ -63,26 +63,29 @@ function momentOf({ t }: PlannedScene, { segment }: Chapter, isLast: boolean): M
   return isLast && settled ? { steps } : { steps, ms: Math.max(0, (isLast ? end : t) - start) };
 }
 
-export function buildElectionAnimation(trace: ZooKeeperView, { words, messages, signs, title }: Options): Animation {
+export function buildElectionAnimation(
+  trace: ZooKeeperView,
+  { messages, animationMessages, signs, title }: Options,
+): Animation {
   const view = withoutDetours(trace);
   const chapters = buildChapters(view);
   const frames = chapters.flatMap((chapter) => chapter.frames);
   const notation = chooseElectionTableNotation(view, frames.map(votesIn));
-  const context = { words, signs, notation };
+  const context = { messages, signs, notation };
   const { columns, rows } = addNetwork(dropShortOnlyRows(buildElectionTable(frames, context)), trackNetwork(view));
-  const failures = buildFailedExpectationBlocks(view.trace, words.expected).filter((block) => "text" in block);
+  const failures = buildFailedExpectationBlocks(view.trace, messages.expected).filter((block) => "text" in block);
   const notes: Note[] = [...describeNotes(view, chapters, context), ...failures];
-  const scenes = renderScenes(planScenes(view, chapters, context, messages), notes, {
+  const scenes = renderScenes(planScenes(view, chapters, context, animationMessages), notes, {
     view,
-    words,
     messages,
+    animationMessages,
     notation,
   });
-  const subject = title ?? describeSubject(view, chapters, words);
+  const subject = title ?? describeSubject(view, chapters, messages);
   return {
     subject,
-    title: words.headline(subject, describeOutcome(view, chapters, words)).replace(/[.。]$/, ""),
-    rule: renderAnimationLegend(view, frames, context, messages),
+    title: messages.headline(subject, describeOutcome(view, chapters, messages)).replace(/[.。]$/, ""),
+    rule: renderAnimationLegend(view, frames, context, animationMessages),
     columns,
     rows,
     scenes,
@@ -122,15 +125,15 @@ function renderAnimationLegend(
   view: ZooKeeperView,
   frames: readonly Frame[],
   context: RowContext,
-  messages: AnimationMessages,
+  animationMessages: AnimationMessages,
 ): string {
-  const { words, notation } = context;
+  const { messages, notation } = context;
   const hasEpochStart = frames.flatMap(votesIn).some(({ zxid }) => zxid > 0n && counterOf(zxid) === 0);
-  return words.sentences([
+  return messages.sentences([
     renderLegend(view, [], context),
-    messages.voteNotation(notation.withEpoch),
-    words.rule,
-    ...(notation.split ? [messages.zxidNotation(hasEpochStart)] : []),
+    animationMessages.voteNotation(notation.withEpoch),
+    messages.rule,
+    ...(notation.split ? [animationMessages.zxidNotation(hasEpochStart)] : []),
   ]);
 }
 
@@ -159,32 +162,32 @@ function compareWithLeader(leader: number, writes: Writes) {
 }
 
 function renderCaption({ label, statement }: PlannedScene, context: CaptionContext): string {
-  const { words } = context;
-  return words.sentences([
-    ...(label === undefined ? [] : [words.ends(label)]),
+  const { messages } = context;
+  return messages.sentences([
+    ...(label === undefined ? [] : [messages.ends(label)]),
     ...(statement ? [renderStatement(statement, context)] : []),
   ]);
 }
 
-function renderStatement(statement: CaptionStatement, { messages, notation }: CaptionContext): string {
+function renderStatement(statement: CaptionStatement, { animationMessages, notation }: CaptionContext): string {
   switch (statement.kind) {
     case "initial":
-      return messages.initial(statement, formatElectionTableZxid(statement.zxid, notation));
+      return animationMessages.initial(statement, formatElectionTableZxid(statement.zxid, notation));
     case "looking":
-      return messages.looking(statement);
+      return animationMessages.looking(statement);
     case "own-votes":
-      return messages.ownVotes(statement.sids);
+      return animationMessages.ownVotes(statement.sids);
     case "sent":
-      return messages.sent(statement.sids);
+      return animationMessages.sent(statement.sids);
     case "taken":
-      return messages.taken(statement, toElectionTableVoteText(statement.vote, notation));
+      return animationMessages.taken(statement, toElectionTableVoteText(statement.vote, notation));
     case "refused":
-      return messages.refused(statement);
+      return animationMessages.refused(statement);
     case "majority":
-      return messages.majority(statement, toElectionTableVoteText(statement.vote, notation));
+      return animationMessages.majority(statement, toElectionTableVoteText(statement.vote, notation));
     case "waited":
-      return messages.waited(statement);
+      return animationMessages.waited(statement);
     case "leading":
-      return messages.leading(statement);
+      return animationMessages.leading(statement);
   }
 }

@@ -186,7 +186,7 @@ function buildElectedScenes(
   if (!above || !count) return [leading];
   const { traceRound: _, ...allRounds } = above;
   const known = findCountedVotes(allRounds, above.cellStates, context);
-  const tallies = buildTallies([count], rows.words);
+  const tallies = buildTallies([count], rows.messages);
   const held = { ...buildScene(above, row, context), tallies, ...(known && { known }) };
   const { sids, vote } = count;
   const decision = timeline.terms.findLast(
@@ -209,7 +209,7 @@ function buildElectedScenes(
     ...held,
     t: lastMs,
     statement: { ...wait, isRestarted: isRestartedWait(wait.ms, view) },
-    wait: { column, text: context.messages.duration(wait.ms) },
+    wait: { column, text: context.animationMessages.duration(wait.ms) },
     source: sceneSourceCode.wait,
   };
   return [majority, waiting, { ...leading, tallies }];
@@ -218,18 +218,18 @@ function buildElectedScenes(
 /** Follows ZooKeeper's totalOrderPredicate. */
 function compareFields(
   { was, vote }: Pick<VoteChange, "was" | "vote">,
-  { rows, messages }: SceneContext,
+  { rows, animationMessages }: SceneContext,
 ): ComparedField[] {
   const fields = [
-    [messages.fields.epoch, BigInt(vote.peerEpoch), BigInt(was.peerEpoch)],
-    [messages.fields.zxid, vote.zxid, was.zxid],
-    [messages.fields.sid, BigInt(vote.leader ?? -1), BigInt(was.leader ?? -1)],
+    [animationMessages.fields.epoch, BigInt(vote.peerEpoch), BigInt(was.peerEpoch)],
+    [animationMessages.fields.zxid, vote.zxid, was.zxid],
+    [animationMessages.fields.sid, BigInt(vote.leader ?? -1), BigInt(was.leader ?? -1)],
   ] as const;
   let isDecided = false;
   return fields.map(([field, theirs, own]): ComparedField => {
-    if (isDecided) return { field, text: messages.notCompared, kind: "idle" };
+    if (isDecided) return { field, text: animationMessages.notCompared, kind: "idle" };
     const write = (value: bigint) =>
-      field === messages.fields.zxid ? formatElectionTableZxid(value, rows.notation) : String(value);
+      field === animationMessages.fields.zxid ? formatElectionTableZxid(value, rows.notation) : String(value);
     isDecided = theirs !== own;
     const inequality = theirs > own ? ">" : "<";
     const sign = isDecided ? inequality : "=";

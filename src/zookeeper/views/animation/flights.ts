@@ -136,14 +136,14 @@ export class FlightFinder {
   /** Keeps one message for each sender and receiver, and none if the cluster is too large to draw them. */
   #toFlights(find: () => readonly Notification[]): Flight[] {
     if (this.#sids.length > maxLinkedServers) return [];
-    const { notation, words } = this.#context.rows;
+    const { notation, messages } = this.#context.rows;
     const flights = new Map<string, Flight>();
     for (const { vote, fate, ...ends } of find()) {
       const from = this.#sids.indexOf(ends.from);
       const to = this.#sids.indexOf(ends.to);
       if (from < 0 || to < 0 || from === to || vote.leader === null) continue;
       // The zxid in a reply may be outdated, so show only the leader's name.
-      const text = fate === "reply" ? words.server(vote.leader) : formatElectionTableVote(vote, notation);
+      const text = fate === "reply" ? messages.server(vote.leader) : formatElectionTableVote(vote, notation);
       flights.set(`${from} ${to}`, { from, to, fate, text, short: String(vote.leader) });
     }
     return [...flights.values()];

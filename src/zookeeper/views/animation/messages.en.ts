@@ -57,7 +57,7 @@ const writes = ({ text, count }: WriteList) => `${pluralForm(count, "write", "wr
 const them = ({ count }: WriteList) => pluralForm(count, "it", "them");
 
 /** The captions of the animation on the HTML page. Each has at most 25 words. */
-export const texts = {
+export const messages = {
   initial({ leader, behind, ahead, isSame }: Claim<"initial">, zxid: string): string {
     if (isSame) return `S${leader} leads, and all servers have the same data.`;
     const lack =
@@ -130,4 +130,4 @@ export const texts = {
   changedRun: "With your changes",
 };
 
-export type AnimationMessages = typeof texts;
+export type AnimationMessages = typeof messages;

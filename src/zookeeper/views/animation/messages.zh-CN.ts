@@ -2,7 +2,7 @@ import { duration, formatSupport, servers } from "../../../messages/grammar.zh-C
 import { votedFor } from "../votes.zh-CN.ts";
 import type { AnimationMessages } from "./messages.en.ts";
 
-export const texts: AnimationMessages = {
+export const messages: AnimationMessages = {
   initial({ leader, behind, ahead, isSame }, zxid) {
     if (isSame) return `S${leader} 是 Leader，各服务器的数据相同。`;
     const lack = behind.length > 0 ? `${servers(behind)} 缺少 zxid 为 ${zxid} 的事务。` : "";

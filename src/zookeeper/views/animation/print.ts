@@ -19,13 +19,13 @@ export function createAnimationPrinter(): TracePrinter {
     (view) => {
       const inLanguages = languages.map((language) => {
         const options = {
-          words: electionTableMessagesOf(language),
-          messages: animationMessagesOf(language),
+          messages: electionTableMessagesOf(language),
+          animationMessages: animationMessagesOf(language),
           signs: symbolsFor(false),
           title: titleOf(view.trace.header, language),
         };
         if (!hasOwnLists(view.trace.header.cluster)) return [language, buildElectionAnimation(view, options)];
-        return [language, buildResizeAnimation(view, { ...options, texts: resizeMessagesOf(language) })];
+        return [language, buildResizeAnimation(view, { ...options, resizeMessages: resizeMessagesOf(language) })];
       });
       return JSON.stringify(Object.fromEntries(inLanguages));
     },

@@ -12,7 +12,7 @@ import type { AnimationMessages, CaptionStatement } from "./messages.en.ts";
 export interface SceneContext {
   readonly view: ZooKeeperView;
   readonly rows: RowContext;
-  readonly messages: AnimationMessages;
+  readonly animationMessages: AnimationMessages;
   readonly lastWrites: ReturnType<typeof trackLastWrites>;
   /** The zxid in each server's latest vote for itself. */
   readonly ownVotes: ReturnType<typeof trackOwnVotes>;
@@ -32,7 +32,7 @@ export interface PlannedScene extends Omit<Scene, "caption"> {
 export type Snapshot = Pick<Frame, "cellStates" | "moment">;
 
 export function buildLabelScene(frame: Frame, row: number, context: SceneContext): PlannedScene {
-  const label = formatRowLabel(frame.cause, context.rows.words);
+  const label = formatRowLabel(frame.cause, context.rows.messages);
   const isStep = frame.cause.kind === "step" || frame.cause.kind === "first" || "at" in frame.cause;
   return { label, ...buildScene(frame, row + 1, context), ...(isStep && { begins: label }) };
 }
@@ -61,7 +61,7 @@ export function buildScene(
     network: networkAt(cells),
     t: findLastChangeTime(view, moment),
     index: moment,
-    tallies: buildTallies(countVotes(cellStates, moment, view), rows.words),
+    tallies: buildTallies(countVotes(cellStates, moment, view), rows.messages),
   };
   // Logs do not record every write.
   if (view.trace.header.source === "log") return scene;
@@ -101,14 +101,14 @@ export function trackOwnVotes(view: ZooKeeperView) {
 }
 
 /** Counters for the top one or two candidates. There are none if the quorum size is a guess. */
-export function buildTallies(counts: readonly VoteCount[], words: ElectionTableMessages): Tally[] {
+export function buildTallies(counts: readonly VoteCount[], messages: ElectionTableMessages): Tally[] {
   const shared = counts.filter(({ sids }) => sids.length > 1);
   const isNamed = shared.length > 0 || counts.length === 1;
   return (shared.length > 0 ? shared.slice(0, 2) : counts.slice(0, 1)).flatMap((count) => {
     const { have, need, of, isEnough, guessed, vote } = count;
     if (guessed || vote.leader === null) return [];
-    const candidate = isNamed && { candidate: words.server(vote.leader) };
-    return [{ ...candidate, text: words.votes(count), have, need, of, isEnough }];
+    const candidate = isNamed && { candidate: messages.server(vote.leader) };
+    return [{ ...candidate, text: messages.votes(count), have, need, of, isEnough }];
   });
 }
 

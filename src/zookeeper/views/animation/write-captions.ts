@@ -12,18 +12,18 @@ import type { LogChange } from "./write-changes.ts";
 
 export interface CaptionContext extends Wording {
   readonly view: ZooKeeperView;
-  readonly messages: AnimationMessages;
+  readonly animationMessages: AnimationMessages;
 }
 
-export function listWritesById(ids: readonly ZxidRange[], { words, notation }: Wording): WriteList {
+export function listWritesById(ids: readonly ZxidRange[], { messages, notation }: Wording): WriteList {
   const ranges = mergeRanges(ids.map(toZxidRange));
   const split = notation.split || needsEpochs(ranges.flat());
-  return listWrites(ranges, words, (zxid) => formatElectionTableZxid(zxid, { ...notation, split }));
+  return listWrites(ranges, messages, (zxid) => formatElectionTableZxid(zxid, { ...notation, split }));
 }
 
 /** `change` happens alike on all of `sids`. */
 export function describeLogChange(change: LogChange, sids: readonly number[], context: CaptionContext): string[] {
-  const { words, messages } = context;
+  const { messages, animationMessages } = context;
   const { kind, leader, mode } = change;
   const added = listWritesById(change.added, context);
   const removed = listWritesById(change.removed, context);
@@ -32,17 +32,19 @@ export function describeLogChange(change: LogChange, sids: readonly number[], co
     case "wipe":
       return [];
     case "propose":
-      return [messages.proposed(leader, added)];
+      return [animationMessages.proposed(leader, added)];
     case "log":
-      return [messages.logged(leader, sids, added)];
+      return [animationMessages.logged(leader, sids, added)];
     case "crash":
-      return [messages.unsaved(sids, removed)];
+      return [animationMessages.unsaved(sids, removed)];
     case "sync": {
-      if (removed.count === 0) return [words.sends(leader, sids, added, mode === "SNAP")];
+      if (removed.count === 0) return [messages.sends(leader, sids, added, mode === "SNAP")];
       const action =
-        added.count > 0 ? messages.replaced(leader, sids, added, removed) : messages.deleted(leader, sids, removed);
+        added.count > 0
+          ? animationMessages.replaced(leader, sids, added, removed)
+          : animationMessages.deleted(leader, sids, removed);
       const told = findAcknowledgement(change, context.view);
-      return told ? [action, messages.acknowledgement(told, removed.count)] : [action];
+      return told ? [action, animationMessages.acknowledgement(told, removed.count)] : [action];
     }
   }
 }

@@ -90,7 +90,10 @@ export class WriteNarrator {
     const shown: Group = omitted && !("sid" in change) ? [{ ...change, ids: omitted }] : group;
     const notes = this.#takeNotes(shown);
     const own = isToldBy(notes, shown[0]) ? [] : this.#describe(shown);
-    const texts = [this.#context.words.sentences([picture.caption, ...own]).trim(), ...notes.map(({ text }) => text)];
+    const texts = [
+      this.#context.messages.sentences([picture.caption, ...own]).trim(),
+      ...notes.map(({ text }) => text),
+    ];
     const [caption = picture.caption, ...more] = texts.flatMap(splitIntoCaptions);
     const scene = this.withStrips({ ...picture, caption }, shown);
     return [scene, ...more.map((rest) => holdPicture(scene, rest))];
@@ -104,10 +107,10 @@ export class WriteNarrator {
   }
 
   #describeStatus({ kind, leader, ids }: StatusChange): string {
-    const { messages } = this.#context;
+    const { animationMessages } = this.#context;
     const writes = listWritesById(ids, this.#context);
-    if (kind === "omit") return messages.omitted(leader, this.#board.holdersOf(ids), writes);
-    return kind === "commit" ? messages.committed(leader, writes) : messages.served(leader, writes);
+    if (kind === "omit") return animationMessages.omitted(leader, this.#board.holdersOf(ids), writes);
+    return kind === "commit" ? animationMessages.committed(leader, writes) : animationMessages.served(leader, writes);
   }
 
   #takeNotes(group: Group): Note[] {

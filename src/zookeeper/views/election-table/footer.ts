@@ -22,10 +22,10 @@ import {
 import { findVoteChangeReasons, type VoteChangeReason } from "./vote-change-reasons.ts";
 import { describeWrite, selectWriteNotes } from "./writes.ts";
 
-function describeVoteReasons(chapters: readonly Chapter[], { words, notation }: Wording): string[] {
+function describeVoteReasons(chapters: readonly Chapter[], { messages, notation }: Wording): string[] {
   return findVoteChangeReasons(chapters).map(({ rule, sids, to, votes, zxidKind, always }) => {
     const numbers = votes && formatVoteComparison(rule, votes, notation);
-    return `* ${always ? words.always(rule, zxidKind) : words.reason(rule, sids, to, numbers)}`;
+    return `* ${always ? messages.always(rule, zxidKind) : messages.reason(rule, sids, to, numbers)}`;
   });
 }
 
@@ -76,7 +76,7 @@ export function renderFooter(
   const entries = ofSteps
     .sort((a, b) => a.step - b.step)
     .map(({ text, step }, at, all): Block => {
-      return { kind: "entry", label: step === all[at - 1]?.step ? "" : context.words.stepLabel(step), text };
+      return { kind: "entry", label: step === all[at - 1]?.step ? "" : context.messages.stepLabel(step), text };
     });
   return [...entries, ...notes.filter(({ step }) => !step).map(toLine)];
 }
@@ -87,26 +87,26 @@ export function describeNotes(
   context: Wording,
   before?: ZooKeeperView,
 ): Note[] {
-  const { words } = context;
+  const { messages } = context;
   const isLog = view.trace.header.source === "log";
-  const describe = (statement: FooterStatement) => describeStatement(statement, words, before !== undefined);
+  const describe = (statement: FooterStatement) => describeStatement(statement, messages, before !== undefined);
   const passedOver = before && findPassedOverServer(timelineOf(before));
   const known = new Set([
     ...(before ? describeWrites(before, context).map(({ text }) => text) : []),
     ...(passedOver ? [describe({ kind: "passed-over", ...passedOver })] : []),
   ]);
   const statements = findElectionStatements(view, chapters);
-  const overlaps = describeOverlaps(view, chapters, words);
+  const overlaps = describeOverlaps(view, chapters, messages);
   const overlapStep = findCommonStep(statements.filter(({ kind }) => kind === "overlap").map(({ step }) => step));
   const rows = chapters.reduce((sum, { frames }) => sum + frames.length, 0);
   const toNote = (one: FooterStatement): Note => ({ text: describe(one), step: one.step });
   const notes = [
     ...(overlaps.length > 0
-      ? [{ text: words.sentences([...overlaps, words.overlapMeaning(isLog)]), step: overlapStep }]
+      ? [{ text: messages.sentences([...overlaps, messages.overlapMeaning(isLog)]), step: overlapStep }]
       : []),
     ...statements.filter(({ kind }) => kind !== "overlap").map(toNote),
     ...describeWrites(view, context, before ? view.steps.length : 0),
-    ...(rows > maxRowsWithoutRepeat ? [{ text: words.ends(describeOutcome(view, chapters, words)) }] : []),
+    ...(rows > maxRowsWithoutRepeat ? [{ text: messages.ends(describeOutcome(view, chapters, messages)) }] : []),
     ...findServiceStatements(view, before).map(toNote),
   ];
   return notes.filter(({ text }) => !known.has(text));
@@ -123,7 +123,7 @@ function describeWrites(view: ZooKeeperView, context: Wording, firstStep = 0): N
 export function describeSlideResult(
   view: ZooKeeperView,
   chapters: readonly Chapter[],
-  words: ElectionTableMessages,
+  messages: ElectionTableMessages,
 ): string[] {
   const exceptions = findElectionStatements(view, chapters).filter(
     (one) => one.kind === "passed-over" || (one.kind === "late-votes" && !one.isPast),
@@ -133,37 +133,41 @@ export function describeSlideResult(
   if (last?.kind === "late-votes") {
     last = { ...last, sids: sortUnique(exceptions.flatMap((one) => (one.kind === "late-votes" ? one.sids : []))) };
   }
-  return [last ? describeStatement(last, words) : words.rule, ...describeOverlaps(view, chapters, words)];
+  return [last ? describeStatement(last, messages) : messages.rule, ...describeOverlaps(view, chapters, messages)];
 }
 
-function describeOverlaps(view: ZooKeeperView, chapters: readonly Chapter[], words: ElectionTableMessages): string[] {
+function describeOverlaps(
+  view: ZooKeeperView,
+  chapters: readonly Chapter[],
+  messages: ElectionTableMessages,
+): string[] {
   const statements = findOverlaps(timelineOf(view), chapters[0]?.segment.from ?? 0);
-  return statements.map((statement) => describeStatement(statement, words));
+  return statements.map((statement) => describeStatement(statement, messages));
 }
 
-export function describeIdleCluster(view: ZooKeeperView, words: ElectionTableMessages): string | undefined {
-  return findIdleCluster(view).map((statement) => describeStatement(statement, words))[0];
+export function describeIdleCluster(view: ZooKeeperView, messages: ElectionTableMessages): string | undefined {
+  return findIdleCluster(view).map((statement) => describeStatement(statement, messages))[0];
 }
 
-function describeStatement(statement: FooterStatement, words: ElectionTableMessages, isOneStep = false): string {
+function describeStatement(statement: FooterStatement, messages: ElectionTableMessages, isOneStep = false): string {
   switch (statement.kind) {
     case "idle":
-      return words.nothingHappens(statement.leader);
+      return messages.nothingHappens(statement.leader);
     case "overlap":
-      return words.overlap(statement.sids, statement.ms, statement.isOver);
+      return messages.overlap(statement.sids, statement.ms, statement.isOver);
     case "late-votes":
-      return words.lateVotes(statement.sids, statement.leader, statement.isPast);
+      return messages.lateVotes(statement.sids, statement.leader, statement.isPast);
     case "passed-over":
-      return words.passedOver(statement.sid, statement.leader, statement.by, statement.why);
+      return messages.passedOver(statement.sid, statement.leader, statement.by, statement.why);
     case "newer-election":
-      return words.newerElection(statement.sids, statement.epoch, statement.alreadyInElection);
+      return messages.newerElection(statement.sids, statement.epoch, statement.alreadyInElection);
     case "stuck":
-      return words.stuck(statement);
+      return messages.stuck(statement);
     case "repeats":
-      return words.repeats(statement.ms, statement.choices);
+      return messages.repeats(statement.ms, statement.choices);
     case "outages":
-      return words.noService(statement.outages);
+      return messages.noService(statement.outages);
     case "no-service":
-      return (isOneStep ? words.noServiceNow : words.noServiceAnyMore)(statement.canRead);
+      return (isOneStep ? messages.noServiceNow : messages.noServiceAnyMore)(statement.canRead);
   }
 }

@@ -19,23 +19,25 @@ import { findOutcomeStatement, type OutcomeStatement } from "./summary.ts";
 export function describeOutcome(
   view: ZooKeeperView,
   chapters: readonly Chapter[],
-  words: ElectionTableMessages,
+  messages: ElectionTableMessages,
 ): string {
-  const leader = describeLeader(findOutcomeStatement(view, chapters), words);
+  const leader = describeLeader(findOutcomeStatement(view, chapters), messages);
   const lost = countAcknowledgedLosses(view);
-  return lost ? words.clauses(leader, words.lostWrites(lost)) : leader;
+  return lost ? messages.clauses(leader, messages.lostWrites(lost)) : leader;
 }
 
-function describeLeader(outcome: OutcomeStatement, words: ElectionTableMessages): string {
-  if (outcome.kind === "leader") return words.leaderOutcome[outcome.how](outcome.leader);
-  return outcome.kind === "several-leaders" ? words.severalLeaders(outcome.sids) : words.noLeaderOutcome[outcome.kind];
+function describeLeader(outcome: OutcomeStatement, messages: ElectionTableMessages): string {
+  if (outcome.kind === "leader") return messages.leaderOutcome[outcome.how](outcome.leader);
+  return outcome.kind === "several-leaders"
+    ? messages.severalLeaders(outcome.sids)
+    : messages.noLeaderOutcome[outcome.kind];
 }
 
 /** The start of the headline for a trace without a title. */
 export function describeSubject(
   view: ZooKeeperView,
   chapters: readonly Chapter[],
-  words: ElectionTableMessages,
+  messages: ElectionTableMessages,
 ): string | undefined {
   const elections = chapters.flatMap((chapter) => chapter.elections).filter((one) => !isJoinOnly(one));
   const [won, ...others] = elections.filter((one) => findElectedLeader(one) !== undefined);
@@ -44,31 +46,31 @@ export function describeSubject(
   const onlyWon = others.length === 0 ? won : undefined;
   const headlineElection = hasLeader ? onlyWon : elections.at(-1);
   const trigger = headlineElection && findTrigger(headlineElection, view);
-  if (trigger) return describeTrigger(trigger, words);
+  if (trigger) return describeTrigger(trigger, messages);
   const steps = chapters.filter(({ segment }) => segment.step);
-  return steps.length === 1 && steps[0] ? describeStep(view, steps[0], words) : undefined;
+  return steps.length === 1 && steps[0] ? describeStep(view, steps[0], messages) : undefined;
 }
 
-function describeTrigger(trigger: Trigger, words: ElectionTableMessages): string {
-  if ("sids" in trigger) return words.startsUp(trigger.sids, trigger.kind === "restart");
+function describeTrigger(trigger: Trigger, messages: ElectionTableMessages): string {
+  if ("sids" in trigger) return messages.startsUp(trigger.sids, trigger.kind === "restart");
   const { kind, leader } = trigger;
-  return kind === "deserted" ? words.leaderDeserted(leader) : words.leaderLeaves(leader, kind);
+  return kind === "deserted" ? messages.leaderDeserted(leader) : messages.leaderLeaves(leader, kind);
 }
 
-function describeStep(view: ZooKeeperView, { segment }: Chapter, words: ElectionTableMessages): string | undefined {
+function describeStep(view: ZooKeeperView, { segment }: Chapter, messages: ElectionTableMessages): string | undefined {
   if (!segment.step) return undefined;
   const { action } = segment.step;
   const leaders = view.leadersAt(segment.from).map(({ sid }) => sid);
   const failed = parseStep(action).fail ?? [];
   const leader = failed.find((sid) => leaders.includes(sid));
-  if (leader === undefined) return words.subject(words.step(action, leaders[0]));
-  return words.failsWithLeader(
+  if (leader === undefined) return messages.subject(messages.step(action, leaders[0]));
+  return messages.failsWithLeader(
     leader,
     failed.filter((sid) => sid !== leader),
   );
 }
 
-export function renderLegend(view: ZooKeeperView, frames: readonly Frame[], { words, notation }: Wording): string {
+export function renderLegend(view: ZooKeeperView, frames: readonly Frame[], { messages, notation }: Wording): string {
   const { cluster } = view.trace.header;
   const participants = cluster.servers.filter(({ role }) => role === "participant");
   const voters = participants.filter(({ weight }) => weight !== 0);
@@ -82,28 +84,28 @@ export function renderLegend(view: ZooKeeperView, frames: readonly Frame[], { wo
     ...votesIn(frame).map(({ zxid }) => zxid),
     ...(frame.lastWrites?.values() ?? []),
   ]);
-  const needed = words.needed(voters.length, { observers, weightless }, supportOf(cluster, []), groups);
-  return words.sentences([
+  const needed = messages.needed(voters.length, { observers, weightless }, supportOf(cluster, []), groups);
+  return messages.sentences([
     needed,
-    ...[words.weights(cluster.servers)].filter((text) => text !== ""),
-    ...memberSentences(view, words),
-    ...describeExampleVote(example, { words, notation }, zxids),
+    ...[messages.weights(cluster.servers)].filter((text) => text !== ""),
+    ...memberSentences(view, messages),
+    ...describeExampleVote(example, { messages, notation }, zxids),
   ]);
 }
 
 export function describeSpecialCells(
   view: ZooKeeperView,
   frames: readonly Frame[],
-  words: ElectionTableMessages,
+  messages: ElectionTableMessages,
 ): string {
   const kinds = new Set(frames.flatMap(({ cellStates }) => [...cellStates.values()].map(({ kind }) => kind)));
-  return words.sentences([
-    ...(kinds.has("elected") ? [words.notServing(view.trace.header.source === "log")] : []),
-    ...(kinds.has("unknown") ? [words.unknownState] : []),
+  return messages.sentences([
+    ...(kinds.has("elected") ? [messages.notServing(view.trace.header.source === "log")] : []),
+    ...(kinds.has("unknown") ? [messages.unknownState] : []),
   ]);
 }
 
-function memberSentences(view: ZooKeeperView, words: ElectionTableMessages): string[] {
+function memberSentences(view: ZooKeeperView, messages: ElectionTableMessages): string[] {
   const end = view.trace.events.length;
   const first = view.clusterAt(0);
   const last = view.clusterAt(end);
@@ -112,21 +114,21 @@ function memberSentences(view: ZooKeeperView, words: ElectionTableMessages): str
     ({ sid, member }) => member === false && view.servers.of(sid, end)?.presence === "up",
   );
   return [
-    ...(first === last ? [] : [words.neededSince(sidsOf(voters), supportOf(last, []))]),
-    ...(nonMembers.length === 0 ? [] : [words.strangers(sidsOf(nonMembers))]),
+    ...(first === last ? [] : [messages.neededSince(sidsOf(voters), supportOf(last, []))]),
+    ...(nonMembers.length === 0 ? [] : [messages.strangers(sidsOf(nonMembers))]),
   ];
 }
 
 /** `zxids` are all that are shown. They explain the notation if the vote's own zxid has no epoch. */
 export function describeExampleVote(vote: Vote | undefined, wording: Wording, zxids: readonly bigint[] = []): string[] {
   if (!vote || vote.leader === null) return describeZxidKey(zxids, wording);
-  const { words, notation } = wording;
+  const { messages, notation } = wording;
   const { leader, zxid, peerEpoch } = vote;
   const written = formatElectionTableZxid(zxid, notation);
   // Users would not recognize "12" as the 0x10000000c in their logs.
   const isEasyToRecognize = notation.split || epochOf(zxid) === 0 || counterOf(zxid) < 10;
   return [
-    words.vote(
+    messages.vote(
       formatElectionTableVote(vote, notation),
       leader,
       isEasyToRecognize ? written : `${written} (${hexZxid(zxid)})`,

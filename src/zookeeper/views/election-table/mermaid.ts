@@ -6,12 +6,12 @@ import { type ElectionTableNotation, formatElectionTableVote } from "../notation
 import { chooseSlideNotation, type ElectionTableOptions, renderElectionTable } from "./render.ts";
 
 export function renderVoteDiagram(view: ZooKeeperView, options: ElectionTableOptions): string {
-  const { words, step, full = false } = options;
+  const { messages, step, full = false } = options;
   const notation = chooseSlideNotation(view, step === undefined ? view : excerptStep(view, step).view);
   // For real logs, draw the arrows from `receive` events. Logs usually do not show which notifications were sent.
   const type = view.trace.header.source === "log" ? "receive" : "send";
-  const messages = view.ofType(type).map(({ event, line }) => toDiagramMessage(event, line, notation));
-  return blocksToMermaid(renderElectionTable(view, options), messages, { words, full });
+  const sent = view.ofType(type).map(({ event, line }) => toDiagramMessage(event, line, notation));
+  return blocksToMermaid(renderElectionTable(view, options), sent, { messages, full });
 }
 
 function toDiagramMessage(

@@ -39,7 +39,7 @@ function toElectionTableOptions(
   checkStep(step, view);
   const { language } = style.messages;
   return {
-    words: electionTableMessagesOf(language),
+    messages: electionTableMessagesOf(language),
     signs: symbolsFor(style.ascii),
     title: titleOf(view.trace.header, language),
     full: full === true,

@@ -27,15 +27,15 @@ export interface RowContext extends Wording {
 }
 
 export function buildElectionTable(frames: readonly Frame[], baseContext: RowContext): ElectionTable {
-  const { words } = baseContext;
+  const { messages } = baseContext;
   const days = new Set(frames.flatMap(({ cause }) => ("at" in cause ? (dayOf(cause.at) ?? []) : [])));
   const context = { ...baseContext, days: days.size > 1 };
   const sids = [...(frames[0]?.cellStates.keys() ?? [])];
   return {
-    columns: sids.map(words.server),
+    columns: sids.map(messages.server),
     parties: sids,
     ...legendsOf(frames, context),
-    ...(frames.some(({ support }) => support) && { counts: words.votesHeading }),
+    ...(frames.some(({ support }) => support) && { counts: messages.votesHeading }),
     rows: frames.flatMap((frame, at) => [
       { ...(buildLabelOnlyRow(frame, context) ?? rowOf(frame, frames[at - 1], context)), line: lineOf(frame) },
       ...(frame.lastWrites ? [writesRow(frame.lastWrites, context)] : buildVoteDetailRows(frame, context)),
@@ -49,29 +49,29 @@ function lineOf({ cellStates }: Frame): number {
 }
 
 /** For the abbreviated cells of a narrow table. */
-function legendsOf(frames: readonly Frame[], { words, signs }: RowContext): Pick<ElectionTable, "legends"> {
+function legendsOf(frames: readonly Frame[], { messages, signs }: RowContext): Pick<ElectionTable, "legends"> {
   const cells = frames.flatMap(({ cellStates }) => [...cellStates.values()]);
   const candidate = cells.findLast((cell) => cell.kind === "vote")?.vote.leader;
   const leader = cells.flatMap((cell) => (cell.kind === "follows" ? (cell.leader ?? []) : [])).at(-1);
-  const vote = candidate == null ? [] : [words.shortVote(candidate)];
-  const follower = leader === undefined ? [] : [words.shortFollower(signs.arrow, leader)];
+  const vote = candidate == null ? [] : [messages.shortVote(candidate)];
+  const follower = leader === undefined ? [] : [messages.shortFollower(signs.arrow, leader)];
   const isAmbiguous = frames.some(({ cellStates }) => countLeaders(cellStates) > 1);
-  const sentence = (parts: readonly string[]) => (parts.length === 0 ? undefined : words.shortCells(parts));
+  const sentence = (parts: readonly string[]) => (parts.length === 0 ? undefined : messages.shortCells(parts));
   return {
     legends: {
       tight: sentence(isAmbiguous ? follower : []),
       narrow: sentence(follower),
       short: sentence([...vote, ...follower]),
-      shortest: sentence([...vote, ...follower, words.shortStates]),
+      shortest: sentence([...vote, ...follower, messages.shortStates]),
     },
   };
 }
 
 function rowOf(frame: Frame, before: Frame | undefined, context: RowContext): ElectionTableRow {
-  const { words, signs } = context;
+  const { messages, signs } = context;
   const { cause, cellStates, changes, support } = frame;
   const changed = new Set(changes.map(({ sid }) => sid));
-  const label = withStepNumber(formatRowLabel(cause, words, context), cause);
+  const label = withStepNumber(formatRowLabel(cause, messages, context), cause);
   const leaders = countLeaders(cellStates);
   const cells = [...cellStates].map(([sid, cellState]): ElectionTableCell => {
     const isChanged = changed.has(sid);
@@ -79,11 +79,11 @@ function rowOf(frame: Frame, before: Frame | undefined, context: RowContext): El
     return buildCell(sid, cellState, { ...context, leaders, isChanged, same });
   });
   return {
-    label: frame.isFirstRound ? words.withFirstRound(label) : label,
+    label: frame.isFirstRound ? messages.withFirstRound(label) : label,
     ...(isIndented(cause) && { within: true }),
     ...(cause.kind === "step" && cause.number !== undefined && { isNumbered: true }),
     cells,
-    ...(support && { count: words.count(support, signs.check), decides: support.some(({ isEnough }) => isEnough) }),
+    ...(support && { count: messages.count(support, signs.check), decides: support.some(({ isEnough }) => isEnough) }),
     ...buildArrows(frame, before, context),
   };
 }
@@ -100,62 +100,63 @@ function isIndented(cause: FrameCause): boolean {
 
 export function formatRowLabel(
   cause: FrameCause,
-  words: ElectionTableMessages,
+  messages: ElectionTableMessages,
   { days = false, showsElections = false }: Pick<RowContext, "days" | "showsElections"> = {},
 ): string {
   switch (cause.kind) {
     case "first":
-      return words.first;
+      return messages.first;
     case "left-out":
-      return words.moreSteps(cause.from, cause.to);
+      return messages.moreSteps(cause.from, cause.to);
     case "step":
     case "looking": {
-      const text = cause.kind === "step" ? words.step(cause.action, cause.leader) : lookingLabel(cause, words, days);
-      if (cause.wins !== undefined) return words.wins(text, cause.wins);
+      const text =
+        cause.kind === "step" ? messages.step(cause.action, cause.leader) : lookingLabel(cause, messages, days);
+      if (cause.wins !== undefined) return messages.wins(text, cause.wins);
       if (cause.joins.length === 0) return text;
-      return words.joins(text, cause.joins, cause.kind === "step" && listsExactly(cause.action, cause.joins));
+      return messages.joins(text, cause.joins, cause.kind === "step" && listsExactly(cause.action, cause.joins));
     }
     case "states":
       return cause.down.length === 0
-        ? timeLabel(cause, words, days)
-        : words.goDown(timeLabel(cause, words, days), cause.down);
+        ? timeLabel(cause, messages, days)
+        : messages.goDown(timeLabel(cause, messages, days), cause.down);
     case "first-votes":
-      return words.firstVotes(cause.sids);
+      return messages.firstVotes(cause.sids);
     case "round":
-      return words.round(cause.round, showsElections ? cause.newElectionEpoch : undefined);
+      return messages.round(cause.round, showsElections ? cause.newElectionEpoch : undefined);
     case "votes":
-      return words.votesAfter(cause.ms, showsElections ? cause.newElectionEpoch : undefined);
+      return messages.votesAfter(cause.ms, showsElections ? cause.newElectionEpoch : undefined);
     case "elected":
-      return words.elected(cause.leader);
+      return messages.elected(cause.leader);
     case "joined":
-      return words.joined(cause.sids, cause.leader, cause.isJoin);
+      return messages.joined(cause.sids, cause.leader, cause.isJoin);
     case "nobody":
-      if (cause.hasLeader) return words.noNewLeader;
-      return cause.isOpen ? words.logsEnd : words.nobody;
+      if (cause.hasLeader) return messages.noNewLeader;
+      return cause.isOpen ? messages.logsEnd : messages.nobody;
     case "members":
-      return words.members(days ? dayAndTime(cause.at) : timeOfDay(cause.at), cause.sids);
+      return messages.members(days ? dayAndTime(cause.at) : timeOfDay(cause.at), cause.sids);
     case "repeats":
-      return words.again(cause.ms);
+      return messages.again(cause.ms);
   }
 }
 
 function lookingLabel(
   cause: Extract<FrameCause, { kind: "looking" }>,
-  words: ElectionTableMessages,
+  messages: ElectionTableMessages,
   days: boolean,
 ): string {
-  const time = timeLabel(cause, words, days);
+  const time = timeLabel(cause, messages, days);
   if (cause.at !== undefined) return time;
-  if (cause.ahead.length > 0) return words.ahead(cause.ahead);
-  return cause.givingUp.length > 0 ? words.giveUp(time, cause.givingUp) : time;
+  if (cause.ahead.length > 0) return messages.ahead(cause.ahead);
+  return cause.givingUp.length > 0 ? messages.giveUp(time, cause.givingUp) : time;
 }
 
 function timeLabel(
   { afterMs, at }: Extract<FrameCause, { afterMs: number }>,
-  words: ElectionTableMessages,
+  messages: ElectionTableMessages,
   days: boolean,
 ): string {
-  return words.looking(afterMs, days ? dayAndTime(at) : timeOfDay(at));
+  return messages.looking(afterMs, days ? dayAndTime(at) : timeOfDay(at));
 }
 
 export function timeOfDay(timestamp: string | undefined): string | undefined {
@@ -204,15 +205,15 @@ const shapes: Record<CellState["kind"], CellShape> = {
 };
 
 function buildCellText(sid: number, holding: CellState, context: CellContext): ElectionTableCell {
-  const { words, signs, notation, leaders, isChanged, same } = context;
+  const { messages, signs, notation, leaders, isChanged, same } = context;
   if (holding.kind === "vote") {
     const text = formatElectionTableVote(holding.vote, notation);
     const { leader } = holding.vote;
     return {
       text,
       tight: text.replaceAll(" ", ""),
-      ...(leader !== null && { short: words.server(leader) }),
-      ...(leader === sid && { shared: words.itself }),
+      ...(leader !== null && { short: messages.server(leader) }),
+      ...(leader === sid && { shared: messages.itself }),
       ...(isChanged ? { changed: true } : same && { tone: "same" }),
     };
   }
@@ -229,7 +230,7 @@ function buildCellText(sid: number, holding: CellState, context: CellContext): E
       return { text: "OBSERVING", shortest: "OBS", ...quiet };
     case "follows": {
       if (holding.leader === null) return { text: "FOLLOWING", ...quiet };
-      const leader = words.server(holding.leader);
+      const leader = messages.server(holding.leader);
       const short = `${signs.arrow}${leader}`;
       return {
         ...(leaders > 1 ? { text: `FOLLOWING ${leader}`, tight: short } : { text: "FOLLOWING" }),
@@ -239,7 +240,7 @@ function buildCellText(sid: number, holding: CellState, context: CellContext): E
     }
     default: {
       const isGone = isUnresponsive(holding) && holding.kind !== "off";
-      return { text: words.holding[holding.kind], ...(isGone && { tone: "gone" }), ...quiet };
+      return { text: messages.holding[holding.kind], ...(isGone && { tone: "gone" }), ...quiet };
     }
   }
 }
@@ -253,18 +254,18 @@ export function countLeaders(cellStates: ReadonlyMap<number, CellState>): number
   return leaders.size;
 }
 
-function buildLabelOnlyRow({ cause, counts }: Frame, { words, isSlide }: RowContext): ElectionTableRow | undefined {
-  if (cause.kind === "left-out" && isSlide) return { label: words.omittedSteps(cause.from, cause.to), cells: [] };
-  if (cause.kind === "left-out") return { label: formatRowLabel(cause, words), cells: [] };
+function buildLabelOnlyRow({ cause, counts }: Frame, { messages, isSlide }: RowContext): ElectionTableRow | undefined {
+  if (cause.kind === "left-out" && isSlide) return { label: messages.omittedSteps(cause.from, cause.to), cells: [] };
+  if (cause.kind === "left-out") return { label: formatRowLabel(cause, messages), cells: [] };
   if (cause.kind !== "step" || counts.length > 0) return undefined;
   const sides = parseStep(cause.action).partition;
   if (!sides) return undefined;
-  return { label: withStepNumber(words.sides(sides), cause), cells: [] };
+  return { label: withStepNumber(messages.sides(sides), cause), cells: [] };
 }
 
-function writesRow(lastWrites: ReadonlyMap<number, bigint>, { words, notation }: RowContext): ElectionTableRow {
+function writesRow(lastWrites: ReadonlyMap<number, bigint>, { messages, notation }: RowContext): ElectionTableRow {
   return {
-    label: words.lastWrite,
+    label: messages.lastWrite,
     within: true,
     cells: [...lastWrites.values()].map((zxid) => ({ text: formatElectionTableZxid(zxid, notation) })),
   };
@@ -273,7 +274,7 @@ function writesRow(lastWrites: ReadonlyMap<number, bigint>, { words, notation }:
 /** A narrow table shortens `(2, 8, e1)` to `S2`. These extra rows then show each vote's epoch and zxid. */
 function buildVoteDetailRows(
   { cause, cellStates, counts }: Frame,
-  { words, notation }: RowContext,
+  { messages, notation }: RowContext,
 ): ElectionTableRow[] {
   if (counts.length === 0 || cause.kind === "votes" || (cause.kind === "round" && cause.round > 1)) return [];
   const rowOf = (label: string, textOf: (vote: Vote) => string): ElectionTableRow[] => {
@@ -284,19 +285,19 @@ function buildVoteDetailRows(
     return [{ label, within: true, cells: texts.map((text) => ({ text })), onlyShort: true }];
   };
   return [
-    ...rowOf(words.epoch, ({ peerEpoch }) => String(peerEpoch)),
-    ...rowOf(words.lastWrite, ({ zxid }) => formatElectionTableZxid(zxid, notation)),
+    ...rowOf(messages.epoch, ({ peerEpoch }) => String(peerEpoch)),
+    ...rowOf(messages.lastWrite, ({ zxid }) => formatElectionTableZxid(zxid, notation)),
   ];
 }
 
 function buildArrows(
   frame: Frame,
   before: Frame | undefined,
-  { words, notation }: Wording,
+  { messages, notation }: Wording,
 ): Pick<ElectionTableRow, "taken" | "elected"> {
   const columns = new Map([...frame.cellStates.keys()].map((sid, column) => [sid, column]));
   const taken = buildVoteChangeArrows(frame.changes, columns, notation);
-  const elected = before && electedBy(frame, before, columns, words);
+  const elected = before && electedBy(frame, before, columns, messages);
   return { ...(taken.length > 0 && { taken }), ...(elected && { elected }) };
 }
 
@@ -340,7 +341,7 @@ function electedBy(
   { cause, election }: Frame,
   { counts }: Frame,
   columns: ReadonlyMap<number, number>,
-  words: ElectionTableMessages,
+  messages: ElectionTableMessages,
 ): ElectedBy | undefined {
   if (cause.kind !== "elected") return undefined;
   const support = counts.find(({ isEnough, guessed, vote }) => (isEnough || guessed) && vote.leader === cause.leader);
@@ -354,8 +355,8 @@ function electedBy(
   return {
     leader,
     voters,
-    count: words.votes(support),
-    wait: isWait ? words.waited(waitMs) : [],
+    count: messages.votes(support),
+    wait: isWait ? messages.waited(waitMs) : [],
     waitMs: isWait ? waitMs : 0,
   };
 }

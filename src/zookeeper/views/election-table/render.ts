@@ -18,7 +18,7 @@ import { describeOutcome, describeSpecialCells, describeSubject, renderLegend } 
 import { buildElectionTable } from "./render-rows.ts";
 
 export interface ElectionTableOptions {
-  readonly words: ElectionTableMessages;
+  readonly messages: ElectionTableMessages;
   readonly signs: Symbols;
   readonly title: string | undefined;
   readonly full?: boolean;
@@ -32,7 +32,7 @@ export interface ElectionTableOptions {
 }
 
 export function renderElectionTable(trace: ZooKeeperView, options: ElectionTableOptions): Block[] {
-  const { words, signs, title, full = false, step, isSlide = false } = options;
+  const { messages, signs, title, full = false, step, isSlide = false } = options;
   const whole = full ? trace : withoutDetours(trace);
   const { view, before } = step === undefined ? { view: whole } : excerptStep(whole, step);
   const builtChapters = buildChapters(view);
@@ -46,31 +46,31 @@ export function renderElectionTable(trace: ZooKeeperView, options: ElectionTable
   const notation =
     options.notation ??
     (isSlide ? chooseSlideNotation(whole, view) : chooseElectionTableNotation(view, frames.map(votesIn)));
-  const context = { words, signs, notation, isSlide };
+  const context = { messages, signs, notation, isSlide };
   // The title describes all steps, so one of several steps gets its own headline.
   const subject =
-    (whole.steps.length > 1 && step !== undefined ? undefined : title) ?? describeSubject(view, all, words);
-  const outcome = describeOutcome(view, all, words);
+    (whole.steps.length > 1 && step !== undefined ? undefined : title) ?? describeSubject(view, all, messages);
+  const outcome = describeOutcome(view, all, messages);
   const needed = renderLegend(view, frames, context);
-  const special = describeSpecialCells(view, frames, words);
+  const special = describeSpecialCells(view, frames, messages);
   // A slide has no notes below the table, so its legend explains the result.
   const paragraphs = isSlide
-    ? [words.sentences([needed, special]).trim(), ...describeSlideResult(view, all, words)]
-    : [needed, words.rule, special];
+    ? [messages.sentences([needed, special]).trim(), ...describeSlideResult(view, all, messages)]
+    : [needed, messages.rule, special];
   const electionTable = buildElectionTable(frames, { ...context, showsElections: full });
   const legend = paragraphs.filter((text) => text !== "");
   const heading =
     options.heading?.map((text): Block => ({ kind: "line", text })) ??
-    buildElectionTableHeading({ subject, outcome, legend }, view.trace.header, words);
+    buildElectionTableHeading({ subject, outcome, legend }, view.trace.header, messages);
   return [
     ...heading,
     {
       kind: "election-table",
       electionTable: isSlide ? addNetwork(electionTable, trackNetwork(whole)) : electionTable,
-      join: createHeaderJoiner(words),
+      join: createHeaderJoiner(messages),
     },
     ...renderFooter(view, chapters, context, before),
-    ...buildFailedExpectationBlocks(whole.trace, words.expected),
+    ...buildFailedExpectationBlocks(whole.trace, messages.expected),
   ];
 }
 
@@ -98,8 +98,8 @@ export function selectStep(step: number, chapters: readonly Chapter[]): readonly
   return [{ ...chapter, frames: [first, ...chapter.frames] }];
 }
 
-export function createHeaderJoiner(words: ElectionTableMessages): HeaderJoiner {
-  return ({ parties }) => words.columns(parties.filter((party) => typeof party === "number"));
+export function createHeaderJoiner(messages: ElectionTableMessages): HeaderJoiner {
+  return ({ parties }) => messages.columns(parties.filter((party) => typeof party === "number"));
 }
 
 /** Saves room on a slide. The new zxids still appear in later votes. */

@@ -13,64 +13,64 @@ export function selectWriteNotes(statements: readonly WriteStatement[]): WriteSt
 }
 
 /** Returns no sentence if the notation hides what the statement is about. */
-export function describeWrite(claim: WriteClaim, { words, notation }: Wording): string[] {
+export function describeWrite(claim: WriteClaim, { messages, notation }: Wording): string[] {
   const format = (zxid: bigint) => formatElectionTableZxid(zxid, notation);
   switch (claim.kind) {
     case "cannot-start":
-      return [words.cannotStart(claim.sid, formatElectionTableZxid(claim.zxid, { ...notation, split: true }))];
+      return [messages.cannotStart(claim.sid, formatElectionTableZxid(claim.zxid, { ...notation, split: true }))];
     case "snapshot-zxid":
-      return notation.split ? [words.fromSnapshot(format(claim.zxid), claim.sids, claim.leader)] : [];
+      return notation.split ? [messages.fromSnapshot(format(claim.zxid), claim.sids, claim.leader)] : [];
     case "kept":
-      return [words.kept];
+      return [messages.kept];
     case "after-any-write":
-      return [words.afterAnyWrite(claim.epoch, claim.wins, claim.wins === claim.leader)];
+      return [messages.afterAnyWrite(claim.epoch, claim.wins, claim.wins === claim.leader)];
     case "all-caught-up":
-      return [words.sendsAll(claim.leader, claim.sids, claim.most)];
+      return [messages.sendsAll(claim.leader, claim.sids, claim.most)];
     default:
-      return [describeRanges(claim, words, format)];
+      return [describeRanges(claim, messages, format)];
   }
 }
 
 export function describeRanges(
   claim: Extract<WriteClaim, { ranges: unknown }>,
-  words: ElectionTableMessages,
+  messages: ElectionTableMessages,
   format: (zxid: bigint) => string,
 ): string {
-  const writes = listWrites(claim.ranges, words, format);
+  const writes = listWrites(claim.ranges, messages, format);
   switch (claim.kind) {
     case "lost":
-      return words.lost(writes, claim.sids, claim.doubt, claim.left);
+      return messages.lost(writes, claim.sids, claim.doubt, claim.left);
     case "diverged":
-      return words.diverged(writes, claim.sids);
+      return messages.diverged(writes, claim.sids);
     case "copy-deleted":
-      return words.copyDeleted(writes, claim.sids, claim.keptBy);
+      return messages.copyDeleted(writes, claim.sids, claim.keptBy);
     case "deleted":
-      return words.deleted(writes, claim.sids);
+      return messages.deleted(writes, claim.sids);
     case "undone":
-      return words.undone(writes, claim.leader, claim.left, claim.byEpoch);
+      return messages.undone(writes, claim.leader, claim.left, claim.byEpoch);
     case "survived":
-      return words.survived(writes, claim.leader, claim.sids);
+      return messages.survived(writes, claim.leader, claim.sids);
     case "open":
-      return words.open(writes, claim.sids);
+      return messages.open(writes, claim.sids);
     case "committed-lost":
-      return words.committedLost(writes, claim.sids);
+      return messages.committedLost(writes, claim.sids);
     case "stays-in-tree":
-      return words.staysInTree(writes, claim.sids);
+      return messages.staysInTree(writes, claim.sids);
     case "comes-back":
-      return words.comesBack(writes, claim.leader, claim.sids);
+      return messages.comesBack(writes, claim.leader, claim.sids);
     case "caught-up":
-      return words.sends(claim.leader, claim.sids, writes, claim.isSnapshot);
+      return messages.sends(claim.leader, claim.sids, writes, claim.isSnapshot);
   }
 }
 
 export function listWrites(
   ranges: readonly ZxidRange[],
-  words: ElectionTableMessages,
+  messages: ElectionTableMessages,
   format: (zxid: bigint) => string,
 ) {
   const texts = ranges.flatMap(([first, last]) => {
     if (first === last) return [format(first)];
-    return last === first + 1n ? [format(first), format(last)] : [words.range(format(first), format(last))];
+    return last === first + 1n ? [format(first), format(last)] : [messages.range(format(first), format(last))];
   });
-  return { text: words.and(texts), count: countWrites(ranges) };
+  return { text: messages.and(texts), count: countWrites(ranges) };
 }

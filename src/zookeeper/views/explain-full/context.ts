@@ -18,7 +18,7 @@ export interface ExplainContext {
   readonly selection: ExplanationSelection;
   readonly notation: RoundNotation;
   readonly messages: TableMessages;
-  readonly words: ExplainMessages;
+  readonly explainMessages: ExplainMessages;
   readonly signs: Symbols;
 }
 

@@ -11,7 +11,7 @@ import {
   span,
   spellOutCount,
 } from "../../../messages/grammar.en.ts";
-import { texts as frame } from "../../../messages/headings.en.ts";
+import { messages as frame } from "../../../messages/headings.en.ts";
 import { describeGroups } from "../../../messages/quorum.en.ts";
 import type { GroupSupport, Support } from "../../../trace/cluster/quorum.ts";
 import type { Rule, ServerState, StateReason } from "../../../trace/format/events.ts";
@@ -156,7 +156,7 @@ function describeDelay(afterMs: Span, isStep: boolean): string {
   return afterMs[0] === 0 ? ` in the first ${afterMs[1]} ms of ${part}` : `, ${span(afterMs)} ms after ${part} begins`;
 }
 
-export const texts = {
+export const messages = {
   headings: {
     happened: frame.happened,
     ownVotes: "each votes for itself",
@@ -458,4 +458,4 @@ export const texts = {
   ] as readonly (readonly [string, string])[],
 };
 
-export type ExplainMessages = typeof texts;
+export type ExplainMessages = typeof messages;

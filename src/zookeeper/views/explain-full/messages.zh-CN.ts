@@ -1,6 +1,6 @@
 import { formatSpan } from "../../../messages/format-numbers.ts";
 import { explainUnknownQuorum, formatSupport, list, servers } from "../../../messages/grammar.zh-CN.ts";
-import { texts as frame } from "../../../messages/headings.zh-CN.ts";
+import { messages as frame } from "../../../messages/headings.zh-CN.ts";
 import { describeGroups } from "../../../messages/quorum.zh-CN.ts";
 import type { Support } from "../../../trace/cluster/quorum.ts";
 import type { ServerState, StateReason } from "../../../trace/format/events.ts";
@@ -103,7 +103,7 @@ function describeDecisionWithoutQuorum(
     : `${takes}，但过半需要 ${support.need} ${unitOf(support)}。${whyNoQuorumIsSeen}`;
 }
 
-export const texts: ExplainMessages = {
+export const messages: ExplainMessages = {
   headings: {
     happened: frame.happened,
     ownVotes: "各投自己",

@@ -15,7 +15,7 @@ import { describePartStart, findCrashesAfterDecision, firstDecisionTime } from "
 import { describePhases, describeSnapshotVotes, describeTransactions } from "./zab.ts";
 
 export function renderPart(part: Part, before: readonly Part[], shared: Omit<ExplainContext, "notation">): Block[] {
-  const { selection, words, messages } = shared;
+  const { selection, explainMessages, messages } = shared;
   const all = part.facts;
   const facts = all.filter((fact) => isAboutSelectedServer(fact, selection));
   const context: ExplainContext = { ...shared, notation: chooseVoteNotation(votesOf(all)) };
@@ -38,7 +38,7 @@ export function renderPart(part: Part, before: readonly Part[], shared: Omit<Exp
   const start = [...describePartStart(part, facts, before, context), ...legend];
   const outcome = outcomeEntries(part, facts, before, context);
   return [
-    ...entries([{ text: words.paragraph(start), kinds: kindsOf(facts, startKinds) }], part, context),
+    ...entries([{ text: explainMessages.paragraph(start), kinds: kindsOf(facts, startKinds) }], part, context),
     ...blocks,
     ...outcome,
   ];
@@ -85,7 +85,7 @@ function votesOf(facts: readonly Fact[]) {
 }
 
 function outcomeEntries(part: Part, facts: readonly Fact[], before: readonly Part[], context: ExplainContext): Block[] {
-  const { words } = context;
+  const { explainMessages } = context;
   const decided = factsOfKind(facts, "decided");
   const joined = factsOfKind(facts, "joined");
   const items: ExplanationEntry[] = [
@@ -102,30 +102,30 @@ function outcomeEntries(part: Part, facts: readonly Fact[], before: readonly Par
   ];
   const blocks = entries(items, part, context);
   if (blocks.length === 0) return [];
-  let text = words.headings.result;
-  if (decided.length > 0) text = words.headings.decision;
-  else if (joined.length > 0) text = words.headings.joining;
+  let text = explainMessages.headings.result;
+  if (decided.length > 0) text = explainMessages.headings.decision;
+  else if (joined.length > 0) text = explainMessages.headings.joining;
   return [{ kind: "subheading", text }, ...blocks];
 }
 
-function describeWaits(facts: readonly Fact[], { words }: ExplainContext): ExplanationEntry[] {
+function describeWaits(facts: readonly Fact[], { explainMessages }: ExplainContext): ExplanationEntry[] {
   return groupBy(factsOfKind(facts, "waited"), (fact) => fact.waits.join(" ")).map((group) => {
-    return { text: words.waited(sidsOf(group), group[0].waits), kinds: ["waited"] };
+    return { text: explainMessages.waited(sidsOf(group), group[0].waits), kinds: ["waited"] };
   });
 }
 
 function decisionTexts(decided: readonly DecidedFact[], part: Part, context: ExplainContext): ExplanationEntry[] {
-  const { words } = context;
+  const { explainMessages } = context;
   const elections = groupBy(decided, ({ electionEpoch }) => String(electionEpoch));
   return elections.map((facts): ExplanationEntry => {
-    const text = words.paragraph(decisionSentences(facts, part, context));
-    const named = elections.length > 1 ? words.inElection(facts[0].electionEpoch, text) : text;
+    const text = explainMessages.paragraph(decisionSentences(facts, part, context));
+    const named = elections.length > 1 ? explainMessages.inElection(facts[0].electionEpoch, text) : text;
     return { text: named, kinds: ["decided", ...kindsOf(part.facts, ["established"])] };
   });
 }
 
 function decisionSentences(decided: readonly DecidedFact[], part: Part, context: ExplainContext): string[] {
-  const { words, messages, explanation } = context;
+  const { explainMessages, messages, explanation } = context;
   const waited = groupBy(
     decided.filter((fact) => fact.waited !== undefined),
     // Times in real logs rarely match exactly.
@@ -143,7 +143,7 @@ function decisionSentences(decided: readonly DecidedFact[], part: Part, context:
   return [
     ...countedTexts(decided, context),
     ...waited.map((group) =>
-      words.waitsOut(sidsOf(group), spanOf(group.map((fact) => fact.waited ?? 0)), waited.length > 1),
+      explainMessages.waitsOut(sidsOf(group), spanOf(group.map((fact) => fact.waited ?? 0)), waited.length > 1),
     ),
     ...(withActiveLeader.length > 0
       ? [messages.become(describeDecidedRoles(withActiveLeader, observersOf(explanation)))]
@@ -166,7 +166,7 @@ function resultsFromDecisions({ sid, events }: EstablishedFact, decided: readonl
 const maxListedSupporterSets = 4;
 
 function countedTexts(decided: readonly DecidedFact[], context: ExplainContext): string[] {
-  const { words, explanation } = context;
+  const { explainMessages, explanation } = context;
   const observers = observersOf(explanation);
   const ofLog = explanation.source === "log";
   return groupBy(decided, ({ vote }) => voteKeyOf(vote, context)).flatMap((facts) => {
@@ -178,42 +178,42 @@ function countedTexts(decided: readonly DecidedFact[], context: ExplainContext):
     const hasUncountedVotes = voted.unit === "votes" && facts.every(({ support }) => support.have < voted.have);
     if (hasUncountedVotes && groups.length <= maxListedSupporterSets && voters.length === facts.length) {
       const counts = groups.map((group) => ({ sids: sidsOf(group), supporters: group[0].supporters }));
-      return [words.voted(voters, vote, voted), words.stopped(counts)];
+      return [explainMessages.voted(voters, vote, voted), explainMessages.stopped(counts)];
     }
     if (groups.length <= maxListedSupporterSets) {
       return groups.flatMap((group) => {
         const sids = sidsOf(group);
-        const counted = words.counted(sids, vote, group[0].support, group[0].supporters);
-        return ofLog && sids.every((sid) => observers.has(sid)) ? [counted, words.toldObserver] : [counted];
+        const counted = explainMessages.counted(sids, vote, group[0].support, group[0].supporters);
+        return ofLog && sids.every((sid) => observers.has(sid)) ? [counted, explainMessages.toldObserver] : [counted];
       });
     }
     const least = facts.reduce((min, { support }) => (support.have < min.have ? support : min), facts[0].support);
-    return [words.countedEach(sidsOf(facts), vote, least)];
+    return [explainMessages.countedEach(sidsOf(facts), vote, least)];
   });
 }
 
 function describeJoins(joined: readonly JoinedFact[], context: ExplainContext): ExplanationEntry[] {
-  const { words, explanation } = context;
+  const { explainMessages, explanation } = context;
   return groupBy(joined, ({ leader, told }) => `${leader} ${told.join(" ")}`).map((group) => {
     const [{ leader, told }] = group;
     const hasQuorum = isQuorum(supportOf({ servers: explanation.servers }, told));
     const better = group.flatMap(({ sid, own, elected, wouldHaveWon }) =>
       own && elected && wouldHaveWon
-        ? [words.wouldHaveWon(sid, formatVote(own, context), formatVote(elected, context))]
+        ? [explainMessages.wouldHaveWon(sid, formatVote(own, context), formatVote(elected, context))]
         : [],
     );
     return {
-      text: words.paragraph([words.joins(sidsOf(group), leader, told, hasQuorum), ...better]),
+      text: explainMessages.paragraph([explainMessages.joins(sidsOf(group), leader, told, hasQuorum), ...better]),
       kinds: ["joined"],
     };
   });
 }
 
-function crashesAfter(part: Part, facts: readonly Fact[], { words }: ExplainContext): ExplanationEntry[] {
+function crashesAfter(part: Part, facts: readonly Fact[], { explainMessages }: ExplainContext): ExplanationEntry[] {
   const crashes = findCrashesAfterDecision(part).filter((fact) => facts.includes(fact));
   if (crashes.length === 0) return [];
   const after = spanOf(crashes.map(({ t }) => t - (firstDecisionTime(part) ?? t)));
-  return [{ text: words.crashedLater(sidsOf(crashes), after), kinds: ["crashed"] }];
+  return [{ text: explainMessages.crashedLater(sidsOf(crashes), after), kinds: ["crashed"] }];
 }
 
 function describeCommits({ step, facts }: Part, { messages, notation, selection }: ExplainContext): ExplanationEntry[] {
@@ -230,14 +230,14 @@ function describeCommits({ step, facts }: Part, { messages, notation, selection 
 }
 
 function describeMissingQuorum(part: Part, facts: readonly Fact[], context: ExplainContext): ExplanationEntry[] {
-  const { words, messages, selection } = context;
+  const { explainMessages, messages, selection } = context;
   const stuck = (part.stuck ?? []).filter(({ sids }) => includesSelectedServer(sids, selection));
   const short = factsOfKind(facts, "short").flatMap(({ sids, vote, support, groups, pending }) => {
-    if (pending) return words.pending(formatVote(vote, context), support);
+    if (pending) return explainMessages.pending(formatVote(vote, context), support);
     const others = sids.filter((sid) => !stuck.some((one) => one.sids.includes(sid)));
-    return others.length > 0 ? words.short(others, formatVote(vote, context), support, groups) : [];
+    return others.length > 0 ? explainMessages.short(others, formatVote(vote, context), support, groups) : [];
   });
-  const few = factsOfKind(facts, "too-few").map(({ support }) => words.tooFew(support));
+  const few = factsOfKind(facts, "too-few").map(({ support }) => explainMessages.tooFew(support));
   const texts = [...short, ...stuck.map(messages.stuck), ...few];
-  return texts.length === 0 ? [] : [{ text: words.paragraph(texts), kinds: ["short"] }];
+  return texts.length === 0 ? [] : [{ text: explainMessages.paragraph(texts), kinds: ["short"] }];
 }

@@ -23,23 +23,25 @@ export function renderFullExplanation(
   explanation: Explanation,
   selection: ExplanationSelection,
   messages: TableMessages,
-  words: ExplainMessages,
+  explainMessages: ExplainMessages,
   signs: Symbols,
 ): Block[] {
   const { parts } = explanation;
-  const sectionBlocks = dropRepeatedNotes(renderSections(parts, { explanation, selection, messages, words, signs }));
-  const unknown = unknownBlocks(explanation.unknown, words);
+  const sectionBlocks = dropRepeatedNotes(
+    renderSections(parts, { explanation, selection, messages, explainMessages, signs }),
+  );
+  const unknown = unknownBlocks(explanation.unknown, explainMessages);
   if (selection.round !== undefined && sectionBlocks.length === 0)
-    sectionBlocks.push({ kind: "line", text: words.emptyRound(findRounds(explanation, selection)) });
+    sectionBlocks.push({ kind: "line", text: explainMessages.emptyRound(findRounds(explanation, selection)) });
   if (selection.round !== undefined) return isCut(explanation) ? [...sectionBlocks, ...unknown] : sectionBlocks;
   return [
-    { kind: "line", text: renderHeadline(explanation, words), tone: "strong" },
-    ...fateBlocks(explanation, words, messages),
+    { kind: "line", text: renderHeadline(explanation, explainMessages), tone: "strong" },
+    ...fateBlocks(explanation, explainMessages, messages),
     ...expectedBlocks(explanation, messages),
     ...sectionBlocks,
-    ...renderLosers(explanation, selection, messages, words),
+    ...renderLosers(explanation, selection, messages, explainMessages),
     ...unknown,
-    ...(selection.source ? notificationPathBlocks(words) : []),
+    ...(selection.source ? notificationPathBlocks(explainMessages) : []),
   ];
 }
 
@@ -62,11 +64,11 @@ function dropRepeatedNotes(blocks: readonly Block[]): Block[] {
 
 export function renderHeadline(
   { answer, unknown, parts }: Pick<Explanation, "answer" | "unknown"> & Partial<Pick<Explanation, "parts">>,
-  words: ExplainMessages,
+  explainMessages: ExplainMessages,
 ): string {
-  if (answer.kind !== "none") return describeAnswer(answer, words, parts);
-  if (isCut({ unknown })) return words.nobodyAtCut;
-  return answer.open ? words.open : describeAnswer(answer, words, parts);
+  if (answer.kind !== "none") return describeAnswer(answer, explainMessages, parts);
+  if (isCut({ unknown })) return explainMessages.nobodyAtCut;
+  return answer.open ? explainMessages.open : describeAnswer(answer, explainMessages, parts);
 }
 
 function isCut({ unknown }: Pick<Explanation, "unknown">): boolean {
@@ -74,7 +76,7 @@ function isCut({ unknown }: Pick<Explanation, "unknown">): boolean {
 }
 
 function renderSections(parts: readonly Part[], context: Parameters<typeof renderPart>[2]): Block[] {
-  const { messages, words } = context;
+  const { messages, explainMessages } = context;
   const steps = parts.filter(({ step }) => step !== null).length;
   const before: Part[] = [];
   const numbers = stepNumbers(parts);
@@ -84,7 +86,7 @@ function renderSections(parts: readonly Part[], context: Parameters<typeof rende
     before.push(part, ...repeats);
     const until = repeats.at(-1)?.at;
     if (until !== undefined && blocks.length > 0) {
-      blocks.push({ kind: "entry", text: words.repeated(repeats.length, sanitize(until)) });
+      blocks.push({ kind: "entry", text: explainMessages.repeated(repeats.length, sanitize(until)) });
     }
     if (part.step) number++;
     const { step } = context.selection;
@@ -93,13 +95,13 @@ function renderSections(parts: readonly Part[], context: Parameters<typeof rende
     if (blocks.length === 0 && !(showsEverything && part.step)) return [];
     if (blocks.length === 0) blocks.push({ kind: "entry", text: messages.nothingHappens });
     if (parts.length === 1)
-      return context.selection.round === undefined ? [buildHappenedHeading(part, words), ...blocks] : blocks;
+      return context.selection.round === undefined ? [buildHappenedHeading(part, explainMessages), ...blocks] : blocks;
     return [buildHeadingBlock(part, number, steps, messages), ...blocks];
   });
 }
 
-function fateBlocks(explanation: Explanation, words: ExplainMessages, { language }: TableMessages): Block[] {
-  const text = describeTransactionFates(explanation, words, language);
+function fateBlocks(explanation: Explanation, explainMessages: ExplainMessages, { language }: TableMessages): Block[] {
+  const text = describeTransactionFates(explanation, explainMessages, language);
   return text === "" ? [] : [{ kind: "line", text }];
 }
 
@@ -117,7 +119,7 @@ function renderLosers(
   explanation: Explanation,
   selection: ExplanationSelection,
   messages: TableMessages,
-  words: ExplainMessages,
+  explainMessages: ExplainMessages,
 ): Block[] {
   // If the trace does not show how the election ended, no server is known to have lost.
   if (
@@ -131,19 +133,22 @@ function renderLosers(
   if (others.length === 0) return [];
   const { answer, parts, servers } = explanation;
   const kind = parts.length > 1 ? "heading" : "subheading";
-  const texts = others.map((loss) => ({ sid: loss.sid, text: describeLoss(loss, explanation, messages, words) }));
+  const texts = others.map((loss) => ({
+    sid: loss.sid,
+    text: describeLoss(loss, explanation, messages, explainMessages),
+  }));
   const groups = groupBy(texts, ({ sid, text }) => (servers.length > condenseThreshold ? text : String(sid)));
   const entries = groups.map((group): Block => {
     return { kind: "entry", label: formatServerRanges(sidsOf(group), "-").join(", "), text: group[0].text };
   });
-  const { whyNot, whyNobody } = words.headings;
+  const { whyNot, whyNobody } = explainMessages.headings;
   return [{ kind, text: answer.kind === "none" ? whyNobody : whyNot }, ...entries];
 }
 
-function unknownBlocks(unknown: readonly Unknown[], words: ExplainMessages): Block[] {
+function unknownBlocks(unknown: readonly Unknown[], explainMessages: ExplainMessages): Block[] {
   if (unknown.length === 0) return [];
-  const entries = unknown.map((what): Block => ({ kind: "entry", text: describeUnknown(what, words) }));
-  return [{ kind: "subheading", text: words.headings.unknown }, ...entries];
+  const entries = unknown.map((what): Block => ({ kind: "entry", text: describeUnknown(what, explainMessages) }));
+  return [{ kind: "subheading", text: explainMessages.headings.unknown }, ...entries];
 }
 
 export function describeUnknown(what: Unknown, { unknown }: ExplainMessages): string {

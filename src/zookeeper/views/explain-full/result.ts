@@ -8,7 +8,7 @@ import { chooseVoteNotation, formatRoundZxid, toRoundVoteText } from "../notatio
 import { factsOfKind, formatComparedNumbers, formatComparison } from "./context.ts";
 import type { ExplainMessages } from "./messages.en.ts";
 
-export function describeAnswer(answer: Answer, words: ExplainMessages, parts: readonly Part[] = []): string {
+export function describeAnswer(answer: Answer, explainMessages: ExplainMessages, parts: readonly Part[] = []): string {
   switch (answer.kind) {
     case "elected": {
       const { leader, support, supporters, field, vote, by, inOffice } = answer;
@@ -16,47 +16,47 @@ export function describeAnswer(answer: Answer, words: ExplainMessages, parts: re
       const zxid = formatRoundZxid(vote.zxid, { split });
       const { sids: voters, support: voted } = findWinnerVoters(answer);
       const winner = { leader, support, supporters, voters, voted, field, zxid, isSplit: split };
-      return words.leads({ ...winner, epoch: vote.peerEpoch }, by, inOffice);
+      return explainMessages.leads({ ...winner, epoch: vote.peerEpoch }, by, inOffice);
     }
     case "reported":
-      return words.leadsAgain(answer.leader, answer.told);
+      return explainMessages.leadsAgain(answer.leader, answer.told);
     case "in-office":
-      return words.inOffice(answer.leader, answer.ofLog === true);
+      return explainMessages.inOffice(answer.leader, answer.ofLog === true);
     case "unseen":
-      return answer.tookOver ? words.tookOver(answer.leader) : words.unseen(answer.leader);
+      return answer.tookOver ? explainMessages.tookOver(answer.leader) : explainMessages.unseen(answer.leader);
     case "none":
-      return describeNoLeader(answer, parts, words);
+      return describeNoLeader(answer, parts, explainMessages);
   }
 }
 
 function describeNoLeader(
   answer: Extract<Answer, { kind: "none" }>,
   parts: readonly Part[],
-  words: ExplainMessages,
+  explainMessages: ExplainMessages,
 ): string {
   const { up, support, groups, best, looking, unseen } = answer;
-  if (unseen) return words.noElection;
-  if (up.length === 0) return words.nobodyUp;
-  if (support.have < support.need && !support.guessed) return words.tooFewUp(up, support, groups);
-  if (!best) return words.nobody(looking);
+  if (unseen) return explainMessages.noElection;
+  if (up.length === 0) return explainMessages.nobodyUp;
+  if (support.have < support.need && !support.guessed) return explainMessages.tooFewUp(up, support, groups);
+  if (!best) return explainMessages.nobody(looking);
   const tied = factsOfKind(parts.at(-1)?.facts ?? [], "short").flatMap(({ vote, support: { have } }) =>
     have === best.support.have ? [vote] : [],
   );
   const votes = tied.length > 1 ? tied : [best.vote];
   const notation = chooseVoteNotation(votes);
   const texts = votes.map((vote) => toRoundVoteText(vote, notation));
-  if (support.guessed) return words.nobodyKnown(texts, best.support);
+  if (support.guessed) return explainMessages.nobodyKnown(texts, best.support);
   const pending = best.support.have >= best.support.need;
   return pending
-    ? words.nobodyYet(toRoundVoteText(votes[0] ?? best.vote, notation), best.support)
-    : words.nobodyShort(texts, best.support);
+    ? explainMessages.nobodyYet(toRoundVoteText(votes[0] ?? best.vote, notation), best.support)
+    : explainMessages.nobodyShort(texts, best.support);
 }
 
 export function describeLoss(
   loss: Loss,
   { servers }: Pick<Explanation, "servers">,
   messages: TableMessages,
-  words: ExplainMessages,
+  explainMessages: ExplainMessages,
 ): string {
   const { comparison, criterion, own, winner } = loss;
   const statement = toLossStatement(loss);
@@ -64,9 +64,9 @@ export function describeLoss(
   // In a large ensemble, all servers that lost by sid share one line.
   const sharesLine = servers.length > condenseThreshold && criterion === "sid";
   const numbers = comparison && !sharesLine ? formatComparedNumbers(comparison, { notation }) : undefined;
-  const text = words.loss(statement, numbers);
-  if (statement.better && criterion === "late") return words.lossTimes(text, loss);
+  const text = explainMessages.loss(statement, numbers);
+  if (statement.better && criterion === "late") return explainMessages.lossTimes(text, loss);
   const sign = formatComparison(comparison, { notation, messages });
   const isUnheard = criterion === "cut-off" && own && winner && sign !== undefined;
-  return isUnheard ? words.lossAnyway(text, isBetterVote(own, winner), sign) : text;
+  return isUnheard ? explainMessages.lossAnyway(text, isBetterVote(own, winner), sign) : text;
 }

@@ -34,7 +34,12 @@ export function renderRounds(
   return [heading(maxOf(rounds), facts, part, context), ...blocks];
 }
 
-function heading(round: number, facts: readonly Fact[], part: Part, { messages, words }: ExplainContext): Block {
+function heading(
+  round: number,
+  facts: readonly Fact[],
+  part: Part,
+  { messages, explainMessages }: ExplainContext,
+): Block {
   const isOwn = facts.every((fact) => fact.kind === "initial-vote" && isForItself(fact));
   if (hasOnlyJoins(part) && !isOwn) {
     const looking = factsOfKind(part.facts, "looking").map(({ sid }) => sid);
@@ -45,7 +50,7 @@ function heading(round: number, facts: readonly Fact[], part: Part, { messages, 
   }
   const casts = part.facts.filter(({ kind }) => castKinds.includes(kind));
   if (casts.some((fact) => (roundOf(fact) ?? 0) >= round)) {
-    const note = isOwn ? words.headings.ownVotes : words.headings.arrive;
+    const note = isOwn ? explainMessages.headings.ownVotes : explainMessages.headings.arrive;
     return { kind: "subheading", text: messages.round(round), note };
   }
   return { kind: "subheading", text: messages.counting };
@@ -64,11 +69,14 @@ function ownVotes(facts: readonly Fact[], context: ExplainContext): ExplanationE
   const votes = cast.filter(({ vote }) => vote.leader !== null);
   const observers = cast.filter(({ vote }) => vote.leader === null);
   const texts = votes.map(({ sid, vote }) => ({ sid, vote: formatVote(vote, context) })).sort((a, b) => a.sid - b.sid);
-  const { words } = context;
-  const sentence = votes.length > condenseThreshold ? words.ownVoteEach(sidsOf(votes)) : words.ownVotes(texts);
+  const { explainMessages } = context;
+  const sentence =
+    votes.length > condenseThreshold ? explainMessages.ownVoteEach(sidsOf(votes)) : explainMessages.ownVotes(texts);
   return [
     ...(texts.length > 0 ? [{ text: sentence, kinds: ["initial-vote"] as const }] : []),
-    ...(observers.length > 0 ? [{ text: words.noVote(sidsOf(observers)), kinds: ["initial-vote"] as const }] : []),
+    ...(observers.length > 0
+      ? [{ text: explainMessages.noVote(sidsOf(observers)), kinds: ["initial-vote"] as const }]
+      : []),
   ];
 }
 
@@ -99,7 +107,9 @@ function describeActions(sids: readonly number[], facts: readonly Fact[], contex
   const moves = facts.flatMap((fact, at) => (fact.kind === "election-joined" ? [at] : []));
   const bounds = [0, ...moves, facts.length];
   const stretches = bounds.slice(1).map((end, at) => facts.slice(bounds[at], end));
-  return context.words.paragraph(stretches.flatMap((stretch) => describeActionsInOneElection(sids, stretch, context)));
+  return context.explainMessages.paragraph(
+    stretches.flatMap((stretch) => describeActionsInOneElection(sids, stretch, context)),
+  );
 }
 
 function describeActionsInOneElection(
@@ -107,22 +117,22 @@ function describeActionsInOneElection(
   facts: readonly Fact[],
   context: ExplainContext,
 ): string[] {
-  const { words, selection } = context;
+  const { explainMessages, selection } = context;
   const texts = [
     ...joinedElections(sids, facts, context),
     ...describeVoteChanges(sids, facts, context),
     ...describeIgnoredVotes(sids, facts, context),
     ...describeLeaderReports(sids, facts, context),
     ...factsOfKind(facts, "wait-broken").map(({ vote, better, waited }) =>
-      words.waitBroken(sids, formatVote(vote, context), formatVote(better, context), waited),
+      explainMessages.waitBroken(sids, formatVote(vote, context), formatVote(better, context), waited),
     ),
   ];
   if (selection.server === undefined && selection.round === undefined) return texts;
   const agreed = groupBy(factsOfKind(facts, "agreed"), ({ vote }) => voteKeyOf(vote, context)).map((group) =>
-    words.agrees(sids, sendersOf(group), formatVote(group[0].vote, context)),
+    explainMessages.agrees(sids, sendersOf(group), formatVote(group[0].vote, context)),
   );
   const reached = factsOfKind(facts, "quorum-reached").map(({ vote, support }) =>
-    words.reached(sids, formatVote(vote, context), support),
+    explainMessages.reached(sids, formatVote(vote, context), support),
   );
   return [...texts, ...agreed, ...reached];
 }
@@ -130,7 +140,7 @@ function describeActionsInOneElection(
 function joinedElections(sids: readonly number[], facts: readonly Fact[], context: ExplainContext): string[] {
   return factsOfKind(facts, "election-joined").map(({ from, electionEpoch, received, vote, comparison }) => {
     const wins = vote !== null && vote.leader === received.leader;
-    return context.words.electionJoined(
+    return context.explainMessages.electionJoined(
       sids,
       from,
       electionEpoch,
@@ -142,7 +152,7 @@ function joinedElections(sids: readonly number[], facts: readonly Fact[], contex
 }
 
 function describeVoteChanges(sids: readonly number[], facts: readonly Fact[], context: ExplainContext): string[] {
-  const { words } = context;
+  const { explainMessages } = context;
   const changed = factsOfKind(facts, "vote-changed");
   const held = changed.at(-1)?.vote;
   const joined = factsOfKind(facts, "election-joined");
@@ -158,13 +168,15 @@ function describeVoteChanges(sids: readonly number[], facts: readonly Fact[], co
     );
     const steps = realChanges.map(({ vote, comparison }) => toComparedVote(vote, comparison, context));
     return [
-      ...(steps.length > 0 ? [words.changes(sids, steps, findIgnoredAdvantage(changed))] : []),
-      ...(lost.length > 0 ? [words.alsoLost(lost)] : []),
+      ...(steps.length > 0 ? [explainMessages.changes(sids, steps, findIgnoredAdvantage(changed))] : []),
+      ...(lost.length > 0 ? [explainMessages.alsoLost(lost)] : []),
     ];
   }
   const first = factsOfKind(facts, "vote-lost").find((fact) => !isAlreadyDescribed(fact));
   if (!first) return [];
-  return first.against ? [words.keeps(sids, formatVote(first.against, context), lost)] : [words.alsoLost(lost)];
+  return first.against
+    ? [explainMessages.keeps(sids, formatVote(first.against, context), lost)]
+    : [explainMessages.alsoLost(lost)];
 }
 
 function formatLostVote(
@@ -189,22 +201,28 @@ function distinct(lost: readonly VoteLostFact[]): VoteLostFact[] {
   return groupBy(lost, key).map(([first]) => first);
 }
 
-function describeIgnoredVotes(sids: readonly number[], facts: readonly Fact[], { words }: ExplainContext): string[] {
+function describeIgnoredVotes(
+  sids: readonly number[],
+  facts: readonly Fact[],
+  { explainMessages }: ExplainContext,
+): string[] {
   const older = groupBy(
     factsOfKind(facts, "older-election"),
     ({ electionEpoch, answered }) => `${electionEpoch} ${answered}`,
   );
   const others = groupBy(factsOfKind(facts, "not-counted"), ({ reason, answered }) => `${reason} ${answered}`);
   return [
-    ...older.map((group) => words.olderElection(sids, sendersOf(group), group[0].electionEpoch, group[0].answered)),
-    ...others.map((group) => words.notCounted(sids, sendersOf(group), group[0].reason, group[0].answered)),
+    ...older.map((group) =>
+      explainMessages.olderElection(sids, sendersOf(group), group[0].electionEpoch, group[0].answered),
+    ),
+    ...others.map((group) => explainMessages.notCounted(sids, sendersOf(group), group[0].reason, group[0].answered)),
   ];
 }
 
 function describeLeaderReports(
   sids: readonly number[],
   facts: readonly Fact[],
-  { words, explanation }: ExplainContext,
+  { explainMessages, explanation }: ExplainContext,
 ): string[] {
   const reported = factsOfKind(facts, "reported");
   if (reported.length === 0) return [];
@@ -217,7 +235,10 @@ function describeLeaderReports(
   });
   const last = reported.at(-1);
   const joined = reported.some((fact) => fact.joined);
-  return [words.reported(sids, states), ...(last && !joined ? [words.notYet(last.reason)] : [])].filter(Boolean);
+  return [
+    explainMessages.reported(sids, states),
+    ...(last && !joined ? [explainMessages.notYet(last.reason)] : []),
+  ].filter(Boolean);
 }
 
 function sendersOf(facts: readonly { readonly from: number }[]): number[] {

@@ -13,7 +13,7 @@ export function describePartStart(
   before: readonly Part[],
   context: ExplainContext,
 ): string[] {
-  const { words, explanation, selection } = context;
+  const { explainMessages, explanation, selection } = context;
   const looking = factsOfKind(facts, "looking");
   const describesAllServers = looking.length > 0 && selection.server === undefined;
   const texts = [
@@ -31,7 +31,11 @@ export function describePartStart(
     const isFirst = !before.some(({ facts: others }) => others.some(({ kind }) => kind === "looking"));
     const actions = [...before, part].flatMap(({ step }) => (step ? [step.action] : []));
     const paused = voters.filter(({ sid }) => !part.down.includes(sid) && isPaused(sid, actions)).length;
-    const upCountText = (isFirst ? words.needed : words.up)(explanation.quorum, running - paused, paused);
+    const upCountText = (isFirst ? explainMessages.needed : explainMessages.up)(
+      explanation.quorum,
+      running - paused,
+      paused,
+    );
     const weights = isFirst ? context.messages.weights(explanation.servers) : "";
     // A text is empty if the quorum size is unknown, for example.
     texts.push(...[upCountText, weights].filter((text) => text !== ""), ...epochTexts(part, before, context));
@@ -43,7 +47,7 @@ function lookingTexts(
   part: Part,
   looking: readonly LookingFact[],
   before: readonly Part[],
-  { words, messages, signs, explanation }: ExplainContext,
+  { explainMessages, messages, signs, explanation }: ExplainContext,
 ): string[] {
   // The first mention of "election epoch" also gives its other names, such as `n.round`.
   let synonyms = before.some(({ facts }) => factsOfKind(facts, "looking").length > 0) ? "" : signs.electionEpoch;
@@ -56,10 +60,10 @@ function lookingTexts(
     const epoch = messages.election(electionEpoch, synonyms);
     synonyms = "";
     const isReasonInHeading = part.step && explanation.parts.length > 1 && (reason === "start" || reason === "restart");
-    if (isReasonInHeading) return words.goesLooking(sidsOf(group), epoch);
+    if (isReasonInHeading) return explainMessages.goesLooking(sidsOf(group), epoch);
     const after = spanOf(group.map(({ t }) => t - part.start));
     const cause = { reason: sanitize(reason) as StateReason, from, lost, detail: sanitize(detail) };
-    return words.looking(sidsOf(group), cause, epoch, after, part.step !== null);
+    return explainMessages.looking(sidsOf(group), cause, epoch, after, part.step !== null);
   });
 }
 
@@ -67,7 +71,7 @@ function describeRejectedFollowers(
   part: Part,
   looking: readonly LookingFact[],
   before: readonly Part[],
-  { words }: ExplainContext,
+  { explainMessages }: ExplainContext,
 ): string[] {
   if (part.at !== undefined || !looking.some(({ reason }) => reason === "leader-behind")) return [];
   const [last] = before.slice(-1);
@@ -81,15 +85,15 @@ function describeRejectedFollowers(
   );
   return groupBy(behind, ({ lost }) => String(lost)).flatMap((group) => {
     const [{ lost }] = group;
-    return lost === null ? [] : [words.zab.acceptedAhead(sidsOf(group), lost)];
+    return lost === null ? [] : [explainMessages.zab.acceptedAhead(sidsOf(group), lost)];
   });
 }
 
-function stepTexts({ step, facts }: Part, { explanation, messages, words }: ExplainContext): string[] {
+function stepTexts({ step, facts }: Part, { explanation, messages, explainMessages }: ExplainContext): string[] {
   if (!step || explanation.parts.length > 1) return [];
   const { start, failed } = parseStep(step.action);
   const shown = facts.some(({ kind }) => kind === "crashed") || (start !== undefined && !failed);
-  return shown ? [] : [words.sentence(sanitize(messages.step(1, 1, step.action)))];
+  return shown ? [] : [explainMessages.sentence(sanitize(messages.step(1, 1, step.action)))];
 }
 
 export function firstDecisionTime({ facts }: Part): number | undefined {
@@ -104,7 +108,7 @@ export function findCrashesAfterDecision(part: Part): CrashedFact[] {
   return factsOfKind(part.facts, "crashed").filter(({ t }) => t > decided);
 }
 
-function describeCrashes(part: Part, facts: readonly Fact[], { words }: ExplainContext): string[] {
+function describeCrashes(part: Part, facts: readonly Fact[], { explainMessages }: ExplainContext): string[] {
   const later = findCrashesAfterDecision(part);
   const crashed = factsOfKind(facts, "crashed").filter((fact) => !later.includes(fact));
   if (crashed.length === 0) return [];
@@ -112,8 +116,8 @@ function describeCrashes(part: Part, facts: readonly Fact[], { words }: ExplainC
   const others = crashed.filter(({ sid, from }) => sid !== leader && from !== "DOWN");
   const unable = sidsOf(crashed.filter(({ from }) => from === "DOWN"));
   return [
-    ...(others.length > 0 || leader !== undefined ? [words.crashed(leader, sidsOf(others))] : []),
-    ...(unable.length > 0 ? [words.unable(unable)] : []),
+    ...(others.length > 0 || leader !== undefined ? [explainMessages.crashed(leader, sidsOf(others))] : []),
+    ...(unable.length > 0 ? [explainMessages.unable(unable)] : []),
   ];
 }
 
@@ -124,11 +128,11 @@ function describeStillLooking(facts: readonly Fact[], context: ExplainContext): 
   return groups.map((group) => {
     const [{ vote, electionEpoch }] = group;
     const text = vote && vote.leader !== null ? formatVote(vote, context) : undefined;
-    return context.words.stillLooking(sidsOf(group), text, electionEpoch);
+    return context.explainMessages.stillLooking(sidsOf(group), text, electionEpoch);
   });
 }
 
-function epochTexts(part: Part, before: readonly Part[], { words }: ExplainContext): string[] {
+function epochTexts(part: Part, before: readonly Part[], { explainMessages }: ExplainContext): string[] {
   const epochOf = (facts: readonly Fact[]) => {
     const epochs = new Set(
       factsOfKind(facts, "initial-vote").flatMap(({ vote }) => (vote.leader === null ? [] : [vote.peerEpoch])),
@@ -138,5 +142,5 @@ function epochTexts(part: Part, before: readonly Part[], { words }: ExplainConte
   const last = before.findLast(({ facts }) => facts.some(({ kind }) => kind === "established"));
   const established = last && factsOfKind(last.facts, "established").at(-1)?.epoch;
   const epoch = epochOf(part.facts);
-  return epoch !== undefined && epoch === established ? [words.epochNow(epoch)] : [];
+  return epoch !== undefined && epoch === established ? [explainMessages.epochNow(epoch)] : [];
 }

@@ -44,25 +44,25 @@ function describeDiscovery(
   fact: DiscoveredFact,
   part: Part,
   before: readonly Part[],
-  { words }: ExplainContext,
+  { explainMessages }: ExplainContext,
 ): ExplanationEntry[] {
   const { sid, epoch, heard, highest, accepted, answered } = fact;
   const highestAccepted = Math.max(...heard.map((one) => one.epoch));
   const sids = sidsOf(heard);
   const entry = (text: string): ExplanationEntry[] => [{ text, kinds: ["discovered"] }];
-  if (!answered) return entry(words.zab.proposesEpoch(sid, epoch, sids, highestAccepted, accepted));
+  if (!answered) return entry(explainMessages.zab.proposesEpoch(sid, epoch, sids, highestAccepted, accepted));
   const elected = factsOfKind(part.facts, "decided").find((one) => one.sid === sid && one.leader === sid);
   if (elected && highestAccepted > elected.vote.peerEpoch)
-    return entry(words.zab.epochSkipped(epoch, highest, highestAccepted));
+    return entry(explainMessages.zab.epochSkipped(epoch, highest, highestAccepted));
   const rises = before.some(({ facts }) => facts.some(({ kind }) => kind === "established"));
-  return rises ? entry(words.zab.epochRaised(epoch, sids, highestAccepted)) : [];
+  return rises ? entry(explainMessages.zab.epochRaised(epoch, sids, highestAccepted)) : [];
 }
 
 function describeRefusal(
   { sid, from, currentEpoch, zxid, own }: RefusedFact,
-  { words, notation }: ExplainContext,
+  { explainMessages, notation }: ExplainContext,
 ): ExplanationEntry {
-  const { epochSign, zxidSign, refused: formatRefusal } = words.zab;
+  const { epochSign, zxidSign, refused: formatRefusal } = explainMessages.zab;
   const ahead = own && currentEpoch !== own.currentEpoch;
   const texts = ahead
     ? ([epochSign(currentEpoch), String(own.currentEpoch)] as const)
@@ -83,7 +83,7 @@ function describeLearnerSync(
   group: readonly [SynchronizedFact, ...SynchronizedFact[]],
   context: ExplainContext,
 ): string {
-  const { words, notation } = context;
+  const { explainMessages, notation } = context;
   const [{ leader, mode, why, from, zxid, discarded, inTree = [], received, written }] = group;
   const sids = sidsOf(group);
   const learnerOnlyWrites = [...discarded, ...(mode === "TRUNC" ? inTree : [])];
@@ -99,20 +99,20 @@ function describeLearnerSync(
     inTree: describeZxidRanges(inTree, notation),
     received: describeZxidRanges(received, notation),
   };
-  const texts = [modeText(description, mode, why, words.zab)];
+  const texts = [modeText(description, mode, why, explainMessages.zab)];
   if (texts[0] === "") return "";
   const isStart = mode === "SNAP" && zxid !== undefined && zxid !== 0n && counterOf(zxid) === 0;
-  if (isStart) texts.push(words.zab.snapshotZxid(sids, formatZxidInContext(zxid, notation), epochOf(zxid)));
+  if (isStart) texts.push(explainMessages.zab.snapshotZxid(sids, formatZxidInContext(zxid, notation), epochOf(zxid)));
   // Real logs, in which `why` is undefined, do not reliably show the write to disk.
-  if (!written && why !== undefined) texts.push(words.zab.notWritten(sids));
-  return words.paragraph(texts);
+  if (!written && why !== undefined) texts.push(explainMessages.zab.notWritten(sids));
+  return explainMessages.paragraph(texts);
 }
 
 function modeText(
   description: SyncDescription,
   mode: SynchronizedFact["mode"],
   why: SynchronizedFact["why"],
-  zab: ExplainContext["words"]["zab"],
+  zab: ExplainContext["explainMessages"]["zab"],
 ): string {
   if (mode === "DIFF") return zab.lacked(description);
   return mode === "TRUNC" ? zab.truncated(description) : zab.snapshot(description, why);
@@ -121,19 +121,19 @@ function modeText(
 function describeAcknowledgements(
   part: Part,
   facts: readonly Fact[],
-  { words, selection }: ExplainContext,
+  { explainMessages, selection }: ExplainContext,
 ): ExplanationEntry[] {
   const short = factsOfKind(facts, "acknowledged").flatMap(
     ({ sid, epoch, sids, support, established }): ExplanationEntry[] => {
       if (established) return [];
-      return [{ text: words.zab.notEstablished(sid, epoch, sids, support), kinds: ["acknowledged"] }];
+      return [{ text: explainMessages.zab.notEstablished(sid, epoch, sids, support), kinds: ["acknowledged"] }];
     },
   );
   const elected = factsOfKind(part.facts, "decided").map(({ leader }) => leader);
   const late = factsOfKind(part.facts, "established").flatMap(({ sid, epoch, sids }): ExplanationEntry[] => {
     const isAsked = includesSelectedServer(sids, selection);
     if (elected.includes(sid) || part.at !== undefined || !isAsked) return [];
-    return [{ text: words.zab.establishedLater(sid, epoch), kinds: ["established"] }];
+    return [{ text: explainMessages.zab.establishedLater(sid, epoch), kinds: ["established"] }];
   });
   return [...short, ...late];
 }
@@ -143,8 +143,8 @@ export function describeTransactions(
   before: readonly Part[],
   context: ExplainContext,
 ): ExplanationEntry[] {
-  const { words, notation } = context;
-  const { zab } = words;
+  const { explainMessages, notation } = context;
+  const { zab } = explainMessages;
   const logged = factsOfKind(facts, "logged").map(({ range, sid, sids, support }): ExplanationEntry => {
     return { text: zab.logged(describeZxidRange(range, notation), sid, sids, support), kinds: ["logged"] };
   });
@@ -174,11 +174,19 @@ function electors({ sid, sids, voters, both }: Extract<Fact, { kind: "kept" | "l
   return { leader: sid, sids, voters, both };
 }
 
-export function describeSnapshotVotes(facts: readonly Fact[], { words, notation }: ExplainContext): ExplanationEntry[] {
+export function describeSnapshotVotes(
+  facts: readonly Fact[],
+  { explainMessages, notation }: ExplainContext,
+): ExplanationEntry[] {
   return groupBy(factsOfKind(facts, "snapshot-vote"), ({ leader, zxid }) => `${leader} ${zxid}`).map(
     (group): ExplanationEntry => {
       const [{ leader, zxid }] = group;
-      const text = words.zab.snapshotVotes(sidsOf(group), formatZxidInContext(zxid, notation), leader, epochOf(zxid));
+      const text = explainMessages.zab.snapshotVotes(
+        sidsOf(group),
+        formatZxidInContext(zxid, notation),
+        leader,
+        epochOf(zxid),
+      );
       return { text, kinds: ["snapshot-vote"] };
     },
   );

@@ -9,8 +9,8 @@ import {
   pluralForm,
   shortServers,
 } from "../../../messages/grammar.en.ts";
-import { texts as frame } from "../../../messages/headings.en.ts";
-import { texts as service } from "../../../messages/outages.en.ts";
+import { messages as frame } from "../../../messages/headings.en.ts";
+import { messages as service } from "../../../messages/outages.en.ts";
 import type { SyncTimeout } from "../../../messages/outages.ts";
 import type { Support } from "../../../trace/cluster/quorum.ts";
 import type { WriteStep } from "../../../trace/parse-step.ts";
@@ -61,7 +61,7 @@ function describeLooking({ sids, from, reason, leader }: Claim<"looking">): stri
   }
 }
 
-export const texts = {
+export const messages = {
   ...frame,
 
   // The opening lines.
@@ -250,4 +250,4 @@ export const texts = {
     `The state of ${shortServers(sids)} is unknown${at === undefined ? "" : ` before ${at}`}.`,
 };
 
-export type ShortExplanationMessages = typeof texts;
+export type ShortExplanationMessages = typeof messages;

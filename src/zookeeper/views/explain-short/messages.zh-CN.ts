@@ -8,8 +8,8 @@ import {
   padBeforeChinese,
   servers,
 } from "../../../messages/grammar.zh-CN.ts";
-import { texts as frame } from "../../../messages/headings.zh-CN.ts";
-import { texts as service } from "../../../messages/outages.zh-CN.ts";
+import { messages as frame } from "../../../messages/headings.zh-CN.ts";
+import { messages as service } from "../../../messages/outages.zh-CN.ts";
 import { describeLoss } from "../losses.zh-CN.ts";
 import { formatLabelledPairs, votedFor } from "../votes.zh-CN.ts";
 import type { ShortExplanationMessages } from "./messages.en.ts";
@@ -44,7 +44,7 @@ const describeLooking: ShortExplanationMessages["looking"] = ({ sids, from, reas
   }
 };
 
-export const texts: ShortExplanationMessages = {
+export const messages: ShortExplanationMessages = {
   ...frame,
 
   leads: ({ leader, voters, support, hasQuorum, isContested }) => {

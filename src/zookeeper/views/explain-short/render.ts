@@ -24,7 +24,7 @@ import { formatFieldComparison, renderStepItems, type SentenceContext, type Step
 export const shortExplanationMessagesOf = createMessageLookup({ en, "zh-CN": zh });
 
 export interface ShortExplanationOptions {
-  readonly words: ShortExplanationMessages;
+  readonly messages: ShortExplanationMessages;
   readonly electionTable: ElectionTableMessages;
   readonly step: number | undefined;
   /** Sentences about what the trace does not show. */
@@ -40,22 +40,22 @@ export function renderShortExplanation(
   conclusion: Conclusion,
   options: ShortExplanationOptions,
 ): Block[] {
-  const { words, electionTable, step } = options;
+  const { messages, electionTable, step } = options;
   const view = withoutDetours(trace);
   const timeline = timelineOf(view);
   // Votes are written as in the election table, whose notation depends on its rows.
   const rows = buildChapters(view).flatMap(({ frames }) => frames.map(votesIn));
-  const context = { words, electionTable, view, notation: chooseElectionTableNotation(view, rows) };
+  const context = { messages, electionTable, view, notation: chooseElectionTableNotation(view, rows) };
   const answer = describeAnswer(conclusion.answer, timeline);
   const headline = answer.filter(({ kind }) => kind !== "last-seen").map((one) => renderAnswerStatement(one, context));
   const lost = countAcknowledgedLosses(view);
   if (lost) headline.push(electionTable.ends(electionTable.lostWrites(lost)));
   const heading: Block[] =
-    step === undefined ? [{ kind: "line", text: words.sentences(headline), tone: "strong" }] : [];
+    step === undefined ? [{ kind: "line", text: messages.sentences(headline), tone: "strong" }] : [];
   const why = answer.find((one) => one.kind === "leader-unknown")?.why;
   if (why === "no-votes") {
     const seen = answer.filter(({ kind }) => kind === "last-seen").map((one) => renderAnswerStatement(one, context));
-    return [...heading, ...seen.map(toEntry), { kind: "line", text: words.diagnose }];
+    return [...heading, ...seen.map(toEntry), { kind: "line", text: messages.diagnose }];
   }
   const { expect } = conclusion;
   // If the trace does not show how the election ends, no server is known to have lost.
@@ -66,16 +66,16 @@ export function renderShortExplanation(
     ...(expect?.met === false
       ? [{ kind: "line", text: electionTable.expected(expect.leader), tone: "bad" } as const]
       : []),
-    ...section(words.happened, renderWhatHappened(timeline, step, context)),
+    ...section(messages.happened, renderWhatHappened(timeline, step, context)),
     ...section(
-      conclusion.answer.kind === "none" ? words.whyNobody : words.whyNot,
+      conclusion.answer.kind === "none" ? messages.whyNobody : messages.whyNot,
       losses.map((loss) => ({
         kind: "entry",
-        label: words.servers(loss.sids),
+        label: messages.servers(loss.sids),
         text: renderLossStatement(loss, context),
       })),
     ),
-    ...section(words.unknown, [...renderUnknownStretches(timeline, words), ...options.unknown].map(toEntry)),
+    ...section(messages.unknown, [...renderUnknownStretches(timeline, messages), ...options.unknown].map(toEntry)),
   ];
 }
 
@@ -88,7 +88,7 @@ function section(heading: string, entries: readonly Block[]): Block[] {
 }
 
 function renderWhatHappened(timeline: Timeline, step: number | undefined, context: SentenceContext): Block[] {
-  const { words, electionTable, notation, view } = context;
+  const { messages, electionTable, notation, view } = context;
   const idle = describeIdleCluster(view, electionTable);
   if (idle !== undefined) return [toEntry(idle)];
   const all = describeWhatHappened(timeline);
@@ -102,9 +102,9 @@ function renderWhatHappened(timeline: Timeline, step: number | undefined, contex
   const zxids = view.ofType("decide").map(({ event }) => event.vote.zxid);
   const notes = [
     network,
-    ...(notation.split ? [] : describeZxidKey(zxids, { words: electionTable, notation })),
+    ...(notation.split ? [] : describeZxidKey(zxids, { messages: electionTable, notation })),
     electionTable.weights(view.trace.header.cluster.servers),
-    step === undefined && statements.length < all.length ? words.shortened : "",
+    step === undefined && statements.length < all.length ? messages.shortened : "",
   ];
   return [...notes.filter((note) => note !== "").map(toNote), ...items];
 }
@@ -112,7 +112,7 @@ function renderWhatHappened(timeline: Timeline, step: number | undefined, contex
 type Entry = Pick<StepItem, "label" | "text">;
 
 /** The last election always stays, and a note stands wherever items are left out. */
-function shortenList(items: readonly StepItem[], { words, view }: SentenceContext): readonly Entry[] {
+function shortenList(items: readonly StepItem[], { messages, view }: SentenceContext): readonly Entry[] {
   if (items.length <= maxItems) return items;
   const { first, major, last } = keptItems;
   const kept = new Set([
@@ -139,8 +139,8 @@ function shortenList(items: readonly StepItem[], { words, view }: SentenceContex
       continue;
     }
     if (gap.length > 1) {
-      const hint = hasNote ? [] : [words.showAll(view.steps.length > 0)];
-      entries.push({ label: "", text: words.sentences([words.leftOut(gap.length), ...hint]) });
+      const hint = hasNote ? [] : [messages.showAll(view.steps.length > 0)];
+      entries.push({ label: "", text: messages.sentences([messages.leftOut(gap.length), ...hint]) });
       hasNote = true;
     } else entries.push(...gap);
     entries.push(item);
@@ -149,46 +149,46 @@ function shortenList(items: readonly StepItem[], { words, view }: SentenceContex
   return entries;
 }
 
-function renderUnknownStretches({ unknownStretches, view }: Timeline, words: ShortExplanationMessages): string[] {
+function renderUnknownStretches({ unknownStretches, view }: Timeline, messages: ShortExplanationMessages): string[] {
   const first = view.trace.events[0];
   const late = unknownStretches.flatMap(({ sid, reason, to }) => {
     const at = timeOfDay(view.trace.events[to]?.at);
     return reason === "before-log" && at !== timeOfDay(first?.at) ? [{ sid, at }] : [];
   });
-  return groupBy(late, ({ at }) => String(at)).map((same) => words.unknownUntil(sidsOf(same), same[0].at));
+  return groupBy(late, ({ at }) => String(at)).map((same) => messages.unknownUntil(sidsOf(same), same[0].at));
 }
 
-function renderAnswerStatement(statement: AnswerStatement, { words, notation }: SentenceContext): string {
+function renderAnswerStatement(statement: AnswerStatement, { messages, notation }: SentenceContext): string {
   switch (statement.kind) {
     case "leads":
-      return words.leads(statement);
+      return messages.leads(statement);
     case "won-by":
-      return words.wonBy(
+      return messages.wonBy(
         statement,
         formatElectionTableZxid(statement.vote.zxid, notation),
         notation.split && epochOf(statement.vote.zxid) > 0,
       );
     case "leads-unelected":
-      return words.leadsUnelected(statement);
+      return messages.leadsUnelected(statement);
     case "two-leaders":
-      return words.twoLeadersAnswer(statement);
+      return messages.twoLeadersAnswer(statement);
     case "leader-unknown":
-      return words.leaderUnknown[statement.why];
+      return messages.leaderUnknown[statement.why];
     case "no-leader": {
       const hasMinority = statement.why !== "other" && statement.support.have > 0;
-      return words.sentences([words.noLeader(statement), ...(hasMinority ? [words.whyMajority] : [])]);
+      return messages.sentences([messages.noLeader(statement), ...(hasMinority ? [messages.whyMajority] : [])]);
     }
     case "undecided":
-      return words.undecided(statement);
+      return messages.undecided(statement);
     case "last-seen":
-      return words.lastSeen(statement);
+      return messages.lastSeen(statement);
   }
 }
 
-function renderLossStatement(statement: LossStatement, { words, notation }: SentenceContext): string {
+function renderLossStatement(statement: LossStatement, { messages, notation }: SentenceContext): string {
   const { reason, better, own, winner } = statement;
   const field = better ?? reason;
   const isCompared = winner && (field === "peerEpoch" || field === "zxid" || field === "sid");
   const numbers = isCompared ? formatFieldComparison(field, own, better ? ">" : "<", [winner], notation) : undefined;
-  return words.loss(statement, numbers);
+  return messages.loss(statement, numbers);
 }

@@ -10,7 +10,7 @@ import { findDetectionTimeout, isRestartedWait, timingOf } from "../timing.ts";
 import type { ShortExplanationMessages } from "./messages.en.ts";
 
 export interface SentenceContext {
-  readonly words: ShortExplanationMessages;
+  readonly messages: ShortExplanationMessages;
   readonly electionTable: ElectionTableMessages;
   readonly notation: ElectionTableNotation;
   readonly view: ZooKeeperView;
@@ -85,7 +85,7 @@ export function renderStepItems(statements: readonly StepStatement[], context: S
   const labelOf = createLabeller(context);
   return items.map(({ first, until, sentences, isMajor }) => {
     const isElection = first.kind === "elected" || first.kind === "waited";
-    return { ...labelOf(first, until), text: context.words.sentences(sentences), isMajor, isElection };
+    return { ...labelOf(first, until), text: context.messages.sentences(sentences), isMajor, isElection };
   });
 }
 
@@ -123,7 +123,7 @@ type Label = Pick<StepItem, "label" | "isOffset">;
 /**
  * A label is a step number, a time of day, or an offset from the last one. So call the result on the items in order.
  */
-function createLabeller({ words, view: { steps } }: SentenceContext): (first: StepStatement, until: Time) => Label {
+function createLabeller({ messages, view: { steps } }: SentenceContext): (first: StepStatement, until: Time) => Label {
   let logStart: number | undefined;
   return ({ kind, step, t, at }, until) => {
     const time = timeOfDay(at) || undefined;
@@ -133,9 +133,9 @@ function createLabeller({ words, view: { steps } }: SentenceContext): (first: St
       return { label, isOffset: false };
     }
     const start = logStart ?? steps[step - 1]?.start ?? 0;
-    const since = formatRange(words.duration(t - start), words.duration(until.t - start));
+    const since = formatRange(messages.duration(t - start), messages.duration(until.t - start));
     if (logStart === undefined && steps.length <= 1) return { label: since, isOffset: false };
-    if (kind === "step") return { label: words.stepLabel(step), isOffset: false };
+    if (kind === "step") return { label: messages.stepLabel(step), isOffset: false };
     return { label: `+${since}`, isOffset: true };
   };
 }
@@ -157,73 +157,73 @@ class StepRenderer {
   }
 
   render(statement: StepStatement, before: StepStatement | undefined): string[] {
-    const { words, electionTable, notation, view } = this.#context;
+    const { messages, electionTable, notation, view } = this.#context;
     switch (statement.kind) {
       case "step":
         return [this.#renderStep(statement.action, statement.leader)];
       case "looking":
         return [
-          ...(isStartedByStep(statement, before) ? [] : [words.looking(statement)]),
-          ...(statement.silent.length > 0 ? [words.silent(statement.silent)] : []),
+          ...(isStartedByStep(statement, before) ? [] : [messages.looking(statement)]),
+          ...(statement.silent.length > 0 ? [messages.silent(statement.silent)] : []),
           ...this.#renderFirstVotes(statement),
         ];
       case "quorum-size":
-        return [words.quorumSize(statement.support)];
+        return [messages.quorumSize(statement.support)];
       case "vote-changed":
         return this.#renderVoteChange(statement);
       case "votes-changed":
-        return [words.votesChanged(statement.sids)];
+        return [messages.votesChanged(statement.sids)];
       case "wait-broken":
-        return [words.waitBroken(statement)];
+        return [messages.waitBroken(statement)];
       case "waited": {
         const { finalizeWait } = timingOf(view);
         const isLonger = isRestartedWait(statement.ms, view);
         return isLonger
-          ? this.#once("longer", words.waitedLonger(statement, finalizeWait))
-          : this.#once("wait", words.waited(statement));
+          ? this.#once("longer", messages.waitedLonger(statement, finalizeWait))
+          : this.#once("wait", messages.waited(statement));
       }
       case "elected":
-        return [words.elected(statement)];
+        return [messages.elected(statement)];
       case "follows":
-        return [words.follows(statement)];
+        return [messages.follows(statement)];
       case "joins": {
         const isBetter = statement.better.length > 0;
-        const why = statement.observes ? [] : this.#once("joins", words.whyJoins(isBetter));
-        return [words.joins(statement), ...why];
+        const why = statement.observes ? [] : this.#once("joins", messages.whyJoins(isBetter));
+        return [messages.joins(statement), ...why];
       }
       case "serves": {
         const { afterMs = 0 } = statement;
-        return [words.serves(statement), ...(afterMs >= slowStartMs ? [words.noServiceBefore(afterMs)] : [])];
+        return [messages.serves(statement), ...(afterMs >= slowStartMs ? [messages.noServiceBefore(afterMs)] : [])];
       }
       case "outage": {
         const { outage, isResumed } = statement;
         return [
           isResumed
-            ? words.resumedInTime(outage, timingOf(view))
-            : words.outage(outage, findDetectionTimeout(outage, view)),
+            ? messages.resumedInTime(outage, timingOf(view))
+            : messages.outage(outage, findDetectionTimeout(outage, view)),
         ];
       }
       case "two-leaders":
         return [
-          words.twoLeaders(statement),
-          ...this.#once("two", words.whyTwoLeaders(view.trace.header.source === "log")),
+          messages.twoLeaders(statement),
+          ...this.#once("two", messages.whyTwoLeaders(view.trace.header.source === "log")),
         ];
       case "stuck":
         return [this.#context.electionTable.stuck(statement)];
       case "no-quorum":
-        return [words.noQuorum(statement)];
+        return [messages.noQuorum(statement)];
       case "down":
-        return [words.down(statement)];
+        return [messages.down(statement)];
       case "seen":
-        return [words.seen(statement)];
+        return [messages.seen(statement)];
       case "members":
-        return [words.members(statement.sids)];
+        return [messages.members(statement.sids)];
       case "takes-over":
-        return [words.takesOver(statement.leader)];
+        return [messages.takesOver(statement.leader)];
       case "repeats":
-        return [words.repeats(statement.ms)];
+        return [messages.repeats(statement.ms)];
       default:
-        return describeWrite(statement, { words: electionTable, notation });
+        return describeWrite(statement, { messages: electionTable, notation });
     }
   }
 
@@ -232,13 +232,13 @@ class StepRenderer {
   }
 
   #renderStep(action: StepAction, leader: number | undefined): string {
-    const { words, electionTable } = this.#context;
+    const { messages, electionTable } = this.#context;
     const { write, partition, fail: failed = [] } = parseStep(action);
-    if (write) return words.writes(write, leader);
-    if (partition) return words.step(electionTable.subject(electionTable.sides(partition)));
+    if (write) return messages.writes(write, leader);
+    if (partition) return messages.step(electionTable.subject(electionTable.sides(partition)));
     if (leader === undefined || !failed.includes(leader))
-      return words.step(electionTable.subject(electionTable.step(action, leader)));
-    return words.step(
+      return messages.step(electionTable.subject(electionTable.step(action, leader)));
+    return messages.step(
       electionTable.failsWithLeader(
         leader,
         failed.filter((sid) => sid !== leader),
@@ -247,18 +247,18 @@ class StepRenderer {
   }
 
   #renderFirstVotes({ sids, votes }: Statement<"looking">): string[] {
-    const { words, notation } = this.#context;
+    const { messages, notation } = this.#context;
     if (votes.length === 0) return [];
     const voters = votes.length === sids.length ? undefined : votes.flatMap(({ leader }) => leader ?? []);
     const listed = votes.length > maxListedVotes ? [] : votes.map((vote) => toElectionTableVoteText(vote, notation));
-    return [words.firstVotes(voters, votes.length, listed)];
+    return [messages.firstVotes(voters, votes.length, listed)];
   }
 
   #renderVoteChange(statement: Statement<"vote-changed">): string[] {
-    const { words, notation } = this.#context;
+    const { messages, notation } = this.#context;
     const { vote, was, rule, newerElection } = statement;
     const numbers = rule && rule !== "restart" ? formatFieldComparison(rule, [vote], ">", was, notation) : undefined;
-    const note = newerElection === undefined ? [] : this.#once("election", words.electionNumber);
-    return [words.voteChanged(statement, toElectionTableVoteText(vote, notation), numbers), ...note];
+    const note = newerElection === undefined ? [] : this.#once("election", messages.electionNumber);
+    return [messages.voteChanged(statement, toElectionTableVoteText(vote, notation), numbers), ...note];
   }
 }

@@ -44,8 +44,8 @@ async function explainWhyNot(
   checkServers([sid], servers, "--why-not");
   const answer = runWhyNot(baseline, sid);
   const rerunArguments = "others" in found ? [] : tools.argumentsFor(found);
-  const blocks = (words: WhyNotMessages) =>
-    renderWhyNot(answer, (changes) => formatWhatIfCommand(rerunArguments, changes), words);
+  const blocks = (messages: WhyNotMessages) =>
+    renderWhyNot(answer, (changes) => formatWhatIfCommand(rerunArguments, changes), messages);
   const json = () => renderExplanationJson(answer.before, {}, { whyNot: toWhyNotData(answer) });
   const followersAhead = answer.smallest?.kind === "found" ? answer.smallest.followersAhead : undefined;
   return { text: print(json, blocks, options, tools), met: expect?.met !== false, followersAhead };
@@ -61,7 +61,7 @@ async function explainWhatIf(
   const found = await clusterOf(source, tools);
   if ("others" in found) throw new InputError([{ path: "--what-if", fault: ["onlySimulated"] }]);
   const answer = runWhatIf(found, changes, { change: tools.applyChanges, run: simulateAndExplain });
-  const blocks = (words: WhyNotMessages) => renderWhatIf(answer, words);
+  const blocks = (messages: WhyNotMessages) => renderWhatIf(answer, messages);
   const { explanation } = answer.before;
   const json = () => renderExplanationJson(explanation, {}, { whatIf: toWhatIfData(answer) });
   const { followersAhead } = answer;
@@ -79,14 +79,14 @@ function checkOptions({ whyNot, whatIf, server, round, brief, source }: ExplainO
 
 function print(
   json: () => string,
-  blocks: (words: WhyNotMessages) => Block[],
+  blocks: (messages: WhyNotMessages) => Block[],
   { format }: ExplainOptions,
   { style }: ExplainTools,
 ): string {
   if (format === "json") return json();
   const outputStyle = style();
-  const { messages } = outputStyle;
-  const { language } = messages;
-  const words = { tables: messages, explain: explainMessagesOf(language), whatIf: whatIfMessagesOf(language) };
-  return renderBlocks(blocks(words), format, outputStyle);
+  const tables = outputStyle.messages;
+  const { language } = tables;
+  const messages = { tables, explain: explainMessagesOf(language), whatIf: whatIfMessagesOf(language) };
+  return renderBlocks(blocks(messages), format, outputStyle);
 }

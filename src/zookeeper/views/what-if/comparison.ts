@@ -15,14 +15,14 @@ import type { ActionText, FirstDifferenceText } from "./messages.en.ts";
 import type { WhyNotMessages } from "./why-not.ts";
 import { describeChange } from "./why-not.ts";
 
-export function renderWhatIf(whatIf: WhatIf, words: WhyNotMessages): Block[] {
+export function renderWhatIf(whatIf: WhatIf, messages: WhyNotMessages): Block[] {
   const { before, after, text, parting } = whatIf;
-  const { outcome, columns } = words.whatIf;
+  const { outcome, columns } = messages.whatIf;
   const { asItIs, changed, long } = columns;
-  const changes = whatIf.changes.map((change) => describeChange(change, undefined, words.whatIf));
+  const changes = whatIf.changes.map((change) => describeChange(change, undefined, messages.whatIf));
   const fits = text.length <= maxHeadingLength;
-  const originalColumn = columnOf(before, words);
-  const changedColumn = columnOf(after, words);
+  const originalColumn = columnOf(before, messages);
+  const changedColumn = columnOf(after, messages);
   const names = [...new Set([...originalColumn.keys(), ...changedColumn.keys()])];
   const rows = names.map((name) => rowOf(name, originalColumn.get(name) ?? none, changedColumn.get(name) ?? none));
   return [
@@ -35,23 +35,23 @@ export function renderWhatIf(whatIf: WhatIf, words: WhyNotMessages): Block[] {
       ),
       tone: "strong",
     },
-    ...sameLeaderTexts(before, after, words).map((text): Block => ({ kind: "line", text })),
+    ...sameLeaderTexts(before, after, messages).map((text): Block => ({ kind: "line", text })),
     { kind: "table", table: { head: ["", asItIs, fits ? changed(text) : long], rows, flexible: undefined } },
-    { kind: "line", text: divergenceText(parting, before.explanation, words) },
+    { kind: "line", text: divergenceText(parting, before.explanation, messages) },
   ];
 }
 
-function sameLeaderTexts(before: ExplainedRun, after: ExplainedRun, words: WhyNotMessages): string[] {
+function sameLeaderTexts(before: ExplainedRun, after: ExplainedRun, messages: WhyNotMessages): string[] {
   if (finalLeaderOf(before.explanation) !== finalLeaderOf(after.explanation)) return [];
-  const { differences, rows } = words.whatIf;
-  const originalColumn = columnOf(before, words);
-  const changedColumn = columnOf(after, words);
+  const { differences, rows } = messages.whatIf;
+  const originalColumn = columnOf(before, messages);
+  const changedColumn = columnOf(after, messages);
   const changed = (name: string, formatDifference: (is: string, was: string) => string) => {
     const was = originalColumn.get(name) ?? none;
     const is = changedColumn.get(name) ?? none;
     return was === is ? [] : [formatDifference(is, was)];
   };
-  const [wasBy, isBy] = [before, after].map(({ explanation }) => byText(explanation, words, differences.fields));
+  const [wasBy, isBy] = [before, after].map(({ explanation }) => byText(explanation, messages, differences.fields));
   const parts = [
     ...changed(rows.by, () => differences.by(isBy ?? none, wasBy ?? none)),
     ...changed(rows.votes, differences.votes),
@@ -60,11 +60,11 @@ function sameLeaderTexts(before: ExplainedRun, after: ExplainedRun, words: WhyNo
     ...changed(rows.ms, differences.ms),
   ];
   const [were, are] = [before, after].map(({ explanation }) =>
-    describeTransactionFates(explanation, words.explain, words.tables.language),
+    describeTransactionFates(explanation, messages.explain, messages.tables.language),
   );
   const writes = were === are ? [] : [are || differences.noWrites];
   const sentences = [...(parts.length === 0 ? [] : [differences.all(parts)]), ...writes];
-  return sentences.length === 0 ? [] : [words.tables.sentences(sentences)];
+  return sentences.length === 0 ? [] : [messages.tables.sentences(sentences)];
 }
 
 function stateChanges({ result: before }: ExplainedRun, { result: after }: ExplainedRun) {
@@ -93,17 +93,17 @@ function rowOf(name: string, original: string, changed: string): Cell[] {
   ];
 }
 
-function columnOf({ explanation, result }: ExplainedRun, words: WhyNotMessages): Map<string, string> {
-  const { rows } = words.whatIf;
+function columnOf({ explanation, result }: ExplainedRun, messages: WhyNotMessages): Map<string, string> {
+  const { rows } = messages.whatIf;
   const { answer } = explanation;
   const leader = finalLeaderOf(explanation);
   return new Map([
     [rows.leader, leader === null ? none : `S${leader}`],
-    [rows.by, byText(explanation, words, words.tables.rule)],
-    [rows.votes, votesText(answer, words)],
+    [rows.by, byText(explanation, messages, messages.tables.rule)],
+    [rows.votes, votesText(answer, messages)],
     [rows.rounds, answer.kind === "in-office" ? none : String(result.rounds)],
     [rows.ms, msText(explanation)],
-    ...stateRows(result, words),
+    ...stateRows(result, messages),
   ]);
 }
 
@@ -152,8 +152,8 @@ function stateRows({ servers }: ExplainedRun["result"], { tables, whatIf }: WhyN
   return states.map(({ state, sids }) => [state === "DOWN" ? tables.down : state, serverCell(sids)]);
 }
 
-function divergenceText(parting: FirstDivergence | null, before: Explanation, words: WhyNotMessages): string {
-  const { whatIf } = words;
+function divergenceText(parting: FirstDivergence | null, before: Explanation, messages: WhyNotMessages): string {
+  const { whatIf } = messages;
   if (!parting) return whatIf.same;
   if (parting.kind === "leader") return whatIf.otherLeader(...parting.leaders);
   const notation = chooseVoteNotation(parting.deeds.flatMap(votesOf));
@@ -161,8 +161,8 @@ function divergenceText(parting: FirstDivergence | null, before: Explanation, wo
   return whatIf.parting(
     placeOf(parting, before),
     parting.sid,
-    actionText(here, there, notation, words),
-    actionText(there, here, notation, words),
+    actionText(here, there, notation, messages),
+    actionText(there, here, notation, messages),
   );
 }
 

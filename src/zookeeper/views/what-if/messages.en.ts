@@ -112,7 +112,7 @@ function noChangeText(sid: number, reason: NoChange): string {
   }[reason];
 }
 
-export const texts = {
+export const messages = {
   began: (sid: number, vote: VoteText) =>
     `S${sid} started with zxid ${vote.zxid}${vote.epoch === undefined ? "" : ` and epoch ${vote.epoch}`}.`,
   had: (sid: number, vote: VoteText) => `S${sid} first voted ${firstVoteText(sid, vote)}.`,
@@ -182,4 +182,4 @@ export const texts = {
   same: "The runs do not differ: with the change, every server votes and decides as before.",
 };
 
-export type WhatIfMessages = typeof texts;
+export type WhatIfMessages = typeof messages;

@@ -103,7 +103,7 @@ function noChangeText(sid: number, reason: NoChange): string {
   }[reason];
 }
 
-export const texts: WhatIfMessages = {
+export const messages: WhatIfMessages = {
   began: (sid, vote) =>
     `开始时 S${sid} 的 zxid 是 ${vote.zxid}${vote.epoch === undefined ? "" : `，epoch 是 ${vote.epoch}`}。`,
   had: (sid, vote) => `S${sid} 最初${firstVoteText(sid, vote)}。`,

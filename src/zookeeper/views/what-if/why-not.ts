@@ -16,27 +16,27 @@ export interface WhyNotMessages {
 }
 
 /** `command` builds the command line that reruns the scenario with these changes. */
-export function renderWhyNot(whyNot: WhyNot, command: (changes: string) => string, words: WhyNotMessages): Block[] {
+export function renderWhyNot(whyNot: WhyNot, command: (changes: string) => string, messages: WhyNotMessages): Block[] {
   const { sid, before, loss, smallest } = whyNot;
   if (!loss || !smallest) {
     return [
-      { kind: "line", text: describeAnswer(before.answer, words.explain), tone: "strong" },
-      { kind: "line", text: words.whatIf.leads(sid) },
+      { kind: "line", text: describeAnswer(before.answer, messages.explain), tone: "strong" },
+      { kind: "line", text: messages.whatIf.leads(sid) },
     ];
   }
   const voted = loss.own?.leader == null ? undefined : loss.own;
   const own = voted ?? configuredVote(before, sid);
-  const { had, began } = words.whatIf;
+  const { had, began } = messages.whatIf;
   const vote = own && toRoundVoteText(own, chooseVoteNotation([own, loss.winner]));
-  const nobody = before.answer.kind === "none" ? [describeAnswer(before.answer, words.explain)] : [];
+  const nobody = before.answer.kind === "none" ? [describeAnswer(before.answer, messages.explain)] : [];
   return [
     ...nobody.map((text): Block => ({ kind: "line", text, tone: "strong" })),
     ...(vote === undefined
       ? []
       : [{ kind: "line", text: voted ? had(sid, vote) : began(sid, vote), tone: "strong" } as const]),
-    { kind: "line", text: lostText(whyNot, loss, words), tone: "strong" },
-    { kind: "subheading", text: words.whatIf.smallest },
-    ...smallestTexts(whyNot, smallest, words).map((text): Block => ({ kind: "entry", text })),
+    { kind: "line", text: lostText(whyNot, loss, messages), tone: "strong" },
+    { kind: "subheading", text: messages.whatIf.smallest },
+    ...smallestTexts(whyNot, smallest, messages).map((text): Block => ({ kind: "entry", text })),
     ...(smallest.kind === "found" ? [{ kind: "command", text: command(smallest.text) } as const] : []),
   ];
 }
@@ -98,15 +98,15 @@ function attemptText(
 }
 
 /** `sid` is the server that the sentence is about, whose name is not repeated. */
-export function describeChange(change: ChangeFact, sid: number | undefined, words: WhatIfMessages): ChangeText {
+export function describeChange(change: ChangeFact, sid: number | undefined, messages: WhatIfMessages): ChangeText {
   const other = change.field === "start" || change.sid === sid ? undefined : change.sid;
-  return { field: change.field, other, value: formatChangedValue(change, words), was: wasText(change, words) };
+  return { field: change.field, other, value: formatChangedValue(change, messages), was: wasText(change, messages) };
 }
 
-function formatChangedValue(change: ChangeFact, words: WhatIfMessages): string {
+function formatChangedValue(change: ChangeFact, messages: WhatIfMessages): string {
   switch (change.field) {
     case "start":
-      return words.startOrder(change.value);
+      return messages.startOrder(change.value);
     case "up":
     case "down":
       return "";
@@ -117,10 +117,10 @@ function formatChangedValue(change: ChangeFact, words: WhatIfMessages): string {
   }
 }
 
-function wasText(change: ChangeFact, words: WhatIfMessages): string | null {
+function wasText(change: ChangeFact, messages: WhatIfMessages): string | null {
   switch (change.field) {
     case "start":
-      return words.startOrder(change.was);
+      return messages.startOrder(change.was);
     case "up":
     case "down":
       return null;

@@ -16,7 +16,7 @@ const are = (count: number) => pluralForm(count, "is", "are");
 const hasExtraWrites = (count: number | undefined) =>
   `has ${count === undefined ? "extra writes" : plural(count, "extra write")}`;
 
-export const texts = {
+export const messages = {
   phases: { discovery: "Discovery", synchronization: "Synchronization", broadcast: "Broadcast" },
   columns: {
     lastZxid: "last zxid",
@@ -143,4 +143,4 @@ export const texts = {
     more === 0 ? list(ranges) : `${ranges.join(", ")} and ${more} more`,
 };
 
-export type PhaseMessages = typeof texts;
+export type PhaseMessages = typeof messages;

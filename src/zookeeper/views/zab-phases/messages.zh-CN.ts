@@ -8,7 +8,7 @@ const some = (count: number | undefined) => (count === undefined ? "一些" : ` 
 const number = (count: number | undefined) => (count === undefined ? "" : ` ${count} 个`);
 const it = (count: number) => (count === 1 ? "它" : "它们");
 
-export const texts: PhaseMessages = {
+export const messages: PhaseMessages = {
   phases: { discovery: "发现", synchronization: "同步", broadcast: "广播" },
   columns: {
     lastZxid: "最后的 zxid",
