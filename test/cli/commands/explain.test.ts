@@ -74,8 +74,10 @@ describe.each(
     const answer = whole.slice(0, whole.indexOf("\n\n")).replace(/\n/g, " ");
     // For a tie, the brief explanation names one vote, and the full explanation names all.
     const brief = answer.replace(/S\d+ \([^)]*\) and (S\d+ \([^)]*\)) each have/, "$1 has");
-    // The full answer may continue with what happened to transactions, so compare only its start.
-    expect(brief.slice(0, out.trimEnd().length)).toBe(out.trimEnd());
+    // The brief answer counts the lost writes, and the full answer continues with what happened to them.
+    const [start = "", loss] = out.trimEnd().split(/ (?=\d+ acknowledged writes? (?:is|are) lost)/);
+    expect(brief.slice(0, start.length)).toBe(start);
+    expect(/lost, though clients/.test(brief)).toBe(loss !== undefined);
   });
 });
 
