@@ -1,5 +1,6 @@
 import { isServerLog, keepClientLines, readClientLog } from "../diagnose/evidence/client-log.ts";
-import { classifyFiles, unrelatedFileErrorCode } from "../diagnose/input/classify-files.ts";
+import type { TailBuffer } from "../diagnose/evidence/server-log/log-end.ts";
+import { type ClassifiedFiles, classifyFiles, unrelatedFileErrorCode } from "../diagnose/input/classify-files.ts";
 import { addInput, Collector } from "../diagnose/input/collector.ts";
 import {
   type ConfiguredEnsemble,
@@ -10,21 +11,21 @@ import { type Assumed, countParts, type Diagnosis } from "../diagnose/model/diag
 import type { Finding } from "../diagnose/model/finding.ts";
 import { findClosestGroup } from "../diagnose/parse/ensemble-names.ts";
 import { combineEnsembles } from "../diagnose/report/combine-reports.ts";
-import type { ErrorCode } from "../errors/error-codes.ts";
 import { InputError, type LocatedError, maskFault } from "../errors/input-error.ts";
 import { withThreadDetails } from "../logs/patterns/define.ts";
 import { electionPatterns } from "../logs/patterns/election-messages.ts";
 import { failurePatterns } from "../logs/patterns/failures.ts";
 import type { LogSource } from "../logs/read/read-log.ts";
 import type { LogRecord, LogWarning } from "../logs/records.ts";
-import { isBefore, type TimeArgument } from "../logs/time/since-and-until.ts";
+import type { TimeArgument } from "../logs/time/since-and-until.ts";
 import type { Zone } from "../logs/time/time-zone.ts";
 import { maskSecretsIn } from "../text/mask-secrets.ts";
 import { ReplayCounters } from "../zookeeper/replay/counters.ts";
+import { Period } from "./diagnose-period.ts";
 import { addDirectories, findGivenDirectories } from "./disks/diagnose-disks.ts";
 import type { DiskAccess } from "./disks/read-directory.ts";
 import { readElections } from "./logs/elections.ts";
-import { openEnsembles } from "./logs/identify-logs.ts";
+import { type OpenLogs, openEnsembles } from "./logs/identify-logs.ts";
 
 export interface DiagnosisResult {
   readonly diagnosis: Diagnosis;
@@ -83,152 +84,206 @@ export async function diagnose(
   };
 }
 
+/** What reading has shown about the log files, by their names. */
+class LogTraits {
+  readonly assumed = new Map<string, Assumed[]>();
+  /** Files without a line about elections. */
+  readonly silent = new Set<string>();
+  readonly excerpts = new Set<string>();
+  readonly truncated = new Set<string>();
+
+  add({ kind, file, args }: LogWarning): void {
+    if (kind === "assumed-server") {
+      const [sid, name = ""] = args;
+      this.assumed.set(file, [...(this.assumed.get(file) ?? []), { file, sid: Number(sid), name: String(name) }]);
+    }
+    if (kind === "nothing") this.silent.add(file);
+    if (kind === "excerpt") this.excerpts.add(file);
+    if (kind === "broken-archive") this.truncated.add(file);
+  }
+}
+
+/** What the stages of one diagnosis share. */
+interface Reading {
+  readonly filter: DiagnosisFilter;
+  readonly zone: Zone;
+  readonly period: Period;
+  readonly traits: LogTraits;
+  readonly classified: ClassifiedFiles;
+  readonly listener: DiagnosisListener;
+  readonly unusableFileErrors: LocatedError[];
+}
+
+interface Ensemble {
+  readonly logs: OpenLogs;
+  readonly collector: Collector;
+  /** The ensembles in the given configurations that no log is known to belong to. */
+  withoutLogs: ConfiguredEnsemble[];
+}
+
 async function diagnoseFiles(
   files: readonly string[],
   open: (file: string, warn: (warning: LogWarning) => void) => LogSource,
   zone: Zone,
-  notes: DiagnosisListener,
-  {
-    ignored = new Set(),
-    since,
-    until,
-    possiblyUnrelatedFiles = new Set(),
-    mayLackFiles = false,
-    hasStream = false,
-    disks,
-  }: DiagnosisFilter,
+  listener: DiagnosisListener,
+  filter: DiagnosisFilter,
 ): Promise<DiagnosisResult> {
-  const assumed = new Map<string, Assumed[]>();
-  const silent = new Set<string>();
-  const excerpts = new Set<string>();
-  const truncatedFiles = new Set<string>();
+  const traits = new LogTraits();
   const warn = (warning: LogWarning) => {
-    if (warning.kind === "assumed-server") {
-      const [sid, name = ""] = warning.args;
-      const { file } = warning;
-      assumed.set(file, [...(assumed.get(file) ?? []), { file, sid: Number(sid), name: String(name) }]);
-    }
-    if (warning.kind === "excerpt") excerpts.add(warning.file);
-    if (warning.kind === "broken-archive") truncatedFiles.add(warning.file);
-    if (warning.kind === "nothing") silent.add(warning.file);
-    // The diagnosis reports "same-server" as a finding.
-    else if (warning.kind !== "same-server") notes.warn(warning);
+    traits.add(warning);
+    // The diagnosis reports these two itself.
+    if (warning.kind !== "nothing" && warning.kind !== "same-server") listener.warn(warning);
   };
-  const opened = (file: string) => open(file, warn);
+  const classified = await classifyFilesAndDirectories(files, (file) => open(file, warn), filter, warn);
+  const period = new Period(filter.since, filter.until, zone);
+  const unusableFileErrors = [...classified.unusable];
+  const reading = { filter, zone, period, traits, classified, listener, unusableFileErrors };
+
+  const ensembles = await groupIntoEnsembles(classified, zone, warn);
+  const diagnoses: Diagnosis[] = [];
+  for (const ensemble of ensembles) diagnoses.push(await diagnoseEnsemble(ensemble, reading));
+  period.checkHasLine();
+
+  const groups = filter.hasStream ? undefined : findMixedEnsembles(diagnoses, files);
+  if (!groups) return explainEmptyDiagnosis(combineDiagnoses(diagnoses, ensembles, files, reading), reading);
+  const silent = { warn: () => {}, skew: () => {} };
+  const results = await Promise.all(groups.map((group) => diagnoseFiles(group, open, zone, silent, filter)));
+  const each = results.map(({ diagnosis }) => diagnosis);
+  return { diagnosis: combineEnsembles(each, groups), unusableFileErrors, faults: classified.faults };
+}
+
+async function classifyFilesAndDirectories(
+  files: readonly string[],
+  open: (file: string) => LogSource,
+  { disks, possiblyUnrelatedFiles = new Set(), mayLackFiles = false }: DiagnosisFilter,
+  warn: (warning: LogWarning) => void,
+): Promise<ClassifiedFiles> {
   const directories = disks ? findGivenDirectories(files) : [];
   const inDirectories = new Set(directories.flatMap((directory) => directory.files));
   const others = files.filter((file) => !inDirectories.has(file));
-  const classified = await classifyFiles(others, opened, possiblyUnrelatedFiles, warn);
+  const classified = await classifyFiles(others, open, possiblyUnrelatedFiles, warn);
   if (disks) await addDirectories(classified, directories, disks, mayLackFiles);
-  const { sources, inputFiles, pods, logsWithEmbeddedInputs, faults, dataFileErrors, unusable } = classified;
-  const unusableFileErrors: LocatedError[] = [...unusable];
-  const diagnosers: Collector[] = [];
-  const configured: ConfiguredEnsemble[][] = [];
+  return classified;
+}
+
+/** Gives each ensemble's logs the other files that are closest to them. */
+async function groupIntoEnsembles(
+  { sources, inputFiles, pods }: ClassifiedFiles,
+  zone: Zone,
+  warn: (warning: LogWarning) => void,
+): Promise<Ensemble[]> {
+  const given: Omit<Ensemble, "logs">[] = [];
   const patterns = [...electionPatterns, ...failurePatterns].map(withThreadDetails);
-  const ensembles = await openEnsembles(
+  const opened = await openEnsembles(
     sources.map(({ source }) => source),
     zone,
     (at, groups, firstRecords) => {
-      const diagnoser = new Collector();
-      diagnosers[at] = diagnoser;
-      for (const { file, inputs } of inputFiles)
-        if ((findClosestGroup(file, groups) ?? at) === at) for (const input of inputs) addInput(diagnoser, file, input);
-      if (firstRecords) diagnoser.given.dropOtherEnsembles(firstRecords);
-      configured[at] = separateEnsembles(diagnoser.given);
-      return { members: diagnoser.given.configuredMembers, timing: {} };
+      const collector = new Collector();
+      const closest = inputFiles.filter(({ file }) => (findClosestGroup(file, groups) ?? at) === at);
+      for (const { file, inputs } of closest) for (const input of inputs) addInput(collector, file, input);
+      if (firstRecords) collector.given.dropOtherEnsembles(firstRecords);
+      given[at] = { collector, withoutLogs: separateEnsembles(collector.given) };
+      return { members: collector.given.configuredMembers, timing: {} };
     },
     { patterns, keepsUnnamed: true, pods, warn },
   );
-  const isBeforeSince = ({ ms }: { readonly ms: number }) => since !== undefined && isBefore(ms, since, zone);
-  const isAfterUntil = (ms: number) => until !== undefined && !isBefore(ms, until, zone);
-  const isReported = ({ kind, last }: Finding, isOngoing: () => boolean) =>
-    !ignored.has(kind) && (!(last?.ms && isBeforeSince({ ms: last.ms })) || isOngoing());
-  const periodCheck = new PeriodCheck((ms) => !isBeforeSince({ ms }) && !isAfterUntil(ms));
-  const diagnoses: Diagnosis[] = [];
-  for (const [at, logs] of ensembles.entries()) {
-    const diagnoser = diagnosers[at] as Collector;
-    const { skew } = logs.known;
-    const own = new Set(logs.known.files);
-    const tally = new ReplayCounters(({ start, end }) => !(end && isBeforeSince(end)) && !isAfterUntil(start.ms));
-    await readElections(logs, tally, ({ record, processNumber, died }) => {
-      const corrected = correctSkew(record, skew);
-      periodCheck.add(corrected);
-      if (!isAfterUntil(corrected.ms)) diagnoser.add(corrected, processNumber > 0, died);
-    });
-    for (const [sid, ms] of logs.timeline.clocksApart) notes.skew(sid, ms, Math.min(...logs.logged));
-    for (const { source, tail } of sources.filter(({ source }) => own.has(source.file))) {
-      const { file } = source;
-      if (mayLackFiles || excerpts.has(file) || truncatedFiles.has(file)) diagnoser.addExcerpt();
-      for (const one of assumed.get(file) ?? []) diagnoser.addGuessedSid(one);
-      if (!silent.has(file)) {
-        if (until !== undefined) continue;
-        await diagnoser.addTail(file, tail, zone, truncatedFiles.has(file));
-        const clientLog = readClientLog(file, keepClientLines(tail.text), tail.isWhole);
-        if (clientLog && clientLog.trouble !== "none") diagnoser.addClient(clientLog);
-        continue;
-      }
-      const client = readClientLog(file, tail.text, tail.isWhole);
-      if (isServerLog(tail.text)) diagnoser.addLogWithoutElections(file, tail);
-      else if (client) diagnoser.addClient(client);
-      else if (!logsWithEmbeddedInputs.has(file))
-        unusableFileErrors.push({ file, fault: await unrelatedFileErrorCode(file, tail, readScenario) });
-    }
-    const ownLogs = sources.flatMap(({ source: { file }, tail }) =>
-      own.has(file) && !silent.has(file) ? [{ file, tail }] : [],
-    );
-    const logged = findEnsembleOfLogs(configured[at] ?? [], ownLogs);
-    if (logged) diagnoser.given.addAll(logged.store);
-    configured[at] = configured[at]?.filter((one) => one !== logged) ?? [];
-    periodCheck.end(diagnoser.endMs);
-    const diagnosis = diagnoser.diagnose(tally.elections, isReported);
-    const incidents = diagnosis.incidents.filter(({ to, fromMs, ms }) => !to || !isBeforeSince({ ms: fromMs + ms }));
-    diagnoses.push({ ...diagnosis, incidents });
+  return opened.map((logs, at) => ({ logs, ...(given[at] as Omit<Ensemble, "logs">) }));
+}
+
+async function diagnoseEnsemble(ensemble: Ensemble, reading: Reading): Promise<Diagnosis> {
+  const { logs, collector } = ensemble;
+  const { period, traits, classified, listener } = reading;
+  const counters = new ReplayCounters(
+    ({ start, end }) => !(end && period.beginsAfter(end.ms)) && !period.hasEndedBy(start.ms),
+  );
+  await readElections(logs, counters, ({ record, processNumber, died }) => {
+    const corrected = correctSkew(record, logs.known.skew);
+    period.add(corrected);
+    if (!period.hasEndedBy(corrected.ms)) collector.add(corrected, processNumber > 0, died);
+  });
+  for (const [sid, ms] of logs.timeline.clocksApart) listener.skew(sid, ms, Math.min(...logs.logged));
+
+  const ownFiles = new Set(logs.known.files);
+  const tails = classified.sources.flatMap(({ source: { file }, tail }) =>
+    ownFiles.has(file) ? [{ file, tail }] : [],
+  );
+  for (const { file, tail } of tails) await addEndOfLog(collector, file, tail, reading);
+  const withElections = tails.filter(({ file }) => !traits.silent.has(file));
+  const logged = findEnsembleOfLogs(ensemble.withoutLogs, withElections);
+  if (logged) collector.given.addAll(logged.store);
+  ensemble.withoutLogs = ensemble.withoutLogs.filter((one) => one !== logged);
+
+  period.addLastLine(collector.endMs);
+  const diagnosis = collector.diagnose(counters.elections, createFindingFilter(reading));
+  const incidents = diagnosis.incidents.filter(({ to, fromMs, ms }) => !to || !period.beginsAfter(fromMs + ms));
+  return { ...diagnosis, incidents };
+}
+
+async function addEndOfLog(collector: Collector, file: string, tail: TailBuffer, reading: Reading): Promise<void> {
+  const { filter, traits, zone, classified } = reading;
+  if (filter.mayLackFiles || traits.excerpts.has(file) || traits.truncated.has(file)) collector.addExcerpt();
+  for (const assumed of traits.assumed.get(file) ?? []) collector.addGuessedSid(assumed);
+  if (!traits.silent.has(file)) {
+    if (filter.until !== undefined) return;
+    await collector.addTail(file, tail, zone, traits.truncated.has(file));
+    const clientLog = readClientLog(file, keepClientLines(tail.text), tail.isWhole);
+    if (clientLog && clientLog.trouble !== "none") collector.addClient(clientLog);
+    return;
   }
-  periodCheck.check();
-  const groups = hasStream ? undefined : findMixedEnsembles(diagnoses, files);
-  if (groups) {
-    const silent = { warn: () => {}, skew: () => {} };
-    const pendingResults = groups.map((group) =>
-      diagnoseFiles(group, open, zone, silent, { ignored, since, until, possiblyUnrelatedFiles, mayLackFiles, disks }),
-    );
-    const each = (await Promise.all(pendingResults)).map(({ diagnosis }) => diagnosis);
-    return { diagnosis: combineEnsembles(each, groups), unusableFileErrors, faults };
+  const client = readClientLog(file, tail.text, tail.isWhole);
+  if (isServerLog(tail.text)) collector.addLogWithoutElections(file, tail);
+  else if (client) collector.addClient(client);
+  else if (!classified.logsWithEmbeddedInputs.has(file)) {
+    reading.unusableFileErrors.push({ file, fault: await unrelatedFileErrorCode(file, tail, readScenario) });
   }
-  const logFiles = ensembles.map(({ known }) => known.files);
-  const [first, ...more] = diagnoses;
-  const ensemblesWithoutLogs = more.length === 0 ? (configured[0] ?? []) : [];
-  const diagnosis =
-    first && ensemblesWithoutLogs.length > 0
-      ? addConfiguredEnsembles(first, logFiles[0]?.length ? logFiles[0] : files, ensemblesWithoutLogs, isReported)
-      : combineEnsembles(diagnoses, logFiles);
-  if (
-    dataFileErrors.length > 0 &&
-    diagnosis.findings.length === 0 &&
-    hasOnlyDataFiles(diagnosis, dataFileErrors.length)
-  )
+}
+
+function createFindingFilter({ filter, period }: Reading) {
+  return ({ kind, last }: Finding, isOngoing: () => boolean): boolean => {
+    if (filter.ignored?.has(kind)) return false;
+    return !(last?.ms && period.beginsAfter(last.ms)) || isOngoing();
+  };
+}
+
+function combineDiagnoses(
+  diagnoses: readonly Diagnosis[],
+  ensembles: readonly Ensemble[],
+  files: readonly string[],
+  reading: Reading,
+): Diagnosis {
+  const [diagnosis] = diagnoses;
+  const [only, ...others] = ensembles;
+  if (diagnosis && only && others.length === 0 && only.withoutLogs.length > 0) {
+    const logFiles = only.logs.known.files;
+    const restFiles = logFiles.length > 0 ? logFiles : files;
+    return addConfiguredEnsembles(diagnosis, restFiles, only.withoutLogs, createFindingFilter(reading));
+  }
+  return combineEnsembles(
+    diagnoses,
+    ensembles.map(({ logs }) => logs.known.files),
+  );
+}
+
+/** If there was nothing to diagnose, some error must say why. */
+function explainEmptyDiagnosis(diagnosis: Diagnosis, { classified, unusableFileErrors }: Reading): DiagnosisResult {
+  const { dataFileErrors, inputFiles, faults } = classified;
+  const count = dataFileErrors.length;
+  if (count > 0 && diagnosis.findings.length === 0 && hasOnlyDataFiles(diagnosis, count)) {
     return {
       diagnosis: { ...diagnosis, looked: { ...diagnosis.looked, dataFiles: 0 } },
       unusableFileErrors: [...unusableFileErrors, ...dataFileErrors],
       faults,
     };
-  // If there was nothing to diagnose, some error must say why.
-  const filesThatNeedLogs =
-    unusableFileErrors.length === 0 && hasNoDiagnosableInput(diagnosis)
-      ? new Set(inputFiles.map(({ file }) => file))
-      : [];
-  const faultOf = (file: string): ErrorCode => {
-    const inputs = inputFiles.findLast((one) => one.file === file)?.inputs;
-    const name = inputs?.find((input) => input.kind === "containers")?.serverListVariable;
-    return name === undefined ? ["notLog"] : ["unfilledVariable", name];
-  };
-  return {
-    diagnosis: downgradeIfFilesNotUnderstood(diagnosis, unusableFileErrors),
-    unusableFileErrors: [
-      ...unusableFileErrors,
-      ...Array.from(filesThatNeedLogs, (file) => ({ file, fault: faultOf(file) })),
-    ],
-    faults,
-  };
+  }
+  if (unusableFileErrors.length > 0 || !hasNoDiagnosableInput(diagnosis)) {
+    return { diagnosis: downgradeIfFilesNotUnderstood(diagnosis, unusableFileErrors), unusableFileErrors, faults };
+  }
+  const inputsByFile = new Map(inputFiles.map(({ file, inputs }) => [file, inputs]));
+  const errors = Array.from(inputsByFile, ([file, inputs]): LocatedError => {
+    const name = inputs.find((input) => input.kind === "containers")?.serverListVariable;
+    return { file, fault: name === undefined ? ["notLog"] : ["unfilledVariable", name] };
+  });
+  return { diagnosis, unusableFileErrors: errors, faults };
 }
 
 /** Adds a diagnosis for each ensemble that has configurations but no logs. */
@@ -282,40 +337,13 @@ function findMixedEnsembles([first, ...more]: readonly Diagnosis[], files: reado
   if (!first || more.length > 0 || files.includes("-")) return undefined;
   const { verdict } = first;
   const groups = verdict.kind === "undecided" && verdict.doubt.why === "mixed" ? verdict.doubt.groups : undefined;
-  const groupIndexOf = (file: string) => groups?.findIndex((group) => group.includes(file)) ?? -1;
-  return groups?.map((_, at) =>
-    files.filter(
-      (file) => (groupIndexOf(file) < 0 ? (findClosestGroup(file, groups) ?? at) : groupIndexOf(file)) === at,
-    ),
-  );
-}
-
-/** Rejects logs that have no line between `--since` and `--until`, to avoid a false "healthy" verdict. */
-class PeriodCheck {
-  readonly #isInPeriod: (ms: number) => boolean;
-  #hasLineInPeriod = false;
-  #first: LogRecord | undefined;
-  #last: LogRecord | undefined;
-
-  constructor(isIn: (ms: number) => boolean) {
-    this.#isInPeriod = isIn;
-  }
-
-  add(record: LogRecord): void {
-    this.#hasLineInPeriod ||= this.#isInPeriod(record.ms);
-    if (record.ms < (this.#first?.ms ?? Number.POSITIVE_INFINITY)) this.#first = record;
-    if (record.ms >= (this.#last?.ms ?? Number.NEGATIVE_INFINITY)) this.#last = record;
-  }
-
-  /** The last line can be later than every record, because the end of each log is read separately. */
-  end(ms: number): void {
-    this.#hasLineInPeriod ||= Number.isFinite(ms) && this.#isInPeriod(ms);
-  }
-
-  check(): void {
-    if (this.#hasLineInPeriod || !this.#first || !this.#last) return;
-    throw new InputError([{ fault: ["noLinesThen", this.#first.at, this.#last.at] }]);
-  }
+  if (!groups) return undefined;
+  const findGroup = (file: string) => {
+    const index = groups.findIndex((group) => group.includes(file));
+    return index === -1 ? findClosestGroup(file, groups) : index;
+  };
+  // A file that is close to no group goes to all of them.
+  return groups.map((_, at) => files.filter((file) => (findGroup(file) ?? at) === at));
 }
 
 function correctSkew(record: LogRecord, skew: ReadonlyMap<number, number>): LogRecord {
