@@ -21,7 +21,9 @@ test("diagnose warns if it reads only a part of a configuration", async () => {
 });
 
 test("trace refuses a configuration that it could read only in part", async () => {
-  expect(await errorsOf("trace", "zoo.cfg", config + comments(15_000))).toContain("larger than 1 MiB");
+  writeFileSync(join(folder, "zoo.cfg"), config + comments(15_000));
+  const log = join(import.meta.dirname, "../../../fixtures/logs/leader-crash/zookeeper-1.log");
+  expect((await runIn(folder, ["trace", log, "zoo.cfg"])).err).toContain("larger than 1 MiB");
 });
 
 test("diagnose says so if it searches only a part of a pasted text", async () => {
