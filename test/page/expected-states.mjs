@@ -28,30 +28,19 @@ export function expectedStateAt(lines, sid, until) {
       server.state = line.to === "DOWN" ? (line.reason === "crash" ? "down" : "off") : line.to;
       if (line.to === "DOWN") server.isPaused = false;
       if (line.to === "LOOKING") Object.assign(server, { vote: undefined, serves: false });
-    } else if (line.type === "vote") {
-      server.vote = line.vote;
-      if (line.by === "initial") server.ownVote = line.vote;
-    } else if (line.type === "decide") server.leader = line.leader;
+    } else if (line.type === "vote") server.vote = line.vote;
+    else if (line.type === "decide") server.leader = line.leader;
     else if (line.type === "phase" && line.phase === "broadcast") server.serves = true;
   }
   const leads = server.state === "LEADING" && !server.isPaused;
   if (protocol !== "zookeeper") return { leads, text: undefined };
-  const patterns = [textOf(server, role).source];
-  if (joinsSittingLeader(lines, sid, until)) patterns.push(textOf({ ...server, vote: server.ownVote }, role).source);
-  const text = new RegExp(patterns.join("|"));
+  const text = textOf(server, role);
   // If a step settles without a leader, the last round shows the vote and the row "nobody is elected" shows the state.
   const last = lines[until - 1];
   // With member lists, each step has only such a row.
   const isEndRow = last?.type === "settled" && (last.leader === null || cluster.servers[0].members !== undefined);
   const mayShowState = server.state === "LOOKING" && isEndRow;
   return { leads, text: mayShowState ? new RegExp(`${text.source}|^LOOKING$`) : text };
-}
-
-/** Such a server is shown with its own vote, even if it adopts old votes on the way. */
-function joinsSittingLeader(lines, sid, until) {
-  const decision = lines.slice(until).find((line) => line.type === "decide" && line.sid === sid);
-  const lastState = lines.slice(0, until).findLast((line) => line.type === "state" && line.sid === decision?.leader);
-  return lastState?.to === "LEADING";
 }
 
 function initialState({ leader }, sid, role) {

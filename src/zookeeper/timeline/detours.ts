@@ -43,6 +43,23 @@ export function withoutDetours(view: ZooKeeperView): ZooKeeperView {
   return new TraceView({ header, events: shown.filter((event) => event !== undefined), result }, lines);
 }
 
+const messageEvents: ReadonlySet<string> = new Set(["send", "receive", "tally", "timeout"]);
+
+/**
+ * The last trace line that a picture of the servers at `moment` shows. If only messages follow the last change, it ends
+ * before the first omitted event among them, because the picture does not show that event's effect.
+ */
+export function findLastShownLine(view: ZooKeeperView, moment: number): number {
+  let line = view.lineBefore(moment);
+  for (let index = moment - 1; index >= 0; index--) {
+    const event = view.trace.events[index];
+    if (!event || !messageEvents.has(event.type)) break;
+    const followsOmitted = view.lineOf(index) > view.lineBefore(index) + 1;
+    if (followsOmitted) line = view.lineBefore(index);
+  }
+  return line;
+}
+
 /** Returns undefined unless the chosen leader serves with a quorum for as long as the server looks for it in this step. */
 function findJoin(
   { event: { sid, leader }, index }: Occurrence<DecideEvent>,

@@ -5,7 +5,7 @@ import type { StateReason, StepAction, Vote } from "../../../trace/format/events
 import { sidsOf, sortUnique } from "../../../trace/lists.ts";
 import { parseStep } from "../../../trace/parse-step.ts";
 import type { ZooKeeperSegment, ZooKeeperView } from "../../../trace/trace-view.ts";
-import { leadsQuorum } from "../../timeline/detours.ts";
+import { findLastShownLine, leadsQuorum } from "../../timeline/detours.ts";
 import { votersOf } from "../../timeline/history.ts";
 import { type Timeline, timelineOf } from "../../timeline/timeline.ts";
 import { type CellState, countSupport, countVotes, isSameCellState, type VoteCount } from "./cells.ts";
@@ -293,7 +293,7 @@ class FrameBuilder {
   }
 
   #snapshot(cause: FrameCause, moment: number): Frame {
-    const line = this.#view.lineBefore(moment);
+    const line = findLastShownLine(this.#view, moment);
     const cellStates = new Map(this.#sids.map((sid) => [sid, { ...this.#timeline.serverAt(sid, moment), line }]));
     return { cause, moment, cellStates, counts: [], changes: [] };
   }
