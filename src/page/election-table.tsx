@@ -154,6 +154,8 @@ function drawElectionTable(
     const top = start.top + (isBeside ? 0 : lines.length * labels.lineHeight + 4);
     const place: RowPosition = { top, bottom: top + (row.cells.length > 0 ? rowHeight : 0), gap };
     const layout: Layout = { ...lanes, rows: [], height: 0 };
+    // A step's label often takes two lines. In a larger font, it would run into the label of the next step.
+    const size = row.within ? 16 : 14;
     y = place.bottom;
     const parts = [
       ...drawPartition(row, { top: isBeside && above?.network ? top - gap + 3 : top - 3, bottom: y + 3 }, lanes),
@@ -164,7 +166,7 @@ function drawElectionTable(
         return drawCell({ ...cell, text }, column, { place, layout, isLastRow: false });
       }),
       ...(isBeside
-        ? drawRowLabel(row, top + rowHeight / 2, { left: 0, maxWidth: left - 10, height: rowHeight + 8, size: 16 })
+        ? drawRowLabel(row, top + rowHeight / 2, { left: 0, maxWidth: left - 10, height: rowHeight + 8, size })
         : lines.map((line, number) => drawLabelLine(row, line, start.top + (number + 1) * labels.lineHeight - 2))),
     ];
     return svgElement("g", {}, ...parts);

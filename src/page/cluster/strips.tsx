@@ -143,21 +143,25 @@ function Cell({ x, width, text, states, isChanged }: CellProps) {
   const isDashed = status === "uncommitted" || status === "unknown";
   const outline = isChanged && stroke !== "fault" ? "changed" : stroke;
   const isDeleted = status === "deleted";
+  // A thick outline grows inwards, to stay clear of its neighbours.
+  const inset = isChanged ? 0.6 : 0;
   return (
     <>
       <rect
-        x={x}
-        y={-cellHeight / 2}
-        width={width}
-        height={cellHeight}
+        x={x + inset}
+        y={-cellHeight / 2 + inset}
+        width={width - 2 * inset}
+        height={cellHeight - 2 * inset}
         rx={3}
         {...paintAttributes(isChanged ? "changedFill" : cellStyles[status].fill, outline)}
-        stroke-width={isChanged ? 2.5 : 1.2}
+        stroke-width={isChanged ? 1.8 : 1.2}
         stroke-dasharray={isDashed ? "4 3" : undefined}
       />
-      <Text x={x + gap + 1} text={text} colour={colour} />
+      {isDeleted && (
+        <path d={`M${x + 2} 0H${x + width - signWidth - gap}`} {...paintAttributes("none", "fault")} opacity={0.45} />
+      )}
+      <Text x={x + gap + 1} text={text} colour={isDeleted ? "text" : colour} />
       <Text x={x + width - gap} text={signs} colour={colour} anchor="end" isBold />
-      {isDeleted && <path d={`M${x + 2} 0H${x + width - signWidth - gap}`} {...paintAttributes("none", "fault")} />}
     </>
   );
 }
