@@ -1,11 +1,154 @@
+/**
+ * When a leader and its followers lose contact, both sides may log it: the leader loses its quorum, and each follower
+ * times out. Comparing the two sides tells a network partition from a leader that went silent.
+ */
+
 import type { Support } from "../../trace/cluster/quorum.ts";
 import { sidsOf } from "../../trace/lists.ts";
 import { type Facts, findingFromLogs, partitionWindowMs } from "../facts/facts.ts";
 import { determineLeadership } from "../facts/leadership.ts";
-import type { Finding } from "../model/finding.ts";
+import type { Evidence, Finding } from "../model/finding.ts";
 import { isKnownSid } from "../model/member.ts";
 import type { Occurrence } from "../model/occurrence.ts";
 import { parseSyncedSids } from "../parse/java-errors.ts";
+
+/** With at most this many ticks, even healthy followers may time out. */
+const shortSyncLimit = 2;
+
+/** The leader `sid` stepped down, because too few followers were in sync with it. */
+interface QuorumLoss extends Occurrence {
+  readonly sid: number;
+  /** The servers that were still in sync, which can include the leader. Null if the log does not list them. */
+  readonly synced: readonly number[] | null;
+  /** The leader had just dropped a slow follower. */
+  readonly late: boolean;
+}
+
+/** The follower or observer `sid` received nothing from its leader for too long. */
+interface Timeout extends Occurrence {
+  readonly sid: number;
+  /** Null if unknown. */
+  readonly leader: number | null;
+}
+
+/** A leader kept some followers, while the others timed out. */
+interface Partition {
+  readonly loss: QuorumLoss;
+  readonly leaderSide: readonly number[];
+  readonly timeouts: readonly Timeout[];
+}
+
+/** The findings have the kinds `partition`, `leader-silent` and `quorum-lost`. */
+export function findLeaderLosses(facts: Facts): Finding[] {
+  const losses = findQuorumLosses(facts);
+  const timeouts = findTimeouts(facts, losses);
+  const partitions = losses.flatMap((loss) => findPartition(loss, timeouts) ?? []);
+  const findings = partitions.map((partition) => toPartitionFinding(partition, facts));
+
+  // What a partition explains gets no finding of its own.
+  const otherTimeouts = timeouts.filter((timeout) => !partitions.some((one) => one.timeouts.includes(timeout)));
+  const otherLosses = losses.filter((loss) => !partitions.some((one) => one.loss === loss));
+  if (otherTimeouts.length > 0) findings.push(toLeaderSilentFinding(otherTimeouts, losses, facts));
+  for (const loss of otherLosses) findings.push(toQuorumLostFinding(loss, facts));
+  return findings;
+}
+
+function findQuorumLosses({ logs }: Facts): QuorumLoss[] {
+  const losses: QuorumLoss[] = [];
+  for (const { sid, roles } of logs) {
+    const { quorumLost } = roles;
+    if (quorumLost) losses.push({ ...quorumLost, sid, synced: parseSyncedSids(quorumLost.reason) });
+  }
+  return losses;
+}
+
+function findTimeouts({ logs }: Facts, losses: readonly QuorumLoss[]): Timeout[] {
+  const timeouts: Timeout[] = [];
+  for (const { sid, roles } of logs) {
+    if (!roles.leaderTimeouts) continue;
+    const timeout = { ...roles.leaderTimeouts, sid };
+    timeouts.push({ ...timeout, leader: timeout.leader ?? inferLeader(timeout, losses) });
+  }
+  return timeouts;
+}
+
+/** A follower's timeout may not name the leader. Take the only server that lost its quorum at about that time. */
+function inferLeader(timeout: Timeout, losses: readonly QuorumLoss[]): number | null {
+  const [candidate, ...others] = losses.filter(
+    (loss) => isKnownSid(loss.sid) && loss.sid !== timeout.sid && isCloseInTime(timeout.last, loss.last),
+  );
+  return candidate && others.length === 0 ? candidate.sid : null;
+}
+
+function findPartition(loss: QuorumLoss, allTimeouts: readonly Timeout[]): Partition | undefined {
+  const leaderSide = loss.synced;
+  if (!isKnownSid(loss.sid) || leaderSide === null) return undefined;
+  // If the leader lost all its followers, the cause may be a pause of its process, not the network.
+  if (hasLostAllFollowers(loss)) return undefined;
+
+  const timeouts = allTimeouts.filter(({ leader }) => leader === loss.sid);
+  if (timeouts.length === 0) return undefined;
+  const isCutOff = ({ sid, first }: Timeout) => !leaderSide.includes(sid) && isCloseInTime(first, loss.first);
+  return timeouts.every(isCutOff) ? { loss, leaderSide, timeouts } : undefined;
+}
+
+function toPartitionFinding({ loss, leaderSide, timeouts }: Partition, facts: Facts): Finding {
+  const groups = [leaderSide, sidsOf(timeouts)];
+  const noSideHasQuorum = groups.every((group) => lacksQuorum(facts.members.supportOf(group)));
+  const severity = noSideHasQuorum && determineLeadership(facts).leader === null ? "error" : "warning";
+  const detail = { kind: "partition", leader: loss.sid, groups, halved: noSideHasQuorum } as const;
+  return findingFromLogs(severity, groups.flat(), [loss, ...timeouts], detail);
+}
+
+/** One finding covers all the timeouts. */
+function toLeaderSilentFinding(timeouts: readonly Timeout[], losses: readonly QuorumLoss[], facts: Facts): Finding {
+  const sids = timeouts.map(({ sid }) => sid);
+  const leader = commonLeaderOf(timeouts);
+  const areAllObservers = timeouts.every(({ last }) => /^Exception when observing/.test(last.text));
+  const leaderLosses = losses.filter(
+    (loss) => loss.sid === leader && timeouts.some((timeout) => isCloseInTime(loss.last, timeout.last)),
+  );
+  const isLeaderAlone = leaderLosses.some(hasLostAllFollowers);
+  const ticks = findShortSyncLimit(facts);
+  const detail = {
+    kind: "leader-silent",
+    leader,
+    ...(areAllObservers && { observed: true as const }),
+    ...(isLeaderAlone && { alone: true as const }),
+    ...(ticks !== undefined && { ticks }),
+  } as const;
+  if (!isLeaderAlone) return findingFromLogs("warning", sids, timeouts, detail);
+
+  // Each follower logs the same outage, so take the highest count instead of the sum.
+  const count = Math.max(...timeouts.map((timeout) => timeout.count));
+  return { ...findingFromLogs("warning", sids, [...timeouts, ...leaderLosses], detail), count };
+}
+
+function toQuorumLostFinding(loss: QuorumLoss, facts: Facts): Finding {
+  const detail = { kind: "quorum-lost", synced: loss.synced, need: quorumSize(facts), late: loss.late } as const;
+  return findingFromLogs("warning", [loss.sid], [loss], detail);
+}
+
+/** Looks only at the first configuration that sets syncLimit. */
+function findShortSyncLimit({ configs }: Facts): number | undefined {
+  const [setting] = configs.flatMap(({ settings }) => settings.get("syncLimit") ?? []);
+  if (!setting) return undefined;
+  const ticks = Number(setting.value);
+  return ticks > 0 && ticks <= shortSyncLimit ? ticks : undefined;
+}
+
+function hasLostAllFollowers({ sid: leader, synced }: QuorumLoss): boolean {
+  return synced?.every((sid) => sid === leader) ?? false;
+}
+
+function isCloseInTime(a: Evidence, b: Evidence): boolean {
+  return Math.abs((a.ms ?? 0) - (b.ms ?? 0)) < partitionWindowMs;
+}
+
+/** A guessed quorum size proves nothing. */
+function lacksQuorum({ have, need, guessed }: Support): boolean {
+  return have < need && !guessed;
+}
 
 /** Counts groups if there are `group.N` lines. Returns 0 if there are weights that the input does not show. */
 export function quorumSize({ members }: Facts): number {
@@ -13,104 +156,7 @@ export function quorumSize({ members }: Facts): number {
   return guessed === "weights" ? 0 : need;
 }
 
-/** The findings have the kinds `partition`, `leader-silent` and `quorum-lost`. */
-export function findLeaderLosses(facts: Facts): Finding[] {
-  const need = quorumSize(facts);
-  const { logs } = facts;
-  const lost = logs.flatMap(({ sid, roles }) => (roles.quorumLost ? [{ sid, ...roles.quorumLost }] : []));
-  const silent = logs.flatMap(({ sid, roles }): SilentLeader[] =>
-    roles.leaderTimeouts ? [inferLeader({ sid, ...roles.leaderTimeouts }, lost)] : [],
-  );
-  const partitions = lost.flatMap((leader) => findPartition(leader, silent) ?? []);
-  const inPartitions = new Set<unknown>(partitions.flatMap(({ leader, left }) => [leader, ...left]));
-  const otherTimeouts = silent.filter((one) => !inPartitions.has(one));
-  const otherLosses = lost.filter((one) => !inPartitions.has(one));
-  return [
-    ...partitions.map((partition) => toPartitionFinding(partition, facts)),
-    ...toLeaderSilentFinding(otherTimeouts, lost, facts),
-    ...otherLosses.map((one) => {
-      const detail = { kind: "quorum-lost", synced: parseSyncedSids(one.reason), need, late: one.late } as const;
-      return findingFromLogs("warning", [one.sid], [one], detail);
-    }),
-  ];
-}
-
-interface Partition {
-  readonly leader: LostQuorum;
-  readonly kept: readonly number[];
-  readonly left: readonly SilentLeader[];
-}
-
-function findPartition(leader: LostQuorum, silent: readonly SilentLeader[]): Partition | undefined {
-  const kept = parseSyncedSids(leader.reason) ?? [];
-  // If the leader lost all its followers, the cause may be a pause of its process, not the network.
-  if (!isKnownSid(leader.sid) || kept.every((sid) => sid === leader.sid)) return undefined;
-  const left = silent.filter((one) => one.leader === leader.sid);
-  const isCutOff = ({ sid, first }: SilentLeader) =>
-    !kept.includes(sid) && Math.abs((first.ms ?? 0) - (leader.first.ms ?? 0)) < partitionWindowMs;
-  return left.length > 0 && left.every(isCutOff) ? { leader, kept, left } : undefined;
-}
-
-function toPartitionFinding({ leader, kept, left }: Partition, facts: Facts): Finding {
-  const groups = [kept, sidsOf(left)];
-  const halved = groups.every((group) => lacksQuorum(facts.members.supportOf(group)));
-  const severity = halved && determineLeadership(facts).leader === null ? "error" : "warning";
-  const detail = { kind: "partition", leader: leader.sid, groups, halved } as const;
-  return findingFromLogs(severity, groups.flat(), [leader, ...left], detail);
-}
-
-function lacksQuorum({ have, need, guessed }: Support): boolean {
-  return have < need && !guessed;
-}
-
-interface LostQuorum extends Occurrence {
-  readonly sid: number;
-  readonly reason: string;
-}
-
-interface SilentLeader extends Occurrence {
-  readonly sid: number;
-  readonly leader: number | null;
-}
-
-function isNear({ last }: Occurrence, other: Occurrence): boolean {
-  return Math.abs((last.ms ?? 0) - (other.last.ms ?? 0)) < partitionWindowMs;
-}
-
-/** A follower's timeout may not name the leader. Take the only server that lost its quorum at about that time. */
-function inferLeader(one: SilentLeader, lost: readonly LostQuorum[]): SilentLeader {
-  const [only, ...others] = lost.filter(
-    (other) => isKnownSid(other.sid) && other.sid !== one.sid && isNear(one, other),
-  );
-  return one.leader === null && only && others.length === 0 ? { ...one, leader: only.sid } : one;
-}
-
-/** With at most this many ticks, even healthy followers may time out. */
-const shortSyncLimit = 2;
-
-function toLeaderSilentFinding(
-  silent: readonly SilentLeader[],
-  lost: readonly LostQuorum[],
-  { configs }: Facts,
-): Finding[] {
-  if (silent.length === 0) return [];
-  const sids = silent.map(({ sid }) => sid);
-  const leader = commonLeaderOf(silent);
-  const isObserved = silent.every(({ last }) => /^Exception when observing/.test(last.text));
-  const own = lost.filter((one) => one.sid === leader && silent.some((other) => isNear(one, other)));
-  const lostAllFollowers = own.some(({ reason }) => parseSyncedSids(reason)?.every((sid) => sid === leader));
-  const ticks = configs.flatMap(({ settings }) => settings.get("syncLimit") ?? []).map(({ value }) => Number(value))[0];
-  const finding = findingFromLogs("warning", sids, [...silent, ...(lostAllFollowers ? own : [])], {
-    kind: "leader-silent",
-    leader,
-    ...(isObserved && { observed: true as const }),
-    ...(lostAllFollowers && { alone: true as const }),
-    ...(ticks !== undefined && ticks > 0 && ticks <= shortSyncLimit && { ticks }),
-  });
-  // Each follower logs the same outage, so take the highest count instead of the sum.
-  return [lostAllFollowers ? { ...finding, count: Math.max(...silent.map(({ count }) => count)) } : finding];
-}
-
+/** Returns null unless exactly one leader is named. */
 export function commonLeaderOf(all: readonly { readonly leader: number | null }[]): number | null {
   const leaders = new Set(all.flatMap(({ leader }) => leader ?? []));
   const [leader = null] = leaders;
