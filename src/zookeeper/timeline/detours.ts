@@ -19,15 +19,15 @@ interface Detour {
  */
 export function withoutDetours(view: ZooKeeperView): ZooKeeperView {
   const { header, events, result } = view.trace;
-  // In a counterexample, an old vote can be the point.
-  if (header.check) return view;
+  // From the step in which `check` chose the delays, an old vote can be the point of the counterexample.
+  const end = header.check ? (view.steps[header.check.step - 1]?.from ?? 0) : Number.POSITIVE_INFINITY;
   const timeline = timelineOf(view);
   const shown: (TraceEvent | undefined)[] = [...events];
   const hide = ({ sid, from, to }: Detour, isHidden: (event: TraceEvent) => boolean) => {
     for (const [at, event] of events.slice(from, to + 1).entries())
       if ("sid" in event && event.sid === sid && isHidden(event)) shown[from + at] = undefined;
   };
-  for (const segment of view.segments) {
+  for (const segment of view.segments.filter(({ from }) => from < end)) {
     const states = view.ofType("state", segment);
     for (const decision of view.ofType("decide", segment)) {
       const join = findJoin(decision, states, segment, timeline);
