@@ -1,6 +1,6 @@
 /** Checks the explanation's entries about Zab's discovery, synchronization and broadcast phases against the trace. */
 
-import type { ZxidRange } from "../../../../src/trace/format/events.ts";
+import type { TraceServer, ZxidRange } from "../../../../src/trace/format/events.ts";
 import type {
   AcknowledgedFact,
   CommittedLostFact,
@@ -16,7 +16,7 @@ import type {
 } from "../../../../src/zookeeper/explain/explanation.ts";
 import { assertEqual, assertTrue, findCitedEvents, findLastCitedEvent } from "./assertions.ts";
 import type { SectionContext } from "./common-checks.ts";
-import { isQuorum, supportOf } from "./quorums.ts";
+import { isQuorum, participants, supportOf } from "./quorums.ts";
 import type { ReferenceModel } from "./reference-model.ts";
 
 export function checkDiscovered(fact: DiscoveredFact, { reading }: SectionContext): void {
@@ -129,6 +129,39 @@ export function checkLost(fact: LostFact, { reading }: SectionContext): void {
   assertTrue(!fact.sids.includes(fact.sid), "the leader did not have it");
   // A server with a higher zxid can have voted for this leader only if the leader had a higher epoch.
   assertTrue(fact.both.length === 0 || vote.peerEpoch > 0, "an epoch decided");
+  checkPossibleConfirmation(fact, reading);
+}
+
+/** The evidence that the claim names must exist. If it names none, the trace must have none. */
+function checkPossibleConfirmation({ range: [, last], mayBeConfirmed }: LostFact, reading: ReferenceModel): void {
+  const { cluster, events } = reading;
+  const mayHave = cluster.servers.filter(({ zxid }) => zxid >= last);
+  if (mayBeConfirmed !== undefined) {
+    assertTrue(cluster.committed === undefined && mayHave.length > 0, "it may have been committed before the trace");
+    assertTrue(findEvidence(mayHave, reading).includes(mayBeConfirmed), `the evidence "${mayBeConfirmed}" exists`);
+    return;
+  }
+  const isProposed = events.some(
+    ({ event }) => event.type === "propose" && event.zxid - BigInt(event.count) < last && last <= event.zxid,
+  );
+  if (isProposed || cluster.committed !== undefined) return;
+  // A last zxid proves nothing about earlier epochs, or about a log that is listed and so may have gaps.
+  const mustHave = mayHave.filter(({ zxid, log, history }) => zxid >> 32n === last >> 32n && !log && !history);
+  assertEqual([], findEvidence(mustHave, reading), "evidence that clients may have been told");
+}
+
+/** Lists the reasons why a write that `holders` had at first may have been acknowledged. */
+function findEvidence(holders: readonly TraceServer[], { cluster, events }: ReferenceModel): string[] {
+  const sids = holders.map(({ sid }) => sid);
+  const withData = { ...cluster, servers: cluster.servers.filter(({ zxid }) => zxid > 0n) };
+  const hasWipe = events.some(({ event }) => event.type === "step" && event.action["wipe"] !== undefined);
+  const evidence = {
+    observer: holders.some(({ role }) => role === "observer"),
+    quorum: isQuorum(cluster, sids),
+    members: cluster.leader == null && isQuorum(withData, sids),
+    "empty-disk": hasWipe || participants(cluster).some(({ zxid, damaged }) => zxid === 0n || damaged),
+  };
+  return Object.entries(evidence).flatMap(([name, exists]) => (exists ? [name] : []));
 }
 
 /**
