@@ -392,6 +392,8 @@ export const messages = {
     `This repeats forever, every ${duration(ms)}: ${choices.map(failedChoiceText).join("; ")}.`,
   fromSnapshot: (zxid: string, sids: readonly number[], leader: number) =>
     `${shortServers(sids)} got zxid ${zxid} from a snapshot when ${pluralForm(sids, "it", "they")} joined S${leader}. That zxid marks the start of an epoch, not a write.`,
+  alsoFromSnapshot: (zxid: string, sids: readonly number[], leader: number) =>
+    `${shortServers(sids)} got zxid ${zxid} from a snapshot too, when ${pluralForm(sids, "it", "they")} joined S${leader}.`,
   afterAnyWrite: (epoch: number, wins: number, isSame: boolean) =>
     `S${wins} would ${isSame ? "also win" : "win instead"} if all voters had received a write in epoch ${epoch}. Their zxids would then be equal, so the highest server id would decide.`,
   deleted: (written: WriteList, sids: readonly number[]) =>

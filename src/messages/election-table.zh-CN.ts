@@ -277,6 +277,7 @@ export const messages: ElectionTableMessages = {
     `如果不加干预，每隔 ${duration(ms)}就会重复一次，没有尽头：${choices.map(failedChoiceText).join("；")}。`,
   fromSnapshot: (zxid, sids, leader) =>
     `没有哪次写入的 zxid 是 ${zxid}：${servers(sids)} 加入时收到 S${leader} 的快照，zxid 由此而来。`,
+  alsoFromSnapshot: (zxid, sids, leader) => `${servers(sids)} 加入时也收到 S${leader} 的快照，zxid ${zxid} 由此而来。`,
   afterAnyWrite: (epoch, wins, isSame) =>
     `如果参加投票的服务器都收到过 epoch ${epoch} 中的写入，它们的 zxid 就会相同，那时 S${wins} ${isSame ? "同样" : ""}会因 sid 更大而当选。`,
   deleted: ({ text, count }, sids) =>

@@ -222,9 +222,21 @@ class StepRenderer {
         return [messages.takesOver(statement.leader)];
       case "repeats":
         return [messages.repeats(statement.ms)];
+      case "snapshot-zxid":
+        return this.#snapshotZxid(statement);
       default:
         return describeWrite(statement, { messages: electionTable, notation });
     }
+  }
+
+  /** Only the first note says what such a zxid means. */
+  #snapshotZxid(statement: Statement<"snapshot-zxid">): string[] {
+    const { electionTable: messages, notation } = this.#context;
+    const { kind, zxid, sids, leader } = statement;
+    if (notation.split && this.#explained.has(kind))
+      return [messages.alsoFromSnapshot(formatElectionTableZxid(zxid, notation), sids, leader)];
+    this.#explained.add(kind);
+    return describeWrite(statement, { messages, notation });
   }
 
   #once(rule: string, sentence: string): string[] {
