@@ -1,5 +1,5 @@
 import { comparisonToCsv } from "../compare/csv.ts";
-import type { Comparison } from "../compare/differences.ts";
+import type { Comparison, WriteLoss } from "../compare/differences.ts";
 import { findDifferences } from "../compare/find-differences.ts";
 import { comparisonToJson } from "../compare/json.ts";
 import { buildComparisonBlocks } from "../compare/report.ts";
@@ -70,34 +70,41 @@ export function compareProtocols(
   const { seed } = cluster.network;
   const count = runs ?? 1;
   const header = traceHeader(cluster);
-  const rows = protocols.map((one) => rowOf(one, seed, runs, (done) => progress(one.name, done)));
+  const measured = protocols.map((one) => measure(one, seed, runs, (done) => progress(one.name, done)));
+  const rows = measured.map(({ row }) => row);
+  const losses = measured.flatMap(({ loss }) => loss ?? []);
   const seeds = [seed, seedAfter(seed, count - 1)] as const;
-  return { header, rows, differences: findDifferences(rows, header.cluster), count, seeds };
+  return { header, rows, differences: findDifferences(rows, header.cluster), count, seeds, losses };
 }
 
 function seedAfter(seed: number, offset: number): number {
   return (seed + offset) % (maxSeed + 1);
 }
 
-function rowOf(
+function measure(
   { name, protocol, run }: ComparedProtocol,
   seed: number,
   count: number | undefined,
   done: (runs: number) => void,
-): Row {
+): { row: Row; loss: WriteLoss | undefined } {
   const first = run(seed);
   const row = { protocol, ...(name !== protocol && { preset: name }), ...first.run };
-  if (count === undefined) return row;
+  let loss: WriteLoss | undefined = first.lostWrites && { protocol: name, counts: first.lostWrites };
+  if (count === undefined) return { row, loss };
   const statistics = new RunStatistics();
   statistics.add(first.run);
   // Repeat the run only if it used random numbers. Otherwise every seed gives the same result.
   if (first.drawn) {
+    loss &&= { ...loss, seed };
     for (let at = 1; at < count; at++) {
-      statistics.add(run(seedAfter(seed, at), true).run);
+      const nextSeed = seedAfter(seed, at);
+      const next = run(nextSeed, true);
+      statistics.add(next.run);
+      if (next.lostWrites) loss ??= { protocol: name, counts: next.lostWrites, seed: nextSeed };
       done(at + 1);
     }
   }
-  return { ...row, runs: statistics.finish(first.drawn) };
+  return { row: { ...row, runs: statistics.finish(first.drawn) }, loss };
 }
 
 export function formatComparison(

@@ -1,3 +1,4 @@
+import type { LostWriteCounts } from "../messages/election-table.en.ts";
 import type { Support } from "../trace/cluster/quorum.ts";
 import type { Header } from "../trace/format/events.ts";
 import type { TwoLeadersUntil } from "./leader-time.ts";
@@ -12,6 +13,15 @@ export interface Comparison {
   readonly count: number;
   /** The seeds of the first and last run. */
   readonly seeds: readonly [number, number];
+  readonly losses: readonly WriteLoss[];
+}
+
+/** A protocol's first run that lost writes which were acknowledged, or may have been. */
+export interface WriteLoss {
+  readonly protocol: string;
+  readonly counts: LostWriteCounts;
+  /** Set if the protocol ran with several seeds. */
+  readonly seed?: number;
 }
 
 export type Span = readonly [least: number, most: number];

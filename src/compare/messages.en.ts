@@ -126,6 +126,8 @@ export const messages = {
     "the server with the highest epoch; on a tie, the highest zxid, then the highest server id (ZooKeeper 3.4 to 3.9)",
 
   differences: "What differs",
+  lostWrites: (protocol: string, lost: string, seed: number | undefined) =>
+    `In ${protocol}${seed === undefined ? "" : ` with seed ${seed}`}, ${lost}.`,
   withSeed: (seed: number) => `with seed ${seed}`,
   difference,
 

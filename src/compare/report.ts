@@ -1,12 +1,12 @@
 import { serverCell } from "../messages/format-server-lists.ts";
-import type { TableMessages } from "../messages/translations.ts";
+import { electionTableMessagesOf, type TableMessages } from "../messages/translations.ts";
 import type { Block, Cell } from "../render/document.ts";
 import { buildTitleBlock } from "../render/headings.ts";
 import type { Symbols } from "../render/style.ts";
 import { sanitize } from "../text/strip-control-characters.ts";
 import type { Header, StepAction } from "../trace/format/events.ts";
 import { sortUnique } from "../trace/lists.ts";
-import { type Comparison, type Difference, needsSentence } from "./differences.ts";
+import { type Comparison, type Difference, needsSentence, type WriteLoss } from "./differences.ts";
 import type { CompareMessages } from "./messages.en.ts";
 import type { Numbers, Row, Runs } from "./results.ts";
 
@@ -17,6 +17,7 @@ export function buildComparisonBlocks(comparison: Comparison, messages: Comparis
   return [
     buildTitleBlock(header, messages.tables, messages.signs),
     ...stepTexts(header, messages.tables).map((text): Block => ({ kind: "line", text })),
+    ...comparison.losses.map((loss) => lossBlock(loss, messages)),
     outcomeTable(rows, compare),
     ...outcomeLegend(rows, compare),
     // The differences come early, so that they appear on the first screen.
@@ -30,6 +31,11 @@ export function buildComparisonBlocks(comparison: Comparison, messages: Comparis
       : []),
     ...buildStatisticsBlocks(comparison, messages),
   ];
+}
+
+function lossBlock({ protocol, counts, seed }: WriteLoss, { tables, compare }: ComparisonContext): Block {
+  const lost = electionTableMessagesOf(tables.language).lostWrites(counts);
+  return { kind: "line", text: compare.lostWrites(protocol, lost, seed), tone: "bad" };
 }
 
 function outcomeLegend(rows: readonly Row[], { columns, meaning, ...messages }: CompareMessages): Block[] {

@@ -1,5 +1,6 @@
 import type { Run } from "../compare/results.ts";
 import { InputError } from "../errors/input-error.ts";
+import type { LostWriteCounts } from "../messages/election-table.en.ts";
 import type { Language } from "../messages/languages.ts";
 import type { PictureFormat, PrintOptions } from "../render/print.ts";
 import type { Style } from "../render/style.ts";
@@ -91,7 +92,14 @@ export interface MeasuredRuns {
   /**
    * `drawn` says whether the run used random numbers. A repeat run only feeds the statistics, so it may record less.
    */
-  run(seed: number, isRepeatRun?: true): { readonly run: Run; readonly drawn: boolean };
+  run(seed: number, isRepeatRun?: true): MeasuredRun;
+}
+
+interface MeasuredRun {
+  readonly run: Run;
+  readonly drawn: boolean;
+  /** Only ZooKeeper counts them. */
+  readonly lostWrites?: LostWriteCounts | undefined;
 }
 
 export interface ProtocolService {

@@ -1,5 +1,6 @@
 import type { Summary } from "../compare/results.ts";
 import { type ProtocolMeasurements, RunMeter } from "../compare/run-meter.ts";
+import type { LostWriteCounts } from "../messages/election-table.en.ts";
 import type { MeasuredRuns } from "../protocols/service.ts";
 import type { Cluster } from "../scenario/model/cluster.ts";
 import { withSeed } from "../scenario/normalize/network.ts";
@@ -8,6 +9,7 @@ import { traceHeader } from "../simulation/trace-header.ts";
 import { initialServerStates } from "../trace/cluster/servers.ts";
 import type { Header, ResultEvent, TraceEvent } from "../trace/format/events.ts";
 import { OutageTracker } from "../trace/trackers/outages.ts";
+import { countLostWrites } from "./explain/lost-writes.ts";
 import { type Batch, batchOutcomeOf } from "./rounds/batches.ts";
 import { WriteLedger } from "./rounds/write-ledger.ts";
 import { findWriteOutcomes } from "./rounds/write-outcomes.ts";
@@ -25,7 +27,8 @@ export function createMeasuredRuns(cluster: Cluster): MeasuredRuns {
         summary.add(event);
       });
       // FastLeaderElection uses no randomness, so only the network can make runs differ.
-      return { run: meter.finish(result, summary.finish(result)), drawn: isRandomNetwork(cluster.network) };
+      const drawn = isRandomNetwork(cluster.network);
+      return { run: meter.finish(result, summary.finish(result)), drawn, lostWrites: summary.countLostWrites() };
     },
   };
 }
@@ -69,6 +72,10 @@ export class ZooKeeperSummary {
       write: this.#writeOutcome(leader),
       ...(this.#simulatesZab && this.#withoutService()),
     };
+  }
+
+  countLostWrites(): LostWriteCounts | undefined {
+    return countLostWrites(findWriteOutcomes(this.#ledger));
   }
 
   #withoutService(): Pick<Summary, "withoutServiceMs" | "withoutServiceUntil"> {

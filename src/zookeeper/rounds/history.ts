@@ -13,7 +13,7 @@ import { type Batch, type BatchOutcome, batchOutcomeOf } from "./batches.ts";
 import { type RoundLog, type Section, simultaneousCrashMs } from "./round-log.ts";
 import { groupIntoRounds, type OnDiscard, ServerProgress } from "./rows.ts";
 import { WriteLedger } from "./write-ledger.ts";
-import { findProposalOutcomes, type ProposalOutcomes } from "./write-outcomes.ts";
+import { findProposalOutcomes, findWriteOutcomes, type ProposalOutcomes } from "./write-outcomes.ts";
 import { HistoryTracker } from "./zxid-tracker.ts";
 
 interface NumberedSection {
@@ -118,7 +118,8 @@ export class RoundLogBuilder {
     const sections = this.close(result.t);
     const { batches } = this;
     const proposed = this.#ledger ? findProposalOutcomes(this.#ledger) : groupProposals(batches);
-    return { header: this.#header, sections, batches, proposed, result };
+    const outcomes = this.#ledger ? findWriteOutcomes(this.#ledger) : [];
+    return { header: this.#header, sections, batches, proposed, outcomes, result };
   }
 
   /** Also works for a trace without a result. `end` applies if it is later than the last event. */

@@ -19,7 +19,7 @@ import type {
 } from "../../trace/format/events.ts";
 import { findServersAhead, findStuckServers, type Stuck } from "../../trace/trackers/stuck-servers.ts";
 import type { Batch } from "./batches.ts";
-import type { ProposalOutcomes } from "./write-outcomes.ts";
+import type { ProposalOutcomes, WriteOutcome } from "./write-outcomes.ts";
 import type { LogPosition } from "./zxid-tracker.ts";
 
 export interface ReceivedVote {
@@ -118,6 +118,8 @@ export interface RoundLog {
   /** The transactions and their final outcomes, except those already committed when the trace began. */
   readonly batches: readonly Batch[];
   readonly proposed: ProposalOutcomes;
+  /** Empty for real logs. */
+  readonly outcomes: readonly WriteOutcome[];
   readonly result: ResultEvent;
 }
 

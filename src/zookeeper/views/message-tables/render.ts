@@ -1,4 +1,4 @@
-import type { TableMessages } from "../../../messages/translations.ts";
+import { electionTableMessagesOf, type TableMessages } from "../../../messages/translations.ts";
 import type { Block } from "../../../render/document.ts";
 import { buildHeadingBlock, buildTitleBlock } from "../../../render/headings.ts";
 import { groupByState } from "../../../render/servers-by-state.ts";
@@ -9,6 +9,7 @@ import { condenseThreshold, expectedLeader, initialServerStates } from "../../..
 import type { Header, ReceiveEvent, ServerState, StateEvent, StateReason } from "../../../trace/format/events.ts";
 import { groupBy, sidsOf } from "../../../trace/lists.ts";
 import { parseStep } from "../../../trace/parse-step.ts";
+import { countLostWrites } from "../../explain/lost-writes.ts";
 import type { Round, RoundLog, Row, Section } from "../../rounds/round-log.ts";
 import { mergeRows } from "../../rounds/rows.ts";
 import { findLeaderAttempts } from "../../rounds/zab-progress.ts";
@@ -48,6 +49,8 @@ export function renderMessageTables(
   const { header, sections, result } = roundLog;
   const isWholeRun = selection.step === undefined;
   const blocks: Block[] = [buildTitleBlock(header, messages, signs)];
+  const losses = isWholeRun ? renderLostWrites(roundLog, messages) : [];
+  blocks.push(...losses);
   const weights = messages.weights(header.cluster.servers);
   if (weights !== "") blocks.push({ kind: "line", text: weights });
   const zab = phaseMessagesOf(messages.language);
@@ -105,6 +108,8 @@ export function renderMessageTables(
     });
     if (fates !== undefined) blocks.push({ kind: "line", text: fates });
   }
+  // The first lines have scrolled away by now, and the summary above covers only the writes of this run.
+  blocks.push(...losses);
   if (result.expect === "failed" || (isWholeRun && result.expect)) {
     const expected = expectedLeader(header);
     const met = result.expect === "met";
@@ -112,6 +117,12 @@ export function renderMessageTables(
     blocks.push({ kind: "line", text, tone: met ? "strong" : "bad" });
   }
   return blocks;
+}
+
+function renderLostWrites({ outcomes }: RoundLog, { language }: TableMessages): Block[] {
+  const lost = countLostWrites(outcomes);
+  const { ends, lostWrites } = electionTableMessagesOf(language);
+  return lost ? [{ kind: "line", text: ends(lostWrites(lost)), tone: "bad" }] : [];
 }
 
 function buildEndHeading({ header, sections, result }: RoundLog, messages: TableMessages): Block {
