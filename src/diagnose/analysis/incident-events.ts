@@ -1,7 +1,13 @@
 /** Tells what happened during an incident, and what caused it. */
 
 import { shiftTimestamp } from "../../logs/time/shift-timestamp.ts";
-import { isOutState, type ServerStates, sameTimeoutMs, type TimeSpan } from "../../logs/timeline/server-states.ts";
+import {
+  isOutState,
+  isSilenceState,
+  type ServerStates,
+  sameTimeoutMs,
+  type TimeSpan,
+} from "../../logs/timeline/server-states.ts";
 import type { StateChange } from "../../logs/timeline/state-recorder.ts";
 import { groupBy, sortUnique } from "../../trace/lists.ts";
 import { type Facts, graceMs } from "../facts/facts.ts";
@@ -17,7 +23,7 @@ export interface Step {
 const togetherMs = 1000;
 
 export function timestampOf({ state, ms, evidence }: StateChange): string {
-  return state === "silent" || state === "cut-off" ? shiftTimestamp(evidence.at, ms - evidence.ms) : evidence.at;
+  return isSilenceState(state) ? shiftTimestamp(evidence.at, ms - evidence.ms) : evidence.at;
 }
 
 /** In time order. It includes an earlier stop or silence that lasts into the span. */
@@ -124,6 +130,7 @@ export function listEvents(steps: readonly Step[]): IncidentEvent[] {
         sids,
         isLeader,
         at: timestampOf(change),
+        ...(isSilenceState(change.state) && change.bound === "latest" && { beganEarlier: true }),
         count,
         file: evidence.file,
         line: evidence.line,

@@ -1,12 +1,19 @@
 /** Lists the outages and the long absences in the record of the servers' states. */
 
-import { isOutState, isServingState, type ServerStates, type TimeSpan } from "../../logs/timeline/server-states.ts";
+import {
+  isOutState,
+  isServingState,
+  isSilenceState,
+  type ServerStates,
+  sameTimeoutMs,
+  type TimeSpan,
+} from "../../logs/timeline/server-states.ts";
 import type { StateChange } from "../../logs/timeline/state-recorder.ts";
 import { outOfOrderMs } from "../../logs/timeline/timed-record.ts";
 import { sidsOf, sortUnique } from "../../trace/lists.ts";
 import { cached, type Facts, graceMs } from "../facts/facts.ts";
 import { determineLeadership } from "../facts/leadership.ts";
-import type { Finding } from "../model/finding.ts";
+import { type Finding, ofKind } from "../model/finding.ts";
 import type { Incident } from "../model/incident.ts";
 import { findCause, listEvents, listSteps, type Step, timestampOf } from "./incident-events.ts";
 
@@ -33,7 +40,7 @@ export function findIncidents(facts: Facts, findings: readonly Finding[]): Incid
   );
   const incidents = [
     ...outages.map((gap) => describeOutage(gap, sids, facts, findings)),
-    ...absences.map((gap) => describeAbsence(gap, facts)),
+    ...absences.map((gap) => describeAbsence(gap, facts, findings)),
   ];
   // The server whose loss begins an outage is absent a moment before it.
   const orderMs = ({ kind, fromMs }: Incident) => (kind === "outage" ? fromMs - outOfOrderMs : fromMs);
@@ -118,11 +125,31 @@ function describeOutage(gap: Gap, logged: readonly number[], facts: Facts, findi
   return {
     kind: "outage",
     ...describeGap(gap),
+    ...(beginsAtTimeout(gap, states) && { isLowerBound: true }),
     sids: out.length > 0 ? out : sortUnique(idle),
-    cause: isBlocked ? "network" : findCause(gap, steps, states),
+    cause: isBlocked || beginsWithPartition(gap, steps, findings) ? "network" : findCause(gap, steps, states),
     ...(hadTooFew && { hadTooFew }),
     events: listEvents(withoutRoutine(steps, gap, states)),
   };
+}
+
+/** Writes stop when a silence begins, which is syncLimit before anyone logs it. */
+function beginsAtTimeout({ start, from }: Gap, { timeouts }: ServerStates): boolean {
+  if (isSilenceState(start.state)) return start.bound === "latest";
+  return timeouts.some(({ evidence }) => Math.abs(evidence.ms - from) <= sameTimeoutMs);
+}
+
+/** A leader that keeps some of its followers is not paused, so the `partition` finding knows more than the timeouts. */
+function beginsWithPartition({ from }: Gap, steps: readonly Step[], findings: readonly Finding[]): boolean {
+  const triggers = steps.filter(({ change }) => Math.abs(change.ms - from) <= sameTimeoutMs && change.state !== "down");
+  return ofKind("partition", findings).some(({ leader, sids, first, last }) => {
+    if (leader === null || !first?.ms || !last?.ms) return false;
+    const times = [first.ms, last.ms];
+    return triggers.some(
+      ({ change: { sid, evidence } }) =>
+        sids.includes(sid) && times.some((ms) => Math.abs(ms - evidence.ms) <= sameTimeoutMs),
+    );
+  });
 }
 
 function blocksVotes(finding: Finding, { from, to }: TimeSpan): boolean {
@@ -143,10 +170,11 @@ function withoutRoutine(steps: readonly Step[], gap: Gap, states: ServerStates):
   });
 }
 
-function describeAbsence(gap: Gap, facts: Facts): Incident {
+function describeAbsence(gap: Gap, facts: Facts, findings: readonly Finding[]): Incident {
   const sids = [gap.start.sid];
   const steps = listSteps(gap, sids, facts);
-  const cause = findCause(gap, steps, facts.states) ?? (wasMostlyDown(gap, facts.states) ? "stopped" : null);
+  const trigger = beginsWithPartition(gap, steps, findings) ? "network" : findCause(gap, steps, facts.states);
+  const cause = trigger ?? (wasMostlyDown(gap, facts.states) ? "stopped" : null);
   return { kind: "absence", ...describeGap(gap), sids, cause, events: listEvents(steps) };
 }
 

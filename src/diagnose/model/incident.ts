@@ -66,6 +66,8 @@ export interface IncidentEvent {
   readonly isLeader: boolean;
   /** The time in the format of the logs. A silence begins before the log line that reports it. */
   readonly at: string;
+  /** Present for a silence if the input does not show syncLimit. Then `at` is the time of the timeout. */
+  readonly beganEarlier?: true;
   /** How often this happened during the incident. The other fields describe the first time. */
   readonly count: number;
   /** The log that shows the event. */

@@ -15,7 +15,9 @@ function countIncidents(outages: number, absences: number): string {
   return list(parts);
 }
 
-function describeEvent({ kind, sids, isLeader }: IncidentEvent, names: Names): string {
+const unknownLimit = "The input does not show how long that is.";
+
+function describeEvent({ kind, sids, isLeader, beganEarlier }: IncidentEvent, names: Names): string {
   const who = isLeader ? capitalize(names.leader(sids[0])) : names.subject(sids);
   const verb = (singular: string, several: string) => pluralForm(sids, singular, several);
   switch (kind) {
@@ -26,8 +28,10 @@ function describeEvent({ kind, sids, isLeader }: IncidentEvent, names: Names): s
     case "found-down":
       return `${names.subject(sids)} ${verb("has", "have")} stopped by now. The logs do not show when.`;
     case "silent":
+      if (beganEarlier) return `${who} ${verb("has", "have")} been silent for syncLimit. ${unknownLimit}`;
       return `${who} ${verb("goes", "go")} silent. ${isLeader ? "Its followers wait" : "The leader waits"} until syncLimit expires.`;
     case "cut-off":
+      if (beganEarlier) return `${who} ${verb("has", "have")} not heard from the leader for syncLimit. ${unknownLimit}`;
       return `${who} ${verb("hears", "hear")} nothing more from the leader, and ${verb("waits", "wait")} until syncLimit expires.`;
     case "left":
       return isLeader ? `${who} steps down.` : `${who} ${verb("loses", "lose")} the leader.`;
@@ -58,7 +62,7 @@ function describeCause({ kind, cause, sids, events }: Incident, names: Names): s
     case "network":
       if (stalled)
         return `the votes of ${names.of(stalled.sids)} probably did not reach each other, so they could not elect a leader.`;
-      return `the network between ${who} and other servers probably failed. Both sides kept running, and timed out on each other.`;
+      return `the network between ${who} and other servers probably failed. Both sides kept running.`;
     case "slow-sync":
       return `${kind === "absence" ? who : "a follower"} could not copy the leader's data within initLimit.`;
     case null:

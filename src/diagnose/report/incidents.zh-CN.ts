@@ -11,7 +11,9 @@ function countIncidents(outages: number, absences: number): string {
   return list(parts);
 }
 
-function describeEvent({ kind, sids, isLeader }: IncidentEvent, names: Names): string {
+const unknownLimit = "从输入中看不出这是多长时间。";
+
+function describeEvent({ kind, sids, isLeader, beganEarlier }: IncidentEvent, names: Names): string {
   const who = isLeader ? padBeforeChinese(names.leader(sids[0])) : names.subject(sids);
   switch (kind) {
     case "stopped":
@@ -21,8 +23,10 @@ function describeEvent({ kind, sids, isLeader }: IncidentEvent, names: Names): s
     case "found-down":
       return `${names.subject(sids)}此时已经停止运行，日志中看不出是何时停止的。`;
     case "silent":
+      if (beganEarlier) return `${who}已经有 syncLimit 个 tick 没有响应。${unknownLimit}`;
       return `${who}不再响应。${isLeader ? "跟随者" : "Leader "}一直等到 syncLimit 超时。`;
     case "cut-off":
+      if (beganEarlier) return `${who}已经有 syncLimit 个 tick 收不到 Leader 的消息。${unknownLimit}`;
       return `${who}收不到 Leader 的消息，一直等到 syncLimit 超时。`;
     case "left":
       return isLeader ? `${who}退位。` : `${who}与 Leader 断开。`;
@@ -51,7 +55,7 @@ function describeCause({ kind, cause, sids, events }: Incident, names: Names): s
       return `${who}收不到 Leader 的消息。`;
     case "network":
       if (stalled) return `${names.subject(stalled.sids)}很可能收不到彼此的选票，所以选不出 Leader。`;
-      return `${who}与其他服务器之间的网络很可能断了：双方都在运行，却都因为等不到对方而超时。`;
+      return `${who}与其他服务器之间的网络很可能断了：双方都一直在运行。`;
     case "slow-sync":
       return `${kind === "absence" ? who : "跟随者"}没能在 initLimit 之内同步完 Leader 的数据。`;
     case null:

@@ -54,6 +54,11 @@ export function isOutState(state: ServerState): boolean {
   return state === "down" || state === "silent";
 }
 
+/** Whether only a later timeout shows the state. */
+export function isSilenceState(state: ServerState): boolean {
+  return state === "silent" || state === "cut-off";
+}
+
 /** Each server's states over time. A server without a log is always in the state "unknown". */
 export class ServerStates {
   readonly timeouts: readonly Timeout[];
@@ -205,6 +210,8 @@ export class ServerStates {
     const { syncLimitMs } = this.#context;
     const before = this.changeAt(sid, evidence.ms - Math.min(sameTimeoutMs, (syncLimitMs ?? sameTimeoutMs) / 2));
     if (before?.state !== "serving") return;
+    // Several servers can report the same silence.
+    if (isSilenceState(this.changesOf(sid)[this.#indexOf(before) + 1]?.state ?? "unknown")) return;
     const ms = Math.max(before.ms, evidence.ms - (syncLimitMs ?? 0));
     const bound = syncLimitMs === undefined ? "latest" : undefined;
     this.#insertAfter(before, { ...before, state, ms, evidence, bound });
