@@ -83,7 +83,8 @@ export const incidentMessages = {
   finished: (incident: Incident, from: string, to: string, names: Names) => {
     const what =
       incident.kind === "outage" ? "No client could write" : `${names.subject(incident.sids)} served no clients`;
-    return `${from} to ${to}: ${what} for ${lengthOf(incident)}.`;
+    const time = from === to ? from : `${from} to ${to}`;
+    return `${time}: ${what} for ${lengthOf(incident)}.`;
   },
   lasting: ({ kind, sids }: Incident, from: string, names: Names) => {
     const what = kind === "outage" ? "No client can write" : `${names.subject(sids)} serves no clients`;

@@ -73,7 +73,8 @@ export const incidentMessages: typeof english = {
   count: (outages, absences) => `此前发生过 ${countIncidents(outages, absences)}。`,
   finished: ({ kind, sids, ms, isLowerBound }, from, to, names) => {
     const what = kind === "outage" ? "所有客户端都无法写入" : `${names.subject(sids)}没有提供服务`;
-    return `${from} 至 ${to}：${what}，${isLowerBound ? "至少" : ""}持续 ${duration(ms)}。`;
+    const time = from === to ? from : `${from} 至 ${to}`;
+    return `${time}：${what}，${isLowerBound ? "至少" : ""}持续 ${duration(ms)}。`;
   },
   lasting: ({ kind, sids }, from, names) => {
     const what = kind === "outage" ? "所有客户端都无法写入" : `${names.subject(sids)}没有提供服务`;
