@@ -354,7 +354,8 @@ function contradictionOf({ truth, logs, tolerance }, finding) {
     return "the network was fine";
   if (pauseKinds.includes(kind) && !during([...truth.paused, ...truth.slow])) return "nothing was paused";
   const isSlow = truth.slow.some((one) => one.from < finding.from && overlaps(one, finding));
-  if (kind === "follower-silent" && isSlow && !finding.loading) return "the timeout was initLimit, not syncLimit";
+  if (kind === "follower-silent" && isSlow && !finding.loading && !finding.isLimitUnknown)
+    return "the timeout was initLimit, not syncLimit";
   if (kind === "follower-silent" && finding.loading && truth.slow.length === 0)
     return "the timeout was syncLimit, not initLimit";
   const wasCutOff = ({ port, from, to }) => port === "all" && from < finding.from && overlaps({ from, to }, finding);

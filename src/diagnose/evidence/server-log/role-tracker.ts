@@ -76,8 +76,8 @@ export interface LeaderTerm {
 const minReconnects = 5;
 const connectWindowMs = 3_600_000;
 const sameEventMs = 1000;
-/** A stand-in for initLimit: a timeout this soon after connecting is blamed on copying the leader's data. */
-const maxSyncMs = 60_000;
+/** A follower that times out this soon after connecting may still have been copying the leader's data. */
+const maxSyncMs = 600_000;
 
 /** Limits the memory used for a damaged log. */
 const maxTerms = 1000;

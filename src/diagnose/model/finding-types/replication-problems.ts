@@ -138,6 +138,8 @@ export type ReplicationFinding =
        * is initLimit, not syncLimit.
        */
       readonly loading?: true;
+      /** Present if the logs do not show whether the timeout was initLimit or syncLimit, or if both occurred. */
+      readonly isLimitUnknown?: true;
       /** Whether the leader and the followers each stopped hearing from the other. That suggests a network problem. */
       readonly mutual: boolean;
     }

@@ -41,15 +41,19 @@ function findSilentFollowers(log: ServerLog, { logs, states }: Facts): FindingOf
       const isSame = other === follower && leaderTimeouts?.leader === sid;
       return isSame && Math.abs((leaderTimeouts.last.ms ?? 0) - (silent.last.ms ?? 0)) < partitionWindowMs;
     });
-  const wasLoading = (follower: number) => {
+  const failsToFollow = (follower: number) => logs.some((other) => other.sid === follower && other.roles.failures > 0);
+  const wasLoading = (follower: number): boolean | undefined => {
     const timeout = states.timeouts.findLast((one) => one.by === sid && one.follower === follower);
-    // Without the follower's log, the time since it connected has to decide.
-    return (timeout && states.wasSynchronizingAt(follower, timeout.evidence.ms)) ?? silent.loading.has(follower);
+    const shown = timeout && states.wasSynchronizingAt(follower, timeout.evidence.ms);
+    if (shown !== undefined || !silent.loading.has(follower)) return shown ?? false;
+    // At level INFO, a leader does not log that a follower is in sync. Only the follower's own failure shows it.
+    return failsToFollow(follower) ? true : undefined;
   };
   const unidentifiedHosts = hosts.filter((host) => roles.learnerAt(host) === undefined);
   const isLoading = unidentifiedHosts.length === 0 && followers.every(wasLoading);
   const others = [...ended.values()].filter(({ first }) => first.line !== silent.first.line);
-  const stillFails = isLoading && logs.some((other) => followers.includes(other.sid) && other.roles.failures > 0);
+  const stillFails = isLoading && followers.some(failsToFollow);
+  const isLimitUnknown = !isLoading && !silent.late && followers.some((follower) => wasLoading(follower) !== false);
   return [
     findingFromLogs(stillFails ? "error" : "warning", [sid], [silent, ...others], {
       kind: "follower-silent",
@@ -58,6 +62,7 @@ function findSilentFollowers(log: ServerLog, { logs, states }: Facts): FindingOf
       ended: closed !== undefined,
       late: silent.late,
       ...(isLoading && followers.length > 0 && { loading: true as const }),
+      ...(isLimitUnknown && { isLimitUnknown }),
       mutual: followers.length > 0 && followers.every(timedOutOnLeader),
     }),
   ];
