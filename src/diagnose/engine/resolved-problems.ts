@@ -52,7 +52,7 @@ function endsWithService(finding: Finding, rules: RuleSet): boolean {
 export function downgradePast(findings: readonly Finding[], facts: Facts, rules: RuleSet): Finding[] {
   return findings.flatMap((finding) => {
     if (!finding.past) return finding;
-    return rules.of(finding).isNormalOnceOver?.(finding, facts) ? [] : asResolved(finding);
+    return rules.of(finding).isNormalOnceOver?.(finding, facts) ? [] : afterService(finding, facts, rules);
   });
 }
 
@@ -82,8 +82,15 @@ export function markByClosingStatus(findings: readonly Finding[], facts: Facts, 
     const affected = new Set([...rules.involved(finding), ...rules.absent(finding)]);
     const unanswered = [...affected].filter((sid) => !responses.some((response) => response.sid === sid)).length;
     if (unanswered > unidentified || (affected.size === 0 && responses.length < smallestEnsemble)) return finding;
-    return asResolved(finding);
+    return afterService(finding, facts, rules);
   });
+}
+
+/** What is left of a problem whose servers served clients after it. */
+function afterService(finding: Finding, facts: Facts, rules: RuleSet): Finding {
+  if (rules.of(finding).isRepaired?.(finding, facts) ?? true) return asResolved(finding);
+  const { past: _, ...current } = finding;
+  return { ...current, severity: "warning" };
 }
 
 function asResolved(finding: Finding): Finding {

@@ -148,6 +148,8 @@ export interface Rule<K extends Kind = Kind, F = FindingOf<K>> {
   readonly absorb?: (finding: F, explained: readonly Finding[], facts: Facts) => F;
   /** True drops a problem that is over, instead of keeping it as a note. */
   readonly isNormalOnceOver?: (finding: F, facts: Facts) => boolean;
+  /** False keeps a problem as a warning although its servers serve, because they can serve without a repair. */
+  readonly isRepaired?: (finding: F, facts: Facts) => boolean;
   /** True drops the finding. Called after all rules have run. */
   readonly isRedundant?: (finding: F, facts: Facts, reported: readonly Finding[]) => boolean;
 }

@@ -16,7 +16,7 @@ import { durationMs, type FindingOf, includesAll, peersOf, sidsAndPeers } from "
 export const oneWayRule: Rule<"one-way"> = {
   kind: "one-way",
   summary: "A server does not hear another one that is running.",
-  severities: ["error"],
+  severities: ["error", "warning"],
   needs: ["server logs"],
   basis: "inferred",
   needsWholeLog: true,
@@ -26,6 +26,7 @@ export const oneWayRule: Rule<"one-way"> = {
   check: (facts) => findingsOf("one-way", findSilentPeers, facts),
   servers: { involved: sidsAndPeers, cutOff: peersOf, recovered: sidsAndPeers },
   isNormalOnceOver: isSlowFirstElection,
+  isRepaired: votesArriveAgain,
   causedBy: [
     {
       kind: "no-quorum",
@@ -75,6 +76,14 @@ export const oneWayRule: Rule<"one-way"> = {
     },
   ],
 };
+
+/** The servers can also find a leader through a third server, while the link between them stays broken. */
+function votesArriveAgain({ sids: [sid], peers, mutual, last }: FindingOf<"one-way">, { logs }: Facts): boolean {
+  const later = { from: last?.ms ?? 0, to: Number.POSITIVE_INFINITY };
+  const hears = (receiver: number, sender: number) =>
+    logs.some((log) => log.sid === receiver && log.votes.hasVoteWithin(sender, later));
+  return sid !== undefined && peers.every((peer) => hears(sid, peer) && (!mutual || hears(peer, sid)));
+}
 
 const firstElectionMs = 60_000;
 
