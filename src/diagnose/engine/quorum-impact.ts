@@ -1,4 +1,5 @@
 import { isOutState } from "../../logs/timeline/server-states.ts";
+import { isServerGone } from "../facts/down-servers.ts";
 import type { Facts } from "../facts/facts.ts";
 import { determineLeadership, serversPossiblyServingElsewhere } from "../facts/leadership.ts";
 import type { Finding } from "../model/finding.ts";
@@ -15,7 +16,9 @@ export function addQuorumImpact(findings: readonly Finding[], facts: Facts, rule
     return { ...facts.members.standing(without), elsewhere, leader: leaderElsewhere };
   };
   const reported = new Set(findings.flatMap(rules.absent));
-  const isOut = (sid: number) => isOutState(facts.states.finalState(sid)) && !serves(sid);
+  const { states } = facts;
+  const isOut = (sid: number) =>
+    !serves(sid) && (states.sids.includes(sid) ? isOutState(states.finalState(sid)) : isServerGone(sid, facts));
   const absent = participants.filter((sid) => reported.has(sid) || isOut(sid));
   const withoutAbsent = stateWithout(absent);
   // A server can be reported as unreachable and still lead or follow.

@@ -44,6 +44,7 @@ function findLeaderAndFollowers(facts: Facts): Leadership {
   const leading = current
     .filter((log) => log.state === "LEADING" && hasFollowers(log, facts) && !isServerGone(log.sid, facts))
     .filter((log) => !isReplacedAsLeader(log, current) && !hasSuccessor(log, current, facts))
+    .filter((log) => !isDeserted(log, current))
     .sort((a, b) => b.until - a.until)[0];
   const sinceMs = (leading?.roles.terms.at(-1)?.from.ms ?? Number.NEGATIVE_INFINITY) - maxClockSkewMs;
   // A server enters FOLLOWING before it connects to the leader, so the state alone is not enough.
@@ -82,7 +83,8 @@ function findLeaderAndFollowers(facts: Facts): Leadership {
   );
   const namedByLeader = leading ? connectedFollowersOf(leading) : [];
   const followersWithoutLogs = namedByLeader.filter((sid) => !logged.has(sid) && !isServerGone(sid, facts));
-  const following = sortUnique(new Set([...shown, ...followersWithoutLogs]));
+  const presumed = followersWithoutLogs.filter((sid) => !leading || !mayStillSynchronize(sid, leading));
+  const following = sortUnique(new Set([...shown, ...presumed]));
   // A removed server may keep following a leader that has no quorum.
   const memberFollowers = following.filter((sid) => !facts.lists.isNonMember(sid));
   const isShown =
@@ -137,6 +139,26 @@ function hasSuccessor(leader: ServerLog, logs: readonly ServerLog[], facts: Fact
     (log) =>
       log !== leader && log.state === "LEADING" && votedAfterTermBegan(log, leader) && !isServerGone(log.sid, facts),
   );
+}
+
+/** Whether every other server with a log left this leader after its log ended. A working leader logs each loss. */
+function isDeserted(leader: ServerLog, logs: readonly ServerLog[]): boolean {
+  const hasLeft = (log: ServerLog) => {
+    if (log.looking) return (log.looking.since.ms ?? 0) > leader.until + graceMs && !hearsLeader(log, leader.sid);
+    const followsAnother = log.state === "FOLLOWING" && (log.roles.leader ?? leader.sid) !== leader.sid;
+    return followsAnother && log.roles.isSynchronised && votedAfterTermBegan(log, leader);
+  };
+  const others = logs.filter((log) => log !== leader);
+  return others.some((log) => leader.roles.connectedFollowers.has(log.sid)) && others.every(hasLeft);
+}
+
+function hearsLeader({ looking }: ServerLog, leader: number): boolean {
+  return [...(looking?.peersWithLeader.values() ?? [])].some((peer) => peer.leader === leader);
+}
+
+/** The leader's log shows that a follower connects again after a timeout, but not whether it gets in sync this time. */
+function mayStillSynchronize(sid: number, { roles }: ServerLog): boolean {
+  return (roles.followerTimeouts?.loading.has(sid) ?? false) && !roles.synchronised.has(sid);
 }
 
 function connectedFollowersOf({ sid, roles }: ServerLog): number[] {
