@@ -13,6 +13,11 @@ async function runOn(name: string, command: string, ...options: string[]) {
   return { code, text: squeeze(out) };
 }
 
+async function diagnoseWithout(name: string, sid: number, ...options: string[]) {
+  const folders = [1, 2, 3].filter((other) => other !== sid).map((other) => `zk${other}`);
+  return squeeze((await runIn(`fixtures/incidents/${name}`, ["diagnose", ...folders, ...options])).out);
+}
+
 async function diagnoseLogs(logs: Readonly<Record<number, readonly LogEntry[]>>, ...options: string[]) {
   const texts = Object.entries(logs).map(([sid, entries]) => [`zk${sid}.log`, logOf(Number(sid), ...entries)]);
   const files = { ...Object.fromEntries(texts), "zoo.cfg": cfg([1, 2, 3]) };
@@ -38,7 +43,7 @@ test("the story is also told in Chinese", async () => {
 
 test("lost writes come first, and name the empty voter", async () => {
   const { text } = await runOn("13-wipe-with-loss", "diagnose");
-  expect(text).toMatch(/^S2 replaced its data \(zxid 0x1000000fb\)/);
+  expect(text).toMatch(/^Writes are lost: S2 replaced its data \(zxid 0x1000000fb\)/);
   expect(text).toContain("S1 won only with the vote of S3, which had no data at all.");
 });
 
@@ -61,7 +66,8 @@ test("a follower that keeps failing to synchronize is missing, and its earlier s
 
 test("--since leaves out the incidents that ended earlier", async () => {
   const { text } = await runOn("77-blocked-election-port", "diagnose", "--since", "2026-12-26 19:21:40");
-  expect(text).toContain("it had 1 outage. 19:21:42 to 19:22:25");
+  expect(text).toContain("19:21:42 to 19:22:25: No client could write");
+  expect(text).not.toContain("19:21:18");
 });
 
 test("explain gives the length of an outage in which no quorum ran", async () => {
@@ -169,4 +175,77 @@ async function findingsAfterTruncation(zxidOfVoter: string): Promise<string[]> {
 test("a truncation loses writes only if the leader needed the vote of an empty server", async () => {
   expect(await findingsAfterTruncation("0x0")).toContain("overwritten");
   expect(await findingsAfterTruncation("0x100000004")).not.toContain("overwritten");
+});
+
+/** S1 and leader S5 are cut off from the others, who elect S4. No file gives syncLimit. */
+async function diagnosePartition(...options: string[]) {
+  const timesOut = losesLeader(60, "java.net.SocketTimeoutException: Read timed out");
+  const stepsDown: LogEntry = [
+    60,
+    "Shutdown called. For the reason Not sufficient followers synced, only synced with sids: [ [1, 5] ]",
+  ];
+  const joins = (at: number, sid: number, leader: number): LogEntry[] => {
+    const votes = [1, 2, 3, 4, 5].map((from) => notificationEntry(at, from, "LOOKING", leader));
+    const role = sid === leader ? leads(at, sid) : follows(at, sid, leader);
+    return [...looks(at, sid), ...votes, ...role.filter(([seconds]) => seconds > at)];
+  };
+  const later: LogEntry[][] = [
+    [losesLeader(60), ...looks(60, 1), ...joins(90, 1, 4).slice(3)],
+    [timesOut, ...joins(60, 2, 4)],
+    [timesOut, ...joins(60, 3, 4)],
+    [timesOut, ...joins(60, 4, 4)],
+    [stepsDown, ...looks(60, 5), ...joins(90, 5, 4).slice(3)],
+  ];
+  const logs = later.map((entries, index) => {
+    const sid = index + 1;
+    return [`zk${sid}.log`, logOf(sid, starts(0, sid), ...joins(0, sid, 5), ...entries)];
+  });
+  const files = Object.fromEntries(logs);
+  return (await run(["diagnose", ...Object.keys(files), ...options], { files })).out;
+}
+
+test("without syncLimit, an outage after a silence is a lower bound, and the silence is told once", async () => {
+  const { incidents, changes }: Diagnosis = JSON.parse(await diagnosePartition("--json"));
+  expect(incidents[0]).toMatchObject({ kind: "outage", ms: 500, isLowerBound: true });
+  expect(incidents[0]?.events[0]).toMatchObject({ kind: "silent", sids: [5], count: 1, beganEarlier: true });
+  expect(changes).toMatchObject([{ recoveryMs: 500, isLowerBound: true }]);
+});
+
+test("the incidents of a partition have the cause that its finding names", async () => {
+  const { incidents, findings }: Diagnosis = JSON.parse(await diagnosePartition("--json"));
+  expect(findings[0]?.kind).toBe("partition");
+  expect(incidents.map(({ cause }) => cause)).toEqual(["network", "network", "network"]);
+});
+
+test.each([
+  ["en", "10:01:00: No client could write for at least 500 ms.", "4 times at 10:01:00"],
+  ["zh-CN", "10:01:00：所有客户端都无法写入", "时间 10:01:00，共 4 次"],
+])("what begins and ends within one second has one time: %s", async (language, heading, seen) => {
+  const text = await diagnosePartition("--lang", language);
+  expect(text.split("\n").some((line) => line.startsWith(heading))).toBe(true);
+  expect(text).toContain(seen);
+});
+
+test.each([
+  ["2006-partition-follower", 2],
+  ["2013-slow-snapshot", 2],
+])("without the follower's log, the report names both limits: %s", async (name, sid) => {
+  expect(await diagnoseWithout(name, sid)).toContain("during synchronization (initLimit) or after it (syncLimit)");
+});
+
+test("lost votes are resolved only if the logs show that they arrive again", async () => {
+  // S1 gets a vote from S2 at 20:02:28.
+  const repaired = await runOn("2012-blocked-election-port", "diagnose");
+  expect(repaired.text).toMatch(/Resolved: S1 received no votes from S2 [^.]*\. Those votes arrived again later\./);
+  expect(repaired.code).toBe(0);
+  const bypassed = await runOn("77-blocked-election-port", "diagnose");
+  expect(bypassed.text).toContain("the logs do not show that these votes arrive again");
+  expect(bypassed.text).not.toMatch(/Resolved|has ended/);
+});
+
+test.each([
+  ["2003-pause-leader", 3, /S2 (leads|was elected)/],
+  ["17-blocked-election-port", 2, /S3 (leads|was elected|is the leader)/],
+])("a leader whose log ends before its followers leave it does not lead: %s", async (name, sid, claim) => {
+  expect(await diagnoseWithout(name, sid)).not.toMatch(claim);
 });

@@ -18,9 +18,25 @@ interface Truth {
 
 const runProgram = (args: string[], input: string) => runIn(".", args, input);
 
-/** Whether a fault says that a running server was down, or that a stopped one ran and was cut off. */
-function isAboutRunning([, check = "", message = ""]: readonly string[]): boolean {
-  return ["down-while-running", "running-while-down", "no-answer"].includes(check) || /network was fine/.test(message);
+/** What is still false without one server's log, by run and server. */
+const knownFaults: Readonly<Record<string, RegExp>> = {
+  // Only the missing log shows this pause or stop.
+  "09-pause-follower 2": /S1 following/,
+  "39-pause-follower 3": /S2 following/,
+  "31-majority-down 3": /S3 leads|S2 (ends|running|left)/,
+  "2011-majority-down 3": /S3 leads|S2 (ends|running|left)/,
+  // The stop is real, but the outage is known only from the next start, when the stop was already over.
+  "77-blocked-election-port 3": /is not "stopped"/,
+  "2012-blocked-election-port 2": /is not "stopped"/,
+  // A trace keeps the last state that a server logged.
+  "17-blocked-election-port 2": /^(trace|explain): S3/,
+  "47-blocked-election-port 2": /^(trace|explain): S3/,
+};
+
+function appliesWithout(sid: number, [group, check, message = ""]: readonly string[]): boolean {
+  // Only the missing log may date a stop, and the last state of its own server is that of the last vote.
+  const isStopTime = check === "down-at-wrong-time" && message.startsWith("trace:");
+  return group === "FALSE" && !isStopTime && !message.startsWith(`trace: S${sid} ends`);
 }
 
 /** Returns the stops and starts that an incident tells, but that did not happen within 3 s of that time. */
@@ -58,9 +74,18 @@ describe.each(sample(readdirSync(root).sort(), 4))("%s", (name) => {
     expect(incidents.filter(({ fromMs }) => fromMs < truth.ready)).toEqual([]);
   });
 
-  test.each(sids)("without the log of S%i, no running server is called down, and no stopped one ran", async (sid) => {
+  test("without zoo.cfg, nothing that is said is false", async () => {
+    const logOnly = (arg: string) => (arg.startsWith(folder) ? join(arg, "zookeeper.log.gz") : arg);
+    const faults: string[][] = await grade(folder, (args: string[], input: string) =>
+      runProgram(args.map(logOnly), input),
+    );
+    expect(faults.filter(([group]) => group === "FALSE")).toEqual([]);
+  });
+
+  test.each(sids)("without the log of S%i, nothing but the known faults is false", async (sid) => {
     const faults: string[][] = await grade(folder, runProgram, sid);
-    expect(faults.filter(isAboutRunning)).toEqual([]);
+    const isKnown = ([, , message = ""]: readonly string[]) => knownFaults[`${name} ${sid}`]?.test(message);
+    expect(faults.filter((fault) => appliesWithout(sid, fault) && !isKnown(fault))).toEqual([]);
     expect(findInventedEvents(await incidentsOf(sids.filter((other) => other !== sid)), truth)).toEqual([]);
   });
 });

@@ -6,7 +6,7 @@ import type { StatusResponse } from "../evidence/status-responses.ts";
 import { versionOf } from "../evidence/zoo-cfg.ts";
 import { isServerGone } from "../facts/down-servers.ts";
 import { type Facts, findingFromLogs, graceMs, singleOccurrence } from "../facts/facts.ts";
-import { determineLeadership, serversPossiblyServingElsewhere } from "../facts/leadership.ts";
+import { determineLeadership, isDeserted, serversPossiblyServingElsewhere } from "../facts/leadership.ts";
 import { lastLogs } from "../facts/logs.ts";
 import { responsesOfServingPeers } from "../facts/responses.ts";
 import type { Finding, FindingOf } from "../model/finding.ts";
@@ -38,13 +38,15 @@ export function findStalledElections(facts: Facts): Finding[] {
     .filter((log) => (lookingMs(log) >= electionMs && !mayBeStarting(log)) || reportsNotServing(log, facts))
     .filter(({ sid }) => members.participants.includes(sid) || !isKnownSid(sid));
   // A server that was removed from the ensemble can stay FOLLOWING after its leader has stepped down.
-  const serving = current.filter(
-    ({ sid, state }) =>
-      state !== "LOOKING" &&
-      !isServerGone(sid, facts) &&
-      facts.states.finalState(sid) !== "silent" &&
-      !facts.lists.isNonMember(sid),
-  );
+  const serving = current
+    .filter((log) => log.state !== "LEADING" || !isDeserted(log, current))
+    .filter(
+      ({ sid, state }) =>
+        state !== "LOOKING" &&
+        !isServerGone(sid, facts) &&
+        facts.states.finalState(sid) !== "silent" &&
+        !facts.lists.isNonMember(sid),
+    );
   const leading = serving.filter(({ state }) => state === "LEADING");
   const loggedLeader =
     (leading.find(({ roles }) => roles.isSynchronised) ?? leading[0])?.sid ?? findAnnouncedLeader(lookingAtEnd, facts);

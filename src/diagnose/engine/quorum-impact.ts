@@ -1,7 +1,7 @@
 import { isOutState } from "../../logs/timeline/server-states.ts";
-import { isServerGone } from "../facts/down-servers.ts";
 import type { Facts } from "../facts/facts.ts";
 import { determineLeadership, serversPossiblyServingElsewhere } from "../facts/leadership.ts";
+import { lastLogs } from "../facts/logs.ts";
 import type { Finding } from "../model/finding.ts";
 import type { RuleSet } from "./rule.ts";
 
@@ -18,7 +18,7 @@ export function addQuorumImpact(findings: readonly Finding[], facts: Facts, rule
   const reported = new Set(findings.flatMap(rules.absent));
   const { states } = facts;
   const isOut = (sid: number) =>
-    !serves(sid) && (states.sids.includes(sid) ? isOutState(states.finalState(sid)) : isServerGone(sid, facts));
+    !serves(sid) && (states.sids.includes(sid) ? isOutState(states.finalState(sid)) : refusesAll(sid, facts));
   const absent = participants.filter((sid) => reported.has(sid) || isOut(sid));
   const withoutAbsent = stateWithout(absent);
   // A server can be reported as unreachable and still lead or follow.
@@ -40,4 +40,10 @@ export function addQuorumImpact(findings: readonly Finding[], facts: Facts, rule
     if (isIsolated(finding)) return { ...finding, standing: onlyServing };
     return { ...finding, standing: finding.sids.every(serves) ? withoutGone : withoutAbsent };
   });
+}
+
+/** Whether a server refuses every peer at the end of their logs. */
+function refusesAll(sid: number, { logs }: Facts): boolean {
+  const current = lastLogs(logs);
+  return current.length > 1 && current.every(({ unreachable }) => unreachable.get(sid)?.cause === "refused");
 }

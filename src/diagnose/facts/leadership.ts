@@ -142,7 +142,7 @@ function hasSuccessor(leader: ServerLog, logs: readonly ServerLog[], facts: Fact
 }
 
 /** Whether every other server with a log left this leader after its log ended. A working leader logs each loss. */
-function isDeserted(leader: ServerLog, logs: readonly ServerLog[]): boolean {
+export function isDeserted(leader: ServerLog, logs: readonly ServerLog[]): boolean {
   const hasLeft = (log: ServerLog) => {
     if (log.looking) return (log.looking.since.ms ?? 0) > leader.until + graceMs && !hearsLeader(log, leader.sid);
     const followsAnother = log.state === "FOLLOWING" && (log.roles.leader ?? leader.sid) !== leader.sid;
@@ -244,7 +244,9 @@ function findMissingSince(missing: readonly number[], facts: Facts): string | nu
 
 function findElectedServer(current: readonly ServerLog[], facts: Facts): number | null {
   const up = current.filter(({ sid }) => !isServerGone(sid, facts));
-  const leaders = up.filter(({ state }) => state === "LEADING").sort((a, b) => b.leaderFoundMs - a.leaderFoundMs);
+  const leaders = up
+    .filter((log) => log.state === "LEADING" && !isDeserted(log, current))
+    .sort((a, b) => b.leaderFoundMs - a.leaderFoundMs);
   // A log that ends before the latest election can still say LEADING.
   const [leading, ...others] = leaders.filter(({ until }) => until >= (leaders[0]?.leaderFoundMs ?? 0));
   return leading && others.length === 0 && !up.some(({ looking }) => looking) ? leading.sid : null;

@@ -383,7 +383,7 @@ test.each([
   expect((await diagnoseTexts({ "zk3.log": logOf(3, [0, "LEADING"], [1, said]) })).findings).toMatchObject([{ why }]);
 });
 
-test("a new follower that is dropped while it loads the data needs a larger initLimit", async () => {
+test("the leader's log alone does not show which limit a new follower exceeded", async () => {
   const thread = "[LearnerHandler-/10.0.0.1:45250:LearnerHandler@1]";
   const leader = (
     at: string,
@@ -393,9 +393,11 @@ java.net.SocketTimeoutException: Read timed out
 2026-11-22 ${at} [myid:3] - WARN  ${thread} - Synchronously closing socket to learner 1.
 `;
   const { findings } = await diagnoseTexts({ "zk3.log": leader("10:01:21,000") });
-  expect(findings).toMatchObject([{ kind: "follower-silent", followers: [1], loading: true }]);
+  expect(findings).toMatchObject([{ kind: "follower-silent", followers: [1], isLimitUnknown: true }]);
+  expect(findings[0]).not.toHaveProperty("loading");
   const later = await diagnoseTexts({ "zk3.log": leader("10:41:21,000") });
   expect(later.findings[0]).not.toHaveProperty("loading");
+  expect(later.findings[0]).not.toHaveProperty("isLimitUnknown");
 });
 
 test("a quorum port that is blocked on all servers is one finding", async () => {
