@@ -43,7 +43,7 @@ function findLeaderAndFollowers(facts: Facts): Leadership {
   const current = lastLogs(facts.logs).filter(({ sid }) => isKnownSid(sid));
   const leading = current
     .filter((log) => log.state === "LEADING" && hasFollowers(log, facts) && !isServerGone(log.sid, facts))
-    .filter((log) => !isReplacedAsLeader(log, current) && !hasSuccessor(log, current, facts))
+    .filter((log) => facts.states.finalState(log.sid) !== "silent" && !hasSuccessor(log, current, facts))
     .filter((log) => !isDeserted(log, current))
     .sort((a, b) => b.until - a.until)[0];
   const sinceMs = (leading?.roles.terms.at(-1)?.from.ms ?? Number.NEGATIVE_INFINITY) - maxClockSkewMs;
@@ -194,19 +194,6 @@ function contradictsFollower({ sid, state, start, isStarting, until }: ServerLog
   return sid === follower.roles.leader && (state === "FOLLOWING" || hasRestarted);
 }
 
-/**
- * Whether a follower timed out on this leader and later led. After a pause or a partition, the old leader's log can
- * still end in LEADING.
- */
-export function isReplacedAsLeader({ sid, leaderFoundMs }: ServerLog, logs: readonly ServerLog[]): boolean {
-  return logs.some(({ roles: { leaderTimeouts, terms }, start }) => {
-    const leftMs =
-      (leaderTimeouts && (leaderTimeouts.leader ?? sid) === sid && leaderTimeouts.last.ms) || Number.NEGATIVE_INFINITY;
-    // Ignore a follower that restarted in between: a new configuration may have put it in another ensemble.
-    return leftMs > Math.max(leaderFoundMs, start?.ms ?? leaderFoundMs) && (terms.at(-1)?.from.ms ?? leftMs) > leftMs;
-  });
-}
-
 /** Typical of a log that begins after the last election. */
 function hasUnknownState(
   { sid, stream, state, start, isStarting, leaderFoundMs, longestLooking, roles }: ServerLog,
@@ -259,8 +246,6 @@ function hasQuorum({ members }: Facts, sids: readonly number[]): boolean {
 
 /** Returns the servers in `sids` that may have a leader among themselves, or none if they are too few for a quorum. */
 export function serversPossiblyServingElsewhere(sids: readonly number[], facts: Facts): number[] {
-  const silent = sids.filter((sid) => !facts.logs.some((log) => log.sid === sid && (log.looking || log.exit)));
-  const ended = new Set(facts.lives.filter(({ hasExited }) => hasExited).map(({ sid }) => sid));
-  const perhaps = silent.filter((sid) => !ended.has(sid));
+  const perhaps = sids.filter((sid) => isServingState(facts.states.finalState(sid)) !== false);
   return hasQuorum(facts, perhaps) ? perhaps : [];
 }

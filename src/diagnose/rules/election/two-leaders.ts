@@ -10,7 +10,6 @@ import type { Rule } from "../../engine/rule.ts";
 import type { LeaderTerm } from "../../evidence/server-log/role-tracker.ts";
 import type { ServerLog } from "../../evidence/server-log/summary.ts";
 import { type Facts, findingFromLogs, singleOccurrence } from "../../facts/facts.ts";
-import { isReplacedAsLeader } from "../../facts/leadership.ts";
 import { hasSubsecondPrecision } from "../../facts/logs.ts";
 import type { Finding } from "../../model/finding.ts";
 import { type FindingOf, ofKind } from "../../model/finding.ts";
@@ -79,4 +78,17 @@ function findTwoLeadersByLogs({ logs }: Facts): FindingOf<"two-leaders">[] {
 function overlaps({ log }: Leading, { from }: Leading): boolean {
   const { at, ms } = from;
   return at !== null && at !== "" && log.until >= (ms ?? 0) + (hasSubsecondPrecision(at) ? 0 : 1000);
+}
+
+/**
+ * Whether a follower timed out on this leader and later led. After a pause or a partition, the old leader's log can
+ * still end in LEADING.
+ */
+function isReplacedAsLeader({ sid, leaderFoundMs }: ServerLog, logs: readonly ServerLog[]): boolean {
+  return logs.some(({ roles: { leaderTimeouts, terms }, start }) => {
+    const leftMs =
+      (leaderTimeouts && (leaderTimeouts.leader ?? sid) === sid && leaderTimeouts.last.ms) || Number.NEGATIVE_INFINITY;
+    // Ignore a follower that restarted in between: a new configuration may have put it in another ensemble.
+    return leftMs > Math.max(leaderFoundMs, start?.ms ?? leaderFoundMs) && (terms.at(-1)?.from.ms ?? leftMs) > leftMs;
+  });
 }
