@@ -18,7 +18,7 @@ export function addQuorumImpact(findings: readonly Finding[], facts: Facts, rule
   const reported = new Set(findings.flatMap(rules.absent));
   const { states } = facts;
   const isOut = (sid: number) =>
-    !serves(sid) && (states.sids.includes(sid) ? isOutState(states.finalState(sid)) : refusesAll(sid, facts));
+    !serves(sid) && (states.sids.includes(sid) ? isOutState(states.finalState(sid)) : isRefusing(sid, facts));
   const absent = participants.filter((sid) => reported.has(sid) || isOut(sid));
   const withoutAbsent = stateWithout(absent);
   // A server can be reported as unreachable and still lead or follow.
@@ -42,8 +42,10 @@ export function addQuorumImpact(findings: readonly Finding[], facts: Facts, rule
   });
 }
 
-/** Whether a server refuses every peer at the end of their logs. */
-function refusesAll(sid: number, { logs }: Facts): boolean {
+/** Whether a server refuses one peer at the end of the logs, and no other peer hears from it. */
+function isRefusing(sid: number, { logs }: Facts): boolean {
   const current = lastLogs(logs);
-  return current.length > 1 && current.every(({ unreachable }) => unreachable.get(sid)?.cause === "refused");
+  const refused = current.filter(({ unreachable }) => unreachable.get(sid)?.cause === "refused");
+  const isUnheard = current.every((log) => refused.includes(log) || log.looking?.firstVoteMs.has(sid) === false);
+  return current.length > 1 && refused.length > 0 && isUnheard;
 }
