@@ -44,7 +44,7 @@ Since 09:53:45: S3 serves no clients. This lasts until the end of the logs.
   No known error comes before the stop, so something outside ZooKeeper probably
   caused it. Check systemd, Kubernetes or the kernel's log at 09:53:45.
 
-09:53:45 to 09:53:45: No client could write for 545 ms.
+09:53:45: No client could write for 545 ms.
   Cause: S3 stopped.
   09:53:45  Leader S3 stops. (leader-crash/zookeeper-1.log:420)
   09:53:45  S5 is the elected leader, and serves clients.
