@@ -43,3 +43,9 @@ test.each(["json", "csv"])("compare keeps the count out of its %s", async (forma
   expect(text).toContain("zookeeper");
   expect(text).not.toMatch(/possibly|acknowledged|losses|lostWrites/);
 });
+
+test("compare reports a loss that only a later seed has", async () => {
+  const command = "compare --zxid 1:15,0,1:7 --start 1+2+3 --latency 1-600 --seed 2 --protocols zookeeper,raft";
+  expect(await textOf(command)).not.toContain("acknowledged");
+  expect(await textOf(`${command} --runs 5`)).toContain("In zookeeper with seed 4, 8 writes are lost");
+});
