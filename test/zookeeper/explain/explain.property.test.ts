@@ -35,6 +35,15 @@ describe("every claim of an explanation is true", () => {
     );
   });
 
+  test("if an empty leader commits new writes under the zxids of lost ones", async () => {
+    const servers = [{ sid: 1, zxid: "1:2" }, { sid: 2 }, { sid: 3 }];
+    const description = { servers, steps: [{ start: [2, 3] }, { start: [1] }, { write: 3 }] };
+    const lines = linesOf(await readScenario(JSON.stringify(description), "cluster.json"));
+    const explanation = explain(lines);
+    expect(explanation.parts.flatMap(({ facts }) => facts.map(({ kind }) => kind))).toContain("lost");
+    expect(findFalseClaims(explanation, lines)).toEqual([]);
+  });
+
   test.each(builtins)("for the built-in scenario $name", ({ lines }) => {
     expect(findFalseClaims(explain(lines), lines)).toEqual([]);
   });

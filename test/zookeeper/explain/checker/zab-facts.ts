@@ -1,6 +1,6 @@
 /** Checks the explanation's entries about Zab's discovery, synchronization and broadcast phases against the trace. */
 
-import type { TraceServer, ZxidRange } from "../../../../src/trace/format/events.ts";
+import type { TraceEvent, TraceServer, ZxidRange } from "../../../../src/trace/format/events.ts";
 import type {
   AcknowledgedFact,
   CommittedLostFact,
@@ -119,7 +119,10 @@ export function checkSurvived(fact: SurvivedFact, place: SectionContext): void {
 export function checkLost(fact: LostFact, { reading }: SectionContext): void {
   checkElectors(fact, reading);
   const [first, last] = fact.range;
-  assertTrue(!committedBy(reading, last, reading.lastLine), "nobody ever commits it");
+  // A leader with an empty disk can use an epoch again. Once it proposes this zxid, commits are about the new write.
+  const lostAt = fact.events.at(-1) ?? 0;
+  const reuse = reading.events.find(({ line, event }) => line > lostAt && proposes(event, last));
+  assertTrue(!committedBy(reading, last, reuse?.line ?? reading.lastLine), "nobody ever commits it");
   const ends = endsOf(reading);
   assertTrue(
     ends.has(last) && (ends.has(first - 1n) || (first & 0xffff_ffffn) === 1n),
@@ -141,9 +144,7 @@ function checkPossibleConfirmation({ range: [, last], mayBeConfirmed }: LostFact
     assertTrue(findEvidence(mayHave, reading).includes(mayBeConfirmed), `the evidence "${mayBeConfirmed}" exists`);
     return;
   }
-  const isProposed = events.some(
-    ({ event }) => event.type === "propose" && event.zxid - BigInt(event.count) < last && last <= event.zxid,
-  );
+  const isProposed = events.some(({ event }) => proposes(event, last));
   if (isProposed || cluster.committed !== undefined) return;
   // A last zxid proves nothing about earlier epochs, or about a log that is listed and so may have gaps.
   const mustHave = mayHave.filter(({ zxid, log, history }) => zxid >> 32n === last >> 32n && !log && !history);
@@ -249,6 +250,10 @@ export function checkSnapshotVote(fact: SnapshotVoteFact, { reading }: SectionCo
   assertTrue(zxid > 0n && zxid % 2n ** 32n === 0n, "no transaction has that zxid");
   const { detail } = findLastCitedEvent(events, reading, "phase", (phase) => phase.sid === sid).event;
   assertEqual([detail.mode, detail.leader, detail.zxid], ["SNAP", leader, zxid], "its snapshot");
+}
+
+function proposes(event: TraceEvent, zxid: bigint): boolean {
+  return event.type === "propose" && event.zxid - BigInt(event.count) < zxid && zxid <= event.zxid;
 }
 
 /** Whether a leader has committed the given zxid by the given trace line. */
