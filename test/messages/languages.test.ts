@@ -25,15 +25,15 @@ test("every language's messages identify their language", () => {
 });
 
 test("a protocol without messages in a language uses the fallback language", () => {
-  const en = { texts: "English" };
-  const zhCN = { texts: "简体", traditional: "繁體" };
+  const en = { messages: "English" };
+  const zhCN = { messages: "简体", traditional: "繁體" };
   expect(languages.map(createMessageLookup({ en }))).toEqual(languages.map(() => "English"));
   expect((["en", "zh-CN", "zh-TW"] as const).map(createMessageLookup({ en, "zh-CN": zhCN }))).toEqual([
     "English",
     "简体",
     "繁體",
   ]);
-  expect(createMessageLookup({ en, "zh-CN": { texts: "简体" } })("zh-TW")).toBe("简体");
+  expect(createMessageLookup({ en, "zh-CN": { messages: "简体" } })("zh-TW")).toBe("简体");
 });
 
 test("long runs of servers are written as ranges", () => {
