@@ -28,9 +28,6 @@ const knownFaults: Readonly<Record<string, RegExp>> = {
   // The stop is real, but the outage is known only from the next start, when the stop was already over.
   "77-blocked-election-port 3": /is not "stopped"/,
   "2012-blocked-election-port 2": /is not "stopped"/,
-  // A trace keeps the last state that a server logged.
-  "17-blocked-election-port 2": /^(trace|explain): S3/,
-  "47-blocked-election-port 2": /^(trace|explain): S3/,
 };
 
 function appliesWithout(sid: number, [group, check, message = ""]: readonly string[]): boolean {

@@ -439,6 +439,8 @@ export interface ServerResult {
   readonly lastZxid?: bigint;
   /** Logs only: false if the server is not a member at the end of the trace. */
   readonly member?: false;
+  /** Set on a LEADING server that may have stopped: it closed a follower's connection, and has not voted since. */
+  readonly inferred?: true;
 }
 
 export interface ResultEvent extends At {

@@ -241,6 +241,9 @@ const result = v.looseObject({
       acceptedEpoch: v.optional(nonNegativeInteger("the last epoch that the server accepted")),
       lastZxid: v.optional(zxid),
       member: v.optional(notMember),
+      inferred: v.optional(
+        v.pipe(v.literal(true), v.description("the logs do not show whether this server still leads")),
+      ),
     }),
   ),
 });

@@ -104,7 +104,7 @@ export function buildLogTraceResult(
   t: number,
 ): ResultEvent {
   const { servers, members } = after;
-  const leading = servers.filter(({ state }) => state === "LEADING");
+  const leading = servers.filter(({ state, inferred }) => state === "LEADING" && !inferred);
   const cluster = { servers: members.map((member) => buildTraceServer(member, after, [], ensemble)) };
   const leader = leading.find(({ sid }) => {
     const following = servers.filter(({ state, leader }) => state === "FOLLOWING" && leader === sid);

@@ -12,6 +12,7 @@ import type { Divergence, ElectionTimeouts, ReplayContext } from "./context.ts";
 import { ListChanges } from "./list-changes.ts";
 import type { Snapshot } from "./log-trace.ts";
 import { ballotOf, Lookahead } from "./lookahead.ts";
+import { LostLeaders } from "./lost-leaders.ts";
 import { Replica } from "./replica.ts";
 import type { AnnotatedRecord } from "./split-log.ts";
 import { InferredServers } from "./unlogged-servers.ts";
@@ -57,6 +58,7 @@ export class Replay {
   /** Later events are never given an earlier time. */
   #lastEmittedMs = Number.NEGATIVE_INFINITY;
   readonly #lastRecordMs = new Map<Replica, number>();
+  readonly #lostLeaders = new LostLeaders();
 
   constructor(
     { members: all, ownLists, listAt, history, departures }: Ensemble,
@@ -129,6 +131,7 @@ export class Replay {
       if (timed.died) for (const sid of timed.died) this.#markDown(sid, timed);
       const departed = this.#departures.get(timed.record);
       if (departed !== undefined) this.#markDown(departed, timed);
+      this.#lostLeaders.add(timed, next.replica.decided?.vote.leader);
       next.replica.handle(timed, next.ahead);
       if (timed.record.entry.kind === "quorum") {
         for (const replica of this.#replicas.values()) replica.established(timed.record.sid, timed.ms, timed.record);
@@ -203,7 +206,15 @@ export class Replay {
   }
 
   results(): Snapshot {
-    return { members: this.#members, servers: this.#members.map((member) => this.#resultOf(member)) };
+    const servers = this.#members.map((member) => this.#resultOf(member));
+    return { members: this.#members, servers: servers.map((server) => this.#markIfDoubtful(server, servers)) };
+  }
+
+  /** A follower without a log seems to follow forever, so only one with a log shows that a lost leader still leads. */
+  #markIfDoubtful(server: ServerResult, servers: readonly ServerResult[]): ServerResult {
+    if (server.state !== "LEADING" || !this.#lostLeaders.has(server.sid)) return server;
+    const followers = servers.filter(({ state, leader }) => state === "FOLLOWING" && leader === server.sid);
+    return followers.some(({ sid }) => this.#logged.has(sid)) ? server : { ...server, inferred: true };
   }
 
   #resultOf({ sid, member }: Member): ServerResult {

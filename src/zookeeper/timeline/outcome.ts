@@ -3,11 +3,13 @@ import type { Header, ServerState, TraceServer } from "../../trace/format/events
 import type { ZooKeeperView } from "../../trace/trace-view.ts";
 import type { ElectionTracker, VoteTracker } from "./election-tracker.ts";
 
-/** For real logs, a LEADING server is returned even if the logs do not show its quorum. */
+/** For real logs, a LEADING server is returned even if the logs do not show its quorum, unless its state is in doubt. */
 export function findFinalLeader(tracker: ElectionTracker): number | null {
   const { result, header } = tracker;
   if (!result) return findLeaderByStates(tracker);
-  return result.event.leader ?? (header.source === "log" ? findLeaderByStates(tracker) : null);
+  if (result.event.leader !== null || header.source !== "log") return result.event.leader;
+  const leader = findLeaderByStates(tracker);
+  return result.event.servers.some(({ sid, inferred }) => sid === leader && inferred) ? null : leader;
 }
 
 /** Of several LEADING servers, returns the one that decided last. */
