@@ -30,10 +30,9 @@ const knownFaults: Readonly<Record<string, RegExp>> = {
   "2012-blocked-election-port 2": /is not "stopped"/,
 };
 
-function appliesWithout(sid: number, [group, check, message = ""]: readonly string[]): boolean {
-  // Only the missing log may date a stop, and the last state of its own server is that of the last vote.
-  const isStopTime = check === "down-at-wrong-time" && message.startsWith("trace:");
-  return group === "FALSE" && !isStopTime && !message.startsWith(`trace: S${sid} ends`);
+function appliesWithout(sid: number, [group, , message = ""]: readonly string[]): boolean {
+  // The last state of a server without a log is that of its last vote.
+  return group === "FALSE" && !message.startsWith(`trace: S${sid} ends`);
 }
 
 /** Returns the stops and starts that an incident tells, but that did not happen within 3 s of that time. */

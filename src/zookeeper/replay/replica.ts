@@ -177,7 +177,7 @@ export class Replica {
     this.#leaveReason = null;
     this.#clockKnown = false;
     this.#votes.forget();
-    if (from !== "DOWN") this.#reporter.changeState(ms, electionEpoch, from, "DOWN", reason);
+    if (from !== "DOWN") this.#reporter.stop(ms, electionEpoch, reason);
   }
 
   #start(ms: number): void {
