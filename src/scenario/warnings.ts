@@ -143,8 +143,9 @@ function findFailWithoutLeader(
   { servers, steps, until, protocol }: Cluster,
 ): FailNotice | undefined {
   const [start, fail] = steps.map(({ action }) => action);
+  if (!describesFailure || start?.kind !== "start") return undefined;
   const isFlagOrTopLevel = /^(?:--)?fail$/.test(place(["steps", 0, "fail"]).path ?? "");
-  if (!describesFailure || !isFlagOrTopLevel || start?.kind !== "start") return undefined;
+  if (!isFlagOrTopLevel) return undefined;
   if (start.failed) return { kind: "already-failed", sids: start.failed, all: servers.map(({ sid }) => sid) };
   // With `until: elected`, followers never copy the leader's data.
   if (protocol || until === "elected" || fail?.kind !== "fail" || start.sids.length < servers.length) return undefined;

@@ -57,7 +57,7 @@ export function applyFlags(base: Description | undefined, flags: ScenarioFlags):
   // What a Compose or Kubernetes file says about containers holds only if no flag overrides it.
   const keepsContainers = keepsStartOrder && !values.servers;
   const notices = base?.notices?.filter(({ kind }) => keepsContainers || kind !== "external-servers");
-  const lettered = findLetteredServers(splitList(toAsciiPunctuation(flags.servers ?? "")));
+  const lettered = flags.servers === undefined ? [] : findLetteredServers(splitList(toAsciiPunctuation(flags.servers)));
   return {
     data,
     faults,
