@@ -14,13 +14,24 @@ export function interpretStates(recorder: StateRecorder, facts: Known): ServerSt
   const syncLimit = findSetting("syncLimit", facts);
   return new ServerStates(recorder, {
     voters: members.participants,
-    isQuorum: members.supportOf([]).guessed ? undefined : (sids) => isQuorum(members.supportOf(sids)),
+    isQuorum: members.supportOf([]).guessed ? undefined : createQuorumTest(facts),
     membersSinceMs: lists.changedMs,
     syncLimitMs: tickTime === undefined || syncLimit === undefined ? undefined : tickTime * syncLimit,
     lastLineMs,
     endMs,
     excerpts: new Set(sidsOf(logs.filter(({ hasGaps }) => hasGaps))),
   });
+}
+
+/** A long log asks about the same few sets of servers at every change of state. */
+function createQuorumTest({ members }: Known): (sids: readonly number[]) => boolean {
+  const answers = new Map<string, boolean>();
+  return (sids) => {
+    const key = sids.join();
+    const answer = answers.get(key) ?? isQuorum(members.supportOf(sids));
+    answers.set(key, answer);
+    return answer;
+  };
 }
 
 /** Undefined unless the input has exactly one value. The logs come first, because zoo.cfg may have changed since. */
