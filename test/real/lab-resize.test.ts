@@ -1,4 +1,4 @@
-import { writeFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { runProgram } from "../cli/run-program.ts";
@@ -8,11 +8,22 @@ import { createTestFolder, LabProcess } from "./lab-process.ts";
 const maxAttempts = 3;
 const isAboutLeaders = (line: string) => /^After step|^On the real servers/.test(line);
 
+/** A contradiction can depend on a rare race, so the failure shows the votes that led to it. */
+function quoteContradiction(folder: string, report: string): string {
+  const [, file, line] = /(server-\d+\/zookeeper\.log):(\d+):/.exec(report) ?? [];
+  if (file === undefined) return "";
+  const lines = readFileSync(join(folder, file), "utf8").split("\n").slice(0, Number(line));
+  const election = lines.filter((text) => /Notification|New election|Peer state changed/.test(text));
+  return election.slice(-40).join("\n");
+}
+
 /** Timing can make another real server win, and the run is then repeated. Every run must agree with the algorithm. */
 async function runWithSimulatedLeaders(name: string): Promise<string[]> {
   for (let attempt = 1; ; attempt++) {
-    const lab = new LabProcess(`${name} --json`);
-    expect(await lab.ended, lab.err).toBe(0);
+    const folder = join(createTestFolder(), "run");
+    const lab = new LabProcess(`${name} --json --keep ${folder}`);
+    const code = await lab.ended;
+    expect(code, lab.err + quoteContradiction(folder, lab.err)).toBe(0);
     const lines = lab.err.split(/\n */);
     const agrees = lines.filter(isAboutLeaders).every((line) => line.endsWith(", as in the simulation."));
     if (agrees || attempt === maxAttempts) return lines;
