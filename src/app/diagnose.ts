@@ -84,7 +84,7 @@ export async function diagnose(
   };
 }
 
-/** What reading has shown about the log files, by their names. */
+/** The traits that reading has shown, by file name. */
 class LogTraits {
   readonly assumed = new Map<string, Assumed[]>();
   /** Files without a line about elections. */
@@ -103,7 +103,7 @@ class LogTraits {
   }
 }
 
-/** What the stages of one diagnosis share. */
+/** The state that the stages of one diagnosis share. */
 interface Reading {
   readonly filter: DiagnosisFilter;
   readonly zone: Zone;
