@@ -15,24 +15,22 @@ const whitespace = { any: "\\s", java: " \\t\\f" } as const;
 /** Keeps the file's order and repeated keys. "java" treats whitespace exactly as a ZooKeeper server does. */
 export function readProperties(text: string, whitespaceKind: keyof typeof whitespace = "any"): Property[] {
   const space = whitespace[whitespaceKind];
-  const [emptyOrComment, leadingSpace, trailingSpace] = [
-    `^[${space}]*(?:[#!]|$)`,
-    `^[${space}]*`,
-    `(?<![${space}])[${space}]+$`,
-  ].map((part) => new RegExp(part));
+  const emptyOrComment = new RegExp(`^[${space}]*(?:[#!]|$)`);
+  const leadingSpace = new RegExp(`^[${space}]*`);
+  const trailingSpace = new RegExp(`(?<![${space}])[${space}]+$`);
   const pair = new RegExp(`^((?:\\\\.|[^\\\\=:${space}])*)[${space}]*[=:]?[${space}]*(.*)$`);
   const properties: Property[] = [];
   const lines = splitLines(text);
   for (let index = 0; index < lines.length; index++) {
     const line = index + 1;
     let logical = lines[index] ?? "";
-    if (emptyOrComment?.test(logical)) continue;
+    if (emptyOrComment.test(logical)) continue;
     while (/(?<!\\)(?:\\\\)*\\$/.test(logical) && index + 1 < lines.length) {
       index += 1;
-      logical = logical.slice(0, -1) + (lines[index] ?? "").replace(leadingSpace ?? "", "");
+      logical = logical.slice(0, -1) + (lines[index] ?? "").replace(leadingSpace, "");
     }
-    const content = logical.replace(leadingSpace ?? "", "");
-    const [, key = "", value = ""] = pair.exec(content.replace(trailingSpace ?? "", "")) ?? [];
+    const content = logical.replace(leadingSpace, "");
+    const [, key = "", value = ""] = pair.exec(content.replace(trailingSpace, "")) ?? [];
     properties.push({
       key: decodeEscapes(key),
       value: decodeEscapes(value),

@@ -7,14 +7,15 @@ import { maxDepth } from "../text/limit-json-nesting.ts";
 
 /** To save memory, this has one array per property instead of one object per value. */
 class ValueOffsets {
-  readonly #names: (string | number)[] = [];
+  /** The root value has no name. */
+  readonly #names: (string | number | undefined)[] = [];
   readonly #offsets: number[] = [];
   readonly #keyOffsets: (number | undefined)[] = [];
   /** The index just past each value's last nested value. In `[[7, 8], 9]`, the inner list is 1 and ends at 4. */
   readonly #ends: number[] = [];
 
   /** Returns an index to pass to `close` when the value ends. */
-  open(offset: number, name: string | number = "", keyOffset?: number): number {
+  open(offset: number, name?: string | number, keyOffset?: number): number {
     this.#names.push(name);
     this.#offsets.push(offset);
     this.#keyOffsets.push(keyOffset);

@@ -17,10 +17,9 @@ export function unrollLoop(lines: readonly string[], from: number, to: number): 
   });
   const lastDoneIndex = above.findLastIndex((line) => /^\s*done\b|; *done\b/.test(line));
   const loopMatches = [...above.slice(lastDoneIndex + 1), commandLines[0] ?? ""].map((line) => loop.exec(line));
-  const [, name = "", list = ""] = loopMatches.findLast((found) => found !== null) ?? [];
-  const items = name === "" ? [] : expandLoopItems(list.trim());
-  const iterations =
-    items.length === 0 ? [assignments] : items.map((item) => [...assignments, [name, item] as [string, string]]);
+  const [, name, list = ""] = loopMatches.findLast((found) => found !== null) ?? [];
+  const loopValues = name === undefined ? [] : expandLoopItems(list.trim()).map((item) => [name, item] as const);
+  const iterations = loopValues.length === 0 ? [assignments] : loopValues.map((value) => [...assignments, value]);
   return iterations.map((values) => commandLines.map((line) => expandLine(line.replace(/; *done\b.*$/, ""), values)));
 }
 
@@ -58,10 +57,10 @@ function listLoopItems(written: string): string[] {
 }
 
 function expandBraces(word: string): string[] {
-  const [, before = "", first = "", last = "", items = "", after = ""] =
+  const [, before = "", first, last, items, after = ""] =
     /^([^{}]*)\{(?:(\d{1,3})\.\.(\d{1,3})|([\w.,-]+))\}([^{}]*)$/.exec(word) ?? [];
-  if (items !== "") return items.split(",").map((item) => before + item + after);
-  if (last === "") return [word];
+  if (items !== undefined) return items.split(",").map((item) => before + item + after);
+  if (last === undefined) return [word];
   return range(Number(first), Number(last)).map((number) => `${before}${number}${after}`);
 }
 

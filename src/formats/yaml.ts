@@ -88,9 +88,9 @@ function findTooDeepOffset(text: string): number | undefined {
 }
 
 function findTooIndentedOffset(text: string): number | undefined {
-  const openIndents: number[] = [];
+  let openIndents: number[] = [];
   for (const { 0: line, index } of text.matchAll(/^ *(?=\S)/gm)) {
-    while ((openIndents.at(-1) ?? -1) >= line.length) openIndents.pop();
+    openIndents = openIndents.filter((indent) => indent < line.length);
     openIndents.push(line.length);
     if (openIndents.length > maxDepth) return index + line.length;
   }

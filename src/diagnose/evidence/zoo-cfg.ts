@@ -72,7 +72,7 @@ export interface ConfigFile {
   readonly isPartial?: boolean;
   readonly container?: {
     readonly name: string;
-    readonly image: string;
+    readonly image: string | undefined;
     readonly evidence: Evidence;
     /** Only for a Compose service. */
     readonly profiles: readonly string[] | undefined;

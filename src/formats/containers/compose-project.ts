@@ -73,9 +73,7 @@ async function readComposeFile(written: string, known: ReadonlyMap<string, strin
     const isList = Array.isArray(environment);
     const variables = Object.entries(isList ? environment : fieldsOf(environment)).map(([key, entry]) => {
       const line = isList ? lineOf([name, "environment", Number(key)]) : lineOf([name, "environment"], key);
-      const [, variable = key, value = null] = isList
-        ? (/^([^=]*)(?:=(.*))?$/s.exec(String(entry)) ?? [])
-        : ["", key, entry];
+      const [variable = key, value] = isList ? String(entry).split(/=(.*)/s) : [key, entry];
       // A variable without a value takes it from the shell or from `.env`.
       return [variable, { value: String(value ?? interpolate(`\${${variable}}`, known)), line }] as const;
     });

@@ -100,16 +100,19 @@ export async function readCompose(
   });
 }
 
-function imageOf({ fields }: ComposeService): string {
-  return String(fields["image"] ?? "");
+function imageOf({ fields }: ComposeService): string | undefined {
+  const { image = null } = fields;
+  return image === null ? undefined : String(image);
 }
 
 function runsZooKeeper(service: ComposeService): boolean {
   const { fields, variables } = service;
   const hasId = variables.get(...serverIdVariables) !== undefined;
-  if (isExporterImage(imageOf(service))) return hasId;
+  const image = imageOf(service);
+  if (image && isExporterImage(image)) return hasId;
+  if (image && /zookeeper/i.test(image)) return true;
   if (hasId && "build" in fields) return true;
-  return /zookeeper/i.test(imageOf(service)) || variables.get("ZOO_SERVERS", "ZOO_MY_ID") !== undefined;
+  return variables.get("ZOO_SERVERS", "ZOO_MY_ID") !== undefined;
 }
 
 /** `2182:2181` gives `2181`. Ports are separated by commas. */
@@ -125,8 +128,8 @@ function buildServer(service: ComposeService): ContainerServer {
   const label = task === undefined ? name : `${name}.${task}`;
   const server = buildContainerServer(label, imageOf(service), variables, findOutsideSources(service));
   const hasList = server.settings.some(({ key }) => key.startsWith("server."));
-  const hasUnknownValue =
-    !hasList && hasPlaceholder(variables.get(...serverListVariables, ...serverIdVariables)?.value ?? "");
+  const listOrId = variables.get(...serverListVariables, ...serverIdVariables);
+  const hasUnknownValue = !hasList && listOrId !== undefined && hasPlaceholder(listOrId.value);
   if (hasUnknownValue) return { ...server, settings: [], myid: undefined, ignored: [] };
   return mountsMyid(service) ? { ...server, myid: undefined } : server;
 }

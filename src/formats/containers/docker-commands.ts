@@ -99,14 +99,13 @@ function parseCommand(
   const words = lines.flatMap((line, at) => splitShellWords(line).map((text): Word => ({ text, line: first + at })));
   const { options, rest } = splitOptions(words);
   const [image, command] = rest;
-  if (inspectionCommand.test(command?.text ?? "")) return undefined;
+  if (!image || (command && inspectionCommand.test(command.text))) return undefined;
   const valuesOf = (pattern: RegExp) => options.filter(({ name }) => pattern.test(name)).map(({ value }) => value);
   const has = (pattern: RegExp) => valuesOf(pattern).length > 0;
   const variables = readVariables(options);
   const setsIdOrServerList = [...serverIdVariables, ...serverListVariables].some((one) => variables.has(one));
-  const isZooKeeper = setsIdOrServerList || variablesOfImage(image?.text ?? "") !== undefined;
+  const isZooKeeper = setsIdOrServerList || variablesOfImage(image.text) !== undefined;
   if (
-    !image ||
     !isZooKeeper ||
     (isExporterImage(image.text) && !serverIdVariables.some((one) => variables.has(one))) ||
     [...variables].some(([key, { value }]) => key.startsWith("ZOO") && value.startsWith("$"))
@@ -153,9 +152,10 @@ export function parseEnvDumps(text: string): ComposeServer[] {
   let currentVariables = new Map<string, { value: string; line: number }>();
   const finishServer = () => {
     const [first] = currentVariables.values();
-    const server =
-      first && buildContainerServer(`line ${first.line}`, undefined, new Variables(currentVariables, first.line));
-    if (server?.settings.some(({ key }) => key.startsWith("server.")))
+    if (!first) return;
+    const variables = new Variables(currentVariables, first.line);
+    const server = buildContainerServer(`line ${first.line}`, undefined, variables, [], { isEnvDump: true });
+    if (server.settings.some(({ key }) => key.startsWith("server.")))
       servers.push({ ...server, neighbours: undefined, published: undefined, copies: 1, version: undefined });
     currentVariables = new Map();
   };

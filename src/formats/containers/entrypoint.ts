@@ -63,8 +63,7 @@ interface ContainerSetting extends Property {
 
 export interface ContainerServer {
   readonly name: string;
-  /** "" if it is not known. */
-  readonly image: string;
+  readonly image: string | undefined;
   /** `line` points to the setting's variable or, for a default, to the container's definition. */
   readonly settings: readonly ContainerSetting[];
   /** Undefined if it is not known, or if a standalone server has no id. */
@@ -77,18 +76,20 @@ export interface ContainerServer {
 }
 
 /**
- * @param image if undefined, it is guessed from the names of the variables
+ * If the image is missing or unknown, its behaviour is guessed from the names of the variables.
  * @param externalInfluences mounted files and start commands that may change the settings
+ * @param isEnvDump the input lists only variables, so the missing image is no reason to doubt the guess
  */
 export function buildContainerServer(
   name: string,
   image: string | undefined,
   given: Variables,
   externalInfluences: readonly Unevaluated[] = [],
+  { isEnvDump = false } = {},
 ): ContainerServer {
-  const known = findImageProfile(image ?? "");
+  const known = findImageProfile(image);
   const profile = known ?? guessProfile(given);
-  const isUnknownImage = image !== undefined && !known;
+  const isUnknownImage = !known && !isEnvDump;
   const { variables, files } = resolveValueFiles(given, profile);
   const { id: idVariable, list: listVariable } = profile.variables;
   const list = variables.get(...(known ? [listVariable] : serverListVariables));
@@ -103,7 +104,7 @@ export function buildContainerServer(
   const myid = id?.value ? id : defaultId;
   return {
     name,
-    image: image ?? "",
+    image,
     settings: [
       { key: "dataDir", value: profile.dataDir, line: variables.definitionLine, column: 1 },
       ...readSettings(profile, variables, externalInfluences.length === 0).map((one) =>
@@ -165,8 +166,8 @@ function resolveValueFiles(variables: Variables, profile: ImageProfile) {
 }
 
 function findUnknownValues(profile: ImageProfile, variables: Variables): Unevaluated[] {
-  const names = namesReadBy(profile).flatMap((name) => findPlaceholders(variables.get(name)?.value ?? ""));
-  return names.map((name) => ({ kind: "variable", name }));
+  const values = namesReadBy(profile).flatMap((name) => variables.get(name)?.value ?? []);
+  return values.flatMap(findPlaceholders).map((name) => ({ kind: "variable", name }));
 }
 
 function readSettings(profile: ImageProfile, variables: Variables, areAllKnown: boolean): ContainerSetting[] {
@@ -175,7 +176,8 @@ function readSettings(profile: ImageProfile, variables: Variables, areAllKnown: 
   const keys = new Set([...Object.keys(settings), ...Object.keys(defaults)]);
   for (const { key } of extra) keys.delete(key);
   const mapped = [...keys].flatMap((key): ContainerSetting[] => {
-    const set = variables.get(settings[key] ?? "");
+    const name = settings[key];
+    const set = name === undefined ? undefined : variables.get(name);
     const place = { key, line: set?.line ?? variables.definitionLine, column: 1 };
     if (set?.value && !hasPlaceholder(set.value))
       return [
@@ -222,10 +224,10 @@ function findMissingVariables(
   ignored: readonly IgnoredVariable[],
 ): BadVariable[] {
   if (!requiresIdAndPort) return [];
-  const isSet = (name = "") => Boolean(variables.get(name)?.value);
-  const { clientPort = "", secureClientPort } = settings;
+  const isSet = (name: string | undefined) => name !== undefined && Boolean(variables.get(name)?.value);
+  const { clientPort, secureClientPort } = settings;
   const missing: BadVariable[] = [];
-  if (!isSet(clientPort) && !isSet(secureClientPort))
+  if (clientPort !== undefined && !isSet(clientPort) && !isSet(secureClientPort))
     missing.push({ name: clientPort, problem: "no-client-port", line: variables.definitionLine });
   if (isSet(list) && !isSet(id) && !ignored.some(({ wanted }) => wanted === id))
     missing.push({ name: id, problem: "no-id", line: variables.definitionLine });

@@ -134,7 +134,8 @@ const imageProfiles = [bitnamiImage, confluentImage, official34Image, officialIm
 /** The official image reads ZOO_CFG_EXTRA from 3.4.14, 3.5.8 and 3.6.1. */
 const tagsWithoutExtraLines = /:3\.(?:3|4\.(?:\d|1[0-3])|5\.[0-7]|6\.0)(?!\d)/;
 
-export function findImageProfile(image: string): ImageProfile | undefined {
+export function findImageProfile(image: string | undefined): ImageProfile | undefined {
+  if (image === undefined) return undefined;
   const profile = imageProfiles.find((one) => one.image.test(image));
   return profile && tagsWithoutExtraLines.test(image) ? { ...profile, extraLines: undefined } : profile;
 }
@@ -144,7 +145,7 @@ export function isExporterImage(image: string): boolean {
   return /(?:^|\/)[^/:@]*exporter(?:[:@][^/]*)?$/i.test(image);
 }
 
-export function variablesOfImage(image: string): ImageVariables | undefined {
+export function variablesOfImage(image: string | undefined): ImageVariables | undefined {
   return findImageProfile(image)?.variables;
 }
 
@@ -193,7 +194,8 @@ export interface ImageVersion {
 }
 
 /** As in `zookeeper:3.8.0-debian-10`. Confluent's tags are not ZooKeeper versions. */
-export function parseImageVersion(image: string, line: () => number): ImageVersion | undefined {
+export function parseImageVersion(image: string | undefined, line: () => number): ImageVersion | undefined {
+  if (image === undefined) return undefined;
   const [, text] = /(?:^|\/)zookeeper:(\d+\.\d+(?:\.\d+)?)(?![\d.])/.exec(image) ?? [];
   return text === undefined ? undefined : { text, line: line() };
 }

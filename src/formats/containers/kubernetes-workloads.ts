@@ -88,7 +88,7 @@ function readWorkload(object: KubernetesObject): KubernetesWorkloads {
   const { serviceName, template, selector, clusterIP, replicas, ordinals } = fieldsOf(spec);
   const labelsAt = (labels: unknown, path: readonly (string | number)[]): Labels => ({
     all: Object.fromEntries(Object.entries(fieldsOf(labels)).map(([key, value]) => [key, String(value)])),
-    line: object.lineOf(path, Object.keys(fieldsOf(labels))[0] ?? ""),
+    line: object.lineOf(path, Object.keys(fieldsOf(labels))[0]),
   });
   if (kind === "Service") {
     const own = labelsAt(selector, ["spec", "selector"]);

@@ -38,11 +38,12 @@ export async function parseKubernetesObjects(text: string): Promise<KubernetesOb
 function splitDocuments(text: string): string[] {
   const lines = splitLines(text);
   const ends = lines.flatMap((line, at) => (/^---/.test(line) ? [at] : []));
-  return [-1, ...ends].map((from, at) => "\n".repeat(from + 1) + lines.slice(from + 1, ends[at]).join("\n"));
+  const starts = [0, ...ends.map((end) => end + 1)];
+  return starts.map((start, at) => "\n".repeat(start) + lines.slice(start, ends[at]).join("\n"));
 }
 
 interface Container {
-  readonly image: string;
+  readonly image: string | undefined;
   readonly variables: Variables;
   /** The manifest has `command` or `args`. */
   readonly isScripted: boolean;
@@ -59,13 +60,14 @@ export function extractContainers(
     const all = Object.entries(fieldsOf(data)).map(
       ([name, value]) => [name, { value: String(value), line: lineOf(["data"], name) }] as const,
     );
-    return [{ image: "", variables: new Variables(new Map(all), 1), isScripted: true, mayHaveMoreSettings: true }];
+    const variables = new Variables(new Map(all), 1);
+    return [{ image: undefined, variables, isScripted: true, mayHaveMoreSettings: true }];
   }
   const template = fieldsOf(fieldsOf(spec)["template"])["spec"];
   const path = template === undefined ? ["spec"] : ["spec", "template", "spec"];
   const { containers, initContainers } = fieldsOf(template ?? spec);
   return (Array.isArray(containers) ? containers : []).map((container, index) => {
-    const { image = "", env, envFrom, command, args, lifecycle, volumeMounts } = fieldsOf(container);
+    const { image, env, envFrom, command, args, lifecycle, volumeMounts } = fieldsOf(container);
     const own = [...path, "containers", index];
     const list = (Array.isArray(env) ? env : []).map(fieldsOf);
     const all = list.map(
@@ -74,7 +76,7 @@ export function extractContainers(
         [String(name), { value: String(value), line: lineOf([...own, "env", at], part) }] as const,
     );
     return {
-      image: String(image),
+      image: image === undefined ? undefined : String(image),
       variables: new Variables(new Map(all), lineOf([...path, "containers", index])),
       isScripted: command !== undefined || args !== undefined,
       mayHaveMoreSettings:
@@ -133,7 +135,7 @@ function cannotGetServerList({ image, variables, isScripted, mayHaveMoreSettings
 
 export function hasKnownId({ image, variables, isScripted, mayHaveMoreSettings }: Container): boolean {
   const id = variables.get(...serverIdVariables);
-  const hasImageAndList =
-    /zookeeper/i.test(image) && !isExporterImage(image) && variables.get(...serverListVariables) !== undefined;
+  const isZooKeeper = image !== undefined && /zookeeper/i.test(image) && !isExporterImage(image);
+  const hasImageAndList = isZooKeeper && variables.get(...serverListVariables) !== undefined;
   return !isScripted && (id ? /^\d+$/.test(id.value) : hasImageAndList && !mayHaveMoreSettings);
 }
