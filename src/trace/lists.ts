@@ -17,8 +17,8 @@ export function minOf(numbers: readonly number[]): number {
 }
 
 /** The groups are in the order of their first items. */
-export function groupBy<T>(items: readonly T[], key: (item: T) => string): [T, ...T[]][] {
-  const groups = new Map<string, [T, ...T[]]>();
+export function groupBy<T>(items: readonly T[], key: (item: T) => string | undefined): [T, ...T[]][] {
+  const groups = new Map<string | undefined, [T, ...T[]]>();
   for (const item of items) {
     const group = groups.get(key(item));
     if (group) group.push(item);

@@ -21,5 +21,5 @@ export function findingFromResponses<D extends Detail>(
 }
 
 export function unidentifiedResponders(answers: readonly StatusResponse[]): string[] {
-  return [...new Set(answers.flatMap(({ sid, host }) => (sid === undefined ? [host] : [])))];
+  return [...new Set(answers.flatMap(({ sid, host }) => (sid === undefined && host !== undefined ? [host] : [])))];
 }

@@ -59,7 +59,9 @@ export function downgradePast(findings: readonly Finding[], facts: Facts, rules:
 const servingMode = /^(?:leader|follower|observer|standalone)$/;
 
 export function markByLaterStatus(findings: readonly Finding[], { answers }: Facts, rules: RuleSet): Finding[] {
-  const serving = answers.filter(({ mode, host }) => servingMode.test(mode) && (host !== "" || mode === "standalone"));
+  const serving = answers.filter(
+    ({ mode, host }) => servingMode.test(mode) && (host !== undefined || mode === "standalone"),
+  );
   return findings.map((finding) => {
     if (finding.severity === "note" || !rules.recoversBy(finding, "later-status")) return finding;
     const lines = [...finding.evidence, ...(finding.last ? [finding.last] : [])];

@@ -14,8 +14,10 @@ export interface MyidFile {
   /** Set if a Docker image generates the file. */
   readonly setup?: Setup | undefined;
   readonly scaled?: Scaled | undefined;
-  /** Set only for terminal output: where `cat myid` ran, or "" if the host is not named. */
-  readonly host?: string;
+  /** Set for terminal output, such as that of `cat myid`. */
+  readonly isPrinted?: true;
+  /** Where the file was printed, if the host is named. */
+  readonly host?: string | undefined;
 }
 
 export function readMyidFile(file: string, content: string): MyidFile {

@@ -3,6 +3,7 @@ import { type CommandTarget, commandPort, commandTarget } from "./pasted-text/do
 import { parseShellLoop } from "./pasted-text/for-loops.ts";
 
 export interface MissingResponse extends CommandTarget {
+  readonly host: string;
   readonly port: number | null;
   /** Counted from 1. */
   readonly line: number;
@@ -35,8 +36,8 @@ export function findMissingResponses(lines: readonly string[]): MissingResponse[
     ];
   });
   if (asked.every(({ isSilent }) => isSilent)) return [];
-  return asked.flatMap(({ isSilent, asked: { host = "", isPod = false } = {}, port = null, line }) =>
-    isSilent && host !== "" ? [{ host, isPod, port, line }] : [],
+  return asked.flatMap(({ isSilent, asked: { host, isPod = false } = {}, port = null, line }) =>
+    isSilent && host !== undefined ? [{ host, isPod, port, line }] : [],
   );
 }
 

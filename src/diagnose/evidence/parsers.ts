@@ -103,10 +103,12 @@ function isEmpty(results: Readonly<Record<string, readonly unknown[]>>): boolean
 /** As in `jps-zk2.txt` or `node3/df.txt`. */
 const hostInPath = /(?:^|[/\\_.-])((?:zookeeper|zoo|zk|node|server|hadoop|slave|master)-?\d{1,3})(?!\d|\.\d)/i;
 
-function withHostFromFileName<T extends { readonly host: string }>(read: Reader<T>["read"]): Reader<T>["read"] {
+function withHostFromFileName<T extends { readonly host: string | undefined }>(
+  read: Reader<T>["read"],
+): Reader<T>["read"] {
   return (document) => {
-    const host = hostInPath.exec(document.file)?.[1] ?? "";
-    return read(document).map((observation) => (observation.host === "" ? { ...observation, host } : observation));
+    const host = hostInPath.exec(document.file)?.[1];
+    return read(document).map((observation) => ({ ...observation, host: observation.host ?? host }));
   };
 }
 

@@ -5,8 +5,7 @@ import type { Document } from "./pasted-text/document.ts";
 
 export interface RefusedCommands {
   readonly commands: readonly string[];
-  /** "" if the message names none. */
-  readonly host: string;
+  readonly host: string | undefined;
   readonly evidence: Evidence;
 }
 
@@ -22,7 +21,7 @@ export function readRefusedCommands(document: Document): RefusedCommands[] {
   return document.lines.flatMap((line, at): RefusedCommands[] => {
     const commands = [...new Set(line.match(fourLetterWord) ?? [])];
     if (!/whitelist/i.test(line) || !refusal.test(line) || serverMessage.test(line) || commands.length === 0) return [];
-    const host = /(?<![\w.-])([\w-]+(?:\.[\w-]+)*):\d{4,5}\b/.exec(line)?.[1] ?? "";
+    const host = /(?<![\w.-])([\w-]+(?:\.[\w-]+)*):\d{4,5}\b/.exec(line)?.[1];
     return [{ commands, host, evidence: document.evidenceAt(at) }];
   });
 }

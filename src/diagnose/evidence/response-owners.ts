@@ -27,8 +27,8 @@ export function assignResponsesToServers(
     logs.some(({ sid, first, logsState }) => logsState && sid > 0 && sidFromName(first.file, false) === sid - 1);
   return answers.map((answer) => {
     const { host, evidence, sid } = answer;
-    const isSidFromHostName = sid !== undefined && sid === sidFromName(host, false);
-    const queriedHost = host === "" ? hostInName(evidence.file, new Set(knownHosts.map((one) => one.host))) : host;
+    const isSidFromHostName = host !== undefined && sid === sidFromName(host, false);
+    const queriedHost = host ?? hostInName(evidence.file, new Set(knownHosts.map((one) => one.host)));
     const guessedSid = sid === undefined ? undefined : sid + (areHostsZeroBased && isSidFromHostName ? 1 : 0);
     return { ...answer, sid: sidOfHost(queriedHost) ?? guessedSid ?? sidFromName(evidence.file, isFromZero) };
   });
@@ -38,8 +38,9 @@ export function assignResponsesToServers(
 function hostInName(file: string, hosts: ReadonlySet<string>): string | undefined {
   const name = file.split(/[/\\]/).at(-1) ?? "";
   const isPart = (host: string) => {
-    const at = host === "" ? -1 : name.indexOf(host);
+    const at = name.indexOf(host);
     return (
+      host !== "" &&
       at >= 0 &&
       !/(?:[a-z\d]|\d\.)$/i.test(name.slice(0, at)) &&
       !/^(?:[a-z\d]|\.\d)/i.test(name.slice(at + host.length))

@@ -65,9 +65,9 @@ export function readStatusResponses(document: Document): StatusResponse[] {
   const statuses = readStatusList(document.text);
   if (statuses.length > 0) return statuses.map((status) => toListedResponse(document, status));
   const blocks: ResponseBuilder[] = [];
-  let target: CommandTarget = { host: "", isPod: false };
+  let target: CommandTarget = { host: undefined, isPod: false };
   let port: number | undefined;
-  let config = "";
+  let config: string | undefined;
   let block: ResponseBuilder | undefined;
   let previousLine = "";
   const section = new ServerSection();
@@ -86,7 +86,7 @@ export function readStatusResponses(document: Document): StatusResponse[] {
     if (next) {
       target = next;
       port = undefined;
-      config = "";
+      config = undefined;
     }
     port = commandPort(line) ?? port;
     config = /^Using config: (\S+)/.exec(line)?.[1] ?? config;
@@ -121,7 +121,7 @@ function toUnreachableResponse(document: Document, { host, isPod, port, line }: 
 
 /** A failed check of localhost is outdated if a client connects to localhost later. */
 function isServedAfter({ mode, host, evidence }: StatusResponse, lines: readonly string[]): boolean {
-  if ((mode !== "not-serving" && mode !== "unreachable") || host !== "") return false;
+  if ((mode !== "not-serving" && mode !== "unreachable") || host !== undefined) return false;
   const below = lines.slice(evidence.line);
   return below.some((line) => /Session establishment complete on server (?:localhost|127\.0\.0\.1)\b/.test(line));
 }
@@ -131,29 +131,30 @@ function toListedResponse(document: Document, { host, mode }: Status): StatusRes
     (line) => /"host(?:name)?" ?:/.test(line) && (line.includes(`"${host}"`) || line.includes(`"${host}:`)),
   );
   const evidence = document.evidenceAt(at);
-  return { ...emptyStatusDetails, sid: sidFromName(host, false), host, mode, evidence };
+  // The list may have an entry with an empty host.
+  return { ...emptyStatusDetails, sid: sidFromName(host, false), host: host || undefined, mode, evidence };
 }
 
 /** Where the output of the current server begins. A new host or zoo.cfg path means a new server. */
 class ServerSection {
   since = 1;
-  #host = "";
-  #config = "";
+  #host: string | undefined;
+  #config: string | undefined;
 
-  note(host: string, config: string, line: number): void {
-    const isOther = host !== this.#host || (config !== "" && this.#config !== "" && config !== this.#config);
-    if (isOther) {
+  note(host: string | undefined, config: string | undefined, line: number): void {
+    const isOtherConfig = config !== undefined && this.#config !== undefined && config !== this.#config;
+    if (host !== this.#host || isOtherConfig) {
       this.since = line;
-      this.#config = "";
+      this.#config = undefined;
     }
     this.#host = host;
-    this.#config = config || this.#config;
+    this.#config = config ?? this.#config;
   }
 }
 
 class ResponseBuilder {
   mode: StatusMode | undefined;
-  config = "";
+  config: string | undefined;
   #port: number | undefined;
   #since = 1;
   readonly #target: CommandTarget;
@@ -182,7 +183,7 @@ class ResponseBuilder {
     if (!this.mode || !this.#evidence) return undefined;
     const { zxid, synced, voters, leader, refusedCommand } = this.#fields;
     return {
-      sid: host === "" ? undefined : sidFromName(host, isPod),
+      sid: host === undefined ? undefined : sidFromName(host, isPod),
       host,
       port: this.#port ?? null,
       config: this.config,

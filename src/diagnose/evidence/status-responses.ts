@@ -9,11 +9,10 @@ export type StatusMode = ServerMode | "unreachable" | "running" | "unready";
 export interface StatusResponse {
   /** Looked up by host in the configurations and logs, or guessed from a name such as zk1. */
   readonly sid: number | undefined;
-  /** "" if unknown. */
-  readonly host: string;
+  readonly host: string | undefined;
   readonly port: number | null;
-  /** The path in zkServer.sh's "Using config:" line, or "". */
-  readonly config: string;
+  /** The path in zkServer.sh's "Using config:" line. */
+  readonly config: string | undefined;
   readonly mode: StatusMode;
   /** A healthy leader with `leaderServes=no` reports "not serving". */
   readonly isNonServingLeader?: true;
@@ -33,7 +32,7 @@ export interface StatusResponse {
 
 export const emptyStatusDetails = {
   port: null,
-  config: "",
+  config: undefined,
   zxid: null,
   nodes: null,
   synced: null,
@@ -75,17 +74,21 @@ function isSameServer(one: StatusResponse, other: StatusResponse): boolean {
 }
 
 /** A configuration path such as zk2/zoo.cfg also identifies the sender. */
-function isIdentified({ host, config }: StatusResponse): boolean {
-  return host !== "" || sidFromName(config, false) !== undefined;
+function isIdentified(answer: StatusResponse): boolean {
+  return answer.host !== undefined || sidFromConfigPath(answer) !== undefined;
+}
+
+function sidFromConfigPath({ config }: StatusResponse): number | undefined {
+  return config === undefined ? undefined : sidFromName(config, false);
 }
 
 function respondsLater({ host, port }: StatusResponse, later: StatusResponse): boolean {
-  return host !== "" && later.host === host && later.port === port && later.mode !== "unreachable";
+  return host !== undefined && later.host === host && later.port === port && later.mode !== "unreachable";
 }
 
 /** Servers on one host are told apart by their configuration path or port. */
 function latestPerServer(answers: readonly StatusResponse[]): StatusResponse[] {
-  const [keyOf] = [({ config }: StatusResponse) => config, ({ port }: StatusResponse) => String(port ?? "")].filter(
+  const [keyOf] = [({ config }: StatusResponse) => config, ({ port }: StatusResponse) => port?.toString()].filter(
     (placeOf) => new Set(answers.map(placeOf).filter(Boolean)).size > 1,
   );
   if (!keyOf) return dropOutdated(answers);
@@ -101,9 +104,8 @@ function dropOutdated(answers: readonly StatusResponse[]): StatusResponse[] {
   return answers.filter(({ mode }) => modesWithoutRole.has(mode) || mode === last?.mode);
 }
 
-function identifyOnSharedHost(answer: StatusResponse, configOrPort: string): StatusResponse {
-  const sid = sidFromName(answer.config, false);
-  const host =
-    answer.host === "" || configOrPort === "" ? answer.host : `${answer.host}:${answer.port ?? configOrPort}`;
-  return { ...answer, sid, host };
+function identifyOnSharedHost(answer: StatusResponse, configOrPort: string | undefined): StatusResponse {
+  const sid = sidFromConfigPath(answer);
+  if (answer.host === undefined || configOrPort === undefined) return { ...answer, sid };
+  return { ...answer, sid, host: `${answer.host}:${answer.port ?? configOrPort}` };
 }

@@ -105,7 +105,7 @@ export function isDynamic(config: ConfigLocation): boolean {
 type ConfigLocation = Pick<ConfigFile, "file" | "shown">;
 
 function pathOf({ file, shown }: ConfigLocation): string {
-  return shown?.path || file;
+  return shown?.path ?? file;
 }
 
 export function readConfigFile(file: string, original: string): ConfigFile {
@@ -204,8 +204,8 @@ export function versionOf(config: Versioned): bigint {
 
 /** Each reconfiguration leaves its old zoo.cfg.dynamic.N on disk, which the server no longer reads. */
 export function selectActiveConfigs<T extends Versioned>(configs: readonly T[]): T[] {
-  const latestOn = (host: string | undefined) => {
-    const own = configs.filter(({ shown }) => shown?.host === host);
+  const latestBeside = (config: T) => {
+    const own = configs.filter((other) => areFromSamePlace(config, other));
     const named = own.map(
       ({ settings }) => dynamicFileSuffix.exec(settings?.get("dynamicConfigFile")?.value ?? "")?.[1],
     );
@@ -213,7 +213,13 @@ export function selectActiveConfigs<T extends Versioned>(configs: readonly T[]):
     return versions.reduce((highest, each) => (each > highest ? each : highest), 0n);
   };
   // Hosts may have different versions.
-  return configs.filter((config) => !isDynamic(config) || versionOf(config) === latestOn(config.shown?.host));
+  return configs.filter((config) => !isDynamic(config) || versionOf(config) === latestBeside(config));
+}
+
+/** Both are plain files, or both were printed on the same host, which may be unnamed. */
+function areFromSamePlace({ shown }: Versioned, other: Versioned): boolean {
+  if (!shown || !other.shown) return shown === other.shown;
+  return shown.host === other.shown.host;
 }
 
 export function isWildcard(host: string): boolean {
@@ -240,13 +246,13 @@ export function findConfigOwner(
 }
 
 function nameOf({ file, shown }: ConfigFile): string {
-  return shown?.host || file;
+  return shown?.host ?? file;
 }
 
 /** Undefined unless a terminal session printed exactly one myid file on the same host. */
 function myidShownOnSameHost({ shown, firstSetting }: ConfigFile, myids: readonly MyidFile[]): MyidFile | undefined {
   const near = myids.filter(
-    (one) => shown !== undefined && one.host === shown.host && one.evidence.file === firstSetting.file,
+    (one) => shown !== undefined && one.isPrinted && one.host === shown.host && one.evidence.file === firstSetting.file,
   );
   return near.length === 1 ? near[0] : undefined;
 }

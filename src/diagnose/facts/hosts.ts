@@ -10,10 +10,11 @@ import { determineLeadership } from "./leadership.ts";
 const maxSidInName = 9;
 
 /** Returns the servers on a host, from configurations or logs, or else from the host's name. */
-export function serversOnHost(host: string, facts: Facts): number[] {
+export function serversOnHost(host: string | undefined, facts: Facts): number[] {
+  if (host === undefined) return [];
   const { configs, members } = facts;
   const listed = serversListedOnHost(host, facts);
-  if (listed.length > 0 || host === "") return listed;
+  if (listed.length > 0) return listed;
   const named = sidFromName(host, false);
   const isLikely = named !== undefined && named <= maxSidInName && configs.every(({ servers }) => servers.size === 0);
   return named !== undefined && (isLikely || members.has(named)) ? [named] : [];
@@ -21,7 +22,6 @@ export function serversOnHost(host: string, facts: Facts): number[] {
 
 /** Unlike `serversOnHost`, does not guess an id from a name such as "zk3". */
 export function serversListedOnHost(host: string, { configs, logs }: Facts): number[] {
-  if (host === "") return [];
   const listed = configs.flatMap(({ servers }) => [...servers.values()].filter((one) => isAt(one, host)));
   if (listed.length > 0) return sortUnique(listed.map(({ id }) => id));
   const called = logs.flatMap((log) => [
@@ -79,10 +79,10 @@ export function isOneHost({ configs }: Facts): boolean {
   return hosts.some(({ size }) => size > 0) && hosts.every(({ size }) => size <= 1);
 }
 
-export function isHostServing(host: string, sids: readonly number[], facts: Facts): boolean {
+export function isHostServing(host: string | undefined, sids: readonly number[], facts: Facts): boolean {
   const { leader, following, isSeen } = determineLeadership(facts);
   const isOwn = (one: StatusResponse) =>
-    (host !== "" && one.host === host) || (one.sid !== undefined && sids.includes(one.sid));
+    (host !== undefined && one.host === host) || (one.sid !== undefined && sids.includes(one.sid));
   return (
     (isSeen && sids.some((sid) => sid === leader || following.includes(sid))) ||
     facts.answers.some((one) => isOwn(one) && /^(?:leader|follower|observer)$/.test(one.mode))
@@ -90,7 +90,7 @@ export function isHostServing(host: string, sids: readonly number[], facts: Fact
 }
 
 export function unidentifiedHosts(
-  all: readonly { readonly host: string; readonly sids: readonly number[] }[],
+  all: readonly { readonly host: string | undefined; readonly sids: readonly number[] }[],
 ): string[] {
-  return [...new Set(all.flatMap(({ host, sids }) => (sids.length === 0 && host !== "" ? [host] : [])))];
+  return [...new Set(all.flatMap(({ host, sids }) => (sids.length === 0 && host !== undefined ? [host] : [])))];
 }

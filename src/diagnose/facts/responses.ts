@@ -48,10 +48,10 @@ export function responsesOfServingPeers(facts: Pick<Facts, "logs" | "answers" | 
   // A response may be outdated if the logs show its server as LOOKING, or as refusing connections.
   const isOld = ({ sid, host, evidence }: StatusResponse) =>
     logs.some((log) => {
-      if (log.sid === sid || (host === "" && log.last.file === evidence.file)) return true;
+      if (log.sid === sid || (host === undefined && log.last.file === evidence.file)) return true;
       return [...log.unreachable].some(
         ([peer, { cause, address }]) =>
-          mayBeRefused(cause) && (sid === undefined ? host !== "" && address.includes(host) : peer === sid),
+          mayBeRefused(cause) && (sid === undefined ? host !== undefined && address.includes(host) : peer === sid),
       );
     });
   const others = members.participants.filter((sid) => !logs.some((log) => log.sid === sid));
@@ -99,8 +99,8 @@ function normalizeHost(host: string): string {
 const namingStyles = ["name", "address", "container", "here"] as const;
 
 function namingStyleOf({ host }: StatusResponse): (typeof namingStyles)[number] {
+  if (host === undefined) return "here";
   const name = normalizeHost(host);
-  if (name === "") return "here";
   if (/^\d+(?:\.\d+){3}(?::\d+)?$/.test(name) || name.split(":").length > 2) return "address";
   return /^(?=.*\d)[\da-f]{12}$/.test(name) ? "container" : "name";
 }
@@ -110,7 +110,7 @@ type Server = [StatusResponse, ...StatusResponse[]];
 
 function groupByServer(answers: readonly StatusResponse[]): Server[] {
   return groupBy(answers, ({ host, mode, port, evidence }) =>
-    host === "" ? `${mode} ${port ?? evidence.line}` : `${normalizeHost(host)} ${mode}`,
+    host === undefined ? `${mode} ${port ?? evidence.line}` : `${normalizeHost(host)} ${mode}`,
   );
 }
 
@@ -133,13 +133,15 @@ export function mergeHostAliases(
     const id = listedSidOf(one);
     const otherId = listedSidOf(other);
     if (id !== undefined && otherId !== undefined) return id === otherId;
-    const known = addresses.filter(({ name }) => normalizeHost(name) === normalizeHost(one.host));
-    return known.length === 0 || other.host === ""
-      ? undefined
-      : known.some(({ address }) => address === normalizeHost(other.host));
+    if (one.host === undefined || other.host === undefined) return undefined;
+    const host = normalizeHost(one.host);
+    const otherHost = normalizeHost(other.host);
+    const known = addresses.filter(({ name }) => name !== undefined && normalizeHost(name) === host);
+    return known.length === 0 ? undefined : known.some(({ address }) => address === otherHost);
   };
   const aliases = new Map<StatusResponse, StatusResponse>();
-  for (const [first, ...repeats] of own) if (first.host !== "") for (const one of repeats) aliases.set(one, first);
+  for (const [first, ...repeats] of own)
+    if (first.host !== undefined) for (const one of repeats) aliases.set(one, first);
   for (const way of others) {
     const hasSameModes = modesOf(way) === modesOf(own);
     const unmatched = new Set(own.map(([first]) => first));
@@ -204,7 +206,7 @@ export function identifyNonServingLeader(
   const left = voters.filter(({ sid }) => !following.has(sid));
   const isLeft = following.size > 0 && left.length === 1 && left[0]?.sid === notServing.sid;
   // Nameless responses are assumed to come from different servers.
-  const isNameless = answers.every(({ sid, host }) => sid === undefined && host === "");
+  const isNameless = answers.every(({ sid, host }) => sid === undefined && host === undefined);
   const isRest = isNameless && answers.filter(({ mode }) => mode === "follower").length === voters.length - 1;
   if (!isLeft && !(isRest && voters.length > 1)) return answers;
   return answers.map((one) => (one === notServing ? { ...one, mode: "leader", isNonServingLeader: true } : one));

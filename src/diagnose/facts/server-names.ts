@@ -16,15 +16,16 @@ export function collectServerNames(facts: Facts): ServerName[] {
     ...[...quiet, ...myids.flatMap(({ id }) => id ?? [])],
   ]);
   const hosts = answers.flatMap(({ host, sid }) =>
-    sid === undefined ? [] : [{ sid, name: stripDeploymentSuffix(host) }],
+    sid === undefined || host === undefined ? [] : [{ sid, name: stripDeploymentSuffix(host) }],
   );
   const killed = kills.flatMap(({ name, sid }) =>
     sid === undefined ? [] : [{ sid, name: stripDeploymentSuffix(name) }],
   );
   const all = [...assumed, ...killed, ...hosts].flatMap(({ sid, name }): ServerName[] => {
     const label = serverLabelFromName(name);
-    const isKnown = shown.has(sid) || numberings.has(numberingOf(name, sid)) || isListed(label ?? "", sid, facts);
-    return label === undefined || isKnown ? [] : [{ sid, name: label }];
+    if (label === undefined) return [];
+    const isKnown = shown.has(sid) || numberings.has(numberingOf(name, sid)) || isListed(label, sid, facts);
+    return isKnown ? [] : [{ sid, name: label }];
   });
   return groupBy(all, ({ sid }) => String(sid)).map((group) => ({ sid: group[0].sid, name: joinNames(group) }));
 }

@@ -34,8 +34,8 @@ export class ConfigStore {
 
   /** Named `FILE:LINE`, because the text may contain several. */
   addEmbeddedConfig(file: string, { text, line, shown }: EmbeddedFile): void {
-    const { host = "" } = shown ?? {};
-    const label = `${file}:${line}${host === "" ? "" : ` (${host})`}`;
+    const host = shown?.host;
+    const label = `${file}:${line}${host === undefined ? "" : ` (${host})`}`;
     this.configs.push({ ...readConfigFile(file, text), file: label, shown });
   }
 
@@ -47,9 +47,10 @@ export class ConfigStore {
     this.myids.push(readMyidFile(file, text));
   }
 
-  addEmbeddedMyid(file: string, { text, line, host = "" }: EmbeddedFile): void {
-    const label = host === "" ? `${file}:${line}` : `${file} (${host})`;
-    this.myids.push({ ...readMyidFile(label, text), host, evidence: { file, line, at: null, ms: null, text } });
+  addEmbeddedMyid(file: string, { text, line, host }: EmbeddedFile): void {
+    const label = host === undefined ? `${file}:${line}` : `${file} (${host})`;
+    const evidence = { file, line, at: null, ms: null, text };
+    this.myids.push({ ...readMyidFile(label, text), isPrinted: true, host, evidence });
   }
 
   /** @param origin a unique name, because one text may contain the Compose files of several hosts */

@@ -45,8 +45,8 @@ export const isConnectionLoss = memoize((exception) =>
   ),
 );
 
-export function leaderHostOf(reason: string): string {
-  return /Failed connect to ([^\s/:]+)|UnknownHostException: ([\w.-]+)/.exec(reason)?.slice(1).find(Boolean) ?? "";
+export function leaderHostOf(reason: string): string | undefined {
+  return /Failed connect to ([^\s/:]+)|UnknownHostException: ([\w.-]+)/.exec(reason)?.slice(1).find(Boolean);
 }
 
 /** An upper bound for any realistic value of jute.maxbuffer. */

@@ -35,9 +35,9 @@ test.each([
   ["---------- zookeeper hadoop102 状态 ------------", "hadoop102", false],
   ["=====zk 192.168.10.3 status=====", "192.168.10.3", false],
   ["alpha | CHANGED | rc=0 >>", "alpha", false],
-  ["$ echo srvr | nc localhost 2181", "", false],
-  ["[root@localhost bin]# ./zkServer.sh status", "", false],
-  ["[root@192 bin]# ./zkServer.sh status", "", false],
+  ["$ echo srvr | nc localhost 2181", undefined, false],
+  ["[root@localhost bin]# ./zkServer.sh status", undefined, false],
+  ["[root@192 bin]# ./zkServer.sh status", undefined, false],
 ])("the command %s queries the host %s", (line, host, isPod) => {
   expect(commandTarget(line)).toEqual({ host, isPod });
 });
@@ -409,8 +409,8 @@ test.each([
     "for i in 0 1 2; do kubectl exec zk-$i -- zkServer.sh status 2>/dev/null | tail -n 1; done",
     ["zk-0", "zk-1", "zk-2"],
   ],
-  ["for h in $SERVERS; do ssh $h zkServer.sh status | tail -1; done", ["", "", ""]],
-  ["for h in zk1 zk2; do ssh $h zkServer.sh status | tail -1; done", ["", "", ""]],
+  ["for h in $SERVERS; do ssh $h zkServer.sh status | tail -1; done", [undefined, undefined, undefined]],
+  ["for h in zk1 zk2; do ssh $h zkServer.sh status | tail -1; done", [undefined, undefined, undefined]],
 ])("%s: the responses are assigned to hosts in order", (command, hosts) => {
   const text = `$ ${command}\nMode: follower\nMode: leader\nMode: follower\n$ date\n`;
   expect(readStatusResponses(new Document("paste.txt", text)).map(({ host }) => host)).toEqual(hosts);

@@ -6,7 +6,7 @@ import { readPrintedMyids } from "../../../src/diagnose/evidence/pasted-text/pri
 import { run } from "../../cli/fake-io.ts";
 
 const parseMyids = (text: string) =>
-  readPrintedMyids(new Document("paste.txt", text)).map(({ line, text: id, host }) => `${line} ${host} ${id}`);
+  readPrintedMyids(new Document("paste.txt", text)).map(({ line, text: id, host = "" }) => `${line} ${host} ${id}`);
 
 test.each([
   [

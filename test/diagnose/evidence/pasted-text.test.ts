@@ -24,7 +24,7 @@ test("a message that starts a member list is kept, so that the list is not read 
 
 test("a line belongs to the host that was last named above it", () => {
   const document = new Document("paste.txt", "2290 Jps\r\n[root@zk1 ~]# jps\r2311 Jps\n$ ssh zk2 jps\n2400 Jps");
-  expect(document.lines.map((_, index) => document.hostAt(index))).toEqual(["", "zk1", "zk1", "zk2", "zk2"]);
+  expect(document.lines.map((_, index) => document.hostAt(index))).toEqual([undefined, "zk1", "zk1", "zk2", "zk2"]);
   expect(document.targetAt(1)).toEqual({ host: "zk1", isPod: false });
   expect(document.targetAt(2)).toBeUndefined();
 });
@@ -35,7 +35,7 @@ test("a line belongs to the file that the last command printed", () => {
     "[root@zk1 ~]# cat /conf/zoo.cfg\ntickTime=2000\n[root@zk1 ~]# jps\n2311 Jps",
   );
   expect(document.contextAt(1)).toEqual({ host: "zk1", isPod: false, path: "/conf/zoo.cfg", from: 0 });
-  expect(document.contextAt(3)).toMatchObject({ host: "zk1", path: "" });
+  expect(document.contextAt(3)).toMatchObject({ host: "zk1", path: undefined });
 });
 
 test("evidence keeps its line number after the log lines are removed", () => {

@@ -18,8 +18,8 @@ function parseHostsLine(line: string, isStrict = false): HostsLine | undefined {
 }
 
 export interface HostEntry extends HostsLine {
-  /** Where the file is, or "" if the host is not named. */
-  readonly host: string;
+  /** Where the file is, if the host is named. */
+  readonly host: string | undefined;
   readonly evidence: Evidence;
 }
 
@@ -51,7 +51,7 @@ export function readLocalHostNames(whole: Document): LocalHostName[] {
     const entry = parseHostsLine(line) ?? parsePingHeader(line);
     if (!entry) continue;
     const name = document.hostAt(index);
-    if (found.has(name) || !entry.names.includes(name)) continue;
+    if (name === undefined || found.has(name) || !entry.names.includes(name)) continue;
     // Often only a log names the other hosts.
     const hasSimilarHosts = namesSimilarHost(whole.text, name);
     found.set(name, { name, address: entry.address, hasSimilarHosts, evidence: document.evidenceAt(index) });
@@ -71,11 +71,11 @@ function namesSimilarHost(text: string, host: string): boolean {
 }
 
 export interface HostAddress {
-  /** Where the command ran, or "" if the host is not named. */
-  readonly host: string;
+  /** Where the command ran, if the host is named. */
+  readonly host: string | undefined;
   readonly address: string;
   /** The name in a line of /etc/hosts, or the host that ran `ip addr` or `ifconfig`. */
-  readonly name: string;
+  readonly name: string | undefined;
   readonly isOnLoopback: boolean;
   readonly evidence: Evidence;
 }

@@ -2,8 +2,8 @@ import type { Evidence } from "../../model/finding.ts";
 import type { Document } from "../pasted-text/document.ts";
 
 interface OnHost {
-  /** Where the command ran, or "" if the host is not named. */
-  readonly host: string;
+  /** Where the command ran, if the host is named. */
+  readonly host: string | undefined;
   readonly evidence: Evidence;
 }
 
@@ -50,13 +50,14 @@ const pingStatistics = /^-+ (\S+) ping statistics -+/;
 const packetLoss = /(\d+(?:\.\d+)?)% (?:packet loss|包丢失|丢包)/;
 
 export function readPings(document: Document): Ping[] {
-  let target = "";
+  let target: string | undefined;
   return parseLines(document, (line) => {
     target = pingStatistics.exec(line)?.[1] ?? target;
-    const loss = target === "" ? undefined : packetLoss.exec(line)?.[1];
+    if (target === undefined) return undefined;
+    const loss = packetLoss.exec(line)?.[1];
     if (loss === undefined) return undefined;
     const ping = { target, isReachable: Number(loss) < 100 };
-    target = "";
+    target = undefined;
     return ping;
   });
 }
@@ -65,10 +66,11 @@ const mentionsHostLoad = /100% +\/|\breal=|\bstopped: |\bPause |ping statistics/
 
 function parseLines<T>(document: Document, parse: (line: string) => T | undefined): (OnHost & T)[] {
   if (!mentionsHostLoad.test(document.text)) return [];
-  let host = "";
+  let host: string | undefined;
   return document.lines.flatMap((line, index) => {
     // "--- zk2 ping statistics ---" looks like a heading for output from zk2, but zk2 is only being pinged.
-    if (!pingStatistics.test(line)) host = document.targetAt(index)?.host ?? host;
+    const target = pingStatistics.test(line) ? undefined : document.targetAt(index);
+    if (target) host = target.host;
     const parsed = parse(line);
     return parsed === undefined ? [] : [{ host, evidence: document.evidenceAt(index), ...parsed }];
   });

@@ -5,8 +5,7 @@ import { acceptsEverything, allowsPort, parseIptablesChains, toolBehind } from "
 
 export interface Firewall {
   readonly by: FirewallTool;
-  /** "" if the host is not named. */
-  readonly host: string;
+  readonly host: string | undefined;
   readonly isOn: boolean;
   /** It may have blocked connections until it was stopped. */
   readonly wasStopped: boolean;
@@ -31,7 +30,7 @@ const open = () => true;
 export function readFirewalls(document: Document): Firewall[] {
   if (!mentionsFirewall.test(document.text)) return [];
   const found: Firewall[] = [];
-  let host = "";
+  let host: string | undefined;
   let wasStopped = false;
   for (const [at, line] of document.lines.entries()) {
     const target = document.targetAt(at);
@@ -51,7 +50,7 @@ export function readFirewalls(document: Document): Firewall[] {
 }
 
 /** A user who stops a firewall probably had it on. */
-function assumeWasOn(host: string, command: string, evidence: Evidence): Firewall {
+function assumeWasOn(host: string | undefined, command: string, evidence: Evidence): Firewall {
   const by = /ufw|iptables/.exec(command)?.[0] as FirewallTool | undefined;
   return { by: by ?? "firewalld", host, isOn: true, wasStopped: true, isGuessed: true, isPortOpen: unknown, evidence };
 }

@@ -12,8 +12,8 @@ interface Listener {
 }
 
 export interface PortListing {
-  /** Where the command ran, or "" if the host is not named. */
-  readonly host: string;
+  /** Where the command ran, if the host is named. */
+  readonly host: string | undefined;
   readonly listeners: readonly Listener[];
   /** Whether the output would show a listener on `port`. A filter such as `grep 2181` hides other ports. */
   readonly coversPort: (port: number) => boolean;
@@ -40,7 +40,7 @@ const filtersRows =
 export function readPortListings(document: Document): PortListing[] {
   if (!/\bLISTEN|\b(?:netstat|ss|lsof) +-/.test(document.text)) return [];
   const found: PortListing[] = [];
-  let host = "";
+  let host: string | undefined;
   let commandLine: string | undefined;
   let listeners: Listener[] | undefined;
   let firstLine: Evidence | undefined;

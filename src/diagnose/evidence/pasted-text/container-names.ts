@@ -76,7 +76,7 @@ export function parseWorkloadHeading(line: string, isFromZero: boolean): Workloa
   const inspected = inspectCommand.exec(line)?.[1];
   if (inspected !== undefined) return containerOf(inspected);
   const target = commandTarget(line);
-  return target?.isPod ? podOf(target.host, isFromZero) : undefined;
+  return target?.isPod && target.host !== undefined ? podOf(target.host, isFromZero) : undefined;
 }
 
 export function parseDockerInspectName(line: string): WorkloadName | undefined {

@@ -11,7 +11,7 @@ export class Document {
   readonly text: string;
   #lines: readonly string[] | undefined;
   #targets: readonly (CommandTarget | undefined)[] | undefined;
-  #hosts: readonly string[] | undefined;
+  #hosts: readonly (string | undefined)[] | undefined;
   #contexts: readonly LineContext[] | undefined;
   #withoutLogLines: Document | undefined;
 
@@ -45,14 +45,14 @@ export class Document {
     return this.#targets[index];
   }
 
-  /** The latest host at or above the line, or "". */
-  hostAt(index: number): string {
-    let host = "";
+  /** The host of the latest target at or above the line. */
+  hostAt(index: number): string | undefined {
+    let target: CommandTarget | undefined;
     this.#hosts ??= this.lines.map((_, line) => {
-      host = this.targetAt(line)?.host ?? host;
-      return host;
+      target = this.targetAt(line) ?? target;
+      return target?.host;
     });
-    return this.#hosts[index] ?? "";
+    return this.#hosts[index];
   }
 
   contextAt(index: number): LineContext | undefined {
@@ -62,11 +62,11 @@ export class Document {
 }
 
 export interface LineContext {
-  /** Named by a prompt, a command or a heading such as "Server 2". Empty if unknown. */
-  readonly host: string;
+  /** Named by a prompt, a command or a heading such as "Server 2". */
+  readonly host: string | undefined;
   readonly isPod: boolean;
-  /** Such as "zoo.cfg" after `cat zoo.cfg`. Empty if unknown. */
-  readonly path: string;
+  /** Such as "zoo.cfg" after `cat zoo.cfg`. */
+  readonly path: string | undefined;
   /** The index of the heading or command that introduces the file. */
   readonly from: number;
 }
@@ -88,17 +88,17 @@ export const codeFencePattern = /^\s*(?:```|~~~|\{(?:code|noformat)\b|<\/?pre\b)
 const setting = /[\w\]] ?= ?\S/;
 
 export function buildLineContexts(lines: readonly string[]): LineContext[] {
-  let context: LineContext = { host: "", isPod: false, path: "", from: 0 };
+  let context: LineContext = { host: undefined, isPod: false, path: undefined, from: 0 };
   let isFenced = false;
   return lines.map((line, from) => {
     if (codeFencePattern.test(line)) {
-      if (isFenced) context = { ...context, path: "", from };
+      if (isFenced) context = { ...context, path: undefined, from };
       isFenced = !isFenced;
     } else if (line.length <= maxHeadingLength && !setting.test(line)) {
       const path = parseShownPath(line);
       const target = parseShownHost(path === undefined ? line : line.replace(path, ""));
       if (target) context = { ...context, ...target };
-      if (path !== undefined || containsTypedCommand(line)) context = { ...context, path: path ?? "", from };
+      if (path !== undefined || containsTypedCommand(line)) context = { ...context, path, from };
     }
     return context;
   });
@@ -147,9 +147,10 @@ export function blankOutLogLines(text: string): string {
   return copiedUpTo === 0 ? text : result + text.slice(copiedUpTo);
 }
 
-/** The host or pod of a command, prompt or heading, and so of the output below it. "" is an unnamed local machine. */
+/** The host or pod of a command, prompt or heading, and so of the output below it. */
 export interface CommandTarget {
-  readonly host: string;
+  /** Undefined for a local machine without a name, such as localhost. */
+  readonly host: string | undefined;
   readonly isPod: boolean;
 }
 
@@ -188,8 +189,8 @@ export function commandTarget(line: string): CommandTarget | undefined {
     parsePromptHost(line) ??
     [heading, echoedHeading, ansibleHeading].map((one) => one.exec(line)?.[1]).find(Boolean) ??
     parseFramedHost(line);
-  if (named !== undefined) return { host: genericHostName.test(named) ? "" : named, isPod: false };
-  return host === undefined ? undefined : { host: "", isPod: false };
+  if (named !== undefined) return { host: genericHostName.test(named) ? undefined : named, isPod: false };
+  return host === undefined ? undefined : { host: undefined, isPod: false };
 }
 
 export function commandPort(line: string): number | undefined {

@@ -13,8 +13,8 @@ export interface EmbeddedFile {
   readonly text: string;
   /** For a zoo.cfg: its host and path, from a line such as `ssh zk1 cat zoo.cfg`. */
   readonly shown?: LineContext;
-  /** For a myid file: its host, or "" if the text names none. */
-  readonly host?: string;
+  /** For a myid file: its host, if the text names one. */
+  readonly host?: string | undefined;
 }
 
 const codeMarkup = /^[ \t>]*(?:```|~~~|\{(?:code|noformat)\b|<pre\b)|(?<!\$)\{(?:code|noformat)\}[ \r]*$/m;
@@ -85,8 +85,7 @@ function findConfigs(lines: readonly string[]): EmbeddedFile[] {
   const end = (to: number) => {
     const context = contexts[from];
     const fillsCodeBlock =
-      context !== undefined &&
-      context.host !== "" &&
+      context?.host !== undefined &&
       codeFencePattern.test(lines[from - 1] ?? "") &&
       codeFencePattern.test(lines[to] ?? "");
     const requiredWithoutName = fillsCodeBlock ? minSettings - 1 : minSettings;

@@ -9,8 +9,7 @@ export interface PrintedMyid {
   readonly line: number;
   /** The content, or the "No such file" error that was printed instead. */
   readonly text: string;
-  /** "" if the host is not named. */
-  readonly host: string;
+  readonly host: string | undefined;
 }
 
 const printsMyid = /\b(?:cat|more|type|head|tail|grep)\b[^|;&]*\bmyid\b["'\s)]*(?:[;&].*)?$/;
@@ -23,9 +22,11 @@ const toolNotice = /^(?:Defaulted container|Defaulting container|Unable to use a
 export function readPrintedMyids(document: Document): PrintedMyid[] {
   const { lines } = document;
   const shown = lines.flatMap((line, at): PrintedMyid[] => {
-    const { host = "", path = "", from } = document.contextAt(at) ?? {};
-    if (!printsMyid.test(line))
-      return from === at && /(?:^|[/\\])myid$/.test(path) ? readBelowHeading(lines, at + 1, host) : [];
+    const { host, path, from } = document.contextAt(at) ?? {};
+    if (!printsMyid.test(line)) {
+      const isMyidHeading = from === at && path !== undefined && /(?:^|[/\\])myid$/.test(path);
+      return isMyidHeading ? readBelowHeading(lines, at + 1, host) : [];
+    }
     const loop = parseShellLoop(lines, at);
     if (loop) return readLoopOutput(lines, loop);
     const below = [...lines.keys()].slice(at + 1).filter((next) => !toolNotice.test(lines[next] ?? ""));
@@ -42,7 +43,7 @@ export function readPrintedMyids(document: Document): PrintedMyid[] {
   return once.filter((one) => !showsMissingMyid(one.text) || !isShownAgain(one));
 }
 
-function readBelowHeading(lines: readonly string[], from: number, host: string): PrintedMyid[] {
+function readBelowHeading(lines: readonly string[], from: number, host: string | undefined): PrintedMyid[] {
   const at = lines.findIndex((line, at) => at >= from && !/^\s*(?:```.*)?$/.test(line));
   const text = at - from > maxLinesBetween ? undefined : parseId(lines[at]);
   return text === undefined ? [] : [{ line: at + 1, text, host }];
@@ -87,7 +88,7 @@ function readLoopOutput(
       ? outputByIteration[turn]?.below.find((place) => idAt(place) !== undefined)
       : answers[turn];
     if (at === undefined) return [];
-    return [{ line: at + 1, text: idAt(at) as string, host: commandTarget(commands)?.host || item }];
+    return [{ line: at + 1, text: idAt(at) as string, host: commandTarget(commands)?.host ?? item }];
   });
 }
 

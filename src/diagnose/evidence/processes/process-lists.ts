@@ -6,8 +6,8 @@ import { type PodRow, parsePodRow } from "../pods.ts";
 import { emptyStatusDetails, type StatusResponse } from "../status-responses.ts";
 
 export interface HostProcesses {
-  /** The host or container, or "" if it is not named. */
-  readonly host: string;
+  /** The host or container, if it is named. */
+  readonly host: string | undefined;
   readonly isRunning: boolean;
   /** The ports that a container exposes but does not publish. */
   readonly closed?: readonly number[];
@@ -55,8 +55,8 @@ function parsePsProgram(line: string): string | undefined {
 export function readHostProcesses(document: Document): HostProcesses[] {
   const running = /\bUp(?: (?:\d|About|Less)| {2})/.test(document.text) ? readRunningContainers(document) : [];
   if (!/\bjps\b|\bJps\b|\bps\b.*\bgrep\b/.test(document.text)) return running;
-  const found = new Map<string, HostProcesses>();
-  let host = "";
+  const found = new Map<string | undefined, HostProcesses>();
+  let host: string | undefined;
   let rows: { readonly name: string; readonly evidence: Evidence }[] = [];
   const endListing = () => {
     const own = rows.find(({ name }) => serverClass.test(name));
@@ -112,16 +112,16 @@ const unitHeading = /^\W*([\w@.-]+)\.service - /;
 const activeLine = /^\s*Active: active \(running\)/;
 
 interface Process {
-  readonly host: string;
+  readonly host: string | undefined;
   readonly sid: number | undefined;
   readonly isReady: boolean;
 }
 
 /** Reads `kubectl get pods`, `docker ps` and `systemctl status`. The last line of each server wins. */
 export function readWorkloadStatus(document: Document): StatusResponse[] {
-  const found = new Map<string, StatusResponse>();
+  const found = new Map<string | undefined, StatusResponse>();
   const isFromZero = areDeploymentsZeroBased(document.text);
-  let service = "";
+  let service: string | undefined;
   for (const [at, raw] of document.lines.entries()) {
     service = unitHeading.exec(raw)?.[1] ?? service;
     const row = parsePodRow(raw, isFromZero);
@@ -137,8 +137,8 @@ export function readWorkloadStatus(document: Document): StatusResponse[] {
   return [...found.values()];
 }
 
-function serviceOf(name: string): Process | undefined {
-  return /zoo|zk/i.test(name) ? { host: "", sid: undefined, isReady: true } : undefined;
+function serviceOf(name: string | undefined): Process | undefined {
+  return name !== undefined && /zoo|zk/i.test(name) ? { host: undefined, sid: undefined, isReady: true } : undefined;
 }
 
 function podOf({ name, sid, isServer, state, restarts, age, ...row }: PodRow): Process | undefined {
@@ -204,7 +204,7 @@ export function readManualKills(document: Document): ManualKill[] {
       return [];
     const isPortRelevant = isByPort || (pid !== undefined && holders.includes(pid));
     const evidence = document.evidenceAt(at);
-    const sid = host === "" ? undefined : sidFromName(host, false);
+    const sid = host === undefined ? undefined : sidFromName(host, false);
     return [{ sid, pid: pid ?? null, port: isPortRelevant ? port : null, evidence }];
   });
 }

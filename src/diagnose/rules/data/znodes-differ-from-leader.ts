@@ -19,7 +19,7 @@ export const znodesDifferRule: Rule<"znodes-differ"> = {
       return groupBy(differing, countOf).map((sameCount) => {
         const [{ nodes, zxid }] = sameCount;
         const sids = sidsOf(sameCount.flatMap(({ sid }) => (sid === undefined ? [] : [{ sid }])));
-        const hosts = sameCount.flatMap(({ sid, host }) => (sid === undefined && host !== "" ? [host] : []));
+        const hosts = sameCount.flatMap(({ sid, host }) => (sid === undefined && host !== undefined ? [host] : []));
         const evidence = [...sameCount, usual].map((one) => one.nodes.evidence);
         const detail = { kind: "znodes-differ", hosts, nodes: nodes.count, usual: usual.nodes.count, zxid } as const;
         return findingFromFiles("error", sids, evidence, detail);

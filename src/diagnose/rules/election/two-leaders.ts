@@ -1,11 +1,6 @@
 import { sidsOf, sortUnique } from "../../../trace/lists.ts";
 import { explainsTwoLeaders } from "../../analysis/causes.ts";
-import {
-  findingFromResponses,
-  respondingSids,
-  responsesInMode,
-  unidentifiedResponders,
-} from "../../analysis/status-responses.ts";
+import { findingFromResponses, respondingSids, responsesInMode } from "../../analysis/status-responses.ts";
 import type { Rule } from "../../engine/rule.ts";
 import type { LeaderTerm } from "../../evidence/server-log/role-tracker.ts";
 import type { ServerLog } from "../../evidence/server-log/summary.ts";
@@ -32,7 +27,9 @@ export const twoLeadersRule: Rule<"two-leaders"> = {
 function findTwoLeadersByStatus(facts: Facts): FindingOf<"two-leaders">[] {
   const leading = responsesInMode("leader", facts);
   if (new Set(leading.map(({ host, sid }) => sid ?? host)).size < 2) return [];
-  const who = { leaders: respondingSids(leading), hosts: unidentifiedResponders(leading) };
+  // A leader without an id or a host is published as "".
+  const hosts = new Set(leading.flatMap(({ sid, host = "" }) => (sid === undefined ? [host] : [])));
+  const who = { leaders: respondingSids(leading), hosts: [...hosts] };
   return [findingFromResponses("error", leading, { kind: "two-leaders", ...who, both: [] })];
 }
 

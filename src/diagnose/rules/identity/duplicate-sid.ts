@@ -85,8 +85,9 @@ function findOwnIdConnections({ logs, tallies }: Facts): Duplicate[] {
 }
 
 /** A container's definition and the output of `cat myid` in one file are one server seen twice. */
-function belongsToContainer({ id, host, evidence }: MyidFile, all: readonly MyidFile[]): boolean {
-  return host === "" && all.some((one) => one.setup && one.id === id && one.evidence.file === evidence.file);
+function belongsToContainer({ id, isPrinted, host, evidence }: MyidFile, all: readonly MyidFile[]): boolean {
+  if (!isPrinted || host !== undefined) return false;
+  return all.some((one) => one.setup && one.id === id && one.evidence.file === evidence.file);
 }
 
 function toDuplicateFilesFinding(twins: readonly MyidFile[], facts: Facts): Duplicate {

@@ -29,10 +29,10 @@ function findUnreadIds(facts: Facts): FindingOf<"id-not-read">[] {
   return given.flatMap((myid): FindingOf<"id-not-read">[] => {
     const log = ownLogOf(myid, given.length, facts);
     if (!log || log.sid < 0 || log.sid === myid.id || logs.some(({ sid }) => sid === myid.id)) return [];
-    const { id: file = -1, host = "", evidence } = myid;
+    const { id: file = -1, host, evidence } = myid;
     const written = myidTimes.length === 1 ? myidTimes[0] : undefined;
     const isChangedAfterStart = written && isWrittenAfter(written, log);
-    const isListed = isHostOf(host, file, facts);
+    const isListed = host !== undefined && isHostOf(host, file, facts);
     const [bindFailure] = facts.tallies
       .of("cannot-listen")
       .filter(({ stream, cause }) => stream === log.stream && classifyBindError(cause) === "foreign");
@@ -44,15 +44,15 @@ function findUnreadIds(facts: Facts): FindingOf<"id-not-read">[] {
     const severity = !serves && how !== "unknown" ? "error" : "note";
     const lines = [log.start ?? log.first, evidence, ...(written && how !== "unknown" ? [written] : [])];
     const seen = [...(bindFailure ? [bindFailure] : []), ...lines.map(singleOccurrence)];
-    return [findingFromLogs(severity, [log.sid], seen, { kind: "id-not-read", host, file, how })];
+    return [findingFromLogs(severity, [log.sid], seen, { kind: "id-not-read", host: host ?? "", file, how })];
   });
 }
 
-function ownLogOf({ file, host = "" }: MyidFile, count: number, { logs, assumed }: Facts): ServerLog | undefined {
+function ownLogOf({ file, host }: MyidFile, count: number, { logs, assumed }: Facts): ServerLog | undefined {
   const known = logs.filter(({ sid, first }) => !assumed.some((one) => one.file === first.file && one.sid === sid));
   const folder = folderOf(file);
   const isNamed = ({ first, name = "" }: ServerLog) =>
-    host === ""
+    host === undefined
       ? folder !== "" && `${folderOf(first.file)}/`.startsWith(`${folder}/`)
       : `${first.file} ${name}`.split(/[^\w.-]+|(?<=\w)[.-](?=log|out|zoo)/).some((part) => part === host);
   const named = known.filter(isNamed);
@@ -62,11 +62,8 @@ function ownLogOf({ file, host = "" }: MyidFile, count: number, { logs, assumed 
 }
 
 function isHostOf(host: string, id: number, { configs }: Facts): boolean {
-  return (
-    host !== "" &&
-    configs.some(({ servers }) =>
-      servers.get(id)?.endpoints.some((one) => one.host === host || one.host.startsWith(`${host}.`)),
-    )
+  return configs.some(({ servers }) =>
+    servers.get(id)?.endpoints.some((one) => one.host === host || one.host.startsWith(`${host}.`)),
   );
 }
 

@@ -79,11 +79,11 @@ function findInLogs(facts: Facts): FindingOf<"ids-moved">[] {
   return [findingFromLogs("error", sids, [...moved.map(({ seen }) => seen), ...foreign], { kind: "ids-moved", hosts })];
 }
 
-function hostsOfMyid({ file, host = "", id, evidence }: MyidFile, facts: Facts): HostWithId[] {
+function hostsOfMyid({ file, host, id, evidence }: MyidFile, facts: Facts): HostWithId[] {
   if (id === undefined) return [];
-  const hosts = host === "" ? file.split(/[/\\]/).slice(0, -1) : [host];
-  const known = hosts.filter((one) => host !== "" || idOfHost(one, facts) !== undefined).slice(-1);
-  return known.map((one) => ({ host: one, id, evidence }));
+  const folders = file.split(/[/\\]/).slice(0, -1);
+  const known = host ?? folders.findLast((folder) => idOfHost(folder, facts) !== undefined);
+  return known === undefined ? [] : [{ host: known, id, evidence }];
 }
 
 function idOfHost(host: string, { configs }: Facts): number | undefined {

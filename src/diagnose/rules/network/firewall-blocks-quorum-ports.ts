@@ -69,7 +69,7 @@ function checkFirewall(wall: Firewall, facts: Facts): Blocked | undefined {
   const cannotReachLeader = facts.logs.flatMap(({ sid, roles }) => {
     const failed = roles.failedFollows.get("unreachable");
     const isLeaderOnThisHost =
-      sids.includes(failed?.leader ?? -1) || (wall.host !== "" && failed?.reason.includes(` ${wall.host}/`));
+      sids.includes(failed?.leader ?? -1) || (wall.host !== undefined && failed?.reason.includes(` ${wall.host}/`));
     return failed && isLeaderOnThisHost ? [{ caller: sid, seen: failed.seen }] : [];
   });
   // If elections work but followers cannot reach the leader, the firewall blocks only the quorum port.
@@ -78,7 +78,7 @@ function checkFirewall(wall: Firewall, facts: Facts): Blocked | undefined {
     return { wall, sids, ports, callers, peers: [], evidence: cannotReachLeader.map(({ seen }) => seen.first) };
   }
   // The input may not say which host the firewall runs on.
-  const failed = failing.filter(({ peer }) => (wall.host === "" ? true : sids.includes(peer)));
+  const failed = failing.filter(({ peer }) => wall.host === undefined || sids.includes(peer));
   // "Connection refused" usually means that the firewall let the connection through.
   const looksBlocked = ({ cause }: Pick<FailedConnections, "cause">) => cause === "timeout" || cause === "no-route";
   if (failed.some(looksBlocked) && (ports.length > 0 || isUnknown)) {

@@ -19,7 +19,7 @@ const privateAddress = /^(?:10|192\.168|172\.(?:1[6-9]|2\d|3[01]))\./;
 
 function findWrongHostAddresses(facts: Facts): FindingOf<"other-address">[] {
   const { addresses } = facts.machines;
-  const own = addresses.filter(({ host, name }) => host !== "" && host === name);
+  const own = addresses.filter(({ host, name }) => host !== undefined && host === name);
   const isWrong = (name: string, address: string) =>
     own.some(({ host }) => host === name) && !own.some((one) => one.host === name && one.address === address);
   const called = facts.logs.flatMap((log) =>
@@ -29,9 +29,10 @@ function findWrongHostAddresses(facts: Facts): FindingOf<"other-address">[] {
     }),
   );
   // Check only private addresses: a cloud machine's public address is often missing from its own interfaces.
-  const listed = addresses.filter(
-    ({ host, name, address }) => host !== name && privateAddress.test(address) && isWrong(name, address),
-  );
+  const listed = addresses.flatMap(({ host, name, address, evidence }) => {
+    if (name === undefined || name === host) return [];
+    return privateAddress.test(address) && isWrong(name, address) ? [{ name, address, evidence }] : [];
+  });
   const wrong = [...listed, ...called].filter(({ name }) => !isHostServing(name, serversOnHost(name, facts), facts));
   return groupBy(wrong, ({ name }) => name).map((group): FindingOf<"other-address"> => {
     const [{ name, address }] = group;

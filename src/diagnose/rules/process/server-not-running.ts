@@ -21,7 +21,7 @@ export const notRunningRule: Rule<"not-running"> = {
     const isListed = facts.configs.some(({ servers }) => servers.size > 0) && !isOneHost(facts);
     const reported = absent.filter(({ host, sids }) => {
       if (isHostServing(host, sids, facts)) return false;
-      return isListed && host !== "" ? sids.length > 0 : !isUsualEnsembleSize(running);
+      return isListed && host !== undefined ? sids.length > 0 : !isUsualEnsembleSize(running);
     });
     if (reported.length === 0) return [];
     const sids = sortUnique(reported.flatMap((one) => one.sids));

@@ -182,7 +182,7 @@ function findAlternativeAddress(
   });
   const listed = facts.hostEntries.filter(
     ({ host, names }) =>
-      names.includes(name) && host !== "" && !serversOnHost(host, facts).some((sid) => sids.includes(sid)),
+      names.includes(name) && host !== undefined && !serversOnHost(host, facts).some((sid) => sids.includes(sid)),
   );
   const other = [...logged, ...listed].find(({ address }) => address !== own && !/^(?:127|0)\./.test(address));
   return other && { name, address: other.address, evidence: other.evidence };
@@ -211,7 +211,8 @@ function findFailedFollows(facts: Facts): FindingOf<"cannot-follow">[] {
     const failure = cause === "unreachable" ? findUnreachableLeaders(failed, facts) : undefined;
     if (failure) return failure;
     const sids = group.map(({ sid }) => sid);
-    const [called, ...others] = serversListedOnHost(leaderHostOf(reason), facts);
+    const leaderHost = leaderHostOf(reason);
+    const [called, ...others] = leaderHost === undefined ? [] : serversListedOnHost(leaderHost, facts);
     const leader =
       called !== undefined && others.length === 0 ? called : (commonLeaderOf(group) ?? onlyLeader(logs, sids));
     const seen = group.map((one) => one.seen);

@@ -54,7 +54,7 @@ function findStandaloneByStatus(facts: Facts): FindingOf<"stand-alone">[] {
     standalone.length > 1 ||
     answers.some(({ mode }) => mode === "leader" || mode === "follower") ||
     new Set(answers.map(({ host, sid }) => sid ?? host)).size > 1;
-  const hosts = unidentifiedResponders(standalone.filter(({ host }) => host !== ""));
+  const hosts = unidentifiedResponders(standalone);
   return [findingFromResponses(meant ? "error" : "note", standalone, { kind: "stand-alone", meant, hosts })];
 }
 
@@ -113,7 +113,8 @@ function longestConnectString({ connectStrings }: Facts): ConnectString | undefi
 
 function findReplicaEvidence({ answers, replicas }: Facts): Evidence[] {
   const running = answers.filter(({ mode, sid }) => (mode === "running" || mode === "unready") && sid !== undefined);
-  const isSeveral = looksLikeEnsemble([...new Set(running.map(({ host }) => host))], []);
+  const hosts = running.flatMap(({ host }) => host ?? []);
+  const isSeveral = hosts.length === running.length && looksLikeEnsemble([...new Set(hosts)], []);
   const sets = replicas.filter(({ set, count }) => count > 1 && (isZooKeeperWorkload(set) || /zoo|zk/i.test(set)));
   return [...(isSeveral ? running : []), ...sets].map(({ evidence }) => evidence);
 }
@@ -123,7 +124,7 @@ function explainUnreadConfig(
   { path }: LoadedConfigPath,
 ): NonNullable<StandAlone["unread"]> {
   if (origin !== undefined) return { read: path, file, why: "kept" };
-  const given = shown?.path || file;
+  const given = shown?.path ?? file;
   const nameOf = (one: string) => one.replace(/^.*[/\\]/, "");
   if (given.startsWith("/") ? given === path : nameOf(given) === nameOf(path))
     return { read: path, file: given, why: "later" };

@@ -18,7 +18,7 @@ export const followersMissingRule: Rule<"followers-missing"> = {
 };
 
 function checkFollowerCount(
-  { sid, host, synced, voters, evidence }: StatusResponse,
+  { sid, host = "", synced, voters, evidence }: StatusResponse,
   members: Members,
 ): FindingOf<"followers-missing">[] {
   const all = voters ?? members.participants.length;

@@ -23,7 +23,7 @@ export const noAnswerRule: Rule<"no-answer"> = {
       findingFromFiles(blocked || left ? "error" : "warning", respondingSids(unanswered), lines, {
         kind: "no-answer",
         blocked,
-        hosts: [...new Set(unanswered.flatMap(({ host }) => (host === "" ? [] : [host])))],
+        hosts: [...new Set(unanswered.flatMap(({ host }) => host ?? []))],
         ports: sortUnique(unanswered.flatMap(({ port }) => port ?? [])),
         ...(left && { left }),
       }),

@@ -88,14 +88,14 @@ function findNonServingByStatus(facts: Facts): FindingOf<"not-serving">[] {
     findingFromResponses(mayBeNonServingLeader(group, facts) ? "note" : "error", group, {
       kind: "not-serving",
       isUp: isRunning(group[0], facts),
-      hosts: unidentifiedResponders(group.filter(({ host }) => host !== "")),
+      hosts: unidentifiedResponders(group),
     }),
   );
 }
 
 /** `zkServer.sh status` prints "Error contacting service" for running and stopped servers alike. */
 function isRunning({ evidence, host }: StatusResponse, facts: Facts): boolean {
-  return !evidence.text.startsWith("Error contacting service") || (host !== "" && isRunningOnHost(host, facts));
+  return !evidence.text.startsWith("Error contacting service") || (host !== undefined && isRunningOnHost(host, facts));
 }
 
 /** A healthy leader with `leaderServes=no` gives the same response. */

@@ -13,12 +13,12 @@ export const answerRule: Rule<"answer"> = {
   basis: "observed",
   check(facts) {
     const { answers: all } = facts;
-    const saysMore = (host: string) => all.some((other) => other.mode !== "alive" && other.host === host);
+    const saysMore = (host: string | undefined) => all.some((other) => other.mode !== "alive" && other.host === host);
     const responses = all.filter(
       ({ mode, host }) => !skippedModes.includes(mode) && (mode !== "alive" || !saysMore(host)),
     );
     if (responses.length === 0 || !addsToLogs(facts)) return [];
-    const answers = responses.map(({ sid = null, host, mode, zxid, leader, isNonServingLeader }) => ({
+    const answers = responses.map(({ sid = null, host = "", mode, zxid, leader, isNonServingLeader }) => ({
       sid,
       host,
       mode,
