@@ -55,7 +55,7 @@ export interface Refusal {
   readonly rejectedBy: number | null;
   readonly loggedBy: number;
   readonly to: number | null;
-  readonly address: string;
+  readonly address: string | undefined;
   readonly exceptionText: string;
   readonly seen: Occurrence;
   readonly reasons: readonly Occurrence[];
@@ -68,7 +68,7 @@ export function findCertificateRefusals({ sid, tls }: ServerLog): Refusal[] {
     // "fatal alert" means that the peer rejected this server's certificate. Any other error means that this server
     // rejected the peer's.
     const [certificateOwner, rejectedBy] = /fatal alert/i.test(exceptionText) ? [sid, peer] : [peer, sid];
-    const to = address === "" ? null : peer;
+    const to = address ? peer : null;
     const reasons = reason ? [singleOccurrence(reason)] : [];
     return [{ problem, certificateOwner, rejectedBy, loggedBy: sid, to, address, exceptionText, seen, reasons }];
   });

@@ -43,9 +43,11 @@ export function classifyExits(facts: Facts): Finding[] {
     ...facts.tallies.of("aborted").filter((tally) => notInPeerList.test(fullTextOf(tally))),
     ...facts.tallies.of("myid-missing", "myid-not-number", "database", "not-in-list", "cannot-listen"),
   ];
-  const isReportedElsewhere = ({ stream }: Server, { signature }: ProcessEnd) =>
-    ["database", "not-in-list", "listener-left"].includes(signature) ||
-    (["invalid-config", "aborted", ""].includes(signature) && startupFailures.some((one) => one.stream === stream));
+  const isReportedElsewhere = ({ stream }: Server, { signature }: ProcessEnd) => {
+    if (signature === "database" || signature === "not-in-list" || signature === "listener-left") return true;
+    const isGeneric = signature === undefined || signature === "invalid-config" || signature === "aborted";
+    return isGeneric && startupFailures.some((one) => one.stream === stream);
+  };
 
   return facts.lives.flatMap((server) =>
     [...server.ends.values()].flatMap((end) => {
@@ -96,7 +98,7 @@ export function isRepeatedlyStopped({ restarts }: ProcessTracker): boolean {
 function classifyExit(server: Server, end: ProcessEnd, facts: Facts): Finding {
   const neverStarted = end.signature === "thread-died" && mainThreadDied.test(end.errorLine?.text ?? "");
   const signature = neverStarted ? "aborted" : end.signature;
-  const exitedBy = (...signatures: string[]) => signatures.includes(signature);
+  const exitedBy = (...signatures: string[]) => signature !== undefined && signatures.includes(signature);
   const { errorLine, reason: exception } = lastErrorOf(server, { ...end, signature }, facts);
   const said = errorLine?.text ?? "";
   const cause = exception ?? said;
@@ -149,7 +151,7 @@ function findFailedPort(said: string): "admin" | "metrics" | "client" {
   return /MetricsProvider/.test(said) ? "metrics" : "client";
 }
 
-function describeConfigError(signature: string, cause: string): Detail | undefined {
+function describeConfigError(signature: string | undefined, cause: string): Detail | undefined {
   if (signature !== "script-failed" && signature !== "invalid-config") return undefined;
   const missingFile = missingConfig.exec(cause)?.[1];
   if (missingFile) return { kind: "invalid-config", reason: `${missingFile} file is missing`, problem: "no-file" };
@@ -163,7 +165,10 @@ function describeAbort(cause: string, seen: readonly Occurrence[], facts: Facts)
   const unfit =
     problem === "sources" && facts.unfitImages.find(({ file }) => seen.some((one) => one.first.file === file));
   const program = otherProgramWithPid(cause, facts);
-  const hints = { ...(unfit && { unfit: { image: unfit.image, path: unfit.path } }), ...(program && { program }) };
+  const hints = {
+    ...(unfit && { unfit: { image: unfit.image ?? "", path: unfit.path ?? "" } }),
+    ...(program && { program }),
+  };
   return { kind: "aborted", reason: exceptionMessageOf(cause), problem, ...hints };
 }
 

@@ -21,8 +21,8 @@ export interface PodRow {
   readonly isReady: boolean;
   readonly state: string;
   readonly restarts: number;
-  /** Such as "5m", or "" if the row is cut off. */
-  readonly age: string;
+  /** Such as "5m". Undefined if the row is cut off. */
+  readonly age: string | undefined;
 }
 
 const row =
@@ -30,7 +30,7 @@ const row =
 
 /** @param isFromZero whether Deployments are named zk-0, zk-1 and so on. zk-0 is then server 1. */
 export function parsePodRow(line: string, isFromZero = false): PodRow | undefined {
-  const [, namespace, name, ready, all, state = "", restarts, age = ""] = row.exec(line) ?? [];
+  const [, namespace, name, ready, all, state = "", restarts, age] = row.exec(line) ?? [];
   if (name === undefined) return undefined;
   const sid = workloadNamedInLine(`pod/${name}`, isFromZero)?.sid;
   const isReady = ready === all && state === "Running";
@@ -39,7 +39,7 @@ export function parsePodRow(line: string, isFromZero = false): PodRow | undefine
 }
 
 export interface ListedPod {
-  readonly namespace: string;
+  readonly namespace: string | undefined;
   readonly name: string;
   /** Null if the output is filtered or lists only this pod. */
   readonly ensemble: PodEnsemble | null;
@@ -77,12 +77,12 @@ export function findOutdatedRows(document: Document): Set<number> {
 
 /** By line index. */
 export function readPodLists(document: Document): Map<number, ListedPod> {
-  const rows: { at: number; namespace: string; name: string; isReady: boolean; isWhole: boolean }[] = [];
-  let namespace = "";
+  const rows: { at: number; namespace: string | undefined; name: string; isReady: boolean; isWhole: boolean }[] = [];
+  let namespace: string | undefined;
   let isWhole = true;
   for (const [at, line] of document.lines.entries()) {
     if (/\b(?:kubectl|oc)\b/.test(line)) {
-      namespace = namespaceOption.exec(line)?.[1] ?? "";
+      namespace = namespaceOption.exec(line)?.[1];
       isWhole = !filteredCommand.test(line);
     }
     const row = parsePodRow(line);
@@ -97,7 +97,7 @@ export function readPodLists(document: Document): Map<number, ListedPod> {
       const isKnown = last.size > 1 && group.every((one) => one.isWhole);
       return group.map(({ at, namespace, name }): [number, ListedPod] => [
         at,
-        { namespace, name, ensemble: isKnown ? { namespace, ready, of: last.size } : null },
+        { namespace, name, ensemble: isKnown ? { namespace: namespace ?? "", ready, of: last.size } : null },
       ]);
     }),
   );
@@ -124,7 +124,7 @@ export function readUnsafeRollingUpdates(document: Document): UnsafeRollingUpdat
     const row = parsePodRow(line, isFromZero);
     if (!row?.isServer) return [];
     const { name, sid, state } = row;
-    const seconds = /^(\d+)s$/.exec(row.age)?.[1];
+    const seconds = row.age?.match(/^(\d+)s$/)?.[1];
     if (row.isReady && terminating.has(name) && seconds !== undefined) {
       started = { name, sid, age: Number(seconds) };
       terminating.delete(name);

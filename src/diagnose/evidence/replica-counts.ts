@@ -3,8 +3,7 @@ import type { Document } from "./pasted-text/document.ts";
 
 export interface ReplicaCount {
   readonly set: string;
-  /** "" if it is not shown. */
-  readonly namespace: string;
+  readonly namespace: string | undefined;
   readonly count: number;
   readonly evidence: Evidence;
 }
@@ -26,10 +25,11 @@ export function readReplicaCounts(document: Document): ReplicaCount[] {
       found.set(`${namespace}/${set}`, { set, namespace, count: Number(count), evidence: document.evidenceAt(at) });
     };
     if (kubectl.test(line)) {
-      object.namespace = namespaceOption.exec(line)?.[1] ?? "";
+      object.namespace = namespaceOption.exec(line)?.[1];
       const [, setBefore, countAfter, countBefore, setAfter] = scaleCommand.exec(line) ?? [];
       const set = setBefore ?? setAfter;
-      if (set) record(set, countAfter ?? countBefore ?? "");
+      const count = countAfter ?? countBefore;
+      if (set && count) record(set, count);
       continue;
     }
     const [, namespaceColumn, set = "", count] = row.exec(line) ?? [];
@@ -43,7 +43,7 @@ export function readReplicaCounts(document: Document): ReplicaCount[] {
 /** Follows the Kubernetes objects in a text line by line, because a pasted text is often no valid YAML. */
 class ObjectReader {
   name: string | undefined;
-  namespace = "";
+  namespace: string | undefined;
   #kind: string | undefined;
   #topIndent: number | undefined;
   #topLevelKey: string | undefined;
@@ -73,7 +73,7 @@ class ObjectReader {
 
   #startObject(): void {
     this.name = undefined;
-    this.namespace = "";
+    this.namespace = undefined;
     this.#kind = undefined;
     this.#topIndent = undefined;
   }

@@ -19,7 +19,7 @@ export function collectServerNames(facts: Facts): ServerName[] {
     sid === undefined || host === undefined ? [] : [{ sid, name: stripDeploymentSuffix(host) }],
   );
   const killed = kills.flatMap(({ name, sid }) =>
-    sid === undefined ? [] : [{ sid, name: stripDeploymentSuffix(name) }],
+    sid === undefined || name === undefined ? [] : [{ sid, name: stripDeploymentSuffix(name) }],
   );
   const all = [...assumed, ...killed, ...hosts].flatMap(({ sid, name }): ServerName[] => {
     const label = serverLabelFromName(name);

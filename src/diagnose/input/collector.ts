@@ -343,11 +343,11 @@ export class Collector {
 
   /** With only one log and one myid file, that file's id replaces a guessed one. */
   #correctGuessedSid(finding: Finding): Finding {
-    const [{ file, sid } = { file: "", sid: 0 }] = this.#assumed;
+    const [guess] = this.#assumed;
+    if (!guess || !this.#files.has(guess.file)) return finding;
     const id = this.given.myids[0]?.id;
-    if (this.#files.size !== 1 || this.given.myids.length !== 1 || id === undefined || !this.#files.has(file))
-      return finding;
-    return { ...finding, sids: finding.sids.map((one) => (one === sid ? id : one)) };
+    if (this.#files.size !== 1 || this.given.myids.length !== 1 || id === undefined) return finding;
+    return { ...finding, sids: finding.sids.map((one) => (one === guess.sid ? id : one)) };
   }
 
   #members(): Members {

@@ -82,7 +82,7 @@ function listedHosts({ servers }: ConfigFile): string[] {
 /** Server lists with no host in common are separate ensembles. Groups that list no hosts are dropped. */
 function groupConfigsByEnsemble(configs: readonly ConfigFile[], myids: readonly MyidFile[]): ConfigFile[][] {
   const variants = labelAlternativeServices(configs, myids);
-  const groups = groupBy(configs, (config) => variants.get(config) ?? "").flatMap(groupBySharedHosts);
+  const groups = groupBy(configs, (config) => variants.get(config)).flatMap(groupBySharedHosts);
   return groups.filter((group) => group.some((config) => listedHosts(config).length > 0));
 }
 
@@ -117,15 +117,16 @@ function mayBeSameHost(one: string, other: string): boolean {
  * Compose services that never run together, as in different profiles, may share an id. They get different labels, and
  * so count as separate ensembles.
  */
-function labelAlternativeServices(configs: readonly ConfigFile[], myids: readonly MyidFile[]): Map<ConfigFile, string> {
+function labelAlternativeServices(
+  configs: readonly ConfigFile[],
+  myids: readonly MyidFile[],
+): Map<ConfigFile, string | undefined> {
   const ids = new Map(myids.map(({ file, id }) => [file, id]));
   const services = configs.flatMap((config) => {
-    const { name = "", profiles } = config.container ?? {};
-    const { origin = "", file, firstSetting } = config;
-    const profile = `${origin} ${profiles}`;
-    return profiles && origin === firstSetting.file
-      ? [{ config, name, profiles, origin, profile, id: ids.get(file) }]
-      : [];
+    const { name, profiles } = config.container ?? {};
+    const { origin, file, firstSetting } = config;
+    if (!profiles || origin !== firstSetting.file) return [];
+    return [{ config, name, profiles, origin, profile: `${origin} ${profiles}`, id: ids.get(file) }];
   });
   const labels = new Set<string>();
   for (const sameId of groupBy(services, ({ id }) => String(id))) {
@@ -138,7 +139,7 @@ function labelAlternativeServices(configs: readonly ConfigFile[], myids: readonl
     }
   }
   return new Map(
-    services.map(({ config, origin, profile }) => [config, [profile, origin].find((one) => labels.has(one)) ?? ""]),
+    services.map(({ config, origin, profile }) => [config, [profile, origin].find((one) => labels.has(one))]),
   );
 }
 

@@ -72,7 +72,7 @@ function parseIptablesRule(
   const [, chain, options = ""] = /^\s*-A (\S+)(.*)$/.exec(line) ?? [];
   if (chain !== undefined) {
     const protocol = /(?: -p )(\w+)/.exec(options)?.[1] ?? "all";
-    const target = /(?: -[jg] )([\w-]+)/.exec(options)?.[1] ?? "";
+    const target = /(?: -[jg] )([\w-]+)/.exec(options)?.[1];
     return { chain, rule: ruleOf(target, protocol, options, / -[si] /.test(options)) };
   }
   const [, verboseTarget, prot = "", inInterface = "", from = "", more = ""] = verboseRow.exec(line) ?? [];
@@ -86,8 +86,8 @@ function parseIptablesRule(
   return { chain: undefined, rule: rule && { ...rule, isInterfaceHidden: true } };
 }
 
-function ruleOf(target: string, protocol: string, options: string, isPartial: boolean): Rule | null {
-  if (!/^(?:all|tcp|0|6)$/.test(protocol) || irrelevantRule.test(options) || target === "LOG" || target === "")
+function ruleOf(target: string | undefined, protocol: string, options: string, isPartial: boolean): Rule | null {
+  if (!/^(?:all|tcp|0|6)$/.test(protocol) || irrelevantRule.test(options) || target === "LOG" || target === undefined)
     return null;
   const [, listed] = /(?:\bdpts?:|\bdports |--dports? )([\w,:-]+)/.exec(options) ?? [];
   const ports = listed?.split(",").map((one): readonly [number, number] => {

@@ -5,9 +5,8 @@ import type { Document } from "../pasted-text/document.ts";
 interface Listener {
   readonly address: string;
   readonly port: number;
-  /** "" if it is not shown. */
-  readonly program: string;
-  readonly pid: string;
+  readonly program: string | undefined;
+  readonly pid: string | undefined;
   readonly evidence: Evidence;
 }
 
@@ -77,7 +76,7 @@ export function readPortListings(document: Document): PortListing[] {
 
 function parseListener(line: string, evidence: Evidence): Listener | undefined {
   for (const row of rows) {
-    const { address = "", port = "", program = "", pid = "" } = row.exec(line)?.groups ?? {};
+    const { address = "", port = "", program, pid } = row.exec(line)?.groups ?? {};
     const number = parsePort(port);
     if (number !== undefined) return { address, port: number, program, pid, evidence };
   }
@@ -98,7 +97,7 @@ function coveredPorts(commandLine: string | undefined, listeners: readonly Liste
   const listsAllListeners =
     commandLine !== undefined && includesListeners.test(commandLine) && !filtersRows.test(commandLine);
   if (!listsAllListeners) return (port) => listeners.some((one) => one.port === port);
-  const isOfProcess = listeners.some(({ pid }) => numbers.includes(pid)) || /java|zoo/i.test(kept);
+  const isOfProcess = listeners.some(({ pid }) => pid !== undefined && numbers.includes(pid)) || /java|zoo/i.test(kept);
   if (kept === "" || isOfProcess) return () => listeners.length > 0;
   return (port) => numbers.some((digits) => digits.length > 1 && String(port).includes(digits));
 }

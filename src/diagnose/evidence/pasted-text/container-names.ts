@@ -2,7 +2,7 @@ import { sidFromName } from "../../../logs/sid-from-name.ts";
 import { commandTarget } from "./document.ts";
 
 export interface WorkloadName {
-  readonly name: string;
+  readonly name: string | undefined;
   readonly sid: number | undefined;
   /** The restart count in a row of `kubectl get pods`. */
   readonly count?: string | undefined;
@@ -15,7 +15,7 @@ export function readPodNames(text: string): string[] {
   );
 }
 
-export const noWorkload: WorkloadName = { name: "", sid: undefined };
+export const noWorkload: WorkloadName = { name: undefined, sid: undefined };
 
 /** The indentation and the namespace (`kubectl get pods -A`). */
 export const podRowPrefix = /^\s*(?:[a-z\d][\w-]* +)?(?=(?:pod\/)?[\w.-]+ +\d+\/\d+ +[A-Z])/;

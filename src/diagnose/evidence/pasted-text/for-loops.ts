@@ -17,8 +17,9 @@ export interface ShellLoop {
 /** Undefined if there is no loop, or if only a shell could determine its items. */
 export function parseShellLoop(lines: readonly string[], at: number): ShellLoop | undefined {
   const line = lines[at] ?? "";
-  const [, name = "", list = "", body = ""] = (line.includes("for ") && loop.exec(line)) || [];
-  const items = name === "" ? [] : expandLoopItems(list.trim());
+  const [, name, list = "", body = ""] = (line.includes("for ") && loop.exec(line)) || [];
+  if (name === undefined) return undefined;
+  const items = expandLoopItems(list.trim());
   if (items.length === 0) return undefined;
   const variable = new RegExp(`\\$(?:\\{${name}\\}|${name}\\b)`, "g");
   const iterations = items.map((item) => ({ item, commands: body.replace(variable, () => item) }));

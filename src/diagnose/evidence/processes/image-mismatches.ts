@@ -4,10 +4,9 @@ import type { Document } from "../pasted-text/document.ts";
 
 export interface ImageMismatch {
   readonly file: string;
-  /** "" if the text does not show it. */
-  readonly image: string;
-  /** The ZooKeeper path after `-cp`, or "". */
-  readonly path: string;
+  readonly image: string | undefined;
+  /** The ZooKeeper path after `-cp`. */
+  readonly path: string | undefined;
 }
 
 const mainClassMissing =
@@ -19,8 +18,7 @@ const sourceRelease = /apache-zookeeper-\d+(?:\.\d+)+(?:-\w+)?(?<!-bin)(?:\.tar\
 
 export function readImageMismatches({ file, text }: Document): ImageMismatch[] {
   if (!mainClassMissing.test(text) || !mentionsContainer.test(text) || sourceRelease.test(text)) return [];
-  const image =
-    /(?<![\w./-])((?:[\w.-]+(?::\d+)?\/)*[\w.-]*(?:zookeeper|zk|kafka)[\w.-]*:v?\d[\w.-]*)/.exec(text)?.[1] ?? "";
-  const path = /(?:-cp|-classpath|CLASSPATH=)\s*['"]?([^\s'":]*(?:zookeeper|kafka)[^\s'":/]*)/.exec(text)?.[1] ?? "";
+  const image = /(?<![\w./-])((?:[\w.-]+(?::\d+)?\/)*[\w.-]*(?:zookeeper|zk|kafka)[\w.-]*:v?\d[\w.-]*)/.exec(text)?.[1];
+  const path = /(?:-cp|-classpath|CLASSPATH=)\s*['"]?([^\s'":]*(?:zookeeper|kafka)[^\s'":/]*)/.exec(text)?.[1];
   return [{ file, image, path }];
 }

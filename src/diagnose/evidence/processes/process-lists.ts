@@ -57,18 +57,19 @@ export function readHostProcesses(document: Document): HostProcesses[] {
   if (!/\bjps\b|\bJps\b|\bps\b.*\bgrep\b/.test(document.text)) return running;
   const found = new Map<string | undefined, HostProcesses>();
   let host: string | undefined;
-  let rows: { readonly name: string; readonly evidence: Evidence }[] = [];
+  // `jps` cannot show the name of every process.
+  let rows: { readonly name: string | undefined; readonly evidence: Evidence }[] = [];
   const endListing = () => {
-    const own = rows.find(({ name }) => serverClass.test(name));
+    const own = rows.find(({ name }) => name !== undefined && serverClass.test(name));
     const last = rows.at(-1);
-    const isWhole = rows.some(({ name }) => name === "Jps") && rows.every(({ name }) => name !== "");
+    const isWhole = rows.some(({ name }) => name === "Jps") && rows.every(({ name }) => name !== undefined);
     if (own) found.set(host, { host, isRunning: true, evidence: own.evidence });
     else if (last && isWhole) found.set(host, { host, isRunning: false, evidence: last.evidence });
     rows = [];
   };
   for (const [at, line] of document.lines.entries()) {
-    const name = parsePsProgram(line) ?? (jpsRow.test(line) ? (jpsRow.exec(line)?.[1] ?? "") : undefined);
-    if (name !== undefined) {
+    const name = parsePsProgram(line) ?? jpsRow.exec(line)?.[1];
+    if (name !== undefined || jpsRow.test(line)) {
       rows.push({ name, evidence: document.evidenceAt(at) });
       continue;
     }
@@ -142,7 +143,7 @@ function serviceOf(name: string | undefined): Process | undefined {
 }
 
 function podOf({ name, sid, isServer, state, restarts, age, ...row }: PodRow): Process | undefined {
-  const isReady = row.isReady || startupAge.test(age);
+  const isReady = row.isReady || (age !== undefined && startupAge.test(age));
   const isSteady = isReady || restarts < crashLoopRestarts;
   return isServer && state === "Running" && isSteady ? { host: name, sid, isReady } : undefined;
 }

@@ -10,8 +10,8 @@ export interface SupervisorReport {
   readonly event: Event;
   /** One pasted text may contain the logs of several hosts. */
   readonly log: LineContext;
-  /** The new server list that Exhibitor announces, or "". */
-  readonly list: string;
+  /** The new server list that Exhibitor announces. */
+  readonly list: string | undefined;
   readonly evidence: Evidence;
 }
 
@@ -48,7 +48,8 @@ export function readSupervisorLogs(document: Document): SupervisorReport[] {
     const stamp = findTimestamps(line)[0]?.stamp;
     const time = /\d\d:\d\d:\d\d/.exec(stamp?.at ?? "")?.[0] ?? null;
     const evidence = { ...document.evidenceAt(at), at: time, ms: stamp?.local ?? null };
-    return [{ by, event, log, list: (event === "list" && pattern?.exec(line)?.[1]) || "", evidence }];
+    const list = event === "list" ? pattern?.exec(line)?.[1] : undefined;
+    return [{ by, event, log, list, evidence }];
   });
 }
 

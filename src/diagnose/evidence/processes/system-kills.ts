@@ -21,8 +21,8 @@ export interface SystemKill {
   readonly by: Killer;
   /** What the name suggests, such as 1 for the pod "zk-0". */
   readonly sid: number | undefined;
-  /** The pod or container, or "" if it is not shown. */
-  readonly name: string;
+  /** The pod or container, if it is shown. */
+  readonly name: string | undefined;
   readonly restarts: number | null;
   /** Null if it is not one of `exitCodes`. */
   readonly code: ExitCode | null;
@@ -151,7 +151,9 @@ export function readSystemKills(document: Document): SystemKill[] {
   return reader.kills;
 }
 
-/** Its maps are by place: a workload's name, with its namespace if several namespaces have that name. */
+/** A workload's name, with its namespace if several namespaces have that name. Undefined if no name is shown. */
+type Place = string | undefined;
+
 class KillReader {
   readonly #document: Document;
   readonly #isFromZero: boolean;
@@ -160,9 +162,9 @@ class KillReader {
   /** Then other pods, such as "pinot-server-0", are assumed not to run ZooKeeper. */
   readonly #hasZooKeeperPods: boolean;
   /** `rank` is the index in `exitReasonPatterns`. */
-  readonly #kills = new Map<string, SystemKill & { readonly rank: number }>();
-  readonly #restarts = new Map<string, number>();
-  readonly #codes = new Map<string, ExitCode>();
+  readonly #kills = new Map<Place, SystemKill & { readonly rank: number }>();
+  readonly #restarts = new Map<Place, number>();
+  readonly #codes = new Map<Place, ExitCode>();
   readonly #lastOutputLines = new Map<string, Evidence>();
   #heading: WorkloadName = noWorkload;
   #unit = "zookeeper";
@@ -195,13 +197,17 @@ class KillReader {
     if (startedAgain.test(line)) this.#forgetStops();
 
     const workload = this.#workloadOf(line);
-    const pod = this.#pods.get(at);
-    const place = pod && this.#sharedNames.has(workload.name) ? `${pod.namespace}/${workload.name}` : workload.name;
+    const place = this.#placeOf(workload, at);
     const restartCount = restartCountText ?? workload.count;
     if (restartCount) this.#restarts.set(place, Number(restartCount));
     const code = parseExitCode(line);
     if (code !== undefined) this.#codes.set(place, code);
     this.#readReason(at, line, workload, place);
+  }
+
+  #placeOf({ name }: WorkloadName, at: number): Place {
+    const pod = this.#pods.get(at);
+    return pod && name !== undefined && this.#sharedNames.has(name) ? `${pod.namespace}/${name}` : name;
   }
 
   #forgetStops(): void {
@@ -211,25 +217,25 @@ class KillReader {
   #workloadOf(line: string): WorkloadName {
     this.#heading = parseWorkloadHeading(line, this.#isFromZero) ?? this.#heading;
     const inspected = parseDockerInspectName(line);
-    const nameless = inspected && this.#kills.get("");
+    const nameless = inspected && this.#kills.get(undefined);
     if (nameless) {
       // `docker inspect` prints the exit code before the name, so the exit was stored without one.
-      this.#kills.delete("");
+      this.#kills.delete(undefined);
       if (inspected.sid !== undefined) this.#kills.set(inspected.name, { ...nameless, ...inspected });
     }
     return workloadNamedInLine(line, this.#isFromZero) ?? inspected ?? this.#heading;
   }
 
-  #readReason(at: number, line: string, { name, sid }: WorkloadName, place: string): void {
+  #readReason(at: number, line: string, { name, sid }: WorkloadName, place: Place): void {
     const rank = exitReasonPatterns.findIndex(([, pattern]) => pattern.test(line));
     const by = exitReasonPatterns[rank]?.[0];
     // A container can have both an exit reason and this warning.
     const key = by === "emulated" ? `${place} ${by}` : place;
     const before = this.#kills.get(key);
     if (!by || (before && before.rank <= rank)) return;
-    if (name !== "" && sid === undefined && !isZooKeeperWorkload(name)) return;
+    if (name !== undefined && sid === undefined && !isZooKeeperWorkload(name)) return;
     const row = this.#pods.get(at);
-    if (row && this.#hasZooKeeperPods && !zooKeeperName.test(name)) return;
+    if (row && this.#hasZooKeeperPods && !(name !== undefined && zooKeeperName.test(name))) return;
     this.#kills.set(key, {
       by,
       sid,
@@ -239,7 +245,7 @@ class KillReader {
       ...(systemdLine.test(line) && { unit: /([\w@.-]+)\.service\b/.exec(line)?.[1] ?? this.#unit }),
       evidence: this.#document.evidenceAt(at),
       rank,
-      said: this.#lastOutputLines.get(name),
+      said: name === undefined ? undefined : this.#lastOutputLines.get(name),
       pod: row ?? before?.pod ?? [...this.#pods.values()].find((one) => one.name === name),
     });
   }

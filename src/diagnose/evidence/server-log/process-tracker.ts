@@ -6,8 +6,8 @@ import { classifyDiskError } from "../../parse/java-errors.ts";
 /** An exit with a non-zero code, or an error after which the process cannot continue normally. */
 export interface ProcessEnd {
   seen: Occurrence;
-  /** Of the last error, such as "out-of-memory", or "" if none was logged. */
-  readonly signature: string;
+  /** Of the last error, such as "out-of-memory". Undefined if none was logged. */
+  readonly signature: string | undefined;
   readonly errorLine: Evidence | null;
   /** The innermost exception of the last error. */
   readonly reason: string | null;
@@ -135,7 +135,9 @@ export class ProcessTracker {
   /** A server that starts an election has accepted its configuration. */
   #markStartupErrorsResolved(): void {
     if (this.#pending) return;
-    for (const end of this.ends.values()) end.isResolved ||= preElectionErrors.has(end.signature);
+    for (const end of this.ends.values()) {
+      if (end.signature !== undefined && preElectionErrors.has(end.signature)) end.isResolved = true;
+    }
   }
 
   #recordServing(): void {
@@ -266,7 +268,7 @@ export class ProcessTracker {
   }
 
   #recordEnd(code: number | null, evidence: Evidence): ProcessEnd | undefined {
-    const { signature = "", errorLine = null, reason = null, repeats } = this.#pending ?? {};
+    const { signature, errorLine = null, reason = null, repeats } = this.#pending ?? {};
     // Numbers such as zxids vary between repeats.
     const key = JSON.stringify([signature, (reason ?? errorLine?.text)?.replace(/0x[0-9a-f]+/g, "0x")]);
     const known = this.ends.get(key);

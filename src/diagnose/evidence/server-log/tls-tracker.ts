@@ -6,7 +6,7 @@ import { countOccurrence, type Occurrence } from "../../model/occurrence.ts";
 export interface FailedHandshake {
   /** Null for an incoming connection from an unknown sender. */
   readonly peer: number | null;
-  readonly address: string;
+  readonly address: string | undefined;
   readonly seen: Occurrence;
   exceptionText: string;
   /** The handshake has failed again, so the next "Caused by" line replaces `exceptionText`. */
@@ -56,12 +56,12 @@ export class TlsTracker {
     if (!mentionsTls(cause) && !mentionsTls(textInMessage(entry))) return;
     const { text } = evidence;
     if (entry.kind === "unreachable") this.#recordFailure(entry.to, entry.address, text, evidence);
-    else if (entry.kind === "broken") this.#recordFailure(entry.to, "", text, evidence);
+    else if (entry.kind === "broken") this.#recordFailure(entry.to, undefined, text, evidence);
     else if (clientSignatures.has(entry.signature))
-      this.#recordFailure(null, "", text, evidence, this.#clientFailures, text);
-    else if (entry.signature === "challenge") this.#recordFailure(null, "", text, evidence);
+      this.#recordFailure(null, undefined, text, evidence, this.#clientFailures, text);
+    else if (entry.signature === "challenge") this.#recordFailure(null, undefined, text, evidence);
     else if (entry.signature === "no-secure-channel")
-      this.#recordFailure(Number(entry.args["to"]), entry.args["address"] ?? "", text, evidence);
+      this.#recordFailure(Number(entry.args["to"]), entry.args["address"], text, evidence);
   }
 
   /** A message from `peer` proves that TLS works. */
@@ -71,7 +71,7 @@ export class TlsTracker {
 
   #recordFailure(
     peer: number | null,
-    address: string,
+    address: string | undefined,
     exceptionText: string,
     evidence: Evidence,
     all = this.#peerFailures,

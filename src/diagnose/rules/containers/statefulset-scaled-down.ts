@@ -44,7 +44,8 @@ function findMissingPods(facts: Facts): FindingOf<"scaled-down">[] {
   const sets = [...new Map(facts.replicas.map((one) => [`${one.namespace}/${one.set}`, one])).values()];
   return sets.flatMap(({ set, namespace, count, evidence }): FindingOf<"scaled-down">[] => {
     const isNameAmbiguous = sets.some((other) => other.set === set && other.namespace !== namespace);
-    if (isNameAmbiguous && !hosts.some(({ host }) => host.split(".").slice(1).includes(namespace))) return [];
+    const isInNamespace = (host: string) => namespace !== undefined && host.split(".").slice(1).includes(namespace);
+    if (isNameAmbiguous && !hosts.some(({ host }) => isInNamespace(host))) return [];
     const pods = hosts.flatMap(({ id, host }) => {
       const [, name, ordinal] = /^(.+)-(\d{1,4})(?:\.|$)/.exec(host) ?? [];
       return name === set ? [{ id, ordinal: Number(ordinal) }] : [];
@@ -55,7 +56,7 @@ function findMissingPods(facts: Facts): FindingOf<"scaled-down">[] {
     const wanted = Math.max(...pods.map(({ ordinal }) => ordinal)) + 1 - start;
     const standing = facts.members.standing(missing);
     const severity = standing.support.have < standing.support.need ? "error" : "warning";
-    const detail = { kind: "scaled-down", set, namespace, count, wanted, missing, standing } as const;
+    const detail = { kind: "scaled-down", set, namespace: namespace ?? "", count, wanted, missing, standing } as const;
     return [findingFromFiles(severity, [], [evidence], detail)];
   });
 }

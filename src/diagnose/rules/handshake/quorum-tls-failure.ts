@@ -66,7 +66,7 @@ function findRejectedCertificates(facts: Facts): FindingOf<"tls">[] {
     const clients = facts.logs.flatMap(({ stream, tls }) => (stream === tally.stream ? tls.clients : []));
     if (clients.some(({ exceptionText }) => classifyTlsError(exceptionText) === "name")) return [];
     const { sid, args, cause } = tally;
-    const address = args["host"] ?? "";
+    const address = args["host"];
     return [
       {
         problem: "name",
@@ -118,7 +118,7 @@ function toTlsFinding(group: readonly [Refusal, ...Refusal[]], facts: Facts): Fi
   const ordered = [...outgoing, ...group.filter(({ to }) => to === null)];
   const sids = sortUnique((outgoing.length > 0 ? outgoing : group).map(({ loggedBy }) => loggedBy));
   const peers = sortUnique(outgoing.flatMap(({ to }) => to ?? []));
-  const [{ problem, address }] = group;
+  const [{ problem, address = "" }] = group;
   const certificate = summarizeCertificate(group);
   const standing = facts.members.standing(serversExcludedByCertificate(certificate));
   const detail = { kind: "tls", peer: peers[0] ?? null, peers, address, problem, certificate, standing } as const;

@@ -42,13 +42,13 @@ const imageDataDirs = /^(?:\/data|\/bitnami\/zookeeper\/data|\/var\/lib\/zookeep
 
 function findInLogs(facts: Facts): FindingOf<"myid-missing">[] {
   return facts.tallies.of("myid-missing").map((tally) => {
-    const path = tally.args["path"] ?? "";
+    const path = tally.args["path"];
     return findingFromLogs("error", [tally.sid], [tally], {
       kind: "myid-missing",
       cut: pathWithoutBackslashes.test(fullTextOf(tally)),
-      ...(/^(?:\/var)?\/tmp\//.test(path) && { swept: true }),
+      ...(path && /^(?:\/var)?\/tmp\//.test(path) && { swept: true }),
       // An image writes myid to its standard folder. If ZooKeeper looks elsewhere, setting the variable cannot help.
-      ...(path !== "" && !imageDataDirs.test(path) && idVariableOf(tally.sid, facts)),
+      ...(path && !imageDataDirs.test(path) && idVariableOf(tally.sid, facts)),
     });
   });
 }

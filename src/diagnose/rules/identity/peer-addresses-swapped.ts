@@ -42,7 +42,7 @@ export const addressesExchangedRule: Rule<"addresses-exchanged"> = {
 };
 
 interface SocketAddress {
-  readonly name: string;
+  readonly name: string | undefined;
   readonly ip: string;
   readonly port: string;
 }
@@ -52,21 +52,23 @@ interface Listener extends SocketAddress {
   readonly seen: FailureCount;
 }
 
-function parseSocketAddress(address: string): SocketAddress | undefined {
-  const [, name = "", ip = "", port = ""] = ipSocketAddress.exec(address.split("|")[0] ?? "") ?? [];
-  return ip === "" || isWildcard(ip) ? undefined : { name, ip, port };
+function parseSocketAddress(address: string | undefined): SocketAddress | undefined {
+  const [, name, ip, port] = address?.split("|")[0]?.match(ipSocketAddress) ?? [];
+  if (ip === undefined || port === undefined || isWildcard(ip)) return undefined;
+  // Java prints an address without a name as "/10.0.0.1:3888".
+  return { name: name || undefined, ip, port };
 }
 
 /** If both have a host name, the names must match too, because IP addresses get reassigned. */
 function isSameAddress(one: SocketAddress, other: SocketAddress): boolean {
-  if (one.name !== "" && other.name !== "" && one.name !== other.name) return false;
+  if (one.name !== undefined && other.name !== undefined && one.name !== other.name) return false;
   return one.ip === other.ip && one.port === other.port;
 }
 
 function findSwappedAddresses({ logs, tallies }: Facts): FindingOf<"addresses-exchanged">[] {
   const listeners = new Map<number, Listener>();
   for (const seen of tallies.of("listens")) {
-    const place = parseSocketAddress(seen.args["address"] ?? "");
+    const place = parseSocketAddress(seen.args["address"]);
     if (place && isKnownSid(seen.sid)) listeners.set(seen.sid, { ...place, sid: seen.sid, seen });
   }
   return logs.flatMap(({ sid, lastFailedAddresses }): FindingOf<"addresses-exchanged">[] => {
@@ -82,7 +84,7 @@ function findSwappedAddresses({ logs, tallies }: Facts): FindingOf<"addresses-ex
     // Look for true swaps. A single wrong address may only mean that an IP address was reassigned.
     const pairs = wrong.filter(({ peer, at }) => wrong.some((other) => other.peer === at.sid && other.at.sid === peer));
     const isContactedAtWrongAddress = (at: Listener) => {
-      const place = parseSocketAddress(lastFailedAddresses.get(at.sid)?.address ?? "");
+      const place = parseSocketAddress(lastFailedAddresses.get(at.sid)?.address);
       return place !== undefined && !isSameAddress(place, at);
     };
     const swapped = pairs.length > 0 ? pairs : wrong.filter(({ at, own }) => !own && isContactedAtWrongAddress(at));

@@ -39,10 +39,8 @@ export const supervisedRule: Rule<"supervised"> = {
 const localName = /^(?:[A-Z]:)?\d+:(?:unavailable|localhost|127\.[\d.]+)$/;
 
 function findLocalList(reports: readonly SupervisorReport[]) {
-  const report = reports.find(
-    ({ event, list }) => event === "list" && list.split(",").every((one) => localName.test(one)),
-  );
-  return report && ({ seen: [report], problem: "nameless", list: report.list } as const);
+  const report = reports.find(({ list }) => list?.split(",").every((one) => localName.test(one)));
+  return report?.list ? ({ seen: [report], problem: "nameless", list: report.list } as const) : undefined;
 }
 
 /** Finds the first period in which the supervisor had stopped too many servers for a quorum. */

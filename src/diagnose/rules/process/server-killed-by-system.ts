@@ -62,13 +62,15 @@ function findKills(facts: Facts): FindingOf<"killed">[] {
   const { kills, logs, answers } = facts;
   const { isSeen } = determineLeadership(facts);
   const isRunningAgain = ({ by, name }: SystemKill) =>
-    transientKillers.has(by) && name !== "" && answers.some(({ host, mode }) => host === name && mode === "running");
+    transientKillers.has(by) &&
+    name !== undefined &&
+    answers.some(({ host, mode }) => host === name && mode === "running");
   const reported = kills.map((kill) => {
     // A kill message may not name the server. If its file also contains one server's log, assume that server.
     const { file } = kill.evidence;
-    const own = kill.name === "" ? logs.filter(({ first }) => first.file === file) : [];
+    const own = kill.name === undefined ? logs.filter(({ first }) => first.file === file) : [];
     const listed =
-      kill.name === "" ? kills.filter(({ by, evidence }) => by === "itself" && evidence.file === file) : [];
+      kill.name === undefined ? kills.filter(({ by, evidence }) => by === "itself" && evidence.file === file) : [];
     const [{ sid = kill.sid } = {}, ...others] = own.length > 0 ? own : listed;
     return { ...kill, sid: others.length === 0 && sid !== undefined && isKnownSid(sid) ? sid : undefined };
   });
@@ -76,7 +78,8 @@ function findKills(facts: Facts): FindingOf<"killed">[] {
   const isEmulated = reported.some(({ by, evidence }) => by === "emulated" || /^qemu/.test(evidence.text));
   const causeOf = ({ by }: SystemKill) => (by === "crashed" && isEmulated ? "emulated" : by);
   // Some kill messages have only the pod's name.
-  const podOf = ({ pod, name }: SystemKill) => pod ?? reported.find((other) => other.pod?.name === name)?.pod;
+  const podOf = ({ pod, name }: SystemKill) =>
+    pod ?? reported.find((other) => other.pod && other.pod.name === name)?.pod;
   const placeOf = (kill: SystemKill) => {
     const pod = podOf(kill);
     return pod?.ensemble ? `${pod.namespace}/${workloadOf(pod.name)}` : "";
@@ -114,5 +117,6 @@ function countReadyPods(pod: SystemKill["pod"], { configs, members }: Facts): Po
 
 function firstPodName(kills: readonly SystemKill[]): string | null {
   const pod = kills.find((kill) => kill.pod)?.pod;
-  return pod ? `${pod.name}${pod.namespace === "" ? "" : ` -n ${pod.namespace}`}` : null;
+  if (!pod) return null;
+  return pod.namespace === undefined ? pod.name : `${pod.name} -n ${pod.namespace}`;
 }

@@ -68,9 +68,9 @@ function addPortOwner(
   const port = Number(portOf(finding.address) ?? defaultPorts[finding.port]);
   const owner = machines.listings
     .flatMap(({ listeners }) => listeners)
-    .find((listener) => listener.port === port && listener.pid !== "");
+    .find((listener) => listener.port === port && listener.pid !== undefined);
   if (!owner) return addStandaloneOwner(finding, all);
-  const holder = owner.program === "" ? `PID ${owner.pid}` : `${owner.program} (PID ${owner.pid})`;
+  const holder = owner.program === undefined ? `PID ${owner.pid}` : `${owner.program} (PID ${owner.pid})`;
   return { ...finding, evidence: [...finding.evidence.slice(0, 3), owner.evidence], holder };
 }
 
@@ -95,7 +95,7 @@ function findListenerErrors(facts: Facts): FindingOf<"cannot-bind">[] {
     return withLoggedReason.has(place) ? place : "left";
   });
   return groups.map((group) => {
-    const address = group.map(({ args }) => args["address"] ?? "").find((one) => one !== "") ?? "";
+    const address = group.map(({ args }) => args["address"]).find(Boolean) ?? "";
     const causes = group.map(({ cause }) => classifyBindError(cause));
     const why = group.some(isUnresolved) ? "unresolved" : (causes.find((one) => one !== "other") ?? "other");
     const detail = { kind: "cannot-bind", port: portOf(group[0]), address, inUse: why === "in-use", why } as const;
