@@ -1,6 +1,6 @@
 import type { Cause, CauseContext, EarlierFindings } from "../engine/rule.ts";
 import { graceMs } from "../facts/facts.ts";
-import { type Finding, type FindingOf, includesAll, includesAny, ofKind } from "../model/finding.ts";
+import { type Finding, type FindingOf, includesAll, includesAny, isAmong, ofKind } from "../model/finding.ts";
 import type { FollowCause } from "../model/finding-types/replication-problems.ts";
 
 /** The errors that followers see when their leader steps down or responds too slowly. */
@@ -63,7 +63,7 @@ export function isLeftOut(silence: Finding, other: Finding): boolean {
 export function isReportedWithElection(silence: Finding, election: Finding): boolean {
   if (silence.kind !== "one-way" || silence.mutual || election.kind !== "no-quorum") return false;
   const unheard = election.missing.flatMap(({ sid, why }) => (why === "unheard" ? [sid] : []));
-  return includesAll(unheard, silence.peers) && election.looking.includes(silence.sids[0] ?? -1);
+  return includesAll(unheard, silence.peers) && isAmong(silence.sids[0], election.looking);
 }
 
 export function isSameServer(one: Finding, other: Finding): boolean {

@@ -24,8 +24,7 @@ export function separateEnsembles(all: ConfigStore): ConfiguredEnsemble[] {
     files: [...new Set(configs.map(({ firstSetting }) => firstSetting.file))],
     store: new ConfigStore(),
   }));
-  const fileGroups = ensembles.map(({ files }) => files);
-  const nearestStore = (file: string) => ensembles[findClosestGroup(file, fileGroups) ?? -1]?.store;
+  const nearestStore = (file: string) => findNearestEnsemble(file, ensembles)?.store;
   const storeOf = (config: ConfigFile) =>
     ensembles[groups.findIndex((group) => group.includes(config))]?.store ??
     (config.container ? undefined : nearestStore(config.firstSetting.file)) ??
@@ -69,9 +68,14 @@ export function findEnsembleOfLogs(
   const addressed = new Set(lines.flatMap((line) => line.toLowerCase().match(/(?<![\w.-])[\w.-]+(?=\/|:\d)/g) ?? []));
   const named = ensembles.filter(({ hosts }) => hosts.some((host) => addressed.has(host)));
   if (named.length === 1) return named[0];
+  const [nearest, ...others] = new Set(logs.map(({ file }) => findNearestEnsemble(file, ensembles)));
+  return others.length === 0 ? nearest : undefined;
+}
+
+function findNearestEnsemble(file: string, ensembles: readonly ConfiguredEnsemble[]): ConfiguredEnsemble | undefined {
   const fileGroups = ensembles.map(({ files }) => files);
-  const [nearest, ...others] = new Set(logs.map(({ file }) => findClosestGroup(file, fileGroups)));
-  return others.length === 0 ? ensembles[nearest ?? -1] : undefined;
+  const index = findClosestGroup(file, fileGroups);
+  return index === undefined ? undefined : ensembles[index];
 }
 
 function listedHosts({ servers }: ConfigFile): string[] {

@@ -126,6 +126,11 @@ export function sidsAndLeader({
   return leader === null ? sids : [...sids, leader];
 }
 
+/** False if `sid` is unknown. */
+export function isAmong(sid: number | null | undefined, sids: readonly number[]): boolean {
+  return sid !== null && sid !== undefined && sids.includes(sid);
+}
+
 export function includesAll<T>(list: readonly T[], wanted: readonly T[]): boolean {
   return wanted.every((item) => list.includes(item));
 }

@@ -106,11 +106,10 @@ function parseState(document: Document, at: number): State | undefined {
 
 /** Parses a list such as `2181/tcp 3888-3890/tcp`. */
 function parsePortRanges(listed: string): Firewall["isPortOpen"] {
-  const ranges = Array.from(
-    listed.matchAll(/(\d+)(?:[-:](\d+))?(?:\/(\w+))?/g),
-    ([, from, to = from, protocol = "tcp"]) => (protocol === "tcp" ? [Number(from), Number(to)] : []),
+  const ranges = [...listed.matchAll(/(\d+)(?:[-:](\d+))?(?:\/(\w+))?/g)].flatMap(
+    ([, from, to = from, protocol = "tcp"]) => (protocol === "tcp" ? [{ from: Number(from), to: Number(to) }] : []),
   );
-  return (port) => ranges.some(([from = 0, to = -1]) => from <= port && port <= to);
+  return (port) => ranges.some(({ from, to }) => from <= port && port <= to);
 }
 
 /** Parses a zone of `firewall-cmd --list-all`, from its "target" line. */

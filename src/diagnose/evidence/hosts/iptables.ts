@@ -90,11 +90,15 @@ function ruleOf(target: string | undefined, protocol: string, options: string, i
   if (!/^(?:all|tcp|0|6)$/.test(protocol) || irrelevantRule.test(options) || target === "LOG" || target === undefined)
     return null;
   const [, listed] = /(?:\bdpts?:|\bdports |--dports? )([\w,:-]+)/.exec(options) ?? [];
-  const ports = listed?.split(",").map((one): readonly [number, number] => {
-    const [from = "", to = from] = one.split(":");
-    return [parsePort(from) ?? -1, parsePort(to) ?? -1];
-  });
+  const ports = listed?.split(",").flatMap(parsePortRange);
   return { target, ports, isPartial: isPartial || /\S/.test(options.replace(commonOptions, "")) };
+}
+
+/** Parses `2888` or `2888:3888`. An unknown service name matches no port, but as the start it leaves the range open. */
+function parsePortRange(text: string): [from: number, to: number][] {
+  const [first = "", last = first] = text.split(":");
+  const to = parsePort(last);
+  return to === undefined ? [] : [[parsePort(first) ?? 0, to]];
 }
 
 /** Chains may call each other in a loop. */

@@ -39,10 +39,11 @@ function splitOutput(
   for (const { commands } of turns) {
     const [, ...texts] = echo.exec(commands) ?? [];
     const heading = texts.find((text) => text !== undefined)?.trim();
+    if (!heading) return undefined;
     // The line directly below a numeric heading is its result, even if it looks like the next heading.
-    const minDistance = /^\d+$/.test(heading ?? "") ? 2 : 1;
+    const minDistance = /^\d+$/.test(heading) ? 2 : 1;
     const from = starts.length === 0 ? 0 : (starts.at(-1) as number) + minDistance;
-    const start = heading ? all.findIndex((at, place) => place >= from && lines[at]?.trim() === heading) : -1;
+    const start = all.findIndex((at, place) => place >= from && lines[at]?.trim() === heading);
     if (start < 0) return undefined;
     starts.push(start);
   }

@@ -30,12 +30,11 @@ export function readPrintedMyids(document: Document): PrintedMyid[] {
     const loop = parseShellLoop(lines, at);
     if (loop) return readLoopOutput(lines, loop);
     const below = [...lines.keys()].slice(at + 1).filter((next) => !toolNotice.test(lines[next] ?? ""));
-    const own =
-      parseId(lines[below[0] ?? -1]) ??
-      (printsSingleMyid.test(parsePromptCommand(line) ?? "")
-        ? parseNonNumericContent(lines, below[0] ?? -1)
-        : undefined);
-    return own === undefined ? readIdsOfSeveralHosts(lines, below) : [{ line: (below[0] ?? 0) + 1, text: own, host }];
+    const [first] = below;
+    if (first === undefined) return [];
+    const isSingleFile = printsSingleMyid.test(parsePromptCommand(line) ?? "");
+    const own = parseId(lines[first]) ?? (isSingleFile ? parseNonNumericContent(lines, first) : undefined);
+    return own === undefined ? readIdsOfSeveralHosts(lines, below) : [{ line: first + 1, text: own, host }];
   });
   const isShownAgain = (one: PrintedMyid) => shown.some((later) => later.line > one.line && later.host === one.host);
   // A line can match both as the output of `cat myid` and as text below a "myid:" heading.
@@ -99,7 +98,8 @@ function readIdsOfSeveralHosts(lines: readonly string[], below: readonly number[
     const line = below[at] as number;
     const content = lines[line]?.trim() ?? "";
     const [, host, id] = idWithHost.exec(content) ?? [];
-    const next = parseId(lines[below[at + 1] ?? -1]);
+    const nextLine = below[at + 1];
+    const next = nextLine === undefined ? undefined : parseId(lines[nextLine]);
     const above = /^==> (?:.*\/)?([^/]+)\/myid <==$/.exec(content)?.[1] ?? commandTarget(content)?.host;
     if (host !== undefined && id !== undefined) shown.push({ line: line + 1, text: id, host });
     else if (above && next !== undefined) shown.push({ line: (below[++at] ?? 0) + 1, text: next, host: above });

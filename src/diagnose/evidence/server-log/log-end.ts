@@ -263,8 +263,8 @@ function countLogLines(servers: number, lines: readonly string[], own: readonly 
 
 function textBeforeMessage({ line, text }: TailLine, lines: readonly string[]): string {
   const whole = lines[line - 1] ?? "";
-  const at = text === "" ? -1 : whole.indexOf(text);
-  return at < 0 ? whole.slice(0, 200) : whole.slice(0, at);
+  const at = whole.indexOf(text);
+  return text === "" || at < 0 ? whole.slice(0, 200) : whole.slice(0, at);
 }
 
 /** "Exiting JVM" gives no reason. */

@@ -58,7 +58,9 @@ function findNewestCopy(
 ): { readonly sid: number; readonly zxid: string } | null {
   let best: { sid: number; zxid: bigint } | undefined;
   for (const [sid, { lastZxid }] of data) {
-    if (lastZxid && !lost.includes(sid) && lastZxid.zxid > (best?.zxid ?? -1n)) best = { sid, zxid: lastZxid.zxid };
+    // ZooKeeper uses a negative zxid for a server without a database.
+    if (!lastZxid || lastZxid.zxid < 0n || lost.includes(sid)) continue;
+    if (!best || lastZxid.zxid > best.zxid) best = { sid, zxid: lastZxid.zxid };
   }
   if (!best || losses.some(({ afterRestart }) => afterRestart.zxid >= (best?.zxid ?? 0n))) return null;
   return { sid: best.sid, zxid: hexZxid(best.zxid) };

@@ -2,6 +2,7 @@ import { isLeftOut } from "../../analysis/causes.ts";
 import { findPastExclusions, findStalledElections } from "../../analysis/stalled-election.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { findingsOf } from "../../facts/facts.ts";
+import { isAmong } from "../../model/finding.ts";
 
 export const leftOutRule: Rule<"left-out"> = {
   kind: "left-out",
@@ -21,7 +22,7 @@ export const leftOutRule: Rule<"left-out"> = {
     {
       kind: "disk-failed",
       because: "A leader that cannot write its epoch cannot accept followers.",
-      when: (effect, cause) => cause.sids.includes(effect.leader ?? -1),
+      when: (effect, cause) => isAmong(effect.leader, cause.sids),
     },
     {
       kind: "partition",

@@ -69,10 +69,10 @@ function findInSharedLogs(facts: Facts): Duplicate[] {
 }
 
 function findInMyidFiles(facts: Facts, known: ReadonlySet<number>): Duplicate[] {
-  const given = facts.myids.filter((one) => one.id !== undefined && !belongsToContainer(one, facts.myids));
-  const twins = groupBy(given, ({ id }) => String(id)).filter(
-    (group) => group.length > 1 && !known.has(group[0].id ?? -1),
+  const given = facts.myids.filter(
+    (one) => one.id !== undefined && !known.has(one.id) && !belongsToContainer(one, facts.myids),
   );
+  const twins = groupBy(given, ({ id }) => String(id)).filter((group) => group.length > 1);
   return twins.length === 0 ? [] : [toDuplicateFilesFinding(twins.flat(), facts)];
 }
 

@@ -65,11 +65,11 @@ function findUnlistedIds(facts: Facts): FindingOf<"not-in-list">[] {
         (one) => one.id !== undefined && !members.has(one.id) && !isCoveredByLog(one.id) && !isStandalone(one),
       )
     : [];
-  const [first] = unlistedMyids;
-  if (!first) return inLogs;
   const ids = sortUnique(unlistedMyids.flatMap(({ id }) => id ?? []));
+  const [id] = ids;
+  if (id === undefined) return inLogs;
   const lines = unlistedMyids.map(({ evidence }) => evidence);
-  const detail = { ...kind, id: ids[0] ?? -1, ids, listed: members.sids, ...containerSetup(facts, ids) } as const;
+  const detail = { ...kind, id, ids, listed: members.sids, ...containerSetup(facts, ids) } as const;
   return [...inLogs, findingFromFiles("error", ids, lines, detail)];
 }
 

@@ -6,6 +6,7 @@ import { folderOf } from "../../evidence/zoo-cfg.ts";
 import { type Facts, findingFromLogs, singleOccurrence } from "../../facts/facts.ts";
 import { determineLeadership } from "../../facts/leadership.ts";
 import type { Evidence, FindingOf } from "../../model/finding.ts";
+import { isKnownSid } from "../../model/member.ts";
 import { classifyBindError } from "../../parse/java-errors.ts";
 
 export const idNotReadRule: Rule<"id-not-read"> = {
@@ -27,9 +28,9 @@ function findUnreadIds(facts: Facts): FindingOf<"id-not-read">[] {
   const { myids, logs, myidTimes } = facts;
   const given = myids.filter(({ id, setup }) => id !== undefined && !setup);
   return given.flatMap((myid): FindingOf<"id-not-read">[] => {
+    const { id: file, host, evidence } = myid;
     const log = ownLogOf(myid, given.length, facts);
-    if (!log || log.sid < 0 || log.sid === myid.id || logs.some(({ sid }) => sid === myid.id)) return [];
-    const { id: file = -1, host, evidence } = myid;
+    if (file === undefined || !log || !isKnownSid(log.sid) || logs.some(({ sid }) => sid === file)) return [];
     const written = myidTimes.length === 1 ? myidTimes[0] : undefined;
     const isChangedAfterStart = written && isWrittenAfter(written, log);
     const isListed = host !== undefined && isHostOf(host, file, facts);

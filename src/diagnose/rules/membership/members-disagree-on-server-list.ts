@@ -15,14 +15,13 @@ export const membersDisagreeRule: Rule<"members-disagree"> = {
   tags: ["link-broken"],
   check(facts) {
     const { tallies, lists } = facts;
-    // Negative ids are temporary ids that ZooKeeper gives to observers.
     const all = tallies
       .of(...Object.keys(unknownMemberMessages))
-      .filter((tally) => unknownSidOf(tally) >= 0 && (tally.last.ms ?? 0) >= lists.changedMs);
-    return groupBy(all, (tally) => String(unknownSidOf(tally))).map((group) => {
+      .filter(({ last }) => (last.ms ?? 0) >= lists.changedMs)
+      .flatMap((tally) => parseDisagreement(tally) ?? []);
+    return groupBy(all, ({ stranger }) => String(stranger)).map((group) => {
       const sids = group.map(({ sid }) => sid);
-      const how = unknownMemberMessages[group[0].signature]?.how ?? "sender";
-      const stranger = unknownSidOf(group[0]);
+      const [{ how, stranger }] = group;
       const detail = { kind: "members-disagree", stranger, how, ...judgeLists([stranger], facts) } as const;
       return findingFromLogs("error", sids, group, detail);
     });
@@ -46,6 +45,10 @@ const unknownMemberMessages: Record<string, { how: DisagreementKind; arg: string
   "unknown-leader": { how: "leader", arg: "leader" },
 };
 
-function unknownSidOf({ signature, args }: FailureCount): number {
-  return Number(args[unknownMemberMessages[signature]?.arg ?? ""] ?? -1);
+function parseDisagreement(tally: FailureCount) {
+  const message = unknownMemberMessages[tally.signature];
+  if (!message) return undefined;
+  const stranger = Number(tally.args[message.arg]);
+  // Negative ids are temporary ids that ZooKeeper gives to observers.
+  return stranger >= 0 ? { ...tally, how: message.how, stranger } : undefined;
 }

@@ -6,7 +6,7 @@ import { type Facts, findingFromFiles } from "../../facts/facts.ts";
 import { isHostServing, isOneHost, peerPorts, serversOnHost, unidentifiedHosts } from "../../facts/hosts.ts";
 import { closingResponses } from "../../facts/responses.ts";
 import type { Evidence } from "../../model/finding.ts";
-import { type FindingOf, peersOf } from "../../model/finding.ts";
+import { type FindingOf, isAmong, peersOf } from "../../model/finding.ts";
 
 export const firewalledRule: Rule<"firewalled"> = {
   kind: "firewalled",
@@ -69,7 +69,7 @@ function checkFirewall(wall: Firewall, facts: Facts): Blocked | undefined {
   const cannotReachLeader = facts.logs.flatMap(({ sid, roles }) => {
     const failed = roles.failedFollows.get("unreachable");
     const isLeaderOnThisHost =
-      sids.includes(failed?.leader ?? -1) || (wall.host !== undefined && failed?.reason.includes(` ${wall.host}/`));
+      isAmong(failed?.leader, sids) || (wall.host !== undefined && failed?.reason.includes(` ${wall.host}/`));
     return failed && isLeaderOnThisHost ? [{ caller: sid, seen: failed.seen }] : [];
   });
   // If elections work but followers cannot reach the leader, the firewall blocks only the quorum port.

@@ -11,7 +11,7 @@ import type { Rule } from "../../engine/rule.ts";
 import type { Facts } from "../../facts/facts.ts";
 import { findingsOf } from "../../facts/facts.ts";
 import type { Finding } from "../../model/finding.ts";
-import { durationMs, type FindingOf, includesAll, peersOf, sidsAndPeers } from "../../model/finding.ts";
+import { durationMs, type FindingOf, includesAll, isAmong, peersOf, sidsAndPeers } from "../../model/finding.ts";
 
 export const oneWayRule: Rule<"one-way"> = {
   kind: "one-way",
@@ -47,7 +47,7 @@ export const oneWayRule: Rule<"one-way"> = {
     {
       kind: "ended",
       because: "The server lost a thread that handles votes, and hears no peer.",
-      when: (effect, cause) => hasLostVoteThread(cause) && cause.sids.includes(effect.sids[0] ?? -1),
+      when: (effect, cause) => hasLostVoteThread(cause) && isAmong(effect.sids[0], cause.sids),
     },
     {
       kind: "standstill",

@@ -11,7 +11,7 @@ import { type Facts, findingFromLogs, partitionWindowMs, singleOccurrence } from
 import { serversListedOnHost, serversOnHost } from "../../facts/hosts.ts";
 import { determineLeadership } from "../../facts/leadership.ts";
 import type { Evidence } from "../../model/finding.ts";
-import { type FindingOf, includesAll, sidsAndLeader } from "../../model/finding.ts";
+import { type FindingOf, includesAll, isAmong, sidsAndLeader } from "../../model/finding.ts";
 import type { FollowCause } from "../../model/finding-types/replication-problems.ts";
 import { isKnownSid } from "../../model/member.ts";
 import type { Occurrence } from "../../model/occurrence.ts";
@@ -44,7 +44,7 @@ export const cannotFollowRule: Rule<"cannot-follow"> = {
       kind: "no-quorum",
       because: "The supposed leader is still LOOKING, and does not hear this server.",
       when: (effect, cause) =>
-        cause.looking.includes(effect.leader ?? -1) &&
+        isAmong(effect.leader, cause.looking) &&
         cause.missing.some(({ sid, why }) => why === "unheard" && effect.sids.includes(sid)),
     },
     {
@@ -92,21 +92,19 @@ export const cannotFollowRule: Rule<"cannot-follow"> = {
       kind: "unresolved",
       because: "The leader's name does not resolve for elections either.",
       when: (effect, cause) =>
-        effect.cause === "unresolved" &&
-        cause.peers.includes(effect.leader ?? -1) &&
-        includesAll(cause.sids, effect.sids),
+        effect.cause === "unresolved" && isAmong(effect.leader, cause.peers) && includesAll(cause.sids, effect.sids),
     },
     {
       anyOf: ["process-down"],
       errorsOnly: true,
       because: "The leader exits each time it is elected.",
       when: (effect, cause, context) =>
-        effect.cause === "closed" && cause.sids.some((sid) => sid === (effect.leader ?? context.leader)),
+        effect.cause === "closed" && isAmong(effect.leader ?? context.leader, cause.sids),
     },
     {
       kind: "open-files",
       because: "The leader cannot accept more connections.",
-      when: (effect, cause, context) => cause.sids.includes(effect.leader ?? context.leader ?? -1),
+      when: (effect, cause, context) => isAmong(effect.leader ?? context.leader, cause.sids),
     },
   ],
 };

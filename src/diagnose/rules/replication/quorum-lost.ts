@@ -2,7 +2,7 @@ import { isSoonAfter, occurredOnce, repeatedElectionsCause } from "../../analysi
 import { findLeaderLosses } from "../../analysis/lost-leader.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { findingsOf } from "../../facts/facts.ts";
-import { includesAll } from "../../model/finding.ts";
+import { includesAll, isAmong } from "../../model/finding.ts";
 
 export const quorumLostRule: Rule<"quorum-lost"> = {
   kind: "quorum-lost",
@@ -29,7 +29,7 @@ export const quorumLostRule: Rule<"quorum-lost"> = {
     {
       kind: "paused",
       because: "The leader was paused.",
-      when: (effect, cause) => cause.sids.includes(effect.sids[0] ?? -1),
+      when: (effect, cause) => isAmong(effect.sids[0], cause.sids),
     },
     {
       kind: "no-quorum",
@@ -41,7 +41,7 @@ export const quorumLostRule: Rule<"quorum-lost"> = {
       because: "There is no quorum without the servers that are gone.",
       when: (effect, cause) =>
         cause.standing.support.have < cause.standing.support.need &&
-        cause.sids.includes(effect.sids[0] ?? -1) &&
+        isAmong(effect.sids[0], cause.sids) &&
         occurredOnce(effect) &&
         isSoonAfter(effect, cause),
     },

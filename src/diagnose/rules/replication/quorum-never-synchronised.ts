@@ -5,7 +5,7 @@ import { findSilentPeers } from "../../analysis/silent-peers.ts";
 import type { Rule } from "../../engine/rule.ts";
 import type { ServerLog } from "../../evidence/server-log/summary.ts";
 import { cached, findingFromLogs } from "../../facts/facts.ts";
-import type { Finding, FindingOf } from "../../model/finding.ts";
+import { type Finding, type FindingOf, isAmong } from "../../model/finding.ts";
 import { parseSyncedSids } from "../../parse/java-errors.ts";
 
 export const neverSynchronisedRule: Rule<"never-synchronised"> = {
@@ -38,7 +38,7 @@ export const neverSynchronisedRule: Rule<"never-synchronised"> = {
     {
       anyOf: ["cannot-bind", "one-way", "disk-failed", "duplicate-sid"],
       because: "The leader has a fault of its own.",
-      when: (effect, cause) => cause.sids.includes(effect.sids[0] ?? -1),
+      when: (effect, cause) => isAmong(effect.sids[0], cause.sids),
     },
   ],
 };
