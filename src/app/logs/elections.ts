@@ -1,3 +1,4 @@
+import { isKnownSid } from "../../diagnose/model/member.ts";
 import { InputError } from "../../errors/input-error.ts";
 import type { ElectionSummary } from "../../logs/election-summary.ts";
 import { isBefore, type TimeArgument } from "../../logs/time/since-and-until.ts";
@@ -39,7 +40,7 @@ export async function readElections(
   const add = (records: readonly TimedRecord[]) => {
     for (const timed of records) onRecord(timed);
     // The records of unidentified servers cannot be assigned to an election.
-    const identifiedRecords = records.filter(({ record }) => record.sid >= 0);
+    const identifiedRecords = records.filter(({ record }) => isKnownSid(record.sid));
     // With live input (`tail -f`), a new server can appear at any time.
     for (const { record } of identifiedRecords) loggedSids.add(record.sid);
     elections.add(identifiedRecords);

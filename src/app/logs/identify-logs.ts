@@ -1,6 +1,6 @@
 import { groupRecordsByEnsemble } from "../../diagnose/facts/group-logs.ts";
 import type { EnsembleRecords } from "../../diagnose/input/config-store.ts";
-import { unknownSid } from "../../diagnose/model/member.ts";
+import { isKnownSid, placeholderSid } from "../../diagnose/model/member.ts";
 import { findClosestGroup, groupsToArguments } from "../../diagnose/parse/ensemble-names.ts";
 import { InputError } from "../../errors/input-error.ts";
 import { type ConfiguredMember, filterDepartureRecords, inferEnsemble } from "../../logs/membership/ensemble.ts";
@@ -93,7 +93,7 @@ export async function openEnsembles(
       readLog(source, {
         ...reading,
         takesOwnVote: !reading.keepsUnnamed,
-        unnamed: unknownSid,
+        unnamed: placeholderSid(),
         zone,
         isFromZero,
         nextStream,
@@ -130,7 +130,7 @@ function buildOpenLogs(
   { members: configured, latest, ownLists, timing }: Omit<KnownEnsemble, "zone">,
 ): OpenLogs {
   const members = new Members(configured);
-  for (const record of records) if (record.sid >= 0) members.addRecord(record);
+  for (const record of records) if (isKnownSid(record.sid)) members.addRecord(record);
   const known: EnsembleInfo = {
     ...inferEnsemble(records, members, timeline.skew, configured, latest),
     ownLists,
@@ -157,7 +157,7 @@ async function* dropUnknownServers(
 ): AsyncGenerator<LogRecord[]> {
   let dropped = 0;
   for await (const records of batches) {
-    const kept = records.filter(({ sid, entry }) => sid !== unknownSid || isStandalone(entry));
+    const kept = records.filter(({ sid, entry }) => sid !== placeholderSid() || isStandalone(entry));
     dropped += records.length - kept.length;
     if (kept.length > 0 || records.length === 0) yield kept;
   }

@@ -3,7 +3,6 @@
 import type { ProcessEnd, ProcessTracker } from "../evidence/server-log/process-tracker.ts";
 import { type Facts, findingFromLogs, singleOccurrence } from "../facts/facts.ts";
 import type { Detail, Evidence, Finding } from "../model/finding.ts";
-import { unknownSid } from "../model/member.ts";
 import type { Occurrence } from "../model/occurrence.ts";
 import {
   classifyBindError,
@@ -68,7 +67,7 @@ export function classifyStackTraces(facts: Facts): Finding[] {
     if (!isFatal) return isInServerContainer && facts.logs.length === 0 ? quoteException(evidence, facts) : [];
     const error = { seen: singleOccurrence(evidence), errorLine: evidence, reason: evidence.text };
     const end = { ...error, signature: "aborted", code: null, isResolved: false };
-    return classifyExit({ sid: unknownSid, stream: unknownSid }, end, facts);
+    return classifyExit(undefined, end, facts);
   });
 }
 
@@ -94,17 +93,20 @@ export function isRepeatedlyStopped({ restarts }: ProcessTracker): boolean {
   return times.filter((ms, at) => ms - (times[at - 1] ?? ms) >= minProbeIntervalMs).length >= minExits;
 }
 
-/** Tries the known causes in order, from the most specific to the most general. */
-function classifyExit(server: Server, end: ProcessEnd, facts: Facts): Finding {
-  const neverStarted = end.signature === "thread-died" && mainThreadDied.test(end.errorLine?.text ?? "");
-  const signature = neverStarted ? "aborted" : end.signature;
+/**
+ * Tries the known causes in order, from the most specific to the most general.
+ * @param server undefined for a stack trace without a log
+ */
+function classifyExit(server: Server | undefined, end: ProcessEnd, facts: Facts): Finding {
+  const signature = hasMainThreadDied(end) ? "aborted" : end.signature;
   const exitedBy = (...signatures: string[]) => signature !== undefined && signatures.includes(signature);
   const { errorLine, reason: exception } = lastErrorOf(server, { ...end, signature }, facts);
   const said = errorLine?.text ?? "";
   const cause = exception ?? said;
   const reason = exceptionMessageOf(cause);
   const seen = errorLine && !end.errorLine ? [singleOccurrence(errorLine), end.seen] : [end.seen];
-  const report = (detail: Detail) => findingFromLogs("error", [server.sid], seen, detail);
+  const sids = server ? [server.sid] : [];
+  const report = (detail: Detail) => findingFromLogs("error", sids, seen, detail);
 
   // The JVM could not open the port of a Java agent, such as JMX.
   if (exitedBy("no-jvm") && /BindException|Port already in use/.test(cause))
@@ -114,7 +116,7 @@ function classifyExit(server: Server, end: ProcessEnd, facts: Facts): Finding {
   const diskProblem = !exitedBy("invalid-config") && classifyDiskError(cause);
   if (diskProblem) {
     const problem = exitedBy("aborted") && isUnreadableDataError(cause) ? "unreadable" : diskProblem;
-    return toDiskFinding([server.sid], seen, cause, problem, keptRunning(server, end, facts));
+    return toDiskFinding(sids, seen, cause, problem, keptRunning(server, end, facts));
   }
   if (keyStoreError.test(`${said} ${cause}`)) return report({ kind: "key-store", reason });
 
@@ -139,9 +141,15 @@ function classifyExit(server: Server, end: ProcessEnd, facts: Facts): Finding {
   });
 }
 
+/** The server then never started. */
+function hasMainThreadDied({ signature, errorLine }: ProcessEnd): boolean {
+  return signature === "thread-died" && errorLine !== null && mainThreadDied.test(errorLine.text);
+}
+
 /** Falls back on the errors at the end of the log if the exit names none. */
-function lastErrorOf({ stream }: Server, { errorLine, reason, signature, seen }: ProcessEnd, facts: Facts) {
-  if (!errorLine) return facts.logs.find((log) => log.stream === stream)?.lastErrors[0] ?? { errorLine, reason: null };
+function lastErrorOf(server: Server | undefined, { errorLine, reason, signature, seen }: ProcessEnd, facts: Facts) {
+  if (!errorLine)
+    return facts.logs.find((log) => log.stream === server?.stream)?.lastErrors[0] ?? { errorLine, reason: null };
   const isReasonBelow = signature === "cannot-go-on" || signature === "aborted";
   return { errorLine, reason: reason ?? (isReasonBelow ? findDetachedDiskError(seen, facts) : null) };
 }
@@ -177,7 +185,7 @@ function isBindFailure(said: string, cause: string): boolean {
   return /AdminServer/.test(said) || bindError.test(cause) || isPortDenied;
 }
 
-function describeBindError({ stream }: Server, said: string, cause: string, { tallies }: Facts): Detail {
+function describeBindError(server: Server | undefined, said: string, cause: string, { tallies }: Facts): Detail {
   const port = findFailedPort(said);
   const text = `${cause} ${said}`;
   const why = classifyBindError(text);
@@ -186,7 +194,7 @@ function describeBindError({ stream }: Server, said: string, cause: string, { ta
     /(?:Failed to bind to|address|Bind for|listen tcp) (\/?[\w.:[\]-]*:\d+)/.exec(text);
   // "listen tcp" comes from Docker, so that address is not from ZooKeeper's configuration.
   const isDockers = why === "denied" && /listen tcp/.test(text);
-  const lastBinding = tallies.of("client-port").findLast((one) => one.stream === stream)?.last.text ?? "";
+  const lastBinding = tallies.of("client-port").findLast((one) => one.stream === server?.stream)?.last.text ?? "";
   const logged = port === "client" ? /binding to port (\S+)/.exec(lastBinding) : null;
   const address = (isDockers ? logged : (named ?? logged))?.[1] ?? "";
   return { kind: "cannot-bind", port, address, inUse: why === "in-use", why };
@@ -207,7 +215,9 @@ function knownFlaw(cause: string) {
 }
 
 /** Whether the process that logged the error is still running at the end of its log. */
-function keptRunning({ sid }: Server, { seen }: ProcessEnd, { states }: Facts): boolean {
+function keptRunning(server: Server | undefined, { seen }: ProcessEnd, { states }: Facts): boolean {
+  if (!server) return false;
+  const { sid } = server;
   const failedMs = seen.last.ms ?? 0;
   if (states.finalState(sid) === "down" || states.nextStartMs(sid, failedMs) !== undefined) return false;
   return states.ranDuring(sid, { from: failedMs, to: Number.POSITIVE_INFINITY }, minSurvivalMs);

@@ -36,14 +36,14 @@ export function findLoadFailures(facts: Facts): Finding[] {
 
 /** `said` is the full error text, and `reason` is the exception to show to the user. */
 export function toDatabaseFinding(
-  { sid, stream }: { readonly sid: number; readonly stream: number },
+  server: { readonly sid: number; readonly stream: number } | undefined,
   seen: readonly Occurrence[],
   { said, reason }: { readonly said: string; readonly reason: string },
   { tallies }: Facts,
 ): Finding {
   // A standalone server needs a different fix, because no other server has a copy of its data.
-  const isStandalone = tallies.of("stand-alone").some((one) => one.stream === stream);
-  return findingFromLogs("error", [sid], seen, {
+  const isStandalone = tallies.of("stand-alone").some((one) => one.stream === server?.stream);
+  return findingFromLogs("error", server ? [server.sid] : [], seen, {
     kind: "database",
     problem: classifyDatabaseError(said),
     reason: exceptionMessageOf(reason),

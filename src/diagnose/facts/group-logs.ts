@@ -1,6 +1,7 @@
 import type { LogRecord } from "../../logs/records.ts";
 import { groupBy, sortUnique } from "../../trace/lists.ts";
 import { ServerLog } from "../evidence/server-log/summary.ts";
+import { isKnownSid } from "../model/member.ts";
 import { splitFileName } from "../parse/ensemble-names.ts";
 import { findDuplicateLogs, findDuplicateServerLogs, rolledLogStem } from "./logs.ts";
 
@@ -52,7 +53,7 @@ function findUnconnectedGroups(logs: readonly ServerLog[]): string[][] | undefin
 export function groupRecordsByEnsemble(records: readonly LogRecord[]): string[][] | undefined {
   const logs = new Map<string, ServerLog>();
   for (const record of records) {
-    if (record.sid < 0 || record.tickMs === Number.POSITIVE_INFINITY) continue;
+    if (!isKnownSid(record.sid) || record.tickMs === Number.POSITIVE_INFINITY) continue;
     const key = `${record.stream} ${record.sid}`;
     const log = logs.get(key) ?? new ServerLog(record);
     logs.set(key, log);

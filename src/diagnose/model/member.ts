@@ -7,14 +7,14 @@ export interface Member {
   readonly inferred?: readonly string[];
 }
 
-/** The sid of a log whose server is unknown, for example because the server found no myid file. */
-export const unknownSid = -1;
-
-/** A negative id that is never printed. Each log gets its own, so that unknown servers are not mixed up. */
-export function placeholderSid(stream: number): number {
-  return unknownSid - stream;
+/**
+ * Stands for a server that exists but whose id is unknown, for example because it found no myid file. Records and maps
+ * are keyed by sid, so each log gets its own negative number. Messages never print it.
+ */
+export function placeholderSid(stream = 0): number {
+  return -1 - stream;
 }
 
 export function isKnownSid(sid: number): boolean {
-  return sid > unknownSid;
+  return sid >= 0;
 }

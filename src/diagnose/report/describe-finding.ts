@@ -3,7 +3,7 @@ import type { FindingMessages, Known } from "../messages/catalog.ts";
 import type { Names } from "../messages/names.ts";
 import type { Diagnosis } from "../model/diagnosis.ts";
 import type { Finding } from "../model/finding.ts";
-import { unknownSid } from "../model/member.ts";
+import { placeholderSid } from "../model/member.ts";
 import { isOlder, mayHaveDefect } from "../model/releases.ts";
 import { rules } from "../rules/index.ts";
 import { findWarnings, unknownSituation } from "./check-fix.ts";
@@ -69,6 +69,6 @@ function messagesFor({ kind }: Finding, { findings }: DiagnoseMessages) {
 /** A log without an id is still the log of exactly one server, so the messages use the singular. */
 function withPlaceholderSid(finding: Finding): Finding {
   if (finding.sids.length > 0 || finding.first === null) return finding;
-  const sids = [unknownSid];
+  const sids = [placeholderSid()];
   return finding.kind === "no-quorum" ? { ...finding, sids, looking: sids } : { ...finding, sids };
 }

@@ -6,7 +6,7 @@ import { looksLikeStatusOutput } from "../../../src/diagnose/evidence/status-out
 import { isConfigName, looksLikeConfig } from "../../../src/diagnose/evidence/zoo-cfg.ts";
 import { Collector } from "../../../src/diagnose/input/collector.ts";
 import type { Diagnosis } from "../../../src/diagnose/model/diagnosis.ts";
-import { unknownSid } from "../../../src/diagnose/model/member.ts";
+import { placeholderSid } from "../../../src/diagnose/model/member.ts";
 import { withThreadDetails } from "../../../src/logs/patterns/define.ts";
 import { electionPatterns } from "../../../src/logs/patterns/election-messages.ts";
 import { failurePatterns } from "../../../src/logs/patterns/failures.ts";
@@ -32,7 +32,7 @@ export async function diagnoseTexts(files: Readonly<Record<string, string>>): Pr
       const chunks = (async function* () {
         yield Buffer.from(text);
       })();
-      const options = { patterns, unnamed: unknownSid, nextStream: () => stream++, warn: () => {} };
+      const options = { patterns, unnamed: placeholderSid(), nextStream: () => stream++, warn: () => {} };
       logs.push(readLog({ file, chunks }, options));
     }
   }

@@ -4,7 +4,7 @@ import type { Pattern } from "../../../logs/records.ts";
 import type { Zone } from "../../../logs/time/time-zone.ts";
 import { decodeBytes } from "../../../text/detect-encoding.ts";
 import type { Evidence } from "../../model/finding.ts";
-import { unknownSid } from "../../model/member.ts";
+import { placeholderSid } from "../../model/member.ts";
 
 const tailBytes = 32 << 10;
 
@@ -177,7 +177,7 @@ export async function summarizeTail<K extends KnownLog>(
   const chunks = (async function* () {
     yield new TextEncoder().encode(text);
   })();
-  const reading = { patterns: anyLine, zone, unnamed: unknownSid, nextStream: () => streams++, warn: () => {} };
+  const reading = { patterns: anyLine, zone, unnamed: placeholderSid(), nextStream: () => streams++, warn: () => {} };
   for await (const records of readLog({ file, chunks }, reading)) {
     for (const { sid, ms, at, line, entry } of records) {
       if (entry.kind === "failure") tailLines.push({ sid, ms, at, line, text: entry.args["text"] ?? "" });

@@ -1,6 +1,7 @@
 import { sidsOf, sortUnique } from "../../../trace/lists.ts";
 import { checkListeningPorts } from "../../analysis/closed-ports.ts";
 import type { Rule } from "../../engine/rule.ts";
+import type { LocalHostName } from "../../evidence/hosts/addresses.ts";
 import { longerPeriod, lookingDurationMs } from "../../evidence/server-log/periods.ts";
 import type { FailedConnections, ServerLog } from "../../evidence/server-log/summary.ts";
 import { type ConfigServer, findConfigOwner } from "../../evidence/zoo-cfg.ts";
@@ -15,7 +16,7 @@ import {
 import { isHostServing, serversOnHost } from "../../facts/hosts.ts";
 import { determineLeadership } from "../../facts/leadership.ts";
 import type { FindingOf } from "../../model/finding.ts";
-import { isKnownSid, unknownSid } from "../../model/member.ts";
+import { isKnownSid } from "../../model/member.ts";
 import { loopbackPattern } from "../../parse/addresses.ts";
 import { mayBeRefused } from "../../parse/java-errors.ts";
 
@@ -62,8 +63,8 @@ function findInEtcHosts(facts: Facts): FindingOf<"loopback">[] {
     return [findingFromFiles("warning", [], evidence, { kind: "loopback", addresses, unlisted: true })];
   }
   const isListed = configs.some(({ servers }) => servers.size > 0);
-  const reported = ownNames.flatMap((own) => {
-    if (!isListed) return own.hasSimilarHosts && seemsUnreachable(own.name, facts) ? [{ ...own, sid: unknownSid }] : [];
+  const reported = ownNames.flatMap((own): (LocalHostName & { readonly sid?: number })[] => {
+    if (!isListed) return own.hasSimilarHosts && seemsUnreachable(own.name, facts) ? [own] : [];
     const config = configs.find(({ servers }) =>
       [...servers.values()].some(({ endpoints }) => isAt(endpoints, own.name)),
     );
@@ -77,7 +78,8 @@ function findInEtcHosts(facts: Facts): FindingOf<"loopback">[] {
   if (reported.length === 0) return [];
   const evidence = reported.map((one) => one.evidence);
   const addresses = reported.map(({ name, address }) => `${name}/${address}`);
-  return [findingFromFiles("error", sidsOf(reported).filter(isKnownSid), evidence, { kind: "loopback", addresses })];
+  const sids = sortUnique(reported.flatMap(({ sid }) => sid ?? [])).filter(isKnownSid);
+  return [findingFromFiles("error", sids, evidence, { kind: "loopback", addresses })];
 }
 
 function seemsUnreachable(host: string, facts: Facts): boolean {
