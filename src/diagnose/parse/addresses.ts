@@ -87,3 +87,8 @@ export function isWildcardAddress(address: string): boolean {
 export function mayBeContainerName(host: string): boolean {
   return /^[a-z][\w-]*$/i.test(host);
 }
+
+/** Returns "127.0.1.1" for "zk2/127.0.1.1:3888", and undefined for localhost. */
+export function resolvedLoopbackOf(address: string): string | undefined {
+  return /^(?!localhost)[a-z][^/]*\/(127\.[\d.]+)/i.exec(address)?.[1];
+}

@@ -1,5 +1,8 @@
 /** Names the cause that a finding's quoted error shows, so that its messages can choose the right words. */
 
+import type { Evidence } from "../model/finding.ts";
+import { resolvedLoopbackOf } from "./addresses.ts";
+
 /**
  * - `threads`: no thread could be started
  * - `host`: the operating system gave the JVM no memory
@@ -54,4 +57,27 @@ export function parseProcessId(reason: string): string | undefined {
 /** Releases unpack into apache-zookeeper-VERSION-bin from 3.5.5, and into zookeeper-VERSION before that. */
 export function isApacheFolder(path: string): boolean {
   return path.includes("apache-zookeeper");
+}
+
+/** Why a server listens on a loopback address. If neither field shows a cause, it may be either. */
+interface LoopbackCauses {
+  /** The loopback host that a server line is known to have, such as "localhost". */
+  readonly listed: string | undefined;
+  /** The loopback addresses that real host names resolve to. */
+  readonly resolved: readonly string[];
+}
+
+export function classifyLoopback(addresses: readonly string[], quoted: readonly Evidence[]): LoopbackCauses {
+  const isFromServerLine = quoted.some(({ text }) => /server\.\d+ *=|SERVERS/.test(text));
+  // Java prints an address without a name, as in "/127.0.0.1:3888", only if it was configured like that.
+  const isListed = (address: string) =>
+    /^(?:localhost\b|\/)/.test(address) || (isFromServerLine && !resolvedLoopbackOf(address));
+  return {
+    listed: addresses.find(isListed)?.replace(/^\/|\/.*$|:\d+$/g, ""),
+    resolved: [...new Set(addresses.flatMap((address) => resolvedLoopbackOf(address) ?? []))],
+  };
+}
+
+export function classifyWildcard(quoted: readonly Evidence[]): "[::]" | "0.0.0.0" {
+  return quoted.some(({ text }) => text.includes("[::]")) ? "[::]" : "0.0.0.0";
 }
