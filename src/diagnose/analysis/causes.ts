@@ -2,6 +2,7 @@ import type { Cause, CauseContext, EarlierFindings } from "../engine/rule.ts";
 import { graceMs } from "../facts/facts.ts";
 import { type Finding, type FindingOf, includesAll, includesAny, isAmong, ofKind } from "../model/finding.ts";
 import type { FollowCause } from "../model/finding-types/replication-problems.ts";
+import { isKnownSid } from "../model/member.ts";
 
 /** The errors that followers see when their leader steps down or responds too slowly. */
 export const leaderLossErrors: ReadonlySet<FollowCause> = new Set<FollowCause>(["read-timeout", "closed"]);
@@ -31,12 +32,21 @@ export function disagreeOnOwnAddress(sids: readonly number[], other: Finding): b
   return sids.length > 0 && sids.every((sid) => other.ids.includes(sid) && other.sids.includes(sid));
 }
 
+/** A finding without `sids` is from a log without an id, which has a placeholder in `groups`. */
+export function findOwnSide(
+  sids: readonly number[],
+  { groups }: FindingOf<"partition">,
+): readonly number[] | undefined {
+  const [sid] = sids;
+  return groups.find((group) => (sid === undefined ? !group.every(isKnownSid) : group.includes(sid)));
+}
+
 export function isAcrossPartition(
   { sids, peers }: { readonly sids: readonly number[]; readonly peers: readonly number[] },
-  { groups }: FindingOf<"partition">,
+  partition: FindingOf<"partition">,
 ): boolean {
-  const own = groups.find((group) => group.includes(sids[0] ?? -1));
-  return own !== undefined && peers.every((peer) => !own.includes(peer) && groups.flat().includes(peer));
+  const own = findOwnSide(sids, partition);
+  return own !== undefined && peers.every((peer) => !own.includes(peer) && partition.groups.flat().includes(peer));
 }
 
 export function occurredOnce({ count }: Finding): boolean {

@@ -1,4 +1,4 @@
-import { isLeftOut } from "../../analysis/causes.ts";
+import { findOwnSide, isLeftOut } from "../../analysis/causes.ts";
 import { findPastExclusions, findStalledElections } from "../../analysis/stalled-election.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { findingsOf } from "../../facts/facts.ts";
@@ -27,7 +27,7 @@ export const leftOutRule: Rule<"left-out"> = {
     {
       kind: "partition",
       because: "The server is on one side of the partition.",
-      when: (effect, cause) => cause.groups.flat().includes(effect.sids[0] ?? -1),
+      when: (effect, cause) => findOwnSide(effect.sids, cause) !== undefined,
     },
     {
       anyOf: ["process-down", "link-broken", "cannot-bind"],

@@ -52,7 +52,8 @@ export const cannotFollowRule: Rule<"cannot-follow"> = {
       because: "The leader is on the other side of the partition.",
       when: (effect, cause) =>
         leaderLossErrors.has(effect.cause) &&
-        isAcrossPartition({ sids: effect.sids, peers: [effect.leader ?? -1] }, cause),
+        effect.leader !== null &&
+        isAcrossPartition({ sids: effect.sids, peers: [effect.leader] }, cause),
     },
     {
       kind: "members-differ",
