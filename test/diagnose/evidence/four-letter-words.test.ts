@@ -87,6 +87,16 @@ describe("only a server's last status counts", () => {
   });
 });
 
+test("a second leader on an unnamed host is called an unnamed server", async () => {
+  const leads = (host: string, zxid: string) =>
+    `[root@${host} ~]# echo srvr | nc localhost 2181\nZxid: ${zxid}\nMode: leader\n`;
+  const files = { "paste.txt": leads("zk1", "0x100000001") + leads("localhost", "0x200000001") };
+  expect((await run(["diagnose", "paste.txt"], { files })).out).toContain("zk1 and an unnamed server are leaders");
+  expect((await run(["diagnose", "paste.txt", "--lang", "zh-CN"], { files })).out).toContain(
+    "zk1、某台服务器同时是 Leader",
+  );
+});
+
 test("a standalone server next to other servers is an error", async () => {
   const status = (mode: string) => `[root@localhost bin]# ./zkServer.sh status\nMode: ${mode}\n`;
   const { code, findings } = await diagnosePaste(["standalone", "follower", "leader"].map(status).join(""));
