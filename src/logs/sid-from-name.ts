@@ -34,7 +34,8 @@ const collectorUid = /_[\da-f]{8}-?[\da-f]{4,}/;
  */
 export function serverLabelFromName(name: string): string | undefined {
   const [task = name] = /^.+\.\d{1,3}(?=\.[a-z\d]{20,}(?:@.*)?$)/.exec(name) ?? [];
-  const part = task.split(/[/\\]/).findLast((one) => numberedName.test(one)) ?? "";
+  const part = task.split(/[/\\]/).findLast((one) => numberedName.test(one));
+  if (part === undefined) return undefined;
   const own = collectorUid.test(part) ? (part.split("_").find((one) => numberedName.test(one)) ?? part) : part;
   const label = own.replace(/\.(?:log|out|txt)\b.*$/i, "");
   return /^[a-z\d][\w.-]*$/i.test(label) ? label : undefined;

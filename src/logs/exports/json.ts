@@ -7,9 +7,9 @@ const maxNesting = 12;
 
 /** Tells one big JSON document from a log with one JSON object per line. */
 export function isJsonDocument(head: string): boolean {
-  const [first = "", second = ""] = head.split("\n", 40).filter((line) => /\S/.test(line));
+  const [first = "", second] = head.split("\n", 40).filter((line) => /\S/.test(line));
   if (!/^(?:\xef\xbb\xbf)?\s*[{[]\s*(?:["[{]|$)/.test(first)) return false;
-  return second === "" || !/^\s*\{.*\}\s*$/.test(first);
+  return second === undefined || !/^\s*\{.*\}\s*$/.test(first);
 }
 
 /** A log export converted to one line per record. `numbers` has each record's line number in the original file. */

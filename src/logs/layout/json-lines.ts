@@ -9,7 +9,7 @@ export interface JsonLine {
   readonly thread: string;
   readonly myid: string | undefined;
   /** The pod, container or host. */
-  readonly name: string;
+  readonly name: string | undefined;
   readonly pod: boolean;
 }
 
@@ -48,6 +48,7 @@ export function parseJsonLine(text: string): JsonLine | undefined {
   const stamp = completedBy(innerLine?.stamp, completedBy(timeOf(leaves), outer));
   const valueOfField = (field: RegExp) => leaves.find(([path]) => field.test(path))?.[1];
   const pod = valueOfField(fields.pod);
+  const name = (pod ?? valueOfField(fields.name))?.toString() || undefined;
   const [first = "", ...more] = message.trimEnd().split(/\r?\n/);
   const error = [valueOfField(fields.errorType), valueOfField(fields.errorText)].filter(Boolean).join(": ");
   const stack = String(valueOfField(fields.stack) ?? error).split(/\r?\n/);
@@ -57,7 +58,7 @@ export function parseJsonLine(text: string): JsonLine | undefined {
     stamp,
     thread: innerLine?.thread || String(valueOfField(fields.thread) ?? valueOfField(fields.logger) ?? ""),
     myid: innerLine?.myid ?? valueOfField(fields.myid)?.toString(),
-    name: innerLine?.name || String(pod ?? valueOfField(fields.name) ?? ""),
+    name: innerLine?.name ?? name,
     pod: pod !== undefined || innerLine?.pod === true,
   };
 }

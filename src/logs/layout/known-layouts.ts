@@ -4,8 +4,8 @@ import { completeTimestamp, msOfDay, parseZoneOffset, type Timestamp } from "../
 import { daysFromCivil } from "../time/time-zone.ts";
 
 export interface Line {
-  /** The container, pod or host name that docker compose, kubectl or syslog added before the line, or "". */
-  readonly prefix: string;
+  /** The container, pod or host name that docker compose, kubectl or syslog added before the line. */
+  readonly prefix: string | undefined;
   readonly pod: boolean;
   readonly stamp: Timestamp | undefined;
   /** Set if the header or the thread name shows it. */
@@ -115,10 +115,16 @@ export function parseSid(digits: string): number | undefined {
   return Number.isSafeInteger(sid) ? sid : undefined;
 }
 
+interface Prefixes extends Pick<Line, "prefix" | "stamp"> {
+  /** The offset after the last of them. */
+  readonly at: number;
+  readonly isPod: boolean;
+}
+
 /** If both ZooKeeper and a forwarder such as syslog wrote a timestamp, ZooKeeper's is used. */
-function parsePrefixes(text: string): { at: number; prefix: string; isPod: boolean; stamp: Timestamp | undefined } {
+function parsePrefixes(text: string): Prefixes {
   let at = 0;
-  let prefix = "";
+  let prefix: string | undefined;
   let isPod = false;
   let stamp: Timestamp | undefined;
   for (;;) {
@@ -127,10 +133,10 @@ function parsePrefixes(text: string): { at: number; prefix: string; isPod: boole
       at += own[0].length;
       stamp = completeTimestamp(stampOf(own), stamp);
       at += matchAt(cri, text, at)?.[0].length ?? 0;
-      const tag = prefix === "" && stamp.offset !== undefined ? matchAt(syslogTag, text, at - 1) : undefined;
+      const tag = prefix === undefined && stamp.offset !== undefined ? matchAt(syslogTag, text, at - 1) : undefined;
       if (tag) {
         at = at - 1 + tag[0].length;
-        prefix = tag[1] as string;
+        prefix = tag[1];
       }
       continue;
     }
@@ -147,16 +153,16 @@ function parsePrefixes(text: string): { at: number; prefix: string; isPod: boole
       stamp = completeTimestamp({ at: time[1] as string, ...ofDay }, stamp);
       return { at, prefix, isPod, stamp };
     }
-    if (prefix !== "") return { at, prefix, isPod, stamp };
+    if (prefix !== undefined) return { at, prefix, isPod, stamp };
     const forwarded = matchAt(syslog, text, at);
     const named = forwarded ?? matchContainerName(text, at);
     if (!named) return { at, prefix, isPod, stamp };
     at += named[0].length;
     if (forwarded) {
       stamp = yearlessStamp(forwarded);
-      prefix = forwarded[7] as string;
+      prefix = forwarded[7];
     } else {
-      prefix = named[1] as string;
+      prefix = named[1];
       isPod = named[0].startsWith("[pod/");
     }
   }
@@ -240,13 +246,13 @@ const timeLength = 23;
 const maxLineLength = 2000;
 const cachedComposeName = memoize((text) => composeName.exec(text)?.[1]);
 
-let day = { date: "", ms: 0 };
+let day: { readonly date: string; readonly ms: number } | undefined;
 
 /** A fast path for ZooKeeper's default layout. Returns undefined for any other line. */
 function parseDefaultLayout(text: string): Line | undefined {
   if (text.length > maxLineLength) return undefined;
   let begin = 0;
-  let prefix: string | undefined = "";
+  let prefix: string | undefined;
   if (!isTime(text, 0)) {
     const bar = text.indexOf("|");
     begin = text.charCodeAt(bar + 1) === 32 ? bar + 2 : bar + 1;
@@ -321,7 +327,7 @@ function isTime(text: string, from: number): boolean {
 const timestampTemplate = Array.from("0000-00-00 00:00:00,000", (sign) => (sign === "0" ? 0 : sign.charCodeAt(0)));
 
 function stampAt(text: string, from: number): Line["stamp"] {
-  if (day.date === "" || !text.startsWith(day.date, from)) {
+  if (day === undefined || !text.startsWith(day.date, from)) {
     const date = text.slice(from, from + 11);
     const [year, month, ofMonth] = date.split("-").map(Number) as [number, number, number];
     day = { date, ms: daysFromCivil(year, month, ofMonth) * 86_400_000 };

@@ -244,7 +244,7 @@ const commonWords =
   /^(?:stdout|stderr|main|java|caused|by|suppressed|exception|error|in|log|msg|message|level|trace|debug|info|warn|warning|error|fatal|time|timestamp|ts|logger|thread|app|utc|gmt|[a-z]?[ecmpj][sde]?t|mon|tue|wed|thu|fri|sat|sun|[周星期]*[一二三四五六日]|f|p|n|v\d+)$/i;
 
 /** Finds the server, container or file name in the text before a message, whose timestamps are blanked out. */
-function nameIn(text: string, timestampOffset: number): string {
+function nameIn(text: string, timestampOffset: number): string | undefined {
   // A leading word in brackets is a server if a timestamp follows or it ends in a digit. Otherwise it is a thread.
   const inBrackets = timestampOffset > 0 ? /^\s*\[([a-z][\w.@-]*)\]/i : /^\s*\[([a-z][\w.@-]*\d)\]/i;
   const named =
@@ -258,7 +258,7 @@ function nameIn(text: string, timestampOffset: number): string {
     (word) =>
       /^[\p{L}\d/.][\w.@/\\-]*$/u.test(word) && /\p{L}/u.test(word) && !commonWords.test(word) && !onlyClass.test(word),
   );
-  return names.slice(0, maxNameWords).join(" ");
+  return names.length > 0 ? names.slice(0, maxNameWords).join(" ") : undefined;
 }
 
 /** A server's name can only come before the first level, bracket or class name. */

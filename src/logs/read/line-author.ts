@@ -38,11 +38,9 @@ export interface LoggingServer {
   duplicateOf: LoggingServer | undefined;
 }
 
-/**
- * The servers behind one line prefix, such as "zk1 |". That is usually one, but concatenated logs put several under "".
- */
+/** The servers behind one line prefix, such as "zk1 |". Concatenated logs without a prefix have several. */
 interface PrefixGroup {
-  readonly prefix: string;
+  readonly prefix: string | undefined;
   readonly pod: boolean;
   readonly servers: LoggingServer[];
   current: LoggingServer;
@@ -76,11 +74,11 @@ const fileHeading = /^==> (\S.*) <==$/;
 export const fileHeadingKeywords: readonly string[] = [".log <==", ".out <==", ".log.1 <=="];
 
 export class ServerAttribution {
-  private readonly groups = new Map<string, PrefixGroup>();
+  private readonly groups = new Map<string | undefined, PrefixGroup>();
   private count = 0;
   private placeholder: LoggingServer | undefined;
   /** The file name in the latest `==> name <==` line. */
-  private heading = "";
+  private heading: string | undefined;
   private readonly nextStream: () => number;
   private readonly zone: Zone;
   private readonly year: number;
@@ -140,7 +138,7 @@ export class ServerAttribution {
     if (!this.placeholder) {
       this.placeholder = this.add(undefined);
       this.groups.set("\n", {
-        prefix: "",
+        prefix: undefined,
         pod: false,
         servers: [this.placeholder],
         current: this.placeholder,
@@ -216,14 +214,15 @@ export class ServerAttribution {
     const resolved = [];
     // If one container is numbered 0, as in "zk-0", assume that all count from 0.
     const arePrefixesZeroBased = [...this.groups.values()].some(
-      ({ prefix }) => prefix !== "" && sidFromName(prefix, false) === 0,
+      ({ prefix }) => prefix !== undefined && sidFromName(prefix, false) === 0,
     );
     const all = [...this.groups.values()].flatMap((group) => group.servers.map((server) => ({ ...group, server })));
     for (const { prefix, pod, servers, server: current } of all) {
       if (current.sid !== undefined || !serversWithMessages.has(current)) continue;
-      const name = prefix === "" ? file : prefix;
-      const isPod = pods.has(serverLabelFromName(name) ?? "");
-      const shown = sidFromName(name, isPod || (prefix === "" ? isFromZero : pod || arePrefixesZeroBased));
+      const name = prefix ?? file;
+      const label = serverLabelFromName(name);
+      const isPod = label !== undefined && pods.has(label);
+      const shown = sidFromName(name, isPod || (prefix === undefined ? isFromZero : pod || arePrefixesZeroBased));
       // A server does not connect to itself. If "zk-1" fails to connect to sid 1, the names probably count from 0.
       const candidates = shown === undefined ? [] : [shown, shown + 1];
       const sid = candidates.find((one) => !current.unreachableSids.has(one));
@@ -235,13 +234,13 @@ export class ServerAttribution {
   }
 
   private groupOf({ prefix: shown, pod, message }: Line): PrefixGroup {
-    if (shown === "") this.heading = fileHeading.exec(message)?.[1] ?? this.heading;
-    const prefix = shown === "" ? this.heading : shown;
+    if (shown === undefined) this.heading = fileHeading.exec(message)?.[1] ?? this.heading;
+    const prefix = shown ?? this.heading;
     const known = this.groups.get(prefix);
     if (known) return known;
     if (this.count >= maxServersPerLog) return [...this.groups.values()].at(-1) as PrefixGroup;
     const current = this.add(undefined);
-    const isPod = pod || prefix.startsWith("pod/");
+    const isPod = pod || prefix?.startsWith("pod/") === true;
     const group = { prefix, pod: isPod, servers: [current], current, serversWithoutSid: [] };
     this.groups.set(prefix, group);
     return group;
@@ -270,9 +269,8 @@ export class ServerAttribution {
 const maxFailedTargets = 100;
 
 function recordFailedConnection({ unreachableSids }: LoggingServer, message: string): void {
-  const to = message.startsWith("Cannot open")
-    ? /^Cannot open (?:secure )?channel to (\d{1,3})\b/.exec(message)?.[1]
-    : "";
+  if (!message.startsWith("Cannot open")) return;
+  const to = /^Cannot open (?:secure )?channel to (\d{1,3})\b/.exec(message)?.[1];
   if (to && unreachableSids.size < maxFailedTargets) unreachableSids.add(Number(to));
 }
 

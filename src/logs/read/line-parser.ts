@@ -51,7 +51,7 @@ export function isStackTraceLine(text: string): boolean {
 export class LineReader {
   readonly #patterns: readonly Pattern[];
   readonly #messages: MessageFinder;
-  readonly #exceptionCache = new Map<string, { readonly prefix: string; readonly cause: string }>();
+  readonly #exceptionCache = new Map<string, { readonly prefix: string | undefined; readonly cause: string }>();
 
   constructor(patterns: readonly Pattern[], idWords: readonly string[]) {
     this.#patterns = patterns;
@@ -118,9 +118,9 @@ export class LineReader {
     }
     const found = this.#messages.find(text, patterns);
     if (!found) return known;
-    const hasHeader = found.line.headed || found.line.stamp !== undefined || found.line.prefix !== "";
+    const hasHeader = found.line.headed || found.line.stamp !== undefined || found.line.prefix !== undefined;
     if (entry && !(found.entry && hasHeader)) return known;
-    const { prefix, pod } = line.prefix === "" ? found.line : line;
+    const { prefix, pod } = line.prefix === undefined ? found.line : line;
     return { ...known, ...found, line: { ...found.line, prefix, pod }, isGuessed: true };
   }
 
@@ -134,15 +134,14 @@ export class LineReader {
   }
 
   /** Returns the exception below a line, or its "Caused by" if it has no message. Skips lines with another `prefix`. */
-  causeBelow(prefix: string, isGuessed: boolean, below: LineLookahead): string | undefined {
-    const cache = isGuessed ? undefined : this.#exceptionCache;
+  causeBelow(prefix: string | undefined, isGuessed: boolean, below: LineLookahead): string | undefined {
     let first: string | undefined;
     for (let count = 1; count <= maxLookaheadLines; count++) {
       const text = below(count);
       if (text === undefined) return first;
       if (first !== undefined && isPlainFrame(text)) continue;
-      const known = cache?.get(text);
-      if (known?.prefix === prefix) return known.cause;
+      const known = this.#recallCause(text, prefix, isGuessed);
+      if (known !== undefined) return known;
       // Skip empty lines, and lines that have only a symbol or a log viewer's line number.
       if (/^\W*(?:\w|\d+)?\W*$/.test(text)) continue;
       // Docker Compose mixes the lines of all containers. Reading only the name is much faster than parsing the line.
@@ -159,7 +158,12 @@ export class LineReader {
     return first;
   }
 
-  #rememberCause(text: string, prefix: string, isGuessed: boolean, logged: string): string {
+  #recallCause(text: string, prefix: string | undefined, isGuessed: boolean): string | undefined {
+    const known = isGuessed ? undefined : this.#exceptionCache.get(text);
+    return known && known.prefix === prefix ? known.cause : undefined;
+  }
+
+  #rememberCause(text: string, prefix: string | undefined, isGuessed: boolean, logged: string): string {
     const cause = translateGlibcMessages(logged);
     if (this.#exceptionCache.size === maxCachedExceptions) this.#exceptionCache.clear();
     if (!isGuessed && text.length <= maxCachedLineLength) this.#exceptionCache.set(text, { prefix, cause });
@@ -167,7 +171,7 @@ export class LineReader {
   }
 
   /** Returns undefined if another server wrote the line. */
-  #messageOf(text: string, prefix: string, isGuessed: boolean): string | undefined {
+  #messageOf(text: string, prefix: string | undefined, isGuessed: boolean): string | undefined {
     const json = text.includes('{"') ? parseJsonLine(text) : undefined;
     if (json) return json.name === prefix ? parseLine(sanitizeLine(json.text)).message : undefined;
     // Some layouts print the container or host name only on a message's first line.
@@ -190,11 +194,12 @@ function hasEscapedStackTrace(text: string): boolean {
   return (text.includes("\\n") || text.includes("#012")) && escapedStackTrace.test(text);
 }
 
-/** If `name` has several words, only the first is needed. */
-function containsName(name: string, text: string): boolean {
-  const [first = ""] = name.split(" ");
+/** If `name` has several words, only the first is needed. Without a name, every line counts. */
+function containsName(name: string | undefined, text: string): boolean {
+  const first = name?.split(" ")[0];
+  if (!first) return true;
   const at = text.indexOf(first);
-  return (at >= 0 && !/[\w]/.test(text[at + first.length] ?? "")) || first === "";
+  return at >= 0 && !/\w/.test(text.charAt(at + first.length));
 }
 
 function mergeJsonFields(json: JsonLine, line: Line): Line {
@@ -202,7 +207,7 @@ function mergeJsonFields(json: JsonLine, line: Line): Line {
   const myid = line.myid ?? (json.myid ? parseSid(json.myid) : sidOfThread(json.thread));
   return {
     ...line,
-    ...(line.prefix === "" && { prefix: json.name, pod: json.pod }),
+    ...(line.prefix === undefined && { prefix: json.name, pod: json.pod }),
     stamp,
     myid,
     thread: line.thread || json.thread,
@@ -245,7 +250,7 @@ export function addJoinProgress(entry: Entry, below: LineLookahead | undefined):
   return entry;
 }
 
-function isOtherContainer(name: string | undefined, prefix: string): boolean {
+function isOtherContainer(name: string | undefined, prefix: string | undefined): boolean {
   return name !== undefined && name !== prefix;
 }
 
@@ -258,6 +263,6 @@ function isPlainFrame(text: string): boolean {
 }
 
 /** Whether the line is surely from the same server, and is no exception. `name` is the line's Compose prefix. */
-function isOwnOtherLine(text: string, prefix: string, name: string | undefined): boolean {
-  return (prefix === "" || name !== undefined) && !/Exception|Error/.test(text);
+function isOwnOtherLine(text: string, prefix: string | undefined, name: string | undefined): boolean {
+  return (prefix === undefined || name !== undefined) && !/Exception|Error/.test(text);
 }

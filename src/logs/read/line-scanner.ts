@@ -37,10 +37,8 @@ export interface FoundLine {
   before(): string | undefined;
   /** Returns the line that is `count` lines below, if any. `count` must be from 1 to `maxLookaheadLines`. */
   after(count: number): string | undefined;
-  /**
-   * Looks for "Exception" or "Error" before the server's next message. `name` is the line's container or host, or "".
-   */
-  mayHaveException(name: string): boolean;
+  /** Looks for "Exception" or "Error" before the server's next message. `name` is the line's container or host. */
+  mayHaveException(name: string | undefined): boolean;
 }
 
 /**
@@ -73,7 +71,7 @@ export class LineScanner {
     text: () => this.text(this.start, this.ends[0] ?? 0),
     before: () => this.textBefore(),
     after: (count: number) => this.textAfter(count),
-    mayHaveException: (name: string) => this.hasExceptionBelow(this.ends[0] ?? 0, name),
+    mayHaveException: (name: string | undefined) => this.hasExceptionBelow(this.ends[0] ?? 0, name),
   };
   /** True while skipping the rest of a line that does not fit in the buffer. */
   private skipping = false;
@@ -205,9 +203,10 @@ export class LineScanner {
     return to === undefined || before + 1 >= filled ? undefined : this.text(before + 1, to);
   }
 
-  private hasExceptionBelow(end: number, name: string): boolean {
+  private hasExceptionBelow(end: number, name: string | undefined): boolean {
     const { bytes, filled, start } = this;
-    const same = matchesAt(name, bytes, start) ? Math.min(name.length + sharedPrefixBytes, end - start) : undefined;
+    const isNameElsewhere = name !== undefined && !matchesAt(name, bytes, start);
+    const same = isNameElsewhere ? undefined : Math.min((name?.length ?? 0) + sharedPrefixBytes, end - start);
     for (let from = end + 1, lines = 0; from < filled && lines < maxLookaheadLines; lines++) {
       let at = this.nextBreakOrE(from);
       for (; at < filled && bytes[at] !== newline; at = this.nextBreakOrE(at + 1)) {

@@ -233,7 +233,7 @@ class LogReader {
       this.found++;
       if (isTruncatedEntry(entry)) this.warnings.count("half-line", number);
       const lines = isDetachedException ? undefined : findStackTrace(entry, line, below, found);
-      const exceptionBelow = lines && this.lines.causeBelow(below ? "" : line.prefix, isGuessed, lines);
+      const exceptionBelow = lines && this.lines.causeBelow(below ? undefined : line.prefix, isGuessed, lines);
       this.held.push({
         server,
         line: number,

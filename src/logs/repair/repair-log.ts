@@ -286,9 +286,8 @@ function findTruncatedDates(lines: readonly string[]): ReadonlyMap<number, strin
     const remainingDate = truncatedDate.exec(line)?.[1];
     if (remainingDate === undefined) continue;
     const next = lines.slice(at + 1, at + maxLinesToDate).flatMap((other) => completeDate.exec(other) ?? []);
-    const [, before = "", date = ""] = next;
-    if (date !== "" && date.endsWith(remainingDate))
-      missing.set(at, before + date.slice(0, date.length - remainingDate.length));
+    const [, before = "", date] = next;
+    if (date?.endsWith(remainingDate)) missing.set(at, before + date.slice(0, date.length - remainingDate.length));
   }
   return missing;
 }

@@ -66,16 +66,19 @@ export function hasFoldedHeaders(lines: readonly string[]): boolean {
 
 /** Rejoins lines that an email program wrapped inside the header. */
 export function unfoldHeaders(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
-  let above = "";
+  let above: string | undefined;
   const take = (line: string): string => {
-    const isContinuation = above !== "" && continuation.test(line);
-    const whole = isContinuation ? `${above.trimEnd()} ${line.replace(new RegExp(`^${quote} *`), "")}` : line;
-    const before = above === "" ? "" : `${isContinuation ? "" : above}\n`;
+    let before = "";
+    let whole = line;
+    if (above !== undefined && continuation.test(line)) {
+      before = "\n";
+      whole = `${above.trimEnd()} ${line.replace(new RegExp(`^${quote} *`), "")}`;
+    } else if (above !== undefined) before = `${above}\n`;
     const isHeaderOnly = partialHeader.test(whole);
-    above = isHeaderOnly ? whole : "";
+    above = isHeaderOnly ? whole : undefined;
     return before + (isHeaderOnly ? "" : `${whole}\n`);
   };
-  return mapLines(chunks, take, () => above);
+  return mapLines(chunks, take, () => above ?? "");
 }
 
 /** A shorter line is assumed not to be wrapped. */
