@@ -49,7 +49,7 @@ function findConflictingChanges(changes: readonly Change[]): LocatedError[] {
   const twice = new Set(targets.filter((target, index) => targets.indexOf(target) !== index));
   return [...twice].map((target) => ({
     path: whatIfFlag,
-    fault: ["changedTwice", target.replace(/\.up$/, ".up/.down")],
+    fault: ["changedTwice", target],
   }));
 }
 

@@ -39,10 +39,11 @@ export function formatChanges(changes: readonly Change[]): string {
   return changes.map(formatChange).join(" ");
 }
 
-/** Returns "4.zxid" for `4.zxid=9`. `4.up` and `4.down` change the same setting, so both give "4.up". */
+/** Returns "4.zxid" for `4.zxid=9`. `4.up` and `4.down` change the same setting, so both give "4.up/.down". */
 export function targetOf(change: Change): string {
   if (change.field === "start") return "start";
-  return `${change.sid}.${change.field === "down" ? "up" : change.field}`;
+  if (change.field === "up" || change.field === "down") return `${change.sid}.up/.down`;
+  return `${change.sid}.${change.field}`;
 }
 
 /** If both set the same field of a server, `others` takes precedence. */
