@@ -144,7 +144,8 @@ function findFailWithoutLeader(
 ): FailNotice | undefined {
   const [start, fail] = steps.map(({ action }) => action);
   if (!describesFailure || start?.kind !== "start") return undefined;
-  const isFlagOrTopLevel = /^(?:--)?fail$/.test(place(["steps", 0, "fail"]).path ?? "");
+  const { path } = place(["steps", 0, "fail"]);
+  const isFlagOrTopLevel = path === "--fail" || path === "fail";
   if (!isFlagOrTopLevel) return undefined;
   if (start.failed) return { kind: "already-failed", sids: start.failed, all: servers.map(({ sid }) => sid) };
   // With `until: elected`, followers never copy the leader's data.

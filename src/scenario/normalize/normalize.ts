@@ -183,9 +183,9 @@ function isKey<T extends object>(key: PropertyKey, of: T): key is keyof T {
 /** Makes the advice say `--restart` and not `restart:`. */
 function rewriteFlagErrors(faults: readonly LocatedError[]): readonly LocatedError[] {
   return faults.flatMap((one): readonly LocatedError[] => {
-    const { fault, path = "" } = one;
+    const { fault, path } = one;
     const [kind, sid] = fault;
-    if (!path.startsWith("--") || typeof sid !== "number") return [one];
+    if (!path?.startsWith("--") || typeof sid !== "number") return [one];
     if (kind === "sidTaken") return [{ ...one, fault: ["listedTwice", sid] }];
     if (isKey(kind, fixedByOtherFlag)) return [{ ...one, fault: [kind, sid, fixedByOtherFlag[kind]] }];
     if (!isKey(kind, fixedByEarlierStep)) return [one];

@@ -48,7 +48,7 @@ const commonOrders: readonly (readonly Column[])[] = [
  */
 export function detectTupleOrder(
   votes: readonly (readonly string[])[],
-  sids: readonly string[] | undefined,
+  sids: readonly (string | undefined)[] | undefined,
   heading?: readonly Column[],
 ): readonly Column[] | undefined {
   const fitting = (heading ? [heading] : commonOrders).filter((order) => {
@@ -90,7 +90,8 @@ interface Columns {
 }
 
 /** Splits a column of votes such as `(1, 8)` into the columns that the table does not have yet. */
-export function expandVoteColumns<Table extends Columns>(table: Table, sidAt: number): Table {
+export function expandVoteColumns<Table extends Columns>(table: Table, sidAt: number | undefined): Table {
+  if (sidAt === undefined) return table;
   const { header, rows } = table;
   const known = header.cells.map(({ text }) => matchColumnName(text)?.column);
   const textAt = (row: Row, at: number) => row.cells[at]?.text ?? "";
@@ -98,10 +99,10 @@ export function expandVoteColumns<Table extends Columns>(table: Table, sidAt: nu
     const heading = parseTupleHeading(cell.text);
     // Under "zxid", `(1, 3)` only looks like a vote: it means epoch 1, counter 3.
     const isZxid = known[at] === "zxid" && !heading;
-    if (sidAt === -1 || at === sidAt || (known.includes("zxid") && known.indexOf("zxid") !== at) || isZxid) continue;
+    if (at === sidAt || (known.includes("zxid") && known.indexOf("zxid") !== at) || isZxid) continue;
     const given = rows.filter((row) => textAt(row, at) !== "");
     const votes = given.flatMap((row) => [parseVoteTuple(textAt(row, at)) ?? []]);
-    const sids = given.map((row) => sidFromName(textAt(row, sidAt)) ?? "");
+    const sids = given.map((row) => sidFromName(textAt(row, sidAt)));
     const order = votes.length > 0 && detectTupleOrder(votes, sids, heading);
     if (!order) continue;
     const added = order.flatMap((column, index) =>

@@ -167,8 +167,8 @@ export function stepSchema(extensions: ProtocolExtensions) {
   const byKind = new Map(Object.entries(shapes));
   const kinds = [...byKind.keys()];
   const step = dualSchema(v.union([...byKind.values()]), (input) => {
-    const named = isMapping(input) ? kinds.filter((kind) => Object.hasOwn(input, kind)) : [];
-    return (named.length === 1 && byKind.get(named[0] ?? "")) || notOneAction(kinds);
+    const [named, ...others] = isMapping(input) ? kinds.filter((kind) => Object.hasOwn(input, kind)) : [];
+    return (named && others.length === 0 && byKind.get(named)) || notOneAction(kinds);
   });
   return { step, named: { written, limitedWrite, cutLink: cutLinkSchema, ...shapes } };
 }

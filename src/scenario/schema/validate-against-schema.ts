@@ -90,8 +90,8 @@ function toValidationIssue(issue: v.BaseIssue<unknown>): ValidationIssue {
 function findLongRange([field, , action]: Path, input: unknown): ErrorCode | undefined {
   if (field !== "steps" || typeof input !== "string") return undefined;
   if (action !== undefined) return findRangeFault(String(action), input);
-  const [, name = "", argument = ""] = /^(\w+)\s(.*)/.exec(input.trim()) ?? [];
-  return findRangeFault(name, argument);
+  const [, name, argument = ""] = /^(\w+)\s(.*)/.exec(input.trim()) ?? [];
+  return name === undefined ? undefined : findRangeFault(name, argument);
 }
 
 function pathOfIssue(issue: v.BaseIssue<unknown>): (string | number)[] {

@@ -66,8 +66,8 @@ export function propertiesToDescription(written: readonly Property[], file: stri
 }
 
 function isOn(name: string, properties: readonly Property[]): boolean {
-  const value = properties.findLast(({ key }) => key === name)?.value.trim() ?? "";
-  return value !== "" && value.toLowerCase() !== "false";
+  const value = properties.findLast(({ key }) => key === name)?.value.trim();
+  return value !== undefined && value !== "" && value.toLowerCase() !== "false";
 }
 
 /** ZooKeeper would silently ignore a misspelt key, such as `sever.1` or `ticktime`. */
@@ -78,10 +78,11 @@ function findIntendedKey({ key, value }: Property): string | undefined {
 }
 
 function noServersError(properties: readonly Property[], file: string): LocatedError {
-  const [misspelt] = properties.filter((property) => findIntendedKey(property)?.startsWith("server."));
-  if (misspelt) {
-    const { line, column, key } = misspelt;
-    return { file, line, column, fault: ["unknownNear", "field", quote(key), [findIntendedKey(misspelt) ?? ""]] };
+  for (const property of properties) {
+    const intended = findIntendedKey(property);
+    if (!intended?.startsWith("server.")) continue;
+    const { line, column, key } = property;
+    return { file, line, column, fault: ["unknownNear", "field", quote(key), [intended]] };
   }
   const dynamicFile = properties.find(({ key }) => key === "dynamicConfigFile");
   if (!dynamicFile) return { file, fault: ["noServerLine"] };

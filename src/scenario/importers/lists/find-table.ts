@@ -4,7 +4,7 @@ import { quote } from "../../../errors/quote-value.ts";
 import { type Cell, parseRow, type Row, separators } from "../../../formats/tables.ts";
 import type { Description } from "../../model/description.ts";
 import { matchColumnName, parseCellValue } from "../../parse-values/table-column-names.ts";
-import { findSidColumn, type Table, tableToDescription } from "./rows-to-servers.ts";
+import { findSidCell, type Table, tableToDescription } from "./rows-to-servers.ts";
 
 /** Counts non-empty lines. Those above the header are titles. */
 export const maxHeaderSearchLines = 20;
@@ -59,8 +59,7 @@ function findUnclearComments(
   lines: readonly string[],
   rowAt: (line: string, at: number) => Row,
 ): LocatedError[] {
-  const column = findSidColumn(header);
-  const sidOf = ({ cells }: Row) => parseCellValue("sid", cells[column]?.text ?? "");
+  const sidOf = (row: Row) => parseCellValue("sid", findSidCell(row, header)?.text ?? "");
   const sids = new Set(rows.map(sidOf));
   return lines.flatMap((line, at): LocatedError[] => {
     if (at < header.line || !/^\s*#\d/.test(line)) return [];
@@ -87,7 +86,7 @@ export function isHeader({ cells }: Row): boolean {
 }
 
 function startsWithSid(table: Table): boolean {
-  return typeof parseCellValue("sid", table.rows[0]?.cells[findSidColumn(table.header)]?.text ?? "") === "number";
+  return typeof parseCellValue("sid", findSidCell(table.rows[0], table.header)?.text ?? "") === "number";
 }
 
 /** `sid, 1, 2, 3`: the header of a table with one server per column. */

@@ -5,7 +5,7 @@ import { parseStatusWords } from "../../model/server-states.ts";
 import { isStatusColumn } from "../../parse-values/server-fields.ts";
 import { matchColumnName, parseCellValue } from "../../parse-values/table-column-names.ts";
 import { isHeader, maxHeaderSearchLines } from "./find-table.ts";
-import { findSidColumn } from "./rows-to-servers.ts";
+import { findSidCell } from "./rows-to-servers.ts";
 
 /** Replaces the rows of the text's table with spaces. The other lines keep their offsets. */
 export function blankTableRows(text: string): string {
@@ -17,7 +17,7 @@ export function blankTableRows(text: string): string {
     const sids = new Set<unknown>();
     const kept = lines.map((line, at) => {
       const row = rowAt(line, at);
-      const sid = parseCellValue("sid", row.cells[findSidColumn(header)]?.text ?? "");
+      const sid = parseCellValue("sid", findSidCell(row, header)?.text ?? "");
       // A line such as "1, 2 crash" is about a server that already has its row.
       if (at < header.line || sids.has(sid) || !fitsHeader(row, header, separator)) return line;
       sids.add(sid);
@@ -28,9 +28,10 @@ export function blankTableRows(text: string): string {
   return text;
 }
 
-function fitsHeader({ cells }: Row, header: Row, { isSure }: Separator): boolean {
+function fitsHeader(row: Row, header: Row, { isSure }: Separator): boolean {
+  const { cells } = row;
   if (cells.length !== header.cells.length || /[.。]$/.test(cells.at(-1)?.text ?? "")) return false;
-  const sidCell = cells[findSidColumn(header)];
+  const sidCell = findSidCell(row, header);
   // If spaces separate the cells, "S4 is down" has three.
   if (!isSure && !cells.some((cell) => cell !== sidCell && /^\d/.test(cell.text))) return false;
   const [bad, secondBad] = cells.filter(({ text }, at) => !fitsColumn(text, header.cells[at]?.text ?? ""));

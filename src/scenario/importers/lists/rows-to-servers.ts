@@ -37,8 +37,14 @@ function columnsOf({ cells }: Row): Columns {
   });
 }
 
-export function findSidColumn(header: Row): number {
-  return columnsOf(header).indexOf("sid");
+function findSidColumn(header: Row): number | undefined {
+  const at = columnsOf(header).indexOf("sid");
+  return at === -1 ? undefined : at;
+}
+
+export function findSidCell(row: Row | undefined, header: Row): Cell | undefined {
+  const at = findSidColumn(header);
+  return at === undefined ? undefined : row?.cells[at];
 }
 
 export function tableToDescription(written: Table, file: string): Description {

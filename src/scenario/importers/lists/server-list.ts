@@ -62,7 +62,7 @@ export function readServerList(text: string, file: string): Description | undefi
     throw refusal(unclearEntry.at + at, fault);
   }
   const entriesWithVotes = entries.map(({ phrase }) => phrase).filter(({ numbers }) => numbers.length > 0);
-  const sids = entriesWithVotes.map(({ values }) => sidFromName(values.get("sid") ?? "") ?? "");
+  const sids = entriesWithVotes.map(({ values }) => sidFromName(values.get("sid") ?? ""));
   const order = detectTupleOrder(
     entriesWithVotes.map(({ numbers }) => numbers),
     sids,
@@ -194,18 +194,18 @@ function parseServerEntry(text: string): ServerEntry | undefined {
   });
   rest = rest.replace(namedNumberPattern, (all: string, title: string, given: string) => {
     const own = findColumnSuffix(title);
-    const column = columnFields.find((field) => field === matchColumnName(own ?? "")?.column);
+    if (own === undefined) return all;
+    const column = columnFields.find((field) => field === matchColumnName(own)?.column);
     // A field is taken only once, except a sid guessed from the name: `zk1 myid=3` has sid 3.
-    if (own === undefined || column === undefined || (values.has(column) && !(column === "sid" && isSidFromName)))
-      return all;
+    if (column === undefined || (values.has(column) && !(column === "sid" && isSidFromName))) return all;
     if (column === "sid") isSidFromName = false;
     values.set(column, given);
     const before = title.length - own.length;
     return all.slice(0, before) + blank(all.slice(before));
   });
-  const [zxid = "", hex, given] = bareZxid.exec(rest.slice(end)) ?? matchZxidAfterColon(name, rest.slice(end)) ?? [];
+  const [zxid, hex, given] = bareZxid.exec(rest.slice(end)) ?? matchZxidAfterColon(name, rest.slice(end)) ?? [];
   // `zk1: 8` gives a zxid. The name needs a digit, because `a: 8` could come from any configuration file.
-  if (zxid !== "" && /\d/.test(name ?? "") && !values.has("zxid") && numbers.length === 0) {
+  if (zxid && name && /\d/.test(name) && !values.has("zxid") && numbers.length === 0) {
     values.set("zxid", hex ?? given ?? "");
     rest = rest.slice(0, end) + blank(zxid) + rest.slice(end + zxid.length);
   }
@@ -217,7 +217,8 @@ function parseServerEntry(text: string): ServerEntry | undefined {
     const statusColumn = statusColumns.find((one) => one === column);
     const status = statusColumn && parseStatusCell(statusColumn, answer);
     if (!status) return all;
-    states.push(status.role ?? "", status.isDown ? "down" : "");
+    if (status.role) states.push(status.role);
+    if (status.isDown) states.push("down");
     return blank(all);
   });
   let unknown: ServerEntry["unknown"];
@@ -229,8 +230,8 @@ function parseServerEntry(text: string): ServerEntry | undefined {
     states.push(state);
     if (!parseStatusWords(state)) unknown ??= blameWords(state, index + words.search(/\S/), text, values);
   }
-  const all = markFormerLeaderDown(states.filter((state) => state !== "").join(", "));
-  if (all !== "") values.set("state", all);
+  const all = markFormerLeaderDown(states.join(", "));
+  if (states.length > 0) values.set("state", all);
   // A part may not parse by itself: "former leader" is accepted only together with "down".
   return { values, numbers, ...(unknown && !parseStatusWords(all) && { unknown }) };
 }
@@ -247,9 +248,10 @@ function blameWords(words: string, at: number, entry: string, values: ServerEntr
 }
 
 /** Matches the zxid in `S1:8`, with the same groups as `bareZxid`. */
-function matchZxidAfterColon(name = "", text: string): readonly (string | undefined)[] | undefined {
+function matchZxidAfterColon(name: string | undefined, text: string): readonly (string | undefined)[] | undefined {
+  if (name === undefined || !/^s\d+$/i.test(name)) return undefined;
   const [all, digits = ""] = counter.exec(text) ?? [];
-  return all !== undefined && /^s\d+$/i.test(name) && !port.test(digits) ? [all, undefined, digits] : undefined;
+  return all !== undefined && !port.test(digits) ? [all, undefined, digits] : undefined;
 }
 
 /** The longest known field name at the end: "with last zxid" gives "last zxid". */

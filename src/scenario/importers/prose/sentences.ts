@@ -1,7 +1,7 @@
 import { type ParsedSentence, parseSentence } from "./sentence/parse-sentence.ts";
 import { isServerNameToken } from "./sentence/parse-server-reference.ts";
 import type { Fact } from "./sentence/parser-state.ts";
-import { type Token, type TokenKind, tokenize } from "./sentence/tokenize.ts";
+import { hasKind, type Token, type TokenKind, tokenize } from "./sentence/tokenize.ts";
 
 export interface TextFragment {
   readonly text: string;
@@ -123,7 +123,7 @@ function clausesOf(text: string, words: readonly Token[]): readonly Clause[] {
 }
 
 const isCount = (words: readonly Token[], at: number) =>
-  words[at]?.kind === "number" && /^(?:kind|unit|follower|observer)$/.test(words[at + 1]?.kind ?? "");
+  words[at]?.kind === "number" && hasKind(words[at + 1], ["kind", "unit", "follower", "observer"]);
 
 /**
  * Whether a sentence is about elections in general, as in "If the leader fails, the others vote". A sentence that names

@@ -70,14 +70,14 @@ export function isTableRow(written: string): boolean {
 
 /** For rows such as `1;8;leader`. */
 function semicolonRowTest(text: string): (part: TextFragment) => boolean {
-  let line = { from: 0, to: -1, isRow: false };
+  let line: { readonly to: number; readonly isRow: boolean } | undefined;
   return ({ text: part, at }) => {
     if (!part.endsWith(";") && text[at - 1] !== ";") return false;
-    if (at > line.to) {
+    if (!line || at > line.to) {
       const from = text.lastIndexOf("\n", at - 1) + 1;
       const end = text.indexOf("\n", at);
       const to = end === -1 ? text.length : end;
-      line = { from, to, isRow: to - from <= maxSentenceLength && isTableRow(text.slice(from, to)) };
+      line = { to, isRow: to - from <= maxSentenceLength && isTableRow(text.slice(from, to)) };
     }
     return line.isRow;
   };

@@ -2,7 +2,7 @@ import { InputError } from "../../../errors/input-error.ts";
 import { positionAt } from "../../../text/line-and-column.ts";
 import type { ScenarioFlags, StepFlag } from "../../flags/parse-flags.ts";
 import { unknownZxid } from "../../model/defaults.ts";
-import type { ServerReference } from "./sentence/parse-server-reference.ts";
+import { refersTo, type ServerReference } from "./sentence/parse-server-reference.ts";
 import type { Fact } from "./sentence/parser-state.ts";
 import type { Sentence } from "./sentences.ts";
 import { orderStarts } from "./start-order.ts";
@@ -205,8 +205,7 @@ class FlagBuilder {
   private addStart(fact: FactOfKind<"start">): void {
     // All starts are put at the beginning, so "S1 crashes, then S4 starts" would run in the wrong order.
     const isAfterStep = this.steps.length > 0 || fact.who.sids.some((sid) => this.down.has(sid));
-    if (isAfterStep || /^(?:leader|newLeader|followers|network)$/.test(fact.who.roleOrPronoun ?? ""))
-      this.markUnused(fact);
+    if (isAfterStep || refersTo(fact.who, ["leader", "newLeader", "followers", "network"])) this.markUnused(fact);
     // "Then S3 starts" implies that others started earlier, and the user has not said which.
     const isFirstMention = !this.hasStarted && this.leader === undefined && fact.when === undefined;
     if (fact.isFurther && isFirstMention && fact.who.sids.length > 0) this.markUnused(fact);

@@ -2,7 +2,7 @@ import { clauseAround } from "./find-unparsed-words.ts";
 import { parseServerReference, type ServerReference } from "./parse-server-reference.ts";
 import type { Fact, ParserState, ServerEventKind } from "./parser-state.ts";
 import { finishSubject, hasUnparsedSubject, isNamed, isSpecific } from "./subject.ts";
-import type { Token } from "./tokenize.ts";
+import { hasKind, hasText, type Token } from "./tokenize.ts";
 
 /** The servers may be named before the word (`S3 crashes`) or after it (`the loss of S3`, `挂了2台`). */
 export function readEvent(state: ParserState, event: ServerEventKind): void {
@@ -36,8 +36,7 @@ export function readEvent(state: ParserState, event: ServerEventKind): void {
 
 /** Reads the servers that are named after the verb. */
 function readObject(state: ParserState): ServerReference | undefined {
-  while (["fill", "sign"].includes(state.words[state.at]?.kind ?? "") && state.words[state.at]?.text !== ",")
-    state.at++;
+  while (hasKind(state.words[state.at], ["fill", "sign"]) && state.words[state.at]?.text !== ",") state.at++;
   const following = parseServerReference(state.words, state.at);
   if (following) {
     const { found, next } = following;
@@ -65,13 +64,13 @@ function orderOfEvent(
 ): Pick<Extract<Fact, { says: "event" }>, "isFurther" | "isBackReference" | "when"> {
   const clause = clauseAround(state.words, state.currentToken);
   const from = state.words.indexOf(clause[0] as Token);
-  const opener = state.words[from - 1]?.text ?? "";
-  const closer = state.words[from + clause.length]?.text ?? "";
+  const opener = state.words[from - 1];
+  const closer = state.words[from + clause.length];
   const has = (pattern: RegExp) => clause.some(({ text }) => pattern.test(text));
   const when = (["first", "last"] as const).find((one) => has(orderWords[one]));
   return {
-    isFurther: state.isAfterThen || /^[又再]$/.test(opener) || has(/^(?:again|too|also|as well|也)$/),
-    isBackReference: /^(?:after|once|when|since|because|if)$/.test(opener) || /^(?:[之以]?后|时)$/.test(closer),
+    isFurther: state.isAfterThen || hasText(opener, /^[又再]$/) || has(/^(?:again|too|also|as well|也)$/),
+    isBackReference: hasText(opener, /^(?:after|once|when|since|because|if)$/) || hasText(closer, /^(?:[之以]?后|时)$/),
     ...(when && { when }),
   };
 }
@@ -150,7 +149,7 @@ function addStart(state: ParserState): void {
 
 function orderOfStart(state: ParserState, clause: readonly Token[]): "first" | "later" | "last" | undefined {
   if (clause.some(({ kind, text }) => kind === "last" && text !== "later")) return "last";
-  const joins = /join|加入/.test(state.words[state.at - 1]?.text ?? "");
+  const joins = hasText(state.words[state.at - 1], /join|加入/);
   const isAfterElection =
     state.words.some(({ kind, text }) => kind === "joint" && /^(?:after|once|[之以]?[后後])$/.test(text)) &&
     state.words.some(({ kind, text }) => kind === "elected" || /election|选举/.test(text));
@@ -191,10 +190,7 @@ export function readStartOrder(state: ParserState): void {
     if (last?.says === "start" && last.who === subject) state.facts.pop();
     state.add({ says: "start", who: subject, inOrder: true });
   } else {
-    while (
-      ["is", "fill", "sign", "start"].includes(state.words[state.at]?.kind ?? "") &&
-      state.words[state.at]?.text !== ","
-    )
+    while (hasKind(state.words[state.at], ["is", "fill", "sign", "start"]) && state.words[state.at]?.text !== ",")
       state.at++;
     const list = parseServerReference(state.words, state.at);
     if (list && list.found.sids.length > 1) {
@@ -219,8 +215,8 @@ export function markLastStart(state: ParserState, when: "first" | "later" | "las
 /** As in `S3 is cut off from S1 and S2`. */
 export function readDisconnection(state: ParserState): void {
   const { subject } = state;
-  const isOneLink = /reach|see|hear|talk|communicate|通信/.test(state.words[state.at - 1]?.text ?? "");
-  while (["from", "fill", "and"].includes(state.words[state.at]?.kind ?? "")) state.at++;
+  const isOneLink = hasText(state.words[state.at - 1], /reach|see|hear|talk|communicate|通信/);
+  while (hasKind(state.words[state.at], ["from", "fill", "and"])) state.at++;
   const from = parseServerReference(state.words, state.at);
   if (from) state.at = from.next;
   else if (state.words[state.at]?.kind === "others") state.at++;

@@ -1,4 +1,4 @@
-import type { Token, TokenKind } from "./tokenize.ts";
+import { hasText, type Token, type TokenKind } from "./tokenize.ts";
 
 /** What the parser did with the words of a sentence. The numbers are indexes into `words`. */
 export interface WordUsage {
@@ -74,8 +74,7 @@ function contradictsTextOrder({ words, actions }: WordUsage, index: number): boo
   const isEarlier = actions.some((at) => at < index);
   const isLater = actions.some((at) => at > index);
   // 前 usually means "before", but not in 当前 and 目前 ("current") or in 前 Leader ("former leader").
-  if (text === "前")
-    return isLater && !/^[当目]$/.test(words[index - 1]?.text ?? "") && words[index + 1]?.kind !== "leader";
+  if (text === "前") return isLater && !hasText(words[index - 1], /^[当目]$/) && words[index + 1]?.kind !== "leader";
   if (reorderingWords.test(text)) return isEarlier || isLater;
   if (text === "before") {
     const [, end] = rangeAround(words, index, isClausePunctuation);

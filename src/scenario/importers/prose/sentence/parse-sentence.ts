@@ -27,7 +27,7 @@ import {
   readServerReference,
   setSubjectByRole,
 } from "./subject.ts";
-import type { Token, TokenKind } from "./tokenize.ts";
+import { hasKind, hasText, type Token, type TokenKind } from "./tokenize.ts";
 
 export interface ParsedSentence {
   readonly facts: readonly Fact[];
@@ -53,7 +53,7 @@ const isAboutVoting = ({ kind }: Token) =>
 export function parseSentence(text: string, words: readonly Token[]): ParsedSentence {
   const state = new ParserState(words, text.includes("?"));
   // A yes/no question, such as `Is S3 the leader?`
-  if (state.hasQuestionMark && /^(?:is|are)$/.test(words[0]?.text ?? "")) state.markQuestion();
+  if (state.hasQuestionMark && hasText(words[0], /^(?:is|are)$/)) state.markQuestion();
   while (state.at < words.length) readNextWord(state);
   finishSubject(state);
   if (state.expectedList === "observers") state.refuse();
@@ -123,7 +123,7 @@ const tokenHandlers: { readonly [kind in TokenKind]?: (state: ParserState, word:
   all: (state) => {
     // In `S3 and S5 fail, all restart`, "all" means only the servers just named.
     const [before, word] = state.words.slice(Math.max(0, state.at - 2), state.at).slice(-2);
-    const isWhole = before?.kind === "kind" || ensembleNouns.test(word?.text ?? "");
+    const isWhole = before?.kind === "kind" || hasText(word, ensembleNouns);
     if (!state.subject || (state.hasPredicate && isWhole)) setSubjectByRole(state, "all");
   },
   network: (state) => {
@@ -151,10 +151,7 @@ const tokenHandlers: { readonly [kind in TokenKind]?: (state: ParserState, word:
     const isGiven = state.words.slice(state.at).some(({ kind }) => kind === "number");
     if (!isGiven && !state.subject?.sids.length) return;
     state.refuse();
-    while (
-      ["is", "fill", "number"].includes(state.words[state.at]?.kind ?? "") ||
-      /^[,:=、]$/.test(state.words[state.at]?.text ?? "")
-    )
+    while (hasKind(state.words[state.at], ["is", "fill", "number"]) || hasText(state.words[state.at], /^[,:=、]$/))
       state.at++;
   },
   start: readStart,
@@ -230,9 +227,8 @@ function readConjunction(state: ParserState): void {
   if (hasUnknownPredicate(state)) state.refuseUnknown();
   state.isInQuestion = false;
   state.isNegated = false;
-  const isNext =
-    state.words[state.at - 2]?.text === "," && /^(?:then|然后|接着|随后)$/.test(state.words[state.at - 1]?.text ?? "");
-  const isThen = /^(?:then|然后|接着|随后)$/.test(state.words[state.at - 1]?.text ?? "");
+  const isThen = hasText(state.words[state.at - 1], /^(?:then|然后|接着|随后)$/);
+  const isNext = isThen && state.words[state.at - 2]?.text === ",";
   if (state.subject?.any !== undefined || (isNext && !state.hasPredicate)) finishSubject(state);
   else state.hasPredicate = state.subject !== undefined;
   state.isAfterThen ||= isThen;

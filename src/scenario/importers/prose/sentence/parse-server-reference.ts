@@ -1,4 +1,4 @@
-import type { Token } from "./tokenize.ts";
+import { hasKind, hasText, type Token } from "./tokenize.ts";
 
 /** A phrase that refers to servers, such as "S1 and S2", "the leader", "it" or "two servers". */
 export interface ServerReference {
@@ -61,7 +61,14 @@ export function parseNumberList(
 
 /** In `3、5 号`, one final 号 marks all numbers as sids. */
 const hasSidSuffix = (words: readonly Token[], at: number) =>
-  words[at - 1]?.kind === "and" && /^\d+ ?号$/.test(words[at]?.text ?? "");
+  words[at - 1]?.kind === "and" && hasText(words[at], /^\d+ ?号$/);
+
+export function refersTo(
+  reference: ServerReference | undefined,
+  roles: readonly NonNullable<ServerReference["roleOrPronoun"]>[],
+): boolean {
+  return roles.some((role) => role === reference?.roleOrPronoun);
+}
 
 const maxRangeLength = 100;
 
@@ -69,7 +76,7 @@ const maxRangeLength = 100;
 function isServerCount(words: readonly Token[], at: number): boolean {
   // In `3和5服务器` ("servers 3 and 5"), the number before the noun is a sid, not a count.
   const isListed = words[at - 1]?.kind === "and" && words[at - 2]?.kind === "number";
-  if (isListed && /^\p{Script=Han}/u.test(words[at + 1]?.text ?? "") && words[at + 1]?.kind === "kind") return false;
+  if (isListed && hasText(words[at + 1], /^\p{Script=Han}/u) && words[at + 1]?.kind === "kind") return false;
   const following = words[at + 1]?.text === "-" ? words[at + 2] : words[at + 1];
   return (
     following?.kind === "kind" ||
@@ -84,7 +91,7 @@ export function parseServerReference(words: readonly Token[], from: number): Fou
   if (first?.value === undefined) return undefined;
   if (first.kind === "number" && isServerCount(words, from)) {
     let next = from + 1;
-    while (["kind", "unit", "follower"].includes(words[next]?.kind ?? "") || words[next]?.text === "-") next++;
+    while (hasKind(words[next], ["kind", "unit", "follower"]) || words[next]?.text === "-") next++;
     const isPartOfEnsemble = words.slice(from, next).some(({ kind }) => kind === "follower");
     return { found: { sids: [], any: first.value, ...(isPartOfEnsemble && { isPartOfEnsemble }) }, next };
   }

@@ -2,7 +2,7 @@ import { clauseAround } from "./find-unparsed-words.ts";
 import { isServerNameToken, parseNumberList, parseServerReference } from "./parse-server-reference.ts";
 import type { ParserState } from "./parser-state.ts";
 import { isSpecific, setSubjectByRole } from "./subject.ts";
-import type { Token } from "./tokenize.ts";
+import { hasKind, hasText, type Token } from "./tokenize.ts";
 
 /** "Leader" either says who leads (`S3 is the leader`) or is the subject (`the leader crashes`). */
 export function readLeader(state: ParserState): void {
@@ -82,10 +82,7 @@ export function readFieldValue(state: ParserState, says: "zxid" | "epoch" | "sid
   let of = state.hasPredicate ? [] : (state.subject?.sids ?? []);
   const isIts = state.subject?.roleOrPronoun === "it" && !state.hasPredicate;
   const skip = () => {
-    while (
-      ["is", "fill", "all", "unit"].includes(state.words[state.at]?.kind ?? "") ||
-      /^[:=]$/.test(state.words[state.at]?.text ?? "")
-    )
+    while (hasKind(state.words[state.at], ["is", "fill", "all", "unit"]) || hasText(state.words[state.at], /^[:=]$/))
       state.at++;
   };
   skip();
@@ -130,5 +127,5 @@ export function readBareNumber(state: ParserState, { value = 0 }: Token): void {
     state.addPredicate({ says: state.lastField, of: [sid], values: [value] });
   // A number next to a word about voting is harmless, as in `3 votes`. Any other might matter.
   else if (state.words[state.at]?.kind !== "talk" && before?.kind !== "talk") state.hasUnknownNumbers = true;
-  else if (!/^(?:zxid|epoch)$/.test(state.words[state.at]?.kind ?? "")) state.consume();
+  else if (!hasKind(state.words[state.at], ["zxid", "epoch"])) state.consume();
 }

@@ -1,7 +1,7 @@
 import { clauseAround, isInRemark } from "./find-unparsed-words.ts";
-import { parseServerReference, type ServerReference } from "./parse-server-reference.ts";
+import { parseServerReference, refersTo, type ServerReference } from "./parse-server-reference.ts";
 import { actionFacts, type ParserState } from "./parser-state.ts";
-import type { TokenKind } from "./tokenize.ts";
+import { hasText, type TokenKind } from "./tokenize.ts";
 
 /** These can come between two verbs about the same server: "S3 crashes and also restarts". */
 const connectingKinds: ReadonlySet<TokenKind> = new Set<TokenKind>([
@@ -25,7 +25,7 @@ export function findReferenceAtCursor(state: ParserState) {
   if (word.kind !== "number" || found.found.any !== undefined || state.words[found.next - 1]?.kind === "name")
     return found;
   const next = state.words[found.next];
-  const isPlural = /^(?:fail|crash|die|stop|are|were|go)\b/.test(next?.text ?? "");
+  const isPlural = hasText(next, /^(?:fail|crash|die|stop|are|were|go)\b/);
   const verbKinds = [
     "is",
     "down",
@@ -150,14 +150,14 @@ export function finishSubject(state: ParserState): void {
     state.addAboutSubject({ says: "unsupported", isRecognized: false });
   // "S1 crashes, then the rest" is not supported.
   const isGroup =
-    /^(?:followers|others|all|newLeader)$/.test(subject?.roleOrPronoun ?? "") &&
-    !state.hasPredicate &&
-    !state.hasHarmlessVerb;
+    refersTo(subject, ["followers", "others", "all", "newLeader"]) && !state.hasPredicate && !state.hasHarmlessVerb;
   if (isGroup && repeatsEvent && !state.isInQuestion && last !== undefined && actionFacts.has(last.says))
     state.addAboutSubject({ says: "unsupported", isRecognized: true });
   // "Who wins among S1 and S2?" implies that only S1 and S2 are running.
-  const opener = state.words[(state.subjectWords[0] ?? 0) - 1]?.text ?? "";
-  const isAmong = /^(?:among|between|of)$/.test(opener) || state.words[(lastWord ?? -2) + 1]?.text === "中";
+  const [firstWord] = state.subjectWords;
+  const opener = firstWord === undefined ? undefined : state.words[firstWord - 1];
+  const closer = lastWord === undefined ? undefined : state.words[lastWord + 1];
+  const isAmong = hasText(opener, /^(?:among|between|of)$/) || closer?.text === "中";
   if (
     subject &&
     subject.sids.length > 1 &&

@@ -10,6 +10,14 @@ export interface Token {
   readonly value?: number;
 }
 
+export function hasKind(token: Token | undefined, kinds: readonly TokenKind[]): boolean {
+  return token !== undefined && kinds.includes(token.kind);
+}
+
+export function hasText(token: Token | undefined, pattern: RegExp): boolean {
+  return token !== undefined && pattern.test(token.text);
+}
+
 const servers = "(?:(?:zookeeper|zk) )?(?:server|node|machine|member|host|peer|instance|participant|candidate)s?";
 const serversInChinese = "(?:服务器|伺服器|节点|机器|主机|服务(?= ?\\d))";
 
