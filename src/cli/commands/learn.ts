@@ -8,7 +8,7 @@ import { renderBlocks } from "../../render/print.ts";
 import type { TableParts } from "../../render/terminal-text.ts";
 import type { LessonDocument, LessonsDocument } from "../../teaching/learn/build-lesson.ts";
 import { buildLesson, buildLessonBlocks, type Lesson, loadLessonMessages } from "../../teaching/learn/build-lesson.ts";
-import { lessonIds } from "../../teaching/learn/lessons.ts";
+import { getLesson, lessonIds } from "../../teaching/learn/lessons.ts";
 import { QuizFormatter, toQuestionDocuments } from "../../teaching/quiz/format.ts";
 import type { CommandContext, CommandDefinition } from "../context.ts";
 import { addTextOptions, type TextOptions } from "../options/output-options.ts";
@@ -62,7 +62,7 @@ async function formatLessons(number: number | undefined, options: Options, conte
 
 function formatOverview(options: Options, context: CommandContext): string {
   const { language } = context;
-  const { title, headings, lessons, next } = loadLessonMessages(language);
+  const { title, lessons, next } = loadLessonMessages(language);
   if (options.format === "json") {
     const data = lessonIds.map((id, at) => {
       const { legend, ...lesson } = lessons[id];
@@ -73,16 +73,14 @@ function formatOverview(options: Options, context: CommandContext): string {
   }
   const blocks: Block[] = [
     { kind: "title", text: title },
-    ...headings.map((_, at) => lessonEntry(at, language)),
+    ...lessonIds.map((id, at) => lessonEntry(at, lessons[id].title)),
     { kind: "line", text: next("zk-elect learn 1") },
   ];
   return renderBlocks(blocks, options.format, resolveStyle(options, context));
 }
 
-function lessonEntry(at: number, language: Language, note = ""): Block {
-  const id = lessonIds[at];
-  const title = id === undefined ? "" : loadLessonMessages(language).lessons[id].title;
-  return { kind: "entry", label: String(at + 1), text: note === "" ? title : `${title} (${note})` };
+function lessonEntry(at: number, text: string): Block {
+  return { kind: "entry", label: String(at + 1), text };
 }
 
 /** Formats a lesson for reading, with the answers at the end. */
@@ -107,14 +105,14 @@ async function formatSheet(number: number, options: Options, context: CommandCon
   ].join("\n");
 }
 
-function endBlocks({ number, more }: Lesson, language: Language, program = "zk-elect"): Block[] {
+function endBlocks({ number, id }: Lesson, language: Language, program = "zk-elect"): Block[] {
   const messages = loadLessonMessages(language);
   const next =
     number < lessonIds.length
       ? messages.next(`${program} learn ${number + 1}`)
       : messages.end(`${program} quiz --random`);
   return [
-    { kind: "line", text: messages.more(more.replace(/^zk-elect/, () => program)), tone: "quiet" },
+    { kind: "line", text: messages.more(`${program} ${getLesson(id).more}`), tone: "quiet" },
     { kind: "line", text: next, tone: "quiet" },
   ];
 }
@@ -153,15 +151,16 @@ function nextAfter({ at, done }: LessonProgress): number {
 function listBlocks(progress: LessonProgress, language: Language): Block[] {
   const messages = loadLessonMessages(language);
   const nextLesson = progress.at > 0 ? nextAfter(progress) : undefined;
-  const notes = lessonIds.map((_, at) => {
+  const entries = lessonIds.map((id, at) => {
+    const { title } = messages.lessons[id];
     const score = progress.done[at + 1];
     const notes = [
       ...(score ? [messages.done(score.right, score.of)] : []),
       ...(nextLesson === at + 1 ? [messages.here] : []),
     ];
-    return messages.notes(notes);
+    return lessonEntry(at, notes.length === 0 ? title : `${title} (${messages.notes(notes)})`);
   });
-  return [{ kind: "title", text: messages.title }, ...notes.map((note, at) => lessonEntry(at, language, note))];
+  return [{ kind: "title", text: messages.title }, ...entries];
 }
 
 async function askForLesson(next: number, { screen, formatter }: PromptSession): Promise<number | undefined> {

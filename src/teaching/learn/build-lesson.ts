@@ -38,7 +38,7 @@ export function buildLesson(number: number, style: Style): Lesson {
   const { shows, more, asks, answers } = getLesson(id);
   const { title, lines } = lessonMessagesOf(language).lessons[id];
   const questions = asks.flatMap((ask) => questionsFor(ask, style)).map((one, at) => placeAnswer(one, answers[at]));
-  return { number, id, title, lines, shows, more, questions };
+  return { number, id, title, lines, shows, more: `zk-elect ${more}`, questions };
 }
 
 /** Moves the right choice to `letter`, if there is such a letter. */

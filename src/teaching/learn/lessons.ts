@@ -15,6 +15,7 @@ interface Lesson {
   readonly shows: string;
   /** The one step to show, if the whole table does not fit on a screen. */
   readonly step?: number;
+  /** The arguments of a zk-elect command that shows more. */
   readonly more: string;
   readonly asks: readonly LessonQuiz[];
   /** The letter of the right answer to each question. */
@@ -33,7 +34,7 @@ const leaderFails: ScenarioFlags = {
 export const lessons = {
   majority: {
     shows: "no-quorum",
-    more: "zk-elect simulate partition",
+    more: "simulate partition",
     asks: [
       { election: "four-servers", kinds: ["needed"] },
       { election: { servers: "3", steps: [{ flag: "start", text: "1" }] }, kinds: ["leader"] },
@@ -42,7 +43,7 @@ export const lessons = {
   },
   vote: {
     shows: "five-server-zxid-wins",
-    more: "zk-elect explain five-server-zxid-wins --why-not 5",
+    more: "explain five-server-zxid-wins --why-not 5",
     asks: [
       { election: "three-server-same-zxid", kinds: ["vote"] },
       { election: "three-server-leader-fails", kinds: ["vote"] },
@@ -51,13 +52,13 @@ export const lessons = {
   },
   rounds: {
     shows: "five-server-restart",
-    more: "zk-elect simulate --play",
+    more: "simulate --play",
     asks: [{ election: leaderFails, kinds: ["leader", "vote", "needed"] }],
     answers: "aab",
   },
   start: {
     shows: "five-server-cold-start",
-    more: "zk-elect explain five-server-cold-start",
+    more: "explain five-server-cold-start",
     asks: [
       { election: "three-server-first-pair", kinds: ["leader"] },
       { election: "late-joiner", kinds: ["leader"], mistake: "takeover" },
@@ -66,7 +67,7 @@ export const lessons = {
   },
   epoch: {
     shows: "old-epoch-loses",
-    more: "zk-elect rules epoch",
+    more: "rules epoch",
     asks: [
       { election: "epoch-beats-zxid", kinds: ["leader"] },
       { election: "higher-clock-loses", kinds: ["leader", "clock"] },
@@ -75,7 +76,7 @@ export const lessons = {
   },
   wait: {
     shows: "better-vote-in-time",
-    more: "zk-elect simulate late-vote",
+    more: "simulate late-vote",
     asks: [
       { election: "five-server-restart", kinds: ["decision"] },
       { election: "late-vote", kinds: ["leader"] },
@@ -84,62 +85,62 @@ export const lessons = {
   },
   return: {
     shows: "deposed-leader",
-    more: "zk-elect simulate deposed-leader-late",
+    more: "simulate deposed-leader-late",
     asks: [{ election: "late-joiner", kinds: ["data"] }, { myth: "every-failure-elects" }],
     answers: "ab",
   },
   serving: {
     shows: "far-behind",
-    more: "zk-elect simulate far-behind --phases",
+    more: "simulate far-behind --phases",
     asks: [{ election: "five-server-restart", kinds: ["epoch", "data"] }],
     answers: "bc",
   },
   writes: {
     shows: "leader-fails-before-commit",
-    more: "zk-elect explain leader-fails-before-commit",
+    more: "explain leader-fails-before-commit",
     asks: [{ election: "leader-fails-while-committing", kinds: ["last-write"] }, { myth: "minority-writes-go" }],
     answers: "ab",
   },
   pause: {
     shows: "paused-leader",
-    more: "zk-elect explain paused-leader",
+    more: "explain paused-leader",
     asks: [{ election: "partition", kinds: ["leader"] }, { myth: "last-one-goes-on" }],
     answers: "ca",
   },
   java: {
     shows: "five-server-restart",
-    more: "zk-elect rules --source",
+    more: "rules --source",
     asks: [{ myth: "held-vote-stays" }, { myth: "result-is-sent" }, { myth: "read-only" }],
     answers: "baa",
   },
   others: {
     shows: "raft-leader-fails",
-    more: "zk-elect compare five-server-restart",
+    more: "compare five-server-restart",
     asks: [{ myth: "only-candidates" }, { myth: "kafka-no-split-brain" }, { myth: "offline-preferred" }],
     answers: "bab",
   },
   logs: {
     shows: "five-server-restart",
-    more: "zk-elect help diagnose",
+    more: "help diagnose",
     asks: [{ myth: "round-is-epoch" }, { myth: "id-in-zoo-cfg" }],
     answers: "ba",
   },
   live: {
     shows: "five-server-zxid-wins",
-    more: "zk-elect help lab",
+    more: "help lab",
     asks: [{ myth: "reported-leader-commits" }, { myth: "same-winner-always" }],
     answers: "ab",
   },
   guarantee: {
     shows: "two-elected",
-    more: "zk-elect check",
+    more: "check",
     asks: [{ myth: "only-one-elected" }, { myth: "both-leaders-commit" }],
     answers: "ba",
   },
   resize: {
     shows: "grow-badly",
     step: 6,
-    more: "zk-elect simulate grow-one-at-a-time",
+    more: "simulate grow-one-at-a-time",
     asks: [{ myth: "any-resize-order" }, { myth: "leader-last-is-safe" }],
     answers: "ba",
   },
