@@ -21,12 +21,15 @@ export async function readStatusConfig(
     property.key.startsWith("server.") ? { ...property, value: splitSecurePort(property.value).plain } : property,
   );
   const { servers, timing } = normalize(propertiesToDescription(properties, file));
-  const lineOf = (sid: number) => properties.find(({ key }) => key === `server.${sid}`)?.value ?? "";
+  const endpointsOf = (sid: number) => {
+    const line = properties.find(({ key }) => key === `server.${sid}`);
+    return line && parseServerAddress(line.value)?.endpoints;
+  };
   const { tickTime, initLimit, syncLimit } = timing;
   return {
     targets: readZooCfgTargets(text, file, tls),
     membership: {
-      members: servers.map((server) => ({ ...server, endpoints: parseServerAddress(lineOf(server.sid))?.endpoints })),
+      members: servers.map((server) => ({ ...server, endpoints: endpointsOf(server.sid) })),
       votersOnly: false,
       // Without timing settings, as in zoo.cfg.dynamic, the parser's defaults may not be what the servers use.
       ...(hasTiming(text) && { timing: { tickTime, initLimit, syncLimit } }),

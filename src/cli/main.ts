@@ -37,9 +37,9 @@ export const commands: Record<string, () => Promise<AnyCommand>> = {
 };
 
 /** An unknown first argument, such as `--help`, needs all commands. */
-function commandsOf([name = ""]: readonly string[]): (() => Promise<AnyCommand>)[] {
+function commandsOf([name]: readonly string[]): (() => Promise<AnyCommand>)[] {
   if (name === "--version" || name === "-V") return [];
-  const asked = Object.hasOwn(commands, name) ? commands[name] : undefined;
+  const asked = name !== undefined && Object.hasOwn(commands, name) ? commands[name] : undefined;
   return asked ? [asked] : Object.values(commands);
 }
 

@@ -25,7 +25,12 @@ export type LabProblem = (
   | { readonly kind: "no-java" | "no-zookeeper"; readonly installCommand: string | undefined }
   | { readonly kind: "no-jars" | "folder-not-empty"; readonly folder: string }
   /** A server exited by itself. `logLine` is the line of its log that best explains why. `logFile` is set if it is kept. */
-  | { readonly kind: "server-exited"; readonly sid: number; readonly logLine: string; readonly logFile?: string }
+  | {
+      readonly kind: "server-exited";
+      readonly sid: number;
+      readonly logLine: string | undefined;
+      readonly logFile?: string;
+    }
   /** In every attempt, `winner` won the election that should have made `leader` the initial leader. */
   | { readonly kind: "other-initial-leader"; readonly leader: number; readonly winner: number }
   | { readonly kind: "old-release"; readonly folder: string; readonly release: string }

@@ -60,7 +60,7 @@ function describeProblem(problem: LabProblem): string {
     case "folder-not-empty":
       return `${problem.folder} is not empty; choose a new or empty folder`;
     case "server-exited":
-      return `S${problem.sid} exited unexpectedly${problem.logLine && ` (${problem.logLine})`}; ${problem.logFile ? `its log is ${problem.logFile}` : "to keep its log, run again with --keep DIR"}`;
+      return `S${problem.sid} exited unexpectedly${problem.logLine ? ` (${problem.logLine})` : ""}; ${problem.logFile ? `its log is ${problem.logFile}` : "to keep its log, run again with --keep DIR"}`;
   }
 }
 

@@ -60,7 +60,7 @@ function describeProblem(problem: LabProblem): string {
     case "folder-not-empty":
       return `${problem.folder} 不是空目录；请指定一个新目录或空目录`;
     case "server-exited":
-      return `S${problem.sid} 意外退出${problem.logLine && `（${problem.logLine}）`}；${problem.logFile ? `它的日志是 ${problem.logFile}` : "用 --keep DIR 可以保留它的日志"}`;
+      return `S${problem.sid} 意外退出${problem.logLine ? `（${problem.logLine}）` : ""}；${problem.logFile ? `它的日志是 ${problem.logFile}` : "用 --keep DIR 可以保留它的日志"}`;
   }
 }
 

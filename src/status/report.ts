@@ -1,7 +1,14 @@
 import { type Style, symbolsFor } from "../render/style.ts";
 import { widthOf, wrap } from "../render/text-width.ts";
 import { sanitize } from "../text/strip-control-characters.ts";
-import type { ServerStatus, StatusChange, StatusDocument, StatusNote, StopAnswer } from "./json-types.ts";
+import type {
+  ResponseError,
+  ServerStatus,
+  StatusChange,
+  StatusDocument,
+  StatusNote,
+  StopAnswer,
+} from "./json-types.ts";
 import type { StatusMessages } from "./messages.en.ts";
 import { isServing } from "./query-servers.ts";
 import { statusMessagesOf } from "./translations.ts";
@@ -118,6 +125,13 @@ const tlsCauses = [
   ["clientCertificate", /ALERT_(?:CERTIFICATE_REQUIRED|BAD_CERTIFICATE|CERTIFICATE_UNKNOWN|UNKNOWN_CA)$/],
 ] as const;
 
+function describeError(names: readonly string[], error: ResponseError, messages: StatusMessages): string {
+  const { kind, detail } = error;
+  if (kind !== "tls" || detail === null) return messages.error(names, error);
+  const [cause] = tlsCauses.find(([, codes]) => codes.test(detail)) ?? [];
+  return cause ? messages.tls[cause](names, detail) : messages.error(names, error);
+}
+
 function describeFailures(status: StatusDocument, messages: StatusMessages): string[] {
   const causeOf = ({ state, error }: ServerStatus) => JSON.stringify([state, error]);
   const serverByCause = new Map(status.servers.map((server) => [causeOf(server), server]));
@@ -125,9 +139,7 @@ function describeFailures(status: StatusDocument, messages: StatusMessages): str
     const names = status.servers
       .filter((other) => causeOf(other) === cause)
       .map(({ address }) => nameOf(address, status));
-    const tlsCause = tlsCauses.find(([, codes]) => error?.kind === "tls" && codes.test(error.detail ?? ""))?.[0];
-    if (tlsCause) return messages.tls[tlsCause](names, error?.detail ?? "");
-    if (error) return messages.error(names, error);
+    if (error) return describeError(names, error, messages);
     if (state === "NOT_SERVING") return messages.notServing(names);
     return state === "READ_ONLY" ? messages.readOnly(names) : [];
   });

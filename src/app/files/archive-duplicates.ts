@@ -16,7 +16,7 @@ interface Log {
 export class ArchiveDuplicateFinder {
   readonly #io: Io;
   readonly #logs: Log[] = [];
-  readonly #servers = new Set<string | undefined>();
+  readonly #servers = new Set<string>();
   /** The texts outside archives, by the server id that their path suggests. */
   readonly #configs = new Map<number | undefined, string[]>();
 
@@ -28,7 +28,8 @@ export class ArchiveDuplicateFinder {
       if (isLog(path, beginning)) {
         const begin = beginning();
         this.#logs.push({ path, prefix: begin.slice(0, logPrefixLength) });
-        this.#servers.add(findMyid(begin));
+        const myid = findMyid(begin);
+        if (myid !== undefined) this.#servers.add(myid);
       } else if (isConfig(path, beginning)) {
         const sid = sidFromName(path, false);
         this.#configs.set(sid, [...(this.#configs.get(sid) ?? []), beginning()]);
@@ -47,7 +48,7 @@ export class ArchiveDuplicateFinder {
       if (isLog(path, beginning)) {
         const begin = beginning();
         if (this.#hasLog(begin, contents.lengthOf(path))) copies.push(path);
-        else if (isServerLog(begin)) hasOtherServers ||= !this.#servers.has(findMyid(begin) ?? "");
+        else if (isServerLog(begin)) hasOtherServers ||= !this.#hasServerOf(begin);
       } else if (isConfig(path, beginning)) configs.push(path);
     }
     for (const path of hasOtherServers ? [] : configs) {
@@ -55,6 +56,11 @@ export class ArchiveDuplicateFinder {
       if (texts) (texts.includes(contents.beginning(path)) ? copies : older).push(path);
     }
     return { copies, older };
+  }
+
+  #hasServerOf(begin: string): boolean {
+    const myid = findMyid(begin);
+    return myid !== undefined && this.#servers.has(myid);
   }
 
   #hasLog(begin: string, length: number): boolean {

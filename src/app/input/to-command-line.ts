@@ -14,12 +14,11 @@ import { builtin, normalize } from "../protocols/parse-scenario.ts";
  */
 export function clusterToArguments(cluster: Cluster): readonly string[] | string {
   const text = toComparableText(cluster);
-  const known = builtinScenarios().find(({ name }) => toComparableText(builtin(name)) === text);
+  const isSame = (other: Cluster | undefined) => other !== undefined && toComparableText(other) === text;
+  const known = builtinScenarios().find(({ name }) => isSame(builtin(name)));
   if (known) return [known.name];
   const flags = flagsFromCluster(cluster);
-  return flags && toComparableText(tryBuild(() => normalize(applyFlags(undefined, flags)))) === text
-    ? flagsToArgv(flags, {})
-    : text;
+  return flags && isSame(tryBuild(() => normalize(applyFlags(undefined, flags)))) ? flagsToArgv(flags, {}) : text;
 }
 
 function tryBuild(make: () => Cluster): Cluster | undefined {
@@ -32,8 +31,7 @@ function tryBuild(make: () => Cluster): Cluster | undefined {
 }
 
 /** Leaves out the fields that do not change the run. */
-function toComparableText(cluster: Cluster | undefined): string {
-  if (!cluster) return "";
+function toComparableText(cluster: Cluster): string {
   const { title, source, expect, ...rest } = cluster;
   return JSON.stringify(serializeCluster(rest));
 }

@@ -67,8 +67,8 @@ async function run(scenario: string | undefined, options: LabOptions, context: C
     if (!(error instanceof LabError)) throw error;
     const messages = labMessagesOf(context.language);
     for (const problem of error.problems) {
-      const path = problem.step === undefined ? (problem.path ?? "") : messages.step(problem.step);
-      notices.printError(formatProblem({ path, message: messages.problem(problem) }));
+      const path = problem.step === undefined ? problem.path : messages.step(problem.step);
+      notices.printError(formatProblem({ ...(path && { path }), message: messages.problem(problem) }));
     }
     return exitCode.badInput;
   }
@@ -87,13 +87,12 @@ async function runOnServers(plan: Plan, options: LabOptions, context: CommandCon
   try {
     const { prelude, changedZxids, actions } = plan;
     const zxids = changedZxids.map(({ sid, zxid }) => `S${sid} ${pairZxid(zxid)}`).join(", ");
-    if (zxids !== "") notices.note(messages.changedZxids(zxids));
+    if (changedZxids.length > 0) notices.note(messages.changedZxids(zxids));
     if (plan.zxidsChangeResult) notices.note(messages.zxidsChangeResult);
     if (prelude) notices.note(messages.prelude(prelude.disks.size, prelude.leader));
-    const steps = actions.map((action, index) =>
-      tableMessagesOf(language).step(index + 1, actions.length, serializeStep({ action })),
+    const labRun = await runPlan(ensemble, plan, (index, action) =>
+      notices.note(tableMessagesOf(language).step(index + 1, actions.length, serializeStep({ action }))),
     );
-    const labRun = await runPlan(ensemble, plan, (index) => notices.note(steps[index] ?? ""));
     notices.progress.end();
     // Stop the servers before printing, because a pager can stay open for a long time.
     if (!stay) await ensemble.dispose();
@@ -119,14 +118,15 @@ async function printRun(plan: Plan, labRun: LabRun, options: LabOptions, context
   const verdict = judgeRun(labRun.leaders, plan.simulatedLeaders, tally.divergences.length);
   const messages = labMessagesOf(language);
   // A table would confuse if it counted the wrong quorums, or showed only the election that set up the initial leader.
-  let intro = "";
-  if (hasOwnLists({ servers: plan.members })) intro = `${messages.ownLists}\n\n`;
-  else if (hasOnlySetupElection && verdict.kind === "agreement") intro = `${messages.onlyPrelude}\n`;
+  let whyNoTable: string | undefined;
+  if (hasOwnLists({ servers: plan.members })) whyNoTable = `${messages.ownLists}\n\n`;
+  else if (hasOnlySetupElection && verdict.kind === "agreement") whyNoTable = `${messages.onlyPrelude}\n`;
   const writes =
     labRun.writes && plan.simulatedWrites
       ? formatWrites(labRun.writes, plan.simulatedWrites, sidsOf(plan.members), messages)
       : "";
-  const report = intro + writes + formatVerdict(verdict, formatDivergences(tally, language, undefined), messages);
+  const conclusion = formatVerdict(verdict, formatDivergences(tally, language, undefined), messages);
+  const report = (whyNoTable ?? "") + writes + conclusion;
   const isTable = options.format === "table";
   // In other formats, standard output is reserved for the trace. `--quiet` hides only the report of a match.
   if (!isTable) (verdict.kind === "agreement" ? io.notes : io.stderr).write(report);
@@ -136,7 +136,7 @@ async function printRun(plan: Plan, labRun: LabRun, options: LabOptions, context
   }
   await writeOutput(io, options, async (output) => {
     const printer = await createTracePrinter(await loadProtocol(), options, output, context);
-    const isOmitted = isTable && intro !== "";
+    const isOmitted = isTable && whyNoTable !== undefined;
     if (!isOmitted) for (const line of lines) printer.line(line);
     if (isTable) output.write(isOmitted ? report : `\n${report}`);
     // The servers' traffic passes through this process, so a pager would cut them off. Flushing prevents the pager.

@@ -48,7 +48,8 @@ export function languageFromArgv(argv: readonly string[], env: Io["env"]): Langu
     if (word === "--lang") return options[at + 1] ?? [];
     return word.startsWith("--lang=") ? word.slice("--lang=".length) : [];
   });
-  return resolveLanguage(parseLanguageName(normalizeLanguageName(asked.at(-1) ?? "")), env);
+  const last = asked.at(-1);
+  return resolveLanguage(last === undefined ? undefined : parseLanguageName(normalizeLanguageName(last)), env);
 }
 
 function normalizeLanguageName(text: string): string {

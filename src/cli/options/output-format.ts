@@ -56,9 +56,11 @@ function checkOutputName(name: string, known: readonly string[]): ErrorCode | un
 export function inferFormatFromFileName(command: Command): void {
   const { output, format } = command.opts<{ output?: string; format?: string }>();
   const known = command.options.find((option) => option.attributeName() === "format")?.argChoices;
-  const fault = output === undefined ? undefined : checkOutputName(output, known ?? []);
+  if (output === undefined) return;
+  const fault = checkOutputName(output, known ?? []);
   if (fault) throw new InputError([{ path: "--output", fault }]);
-  const [, ending = ""] = /\.(\w+)$/.exec(output ?? "") ?? [];
+  const [, ending] = /\.(\w+)$/.exec(output) ?? [];
+  if (ending === undefined) return;
   const candidates = formatsByExtension[ending.toLowerCase()];
   if (!known || !candidates || format === undefined) return;
   const isFormatExplicit = command.getOptionValueSource("format") !== "default";

@@ -3,6 +3,7 @@ import type { Style } from "../../render/style.ts";
 import { blocksToText } from "../../render/terminal-text.ts";
 import type { QuizFormatter } from "../../teaching/quiz/format.ts";
 import type { QuizQuestion } from "../../teaching/quiz/generate.ts";
+import type { RenderedChoice } from "../../teaching/quiz/question-text.ts";
 import type { Screen } from "./screen.ts";
 
 export interface PromptSession {
@@ -34,25 +35,30 @@ export async function askQuestions(
   for (const question of questions) {
     const text = blocksToText(formatter.question(question, asked + 1, total, right), style);
     await screen.print(screen.isEmpty ? text : `\n${text}`);
-    const key = await askForChoice(question, session);
-    if (key === undefined) return { right, asked, stopped: true };
+    const choice = await askForChoice(question, session);
+    if (choice === "quit") return { right, asked, stopped: true };
     asked++;
+    const key = choice === "skip" ? undefined : choice.key;
     if (key === question.answer) right++;
-    await printBlocks(session, formatter.feedback(question, key === "" ? undefined : key, total === undefined));
+    await printBlocks(session, formatter.feedback(question, key, total === undefined));
     if (asked === total) break;
   }
   return { right, asked, stopped: false };
 }
 
-/** Returns the answer's letter, "" if the user only presses Enter, and undefined if the user quits. */
-async function askForChoice({ choices }: QuizQuestion, session: PromptSession): Promise<string | undefined> {
+/** The user skips a question by only pressing Enter. */
+async function askForChoice(
+  { choices }: QuizQuestion,
+  session: PromptSession,
+): Promise<RenderedChoice | "skip" | "quit"> {
   const { screen, formatter } = session;
   const keys = choices.map(({ key }) => key);
   for (let prompt = `\n${formatter.messages.prompt(keys)}`; ; prompt = `${formatter.messages.unknownKey(keys)} `) {
     const line = await screen.ask(prompt);
-    if (line === undefined) return undefined;
+    if (line === undefined) return "quit";
     const typed = line.toLowerCase().replace(/[).:]$/, "");
     const chosen = choices.find(({ key, text }) => key === typed || text.toLowerCase() === typed);
-    if (chosen || typed === "") return chosen?.key ?? "";
+    if (chosen) return chosen;
+    if (typed === "") return "skip";
   }
 }

@@ -37,7 +37,9 @@ async function candidates(before: readonly string[], partial: string, program: C
   };
   if (command.name() === "schema") return schemaNames;
   const isScenario = command.name() === "scenarios" || command.name() === "explain";
-  return valuesByArgument[isScenario ? "scenario" : (argument?.name() ?? "")]?.() ?? [];
+  const argumentName = isScenario ? "scenario" : argument?.name();
+  if (argumentName === undefined) return [];
+  return valuesByArgument[argumentName]?.() ?? [];
 }
 
 async function valuesOf(option: Option, partial: string): Promise<readonly string[]> {
@@ -74,7 +76,8 @@ async function listSettingCompletions(): Promise<string[]> {
   const { clusterJsonSchema } = await import("../../scenario/schema/json-schema.ts");
   const { properties = {}, $defs = {} } = (await clusterJsonSchema(protocolExtensions)) as Schema;
   const of = (path: string, schema: Schema): string[] => {
-    const found = $defs[schema.$ref?.split("/").at(-1) ?? ""] ?? schema;
+    const definition = schema.$ref?.split("/").at(-1);
+    const found = (definition && $defs[definition]) || schema;
     if (found.properties)
       return Object.entries(found.properties).flatMap(([name, field]) => of(`${path}.${name}`, field));
     const values = found.type === "boolean" ? [true, false] : (found.enum ?? [""]);

@@ -72,10 +72,10 @@ const columns = 80;
 
 /** Formats example commands, one per line. A command's note is on the same line, or below if it does not fit. */
 export function formatExamples(examples: readonly Example[]): string {
-  const fits = (width: number) => examples.every(([, note]) => width + 4 + widthOf(note) <= columns);
+  const fits = (width: number) => examples.every(([, note = ""]) => width + 4 + widthOf(note) <= columns);
   const width = Math.max(0, ...examples.map(([command]) => command.length).filter(fits));
   const lines = examples.map(([command, note]) => {
-    if (note === "") return `  ${command}\n`;
+    if (note === undefined) return `  ${command}\n`;
     const gap = command.length > width ? `\n${" ".repeat(width + 4)}` : " ".repeat(width + 2 - command.length);
     return `  ${command}${gap}${note}\n`;
   });

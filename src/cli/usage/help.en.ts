@@ -1,4 +1,4 @@
-export type Example = readonly [command: string, note: string];
+export type Example = readonly [command: string, note?: string];
 
 /** Arguments and options are keyed by name, without the leading `--`. */
 export interface CommandHelp {
@@ -140,13 +140,13 @@ export const messages = {
         json: "print the explanation as JSON (the same as --format json)",
       },
       examples: [
-        ["zk-elect explain late-joiner", ""],
-        ["zk-elect explain --servers 5 --zxid 8,8,8,7,7 --epoch 1 --leader 3 --fail 3,5", ""],
-        ["zk-elect explain five-server-restart --why-not 4", ""],
-        ['zk-elect explain five-server-restart --what-if "4.zxid=9"', ""],
-        ["zk-elect simulate late-joiner --json | zk-elect explain --server 5", ""],
-        ["zk-elect explain logs/", ""],
-        ["zk-elect explain logs/ --election 2", ""],
+        ["zk-elect explain late-joiner"],
+        ["zk-elect explain --servers 5 --zxid 8,8,8,7,7 --epoch 1 --leader 3 --fail 3,5"],
+        ["zk-elect explain five-server-restart --why-not 4"],
+        ['zk-elect explain five-server-restart --what-if "4.zxid=9"'],
+        ["zk-elect simulate late-joiner --json | zk-elect explain --server 5"],
+        ["zk-elect explain logs/"],
+        ["zk-elect explain logs/ --election 2"],
         [
           "zk-elect explain late-joiner --json | jq .answer.leader",
           "who leads in the end; .leader is the initial leader",
@@ -170,8 +170,8 @@ export const messages = {
       arguments: { trace: "a trace file (NDJSON or a JSON array), or - for standard input (the default in a pipe)" },
       options: { json: "print the trace as one JSON document (the same as --format json)" },
       examples: [
-        ["zk-elect simulate late-joiner --json | zk-elect table", ""],
-        ["zk-elect table trace.ndjson --format markdown", ""],
+        ["zk-elect simulate late-joiner --json | zk-elect table"],
+        ["zk-elect table trace.ndjson --format markdown"],
       ],
     },
     trace: {
@@ -190,11 +190,11 @@ export const messages = {
         json: "print the trace (the same as --format ndjson); with --list or --replay, print one JSON document",
       },
       examples: [
-        ["zk-elect trace logs/*.log | zk-elect explain", ""],
-        ["zk-elect trace logs --list", ""],
-        ["zk-elect trace logs --election 2 --format table", ""],
-        ["docker compose logs --no-color | zk-elect trace - --format table", ""],
-        ["zk-elect trace logs --replay", ""],
+        ["zk-elect trace logs/*.log | zk-elect explain"],
+        ["zk-elect trace logs --list"],
+        ["zk-elect trace logs --election 2 --format table"],
+        ["docker compose logs --no-color | zk-elect trace - --format table"],
+        ["zk-elect trace logs --replay"],
       ],
     },
     diagnose: {
@@ -210,10 +210,10 @@ export const messages = {
         ignore: "kinds of findings to ignore, such as slow-disk,even-ensemble; can be repeated",
       },
       examples: [
-        ["zk-elect diagnose /var/log/zookeeper", ""],
-        ["zk-elect diagnose zk*/zookeeper.log zk*/zoo.cfg zk*/myid", ""],
-        ["kubectl logs --prefix --tail=-1 -l app=zk | zk-elect diagnose -", ""],
-        ["zk-elect diagnose conf/ --format github --ignore even-ensemble", ""],
+        ["zk-elect diagnose /var/log/zookeeper"],
+        ["zk-elect diagnose zk*/zookeeper.log zk*/zoo.cfg zk*/myid"],
+        ["kubectl logs --prefix --tail=-1 -l app=zk | zk-elect diagnose -"],
+        ["zk-elect diagnose conf/ --format github --ignore even-ensemble"],
       ],
     },
     status: {
@@ -231,11 +231,11 @@ export const messages = {
         json: "print JSON (the same as --format json); with --watch, one line per change",
       },
       examples: [
-        ["zk-elect status zk1:2181,zk2:2181,zk3:2181", ""],
-        ["zk-elect status http://zk1:8080 http://zk2:8080 http://zk3:8080", ""],
-        ["zk-elect status conf/zoo.cfg --watch", ""],
-        ["zk-elect status conf/zoo.cfg --without 3 --wait 60", ""],
-        ["zk-elect status zk1,zk2,zk3 -f yaml | zk-elect simulate - --fail 3", ""],
+        ["zk-elect status zk1:2181,zk2:2181,zk3:2181"],
+        ["zk-elect status http://zk1:8080 http://zk2:8080 http://zk3:8080"],
+        ["zk-elect status conf/zoo.cfg --watch"],
+        ["zk-elect status conf/zoo.cfg --without 3 --wait 60"],
+        ["zk-elect status zk1,zk2,zk3 -f yaml | zk-elect simulate - --fail 3"],
       ],
     },
     lab: {
@@ -249,7 +249,7 @@ export const messages = {
         json: "print the trace of the real logs (the same as --format ndjson)",
       },
       examples: [
-        ["zk-elect lab five-server-restart", ""],
+        ["zk-elect lab five-server-restart"],
         ["zk-elect lab partition --keep run", 'keep the logs in the folder "run"'],
         ["zk-elect lab --servers 3 --stay", "three servers to experiment with"],
       ],
@@ -263,11 +263,11 @@ export const messages = {
         json: "print the comparison as one JSON document (the same as --format json)",
       },
       examples: [
-        ["zk-elect compare five-server-restart", ""],
-        ["zk-elect compare no-quorum --protocols zookeeper,curator", ""],
-        ["zk-elect compare --servers 5 --leader 3 --fail 3", ""],
-        ["zk-elect compare five-server-restart --runs 1000", ""],
-        ["zk-elect compare five-server-restart --set raft.preVote=true", ""],
+        ["zk-elect compare five-server-restart"],
+        ["zk-elect compare no-quorum --protocols zookeeper,curator"],
+        ["zk-elect compare --servers 5 --leader 3 --fail 3"],
+        ["zk-elect compare five-server-restart --runs 1000"],
+        ["zk-elect compare five-server-restart --set raft.preVote=true"],
       ],
     },
     check: {
@@ -288,9 +288,9 @@ export const messages = {
       examples: [
         ["zk-elect check", "check 3 servers; votes may be late"],
         ["zk-elect check --wait own --faults loss=1", "what if one vote is lost?"],
-        ["zk-elect check five-server-restart", ""],
-        ["zk-elect check --counterexample one-leader | zk-elect explain", ""],
-        ["zk-elect check --servers 7 --walks 10000 --seed 1", ""],
+        ["zk-elect check five-server-restart"],
+        ["zk-elect check --counterexample one-leader | zk-elect explain"],
+        ["zk-elect check --servers 7 --walks 10000 --seed 1"],
       ],
     },
     learn: {
@@ -304,10 +304,7 @@ export const messages = {
           "do not save your progress (normally saved in zk-elect/learn.json, under $XDG_STATE_HOME or %LOCALAPPDATA%)",
         json: "print JSON (the same as --format json)",
       },
-      examples: [
-        ["zk-elect learn", ""],
-        ["zk-elect learn 3 -o lesson.md", "a handout for a class"],
-      ],
+      examples: [["zk-elect learn"], ["zk-elect learn 3 -o lesson.md", "a handout for a class"]],
     },
     quiz: {
       description: "answer questions about what happens next in an election",
@@ -320,8 +317,8 @@ export const messages = {
         seed: "seed for --random, or else for random latency and loss",
       },
       examples: [
-        ["zk-elect quiz five-server-restart", ""],
-        ["zk-elect quiz --random", ""],
+        ["zk-elect quiz five-server-restart"],
+        ["zk-elect quiz --random"],
         ["zk-elect quiz logs/", "the last election in your logs"],
         ["zk-elect quiz late-joiner -o quiz.md", "a worksheet for a class"],
         ["zk-elect quiz late-joiner --answers b,a", "grade two answers"],
@@ -335,10 +332,10 @@ export const messages = {
         source: "show a tour of ZooKeeper's source, from startup to the end of an election",
       },
       examples: [
-        ["zk-elect rules --lang zh-CN", ""],
-        ["zk-elect rules epoch", ""],
-        ["zk-elect rules --myths", ""],
-        ["zk-elect rules --json", ""],
+        ["zk-elect rules --lang zh-CN"],
+        ["zk-elect rules epoch"],
+        ["zk-elect rules --myths"],
+        ["zk-elect rules --json"],
       ],
     },
     completion: {
@@ -364,10 +361,7 @@ export const messages = {
       description: "print the JSON Schema of a format, or list the formats",
       arguments: { name: "a format, such as cluster, trace or explanation; omit it to list all" },
       options: { json: "print JSON; without a name, print all schemas" },
-      examples: [
-        ["zk-elect schema", ""],
-        ["zk-elect schema cluster -o cluster.schema.json", "for an editor"],
-      ],
+      examples: [["zk-elect schema"], ["zk-elect schema cluster -o cluster.schema.json", "for an editor"]],
     },
     help: {
       description: "show help for a command or topic",

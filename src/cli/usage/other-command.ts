@@ -33,8 +33,8 @@ export async function suggestOtherCommand(
   io: Io,
 ): Promise<readonly LocatedError[] | undefined> {
   if (faults.some(isAboutPipe)) return faults.map(suggestExplain);
-  const isAboutOption = ({ file, path = "" }: LocatedError) =>
-    path.startsWith("--") || (file !== undefined && file === command.getOptionValue("output"));
+  const isAboutOption = ({ file, path }: LocatedError) =>
+    path?.startsWith("--") || (file !== undefined && file === command.getOptionValue("output"));
   if (faults.some((one) => isAboutOption(one) || helpfulErrors.includes(one.fault[0]))) return undefined;
   const input = await identifyMainInput(command.args, io);
   const [kind] = input?.kinds ?? [];

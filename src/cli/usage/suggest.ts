@@ -101,7 +101,7 @@ function suggestForInputError(error: InputError, argv: readonly string[], io: Io
 function detectFileAsFormat({ faults }: InputError, argv: readonly string[], io: Io): ErrorCode | undefined {
   const [first] = faults;
   if (first?.path !== "--format") return undefined;
-  const file = argv.find((_, at) => /^(?:-f|--format)$/.test(argv[at - 1] ?? ""));
+  const file = argv.find((_, at) => argv[at - 1] === "-f" || argv[at - 1] === "--format");
   return file !== undefined && isFile(file, io) ? suggestFileArgument(file, argv) : undefined;
 }
 
@@ -133,10 +133,10 @@ function detectSeparatedValues(argv: readonly string[]): ErrorCode | undefined {
 
 /** Returns whether an error may come from a list typed with spaces, as in `--fail 3 5`. */
 function mayBeSeparatedValues({ faults: [first] }: InputError): boolean {
-  return (
-    /^(?:noScenarioNumber|tooManyArguments)$/.test(first?.fault[0] ?? "") ||
-    /^--(?:protocols?|answers)\b/.test(first?.path ?? "")
-  );
+  if (!first) return false;
+  const { fault, path } = first;
+  if (fault[0] === "noScenarioNumber" || fault[0] === "tooManyArguments") return true;
+  return path !== undefined && /^--(?:protocols?|answers)\b/.test(path);
 }
 
 function suggestForUsageError(error: CommanderError, argv: readonly string[], io: Io): ErrorCode | undefined {

@@ -338,10 +338,10 @@ export class Ensemble {
     return this.waitFor(what, () => {
       const exited = this.servers.find(({ condition }) => condition === "exited");
       if (!exited) return check();
-      const lines = exited.readLog("latest").trim().split("\n");
+      const lines = exited.readLog("latest").trim().split("\n").filter(Boolean);
       const line = lines.findLast((each) => /^(?:Caused by: |Error|[\w.]+(?:Exception|Error)\b)/.test(each));
       const keptLog = this.#options.keep !== undefined && { logFile: exited.logFile };
-      throw new LabError({ kind: "server-exited", sid: exited.sid, logLine: line ?? lines.at(-1) ?? "", ...keptLog });
+      throw new LabError({ kind: "server-exited", sid: exited.sid, logLine: line ?? lines.at(-1), ...keptLog });
     });
   }
 }

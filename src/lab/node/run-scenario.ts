@@ -17,7 +17,11 @@ export async function createEnsembleFor(
 }
 
 /** The servers keep running afterwards. After a timeout, returns the results so far. `onStep` counts from 0. */
-export async function runPlan(ensemble: Ensemble, plan: Plan, onStep: (index: number) => void): Promise<LabRun> {
+export async function runPlan(
+  ensemble: Ensemble,
+  plan: Plan,
+  onStep: (index: number, action: Plan["actions"][number]) => void,
+): Promise<LabRun> {
   const leaders: number[][] = [];
   const acknowledged: Write[] = [];
   const listChanges: LabRun["listChanges"][number][] = [];
@@ -35,7 +39,7 @@ export async function runPlan(ensemble: Ensemble, plan: Plan, onStep: (index: nu
     leaders.push(plan.prelude ? [plan.prelude.leader] : []);
     preludeLines = new Map(ensemble.servers.map((server) => [server.sid, server.countLogLines()]));
     for (const [index, action] of plan.actions.entries()) {
-      onStep(index);
+      onStep(index, action);
       if ("members" in action && action.members) {
         const { sids, members } = action;
         ensemble.setMembers(sids, members);
