@@ -1,6 +1,6 @@
 import type { CrashPoint } from "../scenario/model/cluster.ts";
 import type { StepAction } from "../trace/format/events.ts";
-import { type Link, objectsIn, parseLinks, parseStep } from "../trace/parse-step.ts";
+import { type CommandStep, type Link, objectsIn, parseLinks, parseStep } from "../trace/parse-step.ts";
 
 export type CrashPointMessages = Readonly<Record<CrashPoint, string>>;
 
@@ -15,9 +15,8 @@ export function isWriteToLeader(action: StepAction | undefined): boolean {
   return write !== undefined && write.via === undefined;
 }
 
-export function formatStepCommand(command: unknown): string {
-  const [name, argument] = Object.entries(typeof command === "object" && command !== null ? command : {})[0] ?? [];
-  return argument === true || argument === undefined ? (name ?? "") : `${name} ${JSON.stringify(argument)}`;
+export function formatStepCommand({ name, argument }: CommandStep): string {
+  return argument === true || argument === undefined ? name : `${name} ${JSON.stringify(argument)}`;
 }
 
 export interface LinkName {

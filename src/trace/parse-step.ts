@@ -23,8 +23,13 @@ export interface ParsedStep {
   readonly write: WriteStep | undefined;
   /** NaN if the trace has no number here. */
   readonly waitMs: number | undefined;
-  /** Each protocol reads its own commands. */
-  readonly command: unknown;
+  readonly command: CommandStep | undefined;
+}
+
+/** Each protocol parses the arguments of its own commands. */
+export interface CommandStep {
+  readonly name: string;
+  readonly argument: unknown;
 }
 
 export interface WriteStep {
@@ -71,8 +76,15 @@ function parseFields(action: StepAction): ParsedStep {
     heal: Boolean(heal),
     write: write === undefined ? undefined : parseWrite(write),
     waitMs: wait === undefined ? undefined : toNumber(wait),
-    command,
+    command: parseCommand(command),
   };
+}
+
+/** A command is written as `{ name: argument }`. */
+function parseCommand(command: unknown): CommandStep | undefined {
+  const [fields = {}] = objectsIn([command]);
+  const [name] = Object.keys(fields);
+  return name === undefined ? undefined : { name, argument: fields[name] };
 }
 
 function parseWrite(write: unknown): WriteStep {
@@ -98,7 +110,7 @@ export function objectsIn(value: unknown): Readonly<Record<string, unknown>>[] {
   return Array.isArray(value) ? value.filter((item) => typeof item === "object" && item !== null) : [];
 }
 
-function numbersIn(value: unknown): number[] {
+export function numbersIn(value: unknown): number[] {
   return Array.isArray(value) ? value.filter((item) => typeof item === "number") : [];
 }
 

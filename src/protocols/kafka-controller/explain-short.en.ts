@@ -13,6 +13,7 @@ import {
   full,
   partitions,
 } from "./messages.en.ts";
+import { parseKafkaCommand } from "./parse-command.ts";
 
 /** The text starts with a space. */
 function describeFinalTotals({ partitions: all, offline, lost }: ReplicaState): string {
@@ -54,17 +55,23 @@ function changedText(fact: Changed, isNew: (rule: string) => boolean): string {
   return `${change} ${rules[reason]}`;
 }
 
-function commandText({ command }: StepAction): string | undefined {
-  const given = (command ?? {}) as Readonly<Record<string, unknown>>;
-  if (Array.isArray(given["shut-down"])) {
-    const sids = given["shut-down"] as number[];
-    return `${servers(sids)} ${pluralForm(sids, "shuts", "shut")} down cleanly`;
+function commandText(action: StepAction): string | undefined {
+  const command = parseKafkaCommand(action);
+  switch (command?.name) {
+    case "shut-down":
+      return `${servers(command.sids)} ${pluralForm(command.sids, "shuts", "shut")} down cleanly`;
+    case "preferred-election":
+      return "Kafka is asked to make each partition's preferred (first) replica the leader";
+    case "reassign":
+      return list(
+        command.moves.map(
+          ({ partition, replicas }) =>
+            `partition ${partition} is reassigned to ${list(replicas.map((sid) => `S${sid}`))}`,
+        ),
+      );
+    default:
+      return undefined;
   }
-  if (given["preferred-election"])
-    return "Kafka is asked to make each partition's preferred (first) replica the leader";
-  if (!given["reassign"]) return undefined;
-  const moves = Object.entries(given["reassign"] as Readonly<Record<string, readonly number[]>>);
-  return list(moves.map(([name, sids]) => `partition ${name} is reassigned to ${list(sids.map((sid) => `S${sid}`))}`));
 }
 
 const facts: ShortFactMessages<KafkaFact> = {
@@ -142,9 +149,10 @@ export const messages = {
   facts,
   /** A short form of a step's command, for a table row. */
   label: (action: StepAction) => {
-    const { "preferred-election": preferred, reassign } = (action.command ?? {}) as Readonly<Record<string, unknown>>;
-    if (preferred) return "preferred election";
-    return reassign ? `reassign ${Object.keys(reassign).join(", ")}` : commandText(action);
+    const command = parseKafkaCommand(action);
+    if (command?.name === "preferred-election") return "preferred election";
+    if (command?.name === "reassign") return `reassign ${command.moves.map(({ partition }) => partition).join(", ")}`;
+    return commandText(action);
   },
   above: (withEpochs: boolean) => [
     "The controller owns the ZooKeeper znode /controller. The other brokers watch it.",

@@ -6,6 +6,7 @@ import { shortSessions } from "../zookeeper-clients/messages.zh-CN.ts";
 import type { ShortMessages } from "./explain-short.en.ts";
 import type { Alike, KafkaFact, ReplicaState } from "./facts.ts";
 import { full } from "./messages.zh-CN.ts";
+import { parseKafkaCommand } from "./parse-command.ts";
 
 const partitions = ({ count, names }: Alike) =>
   count <= names.length ? list(names) : `${count} 个分区（${list(names)} 等）`;
@@ -47,13 +48,20 @@ function changedText(fact: Changed, isNew: (rule: string) => boolean): string {
   return `${change}${rules[reason]}。`;
 }
 
-function commandText({ command }: StepAction): string | undefined {
-  const given = (command ?? {}) as Readonly<Record<string, unknown>>;
-  if (Array.isArray(given["shut-down"])) return `${servers(given["shut-down"] as number[])} 有序关闭`;
-  if (given["preferred-election"]) return "要求各分区换回首选副本，即第一个副本";
-  if (!given["reassign"]) return undefined;
-  const moves = Object.entries(given["reassign"] as Readonly<Record<string, readonly number[]>>);
-  return moves.map(([name, sids]) => `分区 ${name} 要迁移到 ${serversInOrder(sids)}`).join("，");
+function commandText(action: StepAction): string | undefined {
+  const command = parseKafkaCommand(action);
+  switch (command?.name) {
+    case "shut-down":
+      return `${servers(command.sids)} 有序关闭`;
+    case "preferred-election":
+      return "要求各分区换回首选副本，即第一个副本";
+    case "reassign":
+      return command.moves
+        .map(({ partition, replicas }) => `分区 ${partition} 要迁移到 ${serversInOrder(replicas)}`)
+        .join("，");
+    default:
+      return undefined;
+  }
 }
 
 const facts: ShortMessages["facts"] = {
@@ -127,9 +135,10 @@ const facts: ShortMessages["facts"] = {
 export const messages: ShortMessages = {
   facts,
   label: (action) => {
-    const { "preferred-election": preferred, reassign } = (action.command ?? {}) as Readonly<Record<string, unknown>>;
-    if (preferred) return "首选副本选举";
-    return reassign ? `迁移 ${list(Object.keys(reassign))}` : commandText(action);
+    const command = parseKafkaCommand(action);
+    if (command?.name === "preferred-election") return "首选副本选举";
+    if (command?.name === "reassign") return `迁移 ${list(command.moves.map(({ partition }) => partition))}`;
+    return commandText(action);
   },
   above: (withEpochs) => [
     "谁拥有 ZooKeeper 里的 znode /controller，谁就是控制器；其他 broker 都 watch 它。",

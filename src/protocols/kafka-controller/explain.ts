@@ -1,5 +1,4 @@
 import type { Summary } from "../../compare/results.ts";
-import type { StepAction } from "../../trace/format/events.ts";
 import type { Leadership } from "../../trace/leaderships.ts";
 import { lineOf, type Range, viewOf } from "../../trace/trace-view.ts";
 import type { Part, ProtocolExplanation } from "../presenter.ts";
@@ -17,12 +16,13 @@ import {
 } from "./facts.ts";
 import { initialEpoch } from "./initial-state.ts";
 import { hasUndecidedRecords, leaderChanges, type PartitionLeaderChange } from "./leader-changes.ts";
+import { parseKafkaCommand } from "./parse-command.ts";
 import { controllerPath } from "./znodes.ts";
 
 export function explain(trace: KafkaTrace): ProtocolExplanation<KafkaFact> {
   const { steps } = viewOf(trace);
   const changes = leaderChanges(trace.events);
-  const endsWithPreferredElection = isPreferredElection(steps.at(-1)?.step.action ?? {});
+  const endsWithPreferredElection = parseKafkaCommand(steps.at(-1)?.step.action)?.name === "preferred-election";
   const parts = steps.map((step, index): Part<KafkaFact> => {
     const { number } = step;
     const { action, t } = step.step;
@@ -60,10 +60,6 @@ function stepFacts(trace: KafkaTrace, step: Range, changes: readonly PartitionLe
     ...writeFacts(trace, step, changes),
   ];
   return mergeConsecutiveRpcFacts(facts.sort((a, b) => (a.lines[0] ?? 0) - (b.lines[0] ?? 0)));
-}
-
-function isPreferredElection({ command }: StepAction): boolean {
-  return typeof command === "object" && command !== null && "preferred-election" in command;
 }
 
 function initialStateFacts(trace: KafkaTrace): KafkaStatement[] {

@@ -1,3 +1,4 @@
+import { describeStepWithSides } from "../../messages/scenario-steps.ts";
 import type { Block } from "../../render/document.ts";
 import { addNetwork, trackNetwork } from "../../render/election-table/network-faults.ts";
 import type { ElectionTable, ElectionTableRow } from "../../render/election-table/table.ts";
@@ -14,7 +15,7 @@ import { buildElectionTable } from "../views/election-table/render-rows.ts";
 import { chooseElectionTableNotation } from "../views/notation.ts";
 import { formatList, type MemberLists } from "./lists.ts";
 import type { ResizeOutcome } from "./outcome.ts";
-import { describeEffects, describeOutcome, describeStep, explainOutcome, type Wording } from "./verdict.ts";
+import { describeEffects, describeOutcome, explainOutcome, type Wording } from "./verdict.ts";
 
 export interface ResizeTableOptions extends Wording {
   readonly title: string | undefined;
@@ -140,8 +141,8 @@ function planRounds(view: ZooKeeperView, options: ResizeTableOptions): PlannedRo
 }
 
 /** A new list has its own row. */
-function labelStep(number: number, { members: _, ...action }: StepAction, wording: Wording): string {
-  return `${number}. ${describeStep(action, wording)}`;
+function labelStep(number: number, action: StepAction, { messages }: Wording): string {
+  return `${number}. ${describeStepWithSides(action, messages)}`;
 }
 
 /** A server that has never run has no list yet. */

@@ -1,4 +1,5 @@
 import { sortUnique } from "../../trace/lists.ts";
+import { parseStep } from "../../trace/parse-step.ts";
 import type {
   DecidedFact,
   ElectionJoinedFact,
@@ -123,12 +124,16 @@ function findExtraPart(
  */
 function isSameStep(one: Part, other: Part): boolean {
   if (!one.step || !other.step) return one.step === other.step;
-  const [kind = "", value] = Object.entries(one.step.action)[0] ?? [];
-  const otherValue = other.step.action[kind];
-  if (otherValue === undefined) return false;
-  if (!Array.isArray(value) || !Array.isArray(otherValue)) return true;
-  return kind === "partition" || value.some((sid) => otherValue.includes(sid));
+  const a = parseStep(one.step.action);
+  const b = parseStep(other.step.action);
+  const onServers = stepsOnServers.find((kind) => a[kind]);
+  if (onServers) return a[onServers]?.some((sid) => b[onServers]?.includes(sid)) === true;
+  if (a.heal) return b.heal;
+  return otherSteps.some((kind) => a[kind] !== undefined && b[kind] !== undefined);
 }
+
+const stepsOnServers = ["start", "fail", "restart", "wipe", "pause", "resume"] as const;
+const otherSteps = ["partition", "write", "waitMs", "command"] as const;
 
 interface Act {
   readonly t: number;

@@ -173,8 +173,9 @@ function dayAndTime(timestamp: string | undefined): string | undefined {
 }
 
 function listsExactly(action: StepAction, sids: readonly number[]): boolean {
-  return Object.values(action).some(
-    (value) => Array.isArray(value) && value.length === sids.length && sids.every((sid) => value.includes(sid)),
+  const { start, failed, fail, restart, members, wipe, pause, resume } = parseStep(action);
+  return [start, failed, fail, restart, members, wipe, pause, resume].some(
+    (listed) => listed?.length === sids.length && sids.every((sid) => listed.includes(sid)),
   );
 }
 
