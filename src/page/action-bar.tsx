@@ -1,4 +1,4 @@
-import type { Scene } from "../render/animation.ts";
+import type { Animation, Scene } from "../render/animation.ts";
 import { isLinked } from "../render/election-table/network-faults.ts";
 import type { PageMessages } from "../render/html/messages.en.ts";
 import { actionsFor, type InsertedStep } from "./changes.ts";
@@ -10,18 +10,14 @@ export interface PendingSelection {
   readonly columns: readonly number[];
 }
 
-export function sidOf(name: string | undefined): number {
-  return Number(name?.slice(1));
-}
-
 /** The step is placed at the scene's moment. Returns undefined if there is none, as in an animation of logs. */
 export function toInsertedStep(
   action: { readonly kind: InsertedStep["kind"]; readonly columns: readonly number[] },
-  names: readonly string[],
+  { sids }: Animation,
   { moment }: Scene,
 ): InsertedStep | undefined {
-  const sids = action.columns.map((column) => sidOf(names[column])).sort((a, b) => a - b);
-  return moment && { kind: action.kind, sids, at: moment };
+  const picked = action.columns.flatMap((column) => sids[column] ?? []).sort((a, b) => a - b);
+  return moment && { kind: action.kind, sids: picked, at: moment };
 }
 
 /** The second end of a link to cut must be connected to the first. */
@@ -32,7 +28,7 @@ export function canPick(picking: PendingSelection | undefined, column: number, {
 }
 
 interface Props {
-  readonly columns: readonly string[];
+  readonly animation: Animation;
   readonly scene: Scene;
   readonly selected: number | undefined;
   readonly picking: PendingSelection | undefined;
@@ -43,9 +39,20 @@ interface Props {
   readonly onUndo: (() => void) | undefined;
 }
 
-export function ActionBar({ columns, scene, selected, picking, messages, notice, onPicking, onChange, onUndo }: Props) {
+export function ActionBar({
+  animation,
+  scene,
+  selected,
+  picking,
+  messages,
+  notice,
+  onPicking,
+  onChange,
+  onUndo,
+}: Props) {
+  const { columns } = animation;
   const act = (kind: InsertedStep["kind"], ...picked: number[]) =>
-    onChange(toInsertedStep({ kind, columns: picked }, columns, scene));
+    onChange(toInsertedStep({ kind, columns: picked }, animation, scene));
   const button = (action: string, label: string, onClick: () => void, isDisabled = false) => (
     <button key={action} type="button" class="small" data-action={action} disabled={isDisabled} onClick={onClick}>
       {label.replace("{name}", columns[selected ?? 0] ?? "")}

@@ -8,7 +8,7 @@ interface Props {
   readonly selected: number | undefined;
   readonly messages: PageMessages;
   /** Returns false if the new initial zxid is rejected. */
-  readonly onZxid: ((name: string, zxid: string) => boolean) | undefined;
+  readonly onZxid: ((sid: number, zxid: string) => boolean) | undefined;
 }
 
 /** With more columns or with strips, "→" is explained on every screen, and otherwise only on phones. */
@@ -16,6 +16,7 @@ const maxWideColumns = 6;
 
 export function ServerDetails({ animation, scene, selected, messages, onZxid }: Props) {
   const name = selected === undefined ? undefined : animation.columns[selected];
+  const sid = selected === undefined ? undefined : animation.sids[selected];
   const isInFocus = selected === undefined || scene.focus === undefined || scene.focus.columns.includes(selected);
   const compared = isInFocus ? scene.compared : undefined;
   const known = selected === undefined ? [] : (scene.known?.[selected] ?? []);
@@ -26,7 +27,7 @@ export function ServerDetails({ animation, scene, selected, messages, onZxid }: 
           <h2>
             {name} <span>{scene.cells[selected ?? 0]?.text}</span>
           </h2>
-          {onZxid && <ZxidField key={name} messages={messages} onZxid={(zxid) => onZxid(name, zxid)} />}
+          {onZxid && sid != null && <ZxidField key={name} messages={messages} onZxid={(zxid) => onZxid(sid, zxid)} />}
         </div>
       )}
       {compared && (

@@ -1,7 +1,7 @@
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import type { Animation, Fate, Scene, Tally } from "../render/animation.ts";
 import type { PageMessages } from "../render/html/messages.en.ts";
-import { ActionBar, canPick, type PendingSelection, sidOf, toInsertedStep } from "./action-bar.tsx";
+import { ActionBar, canPick, type PendingSelection, toInsertedStep } from "./action-bar.tsx";
 import type { Change } from "./changes.ts";
 import { ClusterView } from "./cluster/cluster-view.tsx";
 import { StripsView } from "./cluster/strips.tsx";
@@ -33,7 +33,7 @@ interface Props {
 const panels = ["cluster", "table"] as const;
 
 export function Stage({ animation, index, messages, isPlaying, server, notice, ...on }: Props) {
-  const { scenes, columns } = animation;
+  const { scenes, columns, sids } = animation;
   const [isQuiz, setQuiz] = useState(false);
   /** The scene in which a question is shown. */
   const [askedAt, setAskedAt] = useState<Scene | undefined>(undefined);
@@ -44,7 +44,7 @@ export function Stage({ animation, index, messages, isPlaying, server, notice, .
   const scene = scenes[index] as Scene;
   const shown = useArrivalDelay(scene, scenes[index - 1]);
   const last = scenes.length - 1;
-  const nameInAddress = (column: number) => columns[column]?.replace(/^S(?=\d+$)/, "");
+  const nameInAddress = (column: number) => sids[column]?.toString() ?? columns[column];
   const column = columns.findIndex((_, at) => nameInAddress(at) === server);
   const selected = column < 0 ? undefined : column;
   const upcoming = isQuiz ? createSceneQuestion(animation, scene, scenes[index + 1], messages) : undefined;
@@ -79,7 +79,7 @@ export function Stage({ animation, index, messages, isPlaying, server, notice, .
     if (!picking) return on.onServer(picked === selected ? undefined : nameInAddress(picked));
     const others = picking.columns.filter((one) => one !== picked);
     const next = { ...picking, columns: others.length < picking.columns.length ? others : [...others, picked] };
-    if (picking.kind === "cut") change(toInsertedStep(next, columns, scene));
+    if (picking.kind === "cut") change(toInsertedStep(next, animation, scene));
     else setPicking(next);
   };
 
@@ -140,7 +140,7 @@ export function Stage({ animation, index, messages, isPlaying, server, notice, .
           {shown.strips && <StripsView animation={animation} strips={shown.strips} messages={messages} />}
           {on.onChange && (
             <ActionBar
-              {...{ columns, scene, selected, picking, messages, notice }}
+              {...{ animation, scene, selected, picking, messages, notice }}
               onPicking={(next) => {
                 on.onPlaying(false);
                 setPicking(next);
@@ -154,7 +154,7 @@ export function Stage({ animation, index, messages, isPlaying, server, notice, .
           <ElectionTableView animation={animation} rowCount={shown.rowCount} messages={messages} />
           <ServerDetails
             {...{ animation, scene, selected, messages }}
-            onZxid={on.onChange && ((name, zxid) => change({ kind: "zxid", sid: sidOf(name), zxid }))}
+            onZxid={on.onChange && ((sid, zxid) => change({ kind: "zxid", sid, zxid }))}
           />
         </section>
       </main>

@@ -3,7 +3,7 @@ import { groupBy } from "../trace/lists.ts";
 import { type Animation, type Flight, type Scene, splitIntoCaptions } from "./animation.ts";
 import type { Block } from "./document.ts";
 import { isLinked } from "./election-table/network-faults.ts";
-import { type ElectionTableRow, labelWithCount } from "./election-table/table.ts";
+import { type ElectionTableRow, labelWithCount, sidsOfColumns } from "./election-table/table.ts";
 import type { DiagramMessage } from "./mermaid.ts";
 import { buildSlide } from "./picture/slide.ts";
 
@@ -34,7 +34,8 @@ export function animateElectionTable(
   const { cells = [], network } = rows.at(-1) ?? {};
   const ending = notes.map((caption): Scene => ({ caption, cells, network, rowCount: rows.length, isOver: true }));
   const rule = [slide.rule, slide.why].join(" ");
-  return { subject, title: slide.title, rule, columns, rows, scenes: [...scenes, ...ending] };
+  const sids = sidsOfColumns(slide.electionTable);
+  return { subject, title: slide.title, rule, columns, sids, rows, scenes: [...scenes, ...ending] };
 }
 
 function describeChanges(

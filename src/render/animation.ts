@@ -11,6 +11,8 @@ export interface Animation {
   readonly rule: string;
   /** One per server, plus one for ZooKeeper if the protocol uses it. */
   readonly columns: readonly string[];
+  /** One per column. Null for ZooKeeper, and for servers that share a column. */
+  readonly sids: readonly (number | null)[];
   readonly rows: readonly ElectionTableRow[];
   readonly scenes: readonly Scene[];
 }

@@ -104,3 +104,7 @@ export interface ElectionTableCell {
 export function labelWithCount({ label, count }: ElectionTableRow): string {
   return count === undefined ? label : `${label} (${count})`;
 }
+
+export function sidsOfColumns({ parties }: ElectionTable): (number | null)[] {
+  return parties.map((party) => (typeof party === "number" ? party : null));
+}

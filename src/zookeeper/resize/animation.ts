@@ -1,6 +1,6 @@
 import { type Animation, type Scene, splitIntoCaptions } from "../../render/animation.ts";
 import { addNetwork, trackNetwork } from "../../render/election-table/network-faults.ts";
-import { labelWithCount } from "../../render/election-table/table.ts";
+import { labelWithCount, sidsOfColumns } from "../../render/election-table/table.ts";
 import { parseStep } from "../../trace/parse-step.ts";
 import type { ZooKeeperView } from "../../trace/trace-view.ts";
 import type { AnimationMessages } from "../views/animation/messages.en.ts";
@@ -64,6 +64,7 @@ export function buildResizeAnimation(view: ZooKeeperView, options: Options): Ani
     title: messages.headline(title, headline).replace(/[.。]$/, ""),
     rule: resizeMessages.legend,
     columns: table.columns,
+    sids: sidsOfColumns(table),
     rows: addNetwork(table, networkAt).rows,
     scenes: [...scenes, ...notes.map((caption): Scene => ({ ...holdPicture(last, caption), isOver: true }))],
   };

@@ -3,6 +3,7 @@ import type { Animation, Moment, Scene } from "../../../render/animation.ts";
 import { splitIntoCaptions } from "../../../render/animation.ts";
 import { dropShortOnlyRows } from "../../../render/election-table/columns.ts";
 import { addNetwork, trackNetwork } from "../../../render/election-table/network-faults.ts";
+import { sidsOfColumns } from "../../../render/election-table/table.ts";
 import { buildFailedExpectationBlocks } from "../../../render/headings.ts";
 import type { Symbols } from "../../../render/style.ts";
 import { sortUnique } from "../../../trace/lists.ts";
@@ -72,7 +73,7 @@ export function buildElectionAnimation(
   const frames = chapters.flatMap((chapter) => chapter.frames);
   const notation = chooseElectionTableNotation(view, frames.map(votesIn));
   const context = { messages, signs, notation };
-  const { columns, rows } = addNetwork(dropShortOnlyRows(buildElectionTable(frames, context)), trackNetwork(view));
+  const table = addNetwork(dropShortOnlyRows(buildElectionTable(frames, context)), trackNetwork(view));
   const failures = buildFailedExpectationBlocks(view.trace, messages.expected).filter((block) => "text" in block);
   const notes: Note[] = [...describeNotes(view, chapters, context), ...failures];
   const scenes = renderScenes(planScenes(view, chapters, context, animationMessages), notes, {
@@ -86,8 +87,9 @@ export function buildElectionAnimation(
     subject,
     title: messages.headline(subject, describeOutcome(view, chapters, messages)).replace(/[.。]$/, ""),
     rule: renderAnimationLegend(view, frames, context, animationMessages),
-    columns,
-    rows,
+    columns: table.columns,
+    sids: sidsOfColumns(table),
+    rows: table.rows,
     scenes,
   };
 }
