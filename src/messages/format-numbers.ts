@@ -10,6 +10,24 @@ export function formatSpan([least, most]: Span, separator: string): string {
   return least === most ? String(least) : `${least}${separator}${most}`;
 }
 
+/** "950 ms" or "1.1 s". `seconds` is the unit's name in the user's language. */
+export function formatDuration(ms: number, seconds: string): string {
+  const { amount, unit } = roundDuration(ms, seconds);
+  return `${amount} ${unit}`;
+}
+
+/** "1-38 ms" or "950 ms-1.1 s". If both ends round to the same value, it is named once. */
+export function formatDurationSpan([fromMs, toMs]: Span, seconds: string): string {
+  const from = roundDuration(fromMs, seconds);
+  const to = roundDuration(toMs, seconds);
+  if (from.unit === to.unit) return `${formatSpan([from.amount, to.amount], "-")} ${to.unit}`;
+  return `${from.amount} ${from.unit}-${to.amount} ${to.unit}`;
+}
+
+function roundDuration(ms: number, seconds: string): { amount: number; unit: string } {
+  return ms < 1000 ? { amount: ms, unit: "ms" } : { amount: Number((ms / 1000).toFixed(1)), unit: seconds };
+}
+
 /** Extracts `abc` from Java's error message `For input string: "abc"`. Returns other messages unchanged. */
 export function extractInvalidNumber(reason: string): string {
   return /^For input string: "(.*)"/.exec(reason)?.[1] ?? reason;

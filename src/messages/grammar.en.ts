@@ -1,5 +1,5 @@
 import type { Support } from "../trace/cluster/quorum.ts";
-import { formatSpan, type Span } from "./format-numbers.ts";
+import { formatDuration, formatDurationSpan, formatSpan, type Span } from "./format-numbers.ts";
 import { formatServerRanges, joinList } from "./format-server-lists.ts";
 
 /** "1, 2 and 4" */
@@ -80,7 +80,11 @@ export function span(numbers: Span): string {
 }
 
 export function duration(ms: number): string {
-  return ms < 1000 ? `${ms} ms` : `${Number((ms / 1000).toFixed(1))} s`;
+  return formatDuration(ms, "s");
+}
+
+export function durationSpan(ms: Span): string {
+  return formatDurationSpan(ms, "s");
 }
 
 export function capitalize(text: string): string {

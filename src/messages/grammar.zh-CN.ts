@@ -1,4 +1,5 @@
 import type { Support } from "../trace/cluster/quorum.ts";
+import { formatDuration, formatDurationSpan, type Span } from "./format-numbers.ts";
 import { formatServerRanges } from "./format-server-lists.ts";
 
 export function list(items: readonly (string | number)[]): string {
@@ -42,7 +43,11 @@ export function formatNeededSupport(support: Support): string {
 }
 
 export function duration(ms: number): string {
-  return ms < 1000 ? `${ms} ms` : `${Number((ms / 1000).toFixed(1))} 秒`;
+  return formatDuration(ms, "秒");
+}
+
+export function durationSpan(ms: Span): string {
+  return formatDurationSpan(ms, "秒");
 }
 
 // Chinese typography puts a space between Chinese characters and ASCII text.

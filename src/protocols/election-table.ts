@@ -90,7 +90,10 @@ function firstRow<E extends OwnEvent>(
   const { view, messages } = context;
   const index = first?.segment.from ?? 0;
   const isUp = [...view.servers.at(index).values()].some(({ presence }) => presence !== "off");
-  return isUp ? [{ label: messages.first, cells: cellsAt(index, context), line: view.lineBefore(index) }] : [];
+  if (!isUp) return [];
+  return [
+    { label: messages.first, isInitialState: true, cells: cellsAt(index, context), line: view.lineBefore(index) },
+  ];
 }
 
 /** Also sanitizes the text of all cells. */

@@ -335,6 +335,6 @@ function formatLineRanges(lines: readonly number[], protocolMessages: ProtocolMe
     texts.push(last === at ? String(sorted[at]) : `${sorted[at]}-${sorted[last]}`);
     at = last + 1;
   }
-  if (texts.length <= maxRanges) return protocolMessages.lines(texts);
+  if (texts.length <= maxRanges) return protocolMessages.lines(texts, sorted.length);
   return protocolMessages.manyLines(sorted.length, sorted[0] ?? 0, sorted.at(-1) ?? 0);
 }

@@ -23,8 +23,7 @@ export const messages = {
   },
   upToCut: (at: string | undefined) => (at === undefined ? "until the trace ends" : `${at}, until the trace ends`),
   today: "In today's releases",
-  lines: (lines: readonly string[]) =>
-    `line${lines.length === 1 && !lines[0]?.includes("-") ? "" : "s"} ${list(lines)}`,
+  lines: (ranges: readonly string[], count: number) => `${count === 1 ? "line" : "lines"} ${list(ranges)}`,
   manyLines: (count: number, first: number, last: number) => `${count} lines from ${first} to ${last}`,
 };
 

@@ -20,6 +20,6 @@ export const messages: ProtocolMessages = {
   },
   upToCut: (at) => (at === undefined ? "到 trace 中断为止" : `${at}，到 trace 中断为止`),
   today: "如今的版本",
-  lines: (lines) => `第 ${list(lines)} 行`,
+  lines: (ranges) => `第 ${list(ranges)} 行`,
   manyLines: (count, first, last) => `第 ${first} 到 ${last} 行中的 ${count} 行`,
 };

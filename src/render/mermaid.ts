@@ -61,8 +61,7 @@ export function blocksToMermaid(
   const heading = blocks.slice(0, blocks.indexOf(found)).flatMap((block) => ("text" in block ? [block.text] : []));
 
   const rows = electionTable.rows.flatMap((row, at) => {
-    const isInitialState = at === 0 && row.label === messages.first;
-    const all = isInitialState ? [] : toArrows(messagesOfRow(electionTable, row, sent), laneOf);
+    const all = row.isInitialState ? [] : toArrows(messagesOfRow(electionTable, row, sent), laneOf);
     const arrows = full || all.length <= maxArrows ? all : selectArrows(all, findNextLeader(electionTable, at));
     const omitted = arrows.length < all.length ? [messages.someMessages(arrows.length, all.length)] : [];
     return renderRow(electionTable, at, arrows, omitted);

@@ -82,11 +82,10 @@ function keptText({ partitions: which, offline, selector, reason }: Extract<Kafk
     "no-target-in-sync": "没有在线且在 ISR 里的新副本",
     "no-other-in-sync": "没有其他在线且在 ISR 里的副本",
   };
-  const stays = offline ? "仍然没有 Leader" : "的 Leader 不变";
-  return `${partitions(which)} ${stays}：${why[reason]}${reason === "leader-live" ? "" : `（${selectorClassNames[selector]}）`}。`.replace(
-    /） 的/,
-    "）的",
-  );
+  const endsInBracket = which.count > which.names.length;
+  const gap = endsInBracket ? "" : " ";
+  const stays = offline ? " 仍然没有 Leader" : `${gap}的 Leader 不变`;
+  return `${partitions(which)}${stays}：${why[reason]}${reason === "leader-live" ? "" : `（${selectorClassNames[selector]}）`}。`;
 }
 
 function describeSentRpcs(fact: Extract<KafkaFact, { kind: "told" }>): string {

@@ -23,6 +23,8 @@ export type CellForm = "tight" | "narrow" | "short" | "shortest";
 
 export interface ElectionTableRow {
   readonly label: string;
+  /** The row shows the servers before the first step that the table has. */
+  readonly isInitialState?: boolean;
   /** An indented detail of a scenario step, such as one round of votes. */
   readonly within?: boolean;
   /** The label starts with the number of a step, so a second line beside the cells would look like another step. */

@@ -1,5 +1,5 @@
 import type { ComparedField, KnownVote } from "../../../render/animation.ts";
-import { isBetterVote, sameVote } from "../../../trace/cluster/compare-votes.ts";
+import { firstDifference, isBetterVote, sameVote } from "../../../trace/cluster/compare-votes.ts";
 import { supportOf } from "../../../trace/cluster/quorum.ts";
 import type { Vote } from "../../../trace/format/events.ts";
 import { groupBy, sidsOf, sortUnique } from "../../../trace/lists.ts";
@@ -220,20 +220,24 @@ function compareFields(
   { was, vote }: Pick<VoteChange, "was" | "vote">,
   { rows, animationMessages }: SceneContext,
 ): ComparedField[] {
-  const fields = [
-    [animationMessages.fields.epoch, BigInt(vote.peerEpoch), BigInt(was.peerEpoch)],
-    [animationMessages.fields.zxid, vote.zxid, was.zxid],
-    [animationMessages.fields.sid, BigInt(vote.leader ?? -1), BigInt(was.leader ?? -1)],
-  ] as const;
+  const { fields, notCompared } = animationMessages;
+  const write = (one: Vote) => ({
+    peerEpoch: String(one.peerEpoch),
+    zxid: formatElectionTableZxid(one.zxid, rows.notation),
+    sid: String(one.leader ?? "-"),
+  });
+  const theirs = write(vote);
+  const own = write(was);
+  const names = { peerEpoch: fields.epoch, zxid: fields.zxid, sid: fields.sid };
+  const deciding = firstDifference(vote, was);
+  const inequality = isBetterVote(vote, was) ? ">" : "<";
   let isDecided = false;
-  return fields.map(([field, theirs, own]): ComparedField => {
-    if (isDecided) return { field, text: animationMessages.notCompared, kind: "idle" };
-    const write = (value: bigint) =>
-      field === animationMessages.fields.zxid ? formatElectionTableZxid(value, rows.notation) : String(value);
-    isDecided = theirs !== own;
-    const inequality = theirs > own ? ">" : "<";
+  return (["peerEpoch", "zxid", "sid"] as const).map((rule): ComparedField => {
+    const field = names[rule];
+    if (isDecided) return { field, text: notCompared, kind: "idle" };
+    isDecided = rule === deciding;
     const sign = isDecided ? inequality : "=";
-    return { field, text: `${write(theirs)} ${sign} ${write(own)}`, kind: isDecided ? "decides" : "equal" };
+    return { field, text: `${theirs[rule]} ${sign} ${own[rule]}`, kind: isDecided ? "decides" : "equal" };
   });
 }
 

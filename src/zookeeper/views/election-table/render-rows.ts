@@ -80,6 +80,7 @@ function rowOf(frame: Frame, before: Frame | undefined, context: RowContext): El
   });
   return {
     label: frame.isFirstRound ? messages.withFirstRound(label) : label,
+    ...(cause.kind === "first" && { isInitialState: true }),
     ...(isIndented(cause) && { within: true }),
     ...(cause.kind === "step" && cause.number !== undefined && { isNumbered: true }),
     cells,

@@ -2,6 +2,7 @@ import { formatThousands } from "../../../messages/format-numbers.ts";
 import {
   capitalize,
   duration,
+  durationSpan,
   explainUnknownQuorum,
   formatNeededGroups,
   formatTooFewGroups,
@@ -131,7 +132,7 @@ export const messages = {
 
   // "What happened".
   stepLabel: (step: number) => `step ${step}`,
-  duration,
+  durationSpan,
   leftOut: (items: number) => `${items} items are not shown here.`,
   showAll: (canSelect: boolean) => `${canSelect ? "Use --step N for one step, or" : "Use"} --full for everything.`,
   shortened: "The earlier scenario steps are shortened. Use --step N to see their votes.",

@@ -1,6 +1,7 @@
 import { formatThousands } from "../../../messages/format-numbers.ts";
 import {
   duration,
+  durationSpan,
   explainUnknownQuorum,
   formatShare,
   formatShortfall,
@@ -100,7 +101,7 @@ export const messages: ShortExplanationMessages = {
   diagnose: "运行 zk-elect diagnose 可查看日志中的其他信息。",
 
   stepLabel: (step) => `第 ${step} 步`,
-  duration,
+  durationSpan,
   leftOut: (items) => `此处略去 ${items} 条。`,
   showAll: (canSelect) => `${canSelect ? "用 --step N 查看某一步，" : ""}用 --full 查看全部。`,
   shortened: "较早的步骤已简写；用 --step N 查看其中的选票。",

@@ -129,22 +129,16 @@ function createLabeller({ messages, view: { steps } }: SentenceContext): (first:
     const time = timeOfDay(at) || undefined;
     if (time !== undefined && (logStart === undefined || t - logStart > maxRelativeMs)) {
       logStart = t;
-      const label = until.t - t < 1000 ? time : formatRange(time, timeOfDay(until.at) || time);
-      return { label, isOffset: false };
+      const endTime = timeOfDay(until.at) || time;
+      const isMoment = until.t - t < 1000 || endTime === time;
+      return { label: isMoment ? time : `${time}-${endTime}`, isOffset: false };
     }
     const start = logStart ?? steps[step - 1]?.start ?? 0;
-    const since = formatRange(messages.duration(t - start), messages.duration(until.t - start));
+    const since = messages.durationSpan([t - start, until.t - start]);
     if (logStart === undefined && steps.length <= 1) return { label: since, isOffset: false };
     if (kind === "step") return { label: messages.stepLabel(step), isOffset: false };
     return { label: `+${since}`, isOffset: true };
   };
-}
-
-/** Such as "1-38 ms" or "950 ms-1.1 s". */
-function formatRange(from: string, to: string): string {
-  if (from === to) return from;
-  const [number, unit] = from.split(" ");
-  return `${to.endsWith(` ${unit}`) ? number : from}-${to}`;
 }
 
 class StepRenderer {

@@ -86,10 +86,10 @@ export function formatRangeLines(ranges: readonly ZxidRange[], context: SectionC
 /** Uses two lines if one is too long for a narrow column. */
 function rangeLine(range: ZxidRange, context: SectionContext): string[] {
   const text = formatZxidRange(range, context);
-  const { to } = context.signs;
-  return text.length <= maxLine || range[0] === range[1]
-    ? [text]
-    : text.split(to).map((part, at) => (at ? part : part + to));
+  const [first, last] = range;
+  if (text.length <= maxLine || first === last) return [text];
+  const { notation, signs } = context;
+  return [`${formatRoundZxid(first, notation)}${signs.to}`, formatRoundZxid(last, notation)];
 }
 
 const maxLine = 17;
