@@ -294,6 +294,8 @@ export const messages = {
   alsoLost: (lost: readonly ComparedVote[]) => `${lost.map(describeLosingVote).join(". ")}.`,
   agrees: (sids: readonly number[], from: readonly number[], vote: VoteText) =>
     `${servers(sids)} ${pluralForm(sids, "hears", "hear")} that ${servers(from)} also ${pluralForm(from, "votes", "vote")} for ${formatCandidate(vote)}.`,
+  /** Whether `electionJoined`, `olderElection` and `notCounted` name the servers again in a further sentence. */
+  repeatsSubject: true,
   electionJoined: (
     sids: readonly number[],
     from: number,

@@ -209,6 +209,7 @@ export const messages: ExplainMessages = {
   keeps: (sids, vote, lost) => `${servers(sids)} 仍投${votedFor(vote, sids)}：${lost.map(judged).join("；")}。`,
   alsoLost: (lost) => `${lost.map(judged).join("；")}。`,
   agrees: (sids, from, vote) => `${servers(sids)} 得知 ${servers(from)} 也投${votedFor(vote)}。`,
+  repeatsSubject: false,
   electionJoined: (sids, from, epoch, received, vote, wins) => {
     const who = servers(sids);
     const sign = received.sign ? `（${received.sign}）` : "";

@@ -80,78 +80,79 @@ function ownVotes(facts: readonly Fact[], context: ExplainContext): ExplanationE
   ];
 }
 
+/** A sentence about what servers did. `mentions` counts how often it names them. */
+interface Sentence {
+  readonly text: string;
+  readonly mentions: number;
+}
+
+/** Servers that did the same thing share a paragraph, if it names them exactly once. */
 function describeServerActions(facts: readonly Fact[], context: ExplainContext): ExplanationEntry[] {
-  const reactions = facts.filter(({ kind }) => kind !== "initial-vote");
-  const bySid = groupBy(reactions, (fact) => ("sid" in fact ? String(fact.sid) : ""));
-  const sentences = bySid.map((own) => {
-    const sid = sidsOf(own.flatMap((fact) => ("sid" in fact ? [fact] : [])))[0] ?? 0;
-    // Servers that did the same thing share a sentence. To find them, render it with the dummy sid -1.
-    return { sid, own, key: describeActions([-1], own, context) };
+  const toParagraph = (sentences: readonly Sentence[]) =>
+    context.explainMessages.paragraph(sentences.map(({ text }) => text));
+  const reactions = facts.filter((fact) => "sid" in fact).filter(({ kind }) => kind !== "initial-vote");
+  const servers = groupBy(reactions, ({ sid }) => String(sid)).flatMap((own) => {
+    const [{ sid }] = own;
+    const unnamed = describeActions([], own, context);
+    if (unnamed.length === 0) return [];
+    const canBeShared = unnamed.reduce((sum, { mentions }) => sum + mentions, 0) === 1;
+    return [{ sid, own, key: canBeShared ? toParagraph(unnamed) : String(sid) }];
   });
-  return groupBy(
-    sentences.filter(({ key }) => key !== ""),
-    ({ key, sid }) => (canBeShared(key) ? key : String(sid)),
-  ).map((group) => {
+  return groupBy(servers, ({ key }) => key).map((group) => {
     const [{ own }] = group;
-    return { text: describeActions(sidsOf(group), own, context), kinds: own.map(({ kind }) => kind) };
+    return { text: toParagraph(describeActions(sidsOf(group), own, context)), kinds: own.map(({ kind }) => kind) };
   });
 }
 
-/** A sentence can be shared only if it names the server (dummy sid -1) exactly once. */
-function canBeShared(key: string): boolean {
-  return key.split("-1").length === 2;
-}
-
-function describeActions(sids: readonly number[], facts: readonly Fact[], context: ExplainContext): string {
+function describeActions(sids: readonly number[], facts: readonly Fact[], context: ExplainContext): Sentence[] {
   // Describe each election separately.
   const moves = facts.flatMap((fact, at) => (fact.kind === "election-joined" ? [at] : []));
   const bounds = [0, ...moves, facts.length];
   const stretches = bounds.slice(1).map((end, at) => facts.slice(bounds[at], end));
-  return context.explainMessages.paragraph(
-    stretches.flatMap((stretch) => describeActionsInOneElection(sids, stretch, context)),
-  );
+  return stretches.flatMap((stretch) => describeActionsInOneElection(sids, stretch, context));
 }
 
 function describeActionsInOneElection(
   sids: readonly number[],
   facts: readonly Fact[],
   context: ExplainContext,
-): string[] {
+): Sentence[] {
   const { explainMessages, selection } = context;
-  const texts = [
+  const sentences = [
     ...joinedElections(sids, facts, context),
     ...describeVoteChanges(sids, facts, context),
     ...describeIgnoredVotes(sids, facts, context),
     ...describeLeaderReports(sids, facts, context),
     ...factsOfKind(facts, "wait-broken").map(({ vote, better, waited }) =>
-      explainMessages.waitBroken(sids, formatVote(vote, context), formatVote(better, context), waited),
+      sentence(explainMessages.waitBroken(sids, formatVote(vote, context), formatVote(better, context), waited)),
     ),
   ];
-  if (selection.server === undefined && selection.round === undefined) return texts;
+  if (selection.server === undefined && selection.round === undefined) return sentences;
   const agreed = groupBy(factsOfKind(facts, "agreed"), ({ vote }) => voteKeyOf(vote, context)).map((group) =>
-    explainMessages.agrees(sids, sendersOf(group), formatVote(group[0].vote, context)),
+    sentence(explainMessages.agrees(sids, sendersOf(group), formatVote(group[0].vote, context))),
   );
   const reached = factsOfKind(facts, "quorum-reached").map(({ vote, support }) =>
-    explainMessages.reached(sids, formatVote(vote, context), support),
+    sentence(explainMessages.reached(sids, formatVote(vote, context), support)),
   );
-  return [...texts, ...agreed, ...reached];
+  return [...sentences, ...agreed, ...reached];
 }
 
-function joinedElections(sids: readonly number[], facts: readonly Fact[], context: ExplainContext): string[] {
+function sentence(text: string, mentions = 1): Sentence {
+  return { text, mentions };
+}
+
+function joinedElections(sids: readonly number[], facts: readonly Fact[], context: ExplainContext): Sentence[] {
   return factsOfKind(facts, "election-joined").map(({ from, electionEpoch, received, vote, comparison }) => {
     const wins = vote !== null && vote.leader === received.leader;
-    return context.explainMessages.electionJoined(
-      sids,
-      from,
-      electionEpoch,
-      toComparedVote(received, comparison, context),
-      formatVote(vote, context),
-      wins,
-    );
+    const compared = toComparedVote(received, comparison, context);
+    const { electionJoined, repeatsSubject } = context.explainMessages;
+    const text = electionJoined(sids, from, electionEpoch, compared, formatVote(vote, context), wins);
+    const statesOwnVote = !wins || compared.by === "equal";
+    return sentence(text, statesOwnVote || repeatsSubject ? 2 : 1);
   });
 }
 
-function describeVoteChanges(sids: readonly number[], facts: readonly Fact[], context: ExplainContext): string[] {
+function describeVoteChanges(sids: readonly number[], facts: readonly Fact[], context: ExplainContext): Sentence[] {
   const { explainMessages } = context;
   const changed = factsOfKind(facts, "vote-changed");
   const held = changed.at(-1)?.vote;
@@ -168,15 +169,15 @@ function describeVoteChanges(sids: readonly number[], facts: readonly Fact[], co
     );
     const steps = realChanges.map(({ vote, comparison }) => toComparedVote(vote, comparison, context));
     return [
-      ...(steps.length > 0 ? [explainMessages.changes(sids, steps, findIgnoredAdvantage(changed))] : []),
-      ...(lost.length > 0 ? [explainMessages.alsoLost(lost)] : []),
+      ...(steps.length > 0 ? [sentence(explainMessages.changes(sids, steps, findIgnoredAdvantage(changed)))] : []),
+      ...(lost.length > 0 ? [sentence(explainMessages.alsoLost(lost), 0)] : []),
     ];
   }
   const first = factsOfKind(facts, "vote-lost").find((fact) => !isAlreadyDescribed(fact));
   if (!first) return [];
   return first.against
-    ? [explainMessages.keeps(sids, formatVote(first.against, context), lost)]
-    : [explainMessages.alsoLost(lost)];
+    ? [sentence(explainMessages.keeps(sids, formatVote(first.against, context), lost))]
+    : [sentence(explainMessages.alsoLost(lost), 0)];
 }
 
 function formatLostVote(
@@ -205,17 +206,25 @@ function describeIgnoredVotes(
   sids: readonly number[],
   facts: readonly Fact[],
   { explainMessages }: ExplainContext,
-): string[] {
+): Sentence[] {
   const older = groupBy(
     factsOfKind(facts, "older-election"),
     ({ electionEpoch, answered }) => `${electionEpoch} ${answered}`,
   );
   const others = groupBy(factsOfKind(facts, "not-counted"), ({ reason, answered }) => `${reason} ${answered}`);
+  const mentions = (answered: boolean) => (answered && explainMessages.repeatsSubject ? 2 : 1);
   return [
-    ...older.map((group) =>
-      explainMessages.olderElection(sids, sendersOf(group), group[0].electionEpoch, group[0].answered),
-    ),
-    ...others.map((group) => explainMessages.notCounted(sids, sendersOf(group), group[0].reason, group[0].answered)),
+    ...older.map((group) => {
+      const [{ electionEpoch, answered }] = group;
+      return sentence(
+        explainMessages.olderElection(sids, sendersOf(group), electionEpoch, answered),
+        mentions(answered),
+      );
+    }),
+    ...others.map((group) => {
+      const [{ reason, answered }] = group;
+      return sentence(explainMessages.notCounted(sids, sendersOf(group), reason, answered), mentions(answered));
+    }),
   ];
 }
 
@@ -223,7 +232,7 @@ function describeLeaderReports(
   sids: readonly number[],
   facts: readonly Fact[],
   { explainMessages, explanation }: ExplainContext,
-): string[] {
+): Sentence[] {
   const reported = factsOfKind(facts, "reported");
   if (reported.length === 0) return [];
   // For a large ensemble, only some replies are stored, so a list of their senders would be incomplete.
@@ -236,9 +245,9 @@ function describeLeaderReports(
   const last = reported.at(-1);
   const joined = reported.some((fact) => fact.joined);
   return [
-    explainMessages.reported(sids, states),
-    ...(last && !joined ? [explainMessages.notYet(last.reason)] : []),
-  ].filter(Boolean);
+    sentence(explainMessages.reported(sids, states)),
+    ...(last && !joined ? [sentence(explainMessages.notYet(last.reason), 0)] : []),
+  ].filter(({ text }) => text !== "");
 }
 
 function sendersOf(facts: readonly { readonly from: number }[]): number[] {
