@@ -296,18 +296,14 @@ function firstVoteIn(frames: readonly Frame[]): Vote | undefined {
   return undefined;
 }
 
-/** Only the first sentence of the truth is a choice, because a longer answer would be easy to guess from its length. */
-const firstSentence = /^(.+?(?:\.(?= )|。))\s*(.+)$/;
-
 /** Choice "a" is the truth, and "b" the misconception. */
 export function buildMythQuestion(id: MythId, language: Language): RenderedQuestion {
   const { which, myths } = mythMessagesOf(language);
-  const { claim, truth } = myths[id];
+  const { claim, truth, details } = myths[id];
   const run = allMyths.find((myth) => myth.id === id)?.run ?? "";
-  const [, short = truth, because] = firstSentence.exec(truth) ?? [];
   const choices = [
-    { key: "a", text: short },
-    { key: "b", text: claim, mistake: id, ...(because && { why: because }), command: `zk-elect ${run}` },
+    { key: "a", text: truth },
+    { key: "b", text: claim, mistake: id, ...(details && { why: details }), command: `zk-elect ${run}` },
   ];
   return {
     kind: "myth",
@@ -315,7 +311,7 @@ export function buildMythQuestion(id: MythId, language: Language): RenderedQuest
     text: which,
     answer: "a",
     lines: [],
-    ...(because && { because: because.replace(/[.。]$/, "") }),
+    ...(details && { because: details.replace(/[.。]$/, "") }),
     choices,
   };
 }

@@ -1,10 +1,200 @@
 import type { MythGroup, MythId } from "./myths.ts";
 
-/** A quiz question may use the first sentence of `truth` as its right answer. */
 interface MythText {
   readonly claim: string;
+  /** One sentence. In a quiz, a longer right answer would be easy to guess from its length. */
   readonly truth: string;
+  readonly details?: string;
 }
+
+const myths: Readonly<Record<MythId, MythText>> = {
+  "newest-for-speed": {
+    claim: "The server with the newest write wins so that less data must be copied.",
+    truth: "The server with the newest write wins so that no confirmed write is lost.",
+    details: "A server that has a confirmed write never votes for a server that lacks it.",
+  },
+  "second-to-start": {
+    claim: "The second server to start usually leads.",
+    truth: "Once a majority is up, the running server with the newest write leads.",
+    details:
+      "On a tie, the highest id among the running servers wins. Suppose that new servers start in id order. In an ensemble of three, S2 wins, because S1 and S2 are already a majority. In an ensemble of five, S3 wins.",
+  },
+  "half-survives": {
+    claim: "ZooKeeper works as long as half of the servers are up.",
+    truth: "ZooKeeper needs more than half of its servers.",
+    details: "Two of four servers cannot elect a leader.",
+  },
+  "two-at-least": {
+    claim: "An ensemble needs at least two servers.",
+    truth: "One server is enough.",
+    details:
+      "By default, a single server runs standalone, without an election. If standalone mode is off, the server elects itself. Two servers are no safer than one, because both must be up for a majority.",
+  },
+  "last-one-goes-on": {
+    claim: "When the others have failed, the last server keeps serving.",
+    truth: "The last remaining server serves no clients.",
+    details: "It cannot know whether the others are dead or only cut off.",
+  },
+  "every-failure-elects": {
+    claim: "Each failure starts an election.",
+    truth: "A failure starts an election only if the leader fails or loses its majority.",
+    details: "Any other failure changes nothing.",
+  },
+  "same-winner-always": {
+    claim: "Servers with the same data always elect the same leader.",
+    truth: "Timing can make another server win, even with the same data.",
+    details: "A better vote that arrives after the 200 ms wait is too late.",
+  },
+  "only-one-elected": {
+    claim: "The election guarantees that only one server becomes LEADING.",
+    truth: "If messages are slow, two servers can become LEADING.",
+    details:
+      "Both servers count a majority for themselves. But one of them has counted an outdated vote: that voter has since changed its vote.",
+  },
+  "majority-ends-it": {
+    claim: "The election is over as soon as one server has more than half of the votes.",
+    truth: "A server with enough votes still waits 200 ms.",
+    details: "During that time a better vote can arrive and win.",
+  },
+  "result-is-sent": {
+    claim: "After the election, the result is sent to all servers.",
+    truth: "No server announces the winner: each server counts the votes that it receives.",
+    details: "After a server has chosen a leader, it sends its vote only in reply to servers that are still LOOKING.",
+  },
+  "late-vote-loses": {
+    claim: "A server that starts late is outvoted by the others.",
+    truth: "A late server's vote is not counted at all.",
+    details: "The other servers report who leads, and the late server follows that leader.",
+  },
+  "held-vote-stays": {
+    claim: "A server that joins a newer election starts from its current vote.",
+    truth: "A server that joins a newer election starts from its initial vote, which is for itself.",
+    details: "It also discards the votes that it has counted.",
+  },
+  "round-is-epoch": {
+    claim: "The election round (n.round in logs) is the leader's epoch.",
+    truth: "The election round and the leader's epoch are different numbers.",
+    details:
+      "The round increases when a server starts an election. The epoch increases when a leader has gathered its followers.",
+  },
+  "vote-has-two-rounds": {
+    claim: "A vote carries two election numbers: the sender's and the proposed server's.",
+    truth: "A vote carries only the sender's election number.",
+    details: "The peerEpoch field is not an election number: it shows how recent the proposed server's data is.",
+  },
+  "zxid-is-checked": {
+    claim: "A vote's zxid decides whether the vote is valid.",
+    truth: "A vote is valid if both the sender and the proposed server are voters.",
+    details: "The zxid can have any value except -1.",
+  },
+  "minority-writes-go": {
+    claim: "A new leader discards writes that only a minority has.",
+    truth: "A new leader keeps every write that is in its own log, and sends these writes to the followers.",
+    details: "Only followers discard writes.",
+  },
+  "logs-stay-apart": {
+    claim: "When an old leader returns, its log stays different forever.",
+    truth: "The old leader discards the writes that only it has, and copies the new leader's writes.",
+  },
+  "both-leaders-commit": {
+    claim: "If two servers are LEADING, both can commit writes.",
+    truth: "Only a leader that a majority follows can commit writes.",
+    details: "A server follows one leader at a time, so the other leader gets no majority and gives up.",
+  },
+  "reported-leader-commits": {
+    claim: "A server that reports Mode: leader can always commit writes.",
+    truth: "A leader that is cut off still reports Mode: leader for a while.",
+    details: "It commits nothing, and steps down after about syncLimit ticks. So ask all servers, not just one.",
+  },
+  "any-resize-order": {
+    claim: "Two leaders can never both commit, not even while you add servers.",
+    truth: "Two leaders can both commit if their member lists have majorities that share no server.",
+  },
+  "leader-last-is-safe": {
+    claim: "Growing from three servers to five is safe if the leader restarts last.",
+    truth: "Growing from three servers to five can give two leaders if the leader crashes half way.",
+    details: "Add one server at a time.",
+  },
+  "client-port": {
+    claim: "cnxnFactory.start() opens the network for the election.",
+    truth: "cnxnFactory.start() opens the client port.",
+    details: "Votes use separate connections, which the class QuorumCnxManager manages.",
+  },
+  "votes-by-nio": {
+    claim: "Servers send votes with non-blocking I/O (NIO).",
+    truth: "Servers send votes over blocking sockets, with two threads per connection.",
+    details: "NIO is used for clients.",
+  },
+  "read-only": {
+    claim: "During an election, servers answer reads.",
+    truth: "During an election, clients must wait.",
+    details:
+      "Servers answer reads only if -Dreadonlymode.enabled=true is set, and only after the election has lasted at least 2 s.",
+  },
+  "starts-each-time": {
+    claim: "Each election restarts the election's threads (FastLeaderElection).",
+    truth: "The election's threads start once, when the server starts.",
+    details: "An election only calls lookForLeader().",
+  },
+  "server-leads": {
+    claim: "A server starts to lead by calling new LeaderZooKeeperServer().lead().",
+    truth: "LeaderZooKeeperServer has no lead() method.",
+    details: "makeLeader() wraps the server in a Leader object, and lead() is a method of Leader.",
+  },
+  "one-election-only": {
+    claim: "The election loop (lookForLeader) compares every vote that it receives.",
+    truth: "The election loop first checks which election a vote belongs to.",
+    details:
+      "It ignores a vote from an older election. A vote from a newer election makes the server start again in that election.",
+  },
+  "id-in-zoo-cfg": {
+    claim: "A server reads its id from zoo.cfg.",
+    truth: "A server reads its id from the myid file.",
+    details: "The configuration in zoo.cfg lists the address for each id.",
+  },
+  paxos: {
+    claim: "Zab and Raft are variants of Paxos.",
+    truth:
+      "Zab and Raft solve the same problem as Paxos in their own ways: both first elect a leader, which then orders all writes.",
+  },
+  "fast-paxos": {
+    claim: "ZooKeeper elects its leader with a Paxos algorithm (fast Paxos by default).",
+    truth: "ZooKeeper uses neither fast Paxos nor basic Paxos.",
+    details:
+      "Its only election algorithm is FastLeaderElection: servers adopt better votes until more than half have the same vote.",
+  },
+  "named-candidates": {
+    claim: "In Raft, an administrator chooses the candidates.",
+    truth: "Any server becomes a candidate if it has not heard from a leader for a while.",
+  },
+  "only-candidates": {
+    claim: "Zab lets any server run for leader, but Raft lets only some run.",
+    truth: "Both Zab and Raft let any server run for leader.",
+    details:
+      "To win in Raft, a candidate needs a log that is at least as new as its voters' logs. In ZooKeeper's Zab, all servers are candidates and the best vote wins.",
+  },
+  "kafka-no-herd": {
+    claim: "Kafka's controller election has no herd effect.",
+    truth: "With ZooKeeper, all brokers watch the znode /controller, and all try to create it when it is deleted.",
+    details:
+      "So there is a herd effect, but it is small: brokers compete for one znode, not for one znode per partition. KRaft uses no znodes.",
+  },
+  "kafka-no-split-brain": {
+    claim: "Kafka never has two controllers.",
+    truth: "Kafka can have two controllers for a while.",
+    details: "Brokers reject the old one, because its epoch is older.",
+  },
+  "offline-preferred": {
+    claim: "When a partition loses its leader, the preferred replica takes over.",
+    truth: "When a partition loses its leader, the first replica that is live and in sync takes over.",
+  },
+  "all-preferred": {
+    claim: "All five of Kafka's leader selectors pick a partition's first replica.",
+    truth:
+      "Kafka has five strategies (selectors) for choosing a partition's leader, and only one always picks the first assigned (preferred) replica.",
+    details: "Three others pick a live, in-sync replica. The fifth, NoOpLeaderSelector, is never called.",
+  },
+};
 
 export const messages = {
   title: "Common misconceptions",
@@ -17,179 +207,10 @@ export const messages = {
     others: "Other systems",
   } satisfies Record<MythGroup, string>,
 
-  myths: {
-    "newest-for-speed": {
-      claim: "The server with the newest write wins so that less data must be copied.",
-      truth:
-        "The server with the newest write wins so that no confirmed write is lost. A server that has a confirmed write never votes for a server that lacks it.",
-    },
-    "second-to-start": {
-      claim: "The second server to start usually leads.",
-      truth:
-        "Once a majority is up, the running server with the newest write leads. On a tie, the highest id among the running servers wins. Suppose that new servers start in id order. In an ensemble of three, S2 wins, because S1 and S2 are already a majority. In an ensemble of five, S3 wins.",
-    },
-    "half-survives": {
-      claim: "ZooKeeper works as long as half of the servers are up.",
-      truth: "ZooKeeper needs more than half of its servers. Two of four servers cannot elect a leader.",
-    },
-    "two-at-least": {
-      claim: "An ensemble needs at least two servers.",
-      truth:
-        "One server is enough. By default, a single server runs standalone, without an election. If standalone mode is off, the server elects itself. Two servers are no safer than one, because both must be up for a majority.",
-    },
-    "last-one-goes-on": {
-      claim: "When the others have failed, the last server keeps serving.",
-      truth: "The last remaining server serves no clients. It cannot know whether the others are dead or only cut off.",
-    },
-    "every-failure-elects": {
-      claim: "Each failure starts an election.",
-      truth:
-        "A failure starts an election only if the leader fails or loses its majority. Any other failure changes nothing.",
-    },
-    "same-winner-always": {
-      claim: "Servers with the same data always elect the same leader.",
-      truth:
-        "Timing can make another server win, even with the same data. A better vote that arrives after the 200 ms wait is too late.",
-    },
-    "only-one-elected": {
-      claim: "The election guarantees that only one server becomes LEADING.",
-      truth:
-        "If messages are slow, two servers can become LEADING. Both servers count a majority for themselves. But one of them has counted an outdated vote: that voter has since changed its vote.",
-    },
-    "majority-ends-it": {
-      claim: "The election is over as soon as one server has more than half of the votes.",
-      truth: "A server with enough votes still waits 200 ms. During that time a better vote can arrive and win.",
-    },
-    "result-is-sent": {
-      claim: "After the election, the result is sent to all servers.",
-      truth:
-        "No server announces the winner: each server counts the votes that it receives. After a server has chosen a leader, it sends its vote only in reply to servers that are still LOOKING.",
-    },
-    "late-vote-loses": {
-      claim: "A server that starts late is outvoted by the others.",
-      truth:
-        "A late server's vote is not counted at all. The other servers report who leads, and the late server follows that leader.",
-    },
-    "held-vote-stays": {
-      claim: "A server that joins a newer election starts from its current vote.",
-      truth:
-        "A server that joins a newer election starts from its initial vote, which is for itself. It also discards the votes that it has counted.",
-    },
-    "round-is-epoch": {
-      claim: "The election round (n.round in logs) is the leader's epoch.",
-      truth:
-        "The election round and the leader's epoch are different numbers. The round increases when a server starts an election. The epoch increases when a leader has gathered its followers.",
-    },
-    "vote-has-two-rounds": {
-      claim: "A vote carries two election numbers: the sender's and the proposed server's.",
-      truth:
-        "A vote carries only the sender's election number. The peerEpoch field is not an election number: it shows how recent the proposed server's data is.",
-    },
-    "zxid-is-checked": {
-      claim: "A vote's zxid decides whether the vote is valid.",
-      truth:
-        "A vote is valid if both the sender and the proposed server are voters. The zxid can have any value except -1.",
-    },
-    "minority-writes-go": {
-      claim: "A new leader discards writes that only a minority has.",
-      truth:
-        "A new leader keeps every write that is in its own log, and sends these writes to the followers. Only followers discard writes.",
-    },
-    "logs-stay-apart": {
-      claim: "When an old leader returns, its log stays different forever.",
-      truth: "The old leader discards the writes that only it has, and copies the new leader's writes.",
-    },
-    "both-leaders-commit": {
-      claim: "If two servers are LEADING, both can commit writes.",
-      truth:
-        "Only a leader that a majority follows can commit writes. A server follows one leader at a time, so the other leader gets no majority and gives up.",
-    },
-    "reported-leader-commits": {
-      claim: "A server that reports Mode: leader can always commit writes.",
-      truth:
-        "A leader that is cut off still reports Mode: leader for a while. It commits nothing, and steps down after about syncLimit ticks. So ask all servers, not just one.",
-    },
-    "any-resize-order": {
-      claim: "Two leaders can never both commit, not even while you add servers.",
-      truth: "Two leaders can both commit if their member lists have majorities that share no server.",
-    },
-    "leader-last-is-safe": {
-      claim: "Growing from three servers to five is safe if the leader restarts last.",
-      truth:
-        "Growing from three servers to five can give two leaders if the leader crashes half way. Add one server at a time.",
-    },
-    "client-port": {
-      claim: "cnxnFactory.start() opens the network for the election.",
-      truth:
-        "cnxnFactory.start() opens the client port. Votes use separate connections, which the class QuorumCnxManager manages.",
-    },
-    "votes-by-nio": {
-      claim: "Servers send votes with non-blocking I/O (NIO).",
-      truth: "Servers send votes over blocking sockets, with two threads per connection. NIO is used for clients.",
-    },
-    "read-only": {
-      claim: "During an election, servers answer reads.",
-      truth:
-        "During an election, clients must wait. Servers answer reads only if -Dreadonlymode.enabled=true is set, and only after the election has lasted at least 2 s.",
-    },
-    "starts-each-time": {
-      claim: "Each election restarts the election's threads (FastLeaderElection).",
-      truth: "The election's threads start once, when the server starts. An election only calls lookForLeader().",
-    },
-    "server-leads": {
-      claim: "A server starts to lead by calling new LeaderZooKeeperServer().lead().",
-      truth:
-        "LeaderZooKeeperServer has no lead() method. makeLeader() wraps the server in a Leader object, and lead() is a method of Leader.",
-    },
-    "one-election-only": {
-      claim: "The election loop (lookForLeader) compares every vote that it receives.",
-      truth:
-        "The election loop first checks which election a vote belongs to. It ignores a vote from an older election. A vote from a newer election makes the server start again in that election.",
-    },
-    "id-in-zoo-cfg": {
-      claim: "A server reads its id from zoo.cfg.",
-      truth: "A server reads its id from the myid file. The configuration in zoo.cfg lists the address for each id.",
-    },
-    paxos: {
-      claim: "Zab and Raft are variants of Paxos.",
-      truth:
-        "Zab and Raft solve the same problem as Paxos in their own ways: both first elect a leader, which then orders all writes.",
-    },
-    "fast-paxos": {
-      claim: "ZooKeeper elects its leader with a Paxos algorithm (fast Paxos by default).",
-      truth:
-        "ZooKeeper uses neither fast Paxos nor basic Paxos. Its only election algorithm is FastLeaderElection: servers adopt better votes until more than half have the same vote.",
-    },
-    "named-candidates": {
-      claim: "In Raft, an administrator chooses the candidates.",
-      truth: "Any server becomes a candidate if it has not heard from a leader for a while.",
-    },
-    "only-candidates": {
-      claim: "Zab lets any server run for leader, but Raft lets only some run.",
-      truth:
-        "Both Zab and Raft let any server run for leader. To win in Raft, a candidate needs a log that is at least as new as its voters' logs. In ZooKeeper's Zab, all servers are candidates and the best vote wins.",
-    },
-    "kafka-no-herd": {
-      claim: "Kafka's controller election has no herd effect.",
-      truth:
-        "With ZooKeeper, all brokers watch the znode /controller, and all try to create it when it is deleted. So there is a herd effect, but it is small: brokers compete for one znode, not for one znode per partition. KRaft uses no znodes.",
-    },
-    "kafka-no-split-brain": {
-      claim: "Kafka never has two controllers.",
-      truth: "Kafka can have two controllers for a while. Brokers reject the old one, because its epoch is older.",
-    },
-    "offline-preferred": {
-      claim: "When a partition loses its leader, the preferred replica takes over.",
-      truth: "When a partition loses its leader, the first replica that is live and in sync takes over.",
-    },
-    "all-preferred": {
-      claim: "All five of Kafka's leader selectors pick a partition's first replica.",
-      truth:
-        "Kafka has five strategies (selectors) for choosing a partition's leader, and only one always picks the first assigned (preferred) replica. Three others pick a live, in-sync replica. The fifth, NoOpLeaderSelector, is never called.",
-    },
-  } satisfies Record<MythId, MythText>,
+  myths,
 
   which: "Which is right?",
+  sentences: (texts: readonly string[]) => texts.join(" "),
 };
 
 export type MythMessages = typeof messages;

@@ -4,6 +4,7 @@ export const messages: MythMessages = {
   title: "常见误解",
   note: "每条都附有可以验证的命令",
   which: "哪种说法是对的？",
+  sentences: (texts) => texts.join(""),
   groups: {
     winning: "谁胜出",
     votes: "选票",
@@ -15,71 +16,85 @@ export const messages: MythMessages = {
   myths: {
     "newest-for-speed": {
       claim: "写入最新的胜出，是为了少复制数据。",
-      truth: "写入最新的服务器胜出，是为了不丢失已确认的写入。有这次写入的服务器，不会投给缺少它的服务器。",
+      truth: "写入最新的服务器胜出，是为了不丢失已确认的写入。",
+      details: "有这次写入的服务器，不会投给缺少它的服务器。",
     },
     "second-to-start": {
       claim: "通常是第二台启动的服务器当选。",
-      truth:
-        "过半的服务器启动后，其中写入最新的当选。写入相同时，其中 ID 最大的当选。例如新集群按 ID 顺序启动：三台时 S2 当选，因为 S1 和 S2 已经过半；五台时 S3 当选。",
+      truth: "过半的服务器启动后，其中写入最新的当选。",
+      details:
+        "写入相同时，其中 ID 最大的当选。例如新集群按 ID 顺序启动：三台时 S2 当选，因为 S1 和 S2 已经过半；五台时 S3 当选。",
     },
     "half-survives": {
       claim: "只要有一半的服务器在运行，就能工作。",
-      truth: "ZooKeeper 需要超过一半的服务器。四台中的两台选不出 Leader。",
+      truth: "ZooKeeper 需要超过一半的服务器。",
+      details: "四台中的两台选不出 Leader。",
     },
     "two-at-least": {
       claim: "集群至少需要两台服务器。",
-      truth:
-        "一台服务器就够了。默认情况下，它以单机模式运行，不进行选举；关闭单机模式后，它会选出自己。两台并不比一台安全，因为两台都在运行才能过半。",
+      truth: "一台服务器就够了。",
+      details:
+        "默认情况下，它以单机模式运行，不进行选举；关闭单机模式后，它会选出自己。两台并不比一台安全，因为两台都在运行才能过半。",
     },
     "last-one-goes-on": {
       claim: "其他服务器都宕机时，剩下的一台继续服务。",
-      truth: "剩下的一台不提供服务。它无法知道其他的是宕机还是被隔离。",
+      truth: "剩下的一台不提供服务。",
+      details: "它无法知道其他的是宕机还是被隔离。",
     },
     "every-failure-elects": {
       claim: "每次宕机都会引起选举。",
-      truth: "只有 Leader 宕机，或宕机使它失去过半的支持，才会重新选举。其他宕机没有影响。",
+      truth: "只有 Leader 宕机，或宕机使它失去过半的支持，才会重新选举。",
+      details: "其他宕机没有影响。",
     },
     "same-winner-always": {
       claim: "数据不变时，每次选出的 Leader 都相同。",
-      truth: "消息到达的先后可能让另一台服务器当选。更优的选票如果在 200 ms 的等待结束后才到，就来不及了。",
+      truth: "消息到达的先后可能让另一台服务器当选。",
+      details: "更优的选票如果在 200 ms 的等待结束后才到，就来不及了。",
     },
     "only-one-elected": {
       claim: "选举保证只有一台服务器进入 LEADING。",
-      truth: "消息很慢时，两台服务器可能都进入 LEADING。它们都统计到过半的选票，但其中一台算上了一张已经改投的选票。",
+      truth: "消息很慢时，两台服务器可能都进入 LEADING。",
+      details: "它们都统计到过半的选票，但其中一台算上了一张已经改投的选票。",
     },
     "majority-ends-it": {
       claim: "得票一过半，选举就结束。",
-      truth: "票数够了，还要等 200 ms。这期间更优的选票仍可能到达并胜出。",
+      truth: "票数够了，还要等 200 ms。",
+      details: "这期间更优的选票仍可能到达并胜出。",
     },
     "result-is-sent": {
       claim: "选举结束后，把结果通知所有服务器。",
-      truth:
-        "没有服务器宣布结果：每台服务器各自统计收到的选票。选定 Leader 之后，服务器只在回复仍处于 LOOKING 的服务器时才发送选票。",
+      truth: "没有服务器宣布结果：每台服务器各自统计收到的选票。",
+      details: "选定 Leader 之后，服务器只在回复仍处于 LOOKING 的服务器时才发送选票。",
     },
     "late-vote-loses": {
       claim: "晚启动的服务器是因为票数不够才落败的。",
-      truth: "它的选票根本不参加统计。其他服务器告诉它谁是 Leader，它就跟随。",
+      truth: "它的选票根本不参加统计。",
+      details: "其他服务器告诉它谁是 Leader，它就跟随。",
     },
     "held-vote-stays": {
       claim: "遇到较新的选举时，服务器用当时持有的选票去比较。",
-      truth: "遇到较新的选举时，服务器从最初投给自己的选票重新开始。它还会清空已统计的选票。",
+      truth: "遇到较新的选举时，服务器从最初投给自己的选票重新开始。",
+      details: "它还会清空已统计的选票。",
     },
     "round-is-epoch": {
       claim: "选举轮次（日志里的 n.round）就是 Leader 的 epoch。",
-      truth:
-        "选举轮次和 Leader 的 epoch 是两个不同的数。前者在服务器发起选举时增加，后者在 Leader 得到足够的跟随者时增加。",
+      truth: "选举轮次和 Leader 的 epoch 是两个不同的数。",
+      details: "前者在服务器发起选举时增加，后者在 Leader 得到足够的跟随者时增加。",
     },
     "vote-has-two-rounds": {
       claim: "选票里有发送者的轮次，还有被推举者的轮次。",
-      truth: "选票里只有发送者的轮次。另一个数是 peerEpoch，表示被推举者的数据有多新。",
+      truth: "选票里只有发送者的轮次。",
+      details: "另一个数是 peerEpoch，表示被推举者的数据有多新。",
     },
     "zxid-is-checked": {
       claim: "zxid 有效，选票就有效。",
-      truth: "发送者和被推举者都有投票权，选票就有效。zxid 只要不是 -1 就可以。",
+      truth: "发送者和被推举者都有投票权，选票就有效。",
+      details: "zxid 只要不是 -1 就可以。",
     },
     "minority-writes-go": {
       claim: "新 Leader 会丢弃只有少数服务器记录的写入。",
-      truth: "新 Leader 保留自己日志里的全部写入，并把它们发给跟随者。只有跟随者会丢弃写入。",
+      truth: "新 Leader 保留自己日志里的全部写入，并把它们发给跟随者。",
+      details: "只有跟随者会丢弃写入。",
     },
     "logs-stay-apart": {
       claim: "旧 Leader 回来后，日志就一直不同。",
@@ -87,13 +102,13 @@ export const messages: MythMessages = {
     },
     "both-leaders-commit": {
       claim: "两台服务器都处于 LEADING 时，它们都能提交写入。",
-      truth:
-        "只有得到过半服务器跟随的 Leader 才能提交写入。每台服务器同时只跟随一个 Leader，所以另一个 Leader 无法过半，最终放弃。",
+      truth: "只有得到过半服务器跟随的 Leader 才能提交写入。",
+      details: "每台服务器同时只跟随一个 Leader，所以另一个 Leader 无法过半，最终放弃。",
     },
     "reported-leader-commits": {
       claim: "报告 Mode: leader 的服务器一定能提交写入。",
-      truth:
-        "被隔离的 Leader 在一段时间内仍会报告 Mode: leader。它无法提交写入，大约 syncLimit 个 tick 之后退位。所以要询问所有服务器，不能只问一台。",
+      truth: "被隔离的 Leader 在一段时间内仍会报告 Mode: leader。",
+      details: "它无法提交写入，大约 syncLimit 个 tick 之后退位。所以要询问所有服务器，不能只问一台。",
     },
     "any-resize-order": {
       claim: "两个 Leader 不可能都提交写入，扩容期间也一样。",
@@ -101,36 +116,43 @@ export const messages: MythMessages = {
     },
     "leader-last-is-safe": {
       claim: "从三台扩容到五台，只要最后重启 Leader 就是安全的。",
-      truth: "从三台扩容到五台时，Leader 中途宕机就可能出现两个 Leader。应当每次只加一台。",
+      truth: "从三台扩容到五台时，Leader 中途宕机就可能出现两个 Leader。",
+      details: "应当每次只加一台。",
     },
     "client-port": {
       claim: "cnxnFactory.start() 打开选举用的网络。",
-      truth: "cnxnFactory.start() 打开的是客户端端口。选票使用单独的连接，由 QuorumCnxManager 类管理。",
+      truth: "cnxnFactory.start() 打开的是客户端端口。",
+      details: "选票使用单独的连接，由 QuorumCnxManager 类管理。",
     },
     "votes-by-nio": {
       claim: "服务器之间用 NIO 发送选票。",
-      truth: "服务器用阻塞的 socket 发送选票，每条连接两个线程。NIO 用于客户端连接。",
+      truth: "服务器用阻塞的 socket 发送选票，每条连接两个线程。",
+      details: "NIO 用于客户端连接。",
     },
     "read-only": {
       claim: "选举期间，服务器提供只读服务。",
-      truth: "选举期间，客户端只能等待。只有设置了 -Dreadonlymode.enabled=true 才有只读服务，而且至少在 2 秒之后。",
+      truth: "选举期间，客户端只能等待。",
+      details: "只有设置了 -Dreadonlymode.enabled=true 才有只读服务，而且至少在 2 秒之后。",
     },
     "starts-each-time": {
       claim: "每次选举都重新启动 FastLeaderElection。",
-      truth: "选举用的线程只在服务器启动时启动一次。每次选举只是调用 lookForLeader()。",
+      truth: "选举用的线程只在服务器启动时启动一次。",
+      details: "每次选举只是调用 lookForLeader()。",
     },
     "server-leads": {
       claim: "Leader 执行 new LeaderZooKeeperServer().lead()。",
-      truth: "LeaderZooKeeperServer 没有这个方法。makeLeader() 把它放进 Leader，lead() 是 Leader 的方法。",
+      truth: "LeaderZooKeeperServer 没有这个方法。",
+      details: "makeLeader() 把它放进 Leader，lead() 是 Leader 的方法。",
     },
     "one-election-only": {
       claim: "lookForLeader 比较收到的每一张选票。",
-      truth:
-        "lookForLeader 先看选票属于哪次选举。来自较旧选举的选票会被忽略；来自较新选举的选票会让服务器加入那次选举，重新开始。",
+      truth: "lookForLeader 先看选票属于哪次选举。",
+      details: "来自较旧选举的选票会被忽略；来自较新选举的选票会让服务器加入那次选举，重新开始。",
     },
     "id-in-zoo-cfg": {
       claim: "服务器从 zoo.cfg 读取自己的 ID。",
-      truth: "服务器从 myid 文件读取自己的 ID。zoo.cfg 说明每个 ID 的地址。",
+      truth: "服务器从 myid 文件读取自己的 ID。",
+      details: "zoo.cfg 说明每个 ID 的地址。",
     },
     paxos: {
       claim: "Zab 和 Raft 都是 Paxos 的变种。",
@@ -138,8 +160,8 @@ export const messages: MythMessages = {
     },
     "fast-paxos": {
       claim: "ZooKeeper 的选举算法有 basic paxos 和 fast paxos 两种，默认 fast paxos。",
-      truth:
-        "ZooKeeper 既不用 basic Paxos，也不用 fast Paxos。它唯一的选举算法是 FastLeaderElection：收到更优的选票就改投，直到过半的选票相同。",
+      truth: "ZooKeeper 既不用 basic Paxos，也不用 fast Paxos。",
+      details: "它唯一的选举算法是 FastLeaderElection：收到更优的选票就改投，直到过半的选票相同。",
     },
     "named-candidates": {
       claim: "Raft 的候选者由管理员指定。",
@@ -147,17 +169,18 @@ export const messages: MythMessages = {
     },
     "only-candidates": {
       claim: "Zab 中任何服务器都能参选，Raft 中只有部分服务器能参选。",
-      truth:
-        "Zab 和 Raft 中，任何服务器都能参选。在 Raft 中，候选者的日志不比投票者的旧，才能当选。在 Zab 中，所有服务器都参选，最优的选票胜出。",
+      truth: "Zab 和 Raft 中，任何服务器都能参选。",
+      details: "在 Raft 中，候选者的日志不比投票者的旧，才能当选。在 Zab 中，所有服务器都参选，最优的选票胜出。",
     },
     "kafka-no-herd": {
       claim: "Kafka 选控制器没有羊群效应。",
-      truth:
-        "使用 ZooKeeper 时，所有 broker 都监听 /controller，它一被删除就都去抢着创建。所以有羊群效应，只是影响很小：broker 争抢的只有一个 znode，而不是每个分区一个。KRaft 不使用 znode。",
+      truth: "使用 ZooKeeper 时，所有 broker 都监听 /controller，它一被删除就都去抢着创建。",
+      details: "所以有羊群效应，只是影响很小：broker 争抢的只有一个 znode，而不是每个分区一个。KRaft 不使用 znode。",
     },
     "kafka-no-split-brain": {
       claim: "Kafka 不会有两个控制器。",
-      truth: "Kafka 可能一时有两个控制器。旧控制器的 epoch 较旧，所以 broker 拒绝它。",
+      truth: "Kafka 可能一时有两个控制器。",
+      details: "旧控制器的 epoch 较旧，所以 broker 拒绝它。",
     },
     "offline-preferred": {
       claim: "分区失去 Leader 时，由首选副本接替。",
@@ -165,8 +188,8 @@ export const messages: MythMessages = {
     },
     "all-preferred": {
       claim: "Kafka 的五种选择器都选首选副本。",
-      truth:
-        "Kafka 选择分区 Leader 的五种选择器中，只有一种选首选副本（分配的第一个）。另外三种选存活且同步的副本。第五种 NoOpLeaderSelector 从未被调用。",
+      truth: "Kafka 选择分区 Leader 的五种选择器中，只有一种选首选副本（分配的第一个）。",
+      details: "另外三种选存活且同步的副本。第五种 NoOpLeaderSelector 从未被调用。",
     },
   },
 };

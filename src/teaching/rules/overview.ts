@@ -234,10 +234,13 @@ export interface MythEntry {
   readonly command: string;
 }
 
-export function listMyths({ myths }: MythMessages, about?: TermId): MythEntry[] {
+export function listMyths({ myths, sentences }: MythMessages, about?: TermId): MythEntry[] {
   return allMyths
     .filter((myth) => about === undefined || myth.about.includes(about))
-    .map(({ id, group, run }) => ({ id, group, ...myths[id], command: `zk-elect ${run}` }));
+    .map(({ id, group, run }) => {
+      const { claim, truth, details } = myths[id];
+      return { id, group, claim, truth: details ? sentences([truth, details]) : truth, command: `zk-elect ${run}` };
+    });
 }
 
 export function renderMyths(entries: readonly (MythEntry | Misunderstanding)[], { quoted }: RulesMessages): Block[] {
