@@ -150,6 +150,20 @@ function failedChoiceText({ sids, leader, reason, isCutOff }: FailedLeaderChoice
   return `${who} ${pluralForm(sids, "counts", "count")} enough votes for S${leader}, but ${why}, so ${who} ${startsAgain}`;
 }
 
+/** Such as "S5 fails: S4 becomes the leader". It has no full stop. */
+export interface Headline {
+  readonly text: string;
+  /** The two halves of `text`, if it has a subject. A slide can put each on its own line. */
+  readonly halves?: readonly [subject: string, outcome: string];
+}
+
+function headline(subject: string | undefined, outcome: string): Headline {
+  if (subject === undefined) return { text: capitalize(outcome) };
+  const bare = subject.replace(/[.:]\s*$/, "");
+  const halves: Headline["halves"] = /[?!]$/.test(subject) ? [bare, capitalize(outcome)] : [`${bare}:`, outcome];
+  return { text: halves.join(" "), halves };
+}
+
 function stepText(action: StepAction, leader: number | undefined): string {
   const { failed, start, fail, at, restart, pause, resume, wipe, partition, cut, heal, waitMs, write } =
     parseStep(action);
@@ -257,10 +271,8 @@ export const messages = {
     `the network splits: ${sides.map((side) => serverLabel(side)).join(" | ")}`,
 
   // Above the table.
-  headline: (subject: string | undefined, outcome: string) =>
-    subject === undefined
-      ? `${capitalize(outcome)}.`
-      : `${subject.replace(/[.:]\s*$/, "")}${/[?!]$/.test(subject) ? ` ${capitalize(outcome)}` : `: ${outcome}`}.`,
+  headline,
+  fullStop: ".",
   subject: capitalize,
   sentences: (texts: readonly string[]) => texts.join(" "),
   failsWithLeader: (leader: number, others: readonly number[]) =>

@@ -169,10 +169,12 @@ export const messages: ElectionTableMessages = {
   shortStates: "其他状态用缩写",
   sides: (sides) => `网络分区：${sides.map((side) => serverLabel(side)).join(" | ")}`,
 
-  headline: (subject, outcome) =>
-    subject === undefined
-      ? `${outcome}。`
-      : `${subject.replace(/[。：.:]\s*$/, "")}${/[？！?!]$/.test(subject) ? "" : "："}${outcome}。`,
+  headline: (subject, outcome) => {
+    if (subject === undefined) return { text: outcome };
+    const lead = `${subject.replace(/[。：.:]\s*$/, "")}${/[？！?!]$/.test(subject) ? "" : "："}`;
+    return { text: `${lead}${outcome}`, halves: [lead, outcome] };
+  },
+  fullStop: "。",
   subject: (text) => text,
   sentences: (texts) => texts.join(""),
   failsWithLeader: (leader, others) =>

@@ -35,7 +35,7 @@ export function animateElectionTable(
   const ending = notes.map((caption): Scene => ({ caption, cells, network, rowCount: rows.length, isOver: true }));
   const rule = [slide.rule, slide.why].join(" ");
   const sids = sidsOfColumns(slide.electionTable);
-  return { subject, title: slide.title, rule, columns, sids, rows, scenes: [...scenes, ...ending] };
+  return { subject, title: slide.title.text, rule, columns, sids, rows, scenes: [...scenes, ...ending] };
 }
 
 function describeChanges(

@@ -1,3 +1,4 @@
+import type { Headline } from "../messages/election-table.en.ts";
 import type { HeaderJoiner } from "./election-table/columns.ts";
 import type { ElectionTable } from "./election-table/table.ts";
 
@@ -37,7 +38,13 @@ export interface Table {
 /** A piece of output, which can be rendered as terminal text or as Markdown. */
 export type Block =
   | { readonly kind: "title" | "heading" | "subheading"; readonly text: string; readonly note?: string }
-  | { readonly kind: "line"; readonly text: string; readonly tone?: "strong" | "quiet" | "bad" }
+  | {
+      readonly kind: "line";
+      readonly text: string;
+      readonly tone?: "strong" | "quiet" | "bad";
+      /** Set on the first line above an election table. A slide shows it as its title. */
+      readonly headline?: Headline;
+    }
   /** An indented paragraph. With `whole` it is not wrapped, as a quotation requires. */
   | {
       readonly kind: "entry";

@@ -75,8 +75,9 @@ export function buildElectionTableHeading(
   messages: ElectionTableMessages,
 ): Block[] {
   const network = describeNetwork(header, messages);
+  const headline = messages.headline(subject, outcome);
   return [
-    { kind: "line", text: messages.headline(subject, outcome), tone: "strong" },
+    { kind: "line", text: `${headline.text}${messages.fullStop}`, tone: "strong", headline },
     ...[...legend, ...(network === "" ? [] : [network])].map((text): Block => ({ kind: "line", text })),
   ];
 }

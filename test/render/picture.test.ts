@@ -1,3 +1,4 @@
+import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { run as simulated } from "../../src/library/simulate.ts";
 import { run } from "../cli/fake-io.ts";
@@ -85,6 +86,16 @@ test.each([
   expect(first?.text).toMatch(/^Friday evening/);
   expect(second?.text).toMatch(/S3 becomes the leader$/);
   expect(second?.attributes["font-weight"]).toBe("800");
+});
+
+test("a truncated title keeps the whole result, although a zxid in it has a colon", async () => {
+  const title = Array(60).fill("Friday evening").join(" ");
+  const file = readFileSync("fixtures/scenarios/grow-badly.yaml", "utf8").replace(
+    /^title:\n( .*\n)+/m,
+    `title: ${title}\n`,
+  );
+  const [, second] = (await renderSlide(["t.yaml"], { "t.yaml": file })).filter(({ name }) => name === "text");
+  expect(second?.text).toMatch(/^S2 and S3 both commit writes/);
 });
 
 test("markup in a title is escaped", async () => {

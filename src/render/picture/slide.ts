@@ -1,3 +1,4 @@
+import type { Headline } from "../../messages/election-table.en.ts";
 import type { Language } from "../../messages/languages.ts";
 import { electionTableMessagesOf } from "../../messages/translations.ts";
 import type { Block } from "../document.ts";
@@ -15,22 +16,23 @@ import { drawCentredText, drawText, emWidth, escapeXml, fitText, svgElement, wra
 const maxColumns = 9;
 
 export interface Slide {
-  readonly title: string;
+  readonly title: Headline;
   readonly rule: string;
   readonly electionTable: ElectionTable;
   readonly why: string;
 }
 
-/** Takes the election table and the text before it. The first line of text becomes the title. */
+/** Takes the election table, and the headline and the text above it. */
 export function buildSlide(blocks: readonly Block[]): Slide | undefined {
   const at = blocks.findIndex(({ kind }) => kind === "election-table");
   const found = blocks[at];
-  if (found?.kind !== "election-table") return undefined;
-  const [title = "", rule = "", ...why] = blocks.slice(0, at).flatMap((block) => ("text" in block ? [block.text] : []));
+  const [first, ...legend] = blocks.slice(0, at).filter((block) => block.kind === "line");
+  if (found?.kind !== "election-table" || !first?.headline) return undefined;
+  const [rule = "", ...why] = legend.map(({ text }) => text);
   const electionTable = dropShortOnlyRows(found.electionTable);
   const shown =
     electionTable.columns.length > maxColumns ? mergeEqualColumns(electionTable, found.join, false) : electionTable;
-  return { title: title.replace(/[.。]$/, ""), rule, electionTable: shown, why: why.join(" ") };
+  return { title: first.headline, rule, electionTable: shown, why: why.join(" ") };
 }
 
 /** `command` produced the slide, and is shown at the bottom if it fits. */
@@ -50,7 +52,7 @@ export function slideToSvg(slide: Slide, command: string | undefined, language: 
   const { height } = layout;
   const end = (layout.rows.at(-1)?.bottom ?? top) + 6;
   const content = [
-    svgElement("title", {}, escapeXml(slide.title)),
+    svgElement("title", {}, escapeXml(slide.title.text)),
     svgElement("desc", {}, escapeXml(describeForScreenReader(slide))),
     svgElement("style", {}, darkStyle()),
     svgElement("rect", { width, height, ...paintAttributes("background") }),
@@ -106,14 +108,13 @@ function drawFooter(legend: string, command: string, y: number): string[] {
 }
 
 /** Wraps "scenario: result" onto at most two lines, keeping the result visible. */
-function titleLines(title: string): string[] {
+function titleLines({ text, halves }: Headline): string[] {
   // A slightly smaller font is better than a second line with one word.
-  if (emWidth(title, true) <= (width - 2 * margin) / 24) return [title];
+  if (emWidth(text, true) <= (width - 2 * margin) / 24) return [text];
   const em = (width - 2 * margin) / 26;
-  const whole = wrapToEmWidth(title, em, 2, true);
-  const [, subject = "", outcome = ""] = /^(.*[:：?？!！])\s*([^:：?？!！]+)$/su.exec(title) ?? [];
-  if (!whole.at(-1)?.endsWith("…") || outcome === "") return whole;
-  return [...wrapToEmWidth(subject, em, 1, true), ...wrapToEmWidth(outcome, em, 1, true)];
+  const lines = wrapToEmWidth(text, em, Number.POSITIVE_INFINITY, true);
+  if (lines.length <= 2 || !halves) return wrapToEmWidth(text, em, 2, true);
+  return halves.flatMap((half) => wrapToEmWidth(half, em, 1, true));
 }
 
 function drawColumnHeadings({ columns }: ElectionTable, { lane, cellWidth }: Layout, top: number): string[] {

@@ -61,7 +61,7 @@ export function buildResizeAnimation(view: ZooKeeperView, options: Options): Ani
   const notes = [resizeMessages.sentence(headline), ...explainOutcome(outcome, options)].flatMap(splitIntoCaptions);
   return {
     subject: title,
-    title: messages.headline(title, headline).replace(/[.。]$/, ""),
+    title: messages.headline(title, headline).text,
     rule: resizeMessages.legend,
     columns: table.columns,
     sids: sidsOfColumns(table),

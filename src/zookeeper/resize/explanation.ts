@@ -36,7 +36,7 @@ export function renderResizeExplanation(
     resizeMessages.sentence(resizeMessages.haveList(sids, formatList(outcome.lists.of(sids[0], 0)))),
   );
   return [
-    { kind: "line", text: messages.headline(undefined, describeOutcome(outcome, wording)), tone: "strong" },
+    { kind: "line", text: messages.ends(describeOutcome(outcome, wording)), tone: "strong" },
     ...explainOutcome(outcome, wording).map((text): Block => ({ kind: "line", text })),
     ...buildFailedExpectationBlocks(view.trace, messages.expected),
     { kind: "heading", text: resizeMessages.happened },

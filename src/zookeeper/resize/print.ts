@@ -75,7 +75,7 @@ function createResizeExplainer(options: ExplainOptions, style: () => Style): Tra
     const outputStyle = style();
     const wording = wordingFor(view, outputStyle.messages.language, outputStyle.ascii);
     const outcome = findOutcome(view);
-    if (brief) return `${wording.messages.headline(undefined, describeOutcome(outcome, wording))}\n`;
+    if (brief) return `${wording.messages.ends(describeOutcome(outcome, wording))}\n`;
     checkStep(step, view);
     return renderBlocks(renderResizeExplanation(view, outcome, wording, step), format, outputStyle);
   });

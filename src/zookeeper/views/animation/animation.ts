@@ -85,7 +85,7 @@ export function buildElectionAnimation(
   const subject = title ?? describeSubject(view, chapters, messages);
   return {
     subject,
-    title: messages.headline(subject, describeOutcome(view, chapters, messages)).replace(/[.。]$/, ""),
+    title: messages.headline(subject, describeOutcome(view, chapters, messages)).text,
     rule: renderAnimationLegend(view, frames, context, animationMessages),
     columns: table.columns,
     sids: sidsOfColumns(table),
