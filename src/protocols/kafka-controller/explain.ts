@@ -117,7 +117,9 @@ function answerOf(trace: KafkaTrace): KafkaStatement {
 /** Finds the brokers that tried to create /controller in the last election before event `to`. */
 function raceBefore(view: KafkaView, to: number): { tried: number[]; line: number } {
   const changes = view.ofType("znode", { from: 0, to }).filter(({ event }) => event.path === controllerPath);
-  const created = changes.findLast(({ event }) => event.change === "created")?.index ?? -1;
+  const created = changes.findLast(({ event }) => event.change === "created")?.index;
+  // Without the event, only the header on line 1 can be cited.
+  if (created === undefined) return { tried: [], line: 1 };
   const deleted = changes.findLast(({ event, index }) => event.change === "deleted" && index < created)?.index ?? 0;
   const race = view.ofType("controller", { from: deleted, to: created });
   const tried = race.filter(({ event }) => event.change === "attempt").map(({ event }) => event.sid);

@@ -43,15 +43,15 @@ export function collapseSteps<C>(chapters: readonly C[], maxRows: number, foldin
 /** Consecutive removed steps become one placeholder row. A single step between two kept steps stays. */
 function keepSteps<C>(kept: ReadonlySet<number>, chapters: readonly C[], toPlaceholder: (from: C, to: C) => C): C[] {
   const found: C[] = [];
-  let before = -1;
+  let next = 0;
   for (const at of [...kept].sort((a, b) => a - b)) {
-    const from = chapters[before + 1];
+    const from = chapters[next];
     const to = chapters[at - 1];
     const chapter = chapters[at];
-    if (at - before === 2 && from) found.push(from);
-    else if (at - before > 2 && from && to) found.push(toPlaceholder(from, to));
+    if (at - next === 1 && from) found.push(from);
+    else if (at - next > 1 && from && to) found.push(toPlaceholder(from, to));
     if (chapter) found.push(chapter);
-    before = at;
+    next = at + 1;
   }
   return found;
 }

@@ -1,4 +1,4 @@
-import { isBetterVote, sameVote } from "../../trace/cluster/compare-votes.ts";
+import { hasHigherSid, isBetterVote, sameVote } from "../../trace/cluster/compare-votes.ts";
 import type { ReceiveEvent, Vote, VoteEvent } from "../../trace/format/events.ts";
 import type { ZooKeeperView } from "../../trace/trace-view.ts";
 import { buildChoices, type IncomingVote, type Mistake, type VoteQuestion } from "./questions.ts";
@@ -126,14 +126,15 @@ function isValidVote({ by }: ReceiveEvent): boolean {
 
 function voteOrder(a: Vote, b: Vote): number {
   if (sameVote(a, b)) return 0;
-  return (a.leader ?? -1) - (b.leader ?? -1) || (a.zxid < b.zxid ? -1 : 1);
+  if (a.leader !== b.leader) return hasHigherSid(a, b) ? 1 : -1;
+  return a.zxid < b.zxid ? -1 : 1;
 }
 
 type Voter = Pick<VoteQuestion, "holds" | "electionEpoch" | "hasQuorum" | "heard">;
 
 type Wins = (heard: Vote, held: Vote) => boolean;
 
-export const winsBySid: Wins = (a, b) => (a.leader ?? -1) > (b.leader ?? -1);
+export const winsBySid: Wins = hasHigherSid;
 export const winsByZxid: Wins = (a, b) => a.zxid > b.zxid;
 export const winsByZxidThenSid: Wins = (a, b) => a.zxid > b.zxid || (a.zxid === b.zxid && winsBySid(a, b));
 

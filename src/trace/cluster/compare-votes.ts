@@ -13,7 +13,12 @@ export function firstDifference(a: Vote, b: Vote): "peerEpoch" | "zxid" | "sid" 
 export function isBetterVote(a: Vote, b: Vote): boolean {
   if (a.peerEpoch !== b.peerEpoch) return a.peerEpoch > b.peerEpoch;
   if (a.zxid !== b.zxid) return a.zxid > b.zxid;
-  return (a.leader ?? -1) > (b.leader ?? -1);
+  return hasHigherSid(a, b);
+}
+
+/** A vote for no server is lower than a vote for any server. */
+export function hasHigherSid(a: Vote, b: Vote): boolean {
+  return a.leader !== null && (b.leader === null || a.leader > b.leader);
 }
 
 export function sameVote(a: Vote | null, b: Vote | null): boolean {

@@ -90,27 +90,28 @@ function splitObjects(text: string): JsonFragment[] {
   const pieces: JsonFragment[] = [];
   let line = 1;
   let depth = 0;
-  let begin = -1;
+  let begin: number | undefined;
   let beginLine = 1;
   // Only brackets, strings and line breaks are needed to find the end of an object.
   for (const { 0: token, index } of text.matchAll(/"(?:[^"\\]|\\.)*"?|[{}[\]\n]|[^\s"{}[\]]+/gs)) {
     // Skip commas between objects, as in `{…}, {…}` copied from a JSON array.
-    if (begin < 0 && token !== "\n" && token !== ",") {
+    if (begin === undefined && token !== "\n" && token !== ",") {
       begin = index;
       beginLine = line;
     }
     if (token === "{" || token === "[") depth++;
     else if (token === "}" || token === "]") depth--;
     else if (token === "\n") line++;
-    if (begin < 0 || depth > 0) continue;
+    if (begin === undefined || depth > 0) continue;
     pieces.push({
       text: removeLineBreaks(text.slice(begin, index + token.length)),
       line: beginLine,
       isUnterminated: false,
     });
-    begin = -1;
+    begin = undefined;
   }
-  if (begin >= 0) pieces.push({ text: removeLineBreaks(text.slice(begin)), line: beginLine, isUnterminated: true });
+  if (begin !== undefined)
+    pieces.push({ text: removeLineBreaks(text.slice(begin)), line: beginLine, isUnterminated: true });
   return pieces;
 }
 

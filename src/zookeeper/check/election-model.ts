@@ -225,7 +225,9 @@ export class ElectionModel implements Model {
   }
 
   #sidOf(server: number | undefined): number {
-    return this.#start.servers[server ?? -1]?.state.self.sid ?? -1;
+    const found = server === undefined ? undefined : this.#start.servers[server];
+    if (!found) throw new Error(`no server at index ${server}`);
+    return found.state.self.sid;
   }
 }
 

@@ -160,8 +160,12 @@ export class TransactionTracker {
     this.#written.set(key, { zxid: 0n, sids: sortUnique([...sids, sid]), lines: [...lines, line] });
   }
 
+  #isAfterLastCommit(zxid: bigint): boolean {
+    return this.#committed === undefined || zxid > this.#committed.zxid;
+  }
+
   #noteCommitted({ zxid, servers }: CommitEvent, line: number): void {
-    if (zxid > (this.#committed?.zxid ?? -1n)) this.#committed = { zxid, sids: servers, lines: [line] };
+    if (this.#isAfterLastCommit(zxid)) this.#committed = { zxid, sids: servers, lines: [line] };
   }
 
   #entered(event: PhaseEvent, line: number): void {
@@ -195,7 +199,7 @@ export class TransactionTracker {
       if (!passedOn.includes(range) || !now.some((batch) => overlap(batch.range, [range[0], range[0]]))) continue;
       this.#settle(event, line, decide, servers, (settled) => ({ kind: "survived", range, ...settled }));
       const written = this.#written.get(`${event.sid} ${event.detail.epoch}`);
-      if (written && range[1] > (this.#committed?.zxid ?? -1n)) this.#committed = { ...written, zxid: range[1] };
+      if (written && this.#isAfterLastCommit(range[1])) this.#committed = { ...written, zxid: range[1] };
     }
   }
 

@@ -17,7 +17,8 @@ export class ZxidSet {
   }
 
   has([first, last]: ZxidRange): boolean {
-    return (this.#ranges[this.#countStartingBy(first) - 1]?.[1] ?? -1n) >= last;
+    const range = this.#ranges[this.#countStartingBy(first) - 1];
+    return range !== undefined && range[1] >= last;
   }
 
   add([first, last]: ZxidRange): void {

@@ -79,7 +79,9 @@ export class Network {
   }
 
   #sid(server: number): number {
-    return this.#sids[server] ?? -1;
+    const sid = this.#sids[server];
+    if (sid === undefined) throw new Error(`no server at index ${server}`);
+    return sid;
   }
 
   /** Checks whether the link from `from` to `to` is intact, regardless of whether the servers are up. */

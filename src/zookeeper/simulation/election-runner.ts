@@ -54,8 +54,8 @@ export class ElectionRunner {
    * stuck.
    */
   #changes = 0;
-  /** By server index. If `#changes` still has this value, resending the server's vote had no effect. */
-  readonly #changesAtLastTimeout: number[];
+  /** If `#changes` still has this value, resending the server's vote had no effect. */
+  readonly #changesAtLastTimeout = new Map<Node, number>();
   /** By receiver, then by sender. Recorded only on a lossy network. */
   readonly #lastReceived = new Map<Node, Map<number, Notification>>();
   readonly #rounds = new Map<number, number>();
@@ -76,7 +76,6 @@ export class ElectionRunner {
     this.#report = report;
     this.#onDecided = onDecided;
     this.maxInputs = inputsPerStep + inputsPerPair * nodes.length ** 2;
-    this.#changesAtLastTimeout = new Array(nodes.length).fill(-1);
     this.#loops = nodes.some(({ members }) => members) && !network.lossy ? new ReplyLoopDetector() : undefined;
   }
 
@@ -266,7 +265,7 @@ export class ElectionRunner {
    */
   timeOut(node: Node, delivered = this.#network.haveDelivered(node.index)): void {
     node.pollUntil = Number.POSITIVE_INFINITY;
-    this.#changesAtLastTimeout[node.index] = this.#changes;
+    this.#changesAtLastTimeout.set(node, this.#changes);
     const before = this.#running(node);
     if (!delivered && !before.finalizing) this.#network.connectAll(node.index);
     this.#perform(node, before, this.#step(node, { kind: "timeout", delivered }));
@@ -300,7 +299,7 @@ export class ElectionRunner {
   }
 
   #hasResentVote(node: Node): boolean {
-    return this.#changesAtLastTimeout[node.index] === this.#changes;
+    return this.#changesAtLastTimeout.get(node) === this.#changes;
   }
 
   /**
@@ -314,7 +313,9 @@ export class ElectionRunner {
     if (!loops) return undefined;
     const inFlight = this.#network
       .inFlight()
-      .flatMap(({ to, notification }) => to.map((index) => ({ sid: this.#nodes[index]?.sid ?? -1, notification })));
+      .flatMap(({ to, notification }) =>
+        to.flatMap((index) => this.#nodes[index] ?? []).map(({ sid }) => ({ sid, notification })),
+      );
     const loop = loops.find(this.#clock.now, inFlight);
     if (!loop) return undefined;
     const free = this.#nodes.filter((node) => isLooking(node) && !loops.holds(node.sid));

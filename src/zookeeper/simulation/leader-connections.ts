@@ -79,7 +79,8 @@ export class LeaderConnections {
 
   decided(node: Node): void {
     this.#connectionsByNode.set(node, newRoleConnections(this.#clock.now));
-    if (this.#simulatesZab) this.#zab.begin(node, node.fle?.current.vote.leader ?? -1);
+    const leader = node.fle?.current.vote.leader;
+    if (this.#simulatesZab && leader != null) this.#zab.begin(node, leader);
   }
 
   closeConnections(node: Node): void {

@@ -109,7 +109,11 @@ function haveGrownEvenly(before: readonly EpochCounter[], after: readonly EpochC
   const scales = new Map<string, { growth: number; lowestGrown: number; highestUnchanged: number }>();
   for (const [index, { group, value }] of before.entries()) {
     const growth = (after[index]?.value ?? value) - value;
-    const known = scales.get(group) ?? { growth: 0, lowestGrown: Number.POSITIVE_INFINITY, highestUnchanged: -1 };
+    const known = scales.get(group) ?? {
+      growth: 0,
+      lowestGrown: Number.POSITIVE_INFINITY,
+      highestUnchanged: Number.NEGATIVE_INFINITY,
+    };
     scales.set(group, known);
     if (growth === 0) known.highestUnchanged = Math.max(known.highestUnchanged, value);
     else if (growth < 0 || (known.growth !== 0 && known.growth !== growth)) return false;

@@ -108,7 +108,7 @@ export class QuorumNetwork {
 
   #blocked(link: Link, { to, heldFrom }: LinkDirection, packet: Packet): boolean {
     const from = to === link.leader ? link.learner : link.leader;
-    return this.#cut(from, to) || (heldFrom !== null && isSameEpochAndNotBefore(heldFrom, lastZxid(packet)));
+    return this.#cut(from, to) || (heldFrom !== null && isHeld(packet, heldFrom));
   }
 
   /** Keeps packets about `from` and later zxids of its epoch from reaching `to`. Null lifts the block. */
@@ -117,12 +117,13 @@ export class QuorumNetwork {
   }
 }
 
-function isSameEpochAndNotBefore(first: bigint, zxid: bigint): boolean {
-  return zxid >= first && epochOf(zxid) === epochOf(first);
+function isHeld(packet: Packet, heldFrom: bigint): boolean {
+  const zxid = lastZxid(packet);
+  return zxid !== undefined && zxid >= heldFrom && epochOf(zxid) === epochOf(heldFrom);
 }
 
-/** Returns the last zxid that a packet refers to, or -1 if it is not about a transaction. */
-function lastZxid(packet: Packet): bigint {
+/** Returns the last zxid that a packet refers to, or undefined if it is not about a transaction. */
+function lastZxid(packet: Packet): bigint | undefined {
   switch (packet.kind) {
     case "PROPOSAL":
     case "INFORM":
@@ -131,6 +132,6 @@ function lastZxid(packet: Packet): bigint {
     case "ACK":
       return packet.zxid;
     default:
-      return -1n;
+      return undefined;
   }
 }

@@ -359,8 +359,10 @@ export class Simulation {
   #runDueEvents(): void {
     const onSend =
       this.#report &&
-      ((to: number, notification: Notification, lost: boolean) =>
-        this.#report?.send(this.#clock.now, this.#nodes[to]?.sid ?? -1, notification, lost));
+      ((to: number, notification: Notification, lost: boolean) => {
+        const receiver = this.#nodes[to];
+        if (receiver) this.#report?.send(this.#clock.now, receiver.sid, notification, lost);
+      });
     let again = true;
     while (again) {
       this.#beforeEvents?.();

@@ -106,7 +106,8 @@ export class TraceReporter {
 
   #decided(t: number, node: ReportedServer, fle: Election, { via, votes, equality }: Decided): void {
     const { vote, electionEpoch, round } = fle.current;
-    const leader = vote.leader ?? -1;
+    const { leader } = vote;
+    if (leader === null) throw new Error(`server ${node.sid} decided on no leader`);
     const supporters = votes.supporters(vote, electionEpoch, equality);
     this.#emit({ type: "decide", t, sid: node.sid, electionEpoch, leader, via, vote, round, supporters });
   }

@@ -47,10 +47,10 @@ export function planScenes(
     networkAt: trackNetwork(view),
   };
   const frames = chapters.flatMap((chapter) => chapter.frames);
-  let row = -1;
+  let nextRow = 0;
   return chapters.flatMap((chapter) => {
     const scenes = chapter.frames.flatMap((frame) => {
-      row++;
+      const row = nextRow++;
       if (frame.cause.kind === "first") return [buildInitialScene(frame, row, context)];
       return buildElectionScenes(frame, frames[row - 1], row, context);
     });

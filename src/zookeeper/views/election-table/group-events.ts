@@ -53,7 +53,7 @@ class EventGrouper {
   /** Per elected leader, the servers whose votes formed its quorum. */
   readonly #quorumVoters = new Map<number | null, Set<number>>();
   #voters: ReadonlySet<number>;
-  #electionAt = -1;
+  #electionsBegun = 0;
   #newEpoch: number | undefined;
 
   constructor({ from, to }: ZooKeeperSegment, elections: readonly Election[], timeline: Timeline) {
@@ -128,8 +128,8 @@ class EventGrouper {
 
   /** The event joins the last group if that is recent and of the same kind. */
   #groupFor(kind: EventGroup["kind"], event: TraceEvent, index: number, mustBeNew = false): EventGroup {
-    while ((this.#elections[this.#electionAt + 1]?.from ?? this.#end) <= index) this.#electionAt++;
-    const election = this.#elections[this.#electionAt];
+    while ((this.#elections[this.#electionsBegun]?.from ?? this.#end) <= index) this.#electionsBegun++;
+    const election = this.#elections[this.#electionsBegun - 1];
     const last = this.groups.at(-1);
     if (!mustBeNew && last?.kind === kind && last.election === election && event.t - last.lastMs <= maxGapMs) {
       last.lastMs = event.t;

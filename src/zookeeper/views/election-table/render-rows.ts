@@ -9,6 +9,7 @@ import type {
 } from "../../../render/election-table/table.ts";
 import type { Symbols } from "../../../render/style.ts";
 import { sanitize } from "../../../text/strip-control-characters.ts";
+import { hasHigherSid } from "../../../trace/cluster/compare-votes.ts";
 import type { StepAction, Vote } from "../../../trace/format/events.ts";
 import { parseStep } from "../../../trace/parse-step.ts";
 import type { Wording } from "../notation.ts";
@@ -166,7 +167,8 @@ export function timeOfDay(timestamp: string | undefined): string | undefined {
 }
 
 function dayOf(timestamp: string | undefined): string | undefined {
-  return /(?:\d\d[-/]\d\d|[A-Z][a-z]{2} +\d{1,2})(?=[T ]\d)/.exec(timestamp ?? "")?.[0];
+  if (timestamp === undefined) return undefined;
+  return /(?:\d\d[-/]\d\d|[A-Z][a-z]{2} +\d{1,2})(?=[T ]\d)/.exec(timestamp)?.[0];
 }
 
 function dayAndTime(timestamp: string | undefined): string | undefined {
@@ -319,24 +321,23 @@ function buildVoteChangeArrows(
   });
   return compared.map(({ from, to, rule, was, vote }) => {
     const rivals = compared.filter((other) => other.rule === rule && other.from === from);
-    const isBeaten = rivals.some((other) => fieldOf(other.was, rule) > fieldOf(was, rule));
+    const isBeaten = rivals.some((other) => isHigherIn(rule, other.was, was));
     return { from, to, why: formatComparison(rule, vote, was, notation), closest: !isBeaten };
   });
 }
 
 type Rule = Exclude<ReturnType<typeof decidingRuleOf>, "restart">;
 
-function fieldOf(vote: Vote, rule: Rule): bigint {
-  if (rule === "zxid") return vote.zxid;
-  return BigInt((rule === "sid" ? vote.leader : vote.peerEpoch) ?? -1);
+function isHigherIn(rule: Rule, a: Vote, b: Vote): boolean {
+  return rule === "sid" ? hasHigherSid(a, b) : a[rule] > b[rule];
 }
 
 /** Such as "zxid 8 > 7". The field names are not translated. */
 function formatComparison(rule: Rule, better: Vote, worse: Vote, notation: ElectionTableNotation): string {
   if (rule === "zxid")
     return `zxid ${formatElectionTableZxid(better.zxid, notation)} > ${formatElectionTableZxid(worse.zxid, notation)}`;
-  const name = rule === "sid" ? "sid" : "epoch";
-  return `${name} ${fieldOf(better, rule)} > ${fieldOf(worse, rule)}`;
+  if (rule === "sid") return `sid ${better.leader} > ${worse.leader ?? "-"}`;
+  return `epoch ${better.peerEpoch} > ${worse.peerEpoch}`;
 }
 
 function electedBy(

@@ -76,7 +76,7 @@ function condensedCells(row: Row, context: SectionContext): Cell[] {
   ];
 
   function bestText({ event: { vote, rule, by, outcome } }: ReceivedVote): string {
-    if (outcome === "joined") return messages.told(vote.leader ?? -1);
+    if (outcome === "joined" && vote.leader !== null) return messages.told(vote.leader);
     const decided = rule ?? by;
     const word = decided === "peerEpoch" || decided === "zxid" || decided === "sid" ? messages.rule[decided] : decided;
     return `${formatRoundVote(vote, notation, messages.noVote)} ${messages.wins(word)}`;
