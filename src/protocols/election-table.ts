@@ -34,7 +34,7 @@ export function renderProtocolElectionTable<E extends OwnEvent>(
     view,
     extension,
     messages,
-    protocolWords: protocolElectionTableMessagesOf(language),
+    protocolMessages: protocolElectionTableMessagesOf(language),
   };
   const allSteps = view.segments.map((segment) => buildStepRows(segment, context));
   const requestedSteps = step === undefined ? allSteps : allSteps.filter(({ segment }) => segment.number === step);
@@ -149,24 +149,24 @@ function collapseToOneRow<E extends OwnEvent>(chapter: StepRows<E>, messages: El
 /** Who leads at the end, as a clause without a capital letter or full stop. */
 function describeOutcome<E extends OwnEvent>(
   chapters: readonly StepRows<E>[],
-  { view, extension, protocolWords }: ElectionTableContext<E>,
+  { view, extension, protocolMessages }: ElectionTableContext<E>,
 ): string {
   const end = chapters.at(-1)?.segment.to ?? view.trace.events.length;
   const leaders = view.leadersAt(end).map(({ sid }) => sid);
   const [leader] = leaders;
-  if (leader === undefined) return protocolWords.nobody(extension.leaderTitle);
-  if (leaders.length > 1) return protocolWords.several(extension.leaderTitle, leaders);
+  if (leader === undefined) return protocolMessages.nobody(extension.leaderTitle);
+  if (leaders.length > 1) return protocolMessages.several(extension.leaderTitle, leaders);
   const elected = chapters.flatMap((chapter) => [...chapter.elected].reverse());
-  if (elected.length === 0) return protocolWords.stays(extension.leaderTitle, leader);
+  if (elected.length === 0) return protocolMessages.stays(extension.leaderTitle, leader);
   return elected.length === 1
-    ? protocolWords.becomes(extension.leaderTitle, leader)
-    : protocolWords.isInTheEnd(extension.leaderTitle, leader);
+    ? protocolMessages.becomes(extension.leaderTitle, leader)
+    : protocolMessages.isInTheEnd(extension.leaderTitle, leader);
 }
 
 /** Undefined unless the table shows exactly one step. */
 function describeStepForHeadline<E extends OwnEvent>(
   chapters: readonly StepRows<E>[],
-  { view, extension, messages, protocolWords }: ElectionTableContext<E>,
+  { view, extension, messages, protocolMessages }: ElectionTableContext<E>,
 ): string | undefined {
   const steps = chapters.filter(({ segment }) => segment.step);
   const [only] = steps;
@@ -175,7 +175,7 @@ function describeStepForHeadline<E extends OwnEvent>(
   const leaders = view.leadersAt(only.segment.from).map(({ sid }) => sid);
   const leader = failed.find((sid) => leaders.includes(sid));
   if (leader === undefined) return messages.subject(only.label);
-  return protocolWords.failsInOffice(
+  return protocolMessages.failsInOffice(
     extension.leaderTitle,
     leader,
     failed.filter((sid) => sid !== leader),
@@ -186,7 +186,7 @@ function describeLeaderOverlaps<E extends OwnEvent>(
   chapters: readonly StepRows<E>[],
   context: ElectionTableContext<E>,
 ): string[] {
-  const { view, extension, protocolWords } = context;
+  const { view, extension, protocolMessages } = context;
   const overlapsByLeaders = new Map<string, { readonly sids: readonly number[]; ms: number | undefined }>();
   for (const overlap of view.overlaps.filter(endsIn(chapters, context))) {
     const sids = overlap.leaderships.map(({ sid }) => sid);
@@ -197,17 +197,17 @@ function describeLeaderOverlaps<E extends OwnEvent>(
   }
   return [...overlapsByLeaders.values()]
     .slice(0, 2)
-    .map(({ sids, ms }) => protocolWords.overlap(extension.leaderTitle, sids, ms));
+    .map(({ sids, ms }) => protocolMessages.overlap(extension.leaderTitle, sids, ms));
 }
 
 function describeLeaderlessTime<E extends OwnEvent>(
   chapters: readonly StepRows<E>[],
   context: ElectionTableContext<E>,
 ): string | undefined {
-  const { view, extension, protocolWords } = context;
+  const { view, extension, protocolMessages } = context;
   const times = view.vacancies.filter(endsIn(chapters, context)).map(lengthOf);
-  if (times.includes(undefined)) return protocolWords.vacantFromThen(extension.leaderTitle);
-  return times.length === 0 ? undefined : protocolWords.vacancy(extension.leaderTitle, times as number[]);
+  if (times.includes(undefined)) return protocolMessages.vacantFromThen(extension.leaderTitle);
+  return times.length === 0 ? undefined : protocolMessages.vacancy(extension.leaderTitle, times as number[]);
 }
 
 /** A span that never ends counts for the trace's last step. */

@@ -60,7 +60,7 @@ export interface ElectionTableContext<E extends OwnEvent> {
   readonly view: TraceView<ProtocolEvent<E>>;
   readonly extension: ElectionTableExtension<E>;
   readonly messages: ElectionTableMessages;
-  readonly protocolWords: ProtocolElectionTableMessages;
+  readonly protocolMessages: ProtocolElectionTableMessages;
 }
 
 type PlannedRow = { readonly index: number; readonly label: string } | ProtocolRow;
@@ -69,16 +69,16 @@ export function buildStepRows<E extends OwnEvent>(
   segment: Segment<ProtocolEvent<E>>,
   context: ElectionTableContext<E>,
 ): StepRows<E> {
-  const { view, extension, protocolWords } = context;
+  const { view, extension, protocolMessages } = context;
   const changes = findLeaderChanges(view, segment);
   const label = stepLabel(segment, context);
   const protocolRows = extension.rows?.(segment) ?? [];
   const drafts: PlannedRow[] = [
     ...protocolRows,
     ...changes.flatMap(({ index: began, electedAt, elected, formerLeaders }) => {
-      const stepDown = { index: began, label: protocolWords.stepsDown(formerLeaders) };
+      const stepDown = { index: began, label: protocolMessages.stepsDown(formerLeaders) };
       if (elected.length === 0) return [stepDown];
-      const label = (extension.elected ?? protocolWords.elected)(elected);
+      const label = (extension.elected ?? protocolMessages.elected)(elected);
       // If other rows, such as Raft's votes, fall between the step-down and the win, each of the two needs its own row.
       const isBetween = protocolRows.some((row) => row.index >= began && row.index < electedAt);
       return isBetween ? [stepDown, { index: electedAt, label }] : [{ index: began, label }];
@@ -118,21 +118,21 @@ function rowOf<E extends OwnEvent>(
 
 function endLabel<E extends OwnEvent>(
   index: number,
-  { view, messages, protocolWords }: ElectionTableContext<E>,
+  { view, messages, protocolMessages }: ElectionTableContext<E>,
 ): string {
   const leaders = view.leadersAt(index).map(({ sid }) => sid);
-  return leaders.length === 0 ? messages.nobody : protocolWords.stillLeads(leaders);
+  return leaders.length === 0 ? messages.nobody : protocolMessages.stillLeads(leaders);
 }
 
 function stepLabel<E extends OwnEvent>(
   { step, from }: Segment<ProtocolEvent<E>>,
-  { view, extension, messages, protocolWords }: ElectionTableContext<E>,
+  { view, extension, messages, protocolMessages }: ElectionTableContext<E>,
 ): string {
   if (!step) return messages.first;
   const text = extension.step?.(step.action);
   if (text !== undefined) return text;
   const { partition } = parseStep(step.action);
-  return partition ? protocolWords.split(partition) : messages.step(step.action, view.leadersAt(from)[0]?.sid);
+  return partition ? protocolMessages.split(partition) : messages.step(step.action, view.leadersAt(from)[0]?.sid);
 }
 
 /** Shows the state just before the event at `index`. */
@@ -164,7 +164,7 @@ function describeCell<E extends OwnEvent>(
   sid: number,
   index: number,
   status: ServerStatus,
-  { extension, messages, protocolWords }: ElectionTableContext<E>,
+  { extension, messages, protocolMessages }: ElectionTableContext<E>,
 ): ElectionTableCell {
   const { presence, state, isCutOff } = status;
   if (presence === "stopped" || presence === "paused") return { text: messages.holding[presence], tone: "gone" };
@@ -172,9 +172,9 @@ function describeCell<E extends OwnEvent>(
   const protocolCell = extension.cell?.(sid, status, index);
   if (protocolCell) return protocolCell;
   if (state === "LEADING") return { text: messages.holding.leads, tone: "leads" };
-  if (isCutOff) return { text: protocolWords.cutOff, tone: "gone" };
+  if (isCutOff) return { text: protocolMessages.cutOff, tone: "gone" };
   if (state === "FOLLOWING") return { text: messages.holding.follows };
-  return { text: state === "OBSERVING" ? messages.holding.observes : protocolWords.waits };
+  return { text: state === "OBSERVING" ? messages.holding.observes : protocolMessages.waits };
 }
 
 export interface LeaderChange {

@@ -25,6 +25,8 @@ export function containsTypedCommand(line: string): boolean {
 const fileCommand = /^(?:sudo )?(cat|cd|du|find|grep|head|less|ls|more|tail)\b/;
 
 export function isShellErrorReply(previousLine: string | undefined, line: string): boolean {
-  const [, command] = fileCommand.exec(parsePromptCommand(previousLine ?? "") ?? "") ?? [];
+  const typed = previousLine && parsePromptCommand(previousLine);
+  if (!typed) return false;
+  const command = fileCommand.exec(typed)?.[1];
   return command !== undefined && new RegExp(`^(?:-?\\w*sh: )?${command}: `).test(line);
 }

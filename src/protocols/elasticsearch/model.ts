@@ -142,7 +142,7 @@ export interface Node {
   /** A cluster state that this node has acknowledged but that is not yet committed. */
   readonly pending: (ClusterState & { readonly from: number }) | null;
   /** The result of the last ping round, and the number of consecutive rounds with that result. */
-  readonly lastRound: { readonly result: string; readonly times: number };
+  readonly lastRound: { readonly result: string | null; readonly times: number };
 }
 
 interface ClusterState {
@@ -180,7 +180,7 @@ const downNodeDefaults = {
   joins: [],
   publication: null,
   pending: null,
-  lastRound: { result: "", times: 0 },
+  lastRound: { result: null, times: 0 },
 } as const;
 
 export function crash({ sid, options, peers, eligible, round }: Node): Node {

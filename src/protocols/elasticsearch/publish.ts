@@ -69,7 +69,7 @@ function becomeMaster(node: Node): ZenStep {
   const { state, effects } = changeRole(node, { kind: "master", unanswered: {}, pings: 0 }, "elected");
   const watched = state.nodes.flatMap((sid) => (sid === node.sid ? [] : startFaultDetection(node, sid)));
   return {
-    state: { ...state, joins: [], lastRound: { result: "", times: 0 } },
+    state: { ...state, joins: [], lastRound: { result: null, times: 0 } },
     effects: [...cancelAttemptTimers, ...effects, ...watched],
   };
 }
@@ -132,7 +132,7 @@ export function onStateCommitted(node: Node, from: number, version: number): Zen
       nodes: pending.nodes,
       pending: null,
       publication: null,
-      lastRound: { result: "", times: 0 },
+      lastRound: { result: null, times: 0 },
     },
     effects: [...cancelAttemptTimers, ...applied.effects, ...resetMasterTimeout(node)],
   };

@@ -89,9 +89,9 @@ interface Badge {
   readonly isFilled: boolean;
 }
 
-function badge(words: string, { x, y, maxWidth, maxHeight, colour, isFilled }: Badge): string {
-  if (words === "") return "";
-  const fit = fitText(words, { width: maxWidth - 14, height: maxHeight - 6, maxFontSize: 17, isBold: true });
+function badge(text: string, { x, y, maxWidth, maxHeight, colour, isFilled }: Badge): string {
+  if (text === "") return "";
+  const fit = fitText(text, { width: maxWidth - 14, height: maxHeight - 6, maxFontSize: 17, isBold: true });
   const width = fit.width + 14;
   const height = fit.height + 9;
   const own = colour === "leader" ? "onLeader" : "onChanged";

@@ -103,14 +103,14 @@ export interface FittedText {
 }
 
 /** Finds the largest font size that fits. If that is too small to read, also tries two lines. */
-export function fitText(words: string, { width, height, maxFontSize, isBold }: TextBox): FittedText {
-  const splits = [...words.matchAll(/ /g)].map(({ index }) => [words.slice(0, index), words.slice(index + 1)]);
+export function fitText(text: string, { width, height, maxFontSize, isBold }: TextBox): FittedText {
+  const splits = [...text.matchAll(/ /g)].map(({ index }) => [text.slice(0, index), text.slice(index + 1)]);
   const fitLines = (lines: readonly string[]): FittedText => {
     const em = Math.max(...lines.map((line) => emWidth(line, isBold)));
     const size = Math.min(maxFontSize, width / em, height / (1 + (lines.length - 1) * lineHeight));
     return { lines, size, width: em * size, height: size * (1 + (lines.length - 1) * lineHeight) };
   };
-  const one = fitLines([words]);
+  const one = fitLines([text]);
   if (one.size >= minLegibleSize) return one;
   return splits.map(fitLines).reduce((best, other) => (other.size > best.size ? other : best), one);
 }

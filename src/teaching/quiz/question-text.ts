@@ -300,10 +300,16 @@ function firstVoteIn(frames: readonly Frame[]): Vote | undefined {
 export function buildMythQuestion(id: MythId, language: Language): RenderedQuestion {
   const { which, myths } = mythMessagesOf(language);
   const { claim, truth, details } = myths[id];
-  const run = allMyths.find((myth) => myth.id === id)?.run ?? "";
+  const run = allMyths.find((myth) => myth.id === id)?.run;
   const choices = [
     { key: "a", text: truth },
-    { key: "b", text: claim, mistake: id, ...(details && { why: details }), command: `zk-elect ${run}` },
+    {
+      key: "b",
+      text: claim,
+      mistake: id,
+      ...(details && { why: details }),
+      ...(run && { command: `zk-elect ${run}` }),
+    },
   ];
   return {
     kind: "myth",

@@ -75,13 +75,13 @@ function keywordsOf(id: TermId, languages: readonly GlossaryMessages[]): readonl
 
 export function renderGlossaryEntry(entry: Entry, { labels }: GlossaryMessages, isOneOfSeveral: boolean): Block[] {
   const { term, text, rule, not, names, java, command } = entry;
-  const line = (label: string, value: string, whole = false): Block[] =>
-    value === "" ? [] : [{ kind: "entry", label, text: value, ...(whole && { whole }) }];
+  const line = (label: string, value: string | undefined, whole = false): Block[] =>
+    value ? [{ kind: "entry", label, text: value, ...(whole && { whole }) }] : [];
   return [
     { kind: isOneOfSeveral ? "heading" : "subheading", text: term },
     { kind: "entry", text },
     ...(rule ? line(rule.term, rule.text) : []),
-    ...line(labels.not, not ?? ""),
+    ...line(labels.not, not),
     ...line(labels.java, java.join(labels.between)),
     ...line(labels.names, names.filter((name) => name !== term).join(labels.between)),
     ...line(labels.run, command, true),

@@ -9,12 +9,12 @@ export class LostLeaders {
   readonly #seenMs = new Map<number, number>();
 
   /** @param leader the leader that the record's server last chose */
-  add({ record: { sid, entry, cause = "" }, ms }: TimedRecord, leader: number | null | undefined): void {
+  add({ record: { sid, entry, cause }, ms }: TimedRecord, leader: number | null | undefined): void {
     this.#seenMs.set(sid, ms);
     if (entry.kind === "notification" && entry.state === "LEADING") this.#seenMs.set(entry.from, ms);
     if (entry.kind !== "left" || entry.role !== "FOLLOWING" || leader == null) return;
     // A follower that times out may itself be cut off, which says nothing about its leader.
-    if (/EOFException|Connection reset/.test(cause)) this.#lostMs.set(leader, ms);
+    if (cause !== undefined && /EOFException|Connection reset/.test(cause)) this.#lostMs.set(leader, ms);
   }
 
   has(sid: number): boolean {

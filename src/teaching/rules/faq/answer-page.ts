@@ -47,8 +47,8 @@ export function buildPageForNames(names: readonly string[], language: Language):
   const ids = [...new Set(names.flatMap((name) => findTermsByName(name, languages.map(glossaryMessagesOf))))];
   const about = findRulesForTerm(rules, ...names, ...(ids.length === 1 ? ids : []));
   const entries = ids.map((id) => getGlossaryEntry(id, glossaryMessagesOf(language), [...lines, ...epochs]));
-  const [name = ""] = names;
-  const place = ids.length === 0 ? findTourStop(name) : undefined;
+  const [name] = names;
+  const place = ids.length === 0 && name !== undefined ? findTourStop(name) : undefined;
   if (entries.length === 0 && !place && Object.values(about).every((found) => found.length === 0)) return undefined;
   const myths = ids.length === 1 ? listMyths(mythMessagesOf(language), ids[0]) : [];
   return buildPage({ about, entries, place, myths }, language);

@@ -41,9 +41,12 @@ export function formatComparison(
   return `${context.messages.rule[rule]} ${formatComparedNumbers(comparison, context)}`;
 }
 
-export function formatComparedNumbers(comparison: Comparison, { notation }: Pick<ExplainContext, "notation">): string {
+export function formatComparedNumbers(
+  comparison: Comparison,
+  { notation }: Pick<ExplainContext, "notation">,
+): string | undefined {
   const { rule } = comparison;
-  if (rule !== "peerEpoch" && rule !== "zxid" && rule !== "sid") return "";
+  if (rule !== "peerEpoch" && rule !== "zxid" && rule !== "sid") return undefined;
   const [a, b] = comparison[rule];
   const text = (value: number | bigint) =>
     typeof value === "bigint" ? formatRoundZxid(value, notation) : String(value);

@@ -54,7 +54,7 @@ export function renderMessageTables(
   const weights = messages.weights(header.cluster.servers);
   if (weights !== "") blocks.push({ kind: "line", text: weights });
   const zab = phaseMessagesOf(messages.language);
-  let notation = "";
+  let notation: string | undefined;
   let isSplitLegendShown = false;
   let areSynonymsShown = false;
   let areMarksExplained = false;

@@ -111,20 +111,20 @@ function describeSyncReason({ detail }: PhaseEvent, context: ZabContext): { text
   const { zab } = context;
   const { mode } = detail;
   const why = whyText(detail, zab, context);
-  if (mode === undefined) return { text: why };
-  if (why === "") return { text: mode };
+  if (mode === undefined) return { text: why ?? "" };
+  if (!why) return { text: mode };
   const text = zab.mode(mode, why);
   return { text, breakAt: mode.length + 1 };
 }
 
-function whyText(detail: PhaseEvent["detail"], zab: PhaseMessages, { notation }: ZabContext): string {
+function whyText(detail: PhaseEvent["detail"], zab: PhaseMessages, { notation }: ZabContext): string | undefined {
   const { why, from, zxid, discarded, inTree, received } = detail;
   const missingCount = received && countTransactions(toValidRanges(received));
   const extraRanges = inTree ? [...(discarded ?? []), ...inTree] : discarded;
   const extraCount = extraRanges && countTransactions(toValidRanges(extraRanges));
   switch (why) {
     case undefined:
-      return "";
+      return undefined;
     case "same":
       return zab.same;
     case "behind":
