@@ -128,6 +128,7 @@ function isSameStep(one: Part, other: Part): boolean {
   const b = parseStep(other.step.action);
   const onServers = stepsOnServers.find((kind) => a[kind]);
   if (onServers) return a[onServers]?.some((sid) => b[onServers]?.includes(sid)) === true;
+  if (a.cut) return a.cut.some((link) => b.cut?.some(({ from, to }) => from === link.from && to === link.to));
   if (a.heal) return b.heal;
   return otherSteps.some((kind) => a[kind] !== undefined && b[kind] !== undefined);
 }
