@@ -89,6 +89,7 @@ export async function explainActorProtocol(
     protocolMessages,
     explanationMessages,
     source: options.source === true,
+    labelsAreNames: presenter.labelsAreNames === true,
   });
   return { text: print(blocks), met };
 }
@@ -280,12 +281,14 @@ interface RenderContext {
   readonly explanationMessages: ExplanationMessages;
   /** Whether to cite the trace lines after each sentence. */
   readonly source: boolean;
+  readonly labelsAreNames: boolean;
 }
 
 function buildFullExplanationBlocks(
   { answer, parts, today, cutAfter, unexpected }: FullExplanationText,
-  { messages, protocolMessages, explanationMessages, source }: RenderContext,
+  { messages, protocolMessages, explanationMessages, source, labelsAreNames }: RenderContext,
 ): Block[] {
+  const formatLabel = (label: string) => (labelsAreNames ? label : `S${label}`);
   const note = ({ lines }: TextWithEvidence) =>
     source && lines.length > 0 ? { note: formatLineRanges(lines, protocolMessages) } : {};
   const blocks: Block[] = [{ kind: "line", text: answer.text, tone: "strong" }];
@@ -316,11 +319,6 @@ function buildFullExplanationBlocks(
     for (const text of today) blocks.push({ kind: "entry", text });
   }
   return blocks;
-}
-
-/** A sid becomes "S3". Other labels, such as Kafka partition names, stay as they are. */
-function formatLabel(label: string): string {
-  return /^\d+$/.test(label) ? `S${label}` : label;
 }
 
 const maxRanges = 12;

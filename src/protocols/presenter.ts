@@ -92,6 +92,8 @@ export interface Presenter<E extends OwnEvent, F extends Fact> {
   /** For the sequence diagram. Undefined if the message is not part of the election. */
   labelMessage(message: MessageEvent): ArrowLabel | undefined;
   explain(trace: ProtocolTrace<E>): ProtocolExplanation<F>;
+  /** Set if the labels in the explanation are names, such as those of partitions. Otherwise they are sids. */
+  readonly labelsAreNames?: true;
   messages(language: Language): FactMessages<F>;
   /** `explain` prints this form unless the user passes `--full` or `--source`. */
   readonly short?: {

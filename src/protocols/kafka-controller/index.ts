@@ -97,6 +97,7 @@ export const kafkaController = defineProtocolModule(protocol, {
   labelMessage: (message) => labelZnodeMessage(message, controllerPath),
 
   explain,
+  labelsAreNames: true,
   messages: (language) => messagesOf(language).full,
   short: {
     messages: (language) => shortMessagesOf(language).facts,

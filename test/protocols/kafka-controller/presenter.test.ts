@@ -178,3 +178,15 @@ test.each([
   const { out } = await run(`explain --protocol kafka-controller --servers 3 --leader 1 ${steps}`.split(" "));
   expect(/S1 +down during the election/.test(out)).toBe(wasDown);
 });
+
+test("a partition whose name is a number is not labelled as a server", async () => {
+  const scenario = {
+    protocol: "kafka-controller",
+    servers: 3,
+    leader: 3,
+    "kafka-controller": { partitions: [{ name: "7", replicas: [3, 1, 2] }] },
+    steps: [{ fail: [3] }],
+  };
+  const { out } = await run(["explain", "k.json", "--full"], { files: { "k.json": JSON.stringify(scenario) } });
+  expect(out).toMatch(/^ +7 +S3 was the leader/m);
+});
