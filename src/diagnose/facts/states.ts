@@ -1,4 +1,5 @@
-import { ServerStates } from "../../logs/timeline/server-states.ts";
+import { inferStates } from "../../logs/timeline/infer-states.ts";
+import type { ServerStates } from "../../logs/timeline/server-states.ts";
 import type { StateRecorder } from "../../logs/timeline/state-recorder.ts";
 import { isQuorum } from "../../trace/cluster/quorum.ts";
 import { sidsOf } from "../../trace/lists.ts";
@@ -12,7 +13,7 @@ export function interpretStates(recorder: StateRecorder, facts: Known): ServerSt
   for (const { sid, until } of logs) lastLineMs.set(sid, Math.max(until, lastLineMs.get(sid) ?? until));
   const tickTime = findSetting("tickTime", facts);
   const syncLimit = findSetting("syncLimit", facts);
-  return new ServerStates(recorder, {
+  return inferStates(recorder, {
     voters: members.participants,
     isQuorum: members.supportOf([]).guessed ? undefined : createQuorumTest(facts),
     membersSinceMs: lists.changedMs,

@@ -1,5 +1,4 @@
 import { countLeading } from "../../binary-search.ts";
-import type { LogPoint } from "../election-summary.ts";
 import type { LoggedChange, ServerState, StateChange, StateRecorder, Timeout } from "./state-recorder.ts";
 import { outOfOrderMs } from "./timed-record.ts";
 
@@ -28,12 +27,6 @@ export interface StateContext {
 /** Both ends of a dead link time out within this many ms, because the leader pings twice a tick. */
 export const sameTimeoutMs = 2000;
 
-/** A follower may seem to be in sync this long before its leader was elected, if their clocks differ. */
-const clockSlackMs = 5000;
-
-/** A LOOKING server logs a timeout at least once a minute. */
-const maxQuietMs = 65_000;
-
 const notServing: ReadonlySet<ServerState> = new Set([
   "starting",
   "looking",
@@ -59,18 +52,18 @@ export function isSilenceState(state: ServerState): boolean {
   return state === "silent" || state === "cut-off";
 }
 
-/** Each server's states over time. A server without a log is always in the state "unknown". */
+/** Each server's states over time. `inferStates` creates it, and adds the states that a server does not log itself. */
 export class ServerStates {
+  readonly context: StateContext;
   readonly timeouts: readonly Timeout[];
   /** In ms since 1970. */
   readonly completeSinceMs: number;
   readonly #changes = new Map<number, StateChange[]>();
   /** From the first to the last line of each process. */
   readonly #runs = new Map<number, TimeSpan[]>();
-  readonly #context: StateContext;
 
   constructor(recorder: StateRecorder, context: StateContext) {
-    this.#context = context;
+    this.context = context;
     this.timeouts = recorder.timeouts;
     this.completeSinceMs = recorder.completeSinceMs;
     for (const [sid, { changes }] of recorder.servers) {
@@ -80,15 +73,6 @@ export class ServerStates {
         changes.map((change) => dropDoubtfulState(change, isExcerpt)),
       );
       this.#runs.set(sid, findRuns(changes, context.lastLineMs.get(sid)));
-    }
-    // The order matters: only a server that still serves can become silent or unknown.
-    for (const timeout of this.timeouts) if (timeout.follower === undefined) this.#markCutOff(timeout);
-    for (const timeout of this.timeouts) if (timeout.follower === undefined) this.#markSilentLeader(timeout);
-    for (const timeout of this.timeouts) this.#markSilentFollower(timeout);
-    this.#endEarlierTerms();
-    for (const [sid, { changes }] of recorder.servers) {
-      this.#markUnseenEnds(changes);
-      this.#markEndOfLog(changes.at(-1), recorder.lastHeard.get(sid));
     }
   }
 
@@ -114,6 +98,10 @@ export class ServerStates {
 
   changeBefore(change: StateChange): StateChange | undefined {
     return this.changesOf(change.sid)[this.#indexOf(change) - 1];
+  }
+
+  changeAfter(change: StateChange): StateChange | undefined {
+    return this.changesOf(change.sid)[this.#indexOf(change) + 1];
   }
 
   stateAt(sid: number, ms: number): ServerState {
@@ -154,15 +142,15 @@ export class ServerStates {
 
   /** Whether a quorum served clients. Undefined if the logs do not show it. */
   quorumAt(ms: number): boolean | undefined {
-    const { isQuorum, membersSinceMs } = this.#context;
-    const current = this.#changesAt(ms);
+    const { isQuorum, membersSinceMs } = this.context;
+    const current = this.changesAt(ms);
     const isAnyServing = current.some(({ state }) => state === "serving");
     if (isAnyServing && ms < membersSinceMs) return true;
-    if (isQuorum && !isQuorum(this.#findPossiblyServing(current))) return false;
+    if (isQuorum && !isQuorum(this.findPossiblyServing(current))) return false;
     return isAnyServing || undefined;
   }
 
-  #changesAt(ms: number): StateChange[] {
+  changesAt(ms: number): StateChange[] {
     const current: StateChange[] = [];
     for (const changes of this.#changes.values()) {
       const change = changes[countUpTo(changes, ms) - 1];
@@ -171,99 +159,12 @@ export class ServerStates {
     return current;
   }
 
-  #findPossiblyServing(current: readonly StateChange[]): number[] {
+  findPossiblyServing(current: readonly StateChange[]): number[] {
     const termMs = findLatestLeader(current)?.ms ?? Number.NEGATIVE_INFINITY;
     // A leader serves as soon as a quorum has its data. Those followers log it a moment later.
     const isAboutToServe = ({ state, ms }: StateChange) => state === "synchronizing" && ms <= termMs;
     const idle = current.filter((change) => isServingState(change.state) === false && !isAboutToServe(change));
-    return this.#context.voters.filter((voter) => !idle.some(({ sid }) => sid === voter));
-  }
-
-  #markCutOff({ by, evidence }: Timeout): void {
-    this.#markSilence(by, "cut-off", evidence);
-  }
-
-  /** A leader is the silent one if the timeouts leave it without a quorum, or if it never noticed its successor. */
-  #markSilentLeader({ evidence }: Timeout): void {
-    const before = this.#changesAt(evidence.ms - sameTimeoutMs);
-    const leader = findLatestLeader(before);
-    if (!leader) return;
-    const near = this.timeouts.filter((one) => Math.abs(one.evidence.ms - evidence.ms) <= sameTimeoutMs);
-    const kept = this.#findPossiblyServing(before).filter(
-      (sid) => !near.some((one) => (one.follower ?? one.by) === sid),
-    );
-    const isReplaced = this.sids.some((sid) => {
-      const term = this.changesWithin(sid, { from: evidence.ms, to: evidence.ms + maxQuietMs }).find(isServingLeader);
-      return term !== undefined && this.changeAt(leader.sid, term.ms) === leader;
-    });
-    if (isReplaced || this.#context.isQuorum?.(kept) === false) this.#markSilence(leader.sid, "silent", evidence);
-  }
-
-  /** A leader that resumes after a pause also times out on its former followers. */
-  #markSilentFollower({ by, follower, evidence }: Timeout): void {
-    if (follower === undefined || this.stateAt(by, evidence.ms - sameTimeoutMs) !== "serving") return;
-    this.#markSilence(follower, "silent", evidence);
-  }
-
-  /** The silence began syncLimit before its timeout. */
-  #markSilence(sid: number, state: "silent" | "cut-off", evidence: LogPoint): void {
-    const { syncLimitMs } = this.#context;
-    const before = this.changeAt(sid, evidence.ms - Math.min(sameTimeoutMs, (syncLimitMs ?? sameTimeoutMs) / 2));
-    if (before?.state !== "serving") return;
-    // Several servers can report the same silence.
-    if (isSilenceState(this.changesOf(sid)[this.#indexOf(before) + 1]?.state ?? "unknown")) return;
-    const ms = Math.max(before.ms, evidence.ms - (syncLimitMs ?? 0));
-    const bound = syncLimitMs === undefined ? "latest" : undefined;
-    this.#insertAfter(before, { ...before, state, ms, evidence, bound });
-  }
-
-  /** A running server would have logged the change of leader, so its log has a gap or has ended. */
-  #endEarlierTerms(): void {
-    for (const sid of this.sids) {
-      for (const term of this.changesOf(sid).filter(isServingLeader)) {
-        const electedMs = this.changeAt(sid, term.ms - 1)?.ms ?? term.ms;
-        for (const other of this.sids) {
-          const stale = this.changeAt(other, term.ms);
-          if (stale?.state !== "serving" || stale.ms >= electedMs - clockSlackMs || other === sid) continue;
-          this.#insertAfter(stale, { sid: other, state: "unknown", ms: term.ms, evidence: term.evidence });
-        }
-      }
-    }
-  }
-
-  /** If no peer saw a process end, it ended at some time between its last line and the next start. */
-  #markUnseenEnds(logged: readonly LoggedChange[]): void {
-    for (const [index, { sid, state, last }] of logged.entries()) {
-      const next = logged[index + 1];
-      const current = next && this.changeAt(sid, next.ms - 1);
-      const isUnseen = next?.state === "starting" || next?.bound === "latest";
-      if (state === "down" || current?.state !== state || !isUnseen) continue;
-      // A server that serves may log nothing for hours. In the other states, it would log something within a minute.
-      if (isServingState(state) === false) {
-        this.#insertAfter(current, { sid, state: "down", ms: last.ms, evidence: last, bound: "earliest" });
-        continue;
-      }
-      if (next.state === "starting")
-        this.#insertAfter(current, { sid, state: "down", ms: next.ms, evidence: next.evidence, bound: "latest" });
-      this.#insertAfter(current, { sid, state: "unknown", ms: last.ms + outOfOrderMs, evidence: last });
-    }
-  }
-
-  /** The log of a server may have been copied earlier than the others. */
-  #markEndOfLog(logged: LoggedChange | undefined, lastHeard: LogPoint | undefined): void {
-    const final = logged && this.changesOf(logged.sid).at(-1);
-    if (!final || isServingState(final.state) !== false) return;
-    // Without a later start, a refusal may also come from a wrong address or a firewall.
-    const isOnlyRefused = final.state === "down" && final.bound === "latest";
-    if (isOnlyRefused) {
-      this.#changes.get(final.sid)?.pop();
-      return;
-    }
-    const lastMs = Math.max(final.evidence.ms, logged.last.ms, this.#context.lastLineMs.get(final.sid) ?? final.ms);
-    const isHeardLater = lastHeard !== undefined && lastHeard.ms > lastMs + outOfOrderMs;
-    const isOverdue = !isOutState(final.state) && this.#context.endMs - lastMs > maxQuietMs;
-    if (!isHeardLater && !isOverdue) return;
-    this.#insertAfter(final, { sid: final.sid, state: "unknown", ms: lastMs, evidence: logged.last });
+    return this.context.voters.filter((voter) => !idle.some(({ sid }) => sid === voter));
   }
 
   #indexOf(change: StateChange): number {
@@ -271,7 +172,13 @@ export class ServerStates {
     return changes.lastIndexOf(change, countUpTo(changes, change.ms));
   }
 
-  #insertAfter(before: StateChange, change: StateChange): void {
+  /** Takes back the server's last change. */
+  dropFinal(sid: number): void {
+    this.#changes.get(sid)?.pop();
+  }
+
+  /** Corrects the time of `change` so that the order is kept. */
+  insertAfter(before: StateChange, change: StateChange): void {
     const changes = this.#changes.get(before.sid) ?? [];
     const index = this.#indexOf(before) + 1;
     const ms = Math.min(Math.max(change.ms, before.ms), changes[index]?.ms ?? Number.POSITIVE_INFINITY);
@@ -279,11 +186,11 @@ export class ServerStates {
   }
 }
 
-function isServingLeader({ state, isLeader }: StateChange): boolean {
+export function isServingLeader({ state, isLeader }: StateChange): boolean {
   return state === "serving" && isLeader === true;
 }
 
-function findLatestLeader(changes: readonly StateChange[]): StateChange | undefined {
+export function findLatestLeader(changes: readonly StateChange[]): StateChange | undefined {
   return changes.filter(isServingLeader).sort((a, b) => b.ms - a.ms)[0];
 }
 

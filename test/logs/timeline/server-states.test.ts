@@ -3,8 +3,9 @@ import { electionPatterns } from "../../../src/logs/patterns/election-messages.t
 import { failurePatterns } from "../../../src/logs/patterns/failures.ts";
 import { readLog } from "../../../src/logs/read/read-log.ts";
 import { shiftTimestamp } from "../../../src/logs/time/shift-timestamp.ts";
+import { inferStates } from "../../../src/logs/timeline/infer-states.ts";
 import { MergedLogs } from "../../../src/logs/timeline/merge-logs.ts";
-import { ServerStates, type StateContext } from "../../../src/logs/timeline/server-states.ts";
+import type { ServerStates, StateContext } from "../../../src/logs/timeline/server-states.ts";
 import { maxChanges, StateRecorder } from "../../../src/logs/timeline/state-recorder.ts";
 import { broken, follows, leads, looks, losesLeader, starts } from "../../diagnose/support/ensemble-logs.ts";
 import { type LogEntry, logOf, notificationEntry } from "../../diagnose/support/log-builder.ts";
@@ -31,7 +32,7 @@ async function record(logs: Logs): Promise<StateRecorder> {
 
 /** For three voters and a syncLimit of 10 s. */
 async function statesOf(logs: Logs, context: Partial<StateContext> = {}): Promise<ServerStates> {
-  return new ServerStates(await record(logs), {
+  return inferStates(await record(logs), {
     voters: [1, 2, 3],
     isQuorum: (sids) => sids.length >= 2,
     membersSinceMs: Number.NEGATIVE_INFINITY,
