@@ -3,17 +3,15 @@ import { groupBy, sidsOf, sortUnique } from "../../trace/lists.ts";
 import type { FailureCount } from "../evidence/server-log/failure-counts.ts";
 import type { FailedConnections, ServerLog } from "../evidence/server-log/summary.ts";
 import { isFragment } from "../evidence/server-log/summary.ts";
-import { findChangedAddress, lastListenLine } from "../facts/down-servers.ts";
 import { type Facts, findingFromLogs, findingsOf, graceMs } from "../facts/facts.ts";
 import { peerPorts, serversListedOnHost, serversOnHost } from "../facts/hosts.ts";
 import { determineLeadership } from "../facts/leadership.ts";
-import { lastLogs } from "../facts/logs.ts";
+import { findChangedAddress, lastListenLine } from "../facts/listen-addresses.ts";
 import { currentResponses } from "../facts/responses.ts";
 import { type Detail, type Finding, type FindingOf, includesAll } from "../model/finding.ts";
 import { hostNameOf, resolvedAddress } from "../parse/addresses.ts";
 import { classifyTlsError, isKeyStoreError, mayBeRefused } from "../parse/java-errors.ts";
 import { describeKeyStoreError, findCertificateRefusals } from "./handshake-failures.ts";
-import { isServing } from "./silent-peers.ts";
 import { findStalledElections, mayBeStarting } from "./stalled-election.ts";
 
 /** The findings have the kinds `unreachable`, `unresolved`, `tls` and `key-store`. */
@@ -29,7 +27,7 @@ export function findBriefFailures(facts: Facts): Finding[] {
       networkCauses.has(cause) &&
       facts.members.has(peer) &&
       !lasting.some((one) => one.peer === peer) &&
-      !isBack(peer, seen.last.ms ?? 0, facts),
+      !facts.states.wasSeenAfter(peer, seen.last.ms ?? 0),
   );
   return groupByCause(brief, facts).map((group) => ({ ...toConnectionFinding(group, facts), severity: "note" }));
 }
@@ -145,7 +143,7 @@ function isWorthReporting(
   // The `no-quorum` finding already lists the stopped peer as missing.
   if (missing.has(peer) && !peerIsRunning) return false;
   if (peerIsRunning && lasted < graceMs) return false;
-  if (!peerIsRunning && !trustsExcerpt && isBack(peer, seen.last.ms ?? 0, facts)) return false;
+  if (!peerIsRunning && !trustsExcerpt && facts.states.wasSeenAfter(peer, seen.last.ms ?? 0)) return false;
   if (!log.hasInfoLines && log.until - (seen.last.ms ?? 0) > maxRetryMs) return false;
   // The user probably cut the log there to show that error.
   const endsWithError = cause === "no-route" && log.last.line === seen.last.line && log.length !== undefined;
@@ -166,13 +164,6 @@ function isShownByExcerpt(
   return isChosenExcerpt && !logs.some((one) => one.sid === peer && !(networkCauses.has(cause) && isBlocked(one)));
 }
 
-/** Whether the server ran after `ms`, and has not exited since. */
-function isBack(sid: number, ms: number, { logs, states }: Facts): boolean {
-  const hasExited = logs.some((log) => log.sid === sid && log.exit);
-  if (!hasExited && states.ranDuring(sid, { from: ms, to: Number.POSITIVE_INFINITY }, 1)) return true;
-  return logs.some((log) => (log.heard.get(sid)?.last ?? ms) > ms);
-}
-
 function firstAttemptMs({ seen, cause }: Pick<FailedConnections, "seen" | "cause">): number {
   return (seen.first.ms ?? 0) - (cause === "timeout" ? connectTimeoutMs : 0);
 }
@@ -181,8 +172,8 @@ function isPeerRunning({ unreachable }: ServerLog, peer: number, facts: Facts): 
   const { states } = facts;
   const failedAttempts = unreachable.get(peer);
   const [from, to] = failedAttempts ? [firstAttemptMs(failedAttempts), failedAttempts.seen.last.ms ?? 0] : [0, 0];
-  if (isServing(peer, facts) && quorumSinceMs(facts) <= to) return true;
-  return states.finalState(peer) !== "down" && states.ranDuring(peer, { from, to }, graceMs);
+  if (states.isOut(peer)) return false;
+  return states.stateAt(peer, to) === "serving" || states.ranDuring(peer, { from, to }, graceMs);
 }
 
 /** glibc's message for a DNS server that does not answer (EAI_AGAIN), as opposed to an unknown name. */
@@ -258,13 +249,4 @@ export function findUnresolvedHosts(facts: Facts): FindingOf<"unresolved">[] {
       standing: members.standing(peers),
     });
   });
-}
-
-/** Returns -Infinity if the logs do not show when the current leader got its quorum. */
-function quorumSinceMs(facts: Facts): number {
-  const { leader } = determineLeadership(facts);
-  const term = lastLogs(facts.logs)
-    .find(({ sid }) => sid === leader)
-    ?.roles.terms.at(-1);
-  return term?.from.ms ?? Number.NEGATIVE_INFINITY;
 }

@@ -1,13 +1,13 @@
 /** Tells what happened during an incident, and what caused it. */
 
-import { shiftTimestamp } from "../../logs/time/shift-timestamp.ts";
 import {
   isOutState,
   isSilenceState,
   type ServerStates,
   sameTimeoutMs,
-  type TimeSpan,
+  timestampOf,
 } from "../../logs/timeline/server-states.ts";
+import type { TimeSpan } from "../../logs/timeline/state-context.ts";
 import type { StateChange } from "../../logs/timeline/state-recorder.ts";
 import { groupBy, sortUnique } from "../../trace/lists.ts";
 import { type Facts, graceMs } from "../facts/facts.ts";
@@ -21,10 +21,6 @@ export interface Step {
 
 /** Servers log the same event within this many ms of each other. */
 const togetherMs = 1000;
-
-export function timestampOf({ state, ms, evidence }: StateChange): string {
-  return isSilenceState(state) ? shiftTimestamp(evidence.at, ms - evidence.ms) : evidence.at;
-}
 
 /** In time order. It includes an earlier stop or silence that lasts into the span. */
 export function listSteps(span: TimeSpan, sids: readonly number[], facts: Facts): Step[] {

@@ -6,8 +6,9 @@ import {
   isSilenceState,
   type ServerStates,
   sameTimeoutMs,
-  type TimeSpan,
+  timestampOf,
 } from "../../logs/timeline/server-states.ts";
+import type { TimeSpan } from "../../logs/timeline/state-context.ts";
 import type { StateChange } from "../../logs/timeline/state-recorder.ts";
 import { outOfOrderMs } from "../../logs/timeline/timed-record.ts";
 import { sidsOf, sortUnique } from "../../trace/lists.ts";
@@ -15,7 +16,7 @@ import { cached, type Facts, graceMs } from "../facts/facts.ts";
 import { determineLeadership } from "../facts/leadership.ts";
 import { type Finding, ofKind } from "../model/finding.ts";
 import type { Incident } from "../model/incident.ts";
-import { findCause, listEvents, listSteps, type Step, timestampOf } from "./incident-events.ts";
+import { findCause, listEvents, listSteps, type Step } from "./incident-events.ts";
 
 /** A time without service. It ends at the end of the logs if `end` is undefined. */
 interface Gap extends TimeSpan {

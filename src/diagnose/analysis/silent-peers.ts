@@ -1,4 +1,5 @@
-import { sameTimeoutMs, type TimeSpan } from "../../logs/timeline/server-states.ts";
+import { sameTimeoutMs } from "../../logs/timeline/server-states.ts";
+import type { TimeSpan } from "../../logs/timeline/state-context.ts";
 import { defaultTiming } from "../../scenario/model/defaults.ts";
 import { groupBy, sortUnique } from "../../trace/lists.ts";
 import {
@@ -10,9 +11,7 @@ import {
 } from "../evidence/server-log/periods.ts";
 import type { ServerLog } from "../evidence/server-log/summary.ts";
 import { findConfigOwner, isWildcard } from "../evidence/zoo-cfg.ts";
-import { isServerGone } from "../facts/down-servers.ts";
 import { type Facts, findingFromLogs, graceMs, singleOccurrence } from "../facts/facts.ts";
-import { determineLeadership } from "../facts/leadership.ts";
 import type { Evidence, Finding, FindingOf } from "../model/finding.ts";
 import type { Occurrence } from "../model/occurrence.ts";
 
@@ -107,8 +106,8 @@ function findSilence(peer: number, log: ServerLog, looking: LookingPeriod, facts
   // A peer whose connections are repeatedly opened and dropped is assumed to be running.
   const isDropped = isDroppedRepeatedly(looking.droppedConnections.get(peer)) && !log.unreachable.has(peer);
   if (peer === log.sid || to - from < graceMs) return undefined;
-  if (!isDropped && !wasRunningDuring(silence, peer, log, facts)) return undefined;
-  if (!isDropped && hasSentNoVote(peer, silence, facts)) return undefined;
+  const wasSending = facts.states.ranDuring(peer, silence, graceMs) && !hasSentNoVote(peer, silence, facts);
+  if (!isDropped && !wasSending) return undefined;
   // A gap after the first vote may be normal, because the peer waits before it resends.
   const isBeforeFirstVote = (looking.firstVoteMs.get(peer) ?? to) >= to;
   // A LOOKING peer resends on its own timeout. A peer with a leader only answers, so our timeout matters too.
@@ -131,24 +130,11 @@ function longestRetryMs(sid: number, { logs }: Facts): number {
   return own.length === 0 ? defaultTiming.maxNotificationInterval : Math.max(...waits);
 }
 
-function wasRunningDuring(span: TimeSpan, peer: number, log: ServerLog, facts: Facts): boolean {
-  const { logs, states } = facts;
-  if (states.ranDuring(peer, span, graceMs)) return true;
-  // A server that serves may log nothing for hours.
-  const { state, ms = span.to } = states.changesOf(peer).at(-1) ?? {};
-  if (state === "serving" && isServing(peer, facts)) return span.to - Math.max(ms, span.from) >= graceMs;
-  if (state !== undefined) return false;
-  // Without its log, only the votes that the other servers got from one process show that it ran.
-  return logs.some((other) => {
-    const heard = other.sid === log.sid ? undefined : other.heard.get(peer);
-    if (!heard || !other.votes.hasVoteWithin(peer, withoutEdges(span))) return false;
-    return Math.min(heard.last, span.to) - Math.max(heard.first, span.from) >= graceMs;
-  });
-}
-
 /** A LOOKING server resends its vote only after a time without any message, so it may not have sent one. */
 function hasSentNoVote(peer: number, span: TimeSpan, { logs, states }: Facts): boolean {
   const inner = withoutEdges(span);
+  // Without its log, only the other servers show its votes.
+  if (!states.sids.includes(peer)) return !logs.some((log) => log.votes.hasVoteWithin(peer, inner));
   const change = states.changeAt(peer, inner.from);
   if (change?.state !== "looking" || states.changeAt(peer, inner.to) !== change) return false;
   return logs.some((log) => log.sid === peer && log.votes.hasVoteWithin(peer, inner) === false);
@@ -157,11 +143,6 @@ function hasSentNoVote(peer: number, span: TimeSpan, { logs, states }: Facts): b
 /** When a link heals, the delayed votes of both directions arrive at about the same time. */
 function withoutEdges({ from, to }: TimeSpan): TimeSpan {
   return { from, to: to - sameTimeoutMs };
-}
-
-export function isServing(sid: number, facts: Facts): boolean {
-  const { leader, following, isSeen } = determineLeadership(facts);
-  return isSeen && (sid === leader || following.includes(sid)) && !isServerGone(sid, facts);
 }
 
 function isHeardBy(peer: number, sid: number, span: TimeSpan, { logs }: Facts): boolean {

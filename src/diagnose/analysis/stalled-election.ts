@@ -4,9 +4,8 @@ import { lookingDurationMs } from "../evidence/server-log/periods.ts";
 import type { ServerLog } from "../evidence/server-log/summary.ts";
 import type { StatusResponse } from "../evidence/status-responses.ts";
 import { versionOf } from "../evidence/zoo-cfg.ts";
-import { isServerGone } from "../facts/down-servers.ts";
 import { type Facts, findingFromLogs, graceMs, singleOccurrence } from "../facts/facts.ts";
-import { determineLeadership, isDeserted, serversPossiblyServingElsewhere } from "../facts/leadership.ts";
+import { determineLeadership, serversPossiblyServingElsewhere } from "../facts/leadership.ts";
 import { lastLogs } from "../facts/logs.ts";
 import { responsesOfServingPeers } from "../facts/responses.ts";
 import type { Finding, FindingOf } from "../model/finding.ts";
@@ -31,22 +30,16 @@ export function findStalledElections(facts: Facts): Finding[] {
   const current = lastLogs(facts.logs);
   const [waiting, ...others] = findServersStalledByPeer(current, facts);
   if (waiting) return [toNoQuorumFinding([waiting, ...others], current, facts)];
-  const lookingAtEnd = current.filter((log) => log.looking && !log.exit && reachesEnd(log, endMs));
+  const lookingAtEnd = current.filter(
+    (log) => log.looking && facts.states.finalState(log.sid) === "looking" && reachesEnd(log, endMs),
+  );
   const lookingMs = ({ looking: own }: ServerLog) => (own ? lookingDurationMs(own) : 0);
   const looking = lookingAtEnd.filter((log) => lookingMs(log) >= graceMs);
   const voters = lookingAtEnd
     .filter((log) => (lookingMs(log) >= electionMs && !mayBeStarting(log)) || reportsNotServing(log, facts))
     .filter(({ sid }) => members.participants.includes(sid) || !isKnownSid(sid));
   // A server that was removed from the ensemble can stay FOLLOWING after its leader has stepped down.
-  const serving = current
-    .filter((log) => log.state !== "LEADING" || !isDeserted(log, current))
-    .filter(
-      ({ sid, state }) =>
-        state !== "LOOKING" &&
-        !isServerGone(sid, facts) &&
-        facts.states.finalState(sid) !== "silent" &&
-        !facts.lists.isNonMember(sid),
-    );
+  const serving = current.filter(({ sid }) => facts.states.keepsRole(sid) && !facts.lists.isNonMember(sid));
   const leading = serving.filter(({ state }) => state === "LEADING");
   const loggedLeader =
     (leading.find(({ roles }) => roles.isSynchronised) ?? leading[0])?.sid ?? findAnnouncedLeader(lookingAtEnd, facts);
@@ -148,7 +141,7 @@ function toNoQuorumFinding(
     missing.map(({ sid }) => sid),
     facts,
   );
-  const nonMembers = sidsOf(current.filter((log) => !log.exit && isVoteless(log.sid, facts)));
+  const nonMembers = sidsOf(current.filter(({ sid }) => !facts.states.isOut(sid) && isVoteless(sid, facts)));
   const unlisted = facts.lists.outsiders.filter(({ sid }) => nonMembers.includes(sid));
   const isStatic = unlisted.some(({ version }) => version === 0n);
   const voteless = nonMembers.length === 0 ? {} : { voteless: { sids: nonMembers, isStatic } };
@@ -195,7 +188,7 @@ function findPresentVoters(looking: readonly ServerLog[], { members }: Facts): n
 
 /** A peer that already has a leader names it when it answers a vote. */
 function findAnnouncedLeader(looking: readonly ServerLog[], facts: Facts): number | undefined {
-  const leads = (sid: number) => !isServerGone(sid, facts) && !looking.some((log) => log.sid === sid);
+  const leads = (sid: number) => !facts.states.isOut(sid) && !looking.some((log) => log.sid === sid);
   return looking.flatMap(({ reportedLeader }) => reportedLeader ?? []).find(leads);
 }
 
@@ -319,9 +312,7 @@ const minTimeouts = 2;
  */
 function findServersStalledByPeer(current: readonly ServerLog[], facts: Facts): ServerLog[] {
   const { members } = facts;
-  const up = current.filter(
-    (log) => !log.exit && !isServerGone(log.sid, facts) && members.participants.includes(log.sid),
-  );
+  const up = current.filter(({ sid }) => !facts.states.isOut(sid) && members.participants.includes(sid));
   if (up.some(({ roles, isAtLeast36 }) => roles.isSynchronised || isAtLeast36)) return [];
   if (!up.some((log) => isStuck(log, facts))) return [];
   const silent = members.participants.filter((sid) =>

@@ -1,7 +1,5 @@
-import { isOutState } from "../../logs/timeline/server-states.ts";
 import type { Facts } from "../facts/facts.ts";
 import { determineLeadership, serversPossiblyServingElsewhere } from "../facts/leadership.ts";
-import { lastLogs } from "../facts/logs.ts";
 import type { Finding } from "../model/finding.ts";
 import type { RuleSet } from "./rule.ts";
 
@@ -16,9 +14,7 @@ export function addQuorumImpact(findings: readonly Finding[], facts: Facts, rule
     return { ...facts.members.standing(without), elsewhere, leader: leaderElsewhere };
   };
   const reported = new Set(findings.flatMap(rules.absent));
-  const { states } = facts;
-  const isOut = (sid: number) =>
-    !serves(sid) && (states.sids.includes(sid) ? isOutState(states.finalState(sid)) : isRefusing(sid, facts));
+  const isOut = (sid: number) => !serves(sid) && facts.states.isOut(sid);
   const absent = participants.filter((sid) => reported.has(sid) || isOut(sid));
   const withoutAbsent = stateWithout(absent);
   // A server can be reported as unreachable and still lead or follow.
@@ -40,12 +36,4 @@ export function addQuorumImpact(findings: readonly Finding[], facts: Facts, rule
     if (isIsolated(finding)) return { ...finding, standing: onlyServing };
     return { ...finding, standing: finding.sids.every(serves) ? withoutGone : withoutAbsent };
   });
-}
-
-/** Whether a server refuses one peer at the end of the logs, and no other peer hears from it. */
-function isRefusing(sid: number, { logs }: Facts): boolean {
-  const current = lastLogs(logs);
-  const refused = current.filter(({ unreachable }) => unreachable.get(sid)?.cause === "refused");
-  const isUnheard = current.every((log) => refused.includes(log) || log.looking?.firstVoteMs.has(sid) === false);
-  return current.length > 1 && refused.length > 0 && isUnheard;
 }

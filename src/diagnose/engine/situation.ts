@@ -1,10 +1,8 @@
 /** Collects the facts that every fix must agree with. `report/check-fix.ts` applies them. */
 
-import { isOutState } from "../../logs/timeline/server-states.ts";
 import { sidsOf, sortUnique } from "../../trace/lists.ts";
 import type { ServerLog } from "../evidence/server-log/summary.ts";
 import type { StatusResponse } from "../evidence/status-responses.ts";
-import { isServerGone } from "../facts/down-servers.ts";
 import { type Facts, graceMs, loggedReleases } from "../facts/facts.ts";
 import { findUnsettableSettings } from "../facts/image-settings.ts";
 import { determineLeadership } from "../facts/leadership.ts";
@@ -16,14 +14,16 @@ import type { RuleSet } from "./rule.ts";
 
 /** @param findings all findings, including the symptoms */
 export function describeSituation(findings: readonly Finding[], facts: Facts, rules: RuleSet): Situation {
-  const { members } = facts;
+  const { members, states, answers } = facts;
   const problems = findings.filter(({ severity }) => severity !== "note");
   const { leader, following, isSeen, missing } = determineLeadership(facts);
   const serving = isSeen ? [...(leader === null ? [] : [leader]), ...following] : [];
   const failed = problems.filter((finding) => rules.hasTag(finding, "process-down")).flatMap(rules.absent);
   // Without a known leader, the servers that cannot be reached may be serving among themselves.
   const absent = isSeen ? [...missing, ...problems.flatMap(rules.absent)] : failed;
-  const idle = members.sids.filter((sid) => !serving.includes(sid) && (absent.includes(sid) || isIdle(sid, facts)));
+  const refusesClients = (sid: number) => answers.findLast((answer) => answer.sid === sid)?.mode === "not-serving";
+  const isIdle = (sid: number) => absent.includes(sid) || states.isIdle(sid) || refusesClients(sid);
+  const idle = members.sids.filter((sid) => !serving.includes(sid) && isIdle(sid));
   const working = members.participants.filter((sid) => !idle.includes(sid));
 
   const hasQuorum = (sids: readonly number[], without?: number) => {
@@ -51,25 +51,16 @@ function showsProcess({ mode, evidence }: StatusResponse): boolean {
   return mode !== "unreachable" && !evidence.text.startsWith("Error contacting service");
 }
 
-function isIdle(sid: number, facts: Facts): boolean {
-  const log = lastLogs(facts.logs).find((one) => one.sid === sid);
-  const failsToJoin = log && (log.looking !== undefined || (log.roles.failures > 0 && !log.roles.isSynchronised));
-  const mode = facts.answers.findLast((answer) => answer.sid === sid)?.mode;
-  return failsToJoin || mode === "not-serving" || isServerGone(sid, facts) || isOutState(facts.states.finalState(sid));
-}
-
 /** A server's own log takes precedence, because a status response has no time. */
-function findRunningServers(facts: Facts, failed: readonly number[]): number[] {
-  const { logs, answers, lives, endMs } = facts;
-  const continuesToEnd = ({ sid, stream, state, until }: ServerLog) =>
-    state !== undefined &&
-    endMs - until < graceMs &&
-    !isServerGone(sid, facts) &&
-    !lives.some((one) => one.stream === stream && one.hasExited);
+function findRunningServers({ logs, lives, states, answers }: Facts, failed: readonly number[]): number[] {
+  const mayBeDying = ({ stream, state }: ServerLog) =>
+    state === undefined || lives.some((one) => one.stream === stream && one.hasExited);
   // A server that fails to start or to write may be about to exit, so only a later election shows that it runs.
-  const logged = lastLogs(logs).filter((log) => continuesToEnd(log) && (!failed.includes(log.sid) || log.looking));
+  const logged = sidsOf(lastLogs(logs).filter((log) => !mayBeDying(log)))
+    .filter((sid) => states.runsAtEnd(sid, graceMs))
+    .filter((sid) => !failed.includes(sid) || states.finalState(sid) === "looking");
   const answering = answers
     .flatMap((answer) => (showsProcess(answer) ? (answer.sid ?? []) : []))
-    .filter((sid) => !failed.includes(sid) && !logs.some((log) => log.sid === sid));
-  return [...sidsOf(logged), ...answering].filter(isKnownSid);
+    .filter((sid) => !failed.includes(sid) && !states.sids.includes(sid));
+  return [...logged, ...answering].filter(isKnownSid);
 }

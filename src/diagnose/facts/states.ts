@@ -1,9 +1,13 @@
 import { inferStates } from "../../logs/timeline/infer-states.ts";
 import type { ServerStates } from "../../logs/timeline/server-states.ts";
+import type { LogEnd } from "../../logs/timeline/state-context.ts";
 import type { StateRecorder } from "../../logs/timeline/state-recorder.ts";
 import { isQuorum } from "../../trace/cluster/quorum.ts";
 import { sidsOf } from "../../trace/lists.ts";
+import type { ServerLog } from "../evidence/server-log/summary.ts";
 import type { Facts } from "./facts.ts";
+import { lastLogs } from "./logs.ts";
+import { collectPeerReports, pointOf } from "./peer-reports.ts";
 
 type Known = Omit<Facts, "states">;
 
@@ -20,7 +24,21 @@ export function interpretStates(recorder: StateRecorder, facts: Known): ServerSt
     syncLimitMs: tickTime === undefined || syncLimit === undefined ? undefined : tickTime * syncLimit,
     lastLineMs,
     endMs,
+    reports: collectPeerReports(facts),
+    logEnds: findLogEnds(lastLogs(logs)),
+    hasOnlyWarnings: !logs.some(({ hasInfoLines }) => hasInfoLines),
     excerpts: new Set(sidsOf(logs.filter(({ hasGaps }) => hasGaps))),
+  });
+}
+
+function findLogEnds(current: readonly ServerLog[]): LogEnd[] {
+  return current.flatMap(({ sid, state, isStarting, last, roles }): LogEnd | [] => {
+    const isWatched = current.some((log) => log.sid !== sid && log.wouldNoticeExit(sid));
+    const end = { sid, evidence: pointOf(last), isWatched };
+    if (state === undefined) return isStarting ? { ...end, role: "starting" } : [];
+    if (state === "LOOKING") return { ...end, role: "looking" };
+    if (state === "LEADING") return { ...end, role: "leading" };
+    return { ...end, role: "following", leader: roles.leader ?? undefined };
   });
 }
 

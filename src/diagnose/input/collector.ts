@@ -21,7 +21,6 @@ import { ZxidTracker } from "../evidence/server-log/zxid-tracker.ts";
 import { readStatusResponses } from "../evidence/status-output.ts";
 import type { StatusResponse } from "../evidence/status-responses.ts";
 import { selectActiveConfigs } from "../evidence/zoo-cfg.ts";
-import { isServerGone } from "../facts/down-servers.ts";
 import { type Facts, graceMs, hasNoServerEvidence, type LogTail } from "../facts/facts.ts";
 import { groupLogsByEnsemble } from "../facts/group-logs.ts";
 import { envVariablesBySetting } from "../facts/image-settings.ts";
@@ -366,7 +365,7 @@ export class Collector {
 }
 
 function isStillDown({ severity, past, sids }: Finding, facts: Facts): boolean {
-  return severity !== "note" && !past && sids.some((sid) => isServerGone(sid, facts));
+  return severity !== "note" && !past && sids.some((sid) => facts.states.isOut(sid));
 }
 
 export function addInput(collector: Collector, file: string, input: Input): void {

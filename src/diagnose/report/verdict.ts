@@ -4,7 +4,6 @@ import { hasOnlyServiceUnits, sourceFilesOf } from "../evidence/parsers.ts";
 import type { TailBuffer } from "../evidence/server-log/log-end.ts";
 import type { ServerLog } from "../evidence/server-log/summary.ts";
 import { maxFragmentLines } from "../evidence/server-log/summary.ts";
-import { isServerGone } from "../facts/down-servers.ts";
 import { type Facts, graceMs, hasNoServerEvidence } from "../facts/facts.ts";
 import { lastLogs } from "../facts/logs.ts";
 import { currentResponses } from "../facts/responses.ts";
@@ -36,7 +35,7 @@ export function decideVerdict(
   if (logs.length > 0 && logs.every(({ isStarting }) => isStarting)) return undecided({ why: "starting" });
   // A log that ends in LOOKING can mean that the server is still joining, or that it died.
   const isKnownDown = ({ sid, exit, until }: ServerLog) =>
-    isServerGone(sid, facts) && (exit !== undefined || facts.endMs - until >= graceMs);
+    facts.states.isOut(sid) && (exit !== undefined || facts.endMs - until >= graceMs);
   const stillLooking = lastLogs(logs).filter(
     (log) => log.looking && service.missing.includes(log.sid) && !isKnownDown(log),
   );

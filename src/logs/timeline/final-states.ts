@@ -1,31 +1,123 @@
 /** Decides whether the last state in a server's log still holds when all logs end. */
 
-import type { LogPoint } from "../election-summary.ts";
-import { isOutState, isServingState, type ServerStates } from "./server-states.ts";
-import type { LoggedChange } from "./state-recorder.ts";
+import { minSurvivalMs } from "../membership/ensemble.ts";
+import { findLatestLeader, isOutState, isServingLeader, isServingState, type ServerStates } from "./server-states.ts";
+import type { LogEnd, LostContact } from "./state-context.ts";
+import type { ServerState, StateRecorder } from "./state-recorder.ts";
 import { outOfOrderMs } from "./timed-record.ts";
 
 /** A LOOKING server logs a timeout at least once a minute. */
 export const maxQuietMs = 65_000;
 
+/** A working leader logs the loss of a follower within this time, even if their clocks differ. */
+const noticeMs = 10_000;
+
+export function markFinalStates(states: ServerStates, recorder: StateRecorder): void {
+  const { logEnds, reports } = states.context;
+  for (const end of logEnds) markUnannouncedChange(states, end);
+  for (const sid of states.sids) markEndOfLog(states, sid, recorder);
+  for (const [sid, { losses }] of reports) markGone(states, sid, losses);
+  for (const sid of states.sids) markDesertedLeader(states, sid);
+  for (const end of logEnds) markOutdatedFollower(states, end);
+  extendQuietRuns(states);
+}
+
+function markUnannouncedChange(states: ServerStates, { sid, role, evidence }: LogEnd): void {
+  const state = findUnannouncedState(role, states.finalState(sid));
+  if (state) states.append({ sid, state, ms: states.context.lastLineMs.get(sid) ?? evidence.ms, evidence });
+}
+
+/** Undefined if the recorded state agrees with the role, or says more. */
+function findUnannouncedState(role: LogEnd["role"], recorded: ServerState): ServerState | undefined {
+  if (role === "starting") return recorded === "starting" ? undefined : role;
+  if (role === "looking") return recorded === "starting" || recorded === "running" ? role : undefined;
+  return recorded === "starting" || recorded === "looking" ? "running" : undefined;
+}
+
 /** The log of a server may have been copied earlier than the others. */
-export function markEndOfLog(
-  states: ServerStates,
-  logged: LoggedChange | undefined,
-  lastHeard: LogPoint | undefined,
-): void {
-  const final = logged && states.changesOf(logged.sid).at(-1);
-  if (!final || isServingState(final.state) !== false) return;
-  // Without a later start, a refusal may also come from a wrong address or a firewall.
-  const isOnlyRefused = final.state === "down" && final.bound === "latest";
-  if (isOnlyRefused) {
-    states.dropFinal(final.sid);
-    return;
-  }
+function markEndOfLog(states: ServerStates, sid: number, recorder: StateRecorder): void {
+  const logged = recorder.changesOf(sid).at(-1);
+  const final = states.finalChange(sid);
+  if (!logged || !final || isServingState(final.state) !== false) return;
   const { lastLineMs, endMs } = states.context;
-  const lastMs = Math.max(final.evidence.ms, logged.last.ms, lastLineMs.get(final.sid) ?? final.ms);
-  const isHeardLater = lastHeard !== undefined && lastHeard.ms > lastMs + outOfOrderMs;
+  const lastMs = Math.max(final.evidence.ms, logged.last.ms, lastLineMs.get(sid) ?? final.ms);
+  const isHeardLater = (recorder.lastHeard.get(sid)?.ms ?? lastMs) > lastMs + outOfOrderMs;
   const isOverdue = !isOutState(final.state) && endMs - lastMs > maxQuietMs;
-  if (!isHeardLater && !isOverdue) return;
-  states.insertAfter(final, { sid: final.sid, state: "unknown", ms: lastMs, evidence: logged.last });
+  if (isHeardLater || isOverdue) states.append({ sid, state: "unknown", ms: lastMs, evidence: logged.last });
+}
+
+function markGone(states: ServerStates, sid: number, losses: readonly LostContact[]): void {
+  if (states.isOut(sid)) return;
+  const seenMs = states.lastSeenMs(sid) ?? Number.NEGATIVE_INFINITY;
+  const proofs = losses.filter((loss) => loss.last.ms >= seenMs && provesAbsence(states, sid, loss, seenMs));
+  const lines = proofs.flatMap(({ first, last }) => [first, last]).filter(({ ms }) => ms >= seenMs);
+  const [first] = lines.sort((a, b) => a.ms - b.ms);
+  const last = lines.at(-1);
+  if (!first || !last) return;
+  // It stopped at some time between its last sign of life and the first failure.
+  const before = states.changeAt(sid, seenMs);
+  if (before?.state === "serving") states.insertAfter(before, { sid, state: "unknown", ms: seenMs, evidence: first });
+  states.append({ sid, state: "gone", ms: first.ms, evidence: first });
+  // At level WARN, peers log nothing when a server comes back. Their connection errors just stop.
+  const { hasOnlyWarnings, endMs } = states.context;
+  const isStillTried = proofs.some(({ by }) => states.finalState(by) === "looking");
+  const mayBeBack = hasOnlyWarnings && !isStillTried && endMs - last.ms >= minSurvivalMs;
+  if (mayBeBack) states.append({ sid, state: "unknown", ms: last.ms, evidence: last });
+}
+
+function provesAbsence(states: ServerStates, sid: number, loss: LostContact, seenMs: number): boolean {
+  const { by, first, last, isDeparture } = loss;
+  if (isDeparture) {
+    // A leader that resumes after a pause loses all its former followers.
+    const hasResumed = states.stateAt(by, first.ms) === "silent";
+    return !hasResumed && states.context.endMs - seenMs >= minSurvivalMs;
+  }
+  // A server that is still starting does not listen yet.
+  if (states.finalState(sid) === "starting") return true;
+  // A server that ran between the failures is behind a firewall, or the peer has a wrong address.
+  return !states.ranDuring(sid, { from: first.ms, to: last.ms }, outOfOrderMs);
+}
+
+/** If every follower with a log left a leader that did not log it, the leader's log has ended. */
+function markDesertedLeader(states: ServerStates, sid: number): void {
+  const { logEnds, endMs } = states.context;
+  const term = states.finalChange(sid);
+  if (!term || !isServingLeader(term)) return;
+  const seenMs = states.lastSeenMs(sid) ?? endMs;
+  const followers = states.sids.filter((other) => other !== sid && states.servedAfter(other, term.ms));
+  const departures = followers.map((other) =>
+    states.changesWithin(other, { from: seenMs, to: endMs }).find(({ state }) => state === "looking"),
+  );
+  const [first] = departures;
+  if (!first || departures.includes(undefined)) return;
+  const isReplaced = logEnds.some((end) => followers.includes(end.sid) && (end.leader ?? sid) !== sid);
+  if (isReplaced || endMs - seenMs > noticeMs)
+    states.append({ sid, state: "unknown", ms: first.ms, evidence: first.evidence });
+}
+
+function markOutdatedFollower(states: ServerStates, end: LogEnd): void {
+  const { sid, role, evidence } = end;
+  if (role !== "following" || !states.keepsRole(sid)) return;
+  const ms = states.lastSeenMs(sid) ?? evidence.ms;
+  if (mayHaveEnded(states, end, ms)) states.append({ sid, state: "unknown", ms, evidence });
+}
+
+/** Whether a running follower would have logged something after `seenMs`, or nobody would notice its exit. */
+function mayHaveEnded(states: ServerStates, { sid, leader, isWatched }: LogEnd, seenMs: number): boolean {
+  const { reports, endMs } = states.context;
+  const { losses = [] } = reports.get(sid) ?? {};
+  if (losses.some(({ by, isDeparture, last }) => by === leader && isDeparture && last.ms >= seenMs)) return true;
+  const term = findLatestLeader(states.changesAt(endMs));
+  if (term) return term.ms - seenMs > maxQuietMs;
+  if (leader !== undefined && states.nextStartMs(leader, seenMs) !== undefined) return true;
+  return !isWatched && seenMs < endMs;
+}
+
+/** A server that has a leader may log nothing for hours, but that leader would log its loss. */
+function extendQuietRuns(states: ServerStates): void {
+  const { logEnds, endMs } = states.context;
+  if (!findLatestLeader(states.changesAt(endMs)) || !states.quorumAt(endMs)) return;
+  for (const { sid, role } of logEnds) {
+    if ((role === "leading" || role === "following") && states.keepsRole(sid)) states.extendRun(sid, endMs);
+  }
 }

@@ -1,16 +1,16 @@
 /** Adds the states that only the other servers' logs show. */
 
 import type { LogPoint } from "../election-summary.ts";
-import { markEndOfLog, maxQuietMs } from "./final-states.ts";
+import { markFinalStates, maxQuietMs } from "./final-states.ts";
 import {
   findLatestLeader,
   isServingLeader,
   isServingState,
   isSilenceState,
   ServerStates,
-  type StateContext,
   sameTimeoutMs,
 } from "./server-states.ts";
+import type { StateContext } from "./state-context.ts";
 import type { LoggedChange, StateRecorder, Timeout } from "./state-recorder.ts";
 import { outOfOrderMs } from "./timed-record.ts";
 
@@ -25,10 +25,8 @@ export function inferStates(recorder: StateRecorder, context: StateContext): Ser
   for (const timeout of onLeader) markSilentLeader(states, timeout);
   for (const timeout of states.timeouts) markSilentFollower(states, timeout);
   endEarlierTerms(states);
-  for (const [sid, { changes }] of recorder.servers) {
-    markUnseenEnds(states, changes);
-    markEndOfLog(states, changes.at(-1), recorder.lastHeard.get(sid));
-  }
+  for (const sid of states.sids) markUnseenEnds(states, recorder.changesOf(sid));
+  markFinalStates(states, recorder);
   return states;
 }
 

@@ -1,28 +1,8 @@
 import { countLeading } from "../../binary-search.ts";
+import { shiftTimestamp } from "../time/shift-timestamp.ts";
+import type { StateContext, TimeSpan } from "./state-context.ts";
 import type { LoggedChange, ServerState, StateChange, StateRecorder, Timeout } from "./state-recorder.ts";
 import { outOfOrderMs } from "./timed-record.ts";
-
-/** In ms since 1970. */
-export interface TimeSpan {
-  readonly from: number;
-  readonly to: number;
-}
-
-/** What the records of the logs do not show. */
-export interface StateContext {
-  readonly voters: readonly number[];
-  /** Undefined if the members are only guessed. */
-  readonly isQuorum: ((sids: readonly number[]) => boolean) | undefined;
-  /** Before this time, the ensemble had other members than `voters`. */
-  readonly membersSinceMs: number;
-  /** syncLimit × tickTime. */
-  readonly syncLimitMs: number | undefined;
-  /** The time of each server's last line, even if it was not recognized. */
-  readonly lastLineMs: ReadonlyMap<number, number>;
-  readonly endMs: number;
-  /** The servers whose logs have gaps. */
-  readonly excerpts: ReadonlySet<number>;
-}
 
 /** Both ends of a dead link time out within this many ms, because the leader pings twice a tick. */
 export const sameTimeoutMs = 2000;
@@ -52,9 +32,17 @@ export function isSilenceState(state: ServerState): boolean {
   return state === "silent" || state === "cut-off";
 }
 
+/** A silence begins before the line that reports it, and a log can go on after its last known line. */
+export function timestampOf({ state, ms, evidence }: StateChange): string {
+  const isShifted = isSilenceState(state) || ms - evidence.ms > outOfOrderMs;
+  return isShifted ? shiftTimestamp(evidence.at, ms - evidence.ms) : evidence.at;
+}
+
 /** Each server's states over time. `inferStates` creates it, and adds the states that a server does not log itself. */
 export class ServerStates {
   readonly context: StateContext;
+  /** The servers that have a log. */
+  readonly sids: readonly number[];
   readonly timeouts: readonly Timeout[];
   /** In ms since 1970. */
   readonly completeSinceMs: number;
@@ -64,9 +52,11 @@ export class ServerStates {
 
   constructor(recorder: StateRecorder, context: StateContext) {
     this.context = context;
+    this.sids = [...recorder.servers.keys()];
     this.timeouts = recorder.timeouts;
     this.completeSinceMs = recorder.completeSinceMs;
-    for (const [sid, { changes }] of recorder.servers) {
+    for (const sid of this.sids) {
+      const changes = recorder.changesOf(sid);
       const isExcerpt = context.excerpts.has(sid);
       this.#changes.set(
         sid,
@@ -74,11 +64,6 @@ export class ServerStates {
       );
       this.#runs.set(sid, findRuns(changes, context.lastLineMs.get(sid)));
     }
-  }
-
-  /** The servers that have a log. */
-  get sids(): number[] {
-    return [...this.#changes.keys()];
   }
 
   /** In time order. */
@@ -108,13 +93,67 @@ export class ServerStates {
     return this.changeAt(sid, ms)?.state ?? "unknown";
   }
 
+  finalChange(sid: number): StateChange | undefined {
+    return this.changesOf(sid).at(-1);
+  }
+
   finalState(sid: number): ServerState {
     return this.stateAt(sid, Number.POSITIVE_INFINITY);
   }
 
+  /** Whether the server is down, silent or gone when the logs end. */
+  isOut(sid: number): boolean {
+    const state = this.finalState(sid);
+    return isOutState(state) || state === "gone";
+  }
+
+  /** Whether the role with which the server's log ends may still hold when all logs end. */
+  keepsRole(sid: number): boolean {
+    const state = this.finalState(sid);
+    return state === "serving" || state === "synchronizing" || state === "running";
+  }
+
+  /** Whether the server has finished starting, and its log goes on until less than `slackMs` before the end. */
+  runsAtEnd(sid: number, slackMs: number): boolean {
+    const { lastLineMs, endMs } = this.context;
+    const state = this.finalState(sid);
+    // A silent server that logs on was cut off, or has resumed.
+    const isUp = this.keepsRole(sid) || state === "looking" || isSilenceState(state);
+    return isUp && endMs - (lastLineMs.get(sid) ?? Number.NEGATIVE_INFINITY) < slackMs;
+  }
+
+  /** Whether the server serves no clients when the logs end, and is not in its first attempt to join a leader. */
+  isIdle(sid: number): boolean {
+    // The server is LOOKING between two attempts.
+    const [attempt, , final] = this.changesOf(sid).slice(-3);
+    const isRetrying = [attempt, final].every((one) => one?.state === "synchronizing" && !one.isLeader);
+    return isRetrying || this.finalState(sid) === "looking" || this.isOut(sid);
+  }
+
+  /** The change since which the server has not served. Undefined if it serves, or nothing shows that it ever did. */
+  absenceStart(sid: number): StateChange | undefined {
+    const changes = this.changesOf(sid);
+    const index = changes.findLastIndex(({ state }) => state === "serving" || state === "running");
+    return index < 0 ? undefined : changes.slice(index + 1).find(({ state }) => state !== "unknown");
+  }
+
+  /** The last time at which the server's own log or a peer shows it at work. Undefined if nothing does. */
+  lastSeenMs(sid: number): number | undefined {
+    const { lastLineMs, reports } = this.context;
+    const times = reports.get(sid)?.contacts.map(({ to }) => to) ?? [];
+    const ownMs = lastLineMs.get(sid);
+    if (ownMs !== undefined) times.push(ownMs);
+    return times.length === 0 ? undefined : Math.max(...times);
+  }
+
+  /** Whether the server was at work after `ms`, and is not down at the end. */
+  wasSeenAfter(sid: number, ms: number): boolean {
+    return (this.lastSeenMs(sid) ?? ms) > ms && this.finalState(sid) !== "down";
+  }
+
   /** Whether one process of the server is known to have run for at least `minMs` of the span. */
   ranDuring(sid: number, { from, to }: TimeSpan, minMs: number): boolean {
-    const runs = this.#runs.get(sid) ?? [];
+    const runs = this.#runs.get(sid) ?? this.context.reports.get(sid)?.contacts ?? [];
     return runs.some((run) => Math.min(run.to, to) - Math.max(run.from, from) >= minMs);
   }
 
@@ -172,9 +211,16 @@ export class ServerStates {
     return changes.lastIndexOf(change, countUpTo(changes, change.ms));
   }
 
-  /** Takes back the server's last change. */
-  dropFinal(sid: number): void {
-    this.#changes.get(sid)?.pop();
+  /** For a server that is known to run on after its last line. */
+  extendRun(sid: number, to: number): void {
+    const run = this.#runs.get(sid)?.pop();
+    if (run) this.#runs.get(sid)?.push({ from: run.from, to: Math.max(run.to, to) });
+  }
+
+  append(change: StateChange): void {
+    const final = this.changesOf(change.sid).at(-1);
+    if (final) this.insertAfter(final, change);
+    else this.#changes.set(change.sid, [change]);
   }
 
   /** Corrects the time of `change` so that the order is kept. */

@@ -9,6 +9,7 @@ import { isAbortedByTakenPort } from "./second-process.ts";
  * - `down`: it logged its exit, or its log ends where a peer lost its connection
  * - `silent`: its leader or its followers timed out on it
  * - `cut-off`: it timed out on its leader
+ * - `gone`: a peer failed to reach it, or its leader lost it, and nothing shows it at work afterwards
  */
 export type ServerState =
   | "starting"
@@ -19,6 +20,7 @@ export type ServerState =
   | "down"
   | "silent"
   | "cut-off"
+  | "gone"
   | "unknown";
 
 /** A state lasts until the server's next change. */
@@ -92,6 +94,13 @@ export class StateRecorder {
     else if (current) current.last = record;
     if (entry.kind === "notification") this.#recordHeard(entry.from, record);
     else if (entry.kind === "learner") this.#recordHeard(entry.sid, record);
+  }
+
+  changesOf(sid: number): readonly LoggedChange[] {
+    const changes = this.servers.get(sid)?.changes ?? [];
+    // Without a later start, a refusal may also come from a wrong address or a firewall.
+    const final = changes.at(-1);
+    return final?.state === "down" && final.bound === "latest" ? changes.slice(0, -1) : changes;
   }
 
   addFollowerTimeout(follower: number, record: LogRecord): void {
@@ -208,8 +217,10 @@ function stateShownBy(entry: Entry, server: RecordedServer): ShownState | undefi
     case "exit":
       return down;
     case "look":
-    case "timeout":
       return looking;
+    case "timeout":
+      // The election's thread can log on while the JVM exits.
+      return state === "down" ? undefined : looking;
     case "left":
       // At level WARN, nothing shows when the server has a leader again.
       return state === "running" || state === "down" ? undefined : looking;

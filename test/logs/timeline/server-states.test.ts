@@ -5,7 +5,8 @@ import { readLog } from "../../../src/logs/read/read-log.ts";
 import { shiftTimestamp } from "../../../src/logs/time/shift-timestamp.ts";
 import { inferStates } from "../../../src/logs/timeline/infer-states.ts";
 import { MergedLogs } from "../../../src/logs/timeline/merge-logs.ts";
-import type { ServerStates, StateContext } from "../../../src/logs/timeline/server-states.ts";
+import type { ServerStates } from "../../../src/logs/timeline/server-states.ts";
+import type { StateContext } from "../../../src/logs/timeline/state-context.ts";
 import { maxChanges, StateRecorder } from "../../../src/logs/timeline/state-recorder.ts";
 import { broken, follows, leads, looks, losesLeader, starts } from "../../diagnose/support/ensemble-logs.ts";
 import { type LogEntry, logOf, notificationEntry } from "../../diagnose/support/log-builder.ts";
@@ -39,6 +40,9 @@ async function statesOf(logs: Logs, context: Partial<StateContext> = {}): Promis
     syncLimitMs: 10_000,
     lastLineMs: new Map(),
     endMs: at(Math.max(...Object.values(logs).map((entries) => entries.at(-1)?.[0] ?? 0))),
+    reports: new Map(),
+    logEnds: [],
+    hasOnlyWarnings: false,
     excerpts: new Set(),
     ...context,
   });

@@ -1,5 +1,5 @@
 import type { LogRecord } from "../../../logs/records.ts";
-import type { TimeSpan } from "../../../logs/timeline/server-states.ts";
+import type { TimeSpan } from "../../../logs/timeline/state-context.ts";
 import type { Evidence } from "../../model/finding.ts";
 import { evidenceOf, type Occurrence } from "../../model/occurrence.ts";
 

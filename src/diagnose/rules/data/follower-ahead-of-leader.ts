@@ -1,6 +1,5 @@
 import { groupBy, sidsOf } from "../../../trace/lists.ts";
 import type { Rule } from "../../engine/rule.ts";
-import { isServerGone } from "../../facts/down-servers.ts";
 import { findingFromLogs } from "../../facts/facts.ts";
 import { exceptionMessageOf } from "../../parse/java-errors.ts";
 
@@ -24,5 +23,5 @@ export const aheadOfLeaderRule: Rule<"ahead-of-leader"> = {
     );
   },
   // The leader does not log which follower is ahead, so all running servers must have recovered.
-  servers: { recovered: (_, facts) => sidsOf(facts.logs).filter((sid) => !isServerGone(sid, facts)) },
+  servers: { recovered: (_, facts) => sidsOf(facts.logs).filter((sid) => !facts.states.isOut(sid)) },
 };

@@ -18,8 +18,7 @@ export const oldListRule: Rule<"old-list"> = {
     const calling = findServersContactingUnlistedPeers(facts);
     const isDynamic = facts.configs.some(({ settings }) => settings.get("reconfigEnabled")?.value === "true");
     const isLed =
-      determineLeadership(facts).isSeen ||
-      facts.logs.some(({ state, roles }) => state === "FOLLOWING" && roles.isSynchronised);
+      determineLeadership(facts).isSeen || facts.states.sids.some((sid) => facts.states.finalState(sid) === "serving");
     const reported = calling.filter(({ log }) => log.start !== undefined && canReceiveListFromPeer(log, facts));
     return [
       { how: "unread", group: calling.filter(({ log }) => log.start === undefined) } as const,

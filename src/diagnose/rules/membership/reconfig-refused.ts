@@ -2,7 +2,6 @@ import { groupBy, sidsOf } from "../../../trace/lists.ts";
 import type { Rule } from "../../engine/rule.ts";
 import type { FailureCount } from "../../evidence/server-log/failure-counts.ts";
 import { findingFromLogs } from "../../facts/facts.ts";
-import { lastLogs } from "../../facts/logs.ts";
 import { reconfigRefusals } from "../../model/finding-types/replication-problems.ts";
 
 export const reconfigRefusedRule: Rule<"reconfig-refused"> = {
@@ -13,10 +12,10 @@ export const reconfigRefusedRule: Rule<"reconfig-refused"> = {
   severities: ["error", "warning"],
   needs: ["server logs"],
   basis: "observed",
-  check({ tallies, kills, logs }) {
+  check({ tallies, kills, states }) {
     const whyOf = ({ args }: FailureCount) => reconfigRefusals.find((why) => args[why]) ?? "quorum";
     return groupBy(tallies.of("reconfig-refused"), whyOf).map((group) => {
-      const waiting = sidsOf(lastLogs(logs).filter(({ looking, exit }) => looking && !exit));
+      const waiting = states.sids.filter((sid) => states.finalState(sid) === "looking");
       const joins = sidsOf(group).some((sid) => kills.some((one) => one.by === "itself" && one.sid === sid));
       const detail = { kind: "reconfig-refused", why: whyOf(group[0]), ...(joins && { joins, waiting }) } as const;
       return findingFromLogs(joins ? "error" : "warning", sidsOf(group), group, detail);

@@ -1,9 +1,12 @@
+import { minSurvivalMs } from "../../../logs/membership/ensemble.ts";
+import { timestampOf } from "../../../logs/timeline/server-states.ts";
+import type { StateChange } from "../../../logs/timeline/state-recorder.ts";
 import { findServersReportedAbsent } from "../../analysis/causes.ts";
 import type { Rule } from "../../engine/rule.ts";
-import { findServerAbsence, type ServerAbsence } from "../../facts/down-servers.ts";
 import { type Facts, findingFromLogs, graceMs } from "../../facts/facts.ts";
 import { determineLeadership } from "../../facts/leadership.ts";
 import type { FindingOf } from "../../model/finding.ts";
+import type { Occurrence } from "../../model/occurrence.ts";
 
 export const serverDownRule: Rule<"server-down"> = {
   kind: "server-down",
@@ -20,10 +23,9 @@ export const serverDownRule: Rule<"server-down"> = {
   tags: ["symptom-only"],
   check(facts, earlier) {
     const reported = findServersReportedAbsent(earlier);
-    const absences = facts.members.participants.flatMap((sid) => {
-      const found = reported.has(sid) ? undefined : findServerAbsence(sid, facts);
-      return found ? [{ sid, ...found }] : [];
-    });
+    const absences = facts.members.participants
+      .filter((sid) => !reported.has(sid))
+      .flatMap((sid) => findAbsence(sid, facts) ?? []);
     const gone = absences.filter(({ until }) => !until);
     return [...reportUnsureAbsences(absences, facts), ...reportGoneServers(gone, facts, reported)];
   },
@@ -40,12 +42,48 @@ export const serverDownRule: Rule<"server-down"> = {
 
 const minDownMs = 60_000;
 
+interface ServerAbsence {
+  /** Undefined if nothing shows that the server ever ran. */
+  readonly since: StateChange | undefined;
+  /** Set only if the server may be back. */
+  readonly until: StateChange | undefined;
+  readonly seen: readonly Occurrence[];
+}
+
 type Absence = ServerAbsence & { readonly sid: number };
+
+function findAbsence(sid: number, facts: Facts): Absence | undefined {
+  const { states, endMs } = facts;
+  const final = states.finalChange(sid);
+  const start = states.isOut(sid) ? final : states.changesOf(sid).findLast(({ state }) => state === "gone");
+  const seen = findComplaints(sid, facts);
+  if (!start || seen.length === 0) return undefined;
+  const seenMs = states.lastSeenMs(sid);
+  // If all logs end right after its last activity, the whole ensemble may have been shut down.
+  if (endMs - (seenMs ?? start.ms) < minSurvivalMs) return undefined;
+  if (start !== final) return { sid, since: start, until: final, seen };
+  return { sid, since: seenMs === undefined ? undefined : start, until: undefined, seen };
+}
+
+/** The peers' lines about the server, in time order. Failed connections are the clearest. */
+function findComplaints(sid: number, { logs }: Facts): Occurrence[] {
+  const others = logs.filter((log) => log.sid !== sid);
+  const kinds = [
+    others.flatMap(({ unreachable }) => unreachable.get(sid)?.seen ?? []),
+    others.flatMap(({ broken }) => broken.get(sid) ?? []),
+    others.flatMap(({ roles }) => roles.departed.get(sid) ?? []),
+  ];
+  return kinds.find(({ length }) => length > 0)?.sort((a, b) => (a.first.ms ?? 0) - (b.first.ms ?? 0)) ?? [];
+}
 
 function reportUnsureAbsences(absences: readonly Absence[], { members }: Facts): FindingOf<"server-down">[] {
   return absences.flatMap(({ sid, since, until, seen }) => {
     if (!until) return [];
-    const detail = { since: since?.at ?? null, until: until.at, standing: members.standing([]) };
+    const detail = {
+      since: since ? timestampOf(since) : null,
+      until: timestampOf(until),
+      standing: members.standing([]),
+    };
     return [findingFromLogs("note", [sid], seen, { kind: "server-down", ...detail })];
   });
 }
@@ -78,7 +116,12 @@ function reportGoneServers(
       if (isRecent && (mayHaveLeader || since === undefined)) return [];
       const severity = have === need && !isRecent ? "warning" : "note";
       return [
-        findingFromLogs(severity, sids, seen, { kind: "server-down", since: since?.at ?? null, until: null, standing }),
+        findingFromLogs(severity, sids, seen, {
+          kind: "server-down",
+          since: since ? timestampOf(since) : null,
+          until: null,
+          standing,
+        }),
       ];
     },
   );

@@ -120,7 +120,7 @@ function findNonServingByLogs(facts: Facts): FindingOf<"not-serving">[] {
     const log = logs.find((one) => one.sid === sid);
     // An excerpt with nothing but rejected clients cannot show how long the problem lasted.
     if (log && isFragment(log) && log.recordCount === count) return true;
-    const isServing = log?.roles.isSynchronised === true && (log.state === "LEADING" || log.state === "FOLLOWING");
+    const isServing = facts.states.servedAfter(sid, last.ms ?? 0);
     const isNow = (log?.until ?? 0) - (last.ms ?? 0) < maxLagMs;
     return !isServing && isNow && (last.ms ?? 0) - (first.ms ?? 0) >= graceMs;
   });

@@ -1,0 +1,78 @@
+/** Collects what the logs show of other servers. The record of states draws the conclusions. */
+
+import type { LogPoint } from "../../logs/election-summary.ts";
+import type { LostContact, PeerReports, TimeSpan } from "../../logs/timeline/state-context.ts";
+import type { FailedConnections, ServerLog } from "../evidence/server-log/summary.ts";
+import type { Evidence } from "../model/finding.ts";
+import type { Occurrence } from "../model/occurrence.ts";
+import { parseSyncedSids } from "../parse/java-errors.ts";
+import { type Facts, partitionWindowMs } from "./facts.ts";
+import { findChangedAddress } from "./listen-addresses.ts";
+
+type Known = Pick<Facts, "logs" | "tallies">;
+
+export function collectPeerReports(facts: Known): Map<number, PeerReports> {
+  const sids = new Set(facts.logs.flatMap(({ knownPeers }) => [...knownPeers]));
+  const reports = new Map<number, PeerReports>();
+  for (const sid of sids) {
+    const others = facts.logs.filter((log) => log.sid !== sid);
+    const contacts = others.flatMap((log) => findContact(sid, log) ?? []);
+    reports.set(sid, { contacts, losses: others.flatMap((log) => findLoss(sid, log, facts) ?? []) });
+  }
+  return reports;
+}
+
+function findContact(sid: number, { heard, state, roles, broken, until }: ServerLog): TimeSpan | undefined {
+  const contact = heard.get(sid);
+  if (!contact) return undefined;
+  const isLed = state === "LEADING" && roles.isSynchronised && roles.connectedFollowers.has(sid) && !broken.has(sid);
+  return { from: contact.first, to: isLed ? until : contact.last };
+}
+
+function findLoss(sid: number, log: ServerLog, facts: Known): LostContact | undefined {
+  const toLoss = ({ first, last }: Occurrence, isDeparture: boolean) => ({
+    by: log.sid,
+    first: pointOf(first),
+    last: pointOf(last),
+    isDeparture,
+  });
+  const failed = log.unreachable.get(sid);
+  if (failed) {
+    // After a partition or a change of address, the server may still be running.
+    const isExplained = isCutOff(log, sid, facts.logs) || findChangedAddress(sid, failed.address, facts) !== null;
+    return isExplained || mayHaveConnected(failed) ? undefined : toLoss(failed.seen, false);
+  }
+  // After a reconfiguration, a follower may have no election connections, so only its leader notices that it is gone.
+  const departure = log.roles.departed.get(sid);
+  return departure && toLoss(departure, true);
+}
+
+/** An error such as "Broken pipe" comes after the server has accepted the connection. */
+function mayHaveConnected({ cause, seen }: FailedConnections): boolean {
+  return cause === "tls" || (cause === "other" && seen.last.text.includes("Exception"));
+}
+
+export function pointOf({ ms, at, file, line }: Evidence): LogPoint {
+  return { ms: ms ?? 0, at: at ?? "", file, line };
+}
+
+function isCutOff(log: ServerLog, peer: number, logs: readonly ServerLog[]): boolean {
+  if (log.unreachable.get(peer)?.cause !== "timeout") return false;
+  return logs.some((own) => own.sid === peer && (isMutual(log, own) || wasPartitionedFrom(log, own, logs)));
+}
+
+/** Whether the connections in the opposite direction timed out too. */
+function isMutual({ sid, first, until }: ServerLog, peerLog: ServerLog): boolean {
+  const reverseFailure = peerLog.unreachable.get(sid);
+  const ms = reverseFailure?.seen.last.ms ?? 0;
+  return reverseFailure?.cause === "timeout" && ms >= (first.ms ?? 0) && ms <= until;
+}
+
+/** The second server timed out waiting for the leader, while the first was still in contact with that leader. */
+function wasPartitionedFrom({ sid, looking }: ServerLog, { roles }: ServerLog, logs: readonly ServerLog[]): boolean {
+  const { leaderTimeouts: silent } = roles;
+  const quorumLoss = logs.find((log) => log.sid === silent?.leader)?.roles.quorumLost;
+  if (!silent || !quorumLoss || !looking) return false;
+  const isNear = Math.abs((looking.since.ms ?? 0) - (silent.last.ms ?? 0)) < partitionWindowMs;
+  return isNear && parseSyncedSids(quorumLoss.reason)?.includes(sid) === true;
+}

@@ -1,0 +1,55 @@
+import type { LogPoint } from "../election-summary.ts";
+
+/** In ms since 1970. */
+export interface TimeSpan {
+  readonly from: number;
+  readonly to: number;
+}
+
+/** A peer's failures to reach a server, since that peer last heard from it. */
+export interface LostContact {
+  readonly by: number;
+  readonly first: LogPoint;
+  readonly last: LogPoint;
+  /** A leader lost its connection to this follower. Otherwise, attempts to connect failed. */
+  readonly isDeparture: boolean;
+}
+
+/** What the logs of its peers show of one server. */
+export interface PeerReports {
+  /** The latest time in which each peer got votes from one process of the server, or led it. */
+  readonly contacts: readonly TimeSpan[];
+  readonly losses: readonly LostContact[];
+}
+
+/** How a server's log ends, judging also by lines that announce no change of state. */
+export interface LogEnd {
+  readonly sid: number;
+  readonly role: "starting" | "looking" | "leading" | "following";
+  readonly evidence: LogPoint;
+  /** For a server that follows, if its log names its leader. */
+  readonly leader?: number | undefined;
+  /** Whether a peer with a log has a connection to the server, and would log its exit. */
+  readonly isWatched: boolean;
+}
+
+/** What the records of the logs do not show. */
+export interface StateContext {
+  readonly voters: readonly number[];
+  /** Undefined if the members are only guessed. */
+  readonly isQuorum: ((sids: readonly number[]) => boolean) | undefined;
+  /** Before this time, the ensemble had other members than `voters`. */
+  readonly membersSinceMs: number;
+  /** syncLimit × tickTime. */
+  readonly syncLimitMs: number | undefined;
+  /** The time of each server's last line, even if it was not recognized. */
+  readonly lastLineMs: ReadonlyMap<number, number>;
+  readonly endMs: number;
+  /** For servers with and without a log. */
+  readonly reports: ReadonlyMap<number, PeerReports>;
+  readonly logEnds: readonly LogEnd[];
+  /** Whether the logs are at level WARN, at which nobody logs the return of a server. */
+  readonly hasOnlyWarnings: boolean;
+  /** The servers whose logs have gaps. */
+  readonly excerpts: ReadonlySet<number>;
+}
