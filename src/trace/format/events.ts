@@ -439,7 +439,10 @@ export interface ServerResult {
   readonly lastZxid?: bigint;
   /** Logs only: false if the server is not a member at the end of the trace. */
   readonly member?: false;
-  /** Set on a LEADING server that may have stopped: it closed a follower's connection, and has not voted since. */
+  /**
+   * The state may be outdated. A LEADING server closed a follower's connection, and has not voted since. Any other
+   * server has no log.
+   */
   readonly inferred?: true;
 }
 

@@ -242,7 +242,7 @@ const result = v.looseObject({
       lastZxid: v.optional(zxid),
       member: v.optional(notMember),
       inferred: v.optional(
-        v.pipe(v.literal(true), v.description("the logs do not show whether this server still leads")),
+        v.pipe(v.literal(true), v.description("the logs do not show whether this server is still in this state")),
       ),
     }),
   ),

@@ -127,6 +127,7 @@ export class Replay {
       const ownList = this.#listAt?.(timed.record);
       if (ownList) this.#ownLists.set(timed.record.sid, ownList);
       this.#inferFromNotification(timed);
+      this.#inferFromLearner(timed);
       this.#applyMembershipChange(timed);
       if (timed.died) for (const sid of timed.died) this.#markDown(sid, timed);
       const departed = this.#departures.get(timed.record);
@@ -210,11 +211,16 @@ export class Replay {
     return { members: this.#members, servers: servers.map((server) => this.#markIfDoubtful(server, servers)) };
   }
 
-  /** A follower without a log seems to follow forever, so only one with a log shows that a lost leader still leads. */
   #markIfDoubtful(server: ServerResult, servers: readonly ServerResult[]): ServerResult {
-    if (server.state !== "LEADING" || !this.#lostLeaders.has(server.sid)) return server;
-    const followers = servers.filter(({ state, leader }) => state === "FOLLOWING" && leader === server.sid);
-    return followers.some(({ sid }) => this.#logged.has(sid)) ? server : { ...server, inferred: true };
+    const { sid, state } = server;
+    const isDoubtful = state === "LEADING" ? this.#mayHaveStopped(sid, servers) : !this.#logged.has(sid);
+    return isDoubtful && state !== "DOWN" ? { ...server, inferred: true } : server;
+  }
+
+  /** A follower without a log seems to follow forever, so only one with a log shows that a lost leader still leads. */
+  #mayHaveStopped(leader: number, servers: readonly ServerResult[]): boolean {
+    const followers = servers.filter((one) => one.state === "FOLLOWING" && one.leader === leader);
+    return this.#lostLeaders.has(leader) && !followers.some(({ sid }) => this.#logged.has(sid));
   }
 
   #resultOf({ sid, member }: Member): ServerResult {
@@ -285,6 +291,13 @@ export class Replay {
       return;
     }
     this.#inferred.handleNotification(entry.from, ballotOf(entry), entry.state, ms, record);
+  }
+
+  #inferFromLearner({ record, ms, processNumber }: AnnotatedRecord): void {
+    const { entry, sid } = record;
+    if (entry.kind !== "learner" || processNumber > 0 || this.states.get(sid) !== "LEADING") return;
+    const leaderBallot = this.#replicas.get(sid)?.decided;
+    if (leaderBallot) this.#inferred.connect(entry.sid, leaderBallot, ms, record);
   }
 }
 

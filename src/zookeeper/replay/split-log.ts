@@ -25,6 +25,7 @@ export class Segmenter {
   readonly #looking = new Set<number>();
   /** The servers that have logged their state since they last started. */
   readonly #hasLoggedState = new Set<number>();
+  readonly #logged: ReadonlySet<number>;
   readonly #lookingTracker: InferredLookingTracker;
   /** The time of the vote that seemed to begin the current election, if its sender has no log. */
   #inferredStartMs = Number.NEGATIVE_INFINITY;
@@ -36,6 +37,7 @@ export class Segmenter {
 
   constructor(to: SegmentSink, logged: ReadonlySet<number>, isQuorumWithout: (sids: ReadonlySet<number>) => boolean) {
     this.#sink = to;
+    this.#logged = logged;
     this.#isQuorumWithout = isQuorumWithout;
     this.#lookingTracker = new InferredLookingTracker(logged);
   }
@@ -56,7 +58,7 @@ export class Segmenter {
       this.#isElectionOpen = opens;
     }
     this.#trackLooking(timed);
-    if (isReplayed(timed)) this.#records.push(inferredLooking ? { ...timed, inferredLooking } : timed);
+    if (isReplayed(timed, this.#logged)) this.#records.push(inferredLooking ? { ...timed, inferredLooking } : timed);
     if (this.#records.length >= (this.#isElectionOpen ? maxElectionBatchSize : maxIdleBatchSize)) this.#flush();
   }
 
@@ -131,12 +133,13 @@ export class Segmenter {
   }
 }
 
-function isReplayed({ record: { entry }, died }: TimedRecord): boolean {
+function isReplayed({ record: { entry }, died }: TimedRecord, logged: ReadonlySet<number>): boolean {
   switch (entry.kind) {
     case "broken":
     case "unreachable":
       return died !== undefined;
     case "learner":
+      return !logged.has(entry.sid);
     case "member":
     case "interval":
     case "proposal":

@@ -56,6 +56,15 @@ export class InferredServers {
     if (vote.leader !== null) this.#cast(sid, ballot, was, t, record);
   }
 
+  /** The leader has logged that the server connected to it, so the server has stopped looking. */
+  connect(sid: number, leaderBallot: Ballot, t: number, record: LogRecord): void {
+    const last = this.#lastBallots.get(sid);
+    if (!last || this.#context.states.get(sid) !== "LOOKING") return;
+    if (!this.#joins.has(sid)) this.#joins.look(sid, last, leaderBallot, t, record);
+    this.#joins.emitJoin(sid);
+    this.#lastBallots.set(sid, { ...last, vote: leaderBallot.vote });
+  }
+
   emitCompletedJoins(now: number): void {
     this.#joins.emitCompletedJoins(now);
   }
@@ -128,6 +137,10 @@ class InferredJoins {
   look(sid: number, ballot: Ballot, leaderBallot: Ballot, t: number, record: LogRecord): void {
     const { firstMs, lastMs } = this.#attempts.get(sid) ?? { firstMs: t, lastMs: t };
     this.#attempts.set(sid, { ballot, leaderBallot, firstMs, lastMs: t, gapMs: t - lastMs, record });
+  }
+
+  has(sid: number): boolean {
+    return this.#attempts.has(sid);
   }
 
   /** For a server that dies, or votes in another election. */
