@@ -383,7 +383,10 @@ function* checkKinds(run) {
       yield ["running-while-down", `diagnose: ${finding.kind} at ${clock(finding.from)} says that ${name(down)} ran`];
   }
   for (const incident of run.incidents.filter(({ cause }) => cause)) {
-    const hadStop = run.truth.down.some((one) => overlaps(one, incident));
+    // The logs may show only the end of an outage. Its cause lies at its real start.
+    const isPartial = incident.kind === "outage" && incident.isLowerBound;
+    const whole = isPartial ? run.truth.noWrites.find((gap) => overlaps(gap, incident)) : undefined;
+    const hadStop = run.truth.down.some((one) => overlaps(one, whole ?? incident));
     const causes = [
       ...causesAt(run, incident).flatMap((fault) => familyOf(fault).causes),
       ...(hadStop ? ["stopped"] : []),

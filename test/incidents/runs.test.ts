@@ -2,6 +2,7 @@
 
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
+import { gunzipSync } from "node:zlib";
 import { describe, expect, test } from "vitest";
 import type { Incident } from "../../src/diagnose/model/incident.ts";
 import { runIn } from "../cli/fake-io.ts";
@@ -10,36 +11,39 @@ import { grade } from "./checks.mjs";
 
 const root = "fixtures/incidents";
 
+interface Fault {
+  readonly sid: number;
+  readonly from: number;
+  readonly to: number | null;
+}
+
 interface Truth {
   readonly ready: number;
-  readonly down: readonly { readonly sid: number; readonly from: number; readonly to: number | null }[];
+  readonly down: readonly Fault[];
+  readonly paused: readonly Fault[];
   readonly final: { readonly servers: readonly { readonly sid: number }[] };
 }
 
+const parseTime = (at: string) => Date.parse(`${at.replace(" ", "T").replace(",", ".")}Z`);
+
 const runProgram = (args: string[], input: string) => runIn(".", args, input);
 
-/** What is still false without one server's log, by run and server. */
-const knownFaults: Readonly<Record<string, RegExp>> = {
-  // Only the missing log shows this pause or stop.
-  "09-pause-follower 2": /S1 following/,
-  "39-pause-follower 3": /S2 following/,
-  "31-majority-down 3": /S3 leads|S2 (ends|running|left)/,
-  "2011-majority-down 3": /S3 leads|S2 (ends|running|left)/,
-  // The stop is real, but the outage is known only from the next start, when the stop was already over.
-  "77-blocked-election-port 3": /is not "stopped"/,
-  "2012-blocked-election-port 2": /is not "stopped"/,
-};
+function lastLineMs(folder: string, sid: number): number {
+  const log = gunzipSync(readFileSync(join(folder, `zk${sid}`, "zookeeper.log.gz"))).toString();
+  return parseTime(log.match(/^\d{4}-\d\d-\d\d \S+/gm)?.at(-1) ?? "");
+}
 
-function appliesWithout(sid: number, [group, , message = ""]: readonly string[]): boolean {
-  // The last state of a server without a log is that of its last vote.
-  return group === "FALSE" && !message.startsWith(`trace: S${sid} ends`);
+/** If so, the logs are right about their own end, but not about the end of the run. */
+function endBeforeLastFault(folder: string, logged: readonly number[], { down, paused }: Truth): boolean {
+  const endMs = Math.max(...logged.map((sid) => lastLineMs(folder, sid)));
+  return [...down, ...paused].some(({ sid, from }) => logged.includes(sid) && from > endMs);
 }
 
 /** Returns the stops and starts that an incident tells, but that did not happen within 3 s of that time. */
 function findInventedEvents(incidents: readonly Incident[], { down, ready }: Truth): string[] {
   return incidents.flatMap(({ events }) =>
     events.flatMap(({ kind, sids, at }) => {
-      const ms = Date.parse(`${at.replace(" ", "T").replace(",", ".")}Z`);
+      const ms = parseTime(at);
       const isNear = (real: number | null) => real !== null && Math.abs(real - ms) < 3000;
       const happened = (sid: number) => {
         const own = down.filter((one) => one.sid === sid);
@@ -78,10 +82,22 @@ describe.each(sample(readdirSync(root).sort(), 4))("%s", (name) => {
     expect(faults.filter(([group]) => group === "FALSE")).toEqual([]);
   });
 
-  test.each(sids)("without the log of S%i, nothing but the known faults is false", async (sid) => {
+  test.each(sids)("without the log of S%i, nothing that is said is false", async (sid) => {
+    const logged = sids.filter((other) => other !== sid);
+    const skipped = endBeforeLastFault(folder, logged, truth) ? ["wrong-leader", "wrong-final-state"] : [];
     const faults: string[][] = await grade(folder, runProgram, sid);
-    const isKnown = ([, , message = ""]: readonly string[]) => knownFaults[`${name} ${sid}`]?.test(message);
-    expect(faults.filter((fault) => appliesWithout(sid, fault) && !isKnown(fault))).toEqual([]);
-    expect(findInventedEvents(await incidentsOf(sids.filter((other) => other !== sid)), truth)).toEqual([]);
+    expect(faults.filter(([group, check = ""]) => group === "FALSE" && !skipped.includes(check))).toEqual([]);
+    expect(findInventedEvents(await incidentsOf(logged), truth)).toEqual([]);
   });
+});
+
+test.each([
+  ["2016-kill-follower", 3, 2],
+  ["15-none", 2, 3],
+  ["63-slow-snapshot", 1, 5],
+])("in %s without its log, S%i follows the leader that logs its connection", async (name, sid, leader) => {
+  const folders = readdirSync(join(root, name)).filter((one) => one.startsWith("zk") && one !== `zk${sid}`);
+  const { out } = await runIn(join(root, name), ["trace", ...folders, "--all", "--json"]);
+  const { servers } = JSON.parse(out.trim().split("\n").at(-1) ?? "");
+  expect(servers).toContainEqual(expect.objectContaining({ sid, state: "FOLLOWING", leader, inferred: true }));
 });
