@@ -55,7 +55,11 @@ export function Page({ data, engine }: { readonly data: PageData; readonly engin
     <>
       <div class={hasStage ? "page fills-screen" : "page"}>
         <Header
-          {...{ data, language, messages, show, title }}
+          data={data}
+          language={language}
+          messages={messages}
+          show={show}
+          title={title}
           steps={hasStage ? steps : []}
           scene={index}
           onShow={(name) => open({ show: name })}
@@ -74,11 +78,16 @@ export function Page({ data, engine }: { readonly data: PageData; readonly engin
             onNext={nextLesson === undefined ? undefined : () => open({ show: nextLesson })}
           />
         )}
-        {hasContents && <Contents {...{ steps, messages }} onOpen={(scene) => open({ scene: String(scene + 1) })} />}
+        {hasContents && (
+          <Contents steps={steps} messages={messages} onOpen={(scene) => open({ scene: String(scene + 1) })} />
+        )}
         {hasStage && (
           <Stage
             key={show}
-            {...{ animation, index, messages, isPlaying }}
+            animation={animation}
+            index={index}
+            messages={messages}
+            isPlaying={isPlaying}
             server={address.server}
             notice={changes.length < requested.length ? messages.skippedChanges : undefined}
             onScene={goTo}
@@ -94,7 +103,9 @@ export function Page({ data, engine }: { readonly data: PageData; readonly engin
       {isUnchanged && hasStage && <Why text={data.why?.[language]} />}
       {isSharing && (
         <ShareDialog
-          {...{ messages, run, title }}
+          messages={messages}
+          run={run}
+          title={title}
           link={location.href.replace(/#.*|$/s, () => formatAddress({ ...address, show, scene: String(index + 1) }))}
           builtin={isUnchanged ? scenario?.name : undefined}
           caption={scenes[index]?.caption ?? ""}

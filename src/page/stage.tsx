@@ -130,9 +130,14 @@ export function Stage({ animation, index, messages, isPlaying, server, notice, .
           )}
         </div>
         <section class="panel cluster-panel" aria-label={messages.cluster}>
-          {scenes[0]?.tallies && <VoteMeter tallies={question ? [] : (shown.tallies ?? [])} {...{ scene, messages }} />}
+          {scenes[0]?.tallies && (
+            <VoteMeter tallies={question ? [] : (shown.tallies ?? [])} scene={scene} messages={messages} />
+          )}
           <ClusterView
-            {...{ animation, scene, shown, messages }}
+            animation={animation}
+            scene={scene}
+            shown={shown}
+            messages={messages}
             marked={picking?.columns ?? (selected === undefined ? [] : [selected])}
             canPick={(other) => canPick(picking, other, scene)}
             onPick={pick}
@@ -140,7 +145,12 @@ export function Stage({ animation, index, messages, isPlaying, server, notice, .
           {shown.strips && <StripsView animation={animation} strips={shown.strips} messages={messages} />}
           {on.onChange && (
             <ActionBar
-              {...{ animation, scene, selected, picking, messages, notice }}
+              animation={animation}
+              scene={scene}
+              selected={selected}
+              picking={picking}
+              messages={messages}
+              notice={notice}
               onPicking={(next) => {
                 on.onPlaying(false);
                 setPicking(next);
@@ -153,7 +163,10 @@ export function Stage({ animation, index, messages, isPlaying, server, notice, .
         <section class="panel election-table-panel" aria-label={messages.electionTable}>
           <ElectionTableView animation={animation} rowCount={shown.rowCount} messages={messages} />
           <ServerDetails
-            {...{ animation, scene, selected, messages }}
+            animation={animation}
+            scene={scene}
+            selected={selected}
+            messages={messages}
             onZxid={on.onChange && ((sid, zxid) => change({ kind: "zxid", sid, zxid }))}
           />
         </section>

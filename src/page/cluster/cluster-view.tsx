@@ -39,12 +39,14 @@ export function ClusterView({ animation, scene, shown, messages, marked, canPick
           // biome-ignore lint/a11y/noSvgWithoutTitle: the surrounding section has the label, and each server has its own
           <svg class="picture" viewBox={`0 0 ${size.width} ${size.height}`}>
             <Sides layout={layout} />
-            {columns.length <= maxLinkedServers && <Links {...{ scene, layout }} />}
-            <Flights key={index} {...{ scene, layout }} />
+            {columns.length <= maxLinkedServers && <Links scene={scene} layout={layout} />}
+            <Flights key={index} scene={scene} layout={layout} />
             {shown.cells.map((cell, column) => (
               <ServerNode
                 key={columns[column]}
-                {...{ cell, column, layout }}
+                cell={cell}
+                column={column}
+                layout={layout}
                 name={columns[column] ?? ""}
                 zxid={shown.writes?.[column]}
                 isWaiting={scene.wait?.column === column}
@@ -55,7 +57,7 @@ export function ClusterView({ animation, scene, shown, messages, marked, canPick
           </svg>
         )}
       </div>
-      <FlightLegend {...{ scene, messages }} />
+      <FlightLegend scene={scene} messages={messages} />
     </div>
   );
 }
@@ -69,7 +71,7 @@ function Sides({ layout: { sides } }: { readonly layout: ClusterLayout }) {
           next && zigzagPath((x + width / 2 + next.x - next.width / 2) / 2, { top: 4, bottom: height - 4 }, 5);
         return (
           <g key={x} class="side">
-            <rect x={x - width / 2} {...{ width, height }} rx={16} {...paintAttributes("shade")} />
+            <rect x={x - width / 2} width={width} height={height} rx={16} {...paintAttributes("shade")} />
             {wall && <path d={wall} {...paintAttributes("none", "fault")} stroke-width={3} stroke-linejoin="round" />}
           </g>
         );
@@ -101,7 +103,7 @@ function Links({ scene, layout }: { readonly scene: Scene; readonly layout: Clus
         );
       })}
       {network?.cuts.map((cut) => (
-        <Cut key={`${cut.from} ${cut.to}`} {...{ cut, layout }} />
+        <Cut key={`${cut.from} ${cut.to}`} cut={cut} layout={layout} />
       ))}
     </g>
   );

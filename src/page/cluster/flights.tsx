@@ -104,12 +104,17 @@ function Label({ flight: { from, to, fate }, start, box: { x, y, width, height }
       style={{ "--start": `${start.x - x}px ${start.y - y}px` }}
     >
       <rect
-        {...{ x: x - width / 2, y: y - height / 2, width, height, rx: height / 2 }}
+        x={x - width / 2}
+        y={y - height / 2}
+        width={width}
+        height={height}
+        rx={height / 2}
         {...paintAttributes(isFilled ? colour : "background", colour)}
         stroke-width={1.5}
       />
       <text
-        {...{ x, y: y + flightFontSize * 0.35 }}
+        x={x}
+        y={y + flightFontSize * 0.35}
         {...paintAttributes(onColour ?? colour)}
         font-size={flightFontSize}
         font-weight={700}

@@ -95,7 +95,8 @@ function ZxidLabel({ text, radius }: { readonly text: string; readonly radius: n
       <rect
         x={-width / 2}
         y={y - height / 2}
-        {...{ width, height }}
+        width={width}
+        height={height}
         rx={height / 2}
         {...paintAttributes("background", "line")}
       />
