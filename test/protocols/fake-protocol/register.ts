@@ -83,6 +83,7 @@ const presenter: Presenter<FakeEvent & { t: number }, FakeFact> = {
     });
     return [{ kind: "table", table: { head: ["sid", "from", "text", "zxid"], rows, flexible: undefined } }];
   },
+  labelsAreNames: true,
   explain: ({ events, result }) => {
     const lines = events.flatMap((event, at) => (event.type === "heard" ? [at + 2] : []));
     return {
