@@ -1,6 +1,10 @@
 /** What `diagnose` says about the end of logs that are incomplete. `runs.test.ts` does so for recorded runs. */
 
-import { expect, test } from "vitest";
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { gunzipSync } from "node:zlib";
+import { describe, expect, test } from "vitest";
+import { runIn } from "../cli/fake-io.ts";
 import { follows, leads, looks, losesLeader, starts } from "../diagnose/support/ensemble-logs.ts";
 import { cfg, type LogEntry, logOf, notificationEntry, refusedEntry } from "../diagnose/support/log-builder.ts";
 import { diagnoseTexts } from "../diagnose/support/rule-tester.ts";
@@ -68,4 +72,41 @@ test("a silent server is missing since the start of its absence, not since the t
   });
   expect(service).toMatchObject({ missing: [3], missingSince: "2026-11-22 10:00:50,000" });
   expect(incidents).toContainEqual(expect.objectContaining({ kind: "absence", from: service.missingSince }));
+});
+
+describe("if some logs were copied earlier", () => {
+  test("their roles do not outlast an election that another log shows", async () => {
+    const later = [...follower(1), losesLeader(5), ...follows(5, 1, 2)];
+    const { service } = await diagnoseLogs({ 1: later, 2: follower(2), 3: leader });
+    expect(service).toMatchObject({ leader: null, isSeen: false });
+  });
+
+  test("followers do not follow a leader that has stepped down since", async () => {
+    const { service } = await diagnoseLogs({ 1: follower(1), 2: follower(2), 3: [...leader, ...looks(30, 3)] });
+    expect(service).toMatchObject({ leader: null, following: [] });
+  });
+
+  test("a leader does not lead if it missed the loss of one follower for long", async () => {
+    const left = [...follower(1), losesLeader(8), ...looks(8, 1), timeout(30)];
+    expect((await diagnoseLogs({ 1: left, 2: follower(2), 3: leader })).service.isSeen).toBe(false);
+  });
+
+  test("the followers of a leader that was cut off are not safe to stop", async () => {
+    const folder = "fixtures/incidents/2005-partition-leader";
+    const read = (file: string) => gunzipSync(readFileSync(join(folder, file))).toString();
+    const untilServing = (sid: number) => read(`zk${sid}/zookeeper.log.gz`).replace(/(?<=- broadcast\n).*/s, "");
+    const { situation } = await diagnoseTexts({
+      "zk1.log": untilServing(1),
+      "zk2.log": untilServing(2),
+      "zk3.log": read("zk3/zookeeper.log.gz"),
+      "zoo.cfg": readFileSync(join(folder, "zk3/zoo.cfg"), "utf8"),
+    });
+    expect(situation?.spare).toEqual([3]);
+  });
+});
+
+test("a leader without a log is not down if a follower got in sync with it after the refusals", async () => {
+  const files = ["zookeeper-1.log", "zookeeper-3.log"];
+  const { out } = await runIn("fixtures/logs/swapped-ports", ["diagnose", ...files, "--json"]);
+  expect(JSON.parse(out)).toMatchObject({ findings: [], service: { following: [1] } });
 });

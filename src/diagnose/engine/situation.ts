@@ -34,11 +34,16 @@ export function describeSituation(findings: readonly Finding[], facts: Facts, ru
   // Guessed members may be too few, so their number alone does not justify a warning.
   const isCountable = members.participants.length > 1 && (!isGuessed || idle.length > 0);
   const isCertain = isSeen && !isGuessed;
+  // A leader that is cut off also times out on its followers.
+  const mayServeElsewhere = (sid: number) => !isSeen && states.finalState(sid) === "silent";
   const behind = ofKind("cannot-follow", problems).filter(({ cause }) => cause === "leader-older");
   return {
     running: sortUnique([...serving, ...findRunningServers(facts, failed)]),
     needed: isCountable && hasQuorum(working) ? working.filter((sid) => !hasQuorum(working, sid)) : [],
-    spare: sortUnique([...idle, ...serving.filter((sid) => isCertain && hasQuorum(serving, sid))]),
+    spare: sortUnique([
+      ...idle.filter((sid) => !mayServeElsewhere(sid)),
+      ...serving.filter((sid) => isCertain && hasQuorum(serving, sid)),
+    ]),
     isCertain,
     higherEpoch: sortUnique(behind.flatMap(({ sids }) => sids)),
     unsettable: findUnsettableSettings(facts),

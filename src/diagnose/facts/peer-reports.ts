@@ -22,11 +22,16 @@ export function collectPeerReports(facts: Known): Map<number, PeerReports> {
   return reports;
 }
 
-function findContact(sid: number, { heard, state, roles, broken, until }: ServerLog): TimeSpan | undefined {
-  const contact = heard.get(sid);
-  if (!contact) return undefined;
-  const isLed = state === "LEADING" && roles.isSynchronised && roles.connectedFollowers.has(sid) && !broken.has(sid);
-  return { from: contact.first, to: isLed ? until : contact.last };
+function findContact(sid: number, log: ServerLog): TimeSpan | undefined {
+  const contact = log.heard.get(sid);
+  return contact && { from: contact.first, to: staysInSyncWith(sid, log) ? log.until : contact.last };
+}
+
+/** A leader and its follower each log the loss of the other. */
+function staysInSyncWith(sid: number, { state, roles, broken }: ServerLog): boolean {
+  if (!roles.isSynchronised || broken.has(sid)) return false;
+  if (state === "LEADING") return roles.connectedFollowers.has(sid);
+  return state === "FOLLOWING" && roles.leader === sid;
 }
 
 function findLoss(sid: number, log: ServerLog, facts: Known): LostContact | undefined {
@@ -47,7 +52,10 @@ function findLoss(sid: number, log: ServerLog, facts: Known): LostContact | unde
   return departure && toLoss(departure, true);
 }
 
-/** An error such as "Broken pipe" comes after the server has accepted the connection. */
+/**
+ * An error such as "Broken pipe" comes after the server has accepted the connection. The cause is also "other" if the
+ * log lacks the exception, and that is usually a refusal.
+ */
 function mayHaveConnected({ cause, seen }: FailedConnections): boolean {
   return cause === "tls" || (cause === "other" && seen.last.text.includes("Exception"));
 }

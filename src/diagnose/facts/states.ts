@@ -37,7 +37,7 @@ function findLogEnds(current: readonly ServerLog[]): LogEnd[] {
     const end = { sid, evidence: pointOf(last), isWatched };
     if (state === undefined) return isStarting ? { ...end, role: "starting" } : [];
     if (state === "LOOKING") return { ...end, role: "looking" };
-    if (state === "LEADING") return { ...end, role: "leading" };
+    if (state === "LEADING") return { ...end, role: "leading", leader: sid };
     return { ...end, role: "following", leader: roles.leader ?? undefined };
   });
 }

@@ -18,7 +18,7 @@ export function markFinalStates(states: ServerStates, recorder: StateRecorder): 
   for (const sid of states.sids) markEndOfLog(states, sid, recorder);
   for (const [sid, { losses }] of reports) markGone(states, sid, losses);
   for (const sid of states.sids) markDesertedLeader(states, sid);
-  for (const end of logEnds) markOutdatedFollower(states, end);
+  for (const end of logEnds) markOutdatedRole(states, end);
   extendQuietRuns(states);
 }
 
@@ -78,39 +78,55 @@ function provesAbsence(states: ServerStates, sid: number, loss: LostContact, see
   return !states.ranDuring(sid, { from: first.ms, to: last.ms }, outOfOrderMs);
 }
 
-/** If every follower with a log left a leader that did not log it, the leader's log has ended. */
+/** If followers left a leader that did not log it, the leader's log has ended. */
 function markDesertedLeader(states: ServerStates, sid: number): void {
   const { logEnds, endMs } = states.context;
   const term = states.finalChange(sid);
   if (!term || !isServingLeader(term)) return;
   const seenMs = states.lastSeenMs(sid) ?? endMs;
   const followers = states.sids.filter((other) => other !== sid && states.servedAfter(other, term.ms));
-  const departures = followers.map((other) =>
-    states.changesWithin(other, { from: seenMs, to: endMs }).find(({ state }) => state === "looking"),
+  const departures = followers.flatMap(
+    (other) => states.changesWithin(other, { from: seenMs, to: endMs }).find(({ state }) => state === "looking") ?? [],
   );
-  const [first] = departures;
-  if (!first || departures.includes(undefined)) return;
-  const isReplaced = logEnds.some((end) => followers.includes(end.sid) && (end.leader ?? sid) !== sid);
-  if (isReplaced || endMs - seenMs > noticeMs)
+  const [first] = departures.sort((a, b) => a.ms - b.ms);
+  if (!first) return;
+  const choseAnother = ({ leader }: LogEnd) => leader !== undefined && leader !== sid;
+  const isReplaced = logEnds.some((end) => followers.includes(end.sid) && choseAnother(end));
+  const haveAllLeft = departures.length === followers.length;
+  const isOverdue = endMs - (haveAllLeft ? seenMs : first.ms) > noticeMs;
+  if (isOverdue || (haveAllLeft && isReplaced))
     states.append({ sid, state: "unknown", ms: first.ms, evidence: first.evidence });
 }
 
-function markOutdatedFollower(states: ServerStates, end: LogEnd): void {
+/** A later vote shows that a server runs, but only its own log shows that it kept its role. */
+function markOutdatedRole(states: ServerStates, end: LogEnd): void {
   const { sid, role, evidence } = end;
-  if (role !== "following" || !states.keepsRole(sid)) return;
-  const ms = states.lastSeenMs(sid) ?? evidence.ms;
-  if (mayHaveEnded(states, end, ms)) states.append({ sid, state: "unknown", ms, evidence });
+  if (!states.keepsRole(sid)) return;
+  const ms = states.context.lastLineMs.get(sid) ?? evidence.ms;
+  const isOutdated = hasMissedElection(states, end, ms) || (role === "following" && mayHaveLeftLeader(states, end, ms));
+  if (isOutdated) states.append({ sid, state: "unknown", ms, evidence });
 }
 
-/** Whether a running follower would have logged something after `seenMs`, or nobody would notice its exit. */
-function mayHaveEnded(states: ServerStates, { sid, leader, isWatched }: LogEnd, seenMs: number): boolean {
+/** Whether another server began to serve under a different leader after this one's last line. */
+function hasMissedElection(states: ServerStates, { leader }: LogEnd, lastLineMs: number): boolean {
+  if (leader === undefined) return false;
+  return states.context.logEnds.some((other) => {
+    if (other.leader === undefined || other.leader === leader) return false;
+    const final = states.finalChange(other.sid);
+    return final?.state === "serving" && final.ms > lastLineMs + outOfOrderMs;
+  });
+}
+
+/** Whether a running follower would have logged something after its last line, or nobody would notice its exit. */
+function mayHaveLeftLeader(states: ServerStates, { sid, leader, isWatched }: LogEnd, lastLineMs: number): boolean {
   const { reports, endMs } = states.context;
   const { losses = [] } = reports.get(sid) ?? {};
-  if (losses.some(({ by, isDeparture, last }) => by === leader && isDeparture && last.ms >= seenMs)) return true;
+  if (losses.some(({ by, isDeparture, last }) => by === leader && isDeparture && last.ms >= lastLineMs)) return true;
   const term = findLatestLeader(states.changesAt(endMs));
-  if (term) return term.ms - seenMs > maxQuietMs;
-  if (leader !== undefined && states.nextStartMs(leader, seenMs) !== undefined) return true;
-  return !isWatched && seenMs < endMs;
+  if (term) return term.ms - lastLineMs > maxQuietMs;
+  const leaderChanges = leader === undefined ? [] : states.changesWithin(leader, { from: lastLineMs, to: endMs });
+  if (leaderChanges.some(({ state }) => state === "starting" || state === "looking")) return true;
+  return !isWatched && lastLineMs < endMs;
 }
 
 /** A server that has a leader may log nothing for hours, but that leader would log its loss. */

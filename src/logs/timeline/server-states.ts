@@ -107,7 +107,7 @@ export class ServerStates {
     return isOutState(state) || state === "gone";
   }
 
-  /** Whether the role with which the server's log ends may still hold when all logs end. */
+  /** Whether nothing contradicts the role with which the server's log ends. */
   keepsRole(sid: number): boolean {
     const state = this.finalState(sid);
     return state === "serving" || state === "synchronizing" || state === "running";
@@ -124,9 +124,10 @@ export class ServerStates {
 
   /** Whether the server serves no clients when the logs end, and is not in its first attempt to join a leader. */
   isIdle(sid: number): boolean {
+    const changes = this.changesOf(sid);
+    const isJoining = (change: StateChange | undefined) => change?.state === "synchronizing" && !change.isLeader;
     // The server is LOOKING between two attempts.
-    const [attempt, , final] = this.changesOf(sid).slice(-3);
-    const isRetrying = [attempt, final].every((one) => one?.state === "synchronizing" && !one.isLeader);
+    const isRetrying = isJoining(changes.at(-1)) && isJoining(changes.at(-3));
     return isRetrying || this.finalState(sid) === "looking" || this.isOut(sid);
   }
 

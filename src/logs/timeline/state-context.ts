@@ -17,7 +17,7 @@ export interface LostContact {
 
 /** What the logs of its peers show of one server. */
 export interface PeerReports {
-  /** The latest time in which each peer got votes from one process of the server, or led it. */
+  /** The latest time in which each peer got votes from one process of the server, led it, or followed it. */
   readonly contacts: readonly TimeSpan[];
   readonly losses: readonly LostContact[];
 }
@@ -27,7 +27,7 @@ export interface LogEnd {
   readonly sid: number;
   readonly role: "starting" | "looking" | "leading" | "following";
   readonly evidence: LogPoint;
-  /** For a server that follows, if its log names its leader. */
+  /** The server itself if it leads. Undefined if it has no leader, or its log names none. */
   readonly leader?: number | undefined;
   /** Whether a peer with a log has a connection to the server, and would log its exit. */
   readonly isWatched: boolean;
