@@ -33,10 +33,16 @@ function lastLineMs(folder: string, sid: number): number {
   return parseTime(log.match(/^\d{4}-\d\d-\d\d \S+/gm)?.at(-1) ?? "");
 }
 
-/** If so, the logs are right about their own end, but not about the end of the run. */
-function endBeforeLastFault(folder: string, logged: readonly number[], { down, paused }: Truth): boolean {
+/** The servers that were stopped or paused only after the given logs had ended. */
+function findLaterFaults(folder: string, logged: readonly number[], { down, paused }: Truth): number[] {
   const endMs = Math.max(...logged.map((sid) => lastLineMs(folder, sid)));
-  return [...down, ...paused].some(({ sid, from }) => logged.includes(sid) && from > endMs);
+  return [...down, ...paused].flatMap(({ sid, from }) => (logged.includes(sid) && from > endMs ? [sid] : []));
+}
+
+/** Such a claim is true when the logs end, but the grader compares it with the end of the run. */
+function isOutdatedBy(sid: number, [, check, message = ""]: readonly string[]): boolean {
+  if (check === "wrong-leader") return message.endsWith("leads at the end, but nobody does");
+  return check === "wrong-final-state" && new RegExp(`: S${sid} (ends|following|running|left)`).test(message);
 }
 
 /** Returns the stops and starts that an incident tells, but that did not happen within 3 s of that time. */
@@ -84,9 +90,11 @@ describe.each(sample(readdirSync(root).sort(), 4))("%s", (name) => {
 
   test.each(sids)("without the log of S%i, nothing that is said is false", async (sid) => {
     const logged = sids.filter((other) => other !== sid);
-    const skipped = endBeforeLastFault(folder, logged, truth) ? ["wrong-leader", "wrong-final-state"] : [];
+    const later = findLaterFaults(folder, logged, truth);
     const faults: string[][] = await grade(folder, runProgram, sid);
-    expect(faults.filter(([group, check = ""]) => group === "FALSE" && !skipped.includes(check))).toEqual([]);
+    expect(faults.filter((fault) => fault[0] === "FALSE" && !later.some((one) => isOutdatedBy(one, fault)))).toEqual(
+      [],
+    );
     expect(findInventedEvents(await incidentsOf(logged), truth)).toEqual([]);
   });
 });
