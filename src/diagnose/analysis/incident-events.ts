@@ -1,17 +1,9 @@
-/** Tells what happened during an incident, and what caused it. */
-
-import {
-  isOutState,
-  isSilenceState,
-  type ServerStates,
-  sameTimeoutMs,
-  timestampOf,
-} from "../../logs/timeline/server-states.ts";
+import { isOutState, isSilenceState, type ServerStates, timestampOf } from "../../logs/timeline/server-states.ts";
 import type { TimeSpan } from "../../logs/timeline/state-context.ts";
 import type { StateChange } from "../../logs/timeline/state-recorder.ts";
 import { groupBy, sortUnique } from "../../trace/lists.ts";
 import { type Facts, graceMs } from "../facts/facts.ts";
-import type { Incident, IncidentEvent } from "../model/incident.ts";
+import type { IncidentEvent } from "../model/incident.ts";
 
 export interface Step {
   readonly kind: IncidentEvent["kind"];
@@ -84,26 +76,6 @@ function findStall(span: TimeSpan, logged: readonly number[], { states, members 
     if (have >= need && !guessed && laterMs <= span.to) return [{ kind: "stalled", change, sids }];
   }
   return [];
-}
-
-export function findCause({ from, to }: TimeSpan, steps: readonly Step[], states: ServerStates): Incident["cause"] {
-  const syncTimeouts = steps.filter(({ kind }) => kind === "sync-timeout");
-  const lastStartMs = steps.findLast(({ kind }) => kind === "started")?.change.ms ?? from;
-  const isMainReason = to - lastStartMs > lastStartMs - from || steps.at(-1)?.kind === "sync-timeout";
-  if (syncTimeouts.length > 0 && isMainReason) return "slow-sync";
-  // A server that was already out only made the incident possible.
-  const triggers = steps.filter(({ change }) => Math.abs(change.ms - from) <= sameTimeoutMs);
-  const silences = triggers.filter(({ kind }) => kind === "silent" || kind === "cut-off");
-  if (silences.length > 0) return silences.some(({ change }) => isMutual(change, states)) ? "network" : "silent";
-  return triggers.some(({ change }) => change.state === "down") ? "stopped" : null;
-}
-
-/** A follower and its leader timed out on each other at once, so both were running. A frozen process logs later. */
-function isMutual({ sid, state, evidence }: StateChange, { timeouts }: ServerStates): boolean {
-  const near = timeouts.filter((one) => Math.abs(one.evidence.ms - evidence.ms) <= sameTimeoutMs);
-  const hasOwn = (follower: number) => near.some((one) => one.by === follower && one.follower === undefined);
-  const isAboutServer = (by: number, follower: number) => follower === sid || (state === "silent" && by === sid);
-  return near.some(({ by, follower }) => follower !== undefined && isAboutServer(by, follower) && hasOwn(follower));
 }
 
 /** A step that a server repeats is listed once. The same step of several servers at one time is one event. */

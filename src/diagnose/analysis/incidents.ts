@@ -9,23 +9,15 @@ import {
   timestampOf,
 } from "../../logs/timeline/server-states.ts";
 import type { TimeSpan } from "../../logs/timeline/state-context.ts";
-import type { StateChange } from "../../logs/timeline/state-recorder.ts";
 import { outOfOrderMs } from "../../logs/timeline/timed-record.ts";
 import { sidsOf, sortUnique } from "../../trace/lists.ts";
 import { cached, type Facts, graceMs } from "../facts/facts.ts";
 import { determineLeadership } from "../facts/leadership.ts";
-import { type Finding, ofKind } from "../model/finding.ts";
+import type { Finding } from "../model/finding.ts";
 import type { Incident } from "../model/incident.ts";
-import { findCause, listEvents, listSteps, type Step } from "./incident-events.ts";
-
-/** A time without service. It ends at the end of the logs if `end` is undefined. */
-interface Gap extends TimeSpan {
-  readonly start: StateChange;
-  readonly end: StateChange | undefined;
-  readonly isLowerBound: boolean;
-  /** Whether the logs show service at some earlier time. */
-  readonly followsService: boolean;
-}
+import { beginsWithPartition, blocksVotes, findCause, wasMostlyDown } from "./incident-causes.ts";
+import { listEvents, listSteps, type Step } from "./incident-events.ts";
+import { findGaps, type Gap } from "./service-gaps.ts";
 
 /** In time order. `findings` are needed only to name a cause. */
 export function findIncidents(facts: Facts, findings: readonly Finding[]): Incident[] {
@@ -46,39 +38,6 @@ export function findIncidents(facts: Facts, findings: readonly Finding[]): Incid
   // The server whose loss begins an outage is absent a moment before it.
   const orderMs = ({ kind, fromMs }: Incident) => (kind === "outage" ? fromMs - outOfOrderMs : fromMs);
   return incidents.sort((a, b) => orderMs(a) - orderMs(b));
-}
-
-/** A gap continues through a short time in which `isServing` is unknown. A longer one ends it. */
-function findGaps(
-  changes: readonly StateChange[],
-  isServing: (change: StateChange) => boolean | undefined,
-  { states, endMs }: Facts,
-): Gap[] {
-  const gaps: Gap[] = [];
-  let open: Pick<Gap, "start" | "isLowerBound" | "followsService"> | undefined;
-  let followsService = false;
-  let wasServing = false;
-  const close = (end: StateChange | undefined, isEndKnown: boolean) => {
-    if (!open) return;
-    const from = open.start.ms;
-    const to = end?.ms ?? Math.max(endMs, from);
-    gaps.push({ ...open, from, to, end, isLowerBound: open.isLowerBound || !isEndKnown });
-    open = undefined;
-  };
-  const known = changes.filter(({ ms }) => ms >= states.completeSinceMs);
-  let unknownSince: StateChange | undefined;
-  for (const change of known) {
-    const serves = isServing(change);
-    if (unknownSince && change.ms - unknownSince.ms > graceMs) close(unknownSince, false);
-    unknownSince = serves === undefined ? (unknownSince ?? change) : undefined;
-    if (serves) close(change, true);
-    else if (serves === false)
-      open ??= { start: change, followsService, isLowerBound: !wasServing || change.bound === "latest" };
-    wasServing = serves === true;
-    followsService ||= wasServing;
-  }
-  close(unknownSince, false);
-  return gaps;
 }
 
 /** The time until the first leader of a new ensemble is no outage. */
@@ -140,25 +99,6 @@ function beginsAtTimeout({ start, from }: Gap, { timeouts }: ServerStates): bool
   return timeouts.some(({ evidence }) => Math.abs(evidence.ms - from) <= sameTimeoutMs);
 }
 
-/** A leader that keeps some of its followers is not paused, so the `partition` finding knows more than the timeouts. */
-function beginsWithPartition({ from }: Gap, steps: readonly Step[], findings: readonly Finding[]): boolean {
-  const triggers = steps.filter(({ change }) => Math.abs(change.ms - from) <= sameTimeoutMs && change.state !== "down");
-  return ofKind("partition", findings).some(({ leader, sids, first, last }) => {
-    if (leader === null || !first?.ms || !last?.ms) return false;
-    const times = [first.ms, last.ms];
-    return triggers.some(
-      ({ change: { sid, evidence } }) =>
-        sids.includes(sid) && times.some((ms) => Math.abs(ms - evidence.ms) <= sameTimeoutMs),
-    );
-  });
-}
-
-function blocksVotes(finding: Finding, { from, to }: TimeSpan): boolean {
-  const { kind, first, last } = finding;
-  const isBetweenRunning = kind === "one-way" || kind === "partition" || (kind === "unreachable" && finding.peerRuns);
-  return isBetweenRunning && (first?.ms ?? to) < to && (last?.ms ?? from) > from;
-}
-
 /** In an outage, every server loses its leader and joins the next. Those steps are shown only if no others are. */
 function withoutRoutine(steps: readonly Step[], gap: Gap, states: ServerStates): Step[] {
   const hasSilent = steps.some(({ kind }) => kind === "silent");
@@ -177,12 +117,6 @@ function describeAbsence(gap: Gap, facts: Facts, findings: readonly Finding[]): 
   const trigger = beginsWithPartition(gap, steps, findings) ? "network" : findCause(gap, steps, facts.states);
   const cause = trigger ?? (wasMostlyDown(gap, facts.states) ? "stopped" : null);
   return { kind: "absence", ...describeGap(gap), sids, cause, events: listEvents(steps) };
-}
-
-/** As when a server lost its leader first, and was stopped a little later. */
-function wasMostlyDown({ start: { sid }, from, to }: Gap, states: ServerStates): boolean {
-  const changes = states.changesWithin(sid, { from, to });
-  return changes.some(({ state, ms }, at) => state === "down" && (changes[at + 1]?.ms ?? to) - ms > (to - from) / 2);
 }
 
 function describeGap({ start, end, from, to, isLowerBound }: Gap) {

@@ -3,8 +3,9 @@ import type { Leadership } from "../../trace/leaderships.ts";
 import { lineOf, type Range, viewOf } from "../../trace/trace-view.ts";
 import type { Part, ProtocolExplanation } from "../presenter.ts";
 import { measureZnodeOutages } from "../zookeeper-clients/explain.ts";
-import { inSyncFacts, leaderSelectionFacts, mergeConsecutiveRpcFacts, rpcFacts } from "./explain-partitions.ts";
+import { inSyncFacts, leaderSelectionFacts } from "./explain-partitions.ts";
 import { writeFacts } from "./explain-records.ts";
+import { mergeConsecutiveRpcFacts, rpcFacts } from "./explain-rpcs.ts";
 import {
   type IndexedEvent,
   type KafkaFact,

@@ -11,7 +11,7 @@ import { ownVote, type VoteTracker } from "../timeline/election-tracker.ts";
 import type { Timeline } from "../timeline/timeline.ts";
 import type { Answer, Criterion, Loss, LossDetail, Proven } from "./explanation.ts";
 import { comparisonOf, findUncomparedField } from "./vote-comparison.ts";
-import { findBestSupportedVote } from "./why-leader-won.ts";
+import { findBestSupportedVote } from "./why-no-leader.ts";
 
 export type LossReason = Exclude<Criterion, "cut-off"> | NonNullable<Loss["how"]> | LossDetail;
 
