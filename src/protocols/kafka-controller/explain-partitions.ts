@@ -7,7 +7,6 @@ import {
   type KafkaFact,
   type KafkaStatement,
   type KafkaTrace,
-  sumOf,
   toPartitionGroup,
 } from "./facts.ts";
 import { decodePartitionState, statePath } from "./znodes.ts";
@@ -17,128 +16,148 @@ const maxSeparateChanges = 12;
 /** The maximum number of sentences about groups. */
 const maxGroups = 8;
 
-export function leaderSelectionFacts(trace: KafkaTrace, { from, to }: Range): KafkaStatement[] {
-  const view = viewOf(trace);
+/** A change of a partition's state, with what the earlier events show about it. */
+interface PartitionChange extends IndexedEvent<"partition"> {
+  /** The old leader is only a leftover in ZooKeeper from before the cluster started. */
+  readonly replacesLeftover: boolean;
+  /** The new leader is down or paused, but its session has not expired yet. */
+  readonly isNewLeaderStopped: boolean;
+  /** The new replicas of a reassignment that are down or paused. */
+  readonly stoppedTargets: readonly number[];
+}
+
+export function leaderSelectionFacts(trace: KafkaTrace, range: Range): KafkaStatement[] {
   return [
-    ...changedFacts(view.ofType("partition", { from, to }), findFirstDecisions(trace), trace.events.slice(0, to)),
-    ...keptFacts(view.ofType("kept", { from, to }), trace.events.slice(0, to)),
+    ...changedFacts(findChanges(trace, range)),
+    ...keptFacts(viewOf(trace).ofType("kept", range), trace.events.slice(0, range.to)),
   ];
 }
 
-/**
- * Returns the trace lines on which a cluster that starts without a controller first decides on a partition, and changes
- * it.
- */
+function findChanges(trace: KafkaTrace, range: Range): PartitionChange[] {
+  const found = viewOf(trace).ofType("partition", range);
+  const events = trace.events.slice(0, range.to);
+  const firstDecisions = findFirstDecisions(trace);
+  const stoppedByLine = findStoppedBrokers(events, new Set(found.map(({ line }) => line)));
+  return found.map((change) => {
+    const { was, leader } = change.event;
+    const stopped = stoppedByLine.get(change.line) ?? new Set();
+    return {
+      ...change,
+      replacesLeftover: was !== null && firstDecisions.has(change.line),
+      isNewLeaderStopped: leader !== null && leader !== was && stopped.has(leader),
+      stoppedTargets: findTargetReplicas(events, change).filter((sid) => stopped.has(sid)),
+    };
+  });
+}
+
+/** The trace lines of the changes that are the first decision about a partition. A running cluster has none. */
 function findFirstDecisions({ events, header }: KafkaTrace): ReadonlySet<number> {
   if (header.cluster.leader != null) return new Set();
   const decided = new Set<string>();
-  const firsts = new Set<number>();
+  const lines = new Set<number>();
   events.forEach((event, at) => {
     if (event.type === "kept") for (const name of event.partitions) decided.add(name);
     if (event.type !== "partition") return;
-    if (!decided.has(event.partition)) firsts.add(lineOf(at));
+    if (!decided.has(event.partition)) lines.add(lineOf(at));
     decided.add(event.partition);
   });
-  return firsts;
-}
-
-function changedFacts(
-  found: readonly IndexedEvent<"partition">[],
-  firsts: ReadonlySet<number>,
-  events: readonly AnyEvent[],
-): KafkaStatement[] {
-  const reportsEachSeparately = found.length <= maxSeparateChanges;
-  const notRunning = notRunningAt(events, new Set(found.map(({ line }) => line)));
-  const leaderStill = ({ event: { was, leader }, line }: IndexedEvent<"partition">) =>
-    leader !== null && leader !== was && notRunning.get(line)?.has(leader) === true;
-  const missing = (placed: IndexedEvent<"partition">) =>
-    targetOf(events, placed).filter((sid) => notRunning.get(placed.line)?.has(sid));
-  const fromBefore = ({ event, line }: IndexedEvent<"partition">) => event.was !== null && firsts.has(line);
-  const groups = groupByKey(found, (placed) => {
-    const { partition, epoch, sid, selector, reason, was, leader } = placed.event;
-    if (reportsEachSeparately) return [partition, epoch];
-    return [sid, selector, reason, was, leader, fromBefore(placed), leaderStill(placed), missing(placed)];
-  });
-  const shown = groups.slice(0, Math.max(maxGroups, reportsEachSeparately ? maxSeparateChanges : 0)).map((group) => {
-    const [first] = group;
-    return changedFact(group, group.every(fromBefore), leaderStill(first), missing(first));
-  });
-  const rest = groups.slice(shown.length);
-  if (rest.length === 0) return shown;
-  const partitions = sumOf(rest, (group) => group.length);
-  return [...shown, { fact: { kind: "more", partitions }, lines: rest.flat().map(({ line }) => line) }];
+  return lines;
 }
 
 /** Returns the new replicas of a reassignment, according to the last write to the partition's znode. */
-function targetOf(events: readonly AnyEvent[], { event, line }: IndexedEvent<"partition">): readonly number[] {
+function findTargetReplicas(
+  events: readonly AnyEvent[],
+  { event, line }: IndexedEvent<"partition">,
+): readonly number[] {
   if (event.reason !== "reassigning") return [];
   const path = statePath(event.partition);
-  const written = events.slice(0, line - lineOf(0)).findLast((one) => one.type === "znode" && one.path === path);
+  const written = events.findLast((one, at) => lineOf(at) < line && one.type === "znode" && one.path === path);
   return written?.type === "znode" ? (decodePartitionState(written.data).target ?? []) : [];
 }
 
-/**
- * Maps each of the given trace lines to the brokers that were down or paused at that point. A broker that never starts
- * is not listed.
- */
-function notRunningAt(
+/** Maps each of the given trace lines to the brokers that were down or paused at that point. */
+function findStoppedBrokers(
   events: readonly AnyEvent[],
   lines: ReadonlySet<number>,
 ): ReadonlyMap<number, ReadonlySet<number>> {
   const found = new Map<number, ReadonlySet<number>>();
   if (lines.size === 0) return found;
-  const down = new Set<number>();
-  const known = new Set<number>();
-  for (const event of events) {
-    if (event.type !== "state" || known.has(event.sid)) continue;
-    known.add(event.sid);
-    if (event.from === "DOWN") down.add(event.sid);
-  }
+  const down = findInitiallyDown(events);
   const paused = new Set<number>();
   events.forEach((event, at) => {
-    if (event.type === "state") {
-      if (event.to === "DOWN") down.add(event.sid);
-      else down.delete(event.sid);
-      if (event.to === "DOWN") paused.delete(event.sid);
+    if (event.type === "state" && event.to === "DOWN") {
+      down.add(event.sid);
+      paused.delete(event.sid);
+    } else if (event.type === "state") {
+      down.delete(event.sid);
     } else if (event.type === "step") {
       const { pause = [], resume = [] } = parseStep(event.action);
       for (const sid of pause) paused.add(sid);
       for (const sid of resume) paused.delete(sid);
-    } else if (lines.has(lineOf(at))) found.set(lineOf(at), new Set([...down, ...paused]));
+    }
+    if (lines.has(lineOf(at))) found.set(lineOf(at), new Set([...down, ...paused]));
   });
   return found;
 }
 
-function changedFact(
-  group: readonly [IndexedEvent<"partition">, ...IndexedEvent<"partition">[]],
-  fromBefore: boolean,
-  leaderStill: boolean,
-  missing: readonly number[],
-): KafkaStatement {
-  const [{ event: first }] = group;
-  const same = <V>(value: (placed: IndexedEvent<"partition">) => V): V | null => {
-    const values = new Set(group.map((placed) => JSON.stringify(value(placed))));
-    return values.size === 1 ? value(group[0]) : null;
-  };
-  const { sid: by, was, leader, selector, reason } = first;
+/** A broker's first change of state shows how it began, so a broker that never starts is not listed. */
+function findInitiallyDown(events: readonly AnyEvent[]): Set<number> {
+  const down = new Set<number>();
+  const seen = new Set<number>();
+  for (const event of events) {
+    if (event.type !== "state" || seen.has(event.sid)) continue;
+    seen.add(event.sid);
+    if (event.from === "DOWN") down.add(event.sid);
+  }
+  return down;
+}
+
+function changedFacts(changes: readonly PartitionChange[]): KafkaStatement[] {
+  if (changes.length <= maxSeparateChanges) {
+    return groupByKey(changes, ({ event }) => [event.partition, event.epoch]).map(changedFact);
+  }
+  const groups = groupByKey(changes, similarityKey);
+  const statements = groups.slice(0, maxGroups).map(changedFact);
+  const omitted = groups.slice(maxGroups).flat();
+  if (omitted.length > 0) {
+    statements.push({ fact: { kind: "more", partitions: omitted.length }, lines: omitted.map(({ line }) => line) });
+  }
+  return statements;
+}
+
+/** Changes with the same key fit into one sentence. */
+function similarityKey({ event, replacesLeftover, isNewLeaderStopped, stoppedTargets }: PartitionChange): unknown[] {
+  const { sid, selector, reason, was, leader } = event;
+  return [sid, selector, reason, was, leader, replacesLeftover, isNewLeaderStopped, stoppedTargets];
+}
+
+function changedFact(group: readonly [PartitionChange, ...PartitionChange[]]): KafkaStatement {
+  const [first] = group;
+  const { sid, partition, was, leader, selector, reason } = first.event;
   const fact: KafkaFact = {
     kind: "changed",
     partitions: toPartitionGroup(group.map(({ event }) => event.partition)),
-    by,
+    by: sid,
     was,
     leader,
-    fromBefore,
-    replicas: same(({ event }) => event.replicas),
-    isr: same(({ event }) => event.isr) ?? [],
-    isrWas: same(({ event }) => event.isrWas) ?? [],
-    epoch: same(({ event }) => event.epoch),
+    fromBefore: group.every(({ replacesLeftover }) => replacesLeftover),
+    replicas: findCommonValue(group.map(({ event }) => event.replicas)),
+    isr: findCommonValue(group.map(({ event }) => event.isr)) ?? [],
+    isrWas: findCommonValue(group.map(({ event }) => event.isrWas)) ?? [],
+    epoch: findCommonValue(group.map(({ event }) => event.epoch)),
     selector,
     reason,
-    leaderStill,
-    missing,
+    leaderStill: first.isNewLeaderStopped,
+    missing: first.stoppedTargets,
   };
   const lines = group.map(({ line }) => line);
-  return group.length === 1 ? { fact, lines, label: first.partition } : { fact, lines };
+  return group.length === 1 ? { fact, lines, label: partition } : { fact, lines };
+}
+
+/** Null if the values differ. */
+function findCommonValue<T>(values: readonly T[]): T | null {
+  const [equal, ...others] = groupByKey(values, (value) => value);
+  return equal && others.length === 0 ? equal[0] : null;
 }
 
 function keptFacts(found: readonly IndexedEvent<"kept">[], events: readonly AnyEvent[]): KafkaStatement[] {

@@ -41,7 +41,11 @@ interface SentRpc {
   readonly arrived: boolean;
 }
 
-function findSentRpcs(events: readonly AnyEvent[], from: number): SentRpc[] {
+/**
+ * RPCs have no id, so one counts as arrived if more equal RPCs arrive after it than are sent after it. That is why the
+ * events are read backwards. `offset` is the index of the first event in the trace.
+ */
+function findSentRpcs(events: readonly AnyEvent[], offset: number): SentRpc[] {
   const arrivals = new Map<string, number>();
   const sent: SentRpc[] = [];
   for (let at = events.length - 1; at >= 0; at--) {
@@ -54,9 +58,17 @@ function findSentRpcs(events: readonly AnyEvent[], from: number): SentRpc[] {
       if (!rpc || typeof event.from !== "number" || typeof event.to !== "number") continue;
       const epoch = Number(event.content?.["controllerEpoch"]);
       const key = [event.from, event.to, rpc, epoch].join(" ");
-      const left = arrivals.get(key) ?? 0;
-      arrivals.set(key, left - 1);
-      sent.push({ from: event.from, to: event.to, rpc, epoch, t: event.t, line: lineOf(from + at), arrived: left > 0 });
+      const unmatched = arrivals.get(key) ?? 0;
+      arrivals.set(key, unmatched - 1);
+      sent.push({
+        from: event.from,
+        to: event.to,
+        rpc,
+        epoch,
+        t: event.t,
+        line: lineOf(offset + at),
+        arrived: unmatched > 0,
+      });
     }
   }
   return sent.reverse();
@@ -64,8 +76,8 @@ function findSentRpcs(events: readonly AnyEvent[], from: number): SentRpc[] {
 
 type RpcFact = Extract<KafkaFact, { kind: "told" }>;
 
-function sentRpcFacts(part: readonly AnyEvent[], from: number): KafkaStatement[] {
-  return groupByKey(findSentRpcs(part, from), ({ from: by, epoch, t }) => [by, epoch, t]).map((group) => {
+function sentRpcFacts(events: readonly AnyEvent[], offset: number): KafkaStatement[] {
+  return groupByKey(findSentRpcs(events, offset), ({ from: by, epoch, t }) => [by, epoch, t]).map((group) => {
     const [{ from: by, epoch }] = group;
     const of = (rpc: SentRpc["rpc"]) => sortUnique(group.filter((one) => one.rpc === rpc).map(({ to }) => to));
     const fact: RpcFact = {
