@@ -1,6 +1,6 @@
 import { sameVote } from "../../trace/cluster/compare-votes.ts";
 import { supportOf } from "../../trace/cluster/quorum.ts";
-import type { TraceServer } from "../../trace/format/events.ts";
+import type { TraceServer, Vote } from "../../trace/format/events.ts";
 import { sidsOf, sortUnique } from "../../trace/lists.ts";
 import type { ElectionTracker, WonElection } from "../timeline/election-tracker.ts";
 import { ownVote, type VoteTracker } from "../timeline/election-tracker.ts";
@@ -9,69 +9,83 @@ import { findFinalLeader, isFollowedByQuorum } from "../timeline/outcome.ts";
 import type { Answer, Field } from "./explanation.ts";
 import { buildNoLeaderAnswer } from "./why-no-leader.ts";
 
+type ElectedAnswer = Extract<Answer, { kind: "elected" }>;
+
 export function buildAnswer(elections: ElectionTracker): Answer {
-  const { header, result } = elections;
   const leader = findFinalLeader(elections);
   if (leader === null) return buildNoLeaderAnswer(elections);
   const won = elections.electionOf(leader);
-  const resultLines = result ? [result.line] : [];
-  if (!won) {
-    const ofLog = header.source === "log" && { ofLog: true };
-    if (ledFromTheStart(leader, elections)) return { kind: "in-office", leader, ...ofLog, events: resultLines };
-    const last = elections.standings.get(leader)?.changed;
-    // Missing log lines can look like a handover, so also require a membership change.
-    return last?.event.reason === "reconfigured" && elections.hasChangedMembers
-      ? { kind: "unseen", leader, tookOver: true, events: [last.line, ...resultLines] }
-      : { kind: "unseen", leader, events: resultLines };
+  if (!won) return buildAnswerWithoutElection(leader, elections);
+
+  const { decide } = won;
+  // A log can show a decision without the votes that led to it.
+  if (decide.event.supporters.length === 0) {
+    return { kind: "unseen", leader, events: [decide.line, ...resultLines(elections)] };
   }
-  const { event, line } = won.decide;
-  if (event.supporters.length === 0) return { kind: "unseen", leader, events: [line, ...resultLines] };
-  const events = [line, ...resultLines];
-  const returned = won.returned ?? (event.via === "joined" ? won.decide : undefined);
-  if (returned) {
-    const told = returned.event.supporters;
-    return { kind: "reported", leader, told, events: [returned.line, ...resultLines] };
+  // The leader counted no votes if the other servers told it that it leads.
+  const joined = won.returned ?? (decide.event.via === "joined" ? decide : undefined);
+  if (joined) {
+    return {
+      kind: "reported",
+      leader,
+      told: joined.event.supporters,
+      events: [joined.line, ...resultLines(elections)],
+    };
   }
-  const { servers } = won.cluster;
-  const field = compareInitialVotes(won, servers);
-  const cast = field.sids.flatMap((sid) => won.standings.get(sid)?.initial?.line ?? []);
-  const candidates = event.supporters.filter((sid) => servers.some((server) => server.sid === sid && canWin(server)));
-  // A server can change its vote after the winner has counted it.
-  const hasChangedVote = (sid: number) => !field.sids.includes(sid) && won.standings.get(sid)?.vote !== undefined;
-  const by = findDecidingField(
-    field,
-    candidates.filter((sid) => !hasChangedVote(sid)),
-  );
-  const voters = sortUnique([...event.supporters, ...findAgreeingVoters(won)]);
-  const voted = { sids: voters, support: supportOf(won.cluster, voters) };
+  return buildElectedAnswer(leader, won, elections);
+}
+
+function resultLines({ result }: ElectionTracker): number[] {
+  return result ? [result.line] : [];
+}
+
+function buildAnswerWithoutElection(leader: number, elections: ElectionTracker): Answer {
+  const events = resultLines(elections);
+  if (ledFromTheStart(leader, elections)) {
+    return { kind: "in-office", leader, ...(elections.header.source === "log" && { ofLog: true }), events };
+  }
+  const lastChange = elections.standings.get(leader)?.changed;
+  // Missing log lines can look like a handover, so also require a membership change.
+  if (lastChange?.event.reason === "reconfigured" && elections.hasChangedMembers) {
+    return { kind: "unseen", leader, tookOver: true, events: [lastChange.line, ...events] };
+  }
+  return { kind: "unseen", leader, events };
+}
+
+function buildElectedAnswer(leader: number, won: WonElection, elections: ElectionTracker): ElectedAnswer {
+  const { cluster, standings, decide } = won;
+  const { electionEpoch, t, vote, supporters } = decide.event;
+  const contenders = compareInitialVotes(won);
+  const initialVoteLines = contenders.sids.flatMap((sid) => standings.get(sid)?.initial?.line ?? []);
+  const allVoters = sortUnique([...supporters, ...findAgreeingVoters(won)]);
+  const hasUncountedVoters = allVoters.length > supporters.length;
   return {
     kind: "elected",
     leader,
-    electionEpoch: event.electionEpoch,
-    t: event.t,
-    vote: event.vote,
-    supporters: event.supporters,
-    support: supportOf(won.cluster, event.supporters),
-    ...(voters.length > event.supporters.length && { voted }),
-    // Every electable server first votes for itself, so any other electable supporter was a rival. The reason is then
-    // unknown.
-    by: by === "only" && candidates.some((sid) => sid !== leader) ? null : by,
-    field,
-    inOffice: result?.event.leader === leader || isFollowedByQuorum(elections, leader),
-    events: sortUnique([...cast, ...events]),
+    electionEpoch,
+    t,
+    vote,
+    supporters,
+    support: supportOf(cluster, supporters),
+    ...(hasUncountedVoters && { voted: { sids: allVoters, support: supportOf(cluster, allVoters) } }),
+    by: findDecidingCriterion(leader, won, contenders),
+    field: contenders,
+    inOffice: elections.result?.event.leader === leader || isFollowedByQuorum(elections, leader),
+    events: sortUnique([...initialVoteLines, decide.line, ...resultLines(elections)]),
   };
 }
 
 /** The leader stops counting at a quorum, but more servers may have voted for it. */
-export function findWinnerVoters({ voted, supporters, support }: Extract<Answer, { kind: "elected" }>) {
+export function findWinnerVoters({ voted, supporters, support }: ElectedAnswer) {
   return voted ?? { sids: supporters, support };
 }
 
-function findAgreeingVoters({ cluster, standings, decide: { event } }: WonElection): number[] {
-  return [...votersOf(cluster)].filter((sid) => {
-    const cast = standings.get(sid)?.vote?.event;
-    return cast?.electionEpoch === event.electionEpoch && sameVote(cast.vote, event.vote);
-  });
+function findAgreeingVoters(won: WonElection): number[] {
+  return [...votersOf(won.cluster)].filter((sid) => isWinningVote(won.standings.get(sid)?.vote?.event, won));
+}
+
+function isWinningVote(cast: { vote: Vote; electionEpoch: number } | undefined, { decide }: WonElection): boolean {
+  return cast?.electionEpoch === decide.event.electionEpoch && sameVote(cast.vote, decide.event.vote);
 }
 
 export function canWin({ role, weight }: TraceServer): boolean {
@@ -86,29 +100,34 @@ function ledFromTheStart(leader: number, { header, hasElected }: ElectionTracker
   return !hasElected && !servers.some(({ sid, inferred = [] }) => sid === leader && inferred.includes("state"));
 }
 
-function compareInitialVotes({ decide, standings }: WonElection, servers: readonly TraceServer[]): Field {
-  const { vote, leader, electionEpoch } = decide.event;
+/** The vote with which a server entered the election. Null if that is unknown, or if it did not back the winner. */
+function findInitialVote(server: VoteTracker, won: WonElection): Vote | null {
+  const { leader, vote: winningVote } = won.decide.event;
+  if (server.sid === leader) return winningVote;
+  if (sameVote(server.vote?.event.vote ?? null, winningVote)) return server.own;
+  if (isWinningVote(server.decision?.event, won)) return server.own;
+  // The server may already be in a later election, so also check its previous one.
+  const { before } = server;
+  return before && isWinningVote(before.vote?.event, won) ? ownVote(before.initial) : null;
+}
+
+/** The contenders are the electable servers that backed the winner, including the winner. */
+function compareInitialVotes(won: WonElection): Field {
+  const { standings } = won;
+  const { servers } = won.cluster;
   const electable = servers.filter(canWin).flatMap(({ sid }) => standings.get(sid) ?? []);
-  const initialVoteIfSupporter = ({ sid, vote: holds, decision, own, before }: VoteTracker) => {
-    if (sid === leader) return vote;
-    if (sameVote(holds?.event.vote ?? null, vote)) return own;
-    if (decision && sameVote(decision.event.vote, vote) && decision.event.electionEpoch === electionEpoch) return own;
-    // The server may already be in a later election, so also check its previous one.
-    const held = before?.vote?.event;
-    return held && sameVote(held.vote, vote) && held.electionEpoch === electionEpoch ? ownVote(before.initial) : null;
-  };
-  const compared = electable.flatMap((standing) => {
-    const own = initialVoteIfSupporter(standing);
-    return own ? [{ sid: standing.sid, own }] : [];
+  const contenders = electable.flatMap((server) => {
+    const vote = findInitialVote(server, won);
+    return vote ? [{ sid: server.sid, vote }] : [];
   });
-  const highestEpoch = highest(compared, ({ own }) => BigInt(own.peerEpoch));
-  const highestZxid = highest(highestEpoch, ({ own }) => own.zxid);
+  const highestEpoch = highest(contenders, ({ vote }) => BigInt(vote.peerEpoch));
+  const highestZxid = highest(highestEpoch, ({ vote }) => vote.zxid);
   return {
-    sids: sidsOf(compared),
+    sids: sidsOf(contenders),
     highestEpoch: sidsOf(highestEpoch),
     highestZxid: sidsOf(highestZxid),
     unable: sidsOf(servers.filter((server) => !canWin(server) && standings.get(server.sid)?.state !== "DOWN")),
-    everybody: electable.every(({ sid, state }) => state === "DOWN" || compared.some((other) => other.sid === sid)),
+    everybody: electable.every(({ sid, state }) => state === "DOWN" || contenders.some((other) => other.sid === sid)),
   };
 }
 
@@ -117,10 +136,18 @@ function highest<T>(items: readonly T[], number: (item: T) => bigint): T[] {
   return items.filter((item) => number(item) === highestValue);
 }
 
-/** "only" means that no other electable server voted for the winner, and null that the field is unknown. */
-function findDecidingField({ sids, highestEpoch, highestZxid }: Field, supporters: readonly number[]) {
-  if (!supporters.every((sid) => sids.includes(sid))) return null;
-  if (sids.length < 2) return "only";
-  if (highestEpoch.length < 2) return "peerEpoch";
-  return highestZxid.length < 2 ? "zxid" : "sid";
+/** "only" means that no other electable server voted for the winner, and null that the criterion is unknown. */
+function findDecidingCriterion(leader: number, won: WonElection, contenders: Field): ElectedAnswer["by"] {
+  const electable = sidsOf(won.cluster.servers.filter(canWin));
+  const supporters = won.decide.event.supporters.filter((sid) => electable.includes(sid));
+  // A server can change its vote after the winner has counted it. That alone does not hide the criterion.
+  const showsNoVote = (sid: number) => !contenders.sids.includes(sid) && won.standings.get(sid)?.vote === undefined;
+  if (supporters.some(showsNoVote)) return null;
+  if (contenders.sids.length < 2) {
+    // Every electable server first votes for itself, so any other supporter was a rival.
+    const hadRival = supporters.some((sid) => sid !== leader);
+    return hadRival ? null : "only";
+  }
+  if (contenders.highestEpoch.length < 2) return "peerEpoch";
+  return contenders.highestZxid.length < 2 ? "zxid" : "sid";
 }

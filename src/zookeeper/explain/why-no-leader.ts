@@ -14,22 +14,10 @@ export function buildNoLeaderAnswer(elections: ElectionTracker): Answer {
   const looking = header.cluster.servers.filter(({ sid }) => standings.get(sid)?.state === "LOOKING");
   const best = findBestSupportedVote(elections);
   const groups = groupSupportOf(header.cluster, up);
-  const follows = [...standings.values()].some(({ state }) => state === "FOLLOWING" || state === "OBSERVING");
-  const all = [...standings.values()];
-  const votes = all.flatMap(({ vote }) => vote?.event.t ?? []);
-  const isUnfinished =
-    result !== undefined &&
-    endsMidElection(header, {
-      t: result.event.t,
-      lastVote: votes.length === 0 ? undefined : Math.max(...votes),
-      states: new Map(all.flatMap(({ sid, state, changed }) => (changed ? [[sid, state]] : []))),
-    });
-  const hasNoElection = !elections.hasElected && (!elections.hasVotes || (looking.length === 0 && follows));
-  const isUnseen = header.source === "log" && (hasNoElection || (!isUnfinished && mayHaveQuorum(elections, null)));
   return {
     kind: "none",
-    ...(isUnfinished && { open: true }),
-    ...(isUnseen && { unseen: true }),
+    ...(isUnfinished(elections) && { open: true }),
+    ...(mayHaveUnseenLeader(elections, looking.length > 0) && { unseen: true }),
     looking: sidsOf(looking),
     up,
     support: supportOf(header.cluster, up),
@@ -37,6 +25,29 @@ export function buildNoLeaderAnswer(elections: ElectionTracker): Answer {
     best: best && { vote: best.vote, supporters: best.supporters, support: best.support },
     events: [...(best ? [best.line] : []), ...(result ? [result.line] : [])],
   };
+}
+
+function isUnfinished({ header, standings, result }: ElectionTracker): boolean {
+  if (!result) return false;
+  const servers = [...standings.values()];
+  const voteTimes = servers.flatMap(({ vote }) => vote?.event.t ?? []);
+  return endsMidElection(header, {
+    t: result.event.t,
+    lastVote: voteTimes.length === 0 ? undefined : Math.max(...voteTimes),
+    states: new Map(servers.flatMap(({ sid, state, changed }) => (changed ? [[sid, state]] : []))),
+  });
+}
+
+/** Real logs can be incomplete, so the ensemble may have a leader that they do not show. */
+function mayHaveUnseenLeader(elections: ElectionTracker, isAnyLooking: boolean): boolean {
+  const { header, standings, hasElected, hasVotes } = elections;
+  if (header.source !== "log") return false;
+  if (!hasElected) {
+    if (!hasVotes) return true;
+    const hasLearner = [...standings.values()].some(({ state }) => state === "FOLLOWING" || state === "OBSERVING");
+    if (hasLearner && !isAnyLooking) return true;
+  }
+  return !isUnfinished(elections) && mayHaveQuorum(elections, null);
 }
 
 /**
