@@ -1,7 +1,7 @@
 import { describeStepWithSides } from "../../messages/scenario-steps.ts";
 import type { Block } from "../../render/document.ts";
 import { addNetwork, trackNetwork } from "../../render/election-table/network-faults.ts";
-import type { ElectionTable, ElectionTableRow } from "../../render/election-table/table.ts";
+import type { ElectionTable, ElectionTableCell, ElectionTableRow } from "../../render/election-table/table.ts";
 import { buildElectionTableHeading, buildFailedExpectationBlocks } from "../../render/headings.ts";
 import { isQuorum } from "../../trace/cluster/quorum.ts";
 import type { StepAction } from "../../trace/format/events.ts";
@@ -13,7 +13,7 @@ import type { CellState } from "../views/election-table/cells.ts";
 import { createHeaderJoiner } from "../views/election-table/render.ts";
 import { buildElectionTable } from "../views/election-table/render-rows.ts";
 import { chooseElectionTableNotation } from "../views/notation.ts";
-import { formatList, type MemberLists } from "./lists.ts";
+import { formatList, type MemberLists, type OwnSupport } from "./lists.ts";
 import type { ResizeOutcome } from "./outcome.ts";
 import { describeEffects, describeOutcome, explainOutcome, type Wording } from "./verdict.ts";
 
@@ -42,7 +42,7 @@ export function renderResizeTable(view: ZooKeeperView, outcome: ResizeOutcome, o
   const { messages, resizeMessages, title, isSlide } = options;
   const { table } = buildResizeTable(view, outcome, options);
   const why = options.step === undefined ? explainOutcome(outcome, options) : [];
-  // A slide takes the first paragraph as its key. On a screen, the result comes first.
+  // A slide expects the legend as the first paragraph. In a terminal, the explanation comes first.
   const legend = isSlide ? [resizeMessages.legend, ...why] : [...why, resizeMessages.legend];
   return [
     ...buildElectionTableHeading(
@@ -59,6 +59,7 @@ export function renderResizeTable(view: ZooKeeperView, outcome: ResizeOutcome, o
   ];
 }
 
+/** The usual election table, with the member lists, and with votes counted by the list of each candidate. */
 export function buildResizeTable(
   view: ZooKeeperView,
   outcome: ResizeOutcome,
@@ -68,42 +69,41 @@ export function buildResizeTable(
   const planned = full || step !== undefined ? planRounds(view, options) : planSteps(view, options);
   const frames = planned.map(({ frame }) => frame);
   const notation = { ...chooseElectionTableNotation(view, frames.map(votesIn)), split: true };
-  const plain = buildElectionTable(frames, { messages, signs, notation });
-  let shownLists: readonly string[] = [];
+  const usual = buildElectionTable(frames, { messages, signs, notation });
+  const listRows = buildListRows(frames, outcome.lists, options);
   const rows = planned.flatMap(({ frame, segment, label }, at): ResizeRow[] => {
-    const states = plain.rows[at];
-    if (!states) return [];
-    const lists = formatLists(frame, outcome.lists);
-    const cells = lists.map((text) => ({ text, shape: "off" as const }));
-    const isNews = hasNewList(lists, shownLists);
-    if (isNews) shownLists = lists;
-    const ended = segment && planned[at + 1]?.segment !== segment ? segment : undefined;
-    const notes = ended ? describeEffects(ended, outcome, options) : [];
+    const usualRow = usual.rows[at];
+    if (!usualRow) return [];
     const row = {
-      ...states,
-      // The counts need the room that `FOLLOWING` takes.
-      cells: states.cells.map((cell) =>
-        cell.shape === "follows" && cell.short ? { ...cell, tight: cell.short } : cell,
-      ),
-      ...(label !== undefined && { label }),
-      ...countSupport(frame, view, outcome.lists, options),
+      ...usualRow,
+      cells: usualRow.cells.map(abbreviateFollower),
+      label: label ?? usualRow.label,
+      ...formatCounts(countSupport(frame, view, outcome.lists), options),
     };
-    const extras = [
-      ...(isNews ? [{ label: resizeMessages.list, within: true, cells }] : []),
-      ...notes.map((label) => ({ label, within: true, cells: [] })),
-    ];
+    const extras: ElectionTableRow[] = [];
+    const listRow = listRows.get(frame);
+    if (listRow) extras.push(listRow);
+    const endsStep = segment !== undefined && planned[at + 1]?.segment !== segment;
+    if (endsStep) extras.push(...describeEffects(segment, outcome, options).map(toNoteRow));
     return [{ row, extras, frame, segment }];
   });
-  const legends = plain.legends && { legends: { ...plain.legends, tight: plain.legends.narrow } };
-  return {
-    table: {
-      ...plain,
-      ...legends,
-      counts: resizeMessages.countHeading,
-      rows: rows.flatMap(({ row, extras }) => [row, ...extras]),
-    },
-    rows,
+  const table = {
+    ...usual,
+    // The legend of the `narrow` form explains the abbreviation that `abbreviateFollower` uses earlier.
+    ...(usual.legends && { legends: { ...usual.legends, tight: usual.legends.narrow } }),
+    counts: resizeMessages.countHeading,
+    rows: rows.flatMap(({ row, extras }) => [row, ...extras]),
   };
+  return { table, rows };
+}
+
+/** The counts need the room that `FOLLOWING` takes, so it is abbreviated from the first `CellForm` on. */
+function abbreviateFollower(cell: ElectionTableCell): ElectionTableCell {
+  return cell.shape === "follows" && cell.short ? { ...cell, tight: cell.short } : cell;
+}
+
+function toNoteRow(label: string): ElectionTableRow {
+  return { label, within: true, cells: [] };
 }
 
 function snapshot(view: ZooKeeperView, moment: number): Frame {
@@ -140,20 +140,47 @@ function planRounds(view: ZooKeeperView, options: ResizeTableOptions): PlannedRo
   );
 }
 
-/** A new list has its own row. */
 function labelStep(number: number, action: StepAction, { messages }: Wording): string {
   return `${number}. ${describeStepWithSides(action, messages)}`;
 }
 
-/** A server that has never run has no list yet. */
-function formatLists({ cellStates, moment }: Frame, lists: MemberLists): string[] {
-  return [...cellStates].map(([sid, { kind }]) => (kind === "off" ? "-" : formatList(lists.of(sid, moment))));
+/** Undefined for a server that has never run. */
+type OwnList = readonly number[] | undefined;
+
+/** A row with every server's member list, for each frame that has a new list. */
+function buildListRows(
+  frames: readonly Frame[],
+  memberLists: MemberLists,
+  { resizeMessages }: Wording,
+): Map<Frame, ElectionTableRow> {
+  const rows = new Map<Frame, ElectionTableRow>();
+  let shown: readonly OwnList[] | undefined;
+  for (const frame of frames) {
+    const lists = [...frame.cellStates].map(([sid, { kind }]) =>
+      kind === "off" ? undefined : memberLists.of(sid, frame.moment),
+    );
+    if (!hasNewList(lists, shown)) continue;
+    rows.set(frame, { label: resizeMessages.list, within: true, cells: lists.map(toListCell) });
+    shown = lists;
+  }
+  return rows;
 }
 
-/** A server that starts with the list that all others have is no news. */
-function hasNewList(lists: readonly string[], shown: readonly string[]): boolean {
-  const isOneList = new Set([...lists, ...shown].filter((list) => list !== "-")).size === 1;
-  return shown.length === 0 ? lists.some((list) => list !== "-") : !isOneList && lists.join() !== shown.join();
+function hasNewList(lists: readonly OwnList[], shown: readonly OwnList[] | undefined): boolean {
+  if (!shown) return lists.some((list) => list !== undefined);
+  // A server that starts with the list that all others have is no news.
+  const [first, ...others] = [...lists, ...shown].filter((list) => list !== undefined);
+  if (others.every((list) => isSameList(list, first))) return false;
+  return lists.some((list, column) => !isSameList(list, shown[column]));
+}
+
+function isSameList(one: OwnList, other: OwnList): boolean {
+  return one?.join() === other?.join();
+}
+
+/** With any other shape, a picture would draw the list as a vote or a role. */
+function toListCell(list: OwnList): ElectionTableCell {
+  return { text: list ? formatList(list) : "-", shape: "off" };
 }
 
 /** Returns the leader or candidate that the server supports. */
@@ -164,26 +191,30 @@ function choiceOf(sid: number, cell: CellState): number | null {
 }
 
 /** Counts the followers of each leader and the votes for each candidate, by the list of that leader or candidate. */
-function countSupport(
-  { cellStates, moment }: Frame,
-  view: ZooKeeperView,
-  lists: MemberLists,
-  { signs, isSlide }: ResizeTableOptions,
-) {
+function countSupport({ cellStates, moment }: Frame, view: ZooKeeperView, lists: MemberLists): OwnSupport[] {
   const choices = [...cellStates].flatMap(([sid, cell]) => {
     const choice = choiceOf(sid, cell);
     return choice === null ? [] : [{ sid, choice, isVote: cell.kind === "vote" }];
   });
-  const counts = groupBy(choices, ({ choice, isVote }) => `${choice} ${isVote}`).flatMap((same) => {
+  return groupBy(choices, ({ choice, isVote }) => `${choice} ${isVote}`).flatMap((same) => {
     const [{ choice, isVote }] = same;
+    const backsItself = same.some(({ sid }) => sid === choice);
+    if (!backsItself) return [];
     const reaches = view.servers.of(choice, moment)?.reaches;
     const sids = sidsOf(same).filter((sid) => reaches?.includes(sid) !== false);
     const support = lists.supportFor(choice, sids, moment);
     const isLoneVote = isVote && same.length === 1 && !isQuorum(support);
-    return same.some(({ sid }) => sid === choice) && !isLoneVote ? [support] : [];
+    return isLoneVote ? [] : [support];
   });
+}
+
+function formatCounts(
+  counts: readonly OwnSupport[],
+  { signs, isSlide }: ResizeTableOptions,
+): Pick<ElectionTableRow, "count" | "decides"> {
+  if (counts.length === 0) return {};
   // A slide breaks long counts at spaces.
   const check = isSlide ? signs.check : ` ${signs.check}`;
   const texts = counts.map((one) => `S${one.sid}: ${one.have}/${one.of}${isQuorum(one) ? check : ""}`);
-  return counts.length > 0 && { count: texts.join(", "), decides: counts.some(isQuorum) };
+  return { count: texts.join(", "), decides: counts.some(isQuorum) };
 }
