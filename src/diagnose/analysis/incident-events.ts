@@ -5,6 +5,7 @@ import { groupBy, sortUnique } from "../../trace/lists.ts";
 import { type Facts, graceMs } from "../facts/facts.ts";
 import type { IncidentEvent } from "../model/incident.ts";
 
+/** A change of state that matters to an incident. `listEvents` merges steps into the events that the report shows. */
 export interface Step {
   readonly kind: IncidentEvent["kind"];
   readonly change: StateChange;
@@ -22,21 +23,25 @@ export function listSteps(span: TimeSpan, sids: readonly number[], facts: Facts)
     const within = states.changesWithin(sid, span);
     return before && isOutState(before.state) ? [before, ...within] : within;
   });
-  const steps = changes.flatMap((change) => {
-    const before = states.changeBefore(change);
-    const kind = kindOf(change, before);
-    const isLeader = (kind === "serving" ? change : before)?.isLeader ?? false;
-    return kind ? [{ kind, change: { ...change, isLeader }, sids: [change.sid] }] : [];
-  });
+  const steps = changes.flatMap((change) => toStep(change, states.changeBefore(change)) ?? []);
   const all = [...steps, ...findSyncTimeouts(span, sids, states), ...findStall(span, sids, facts)];
   // Followers can begin to look a moment before a peer logs the stop of their leader.
   const orderMs = ({ kind, change }: Step) => (kind === "stalled" ? change.ms + togetherMs : change.ms);
   return all.sort((a, b) => orderMs(a) - orderMs(b));
 }
 
+function toStep(change: StateChange, before: StateChange | undefined): Step | undefined {
+  const kind = kindOf(change, before);
+  if (!kind) return undefined;
+  // A server that begins to serve is told with its new role. Any other step is told with the role that it ends.
+  const role = kind === "serving" ? change : before;
+  return { kind, change: { ...change, isLeader: role?.isLeader ?? false }, sids: [change.sid] };
+}
+
 function kindOf({ state, bound }: StateChange, before: StateChange | undefined): Step["kind"] | undefined {
   switch (state) {
     case "down":
+      // With a bound, no peer saw the stop. Its time is then that of the last line, or of the first sign of the absence.
       if (bound === undefined) return "stopped";
       return bound === "earliest" ? "last-line" : "found-down";
     case "starting":
@@ -78,32 +83,54 @@ function findStall(span: TimeSpan, logged: readonly number[], { states, members 
   return [];
 }
 
-/** A step that a server repeats is listed once. The same step of several servers at one time is one event. */
+interface CountedStep extends Step {
+  readonly count: number;
+}
+
 export function listEvents(steps: readonly Step[]): IncidentEvent[] {
-  const events: (IncidentEvent & { readonly ms: number })[] = [];
-  for (const repeats of groupBy(
-    steps,
-    ({ kind, sids, change }) => `${kind} ${sids} ${kind === "serving" && change.isLeader}`,
-  )) {
-    const [{ kind, change, sids }] = repeats;
-    const { ms, isLeader = false, evidence } = change;
-    const count = repeats.length;
-    const last = events.at(-1);
-    const isSame = last?.kind === kind && last.count === count && !last.isLeader && !isLeader;
-    if (last && isSame && ms - last.ms < togetherMs)
-      events[events.length - 1] = { ...last, sids: sortUnique([...last.sids, ...sids]) };
-    else
-      events.push({
-        kind,
-        sids,
-        isLeader,
-        at: timestampOf(change),
-        ...(isSilenceState(change.state) && change.bound === "latest" && { beganEarlier: true }),
-        count,
-        file: evidence.file,
-        line: evidence.line,
-        ms,
-      });
+  return mergeSimultaneous(countRepeats(steps)).map(toEvent);
+}
+
+/** A step that a server repeats is listed once, at its first time. */
+function countRepeats(steps: readonly Step[]): CountedStep[] {
+  const groups = groupBy(steps, ({ kind, sids, change }) => {
+    const beginsToLead = kind === "serving" && change.isLeader;
+    return `${kind} ${sids} ${beginsToLead}`;
+  });
+  return groups.map((repeats) => ({ ...repeats[0], count: repeats.length }));
+}
+
+function mergeSimultaneous(steps: readonly CountedStep[]): CountedStep[] {
+  const merged: CountedStep[] = [];
+  for (const step of steps) {
+    const last = merged.at(-1);
+    if (last && isSameEvent(last, step)) {
+      merged[merged.length - 1] = { ...last, sids: sortUnique([...last.sids, ...step.sids]) };
+    } else {
+      merged.push(step);
+    }
   }
-  return events.map(({ ms: _, ...event }) => event);
+  return merged;
+}
+
+function isSameEvent(earlier: CountedStep, later: CountedStep): boolean {
+  // The report names a leader's role, so a leader needs its own line.
+  if (earlier.change.isLeader || later.change.isLeader) return false;
+  return (
+    earlier.kind === later.kind && earlier.count === later.count && later.change.ms - earlier.change.ms < togetherMs
+  );
+}
+
+function toEvent({ kind, sids, change, count }: CountedStep): IncidentEvent {
+  const beganEarlier = isSilenceState(change.state) && change.bound === "latest";
+  return {
+    kind,
+    sids,
+    isLeader: change.isLeader ?? false,
+    at: timestampOf(change),
+    ...(beganEarlier && { beganEarlier }),
+    count,
+    file: change.evidence.file,
+    line: change.evidence.line,
+  };
 }

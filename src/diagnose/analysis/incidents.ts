@@ -15,7 +15,7 @@ import { cached, type Facts, graceMs } from "../facts/facts.ts";
 import { determineLeadership } from "../facts/leadership.ts";
 import type { Finding } from "../model/finding.ts";
 import type { Incident } from "../model/incident.ts";
-import { beginsWithPartition, blocksVotes, findCause, wasMostlyDown } from "./incident-causes.ts";
+import { findAbsenceCause, findCauseInSteps, findOutageCause } from "./incident-causes.ts";
 import { listEvents, listSteps, type Step } from "./incident-events.ts";
 import { findGaps, type Gap } from "./service-gaps.ts";
 
@@ -40,29 +40,45 @@ export function findIncidents(facts: Facts, findings: readonly Finding[]): Incid
   return incidents.sort((a, b) => orderMs(a) - orderMs(b));
 }
 
-/** The time until the first leader of a new ensemble is no outage. */
-function isOutage(gap: Gap, sids: readonly number[], facts: Facts): boolean {
-  const { states } = facts;
-  const isLong = gap.to - gap.from >= graceMs;
-  // If the logs end at once, they may end in a normal election, or the whole ensemble may have been shut down.
-  if (!gap.end && (!isLong || determineLeadership(facts).isSeen)) return false;
-  // The log of a server that has not started yet is unknown, so the ensemble can seem to serve a moment too early.
-  if (!isLong && !states.changeBefore(gap.start)) return false;
-  return gap.followsService || (isLong && !sids.some((sid) => states.changesOf(sid)[0]?.state === "starting"));
+/** Servers may need up to `graceMs` to find each other, even if nothing is wrong. */
+function isLong({ from, to }: TimeSpan): boolean {
+  return to - from >= graceMs;
 }
 
+/** Whether a time without a serving quorum is a fault, and not just the beginning or the end of the logs. */
+function isOutage(gap: Gap, sids: readonly number[], facts: Facts): boolean {
+  const { states } = facts;
+  if (!gap.end) {
+    // If the logs end at once, they may end in a normal election, or the whole ensemble may have been shut down.
+    if (!isLong(gap)) return false;
+    const { isSeen: worksAtEnd } = determineLeadership(facts);
+    if (worksAtEnd) return false;
+  }
+  if (!gap.followsService) {
+    // The time until the first leader of a new ensemble is no outage.
+    const isStartUp = sids.some((sid) => states.changesOf(sid)[0]?.state === "starting");
+    return isLong(gap) && !isStartUp;
+  }
+  // Until its log begins, a server counts as possibly serving. So its first line can seem to end a quorum.
+  const beginsWithLog = states.changeBefore(gap.start) === undefined;
+  return isLong(gap) || !beginsWithLog;
+}
+
+/** Whether a time in which one server did not serve is worth telling apart from the outages. */
 function isAbsence(gap: Gap, withoutQuorum: readonly Gap[], facts: Facts): boolean {
   const { states } = facts;
   const { sid } = gap.start;
-  const { leader, following, isSeen } = cached(determineLeadership, facts);
-  if (gap.end && gap.to - gap.from < graceMs) return false;
-  if (!gap.end && isSeen && (sid === leader || following.includes(sid))) return false;
+  if (gap.end && !isLong(gap)) return false;
   // A server that has never served may be waiting for the others to start.
   if (!gap.followsService && states.quorumAt(gap.to - graceMs) !== true) return false;
-  // The others log nothing more after they have lost a server, so the logs may end right there.
-  if (!gap.end && isSeen && isOutState(states.finalState(sid))) return true;
-  const sharedMs = withoutQuorum.reduce((sum, outage) => sum + overlapMs(outage, gap), 0);
-  return gap.to - gap.from - sharedMs >= graceMs;
+  const { leader, following, isSeen: worksAtEnd } = cached(determineLeadership, facts);
+  if (!gap.end && worksAtEnd) {
+    if (sid === leader || following.includes(sid)) return false;
+    // The others log nothing more after they have lost a server, so the logs may end right there.
+    if (isOutState(states.finalState(sid))) return true;
+  }
+  const withoutQuorumMs = withoutQuorum.reduce((sum, outage) => sum + overlapMs(outage, gap), 0);
+  return gap.to - gap.from - withoutQuorumMs >= graceMs;
 }
 
 function overlapMs(a: TimeSpan, b: TimeSpan): number {
@@ -70,27 +86,26 @@ function overlapMs(a: TimeSpan, b: TimeSpan): number {
 }
 
 function describeOutage(gap: Gap, logged: readonly number[], facts: Facts, findings: readonly Finding[]): Incident {
-  const { states, members } = facts;
+  const { states } = facts;
   const steps = listSteps(gap, logged, facts);
   const out = sortUnique(sidsOf(steps.filter(({ change }) => isOutState(change.state)).map(({ change }) => change)));
   const idle = logged.filter((sid) => isServingState(states.stateAt(sid, gap.from)) === false);
-  const hadTooFew = steps.some(({ change }) => {
-    const ms = Math.max(change.ms, gap.from);
-    const { have, need } = members.supportOf(
-      members.participants.filter((sid) => !isOutState(states.stateAt(sid, ms))),
-    );
-    return have < need;
-  });
-  const isBlocked = steps.some(({ kind }) => kind === "stalled") && findings.some((one) => blocksVotes(one, gap));
+  const hadTooFew = steps.some(({ change }) => hasTooFewVoters(Math.max(change.ms, gap.from), facts));
   return {
     kind: "outage",
     ...describeGap(gap),
     ...(beginsAtTimeout(gap, states) && { isLowerBound: true }),
     sids: out.length > 0 ? out : sortUnique(idle),
-    cause: isBlocked || beginsWithPartition(gap, steps, findings) ? "network" : findCause(gap, steps, states),
+    cause: findOutageCause(gap, steps, states, findings),
     ...(hadTooFew && { hadTooFew }),
     events: listEvents(withoutRoutine(steps, gap, states)),
   };
+}
+
+function hasTooFewVoters(ms: number, { states, members }: Facts): boolean {
+  const remaining = members.participants.filter((sid) => !isOutState(states.stateAt(sid, ms)));
+  const { have, need } = members.supportOf(remaining);
+  return have < need;
 }
 
 /** Writes stop when a silence begins, which is syncLimit before anyone logs it. */
@@ -102,7 +117,7 @@ function beginsAtTimeout({ start, from }: Gap, { timeouts }: ServerStates): bool
 /** In an outage, every server loses its leader and joins the next. Those steps are shown only if no others are. */
 function withoutRoutine(steps: readonly Step[], gap: Gap, states: ServerStates): Step[] {
   const hasSilent = steps.some(({ kind }) => kind === "silent");
-  const hasCause = findCause(gap, steps, states) !== null;
+  const hasCause = findCauseInSteps(gap, steps, states) !== null;
   const hasNewLeader = steps.some(({ kind, change }) => kind === "serving" && change.isLeader);
   return steps.filter(({ kind, change }) => {
     if (kind === "cut-off") return !hasSilent;
@@ -114,8 +129,7 @@ function withoutRoutine(steps: readonly Step[], gap: Gap, states: ServerStates):
 function describeAbsence(gap: Gap, facts: Facts, findings: readonly Finding[]): Incident {
   const sids = [gap.start.sid];
   const steps = listSteps(gap, sids, facts);
-  const trigger = beginsWithPartition(gap, steps, findings) ? "network" : findCause(gap, steps, facts.states);
-  const cause = trigger ?? (wasMostlyDown(gap, facts.states) ? "stopped" : null);
+  const cause = findAbsenceCause(gap, steps, facts.states, findings);
   return { kind: "absence", ...describeGap(gap), sids, cause, events: listEvents(steps) };
 }
 

@@ -6,40 +6,65 @@ import { type Facts, graceMs } from "../facts/facts.ts";
 export interface Gap extends TimeSpan {
   readonly start: StateChange;
   readonly end: StateChange | undefined;
+  /** Whether the logs do not show the start or the end, so that the gap may have been longer. */
   readonly isLowerBound: boolean;
   /** Whether the logs show service at some earlier time. */
   readonly followsService: boolean;
 }
 
-/** A gap continues through a short time in which `isServing` is unknown. A longer one ends it. */
+/** A time in which the answer to "does it serve?" stays the same. */
+interface Period {
+  /** Undefined if the logs do not show it. */
+  readonly serves: boolean | undefined;
+  readonly start: StateChange;
+}
+
+/** `changes` are in time order. `isServing` says whether there is service after a change. */
 export function findGaps(
   changes: readonly StateChange[],
   isServing: (change: StateChange) => boolean | undefined,
   { states, endMs }: Facts,
 ): Gap[] {
+  const complete = changes.filter(({ ms }) => ms >= states.completeSinceMs);
+  const periods = splitIntoPeriods(complete, isServing);
   const gaps: Gap[] = [];
-  let open: Pick<Gap, "start" | "isLowerBound" | "followsService"> | undefined;
   let followsService = false;
-  let wasServing = false;
-  const close = (end: StateChange | undefined, isEndKnown: boolean) => {
-    if (!open) return;
-    const from = open.start.ms;
-    const to = end?.ms ?? Math.max(endMs, from);
-    gaps.push({ ...open, from, to, end, isLowerBound: open.isLowerBound || !isEndKnown });
-    open = undefined;
-  };
-  const known = changes.filter(({ ms }) => ms >= states.completeSinceMs);
-  let unknownSince: StateChange | undefined;
-  for (const change of known) {
-    const serves = isServing(change);
-    if (unknownSince && change.ms - unknownSince.ms > graceMs) close(unknownSince, false);
-    unknownSince = serves === undefined ? (unknownSince ?? change) : undefined;
-    if (serves) close(change, true);
-    else if (serves === false)
-      open ??= { start: change, followsService, isLowerBound: !wasServing || change.bound === "latest" };
-    wasServing = serves === true;
-    followsService ||= wasServing;
+  for (const [index, { serves, start }] of periods.entries()) {
+    if (serves) followsService = true;
+    if (serves !== false) continue;
+    const next = periods[index + 1];
+    const isStartKnown = periods[index - 1]?.serves === true && start.bound !== "latest";
+    const isEndKnown = next?.serves === true;
+    gaps.push({
+      start,
+      end: next?.start,
+      from: start.ms,
+      to: next?.start.ms ?? Math.max(endMs, start.ms),
+      isLowerBound: !isStartKnown || !isEndKnown,
+      followsService,
+    });
   }
-  close(unknownSince, false);
   return gaps;
+}
+
+function splitIntoPeriods(
+  changes: readonly StateChange[],
+  isServing: (change: StateChange) => boolean | undefined,
+): Period[] {
+  const periods: Period[] = [];
+  for (const change of changes) {
+    const serves = isServing(change);
+    // A gap continues through a short doubt. A longer one ends it.
+    if (serves !== undefined && endsInShortDoubt(periods, change.ms)) periods.pop();
+    const current = periods.at(-1);
+    if (!current || current.serves !== serves) periods.push({ serves, start: change });
+  }
+  return periods;
+}
+
+/** Whether the service has been unknown since a gap, but only for a short time before `ms`. */
+function endsInShortDoubt(periods: readonly Period[], ms: number): boolean {
+  const current = periods.at(-1);
+  if (!current || current.serves !== undefined) return false;
+  return periods.at(-2)?.serves === false && ms - current.start.ms <= graceMs;
 }
