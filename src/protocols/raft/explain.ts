@@ -158,7 +158,7 @@ export function explain(trace: RaftTrace): ProtocolExplanation<RaftFact> {
   const parts = steps.map((step, at) => explainStep(step, at + 1, steps.length, run));
   const answer = answerOf(trace, run);
   const { preVote, checkQuorum } = optionsIn(trace.header);
-  const others = explainLosses(trace, run);
+  const others = explainLosses(trace, run).map(({ sid, statement }) => ({ label: String(sid), ...statement }));
   return {
     answer,
     parts: [
@@ -395,9 +395,12 @@ type LossFact =
   | { readonly kind: "no-majority"; readonly need: number }
   | { readonly kind: "follows"; readonly leader: number };
 
-type Labelled = Statement<LossFact> & { readonly label: string };
+interface Loss {
+  readonly sid: number;
+  readonly statement: Statement<LossFact>;
+}
 
-export function explainLosses({ result }: RaftTrace, run: RaftRun): Labelled[] {
+export function explainLosses({ result }: RaftTrace, run: RaftRun): Loss[] {
   const last = run.steps.at(-1);
   const leader = result?.leader;
   if (typeof leader !== "number" || !last) return [];
@@ -405,7 +408,7 @@ export function explainLosses({ result }: RaftTrace, run: RaftRun): Labelled[] {
   return [...run.voters, ...run.learners]
     .filter((sid) => sid !== leader)
     .sort((a, b) => a - b)
-    .map((sid) => ({ label: String(sid), ...explainLoss(sid, leader, step, last, run) }));
+    .map((sid) => ({ sid, statement: explainLoss(sid, leader, step, last, run) }));
 }
 
 function explainLoss(

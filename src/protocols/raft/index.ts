@@ -36,8 +36,8 @@ const shortExplanation: NonNullable<Presenter<TimedRaftEvent, RaftFact>["short"]
   others(trace, language): ServerGroupFact[] {
     const { short, facts: inFull } = messagesOf(language);
     const say = { ...inFull, ...short } as FactMessages<RaftFact>;
-    const reasons = explainLosses(trace, analyzeRun(trace)).map(({ label, fact }) => {
-      return { sid: Number(label), text: say[fact.kind](fact as never) };
+    const reasons = explainLosses(trace, analyzeRun(trace)).map(({ sid, statement: { fact } }) => {
+      return { sid, text: say[fact.kind](fact as never) };
     });
     return groupByReason(reasons);
   },
