@@ -14,6 +14,8 @@ export interface CellLine {
   /** Where to break the text if it does not fit. */
   readonly breakAt?: number;
   readonly tone?: Tone | "changed" | "quorum";
+  /** A changed vote. A terminal may have no colours, so it puts a `*` first. */
+  readonly isMarked?: boolean;
 }
 
 export type Cell = readonly CellLine[];
@@ -52,6 +54,8 @@ export type Block =
       readonly text: string;
       readonly note?: string;
       readonly whole?: boolean;
+      /** Explains changed votes, so a terminal puts their `*` first. */
+      readonly isMarked?: boolean;
       /** Makes the paragraph an item of a numbered list. */
       readonly step?: number;
     }

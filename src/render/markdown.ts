@@ -26,8 +26,7 @@ function blockMarkdown(block: Block): string {
     case "entry": {
       if (block.step !== undefined) return `  ${block.step}. ${escapeMarkdown(block.text)}`;
       const label = block.label ? `**${escapeMarkdown(block.label)}** ` : "";
-      // Markdown shows changed votes in bold, so the note about them needs no `*`.
-      return `- ${label}${escapeMarkdown(block.text.replace(/^\* /, ""))}${block.note === undefined ? "" : ` (${escapeMarkdown(block.note)})`}`;
+      return `- ${label}${escapeMarkdown(block.text)}${block.note === undefined ? "" : ` (${escapeMarkdown(block.note)})`}`;
     }
     case "command":
       return `\`\`\`sh\n${block.text}\n\`\`\``;
@@ -46,7 +45,7 @@ function tableMarkdown({ head, rows }: Table): string {
 function cellMarkdown(cell: Cell): string {
   return cell
     .map(({ text, tone }) => {
-      const plain = escapeMarkdown(text.trim().replace(/^\*/, ""));
+      const plain = escapeMarkdown(text.trim());
       return tone === "changed" || tone === "quorum" ? `**${plain}**` : plain;
     })
     .join("<br>");

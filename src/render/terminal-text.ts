@@ -87,11 +87,12 @@ function widestLabel(blocks: readonly Block[], from: number): number {
   return widest;
 }
 
-function entryText({ label, text, note, whole }: Entry, labelWidth: number, { chalk, width }: Style): string {
+function entryText({ label, text, note, whole, isMarked }: Entry, labelWidth: number, { chalk, width }: Style): string {
   const padding = " ".repeat(labelWidth - widthOf(label ?? "") + indent.length);
   const start = label === undefined ? indent : `${indent}${chalk.bold(label)}${padding}`;
   const hang = " ".repeat(label === undefined ? indent.length : 2 * indent.length + labelWidth);
-  const [first = "", ...rest] = whole ? [text] : wrap(text, width - hang.length);
+  const marked = isMarked ? `* ${text}` : text;
+  const [first = "", ...rest] = whole ? [marked] : wrap(marked, width - hang.length);
   const notes = note === undefined ? [] : wrap(note, width - hang.length).map((line) => hang + chalk.dim(line));
   return [start + first, ...rest.map((line) => hang + line), ...notes].join("\n");
 }
@@ -155,8 +156,13 @@ const asciiBox = {
 
 type TableStyle = Pick<Style, "chalk" | "width" | "ascii">;
 
+function addMarks(table: Table): Table {
+  const markCell = (cell: Cell) => cell.map((line) => (line.isMarked ? { ...line, text: `*${line.text}` } : line));
+  return { ...table, rows: table.rows.map((row) => row.map(markCell)) };
+}
+
 function tableText(whole: Table, style: TableStyle): string {
-  const table = mergeColumnsIfNeeded(whole, style.width);
+  const table = mergeColumnsIfNeeded(addMarks(whole), style.width);
   const full = columnWidths(table, false);
   const short = columnWidths(table, true);
   const useShort = totalWidth(full) > style.width;

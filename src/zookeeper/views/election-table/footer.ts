@@ -25,7 +25,7 @@ import { describeWrite, selectWriteNotes } from "./writes.ts";
 function describeVoteReasons(chapters: readonly Chapter[], { messages, notation }: Wording): string[] {
   return findVoteChangeReasons(chapters).map(({ rule, sids, to, votes, zxidKind, always }) => {
     const numbers = votes && formatVoteComparison(rule, votes, notation);
-    return `* ${always ? messages.always(rule, zxidKind) : messages.reason(rule, sids, to, numbers)}`;
+    return always ? messages.always(rule, zxidKind) : messages.reason(rule, sids, to, numbers);
   });
 }
 
@@ -66,17 +66,20 @@ export function renderFooter(
   const notes = describeNotes(view, chapters, context, before);
   const toLine = ({ text }: Note): Block => ({ kind: "line", text });
   if (view.steps.length <= 1 || before) {
-    const reasons = describeVoteReasons(chapters, context).map((text): Block => ({ kind: "entry", text }));
+    const reasons = describeVoteReasons(chapters, context).map(
+      (text): Block => ({ kind: "entry", text, isMarked: true }),
+    );
     return [...reasons, ...notes.map(toLine)];
   }
   const reasons = chapters.flatMap((chapter) =>
-    describeVoteReasons([chapter], context).map((text) => ({ text, step: chapter.segment.number })),
+    describeVoteReasons([chapter], context).map((text) => ({ text, step: chapter.segment.number, isMarked: true })),
   );
-  const ofSteps = [...reasons, ...notes].flatMap(({ text, step }) => (step ? [{ text, step }] : []));
-  const entries = ofSteps
+  const stepNotes = notes.flatMap(({ text, step }) => (step ? [{ text, step, isMarked: false }] : []));
+  const entries = [...reasons.filter(({ step }) => step > 0), ...stepNotes]
     .sort((a, b) => a.step - b.step)
-    .map(({ text, step }, at, all): Block => {
-      return { kind: "entry", label: step === all[at - 1]?.step ? "" : context.messages.stepLabel(step), text };
+    .map(({ text, step, isMarked }, at, all): Block => {
+      const label = step === all[at - 1]?.step ? "" : context.messages.stepLabel(step);
+      return { kind: "entry", label, text, isMarked };
     });
   return [...entries, ...notes.filter(({ step }) => !step).map(toLine)];
 }

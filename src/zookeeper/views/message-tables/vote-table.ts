@@ -71,7 +71,7 @@ function condensedCells(row: Row, context: SectionContext): Cell[] {
   return [
     textCell(own(row.held) ? messages.ownVoteEach : voteOrNothing(row.held, context)),
     heard,
-    hasChangedVote(row) ? [{ text: `*${holds}`, tone: "changed" }] : textCell(holds),
+    hasChangedVote(row) ? [{ text: holds, tone: "changed", isMarked: true }] : textCell(holds),
     amountCell(row.tally, "", context),
   ];
 
@@ -93,7 +93,7 @@ export function hasChangedVote(row: Row): boolean {
 
 function holdsCell(row: Row, context: SectionContext): Cell {
   const text = voteOrNothing(row.holds, context);
-  return hasChangedVote(row) ? [{ text: `*${text}`, tone: "changed" }] : textCell(text && ` ${text}`);
+  return hasChangedVote(row) ? [{ text, tone: "changed", isMarked: true }] : textCell(text && ` ${text}`);
 }
 
 function hasOnlyLeaderReplies({ tally, heard }: Row): boolean {
