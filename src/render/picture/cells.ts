@@ -1,7 +1,7 @@
 import type { CellShape, ElectionTableCell, ElectionTableRow } from "../election-table/table.ts";
 import { type Colour, paintAttributes } from "./colours.ts";
 import type { Layout, RowPosition } from "./layout.ts";
-import { drawCentredText, drawText, fitText, svgElement, wrapToEmWidth } from "./svg.ts";
+import { drawCentredText, drawText, fitsInLines, fitText, svgElement, wrapToEmWidth } from "./svg.ts";
 
 export function drawLifelines(
   above: ElectionTableRow,
@@ -36,10 +36,11 @@ export function drawRowLabel(
   const variants = labelScales.map((times) => {
     const size = full * times * (within ? 0.85 : 1);
     const maxLines = Math.max(1, Math.floor(height / (size + 2)));
-    return { size, parts: wrapToEmWidth(label, maxWidth / size, maxLines, !within) };
+    return { size, maxLines };
   });
-  const isWhole = ({ parts }: { parts: readonly string[] }) => !parts.some((line) => line.endsWith("…"));
-  const { size, parts } = variants.find(isWhole) ?? (variants.at(-1) as (typeof variants)[0]);
+  const largestWhole = variants.find(({ size, maxLines }) => fitsInLines(label, maxWidth / size, maxLines, !within));
+  const { size, maxLines } = largestWhole ?? (variants.at(-1) as (typeof variants)[0]);
+  const parts = wrapToEmWidth(label, maxWidth / size, maxLines, !within);
   return parts.map((line, at) =>
     drawText(line, {
       x: left,

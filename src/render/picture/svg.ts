@@ -37,6 +37,20 @@ export function emWidth(text: string, bold = false): number {
 
 /** Excess text and overlong words are truncated with "…". */
 export function wrapToEmWidth(text: string, em: number, maxLines: number, bold = false): string[] {
+  const found = breakIntoLines(text, em, bold);
+  const shown = found.slice(0, maxLines);
+  return shown
+    .map((one, at) => (at === maxLines - 1 && found.length > maxLines ? `${one}…` : one))
+    .map((one) => truncateToEmWidth(one, em, bold));
+}
+
+/** Whether `wrapToEmWidth` keeps the whole text. */
+export function fitsInLines(text: string, em: number, maxLines: number, bold: boolean): boolean {
+  const lines = breakIntoLines(text, em, bold);
+  return lines.length <= maxLines && lines.every((line) => fitsInLine(line, em, bold));
+}
+
+function breakIntoLines(text: string, em: number, bold: boolean): string[] {
   const found: string[] = [];
   // Chinese may break between any two characters, except before a punctuation mark.
   const words = text.match(/[\u2e80-\u9fff](?:[，。、：；）」！？]*)|[^\s\u2e80-\u9fff]+[、。]*\s*|\s+/gu) ?? [];
@@ -49,14 +63,16 @@ export function wrapToEmWidth(text: string, em: number, maxLines: number, bold =
     line += word;
   }
   if (line.trim() !== "") found.push(line.trimEnd());
-  const shown = found.slice(0, maxLines);
-  return shown
-    .map((one, at) => (at === maxLines - 1 && found.length > maxLines ? `${one}…` : one))
-    .map((one) => truncateToEmWidth(one, em, bold));
+  return found;
+}
+
+/** Widths are estimates, so a line may be a tenth too wide. */
+function fitsInLine(text: string, em: number, bold: boolean): boolean {
+  return emWidth(text, bold) <= em * 1.1;
 }
 
 function truncateToEmWidth(text: string, em: number, bold: boolean): string {
-  if (emWidth(text, bold) <= em * 1.1) return text;
+  if (fitsInLine(text, em, bold)) return text;
   let short = text;
   while (short.length > 1 && emWidth(`${short}…`, bold) > em) short = short.slice(0, -1);
   return `${short}…`;
