@@ -150,8 +150,8 @@ function renderRow(
 }
 
 /** "FOLLOWING" below "FOLLOWING S5" counts as the same state. */
-function isSameState({ text, shape }: ElectionTableCell, above: ElectionTableCell | undefined): boolean {
-  return text === above?.text || (shape === "follows" && above?.text.startsWith(`${text} `) === true);
+function isSameState({ text }: ElectionTableCell, above: ElectionTableCell | undefined): boolean {
+  return text === above?.text || text === above?.withoutLeader;
 }
 
 /** These states cause messages, so they are noted above the arrows. Other states appear below. */

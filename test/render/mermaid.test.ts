@@ -77,3 +77,19 @@ test("a title cannot add Mermaid syntax", async () => {
   const { out } = await run(["simulate", "-", "-f", "mermaid"], { stdin });
   expect(out).toContain("a#59; b #60;i> #35;1 #37;#37; c");
 });
+
+test("the notes name the same servers in every language", async () => {
+  const stdin = JSON.stringify({
+    protocol: "elasticsearch",
+    servers: 5,
+    leader: 1,
+    steps: [{ pause: [1] }, { resume: [1] }],
+  });
+  const serversIn = async (language: string) => {
+    const { out } = await run(["simulate", "-", "-f", "mermaid", "--lang", language], { stdin });
+    return out.match(/S\d(?:, S\d)*(?=: )/g);
+  };
+  const english = await serversIn("en");
+  expect(english).toContain("S1, S3, S4, S5");
+  expect(await serversIn("zh-CN")).toEqual(english);
+});

@@ -94,6 +94,8 @@ export interface ElectionTableCell {
   readonly shortest?: string;
   /** Replaces `text` in a merged column: S1's vote for S1 and S2's vote for S2 both become "itself". */
   readonly shared?: string;
+  /** Set if `text` names the leader: `FOLLOWING` for `FOLLOWING S5`. */
+  readonly withoutLeader?: string;
   /** The server changed its vote since the row above. */
   readonly changed?: boolean;
   readonly tone?: "leads" | "gone" | "same";

@@ -237,7 +237,9 @@ function buildCellText(sid: number, holding: CellState, context: CellContext): E
       const leader = messages.server(holding.leader);
       const short = `${signs.arrow}${leader}`;
       return {
-        ...(leaders > 1 ? { text: `FOLLOWING ${leader}`, tight: short } : { text: "FOLLOWING" }),
+        ...(leaders > 1
+          ? { text: `FOLLOWING ${leader}`, withoutLeader: "FOLLOWING", tight: short }
+          : { text: "FOLLOWING" }),
         short,
         ...quiet,
       };
