@@ -205,7 +205,8 @@ export class MergeQueue {
   }
 
   #currentStreamOf(sid: number): Stream | undefined {
-    return this.#streams.get(this.#currentStreams.get(sid) ?? -1);
+    const stream = this.#currentStreams.get(sid);
+    return stream === undefined ? undefined : this.#streams.get(stream);
   }
 
   /** Whether a file ends before `ms`, when the server's next file begins. Threads can make them overlap slightly. */
