@@ -4,6 +4,7 @@ import { ZxidSet } from "../src/zookeeper/rounds/zxid-set.ts";
 import { ElectionRunner } from "../src/zookeeper/simulation/election-runner.ts";
 import { logAfter, logUpTo, subtractLog, type TransactionLog } from "../src/zookeeper/zab/transaction-log.ts";
 import { run } from "./cli/fake-io.ts";
+import { slowTest } from "./tiers.ts";
 
 afterEach(() => vi.restoreAllMocks());
 
@@ -27,23 +28,27 @@ test.each(Object.entries({ logUpTo, logAfter }))("%s finds a zxid without readin
   expect(countReads((log) => cut(log, 500n << 32n))).toBeLessThan(50);
 });
 
+async function countLookups(command: string, failovers: number): Promise<number> {
+  const has = vi.spyOn(ZxidSet.prototype, "has").mockClear();
+  const sids = Array.from({ length: failovers }, (_, at) => 3 - (at % 2));
+  const steps = sids.flatMap((sid) => [{ write: 1 }, { fail: [sid] }, { restart: [sid] }]);
+  const { code } = await run([...command.split(" "), "-"], { stdin: JSON.stringify({ servers: 3, leader: 3, steps }) });
+  expect(code).toBe(0);
+  return has.mock.calls.length;
+}
+
 test.each([
   "simulate",
   "explain",
   "explain --json",
 ])("%s looks up three times as many writes for three times as many failovers", async (command) => {
-  const has = vi.spyOn(ZxidSet.prototype, "has");
-  const countLookups = async (failovers: number) => {
-    const sids = Array.from({ length: failovers }, (_, at) => 3 - (at % 2));
-    const steps = sids.flatMap((sid) => [{ write: 1 }, { fail: [sid] }, { restart: [sid] }]);
-    has.mockClear();
-    const { code } = await run([...command.split(" "), "-"], {
-      stdin: JSON.stringify({ servers: 3, leader: 3, steps }),
-    });
-    expect(code).toBe(0);
-    return has.mock.calls.length;
-  };
-  expect((await countLookups(30)) / (await countLookups(10))).toBeLessThan(3.5);
+  expect((await countLookups(command, 30)) / (await countLookups(command, 10))).toBeLessThan(3.5);
+});
+
+// The page shows up to seven writes, so the first failovers are cheaper, and the runs must be longer.
+slowTest("the page looks up three times as many writes for three times as many failovers", async () => {
+  const command = "simulate -f html";
+  expect((await countLookups(command, 75)) / (await countLookups(command, 25))).toBeLessThan(3.5);
 });
 
 test("the search of --why-not and quiz gives up early on a variant that never settles", async () => {

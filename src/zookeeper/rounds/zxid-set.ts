@@ -43,9 +43,14 @@ export class ZxidSet {
     return copy;
   }
 
-  without(ranges: readonly ZxidRange[]): ZxidSet {
+  copy(): ZxidSet {
     const copy = new ZxidSet();
     copy.#ranges = [...this.#ranges];
+    return copy;
+  }
+
+  without(ranges: readonly ZxidRange[]): ZxidSet {
+    const copy = this.copy();
     for (const range of ranges) copy.remove(range);
     return copy;
   }

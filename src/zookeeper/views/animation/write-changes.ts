@@ -89,15 +89,15 @@ class LedgerWatcher {
 
   #compareLog(kind: LogChange["kind"], sid: number, leader: number, at: AtEvent): LogChange[] {
     const before = this.#logs.get(sid) ?? new ZxidSet();
-    const after = new ZxidSet(this.#ledger.disks.get(sid)?.ranges);
+    const after = this.#ledger.disks.get(sid)?.copy() ?? new ZxidSet();
     this.#logs.set(sid, after);
-    const added = after.without(before.ranges).ranges;
-    const removed = before.without(after.ranges).ranges;
+    const added = subtract(after, before);
+    const removed = subtract(before, after);
     return added.length + removed.length > 0 ? [{ kind, sid, leader, mode: undefined, added, removed, ...at }] : [];
   }
 
   #compareCommitted(kind: "commit" | "serve", leader: number, at: AtEvent): StatusChange[] {
-    const ids = this.#ledger.committed.without(this.#committed.ranges).ranges;
+    const ids = subtract(this.#ledger.committed, this.#committed);
     this.#committed.addAll(ids);
     return ids.length > 0 ? [{ kind, leader, ids, ...at }] : [];
   }
@@ -109,4 +109,11 @@ class LedgerWatcher {
     this.#omitted = ids;
     return [{ kind: "omit", leader, ids, ...at }];
   }
+}
+
+/** A log gains a range with each epoch, and changes mostly at its end. So this skips the equal ranges at the start. */
+function subtract({ ranges }: ZxidSet, { ranges: others }: ZxidSet): readonly ZxidRange[] {
+  const start = ranges.findIndex((range, at) => range[0] !== others[at]?.[0] || range[1] !== others[at]?.[1]);
+  if (start < 0) return [];
+  return new ZxidSet(ranges.slice(start)).without(others.slice(start)).ranges;
 }

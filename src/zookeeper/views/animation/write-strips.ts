@@ -92,10 +92,8 @@ export class StripBoard {
 
   /** Highlights the cells that `changes` have touched. */
   draw(changes: readonly WriteChange[] = []): Strips {
-    const logs = [...this.#logs];
-    const isInUse = (slot: ZxidRange) => logs.some(([, log]) => log.writes.has(slot) || log.deleted.has(slot));
-    const slots = this.#slots.filter(isInUse).slice(-maxSlots);
-    const rows = logs.map(([sid, { writes, deleted }]) => {
+    const slots = this.#findLastSlotsInUse();
+    const rows = [...this.#logs].map(([sid, { writes, deleted }]) => {
       const changed = new ZxidSet(changes.filter((one) => !("sid" in one) || one.sid === sid).flatMap(idsOf));
       const cells = slots.flatMap((ids, slot): StripCell[] => {
         const isStored = writes.has(ids);
@@ -106,6 +104,23 @@ export class StripBoard {
       return { earlier: countWrites(writes.without(slots).ranges), cells };
     });
     return { slots: slots.map(toStripSlot), rows, line: this.#line };
+  }
+
+  #findLastSlotsInUse(): ZxidRange[] {
+    const sets = [...this.#logs.values()].flatMap(({ writes, deleted }) => [writes, deleted]);
+    const highestId =
+      sets
+        .map(({ ranges }) => ranges.at(-1)?.[1] ?? 0n)
+        .sort(compareZxids)
+        .at(-1) ?? 0n;
+    // A long run has thousands of slots, so look up neither those of future writes nor the old ones.
+    const candidates = this.#slots.filter((slot) => slot[0] <= highestId).reverse();
+    const slots: ZxidRange[] = [];
+    for (const slot of candidates) {
+      if (sets.some((set) => set.has(slot))) slots.unshift(slot);
+      if (slots.length === maxSlots) break;
+    }
+    return slots;
   }
 
   #statusOf(ids: ZxidRange): StripCell["status"] {
