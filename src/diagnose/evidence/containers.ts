@@ -1,4 +1,5 @@
-import type { ComposeServer, Scaled } from "../../formats/containers/compose-servers.ts";
+import type { Scaled } from "../../formats/containers/compose-servers.ts";
+import type { DefinedContainer } from "../../formats/containers/docker-commands.ts";
 import type { BadVariable, Unevaluated } from "../../formats/containers/entrypoint.ts";
 import type { Setup } from "../../formats/containers/images.ts";
 import type { Evidence } from "../model/finding.ts";
@@ -6,7 +7,7 @@ import type { MyidFile } from "./data-dir.ts";
 import type { SourceText } from "./zoo-cfg.ts";
 
 export interface Container {
-  readonly name: string;
+  readonly name: string | undefined;
   /** The file, or the part of a pasted text, that defines the container. */
   readonly origin: string;
   /**
@@ -32,7 +33,7 @@ export interface Container {
   readonly unevaluated: readonly Unevaluated[];
 }
 
-export function containerOf(server: ComposeServer, source: SourceText, origin: string): Container {
+export function containerOf(server: DefinedContainer, source: SourceText, origin: string): Container {
   const { name, setup, unlisted, neighbours, scaled, miscalled = [], badVariables, unevaluated } = server;
   return {
     name,
@@ -52,7 +53,7 @@ export function containerOf(server: ComposeServer, source: SourceText, origin: s
 }
 
 /** Empty unless the ids are 1, 2, 3 and so on, in order. */
-function listedAddresses({ settings }: ComposeServer): string[] {
+function listedAddresses({ settings }: DefinedContainer): string[] {
   const lines = settings.filter(({ key }) => key.startsWith("server."));
   const addresses = lines.flatMap(({ key, value }, index) =>
     key === `server.${index + 1}` ? (/^[^\s:;]+:\d+:\d+(?::observer)?(?=;|$)/.exec(value) ?? []) : [],

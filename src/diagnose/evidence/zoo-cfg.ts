@@ -71,7 +71,7 @@ export interface ConfigFile {
   /** Some settings may be missing, because the input does not show their values. */
   readonly isPartial?: boolean;
   readonly container?: {
-    readonly name: string;
+    readonly name: string | undefined;
     readonly image: string | undefined;
     readonly evidence: Evidence;
     /** Only for a Compose service. */

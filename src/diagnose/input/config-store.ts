@@ -1,4 +1,4 @@
-import type { ComposeServer } from "../../formats/containers/compose-servers.ts";
+import type { DefinedContainer } from "../../formats/containers/docker-commands.ts";
 import { selectCertainSettings, type Unevaluated } from "../../formats/containers/entrypoint.ts";
 import type { KubernetesWorkloads } from "../../formats/containers/kubernetes-workloads.ts";
 import type { LogRecord } from "../../logs/records.ts";
@@ -54,7 +54,7 @@ export class ConfigStore {
   }
 
   /** @param origin a unique name, because one text may contain the Compose files of several hosts */
-  addContainers(main: NamedText, servers: readonly ComposeServer[], origin = main.file, override?: NamedText): void {
+  addContainers(main: NamedText, servers: readonly DefinedContainer[], origin = main.file, override?: NamedText): void {
     if (override && this.containers.some((one) => one.origin === origin)) return;
     const source = new SourceText(main, override);
     for (const server of servers) {
@@ -118,11 +118,10 @@ export class ConfigStore {
   }
 }
 
-function containerConfig(server: ComposeServer, source: SourceText, origin: string): ConfigFile {
+function containerConfig(server: DefinedContainer, source: SourceText, origin: string): ConfigFile {
   const { name, image, neighbours, published, forwarded, version, profiles, onOtherNetworks = [] } = server;
   const line = server.settings[0]?.line ?? 1;
-  // A container has no name after `docker run` without --name.
-  const label = name === "" ? `${origin}:${line}` : `${origin} (${name})`;
+  const label = name === undefined ? `${origin}:${line}` : `${origin} (${name})`;
   return {
     ...parseConfig(label, source, selectCertainSettings(server)),
     origin,
@@ -137,12 +136,12 @@ function containerConfig(server: ComposeServer, source: SourceText, origin: stri
   };
 }
 
-function countServerLines({ settings }: ComposeServer): number {
+function countServerLines({ settings }: DefinedContainer): number {
   return settings.filter(({ key }) => key.startsWith("server.")).length;
 }
 
 /** A standalone server ignores its id, so a duplicate is harmless. */
-function hasUnusedId(server: ComposeServer, all: readonly ComposeServer[]): boolean {
+function hasUnusedId(server: DefinedContainer, all: readonly DefinedContainer[]): boolean {
   const isStandalone = countServerLines(server) === 0 && !server.isOpen && server.unevaluated.length === 0;
   return isStandalone && all.some((other) => other !== server && other.myid?.text === server.myid?.text);
 }

@@ -1,5 +1,9 @@
-import { type ComposeServer, looksLikeCompose, readCompose } from "../../formats/containers/compose-servers.ts";
-import { parseDockerRunCommands, parseEnvDumps } from "../../formats/containers/docker-commands.ts";
+import { looksLikeCompose, readCompose } from "../../formats/containers/compose-servers.ts";
+import {
+  type DefinedContainer,
+  parseDockerRunCommands,
+  parseEnvDumps,
+} from "../../formats/containers/docker-commands.ts";
 import { findEnvFileNames } from "../../formats/containers/env-files.ts";
 import { readManifest } from "../../formats/containers/kubernetes.ts";
 import { type KubernetesWorkloads, readWorkloads } from "../../formats/containers/kubernetes-workloads.ts";
@@ -39,7 +43,7 @@ export type Input =
   | {
       readonly kind: "containers";
       readonly text: string;
-      readonly servers: readonly ComposeServer[];
+      readonly servers: readonly DefinedContainer[];
       /** Default: the file that is being read. */
       readonly file?: string;
       readonly override?: NamedText | undefined;
@@ -174,7 +178,7 @@ export async function findEmbeddedInputs(file: string, pasted: string): Promise<
 function readContainersFromTerminal(
   document: Document,
   embeddedFiles: readonly EmbeddedFile[],
-): readonly ComposeServer[] {
+): readonly DefinedContainer[] {
   const { text } = document.withoutLogLines;
   const started = parseDockerRunCommands(text);
   const isDescribed = started.length > 0 || embeddedFiles.some(({ kind }) => kind === "compose" || kind === "manifest");

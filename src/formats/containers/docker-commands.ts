@@ -13,8 +13,13 @@ const optionWithoutValue =
 /** These inspect a container instead of starting the server. */
 const inspectionCommand = /^(?:.*\/)?(?:(?:ba|a|da|z)?sh|cat|ls|env|id|echo|printenv|nc|ping|zkCli\.sh)$/;
 
+export interface DefinedContainer extends Omit<ComposeServer, "name"> {
+  /** Undefined after `docker run` without --name. */
+  readonly name: string | undefined;
+}
+
 /** Skips servers that look standalone. */
-export function parseDockerRunCommands(text: string): ComposeServer[] {
+export function parseDockerRunCommands(text: string): DefinedContainer[] {
   const lines = splitLines(text);
   const hasNetworkConnect = /\b(?:docker|podman) network connect\b/.test(text);
   const isEnsemble = /^[^\S\n]*server\.\d+ *=/m.test(text);
@@ -35,14 +40,14 @@ function markUnlisted(servers: readonly StartedContainer[]): StartedContainer[] 
     ({ setup, ignored, hasMountedConfig }) => setup && !setup.isListSet && !hasMountedConfig && !ignored[0],
   );
   const serverIds = new Set(withoutList.flatMap(({ setup, myid }) => (setup?.isIdSet && myid ? [myid.text] : [])));
-  const names = withoutList.map(({ name }) => name);
+  const names = withoutList.flatMap(({ name }) => name ?? []);
   const isEnsemble = serverIds.size > 1 || looksLikeEnsemble(names, []);
   return servers.map((server) =>
-    isEnsemble && names.includes(server.name) ? { ...server, unlisted: server.firstLine } : server,
+    isEnsemble && withoutList.includes(server) ? { ...server, unlisted: server.firstLine } : server,
   );
 }
 
-interface StartedContainer extends ComposeServer {
+interface StartedContainer extends DefinedContainer {
   readonly hasMountedConfig: boolean;
   readonly setsIdOrServerList: boolean;
   readonly firstLine: number;
@@ -112,7 +117,8 @@ function parseCommand(
   )
     return undefined;
   const version = parseImageVersion(image.text, () => image.line);
-  const name = valuesOf(/^--name$/).at(-1) ?? "";
+  const name = valuesOf(/^--name$/).at(-1) || undefined;
+  const label = name ?? image.text;
   const isLinked = hasNetworkConnect || has(/^--(?:link|add-host|dns|pod)$/);
   const neighbours = findNeighbours(valuesOf(/^--net(?:work)?$/).at(-1), isLinked);
   const ports = valuesOf(/^(?:-p|--publish)$/);
@@ -122,10 +128,10 @@ function parseCommand(
   const mounts = valuesOf(/^(?:-v|--volume|--mount|--env-file)$/);
   const hasMountedConfig = mounts.some((mount) => /conf|\.cfg|\.properties|\.env/.test(mount));
   const outside = valuesOf(/^--env-file$/).map((file): Unevaluated => ({ kind: "file", name: file }));
-  if (has(/^--entrypoint$/)) outside.push({ kind: "script", name: name || image.text });
-  if (suppliesConfig(valuesOf(/^(?:-v|--volume)$/))) outside.push({ kind: "config", name: name || image.text });
-  const server = buildContainerServer(name, image.text, new Variables(variables, first), outside);
-  const own = { ...server, ...(!setsIdOrServerList && { settings: [] }) };
+  if (has(/^--entrypoint$/)) outside.push({ kind: "script", name: label });
+  if (suppliesConfig(valuesOf(/^(?:-v|--volume)$/))) outside.push({ kind: "config", name: label });
+  const server = buildContainerServer(label, image.text, new Variables(variables, first), outside);
+  const own = { ...server, name, ...(!setsIdOrServerList && { settings: [] }) };
   const more = {
     ...(published && { forwarded: parsePortMappings(ports) }),
     ...(hasMountedConfig && { isOpen: true as const }),

@@ -235,7 +235,10 @@ function findMissingVariables(
 }
 
 /** Omits assumed values. If the container mounts its own zoo.cfg, only `dataDir` is certain. */
-export function selectCertainSettings({ settings, unevaluated }: ContainerServer): Property[] {
+export function selectCertainSettings({
+  settings,
+  unevaluated,
+}: Pick<ContainerServer, "settings" | "unevaluated">): Property[] {
   const isMounted = unevaluated.some(({ kind }) => kind === "config");
   return settings.filter(({ key, isAssumed }) => (isMounted ? key === "dataDir" : !isAssumed));
 }

@@ -142,6 +142,7 @@ export type ConfigFinding =
    */
   | {
       readonly kind: "no-server-list";
+      /** The names of the containers. Empty if one of them has no name. */
       readonly hosts: readonly string[];
       readonly id: string;
       readonly list: string;

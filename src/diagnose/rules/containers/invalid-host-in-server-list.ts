@@ -109,7 +109,7 @@ function findIsolatedContainers({ configs, myids }: Facts): FindingOf<"no-such-h
   if (!isolatedGroup) return [];
   const ids = sortUnique(isolatedGroup.flatMap(({ owner }) => owner ?? []));
   const evidence = isolatedGroup.map((one) => one.evidence);
-  const isolated = isolatedGroup.map(({ name }) => name);
+  const isolated = isolatedGroup.flatMap(({ name }) => name ?? []);
   const detail = {
     kind: "no-such-host",
     ids,

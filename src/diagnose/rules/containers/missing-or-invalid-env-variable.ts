@@ -18,7 +18,7 @@ export const badVariableRule: Rule<"bad-variable"> = {
     return groupBy(all, ({ name, problem, id }) => `${name} ${problem} ${id}`).map((group) => {
       const [{ name, problem, id, addresses }] = group;
       const evidence = group.map((one) => one.evidence);
-      const names = group.map(({ container }) => container).filter(Boolean);
+      const names = group.flatMap(({ container }) => container ?? []);
       return findingFromFiles("error", [], evidence, {
         kind: "bad-variable",
         name,

@@ -18,7 +18,7 @@ export const noServerListRule: Rule<"no-server-list"> = {
       (group) => {
         const [{ setup, scaled }] = group;
         const lines = scaled ? [group[0].unlisted] : group.map(({ unlisted }) => unlisted);
-        const hosts = scaled ? [scaled.name] : group.map(({ name }) => name);
+        const hosts = scaled ? [scaled.name] : namesOf(group);
         const detail = {
           kind: "no-server-list",
           hosts,
@@ -31,3 +31,9 @@ export const noServerListRule: Rule<"no-server-list"> = {
     );
   },
 };
+
+/** Empty if a container has no name, because a server list of only the others would be wrong. */
+function namesOf(containers: readonly { readonly name: string | undefined }[]): string[] {
+  const names = containers.map(({ name }) => name);
+  return names.every((name) => name !== undefined) ? names : [];
+}

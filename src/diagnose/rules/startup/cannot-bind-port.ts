@@ -166,7 +166,7 @@ function findBindRemedy(facts: Facts): Remedy | undefined {
     ({ origin }) => origin,
   ).find((group) => group.length >= wanted);
   return containersInOneFile
-    ? { services: { names: containersInOneFile.map(({ name }) => name), list, id } }
+    ? { services: { names: containersInOneFile.flatMap(({ name }) => name ?? []), list, id } }
     : { apart: { list } };
 }
 

@@ -343,3 +343,29 @@ test("containers without a name that share an id are identified by their lines",
   const { out } = await run(["diagnose", "run.sh"], { files: { "run.sh": commands.join("") } });
   expect(out).toContain("The id 1 is used twice. It is set in run.sh:1 and run.sh:2.");
 });
+
+describe("docker run without --name", () => {
+  const servers = [1, 2, 3].map((id) => `server.${id}=10.0.0.${id}:2888:3888;2181`).join(" ");
+  const list = `-e "ZOO_SERVERS=${servers}"`;
+  const commands = (...options: string[]) =>
+    options.map((more, at) => `docker run --network host -e ZOO_MY_ID=${at + 1} ${more} zookeeper:3.8\n`).join("");
+  const findingsOf = async (files: Record<string, string>) => {
+    const { out } = await run(["diagnose", ...Object.keys(files), "--json"], { files });
+    return JSON.parse(out).findings;
+  };
+
+  test.each([
+    ["en", "These containers are probably"],
+    ["zh-CN", "这些容器很可能"],
+  ])("gets example hosts instead of empty names in %s", async (language, opening) => {
+    const files = { "run.sh": commands("--name zk1", "", "") };
+    const { out } = await run(["diagnose", "run.sh", "--lang", language], { files });
+    expect(out).toContain(opening);
+    expect(out).toContain("server.2=HOST2:2888:3888");
+  });
+
+  test("is not blamed for the missing list of another container", async () => {
+    const findings = await findingsOf({ "run.sh": commands("", "", list) });
+    expect(findings).toMatchObject([{ kind: "no-server-list", hosts: [], evidence: [{ line: 1 }, { line: 2 }] }]);
+  });
+});
