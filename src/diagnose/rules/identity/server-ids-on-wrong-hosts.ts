@@ -81,7 +81,9 @@ function findInLogs(facts: Facts): FindingOf<"ids-moved">[] {
 
 function hostsOfMyid({ file, host, id, evidence }: MyidFile, facts: Facts): HostWithId[] {
   if (id === undefined) return [];
-  const folders = file.split(/[/\\]/).slice(0, -1);
+  // If one file sets several ids, as a Compose file does, its folder does not show which host has which id.
+  const setsSeveralIds = facts.myids.some((other) => other.evidence.file === evidence.file && other.id !== id);
+  const folders = setsSeveralIds ? [] : file.split(/[/\\]/).slice(0, -1);
   const known = host ?? folders.findLast((folder) => idOfHost(folder, facts) !== undefined);
   return known === undefined ? [] : [{ host: known, id, evidence }];
 }

@@ -369,3 +369,10 @@ describe("docker run without --name", () => {
     expect(findings).toMatchObject([{ kind: "no-server-list", hosts: [], evidence: [{ line: 1 }, { line: 2 }] }]);
   });
 });
+
+test("a Compose file may be in a folder with the name of one of its servers", async () => {
+  const files = { "zoo1/docker-compose.yml": compose(["zoo1", "zoo2", "zoo3"]) };
+  const { code, out } = await run(["diagnose", ...Object.keys(files), "--json"], { files });
+  expect(out).not.toContain("ids-moved");
+  expect(code).toBe(0);
+});
