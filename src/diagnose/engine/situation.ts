@@ -33,9 +33,11 @@ export function describeSituation(findings: readonly Finding[], facts: Facts, ru
   const isGuessed = Boolean(members.supportOf(working).guessed);
   // Guessed members may be too few, so their number alone does not justify a warning.
   const isCountable = members.participants.length > 1 && (!isGuessed || idle.length > 0);
-  const isCertain = isSeen && !isGuessed;
+  // With two leaders, the servers that one of them misses may serve clients under the other.
+  const isSplit = problems.some(({ kind }) => kind === "two-leaders");
+  const isCertain = isSeen && !isGuessed && !isSplit;
   // A leader that is cut off also times out on its followers.
-  const mayServeElsewhere = (sid: number) => !isSeen && states.finalState(sid) === "silent";
+  const mayServeElsewhere = (sid: number) => isSplit || (!isSeen && states.finalState(sid) === "silent");
   const behind = ofKind("cannot-follow", problems).filter(({ cause }) => cause === "leader-older");
   return {
     running: sortUnique([...serving, ...findRunningServers(facts, failed)]),

@@ -41,7 +41,11 @@ function markSilentLeader(states: ServerStates, { evidence }: Timeout): void {
     .filter((sid) => !near.some((one) => (one.follower ?? one.by) === sid));
   const isReplaced = states.sids.some((sid) => {
     const term = states.changesWithin(sid, { from: evidence.ms, to: evidence.ms + maxQuietMs }).find(isServingLeader);
-    return term !== undefined && states.changeAt(leader.sid, term.ms) === leader;
+    if (!term || states.changeAt(leader.sid, term.ms) !== leader) return false;
+    // A server that restarted with another member list can lead beside the old leader.
+    const hasRestarted = (states.nextStartMs(sid, evidence.ms) ?? term.ms) < term.ms;
+    const leadsOn = states.finalChange(leader.sid) === leader && states.wasSeenAfter(leader.sid, term.ms);
+    return !(hasRestarted && leadsOn);
   });
   if (isReplaced || states.context.isQuorum?.(kept) === false) markSilence(states, leader.sid, "silent", evidence);
 }

@@ -53,11 +53,14 @@ interface Leading extends LeaderTerm {
   readonly log: ServerLog;
 }
 
-/** Only servers that still lead when their log ends count. */
-function findTwoLeadersByLogs({ logs, states }: Facts): FindingOf<"two-leaders">[] {
+/**
+ * Only servers that still lead when their own log ends count. The record of states cannot decide this: it assumes one
+ * ensemble, so it ends a leader's role when the other side times out on it or cannot reach it.
+ */
+function findTwoLeadersByLogs({ logs }: Facts): FindingOf<"two-leaders">[] {
   const leading = logs.flatMap((log): Leading[] => {
     const term = log.roles.terms.at(-1);
-    const leads = term && term.to === undefined && !states.isOut(log.sid);
+    const leads = term && term.to === undefined && !log.exit && !isReplacedAsLeader(log, logs);
     return leads && isKnownSid(log.sid) ? [{ ...term, log }] : [];
   });
   const rivals = leading.filter((one) =>
@@ -75,4 +78,17 @@ function findTwoLeadersByLogs({ logs, states }: Facts): FindingOf<"two-leaders">
 function overlaps({ log }: Leading, { from }: Leading): boolean {
   const { at, ms } = from;
   return at !== null && at !== "" && log.until >= (ms ?? 0) + (hasSubsecondPrecision(at) ? 0 : 1000);
+}
+
+/**
+ * Whether a follower timed out on this leader and later led. After a pause or a partition, the old leader's log can
+ * still end in LEADING.
+ */
+function isReplacedAsLeader({ sid, leaderFoundMs }: ServerLog, logs: readonly ServerLog[]): boolean {
+  return logs.some(({ roles: { leaderTimeouts, terms }, start }) => {
+    const leftMs =
+      (leaderTimeouts && (leaderTimeouts.leader ?? sid) === sid && leaderTimeouts.last.ms) || Number.NEGATIVE_INFINITY;
+    // Ignore a follower that restarted in between: a new configuration may have put it in another ensemble.
+    return leftMs > Math.max(leaderFoundMs, start?.ms ?? leaderFoundMs) && (terms.at(-1)?.from.ms ?? leftMs) > leftMs;
+  });
 }

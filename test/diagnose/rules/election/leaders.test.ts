@@ -1,5 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { run } from "../../../cli/fake-io.ts";
+import { followerEntries, leaderEntries, lostLeaderEntry, startEntry } from "../../support/case-inputs.ts";
 import { cfg, findingsOf, type LogEntry, logOf, notificationEntry, refusedEntry } from "../../support/log-builder.ts";
 import { diagnoseTexts } from "../../support/rule-tester.ts";
 
@@ -31,6 +32,35 @@ describe("two leaders", () => {
       await diagnoseTexts({ ...fiveServerConfig, "zk4.log": leads(4, 1, "1, 2, 4", late), "zk5.log": next })
     ).findings;
     expect(kinds.map(({ kind }) => kind)).not.toContain("two-leaders");
+  });
+
+  const snapshot = (at: number): LogEntry => [at, "Snapshotting: 0x100000006 to /data/version-2/snapshot.100000006"];
+  const timesOut: LogEntry[] = [
+    ...followerEntries,
+    lostLeaderEntry(60, "java.net.SocketTimeoutException: Read timed out"),
+    [60, "LOOKING"],
+  ];
+  const besideLeader3 = (...entries: LogEntry[]) =>
+    diagnoseTexts({
+      ...threeServerConfig,
+      "zk2.log": logOf(2, startEntry(0, 2), ...entries),
+      "zk3.log": logOf(3, startEntry(0, 3), ...leaderEntries, snapshot(300)),
+    });
+
+  test.each<[string, LogEntry[], LogEntry[]]>([
+    ["timed out on the first, and restarted", [...timesOut, startEntry(80, 2)], []],
+    ["cannot reach the first", [], [refusedEntry(301, 3)]],
+  ])("are reported if the second %s, and no server is safe to stop", async (_, before, after) => {
+    const term: LogEntry[] = [[80, "LOOKING"], [81, "LEADING"], quorum(81.3, "2, 4"), snapshot(300)];
+    const { findings, situation, incidents } = await besideLeader3(...before, ...term, ...after);
+    expect(findings[0]).toMatchObject({ kind: "two-leaders", leaders: [2, 3] });
+    expect(situation).toMatchObject({ spare: [], isCertain: false });
+    expect(incidents).not.toContainEqual(expect.objectContaining({ sids: [3] }));
+  });
+
+  test.each([1, 70, 200])("are not reported if a paused leader is replaced %i s after a timeout", async (delay) => {
+    const { findings } = await besideLeader3(...timesOut, [60 + delay, "LEADING"], quorum(60.3 + delay, "1, 2"));
+    expect(findings.map(({ kind }) => kind)).not.toContain("two-leaders");
   });
 });
 
