@@ -90,6 +90,7 @@ test("the notes name the same servers in every language", async () => {
     return out.match(/S\d(?:, S\d)*(?=: )/g);
   };
   const english = await serversIn("en");
-  expect(english).toContain("S1, S3, S4, S5");
+  // Only the old master changes its state in the last step.
+  expect(english?.at(-1)).toBe("S1");
   expect(await serversIn("zh-CN")).toEqual(english);
 });

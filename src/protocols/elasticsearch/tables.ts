@@ -119,7 +119,9 @@ export function renderZenElectionTable(trace: ZenTrace, options: ElectionTableOp
       const sides = sidesByIndex.get(index) ?? mastersWithFollowersAt(trace, index);
       sidesByIndex.set(index, sides);
       const own = sides.find(({ nodes }) => nodes.includes(sid));
-      return own && sides.length > 1 ? { text: messages.followsWhom(own.master) } : { text: messages.follows };
+      return own && sides.length > 1
+        ? { text: messages.followsWhom(own.master), withoutLeader: messages.follows }
+        : { text: messages.follows };
     },
     rows: (segment) => buildAttemptRows(trace, segment, eligible, messages, options.signs.check),
     below(segments) {
