@@ -41,7 +41,8 @@ function markUnlisted(servers: readonly StartedContainer[]): StartedContainer[] 
   );
   const serverIds = new Set(withoutList.flatMap(({ setup, myid }) => (setup?.isIdSet && myid ? [myid.text] : [])));
   const names = withoutList.flatMap(({ name }) => name ?? []);
-  const isEnsemble = serverIds.size > 1 || looksLikeEnsemble(names, []);
+  const areAllNamed = names.length === withoutList.length;
+  const isEnsemble = serverIds.size > 1 || (areAllNamed && looksLikeEnsemble(names, []));
   return servers.map((server) =>
     isEnsemble && withoutList.includes(server) ? { ...server, unlisted: server.firstLine } : server,
   );

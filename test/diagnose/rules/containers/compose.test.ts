@@ -1,7 +1,7 @@
 /** Tests container deployments: Compose files, `docker run` commands and Kubernetes manifests. */
 import { describe, expect, test } from "vitest";
 import { run } from "../../../cli/fake-io.ts";
-import { logOf } from "../../support/log-builder.ts";
+import { cfg, logOf } from "../../support/log-builder.ts";
 
 const compose = (hosts: readonly string[], more = "") =>
   `services:\n${[1, 2, 3]
@@ -355,13 +355,20 @@ describe("docker run without --name", () => {
   };
 
   test.each([
-    ["en", "These containers are probably"],
-    ["zh-CN", "这些容器很可能"],
-  ])("gets example hosts instead of empty names in %s", async (language, opening) => {
+    ["en", "These containers are probably", "one entry for each container"],
+    ["zh-CN", "这些容器很可能", "每个容器写一项"],
+  ])("gets example hosts instead of empty names in %s", async (language, opening, note) => {
     const files = { "run.sh": commands("--name zk1", "", "") };
     const { out } = await run(["diagnose", "run.sh", "--lang", language], { files });
     expect(out).toContain(opening);
     expect(out).toContain("server.2=HOST2:2888:3888");
+    expect(out.replace(/\s/g, "")).toContain(note.replace(/\s/g, ""));
+  });
+
+  test("is not taken for a member because other containers have numbered names", async () => {
+    const options = ["--name zk1", "--name zk2", "--name zk3", "--rm"];
+    const text = options.map((one) => `docker run ${one} zookeeper:3.8\n`).join("");
+    expect(await findingsOf({ "run.sh": text, "zoo.cfg": cfg([1, 2, 3]) })).toEqual([]);
   });
 
   test("is not blamed for the missing list of another container", async () => {
