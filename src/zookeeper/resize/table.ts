@@ -89,7 +89,7 @@ export function buildResizeTable(
   });
   const table = {
     ...usual,
-    // The legend of the `narrow` form explains the abbreviation that `abbreviateFollower` uses earlier.
+    // Followers are abbreviated in the `tight` form too, so it needs the legend of the `narrow` form.
     ...(usual.legends && { legends: { ...usual.legends, tight: usual.legends.narrow } }),
     counts: resizeMessages.countHeading,
     rows: rows.flatMap(({ row, extras }) => [row, ...extras]),
@@ -97,7 +97,7 @@ export function buildResizeTable(
   return { table, rows };
 }
 
-/** The counts need the room that `FOLLOWING` takes, so it is abbreviated from the first `CellForm` on. */
+/** The counts need the room that `FOLLOWING` takes, so it is abbreviated already in the `tight` form. */
 function abbreviateFollower(cell: ElectionTableCell): ElectionTableCell {
   return cell.shape === "follows" && cell.short ? { ...cell, tight: cell.short } : cell;
 }
