@@ -33,7 +33,7 @@ export function listSteps(span: TimeSpan, sids: readonly number[], facts: Facts)
 function toStep(change: StateChange, before: StateChange | undefined): Step | undefined {
   const kind = kindOf(change, before);
   if (!kind) return undefined;
-  // A server that begins to serve is told with its new role. Any other step is told with the role that it ends.
+  // A server that begins to serve is shown with its new role. Any other step is shown with the role that it ends.
   const role = kind === "serving" ? change : before;
   return { kind, change: { ...change, isLeader: role?.isLeader ?? false }, sids: [change.sid] };
 }

@@ -55,7 +55,7 @@ function isOutage(gap: Gap, sids: readonly number[], facts: Facts): boolean {
     if (worksAtEnd) return false;
   }
   if (!gap.followsService) {
-    // The time until the first leader of a new ensemble is no outage.
+    // The time until the first leader of a new ensemble is not an outage.
     const isStartUp = sids.some((sid) => states.changesOf(sid)[0]?.state === "starting");
     return isLong(gap) && !isStartUp;
   }

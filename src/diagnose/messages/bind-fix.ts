@@ -3,7 +3,7 @@ import { isPodHost } from "./format.ts";
 
 type CannotBind = FindingOf<"cannot-bind">;
 
-/** What to repair if a server cannot listen on a port. Each language words every kind. */
+/** The fix for a server that cannot listen on a port. Each language words every kind. */
 type BindFix =
   | { readonly kind: "standalone-holds-port"; readonly log: string }
   | { readonly kind: "compose-services"; readonly services: NonNullable<CannotBind["services"]> }

@@ -42,7 +42,7 @@ function markSilentLeader(states: ServerStates, { evidence }: Timeout): void {
   const isReplaced = states.sids.some((sid) => {
     const term = states.changesWithin(sid, { from: evidence.ms, to: evidence.ms + maxQuietMs }).find(isServingLeader);
     if (!term || states.changeAt(leader.sid, term.ms) !== leader) return false;
-    // A server that restarted with another member list can lead beside the old leader.
+    // A server that restarted with another member list can lead at the same time as the old leader.
     const hasRestarted = (states.nextStartMs(sid, evidence.ms) ?? term.ms) < term.ms;
     const leadsOn = states.finalChange(leader.sid) === leader && states.wasSeenAfter(leader.sid, term.ms);
     return !(hasRestarted && leadsOn);

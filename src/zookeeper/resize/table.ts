@@ -168,7 +168,7 @@ function buildListRows(
 
 function hasNewList(lists: readonly OwnList[], shown: readonly OwnList[] | undefined): boolean {
   if (!shown) return lists.some((list) => list !== undefined);
-  // A server that starts with the list that all others have is no news.
+  // A server that starts with the list that all others have needs no new row.
   const [first, ...others] = [...lists, ...shown].filter((list) => list !== undefined);
   if (others.every((list) => isSameList(list, first))) return false;
   return lists.some((list, column) => !isSameList(list, shown[column]));
