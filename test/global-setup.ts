@@ -1,8 +1,7 @@
-import { execFileSync } from "node:child_process";
 import { existsSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import type { TestProject } from "vitest/node";
-import { buildIfChanged, isUpToDate } from "../src/build/checkout.mjs";
+import { buildIfChanged } from "../src/build/checkout.mjs";
 
 const root = join(import.meta.dirname, "..");
 const testFolder = import.meta.dirname;
@@ -26,10 +25,8 @@ function readWithHelpers(testFiles: readonly string[]): string {
 /** Most tests import the source, and need no build. A test that needs one names the built file that it uses. */
 function buildFor(testFiles: readonly string[]): void {
   const sources = readWithHelpers(testFiles);
-  if (/dist\/(types|schemas\.json)/.test(sources)) buildIfChanged(root);
-  else if (/dist\/|bin\/zk-elect|npm-start\.cjs/.test(sources) && !isUpToDate(root, "bundles")) {
-    execFileSync(process.execPath, ["src/build/build-all.mjs"], { stdio: "inherit" });
-  }
+  if (/dist\/|bin\/zk-elect|npm-start\.cjs/.test(sources)) buildIfChanged(root, "bundles");
+  if (/dist\/types/.test(sources)) buildIfChanged(root, "types");
 }
 
 export default function setup(project: TestProject): void {

@@ -1,12 +1,11 @@
-import { readFileSync, rmSync, writeFileSync } from "node:fs";
-import { basename } from "node:path";
+// Builds the program and the library. The first run of the program writes its V8 code caches.
+import { rmSync, writeFileSync } from "node:fs";
 import { build } from "esbuild";
-import { writeCodeCache } from "../../bin/code-cache.cjs";
 import { buildProgram } from "./bundle-cli.mjs";
 import { bundlePage, esbuildPlugin as pagePlugin } from "./bundle-html-page.mjs";
 import { beginBuild } from "./checkout.mjs";
 import { esbuildPlugin as builtinsPlugin } from "./embed-builtin-scenarios.mjs";
-import { esbuildPlugin as schemasPlugin } from "./embed-json-schemas.mjs";
+import { copySchemas, esbuildPlugin as schemasPlugin } from "./embed-json-schemas.mjs";
 import { esbuildPlugin as traditionalPlugin } from "./generate-traditional-chinese.mjs";
 import { licencesOf } from "./licences.mjs";
 
@@ -49,6 +48,5 @@ const inputsOf = ({ metafile }) => Object.keys(metafile.inputs);
 const contents = { ...program.contents, library: inputsOf(library), page: page.flatMap(inputsOf) };
 writeFileSync("dist/.contents.json", JSON.stringify(contents));
 writeFileSync("dist/THIRD_PARTY_LICENSES.txt", licencesOf([program, library, ...page]));
-
-for (const file of Object.keys(program.contents)) writeCodeCache(basename(file, ".cjs"), readFileSync(file, "latin1"));
+copySchemas();
 writeStamp();

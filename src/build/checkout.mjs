@@ -6,17 +6,30 @@ import { createHash } from "node:crypto";
 import { existsSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 
-const buildInputs = ["src", "bin", "fixtures/scenarios", "package.json", "package-lock.json", "tsconfig.json"];
+const buildInputs = [
+  "src",
+  "bin",
+  "fixtures/scenarios",
+  "fixtures/schemas.json",
+  "package.json",
+  "package-lock.json",
+  "tsconfig.json",
+];
 
-/** A stamp holds a hash of the inputs: of the last whole build, and of the last time that the bundles were written. */
-const stamps = { build: "dist/.built-from", bundles: "dist/.bundled-from" };
+/** The parts of dist/. A stamp holds a hash of the inputs that its part was built from. */
+const parts = {
+  bundles: { script: "src/build/build-all.mjs", stamp: "dist/.bundled-from", name: "the program" },
+  types: { script: "src/build/emit-type-declarations.mjs", stamp: "dist/.types-from", name: "the type declarations" },
+};
+
+/** @typedef {keyof typeof parts} Part */
 
 /**
  * Returns true if every required package of the lock file is installed in its locked version.
  *
  * @param {string} root
  */
-export function isInstalled(root) {
+function isInstalled(root) {
   const read = (/** @type {string} */ file) => JSON.parse(readFileSync(join(root, file), "utf8"));
   return Object.entries(read("package-lock.json").packages).every(([folder, { version, optional }]) => {
     if (folder === "" || optional) return true;
@@ -45,10 +58,10 @@ function fingerprint(root) {
  * Returns true if no build input has changed since the stamp was written.
  *
  * @param {string} root
- * @param {keyof typeof stamps} part
+ * @param {Part} part
  */
-export function isUpToDate(root, part) {
-  const stamp = join(root, stamps[part]);
+function isUpToDate(root, part) {
+  const stamp = join(root, parts[part].stamp);
   return existsSync(stamp) && readFileSync(stamp, "utf8") === fingerprint(root);
 }
 
@@ -57,57 +70,53 @@ export function isUpToDate(root, part) {
  * edited during the build causes another build.
  *
  * @param {string} root
- * @param {keyof typeof stamps} part
+ * @param {Part} part
  */
 export function beginBuild(root, part) {
-  const stamp = join(root, stamps[part]);
+  const stamp = join(root, parts[part].stamp);
   const inputs = fingerprint(root);
   rmSync(stamp, { force: true });
   return () => writeFileSync(stamp, inputs);
 }
 
 /**
- * Runs npm in the checkout, and throws if it fails. npm's output goes to stderr, so that it does not mix with the
- * output of `npm start`.
+ * Runs npm or Node in the checkout, and throws if it fails. Only its errors are shown, so that stdout has nothing but
+ * the output of `npm start`.
  *
  * @param {string} root
+ * @param {"npm" | "node"} program
  * @param {string[]} args
+ * @param {string} activity what the user is waiting for
  */
-function runNpm(root, args) {
-  // Remove the variables that `npm install --global GIT_URL` sets. Otherwise this npm call would install the
-  // dependencies globally too.
+function runStep(root, program, args, activity) {
+  process.stderr.write(`zk-elect: ${activity}...\n`);
+  // Remove the variables that `npm install --global GIT_URL` sets. Otherwise npm would install the dependencies
+  // globally too.
   const inherited = Object.entries(process.env).filter(
     ([name]) => !/^npm_config_(global|prefix|location)$/i.test(name),
   );
-  const { status } = spawnSync("npm", args, {
+  const { status } = spawnSync(program === "node" ? process.execPath : program, args, {
     cwd: root,
     env: Object.fromEntries(inherited),
-    stdio: ["ignore", 2, 2],
-    shell: process.platform === "win32", // On Windows, npm is a batch file and needs a shell.
+    stdio: ["ignore", "ignore", "inherit"],
+    shell: program === "npm" && process.platform === "win32", // On Windows, npm is a batch file and needs a shell.
   });
-  if (status !== 0) throw new Error(`\`npm ${args.join(" ")}\` failed`);
+  if (status !== 0) throw new Error(`\`${program} ${args.join(" ")}\` failed`);
 }
 
 /**
- * Builds everything, including the type declarations, if the source has changed.
- *
  * @param {string} root
- * @param {typeof runNpm} npm
+ * @param {Part} part
  */
-export function buildIfChanged(root, npm = runNpm) {
-  if (isUpToDate(root, "build")) return;
-  const writeStamp = beginBuild(root, "build");
-  npm(root, ["run", "--silent", "build"]);
-  writeStamp();
+export function buildIfChanged(root, part, run = runStep) {
+  const { script, name } = parts[part];
+  if (!isUpToDate(root, part)) run(root, "node", [script], `building ${name}`);
 }
 
-/**
- * Installs the dependencies if any is missing, then builds if the source has changed.
- *
- * @param {string} root
- * @param {typeof runNpm} npm
- */
-export function setUp(root, npm = runNpm) {
-  if (!isInstalled(root)) npm(root, ["ci", "--ignore-scripts", "--include=dev", "--global=false"]);
-  buildIfChanged(root, npm);
+/** @param {string} root */
+export function installIfMissing(root, run = runStep) {
+  if (isInstalled(root)) return;
+  // `npm start -s` passes its log level on, which would hide the reason for a failure.
+  const args = ["ci", "--ignore-scripts", "--include=dev", "--global=false", "--loglevel=error"];
+  run(root, "npm", args, "installing the dependencies");
 }

@@ -1,7 +1,16 @@
-const moduleName = "virtual:document-schemas";
-export const schemasFile = "dist/schemas.json";
+// Provides the JSON Schemas of the program's output as a virtual module. `npm run schemas` generates their file.
+import { readFileSync, writeFileSync } from "node:fs";
 
-/** `emit-type-declarations.mjs` writes the file. */
+const moduleName = "virtual:document-schemas";
+export const schemasFile = new URL("../../fixtures/schemas.json", import.meta.url);
+
+const readSchemas = () => readFileSync(schemasFile, "utf8");
+
+/** The schemas stay outside the bundles, so that only `zk-elect schema` reads them. */
+export function copySchemas() {
+  writeFileSync("dist/schemas.json", readSchemas());
+}
+
 export const esbuildPlugin = {
   name: moduleName,
   setup({ onResolve }) {
@@ -9,13 +18,8 @@ export const esbuildPlugin = {
   },
 };
 
-/** Generates the schemas when a test imports them. */
 export const vitePlugin = {
   name: moduleName,
   resolveId: (id) => (id === moduleName ? `\0${moduleName}` : undefined),
-  load: async (id) => {
-    if (id !== `\0${moduleName}`) return undefined;
-    const { documentSchemas } = await import("./generate-json-schemas.mjs");
-    return `export default ${JSON.stringify(documentSchemas())};`;
-  },
+  load: (id) => (id === `\0${moduleName}` ? `export default JSON.parse(${JSON.stringify(readSchemas())});` : undefined),
 };

@@ -1,12 +1,12 @@
-// Writes the library's .d.ts files to dist/types. Also writes dist/schemas.json, because both need the same run of the
-// TypeScript compiler.
+// Writes the library's .d.ts files to dist/types.
 import { mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
 import ts from "typescript";
-import { schemasFile } from "./embed-json-schemas.mjs";
-import { builtProgram, documentSchemas, fail } from "./generate-json-schemas.mjs";
+import { beginBuild } from "./checkout.mjs";
+import { createProgram, fail } from "./typescript-program.mjs";
 
-const program = builtProgram();
+const writeStamp = beginBuild(".", "types");
+const program = createProgram("src/index.ts");
 
 const languages = "src/messages/languages.ts";
 
@@ -47,5 +47,4 @@ for (const source of reached) {
   for (const { fileName } of [...importedFiles, ...typeReferenceDirectives])
     reached.add(resolveImport(fileName, source));
 }
-
-writeFileSync(schemasFile, JSON.stringify(documentSchemas(program)));
+writeStamp();

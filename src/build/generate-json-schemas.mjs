@@ -1,6 +1,10 @@
 // Generates the JSON Schemas of the program's output from the types in `src/app/json-output-types.ts`. Doc comments
 // become descriptions, and a bigint becomes a hexadecimal zxid string.
+// Usage: generate-json-schemas.mjs [FILE]    the default is fixtures/schemas.json
+import { writeFileSync } from "node:fs";
 import ts from "typescript";
+import { schemasFile } from "./embed-json-schemas.mjs";
+import { createProgram } from "./typescript-program.mjs";
 
 const documents = "src/app/json-output-types.ts";
 
@@ -134,27 +138,8 @@ function unionMemberComment(type) {
   return undefined;
 }
 
-/** Creates the `ts.Program` from which both the .d.ts files and the JSON Schemas are generated. */
-export function builtProgram() {
-  const { fileNames, options } = ts.getParsedCommandLineOfConfigFile("src/build/tsconfig.json", undefined, {
-    ...ts.sys,
-    onUnRecoverableConfigFileDiagnostic: (diagnostic) => fail([diagnostic]),
-  });
-  return ts.createProgram(fileNames, options);
-}
-
-export function fail(diagnostics) {
-  throw new Error(
-    ts.formatDiagnostics(diagnostics, {
-      getCanonicalFileName: (name) => name,
-      getCurrentDirectory: ts.sys.getCurrentDirectory,
-      getNewLine: () => "\n",
-    }),
-  );
-}
-
 /** Returns the schema of each member of the `Documents` type, keyed by name. */
-export function documentSchemas(program = builtProgram()) {
+function generateSchemas(program) {
   const checker = program.getTypeChecker();
   const module = checker.getSymbolAtLocation(program.getSourceFile(documents));
   const all = checker.getExportsOfModule(module).find(({ name }) => name === "Documents");
@@ -172,3 +157,13 @@ export function documentSchemas(program = builtProgram()) {
     }),
   );
 }
+
+/** Like JSON.stringify, but each field of the first `depth` levels gets a line. */
+function formatJson(value, depth) {
+  if (depth === 0 || typeof value !== "object" || Array.isArray(value)) return JSON.stringify(value);
+  const fields = Object.entries(value).map(([key, field]) => `${JSON.stringify(key)}:${formatJson(field, depth - 1)}`);
+  return `{\n${fields.join(",\n")}\n}`;
+}
+
+// Each named type gets one line, so that a diff shows which types have changed.
+writeFileSync(process.argv[2] ?? schemasFile, `${formatJson(generateSchemas(createProgram(documents)), 3)}\n`);

@@ -1,11 +1,15 @@
 // @ts-check
-// Installs the dependencies and builds the checkout, if needed. npm runs this script before `npm start` and `npm test`,
-// and as `prepare` during an install from a git URL.
+// Installs the dependencies and builds the program, each only if needed. With --types, it also writes the library's
+// type declarations. npm runs that as `prepare`, on which an install from a git URL relies.
 import { fileURLToPath } from "node:url";
-import { setUp } from "./checkout.mjs";
+import { buildIfChanged, installIfMissing } from "./checkout.mjs";
+
+const root = fileURLToPath(new URL("../..", import.meta.url));
 
 try {
-  setUp(fileURLToPath(new URL("../..", import.meta.url)));
+  installIfMissing(root);
+  buildIfChanged(root, "bundles");
+  if (process.argv.includes("--types")) buildIfChanged(root, "types");
 } catch (error) {
   process.stderr.write(`zk-elect: cannot set up this checkout: ${error instanceof Error ? error.message : error}\n`);
   process.exitCode = 1;

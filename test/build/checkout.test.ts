@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "nod
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
-import { setUp } from "../../src/build/checkout.mjs";
+import { beginBuild, buildIfChanged, installIfMissing } from "../../src/build/checkout.mjs";
 
 describe("setting up a checkout", () => {
   let root = "";
@@ -18,53 +18,58 @@ describe("setting up a checkout", () => {
     write("package-lock.json", JSON.stringify({ packages }));
   }
 
-  /** Runs the set-up with a stand-in for npm, and returns the npm commands that it ran. */
-  function npmCommands(): string[] {
-    const commands: string[] = [];
-    setUp(root, (_, args) => {
-      const isInstall = args[0] === "ci";
-      commands.push(isInstall ? "install" : "build");
-      if (isInstall) write("node_modules/tool/package.json", '{ "version": "1.0.0" }');
-      else write("dist/index.js");
+  /** Runs the set-up with stand-ins for npm and the build, and returns what it ran. */
+  function runSetUp(part: "bundles" | "types" = "bundles"): string[] {
+    const steps: string[] = [];
+    installIfMissing(root, () => {
+      steps.push("install");
+      write("node_modules/tool/package.json", '{ "version": "1.0.0" }');
     });
-    return commands;
+    buildIfChanged(root, part, () => {
+      steps.push("build");
+      const writeStamp = beginBuild(root, part);
+      write("dist/index.js");
+      writeStamp();
+    });
+    return steps;
   }
 
   beforeEach(() => {
     root = mkdtempSync(join(tmpdir(), "zk-elect-checkout-"));
-    for (const file of ["src/a/b.ts", "bin/a.cjs", "fixtures/scenarios/a.yaml", "package.json", "tsconfig.json"]) {
-      write(file);
-    }
+    for (const file of ["src/a/b.ts", "bin/a.cjs", "package.json", "tsconfig.json"]) write(file);
+    for (const file of ["scenarios/a.yaml", "schemas.json"]) write(`fixtures/${file}`);
     lock("1.0.0");
   });
 
   afterEach(() => rmSync(root, { recursive: true }));
 
   test("a fresh clone is installed and built once", () => {
-    expect(npmCommands()).toEqual(["install", "build"]);
-    expect(npmCommands()).toEqual([]);
+    expect(runSetUp()).toEqual(["install", "build"]);
+    expect(runSetUp()).toEqual([]);
   });
 
-  test("a changed source file causes a build but no install", () => {
-    npmCommands();
-    write("src/a/b.ts", "changed");
-    expect(npmCommands()).toEqual(["build"]);
+  test.each(["src/a/b.ts", "fixtures/schemas.json"])("a change to %s causes a build but no install", (file) => {
+    runSetUp();
+    write(file, "changed");
+    expect(runSetUp()).toEqual(["build"]);
   });
 
   test("a new version in the lock file causes an install", () => {
-    npmCommands();
+    runSetUp();
     lock("2.0.0-beta");
-    expect(npmCommands()).toEqual(["install", "build"]);
+    expect(runSetUp()).toEqual(["install", "build"]);
   });
 
-  test("a failed build is tried again", () => {
-    npmCommands();
-    write("src/a/b.ts", "changed");
-    const failingNpm = () => {
-      throw new Error("failed");
-    };
-    expect(() => setUp(root, failingNpm)).toThrow("failed");
-    expect(npmCommands()).toEqual(["build"]);
+  test("a build that did not finish is tried again", () => {
+    runSetUp();
+    beginBuild(root, "bundles");
+    expect(runSetUp()).toEqual(["build"]);
+  });
+
+  test("a build of the program does not count as a build of the type declarations", () => {
+    runSetUp();
+    expect(runSetUp("types")).toEqual(["build"]);
+    expect([runSetUp("types"), runSetUp()]).toEqual([[], []]);
   });
 });
 

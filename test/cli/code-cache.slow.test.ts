@@ -15,17 +15,22 @@ import {
 } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { afterEach, beforeEach, describe, expect, test } from "vitest";
+import { afterEach, beforeAll, beforeEach, describe, expect, test } from "vitest";
 
 const root = join(import.meta.dirname, "../..");
 const expected = readFileSync(join(root, "fixtures/golden/no-quorum.txt"), "utf8");
 let folder = "";
 
+// The build writes no cache. This run writes the one that each test starts with.
+beforeAll(() => {
+  execFileSync(process.execPath, [join(root, "bin/zk-elect.cjs"), "simulate"], { env: {} });
+});
+
 beforeEach(() => {
   folder = mkdtempSync(join(tmpdir(), "zk-elect-cache-"));
   for (const part of ["bin", "dist/cli", "package.json"])
     cpSync(join(root, part), join(folder, part), { recursive: true });
-  // The build and other tests also leave caches of the other bundles.
+  // Other tests also leave caches of the other bundles.
   for (const file of caches()) if (!/quick-\w+-v[\d.]+-\w+\.cache$/.test(file)) rmSync(file);
 });
 
@@ -42,7 +47,7 @@ function run(args = ["simulate", "no-quorum"], nodeOptions: readonly string[] = 
   return execFileSync(process.execPath, argv, { encoding: "utf8", env: {} });
 }
 
-test("the build writes a code cache for its Node version, and the cache does not change the output", () => {
+test("a run writes a code cache for its Node version, and the cache does not change the output", () => {
   expect(caches()).toEqual([expect.stringContaining(`${process.version}-${process.arch}`)]);
   expect(run()).toBe(expected);
 });
@@ -68,7 +73,7 @@ test.each([
   expect(statSync(file).mtimeMs).toBe(mtimeMs);
 });
 
-test.each(["help", "scenarios"])("%s as the first command writes as complete a cache as the build", (first) => {
+test.each(["help", "scenarios"])("%s as the first command writes as complete a cache as simulate", (first) => {
   const [built = ""] = caches();
   const { size } = statSync(built);
   rmSync(built);
