@@ -1,8 +1,7 @@
 // Compares what zk-elect says about a recorded incident with what really happened. README.md explains the checks.
 // This file must not import anything from src/.
-import fs from "node:fs";
-import path from "node:path";
-import { gunzipSync } from "node:zlib";
+import { degrade, isComplete, parseTime, splitEntries } from "./degrade.mjs";
+import { hadSplitBrain, isNeeded, modeOf, serves, silencesOf, truthUntil } from "./truth.mjs";
 
 const minOutageMs = 2000;
 const minAbsenceMs = 30_000;
@@ -25,6 +24,7 @@ const networkKinds = [
   "unresolved",
 ];
 const pauseKinds = ["paused", "standstill", "slow-disk"];
+const diskKinds = ["disk-full", "disk-failed"];
 const lossKinds = ["data-lost", "overwritten", "diverged"];
 const symptomKinds = [
   "quorum-lost",
@@ -43,23 +43,18 @@ const unplannedKinds = [
   "unknown-error",
   "harmless",
 ];
-const impossibleKinds = [
-  "two-leaders",
-  "duplicate-sid",
-  "members-differ",
-  "members-disagree",
-  "old-list",
-  "digest",
-  "out-of-memory",
-];
+const splitBrainKinds = ["two-leaders", "members-differ", "members-disagree", "old-list", "digest"];
+const impossibleKinds = ["duplicate-sid", "out-of-memory"];
 const knownKinds = [
   stoppedKinds,
   silentKinds,
   networkKinds,
   pauseKinds,
+  diskKinds,
   lossKinds,
   symptomKinds,
   unplannedKinds,
+  splitBrainKinds,
   impossibleKinds,
 ].flat();
 
@@ -69,7 +64,11 @@ function familyOf({ kind, to }) {
   if (kind === "slow-snapshot")
     return { kinds: ["follower-silent", "cannot-follow", "never-synchronised"], causes: ["slow-sync"] };
   if (kind === "blocked-election-port") return { kinds: [...networkKinds, "unreachable"], causes: ["network"] };
-  if (kind.startsWith("partition"))
+  if (kind === "blocked-restart") return { kinds: [...networkKinds, "unreachable"], causes: ["network", "stopped"] };
+  if (kind === "split-brain") return { kinds: splitBrainKinds, causes: ["stopped", "network", "silent"] };
+  // A server with a full disk may exit. If it does, `checkKinds` allows the cause "stopped".
+  if (kind === "full-disk") return { kinds: diskKinds, causes: [] };
+  if (kind.startsWith("partition") || ["one-way-loss", "blocked-quorum-port", "flapping"].includes(kind))
     return { kinds: [...networkKinds, ...silentKinds, "unreachable"], causes: ["network", "silent"] };
   // Until a paused server resumes, it looks like a dead host.
   if (kind.startsWith("pause"))
@@ -79,7 +78,6 @@ function familyOf({ kind, to }) {
 
 // ---- Reading a run.
 
-const parseTime = (at) => Date.parse(`${at.replace(" ", "T").replace(",", ".")}Z`);
 const clock = (ms) => new Date(ms).toISOString().slice(11, 21);
 const duration = (ms) => `${(ms / 1000).toFixed(1)} s`;
 const name = (sids) =>
@@ -90,60 +88,67 @@ const name = (sids) =>
 const overlaps = (a, b, slack = 0) => a.from - slack <= b.to && b.from - slack <= a.to;
 const instant = (ms) => ({ from: ms, to: ms });
 
-function readLog(folder) {
-  const entries = gunzipSync(fs.readFileSync(`${folder}/zookeeper.log.gz`))
-    .toString()
-    .split(/\n(?=\d{4}-)/);
-  return entries.map((text) => ({ ms: parseTime(text.slice(0, 23)), text }));
+const readEntries = (log) => splitEntries(log).map((text) => ({ ms: parseTime(text), text }));
+
+/** Returns a function from a reported timestamp to the true time. `sid` says whose clock it is on, if that is known. */
+function createTimeReader(truth, logs, aheadMs) {
+  const day = new Date(truth.ready).toISOString().slice(0, 10);
+  const middleMs = (truth.ready + truth.end) / 2;
+  const shifts = [...logs.keys()].map((sid) => [sid, aheadMs.get(sid) ?? 0]);
+  return (at, sid) => {
+    const ms = parseTime(/^\d{4}/.test(at) ? at : `${day} ${at}`);
+    if (aheadMs.size === 0) return ms;
+    if (sid !== undefined) return ms - (aheadMs.get(sid) ?? 0);
+    const writer = shifts.find(([one, shift]) => logs.get(one).some((entry) => entry.ms === ms - shift));
+    const [zone] = shifts.toSorted(([, a], [, b]) => Math.abs(ms - a - middleMs) - Math.abs(ms - b - middleMs));
+    if (writer) return ms - writer[1];
+    return Math.abs(zone[1]) > truth.end - truth.ready ? ms - zone[1] : ms;
+  };
 }
 
-async function loadRun(folder, runProgram, withoutLogOf) {
-  const callProgram = async (args, input = "") => {
-    const { code, out, err } = await runProgram([...args, "--lang", "en", "--quiet"], input);
-    if ([0, 1, 4].includes(code) && out) return { code, text: out };
-    throw new Error(`${args[0]} exits with ${code}: ${err.trim().split("\n")[0]}`);
-  };
-  const truth = JSON.parse(fs.readFileSync(`${folder}/truth.json`, "utf8"));
-  const sids = truth.final.servers.map(({ sid }) => sid);
-  const folderOf = (sid) => path.join(folder, `zk${sid}`);
-  const inputs = sids.filter((sid) => sid !== withoutLogOf).map(folderOf); // The program never sees truth.json.
-  const logs = new Map(sids.map((sid) => [sid, readLog(folderOf(sid))]));
-  for (const list of ["down", "paused", "cut", "slow", "noWrites", "notServing", "leaders"]) {
-    truth[list] = truth[list].map((one) => ({ ...one, isOpen: one.to === null, to: one.to ?? truth.end }));
-  }
-  const trace = await callProgram(["trace", ...inputs, "--all", "--json"]);
-  const explanation = JSON.parse((await callProgram(["explain", "-", "--json"], trace.text)).text);
-  const diagnosed = await callProgram(["diagnose", ...inputs, "--json"]);
-  const diagnosis = JSON.parse(diagnosed.text);
-  const modeOf = (sid) => truth.final.servers.find((one) => one.sid === sid)?.mode;
-  const logEnd = Math.max(...[...logs.values()].map((log) => log.at(-1).ms));
+const writerOf = ({ file }) => Number(/^zk(\d+)/.exec(file)[1]);
+
+/** The times at which a claim about "the end" may be true: the end of the run, and of the given lines if that is earlier. */
+function findEnds(truth, logs, given) {
+  const lastMs = (entries) => Math.max(...entries.map(({ ms }) => ms).filter(Number.isFinite));
+  const givenMs = lastMs([...given.values()].flatMap(readEntries));
+  if (givenMs >= lastMs([...logs.values()].flat())) return [truth.end];
+  const timeoutMs = truth.plan.syncLimit * truth.plan.tickTime;
+  const unnoticed = silencesOf(truth).filter(({ from }) => from <= givenMs && givenMs < from + timeoutMs);
+  return [truth.end, givenMs, givenMs - probeDelayMs, ...unnoticed.map(({ from }) => from - probeDelayMs)];
+}
+
+async function traceAndExplain(program, files) {
+  const traced = await program.traceLogs(files, { all: true });
+  const { answer } = JSON.parse(await program.explain(traced, { format: "json" }));
+  return { events: [...traced.events, traced.result], answer };
+}
+
+async function loadRun(recorded, { files, aheadMs, given }, program, hasTrace) {
+  const truth = truthUntil(recorded.truth, recorded.truth.end);
+  const logs = new Map([...recorded.logs].map(([sid, log]) => [sid, readEntries(log)]));
+  const timeOf = createTimeReader(truth, logs, aheadMs);
+  const timeOfLine = (line) => (line?.at ? timeOf(line.at, writerOf(line)) : undefined);
+  const diagnosis = JSON.parse(await program.diagnose(files, { format: "json" }));
+  const logFiles = Object.fromEntries(Object.entries(files).filter(([file]) => file.includes(".log")));
   return {
     truth,
-    sids,
+    ends: findEnds(truth, logs, given).map((ms) => truthUntil(recorded.truth, ms)),
     logs,
-    logEnd,
-    explanation,
-    diagnosis,
-    modeOf,
-    exitCode: diagnosed.code,
+    logEnd: Math.max(...[...logs.values()].map((log) => log.at(-1).ms)),
     tolerance: toleranceOf(truth),
-    events: trace.text
-      .trim()
-      .split("\n")
-      .map((line) => JSON.parse(line)),
-    serving: sids.filter((sid) => ["leader", "follower"].includes(modeOf(sid))),
+    timeOf,
+    ...(hasTrace ? await traceAndExplain(program, logFiles) : { events: [], answer: {} }),
+    diagnosis,
     // The text hides explained findings, so they neither mislead nor report anything.
     findings: diagnosis.findings
       .filter((one) => !one.explained)
-      .map((one) => ({
-        ...one,
-        from: one.first?.ms ?? truth.ready,
-        to: one.last?.ms ?? truth.end,
-      })),
-    incidents: (diagnosis.incidents ?? []).map((one) => ({
+      .map((one) => ({ ...one, from: timeOfLine(one.first) ?? truth.ready, to: timeOfLine(one.last) ?? truth.end })),
+    incidents: diagnosis.incidents.map((one) => ({
       ...one,
-      from: parseTime(one.from),
-      to: one.to ? parseTime(one.to) : truth.end,
+      from: timeOf(one.from, diagnosis.clock),
+      to: one.to ? timeOf(one.to, diagnosis.clock) : truth.end,
+      events: one.events.map((event) => ({ ...event, ms: timeOf(event.at, diagnosis.clock ?? writerOf(event)) })),
     })),
   };
 }
@@ -158,7 +163,7 @@ function describeStop({ logs, truth }, stop) {
   );
   const sawIt = ({ ms, text }) => Math.abs(ms - stop.from) < 1000 && loss.test(text);
   return {
-    from: own.findLast(({ ms }) => ms <= stop.from).ms,
+    from: own.findLast(({ ms }) => ms <= stop.from)?.ms ?? stop.from,
     to: own.find(({ ms, text }) => ms > stop.to && text.includes("New election"))?.ms ?? truth.end,
     seenAt: [...logs].some(([sid, log]) => sid !== stop.sid && log.some(sawIt)) ? stop.from : undefined,
   };
@@ -176,9 +181,9 @@ function mayBeDown(run, sid, span) {
 }
 
 function* checkStops(run) {
-  const { truth, events, tolerance } = run;
+  const { truth, events, tolerance, timeOf } = run;
   for (const { sid, at, inferred } of events.filter((one) => one.type === "state" && one.to === "DOWN")) {
-    const ms = parseTime(at);
+    const ms = timeOf(at);
     const stops = truth.down.filter((one) => one.sid === sid).map((one) => describeStop(run, one));
     const stop =
       stops.findLast((one) => overlaps(one, instant(ms))) ?? stops.find((one) => overlaps(one, instant(ms), tolerance));
@@ -195,6 +200,10 @@ function* checkStops(run) {
     const running = finding.sids.filter((sid) => !mayBeDown(run, sid, finding));
     if (running.length > 0) yield ["down-while-running", `diagnose: server-down names ${name(running)}, which ran`];
   }
+}
+
+function* checkMissingSince(run) {
+  const { truth, tolerance, timeOf } = run;
   const { missing = [], missingSince } = run.diagnosis.service;
   const since = Math.min(
     ...truth.notServing.filter((one) => one.isOpen && missing.includes(one.sid)).map(({ from }) => from),
@@ -202,25 +211,25 @@ function* checkStops(run) {
   if (
     missingSince &&
     Number.isFinite(since) &&
-    Math.abs(parseTime(missingSince) - since) > tolerance + timeoutOf(run, since)
+    Math.abs(timeOf(missingSince) - since) > tolerance + timeoutOf(run, since)
   ) {
     yield [
       "down-at-wrong-time",
-      `diagnose: ${name(missing)} missing since ${clock(parseTime(missingSince))}, but since ${clock(since)}`,
+      `diagnose: ${name(missing)} missing since ${clock(timeOf(missingSince))}, but since ${clock(since)}`,
     ];
   }
 }
 
 /** If a pause or a partition began at `ms`, no log shows anything until this timeout is over. */
 function timeoutOf({ truth, tolerance }, ms) {
-  const silences = [...truth.paused, ...truth.cut.filter(({ port }) => port === "all")];
+  const silences = silencesOf(truth);
   return silences.some(({ from }) => Math.abs(from - ms) < tolerance) ? truth.plan.syncLimit * truth.plan.tickTime : 0;
 }
 
-function* checkLeaders({ truth, events, explanation: { answer }, diagnosis, findings, exitCode, tolerance }) {
+function* checkFinalLeader({ truth, events, answer, diagnosis, findings }) {
   const { leader } = truth.final;
   const claims = {
-    trace: events.at(-1).leader,
+    trace: events.at(-1)?.leader,
     explain: answer.inOffice === false ? null : answer.leader,
     diagnose: diagnosis.service.isSeen ? diagnosis.service.leader : null,
   };
@@ -233,11 +242,17 @@ function* checkLeaders({ truth, events, explanation: { answer }, diagnosis, find
   if (leader !== null && findings.some((one) => one.kind === "no-quorum" && !one.past)) {
     yield ["wrong-leader", `diagnose: no-quorum, but S${leader} leads`];
   }
-  if (leader === null && (exitCode === 0 || diagnosis.healthy))
+  if (leader === null && (diagnosis.verdict.kind === "healthy" || diagnosis.healthy))
     yield ["healthy-without-quorum", "diagnose: healthy, but nobody serves"];
-  for (const change of diagnosis.changes.filter(({ at }) => parseTime(at) > truth.ready)) {
-    const next = truth.leaders.findIndex(({ from }) => from > parseTime(change.at) - tolerance / 2);
-    const [before, after] = [truth.leaders[next - 1]?.sid ?? null, truth.leaders[next]?.sid ?? null];
+}
+
+function* checkLeaderChanges({ truth, diagnosis, tolerance, timeOf }) {
+  // A leader that resumes after a pause still calls itself the leader for a moment.
+  const isStale = (term) => truth.leaders.some(({ from, to }) => from < term.from && term.to < to);
+  const leaders = truth.leaders.filter((term) => !isStale(term));
+  for (const change of diagnosis.changes.filter(({ at }) => timeOf(at) > truth.ready)) {
+    const next = leaders.findIndex(({ from }) => from > timeOf(change.at) - tolerance / 2);
+    const [before, after] = [leaders[next - 1]?.sid ?? null, leaders[next]?.sid ?? null];
     if (change.leader !== after || (change.before !== null && change.before !== before)) {
       yield [
         "wrong-leader",
@@ -247,43 +262,49 @@ function* checkLeaders({ truth, events, explanation: { answer }, diagnosis, find
   }
 }
 
-function* checkFinalStates({ truth, events, explanation: { answer }, diagnosis, findings, modeOf, serving, sids }) {
+function* checkTracedStates({ truth, events, answer }) {
   // A paused server keeps its state, and FOLLOWING begins before a server serves.
   const allowed = {
     leader: ["LEADING"],
     follower: ["FOLLOWING"],
+    observer: ["OBSERVING"],
     down: ["DOWN"],
-    "not-serving": ["LOOKING", "FOLLOWING", "LEADING"],
+    "not-serving": ["LOOKING", "FOLLOWING", "LEADING", "OBSERVING"],
   };
-  const states = ["LOOKING", "FOLLOWING", "LEADING", "DOWN"];
-  for (const { sid, state, inferred } of events.at(-1).servers) {
-    const isWrong = states.includes(state) && allowed[modeOf(sid)]?.includes(state) === false && !inferred;
+  const states = ["LOOKING", "FOLLOWING", "LEADING", "OBSERVING", "DOWN"];
+  for (const { sid, state, inferred } of events.at(-1)?.servers ?? []) {
+    const mode = modeOf(truth, sid);
+    const isWrong = states.includes(state) && allowed[mode]?.includes(state) === false && !inferred;
     // A false stop is counted by `checkStops`.
     const isCounted =
       state === "DOWN" && events.findLast((one) => one.type === "state" && one.sid === sid)?.to === "DOWN";
-    if (isWrong && !isCounted) yield ["wrong-final-state", `trace: S${sid} ends ${state}, but it is ${modeOf(sid)}`];
+    if (isWrong && !isCounted) yield ["wrong-final-state", `trace: S${sid} ends ${state}, but it is ${mode}`];
     // An explanation is made from the trace, so it counts only where it departs from it.
+    // It lists only voters.
+    if (truth.plan.observers?.includes(sid)) continue;
     const isUp = answer.up?.includes(sid);
-    if (isUp === (state === "DOWN") && isUp === (modeOf(sid) === "down") && modeOf(sid) !== "paused") {
-      yield ["wrong-final-state", `explain: S${sid} is ${isUp ? "up" : "not up"}, but it is ${modeOf(sid)}`];
+    if (isUp === (state === "DOWN") && isUp === (mode === "down") && mode !== "paused") {
+      yield ["wrong-final-state", `explain: S${sid} is ${isUp ? "up" : "not up"}, but it is ${mode}`];
     }
   }
+}
+
+function* checkFinalStates({ truth, diagnosis, findings }) {
   const { service, situation = {} } = diagnosis;
-  const isDead = (sid) => modeOf(sid) === "down";
-  const isNeeded = (sid) => serving.includes(sid) && serving.length === (sids.length + 1) / 2;
+  const isDead = (sid) => modeOf(truth, sid) === "down";
+  const roleOf = (sid) => (service.observing?.includes(sid) ? "observer" : "follower");
   const lists = [
-    ["following", service.isSeen ? service.following : [], (sid) => modeOf(sid) !== "follower"],
-    ["missing", service.missing, (sid) => serving.includes(sid)],
+    ["following", service.isSeen ? service.following : [], (sid) => modeOf(truth, sid) !== roleOf(sid)],
+    ["missing", service.missing, (sid) => serves(truth, sid)],
     ["running", situation.running, isDead],
-    ["safe to stop", situation.spare, isNeeded],
+    ["safe to stop", situation.spare, (sid) => isNeeded(truth, sid)],
     ["left for a quorum", findings.flatMap((one) => (one.past ? [] : (one.standing?.left ?? []))), isDead],
   ];
   for (const [claim, listed = [], isWrong] of lists) {
-    const wrong = [...new Set(listed.filter(isWrong))];
-    if (wrong.length > 0)
-      yield ["wrong-final-state", `diagnose: ${name(wrong)} ${claim}, but really ${wrong.map(modeOf).join(", ")}`];
+    for (const sid of new Set(listed.filter(isWrong)))
+      yield ["wrong-final-state", `diagnose: S${sid} ${claim}, but really ${modeOf(truth, sid)}`];
   }
-  for (const finding of findings.filter((one) => one.sids.length > 0 && !lossKinds.includes(one.kind))) {
+  for (const finding of findings.filter((one) => one.sids.length > 0 && !isAboutLoss(one))) {
     const { kind, past, severity } = finding;
     const neverServed = (sid) =>
       truth.notServing.some((one) => one.sid === sid && one.isOpen && one.from <= finding.to + 1000);
@@ -309,6 +330,17 @@ function* checkFinalStates({ truth, events, explanation: { answer }, diagnosis, 
   }
 }
 
+/** Lost writes stay lost when the servers serve again. */
+const isAboutLoss = ({ kind }) => lossKinds.includes(kind) || kind === "two-leaders" || kind === "digest";
+
+/** A claim about the end is false only if it is false at each of `run.ends`. A message has the claim before ", but". */
+function* checkEnd(run) {
+  const checks = [checkFinalLeader, checkTracedStates, checkFinalStates, checkMissingSince];
+  const claimOf = ([, message]) => message.split(", but")[0];
+  const [faults, ...earlier] = run.ends.map((truth) => checks.flatMap((check) => [...check({ ...run, truth })]));
+  yield* faults.filter((fault) => earlier.every((others) => others.some((one) => claimOf(one) === claimOf(fault))));
+}
+
 function namedBy(finding) {
   const fields = ["sids", "peer", "peers", "leader", "follower", "followers", "looking", "missing", "groups"];
   return [...new Set(fields.flatMap((field) => finding[field] ?? []).flat())];
@@ -319,7 +351,7 @@ function* checkLengths(run) {
   const claims = [
     ...diagnosis.changes.map((one) => ({
       ...one,
-      ...instant(parseTime(one.at)),
+      ...instant(run.timeOf(one.at)),
       ms: one.recoveryMs,
       gaps: truth.noWrites,
     })),
@@ -344,12 +376,37 @@ function* checkLengths(run) {
   }
 }
 
+function* checkIncidents({ truth, diagnosis, incidents }) {
+  for (const { kind, from, to, ms } of diagnosis.incidents.filter((one) => one.to)) {
+    const apartMs = parseTime(to) - parseTime(from);
+    if (Math.abs(apartMs - ms) > 1000)
+      yield ["mixed-clocks", `diagnose: an ${kind} of ${duration(ms)}, but ${from} to ${to} is ${duration(apartMs)}`];
+  }
+  for (const { kind, from, events } of incidents) {
+    if (from < truth.ready) yield ["invented-event", `diagnose: an ${kind} at ${clock(from)}, but no fault had begun`];
+    for (const event of events) {
+      for (const sid of event.sids.filter((one) => !hasHappened(event, one, truth)))
+        yield ["invented-event", `diagnose: S${sid} ${event.kind} at ${clock(event.ms)}, but that did not happen`];
+    }
+  }
+}
+
+function hasHappened({ kind, ms }, sid, { down, ready }) {
+  const own = down.filter((one) => one.sid === sid);
+  if (kind === "stopped") return own.some(({ from }) => Math.abs(from - ms) < 3000);
+  if (kind === "started") return ms < ready || own.some(({ from }) => from < ms);
+  if (kind === "last-line") return own.some(({ from }) => from >= ms);
+  return kind !== "found-down" || own.some(({ from }) => from <= ms);
+}
+
 /** Returns why a finding contradicts the plan, if it does. */
 function contradictionOf({ truth, logs, tolerance }, finding) {
   const { kind, severity, peerRuns, peers } = finding;
   // A broken connection is noticed, and a healed one is used again, up to a minute later.
   const during = (list) => list.some(({ from, to }) => overlaps({ from, to: to + 60_000 }, finding, tolerance));
   if (impossibleKinds.includes(kind)) return "nothing like it happened";
+  if (splitBrainKinds.includes(kind) && !hadSplitBrain(truth)) return "there was one ensemble with one leader";
+  if (diskKinds.includes(kind) && truth.full.length === 0) return "no disk was full";
   if ((networkKinds.includes(kind) || peerRuns) && !during([...truth.cut, ...truth.slow]))
     return "the network was fine";
   if (pauseKinds.includes(kind) && !during([...truth.paused, ...truth.slow])) return "nothing was paused";
@@ -358,7 +415,8 @@ function contradictionOf({ truth, logs, tolerance }, finding) {
     return "the timeout was initLimit, not syncLimit";
   if (kind === "follower-silent" && finding.loading && truth.slow.length === 0)
     return "the timeout was syncLimit, not initLimit";
-  const wasCutOff = ({ port, from, to }) => port === "all" && from < finding.from && overlaps({ from, to }, finding);
+  const wasCutOff = ({ port, only, from, to }) =>
+    port === "all" && !only && from < finding.from && overlaps({ from, to }, finding);
   const hears = (peer) =>
     logs.get(peer).some(({ ms, text }) => overlaps(finding, instant(ms)) && text.includes(`n.sid:${finding.sids[0]},`));
   if (kind === "one-way" && finding.isHeard && truth.cut.some(wasCutOff) && !peers.some(hears))
@@ -415,7 +473,7 @@ function* checkOmissions(run) {
     const reports = [
       ...findings,
       ...incidents.filter(({ kind }) => kind === "outage"),
-      ...diagnosis.changes.map(({ at }) => instant(parseTime(at))),
+      ...diagnosis.changes.map(({ at }) => instant(run.timeOf(at))),
     ];
     if (reports.some((one) => overlaps(one, gap, tolerance))) reported.push(gap);
     else yield ["outage", `no write succeeded ${describe(gap)}`];
@@ -426,8 +484,7 @@ function* checkOmissions(run) {
     else if (!(gap.isOpen && diagnosis.service.missing.includes(gap.sid)))
       yield ["absence", `S${gap.sid} did not serve ${describe(gap)}`];
   }
-  const isLoss = ({ kind, severity }) =>
-    severity !== "note" && (lossKinds.includes(kind) || !knownKinds.includes(kind));
+  const isLoss = ({ kind, severity }) => severity !== "note" && (isAboutLoss({ kind }) || !knownKinds.includes(kind));
   if (truth.writes.missing && !findings.some(isLoss))
     return yield ["lost-writes", `${truth.writes.missing} acknowledged writes were lost`];
   if (truth.final.leader !== null && !diagnosis.service.isSeen)
@@ -454,23 +511,25 @@ function* checkOmissions(run) {
 
 // ---- The result.
 
-const checks = {
-  FALSE: [checkStops, checkLeaders, checkFinalStates, checkLengths, checkKinds],
-  MISSED: [checkOmissions],
-};
+const falseChecks = [checkStops, checkEnd, checkLeaderChanges, checkLengths, checkIncidents, checkKinds];
 
 /**
- * Returns each fault as [group, check, message].
- * @param runProgram takes the arguments and the standard input, and returns { code, out, err }
- * @param withoutLogOf a server whose files the program does not get
+ * Returns each fault as [group, check, message], or undefined if the kind does not apply to the run.
+ * @param recorded from `readRun`
+ * @param kind how the logs are degraded. With a kind that loses lines, nothing counts as missed.
+ * @param program the library
  */
-export async function grade(folder, runProgram, withoutLogOf) {
+export async function grade(recorded, kind, program) {
+  const degraded = degrade(recorded, kind);
+  if (!degraded) return undefined;
+  const hasTrace = /^(intact|no-cfg|without-\d)$/.test(kind);
+  let run;
   try {
-    const run = await loadRun(folder, runProgram, withoutLogOf);
-    return Object.entries(checks).flatMap(([group, list]) =>
-      list.flatMap((check) => [...check(run)].map((fault) => [group, ...fault])),
-    );
+    run = await loadRun(recorded, degraded, program, hasTrace);
   } catch (error) {
-    return [["FALSE", "no-answer", error.message]];
+    return [["FALSE", "no-answer", error.message.split("\n")[0]]];
   }
+  const faults = falseChecks.flatMap((check) => [...check(run)].map((fault) => ["FALSE", ...fault]));
+  if (isComplete(kind)) for (const fault of checkOmissions(run)) faults.push(["MISSED", ...fault]);
+  return faults;
 }
