@@ -1,7 +1,7 @@
-import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { setFlagsFromString } from "node:v8";
 import { defineConfig } from "vitest/config";
+import { parseCLI } from "vitest/node";
 import { vitePlugin as pagePlugin } from "./src/build/bundle-html-page.mjs";
 import { vitePlugin as builtinsPlugin } from "./src/build/embed-builtin-scenarios.mjs";
 import { vitePlugin as schemasPlugin } from "./src/build/embed-json-schemas.mjs";
@@ -9,6 +9,7 @@ import { vitePlugin as traditionalPlugin } from "./src/build/generate-traditiona
 import { bindImportsPlugin } from "./test/bind-imports.ts";
 import { hangLimitMs } from "./test/property-runs.ts";
 import { tableAsBuiltPlugin } from "./test/table-as-built.ts";
+import { contains, quickFiles, slowFiles, testFiles } from "./test/tier-files.ts";
 
 // These flags and test/bind-imports.ts together save more than a tenth of the CPU time of `npm test`.
 // The workers inherit these V8 flags. They keep all modules loaded, so each garbage collection is expensive: start with
@@ -21,26 +22,18 @@ setFlagsFromString("--no-turbo-inlining");
 if (process.versions.node.startsWith("20.")) setFlagsFromString("--interrupt-budget=270000");
 
 const root = import.meta.dirname;
-const testFiles = readdirSync(join(root, "test"), { recursive: true, encoding: "utf8" })
-  .filter((file) => file.endsWith(".test.ts"))
-  .map((file) => `test/${file.replaceAll("\\", "/")}`);
-const filesWith = (text: string) => testFiles.filter((file) => readFileSync(join(root, file), "utf8").includes(text));
 
-/** The tests in test/real need Java, and have their own configuration. */
-const real = "test/real/**";
-const slow = "test/**/*.slow.test.ts";
-
-/** Returns the files that a mode leaves out. `test/tiers.ts` describes the modes. */
-function excludedIn(mode: string): string[] {
-  if (mode === "quick") return [real, slow];
-  if (mode !== "slow") return [real];
-  const sampled = filesWith('/tiers.ts"');
-  return [real, ...testFiles.filter((file) => !file.endsWith(".slow.test.ts") && !sampled.includes(file))];
+/** Returns the files of a tier. Files that the command line names run in any mode. */
+function filesOf(mode: string): string[] {
+  const { filter } = parseCLI(["vitest", ...process.argv.slice(2)], { allowUnknownOptions: true });
+  if (filter.length > 0) return testFiles;
+  if (mode === "quick") return quickFiles;
+  return mode === "slow" ? slowFiles : testFiles;
 }
 
 export default defineConfig(({ mode }) => {
-  const exclude = excludedIn(mode);
-  const mocking = filesWith("vi.mock(");
+  const files = filesOf(mode);
+  const mocking = files.filter((file) => contains(file, /vi\.mock\(/));
   const plugins = [builtinsPlugin, pagePlugin, schemasPlugin, traditionalPlugin, tableAsBuiltPlugin];
   const common = {
     root,
@@ -54,7 +47,7 @@ export default defineConfig(({ mode }) => {
     test: {
       root,
       globalSetup: ["test/global-setup.ts"],
-      reporters: ["default", join(root, "test/summary-reporter.ts")],
+      reporters: ["minimal", join(root, "test/summary-reporter.ts")],
       maxWorkers: "100%",
       projects: [
         // The test files that a worker runs share its modules, so each module is loaded only once.
@@ -63,13 +56,12 @@ export default defineConfig(({ mode }) => {
           test: {
             ...common,
             name: "shared",
-            include: ["test/**/*.test.ts"],
-            exclude: [...exclude, ...mocking],
+            include: files.filter((file) => !mocking.includes(file)),
             isolate: false,
           },
         },
         // Test files that mock a module must be isolated from the others.
-        { plugins, test: { ...common, name: "mocking", include: mocking, exclude } },
+        { plugins, test: { ...common, name: "mocking", include: mocking } },
       ],
     },
   };

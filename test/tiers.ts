@@ -1,7 +1,6 @@
 /**
- * `npm test` is the quick tier, and `npm run test:slow` is the slow one. A file named NAME.slow.test.ts is only in the
- * slow tier. A test file that imports this file is in both: the quick tier runs a part of it, and the slow tier runs
- * all of it. `npx vitest run FILE` also runs all of it.
+ * Lets a test file run only a sample with `--mode quick`, as in `npm test`. `npm run test:slow` and
+ * `npx vitest run FILE` run all of it. tier-files.ts says which files each tier runs.
  */
 import { test } from "vitest";
 import { runs } from "./property-runs.ts";

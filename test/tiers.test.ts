@@ -1,0 +1,25 @@
+import { execFileSync } from "node:child_process";
+import { readdirSync } from "node:fs";
+import { expect, test } from "vitest";
+import { quickFiles, quickTests } from "./tier-files.ts";
+
+function listFiles(mode: string): string[] {
+  const args = ["node_modules/vitest/vitest.mjs", "list", "--filesOnly", "--mode", mode];
+  return execFileSync(process.execPath, args, { encoding: "utf8" }).match(/test\/\S+/g) ?? [];
+}
+
+test("the two tiers together run every test file, except those that need real servers", () => {
+  const files = readdirSync("test", { recursive: true, encoding: "utf8" }).map((file) => `test/${file}`);
+  const existing = files.filter((file) => /\.(test|spec)\.\w+$/.test(file) && !file.startsWith("test/real/"));
+  expect(new Set([...listFiles("quick"), ...listFiles("slow")])).toEqual(new Set(existing));
+});
+
+test("everything that the quick tier lists exists", () => {
+  expect(quickTests.filter((path) => !quickFiles.some((file) => file.startsWith(path)))).toEqual([]);
+});
+
+test("the quick tier has a test for every folder of src/", () => {
+  const folders = readdirSync("src", { withFileTypes: true }).filter((entry) => entry.isDirectory());
+  const untested = folders.filter(({ name }) => !quickFiles.some((file) => file.startsWith(`test/${name}/`)));
+  expect(untested.map(({ name }) => name)).toEqual([]);
+});
