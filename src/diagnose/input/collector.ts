@@ -41,6 +41,7 @@ import { type Assumed, countParts, type Diagnosis } from "../model/diagnosis.ts"
 import type { Evidence, Finding } from "../model/finding.ts";
 import { isKnownSid, type Member, placeholderSid } from "../model/member.ts";
 import { arrangeForReport, runRules, runRulesOnMixedLogs } from "../pipeline.ts";
+import { coversSeveralDays } from "../report/times.ts";
 import { decideVerdict } from "../report/verdict.ts";
 import { rules } from "../rules/index.ts";
 import { ConfigStore } from "./config-store.ts";
@@ -308,6 +309,7 @@ export class Collector {
       changes: ensembles ? [] : findLeaderChanges(elections, new Set(servers), incidents),
       incidents,
       ...(Number.isFinite(facts.states.completeSinceMs) && { hasEarlierIncidents: true }),
+      ...(coversSeveralDays(logs) && { coversSeveralDays: true }),
     };
   }
 

@@ -56,6 +56,8 @@ export interface Diagnosis {
   readonly incidents: readonly Incident[];
   /** Present if the logs have so many elections that `incidents` covers only the latest thousand or so. */
   readonly hasEarlierIncidents?: true;
+  /** Present if the logs are from more than one day. The text report then shows dates. */
+  readonly coversSeveralDays?: true;
   /**
    * One diagnosis per ensemble, if the logs are from several ensembles. The other fields then combine these diagnoses.
    */

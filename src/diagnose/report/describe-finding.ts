@@ -5,7 +5,6 @@ import type { Diagnosis } from "../model/diagnosis.ts";
 import type { Finding } from "../model/finding.ts";
 import { placeholderSid } from "../model/member.ts";
 import { isOlder, mayHaveDefect } from "../model/releases.ts";
-import { rules } from "../rules/index.ts";
 import { findWarnings, unknownSituation } from "./check-fix.ts";
 import type { DiagnoseMessages } from "./messages.en.ts";
 import { diagnoseMessagesOf } from "./translations.ts";
@@ -20,43 +19,31 @@ interface Description {
   readonly fixLines: readonly FixLine[];
 }
 
+/** A problem that is over has no effect and no fix. */
 export function describeFinding(found: Finding, messages: DiagnoseMessages, context: Context = {}): Description {
   const names = messages.createNames(context.names ?? []);
   const finding = withPlaceholderSid(found);
   const { what, effect } = messagesFor(finding, messages);
-  const heading = finding.past ? messages.resolved(what(finding, names)) : what(finding, names);
-  if (finding.past && (rules.recoversBy(found, "restarted") || rules.recoversBy(found, "later-status")))
-    return { what: heading, ...messages.past, fixLines: [{ text: messages.past.fix }] };
-
+  if (finding.past) return { what: what(finding, names), effect: "", fix: "", fixLines: [] };
   const fixLines = writeFix(finding, messages, names, context);
-  return {
-    what: heading,
-    effect: finding.past ? messages.over.effect(finding.sids, names) : effect(finding, names),
-    fix: joinLines(fixLines),
-    fixLines,
-  };
+  return { what: what(finding, names), effect: effect(finding, names), fix: joinLines(fixLines), fixLines };
 }
 
 function writeFix(finding: Finding, messages: DiagnoseMessages, names: Names, context: Context): FixLine[] {
-  const { situation: now = unknownSituation, variables } = context;
-  // If a problem returns, the servers will be in another state than now.
-  const situation = finding.past ? unknownSituation : now;
-  const { running } = situation;
-  const { releases = [] } = now;
+  const { situation = unknownSituation, variables } = context;
+  const { running, releases = [] } = situation;
   const known: Known = {
     running,
     mayHave: (defect) => mayHaveDefect(releases, defect),
     mayBeAtLeast: (release) => releases.length === 0 || releases.some((one) => !isOlder(one, release)),
   };
   const fix = messagesFor(finding, messages).fix(finding, names, known);
-  const lines = layOutAdvice(finding.past ? messages.over.fix(fix) : fix, { running, variables });
+  const lines = layOutAdvice(fix, { running, variables });
 
   // The English fix is the reference, so that all languages get the same warnings.
   const steps = stepsOf(messagesFor(finding, diagnoseMessagesOf("en")).fix(finding, names, known));
-  // Every procedure that touches data first stops a server.
-  if (finding.past && steps.some(({ action }) => action === "stop")) return [{ text: messages.over.noFix }];
   const warnings = findWarnings(steps, situation, messages, names);
-  const lacking = now.unsettable.filter((key) => settingsOf(fix).includes(key)).map(messages.checks.unsettable);
+  const lacking = situation.unsettable.filter((key) => settingsOf(fix).includes(key)).map(messages.checks.unsettable);
   if (warnings.length > 0 && lines[0]?.text === "") lines.shift();
   return [...warnings.map((text) => ({ text })), ...lines, ...lacking.map((text) => ({ text }))];
 }

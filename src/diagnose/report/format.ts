@@ -5,7 +5,8 @@ import type { Diagnosis, EnsembleDiagnosis } from "../model/diagnosis.ts";
 import type { Finding } from "../model/finding.ts";
 import { describeFinding } from "./describe-finding.ts";
 import type { DiagnoseMessages } from "./messages.en.ts";
-import { buildDiagnosisBlocks, sanitizeDeep } from "./render-report.ts";
+import { sanitizeDeep } from "./render-findings.ts";
+import { buildDiagnosisBlocks } from "./render-report.ts";
 import { diagnoseMessagesOf } from "./translations.ts";
 
 type JsonForm<T> = Omit<T, "findings" | "explained"> & {
@@ -66,7 +67,9 @@ function renderGithubAnnotations(diagnosis: Diagnosis, messages: DiagnoseMessage
     const { what, effect, fix } = describeFinding(finding, messages, { ...diagnosis, names });
     const [shown] = finding.evidence;
     const place = shown ? [`file=${escapeProperty(shown.file)}`, `line=${shown.line}`] : [];
-    const message = [what, messages.effect(effect), messages.fix(fix)].join("\n");
+    const message = finding.past
+      ? messages.resolved(what, undefined, [], messages.createNames(names))
+      : [what, messages.effect(effect), messages.fix(fix)].join("\n");
     return `::${levels[finding.severity]} ${[...place, `title=${finding.kind}`].join(",")}::${escapeData(message)}`;
   });
   if (verdict.kind === "undecided") {

@@ -1,14 +1,13 @@
 import { capitalize, list, plural, pluralForm } from "../../messages/grammar.en.ts";
 import type { Names } from "../messages/names.ts";
 import { duration } from "../messages/phrases.en.ts";
-import type { Leadership } from "../model/diagnosis.ts";
 import type { Incident, IncidentEvent } from "../model/incident.ts";
 
 function lengthOf({ ms, isLowerBound }: Incident): string {
   return isLowerBound ? `at least ${duration(ms)}` : duration(ms);
 }
 
-function countIncidents(outages: number, absences: number): string {
+export function countIncidents(outages: number, absences: number): string {
   const parts: string[] = [];
   if (outages > 0) parts.push(plural(outages, "outage"));
   if (absences > 0) parts.push(`${plural(absences, "long absence")} of a server`);
@@ -44,8 +43,8 @@ function describeEvent({ kind, sids, isLeader, beganEarlier }: IncidentEvent, na
     case "sync-timeout":
       return `The leader drops ${names.of(sids)}, which is still synchronizing.`;
     case "serving":
-      if (isLeader) return `${names.subject(sids)} is the elected leader, and serves clients.`;
-      return `${who} ${verb("follows", "follow")} the leader, and ${verb("serves", "serve")} clients.`;
+      if (isLeader) return `${names.subject(sids)} leads, and serves clients.`;
+      return `${who} ${verb("serves", "serve")} clients.`;
   }
 }
 
@@ -71,15 +70,6 @@ function describeCause({ kind, cause, sids, events }: Incident, names: Names): s
 }
 
 export const incidentMessages = {
-  works: ({ leader, following, observing = [] }: Leadership, names: Names) => {
-    const followers = following.filter((sid) => !observing.includes(sid));
-    const follow =
-      followers.length === 0 ? "" : `, and ${names.of(followers)} ${pluralForm(followers, "follows", "follow")}`;
-    return `The ensemble works at the end of the logs: ${names.of(leader)} leads${follow}.`;
-  },
-  missing: (sids: readonly number[], names: Names) =>
-    `${names.subject(sids)} ${pluralForm(sids, "is", "are")} missing.`,
-  count: (outages: number, absences: number) => `Before that, it had ${countIncidents(outages, absences)}.`,
   finished: (incident: Incident, from: string, to: string, names: Names) => {
     const what =
       incident.kind === "outage" ? "No client could write" : `${names.subject(incident.sids)} served no clients`;
@@ -91,11 +81,12 @@ export const incidentMessages = {
     return `Since ${from}: ${what}. This lasts until the end of the logs.`;
   },
   cause: (incident: Incident, names: Names) => `Cause: ${describeCause(incident, names)}`,
+  sameCause: "Cause: the same as above.",
   hadTooFew: "Too few servers were left for a quorum.",
   event: (event: IncidentEvent, names: Names) =>
     `${describeEvent(event, names)}${event.count > 1 ? ` This happens ${event.count} times.` : ""}`,
-  unexplainedStop: (at: string) =>
-    `No known error comes before the stop, so something outside ZooKeeper probably caused it. Check systemd, Kubernetes or the kernel's log at ${at}.`,
+  unexplainedStops: (sids: readonly number[], names: Names) =>
+    `${names.subject(sids)} stopped without a known error, so the cause is probably outside ZooKeeper. Check systemd, Kubernetes or the kernel's log.`,
   finding: "Finding",
   omitted: (outages: number, absences: number, longestMs: number) =>
     `Not shown: ${countIncidents(outages, absences)}, of up to ${duration(longestMs)}. Use --json to list them.`,

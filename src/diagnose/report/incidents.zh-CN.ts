@@ -4,7 +4,7 @@ import { duration } from "../messages/phrases.zh-CN.ts";
 import type { Incident, IncidentEvent } from "../model/incident.ts";
 import type { incidentMessages as english } from "./incidents.en.ts";
 
-function countIncidents(outages: number, absences: number): string {
+export function countIncidents(outages: number, absences: number): string {
   const parts: string[] = [];
   if (outages > 0) parts.push(`${outages} 次服务中断`);
   if (absences > 0) parts.push(`${absences} 次服务器长时间缺席`);
@@ -64,13 +64,6 @@ function describeCause({ kind, cause, sids, events }: Incident, names: Names): s
 }
 
 export const incidentMessages: typeof english = {
-  works: ({ leader, following, observing = [] }, names) => {
-    const followers = following.filter((sid) => !observing.includes(sid));
-    const follow = followers.length === 0 ? "" : `，${names.subject(followers)}跟随它`;
-    return `日志结束时集群可以正常工作：${names.subject(leader)}是 Leader${follow}。`;
-  },
-  missing: (sids, names) => `${names.subject(sids)}缺席。`,
-  count: (outages, absences) => `此前发生过 ${countIncidents(outages, absences)}。`,
   finished: ({ kind, sids, ms, isLowerBound }, from, to, names) => {
     const what = kind === "outage" ? "所有客户端都无法写入" : `${names.subject(sids)}没有提供服务`;
     const time = from === to ? from : `${from} 至 ${to}`;
@@ -81,10 +74,11 @@ export const incidentMessages: typeof english = {
     return `自 ${from} 起：${what}，直到日志结束仍未恢复。`;
   },
   cause: (incident, names) => `原因：${describeCause(incident, names)}`,
+  sameCause: "原因：同上。",
   hadTooFew: "剩下的服务器不足以过半。",
   event: (event, names) => `${describeEvent(event, names)}${event.count > 1 ? `共发生 ${event.count} 次。` : ""}`,
-  unexplainedStop: (at) =>
-    `停止之前没有已知的错误，所以很可能是从外部停止的。请查看 ${at} 前后 systemd、Kubernetes 或内核的日志。`,
+  unexplainedStops: (sids, names) =>
+    `${names.subject(sids)}停止之前没有已知的错误，所以很可能是从外部停止的。请查看当时 systemd、Kubernetes 或内核的日志。`,
   finding: "发现",
   omitted: (outages, absences, longestMs) =>
     `另有 ${countIncidents(outages, absences)}没有列出，最长 ${duration(longestMs)}。用 --json 可以列出全部。`,

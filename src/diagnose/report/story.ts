@@ -6,18 +6,24 @@ import { type Finding, includesAny } from "../model/finding.ts";
 import type { Incident, IncidentEvent } from "../model/incident.ts";
 import { rules } from "../rules/index.ts";
 
+/** An incident, without what an earlier chapter has told. */
 export interface Chapter {
   readonly incident: Incident;
+  readonly events: readonly IncidentEvent[];
+  /** Whether the previous chapter has told the cause, as when the stop of a leader begins an outage and an absence. */
+  readonly isSequel: boolean;
   readonly findings: readonly Finding[];
-  /** A stop that neither a finding nor an earlier chapter accounts for. */
-  readonly unexplainedStop: IncidentEvent | undefined;
+  /** Findings that say no more than the incident. */
+  readonly restated: readonly Finding[];
 }
 
 export interface Story {
-  /** The incidents that last come first. The others are in time order. */
+  /** In time order. */
   readonly chapters: readonly Chapter[];
   /** The incidents that are only counted. */
   readonly omitted: readonly Incident[];
+  /** The stops in the chapters that no finding accounts for. */
+  readonly unexplainedStops: readonly IncidentEvent[];
   /** The findings that belong to no chapter. */
   readonly others: readonly Finding[];
 }
@@ -33,25 +39,62 @@ export function arrangeStory({ incidents, findings, explained }: Diagnosis): Sto
       .sort((a, b) => b.ms - a.ms)
       .slice(0, maxShown);
   // A finding goes under an outage if it can, because every outage is also an absence of each server.
-  const shown = [...longest("outage"), ...longest("absence")];
-  const homes = new Map(findings.map((finding) => [finding, findHome(finding, shown, finished)]));
-  const exits = [...findings, ...explained].filter((one) => one.kind === "killed" || rules.hasTag(one, "process-down"));
-  const told = new Set<string>();
-  const findUnexplainedStop = ({ events }: Incident) => {
-    const stop = events.find(({ kind, at }) => kind === "stopped" && !told.has(at));
-    for (const { kind, at } of events) if (kind === "stopped") told.add(at);
-    return stop && exits.every(({ sids }) => sids.length > 0 && !includesAny(sids, stop.sids)) ? stop : undefined;
-  };
-  const inOrder = [...incidents.filter(({ to }) => to === null), ...finished.filter((one) => shown.includes(one))];
+  const longestOnes = [...longest("outage"), ...longest("absence")];
+  const shown = incidents.filter((one) => one.to === null || longestOnes.includes(one));
+  const restatedIn = new Map(findings.map((finding) => [finding, shown.find((one) => restates(finding, one))]));
+  const rest = findings.filter((finding) => restatedIn.get(finding) === undefined);
+  const homes = new Map(rest.map((finding) => [finding, findHome(finding, longestOnes, finished)]));
+  const chapters = shown.map((incident, at) => ({
+    incident,
+    ...leaveOutTold(incident, shown[at - 1]),
+    findings: rest.filter((finding) => homes.get(finding) === incident),
+    restated: findings.filter((finding) => restatedIn.get(finding) === incident),
+  }));
   return {
-    chapters: inOrder.map((incident) => ({
-      incident,
-      findings: findings.filter((finding) => homes.get(finding) === incident),
-      unexplainedStop: findUnexplainedStop(incident),
-    })),
-    omitted: finished.filter((one) => !shown.includes(one)),
-    others: findings.filter((finding) => homes.get(finding) === undefined),
+    chapters,
+    omitted: incidents.filter((one) => !shown.includes(one)),
+    unexplainedStops: findUnexplainedStops(chapters, [...findings, ...explained]),
+    others: rest.filter((finding) => homes.get(finding) === undefined),
   };
+}
+
+export function countByKind(incidents: readonly Incident[]): [outages: number, absences: number] {
+  const outages = incidents.filter(({ kind }) => kind === "outage").length;
+  return [outages, incidents.length - outages];
+}
+
+function leaveOutTold(
+  { cause, events }: Incident,
+  previous: Incident | undefined,
+): Pick<Chapter, "events" | "isSequel"> {
+  const isTold = ({ kind, file, line, count }: IncidentEvent) =>
+    previous?.events.some((one) => one.kind === kind && one.file === file && one.line === line && one.count === count);
+  const [first] = events;
+  if (!first || !isTold(first) || cause !== previous?.cause) return { events, isSequel: false };
+  return { events: events.filter((event) => !isTold(event)), isSequel: true };
+}
+
+function findUnexplainedStops(chapters: readonly Chapter[], findings: readonly Finding[]): IncidentEvent[] {
+  const exits = findings.filter((one) => one.kind === "killed" || rules.hasTag(one, "process-down"));
+  const stops = chapters.flatMap(({ events }) => events.filter(({ kind }) => kind === "stopped"));
+  return stops.filter((stop) => exits.every(({ sids }) => sids.length > 0 && !includesAny(sids, stop.sids)));
+}
+
+/** A timeout or a lost quorum is how ZooKeeper notices the cause that the incident names. */
+function restates(finding: Finding, incident: Incident): boolean {
+  const { severity, first, last, count } = finding;
+  // A paused leader logs its side of one event only when it resumes.
+  const lines = count === 1 ? [first] : [first, last];
+  if (severity === "error" || !lines.every((line) => happenedDuring(incident, finding, line?.ms))) return false;
+  const isSilence = incident.cause === "silent" || incident.cause === "network";
+  if (finding.kind === "quorum-lost") return isSilence || incident.cause === "stopped";
+  if (finding.kind === "follower-silent") {
+    const isOnlyServer = incident.kind === "absence" && finding.followers.length + finding.hosts.length === 1;
+    // The incident does not tell of late acknowledgements, or that it is unknown which limit expired.
+    if (!isOnlyServer || finding.late || finding.isLimitUnknown) return false;
+    return finding.loading ? incident.cause === "slow-sync" : isSilence;
+  }
+  return finding.kind === "leader-silent" && isSilence;
 }
 
 /** A finding that repeats belongs to an incident only if its last line is also from one that is over. */

@@ -11,7 +11,9 @@ describe("the program on real logs", () => {
   test("reports a problem with its log line, and exits with code 1", async () => {
     const { code, out, err } = await runIn(folder, ["diagnose", "duplicate-myid"]);
     expect({ code, err }).toEqual({ code: 1, err: "" });
-    expect(out).toBe(`Two servers run with the id 2. Their log lines come from
+    expect(out).toBe(`At the end of the logs, S2 leads, and S1 follows. There is no log of S3.
+
+Two servers run with the id 2. Their log lines come from
 duplicate-myid/zookeeper-2.log and duplicate-myid/zookeeper-3.log.
   duplicate-myid/zookeeper-2.log:10  Starting quorum peer, myid=2
   duplicate-myid/zookeeper-3.log:10  Starting quorum peer, myid=2
@@ -27,8 +29,7 @@ duplicate-myid/zookeeper-2.log and duplicate-myid/zookeeper-3.log.
     2. Restart the servers that had a wrong id, one at a time. If the ensemble
        has a leader, wait for each server to rejoin before you restart the next.
 
-1 problem found in 3 logs of 2 servers and 3 configurations (1 election). At the
-end of the logs, S2 leads and S1 follows. There is no log of S3.
+1 problem found in 3 logs of 2 servers and 3 configurations (1 election).
 `);
   });
 
@@ -36,19 +37,17 @@ end of the logs, S2 leads and S1 follows. There is no log of S3.
     expect(await runIn(folder, ["diagnose", "leader-crash/zookeeper-*.log", "leader-crash"])).toEqual({
       code: 0,
       out: `The ensemble works at the end of the logs: S5 leads, and S1, S2 and S4 follow.
-S3 is missing. Before that, it had 1 outage.
-
-Since 09:53:45: S3 serves no clients. This lasts until the end of the logs.
-  Cause: S3 stopped.
-  09:53:45  Leader S3 stops. (leader-crash/zookeeper-1.log:420)
-  No known error comes before the stop, so something outside ZooKeeper probably
-  caused it. Check systemd, Kubernetes or the kernel's log at 09:53:45.
+S3 has been missing since 09:53:45. Earlier, the ensemble had 1 outage.
 
 09:53:45: No client could write for 545 ms.
   Cause: S3 stopped.
   09:53:45  Leader S3 stops. (leader-crash/zookeeper-1.log:420)
-  09:53:45  S5 is the elected leader, and serves clients.
-            (leader-crash/zookeeper-5.log:249)
+  09:53:45  S5 leads, and serves clients. (leader-crash/zookeeper-5.log:249)
+  S3 stopped without a known error, so the cause is probably outside ZooKeeper.
+  Check systemd, Kubernetes or the kernel's log.
+
+Since 09:53:45: S3 serves no clients. This lasts until the end of the logs.
+  Cause: the same as above.
 
 Checked 5 logs of 5 servers and 5 configurations (4 elections).
 `,
@@ -114,7 +113,7 @@ Checked 5 logs of 5 servers and 5 configurations (4 elections).
 
   test("prints a diagnosis as Markdown", async () => {
     const { out } = await runIn(folder, ["diagnose", "no-quorum", "-f", "markdown"]);
-    expect(out).toMatch(/^### No quorum: S1 and S2 have been looking .*\n\n- no-quorum\/zookeeper-1\.log:89 /);
+    expect(out).toMatch(/^### No quorum: S1 and S2 have been looking .*\n\n- no-quorum\/zookeeper-1\.log:89 /m);
   });
 
   test("reads rolled files in chronological order, regardless of their names", async () => {
@@ -132,9 +131,10 @@ describe("input files", () => {
     const files = { "one.txt": log, "two.txt": cfg([1, 2, 3]), "c/myid": "1\n" };
     expect(await run(["diagnose", ...Object.keys(files)], { files })).toMatchObject({
       code: 0,
-      out: `No problem found in 1 log of 2 servers, 1 configuration and 1 myid file (1
-election). At the end of the logs, S1 leads and S2 follows. There is no log of
-S3.
+      out: `The ensemble works at the end of the logs: S1 leads, and S2 follows. There is no
+log of S3.
+No problem found in 1 log of 2 servers, 1 configuration and 1 myid file (1
+election).
 `,
       err: "",
     });

@@ -181,7 +181,7 @@ test("a log that ends early in an election explains why the server is not servin
 test("two leaders without known ids are named by their addresses", async () => {
   const text = "=== 10.0.0.1 ===\nMode: leader\n=== 10.0.0.2 ===\nMode: leader\n";
   const { out } = await run(["diagnose", "paste.txt"], { files: { "paste.txt": text } });
-  expect(out).toMatch(/^10\.0\.0\.1 and 10\.0\.0\.2 are leaders at the same time/);
+  expect(out).toMatch(/^10\.0\.0\.1 and 10\.0\.0\.2 are leaders at the same time/m);
 });
 
 test.each([

@@ -68,7 +68,7 @@ test("excerpts from two servers that cannot reach each other give one finding", 
   ];
   const text = logOf(1, away(2)) + logOf(2, away(1));
   const { out } = await run(["diagnose", "both.txt"], { files: { "both.txt": text } });
-  expect(out).toMatch(/^S1 and S2 cannot reach each other: /);
+  expect(out).toMatch(/^S1 and S2 cannot reach each other: /m);
 });
 
 describe("log lines without a server id, such as Kafka's", () => {

@@ -41,7 +41,7 @@ describe("the text that a finding quotes stays as it is", () => {
 
   test("if the problem is over", () => {
     expect(describeFinding({ ...finding, past: true }, en).what).toBe(
-      "Resolved: S1 cannot use its key store or trust store: /mnt/S1/store is missing.",
+      "S1 cannot use its key store or trust store: /mnt/S1/store is missing.",
     );
   });
 

@@ -108,7 +108,7 @@ test("a fault that is over gets no steps that touch data", () => {
   const finding = { ...missedProposal, sids: [], first: seen, last: seen, past: true } as const;
   const { past: _, ...current } = finding;
   expect(describeFinding(current, en).fix).toContain("Stop the server.");
-  expect(describeFinding(finding, en).fix).toMatch(/^No action is needed now\./);
+  expect(describeFinding(finding, en).fix).toBe("");
 });
 
 describe("numbered steps", () => {

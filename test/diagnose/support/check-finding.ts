@@ -25,7 +25,7 @@ export function checkMessages(finding: Finding): void {
     const { what, effect, fix } = describeFinding(finding, messages);
     // Only a fix may have several lines: the steps of a procedure.
     expect(what + effect).not.toContain("\n");
-    for (const text of [what, effect, fix]) checkSentences(text, isChinese);
+    for (const text of finding.past ? [what] : [what, effect, fix]) checkSentences(text, isChinese);
     expect(fix, "a fix must name the server").not.toMatch(/\b(?:stop|restart|empty) (?:it|them)\b/i);
 
     const described = describeFinding(unidentified, messages);

@@ -55,7 +55,7 @@ test("a server that was unreachable just before it started is not down", async (
   const third = logOf(3, [0.1, "LOOKING"], [0.5, "FOLLOWING"], [0.6, done]);
   const files = { "zk1.log": first, "zk2.log": second, "zk3.log": third };
   const { out, code } = await run(["diagnose", ...Object.keys(files)], { files });
-  expect(out).toMatch(/^No problem found/);
+  expect(out).toMatch(/^No problem found/m);
   expect(code).toBe(0);
 });
 

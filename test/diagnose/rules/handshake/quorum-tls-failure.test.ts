@@ -151,7 +151,7 @@ test("a server that rejects all certificates is the only problem, despite earlie
   );
   const files = { "zk1.log": log(1, 2, "FOLLOWING"), "zk2.log": log(2, 1, "LEADING"), "zk3.log": late };
   const { out } = await run(["diagnose", ...Object.keys(files)], { files });
-  expect(out).toMatch(/^The certificates of S1 and S2 .* S3\srejects/s);
+  expect(out).toMatch(/^The certificates of S1 and S2 .* S3\srejects/ms);
   expect(out).toContain("1 problem found");
 });
 

@@ -1,0 +1,87 @@
+/** The first paragraph of the report: whether the ensemble works at the end of the logs, and what data it lost. */
+
+import type { Names } from "../messages/names.ts";
+import type { Diagnosis } from "../model/diagnosis.ts";
+import { type Finding, includesAny, isAmong, ofKind } from "../model/finding.ts";
+import { rules } from "../rules/index.ts";
+import type { DiagnoseMessages } from "./messages.en.ts";
+import { countByKind } from "./story.ts";
+import { formatTime } from "./times.ts";
+
+export interface Opening {
+  readonly sentences: readonly string[];
+  /** False if it only says what one log cannot show. The findings then come first. */
+  readonly hasNews: boolean;
+}
+
+export function writeOpening(diagnosis: Diagnosis, all: DiagnoseMessages, names: Names): Opening {
+  const { verdict, service, looked, findings, incidents } = diagnosis;
+  // The reason for the doubt opens the report instead.
+  if (verdict.kind === "undecided") return { sentences: [], hasNews: false };
+  const messages = all.opening;
+  const losses = describeLosses(diagnosis, all);
+  const finished = incidents.filter(({ to }) => to !== null);
+  const hasOneLeaderAtMost = findings.every(
+    ({ kind, past }) => past || (kind !== "two-leaders" && kind !== "stand-alone"),
+  );
+  const tellsRoles = looked.servers.length > 0 && hasOneLeaderAtMost;
+
+  const sentences = tellsRoles ? describeService(diagnosis, all, names) : [];
+  sentences.push(...losses);
+  if (finished.length > 0) sentences.push(messages.count(...countByKind(finished)));
+  if (tellsRoles && service.unlogged.length > 0) sentences.push(messages.unlogged(service.unlogged, names));
+  const isKnown = service.isSeen || service.leader !== null || hasNoQuorum(findings);
+  return { sentences, hasNews: isKnown || looked.servers.length > 1 || losses.length + incidents.length > 0 };
+}
+
+function describeService(diagnosis: Diagnosis, { opening: messages }: DiagnoseMessages, names: Names): string[] {
+  const { service, findings, incidents } = diagnosis;
+  const { leader, missing, missingSince } = service;
+  if (leader === null) {
+    const outage = incidents.find(({ kind, to }) => kind === "outage" && to === null);
+    const isDown = !service.isSeen && (outage !== undefined || hasNoQuorum(findings));
+    return [isDown ? messages.isDown : messages.noLeader(service, names)];
+  }
+  const sentences = [isProvenToWork(diagnosis) ? messages.works(service, names) : messages.leads(service, names)];
+  const since = missingSince === null ? null : formatTime(missingSince, diagnosis);
+  if (missing.length > 0) sentences.push(messages.missing(missing, since, names));
+  return sentences;
+}
+
+/** A leader is not enough: a voter must follow it, and its quorum must not need a server that has an error. */
+function isProvenToWork({ service, findings, situation }: Diagnosis): boolean {
+  const { leader, isSeen, following, observing = [], missing } = service;
+  if (!isSeen || following.length === observing.length) return false;
+  const isAboutMissing = (one: Finding) => {
+    const dropped = one.kind === "follower-silent" ? one.followers : [];
+    return includesAny([...rules.involved(one), ...rules.absent(one), ...dropped], missing);
+  };
+  const errors = findings.filter((one) => one.severity === "error" && !isAboutLostData(one) && !isAboutMissing(one));
+  if (errors.length === 0) return true;
+  const [affected, ...others] = new Set(
+    errors.flatMap<number | null>(({ sids }) => (sids.length === 0 ? [null] : sids)),
+  );
+  return others.length === 0 && affected !== leader && isAmong(affected, situation?.spare ?? []);
+}
+
+/** Servers without a log may have a leader of their own, unless they are too few. */
+function hasNoQuorum(findings: readonly Finding[]): boolean {
+  return ofKind("no-quorum", findings).some(
+    ({ past, support, perhaps }) => !past && !support.guessed && perhaps.length === 0,
+  );
+}
+
+function isAboutLostData({ kind, severity }: Finding): boolean {
+  // As a warning, `data-lost` means that the other servers still have the data.
+  return kind === "overwritten" || kind === "two-leaders" || (kind === "data-lost" && severity === "error");
+}
+
+/** Logs cannot prove that nothing is lost, so there is no sentence for that. */
+function describeLosses({ findings, explained }: Diagnosis, { opening: messages }: DiagnoseMessages): string[] {
+  const losses = [...findings, ...explained].filter(isAboutLostData);
+  const kept = new Set(ofKind("overwritten", losses).map(({ taken }) => taken));
+  const [zxid = null] = kept.size === 1 && !kept.has("0x0") ? kept : [];
+  if (kept.size > 0) return [messages.lost(zxid)];
+  if (losses.some(({ kind }) => kind === "two-leaders")) return [messages.twoLeaders];
+  return losses.length > 0 ? [messages.lessData] : [];
+}
