@@ -34,8 +34,8 @@ import { maxReportedErrors } from "../src/scenario/normalize/normalize.ts";
 import { maxInputs, maxKeptWaitLines } from "../src/simulation/protocol-runner/simulation-loop.ts";
 import { maxDepth } from "../src/text/limit-json-nesting.ts";
 import { maxSearchBytes, maxVoters } from "../src/zookeeper/check/check-election.ts";
-import { inputsPerPair, inputsPerStep } from "../src/zookeeper/simulation/election-runner.ts";
-import { stalledAfterResends } from "../src/zookeeper/simulation/simulate.ts";
+import { inputsPerPair, inputsPerStep } from "../src/zookeeper/simulation/election-progress.ts";
+import { stalledAfterResends } from "../src/zookeeper/simulation/endless-step.ts";
 import { maxRuns as maxTrials } from "../src/zookeeper/what-if/rerun.ts";
 import { maxEpoch, maxZxid } from "../src/zxid.ts";
 

@@ -4,7 +4,9 @@ import { hasOwnLists } from "../trace/cluster/member-lists.ts";
 import type { ResultEvent, TraceEvent } from "../trace/format/events.ts";
 import { sidsOf } from "../trace/lists.ts";
 import { buildInitialHistories } from "../zookeeper/simulation/initial-history.ts";
-import { Simulation } from "../zookeeper/simulation/simulate.ts";
+import { buildResult } from "../zookeeper/simulation/result.ts";
+import { runStep } from "../zookeeper/simulation/simulate.ts";
+import { SimulatedEnsemble } from "../zookeeper/simulation/simulated-ensemble.ts";
 import type { History } from "../zookeeper/zab/transaction-history.ts";
 import { epochOf, makeZxid } from "../zxid.ts";
 import type { Disk } from "./data-files.ts";
@@ -174,10 +176,10 @@ function withoutDurations(cluster: Cluster): Cluster {
 }
 
 function simulateEachStep(cluster: Cluster, emit?: (event: TraceEvent) => void): ResultEvent[] {
-  const simulation = new Simulation(cluster, emit);
+  const ensemble = new SimulatedEnsemble(cluster, emit);
   return cluster.steps.map((step, index) => {
-    simulation.run(step, index);
-    return simulation.result();
+    runStep(ensemble, step, index);
+    return buildResult(ensemble);
   });
 }
 

@@ -9,7 +9,7 @@ import { isQuorum, supportOf } from "../../trace/cluster/quorum.ts";
 import type { TraceEvent } from "../../trace/format/events.ts";
 import type { ServerState } from "../election/server-state.ts";
 import type { Notification } from "../election/vote.ts";
-import { Simulation } from "../simulation/simulate.ts";
+import { SimulatedEnsemble } from "../simulation/simulated-ensemble.ts";
 import { loadDatabase } from "../zab/transaction-history.ts";
 import { type ElectionPosition, runWithFastLastStep, runWithManualElection } from "./manual-election.ts";
 import type { ServerData } from "./server-table.ts";
@@ -49,7 +49,7 @@ export function findElectionStart(cluster: Cluster, allowsAnyDelay: boolean): El
   const members = traceHeader(cluster).cluster;
   const dataOf = ({ currentEpoch, zxid }: ServerData): ServerData => ({ currentEpoch, zxid });
   return runWithManualElection(cluster, position, (election) => {
-    const { nodes, network } = election.parts;
+    const { nodes, network } = election.ensemble;
     const voters = nodes.filter(({ self, fle, paused }) => self.canVote && fle && !paused);
     return {
       position,
@@ -115,7 +115,7 @@ export function hasOwnConditions({ latency, loss, slow }: Network): boolean {
 
 function simulateWithFastStep(cluster: Cluster, step: number): TraceEvent[] {
   const events: TraceEvent[] = [];
-  runWithFastLastStep(new Simulation(cluster, (event) => events.push(event)), cluster.steps.slice(0, step + 1));
+  runWithFastLastStep(new SimulatedEnsemble(cluster, (event) => events.push(event)), cluster.steps.slice(0, step + 1));
   return events;
 }
 

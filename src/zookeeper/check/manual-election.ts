@@ -3,7 +3,10 @@ import { serializeStep } from "../../scenario/normalize/to-json.ts";
 import type { ResultEvent, TraceEvent } from "../../trace/format/events.ts";
 import type { ServerState } from "../election/server-state.ts";
 import { type Notification, sameVote } from "../election/vote.ts";
-import { Simulation, type SimulationParts } from "../simulation/simulate.ts";
+import { performAction } from "../simulation/actions.ts";
+import { buildResult } from "../simulation/result.ts";
+import { runStep } from "../simulation/simulate.ts";
+import { SimulatedEnsemble } from "../simulation/simulated-ensemble.ts";
 import type { Node } from "../simulation/simulated-server.ts";
 import type { CheckAction } from "./result-types.ts";
 
@@ -41,9 +44,9 @@ export function runWithManualElection<Value>(
     .map((step, index) => (index === position.step ? { action: step.action } : step));
   const steps = [...planned];
   const values: Value[] = [];
-  const takeOver = (parts: SimulationParts) => {
+  const takeOver = () => {
     if (values.length > 0 || events.length < position.events) return;
-    const election = new ManualElection(parts, events, steps);
+    const election = new ManualElection(ensemble, events, steps);
     if (position.waitsForAll) election.waitForAll();
     values.push(schedule(election));
     election.deliverRemaining();
@@ -53,17 +56,18 @@ export function runWithManualElection<Value>(
     .slice(position.step + 1)
     .flatMap(({ action }) => (action.kind === "start" && cluster.leader !== null ? [{ action }] : []));
   const scenario = { ...cluster, steps: [...planned, ...lateStarts] };
-  const simulation = new Simulation(scenario, (event) => events.push(event), takeOver);
-  runWithFastLastStep(simulation, planned);
+  const ensemble = new SimulatedEnsemble(scenario, (event) => events.push(event));
+  ensemble.beforeEvents = takeOver;
+  runWithFastLastStep(ensemble, planned);
   if (values.length === 0) throw new Error("the simulation did not reach the election");
-  for (const step of lateStarts) simulation.run(step, steps.push(step) - 1);
-  return { events, result: simulation.result(), steps, value: values[0] as Value };
+  for (const step of lateStarts) runStep(ensemble, step, steps.push(step) - 1);
+  return { events, result: buildResult(ensemble), steps, value: values[0] as Value };
 }
 
-export function runWithFastLastStep(simulation: Simulation, steps: readonly Step[]): void {
+export function runWithFastLastStep(ensemble: SimulatedEnsemble, steps: readonly Step[]): void {
   for (const [index, step] of steps.entries()) {
-    if (index === steps.length - 1) simulation.makeNetworkFast();
-    simulation.run(step, index);
+    if (index === steps.length - 1) ensemble.makeNetworkFast();
+    runStep(ensemble, step, index);
   }
 }
 
@@ -73,19 +77,19 @@ export function runWithFastLastStep(simulation: Simulation, steps: readonly Step
  * simulation.
  */
 export class ManualElection {
-  readonly parts: SimulationParts;
+  readonly ensemble: SimulatedEnsemble;
   readonly events: TraceEvent[];
   /** The servers that took a vote after their wait for a better one should have ended. */
   readonly lateTimers = new Set<number>();
   readonly #steps: Step[];
   #messages: Message[] = [];
 
-  constructor(parts: SimulationParts, events: TraceEvent[], steps: Step[]) {
-    this.parts = parts;
+  constructor(ensemble: SimulatedEnsemble, events: TraceEvent[], steps: Step[]) {
+    this.ensemble = ensemble;
     this.events = events;
     this.#steps = steps;
     for (const { to, notification } of this.#emptyNetwork()) {
-      for (const index of to) this.#hold(parts.nodes[index] as Node, notification);
+      for (const index of to) this.#hold(ensemble.nodes[index] as Node, notification);
     }
     this.#holdSentMessages();
   }
@@ -95,31 +99,31 @@ export class ManualElection {
   }
 
   nodeOf(sid: number): Node {
-    return this.parts.nodes.find((node) => node.sid === sid) as Node;
+    return this.ensemble.nodes.find((node) => node.sid === sid) as Node;
   }
 
   /** Lets time pass, without delivering a vote, until no other server is about to enter the election. */
   waitForAll(): void {
-    const { clock, ensemble, nodes, processes } = this.parts;
+    const { clock, connections, nodes, elections } = this.ensemble;
     for (let next = clock.now; next < Number.POSITIVE_INFINITY; ) {
       this.#advanceTo(next);
-      if (ensemble.nextArrival() <= clock.now) ensemble.deliver();
-      ensemble.update();
-      ensemble.reportCommits();
+      if (connections.nextArrival() <= clock.now) connections.deliver();
+      connections.update();
+      connections.reportCommits();
       this.#holdSentMessages();
-      next = Math.min(ensemble.nextArrival(), ensemble.nextDeadline(), ensemble.nextAckTimeout());
+      next = Math.min(connections.nextArrival(), connections.nextDeadline(), connections.nextAckTimeout());
     }
     // A vote of an earlier step may be lost, or have reached a server that had a leader. Its sender will repeat it.
     for (const node of nodes.filter((sender) => nodes.some((receiver) => this.#missesVote(receiver, sender)))) {
       this.#advanceTo(node.pollUntil);
-      processes.timeOut(node, true);
+      elections.timeOut(node, true);
       this.#holdSentMessages();
     }
   }
 
   #missesVote(receiver: Node, sender: Node): boolean {
     if (!isCollectingVotes(sender) || !isCollectingVotes(receiver) || sender === receiver) return false;
-    if (!this.parts.network.isLinkIntact(sender.index, receiver.index)) return false;
+    if (!this.ensemble.network.isLinkIntact(sender.index, receiver.index)) return false;
     if (this.inFlight(sender.sid, receiver.sid).length > 0) return false;
     const known = receiver.fle.recvset.get(receiver.self.verifier.indexOf(sender.sid) as number);
     return known?.electionEpoch !== sender.fle.logicalClock || !sameVote(known.vote, sender.fle.proposal);
@@ -139,30 +143,30 @@ export class ManualElection {
       this.#addStep({ action: { kind: "restart", sids: [sid] } });
     } else {
       this.#advanceTo(this.nodeOf(sid).pollUntil);
-      this.parts.processes.timeOut(this.nodeOf(sid), true);
+      this.ensemble.elections.timeOut(this.nodeOf(sid), true);
     }
     this.#holdSentMessages();
   }
 
   deliverRemaining(): void {
-    const { clock, nodes, processes } = this.parts;
+    const { clock, nodes, elections } = this.ensemble;
     this.#advanceTo(clock.now + 1);
-    for (const node of nodes) if (this.#isOverdue(node)) processes.timeOut(node);
+    for (const node of nodes) if (this.#isOverdue(node)) elections.timeOut(node);
     for (const message of this.#messages.splice(0)) this.#deliver(message);
   }
 
   #deliver({ to, notification, event }: Message): void {
     this.#advanceTo((this.events[event]?.t ?? 0) + 1);
     if (this.#isOverdue(to)) this.lateTimers.add(to.sid);
-    this.parts.processes.deliver(to, notification);
+    this.ensemble.elections.deliver(to, notification);
   }
 
   #isOverdue({ fle, paused, pollUntil }: Node): boolean {
-    return fle?.finalizing === true && !paused && pollUntil < this.parts.clock.now;
+    return fle?.finalizing === true && !paused && pollUntil < this.ensemble.clock.now;
   }
 
   #advanceTo(ms: number): void {
-    const { clock, nodes, report } = this.parts;
+    const { clock, nodes, report } = this.ensemble;
     if (ms <= clock.now) return;
     for (const node of nodes) report?.tally(clock.now, node);
     clock.now = ms;
@@ -170,26 +174,26 @@ export class ManualElection {
 
   /** Ends the current scenario step, and performs a crash or restart as a new one. */
   #addStep(step: Step): void {
-    this.#advanceTo(this.parts.clock.now + 1);
-    const t = this.parts.clock.now;
+    this.#advanceTo(this.ensemble.clock.now + 1);
+    const t = this.ensemble.clock.now;
     const index = this.#steps.length;
     const before = this.events.findLast((event) => event.type === "step");
     const forMs = t - (before?.t ?? 0);
     Object.assign(before?.action ?? {}, { for: forMs });
     this.#steps.push({ ...(this.#steps.pop() as Step), forMs }, step);
     this.events.push({ type: "step", t, index, action: serializeStep(step) });
-    this.parts.act(step.action);
+    performAction(this.ensemble, step.action);
   }
 
   #holdSentMessages(): void {
-    const { network, processes, clock, nodes, report } = this.parts;
-    while (network.hasUnsent || processes.hasLoopback) {
+    const { network, elections, clock, nodes, report } = this.ensemble;
+    while (network.hasUnsent || elections.hasLoopback) {
       network.flush(clock.now, (index, notification) => {
         const to = nodes[index] as Node;
         report?.send(clock.now, to.sid, notification, false);
         this.#hold(to, notification);
       });
-      processes.deliverLoopback();
+      elections.deliverLoopback();
     }
     this.#emptyNetwork();
   }
@@ -203,7 +207,7 @@ export class ManualElection {
   }
 
   #emptyNetwork() {
-    const { network } = this.parts;
+    const { network } = this.ensemble;
     const deliveries = [];
     while (network.nextArrival() < Number.POSITIVE_INFINITY) deliveries.push(...network.arrivals());
     return deliveries;

@@ -1,216 +1,110 @@
-import { InputError } from "../../errors/input-error.ts";
 import type { StateReason } from "../../trace/format/events.ts";
 import type { ElectionEffect, ElectionInput } from "../election/effects.ts";
 import { stepElection } from "../election/fast-leader-election.ts";
-import {
-  decisionNotification,
-  observerReply,
-  pollMs,
-  proposalNotification,
-  type ServerState,
-} from "../election/server-state.ts";
-import { type Notification, sameVote } from "../election/vote.ts";
+import { pollMs, proposalNotification, type ServerState } from "../election/server-state.ts";
+import type { Notification } from "../election/vote.ts";
 import type { Network } from "./election-network.ts";
-import { type ReplyLoop, ReplyLoopDetector } from "./reply-loop.ts";
-import { killProcess, listsAsVoter, type Node } from "./simulated-server.ts";
+import type { ElectionProgress } from "./election-progress.ts";
+import { type Clock, killProcess, type Node } from "./simulated-server.ts";
 import type { TraceReporter } from "./trace-reporter.ts";
 
-/**
- * How many notifications and timeouts one scenario step may handle before the simulation gives up. The limit is high
- * enough for long waits, and grows with the cluster (`inputsPerPair`).
- */
-export const inputsPerStep = 2_000_000;
-export const inputsPerPair = 50;
-
-/** The virtual time in ms, shared by all parts of one simulation. */
-export interface Clock {
-  now: number;
+interface Surroundings {
+  readonly nodes: readonly Node[];
+  readonly network: Network;
+  readonly clock: Clock;
+  readonly progress: ElectionProgress;
+  readonly report: TraceReporter | undefined;
+  node(sid: number): Node;
 }
 
 /**
- * Runs the election algorithm for every simulated server. It passes messages and timeouts to the algorithm, then sends
- * the votes and sets the timers that the algorithm asks for.
+ * Runs the election algorithm for every simulated server. A server has three inputs: the start of an election, a
+ * notification and a timeout. For each, `#step` asks the algorithm what to do, and `#perform` does it.
  */
 export class ElectionRunner {
-  readonly #nodes: readonly Node[];
-  readonly #bySid: ReadonlyMap<number, Node>;
-  readonly #network: Network;
-  readonly #clock: Clock;
-  readonly #report: TraceReporter | undefined;
-  readonly #onDecided: (node: Node) => void;
   /** The number of notifications handled, including those that servers sent to themselves. */
   notifications = 0;
+  readonly #ensemble: Surroundings;
+  readonly #onDecided: (node: Node) => void;
   /** Notifications that servers sent to themselves. They bypass the network. */
   #loopback: Notification[] = [];
-  /**
-   * Maximum number of notifications and timeouts handled in one scenario step. It stops an election that never ends.
-   */
-  readonly maxInputs: number;
-  /** The last time at which any server started an election, chose a leader or lengthened its timeout, in virtual ms. */
-  lastProgressMs = 0;
-  #inputs = 0;
-  /**
-   * Counts changes to any election state, except by timeouts. If resending votes leaves it the same, the election is
-   * stuck.
-   */
-  #changes = 0;
-  /** If `#changes` still has this value, resending the server's vote had no effect. */
-  readonly #changesAtLastTimeout = new Map<Node, number>();
-  /** By receiver, then by sender. Recorded only on a lossy network. */
-  readonly #lastReceived = new Map<Node, Map<number, Notification>>();
-  readonly #rounds = new Map<number, number>();
-  /** Only if the member lists differ. On a lossy network, a lost reply ends a loop. */
-  readonly #loops: ReplyLoopDetector | undefined;
+  readonly #highestRoundByElection = new Map<number, number>();
 
-  constructor(
-    nodes: readonly Node[],
-    network: Network,
-    clock: Clock,
-    report: TraceReporter | undefined,
-    onDecided: (node: Node) => void,
-  ) {
-    this.#nodes = nodes;
-    this.#bySid = new Map(nodes.map((node) => [node.sid, node]));
-    this.#network = network;
-    this.#clock = clock;
-    this.#report = report;
+  constructor(ensemble: Surroundings, onDecided: (node: Node) => void) {
+    this.#ensemble = ensemble;
     this.#onDecided = onDecided;
-    this.maxInputs = inputsPerStep + inputsPerPair * nodes.length ** 2;
-    this.#loops = nodes.some(({ members }) => members) && !network.lossy ? new ReplyLoopDetector() : undefined;
-  }
-
-  /**
-   * Resets the count of election inputs (notifications and timeouts) when a scenario step begins.
-   *
-   * @param changes whether the step can affect an election
-   */
-  beginStep(changes: boolean): void {
-    this.#inputs = 0;
-    if (changes) this.#noteChange();
-  }
-
-  #noteChange(): void {
-    this.#changes++;
-    this.#loops?.reset();
-  }
-
-  get inputs(): number {
-    return this.#inputs;
-  }
-
-  /** Returns the number of voting rounds in an election, or 0 if no server voted in it. */
-  highestRound(electionEpoch: number): number {
-    return this.#rounds.get(electionEpoch) ?? 0;
-  }
-
-  get hasLoopback(): boolean {
-    return this.#loopback.length > 0;
-  }
-
-  crash(node: Node): void {
-    const { peerState, logicalClock } = this.#running(node);
-    const { zxidAfterCrash } = node;
-    this.#network.close(node.index);
-    killProcess(node);
-    this.#report?.state(this.#clock.now, node, logicalClock, peerState, "crash", zxidAfterCrash ?? undefined);
-  }
-
-  pause(node: Node): void {
-    node.paused = true;
-    this.#network.pause(node.index);
-  }
-
-  /** Resumes a paused server and delivers the notifications that arrived in the meantime. */
-  resume(node: Node): void {
-    node.paused = false;
-    this.#network.resume(node.index);
-    const { inbox } = node;
-    node.inbox = [];
-    for (const notification of inbox) this.deliver(node, notification);
   }
 
   startElection(node: Node, reason: StateReason): void {
-    const from = reason === "start" || reason === "restart" ? "DOWN" : (node.fle?.peerState ?? "DOWN");
-    this.lastProgressMs = this.#clock.now;
-    this.#lastReceived.delete(node);
-    this.#report?.forget(node);
-    const input: ElectionInput = { kind: "look", zxid: node.history.zxid, currentEpoch: node.history.currentEpoch };
-    const before = this.#running(node);
-    const effects = this.#step(node, input);
-    this.#report?.state(this.#clock.now, node, this.#running(node).logicalClock, from, reason);
+    const { clock, progress, report } = this.#ensemble;
+    const before = electionOf(node);
+    progress.noteNewElection(node);
+    report?.forget(node);
+    const effects = this.#step(node, {
+      kind: "look",
+      zxid: node.history.zxid,
+      currentEpoch: node.history.currentEpoch,
+    });
+    const from = reason === "start" || reason === "restart" ? "DOWN" : before.peerState;
+    report?.state(clock.now, node, electionOf(node).logicalClock, from, reason);
     this.#perform(node, before, effects);
   }
 
-  /**
-   * Updates a server's stored vote when the server starts serving clients. The vote's peerEpoch becomes the new
-   * leader's `epoch`.
-   */
-  establish(node: Node, epoch: number): void {
-    this.#step(node, { kind: "established", epoch });
-  }
-
-  #running(node: Node): ServerState {
-    if (!node.fle) throw new Error(`server ${node.sid} is down`);
-    return node.fle;
-  }
-
-  #step(node: Node, input: ElectionInput): readonly ElectionEffect[] {
-    if (++this.#inputs > this.maxInputs) {
-      throw new InputError([{ fault: ["unsettled", this.maxInputs, this.#clock.now] }]);
-    }
-    const before = this.#running(node);
-    const { state, effects } = stepElection(before, input);
-    node.fle = state;
-    if (state !== before && input.kind !== "timeout") this.#noteChange();
-    return effects;
-  }
-
-  /** Hands a notification to a server. A paused server keeps it until it resumes. */
+  /** A server that is down misses the notification. A paused one keeps it until it resumes. */
   deliver(node: Node, notification: Notification): void {
     if (!node.fle) return;
     if (node.paused) {
       node.inbox.push(notification);
       return;
     }
-    if (node.pollUntil === this.#clock.now && this.#hasMaxTimeout(node)) this.timeOut(node);
+    if (this.#timesOutFirst(node)) this.timeOut(node);
     this.notifications++;
-    if (this.#network.lossy) this.#recordReceived(node, notification);
     const before = node.fle;
     const effects = this.#step(node, { kind: "receive", notification });
-    this.#loops?.record(this.#clock.now, node.sid, notification, effects);
+    this.#ensemble.progress.noteReceived(node, notification, effects);
     this.#perform(node, before, effects, notification);
   }
 
-  /**
-   * At the maximum interval, the timer wins a tie with a message in the same ms. Every message restarts the timer, so a
-   * sender with the same interval could otherwise keep it from ever firing.
-   */
-  #hasMaxTimeout({ fle }: Node): boolean {
-    return fle !== null && !fle.finalizing && fle.notTimeout === fle.self.maxNotificationInterval;
+  /** @param delivered the result of QuorumCnxManager.haveDelivered, which decides whether the server resends its vote */
+  timeOut(node: Node, delivered = this.#ensemble.network.haveDelivered(node.index)): void {
+    const { network, progress } = this.#ensemble;
+    const before = electionOf(node);
+    node.pollUntil = Number.POSITIVE_INFINITY;
+    progress.noteTimeout(node);
+    if (!delivered && !before.finalizing) network.connectAll(node.index);
+    const effects = this.#step(node, { kind: "timeout", delivered });
+    this.#perform(node, before, effects);
+    if (electionOf(node).notTimeout !== before.notTimeout) progress.noteProgress();
   }
 
-  #recordReceived(node: Node, notification: Notification): void {
-    const heard = this.#lastReceived.get(node) ?? new Map<number, Notification>();
-    heard.set(notification.from, notification);
-    this.#lastReceived.set(node, heard);
+  #step(node: Node, input: ElectionInput): readonly ElectionEffect[] {
+    const { progress } = this.#ensemble;
+    progress.countInput();
+    const before = electionOf(node);
+    const { state, effects } = stepElection(before, input);
+    node.fle = state;
+    if (state !== before && input.kind !== "timeout") progress.noteChange();
+    return effects;
   }
 
+  /** Writes the effects to the trace, sends the votes and sets the timer. */
   #perform(node: Node, before: ServerState, effects: readonly ElectionEffect[], notification?: Notification): void {
-    this.#report?.effects(this.#clock.now, node, before, effects, notification);
-    const state = this.#running(node);
+    const { clock, report } = this.#ensemble;
+    report?.effects(clock.now, node, before, effects, notification);
+    const state = electionOf(node);
     for (const effect of effects) {
       switch (effect.kind) {
         case "poll":
-          node.pollUntil = this.#clock.now + pollMs(state);
+          node.pollUntil = clock.now + pollMs(state);
           break;
         case "broadcast":
           this.#broadcast(node, proposalNotification(state));
           break;
         case "answer":
-          this.#send(node, this.#nodeOf(effect.to), effect.notification);
+          this.#send(node, this.#ensemble.node(effect.to), effect.notification);
           break;
         case "vote":
-          this.#noteRound(state.logicalClock, state.round);
+          this.#noteRound(state);
           break;
         case "decided":
           this.#decide(node, effect.via);
@@ -221,166 +115,106 @@ export class ElectionRunner {
 
   #broadcast(node: Node, notification: Notification): void {
     if (node.self.canVote) this.#loopback.push(notification);
-    this.#network.broadcast(node.index, notification);
-  }
-
-  #noteRound(electionEpoch: number, round: number): void {
-    if (round > (this.#rounds.get(electionEpoch) ?? 0)) this.#rounds.set(electionEpoch, round);
-  }
-
-  #decide(node: Node, via: "quorum" | "joined"): void {
-    node.pollUntil = Number.POSITIVE_INFINITY;
-    node.decided = node.fle?.current ?? null;
-    this.lastProgressMs = this.#clock.now;
-    this.#noteChange();
-    const { logicalClock } = this.#running(node);
-    this.#report?.state(this.#clock.now, node, logicalClock, "LOOKING", via === "quorum" ? "elected" : "joined");
-    this.#onDecided(node);
+    this.#ensemble.network.broadcast(node.index, notification);
   }
 
   #send(node: Node, to: Node, notification: Notification): void {
     if (to === node) this.#loopback.push(notification);
-    else this.#network.queue(node.index, to.index, notification);
+    else this.#ensemble.network.queue(node.index, to.index, notification);
   }
 
-  deliverArrivals(): void {
-    for (const { to, notification } of this.#network.arrivals()) {
-      for (const index of to) {
-        const node = this.#nodes[index];
-        if (node) this.deliver(node, notification);
-      }
-    }
+  #decide(node: Node, via: "quorum" | "joined"): void {
+    const { clock, progress, report } = this.#ensemble;
+    const { current, logicalClock } = electionOf(node);
+    node.pollUntil = Number.POSITIVE_INFINITY;
+    node.decided = current;
+    progress.noteProgress();
+    progress.noteChange();
+    report?.state(clock.now, node, logicalClock, "LOOKING", via === "quorum" ? "elected" : "joined");
+    this.#onDecided(node);
   }
 
-  fireTimeouts(): void {
-    for (const node of this.#nodes) {
-      if (node.pollUntil <= this.#clock.now && !node.paused) this.timeOut(node);
-    }
+  #noteRound({ logicalClock, round }: ServerState): void {
+    if (round > this.highestRound(logicalClock)) this.#highestRoundByElection.set(logicalClock, round);
+  }
+
+  /** Returns 0 if no server voted in that election. */
+  highestRound(electionEpoch: number): number {
+    return this.#highestRoundByElection.get(electionEpoch) ?? 0;
   }
 
   /**
-   * Fires a server's election timeout.
-   *
-   * @param delivered the result of QuorumCnxManager.haveDelivered, which decides whether the server resends its vote
+   * At the maximum interval, the timer wins a tie with a message in the same ms. Every message restarts the timer, so a
+   * sender with the same interval could otherwise keep it from ever firing.
    */
-  timeOut(node: Node, delivered = this.#network.haveDelivered(node.index)): void {
-    node.pollUntil = Number.POSITIVE_INFINITY;
-    this.#changesAtLastTimeout.set(node, this.#changes);
-    const before = this.#running(node);
-    if (!delivered && !before.finalizing) this.#network.connectAll(node.index);
-    this.#perform(node, before, this.#step(node, { kind: "timeout", delivered }));
-    if (node.fle?.notTimeout !== before.notTimeout) this.lastProgressMs = this.#clock.now;
+  #timesOutFirst(node: Node): boolean {
+    if (node.pollUntil !== this.#ensemble.clock.now) return false;
+    const { finalizing, notTimeout, self } = electionOf(node);
+    return !finalizing && notTimeout === self.maxNotificationInterval;
+  }
+
+  // The event loop calls these to find and hand over the inputs that are due.
+
+  deliverArrivals(): void {
+    const { network, nodes } = this.#ensemble;
+    for (const { to, notification } of network.arrivals()) {
+      for (const index of to) this.deliver(nodes[index] as Node, notification);
+    }
+  }
+
+  get hasLoopback(): boolean {
+    return this.#loopback.length > 0;
   }
 
   deliverLoopback(): void {
     const due = this.#loopback;
     if (due.length === 0) return;
     this.#loopback = [];
-    for (const notification of due) this.deliver(this.#nodeOf(notification.from), notification);
+    for (const notification of due) this.deliver(this.#ensemble.node(notification.from), notification);
   }
 
   nextTimeout(): number {
     let next = Number.POSITIVE_INFINITY;
-    for (const node of this.#nodes) if (!node.paused && node.pollUntil < next) next = node.pollUntil;
+    for (const node of this.#ensemble.nodes) if (!node.paused && node.pollUntil < next) next = node.pollUntil;
     return next;
   }
 
-  /**
-   * Returns true if the election is over or stuck. It is stuck if resending the votes would change nothing. Call this
-   * only when no notification is in flight.
-   */
-  settled(): boolean {
-    return isSettled(
-      this.#nodes,
-      this.#network,
-      (node, sender) => this.#lastReceived.get(node)?.get(sender.sid),
-      (node) => this.#hasResentVote(node),
-    );
+  fireTimeouts(): void {
+    const { nodes, clock } = this.#ensemble;
+    for (const node of nodes) if (node.pollUntil <= clock.now && !node.paused) this.timeOut(node);
   }
 
-  #hasResentVote(node: Node): boolean {
-    return this.#changesAtLastTimeout.get(node) === this.#changes;
+  // These happen to a server outside its election.
+
+  /** When a server begins to serve clients, its stored vote takes the new leader's `epoch` as its peerEpoch. */
+  establish(node: Node, epoch: number): void {
+    this.#step(node, { kind: "established", epoch });
   }
 
-  /**
-   * Returns a loop of replies, if it is all that can still happen. If a timeout may yet end the loop, moves the clock
-   * and the loop forward to that moment, because the replies until then would only repeat.
-   *
-   * @param deadline the next timeout of a leader or learner
-   */
-  followReplyLoop(deadline: number): ReplyLoop | undefined {
-    const loops = this.#loops;
-    if (!loops) return undefined;
-    const inFlight = this.#network
-      .inFlight()
-      .flatMap(({ to, notification }) =>
-        to.flatMap((index) => this.#nodes[index] ?? []).map(({ sid }) => ({ sid, notification })),
-      );
-    const loop = loops.find(this.#clock.now, inFlight);
-    if (!loop) return undefined;
-    const free = this.#nodes.filter((node) => isLooking(node) && !loops.holds(node.sid));
-    const isStuck = free.every((node) => !node.fle?.finalizing && this.#hasResentVote(node));
-    if (isStuck && deadline === Number.POSITIVE_INFINITY) return loop;
-    const ms = Math.min(deadline, ...free.map(({ pollUntil }) => pollUntil)) - this.#clock.now;
-    if (ms <= 0) return undefined;
-    for (const node of this.#nodes) if (loops.holds(node.sid)) node.pollUntil += ms;
-    this.#network.delay(ms);
-    this.#clock.now += ms;
-    loops.reset();
-    return undefined;
+  crash(node: Node): void {
+    const { network, clock, report } = this.#ensemble;
+    const { peerState, logicalClock } = electionOf(node);
+    const { zxidAfterCrash } = node;
+    network.close(node.index);
+    killProcess(node);
+    report?.state(clock.now, node, logicalClock, peerState, "crash", zxidAfterCrash ?? undefined);
   }
 
-  #nodeOf(sid: number): Node {
-    const node = this.#bySid.get(sid);
-    if (!node) throw new Error(`no server ${sid}`);
-    return node;
+  pause(node: Node): void {
+    node.paused = true;
+    this.#ensemble.network.pause(node.index);
+  }
+
+  resume(node: Node): void {
+    node.paused = false;
+    this.#ensemble.network.resume(node.index);
+    const { inbox } = node;
+    node.inbox = [];
+    for (const notification of inbox) this.deliver(node, notification);
   }
 }
 
-function isLooking({ fle, paused }: Node): boolean {
-  return fle?.peerState === "LOOKING" && !paused;
-}
-
-/** Whether the election is over, or so stuck that resending would change nothing. No notification may be in flight. */
-function isSettled(
-  nodes: readonly Node[],
-  network: Network,
-  lastReceived: (node: Node, sender: Node) => Notification | undefined,
-  hasResentVote: (node: Node) => boolean,
-): boolean {
-  const looking = nodes.filter(isLooking);
-  if (!looking.every((node) => !node.fle?.finalizing && hasResentVote(node))) return false;
-  return !network.lossy || looking.every((node) => allHeard(node));
-
-  function allHeard(node: Node): boolean {
-    return nodes.every((other) => {
-      if (other === node || !other.fle || other.paused) return true;
-      return hasHeard(other, node) && hasHeard(node, other);
-    });
-  }
-
-  function hasHeard(node: Node, sender: Node): boolean {
-    const newest = newestFor(node, sender);
-    if (!newest || !network.isLinkIntact(sender.index, node.index)) return true;
-    // A sender that is no longer LOOKING only replies to votes. If this server's votes cannot reach it, no reply will
-    // come.
-    const onlyReplies = sender.fle?.peerState !== "LOOKING" || sender.members?.includes(node.sid) === false;
-    if (onlyReplies && !network.isLinkIntact(node.index, sender.index)) return true;
-    const last = lastReceived(node, sender);
-    return (
-      last?.state === newest.state && last.electionEpoch === newest.electionEpoch && sameVote(last.vote, newest.vote)
-    );
-  }
-}
-
-/** Returns the notification that `sender` would send to `node` now, or undefined if it would send none. */
-function newestFor(node: Node, sender: Node): Notification | undefined {
-  if (!sender.fle) return undefined;
-  if (sender.self.canVote && !listsAsVoter(node, sender)) return undefined;
-  // An observer or unlisted server receives votes only as replies to its own. It sends those only while it is LOOKING.
-  if (!listsAsVoter(sender, node)) {
-    return node.fle?.peerState === "LOOKING" && sender.self.canVote ? observerReply(sender.fle) : undefined;
-  }
-  if (sender.fle.peerState === "LOOKING") return proposalNotification(sender.fle);
-  return sender.self.canVote ? decisionNotification(sender.fle) : undefined;
+function electionOf(node: Node): ServerState {
+  if (!node.fle) throw new Error(`server ${node.sid} is down`);
+  return node.fle;
 }

@@ -9,9 +9,8 @@ import {
   newRoleConnections,
   type RoleConnections,
 } from "./connection-state.ts";
-import type { Clock } from "./election-runner.ts";
 import { type Link, QuorumNetwork } from "./quorum-network.ts";
-import type { Node } from "./simulated-server.ts";
+import type { Clock, Node } from "./simulated-server.ts";
 import type { TraceReporter } from "./trace-reporter.ts";
 import { ZabRunner } from "./zab-runner.ts";
 

@@ -8,7 +8,12 @@ import type { LearnerState } from "../zab/learner.ts";
 import type { SyncMilestone } from "../zab/packets.ts";
 import type { History } from "../zab/transaction-history.ts";
 
-/** One simulated server: its process, its data on disk and its pending notifications. */
+/** The virtual time in ms, shared by all parts of one simulation. It never goes back. */
+export interface Clock {
+  now: number;
+}
+
+/** One simulated server: its process, its data on disk and its pending notifications. It runs while `fle` is set. */
 export interface Node {
   /** This server's index among all configured servers, in sid order. */
   readonly index: number;

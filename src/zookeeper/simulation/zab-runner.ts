@@ -21,9 +21,8 @@ import {
 import type { Packet, ZabEffect } from "../zab/packets.ts";
 import { fastForward, type History, loadDatabase } from "../zab/transaction-history.ts";
 import type { TransactionLog } from "../zab/transaction-log.ts";
-import type { Clock } from "./election-runner.ts";
 import type { Link, QuorumNetwork } from "./quorum-network.ts";
-import type { Node } from "./simulated-server.ts";
+import type { Clock, Node } from "./simulated-server.ts";
 import type { TraceReporter } from "./trace-reporter.ts";
 
 /** How a learner handles NEWLEADER in each release. */

@@ -9,8 +9,9 @@ import { traceHeader } from "../../../src/simulation/trace-header.ts";
 import type { TraceEvent } from "../../../src/trace/format/events.ts";
 import { TraceView } from "../../../src/trace/trace-view.ts";
 import { findOutcome } from "../../../src/zookeeper/resize/outcome.ts";
-import { Simulation } from "../../../src/zookeeper/simulation/simulate.ts";
-import type { Node } from "../../../src/zookeeper/simulation/simulated-server.ts";
+import { buildResult } from "../../../src/zookeeper/simulation/result.ts";
+import { runStep } from "../../../src/zookeeper/simulation/simulate.ts";
+import { SimulatedEnsemble } from "../../../src/zookeeper/simulation/simulated-ensemble.ts";
 import { containsZxid } from "../../../src/zookeeper/zab/transaction-log.ts";
 import { pairZxid } from "../../../src/zxid.ts";
 import { property } from "../../property-runs.ts";
@@ -92,14 +93,9 @@ const scenarios = fc
 
 function run(cluster: Cluster) {
   const events: TraceEvent[] = [];
-  let nodes: readonly Node[] = [];
-  const simulation = new Simulation(
-    cluster,
-    (event) => events.push(event),
-    (parts) => ({ nodes } = parts),
-  );
-  for (const [index, step] of cluster.steps.entries()) simulation.run(step, index);
-  return { trace: { header: traceHeader(cluster), events, result: simulation.result() }, nodes };
+  const ensemble = new SimulatedEnsemble(cluster, (event) => events.push(event));
+  for (const [index, step] of cluster.steps.entries()) runStep(ensemble, step, index);
+  return { trace: { header: traceHeader(cluster), events, result: buildResult(ensemble) }, nodes: ensemble.nodes };
 }
 
 function majoritiesOf(voters: readonly number[]): number[][] {
