@@ -48,7 +48,7 @@ export function sameBallot(a: Ballot, b: Ballot): boolean {
   return a.electionEpoch === b.electionEpoch && sameVote(a.vote, b.vote);
 }
 
-type NotificationEntry = Extract<Entry, { kind: "notification" }>;
+export type LoggedNotification = Extract<Entry, { kind: "notification" }>;
 
 const maxKept = 8;
 /** A server that adopts a received vote is expected to log the change within this many ms. */
@@ -58,14 +58,14 @@ const maxLogLineGapMs = 1000;
  * The last few votes that arrived while the server was not LOOKING. An election that starts just then can count one.
  */
 export class VotesBeforeElection {
-  #kept: readonly { readonly heard: NotificationEntry; readonly ms: number }[] = [];
+  #kept: readonly { readonly heard: LoggedNotification; readonly ms: number }[] = [];
 
-  add(heard: NotificationEntry, { ms }: TimedRecord): void {
+  add(heard: LoggedNotification, { ms }: TimedRecord): void {
     if (heard.state === "LOOKING") this.#kept = [...this.#kept.slice(1 - maxKept), { heard, ms }];
   }
 
   /** Removes and returns a vote from the last second that the server must have counted. */
-  take(ms: number, wasCounted: (heard: NotificationEntry) => boolean): NotificationEntry | undefined {
+  take(ms: number, wasCounted: (heard: LoggedNotification) => boolean): LoggedNotification | undefined {
     const late = this.#kept.find(({ heard, ms: heardMs }) => heardMs > ms - maxLogLineGapMs && wasCounted(heard));
     this.#kept = this.#kept.filter((each) => each !== late);
     return late?.heard;
