@@ -7,7 +7,7 @@ import { traceHeader } from "../../simulation/trace-header.ts";
 import { refuseOwnLists } from "../../trace/cluster/member-lists.ts";
 import { isQuorum, supportOf } from "../../trace/cluster/quorum.ts";
 import type { TraceEvent } from "../../trace/format/events.ts";
-import type { ServerState } from "../election/server-state.ts";
+import type { ElectionState } from "../election/election-state.ts";
 import type { Notification } from "../election/vote.ts";
 import { SimulatedEnsemble } from "../simulation/simulated-ensemble.ts";
 import { loadDatabase } from "../zab/transaction-history.ts";
@@ -18,7 +18,7 @@ export interface ElectionStart {
   readonly position: ElectionPosition;
   /** The voters that are running and not paused. Observers are left out, because they cannot affect a voter. */
   readonly servers: readonly {
-    readonly state: ServerState;
+    readonly state: ElectionState;
     readonly data: ServerData;
     /** The epoch and zxid that the server would load from disk after a restart. */
     readonly dataOnDisk: ServerData;
@@ -54,7 +54,7 @@ export function findElectionStart(cluster: Cluster, allowsAnyDelay: boolean): El
     return {
       position,
       servers: voters.map(({ fle, history }) => ({
-        state: fle as ServerState,
+        state: fle as ElectionState,
         data: dataOf(history),
         dataOnDisk: dataOf(loadDatabase(history, cluster.commitLogCount)),
       })),

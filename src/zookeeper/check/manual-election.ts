@@ -1,7 +1,7 @@
 import type { Cluster, Step } from "../../scenario/model/cluster.ts";
 import { serializeStep } from "../../scenario/normalize/to-json.ts";
 import type { ResultEvent, TraceEvent } from "../../trace/format/events.ts";
-import type { ServerState } from "../election/server-state.ts";
+import type { ElectionState } from "../election/election-state.ts";
 import { type Notification, sameVote } from "../election/vote.ts";
 import { performAction } from "../simulation/actions.ts";
 import { buildResult } from "../simulation/result.ts";
@@ -214,7 +214,7 @@ export class ManualElection {
   }
 }
 
-function isCollectingVotes(node: Node): node is Node & { fle: ServerState } {
+function isCollectingVotes(node: Node): node is Node & { fle: ElectionState } {
   return node.self.canVote && !node.paused && node.fle?.peerState === "LOOKING" && !node.fle.finalizing;
 }
 

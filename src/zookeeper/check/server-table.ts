@@ -1,6 +1,6 @@
 import type { ElectionInput } from "../election/effects.ts";
+import { type ElectionState, newServer, proposalNotification } from "../election/election-state.ts";
 import { stepElection } from "../election/fast-leader-election.ts";
-import { newServer, proposalNotification, type ServerState } from "../election/server-state.ts";
 import type { Notification, Vote } from "../election/vote.ts";
 import { IdTable } from "./search/model.ts";
 
@@ -12,7 +12,7 @@ export interface ServerData {
 
 /** The state of one server in the model checker: its election state, its data and its chosen leader. */
 export interface ServerEntry {
-  readonly state: ServerState;
+  readonly state: ElectionState;
   readonly data: ServerData;
   /** The leader that the server chose in this election, or undefined if it has not decided. */
   readonly leader: number | undefined;
@@ -74,7 +74,7 @@ export class ServerTable {
   }
 
   /** Restarts a server with the data from its disk, and begins a new election. */
-  restart({ self }: ServerState, data: ServerData): Transition {
+  restart({ self }: ElectionState, data: ServerData): Transition {
     return this.#run({ state: newServer(self, 0), data, leader: undefined }, { kind: "look", ...data });
   }
 
@@ -106,7 +106,7 @@ const timeout: ElectionInput = { kind: "timeout", delivered: true };
  * It leaves out details that cannot affect the result, such as round numbers and the duration of the resend timer. Once
  * the server has chosen a leader, the votes that it received are left out too.
  */
-export function serverKey(server: ServerState): string {
+export function serverKey(server: ElectionState): string {
   const { self, peerState, logicalClock, current } = server;
   const common = `${self.sid} ${peerState} ${logicalClock}`;
   if (peerState !== "LOOKING") return `${common} ${voteKey(current.vote)} ${current.electionEpoch}`;

@@ -1,7 +1,7 @@
 import type { LogRecord } from "../../logs/records.ts";
 import type { PeerState, ServerState, TraceEvent, Vote } from "../../trace/format/events.ts";
+import type { ServerConfig } from "../election/election-state.ts";
 import type { QuorumVerifier } from "../election/quorum.ts";
-import type { ServerConfig } from "../election/server-state.ts";
 import type { Ballot, CastVoteRegistry } from "./cast-votes.ts";
 
 /** Shared by the replicas of all servers. */

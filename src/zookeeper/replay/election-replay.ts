@@ -1,8 +1,8 @@
 import { minElapsedMs, type TimedRecord } from "../../logs/timeline/timed-record.ts";
 import type { PeerState } from "../../trace/format/events.ts";
 import type { ElectionEffect } from "../election/effects.ts";
+import { type ElectionState, newServer, proposalNotification, type ServerConfig } from "../election/election-state.ts";
 import { stepElection } from "../election/fast-leader-election.ts";
-import { newServer, proposalNotification, type ServerConfig, type ServerState } from "../election/server-state.ts";
 import { compareVotes, type Notification, sameVote, type Vote } from "../election/vote.ts";
 import type { Ballot } from "./cast-votes.ts";
 import type { Act, ReplayContext } from "./context.ts";
@@ -24,7 +24,7 @@ export class ElectionReplay {
   readonly sid: number;
   self: ServerConfig;
   /** The FastLeaderElection state, or null while nothing is known about the process. */
-  fle: ServerState | null = null;
+  fle: ElectionState | null = null;
   /** True while the server is in an election (FastLeaderElection.lookForLeader). */
   isLooking = false;
   /** Set when the algorithm joins an existing leader, until the log shows the server leaving LOOKING. */
@@ -138,7 +138,7 @@ export class ElectionReplay {
     return { from, state, round, vote: ballot.vote, electionEpoch: ballot.electionEpoch };
   }
 
-  perform(ms: number, before: ServerState, effects: readonly ElectionEffect[], notification?: Notification): void {
+  perform(ms: number, before: ElectionState, effects: readonly ElectionEffect[], notification?: Notification): void {
     this.#reporter.effects(ms, this, before, effects, notification);
     for (const { kind } of effects) {
       if (!this.fle || kind !== "broadcast") continue;
@@ -154,7 +154,7 @@ export class ElectionReplay {
     }
   }
 
-  adoptLateVote(ms: number, before: ServerState, late: LoggedNotification): void {
+  adoptLateVote(ms: number, before: ElectionState, late: LoggedNotification): void {
     const notification = this.notificationOf(late);
     const { state, effects } = stepElection(before, { kind: "receive", notification });
     this.fle = state;
@@ -219,7 +219,7 @@ export class ElectionReplay {
   }
 
   /** The log shows the server leaving LOOKING for `state`. Returns the decision that led there. */
-  decide(ms: number, before: ServerState, state: PeerState): DecidedEffect {
+  decide(ms: number, before: ElectionState, state: PeerState): DecidedEffect {
     let decided = this.pendingJoin;
     if (!decided && (before.finalizing || before.proposal === this.#interruptedProposal)) {
       const result = stepElection({ ...before, finalizing: true }, { kind: "timeout", delivered: true });
@@ -246,7 +246,7 @@ export class ElectionReplay {
     return decided;
   }
 
-  #reportEarlyFollowing({ proposal, recvset, outofelection, logicalClock }: ServerState, ms: number): void {
+  #reportEarlyFollowing({ proposal, recvset, outofelection, logicalClock }: ElectionState, ms: number): void {
     const reported = this.#reportedLeader;
     const reporters = reported ? outofelection.supporters(reported.vote, reported.electionEpoch, "peerEpoch") : [];
     const voters = recvset.supporters(proposal, logicalClock, "all");

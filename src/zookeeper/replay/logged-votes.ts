@@ -2,8 +2,8 @@ import type { Entry } from "../../logs/records.ts";
 import type { TimedRecord } from "../../logs/timeline/timed-record.ts";
 import type { PeerState } from "../../trace/format/events.ts";
 import type { ElectionEffect } from "../election/effects.ts";
+import type { ElectionState } from "../election/election-state.ts";
 import { stepElection } from "../election/fast-leader-election.ts";
-import type { ServerState } from "../election/server-state.ts";
 import { compareVotes, type Notification, sameVote, type Vote } from "../election/vote.ts";
 import type { VoteSet } from "../election/vote-set.ts";
 import type { Ballot } from "./cast-votes.ts";
@@ -77,7 +77,7 @@ export class VotesBeforeElection {
  * to the back of the receive queue (`recvqueue.put` in lookForLeader). So the order of handling can differ from the
  * log's.
  */
-export function endsFinalizeWait({ finalizing, proposal, self }: ServerState, vote: Vote): boolean {
+export function endsFinalizeWait({ finalizing, proposal, self }: ElectionState, vote: Vote): boolean {
   if (!finalizing || vote.leader === null) return false;
   const index = self.verifier.indexOf(vote.leader);
   return compareVotes(vote, proposal, index === undefined ? 0 : self.verifier.weightOf(index)).wins;
@@ -88,7 +88,7 @@ export function endsFinalizeWait({ finalizing, proposal, self }: ServerState, vo
  * any sid. The vote is then ignored. The simulation lets the wait continue.
  */
 export function interruptsFinalizeWait(
-  { finalizing, proposal, self }: ServerState,
+  { finalizing, proposal, self }: ElectionState,
   { from, vote }: Notification,
 ): boolean {
   if (!finalizing || vote.leader === null || self.verifier.indexOf(from) === undefined) return false;
@@ -101,7 +101,7 @@ export function interruptsFinalizeWait(
  * notifications, including the server's own.
  */
 export function countNotificationsAhead(
-  server: ServerState,
+  server: ElectionState,
   requeued: Notification,
   later: readonly Notification[],
 ): number {
@@ -113,13 +113,13 @@ export function countNotificationsAhead(
 }
 
 /** Whether the server's logged votes are explained only if it handled `first` before the notifications in `later`. */
-export function wasHandledFirst(server: ServerState, first: Notification, later: readonly Notification[]): boolean {
+export function wasHandledFirst(server: ElectionState, first: Notification, later: readonly Notification[]): boolean {
   const { inputs, logged } = untilLastOwnVote(server, later);
   return logged.length > 0 && !castsVotes(server, inputs, logged) && castsVotes(server, [first, ...inputs], logged);
 }
 
 /** `logged` has the server's new votes, and `inputs` has the notifications up to the last of them. */
-function untilLastOwnVote(server: ServerState, later: readonly Notification[]) {
+function untilLastOwnVote(server: ElectionState, later: readonly Notification[]) {
   const isNewOwnVote = ({ from, state, electionEpoch, vote }: Notification) =>
     from === server.self.sid &&
     state === "LOOKING" &&
@@ -131,7 +131,7 @@ function untilLastOwnVote(server: ServerState, later: readonly Notification[]) {
   return { logged, inputs: last ? later.slice(0, later.indexOf(last) + 1) : [] };
 }
 
-function castsVotes(server: ServerState, inputs: readonly Notification[], logged: readonly Notification[]): boolean {
+function castsVotes(server: ElectionState, inputs: readonly Notification[], logged: readonly Notification[]): boolean {
   let state = server;
   let cast = 0;
   for (const notification of inputs) {
@@ -157,12 +157,12 @@ export type DecidedEffect = Extract<ElectionEffect, { kind: "decided" }>;
  */
 export function inferLoggedDecision(
   sid: number,
-  before: ServerState,
+  before: ElectionState,
   peerState: PeerState,
   reportedLeader: Ballot | null,
   leading: number | undefined,
   hasVotes: boolean,
-): { readonly state: ServerState; readonly decided: DecidedEffect } {
+): { readonly state: ElectionState; readonly decided: DecidedEffect } {
   const { proposal, logicalClock, round, outofelection } = before;
   const voteNamesNoLeader = peerState !== "LEADING" && (proposal.leader === sid || proposal.leader === null);
   const joins = voteNamesNoLeader && reportedLeader !== null;
@@ -185,7 +185,7 @@ export function inferLoggedDecision(
 }
 
 /** The server's own vote counts even if the log omits it. */
-function withOwnVote(sid: number, { self, recvset, logicalClock, round }: ServerState, vote: Vote): VoteSet {
+function withOwnVote(sid: number, { self, recvset, logicalClock, round }: ElectionState, vote: Vote): VoteSet {
   const own = self.verifier.indexOf(sid);
   const leader = vote.leader === null ? undefined : self.verifier.indexOf(vote.leader);
   if (own === undefined || leader === undefined) return recvset;

@@ -3,8 +3,8 @@ import type { TimedRecord } from "../../logs/timeline/timed-record.ts";
 import { maskSecrets } from "../../text/mask-secrets.ts";
 import type { PeerState, PhaseEvent, StateReason } from "../../trace/format/events.ts";
 import { epochOf } from "../../zxid.ts";
+import type { ElectionState } from "../election/election-state.ts";
 import { stepElection } from "../election/fast-leader-election.ts";
-import type { ServerState } from "../election/server-state.ts";
 import type { Ballot } from "./cast-votes.ts";
 import type { ReplayContext } from "./context.ts";
 import { ElectionReplay } from "./election-replay.ts";
@@ -110,7 +110,7 @@ export class Replica {
     if (this.#election.isLooking && !this.#hasOnlyStates) this.#reporter.tally(ms, this.#election);
   }
 
-  get fle(): ServerState | null {
+  get fle(): ElectionState | null {
     return this.#election.fle;
   }
 

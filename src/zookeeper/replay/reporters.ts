@@ -9,7 +9,7 @@ import type {
 } from "../../trace/format/events.ts";
 import { firstOfEpoch } from "../../zxid.ts";
 import type { ElectionEffect } from "../election/effects.ts";
-import type { ServerState as Election } from "../election/server-state.ts";
+import type { ElectionState } from "../election/election-state.ts";
 import type { Notification } from "../election/vote.ts";
 import { type ReportedServer, TraceReporter } from "../simulation/trace-reporter.ts";
 import type { Divergence, ReplayContext } from "./context.ts";
@@ -44,7 +44,7 @@ export class ServerReporter {
   effects(
     t: number,
     node: ReportedServer,
-    before: Election,
+    before: ElectionState,
     effects: readonly ElectionEffect[],
     notification?: Notification,
   ): void {

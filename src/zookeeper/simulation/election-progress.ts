@@ -1,6 +1,6 @@
 import { InputError } from "../../errors/input-error.ts";
 import type { ElectionEffect } from "../election/effects.ts";
-import { decisionNotification, observerReply, proposalNotification } from "../election/server-state.ts";
+import { decisionNotification, observerReply, proposalNotification } from "../election/election-state.ts";
 import { type Notification, sameVote } from "../election/vote.ts";
 import type { Network } from "./election-network.ts";
 import { type ReplyLoop, ReplyLoopDetector } from "./reply-loop.ts";

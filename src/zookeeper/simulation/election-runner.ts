@@ -1,7 +1,7 @@
 import type { StateReason } from "../../trace/format/events.ts";
 import type { ElectionEffect, ElectionInput } from "../election/effects.ts";
+import { type ElectionState, pollMs, proposalNotification } from "../election/election-state.ts";
 import { stepElection } from "../election/fast-leader-election.ts";
-import { pollMs, proposalNotification, type ServerState } from "../election/server-state.ts";
 import type { Notification } from "../election/vote.ts";
 import type { Network } from "./election-network.ts";
 import type { ElectionProgress } from "./election-progress.ts";
@@ -88,7 +88,7 @@ export class ElectionRunner {
   }
 
   /** Writes the effects to the trace, sends the votes and sets the timer. */
-  #perform(node: Node, before: ServerState, effects: readonly ElectionEffect[], notification?: Notification): void {
+  #perform(node: Node, before: ElectionState, effects: readonly ElectionEffect[], notification?: Notification): void {
     const { clock, report } = this.#ensemble;
     report?.effects(clock.now, node, before, effects, notification);
     const state = electionOf(node);
@@ -134,7 +134,7 @@ export class ElectionRunner {
     this.#onDecided(node);
   }
 
-  #noteRound({ logicalClock, round }: ServerState): void {
+  #noteRound({ logicalClock, round }: ElectionState): void {
     if (round > this.highestRound(logicalClock)) this.#highestRoundByElection.set(logicalClock, round);
   }
 
@@ -214,7 +214,7 @@ export class ElectionRunner {
   }
 }
 
-function electionOf(node: Node): ServerState {
+function electionOf(node: Node): ElectionState {
   if (!node.fle) throw new Error(`server ${node.sid} is down`);
   return node.fle;
 }

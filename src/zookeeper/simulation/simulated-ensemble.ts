@@ -1,8 +1,8 @@
 import type { Action, Cluster, Server } from "../../scenario/model/cluster.ts";
 import { Links } from "../../simulation/network-links.ts";
 import type { StateReason, TraceEvent } from "../../trace/format/events.ts";
+import { initialServer } from "../election/election-state.ts";
 import { QuorumVerifier } from "../election/quorum.ts";
-import { initialServer } from "../election/server-state.ts";
 import type { Notification } from "../election/vote.ts";
 import type { History } from "../zab/transaction-history.ts";
 import { lastZxidOf } from "../zab/transaction-log.ts";

@@ -1,6 +1,6 @@
 import type { Server, Timing } from "../../scenario/model/cluster.ts";
+import { type ElectionState, newServer, type ServerConfig } from "../election/election-state.ts";
 import type { QuorumVerifier } from "../election/quorum.ts";
-import { newServer, type ServerConfig, type ServerState } from "../election/server-state.ts";
 import type { Notification } from "../election/vote.ts";
 import { noVote, type Vote } from "../election/vote.ts";
 import type { LeaderState } from "../zab/leader.ts";
@@ -22,7 +22,7 @@ export interface Node {
   /** The sids in this server's zoo.cfg. Undefined if all servers have the same list. */
   members: readonly number[] | undefined;
   /** The FastLeaderElection state, or null while the process is down. */
-  fle: ServerState | null;
+  fle: ElectionState | null;
   /** The server's data, both on disk (which survives a crash) and in memory. */
   history: History;
   /** The server's Zab state while it is the leader, or else null. It may stay null if Zab is not simulated. */
@@ -93,7 +93,7 @@ export function listsAsVoter(node: Node, other: Node): boolean {
   return node.self.verifier.indexOf(other.sid) !== undefined;
 }
 
-export function startProcess(node: Node): ServerState {
+export function startProcess(node: Node): ElectionState {
   node.fle = newServer(node.self, node.startClock);
   return node.fle;
 }

@@ -1,6 +1,6 @@
 import type { ServerState, StateReason, TraceEvent } from "../../trace/format/events.ts";
 import type { ElectionEffect } from "../election/effects.ts";
-import type { ServerState as Election, ServerConfig } from "../election/server-state.ts";
+import type { ElectionState, ServerConfig } from "../election/election-state.ts";
 import type { Notification } from "../election/vote.ts";
 import { sameVote, type Vote } from "../election/vote.ts";
 import type { VoteSet } from "../election/vote-set.ts";
@@ -11,7 +11,7 @@ export interface ReportedServer {
   readonly sid: number;
   readonly self: ServerConfig;
   /** The server's FastLeaderElection state, or null while the process is down. */
-  readonly fle: Election | null;
+  readonly fle: ElectionState | null;
   /** The sids in the server's zoo.cfg, if the servers have their own member lists. */
   readonly members?: readonly number[] | undefined;
 }
@@ -69,7 +69,7 @@ export class TraceReporter {
   effects(
     t: number,
     node: ReportedServer,
-    before: Election,
+    before: ElectionState,
     effects: readonly ElectionEffect[],
     notification?: Notification,
   ): void {
@@ -104,7 +104,7 @@ export class TraceReporter {
     }
   }
 
-  #decided(t: number, node: ReportedServer, fle: Election, { via, votes, equality }: Decided): void {
+  #decided(t: number, node: ReportedServer, fle: ElectionState, { via, votes, equality }: Decided): void {
     const { vote, electionEpoch, round } = fle.current;
     const { leader } = vote;
     if (leader === null) throw new Error(`server ${node.sid} decided on no leader`);

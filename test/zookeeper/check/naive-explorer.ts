@@ -4,9 +4,9 @@
  */
 
 import type { ElectionInput } from "../../../src/zookeeper/election/effects.ts";
+import { type ElectionState, newServer, proposalNotification } from "../../../src/zookeeper/election/election-state.ts";
 import { stepElection } from "../../../src/zookeeper/election/fast-leader-election.ts";
 import { QuorumVerifier } from "../../../src/zookeeper/election/quorum.ts";
-import { newServer, proposalNotification, type ServerState } from "../../../src/zookeeper/election/server-state.ts";
 import type { Notification } from "../../../src/zookeeper/election/vote.ts";
 
 export interface NaiveBounds {
@@ -17,7 +17,7 @@ export interface NaiveBounds {
 
 interface World {
   /** The state of each server by sid. A crashed server is null. */
-  servers: Record<number, ServerState | null>;
+  servers: Record<number, ElectionState | null>;
   /** The notifications in transit on each link. The key "12" is the link from S1 to S2. */
   queues: Record<string, readonly Notification[]>;
   lastSent: Record<string, Notification | undefined>;
@@ -38,7 +38,7 @@ function push(world: World, link: string, message: Notification): void {
 }
 
 function feed(world: World, sid: number, input: ElectionInput): void {
-  const { state, effects } = stepElection(world.servers[sid] as ServerState, input);
+  const { state, effects } = stepElection(world.servers[sid] as ElectionState, input);
   world.servers[sid] = state;
   for (const effect of effects) {
     if (effect.kind === "answer") push(world, `${sid}${effect.to}`, effect.notification);
@@ -109,7 +109,7 @@ function successors(world: World, { wait = "any", slow }: NaiveBounds): [string,
 function keyOf({ servers, queues, lastSent, ...budget }: World): string {
   const text = (message?: Notification) =>
     message && [message.state, message.electionEpoch, message.vote.leader].join();
-  const ofServer = (server: ServerState) =>
+  const ofServer = (server: ElectionState) =>
     server.peerState === "LOOKING"
       ? [
           ...[server.logicalClock, server.proposal.leader, server.finalizing],

@@ -3,9 +3,9 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { serverKey } from "../../../src/zookeeper/check/server-table.ts";
 import type { ElectionInput } from "../../../src/zookeeper/election/effects.ts";
+import { type ElectionState, newServer, proposalNotification } from "../../../src/zookeeper/election/election-state.ts";
 import { stepElection } from "../../../src/zookeeper/election/fast-leader-election.ts";
 import { QuorumVerifier } from "../../../src/zookeeper/election/quorum.ts";
-import { newServer, proposalNotification, type ServerState } from "../../../src/zookeeper/election/server-state.ts";
 import { property, runs } from "../../property-runs.ts";
 
 const verifier = new QuorumVerifier([1, 2, 3].map((sid) => ({ sid, weight: 1, group: 0 })));
@@ -40,7 +40,7 @@ const input = fc.oneof(
 );
 
 /** Feeds inputs to a server. Returns its last state, and everything that the search can observe, without rounds. */
-function feed(first: ServerState, inputs: readonly ElectionInput[]): { state: ServerState; observed: string } {
+function feed(first: ElectionState, inputs: readonly ElectionInput[]): { state: ElectionState; observed: string } {
   let state = first;
   const observed: unknown[] = [];
   for (const one of inputs) {
@@ -73,7 +73,7 @@ const states = histories.map(
  * Compares the behaviour of each state with that of the first state that has the same key. Returns the number of pairs
  * compared, and the keys whose states behave differently.
  */
-function compareEqualKeys(keyOf: (state: ServerState) => string): { pairs: number; different: string[] } {
+function compareEqualKeys(keyOf: (state: ElectionState) => string): { pairs: number; different: string[] } {
   const behaviours = new Map<string, string>();
   const different = new Set<string>();
   for (const state of states) {

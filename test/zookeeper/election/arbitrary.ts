@@ -2,8 +2,8 @@
  * Generates random ensembles, votes and notifications. The values come from small ranges, so that they often coincide.
  */
 import fc from "fast-check";
+import type { ServerConfig } from "../../../src/zookeeper/election/election-state.ts";
 import { QuorumVerifier, type Voter } from "../../../src/zookeeper/election/quorum.ts";
-import type { ServerConfig } from "../../../src/zookeeper/election/server-state.ts";
 import type { Notification, PeerState, Vote } from "../../../src/zookeeper/election/vote.ts";
 
 /**

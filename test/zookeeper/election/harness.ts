@@ -1,9 +1,9 @@
 /** A test harness for the election of a single server in an ensemble with sids 1 to n. */
 
 import type { ElectionEffect, ElectionInput } from "../../../src/zookeeper/election/effects.ts";
+import { type ElectionState, newServer } from "../../../src/zookeeper/election/election-state.ts";
 import { stepElection } from "../../../src/zookeeper/election/fast-leader-election.ts";
 import type { Voter } from "../../../src/zookeeper/election/quorum.ts";
-import { newServer, type ServerState } from "../../../src/zookeeper/election/server-state.ts";
 import type { Notification, Vote } from "../../../src/zookeeper/election/vote.ts";
 import { buildServerConfig } from "./arbitrary.ts";
 import type { InputEffects } from "./java-reference.ts";
@@ -21,7 +21,7 @@ export interface ServerOptions {
 
 /** The server under test, with the effects of its last input. */
 export interface ServerUnderTest {
-  readonly state: ServerState;
+  readonly state: ElectionState;
   readonly done: InputEffects;
   readonly effects: readonly ElectionEffect[];
 }
@@ -41,7 +41,7 @@ export function startLooking({
   return applyInput(newServer(buildServerConfig(sid, list), clock - 1), { kind: "look", zxid, currentEpoch });
 }
 
-export function applyInput(state: ServerState, input: ElectionInput): ServerUnderTest {
+export function applyInput(state: ElectionState, input: ElectionInput): ServerUnderTest {
   const result = stepElection(state, input);
   return { state: result.state, effects: result.effects, done: collectEffects(result.effects, result.state) };
 }

@@ -2,9 +2,9 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import type { ElectionInput } from "../../../src/zookeeper/election/effects.ts";
+import { type ElectionState, newServer, proposalNotification } from "../../../src/zookeeper/election/election-state.ts";
 import { stepElection } from "../../../src/zookeeper/election/fast-leader-election.ts";
 import type { Voter } from "../../../src/zookeeper/election/quorum.ts";
-import { newServer, proposalNotification, type ServerState } from "../../../src/zookeeper/election/server-state.ts";
 import type { Notification, PeerState } from "../../../src/zookeeper/election/vote.ts";
 import { property } from "../../property-runs.ts";
 import { isQuickTier, sampleRuns } from "../../tiers.ts";
@@ -61,7 +61,7 @@ const serverHistory: fc.Arbitrary<ServerHistory> = votersOf(5).chain((voters) =>
  * Converts a random event to an input for the server, or returns undefined if the event does not fit the server's
  * current state.
  */
-function inputOf(event: Event, server: ServerState): ElectionInput | undefined {
+function inputOf(event: Event, server: ElectionState): ElectionInput | undefined {
   const looking = server.peerState === "LOOKING";
   switch (event.kind) {
     case "echo":
@@ -94,7 +94,7 @@ function applyToReference(reference: JavaServer, input: ElectionInput): InputEff
   }
 }
 
-function observeState(state: ServerState): object {
+function observeState(state: ElectionState): object {
   const { peerState, logicalClock, proposal, round, current, finalizing } = state;
   return { peerState, clock: logicalClock, proposal, round, current, finalizing };
 }
@@ -141,7 +141,7 @@ test("a step does not modify its input state and is repeatable", property, () =>
   fc.assert(
     fc.property(serverHistory, ({ voters, sid, clock, events }) => {
       let server = newServer(buildServerConfig(sid, voters), clock);
-      const past: { server: ServerState; input: ElectionInput; before: string; after: string }[] = [];
+      const past: { server: ElectionState; input: ElectionInput; before: string; after: string }[] = [];
       for (const event of events) {
         const input = inputOf(event, server);
         if (!input) continue;

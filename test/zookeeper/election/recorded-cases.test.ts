@@ -6,9 +6,9 @@
 import { readFile } from "node:fs/promises";
 import { expect, test } from "vitest";
 import type { ElectionInput } from "../../../src/zookeeper/election/effects.ts";
+import { type ElectionState, newServer } from "../../../src/zookeeper/election/election-state.ts";
 import { stepElection } from "../../../src/zookeeper/election/fast-leader-election.ts";
 import type { Voter } from "../../../src/zookeeper/election/quorum.ts";
-import { newServer, type ServerState } from "../../../src/zookeeper/election/server-state.ts";
 import type { Notification, PeerState } from "../../../src/zookeeper/election/vote.ts";
 import { hexZxid } from "../../../src/zxid.ts";
 import { buildServerConfig } from "./arbitrary.ts";
@@ -52,7 +52,7 @@ function toRecordedVote({ vote, electionEpoch, state }: Omit<Notification, "from
 }
 
 class StepElectionServer implements Server {
-  #state: ServerState;
+  #state: ElectionState;
 
   constructor(sid: number, voters: readonly Voter[], clock: number) {
     this.#state = newServer(buildServerConfig(sid, voters), clock);

@@ -1,14 +1,14 @@
 /** Converts the results of `stepElection` to values that tests can compare. */
 
 import type { ElectionEffect } from "../../../src/zookeeper/election/effects.ts";
-import { pollMs, proposalNotification, type ServerState } from "../../../src/zookeeper/election/server-state.ts";
+import { type ElectionState, pollMs, proposalNotification } from "../../../src/zookeeper/election/election-state.ts";
 import type { InputEffects } from "./java-reference.ts";
 
 /**
  * Converts the effects of one election input to the reference implementation's format. `state` is the server's state
  * after that input.
  */
-export function collectEffects(effects: readonly ElectionEffect[], state: ServerState): InputEffects {
+export function collectEffects(effects: readonly ElectionEffect[], state: ElectionState): InputEffects {
   const done: InputEffects = { sent: [], answers: [], poll: undefined, outcome: undefined, decided: undefined };
   for (const effect of effects) {
     if (effect.kind === "broadcast") done.sent.push(proposalNotification(state));
@@ -27,8 +27,8 @@ export function collectEffects(effects: readonly ElectionEffect[], state: Server
 /**
  * Serializes a server's whole election state, including every voter's last notification in recvset and outofelection.
  */
-export function snapshot(state: ServerState): string {
-  const votes = (set: ServerState["recvset"]) => state.self.verifier.voters.map((_, index) => set.get(index));
+export function snapshot(state: ElectionState): string {
+  const votes = (set: ElectionState["recvset"]) => state.self.verifier.voters.map((_, index) => set.get(index));
   return stringifySorted({
     ...state,
     self: 0,

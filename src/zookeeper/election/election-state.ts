@@ -30,7 +30,7 @@ export interface CurrentVote {
 }
 
 /** The complete election state of one server. Immutable: `stepElection` returns a new one. */
-export interface ServerState {
+export interface ElectionState {
   readonly self: ServerConfig;
   readonly peerState: PeerState;
   readonly logicalClock: number;
@@ -61,7 +61,7 @@ export interface ServerState {
  *
  * @param electionEpoch the initial logical clock; the first election increments it
  */
-export function newServer(self: ServerConfig, electionEpoch: number): ServerState {
+export function newServer(self: ServerConfig, electionEpoch: number): ElectionState {
   const votes = VoteSet.empty(self.verifier);
   return {
     self,
@@ -79,7 +79,7 @@ export function newServer(self: ServerConfig, electionEpoch: number): ServerStat
 }
 
 /** Creates the state of a server that is already following or leading when the simulation begins. */
-export function initialServer(self: ServerConfig, current: CurrentVote): ServerState {
+export function initialServer(self: ServerConfig, current: CurrentVote): ElectionState {
   const peerState = decidedState(self, current.vote.leader);
   return { ...newServer(self, current.electionEpoch), peerState, proposal: current.vote, current };
 }
@@ -91,18 +91,18 @@ export function decidedState(self: ServerConfig, leader: number | null): PeerSta
 }
 
 /** Returns how long a LOOKING server waits for the next notification, in ms. */
-export function pollMs({ finalizing, self, notTimeout }: ServerState): number {
+export function pollMs({ finalizing, self, notTimeout }: ElectionState): number {
   return finalizing ? self.finalizeWait : notTimeout;
 }
 
 /** Builds the notification that a LOOKING server sends to the voting members (sendNotifications). */
-export function proposalNotification(server: ServerState): Notification {
+export function proposalNotification(server: ElectionState): Notification {
   const { self, proposal, logicalClock, round } = server;
   return { from: self.sid, vote: proposal, electionEpoch: logicalClock, state: "LOOKING", round };
 }
 
 /** Builds the reply of a server that has decided. It tells a LOOKING server who the leader is. */
-export function decisionNotification(server: ServerState): Notification {
+export function decisionNotification(server: ElectionState): Notification {
   const { self, current, peerState } = server;
   return { from: self.sid, ...current, state: peerState };
 }
@@ -111,6 +111,6 @@ export function decisionNotification(server: ServerState): Notification {
  * Builds the reply to an observer's notification, as ZooKeeper's WorkerReceiver does. The reply names the leader that
  * this server last settled on. During a new election, that is still the old leader.
  */
-export function observerReply(server: ServerState): Notification {
+export function observerReply(server: ElectionState): Notification {
   return { ...decisionNotification(server), electionEpoch: server.logicalClock };
 }
