@@ -93,3 +93,29 @@ export interface StepResult<S> {
   readonly state: S;
   readonly effects: readonly ElectionEffect[];
 }
+
+export const broadcast: ElectionEffect = Object.freeze({ kind: "broadcast" });
+export const poll: ElectionEffect = Object.freeze({ kind: "poll" });
+
+export function answer(to: Notification, notification: Notification): ElectionEffect {
+  return { kind: "answer", to: to.from, notification };
+}
+
+export function handled(outcome: NotificationOutcome, by: OutcomeReason): ElectionEffect {
+  return { kind: "handled", outcome, by };
+}
+
+// Most notifications make a server keep its vote or adopt the sender's, so these effects are built only once.
+export const keptBy = effectsByRule((by) => [handled("kept", by), poll]);
+export const adoptedBy = effectsByRule((by) => [handled("adopted", by), { kind: "vote", by }, broadcast, poll]);
+
+function effectsByRule(effectsOf: (rule: Rule) => ElectionEffect[]): Record<Rule, readonly ElectionEffect[]> {
+  const frozen = (rule: Rule) => Object.freeze(effectsOf(rule));
+  return {
+    peerEpoch: frozen("peerEpoch"),
+    zxid: frozen("zxid"),
+    sid: frozen("sid"),
+    weight: frozen("weight"),
+    equal: frozen("equal"),
+  };
+}
