@@ -17,7 +17,10 @@ interface Target {
 }
 
 export interface TracePrinter {
-  line(line: AnyLine): void;
+  readonly line: (line: AnyLine) => void;
+  /** Whether the printer holds the events in memory until the last line. */
+  readonly keepsEvents: boolean;
+  readonly finish?: () => Promise<void>;
 }
 
 /** JSON is written line by line; tables are written after the last line. */
@@ -32,11 +35,13 @@ export async function createTracePrinter(
     if (options.rounds || options.server) {
       throw new InputError([{ fault: ["wholeTrace", format] }]);
     }
-    return format === "ndjson" ? { line: (line) => output.write(encodeLine(line)) } : jsonPrinter(output);
+    if (format === "json") return jsonPrinter(output);
+    return { keepsEvents: false, line: (line) => output.write(encodeLine(line)) };
   }
   if (format === "html") return createPagePrinter(protocolService, output, context);
   const tables = await createTables(protocolService, { ...options, format }, () => resolveStyle(options, context));
   return {
+    keepsEvents: true,
     line: (line) => {
       const text = tables.add(line);
       if (text !== undefined) output.write(text);
@@ -58,6 +63,7 @@ export async function createPagePrinter(
   const tables = await createTables(protocolService, { format: "animation" }, () => plainStyle());
   let description: unknown;
   return {
+    keepsEvents: true,
     line: (line) => {
       if (isHeader(line) && line.source === "simulation" && line.protocol === "zookeeper" && !line.check) {
         description = (toJson(line) as Header).cluster;
@@ -71,6 +77,7 @@ export async function createPagePrinter(
 
 function jsonPrinter(output: Target): TracePrinter {
   return {
+    keepsEvents: false,
     line: (line) => {
       const text = encodeLine(line).trimEnd();
       output.write(line.type === "trace" ? `[\n${text}` : `,\n${text}`);

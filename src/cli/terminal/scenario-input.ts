@@ -1,0 +1,52 @@
+import type { Io } from "../../app/files/io.ts";
+import { loadCluster, resolveInputName } from "../../app/input/load-scenario.ts";
+import { buildRerunArguments } from "../../app/input/to-command-line.ts";
+import type { ProtocolOptions } from "../../app/protocols/parse-scenario.ts";
+import { InputError } from "../../errors/input-error.ts";
+import { isArchiveName } from "../../formats/archives/detect-binary-format.ts";
+import { flagsToArgv } from "../../scenario/flags/to-flags.ts";
+import type { Cluster } from "../../scenario/model/cluster.ts";
+import type { CommandContext } from "../context.ts";
+import { type ScenarioOptions, toScenarioFlags } from "../options/scenario-options.ts";
+
+export interface ScenarioInput {
+  readonly cluster: Cluster;
+  /** The file or the built-in scenario. */
+  readonly name: string | undefined;
+  /** The arguments that select this scenario again. Undefined if it came through a pipe. */
+  readonly rerunArguments: readonly string[] | undefined;
+  readonly hasScenarioArguments: boolean;
+}
+
+/** Turns the arguments and flags of `simulate` into one cluster. */
+export async function loadScenarioInput(
+  names: readonly string[],
+  options: ScenarioOptions & ProtocolOptions,
+  context: CommandContext,
+): Promise<ScenarioInput> {
+  const flags = toScenarioFlags(options);
+  // The reader of data directories is large, so it is loaded only if an argument can lead to one.
+  if (names.some((name) => mayHoldDirectories(name, context.io))) {
+    const { loadDisks } = await import("./disk-notes.ts");
+    const disks = await loadDisks(names, flags, options, context);
+    if (disks)
+      return { cluster: disks.cluster, name: names[0], rerunArguments: disks.arguments, hasScenarioArguments: true };
+  }
+  if (names.length > 1) throw new InputError([{ fault: ["tooManyArguments", '"simulate"', 1, names.length] }]);
+  const name = await resolveInputName(names[0], flags, context);
+  return {
+    cluster: await loadCluster(name, flags, context, options),
+    name,
+    rerunArguments: buildRerunArguments(name, flags, options),
+    hasScenarioArguments: names.length > 0 || flagsToArgv(flags, options).length > 0,
+  };
+}
+
+function mayHoldDirectories(name: string, io: Io): boolean {
+  try {
+    return name.split(/[/\\]/).some(isArchiveName) || io.find(name) === "directory";
+  } catch {
+    // The error is reported when the file is read.
+    return false;
+  }
+}
