@@ -20,6 +20,10 @@ export type Report = (finding: ValidationIssue) => void;
  */
 export type PodOrder = "inOrder" | "firstAlone" | "joining";
 
+/** The fields of a scenario or of one of its servers, as written. */
+export type Data = Record<string, unknown>;
+
+/** A scenario as read from any input, before validation turns it into a `Cluster`. */
 export interface Description {
   /** Not validated yet. Integers that are too large for a `number` are bigints. */
   readonly data: unknown;

@@ -1,0 +1,123 @@
+import type { ErrorCode } from "../../errors/error-codes.ts";
+import type { LocatedError } from "../../errors/input-error.ts";
+import { summarizeSids } from "../../errors/quote-value.ts";
+import { isMapping } from "../../formats/object-type-guards.ts";
+import { epochOf, parseZxid } from "../../zxid.ts";
+import type { Data } from "../model/description.ts";
+import { maxServers } from "../model/limits.ts";
+import { convertZxidPairs } from "../parse-values/vote-tuples.ts";
+import type { FlagValues } from "./parse-flags.ts";
+
+export interface ServerEntry {
+  readonly server: unknown;
+  /** The server's index in the file's `servers` list, if it is listed there. */
+  readonly indexInFile?: number;
+}
+
+/**
+ * Sets `data.servers` from `--servers`, `--observers`, `--zxid` and `--epoch`. Returns the servers, or undefined if the
+ * list or count is invalid, which validation reports later.
+ */
+export function applyServerFlags(data: Data, values: FlagValues, faults: LocatedError[]): ServerEntry[] | undefined {
+  const entries = chooseServers(data.servers, values.servers);
+  if (entries) data.servers = setFields(entries, values, data.epoch, faults);
+  else if (values.servers) data.servers = values.servers[0];
+  return entries;
+}
+
+/** Each server keeps the fields that it has in the file. */
+function chooseServers(written: unknown, flag: number[] | undefined): ServerEntry[] | undefined {
+  const inFile: ServerEntry[] | undefined = Array.isArray(written)
+    ? written.map((server, indexInFile) => ({ server, indexInFile }))
+    : sidsUpTo(written)?.map((sid) => ({ server: { sid } }));
+  if (!flag) return inFile;
+  const sids = flag.length === 1 ? sidsUpTo(flag[0]) : flag;
+  const bySid = new Map(inFile?.map((entry) => [isMapping(entry.server) ? entry.server.sid : undefined, entry]));
+  return sids?.map((sid) => bySid.get(sid) ?? { server: { sid } });
+}
+
+function sidsUpTo(n: unknown): number[] | undefined {
+  const valid = typeof n === "number" && Number.isInteger(n) && n >= 1 && n <= maxServers;
+  return valid ? Array.from({ length: n }, (_, index) => index + 1) : undefined;
+}
+
+function setFields(
+  entries: readonly ServerEntry[],
+  values: FlagValues,
+  epoch: unknown,
+  faults: LocatedError[],
+): unknown[] {
+  let servers = withObservers(entries, values.observers, faults);
+  for (const field of ["zxid", "epoch"] as const) {
+    const given: unknown[] | undefined = values[field];
+    if (!given) continue;
+    if (given.length !== 1 && given.length !== servers.length) {
+      const sids = servers.map((server) => (isMapping(server) ? Number(server.sid) : Number.NaN));
+      const suggestion = field === "zxid" ? suggestUnknownZxids(values, sids) : undefined;
+      const fault: ErrorCode = suggestion
+        ? ["zxidsOfRunning", given.length, servers.length, suggestion]
+        : ["valueCount", given.length, servers.length, summarizeSids(sids)];
+      faults.push({ path: `--${field}`, fault });
+      continue;
+    }
+    servers = servers.map((server, index) =>
+      isMapping(server) ? withField(server, field, given.length === 1 ? given[0] : given[index]) : server,
+    );
+  }
+  if (!values.zxid && !values.epoch) return servers;
+  const known = servers.every(isMapping) ? convertZxidPairs(servers) : servers;
+  return known.map((server) => (isMapping(server) ? dropStaleAcceptedEpoch(server, epoch) : server));
+}
+
+/** If `--zxid` has one value for each server that keeps running, returns the list with `-` for the others. */
+function suggestUnknownZxids({ zxid = [], down = [], steps = [] }: FlagValues, sids: number[]): string | undefined {
+  const failed = steps.find(({ flag }) => flag === "fail")?.stepArguments.flat() ?? [];
+  const running = sids.filter((sid) => !down.includes(sid) && !failed.includes(sid));
+  // Other notations, such as `(1,8)`, would need quotes in a shell.
+  const arePlain = zxid.every((value) => /^[\w:]{1,21}$/.test(String(value)));
+  if (running.length !== zxid.length || !arePlain) return undefined;
+  return sids.map((sid) => zxid[running.indexOf(sid)] ?? "-").join(",");
+}
+
+function withObservers(
+  entries: readonly ServerEntry[],
+  sids: readonly number[] = [],
+  faults: LocatedError[],
+): unknown[] {
+  const known = entries.flatMap(({ server }) => (isMapping(server) ? Number(server.sid) : []));
+  for (const sid of sids) {
+    if (!known.includes(sid)) faults.push({ path: "--observers", fault: ["noServer", sid, summarizeSids(known)] });
+  }
+  return entries.map(({ server }) => {
+    if (!isMapping(server) || !sids.some((sid) => sid === server.sid)) return server;
+    const { weight, group, ...others } = server;
+    return { ...others, role: "observer" };
+  });
+}
+
+/** A new zxid drops `log`, `history` and `snapshot`, because they describe the old one. */
+function withField(server: Data, field: "zxid" | "epoch", value: unknown): Data {
+  if (field === "epoch") return { ...server, epoch: value };
+  const { log, history, snapshot, ...others } = server;
+  return { ...others, zxid: value };
+}
+
+/** Validation would reject an `acceptedEpoch` below the new epoch. */
+function dropStaleAcceptedEpoch(server: Data, defaultEpoch: unknown): Data {
+  const { acceptedEpoch, ...others } = server;
+  const zxid = parseZxid(server.zxid ?? 0);
+  const epoch = server.epoch ?? defaultEpoch ?? (typeof zxid === "bigint" ? epochOf(zxid) : 0);
+  return typeof acceptedEpoch === "number" && acceptedEpoch < Number(epoch) ? others : server;
+}
+
+/** `--zxid 8,8,7` and `--start 1,2,3` both imply three servers. */
+export function inferServerCount({ zxid = [], epoch = [], steps = [] }: FlagValues): number[] | undefined {
+  const count = Math.max(zxid.length, epoch.length);
+  if (count > 1) return [count];
+  const named = steps
+    .filter(({ flag }) => flag === "start" || flag === "partition" || flag === "members")
+    .flatMap(({ stepArguments }) => stepArguments);
+  const sids = new Set((named as (number | number[])[][]).flat(2));
+  // The flags must name every sid from 1 to n: `--start 2,3` does not say whether S1 exists.
+  return sids.size > 1 && sids.size === Math.max(...sids) ? [sids.size] : undefined;
+}
