@@ -17,7 +17,7 @@ import type { LogListener } from "./logs/warnings.ts";
 
 export interface DiagnosisInputs {
   readonly files: readonly string[];
-  /** Also reads inside archives. */
+  /** Reads ordinary files, and those inside archives. */
   readonly io: Io;
   readonly filter: Pick<DiagnosisFilter, "possiblyUnrelatedFiles" | "mayLackFiles" | "emptyArgumentErrors">;
 }

@@ -96,7 +96,7 @@ function firstRow<E extends OwnEvent>(
   ];
 }
 
-/** Also sanitizes the text of all cells. */
+/** Dims each cell that equals the one above it, and sanitizes the text of all cells. */
 function dimUnchangedCells(rows: readonly ElectionTableRow[]): ElectionTableRow[] {
   return rows.map((row, at) => ({
     ...row,

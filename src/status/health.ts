@@ -110,7 +110,7 @@ function findStrangers(reports: readonly ServerReport[]): readonly ServerReport[
   return keeper && other ? [keeper, other] : pairLists(reports).find(([a, b]) => areDifferentEnsembles(a, b));
 }
 
-/** This is not a conflict, because two addresses can reach the same port, for example through a proxy. */
+/** Differing `server.N` lines are no conflict, because two addresses can reach the same port, as through a proxy. */
 function findLineDifference(reports: readonly ServerReport[]): StatusNote[] {
   for (const pair of pairLists(reports)) {
     const [sid] = findDifferingLines(...pair);

@@ -119,7 +119,7 @@ function areOnlyObservers({ sids, stopped }: Stop): boolean {
   return areAllFound && stopped.every(({ state }) => state === "OBSERVING");
 }
 
-/** They are then a quorum with any weights. */
+/** All voters together are a quorum with any weights. */
 function areAllVotersServing(view: EnsembleView): boolean {
   return !view.areVotersAssumed && areSidsKnown(view) && view.followers.length + 1 === view.voters;
 }

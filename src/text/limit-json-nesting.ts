@@ -33,7 +33,7 @@ export function parseShallowJson(text: string): unknown {
   }
 }
 
-/** Also true if the value contains itself. An object that is referenced several times is measured only once. */
+/** A value that contains itself is too deep. An object that is referenced several times is measured only once. */
 export function isValueTooDeep(value: unknown): boolean {
   const heights = new Map<object, number>();
   const measure = (part: unknown, depth: number): number => {

@@ -1,6 +1,7 @@
 import type { AnyEvent, RoleEvent } from "./format/protocol-events.ts";
 import { LeadershipTracker } from "./trackers/leadership-tracker.ts";
 
+/** An event, with its place in the trace. */
 export interface Occurrence<E extends AnyEvent = AnyEvent> {
   readonly event: E;
   /** In the trace's `events`. */

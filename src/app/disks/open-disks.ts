@@ -32,7 +32,7 @@ import { readDirectory } from "./read-directory.ts";
 
 export interface DiskInputs extends FoundDirectories {
   readonly names: readonly string[];
-  /** Also reads inside archives. */
+  /** Reads ordinary files, and those inside archives. */
   readonly io: Io;
   readonly configFiles: readonly string[];
   /** Whether the paths lead to more than data directories and configurations, and so may be meant as logs. */

@@ -82,7 +82,7 @@ export function programName(script: string): string {
   return isInstalled ? "zk-elect" : `node ${path.relative("", script)}`;
 }
 
-/** Both are common under systemd or cron. */
+/** A closed descriptor and /dev/null are both common under systemd or cron. */
 function isClosedOrNull(fd: number): boolean {
   try {
     return fs.fstatSync(fd).rdev === nullDevice() && nullDevice() !== undefined;

@@ -121,7 +121,7 @@ export function sourceFilesOf({ addresses, ...others }: HostObservations): Set<s
   );
 }
 
-/** Also true if there are no observations. The units must start ZooKeeper correctly. */
+/** Whether the input shows nothing, or only service units that start ZooKeeper correctly. */
 export function hasOnlyServiceUnits({ units, ...others }: HostObservations): boolean {
   return isEmpty(others) && units.every(({ exitsImmediately }) => !exitsImmediately);
 }

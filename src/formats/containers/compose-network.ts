@@ -14,7 +14,7 @@ export interface HostPortConnection {
 /** Two numbered names, such as zk1 and zk2, may be a coincidence. */
 const minNumbered = 3;
 
-/** They do if a client connects to several of them, or if they have names such as zk1, zk2, zk3. */
+/** Services look like an ensemble if a client connects to several of them, or if they have names such as zk1, zk2, zk3. */
 export function looksLikeEnsemble(names: readonly string[], settings: readonly Variable[]): boolean {
   const isList = ({ value }: Variable) => names.filter((name) => findPortsOfHost(value, name).length > 0).length > 1;
   const stems = new Set(names.map((name) => name.replace(/\d+$/, "")));

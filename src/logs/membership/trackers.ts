@@ -27,7 +27,7 @@ interface Listed {
 /** How much later than its leader a follower may apply a new configuration. */
 const lagMs = 2000;
 
-/** So that a corrupt log cannot use up the memory. */
+/** A corrupt log could otherwise use up the memory. */
 const maxSids = 1000;
 
 /** If one record shows a server as a member and another does not, the later one wins. */

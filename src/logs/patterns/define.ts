@@ -28,7 +28,7 @@ export type ThreadAwareEntry = Entry & { readonly isClosed?: true; readonly hand
 /** A leader has one thread per learner, such as "LearnerHandler-/10.0.0.2:5140" (LearnerHandler.run). */
 const learnerHandlerThread = /^LearnerHandler-\/?(\S+:\d+)/;
 
-/** Also reads the thread name, which can show a learner's address or, since 3.5.5, that there is no client port. */
+/** Makes a pattern read the thread name. It can show a learner's address or, since 3.5.5, that no client port is open. */
 export function withThreadDetails({ words, parse }: Pattern): Pattern {
   // "clientPort is not set" does not prove this, because a `server.N` line can also set the port.
   const isClosed = (thread: string) => thread.includes("(plain=disabled)(secure=disabled)");

@@ -3,7 +3,7 @@
 import { lineOf } from "../../trace/trace-view.ts";
 import type { AnyEvent } from "./facts.ts";
 
-/** Also describes a write that a replaced leader accepted. Its records count as `lost`. */
+/** A partition's new leader, or a write that a replaced leader accepted. The records of such a write count as `lost`. */
 export interface PartitionLeaderChange {
   readonly partition: string;
   /** The new leader, or the replaced leader that accepted a write. */

@@ -326,7 +326,7 @@ function resumedLeaderFacts(step: Step, { overlaps }: RaftRun): RaftStatement[] 
   });
 }
 
-/** Also reports replaced leaders that have not stepped down yet. */
+/** Reports the leaders that stepped down, and the replaced ones that have not yet. */
 function stepDownFacts(step: Step): RaftStatement[] {
   const stepDownLines = new Map<string, number>();
   for (const { event, line } of eventsOfType(step, "state").toReversed()) {

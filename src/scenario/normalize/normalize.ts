@@ -159,7 +159,7 @@ function locateIssue({ path, key, fault }: ValidationIssue, description: Descrip
   return { ...description.place(path, key), fault };
 }
 
-/** Also removes duplicates. Errors without a line come first. */
+/** Sorts by position, and removes duplicates. Errors without a line come first. */
 function sortErrors(faults: readonly LocatedError[]): LocatedError[] {
   const distinct = new Map(faults.map((fault) => [JSON.stringify(fault), fault]));
   return [...distinct.values()].sort((a, b) => (a.line ?? 0) - (b.line ?? 0) || (a.column ?? 0) - (b.column ?? 0));

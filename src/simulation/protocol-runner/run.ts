@@ -8,7 +8,7 @@ import type { Emit, RunListener } from "./reporter.ts";
 import { ActorSimulation, maxInputs } from "./simulation-loop.ts";
 
 /**
- * The same cluster and options always give the same trace. Returns its last line.
+ * Simulates a protocol, and returns the last line of its trace. The same cluster and options give the same trace.
  *
  * @throws InputError if the protocol does not settle within the limit of inputs
  */

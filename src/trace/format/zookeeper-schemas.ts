@@ -248,7 +248,7 @@ const result = v.looseObject({
   ),
 });
 
-/** They include extended versions of the shared `state`, `settled` and `result` lines. */
+/** These include extended versions of the shared `state`, `settled` and `result` lines. */
 export const zookeeperSchemas: readonly LineSchema[] = [
   ...[state, voteEvent, send, receive, tally, timeout, decide, phase],
   ...[epochEvent, refuse, propose, loggedEvent, commit, members, settled, result],

@@ -25,6 +25,7 @@ interface SourcedEvent {
   readonly record: LogRecord;
 }
 
+/** The events of a replay between two moments, with the state of the servers at both. */
 interface Segment {
   readonly before: Snapshot;
   readonly events: readonly SourcedEvent[];

@@ -122,7 +122,7 @@ export class RoundLogBuilder {
     return { header: this.#header, sections, batches, proposed, outcomes, result };
   }
 
-  /** Also works for a trace without a result. `end` applies if it is later than the last event. */
+  /** Ends the last section, even in a trace without a result. `end` applies if it is later than the last event. */
   close(end = 0): Section[] {
     this.#section.end = Math.max(this.#section.end, end);
     this.#close();

@@ -159,7 +159,7 @@ const networkCommand =
   /\b(?:nc|ncat|telnet) (?:-\S+ (?:\d+ )?)*(\S+) \d+|\bFourLetterWordMain +(\S+) +\d+|\bcurl\b.*?https?:\/\/(?:[^@/\s]*@)?([^:/\s]+)/;
 /** As in `kubectl exec zk-0 -- …`, `docker exec zoo1 …` and `ssh zk2 …`. The name must end with a number. */
 const remoteCommand = /\b(kubectl|oc|docker|podman|ssh)\b[^|]*? ((?:[a-z][\w.-]*-)?[a-z]*\d+)(?= |$)/i;
-/** Here the pod's name needs no number. */
+/** After `kubectl exec`, the pod's name needs no number. */
 const kubectlExec =
   /\b(?:kubectl|oc)\b(?: -n \S+)? exec(?: (?:-[nc]|--namespace|--container) \S+| -\S+)* ([a-z][\w.-]*)(?= .*-- )/;
 /** As in `--- zk1 ---` or `== alpha`, but not a plain word or a port number. */

@@ -51,7 +51,7 @@ function readBelowHeading(lines: readonly string[], from: number, host: string |
 /** Empty lines and code fences between a heading such as "myid:" and the id. */
 const maxLinesBetween = 2;
 
-/** Also accepts a "No such file" error. */
+/** Returns the id that `cat myid` printed, or its "No such file" error. */
 function parseId(line = ""): string | undefined {
   const content = translateOsMessages(line.trim());
   // A prompt directly follows the id if the file has no final line break.

@@ -159,7 +159,7 @@ class KillReader {
   readonly #isFromZero: boolean;
   readonly #pods: ReadonlyMap<number, ListedPod>;
   readonly #sharedNames: ReadonlySet<string>;
-  /** Then other pods, such as "pinot-server-0", are assumed not to run ZooKeeper. */
+  /** If true, other pods, such as "pinot-server-0", are assumed not to run ZooKeeper. */
   readonly #hasZooKeeperPods: boolean;
   /** `rank` is the index in `exitReasonPatterns`. */
   readonly #kills = new Map<Place, SystemKill & { readonly rank: number }>();

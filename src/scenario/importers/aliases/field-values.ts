@@ -13,7 +13,7 @@ const serverListFields: ReadonlySet<string> = new Set(
 /** The converted objects of each field. YAML aliases can repeat one object many times. */
 type Cache = Map<string, Map<object, unknown>>;
 
-/** Also converts nested values. Anything unknown is left for the schema check to report. */
+/** Converts a value and those nested in it. Anything unknown is left for the schema check to report. */
 export function convertValue(field: string, value: unknown, cache: Cache = new Map()): unknown {
   if (typeof value === "string") return convertText(field, value);
   if (typeof value !== "object" || value === null) return value;

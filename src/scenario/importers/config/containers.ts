@@ -38,7 +38,7 @@ export async function readContainers(text: string, file: string): Promise<Descri
   return looksLikeManifest(text) ? readManifests(text, file) : undefined;
 }
 
-/** Otherwise the file would be parsed as sentences. */
+/** Without this check, a file with broken YAML would be parsed as sentences. */
 async function refuseBrokenYaml(text: string, file: string): Promise<void> {
   const { errors } = await readYaml(text);
   if (errors.length === 0) return;

@@ -102,7 +102,7 @@ class ZooCfgReader {
     this.file = file;
   }
 
-  /** Also reports the comment, because ZooKeeper would read it as part of the value. */
+  /** Removes a comment behind a value, and reports it, because ZooKeeper would read it as part of the value. */
   withoutComment(property: Property): Property {
     const [comment] = /(?<!\s)\s+[#!](?:\s.*)?$/.exec(property.value) ?? [];
     const matters = /^(?:(?:server|group|weight)\..*|tickTime|initLimit|syncLimit)$/.test(property.key);
