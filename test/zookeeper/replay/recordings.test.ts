@@ -26,6 +26,23 @@ const disagreeing: Record<string, string[]> = {
 
 const modes: Record<string, string> = { leader: "LEADING", follower: "FOLLOWING", observer: "OBSERVING" };
 
+/** The leader of members-disagree is no member in the one configuration that these traces apply to all servers. */
+const canCompareLeader = (name: string) => isObserved(name) && name !== "members-disagree";
+
+/** The last round of observations in observed.txt. A server that is missing from it is down. */
+function lastObservationOf(name: string) {
+  const rounds = textOf(name, "observed.txt")
+    .replace(/^[\d:]{8} /gm, "")
+    .split(/^(?!server \d).*\n/m);
+  const text = rounds.at(-1) ?? "";
+  const lines = [...text.matchAll(/^server (\d+):(?:.*Mode: (\w+))?/gm)];
+  return { text, seen: new Map<number, string | undefined>(lines.map(([, sid, mode]) => [Number(sid), mode])) };
+}
+
+test("the final leader is compared in nearly all recordings", () => {
+  expect([recorded.filter(canCompareLeader).length, recorded.length]).toEqual([53, 55]);
+});
+
 test.each(Object.keys(disagreeing))("%s agrees with the algorithm if each server has its own zoo.cfg", async (name) => {
   const { code, out } = await runIn(logsFolder, ["trace", name, "--replay"]);
   expect([code, out]).toEqual([0, expect.stringMatching(/^The logs agree with the election algorithm/)]);
@@ -50,13 +67,7 @@ describe.each(sample(recorded, 10))("%s", async (name) => {
   });
 
   test.skipIf(!isObserved(name))("the trace ends in the recorded state", () => {
-    const seen = new Map<number, string | undefined>();
-    // Use only the last round of observations in observed.txt. A server that is missing from it is down.
-    const observed = textOf(name, "observed.txt").replace(/^[\d:]{8} /gm, "");
-    const rounds = observed.split(/^(?!server \d).*\n/m);
-    for (const [, sid, mode] of (rounds.at(-1) ?? "").matchAll(/^server (\d+):(?:.*Mode: (\w+))?/gm)) {
-      seen.set(Number(sid), mode);
-    }
+    const { seen, text } = lastObservationOf(name);
     expect(seen.size).toBeGreaterThan(0);
     for (const { sid, state } of result.servers) {
       const mode = seen.get(sid);
@@ -65,12 +76,15 @@ describe.each(sample(recorded, 10))("%s", async (name) => {
     }
     // The epoch of the leader's last zxid is the one that it established, and all its followers must have it as their
     // currentEpoch.
-    const [, epoch] = /Zxid: 0x([0-9a-f]+)[0-9a-f]{8} Mode: leader/.exec(rounds.at(-1) ?? "") ?? [];
+    const [, epoch] = /Zxid: 0x([0-9a-f]+)[0-9a-f]{8} Mode: leader/.exec(text) ?? [];
     for (const { state, currentEpoch } of result.servers) {
       if (epoch && /FOLLOWING|LEADING/.test(state)) expect(currentEpoch).toBe(Number.parseInt(epoch, 16));
     }
-    const leaders = [...seen].filter(([, mode]) => mode === "leader").map(([sid]) => sid);
-    expect(result.leader).toBe(name in disagreeing ? result.leader : (leaders[0] ?? null));
+  });
+
+  test.skipIf(!canCompareLeader(name))("the trace ends with the recorded leader", () => {
+    const [leader = null] = [...lastObservationOf(name).seen].find(([, mode]) => mode === "leader") ?? [];
+    expect(result.leader).toBe(leader);
   });
 
   test("the logs agree with the election algorithm", () => {

@@ -29,16 +29,26 @@ for (const { of, cluster } of [...recordedScenarios, builtIn]) {
       expect(terms(simulated)).toEqual(terms(recorded));
     });
 
-    test("the last zxids match the recording", () => {
+    // A server that does not serve reports no zxid.
+    const observed = observedZxids(name);
+    test.skipIf(observed.size === 0)("the last zxids of the serving servers match the recording", () => {
       const { servers } = simulated.at(-1) as ResultEvent;
-      const observed = observedZxids(name);
-      for (const { sid, lastZxid } of servers) {
-        const zxid = lastZxid === undefined ? undefined : hexZxid(lastZxid);
-        expect({ sid, zxid }).toEqual({ sid, zxid: observed.get(sid) ?? zxid });
-      }
+      const zxids = servers.flatMap(({ sid, lastZxid }) =>
+        observed.has(sid) && lastZxid !== undefined ? [[sid, hexZxid(lastZxid)] as const] : [],
+      );
+      expect(new Map(zxids)).toEqual(observed);
     });
   });
 }
+
+test("the last zxids are compared in nearly all recordings", () => {
+  const counts = [...recordedScenarios, builtIn].flatMap(({ of }) => of.map((name) => observedZxids(name).size));
+  expect({
+    recordings: counts.length,
+    compared: counts.filter((count) => count > 0).length,
+    zxids: counts.reduce((sum, count) => sum + count),
+  }).toEqual({ recordings: 26, compared: 24, zxids: 78 });
+});
 
 function terms(lines: readonly TraceLine[]): string[] {
   return lines.flatMap((line) => {
