@@ -47,6 +47,8 @@ export const messages = {
   },
   holeStays: (sid: number) =>
     `Joining a leader may not repair S${sid}. Before you start it, follow the steps that zk-elect diagnose prints for its directory.`,
+  hiddenLoss:
+    "A run may lose more writes than it shows: it compares zxids, and on these disks they do not prove which writes a server has.",
   empty: (sids: readonly number[]) =>
     `Check that ${servers(sids)} really ${pluralForm(sids, "has", "have")} no data: a renamed version-2, or a broken link to it, looks the same.`,
   noLogs: (sid: number) =>

@@ -1,3 +1,4 @@
+import { compareData } from "../formats/data-files/compare-data.ts";
 import { isEmpty, lacksLogs, type Startup, selectRemarks } from "../formats/data-files/startup.ts";
 import type { DiskSet } from "../scenario/disks/disk.ts";
 import type { Cluster } from "../scenario/model/cluster.ts";
@@ -23,6 +24,13 @@ export function describeFaults({ servers }: Cluster, { disks }: DiskSet, message
   const missing = sidsOf(servers).filter((sid) => !sidsOf(disks).includes(sid));
   const faults = disks.flatMap(({ sid, startup }) => describeStartup(sid, startup, messages));
   return [...faults, ...(missing.length > 0 ? [messages.missing(missing)] : [])].map(sanitize);
+}
+
+/** A run takes equal zxids for the same write, and assumes that a snapshot has the writes of older disks. */
+export function describeHiddenLoss({ disks }: DiskSet, messages: DiskMessages): string[] {
+  const voting = disks.flatMap(({ startup }) => (startup.kind === "votes" ? [startup] : []));
+  const isComparable = voting.every((own) => voting.every((other) => compareData(own, other) === "comparable"));
+  return isComparable ? [] : [messages.hiddenLoss];
 }
 
 /** Further holes of one server add nothing to the advice. */

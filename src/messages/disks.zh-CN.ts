@@ -36,6 +36,7 @@ export const messages: DiskMessages = {
   },
   holeStays: (sid) =>
     `S${sid} 加入领导者后，缺口也未必能补上。启动它之前，请对它的目录运行 zk-elect diagnose，并按步骤处理。`,
+  hiddenLoss: "实际丢失的写入可能比模拟显示的多：模拟只比较 zxid，而这些磁盘上的 zxid 不能证明服务器有哪些写入。",
   empty: (sids) => `请确认 ${servers(sids)} 确实没有数据：version-2 被改名，或者是失效的链接时，看起来也是这样。`,
   noLogs: (sid) => `S${sid} 有快照，但没有事务日志。如果它另有 dataLogDir，请一并给出：其中可能有更新的写入。`,
   sidFromName: (sid, directory) => `${directory} 中没有 myid 文件，服务器 ID ${sid} 取自目录名。`,

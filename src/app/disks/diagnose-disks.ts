@@ -60,7 +60,7 @@ export async function addDirectories(
         path,
         folders,
         myidFile,
-        startup: await readDirectory(given, configs, access),
+        startup: await readDirectory(given, directories, configs, access),
       };
       for (const file of given.files) {
         const named = parseDataFileName(file, false);

@@ -158,7 +158,7 @@ async function readDisks(
       ...identity,
       directory: directory.path,
       paths,
-      startup: await readDirectory(directory, configs, createFileAccess(io, listener)),
+      startup: await readDirectory(directory, directories, configs, createFileAccess(io, listener)),
     });
   }
   return disks.sort((a, b) => a.sid - b.sid);

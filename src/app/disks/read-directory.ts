@@ -12,21 +12,43 @@ export interface DiskAccess {
   readonly gunzip: Gunzip;
 }
 
+/** @param all the directories of all servers */
 export function readDirectory(
-  { path, dataFolder, logFolder }: DataDirectory,
+  directory: DataDirectory,
+  all: readonly DataDirectory[],
   configs: readonly ConfigFile[],
   access: DiskAccess,
 ): Promise<Startup> {
+  const { path, dataFolder, logFolder } = directory;
   const nearest = findNearest(path, configs, ({ file }) => file);
   // ZooKeeper turns the unknown keys of a zoo.cfg into Java properties.
   const isSet = (key: string, value: string) =>
     nearest.some(({ settings }) => settings.get(key)?.value.trim().toLowerCase() === value);
   const logHome = logFolder === undefined ? path : parentOf(logFolder);
+  // Another server's configuration does not show where this server keeps its logs.
+  const own = nearest.filter(({ file }) => findNearest(file, all, (one) => one.path).includes(directory));
+  const hasLogDir = findLogDirSetting(own);
+  const logFiles = logFolder === undefined ? [] : access.list(logFolder);
   return predictStartup({
     data: dataFolder === undefined ? [] : access.list(dataFolder),
-    dataLog: logFolder === undefined ? undefined : access.list(logFolder),
+    dataLog: (hasLogDir ?? logFolder !== undefined) ? logFiles : undefined,
+    hasAllFolders: hasLogDir === false && logFolder === undefined,
     gunzip: access.gunzip,
     trustsEmptySnapshot: isSet("snapshot.trust.empty", "true"),
     distrustsEmptyDatabase: isSet("db.autocreate", "false") && !access.exists(`${logHome}/initialize`),
   });
+}
+
+/** Whether the server has a dataLogDir apart from its dataDir. Undefined if the configurations do not say, or disagree. */
+function findLogDirSetting(configs: readonly ConfigFile[]): boolean | undefined {
+  const answers = configs.flatMap(({ settings }) => {
+    const [dataDir, dataLogDir] = ["dataDir", "dataLogDir"].map((key) =>
+      settings
+        .get(key)
+        ?.value.trim()
+        .replace(/[/\\]+$/, ""),
+    );
+    return dataDir === undefined ? [] : [dataLogDir !== undefined && dataLogDir !== dataDir];
+  });
+  return new Set(answers).size === 1 ? answers[0] : undefined;
 }

@@ -1,7 +1,13 @@
 import { findDiskInputs, type OpenDisks, openDisks } from "../../app/disks/open-disks.ts";
 import type { ProtocolOptions } from "../../app/protocols/parse-scenario.ts";
 import { InputError } from "../../errors/input-error.ts";
-import { describeFaults, describeMembers, describeRemarks, diskMessagesOf } from "../../messages/disks.ts";
+import {
+  describeFaults,
+  describeHiddenLoss,
+  describeMembers,
+  describeRemarks,
+  diskMessagesOf,
+} from "../../messages/disks.ts";
 import type { DiskSet } from "../../scenario/disks/disk.ts";
 import type { ScenarioFlags } from "../../scenario/flags/apply-flags.ts";
 import type { Cluster } from "../../scenario/model/cluster.ts";
@@ -32,7 +38,8 @@ export async function loadDisks(
 /** A run looks sound even if a server has a hole in its data, so `--quiet` does not hide the faults. */
 export function printDiskNotes(cluster: Cluster, disks: DiskSet, { io, language }: CommandContext): void {
   const messages = diskMessagesOf(language);
-  for (const text of describeFaults(cluster, disks, messages)) io.stderr.write(`zk-elect: ${text}\n`);
+  const warnings = [...describeFaults(cluster, disks, messages), ...describeHiddenLoss(disks, messages)];
+  for (const text of warnings) io.stderr.write(`zk-elect: ${text}\n`);
   for (const text of [describeMembers(cluster, disks, messages), ...describeRemarks(disks, messages)]) {
     io.notes.write(`zk-elect: ${text}\n`);
   }

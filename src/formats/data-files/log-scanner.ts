@@ -17,6 +17,7 @@ const partBytes = { header: 16, start: 12, marker: 1 } as const;
 /** A body begins with a TxnHeader. */
 const txnHeaderBytes = 32;
 const zxidOffset = 12;
+const timeOffset = 20;
 const endMarker = "B";
 
 /**
@@ -26,7 +27,7 @@ const endMarker = "B";
 export class LogScanner {
   /** Whether an intact record exceeds the default of jute.maxbuffer. Its writer must have had a higher limit. */
   hasLongRecord = false;
-  readonly #onTransaction: (zxid: bigint) => void;
+  readonly #onTransaction: (zxid: bigint, timeMs: number) => void;
   readonly #parts = {
     header: new Uint8Array(partBytes.header),
     start: new Uint8Array(partBytes.start),
@@ -42,7 +43,7 @@ export class LogScanner {
   #checksum = 1;
   #end: LogEnd | undefined;
 
-  constructor(onTransaction: (zxid: bigint) => void) {
+  constructor(onTransaction: (zxid: bigint, timeMs: number) => void) {
     this.#onTransaction = onTransaction;
   }
 
@@ -107,7 +108,7 @@ export class LogScanner {
     if (!matchesChecksum(this.#start, this.#checksum)) return "damaged";
     if (this.#bodyBytes < txnHeaderBytes) return "cut";
     this.hasLongRecord ||= this.#bodyBytes > defaultMaxRecordBytes;
-    this.#onTransaction(this.#txnHeader.getBigUint64(zxidOffset));
+    this.#onTransaction(this.#txnHeader.getBigUint64(zxidOffset), Number(this.#txnHeader.getBigInt64(timeOffset)));
     return undefined;
   }
 

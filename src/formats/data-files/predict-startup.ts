@@ -1,6 +1,6 @@
 /** Follows FileTxnSnapLog.restore and QuorumPeer.loadDataBase of ZooKeeper 3.8.0. */
 
-import { compareZxids, counterOf, epochOf, firstOfEpoch, hexZxid, makeZxid } from "../../zxid.ts";
+import { compareZxids, epochOf, firstOfEpoch, hexZxid, makeZxid } from "../../zxid.ts";
 import { type DataFile, type DataFileName, type Gunzip, parseDataFileName, readStart } from "./data-file.ts";
 import { LogScanner } from "./log-scanner.ts";
 import { checkSnapshot } from "./snapshot.ts";
@@ -11,6 +11,8 @@ export interface ServerFiles {
   readonly data: readonly DataFile[];
   /** The files in dataLogDir/version-2, if that is another folder. */
   readonly dataLog?: readonly DataFile[] | undefined;
+  /** Whether a configuration shows that the server has no dataLogDir. */
+  readonly hasAllFolders?: boolean;
   /** Node.js and browsers have different ones. */
   readonly gunzip: Gunzip;
   /** `snapshot.trust.empty=true` */
@@ -51,8 +53,10 @@ async function load(files: ServerFiles, remarks: Remark[]): Promise<Startup> {
   if (!snapshot && logs[0] && !files.trustsEmptySnapshot) throw new StartupFailure("no-snapshot", logs[0]);
   if (!snapshot && !logs[0] && files.distrustsEmptyDatabase) return { kind: "abstains" };
   const base = snapshot?.zxid ?? 0n;
-  if (snapshot && !logs[0]) remarks.push({ kind: "no-logs", file: snapshot.path });
-  const runs = await replayLogs(logs, base, remarks);
+  if (snapshot && !logs[0] && !files.hasAllFolders) remarks.push({ kind: "no-logs", file: snapshot.path });
+  const timedRuns = await readLogs(logs, base, remarks);
+  const runs = mergeRunsAfter(base, timedRuns);
+  remarkOnGap(runs, remarks);
   const zxid = runs.at(-1)?.last ?? base;
   const epochs = await loadEpochs(data, zxid, remarks);
   // A server that dies while it receives a snapshot leaves a .tmp file, or still has its old epoch. It has lost nothing.
@@ -64,6 +68,7 @@ async function load(files: ServerFiles, remarks: Remark[]): Promise<Startup> {
     snapshot: snapshot && { name: snapshot.name, zxid: base },
     lastFile: (logs.findLast((log) => log.zxid <= zxid && zxid > base) ?? snapshot)?.path,
     logged: runs.map(({ first, last }) => ({ first, last })),
+    timedRuns,
     holes: findHoles(base, runs, lost),
     remarks,
   };
@@ -109,15 +114,17 @@ interface Run {
   readonly file: string;
 }
 
-/** Returns the transactions after the zxid `snapshot` (FileTxnSnapLog.fastForwardFromEdits). */
-async function replayLogs(logs: readonly NumberedFile[], snapshot: bigint, remarks: Remark[]): Promise<Run[]> {
+/** Reads the same logs as FileTxnSnapLog.fastForwardFromEdits, for a snapshot with the zxid `snapshot`. */
+async function readLogs(logs: readonly NumberedFile[], snapshot: bigint, remarks: Remark[]) {
   const lastBeforeSnapshot = logs.findLastIndex(({ zxid }) => zxid <= snapshot);
-  const runs: Run[] = [];
+  const runs: (Run & { readonly timesMs: number[] })[] = [];
   for (const log of logs.slice(Math.max(lastBeforeSnapshot, 0))) {
-    const scanner = new LogScanner((zxid) => {
+    const scanner = new LogScanner((zxid, timeMs) => {
       const run = runs.at(-1);
-      if (run?.last === zxid - 1n) run.last = zxid;
-      else if (zxid > snapshot) runs.push({ first: zxid, last: zxid, file: log.path });
+      if (run?.last === zxid - 1n) {
+        run.last = zxid;
+        run.timesMs.push(timeMs);
+      } else runs.push({ first: zxid, last: zxid, file: log.path, timesMs: [timeMs] });
     });
     for await (const chunk of log.read()) if (!scanner.push(chunk)) break;
     const end = scanner.finish();
@@ -127,21 +134,30 @@ async function replayLogs(logs: readonly NumberedFile[], snapshot: bigint, remar
     if (end === "cut") remarks.push({ kind: "cut-log", file: log.path });
     if (scanner.hasLongRecord) remarks.push({ kind: "long-record", file: log.path });
   }
-  const merged = mergeRuns(runs);
-  const afterGap = merged.find(({ first }, at) => at > 0 && counterOf(first) > 1);
-  if (afterGap) remarks.push({ kind: "gap", file: afterGap.file });
-  return merged;
+  // A snapshot from a leader may have replaced the writes of a run that ends earlier.
+  return runs.filter(({ last }) => last >= snapshot);
 }
 
 /** A copy such as `log.1.bak` repeats transactions. */
-function mergeRuns(runs: readonly Run[]): Run[] {
+function mergeRunsAfter(snapshot: bigint, runs: readonly Run[]): Run[] {
   const merged: Run[] = [];
-  for (const run of runs.toSorted((a, b) => compareZxids(a.first, b.first))) {
+  for (const { first, last, file } of runs.toSorted((a, b) => compareZxids(a.first, b.first))) {
+    if (last <= snapshot) continue;
     const previous = merged.at(-1);
-    if (!previous || run.first > previous.last + 1n) merged.push({ ...run });
-    else if (run.last > previous.last) previous.last = run.last;
+    if (!previous || first > previous.last + 1n)
+      merged.push({ first: first > snapshot ? first : snapshot + 1n, last, file });
+    else if (last > previous.last) previous.last = last;
   }
   return merged;
+}
+
+/** Since 3.9.4, ZKDatabase.addCommittedProposal rejects a gap, unless a new epoch begins in it. */
+function remarkOnGap(runs: readonly Run[], remarks: Remark[]): void {
+  const afterGap = runs.find(({ first }, at) => {
+    const previous = runs[at - 1];
+    return previous && epochOf(previous.last) === epochOf(first);
+  });
+  if (afterGap) remarks.push({ kind: "gap", file: afterGap.file });
 }
 
 /**

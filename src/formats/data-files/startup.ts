@@ -6,6 +6,11 @@ export interface ZxidSpan {
   readonly last: bigint;
 }
 
+/** Consecutive transactions, with the time of each. */
+export interface TimedRun extends ZxidSpan {
+  readonly timesMs: readonly number[];
+}
+
 /** Writes that a server lacks without noticing: those after `after`, up to and including `upTo`. */
 export interface Hole {
   readonly after: bigint;
@@ -23,12 +28,12 @@ export type RefusalReason =
 /**
  * - `skipped-snapshot`: an older one is loaded instead
  * - `cut-log`: it ends in an incomplete record
- * - `no-logs`: normal after a SNAP, but a forgotten dataLogDir looks the same
+ * - `no-logs`: normal after a SNAP, but a forgotten dataLogDir looks the same, unless a zoo.cfg rules it out
  *
  * With the others, another release or setting gives another result.
  * - `suffix`: 3.4 ignores a file such as `log.1.bak`
  * - `long-record`: the server needs a higher jute.maxbuffer
- * - `gap`: 3.9.4 and later refuse to start
+ * - `gap`: 3.9.4 and later refuse to start, because the logs skip zxids within an epoch
  * - `temporary-epoch`: releases before 3.5.10, 3.6.3 and 3.7.1 refuse to start
  * - `updating-epoch`: 3.4.6 to 3.4.14 start
  */
@@ -51,6 +56,8 @@ export interface Voting {
   readonly lastFile: string | undefined;
   /** The transactions after the snapshot, in ascending order. */
   readonly logged: readonly ZxidSpan[];
+  /** The same transactions, and those that lead up to the snapshot. A log that was copied repeats its runs. */
+  readonly timedRuns: readonly TimedRun[];
   readonly holes: readonly Hole[];
   readonly remarks: readonly Remark[];
 }

@@ -11,7 +11,7 @@ import { applyFlags, type ScenarioFlags } from "../flags/apply-flags.ts";
 import type { Cluster, Server } from "../model/cluster.ts";
 import type { Description } from "../model/description.ts";
 import type { Disk } from "./disk.ts";
-import { type DiskHistory, hasStartedOver, resolveHistories } from "./histories.ts";
+import { type DiskHistory, resolveHistories } from "./histories.ts";
 
 type Member = Pick<Server, "sid" | "role" | "weight" | "group">;
 
@@ -63,7 +63,7 @@ function describeDisk({ sid, startup }: Disk, histories: ReadonlyMap<number, Dis
     acceptedEpoch,
     history: histories.get(sid)?.writes.map(({ first, last }) => [hexZxid(first), hexZxid(last)]),
     ...data,
-    ...((isDamaged(startup) || hasStartedOver(sid, histories)) && { damaged: true }),
+    ...(isDamaged(startup) && { damaged: true }),
   };
 }
 

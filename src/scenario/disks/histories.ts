@@ -25,17 +25,6 @@ export function resolveHistories(disks: readonly Disk[]): Map<number, DiskHistor
   return new Map(resolved.map(({ sid, history }) => [sid, history]));
 }
 
-/**
- * Whether a disk's history begins after another's first write. Its server was then most likely wiped, and has written
- * again with other empty servers.
- */
-export function hasStartedOver(sid: number, histories: ReadonlyMap<number, DiskHistory>): boolean {
-  const { writes = [], unknownBefore = 0 } = histories.get(sid) ?? {};
-  const [own] = writes;
-  if (!own || unknownBefore > 1) return false;
-  return [...histories.values()].some((other) => other.writes.some(({ first }) => first < own.first));
-}
-
 interface Resolved {
   readonly sid: number;
   readonly startup: Voting;

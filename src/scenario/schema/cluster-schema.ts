@@ -95,7 +95,7 @@ const server = objectSchema(
     snapshot: optional(zxid, "The last zxid in the server's latest snapshot. Default: all its data is in the log"),
     history: optional(
       listSchema(zxidRange, ["zxidRanges", '[["1:1", "1:8"], ["2:1", "2:5"]]'], maxLogEntries, 0),
-      "All transactions that the server has, including those in its snapshot, as ranges [first, last]. Use it instead of log",
+      "All transactions that the server has, including those in its snapshot, as ranges [first, last]. Use it instead of log. Any of them may have been acknowledged, unless committed is set",
     ),
     damaged: optional(
       v.literal(true, expectedMessage(["written", "true"])),

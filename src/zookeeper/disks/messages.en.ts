@@ -1,7 +1,7 @@
 import { anyServer, list, plural, pluralForm, servers } from "../../messages/grammar.en.ts";
 import type { ZxidRange } from "../../trace/format/events.ts";
 import { shortZxid } from "../../zxid.ts";
-import type { FirstQuorum } from "./quorums.ts";
+import type { Assumption, FirstQuorum } from "./quorums.ts";
 
 const maxRanges = 4;
 
@@ -17,10 +17,16 @@ function writes(all: readonly ZxidRange[]): string {
   return `the ${isOne ? "write" : "writes"} ${ranges(all)}`;
 }
 
-function lacked({ lacks, mayLackMore, hasHole }: FirstQuorum): string {
+function lacked({ lacks, mayLackMore, hasHole, assumes }: FirstQuorum): string {
   if (lacks.length > 0) return mayLackMore ? `at least ${ranges(lacks)}` : ranges(lacks);
-  return hasHole || mayLackMore ? "unknown" : "none";
+  if (hasHole || mayLackMore) return "unknown";
+  return assumes.includes("snapshots-agree") ? "none, if the snapshots agree on older writes" : "none";
 }
+
+const conditions: Record<Assumption, string> = {
+  "all-voters-given": "they are all the voters",
+  "snapshots-agree": "they agree on the older writes in their snapshots",
+};
 
 export const messages = {
   noQuorum: "Too few servers can start to form a quorum.",
@@ -29,12 +35,18 @@ export const messages = {
     `It is unknown which server has the newest data, because the data of ${servers(sids)} could not be read.`,
   withoutLogs: (sids: readonly number[]) =>
     `The disks do not show a safe start order, because no transaction log was found for ${servers(sids)}.`,
-  onlyReadData: "The following advice covers only the data that was read.",
+  unverified: (leader: number, sids: readonly number[]) =>
+    `The disks do not show a safe start order: a snapshot hides whether S${leader} has the writes of ${servers(sids)}. That is normal after a server was down or behind. But if a server was wiped or ran standalone, starting can delete acknowledged writes.`,
+  conflicting: (leader: number, sids: readonly number[]) =>
+    `No start order keeps all writes: ${servers(sids)} logged other writes than S${leader} under the same zxids. A server was probably wiped, or ran standalone.`,
+  onlyReadData: "The following advice covers only the zxids that were read.",
   startedTogether: "That is the result if the servers start together.",
   otherOrderLoses: "Another start order can lose writes that may have been acknowledged.",
   tooFewDisks: "To find a safe start order, pass the data directories of the other servers too.",
-  anyOrder: "The servers can start in any order: every first quorum elects a leader with all the writes.",
-  sameLoss: "The start order makes no difference to the data.",
+  anyOrder: (assumes: readonly Assumption[]) => {
+    const condition = assumes.length > 0 ? `, if ${assumes.map((one) => conditions[one]).join(", and if ")}` : "";
+    return `The servers can start in any order${condition}: every first quorum elects a leader with all the writes on these disks.`;
+  },
   exclude: (sids: readonly number[]) =>
     `${servers(sids)} must not be in the first quorum: ${pluralForm(sids, "it", "they")} would win with worse data than others have.`,
   include: (sids: readonly number[], only: readonly ZxidRange[]) => {
@@ -45,7 +57,6 @@ export const messages = {
   downWithMore: (sids: readonly number[]) =>
     `This advice leaves out ${servers(sids)}, which ${pluralForm(sids, "is down but has", "are down but have")} writes that the leader lacks.`,
   alwaysLacks: ({ leader, lacks }: FirstQuorum, down: readonly number[]) => {
-    if (lacks.length === 0) return `Even S${leader} may lack writes that are only in another server's snapshot.`;
     const noLeader = down.length > 0 ? `Without ${servers(down)}, no leader` : "No leader";
     return `${noLeader} has everything: even S${leader} lacks ${writes(lacks)}.`;
   },
@@ -56,7 +67,7 @@ export const messages = {
     const parts = [snapshot ?? [], transactions > 0 ? plural(transactions, "transaction") : []].flat();
     return `${list(parts)}${hasHole ? ", with a hole" : ""}`;
   },
-  quorumColumns: ["first quorum", "leader", "writes that the leader lacks"],
+  quorumColumns: ["first quorum", "leader", "writes on these disks that the leader lacks"],
   servers,
   withEnoughOf: (leader: number, others: readonly number[]) => `S${leader}, with enough of ${servers(others)}`,
   lacks: (quorum: FirstQuorum) => {
@@ -65,22 +76,19 @@ export const messages = {
     if (hasHole) parts.push(`S${leader} has a hole, and serves with it`);
     if (deletedBy.length > 0) {
       parts.push(
-        `${servers(deletedBy)} ${pluralForm(deletedBy, "deletes them when it joins", "delete them when they join")}`,
+        `${servers(deletedBy)} ${pluralForm(deletedBy, "may delete them when it joins", "may delete them when they join")}`,
       );
     }
     if (cannotJoin.length > 0) {
-      parts.push(`${servers(cannotJoin)} ${pluralForm(cannotJoin, "keeps", "keep")} them, but cannot join`);
+      parts.push(`${servers(cannotJoin)} cannot join at first, and may delete them later`);
     }
     return parts.join("; ");
   },
-  mayBeAcknowledged: (unreliable: readonly number[]) => {
-    const why = `: the data of ${servers(unreliable)} is empty, damaged or incomplete, so the disks do not show who had them`;
-    return `The writes that a leader lacks may have been acknowledged to clients${unreliable.length > 0 ? why : ""}.`;
-  },
-  notAcknowledged:
-    "No quorum has the writes that a leader lacks, so no client was told that they succeeded. This assumes that the list of voters is right, and that no disk was wiped or restored.",
-  unverified: (sids: readonly number[], leader: number) =>
-    `The data of ${servers(sids)} ends in an epoch before the snapshot of S${leader}. The disks do not show whether that snapshot has those last writes; this result assumes so.`,
+  mayBeAcknowledged: "The writes that a leader lacks may have been acknowledged to clients.",
+  onNoQuorum:
+    "No quorum has the writes that a leader lacks. They may have been acknowledged all the same: a server may have lost its data, run standalone, or been copied while it ran.",
+  mayKeepInSnapshot: (sids: readonly number[]) =>
+    `Some of those writes are in a snapshot of ${servers(sids)}, and can stay there. Such a server then serves other data than the leader (ZOOKEEPER-1549).`,
   copyFirst: "Copy the version-2 folders before you start any server.",
   seeLoss: "To see the loss:",
 };

@@ -1,6 +1,7 @@
 /** When an ensemble is down, the first quorum that starts decides who leads, and so which writes survive. */
 
-import { lacksLogs } from "../../formats/data-files/startup.ts";
+import { compareData } from "../../formats/data-files/compare-data.ts";
+import { lacksLogs, type Voting } from "../../formats/data-files/startup.ts";
 import type { DiskSet } from "../../scenario/disks/disk.ts";
 import { resolveHistories } from "../../scenario/disks/histories.ts";
 import type { Cluster, Server } from "../../scenario/model/cluster.ts";
@@ -9,8 +10,7 @@ import { isBetterVote } from "../../trace/cluster/compare-votes.ts";
 import { isQuorum, supportOf } from "../../trace/cluster/quorum.ts";
 import type { TraceCluster, ZxidRange } from "../../trace/format/events.ts";
 import { sidsOf, sortUnique } from "../../trace/lists.ts";
-import { compareZxids, counterOf, epochOf } from "../../zxid.ts";
-import { findPossibleConfirmation } from "../rounds/initial-zxids.ts";
+import { compareZxids, makeZxid } from "../../zxid.ts";
 import {
   containsZxid,
   emptyLog,
@@ -32,16 +32,34 @@ export interface FirstQuorum {
   readonly leader: number;
   /** The writes that another disk has and the leader lacks, as ranges `[first, last]`. */
   readonly lacks: readonly ZxidRange[];
-  /** True if the leader may lack more, because a disk or its logs were not read, or no disk lists the writes in a snapshot. */
+  /**
+   * True if the leader may lack more writes of these disks: a disk or its logs were not read, a snapshot hides which
+   * writes a server has, or two servers have different writes with the same zxid.
+   */
   readonly mayLackMore: boolean;
+  /** What the other fields take for granted. */
+  readonly assumes: readonly Assumption[];
   /** True if the leader's own data has a hole. It then serves without those writes, and its followers do not notice. */
   readonly hasHole: boolean;
-  /** False only if the disks show that no quorum had any of the writes that the leader lacks. */
+  /** True whenever the leader lacks writes, or may lack some. Disks never show that no client was told of a write. */
   readonly mayBeAcknowledged: boolean;
-  /** The servers that delete writes when they join this leader. */
+  /** The servers that may delete writes when they join this leader. A write in a server's snapshot can stay. */
   readonly deletedBy: readonly number[];
-  /** The servers that have such writes, but reject the leader's lower epoch and do not join. */
+  /** The servers that have such writes, but reject the leader's lower epoch. They may join after later elections. */
   readonly cannotJoin: readonly number[];
+}
+
+/**
+ * - `all-voters-given`: no member list was given, so each directory counts as one voter
+ * - `snapshots-agree`: servers that logged the same transaction agree on the older writes in their snapshots
+ */
+export type Assumption = "all-voters-given" | "snapshots-agree";
+
+/** The servers whose writes `leader` may lack, although the zxids do not show it. */
+export interface Doubt {
+  readonly leader: number;
+  readonly unverified: readonly number[];
+  readonly conflicting: readonly number[];
 }
 
 export interface QuorumAdvice {
@@ -56,13 +74,15 @@ export interface QuorumAdvice {
   readonly onlyIncluded: TransactionLog;
   /** These servers would beat those with better data, so they must start later. */
   readonly exclude: readonly number[];
-  /** The servers whose last writes may or may not be in the snapshot of `best.leader`. */
-  readonly unverified: readonly number[];
-  /** The servers whose disks cannot show that a write had no quorum: they are empty, damaged or missing. */
-  readonly unreliable: readonly number[];
+  /** About the first leader that the advice allows, and that may lack more than is listed. */
+  readonly doubt: Doubt | undefined;
+  /** Whether all disks look whole, and no quorum of them has a write that some leader lacks. */
+  readonly isLossOnNoQuorum: boolean;
+  /** The servers whose snapshot has writes that they would have to delete for some leader. */
+  readonly mayKeepInSnapshot: readonly number[];
   /** The servers whose directory is missing, or does not load. */
   readonly unread: readonly number[];
-  /** The servers whose dataLogDir, if it was left out, could change the advice. */
+  /** The servers whose dataLogDir may have been left out. */
   readonly withoutLogs: readonly number[];
   /** The voters that are declared down, and have writes that `best.leader` lacks. */
   readonly downWithMore: readonly number[];
@@ -72,42 +92,87 @@ interface DiskServer extends Server {
   readonly writes: TransactionLog;
   readonly unknownBefore: number | undefined;
   readonly hasHole: boolean;
-  readonly lacksLogs: boolean;
+  readonly startup: Voting;
 }
 
 /** Five voters have ten smallest quorums, and seven have 35. */
 export const maxListedVoters = 5;
 
-export function adviseFirstQuorum(cluster: Cluster, { disks }: DiskSet): QuorumAdvice {
+export function adviseFirstQuorum(cluster: Cluster, { disks, members }: DiskSet): QuorumAdvice {
   const histories = resolveHistories(disks);
   const servers = cluster.servers.flatMap((server): DiskServer[] => {
     const { startup } = disks.find(({ sid }) => sid === server.sid) ?? {};
     const history = histories.get(server.sid);
     if (!history || startup?.kind !== "votes") return [];
     const { writes, unknownBefore } = history;
-    return [{ ...server, writes, unknownBefore, hasHole: startup.holes.length > 0, lacksLogs: lacksLogs(startup) }];
+    return [{ ...server, writes, unknownBefore, hasHole: startup.holes.length > 0, startup }];
   });
   const started = cluster.steps.flatMap(({ action }) => (action.kind === "start" ? action.sids : []));
   const ranked = servers
     .filter(({ sid, role, weight }) => started.includes(sid) && role === "participant" && weight !== 0)
     .sort((a, b) => (isBetterVote(voteOf(a), voteOf(b)) ? -1 : 1));
   const ensemble = traceHeader(cluster).cluster;
-  const isRead = (sid: number) => disks.some((disk) => disk.sid === sid && disk.startup.kind !== "refuses");
-  const unread = sidsOf(cluster.servers.filter(({ sid, role }) => role === "participant" && !isRead(sid)));
-  const quorums = listQuorums(ensemble, ranked).map((members) =>
-    describeQuorum(ensemble, members, servers, unread.length > 0),
-  );
-  const unreliable = sidsOf(
-    cluster.servers.filter(({ role, zxid, damaged }) => role === "participant" && (zxid === 0n || damaged)),
-  );
+  const unread = findUnread(cluster, disks);
+  const withoutLogs = sidsOf(servers.filter(({ startup }) => lacksLogs(startup)));
+  const assumes: Assumption[] = [];
+  if (members === "assumed") assumes.push("all-voters-given");
+  if (servers.some(hasWritesInSnapshot)) assumes.push("snapshots-agree");
+  const doubts = ranked.flatMap((leader) => findDoubt(leader, servers) ?? []);
+  const isPartial = unread.length > 0 || withoutLogs.length > 0;
+  const quorums = listQuorums(ensemble, ranked).map((quorum) => {
+    const isInDoubt = doubts.some(({ leader }) => leader === quorum[0].sid);
+    return describeQuorum(quorum, servers, { mayLackMore: isPartial || isInDoubt, assumes });
+  });
   const choice = chooseServers(quorums, ranked, servers);
-  // More writes on the one server that must start first would only confirm that advice.
-  const isOnlyChoice = (sid: number) => choice.include.length === 1 && choice.include.includes(sid);
-  const withoutLogs = sidsOf(servers.filter((server) => server.lacksLogs && !isOnlyChoice(server.sid)));
+  const allowed = quorums.filter((quorum) => !choice.worse.includes(quorum));
   const ahead = [...(choice.best?.deletedBy ?? []), ...(choice.best?.cannotJoin ?? [])];
   const down = servers.filter(({ sid, role }) => role === "participant" && !started.includes(sid));
   const downWithMore = sidsOf(down).filter((sid) => ahead.includes(sid));
-  return { quorums, unreliable, unread, withoutLogs, downWithMore, ...choice };
+  const leaders = ranked.filter(({ sid }) => quorums.some(({ leader }) => leader === sid));
+  const isLossListed =
+    cluster.servers.every(({ zxid, damaged }) => zxid > 0n && !damaged) &&
+    quorums.every(({ mayLackMore, hasHole }) => !mayLackMore && !hasHole);
+  return {
+    quorums,
+    ...choice,
+    doubt: doubts.find(({ leader }) => allowed.some((quorum) => quorum.leader === leader)),
+    isLossOnNoQuorum: isLossListed && !leaders.some((leader) => lacksWriteOfQuorum(ensemble, leader, servers)),
+    mayKeepInSnapshot: sidsOf(servers.filter((server) => quorums.some((quorum) => mayKeepInSnapshot(server, quorum)))),
+    unread,
+    withoutLogs,
+    downWithMore,
+  };
+}
+
+/** An observer that was left out is no reason for doubt, because it gets only writes that a quorum has. */
+function findUnread({ servers }: Cluster, disks: DiskSet["disks"]): number[] {
+  const isUnread = ({ sid, role }: Server) => {
+    const disk = disks.find((one) => one.sid === sid);
+    return disk ? disk.startup.kind === "refuses" : role === "participant";
+  };
+  return sidsOf(servers.filter(isUnread));
+}
+
+function findDoubt(leader: DiskServer, servers: readonly DiskServer[]): Doubt | undefined {
+  const results = servers.map(({ sid, startup }) => ({ sid, comparison: compareData(leader.startup, startup) }));
+  const unverified = sidsOf(results.filter(({ comparison }) => comparison === "unverified"));
+  const conflicting = sidsOf(results.filter(({ comparison }) => comparison === "conflicting"));
+  return unverified.length + conflicting.length > 0 ? { leader: leader.sid, unverified, conflicting } : undefined;
+}
+
+function snapshotOf({ startup }: DiskServer): bigint {
+  return startup.snapshot?.zxid ?? 0n;
+}
+
+/** A new ensemble's first leader sends the snapshot 1:0 before it accepts a write. */
+function hasWritesInSnapshot(server: DiskServer): boolean {
+  return ![0n, makeZxid(1)].includes(snapshotOf(server));
+}
+
+/** A TRUNC cuts only the log, and the server then loads its snapshot again (ZOOKEEPER-1549). */
+function mayKeepInSnapshot(server: DiskServer, { lacks, deletedBy }: FirstQuorum): boolean {
+  const isInSnapshot = ([first]: ZxidRange) => first <= snapshotOf(server) && containsZxid(server.writes, first);
+  return deletedBy.includes(server.sid) && lacks.some(isInSnapshot);
 }
 
 function voteOf({ sid, zxid, epoch }: Server) {
@@ -141,10 +206,9 @@ function listSubsets<T>([first, ...others]: readonly T[]): T[][] {
 }
 
 function describeQuorum(
-  cluster: TraceCluster,
   members: Members,
   servers: readonly DiskServer[],
-  hasUnread: boolean,
+  { mayLackMore, assumes }: Pick<FirstQuorum, "mayLackMore" | "assumes">,
 ): FirstQuorum {
   const [leader] = members;
   const lacks = subtractLog(uniteWrites(servers), leader.writes);
@@ -153,16 +217,15 @@ function describeQuorum(
   const ahead = servers.filter((server) => hasUnlisted(server) || hasDiverged(server, leader));
   // Leader.getEpochToPropose, and Learner.registerWithLeader.
   const newEpoch = Math.max(...members.map(({ acceptedEpoch }) => acceptedEpoch)) + 1;
-  const mayLackMore =
-    hasUnread || servers.some((server) => hasUnlisted(server) || (server !== leader && server.lacksLogs));
   const hasHole = leader.hasHole || lacks.some(({ first }) => servers.some((one) => isSkipped(first, one, leader)));
   return {
     servers: sortUnique(sidsOf(members)),
     leader: leader.sid,
     lacks: lacks.map(({ first, last }) => [first, last]),
     mayLackMore,
+    assumes,
     hasHole,
-    mayBeAcknowledged: hasHole || mayLackMore || mayBeAcknowledged(cluster, leader, servers),
+    mayBeAcknowledged: hasHole || mayLackMore || lacks.length > 0,
     deletedBy: sidsOf(ahead.filter(({ acceptedEpoch }) => acceptedEpoch <= newEpoch)),
     cannotJoin: sidsOf(ahead.filter(({ acceptedEpoch }) => acceptedEpoch > newEpoch)),
   };
@@ -178,20 +241,23 @@ function hasDiverged({ writes }: DiskServer, leader: DiskServer): boolean {
   return last > 0n && !containsZxid(leader.writes, last) && !(leader.hasHole && last < leader.zxid);
 }
 
-/** Two servers that share a write should share all earlier ones. So the end of an epoch is missing on the leader's disk. */
-function isSkipped(zxid: bigint, { writes }: DiskServer, leader: DiskServer): boolean {
-  const later = logAfter(writes, zxid);
-  return (
-    containsZxid(writes, zxid) && transactionCountOf(subtractLog(later, leader.writes)) < transactionCountOf(later)
-  );
+/**
+ * Two servers that share a write should share all earlier ones. So the end of an epoch is missing on the leader's disk.
+ * A server with a hole is no witness: it may have loaded writes that its damaged snapshot had replaced.
+ */
+function isSkipped(zxid: bigint, witness: DiskServer, leader: DiskServer): boolean {
+  if (witness.hasHole || !containsZxid(witness.writes, zxid)) return false;
+  const later = logAfter(witness.writes, zxid);
+  const sharesLaterZxid = transactionCountOf(subtractLog(later, leader.writes)) < transactionCountOf(later);
+  return sharesLaterZxid && compareData(leader.startup, witness.startup) !== "conflicting";
 }
 
 /** Of each range that the leader lacks, the first write is on the most disks. */
-function mayBeAcknowledged(cluster: TraceCluster, leader: DiskServer, servers: readonly DiskServer[]): boolean {
+function lacksWriteOfQuorum(cluster: TraceCluster, leader: DiskServer, servers: readonly DiskServer[]): boolean {
   const firstWrites = servers.flatMap(({ writes }) => subtractLog(writes, leader.writes).map(({ first }) => first));
   return firstWrites.some((zxid) => {
     const holders = sidsOf(servers.filter(({ writes }) => containsZxid(writes, zxid)));
-    return findPossibleConfirmation(cluster, holders, false) !== undefined;
+    return isQuorum(supportOf(cluster, holders));
   });
 }
 
@@ -199,13 +265,13 @@ function chooseServers(
   quorums: readonly FirstQuorum[],
   ranked: readonly DiskServer[],
   servers: readonly DiskServer[],
-): Omit<QuorumAdvice, "quorums" | "unreliable" | "unread" | "withoutLogs" | "downWithMore"> {
+): Pick<QuorumAdvice, "best" | "worse" | "include" | "onlyIncluded" | "exclude"> {
   const quorumOf = ({ sid }: Server) => quorums.find(({ leader }) => leader === sid);
   const [newest] = ranked
     .filter((server) => quorumOf(server)?.hasHole === false)
     .sort((a, b) => compareZxids(b.zxid, a.zxid));
   const best = newest && quorumOf(newest);
-  if (!best) return { best, worse: [], include: [], onlyIncluded: emptyLog, exclude: [], unverified: [] };
+  if (!best) return { best, worse: [], include: [], onlyIncluded: emptyLog, exclude: [] };
   const isAsGood = (server: DiskServer) => {
     const quorum = quorumOf(server);
     if (server.hasHole || quorum?.hasHole || subtractLog(newest.writes, server.writes).length > 0) return false;
@@ -215,14 +281,11 @@ function chooseServers(
   const rest = ranked.slice(exclude.length);
   const firstWorse = rest.find((server) => !isAsGood(server) && quorumOf(server));
   const include = firstWorse ? rest.slice(0, rest.indexOf(firstWorse)) : [];
-  const endsBeforeSnapshot = ({ zxid, epoch }: DiskServer) =>
-    counterOf(zxid) > 0 && Math.max(epochOf(zxid), epoch) < (newest.unknownBefore ?? 0);
   return {
     best,
     worse: quorums.filter(({ leader }) => ranked.some((server) => server.sid === leader && !isAsGood(server))),
     include: sortUnique(sidsOf(include)),
     onlyIncluded: subtractLog(newest.writes, uniteWrites(servers.filter((server) => !include.includes(server)))),
     exclude: sortUnique(sidsOf(exclude)),
-    unverified: sidsOf(servers.filter(endsBeforeSnapshot)),
   };
 }

@@ -48,38 +48,44 @@ export function renderDisks(
 export function summarizeDisks(cluster: Cluster, disks: DiskSet, language: Language): string[] {
   const messages = messagesOf(language);
   const advice = adviseFirstQuorum(cluster, disks);
-  const isAtRisk = advice.worse.some(({ mayBeAcknowledged }) => mayBeAcknowledged);
   return [
     messages.startedTogether,
     ...describeAdvice(advice, disks, messages),
-    ...(isAtRisk ? [messages.otherOrderLoses] : []),
+    ...(advice.worse.length > 0 ? [messages.otherOrderLoses] : []),
   ];
 }
 
 function describeAdvice(advice: QuorumAdvice, { members, disks }: DiskSet, messages: QuorumMessages): string[] {
-  const { quorums, best, include, exclude, onlyIncluded, unread, withoutLogs, downWithMore } = advice;
+  const { quorums, best, include, exclude, onlyIncluded, downWithMore } = advice;
   if (quorums.length === 0) return [messages.noQuorum];
   if (!best) return [messages.onlyHoles];
   // A real ensemble has at least three voters, so the others could form another quorum.
   if (members === "assumed" && disks.length < 3) return [messages.tooFewDisks];
+  const mayLoseWrites = quorums.some(({ mayBeAcknowledged }) => mayBeAcknowledged);
+  if (!mayLoseWrites) return [messages.anyOrder(best.assumes)];
   const sentences: string[] = [];
-  const scope = downWithMore.length > 0 ? [messages.downWithMore(downWithMore)] : [];
+  if (downWithMore.length > 0) sentences.push(messages.downWithMore(downWithMore));
   if (exclude.length > 0) sentences.push(messages.exclude(exclude));
   if (include.length > 0) {
     const writes = onlyIncluded.map(({ first, last }): ZxidRange => [first, last]);
     sentences.push(messages.include(include, writes));
   }
-  const doubts: string[] = [];
-  if (unread.length > 0) doubts.push(messages.unread(unread));
-  if (withoutLogs.length > 0) doubts.push(messages.withoutLogs(withoutLogs));
-  if (doubts.length > 0) {
-    if (best.lacks.length > 0) sentences.push(messages.alwaysLacks(best, downWithMore));
-    return sentences.length > 0 ? [...doubts, messages.onlyReadData, ...scope, ...sentences] : doubts;
-  }
-  const lacksWrites = best.lacks.length > 0 || best.mayLackMore;
-  if (sentences.length === 0) sentences.push(lacksWrites ? messages.sameLoss : messages.anyOrder);
-  if (lacksWrites) sentences.push(messages.alwaysLacks(best, downWithMore));
-  return [...scope, ...sentences];
+  if (best.lacks.length > 0) sentences.push(messages.alwaysLacks(best, downWithMore));
+  const doubts = describeDoubts(advice, messages);
+  if (doubts.length > 0 && sentences.length > 0) doubts.push(messages.onlyReadData);
+  return [...doubts, ...sentences];
+}
+
+function describeDoubts({ unread, withoutLogs, doubt }: QuorumAdvice, messages: QuorumMessages): string[] {
+  const sentences: string[] = [];
+  if (unread.length > 0) sentences.push(messages.unread(unread));
+  if (withoutLogs.length > 0) sentences.push(messages.withoutLogs(withoutLogs));
+  if (!doubt) return sentences;
+  const { leader, conflicting, unverified } = doubt;
+  if (conflicting.length > 0) sentences.push(messages.conflicting(leader, conflicting));
+  // One reason is enough to call no order safe.
+  if (sentences.length === 0) sentences.push(messages.unverified(leader, unverified));
+  return sentences;
 }
 
 function describeDisk({ sid, directory, startup }: Disk, messages: QuorumMessages): string[] {
@@ -109,12 +115,13 @@ function toTable(head: readonly string[], rows: readonly (readonly string[])[]):
   return { kind: "table", table: { head, rows: cells, flexible: undefined } };
 }
 
-function describeLoss({ quorums, best, unreliable, unverified }: QuorumAdvice, messages: QuorumMessages): string[] {
+function describeLoss(advice: QuorumAdvice, messages: QuorumMessages): string[] {
+  const { quorums, isLossOnNoQuorum, mayKeepInSnapshot } = advice;
   const sentences: string[] = [];
-  if (quorums.some(({ mayBeAcknowledged }) => mayBeAcknowledged))
-    sentences.push(messages.mayBeAcknowledged(unreliable));
-  else if (quorums.some(({ lacks }) => lacks.length > 0)) sentences.push(messages.notAcknowledged);
-  if (best && unverified.length > 0) sentences.push(messages.unverified(unverified, best.leader));
+  if (quorums.some(({ mayBeAcknowledged }) => mayBeAcknowledged)) {
+    sentences.push(isLossOnNoQuorum ? messages.onNoQuorum : messages.mayBeAcknowledged);
+  }
+  if (mayKeepInSnapshot.length > 0) sentences.push(messages.mayKeepInSnapshot(mayKeepInSnapshot));
   return sentences;
 }
 

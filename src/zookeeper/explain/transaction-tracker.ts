@@ -10,6 +10,7 @@ import type {
 import { sortUnique } from "../../trace/lists.ts";
 import { counterOf } from "../../zxid.ts";
 import type { Batch } from "../rounds/batches.ts";
+import { isFromRealDisks } from "../rounds/initial-zxids.ts";
 import { WriteLedger } from "../rounds/write-ledger.ts";
 import { findWriteOutcomes, type WriteOutcome } from "../rounds/write-outcomes.ts";
 import { HistoryTracker } from "../rounds/zxid-tracker.ts";
@@ -55,11 +56,14 @@ export class TransactionTracker {
   readonly #lastSyncs = new Map<number, EventAtLine<PhaseEvent>>();
   readonly #written = new Map<string, Quorum>();
   readonly #received: ZxidRange[] = [];
+  /** The zxids of real disks do not prove that a leader has every write that was committed before the trace. */
+  readonly #isFromRealDisks: boolean;
   #committed: Quorum | undefined = undefined;
 
   constructor(header: Header) {
     this.#ledger = header.source === "simulation" ? new WriteLedger(header.cluster) : undefined;
     this.#history = new HistoryTracker(header, this.#ledger);
+    this.#isFromRealDisks = isFromRealDisks(header.cluster);
   }
 
   add(event: TraceEvent, line: number): void {
@@ -179,7 +183,7 @@ export class TransactionTracker {
     if (isUndone) this.#committed = undefined;
     if (!term) return;
     const { decide, committed } = term;
-    if (committed && !isUndone && decide.event.supporters.length > 0) {
+    if (committed && !isUndone && !this.#isFromRealDisks && decide.event.supporters.length > 0) {
       const { zxid, sids, lines } = committed;
       this.#settle(event, line, decide, sids, (settled) => ({
         kind: "kept",

@@ -1,5 +1,15 @@
 import { execFileSync } from "node:child_process";
-import { cpSync, mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import {
+  appendFileSync,
+  cpSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
@@ -89,32 +99,75 @@ describe.each(truth.filter(({ start }) => start !== "alone"))("real ensemble $in
 describe("explain", () => {
   test.each([
     ["a", "S1 must be in the first quorum: only S1 has the writes 1:8 to 1:15."],
-    ["c", "The start order makes no difference to the data. No leader has everything: even S3 lacks the writes 1:8"],
+    ["c", "No leader has everything: even S3 lacks the writes 1:8"],
     ["i", "S3 must not be in the first quorum: it would win with worse data than others have. S3 has a hole"],
-    ["i/zk1 i/zk2 b/zk3", "The servers can start in any order"],
+    ["i/zk1 i/zk2 b/zk3", "No start order keeps all writes: S3 logged other writes than S2 under the same zxids."],
+    ["observers", "The servers can start in any order: every first quorum"],
+    ["two-wiped", "The disks do not show a safe start order: a snapshot hides whether S3 has the writes of S1."],
+    ["cut-snapshot", "S3 must not be in the first quorum"],
     ["a/zk1 a/zk3", "To find a safe start order, pass the data directories of the other servers too."],
     [
       "a --down 1",
-      "This advice leaves out S1, which is down but has writes that the leader lacks. The start order makes no difference to the data. Without S1, no leader has everything",
+      "This advice leaves out S1, which is down but has writes that the leader lacks. Without S1, no leader has everything",
     ],
-    ["a --down 2", "The servers can start in any order"],
+    ["a --down 2", "The servers can start in any order, if they are all the voters:"],
     ["i --down 1", "Do not start the servers yet"],
     ["a/zk1 --servers 3", "Too few servers can start to form a quorum."],
-    ["one/after-snap-no-write empty", "S3 must be in the first quorum: S3 has the newest data."],
+    ["one/after-snap-no-write empty", "The disks do not show a safe start order, because no transaction log"],
     ["one/log-all-zeros empty", "It is unknown which server has the newest data, because the data of S2"],
   ])("%s begins with: %s", async (input, advice) => {
     expect((await textOf(disks, `explain ${input}`)).slice(0, advice.length)).toBe(advice);
   });
 
-  test("only complete disks show that no client was told", async () => {
-    expect(await textOf(disks, "explain b")).toContain("no client was told");
+  test("only complete disks show that no quorum has a write", async () => {
+    expect(await textOf(disks, "explain b")).toMatch(/No quorum has the writes .* may have been acknowledged all the/);
     const log = readFileSync(join(disks, "b/zk1/version-2/log.100000001"));
     const cut = folderWith({ b: "b" }, { "b/zk1/version-2/log.100000001": log.subarray(0, 300) });
     for (const text of [await textOf(disks, "explain b --servers 4"), await textOf(cut, "explain b")]) {
       expect(text).toContain("may have been acknowledged");
+      expect(text).not.toContain("No quorum has");
     }
-    expect(await textOf(disks, "simulate b --start 1+3,2")).not.toContain("may have been");
-    expect(await textOf(cut, "simulate b --start 1+3,2")).toContain("may have been acknowledged");
+  });
+
+  test.each(["b", "ran-alone"])("no command says of %s that no client was told", async (input) => {
+    const order = input === "b" ? "1+3,2" : "2+3,1";
+    for (const command of ["simulate", "explain", "explain --brief", "explain --full"]) {
+      const text = await textOf(disks, `${command} ${input} --start ${order}`);
+      expect(text).toMatch(/may (?:still )?have been/);
+      expect(text).not.toMatch(/no client|not committed/i);
+    }
+    const quorums: { lacks: unknown[] }[] = await quorumsOf(disks, input);
+    expect(quorums.filter(({ lacks }) => lacks.length > 0)).toMatchObject([{ mayBeAcknowledged: true }]);
+  });
+
+  test("a snapshot that no log vouches for leaves every order in doubt, in every format", async () => {
+    expect(await quorumsOf(disks, "two-wiped")).toMatchObject(Array(3).fill({ lacks: [], mayLackMore: true }));
+    expect(await textOf(disks, "explain two-wiped --brief")).toContain("The disks do not show a safe start order");
+    const { out, err } = await runAt(disks, "-q explain two-wiped --start 2+3,1 --write 1 --fail 3 --full");
+    expect(err).toContain("A run may lose more writes than it shows");
+    expect(out.replace(/\s+/g, " ")).not.toMatch(/No committed transaction is lost|are kept/);
+  });
+
+  test("advice that rests on equal snapshots says so in every format", async () => {
+    const folder = ensembleWith([makeZxid(2, 1), [2, 2, 3]], [0n, [1, 1, 7], [2, 1, 3]], [0n, [1, 1, 7], [2, 1, 3]]);
+    for (const command of ["explain .", "explain . --brief"]) {
+      expect(await textOf(folder, command)).toContain(
+        "any order, if they are all the voters, and if they agree on the older writes in their snapshots:",
+      );
+    }
+    const assumes = ["all-voters-given", "snapshots-agree"];
+    expect(await quorumsOf(folder, ".")).toMatchObject(Array(3).fill({ mayLackMore: false, assumes }));
+  });
+
+  test("a write in a server's snapshot is not promised to be deleted", async () => {
+    expect(await textOf(disks, "explain ran-alone")).toContain("are in a snapshot of S1, and can stay there");
+    expect(await textOf(disks, "explain a")).not.toContain("can stay");
+  });
+
+  test("a server with a hole is no witness against a sound leader", async () => {
+    expect(await quorumsOf(disks, "cut-snapshot")).toContainEqual(
+      expect.objectContaining({ servers: [1, 2], hasHole: false }),
+    );
   });
 
   test("the suggested command shows the loss", async () => {
@@ -128,14 +181,9 @@ describe("explain", () => {
     expect(quorum).toMatchObject({ leader: 1, lacks: [["0x100000008", "0x10000000a"]], deletedBy: [3] });
   });
 
-  test("writes that a later epoch dropped do not count as acknowledged", async () => {
-    const folder = ensembleWith([0n, [1, 1, 7], [2, 1, 3]], [0n, [1, 1, 7], [2, 1, 3]], [0n, [1, 1, 10]]);
-    expect(await textOf(folder, "simulate .")).toMatch(/S3 deletes writes 1:8 to 1:10.*no client/i);
-  });
-
-  test("without such a log, it says what it assumes", async () => {
+  test("without such a log, it calls no order safe", async () => {
     const folder = ensembleWith([makeZxid(5, 6), [5, 7, 9]], [makeZxid(5, 6), [5, 7, 8]], [0n, [1, 1, 10]]);
-    expect(await textOf(folder, "explain .")).toContain("The data of S3 ends in an epoch before the snapshot of S1.");
+    expect(await textOf(folder, "explain .")).toContain("a snapshot hides whether S1 has the writes of S3.");
   });
 
   test("a server that lacks the end of an epoch has a hole, which only the other disks show", async () => {
@@ -162,7 +210,7 @@ describe("explain", () => {
     const folder = folderWith({ a: "a" });
     rmSync(join(folder, "a/zk1/version-2/log.100000001"));
     expect(await textOf(folder, "explain a")).toContain(
-      "for S1. The following advice covers only the data that was read. S3",
+      "for S1. The following advice covers only the zxids that were read. S3 must be in the first quorum: only S3 has the writes 1:1 to 1:7.",
     );
   });
 
@@ -190,7 +238,7 @@ describe("explain", () => {
   test("--brief says in its one line which start order loses writes", async () => {
     const { out } = await runAt(disks, "explain a --brief");
     expect(out).toMatch(/^S1 leads: .* S1 must be in the first quorum: .* may have been acknowledged\.\n$/);
-    expect(await textOf(disks, "explain b --brief")).not.toContain("acknowledged");
+    expect(await textOf(disks, "explain observers --brief")).not.toContain("acknowledged");
     expect(await textOf(disks, "explain a --start 2+3,1 --brief")).toMatch(/^S3 leads.* 8 writes are lost that may/);
   });
 
@@ -292,6 +340,26 @@ describe("layouts", () => {
     const trace = await traceOf(folder, "a");
     expect(trace.at(-1).servers.slice(3)).toMatchObject([{ state: "DOWN" }, { state: "DOWN" }]);
     expect(await textOf(folder, "explain a")).toContain("The members are those of a/zk1/conf/zoo.cfg, so 3 votes");
+  });
+
+  test("a server's own zoo.cfg shows that no dataLogDir was left out", async () => {
+    const isInDoubt = async (folder: string) => (await quorumsOf(folder, "."))[0].mayLackMore;
+    expect(await isInDoubt(join(disks, "wiped-and-started"))).toBe(false);
+    const folder = folderWith({ ".": "wiped-and-started" });
+    appendFileSync(join(folder, "zk2/zoo.cfg"), "dataLogDir=data/\n");
+    expect(await isInDoubt(folder)).toBe(false);
+    appendFileSync(join(folder, "zk2/zoo.cfg"), "dataLogDir=datalog\n");
+    expect(await isInDoubt(folder)).toBe(true);
+    rmSync(join(folder, "zk2/zoo.cfg"));
+    expect(await isInDoubt(folder)).toBe(true);
+  });
+
+  test("a server with a new dataLogDir cannot start while its logs are in dataDir", async () => {
+    const folder = folderWith({ ".": "observers" });
+    appendFileSync(join(folder, "zk1/zoo.cfg"), "dataLogDir=datalog\n");
+    expect(await textOf(folder, "explain .")).toContain("S1 cannot start");
+    const { findings } = JSON.parse((await runAt(folder, "diagnose . --json")).out);
+    expect(findings).toContainEqual(expect.objectContaining({ kind: "database", problem: "mixed-up", sids: [1] }));
   });
 
   test("a zoo.cfg can let a server start without a snapshot", async () => {

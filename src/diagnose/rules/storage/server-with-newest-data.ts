@@ -1,5 +1,6 @@
+import { compareData } from "../../../formats/data-files/compare-data.ts";
 import { lacksLogs, type Voting } from "../../../formats/data-files/startup.ts";
-import { counterOf, epochOf, hexZxid } from "../../../zxid.ts";
+import { counterOf, hexZxid } from "../../../zxid.ts";
 import { citeFile, listDirectories } from "../../analysis/data-directories.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { isMyidFile } from "../../evidence/data-dir.ts";
@@ -30,7 +31,7 @@ function findNewestData(facts: Facts): FindingOf<"newest-data">[] {
   // Snapshots alone do not show which server wrote last.
   if (zxid === 0n || (sound.length > 1 && sound.every(({ startup }) => lacksLogs(startup)))) return [];
   const highest = sound.filter(({ startup }) => startup.zxid === zxid);
-  const whole = highest.filter((one) => !highest.some((other) => mayLackWritesOf(one.startup, other.startup)));
+  const whole = highest.filter((one) => !highest.some((other) => lacksWritesOf(one.startup, other.startup)));
   const newest = whole.length > 0 ? whole : highest;
   const diverged = sound.filter((other) => newest.some((one) => mayLackWritesOf(one.startup, other.startup)));
   const isComplete = (path: string) => sound.some((one) => one.path === path && !lacksLogs(one.startup));
@@ -49,10 +50,13 @@ function findNewestData(facts: Facts): FindingOf<"newest-data">[] {
   ];
 }
 
+function mayLackWritesOf(own: Voting, other: Voting): boolean {
+  return lacksWritesOf(own, other) || compareData(own, other) !== "comparable";
+}
+
 /** A higher zxid does not prove more data: a new epoch may begin without the last writes of the one before. */
-function mayLackWritesOf({ snapshot, logged }: Voting, other: Voting): boolean {
+function lacksWritesOf({ snapshot, logged }: Voting, other: Voting): boolean {
   const base = snapshot?.zxid ?? 0n;
-  if (counterOf(other.zxid) > 0 && epochOf(other.zxid) < epochOf(base)) return true;
   const lastWrites = [other.snapshot?.zxid ?? 0n, ...other.logged.map(({ last }) => last)];
   const isLogged = (zxid: bigint) => logged.some(({ first, last }) => first <= zxid && zxid <= last);
   return lastWrites.some((zxid) => counterOf(zxid) > 0 && zxid > base && !isLogged(zxid));

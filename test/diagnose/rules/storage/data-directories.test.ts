@@ -151,6 +151,13 @@ test("the command in the note on the newest data works", async () => {
   expect((await runIn(disks, command.split(" "))).out).toMatch(/^S1 must be in the first quorum.*\n3 directories/);
 });
 
+test("a gap into a new epoch does not stop newer releases", async () => {
+  const { findings } = JSON.parse((await runIn(disks, ["diagnose", "cut-snapshot", "--json"])).out);
+  const hole = findings.find(({ kind }: { kind: string }) => kind === "data-hole");
+  expect(hole).toMatchObject({ sids: [3], after: "0x10000000c", upTo: "0x300000001" });
+  expect(hole).not.toHaveProperty("stopsNewerReleases");
+});
+
 test("no report quotes a snapshot or a transaction log", async () => {
   const log = Buffer.from(readFolder("one/middle-record-bad-crc").get("log.100000071") ?? []).toString("latin1");
   const [znode = "no znode"] = /\/[a-z][\w/-]{3,}/.exec(log) ?? [];

@@ -1,0 +1,43 @@
+/**
+ * Equal zxids need not be the same write: wiped servers, and a server that runs standalone, use zxids again. The time
+ * that the leader puts into each transaction tells such writes apart.
+ */
+
+import type { Voting } from "./startup.ts";
+
+/**
+ * - `comparable`: the zxids show which writes of the other server are missing. This assumes that two servers that
+ *   logged the same transaction agree on the older writes in their snapshots.
+ * - `unverified`: a snapshot hides that, because it is newer than any transaction that both servers logged
+ * - `conflicting`: the servers logged different writes with the same zxid
+ */
+export type Comparison = "comparable" | "unverified" | "conflicting";
+
+/** Finds out whether the files can show that `own` has the writes of `other`. */
+export function compareData(own: Voting, other: Voting): Comparison {
+  if (own === other) return "comparable";
+  const shared = findLastSharedWrite(own, other);
+  if (shared === "conflicting") return shared;
+  const unlisted = [other.snapshot?.zxid ?? 0n, ...other.holes.map(({ upTo }) => upTo)];
+  if (unlisted.some((zxid) => zxid > shared)) return "unverified";
+  const ownSnapshot = own.snapshot?.zxid ?? 0n;
+  const mayBeInOwnSnapshot = other.logged.some(({ first, last }) => last > shared && first <= ownSnapshot);
+  return ownSnapshot > shared && mayBeInOwnSnapshot ? "unverified" : "comparable";
+}
+
+/** Returns 0 if the servers logged no write in common. */
+function findLastSharedWrite(one: Voting, other: Voting): bigint | "conflicting" {
+  let shared = 0n;
+  for (const left of one.timedRuns) {
+    for (const right of other.timedRuns) {
+      const first = left.first > right.first ? left.first : right.first;
+      const last = left.last < right.last ? left.last : right.last;
+      if (first > last) continue;
+      const leftTimes = left.timesMs.slice(Number(first - left.first), Number(last - left.first) + 1);
+      const offset = Number(first - right.first);
+      if (leftTimes.some((timeMs, at) => timeMs !== right.timesMs[offset + at])) return "conflicting";
+      if (last > shared) shared = last;
+    }
+  }
+  return shared;
+}
