@@ -12,6 +12,7 @@ import type { Finding } from "../diagnose/model/finding.ts";
 import { findClosestGroup } from "../diagnose/parse/ensemble-names.ts";
 import { combineEnsembles } from "../diagnose/report/combine-reports.ts";
 import { InputError, type LocatedError, maskFault } from "../errors/input-error.ts";
+import { commitPattern } from "../logs/patterns/commits.ts";
 import { withThreadDetails } from "../logs/patterns/define.ts";
 import { electionPatterns } from "../logs/patterns/election-messages.ts";
 import { failurePatterns } from "../logs/patterns/failures.ts";
@@ -173,7 +174,7 @@ async function groupIntoEnsembles(
   warn: (warning: LogWarning) => void,
 ): Promise<Ensemble[]> {
   const given: Omit<Ensemble, "logs">[] = [];
-  const patterns = [...electionPatterns, ...failurePatterns].map(withThreadDetails);
+  const patterns = [...[...electionPatterns, ...failurePatterns].map(withThreadDetails), commitPattern];
   const opened = await openEnsembles(
     sources.map(({ source }) => source),
     zone,
@@ -201,6 +202,7 @@ async function diagnoseEnsemble(ensemble: Ensemble, reading: Reading): Promise<D
     period.add(corrected);
     if (!period.hasEndedBy(corrected.ms)) collector.add(corrected, processNumber > 0, died);
   });
+  collector.aheadMs = logs.known.skew;
   for (const [sid, ms] of logs.timeline.clocksApart) listener.skew(sid, ms, Math.min(...logs.logged));
 
   const ownFiles = new Set(logs.known.files);

@@ -79,7 +79,11 @@ export type Entry =
       readonly state: PeerState;
       readonly phase: "discovery" | "synchronization" | "broadcast" | null;
       readonly mode: "DIFF" | "SNAP" | "TRUNC" | null;
+      /** Set if the log begins later, and the commit of this session shows the phase. */
+      readonly session?: string;
     }
+  /** The server applies the creation of a client's session: "Committing global session 0x…" (since 3.6). */
+  | { readonly kind: "commit"; readonly session: string; readonly isLeader?: boolean }
   /**
    * A follower or observer starts to synchronize with the leader: "Getting a diff from the leader 0x…". `zxid` is null
    * if it was not logged, as in SNAP mode before 3.4.11 and in 3.5.0 to 3.5.3.
@@ -167,6 +171,8 @@ export interface Pattern {
    * missed. Each string must be at least 8 characters long.
    */
   readonly words: readonly string[];
+  /** A message that can fill a log. For speed, only the first megabyte of a long file is searched for it. */
+  readonly isRoutine?: true;
   /**
    * Parses the message of a log line. Returns undefined if the message does not match this pattern.
    *

@@ -211,11 +211,11 @@ function* checkMissingSince(run) {
   if (
     missingSince &&
     Number.isFinite(since) &&
-    Math.abs(timeOf(missingSince) - since) > tolerance + timeoutOf(run, since)
+    Math.abs(timeOf(missingSince, run.diagnosis.clock) - since) > tolerance + timeoutOf(run, since)
   ) {
     yield [
       "down-at-wrong-time",
-      `diagnose: ${name(missing)} missing since ${clock(timeOf(missingSince))}, but since ${clock(since)}`,
+      `diagnose: ${name(missing)} missing since ${clock(timeOf(missingSince, run.diagnosis.clock))}, but since ${clock(since)}`,
     ];
   }
 }
@@ -250,8 +250,8 @@ function* checkLeaderChanges({ truth, diagnosis, tolerance, timeOf }) {
   // A leader that resumes after a pause still calls itself the leader for a moment.
   const isStale = (term) => truth.leaders.some(({ from, to }) => from < term.from && term.to < to);
   const leaders = truth.leaders.filter((term) => !isStale(term));
-  for (const change of diagnosis.changes.filter(({ at }) => timeOf(at) > truth.ready)) {
-    const next = leaders.findIndex(({ from }) => from > timeOf(change.at) - tolerance / 2);
+  for (const change of diagnosis.changes.filter(({ at }) => timeOf(at, diagnosis.clock) > truth.ready)) {
+    const next = leaders.findIndex(({ from }) => from > timeOf(change.at, diagnosis.clock) - tolerance / 2);
     const [before, after] = [leaders[next - 1]?.sid ?? null, leaders[next]?.sid ?? null];
     if (change.leader !== after || (change.before !== null && change.before !== before)) {
       yield [
@@ -351,7 +351,7 @@ function* checkLengths(run) {
   const claims = [
     ...diagnosis.changes.map((one) => ({
       ...one,
-      ...instant(run.timeOf(one.at)),
+      ...instant(run.timeOf(one.at, diagnosis.clock)),
       ms: one.recoveryMs,
       gaps: truth.noWrites,
     })),
@@ -473,7 +473,7 @@ function* checkOmissions(run) {
     const reports = [
       ...findings,
       ...incidents.filter(({ kind }) => kind === "outage"),
-      ...diagnosis.changes.map(({ at }) => instant(run.timeOf(at))),
+      ...diagnosis.changes.map(({ at }) => instant(run.timeOf(at, diagnosis.clock))),
     ];
     if (reports.some((one) => overlaps(one, gap, tolerance))) reported.push(gap);
     else yield ["outage", `no write succeeded ${describe(gap)}`];

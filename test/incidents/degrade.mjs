@@ -94,6 +94,7 @@ const completeKinds = {
 /** With these, the report may say less. */
 const lossyKinds = {
   "no-cfg": dropConfigs,
+  "aged-quiet": age(/Creating new log file/),
   "rotated-lost-one": one("witness", (log, { duringMs }) => keepEntries(log, (ms) => ms > duringMs)),
   "rotated-lost-all": each((log, { duringMs }) => keepEntries(log, (ms) => ms > duringMs)),
   "tail-50": tail(50),

@@ -1,4 +1,4 @@
-import { isOutState, isSilenceState, type ServerStates, timestampOf } from "../../logs/timeline/server-states.ts";
+import { isOutState, isSilenceState, type ServerStates } from "../../logs/timeline/server-states.ts";
 import type { TimeSpan } from "../../logs/timeline/state-context.ts";
 import type { StateChange } from "../../logs/timeline/state-recorder.ts";
 import { groupBy, sortUnique } from "../../trace/lists.ts";
@@ -87,8 +87,8 @@ interface CountedStep extends Step {
   readonly count: number;
 }
 
-export function listEvents(steps: readonly Step[]): IncidentEvent[] {
-  return mergeSimultaneous(countRepeats(steps)).map(toEvent);
+export function listEvents(steps: readonly Step[], states: ServerStates): IncidentEvent[] {
+  return mergeSimultaneous(countRepeats(steps)).map((step) => toEvent(step, states));
 }
 
 /** A step that a server repeats is listed once, at its first time. */
@@ -121,13 +121,13 @@ function isSameEvent(earlier: CountedStep, later: CountedStep): boolean {
   );
 }
 
-function toEvent({ kind, sids, change, count }: CountedStep): IncidentEvent {
+function toEvent({ kind, sids, change, count }: CountedStep, states: ServerStates): IncidentEvent {
   const beganEarlier = isSilenceState(change.state) && change.bound === "latest";
   return {
     kind,
     sids,
     isLeader: change.isLeader ?? false,
-    at: timestampOf(change),
+    at: states.timestampOf(change),
     ...(beganEarlier && { beganEarlier }),
     count,
     file: change.evidence.file,

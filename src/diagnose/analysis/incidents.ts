@@ -6,7 +6,6 @@ import {
   isSilenceState,
   type ServerStates,
   sameTimeoutMs,
-  timestampOf,
 } from "../../logs/timeline/server-states.ts";
 import type { TimeSpan } from "../../logs/timeline/state-context.ts";
 import { outOfOrderMs } from "../../logs/timeline/timed-record.ts";
@@ -93,12 +92,12 @@ function describeOutage(gap: Gap, logged: readonly number[], facts: Facts, findi
   const hadTooFew = steps.some(({ change }) => hasTooFewVoters(Math.max(change.ms, gap.from), facts));
   return {
     kind: "outage",
-    ...describeGap(gap),
+    ...describeGap(gap, states),
     ...(beginsAtTimeout(gap, states) && { isLowerBound: true }),
     sids: out.length > 0 ? out : sortUnique(idle),
     cause: findOutageCause(gap, steps, states, findings),
     ...(hadTooFew && { hadTooFew }),
-    events: listEvents(withoutRoutine(steps, gap, states)),
+    events: listEvents(withoutRoutine(steps, gap, states), states),
   };
 }
 
@@ -130,13 +129,13 @@ function describeAbsence(gap: Gap, facts: Facts, findings: readonly Finding[]): 
   const sids = [gap.start.sid];
   const steps = listSteps(gap, sids, facts);
   const cause = findAbsenceCause(gap, steps, facts.states, findings);
-  return { kind: "absence", ...describeGap(gap), sids, cause, events: listEvents(steps) };
+  return { kind: "absence", ...describeGap(gap, facts.states), sids, cause, events: listEvents(steps, facts.states) };
 }
 
-function describeGap({ start, end, from, to, isLowerBound }: Gap) {
+function describeGap({ start, end, from, to, isLowerBound }: Gap, states: ServerStates) {
   return {
-    from: timestampOf(start),
-    to: end ? timestampOf(end) : null,
+    from: states.timestampOf(start),
+    to: end ? states.timestampOf(end) : null,
     fromMs: from,
     ms: to - from,
     ...(isLowerBound && { isLowerBound }),

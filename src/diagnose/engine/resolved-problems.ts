@@ -36,7 +36,9 @@ export function markOver(findings: readonly Finding[], facts: Facts, rules: Rule
     if (typeof ms !== "number" || sids.length === 0) return finding;
     if (rules.recoversBy(finding, "restarted"))
       return sids.every((sid) => servedAfterRestart(sid, ms)) ? asResolved(finding) : finding;
-    const isOver = endsWithService(finding, rules) && sids.every((sid) => served(sid, ms));
+    // A log that never shows a state says nothing either way.
+    const shown = sids.filter((sid) => states.changesOf(sid).length !== 1 || states.finalState(sid) !== "running");
+    const isOver = endsWithService(finding, rules) && shown.length > 0 && shown.every((sid) => served(sid, ms));
     return isOver ? { ...finding, past: true } : finding;
   });
 }

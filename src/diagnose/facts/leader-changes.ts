@@ -1,5 +1,6 @@
 import { countLeading } from "../../binary-search.ts";
 import type { ElectionSummary } from "../../logs/election-summary.ts";
+import type { ServerStates } from "../../logs/timeline/server-states.ts";
 import { outOfOrderMs } from "../../logs/timeline/timed-record.ts";
 import type { StateReason } from "../../trace/format/events.ts";
 import type { LeaderChange } from "../model/diagnosis.ts";
@@ -19,6 +20,7 @@ export function findLeaderChanges(
   elections: readonly ElectionSummary[],
   sidsWithLog: ReadonlySet<number>,
   incidents: readonly Incident[],
+  states: ServerStates,
 ): LeaderChange[] {
   const changes: LeaderChange[] = [];
   let before: number | null = null;
@@ -36,7 +38,8 @@ export function findLeaderChanges(
     if (!established && hasLeaderLog) continue;
     // Without the new leader's log, a change counts only if the old leader is known to be another server.
     if (attempts.some(isReelection) && (hasLeaderLog || (before !== null && before !== leader))) {
-      const { at } = (attempts[0] ?? election).start;
+      const { start } = attempts[0] ?? election;
+      const at = states.formatTime(start.ms, start);
       changes.push({ election: number, at, leader, before, ...measureRecovery(attempts, sidsWithLog, outages) });
     }
     before = leader;

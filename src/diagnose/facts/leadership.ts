@@ -1,6 +1,6 @@
 /** A log tells which role its server had last, and under whom. The record of states tells whether that still holds. */
 
-import { isServingState, timestampOf } from "../../logs/timeline/server-states.ts";
+import { isServingState } from "../../logs/timeline/server-states.ts";
 import { groupBy, sidsOf, sortUnique } from "../../trace/lists.ts";
 import type { ServerLog } from "../evidence/server-log/summary.ts";
 import type { StatusResponse } from "../evidence/status-responses.ts";
@@ -79,13 +79,15 @@ function findSideOfLeader(leading: ServerLog, current: readonly ServerLog[], fac
   // The leader's log shows that a follower connects again after a timeout, but not whether it gets in sync this time.
   const mayStillSynchronize = (sid: number) => followerTimeouts?.loading.has(sid) && !synchronised.has(sid);
   const presumed = named.filter((sid) => !hasLog(sid, current) && !states.isOut(sid) && !mayStillSynchronize(sid));
+  // If the leader's log begins after its election, it does not name the followers that it had by then.
+  const earlier = terms.length === 0 ? confirmed.filter((sid) => !departed.has(sid)) : [];
   return {
     leader: leading.sid,
     confirmed,
     following: sortUnique([...confirmed, ...presumed]),
     hasQuorum: true,
     named,
-    isLosingQuorum: departed.size > 0 && !hasQuorum(facts, [leading.sid, ...connectedFollowers]),
+    isLosingQuorum: departed.size > 0 && !hasQuorum(facts, [leading.sid, ...connectedFollowers, ...earlier]),
   };
 }
 
@@ -184,7 +186,7 @@ function isJoining({ sid, state, roles, leaderFoundMs }: ServerLog, { states, en
 function findMissingSince(missing: readonly number[], { states }: Facts): string | null {
   const starts = missing.flatMap((sid) => (states.isOut(sid) ? (states.absenceStart(sid) ?? []) : []));
   const [first] = starts.sort((a, b) => a.ms - b.ms);
-  return first && starts.length === missing.length ? timestampOf(first) || null : null;
+  return first && starts.length === missing.length ? states.timestampOf(first) || null : null;
 }
 
 function findElectedServer(current: readonly ServerLog[], { states }: Facts): number | null {

@@ -40,7 +40,8 @@ export function continuesLog({ sid, first, last, until, exit }: ServerLog, recor
 }
 
 /** The parser infers a state at the start of a rotated file. That record must not count as a state change. */
-export function repeatsPreviousFile({ entry, file }: LogRecord, { state, first }: ServerLog): boolean {
+export function repeatsPreviousFile({ entry, file }: LogRecord, { state, first, logsState }: ServerLog): boolean {
+  if (entry.kind === "phase") return entry.session !== undefined && logsState && first.file !== file;
   if (entry.kind === "state") return entry.isInferred === true && entry.state === state;
   return entry.kind === "look" && entry.isInferred === true && state === "LOOKING" && first.file !== file;
 }

@@ -2,16 +2,22 @@ import { inferStates } from "../../logs/timeline/infer-states.ts";
 import type { ServerStates } from "../../logs/timeline/server-states.ts";
 import type { LogEnd } from "../../logs/timeline/state-context.ts";
 import type { StateRecorder } from "../../logs/timeline/state-recorder.ts";
+import { outOfOrderMs } from "../../logs/timeline/timed-record.ts";
 import { isQuorum } from "../../trace/cluster/quorum.ts";
-import { sidsOf } from "../../trace/lists.ts";
+import { sidsOf, sortUnique } from "../../trace/lists.ts";
 import type { ServerLog } from "../evidence/server-log/summary.ts";
+import { isKnownSid } from "../model/member.ts";
 import type { Facts } from "./facts.ts";
 import { lastLogs } from "./logs.ts";
 import { collectPeerReports, pointOf } from "./peer-reports.ts";
 
 type Known = Omit<Facts, "states">;
 
-export function interpretStates(recorder: StateRecorder, facts: Known): ServerStates {
+export function interpretStates(
+  recorder: StateRecorder,
+  facts: Known,
+  aheadMs: ReadonlyMap<number, number>,
+): ServerStates {
   const { logs, members, lists, endMs } = facts;
   const lastLineMs = new Map<number, number>();
   for (const { sid, until } of logs) lastLineMs.set(sid, Math.max(until, lastLineMs.get(sid) ?? until));
@@ -28,7 +34,14 @@ export function interpretStates(recorder: StateRecorder, facts: Known): ServerSt
     logEnds: findLogEnds(lastLogs(logs)),
     hasOnlyWarnings: !logs.some(({ hasInfoLines }) => hasInfoLines),
     excerpts: new Set(sidsOf(logs.filter(({ hasGaps }) => hasGaps))),
+    clock: chooseClock(logs, aheadMs),
   });
+}
+
+/** The records are on the clock of the lowest sid. A difference of under a second is not worth changing a timestamp. */
+function chooseClock(logs: readonly ServerLog[], aheadMs: ReadonlyMap<number, number>): number | undefined {
+  if (![...aheadMs.values()].some((ms) => Math.abs(ms) >= outOfOrderMs)) return undefined;
+  return sortUnique(sidsOf(logs)).find((sid) => isKnownSid(sid) && !aheadMs.has(sid));
 }
 
 function findLogEnds(current: readonly ServerLog[]): LogEnd[] {

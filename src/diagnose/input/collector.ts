@@ -85,12 +85,17 @@ export class Collector {
   readonly #sidsInPrefixes = new Set<number>();
   #endMs = Number.NEGATIVE_INFINITY;
   #isExcerpt = false;
+  /** How far each server's clock is ahead. The records are already corrected for this. */
+  aheadMs: ReadonlyMap<number, number> = new Map();
 
   /**
    * @param overlapsOtherLog whether another log of the same server covers the same time
    * @param died the servers that the record shows to have stopped
    */
-  add(read: LogRecord, overlapsOtherLog = false, died?: readonly number[]): void {
+  add(given: LogRecord, overlapsOtherLog = false, died?: readonly number[]): void {
+    // What a commit shows is in a record of its own.
+    if (given.entry.kind === "commit") return;
+    const read = this.#correctObserver(given);
     this.#byLastFile = undefined;
     const stream = this.#logIdByFileId.get(read.stream) ?? this.#assignLogId(read, overlapsOtherLog);
     // A restart that was deduced from votes has no line to quote. It only shows when the server was running.
@@ -118,6 +123,14 @@ export class Collector {
     if (entry.kind !== "member") return;
     const role = parseServerAddress(entry.value)?.role;
     if (role) this.#loggedMembers.set(entry.sid, { sid: entry.sid, role });
+  }
+
+  /** An observer commits a session with the same words as a follower. */
+  #correctObserver(record: LogRecord): LogRecord {
+    const { entry, sid } = record;
+    if (entry.kind !== "phase" || entry.session === undefined || entry.state !== "FOLLOWING") return record;
+    const isObserver = this.given.configuredMembers.some((one) => one.sid === sid && one.role === "observer");
+    return isObserver ? { ...record, entry: { ...entry, state: "OBSERVING" } } : record;
   }
 
   #assignLogId(first: LogRecord, overlapsOtherLog: boolean): number {
@@ -189,7 +202,7 @@ export class Collector {
     this.#expired.push(...readExpiredSessions(file, tail));
     this.#isFromWindows ||= tail.text.includes("\r\n");
     if (logs.length === 0) return;
-    for (const { log, signs } of await summarizeTail(file, tail, zone, logs)) {
+    for (const { log, signs } of await summarizeTail(file, tail, zone, logs, this.aheadMs)) {
       log.addTailSummary(signs);
       log.isEndMissing = isEndMissing;
       this.#endMs = Math.max(this.#endMs, signs.ms);
@@ -244,7 +257,7 @@ export class Collector {
       isExcerpt: this.#isExcerpt || logs.some(({ hasGaps, lacksCause }) => hasGaps || lacksCause),
       endMs: this.#endMs,
     };
-    const facts: Facts = { ...known, states: interpretStates(this.#states, known) };
+    const facts: Facts = { ...known, states: interpretStates(this.#states, known, this.aheadMs) };
     const servers = sidsOf(logs).filter((sid) => isKnownSid(sid) && !misnamed.has(sid));
     const linked = ensembles ? runRulesOnMixedLogs(facts) : runRules(facts);
     const select = (sorted: Finding[]) =>
@@ -306,8 +319,9 @@ export class Collector {
       ...(given && { given }),
       findings,
       explained,
-      changes: ensembles ? [] : findLeaderChanges(elections, new Set(servers), incidents),
+      changes: ensembles ? [] : findLeaderChanges(elections, new Set(servers), incidents, facts.states),
       incidents,
+      ...(facts.states.context.clock !== undefined && { clock: facts.states.context.clock }),
       ...(Number.isFinite(facts.states.completeSinceMs) && { hasEarlierIncidents: true }),
       ...(coversSeveralDays(logs) && { coversSeveralDays: true }),
     };

@@ -54,6 +54,11 @@ export interface Diagnosis {
   readonly changes: readonly LeaderChange[];
   /** The outages of the ensemble, and the long absences of its servers, in time order. */
   readonly incidents: readonly Incident[];
+  /**
+   * Present if the servers' clocks differ by a second or more. It is the id of the server whose clock `incidents`,
+   * `changes` and `service` use. A quoted line keeps its own timestamp.
+   */
+  readonly clock?: number;
   /** Present if the logs have so many elections that `incidents` covers only the latest thousand or so. */
   readonly hasEarlierIncidents?: true;
   /** Present if the logs are from more than one day. The text report then shows dates. */

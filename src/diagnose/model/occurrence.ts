@@ -56,6 +56,7 @@ function textOf(entry: Entry, sid: number): string {
     case "quorum":
       return `Have quorum of supporters, sids: [[${entry.sids.join(", ")}]]`;
     case "phase":
+      if (entry.session) return `Committing global session ${entry.session}`;
       return `Peer state changed: ${entry.state.toLowerCase()}${entry.phase ? ` - ${entry.phase}` : ""}${entry.mode ? ` - ${entry.mode.toLowerCase()}` : ""}`;
     case "loaded":
       return `Snapshot loaded, highest zxid is ${hexZxid(entry.zxid)}`;

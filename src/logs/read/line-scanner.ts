@@ -47,6 +47,7 @@ export interface FoundLine {
  */
 export class LineScanner {
   private readonly words: readonly string[];
+  private readonly laterWords: readonly string[];
   private find: KeywordSearch | undefined;
   private readonly onLine: (line: FoundLine) => void;
   private readonly onLong: (number: number) => void;
@@ -77,8 +78,17 @@ export class LineScanner {
   private skipping = false;
   private nextScanBytes = firstScanBytes;
 
-  /** `onLine` gets each line that contains a keyword, in order. `onLong` gets the number of each truncated line. */
-  constructor(words: readonly string[], onLine: (line: FoundLine) => void, onLong: (number: number) => void) {
+  /**
+   * `onLine` gets each line that contains a keyword, in order. `onLong` gets the number of each truncated line.
+   * @param laterWords the first of `words`. Only these are searched for after the start of a long log.
+   */
+  constructor(
+    words: readonly string[],
+    onLine: (line: FoundLine) => void,
+    onLong: (number: number) => void,
+    laterWords = words,
+  ) {
+    this.laterWords = laterWords;
     this.words = words;
     this.onLine = onLine;
     this.onLong = onLong;
@@ -155,9 +165,9 @@ export class LineScanner {
   }
 
   private wordsBefore(end: number): number[] {
-    if (!this.find && end < chunkBytes) return sharedKeywordSearch(this.words)(this.bytes, end);
-    this.find ??= createKeywordSearch(this.words, this.bytes.subarray(0, sampleBytes));
-    return this.find(this.bytes, end);
+    if (this.find) return this.find(this.bytes, end);
+    if (end >= chunkBytes) this.find = createKeywordSearch(this.laterWords, this.bytes.subarray(0, sampleBytes));
+    return sharedKeywordSearch(this.words)(this.bytes, end);
   }
 
   /** Advances to the line that contains offset `at`, and returns that line's end. */

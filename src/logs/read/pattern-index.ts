@@ -43,13 +43,17 @@ interface TrieNode {
 /** Narrows the patterns down by a line's keywords, usually to one or two. */
 export class KeywordIndex {
   readonly words: readonly string[];
+  /** The first of `words`, up to those of routine messages. */
+  readonly rareWords: readonly string[];
   readonly #patterns: readonly Pattern[];
   readonly #root: TrieNode = { keywordIndexes: new Set(), patterns: [], next: new Map() };
   #nodeCount = 0;
 
   constructor(patterns: readonly Pattern[], extraKeywords: readonly string[]) {
     this.#patterns = patterns;
-    this.words = [...new Set([...patterns.flatMap((pattern) => pattern.words), ...extraKeywords])];
+    const rare = patterns.flatMap(({ words, isRoutine }) => (isRoutine ? [] : words));
+    this.rareWords = [...new Set([...rare, ...extraKeywords])];
+    this.words = [...new Set([...this.rareWords, ...patterns.flatMap(({ words }) => words)])];
   }
 
   /** Returns the patterns in order of priority, or all of them if there are too many keywords or the cache is full. */

@@ -1,5 +1,6 @@
 import { isShellErrorReply } from "../../text/detect-shell-prompt.ts";
 import { type Line, sanitizeLine } from "../layout/known-layouts.ts";
+import { addCommitRole } from "../patterns/commits.ts";
 import { isMessagePrefix, isTruncatedEntry } from "../patterns/failures.ts";
 import type { Entry, LogRecord, LogWarning, Pattern } from "../records.ts";
 import { toSearchableUtf8 } from "../repair/convert-to-utf8.ts";
@@ -148,6 +149,7 @@ class LogReader {
       this.patterns.words,
       (line) => this.read(line, numberOf(line.number)),
       (line) => this.warnings.count("long-line", numberOf(line)),
+      this.patterns.rareWords,
     );
   }
 
@@ -218,8 +220,10 @@ class LogReader {
     }
   }
 
-  private note({ line, entry, cause, isGuessed, below }: ParsedLine, number: number, found: RawLine): void {
+  private note(parsed: ParsedLine, number: number, found: RawLine): void {
+    const { line, cause, isGuessed, below } = parsed;
     const { text, ended } = found;
+    const entry = addCommitRole(parsed.entry, text);
     const isScriptError = entry?.kind === "failure" && entry.signature === "script-failed";
     if (isScriptError && isShellErrorReply(found.before(), text())) return;
     if (isGuessed && (entry || line.stamp)) this.noteUnknownLayout(line, number, text);

@@ -11,6 +11,8 @@ const toleranceRatio = 10;
 const maxResendMs = 600_000;
 /** Smaller differences may just be thread or network delays. */
 const minSkewMs = 100;
+/** A busy server may commit this much later than the others. */
+const maxCommitLagMs = 1000;
 const maxSightings = 400;
 const maxCompared = 10_000;
 
@@ -18,12 +20,13 @@ const maxCompared = 10_000;
 type Sightings = Map<string, number[]>;
 
 /**
- * Compares when the sender and the receiver logged the same vote. A result of 2 => 5000 means that S2's clock is 5000
+ * Compares when two servers logged the same vote, or committed the same session. A result of 2 => 5000 means that S2's clock is 5000
  * ms ahead of that of the lowest sid. Clocks that agree with it are left out. Each server's records must be in log
  * order.
  */
 export function estimateClockSkew(records: Iterable<LogRecord>): Map<number, number> {
   const sightings = new Map<string, Sightings>();
+  const commits = new Map<number, Map<string, number>>();
   const sids = new Set<number>();
   const clocks = new Map<number, MonotonicClock>();
   let coarsestMs = 0;
@@ -35,13 +38,14 @@ export function estimateClockSkew(records: Iterable<LogRecord>): Map<number, num
     clocks.set(stream, clock);
     const ms = clock.next(written);
     clock.last = ms;
+    if (entry.kind === "commit") commits.set(sid, (commits.get(sid) ?? new Map()).set(entry.session, ms));
     if (entry.kind !== "notification" || entry.state !== "LOOKING") continue;
     const { leader, zxid, peerEpoch, electionEpoch } = entry.vote;
     addSighting(sightings, `${entry.from} ${sid}`, `${electionEpoch} ${leader} ${zxid} ${peerEpoch}`, ms);
   }
   const ahead = combinePairSkews(
     [...sids].sort((a, b) => a - b),
-    (a, b) => estimatePairSkew(sightings, a, b),
+    (a, b) => chooseEstimate(estimatePairSkew(sightings, a, b), compareCommits(commits.get(a), commits.get(b))),
   );
   for (const [sid, ms] of ahead) if (Math.abs(ms) < minSkewMs + coarsestMs) ahead.delete(sid);
   return ahead;
@@ -83,6 +87,19 @@ function combinePairSkews(
     }
   }
   return ahead;
+}
+
+/** Votes are more exact. But a server repeats its vote, so a copy may be compared with the wrong original. */
+function chooseEstimate(byVotes: number | undefined, byCommits: number | undefined): number | undefined {
+  if (byCommits === undefined) return byVotes;
+  return Math.abs(byCommits - (byVotes ?? 0)) < maxCommitLagMs ? (byVotes ?? 0) : byCommits;
+}
+
+/** How many ms later `a` commits the sessions of both logs. Undefined unless most of them agree. */
+function compareCommits(a: ReadonlyMap<string, number> = new Map(), b: typeof a = new Map()): number | undefined {
+  const differences = [...a].flatMap(([session, ms]) => (b.has(session) ? ms - (b.get(session) as number) : []));
+  const best = largestCluster(differences.sort((one, other) => one - other));
+  return 2 * best.length > differences.length ? best[best.length >> 1] : undefined;
 }
 
 /** How many ms the clock of `a` is ahead of that of `b`. Undefined if no vote appears in both logs. */

@@ -72,6 +72,8 @@ function markSilence(states: ServerStates, sid: number, state: "silent" | "cut-o
 function endEarlierTerms(states: ServerStates): void {
   for (const sid of states.sids) {
     for (const term of states.changesOf(sid).filter(isServingLeader)) {
+      // The log begins after the election.
+      if (term.bound === "latest") continue;
       const electedMs = states.changeAt(sid, term.ms - 1)?.ms ?? term.ms;
       for (const other of states.sids) {
         const stale = states.changeAt(other, term.ms);
@@ -87,7 +89,7 @@ function markUnseenEnds(states: ServerStates, logged: readonly LoggedChange[]): 
   for (const [index, { sid, state, last }] of logged.entries()) {
     const next = logged[index + 1];
     const current = next && states.changeAt(sid, next.ms - 1);
-    const isUnseen = next?.state === "starting" || next?.bound === "latest";
+    const isUnseen = next?.state === "starting" || (next?.state === "down" && next.bound === "latest");
     if (state === "down" || current?.state !== state || !isUnseen) continue;
     // A server that serves may log nothing for hours. In the other states, it would log something within a minute.
     if (isServingState(state) === false) {

@@ -139,6 +139,8 @@ class StateInference {
         this.#begin();
         return inferred;
       }
+      case "commit":
+        return this.#inferService(record, entry);
       case "timeout":
         this.#noteStillWaiting();
         return [];
@@ -153,6 +155,14 @@ class StateInference {
       default:
         return [];
     }
+  }
+
+  /** If a log begins in the middle of a server's life, its first commit shows that the server serves. */
+  #inferService(record: LogRecord, { session, isLeader }: Extract<Entry, { kind: "commit" }>): LogRecord[] {
+    if (this.#state !== undefined || this.#hasLeft) return [];
+    const state = isLeader ? "LEADING" : "FOLLOWING";
+    this.#end(state);
+    return [{ ...record, entry: { kind: "phase", state, phase: "broadcast", mode: null, session } }];
   }
 
   /** Needed only for logs that have neither votes nor "New election" lines. */

@@ -1,4 +1,5 @@
 import { countLeading } from "../../binary-search.ts";
+import type { LogPoint } from "../election-summary.ts";
 import { shiftTimestamp } from "../time/shift-timestamp.ts";
 import type { StateContext, TimeSpan } from "./state-context.ts";
 import type { LoggedChange, ServerState, StateChange, StateRecorder, Timeout } from "./state-recorder.ts";
@@ -32,12 +33,6 @@ export function isSilenceState(state: ServerState): boolean {
   return state === "silent" || state === "cut-off";
 }
 
-/** A silence begins before the line that reports it, and a log can go on after its last known line. */
-export function timestampOf({ state, ms, evidence }: StateChange): string {
-  const isShifted = isSilenceState(state) || ms - evidence.ms > outOfOrderMs;
-  return isShifted ? shiftTimestamp(evidence.at, ms - evidence.ms) : evidence.at;
-}
-
 /** Each server's states over time. `inferStates` creates it, and adds the states that a server does not log itself. */
 export class ServerStates {
   readonly context: StateContext;
@@ -49,12 +44,17 @@ export class ServerStates {
   readonly #changes = new Map<number, StateChange[]>();
   /** From the first to the last line of each process. */
   readonly #runs = new Map<number, TimeSpan[]>();
+  /** Lines that the server `context.clock` wrote, in time order. */
+  readonly #clockLines: readonly LogPoint[];
 
   constructor(recorder: StateRecorder, context: StateContext) {
     this.context = context;
     this.sids = [...recorder.servers.keys()];
     this.timeouts = recorder.timeouts;
     this.completeSinceMs = recorder.completeSinceMs;
+    // A stop may be from a peer's log.
+    const onClock = context.clock === undefined ? [] : recorder.changesOf(context.clock);
+    this.#clockLines = onClock.flatMap(({ state, evidence }) => (state === "down" ? [] : evidence));
     for (const sid of this.sids) {
       const changes = recorder.changesOf(sid);
       const isExcerpt = context.excerpts.has(sid);
@@ -64,6 +64,19 @@ export class ServerStates {
       );
       this.#runs.set(sid, findRuns(changes, context.lastLineMs.get(sid)));
     }
+  }
+
+  /** A silence begins before the line that reports it, and a log can go on after its last known line. */
+  timestampOf({ state, ms, evidence }: StateChange): string {
+    const isShifted = isSilenceState(state) || ms - evidence.ms > outOfOrderMs;
+    return this.formatTime(isShifted ? ms : evidence.ms, evidence);
+  }
+
+  /** Writes `ms` as the log of `line` would. If the clocks differ, as the log of `context.clock` would. */
+  formatTime(ms: number, line: Pick<LogPoint, "at" | "ms">): string {
+    const own = this.#clockLines;
+    const anchor = own[Math.max(0, countLeading(own, (one) => one.ms <= ms) - 1)] ?? line;
+    return shiftTimestamp(anchor.at, ms - anchor.ms);
   }
 
   /** In time order. */

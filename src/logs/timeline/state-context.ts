@@ -52,4 +52,6 @@ export interface StateContext {
   readonly hasOnlyWarnings: boolean;
   /** The servers whose logs have gaps. */
   readonly excerpts: ReadonlySet<number>;
+  /** Set if the servers' clocks differ. All times are then on the clock of this server. */
+  readonly clock?: number | undefined;
 }

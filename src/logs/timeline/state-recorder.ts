@@ -55,6 +55,8 @@ export interface RecordedServer {
   isLoadingSnapshot: boolean;
   /** True from the end of a role until the next line that shows a state. */
   hasJustLeft: boolean;
+  /** Set if the first thing that the log shows is the end of a role in which the server served. */
+  firstRole: { readonly isLeader: boolean; readonly end: LogPoint } | undefined;
   /** True from a start that failed because the port was taken, until the exit of that process. */
   hasSecondProcess: boolean;
   /** The line before the last "LOOKING", unless another state has been logged since. */
@@ -63,6 +65,9 @@ export interface RecordedServer {
 
 /** The most changes of one server, and the most timeouts, that are kept. An election adds three changes. */
 export const maxChanges = 4000;
+
+/** Longer than any usual syncLimit. */
+const longestSilenceMs = 60_000;
 
 /** Limits the memory used for a damaged log. */
 const maxServers = 100;
@@ -75,6 +80,7 @@ export class StateRecorder {
   readonly lastHeard = new Map<number, LogPoint>();
   /** In ms since 1970. In very long logs, earlier changes are dropped. */
   completeSinceMs = Number.NEGATIVE_INFINITY;
+  #firstMs: number | undefined;
 
   /** @param died the servers that this record shows to have stopped */
   add(record: LogRecord, died?: readonly number[]): void {
@@ -85,11 +91,13 @@ export class StateRecorder {
     if (!server || isBeforeStart(entry)) return;
     if (isFromSecondProcess(record, server)) return;
     if (entry.kind === "start" && entry.isInferred) forgetLooking(server);
+    this.#firstMs ??= record.ms;
+    if (server.changes.length <= 1) this.#inferFirstRole(record, server);
     const current = server.changes.at(-1);
     if (entry.kind === "state") server.beforeLooking = entry.state === "LOOKING" ? current?.last : undefined;
     const next = stateShownBy(entry, server) ?? (current ? undefined : running);
     if (next) server.hasJustLeft = entry.kind === "left";
-    if (current && entry.kind === "left") this.#recordLeaving(current, entry, record);
+    if (entry.kind === "left") this.#recordLeaving(current, entry, record);
     if (next && (next.state !== current?.state || entry.kind === "start")) this.#change(sid, server, record, next);
     else if (current) current.last = record;
     if (entry.kind === "notification") this.#recordHeard(entry.from, record);
@@ -114,11 +122,31 @@ export class StateRecorder {
       hasPhases: false,
       isLoadingSnapshot: false,
       hasJustLeft: false,
+      firstRole: undefined,
       hasSecondProcess: false,
       beforeLooking: undefined,
     };
     this.servers.set(sid, server);
     return server;
+  }
+
+  /**
+   * A server that leaves a role has served since before the logs begin. This waits for the next LOOKING, because a log
+   * at level WARN shows neither when a role began nor when the next one does.
+   */
+  #inferFirstRole(record: LogRecord, server: RecordedServer): void {
+    const { entry, sid } = record;
+    const [first] = server.changes;
+    if (first && first.state !== "running") return;
+    if (entry.kind === "left" && hasServed(entry))
+      server.firstRole ??= { isLeader: entry.role === "LEADING", end: pointOf(record) };
+    const isLooking = (entry.kind === "state" || entry.kind === "phase") && entry.state === "LOOKING";
+    if (!first || !server.firstRole || !isLooking) return;
+    const { isLeader, end } = server.firstRole;
+    // It is early enough for the silence before a timeout.
+    const ms = (this.#firstMs ?? first.ms) - longestSilenceMs;
+    server.changes[0] = { ...first, state: "serving", isLeader, ms, bound: "latest", last: end };
+    this.#change(sid, server, end, looking);
   }
 
   #recordHeard(peer: number, record: LogRecord): void {
@@ -136,8 +164,8 @@ export class StateRecorder {
     else this.#change(sid, server, current.last, { state: "down", bound: "earliest" });
   }
 
-  #recordLeaving(current: LoggedChange, entry: Extract<Entry, { kind: "left" }>, record: LogRecord): void {
-    if (entry.joining || entry.role === "LEADING") current.isDoubtful = false;
+  #recordLeaving(current: LoggedChange | undefined, entry: Extract<Entry, { kind: "left" }>, record: LogRecord): void {
+    if (current && (entry.joining || entry.role === "LEADING")) current.isDoubtful = false;
     if (entry.role !== "LEADING" && /Read timed out/.test(record.cause ?? ""))
       this.#addTimeout({ by: record.sid, evidence: pointOf(record) });
   }
@@ -172,6 +200,12 @@ export class StateRecorder {
     list.splice(0, maxChanges / 4);
     this.completeSinceMs = Math.max(this.completeSinceMs, list[0]?.evidence.ms ?? this.completeSinceMs);
   }
+}
+
+/** A leader that never had a quorum gives another reason, and a learner that was not in sync has `joining`. */
+function hasServed({ role, reason, joining }: Extract<Entry, { kind: "left" }>): boolean {
+  if (role === "LEADING") return /Not sufficient followers|Only \d+ followers/.test(reason);
+  return reason.startsWith("Exception when") && !joining;
 }
 
 /** Starting a server that already runs is neither a restart nor a stop, so this also takes that start back. */
@@ -231,6 +265,7 @@ function stateShownBy(entry: Entry, server: RecordedServer): ShownState | undefi
       return stateOfRole(entry.state, false);
     case "phase":
       server.hasPhases = true;
+      if (entry.session !== undefined) return { ...stateOfRole(entry.state, true), bound: "latest" };
       // If a reconfiguration changes the leader, the first line of the new role still names the old phase.
       return stateOfRole(entry.state, entry.phase === "broadcast" && !server.hasJustLeft);
     case "quorum":

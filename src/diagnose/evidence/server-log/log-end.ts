@@ -169,6 +169,7 @@ export async function summarizeTail<K extends KnownLog>(
   tail: TailBuffer,
   zone: Zone,
   logs: readonly K[],
+  aheadMs: ReadonlyMap<number, number>,
 ): Promise<{ readonly log: K; readonly signs: TailSummary }[]> {
   const { text, isWhole } = tail;
   const lines = text.split("\n");
@@ -191,7 +192,7 @@ export async function summarizeTail<K extends KnownLog>(
     const offset = isWhole ? 0 : findLineOffset(log.last, lines);
     // The parsed records may be corrected for clock skew, but these lines are not. A line in both shows the correction.
     const known = serverLines.findLast(({ line, at }) => at === log.last.at && line + (offset ?? 0) === log.last.line);
-    const clockSkewMs = known ? known.ms - (log.last.ms ?? known.ms) : 0;
+    const clockSkewMs = known ? known.ms - (log.last.ms ?? known.ms) : (aheadMs.get(log.sid) ?? 0);
     const ms = serverLines.reduce((latest, one) => Math.max(latest, one.ms), Number.NEGATIVE_INFINITY) - clockSkewMs;
     const lastMs = (pattern: RegExp) =>
       (serverLines.findLast((one) => pattern.test(one.text))?.ms ?? Number.NEGATIVE_INFINITY) - clockSkewMs;

@@ -122,6 +122,8 @@ export class RoleTracker {
   #selfDeclaredLeader: number | null = null;
   #selfDeclaredLeaderRound = 0;
   #hasPhases = false;
+  /** The log begins in the middle of the current role, so it lacks the lines of the followers that came before. */
+  #beginsInRole = false;
   /** A log at level WARN has no lines such as "FOLLOWING". */
   #hasStates = false;
   readonly #connectedSinceElection = new Set<number>();
@@ -259,6 +261,7 @@ export class RoleTracker {
 
   #recordPhase(entry: Extract<Entry, { kind: "phase" }>, ms: number): void {
     this.#hasPhases = true;
+    this.#beginsInRole = entry.session !== undefined;
     if (!this.#hasStates && (!this.#period || entry.state === "LOOKING")) this.#period = newRolePeriod(entry.state, ms);
     // The follower has reached its leader.
     if (entry.phase === "synchronization") this.failedLeaderConnections = undefined;
@@ -468,7 +471,10 @@ export class RoleTracker {
   }
 
   #recordDeparture(follower: number, evidence: Evidence): void {
-    if (this.connectedFollowers.delete(follower)) this.departed.set(follower, countOccurrence(undefined, evidence));
+    // Id 0 stands for a connection that never sent its id.
+    const mayBeEarlier = this.#beginsInRole && follower > 0 && !this.departed.has(follower);
+    if (this.connectedFollowers.delete(follower) || (mayBeEarlier && this.departed.size < maxFollowers))
+      this.departed.set(follower, countOccurrence(undefined, evidence));
   }
 
   /** The timeout message does not name the follower, so the id comes from another line. */

@@ -240,6 +240,8 @@ export class ServerLog {
       this.#inferredState = undefined;
     }
     if (entry.kind !== "notification") return;
+    // Another thread logs the notifications, so one may still say LOOKING just after the election has ended.
+    if (entry.myState === "LOOKING" && ms - this.leaderFoundMs < stateLineDelayMs) return;
     const isLogged = this.state === undefined || entry.myState === this.state;
     this.#inferredState = isLogged ? undefined : (this.#inferredState ?? { state: entry.myState, ms });
   }

@@ -1,5 +1,4 @@
 import { minSurvivalMs } from "../../../logs/membership/ensemble.ts";
-import { timestampOf } from "../../../logs/timeline/server-states.ts";
 import type { StateChange } from "../../../logs/timeline/state-recorder.ts";
 import { findServersReportedAbsent } from "../../analysis/causes.ts";
 import type { Rule } from "../../engine/rule.ts";
@@ -76,12 +75,12 @@ function findComplaints(sid: number, { logs }: Facts): Occurrence[] {
   return kinds.find(({ length }) => length > 0)?.sort((a, b) => (a.first.ms ?? 0) - (b.first.ms ?? 0)) ?? [];
 }
 
-function reportUnsureAbsences(absences: readonly Absence[], { members }: Facts): FindingOf<"server-down">[] {
+function reportUnsureAbsences(absences: readonly Absence[], { members, states }: Facts): FindingOf<"server-down">[] {
   return absences.flatMap(({ sid, since, until, seen }) => {
     if (!until) return [];
     const detail = {
-      since: since ? timestampOf(since) : null,
-      until: timestampOf(until),
+      since: since ? states.timestampOf(since) : null,
+      until: states.timestampOf(until),
       standing: members.standing([]),
     };
     return [findingFromLogs("note", [sid], seen, { kind: "server-down", ...detail })];
@@ -118,7 +117,7 @@ function reportGoneServers(
       return [
         findingFromLogs(severity, sids, seen, {
           kind: "server-down",
-          since: since ? timestampOf(since) : null,
+          since: since ? facts.states.timestampOf(since) : null,
           until: null,
           standing,
         }),

@@ -1,0 +1,21 @@
+/** A server that has run for weeks may log nothing but the sessions of its clients. */
+
+import type { Entry, Pattern } from "../records.ts";
+
+/** LeaderSessionTracker.commitSession and LearnerSessionTracker.commitSession, since 3.6. */
+export const commitPattern: Pattern = {
+  words: ["Committing global session 0x"],
+  isRoutine: true,
+  parse(message, thread) {
+    const session = /^Committing global session (0x[0-9a-f]{1,16})$/.exec(message)?.[1];
+    // A learner that is still synchronizing replays old sessions, in the QuorumPeer thread.
+    return session === undefined || thread.startsWith("QuorumPeer") ? undefined : { kind: "commit", session };
+  },
+};
+
+/** Only the class name shows who commits. A commit without it is dropped. Other entries are returned as they are. */
+export function addCommitRole(entry: Entry | undefined, line: () => string): Entry | undefined {
+  if (entry?.kind !== "commit") return entry;
+  const tracker = /\b(Leader|Learner)SessionTracker\b/.exec(line())?.[1];
+  return tracker === undefined ? undefined : { ...entry, isLeader: tracker === "Leader" };
+}
