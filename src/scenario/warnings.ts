@@ -45,6 +45,7 @@ export function findScenarioNotices(description: Description, cluster: Cluster):
     findNotice(notices, "renamed-servers"),
     findNotice(notices, "replaced-steps"),
     findNotice(notices, "late-start"),
+    isZooKeeper && findNotice(notices, "unsafe-release"),
     assumed && { ...assumed, kind: "assumed-zxids" },
     isZooKeeper &&
       voter &&

@@ -34,6 +34,8 @@ export function formatNotice(notice: Notice, language: Language): string {
       return messages.replacedSteps(notice.count);
     case "late-start":
       return messages.lateStart;
+    case "unsafe-release":
+      return messages.unsafeRelease;
     case "assumed-zxids":
       return messages.assumedZxid(notice.sids, shortZxid(notice.zxid));
     case "single-voter-with-observers":

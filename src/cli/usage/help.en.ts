@@ -95,7 +95,7 @@ export const messages = {
     latency: "one-way latency in ms, fixed or a range: 1, 1-20",
     loss: "probability that a notification is lost, 0 to 1",
     protocol: "election protocol, such as zookeeper, raft or etcd",
-    set: "set a timing or protocol option, such as timing.tickTime=500 or release=3.9.3; can be repeated",
+    set: "set a timing or protocol option, such as timing.tickTime=500 or release=3.9.4; can be repeated",
 
     messages: "show every vote that was sent, round by round",
     step: "show only this step of the scenario",

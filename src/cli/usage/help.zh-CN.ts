@@ -85,7 +85,7 @@ export const messages: HelpMessages = {
     latency: "单程延迟（ms），固定值或范围：1、1-20",
     loss: "通知丢失的概率，0 到 1",
     protocol: "选举所用的协议：例如 zookeeper、raft 或 etcd",
-    set: "设置协议或时间参数，例如 timing.tickTime=500，或 release=3.9.3；可以多次使用",
+    set: "设置协议或时间参数，例如 timing.tickTime=500，或 release=3.9.4；可以多次使用",
 
     messages: "逐轮显示发送过的每一张选票",
     step: "只显示这一步",

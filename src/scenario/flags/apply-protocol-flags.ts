@@ -6,6 +6,7 @@ import { isMapping } from "../../formats/object-type-guards.ts";
 import { parseShallowJson } from "../../text/limit-json-nesting.ts";
 import { findEquivalentRelease } from "../model/cluster.ts";
 import type { Description } from "../model/description.ts";
+import { mergeNotices } from "../model/import-notice.ts";
 import type { ProtocolExtensions } from "../model/protocol-specific-fields.ts";
 
 interface Setting {
@@ -28,7 +29,7 @@ export function applyProtocol(base: Description, protocol: string): Description 
   };
 }
 
-/** Applies `--set` values such as `raft.preVote=true`, `timing.tickTime=500` or `release=3.9.3`. */
+/** Applies `--set` values such as `raft.preVote=true`, `timing.tickTime=500` or `release=3.9.4`. */
 export function applySettings(
   base: Description,
   texts: readonly string[],
@@ -37,8 +38,17 @@ export function applySettings(
   const settings = texts.map((text) => readSetting(text, extensions));
   let { data } = base;
   if (!isMapping(data)) return base;
-  for (const { path, value } of settings) data = withValueAt(data, path, value);
-  return { ...base, data, place: (path, key) => locateInSettings(settings, path, key) ?? base.place(path, key) };
+  for (const { path, value } of settings) {
+    data = withValueAt(data, path, path[0] === release ? findEquivalentRelease(value) : value);
+  }
+  const isUnsafe = settings.findLast(({ path }) => path[0] === release)?.value === "3.9.3";
+  const notices = mergeNotices(base.notices, isUnsafe ? [{ kind: "unsafe-release" }] : []);
+  return {
+    ...base,
+    data,
+    notices,
+    place: (path, key) => locateInSettings(settings, path, key) ?? base.place(path, key),
+  };
 }
 
 export function findProtocolSettings(
@@ -67,8 +77,7 @@ function readSetting(text: string, extensions: ProtocolExtensions): Setting {
       { path: `--set ${formatPath(path)}`, fault: unknownNameErrorCode("field", String(path[0]), known) },
     ]);
   }
-  const value = readValue(written);
-  return { path, value: path[0] === release ? findEquivalentRelease(value) : value };
+  return { path, value: readValue(written) };
 }
 
 function readValue(written: string): unknown {

@@ -52,7 +52,7 @@ export interface Server {
  * - "3.8.0" saves its currentEpoch, then the transactions. So do 3.8.1 to 3.8.4, 3.9.0 and 3.9.1.
  * - "3.8.5" saves the transactions, then its currentEpoch. So do 3.8.6 and 3.9.2.
  * - "3.9.3" saves the committed transactions, then its currentEpoch. It saves uncommitted ones later, when it starts
- *   serving clients.
+ *   serving clients. So do later releases. Only 3.9.3 itself can lose writes by ZOOKEEPER-4925, which is not simulated.
  */
 export const releases = ["3.8.0", "3.8.5", "3.9.3"] as const;
 export type Release = (typeof releases)[number];

@@ -15,6 +15,8 @@ export type ImportNotice =
   | { readonly kind: "replaced-steps"; readonly count: number }
   /** The only `--start` runs before a `--fail` that was typed first. */
   | { readonly kind: "late-start" }
+  /** `--set release=3.9.3`. The simulation lacks the data loss of that one release. */
+  | { readonly kind: "unsafe-release" }
   /** Servers that a deployment file configures (`server.N`) but has no container for. */
   | { readonly kind: "external-servers"; readonly sids: readonly number[] };
 

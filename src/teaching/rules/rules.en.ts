@@ -64,7 +64,7 @@ export const messages = {
     disks: {
       question: "Can a confirmed write be lost?",
       answer:
-        "A crash loses no confirmed write, because the next leader has it. (Versions before 3.8.5 and 3.9.2 have a rare exception.) Replacing a disk can lose one: a server with an empty disk may vote for a server that lacks the write. So replace one disk at a time, with all other servers up, and let that server catch up.",
+        "A crash loses no confirmed write, because the next leader has it. (Rare bugs break this up to 3.8.4, and in 3.9.0, 3.9.1 and 3.9.3. Use 3.9.4 or later.) Replacing a disk can lose one: a server with an empty disk may vote for a server that lacks the write. So replace one disk at a time, with all other servers up, and let that server catch up.",
     },
     "first-start": {
       question: "Does the first election differ from later elections?",
@@ -119,7 +119,7 @@ export const messages = {
     older: {
       question: "Can a server with older data lead?",
       answer:
-        "Yes, if the servers with newer data are down or start too late to vote. A server with older data can also win because it has a higher epoch. Even so, no confirmed write is lost. A majority of the servers has each confirmed write, and the leader needs a vote from at least one of those servers.",
+        "Yes, if the servers with newer data are down or start too late to vote. A server with older data can also win because it has a higher epoch. Even so, no confirmed write is lost while the servers keep their disks. A majority of the servers has each confirmed write, and the leader needs a vote from at least one of those servers.",
     },
     choose: {
       question: "Can I choose the leader?",

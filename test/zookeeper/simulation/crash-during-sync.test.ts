@@ -3,6 +3,7 @@
  * release.
  */
 import { describe, expect, test } from "vitest";
+import { run } from "../../cli/fake-io.ts";
 import { zxidText } from "../../trace/zab-events.ts";
 import { runScenario } from "./run-scenario.ts";
 
@@ -74,4 +75,11 @@ test("a server that never reaches the crash point fails after the previous step,
   expect(reported.of("step").at(-1)?.action).toEqual({ fail: [1] });
   expect(reported.of("state").at(-1)).toMatchObject({ sid: 1, to: "DOWN" });
   expect(reported.of("state").at(-1)).not.toHaveProperty("zxid");
+});
+
+test("only the release 3.9.3 gets a note about the data loss that is not simulated", async () => {
+  const notesFor = async (release: string) =>
+    (await run(["simulate", "promised-too-early", "--set", `release=${release}`])).err;
+  expect(await notesFor("3.9.3")).toContain("ZOOKEEPER-4925");
+  for (const release of ["3.9.2", "3.9.4"]) expect(await notesFor(release)).not.toContain("ZOOKEEPER-4925");
 });
