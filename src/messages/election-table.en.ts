@@ -44,6 +44,23 @@ export type PassedOverReason =
   | { readonly kind: "slow"; readonly latency: Span }
   | { readonly kind: "side"; readonly side: Support };
 
+/** `too-few`: `support` counts the running voters. `split`: enough voters run, but on no one side of a partition. */
+export type NoLeaderReason = { readonly kind: "too-few"; readonly support: Support } | { readonly kind: "split" };
+
+function noLeaderText(why: NoLeaderReason | undefined): string {
+  if (!why) return "no leader";
+  if (why.kind === "split") return "no leader: no side of the network has a quorum";
+  const { have, of: total, unit } = why.support;
+  if (unit === "groups") return "no leader: too few voters are running";
+  return `no leader: too few voters are running (${have} of ${total})`;
+}
+
+function refusedText(action: StepAction, isLeaderless: boolean): string {
+  const { count = 0, via } = parseStep(action).write ?? {};
+  const subject = via === undefined ? writes(count) : `${writes(count)} via S${via}`;
+  return `${subject} ${pluralForm(count, "is", "are")} refused${isLeaderless ? ": no leader" : ""}`;
+}
+
 const staysLeader = "A leader stays until it fails or loses its majority.";
 
 function passedOverText(sid: number, leader: number, why: PassedOverReason): string {
@@ -243,6 +260,7 @@ export const messages = {
   someMessages: (drawn: number, total: number) => `${drawn} of ${total} messages are drawn (use --full to draw all)`,
   /** `newElectionEpoch` is set if a new election starts in this round. */
   round: (round: number, newElectionEpoch?: number) => `round ${round}${inElection(newElectionEpoch)}`,
+  nextRound: (newElectionEpoch?: number) => `next round${inElection(newElectionEpoch)}`,
   votesAfter: (ms: number, newElectionEpoch?: number) => `after ${duration(ms)}${inElection(newElectionEpoch)}`,
   elected: (leader: number) => `S${leader} is elected`,
   withFirstRound: (label: string) => `${label}, round 1`,
@@ -258,7 +276,8 @@ export const messages = {
     return `${shortServers(sids)} ${verb} S${leader}`;
   },
   nobody: "nobody is elected",
-  noNewLeader: "no new leader",
+  noLeader: noLeaderText,
+  refused: refusedText,
   logsEnd: "the logs end",
   again: (ms: number) => `again every ${duration(ms)}`,
   lastWrite: "last zxid",
@@ -398,8 +417,8 @@ export const messages = {
     `${shortServers(sids)} lacked the ${pluralForm(count, "write with zxid", "writes with zxids")} ${text} and got ${them(count)} ${snapshot ? "in a snapshot " : ""}from S${leader}.`,
   sendsAll: (leader: number, sids: readonly number[], maxMissingWrites: number) =>
     `S${leader} sent ${shortServers(sids)} the writes that they were missing (at most ${maxMissingWrites} per server).`,
-  newerElection: (sids: readonly number[], epoch: number, sidInNewerElection: number | undefined) =>
-    `${sidInNewerElection === undefined ? "Another server" : `S${sidInNewerElection}`} was already in election ${epoch}, so ${shortServers(sids)} moved to that election and voted again. The election number (electionEpoch, or n.round in logs) does not decide who wins.`,
+  triedFirst: (sid: number, tried: readonly number[], ms: number) =>
+    `S${sid} took ${duration(ms)} to join: ${pluralForm(tried, "an old vote", "old votes")} made it try ${shortServers(tried)} first.`,
   repeats: (ms: number, choices: readonly FailedLeaderChoice[]) =>
     `This repeats forever, every ${duration(ms)}: ${choices.map(failedChoiceText).join("; ")}.`,
   fromSnapshot: (zxid: string, sids: readonly number[], leader: number) =>

@@ -1,6 +1,6 @@
 import type { StepAction } from "../trace/format/events.ts";
 import { parseStep } from "../trace/parse-step.ts";
-import type { ElectionTableMessages, LostWriteCounts, PassedOverReason } from "./election-table.en.ts";
+import type { ElectionTableMessages, LostWriteCounts, NoLeaderReason, PassedOverReason } from "./election-table.en.ts";
 import { formatSpan } from "./format-numbers.ts";
 import { serverLabel } from "./format-server-lists.ts";
 import {
@@ -83,6 +83,18 @@ function lostWritesText({ acknowledged, possibly }: LostWriteCounts): string {
 
 const leftoverText = (left: readonly number[]) => (left.length === 0 ? "" : `最终只有 ${servers(left)} 还留着。`);
 
+function noLeaderText(why: NoLeaderReason | undefined): string {
+  if (!why) return "没有 Leader";
+  if (why.kind === "split") return "没有 Leader：哪一侧都不过半";
+  const { have, of, unit } = why.support;
+  return unit === "groups" ? "没有 Leader：在线的服务器不够" : `没有 Leader：${of} 台中 ${have} 台在线，不过半`;
+}
+
+function refusedText(action: StepAction, isLeaderless: boolean): string {
+  const { count = 0, via } = parseStep(action).write ?? {};
+  return `${isLeaderless ? "没有 Leader，" : ""}${count} 次写入${via === undefined ? "" : `（经 S${via}）`}被拒绝`;
+}
+
 const staysLeader = "只有 Leader 宕机或失去过半支持，才会重新选举。";
 
 function passedOverText(sid: number, leader: number, why: PassedOverReason): string {
@@ -149,6 +161,7 @@ export const messages: ElectionTableMessages = {
   omittedSteps: (from, to) => `第 ${from === to ? from : `${from} 到 ${to}`} 步从略`,
   someMessages: (drawn, of) => `共 ${of} 条消息，只画出 ${drawn} 条（--full 可全部显示）`,
   round: (round, newElectionEpoch) => `第 ${round} 轮交换${inElection(newElectionEpoch)}`,
+  nextRound: (newElectionEpoch) => `下一轮交换${inElection(newElectionEpoch)}`,
   votesAfter: (ms, newElectionEpoch) => `开始 ${padBeforeChinese(duration(ms))}后${inElection(newElectionEpoch)}`,
   elected: (leader) => `S${leader} 当选`,
   withFirstRound: (label) => `${label}，第 1 轮交换`,
@@ -159,7 +172,8 @@ export const messages: ElectionTableMessages = {
     `${servers(sids)} ${leader === undefined ? "作出决定" : `${isJoin ? "跟随" : "选定"} S${leader}`}`,
   again: (ms) => `每隔 ${duration(ms)}重复`,
   nobody: "无人当选",
-  noNewLeader: "没有新 Leader",
+  noLeader: noLeaderText,
+  refused: refusedText,
   logsEnd: "日志结束",
   lastWrite: "最新 zxid",
   epoch: "epoch",
@@ -273,8 +287,8 @@ export const messages: ElectionTableMessages = {
     `${servers(sids)} 缺少 zxid 为 ${text} 的事务，由 S${leader} ${snapshot ? "通过快照" : ""}同步补齐。`,
   sendsAll: (leader, sids, maxMissingWrites) =>
     `${servers(sids)} 最多缺少 ${maxMissingWrites} 个事务，由 S${leader} 同步补齐。`,
-  newerElection: (sids, epoch, sidInNewerElection) =>
-    `${sidInNewerElection === undefined ? "有服务器" : `S${sidInNewerElection} `}已在选举轮次 ${epoch}，${servers(sids)} 便加入它，重新投票。选举轮次（日志中的 n.round）不决定谁胜出。`,
+  triedFirst: (sid, tried, ms) =>
+    `S${sid} 收到${tried.length === 1 ? "一张" : ""}过期的选票，先去连了 ${servers(tried)}，${padBeforeChinese(duration(ms))}后才跟随 Leader。`,
   repeats: (ms, choices) =>
     `如果不加干预，每隔 ${duration(ms)}就会重复一次，没有尽头：${choices.map(failedChoiceText).join("；")}。`,
   fromSnapshot: (zxid, sids, leader) =>

@@ -35,10 +35,9 @@ export function expectedStateAt(lines, sid, until) {
   const leads = server.state === "LEADING" && !server.isPaused;
   if (protocol !== "zookeeper") return { leads, text: undefined };
   const text = textOf(server, role);
-  // If a step settles without a leader, the last round shows the vote and the row "nobody is elected" shows the state.
   const last = lines[until - 1];
-  // With member lists, each step has only such a row.
-  const isEndRow = last?.type === "settled" && (last.leader === null || cluster.servers[0].members !== undefined);
+  // With member lists, each step has one row, which shows states and no votes.
+  const isEndRow = last?.type === "settled" && cluster.servers[0].members !== undefined;
   const mayShowState = server.state === "LOOKING" && isEndRow;
   return { leads, text: mayShowState ? new RegExp(`${text.source}|^LOOKING$`) : text };
 }

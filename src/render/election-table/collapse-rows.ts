@@ -12,6 +12,8 @@ export function maxScreenRows(servers: number): number {
 export interface RowCollapser<C> {
   readonly countRows: (chapter: C) => number;
   readonly electsLeader: (chapter: C) => boolean;
+  /** The steps that the headline is about, besides the last election. */
+  readonly findEssential?: () => readonly C[];
   readonly toOneRow: (chapter: C) => C;
   /** One row that says which steps are left out. */
   readonly toPlaceholder: (from: C, to: C) => C;
@@ -19,10 +21,10 @@ export interface RowCollapser<C> {
 
 /**
  * Reduces steps to one row each, except that of the last election. If that is not enough, leaves out whole steps. The
- * first step, the last step and the last election always stay.
+ * first step, the last step, the last election and the essential steps always stay.
  */
 export function collapseSteps<C>(chapters: readonly C[], maxRows: number, folding: RowCollapser<C>): readonly C[] {
-  const { countRows, electsLeader, toOneRow, toPlaceholder } = folding;
+  const { countRows, electsLeader, findEssential, toOneRow, toPlaceholder } = folding;
   const fits = (some: readonly C[]) => some.reduce((sum, chapter) => sum + countRows(chapter), 0) <= maxRows;
   if (fits(chapters)) return chapters;
   const last = chapters.findLastIndex(electsLeader);
@@ -31,7 +33,8 @@ export function collapseSteps<C>(chapters: readonly C[], maxRows: number, foldin
   const allFolded = earlierFolded.map((chapter, at) => (at === last ? chapter : toOneRow(chapter)));
   if (fits(allFolded)) return allFolded;
   const end = chapters.length - 1;
-  const kept = new Set([0, Math.max(last, 0), end]);
+  const essential = findEssential?.().map((chapter) => chapters.indexOf(chapter)) ?? [];
+  const kept = new Set([0, Math.max(last, 0), end, ...essential]);
   // Try the second and the third step first, then work backwards from the last.
   for (const at of [1, 2, ...Array.from({ length: end }, (_, back) => end - back)]) {
     if (!fits(keepSteps(new Set([...kept, at]), allFolded, toPlaceholder))) break;

@@ -86,13 +86,13 @@ export function drawElectionTable(electionTable: ElectionTable, join: HeaderJoin
 
 /**
  * Draws the fitting layout with the fewest lines. The first one has the most readable cells, so abbreviated cells win
- * only if they save more than two lines.
+ * only if they save at least two lines.
  */
 function drawShortestLayout(candidates: readonly TableLayout[], style: TextStyle): DrawnTable | undefined {
   let best: { readonly drawn: DrawnTable; readonly cost: number } | undefined;
   for (const candidate of candidates.filter((one) => requiredWidth(one) <= style.width)) {
     const drawn = drawLayout(candidate, style);
-    const cost = linesOf(drawn).length + (candidate.electionTable === candidates[0]?.electionTable ? 0 : 2);
+    const cost = linesOf(drawn).length + (candidate.electionTable === candidates[0]?.electionTable ? 0 : 1);
     if (!best || cost < best.cost) best = { drawn, cost };
   }
   return best?.drawn;

@@ -81,7 +81,8 @@ export function slideToSvg(slide: Slide, command: string | undefined, language: 
 }
 
 /** The links that are still cut at the end. Returns none if the last row already draws them all. */
-function findLastingCuts({ rows }: ElectionTable): readonly CutLink[] {
+function findLastingCuts(electionTable: ElectionTable): readonly CutLink[] {
+  const rows = electionTable.rows.filter(({ cells }) => cells.length > 0);
   const above = rows.at(-2);
   const last = rows.at(-1);
   const cuts = last?.network?.cuts ?? [];

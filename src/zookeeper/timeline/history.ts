@@ -1,6 +1,7 @@
 import { countLeading } from "../../binary-search.ts";
 import type { TraceCluster, TraceEvent, Vote, VoteEvent } from "../../trace/format/events.ts";
 import type { Occurrence } from "../../trace/leaderships.ts";
+import { parseStep } from "../../trace/parse-step.ts";
 import type { ZooKeeperView } from "../../trace/trace-view.ts";
 import { ServerTimeline } from "../../trace/trackers/server-status.ts";
 
@@ -125,28 +126,36 @@ interface LastWrite {
 /** A zxid with counter 0, such as 0x200000000, is skipped: it marks the start of an epoch and is not a transaction. */
 export function trackLastWrites(view: ZooKeeperView): ServerTimeline<LastWrite> {
   const now = new Map(view.trace.header.cluster.servers.map(({ sid, zxid }) => [sid, zxid]));
-  const set = (sid: number, zxid: bigint) => {
-    now.set(sid, zxid);
-    return { zxid };
-  };
-  return view.trackPerServer(new Map([...now].map(([sid, zxid]) => [sid, { zxid }])), (event) => {
-    switch (event.type) {
-      case "propose":
-      case "logged":
-        return set(event.sid, event.zxid);
-      case "vote": {
-        const { leader, zxid } = event.vote;
-        return event.by === "initial" && leader === event.sid && isWrite(zxid) ? set(event.sid, zxid) : undefined;
-      }
-      case "phase": {
-        const { leader, zxid } = event.detail;
-        if (event.phase !== "synchronization" || event.sid === leader || zxid === undefined) return undefined;
-        return set(event.sid, isWrite(zxid) ? zxid : (now.get(leader) ?? zxid));
-      }
-      default:
-        return undefined;
+  const writes = new ServerTimeline([...now].map(([sid, zxid]) => [sid, { zxid }] as const));
+  view.trace.events.forEach((event, index) => {
+    for (const { sid, zxid } of findNewLastWrites(event, now)) {
+      if (!now.has(sid)) continue;
+      now.set(sid, zxid);
+      writes.change(sid, index, { zxid });
     }
   });
+  return writes;
+}
+
+function findNewLastWrites(event: TraceEvent, now: ReadonlyMap<number, bigint>): { sid: number; zxid: bigint }[] {
+  switch (event.type) {
+    case "step":
+      return parseStep(event.action).wipe?.map((sid) => ({ sid, zxid: 0n })) ?? [];
+    case "propose":
+    case "logged":
+      return [event];
+    case "vote": {
+      const { leader, zxid } = event.vote;
+      return event.by === "initial" && leader === event.sid && isWrite(zxid) ? [{ sid: leader, zxid }] : [];
+    }
+    case "phase": {
+      const { leader, zxid } = event.detail;
+      if (event.phase !== "synchronization" || event.sid === leader || zxid === undefined) return [];
+      return [{ sid: event.sid, zxid: isWrite(zxid) ? zxid : (now.get(leader) ?? zxid) }];
+    }
+    default:
+      return [];
+  }
 }
 
 function isWrite(zxid: bigint): boolean {

@@ -6,6 +6,7 @@ import type { ElectionTableRow } from "../../../src/render/election-table/table.
 import type { Header, ResultEvent, ServerState, TraceEvent, Vote } from "../../../src/trace/format/events.ts";
 import type { FooterStatement, OutcomeStatement } from "../../../src/zookeeper/views/election-table/summary.ts";
 import type { VoteChangeReason } from "../../../src/zookeeper/views/election-table/vote-change-reasons.ts";
+import { checkStepOutcomes, checkWrongTurn } from "./check-outcomes.ts";
 import { checkStuck, Moment } from "./check-reasons.ts";
 import { checkCount, checkJoins, checkLabel } from "./check-rows.ts";
 import { RawTrace as TraceReader } from "./raw-trace.ts";
@@ -46,6 +47,7 @@ export function findFalseElectionTableClaims(trace: RawTrace, claims: ElectionTa
     ...rows.flatMap((row, at) =>
       checkRow(trace, row, rows[at - 1], claims.hidesDetours).map((fault) => `row "${row.label}": ${fault}`),
     ),
+    ...checkStepOutcomes(read(trace), claims.rows),
     ...checkCompleteness(trace, rows),
     ...(claims.hidesDetours ? checkJoins(read(trace), rows) : []),
     ...checkOutcome(trace, claims.outcome),
@@ -54,6 +56,22 @@ export function findFalseElectionTableClaims(trace: RawTrace, claims: ElectionTa
     ...checkReasons(trace, claims.reasons),
     ...(proofs.every(({ events }) => events.length > 0 && events.every(isLine)) ? [] : ["a statement has no proof"]),
   ];
+}
+
+/** For the table as users see it, with rows merged and steps left out. */
+export function findFalseRows(trace: RawTrace, rows: readonly ElectionTableRow[]): string[] {
+  const falseCells = rows.flatMap(({ label, cells }) => {
+    const line = cells[0]?.line;
+    if (line === undefined) return [];
+    return [...serversAfter(trace, line)].flatMap(([sid, server], column) => {
+      const text = cells[column]?.text ?? "";
+      const states = [server, ...skipDetour(read(trace), sid, line, server)];
+      return states.some((one) => isTrueCell(trace, sid, one, text, line))
+        ? []
+        : [`row "${label}": S${sid} is not ${text}`];
+    });
+  });
+  return [...falseCells, ...checkStepOutcomes(read(trace), rows)].map((fault) => `shortened, ${fault}`);
 }
 
 /**
@@ -159,7 +177,7 @@ function checkRow(
       faults.push(`S${sid} is ${server.state}, not ${text}`);
     const before = above?.cells[column]?.text ?? "";
     const differs = /^\(\d/.test(before) && /^\(\d/.test(text) && before !== text;
-    if (/^(round (?!1$)|after )/.test(row.label) ? changed !== differs : changed)
+    if (/^(round (?!1$)|next round|after )/.test(row.label) ? changed !== differs : changed)
       faults.push(`S${sid} has the wrong mark`);
   });
   const byLabel = new Map(servers);
@@ -181,11 +199,17 @@ function skipDetour(raw: TraceReader, sid: number, line: number, server: Server)
     const givesUp = raw.all("state", sid).find((one) => one.line > line)?.reason === "leader-unreachable";
     return givesUp ? [{ ...server, state: "LOOKING" }] : [];
   }
-  const decision = raw.all("decide", sid).find((one) => one.line > line);
-  const isJoining = decision !== undefined && raw.hasServed(decision.leader, decision.line);
-  const since = raw.last("state", sid, line)?.line ?? 0;
-  const votes = raw.all("vote", sid).filter((one) => one.line > since && one.line <= line);
-  return isJoining ? votes.map(({ vote }) => ({ ...server, vote })) : [];
+  const isJoining = raw
+    .all("decide", sid)
+    .some((one) => one.line > line && raw.stepAt(one.line) === raw.stepAt(line) && raw.hasServed(one.leader, one.line));
+  const followsLeader = server.leader !== null && raw.stateAt(server.leader, line) === "LEADING";
+  if (!isJoining || (server.state !== "LOOKING" && (server.state !== "FOLLOWING" || followsLeader))) return [];
+  // The server may have tried to follow others since it began to look for the leader.
+  const began = raw
+    .all("state", sid)
+    .findLast((one) => one.line <= line && one.to === "LOOKING" && one.reason !== "leader-unreachable");
+  const votes = raw.all("vote", sid).filter((one) => one.line > (began?.line ?? 0) && one.line <= line);
+  return votes.map(({ vote }) => ({ ...server, state: "LOOKING", vote }));
 }
 
 /** Checks that every leadership has a row, and that the last row shows the end. */
@@ -361,16 +385,8 @@ export function checkStatement(trace: RawTrace, statement: FooterStatement): str
             return own.line < won.line && then?.state === "LOOKING";
         }
       }
-      case "newer-election": {
-        const { sids, epoch, alreadyInElection: there } = statement;
-        const isThere = (event: TraceEvent) =>
-          "sid" in event && event.sid === there && "electionEpoch" in event && event.electionEpoch === epoch;
-        const moved = votes.filter(({ by, electionEpoch }) => by === "electionEpoch" && electionEpoch === epoch);
-        const before = trace.events.slice(0, (votes[0]?.line ?? 2) - 2);
-        return (
-          sids.every((sid) => moved.some((one) => one.sid === sid)) && (there === undefined || before.some(isThere))
-        );
-      }
+      case "tried-first":
+        return Object.values(checkWrongTurn(statement, statement.events[0] ?? 1, read(trace))).every(Boolean);
       case "stuck":
         return Object.values(checkStuck(statement, trace.events.length + 1, read(trace))).every(Boolean);
       case "repeats":

@@ -32,12 +32,20 @@ export function checkCount(
   const { count, cells } = row;
   if (count === undefined || raw.all("members").length > 0) return [];
   const line = lineOf(row);
+  const split = raw
+    .all("step")
+    .findLast((one) => one.line <= line && ("partition" in one.action || "heal" in one.action));
+  const sides = split?.action["partition"] as number[][] | undefined;
+  const voters = sids.filter((_, column) => /^\(\d/.test(cells[column]?.text ?? ""));
+  const isReached = (leader: number) =>
+    !sides || sides.some((side) => side.includes(leader) && voters.some((sid) => side.includes(sid)));
   const supporters = new Map<number, number[]>();
   for (const [column, sid] of sids.entries()) {
     const text = cells[column]?.text ?? "";
     let candidate: unknown = /^\((\d+),/.exec(text)?.[1];
     if (text.includes("LEADING")) candidate = sid;
     if (text.startsWith("FOLLOWING")) candidate = leaders.get(sid);
+    if (!/^\(\d/.test(text) && !isReached(Number(candidate))) continue;
     if (candidate != null) supporters.set(Number(candidate), [...(supporters.get(Number(candidate)) ?? []), sid]);
   }
   if (count === "1 each")

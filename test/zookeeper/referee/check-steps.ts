@@ -1,6 +1,7 @@
 /** Checks the items in the explanation's list "What happened" against the raw trace events. */
 
 import type { StepStatement } from "../../../src/zookeeper/explain/short/statements.ts";
+import { checkWrongTurn } from "./check-outcomes.ts";
 import { checkStuck, checkVotesAreNeeded } from "./check-reasons.ts";
 import { checkWrite } from "./check-writes.ts";
 import { type Conditions, checkStepAndTime, haveSameServers, isCountTrue, listFaults } from "./conditions.ts";
@@ -183,6 +184,8 @@ export function checkStepClaim(statement: StepStatement, before: readonly StepSt
           !leaderState || decisions.every(({ line }) => raw.stateAt(leader, line) === leaderState),
       };
     }
+    case "tried-first":
+      return checkWrongTurn(statement, last, raw);
     case "serves": {
       const phase = raw.on("phase", events).find(({ sid, phase }) => sid === statement.leader && phase === "broadcast");
       const { afterMs } = statement;

@@ -80,6 +80,11 @@ describe("the referee detects a fault injected into a correct election table", a
     result.leader !== null &&
     events.some((event) => event.type === "state" && event.from === "DOWN" && event.reason === "heard");
   const lateLog = cuts.map(({ lines }) => toTrace(lines)).findLast(startsLate) as RawTrace;
+  const outage = await simulate("--servers 3 --leader 3 --write 1 --fail 1,2 --write 2 --wipe 1 --restart 1");
+  const replaceLabels = (from: string, to: string) => (claims: ElectionTableClaims) => ({
+    ...claims,
+    rows: claims.rows.map((row) => ({ ...row, label: row.label.replace(from, to) })),
+  });
   const replaceCells = (from: string, to: string) => (claims: ElectionTableClaims) => {
     const replace = (cell: ElectionTableCell) => (cell.text === from ? { ...cell, text: to } : cell);
     return { ...claims, rows: claims.rows.map((row) => ({ ...row, cells: row.cells.map(replace) })) };
@@ -96,10 +101,7 @@ describe("the referee detects a fault injected into a correct election table", a
     [
       "a row that names the wrong leader",
       twoLeaders,
-      (claims) => ({
-        ...claims,
-        rows: claims.rows.map((row) => ({ ...row, label: row.label.replace("S2 is", "S3 is") })),
-      }),
+      replaceLabels("S2 is", "S3 is"),
       /"S3 is elected": that server is not LEADING/,
     ],
     [
@@ -108,6 +110,11 @@ describe("the referee detects a fault injected into a correct election table", a
       (claims) => ({ ...claims, reasons: claims.reasons.toReversed() }),
       /out of order/,
     ],
+    ["a step without a leader that does not say so", outage, replaceLabels("no leader:", ""), /whether there is/],
+    ["a wrong number of running voters", outage, replaceLabels("1 of 3", "0 of 3"), /voters are counted/],
+    ["a refused write that looks accepted", outage, replaceLabels(" are refused", ""), /without a proposal/],
+    ["a wiped server that keeps its zxid", outage, replaceCells("0", "1"), /each last zxid/],
+    ["a round that is skipped", outage, replaceLabels("round 2", "round 3"), /round 3 follows round 1/],
     ["a server whose log starts later shown as off", lateLog, replaceCells("unknown", "off"), /not off/],
     [
       "no leader although the logs show one",

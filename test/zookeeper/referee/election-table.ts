@@ -1,8 +1,9 @@
 /** Renders the election table of a trace, and passes its statements to the independent checker. */
 import { messages as en } from "../../../src/messages/election-table.en.ts";
+import type { ElectionTableRow } from "../../../src/render/election-table/table.ts";
 import { symbolsFor } from "../../../src/render/style.ts";
 import type { Header, ResultEvent, TraceEvent, TraceLine } from "../../../src/trace/format/events.ts";
-import { TraceView } from "../../../src/trace/trace-view.ts";
+import { TraceView, type ZooKeeperView } from "../../../src/trace/trace-view.ts";
 import { withoutDetours } from "../../../src/zookeeper/timeline/detours.ts";
 import { buildChapters } from "../../../src/zookeeper/views/election-table/build-rows.ts";
 import { renderElectionTable } from "../../../src/zookeeper/views/election-table/render.ts";
@@ -12,7 +13,12 @@ import {
   findServiceStatements,
 } from "../../../src/zookeeper/views/election-table/summary.ts";
 import { findVoteChangeReasons } from "../../../src/zookeeper/views/election-table/vote-change-reasons.ts";
-import { type ElectionTableClaims, findFalseElectionTableClaims, type RawTrace } from "./check-election-table.ts";
+import {
+  type ElectionTableClaims,
+  findFalseElectionTableClaims,
+  findFalseRows,
+  type RawTrace,
+} from "./check-election-table.ts";
 
 /**
  * Converts trace lines to the checker's input. It omits notifications, which the election table does not use, so that
@@ -23,13 +29,17 @@ export function toTrace(lines: readonly TraceLine[]): RawTrace {
   return { header: lines[0] as Header, events, result: lines.at(-1) as ResultEvent };
 }
 
+export function rowsOf(view: ZooKeeperView, full: boolean): ElectionTableRow[] {
+  const blocks = renderElectionTable(view, { messages: en, signs: symbolsFor(false), title: undefined, full });
+  return blocks.flatMap((block) => (block.kind === "election-table" ? block.electionTable.rows : []));
+}
+
 /** Renders the election table of a trace, and returns everything that the table states. */
 export function claimsOf(trace: RawTrace, hidesDetours = false): ElectionTableClaims {
   const view = hidesDetours ? withoutDetours(new TraceView(trace)) : new TraceView(trace);
-  const blocks = renderElectionTable(view, { messages: en, signs: symbolsFor(false), title: undefined, full: true });
   const chapters = buildChapters(view);
   return {
-    rows: blocks.flatMap((block) => (block.kind === "election-table" ? block.electionTable.rows : [])),
+    rows: rowsOf(view, true),
     hidesDetours,
     outcome: findOutcomeStatement(view, chapters),
     statements: [...findElectionStatements(view, chapters), ...findServiceStatements(view)],
@@ -39,5 +49,8 @@ export function claimsOf(trace: RawTrace, hidesDetours = false): ElectionTableCl
 
 export function findElectionTableFaults(lines: readonly TraceLine[]): string[] {
   const trace = toTrace(lines);
-  return [false, true].flatMap((hidesDetours) => findFalseElectionTableClaims(trace, claimsOf(trace, hidesDetours)));
+  const whole = [false, true].flatMap((hidesDetours) =>
+    findFalseElectionTableClaims(trace, claimsOf(trace, hidesDetours)),
+  );
+  return [...whole, ...findFalseRows(trace, rowsOf(new TraceView(trace), false))];
 }

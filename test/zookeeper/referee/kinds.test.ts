@@ -48,7 +48,7 @@ const statementsIn: Record<string, (run: Run) => Statement[]> = {
       isTrueOf: (run) => holds(checkCaptionClaim(one, run.raw, run.lines)),
     })),
   "views/election-table/summary.ts": ({ lines }) => {
-    const { outcome, statements } = claimsOf(toTrace(lines));
+    const { outcome, statements } = claimsOf(toTrace(lines), true);
     return [
       { kind: outcome.kind, isTrueOf: (run) => checkOutcome(toTrace(run.lines), outcome).length === 0 },
       ...statements.map((one) => ({
@@ -84,6 +84,7 @@ const pairs = [1, 3, 5, 7, 9, 11].map((sid) => [sid, sid + 1]);
 
 const scenarios = [
   { servers: 3, leader: 3 },
+  { servers: 3, leader: 1, steps: [{ fail: [3] }, { restart: [3] }, { fail: [2] }, { restart: [2] }] },
   { servers: { 1: "1:2", 2: 0, 3: 0 }, steps: [{ start: [2, 3] }, { write: 5 }, { start: [1] }] },
   { servers: { 1: { zxid: "2:1", epoch: 1 }, 2: 0, 3: 0 } },
   { servers: { 1: 5, 2: 6, 3: 7, 4: 8, 5: 9 } },

@@ -17,7 +17,7 @@ async function printRows(flags: string): Promise<string[]> {
 const returning = "--servers 3 --leader 3 --write 3 --fail 3 --wipe 3 --restart 3";
 
 test("a returning server takes two rows, and the leader and its follower count for the leader", async () => {
-  expect((await printRows(returning)).slice(-2)).toEqual([
+  expect((await printRows(returning)).slice(-3, -1)).toEqual([
     "4. S3 is back FOLLOWING LEADING (3, 0) S2: 2, S3: 1",
     "S3 joins S2 FOLLOWING LEADING FOLLOWING",
   ]);
@@ -28,7 +28,7 @@ test("a returning server takes two rows, and the leader and its follower count f
 });
 
 test("--full shows the old vote that a returning server adopts, and counts it for the leader", async () => {
-  expect(await printRows(`${returning} --full`)).toContain("round 3, election 2 FOLLOWING LEADING *(2, 3) S2: 3");
+  expect(await printRows(`${returning} --full`)).toContain("next round, election 2 FOLLOWING LEADING *(2, 3) S2: 3");
 });
 
 test("each note stands under the number of its step", async () => {
@@ -57,22 +57,24 @@ test("an observer's attempt to follow its dead leader is shown only with --full"
 
 test("a tie that does not fit the votes column continues on the next line", async () => {
   const text = await print("simulate --servers 6 --leader 2 --partition 1,2,3/4,5,6 --heal");
-  expect(text).toMatch(/round 2 .* S3: 3,\n +S6: 3\n/);
+  expect(text).toMatch(/\(6, 0\) +S3: 3,\n +S6: 3\n/);
   expect(Math.max(...text.split("\n").map(({ length }) => length))).toBeLessThanOrEqual(80);
 });
 
 test("two candidates with one vote each are named, and more share a count", async () => {
   expect(inOneLine(await print("simulate four-servers -f markdown"))).toContain("| S2: 2, S3: 1, S4: 1 |");
-  expect(inOneLine(await print("simulate partition -f markdown"))).toContain("| S1: 2, rest 1 each |");
+  expect(inOneLine(await print("simulate --servers 6 --leader 3 --fail 4,5,6 --restart 4,5,6 -f markdown"))).toContain(
+    "| S3: 3, rest 1 each |",
+  );
 });
 
 test("a step's label that does not fit beside the cells takes its own line", async () => {
   expect(await printRows("deposed-leader")).toContain("1. only S3 gets 2 writes");
 });
 
-test("a round has the same number in the table, --rounds and explain --round", async () => {
+test("a round whose number would jump has none, and --rounds and explain --round keep that of the trace", async () => {
   const flags = "--servers 5 --start 5,4,3,2,1 --step 3";
-  expect(await printRows(flags)).toContain("round 3 off off *(5, 0) (5, 0) (5, 0) S5: 3 ✔");
+  expect(await printRows(flags)).toContain("next round off off *(5, 0) (5, 0) (5, 0) S5: 3 ✔");
   expect(await print(`simulate ${flags} --rounds 3`)).toMatch(/S3 .*\*\(5, 0\)/);
   expect(await print(`explain ${flags} --round 3`)).toContain("S3 changes its vote to S5");
 });

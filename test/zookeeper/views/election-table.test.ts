@@ -81,16 +81,6 @@ function columnsOf(line: string): number {
   return [...line].reduce((sum, character) => sum + (/[\u2e80-\uffef]/.test(character) ? 2 : 1), 0);
 }
 
-test("the election table names a server that was already LOOKING when others join its election", async () => {
-  const steps = "[{ fail: [3] }, { fail: [2] }, { restart: [2, 3] }]";
-  const { out } = await run(["simulate", "my.yaml"], {
-    files: { "my.yaml": `{ servers: 3, leader: 3, steps: ${steps} }` },
-  });
-  expect(out.replace(/\s+/g, " ")).toContain(
-    "S1 was already in election 3, so S2 and S3 moved to that election and voted again.",
-  );
-});
-
 async function runCommand(commandLine: string, files: Record<string, string> = {}): Promise<string> {
   const { out } = await run([...commandLine.split(" ")], { files });
   return out;
@@ -206,8 +196,8 @@ test("a lost write is not blamed on a crash that the scenario does not have", as
   expect(text).not.toContain("crashed");
 });
 
-test('a server that finds no quorum next to a serving leader does not give the row "nobody is elected"', async () => {
+test("a server that finds no quorum next to a serving leader does not make the table deny the leader", async () => {
   const { out } = await run(["simulate", "--servers", "5", "--leader", "5", "--partition", "1/2,3,4,5"]);
-  expect(out).toMatch(/no new leader +LOOKING +FOLLOWING +FOLLOWING +FOLLOWING +LEADING/);
-  expect(out).not.toContain("nobody");
+  expect(out).toMatch(/10 s later +\(1, 0\) +FOLLOWING +FOLLOWING +FOLLOWING +LEADING/);
+  expect(out).not.toMatch(/nobody|no (new )?leader/);
 });

@@ -14,20 +14,23 @@ test.each([
     "a server lacks two writes of a new epoch",
     `${restarted} --write 2 --restart 3`,
     "S3 lacked the writes with zxids 1:1 and 1:2 and got them",
+    "last zxid 1:2 1:2 1:2",
   ],
   [
     "the new epoch has more writes than the old one",
     `${restarted} --write 7 --restart 3`,
     "S3 lacked the writes with zxids 1:1 to 1:7 and got them",
+    "last zxid 1:7 1:7 1:7",
   ],
-  ["a server deletes writes", "deposed-leader-late", "S3 deletes writes 1:9 and 1:10"],
+  ["a server deletes writes", "deposed-leader-late", "S3 deletes writes 1:9 and 1:10", undefined],
   [
     "the servers' last writes are from different epochs",
     "--servers 3 --zxid 1:3,1:3,2:8",
     "S1 and S2 lacked the writes with zxids 2:1 to 2:8 and got them",
+    undefined,
   ],
-])("zxids are shown with their epoch if their counters are ambiguous: %s", async (_, flags, words) => {
-  expect(await runCommand("simulate", flags)).toContain(words);
+])("zxids are shown with their epoch if their counters are ambiguous: %s", async (_, flags, words, row) => {
+  expect(await runCommand("simulate", flags)).toContain(row ?? words);
   expect(await runCommand("explain", flags)).toContain(words);
 });
 

@@ -6,6 +6,7 @@ import type { Occurrence } from "../../../trace/leaderships.ts";
 import { sidsOf, sortUnique } from "../../../trace/lists.ts";
 import { parseStep } from "../../../trace/parse-step.ts";
 import type { ZooKeeperSegment, ZooKeeperView } from "../../../trace/trace-view.ts";
+import { wrongTurnBefore } from "../../timeline/detours.ts";
 import { votersOf } from "../../timeline/history.ts";
 import { hasEndedBy, type LeaderOverlap, type LeaderTerm, type Timeline } from "../../timeline/timeline.ts";
 import { describeElection, findElectingDecision, findWait, hadBetterVote } from "./how-elected.ts";
@@ -272,6 +273,8 @@ class StepNarrator {
     // The state change is the event right after the decision.
     const observes = this.#timeline.stateAt(sid, occurrence.index + 2) === "OBSERVING";
     if (via === "joined") {
+      const turn = wrongTurnBefore(occurrence.event);
+      if (turn) this.#addItem({ kind: "tried-first", ...turn }, occurrence);
       const item = this.#addOrMergeItem({ kind: "joins", sids: [sid], leader, observes, better: [] }, occurrence);
       if (hadBetterVote(occurrence, this.#timeline)) item.better.push(sid);
       return;

@@ -7,6 +7,7 @@ import { sortUnique } from "../../../trace/lists.ts";
 import type { ZooKeeperView } from "../../../trace/trace-view.ts";
 import type { Outage } from "../../../trace/trackers/outages.ts";
 import type { Stuck } from "../../../trace/trackers/stuck-servers.ts";
+import type { WrongTurn } from "../../timeline/detours.ts";
 import type { Proven } from "../facts.ts";
 
 /**
@@ -84,6 +85,7 @@ export type StepClaim =
       /** Those of `sids` whose own vote would have beaten the vote that elected the leader. */
       readonly better: readonly number[];
     }
+  | ({ readonly kind: "tried-first" } & WrongTurn)
   /** For the cluster's first leader, `afterMs` is the time since the election began. */
   | { readonly kind: "serves"; readonly leader: number; readonly afterMs: number | undefined }
   /** `isResumed` is true if the outage ended because the paused leader resumed. */

@@ -13,7 +13,9 @@ import { withoutDetours } from "../../timeline/detours.ts";
 import { trackLastWrites } from "../../timeline/history.ts";
 import { buildChapters, type Chapter, type Frame, votesIn } from "../election-table/build-rows.ts";
 import { describeNotes, type Note } from "../election-table/footer.ts";
+import { mergeFutileVoting } from "../election-table/futile-voting.ts";
 import { describeOutcome, describeSubject, renderLegend } from "../election-table/header.ts";
+import { addNoLeaderRows } from "../election-table/outcomes.ts";
 import { buildElectionTable, type RowContext } from "../election-table/render-rows.ts";
 import { chooseElectionTableNotation, formatElectionTableZxid, toElectionTableVoteText } from "../notation.ts";
 import { buildElectionScenes } from "./election-scenes.ts";
@@ -69,7 +71,7 @@ export function buildElectionAnimation(
   { messages, animationMessages, signs, title }: Options,
 ): Animation {
   const view = withoutDetours(trace);
-  const chapters = buildChapters(view);
+  const chapters = mergeFutileVoting(addNoLeaderRows(buildChapters(view), view), view);
   const frames = chapters.flatMap((chapter) => chapter.frames);
   const notation = chooseElectionTableNotation(view, frames.map(votesIn));
   const context = { messages, signs, notation };

@@ -1,5 +1,6 @@
 /** A row of the election table (`Frame`) shows all servers at one moment. The rows of one step form a `Chapter`. */
 
+import type { NoLeaderReason } from "../../../messages/election-table.en.ts";
 import type { CandidateCount } from "../../../messages/vote-counts.ts";
 import type { StateReason, StepAction, Vote } from "../../../trace/format/events.ts";
 import { sidsOf, sortUnique } from "../../../trace/lists.ts";
@@ -42,6 +43,8 @@ export type FrameCause =
       readonly number: number | undefined;
       readonly action: StepAction;
       readonly leader: number | undefined;
+      /** Set for a write that no leader proposed. `isLeaderless`: the step begins and ends without a leader. */
+      readonly refusal?: { readonly isLeaderless: boolean };
     } & CollapsedResults)
   /** Stands for the steps `from` to `to` (1-based), which a long table leaves out. */
   | { readonly kind: "left-out"; readonly from: number; readonly to: number }
@@ -52,6 +55,8 @@ export type FrameCause =
   | { readonly kind: "first-votes"; readonly sids: readonly number[] }
   /** `newElectionEpoch` is set if servers adopted a higher one in this round. */
   | { readonly kind: "round"; readonly round: number; readonly newElectionEpoch: number | undefined }
+  /** A round whose number in the trace does not follow that of the round above. */
+  | { readonly kind: "next-round"; readonly newElectionEpoch: number | undefined }
   /** Changes of votes that are not one round of the trace. The row shows the votes `ms` after the election began. */
   | { readonly kind: "votes"; readonly ms: number; readonly newElectionEpoch: number | undefined }
   | { readonly kind: "elected"; readonly leader: number }
@@ -64,11 +69,10 @@ export type FrameCause =
     }
   /** State changes without an election. */
   | ({ readonly kind: "states"; readonly down: readonly number[] } & RowTime)
-  /**
-   * The last election has no winner. `isOpen`: the logs do not show the result. `hasLeader`: an earlier one still
-   * leads.
-   */
-  | { readonly kind: "nobody"; readonly isOpen: boolean; readonly hasLeader: boolean }
+  /** The last election in real logs has no winner. `isOpen`: the logs do not show the result. */
+  | { readonly kind: "nobody"; readonly isOpen: boolean }
+  /** A scenario step ends without a serving leader. */
+  | { readonly kind: "no-leader"; readonly why: NoLeaderReason | undefined }
   /** A reconfiguration. `sids` are the members after it, and `index` is its event index. */
   | {
       readonly kind: "members";
@@ -139,6 +143,14 @@ export function votesIn({ cellStates }: Frame): Vote[] {
   return [...cellStates.values()].flatMap((cellState) => (cellState.kind === "vote" ? [cellState.vote] : []));
 }
 
+/** The row of a refused write has no cells. Nor has that of a partition, unless it also shows what followed. */
+export function isLabelOnly({ cause, counts }: Frame): boolean {
+  if (cause.kind !== "step") return cause.kind === "left-out" || cause.kind === "no-leader";
+  if (cause.refusal) return true;
+  const showsEffects = counts.length > 0 || cause.joins.length > 0 || cause.wins !== undefined;
+  return parseStep(cause.action).partition !== undefined && !showsEffects;
+}
+
 /** Splits a row with `isFirstRound` in two: the servers' states, and their votes. */
 export function splitFirstRound(frame: Frame): Frame[] {
   const { isFirstRound, ...row } = frame;
@@ -179,7 +191,8 @@ class FrameBuilder {
       );
       const frames = [...(segment.from === 0 ? this.#initialFrames() : []), ...this.#framesOf(segment, eventGroups)];
       if (repetition) frames.push(this.#snapshot({ kind: "repeats", ms: repetition.ms }, segment.to));
-      else if (at === segments.length - 1) frames.push(...this.#noWinnerFrames(elections.at(-1)));
+      else if (at === segments.length - 1 && trace.header.source === "log")
+        frames.push(...this.#noWinnerFrames(elections.at(-1)));
       const chapter = { segment, elections, frames, ...(repetition && { repetition }) };
       return trace.header.source === "log" && elections.length > 1 ? splitByElection(chapter) : [chapter];
     });
@@ -204,9 +217,9 @@ class FrameBuilder {
     const { outcome, end } = this.#timeline;
     if (!election || election.decisions.length + election.leftLooking.size + election.inferredLeaders.size > 0)
       return [];
+    if (outcome.kind === "leader") return [];
     const isOpen = outcome.kind === "open" || outcome.kind === "unknown";
-    const hasLeader = outcome.kind === "leader";
-    return [{ ...withoutVotes(this.#snapshot({ kind: "nobody", isOpen, hasLeader }, end)), election }];
+    return [{ ...withoutVotes(this.#snapshot({ kind: "nobody", isOpen }, end)), election }];
   }
 
   #framesOf(segment: ZooKeeperSegment, eventGroups: readonly EventGroup[]): Frame[] {
@@ -215,7 +228,10 @@ class FrameBuilder {
     const rest = eventGroups.slice(segment.step && eventGroups[0]?.kind === "down" ? 1 : 0);
     const [next] = rest;
     let stepCause = this.#stepCause(segment);
-    if (stepCause && !sharesStepRow(next, segment)) {
+    if (stepCause?.refusal) {
+      frames.push(this.#snapshot(stepCause, next?.from ?? segment.to));
+      stepCause = undefined;
+    } else if (stepCause && !sharesStepRow(next, segment)) {
       const frame = this.#snapshot(stepCause, next?.from ?? segment.to);
       // A step such as `heal` can make LOOKING servers change their votes. Its row then shows the old votes.
       frames.push(next?.kind === "change" ? this.#withCounts({ ...frame, ...electionOf(next) }) : frame);
@@ -232,14 +248,23 @@ class FrameBuilder {
       stepCause = undefined;
       sinceMs = group.lastMs;
     }
-    return frames;
+    return hideRoundJumps(frames);
   }
 
-  #stepCause({ step, number, from }: ZooKeeperSegment): StepCause | undefined {
+  #stepCause(segment: ZooKeeperSegment): StepCause | undefined {
+    const { step, number, from } = segment;
     if (!step) return undefined;
     const leader = this.#view.leadersAt(from)[0]?.sid;
     const isOnlyStep = this.#view.steps.length === 1;
-    return { kind: "step", number: isOnlyStep ? undefined : number, action: step.action, leader, joins: [] };
+    const { action } = step;
+    const cause: StepCause = { kind: "step", number: isOnlyStep ? undefined : number, action, leader, joins: [] };
+    if (!isRefusedWrite(segment, this.#view)) return cause;
+    const isLeaderless = !this.#hasLeaderAt(from) && segment.settled?.event.leader == null;
+    return { ...cause, refusal: { isLeaderless } };
+  }
+
+  #hasLeaderAt(moment: number): boolean {
+    return this.#view.leadersAt(moment).some(({ sid }) => leadsQuorum(sid, moment, this.#timeline));
   }
 
   #frameOf(group: EventGroup, place: RowPlace): Frame | undefined {
@@ -272,7 +297,7 @@ class FrameBuilder {
     const frame = this.#snapshotAfter(group, stepCause ?? lookingCause(group, time));
     const counted = this.#withCounts(frame);
     if (counted.counts.length === 0) return frame;
-    const hasLeader = this.#view.leadersAt(group.to).some(({ sid }) => leadsQuorum(sid, group.to, this.#timeline));
+    const hasLeader = this.#hasLeaderAt(group.to);
     const isUnderLeader =
       election && (isJoinOnly(election) || (hasLeader && findElectedLeader(election) === undefined));
     // Votes that nobody adopts while there is a leader are no round of an election.
@@ -302,7 +327,7 @@ class FrameBuilder {
     const { cellStates, moment } = frame;
     const counts = countVotes(cellStates, moment, this.#view);
     if (counts.length === 0) return frame;
-    return { ...frame, counts, support: countSupport(cellStates, counts, this.#view.clusterAt(moment)) };
+    return { ...frame, counts, support: countSupport(cellStates, counts, moment, this.#view) };
   }
 
   #changesBetween(above: Frame, { cellStates, moment }: Frame): VoteChange[] {
@@ -312,6 +337,28 @@ class FrameBuilder {
       return [{ sid, was: was.vote, vote: cellState.vote, line: this.#timeline.voteAt(sid, moment)?.line ?? 1 }];
     });
   }
+}
+
+function isRefusedWrite(segment: ZooKeeperSegment, view: ZooKeeperView): boolean {
+  const { header, events, result } = view.trace;
+  if (header.source === "log" || !parseStep(segment.step?.action).write) return false;
+  // A truncated trace may end just before the proposal.
+  const isComplete = segment.settled !== undefined || segment.to < events.length || result !== undefined;
+  return isComplete && view.ofType("propose", segment).length === 0;
+}
+
+/** Rounds are never renumbered, because `--rounds N` selects them by their number in the trace. */
+function hideRoundJumps(frames: readonly Frame[]): Frame[] {
+  let lastShown = 0;
+  return frames.map((frame) => {
+    const { cause } = frame;
+    if (cause.kind === "step" || cause.kind === "looking") lastShown = frame.isFirstRound ? 1 : 0;
+    if (cause.kind !== "round") return frame;
+    if (cause.round !== lastShown + 1)
+      return { ...frame, cause: { kind: "next-round", newElectionEpoch: cause.newElectionEpoch } };
+    lastShown = cause.round;
+    return frame;
+  });
 }
 
 function electionOf({ election }: EventGroup): Pick<Frame, "election"> {

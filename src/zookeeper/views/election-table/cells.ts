@@ -1,7 +1,7 @@
 import type { CandidateCount } from "../../../messages/vote-counts.ts";
 import { sameVote } from "../../../trace/cluster/compare-votes.ts";
 import { isQuorum, type Support, supportOf } from "../../../trace/cluster/quorum.ts";
-import type { TraceCluster, Vote } from "../../../trace/format/events.ts";
+import type { Vote } from "../../../trace/format/events.ts";
 import { groupBy, sidsOf } from "../../../trace/lists.ts";
 import type { ZooKeeperView } from "../../../trace/trace-view.ts";
 import type { ServerSituation } from "../../timeline/timeline.ts";
@@ -48,15 +48,24 @@ export function countVotes(cells: ReadonlyMap<number, CellState>, moment: number
   return counts.sort(byMostSupport);
 }
 
-/** A vote supports its candidate. A leader and its followers support the leader. Only votes can earn a check mark. */
+/**
+ * A vote supports its candidate. A leader and its followers support the leader, unless a partition separates it from
+ * all servers that vote. Only votes can earn a check mark.
+ */
 export function countSupport(
   cells: ReadonlyMap<number, CellState>,
   votes: readonly VoteCount[],
-  cluster: TraceCluster,
+  moment: number,
+  view: ZooKeeperView,
 ): CandidateCount[] {
+  const cluster = view.clusterAt(moment);
+  const voters = new Set(votes.flatMap(({ sids }) => sids));
+  const isReached = (leader: number) =>
+    view.servers.of(leader, moment)?.reaches?.some((sid) => voters.has(sid)) ?? true;
   const choices = [...cells].flatMap(([sid, cell]) => {
     const leader = findCandidate(sid, cell);
-    return leader === null ? [] : [{ sid, leader }];
+    if (leader === null) return [];
+    return cell.kind === "vote" || isReached(leader) ? [{ sid, leader }] : [];
   });
   const counts = groupBy(choices, ({ leader }) => String(leader)).map((same): CandidateCount => {
     const [{ leader }] = same;

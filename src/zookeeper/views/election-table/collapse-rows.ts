@@ -1,16 +1,38 @@
 import { collapseSteps } from "../../../render/election-table/collapse-rows.ts";
 import { sortUnique } from "../../../trace/lists.ts";
-import { type Chapter, type Frame, splitFirstRound } from "./build-rows.ts";
+import { parseStep } from "../../../trace/parse-step.ts";
+import type { ZooKeeperView } from "../../../trace/trace-view.ts";
+import { reportTransactions } from "../../explain/short/writes.ts";
+import { type Chapter, type Frame, isLabelOnly, splitFirstRound } from "./build-rows.ts";
 import { findElectedLeader } from "./elections.ts";
 
 /** First reduces steps to one row each, then omits steps. The last step that elects a leader keeps all its rows. */
-export function collapseChapters(chapters: readonly Chapter[], maxRows: number): readonly Chapter[] {
+export function collapseChapters(
+  chapters: readonly Chapter[],
+  maxRows: number,
+  view: ZooKeeperView,
+): readonly Chapter[] {
   return collapseSteps(chapters, maxRows, {
     countRows,
     electsLeader: ({ elections }) => elections.some((election) => findElectedLeader(election) !== undefined),
+    findEssential: () => findStepsOfLoss(chapters, view),
     toOneRow: collapseToOneRow,
     toPlaceholder: buildPlaceholder,
   });
+}
+
+const maxKeptWipes = 2;
+
+/** If writes are lost: the last step that made such a write, and the last wipes. */
+function findStepsOfLoss(chapters: readonly Chapter[], view: ZooKeeperView): Chapter[] {
+  const lost = reportTransactions(view).outcomes.filter(({ isLost }) => isLost);
+  if (lost.length === 0) return [];
+  const makesLostWrite = ({ segment }: Chapter) =>
+    view.ofType("propose", segment).some(({ event: { zxid, count } }) => {
+      return lost.some(({ range: [first, last] }) => first <= zxid && zxid - BigInt(count) < last);
+    });
+  const wipes = chapters.filter(({ segment }) => parseStep(segment.step?.action).wipe);
+  return [...chapters.filter(makesLostWrite).slice(-1), ...wipes.slice(-maxKeptWipes)];
 }
 
 /** Gives each election's first votes their own row if all fit, and otherwise only the last election's, if that fits. */
@@ -27,20 +49,17 @@ function countRows({ frames }: Chapter): number {
   return frames.length + frames.filter(({ lastWrites }) => lastWrites).length;
 }
 
-function rowsIn(chapters: readonly Chapter[]): number {
+export function rowsIn(chapters: readonly Chapter[]): number {
   return chapters.reduce((sum, chapter) => sum + countRows(chapter), 0);
 }
 
 function collapseToOneRow(chapter: Chapter): Chapter {
-  // Never collapse a reconfiguration: it shows who can vote in all later rows.
-  const changes = chapter.frames.filter(({ cause }) => cause.kind === "members");
-  const frames = chapter.frames.filter((frame) => !changes.includes(frame));
-  const first = frames[0];
+  const frames = chapter.frames.filter((frame) => !mustStay(frame));
+  const [first] = frames;
   const end = frames.at(-1);
-  const before = first?.cause.kind === "first" ? [first] : [];
-  const cause = frames[before.length]?.cause;
-  if (!end || !cause || !("joins" in cause)) return chapter;
-  if (frames.length === before.length + 1) return chapter;
+  if (!first || !end || first === end) return chapter;
+  const { cause } = first;
+  if (!("joins" in cause)) return chapter;
   const causes = frames.map((frame) => frame.cause);
   const wins = causes.findLast((one) => one.kind === "elected")?.leader;
   const joins = causes.flatMap((one) => (one.kind === "joined" && one.isJoin ? one.sids : []));
@@ -54,7 +73,17 @@ function collapseToOneRow(chapter: Chapter): Chapter {
     ...(election && { election }),
     cause: { ...cause, joins: sortUnique([...cause.joins, ...joins]), ...(wins !== undefined && { wins }) },
   };
-  return { ...chapter, frames: [...before, row, ...changes].sort((a, b) => a.moment - b.moment) };
+  return {
+    ...chapter,
+    frames: chapter.frames
+      .filter((frame) => mustStay(frame) || frame === end)
+      .map((frame) => (frame === end ? row : frame)),
+  };
+}
+
+/** A reconfiguration shows who can vote in all later rows. A row without cells says what no cell can. */
+function mustStay(frame: Frame): boolean {
+  return frame.cause.kind === "first" || frame.cause.kind === "members" || isLabelOnly(frame);
 }
 
 function buildPlaceholder(from: Chapter, to: Chapter): Chapter {

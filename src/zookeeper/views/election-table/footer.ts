@@ -9,7 +9,6 @@ import { timelineOf } from "../../timeline/timeline.ts";
 import type { Wording } from "../notation.ts";
 import { type ElectionTableNotation, formatElectionTableZxid } from "../notation.ts";
 import type { Chapter } from "./build-rows.ts";
-import { describeOutcome } from "./header.ts";
 import { findPassedOverServer } from "./passed-over.ts";
 import {
   type FooterStatement,
@@ -45,9 +44,6 @@ function formatVoteComparison(
       return undefined;
   }
 }
-
-/** A longer table can push the headline off the screen, so the leader is named again below it. */
-const maxRowsWithoutRepeat = 13;
 
 export interface Note {
   readonly text: string;
@@ -95,30 +91,28 @@ export function describeNotes(
   const describe = (statement: FooterStatement) => describeStatement(statement, messages, before !== undefined);
   const passedOver = before && findPassedOverServer(timelineOf(before));
   const known = new Set([
-    ...(before ? describeWrites(before, context).map(({ text }) => text) : []),
+    ...(before ? describeWrites(before, [], context).map(({ text }) => text) : []),
     ...(passedOver ? [describe({ kind: "passed-over", ...passedOver })] : []),
   ]);
   const statements = findElectionStatements(view, chapters);
   const overlaps = describeOverlaps(view, chapters, messages);
   const overlapStep = findCommonStep(statements.filter(({ kind }) => kind === "overlap").map(({ step }) => step));
-  const rows = chapters.reduce((sum, { frames }) => sum + frames.length, 0);
   const toNote = (one: FooterStatement): Note => ({ text: describe(one), step: one.step });
   const notes = [
     ...(overlaps.length > 0
       ? [{ text: messages.sentences([...overlaps, messages.overlapMeaning(isLog)]), step: overlapStep }]
       : []),
     ...statements.filter(({ kind }) => kind !== "overlap").map(toNote),
-    ...describeWrites(view, context, before ? view.steps.length : 0),
-    ...(rows > maxRowsWithoutRepeat ? [{ text: messages.ends(describeOutcome(view, chapters, messages)) }] : []),
+    ...describeWrites(view, chapters, context, before ? view.steps.length : 0),
     ...findServiceStatements(view, before).map(toNote),
   ];
   return notes.filter(({ text }) => !known.has(text));
 }
 
-function describeWrites(view: ZooKeeperView, context: Wording, firstStep = 0): Note[] {
+function describeWrites(view: ZooKeeperView, chapters: readonly Chapter[], context: Wording, firstStep = 0): Note[] {
   // A zxid from an earlier snapshot needs its note in the step whose votes show it.
   const isWanted = ({ kind, step }: WriteStatement) => step >= firstStep || kind === "snapshot-zxid";
-  const statements = selectWriteNotes(findWriteStatements(timelineOf(view))).filter(isWanted);
+  const statements = selectWriteNotes(findWriteStatements(timelineOf(view)), chapters).filter(isWanted);
   return statements.flatMap((one) => describeWrite(one, context).map((text) => ({ text, step: one.step, about: one })));
 }
 
@@ -162,8 +156,8 @@ function describeStatement(statement: FooterStatement, messages: ElectionTableMe
       return messages.lateVotes(statement.sids, statement.leader, statement.isPast);
     case "passed-over":
       return messages.passedOver(statement.sid, statement.leader, statement.by, statement.why);
-    case "newer-election":
-      return messages.newerElection(statement.sids, statement.epoch, statement.alreadyInElection);
+    case "tried-first":
+      return messages.triedFirst(statement.sid, statement.tried, statement.ms);
     case "stuck":
       return messages.stuck(statement);
     case "repeats":

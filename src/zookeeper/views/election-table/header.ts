@@ -142,7 +142,8 @@ export function describeExampleVote(vote: Vote | undefined, wording: Wording, zx
 function exampleIn(frames: readonly Frame[]): Vote | undefined {
   const end = frames.findLastIndex(({ cause }) => cause.kind === "elected");
   const lastVotesIn = (some: readonly Frame[]) => {
-    const counted = some.findLast(({ support }) => support !== undefined);
+    const counted =
+      some.findLast(({ support }) => support !== undefined) ?? some.findLast((frame) => votesIn(frame).length > 0);
     return counted ? votesIn(counted) : [];
   };
   const cause = frames[end]?.cause;

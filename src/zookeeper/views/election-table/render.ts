@@ -6,15 +6,15 @@ import { addNetwork, trackNetwork } from "../../../render/election-table/network
 import { buildElectionTableHeading, buildFailedExpectationBlocks } from "../../../render/headings.ts";
 import type { Symbols } from "../../../render/style.ts";
 import { excerptStep } from "../../../trace/excerpt.ts";
-import { parseStep } from "../../../trace/parse-step.ts";
 import type { ZooKeeperView } from "../../../trace/trace-view.ts";
 import { withoutDetours } from "../../timeline/detours.ts";
-import { trackLastWrites } from "../../timeline/history.ts";
 import { chooseElectionTableNotation, type ElectionTableNotation } from "../notation.ts";
 import { buildChapters, type Chapter, type Frame, votesIn } from "./build-rows.ts";
-import { collapseChapters, splitFirstRounds } from "./collapse-rows.ts";
+import { collapseChapters, rowsIn, splitFirstRounds } from "./collapse-rows.ts";
 import { describeSlideResult, renderFooter } from "./footer.ts";
+import { mergeFutileVoting } from "./futile-voting.ts";
 import { describeOutcome, describeSpecialCells, describeSubject, renderLegend } from "./header.ts";
+import { addLastWrites, addNoLeaderRows } from "./outcomes.ts";
 import { buildElectionTable } from "./render-rows.ts";
 
 export interface ElectionTableOptions {
@@ -35,13 +35,16 @@ export function renderElectionTable(trace: ZooKeeperView, options: ElectionTable
   const { messages, signs, title, full = false, step, isSlide = false } = options;
   const whole = full ? trace : withoutDetours(trace);
   const { view, before } = step === undefined ? { view: whole } : excerptStep(whole, step);
-  const builtChapters = buildChapters(view);
-  const adjustedChapters =
-    isSlide && step === undefined ? withoutWrites(builtChapters) : withLastWrites(builtChapters, view);
-  const all = step === undefined ? adjustedChapters : selectStep(step, adjustedChapters);
+  const isWhole = full || step !== undefined;
+  const built = addNoLeaderRows(buildChapters(view), view);
+  const merged = isWhole ? built : mergeFutileVoting(built, view);
+  const withWrites = addLastWrites(merged, view);
+  // A slide gives up the rows of zxids before it gives up a step. The new zxids still appear in later votes.
+  const fitted = isSlide && !isWhole && rowsIn(withWrites) > maxSlideRows ? merged : withWrites;
+  const all = step === undefined ? fitted : selectStep(step, fitted);
   const limit = isSlide ? countSlideRows(all) : maxScreenRows(view.trace.header.cluster.servers.length);
-  const maxRows = full || step !== undefined ? Number.POSITIVE_INFINITY : limit;
-  const chapters = collapseChapters(all, maxRows);
+  const maxRows = isWhole ? Number.POSITIVE_INFINITY : limit;
+  const chapters = collapseChapters(all, maxRows, view);
   const frames = splitFirstRounds(chapters, maxRows);
   const notation =
     options.notation ??
@@ -100,31 +103,4 @@ export function selectStep(step: number, chapters: readonly Chapter[]): readonly
 
 export function createHeaderJoiner(messages: ElectionTableMessages): HeaderJoiner {
   return ({ parties }) => messages.columns(parties.filter((party) => typeof party === "number"));
-}
-
-/** Saves room on a slide. The new zxids still appear in later votes. */
-function withoutWrites(chapters: readonly Chapter[]): Chapter[] {
-  const isWrite = ({ segment, elections }: Chapter) =>
-    parseStep(segment.step?.action).write !== undefined && elections.length === 0;
-  const rest = chapters.filter((chapter, at) => at === 0 || !isWrite(chapter));
-  return rest.length < 2 ? [...chapters] : rest;
-}
-
-/** Makes the effect of a write visible. A step that shows votes needs no such row, because votes contain zxids. */
-function withLastWrites(chapters: readonly Chapter[], view: ZooKeeperView): Chapter[] {
-  // Real logs do not record each write.
-  if (view.trace.header.source === "log") return [...chapters];
-  const writes = trackLastWrites(view);
-  const at = (index: number) =>
-    new Map([...writes.at(index)].sort(([a], [b]) => a - b).map(([sid, { zxid }]) => [sid, zxid]));
-  return chapters.map((chapter) => {
-    const { segment, frames } = chapter;
-    const last = frames.at(-1);
-    const before = at(segment.from);
-    const after = at(segment.to);
-    const hasChanged = [...after].some(([sid, zxid]) => before.get(sid) !== zxid);
-    const isVoted = frames.some(({ counts }) => counts.length > 0);
-    if (!last || !hasChanged || isVoted) return chapter;
-    return { ...chapter, frames: [...frames.slice(0, -1), { ...last, lastWrites: after }] };
-  });
 }

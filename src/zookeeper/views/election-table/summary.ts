@@ -4,6 +4,7 @@ import type { Outage } from "../../../trace/trackers/outages.ts";
 import type { Stuck } from "../../../trace/trackers/stuck-servers.ts";
 import type { Proven } from "../../explain/facts.ts";
 import { type Placed, place, stepAt } from "../../explain/short/statements.ts";
+import { type WrongTurn, wrongTurnBefore } from "../../timeline/detours.ts";
 import { hasEndedBy, type Timeline, timelineOf } from "../../timeline/timeline.ts";
 import type { Chapter } from "./build-rows.ts";
 import { findElectedLeader, isJoinOnly, type Repetition } from "./elections.ts";
@@ -46,13 +47,7 @@ export type FooterStatement = Proven & {
         readonly isPast: boolean;
       }
     | ({ readonly kind: "passed-over" } & PassedOver)
-    /** `sids` raised their electionEpoch to `epoch`, which the server `alreadyInElection` had first. */
-    | (Placed & {
-        readonly kind: "newer-election";
-        readonly sids: readonly number[];
-        readonly epoch: number;
-        readonly alreadyInElection: number | undefined;
-      })
+    | ({ readonly kind: "tried-first" } & WrongTurn)
     | ({ readonly kind: "repeats" } & Repetition & Placed)
     | { readonly kind: "outages"; readonly outages: readonly Outage[] }
     /** `canRead`: some server still follows or leads, so it may answer reads. */
@@ -104,7 +99,7 @@ export function findElectionStatements(view: ZooKeeperView, chapters: readonly C
     ...findOverlaps(timeline, chapters[0]?.segment.from ?? 0),
     ...findUnsuccessfulVotes(timeline, chapters),
     ...findStuck(timeline, chapters),
-    ...findNewerElections(view, chapters),
+    ...findWrongTurns(view, chapters),
     ...findRepetitions(view, chapters),
   ];
 }
@@ -171,11 +166,14 @@ function findLateVotes(
   const frames = chapters.flatMap((chapter) => chapter.frames).filter(({ cause }) => cause.kind === "joined");
   const elections = [...new Set(frames.flatMap(({ election }) => election ?? []))].filter(isJoinOnly);
   const joins = elections.flatMap(({ votes, decisions, decidedIndex }) =>
-    decisions.flatMap(({ sid, leader }) => {
-      const own = votes.find(({ event }) => event.sid === sid && event.by === "initial" && event.vote.leader === sid);
-      if (!own || timeline.serverAt(leader, own.index).kind !== "leads") return [];
-      return [{ sid, leader, step: stepAt(view, own.index), events: [own.line, view.lineBefore(decidedIndex)] }];
-    }),
+    // A join after a wrong turn has a note of its own.
+    decisions
+      .filter((decision) => !wrongTurnBefore(decision))
+      .flatMap(({ sid, leader }) => {
+        const own = votes.find(({ event }) => event.sid === sid && event.by === "initial" && event.vote.leader === sid);
+        if (!own || timeline.serverAt(leader, own.index).kind !== "leads") return [];
+        return [{ sid, leader, step: stepAt(view, own.index), events: [own.line, view.lineBefore(decidedIndex)] }];
+      }),
   );
   const last = joins.filter(({ leader }) => leader === joins.at(-1)?.leader);
   return groupBy(last, ({ step }) => String(step)).map((same) => {
@@ -186,25 +184,13 @@ function findLateVotes(
   });
 }
 
-/** Users often assume that the highest electionEpoch wins, but it does not. */
-function findNewerElections(view: ZooKeeperView, chapters: readonly Chapter[]): FooterStatement[] {
-  const elections = chapters.flatMap((chapter) => chapter.elections).filter((election) => !isJoinOnly(election));
-  return elections.flatMap(({ votes, looking, stillLooking }): FooterStatement[] => {
-    const all = votes.filter(({ event }) => event.by === "electionEpoch");
-    const [first] = all;
-    if (!first) return [];
-    const epoch = first.event.electionEpoch;
-    const moved = all.filter(({ event }) => event.electionEpoch === epoch);
-    const sids = sidsOf(moved.map(({ event }) => event));
-    const opener = [...looking.values()].find(
-      ({ event, index }) => event.electionEpoch === epoch && index < first.index,
-    );
-    const isThere = (sid: number) => timelineOf(view).voteAt(sid, first.index)?.event.electionEpoch === epoch;
-    const alreadyInElection =
-      opener?.event.sid ?? (stillLooking.size === 1 ? [...stillLooking].find(isThere) : undefined);
-    const indexes = moved.map(({ index }) => index);
-    return [{ kind: "newer-election", sids, epoch, alreadyInElection, ...place(view, indexes) }];
-  });
+function findWrongTurns(view: ZooKeeperView, chapters: readonly Chapter[]): FooterStatement[] {
+  return view
+    .ofType("decide", { from: chapters[0]?.segment.from ?? 0, to: view.trace.events.length })
+    .flatMap(({ event, index, line }) => {
+      const turn = wrongTurnBefore(event);
+      return turn ? [{ kind: "tried-first", ...turn, step: stepAt(view, index), events: [line] }] : [];
+    });
 }
 
 export function findIdleCluster({ trace: { header, events } }: ZooKeeperView): FooterStatement[] {

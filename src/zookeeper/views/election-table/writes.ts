@@ -3,13 +3,24 @@ import type { ZxidRange } from "../../../trace/format/events.ts";
 import type { WriteClaim, WriteStatement } from "../../explain/short/statements.ts";
 import { countWrites } from "../../rounds/zxid-set.ts";
 import { formatElectionTableZxid, type Wording } from "../notation.ts";
+import type { Chapter } from "./build-rows.ts";
 
-/** The table has room only for the writes that the last leader sent to its learners. */
-export function selectWriteNotes(statements: readonly WriteStatement[]): WriteStatement[] {
-  const senderOf = (one: WriteStatement | undefined) =>
-    one?.kind === "caught-up" || one?.kind === "all-caught-up" ? one.leader : undefined;
-  const last = senderOf(statements.findLast((one) => senderOf(one) !== undefined));
-  return statements.filter((one) => (senderOf(one) ?? last) === last);
+/**
+ * Leaves out what the rows already show. Of the writes that leaders sent to their learners, the table has room only
+ * for those of the last leader.
+ */
+export function selectWriteNotes(
+  statements: readonly WriteStatement[],
+  chapters: readonly Chapter[],
+): WriteStatement[] {
+  const isCatchUp = (one: WriteStatement) => one.kind === "caught-up" || one.kind === "all-caught-up";
+  const lastSender = statements.findLast(isCatchUp)?.leader;
+  const withZxidRow = chapters.filter(({ frames }) => frames.some(({ lastWrites }) => lastWrites));
+  const stepsWithZxidRow = new Set(withZxidRow.map(({ segment }) => segment.number));
+  return statements.filter((one) => {
+    if (isCatchUp(one)) return one.leader === lastSender && !stepsWithZxidRow.has(one.step);
+    return one.kind !== "kept";
+  });
 }
 
 /** Returns no sentence if the notation hides what the statement is about. */

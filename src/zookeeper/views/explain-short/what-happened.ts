@@ -185,6 +185,8 @@ class StepRenderer {
         const why = statement.observes ? [] : this.#once("joins", messages.whyJoins(isBetter));
         return [messages.joins(statement), ...why];
       }
+      case "tried-first":
+        return [electionTable.triedFirst(statement.sid, statement.tried, statement.ms)];
       case "serves": {
         const { afterMs = 0 } = statement;
         return [messages.serves(statement), ...(afterMs >= slowStartMs ? [messages.noServiceBefore(afterMs)] : [])];

@@ -1,0 +1,62 @@
+/** Voting that cannot win takes one row, which shows the last votes. */
+import { parseStep } from "../../../trace/parse-step.ts";
+import type { ZooKeeperSegment, ZooKeeperView } from "../../../trace/trace-view.ts";
+import type { Chapter, Frame, FrameCause } from "./build-rows.ts";
+import { endsWithoutLeader, isBeforeFirstLeader, isLastStep } from "./outcomes.ts";
+
+/** A row such as "S3 fails" or "2 s later", and the rounds of votes below it. */
+type Voting = [Frame, ...Frame[]];
+
+const roundKinds: readonly FrameCause["kind"][] = ["round", "next-round", "votes", "first-votes"];
+
+export function mergeFutileVoting(chapters: readonly Chapter[], view: ZooKeeperView): Chapter[] {
+  return chapters.map((chapter) => {
+    const { segment } = chapter;
+    if (keepsRounds(segment, view)) return chapter;
+    const frames = splitIntoVotings(chapter.frames).flatMap((voting) =>
+      isFutile(voting, segment, view) ? merge(voting, segment, view) : voting,
+    );
+    return { ...chapter, frames };
+  });
+}
+
+/** In a cold start, and in a run that ends without a leader, the missing quorum is what the table is about. */
+function keepsRounds(segment: ZooKeeperSegment, view: ZooKeeperView): boolean {
+  if (!segment.settled || isBeforeFirstLeader(segment, view)) return true;
+  return isLastStep(segment, view) && endsWithoutLeader(segment, view);
+}
+
+function splitIntoVotings(frames: readonly Frame[]): Voting[] {
+  const votings: Voting[] = [];
+  for (const frame of frames) {
+    const last = votings.at(-1);
+    if (last && roundKinds.includes(frame.cause.kind)) last.push(frame);
+    else votings.push([frame]);
+  }
+  return votings;
+}
+
+/** No row reaches a quorum, and none of the voters decides in the rest of the step. */
+function isFutile(voting: Voting, { to }: ZooKeeperSegment, view: ZooKeeperView): boolean {
+  const [{ cause, moment }] = voting;
+  if (cause.kind !== "step" && cause.kind !== "looking") return false;
+  const counts = voting.flatMap(({ support = [] }) => support);
+  if (counts.length === 0 || counts.some(({ isEnough }) => isEnough)) return false;
+  const hasVoted = (sid: number) => voting.some(({ cellStates }) => cellStates.get(sid)?.kind === "vote");
+  return !view.ofType("decide", { from: moment, to }).some(({ event }) => hasVoted(event.sid));
+}
+
+function merge(voting: Voting, segment: ZooKeeperSegment, view: ZooKeeperView): Frame[] {
+  const [first] = voting;
+  const last = voting.at(-1) ?? first;
+  const { partition, write } = parseStep(first.cause.kind === "step" ? first.cause.action : undefined);
+  if (!partition && !write) return [withoutCounts(last, first.cause)];
+  // The step's own row may have no cells, so the votes get a row with their time.
+  const lastVote = view.ofType("vote", { from: segment.from, to: last.moment }).at(-1);
+  const afterMs = (lastVote?.event.t ?? segment.start) - segment.start;
+  return [withoutCounts(first, first.cause), withoutCounts(last, { kind: "states", down: [], afterMs })];
+}
+
+function withoutCounts({ moment, cellStates }: Frame, cause: FrameCause): Frame {
+  return { cause, moment, cellStates, counts: [], changes: [] };
+}
