@@ -55,13 +55,18 @@ export function mayHaveQuorum(tracker: ElectionTracker, leader: number | null): 
     // A reconfiguration can give a follower a new leader without an election.
     return state === "FOLLOWING" && (chosen == null || mayLead(chosen) || tracker.hasChangedMembers);
   });
-  const support = supportOf(
-    header.cluster,
-    possible.map(({ sid }) => sid),
-  );
+  const sids = possible.map(({ sid }) => sid);
+  if (leader !== null && keepsItsVoters(standings.get(leader), sids)) return true;
+  const support = supportOf(header.cluster, sids);
   // Logs without votes do not even name the other servers, which may have a leader.
   const hasVotes = [...standings.values()].some(({ vote }) => vote !== undefined);
   return isQuorum(support) || (support.guessed !== undefined && (possible.length > 0 || !hasVotes));
+}
+
+/** A leader that has served had a quorum by its own member list, which can be shorter than the list of the trace. */
+function keepsItsVoters(leader: VoteTracker | undefined, followers: readonly number[]): boolean {
+  const voters = leader?.hasServed ? leader.decision?.event.supporters : undefined;
+  return voters !== undefined && voters.length > 1 && voters.every((sid) => followers.includes(sid));
 }
 
 /** An election without a vote for this long is stuck. A normal one ends about 200 ms after the last vote. */

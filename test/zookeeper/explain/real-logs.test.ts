@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { run } from "../../cli/fake-io.ts";
+import { run, runIn } from "../../cli/fake-io.ts";
 import { cfg, type LogEntry, logOf, notificationEntry } from "../../diagnose/support/log-builder.ts";
 
 const logs = join(import.meta.dirname, "../../../fixtures/logs");
@@ -66,6 +66,13 @@ test.each([
   ["zh-TW", "但trace中看不出它得票過半"],
 ])("a decision whose supporters are not a quorum of the known members is flagged: %s", async (language, words) => {
   expect(await renderTrace(await traceOf("members-disagree", []), language)).toContain(words);
+});
+
+test("a leader that serves with its own, shorter member list is not said to lack a quorum", async () => {
+  // `srvr` showed S4 as the leader, and S2 as its follower.
+  const { out } = await runIn(logs, ["explain", "members-disagree"]);
+  expect(out).toMatch(/^S4 /);
+  expect(out.replace(/\s+/g, " ")).not.toMatch(/no quorum follows|does not serve/);
 });
 
 test("a stray message before the trace causes a single error", async () => {
