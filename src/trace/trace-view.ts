@@ -57,6 +57,7 @@ export function lineOf(index: number): number {
   return index + 2;
 }
 
+/** Answers questions about one whole trace, which must not change afterwards. */
 export class TraceView<E extends AnyEvent = AnyEvent> {
   readonly trace: WholeTrace<E>;
   #segments: readonly Segment<E>[] | undefined = undefined;

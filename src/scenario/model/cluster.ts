@@ -140,6 +140,7 @@ export interface Timing {
   maxNotificationInterval: number;
 }
 
+/** A scenario that is ready to simulate. Every sid in it names one of its `servers`, and every step is possible. */
 export interface Cluster {
   title?: LocalizedText;
   /** The protocol to simulate. Absent for ZooKeeper's own. */

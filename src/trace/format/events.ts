@@ -458,6 +458,7 @@ export interface ResultEvent extends At {
   readonly servers: readonly ServerResult[];
 }
 
+/** A line between the header and the result of a ZooKeeper trace. Events are in the order of their time `t`. */
 export type TraceEvent =
   | StepEvent
   | StateEvent

@@ -24,19 +24,16 @@ export class QuorumVerifier {
   readonly #groups: readonly number[];
   readonly #groupWeights: readonly number[];
   readonly #countedGroups: number;
+  readonly #totalWeight: number;
 
   constructor(voters: readonly Voter[]) {
     this.voters = [...voters].sort((a, b) => a.sid - b.sid);
     this.#indexBySid = new Map(this.voters.map((voter, index) => [voter.sid, index]));
     const names = [...new Set(this.voters.map((voter) => voter.group))];
-    const weights = names.map(() => 0);
-    this.#groups = this.voters.map((voter) => {
-      const group = names.indexOf(voter.group);
-      weights[group] = (weights[group] ?? 0) + voter.weight;
-      return group;
-    });
-    this.#groupWeights = weights;
-    this.#countedGroups = weights.filter((weight) => weight > 0).length;
+    this.#groups = this.voters.map((voter) => names.indexOf(voter.group));
+    this.#groupWeights = names.map((name) => totalWeight(this.voters.filter(({ group }) => group === name)));
+    this.#countedGroups = this.#groupWeights.filter((weight) => weight > 0).length;
+    this.#totalWeight = totalWeight(this.voters);
     this.none = names.length === 1 ? 0 : names.map(() => 0);
   }
 
@@ -46,7 +43,7 @@ export class QuorumVerifier {
   }
 
   weightOf(index: number): number {
-    return this.voters[index]?.weight ?? 0;
+    return itemAt(this.voters, index).weight;
   }
 
   /**
@@ -57,16 +54,16 @@ export class QuorumVerifier {
     const weight = sign * this.weightOf(index);
     if (typeof support === "number") return support + weight;
     const sum = support.slice();
-    const group = this.#groups[index] ?? 0;
-    sum[group] = (sum[group] ?? 0) + weight;
+    const group = itemAt(this.#groups, index);
+    sum[group] = itemAt(sum, group) + weight;
     return sum;
   }
 
   isQuorum(support: Support): boolean {
-    if (typeof support === "number") return 2 * support > (this.#groupWeights[0] ?? 0);
+    if (typeof support === "number") return 2 * support > this.#totalWeight;
     let groups = 0;
     for (let group = 0; group < support.length; group++) {
-      if (2 * (support[group] ?? 0) > (this.#groupWeights[group] ?? 0)) groups++;
+      if (2 * itemAt(support, group) > itemAt(this.#groupWeights, group)) groups++;
     }
     return 2 * groups > this.#countedGroups;
   }
@@ -85,5 +82,15 @@ export class QuorumVerifier {
 /** Adds two vote totals that share no voter. For a hierarchical quorum, it adds them group by group. */
 export function sumSupport(a: Support, b: Support): Support {
   if (typeof a === "number" || typeof b === "number") return Number(a) + Number(b);
-  return a.map((weight, group) => weight + (b[group] ?? 0));
+  return a.map((weight, group) => weight + itemAt(b, group));
+}
+
+function totalWeight(voters: readonly Voter[]): number {
+  return voters.reduce((sum, { weight }) => sum + weight, 0);
+}
+
+function itemAt<Item>(items: readonly Item[], index: number): Item {
+  const item = items[index];
+  if (item === undefined) throw new Error(`no voter or group has the index ${index}`);
+  return item;
 }

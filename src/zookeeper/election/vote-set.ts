@@ -61,38 +61,39 @@ export class VoteSet {
   }
 
   /** Returns the last notification from the voter with this index. */
-  get(voter: number): Notification | undefined {
-    return this.#chunks[voter >> chunkBits]?.[slotOf(voter)] as Notification | undefined;
+  get(voterIndex: number): Notification | undefined {
+    return this.#chunks[voterIndex >> chunkBits]?.[slotOf(voterIndex)] as Notification | undefined;
   }
 
-  #countsOf(leader: number): VoteTotal | undefined {
-    return this.#chunks[leader >> chunkBits]?.[slotOf(leader) + 1] as VoteTotal | undefined;
+  #countsOf(leaderIndex: number): VoteTotal | undefined {
+    return this.#chunks[leaderIndex >> chunkBits]?.[slotOf(leaderIndex) + 1] as VoteTotal | undefined;
   }
 
   /**
    * Returns a copy of this set with the sender's notification replaced. Returns this set if nothing changes.
    *
-   * @param voter the sender's index in the list of voters
-   * @param leader the proposed leader's index in that list
+   * @param voterIndex the sender's index in the list of voters
+   * @param leaderIndex the proposed leader's index in that list
    */
-  put(voter: number, leader: number, notification: Notification): VoteSet {
-    const old = this.get(voter);
+  put(voterIndex: number, leaderIndex: number, notification: Notification): VoteSet {
+    const old = this.get(voterIndex);
     if (old && sameBallot(old, notification)) return this;
     const chunks = this.#chunks.slice();
     const next = new VoteSet(this.#verifier, chunks);
-    this.#writableChunk(chunks, voter)[slotOf(voter)] = notification;
+    this.#writableChunk(chunks, voterIndex)[slotOf(voterIndex)] = notification;
     if (old) {
-      const before = this.#verifier.indexOf(old.vote.leader ?? -1) ?? 0;
-      this.#writableChunk(chunks, before)[slotOf(before) + 1] = this.#updateCount(
-        next.#countsOf(before),
-        voter,
+      const oldLeaderIndex = old.vote.leader === null ? undefined : this.#verifier.indexOf(old.vote.leader);
+      if (oldLeaderIndex === undefined) throw new Error(`the stored vote of server ${old.from} names no voter`);
+      this.#writableChunk(chunks, oldLeaderIndex)[slotOf(oldLeaderIndex) + 1] = this.#updateCount(
+        next.#countsOf(oldLeaderIndex),
+        voterIndex,
         old,
         -1,
       );
     }
-    this.#writableChunk(chunks, leader)[slotOf(leader) + 1] = this.#updateCount(
-      next.#countsOf(leader),
-      voter,
+    this.#writableChunk(chunks, leaderIndex)[slotOf(leaderIndex) + 1] = this.#updateCount(
+      next.#countsOf(leaderIndex),
+      voterIndex,
       notification,
       1,
     );
@@ -100,8 +101,8 @@ export class VoteSet {
   }
 
   /** Copy-on-write: the voter's chunk is copied if it is still shared with the old set. */
-  #writableChunk(chunks: Chunk[], voter: number): (Notification | VoteTotal | undefined)[] {
-    const at = voter >> chunkBits;
+  #writableChunk(chunks: Chunk[], voterIndex: number): (Notification | VoteTotal | undefined)[] {
+    const at = voterIndex >> chunkBits;
     const chunk = chunks[at] ?? [];
     if (chunk !== this.#chunks[at]) return chunk as (Notification | VoteTotal | undefined)[];
     const copy = chunk.slice();
@@ -110,26 +111,26 @@ export class VoteSet {
   }
 
   /** With `sign` -1, the vote is subtracted. */
-  #updateCount(count: VoteTotal | undefined, voter: number, ballot: Notification, sign: 1 | -1): VoteTotal {
+  #updateCount(count: VoteTotal | undefined, voterIndex: number, ballot: Notification, sign: 1 | -1): VoteTotal {
     const { vote, electionEpoch, state } = ballot;
     if (count && !isTotalFor(count, vote, electionEpoch)) {
-      return { ...count, next: this.#updateCount(count.next, voter, ballot, sign) };
+      return { ...count, next: this.#updateCount(count.next, voterIndex, ballot, sign) };
     }
     const none = this.#verifier.none;
     const looking = count ? count.looking : none;
     const decided = count ? count.decided : none;
     const next = count?.next;
     return state === "LOOKING"
-      ? { vote, electionEpoch, looking: this.#verifier.add(looking, voter, sign), decided, next }
-      : { vote, electionEpoch, looking, decided: this.#verifier.add(decided, voter, sign), next };
+      ? { vote, electionEpoch, looking: this.#verifier.add(looking, voterIndex, sign), decided, next }
+      : { vote, electionEpoch, looking, decided: this.#verifier.add(decided, voterIndex, sign), next };
   }
 
   /**
    * Returns the total weight of the voters that cast exactly this vote: the same leader, zxid, peerEpoch and
    * electionEpoch (Vote.equals).
    */
-  supportOfProposal(leader: number, vote: Vote, electionEpoch: number): Support {
-    for (let count = this.#countsOf(leader); count; count = count.next) {
+  supportOfProposal(leaderIndex: number, vote: Vote, electionEpoch: number): Support {
+    for (let count = this.#countsOf(leaderIndex); count; count = count.next) {
       if (isTotalFor(count, vote, electionEpoch)) return sumSupport(count.looking, count.decided);
     }
     return this.#verifier.none;
@@ -141,9 +142,9 @@ export class VoteSet {
    *
    * @param equality the fields that must match; the vote of a LOOKING voter must always match exactly
    */
-  supportOfReport(leader: number, vote: Vote, electionEpoch: number, equality: VoteEquality): Support {
+  supportOfReport(leaderIndex: number, vote: Vote, electionEpoch: number, equality: VoteEquality): Support {
     let support = this.#verifier.none;
-    for (let count = this.#countsOf(leader); count; count = count.next) {
+    for (let count = this.#countsOf(leaderIndex); count; count = count.next) {
       const same = isTotalFor(count, vote, electionEpoch);
       if (same || reportsMatch(count.vote, vote, equality)) support = sumSupport(support, count.decided);
       if (same) support = sumSupport(support, count.looking);
@@ -154,8 +155,8 @@ export class VoteSet {
   /** Returns the sorted sids of the voters whose last notification supports this vote. Iterates over all voters. */
   supporters(vote: Vote, electionEpoch: number, equality: VoteEquality): number[] {
     const sids: number[] = [];
-    for (let voter = 0; voter < this.#verifier.voters.length; voter++) {
-      const ballot = this.get(voter);
+    for (let voterIndex = 0; voterIndex < this.#verifier.voters.length; voterIndex++) {
+      const ballot = this.get(voterIndex);
       if (!ballot) continue;
       const same = ballot.electionEpoch === electionEpoch && sameVote(ballot.vote, vote);
       if (same || (ballot.state !== "LOOKING" && reportsMatch(ballot.vote, vote, equality))) sids.push(ballot.from);
@@ -166,8 +167,8 @@ export class VoteSet {
 
 const emptySets = new WeakMap<QuorumVerifier, VoteSet>();
 
-function slotOf(voter: number): number {
-  return 2 * (voter & (votersPerChunk - 1));
+function slotOf(voterIndex: number): number {
+  return 2 * (voterIndex & (votersPerChunk - 1));
 }
 
 function isTotalFor(count: VoteTotal, vote: Vote, electionEpoch: number): boolean {

@@ -4,6 +4,7 @@ import type { ElectionEffect } from "../election/effects.ts";
 import { type ElectionState, newServer, proposalNotification, type ServerConfig } from "../election/election-state.ts";
 import { stepElection } from "../election/fast-leader-election.ts";
 import { compareVotes, type Notification, sameVote, type Vote } from "../election/vote.ts";
+import { VoteSet } from "../election/vote-set.ts";
 import type { Ballot } from "./cast-votes.ts";
 import type { Act, ReplayContext } from "./context.ts";
 import {
@@ -59,7 +60,12 @@ export class ElectionReplay {
 
   configure(settings: Partial<ServerConfig>): void {
     this.self = { ...this.self, ...settings };
-    if (this.fle) this.fle = { ...this.fle, self: this.self };
+    if (!this.fle) return;
+    this.fle = { ...this.fle, self: this.self };
+    if (!settings.verifier) return;
+    // A set of votes is indexed by the voters of one member list.
+    const noVotes = VoteSet.empty(settings.verifier);
+    this.fle = { ...this.fle, recvset: noVotes, outofelection: noVotes };
   }
 
   startProcess(): void {

@@ -24,6 +24,7 @@ interface LastTally {
   readonly supporters: readonly number[];
 }
 
+/** Turns what the servers do into trace events. It changes nothing, so a run is the same without it. */
 export class TraceReporter {
   readonly #emit: (event: TraceEvent) => void;
   readonly #lastTallies = new Map<ReportedServer, LastTally>();
