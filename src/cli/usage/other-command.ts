@@ -24,7 +24,14 @@ const readers: Readonly<Record<InputKind, readonly [string, ...string[]]>> = {
 };
 
 /** These errors already say what to do with the input. */
-const helpfulErrors: readonly ErrorCode[0][] = ["isLog", "isTrace", "isStatus", "isDescription", "isOperatorResource"];
+const helpfulErrors: readonly ErrorCode[0][] = [
+  "isLog",
+  "isTrace",
+  "isStatus",
+  "isDescription",
+  "isOperatorResource",
+  "unpacksToMore",
+];
 
 /** Returns the errors to print instead of `faults`, or undefined if the kind of input is not the problem. */
 export async function suggestOtherCommand(

@@ -125,7 +125,15 @@ export class RestartableReader {
     this.#suspended = this.#suspended.filter((bytes) => bytes !== nearest);
     const bytes = nearest ?? new SequentialReader(this.#startDecompressing());
     await bytes.skip(from - bytes.at);
-    yield* bytes.next(to - bytes.at);
+    try {
+      yield* bytes.next(to - bytes.at);
+    } finally {
+      // The caller may stop early, as at the padding of a transaction log.
+      await this.#suspend(bytes);
+    }
+  }
+
+  async #suspend(bytes: SequentialReader): Promise<void> {
     const stopped = [...this.#suspended, bytes].sort((a, b) => a.at - b.at);
     // A decompressor only moves forwards, so one at a low offset can serve more reads.
     this.#suspended = stopped.slice(0, maxSuspendedReaders);

@@ -64,6 +64,10 @@ export function detectDocumentFormat(head: Uint8Array): string | undefined {
   return documents.find(([begin]) => begin.test(latin(head)))?.[1];
 }
 
+export function detectDataFile(head: Uint8Array): "log" | "snapshot" | undefined {
+  return dataFileFormats.find(([begin]) => begin.test(latin(head)))?.[1];
+}
+
 /** Throws InputError before yielding anything that is not text. The caller must decompress gzip first. */
 export async function* rejectUnreadableFormats(
   file: string,
@@ -84,7 +88,7 @@ function unreadableFormatError(file: string, bytes: Uint8Array): ErrorCode | und
   if (program !== undefined) return ["isDocument", program];
   const [, image] = images.find(([begin]) => begin.test(head)) ?? [];
   if (image !== undefined) return ["isImage", image];
-  const [, which] = dataFileFormats.find(([begin]) => begin.test(head)) ?? [];
+  const which = detectDataFile(bytes);
   if (which !== undefined) return ["isData", which];
   const [kind, command] = detectCompression(bytes) ?? [];
   return kind === undefined || command === undefined ? undefined : ["packed", kind, formatUnpackCommand(command, file)];

@@ -4,10 +4,10 @@ import { looksLikeText } from "../../text/detect-encoding.ts";
 import { type ArchiveEntry, type ArchiveListing, headLengthFor, type MemoryBudget, maxMegabytes } from "./archive.ts";
 import { RestartableReader, SequentialReader } from "./byte-reader.ts";
 import type { ByteSource } from "./byte-stream.ts";
-import { looksLikeGzip } from "./detect-binary-format.ts";
+import { detectDataFile, looksLikeGzip } from "./detect-binary-format.ts";
 import { decompressWithLimit } from "./size-limit.ts";
 import { readTarMembers, type TarMember } from "./tar-headers.ts";
-import { exceedsSizeLimit } from "./unpack-limit.ts";
+import { exceedsSizeLimit, maxPaddedLogs } from "./unpack-limit.ts";
 
 /** A .tar.gz or a pipe can only be read in order, but callers read logs side by side. So contents are cached. */
 export async function readTarEntries(
@@ -21,7 +21,14 @@ export async function readTarEntries(
     kind === "tar" ? packed : decompressWithLimit(packed, file, ["unpacksToMore", command], { mayHoldData: true });
   const isPipe = !("part" in source);
   const { bytes, parts } = openTar(source, kind, unpack);
-  const members = readTarMembers(bytes, (name, length) => bufferFile(name, length, bytes, budget, parts !== source));
+  const tooLargeError = () => new InputError([{ file, fault: ["unpacksToMore", command] }]);
+  const packedBytes = kind === "tar.gz" && !isPipe ? source.length : undefined;
+  const members = readTarMembers(bytes, (name, length) => {
+    // The member may be an archive of transaction logs, so allow for the most padding.
+    if (packedBytes !== undefined && exceedsSizeLimit(bytes.at + length, packedBytes, maxPaddedLogs))
+      throw tooLargeError();
+    return bufferFile(name, length, bytes, budget, parts !== source);
+  });
   const files: ArchiveEntry[] = [];
   const byName = new Map<string, ArchiveEntry>();
   const add = (stored: ArchiveEntry) => {
@@ -43,7 +50,7 @@ export async function readTarEntries(
       linkedBytes += target.length;
       if (exceedsSizeLimit(linkedBytes, isPipe ? bytes.at : (source.length ?? 0))) {
         await members.return(false);
-        throw new InputError([{ file, fault: ["unpacksToMore", command] }]);
+        throw tooLargeError();
       }
       add({ ...target, name: next.value.name });
       continue;
@@ -100,13 +107,13 @@ interface BufferedFile {
 const emptyDeflated = deflateRawSync(new Uint8Array(0));
 const partBytes = 1 << 20;
 
-/** @param keepsWholeLog also keep the rest of a file that may be a log, as far as the budget allows */
+/** @param keepsMore also keep more than the head of a log, as far as the budget allows */
 async function bufferFile(
   name: Uint8Array,
   fileLength: number,
   bytes: SequentialReader,
   budget: MemoryBudget,
-  keepsWholeLog: boolean,
+  keepsMore: boolean,
 ): Promise<BufferedFile> {
   const firstBytes = await bytes.take(Math.min(fileLength, headLengthFor(name)));
   const isGzip = looksLikeGzip(firstBytes);
@@ -115,12 +122,19 @@ async function bufferFile(
   if (head.length === 0) return { head: emptyDeflated, more: [], length: 0 };
   const more: Uint8Array[] = [];
   let { length } = firstBytes;
-  const isLog = keepsWholeLog && (isGzip || looksLikeText(firstBytes) || firstBytes.every((byte) => byte === 0));
-  while (isLog && length < fileLength && budget.hasRoomForWholeFiles) {
-    const part = await bytes.take(Math.min(fileLength - length, partBytes));
+  const wanted = keepsMore ? countBytesToKeep(firstBytes, fileLength) : 0;
+  while (length < wanted && budget.hasRoomForWholeFiles) {
+    const part = await bytes.take(Math.min(wanted - length, partBytes));
     if (part.length === 0) break;
     more.push(packed(part));
     length += part.length;
   }
   return { head, more, length };
+}
+
+function countBytesToKeep(firstBytes: Uint8Array, fileLength: number): number {
+  // A server with many transaction logs after its snapshot has short ones. The rest of each is padding.
+  if (detectDataFile(firstBytes) === "log") return Math.min(fileLength, partBytes);
+  const mayBeLog = looksLikeGzip(firstBytes) || looksLikeText(firstBytes) || firstBytes.every((byte) => byte === 0);
+  return mayBeLog ? fileLength : 0;
 }

@@ -480,6 +480,14 @@ describe("damaged or unsupported archives", () => {
     );
   });
 
+  test("a .tar.gz whose header declares an implausibly large size is rejected before unpacking", async () => {
+    // The data is missing, so only the header can cause this error.
+    const header = tarOf([{ name: "version-2/log.1", length: 6 * 2 ** 30 }]).subarray(0, 512);
+    expect((await runIn(writeTestFolder({ "a.tgz": gzipSync(header) }), ["explain", "a.tgz"])).err).toBe(
+      "zk-elect: a.tgz: this input unpacks to more than 250 times its size, which is unusual for logs; if you trust it, unpack it yourself: tar xzf a.tgz\n",
+    );
+  });
+
   test("unpacking stops early if the data grows far more than logs do", async () => {
     const zeros = gzipSync(Buffer.alloc(64 << 20));
     const header = gzipSync(tarOf([{ name: "zk1.log", length: 2 ** 32 }]).subarray(0, 512));

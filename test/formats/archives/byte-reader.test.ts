@@ -63,6 +63,18 @@ describe("ranges of a compressed stream", () => {
     await read([9, 8, 7, 6, 5, 4, 3, 2, 1, 0, 9, 0]);
   });
 
+  test("a range that is not read to its end does not restart the decompression", async () => {
+    const raw = createCountingSource(packed);
+    const passes = new RestartableReader(raw, decompress);
+    for (let part = 0; part < 10; part++) {
+      for await (const piece of passes.part(part * size, (part + 1) * size)) {
+        expect(largeText.subarray(part * size, part * size + piece.length).equals(piece)).toBe(true);
+        break;
+      }
+    }
+    expect(raw.read).toBeLessThanOrEqual(packed.length);
+  });
+
   test("several ranges can be read in parallel", async () => {
     const passes = new RestartableReader(createCountingSource(packed), decompress);
     const texts = [6, 2, 4].map(async (part) => {
