@@ -156,12 +156,14 @@ export function toAsciiPunctuation(written: string): string {
 
 /** For example, `[S3, S5]` becomes `3,5`. */
 function normalizeFlagValue(name: string, written: string): string {
-  const text = toAsciiPunctuation(written)
+  const ascii = toAsciiPunctuation(written);
+  // PowerShell turns the zxids `9,-,7` into `9 - 7`. In a list that still has commas, `1 - 8` is the zxid 1:8.
+  const isDashAnItem = name === "zxid" && !ascii.includes(",");
+  const text = ascii
     .replace(/^\[(.*)\]$/, "$1")
     .trim()
     .replace(/\s*([,+/])\s*/g, "$1")
-    // In zxids, a dash between spaces is an item of the list: `9 - 7` is `9,-,7`.
-    .replace(name === "zxid" ? /(?<=\d)(?:\s+-|-\s+)(?=\d)/g : /(?<=\d)\s*-\s*(?=\d)/g, "-");
+    .replace(isDashAnItem ? /(?<=\d)(?:\s+-|-\s+)(?=\d)/g : /(?<=\d)\s*-\s*(?=\d)/g, "-");
   // Votes pasted from an article, such as `(1,8) (2,9)`, lack commas.
   if (name === "zxid") {
     const apart = text.replace(/(?<=[)>⟩])\s*(?=[(<⟨])/g, ",");
