@@ -28,14 +28,16 @@ export async function findDiagnosisInputs(
   listener: LogListener,
 ): Promise<DiagnosisInputs> {
   let mayLackFiles = false;
+  const unlistable = new Set<string>();
   const io = await mountArchives(paths, baseIo, (warning) => {
     mayLackFiles ||= warning.kind === "broken-archive";
+    if (warning.kind === "unlistable") unlistable.add(warning.file);
     listener.warn(warning);
   });
   const { files: found, faults: emptyArgumentErrors } = findLogsCollectingErrors(paths, io, isCompanionFile);
   const named = new Set(paths.map((path) => toForwardSlashes(path, io)));
   const searched = found.filter((file) => !named.has(file));
-  const files = [...new Set([...found, ...findLinkedData(searched, io)])];
+  const files = [...new Set([...found, ...findLinkedData(searched, unlistable, io)])];
   const guessed = searched.filter((file) => isNonComposeYaml(file) || mayBeTerminalOutput(file));
   return { files, io, filter: { possiblyUnrelatedFiles: new Set(guessed), mayLackFiles, emptyArgumentErrors } };
 }

@@ -23,7 +23,7 @@ import type { Zone } from "../logs/time/time-zone.ts";
 import { maskSecretsIn } from "../text/mask-secrets.ts";
 import { ReplayCounters } from "../zookeeper/replay/counters.ts";
 import { Period } from "./diagnose-period.ts";
-import { addDirectories, findGivenDirectories } from "./disks/diagnose-disks.ts";
+import { addDirectories, findGivenDirectories, leaveOutCopies } from "./disks/diagnose-disks.ts";
 import type { DiskAccess } from "./disks/read-directory.ts";
 import { readElections } from "./logs/elections.ts";
 import { type OpenLogs, openEnsembles } from "./logs/identify-logs.ts";
@@ -72,7 +72,8 @@ export async function diagnose(
   listener: DiagnosisListener,
   filter: DiagnosisFilter = {},
 ): Promise<DiagnosisResult> {
-  const { diagnosis, unusableFileErrors, faults } = await diagnoseFiles(files, open, zone, listener, filter);
+  const inUse = filter.disks ? leaveOutCopies(files, (warning) => listener.warn(warning)) : files;
+  const { diagnosis, unusableFileErrors, faults } = await diagnoseFiles(inUse, open, zone, listener, filter);
   const readErrors = [...(filter.emptyArgumentErrors ?? []), ...faults];
   if (hasNoDiagnosableInput(diagnosis)) {
     const reasons = [...readErrors, ...unusableFileErrors];

@@ -73,6 +73,8 @@ export type ErrorCode = Readonly<
   // Data directories
   | ["noDataDirectory"]
   | ["mayLackFiles"]
+  | ["unlistableData"]
+  | ["sparseFile", command: string]
   | ["noMyid"]
   | ["sameMyid", sid: number, other: string]
   /** The configurations next to the data directories list different members. */

@@ -200,6 +200,7 @@ export interface LogWarning {
    *   guessed.
    * - `broken-archive`: the string "told" if the user was already warned about the archive that contains this file
    * - `older-config`: the number of configurations in an archive that were skipped
+   * - `unlistable`: the system's error code, such as EACCES
    */
   readonly kind:
     | "half-line"
@@ -217,6 +218,8 @@ export interface LogWarning {
     | "unknown-notification"
     | "broken-archive"
     | "older-config"
+    | "data-copy"
+    | "unlistable"
     | "guessed"
     | "no-time"
     | "repeated"

@@ -145,6 +145,10 @@ export const messages: ErrorMessages = {
   noDataDirectory: "this path has no ZooKeeper data; expected a folder with a myid file or a version-2 folder",
   mayLackFiles:
     "this data directory was not checked, because an archive is damaged or truncated; copy the archive again",
+  unlistableData:
+    "this folder may hold a server's data, but cannot be listed; run the command as a user who can read the folder",
+  sparseFile: (command) =>
+    `this data directory was not checked, because tar --sparse packed this file; to check it, unpack the archive: ${command}`,
   noMyid: "this data directory has no server id; expected a myid file with a number, next to version-2",
   sameMyid: (sid, other) => `this is the data of S${sid}, and so is ${other}; expected one directory per server`,
   configsDiffer: "another configuration lists other members than this one; name the members with --servers",

@@ -163,6 +163,8 @@ export const messages: ErrorMessages = {
   isDescription: "是场景描述，不是日志；要查看哪台服务器当选，请用 zk-elect explain",
   noDataDirectory: "其中没有 ZooKeeper 的数据；应为含有 myid 文件或 version-2 目录的目录",
   mayLackFiles: "没有检查这个数据目录，因为有压缩包已损坏或不完整；请重新复制压缩包",
+  unlistableData: "这个目录中可能有服务器的数据，但无法列出其中的文件；请用有读取权限的用户运行该命令",
+  sparseFile: (command) => `没有检查这个数据目录，因为该文件是用 tar --sparse 打包的；如需检查，请先解压：${command}`,
   noMyid: "这个数据目录没有服务器 ID；version-2 旁边应有一个写着数字的 myid 文件",
   sameMyid: (sid, other) => `是 S${sid} 的数据，而 ${other} 也是；每台服务器只应有一个目录`,
   configsDiffer: "另一份配置列出的成员与这份不同；请用 --servers 指明成员",

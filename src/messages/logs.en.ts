@@ -17,6 +17,8 @@ export const informationalWarningKinds: ReadonlySet<LogWarning["kind"]> = new Se
   "repeated",
   "excerpt",
   "older-config",
+  "data-copy",
+  "unlistable",
   "partly-searched",
   "long-loop",
   "many-replicas",
@@ -55,6 +57,9 @@ const warnings: Record<LogWarning["kind"], (...args: readonly (string | number)[
   excerpt: () => "this log looks filtered, for example by grep; events that are not in the log may still have happened",
   nothing: () => "this input contains nothing about elections",
   "broken-archive": () => "the compressed file is damaged or truncated; only the intact part was read",
+  "data-copy": () =>
+    "this folder was skipped, because it looks like a backup of a server's data. To read it, pass it without the original",
+  unlistable: (code) => `this folder was skipped, because it cannot be listed (${code})`,
   "older-config": (count) =>
     Number(count) > 1
       ? `skipped ${count} configurations in this archive, because the configurations outside the archive are probably newer. To read the skipped files, name the archive directly on the command line`

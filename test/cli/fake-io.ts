@@ -1,4 +1,4 @@
-import { resolve } from "node:path";
+import { dirname, resolve } from "node:path";
 import type { OutputFile, Platform as Surroundings } from "../../src/app/files/io.ts";
 import { main } from "../../src/cli/main.ts";
 import { createNodeIo } from "../../src/cli/node/platform.ts";
@@ -47,24 +47,33 @@ export async function run(argv: readonly string[], world: FakeEnvironment = {}):
   return ran;
 }
 
-/** Runs the program on the real files of a folder, as if it had been started there. */
+/**
+ * Runs the program on the real files of a folder, as if it had been started there.
+ * @param forbidden folders whose content the user may not see. Real permissions would not stop root.
+ */
 export async function runIn(
   folder: string,
   argv: readonly string[],
   stdin: string | Uint8Array = "",
+  forbidden: readonly string[] = [],
 ): Promise<Omit<RunOutput, "files">> {
   const ran: RunOutput = { code: -1, out: "", err: "", files: {} };
   const { read, readBytes, raw, beginning, list, realPath, find, create } = createNodeIo();
   const inMemory = fakeIo({ stdin }, ran);
+  const allowed = (file: string, searched: string) => {
+    if (forbidden.some((one) => resolve(folder, one) === resolve(folder, searched)))
+      throw systemError("EACCES", "stat");
+    return resolve(folder, file);
+  };
   const io = {
     ...inMemory,
     read: (file: string) => read(resolve(folder, file)),
     readBytes: (file: string) => readBytes(resolve(folder, file)),
     raw: (file: string) => (file === "-" ? inMemory.raw(file) : raw(resolve(folder, file))),
     beginning: (file: string) => beginning(resolve(folder, file)),
-    list: (file: string) => list(resolve(folder, file)),
+    list: (file: string) => list(allowed(file, file)),
     realPath: (file: string) => realPath(resolve(folder, file)),
-    find: (file: string) => find(resolve(folder, file)),
+    find: (file: string) => find(allowed(file, dirname(file))),
     create: (file: string) => create(resolve(folder, file)),
   };
   const code = await main(argv, io);

@@ -176,6 +176,8 @@ const problems: Samples<ErrorCode> = {
   nobodyToStart: ["nobodyToStart"],
   noLogFiles: ["noLogFiles"],
   severalEnsembles: ["severalEnsembles", ["zk-elect trace prod", "zk-elect trace test"]],
+  unlistableData: ["unlistableData"],
+  sparseFile: ["sparseFile", "tar xzf bundle.tar.gz"],
   packed: ["packed", "xz", "xz -dk zookeeper.log.xz"],
   innerArchive: ["innerArchive", "tar xzf logs.tar.gz"],
   archivePart: ["archivePart", "cat logs.zip.* > logs.zip"],

@@ -4,6 +4,7 @@ import { parseDataFileName, type ReadDirectory } from "../../diagnose/evidence/d
 import { readConfigFile } from "../../diagnose/evidence/zoo-cfg.ts";
 import type { ClassifiedFiles } from "../../diagnose/input/classify-files.ts";
 import { InputError } from "../../errors/input-error.ts";
+import type { LogWarning } from "../../logs/records.ts";
 import {
   type DataDirectory,
   findDataDirectories,
@@ -30,6 +31,15 @@ export function findGivenDirectories(files: readonly string[]): GivenDirectory[]
     const myidFile = files.find((file) => nameOf(file) === "myid" && parentOf(file) === path);
     return [{ ...directory, myidFile, files: inside.filter(isOnlyForReader) }];
   });
+}
+
+/** A backup says nothing about the server, even if it is damaged. */
+export function leaveOutCopies(files: readonly string[], warn: (warning: LogWarning) => void): string[] {
+  const { copies } = findDataDirectories(files);
+  for (const file of copies) warn({ file, kind: "data-copy", args: [] });
+  const isCopiedData = (file: string) => copies.includes(parentOf(file)) && (isDataFile(file) || isOnlyForReader(file));
+  const isCopiedMyid = (file: string) => copies.some((copy) => file === copy.replace(/version-2$/, "myid"));
+  return files.filter((file) => !isCopiedData(file) && !isCopiedMyid(file));
 }
 
 function isOnlyForReader(file: string): boolean {
@@ -69,7 +79,9 @@ export async function addDirectories(
       }
     } catch (error) {
       if (!(error instanceof InputError)) throw error;
-      classified.faults.push(...error.faults);
+      // The logs in a sparse archive are still complete, so this is no failure of the diagnosis.
+      const isSparse = error.faults.every(({ fault: [kind] }) => kind === "sparseFile");
+      (isSparse ? classified.unusable : classified.faults).push(...error.faults);
     }
   }
 }

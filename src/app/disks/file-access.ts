@@ -20,10 +20,15 @@ export function createFileAccess(io: Io, listener: LogListener): DiskAccess {
   };
 }
 
-/** A search does not follow links to folders, but a server whose version-2 is such a link is not empty. */
-export function findLinkedData(files: readonly string[], io: Io): string[] {
+/**
+ * A search does not follow links to folders, but a server whose version-2 is such a link is not empty.
+ * @param unlistable the folders that the search has reported already
+ */
+export function findLinkedData(files: readonly string[], unlistable: ReadonlySet<string>, io: Io): string[] {
   const folders = files.filter((file) => nameOf(file) === "myid").map((myid) => myid.replace(/myid$/, "version-2"));
-  const unseen = folders.filter((folder) => !files.some((file) => parentOf(file) === folder));
+  const unseen = folders.filter(
+    (folder) => !unlistable.has(folder) && !files.some((file) => parentOf(file) === folder),
+  );
   return unseen.flatMap((folder) => {
     try {
       return io.find(folder) === "directory" ? findFilesRecursively(folder, io, isDataFile) : [];

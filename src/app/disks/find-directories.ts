@@ -1,6 +1,7 @@
 /** Finds the data directories in a list of paths. */
 
 import { parseDataFileName } from "../../formats/data-files/data-file.ts";
+import { sidFromName } from "../../logs/sid-from-name.ts";
 import { groupBy } from "../../trace/lists.ts";
 
 export interface DataDirectory {
@@ -16,15 +17,19 @@ export interface FoundDirectories {
   readonly directories: readonly DataDirectory[];
   /** Folders with transaction logs that could belong to several servers, or to none. */
   readonly unpaired: readonly string[];
+  /** Folders with a backup of a server's data, which the server does not read. */
+  readonly copies: readonly string[];
 }
 
 /** @param files paths with forward slashes */
 export function findDataDirectories(files: readonly string[]): FoundDirectories {
   const homes = new Set(files.filter((file) => nameOf(file) === "myid").map(parentOf));
   const folders = findDataFolders(files, homes);
-  const logFolders = folders.filter((folder) => isLogFolder(folder, homes));
-  const isBackup = ({ home }: DataFolder) => !homes.has(home) && [...homes].some((other) => isInside(home, other));
-  const dataFolders = folders.filter((folder) => !logFolders.includes(folder) && !isBackup(folder));
+  const copies = findCopies(folders, homes);
+  for (const { home } of copies) homes.delete(home);
+  const inUse = folders.filter((folder) => !copies.includes(folder));
+  const logFolders = inUse.filter((folder) => isLogFolder(folder, homes));
+  const dataFolders = inUse.filter((folder) => !logFolders.includes(folder));
   const directories = new Map<string, DataDirectory>();
   for (const path of homes) directories.set(path, { path, dataFolder: undefined });
   for (const { home, path } of dataFolders) directories.set(home, { path: home, dataFolder: path });
@@ -34,7 +39,7 @@ export function findDataDirectories(files: readonly string[]): FoundDirectories 
     if (owner && owner.logFolder === undefined) directories.set(owner.path, { ...owner, logFolder: path });
     else unpaired.push(path);
   }
-  return { directories: [...directories.values()], unpaired };
+  return { directories: [...directories.values()], unpaired, copies: copies.map(({ path }) => path) };
 }
 
 interface DataFolder {
@@ -62,6 +67,36 @@ function findDataFolders(files: readonly string[], homes: ReadonlySet<string>): 
     regular.some(({ home }) => home === path || home === parentOf(path)) ||
     (homes.has(parentOf(path)) && !homes.has(path));
   return all.filter((folder) => regular.includes(folder) || (folder.hasSnapshots && !isBesideData(folder)));
+}
+
+function findCopies(folders: readonly DataFolder[], homes: ReadonlySet<string>): DataFolder[] {
+  const dataFolders = folders.filter((folder) => !isLogFolder(folder, homes));
+  const originals = dataFolders.map(({ home }) => home).filter((home) => homes.has(home));
+  const isCopy = (folder: DataFolder): boolean => {
+    const { home } = folder;
+    if (originals.some((original) => isNamedAsCopy(home, original))) return true;
+    if (!dataFolders.includes(folder)) {
+      const nearest = findNearest(home, dataFolders, (one) => one.home);
+      return nearest.length > 0 && nearest.every(isCopy);
+    }
+    if (homes.has(home)) return false;
+    if ([...homes].some((other) => isInside(home, other))) return true;
+    // Without a server's number in the path, the folder may be that of another server.
+    return sidFromName(home, false) !== undefined && originals.some((original) => isBeside(home, original));
+  };
+  return folders.filter(isCopy);
+}
+
+/** As `zk1/backup` is beside `zk1/data`. `zk2` is not beside `zk1`, because it names another server. */
+function isBeside(home: string, original: string): boolean {
+  return isInside(home, parentOf(original)) && sidFromName(home, false) === sidFromName(original, false);
+}
+
+const copyName = /backup|(?<![a-z])(?:bak|old|orig|copy)(?![a-z])/i;
+
+function isNamedAsCopy(home: string, original: string): boolean {
+  const ownPart = home.slice(original.lastIndexOf("/") + 1);
+  return isBeside(home, original) && copyName.test(ownPart) && !copyName.test(nameOf(original));
 }
 
 export function isDataFile(path: string): boolean {

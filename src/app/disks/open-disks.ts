@@ -45,18 +45,21 @@ export interface DiskInputs extends FoundDirectories {
 export async function findDiskInputs(names: readonly string[], context: LogContext): Promise<DiskInputs> {
   const listener = context.createLogListener();
   const faults: LocatedError[] = [];
+  const unlistable = new Set<string>();
   const io = await mountArchives(names, context.io, (warning) => {
     // A missing log would look like a server that is behind.
     if (warning.kind === "broken-archive") faults.push({ file: warning.file, fault: ["brokenArchive"] });
+    if (warning.kind === "unlistable") unlistable.add(warning.file);
     listener.warn(warning);
   });
+  for (const file of [...unlistable].filter(mayHoldData)) faults.push({ file, fault: ["unlistableData"] });
   const files = new Set<string>();
   for (const name of names) {
-    const found = await listFiles(toForwardSlashes(name, io).replace(/(?<=.)\/+$/, ""), io, faults);
+    const found = await listFiles(toForwardSlashes(name, io).replace(/(?<=.)\/+$/, ""), unlistable, io, faults);
     for (const file of found) files.add(file);
   }
   const all = [...files];
-  const found = findDataDirectories(all);
+  const found = findDataDirectories(all.filter((file) => !isTextLogNamedLikeData(file, io)));
   const folders = [...found.directories.flatMap((one) => [one.dataFolder, one.logFolder]), ...found.unpaired];
   const others = all.filter((file) => (isDataFile(file) ? !folders.includes(parentOf(file)) : !isDiskFile(file)));
   const hasData = found.directories.some(({ dataFolder }) => dataFolder !== undefined) || found.unpaired.length > 0;
@@ -70,11 +73,27 @@ export async function findDiskInputs(names: readonly string[], context: LogConte
   };
 }
 
+/** Without such a folder, a server would look empty or behind, or would not be counted. */
+function mayHoldData(folder: string): boolean {
+  const name = nameOf(folder);
+  return /version-2|data|txn|zookeeper/i.test(name) || sidFromName(name, false) !== undefined;
+}
+
+/** Such as snapshot.1.log. In version-2, ZooKeeper itself takes it for a snapshot. */
+function isTextLogNamedLikeData(file: string, io: Io): boolean {
+  return isDataFile(file) && nameOf(parentOf(file)) !== "version-2" && isLog(file, () => io.beginning(file));
+}
+
 function isDiskFile(file: string): boolean {
   return nameOf(file) === "myid" || isDataFile(file) || isRealConfigName(file);
 }
 
-async function listFiles(path: string, io: Io, faults: LocatedError[]): Promise<string[]> {
+async function listFiles(
+  path: string,
+  unlistable: ReadonlySet<string>,
+  io: Io,
+  faults: LocatedError[],
+): Promise<string[]> {
   try {
     const kind = io.find(path);
     if (kind === "file" && isDataFile(path)) throw new InputError([{ file: path, fault: ["noDataDirectory"] }]);
@@ -84,7 +103,7 @@ async function listFiles(path: string, io: Io, faults: LocatedError[]): Promise<
     if (isUnreadable && !isPipe(path)) for await (const _ of io.readBytes(path)) break;
     const myid = `${parentOf(path)}/myid`;
     if (nameOf(path) === "version-2" && io.find(myid) === "file") files.push(myid);
-    files.push(...findLinkedData(files, io));
+    files.push(...findLinkedData(files, unlistable, io));
     if (!files.some(isDiskFile)) faults.push({ file: path, fault: ["noDataDirectory"] });
     return files;
   } catch (error) {
@@ -125,6 +144,7 @@ export async function openDisks(
   if (faults.length > 0) throw new InputError(faults);
   const configs = await readMemberLists(inputs.configFiles, io);
   const listener = context.createLogListener();
+  for (const file of inputs.copies) listener.warn({ file, kind: "data-copy", args: [] });
   const read = await readDisks(inputs, configs, listener).finally(() => listener.end());
   const [config, ...others] = selectActiveConfigs(configs.filter(({ members }) => members.length > 0));
   const doConfigsDiffer =

@@ -10,14 +10,11 @@ import {
 } from "../../formats/archives/detect-binary-format.ts";
 import { gunzipBounded } from "../../formats/archives/size-limit.ts";
 import { detectTtyChanges, undoTtyChanges } from "../../formats/archives/tty-damage.ts";
-import type { LogWarning } from "../../logs/records.ts";
 import { decodeStream, withMinFirstChunk } from "../../text/detect-encoding.ts";
 import { ArchiveDuplicateFinder } from "./archive-duplicates.ts";
 import { fileError } from "./file-errors.ts";
-import { findFilesRecursively, findMatchingFiles, isLog, toForwardSlashes } from "./find-log-files.ts";
+import { findFilesRecursively, findMatchingFiles, isLog, toForwardSlashes, type Warn } from "./find-log-files.ts";
 import { guardAgainstBinary, type Io } from "./io.ts";
-
-type Warn = (warning: LogWarning) => void;
 
 /** "file" stands for a file that is named like an archive without being one. */
 type Archives = Map<string, Archive | InputError | "file">;
@@ -29,7 +26,7 @@ export async function mountArchives(paths: readonly string[], baseIo: Io, warn: 
   const budget = new MemoryBudget();
   let io = baseIo;
   let duplicates: ArchiveDuplicateFinder | undefined;
-  const { named, found } = findArchiveCandidates(names, baseIo);
+  const { named, found } = findArchiveCandidates(names, baseIo, warn);
   const removeDuplicates = (file: string, contents: Archive) => {
     duplicates ??= new ArchiveDuplicateFinder(names, baseIo);
     const { copies, older } = duplicates.findDuplicates(file, contents);
@@ -171,23 +168,24 @@ async function* throwOnRead(error: InputError): AsyncGenerator<Uint8Array> {
 }
 
 /** `named` are the files that the user passed, and `found` are the archives in directories. */
-function findArchiveCandidates(names: readonly string[], io: Io) {
+function findArchiveCandidates(names: readonly string[], io: Io, warn: Warn) {
   const folders = names.filter((name) => existsAs("directory", name, io));
   const others = names.filter((name) => !folders.includes(name));
   return {
-    named: new Set(others.flatMap((name) => candidatesFor(name, io))),
-    found: folders.flatMap((name) => candidatesFor(name, io)),
+    named: new Set(others.flatMap((name) => candidatesFor(name, io, warn))),
+    found: folders.flatMap((name) => candidatesFor(name, io, warn)),
   };
 }
 
-function candidatesFor(name: string, io: Io): string[] {
+function candidatesFor(name: string, io: Io, warn: Warn): string[] {
   if (name === "-") return io.stdinIsPiped ? [name] : [];
   const enclosingFile = [stripTrailingSlash(name), ...parentFoldersOf(name)].find((folder) =>
     existsAs("file", folder, io),
   );
   if (enclosingFile !== undefined) return [enclosingFile];
   try {
-    return io.find(name) === "directory" ? findFilesRecursively(name, io, isArchiveName) : findMatchingFiles(name, io);
+    if (io.find(name) === "directory") return findFilesRecursively(name, io, isArchiveName, warn);
+    return findMatchingFiles(name, io, warn);
   } catch {
     // The error is reported when the file is read.
     return [];

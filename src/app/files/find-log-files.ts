@@ -7,9 +7,11 @@ import { BrokenArchiveError } from "../../formats/archives/byte-stream.ts";
 import { rejectUnreadableFormats, unpackCommandForName } from "../../formats/archives/detect-binary-format.ts";
 import type { LogSource } from "../../logs/read/read-log.ts";
 import type { LogWarning } from "../../logs/records.ts";
-import { fileError, urlErrorCode } from "./file-errors.ts";
+import { fileError, systemErrorReason, urlErrorCode } from "./file-errors.ts";
 import { type Io, NotTextError } from "./io.ts";
 import { isLogName } from "./recognize-log-files.ts";
+
+export type Warn = (warning: LogWarning) => void;
 
 /** Lets a directory search also return files that are not logs, such as zoo.cfg. */
 export type CompanionFileFilter = (name: string, beginning: () => string) => boolean;
@@ -73,11 +75,11 @@ export function isSampleName(path: string): boolean {
 }
 
 /** Reading warns about a damaged gzip file after its intact part, and throws InputError for an unreadable file. */
-export function openLog(file: string, io: Io, warn: (warning: LogWarning) => void): LogSource {
+export function openLog(file: string, io: Io, warn: Warn): LogSource {
   return { file, chunks: chunksOf(file, io, warn) };
 }
 
-async function* chunksOf(file: string, io: Io, warn: (warning: LogWarning) => void): AsyncGenerator<Uint8Array> {
+async function* chunksOf(file: string, io: Io, warn: Warn): AsyncGenerator<Uint8Array> {
   try {
     yield* rejectUnreadableFormats(file, file === "-" ? io.stdinBytes() : io.readBytes(file));
   } catch (error) {
@@ -141,10 +143,10 @@ function filesOf(argument: string, io: Io, isCompanion: CompanionFileFilter): st
   return matching.flatMap((file) => (io.archive?.(file) === "open" ? filesOf(file, io, isCompanion) : [file]));
 }
 
-export function findMatchingFiles(pattern: string, io: Io): string[] {
+export function findMatchingFiles(pattern: string, io: Io, warn: Warn = () => {}): string[] {
   // A root is `/`, a drive such as `C:/`, or a network share such as `//host/share/`.
   const [root = ""] = /^(?:[a-z]:|\/\/[^/*?]+\/[^/*?]+)?\//i.exec(pattern) ?? [];
-  return expandGlob(root, pattern.slice(root.length).split("/").filter(Boolean), io);
+  return expandGlob(root, pattern.slice(root.length).split("/").filter(Boolean), io, warn);
 }
 
 function findSimilarName(file: string, io: Io): string | undefined {
@@ -162,35 +164,52 @@ export function findFilesRecursively(
   directory: string,
   io: Io,
   isWanted: (name: string, path: string) => boolean,
+  warn: Warn = () => {},
 ): string[] {
   return entries(directory, io).flatMap(({ name, kind }) => {
     const path = joinPath(directory, name);
-    if (kind === "directory") return findFilesRecursively(path, io, isWanted);
+    if (kind === "directory") return skipUnlistable(path, warn, () => findFilesRecursively(path, io, isWanted, warn));
     return isWanted(name, path) ? [path] : [];
   });
 }
 
+/**
+ * A subfolder that the user did not name, such as lost+found, must not end the search. A command searches its paths
+ * several times, and only the first search, in `mountArchives`, warns.
+ */
+function skipUnlistable(folder: string, warn: Warn, search: () => string[]): string[] {
+  try {
+    return search();
+  } catch (error) {
+    if (!systemErrorReason(error)) throw error;
+    warn({ file: folder, kind: "unlistable", args: [(error as { code: string }).code] });
+    return [];
+  }
+}
+
 /** An empty `directory` means the current one. */
-function expandGlob(directory: string, [segment = "", ...rest]: readonly string[], io: Io): string[] {
+function expandGlob(directory: string, [segment = "", ...rest]: readonly string[], io: Io, warn: Warn): string[] {
   if (!/[*?]/.test(segment)) {
     const path = joinPath(directory, segment);
     if (rest.length === 0) return io.find(path) === "file" || io.archive?.(path) === "open" ? [path] : [];
-    return io.find(path) === "directory" ? expandGlob(path, rest, io) : [];
+    return io.find(path) === "directory" ? expandGlob(path, rest, io, warn) : [];
   }
   const children = entries(directory === "" ? "." : directory, io);
+  const searchIn = (name: string, segments: readonly string[]) => {
+    const folder = joinPath(directory, name);
+    return skipUnlistable(folder, warn, () => expandGlob(folder, segments, io, warn));
+  };
   if (segment === "**") {
     const deeper = children.filter(({ kind }) => kind === "directory");
-    const here = rest.length > 0 ? expandGlob(directory, rest, io) : expandGlob(directory, ["*"], io);
-    return [...here, ...deeper.flatMap(({ name }) => expandGlob(joinPath(directory, name), ["**", ...rest], io))];
+    const here = expandGlob(directory, rest.length > 0 ? rest : ["*"], io, warn);
+    return [...here, ...deeper.flatMap(({ name }) => searchIn(name, ["**", ...rest]))];
   }
   const fits = globToRegExp(segment, io);
   const isWanted = ({ name, kind }: (typeof children)[number]) =>
     rest.length > 0 ? kind === "directory" : kind === "file" || io.archive?.(joinPath(directory, name)) === "open";
   return children
     .filter((entry) => fits.test(entry.name) && isWanted(entry))
-    .flatMap(({ name }) =>
-      rest.length > 0 ? expandGlob(joinPath(directory, name), rest, io) : [joinPath(directory, name)],
-    );
+    .flatMap(({ name }) => (rest.length > 0 ? searchIn(name, rest) : [joinPath(directory, name)]));
 }
 
 function globToRegExp(segment: string, { isWindows }: Io): RegExp {

@@ -63,10 +63,11 @@ async function identifyFile(file: string, io: Io): Promise<InputKind[]> {
 
 function identifyFolder(files: readonly string[], io: Io): InputKind[] {
   const kinds: InputKind[] = [];
-  const hasLogs = files.some((file) => isLogFile(file, io));
+  const others = files.filter((file) => !isLogFile(file, io));
+  const hasLogs = others.length < files.length;
   if (hasLogs) kinds.push("logs");
   // Logs often come with myid files, but without the data.
-  const { directories } = findDataDirectories(files);
+  const { directories } = findDataDirectories(others);
   if (directories.some(({ dataFolder }) => dataFolder !== undefined || !hasLogs)) kinds.push("disks");
   const hasConfig = () => files.some((file) => isCompanionFile(nameOf(file), () => io.beginning(file)));
   return kinds.length === 0 && hasConfig() ? ["configFolder"] : kinds;

@@ -120,7 +120,7 @@ export class Archive {
       length: file?.length,
       async *part(from, to = Number.POSITIVE_INFINITY) {
         if (file?.fault) throw new InputError([{ file: displayPath, fault: file.fault }]);
-        if (file?.isSparse) throw new InputError([{ file: displayPath, fault: ["packed", "tar --sparse", command] }]);
+        if (file?.isSparse) throw new InputError([{ file: displayPath, fault: ["sparseFile", command] }]);
         if (!file || file.isTruncated) throw new BrokenArchiveError();
         let at = 0;
         for await (const chunk of bytesOf(file)) {

@@ -326,7 +326,9 @@ describe("layouts", () => {
       { name: "zk1/version-2/snapshot.0", text: readFileSync(join(disks, "a/zk1/version-2/snapshot.0")) },
       { name: "zk1/version-2/log.100000001", text: log, type: "S" },
     ]);
-    expect((await runAt(folderWith({}, { "a.tar": archive }), "explain a.tar")).err).toContain("unpack it first");
+    expect((await runAt(folderWith({}, { "a.tar": archive }), "explain a.tar")).err).toContain(
+      "unpack the archive: tar xf a.tar",
+    );
   });
 
   slowTest("reads a compressed archive of logs with their real padding", { timeout: 120_000 }, async () => {
