@@ -11,7 +11,7 @@ import { checkOptionCombinations } from "./options/option-combinations.ts";
 import { inferFormatFromFileName } from "./options/output-format.ts";
 import { protectInputs } from "./protect-inputs.ts";
 import { reportError } from "./terminal/report-error.ts";
-import { createHelpConfiguration, groupCommands } from "./usage/help-format.ts";
+import { createHelpConfiguration } from "./usage/help-format.ts";
 import { moveCommandFirst, resolveOptionAliases } from "./usage/normalize-argv.ts";
 import { addCommandSuggestion, addInputSuggestion } from "./usage/suggest.ts";
 
@@ -74,7 +74,6 @@ export async function main(args: readonly string[], platform: Platform): Promise
   }
   program.addCommand(helpCommand(program, io));
   program.addCommand(completionCommand(program, io));
-  groupCommands(program);
   for (const command of [program, ...program.commands]) {
     command.configureHelp(createHelpConfiguration(command, () => languageFromArgv(argv, io.env)));
     command.exitOverride().configureOutput({

@@ -6,6 +6,6 @@ import * as helpZh from "./usage/help.zh-CN.ts";
 import * as topicsEn from "./usage/help-topics.en.ts";
 import * as topicsZh from "./usage/help-topics.zh-CN.ts";
 
-export const helpMessagesOf = createMessageLookup({ en: helpEn, "zh-CN": helpZh });
+export const helpMessagesOf = createMessageLookup<helpEn.HelpMessages>({ en: helpEn, "zh-CN": helpZh });
 export const helpTopicsOf = createMessageLookup({ en: topicsEn, "zh-CN": topicsZh });
 export const noticeMessagesOf = createMessageLookup({ en: notesEn, "zh-CN": notesZh });

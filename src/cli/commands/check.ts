@@ -10,6 +10,7 @@ import { type CheckResult, type CheckSettings, checkElection } from "../../zooke
 import { checkMessagesOf, describeCoverage } from "../../zookeeper/check/report.ts";
 import { propertyNames, waitRules } from "../../zookeeper/check/result-types.ts";
 import type { CommandContext, CommandDefinition } from "../context.ts";
+import { hideOptions } from "../options/option-combinations.ts";
 import { addTextOptions, optionValueError, type TextOptions } from "../options/output-options.ts";
 import { addScenarioOptions, type ScenarioOptions, setOption, toScenarioFlags } from "../options/scenario-options.ts";
 import { ProgressLine } from "../terminal/progress-indicator.ts";
@@ -41,7 +42,8 @@ export const checkCommand: CommandDefinition<string | undefined, CheckOptions> =
       .option("--states <n>")
       .option("--walks <n>")
       .addOption(choiceOption("counterexample", "<name>", propertyNames));
-    return addTextOptions(addScenarioOptions(command).addOption(setOption()), formats);
+    addTextOptions(addScenarioOptions(command).addOption(setOption()), formats);
+    return hideOptions(command, ["members"]);
   },
   run,
 };

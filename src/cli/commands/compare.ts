@@ -35,6 +35,7 @@ import type { Cluster } from "../../scenario/model/cluster.ts";
 import { findScenarioNotices } from "../../scenario/warnings.ts";
 import { splitList } from "../../text/split-list.ts";
 import type { CommandContext, CommandDefinition } from "../context.ts";
+import { hideOptions } from "../options/option-combinations.ts";
 import { addTextOptions, optionValueError, type TextOptions } from "../options/output-options.ts";
 import { addScenarioOptions, type ScenarioOptions, setOption, toScenarioFlags } from "../options/scenario-options.ts";
 import { ProgressLine } from "../terminal/progress-indicator.ts";
@@ -50,11 +51,11 @@ interface CompareOptions extends Pick<ProtocolOptions, "set">, ScenarioOptions, 
 }
 
 function addCompareOptions(command: Command): Command {
-  const own = addScenarioOptions(command)
+  command
     .addOption(new Option("--protocols <names>").argParser(parseProtocols))
-    .addOption(setOption())
     .addOption(new Option("--runs <n>").argParser(parseRuns));
-  return addTextOptions(own, formats);
+  addTextOptions(addScenarioOptions(command).addOption(setOption()), formats);
+  return hideOptions(command, ["members"]);
 }
 
 function parseProtocols(text: string): string[] {

@@ -44,17 +44,18 @@ interface ExplainOptions extends ProtocolOptions, ScenarioOptions, TextOptions<(
 }
 
 function addExplainOptions(command: Command): Command {
-  const own = addProtocolOptions(addScenarioOptions(command))
+  command
     .addOption(electionOption())
     .addOption(new Option("--why-not <sid>").argParser(parseSid("why-not")))
     .option("--what-if <changes>")
+    .option("--brief")
+    .option("--source");
+  addProtocolOptions(addScenarioOptions(command))
     .addOption(new Option("--server <sids>").argParser(parseSids))
     .addOption(new Option("--round <n-m>").argParser(roundsParser("round")))
     .option("--full")
-    .addOption(new Option("--step <number>").argParser(parseStepNumber))
-    .option("--brief")
-    .option("--source");
-  return addTextOptions(own, explainFormats);
+    .addOption(new Option("--step <number>").argParser(parseStepNumber));
+  return addTextOptions(command, explainFormats);
 }
 
 function parseSid(option: string): (text: string) => number {

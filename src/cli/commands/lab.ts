@@ -17,6 +17,7 @@ import { hasOwnLists } from "../../trace/cluster/member-lists.ts";
 import { sidsOf } from "../../trace/lists.ts";
 import { pairZxid } from "../../zxid.ts";
 import type { CommandContext, CommandDefinition } from "../context.ts";
+import { hideOptions } from "../options/option-combinations.ts";
 import {
   addTraceOutputOptions,
   isStdout,
@@ -40,7 +41,8 @@ export const labCommand: CommandDefinition<string | undefined, LabOptions> = {
       .addOption(folderOption("keep"))
       .option("--stay")
       .addOption(folderOption("zookeeper"));
-    return addTraceOutputOptions(addScenarioOptions(command).addOption(setOption()), "ndjson");
+    addTraceOutputOptions(addScenarioOptions(command).addOption(setOption()), "ndjson");
+    return hideOptions(command, ["step", "latency", "loss", "seed"]);
   },
   run,
 };

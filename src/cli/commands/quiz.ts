@@ -15,6 +15,7 @@ import { QuizFormatter, type WhatIfQuestion } from "../../teaching/quiz/format.t
 import { createQuiz, generateRandomQuiz, type QuizQuestion } from "../../teaching/quiz/generate.ts";
 import { splitList } from "../../text/split-list.ts";
 import type { CommandContext, CommandDefinition } from "../context.ts";
+import { hideOptions } from "../options/option-combinations.ts";
 import { addTextOptions, optionValueError, type TextOptions } from "../options/output-options.ts";
 import { addScenarioOptions, type ScenarioOptions, toScenarioFlags } from "../options/scenario-options.ts";
 import { formatStandaloneNotice, withLogNotices } from "../terminal/print-log-warnings.ts";
@@ -36,11 +37,12 @@ interface QuizOptions extends ScenarioOptions, TextOptions<(typeof formats)[numb
 }
 
 function addQuizOptions(command: Command): Command {
-  const own = addScenarioOptions(command)
+  command
     .option("--random")
     .addOption(new Option("--questions <n>").argParser(parseQuestions))
     .option("--answers <keys>");
-  return addTextOptions(own, formats);
+  addTextOptions(addScenarioOptions(command), formats);
+  return hideOptions(command, ["members"]);
 }
 
 export const maxQuestions = 1000;

@@ -58,6 +58,12 @@ const rulesByCommand: Readonly<Record<string, readonly Rule[]>> = {
   ],
 };
 
+/** Leaves options out of the help. The command still parses them, so that it can say why it refuses them. */
+export function hideOptions(command: Command, names: readonly string[]): Command {
+  for (const option of command.options) if (names.includes(option.name())) option.hideHelp();
+  return command;
+}
+
 /**
  * Prints a note for each option that has no effect with the format or with another option.
  *

@@ -26,7 +26,9 @@ async function candidates(before: readonly string[], partial: string, program: C
     const values = attached ? await valuesOf(attached, partial.slice(prefix.length)) : [];
     return values.map((value) => prefix + value);
   }
-  if (partial.startsWith("-")) return (command ?? program).options.flatMap(({ long }) => long ?? []);
+  if (partial.startsWith("-")) {
+    return (command ?? program).options.filter(({ hidden }) => !hidden).flatMap(({ long }) => long ?? []);
+  }
   if (!command || command.name() === "help") return names;
   const [argument] = command.registeredArguments;
   const valuesByArgument: Readonly<Record<string, () => readonly string[]>> = {

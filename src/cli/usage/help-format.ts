@@ -11,11 +11,24 @@ const commandGroups = {
   operate: ["diagnose", "status", "trace"],
 };
 
-export function groupCommands(program: Command): void {
-  for (const command of program.commands) {
-    const group = Object.entries(commandGroups).find(([, names]) => names.includes(command.name()));
-    command.helpGroup(group?.[0] ?? "other");
-  }
+/** The groups of options in the help, by their key in `titles`. A command's other options stay under "Options:". */
+const optionGroups = {
+  servers: ["servers", "zxid", "epoch", "observers", "leader", "down"],
+  steps: ["start", "fail", "restart", "pause", "resume", "partition", "heal", "write", "wipe", "members"],
+  network: ["latency", "loss", "seed"],
+  protocol: ["protocol", "set"],
+  view: ["play", "messages", "step", "full", "round", "rounds", "server", "phases"],
+  output: ["json", "format", "ascii", "output", "lang", "no-color"],
+};
+
+function findGroup(groups: Readonly<Record<string, readonly string[]>>, name: string): string | undefined {
+  return Object.keys(groups).find((group) => groups[group]?.includes(name));
+}
+
+/** Commander lists the groups in the order in which their first members were declared. */
+function assignGroups(command: Command): void {
+  for (const sub of command.commands) sub.helpGroup(findGroup(commandGroups, sub.name()) ?? "other");
+  for (const option of command.options) option.helpGroup(findGroup(optionGroups, option.name()) ?? "Options:");
 }
 
 /** The messages are looked up only when help is printed. */
@@ -37,19 +50,23 @@ export function createHelpConfiguration(command: Command, language: () => Langua
     },
     optionDescription: (option) => optionText(option, own(), messages()),
     formatHelp: (_, helper) => {
+      assignGroups(command);
       // Remove the space that Commander puts after a full-width colon in a Chinese heading.
       const text = Help.prototype.formatHelp.call(helper, command, helper).replace(/^(.*：) /, "$1");
       const { examples, program } = messages();
       const commandMessages = own();
-      if (!commandMessages) {
-        const topics = program.topics(Object.keys(helpTopicsOf(language())));
-        return `${text}\n${program.start}\n${formatExamples(program.examples)}\n${topics}\n`;
-      }
-      return commandMessages.examples.length > 0
-        ? `${text}\n${examples}\n${formatExamples(commandMessages.examples)}`
-        : text;
+      if (commandMessages) return insertExamples(text, examples, commandMessages.examples);
+      const topics = program.topics(Object.keys(helpTopicsOf(language())));
+      return `${insertExamples(text, program.start, program.examples)}\n${topics}\n`;
     },
   };
+}
+
+/** Commander has no place for a section between the description and the lists. */
+function insertExamples(help: string, heading: string, examples: readonly Example[]): string {
+  if (examples.length === 0) return help;
+  const [usage, description, ...lists] = help.split("\n\n");
+  return [usage, description, `${heading}\n${formatExamples(examples).trimEnd()}`, ...lists].join("\n\n");
 }
 
 function commandHelp({ commands }: HelpMessages, name: string): CommandHelp | undefined {
@@ -58,7 +75,8 @@ function commandHelp({ commands }: HelpMessages, name: string): CommandHelp | un
 
 function optionText(option: Option, own: CommandHelp | undefined, messages: HelpMessages): string {
   const name = option.name();
-  const { argChoices, defaultValue } = option;
+  const { argChoices } = option;
+  const defaultValue = own?.defaults?.[name] ?? option.defaultValue;
   const extra = [
     ...(argChoices ? [messages.choices(argChoices)] : []),
     ...(typeof defaultValue === "string" ? [messages.byDefault(defaultValue)] : []),

@@ -7,6 +7,8 @@ export interface CommandHelp {
   readonly arguments: Readonly<Record<string, string | ((choices: readonly string[]) => string)>>;
   /** These override the shared descriptions. */
   readonly options: Readonly<Record<string, string>>;
+  /** Describes a default that depends on the other arguments. */
+  readonly defaults?: Readonly<Record<string, string>>;
   readonly examples: readonly Example[];
 }
 
@@ -15,7 +17,7 @@ const scenario = "a scenario file (YAML, JSON, zoo.cfg), a built-in scenario, or
 const directories = "or the servers' data directories";
 
 export const messages = {
-  /** The headings that Commander prints, and the groups of commands. */
+  /** The headings that Commander prints, and the groups of commands and options. */
   titles: {
     "Usage:": "Usage:",
     "Arguments:": "Arguments:",
@@ -24,6 +26,12 @@ export const messages = {
     experiment: "Experiment:",
     operate: "Examine your own ensemble:",
     other: "Other commands:",
+    servers: "Servers:",
+    steps: "Steps:",
+    network: "Network:",
+    protocol: "Protocol and timing:",
+    view: "What to show:",
+    output: "Output:",
   },
   examples: "Examples:",
   choices: (names: readonly string[]) => `choices: ${names.join(", ")}`,
@@ -189,6 +197,7 @@ export const messages = {
         config: "the ensemble's zoo.cfg; without it, the members are inferred from the logs",
         json: "print the trace (the same as --format ndjson); with --list or --replay, print one JSON document",
       },
+      defaults: { format: "text with --list or --replay, table for log files on a terminal, otherwise ndjson" },
       examples: [
         ["zk-elect trace logs/*.log | zk-elect explain"],
         ["zk-elect trace logs --list"],

@@ -55,7 +55,9 @@ async function succeeds(attempt: () => unknown): Promise<boolean> {
   }
 }
 
-const scenarioOptions = `servers zxid epoch observers leader down start fail restart pause resume partition heal write wipe members latency loss seed`;
+const serverOptions =
+  "servers zxid epoch observers leader down start fail restart pause resume partition heal write wipe";
+const scenarioOptions = `${serverOptions} latency loss seed`;
 const outputOptions = "format json output lang ascii no-color";
 
 /**
@@ -63,13 +65,13 @@ const outputOptions = "format json output lang ascii no-color";
  */
 export const optionNamesByCommand: Readonly<Record<string, readonly string[]>> = Object.fromEntries(
   Object.entries({
-    simulate: `${scenarioOptions} ${outputOptions} set protocol messages step full rounds server phases play`,
-    explain: `${scenarioOptions} ${outputOptions} set protocol election why-not what-if server round full step brief source`,
-    playground: `${scenarioOptions} set protocol output lang`,
+    simulate: `${scenarioOptions} members ${outputOptions} set protocol messages step full rounds server phases play`,
+    explain: `${scenarioOptions} members ${outputOptions} set protocol election why-not what-if server round full step brief source`,
+    playground: `${scenarioOptions} members set protocol output lang`,
     table: `${outputOptions} messages step full rounds server phases`,
     trace: `${outputOptions} messages step full rounds server phases all config election list replay since until tz`,
     diagnose: `${outputOptions} ignore since until tz`,
-    lab: `${scenarioOptions} ${outputOptions} set messages step full rounds server phases keep stay zookeeper`,
+    lab: `${serverOptions} members ${outputOptions} set messages full rounds server phases keep stay zookeeper`,
     status: `${outputOptions} without wait timeout watch tls ca cert key`,
     check: `${scenarioOptions} ${outputOptions} set wait slow faults property states walks counterexample`,
     compare: `${scenarioOptions} ${outputOptions} set protocols runs`,

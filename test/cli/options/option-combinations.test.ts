@@ -249,6 +249,38 @@ test.each(
   expect(problems).toEqual([]);
 });
 
+/** Arguments with which an option is accepted, if its usual input and value are not enough. */
+const acceptedUses: Record<string, string> = {
+  "--leader": "three.yaml --leader 1 --fail 1",
+  "--restart": "three.yaml --fail 2 --restart 2",
+  "--wipe": "three.yaml --fail 2 --wipe 2",
+  "--resume": "three.yaml --pause 2 --resume 2",
+  // A list of all three servers would change nothing, and every command accepts that.
+  "--members": "three.yaml --members 1,2 --start 1,2",
+  "--key": "127.0.0.1 --cert a.pem --key b.pem",
+  "explain --election": "crash.log --election 1",
+  "lab --set": "three.yaml --set timing.tickTime=1000",
+  "trace --rounds": "crash.log --format table --rounds 1",
+  "trace --server": "crash.log --format table --server 2",
+};
+
+test.each(
+  sample(Object.entries(commands)),
+)("the help of %s offers no option that it always refuses", async (name, load) => {
+  const { out } = await run(["help", name]);
+  const offered = Array.from(out.matchAll(/^ {2}(?:-\w, )?(--[\w-]+)/gm), ([, flag]) => flag);
+  const refused: string[] = [];
+  for (const choice of listChoices((await load()).define())) {
+    const flag = flagOf(choice);
+    if (flag === "--format" || !offered.includes(flag)) continue;
+    const input = scenarioFlags.includes(flag) ? "three.yaml" : (inputs[`${name} ${flag}`] ?? inputs[name]);
+    const use = acceptedUses[`${name} ${flag}`] ?? acceptedUses[flag] ?? `${input} ${choice}`;
+    const { isRefused, err } = await observe(name, use);
+    if (isRefused) refused.push(`${use}: ${err}`);
+  }
+  expect(refused).toEqual([]);
+});
+
 test("a note names the option and the mode in the user's language, and --quiet hides it", async () => {
   const args = ["simulate", "--format", "csv", "--step", "1"];
   expect(await run(args)).toMatchObject({ code: 0, err: "zk-elect: note: --step has no effect with --format csv\n" });

@@ -19,13 +19,35 @@ describe("help", () => {
   test.each(languages)("in %s groups the commands, with the learner's first", async (language) => {
     const { out } = await run(["--help", "--lang", language]);
     const { learn, experiment, operate, other } = helpMessagesOf(language).titles;
-    const groups = out.split("\n\n").slice(3, 7);
+    const groups = out.split("\n\n").slice(4, 8);
     expect(groups.map((group) => group.match(/^\S.*|(?<=^ {2})\w+/gm))).toEqual([
       [learn, "simulate", "explain", "playground", "learn", "quiz", "rules", "scenarios"],
       [experiment, "compare", "check", "lab"],
       [operate, "diagnose", "status", "trace"],
       [other, "table", "schema", "help", "completion"],
     ]);
+  });
+
+  test.each(languages)("in %s puts the examples first, and groups the options", async (language) => {
+    const { out } = await run(["help", "simulate", "--lang", language]);
+    const { examples, titles } = helpMessagesOf(language);
+    const sections = out.split("\n\n").slice(2);
+    expect(sections.map((section) => section.match(/^\S.*|(?<=^ {2}(?:-\w, )?--)[\w-]+/gm)?.slice(0, 2))).toEqual([
+      [examples],
+      [titles["Arguments:"]],
+      [titles.servers, "servers"],
+      [titles.steps, "start"],
+      [titles.network, "seed"],
+      [titles.protocol, "protocol"],
+      [titles.view, "play"],
+      [titles.output, "json"],
+      [titles["Options:"], "help"],
+    ]);
+  });
+
+  test("for trace says that the default format depends on where the output goes", async () => {
+    const { out } = await run(["help", "trace"], { columns: 300 });
+    expect(out).toMatch(/--format.*default: .*table for log files on a terminal, otherwise ndjson/);
   });
 
   test.each(commands)("for %s is the same with help, --help and -h", async (command) => {
