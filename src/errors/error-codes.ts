@@ -336,6 +336,9 @@ export type ErrorCode = Readonly<
   | ["noCommand", name: string]
   /** The user typed a file or scenario name instead of a command. The error suggests `command`, which runs it. */
   | ["inputAsCommand", name: string, command: string]
+  | ["unknownBeforeFile", name: string, command: string]
+  | ["noInit", name: string]
+  | ["needlessVerb", verb: string, command: string]
   /** The user typed a question or a term instead of a command. The error suggests `command`, which answers it. */
   | ["questionAsCommand", text: string, command: string]
   /** The user wrote `--file x.yaml` or similar, but a file needs no option. `command` is the corrected command line. */

@@ -434,6 +434,10 @@ export const messages: ErrorMessages = {
   goesOnlyWith: (option) => `this option can be used only with ${option}`,
   questionAsCommand: (text, command) => `unknown command ${text}; to look it up, run: ${command}`,
   inputAsCommand: (name, command) => `unknown command ${name}; to use it as input, run: ${command}`,
+  unknownBeforeFile: (name, command) => `unknown command ${name}; to use this input, run: ${command}`,
+  noInit: (name) =>
+    `unknown command ${name}; to print a scenario file that you can save and edit, run: zk-elect scenarios five-server-restart`,
+  needlessVerb: (verb, command) => `leave out ${verb}: ${command}`,
   fileBehindOption: (command) => `pass the file as an argument, without an option: ${command}`,
   isAddress: (command) =>
     `this input is a network address, but only files can be read; save its content to a file first: ${command}`,

@@ -411,6 +411,10 @@ export const messages: ErrorMessages = {
   goesOnlyWith: (option) => `只能与 ${option} 同时使用`,
   questionAsCommand: (text, command) => `未知命令 ${text}；要查询它，请运行：${command}`,
   inputAsCommand: (name, command) => `未知命令 ${name}；要把它作为输入，请运行：${command}`,
+  unknownBeforeFile: (name, command) => `未知命令 ${name}；要使用这个输入，请运行：${command}`,
+  noInit: (name) =>
+    `未知命令 ${name}；要输出一份场景文件，保存后自行修改，请运行：zk-elect scenarios five-server-restart`,
+  needlessVerb: (verb, command) => `请去掉 ${verb}：${command}`,
   fileBehindOption: (command) => `文件名前不需要选项：${command}`,
   isAddress: (command) => `是网络地址；这里只读取文件，请先保存其内容：${command}`,
   commandFirst: (command) => `选项写在命令之后：${command}`,

@@ -43,6 +43,7 @@ async function run(scenario: string | undefined, options: Options, context: Comm
   const messages = noticeMessagesOf(language);
   const isOpened = await io.openInBrowser(path);
   io.notes.write(`zk-elect: ${isOpened ? messages.browserOpens : messages.noBrowser}\n`);
+  if (options.output === undefined) io.notes.write(`zk-elect: ${messages.temporaryPage}\n`);
   return exitCode.done;
 }
 

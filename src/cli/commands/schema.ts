@@ -3,6 +3,7 @@ import type { SchemaName } from "../../app/json-schemas.ts";
 import { loadJsonSchema, schemaNames } from "../../app/json-schemas.ts";
 import { unknownNameErrorCode } from "../../errors/did-you-mean.ts";
 import { InputError } from "../../errors/input-error.ts";
+import { quote } from "../../errors/quote-value.ts";
 import type { Language } from "../../messages/languages.ts";
 import type { CommandContext, CommandDefinition } from "../context.ts";
 import { langOption } from "../options/language-option.ts";
@@ -41,6 +42,8 @@ async function listSchemas({ json: isJson }: Options, language: Language): Promi
 }
 
 function parseSchemaName(name: string): SchemaName {
+  // The closest name is `scenarios`, but that is the list of the built-in scenarios.
+  if (name === "scenario") throw new InputError([{ fault: ["unknownNear", "format", quote(name), ["cluster"]] }]);
   const found = schemaNames.find((known) => known === name);
   if (!found) throw new InputError([{ fault: unknownNameErrorCode("format", name, schemaNames) }]);
   return found;

@@ -60,6 +60,8 @@ export const messages = {
   leftOut: (sids: readonly number[], total: number) =>
     `note: the ${sids.length} servers in the table are assumed to be the whole ensemble. If the ensemble has ${total} servers and the others are down, add --servers ${total} --start ${sids.join("+")}`,
   browserOpens: "opening this file in your browser",
+  // A browser that is installed as a snap, such as Ubuntu's Firefox, has its own /tmp.
+  temporaryPage: "if the browser cannot find the file, run this command again with -o playground.html",
   noBrowser: "no browser could be started; open this file in a browser yourself",
   serverOfExample: (sids: readonly number[]) =>
     `note: --server ${sids.join(",")} does not define an ensemble: it selects ${list(sids.map((sid) => `S${sid}`))} in the default example. To define your own ensemble, use --servers`,

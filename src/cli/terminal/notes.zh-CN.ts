@@ -47,6 +47,7 @@ export const messages: NoticeMessages = {
   noEffect: (option, mode) => `注意：与 ${mode} 同时使用时，${option} 不起作用`,
   needsTerminal: (option) => `注意：只有输入和输出都是终端时，${option} 才起作用`,
   browserOpens: "正在用浏览器打开这个文件",
+  temporaryPage: "如果浏览器找不到这个文件，请加上 -o playground.html 再运行一次",
   noBrowser: "无法启动浏览器，请自行用浏览器打开这个文件",
   serverOfExample: (sids) =>
     `注意：--server ${sids.join(",")} 不是定义集群，而是选择默认示例中的 ${serversInOrder(sids)}；要定义自己的集群，请用 --servers`,

@@ -33,7 +33,7 @@ export async function addCommandSuggestion(error: unknown, argv: readonly string
 }
 
 async function findCommandFor(words: readonly string[], io: Io): Promise<string[] | undefined> {
-  if (words.length === 0) return undefined;
+  if (words.length === 0 || isFile(words[1] ?? "", io)) return undefined;
   const text = words.join(" ");
   if (words.length > 1 && parseProtocolNames(words)) return ["compare", ...words];
   const { loadDescription } = await import("../../app/input/load-scenario.ts");
@@ -146,7 +146,7 @@ function suggestForUsageError(error: CommanderError, argv: readonly string[], io
     case "commander.unknownCommand":
       return suggestForUnknownCommand(argv, io);
     case "commander.excessArguments":
-      return detectSeparatedValues(argv);
+      return detectSeparatedValues(argv) ?? detectNeedlessVerb(argv);
     case "commander.missingArgument":
       return argv[0] === "completion" ? ["noShell"] : undefined;
     case "commander.unknownOption":
@@ -156,15 +156,28 @@ function suggestForUsageError(error: CommanderError, argv: readonly string[], io
   }
 }
 
+/** Detects `scenarios show NAME`, as other tools would have it. */
+function detectNeedlessVerb([name = "", verb = "", ...rest]: readonly string[]): ErrorCode | undefined {
+  if (!["show", "get", "print"].includes(verb)) return undefined;
+  return ["needlessVerb", quote(verb), formatShellCommand([name, ...rest])];
+}
+
 function suggestForUnknownCommand(argv: readonly string[], io: Io): ErrorCode | undefined {
-  const [name = ""] = argv;
+  const [name = "", ...rest] = argv;
   const isScenario = builtinScenarios().some((scenario) => scenario.name === name);
-  if (!isScenario && !isFile(name, io)) {
-    const known = unknownNameErrorCode("command", name, Object.keys(optionNamesByCommand));
-    return known[0] === "unknownNear" ? known : undefined;
-  }
-  const isLog = isLogName(name) || (!isScenario && io.find(name) === "directory");
-  return ["inputAsCommand", quote(name), formatShellCommand([isLog ? "diagnose" : "simulate", ...argv])];
+  if (isScenario) return ["inputAsCommand", quote(name), formatShellCommand(["simulate", ...argv])];
+  if (isFile(name, io)) return ["inputAsCommand", quote(name), formatCommandForFiles(argv, io)];
+  if (["init", "new", "create"].includes(name)) return ["noInit", quote(name)];
+  const known = unknownNameErrorCode("command", name, Object.keys(optionNamesByCommand));
+  if (known[0] === "unknownNear") return known;
+  return isFile(rest[0] ?? "", io) ? ["unknownBeforeFile", quote(name), formatCommandForFiles(rest, io)] : undefined;
+}
+
+/** @param args start with the name of a file or folder */
+function formatCommandForFiles(args: readonly string[], io: Io): string {
+  const [file = ""] = args;
+  const isLog = isLogName(file) || io.find(file) === "directory";
+  return formatShellCommand([isLog ? "diagnose" : "simulate", ...args]);
 }
 
 function suggestForUnknownOption(error: CommanderError, argv: readonly string[], io: Io): ErrorCode | undefined {

@@ -27,7 +27,7 @@ export const terms = {
   ensemble: { names: ["cluster"], java: ["QuorumPeer.getView"], run: "simulate --servers 5" },
   sid: {
     names: ["myid", "server id"],
-    found: ["id"],
+    found: ["id", "nodeid", "node id"],
     java: ["QuorumPeer.getId"],
     run: "simulate five-server-zxid-wins",
   },

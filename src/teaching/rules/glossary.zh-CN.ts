@@ -132,7 +132,7 @@ export const messages: GlossaryMessages = {
 
     zxid: {
       names: ["事务 ID", "事务编号"],
-      found: ["最后的写入", "事务"],
+      found: ["最后的写入", "事务", "数据ID", "数据 ID"],
       what: "一次写入的编号：高 32 位是发起这次写入的 Leader 的 epoch，低 32 位是该 epoch 内的计数。选票携带的是被推举服务器最新的 zxid",
       not: "zxid 不是一直连续的。每个新的 epoch 都从头计数。",
     },

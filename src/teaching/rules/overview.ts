@@ -67,7 +67,7 @@ const epochNames = [
     "时期",
     "時期",
   ],
-  ...["周期", "週期", "leader 周期", "leader 週期"],
+  ...["届数", "屆數", "周期", "週期", "leader 周期", "leader 週期"],
 ];
 
 /** More search keywords for rules, questions and misconceptions, in all languages. */

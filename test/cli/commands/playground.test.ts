@@ -65,7 +65,12 @@ describe.skipIf(!hasTerminal)("the built program with a stand-in for the browser
 
   test("the browser gets the path that is printed, and the page is still there", () => {
     const { status, lines, opened = "" } = runOnTerminal("", 0);
-    expect({ status, lines }).toEqual({ status: 0, lines: [opened, "zk-elect: opening this file in your browser"] });
+    expect(status).toBe(0);
+    expect(lines).toEqual([
+      opened,
+      "zk-elect: opening this file in your browser",
+      "zk-elect: if the browser cannot find the file, run this command again with -o playground.html",
+    ]);
     expect(readPageData(readFileSync(opened, "utf8")).animations["en"]?.columns).toEqual(["S1", "S2", "S3"]);
   });
 

@@ -41,7 +41,8 @@ const synonymsByTerm: Record<string, readonly string[]> = {
   follower: ["跟随者", "追随者", "追隨者"],
   majority: ["quorum", "过半", "過半", "more than half"],
   pk: ["PK", "胜出"],
-  sid: ["myid", "server id", "服务器 ID"],
+  sid: ["myid", "server id", "服务器 ID", "nodeid", "NodeId"],
+  zxid: ["数据ID", "数据 ID", "資料ID"],
   state: ["ServerState"],
   LeaderLatch: ["CloseMode", "hasLeadership()", "NOTIFY_LEADER"],
   LeaderSelector: ["takeLeadership", "autoRequeue"],
@@ -65,6 +66,10 @@ test.each(Object.entries(synonymsByTerm))("%s is found by every name", async (id
       name,
     ).toEqual([id]);
   }
+});
+
+test.each(["届数", "屆數"])("%s is another word for epoch", async (name) => {
+  expect((await run(["rules", name])).out).toBe((await run(["rules", "epoch"])).out);
 });
 
 /** Phrases from articles and source code, each with the id of the term that it must find. */

@@ -235,6 +235,13 @@ describe("wrong usage", () => {
     ["scenarios one two", 'too many arguments for "scenarios"; expected 1 argument but got 2'],
     ["schema cluster trace", 'too many arguments for "schema"; expected 1 argument but got 2'],
     ["diagnose", "no logs given; expected files, directories or patterns, or logs on standard input"],
+    ["schema scenario", 'unknown format "scenario"; did you mean cluster?'],
+    [
+      "init",
+      'unknown command "init"; to print a scenario file that you can save and edit, run: zk-elect scenarios five-server-restart',
+    ],
+    ["scenarios show late-joiner", 'leave out "show": zk-elect scenarios late-joiner'],
+    ["schema get cluster", 'leave out "get": zk-elect schema cluster'],
     ["schema clustre", 'unknown format "clustre"; did you mean cluster?'],
     ["scenarios late-joine", 'no built-in scenario "late-joine"; did you mean late-joiner?'],
     [
@@ -300,6 +307,18 @@ test("the option table for suggestions matches the options of every command", as
     const own = [...out.matchAll(/^ {2}(?:-\w, )?--([\w-]+)/gm)].map(([, name]) => name);
     expect([...options, "help"].sort(), command).toEqual(own.sort());
   }
+});
+
+test.each([
+  ["validate cluster.yaml", 'unknown command "validate"; to use this input, run: zk-elect simulate cluster.yaml'],
+  [
+    "analyze leader.log zk2.log",
+    'unknown command "analyze"; to use this input, run: zk-elect diagnose leader.log zk2.log',
+  ],
+  ["explian leader.log zk2.log", 'unknown command "explian"; did you mean explain?'],
+])("%s is not taken for a question, because it names a file", async (line, error) => {
+  const files = { "cluster.yaml": "servers: 3", "leader.log": "", "zk2.log": "" };
+  expect(await runAndGetErrors(line.split(" "), { files })).toEqual([error]);
 });
 
 describe("an internal error", () => {
