@@ -35,8 +35,8 @@ export async function detectLogFile(name: string, io: Io): Promise<{ readonly is
   }
 }
 
-/** Matches the `servers` field of a YAML or JSON scenario, in English or Chinese. */
-export const describesServers = /^[\s{"]*(?:servers|服务器)"?\s*[:：]/m;
+/** The `servers` field of a YAML or JSON scenario. With `\s` at the start, blank lines would take quadratic time. */
+export const describesServers = /^[ \t\u00a0\u3000\ufeff{"]*(?:servers|服务器)"?\s*[:：]/m;
 
 export interface NoElection {
   /** The records that show a standalone server. Empty if no log could be read. */

@@ -181,6 +181,8 @@ export class LineScanner {
   }
 
   private endOf(start: number): number {
+    // Calling `indexOf` for each empty line would be slow.
+    if (this.bytes[start] === newline && start < this.filled) return start;
     const end = this.bytes.indexOf(newline, start);
     return end < 0 || end >= this.filled ? this.filled : end;
   }

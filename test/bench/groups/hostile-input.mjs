@@ -28,6 +28,12 @@ const kinds = [
     textOf: (part) => `kazoo.client WARNING socket connection broken\n${repeat(part, 120_000)}\n`,
   },
   {
+    label: "20 MB of blank lines",
+    command: "diagnose",
+    parts: ["\n", "\r\n", " \n"],
+    textOf: (part) => repeat(part, 20_000_000),
+  },
+  {
     label: "a scenario",
     command: "simulate",
     parts: ["server ", "a;", "x\n\n\n", "服务器", "Who leads? "],
