@@ -412,7 +412,8 @@ export const messages: ErrorMessages = {
     `this archive is too large to read from a pipe (over ${megabytes} MB); save it to a file and pass the file name`,
   noLogFiles:
     "this input contains no logs: no file has a log name (*.log, *.out, optionally .gz) or begins with log lines",
-  notServerLog: "this input is not a ZooKeeper server log, or contains nothing about elections",
+  notServerLog:
+    "this input is not a ZooKeeper server log, or contains nothing about elections; to look for errors in it, use zk-elect diagnose",
   noFileNear: (meant) => `no such file or directory; ${didYouMean([meant])}`,
   noLogs: "no logs given; expected files, directories or patterns, or logs on standard input",
   noElectionThen: (total) =>

@@ -392,7 +392,7 @@ export const messages: ErrorMessages = {
   unpacksToMore: (command) => `解压后超过原大小的 250 倍，不像正常的日志；如果确认文件可信，请自行解压：${command}`,
   longPipe: (megabytes) => `压缩包超过 ${megabytes} MB，无法从管道读取；请先存成文件，再指定该文件`,
   noLogFiles: "其中没有日志：没有文件以日志命名（*.log、*.out，也可以是 .gz），也没有文件开头像日志",
-  notServerLog: "不是 ZooKeeper 服务器的日志，或其中没有与选举有关的内容",
+  notServerLog: "不是 ZooKeeper 服务器的日志，或其中没有与选举有关的内容；要查找其中的错误，请用 zk-elect diagnose",
   noFileNear: (meant) => `没有这个文件或目录；${didYouMean([meant])}`,
   noLogs: "没有给出日志；应为文件、目录或通配模式，或从标准输入读取",
   noElectionThen: (of) =>

@@ -39,7 +39,7 @@ export async function suggestOtherCommand(
   faults: readonly LocatedError[],
   io: Io,
 ): Promise<readonly LocatedError[] | undefined> {
-  if (faults.some(isAboutPipe)) return faults.map(suggestExplain);
+  if (faults.some(isAboutPipe)) return command.name() === "explain" ? undefined : faults.map(suggestExplain);
   const isAboutOption = ({ file, path }: LocatedError) =>
     path?.startsWith("--") || (file !== undefined && file === command.getOptionValue("output"));
   if (faults.some((one) => isAboutOption(one) || helpfulErrors.includes(one.fault[0]))) return undefined;
