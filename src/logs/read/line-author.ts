@@ -26,6 +26,9 @@ export interface LoggingServer {
   latestMs: number;
   /** The sids that it failed to connect to, which therefore cannot be its own. */
   readonly unreachableSids: Set<number>;
+  /** The sids that synchronized with it while its own was unknown. */
+  readonly learnerSids: Set<number>;
+  hasLed: boolean;
   /** If one of these lines appears again, the file contains the same log twice. */
   readonly firstLines: Set<string>;
   /** While the second copy of a log is read, lines up to this time are skipped. */
@@ -93,9 +96,26 @@ export class ServerAttribution {
   serverOfLine(line: Line): LoggingServer {
     const group = this.groupOf(line);
     const sid = line.myid ?? idIn(line.message) ?? idOfThread(`${line.thread} ${line.message}`);
-    if (sid === undefined && group.current.sid === undefined) recordFailedConnection(group.current, line.message);
-    if (sid === undefined || group.current.sid === sid) return group.current;
-    if (group.current.sid === undefined) {
+    const server = sid === undefined ? this.serverWithoutId(group, line) : this.serverWithId(group, sid);
+    server.hasLed ||= line.message.startsWith("LEADING");
+    return server;
+  }
+
+  private serverWithoutId(group: PrefixGroup, { message }: Line): LoggingServer {
+    const learner = learnerIn(message);
+    // A leader names its own id as a learner only if two servers share that id.
+    if (learner !== undefined && learner === group.current.sid && !group.current.hasLed) this.beginLog(group, true);
+    const { current } = group;
+    if (current.sid !== undefined) return current;
+    recordFailedConnection(current, message);
+    if (learner !== undefined && !current.hasLed && current.learnerSids.size < maxServersPerLog)
+      current.learnerSids.add(learner);
+    return current;
+  }
+
+  private serverWithId(group: PrefixGroup, sid: number): LoggingServer {
+    if (group.current.sid === sid) return group.current;
+    if (group.current.sid === undefined && !group.current.learnerSids.has(sid)) {
       this.name(group, sid);
       return group.current;
     }
@@ -114,17 +134,26 @@ export class ServerAttribution {
     if (line.myid !== undefined) return server;
     const backMs = ms === undefined ? 0 : server.latestMs - ms;
     const isProcessStart = line.message.startsWith(firstMessage);
-    const differsFromPrevious = isProcessStart && backMs > 0;
-    if (!differsFromPrevious && !(server.sid !== undefined && (isProcessStart || backMs > maxClockJitterMs)))
-      return server;
+    const jumpsBack = server.sid !== undefined && backMs > maxClockJitterMs;
+    const isOtherLeader = jumpsBack && !server.hasLed && line.thread.startsWith("LearnerHandler-");
+    const differsFromPrevious = (isProcessStart && backMs > 0) || isOtherLeader;
+    if (!differsFromPrevious && !jumpsBack && !(server.sid !== undefined && isProcessStart)) return server;
+    return this.beginLog(this.groupOf(line), differsFromPrevious, backMs > 0 ? undefined : server.latestMs);
+  }
+
+  private beginLog(
+    group: PrefixGroup,
+    differsFromPrevious: boolean,
+    latestMs = Number.NEGATIVE_INFINITY,
+  ): LoggingServer {
+    const server = group.current;
     if (this.count >= maxServersPerLog) return server;
-    const group = this.groupOf(line);
-    const latestMs = backMs > 0 ? Number.NEGATIVE_INFINITY : server.latestMs;
     group.current = {
       ...server,
       stream: undefined,
       sid: undefined,
       unreachableSids: new Set(),
+      learnerSids: new Set(),
       duplicateOf: undefined,
       latestMs,
       previousServer: server,
@@ -190,9 +219,9 @@ export class ServerAttribution {
   private assignUnidentifiedLinesIn(group: PrefixGroup): void {
     for (const server of group.serversWithoutSid) {
       const before = server.previousServer?.duplicateOf ?? server.previousServer;
-      const isSame =
-        !server.differsFromPrevious && before && !(before.sid !== undefined && server.unreachableSids.has(before.sid));
-      if (isSame) this.mergeServers(group, server, before);
+      const sid = before?.sid;
+      const namesAsPeer = sid !== undefined && (server.unreachableSids.has(sid) || server.learnerSids.has(sid));
+      if (before && !server.differsFromPrevious && !namesAsPeer) this.mergeServers(group, server, before);
       else this.registerServer(group, server);
     }
     group.serversWithoutSid = [];
@@ -257,6 +286,8 @@ export class ServerAttribution {
       hasHeaders: false,
       latestMs: Number.NEGATIVE_INFINITY,
       unreachableSids: new Set(),
+      learnerSids: new Set(),
+      hasLed: false,
       firstLines: new Set(),
       duplicateUntilMs: Number.NEGATIVE_INFINITY,
       previousServer: undefined,
@@ -272,6 +303,12 @@ function recordFailedConnection({ unreachableSids }: LoggingServer, message: str
   if (!message.startsWith("Cannot open")) return;
   const to = /^Cannot open (?:secure )?channel to (\d{1,3})\b/.exec(message)?.[1];
   if (to && unreachableSids.size < maxFailedTargets) unreachableSids.add(Number(to));
+}
+
+/** Only a leader logs these (LearnerHandler.run and syncFollower). */
+function learnerIn(message: string): number | undefined {
+  const digits = /^(?:Synchronizing with (?:Learner|Follower)|Follower) sid: (\d{1,16}) /.exec(message)?.[1];
+  return digits ? parseSid(digits) : undefined;
 }
 
 /** Returns the sid in a thread name such as "SyncThread:2". A standalone server's "SyncThread:0" is ignored. */

@@ -7,7 +7,7 @@ import { shortenLongRuns } from "../long-words.ts";
 import { findTimestamps } from "../time/parse-timestamp.ts";
 import { dayMs } from "../time/time-zone.ts";
 import { mapLines, peek, prependChunk, stripCarriageReturn } from "./chunks.ts";
-import { hasServerHeadings, normalizeServerHeadings } from "./server-headings.ts";
+import { detectHeadings, normalizeServerHeadings } from "./server-headings.ts";
 import { hasSplitHeaders, isJavaUtilLogging, joinSplitHeaders, joinTwoLineEntries } from "./two-line-entries.ts";
 import {
   detectWrapWidth,
@@ -72,7 +72,8 @@ async function repairLines(
   if (isNewestFirst(head)) return reverseLog(all, file);
   if (isJavaUtilLogging(head)) return { chunks: joinTwoLineEntries(all), numberOf: (line) => line };
   const whole = rejoinLines(all, head, meaningOf);
-  return { chunks: hasServerHeadings(head) ? normalizeServerHeadings(whole) : whole, numberOf: (line) => line };
+  const parseHeading = detectHeadings(head);
+  return { chunks: parseHeading ? normalizeServerHeadings(whole, parseHeading) : whole, numberOf: (line) => line };
 }
 
 /** An empty line replaces each piece that is moved, so later lines keep their numbers. */

@@ -27,11 +27,19 @@ export function isHeadingDecoration(text: string): boolean {
   return fillerWords.test(text);
 }
 
-/** `bytes` is UTF-8 in a Latin-1 string. */
-function parseUndecodedHeading(bytes: string): string | undefined {
-  return bytes.length > maxHeadingLength
-    ? undefined
-    : parseServerHeading(Buffer.from(bytes, "latin1").toString("utf8"));
+/** Returns the name of the server whose log follows. `bytes` is UTF-8 in a Latin-1 string. */
+type HeadingParser = (bytes: string) => string | undefined;
+
+function decoding(parse: (line: string) => string | undefined): HeadingParser {
+  return (bytes) =>
+    bytes.length > maxHeadingLength ? undefined : parse(Buffer.from(bytes, "latin1").toString("utf8"));
+}
+
+/** "The leader prints:" gives "leader". */
+function parseRoleHeading(line: string): string | undefined {
+  const [role, ...others] = line.match(/\b(?:leader|follower)/gi) ?? [];
+  const isHeading = !logLine.test(line) && (/[:：]\s*$/.test(line) || isHeadingDecoration(line));
+  return isHeading && others.length === 0 ? role?.toLowerCase() : undefined;
 }
 
 /** "zk1:" gives "zk1", and `kubectl logs zk-0` gives "pod/zk-0". Undefined if the line is not a heading. */
@@ -63,13 +71,19 @@ function containerOf(command: string): string | undefined {
     : `${/^(?:kubectl|oc)$/.test(tool) ? "pod/" : ""}${pod}`;
 }
 
-/** `lines` holds raw bytes as Latin-1 strings. */
-export function hasServerHeadings(lines: readonly string[]): boolean {
-  return lines.some((line, at) => {
-    if (parseUndecodedHeading(line) === undefined) return false;
-    const next = lines.slice(at + 1).find((one) => !blankOrFence.test(one));
-    return next !== undefined && logLine.test(next);
-  });
+/** Undefined if `lines`, which hold raw bytes as Latin-1 strings, have no headings. */
+export function detectHeadings(lines: readonly string[]): HeadingParser | undefined {
+  const findNames = (parse: HeadingParser) =>
+    lines.flatMap((line, at) => {
+      const found = parse(line);
+      if (found === undefined) return [];
+      return logLine.test(lines.slice(at + 1).find((one) => !blankOrFence.test(one)) ?? "") ? [found] : [];
+    });
+  // One role alone separates nothing, and would hide the id in the file's name.
+  const hasBothRoles = new Set(findNames(decoding(parseRoleHeading))).size > 1;
+  if (hasBothRoles) return decoding((line) => parseServerHeading(line) ?? parseRoleHeading(line));
+  const parse = decoding(parseServerHeading);
+  return findNames(parse).length > 0 ? parse : undefined;
 }
 
 /** "myid-2.log" is the name invented for a log below "Server 2". */
@@ -78,7 +92,10 @@ export function isGeneratedHeadingName(name: string): boolean {
 }
 
 /** Rewrites "zk1:" as `==> zk1.log <==`, the heading of `tail`, which the log reader understands. */
-export function normalizeServerHeadings(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
+export function normalizeServerHeadings(
+  chunks: AsyncIterable<Uint8Array>,
+  parse: HeadingParser,
+): AsyncGenerator<Uint8Array> {
   let title: string | undefined;
   let held: string[] = [];
   const take = (line: string): string => {
@@ -88,7 +105,7 @@ export function normalizeServerHeadings(chunks: AsyncIterable<Uint8Array>): Asyn
     }
     const [first, ...others] = held;
     const done = first === undefined ? [] : [logLine.test(line) ? `==> ${title}.log <==` : first, ...others];
-    title = parseUndecodedHeading(line);
+    title = parse(line);
     held = title === undefined ? [] : [line];
     return [...done, ...(title === undefined ? [line] : [])].map((one) => `${one}\n`).join("");
   };

@@ -1,6 +1,6 @@
 /** Tests logs that are pasted below lines naming their servers, as in issues and emails. */
 import { expect, test } from "vitest";
-import { hasServerHeadings, normalizeServerHeadings } from "../../../src/logs/repair/server-headings.ts";
+import { detectHeadings, normalizeServerHeadings } from "../../../src/logs/repair/server-headings.ts";
 import { logOf } from "../../diagnose/support/log-builder.ts";
 import { diagnoseTexts } from "../../diagnose/support/rule-tester.ts";
 import { read } from "../support/recordings.ts";
@@ -13,7 +13,8 @@ async function normalizeInChunks(text: string, size: number): Promise<string> {
     for (let at = 0; at < text.length; at += size) yield Buffer.from(text.slice(at, at + size), "latin1");
   }
   const all: Buffer[] = [];
-  for await (const piece of normalizeServerHeadings(pieces())) all.push(Buffer.from(piece));
+  const parseHeading = detectHeadings(text.split("\n")) ?? (() => undefined);
+  for await (const piece of normalizeServerHeadings(pieces(), parseHeading)) all.push(Buffer.from(piece));
   return Buffer.concat(all).toString("latin1");
 }
 
@@ -31,7 +32,7 @@ test.each([
   ["[root@zk3 bin]# tail -n 20 zookeeper.out", "zk3"],
 ])("the heading %j names the server %s", async (title, name) => {
   const text = bytes(`Hi\n${title}\n\n\`\`\`\n${log}\n`);
-  expect(hasServerHeadings(text.split("\n"))).toBe(true);
+  expect(detectHeadings(text.split("\n"))).toBeDefined();
   for (const size of [7, 1000])
     expect(await normalizeInChunks(text, size)).toBe(`Hi\n==> ${name}.log <==\n\n\`\`\`\n${log}\n`);
 });
@@ -46,7 +47,7 @@ test.each([
   "ZooKeeper 3.8.4",
 ])("%j is not a heading", async (line) => {
   const text = `${line}\n${log}`;
-  expect(hasServerHeadings(text.split("\n"))).toBe(false);
+  expect(detectHeadings(text.split("\n"))).toBeUndefined();
   expect(await normalizeInChunks(text, 5)).toBe(text);
 });
 
