@@ -22,6 +22,7 @@ import { Document } from "../evidence/pasted-text/document.ts";
 import {
   type EmbeddedFile,
   findEmbeddedFiles,
+  hasErrorLine,
   hasMultipleConfigs,
   hasSurroundingText,
   looksPasted,
@@ -86,6 +87,7 @@ export async function readInputs(
   if (merged) return [merged];
   if (looksLikeCompose(head) && (await readCompose(head)).length > 0)
     return [await readComposeFile({ file, text: await readText() }, undefined, readSibling)];
+  if (looksLikeConfig(head) && !isPlainManifest(head) && hasErrorLine(head)) return undefined;
   if (looksLikeConfig(head) || confluentChartValues.test(head) || (head.trim() === "" && isConfigName(file))) {
     const text = await readText();
     const placeholder = findUnrenderedPlaceholder(text);

@@ -77,7 +77,22 @@ export interface EnsembleDiagnosis extends Omit<Diagnosis, "ensembles"> {
 }
 
 /** The overall result: healthy, with problems, or inconclusive (`undecided`). */
-export type Verdict = { readonly kind: "healthy" | "problems" } | { readonly kind: "undecided"; readonly doubt: Doubt };
+export type Verdict =
+  | { readonly kind: "healthy" | "problems" }
+  | {
+      readonly kind: "undecided";
+      readonly doubt: Doubt;
+      /** The last exception of each file that has one near its end. Present if there are any. They may be harmless. */
+      readonly exceptions?: readonly Quote[];
+    };
+
+/** A line of the input. */
+export interface Quote {
+  readonly file: string;
+  /** The line number, starting at 1. Null in a long log. */
+  readonly line: number | null;
+  readonly text: string;
+}
 
 /** The reason why a diagnosis is inconclusive. */
 export type Doubt =

@@ -1,7 +1,7 @@
 import type { Block } from "../../render/document.ts";
 import { sanitize } from "../../text/strip-control-characters.ts";
-import type { Diagnosis } from "../model/diagnosis.ts";
-import type { Evidence, Finding } from "../model/finding.ts";
+import type { Diagnosis, Quote } from "../model/diagnosis.ts";
+import type { Finding } from "../model/finding.ts";
 import { rules } from "../rules/index.ts";
 import { describeFinding } from "./describe-finding.ts";
 import type { DiagnoseMessages } from "./messages.en.ts";
@@ -24,7 +24,7 @@ export class FindingWriter {
     const finding = sanitizeDeep(raw);
     const { what, effect } = describeFinding(finding, messages, diagnosis);
     const { evidence, first, last, count, sids, severity } = finding;
-    const lines = evidence.map((line): Block => ({ kind: "entry", text: lineText(line), whole: true }));
+    const lines = evidence.map(quoteBlock);
     const namesFirst = rules.hasTag(finding, "ensemble-wide") || rules.hasTag(finding, "names-first-server");
     const others = namesFirst ? sids.slice(1) : [];
     const seen = first?.at && last?.at ? messages.seen(...formatSpan(first.at, last.at, diagnosis), count) : undefined;
@@ -55,8 +55,9 @@ export class FindingWriter {
 const maxQuoteLength = 160;
 const maxExceptionLength = 110;
 
-function lineText({ file, line, text }: Evidence): string {
-  return `${file}:${line}  ${shortenQuote(text)}`.trimEnd();
+export function quoteBlock({ file, line, text }: Quote): Block {
+  const place = line === null ? file : `${file}:${line}`;
+  return { kind: "entry", text: `${place}  ${shortenQuote(text)}`.trimEnd(), whole: true };
 }
 
 const packagePrefix = /\b(?:[a-z][\w$]*\.){2,}(?=[A-Z])/g;

@@ -7,13 +7,40 @@ import { maxFragmentLines } from "../evidence/server-log/summary.ts";
 import { type Facts, graceMs, hasNoServerEvidence } from "../facts/facts.ts";
 import { lastLogs } from "../facts/logs.ts";
 import { currentResponses } from "../facts/responses.ts";
-import type { Doubt, Leadership, Verdict } from "../model/diagnosis.ts";
+import type { Doubt, Leadership, Quote, Verdict } from "../model/diagnosis.ts";
 import type { Finding } from "../model/finding.ts";
+
+export function decideVerdict(
+  facts: Facts,
+  findings: readonly Finding[],
+  service: Leadership,
+  logsWithoutElections: readonly TailBuffer[],
+): Verdict {
+  const verdict = judge(facts, findings, service, logsWithoutElections);
+  if (verdict.kind !== "undecided") return verdict;
+  const exceptions = findLastExceptions(facts);
+  return exceptions.length === 0 ? verdict : { ...verdict, exceptions };
+}
+
+const exceptionText = /(?<![\w$.=-])(?:[a-z]\w*\.)+(?:[A-Z][\w$]*)?(?:Exception|Error)(?:: .*)?$/;
+
+function findLastExceptions({ thrown, logTails, logsWithoutElections }: Facts): Quote[] {
+  const byFile = new Map<string, Quote>();
+  for (const { evidence } of thrown)
+    byFile.set(evidence.file, { file: evidence.file, line: evidence.line, text: evidence.text });
+  for (const { file, tail } of [...logTails, ...logsWithoutElections]) {
+    const texts = tail.text.split("\n").map((line) => exceptionText.exec(line.trimEnd())?.[0]);
+    const at = texts.findLastIndex((text) => text !== undefined);
+    const text = texts[at];
+    if (text !== undefined) byFile.set(file, { file, line: tail.isWhole ? at + 1 : null, text });
+  }
+  return [...byFile.values()];
+}
 
 /**
  * Healthy means no problem, and a leader with a quorum. A standalone server, or configurations alone, need no leader.
  */
-export function decideVerdict(
+function judge(
   facts: Facts,
   findings: readonly Finding[],
   service: Leadership,
@@ -64,7 +91,9 @@ function doubtWithoutServerOutput(facts: Facts): Doubt | undefined {
     return { why: "machines", leader: findLeaderByOpenPort(facts) };
   const hasData =
     facts.epochs.length + facts.dataFiles.length > 0 || (facts.configs.length === 0 && facts.myids.length > 0);
-  return hasData ? { why: "data" } : undefined;
+  if (hasData) return { why: "data" };
+  // The user pasted an exception next to the configuration, so something is wrong.
+  return facts.thrown.length > 0 ? { why: "no-states" } : undefined;
 }
 
 function undecided(doubt: Doubt): Verdict {

@@ -183,7 +183,7 @@ test("a server whose log has no election messages still counts as a member", asy
 test("a LearnerHandler exception does not show a recent election", async () => {
   const broken: LogEntry = [0, "Unexpected exception in LearnerHandler: ", "java.io.EOFException"];
   const { out } = await run(["diagnose", "a.log", "--json"], { files: { "a.log": logOf(2, broken, [10, broken[1]]) } });
-  expect((JSON.parse(out) as Diagnosis).verdict).toEqual({ kind: "undecided", doubt: { why: "no-states" } });
+  expect((JSON.parse(out) as Diagnosis).verdict).toMatchObject({ kind: "undecided", doubt: { why: "no-states" } });
 });
 
 test("peer state messages are enough to identify the leader", async () => {

@@ -1,5 +1,7 @@
 /** Users paste configurations into issues and emails, next to their logs. */
 
+import { electionPatterns } from "../../../logs/patterns/election-messages.ts";
+import { failurePatterns } from "../../../logs/patterns/failures.ts";
 import { containsFullPrompt } from "../../../text/detect-shell-prompt.ts";
 import { splitLines } from "../../../text/line-and-column.ts";
 import { buildLineContexts, codeFencePattern, type Document, type LineContext, showsFile } from "./document.ts";
@@ -31,6 +33,19 @@ export function looksPasted(text: string): boolean {
 
 export function hasMarkupOrPrompt(text: string): boolean {
   return codeMarkup.test(text) || containsFullPrompt(text);
+}
+
+const settingCommentOrScript = /^\s*(?:[#!]|[\w.-]+\s*=|echo\b|$)/;
+const exceptionLine = /^\s*(?:Caused by: )?(?:[a-z]\w*\.)+[A-Z][\w$]*(?:Exception|Error)\b/;
+/** A log level that is not the value of a YAML key. */
+const errorLevel = /^(?![\s-]*[\w.-]+:\s).{0,200}\b(?:WARN|ERROR|FATAL)[\]\s]/;
+
+/** Whether an error was pasted next to the settings. ZooKeeper would take it for an unknown setting. */
+export function hasErrorLine(config: string): boolean {
+  const patterns = [...failurePatterns, ...electionPatterns];
+  const isError = (line: string) =>
+    exceptionLine.test(line) || errorLevel.test(line) || patterns.some(({ parse }) => parse(line.trim(), ""));
+  return splitLines(config).some((line) => !settingCommentOrScript.test(line) && isError(line));
 }
 
 export function hasMultipleConfigs(text: string): boolean {
