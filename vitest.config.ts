@@ -11,7 +11,7 @@ import { hangLimitMs } from "./test/property-runs.ts";
 import { tableAsBuiltPlugin } from "./test/table-as-built.ts";
 import { contains, quickFiles, slowFiles, testFiles } from "./test/tier-files.ts";
 
-// These flags and test/bind-imports.ts together save more than a tenth of the CPU time of `npm test`.
+// These flags and test/bind-imports.ts together save about a fifth of the CPU time of `npm test`.
 // The workers inherit these V8 flags. They keep all modules loaded, so each garbage collection is expensive: start with
 // a large heap, and keep compiled code.
 setFlagsFromString("--min-semi-space-size=32 --max-semi-space-size=32 --initial-old-space-size=512");
