@@ -2,14 +2,15 @@
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
+import { makeZxid } from "../../src/zxid.ts";
 import { runIn } from "../cli/fake-io.ts";
-import { Deployment } from "./procedures/deployment.ts";
+import { Deployment, zxidOfFile } from "./procedures/deployment.ts";
 import { Client } from "./zookeeper-client.ts";
 
 /** Runs a command on the dataDir and dataLogDir of every server. */
-async function runOnDisks(deployment: Deployment, command: string): Promise<string> {
+async function runOnDisks(deployment: Deployment, command: string, flags = ["--json"]): Promise<string> {
   const folders = deployment.sids.flatMap((sid) => [deployment.dataDir(sid), deployment.logDir(sid)]);
-  const { out, err } = await runIn(deployment.ensemble.folder, [command, ...new Set(folders), "--json"]);
+  const { out, err } = await runIn(deployment.ensemble.folder, [command, ...new Set(folders), ...flags]);
   if (out === "") throw new Error(err);
   return out;
 }
@@ -76,4 +77,40 @@ test("an ensemble elects the predicted leader, and loses the predicted writes", 
   const first = 0x1_0000_0001n + BigInt(Object.keys(kept).length);
   const last = first + BigInt(Object.keys(lost).length - 1);
   expect(lacks).toEqual([[`0x${first.toString(16)}`, `0x${last.toString(16)}`]]);
+});
+
+test.each([
+  { epoch: 1, isRestarted: false },
+  { epoch: 2, isRestarted: true },
+])("no order is called safe after two wiped servers took snapshots in epoch $epoch", async ({ epoch, isRestarted }) => {
+  const deployment = await Deployment.create(3);
+  await deployment.serve();
+  const old = await deployment.write(1, "old", 10);
+  await deployment.stop();
+  deployment.removeData([2, 3]);
+  for (const sid of [2, 3]) deployment.set(sid, "snapCount", "10");
+  await deployment.serve([2, 3]);
+  if (isRestarted) {
+    await deployment.stop();
+    await deployment.serve([2, 3]);
+  }
+  const recent = await deployment.write(3, "recent", 40);
+  await deployment.stop();
+  for (const sid of [2, 3]) {
+    const newest = zxidOfFile(deployment.dataFiles(sid, "snapshot").at(-1) ?? "");
+    expect(newest).toBeGreaterThan(makeZxid(epoch, Object.keys(old).length));
+  }
+
+  const { quorums } = JSON.parse(await runOnDisks(deployment, "explain"));
+  expect(quorums).toMatchObject(Array(3).fill({ mayLackMore: true, mayBeAcknowledged: true }));
+  for (const flags of [[], ["--brief"]]) {
+    const text = (await runOnDisks(deployment, "explain", flags)).replace(/\s+/g, " ");
+    expect(text).toContain("The disks do not show a safe start order");
+    expect(text).not.toMatch(/any order|all the writes/);
+  }
+
+  // The doubt is justified: the leader serves without the acknowledged writes of S1.
+  await deployment.serve([2, 3]);
+  await deployment.serve();
+  expect(await deployment.readTree(3)).toEqual(recent);
 });
