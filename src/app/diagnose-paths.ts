@@ -3,6 +3,7 @@ import type { Zone } from "../logs/time/time-zone.ts";
 import type { DiagnosisFilter, DiagnosisResult } from "./diagnose.ts";
 import { diagnose } from "./diagnose.ts";
 import { createFileAccess, findLinkedData } from "./disks/file-access.ts";
+import { isDiskFile } from "./disks/find-directories.ts";
 import { mountArchives } from "./files/archives.ts";
 import {
   findLogsCollectingErrors,
@@ -13,13 +14,17 @@ import {
 } from "./files/find-log-files.ts";
 import type { Io } from "./files/io.ts";
 import { isStatusResponseName } from "./files/recognize-log-files.ts";
+import { isPipe, toInputArgument } from "./input/to-command-line.ts";
 import type { LogListener } from "./logs/warnings.ts";
 
 export interface DiagnosisInputs {
   readonly files: readonly string[];
   /** Reads ordinary files, and those inside archives. */
   readonly io: Io;
-  readonly filter: Pick<DiagnosisFilter, "possiblyUnrelatedFiles" | "mayLackFiles" | "emptyArgumentErrors">;
+  readonly filter: Pick<
+    DiagnosisFilter,
+    "possiblyUnrelatedFiles" | "mayLackFiles" | "emptyArgumentErrors" | "diskArguments"
+  >;
 }
 
 export async function findDiagnosisInputs(
@@ -39,7 +44,10 @@ export async function findDiagnosisInputs(
   const searched = found.filter((file) => !named.has(file));
   const files = [...new Set([...found, ...findLinkedData(searched, unlistable, io)])];
   const guessed = searched.filter((file) => isNonComposeYaml(file) || mayBeTerminalOutput(file));
-  return { files, io, filter: { possiblyUnrelatedFiles: new Set(guessed), mayLackFiles, emptyArgumentErrors } };
+  const areOnlyDisks = emptyArgumentErrors.length === 0 && files.every(isDiskFile) && !paths.some(isPipe);
+  const diskArguments = areOnlyDisks ? [...named].flatMap(toInputArgument) : undefined;
+  const filter = { possiblyUnrelatedFiles: new Set(guessed), mayLackFiles, emptyArgumentErrors, diskArguments };
+  return { files, io, filter };
 }
 
 /** @throws InputError if no file has anything to diagnose */

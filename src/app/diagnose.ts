@@ -51,6 +51,8 @@ export interface DiagnosisFilter {
   readonly emptyArgumentErrors?: readonly LocatedError[] | undefined;
   /** A stream cannot be read a second time. */
   readonly hasStream?: boolean | undefined;
+  /** The arguments, if they lead only to data directories and configurations. `explain` takes them as they are. */
+  readonly diskArguments?: readonly string[] | undefined;
   /** Without it, data directories are not read. */
   readonly disks?: DiskAccess | undefined;
 }
@@ -157,14 +159,14 @@ async function diagnoseFiles(
 async function classifyFilesAndDirectories(
   files: readonly string[],
   open: (file: string) => LogSource,
-  { disks, possiblyUnrelatedFiles = new Set(), mayLackFiles = false }: DiagnosisFilter,
+  { disks, possiblyUnrelatedFiles = new Set(), mayLackFiles = false, diskArguments }: DiagnosisFilter,
   warn: (warning: LogWarning) => void,
 ): Promise<ClassifiedFiles> {
   const directories = disks ? findGivenDirectories(files) : [];
   const inDirectories = new Set(directories.flatMap((directory) => directory.files));
   const others = files.filter((file) => !inDirectories.has(file));
   const classified = await classifyFiles(others, open, possiblyUnrelatedFiles, warn);
-  if (disks) await addDirectories(classified, directories, disks, mayLackFiles);
+  if (disks) await addDirectories(classified, directories, disks, mayLackFiles, diskArguments);
   return classified;
 }
 

@@ -24,11 +24,32 @@ const inTerm = terms
 const wordEnds = String.raw`(?<![<>第组組]|\bof(?= \d)|\b(?:zxid|sid|epoch)|\((?:sid|\d+),|\((?:sid, zxid|\d+, [\d:]+),) (?![<>]|of \d|ms\b|[票台組组次轮輪])|(?<=[，：；、。）])(?=[\w\p{Script=Han}（(])`;
 const words = new RegExp(wordEnds, "u");
 // A line may also break between Chinese characters, but not before punctuation or after an opening bracket.
-const pieces = new RegExp(String.raw`${wordEnds}|(?<=\p{Script=Han})(?=[\p{Script=Han}（(])(?!${inTerm})`, "u");
+const pieces = new RegExp(String.raw`${wordEnds}|(?<=\p{Script=Han})(?=[\p{Script=Han}（(])(?!${inTerm})`, "gu");
 
-/** A word that is wider than a line is not split. */
+// A command in a sentence begins with one of these programs. It ends at punctuation, Chinese, or an English word.
+const programs = [
+  "ausearch|chmod|chown|cp|docker|echo|firewall-cmd|getent|iostat|journalctl|jstack|keytool|klist|kubectl|kvno|mkdir",
+  String.raw`netsh|openssl|semanage|systemctl|ulimit|zkCleanup\.sh|zkServer\.sh(?= st| restart)`,
+  // These are also ordinary words.
+  String.raw`(?:df|java|ping|ps|reconfig|sed|ss)(?= -)|export(?= \S+=)|ip(?= addr)|zk-elect(?= diagnose| explain)`,
+].join("|");
+const englishWords = "again|and|as|compares|fails?|for|in|instead|is|looks|on|or|prints|then|to|with";
+const argument = String.raw`(?<![^ .][.,;:)"]) (?!(?:${englishWords})(?![\w/-]))(?=[!-~])(?:'[^']*')?[!-~]*`;
+const commandPattern = new RegExp(String.raw`\b(?:${programs})(?:${argument})+`, "g");
+
+/** A word that is wider than a line is not split. Neither is a command, so that it can be copied. */
 export function wrap(text: string, width: number): string[] {
-  return fillLines(text, text.split(pieces), width);
+  const commands = [...text.matchAll(commandPattern)];
+  const isInCommand = (at: number) =>
+    commands.some(({ 0: command, index }) => index < at && at < index + command.length);
+  const parts: string[] = [];
+  let start = 0;
+  for (const { 0: blank, index } of text.matchAll(pieces)) {
+    if (isInCommand(index)) continue;
+    parts.push(text.slice(start, index));
+    start = index + blank.length;
+  }
+  return fillLines(text, [...parts, text.slice(start)], width);
 }
 
 /** Keeps Chinese phrases whole if they fit. */

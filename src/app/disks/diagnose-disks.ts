@@ -5,6 +5,7 @@ import { readConfigFile } from "../../diagnose/evidence/zoo-cfg.ts";
 import type { ClassifiedFiles } from "../../diagnose/input/classify-files.ts";
 import { InputError } from "../../errors/input-error.ts";
 import type { LogWarning } from "../../logs/records.ts";
+import { isRealConfigName } from "../files/recognize-log-files.ts";
 import {
   type DataDirectory,
   findDataDirectories,
@@ -53,6 +54,7 @@ export async function addDirectories(
   directories: readonly GivenDirectory[],
   access: DiskAccess,
   mayLackFiles: boolean,
+  diskArguments: readonly string[] | undefined,
 ): Promise<void> {
   // A directory that lacks a file could look damaged, or behind.
   if (mayLackFiles) {
@@ -62,6 +64,7 @@ export async function addDirectories(
   const configs = classified.inputFiles.flatMap(({ file, inputs }) =>
     inputs.flatMap((input) => (input.kind === "config" ? [readConfigFile(file, input.text)] : [])),
   );
+  const configFiles = configs.map(({ file }) => file).filter(isRealConfigName);
   for (const given of directories) {
     const { path, dataFolder, logFolder, myidFile } = given;
     try {
@@ -70,6 +73,8 @@ export async function addDirectories(
         path,
         folders,
         myidFile,
+        configFiles,
+        diskArguments,
         startup: await readDirectory(given, directories, configs, access),
       };
       for (const file of given.files) {

@@ -3,6 +3,7 @@
 import { parseDataFileName } from "../../formats/data-files/data-file.ts";
 import { sidFromName } from "../../logs/sid-from-name.ts";
 import { groupBy } from "../../trace/lists.ts";
+import { isRealConfigName } from "../files/recognize-log-files.ts";
 
 export interface DataDirectory {
   /** The server's dataDir, where its myid file belongs. */
@@ -97,6 +98,10 @@ const copyName = /backup|(?<![a-z])(?:bak|old|orig|copy)(?![a-z])/i;
 function isNamedAsCopy(home: string, original: string): boolean {
   const ownPart = home.slice(original.lastIndexOf("/") + 1);
   return isBeside(home, original) && copyName.test(ownPart) && !copyName.test(nameOf(original));
+}
+
+export function isDiskFile(file: string): boolean {
+  return nameOf(file) === "myid" || isDataFile(file) || isRealConfigName(file);
 }
 
 export function isDataFile(path: string): boolean {

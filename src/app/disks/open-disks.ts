@@ -14,9 +14,10 @@ import { mountArchives } from "../files/archives.ts";
 import { fileError } from "../files/file-errors.ts";
 import { findFilesRecursively, isLog, toForwardSlashes } from "../files/find-log-files.ts";
 import type { Io } from "../files/io.ts";
+import { isRealConfigName } from "../files/recognize-log-files.ts";
 import { buildCluster, readInputText } from "../input/load-scenario.ts";
 import { isPipe, toInputArgument } from "../input/to-command-line.ts";
-import { isRealConfigName, membersKey, readMemberLists } from "../logs/open-log-files.ts";
+import { membersKey, readMemberLists } from "../logs/open-log-files.ts";
 import type { LogContext, LogListener } from "../logs/warnings.ts";
 import type { ProtocolOptions } from "../protocols/parse-scenario.ts";
 import { createFileAccess, findLinkedData } from "./file-access.ts";
@@ -25,6 +26,7 @@ import {
   type FoundDirectories,
   findDataDirectories,
   isDataFile,
+  isDiskFile,
   nameOf,
   parentOf,
 } from "./find-directories.ts";
@@ -82,10 +84,6 @@ function mayHoldData(folder: string): boolean {
 /** Such as snapshot.1.log. In version-2, ZooKeeper itself takes it for a snapshot. */
 function isTextLogNamedLikeData(file: string, io: Io): boolean {
   return isDataFile(file) && nameOf(parentOf(file)) !== "version-2" && isLog(file, () => io.beginning(file));
-}
-
-function isDiskFile(file: string): boolean {
-  return nameOf(file) === "myid" || isDataFile(file) || isRealConfigName(file);
 }
 
 async function listFiles(

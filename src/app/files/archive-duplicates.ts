@@ -2,8 +2,9 @@ import { isServerLog } from "../../diagnose/evidence/client-log.ts";
 import { isConfigName, looksLikeConfig } from "../../diagnose/evidence/zoo-cfg.ts";
 import type { Archive } from "../../formats/archives/archive.ts";
 import { sidFromName } from "../../logs/sid-from-name.ts";
-import { findFilesRecursively, isLog, isSampleName } from "./find-log-files.ts";
+import { findFilesRecursively, isLog } from "./find-log-files.ts";
 import type { Io } from "./io.ts";
+import { isSampleName } from "./recognize-log-files.ts";
 
 /** Two logs that differ within this many characters are not copies. */
 const logPrefixLength = 200;

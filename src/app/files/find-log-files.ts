@@ -9,7 +9,7 @@ import type { LogSource } from "../../logs/read/read-log.ts";
 import type { LogWarning } from "../../logs/records.ts";
 import { fileError, systemErrorReason, urlErrorCode } from "./file-errors.ts";
 import { type Io, NotTextError } from "./io.ts";
-import { isLogName } from "./recognize-log-files.ts";
+import { isLogName, isSampleName } from "./recognize-log-files.ts";
 
 export type Warn = (warning: LogWarning) => void;
 
@@ -68,10 +68,6 @@ function isTextName(name: string): boolean {
   return /^(?!readme|package|changelog)(?:.*\.(?:txt|json|csv|md)|(?:messages|syslog)(?:[-.]\d+)?(?:\.gz)?)$/i.test(
     name,
   );
-}
-
-export function isSampleName(path: string): boolean {
-  return /(?:^|[^a-z])(?:sample|example|template)s?(?:[^a-z/\\][^/\\]*)?\.(?:cfg|conf|properties|ya?ml)$/i.test(path);
 }
 
 /** Reading warns about a damaged gzip file after its intact part, and throws InputError for an unreadable file. */

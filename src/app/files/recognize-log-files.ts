@@ -20,3 +20,15 @@ export function looksLikeLog(text: string): boolean {
   if (lines.some((line) => /\bNotification: .*\bn\.leader\b/.test(line))) return true;
   return lines.some((line) => /\d:\d\d:\d\d/.test(line) && /\b(?:TRACE|DEBUG|INFO|WARN|ERROR)\b|\[myid:/.test(line));
 }
+
+export function isSampleName(path: string): boolean {
+  return /(?:^|[^a-z])(?:sample|example|template)s?(?:[^a-z/\\][^/\\]*)?\.(?:cfg|conf|properties|ya?ml)$/i.test(path);
+}
+
+export function isRealConfigName(name: string): boolean {
+  return isConfigFile(name) && !isSampleName(name);
+}
+
+export function isConfigFile(name: string): boolean {
+  return /\.(?:cfg|dynamic)(?:\.[0-9a-f]+)?$/i.test(name);
+}

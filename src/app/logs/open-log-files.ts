@@ -13,14 +13,9 @@ import type { LogWarning } from "../../logs/records.ts";
 import type { Zone } from "../../logs/time/time-zone.ts";
 import { sidsOf } from "../../trace/lists.ts";
 import { mountArchives } from "../files/archives.ts";
-import {
-  findFilesRecursively,
-  findLogsCollectingErrors,
-  isSampleName,
-  openLog,
-  toForwardSlashes,
-} from "../files/find-log-files.ts";
+import { findFilesRecursively, findLogsCollectingErrors, openLog, toForwardSlashes } from "../files/find-log-files.ts";
 import type { Io } from "../files/io.ts";
+import { isConfigFile, isRealConfigName } from "../files/recognize-log-files.ts";
 import type { Context } from "../input/caller.ts";
 import { loadCluster, readInputChunks } from "../input/load-scenario.ts";
 import { type KnownEnsemble, type OpenLogs, openLogs } from "./identify-logs.ts";
@@ -209,14 +204,6 @@ async function loadNamedConfig(config: string, zone: Zone, context: Context): Pr
 
 const maxMiB = 1;
 const maxLength = maxMiB << 20;
-
-export function isRealConfigName(name: string): boolean {
-  return isConfigFile(name) && !isSampleName(name);
-}
-
-function isConfigFile(name: string): boolean {
-  return /\.(?:cfg|dynamic)(?:\.[0-9a-f]+)?$/i.test(name);
-}
 
 export async function readMemberLists(
   files: readonly string[],

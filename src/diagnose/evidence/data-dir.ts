@@ -74,6 +74,10 @@ export interface ReadDirectory {
   /** Its version-2 folders. */
   readonly folders: readonly string[];
   readonly myidFile: string | undefined;
+  /** All given files from which `explain` can take the members. */
+  readonly configFiles: readonly string[];
+  /** The arguments of `diagnose`, if `explain` reads them as data directories too. */
+  readonly diskArguments: readonly string[] | undefined;
   readonly startup: Startup;
 }
 

@@ -58,7 +58,9 @@ export function findPlainSteps(fix: Advice): string[] {
 }
 
 function checkSentences(text: string, isChinese: boolean): void {
-  expect(text.trimStart()).toMatch(isChinese ? /。$/ : /^[\p{L}\p{N}(].*[.]$/su);
+  // A command on a line of its own may end the text.
+  const sentences = text.trimStart().replace(/[:：]\nzk-elect .*$/, isChinese ? "。" : ".");
+  expect(sentences).toMatch(isChinese ? /。$/ : /^[\p{L}\p{N}(].*[.]$/su);
   expect(text).not.toMatch(/undefined|NaN|\[object|null| {2}/);
   if (!isChinese) return;
   expect(text).toMatch(/\p{Script=Han}/u);

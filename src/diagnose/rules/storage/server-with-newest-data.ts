@@ -1,7 +1,7 @@
 import { compareData } from "../../../formats/data-files/compare-data.ts";
 import { lacksLogs, type Voting } from "../../../formats/data-files/startup.ts";
 import { counterOf, hexZxid } from "../../../zxid.ts";
-import { citeFile, listDirectories } from "../../analysis/data-directories.ts";
+import { citeFile, listDirectories, type OwnedDirectory } from "../../analysis/data-directories.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { isMyidFile } from "../../evidence/data-dir.ts";
 import { type Facts, findingFromFiles } from "../../facts/facts.ts";
@@ -45,9 +45,15 @@ function findNewestData(facts: Facts): FindingOf<"newest-data">[] {
       incomplete: directories.map(({ path }) => path).filter((path) => !isComplete(path)),
       diverged: diverged.map(({ path }) => path),
       withoutData: withoutData.map((file) => file.replace(/[/\\]?myid$/, "") || "."),
-      inputs: [...directories.flatMap(({ folders }) => folders), ...withoutData],
+      inputs: listExplainInputs(directories, withoutData),
     }),
   ];
+}
+
+/** Given a folder that has logs too, `explain` would read those. So the data and the configurations are then named. */
+function listExplainInputs(directories: readonly OwnedDirectory[], myidFiles: readonly string[]): readonly string[] {
+  const { diskArguments, configFiles = [] } = directories[0] ?? {};
+  return diskArguments ?? [...directories.flatMap(({ folders }) => folders), ...myidFiles, ...configFiles];
 }
 
 function mayLackWritesOf(own: Voting, other: Voting): boolean {

@@ -1,6 +1,7 @@
-import { readFileSync } from "node:fs";
+import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test } from "vitest";
 import { buildDataFiles } from "../../../../src/lab/data-files.ts";
 import { diagnose } from "../../../../src/library/logs.ts";
 import { makeZxid } from "../../../../src/zxid.ts";
@@ -145,10 +146,24 @@ test.each(truth.filter(({ start }) => start === "alone"))("$input, on which a re
   expect(await findProblems(row.input)).toEqual({ code: kinds.length > 0 ? 1 : 4, err: "", kinds });
 });
 
-test("the command in the note on the newest data works", async () => {
-  const { out } = await runIn(disks, ["diagnose", "a", "--format", "github"]);
-  const [, command = ""] = /run zk-elect (.*?) to see/.exec(out) ?? [];
-  expect((await runIn(disks, command.split(" "))).out).toMatch(/^S1 must be in the first quorum.*\n3 directories/);
+async function findSuggestion(folder: string, ...paths: string[]): Promise<string[]> {
+  const { out } = await runIn(folder, ["diagnose", ...paths]);
+  return /^ +zk-elect (explain .*)/m.exec(out)?.[1]?.split(" ") ?? [];
+}
+
+test("the note on the newest data suggests explain on the same arguments", async () => {
+  expect(await findSuggestion(disks, "observers")).toEqual(["explain", "observers"]);
+  expect(await findSuggestion(disks, "a/zk1", "a/zk2", "a/zk3")).toEqual(["explain", "a/zk1", "a/zk2", "a/zk3"]);
+});
+
+test("beside a log, the suggested command still reads the disks and the member list", async () => {
+  const folder = mkdtempSync(join(tmpdir(), "zk-elect-suggestion-"));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  cpSync(join(disks, "observers"), folder, { recursive: true });
+  const log = "2026-01-01 10:00:00,000 [myid:2] - INFO  [QuorumPeer[myid=2]:QuorumPeer@1] - LOOKING\n";
+  writeFileSync(join(folder, "zk2/zookeeper.log"), log);
+  const { quorums } = JSON.parse((await runIn(folder, [...(await findSuggestion(folder, ".")), "--json"])).out);
+  expect(quorums.map(({ servers }: { servers: number[] }) => servers.join("+")).sort()).toEqual(["1+2", "1+3", "2+3"]);
 });
 
 test("a gap into a new epoch does not stop newer releases", async () => {
