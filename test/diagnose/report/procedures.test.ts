@@ -28,6 +28,8 @@ const phrases = {
     newFiles: /suffix is greater than 1a\./,
     removal: /^\d+\. .*\b(?:remove|replace|move|zkCleanup)\b.*(?:version-2|log\.|snapshot)/i,
     inTurn: /one server at a time/,
+    emptying: /remove (?:all files from )?those version-2 folders/,
+    onlyCopy: /may hold the only copy of some acknowledged writes/,
   },
   "zh-CN": {
     stopAll: /停止所有服务器/,
@@ -43,6 +45,8 @@ const phrases = {
     newFiles: /后缀大于 1a /,
     removal: /^\d+\. (?=.*(?:删除|替换|移到|zkCleanup)).*(?:version-2|log\.|快照)/,
     inTurn: /每次只处理一台/,
+    emptying: /删除上述 version-2 目录/,
+    onlyCopy: /有些已确认的写入可能只保存在/,
   },
 };
 
@@ -100,6 +104,13 @@ describe.each(["en", "zh-CN"] as const)("fix procedures in %s", (language) => {
     const removing = procedures.filter((text) => text.split("\n").some((line) => step.removal.test(line)));
     expect(removing.length).toBeGreaterThan(20);
     for (const text of removing) expectInOrder(text, [step.copy, step.removal]);
+  });
+
+  test("every procedure that empties a server first says that it may hold the only copy of acknowledged writes", () => {
+    const procedures = samples.flatMap((finding) => fixOf(finding).split(/\n(?=1\. )/));
+    const emptying = procedures.filter((text) => step.emptying.test(text));
+    expect(emptying.length).toBeGreaterThan(20);
+    for (const text of emptying) expectInOrder(text, [step.onlyCopy, step.emptying]);
   });
 });
 

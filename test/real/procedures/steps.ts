@@ -28,6 +28,7 @@ interface Step {
 type Action = (step: Step) => unknown;
 
 const folders = "the version-2 folders (in dataDir, and in dataLogDir if that is set)";
+const mayHoldOnlyCopy = "may hold the only copy of some acknowledged writes";
 const askMode = "(echo srvr | nc HOST 2181)";
 
 /** The actions by the text of their steps. `{S}` stands for one or more servers, and `{value}` for any text. */
@@ -84,7 +85,7 @@ const actions: Record<string, Action> = {
   "Choose the server whose data you want to keep. This is the source server.": () => {},
   "Look for the lost data on another server, on an old disk or in a backup. If there is no such copy, do not continue. The source server is the server with the newest copy, or any voting server if you use a disk or backup. To find the newest data, run zk-elect diagnose DIR1 DIR2, where each DIR has one server's dataDir and dataLogDir.":
     ({ deployment }) => expect(deployment.backup).toBeDefined(),
-  [`Check that the other servers have a leader, and are a quorum without {S} ${askMode}. If not, do not continue: {S} may hold the only copy of some writes.`]:
+  [`Check that the other servers have a leader, and are a quorum without {S} ${askMode}. If not, do not continue.`]:
     async ({ deployment, sid }) => {
       expect(await Promise.all(deployment.except(sid).map((other) => deployment.waitForMode(other)))).toContain(
         "leader",
@@ -96,8 +97,11 @@ const actions: Record<string, Action> = {
   // Copying
   [`On {S}, copy ${folders} to a safe place.`]: ({ deployment, sids }) => copyToSafePlace(deployment, sids),
   [`On {S}, copy ${folders} to another disk.`]: ({ deployment, sids }) => copyToSafePlace(deployment, sids),
-  [`On every server, copy ${folders} to a safe place.`]: ({ deployment }) =>
-    copyToSafePlace(deployment, deployment.sids),
+  [`On {S}, copy ${folders} to a safe place. Keep that backup: {S} ${mayHoldOnlyCopy}.`]: ({ deployment, sids }) =>
+    copyToSafePlace(deployment, [...new Set(sids)]),
+  [`On every server, copy ${folders} to a safe place. Keep that backup: any server ${mayHoldOnlyCopy}.`]: ({
+    deployment,
+  }) => copyToSafePlace(deployment, deployment.sids),
   [`On the standalone server, copy ${folders} to a safe place.`]: ({ deployment }) =>
     copyToSafePlace(deployment, [spare]),
   "Copy /{value} to a safe place.": ({ deployment, value }) =>
