@@ -237,9 +237,11 @@ function* checkFinalLeader({ truth, events, answer, diagnosis, findings }) {
     if (claim != null && claim !== leader)
       yield ["wrong-leader", `${command}: S${claim} leads at the end, but ${name(leader)} does`];
   }
+  // `perhaps` lists the servers that may have a leader among themselves. The text then says so too.
+  const deniesLeader = ({ kind, past, perhaps }) => kind === "no-quorum" && !past && !perhaps.includes(leader);
   if (leader !== null && answer.kind === "none")
     yield ["wrong-leader", `explain: there is no leader, but S${leader} leads`];
-  if (leader !== null && findings.some((one) => one.kind === "no-quorum" && !one.past)) {
+  if (leader !== null && findings.some(deniesLeader)) {
     yield ["wrong-leader", `diagnose: no-quorum, but S${leader} leads`];
   }
   if (leader === null && (diagnosis.verdict.kind === "healthy" || diagnosis.healthy))

@@ -82,7 +82,7 @@ export function isSameServer(one: Finding, other: Finding): boolean {
 }
 
 export function explainsTwoLeaders({ sids }: FindingOf<"members-differ">, other: Finding): boolean {
-  if (other.kind !== "two-leaders") return false;
+  if (other.kind !== "two-leaders" || other.ended) return false;
   return sids.length === 0 || includesAny(other.leaders, sids);
 }
 

@@ -60,7 +60,8 @@ function isOutage(gap: Gap, sids: readonly number[], facts: Facts): boolean {
   }
   // Until its log begins, a server counts as possibly serving. So its first line can seem to end a quorum.
   const beginsWithLog = states.changeBefore(gap.start) === undefined;
-  return isLong(gap) || !beginsWithLog;
+  // A server whose log begins with its start may be a new member, which the quorum did not need until then.
+  return !beginsWithLog || (isLong(gap) && gap.start.state !== "starting");
 }
 
 /** Whether a time in which one server did not serve is worth telling apart from the outages. */

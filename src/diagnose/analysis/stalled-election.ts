@@ -45,7 +45,7 @@ export function findStalledElections(facts: Facts): Finding[] {
     (leading.find(({ roles }) => roles.isSynchronised) ?? leading[0])?.sid ?? findAnnouncedLeader(lookingAtEnd, facts);
   const isAnswered = responsesOfServingPeers(facts).length > 0;
   const leader = loggedLeader ?? (isAnswered ? (determineLeadership(facts).leader ?? undefined) : undefined);
-  const hasLeader = leader !== undefined || isAnswered || serving.some(({ state }) => state === "FOLLOWING");
+  const hasLeader = leader !== undefined || isAnswered || serving.some((log) => showsLeader(log, facts));
   if (hasLeader) {
     const leadersWithoutQuorum = leader === undefined ? [] : leading.filter((log) => leadsWithoutQuorum(log, facts));
     return [
@@ -60,6 +60,13 @@ export function findStalledElections(facts: Facts): Finding[] {
   // Servers that completed a quorum only in the last few seconds still need time to agree.
   const isNew = found && hasQuorum(found) && quorumPresentMs(lookingAtEnd, found.looking, facts) < startupElectionMs;
   return found && !isNew && !isCompletedByNewcomers(found, current, facts) ? [found] : [];
+}
+
+/** A follower's log proves nothing if it ends before its leader was lost. */
+function showsLeader({ state, roles: { leader }, until }: ServerLog, { states }: Facts): boolean {
+  if (state !== "FOLLOWING") return false;
+  const leaderEnd = leader === null || states.keepsRole(leader) ? undefined : states.finalChange(leader);
+  return leaderEnd === undefined || leaderEnd.ms < until;
 }
 
 type NoQuorum = FindingOf<"no-quorum">;

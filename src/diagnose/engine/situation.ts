@@ -5,7 +5,7 @@ import type { ServerLog } from "../evidence/server-log/summary.ts";
 import type { StatusResponse } from "../evidence/status-responses.ts";
 import { type Facts, graceMs, loggedReleases } from "../facts/facts.ts";
 import { findUnsettableSettings } from "../facts/image-settings.ts";
-import { determineLeadership } from "../facts/leadership.ts";
+import { determineLeadership, serversPossiblyServingElsewhere } from "../facts/leadership.ts";
 import { lastLogs } from "../facts/logs.ts";
 import type { Situation } from "../model/diagnosis.ts";
 import { type Finding, ofKind } from "../model/finding.ts";
@@ -34,10 +34,12 @@ export function describeSituation(findings: readonly Finding[], facts: Facts, ru
   // Guessed members may be too few, so their number alone does not justify a warning.
   const isCountable = members.participants.length > 1 && (!isGuessed || idle.length > 0);
   // With two leaders, the servers that one of them misses may serve clients under the other.
-  const isSplit = problems.some(({ kind }) => kind === "two-leaders");
+  const isSplit = ofKind("two-leaders", problems).some(({ ended }) => !ended);
   const isCertain = isSeen && !isGuessed && !isSplit;
-  // A leader that is cut off also times out on its followers.
-  const mayServeElsewhere = (sid: number) => isSplit || (!isSeen && states.finalState(sid) === "silent");
+  // A healthy leader may log nothing for hours, and one that is cut off also times out on its followers.
+  const unseenQuorum = serversPossiblyServingElsewhere(members.participants, facts);
+  const mayServeUnseen = (sid: number) => unseenQuorum.includes(sid) || states.finalState(sid) === "silent";
+  const mayServeElsewhere = (sid: number) => isSplit || (!isSeen && mayServeUnseen(sid));
   const behind = ofKind("cannot-follow", problems).filter(({ cause }) => cause === "leader-older");
   return {
     running: sortUnique([...serving, ...findRunningServers(facts, failed)]),

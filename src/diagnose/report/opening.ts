@@ -22,7 +22,7 @@ export function writeOpening(diagnosis: Diagnosis, all: DiagnoseMessages, names:
   const losses = describeLosses(diagnosis, all);
   const finished = incidents.filter(({ to }) => to !== null);
   const hasOneLeaderAtMost = findings.every(
-    ({ kind, past }) => past || (kind !== "two-leaders" && kind !== "stand-alone"),
+    (one) => one.past || (one.kind === "two-leaders" ? one.ended : one.kind !== "stand-alone"),
   );
   const tellsRoles = looked.servers.length > 0 && hasOneLeaderAtMost;
 

@@ -10,6 +10,7 @@ import {
   ServerStates,
   sameTimeoutMs,
 } from "./server-states.ts";
+import { findSplitBrains } from "./split-brain.ts";
 import type { StateContext } from "./state-context.ts";
 import type { LoggedChange, StateRecorder, Timeout } from "./state-recorder.ts";
 import { outOfOrderMs } from "./timed-record.ts";
@@ -19,6 +20,7 @@ const clockSlackMs = 5000;
 
 export function inferStates(recorder: StateRecorder, context: StateContext): ServerStates {
   const states = new ServerStates(recorder, context);
+  states.splitBrains = findSplitBrains(states);
   const onLeader = states.timeouts.filter(({ follower }) => follower === undefined);
   // The order matters: only a server that still serves can become silent or unknown.
   for (const { by, evidence } of onLeader) markSilence(states, by, "cut-off", evidence);
@@ -34,7 +36,7 @@ export function inferStates(recorder: StateRecorder, context: StateContext): Ser
 function markSilentLeader(states: ServerStates, { evidence }: Timeout): void {
   const before = states.changesAt(evidence.ms - sameTimeoutMs);
   const leader = findLatestLeader(before);
-  if (!leader) return;
+  if (!leader || states.splitBrains.some(({ older, newer }) => older === leader && evidence.ms < newer.ms)) return;
   const near = states.timeouts.filter((one) => Math.abs(one.evidence.ms - evidence.ms) <= sameTimeoutMs);
   const kept = states
     .findPossiblyServing(before)
@@ -75,7 +77,8 @@ function endEarlierTerms(states: ServerStates): void {
       // The log begins after the election.
       if (term.bound === "latest") continue;
       const electedMs = states.changeAt(sid, term.ms - 1)?.ms ?? term.ms;
-      for (const other of states.sids) {
+      const rivals = states.splitBrains.find(({ newer }) => newer === term)?.olderSide ?? [];
+      for (const other of states.sids.filter((one) => !rivals.includes(one))) {
         const stale = states.changeAt(other, term.ms);
         if (stale?.state !== "serving" || stale.ms >= electedMs - clockSlackMs || other === sid) continue;
         states.insertAfter(stale, { sid: other, state: "unknown", ms: term.ms, evidence: term.evidence });

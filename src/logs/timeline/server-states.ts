@@ -8,6 +8,9 @@ import { outOfOrderMs } from "./timed-record.ts";
 /** Both ends of a dead link time out within this many ms, because the leader pings twice a tick. */
 export const sameTimeoutMs = 2000;
 
+/** syncLimit × tickTime in ZooKeeper's sample configuration. */
+const usualSyncLimitMs = 10_000;
+
 const notServing: ReadonlySet<ServerState> = new Set([
   "starting",
   "looking",
@@ -33,6 +36,16 @@ export function isSilenceState(state: ServerState): boolean {
   return state === "silent" || state === "cut-off";
 }
 
+/** Two leaders served at once. */
+export interface SplitBrain {
+  /** The start of the older leader's term. */
+  readonly older: StateChange;
+  readonly newer: StateChange;
+  /** The older leader and the followers that it kept. */
+  readonly olderSide: readonly number[];
+  readonly newerSide: readonly number[];
+}
+
 /** Each server's states over time. `inferStates` creates it, and adds the states that a server does not log itself. */
 export class ServerStates {
   readonly context: StateContext;
@@ -41,7 +54,10 @@ export class ServerStates {
   readonly timeouts: readonly Timeout[];
   /** In ms since 1970. */
   readonly completeSinceMs: number;
+  /** Set by `inferStates`. */
+  splitBrains: readonly SplitBrain[] = [];
   readonly #changes = new Map<number, StateChange[]>();
+  readonly #recorder: StateRecorder;
   /** From the first to the last line of each process. */
   readonly #runs = new Map<number, TimeSpan[]>();
   /** Lines that the server `context.clock` wrote, in time order. */
@@ -49,6 +65,7 @@ export class ServerStates {
 
   constructor(recorder: StateRecorder, context: StateContext) {
     this.context = context;
+    this.#recorder = recorder;
     this.sids = [...recorder.servers.keys()];
     this.timeouts = recorder.timeouts;
     this.completeSinceMs = recorder.completeSinceMs;
@@ -199,8 +216,27 @@ export class ServerStates {
     const current = this.changesAt(ms);
     const isAnyServing = current.some(({ state }) => state === "serving");
     if (isAnyServing && ms < membersSinceMs) return true;
-    if (isQuorum && !isQuorum(this.findPossiblyServing(current))) return false;
-    return isAnyServing || undefined;
+    if (!isQuorum || isQuorum(this.findPossiblyServing(current))) return isAnyServing || undefined;
+    // A leader without a quorum steps down. Servers that go on serving together count by another member list.
+    const lasting = this.findLastingService(ms);
+    const unlogged = this.context.voters.filter((sid) => !this.#changes.has(sid));
+    return lasting.length > 0 && lasting.length + unlogged.length > 1 ? undefined : false;
+  }
+
+  /** The servers that serve at `ms`, and go on for so long that they would have noticed the loss of their quorum. */
+  findLastingService(ms: number): StateChange[] {
+    const noticedMs = ms + (this.context.syncLimitMs ?? usualSyncLimitMs) + sameTimeoutMs;
+    return this.changesAt(ms).filter((change) => change.state === "serving" && this.provenUntilMs(change) > noticedMs);
+  }
+
+  /** Until when the logs prove a state that the server logged itself. */
+  provenUntilMs({ sid, ms }: StateChange): number {
+    const logged = this.#recorder.changesOf(sid);
+    const index = countUpTo(logged, ms);
+    const next = logged[index];
+    if (!next) return this.context.lastLineMs.get(sid) ?? ms;
+    const isEndSeen = next.state !== "starting" && next.bound === undefined;
+    return isEndSeen ? next.ms : (logged[index - 1]?.last.ms ?? ms);
   }
 
   changesAt(ms: number): StateChange[] {

@@ -113,7 +113,7 @@ Checked 5 logs of 5 servers and 5 configurations (4 elections).
 
   test("prints a diagnosis as Markdown", async () => {
     const { out } = await runIn(folder, ["diagnose", "no-quorum", "-f", "markdown"]);
-    expect(out).toMatch(/^### No quorum: S1 and S2 have been looking .*\n\n- no-quorum\/zookeeper-1\.log:89 /m);
+    expect(out).toMatch(/^### Servers S1 and S2 have been looking .*\n\n- no-quorum\/zookeeper-1\.log:89 /m);
   });
 
   test("reads rolled files in chronological order, regardless of their names", async () => {

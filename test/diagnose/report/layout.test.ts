@@ -49,7 +49,7 @@ describe("the first paragraph", () => {
 
   test("does not call the ensemble broken if the servers without a log may have a leader", async () => {
     const { out } = await runIn("fixtures/incidents/31-majority-down", ["diagnose", "zk3"]);
-    expect(out).toContain("No quorum");
+    expect(squeeze(out)).toContain("S1 and S2 may have a leader without S3.");
     expect(squeeze(out)).not.toMatch(/ensemble (?:works|does not work)/);
   });
 

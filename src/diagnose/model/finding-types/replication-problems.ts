@@ -167,6 +167,8 @@ export type ReplicationFinding =
       readonly reason: string;
       /** Whether the server keeps running after the disk error and retries, instead of exiting. */
       readonly runs: boolean;
+      /** Present if the error ended a thread, and the log shows no exit. */
+      readonly thread?: true;
     }
   | {
       readonly kind: "ahead-of-leader";
@@ -294,6 +296,12 @@ export type LeaderFinding =
       readonly hosts: readonly string[];
       readonly both: readonly number[];
       /**
+       * Present if one of the leaders has stopped leading since. The finding stays an error, because writes may be lost.
+       * - `afterMs`: for how long the logs show both leaders
+       * - `sids`: that leader and its followers, which may hold the only copy of some writes
+       */
+      readonly ended?: { readonly afterMs: number; readonly sids: readonly number[] };
+      /**
        * Present if there are two leaders because the servers have different server lists in their configurations.
        * - `files`: the configuration files whose list differs from that in the other files
        * - `sids`: the leaders that use these files
@@ -381,6 +389,8 @@ export type DataFinding =
       readonly isCut: boolean;
       /** Present if the leader needed the votes of these servers, which had no data at all. */
       readonly emptyVoters?: readonly number[];
+      /** Present if these servers, which are a quorum, had newer data than the leader, and still lost the election. */
+      readonly heldBy?: readonly number[];
     }
   /** The servers' logs do not overlap in time. `spans` has the start and end time of each server's last log. */
   | {

@@ -1,3 +1,5 @@
+import type { ServerStates, SplitBrain } from "../../../logs/timeline/server-states.ts";
+import type { StateChange } from "../../../logs/timeline/state-recorder.ts";
 import { sidsOf, sortUnique } from "../../../trace/lists.ts";
 import { explainsTwoLeaders } from "../../analysis/causes.ts";
 import { findingFromResponses, respondingSids, responsesInMode } from "../../analysis/status-responses.ts";
@@ -6,23 +8,64 @@ import type { LeaderTerm } from "../../evidence/server-log/role-tracker.ts";
 import type { ServerLog } from "../../evidence/server-log/summary.ts";
 import { type Facts, findingFromLogs, singleOccurrence } from "../../facts/facts.ts";
 import { hasSubsecondPrecision } from "../../facts/logs.ts";
-import type { Finding } from "../../model/finding.ts";
-import { type FindingOf, ofKind } from "../../model/finding.ts";
+import { type Evidence, type Finding, type FindingOf, includesAll, ofKind } from "../../model/finding.ts";
 import { isKnownSid } from "../../model/member.ts";
 
 export const twoLeadersRule: Rule<"two-leaders"> = {
   kind: "two-leaders",
   summary:
-    "Two servers lead at the same time, each with a quorum. The finding names the configuration that splits the " +
-    "ensemble, and is reported before all others.",
+    "Two servers lead or led at the same time, each with a quorum, so writes may be lost. The finding names the " +
+    "configuration that splits the ensemble, and is reported before all others.",
   severities: ["error"],
   needs: ["server logs", "status output"],
   basis: "observed",
   rank: "first",
   tags: ["blocks-leading"],
-  check: (facts) => [...findTwoLeadersByLogs(facts), ...findTwoLeadersByStatus(facts)],
+  check(facts) {
+    const atEnd = findTwoLeadersAtEnd(facts);
+    const isReported = ({ leaders, ended }: FindingOf<"two-leaders">) =>
+      !ended && atEnd.some((one) => includesAll(one.leaders, leaders));
+    const recorded = facts.states.splitBrains.flatMap((split) => describeSplitBrain(split, facts) ?? []);
+    return [...atEnd, ...recorded.filter((one) => !isReported(one)), ...findTwoLeadersByStatus(facts)];
+  },
   absorb: addSecondMemberList,
+  explains: [
+    {
+      kinds: ["quorum-lost"],
+      because: "One of the two leaders lost its followers, while the other went on serving clients.",
+      when: (effect, { ended }) => effect.count === 1 && includesAll(ended?.sids ?? [], effect.sids),
+    },
+  ],
 };
+
+function describeSplitBrain(split: SplitBrain, { states, logs }: Facts): FindingOf<"two-leaders"> | undefined {
+  const { older, newer } = split;
+  const newerLine = findQuorumLine(newer, logs);
+  if (!newerLine) return undefined;
+  const leaders = sortUnique([older.sid, newer.sid]);
+  const detail = { kind: "two-leaders", leaders, hosts: [], both: [] } as const;
+  const finding = findingFromLogs("error", leaders, [singleOccurrence(newerLine)], detail);
+  const olderLine = findQuorumLine(older, logs);
+  const evidence = olderLine ? [olderLine, newerLine] : [newerLine];
+
+  const [firstEnd] = [older, newer].flatMap((term) => findEndOfTerm(term, states) ?? []).sort((a, b) => a.ms - b.ms);
+  if (!firstEnd) return { ...finding, evidence };
+  const sids = sortUnique(firstEnd.sid === older.sid ? split.olderSide : split.newerSide);
+  const afterMs = Math.min(firstEnd.ms, states.provenUntilMs(older)) - newer.ms;
+  return { ...finding, evidence, ended: { afterMs, sids } };
+}
+
+/** That the other side cannot reach a leader does not end its term. */
+function findEndOfTerm({ sid, ms }: StateChange, states: ServerStates): StateChange | undefined {
+  const later = states.changesWithin(sid, { from: ms + 1, to: Number.POSITIVE_INFINITY });
+  return later.find(({ state }) => state === "looking" || state === "down");
+}
+
+/** A leader logs that it has a quorum just before it serves. Undefined if the log begins later. */
+function findQuorumLine({ sid, ms }: StateChange, logs: readonly ServerLog[]): Evidence | undefined {
+  const terms = logs.flatMap((log) => (log.sid === sid ? log.roles.terms : []));
+  return terms.findLast(({ from }) => from.ms !== null && from.ms <= ms)?.from;
+}
 
 function findTwoLeadersByStatus(facts: Facts): FindingOf<"two-leaders">[] {
   const leading = responsesInMode("leader", facts);
@@ -53,11 +96,8 @@ interface Leading extends LeaderTerm {
   readonly log: ServerLog;
 }
 
-/**
- * Only servers that still lead when their own log ends count. The record of states cannot decide this: it assumes one
- * ensemble, so it ends a leader's role when the other side times out on it or cannot reach it.
- */
-function findTwoLeadersByLogs({ logs }: Facts): FindingOf<"two-leaders">[] {
+/** Finds servers that still lead when their own logs end. Unlike the record of states, it needs no follower's log. */
+function findTwoLeadersAtEnd({ logs }: Facts): FindingOf<"two-leaders">[] {
   const leading = logs.flatMap((log): Leading[] => {
     const term = log.roles.terms.at(-1);
     const leads = term && term.to === undefined && !log.exit && !isReplacedAsLeader(log, logs);
