@@ -30,7 +30,7 @@ async function diagnoseLogs(logs: Readonly<Record<number, readonly LogEntry[]>>,
 test("a report without lasting problems begins with the present, and puts findings under their outage", async () => {
   const { code, text } = await runOn("01-majority-down", "diagnose");
   expect(text).toMatch(
-    /^The ensemble works at the end of the logs: S3 leads, and S1 and S2 follow\. Earlier, the ensemble had 1 outage\. 19:03:03 to 19:03:43: No client could write for 40 s\. Cause: S1 and S2 stopped\..* Resolved: S1 sends leader S3 an acknowledgement/,
+    /^The ensemble works at the end of the logs: S3 leads, and S1 and S2 follow\. Earlier, the ensemble had 1 outage\. 19:03:03 to 19:03:43: No client could write for 40 s\. Cause: S1 and S2 stopped\..* Resolved: S1 sent leader S3 an acknowledgement/,
   );
   expect(text).not.toMatch(/version-2|running/);
   expect(code).toBe(1);

@@ -39,6 +39,9 @@ export interface WonElection {
   readonly voters: readonly number[];
   /** The lines that show a voter without any data, as far as the leader's own log has them. */
   readonly emptyVoters: ReadonlyMap<number, Evidence>;
+  /** When the leader began to look for votes. */
+  readonly beganMs: number;
+  /** When it got its quorum. */
   readonly ms: number;
 }
 
@@ -75,6 +78,7 @@ export class ZxidTracker {
   readonly wonElections: WonElection[] = [];
   readonly emptyElections: EmptyElection[] = [];
   readonly replacements: Replacement[] = [];
+  readonly truncationPoints: bigint[] = [];
   /** In the current election. */
   #voters = new Set<number>();
   #emptyVoters = new Map<number, Evidence>();
@@ -150,6 +154,7 @@ export class ZxidTracker {
       epoch,
       voters,
       emptyVoters: new Map(this.#emptyVoters),
+      beganMs: this.lastZxid.evidence.ms ?? ms,
       ms,
     });
   }
@@ -174,6 +179,7 @@ export class ZxidTracker {
 
   #recordTruncation(truncationPoint: LoggedZxid): void {
     this.#truncatedTo = truncationPoint;
+    addLatest(this.truncationPoints, truncationPoint.zxid);
     if (this.#snapshot && this.#snapshot.zxid > truncationPoint.zxid) this.#recordRemnant(this.#snapshot);
   }
 

@@ -35,6 +35,8 @@ const statuses = (zxid: string, nodes: number) =>
 const dropsFollower = (exception: string) =>
   serverLog(3, [0, "Unexpected exception causing shutdown while sock still open", exception]);
 
+const wrongAck = "NEWLEADER ACK from sid: 2 is from a different epoch - current 0x500000000 received 0x400000000";
+
 testRule("other-epoch", {
   valid: [
     {
@@ -44,11 +46,13 @@ testRule("other-epoch", {
   ],
   invalid: [
     {
-      name: "a follower acknowledges another epoch",
-      files: serverLog(3, ...leaderEntries, [
-        1,
-        "NEWLEADER ACK from sid: 2 is from a different epoch - current 0x500000000 received 0x400000000",
-      ]),
+      name: "a follower acknowledges another epoch once",
+      files: serverLog(3, ...leaderEntries, [1, wrongAck]),
+      finding: { severity: "note", sids: [3], from: 2 },
+    },
+    {
+      name: "a follower keeps acknowledging another epoch",
+      files: serverLog(3, ...leaderEntries, [1, wrongAck], [21, wrongAck]),
       finding: { severity: "error", sids: [3], from: 2 },
     },
   ],
