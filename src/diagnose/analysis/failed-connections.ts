@@ -172,7 +172,8 @@ function isPeerRunning({ unreachable }: ServerLog, peer: number, facts: Facts): 
   const { states } = facts;
   const failedAttempts = unreachable.get(peer);
   const [from, to] = failedAttempts ? [firstAttemptMs(failedAttempts), failedAttempts.seen.last.ms ?? 0] : [0, 0];
-  if (states.isOut(peer)) return false;
+  // At level WARN, a log does not show that its server stopped and started again.
+  if (states.isOut(peer) || facts.logs.some((log) => log.sid === peer && !log.hasInfoLines)) return false;
   return states.stateAt(peer, to) === "serving" || states.ranDuring(peer, { from, to }, graceMs);
 }
 

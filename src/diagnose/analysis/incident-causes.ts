@@ -1,6 +1,7 @@
 import { type ServerStates, sameTimeoutMs } from "../../logs/timeline/server-states.ts";
 import type { TimeSpan } from "../../logs/timeline/state-context.ts";
 import type { StateChange, Timeout } from "../../logs/timeline/state-recorder.ts";
+import { graceMs } from "../facts/facts.ts";
 import { type Finding, ofKind } from "../model/finding.ts";
 import type { Incident } from "../model/incident.ts";
 import type { Step } from "./incident-events.ts";
@@ -17,7 +18,7 @@ export function findOutageCause(
   const hasStalled = steps.some(({ kind }) => kind === "stalled");
   if (hasStalled && findings.some((finding) => blocksVotes(finding, gap))) return "network";
   if (beginsWithPartition(gap, steps, findings)) return "network";
-  return findCauseInSteps(gap, steps, states);
+  return dropOutdatedStop(findCauseInSteps(gap, steps, states), gap, steps, states);
 }
 
 export function findAbsenceCause(
@@ -27,9 +28,19 @@ export function findAbsenceCause(
   findings: readonly Finding[],
 ): Cause {
   if (beginsWithPartition(gap, steps, findings)) return "network";
-  const cause = findCauseInSteps(gap, steps, states);
-  if (cause) return cause;
-  return wasMostlyDown(gap, states) ? "stopped" : null;
+  const cause = findCauseInSteps(gap, steps, states) ?? (wasMostlyDown(gap, states) ? "stopped" : null);
+  return dropOutdatedStop(cause, gap, steps, states);
+}
+
+/** A stop does not explain why an incident lasts, once the stopped servers have had the time to join again. */
+function dropOutdatedStop(cause: Cause, gap: Gap, steps: readonly Step[], states: ServerStates): Cause {
+  if (cause !== "stopped" || gap.end) return cause;
+  const stopped = steps.filter(({ change }) => change.state === "down").map(({ change }) => change.sid);
+  const isBack = (sid: number) => {
+    const start = states.changesOf(sid).findLast(({ state }) => state === "starting" || state === "down");
+    return start?.state === "starting" && gap.to - start.ms >= graceMs && !states.isOut(sid);
+  };
+  return stopped.every(isBack) ? null : cause;
 }
 
 export function findCauseInSteps(span: TimeSpan, steps: readonly Step[], states: ServerStates): Cause {

@@ -2,7 +2,7 @@
 
 import type { ProcessEnd, ProcessTracker } from "../evidence/server-log/process-tracker.ts";
 import { type Facts, findingFromLogs, singleOccurrence } from "../facts/facts.ts";
-import type { Detail, Evidence, Finding } from "../model/finding.ts";
+import type { Detail, Evidence, Finding, FindingOf } from "../model/finding.ts";
 import type { Occurrence } from "../model/occurrence.ts";
 import {
   classifyBindError,
@@ -52,11 +52,21 @@ export function classifyExits(facts: Facts): Finding[] {
     [...server.ends.values()].flatMap((end) => {
       if (isReportedElsewhere(server, end)) return [];
       const finding = { ...classifyExit(server, end, facts), count: end.seen.count };
+      if (finding.kind === "disk-failed" && finding.runs && servesAgain(server, end, facts))
+        return { ...finding, severity: "warning" };
       if (end.seen.count >= minExits) return finding;
       if (end.isSurvived && finding.kind === "ended") return { ...finding, thread: true, severity: "note", past: true };
-      return end.isResolved ? { ...finding, severity: "warning" } : finding;
+      // A follower that loses its leader may close the connection while a request thread still writes to it.
+      const hasLostLeader = endsOnlyThread(end) && /SocketException: Socket closed/.test(end.reason ?? "");
+      return end.isResolved || hasLostLeader ? { ...finding, severity: "warning" } : finding;
     }),
   );
+}
+
+/** A server must write its epoch to the disk before it serves. */
+function servesAgain({ sid }: Server, { seen }: ProcessEnd, { states }: Facts): boolean {
+  const final = states.finalChange(sid);
+  return final?.state === "serving" && final.ms > (seen.last.ms ?? final.ms);
 }
 
 /** Reads a stack trace that was pasted without its log as the reason why a server failed to start. */
@@ -116,7 +126,8 @@ function classifyExit(server: Server | undefined, end: ProcessEnd, facts: Facts)
   const diskProblem = !exitedBy("invalid-config") && classifyDiskError(cause);
   if (diskProblem) {
     const problem = exitedBy("aborted") && isUnreadableDataError(cause) ? "unreadable" : diskProblem;
-    return toDiskFinding(sids, seen, cause, problem, keptRunning(server, end, facts));
+    const finding = toDiskFinding(sids, seen, cause, problem, keptRunning(server, end, facts));
+    return markThread(finding, end);
   }
   if (keyStoreError.test(`${said} ${cause}`)) return report({ kind: "key-store", reason });
 
@@ -136,9 +147,19 @@ function classifyExit(server: Server | undefined, end: ProcessEnd, facts: Facts)
     code: end.code,
     said: errorLine?.text ?? null,
     reason: exception === null ? null : reason,
-    thread: end.code === null && (exitedBy("thread-died") || keptRunning(server, end, facts)),
+    thread: end.code === null && (endsOnlyThread(end) || keptRunning(server, end, facts)),
     flaw: knownFlaw(cause),
   });
+}
+
+/** After a "Severe unrecoverable error", a member of an ensemble usually starts a new election, and does not exit. */
+function endsOnlyThread(end: ProcessEnd): boolean {
+  const isThreadError = end.signature === "thread-died" || end.signature === "cannot-go-on";
+  return isThreadError && !end.isExitLogged && !hasMainThreadDied(end);
+}
+
+function markThread(finding: FindingOf<"disk-failed">, end: ProcessEnd): Finding {
+  return endsOnlyThread(end) ? { ...finding, thread: true } : finding;
 }
 
 /** The server then never started. */

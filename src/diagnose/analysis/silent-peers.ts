@@ -1,5 +1,6 @@
 import { sameTimeoutMs } from "../../logs/timeline/server-states.ts";
 import type { TimeSpan } from "../../logs/timeline/state-context.ts";
+import type { ServerState } from "../../logs/timeline/state-recorder.ts";
 import { defaultTiming } from "../../scenario/model/defaults.ts";
 import { groupBy, sortUnique } from "../../trace/lists.ts";
 import {
@@ -101,7 +102,7 @@ function findSilentPairs(facts: Facts): Silence[] {
 
 /** Returns the longest period in which a running peer sent no vote to a LOOKING server, if it is abnormally long. */
 function findSilence(peer: number, log: ServerLog, looking: LookingPeriod, facts: Facts): TimeSpan | undefined {
-  const silence = longestSilence(looking, peer);
+  const silence = longestUptime(peer, longestSilence(looking, peer), facts);
   const { from, to } = silence;
   // A peer whose connections are repeatedly opened and dropped is assumed to be running.
   const isDropped = isDroppedRepeatedly(looking.droppedConnections.get(peer)) && !log.unreachable.has(peer);
@@ -116,6 +117,19 @@ function findSilence(peer: number, log: ServerLog, looking: LookingPeriod, facts
     looking.peersThatHadLeader.has(peer) ? looking.longestWaitMs : 0,
   );
   return isBeforeFirstVote || to - from > waitMs + graceMs / 10 ? silence : undefined;
+}
+
+/** The longest part of `span` in which the server had finished starting, and so could have sent a vote. */
+function longestUptime(sid: number, span: TimeSpan, { states }: Facts): TimeSpan {
+  if (!states.sids.includes(sid)) return span;
+  const canVote = (state: ServerState) => state !== "down" && state !== "starting" && state !== "unknown";
+  let longest = { from: span.to, to: span.to };
+  let from = canVote(states.stateAt(sid, span.from)) ? span.from : undefined;
+  for (const { state, ms } of [...states.changesWithin(sid, span), { state: "down", ms: span.to } as const]) {
+    if (from !== undefined && ms - from > longest.to - longest.from) longest = { from, to: ms };
+    from = canVote(state) ? (from ?? ms) : undefined;
+  }
+  return longest;
 }
 
 /** Estimates the longest time that the server waits before resending its vote. */

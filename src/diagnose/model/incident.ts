@@ -21,7 +21,7 @@ export interface Incident {
    */
   readonly sids: readonly number[];
   /**
-   * Null if the logs do not show the cause.
+   * Null if none of these causes is proven, or if the incident outlasts it. A finding may still show the cause.
    * - `stopped`: a process ended
    * - `silent`: a server stopped answering, as after a pause, a power failure or a network fault
    * - `network`: running servers could not reach each other

@@ -124,6 +124,9 @@ export function isUnreadableDataError(reason: string): boolean {
 
 /** Makes an exception fit into a sentence. Keeps the class name only if the message is just a path, name or number. */
 export function exceptionMessageOf(cause: string): string {
+  // Logback prints "null" for an exception without a message.
+  const withoutMessage = /^(?:Caused by: )?([\w$.]+): null$/.exec(cause)?.[1];
+  if (withoutMessage) return withoutMessage;
   const [, thrown, word] = /^(?:Caused by: )?(?:[\w$]+\.)+([\w$]+): (\S*[./]\S*|-?\d+)$/.exec(cause) ?? [];
   if (thrown && word) return `${thrown}: ${word}`;
   const message = cause.replace(/^(?:Caused by: )?(?:[\w$]+\.)+[\w$]+(?:: |$)/, "") || cause;

@@ -65,7 +65,7 @@ function describeCause({ kind, cause, sids, events }: Incident, names: Names): s
     case "slow-sync":
       return `${kind === "absence" ? who : "a follower"} could not copy the leader's data within initLimit.`;
     case null:
-      return "the logs do not show it.";
+      throw new Error("the incident has no known cause");
   }
 }
 

@@ -59,7 +59,7 @@ function describeCause({ kind, cause, sids, events }: Incident, names: Names): s
     case "slow-sync":
       return `${kind === "absence" ? who : "跟随者"}没能在 initLimit 之内同步完 Leader 的数据。`;
     case null:
-      return "从日志中看不出。";
+      throw new Error("the incident has no known cause");
   }
 }
 

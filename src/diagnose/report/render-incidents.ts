@@ -43,9 +43,11 @@ export function storyBlocks(
 
 function eventBlocks({ incident, events, isSequel }: Chapter, all: DiagnoseMessages, names: Names): Block[] {
   const messages = all.incidents;
-  const cause = [messages.cause(incident, names), ...(incident.hadTooFew ? [messages.hadTooFew] : [])];
+  // A finding may show a cause that the incident cannot name, such as a full disk.
+  const cause = incident.cause === null ? [] : [isSequel ? messages.sameCause : messages.cause(incident, names)];
+  if (incident.hadTooFew && !isSequel) cause.push(messages.hadTooFew);
   const when = chooseTimeFormat([incident.from, ...events.map(({ at }) => at)]);
-  const blocks: Block[] = [{ kind: "entry", text: isSequel ? messages.sameCause : cause.join(all.space) }];
+  const blocks: Block[] = cause.length === 0 ? [] : [{ kind: "entry", text: cause.join(all.space) }];
   for (const event of events) {
     const text = `${messages.event(event, names)} (${sanitize(event.file)}:${event.line})`;
     blocks.push({ kind: "entry", label: when(event.at), text });

@@ -28,6 +28,8 @@ export type ThreadAwareEntry = Entry & { readonly isClosed?: true; readonly hand
 /** A leader has one thread per learner, such as "LearnerHandler-/10.0.0.2:5140" (LearnerHandler.run). */
 const learnerHandlerThread = /^LearnerHandler-\/?(\S+:\d+)/;
 
+const learnerFailures: ReadonlySet<string> = new Set(["learner-broken", "learner-closed"]);
+
 /** Makes a pattern read the thread name. It can show a learner's address or, since 3.5.5, that no client port is open. */
 export function withThreadDetails({ words, parse }: Pattern): Pattern {
   // "clientPort is not set" does not prove this, because a `server.N` line can also set the port.
@@ -38,7 +40,7 @@ export function withThreadDetails({ words, parse }: Pattern): Pattern {
       const entry = parse(message, thread);
       if (entry && isClosed(thread)) return { ...entry, isClosed: true };
       const isAboutLearner =
-        entry?.kind === "learner" || (entry?.kind === "failure" && entry.signature === "learner-broken");
+        entry?.kind === "learner" || (entry?.kind === "failure" && learnerFailures.has(entry.signature));
       const handler = isAboutLearner ? learnerHandlerThread.exec(thread)?.[1] : undefined;
       return entry && handler !== undefined ? { ...entry, handler } : entry;
     },

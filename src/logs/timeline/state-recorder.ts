@@ -99,7 +99,7 @@ export class StateRecorder {
     if (next) server.hasJustLeft = entry.kind === "left";
     if (entry.kind === "left") this.#recordLeaving(current, entry, record);
     if (next && (next.state !== current?.state || entry.kind === "start")) this.#change(sid, server, record, next);
-    else if (current) current.last = record;
+    else if (current && !precedesLooking(entry, current)) current.last = record;
     if (entry.kind === "notification") this.#recordHeard(entry.from, record);
     else if (entry.kind === "learner") this.#recordHeard(entry.sid, record);
   }
@@ -220,6 +220,11 @@ function isFromSecondProcess(record: LogRecord, server: RecordedServer): boolean
   if (record.entry.kind !== "exit" || !server.hasSecondProcess) return false;
   server.hasSecondProcess = false;
   return true;
+}
+
+/** A new process may log a vote before its first "LOOKING". That line does not show the old process at work. */
+function precedesLooking(entry: Entry, { state }: StateChange): boolean {
+  return state === "serving" && entry.kind === "notification" && entry.myState === "LOOKING";
 }
 
 /** A restart that is inferred from votes shows only after the new process has logged "LOOKING". */

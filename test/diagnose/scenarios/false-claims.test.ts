@@ -97,7 +97,7 @@ test.each([
   expect(code === 1).toBe(isEvent);
 });
 
-test("a dead thread is a past problem once the same process follows again, unless the disk is full", async () => {
+test("a dead thread is a past problem once the same process follows again, but a full disk stays a warning", async () => {
   const dies = (exception: string): LogEntry => [
     -5,
     "Severe unrecoverable error, from thread : SyncThread:1",
@@ -111,7 +111,7 @@ test("a dead thread is a past problem once the same process follows again, unles
   expect(await findingsOf(bug, ...followerEntries)).toMatchObject([{ kind: "ended", severity: "note", past: true }]);
   expect(await findingsOf(bug, looking)).toMatchObject([{ kind: "ended", severity: "error" }]);
   expect(await findingsOf(dies("java.io.IOException: No space left on device"), ...followerEntries)).toMatchObject([
-    { kind: "disk-failed", severity: "error" },
+    { kind: "disk-failed", severity: "warning" },
   ]);
 });
 

@@ -2,7 +2,7 @@
 
 import { memoize } from "../../../logs/memoize.ts";
 import type { ThreadAwareEntry } from "../../../logs/patterns/define.ts";
-import type { LogRecord } from "../../../logs/records.ts";
+import type { Entry, LogRecord } from "../../../logs/records.ts";
 import { countOccurrence, evidenceOf, type Occurrence } from "../../model/occurrence.ts";
 import { ipOf, remoteIpv4Of, stripPort } from "../../parse/addresses.ts";
 
@@ -65,13 +65,19 @@ export class DroppedFollowers {
   }
 }
 
-/** When a leader closes a connection, it may log only the address. */
-
 /** Limits the memory used for a damaged log. */
 const maxEntries = 1000;
 
 const remoteHostOf = memoize((address) => remoteIpv4Of(address) ?? null);
 
+function learnerNamedBy(entry: Entry): number | undefined {
+  if (entry.kind === "learner") return entry.sid;
+  if (entry.kind !== "failure" || entry.signature !== "learner-closed") return undefined;
+  // The id is 0 until the other side has sent its own.
+  return Number(entry.args["id"]) || undefined;
+}
+
+/** When a leader closes a connection, it may log only the address. */
 export class LearnerAddresses {
   /** Server ids by `address:port`. */
   readonly #connections = new Map<string, number>();
@@ -80,9 +86,10 @@ export class LearnerAddresses {
 
   note({ entry }: LogRecord): void {
     const { handler } = entry as ThreadAwareEntry;
-    if (entry.kind === "learner" && handler !== undefined) {
+    const sid = handler === undefined ? undefined : learnerNamedBy(entry);
+    if (handler !== undefined && sid !== undefined) {
       if (this.#connections.size >= maxEntries) this.#connections.clear();
-      this.#connections.set(handler, entry.sid);
+      this.#connections.set(handler, sid);
     } else if (entry.kind === "unreachable") {
       const host = remoteHostOf(entry.address);
       if (host === null || this.#hosts.size >= maxEntries) return;

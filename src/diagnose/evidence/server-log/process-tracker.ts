@@ -12,6 +12,8 @@ export interface ProcessEnd {
   /** The innermost exception of the last error. */
   readonly reason: string | null;
   code: number | null;
+  /** Otherwise the process may have run on after the error. */
+  isExitLogged?: boolean;
   /** The server later ran without this problem. */
   isResolved: boolean;
   /** Only a thread ended, and the server rejoined a quorum without a restart. */
@@ -184,9 +186,11 @@ export class ProcessTracker {
   }
 
   #recordExit(code: number | null, evidence: Evidence): void {
-    if (code !== null && code !== 0) this.#recordEnd(code, evidence);
-    else if (this.#pending) this.#recordEnd(null, evidence);
-    else if (!this.hasExited) this.#isLastExitExplained = false;
+    const errorCode = code === 0 ? null : code;
+    if (errorCode !== null || this.#pending) {
+      const end = this.#recordEnd(errorCode, evidence);
+      if (end) end.isExitLogged = true;
+    } else if (!this.hasExited) this.#isLastExitExplained = false;
     this.#pending = undefined;
     this.#markExited(evidence);
   }

@@ -1,3 +1,4 @@
+import { outOfOrderMs } from "../../../logs/timeline/timed-record.ts";
 import { sortUnique } from "../../../trace/lists.ts";
 import type { Rule } from "../../engine/rule.ts";
 import type { ServerLog } from "../../evidence/server-log/summary.ts";
@@ -42,10 +43,17 @@ function findSilentFollowers(log: ServerLog, { logs, states }: Facts): FindingOf
       return isSame && Math.abs((leaderTimeouts.last.ms ?? 0) - (silent.last.ms ?? 0)) < partitionWindowMs;
     });
   const failsToFollow = (follower: number) => logs.some((other) => other.sid === follower && other.roles.failures > 0);
+  const hasOutdatedLog = (follower: number) => {
+    const contactMs = log.heard.get(follower)?.last ?? Number.NEGATIVE_INFINITY;
+    return logs.every((other) => other.sid !== follower || other.until + outOfOrderMs < contactMs);
+  };
   const wasLoading = (follower: number): boolean | undefined => {
     const timeout = states.timeouts.findLast((one) => one.by === sid && one.follower === follower);
-    const shown = timeout && states.wasSynchronizingAt(follower, timeout.evidence.ms);
-    if (shown !== undefined || !silent.loading.has(follower)) return shown ?? false;
+    const shown =
+      timeout && !hasOutdatedLog(follower) ? states.wasSynchronizingAt(follower, timeout.evidence.ms) : undefined;
+    if (shown !== undefined) return shown;
+    // At level WARN, a leader does not log that a follower connects.
+    if (!silent.loading.has(follower)) return log.hasInfoLines ? false : undefined;
     // At level INFO, a leader does not log that a follower is in sync. Only the follower's own failure shows it.
     return failsToFollow(follower) ? true : undefined;
   };
