@@ -140,6 +140,10 @@ export const messages: ElectionTableMessages = {
   votesHeading: "得票",
   count: (counts) => {
     if (isOneVoteEach(counts)) return "各 1 票";
+    const [only, second] = counts;
+    if (only && !second)
+      return `S${only.vote.leader}：${only.have} ${only.unit === "groups" ? "组" : "票"}${only.isEnough ? "，过半" : ""}`;
+    // Several candidates fit the column only in this short form.
     const { listed, others, isCut } = selectCounts(counts);
     const amount = ({ have, unit }: CandidateCount) => (unit === "groups" ? `${have} 组` : have);
     const texts = listed.map((one) => `S${one.vote.leader}: ${amount(one)}${one.isEnough ? " 过半" : ""}`);
@@ -243,7 +247,7 @@ export const messages: ElectionTableMessages = {
   network: networkText,
   chosenDelays: "这次运行中的延迟由 zk-elect check 选定。",
   lateTimer: (sid) => `S${sid} 的定时器没有按时触发，就像服务器卡顿时那样。`,
-  rule: "先比 epoch，再比 zxid（最新的事务 ID），最后比 sid（myid），大的胜出。",
+  rule: "先比 epoch，再比 zxid（最后一次写入），最后比 sid（myid），大的胜出。",
   notServing: (isLog) =>
     isLog ? "(LEADING) 表示已经当选，但日志没有显示它对外服务。" : "(LEADING) 表示已经当选，但还没有对外服务。",
   unknownState: "“未知”表示从日志看不出这台服务器的状态。",
@@ -269,7 +273,7 @@ export const messages: ElectionTableMessages = {
       ? `${servers(sids)} 曾同时处于 LEADING 状态，共 ${duration(ms)}。`
       : `${servers(sids)} 同时处于 LEADING 状态。`,
   overlapMeaning: (isLog) =>
-    `${isLog ? "如果它们的服务器列表相同，那么" : ""}只有一台能得到过半支持并提交事务；得不到过半支持的 Leader 会在 initLimit 或 syncLimit 超时后放弃。`,
+    `${isLog ? "如果它们的服务器列表相同，那么" : ""}只有一台能得到过半支持并提交写入；得不到过半支持的 Leader 会在 initLimit 或 syncLimit 超时后放弃。`,
   stuck: describeStuck,
   weights: describeWeights,
   lateVotes: (sids, leader, isPast) =>
@@ -284,9 +288,9 @@ export const messages: ElectionTableMessages = {
   and: (texts) => list(texts),
   range: (from, to) => `${from} 到 ${to}`,
   sends: (leader, sids, { text }, snapshot) =>
-    `${servers(sids)} 缺少 zxid 为 ${text} 的事务，由 S${leader} ${snapshot ? "通过快照" : ""}同步补齐。`,
+    `${servers(sids)} 缺少写入 ${text}，由 S${leader} ${snapshot ? "通过快照" : ""}同步补齐。`,
   sendsAll: (leader, sids, maxMissingWrites) =>
-    `${servers(sids)} 最多缺少 ${maxMissingWrites} 个事务，由 S${leader} 同步补齐。`,
+    `${servers(sids)} 最多缺少 ${maxMissingWrites} 次写入，由 S${leader} 同步补齐。`,
   triedFirst: (sid, tried, ms) =>
     `S${sid} 收到${tried.length === 1 ? "一张" : ""}过期的选票，先去连了 ${servers(tried)}，${padBeforeChinese(duration(ms))}后才跟随 Leader。`,
   repeats: (ms, choices) =>
@@ -297,29 +301,28 @@ export const messages: ElectionTableMessages = {
   afterAnyWrite: (epoch, wins, isSame) =>
     `如果参加投票的服务器都收到过 epoch ${epoch} 中的写入，它们的 zxid 就会相同，那时 S${wins} ${isSame ? "同样" : ""}会因 sid 更大而当选。`,
   deleted: ({ text, count }, sids) =>
-    `${servers(sids)} 删除 zxid 为 ${text} 的事务：其他服务器都没有这${count > 1 ? "些" : "个"}事务，也从未向客户端确认过。`,
+    `${servers(sids)} 删除写入 ${text}：其他服务器都没有这${count > 1 ? "些" : "次"}写入，也从未向客户端确认过。`,
   copyDeleted: ({ text }, sids, keptBy) =>
-    `${servers(sids)} 删除 zxid 为 ${text} 的事务。${keptBy.length === 0 ? "" : `最终 ${servers(keptBy)} 有这些数据。`}`,
+    `${servers(sids)} 删除写入 ${text}。${keptBy.length === 0 ? "" : `最终 ${servers(keptBy)} 有这些数据。`}`,
   diverged: ({ text }, sids) =>
-    `${servers(sids)} 的数据与 Leader 不一致：zxid 为 ${text} 的仍是已丢失的事务，而 Leader 上相同的 zxid 对应别的事务。同步时只比较 zxid。`,
+    `${servers(sids)} 的数据与 Leader 不一致：还留着已丢失的写入 ${text}，而 Leader 上相同的 zxid 对应别的写入。同步时只比较 zxid。`,
   staysInTree: ({ text }, sids) =>
-    `${servers(sids)} 把 zxid 为 ${text} 的事务从日志中截掉，但最近的快照里仍有这些数据，所以从 ${servers(sids)} 读取的客户端会一直看到（ZOOKEEPER-1549）。`,
+    `${servers(sids)} 把写入 ${text} 从日志中截掉，但最近的快照里仍有这些数据，所以从 ${servers(sids)} 读取的客户端会一直看到（ZOOKEEPER-1549）。`,
   cannotStart: (sid, zxid) =>
-    `S${sid} 无法启动：currentEpoch 文件里的 epoch 小于它最后一个事务（zxid ${zxid}）的 epoch。它会立即退出，不参加投票。`,
+    `S${sid} 无法启动：currentEpoch 文件里的 epoch 小于它最后一次写入（zxid ${zxid}）的 epoch。它会立即退出，不参加投票。`,
   comesBack: ({ text }, leader, sids) =>
-    `zxid 为 ${text} 的事务从未提交，却又出现了：S${leader} 的数据里还留着，并以快照发给 ${servers(sids)}。`,
+    `写入 ${text} 从未提交，却又出现了：S${leader} 的数据里还留着，并以快照发给 ${servers(sids)}。`,
   lost: ({ text }, sids, doubt, left) =>
-    `zxid 为 ${text} 的事务丢失${doubt ? `，尽管 ${servers(sids)} 保存过。${leftoverText(left)}${doubtText(doubt)}` : `：只有 ${servers(sids)} 有，也从未向客户端确认过。`}`,
+    `写入 ${text} 丢失了${doubt ? `，尽管 ${servers(sids)} 保存过。${leftoverText(left)}${doubtText(doubt)}` : `：只有 ${servers(sids)} 有，也从未向客户端确认过。`}`,
   undone: ({ text }, leader, left, byEpoch) => {
-    const lost = `zxid 为 ${text} 的事务丢失，尽管已向客户端确认过：S${leader} 缺少这些数据`;
+    const lost = `已向客户端确认的写入 ${text} 丢失了：S${leader} 缺少这些数据`;
     if (!byEpoch) return `${lost}，却成了 Leader。${leftoverText(left)}`;
     return `${lost}，但 epoch 更大，而选举先比 epoch，所以仍然当选。在 3.8.4、3.9.1 及以前的版本中，服务器保存了 epoch、还没保存数据就崩溃，可能导致这种情况（ZOOKEEPER-4643）。${leftoverText(left)}`;
   },
   survived: ({ text }, leader, sids) =>
-    `zxid 为 ${text} 的事务没有丢失：此前 ${servers(sids)} 都已记录，当选的 S${leader} 就是其中之一。`,
-  open: ({ text }, sids) => `zxid 为 ${text} 的事务尚未提交：只有 ${servers(sids)} 有，也没有向客户端确认。`,
-  committedLost: ({ text }, wiped) =>
-    `zxid 为 ${text} 的事务丢失，尽管已向客户端确认过：${servers(wiped)} 原本有，但磁盘已被清空。`,
+    `写入 ${text} 没有丢失：此前 ${servers(sids)} 都已记录，当选的 S${leader} 就是其中之一。`,
+  open: ({ text }, sids) => `写入 ${text} 尚未提交：只有 ${servers(sids)} 有，也没有向客户端确认。`,
+  committedLost: ({ text }, wiped) => `已向客户端确认的写入 ${text} 丢失了：${servers(wiped)} 的磁盘被清空。`,
   kept: "过半服务器已有的写入，都没有丢失。",
   stepLabel: (step) => `第 ${step} 步`,
   ends: (text) => `${text}。`,

@@ -114,3 +114,16 @@ test("a slide keeps the write that is lost and the wipe that lost it", async () 
   expect(slide).toContain(">6. 2 writes<");
   expect(slide).toContain("9. S2 loses its data");
 });
+
+test.each([
+  wiped,
+  healed,
+  "deposed-leader-late",
+  "truncated-but-not-gone",
+  "five-server-restart",
+])("the Chinese table and captions of %s have one word for a write", async (flags) => {
+  const page = JSON.stringify(readPageData(await print(`simulate ${flags} -f html`))).match(/"caption":"[^"]*"/g);
+  const text = `${await print(`simulate ${flags} --lang zh-CN`)} ${page}`;
+  expect(text).toContain("写入");
+  expect(text).not.toContain("事务");
+});

@@ -154,7 +154,7 @@ test("no leader is said to have served in epoch 0", async () => {
 
 test("Chinese text uses the plural for several writes", async () => {
   const text = (await runCommand("simulate --servers 3 --zxid 5,5,9 --start 1,2,3 --lang zh")).replace(/\s+/g, "");
-  expect(text).toContain("删除zxid为6到9的事务：其他服务器都没有这些事务");
+  expect(text).toContain("删除写入6到9：其他服务器都没有这些写入");
 });
 
 test("narrow columns do not break the words of a row label", async () => {

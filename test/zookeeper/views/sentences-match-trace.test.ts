@@ -59,7 +59,7 @@ test("all servers that lacked writes are named, in one sentence even if they lac
   const words = "S1 sent S2-S5 the writes that they were missing (at most 4 per server).";
   expect(await runCommand("simulate", flags)).toContain(words);
   expect(await runCommand("explain", flags)).toContain(words);
-  expect(await runCommand("explain", `${flags} --lang zh-CN`)).toContain("S2-S5 最多缺少 4 个事务");
+  expect(await runCommand("explain", `${flags} --lang zh-CN`)).toContain("S2-S5 最多缺少 4 次写入");
 });
 
 test("the legend's example vote appears in a cell of the election table", async () => {
