@@ -10,6 +10,7 @@ import {
   type ElectionTableCell,
   type ElectionTableRow,
   labelWithCount,
+  showsStates,
 } from "./election-table/table.ts";
 import { widthOf, wrap } from "./text-width.ts";
 
@@ -158,7 +159,7 @@ function isSameState({ text }: ElectionTableCell, above: ElectionTableCell | und
 const causeShapes: readonly ElectionTableCell["shape"][] = ["down", "off", "vote"];
 
 function cellsAbove(rows: readonly ElectionTableRow[], at: number): readonly ElectionTableCell[] {
-  return rows.findLast(({ cells }, index) => index < at && cells.length > 0)?.cells ?? [];
+  return rows.findLast((row, index) => index < at && showsStates(row))?.cells ?? [];
 }
 
 function packItems(items: readonly string[], width: number): string[] {

@@ -105,6 +105,11 @@ export interface ElectionTableCell {
   readonly line?: number;
 }
 
+/** False for a row with only a label, and for a row of other values such as zxids. */
+export function showsStates({ cells, line }: ElectionTableRow): boolean {
+  return cells.length > 0 && line !== undefined;
+}
+
 export function labelWithCount({ label, count }: ElectionTableRow): string {
   return count === undefined ? label : `${label} (${count})`;
 }

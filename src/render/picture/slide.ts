@@ -4,7 +4,7 @@ import { electionTableMessagesOf } from "../../messages/translations.ts";
 import type { Block } from "../document.ts";
 import { dropShortOnlyRows, mergeEqualColumns } from "../election-table/columns.ts";
 import type { CutLink, ElectionTable, ElectionTableRow } from "../election-table/table.ts";
-import { labelWithCount } from "../election-table/table.ts";
+import { labelWithCount, showsStates } from "../election-table/table.ts";
 import { drawElectionArrows, drawVoteArrows } from "./arrows.ts";
 import { drawCell, drawLifelines, drawRowLabel, shapeOf } from "./cells.ts";
 import { darkStyle, paintAttributes } from "./colours.ts";
@@ -82,7 +82,7 @@ export function slideToSvg(slide: Slide, command: string | undefined, language: 
 
 /** The links that are still cut at the end. Returns none if the last row already draws them all. */
 function findLastingCuts(electionTable: ElectionTable): readonly CutLink[] {
-  const rows = electionTable.rows.filter(({ cells }) => cells.length > 0);
+  const rows = electionTable.rows.filter(showsStates);
   const above = rows.at(-2);
   const last = rows.at(-1);
   const cuts = last?.network?.cuts ?? [];
@@ -90,7 +90,8 @@ function findLastingCuts(electionTable: ElectionTable): readonly CutLink[] {
 }
 
 /** A colour is explained only if the picture has both solid and outlined shapes in it. */
-function describeFills({ rows }: ElectionTable, language: Language): string {
+function describeFills(electionTable: ElectionTable, language: Language): string {
+  const rows = electionTable.rows.filter(showsStates);
   const { filled, sentences } = electionTableMessagesOf(language);
   const leads = ({ cells }: ElectionTableRow) => cells.some((cell) => shapeOf(cell) === "leads");
   const hasBothLeaders = rows.slice(-1).some(leads) && rows.slice(0, -1).some(leads);
@@ -141,7 +142,7 @@ function drawCount(text: string, y: number, decides: boolean): string {
 function drawRow(electionTable: ElectionTable, row: ElectionTableRow, at: number, layout: Layout): string[] {
   const place = layout.rows[at];
   if (!place) return [];
-  const last = electionTable.rows.length - 1;
+  const last = electionTable.rows.findLastIndex(showsStates);
   const above = electionTable.rows[at - 1];
   const middle = (place.top + place.bottom) / 2;
   const gap = { top: place.top - place.gap, bottom: place.top };

@@ -127,3 +127,9 @@ test.each([
   expect(text).toContain("写入");
   expect(text).not.toContain("事务");
 });
+
+test("a slide with room for the zxids shows them, and still marks the leader at the end", async () => {
+  const slide = await print("simulate --servers 3 --leader 3 --fail 1 --wipe 1 --write 2 -f svg");
+  expect(slide.match(/>last zxid</g)).toHaveLength(2);
+  expect(slide).toContain("Solid blue: the leader at the end.");
+});
