@@ -135,8 +135,7 @@ function planRounds(view: ZooKeeperView, options: ResizeTableOptions): PlannedRo
     frames.flatMap(splitFirstRound).map(({ support: _, ...frame }) => ({
       frame: { ...frame, counts: [] },
       segment: frame.cause.kind === "first" ? undefined : segment,
-      ...(frame.cause.kind === "step" &&
-        !frame.cause.refusal && { label: labelStep(segment.number, frame.cause.action, options) }),
+      ...(frame.cause.kind === "step" && { label: labelStep(segment.number, frame.cause.action, options) }),
     })),
   );
 }

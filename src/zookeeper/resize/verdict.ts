@@ -96,14 +96,19 @@ function describeCommitsAndDrops(
   ];
 }
 
+function describeFailedWrite({ step, events }: ZooKeeperSegment, { messages, resizeMessages }: Wording): string[] {
+  if (!step || !parseStep(step.action).write?.count) return [];
+  if (events.some(({ type }) => type === "commit")) return [];
+  const isProposed = events.some(({ type }) => type === "propose");
+  return [isProposed ? resizeMessages.notCommitted : messages.refused(step.action, false)];
+}
+
 /** What a step does to the writes, and whether it never ends. */
 export function describeEffects(segment: ZooKeeperSegment, outcome: ResizeOutcome, wording: Wording): string[] {
   const { resizeMessages, drawsWrites } = wording;
-  const { write } = parseStep(segment.step?.action);
-  const isUncommitted = write && write.count !== 0 && !segment.events.some(({ type }) => type === "commit");
   const { repeats, replying } = segment.settled?.event ?? {};
   return [
-    ...(isUncommitted ? [resizeMessages.notCommitted] : []),
+    ...describeFailedWrite(segment, wording),
     ...(drawsWrites ? [] : describeCommitsAndDrops(segment, outcome, wording)),
     ...(repeats === undefined
       ? []

@@ -124,3 +124,11 @@ test("explain --json tells the writes of two leaders apart, although they have t
     { kind: "differs", leader: 2, ranges, holders: [1, 2] },
   ]);
 });
+
+test("a write that no leader gets is called refused, in the table and on the page", async () => {
+  const files = { "a.json": JSON.stringify(shrink({ fail: [1] }, write(1))) };
+  for (const format of ["table", "html"]) {
+    const { out } = await run(["simulate", "a.json", "-f", format], { files });
+    expect(format === "html" ? JSON.stringify(readPageData(out)) : out).toContain("1 write via S1 is refused");
+  }
+});
