@@ -1,11 +1,19 @@
 import { groupBy, sidsOf } from "../../trace/lists.ts";
+import type { FailureCount } from "../evidence/server-log/failure-counts.ts";
 import type { ServerLog } from "../evidence/server-log/summary.ts";
 import { type Facts, findingFromLogs, singleOccurrence } from "../facts/facts.ts";
 import type { Finding } from "../model/finding.ts";
 import type { TlsProblem } from "../model/finding-types/connection-problems.ts";
 import type { Occurrence } from "../model/occurrence.ts";
 import { detectProtocol } from "../parse/foreign-traffic.ts";
-import { classifyTlsError, exceptionMessageOf, isKeyStoreError } from "../parse/java-errors.ts";
+import {
+  classifyTlsError,
+  exceptionMessageOf,
+  isKeyStoreError,
+  mayBeRealLength,
+  parseUnreasonableLength,
+} from "../parse/java-errors.ts";
+import { fullTextOf } from "./startup-failures.ts";
 
 export function isSaslError({ cause }: { readonly cause: string }): boolean {
   return /Sasl|GSS|authenticat|LoginException/i.test(cause);
@@ -17,11 +25,18 @@ export function kerberosReason(cause: string): string | null {
 
 /** A packet is really too long, or ZooKeeper read four bytes of another protocol ("GET ") as a length. */
 export function classifyPacketLengths({ tallies }: Facts): Finding[] {
-  const all = tallies.of("too-long", "len-error").map((tally) => {
+  // A length that stopped a server from loading its data came from the disk.
+  const loadFailures = tallies.of("database", "aborted");
+  const isFromDisk = ({ stream, args }: FailureCount) =>
+    loadFailures.some(
+      (one) => one.stream === stream && parseUnreasonableLength(fullTextOf(one)) === Number(args["length"]),
+    );
+  const received = tallies.of("too-long", "len-error").filter((tally) => !isFromDisk(tally));
+  const all = received.map((tally) => {
     const length = tally.args["length"] ?? "";
     return { tally, length: Number(length), speaks: detectProtocol(length, 4) };
   });
-  const real = all.filter(({ length, speaks }) => length > 0 && speaks === undefined);
+  const real = all.filter(({ length, speaks }) => mayBeRealLength(length) && speaks === undefined);
   const seen = real.map(({ tally }) => tally);
   const length = Math.max(...real.map((one) => one.length));
   const foreign = all.filter(({ speaks }) => speaks !== undefined);

@@ -30,7 +30,8 @@ export function classifyFollowError(reason: string): FollowCause {
   if (/Leaders epoch|Epoch of leader is lower|is less than our accepted/.test(reason)) return "leader-older";
   if (/IllegalArgumentException$/.test(reason)) return "no-address";
   if (/SSL|X509|[Cc]ertificate/.test(reason)) return "tls";
-  if (/Unreasonable length/.test(reason)) return "too-long";
+  const length = parseUnreasonableLength(reason);
+  if (length !== undefined) return mayBeRealLength(length) ? "too-long" : "other";
   if (/refused|ConnectException|Failed connect|connectToLeader|NoRouteToHost|No route/i.test(reason)) {
     return "unreachable";
   }
@@ -50,7 +51,17 @@ export function leaderHostOf(reason: string): string | undefined {
 }
 
 /** An upper bound for any realistic value of jute.maxbuffer. */
-const maxTxnBytes = 1 << 29;
+const maxBufferBytes = 1 << 29;
+
+/** Any other length was read from a damaged file, or from another protocol. */
+export function mayBeRealLength(length: number): boolean {
+  return length > 0 && length <= maxBufferBytes;
+}
+
+export function parseUnreasonableLength(reason: string): number | undefined {
+  const digits = /Unreasonable length ?= ?(-?\d+)/.exec(reason)?.[1];
+  return digits === undefined ? undefined : Number(digits);
+}
 
 /** See QuorumPeer.loadDataBase and FileTxnSnapLog.restore. */
 export function classifyDatabaseError(reason: string): DatabaseProblem {
@@ -62,9 +73,8 @@ export function classifyDatabaseError(reason: string): DatabaseProblem {
   if (/No snapshot found/.test(reason)) return "no-snapshot";
   // Learner.syncWithLeader and FileTxnLog.truncate.
   if (/Not able to truncate the log|No log files found to truncate/.test(reason)) return "uncut";
-  const length = /Unreasonable length ?= ?(-?\d+)/.exec(reason)?.[1];
-  // A negative or huge length means a damaged file. Any other exceeds jute.maxbuffer.
-  if (length !== undefined) return Number(length) < 0 || Number(length) > maxTxnBytes ? "cut-short" : "too-long";
+  const length = parseUnreasonableLength(reason);
+  if (length !== undefined) return mayBeRealLength(length) ? "too-long" : "cut-short";
   // SerializeUtils.deserializeTxn.
   if (/Unsupported Txn with type/.test(reason)) return "newer";
   return corruptions.find(([, pattern]) => pattern.test(reason))?.[0] ?? "other";

@@ -10,11 +10,4 @@ export const tooLongRule: Rule<"too-long"> = {
   basis: "observed",
   tags: ["blocks-leading"],
   check: (facts) => findingsOf("too-long", classifyPacketLengths, facts),
-  causedBy: [
-    {
-      kind: "database",
-      because: "The server read the packet from its own disk.",
-      when: (_effect, cause) => cause.problem === "too-long",
-    },
-  ],
 };

@@ -1,7 +1,7 @@
 import { list, padAfterChinese, padWithinChinese } from "../../../messages/grammar.zh-CN.ts";
 import type { Messages } from "../../messages/catalog.ts";
 import { serverKey } from "../../messages/names.ts";
-import { withQuorumState } from "../../messages/phrases.zh-CN.ts";
+import { serverListFile, withQuorumState } from "../../messages/phrases.zh-CN.ts";
 import { oneAtATime, restart } from "../../messages/procedures.zh-CN.ts";
 
 const refusals = {
@@ -94,7 +94,7 @@ export const messages: Messages<
     effect: ({ sids }, names) => `${names.subject(sids[0])}为客户端服务，但不参与选举，也不计入过半。`,
     fix: ({ sids, isStatic }, names) =>
       isStatic
-        ? `如果要让${padWithinChinese(names.of(sids[0]))}投票，在所有服务器的 zoo.cfg 中写上 ${serverKey(sids[0])}，再逐台重启${oneAtATime}。`
+        ? `如果要让${padWithinChinese(names.of(sids[0]))}投票，在所有服务器的 ${serverListFile}中写上 ${serverKey(sids[0])}，再逐台重启${oneAtATime}。`
         : `如果已经移除了${padAfterChinese(names.of(sids[0]))}，就停止${padAfterChinese(names.of(sids[0]))}；如果要让${padWithinChinese(names.of(sids[0]))}投票，在 zkCli.sh 中执行 reconfig -add。`,
   },
   "observer-counted": {

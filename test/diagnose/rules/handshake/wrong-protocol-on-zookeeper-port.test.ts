@@ -52,9 +52,37 @@ test("a client request that is really too long is reported as too long", async (
   ]);
 });
 
-test("a transaction that is too long to load is one finding", async () => {
-  const said: LogEntry = [0, "Unable to load database on disk", "java.io.IOException: Unreasonable length = 6559049"];
-  expect(await diagnoseLines(said)).toMatchObject([{ kind: "database", problem: "too-long" }]);
+const lengthError = (length: number) => `java.io.IOException: Unreasonable length = ${length}`;
+
+async function adviseOn(...logEntries: readonly LogEntry[]): Promise<string> {
+  const { out } = await run(["diagnose", "zk.log"], { files: { "zk.log": logOf(1, ...logEntries) } });
+  return out.replace(/\s+/g, " ");
+}
+
+test.each([
+  [6_559_049, "too-long"],
+  [1_911_900_001, "cut-short"],
+  // The bytes of this length are "grub".
+  [1_735_554_402, "cut-short"],
+  [-5, "cut-short"],
+])("the length %i in a transaction log is no packet", async (length, problem) => {
+  const said: LogEntry = [0, "Unable to load database on disk", lengthError(length)];
+  const { findings, explained } = await diagnoseTexts({ "zk.log": logOf(1, said) });
+  expect([...findings, ...explained]).toMatchObject([{ kind: "database", problem }]);
+});
+
+test.each([
+  "Unable to load database on disk",
+  "Exception when following the leader",
+  "Unable to read txnlog from disk",
+])("jute.maxbuffer is not advised for a length that no packet has, after: %s", async (message) => {
+  expect(await adviseOn([0, message, lengthError(1_911_900_001)])).not.toContain("jute.maxbuffer");
+});
+
+test("the fix for a long transaction allows for a damaged length", async () => {
+  const advice = await adviseOn([0, "Unable to load database on disk", lengthError(6_559_049)]);
+  expect(advice).toContain("Check whether jute.maxbuffer was ever raised");
+  expect(advice).toContain("If not, or if the error stays, a data file is damaged.");
 });
 
 test.each([

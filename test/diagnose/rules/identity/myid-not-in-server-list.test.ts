@@ -1,5 +1,6 @@
 /** Tests a former member that was removed from the server list. Its id is correct. */
 import { expect, test } from "vitest";
+import { run } from "../../../cli/fake-io.ts";
 import { cfg, type LogEntry, logOf, notificationEntry } from "../../support/log-builder.ts";
 import { diagnoseTexts } from "../../support/rule-tester.ts";
 
@@ -26,4 +27,11 @@ test("a server that was never a member is not marked as removed", async () => {
   expect(await readRemovedFlags({ "zk3.log": logOf(3, notInPeerListLine), "zoo.cfg": cfg([1, 2]) })).toEqual([
     undefined,
   ]);
+});
+
+test("without the configuration, the fix allows for a dynamic file", async () => {
+  const { out } = await run(["diagnose", "zk3.log"], { files: { "zk3.log": logOf(3, notInPeerListLine) } });
+  expect(out.replace(/\s+/g, " ")).toMatch(
+    /If zoo.cfg does not set dynamicConfigFile, add server.3 to zoo.cfg .* leave zoo.cfg unchanged.* reconfig -add/,
+  );
 });
