@@ -13,6 +13,7 @@ import { queryDetails, queryStates } from "../status/query-servers.ts";
 import { renderScenario, takeSnapshot } from "../status/snapshot.ts";
 import { statusMessagesOf } from "../status/translations.ts";
 import { assessStop, type ServerName } from "../status/without.ts";
+import { recountZnodes } from "../status/znode-counts.ts";
 import type { Io } from "./files/io.ts";
 import { readInputText } from "./input/load-scenario.ts";
 
@@ -121,7 +122,8 @@ export interface StatusResult {
 export async function queryStatus(input: StatusInput, without?: readonly ServerName[]): Promise<StatusResult> {
   const { files, send } = input;
   const states = await queryStates(await resolveTargets(input), send);
-  const view = buildEnsembleView(await queryDetails(states, send), files);
+  const reports = await recountZnodes(await queryDetails(states, send), send);
+  const view = buildEnsembleView(reports, files);
   const status = assessEnsemble(view);
   return { status: without ? { ...status, without: assessStop(without, view, status) } : status, view };
 }
@@ -156,7 +158,7 @@ export async function* watchStatus(input: StatusInput, intervalMs: number, io: I
     const changes = tracker.add({ reports: states, startMs, endMs: io.elapsedMs() });
     if (isFirst || changes.length > 0) {
       const at = network.timestamp();
-      const reports = await queryDetails(states, send);
+      const reports = await recountZnodes(await queryDetails(states, send), send);
       // Remember the sids, because a server does not report its sid once it stops serving clients.
       targets = reports.map(({ target, sid }) => ({ ...target, lastSid: sid }));
       yield { ...assessEnsemble(buildEnsembleView(reports, files)), at, changes };

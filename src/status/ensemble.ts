@@ -107,6 +107,10 @@ export function isWeightKnown({ membership }: EnsembleView): boolean {
   return membership?.votersOnly === false;
 }
 
+export function hasNonVoterWeight({ reports }: EnsembleView): boolean {
+  return reports.some(({ membership }) => membership?.hasNonVoterWeight);
+}
+
 /** A voter that serves no clients may still be running, and could then vote. */
 export function areAbsentVotersDown({ reports, leader, followers, votersNotAsked }: EnsembleView): boolean {
   const isDown = ({ error }: ServerReport) => error?.kind === "connect" || error?.kind === "silent";

@@ -7,6 +7,7 @@ import { allowTwoLeaders } from "./own-lists.ts";
 import { predictNextLeader, predictWithOwnLists } from "./predict.ts";
 import { isServing, type ServerReport } from "./query-servers.ts";
 import { assessQuorum } from "./tolerance.ts";
+import { findZnodeDifferences } from "./znode-counts.ts";
 
 /** Notes that are not listed here are harmless. */
 const verdictByNote: Partial<Record<StatusNote["kind"], "problems" | "undecided">> = {
@@ -16,6 +17,7 @@ const verdictByNote: Partial<Record<StatusNote["kind"], "problems" | "undecided"
   "different-ensembles": "problems",
   "members-differ": "problems",
   "followers-missing": "problems",
+  "znodes-differ": "problems",
   "members-mismatch": "undecided",
   "duplicate-sid": "undecided",
   "leader-not-seen": "undecided",
@@ -26,7 +28,7 @@ export function assessEnsemble(view: EnsembleView): StatusDocument {
   const conflicts = findConflicts(view);
   const notes = [
     ...conflicts,
-    ...(conflicts.length === 0 ? findLineDifference(reports) : []),
+    ...(conflicts.length === 0 ? [...findLineDifference(reports), ...findZnodeDifferences(reports)] : []),
     ...findProblems(view, conflicts.length > 0),
     ...findFileNotes(view),
     ...findHints(view),

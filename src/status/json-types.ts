@@ -69,10 +69,12 @@ export interface QuorumStatus {
  * - "lists": some voters did not show their member list, which is taken to be that of the others.
  * - "zoo-cfg": the given zoo.cfg is taken to be that of every server that did not answer `conf`.
  * - "files-differ": a voter did not show its member list, and may use a given zoo.cfg that has another list.
+ * - "non-voter-weight": a group gives weight to a server that does not vote, so quorums are not counted.
  */
 export type Doubt =
   | ("writes" | "sids" | "members" | "not-asked" | "not-serving" | "unsynced")
-  | ("majority" | "silent-voter" | "aliases" | "lines-differ" | "lists" | "zoo-cfg" | "files-differ");
+  | ("majority" | "silent-voter" | "aliases" | "lines-differ" | "lists" | "zoo-cfg" | "files-differ")
+  | "non-voter-weight";
 
 /**
  * A reason why the answer to `--without` is unknown or may be wrong. It is a doubt of the prediction, or one of these:
@@ -161,6 +163,17 @@ export type StatusNote =
   | { readonly kind: "keeper" }
   /** Some followers are not synchronized. `synced` is the leader's count, and `followers` is the expected count. */
   | { readonly kind: "followers-missing"; readonly synced: number; readonly followers: number }
+  /**
+   * The servers at `addresses` have `nodes` znodes at `zxid`. At the same zxid, the leader or else most servers have
+   * `usual`. Two answers in a row showed the same difference.
+   */
+  | {
+      readonly kind: "znodes-differ";
+      readonly addresses: readonly string[];
+      readonly nodes: number;
+      readonly usual: number;
+      readonly zxid: string;
+    }
   /** A server's role, or the number of voters, differs from what the ensemble's member list says. */
   | { readonly kind: "members-mismatch" }
   /** Several addresses report the same sid, and may be different servers. */

@@ -12,6 +12,11 @@ export interface Membership {
   readonly members: readonly Member[];
   /** True for the AdminServer's list, which has no observers, groups or weights. */
   readonly votersOnly: boolean;
+  /**
+   * A group gives weight to an observer, or to a server that has no line. QuorumHierarchical adds it to the group's
+   * total, so the voters need more than `members` shows.
+   */
+  readonly hasNonVoterWeight?: boolean;
   readonly timing?: Pick<Timing, "tickTime" | "initLimit" | "syncLimit">;
 }
 
@@ -70,9 +75,13 @@ export function parseConfMembership(text: string): Membership | undefined {
     Number(new RegExp(`^${name}=(\\d{1,6})$`, "m").exec(text)?.[1]),
   );
   const membership = toMembership(members, false);
-  return membership && tickTime && initLimit && syncLimit
-    ? { ...membership, timing: { tickTime, initLimit, syncLimit } }
-    : membership;
+  if (!membership) return undefined;
+  const nonVoters = [...groups.keys()].filter((sid) => !members.some((one) => one.sid === sid && isVoter(one)));
+  return {
+    ...membership,
+    ...(nonVoters.some((sid) => Number(weights.get(sid) ?? 1) !== 0) && { hasNonVoterWeight: true }),
+    ...(tickTime && initLimit && syncLimit && { timing: { tickTime, initLimit, syncLimit } }),
+  };
 }
 
 export function parseVotingView(text: string): Membership | undefined {

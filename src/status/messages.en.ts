@@ -41,6 +41,8 @@ const doubts: Record<Doubt, string> = {
   lists: "Some voters did not show their member list, which may differ from the others.",
   "zoo-cfg": "This assumes that every server uses a zoo.cfg that you passed.",
   "files-differ": "Some voters may use another member list from the files that you passed.",
+  "non-voter-weight":
+    "A group gives weight to a server that does not vote, so a quorum may need more voters than it seems.",
 };
 
 const showMembers = "Pass the servers' zoo.cfg, or allow conf in 4lw.commands.whitelist and pass the client ports.";
@@ -54,6 +56,7 @@ const remedies: Partial<Record<StopDoubt, string>> = {
   "not-serving": "Wait until they serve. If they are down, allow mntr so that the leader can confirm it.",
   unsynced: "Wait until the leader counts every follower.",
   "lines-differ": "Give every server the same lines; zk-elect diagnose compares their zoo.cfg files.",
+  "non-voter-weight": "Remove the observers and former members from the group.N and weight.N lines.",
   "no-leader": "Pass the address of every member, or wait until the election is over.",
   conflict: "Solve the problem above first.",
 };
@@ -94,6 +97,8 @@ export const messages = {
     clientCertificate: (names: Names, code: string) =>
       `${list(names)}: the server wants a client certificate that it trusts (${code}). Pass one with --cert and --key.`,
   },
+  isScenario: (name: string, command: string) =>
+    `${name} is not a known host, but it is a built-in scenario. To see its election, run: ${command}`,
   notServing: (names: Names) =>
     `${list(names)}: running, but not serving. This happens during an election or without a quorum.`,
   readOnly: (names: Names) => `${list(names)}: not part of a quorum, and serving only read-only clients.`,
@@ -169,6 +174,8 @@ export const messages = {
     `The servers at ${list(addresses)} ${addresses.length === 2 ? "have the same id" : "do not all have different ids"}. Either you listed a server twice, or two myid files contain the same id.`,
   followersMissing: (synced: number, followers: number) =>
     `The leader counts only ${synced} of its ${plural(followers, "follower")} as synchronized.`,
+  znodesDiffer: (names: Names, nodes: number, usual: number, zxid: string) =>
+    `${list(names)} ${pluralForm(names, "has", "have")} ${plural(nodes, "znode")}, but another server has ${usual} at the same zxid (${zxid}). Clients can read different data. For a fix, save each server's srvr output, and pass the files to zk-elect diagnose.`,
   leaderNotSeen: (sid: number | null) =>
     `zk-elect found no leader, although some servers still follow ${sid === null ? "one" : `S${sid}`}. You may not have listed the leader's address. If you did, the leader did not answer or has just failed.`,
   leaderServesNo: "Or the leader runs with leaderServes=no: its client port then always says that it is not serving.",

@@ -53,6 +53,7 @@ export const messages: StatusMessages = {
     clientCertificate: (names, code) =>
       `${list(names)}：服务器要求出示它信任的客户端证书（${code}）。请用 --cert 和 --key 给出。`,
   },
+  isScenario: (name, command) => `找不到主机 ${name}，但有一个同名的内置场景。要查看它的选举过程，请运行：${command}`,
   notServing: (names) => `${list(names)}：正在运行，但不提供服务。选举期间或无法过半时会这样。`,
   readOnly: (names) => `${list(names)}：没有加入多数派，只为只读客户端提供服务。`,
 
@@ -84,6 +85,7 @@ export const messages: StatusMessages = {
     lists: "有的投票成员没有给出自己的成员列表，它可能与其他服务器的不同。",
     "zoo-cfg": "这里假定每台服务器都使用你给出的 zoo.cfg。",
     "files-differ": "有的投票成员可能在使用你给出的另一份成员列表。",
+    "non-voter-weight": "有分组把权重给了不参与投票的服务器，所以过半所需的投票成员可能比看上去的多。",
   },
 
   stop: {
@@ -112,6 +114,7 @@ export const messages: StatusMessages = {
       "not-serving": "请等它们恢复服务。如果它们已宕机，请允许 mntr，以便由 Leader 确认。",
       unsynced: "请等到所有 Follower 都已同步。",
       "lines-differ": "请让每台服务器使用相同的 server.N；可以用 zk-elect diagnose 比较它们的 zoo.cfg。",
+      "non-voter-weight": "请从 group.N 和 weight.N 中去掉 Observer 和已移除的成员。",
       "no-leader": "请给出每个成员的地址，或等选举结束。",
       conflict: "请先解决上面的问题。",
     },
@@ -140,6 +143,8 @@ export const messages: StatusMessages = {
   duplicateSid: (addresses) =>
     `${list(addresses)} 的 sid 有重复。可能是同一台服务器给了两次，或两台服务器的 myid 相同。`,
   followersMissing: (synced, followers) => `据 Leader 统计，${followers} 个 Follower 中只有 ${synced} 个已同步。`,
+  znodesDiffer: (names, nodes, usual, zxid) =>
+    `${list(names)} 有 ${nodes} 个 znode，而另一台服务器在相同的 zxid（${zxid}）下有 ${usual} 个。客户端可能读到不同的数据。要查看修复方法，请保存每台服务器的 srvr 输出，再把这些文件交给 zk-elect diagnose。`,
   leaderNotSeen: (sid) =>
     `提供服务的服务器仍在跟随 Leader${sid === null ? "" : `（S${sid}）`}，但没有查询到这个 Leader。可能是没有给出它的地址；如果已经给出，则是它没有应答或刚刚宕机。`,
   leaderServesNo: "也可能是 Leader 设置了 leaderServes=no：这时它的客户端端口总是回答没有提供服务。",

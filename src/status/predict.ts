@@ -10,6 +10,7 @@ import {
   type EnsembleView,
   findListDoubts,
   findRivalFiles,
+  hasNonVoterWeight,
   hasUnsyncedFollowers,
   isWeightKnown,
   pairLists,
@@ -22,7 +23,7 @@ import { isServing } from "./query-servers.ts";
 import { type Snapshot, takeSnapshot, toScenarioData } from "./snapshot.ts";
 
 export function predictNextLeader(view: EnsembleView): Prediction {
-  const snapshot = takeSnapshot(view);
+  const snapshot = hasNonVoterWeight(view) ? undefined : takeSnapshot(view);
   const winner = snapshot && simulateCrash(snapshot);
   const doubts = findDoubts(view);
   const noWinner = { address: null, sid: null, candidates: [], decidedBy: null, doubts };
@@ -110,6 +111,7 @@ function findDoubts(view: EnsembleView): Doubt[] {
     unsynced: hasUnsyncedFollowers(view),
     "lines-differ": pairLists(reports).some(([a, b]) => findDifferingLines(a, b).length > 0),
     "files-differ": findRivalFiles(view, "serving").length > 0,
+    "non-voter-weight": hasNonVoterWeight(view),
   };
   const voting = leader ? [leader, ...followers] : followers;
   return [...(Object.keys(doubts) as Doubt[]).filter((doubt) => doubts[doubt]), ...findListDoubts(voting, view)];

@@ -215,6 +215,8 @@ function describeNote(note: StatusNote, status: StatusDocument, messages: Status
       return messages.duplicateSid(note.addresses);
     case "followers-missing":
       return messages.followersMissing(note.synced, note.followers);
+    case "znodes-differ":
+      return messages.znodesDiffer(names, note.nodes, note.usual, note.zxid);
     case "leader-not-seen":
       return describeUnseenLeader(note.sid, status, messages);
     case "files-differ":

@@ -1,6 +1,13 @@
 /** Counts how many more voters may fail. */
 import { majorityOf } from "../trace/cluster/quorum.ts";
-import { type EnsembleView, findRivalFiles, hasUnsyncedFollowers, isHierarchical, isWeightKnown } from "./ensemble.ts";
+import {
+  type EnsembleView,
+  findRivalFiles,
+  hasNonVoterWeight,
+  hasUnsyncedFollowers,
+  isHierarchical,
+  isWeightKnown,
+} from "./ensemble.ts";
 import type { QuorumStatus } from "./json-types.ts";
 import { isVoter, type Member } from "./members.ts";
 
@@ -13,7 +20,8 @@ export function assessQuorum(view: EnsembleView): QuorumStatus {
   const isKnown = votersNotAsked === 0 || leader?.synced !== undefined;
   const serving = isKnown ? 1 + Math.min(maxFollowers, leader?.synced ?? maxFollowers) : null;
   const spare = isHierarchical(view) ? countSpareInGroups(view) : (serving ?? 0) - majorityOf(voters);
-  const mayFail = spare === undefined ? undefined : Math.min(spare, ...countSpareInRivalFiles(view));
+  const isCounted = spare !== undefined && !hasNonVoterWeight(view);
+  const mayFail = isCounted ? Math.min(spare, ...countSpareInRivalFiles(view)) : undefined;
   let assumes: QuorumStatus["assumes"] = null;
   if (view.areVotersAssumed) assumes = "members";
   else if (!isWeightKnown(view)) assumes = "majority";

@@ -7,6 +7,8 @@ import { isServing, type ServerReport } from "./query-servers.ts";
 export function canWaitingHelp({ without, notes }: StatusDocument, view: EnsembleView): boolean {
   const { reports } = view;
   if (notes.some(({ kind }) => kind === "different-ensembles")) return false;
+  // The next write would only hide the difference.
+  if (!without && notes.some(({ kind }) => kind === "znodes-differ")) return false;
   if (!without) return !reports.some(({ error }) => error?.kind === "refused");
   if (view.isKeeper || reports.every(({ state }) => state === "STANDALONE")) return false;
   if (reports.some(hidesSid)) return false;

@@ -10,6 +10,7 @@ import {
   type EnsembleView,
   findListDoubts,
   findRivalFiles,
+  hasNonVoterWeight,
   isWeightKnown,
   pairLists,
 } from "./ensemble.ts";
@@ -91,6 +92,7 @@ function decide(stop: Stop, view: EnsembleView, { quorum, verdict }: StatusDocum
   if (hasLostQuorum(view)) return { keepsServing: false, election: true, doubts: ["zoo-cfg"] };
   if (!reports.some(({ state }) => state === "LEADING")) return undecided("no-leader");
   if (!leader || !quorum) return undecided(view.areVotersAssumed && view.voters === 1 ? "members" : "conflict");
+  if (hasNonVoterWeight(view)) return undecided("non-voter-weight");
 
   const withoutSid = reports.filter(({ sid }) => sid === undefined);
   // With more such addresses than missing members, one of them is a second name of some server.

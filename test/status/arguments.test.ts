@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import { readZooCfgTargets } from "../../src/app/status-config.ts";
 import { parseTargets } from "../../src/status/addresses.ts";
 import { run, runAndGetErrors } from "../cli/fake-io.ts";
-import { fakeNetwork, healthy, srvrOnly, status } from "./recorded-servers.ts";
+import { type FakeServer, fakeNetwork, healthy, srvrOnly, status, stopped } from "./recorded-servers.ts";
 
 test.each([
   ["zk1", ["zk1:2181"]],
@@ -111,4 +111,15 @@ describe("a zoo.cfg", () => {
     const files = { "zoo.cfg": "clientPort=2181" };
     expect(await runAndGetErrors(["status", "zoo.cfg"], { files })).toEqual([expect.stringContaining("server.")]);
   });
+});
+
+test("a host with the name of a built-in scenario gets a note, but only if its lookup fails", async () => {
+  const unknown = () => ({ failure: "connect", code: "ENOTFOUND" }) as const;
+  const ask = (host: string, server: FakeServer) => run(["status", host], { network: fakeNetwork({ [host]: server }) });
+  expect(await ask("late-joiner", unknown)).toMatchObject({
+    code: 1,
+    err: "zk-elect: late-joiner is not a known host, but it is a built-in scenario. To see its election, run: zk-elect simulate late-joiner\n",
+  });
+  expect((await ask("late-joiner", stopped)).err).toBe("");
+  expect((await ask("zk1", unknown)).err).toBe("");
 });

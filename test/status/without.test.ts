@@ -142,6 +142,32 @@ test("with --json, a skipped server is also named on standard error", async () =
   expect(err).toMatch(/S1 was skipped.*Also pass the zoo.cfg of another server/);
 });
 
+describe("a group that names a server without a vote", () => {
+  const withFourth = (lines: string) =>
+    hostsOf(
+      createEnsemble(3, () => ({ group: 1, weight: 1 })),
+      (config) => `${config.replace("group.1=1:2:3", "group.1=1:2:3:4")}\n${lines}`,
+    );
+
+  // Two of the three voters have a weight of 2, which is no majority of 4.
+  test.each([
+    ["a removed server", "weight.4=1"],
+    ["an observer", "server.4=zk4:2888:3888:observer\nweight.4=1"],
+  ])("with the weight of %s, no quorum is promised", async (_, lines) => {
+    const doubts = ["non-voter-weight"];
+    const gate = await status(withFourth(lines), ["zk1,zk2,zk3", "--without", "3"]);
+    expect(gate).toMatchObject({ code: 4, without: { keepsServing: null, doubts } });
+    expect(await status(withFourth(lines))).toMatchObject({
+      quorum: { mayFail: null },
+      next: { outcome: "unknown", doubts },
+    });
+  });
+
+  test("with the weight 0, the voters decide", async () => {
+    expect(await status(withFourth("weight.4=0"), ["zk1,zk2,zk3", "--without", "3"])).toMatchObject({ code: 0 });
+  });
+});
+
 describe("--wait", () => {
   /** Runs on a virtual clock. Each poll sees the next entry of `polls`, and the last entry stays. */
   async function wait(polls: readonly Hosts[], flags: string, servers = "zk1,zk2,zk3") {

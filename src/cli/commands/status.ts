@@ -14,6 +14,7 @@ import { describeObstacle, describeSkippedServers, renderChanges, renderStatus }
 import { statusMessagesOf } from "../../status/translations.ts";
 import { canWaitingHelp } from "../../status/waiting.ts";
 import { parseServerNames, type ServerName } from "../../status/without.ts";
+import { formatShellCommand } from "../../text/shell-quote.ts";
 import type { CommandContext, CommandDefinition } from "../context.ts";
 import { addTextOptions, isStdout, optionValueError, type TextOptions } from "../options/output-options.ts";
 import { exitCode, verdictCode } from "../terminal/report-error.ts";
@@ -86,6 +87,7 @@ async function run(servers: readonly string[], options: Options, context: Comman
   }
   const result = await queryUntilDone(await openStatusInput(servers, options, io), options, context);
   const { status } = result;
+  await noteBuiltinScenarios(status, context);
   // The other formats go to a program, which would silently leave these servers out.
   if (options.format !== "text") {
     for (const note of describeSkippedServers(status, statusMessagesOf(context.language)))
@@ -98,6 +100,19 @@ async function run(servers: readonly string[], options: Options, context: Comman
       : renderStatus(status, resolveStyle(options, context));
   await writeOutput(io, options, (output) => output.write(text));
   return exitCodeOf(status);
+}
+
+/** A host may have the name of a scenario, so only a failed lookup shows that the user meant the scenario. */
+async function noteBuiltinScenarios({ servers }: StatusDocument, { io, language }: CommandContext): Promise<void> {
+  const unknown = servers.filter(({ error }) => error?.detail === "ENOTFOUND" || error?.detail === "EAI_AGAIN");
+  if (unknown.length === 0) return;
+  const { builtinDescription } = await import("../../scenario/importers/builtin-scenarios.ts");
+  for (const { address } of unknown) {
+    const host = address.replace(/:\d+$/, "");
+    if (!builtinDescription(host)) continue;
+    const command = formatShellCommand(["simulate", host], io.isWindows, io.program);
+    io.notes.write(`zk-elect: ${statusMessagesOf(language).isScenario(host, command)}\n`);
+  }
 }
 
 function exitCodeOf({ verdict, without }: StatusDocument): number {
@@ -163,6 +178,7 @@ async function printChanges(
       if (options.format === "json") output.write(`${JSON.stringify(status)}\n`);
       else output.write(isFirst ? `${renderStatus(status, style)}\n` : renderChanges(status, style));
       output.flush();
+      if (isFirst) await noteBuiltinScenarios(status, context);
       if (isFirst && io.stderr.isTTY) io.notes.write(`${statusMessagesOf(language).watching(intervalMs)}\n`);
     }
   });
