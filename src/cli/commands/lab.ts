@@ -42,7 +42,7 @@ export const labCommand: CommandDefinition<string | undefined, LabOptions> = {
       .option("--stay")
       .addOption(folderOption("zookeeper"));
     addTraceOutputOptions(addScenarioOptions(command).addOption(setOption()), "ndjson");
-    return hideOptions(command, ["step", "latency", "loss", "seed"]);
+    return hideOptions(command, ["step", "latency", "loss"]);
   },
   run,
 };

@@ -39,15 +39,15 @@ export function addTraceOutputOptions(
   formats: readonly string[] = traceOutputFormats,
 ): Command {
   return command
-    .option("--json")
-    .on("option:json", () => command.setOptionValue("format", json))
-    .addOption(new Option("-f, --format <format>").choices(formats).argParser(formatParser(formats)).default(byDefault))
     .option("--messages")
     .addOption(new Option("--step <number>").argParser(parseStepNumber))
     .option("--full")
     .addOption(new Option("--rounds <n-m>").argParser(roundsParser("rounds")))
     .addOption(new Option("--server <sids>").argParser(parseSids))
     .option("--phases")
+    .option("--json")
+    .on("option:json", () => command.setOptionValue("format", json))
+    .addOption(new Option("-f, --format <format>").choices(formats).argParser(formatParser(formats)).default(byDefault))
     .option("--ascii")
     .addOption(outputOption())
     .addOption(langOption())

@@ -71,7 +71,7 @@ export const optionNamesByCommand: Readonly<Record<string, readonly string[]>> =
     table: `${outputOptions} messages step full rounds server phases`,
     trace: `${outputOptions} messages step full rounds server phases all config election list replay since until tz`,
     diagnose: `${outputOptions} ignore since until tz`,
-    lab: `${serverOptions} members ${outputOptions} set messages full rounds server phases keep stay zookeeper`,
+    lab: `${serverOptions} seed members ${outputOptions} set messages full rounds server phases keep stay zookeeper`,
     status: `${outputOptions} without wait timeout watch tls ca cert key`,
     check: `${scenarioOptions} ${outputOptions} set wait slow faults property states walks counterexample`,
     compare: `${scenarioOptions} ${outputOptions} set protocols runs`,
