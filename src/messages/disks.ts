@@ -29,7 +29,9 @@ export function describeFaults({ servers }: Cluster, { disks }: DiskSet, message
 /** A run takes equal zxids for the same write, and assumes that a snapshot has the writes of older disks. */
 export function describeHiddenLoss({ disks }: DiskSet, messages: DiskMessages): string[] {
   const voting = disks.flatMap(({ startup }) => (startup.kind === "votes" ? [startup] : []));
-  const isComparable = voting.every((own) => voting.every((other) => compareData(own, other) === "comparable"));
+  // What an empty leader loses is plain to see.
+  const withData = voting.filter(({ zxid }) => zxid > 0n);
+  const isComparable = withData.every((own) => voting.every((other) => compareData(own, other) === "comparable"));
   return isComparable ? [] : [messages.hiddenLoss];
 }
 

@@ -177,7 +177,7 @@ export const messages = {
     "one-by-one":
       "A leader sends missing writes one by one only if they are recent. A server that is further behind gets a snapshot.",
     "newest-write-stays":
-      "A write is lost if none of the servers that elect the new leader has it. Such a write was never confirmed to a client.",
+      "A write is lost if none of the servers that elect the new leader has it. Unless a disk was wiped, such a write was never confirmed to a client.",
     "only-committed-stay": "The new leader cannot tell which writes were confirmed. It simply keeps its whole log.",
   } satisfies Record<Mistake, string>,
 

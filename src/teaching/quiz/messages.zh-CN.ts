@@ -112,7 +112,8 @@ export const messages: QuizMessages = {
     "learner-gives": "Leader 从不接收别人的写入。只有新来者才有的写入会被丢弃。",
     "all-copied": "只有 Leader 不能再逐个补发时，才发送全部数据的副本。",
     "one-by-one": "Leader 只能逐个补发最近的写入。落后更多的服务器会收到完整的快照。",
-    "newest-write-stays": "如果选出新 Leader 的服务器都没有某次写入，它就会丢失。这样的写入从未向客户端确认过。",
+    "newest-write-stays":
+      "如果选出新 Leader 的服务器都没有某次写入，它就会丢失。只要没有磁盘被清空，这样的写入就从未向客户端确认过。",
     "only-committed-stay": "新 Leader 分不清哪些写入已确认，也不需要分清：它保留自己的全部日志。",
   },
 

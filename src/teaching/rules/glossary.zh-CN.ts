@@ -262,7 +262,7 @@ export const messages: GlossaryMessages = {
     TRUNC: {
       found: ["回滚", "截断"],
       what: "同步跟随者的一种方式：跟随者截断日志，去掉 Leader 没有的写入",
-      not: "TRUNC 不会丢失已确认的写入。被截掉的写入从未到达过半的服务器。",
+      not: "只要各服务器的磁盘还在，TRUNC 就不会丢失已确认的写入。被截掉的写入从未到达过半的服务器。",
     },
     SNAP: {
       names: ["全量同步"],

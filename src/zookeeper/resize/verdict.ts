@@ -32,7 +32,7 @@ function listWrites(log: TransactionLog): WriteList {
 
 /** The first line, without a full stop. It puts two leaders and missing writes before who leads. */
 export function describeOutcome(
-  { split, missing, leaders, hasAcknowledged }: ResizeOutcome,
+  { split, missing, leaders, knowsAcknowledged }: ResizeOutcome,
   { resizeMessages }: Wording,
 ): string {
   const sids = split?.quorums.map(({ sid }) => sid) ?? [];
@@ -40,7 +40,7 @@ export function describeOutcome(
     const log = uniteLogs(missing.flatMap((writes) => (writes.kind === kind ? [writes.log] : [])));
     return log.length > 0 ? [resizeMessages.fate[kind](listWrites(log))] : [];
   });
-  const isKept = hasAcknowledged && leaders.length > 0 && fates.length === 0;
+  const isKept = knowsAcknowledged && leaders.length > 0 && fates.length === 0;
   return resizeMessages.clauses([
     split ? resizeMessages.split(sids, split.bothCommit) : resizeMessages.leads(leaders[0]),
     ...(isKept && !split ? [resizeMessages.nothingLost] : fates),

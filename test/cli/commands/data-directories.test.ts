@@ -148,6 +148,19 @@ describe("explain", () => {
     expect(out.replace(/\s+/g, " ")).not.toMatch(/No committed transaction is lost|are kept/);
   });
 
+  test.each([
+    "a",
+    "two-wiped",
+    "--zxid 1:15,0,1:7",
+  ])("a change of the members of %s does not deny a loss of earlier writes", async (input) => {
+    const text = await textOf(disks, `simulate ${input} --start 2+3 --members 1,3 --start 1 --write 1`);
+    expect(text).toMatch(/^S3 leads in the end\./);
+  });
+
+  test("a run on disks whose logs show every write gets no warning", async () => {
+    expect((await runAt(disks, "-q simulate a")).err).toBe("");
+  });
+
   test("advice that rests on equal snapshots says so in every format", async () => {
     const folder = ensembleWith([makeZxid(2, 1), [2, 2, 3]], [0n, [1, 1, 7], [2, 1, 3]], [0n, [1, 1, 7], [2, 1, 3]]);
     for (const command of ["explain .", "explain . --brief"]) {

@@ -158,7 +158,7 @@ export const messages = {
     rounds: (is: string, was: string) =>
       `the election takes ${is} ${is === "1" ? "round" : "rounds"} instead of ${was}`,
     ms: (is: string, was: string) => `the election takes ${is} ms instead of ${was} ms`,
-    noWrites: "No write is lost or left uncommitted.",
+    noWrites: "The run shows no lost or uncommitted write.",
   },
   columns: {
     asItIs: "original",

@@ -143,7 +143,7 @@ export const messages: WhatIfMessages = {
     state: (sids, is, was) => `${servers(sids)} 最终 ${is}，原来 ${was}`,
     rounds: (is, was) => `${is} 轮交换，原来 ${was}`,
     ms: (is, was) => `选举用时 ${is} ms，原来 ${was}`,
-    noWrites: "没有写入丢失，也没有未提交的写入。",
+    noWrites: "这次模拟没有显示丢失或未提交的写入。",
   },
   columns: {
     asItIs: "原来",
