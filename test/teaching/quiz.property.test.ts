@@ -13,7 +13,7 @@ import {
   type Question,
   refutingScenarios,
 } from "../../src/teaching/quiz/questions.ts";
-import type { Header, ResultEvent, TraceEvent } from "../../src/trace/format/events.ts";
+import type { Header, ResultEvent, TraceEvent, Vote } from "../../src/trace/format/events.ts";
 import { TraceView } from "../../src/trace/trace-view.ts";
 import { simulate } from "../../src/zookeeper/simulation/simulate.ts";
 import { runIn } from "../cli/fake-io.ts";
@@ -22,6 +22,7 @@ import { oneListScenarios } from "../scenario/zookeeper-scenarios.ts";
 import { sampleRuns, slowTest } from "../tiers.ts";
 import { compareReceivedVote, participants } from "../zookeeper/explain/checker/quorums.ts";
 import { ReferenceModel } from "../zookeeper/explain/checker/reference-model.ts";
+import { winningField } from "../zookeeper/referee/raw-trace.ts";
 import { runOf } from "../zookeeper/simulation/arbitrary.ts";
 import { deriveAnswer } from "./derive-answers.ts";
 
@@ -50,6 +51,7 @@ function findQuestionErrors({ questions, reading }: ReturnType<typeof run>): str
         ? []
         : ["the election table shows the answer"]),
     ];
+    wrong.push(...findUnfittingMistakes(question));
     if (question.kind === "leader") wrong.push(...findLeaderQuestionErrors(question, reading));
     if (question.kind === "needed") {
       const up = participants(reading.cluster).filter(({ sid }) => {
@@ -58,6 +60,31 @@ function findQuestionErrors({ questions, reading }: ReturnType<typeof run>): str
       if (up.length !== question.up) wrong.push(`${up.length} are up, not ${question.up}`);
     }
     return wrong.map((what) => `${kind} at line ${lines}: ${what}`);
+  });
+}
+
+/** What the feedback of a mistake claims about the chosen vote and the right one. */
+const feedbackClaims: Partial<Record<Mistake, (chosen: Vote, right: Vote) => boolean>> = {
+  "largest-sid": (chosen, right) =>
+    Number(chosen.leader) > Number(right.leader) && ["peerEpoch", "zxid"].includes(winningField(right, chosen) ?? ""),
+  "zxid-alone": (chosen, right) => winningField(right, chosen) === "sid",
+  "epoch-ignored": (chosen, right) => winningField(right, chosen) === "peerEpoch",
+  clock: (chosen, right) => winningField(right, chosen) !== undefined,
+  "late-vote": (chosen, right) => winningField(chosen, right) !== undefined,
+  "older-election": (chosen, right) => winningField(chosen, right) !== undefined,
+};
+
+function findUnfittingMistakes(question: Question): string[] {
+  if (question.kind !== "vote" && question.kind !== "leader") return [];
+  const votes = question.kind === "leader" ? question.votes : [];
+  const choices = question.choices.map(({ value, mistake }) => ({
+    mistake,
+    vote: typeof value === "number" ? votes.find(({ leader }) => leader === value) : value,
+  }));
+  const right = choices.find(({ mistake }) => mistake === undefined)?.vote;
+  return choices.flatMap(({ mistake, vote }) => {
+    const fits = mistake && feedbackClaims[mistake];
+    return !fits || (vote && right && fits(vote, right)) ? [] : [`${mistake} does not fit ${text(vote)}`];
   });
 }
 
@@ -149,4 +176,9 @@ test("the scenario named for each mistake disproves that mistake", () => {
     return !questions.some(({ choices }) => choices.some((choice) => choice.mistake === mistake));
   });
   expect(unshown).toEqual([]);
+});
+
+test("whoever chooses the best vote, which came too late, is not told that they chose by id", async () => {
+  const { out } = await runIn(".", ["learn", "6", "--no-save", "--json"]);
+  expect(JSON.parse(out).questions[1].choices[1]).toMatchObject({ text: "S5", mistake: "late-vote" });
 });

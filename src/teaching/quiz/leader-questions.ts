@@ -12,7 +12,7 @@ import {
   type Mistake,
   type NeededQuestion,
 } from "./questions.ts";
-import { pickBestVote, winsBySid, winsByZxid, winsByZxidThenSid } from "./vote-questions.ts";
+import { listMiscomparedVotes, pickBestVote } from "./vote-questions.ts";
 
 /** `vote` is the server's latest vote for itself. */
 interface Candidate {
@@ -79,29 +79,30 @@ function buildLeaderQuestion(
   const looking = candidates.filter(({ isLooking }) => isLooking);
   const [first, ...others] = looking.map(({ vote }) => vote);
   if (!first) return [];
-  const stays = asked.leads !== undefined && asked.leads === leader;
   const all = view.trace.header.cluster.servers.filter(({ role }) => role === "participant");
   const clocks = [...looking].sort((a, b) => b.electionEpoch - a.electionEpoch);
   const [latest, second] = clocks;
   const ahead = latest && second && latest.electionEpoch > second.electionEpoch ? latest : undefined;
-  const winner = (wins: typeof isBetterVote) => pickBestVote(wins, first, others).leader;
-  const epochs = new Set(looking.map(({ vote }) => vote.peerEpoch));
-  const wrong: (readonly [Mistake, number | null | undefined])[] = stays
-    ? [["takeover", winner(isBetterVote)]]
-    : [
-        ["old-leader-stays", asked.leads],
-        ["at-once", decided?.leader ?? undefined],
-        ["those-up", leader === null ? winner(isBetterVote) : undefined],
-        ["clock", ahead?.sid],
-        ["epoch-ignored", epochs.size > 1 ? winner(winsByZxidThenSid) : undefined],
-        ["largest-sid", winner(winsBySid)],
-        ["zxid-alone", winner(winsByZxid)],
-        ["all-needed", leader !== null && candidates.length < all.length ? null : undefined],
-      ];
-  const choices = buildChoices(leader, wrong, bySidOrNobody);
   const elected = looking.find(({ sid }) => sid === leader);
   const canWin = (sid: number) => all.some((server) => server.sid === sid && server.weight !== 0);
   const unheard = looking.filter(({ sid, vote }) => elected && canWin(sid) && isBetterVote(vote, elected.vote));
+  const best = pickBestVote(isBetterVote, first, others).leader;
+
+  const wrong: (readonly [Mistake, number | null | undefined])[] = [];
+  if (asked.leads === leader) wrong.push(["takeover", best]);
+  else {
+    wrong.push(["old-leader-stays", asked.leads]);
+    if (leader === null) wrong.push(["those-up", best]);
+    if (elected) {
+      const ifBeaten = (vote: Vote | undefined) => (vote && isBetterVote(elected.vote, vote) ? vote.leader : undefined);
+      wrong.push(["late-vote", unheard.find(({ sid }) => sid === best)?.sid]);
+      wrong.push(["at-once", ifBeaten(decided)], ["clock", ifBeaten(ahead?.vote)]);
+      for (const [mistake, vote] of listMiscomparedVotes(first, others, elected.vote))
+        wrong.push([mistake, vote?.leader]);
+    }
+    if (leader !== null && candidates.length < all.length) wrong.push(["all-needed", null]);
+  }
+  const choices = buildChoices(leader, wrong, bySidOrNobody);
   return choices
     ? [
         {

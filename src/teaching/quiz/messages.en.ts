@@ -153,14 +153,15 @@ export const messages = {
     clock:
       "You chose the vote from the newer election. The election number only shows which election a vote belongs to, and never decides who wins.",
     "held-vote":
-      "You kept the server's current vote. In a newer election, a server starts again with a vote for itself.",
+      "You kept a vote from the older election. In a newer election, a server starts again with a vote for itself.",
     "older-election": "You compared votes from different elections. A vote from an older election is ignored.",
     "at-once": "A majority does not end the election at once. For 200 ms, a better vote can still win.",
     "all-needed": "Not every server has to vote: more than half of all servers are enough.",
-    "those-up": "You counted only the running servers. A leader needs more than half of all configured servers.",
+    "those-up": "A leader needs more than half of all configured servers, including those that are down or cut off.",
     "half-is-enough":
       "Half of the votes is not enough. Otherwise, each half of the servers could elect its own leader.",
-    takeover: "A better vote does not replace a leader. A server that starts later follows the current leader.",
+    "late-vote": "You chose the best vote. But a vote wins only if it arrives before the others have decided.",
+    takeover: "A server that starts later follows the current leader, even if its own vote is better.",
     "old-leader-stays":
       "A leader that has lost its majority keeps running for a while, but it cannot confirm writes and must step down.",
     "epoch-stays": "Each new leader starts a new epoch, so that its writes are newer than all earlier writes.",

@@ -18,6 +18,7 @@ export const refutingScenarios = {
   "all-needed": "five-server-restart",
   "those-up": "no-quorum",
   "half-is-enough": "four-servers",
+  "late-vote": "late-vote",
   takeover: "late-joiner",
   "old-leader-stays": "partition",
   "epoch-stays": "repeated-failures",

@@ -1,4 +1,4 @@
-import { hasHigherSid, isBetterVote, sameVote } from "../../trace/cluster/compare-votes.ts";
+import { firstDifference, hasHigherSid, isBetterVote, sameVote } from "../../trace/cluster/compare-votes.ts";
 import type { ReceiveEvent, Vote, VoteEvent } from "../../trace/format/events.ts";
 import type { ZooKeeperView } from "../../trace/trace-view.ts";
 import { buildChoices, type IncomingVote, type Mistake, type VoteQuestion } from "./questions.ts";
@@ -63,7 +63,7 @@ class VoteQuestionBuilder {
     const { holds, clock: electionEpoch, hasQuorum } = since;
     const heardVotes = heard.map(({ from, vote, electionEpoch }) => ({ from, vote, electionEpoch }));
     const asked = { initial: this.#initial, holds, electionEpoch, hasQuorum, heard: heardVotes };
-    const choices = buildChoices(this.#held, mistakenVotes(asked), voteOrder);
+    const choices = buildChoices(this.#held, mistakenVotes(asked, this.#held), voteOrder);
     if (!choices) return undefined;
     return {
       kind: "vote",
@@ -134,24 +134,38 @@ type Voter = Pick<VoteQuestion, "holds" | "electionEpoch" | "hasQuorum" | "heard
 
 type Wins = (heard: Vote, held: Vote) => boolean;
 
-export const winsBySid: Wins = hasHigherSid;
-export const winsByZxid: Wins = (a, b) => a.zxid > b.zxid;
-export const winsByZxidThenSid: Wins = (a, b) => a.zxid > b.zxid || (a.zxid === b.zxid && winsBySid(a, b));
+const winsByZxid: Wins = (a, b) => a.zxid > b.zxid;
+const winsByZxidThenSid: Wins = (a, b) => a.zxid > b.zxid || (a.zxid === b.zxid && hasHigherSid(a, b));
 
-/** The vote that each misconception predicts, or undefined if it does not apply. */
-function mistakenVotes(voter: Voter): [Mistake, Vote | undefined][] {
+/** The vote that each misconception predicts, or undefined if it does not explain a wrong choice. */
+function mistakenVotes(voter: Voter, right: Vote): [Mistake, Vote | undefined][] {
   const { holds, heard, electionEpoch, hasQuorum } = voter;
   const others = heard.map(({ vote }) => vote);
-  const clocks = new Set([electionEpoch, ...heard.map((one) => one.electionEpoch)]);
-  const epochs = new Set([holds, ...others].map(({ peerEpoch }) => peerEpoch));
+  const all = [{ vote: holds, electionEpoch }, ...heard];
+  const newest = all.reduce((latest, one) => (one.electionEpoch > latest.electionEpoch ? one : latest));
+  const hasSeveralElections = all.some((one) => one.electionEpoch !== electionEpoch);
+  const isRightFromNewest = all.some((one) => one.electionEpoch === newest.electionEpoch && sameVote(one.vote, right));
+  const isNewestBeaten = !isRightFromNewest && isBetterVote(right, newest.vote);
   return [
-    ["at-once", hasQuorum ? holds : undefined],
-    ["held-vote", clocks.size > 1 ? voteIfKeptAcrossElections(voter) : undefined],
-    ["clock", clocks.size > 1 ? voteWithHighestElectionEpoch(voter) : undefined],
-    ["older-election", clocks.size > 1 ? pickBestVote(isBetterVote, holds, others) : undefined],
-    ["epoch-ignored", epochs.size > 1 ? pickBestVote(winsByZxidThenSid, holds, others) : undefined],
-    ["largest-sid", pickBestVote(winsBySid, holds, others)],
-    ["zxid-alone", pickBestVote(winsByZxid, holds, others)],
+    ["at-once", hasQuorum && isBetterVote(right, holds) ? holds : undefined],
+    ["held-vote", hasSeveralElections ? voteIfKeptAcrossElections(voter) : undefined],
+    ["clock", hasSeveralElections && isNewestBeaten ? newest.vote : undefined],
+    ["older-election", hasSeveralElections ? pickBestVote(isBetterVote, holds, others) : undefined],
+    ...listMiscomparedVotes(holds, others, right),
+  ];
+}
+
+/** The vote that wins by each wrong way to compare votes, if the field that this way ignores is what makes it lose. */
+export function listMiscomparedVotes(first: Vote, others: readonly Vote[], right: Vote): [Mistake, Vote | undefined][] {
+  const pickIfLosesBy = (wins: Wins, ...fields: ReturnType<typeof firstDifference>[]) => {
+    const chosen = pickBestVote(wins, first, others);
+    const fits = isBetterVote(right, chosen) && fields.includes(firstDifference(right, chosen));
+    return fits ? chosen : undefined;
+  };
+  return [
+    ["epoch-ignored", pickIfLosesBy(winsByZxidThenSid, "peerEpoch")],
+    ["largest-sid", pickIfLosesBy(hasHigherSid, "peerEpoch", "zxid")],
+    ["zxid-alone", pickIfLosesBy(winsByZxid, "sid")],
   ];
 }
 
@@ -170,9 +184,4 @@ function voteIfKeptAcrossElections({ holds, electionEpoch, heard }: Voter): Vote
     if (isBetterVote(one.vote, vote)) vote = one.vote;
   }
   return vote;
-}
-
-function voteWithHighestElectionEpoch({ holds, electionEpoch, heard }: Voter): Vote {
-  const own: Pick<IncomingVote, "vote" | "electionEpoch"> = { vote: holds, electionEpoch };
-  return heard.reduce((latest, one) => (one.electionEpoch > latest.electionEpoch ? one : latest), own).vote;
 }

@@ -88,11 +88,12 @@ export function lastWriteQuestions(view: ZooKeeperView): LastWriteQuestion[] {
     const lastWrites = [...writes.at(from)].map(([sid, { zxid }]) => ({ sid, zxid })).sort((a, b) => a.sid - b.sid);
     const survivingZxid = writes.of(after, to)?.zxid ?? 0n;
     const largest = lastWrites.reduce((most, { zxid }) => (zxid > most ? zxid : most), 0n);
+    const committed = committedAt(view, from);
     const choices = buildChoices<bigint>(
       survivingZxid,
       [
         ["newest-write-stays", largest],
-        ["only-committed-stay", committedAt(view, from)],
+        ["only-committed-stay", committed < survivingZxid ? committed : undefined],
       ],
       compareZxids,
     );
