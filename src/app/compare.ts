@@ -16,6 +16,7 @@ import type { Description } from "../scenario/model/description.ts";
 import { maxSeed } from "../scenario/model/limits.ts";
 import { traceHeader } from "../simulation/trace-header.ts";
 import { refuseOwnLists } from "../trace/cluster/member-lists.ts";
+import { groupBy } from "../trace/lists.ts";
 import { loadProtocol } from "./protocols/load-protocol.ts";
 import { checkProtocolSupport, switchProtocol } from "./protocols/parse-scenario.ts";
 
@@ -73,8 +74,13 @@ export function compareProtocols(
   const measured = protocols.map((one) => measure(one, seed, runs, (done) => progress(one.name, done)));
   const rows = measured.map(({ row }) => row);
   const losses = measured.flatMap(({ loss }) => loss ?? []);
+  const refusing = measured.filter(({ refusedSteps }) => refusedSteps.length > 0);
+  const refusals = groupBy(refusing, ({ refusedSteps }) => String(refusedSteps)).map((same) => ({
+    protocols: same.map(({ row }) => row.preset ?? row.protocol),
+    is: same[0].refusedSteps,
+  }));
   const seeds = [seed, seedAfter(seed, count - 1)] as const;
-  return { header, rows, differences: findDifferences(rows, header.cluster), count, seeds, losses };
+  return { header, rows, differences: findDifferences(rows, header.cluster), count, seeds, losses, refusals };
 }
 
 function seedAfter(seed: number, offset: number): number {
@@ -86,11 +92,12 @@ function measure(
   seed: number,
   count: number | undefined,
   done: (runs: number) => void,
-): { row: Row; loss: WriteLoss | undefined } {
+): { row: Row; loss: WriteLoss | undefined; refusedSteps: readonly number[] } {
   const first = run(seed);
+  const { refusedSteps } = first;
   const row = { protocol, ...(name !== protocol && { preset: name }), ...first.run };
   let loss: WriteLoss | undefined = first.lostWrites && { protocol: name, counts: first.lostWrites };
-  if (count === undefined) return { row, loss };
+  if (count === undefined) return { row, loss, refusedSteps };
   const statistics = new RunStatistics();
   statistics.add(first.run);
   // Repeat the run only if it used random numbers. Otherwise every seed gives the same result.
@@ -104,7 +111,7 @@ function measure(
       done(at + 1);
     }
   }
-  return { row: { ...row, runs: statistics.finish(first.drawn) }, loss };
+  return { row: { ...row, runs: statistics.finish(first.drawn) }, loss, refusedSteps };
 }
 
 export function formatComparison(

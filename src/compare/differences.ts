@@ -14,6 +14,8 @@ export interface Comparison {
   /** The seeds of the first and last run. */
   readonly seeds: readonly [number, number];
   readonly losses: readonly WriteLoss[];
+  /** The numbers of the steps whose writes these protocols refused in their first run. */
+  readonly refusals: readonly Group<readonly number[]>[];
 }
 
 /** A protocol's first run that lost writes which were acknowledged, or may have been. */

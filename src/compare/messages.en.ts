@@ -128,6 +128,8 @@ export const messages = {
   differences: "What differs",
   lostWrites: (protocol: string, lost: string, seed: number | undefined) =>
     `In ${protocol}${seed === undefined ? "" : ` with seed ${seed}`}, ${lost}.`,
+  refused: ({ protocols, is: steps }: Group<readonly number[]>) =>
+    `In ${list(protocols)}, the writes of ${pluralForm(steps, "step", "steps")} ${list(steps.map(String))} are refused.`,
   withSeed: (seed: number) => `with seed ${seed}`,
   difference,
 

@@ -65,6 +65,7 @@ export const messages: CompareMessages = {
 
   differences: "区别在哪里",
   lostWrites: (protocol, lost, seed) => `${seed === undefined ? "" : `随机种子为 ${seed} 时，`}${protocol} ${lost}。`,
+  refused: ({ protocols, is: steps }) => `${list(protocols)} 拒绝了第 ${steps.join("、")} 步的写入。`,
   withSeed: (seed) => `随机种子为 ${seed} 时`,
   difference: {
     nobody: ({ without, short, split, elsewhere }) => {

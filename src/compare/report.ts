@@ -18,6 +18,7 @@ export function buildComparisonBlocks(comparison: Comparison, messages: Comparis
     buildTitleBlock(header, messages.tables, messages.signs),
     ...stepTexts(header, messages.tables).map((text): Block => ({ kind: "line", text })),
     ...comparison.losses.map((loss) => lossBlock(loss, messages)),
+    ...comparison.refusals.map((refusal): Block => ({ kind: "line", text: compare.refused(refusal) })),
     outcomeTable(rows, compare),
     ...outcomeLegend(rows, compare),
     // The differences come early, so that they appear on the first screen.

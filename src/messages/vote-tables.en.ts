@@ -79,7 +79,7 @@ function stepText(action: StepAction): string {
 }
 
 function writeText({ count, reach }: WriteStep): string {
-  const text = `${plural(count, "transaction is", "transactions are")} written`;
+  const text = `clients send ${plural(count, "write")}`;
   if (!reach) return text;
   const them = count === 1 ? "it" : "them";
   if (reach.length === 0) return `${text}, but only the leader has ${them} before the next step`;

@@ -18,7 +18,7 @@ const nameVote = ({ pair, sid }: NamedVote) => (sid === null ? "空选票" : `�
 
 const crashPointMessages = {
   "epoch-accepted": "写入 acceptedEpoch 后立即",
-  "transactions-written": "写入收到的事务后立即",
+  "transactions-written": "保存收到的写入后立即",
   "epoch-written": "写入 currentEpoch 后立即",
   acknowledged: "确认 NEWLEADER 后立即",
 };
@@ -45,7 +45,7 @@ function stepText(action: StepAction): string {
 }
 
 function writeText({ count, reach }: WriteStep): string {
-  const text = `写入 ${count} 个事务`;
+  const text = `客户端发来 ${count} 次写入`;
   if (!reach) return text;
   return reach.length === 0
     ? `${text}，在下一步之前只有 Leader 自己有`
@@ -160,7 +160,7 @@ export const messages: TableCatalog = {
   joins: (sids, leader, told) => `${servers(sids)} 根据 ${servers(told)} 的答复，加入 Leader S${leader}。`,
   established: (epoch) => `过半的服务器已跟随 Leader，进入 epoch ${epoch}。`,
   commit: (count, leader, zxid, on) =>
-    `Leader S${leader} 提交 ${count} 个事务（${count === 1 ? "" : "到 "}zxid ${zxid}），${servers(on)} 已写入。`,
+    `Leader S${leader} 提交 ${count} 次写入（${count === 1 ? "" : "到 "}zxid ${zxid}），${servers(on)} 已记入日志。`,
   nothingCommitted: "没有 Leader 在服务，什么也没有写入。",
   nothingHappens: "没有服务器发起选举。",
   decideOn: (sids, leader, state) =>

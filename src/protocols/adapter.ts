@@ -1,3 +1,4 @@
+import { RefusedWrites } from "../compare/refused-writes.ts";
 import { RunMeter } from "../compare/run-meter.ts";
 import type { Cluster } from "../scenario/model/cluster.ts";
 import type { ProtocolExtension } from "../scenario/model/protocol-specific-fields.ts";
@@ -31,15 +32,18 @@ export function createActorService(extension: ProtocolExtension<unknown>, loaded
 }
 
 function createMeasuredRuns({ protocol, presenter }: ProtocolModule, cluster: Cluster, options: unknown): MeasuredRuns {
+  const { writes } = presenter;
   const header = traceHeader(cluster);
   const initialState = createInitialState(protocol, cluster, options);
   return {
     run: (seed, again) => {
       let drawn = false;
       const meter = new RunMeter(cluster.leader);
+      const refused = new RefusedWrites();
       const events: ProtocolEvent[] = [];
       const emit = (event: ProtocolEvent) => {
         meter.add(event);
+        if (writes) refused.add(event, writes.isAccepted(event));
         events.push(event);
       };
       const observer: RunListener = {
@@ -52,8 +56,15 @@ function createMeasuredRuns({ protocol, presenter }: ProtocolModule, cluster: Cl
         onNoLeader: (eligible) => meter.vacant(eligible),
       };
       const result = runProtocol(protocol, withSeed(cluster, seed), options, emit, observer, initialState);
-      const summary = presenter.summary({ header, events, result });
-      return { run: meter.finish(result, { ...summary, eligible: result.eligible }), drawn };
+      const trace = { header, events, result };
+      const summary = presenter.summary(trace);
+      const acknowledged = summary.write === "committed-lost" ? writes?.countLost(trace) : undefined;
+      return {
+        run: meter.finish(result, { ...summary, eligible: result.eligible }),
+        drawn,
+        refusedSteps: refused.steps,
+        lostWrites: acknowledged ? { acknowledged, possibly: 0 } : undefined,
+      };
     },
   };
 }

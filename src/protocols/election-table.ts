@@ -41,7 +41,10 @@ export function renderProtocolElectionTable<E extends OwnEvent>(
   const maxRows = isSlide ? maxSlideRows : maxScreenRows(trace.header.cluster.servers.length);
   const isWhole = full || step !== undefined;
   const shown = isWhole ? requestedSteps : collapseStepRows(requestedSteps, messages, maxRows, isSlide);
-  const outcome = describeOutcome(requestedSteps, context);
+  let outcome = describeOutcome(requestedSteps, context);
+  if (extension.lostWrites) {
+    outcome = messages.clauses(outcome, messages.lostWrites({ acknowledged: extension.lostWrites, possibly: 0 }));
+  }
   // The title describes the whole run, so omit it when only one of several steps is shown.
   const title = step === undefined || view.steps.length === 1 ? titleOf(trace.header, language) : undefined;
   const subject = title ?? describeStepForHeadline(requestedSteps, context);

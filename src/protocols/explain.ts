@@ -1,6 +1,6 @@
 import type { ExplanationMessages } from "../messages/headings.en.ts";
 import type { Language } from "../messages/languages.ts";
-import { explanationMessagesOf, type TableMessages } from "../messages/translations.ts";
+import { electionTableMessagesOf, explanationMessagesOf, type TableMessages } from "../messages/translations.ts";
 import type { Block } from "../render/document.ts";
 import { renderBlocks } from "../render/print.ts";
 import type { Style } from "../render/style.ts";
@@ -69,20 +69,20 @@ export async function explainActorProtocol(
   const explanationMessages = explanationMessagesOf(language);
   const cutText = cutAfter === undefined ? undefined : explanationMessages.cut(cutAfter);
   const print = (blocks: Block[]) => renderBlocks(blocks, options.format, outputStyle);
+  const lost = describeLostWrites(presenter, located.trace, language);
+  const afterLosses = (answer: string) => explanationMessages.sentences([...lost, answer]);
   // `--source` needs the full explanation, because the short one cannot cite trace lines.
   if (presenter.short && (brief || (!options.full && !options.source))) {
     const short = presenter.short.messages(language);
     // In a truncated trace, any server might still win.
     const others = located.trace.result ? presenter.short.others(located.trace, language) : [];
-    const shortText = {
-      ...formatShortExplanation(explanation, { all, short }, located.trace, step),
-      others,
-      cut: cutText,
-    };
+    const text = formatShortExplanation(explanation, { all, short }, located.trace, step);
+    const shortText = { ...text, answer: afterLosses(text.answer), others, cut: cutText };
     if (options.brief) return { text: formatBrief(shortText.answer, cutText, language), met };
     return { text: print(buildShortExplanationBlocks(shortText, explanationMessages, messages)), met };
   }
-  const fullText = formatFullExplanation(selectStep(explanation, step), all, located);
+  const text = formatFullExplanation(selectStep(explanation, step), all, located);
+  const fullText = { ...text, answer: { ...text.answer, text: afterLosses(text.answer.text) } };
   if (options.brief) return { text: formatBrief(fullText.answer.text, cutText, language), met };
   const blocks = buildFullExplanationBlocks(fullText, {
     messages,
@@ -92,6 +92,18 @@ export async function explainActorProtocol(
     labelsAreNames: presenter.labelsAreNames === true,
   });
   return { text: print(blocks), met };
+}
+
+/** One sentence, or none. */
+function describeLostWrites(
+  { writes }: ProtocolModule["presenter"],
+  trace: ProtocolTrace,
+  language: Language,
+): string[] {
+  const acknowledged = writes?.countLost(trace);
+  if (!acknowledged) return [];
+  const messages = electionTableMessagesOf(language);
+  return [messages.ends(messages.lostWrites({ acknowledged, possibly: 0 }))];
 }
 
 function selectStep(explanation: ProtocolExplanation<Fact>, step: number | undefined): ProtocolExplanation<Fact> {

@@ -103,6 +103,13 @@ export interface Presenter<E extends OwnEvent, F extends Fact> {
   };
   /** For `compare`. Do not rely on `message` events here: repeated runs do not record them. */
   summary(trace: ProtocolTrace<E>): Summary;
+  /** Only for a protocol that stores data. */
+  readonly writes?: {
+    /** Whether the event shows that a leader took a client's writes. A write step without such an event is refused. */
+    isAccepted(event: ProtocolEvent<E>): boolean;
+    /** The number of committed writes that are lost at the end. */
+    countLost(trace: ProtocolTrace<E>): number;
+  };
   /** Leader, controller or master. */
   leaderTitle(language: Language): string;
   /** The election rule in a few words, for `compare`. */

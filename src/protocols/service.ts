@@ -98,7 +98,8 @@ export interface MeasuredRuns {
 interface MeasuredRun {
   readonly run: Run;
   readonly drawn: boolean;
-  /** Only ZooKeeper counts them. */
+  /** The numbers of the steps whose writes no leader took. */
+  readonly refusedSteps: readonly number[];
   readonly lostWrites?: LostWriteCounts | undefined;
 }
 

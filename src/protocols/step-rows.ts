@@ -11,6 +11,8 @@ import type { ProtocolElectionTableMessages } from "./election-table.en.ts";
 
 /** What one protocol adds to the election table. All strings are already in the user's language. */
 export interface ElectionTableExtension<E extends OwnEvent> {
+  /** The number of committed writes that are lost, for the headline. */
+  readonly lostWrites?: number;
   /** Such as "controller" or "master", without an article. */
   readonly leaderTitle: string;
   /** The lines that state the election rule. */

@@ -1,3 +1,4 @@
+import { RefusedWrites } from "../compare/refused-writes.ts";
 import type { Summary } from "../compare/results.ts";
 import { type ProtocolMeasurements, RunMeter } from "../compare/run-meter.ts";
 import type { LostWriteCounts } from "../messages/election-table.en.ts";
@@ -22,13 +23,16 @@ export function createMeasuredRuns(cluster: Cluster): MeasuredRuns {
     run: (seed) => {
       const meter = new RunMeter(cluster.leader);
       const summary = new ZooKeeperSummary(header);
+      const refused = new RefusedWrites();
       const result = simulate(withSeed(cluster, seed), (event) => {
         meter.add(event);
         summary.add(event);
+        refused.add(event, event.type === "propose");
       });
       // FastLeaderElection uses no randomness, so only the network can make runs differ.
       const drawn = isRandomNetwork(cluster.network);
-      return { run: meter.finish(result, summary.finish(result)), drawn, lostWrites: summary.countLostWrites() };
+      const run = meter.finish(result, summary.finish(result));
+      return { run, drawn, refusedSteps: refused.steps, lostWrites: summary.countLostWrites() };
     },
   };
 }

@@ -107,9 +107,9 @@ const cases: [about: string, scenario: string[], en: string, zhCN: string, zhTW:
   [
     "a write step that causes no election",
     [...leader3, "steps: [{ write: 3 }]"],
-    "3 transactions are written.",
-    "写入 3 个事务。",
-    "寫入 3 個交易。",
+    "Clients send 3 writes.",
+    "客户端发来 3 次写入。",
+    "用戶端發來 3 次寫入。",
   ],
 ];
 

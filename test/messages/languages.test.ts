@@ -43,24 +43,24 @@ test("long runs of servers are written as ranges", () => {
 });
 
 test.each([
-  [2, "2 transactions are written", "写入 2 个事务", "寫入 2 個交易"],
+  [2, "clients send 2 writes", "客户端发来 2 次写入", "用戶端發來 2 次寫入"],
   [
     { n: 2, reach: [3] },
-    "2 transactions are written, but only S3 receives them before the next step",
-    "写入 2 个事务，在下一步之前只有 S3 收到",
-    "寫入 2 個交易，在下一步之前只有 S3 收到",
+    "clients send 2 writes, but only S3 receives them before the next step",
+    "客户端发来 2 次写入，在下一步之前只有 S3 收到",
+    "用戶端發來 2 次寫入，在下一步之前只有 S3 收到",
   ],
   [
     { n: 1, reach: [4, 5] },
-    "1 transaction is written, but only S4 and S5 receive it before the next step",
-    "写入 1 个事务，在下一步之前只有 S4、S5 收到",
-    "寫入 1 個交易，在下一步之前只有 S4、S5 收到",
+    "clients send 1 write, but only S4 and S5 receive it before the next step",
+    "客户端发来 1 次写入，在下一步之前只有 S4、S5 收到",
+    "用戶端發來 1 次寫入，在下一步之前只有 S4、S5 收到",
   ],
   [
     { n: 1, reach: [] },
-    "1 transaction is written, but only the leader has it before the next step",
-    "写入 1 个事务，在下一步之前只有 Leader 自己有",
-    "寫入 1 個交易，在下一步之前只有 Leader 自己有",
+    "clients send 1 write, but only the leader has it before the next step",
+    "客户端发来 1 次写入，在下一步之前只有 Leader 自己有",
+    "用戶端發來 1 次寫入，在下一步之前只有 Leader 自己有",
   ],
 ])("a scenario step that writes %j is described in every language", (write, ...texts) => {
   expect(

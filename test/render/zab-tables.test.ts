@@ -284,7 +284,7 @@ describe("broadcast", () => {
     const text = textOf(deposed());
     expect(text).toContain(
       [
-        "Step 1 of 3: 2 transactions are written, but only the leader has them before the",
+        "Step 1 of 3: clients send 2 writes, but only the leader has them before the",
         "next step",
         "2 transactions are logged only on S3 (1 of 5). A quorum is 3, so nothing is",
         "committed.",
@@ -306,7 +306,7 @@ describe("broadcast", () => {
     expect(text).toContain(
       "Leader S2 now commits the transaction with zxid 1:9, because a new leader\ncommits everything in its log.",
     );
-    expect(text).toContain("Step 1 of 2: 1 transaction is written, but only S2");
+    expect(text).toContain("Step 1 of 2: clients send 1 write, but only S2");
   });
 });
 

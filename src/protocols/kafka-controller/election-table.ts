@@ -15,6 +15,7 @@ import { explain } from "./explain.ts";
 import type { ShortMessages } from "./explain-short.en.ts";
 import { type AnyEvent, groupByKey, type KafkaFact, type KafkaTrace, type KafkaView } from "./facts.ts";
 import { initialEpoch } from "./initial-state.ts";
+import { countLostRecords } from "./leader-changes.ts";
 import { messagesOf, shortMessagesOf } from "./translations.ts";
 import { controllerPath } from "./znodes.ts";
 
@@ -27,6 +28,7 @@ export function electionTable(trace: KafkaTrace, options: ElectionTableOptions):
   // If two brokers ever acted as controller at once, the epochs reveal which one is outdated.
   const withEpochs = view.overlaps.length > 0;
   return renderProtocolElectionTable(trace, options, {
+    lostWrites: options.step === undefined ? countLostRecords(trace) : 0,
     leaderTitle: messagesOf(language).office,
     above: own.above(withEpochs),
     extraColumn: {

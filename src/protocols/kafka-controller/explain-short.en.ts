@@ -5,20 +5,12 @@ import type { StepAction } from "../../trace/format/events.ts";
 import type { ShortFactMessages } from "../presenter.ts";
 import { shortSessions } from "../zookeeper-clients/messages.en.ts";
 import type { KafkaFact, ReplicaState } from "./facts.ts";
-import {
-  describeDataLoss,
-  describeLeaders,
-  describeLostTotal,
-  describeStaleTime,
-  full,
-  partitions,
-} from "./messages.en.ts";
+import { describeDataLoss, describeLeaders, describeStaleTime, full, partitions } from "./messages.en.ts";
 import { parseKafkaCommand } from "./parse-command.ts";
 
 /** The text starts with a space. */
-function describeFinalTotals({ partitions: all, offline, lost }: ReplicaState): string {
-  const led = all === 2 && offline === 0 ? " Both partitions have a leader." : ` ${describeLeaders(all, offline)}`;
-  return lost === 0 ? led : `${led} ${describeLostTotal(lost)}`;
+function describeFinalTotals({ partitions: all, offline }: ReplicaState): string {
+  return all === 2 && offline === 0 ? " Both partitions have a leader." : ` ${describeLeaders(all, offline)}`;
 }
 
 type Changed = Extract<KafkaFact, { kind: "changed" }>;

@@ -16,9 +16,8 @@ function describeLeaders(all: number, offline: number): string {
   return all === 1 ? "集群中唯一的分区有 Leader。" : `${all} 个分区都有 Leader。`;
 }
 
-function describeFinalTotals({ partitions: all, offline, lost }: ReplicaState): string {
-  const led = describeLeaders(all, offline);
-  return lost === 0 ? led : `${led}运行期间丢失了 ${lost} 条已提交的记录，因为分区的新 Leader 没有这些记录。`;
+function describeFinalTotals({ partitions: all, offline }: ReplicaState): string {
+  return describeLeaders(all, offline);
 }
 
 type Changed = Extract<KafkaFact, { kind: "changed" }>;

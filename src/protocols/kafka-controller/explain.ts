@@ -16,7 +16,7 @@ import {
   sumOf,
 } from "./facts.ts";
 import { initialEpoch } from "./initial-state.ts";
-import { hasUndecidedRecords, leaderChanges, type PartitionLeaderChange } from "./leader-changes.ts";
+import { countLostRecords, hasUndecidedRecords, leaderChanges, type PartitionLeaderChange } from "./leader-changes.ts";
 import { parseKafkaCommand } from "./parse-command.ts";
 import { controllerPath } from "./znodes.ts";
 
@@ -77,7 +77,7 @@ function finalTotals(trace: KafkaTrace): ReplicaState {
   return {
     partitions: partitions.size,
     offline: [...partitions.values()].filter((leader) => leader === null).length,
-    lost: sumOf(leaderChanges(trace.events), ({ committedLost }) => committedLost),
+    lost: countLostRecords(trace),
   };
 }
 
@@ -255,9 +255,10 @@ export function summarize(trace: KafkaTrace): Summary {
   return { watches, attempts: { count, unit: "attempt" }, write: fateOfWrites(trace), ...measureZnodeOutages(trace) };
 }
 
-function fateOfWrites({ events }: KafkaTrace): Summary["write"] {
+function fateOfWrites(trace: KafkaTrace): Summary["write"] {
+  if (countLostRecords(trace) > 0) return "committed-lost";
+  const { events } = trace;
   const changes = leaderChanges(events);
-  if (changes.some(({ committedLost }) => committedLost > 0)) return "committed-lost";
   const isAnyLost = changes.some(({ lost }) => lost > 0);
   if (changes.some(({ kept }) => kept > 0)) return isAnyLost ? "split" : "kept";
   if (isAnyLost) return "lost";

@@ -8,6 +8,7 @@ import { labelZnodeMessage } from "../zookeeper-clients/tables.ts";
 import { electionTable } from "./election-table.ts";
 import { explain, lastRace, summarize, whyNotController } from "./explain.ts";
 import type { KafkaTrace } from "./facts.ts";
+import { countLostRecords } from "./leader-changes.ts";
 import { kafkaController as protocol } from "./protocol.ts";
 import { stepTables } from "./step-tables.ts";
 import { messagesOf, shortMessagesOf } from "./translations.ts";
@@ -109,6 +110,10 @@ export const kafkaController = defineProtocolModule(protocol, {
     },
   },
   summary: summarize,
+  writes: {
+    isAccepted: (event) => event.type === "records" && event.change === "appended",
+    countLost: countLostRecords,
+  },
   leaderTitle: (language) => messagesOf(language).office,
   decides: (language) => messagesOf(language).decides,
 });

@@ -25,10 +25,6 @@ export const selectorLabels: Record<Selector, string> = {
   "no-op": "no-op",
 };
 
-export function describeLostTotal(lost: number): string {
-  return `During the run, ${plural(lost, "committed record")} ${pluralForm(lost, "was", "were")} lost, because a new partition leader did not have ${pluralForm(lost, "it", "them")}.`;
-}
-
 export function describeLeaders(all: number, offline: number): string {
   if (offline > 0) return `${offline} of ${plural(all, "partition")} ${pluralForm(offline, "has", "have")} no leader.`;
   return all === 1 ? "The cluster's only partition has a leader." : `All ${all} partitions have a leader.`;
@@ -62,9 +58,8 @@ function describeUncommitted(sid: number, kept: number, lost: number): string {
   return `${areKept}, because ${hasThem}. The other ${lost === 1 ? "one is" : `${lost} are`} lost`;
 }
 
-function describeFinalTotals({ partitions: all, offline, lost }: ReplicaState): string {
-  const led = describeLeaders(all, offline);
-  return lost === 0 ? led : `${led} ${describeLostTotal(lost)}`;
+function describeFinalTotals({ partitions: all, offline }: ReplicaState): string {
+  return describeLeaders(all, offline);
 }
 
 type Changed = Extract<KafkaFact, { kind: "changed" }>;

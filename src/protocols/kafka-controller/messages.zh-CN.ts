@@ -25,9 +25,8 @@ function describeUncommitted(sid: number, kept: number, lost: number): string {
   return `新 Leader S${sid} 上有 ${kept} 条未提交的记录，得以保留；另外 ${lost} 条丢失`;
 }
 
-function describeFinalTotals({ partitions: all, offline, lost }: ReplicaState): string {
-  const led = describeLeaders(all, offline);
-  return lost === 0 ? led : `${led}运行期间丢失了 ${lost} 条已提交的记录，因为分区的新 Leader 没有这些记录。`;
+function describeFinalTotals({ partitions: all, offline }: ReplicaState): string {
+  return describeLeaders(all, offline);
 }
 
 type Changed = Extract<KafkaFact, { kind: "changed" }>;

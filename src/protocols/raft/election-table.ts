@@ -7,6 +7,7 @@ import { renderProtocolElectionTable, renderReasons } from "../election-table.ts
 import { defaultLeaderTitle, type ElectionTableOptions } from "../presenter.ts";
 import type { ProtocolRow } from "../step-rows.ts";
 import { explain } from "./explain.ts";
+import { countLostWrites } from "./lost-writes.ts";
 import type { Messages } from "./messages.en.ts";
 import { optionsIn } from "./options.ts";
 import {
@@ -49,6 +50,7 @@ export function renderRaftElectionTable(trace: RaftTrace, options: ElectionTable
       ...(optionsIn(trace.header).checkQuorum && !options.isSlide ? [messages.checkQuorum] : []),
     ],
     counts: messages.votes,
+    lostWrites: options.step === undefined ? countLostWrites(trace) : 0,
     cell(sid, status, index) {
       const { state, term = before.get(sid)?.term ?? 0 } = status;
       if (state === "LEADING") return { text: messages.leads(term), tone: "leads" };

@@ -11,6 +11,7 @@ import {
 } from "../presenter.ts";
 import { renderRaftElectionTable } from "./election-table.ts";
 import { explain, explainLosses, type RaftFact } from "./explain.ts";
+import { countLostWrites, isWrite } from "./lost-writes.ts";
 import { protocol } from "./protocol.ts";
 import { analyzeRun, type TimedRaftEvent } from "./run.ts";
 import { schemas } from "./schemas.ts";
@@ -53,6 +54,7 @@ export const presenter: Presenter<TimedRaftEvent, RaftFact> = {
   messages: (language) => messagesOf(language).facts,
   short: shortExplanation,
   summary: summarize,
+  writes: { isAccepted: isWrite, countLost: countLostWrites },
   leaderTitle: defaultLeaderTitle,
   decides: (language, preset) => messagesOf(language).decides(preset),
 };

@@ -2,6 +2,7 @@ import { groupBy, sortUnique } from "../../trace/lists.ts";
 import { parseStep } from "../../trace/parse-step.ts";
 import type { Statement } from "../presenter.ts";
 import { commonPrefixLength, type End, endOf, entriesAfter, isUpToDate, type Log, lengthOf, termAt } from "./log.ts";
+import { isWrite } from "./lost-writes.ts";
 import { eventsOfType, type RaftRun, type Step } from "./run.ts";
 
 /** A range of log entries: the first and last index, and the term of the first entry. */
@@ -66,7 +67,7 @@ export function buildLogFacts(step: Step, run: RaftRun): Statement<LogFact>[] {
 function rejectedWriteFacts(step: Step): Statement<LogFact>[] {
   const [begin] = step.events;
   if (begin?.event.type !== "step" || parseStep(begin.event.action).write === undefined) return [];
-  const isAccepted = eventsOfType(step, "append").some(({ event }) => event.sid === event.leader && !event.noop);
+  const isAccepted = step.events.some(({ event }) => isWrite(event));
   return isAccepted ? [] : [{ fact: { kind: "not-written" }, lines: [begin.line] }];
 }
 

@@ -210,7 +210,7 @@ const facts: FactMessages<RaftFact> = {
       ? `${appends} Only ${have}, but a commit needs ${need} servers. ${describeUncommitted(count, later)}`
       : `${appends} ${have}. That would be enough for a commit, but S${leader} does not know this, because too few acknowledgements reach it. ${describeUncommitted(count, later)}`;
   },
-  "not-written": () => "Client writes are not accepted: there is no leader.",
+  "not-written": () => "The writes are refused: there is no leader.",
   "caught-up": ({ sids, last }) =>
     `${shortServers(sids)} ${pluralForm(sids, "catches", "catch")} up, and now ${pluralForm(sids, "has", "have")} all log entries up to entry ${last.index} (term ${last.term}).`,
   discards: ({ sids, entries, leader, wiped }) => {
@@ -377,7 +377,7 @@ const electionTable = {
         ? `${entriesAre} not committed: ${why}.`
         : `${entriesAre} not committed until step ${later}. At first, ${why}.`;
     },
-    "not-written": () => "Client writes are not accepted: there is no leader.",
+    "not-written": () => "The writes are refused: there is no leader.",
     discards: ({ sids, entries: lostEntries, leader, wiped }, isNew) => {
       if (!isNew(`log ${sids}`)) return undefined;
       const serversDelete = `${shortServers(sids)} ${pluralForm(sids, "deletes", "delete")}`;

@@ -163,7 +163,7 @@ const facts: FactMessages<RaftFact> = {
       ? `${appends}只有 ${servers(on)} 有，${on.length}/${of}，需要 ${need} 台：${describeUncommitted(later)}。`
       : `${appends}${servers(on)} 都有，${on.length}/${of}，但 S${leader} 没有收到足够的确认：${describeUncommitted(later)}。`;
   },
-  "not-written": () => "没有 Leader，客户端无法写入。",
+  "not-written": () => "没有 Leader，写入被拒绝。",
   "caught-up": ({ sids, last }) => `${servers(sids)} 原来缺少条目，现在补齐到条目 ${last.index}（term ${last.term}）。`,
   discards: ({ sids, entries, leader, wiped }) =>
     `${servers(sids)} 丢弃${range(entries)}（term ${entries.term}）：Leader S${leader} 在${entries.first === entries.last ? "这个位置" : "这些位置"}上是别的条目（Raft 论文 §5.3）。${wiped ? `${servers(wiped)} 的磁盘被清空过，丢弃的条目可能已经提交过：只有过半的服务器保住磁盘，已提交的条目才不会丢失。` : "丢弃的都没有提交过，所以已确认的写入没有丢失。"}`,
@@ -296,7 +296,7 @@ const electionTable: Messages["electionTable"] = {
           : `${servers(on)} 都有，${on.length}/${of}，但 S${leader} 没有收到足够的确认`;
       return later === undefined ? `${what}：没有提交，${why}。` : `${what}：到第 ${later} 步才提交；起初，${why}。`;
     },
-    "not-written": () => "没有 Leader，客户端无法写入。",
+    "not-written": () => "没有 Leader，写入被拒绝。",
     discards: ({ sids, entries: lost, leader, wiped }, isNew) => {
       if (!isNew(`log ${sids}`)) return undefined;
       return wiped

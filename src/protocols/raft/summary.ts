@@ -1,16 +1,15 @@
 import type { Summary } from "../../compare/results.ts";
 import { measureTimeWithoutService, type ServiceRequirements } from "../../compare/time-without-service.ts";
 import { majorityOf } from "../../trace/cluster/quorum.ts";
-import { parseStep } from "../../trace/parse-step.ts";
 import { initialCommitIndex, initialTerm } from "./initial-state.ts";
 import { commonPrefixLength, emptyLog, entriesUpTo, type Log, lengthOf } from "./log.ts";
+import { countLostWrites, isWrite } from "./lost-writes.ts";
 import {
   configOf,
   firstTerm,
   initiallyRunning,
   initialMembers,
   memberChangeOf,
-  type RaftEventOf,
   type RaftTrace,
   type TimedRaftEvent,
   wipeLogs,
@@ -20,7 +19,7 @@ export function summarize(trace: RaftTrace): Summary {
   return {
     watches: null,
     attempts: { count: countElectionTerms(trace), unit: "term" },
-    write: writeOutcomeOf(trace),
+    write: countLostWrites(trace) > 0 ? "committed-lost" : uncommittedOutcomeOf(trace),
     ...measureTimeWithoutService(trace, availabilityRequirementsOf(trace)),
   };
 }
@@ -52,10 +51,9 @@ interface CommittedLog {
 }
 
 /** A later leader either commits or overwrites the writes that its predecessor had not committed (Raft paper §5.4). */
-function writeOutcomeOf(trace: RaftTrace): Summary["write"] {
+function uncommittedOutcomeOf(trace: RaftTrace): Summary["write"] {
   const initial = initialEntries(trace);
-  const hasWritesOrWipes = trace.events.some((event) => isWrite(event as TimedRaftEvent) || isWipe(event));
-  if (initial.pending.length === 0 && !hasWritesOrWipes) return "none";
+  if (initial.pending.length === 0 && !trace.events.some(isWrite)) return "none";
   const members = initialMembers(trace);
   let { pending, decided } = initial;
   let kept = false;
@@ -73,15 +71,9 @@ function writeOutcomeOf(trace: RaftTrace): Summary["write"] {
     if (!member) continue;
     const now = { ...member, ...memberChangeOf(event, member) };
     members.set(event.sid, now);
-    if (isWrite(event)) {
+    if (event.type === "append" && isWrite(event)) {
       pending.push({ log: now.log, first: event.first, term: event.term });
       classifyAllPending();
-    } else if (
-      event.type === "commit" &&
-      commonPrefixLength(now.log, decided.log) < Math.min(event.index, lengthOf(decided.log))
-    ) {
-      // Committed entries were overwritten, which can happen only after disks were wiped.
-      return "committed-lost";
     } else if (event.type === "commit" && event.index > lengthOf(decided.log)) {
       decided = { log: entriesUpTo(now.log, event.index), term: event.term };
       classifyAllPending();
@@ -110,14 +102,6 @@ function initialEntries({ header, events }: RaftTrace): { pending: UncommittedEn
     (disk) => classifyPending({ log: disk.log, first: 1, term }, { log, term }).rest,
   );
   return { pending, decided: { log, term } };
-}
-
-function isWrite(event: TimedRaftEvent): event is RaftEventOf<"append"> {
-  return event.type === "append" && event.sid === event.leader && !event.noop;
-}
-
-function isWipe(event: RaftTrace["events"][number]): boolean {
-  return event.type === "step" && parseStep(event.action).wipe !== undefined;
 }
 
 /** `rest` holds the entries that have been neither committed nor overwritten yet. */
