@@ -1,22 +1,6 @@
 import type { Outage } from "../trace/trackers/outages.ts";
 import { shortServers } from "./grammar.en.ts";
-import {
-  formatOutagePhases,
-  type OutagePhaseMessages,
-  type RevivedOutages,
-  type SyncTimeout,
-  splitOutages,
-  sumOutages,
-} from "./outages.ts";
-
-const parts: OutagePhaseMessages = {
-  noticed: (ms, patience) => `${ms} ms until the failure was noticed${patience && ` (${patience})`}`,
-  tooFew: (ms) => `${ms} ms until enough servers were back`,
-  vain: (ms) => `${ms} ms spent on a leader that never served clients`,
-  votes: (ms) => `${ms} ms voting`,
-  wait: (ms) => `${ms} ms waiting for a better vote`,
-  serving: (ms, leader) => `${ms} ms until S${leader} served clients`,
-};
+import { type RevivedOutages, splitOutages, sumOutages } from "./outages.ts";
 
 function timeText(outages: readonly Outage[]): string {
   const { ms, times, areAllEqual, isLowerBound } = sumOutages(outages);
@@ -39,8 +23,6 @@ export const messages = {
     const verbs = outages.some(({ hadReads }) => hadReads) ? "write" : "read or write";
     return `clients could not ${verbs} ${texts.join(", and again ")}`;
   },
-  outage: (outage: Outage, patience?: SyncTimeout) =>
-    `${messages.noService([outage])}: ${formatOutagePhases(outage, patience, parts).join(", ")}`,
 };
 
 export type OutageMessages = typeof messages;

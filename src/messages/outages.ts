@@ -2,28 +2,14 @@ import { parseStep } from "../trace/parse-step.ts";
 import type { Outage } from "../trace/trackers/outages.ts";
 import { formatThousands } from "./format-numbers.ts";
 
-/** The timeout after which followers abandon a silent leader: syncLimit ticks of tickTime ms. */
-export interface SyncTimeout {
-  readonly syncLimit: number;
-  readonly tickTime: number;
-}
-
-/** Each function takes the phase's duration in ms, already formatted. */
-export interface OutagePhaseMessages {
-  readonly noticed: (ms: string, patience: string) => string;
-  readonly tooFew: (ms: string) => string;
-  readonly vain: (ms: string) => string;
-  readonly votes: (ms: string) => string;
-  readonly wait: (ms: string) => string;
-  readonly serving: (ms: string, leader: number) => string;
-}
-
 /** Outages that lasted until a scenario step brought servers back or repaired the network. */
 export interface RevivedOutages {
   /** The servers whose return ended the outage. Empty if there were several outages. */
   readonly sids: readonly number[];
   /** No outage ended because the network was repaired. */
   readonly endedByServers: boolean;
+  /** Every outage ended because servers restarted. */
+  readonly endedByRestart: boolean;
   /** How long the outage continued after that step. For several outages, the longest such time. */
   readonly ms: string;
   readonly times: number;
@@ -45,6 +31,7 @@ function summarizeRevivedOutages(outages: readonly Outage[]): RevivedOutages | u
   return {
     sids: second ? [] : broughtBack.flat(),
     endedByServers: broughtBack.every((sids) => sids.length > 0),
+    endedByRestart: all.every(({ action }) => parseStep(action).restart !== undefined),
     ms: formatThousands(Math.max(...all.map(({ ms }) => ms))),
     times: all.length,
     areAllEqual: all.every(({ ms }) => ms === first.ms),
@@ -56,7 +43,6 @@ export interface OutageTotal {
   readonly ms: string;
   readonly times: number;
   readonly areAllEqual: boolean;
-  /** A timeout shows when a failure was noticed, but not when it began. */
   readonly isLowerBound: boolean;
 }
 
@@ -67,25 +53,6 @@ export function sumOutages(outages: readonly Outage[]): OutageTotal {
     ms: formatThousands(areAllEqual ? first : others.reduce((sum, ms) => sum + ms, first)),
     times: outages.length,
     areAllEqual,
-    isLowerBound: outages.some(
-      ({ reason, noticedMs }) => noticedMs === 0 && (reason === "leader-silent" || reason === "quorum-lost"),
-    ),
+    isLowerBound: outages.some(({ isLowerBound }) => isLowerBound),
   };
-}
-
-export function formatOutagePhases(
-  outage: Outage,
-  timeout: SyncTimeout | undefined,
-  messages: OutagePhaseMessages,
-): string[] {
-  const limit = timeout ? `syncLimit ${timeout.syncLimit} × tickTime ${timeout.tickTime}` : "";
-  const parts: [number, (ms: string) => string][] = [
-    [outage.noticedMs, (ms) => messages.noticed(ms, limit)],
-    [outage.tooFewMs, messages.tooFew],
-    [outage.vainMs, messages.vain],
-    [outage.votesMs, messages.votes],
-    [outage.waitMs, messages.wait],
-    [outage.servingMs, (ms) => messages.serving(ms, outage.leader)],
-  ];
-  return parts.flatMap(([ms, text]) => (ms > 0 ? [text(formatThousands(ms))] : []));
 }

@@ -1,22 +1,7 @@
 import type { Outage } from "../trace/trackers/outages.ts";
 import { padAfterChinese, servers } from "./grammar.zh-CN.ts";
 import type { OutageMessages } from "./outages.en.ts";
-import {
-  formatOutagePhases,
-  type OutagePhaseMessages,
-  type RevivedOutages,
-  splitOutages,
-  sumOutages,
-} from "./outages.ts";
-
-const parts: OutagePhaseMessages = {
-  noticed: (ms, patience) => `${ms} ms 后才发现${patience && `（${patience}）`}`,
-  tooFew: (ms) => `${ms} ms 等到足够多的服务器恢复`,
-  vain: (ms) => `${ms} ms 用于未能开始服务的 Leader`,
-  votes: (ms) => `投票 ${ms} ms`,
-  wait: (ms) => `等待 ${ms} ms`,
-  serving: (ms, leader) => `再过 ${ms} ms S${leader} 开始服务`,
-};
+import { type RevivedOutages, splitOutages, sumOutages } from "./outages.ts";
 
 function timeText(outages: readonly Outage[]): string {
   const { ms, times, areAllEqual, isLowerBound } = sumOutages(outages);
@@ -26,18 +11,25 @@ function timeText(outages: readonly Outage[]): string {
     : `中断 ${times} 次，${areAllEqual ? "每次" : "共"}${padAfterChinese(time)}`;
 }
 
-function revivedText({ sids, endedByServers, ms, times, areAllEqual }: RevivedOutages): string {
-  const who = sids.length > 0 ? ` ${servers(sids)} ` : "足够多的服务器";
-  const time = ms === "0" ? "" : `后${areAllEqual ? "" : "最多"} ${ms} ms`;
-  return `中断${times === 1 ? "，" : ` ${times} 次，每次`}直到${who}恢复${endedByServers ? "" : "连接"}${time}`;
+/** `what` is what stopped: writing, or reading and writing. */
+function describeRevived(what: string, revived: RevivedOutages): string {
+  const { sids, endedByServers, endedByRestart, ms, times, areAllEqual } = revived;
+  const who = sids.length > 0 ? `${servers(sids)} ` : "足够多的服务器";
+  let event = "重新连通";
+  if (endedByRestart) event = "重启";
+  else if (endedByServers) event = "恢复运行";
+  const delay = ms === "0" ? "" : `又过了${areAllEqual ? "" : "最多"} ${ms} ms`;
+  if (times === 1) return `${who}${event}后${delay}，${what}才恢复`;
+  return `${what}中断 ${times} 次，每次都在${who}${event}后${delay === "" ? "" : `${delay} `}才恢复`;
 }
 
 export const messages: OutageMessages = {
   noService: (outages) => {
     const { timed, revived } = splitOutages(outages);
-    const texts = [timed.length > 0 ? timeText(timed) : [], revived ? revivedText(revived) : []].flat();
-    return `${outages.some(({ hadReads }) => hadReads) ? "写入" : "读写"}${texts.join("；又")}`;
+    const what = outages.some(({ hadReads }) => hadReads) ? "写入" : "读写";
+    const texts: string[] = [];
+    if (timed.length > 0) texts.push(`${what}${timeText(timed)}`);
+    if (revived) texts.push(describeRevived(what, revived));
+    return texts.join("；另外，");
   },
-  outage: (outage, patience) =>
-    `${messages.noService([outage])}：${formatOutagePhases(outage, patience, parts).join("，")}`,
 };

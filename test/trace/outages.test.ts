@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest";
 import { traceHeader } from "../../src/simulation/trace-header.ts";
 import { initialServerStates } from "../../src/trace/cluster/servers.ts";
 import type { TraceCluster, TraceEvent } from "../../src/trace/format/events.ts";
-import { type Outage, OutageTracker } from "../../src/trace/trackers/outages.ts";
+import { OutageTracker } from "../../src/trace/trackers/outages.ts";
 import { simulate } from "../../src/zookeeper/simulation/simulate.ts";
 import { property } from "../property-runs.ts";
 import { isQuickTier, sampleRuns } from "../tiers.ts";
@@ -27,28 +27,21 @@ async function trackerOf(steps: readonly object[], more: object = {}): Promise<O
   );
 }
 
-const phaseDurationsOf = ({ noticedMs, tooFewMs, vainMs, votesMs, waitMs, servingMs }: Outage) =>
-  Object.fromEntries(
-    Object.entries({ noticedMs, tooFewMs, vainMs, votesMs, waitMs, servingMs }).filter(([, ms]) => ms > 0),
-  );
-
-/** Simulates the steps and returns each outage as [duration in ms, next leader, durations of its phases]. */
+/** Simulates the steps and returns each outage as [duration in ms, next leader]. */
 async function summarizeOutages(steps: readonly object[], more?: object) {
   const { outages } = await trackerOf(steps, more);
-  return outages.map((outage) => [outage.ms, outage.leader, phaseDurationsOf(outage)]);
+  return outages.map((outage) => [outage.ms, outage.leader]);
 }
-
-const election = { votesMs: 2, waitMs: 200, servingMs: 5 };
 
 describe("outages", () => {
   test("an outage lasts from a leader's crash until the next leader serves", async () => {
-    expect(await summarizeOutages([{ fail: [5] }])).toEqual([[207, 4, election]]);
+    expect(await summarizeOutages([{ fail: [5] }])).toEqual([[207, 4]]);
   });
 
   test("an outage includes the syncLimit ticks spent waiting for a paused leader", async () => {
-    expect(await summarizeOutages([{ pause: [5] }])).toEqual([[10_207, 4, { noticedMs: 10_000, ...election }]]);
+    expect(await summarizeOutages([{ pause: [5] }])).toEqual([[10_207, 4]]);
     const timing = { tickTime: 100, syncLimit: 3 };
-    expect(await summarizeOutages([{ pause: [5] }], { timing })).toEqual([[507, 4, { noticedMs: 300, ...election }]]);
+    expect(await summarizeOutages([{ pause: [5] }], { timing })).toEqual([[507, 4]]);
   });
 
   test("an outage begins when a partition leaves the leader on the smaller side", async () => {
@@ -61,7 +54,7 @@ describe("outages", () => {
       },
       { heal: true },
     ];
-    expect(await summarizeOutages(steps)).toEqual([[10_207, 3, { noticedMs: 10_000, ...election }]]);
+    expect(await summarizeOutages(steps)).toEqual([[10_207, 3]]);
     expect(
       await summarizeOutages([
         {
@@ -79,39 +72,47 @@ describe("outages", () => {
     const steps = [{ fail: [1, 2, 3] }, { wait: 3000 }, { restart: [3] }];
     // The leader checks its followers after one tick. The remaining servers then exchange votes for 2 ms, and after
     // that they only wait.
-    expect(await summarizeOutages(steps)).toEqual([[5209, 5, { noticedMs: 2000, tooFewMs: 3002, ...election }]]);
+    expect(await summarizeOutages(steps)).toEqual([[5209, 5]]);
   });
 
   test("an outage begins when the followers are paused, even if the leader does not notice", async () => {
     const steps = [{ pause: [1, 2, 3], for: 500 }, { resume: [3] }];
-    expect(await summarizeOutages(steps)).toEqual([[500, 5, { tooFewMs: 500 }]]);
-    expect((await trackerOf(steps)).outages[0]?.decided).toBeUndefined();
+    expect(await summarizeOutages(steps)).toEqual([[500, 5]]);
+    expect((await trackerOf(steps)).outages[0]?.hasElection).toBe(false);
   });
 
   test("an outage that a step ends is measured from that step, whose real time is unknown", async () => {
-    const revivals = async (steps: readonly object[]) =>
-      (await trackerOf(steps)).outages.map(({ revival, ...outage }) => [revival, phaseDurationsOf(outage)]);
+    const revivals = async (steps: readonly object[]) => (await trackerOf(steps)).outages.map(({ revival }) => revival);
     const restart = { restart: [3] };
-    expect(await revivals([{ fail: [3, 4, 5] }, restart])).toEqual([[{ action: restart, ms: 208 }, expect.anything()]]);
+    expect(await revivals([{ fail: [3, 4, 5] }, restart])).toEqual([{ action: restart, ms: 208 }]);
     // Restart all servers at once, one with a wiped disk. Nothing happens while they are down, so no time passes.
     const all = { restart: [1, 2, 3, 4, 5] };
     const steps = [{ fail: [1, 2, 3, 4, 5] }, { wipe: [2] }, all];
-    expect(await revivals(steps)).toEqual([[{ action: all, ms: 207 }, election]]);
+    expect(await revivals(steps)).toEqual([{ action: all, ms: 207 }]);
     // If the scenario states how long the servers stay down, the outage includes that whole time.
-    expect(await revivals([{ fail: [3, 4, 5] }, { wait: 3000 }, restart])).toEqual([[undefined, expect.anything()]]);
-    expect(await revivals([{ fail: [3, 4, 5], for: 3000 }, restart])).toEqual([[undefined, expect.anything()]]);
+    expect(await revivals([{ fail: [3, 4, 5] }, { wait: 3000 }, restart])).toEqual([undefined]);
+    expect(await revivals([{ fail: [3, 4, 5], for: 3000 }, restart])).toEqual([undefined]);
+  });
+
+  test("only a running server that has not noticed the failure answers reads", async () => {
+    const hadReads = async (steps: readonly object[]) =>
+      (await trackerOf(steps, { servers: 3, leader: 2 })).outages.map(({ hadReads }) => hadReads);
+    expect(await hadReads([{ pause: [1] }, { write: 3 }, { fail: [2] }, { resume: [1] }])).toEqual([false]);
+    expect(await hadReads([{ pause: [1, 2, 3], for: 500 }, { resume: [1, 2, 3] }])).toEqual([false]);
+    expect(await hadReads([{ pause: [1, 2, 3] }, { resume: [1], for: 500 }, { resume: [2] }])).toEqual([true]);
+    expect(await hadReads([{ pause: [2] }])).toEqual([true]);
   });
 
   test("each leader failure causes a separate outage", async () => {
     expect(await summarizeOutages([{ fail: [5] }, { fail: [4] }])).toEqual([
-      [207, 4, election],
-      [207, 3, election],
+      [207, 4],
+      [207, 3],
     ]);
   });
 
   test("there is only one outage if the new leader fails before it serves", async () => {
     const steps = [{ fail: [5], for: 204 }, { fail: [4] }];
-    expect(await summarizeOutages(steps)).toEqual([[411, 3, { vainMs: 204, ...election }]]);
+    expect(await summarizeOutages(steps)).toEqual([[411, 3]]);
   });
 
   test("an outage lasts until the end if no quorum is left", async () => {
@@ -134,30 +135,22 @@ test("follower failures that leave a quorum cause no outage", async () => {
   ).toEqual([]);
 });
 
-test(
-  "outages agree with a naive computation, their phases add up, and no write is committed during one",
-  property,
-  () => {
-    let found = 0;
-    fc.assert(
-      fc.property(runOf(), ({ cluster }) => {
-        const events: TraceEvent[] = [];
-        simulate(cluster, (event) => events.push(event));
-        const header = traceHeader(cluster);
-        const { outages } = trackOutages(header.cluster, events);
-        found += outages.length;
-        expect(outages.map(({ began, ended, ms }) => ({ began, ended, ms }))).toEqual(naiveOutages(cluster, events));
-        for (const outage of outages) {
-          const { noticedMs, tooFewMs, vainMs, votesMs, waitMs, servingMs, ms, revival, began, ended } = outage;
-          const parts = [noticedMs, tooFewMs, vainMs, votesMs, waitMs, servingMs];
-          expect(Math.min(...parts)).toBeGreaterThanOrEqual(0);
-          expect(parts.reduce((sum, part) => sum + part, 0)).toBe(revival?.ms ?? ms);
-          expect(events.filter(({ type, t }) => type === "commit" && t > began && t < ended)).toEqual([]);
-        }
-      }),
-      sampleRuns(200),
-    );
-    if (isQuickTier) return;
-    expect(found).toBeGreaterThan(10);
-  },
-);
+test("outages agree with a naive computation, and no write is committed during one", property, () => {
+  let found = 0;
+  fc.assert(
+    fc.property(runOf(), ({ cluster }) => {
+      const events: TraceEvent[] = [];
+      simulate(cluster, (event) => events.push(event));
+      const header = traceHeader(cluster);
+      const { outages } = trackOutages(header.cluster, events);
+      found += outages.length;
+      expect(outages.map(({ began, ended, ms }) => ({ began, ended, ms }))).toEqual(naiveOutages(cluster, events));
+      for (const { began, ended } of outages) {
+        expect(events.filter(({ type, t }) => type === "commit" && t > began && t < ended)).toEqual([]);
+      }
+    }),
+    sampleRuns(200),
+  );
+  if (isQuickTier) return;
+  expect(found).toBeGreaterThan(10);
+});

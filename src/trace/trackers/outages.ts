@@ -1,30 +1,22 @@
-import { isQuorum, supportOf } from "../cluster/quorum.ts";
-import { applyMembershipToCluster } from "../cluster/servers.ts";
-import type {
-  DecideEvent,
-  PhaseEvent,
-  ServerState,
-  StateEvent,
-  StepAction,
-  TallyEvent,
-  TraceCluster,
-  TraceEvent,
-} from "../format/events.ts";
+import type { ServerState, StateEvent, StepAction, StepEvent, TraceCluster, TraceEvent } from "../format/events.ts";
 import { parseStep } from "../parse-step.ts";
 import { ActiveTimeClock } from "./active-time.ts";
-import { Reachability } from "./reachability.ts";
+import { ServingTracker } from "./serving.ts";
 
-/** A period from a failure until a leader serves clients again. Its durations are measured by `ActiveTimeClock`. */
+/** A period from a failure until a leader serves clients again. */
 export interface Outage {
   /** The leader that serves clients after the outage. */
   readonly leader: number;
-  /** The timestamp of the election that restored service. Undefined if the old leader resumed without one. */
-  readonly decided: number | undefined;
+  /** False if the old leader resumed without an election. */
+  readonly hasElection: boolean;
   /** A trace timestamp, like `ended`. */
   readonly began: number;
   readonly ended: number;
+  /** Without the time that a simulation idles between steps, so it can be less than `ended - began`. */
   readonly ms: number;
-  /** True if some server had not noticed the failure at once, and so may have answered reads for part of the time. */
+  /** True if the first sign of the failure is a timeout, so the failure itself was earlier. */
+  readonly isLowerBound: boolean;
+  /** True if a running server had not noticed the failure yet, and so answered reads for part of the time. */
   readonly hadReads: boolean;
   /** The number (from 1) of the scenario step that ended the outage. Null if the cluster recovered by itself. */
   readonly endedBy: number | null;
@@ -32,74 +24,75 @@ export interface Outage {
    * That step, and the ms from it until clients were served. Omitted if the outage included a `wait` step, because the
    * scenario then sets its length on purpose.
    */
-  readonly revival?: RecoveryStep;
-  /** Until some server started an election. With `revival`, all phases are measured from that step. */
-  readonly noticedMs: number;
-  /** Of the first change to LOOKING. */
-  readonly reason: StateEvent["reason"] | undefined;
-  /** Until enough servers for a quorum were running and connected. */
-  readonly tooFewMs: number;
-  /** Wasted on leaders that were elected but never served clients. */
-  readonly vainMs: number;
-  /** Until the new leader had a quorum of votes. */
-  readonly votesMs: number;
-  readonly waitMs: number;
-  readonly servingMs: number;
+  readonly revival?: { readonly action: StepAction; readonly ms: number };
 }
 
-export interface RecoveryStep {
-  readonly action: StepAction;
-  readonly ms: number;
+/** What is known about an outage that has not ended yet. */
+interface OpenOutage {
+  readonly began: number;
+  /** `began` on the `ActiveTimeClock`. */
+  readonly beganActiveMs: number;
+  readonly isLowerBound: boolean;
+  /** The servers that have led or followed ever since the outage began. */
+  readonly unaware: Set<number>;
+  /** The servers that have won an election since then. */
+  readonly elected: Set<number>;
+  hadReads: boolean;
+  /** True once a scenario step has ended, so only a later step can end the outage. */
+  outlastedStep: boolean;
+  hadWaitStep: boolean;
 }
 
-/** When a server's vote got a quorum, and when it became the leader, on the `ActiveTimeClock`. */
-interface ElectionProgress {
-  readonly quorum?: number;
-  readonly decided?: number;
-  /** `decided` as a trace timestamp. */
-  readonly decidedAt?: number;
-}
-
-/** For ZooKeeper traces. A scenario with `until: elected` has no outages, because no leader gets to serve clients. */
+/**
+ * Finds the outages of a ZooKeeper trace, event by event. Events with the same timestamp are judged together, so a
+ * state that lasts for 0 ms neither begins nor ends an outage.
+ */
 export class OutageTracker {
-  #cluster: TraceCluster;
+  readonly #serving: ServingTracker;
   readonly #clock = new ActiveTimeClock();
-  readonly #reachability: Reachability;
-  readonly #following = new Map<number, number>();
-  readonly #serving = new Set<number>();
-  readonly #electionProgress = new Map<number, ElectionProgress>();
-  /** The leader that each server elected during this outage. "3 5" means S3, in electionEpoch 5. */
-  readonly #choices = new Map<number, string>();
-  readonly #failedChoices = new Set<string>();
-  /** When elected leaders failed before serving clients, during this outage. */
-  #failureTimes: number[] = [];
-  #noticed: { readonly at: number; readonly reason: StateEvent["reason"] } | undefined;
-  #quorumPossibleAt: number | undefined;
-  #isQuorumPossible = true;
   readonly #outages: Outage[] = [];
-  #servingLeader: number | undefined;
-  /** `at` is on `#clock`, and `t` is the trace timestamp. */
-  #outageStart: { readonly at: number; readonly t: number } | undefined;
-  /** Of the latest event. Events with the same timestamp are evaluated together. */
+  /** The leader that served clients when the events were last judged. */
+  #leader: number | undefined;
+  #open: OpenOutage | undefined;
+  /** The timestamp of the events that have not been judged yet. */
   #t = Number.NEGATIVE_INFINITY;
-  #step: { readonly number: number; readonly action: StepAction; readonly at: number } | undefined;
-  /** True if a scenario step ended while the outage was still going on. */
-  #needsScenarioStep = false;
-  #hadWaitStep = false;
-  #hadReads = false;
-  #changed = true;
-  #reachChanged = false;
+  /** The first of those events in which a server becomes LOOKING. */
+  #firstLooking: StateEvent | undefined;
+  #step: { readonly number: number; readonly action: StepAction; readonly activeMs: number } | undefined;
 
   constructor(cluster: TraceCluster, states: ReadonlyMap<number, ServerState>) {
-    this.#cluster = cluster;
-    this.#reachability = new Reachability(cluster, states);
-    const leader = [...states].find(([, state]) => state === "LEADING")?.[0];
-    if (leader === undefined || cluster["until"] === "elected") return;
-    this.#serving.add(leader);
-    for (const [sid, state] of states) if (state !== "DOWN" && state !== "LOOKING") this.#following.set(sid, leader);
-    this.#updateOutage();
+    this.#serving = new ServingTracker(cluster, states);
+    this.#leader = this.#serving.leader;
   }
 
+  add(event: TraceEvent): void {
+    const { type, t } = event;
+    // Some traces omit these events, and must still give the same outages.
+    if (type === "send" || type === "receive" || type === "timeout") return;
+    if (t > this.#t || type === "step" || type === "settled") {
+      this.#judge();
+      this.#t = t;
+    }
+    this.#clock.add(event);
+    this.#serving.add(event);
+    if (type === "step") this.#onStep(event);
+    else if (type === "state") this.#onState(event);
+    else if (type === "settled" && this.#open) this.#open.outlastedStep = true;
+    else if (type === "decide" && event.via === "quorum" && event.sid === event.leader)
+      this.#open?.elected.add(event.sid);
+  }
+
+  /** For real logs: the other servers hear nothing from `sid`, until its next change of state. */
+  silence(sid: number): void {
+    this.#serving.silence(sid);
+  }
+
+  /** Call this before reading the outages, because the latest events may still begin or end one. */
+  finish(): void {
+    this.#judge();
+  }
+
+  /** Only those that are over. */
   get outages(): readonly Outage[] {
     return this.#outages;
   }
@@ -111,183 +104,75 @@ export class OutageTracker {
 
   /** A leader has served before, but none does now. */
   get isInOutage(): boolean {
-    return this.#outageStart !== undefined;
+    return this.#open !== undefined;
   }
 
   get isServed(): boolean {
-    return this.#servingLeader !== undefined;
+    return this.#leader !== undefined;
   }
 
-  add(event: TraceEvent): void {
-    // Some traces omit these events, and must still give the same outages.
-    const { type } = event;
-    if (type === "send" || type === "receive" || type === "timeout") return;
-    const { t } = event;
-    if (t > this.#t || type === "step" || type === "settled") {
-      this.#updateOutage();
-      this.#t = t;
-    }
-    this.#clock.add(event);
-    if (type === "step") {
-      const { index, action } = event;
-      this.#step = { number: index + 1, action, at: this.#clock.now };
-      if (this.isInOutage && parseStep(action).waitMs !== undefined) this.#hadWaitStep = true;
-    } else if (type === "settled") this.#needsScenarioStep = this.isInOutage;
-    if (this.#reachability.add(event)) this.#reachChanged = true;
-    switch (type) {
-      case "state":
-        this.#handleState(event);
-        break;
-      case "tally":
-        this.#handleTally(event);
-        break;
-      case "decide":
-        this.#handleDecision(event);
-        break;
-      case "phase":
-        this.#handlePhase(event);
-        break;
-      case "members":
-        this.#cluster = applyMembershipToCluster(this.#cluster, event);
-        this.#changed = true;
-    }
+  #onStep({ index, action }: StepEvent): void {
+    this.#step = { number: index + 1, action, activeMs: this.#clock.now };
+    if (this.#open && parseStep(action).waitMs !== undefined) this.#open.hadWaitStep = true;
   }
 
-  silence(sid: number): void {
-    this.#reachability.silence(sid);
-    this.#reachChanged = true;
-  }
-
-  /** Call this before reading the outages, because the latest events may still begin or end one. */
-  finish(): void {
-    this.#updateOutage();
-  }
-
-  #handleState({ sid, to, reason }: StateEvent): void {
-    if (to === "LEADING" && reason === "reconfigured") {
-      // The followers move to the new leader without an election.
-      for (const follower of [sid, ...this.#following.keys()]) this.#following.set(follower, sid);
-    }
+  #onState(event: StateEvent): void {
+    const { sid, to, reason } = event;
     if (to !== "LOOKING" && to !== "DOWN") return;
-    this.#changed = true;
-    this.#following.delete(sid);
-    this.#serving.delete(sid);
-    this.#electionProgress.delete(sid);
-    // A leader that timed out waiting for a quorum ("quorum-never") has never served clients.
-    if (reason === "quorum-never" && sid === this.#servingLeader) this.#servingLeader = undefined;
-    const { now } = this.#clock;
-    if (to === "LOOKING") this.#noticed ??= { at: now, reason };
-    const choice = this.#choices.get(sid);
-    if (choice === undefined) return;
-    this.#choices.delete(sid);
-    // Several servers give up on the same leader, so record only the first. The leader's own timeout ("quorum-never")
-    // can come much later, so it is recorded too.
-    if (this.#failedChoices.has(choice) && reason !== "quorum-never") return;
-    this.#failedChoices.add(choice);
-    this.#failureTimes.push(now);
+    if (to === "LOOKING") this.#firstLooking ??= event;
+    this.#open?.unaware.delete(sid);
+    this.#open?.elected.delete(sid);
+    // Logs can begin with a leader that then times out waiting for a quorum. It never served, so no outage begins.
+    if (reason === "quorum-never" && sid === this.#leader) this.#leader = undefined;
   }
 
-  #handleTally({ sid, quorum }: TallyEvent): void {
-    if (quorum) this.#electionProgress.set(sid, { quorum: this.#clock.now });
-  }
+  /** Begins or ends an outage if the latest events call for it. */
+  #judge(): void {
+    const wasServed = this.#leader !== undefined;
+    this.#leader = this.#serving.leader;
+    if (wasServed && this.#leader === undefined) this.#open = this.#begin();
+    this.#firstLooking = undefined;
 
-  #handleDecision({ sid, leader, via, t, electionEpoch }: DecideEvent): void {
-    // The choice may give that leader a quorum, and so end the outage.
-    if (this.#servingLeader === undefined) this.#changed = true;
-    this.#following.set(sid, leader);
-    if (via !== "quorum") return;
-    this.#choices.set(sid, `${leader} ${electionEpoch}`);
-    if (sid !== leader) return;
-    this.#electionProgress.set(sid, { ...this.#electionProgress.get(sid), decided: this.#clock.now, decidedAt: t });
-  }
-
-  #handlePhase({ sid, phase, detail }: PhaseEvent): void {
-    if (phase !== "broadcast" || sid !== detail.leader) return;
-    this.#changed = true;
-    this.#serving.add(sid);
-  }
-
-  #updateOutage(): void {
-    const { now } = this.#clock;
-    if (this.#changed || this.#reachChanged) {
-      const before = this.#servingLeader;
-      this.#servingLeader = [...this.#serving].find((sid) => this.#serves(sid));
-      const isNew = before !== undefined && this.#servingLeader === undefined;
-      if (isNew) {
-        this.#outageStart = { at: now, t: this.#t };
-        this.#hadReads = this.#following.size > 0;
-      }
-      if (this.#outageStart !== undefined && (isNew || this.#reachChanged)) this.#updateQuorumPossible(now, isNew);
-      if (this.#outageStart !== undefined && this.#servingLeader !== undefined)
-        this.#endOutage(this.#outageStart, this.#servingLeader, now);
+    const open = this.#open;
+    if (!open) return;
+    if (this.#leader === undefined) {
+      open.hadReads ||= this.#serving.isAnyRunning(open.unaware);
+    } else {
+      this.#outages.push(this.#end(open, this.#leader));
+      this.#open = undefined;
     }
-    if (this.#servingLeader !== undefined) this.#clearElectionData();
-    this.#changed = false;
-    this.#reachChanged = false;
   }
 
-  #serves(leader: number): boolean {
-    return this.#isQuorum(this.#reachability.reachedBy(leader).filter((sid) => this.#following.get(sid) === leader));
+  #begin(): OpenOutage {
+    const reason = this.#firstLooking?.reason;
+    const beginsWithTimeout = reason === "leader-silent" || reason === "quorum-lost";
+    return {
+      began: this.#t,
+      beganActiveMs: this.#clock.now,
+      isLowerBound: beginsWithTimeout,
+      unaware: new Set(this.#serving.serversWithLeader),
+      elected: new Set(),
+      // The server that timed out answered reads until then.
+      hadReads: beginsWithTimeout,
+      outlastedStep: false,
+      hadWaitStep: false,
+    };
   }
 
-  #isQuorum(sids: readonly number[]): boolean {
-    return isQuorum(supportOf(this.#cluster, sids));
-  }
-
-  #updateQuorumPossible(now: number, isNew: boolean): void {
-    const isEnough = this.#reachability.sides.some((sids) => this.#isQuorum(sids));
-    if (isNew) this.#quorumPossibleAt = undefined;
-    else if (isEnough && !this.#isQuorumPossible) this.#quorumPossibleAt = now;
-    this.#isQuorumPossible = isEnough;
-  }
-
-  #endOutage(outageStart: { readonly at: number; readonly t: number }, leader: number, now: number): void {
-    const { quorum, decided, decidedAt } = this.#electionProgress.get(leader) ?? {};
-    const until = decided ?? now;
-    const phaseEndTimes = [
-      ...[this.#noticed?.at, this.#quorumPossibleAt, this.#failureTimes.findLast((at) => at <= until)],
-      ...(decided === undefined ? [] : [quorum, decided]),
-    ];
-    const step = this.#needsScenarioStep ? this.#step : undefined;
-    const recoveryStep = this.#hadWaitStep ? undefined : step;
-    // Each phase begins where the previous one ended.
-    let { at } = recoveryStep ?? outageStart;
-    const [noticedMs = 0, tooFewMs = 0, vainMs = 0, votesMs = 0, waitMs = 0] = phaseEndTimes.map((moment = at) => {
-      const begun = at;
-      at = Math.min(Math.max(at, moment), now);
-      return at - begun;
-    });
-    const reason = this.#noticed?.reason;
-    this.#outages.push({
+  #end(open: OpenOutage, leader: number): Outage {
+    const { now } = this.#clock;
+    const step = open.outlastedStep ? this.#step : undefined;
+    const outage: Outage = {
       leader,
-      decided: decidedAt,
-      began: outageStart.t,
+      hasElection: open.elected.has(leader),
+      began: open.began,
       ended: this.#t,
-      ms: now - outageStart.at,
-      // Logs show only the timeout, and the servers answered reads until then.
-      hadReads: this.#hadReads || reason === "leader-silent" || reason === "quorum-lost",
+      ms: now - open.beganActiveMs,
+      isLowerBound: open.isLowerBound,
+      hadReads: open.hadReads,
       endedBy: step?.number ?? null,
-      ...(recoveryStep && { revival: { action: recoveryStep.action, ms: now - recoveryStep.at } }),
-      reason,
-      noticedMs,
-      tooFewMs,
-      vainMs,
-      votesMs,
-      waitMs,
-      servingMs: now - at,
-    });
-    this.#outageStart = undefined;
-    this.#needsScenarioStep = false;
-    this.#hadWaitStep = false;
-  }
-
-  #clearElectionData(): void {
-    this.#noticed = undefined;
-    this.#quorumPossibleAt = undefined;
-    if (this.#electionProgress.size + this.#choices.size + this.#failedChoices.size === 0) return;
-    this.#electionProgress.clear();
-    this.#choices.clear();
-    this.#failedChoices.clear();
-    this.#failureTimes = [];
+    };
+    if (!step || open.hadWaitStep) return outage;
+    return { ...outage, revival: { action: step.action, ms: now - step.activeMs } };
   }
 }

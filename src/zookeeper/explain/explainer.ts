@@ -85,7 +85,7 @@ export class Explainer {
   }
 }
 
-/** For `explain --brief`. It stores no votes, so it can handle a trace of any length. */
+/** For `explain --brief --json`. It stores no votes, so it can handle a trace of any length. */
 export class BriefExplainer {
   readonly #elections: ElectionTracker;
   readonly #ledger: WriteLedger | undefined;

@@ -18,18 +18,24 @@ export async function buildExplanation(source: Source, options: { readonly conde
   return sink.finish(result, line);
 }
 
-/** The view omits `send`, `receive` and `timeout` events. */
+/**
+ * The view omits `send`, `receive` and `timeout` events. With `isBrief` it also omits a simulation's votes and
+ * tallies, of which a large election has millions.
+ */
 export async function buildConclusionWithView(
   source: Source,
+  { isBrief }: { readonly isBrief: boolean },
 ): Promise<{ conclusion: Conclusion; view: ZooKeeperView }> {
   const events: TraceEvent[] = [];
   const lines: number[] = [];
   const { header, sink, result, line } = await feed(source, (header) => {
     const tracker = new ConclusionTracker(header);
+    const omitsVotes = isBrief && header.source === "simulation";
     const add = (event: TraceEvent, at: number) => {
       tracker.add(event, at);
       const { type } = event;
       if (type === "send" || type === "receive" || type === "timeout") return;
+      if (omitsVotes && (type === "vote" || type === "tally")) return;
       events.push(event);
       lines.push(at);
     };

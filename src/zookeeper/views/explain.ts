@@ -1,4 +1,3 @@
-import { electionTableMessagesOf } from "../../messages/translations.ts";
 import {
   checkStep,
   type ExplainOptions,
@@ -12,17 +11,20 @@ import type { Explanation } from "../explain/explanation.ts";
 import { roundOf } from "../explain/filter.ts";
 import { buildBriefExplanation, buildConclusionWithView, buildExplanation } from "../explain/from-source.ts";
 import { renderExplanationJson } from "../explain/json.ts";
+import { findAnswerStatements } from "../explain/short/who-leads.ts";
 import { sourceTourMessagesOf } from "../source-tour/render.ts";
+import { timelineOf } from "../timeline/timeline.ts";
 import { checkRounds, checkServers } from "./check-options.ts";
-import { describeUnknown, explainMessagesOf, renderFullExplanation, renderHeadline } from "./explain-full/render.ts";
-import { renderShortExplanation, shortExplanationMessagesOf } from "./explain-short/render.ts";
+import { describeUnknown, explainMessagesOf, renderFullExplanation } from "./explain-full/render.ts";
+import { renderOpening } from "./explain-short/opening.ts";
+import { renderShortExplanation } from "./explain-short/render.ts";
 import { explainWithChanges } from "./what-if/answer.ts";
 
 export async function explain(source: Source, asked: ExplainOptions, tools: ExplainTools): Promise<ExplainResult> {
   // For ZooKeeper, the output formats "document" and "json" are the same.
   const options = asked.format === "document" ? ({ ...asked, format: "json" } as const) : asked;
   if (options.whyNot !== undefined || options.whatIf !== undefined) return explainWithChanges(source, options, tools);
-  if (options.brief) return explainBrief(source, options, tools);
+  if (options.brief) return options.format === "json" ? explainBriefAsJson(source) : explainBrief(source, tools);
   if (isShort(options) && options.step === undefined && isDownEnsemble(source))
     return explainDisks(source, options, tools);
   if (isShort(options)) return explainShort(source, options, tools);
@@ -68,16 +70,10 @@ function isShort({ format, full, server, round, source }: ExplainOptions): boole
 }
 
 async function explainShort(source: Source, options: ExplainOptions, { style }: ExplainTools): Promise<ExplainResult> {
-  const { conclusion, view } = await buildConclusionWithView(source);
+  const { conclusion, view } = await buildConclusionWithView(source, { isBrief: false });
   checkStep(options.step, view);
   const outputStyle = style();
-  const { language } = outputStyle.messages;
-  const blocks = renderShortExplanation(view, conclusion, {
-    messages: shortExplanationMessagesOf(language),
-    electionTable: electionTableMessagesOf(language),
-    step: options.step,
-    unknown: conclusion.unknown.map((what) => describeUnknown(what, explainMessagesOf(language))),
-  });
+  const blocks = renderShortExplanation(view, conclusion, outputStyle.messages.language, options.step);
   const text = renderBlocks(blocks, options.format, outputStyle);
   const { result } = view.trace;
   return {
@@ -87,25 +83,24 @@ async function explainShort(source: Source, options: ExplainOptions, { style }: 
   };
 }
 
-async function explainBrief(source: Source, options: ExplainOptions, { style }: ExplainTools): Promise<ExplainResult> {
+async function explainBrief(source: Source, { style }: ExplainTools): Promise<ExplainResult> {
+  const { conclusion, view } = await buildConclusionWithView(source, { isBrief: true });
+  const { language } = style().messages;
+  const messages = explainMessagesOf(language);
+  const sentences = renderOpening(findAnswerStatements(conclusion.answer, timelineOf(view)), view, language);
+  if (isDownEnsemble(source)) {
+    const { summarizeDisks } = await import("../disks/render.ts");
+    sentences.push(...summarizeDisks(source.cluster, source.disks, language));
+  }
+  const cut = conclusion.unknown.find(({ kind }) => kind === "cut");
+  if (cut) sentences.push(describeUnknown(cut, messages));
+  return { text: `${messages.paragraph(sentences)}\n`, met: conclusion.expect?.met !== false };
+}
+
+async function explainBriefAsJson(source: Source): Promise<ExplainResult> {
   const { answer, unknown, lostWrites, expect } = await buildBriefExplanation(source);
-  const met = expect !== "failed";
-  if (options.format === "json")
-    return { text: renderExplanationJson({ answer, unknown, ...(lostWrites && { lostWrites }) }), met };
-  const { messages } = style();
-  const explainMessages = explainMessagesOf(messages.language);
-  const table = electionTableMessagesOf(messages.language);
-  const loss = lostWrites ? [table.ends(table.lostWrites(lostWrites))] : [];
-  const advice = isDownEnsemble(source)
-    ? (await import("../disks/render.ts")).summarizeDisks(source.cluster, source.disks, messages.language)
-    : [];
-  const texts = [
-    renderHeadline({ answer, unknown }, explainMessages),
-    ...loss,
-    ...advice,
-    ...unknown.map((what) => describeUnknown(what, explainMessages)),
-  ];
-  return { text: `${explainMessages.paragraph(texts)}\n`, met };
+  const text = renderExplanationJson({ answer, unknown, ...(lostWrites && { lostWrites }) });
+  return { text, met: expect !== "failed" };
 }
 
 async function print(explanation: Explanation, options: ExplainOptions, { style }: ExplainTools): Promise<string> {

@@ -1,15 +1,6 @@
-import type { SyncTimeout } from "../../messages/outages.ts";
 import type { Timing } from "../../scenario/model/cluster.ts";
 import { defaultTiming } from "../../scenario/model/defaults.ts";
 import type { ZooKeeperView } from "../../trace/trace-view.ts";
-import type { Outage } from "../../trace/trackers/outages.ts";
-
-/**
- * The settings that say how long followers wait for a silent leader. Undefined for other outages, and for real logs.
- */
-export function findDetectionTimeout({ reason }: Outage, view: ZooKeeperView): SyncTimeout | undefined {
-  return reason === "leader-silent" && view.trace.header.source === "simulation" ? timingOf(view) : undefined;
-}
 
 /** A wait that exceeds finalizeWait by more than 10% is assumed to have been restarted by a message. */
 const waitTolerance = 1.1;

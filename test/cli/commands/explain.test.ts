@@ -116,7 +116,7 @@ describe("the input of explain", () => {
     ["zoo.cfg", "zoo.cfg", "server.1=a:1:2\nserver.2=b:1:2\nserver.3=c:1:2\n"],
   ])("can be %s, from a file or from standard input", async (_, file, text) => {
     const fromFile = await run(["explain", file], { files: { [file]: text } });
-    expect(fromFile.out).toMatch(/^S3 leads: S1, S2 and S3 voted for it/);
+    expect(fromFile.out).toMatch(/^S3 leads: it has all three votes/);
     const { code, out, err } = fromFile;
     expect(await run(["explain", "-"], { stdin: text })).toMatchObject({ code, out, err });
     expect(await run(["explain"], { stdin: text })).toMatchObject({ code, out, err });

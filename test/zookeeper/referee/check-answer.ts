@@ -3,10 +3,11 @@
  * events.
  */
 
+import type { Answer } from "../../../src/zookeeper/explain/explanation.ts";
 import type { AnswerStatement } from "../../../src/zookeeper/explain/short/who-leads.ts";
 import { checkElection, checkTwoLeaders, findCertainOverlaps } from "./check-steps.ts";
 import { type Conditions, isCountTrue, listFaults } from "./conditions.ts";
-import { type RawTrace, winningField } from "./raw-trace.ts";
+import type { RawTrace } from "./raw-trace.ts";
 
 export function checkAnswer(statements: readonly AnswerStatement[], raw: RawTrace): string[] {
   const isOmitted = findCertainOverlaps(raw).length > 0 && !statements.some(({ kind }) => kind === "two-leaders");
@@ -30,35 +31,57 @@ function checkOverlapTotal(
   };
 }
 
+function serversInState(raw: RawTrace, ...states: string[]): number[] {
+  return raw.sids.filter((sid) => states.includes(raw.stateAt(sid, raw.lastLine)));
+}
+
+function isLeaderAtEnd(leader: number, raw: RawTrace): boolean {
+  return raw.result.leader === leader || (raw.isLog && serversInState(raw, "LEADING", "unknown").includes(leader));
+}
+
+function checkNoLeader(raw: RawTrace): Conditions {
+  return {
+    "the trace names no leader": raw.result.leader === null,
+    "servers in an unknown state are no quorum": !raw.isQuorum(serversInState(raw, "unknown"), raw.lastLine),
+  };
+}
+
+function checkWholeAnswer(answer: Answer, raw: RawTrace): Conditions {
+  const { events } = answer;
+  const end = raw.lastLine;
+  if (answer.kind === "none") {
+    const { support, best } = answer;
+    const up = serversInState(raw, "LOOKING", "FOLLOWING", "LEADING");
+    if (support.have < support.need) {
+      const isCountKnown = serversInState(raw, "unknown").length === 0;
+      return { ...checkNoLeader(raw), "only these voters are up": isCountKnown && isCountTrue(support, up, end, raw) };
+    }
+    return {
+      ...checkNoLeader(raw),
+      "a server counted this many votes":
+        !best || raw.on("tally", events).some((one) => isCountTrue(best.support, one.supporters, end, raw)),
+    };
+  }
+  const { leader } = answer;
+  const conditions = { "it is the leader at the end": isLeaderAtEnd(leader, raw) };
+  if (answer.kind !== "elected") return conditions;
+  const { sids: voters, support } = answer.voted ?? { sids: answer.supporters, support: answer.support };
+  return { ...conditions, ...checkElection({ leader, voters, support, events }, raw) };
+}
+
 export function checkAnswerClaim(statement: AnswerStatement, raw: RawTrace): Conditions {
   const end = raw.lastLine;
-  const inState = (...states: string[]) => raw.sids.filter((sid) => states.includes(raw.stateAt(sid, end)));
-  const isQuorum = (sids: readonly number[]) => raw.isQuorum(sids, end);
   switch (statement.kind) {
-    case "leads":
-    case "leads-unelected": {
-      const { leader, hasQuorum } = statement;
-      const mayFollow = [
-        leader,
-        ...inState("unknown", "FOLLOWING").filter((sid) => (raw.leaderOf(sid, end) ?? leader) === leader),
-      ];
+    case "answer":
+      return checkWholeAnswer(statement.answer, raw);
+    case "without-quorum": {
+      const { leader } = statement;
+      const mayFollow = serversInState(raw, "unknown", "FOLLOWING").filter(
+        (sid) => (raw.leaderOf(sid, end) ?? leader) === leader,
+      );
       return {
-        ...(statement.kind === "leads" && checkElection(statement, raw)),
-        "it is the leader at the end":
-          raw.result.leader === leader || (raw.isLog && ["LEADING", "unknown"].includes(raw.stateAt(leader, end))),
-        "its quorum is described rightly": raw.result.leader === leader ? hasQuorum : hasQuorum || !isQuorum(mayFollow),
-      };
-    }
-    case "won-by": {
-      const { vote, by, tied } = statement;
-      const others = raw.on("vote", statement.events).filter(({ sid }) => sid !== vote.leader);
-      const fields = others.map((one) => winningField(vote, one.vote));
-      const last = (["sid", "zxid", "peerEpoch"] as const).find((field) => fields.includes(field));
-      return {
-        "it beat every cited vote": !fields.includes(undefined),
-        "this field decided last": last === by,
-        "the tied servers lost by sid":
-          by !== "sid" || others.every(({ sid }, at) => tied.includes(sid) === (fields[at] === "sid")),
+        "it is the leader at the end": isLeaderAtEnd(leader, raw),
+        "no quorum follows it": raw.result.leader !== leader && !raw.isQuorum([leader, ...mayFollow], end),
       };
     }
     case "two-leaders":
@@ -66,17 +89,7 @@ export function checkAnswerClaim(statement: AnswerStatement, raw: RawTrace): Con
     case "leader-unknown":
       return { "the trace names no leader": raw.isLog && raw.result.leader === null };
     case "no-leader":
-      return {
-        "the trace names no leader": raw.result.leader === null,
-        "servers in an unknown state are no quorum": !isQuorum(inState("unknown")),
-        "only these voters are up":
-          statement.why !== "too-few" ||
-          (inState("unknown").length === 0 &&
-            isCountTrue(statement.support, inState("LOOKING", "FOLLOWING", "LEADING"), end, raw)),
-        "a server counted this many votes":
-          statement.why !== "split" ||
-          raw.on("tally", statement.events).some((one) => isCountTrue(statement.support, one.supporters, end, raw)),
-      };
+      return checkNoLeader(raw);
     case "undecided":
       return {
         "a quorum agrees": raw

@@ -311,10 +311,12 @@ function mayServe(raw: TraceReader, line: number): boolean {
   return raw.sids.some((sid) => ["LEADING", "FOLLOWING", "OBSERVING"].includes(raw.stateAt(sid, line)));
 }
 
-/** Whether a server still follows or leads at the end of the millisecond in which an outage begins. */
+/** Whether a server that is not paused still follows or leads at the end of the millisecond in which an outage begins. */
 function answersReads(raw: TraceReader, began: number, ended: number): boolean {
-  const states = raw.all("state").filter(({ t }) => t <= began);
-  return ended > began && !raw.isLog && mayServe(raw, states.at(-1)?.line ?? 1);
+  const line = raw.events.findLast(({ t }) => t <= began)?.line ?? 1;
+  const isReading = (sid: number) =>
+    ["LEADING", "FOLLOWING", "OBSERVING"].includes(raw.stateAt(sid, line)) && !raw.isPausedAt(sid, line);
+  return ended > began && !raw.isLog && raw.sids.some(isReading);
 }
 
 function isInItsStep(statement: FooterStatement, raw: TraceReader): boolean {

@@ -165,18 +165,12 @@ export function checkStepClaim(statement: StepStatement, before: readonly StepSt
       const { sids, leader, observes } = statement;
       const via = statement.kind === "joins" ? "joined" : "quorum";
       const isSitting = (line: number) => statement.kind === "joins" && raw.hasServed(leader, line);
-      const isBetter = (sid: number) => {
-        const own = raw.all("vote", sid).findLast((one) => one.by === "initial" && one.line < last);
-        const won = raw.last("decide", leader, last);
-        return own !== undefined && won !== undefined && winningField(own.vote, won.vote) !== undefined;
-      };
       const leaderState = statement.kind === "follows" ? statement.leaderState : undefined;
       return {
         "these servers decided": haveSameServers(sids, decisions),
         "they chose this other server":
           !sids.includes(leader) &&
           decisions.every((one) => one.leader === leader && (one.via === via || isSitting(one.line))),
-        "their votes were better": statement.kind !== "joins" || statement.better.every(isBetter),
         "they took this role": decisions.every(({ sid, line }) => {
           return raw.all("state", sid).find((one) => one.line > line)?.to === (observes ? "OBSERVING" : "FOLLOWING");
         }),
@@ -266,10 +260,7 @@ function hasLookedIn({ step, events }: StepStatement, raw: RawTrace): boolean {
   return raw.all("state").some(({ to, line }) => to === "LOOKING" && line > from && line < (events.at(-1) ?? 0));
 }
 
-function checkVoteChange(
-  { sids, vote, was, rule, newerElection, events }: Statement<"vote-changed">,
-  raw: RawTrace,
-): Conditions {
+function checkVoteChange({ sids, vote, was, rule, events }: Statement<"vote-changed">, raw: RawTrace): Conditions {
   const casts = raw.on("vote", events).sort((a, b) => a.sid - b.sid);
   const heldBefore = (at: number) => {
     const { sid = 0, line = 0 } = casts[at] ?? {};
@@ -282,8 +273,6 @@ function checkVoteChange(
     "this rule decided": was.every(
       (old) => (isSameVote(old, vote) ? undefined : (winningField(vote, old) ?? "restart")) === rule,
     ),
-    "they are in this election":
-      newerElection === undefined || casts.every((one) => one.electionEpoch === newerElection),
   };
 }
 

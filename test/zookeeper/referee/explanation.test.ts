@@ -47,6 +47,6 @@ test.each(
   expect(faults).toEqual([]);
 });
 
-test("the winner is not compared with a rival that crashed after voting for it", async () => {
+test("the explanation is true if the only rival crashed after voting for the winner", async () => {
   expect(findFaults("seed 3525", await simulateScenario(randomScenario(3525)))).toEqual([]);
 });

@@ -9,7 +9,7 @@ import type { ZooKeeperView } from "../../../src/trace/trace-view.ts";
 import { ConclusionTracker } from "../../../src/zookeeper/explain/conclusion.ts";
 import { Explainer } from "../../../src/zookeeper/explain/explainer.ts";
 import { describeWhatHappened } from "../../../src/zookeeper/explain/short/main-events.ts";
-import { describeAnswer } from "../../../src/zookeeper/explain/short/who-leads.ts";
+import { findAnswerStatements } from "../../../src/zookeeper/explain/short/who-leads.ts";
 import { groupLosses } from "../../../src/zookeeper/explain/why-others-lost.ts";
 import { withoutDetours } from "../../../src/zookeeper/timeline/detours.ts";
 import { timelineOf } from "../../../src/zookeeper/timeline/timeline.ts";
@@ -17,13 +17,11 @@ import { buildElectionAnimation, planScenes } from "../../../src/zookeeper/views
 import { animationMessagesOf } from "../../../src/zookeeper/views/animation/print.ts";
 import { buildChapters } from "../../../src/zookeeper/views/election-table/build-rows.ts";
 import { renderElectionTable } from "../../../src/zookeeper/views/election-table/render.ts";
-import {
-  renderShortExplanation,
-  shortExplanationMessagesOf,
-} from "../../../src/zookeeper/views/explain-short/render.ts";
+import { renderShortExplanation } from "../../../src/zookeeper/views/explain-short/render.ts";
 import { checkAnswer, checkText } from "./check-answer.ts";
 import type { Caption } from "./check-captions.ts";
 import { checkLostWrites } from "./check-lost-writes.ts";
+import { checkOpening } from "./check-opening.ts";
 import { checkLosses } from "./check-reasons.ts";
 import { checkSteps } from "./check-steps.ts";
 import { checkPrintedPlaces, type Printed, readItems } from "./check-text.ts";
@@ -39,15 +37,14 @@ export function explainLines(lines: readonly TraceLine[]) {
   for (const [at, event] of lines.slice(1, -1).entries()) tracker.add(event as TraceEvent, at + 2);
   const conclusion = tracker.finish(raw.result, raw.lastLine);
   const timeline = timelineOf(withoutDetours(view));
-  const messages = { messages: shortExplanationMessagesOf("en"), electionTable: electionTableMessagesOf("en") };
-  const blocks = renderShortExplanation(view, conclusion, { ...messages, step: undefined, unknown: [] });
+  const blocks = renderShortExplanation(view, conclusion, "en");
   const entries = blocks.flatMap((block) => (block.kind === "entry" ? [{ ...block, label: block.label ?? "" }] : []));
   const { table, page } = readNotes(view);
   const explainer = new Explainer(raw.header, { condenses: true });
   for (const [at, event] of lines.slice(1, -1).entries()) explainer.add(event as TraceEvent, at + 2);
   return {
     raw,
-    answer: describeAnswer(conclusion.answer, timeline),
+    answer: findAnswerStatements(conclusion.answer, timeline),
     steps: describeWhatHappened(timeline),
     losses: groupLosses(conclusion.others),
     text: blocks.map((block) => ("text" in block ? block.text : "")).join(" "),
@@ -95,11 +92,14 @@ export function captionsOf(lines: readonly TraceLine[]): Caption[] {
 
 export function findExplanationFaults(explained: Explained): string[] {
   const { raw, answer, steps, losses, text, printed } = explained;
-  const leads = answer.find(({ kind }) => kind.startsWith("leads"))?.events ?? [];
+  const leads =
+    answer.find((one) => one.kind === "without-quorum" || (one.kind === "answer" && "leader" in one.answer))?.events ??
+    [];
   const decisions = raw.on("decide", [...losses.flatMap(({ events }) => events), ...leads]);
   const decided = decisions.find(({ sid, leader }) => sid === leader) ?? decisions.find(({ via }) => via === "quorum");
   return [
     ...checkAnswer(answer, raw),
+    ...checkOpening(explained.views.explain[0] ?? "", raw),
     ...checkSteps(steps, raw),
     ...checkLosses(losses, decided, raw),
     ...checkLostWrites(explained, raw),

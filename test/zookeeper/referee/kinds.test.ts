@@ -116,8 +116,14 @@ function listLogSets(): Pick<LogSet, "logs" | "config">[] {
     logOf(3, ...start),
     logOf(3, ...start, notificationEntry(0.2, 1, "LOOKING", 3), [9, "Notification time out: 6400"]),
   ];
+  const withoutFollowers = {
+    "1.log": logOf(1, [0, "LOOKING"]),
+    "2.log": logOf(2, [0, "LOOKING"]),
+    "3.log": logOf(3, ...start, [1, "LEADING"]),
+  };
   return [
     ...logs.map((log) => ({ logs: { "a.log": log }, config: cfg([1, 2, 3]) })),
+    { logs: withoutFollowers, config: cfg([1, 2, 3]) },
     ...["3.8.0-reconfig-add-server", "left-behind", "removed-member"].flatMap(listShortenedVersions),
   ];
 }

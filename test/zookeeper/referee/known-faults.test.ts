@@ -86,7 +86,7 @@ test("the referee catches this fault: the time without a serving leader is not s
 test("the referee catches this fault: the winner of an election is confused with the final leader", async () => {
   const lines = await slow(1);
   const answerNamesS3 = ({ answer }: Explained) => ({
-    answer: answer.map((one) => (one.kind === "leads" ? { ...one, leader: 3 } : one)),
+    answer: answer.map((one) => (one.kind === "answer" ? { ...one, answer: { ...one.answer, leader: 3 } } : one)),
   });
   expect(judge(lines, answerNamesS3)).toContain("not true that it is the leader at the end");
   const stepsEndWithS3 = ({ steps }: Explained) => ({
@@ -135,7 +135,7 @@ test("the referee catches this fault: a server whose log starts later is called 
   });
   expect(judge(lines, notLeading)).toContain("not true that the chosen server was in this state");
   const nobodyLeads = ({ answer }: Explained) => ({
-    answer: [{ kind: "no-leader", why: "other", events: answer[0]?.events ?? [] } as const],
+    answer: [{ kind: "no-leader", events: answer[0]?.events ?? [] } as const],
   });
   expect(judge(lines, nobodyLeads)).toContain("not true that the trace names no leader");
 });

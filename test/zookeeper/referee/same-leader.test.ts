@@ -18,9 +18,9 @@ function readVerdict(text: string): Verdict {
   const line = first.replace(/\s+/g, " ");
   if (/no quorum (follows|is following)|no (working )?leader|nobody leads/i.test(line)) return "none";
   const named =
-    /S(\d+) (?:(?:already )?leads|(?:was|is already) the leader|(?:is|becomes|stays) (?:and stays )?the leader)/.exec(
+    /S(\d+) (?:(?:already )?leads|is elected|(?:was|is already) the leader|(?:is|becomes|stays) (?:and stays )?the leader)/.exec(
       line,
-    ) ?? /S(\d+) is later elected again/.exec(line);
+    );
   if (named) return Number(named[1]);
   if (/unknown|do not show|logs end before|at the same time/i.test(line)) return "unknown";
   throw new Error(`no verdict in: ${line}`);

@@ -92,11 +92,6 @@ test("rows that are no round of the trace are labelled with their time", async (
   expect(labels).toEqual(["round 1", "after 12 ms", "after 17 ms"]);
 });
 
-test("a sitting leader is said to resist a better vote only if the vote was better", async () => {
-  expect(inOneLine(await print("explain late-joiner"))).toContain("is not replaced, even by a better vote.");
-  expect(inOneLine(await print(`explain ${returning}`))).toContain("A leader with a quorum is not replaced.");
-});
-
 test("too few votes are not written as a fraction in Chinese", async () => {
   const text = await print("simulate --servers 3 --leader 3 --fail 2,3 --lang zh-CN");
   expect(inOneLine(text)).toContain("3 票中只有 1 票");

@@ -67,7 +67,7 @@ test("every view reports the writes that a quorum of empty disks deletes, and be
   const table = await runSimulate(emptyQuorum);
   expect(table).toMatch(new RegExp(`^S3 becomes and stays the leader; ${lost}`));
   const explanation = await runExplain(emptyQuorum);
-  expect(explanation).toContain(`${lost}. What happened`);
+  expect(explanation).toMatch(new RegExp(`^${lost}\\. S3 leads`));
   expect(await runExplain(`${emptyQuorum} --brief`)).toContain(lost);
   const page = JSON.stringify(readPageData(await runSimulate(`${emptyQuorum} -f html`)));
   for (const text of [table, explanation, page]) expect(text).toContain("S1 deletes writes 1 to 15");

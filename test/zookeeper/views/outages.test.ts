@@ -25,24 +25,17 @@ async function findOutageSentences(trace: string, ...more: string[]): Promise<[s
   ];
 }
 
-test("an outage caused by a pause is broken down, including the detection timeout", async () => {
+test("an outage caused by a pause includes the detection timeout", async () => {
   expect(await findOutageSentences(await runSimulate("[{ pause: [5] }]", "--json"))).toEqual([
     "Clients could not write for 10,207 ms.",
-    [
-      "Clients could not write for 10,207 ms: 10,000 ms until the failure was noticed (syncLimit 5 × tickTime 2000), 2 ms voting, 200 ms waiting for a better vote, 5 ms until S4 served clients.",
-    ],
+    ["Clients could not write for 10,207 ms."],
   ]);
 });
 
 test("clients cannot even read if every server notices the failure at once", async () => {
   const trace = await runSimulate("[{ fail: [5] }, { fail: [4] }]", "--json");
   const [, explained] = await findOutageSentences(trace);
-  expect(explained).toEqual(
-    [4, 3].map(
-      (leader) =>
-        `Clients could not read or write for 207 ms: 2 ms voting, 200 ms waiting for a better vote, 5 ms until S${leader} served clients.`,
-    ),
-  );
+  expect(explained).toEqual(Array(2).fill("Clients could not read or write for 207 ms."));
   const { out } = await run(["table"], { stdin: trace });
   expect(inOneLine(out)).toMatch(/(Step \d .*? Clients could not read or write for 207 ms\. ){2}$/);
 });
@@ -56,7 +49,7 @@ test("an outage that ends without an election is reported", async () => {
   const trace = await runSimulate("[{ pause: [1, 2, 3], for: 500 }, { resume: [3] }]", "--json");
   expect(await findOutageSentences(trace)).toEqual([
     "Clients could not write for 500 ms.",
-    ["Clients could not write for 500 ms, until enough servers were back."],
+    ["Clients could not write for 500 ms."],
   ]);
 });
 
@@ -71,17 +64,14 @@ test("no duration is given for an outage whose end is not in the trace", async (
 });
 
 test.each([
-  [
-    "leader-crash",
-    "for 546 ms: 10 ms until the failure was noticed, 113 ms voting, 204 ms waiting for a better vote, 219 ms until S5 served clients.",
-  ],
+  ["leader-crash", "for 546 ms."],
   // The outage is "at least" this long, because no log shows since when the followers had not heard from the leader.
-  ["partition", "for at least 364 ms: 18 ms voting, 202 ms waiting for a better vote, 144 ms until S4 served clients."],
+  ["partition", "for at least 364 ms."],
   // No outage is reported, because the previous leader never began to serve.
   ["slow-snapshot", undefined],
 ])("the outage in the real logs %s is reported as far as they show it", async (name, text) => {
   const { out } = await runIn(root, ["trace", `fixtures/logs/${name}`, "--json"]);
   const [electionTable, story] = await findOutageSentences(out);
   expect(story).toEqual(text === undefined ? [] : [`Clients could not write ${text}`]);
-  expect(electionTable).toEqual(text === undefined ? undefined : `Clients could not write ${text.replace(/:.*/, "")}.`);
+  expect(electionTable).toEqual(text === undefined ? undefined : `Clients could not write ${text}`);
 });

@@ -28,7 +28,7 @@ test("an observer's vote is never the best vote", async () => {
 });
 
 test("with groups, the short, the brief and the full explanation name the same voters", async () => {
-  expect(await print("explain hierarchical-groups")).toMatch(/^S5 leads: S1-S6 voted/);
+  expect(await print("explain hierarchical-groups")).toMatch(/^S5 leads: S1 to S6 vote/);
   expect(await print("explain hierarchical-groups --brief")).toMatch(/^S5 leads: S1 to S6 vote/);
   expect(await print("explain hierarchical-groups --full")).toMatch(/^S5 leads: S1 to S6 vote/);
 });

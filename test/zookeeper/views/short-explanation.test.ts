@@ -28,10 +28,9 @@ describe("the short explanation of any simulation", () => {
         const { leader } = lines.at(-1) as ResultEvent;
         const text = await explainTrace(lines);
         expect(text).not.toMatch(/undefined|NaN|null|\[object/);
-        if (leader === null)
-          expect(text).toMatch(/^(S[^.]* at the same time when the trace ends. )?There is no leader/);
-        else expect(text).toMatch(new RegExp(`(^|the trace ends. )S${leader} (leads|was the leader)`));
-        const [, names] = /^S\d+ leads: (S[^:]*) voted for it/.exec(text) ?? [];
+        if (leader === null) expect(text).toMatch(/(^|\. )There is no leader/);
+        else expect(text).toMatch(new RegExp(`(^|\\. )S${leader} leads`));
+        const [, names] = /S\d+ leads: (S[^:]*) votes? for it/.exec(text) ?? [];
         for (const [, sid] of names?.matchAll(/S(\d+)(?!-|\d)/g) ?? []) {
           const votes = lines.filter((line): line is VoteEvent => line.type === "vote" && line.sid === Number(sid));
           expect(votes.some(({ vote }) => vote.leader === leader)).toBe(true);
@@ -84,7 +83,7 @@ test("an even split has no leader, and no server is said to lose by its vote", a
       },
     ],
   });
-  expect(text).toContain("There is no leader: the best candidate has 2 of 4 votes, but a quorum is 3.");
+  expect(text).toContain("There is no leader: S4 (zxid 0) has 2 of 4 votes, but a quorum is 3.");
   for (const side of ["S1, S2", "S3, S4"])
     expect(text).toContain(`${side} their side of the network has only 2 of 4 votes`);
 });
@@ -149,13 +148,14 @@ describe("the short explanation of a built-in scenario fits the screen", () => {
   });
 });
 
-test("the time that a leader waits for followers who gave up does not count as voting", async () => {
-  const servers = [8, 9, 9, 7, 8].map((zxid, at) => ({ sid: at + 1, zxid }));
-  const text = await explainScenario({
-    servers,
-    leader: 2,
-    network: { latency: [1, 600], seed: 17 },
-    steps: [{ fail: [2] }],
-  });
-  expect(text).toMatch(/ms: 20,9\d\d [a-z ]+ leader that never served clients, \d+ ms voting/);
+test("a server that joins a leader is not said to have a better vote", async () => {
+  const text = await explainScenario({ servers: 5, steps: [{ start: [1, 2, 3] }, { write: 2 }, { start: [4] }] });
+  expect(text).toContain("A leader with a quorum is not replaced.");
+});
+
+test("an outage has a total, and no election is named by its number", async () => {
+  const steps = [{ write: 2 }, { pause: [4] }, { fail: [3] }, { resume: [4] }];
+  const text = await explainScenario({ servers: 4, leader: 4, steps });
+  expect(text).toMatch(/Clients could not write until S4 came back, and for [\d,]+ ms after that\./);
+  expect(text).not.toMatch(/ms voting|election \d/);
 });

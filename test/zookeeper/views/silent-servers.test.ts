@@ -72,7 +72,7 @@ test("followers that never react to the loss of their leader are described as si
   expect(output).toContain("S1, S2 silent: the other servers received nothing from them");
 });
 
-test("a server that votes seconds later gets its own row, and the delay does not count as voting time", async () => {
+test("a server that votes seconds later gets its own row, and the delay is part of the outage", async () => {
   const ofServer = (sid: number, t: number) => ({ sid, t, electionEpoch: 2 });
   const quorum = { vote, supporters: [1, 3] };
   const trace = frozenMajority(
@@ -90,9 +90,7 @@ test("a server that votes seconds later gets its own row, and the delay does not
   expect(output).toMatch(
     /silent silent \(3, 2\) S3: 1 .*\(1, 2\) silent \(3, 2\) 1 each .*\*\(3, 2\) silent \(3, 2\) S3: 2/,
   );
-  expect(output).toContain(
-    "4,000 ms until enough servers were back, 20 ms voting, 200 ms waiting for a better vote, 80 ms until S3 served clients",
-  );
+  expect(output).toContain("Clients could not write for at least 4,300 ms.");
 });
 
 test("servers that start one after another get one row each", async () => {

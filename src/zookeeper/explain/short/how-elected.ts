@@ -1,4 +1,3 @@
-import { isBetterVote } from "../../../trace/cluster/compare-votes.ts";
 import { supportOf } from "../../../trace/cluster/quorum.ts";
 import type { DecideEvent } from "../../../trace/format/events.ts";
 import type { Occurrence } from "../../../trace/leaderships.ts";
@@ -46,14 +45,6 @@ export function describeElection(
   const isOrdered = timeline.view.trace.header.source === "simulation";
   const followers = timeline.followersAt(leader, moment);
   return { kind: "elected", leader, via, voters, support, outdated: isOrdered ? outdated : [], followers };
-}
-
-/** For a server that joins a leader. One that has this leader's epoch got its data from it, so it was never a rival. */
-export function hadBetterVote({ event: { sid, leader }, index }: Occurrence<DecideEvent>, timeline: Timeline): boolean {
-  const term = timeline.terms.findLast((one) => one.sid === leader && (one.began?.index ?? 0) < index);
-  const own = timeline.voteAt(sid, index)?.event.vote;
-  if (own?.leader !== sid || !term?.decision) return false;
-  return own.peerEpoch !== term.serving?.event.detail.epoch && isBetterVote(own, term.decision.event.vote);
 }
 
 /** The wait between reaching a quorum and deciding. Undefined if unknown, or if a scenario step came in between. */

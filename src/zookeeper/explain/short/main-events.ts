@@ -9,7 +9,7 @@ import type { ZooKeeperSegment, ZooKeeperView } from "../../../trace/trace-view.
 import { wrongTurnBefore } from "../../timeline/detours.ts";
 import { votersOf } from "../../timeline/history.ts";
 import { hasEndedBy, type LeaderOverlap, type LeaderTerm, type Timeline } from "../../timeline/timeline.ts";
-import { describeElection, findElectingDecision, findWait, hadBetterVote } from "./how-elected.ts";
+import { describeElection, findElectingDecision, findWait } from "./how-elected.ts";
 import { type DraftItem, mergeInto, mergeWindowMs, StatementList, VoteChanges } from "./statement-list.ts";
 import type { StepClaim, StepStatement, TwoLeadersClaim } from "./statements.ts";
 import { findWriteStatements } from "./writes.ts";
@@ -63,7 +63,6 @@ function dropRepetitions(statements: readonly StepStatement[]): StepStatement[] 
         until: 0,
         events: [],
         ms: 0,
-        newerElection: 0,
       },
       (_, value) => (typeof value === "bigint" ? String(value) : value),
     );
@@ -275,8 +274,7 @@ class StepNarrator {
     if (via === "joined") {
       const turn = wrongTurnBefore(occurrence.event);
       if (turn) this.#addItem({ kind: "tried-first", ...turn }, occurrence);
-      const item = this.#addOrMergeItem({ kind: "joins", sids: [sid], leader, observes, better: [] }, occurrence);
-      if (hadBetterVote(occurrence, this.#timeline)) item.better.push(sid);
+      this.#addOrMergeItem({ kind: "joins", sids: [sid], leader, observes }, occurrence);
       return;
     }
     if (!observes && (this.#isLeaderAboutToLead(occurrence, segment) || this.#addFollower(occurrence))) return;
@@ -329,7 +327,7 @@ class StepNarrator {
     const outage = this.#timeline.service.outages[this.#outagesListed];
     if (!outage || index === 0 || !hasEnded(outage.ended)) return;
     this.#outagesListed++;
-    const isResumed = outage.decided === undefined && parseStep(step?.action).resume?.includes(outage.leader) === true;
+    const isResumed = !outage.hasElection && parseStep(step?.action).resume?.includes(outage.leader) === true;
     const last = this.#view.occurrence(index - 1);
     const { events } = this.#view.trace;
     while ((events[this.#outageStart]?.t ?? outage.began) < outage.began) this.#outageStart++;

@@ -59,21 +59,18 @@ export class VoteChanges {
   /** The event index of each server's latest vote that is not listed yet. */
   readonly #pending = new Map<number, number>();
   readonly #lastListed = new Map<number, Vote>();
-  readonly #joinedNewerElection = new Set<number>();
 
   constructor(view: ZooKeeperView) {
     this.#view = view;
   }
 
-  add({ sid, by }: VoteEvent, index: number): void {
+  add({ sid }: VoteEvent, index: number): void {
     this.#pending.set(sid, index);
-    if (by === "electionEpoch") this.#joinedNewerElection.add(sid);
   }
 
   /** Discards a server's buffered change. `vote` is its current vote, if that is already listed. */
   reset(sid: number, vote?: Vote): void {
     this.#pending.delete(sid);
-    this.#joinedNewerElection.delete(sid);
     if (vote) this.#lastListed.set(sid, vote);
     else this.#lastListed.delete(sid);
   }
@@ -83,15 +80,14 @@ export class VoteChanges {
     const indexes = [...this.#pending.values()].sort((a, b) => a - b);
     const changes = indexes.flatMap((index) => {
       const cast = this.#view.occurrence(index);
-      const { sid, vote, electionEpoch } = cast.event as VoteEvent;
+      const { sid, vote } = cast.event as VoteEvent;
       const was = this.#lastListed.get(sid);
       const rule = was && findVoteRule(was, vote);
-      const newerElection = this.#joinedNewerElection.has(sid) ? electionEpoch : undefined;
       this.reset(sid, vote);
-      return was && !rule && newerElection === undefined ? [] : [{ cast, sid, vote, was, rule, newerElection }];
+      return was && !rule ? [] : [{ cast, sid, vote, was, rule }];
     });
-    const groups = groupBy(changes, ({ vote, was, rule, newerElection }) =>
-      [vote.leader, vote.zxid, vote.peerEpoch, was === undefined, rule, newerElection].join(" "),
+    const groups = groupBy(changes, ({ vote, was, rule }) =>
+      [vote.leader, vote.zxid, vote.peerEpoch, was === undefined, rule].join(" "),
     );
     const summarized = groups.length > maxGroups ? groups.splice(0, groups.length - 1).flat() : [];
     const add = (claim: StepClaim, some: typeof changes) => {
@@ -102,9 +98,9 @@ export class VoteChanges {
     };
     add({ kind: "votes-changed", sids: sidsOf(summarized) }, summarized);
     for (const group of groups) {
-      const [{ vote, rule, newerElection }] = group;
+      const [{ vote, rule }] = group;
       const was = [...group].sort((a, b) => a.sid - b.sid).flatMap((change) => change.was ?? []);
-      add({ kind: "vote-changed", sids: sidsOf(group), vote, was, rule, newerElection }, group);
+      add({ kind: "vote-changed", sids: sidsOf(group), vote, was, rule }, group);
     }
   }
 }

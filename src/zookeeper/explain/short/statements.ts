@@ -38,10 +38,8 @@ export type StepClaim =
       readonly vote: Vote;
       /** Only the replaced votes that appeared earlier in the explanation. */
       readonly was: readonly Vote[];
-      /** Undefined for a first or unchanged vote. */
+      /** Undefined for a first vote. */
       readonly rule: VoteRule | undefined;
-      /** The electionEpoch of a newer election that the servers have just joined. */
-      readonly newerElection: number | undefined;
     }
   /** Replaces the individual changes if there are too many to list. */
   | { readonly kind: "votes-changed"; readonly sids: readonly number[] }
@@ -77,14 +75,7 @@ export type StepClaim =
       readonly isCounted: boolean;
     }
   /** Servers learn of an existing leader, without an election. */
-  | {
-      readonly kind: "joins";
-      readonly sids: readonly number[];
-      readonly leader: number;
-      readonly observes: boolean;
-      /** Those of `sids` whose own vote would have beaten the vote that elected the leader. */
-      readonly better: readonly number[];
-    }
+  | { readonly kind: "joins"; readonly sids: readonly number[]; readonly leader: number; readonly observes: boolean }
   | ({ readonly kind: "tried-first" } & WrongTurn)
   /** For the cluster's first leader, `afterMs` is the time since the election began. */
   | { readonly kind: "serves"; readonly leader: number; readonly afterMs: number | undefined }

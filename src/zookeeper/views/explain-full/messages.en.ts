@@ -187,10 +187,10 @@ export const messages = {
     return by === "only" ? `${count}. There was no other candidate.` : `${count}. ${capitalize(whyBest(winner, by))}.`;
   },
   leadsAgain: (leader: number, reporters: readonly number[]) =>
-    `S${leader} leads: it restarted, and ${servers(reporters)} still ${pluralForm(reporters, "follows", "follow")} it.`,
+    `S${leader} leads: it learned that ${servers(reporters)} ${pluralForm(reporters, "was", "were")} already following it.`,
   inOffice: (leader: number, ofLog: boolean) =>
     ofLog
-      ? `S${leader} was already LEADING at the start of the trace, and the trace shows no new leader.`
+      ? `S${leader} is already the leader when this part of the logs starts, and no new leader is elected.`
       : `S${leader} leads: it was the leader at the start, and no new leader was elected.`,
   noElection: "These logs do not show which server leads.",
   unseen: (leader: number) => `S${leader} leads. The trace does not show how it was elected.`,

@@ -130,10 +130,10 @@ export const messages: ExplainMessages = {
     if (by === null) return `${count}；trace 中的投票过程不全，看不出它为什么胜出。`;
     return by === "only" ? `${count}；除它之外没有可投的服务器。` : `${count}。${whyBest(winner, by)}。`;
   },
-  leadsAgain: (leader, told) => `S${leader} 仍是 Leader：它重启之后，${servers(told)} 还在跟随它。`,
+  leadsAgain: (leader, told) => `S${leader} 是 Leader：它得知 ${servers(told)} 已在跟随它。`,
   inOffice: (leader, ofLog) =>
     ofLog
-      ? `S${leader} 在 trace 开始之前就处于 LEADING；trace 中没有出现新的 Leader。`
+      ? `这段日志开始时 S${leader} 已是 Leader，此后没有选出新的 Leader。`
       : `S${leader} 是 Leader：开始时就是它，此后没有选出新的 Leader。`,
   noElection: "从这些日志看不出谁是 Leader。",
   unseen: (leader) => `S${leader} 是 Leader；trace 中没有它当选的经过。`,

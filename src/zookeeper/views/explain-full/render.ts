@@ -62,10 +62,7 @@ function dropRepeatedNotes(blocks: readonly Block[]): Block[] {
   });
 }
 
-export function renderHeadline(
-  { answer, unknown, parts }: Pick<Explanation, "answer" | "unknown"> & Partial<Pick<Explanation, "parts">>,
-  explainMessages: ExplainMessages,
-): string {
+function renderHeadline({ answer, unknown, parts }: Explanation, explainMessages: ExplainMessages): string {
   if (answer.kind !== "none") return describeAnswer(answer, explainMessages, parts);
   if (isCut({ unknown })) return explainMessages.nobodyAtCut;
   return answer.open ? explainMessages.open : describeAnswer(answer, explainMessages, parts);

@@ -12,14 +12,14 @@ import {
 } from "../../../messages/grammar.en.ts";
 import { messages as frame } from "../../../messages/headings.en.ts";
 import { messages as service } from "../../../messages/outages.en.ts";
-import type { SyncTimeout } from "../../../messages/outages.ts";
+import type { Timing } from "../../../scenario/model/cluster.ts";
 import type { Support } from "../../../trace/cluster/quorum.ts";
 import type { WriteStep } from "../../../trace/parse-step.ts";
 import type { Outage } from "../../../trace/trackers/outages.ts";
 import type { StepClaim, VoteRule } from "../../explain/short/statements.ts";
 import type { AnswerClaim } from "../../explain/short/who-leads.ts";
 import { describeLoss } from "../losses.en.ts";
-import { formatCandidate, formatLabelledPairs, quorumText, supportText, type VoteText, votesOf } from "../votes.en.ts";
+import { formatCandidate, formatLabelledPairs, supportText, type VoteText, votesOf } from "../votes.en.ts";
 
 type Claim<Kind> = Extract<StepClaim | AnswerClaim, { kind: Kind }>;
 
@@ -66,35 +66,7 @@ export const messages = {
   ...frame,
 
   // The opening lines.
-  leads: ({ leader, voters, support, hasQuorum, isContested }: Claim<"leads">) => {
-    const who = shortServers(voters);
-    const count = supportInBrackets(support);
-    if (!hasQuorum)
-      return `S${leader} was elected by ${who}${count}, but no quorum follows it, so it does not serve clients.`;
-    if (isContested) return `S${leader} was elected by ${who}${count}.`;
-    if (voters.length !== 1) return `S${leader} leads: ${who} voted for it${count}.`;
-    return !support.guessed && support.have >= support.need
-      ? `S${leader} leads: its own vote is a quorum${count}.`
-      : `S${leader} leads. At the moment of its election, the trace shows only its own vote for it${count}.`;
-  },
-  wonBy: ({ vote, by, tied, isAllTied }: Claim<"won-by">, zxidText: string, isSplit: boolean) => {
-    const zxid = isSplit ? `epoch:counter = ${zxidText}` : zxidText;
-    if (by === "peerEpoch") return `Among these servers, S${vote.leader} had the highest epoch (${vote.peerEpoch}).`;
-    if (by === "zxid") return `Among these servers, S${vote.leader} had the highest zxid (${zxid}).`;
-    if (!isAllTied)
-      return `${shortServers(tied)} ${tied.length === 2 ? "both" : "all"} had the highest zxid (${zxid}), so the ${tied.length === 2 ? "higher" : "highest"} server id (sid) won.`;
-    return `${vote.zxid === 0n ? "These servers had no data" : `These servers had the same zxid (${zxid})`}, so the highest server id (sid) among them won.`;
-  },
-  leadsUnelected: ({ leader, how, hasQuorum }: Claim<"leads-unelected">) => {
-    if (!hasQuorum) return `S${leader} is LEADING, but no quorum follows it, so it does not serve clients.`;
-    return {
-      returned: `S${leader} leads: it learned that the other servers were already following it.`,
-      "from-start": `S${leader} was the leader at the start, and still is.`,
-      "from-log-start": `S${leader} is already the leader when this part of the logs starts. No election follows.`,
-      "took-over": `S${leader} leads: it took over when the members changed, without an election.`,
-      unseen: `S${leader} leads. The trace does not show how it was elected.`,
-    }[how];
-  },
+  withoutQuorum: (leader: number) => `S${leader} is LEADING, but no quorum follows it, so it does not serve clients.`,
   twoLeadersAnswer: ({ sids, ms, isTotal, isOver }: Claim<"two-leaders">) =>
     isOver
       ? `For ${duration(ms)}${isTotal ? " in total" : ""}, ${shortServers(sids)} were LEADING at the same time.`
@@ -105,21 +77,7 @@ export const messages = {
     "no-votes": "These logs contain no votes, and they do not show which server leads.",
     "not-shown": "These logs do not show which server leads.",
   },
-  noLeader: (claim: Claim<"no-leader">) => {
-    if (claim.why === "other") return "There is no leader.";
-    const { have, need, of: total, unit } = claim.support;
-    if (claim.why === "split")
-      return unit === "groups"
-        ? `There is no leader: the best candidate has ${formatTooFewGroups(claim.support)}.`
-        : `There is no leader: the best candidate has ${votesOf(claim.support)}, but a quorum is ${quorumText(claim.support)}.`;
-    if (unit === "groups")
-      return total === 1
-        ? "There is no leader: the running servers do not have more than half of the voting weight."
-        : `There is no leader: the running servers have ${formatTooFewGroups(claim.support)}.`;
-    if (have === 0)
-      return `There is no leader: ${total === 1 ? "the only voting server is" : "all voting servers are"} down.`;
-    return `There is no leader: a quorum is ${need} of ${total} votes, and only ${plural(have, "voter is", "voters are")} up.`;
-  },
+  noLeader: "There is no leader.",
   whyMajority:
     "A minority cannot tell whether the other servers are down or only cut off. If both sides of a network split kept working, they could accept different writes. Only one side can have a majority.",
   undecided: ({ candidate: proposed, support, isOverdue }: Claim<"undecided">) =>
@@ -141,7 +99,7 @@ export const messages = {
     const writes = plural(count, "write");
     const them = pluralForm(count, "it", "them");
     if (via !== undefined) return `Clients send ${writes} to S${via}.`;
-    if (leader === undefined) return `Clients send ${writes}, but there is no leader, so nothing is written.`;
+    if (leader === undefined) return `${writes} ${pluralForm(count, "is", "are")} refused: there is no leader.`;
     if (!reach) return `Clients send ${writes} to the leader, S${leader}.`;
     return reach.length === 0
       ? `S${leader} logs ${writes}, and no other server receives ${them}.`
@@ -162,25 +120,16 @@ export const messages = {
     if (unit === "groups") return `A quorum needs a majority in ${formatNeededGroups(support)}.`;
     return total === 1 ? "There is only one voter, so one vote is a quorum." : `A quorum is ${need} of ${total} votes.`;
   },
-  voteChanged: (
-    { sids, was, rule, newerElection }: Claim<"vote-changed">,
-    vote: VoteText,
-    numbers: string | undefined,
-  ) => {
-    const joins =
-      newerElection === undefined ? "" : `${pluralForm(sids, "moves", "move")} to election ${newerElection} and `;
-    const subject = `${shortServers(sids)} ${joins}`;
-    if (!rule)
-      return `${subject}${pluralForm(sids, "votes", "vote")} ${was.length > 0 ? "again " : ""}for ${formatCandidate(vote, sids)}.`;
+  voteChanged: ({ sids, rule }: Claim<"vote-changed">, vote: VoteText, numbers: string | undefined) => {
+    if (!rule) return `${withVerb(sids, "votes", "vote")} for ${formatCandidate(vote, sids)}.`;
     const why: Record<VoteRule, string> = {
       peerEpoch: "higher epoch",
       zxid: "higher zxid",
       sid: "same zxid, higher sid",
       restart: "votes from an older election no longer count",
     };
-    return `${subject}${pluralForm(sids, "changes its vote", "change their votes")} to ${formatCandidate(vote, sids)}: ${why[rule]}${numbers ? ` (${numbers})` : ""}.`;
+    return `${withVerb(sids, "changes its vote", "change their votes")} to ${formatCandidate(vote, sids)}: ${why[rule]}${numbers ? ` (${numbers})` : ""}.`;
   },
-  electionNumber: "The election number (electionEpoch, n.round in logs) does not decide who wins.",
   votesChanged: (sids: readonly number[]) => `${withVerb(sids, "changes its vote", "change their votes")}.`,
   waitBroken: ({ sid, candidate: proposed, ms, isOfEarlierStep }: Claim<"wait-broken">) =>
     isOfEarlierStep
@@ -207,18 +156,11 @@ export const messages = {
   },
   joins: ({ sids, leader, observes }: Claim<"joins">) =>
     `${withVerb(sids, "learns", "learn")} that S${leader} is the leader and ${pluralForm(sids, "becomes", "become")} ${observes ? "OBSERVING" : "FOLLOWING"}.`,
-  whyJoins: (isBetter: boolean) =>
-    `A leader with a quorum is not replaced${isBetter ? ", even by a better vote" : ""}.`,
+  whyJoins: "A leader with a quorum is not replaced.",
   serves: ({ leader }: Claim<"serves">) => `S${leader} has synchronized with a quorum and now serves clients.`,
   noServiceBefore: (ms: number) => `No leader served clients for the first ${duration(ms)}.`,
-  outage: (outage: Outage, timeout: SyncTimeout | undefined) => {
-    const { ms, tooFewMs, servingMs, leader, revival } = outage;
-    if (revival || (ms !== tooFewMs && ms !== servingMs)) return `${capitalize(service.outage(outage, timeout))}.`;
-    // The outage had a single phase, so a list of phases would repeat the total.
-    const until = ms === servingMs ? `S${leader} began to serve them` : "enough servers were back";
-    return `${capitalize(service.noService([outage]))}, until ${until}.`;
-  },
-  resumedInTime: (outage: Outage, { syncLimit, tickTime }: SyncTimeout) =>
+  outage: (outage: Outage) => `${capitalize(service.noService([outage]))}.`,
+  resumedInTime: (outage: Outage, { syncLimit, tickTime }: Timing) =>
     `${capitalize(service.noService([outage]))}. No new leader was elected: followers start an election only after ${formatThousands(syncLimit * tickTime)} ms of silence (syncLimit ${syncLimit} × tickTime ${tickTime}).`,
   twoLeaders: ({ sids, ms, isOver }: Claim<"two-leaders">) =>
     `${shortServers(sids)} are now ${sids.length === 2 ? "both" : "all"} LEADING.${isOver ? ` This lasts ${duration(ms)}.` : ""}`,

@@ -48,30 +48,7 @@ const describeLooking: ShortExplanationMessages["looking"] = ({ sids, from, reas
 export const messages: ShortExplanationMessages = {
   ...frame,
 
-  leads: ({ leader, voters, support, hasQuorum, isContested }) => {
-    const who = voters.length === 1 ? "它投给自己" : `${servers(voters)} 都投给它`;
-    const count = support.guessed ? "" : `（${formatSupport(support)}）`;
-    if (!hasQuorum) return `S${leader} 赢得选举：${who}${count}。但跟随它的服务器不过半，所以它不能提供服务。`;
-    if (isContested) return `S${leader} 赢得选举：${who}${count}。`;
-    return `S${leader} 当选 Leader：${who}${count}。`;
-  },
-  wonBy: ({ vote, by, tied, isAllTied }, zxidText, isSplit) => {
-    const zxid = isSplit ? `${zxidText}，冒号前是 epoch` : zxidText;
-    if (by === "peerEpoch") return `其中它的 epoch 最大（${vote.peerEpoch}）。`;
-    if (by === "zxid") return `其中它的 zxid 最大（${zxid}）。`;
-    if (!isAllTied) return `${servers(tied)} 的 zxid 并列最大（${zxid}），所以 sid 大的胜出。`;
-    return `${vote.zxid === 0n ? "它们都没有数据" : `它们的 zxid 相同（${zxid}）`}，所以其中 sid 最大的胜出。`;
-  },
-  leadsUnelected: ({ leader, how, hasQuorum }) => {
-    if (!hasQuorum) return `S${leader} 处于 LEADING，但跟随它的服务器不过半，所以它不能提供服务。`;
-    return {
-      returned: `S${leader} 是 Leader：它得知其他服务器已在跟随它。`,
-      "from-start": `S${leader} 一开始就是 Leader，现在仍是。`,
-      "from-log-start": `这段日志开始时 S${leader} 已是 Leader，此后没有选举。`,
-      "took-over": `S${leader} 是 Leader：成员变更时由它接任，没有经过选举。`,
-      unseen: `S${leader} 是 Leader；trace 中没有它当选的经过。`,
-    }[how];
-  },
+  withoutQuorum: (leader) => `S${leader} 处于 LEADING，但跟随它的服务器不过半，所以它不能提供服务。`,
   twoLeadersAnswer: ({ sids, ms, isTotal, isOver }) =>
     isOver
       ? `${servers(sids)} 曾同时处于 LEADING，${isTotal ? "累计" : "持续"} ${duration(ms)}。`
@@ -82,15 +59,7 @@ export const messages: ShortExplanationMessages = {
     "no-votes": "这些日志中没有选票，也看不出谁是 Leader。",
     "not-shown": "从这些日志看不出谁是 Leader。",
   },
-  noLeader: (claim) => {
-    if (claim.why === "other") return "没有 Leader。";
-    const { have, need, of, unit } = claim.support;
-    if (claim.why === "split")
-      return `没有 Leader：得票最多的${formatShortfall(claim.support)}，过半需要 ${need} ${unit === "votes" ? "票" : "组"}。`;
-    if (unit === "groups") return `没有 Leader：${of} 组中需要 ${need} 组，而在线的服务器只在 ${have} 组中过半。`;
-    if (have === 0) return "没有 Leader：有投票权的服务器都已宕机。";
-    return `没有 Leader：${of} 票中需要 ${need} 票，而只有 ${have} 台有投票权的服务器在线。`;
-  },
+  noLeader: "没有 Leader。",
   whyMajority:
     "少数派无法知道其他服务器是宕机了，还是只是网络不通。如果两边都继续服务，就可能各自接受不同的写入；而只有一边能过半。",
   undecided: ({ candidate, support, isOverdue }) =>
@@ -108,7 +77,7 @@ export const messages: ShortExplanationMessages = {
   step: (text) => `${text}。`,
   writes: ({ count, reach, via }, leader) => {
     if (via !== undefined) return `客户端向 S${via} 发来 ${count} 次写入。`;
-    if (leader === undefined) return `客户端发来 ${count} 次写入，但没有 Leader，什么也没有写入。`;
+    if (leader === undefined) return `没有 Leader，${count} 次写入被拒绝。`;
     if (!reach) return `客户端向 Leader S${leader} 发来 ${count} 次写入。`;
     return reach.length === 0
       ? `S${leader} 记录了 ${count} 次写入，其他服务器都没有收到。`
@@ -123,18 +92,16 @@ export const messages: ShortExplanationMessages = {
     if (unit === "groups") return `共 ${of} 组，过半需要 ${need} 组。`;
     return of === 1 ? "只有一台服务器有投票权，一票即过半。" : `共 ${of} 票，过半需要 ${need} 票。`;
   },
-  voteChanged: ({ sids, was, rule, newerElection }, vote, numbers) => {
-    const subject = `${servers(sids)} ${newerElection === undefined ? "" : `进入选举轮次 ${newerElection}，`}`;
-    if (!rule) return `${subject}${was.length > 0 ? "仍投" : "投给"}${votedFor(vote, sids)}。`;
+  voteChanged: ({ sids, rule }, vote, numbers) => {
+    if (!rule) return `${servers(sids)} 投给${votedFor(vote, sids)}。`;
     const why = {
       peerEpoch: "epoch 更大",
       zxid: "zxid 更大",
       sid: "zxid 相同，sid 更大",
       restart: "新的选举轮次作废了之前的选票",
     }[rule];
-    return `${subject}改投${votedFor(vote, sids)}：${why}${numbers ? `（${numbers}）` : ""}。`;
+    return `${servers(sids)} 改投${votedFor(vote, sids)}：${why}${numbers ? `（${numbers}）` : ""}。`;
   },
-  electionNumber: "选举轮次（electionEpoch，日志中的 n.round）不决定谁胜出。",
   votesChanged: (sids) => `${servers(sids)} 改投其他服务器。`,
   waitBroken: ({ sid, candidate, ms, isOfEarlierStep }) =>
     isOfEarlierStep
@@ -158,14 +125,10 @@ export const messages: ShortExplanationMessages = {
   },
   joins: ({ sids, leader, observes }) =>
     `${servers(sids)} 得知 S${leader} 是 Leader，进入 ${observes ? "OBSERVING" : "FOLLOWING"}。`,
-  whyJoins: (isBetter) => `已有过半支持的 Leader 不会被${isBetter ? "更优的选票" : ""}取代。`,
+  whyJoins: "已有过半支持的 Leader 不会被取代。",
   serves: ({ leader }) => `S${leader} 与过半服务器完成同步，开始提供服务。`,
   noServiceBefore: (ms) => `最初的 ${padBeforeChinese(duration(ms))}内没有 Leader 提供服务。`,
-  outage: (outage, timeout) => {
-    const { ms, tooFewMs, servingMs, leader, revival } = outage;
-    if (revival || (ms !== tooFewMs && ms !== servingMs)) return `${service.outage(outage, timeout)}。`;
-    return `${service.noService([outage])}，直到${ms === servingMs ? ` S${leader} 开始服务` : "足够多的服务器恢复"}。`;
-  },
+  outage: (outage) => `${service.noService([outage])}。`,
   resumedInTime: (outage, { syncLimit, tickTime }) =>
     `${service.noService([outage])}。其间没有选出新的 Leader：跟随者要 ${formatThousands(syncLimit * tickTime)} ms 收不到消息才会发起选举（syncLimit ${syncLimit} × tickTime ${tickTime}）。`,
   twoLeaders: ({ sids, ms, isOver }) =>

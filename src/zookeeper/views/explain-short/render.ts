@@ -1,35 +1,24 @@
-import type { ElectionTableMessages } from "../../../messages/election-table.en.ts";
-import { createMessageLookup } from "../../../messages/languages.ts";
+import type { Language } from "../../../messages/languages.ts";
+import { electionTableMessagesOf } from "../../../messages/translations.ts";
 import type { Block } from "../../../render/document.ts";
 import { describeNetwork } from "../../../render/headings.ts";
+import { isQuorum } from "../../../trace/cluster/quorum.ts";
 import { groupBy, sidsOf } from "../../../trace/lists.ts";
 import type { ZooKeeperView } from "../../../trace/trace-view.ts";
-import { epochOf } from "../../../zxid.ts";
 import type { Conclusion } from "../../explain/conclusion.ts";
 import { describeWhatHappened, shortenEarlierSteps } from "../../explain/short/main-events.ts";
-import { type AnswerStatement, describeAnswer } from "../../explain/short/who-leads.ts";
-import { countAcknowledgedLosses } from "../../explain/short/writes.ts";
+import { type AnswerStatement, findAnswerStatements } from "../../explain/short/who-leads.ts";
 import { groupLosses, type LossStatement } from "../../explain/why-others-lost.ts";
 import { withoutDetours } from "../../timeline/detours.ts";
 import { type Timeline, timelineOf } from "../../timeline/timeline.ts";
 import { buildChapters, votesIn } from "../election-table/build-rows.ts";
 import { describeIdleCluster } from "../election-table/footer.ts";
 import { timeOfDay } from "../election-table/render-rows.ts";
-import { chooseElectionTableNotation, describeZxidKey, formatElectionTableZxid } from "../notation.ts";
+import { describeUnknown, explainMessagesOf } from "../explain-full/render.ts";
+import { chooseElectionTableNotation, describeZxidKey } from "../notation.ts";
 import type { ShortExplanationMessages } from "./messages.en.ts";
-import * as en from "./messages.en.ts";
-import * as zh from "./messages.zh-CN.ts";
+import { renderAnswerStatement, renderOpening, shortExplanationMessagesOf } from "./opening.ts";
 import { formatFieldComparison, renderStepItems, type SentenceContext, type StepItem } from "./what-happened.ts";
-
-export const shortExplanationMessagesOf = createMessageLookup({ en, "zh-CN": zh });
-
-export interface ShortExplanationOptions {
-  readonly messages: ShortExplanationMessages;
-  readonly electionTable: ElectionTableMessages;
-  readonly step: number | undefined;
-  /** Sentences about what the trace does not show. */
-  readonly unknown: readonly string[];
-}
 
 /** How many items of a long "What happened" list are shown: the first ones, important ones, and the last ones. */
 const keptItems = { first: 8, major: 12, last: 14 };
@@ -38,29 +27,31 @@ const maxItems = 40;
 export function renderShortExplanation(
   trace: ZooKeeperView,
   conclusion: Conclusion,
-  options: ShortExplanationOptions,
+  language: Language,
+  step?: number,
 ): Block[] {
-  const { messages, electionTable, step } = options;
+  const messages = shortExplanationMessagesOf(language);
+  const electionTable = electionTableMessagesOf(language);
   const view = withoutDetours(trace);
   const timeline = timelineOf(view);
   // Votes are written as in the election table, whose notation depends on its rows.
   const rows = buildChapters(view).flatMap(({ frames }) => frames.map(votesIn));
   const context = { messages, electionTable, view, notation: chooseElectionTableNotation(view, rows) };
-  const answer = describeAnswer(conclusion.answer, timeline);
-  const headline = answer.filter(({ kind }) => kind !== "last-seen").map((one) => renderAnswerStatement(one, context));
-  const lost = countAcknowledgedLosses(view);
-  if (lost) headline.push(electionTable.ends(electionTable.lostWrites(lost)));
+  const answer = findAnswerStatements(conclusion.answer, timeline);
+  const opening = renderOpening(answer, view, language);
+  if (answer.some(showsMinority)) opening.push(messages.whyMajority);
   const heading: Block[] =
-    step === undefined ? [{ kind: "line", text: messages.sentences(headline), tone: "strong" }] : [];
+    step === undefined ? [{ kind: "line", text: messages.sentences(opening), tone: "strong" }] : [];
   const why = answer.find((one) => one.kind === "leader-unknown")?.why;
   if (why === "no-votes") {
-    const seen = answer.filter(({ kind }) => kind === "last-seen").map((one) => renderAnswerStatement(one, context));
+    const seen = answer.filter(({ kind }) => kind === "last-seen").map((one) => renderAnswerStatement(one, language));
     return [...heading, ...seen.map(toEntry), { kind: "line", text: messages.diagnose }];
   }
   const { expect } = conclusion;
   // If the trace does not show how the election ends, no server is known to have lost.
   const isOpen = why !== undefined || (conclusion.answer.kind === "none" && conclusion.answer.open);
   const losses = step === undefined && !isOpen ? groupLosses(conclusion.others) : [];
+  const unknown = conclusion.unknown.map((what) => describeUnknown(what, explainMessagesOf(language)));
   return [
     ...heading,
     ...(expect?.met === false
@@ -75,8 +66,16 @@ export function renderShortExplanation(
         text: renderLossStatement(loss, context),
       })),
     ),
-    ...section(messages.unknown, [...renderUnknownStretches(timeline, messages), ...options.unknown].map(toEntry)),
+    ...section(messages.unknown, [...renderUnknownStretches(timeline, messages), ...unknown].map(toEntry)),
   ];
+}
+
+/** Whether there is no leader because the running voters, or the best candidate's voters, are too few. */
+function showsMinority(statement: AnswerStatement): boolean {
+  if (statement.kind !== "answer" || statement.answer.kind !== "none") return false;
+  const { support: running, best } = statement.answer;
+  const support = best && isQuorum(running) ? best.support : running;
+  return support.have > 0 && !isQuorum(support);
 }
 
 function toEntry(text: string): Block {
@@ -156,33 +155,6 @@ function renderUnknownStretches({ unknownStretches, view }: Timeline, messages: 
     return reason === "before-log" && at !== timeOfDay(first?.at) ? [{ sid, at }] : [];
   });
   return groupBy(late, ({ at }) => String(at)).map((same) => messages.unknownUntil(sidsOf(same), same[0].at));
-}
-
-function renderAnswerStatement(statement: AnswerStatement, { messages, notation }: SentenceContext): string {
-  switch (statement.kind) {
-    case "leads":
-      return messages.leads(statement);
-    case "won-by":
-      return messages.wonBy(
-        statement,
-        formatElectionTableZxid(statement.vote.zxid, notation),
-        notation.split && epochOf(statement.vote.zxid) > 0,
-      );
-    case "leads-unelected":
-      return messages.leadsUnelected(statement);
-    case "two-leaders":
-      return messages.twoLeadersAnswer(statement);
-    case "leader-unknown":
-      return messages.leaderUnknown[statement.why];
-    case "no-leader": {
-      const hasMinority = statement.why !== "other" && statement.support.have > 0;
-      return messages.sentences([messages.noLeader(statement), ...(hasMinority ? [messages.whyMajority] : [])]);
-    }
-    case "undecided":
-      return messages.undecided(statement);
-    case "last-seen":
-      return messages.lastSeen(statement);
-  }
 }
 
 function renderLossStatement(statement: LossStatement, { messages, notation }: SentenceContext): string {

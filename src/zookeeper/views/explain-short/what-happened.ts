@@ -6,7 +6,7 @@ import type { StepStatement, Time } from "../../explain/short/statements.ts";
 import { timeOfDay } from "../election-table/render-rows.ts";
 import { describeWrite } from "../election-table/writes.ts";
 import { type ElectionTableNotation, formatElectionTableZxid, toElectionTableVoteText } from "../notation.ts";
-import { findDetectionTimeout, isRestartedWait, timingOf } from "../timing.ts";
+import { isRestartedWait, timingOf } from "../timing.ts";
 import type { ShortExplanationMessages } from "./messages.en.ts";
 
 export interface SentenceContext {
@@ -164,7 +164,7 @@ class StepRenderer {
       case "quorum-size":
         return [messages.quorumSize(statement.support)];
       case "vote-changed":
-        return this.#renderVoteChange(statement);
+        return [this.#renderVoteChange(statement)];
       case "votes-changed":
         return [messages.votesChanged(statement.sids)];
       case "wait-broken":
@@ -181,8 +181,7 @@ class StepRenderer {
       case "follows":
         return [messages.follows(statement)];
       case "joins": {
-        const isBetter = statement.better.length > 0;
-        const why = statement.observes ? [] : this.#once("joins", messages.whyJoins(isBetter));
+        const why = statement.observes ? [] : this.#once("joins", messages.whyJoins);
         return [messages.joins(statement), ...why];
       }
       case "tried-first":
@@ -193,11 +192,7 @@ class StepRenderer {
       }
       case "outage": {
         const { outage, isResumed } = statement;
-        return [
-          isResumed
-            ? messages.resumedInTime(outage, timingOf(view))
-            : messages.outage(outage, findDetectionTimeout(outage, view)),
-        ];
+        return [isResumed ? messages.resumedInTime(outage, timingOf(view)) : messages.outage(outage)];
       }
       case "two-leaders":
         return [
@@ -262,11 +257,10 @@ class StepRenderer {
     return [messages.firstVotes(voters, votes.length, listed)];
   }
 
-  #renderVoteChange(statement: Statement<"vote-changed">): string[] {
+  #renderVoteChange(statement: Statement<"vote-changed">): string {
     const { messages, notation } = this.#context;
-    const { vote, was, rule, newerElection } = statement;
+    const { vote, was, rule } = statement;
     const numbers = rule && rule !== "restart" ? formatFieldComparison(rule, [vote], ">", was, notation) : undefined;
-    const note = newerElection === undefined ? [] : this.#once("election", messages.electionNumber);
-    return [messages.voteChanged(statement, toElectionTableVoteText(vote, notation), numbers), ...note];
+    return messages.voteChanged(statement, toElectionTableVoteText(vote, notation), numbers);
   }
 }
