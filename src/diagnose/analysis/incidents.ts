@@ -1,5 +1,6 @@
 /** Lists the outages and the long absences in the record of the servers' states. */
 
+import { shiftTimestamp } from "../../logs/time/shift-timestamp.ts";
 import {
   isOutState,
   isServingState,
@@ -31,7 +32,7 @@ export function findIncidents(facts: Facts, findings: readonly Finding[]): Incid
     ),
   );
   const incidents = [
-    ...outages.map((gap) => describeOutage(gap, sids, facts, findings)),
+    ...outages.map((gap) => useElectionTime(describeOutage(gap, sids, facts, findings), facts)),
     ...absences.map((gap) => describeAbsence(gap, facts, findings)),
   ];
   // The server whose loss begins an outage is absent a moment before it.
@@ -100,6 +101,17 @@ function describeOutage(gap: Gap, logged: readonly number[], facts: Facts, findi
     ...(hadTooFew && { hadTooFew }),
     events: listEvents(withoutRoutine(steps, gap, states), states),
   };
+}
+
+/**
+ * Several lines within a few ms report a leader's stop, so the states alone can put the start on another line than
+ * `explain` does. If an election measured the same outage, its length counts.
+ */
+function useElectionTime(outage: Incident, { elections }: Facts): Incident {
+  const endMs = outage.fromMs + outage.ms;
+  const ms = elections.find(({ established }) => established?.ms === endMs)?.withoutServiceMs;
+  if (ms === undefined || outage.isLowerBound || Math.abs(ms - outage.ms) >= outOfOrderMs) return outage;
+  return { ...outage, from: shiftTimestamp(outage.from, outage.ms - ms), fromMs: endMs - ms, ms };
 }
 
 function hasTooFewVoters(ms: number, { states, members }: Facts): boolean {
