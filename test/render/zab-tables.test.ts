@@ -284,8 +284,8 @@ describe("broadcast", () => {
     const text = textOf(deposed());
     expect(text).toContain(
       [
-        "Step 1 of 3: clients send 2 writes, but only the leader has them before the",
-        "next step",
+        "Step 1 of 3: clients send 2 writes, but only the leader has them before the next",
+        "step",
         "2 transactions are logged only on S3 (1 of 5). A quorum is 3, so nothing is",
         "committed.",
         "",

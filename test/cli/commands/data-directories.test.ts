@@ -252,7 +252,7 @@ describe("explain", () => {
     const { out } = await runAt(disks, "explain a --brief");
     expect(out).toMatch(/^S1 leads: .* S1 must be in the first quorum: .* may have been acknowledged\.\n$/);
     expect(await textOf(disks, "explain observers --brief")).not.toContain("acknowledged");
-    expect(await textOf(disks, "explain a --start 2+3,1 --brief")).toMatch(/^S3 leads.* 8 writes are lost that may/);
+    expect(await textOf(disks, "explain a --start 2+3,1 --brief")).toMatch(/^8 writes are lost that may .* S3 leads/);
   });
 
   test("a large ensemble gets one row per possible leader", async () => {

@@ -396,7 +396,7 @@ test("a server whose better vote no other server adopts is inferred to have weig
   expect(err).toContain(
     "S3 had a better vote, but no other server adopted it. This suggests that zoo.cfg defines groups and gives S3 weight 0",
   );
-  expect(out).toMatch(/S2 leads: S1 and S2 voted for it\..*S3 +a server with weight 0 cannot lead/s);
+  expect(out).toMatch(/S2 leads: S1 and S2 vote for it\..*S3 +a server with weight 0 cannot lead/s);
   // Once another server votes for S3, weight 0 is no longer inferred.
   expect((await explained([250, note(1, 3)])).err).not.toContain("weight 0");
 });
