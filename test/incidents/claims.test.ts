@@ -75,6 +75,11 @@ test("logs at level WARN do not prove that a peer was running", async () => {
   expect(text).not.toMatch(/are running|version-2/);
 });
 
+test("a vote without data in an earlier election is no sign of lost writes", async () => {
+  const { findings } = await diagnoseRun("821-flapping", "grep-leader");
+  expect(ofKind("overwritten", findings)).toEqual([]);
+});
+
 test("a peer that restarted at an unknown time is not said to have run without voting", async () => {
   const { findings } = await diagnoseRun("01-majority-down", "grep-states");
   expect(ofKind("one-way", findings)).toEqual([]);

@@ -56,6 +56,8 @@ export interface Replacement {
 export interface EmptyElection {
   readonly evidence: Evidence;
   untilMs: number;
+  /** The zxid that the server then got from its leader. */
+  takenZxid?: bigint;
 }
 
 /** Limits the memory used for a damaged log. */
@@ -116,6 +118,7 @@ export class ZxidTracker {
         if (entry.mode === "TRUNC" && entry.zxid !== null) this.#recordTruncation({ zxid: entry.zxid, evidence });
         if (entry.mode !== "DIFF" && this.lastZxid)
           addLatest(this.replacements, { ownZxid: this.lastZxid, evidence, wasTruncated: entry.mode === "TRUNC" });
+        this.#endEmptyElection(entry.zxid);
         this.#detectOverwrite(entry, evidence);
         this.#recordSync(entry);
         break;
@@ -138,6 +141,11 @@ export class ZxidTracker {
     if (previous) previous.untilMs = Math.min(previous.untilMs, ms);
     if (own.zxid === 0n) addLatest(this.emptyElections, { evidence: own.evidence, untilMs: Number.POSITIVE_INFINITY });
     this.#recordZxid(own);
+  }
+
+  #endEmptyElection(takenZxid: bigint | null): void {
+    const election = this.emptyElections.at(-1);
+    if (takenZxid !== null && election?.untilMs === Number.POSITIVE_INFINITY) election.takenZxid ??= takenZxid;
   }
 
   #recordVoter({ from, vote, state }: Extract<Entry, { kind: "notification" }>, sid: number, evidence: Evidence): void {

@@ -3,7 +3,12 @@ import { sortUnique } from "../../../trace/lists.ts";
 import { counterOf, epochOf, hexZxid } from "../../../zxid.ts";
 import type { Rule } from "../../engine/rule.ts";
 import type { ServerLog } from "../../evidence/server-log/summary.ts";
-import type { OverwrittenData, Replacement, WonElection } from "../../evidence/server-log/zxid-tracker.ts";
+import type {
+  EmptyElection,
+  OverwrittenData,
+  Replacement,
+  WonElection,
+} from "../../evidence/server-log/zxid-tracker.ts";
 import { type Facts, findingFromLogs, singleOccurrence } from "../../facts/facts.ts";
 import type { Evidence, FindingOf } from "../../model/finding.ts";
 
@@ -71,10 +76,13 @@ function findUnsafeElections(facts: Facts): UnsafeElection[] {
 
 /** Empty unless the leader needed the votes of servers that had no data. */
 function findDecisiveEmptyVoters(election: WonElection, { data, members }: Facts): Map<number, Evidence> {
-  const { voters, ms } = election;
+  const { voters, zxid, ms } = election;
+  // The clocks may differ. A server that got less data than this leader had was in an earlier election.
+  const isSameElection = ({ evidence, untilMs, takenZxid = zxid }: EmptyElection) =>
+    (evidence.ms ?? ms) < ms && ms < untilMs && takenZxid >= zxid;
   const emptyVoters = new Map<number, Evidence>();
   for (const sid of voters) {
-    const own = data.get(sid)?.emptyElections.find(({ evidence, untilMs }) => (evidence.ms ?? ms) < ms && ms < untilMs);
+    const own = data.get(sid)?.emptyElections.find(isSameElection);
     const line = own?.evidence ?? election.emptyVoters.get(sid);
     if (line) emptyVoters.set(sid, line);
   }
