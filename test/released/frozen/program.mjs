@@ -1,6 +1,6 @@
-// A program that calls every export of the library of 0.4.
+// A program that calls every export of the library of 0.5.
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
 import {
   builtin,
   builtinScenarios,
@@ -75,3 +75,11 @@ assert.ok(findings.some(({ kind }) => kind === "unresolved"));
 // Since 0.3
 const { complete, violations } = check({ servers: 3 }, { slow: 2, property: ["one-leader"] });
 assert.deepEqual([complete, violations[0].property], [true, "one-leader"]);
+
+// Since 0.5
+const diskFiles = readdirSync(new URL("disks/with-hole", import.meta.url), { recursive: true })
+  .map((name) => `disks/with-hole/${name.replaceAll("\\", "/")}`)
+  .filter((name) => /myid|version-2\//.test(name));
+const disks = Object.fromEntries(diskFiles.map((name) => [name, readFileSync(new URL(name, import.meta.url))]));
+assert.equal(JSON.parse(await diagnose(disks, { format: "json" })).findings[0].kind, "data-hole");
+assert.equal(simulate({ servers: [{ sid: 1, history: [["1:1", "1:8"]] }, { sid: 2, damaged: true }] }).leader, 1);
