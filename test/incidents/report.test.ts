@@ -43,7 +43,7 @@ test("the story is also told in Chinese", async () => {
 
 test("lost writes come first, and name the empty voter", async () => {
   const { text } = await runOn("13-wipe-with-loss", "diagnose");
-  expect(text).toMatch(/were lost\. [^:]* Writes are lost: S2 replaced its data \(zxid 0x1000000fb\)/);
+  expect(text).toMatch(/^Some writes .* Writes are lost: S2 replaced its data \(zxid 0x1000000fb\)/);
   expect(text).toContain("S1 won only with the vote of S3, which had no data at all.");
 });
 

@@ -87,7 +87,6 @@ export const incidentMessages = {
     `${describeEvent(event, names)}${event.count > 1 ? ` This happens ${event.count} times.` : ""}`,
   unexplainedStops: (sids: readonly number[], names: Names) =>
     `${names.subject(sids)} stopped without a known error, so the cause is probably outside ZooKeeper. Check systemd, Kubernetes or the kernel's log.`,
-  finding: "Finding",
   omitted: (outages: number, absences: number, longestMs: number) =>
     `Not shown: ${countIncidents(outages, absences)}, of up to ${duration(longestMs)}. Use --json to list them.`,
   earlier: "The logs have too many elections to keep them all, so the earliest outages are not counted.",

@@ -31,7 +31,8 @@ export const openingMessages = {
       : `${names.subject(sids)} ${pluralForm(sids, "has", "have")} been missing since ${since}.`,
   lost: (afterZxid: string | null): string =>
     afterZxid === null ? "Writes were lost." : `Some writes after zxid ${afterZxid} were lost.`,
-  twoLeaders: "Writes may be lost, because two servers led at the same time.",
+  hasTwoLeaders: "Writes may be lost, because the ensemble is split: it has more than one leader.",
+  hadTwoLeaders: "Writes may be lost, because two servers led at the same time.",
   lessData: "Writes may be lost, because data was missing after a restart.",
   count: (outages: number, absences: number) => `Earlier, the ensemble had ${countIncidents(outages, absences)}.`,
   unlogged: (sids: readonly number[], names: Names) => `There is no log of ${names.of(sids)}.`,

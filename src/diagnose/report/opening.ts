@@ -26,8 +26,9 @@ export function writeOpening(diagnosis: Diagnosis, all: DiagnoseMessages, names:
   );
   const tellsRoles = looked.servers.length > 0 && hasOneLeaderAtMost;
 
-  const sentences = tellsRoles ? describeService(diagnosis, all, names) : [];
-  sentences.push(...losses);
+  // A reader who learns that the ensemble works may stop there, so losses come first.
+  const sentences = [...losses];
+  if (tellsRoles) sentences.push(...describeService(diagnosis, all, names));
   if (finished.length > 0) sentences.push(messages.count(...countByKind(finished)));
   if (tellsRoles && service.unlogged.length > 0) sentences.push(messages.unlogged(service.unlogged, names));
   const isKnown = service.isSeen || service.leader !== null || hasNoQuorum(findings);
@@ -82,6 +83,7 @@ function describeLosses({ findings, explained }: Diagnosis, { opening: messages 
   const kept = new Set(ofKind("overwritten", losses).map(({ taken }) => taken));
   const [zxid = null] = kept.size === 1 && !kept.has("0x0") ? kept : [];
   if (kept.size > 0) return [messages.lost(zxid)];
-  if (losses.some(({ kind }) => kind === "two-leaders")) return [messages.twoLeaders];
+  const splits = ofKind("two-leaders", losses);
+  if (splits.length > 0) return [splits.every(({ ended }) => ended) ? messages.hadTwoLeaders : messages.hasTwoLeaders];
   return losses.length > 0 ? [messages.lessData] : [];
 }

@@ -10,16 +10,17 @@ function describeRoles({ leader, following, observing = [] }: Leadership, names:
 }
 
 export const openingMessages: typeof english = {
-  works: (service, names) => `日志结束时集群可以正常工作：${describeRoles(service, names)}`,
+  works: (service, names) => `日志结束时集群可以提供服务：${describeRoles(service, names)}`,
   leads: (service, names) => `${service.isSeen ? "日志结束时" : "根据其自身的日志"}，${describeRoles(service, names)}`,
-  isDown: "日志结束时集群无法工作：没有得到过半支持的 Leader。",
+  isDown: "日志结束时集群无法提供服务：没有得到过半支持的 Leader。",
   noLeader: ({ elected, isSeen }, names) => {
     if (elected !== null) return `日志结束时 ${names.of(elected)} 已当选，但看不出有过半的服务器跟随它。`;
     return isSeen ? "状态输出显示有一台 Leader，其他服务器都在跟随。" : "从这些日志看不出有得到过半支持的 Leader。";
   },
   missing: (sids, since, names) => `${names.subject(sids)}${since === null ? "" : `自 ${since} 起`}缺席。`,
   lost: (afterZxid) => (afterZxid === null ? "有写入已经丢失。" : `zxid ${afterZxid} 之后的部分写入已经丢失。`),
-  twoLeaders: "可能有写入丢失，因为同时出现了两个 Leader。",
+  hasTwoLeaders: "可能有写入丢失，因为集群发生了脑裂：现在不止一个 Leader。",
+  hadTwoLeaders: "可能有写入丢失，因为曾经同时有两个 Leader。",
   lessData: "可能有写入丢失，因为有服务器重启后数据变少了。",
   count: (outages, absences) => `此前发生过 ${countIncidents(outages, absences)}。`,
   unlogged: (sids, names) => `没有 ${names.of(sids)} 的日志。`,

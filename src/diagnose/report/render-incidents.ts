@@ -1,6 +1,5 @@
 import type { Block } from "../../render/document.ts";
 import { sanitize } from "../../text/strip-control-characters.ts";
-import { sortUnique } from "../../trace/lists.ts";
 import type { Names } from "../messages/names.ts";
 import type { Diagnosis } from "../model/diagnosis.ts";
 import type { DiagnoseMessages } from "./messages.en.ts";
@@ -9,29 +8,28 @@ import { type Chapter, countByKind, type Story } from "./story.ts";
 import { chooseTimeFormat, formatSpan, formatTime } from "./times.ts";
 
 export function storyBlocks(
-  { chapters, omitted, unexplainedStops }: Story,
+  { chapters, omitted }: Story,
   diagnosis: Diagnosis,
   all: DiagnoseMessages,
   names: Names,
   writer: FindingWriter,
 ): Block[] {
   const messages = all.incidents;
-  const stopped = sortUnique(unexplainedStops.flatMap(({ sids }) => sids));
   const blocks: Block[] = [];
   for (const chapter of chapters) {
-    const { incident, findings, restated } = chapter;
+    const { incident, findings, restated, unexplainedStops } = chapter;
     const { from, to } = incident;
     const text =
       to === null
         ? messages.lasting(incident, formatTime(from, diagnosis), names)
         : messages.finished(incident, ...formatSpan(from, to, diagnosis), names);
     blocks.push({ kind: "heading", text }, ...eventBlocks(chapter, all, names));
-    if (chapter.events.some((event) => event === unexplainedStops.at(-1)))
-      blocks.push({ kind: "entry", text: messages.unexplainedStops(stopped, names) });
     // The fix of a symptom is to look for its cause. After a stop, that is known.
     if (restated[0] && incident.cause !== "stopped") blocks.push(...writer.writeFix(restated[0]));
-    for (const finding of findings)
-      blocks.push(...indent(writer.write(finding), finding.past ? undefined : messages.finding));
+    if (unexplainedStops.length > 0)
+      blocks.push({ kind: "entry", text: messages.unexplainedStops(unexplainedStops, names) });
+    for (const finding of findings.filter(({ past }) => past)) blocks.push(...writer.write(finding).map(indent));
+    for (const finding of findings.filter(({ past }) => !past)) blocks.push(...writer.write(finding));
   }
   if (omitted.length > 0) {
     const longestMs = omitted.reduce((longest, { ms }) => Math.max(longest, ms), 0);
@@ -55,9 +53,6 @@ function eventBlocks({ incident, events, isSequel }: Chapter, all: DiagnoseMessa
   return blocks;
 }
 
-function indent(blocks: readonly Block[], label: string | undefined): Block[] {
-  return blocks.map((block) => {
-    if (block.kind === "heading") return { kind: "entry", text: block.text, ...(label && { label }) };
-    return block.kind === "entry" && label ? { ...block, label: "" } : block;
-  });
+function indent(block: Block): Block {
+  return block.kind === "heading" ? { kind: "entry", text: block.text } : block;
 }

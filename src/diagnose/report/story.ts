@@ -1,8 +1,9 @@
 /** Decides which incidents the report shows, and which findings stand under them. */
 
+import { sortUnique } from "../../trace/lists.ts";
 import { graceMs } from "../facts/facts.ts";
 import type { Diagnosis } from "../model/diagnosis.ts";
-import { type Finding, includesAny } from "../model/finding.ts";
+import { type Finding, includesAll, includesAny } from "../model/finding.ts";
 import type { Incident, IncidentEvent } from "../model/incident.ts";
 import { rules } from "../rules/index.ts";
 
@@ -15,6 +16,8 @@ export interface Chapter {
   readonly findings: readonly Finding[];
   /** Findings that say no more than the incident. */
   readonly restated: readonly Finding[];
+  /** The servers whose stops no finding accounts for. Only the last chapter with such a stop lists them all. */
+  readonly unexplainedStops: readonly number[];
 }
 
 export interface Story {
@@ -22,8 +25,6 @@ export interface Story {
   readonly chapters: readonly Chapter[];
   /** The incidents that are only counted. */
   readonly omitted: readonly Incident[];
-  /** The stops in the chapters that no finding accounts for. */
-  readonly unexplainedStops: readonly IncidentEvent[];
   /** The findings that belong to no chapter. */
   readonly others: readonly Finding[];
 }
@@ -31,7 +32,8 @@ export interface Story {
 /** How many finished incidents of each kind are shown. */
 const maxShown = 5;
 
-export function arrangeStory({ incidents, findings, explained }: Diagnosis): Story {
+export function arrangeStory(diagnosis: Diagnosis): Story {
+  const { incidents, findings } = diagnosis;
   const finished = incidents.filter(({ to }) => to !== null);
   const longest = (kind: Incident["kind"]) =>
     finished
@@ -50,10 +52,14 @@ export function arrangeStory({ incidents, findings, explained }: Diagnosis): Sto
     findings: rest.filter((finding) => homes.get(finding) === incident),
     restated: findings.filter((finding) => restatedIn.get(finding) === incident),
   }));
+  const stops = chapters.map(({ events }) => findUnexplainedStops(events, diagnosis));
+  const lastWithStop = stops.findLastIndex(({ length }) => length > 0);
   return {
-    chapters,
+    chapters: chapters.map((one, at) => ({
+      ...one,
+      unexplainedStops: at === lastWithStop ? sortUnique(stops.flat()) : [],
+    })),
     omitted: incidents.filter((one) => !shown.includes(one)),
-    unexplainedStops: findUnexplainedStops(chapters, [...findings, ...explained]),
     others: rest.filter((finding) => homes.get(finding) === undefined),
   };
 }
@@ -63,21 +69,24 @@ export function countByKind(incidents: readonly Incident[]): [outages: number, a
   return [outages, incidents.length - outages];
 }
 
-function leaveOutTold(
-  { cause, events }: Incident,
-  previous: Incident | undefined,
-): Pick<Chapter, "events" | "isSequel"> {
-  const isTold = ({ kind, file, line, count }: IncidentEvent) =>
-    previous?.events.some((one) => one.kind === kind && one.file === file && one.line === line && one.count === count);
-  const [first] = events;
-  if (!first || !isTold(first) || cause !== previous?.cause) return { events, isSequel: false };
-  return { events: events.filter((event) => !isTold(event)), isSequel: true };
+function leaveOutTold(incident: Incident, previous: Incident | undefined): Pick<Chapter, "events" | "isSequel"> {
+  const { kind, cause, events } = incident;
+  // An outage needs more than the loss of one server, so an absence never tells its cause.
+  if (kind !== "absence" || previous?.kind !== "outage" || cause !== previous.cause) return { events, isSequel: false };
+  const untold = events.filter((event) => !previous.events.some((told) => isSameEvent(told, event)));
+  return untold[0] === events[0] ? { events, isSequel: false } : { events: untold, isSequel: true };
 }
 
-function findUnexplainedStops(chapters: readonly Chapter[], findings: readonly Finding[]): IncidentEvent[] {
-  const exits = findings.filter((one) => one.kind === "killed" || rules.hasTag(one, "process-down"));
-  const stops = chapters.flatMap(({ events }) => events.filter(({ kind }) => kind === "stopped"));
-  return stops.filter((stop) => exits.every(({ sids }) => sids.length > 0 && !includesAny(sids, stop.sids)));
+function isSameEvent(told: IncidentEvent, { kind, file, line, count, sids }: IncidentEvent): boolean {
+  const isSameLine = told.file === file && told.line === line;
+  return isSameLine && told.kind === kind && told.count === count && includesAll(told.sids, sids);
+}
+
+function findUnexplainedStops(events: readonly IncidentEvent[], { findings, explained }: Diagnosis): number[] {
+  const exits = [...findings, ...explained].filter((one) => one.kind === "killed" || rules.hasTag(one, "process-down"));
+  const isExplained = (sid: number) => exits.some(({ sids }) => sids.length === 0 || sids.includes(sid));
+  const stopped = events.flatMap(({ kind, sids }) => (kind === "stopped" ? sids : []));
+  return stopped.filter((sid) => !isExplained(sid));
 }
 
 /** A timeout or a lost quorum is how ZooKeeper notices the cause that the incident names. */

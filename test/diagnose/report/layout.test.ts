@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { gunzipSync } from "node:zlib";
 import { describe, expect, test } from "vitest";
 import { run, runIn } from "../../cli/fake-io.ts";
-import { follows, leads, looks, starts } from "../support/ensemble-logs.ts";
+import { broken, follows, leads, looks, starts } from "../support/ensemble-logs.ts";
 import { cfg, type LogEntry, logOf } from "../support/log-builder.ts";
 
 const squeeze = (text: string) => text.replace(/\s+/g, " ").trim();
@@ -30,9 +30,18 @@ describe("the first paragraph", () => {
     ["03-slow-snapshot", "The ensemble works at the end of the logs: S2 leads, and S1 follows. S3 is missing."],
     ["31-majority-down", "The ensemble does not work at the end of the logs: no leader has a quorum."],
     ["17-blocked-election-port", "The ensemble does not work at the end of the logs: no leader has a quorum."],
+    ["280-full-disk", "The ensemble works at the end of the logs"],
+    ["517-blocked-restart", "These logs do not show a leader with a quorum."],
     ["13-wipe-with-loss", "Some writes after zxid 0x100000078 were lost."],
   ])("of %s says: %s", async (name, sentence) => {
     expect(firstParagraph(await reportOn(name))).toContain(sentence);
+  });
+
+  test("says that two servers lead, and not that the ensemble works", async () => {
+    const text = await reportOnFiles({ "a.txt": "=== 10.0.0.1 ===\nMode: leader\n=== 10.0.0.2 ===\nMode: leader\n" });
+    expect(firstParagraph(text)).toBe(
+      "Writes may be lost, because the ensemble is split: it has more than one leader.",
+    );
   });
 
   test("names lost data in Chinese", async () => {
@@ -95,6 +104,21 @@ describe("the report says each thing once", () => {
   ])("in %s, only the JSON has the finding %s, which restates an incident", async (name, kind, words) => {
     expect(squeeze(await reportOn(name))).not.toContain(words);
     expect(await reportOn(name, "--json")).toContain(`"kind": "${kind}"`);
+  });
+
+  test("an outage tells its own cause, although the absence above it begins with the same stop", async () => {
+    const returns = (sid: number) => [starts(200, sid), ...follows(200, sid, 3)];
+    const leader = [broken(60, 1, 3), broken(120, 2, 3), ...looks(121, 3), ...leads(200, 3)];
+    const text = await reportOnFiles(ensemble({ 1: returns(1), 2: [broken(60, 1, 2), ...returns(2)], 3: leader }));
+    expect(squeeze(text)).toMatch(/S1 served no clients .* No client could write for [^:]* Cause: S1 and S2 stopped\./);
+  });
+
+  test("two problems in a row with the same fix print it once", async () => {
+    const fails = (path: string, sid: number) =>
+      logOf(sid, [0, "Unexpected exception, exiting abnormally", `java.lang.IllegalStateException: ${path}`]);
+    const text = await reportOnFiles({ "zk1.log": fails("one", 1), "zk2.log": fails("other", 2) });
+    const fixes = text.match(/Fix: .*/g);
+    expect(fixes).toEqual([expect.not.stringContaining("The same"), "Fix: The same as the previous fix."]);
   });
 
   test("the fix of such a finding stays", async () => {
