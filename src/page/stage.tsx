@@ -1,5 +1,5 @@
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
-import type { Animation, Fate, Scene, Tally } from "../render/animation.ts";
+import type { Animation, MessageOutcome, Scene, Tally } from "../render/animation.ts";
 import type { PageMessages } from "../render/html/messages.en.ts";
 import { ActionBar, canPick, type PendingSelection, toInsertedStep } from "./action-bar.tsx";
 import type { Change } from "./changes.ts";
@@ -215,7 +215,7 @@ function readingMs({ caption }: Scene): number {
 /** Must match the CSS animation `fly` in page.css. */
 const flightMs = 900;
 
-const effectiveFates: readonly Fate[] = ["adopted", "copied", "synchronizes"];
+const effectiveFates: readonly MessageOutcome[] = ["adopted", "copied", "synchronizes"];
 
 /** A server changes its vote or log only when the message reaches it. Until then, this returns `previous`. */
 function useArrivalDelay(scene: Scene, previous: Scene | undefined): Scene {

@@ -90,16 +90,17 @@ export interface Focus {
 }
 
 /**
+ * What became of a message.
  * `sent`: still travelling. `counted`: the receiver has the same vote. `reply`: it says who already leads. `copied` and
  * `synchronizes` are not votes: they change the receiver's log.
  */
-export type Fate = "sent" | "adopted" | "rejected" | "counted" | "reply" | "lost" | "copied" | "synchronizes";
+export type MessageOutcome = "sent" | "adopted" | "rejected" | "counted" | "reply" | "lost" | "copied" | "synchronizes";
 
 /** A message on its way. `from` and `to` are column indexes. */
 export interface Flight {
   readonly from: number;
   readonly to: number;
-  readonly fate: Fate;
+  readonly fate: MessageOutcome;
   readonly text: string;
   /** Used if `text` does not fit. */
   readonly short?: string;

@@ -1,6 +1,6 @@
 /** A message has a line from its sender (the "trail"), and a label that moves along that line. */
 import { useMemo } from "preact/hooks";
-import type { Fate, Scene } from "../../render/animation.ts";
+import type { MessageOutcome, Scene } from "../../render/animation.ts";
 import type { PageMessages } from "../../render/html/messages.en.ts";
 import { type Colour, paintAttributes } from "../../render/picture/colours.ts";
 import { crossPath } from "../../render/picture/faults.ts";
@@ -24,7 +24,7 @@ interface MessageStyle {
 }
 
 /** Both colour and shape vary, to help colour-blind users. */
-const messageStyles: Readonly<Record<Fate, MessageStyle>> = {
+const messageStyles: Readonly<Record<MessageOutcome, MessageStyle>> = {
   sent: { colour: "text" },
   adopted: { colour: "changed", onColour: "onChanged", end: "arrow" },
   rejected: { colour: "quiet", end: "bar" },
@@ -59,7 +59,7 @@ export function Flights({ scene, layout }: { readonly scene: Scene; readonly lay
 }
 
 interface TrailProps {
-  readonly fate: Fate;
+  readonly fate: MessageOutcome;
   readonly start: Point;
   readonly end: Point;
   readonly isThin?: boolean;

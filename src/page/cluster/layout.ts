@@ -1,5 +1,5 @@
 /** Sizes are in px. */
-import { type Fate, type Flight, maxLinkedServers } from "../../render/animation.ts";
+import { type Flight, type MessageOutcome, maxLinkedServers } from "../../render/animation.ts";
 import type { CutLink } from "../../render/election-table/table.ts";
 import { emWidth } from "../../render/picture/svg.ts";
 
@@ -146,7 +146,7 @@ const labelPositions = {
 };
 
 /** Their labels stay near the sender, which leaves the arrowhead free. */
-const nearSender: readonly Fate[] = ["sent", "copied", "synchronizes"];
+const nearSender: readonly MessageOutcome[] = ["sent", "copied", "synchronizes"];
 
 /** With more messages at once, arrows are thinner, and one label that is too long shortens all labels. */
 export const maxUncrowdedFlights = 12;

@@ -8,52 +8,60 @@ export function maxScreenRows(servers: number): number {
   return servers > 13 ? 10 : 20;
 }
 
-/** How a protocol shortens its table. `C` holds the rows of one scenario step. */
-export interface RowCollapser<C> {
-  readonly countRows: (chapter: C) => number;
-  readonly electsLeader: (chapter: C) => boolean;
+/** How a protocol shortens its table. `Step` holds the rows of one scenario step. */
+export interface RowCollapser<Step> {
+  readonly countRows: (step: Step) => number;
+  readonly electsLeader: (step: Step) => boolean;
   /** The steps that the headline is about, besides the last election. */
-  readonly findEssential?: () => readonly C[];
-  readonly toOneRow: (chapter: C) => C;
+  readonly findEssential?: () => readonly Step[];
+  readonly toOneRow: (step: Step) => Step;
   /** One row that says which steps are left out. */
-  readonly toPlaceholder: (from: C, to: C) => C;
+  readonly toPlaceholder: (from: Step, to: Step) => Step;
 }
 
 /**
  * Reduces steps to one row each, except that of the last election. If that is not enough, leaves out whole steps. The
  * first step, the last step, the last election and the essential steps always stay.
  */
-export function collapseSteps<C>(chapters: readonly C[], maxRows: number, folding: RowCollapser<C>): readonly C[] {
-  const { countRows, electsLeader, findEssential, toOneRow, toPlaceholder } = folding;
-  const fits = (some: readonly C[]) => some.reduce((sum, chapter) => sum + countRows(chapter), 0) <= maxRows;
-  if (fits(chapters)) return chapters;
-  const last = chapters.findLastIndex(electsLeader);
-  const earlierFolded = chapters.map((chapter, at) => (at < last ? toOneRow(chapter) : chapter));
-  if (fits(earlierFolded)) return earlierFolded;
-  const allFolded = earlierFolded.map((chapter, at) => (at === last ? chapter : toOneRow(chapter)));
-  if (fits(allFolded)) return allFolded;
-  const end = chapters.length - 1;
-  const essential = findEssential?.().map((chapter) => chapters.indexOf(chapter)) ?? [];
+export function collapseSteps<Step>(
+  steps: readonly Step[],
+  maxRows: number,
+  collapser: RowCollapser<Step>,
+): readonly Step[] {
+  const { countRows, electsLeader, findEssential, toOneRow, toPlaceholder } = collapser;
+  const fits = (some: readonly Step[]) => some.reduce((sum, step) => sum + countRows(step), 0) <= maxRows;
+  if (fits(steps)) return steps;
+  const last = steps.findLastIndex(electsLeader);
+  const earlierCollapsed = steps.map((step, at) => (at < last ? toOneRow(step) : step));
+  if (fits(earlierCollapsed)) return earlierCollapsed;
+  const allCollapsed = earlierCollapsed.map((step, at) => (at === last ? step : toOneRow(step)));
+  if (fits(allCollapsed)) return allCollapsed;
+  const end = steps.length - 1;
+  const essential = findEssential?.().map((step) => steps.indexOf(step)) ?? [];
   const kept = new Set([0, Math.max(last, 0), end, ...essential]);
   // Try the second and the third step first, then work backwards from the last.
   for (const at of [1, 2, ...Array.from({ length: end }, (_, back) => end - back)]) {
-    if (!fits(keepSteps(new Set([...kept, at]), allFolded, toPlaceholder))) break;
+    if (!fits(keepSteps(new Set([...kept, at]), allCollapsed, toPlaceholder))) break;
     kept.add(at);
   }
-  return keepSteps(kept, allFolded, toPlaceholder);
+  return keepSteps(kept, allCollapsed, toPlaceholder);
 }
 
 /** Consecutive removed steps become one placeholder row. A single step between two kept steps stays. */
-function keepSteps<C>(kept: ReadonlySet<number>, chapters: readonly C[], toPlaceholder: (from: C, to: C) => C): C[] {
-  const found: C[] = [];
+function keepSteps<Step>(
+  kept: ReadonlySet<number>,
+  steps: readonly Step[],
+  toPlaceholder: (from: Step, to: Step) => Step,
+): Step[] {
+  const found: Step[] = [];
   let next = 0;
   for (const at of [...kept].sort((a, b) => a - b)) {
-    const from = chapters[next];
-    const to = chapters[at - 1];
-    const chapter = chapters[at];
+    const from = steps[next];
+    const to = steps[at - 1];
+    const step = steps[at];
     if (at - next === 1 && from) found.push(from);
     else if (at - next > 1 && from && to) found.push(toPlaceholder(from, to));
-    if (chapter) found.push(chapter);
+    if (step) found.push(step);
     next = at + 1;
   }
   return found;

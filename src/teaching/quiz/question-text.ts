@@ -7,7 +7,7 @@ import { supportOf } from "../../trace/cluster/quorum.ts";
 import type { Vote } from "../../trace/format/events.ts";
 import { groupBy, sidsOf } from "../../trace/lists.ts";
 import { TraceView, type ZooKeeperView } from "../../trace/trace-view.ts";
-import { buildChapters, type Frame, votesIn } from "../../zookeeper/views/election-table/build-rows.ts";
+import { buildStepRows, type Row, votesIn } from "../../zookeeper/views/election-table/build-rows.ts";
 import { splitFirstRounds } from "../../zookeeper/views/election-table/collapse-rows.ts";
 import { describeExampleVote, describeSpecialCells } from "../../zookeeper/views/election-table/header.ts";
 import { createHeaderJoiner, selectStep } from "../../zookeeper/views/election-table/render.ts";
@@ -248,7 +248,7 @@ const maxRows = 8;
 function chooseQuizNotation(view: ZooKeeperView, questions: readonly Question[]): ElectionTableNotation {
   const { split, withEpoch } = chooseElectionTableNotation(
     view,
-    buildChapters(view).flatMap(({ frames }) => frames.map(votesIn)),
+    buildStepRows(view).flatMap(({ rows }) => rows.map(votesIn)),
   );
   const zxids = view.trace.header.cluster.servers.map(({ zxid }) => zxid);
   const asked = questions.flatMap((question) => {
@@ -267,30 +267,30 @@ interface ElectionTableContext {
 /** Events from `index` on would reveal the answer. */
 function renderElectionTableBefore(view: ZooKeeperView, index: number, context: ElectionTableContext): Block[] {
   const { header, events } = view.trace;
-  const chapters = buildChapters(new TraceView({ header, events: events.slice(0, index), result: undefined }));
-  const isShown = ({ cause }: Frame) => cause.kind !== "nobody";
-  const all = chapters.map((chapter) => ({ ...chapter, frames: chapter.frames.filter(isShown) }));
-  const rows = all.reduce((sum, { frames }) => sum + frames.length, 0);
-  const shown = rows <= maxRows ? all : selectStep(all.at(-1)?.segment.number ?? 0, all);
-  const frames = splitFirstRounds(shown, maxRows);
-  if (frames.length === 0) return [];
+  const steps = buildStepRows(new TraceView({ header, events: events.slice(0, index), result: undefined }));
+  const isShown = ({ cause }: Row) => cause.kind !== "nobody";
+  const all = steps.map((stepRows) => ({ ...stepRows, rows: stepRows.rows.filter(isShown) }));
+  const rowCount = all.reduce((sum, { rows }) => sum + rows.length, 0);
+  const shown = rowCount <= maxRows ? all : selectStep(all.at(-1)?.segment.number ?? 0, all);
+  const rows = splitFirstRounds(shown, maxRows);
+  if (rows.length === 0) return [];
   const { messages } = context;
   const legend = messages.sentences(
-    [...describeExampleVote(firstVoteIn(frames), context), describeSpecialCells(view, frames, messages)].filter(
+    [...describeExampleVote(firstVoteIn(rows), context), describeSpecialCells(view, rows, messages)].filter(
       (text) => text !== "",
     ),
   );
   const electionTable: Block = {
     kind: "election-table",
-    electionTable: buildElectionTable(frames, context),
+    electionTable: buildElectionTable(rows, context),
     join: createHeaderJoiner(messages),
   };
   return legend === "" ? [electionTable] : [{ kind: "line", text: legend }, electionTable];
 }
 
 /** The example in the legend is usually the winning vote, which would reveal the answer. */
-function firstVoteIn(frames: readonly Frame[]): Vote | undefined {
-  for (const { cellStates } of frames) {
+function firstVoteIn(rows: readonly Row[]): Vote | undefined {
+  for (const { cellStates } of rows) {
     for (const cellState of cellStates.values()) if (cellState.kind === "vote") return cellState.vote;
   }
   return undefined;

@@ -9,7 +9,13 @@ import type {
   VoteEvent,
 } from "../../trace/format/events.ts";
 import { groupBy, minOf, sidsOf, sortUnique } from "../../trace/lists.ts";
-import { findStuckAfter, type Proposal, type ReceivedVote, type Row, type Section } from "../rounds/round-log.ts";
+import {
+  findStuckAfter,
+  type Proposal,
+  type ReceivedVote,
+  type Section,
+  type ServerRound,
+} from "../rounds/round-log.ts";
 import type { ElectionTracker } from "../timeline/election-tracker.ts";
 import { observersOf } from "../timeline/history.ts";
 import { countBeforeLine, type EventIndex, lastBeforeLine } from "./event-index.ts";
@@ -247,7 +253,7 @@ function buildTooFewFacts(states: ReadonlyMap<number, ServerState>, { cluster }:
   return [{ kind: "too-few", up, support, ...(groups && { groups }), events: [] }];
 }
 
-function buildRoundFacts(row: Row, round: number, cluster: TraceCluster, eventIndex: EventIndex): Fact[] {
+function buildRoundFacts(row: ServerRound, round: number, cluster: TraceCluster, eventIndex: EventIndex): Fact[] {
   const explainedVotes = new Set<VoteEvent>();
   const facts: Fact[] = [];
   for (const heard of row.heard) {

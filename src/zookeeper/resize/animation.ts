@@ -27,13 +27,13 @@ export function buildResizeAnimation(view: ZooKeeperView, options: Options): Ani
   const { table, rows } = buildResizeTable(view, outcome, options);
   const networkAt = trackNetwork(view);
   let rowCount = 0;
-  const scenes = rows.flatMap(({ row, extras, frame: { cellStates, moment }, segment }): Scene[] => {
+  const scenes = rows.flatMap(({ tableRow, extras, row: { cellStates, moment }, segment }): Scene[] => {
     rowCount += 1 + extras.length;
     const sids = [...cellStates.keys()];
     const scene = {
-      cells: row.cells,
+      cells: tableRow.cells,
       rowCount,
-      network: networkAt(row.cells),
+      network: networkAt(tableRow.cells),
       follows: [...cellStates.values()].flatMap((cell, column) =>
         "leader" in cell && cell.leader !== null ? [[column, sids.indexOf(cell.leader)] as const] : [],
       ),
@@ -43,9 +43,9 @@ export function buildResizeAnimation(view: ZooKeeperView, options: Options): Ani
     const story = segment
       ? messages.sentences(describeStepResult(segment, view, outcome, wording).map(resizeMessages.sentence))
       : "";
-    const label = segment?.step ? describeStep(segment.step.action, options) : row.label;
+    const label = segment?.step ? describeStep(segment.step.action, options) : tableRow.label;
     const plain = [
-      { ...scene, caption: resizeMessages.sentence(labelWithCount({ ...row, label })), begins: label },
+      { ...scene, caption: resizeMessages.sentence(labelWithCount({ ...tableRow, label })), begins: label },
       ...splitIntoCaptions(story).map((caption) => ({ ...scene, caption })),
     ];
     if (!narrator) return plain;

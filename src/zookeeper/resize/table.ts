@@ -8,7 +8,7 @@ import type { StepAction } from "../../trace/format/events.ts";
 import { groupBy, sidsOf } from "../../trace/lists.ts";
 import type { ZooKeeperSegment, ZooKeeperView } from "../../trace/trace-view.ts";
 import { timelineOf } from "../timeline/timeline.ts";
-import { buildChapters, type Frame, splitFirstRound, votesIn } from "../views/election-table/build-rows.ts";
+import { buildStepRows, type Row, splitFirstRound, votesIn } from "../views/election-table/build-rows.ts";
 import type { CellState } from "../views/election-table/cells.ts";
 import { createHeaderJoiner } from "../views/election-table/render.ts";
 import { buildElectionTable } from "../views/election-table/render-rows.ts";
@@ -27,14 +27,14 @@ export interface ResizeTableOptions extends Wording {
 
 /** A row with the servers' states. `extras` follow it: the member lists, and notes. */
 export interface ResizeRow {
-  readonly row: ElectionTableRow;
+  readonly tableRow: ElectionTableRow;
   readonly extras: readonly ElectionTableRow[];
-  readonly frame: Frame;
+  readonly row: Row;
   readonly segment: ZooKeeperSegment | undefined;
 }
 
-interface PlannedRow extends Pick<ResizeRow, "frame" | "segment"> {
-  /** Replaces the frame's own label. */
+interface PlannedRow extends Pick<ResizeRow, "row" | "segment"> {
+  /** Replaces the row's own label. */
   readonly label?: string;
 }
 
@@ -67,34 +67,34 @@ export function buildResizeTable(
 ): { table: ElectionTable; rows: ResizeRow[] } {
   const { messages, resizeMessages, signs, full, step } = options;
   const planned = full || step !== undefined ? planRounds(view, options) : planSteps(view, options);
-  const frames = planned.map(({ frame }) => frame);
-  const notation = { ...chooseElectionTableNotation(view, frames.map(votesIn)), split: true };
-  const usual = buildElectionTable(frames, { messages, signs, notation });
-  const listRows = buildListRows(frames, outcome.lists, options);
-  const rows = planned.flatMap(({ frame, segment, label }, at): ResizeRow[] => {
+  const rows = planned.map(({ row }) => row);
+  const notation = { ...chooseElectionTableNotation(view, rows.map(votesIn)), split: true };
+  const usual = buildElectionTable(rows, { messages, signs, notation });
+  const listRows = buildListRows(rows, outcome.lists, options);
+  const resizeRows = planned.flatMap(({ row, segment, label }, at): ResizeRow[] => {
     const usualRow = usual.rows[at];
     if (!usualRow) return [];
-    const row = {
+    const tableRow = {
       ...usualRow,
       cells: usualRow.cells.map(abbreviateFollower),
       label: label ?? usualRow.label,
-      ...formatCounts(countSupport(frame, view, outcome.lists), options),
+      ...formatCounts(countSupport(row, view, outcome.lists), options),
     };
     const extras: ElectionTableRow[] = [];
-    const listRow = listRows.get(frame);
+    const listRow = listRows.get(row);
     if (listRow) extras.push(listRow);
     const endsStep = segment !== undefined && planned[at + 1]?.segment !== segment;
     if (endsStep) extras.push(...describeEffects(segment, outcome, options).map(toNoteRow));
-    return [{ row, extras, frame, segment }];
+    return [{ tableRow, extras, row, segment }];
   });
   const table = {
     ...usual,
     // Followers are abbreviated in the `tight` form too, so it needs the legend of the `narrow` form.
     ...(usual.legends && { legends: { ...usual.legends, tight: usual.legends.narrow } }),
     counts: resizeMessages.countHeading,
-    rows: rows.flatMap(({ row, extras }) => [row, ...extras]),
+    rows: resizeRows.flatMap(({ tableRow, extras }) => [tableRow, ...extras]),
   };
-  return { table, rows };
+  return { table, rows: resizeRows };
 }
 
 /** The counts need the room that `FOLLOWING` takes, so it is abbreviated already in the `tight` form. */
@@ -106,7 +106,7 @@ function toNoteRow(label: string): ElectionTableRow {
   return { label, within: true, cells: [] };
 }
 
-function snapshot(view: ZooKeeperView, moment: number): Frame {
+function snapshot(view: ZooKeeperView, moment: number): Row {
   const line = view.lineBefore(moment);
   const cellStates = new Map(
     sidsOf(view.trace.header.cluster.servers).map((sid) => {
@@ -119,9 +119,9 @@ function snapshot(view: ZooKeeperView, moment: number): Frame {
 
 /** One row per step, with the states at its end. */
 function planSteps(view: ZooKeeperView, wording: Wording): PlannedRow[] {
-  const first = view.trace.header.cluster.leader == null ? [] : [{ frame: snapshot(view, 0), segment: undefined }];
+  const first = view.trace.header.cluster.leader == null ? [] : [{ row: snapshot(view, 0), segment: undefined }];
   const steps = view.steps.map((segment) => ({
-    frame: snapshot(view, segment.to),
+    row: snapshot(view, segment.to),
     segment,
     label: labelStep(segment.number, segment.step.action, wording),
   }));
@@ -130,12 +130,12 @@ function planSteps(view: ZooKeeperView, wording: Wording): PlannedRow[] {
 
 /** The rows of the usual election table, without its counts, which assume one quorum. */
 function planRounds(view: ZooKeeperView, options: ResizeTableOptions): PlannedRow[] {
-  const chapters = buildChapters(view).filter(({ segment }) => segment.number === (options.step ?? segment.number));
-  return chapters.flatMap(({ segment, frames }) =>
-    frames.flatMap(splitFirstRound).map(({ support: _, ...frame }) => ({
-      frame: { ...frame, counts: [] },
-      segment: frame.cause.kind === "first" ? undefined : segment,
-      ...(frame.cause.kind === "step" && { label: labelStep(segment.number, frame.cause.action, options) }),
+  const steps = buildStepRows(view).filter(({ segment }) => segment.number === (options.step ?? segment.number));
+  return steps.flatMap(({ segment, rows }) =>
+    rows.flatMap(splitFirstRound).map(({ support: _, ...row }) => ({
+      row: { ...row, counts: [] },
+      segment: row.cause.kind === "first" ? undefined : segment,
+      ...(row.cause.kind === "step" && { label: labelStep(segment.number, row.cause.action, options) }),
     })),
   );
 }
@@ -147,23 +147,23 @@ function labelStep(number: number, action: StepAction, { messages }: Wording): s
 /** Undefined for a server that has never run. */
 type OwnList = readonly number[] | undefined;
 
-/** A row with every server's member list, for each frame that has a new list. */
+/** Every server's member list, below each row in which a list has changed. */
 function buildListRows(
-  frames: readonly Frame[],
+  rows: readonly Row[],
   memberLists: MemberLists,
   { resizeMessages }: Wording,
-): Map<Frame, ElectionTableRow> {
-  const rows = new Map<Frame, ElectionTableRow>();
+): Map<Row, ElectionTableRow> {
+  const listRows = new Map<Row, ElectionTableRow>();
   let shown: readonly OwnList[] | undefined;
-  for (const frame of frames) {
-    const lists = [...frame.cellStates].map(([sid, { kind }]) =>
-      kind === "off" ? undefined : memberLists.of(sid, frame.moment),
+  for (const row of rows) {
+    const lists = [...row.cellStates].map(([sid, { kind }]) =>
+      kind === "off" ? undefined : memberLists.of(sid, row.moment),
     );
     if (!hasNewList(lists, shown)) continue;
-    rows.set(frame, { label: resizeMessages.list, within: true, cells: lists.map(toListCell) });
+    listRows.set(row, { label: resizeMessages.list, within: true, cells: lists.map(toListCell) });
     shown = lists;
   }
-  return rows;
+  return listRows;
 }
 
 function hasNewList(lists: readonly OwnList[], shown: readonly OwnList[] | undefined): boolean {
@@ -191,7 +191,7 @@ function choiceOf(sid: number, cell: CellState): number | null {
 }
 
 /** Counts the followers of each leader and the votes for each candidate, by the list of that leader or candidate. */
-function countSupport({ cellStates, moment }: Frame, view: ZooKeeperView, lists: MemberLists): OwnSupport[] {
+function countSupport({ cellStates, moment }: Row, view: ZooKeeperView, lists: MemberLists): OwnSupport[] {
   const choices = [...cellStates].flatMap(([sid, cell]) => {
     const choice = choiceOf(sid, cell);
     return choice === null ? [] : [{ sid, choice, isVote: cell.kind === "vote" }];

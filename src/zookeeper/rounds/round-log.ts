@@ -29,7 +29,7 @@ export interface ReceivedVote {
 }
 
 /** One row of a vote table: what one server did in one voting round. */
-export interface Row {
+export interface ServerRound {
   readonly sid: number;
   readonly round: number;
   /** The server's vote before the round, or null if it had none. */
@@ -54,7 +54,7 @@ export interface Row {
 export interface Round {
   readonly round: number;
   /** Sorted by sid. */
-  readonly rows: Row[];
+  readonly rows: ServerRound[];
   /** False if the servers only counted the votes of earlier rounds. */
   readonly casts: boolean;
 }

@@ -1,5 +1,5 @@
 import type { ReceiveEvent, ServerState, TallyEvent, Vote, VoteEvent } from "../../trace/format/events.ts";
-import type { Proposal, Round, Row } from "./round-log.ts";
+import type { Proposal, Round, ServerRound } from "./round-log.ts";
 
 /** Called for each vote or notification that is dropped to save memory in a large ensemble. */
 export type OnDiscard = (event: VoteEvent | ReceiveEvent) => void;
@@ -13,7 +13,7 @@ export class ServerProgress {
   #vote: Vote | null = null;
   #tally: TallyEvent | undefined = undefined;
   readonly #last = new Map<number, ReceiveEvent>();
-  #rows: Row[] = [];
+  #rows: ServerRound[] = [];
   /** The rounds in which the server has voted in the current section. */
   readonly #castRounds = new Set<number>();
   #castIn = 1;
@@ -31,7 +31,7 @@ export class ServerProgress {
   }
 
   /** Returns one row per round, and starts afresh for the next section. */
-  takeRows(): Row[] {
+  takeRows(): ServerRound[] {
     const rows = this.#rows;
     this.#rows = [];
     this.#castRounds.clear();
@@ -107,12 +107,12 @@ export class ServerProgress {
   }
 
   /** If the server is already in a later round, returns that round's row. */
-  #row(round: number): Row {
+  #row(round: number): ServerRound {
     const last = this.#rows.at(-1);
     if (last && last.round >= round) return last;
     const { sid } = this;
     const held = this.#vote;
-    const row: Row = {
+    const row: ServerRound = {
       sid,
       round,
       held,
@@ -140,9 +140,9 @@ function isSameNotification(a: ReceiveEvent, b: ReceiveEvent): boolean {
 }
 
 /** All rounds after the last vote change are merged into one. */
-export function groupIntoRounds(rows: Row[]): Round[] {
+export function groupIntoRounds(rows: ServerRound[]): Round[] {
   const lastCast = Math.max(0, ...rows.filter((row) => row.cast).map((row) => row.round));
-  const rounds = new Map<number, Row[]>();
+  const rounds = new Map<number, ServerRound[]>();
   for (const row of rows.sort((a, b) => a.round - b.round || a.sid - b.sid)) {
     const round = Math.min(row.round, lastCast + 1);
     const list = rounds.get(round) ?? [];
@@ -159,21 +159,21 @@ export function groupIntoRounds(rows: Row[]): Round[] {
 }
 
 /** Merges the table rows of several rounds into one new row per server. The rows must be in time order. */
-export function mergeRows(rows: readonly Row[]): Row[] {
-  const merged: Row[] = [];
+export function mergeRows(rows: readonly ServerRound[]): ServerRound[] {
+  const merged: ServerRound[] = [];
   for (const { castBefore, heard, reached, ...row } of rows) {
     add(merged, { ...row, castBefore: [...castBefore], heard: [...heard], reached: [...reached] });
   }
   return merged.sort((a, b) => a.sid - b.sid);
 }
 
-function add(rows: Row[], row: Row): void {
+function add(rows: ServerRound[], row: ServerRound): void {
   const known = rows.find((other) => other.sid === row.sid);
   if (known) merge(known, row);
   else rows.push(row);
 }
 
-function merge(row: Row, later: Row): void {
+function merge(row: ServerRound, later: ServerRound): void {
   row.holds = later.holds;
   row.castBefore.push(...later.castBefore);
   if (later.cast) {

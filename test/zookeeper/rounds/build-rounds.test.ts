@@ -4,7 +4,7 @@ import { describe, expect, test } from "vitest";
 import { traceHeader } from "../../../src/simulation/trace-header.ts";
 import type { TraceEvent, TraceLine, Vote } from "../../../src/trace/format/events.ts";
 import { RoundLogBuilder } from "../../../src/zookeeper/rounds/history.ts";
-import type { RoundLog, Row, Section } from "../../../src/zookeeper/rounds/round-log.ts";
+import type { RoundLog, Section, ServerRound } from "../../../src/zookeeper/rounds/round-log.ts";
 import { simulate } from "../../../src/zookeeper/simulation/simulate.ts";
 import { property, runs } from "../../property-runs.ts";
 import { linesOf } from "../../trace/helpers.ts";
@@ -25,7 +25,7 @@ const roundLogOf = async (description: object, condenses = false) =>
 const brief = (vote: Vote | null): string => (vote ? `(${vote.leader},${vote.zxid})` : "-");
 
 /** Formats a row as `1: (1,8) → (2,8) by sid; hears 2,4; 1,2`. */
-function row({ sid, held, holds, cast, heard, tally }: Row): string {
+function row({ sid, held, holds, cast, heard, tally }: ServerRound): string {
   const change = cast ? `${brief(held)} → ${brief(holds)} by ${cast.by}` : brief(holds);
   const from = heard.map(({ event }) => event.from).join();
   return `${sid}: ${change}; hears ${from || "nobody"}; ${tally?.supporters.join() ?? "-"}`;

@@ -11,7 +11,7 @@ import type { ZooKeeperView } from "../../../trace/trace-view.ts";
 import { counterOf } from "../../../zxid.ts";
 import { withoutDetours } from "../../timeline/detours.ts";
 import { trackLastWrites } from "../../timeline/history.ts";
-import { buildChapters, type Chapter, type Frame, votesIn } from "../election-table/build-rows.ts";
+import { buildStepRows, type Row, type StepRows, votesIn } from "../election-table/build-rows.ts";
 import { describeNotes, type Note } from "../election-table/footer.ts";
 import { mergeFutileVoting } from "../election-table/futile-voting.ts";
 import { describeOutcome, describeSubject, renderLegend } from "../election-table/header.ts";
@@ -36,32 +36,32 @@ interface Options {
 /** To show votes in flight, the trace must include `send` and `receive` events. */
 export function planScenes(
   view: ZooKeeperView,
-  chapters: readonly Chapter[],
-  rows: RowContext,
+  steps: readonly StepRows[],
+  wording: RowContext,
   animationMessages: AnimationMessages,
 ): PlannedScene[] {
   const context: SceneContext = {
     view,
-    rows,
+    wording,
     animationMessages,
     lastWrites: trackLastWrites(view),
     ownVotes: trackOwnVotes(view),
     networkAt: trackNetwork(view),
   };
-  const frames = chapters.flatMap((chapter) => chapter.frames);
+  const rows = steps.flatMap((stepRows) => stepRows.rows);
   let nextRow = 0;
-  return chapters.flatMap((chapter) => {
-    const scenes = chapter.frames.flatMap((frame) => {
-      const row = nextRow++;
-      if (frame.cause.kind === "first") return [buildInitialScene(frame, row, context)];
-      return buildElectionScenes(frame, frames[row - 1], row, context);
+  return steps.flatMap((stepRows) => {
+    const scenes = stepRows.rows.flatMap((row) => {
+      const rowIndex = nextRow++;
+      if (row.cause.kind === "first") return [buildInitialScene(row, rowIndex, context)];
+      return buildElectionScenes(row, rows[rowIndex - 1], rowIndex, context);
     });
     if (view.trace.header.source === "log") return scenes;
-    return scenes.map((scene, at) => ({ moment: momentOf(scene, chapter, at === scenes.length - 1), ...scene }));
+    return scenes.map((scene, at) => ({ moment: momentOf(scene, stepRows, at === scenes.length - 1), ...scene }));
   });
 }
 
-function momentOf({ t }: PlannedScene, { segment }: Chapter, isLast: boolean): Moment {
+function momentOf({ t }: PlannedScene, { segment }: StepRows, isLast: boolean): Moment {
   const { number: steps, start, end, settled } = segment;
   return isLast && settled ? { steps } : { steps, ms: Math.max(0, (isLast ? end : t) - start) };
 }
@@ -71,24 +71,24 @@ export function buildElectionAnimation(
   { messages, animationMessages, signs, title }: Options,
 ): Animation {
   const view = withoutDetours(trace);
-  const chapters = mergeFutileVoting(addNoLeaderRows(buildChapters(view), view), view);
-  const frames = chapters.flatMap((chapter) => chapter.frames);
-  const notation = chooseElectionTableNotation(view, frames.map(votesIn));
+  const steps = mergeFutileVoting(addNoLeaderRows(buildStepRows(view), view), view);
+  const rows = steps.flatMap((stepRows) => stepRows.rows);
+  const notation = chooseElectionTableNotation(view, rows.map(votesIn));
   const context = { messages, signs, notation };
-  const table = addNetwork(dropShortOnlyRows(buildElectionTable(frames, context)), trackNetwork(view));
+  const table = addNetwork(dropShortOnlyRows(buildElectionTable(rows, context)), trackNetwork(view));
   const failures = buildFailedExpectationBlocks(view.trace, messages.expected).filter((block) => "text" in block);
-  const notes: Note[] = [...describeNotes(view, chapters, context), ...failures];
-  const scenes = renderScenes(planScenes(view, chapters, context, animationMessages), notes, {
+  const notes: Note[] = [...describeNotes(view, steps, context), ...failures];
+  const scenes = renderScenes(planScenes(view, steps, context, animationMessages), notes, {
     view,
     messages,
     animationMessages,
     notation,
   });
-  const subject = title ?? describeSubject(view, chapters, messages);
+  const subject = title ?? describeSubject(view, steps, messages);
   return {
     subject,
-    title: messages.headline(subject, describeOutcome(view, chapters, messages)).text,
-    rule: renderAnimationLegend(view, frames, context, animationMessages),
+    title: messages.headline(subject, describeOutcome(view, steps, messages)).text,
+    rule: renderAnimationLegend(view, rows, context, animationMessages),
     columns: table.columns,
     sids: sidsOfColumns(table),
     rows: table.rows,
@@ -127,12 +127,12 @@ function findNextActivity({ trace: { events } }: ZooKeeperView, from: number, en
 /** The legend has no example vote, which could reveal the winner. */
 function renderAnimationLegend(
   view: ZooKeeperView,
-  frames: readonly Frame[],
+  rows: readonly Row[],
   context: RowContext,
   animationMessages: AnimationMessages,
 ): string {
   const { messages, notation } = context;
-  const hasEpochStart = frames.flatMap(votesIn).some(({ zxid }) => zxid > 0n && counterOf(zxid) === 0);
+  const hasEpochStart = rows.flatMap(votesIn).some(({ zxid }) => zxid > 0n && counterOf(zxid) === 0);
   return messages.sentences([
     renderLegend(view, [], context),
     animationMessages.voteNotation(notation.withEpoch),
@@ -141,12 +141,12 @@ function renderAnimationLegend(
   ]);
 }
 
-function buildInitialScene(frame: Frame, row: number, context: SceneContext): PlannedScene {
-  const scene = buildLabelScene(frame, row, context);
+function buildInitialScene(row: Row, rowIndex: number, context: SceneContext): PlannedScene {
+  const scene = buildLabelScene(row, rowIndex, context);
   // Real logs do not show the initial zxids.
   if (context.view.trace.header.source === "log") return scene;
   const moment = { steps: 0 };
-  const [leader, rival] = [...frame.cellStates].flatMap(([sid, { kind }]) => (kind === "leads" ? [sid] : []));
+  const [leader, rival] = [...row.cellStates].flatMap(([sid, { kind }]) => (kind === "leads" ? [sid] : []));
   if (leader === undefined || rival !== undefined) return { ...scene, moment };
   const { label: _, ...rest } = scene;
   const compared = compareWithLeader(leader, context.lastWrites.at(0));

@@ -5,7 +5,7 @@ import type { Vote } from "../../../trace/format/events.ts";
 import { groupBy, sidsOf, sortUnique } from "../../../trace/lists.ts";
 import { findWait } from "../../explain/short/how-elected.ts";
 import { timelineOf } from "../../timeline/timeline.ts";
-import type { Frame, FrameCause, VoteChange } from "../election-table/build-rows.ts";
+import type { Row, RowCause, VoteChange } from "../election-table/build-rows.ts";
 import { type CellState, isSameCellState } from "../election-table/cells.ts";
 import { decidingRuleOf } from "../election-table/vote-change-reasons.ts";
 import { formatElectionTableVote, formatElectionTableZxid } from "../notation.ts";
@@ -25,31 +25,26 @@ const sceneSourceCode = {
   leads: "setPeerState(proposedLeader, …), leaveInstance(endVote)",
 } as const;
 
-/** `row` is the index of `frame` in the election table, and `above` is the previous row. */
+/** `rowIndex` is the place of `row` in the election table, and `above` is the previous row. */
 export function buildElectionScenes(
-  frame: Frame,
-  above: Frame | undefined,
-  row: number,
+  row: Row,
+  above: Row | undefined,
+  rowIndex: number,
   context: SceneContext,
 ): PlannedScene[] {
-  const { cause, changes } = frame;
-  if (cause.kind === "elected") return buildElectedScenes(cause.leader, frame, above, row, context);
+  const { cause, changes } = row;
+  if (cause.kind === "elected") return buildElectedScenes(cause.leader, row, above, rowIndex, context);
   if (above && changes.length > 0)
     return [
-      ...buildRejectedVoteScene(frame, above, row, context),
-      ...buildVoteChangeScenes(frame, above, row, context),
+      ...buildRejectedVoteScene(row, above, rowIndex, context),
+      ...buildVoteChangeScenes(row, above, rowIndex, context),
     ];
-  return buildOpeningScenes(frame, above, row, context);
+  return buildOpeningScenes(row, above, rowIndex, context);
 }
 
-function buildOpeningScenes(
-  frame: Frame,
-  above: Frame | undefined,
-  row: number,
-  context: SceneContext,
-): PlannedScene[] {
+function buildOpeningScenes(row: Row, above: Row | undefined, rowIndex: number, context: SceneContext): PlannedScene[] {
   const { view } = context;
-  const { cellStates, moment, cause, counts } = frame;
+  const { cellStates, moment, cause, counts } = row;
   const voters = [...cellStates].flatMap(([sid, { kind }]) => (kind === "vote" ? [sid] : []));
   const casts = voters.flatMap((sid) => {
     const cast = timelineOf(view).voteAt(sid, moment);
@@ -57,8 +52,8 @@ function buildOpeningScenes(
       ? [cast]
       : [];
   });
-  const plain = buildLabelScene(frame, row, context);
-  const finder = new FlightFinder(frame, context);
+  const plain = buildLabelScene(row, rowIndex, context);
+  const finder = new FlightFinder(row, context);
   const dropped = finder.droppedVotes(plain.network);
   const sent = finder.firstVotes(casts, plain.network);
   if (casts.length === 0 || counts.length === 0) {
@@ -72,12 +67,12 @@ function buildOpeningScenes(
   const looking = { kind: "looking", sids: voters, support, hasLeader, events: [view.lineBefore(moment)] } as const;
   // Real logs may miss some servers, and the number of voters says little with weights or groups.
   const showsLookingCount = support.unit === "votes" && view.trace.header.source === "simulation";
-  const own = buildScene(frame, row + 1, context);
+  const own = buildScene(row, rowIndex + 1, context);
   const votes = { sids: sidsOf(casts.map(({ event }) => event)), events: sortUnique(casts.map(({ line }) => line)) };
   return [
     {
       ...plain,
-      ...buildScene({ cellStates: before, moment }, row, context),
+      ...buildScene({ cellStates: before, moment }, rowIndex, context),
       network: plain.network,
       flights: dropped,
       ...(showsLookingCount && { statement: looking }),
@@ -87,33 +82,33 @@ function buildOpeningScenes(
   ];
 }
 
-function joinersOf(cause: FrameCause): readonly number[] {
+function joinersOf(cause: RowCause): readonly number[] {
   if (cause.kind === "joined") return cause.sids;
   return cause.kind === "step" ? cause.joins : [];
 }
 
-function buildVoteChangeScenes(frame: Frame, above: Frame, row: number, context: SceneContext): PlannedScene[] {
+function buildVoteChangeScenes(row: Row, above: Row, rowIndex: number, context: SceneContext): PlannedScene[] {
   const cellStates = new Map(above.cellStates);
   const keyOf = (change: VoteChange) =>
     [decidingRuleOf(change), change.vote.leader, change.vote.zxid, change.vote.peerEpoch].join(" ");
-  return groupBy(frame.changes, keyOf).map((group, at, groups) => {
+  return groupBy(row.changes, keyOf).map((group, at, groups) => {
     const [change] = group;
     const { vote } = change;
     const sids = sidsOf(group);
-    for (const sid of sids) cellStates.set(sid, frame.cellStates.get(sid) ?? { kind: "vote", vote });
+    for (const sid of sids) cellStates.set(sid, row.cellStates.get(sid) ?? { kind: "vote", vote });
     const rule = decidingRuleOf(change);
     const compared = rule === "restart" ? undefined : compareFields(pickClosestChange(group), context);
-    const known = findCountedVotes(frame, cellStates, context);
-    const rowCount = at === groups.length - 1 ? row + 1 : row;
+    const known = findCountedVotes(row, cellStates, context);
+    const rowCount = at === groups.length - 1 ? rowIndex + 1 : rowIndex;
     return {
-      ...buildScene({ cellStates, moment: frame.moment }, rowCount, context, new Set(sids)),
+      ...buildScene({ cellStates, moment: row.moment }, rowCount, context, new Set(sids)),
       statement: { kind: "taken", sids, vote, rule, events: sortUnique(group.map(({ line }) => line)) },
       focus: {
         kind: "taken",
-        columns: columnsOf(frame, sids),
-        vote: formatElectionTableVote(vote, context.rows.notation),
+        columns: columnsOf(row, sids),
+        vote: formatElectionTableVote(vote, context.wording.notation),
       },
-      flights: new FlightFinder(frame, context).changedVotes(group),
+      flights: new FlightFinder(row, context).changedVotes(group),
       source: rule === "restart" ? sceneSourceCode.newerElection : sceneSourceCode.taken,
       ...(compared && { compared }),
       ...(known && { known }),
@@ -127,18 +122,18 @@ function pickClosestChange(changes: readonly [VoteChange, ...VoteChange[]]): Vot
 }
 
 /** Shows the highest sid losing by its zxid or epoch. Many users expect the highest sid to win. */
-function buildRejectedVoteScene(frame: Frame, above: Frame, row: number, context: SceneContext): PlannedScene[] {
-  const { view, rows } = context;
+function buildRejectedVoteScene(row: Row, above: Row, rowIndex: number, context: SceneContext): PlannedScene[] {
+  const { view, wording } = context;
   const selfVotes = new Map(
     [...above.cellStates].flatMap(([sid, cell]) =>
       cell.kind === "vote" && cell.vote.leader === sid ? [[sid, cell.vote]] : [],
     ),
   );
   const from = Math.max(...selfVotes.keys());
-  const loss = frame.changes.find(({ sid }) => sid === from);
+  const loss = row.changes.find(({ sid }) => sid === from);
   const rule = loss && decidingRuleOf(loss);
-  if (!loss || !frame.election || (rule !== "zxid" && rule !== "peerEpoch")) return [];
-  const received = view.ofType("receive", frame.election).filter(({ event }) => {
+  if (!loss || !row.election || (rule !== "zxid" && rule !== "peerEpoch")) return [];
+  const received = view.ofType("receive", row.election).filter(({ event }) => {
     const own = selfVotes.get(event.sid);
     const isRejected =
       event.from === from && event.outcome === "kept" && event.by === rule && sameVote(event.vote, loss.was);
@@ -149,14 +144,14 @@ function buildRejectedVoteScene(frame: Frame, above: Frame, row: number, context
   if (!own) return [];
   return [
     {
-      ...buildScene(above, row, context),
+      ...buildScene(above, rowIndex, context),
       statement: { kind: "refused", sids, from, rule, events: received.map(({ line }) => line) },
       focus: {
         kind: "refused",
-        columns: columnsOf(frame, sids),
-        vote: formatElectionTableVote(loss.was, rows.notation),
+        columns: columnsOf(row, sids),
+        vote: formatElectionTableVote(loss.was, wording.notation),
       },
-      flights: new FlightFinder(frame, context).rejectedVotes(received.map(({ event }) => event)),
+      flights: new FlightFinder(row, context).rejectedVotes(received.map(({ event }) => event)),
       source: sceneSourceCode.refused,
       compared: compareFields({ was: own, vote: loss.was }, context),
     },
@@ -165,20 +160,20 @@ function buildRejectedVoteScene(frame: Frame, above: Frame, row: number, context
 
 function buildElectedScenes(
   leader: number,
-  frame: Frame,
-  above: Frame | undefined,
-  row: number,
+  row: Row,
+  above: Row | undefined,
+  rowIndex: number,
   context: SceneContext,
 ): PlannedScene[] {
-  const { view, rows } = context;
-  const { cellStates, moment } = frame;
+  const { view, wording } = context;
+  const { cellStates, moment } = row;
   const timeline = timelineOf(view);
   const rivals = [...cellStates].flatMap(([sid, { kind }]) =>
     sid !== leader && (kind === "leads" || kind === "elected") ? [sid] : [],
   );
   const followers = timeline.followersAt(leader, moment);
   const leading: PlannedScene = {
-    ...buildScene(frame, row + 1, context),
+    ...buildScene(row, rowIndex + 1, context),
     statement: { kind: "leading", leader, followers, rivals, events: [view.lineBefore(moment)] },
     source: sceneSourceCode.leads,
   };
@@ -186,8 +181,8 @@ function buildElectedScenes(
   if (!above || !count) return [leading];
   const { traceRound: _, ...allRounds } = above;
   const known = findCountedVotes(allRounds, above.cellStates, context);
-  const tallies = buildTallies([count], rows.messages);
-  const held = { ...buildScene(above, row, context), tallies, ...(known && { known }) };
+  const tallies = buildTallies([count], wording.messages);
+  const held = { ...buildScene(above, rowIndex, context), tallies, ...(known && { known }) };
   const { sids, vote } = count;
   const decision = timeline.terms.findLast(
     ({ sid, began }) => sid === leader && began && began.index < moment,
@@ -195,13 +190,13 @@ function buildElectedScenes(
   const wait = decision && findWait(decision, timeline);
   // The wait for a better vote ends 1 ms before the first server decides.
   const lastMs = Math.max(held.t, (view.trace.events[above.moment]?.t ?? 0) - 1);
-  const [column = 0] = columnsOf(frame, [leader]);
+  const [column = 0] = columnsOf(row, [leader]);
   const majority: PlannedScene = {
     ...held,
     ...(wait && { t: Math.min(lastMs, Math.max(held.t, decision.event.t - wait.ms)) }),
     statement: { kind: "majority", sids, vote, support: count, events: [view.lineBefore(above.moment)] },
-    focus: { kind: "counted", columns: [column], vote: formatElectionTableVote(vote, rows.notation) },
-    flights: new FlightFinder(frame, context).countedVotes(vote),
+    focus: { kind: "counted", columns: [column], vote: formatElectionTableVote(vote, wording.notation) },
+    flights: new FlightFinder(row, context).countedVotes(vote),
     source: sceneSourceCode.majority,
   };
   if (!wait || wait.ms === 0) return [majority, { ...leading, tallies }];
@@ -218,12 +213,12 @@ function buildElectedScenes(
 /** Follows ZooKeeper's totalOrderPredicate. */
 function compareFields(
   { was, vote }: Pick<VoteChange, "was" | "vote">,
-  { rows, animationMessages }: SceneContext,
+  { wording, animationMessages }: SceneContext,
 ): ComparedField[] {
   const { fields, notCompared } = animationMessages;
   const write = (one: Vote) => ({
     peerEpoch: String(one.peerEpoch),
-    zxid: formatElectionTableZxid(one.zxid, rows.notation),
+    zxid: formatElectionTableZxid(one.zxid, wording.notation),
     sid: String(one.leader ?? "-"),
   });
   const theirs = write(vote);
@@ -241,7 +236,7 @@ function compareFields(
   });
 }
 
-function columnsOf({ cellStates }: Frame, sids: readonly number[]): number[] {
+function columnsOf({ cellStates }: Row, sids: readonly number[]): number[] {
   const all = [...cellStates.keys()];
   return sids.map((sid) => all.indexOf(sid)).filter((column) => column >= 0);
 }
@@ -249,14 +244,14 @@ function columnsOf({ cellStates }: Frame, sids: readonly number[]): number[] {
 const maxServers = 9;
 
 /**
- * The votes that each server counted in the rounds before `frame`. Undefined outside an election, or for many servers.
+ * The votes that each server counted in the rounds before `row`. Undefined outside an election, or for many servers.
  */
 function findCountedVotes(
-  frame: Frame,
+  row: Row,
   shownStates: ReadonlyMap<number, CellState>,
-  { view, rows: { notation } }: SceneContext,
+  { view, wording: { notation } }: SceneContext,
 ): readonly (readonly KnownVote[])[] | undefined {
-  const { election, cellStates, traceRound = Number.POSITIVE_INFINITY } = frame;
+  const { election, cellStates, traceRound = Number.POSITIVE_INFINITY } = row;
   if (!election || cellStates.size > maxServers) return undefined;
   const counted = new Map<number, Map<number, Vote>>();
   const decided = new Set<number>();

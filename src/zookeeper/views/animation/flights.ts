@@ -1,4 +1,4 @@
-import { type Fate, type Flight, maxLinkedServers } from "../../../render/animation.ts";
+import { type Flight, type MessageOutcome, maxLinkedServers } from "../../../render/animation.ts";
 import { isLinked } from "../../../render/election-table/network-faults.ts";
 import type { NetworkState } from "../../../render/election-table/table.ts";
 import { sameVote } from "../../../trace/cluster/compare-votes.ts";
@@ -7,7 +7,7 @@ import type { Occurrence } from "../../../trace/leaderships.ts";
 import type { Range } from "../../../trace/trace-view.ts";
 import { votersOf } from "../../timeline/history.ts";
 import { timelineOf } from "../../timeline/timeline.ts";
-import type { Frame, VoteChange } from "../election-table/build-rows.ts";
+import type { Row, VoteChange } from "../election-table/build-rows.ts";
 import { isUnresponsive } from "../election-table/cells.ts";
 import { formatElectionTableVote } from "../notation.ts";
 import type { SceneContext } from "./scene.ts";
@@ -16,24 +16,24 @@ interface Notification {
   readonly from: number;
   readonly to: number;
   readonly vote: Vote;
-  readonly fate: Fate;
+  readonly fate: MessageOutcome;
 }
 
 /** Finds the votes that the animation draws moving between servers, for one row of the election table. */
 export class FlightFinder {
-  readonly #frame: Frame;
+  readonly #row: Row;
   readonly #context: SceneContext;
   readonly #sids: readonly number[];
 
-  constructor(frame: Frame, context: SceneContext) {
-    this.#frame = frame;
+  constructor(row: Row, context: SceneContext) {
+    this.#row = row;
     this.#context = context;
-    this.#sids = [...frame.cellStates.keys()];
+    this.#sids = [...row.cellStates.keys()];
   }
 
   firstVotes(casts: readonly Occurrence<VoteEvent>[], network: NetworkState | undefined): Flight[] {
     const { view } = this.#context;
-    const { cellStates, moment, election } = this.#frame;
+    const { cellStates, moment, election } = this.#row;
     return this.#toFlights(() => {
       const voters = [...votersOf(view.clusterAt(moment))].filter((sid) => {
         const cellState = cellStates.get(sid);
@@ -57,7 +57,7 @@ export class FlightFinder {
   /** If S1 adopts the vote of S2, that vote goes to S1, and S1's old vote may go to S2, which rejects it. */
   changedVotes(changes: readonly VoteChange[]): Flight[] {
     const { view } = this.#context;
-    const { moment, election } = this.#frame;
+    const { moment, election } = this.#row;
     return this.#toFlights(() =>
       changes.flatMap(({ sid, was, vote }) => {
         const from = election?.from ?? moment;
@@ -77,7 +77,7 @@ export class FlightFinder {
   }
 
   countedVotes(vote: Vote): Flight[] {
-    const { moment, election } = this.#frame;
+    const { moment, election } = this.#row;
     return this.#toFlights(() =>
       this.#receives({ from: election?.from ?? moment, to: moment })
         .filter((event) => event.outcome === "kept" && event.by === "equal" && sameVote(event.vote, vote))
@@ -87,7 +87,7 @@ export class FlightFinder {
 
   /** The replies that tell `joiners` who the leader is. */
   replies(joiners: readonly number[]): Flight[] {
-    const { moment, election } = this.#frame;
+    const { moment, election } = this.#row;
     return this.#toFlights(() =>
       this.#receives({ from: election?.from ?? moment, to: moment })
         .filter(({ sid, state, vote }) => {
@@ -101,7 +101,7 @@ export class FlightFinder {
   /** The votes that were still travelling when a step crashed a server or cut a link. */
   droppedVotes(network: NetworkState | undefined): Flight[] {
     const { view } = this.#context;
-    const { cause, moment } = this.#frame;
+    const { cause, moment } = this.#row;
     const before = view.segments.findLast(({ to }) => to < moment);
     if (cause.kind !== "step" || !before || before.settled) return [];
     const isDown = (sid: number) => view.servers.of(sid, moment)?.presence === "failed";
@@ -136,7 +136,7 @@ export class FlightFinder {
   /** Keeps one message for each sender and receiver, and none if the cluster is too large to draw them. */
   #toFlights(find: () => readonly Notification[]): Flight[] {
     if (this.#sids.length > maxLinkedServers) return [];
-    const { notation, messages } = this.#context.rows;
+    const { notation, messages } = this.#context.wording;
     const flights = new Map<string, Flight>();
     for (const { vote, fate, ...ends } of find()) {
       const from = this.#sids.indexOf(ends.from);
@@ -154,10 +154,10 @@ function isRejected({ outcome, by }: ReceiveEvent): boolean {
   return outcome === "kept" && (by === "peerEpoch" || by === "zxid" || by === "sid");
 }
 
-function received({ from, sid, vote }: ReceiveEvent, fate: Fate): Notification {
+function received({ from, sid, vote }: ReceiveEvent, fate: MessageOutcome): Notification {
   return { from, to: sid, vote, fate };
 }
 
-function sent({ sid, to, vote }: SendEvent, fate: Fate): Notification {
+function sent({ sid, to, vote }: SendEvent, fate: MessageOutcome): Notification {
   return { from: sid, to, vote, fate };
 }

@@ -6,7 +6,8 @@ import type { Proven } from "../../explain/facts.ts";
 import type { VoteRule } from "../../explain/short/statements.ts";
 import { formatCandidate, supportText, type VoteText } from "../votes.en.ts";
 
-type CaptionClaim =
+/** What a caption says, before it is worded. */
+type CaptionContent =
   /** `behind` lack the leader's last write, and `ahead` have newer writes. */
   | {
       readonly kind: "initial";
@@ -43,9 +44,9 @@ type CaptionClaim =
       readonly rivals: readonly number[];
     };
 
-export type CaptionStatement = CaptionClaim & Proven;
+export type CaptionStatement = CaptionContent & Proven;
 
-type Claim<Kind> = CaptionClaim & { readonly kind: Kind };
+type Content<Kind> = CaptionContent & { readonly kind: Kind };
 
 const withVerb = (sids: readonly number[], one: string, many: string) =>
   `${servers(sids)} ${pluralForm(sids, one, many)}`;
@@ -58,13 +59,13 @@ const them = ({ count }: WriteList) => pluralForm(count, "it", "them");
 
 /** The captions of the animation on the HTML page. Each has at most 25 words. */
 export const messages = {
-  initial({ leader, behind, ahead, isSame }: Claim<"initial">, zxid: string): string {
+  initial({ leader, behind, ahead, isSame }: Content<"initial">, zxid: string): string {
     if (isSame) return `S${leader} leads, and all servers have the same data.`;
     const lack =
       behind.length > 0 ? ` ${withVerb(behind, "lacks", "lack")} the leader's last write (zxid ${zxid}).` : "";
     return `S${leader} leads.${lack}${ahead.length > 0 ? ` ${withVerb(ahead, "has", "have")} later writes.` : ""}`;
   },
-  looking({ sids, support: { have, need }, hasLeader }: Claim<"looking">): string {
+  looking({ sids, support: { have, need }, hasLeader }: Content<"looking">): string {
     const looking = `${plural(sids.length, "voter is", "voters are")} LOOKING`;
     if (have >= need) return `${looking}. A quorum is ${plural(need, "vote")}.`;
     return hasLeader ? `${looking}.` : `${looking}. That is too few: a quorum is ${need} votes.`;
@@ -72,7 +73,7 @@ export const messages = {
   ownVotes: (sids: readonly number[]) => `First, ${withVerb(sids, "votes for itself", "vote for themselves")}.`,
   sent: (sids: readonly number[]) =>
     `${sids.length === 1 ? servers(sids) : "Each voter"} sends its vote to all other voters.`,
-  taken: ({ sids, rule }: Claim<"taken">, vote: VoteText) => {
+  taken: ({ sids, rule }: Content<"taken">, vote: VoteText) => {
     const why = {
       peerEpoch: ", which has a higher epoch",
       zxid: ", which has a higher zxid",
@@ -81,15 +82,15 @@ export const messages = {
     }[rule];
     return `${withVerb(sids, "changes its vote", "change their votes")} to ${formatCandidate(vote, sids)}${why}.`;
   },
-  refused: ({ sids, from, rule }: Claim<"refused">) =>
+  refused: ({ sids, from, rule }: Content<"refused">) =>
     `${withVerb(sids, "rejects", "reject")} the vote for S${from}. S${from} has a higher sid, but a lower ${rule === "zxid" ? "zxid" : "epoch"}, which matters more.`,
-  majority: ({ sids, support }: Claim<"majority">, vote: VoteText) =>
+  majority: ({ sids, support }: Content<"majority">, vote: VoteText) =>
     `${withVerb(sids, "votes", "vote")} for ${formatCandidate(vote, sids)}${support.guessed ? "" : `. That is a quorum (${supportText(support)})`}.`,
-  waited: ({ sid, ms, isRestarted }: Claim<"waited">) =>
+  waited: ({ sid, ms, isRestarted }: Content<"waited">) =>
     isRestarted
       ? `S${sid} waits for a better vote, but none arrives. Other messages restart the timer, so the wait takes ${duration(ms)}.`
       : `S${sid} waits ${duration(ms)} for a better vote. None arrives.`,
-  leading: ({ leader, followers, rivals }: Claim<"leading">) =>
+  leading: ({ leader, followers, rivals }: Content<"leading">) =>
     [
       `S${leader} is elected.`,
       ...(followers.length > 0 ? [`${withVerb(followers, "follows", "follow")} it.`] : []),

@@ -3,7 +3,7 @@ import type { Scene, Tally } from "../../../render/animation.ts";
 import type { NetworkLookup } from "../../../render/election-table/network-faults.ts";
 import type { ZooKeeperView } from "../../../trace/trace-view.ts";
 import type { trackLastWrites } from "../../timeline/history.ts";
-import type { Frame } from "../election-table/build-rows.ts";
+import type { Row } from "../election-table/build-rows.ts";
 import { countVotes, type VoteCount } from "../election-table/cells.ts";
 import { buildCell, countLeaders, formatRowLabel, type RowContext } from "../election-table/render-rows.ts";
 import { formatElectionTableZxid } from "../notation.ts";
@@ -11,7 +11,7 @@ import type { AnimationMessages, CaptionStatement } from "./messages.en.ts";
 
 export interface SceneContext {
   readonly view: ZooKeeperView;
-  readonly rows: RowContext;
+  readonly wording: RowContext;
   readonly animationMessages: AnimationMessages;
   readonly lastWrites: ReturnType<typeof trackLastWrites>;
   /** The zxid in each server's latest vote for itself. */
@@ -29,25 +29,25 @@ export interface PlannedScene extends Omit<Scene, "caption"> {
   readonly index: number;
 }
 
-export type Snapshot = Pick<Frame, "cellStates" | "moment">;
+export type Snapshot = Pick<Row, "cellStates" | "moment">;
 
-export function buildLabelScene(frame: Frame, row: number, context: SceneContext): PlannedScene {
-  const label = formatRowLabel(frame.cause, context.rows.messages);
-  const isStep = frame.cause.kind === "step" || frame.cause.kind === "first" || "at" in frame.cause;
-  return { label, ...buildScene(frame, row + 1, context), ...(isStep && { begins: label }) };
+export function buildLabelScene(row: Row, rowIndex: number, context: SceneContext): PlannedScene {
+  const label = formatRowLabel(row.cause, context.wording.messages);
+  const isStep = row.cause.kind === "step" || row.cause.kind === "first" || "at" in row.cause;
+  return { label, ...buildScene(row, rowIndex + 1, context), ...(isStep && { begins: label }) };
 }
 
 /** `changed` are the servers whose votes are highlighted. */
 export function buildScene(
   { cellStates, moment }: Snapshot,
   rowCount: number,
-  { view, rows, lastWrites, ownVotes, networkAt }: SceneContext,
+  { view, wording, lastWrites, ownVotes, networkAt }: SceneContext,
   changed: ReadonlySet<number> = new Set(),
 ): PlannedScene {
   const leaders = countLeaders(cellStates);
   const sids = [...cellStates.keys()];
   const cells = [...cellStates].map(([sid, cellState]) =>
-    buildCell(sid, cellState, { ...rows, leaders, isChanged: changed.has(sid), same: false }),
+    buildCell(sid, cellState, { ...wording, leaders, isChanged: changed.has(sid), same: false }),
   );
   const follows = [...cellStates.values()].flatMap((cellState, column) => {
     if (!("leader" in cellState) || cellState.leader == null) return [];
@@ -61,7 +61,7 @@ export function buildScene(
     network: networkAt(cells),
     t: findLastChangeTime(view, moment),
     index: moment,
-    tallies: buildTallies(countVotes(cellStates, moment, view), rows.messages),
+    tallies: buildTallies(countVotes(cellStates, moment, view), wording.messages),
   };
   // Logs do not record every write.
   if (view.trace.header.source === "log") return scene;
@@ -71,7 +71,7 @@ export function buildScene(
       const zxid = lastWrites.of(sid, moment)?.zxid ?? 0n;
       // A server can vote with another zxid than that of its last write. Then show no last write.
       const voteHasOtherZxid = kind === "vote" && ownVotes.of(sid, moment)?.zxid !== zxid;
-      return voteHasOtherZxid ? "" : formatElectionTableZxid(zxid, rows.notation);
+      return voteHasOtherZxid ? "" : formatElectionTableZxid(zxid, wording.notation);
     }),
     presence: sids.map((sid) => view.servers.of(sid, moment)?.presence ?? "off"),
   };

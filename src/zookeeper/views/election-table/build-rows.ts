@@ -1,4 +1,4 @@
-/** A row of the election table (`Frame`) shows all servers at one moment. The rows of one step form a `Chapter`. */
+/** A row of the election table (`Row`) shows all servers at one moment. The rows of one step form a `StepRows`. */
 
 import type { NoLeaderReason } from "../../../messages/election-table.en.ts";
 import type { CandidateCount } from "../../../messages/vote-counts.ts";
@@ -35,7 +35,7 @@ interface CollapsedResults {
 }
 
 /** Determines the row's label. */
-export type FrameCause =
+export type RowCause =
   | { readonly kind: "first" }
   /** `leader` leads when the step begins. The only step of a run has no `number`. */
   | ({
@@ -83,8 +83,8 @@ export type FrameCause =
   /** The rows above repeat forever, every `ms`. */
   | { readonly kind: "repeats"; readonly ms: number };
 
-export interface Frame {
-  readonly cause: FrameCause;
+export interface Row {
+  readonly cause: RowCause;
   /** The row shows the states just before the event at this index. */
   readonly moment: number;
   readonly cellStates: ReadonlyMap<number, CellState>;
@@ -110,21 +110,21 @@ export interface VoteChange {
 }
 
 /** The rows of one scenario step or, in real logs, of one election. */
-export interface Chapter {
+export interface StepRows {
   readonly segment: ZooKeeperSegment;
-  readonly frames: readonly Frame[];
+  readonly rows: readonly Row[];
   readonly elections: readonly Election[];
   readonly repetition?: Repetition;
 }
 
-type StepCause = Extract<FrameCause, { kind: "step" }>;
+type StepCause = Extract<RowCause, { kind: "step" }>;
 
 /** What surrounds a group of events. */
 interface RowPlace {
   readonly time: RowTime;
   /** Set if the group shares its row with the step. */
   readonly stepCause: StepCause | undefined;
-  readonly above: Frame | undefined;
+  readonly above: Row | undefined;
   readonly next: EventGroup | undefined;
   /** All groups of the same election in which votes change. */
   readonly changeGroups: readonly EventGroup[];
@@ -135,16 +135,16 @@ const maxReactionMs = 100;
 
 const giveUpReasons: readonly StateReason[] = ["leader-unreachable", "quorum-never", "sync-timeout"];
 
-export function buildChapters(view: ZooKeeperView): Chapter[] {
-  return new FrameBuilder(timelineOf(view)).chapters();
+export function buildStepRows(view: ZooKeeperView): StepRows[] {
+  return new RowBuilder(timelineOf(view)).steps();
 }
 
-export function votesIn({ cellStates }: Frame): Vote[] {
+export function votesIn({ cellStates }: Row): Vote[] {
   return [...cellStates.values()].flatMap((cellState) => (cellState.kind === "vote" ? [cellState.vote] : []));
 }
 
 /** The row of a refused write has no cells. Nor has that of a partition, unless it also shows what followed. */
-export function isLabelOnly({ cause, counts }: Frame): boolean {
+export function isLabelOnly({ cause, counts }: Row): boolean {
   if (cause.kind !== "step") return cause.kind === "left-out" || cause.kind === "no-leader";
   if (cause.refusal) return true;
   const showsEffects = counts.length > 0 || cause.joins.length > 0 || cause.wins !== undefined;
@@ -152,21 +152,21 @@ export function isLabelOnly({ cause, counts }: Frame): boolean {
 }
 
 /** Splits a row with `isFirstRound` in two: the servers' states, and their votes. */
-export function splitFirstRound(frame: Frame): Frame[] {
-  const { isFirstRound, ...row } = frame;
-  if (!isFirstRound) return [frame];
-  return [withoutVotes(row), { ...row, cause: { kind: "round", round: 1, newElectionEpoch: undefined } }];
+export function splitFirstRound(row: Row): Row[] {
+  const { isFirstRound, ...rest } = row;
+  if (!isFirstRound) return [row];
+  return [withoutVotes(rest), { ...rest, cause: { kind: "round", round: 1, newElectionEpoch: undefined } }];
 }
 
-function withoutVotes({ support: _, ...frame }: Frame): Frame {
-  const cellStates = new Map(frame.cellStates);
+function withoutVotes({ support: _, ...row }: Row): Row {
+  const cellStates = new Map(row.cellStates);
   for (const [sid, { kind, line }] of cellStates) {
     if (kind === "vote") cellStates.set(sid, { kind: "looking", ...(line !== undefined && { line }) });
   }
-  return { ...frame, cellStates, counts: [] };
+  return { ...row, cellStates, counts: [] };
 }
 
-class FrameBuilder {
+class RowBuilder {
   readonly #timeline: Timeline;
   readonly #view: ZooKeeperView;
   readonly #sids: readonly number[];
@@ -179,9 +179,9 @@ class FrameBuilder {
     this.#sids = [...new Set([...sidsOf(this.#view.trace.header.cluster.servers), ...logged])];
   }
 
-  chapters(): Chapter[] {
+  steps(): StepRows[] {
     const { segments, trace } = this.#view;
-    if (segments.length === 0) return this.#idleChapters();
+    if (segments.length === 0) return this.#idleSteps();
     return segments.flatMap((segment, at) => {
       const repetition = findRepetition(segment, this.#view);
       const all = findElections(segment, this.#view);
@@ -189,31 +189,31 @@ class FrameBuilder {
       const eventGroups = groupEvents(segment, all, this.#timeline).filter(
         ({ election }) => !repetition || !election || elections.includes(election),
       );
-      const frames = [...(segment.from === 0 ? this.#initialFrames() : []), ...this.#framesOf(segment, eventGroups)];
-      if (repetition) frames.push(this.#snapshot({ kind: "repeats", ms: repetition.ms }, segment.to));
+      const rows = [...(segment.from === 0 ? this.#initialRows() : []), ...this.#rowsOf(segment, eventGroups)];
+      if (repetition) rows.push(this.#snapshot({ kind: "repeats", ms: repetition.ms }, segment.to));
       else if (at === segments.length - 1 && trace.header.source === "log")
-        frames.push(...this.#noWinnerFrames(elections.at(-1)));
-      const chapter = { segment, elections, frames, ...(repetition && { repetition }) };
-      return trace.header.source === "log" && elections.length > 1 ? splitByElection(chapter) : [chapter];
+        rows.push(...this.#noWinnerRows(elections.at(-1)));
+      const stepRows = { segment, elections, rows, ...(repetition && { repetition }) };
+      return trace.header.source === "log" && elections.length > 1 ? splitByElection(stepRows) : [stepRows];
     });
   }
 
-  #idleChapters(): Chapter[] {
-    const [now] = this.#initialFrames();
+  #idleSteps(): StepRows[] {
+    const [now] = this.#initialRows();
     if (!now) return [];
     const lastWrites = new Map(this.#view.trace.header.cluster.servers.map(({ sid, zxid }) => [sid, zxid]));
     const hasWrites = [...lastWrites.values()].some((zxid) => zxid > 0n);
     const segment = { from: 0, to: 0, events: [], lineOf: () => 1, number: 0, start: 0, end: 0 };
-    const frames = [{ ...now, ...(hasWrites && { lastWrites }) }];
-    return [{ segment: { ...segment, step: undefined, settled: undefined }, frames, elections: [] }];
+    const rows = [{ ...now, ...(hasWrites && { lastWrites }) }];
+    return [{ segment: { ...segment, step: undefined, settled: undefined }, rows, elections: [] }];
   }
 
-  #initialFrames(): Frame[] {
-    const frame = this.#snapshot({ kind: "first" }, 0);
-    return [...frame.cellStates.values()].some(({ kind }) => kind !== "off" && kind !== "unknown") ? [frame] : [];
+  #initialRows(): Row[] {
+    const row = this.#snapshot({ kind: "first" }, 0);
+    return [...row.cellStates.values()].some(({ kind }) => kind !== "off" && kind !== "unknown") ? [row] : [];
   }
 
-  #noWinnerFrames(election: Election | undefined): Frame[] {
+  #noWinnerRows(election: Election | undefined): Row[] {
     const { outcome, end } = this.#timeline;
     if (!election || election.decisions.length + election.leftLooking.size + election.inferredLeaders.size > 0)
       return [];
@@ -222,19 +222,19 @@ class FrameBuilder {
     return [{ ...withoutVotes(this.#snapshot({ kind: "nobody", isOpen }, end)), election }];
   }
 
-  #framesOf(segment: ZooKeeperSegment, eventGroups: readonly EventGroup[]): Frame[] {
-    const frames: Frame[] = [];
+  #rowsOf(segment: ZooKeeperSegment, eventGroups: readonly EventGroup[]): Row[] {
+    const rows: Row[] = [];
     // The step's row already shows the crashes that it causes.
     const rest = eventGroups.slice(segment.step && eventGroups[0]?.kind === "down" ? 1 : 0);
     const [next] = rest;
     let stepCause = this.#stepCause(segment);
     if (stepCause?.refusal) {
-      frames.push(this.#snapshot(stepCause, next?.from ?? segment.to));
+      rows.push(this.#snapshot(stepCause, next?.from ?? segment.to));
       stepCause = undefined;
     } else if (stepCause && !sharesStepRow(next, segment)) {
-      const frame = this.#snapshot(stepCause, next?.from ?? segment.to);
+      const row = this.#snapshot(stepCause, next?.from ?? segment.to);
       // A step such as `heal` can make LOOKING servers change their votes. Its row then shows the old votes.
-      frames.push(next?.kind === "change" ? this.#withCounts({ ...frame, ...electionOf(next) }) : frame);
+      rows.push(next?.kind === "change" ? this.#withCounts({ ...row, ...electionOf(next) }) : row);
       stepCause = undefined;
     }
     let sinceMs = segment.start;
@@ -242,13 +242,13 @@ class FrameBuilder {
       const { first, election } = group;
       const time: RowTime = { afterMs: first.t - sinceMs, ...(first.at !== undefined && { at: first.at }) };
       const changeGroups = rest.filter((other) => other.kind === "change" && other.election === election);
-      const frame = this.#frameOf(group, { time, stepCause, above: frames.at(-1), next: rest[at + 1], changeGroups });
-      if (!frame) continue;
-      frames.push(frame);
+      const row = this.#rowOf(group, { time, stepCause, above: rows.at(-1), next: rest[at + 1], changeGroups });
+      if (!row) continue;
+      rows.push(row);
       stepCause = undefined;
       sinceMs = group.lastMs;
     }
-    return hideRoundJumps(frames);
+    return hideRoundJumps(rows);
   }
 
   #stepCause(segment: ZooKeeperSegment): StepCause | undefined {
@@ -267,11 +267,11 @@ class FrameBuilder {
     return this.#view.leadersAt(moment).some(({ sid }) => leadsQuorum(sid, moment, this.#timeline));
   }
 
-  #frameOf(group: EventGroup, place: RowPlace): Frame | undefined {
+  #rowOf(group: EventGroup, place: RowPlace): Row | undefined {
     const { kind, first, from, to, lastMs } = group;
     const { time, stepCause, next } = place;
-    if (kind === "begin") return this.#beginFrame(group, place);
-    if (kind === "change") return this.#changeFrame(group, place);
+    if (kind === "begin") return this.#beginRow(group, place);
+    if (kind === "change") return this.#changeRow(group, place);
     if (kind === "decide") {
       const cause = stepCause ? { ...stepCause, joins: sidsOf(group.decisions) } : decisionCause(group, time);
       return this.#snapshotAfter(group, cause);
@@ -285,7 +285,7 @@ class FrameBuilder {
     return this.#snapshot({ kind: "states", down: sortUnique(group.sids), ...time }, to);
   }
 
-  #beginFrame(group: EventGroup, { time, stepCause, above, next, changeGroups }: RowPlace): Frame | undefined {
+  #beginRow(group: EventGroup, { time, stepCause, above, next, changeGroups }: RowPlace): Row | undefined {
     const { election, states, sids } = group;
     const continues = above?.election === election && above?.cause.kind !== "step" && time.afterMs <= maxGapMs;
     if (continues && above?.counts.length && !states.some(({ reason }) => giveUpReasons.includes(reason))) {
@@ -294,9 +294,9 @@ class FrameBuilder {
       if (voters.length === 0 && next) return undefined;
       if (voters.length > 0) return this.#withCounts(this.#snapshotAfter(group, { kind: "first-votes", sids: voters }));
     }
-    const frame = this.#snapshotAfter(group, stepCause ?? lookingCause(group, time));
-    const counted = this.#withCounts(frame);
-    if (counted.counts.length === 0) return frame;
+    const row = this.#snapshotAfter(group, stepCause ?? lookingCause(group, time));
+    const counted = this.#withCounts(row);
+    if (counted.counts.length === 0) return row;
     const hasLeader = this.#hasLeaderAt(group.to);
     const isUnderLeader =
       election && (isJoinOnly(election) || (hasLeader && findElectedLeader(election) === undefined));
@@ -304,33 +304,33 @@ class FrameBuilder {
     return isUnderLeader && changeGroups.length === 0 ? { ...counted, counts: [] } : { ...counted, isFirstRound: true };
   }
 
-  #changeFrame(group: EventGroup, { above, changeGroups }: RowPlace): Frame | undefined {
+  #changeRow(group: EventGroup, { above, changeGroups }: RowPlace): Row | undefined {
     const { first, from } = group;
-    const frame = this.#snapshotAfter(group, changeCause(group, changeGroups));
-    const changes = this.#changesBetween(above ?? this.#snapshot({ kind: "first" }, from), frame);
+    const row = this.#snapshotAfter(group, changeCause(group, changeGroups));
+    const changes = this.#changesBetween(above ?? this.#snapshot({ kind: "first" }, from), row);
     // A server may change its vote and change it back.
     if (changes.length === 0) return undefined;
-    return { ...this.#withCounts(frame), changes, ...(first.type === "vote" && { traceRound: first.round }) };
+    return { ...this.#withCounts(row), changes, ...(first.type === "vote" && { traceRound: first.round }) };
   }
 
-  #snapshotAfter(group: EventGroup, cause: FrameCause): Frame {
+  #snapshotAfter(group: EventGroup, cause: RowCause): Row {
     return { ...this.#snapshot(cause, group.to), ...electionOf(group) };
   }
 
-  #snapshot(cause: FrameCause, moment: number): Frame {
+  #snapshot(cause: RowCause, moment: number): Row {
     const line = findLastShownLine(this.#view, moment);
     const cellStates = new Map(this.#sids.map((sid) => [sid, { ...this.#timeline.serverAt(sid, moment), line }]));
     return { cause, moment, cellStates, counts: [], changes: [] };
   }
 
-  #withCounts(frame: Frame): Frame {
-    const { cellStates, moment } = frame;
+  #withCounts(row: Row): Row {
+    const { cellStates, moment } = row;
     const counts = countVotes(cellStates, moment, this.#view);
-    if (counts.length === 0) return frame;
-    return { ...frame, counts, support: countSupport(cellStates, counts, moment, this.#view) };
+    if (counts.length === 0) return row;
+    return { ...row, counts, support: countSupport(cellStates, counts, moment, this.#view) };
   }
 
-  #changesBetween(above: Frame, { cellStates, moment }: Frame): VoteChange[] {
+  #changesBetween(above: Row, { cellStates, moment }: Row): VoteChange[] {
     return [...cellStates].flatMap(([sid, cellState]) => {
       const was = above.cellStates.get(sid);
       if (cellState.kind !== "vote" || was?.kind !== "vote" || isSameCellState(was, cellState)) return [];
@@ -348,20 +348,20 @@ function isRefusedWrite(segment: ZooKeeperSegment, view: ZooKeeperView): boolean
 }
 
 /** Rounds are never renumbered, because `--rounds N` selects them by their number in the trace. */
-function hideRoundJumps(frames: readonly Frame[]): Frame[] {
+function hideRoundJumps(rows: readonly Row[]): Row[] {
   let lastShown = 0;
-  return frames.map((frame) => {
-    const { cause } = frame;
-    if (cause.kind === "step" || cause.kind === "looking") lastShown = frame.isFirstRound ? 1 : 0;
-    if (cause.kind !== "round") return frame;
+  return rows.map((row) => {
+    const { cause } = row;
+    if (cause.kind === "step" || cause.kind === "looking") lastShown = row.isFirstRound ? 1 : 0;
+    if (cause.kind !== "round") return row;
     if (cause.round !== lastShown + 1)
-      return { ...frame, cause: { kind: "next-round", newElectionEpoch: cause.newElectionEpoch } };
+      return { ...row, cause: { kind: "next-round", newElectionEpoch: cause.newElectionEpoch } };
     lastShown = cause.round;
-    return frame;
+    return row;
   });
 }
 
-function electionOf({ election }: EventGroup): Pick<Frame, "election"> {
+function electionOf({ election }: EventGroup): Pick<Row, "election"> {
   return election ? { election } : {};
 }
 
@@ -376,7 +376,7 @@ function sharesStepRow(group: EventGroup | undefined, { step, start }: ZooKeeper
 }
 
 /** A row is "round N" only if its changes are of that round of the trace, and it shows the votes after that round. */
-function changeCause(group: EventGroup, changeGroups: readonly EventGroup[]): FrameCause {
+function changeCause(group: EventGroup, changeGroups: readonly EventGroup[]): RowCause {
   const [round = 0, ...others] = group.rounds;
   const isInOrder = (other: EventGroup) =>
     other === group || [...other.rounds].every((one) => (other.from < group.from ? one <= round : one > round));
@@ -389,13 +389,13 @@ function changeCause(group: EventGroup, changeGroups: readonly EventGroup[]): Fr
   };
 }
 
-function lookingCause({ states }: EventGroup, time: RowTime): FrameCause {
+function lookingCause({ states }: EventGroup, time: RowTime): RowCause {
   const ahead = sidsOf(states.filter(({ reason }) => reason === "leader-behind"));
   const givingUp = sidsOf(states.filter(({ reason }) => giveUpReasons.includes(reason)));
   return { kind: "looking", ...time, ahead, givingUp, joins: [] };
 }
 
-function decisionCause(eventGroup: EventGroup, time: RowTime): FrameCause {
+function decisionCause(eventGroup: EventGroup, time: RowTime): RowCause {
   const { states, decisions, election } = eventGroup;
   const leading = states.find(({ to }) => to === "LEADING");
   const isElected = leading?.reason === "elected" || leading?.reason === "joined";
@@ -412,14 +412,14 @@ function decisionCause(eventGroup: EventGroup, time: RowTime): FrameCause {
 }
 
 /** Lets a long table from real logs shorten each earlier election to one row. */
-function splitByElection({ segment, elections, frames }: Chapter): Chapter[] {
+function splitByElection({ segment, elections, rows }: StepRows): StepRows[] {
   return elections.map((election, at) => {
     const { to, start } = election;
     const from = at === 0 ? segment.from : election.from;
     return {
       segment: { ...segment, from, to, start, number: at + 1 },
       elections: [election],
-      frames: frames.filter(({ moment }) => (at === 0 || moment > from) && moment <= to),
+      rows: rows.filter(({ moment }) => (at === 0 || moment > from) && moment <= to),
     };
   });
 }

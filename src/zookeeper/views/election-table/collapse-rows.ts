@@ -3,19 +3,19 @@ import { sortUnique } from "../../../trace/lists.ts";
 import { parseStep } from "../../../trace/parse-step.ts";
 import type { ZooKeeperView } from "../../../trace/trace-view.ts";
 import { reportTransactions } from "../../explain/short/writes.ts";
-import { type Chapter, type Frame, isLabelOnly, splitFirstRound } from "./build-rows.ts";
+import { isLabelOnly, type Row, type StepRows, splitFirstRound } from "./build-rows.ts";
 import { findElectedLeader } from "./elections.ts";
 
 /** First reduces steps to one row each, then omits steps. The last step that elects a leader keeps all its rows. */
-export function collapseChapters(
-  chapters: readonly Chapter[],
+export function collapseStepRows(
+  steps: readonly StepRows[],
   maxRows: number,
   view: ZooKeeperView,
-): readonly Chapter[] {
-  return collapseSteps(chapters, maxRows, {
+): readonly StepRows[] {
+  return collapseSteps(steps, maxRows, {
     countRows,
     electsLeader: ({ elections }) => elections.some((election) => findElectedLeader(election) !== undefined),
-    findEssential: () => findStepsOfLoss(chapters, view),
+    findEssential: () => findStepsOfLoss(steps, view),
     toOneRow: collapseToOneRow,
     toPlaceholder: buildPlaceholder,
   });
@@ -24,47 +24,47 @@ export function collapseChapters(
 const maxKeptWipes = 2;
 
 /** If writes are lost: the last step that made such a write, and the last wipes. */
-function findStepsOfLoss(chapters: readonly Chapter[], view: ZooKeeperView): Chapter[] {
+function findStepsOfLoss(steps: readonly StepRows[], view: ZooKeeperView): StepRows[] {
   const lost = reportTransactions(view).outcomes.filter(({ isLost }) => isLost);
   if (lost.length === 0) return [];
-  const makesLostWrite = ({ segment }: Chapter) =>
+  const makesLostWrite = ({ segment }: StepRows) =>
     view.ofType("propose", segment).some(({ event: { zxid, count } }) => {
       return lost.some(({ range: [first, last] }) => first <= zxid && zxid - BigInt(count) < last);
     });
-  const wipes = chapters.filter(({ segment }) => parseStep(segment.step?.action).wipe);
-  return [...chapters.filter(makesLostWrite).slice(-1), ...wipes.slice(-maxKeptWipes)];
+  const wipes = steps.filter(({ segment }) => parseStep(segment.step?.action).wipe);
+  return [...steps.filter(makesLostWrite).slice(-1), ...wipes.slice(-maxKeptWipes)];
 }
 
 /** Gives each election's first votes their own row if all fit, and otherwise only the last election's, if that fits. */
-export function splitFirstRounds(chapters: readonly Chapter[], maxRows: number): Frame[] {
-  const frames = chapters.flatMap((chapter) => chapter.frames);
-  const firstRounds = frames.filter(({ isFirstRound }) => isFirstRound);
-  const spare = maxRows - rowsIn(chapters);
-  if (spare <= 0) return frames;
+export function splitFirstRounds(steps: readonly StepRows[], maxRows: number): Row[] {
+  const rows = steps.flatMap((stepRows) => stepRows.rows);
+  const firstRounds = rows.filter(({ isFirstRound }) => isFirstRound);
+  const spare = maxRows - rowsIn(steps);
+  if (spare <= 0) return rows;
   const split = new Set(firstRounds.length <= spare ? firstRounds : firstRounds.slice(-1));
-  return frames.flatMap((frame) => (split.has(frame) ? splitFirstRound(frame) : frame));
+  return rows.flatMap((row) => (split.has(row) ? splitFirstRound(row) : row));
 }
 
-function countRows({ frames }: Chapter): number {
-  return frames.length + frames.filter(({ lastWrites }) => lastWrites).length;
+function countRows({ rows }: StepRows): number {
+  return rows.length + rows.filter(({ lastWrites }) => lastWrites).length;
 }
 
-export function rowsIn(chapters: readonly Chapter[]): number {
-  return chapters.reduce((sum, chapter) => sum + countRows(chapter), 0);
+export function rowsIn(steps: readonly StepRows[]): number {
+  return steps.reduce((sum, stepRows) => sum + countRows(stepRows), 0);
 }
 
-function collapseToOneRow(chapter: Chapter): Chapter {
-  const frames = chapter.frames.filter((frame) => !mustStay(frame));
-  const [first] = frames;
-  const end = frames.at(-1);
-  if (!first || !end || first === end) return chapter;
+function collapseToOneRow(stepRows: StepRows): StepRows {
+  const rows = stepRows.rows.filter((row) => !mustStay(row));
+  const [first] = rows;
+  const end = rows.at(-1);
+  if (!first || !end || first === end) return stepRows;
   const { cause } = first;
-  if (!("joins" in cause)) return chapter;
-  const causes = frames.map((frame) => frame.cause);
+  if (!("joins" in cause)) return stepRows;
+  const causes = rows.map((row) => row.cause);
   const wins = causes.findLast((one) => one.kind === "elected")?.leader;
   const joins = causes.flatMap((one) => (one.kind === "joined" && one.isJoin ? one.sids : []));
   const { moment, cellStates, counts, support, election } = end;
-  const row: Frame = {
+  const collapsed: Row = {
     moment,
     cellStates,
     counts,
@@ -74,20 +74,18 @@ function collapseToOneRow(chapter: Chapter): Chapter {
     cause: { ...cause, joins: sortUnique([...cause.joins, ...joins]), ...(wins !== undefined && { wins }) },
   };
   return {
-    ...chapter,
-    frames: chapter.frames
-      .filter((frame) => mustStay(frame) || frame === end)
-      .map((frame) => (frame === end ? row : frame)),
+    ...stepRows,
+    rows: stepRows.rows.filter((row) => mustStay(row) || row === end).map((row) => (row === end ? collapsed : row)),
   };
 }
 
 /** A reconfiguration shows who can vote in all later rows. A row without cells says what no cell can. */
-function mustStay(frame: Frame): boolean {
-  return frame.cause.kind === "first" || frame.cause.kind === "members" || isLabelOnly(frame);
+function mustStay(row: Row): boolean {
+  return row.cause.kind === "first" || row.cause.kind === "members" || isLabelOnly(row);
 }
 
-function buildPlaceholder(from: Chapter, to: Chapter): Chapter {
-  const cellStates = to.frames.at(-1)?.cellStates ?? new Map();
+function buildPlaceholder(from: StepRows, to: StepRows): StepRows {
+  const cellStates = to.rows.at(-1)?.cellStates ?? new Map();
   const cause = { kind: "left-out", from: from.segment.number, to: to.segment.number } as const;
-  return { ...from, frames: [{ cause, moment: to.segment.to, cellStates, counts: [], changes: [] }] };
+  return { ...from, rows: [{ cause, moment: to.segment.to, cellStates, counts: [], changes: [] }] };
 }

@@ -8,7 +8,7 @@ import { findWriteStatements } from "../../explain/short/writes.ts";
 import { timelineOf } from "../../timeline/timeline.ts";
 import type { Wording } from "../notation.ts";
 import { type ElectionTableNotation, formatElectionTableZxid } from "../notation.ts";
-import type { Chapter } from "./build-rows.ts";
+import type { StepRows } from "./build-rows.ts";
 import { findPassedOverServer } from "./passed-over.ts";
 import {
   type FooterStatement,
@@ -21,8 +21,8 @@ import {
 import { findVoteChangeReasons, type VoteChangeReason } from "./vote-change-reasons.ts";
 import { describeWrite, selectWriteNotes } from "./writes.ts";
 
-function describeVoteReasons(chapters: readonly Chapter[], { messages, notation }: Wording): string[] {
-  return findVoteChangeReasons(chapters).map(({ rule, sids, to, votes, zxidKind, always }) => {
+function describeVoteReasons(steps: readonly StepRows[], { messages, notation }: Wording): string[] {
+  return findVoteChangeReasons(steps).map(({ rule, sids, to, votes, zxidKind, always }) => {
     const numbers = votes && formatVoteComparison(rule, votes, notation);
     return always ? messages.always(rule, zxidKind) : messages.reason(rule, sids, to, numbers);
   });
@@ -55,20 +55,18 @@ export interface Note {
 /** `before` is the earlier part of the trace, if only one step is shown. Notes about that part are left out. */
 export function renderFooter(
   view: ZooKeeperView,
-  chapters: readonly Chapter[],
+  steps: readonly StepRows[],
   context: Wording,
   before?: ZooKeeperView,
 ): Block[] {
-  const notes = describeNotes(view, chapters, context, before);
+  const notes = describeNotes(view, steps, context, before);
   const toLine = ({ text }: Note): Block => ({ kind: "line", text });
   if (view.steps.length <= 1 || before) {
-    const reasons = describeVoteReasons(chapters, context).map(
-      (text): Block => ({ kind: "entry", text, isMarked: true }),
-    );
+    const reasons = describeVoteReasons(steps, context).map((text): Block => ({ kind: "entry", text, isMarked: true }));
     return [...reasons, ...notes.map(toLine)];
   }
-  const reasons = chapters.flatMap((chapter) =>
-    describeVoteReasons([chapter], context).map((text) => ({ text, step: chapter.segment.number, isMarked: true })),
+  const reasons = steps.flatMap((stepRows) =>
+    describeVoteReasons([stepRows], context).map((text) => ({ text, step: stepRows.segment.number, isMarked: true })),
   );
   const stepNotes = notes.flatMap(({ text, step }) => (step ? [{ text, step, isMarked: false }] : []));
   const entries = [...reasons.filter(({ step }) => step > 0), ...stepNotes]
@@ -82,7 +80,7 @@ export function renderFooter(
 
 export function describeNotes(
   view: ZooKeeperView,
-  chapters: readonly Chapter[],
+  steps: readonly StepRows[],
   context: Wording,
   before?: ZooKeeperView,
 ): Note[] {
@@ -94,8 +92,8 @@ export function describeNotes(
     ...(before ? describeWrites(before, [], context).map(({ text }) => text) : []),
     ...(passedOver ? [describe({ kind: "passed-over", ...passedOver })] : []),
   ]);
-  const statements = findElectionStatements(view, chapters);
-  const overlaps = describeOverlaps(view, chapters, messages);
+  const statements = findElectionStatements(view, steps);
+  const overlaps = describeOverlaps(view, steps, messages);
   const overlapStep = findCommonStep(statements.filter(({ kind }) => kind === "overlap").map(({ step }) => step));
   const toNote = (one: FooterStatement): Note => ({ text: describe(one), step: one.step });
   const notes = [
@@ -103,26 +101,26 @@ export function describeNotes(
       ? [{ text: messages.sentences([...overlaps, messages.overlapMeaning(isLog)]), step: overlapStep }]
       : []),
     ...statements.filter(({ kind }) => kind !== "overlap").map(toNote),
-    ...describeWrites(view, chapters, context, before ? view.steps.length : 0),
+    ...describeWrites(view, steps, context, before ? view.steps.length : 0),
     ...findServiceStatements(view, before).map(toNote),
   ];
   return notes.filter(({ text }) => !known.has(text));
 }
 
-function describeWrites(view: ZooKeeperView, chapters: readonly Chapter[], context: Wording, firstStep = 0): Note[] {
+function describeWrites(view: ZooKeeperView, steps: readonly StepRows[], context: Wording, firstStep = 0): Note[] {
   // A zxid from an earlier snapshot needs its note in the step whose votes show it.
   const isWanted = ({ kind, step }: WriteStatement) => step >= firstStep || kind === "snapshot-zxid";
-  const statements = selectWriteNotes(findWriteStatements(timelineOf(view)), chapters).filter(isWanted);
+  const statements = selectWriteNotes(findWriteStatements(timelineOf(view)), steps).filter(isWanted);
   return statements.flatMap((one) => describeWrite(one, context).map((text) => ({ text, step: one.step, about: one })));
 }
 
 /** For a slide: how votes are compared, or why the best vote lost. */
 export function describeSlideResult(
   view: ZooKeeperView,
-  chapters: readonly Chapter[],
+  steps: readonly StepRows[],
   messages: ElectionTableMessages,
 ): string[] {
-  const exceptions = findElectionStatements(view, chapters).filter(
+  const exceptions = findElectionStatements(view, steps).filter(
     (one) => one.kind === "passed-over" || (one.kind === "late-votes" && !one.isPast),
   );
   let last = exceptions.at(-1);
@@ -130,15 +128,11 @@ export function describeSlideResult(
   if (last?.kind === "late-votes") {
     last = { ...last, sids: sortUnique(exceptions.flatMap((one) => (one.kind === "late-votes" ? one.sids : []))) };
   }
-  return [last ? describeStatement(last, messages) : messages.rule, ...describeOverlaps(view, chapters, messages)];
+  return [last ? describeStatement(last, messages) : messages.rule, ...describeOverlaps(view, steps, messages)];
 }
 
-function describeOverlaps(
-  view: ZooKeeperView,
-  chapters: readonly Chapter[],
-  messages: ElectionTableMessages,
-): string[] {
-  const statements = findOverlaps(timelineOf(view), chapters[0]?.segment.from ?? 0);
+function describeOverlaps(view: ZooKeeperView, steps: readonly StepRows[], messages: ElectionTableMessages): string[] {
+  const statements = findOverlaps(timelineOf(view), steps[0]?.segment.from ?? 0);
   return statements.map((statement) => describeStatement(statement, messages));
 }
 

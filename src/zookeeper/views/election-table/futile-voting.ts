@@ -1,22 +1,22 @@
 /** Voting that cannot win takes one row, which shows the last votes. */
 import { parseStep } from "../../../trace/parse-step.ts";
 import type { ZooKeeperSegment, ZooKeeperView } from "../../../trace/trace-view.ts";
-import type { Chapter, Frame, FrameCause } from "./build-rows.ts";
+import type { Row, RowCause, StepRows } from "./build-rows.ts";
 import { endsWithoutLeader, isBeforeFirstLeader, isLastStep } from "./outcomes.ts";
 
 /** A row such as "S3 fails" or "2 s later", and the rounds of votes below it. */
-type Voting = [Frame, ...Frame[]];
+type Voting = [Row, ...Row[]];
 
-const roundKinds: readonly FrameCause["kind"][] = ["round", "next-round", "votes", "first-votes"];
+const roundKinds: readonly RowCause["kind"][] = ["round", "next-round", "votes", "first-votes"];
 
-export function mergeFutileVoting(chapters: readonly Chapter[], view: ZooKeeperView): Chapter[] {
-  return chapters.map((chapter) => {
-    const { segment } = chapter;
-    if (keepsRounds(segment, view)) return chapter;
-    const frames = splitIntoVotings(chapter.frames).flatMap((voting) =>
+export function mergeFutileVoting(steps: readonly StepRows[], view: ZooKeeperView): StepRows[] {
+  return steps.map((stepRows) => {
+    const { segment } = stepRows;
+    if (keepsRounds(segment, view)) return stepRows;
+    const rows = splitIntoVotings(stepRows.rows).flatMap((voting) =>
       isFutile(voting, segment, view) ? merge(voting, segment, view) : voting,
     );
-    return { ...chapter, frames };
+    return { ...stepRows, rows };
   });
 }
 
@@ -26,12 +26,12 @@ function keepsRounds(segment: ZooKeeperSegment, view: ZooKeeperView): boolean {
   return isLastStep(segment, view) && endsWithoutLeader(segment, view);
 }
 
-function splitIntoVotings(frames: readonly Frame[]): Voting[] {
+function splitIntoVotings(rows: readonly Row[]): Voting[] {
   const votings: Voting[] = [];
-  for (const frame of frames) {
+  for (const row of rows) {
     const last = votings.at(-1);
-    if (last && roundKinds.includes(frame.cause.kind)) last.push(frame);
-    else votings.push([frame]);
+    if (last && roundKinds.includes(row.cause.kind)) last.push(row);
+    else votings.push([row]);
   }
   return votings;
 }
@@ -46,7 +46,7 @@ function isFutile(voting: Voting, { to }: ZooKeeperSegment, view: ZooKeeperView)
   return !view.ofType("decide", { from: moment, to }).some(({ event }) => hasVoted(event.sid));
 }
 
-function merge(voting: Voting, segment: ZooKeeperSegment, view: ZooKeeperView): Frame[] {
+function merge(voting: Voting, segment: ZooKeeperSegment, view: ZooKeeperView): Row[] {
   const [first] = voting;
   const last = voting.at(-1) ?? first;
   const { partition, write } = parseStep(first.cause.kind === "step" ? first.cause.action : undefined);
@@ -57,6 +57,6 @@ function merge(voting: Voting, segment: ZooKeeperSegment, view: ZooKeeperView): 
   return [withoutCounts(first, first.cause), withoutCounts(last, { kind: "states", down: [], afterMs })];
 }
 
-function withoutCounts({ moment, cellStates }: Frame, cause: FrameCause): Frame {
+function withoutCounts({ moment, cellStates }: Row, cause: RowCause): Row {
   return { cause, moment, cellStates, counts: [], changes: [] };
 }

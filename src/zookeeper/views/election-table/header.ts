@@ -10,7 +10,7 @@ import { countAcknowledgedLosses } from "../../explain/short/writes.ts";
 import { timelineOf } from "../../timeline/timeline.ts";
 import type { Wording } from "../notation.ts";
 import { describeZxidKey, formatElectionTableVote, formatElectionTableZxid } from "../notation.ts";
-import type { Chapter, Frame } from "./build-rows.ts";
+import type { Row, StepRows } from "./build-rows.ts";
 import { votesIn } from "./build-rows.ts";
 import { type Election, findElectedLeader, isJoinOnly } from "./elections.ts";
 import { findOutcomeStatement, type OutcomeStatement } from "./summary.ts";
@@ -18,10 +18,10 @@ import { findOutcomeStatement, type OutcomeStatement } from "./summary.ts";
 /** The text has no full stop. */
 export function describeOutcome(
   view: ZooKeeperView,
-  chapters: readonly Chapter[],
+  steps: readonly StepRows[],
   messages: ElectionTableMessages,
 ): string {
-  const leader = describeLeader(findOutcomeStatement(view, chapters), messages);
+  const leader = describeLeader(findOutcomeStatement(view, steps), messages);
   const lost = countAcknowledgedLosses(view);
   return lost ? messages.clauses(leader, messages.lostWrites(lost)) : leader;
 }
@@ -36,10 +36,10 @@ function describeLeader(outcome: OutcomeStatement, messages: ElectionTableMessag
 /** The start of the headline for a trace without a title. */
 export function describeSubject(
   view: ZooKeeperView,
-  chapters: readonly Chapter[],
+  steps: readonly StepRows[],
   messages: ElectionTableMessages,
 ): string | undefined {
-  const elections = chapters.flatMap((chapter) => chapter.elections).filter((one) => !isJoinOnly(one));
+  const elections = steps.flatMap((stepRows) => stepRows.elections).filter((one) => !isJoinOnly(one));
   const [won, ...others] = elections.filter((one) => findElectedLeader(one) !== undefined);
   const { outcome } = timelineOf(view);
   const hasLeader = outcome.kind === "leader" && outcome.quorum !== "missing";
@@ -47,8 +47,8 @@ export function describeSubject(
   const headlineElection = hasLeader ? onlyWon : elections.at(-1);
   const trigger = headlineElection && findTrigger(headlineElection, view);
   if (trigger) return describeTrigger(trigger, messages);
-  const steps = chapters.filter(({ segment }) => segment.step);
-  return steps.length === 1 && steps[0] ? describeStep(view, steps[0], messages) : undefined;
+  const [only, second] = steps.filter(({ segment }) => segment.step);
+  return only && !second ? describeStep(view, only, messages) : undefined;
 }
 
 function describeTrigger(trigger: Trigger, messages: ElectionTableMessages): string {
@@ -57,7 +57,7 @@ function describeTrigger(trigger: Trigger, messages: ElectionTableMessages): str
   return kind === "deserted" ? messages.leaderDeserted(leader) : messages.leaderLeaves(leader, kind);
 }
 
-function describeStep(view: ZooKeeperView, { segment }: Chapter, messages: ElectionTableMessages): string | undefined {
+function describeStep(view: ZooKeeperView, { segment }: StepRows, messages: ElectionTableMessages): string | undefined {
   if (!segment.step) return undefined;
   const { action } = segment.step;
   const leaders = view.leadersAt(segment.from).map(({ sid }) => sid);
@@ -70,7 +70,7 @@ function describeStep(view: ZooKeeperView, { segment }: Chapter, messages: Elect
   );
 }
 
-export function renderLegend(view: ZooKeeperView, frames: readonly Frame[], { messages, notation }: Wording): string {
+export function renderLegend(view: ZooKeeperView, rows: readonly Row[], { messages, notation }: Wording): string {
   const { cluster } = view.trace.header;
   const participants = cluster.servers.filter(({ role }) => role === "participant");
   const voters = participants.filter(({ weight }) => weight !== 0);
@@ -79,11 +79,8 @@ export function renderLegend(view: ZooKeeperView, frames: readonly Frame[], { me
   );
   const observers = cluster.servers.filter(({ role, member }) => role === "observer" && member !== false).length;
   const weightless = participants.flatMap(({ sid, weight }) => (weight === 0 ? [sid] : []));
-  const example = exampleIn(frames);
-  const zxids = frames.flatMap((frame) => [
-    ...votesIn(frame).map(({ zxid }) => zxid),
-    ...(frame.lastWrites?.values() ?? []),
-  ]);
+  const example = exampleIn(rows);
+  const zxids = rows.flatMap((row) => [...votesIn(row).map(({ zxid }) => zxid), ...(row.lastWrites?.values() ?? [])]);
   const needed = messages.needed(voters.length, { observers, weightless }, supportOf(cluster, []), groups);
   return messages.sentences([
     needed,
@@ -95,10 +92,10 @@ export function renderLegend(view: ZooKeeperView, frames: readonly Frame[], { me
 
 export function describeSpecialCells(
   view: ZooKeeperView,
-  frames: readonly Frame[],
+  rows: readonly Row[],
   messages: ElectionTableMessages,
 ): string {
-  const kinds = new Set(frames.flatMap(({ cellStates }) => [...cellStates.values()].map(({ kind }) => kind)));
+  const kinds = new Set(rows.flatMap(({ cellStates }) => [...cellStates.values()].map(({ kind }) => kind)));
   return messages.sentences([
     ...(kinds.has("elected") ? [messages.notServing(view.trace.header.source === "log")] : []),
     ...(kinds.has("unknown") ? [messages.unknownState] : []),
@@ -139,18 +136,18 @@ export function describeExampleVote(vote: Vote | undefined, wording: Wording, zx
 }
 
 /** The last election's winning vote, or else the best vote. */
-function exampleIn(frames: readonly Frame[]): Vote | undefined {
-  const end = frames.findLastIndex(({ cause }) => cause.kind === "elected");
-  const lastVotesIn = (some: readonly Frame[]) => {
+function exampleIn(rows: readonly Row[]): Vote | undefined {
+  const end = rows.findLastIndex(({ cause }) => cause.kind === "elected");
+  const lastVotesIn = (some: readonly Row[]) => {
     const counted =
-      some.findLast(({ support }) => support !== undefined) ?? some.findLast((frame) => votesIn(frame).length > 0);
+      some.findLast(({ support }) => support !== undefined) ?? some.findLast((row) => votesIn(row).length > 0);
     return counted ? votesIn(counted) : [];
   };
-  const cause = frames[end]?.cause;
+  const cause = rows[end]?.cause;
   const won =
-    cause?.kind === "elected" && lastVotesIn(frames.slice(0, end)).find(({ leader }) => leader === cause.leader);
+    cause?.kind === "elected" && lastVotesIn(rows.slice(0, end)).find(({ leader }) => leader === cause.leader);
   if (won) return won;
-  const votes = lastVotesIn(frames);
+  const votes = lastVotesIn(rows);
   // Prefer a shared vote, because the table may print a server's vote for itself as just "itself".
   const sharedVotes = votes.filter((vote) => votes.filter(({ leader }) => leader === vote.leader).length > 1);
   return (sharedVotes.length > 0 ? sharedVotes : votes).reduce<Vote | undefined>(

@@ -5,18 +5,18 @@ import { sidsOf } from "../../../trace/lists.ts";
 import { parseStep } from "../../../trace/parse-step.ts";
 import type { ZooKeeperSegment, ZooKeeperView } from "../../../trace/trace-view.ts";
 import { trackLastWrites } from "../../timeline/history.ts";
-import type { Chapter, Frame } from "./build-rows.ts";
+import type { Row, StepRows } from "./build-rows.ts";
 
-export function addNoLeaderRows(chapters: readonly Chapter[], view: ZooKeeperView): Chapter[] {
-  return chapters.map((chapter) => {
-    const { segment, frames } = chapter;
-    const last = frames.at(-1);
-    if (!last || !needsNoLeaderRow(segment, view)) return chapter;
+export function addNoLeaderRows(steps: readonly StepRows[], view: ZooKeeperView): StepRows[] {
+  return steps.map((stepRows) => {
+    const { segment, rows } = stepRows;
+    const last = rows.at(-1);
+    if (!last || !needsNoLeaderRow(segment, view)) return stepRows;
     // The label of a refused write has said it.
-    if (last.cause.kind === "step" && last.cause.refusal?.isLeaderless) return chapter;
+    if (last.cause.kind === "step" && last.cause.refusal?.isLeaderless) return stepRows;
     const cause = { kind: "no-leader", why: findNoLeaderReason(segment.to, view) } as const;
-    const row: Frame = { cause, moment: last.moment, cellStates: last.cellStates, counts: [], changes: [] };
-    return { ...chapter, frames: [...frames, row] };
+    const noLeader: Row = { cause, moment: last.moment, cellStates: last.cellStates, counts: [], changes: [] };
+    return { ...stepRows, rows: [...rows, noLeader] };
   });
 }
 
@@ -59,21 +59,21 @@ function findNoLeaderReason(moment: number, view: ZooKeeperView): NoLeaderReason
 }
 
 /** Shows what a write, a wipe or a synchronization did. A step with an election needs no such row: votes contain zxids. */
-export function addLastWrites(chapters: readonly Chapter[], view: ZooKeeperView): readonly Chapter[] {
+export function addLastWrites(steps: readonly StepRows[], view: ZooKeeperView): readonly StepRows[] {
   // Real logs do not record each write.
-  if (view.trace.header.source === "log") return chapters;
+  if (view.trace.header.source === "log") return steps;
   const writes = trackLastWrites(view);
   const zxidsAt = (moment: number) =>
     new Map([...writes.at(moment)].sort(([a], [b]) => a - b).map(([sid, { zxid }]) => [sid, zxid]));
-  return chapters.map((chapter) => {
-    const { segment, frames } = chapter;
+  return steps.map((stepRows) => {
+    const { segment, rows } = stepRows;
     const before = zxidsAt(segment.from);
     const after = zxidsAt(segment.to);
     const hasChanged = [...after].some(([sid, zxid]) => before.get(sid) !== zxid);
-    const hasElection = frames.some(({ counts }) => counts.length > 0);
+    const hasElection = rows.some(({ counts }) => counts.length > 0);
     const isWipe = parseStep(segment.step?.action).wipe !== undefined;
-    if (!isWipe && (!hasChanged || hasElection)) return chapter;
-    const last = frames.findLast(({ cause }) => cause.kind !== "no-leader");
-    return { ...chapter, frames: frames.map((frame) => (frame === last ? { ...frame, lastWrites: after } : frame)) };
+    if (!isWipe && (!hasChanged || hasElection)) return stepRows;
+    const last = rows.findLast(({ cause }) => cause.kind !== "no-leader");
+    return { ...stepRows, rows: rows.map((row) => (row === last ? { ...row, lastWrites: after } : row)) };
   });
 }

@@ -9,8 +9,8 @@ import { excerptStep } from "../../../trace/excerpt.ts";
 import type { ZooKeeperView } from "../../../trace/trace-view.ts";
 import { withoutDetours } from "../../timeline/detours.ts";
 import { chooseElectionTableNotation, type ElectionTableNotation } from "../notation.ts";
-import { buildChapters, type Chapter, type Frame, votesIn } from "./build-rows.ts";
-import { collapseChapters, rowsIn, splitFirstRounds } from "./collapse-rows.ts";
+import { buildStepRows, type Row, type StepRows, votesIn } from "./build-rows.ts";
+import { collapseStepRows, rowsIn, splitFirstRounds } from "./collapse-rows.ts";
 import { describeSlideResult, renderFooter } from "./footer.ts";
 import { mergeFutileVoting } from "./futile-voting.ts";
 import { describeOutcome, describeSpecialCells, describeSubject, renderLegend } from "./header.ts";
@@ -36,7 +36,7 @@ export function renderElectionTable(trace: ZooKeeperView, options: ElectionTable
   const whole = full ? trace : withoutDetours(trace);
   const { view, before } = step === undefined ? { view: whole } : excerptStep(whole, step);
   const isWhole = full || step !== undefined;
-  const built = addNoLeaderRows(buildChapters(view), view);
+  const built = addNoLeaderRows(buildStepRows(view), view);
   const merged = isWhole ? built : mergeFutileVoting(built, view);
   const withWrites = addLastWrites(merged, view);
   // A slide gives up the rows of zxids before it gives up a step. The new zxids still appear in later votes.
@@ -44,23 +44,23 @@ export function renderElectionTable(trace: ZooKeeperView, options: ElectionTable
   const all = step === undefined ? fitted : selectStep(step, fitted);
   const limit = isSlide ? countSlideRows(all) : maxScreenRows(view.trace.header.cluster.servers.length);
   const maxRows = isWhole ? Number.POSITIVE_INFINITY : limit;
-  const chapters = collapseChapters(all, maxRows, view);
-  const frames = splitFirstRounds(chapters, maxRows);
+  const steps = collapseStepRows(all, maxRows, view);
+  const rows = splitFirstRounds(steps, maxRows);
   const notation =
     options.notation ??
-    (isSlide ? chooseSlideNotation(whole, view) : chooseElectionTableNotation(view, frames.map(votesIn)));
+    (isSlide ? chooseSlideNotation(whole, view) : chooseElectionTableNotation(view, rows.map(votesIn)));
   const context = { messages, signs, notation, isSlide };
   // The title describes all steps, so one of several steps gets its own headline.
   const subject =
     (whole.steps.length > 1 && step !== undefined ? undefined : title) ?? describeSubject(view, all, messages);
   const outcome = describeOutcome(view, all, messages);
-  const needed = renderLegend(view, frames, context);
-  const special = describeSpecialCells(view, frames, messages);
+  const needed = renderLegend(view, rows, context);
+  const special = describeSpecialCells(view, rows, messages);
   // A slide has no notes below the table, so its legend explains the result.
   const paragraphs = isSlide
     ? [messages.sentences([needed, special]).trim(), ...describeSlideResult(view, all, messages)]
     : [needed, messages.rule, special];
-  const electionTable = buildElectionTable(frames, { ...context, showsElections: full });
+  const electionTable = buildElectionTable(rows, { ...context, showsElections: full });
   const legend = paragraphs.filter((text) => text !== "");
   const heading =
     options.heading?.map((text): Block => ({ kind: "line", text })) ??
@@ -72,33 +72,33 @@ export function renderElectionTable(trace: ZooKeeperView, options: ElectionTable
       electionTable: isSlide ? addNetwork(electionTable, trackNetwork(whole)) : electionTable,
       join: createHeaderJoiner(messages),
     },
-    ...renderFooter(view, chapters, context, before),
+    ...renderFooter(view, steps, context, before),
     ...buildFailedExpectationBlocks(whole.trace, messages.expected),
   ];
 }
 
 /** The arrows of an election take the height of a row. With only one, a table that is one row too long stays whole. */
-function countSlideRows(chapters: readonly Chapter[]): number {
-  const frames = chapters.flatMap((chapter) => chapter.frames);
-  const elected = frames.filter(({ cause }) => cause.kind === "elected");
-  return elected.length <= 1 && frames.length === maxSlideRows + 1 ? frames.length : maxSlideRows;
+function countSlideRows(steps: readonly StepRows[]): number {
+  const rows = steps.flatMap((stepRows) => stepRows.rows);
+  const elected = rows.filter(({ cause }) => cause.kind === "elected");
+  return elected.length <= 1 && rows.length === maxSlideRows + 1 ? rows.length : maxSlideRows;
 }
 
 /** Considers the votes of all steps. `shown` is the trace up to the last step that is shown. */
 export function chooseSlideNotation(whole: ZooKeeperView, shown: ZooKeeperView): ElectionTableNotation {
-  const frames = buildChapters(whole).flatMap((chapter) => chapter.frames);
-  return chooseElectionTableNotation(shown, frames.map(votesIn));
+  const rows = buildStepRows(whole).flatMap((stepRows) => stepRows.rows);
+  return chooseElectionTableNotation(shown, rows.map(votesIn));
 }
 
-export function selectStep(step: number, chapters: readonly Chapter[]): readonly Chapter[] {
-  const at = chapters.findIndex(({ segment }) => segment.number === step);
-  const chapter = chapters[at];
-  const before = chapters[at - 1]?.frames.at(-1);
-  if (!chapter) return [];
-  if (!before) return [chapter];
+export function selectStep(step: number, steps: readonly StepRows[]): readonly StepRows[] {
+  const at = steps.findIndex(({ segment }) => segment.number === step);
+  const stepRows = steps[at];
+  const before = steps[at - 1]?.rows.at(-1);
+  if (!stepRows) return [];
+  if (!before) return [stepRows];
   const { moment, cellStates } = before;
-  const first: Frame = { cause: { kind: "first" }, moment, cellStates, counts: [], changes: [] };
-  return [{ ...chapter, frames: [first, ...chapter.frames] }];
+  const first: Row = { cause: { kind: "first" }, moment, cellStates, counts: [], changes: [] };
+  return [{ ...stepRows, rows: [first, ...stepRows.rows] }];
 }
 
 export function createHeaderJoiner(messages: ElectionTableMessages): HeaderJoiner {

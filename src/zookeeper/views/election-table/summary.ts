@@ -6,7 +6,7 @@ import type { Proven } from "../../explain/facts.ts";
 import { type Placed, place, stepAt } from "../../explain/short/statements.ts";
 import { type WrongTurn, wrongTurnBefore } from "../../timeline/detours.ts";
 import { hasEndedBy, type Timeline, timelineOf } from "../../timeline/timeline.ts";
-import type { Chapter } from "./build-rows.ts";
+import type { StepRows } from "./build-rows.ts";
 import { findElectedLeader, isJoinOnly, type Repetition } from "./elections.ts";
 import { findPassedOverServer, type PassedOver } from "./passed-over.ts";
 
@@ -61,7 +61,7 @@ const maxOutageNotes = 4;
 /** The note on late votes is repeated for this many steps at most. */
 const maxLateNotes = 2;
 
-export function findOutcomeStatement(view: ZooKeeperView, chapters: readonly Chapter[]): OutcomeStatement {
+export function findOutcomeStatement(view: ZooKeeperView, steps: readonly StepRows[]): OutcomeStatement {
   const timeline = timelineOf(view);
   const { outcome, terms, overlaps, end } = timeline;
   const lastLine = view.lineBefore(end);
@@ -80,27 +80,27 @@ export function findOutcomeStatement(view: ZooKeeperView, chapters: readonly Cha
     return isSilent ? { kind: "deserted", events: statement.events } : { ...statement, how: "without-majority" };
   }
   if (!term || term.ended) return { ...statement, how: "is" };
-  const from = chapters[0]?.segment.from ?? 0;
+  const from = steps[0]?.segment.from ?? 0;
   const { began } = term;
   if (!began || began.index < from) return { ...statement, how: "stays" };
   if (terms.some((other) => other !== term && other.began && other.began.index >= from))
     return { ...statement, how: "last" };
-  const isElected = chapters.some(({ elections }) => elections.some((one) => findElectedLeader(one) === leader));
+  const isElected = steps.some(({ elections }) => elections.some((one) => findElectedLeader(one) === leader));
   if (began.event.reason === "heard" && !isElected) return { ...statement, how: "is" };
   if (terms[terms.indexOf(term) - 1]?.sid === leader) return { ...statement, how: "becomes-again" };
-  const isFollowedBySteps = began.index < (chapters.at(-1)?.segment.from ?? 0);
+  const isFollowedBySteps = began.index < (steps.at(-1)?.segment.from ?? 0);
   return { ...statement, how: terms.length === 1 && isFollowedBySteps ? "becomes-and-stays" : "becomes" };
 }
 
-export function findElectionStatements(view: ZooKeeperView, chapters: readonly Chapter[]): FooterStatement[] {
+export function findElectionStatements(view: ZooKeeperView, steps: readonly StepRows[]): FooterStatement[] {
   const timeline = timelineOf(view);
   return [
     ...findIdleCluster(view),
-    ...findOverlaps(timeline, chapters[0]?.segment.from ?? 0),
-    ...findUnsuccessfulVotes(timeline, chapters),
-    ...findStuck(timeline, chapters),
-    ...findWrongTurns(view, chapters),
-    ...findRepetitions(view, chapters),
+    ...findOverlaps(timeline, steps[0]?.segment.from ?? 0),
+    ...findUnsuccessfulVotes(timeline, steps),
+    ...findStuck(timeline, steps),
+    ...findWrongTurns(view, steps),
+    ...findRepetitions(view, steps),
   ];
 }
 
@@ -140,16 +140,16 @@ export function findCommonStep(steps: readonly (number | undefined)[]): number |
 }
 
 /** The note on a step that repeats forever gives its own reason. */
-function findStuck(timeline: Timeline, chapters: readonly Chapter[]): FooterStatement[] {
+function findStuck(timeline: Timeline, steps: readonly StepRows[]): FooterStatement[] {
   const { view, end } = timeline;
-  const stuck = chapters.at(-1)?.repetition ? [] : timeline.stuckAt(end);
+  const stuck = steps.at(-1)?.repetition ? [] : timeline.stuckAt(end);
   return stuck.map((one) => ({ kind: "stuck", ...one, step: view.steps.length, events: [view.lineBefore(end)] }));
 }
 
-function findUnsuccessfulVotes(timeline: Timeline, chapters: readonly Chapter[]): FooterStatement[] {
+function findUnsuccessfulVotes(timeline: Timeline, steps: readonly StepRows[]): FooterStatement[] {
   const found = findPassedOverServer(timeline);
   const passedOver: FooterStatement[] = found ? [{ kind: "passed-over", ...found }] : [];
-  const late = findLateVotes(timeline, chapters);
+  const late = findLateVotes(timeline, steps);
   // Show only one of the two notes if both explain why the same server lost to the same leader.
   const same = late.find(({ sids, leader }) => found && sids.includes(found.sid) && found.leader === leader);
   const isPlainlyLate = found?.why.kind === "late" && found.by === "sid" && late.flatMap(({ sids }) => sids).length > 1;
@@ -160,11 +160,11 @@ function findUnsuccessfulVotes(timeline: Timeline, chapters: readonly Chapter[])
 /** Servers that began voting when a leader was already serving, by step. Only those of the last such leader are returned. */
 function findLateVotes(
   timeline: Timeline,
-  chapters: readonly Chapter[],
+  steps: readonly StepRows[],
 ): Extract<FooterStatement, { kind: "late-votes" }>[] {
   const { view } = timeline;
-  const frames = chapters.flatMap((chapter) => chapter.frames).filter(({ cause }) => cause.kind === "joined");
-  const elections = [...new Set(frames.flatMap(({ election }) => election ?? []))].filter(isJoinOnly);
+  const rows = steps.flatMap((stepRows) => stepRows.rows).filter(({ cause }) => cause.kind === "joined");
+  const elections = [...new Set(rows.flatMap(({ election }) => election ?? []))].filter(isJoinOnly);
   const joins = elections.flatMap(({ votes, decisions, decidedIndex }) =>
     // A join after a wrong turn has a note of its own.
     decisions
@@ -184,9 +184,9 @@ function findLateVotes(
   });
 }
 
-function findWrongTurns(view: ZooKeeperView, chapters: readonly Chapter[]): FooterStatement[] {
+function findWrongTurns(view: ZooKeeperView, steps: readonly StepRows[]): FooterStatement[] {
   return view
-    .ofType("decide", { from: chapters[0]?.segment.from ?? 0, to: view.trace.events.length })
+    .ofType("decide", { from: steps[0]?.segment.from ?? 0, to: view.trace.events.length })
     .flatMap(({ event, index, line }) => {
       const turn = wrongTurnBefore(event);
       return turn ? [{ kind: "tried-first", ...turn, step: stepAt(view, index), events: [line] }] : [];
@@ -200,8 +200,8 @@ export function findIdleCluster({ trace: { header, events } }: ZooKeeperView): F
     : [];
 }
 
-function findRepetitions(view: ZooKeeperView, chapters: readonly Chapter[]): FooterStatement[] {
-  return chapters.flatMap(({ repetition, segment: { settled } }): FooterStatement[] =>
+function findRepetitions(view: ZooKeeperView, steps: readonly StepRows[]): FooterStatement[] {
+  return steps.flatMap(({ repetition, segment: { settled } }): FooterStatement[] =>
     repetition && settled ? [{ kind: "repeats", ...repetition, ...place(view, [settled.index]) }] : [],
   );
 }

@@ -2,7 +2,7 @@ import { firstDifference, isBetterVote } from "../../../trace/cluster/compare-vo
 import type { Vote } from "../../../trace/format/events.ts";
 import { groupBy, sidsOf } from "../../../trace/lists.ts";
 import { isEpochStart } from "../../../zxid.ts";
-import type { Chapter, VoteChange } from "./build-rows.ts";
+import type { StepRows, VoteChange } from "./build-rows.ts";
 
 /** "nothing": all zxids are 0. "epoch": one is the start of an epoch, such as 2:0. */
 export type ZxidKind = "writes" | "nothing" | "epoch";
@@ -28,11 +28,11 @@ export interface VoteChangeReason {
 /** If more notes would be needed, there is one summary for each rule. */
 const maxNotes = 4;
 
-export function findVoteChangeReasons(chapters: readonly Chapter[]): VoteChangeReason[] {
-  const frames = chapters.flatMap((chapter) => chapter.frames).filter(({ changes }) => changes.length > 0);
-  const changes = frames.flatMap((frame) => frame.changes);
+export function findVoteChangeReasons(steps: readonly StepRows[]): VoteChangeReason[] {
+  const rows = steps.flatMap((stepRows) => stepRows.rows).filter(({ changes }) => changes.length > 0);
+  const changes = rows.flatMap((row) => row.changes);
   const rules = groupBy(changes, decidingRuleOf);
-  if (rules.length === 1 && new Set(frames.map(({ election }) => election)).size > 1) {
+  if (rules.length === 1 && new Set(rows.map(({ election }) => election)).size > 1) {
     return rules.map((same) => ({ ...reasonOf(same), always: true }));
   }
   const each = groupInOrder(changes).map(reasonOf);

@@ -3,19 +3,16 @@ import type { ZxidRange } from "../../../trace/format/events.ts";
 import type { WriteClaim, WriteStatement } from "../../explain/short/statements.ts";
 import { countWrites } from "../../rounds/zxid-set.ts";
 import { formatElectionTableZxid, type Wording } from "../notation.ts";
-import type { Chapter } from "./build-rows.ts";
+import type { StepRows } from "./build-rows.ts";
 
 /**
  * Leaves out what the rows already show. Of the writes that leaders sent to their learners, the table has room only
  * for those of the last leader.
  */
-export function selectWriteNotes(
-  statements: readonly WriteStatement[],
-  chapters: readonly Chapter[],
-): WriteStatement[] {
+export function selectWriteNotes(statements: readonly WriteStatement[], steps: readonly StepRows[]): WriteStatement[] {
   const isCatchUp = (one: WriteStatement) => one.kind === "caught-up" || one.kind === "all-caught-up";
   const lastSender = statements.findLast(isCatchUp)?.leader;
-  const withZxidRow = chapters.filter(({ frames }) => frames.some(({ lastWrites }) => lastWrites));
+  const withZxidRow = steps.filter(({ rows }) => rows.some(({ lastWrites }) => lastWrites));
   const stepsWithZxidRow = new Set(withZxidRow.map(({ segment }) => segment.number));
   return statements.filter((one) => {
     if (isCatchUp(one)) return one.leader === lastSender && !stepsWithZxidRow.has(one.step);
@@ -24,53 +21,55 @@ export function selectWriteNotes(
 }
 
 /** Returns no sentence if the notation hides what the statement is about. */
-export function describeWrite(claim: WriteClaim, { messages, notation }: Wording): string[] {
+export function describeWrite(statement: WriteClaim, { messages, notation }: Wording): string[] {
   const format = (zxid: bigint) => formatElectionTableZxid(zxid, notation);
-  switch (claim.kind) {
+  switch (statement.kind) {
     case "cannot-start":
-      return [messages.cannotStart(claim.sid, formatElectionTableZxid(claim.zxid, { ...notation, split: true }))];
+      return [
+        messages.cannotStart(statement.sid, formatElectionTableZxid(statement.zxid, { ...notation, split: true })),
+      ];
     case "snapshot-zxid":
-      return notation.split ? [messages.fromSnapshot(format(claim.zxid), claim.sids, claim.leader)] : [];
+      return notation.split ? [messages.fromSnapshot(format(statement.zxid), statement.sids, statement.leader)] : [];
     case "kept":
       return [messages.kept];
     case "after-any-write":
-      return [messages.afterAnyWrite(claim.epoch, claim.wins, claim.wins === claim.leader)];
+      return [messages.afterAnyWrite(statement.epoch, statement.wins, statement.wins === statement.leader)];
     case "all-caught-up":
-      return [messages.sendsAll(claim.leader, claim.sids, claim.most)];
+      return [messages.sendsAll(statement.leader, statement.sids, statement.most)];
     default:
-      return [describeRanges(claim, messages, format)];
+      return [describeRanges(statement, messages, format)];
   }
 }
 
 export function describeRanges(
-  claim: Extract<WriteClaim, { ranges: unknown }>,
+  statement: Extract<WriteClaim, { ranges: unknown }>,
   messages: ElectionTableMessages,
   format: (zxid: bigint) => string,
 ): string {
-  const writes = listWrites(claim.ranges, messages, format);
-  switch (claim.kind) {
+  const writes = listWrites(statement.ranges, messages, format);
+  switch (statement.kind) {
     case "lost":
-      return messages.lost(writes, claim.sids, claim.doubt, claim.left);
+      return messages.lost(writes, statement.sids, statement.doubt, statement.left);
     case "diverged":
-      return messages.diverged(writes, claim.sids);
+      return messages.diverged(writes, statement.sids);
     case "copy-deleted":
-      return messages.copyDeleted(writes, claim.sids, claim.keptBy);
+      return messages.copyDeleted(writes, statement.sids, statement.keptBy);
     case "deleted":
-      return messages.deleted(writes, claim.sids);
+      return messages.deleted(writes, statement.sids);
     case "undone":
-      return messages.undone(writes, claim.leader, claim.left, claim.byEpoch);
+      return messages.undone(writes, statement.leader, statement.left, statement.byEpoch);
     case "survived":
-      return messages.survived(writes, claim.leader, claim.sids);
+      return messages.survived(writes, statement.leader, statement.sids);
     case "open":
-      return messages.open(writes, claim.sids);
+      return messages.open(writes, statement.sids);
     case "committed-lost":
-      return messages.committedLost(writes, claim.sids);
+      return messages.committedLost(writes, statement.sids);
     case "stays-in-tree":
-      return messages.staysInTree(writes, claim.sids);
+      return messages.staysInTree(writes, statement.sids);
     case "comes-back":
-      return messages.comesBack(writes, claim.leader, claim.sids);
+      return messages.comesBack(writes, statement.leader, statement.sids);
     case "caught-up":
-      return messages.sends(claim.leader, claim.sids, writes, claim.isSnapshot);
+      return messages.sends(statement.leader, statement.sids, writes, statement.isSnapshot);
   }
 }
 

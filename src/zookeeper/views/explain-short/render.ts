@@ -11,7 +11,7 @@ import { type AnswerStatement, findAnswerStatements } from "../../explain/short/
 import { groupLosses, type LossStatement } from "../../explain/why-others-lost.ts";
 import { withoutDetours } from "../../timeline/detours.ts";
 import { type Timeline, timelineOf } from "../../timeline/timeline.ts";
-import { buildChapters, votesIn } from "../election-table/build-rows.ts";
+import { buildStepRows, votesIn } from "../election-table/build-rows.ts";
 import { describeIdleCluster } from "../election-table/footer.ts";
 import { timeOfDay } from "../election-table/render-rows.ts";
 import { describeUnknown, explainMessagesOf } from "../explain-full/render.ts";
@@ -35,8 +35,8 @@ export function renderShortExplanation(
   const view = withoutDetours(trace);
   const timeline = timelineOf(view);
   // Votes are written as in the election table, whose notation depends on its rows.
-  const rows = buildChapters(view).flatMap(({ frames }) => frames.map(votesIn));
-  const context = { messages, electionTable, view, notation: chooseElectionTableNotation(view, rows) };
+  const votes = buildStepRows(view).flatMap(({ rows }) => rows.map(votesIn));
+  const context = { messages, electionTable, view, notation: chooseElectionTableNotation(view, votes) };
   const answer = findAnswerStatements(conclusion.answer, timeline);
   const opening = renderOpening(answer, view, language);
   if (answer.some(showsMinority)) opening.push(messages.whyMajority);

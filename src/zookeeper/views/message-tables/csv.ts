@@ -12,7 +12,7 @@ import type {
   ZxidRange,
 } from "../../../trace/format/events.ts";
 import { hexZxid } from "../../../zxid.ts";
-import type { RoundLog, Row, Section } from "../../rounds/round-log.ts";
+import type { RoundLog, Section, ServerRound } from "../../rounds/round-log.ts";
 import { toValidRanges } from "../../rounds/zxid-set.ts";
 import type { RoundSelection } from "./render.ts";
 
@@ -58,7 +58,11 @@ export function roundLogToCsv(roundLog: RoundLog, selection: RoundSelection): st
   return `${lines.join("\r\n")}\r\n`;
 }
 
-function rowRecords(round: number, { sid, cast, heard, tally }: Row, writtenTallies: Set<TallyEvent>): Record[] {
+function rowRecords(
+  round: number,
+  { sid, cast, heard, tally }: ServerRound,
+  writtenTallies: Set<TallyEvent>,
+): Record[] {
   const records: Record[] = heard.map(({ event }) => {
     const { t, electionEpoch, from, state, outcome, by } = event;
     return {

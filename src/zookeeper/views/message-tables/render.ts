@@ -10,7 +10,7 @@ import type { Header, ReceiveEvent, ServerState, StateEvent, StateReason } from 
 import { groupBy, sidsOf } from "../../../trace/lists.ts";
 import { parseStep } from "../../../trace/parse-step.ts";
 import { countLostWrites } from "../../explain/lost-writes.ts";
-import type { Round, RoundLog, Row, Section } from "../../rounds/round-log.ts";
+import type { Round, RoundLog, Section, ServerRound } from "../../rounds/round-log.ts";
 import { mergeRows } from "../../rounds/rows.ts";
 import { findLeaderAttempts } from "../../rounds/zab-progress.ts";
 import { electionEpochsOf, spanOf } from "../decisions.ts";
@@ -212,7 +212,7 @@ function mergeReplyRounds([first, ...rest]: readonly Round[]): Round[] {
   return [...own, { ...next, rows: mergeRows([next, ...later].flatMap(({ rows }) => rows)), casts: false }];
 }
 
-function hasReceivedVotes({ heard, heardCount }: Row): boolean {
+function hasReceivedVotes({ heard, heardCount }: ServerRound): boolean {
   return heard.length > 0 || heardCount > 0;
 }
 

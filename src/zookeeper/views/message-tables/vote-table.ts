@@ -6,7 +6,7 @@ import { sanitize } from "../../../text/strip-control-characters.ts";
 import { supportOf } from "../../../trace/cluster/quorum.ts";
 import type { ReceiveEvent, Rule, TallyEvent, TraceCluster, Vote } from "../../../trace/format/events.ts";
 import { groupBy } from "../../../trace/lists.ts";
-import type { ReceivedVote, Round, Row } from "../../rounds/round-log.ts";
+import type { ReceivedVote, Round, ServerRound } from "../../rounds/round-log.ts";
 import { formatRoundVote, formatRoundZxid, type RoundNotation } from "../notation.ts";
 import type { PhaseMessages } from "../zab-phases/messages.en.ts";
 
@@ -61,7 +61,7 @@ export function buildCondensedTable(round: Round, context: SectionContext): Tabl
   };
 }
 
-function condensedCells(row: Row, context: SectionContext): Cell[] {
+function condensedCells(row: ServerRound, context: SectionContext): Cell[] {
   const { messages, notation } = context;
   const own = (vote: Vote | null) => vote?.leader === row.sid;
   const [best] = row.heard;
@@ -87,16 +87,16 @@ function voteOrNothing(vote: Vote | null, { notation, messages }: SectionContext
   return vote ? formatRoundVote(vote, notation, messages.noVote) : "";
 }
 
-export function hasChangedVote(row: Row): boolean {
+export function hasChangedVote(row: ServerRound): boolean {
   return row.cast !== undefined && row.held !== null && row.cast.vote.leader !== row.held.leader;
 }
 
-function holdsCell(row: Row, context: SectionContext): Cell {
+function holdsCell(row: ServerRound, context: SectionContext): Cell {
   const text = voteOrNothing(row.holds, context);
   return hasChangedVote(row) ? [{ text, tone: "changed", isMarked: true }] : textCell(text && ` ${text}`);
 }
 
-function hasOnlyLeaderReplies({ tally, heard }: Row): boolean {
+function hasOnlyLeaderReplies({ tally, heard }: ServerRound): boolean {
   return tally?.supporters.length === 0 && heard.some(({ event }) => event.state !== "LOOKING");
 }
 
