@@ -7,11 +7,12 @@ import { supportOf } from "../../trace/cluster/quorum.ts";
 import type { Vote } from "../../trace/format/events.ts";
 import { groupBy, sidsOf } from "../../trace/lists.ts";
 import { TraceView, type ZooKeeperView } from "../../trace/trace-view.ts";
-import { buildStepRows, type Row, votesIn } from "../../zookeeper/views/election-table/build-rows.ts";
+import { buildStepRows } from "../../zookeeper/views/election-table/build-rows.ts";
 import { splitFirstRounds } from "../../zookeeper/views/election-table/collapse-rows.ts";
 import { describeExampleVote, describeSpecialCells } from "../../zookeeper/views/election-table/header.ts";
-import { createHeaderJoiner, selectStep } from "../../zookeeper/views/election-table/render.ts";
-import { buildElectionTable } from "../../zookeeper/views/election-table/render-rows.ts";
+import { buildElectionTable, createHeaderJoiner } from "../../zookeeper/views/election-table/render-rows.ts";
+import { type Row, votesIn } from "../../zookeeper/views/election-table/row.ts";
+import { selectStep } from "../../zookeeper/views/election-table/select-steps.ts";
 import {
   chooseElectionTableNotation,
   type ElectionTableNotation,

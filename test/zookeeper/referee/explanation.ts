@@ -15,8 +15,8 @@ import { withoutDetours } from "../../../src/zookeeper/timeline/detours.ts";
 import { timelineOf } from "../../../src/zookeeper/timeline/timeline.ts";
 import { buildElectionAnimation, planScenes } from "../../../src/zookeeper/views/animation/animation.ts";
 import { animationMessagesOf } from "../../../src/zookeeper/views/animation/print.ts";
-import { buildStepRows } from "../../../src/zookeeper/views/election-table/build-rows.ts";
 import { renderElectionTable } from "../../../src/zookeeper/views/election-table/render.ts";
+import { findSteps } from "../../../src/zookeeper/views/election-table/select-steps.ts";
 import { renderShortExplanation } from "../../../src/zookeeper/views/explain-short/render.ts";
 import { checkAnswer, checkText } from "./check-answer.ts";
 import type { Caption } from "./check-captions.ts";
@@ -85,7 +85,7 @@ export function captionsOf(lines: readonly TraceLine[]): Caption[] {
     signs: symbolsFor(false),
     notation: { split: true, withEpoch: true },
   };
-  return planScenes(view, buildStepRows(view), context, animationMessagesOf("en")).flatMap(({ statement, moment }) =>
+  return planScenes(view, findSteps(view), context, animationMessagesOf("en")).flatMap(({ statement, moment }) =>
     statement ? [{ ...statement, moment }] : [],
   );
 }

@@ -11,12 +11,11 @@ import type { ZooKeeperView } from "../../../trace/trace-view.ts";
 import { counterOf } from "../../../zxid.ts";
 import { withoutDetours } from "../../timeline/detours.ts";
 import { trackLastWrites } from "../../timeline/history.ts";
-import { buildStepRows, type Row, type StepRows, votesIn } from "../election-table/build-rows.ts";
 import { describeNotes, type Note } from "../election-table/footer.ts";
-import { mergeFutileVoting } from "../election-table/futile-voting.ts";
 import { describeOutcome, describeSubject, renderLegend } from "../election-table/header.ts";
-import { addNoLeaderRows } from "../election-table/outcomes.ts";
 import { buildElectionTable, type RowContext } from "../election-table/render-rows.ts";
+import { type Row, type StepRows, votesIn } from "../election-table/row.ts";
+import { findSteps } from "../election-table/select-steps.ts";
 import { chooseElectionTableNotation, formatElectionTableZxid, toElectionTableVoteText } from "../notation.ts";
 import { buildElectionScenes } from "./election-scenes.ts";
 import type { AnimationMessages, CaptionStatement } from "./messages.en.ts";
@@ -71,7 +70,7 @@ export function buildElectionAnimation(
   { messages, animationMessages, signs, title }: Options,
 ): Animation {
   const view = withoutDetours(trace);
-  const steps = mergeFutileVoting(addNoLeaderRows(buildStepRows(view), view), view);
+  const steps = findSteps(view);
   const rows = steps.flatMap((stepRows) => stepRows.rows);
   const notation = chooseElectionTableNotation(view, rows.map(votesIn));
   const context = { messages, signs, notation };

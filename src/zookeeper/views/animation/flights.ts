@@ -7,8 +7,8 @@ import type { Occurrence } from "../../../trace/leaderships.ts";
 import type { Range } from "../../../trace/trace-view.ts";
 import { votersOf } from "../../timeline/history.ts";
 import { timelineOf } from "../../timeline/timeline.ts";
-import type { Row, VoteChange } from "../election-table/build-rows.ts";
 import { isUnresponsive } from "../election-table/cells.ts";
+import type { Row, VoteChange } from "../election-table/row.ts";
 import { formatElectionTableVote } from "../notation.ts";
 import type { SceneContext } from "./scene.ts";
 

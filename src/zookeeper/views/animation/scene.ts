@@ -3,9 +3,11 @@ import type { Scene, Tally } from "../../../render/animation.ts";
 import type { NetworkLookup } from "../../../render/election-table/network-faults.ts";
 import type { ZooKeeperView } from "../../../trace/trace-view.ts";
 import type { trackLastWrites } from "../../timeline/history.ts";
-import type { Row } from "../election-table/build-rows.ts";
 import { countVotes, type VoteCount } from "../election-table/cells.ts";
-import { buildCell, countLeaders, formatRowLabel, type RowContext } from "../election-table/render-rows.ts";
+import { buildCell, countLeaders } from "../election-table/render-cells.ts";
+import type { RowContext } from "../election-table/render-rows.ts";
+import type { Row } from "../election-table/row.ts";
+import { formatRowLabel } from "../election-table/row-labels.ts";
 import { formatElectionTableZxid } from "../notation.ts";
 import type { AnimationMessages, CaptionStatement } from "./messages.en.ts";
 
@@ -47,7 +49,7 @@ export function buildScene(
   const leaders = countLeaders(cellStates);
   const sids = [...cellStates.keys()];
   const cells = [...cellStates].map(([sid, cellState]) =>
-    buildCell(sid, cellState, { ...wording, leaders, isChanged: changed.has(sid), same: false }),
+    buildCell(sid, cellState, { ...wording, leaders, isChanged: changed.has(sid), isSame: false }),
   );
   const follows = [...cellStates.values()].flatMap((cellState, column) => {
     if (!("leader" in cellState) || cellState.leader == null) return [];

@@ -3,15 +3,21 @@ import { sortUnique } from "../../../trace/lists.ts";
 import { parseStep } from "../../../trace/parse-step.ts";
 import type { ZooKeeperView } from "../../../trace/trace-view.ts";
 import { reportTransactions } from "../../explain/short/writes.ts";
-import { isLabelOnly, type Row, type StepRows, splitFirstRound } from "./build-rows.ts";
 import { findElectedLeader } from "./elections.ts";
+import { isLabelOnly, type Row, type StepRows, splitFirstRound } from "./row.ts";
 
-/** First reduces steps to one row each, then omits steps. The last step that elects a leader keeps all its rows. */
-export function collapseStepRows(
+/** `rows` are those of `shownSteps`. If there is room, the first votes of an election get a row of their own. */
+export function fitRows(
   steps: readonly StepRows[],
   maxRows: number,
   view: ZooKeeperView,
-): readonly StepRows[] {
+): { shownSteps: readonly StepRows[]; rows: Row[] } {
+  const shownSteps = collapseStepRows(steps, maxRows, view);
+  return { shownSteps, rows: splitFirstRounds(shownSteps, maxRows) };
+}
+
+/** First reduces steps to one row each, then omits steps. The last step that elects a leader keeps all its rows. */
+function collapseStepRows(steps: readonly StepRows[], maxRows: number, view: ZooKeeperView): readonly StepRows[] {
   return collapseSteps(steps, maxRows, {
     countRows,
     electsLeader: ({ elections }) => elections.some((election) => findElectedLeader(election) !== undefined),
@@ -37,9 +43,9 @@ function findStepsOfLoss(steps: readonly StepRows[], view: ZooKeeperView): StepR
 
 /** Gives each election's first votes their own row if all fit, and otherwise only the last election's, if that fits. */
 export function splitFirstRounds(steps: readonly StepRows[], maxRows: number): Row[] {
-  const rows = steps.flatMap((stepRows) => stepRows.rows);
+  const rows = steps.flatMap((step) => step.rows);
   const firstRounds = rows.filter(({ isFirstRound }) => isFirstRound);
-  const spare = maxRows - rowsIn(steps);
+  const spare = maxRows - countAllRows(steps);
   if (spare <= 0) return rows;
   const split = new Set(firstRounds.length <= spare ? firstRounds : firstRounds.slice(-1));
   return rows.flatMap((row) => (split.has(row) ? splitFirstRound(row) : row));
@@ -49,17 +55,17 @@ function countRows({ rows }: StepRows): number {
   return rows.length + rows.filter(({ lastWrites }) => lastWrites).length;
 }
 
-export function rowsIn(steps: readonly StepRows[]): number {
-  return steps.reduce((sum, stepRows) => sum + countRows(stepRows), 0);
+export function countAllRows(steps: readonly StepRows[]): number {
+  return steps.reduce((sum, step) => sum + countRows(step), 0);
 }
 
-function collapseToOneRow(stepRows: StepRows): StepRows {
-  const rows = stepRows.rows.filter((row) => !mustStay(row));
+function collapseToOneRow(step: StepRows): StepRows {
+  const rows = step.rows.filter((row) => !mustStay(row));
   const [first] = rows;
   const end = rows.at(-1);
-  if (!first || !end || first === end) return stepRows;
+  if (!first || !end || first === end) return step;
   const { cause } = first;
-  if (!("joins" in cause)) return stepRows;
+  if (!("joins" in cause)) return step;
   const causes = rows.map((row) => row.cause);
   const wins = causes.findLast((one) => one.kind === "elected")?.leader;
   const joins = causes.flatMap((one) => (one.kind === "joined" && one.isJoin ? one.sids : []));
@@ -74,8 +80,8 @@ function collapseToOneRow(stepRows: StepRows): StepRows {
     cause: { ...cause, joins: sortUnique([...cause.joins, ...joins]), ...(wins !== undefined && { wins }) },
   };
   return {
-    ...stepRows,
-    rows: stepRows.rows.filter((row) => mustStay(row) || row === end).map((row) => (row === end ? collapsed : row)),
+    ...step,
+    rows: step.rows.filter((row) => mustStay(row) || row === end).map((row) => (row === end ? collapsed : row)),
   };
 }
 

@@ -8,8 +8,8 @@ import { findWriteStatements } from "../../explain/short/writes.ts";
 import { timelineOf } from "../../timeline/timeline.ts";
 import type { Wording } from "../notation.ts";
 import { type ElectionTableNotation, formatElectionTableZxid } from "../notation.ts";
-import type { StepRows } from "./build-rows.ts";
 import { findPassedOverServer } from "./passed-over.ts";
+import type { StepRows } from "./row.ts";
 import {
   type FooterStatement,
   findCommonStep,

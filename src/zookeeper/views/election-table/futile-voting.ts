@@ -1,8 +1,8 @@
 /** Voting that cannot win takes one row, which shows the last votes. */
 import { parseStep } from "../../../trace/parse-step.ts";
 import type { ZooKeeperSegment, ZooKeeperView } from "../../../trace/trace-view.ts";
-import type { Row, RowCause, StepRows } from "./build-rows.ts";
 import { endsWithoutLeader, isBeforeFirstLeader, isLastStep } from "./outcomes.ts";
+import type { Row, RowCause, StepRows } from "./row.ts";
 
 /** A row such as "S3 fails" or "2 s later", and the rounds of votes below it. */
 type Voting = [Row, ...Row[]];
@@ -10,13 +10,13 @@ type Voting = [Row, ...Row[]];
 const roundKinds: readonly RowCause["kind"][] = ["round", "next-round", "votes", "first-votes"];
 
 export function mergeFutileVoting(steps: readonly StepRows[], view: ZooKeeperView): StepRows[] {
-  return steps.map((stepRows) => {
-    const { segment } = stepRows;
-    if (keepsRounds(segment, view)) return stepRows;
-    const rows = splitIntoVotings(stepRows.rows).flatMap((voting) =>
+  return steps.map((step) => {
+    const { segment } = step;
+    if (keepsRounds(segment, view)) return step;
+    const rows = splitIntoVotings(step.rows).flatMap((voting) =>
       isFutile(voting, segment, view) ? merge(voting, segment, view) : voting,
     );
-    return { ...stepRows, rows };
+    return { ...step, rows };
   });
 }
 

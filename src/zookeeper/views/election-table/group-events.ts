@@ -44,6 +44,11 @@ export function groupEvents(
   return grouper.groups;
 }
 
+/** Whether the servers of a group all follow a leader that was elected without them. */
+export function isJoin({ decisions }: EventGroup): boolean {
+  return decisions.length > 0 && decisions.every(({ sid, leader, via }) => via === "joined" && sid !== leader);
+}
+
 class EventGrouper {
   readonly groups: EventGroup[] = [];
   readonly #end: number;

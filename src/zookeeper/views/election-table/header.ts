@@ -1,4 +1,6 @@
 import type { ElectionTableMessages } from "../../../messages/election-table.en.ts";
+import type { Block } from "../../../render/document.ts";
+import { buildElectionTableHeading } from "../../../render/headings.ts";
 import { isBetterVote } from "../../../trace/cluster/compare-votes.ts";
 import { groupSupportOf, supportOf } from "../../../trace/cluster/quorum.ts";
 import type { Vote } from "../../../trace/format/events.ts";
@@ -10,10 +12,26 @@ import { countAcknowledgedLosses } from "../../explain/short/writes.ts";
 import { timelineOf } from "../../timeline/timeline.ts";
 import type { Wording } from "../notation.ts";
 import { describeZxidKey, formatElectionTableVote, formatElectionTableZxid } from "../notation.ts";
-import type { Row, StepRows } from "./build-rows.ts";
-import { votesIn } from "./build-rows.ts";
 import { type Election, findElectedLeader, isJoinOnly } from "./elections.ts";
+import { type Row, type StepRows, votesIn } from "./row.ts";
+import type { ElectionTableOptions, TracePart } from "./select-steps.ts";
 import { findOutcomeStatement, type OutcomeStatement } from "./summary.ts";
+
+/** The headline, and below it the paragraphs of `legend` that are not empty. */
+export function renderHeading(
+  { whole, view }: TracePart,
+  steps: readonly StepRows[],
+  legend: readonly string[],
+  { messages, title, step, heading }: ElectionTableOptions,
+): Block[] {
+  if (heading) return heading.map((text) => ({ kind: "line", text }));
+  // The title describes all steps, so one of several steps gets its own headline.
+  const isOneOfSeveral = step !== undefined && whole.steps.length > 1;
+  const subject = title === undefined || isOneOfSeveral ? describeSubject(view, steps, messages) : title;
+  const outcome = describeOutcome(view, steps, messages);
+  const paragraphs = legend.filter((text) => text !== "");
+  return buildElectionTableHeading({ subject, outcome, legend: paragraphs }, view.trace.header, messages);
+}
 
 /** The text has no full stop. */
 export function describeOutcome(

@@ -3,7 +3,8 @@ import { excerptStep } from "../../../trace/excerpt.ts";
 import type { ReceiveEvent, SendEvent } from "../../../trace/format/events.ts";
 import type { ZooKeeperView } from "../../../trace/trace-view.ts";
 import { type ElectionTableNotation, formatElectionTableVote } from "../notation.ts";
-import { chooseSlideNotation, type ElectionTableOptions, renderElectionTable } from "./render.ts";
+import type { ElectionTableOptions } from "./select-steps.ts";
+import { chooseSlideNotation, renderSlide } from "./slide.ts";
 
 export function renderVoteDiagram(view: ZooKeeperView, options: ElectionTableOptions): string {
   const { messages, step, full = false } = options;
@@ -11,7 +12,7 @@ export function renderVoteDiagram(view: ZooKeeperView, options: ElectionTableOpt
   // For real logs, draw the arrows from `receive` events. Logs usually do not show which notifications were sent.
   const type = view.trace.header.source === "log" ? "receive" : "send";
   const sent = view.ofType(type).map(({ event, line }) => toDiagramMessage(event, line, notation));
-  return blocksToMermaid(renderElectionTable(view, options), sent, { messages, full });
+  return blocksToMermaid(renderSlide(view, options), sent, { messages, full });
 }
 
 function toDiagramMessage(

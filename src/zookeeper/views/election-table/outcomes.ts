@@ -5,18 +5,18 @@ import { sidsOf } from "../../../trace/lists.ts";
 import { parseStep } from "../../../trace/parse-step.ts";
 import type { ZooKeeperSegment, ZooKeeperView } from "../../../trace/trace-view.ts";
 import { trackLastWrites } from "../../timeline/history.ts";
-import type { Row, StepRows } from "./build-rows.ts";
+import type { Row, StepRows } from "./row.ts";
 
 export function addNoLeaderRows(steps: readonly StepRows[], view: ZooKeeperView): StepRows[] {
-  return steps.map((stepRows) => {
-    const { segment, rows } = stepRows;
+  return steps.map((step) => {
+    const { segment, rows } = step;
     const last = rows.at(-1);
-    if (!last || !needsNoLeaderRow(segment, view)) return stepRows;
+    if (!last || !needsNoLeaderRow(segment, view)) return step;
     // The label of a refused write has said it.
-    if (last.cause.kind === "step" && last.cause.refusal?.isLeaderless) return stepRows;
+    if (last.cause.kind === "step" && last.cause.refusal?.isLeaderless) return step;
     const cause = { kind: "no-leader", why: findNoLeaderReason(segment.to, view) } as const;
     const noLeader: Row = { cause, moment: last.moment, cellStates: last.cellStates, counts: [], changes: [] };
-    return { ...stepRows, rows: [...rows, noLeader] };
+    return { ...step, rows: [...rows, noLeader] };
   });
 }
 
@@ -65,15 +65,15 @@ export function addLastWrites(steps: readonly StepRows[], view: ZooKeeperView): 
   const writes = trackLastWrites(view);
   const zxidsAt = (moment: number) =>
     new Map([...writes.at(moment)].sort(([a], [b]) => a - b).map(([sid, { zxid }]) => [sid, zxid]));
-  return steps.map((stepRows) => {
-    const { segment, rows } = stepRows;
+  return steps.map((step) => {
+    const { segment, rows } = step;
     const before = zxidsAt(segment.from);
     const after = zxidsAt(segment.to);
     const hasChanged = [...after].some(([sid, zxid]) => before.get(sid) !== zxid);
     const hasElection = rows.some(({ counts }) => counts.length > 0);
     const isWipe = parseStep(segment.step?.action).wipe !== undefined;
-    if (!isWipe && (!hasChanged || hasElection)) return stepRows;
+    if (!isWipe && (!hasChanged || hasElection)) return step;
     const last = rows.findLast(({ cause }) => cause.kind !== "no-leader");
-    return { ...stepRows, rows: rows.map((row) => (row === last ? { ...row, lastWrites: after } : row)) };
+    return { ...step, rows: rows.map((row) => (row === last ? { ...row, lastWrites: after } : row)) };
   });
 }

@@ -6,7 +6,9 @@ import { type Style, symbolsFor } from "../../../render/style.ts";
 import type { Header, TraceEvent, TraceLine } from "../../../trace/format/events.ts";
 import type { ZooKeeperView } from "../../../trace/trace-view.ts";
 import { TraceView } from "../../../trace/trace-view.ts";
-import { type ElectionTableOptions, renderElectionTable } from "./render.ts";
+import { renderElectionTable } from "./render.ts";
+import type { ElectionTableOptions } from "./select-steps.ts";
+import { renderSlide } from "./slide.ts";
 
 export function createElectionTablePrinter(
   options: TableOptions,
@@ -17,7 +19,8 @@ export function createElectionTablePrinter(
     (type) => type !== "send" && type !== "receive" && type !== "timeout",
     (view) => {
       const outputStyle = style();
-      const blocks = renderElectionTable(view, toElectionTableOptions(view, options, outputStyle));
+      const render = isPicture(format) ? renderSlide : renderElectionTable;
+      const blocks = render(view, toElectionTableOptions(view, options, outputStyle));
       return printElectionTable(blocks, { ...options, format }, outputStyle);
     },
   );
@@ -33,7 +36,7 @@ export async function createDiagramPrinter(options: TableOptions, style: () => S
 
 function toElectionTableOptions(
   view: ZooKeeperView,
-  { format, full, step, heading }: TableOptions,
+  { full, step, heading }: TableOptions,
   style: Style,
 ): ElectionTableOptions {
   checkStep(step, view);
@@ -45,7 +48,6 @@ function toElectionTableOptions(
     full: full === true,
     step,
     heading,
-    isSlide: isPicture(format),
   };
 }
 

@@ -6,9 +6,9 @@ import type { Proven } from "../../explain/facts.ts";
 import { type Placed, place, stepAt } from "../../explain/short/statements.ts";
 import { type WrongTurn, wrongTurnBefore } from "../../timeline/detours.ts";
 import { hasEndedBy, type Timeline, timelineOf } from "../../timeline/timeline.ts";
-import type { StepRows } from "./build-rows.ts";
 import { findElectedLeader, isJoinOnly, type Repetition } from "./elections.ts";
 import { findPassedOverServer, type PassedOver } from "./passed-over.ts";
+import type { StepRows } from "./row.ts";
 
 export type OutcomeStatement = Proven &
   (

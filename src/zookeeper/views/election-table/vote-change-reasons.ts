@@ -2,7 +2,7 @@ import { firstDifference, isBetterVote } from "../../../trace/cluster/compare-vo
 import type { Vote } from "../../../trace/format/events.ts";
 import { groupBy, sidsOf } from "../../../trace/lists.ts";
 import { isEpochStart } from "../../../zxid.ts";
-import type { StepRows, VoteChange } from "./build-rows.ts";
+import type { StepRows, VoteChange } from "./row.ts";
 
 /** "nothing": all zxids are 0. "epoch": one is the start of an epoch, such as 2:0. */
 export type ZxidKind = "writes" | "nothing" | "epoch";
@@ -29,7 +29,7 @@ export interface VoteChangeReason {
 const maxNotes = 4;
 
 export function findVoteChangeReasons(steps: readonly StepRows[]): VoteChangeReason[] {
-  const rows = steps.flatMap((stepRows) => stepRows.rows).filter(({ changes }) => changes.length > 0);
+  const rows = steps.flatMap((step) => step.rows).filter(({ changes }) => changes.length > 0);
   const changes = rows.flatMap((row) => row.changes);
   const rules = groupBy(changes, decidingRuleOf);
   if (rules.length === 1 && new Set(rows.map(({ election }) => election)).size > 1) {

@@ -3,7 +3,7 @@ import type { ZxidRange } from "../../../trace/format/events.ts";
 import type { WriteClaim, WriteStatement } from "../../explain/short/statements.ts";
 import { countWrites } from "../../rounds/zxid-set.ts";
 import { formatElectionTableZxid, type Wording } from "../notation.ts";
-import type { StepRows } from "./build-rows.ts";
+import type { StepRows } from "./row.ts";
 
 /**
  * Leaves out what the rows already show. Of the writes that leaders sent to their learners, the table has room only

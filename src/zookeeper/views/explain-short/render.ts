@@ -11,9 +11,10 @@ import { type AnswerStatement, findAnswerStatements } from "../../explain/short/
 import { groupLosses, type LossStatement } from "../../explain/why-others-lost.ts";
 import { withoutDetours } from "../../timeline/detours.ts";
 import { type Timeline, timelineOf } from "../../timeline/timeline.ts";
-import { buildStepRows, votesIn } from "../election-table/build-rows.ts";
+import { buildStepRows } from "../election-table/build-rows.ts";
 import { describeIdleCluster } from "../election-table/footer.ts";
-import { timeOfDay } from "../election-table/render-rows.ts";
+import { timeOfDay } from "../election-table/log-times.ts";
+import { votesIn } from "../election-table/row.ts";
 import { describeUnknown, explainMessagesOf } from "../explain-full/render.ts";
 import { chooseElectionTableNotation, describeZxidKey } from "../notation.ts";
 import type { ShortExplanationMessages } from "./messages.en.ts";

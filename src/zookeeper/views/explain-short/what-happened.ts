@@ -3,7 +3,7 @@ import type { StepAction, Vote } from "../../../trace/format/events.ts";
 import { parseStep } from "../../../trace/parse-step.ts";
 import type { ZooKeeperView } from "../../../trace/trace-view.ts";
 import type { StepStatement, Time } from "../../explain/short/statements.ts";
-import { timeOfDay } from "../election-table/render-rows.ts";
+import { timeOfDay } from "../election-table/log-times.ts";
 import { describeWrite } from "../election-table/writes.ts";
 import { type ElectionTableNotation, formatElectionTableZxid, toElectionTableVoteText } from "../notation.ts";
 import { isRestartedWait, timingOf } from "../timing.ts";
