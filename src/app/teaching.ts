@@ -4,7 +4,7 @@ import { InputError } from "../errors/input-error.ts";
 import type { Source } from "../protocols/service.ts";
 import type { PrintOptions } from "../render/print.ts";
 import type { Style } from "../render/style.ts";
-import type { TableParts } from "../render/terminal-text.ts";
+import type { TableParts } from "../render/table-parts.ts";
 import type { Cluster } from "../scenario/model/cluster.ts";
 import { parseChanges } from "../scenario/what-if.ts";
 import { traceHeader } from "../simulation/trace-header.ts";

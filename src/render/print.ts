@@ -2,7 +2,8 @@ import type { Block } from "./document.ts";
 import { blocksToMarkdown } from "./markdown.ts";
 import { buildSlide, slideToSvg } from "./picture/slide.ts";
 import type { Style } from "./style.ts";
-import { blocksToTableParts, blocksToText, type TableParts } from "./terminal-text.ts";
+import { blocksToTableParts, type TableParts } from "./table-parts.ts";
+import { blocksToText } from "./terminal-text.ts";
 
 export const pictureFormats = ["svg", "mermaid"] as const;
 export type PictureFormat = (typeof pictureFormats)[number];

@@ -5,7 +5,7 @@ import { quote } from "../../errors/quote-value.ts";
 import type { Language } from "../../messages/languages.ts";
 import type { Block } from "../../render/document.ts";
 import { renderBlocks } from "../../render/print.ts";
-import type { TableParts } from "../../render/terminal-text.ts";
+import type { TableParts } from "../../render/table-parts.ts";
 import type { LessonDocument, LessonsDocument } from "../../teaching/learn/build-lesson.ts";
 import { buildLesson, buildLessonBlocks, type Lesson, loadLessonMessages } from "../../teaching/learn/build-lesson.ts";
 import { getLesson, lessonIds } from "../../teaching/learn/lessons.ts";
