@@ -42,12 +42,9 @@ export function readDirectory(
 /** Whether the server has a dataLogDir apart from its dataDir. Undefined if the configurations do not say, or disagree. */
 function findLogDirSetting(configs: readonly ConfigFile[]): boolean | undefined {
   const answers = configs.flatMap(({ settings }) => {
-    const [dataDir, dataLogDir] = ["dataDir", "dataLogDir"].map((key) =>
-      settings
-        .get(key)
-        ?.value.trim()
-        .replace(/[/\\]+$/, ""),
-    );
+    const folderOf = (key: string) => settings.get(key)?.value.replace(/[/\\\s]+$/, "");
+    const dataDir = folderOf("dataDir");
+    const dataLogDir = folderOf("dataLogDir");
     return dataDir === undefined ? [] : [dataLogDir !== undefined && dataLogDir !== dataDir];
   });
   return new Set(answers).size === 1 ? answers[0] : undefined;

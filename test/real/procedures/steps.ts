@@ -165,7 +165,7 @@ const actions: Record<string, Action> = {
       for (const sid of deployment.sids) fs.writeFileSync(join(deployment.logDir(sid), "initialize"), "");
     },
   // The installed release is the previous version. A later release, which would refuse the gap, is not run.
-  "Switch {S} to 3.9.3, or to its previous version, for one start.": () => {},
+  "Switch {S} to 3.9.2, or to its previous version, for one start.": () => {},
 
   // Moving to new folders
   "Set dataDir of {S}, and dataLogDir if that is set, to new folders that are not cleaned up. Keep the old folders.": ({
