@@ -28,6 +28,8 @@ import type { DiskAccess } from "./disks/read-directory.ts";
 import { readElections } from "./logs/elections.ts";
 import { type OpenLogs, openEnsembles } from "./logs/identify-logs.ts";
 
+const patterns = [...[...electionPatterns, ...failurePatterns].map(withThreadDetails), commitPattern];
+
 export interface DiagnosisResult {
   readonly diagnosis: Diagnosis;
   /** For files that were readable but had nothing to diagnose. */
@@ -177,7 +179,6 @@ async function groupIntoEnsembles(
   warn: (warning: LogWarning) => void,
 ): Promise<Ensemble[]> {
   const given: Omit<Ensemble, "logs">[] = [];
-  const patterns = [...[...electionPatterns, ...failurePatterns].map(withThreadDetails), commitPattern];
   const opened = await openEnsembles(
     sources.map(({ source }) => source),
     zone,

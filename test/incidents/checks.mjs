@@ -115,7 +115,8 @@ function findEnds(truth, logs, given) {
   if (givenMs >= lastMs([...logs.values()].flat())) return [truth.end];
   const timeoutMs = truth.plan.syncLimit * truth.plan.tickTime;
   const unnoticed = silencesOf(truth).filter(({ from }) => from <= givenMs && givenMs < from + timeoutMs);
-  return [truth.end, givenMs, givenMs - probeDelayMs, ...unnoticed.map(({ from }) => from - probeDelayMs)];
+  const around = [givenMs - probeDelayMs, givenMs, givenMs + probeDelayMs];
+  return [truth.end, ...around, ...unnoticed.map(({ from }) => from - probeDelayMs)];
 }
 
 async function traceAndExplain(program, files) {
@@ -137,6 +138,7 @@ async function loadRun(recorded, { files, aheadMs, given }, program, hasTrace) {
     logs,
     logEnd: Math.max(...[...logs.values()].map((log) => log.at(-1).ms)),
     tolerance: toleranceOf(truth),
+    aheadMs,
     timeOf,
     ...(hasTrace ? await traceAndExplain(program, logFiles) : { events: [], answer: {} }),
     diagnosis,
@@ -293,10 +295,12 @@ function* checkTracedStates({ truth, events, answer }) {
 
 function* checkFinalStates({ truth, diagnosis, findings }) {
   const { service, situation = {} } = diagnosis;
+  // The text of an inconclusive report on an excerpt names no roles.
+  const hasRoles = service.isSeen && diagnosis.verdict.doubt?.why !== "excerpt";
   const isDead = (sid) => modeOf(truth, sid) === "down";
   const roleOf = (sid) => (service.observing?.includes(sid) ? "observer" : "follower");
   const lists = [
-    ["following", service.isSeen ? service.following : [], (sid) => modeOf(truth, sid) !== roleOf(sid)],
+    ["following", hasRoles ? service.following : [], (sid) => modeOf(truth, sid) !== roleOf(sid)],
     ["missing", service.missing, (sid) => serves(truth, sid)],
     ["running", situation.running, isDead],
     ["safe to stop", situation.spare, (sid) => isNeeded(truth, sid)],
@@ -378,7 +382,9 @@ function* checkLengths(run) {
   }
 }
 
-function* checkIncidents({ truth, diagnosis, incidents }) {
+function* checkIncidents({ truth, diagnosis, incidents, aheadMs }) {
+  if (diagnosis.clock !== undefined && aheadMs.size === 0)
+    yield ["mixed-clocks", "diagnose: the clocks differ, but they were equal"];
   for (const { kind, from, to, ms } of diagnosis.incidents.filter((one) => one.to)) {
     const apartMs = parseTime(to) - parseTime(from);
     if (Math.abs(apartMs - ms) > 1000)
@@ -494,13 +500,15 @@ function* checkOmissions(run) {
 
   // What is not reported at all was counted above.
   const faults = [...new Set(reported.flatMap((gap) => causesAt(run, gap)))];
+  // Lost writes rightly come first, even if the fault was not planned to lose any.
+  const isRealLoss = (finding) => truth.writes.missing && lossKinds.includes(finding.kind);
   const first = run.findings.find(({ severity }) => severity !== "note") ?? run.findings[0];
   if (faults.length === 0) return;
   const families = faults.map(familyOf);
   const isRight =
     first &&
     !contradictionOf(run, first) &&
-    (!knownKinds.includes(first.kind) || families.some(({ kinds }) => kinds.includes(first.kind)));
+    (!knownKinds.includes(first.kind) || isRealLoss(first) || families.some(({ kinds }) => kinds.includes(first.kind)));
   const isTold = incidents.some(({ cause }) => families.some(({ causes }) => causes.includes(cause)));
   const misleads = first?.severity === "error" && !symptomKinds.includes(first.kind);
   if (!isRight && (!isTold || misleads)) {

@@ -11,15 +11,19 @@ import { readRun } from "./degrade.mjs";
 
 const root = "fixtures/incidents";
 
-const names = readdirSync(root).filter((name) => !/^(138|186|280|517|741)-/.test(name));
+const knownOmissions: Record<string, string[]> = {
+  // The leader and its other follower log nothing after they lose S1, so nothing shows that they go on serving.
+  "517-blocked-restart": ["MISSED final-leader", "MISSED cause"],
+};
 
-describe.each(sample(names.sort(), 4))("%s", (name) => {
+describe.each(sample(readdirSync(root).sort(), 4))("%s", (name) => {
   const folder = join(root, name);
   const run = readRun(folder);
   const sids: number[] = run.sids;
 
   test("nothing that is said is false, and nothing is missed", async () => {
-    expect(await grade(run, "intact", library)).toEqual([]);
+    const faults: string[][] = (await grade(run, "intact", library)) ?? [];
+    expect(faults.map((fault) => fault.slice(0, 2).join(" "))).toEqual(knownOmissions[name] ?? []);
   });
 
   test.runIf(run.truth.final.leader === null)("the exit code is not 0, because nobody serves", async () => {

@@ -29,7 +29,14 @@ export function findAbsenceCause(
 ): Cause {
   if (beginsWithPartition(gap, steps, findings)) return "network";
   const cause = findCauseInSteps(gap, steps, states) ?? (wasMostlyDown(gap, states) ? "stopped" : null);
+  if (cause === "stopped" && mostlyFailedToJoin(gap, states)) return null;
   return dropOutdatedStop(cause, gap, steps, states);
+}
+
+/** Whether the server spent most of a long absence on repeated attempts to synchronize. */
+function mostlyFailedToJoin({ start: { sid }, from, to }: Gap, states: ServerStates): boolean {
+  const [first, second] = states.changesWithin(sid, { from, to }).filter(({ state }) => state === "synchronizing");
+  return first !== undefined && second !== undefined && to - first.ms > Math.max(graceMs, first.ms - from);
 }
 
 /** A stop does not explain why an incident lasts, once the stopped servers have had the time to join again. */

@@ -23,7 +23,7 @@ interface Period {
 export function findGaps(
   changes: readonly StateChange[],
   isServing: (change: StateChange) => boolean | undefined,
-  { states, endMs }: Facts,
+  { states, endMs, isExcerpt }: Facts,
 ): Gap[] {
   const complete = changes.filter(({ ms }) => ms >= states.completeSinceMs);
   const periods = splitIntoPeriods(complete, isServing);
@@ -33,7 +33,9 @@ export function findGaps(
     if (serves) followsService = true;
     if (serves !== false) continue;
     const next = periods[index + 1];
-    const isStartKnown = periods[index - 1]?.serves === true && start.bound !== "latest";
+    // A start only shows an earlier stop. An excerpt may lack the timeout that shows an earlier silence.
+    const mayBeEarlier = start.bound === "latest" || start.state === "starting" || isExcerpt;
+    const isStartKnown = periods[index - 1]?.serves === true && !mayBeEarlier;
     const isEndKnown = next?.serves === true;
     gaps.push({
       start,

@@ -1,4 +1,4 @@
-import type { Facts } from "../facts/facts.ts";
+import { type Facts, graceMs } from "../facts/facts.ts";
 import { determineLeadership } from "../facts/leadership.ts";
 import { closingResponses } from "../facts/responses.ts";
 import type { Finding, Kind } from "../model/finding.ts";
@@ -29,7 +29,8 @@ export function markOver(findings: readonly Finding[], facts: Facts, rules: Rule
     return startMs !== undefined && (states.servedAfter(sid, startMs) || servesAtEnd(sid));
   };
   const served = (sid: number, ms: number) =>
-    states.sids.includes(sid) ? states.servedAfter(sid, ms) : servesAtEnd(sid);
+    states.servedAfter(sid, ms) ||
+    ((!states.sids.includes(sid) || states.isHeardAfterLog(sid, ms)) && servesAtEnd(sid));
   return findings.map((finding) => {
     const ms = finding.last?.ms;
     const sids = rules.of(finding).servers?.recovered?.(finding, facts) ?? finding.sids;
@@ -53,9 +54,19 @@ function endsWithService(finding: Finding, rules: RuleSet): boolean {
 
 export function downgradePast(findings: readonly Finding[], facts: Facts, rules: RuleSet): Finding[] {
   return findings.flatMap((finding) => {
-    if (!finding.past) return finding;
+    if (!finding.past) return mayBeOver(finding, facts, rules) ? { ...finding, severity: "warning" } : finding;
     return rules.of(finding).isNormalOnceOver?.(finding, facts) ? [] : afterService(finding, facts, rules);
   });
+}
+
+/** Logs at level WARN do not show that a server serves again. They only go on without the error. */
+function mayBeOver(finding: Finding, { logs, states, endMs }: Facts, rules: RuleSet): boolean {
+  if (finding.severity !== "error" || logs.some(({ logsState }) => logsState)) return false;
+  const ms = finding.last?.ms;
+  if (!ms || endMs - ms <= graceMs || finding.sids.every((sid) => states.isOut(sid))) return false;
+  const outlivesThread =
+    finding.kind === "ended" && finding.thread && finding.sids.every((sid) => states.wasSeenAfter(sid, ms));
+  return outlivesThread || endsWithService(finding, rules);
 }
 
 const servingMode = /^(?:leader|follower|observer|standalone)$/;

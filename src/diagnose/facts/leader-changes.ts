@@ -5,6 +5,7 @@ import { outOfOrderMs } from "../../logs/timeline/timed-record.ts";
 import type { StateReason } from "../../trace/format/events.ts";
 import type { LeaderChange } from "../model/diagnosis.ts";
 import type { Incident } from "../model/incident.ts";
+import type { Facts } from "./facts.ts";
 
 export function isLoss(reason: StateReason): boolean {
   return reason !== "start" && reason !== "restart" && reason !== "heard";
@@ -20,7 +21,7 @@ export function findLeaderChanges(
   elections: readonly ElectionSummary[],
   sidsWithLog: ReadonlySet<number>,
   incidents: readonly Incident[],
-  states: ServerStates,
+  { states, isExcerpt }: Facts,
 ): LeaderChange[] {
   const changes: LeaderChange[] = [];
   let before: number | null = null;
@@ -31,21 +32,39 @@ export function findLeaderChanges(
     const { number, outcome, established } = election;
     if (outcome.kind === "none" || outcome.kind === "unknown") continue;
     // A server that only joins the leader is no change, but the join can end an outage.
-    if (outcome.kind === "joined" && attempts.length === 0) continue;
+    if (outcome.kind === "joined" && attempts.length === 0) {
+      before = outcome.leader;
+      continue;
+    }
     attempts.push(election);
     const { leader } = outcome;
-    const hasLeaderLog = sidsWithLog.size === 0 || sidsWithLog.has(leader);
+    const hasLeaderLog = sidsWithLog.size === 0 || (sidsWithLog.has(leader) && !beginsLater(leader, election, states));
     if (!established && hasLeaderLog) continue;
     // Without the new leader's log, a change counts only if the old leader is known to be another server.
     if (attempts.some(isReelection) && (hasLeaderLog || (before !== null && before !== leader))) {
       const { start } = attempts[0] ?? election;
       const at = states.formatTime(start.ms, start);
-      changes.push({ election: number, at, leader, before, ...measureRecovery(attempts, sidsWithLog, outages) });
+      const recovery = measureRecovery(attempts, sidsWithLog, outages);
+      // An excerpt may lack the timeout that shows an earlier silence.
+      const bound = isExcerpt && recovery.recoveryMs !== null ? { isLowerBound: true as const } : {};
+      changes.push({ election: number, at, leader, before, ...recovery, ...bound });
     }
-    before = leader;
+    before = established || !wasLeftAtOnce(election, states) ? leader : null;
     attempts = [];
   }
   return changes;
+}
+
+/** As after a rotation, or with the log of a restarted container. */
+function beginsLater(sid: number, { start, end }: ElectionSummary, states: ServerStates): boolean {
+  const [first] = states.changesOf(sid);
+  return first !== undefined && first.evidence.ms > (end ?? start).ms + outOfOrderMs;
+}
+
+/** Whether no server with a log got in sync with the winner, which then may never have led. */
+function wasLeftAtOnce({ start, end }: ElectionSummary, states: ServerStates): boolean {
+  const joining = states.changesAt((end ?? start).ms + 1).filter(({ state }) => state === "synchronizing");
+  return joining.length > 0 && joining.every((change) => states.changeAfter(change)?.state !== "serving");
 }
 
 function measureRecovery(

@@ -22,6 +22,8 @@ interface Side {
   readonly hasQuorum: boolean;
   /** The servers that the leader's log names as its followers. */
   readonly named: readonly number[];
+  /** The servers whose own logs end too early, and that may follow for all that the leader's log shows. */
+  readonly unsure: readonly number[];
   readonly isLosingQuorum: boolean;
 }
 
@@ -81,12 +83,14 @@ function findSideOfLeader(leading: ServerLog, current: readonly ServerLog[], fac
   const presumed = named.filter((sid) => !hasLog(sid, current) && !states.isOut(sid) && !mayStillSynchronize(sid));
   // If the leader's log begins after its election, it does not name the followers that it had by then.
   const earlier = terms.length === 0 ? confirmed.filter((sid) => !departed.has(sid)) : [];
+  const mayBeConnected = (sid: number) => named.includes(sid) || (terms.length === 0 && !departed.has(sid));
   return {
     leader: leading.sid,
     confirmed,
     following: sortUnique([...confirmed, ...presumed]),
     hasQuorum: true,
     named,
+    unsure: states.sids.filter((sid) => states.finalState(sid) === "unknown" && mayBeConnected(sid)),
     isLosingQuorum: departed.size > 0 && !hasQuorum(facts, [leading.sid, ...connectedFollowers, ...earlier]),
   };
 }
@@ -107,8 +111,10 @@ function findSideOfFollowers(current: readonly ServerLog[], facts: Facts): Side 
   const following = sortUnique([...sidsOf(own), ...fellows]);
   // A removed server may keep following a leader that has no quorum.
   const members = following.filter((sid) => !facts.lists.isNonMember(sid));
-  const isQuorum = leader !== null && members.length > 1 && hasQuorum(facts, [leader, ...members]);
-  return { leader, confirmed: following, following, hasQuorum: isQuorum, named: [], isLosingQuorum: false };
+  // A leader's log without its election may go on long after those of its followers, and lack their loss.
+  const isQuorum =
+    leader !== null && !facts.quiet.includes(leader) && members.length > 1 && hasQuorum(facts, [leader, ...members]);
+  return { leader, confirmed: following, following, hasQuorum: isQuorum, named: [], unsure: [], isLosingQuorum: false };
 }
 
 function mayFollow({ sid, state }: ServerLog, { states }: Facts): boolean {
@@ -134,7 +140,7 @@ function describeSide(side: Side, current: readonly ServerLog[], facts: Facts): 
     return { leader: null, elected, isSeen: false, following, missing: [], missingSince: null, unlogged };
   }
   const missing = sidsOf(current.filter((log) => !hasUnknownState(log, facts) && !isJoining(log, facts))).filter(
-    (sid) => sid !== leader && !following.includes(sid) && members.has(sid),
+    (sid) => sid !== leader && !following.includes(sid) && members.has(sid) && !side.unsure.includes(sid),
   );
   // Some leaders' logs never name their followers. Such a leader is assumed to work.
   const isSeen = (following.length > 0 || named.length === 0) && !side.isLosingQuorum;
@@ -184,7 +190,9 @@ function isJoining({ sid, state, roles, leaderFoundMs }: ServerLog, { states, en
 }
 
 function findMissingSince(missing: readonly number[], { states }: Facts): string | null {
-  const starts = missing.flatMap((sid) => (states.isOut(sid) ? (states.absenceStart(sid) ?? []) : []));
+  const starts = missing
+    .flatMap((sid) => (states.isOut(sid) ? (states.absenceStart(sid) ?? []) : []))
+    .filter(({ sid, evidence }) => !states.isHeardAfterLog(sid, evidence.ms));
   const [first] = starts.sort((a, b) => a.ms - b.ms);
   return first && starts.length === missing.length ? states.timestampOf(first) || null : null;
 }

@@ -319,7 +319,7 @@ export class Collector {
       ...(given && { given }),
       findings,
       explained,
-      changes: ensembles ? [] : findLeaderChanges(elections, new Set(servers), incidents, facts.states),
+      changes: ensembles ? [] : findLeaderChanges(elections, new Set(servers), incidents, facts),
       incidents,
       ...(facts.states.context.clock !== undefined && { clock: facts.states.context.clock }),
       ...(Number.isFinite(facts.states.completeSinceMs) && { hasEarlierIncidents: true }),

@@ -89,5 +89,7 @@ export const incidentMessages = {
     `${names.subject(sids)} stopped without a known error, so the cause is probably outside ZooKeeper. Check systemd, Kubernetes or the kernel's log.`,
   omitted: (outages: number, absences: number, longestMs: number) =>
     `Not shown: ${countIncidents(outages, absences)}, of up to ${duration(longestMs)}. Use --json to list them.`,
+  clock: (sid: number, names: Names) =>
+    `The servers' clocks differ. Outages and absences are timed by the clock of ${names.of(sid)}.`,
   earlier: "The logs have too many elections to keep them all, so the earliest outages are not counted.",
 };

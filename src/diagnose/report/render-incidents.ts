@@ -16,6 +16,8 @@ export function storyBlocks(
 ): Block[] {
   const messages = all.incidents;
   const blocks: Block[] = [];
+  if (diagnosis.clock !== undefined && chapters.length > 0)
+    blocks.push({ kind: "line", text: messages.clock(diagnosis.clock, names) });
   for (const chapter of chapters) {
     const { incident, findings, restated, unexplainedStops } = chapter;
     const { from, to } = incident;

@@ -11,13 +11,18 @@ const toleranceRatio = 10;
 const maxResendMs = 600_000;
 /** Smaller differences may just be thread or network delays. */
 const minSkewMs = 100;
-/** A busy server may commit this much later than the others. */
-const maxCommitLagMs = 1000;
+/** A busy server may log a vote or a commit this much later than the others. */
+const maxLagMs = 1000;
+/** For this long after it has joined, a learner may still commit the sessions that it had missed. */
+const catchUpMs = 10_000;
 const maxSightings = 400;
 const maxCompared = 10_000;
 
 /** The times at which one server logged each distinct vote, by its own clock. */
 type Sightings = Map<string, number[]>;
+
+/** When one server committed each session, by its own clock. */
+type Commits = Map<string, { readonly ms: number; readonly mayBeLate: boolean }>;
 
 /**
  * Compares when two servers logged the same vote, or committed the same session. A result of 2 => 5000 means that S2's clock is 5000
@@ -26,7 +31,8 @@ type Sightings = Map<string, number[]>;
  */
 export function estimateClockSkew(records: Iterable<LogRecord>): Map<number, number> {
   const sightings = new Map<string, Sightings>();
-  const commits = new Map<number, Map<string, number>>();
+  const commits = new Map<number, Commits>();
+  const joinedMs = new Map<number, number>();
   const sids = new Set<number>();
   const clocks = new Map<number, MonotonicClock>();
   let coarsestMs = 0;
@@ -38,14 +44,18 @@ export function estimateClockSkew(records: Iterable<LogRecord>): Map<number, num
     clocks.set(stream, clock);
     const ms = clock.next(written);
     clock.last = ms;
-    if (entry.kind === "commit") commits.set(sid, (commits.get(sid) ?? new Map()).set(entry.session, ms));
+    if (entry.kind === "phase" && entry.state !== "LEADING" && !entry.session) joinedMs.set(stream, ms);
+    if (entry.kind === "commit") {
+      const mayBeLate = ms - (joinedMs.get(stream) ?? Number.NEGATIVE_INFINITY) < catchUpMs;
+      commits.set(sid, (commits.get(sid) ?? new Map()).set(entry.session, { ms, mayBeLate }));
+    }
     if (entry.kind !== "notification" || entry.state !== "LOOKING") continue;
     const { leader, zxid, peerEpoch, electionEpoch } = entry.vote;
     addSighting(sightings, `${entry.from} ${sid}`, `${electionEpoch} ${leader} ${zxid} ${peerEpoch}`, ms);
   }
   const ahead = combinePairSkews(
     [...sids].sort((a, b) => a - b),
-    (a, b) => chooseEstimate(estimatePairSkew(sightings, a, b), compareCommits(commits.get(a), commits.get(b))),
+    (a, b) => estimatePairSkew(compareVotes(sightings, a, b), commits.get(a), commits.get(b)),
   );
   for (const [sid, ms] of ahead) if (Math.abs(ms) < minSkewMs + coarsestMs) ahead.delete(sid);
   return ahead;
@@ -89,35 +99,48 @@ function combinePairSkews(
   return ahead;
 }
 
-/** Votes are more exact. But a server repeats its vote, so a copy may be compared with the wrong original. */
-function chooseEstimate(byVotes: number | undefined, byCommits: number | undefined): number | undefined {
-  if (byCommits === undefined) return byVotes;
-  return Math.abs(byCommits - (byVotes ?? 0)) < maxCommitLagMs ? (byVotes ?? 0) : byCommits;
+/** Each difference is in ms, and says how much later one server logged something than the other. */
+interface VoteComparison {
+  readonly differences: readonly number[];
+  /** Undefined if no vote appears in both logs. */
+  readonly skewMs: number | undefined;
 }
 
-/** How many ms later `a` commits the sessions of both logs. Undefined unless most of them agree. */
-function compareCommits(a: ReadonlyMap<string, number> = new Map(), b: typeof a = new Map()): number | undefined {
-  const differences = [...a].flatMap(([session, ms]) => (b.has(session) ? ms - (b.get(session) as number) : []));
+/**
+ * How many ms the clock of `a` is ahead of that of `b`. Votes are more exact than commits. But a server repeats its
+ * vote, so a copy may be compared with the wrong original.
+ */
+function estimatePairSkew(votes: VoteComparison, a: Commits = new Map(), b: Commits = new Map()): number | undefined {
+  // A server that comes back also gets one old vote from each peer.
+  const isConfirmed = (ms: number) => votes.differences.filter((one) => Math.abs(one - ms) < maxLagMs).length > 1;
+  const shared = [...a].flatMap(([session, own]) => {
+    const other = b.get(session);
+    return other ? { ms: own.ms - other.ms, mayBeLate: own.mayBeLate || other.mayBeLate } : [];
+  });
+  const differences = shared.filter(({ ms, mayBeLate }) => !mayBeLate || isConfirmed(ms)).map(({ ms }) => ms);
   const best = largestCluster(differences.sort((one, other) => one - other));
-  return 2 * best.length > differences.length ? best[best.length >> 1] : undefined;
+  const byCommits = 2 * best.length > differences.length ? best[best.length >> 1] : undefined;
+  if (byCommits === undefined) return votes.skewMs;
+  return Math.abs(byCommits - (votes.skewMs ?? 0)) < maxLagMs ? (votes.skewMs ?? 0) : byCommits;
 }
 
-/** How many ms the clock of `a` is ahead of that of `b`. Undefined if no vote appears in both logs. */
-function estimatePairSkew(sightings: Map<string, Sightings>, a: number, b: number): number | undefined {
+function compareVotes(sightings: Map<string, Sightings>, a: number, b: number): VoteComparison {
   const own = (sid: number) => sightings.get(`${sid} ${sid}`) ?? new Map<string, number[]>();
   // The real delay of a vote is tiny. So if `a` is 1 s ahead, votes to `a` seem to take +1 s, and votes to `b` -1 s.
   const toA = measureVoteDelays(sightings.get(`${b} ${a}`), own(b));
   const toB = measureVoteDelays(sightings.get(`${a} ${b}`), own(a));
   const differences = [...toA.all, ...toB.all.map((delay) => -delay)].sort((one, other) => one - other);
-  if (differences.length === 0) return undefined;
+  if (differences.length === 0) return { differences, skewMs: undefined };
   const isNearlyAll = (part: number, all: number) => (all - part) * toleranceRatio <= all;
   const isEqual = [toA, toB].every(
     ({ heard, possible, cast, answered }) =>
       isNearlyAll(possible, heard) || (answered > 0 && isNearlyAll(answered, cast)),
   );
-  if (isEqual) return 0;
-  const best = largestCluster(differences);
-  return Math.round(best.reduce((sum, each) => sum + each, 0) / best.length);
+  if (isEqual) return { differences, skewMs: 0 };
+  // Many votes can be delayed alike, as by a partition. But no vote arrives before it is cast.
+  const possible = differences.filter((ms) => ms <= toA.shortestMs + maxLagMs && -ms <= toB.shortestMs + maxLagMs);
+  const best = largestCluster(possible.length > 0 ? possible : differences);
+  return { differences, skewMs: Math.round(best.reduce((sum, each) => sum + each, 0) / best.length) };
 }
 
 /** `numbers` must be ascending. A tie goes to the cluster nearest 0, because small differences are more likely. */
@@ -135,17 +158,21 @@ function largestCluster(numbers: readonly number[]): readonly number[] {
 
 /**
  * Counts only votes that appear in both logs. `all` has the delays in ms. Of the votes `cast`, `answered` arrived
- * promptly. Of the arrivals `heard`, `possible` have a plausible time, allowing for resent votes.
+ * promptly. Of the arrivals `heard`, `possible` have a plausible time, allowing for resent votes. `shortestMs` is the
+ * shortest time from the first casting of a vote to its first arrival.
  */
 function measureVoteDelays(
   heard: Sightings | undefined,
   castTimes: Sightings,
-): Readonly<Record<"possible" | "heard" | "cast" | "answered", number>> & { readonly all: readonly number[] } {
+): Readonly<Record<"possible" | "heard" | "cast" | "answered" | "shortestMs", number>> & {
+  readonly all: readonly number[];
+} {
   const all: number[] = [];
-  const found = { possible: 0, heard: 0, cast: 0, answered: 0 };
+  const found = { possible: 0, heard: 0, cast: 0, answered: 0, shortestMs: Number.POSITIVE_INFINITY };
   for (const [ballot, times] of heard ?? []) {
     const casts = castTimes.get(ballot) ?? [];
     if (casts.length === 0) continue;
+    found.shortestMs = Math.min(found.shortestMs, Math.min(...times) - Math.min(...casts));
     for (const cast of casts) {
       found.cast++;
       if (times.some((time) => time >= cast - maxLoggingLagMs && time <= cast + maxDeliveryMs)) found.answered++;

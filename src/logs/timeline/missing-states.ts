@@ -1,5 +1,6 @@
 import type { PeerState } from "../../trace/format/events.ts";
 import type { Entry, LogRecord } from "../records.ts";
+import { outOfOrderMs } from "./timed-record.ts";
 
 /** A line can often be interpreted only with the help of later lines. */
 const lookaheadRecords = 100;
@@ -67,6 +68,7 @@ class StateInference {
   /** The last notification from each server in this election, including its own. */
   readonly #lastVoteBySender = new Map<number, Notification>();
   #last: LogRecord | undefined;
+  #takenMs = Number.NEGATIVE_INFINITY;
   /** Received votes that may belong to this election or the next, until a later record shows which. */
   readonly #held: LogRecord[] = [];
   readonly #voters = new Set<number>();
@@ -110,6 +112,7 @@ class StateInference {
       all.push(...decided, ...this.#held.splice(0), ...inferred);
     }
     all.push(record);
+    this.#takenMs = record.ms;
   }
 
   /** After a restart, two elections can have the same electionEpoch, so a vote may belong to either. */
@@ -303,7 +306,9 @@ class StateInference {
     const last = this.#last ?? next;
     if (!last) throw new Error("a server found a leader in no line");
     this.#end(state);
-    const ms = Math.min(last.ms + (last.tickMs === undefined ? finalizeMs : 0), next?.ms ?? Number.POSITIVE_INFINITY);
+    const decidedMs = last.ms + (last.tickMs === undefined ? finalizeMs : 0);
+    // A record that is much earlier than the one before it would look like a clock that was set back.
+    const ms = Math.min(Math.max(decidedMs, this.#takenMs - outOfOrderMs), next?.ms ?? Number.POSITIVE_INFINITY);
     return { ...last, ms, entry: { kind: "state", state, isInferred: true } };
   }
 }

@@ -177,6 +177,12 @@ export class ServerStates {
     return times.length === 0 ? undefined : Math.max(...times);
   }
 
+  /** Whether a peer got a vote or a new connection from the server after `ms` and the end of that server's log. */
+  isHeardAfterLog(sid: number, ms: number): boolean {
+    const lastLineMs = Math.max(ms, this.context.lastLineMs.get(sid) ?? Number.POSITIVE_INFINITY);
+    return (this.#recorder.lastHeard.get(sid)?.ms ?? lastLineMs) > lastLineMs + outOfOrderMs;
+  }
+
   /** Whether the server was at work after `ms`, and is not down at the end. */
   wasSeenAfter(sid: number, ms: number): boolean {
     return (this.lastSeenMs(sid) ?? ms) > ms && this.finalState(sid) !== "down";

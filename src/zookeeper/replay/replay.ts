@@ -214,7 +214,9 @@ export class Replay {
   #markIfDoubtful(server: ServerResult, servers: readonly ServerResult[]): ServerResult {
     const { sid, state } = server;
     const isDoubtful = state === "LEADING" ? this.#mayHaveStopped(sid, servers) : !this.#logged.has(sid);
-    return isDoubtful && state !== "DOWN" ? { ...server, inferred: true } : server;
+    // Nobody connects to an observer, so only its own log shows that it is down.
+    const isObserver = this.#members.some((member) => member.sid === sid && member.role === "observer");
+    return isDoubtful && (state !== "DOWN" || isObserver) ? { ...server, inferred: true } : server;
   }
 
   /** A follower without a log seems to follow forever, so only one with a log shows that a lost leader still leads. */

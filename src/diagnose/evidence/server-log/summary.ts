@@ -246,10 +246,12 @@ export class ServerLog {
     this.#inferredState = isLogged ? undefined : (this.#inferredState ?? { state: entry.myState, ms });
   }
 
-  /** The signs are "New election" without LOOKING before it, or a long silence during an election. */
+  /** The signs are "New election" without LOOKING before it or the reverse, or a long silence during an election. */
   #detectGaps({ entry, ms }: LogRecord): void {
     if (entry.kind === "look" && entry.zxid !== null && !this.#hasLoggedLooking && this.recordCount > 1)
       this.hasGaps = true;
+    const isLaterElection = this.#hasLoggedLooking && Number.isFinite(this.leaderFoundMs);
+    if (entry.kind === "look" && entry.isInferred && isLaterElection) this.hasGaps = true;
     if ((entry.kind === "notification" || entry.kind === "state") && this.looking?.firstVoteMs.size) {
       const { until, longestWaitMs, timeouts } = this.looking;
       // The notification timeout doubles each time it expires.

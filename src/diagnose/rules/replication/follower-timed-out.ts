@@ -47,13 +47,16 @@ function findSilentFollowers(log: ServerLog, { logs, states }: Facts): FindingOf
     const contactMs = log.heard.get(follower)?.last ?? Number.NEGATIVE_INFINITY;
     return logs.every((other) => other.sid !== follower || other.until + outOfOrderMs < contactMs);
   };
+  // A log at level WARN does not show that a follower has just connected. Nor does one that begins afterwards.
+  const coveredMs = (silent.last.ms ?? 0) - (log.first.ms ?? 0);
+  const showsConnects = log.logsState && (log.hasElectionStart || coveredMs > partitionWindowMs);
   const wasLoading = (follower: number): boolean | undefined => {
     const timeout = states.timeouts.findLast((one) => one.by === sid && one.follower === follower);
     const shown =
       timeout && !hasOutdatedLog(follower) ? states.wasSynchronizingAt(follower, timeout.evidence.ms) : undefined;
     if (shown !== undefined) return shown;
-    // At level WARN, a leader does not log that a follower connects.
-    if (!silent.loading.has(follower)) return log.hasInfoLines ? false : undefined;
+    const wasKnown = (log.heard.get(follower)?.first ?? Number.POSITIVE_INFINITY) < (silent.last.ms ?? 0);
+    if (!silent.loading.has(follower)) return showsConnects || wasKnown ? false : undefined;
     // At level INFO, a leader does not log that a follower is in sync. Only the follower's own failure shows it.
     return failsToFollow(follower) ? true : undefined;
   };
@@ -61,7 +64,9 @@ function findSilentFollowers(log: ServerLog, { logs, states }: Facts): FindingOf
   const isLoading = unidentifiedHosts.length === 0 && followers.every(wasLoading);
   const others = [...ended.values()].filter(({ first }) => first.line !== silent.first.line);
   const stillFails = isLoading && followers.some(failsToFollow);
-  const isLimitUnknown = !isLoading && !silent.late && followers.some((follower) => wasLoading(follower) !== false);
+  const mayBeLoading =
+    followers.length > 0 ? followers.some((follower) => wasLoading(follower) !== false) : !showsConnects && !closed;
+  const isLimitUnknown = !isLoading && !silent.late && mayBeLoading;
   return [
     findingFromLogs(stillFails ? "error" : "warning", [sid], [silent, ...others], {
       kind: "follower-silent",

@@ -16,11 +16,12 @@ async function kindsOf(files: Readonly<Record<string, string>>): Promise<string[
   return (JSON.parse(out) as Diagnosis).findings.map(({ kind }) => kind);
 }
 
-/** A log with only state changes and votes. S3 loses its leader, and receives S1's vote only 18 seconds later. */
+/** S3 loses its leader, and receives S1's vote only 18 seconds later. */
 const thirdServerLog = logOf(
   3,
   [0, "FOLLOWING"],
   [100, "LOOKING"],
+  [100, "New election. My id = 3, proposed zxid=0x100000000"],
   voteLine(100.1, "LOOKING", 3, "LOOKING", 3, 5),
   voteLine(118, "LOOKING", 1, "LOOKING", 1, 1),
   [118.5, "FOLLOWING"],
@@ -35,6 +36,7 @@ const buildFirstServerLog = (until: number, round: number) =>
     [1, "FOLLOWING"],
     voteLine(until, "FOLLOWING", 2, "LOOKING", 2, 4),
     [117.8, "LOOKING"],
+    [117.8, "New election. My id = 1, proposed zxid=0x100000000"],
     voteLine(117.9, "LOOKING", 1, "LOOKING", 1, round),
     [118.4, "LEADING"],
   );
