@@ -85,7 +85,10 @@ test.each(languages)("the tables of a comparison are no wider than a terminal, i
   const decides = new Map(loaded.map(({ name, presenter }) => [name, presenter.decides(language)]));
   const messages = tableMessagesOf(language);
   const context = { tables: messages, compare: compareMessagesOf(language), decides, signs: symbolsFor(false) };
-  const blocks = buildComparisonBlocks({ header, rows, differences: [], count: 1, seeds: [1, 1], losses: [] }, context);
+  const blocks = buildComparisonBlocks(
+    { header, rows, differences: [], count: 1, seeds: [1, 1], losses: [], refusals: [] },
+    context,
+  );
   expect(linesOf(blocks, messages).filter((line) => widthOf(line) > width)).toEqual([]);
 });
 
