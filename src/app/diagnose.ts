@@ -1,5 +1,5 @@
 import { isServerLog, keepClientLines, readClientLog } from "../diagnose/evidence/client-log.ts";
-import type { TailBuffer } from "../diagnose/evidence/server-log/log-end.ts";
+import type { TailBuffer } from "../diagnose/evidence/server-log/tail-buffer.ts";
 import { type ClassifiedFiles, classifyFiles, unrelatedFileErrorCode } from "../diagnose/input/classify-files.ts";
 import { addInput, Collector } from "../diagnose/input/collector.ts";
 import {

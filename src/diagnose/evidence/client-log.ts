@@ -10,7 +10,7 @@ import { evidenceAt } from "../model/occurrence.ts";
 import { detectProtocol } from "../parse/foreign-traffic.ts";
 import { findLongestPause } from "./client-pauses.ts";
 import type { Document } from "./pasted-text/document.ts";
-import type { TailBuffer } from "./server-log/log-end.ts";
+import type { TailBuffer } from "./server-log/tail-buffer.ts";
 
 /** ClientCnxnSocket.readLength. */
 const packetTooLongPattern = /Packet len ?(-?\d+) is out of range/;

@@ -11,7 +11,7 @@ import { hasServerLines } from "../evidence/client-log.ts";
 import { detectDataDump, parseDataFileName } from "../evidence/data-dir.ts";
 import { readPodNames } from "../evidence/pasted-text/container-names.ts";
 import { hasMarkupOrPrompt } from "../evidence/pasted-text/embedded-files.ts";
-import { TailBuffer } from "../evidence/server-log/log-end.ts";
+import { TailBuffer } from "../evidence/server-log/tail-buffer.ts";
 import { decodeAllText, type FileHead, readFileHead } from "./peek.ts";
 import { findEmbeddedInputs, type Input, readInputs, type SiblingFileReader } from "./read-input.ts";
 

@@ -14,9 +14,10 @@ import { mergeObservations, type Observations, sourceFilesOf } from "../evidence
 import type { Document } from "../evidence/pasted-text/document.ts";
 import { assignResponsesToServers } from "../evidence/response-owners.ts";
 import { FailureCounts } from "../evidence/server-log/failure-counts.ts";
-import { summarizeTail, type TailBuffer } from "../evidence/server-log/log-end.ts";
+import { summarizeTail } from "../evidence/server-log/log-end.ts";
 import { ProcessTracker } from "../evidence/server-log/process-tracker.ts";
 import { ServerLog } from "../evidence/server-log/summary.ts";
+import type { TailBuffer } from "../evidence/server-log/tail-buffer.ts";
 import { ZxidTracker } from "../evidence/server-log/zxid-tracker.ts";
 import { readStatusResponses } from "../evidence/status-output.ts";
 import type { StatusResponse } from "../evidence/status-responses.ts";

@@ -1,6 +1,6 @@
 import { groupBy } from "../../trace/lists.ts";
 import type { MyidFile } from "../evidence/data-dir.ts";
-import type { TailBuffer } from "../evidence/server-log/log-end.ts";
+import type { TailBuffer } from "../evidence/server-log/tail-buffer.ts";
 import { type ConfigFile, folderOf, isWildcard, myidBelongsToConfig } from "../evidence/zoo-cfg.ts";
 import { isLoopbackHost } from "../parse/addresses.ts";
 import { findClosestGroup } from "../parse/ensemble-names.ts";

@@ -1,9 +1,9 @@
 import { sidsOf } from "../../trace/lists.ts";
 import { findLeaderByOpenPort } from "../analysis/closed-ports.ts";
 import { hasOnlyServiceUnits, sourceFilesOf } from "../evidence/parsers.ts";
-import type { TailBuffer } from "../evidence/server-log/log-end.ts";
 import type { ServerLog } from "../evidence/server-log/summary.ts";
 import { maxFragmentLines } from "../evidence/server-log/summary.ts";
+import type { TailBuffer } from "../evidence/server-log/tail-buffer.ts";
 import { type Facts, graceMs, hasNoServerEvidence } from "../facts/facts.ts";
 import { lastLogs } from "../facts/logs.ts";
 import { currentResponses } from "../facts/responses.ts";

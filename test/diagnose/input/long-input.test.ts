@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { TailBuffer } from "../../../src/diagnose/evidence/server-log/log-end.ts";
+import { TailBuffer } from "../../../src/diagnose/evidence/server-log/tail-buffer.ts";
 import { decodeAllText, readFileHead } from "../../../src/diagnose/input/peek.ts";
 import { stripTrailingComment } from "../../../src/diagnose/parse/java-properties-quirks.ts";
 import { maxRun, shortenLongRuns } from "../../../src/logs/long-words.ts";

@@ -1,6 +1,6 @@
 /** A detail in a report comes from a line of the input, or is left out. */
 import { describe, expect, test } from "vitest";
-import { TailBuffer } from "../../../src/diagnose/evidence/server-log/log-end.ts";
+import { TailBuffer } from "../../../src/diagnose/evidence/server-log/tail-buffer.ts";
 import { mayHaveDefect } from "../../../src/diagnose/model/releases.ts";
 import { run } from "../../cli/fake-io.ts";
 import { cfg, type LogEntry, logOf, notificationEntry, refusedEntry } from "../support/log-builder.ts";

@@ -10,7 +10,8 @@ import { countOccurrence, evidenceOf, type Occurrence } from "../../model/occurr
 import { stripPort, stripResolvedIp } from "../../parse/addresses.ts";
 import { classifyConnectError } from "../../parse/java-errors.ts";
 import { isWildcard } from "../zoo-cfg.ts";
-import type { LastError, TailSummary } from "./log-end.ts";
+import type { LastError } from "./last-errors.ts";
+import type { TailSummary } from "./log-end.ts";
 import { LoopTracker } from "./loop-tracker.ts";
 import {
   type LookingPeriod,

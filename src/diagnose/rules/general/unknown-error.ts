@@ -1,7 +1,7 @@
 import { failurePatterns, persistentErrorPattern } from "../../../logs/patterns/failures.ts";
 import { groupBy, sidsOf } from "../../../trace/lists.ts";
 import type { Rule } from "../../engine/rule.ts";
-import { isZooKeeperLine, type LastError } from "../../evidence/server-log/log-end.ts";
+import { isZooKeeperLine, type LastError } from "../../evidence/server-log/last-errors.ts";
 import type { Loop } from "../../evidence/server-log/loop-tracker.ts";
 import { type Facts, findingFromLogs, graceMs, type LogTail, singleOccurrence } from "../../facts/facts.ts";
 import { determineLeadership } from "../../facts/leadership.ts";
