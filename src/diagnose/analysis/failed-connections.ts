@@ -208,7 +208,7 @@ function toConnectionFinding(group: Failures, facts: Facts): Finding {
   const { have, need, guessed } = standing.support;
   // A few seconds of refused connections are only a warning, because the peer may still be starting.
   const isShortRefusal = ({ log, seen }: FailedConnection) =>
-    mayBeRefused(cause) && !log.roles.quorumLost && log.until - (seen.first.ms ?? 0) < graceMs;
+    mayBeRefused(cause) && !log.roles.asLeader.quorumLost && log.until - (seen.first.ms ?? 0) < graceMs;
   const severity = (have < need && !guessed && !group.every(isShortRefusal)) || peerRuns ? "error" : "warning";
   const movedTo = findChangedAddress(peer, address, facts);
   const detail = { kind: "unreachable", peer, peers, address, cause, peerRuns, movedTo, standing } as const;

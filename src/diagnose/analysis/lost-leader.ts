@@ -56,7 +56,7 @@ export function findLeaderLosses(facts: Facts): Finding[] {
 function findQuorumLosses({ logs }: Facts): QuorumLoss[] {
   const losses: QuorumLoss[] = [];
   for (const { sid, roles } of logs) {
-    const { quorumLost } = roles;
+    const { quorumLost } = roles.asLeader;
     if (quorumLost) losses.push({ ...quorumLost, sid, synced: parseSyncedSids(quorumLost.reason) });
   }
   return losses;
@@ -65,8 +65,8 @@ function findQuorumLosses({ logs }: Facts): QuorumLoss[] {
 function findTimeouts({ logs }: Facts, losses: readonly QuorumLoss[]): Timeout[] {
   const timeouts: Timeout[] = [];
   for (const { sid, roles } of logs) {
-    if (!roles.leaderTimeouts) continue;
-    const timeout = { ...roles.leaderTimeouts, sid };
+    if (!roles.asFollower.leaderTimeouts) continue;
+    const timeout = { ...roles.asFollower.leaderTimeouts, sid };
     timeouts.push({ ...timeout, leader: timeout.leader ?? inferLeader(timeout, losses) });
   }
   return timeouts;

@@ -85,7 +85,8 @@ export function mayBeStarting({ start, until, round, heard, looking, leaderFound
   // A server starts in round 1.
   const knownRound = round ?? Math.max(...Array.from(heard.values(), (peer) => peer.round));
   const hadRole =
-    Number.isFinite(leaderFoundMs) || Boolean(roles.quorumLost ?? roles.leaderTimeouts ?? roles.leaderLost);
+    Number.isFinite(leaderFoundMs) ||
+    Boolean(roles.asLeader.quorumLost ?? roles.asFollower.leaderTimeouts ?? roles.asFollower.leaderLost);
   return Number.isFinite(knownRound) ? knownRound === 1 : !hadRole;
 }
 
@@ -335,6 +336,6 @@ function findServersStalledByPeer(current: readonly ServerLog[], facts: Facts): 
 }
 
 function isStuck({ looking, state, leaderFoundMs, roles }: ServerLog, { endMs }: Facts): boolean {
-  if (looking) return lookingDurationMs(looking) >= graceMs || roles.neverSynchronised !== undefined;
+  if (looking) return lookingDurationMs(looking) >= graceMs || roles.asLeader.neverSynchronised !== undefined;
   return state === "LEADING" && endMs - leaderFoundMs >= graceMs;
 }

@@ -53,7 +53,8 @@ function findLeadingLog(current: readonly ServerLog[], facts: Facts): ServerLog 
   const { states } = facts;
   const leaders = current.filter(({ sid, state }) => state === "LEADING" && !states.isOut(sid));
   const hasFollowers = ({ sid, roles }: ServerLog) =>
-    roles.isSynchronised || (roles.synchronised.size > 0 && hasQuorum(facts, [sid, ...roles.synchronised]));
+    roles.isSynchronised ||
+    (roles.followers.synchronised.size > 0 && hasQuorum(facts, [sid, ...roles.followers.synchronised]));
   const hasSuccessor = (leader: ServerLog) => leaders.some((log) => log !== leader && votedAfterTermBegan(log, leader));
   return leaders
     .filter((log) => states.keepsRole(log.sid) && hasFollowers(log) && !hasSuccessor(log))
@@ -68,18 +69,19 @@ function votedAfterTermBegan({ votedEpoch }: ServerLog, leader: ServerLog): bool
 
 function findSideOfLeader(leading: ServerLog, current: readonly ServerLog[], facts: Facts): Side {
   const { states } = facts;
-  const { connectedFollowers, synchronised, departed, terms, followerTimeouts } = leading.roles;
+  const { terms, followers } = leading.roles;
+  const { connected, synchronised, departed, timeouts } = followers;
   const beginsMs = terms.at(-1)?.from.ms ?? Number.NEGATIVE_INFINITY;
   const follows = (log: ServerLog) =>
-    mayFollow(log, facts) && (log.roles.isSynchronised || log.roles.failures < minRepeatedFailures);
+    mayFollow(log, facts) && (log.roles.isSynchronised || log.roles.asFollower.failures < minRepeatedFailures);
   const endsBeforeTerm = (log: ServerLog) =>
-    !log.exit && log.until < beginsMs && connectedFollowers.has(log.sid) && !votedAfterTermBegan(log, leading);
+    !log.exit && log.until < beginsMs && connected.has(log.sid) && !votedAfterTermBegan(log, leading);
   const confirmed = sidsOf(current.filter((log) => log !== leading && (follows(log) || endsBeforeTerm(log))));
-  const named = [...new Set([...connectedFollowers, ...synchronised, ...(terms.at(-1)?.sids ?? [])])].filter(
+  const named = [...new Set([...connected, ...synchronised, ...(terms.at(-1)?.sids ?? [])])].filter(
     (sid) => sid !== leading.sid && !departed.has(sid),
   );
   // The leader's log shows that a follower connects again after a timeout, but not whether it gets in sync this time.
-  const mayStillSynchronize = (sid: number) => followerTimeouts?.loading.has(sid) && !synchronised.has(sid);
+  const mayStillSynchronize = (sid: number) => timeouts?.loading.has(sid) && !synchronised.has(sid);
   const presumed = named.filter((sid) => !hasLog(sid, current) && !states.isOut(sid) && !mayStillSynchronize(sid));
   // If the leader's log begins after its election, it does not name the followers that it had by then.
   const earlier = terms.length === 0 ? confirmed.filter((sid) => !departed.has(sid)) : [];
@@ -91,7 +93,7 @@ function findSideOfLeader(leading: ServerLog, current: readonly ServerLog[], fac
     hasQuorum: true,
     named,
     unsure: states.sids.filter((sid) => states.finalState(sid) === "unknown" && mayBeConnected(sid)),
-    isLosingQuorum: departed.size > 0 && !hasQuorum(facts, [leading.sid, ...connectedFollowers, ...earlier]),
+    isLosingQuorum: departed.size > 0 && !hasQuorum(facts, [leading.sid, ...connected, ...earlier]),
   };
 }
 
@@ -175,7 +177,7 @@ function findReportedLeader(responses: readonly StatusResponse[]): number | null
 /** Typical of a log that begins after the last election. */
 function hasUnknownState({ sid, stream, state, leaderFoundMs, roles }: ServerLog, { states, lives }: Facts): boolean {
   const hasFailed = lives.some((one) => one.stream === stream && one.ends.size > 0);
-  const followsUnknownLeader = state === "FOLLOWING" && roles.leader === null && roles.failures === 0;
+  const followsUnknownLeader = state === "FOLLOWING" && roles.leader === null && roles.asFollower.failures === 0;
   const isUnknown = followsUnknownLeader || (state === undefined && !Number.isFinite(leaderFoundMs));
   const isUp = states.keepsRole(sid) || states.finalChange(sid) === undefined;
   return isUnknown && isUp && !hasFailed;
@@ -185,7 +187,7 @@ function hasUnknownState({ sid, stream, state, leaderFoundMs, roles }: ServerLog
 function isJoining({ sid, state, roles, leaderFoundMs }: ServerLog, { states, endMs }: Facts): boolean {
   const wasDropped = states.timeouts.some((one) => one.follower === sid && !states.servedAfter(sid, one.evidence.ms));
   const isUnderWay = states.finalState(sid) === "synchronizing" || endMs - leaderFoundMs < graceMs;
-  const isFirstAttempt = !roles.isSynchronised && roles.failures < minRepeatedFailures && !wasDropped;
+  const isFirstAttempt = !roles.isSynchronised && roles.asFollower.failures < minRepeatedFailures && !wasDropped;
   return (state === "FOLLOWING" || state === "OBSERVING") && isUnderWay && isFirstAttempt && !states.isOut(sid);
 }
 

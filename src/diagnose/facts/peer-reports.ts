@@ -30,7 +30,7 @@ function findContact(sid: number, log: ServerLog): TimeSpan | undefined {
 /** A leader and its follower each log the loss of the other. */
 function staysInSyncWith(sid: number, { state, roles, broken }: ServerLog): boolean {
   if (!roles.isSynchronised || broken.has(sid)) return false;
-  if (state === "LEADING") return roles.connectedFollowers.has(sid);
+  if (state === "LEADING") return roles.followers.connected.has(sid);
   return state === "FOLLOWING" && roles.leader === sid;
 }
 
@@ -48,7 +48,7 @@ function findLoss(sid: number, log: ServerLog, facts: Known): LostContact | unde
     return isExplained || mayHaveConnected(failed) ? undefined : toLoss(failed.seen, false);
   }
   // After a reconfiguration, a follower may have no election connections, so only its leader notices that it is gone.
-  const departure = log.roles.departed.get(sid);
+  const departure = log.roles.followers.departed.get(sid);
   return departure && toLoss(departure, true);
 }
 
@@ -78,8 +78,8 @@ function isMutual({ sid, first, until }: ServerLog, peerLog: ServerLog): boolean
 
 /** The second server timed out waiting for the leader, while the first was still in contact with that leader. */
 function wasPartitionedFrom({ sid, looking }: ServerLog, { roles }: ServerLog, logs: readonly ServerLog[]): boolean {
-  const { leaderTimeouts: silent } = roles;
-  const quorumLoss = logs.find((log) => log.sid === silent?.leader)?.roles.quorumLost;
+  const silent = roles.asFollower.leaderTimeouts;
+  const quorumLoss = logs.find((log) => log.sid === silent?.leader)?.roles.asLeader.quorumLost;
   if (!silent || !quorumLoss || !looking) return false;
   const isNear = Math.abs((looking.since.ms ?? 0) - (silent.last.ms ?? 0)) < partitionWindowMs;
   return isNear && parseSyncedSids(quorumLoss.reason)?.includes(sid) === true;

@@ -115,7 +115,8 @@ export class Collector {
     this.#processTrackers.get(stream)?.add(record);
     log.add(record);
     if (!overlapsOtherLog) this.#states.add(record, died);
-    if (log.roles.timedOutFollower !== undefined) this.#states.addFollowerTimeout(log.roles.timedOutFollower, record);
+    const { justTimedOut } = log.roles.followers;
+    if (justTimedOut !== undefined) this.#states.addFollowerTimeout(justTimedOut, record);
     this.#tallies.add(record, log.last);
     this.#zxidTrackers.get(sid)?.add(record, log.last);
     this.#endMs = Math.max(this.#endMs, record.ms);

@@ -25,6 +25,12 @@ export function evidenceOf(record: LogRecord): Evidence {
   return { file, line, at, ms, text: cause === undefined ? text : `${withoutColon(text)}: ${cause}` };
 }
 
+/** For the evidence of a log record, which always has a time. */
+export function msOf({ ms, file, line }: Evidence): number {
+  if (ms === null) throw new Error(`the log record at ${file}:${line} has no time`);
+  return ms;
+}
+
 const withoutColon = memoize((text) => text.replace(/:? *$/, ""));
 
 /** For a line that is not a log record. `at` counts from 0. */

@@ -1,9 +1,23 @@
-import type { LogRecord } from "../../../logs/records.ts";
 import type { TimeSpan } from "../../../logs/timeline/state-context.ts";
 import type { Evidence } from "../../model/finding.ts";
-import { evidenceOf, type Occurrence } from "../../model/occurrence.ts";
+import type { Occurrence } from "../../model/occurrence.ts";
 
-/** All times are in ms since 1970, and the maps are by peer. */
+/** A period in which a server led or followed. It begins with the role, before the server is in sync. */
+export interface RolePeriod {
+  readonly fromMs: number;
+  /** For a leader: whether a quorum is in sync with it. */
+  isSynchronised: boolean;
+  /** Tracked only before 3.6, when logs lack "Peer state changed". */
+  isLoadingSnapshot: boolean;
+  /** A server can log the error that ends the period in several lines. */
+  isFailureRecorded: boolean;
+}
+
+export function newRolePeriod(fromMs: number): RolePeriod {
+  return { fromMs, isSynchronised: false, isLoadingSnapshot: false, isFailureRecorded: false };
+}
+
+/** One election of one server, which lasts until it finds a leader. Times are in ms since 1970, and the maps are by peer. */
 export interface LookingPeriod {
   readonly since: Evidence;
   /** The server's last log line while it was LOOKING. */
@@ -82,59 +96,4 @@ export class VoteTimes {
     if (times.some((ms) => ms > span.from && ms < span.to)) return true;
     return (times[0] ?? span.to) <= span.from ? false : undefined;
   }
-}
-
-const duplicateLineWindowMs = 1000;
-
-/** These show that a server is active again after it stopped leading or following. */
-const activityKinds: ReadonlySet<string> = new Set([
-  "start",
-  "state",
-  "timeout",
-  "notification",
-  "phase",
-  "sync",
-  "quorum",
-  "learner",
-]);
-
-interface Stall {
-  readonly from: Evidence;
-  readonly to: Evidence;
-  readonly ms: number;
-}
-
-/** Finds the slowest load or save of data, and the longest time from the end of a role to the next election. */
-export class StallTracker {
-  slowestDataAccess: Stall | undefined;
-  slowestShutdown: Stall | undefined;
-  #roleEndLine: Evidence | undefined;
-
-  add(record: LogRecord): void {
-    const { entry, ms } = record;
-    const isSlow = entry.kind === "failure" && entry.signature === "slow-data";
-    const slowMs = isSlow ? Number(entry.args["ms"]) : undefined;
-    const tookMs = entry.kind === "loaded" ? entry.tookMs : slowMs;
-    if (tookMs !== undefined) {
-      const to = evidenceOf(record);
-      this.slowestDataAccess = longer(this.slowestDataAccess, { from: to, to, ms: tookMs });
-    }
-    // A server logs two lines when it stops leading or following. The shutdown begins at the first.
-    if (entry.kind === "left" && !(ms - (this.#roleEndLine?.ms ?? 0) < duplicateLineWindowMs))
-      this.#roleEndLine = evidenceOf(record);
-    const endsShutdown = entry.kind === "look" || (entry.kind === "state" && entry.state === "LOOKING") || isSlow;
-    if (this.#roleEndLine && endsShutdown) {
-      const to = evidenceOf(record);
-      this.slowestShutdown = longer(this.slowestShutdown, {
-        from: this.#roleEndLine,
-        to,
-        ms: ms - (this.#roleEndLine.ms ?? ms),
-      });
-    }
-    if (endsShutdown || activityKinds.has(entry.kind)) this.#roleEndLine = undefined;
-  }
-}
-
-function longer(one: Stall | undefined, other: Stall): Stall {
-  return one && one.ms >= other.ms ? one : other;
 }

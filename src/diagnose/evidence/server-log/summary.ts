@@ -19,10 +19,10 @@ import {
   lookingDurationMs,
   recordVoteReceived,
   recordVoteSent,
-  StallTracker,
   VoteTimes,
 } from "./periods.ts";
 import { RoleTracker } from "./role-tracker.ts";
+import { StallTracker } from "./stall-tracker.ts";
 import { TlsTracker } from "./tls-tracker.ts";
 
 /** Since this server last heard from the peer. */
@@ -207,7 +207,7 @@ export class ServerLog {
     if (this.looking && !this.#inferredState && !isBeforeStart(entry)) this.looking.until = record.ms;
     this.roles.add(record, evidence);
     this.loops.add(record, evidence);
-    this.stalls.add(record);
+    this.stalls.add(record, evidence);
     this.tls.add(record, evidence);
   }
 

@@ -38,7 +38,7 @@ function findRepeatedElections({ elections, logs }: Facts): FindingOf<"repeated-
   if (densest.length <= maxElections || !first || !last) return [];
   const reasons = densest.flatMap(({ looking }) => looking.map(({ reason }) => reason).filter(isLoss)[0] ?? []);
   const triggers = groupBy(reasons, String).map((group) => ({ reason: group[0], times: group.length }));
-  const slowDisks = logs.filter(({ roles }) => roles.slowDisk).map(({ sid }) => sid);
+  const slowDisks = logs.filter(({ stalls }) => stalls.slowDisk).map(({ sid }) => sid);
   const seen = densest.map(({ start, looking }) =>
     singleOccurrence({
       file: start.file,

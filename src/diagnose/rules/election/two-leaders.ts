@@ -125,7 +125,8 @@ function overlaps({ log }: Leading, { from }: Leading): boolean {
  * still end in LEADING.
  */
 function isReplacedAsLeader({ sid, leaderFoundMs }: ServerLog, logs: readonly ServerLog[]): boolean {
-  return logs.some(({ roles: { leaderTimeouts, terms }, start }) => {
+  return logs.some(({ roles: { asFollower, terms }, start }) => {
+    const { leaderTimeouts } = asFollower;
     const leftMs =
       (leaderTimeouts && (leaderTimeouts.leader ?? sid) === sid && leaderTimeouts.last.ms) || Number.NEGATIVE_INFINITY;
     // Ignore a follower that restarted in between: a new configuration may have put it in another ensemble.

@@ -100,7 +100,7 @@ function findFinalErrors({ logs, tallies }: Facts): FindingOf<"unknown-error">[]
   const last = logs.flatMap(({ sid, lastErrors, roles }) => {
     // The `cannot-follow` rule reports these.
     const isFailedLeaderConnection = ({ errorLine }: LastError) =>
-      (roles.failedFollows.size > 0 || roles.failedLeaderConnections !== undefined) &&
+      (roles.asFollower.failedFollows.size > 0 || roles.asFollower.failedLeaderConnections !== undefined) &&
       errorLine.text.startsWith("Failed connect to ");
     const first = roles.isSynchronised
       ? undefined

@@ -14,7 +14,7 @@ export const noVoteRule: Rule<"no-vote"> = {
   basis: "observed",
   check({ lists, logs }) {
     return lists.outsiders.flatMap(({ sid, version, record }) => {
-      const leader = logs.find(({ state, roles }) => state === "LEADING" && roles.connectedFollowers.has(sid));
+      const leader = logs.find(({ state, roles }) => state === "LEADING" && roles.followers.connected.has(sid));
       if (!leader || version === null) return [];
       const isStatic = version === 0n;
       const observes = lastLogs(logs).some((log) => log.sid === sid && log.state === "OBSERVING");

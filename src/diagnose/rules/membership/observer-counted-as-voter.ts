@@ -12,7 +12,7 @@ export const observerCountedRule: Rule<"observer-counted"> = {
   check({ lists, logs }) {
     return lists.voters.flatMap(({ sid, leader, record }) => {
       const isLed = logs.some(
-        (log) => log.sid === leader && log.state === "LEADING" && log.roles.connectedFollowers.has(sid),
+        (log) => log.sid === leader && log.state === "LEADING" && log.roles.followers.connected.has(sid),
       );
       const observes = logs.some((log) => log.sid === sid && log.state === "OBSERVING");
       return isLed && observes

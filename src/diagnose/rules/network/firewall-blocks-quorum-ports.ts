@@ -67,7 +67,7 @@ function checkFirewall(wall: Firewall, facts: Facts): Blocked | undefined {
     [...log.unreachable].map(([peer, one]) => ({ caller: log.sid, peer, ...one })),
   );
   const cannotReachLeader = facts.logs.flatMap(({ sid, roles }) => {
-    const failed = roles.failedFollows.get("unreachable");
+    const failed = roles.asFollower.failedFollows.get("unreachable");
     const isLeaderOnThisHost =
       isAmong(failed?.leader, sids) || (wall.host !== undefined && failed?.reason.includes(` ${wall.host}/`));
     return failed && isLeaderOnThisHost ? [{ caller: sid, seen: failed.seen }] : [];

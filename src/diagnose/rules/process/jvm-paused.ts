@@ -19,7 +19,7 @@ export const pausedRule: Rule<"paused"> = {
 const longPauseMs = 4000;
 
 function findLoggedPauses(logs: readonly ServerLog[]): FindingOf<"paused">[] {
-  return logs.flatMap(({ sid, roles: { pause } }): FindingOf<"paused">[] => {
+  return logs.flatMap(({ sid, stalls: { pause } }): FindingOf<"paused">[] => {
     if (!pause || pause.longestMs < longPauseMs) return [];
     return [findingFromLogs("warning", [sid], [pause], { kind: "paused", longestMs: pause.longestMs })];
   });

@@ -70,7 +70,7 @@ function findComplaints(sid: number, { logs }: Facts): Occurrence[] {
   const kinds = [
     others.flatMap(({ unreachable }) => unreachable.get(sid)?.seen ?? []),
     others.flatMap(({ broken }) => broken.get(sid) ?? []),
-    others.flatMap(({ roles }) => roles.departed.get(sid) ?? []),
+    others.flatMap(({ roles }) => roles.followers.departed.get(sid) ?? []),
   ];
   return kinds.find(({ length }) => length > 0)?.sort((a, b) => (a.first.ms ?? 0) - (b.first.ms ?? 0)) ?? [];
 }

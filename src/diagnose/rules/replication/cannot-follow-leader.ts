@@ -121,7 +121,7 @@ function explainRefusal(finding: FindingOf<"cannot-follow">, { logs, tallies }: 
   const toMs = last?.ms ?? Number.NaN;
   const leaderLogs = logs.filter(({ sid }) => elected.includes(sid));
   const wasLeading = ({ state, leaderFoundMs, until, roles }: ServerLog) =>
-    (roles.neverSynchronised?.last.ms ?? Number.NaN) >= fromMs ||
+    (roles.asLeader.neverSynchronised?.last.ms ?? Number.NaN) >= fromMs ||
     (state === "LEADING" && leaderFoundMs + maxPortOpeningMs <= toMs && until >= fromMs);
   const hadSteppedDown = ({ looking, exit, until }: ServerLog) =>
     (exit?.ms ?? Number.NaN) <= fromMs || ((looking?.since.ms ?? Number.NaN) <= fromMs && until >= toMs);
@@ -190,7 +190,7 @@ function findAlternativeAddress(
 function findFailedFollows(facts: Facts): FindingOf<"cannot-follow">[] {
   const { logs, data, configs, myids, tallies } = facts;
   const failed = logs.flatMap((log) => [
-    ...[...log.roles.failedFollows].map(([cause, one]) => ({
+    ...[...log.roles.asFollower.failedFollows].map(([cause, one]) => ({
       sid: log.sid,
       cause,
       ...one,
@@ -248,7 +248,7 @@ interface FailedFollow {
 
 function findUnreachableLeaders(failed: readonly FailedFollow[], facts: Facts): FindingOf<"cannot-follow"> | undefined {
   const all = failed.filter(({ cause }) => cause === "unreachable");
-  const deserted = sidsOf(facts.logs.filter(({ roles }) => roles.neverSynchronised !== undefined));
+  const deserted = sidsOf(facts.logs.filter(({ roles }) => roles.asLeader.neverSynchronised !== undefined));
   const elected = sortUnique([...all.flatMap(({ leaders }) => [...leaders]), ...deserted]).filter(isKnownSid);
   if (elected.length < 2 || determineLeadership(facts).isSeen) return undefined;
   const sids = all.map(({ sid }) => sid);
@@ -282,7 +282,8 @@ function leaderAddress(cause: FollowCause, reason: string, tried: string): strin
 const maxPortOpeningMs = 2000;
 
 function findOngoingAttempts(log: ServerLog, logs: readonly ServerLog[]) {
-  const { failedLeaderConnections, leader, isSynchronised } = log.roles;
+  const { leader, isSynchronised } = log.roles;
+  const { failedLeaderConnections } = log.roles.asFollower;
   if (!failedLeaderConnections || failedLeaderConnections.count < 2) return [];
   const triedMs = (failedLeaderConnections.last.ms ?? 0) - (failedLeaderConnections.first.ms ?? 0);
   const isTrying =
@@ -304,7 +305,7 @@ function findBrokenSyncs({ sid, roles, loops: { brokenSyncs: seen } }: ServerLog
   if (!seen || seen.count < minBrokenSyncs) return [];
   const reason = seen.exception ?? "";
   const cause = classifyFollowError(reason);
-  if (roles.failedFollows.has(cause)) return [];
+  if (roles.asFollower.failedFollows.has(cause)) return [];
   return [
     { sid, cause, seen, reason, leader: roles.leader, leaders: new Set<number>(), address: undefined, isSure: true },
   ];

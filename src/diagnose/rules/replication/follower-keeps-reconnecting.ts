@@ -32,7 +32,7 @@ const minRejoins = 3;
 
 function findInFollowerLog(log: ServerLog): FindingOf<"follower-returns">[] {
   const { sid, state, leaderFoundMs, until } = log;
-  const { briefFollows } = log.roles;
+  const { briefFollows } = log.roles.asFollower;
   const stays = state !== undefined && state !== "LOOKING" && until - leaderFoundMs > partitionWindowMs;
   if (!briefFollows || briefFollows.seen.count < minRejoins || stays) return [];
   const reason = /^Exception when /.test(briefFollows.reason) ? "" : exceptionMessageOf(briefFollows.reason);
@@ -43,7 +43,7 @@ function findInFollowerLog(log: ServerLog): FindingOf<"follower-returns">[] {
 function findInLeaderLogs(logs: readonly ServerLog[]): FindingOf<"follower-returns">[] {
   const isLogged = (follower: number) => logs.some(({ sid }) => sid === follower);
   return logs.flatMap(({ sid, roles }) =>
-    [...roles.reconnectingFollowers].flatMap(([follower, seen]) =>
+    [...roles.followers.reconnecting].flatMap(([follower, seen]) =>
       isLogged(follower) ? [] : [findingFromLogs("warning", [sid], [seen], { kind: "follower-returns", follower })],
     ),
   );

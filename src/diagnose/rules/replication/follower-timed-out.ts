@@ -27,22 +27,25 @@ export const followerSilentRule: Rule<"follower-silent"> = {
 
 function findSilentFollowers(log: ServerLog, { logs, states }: Facts): FindingOf<"follower-silent">[] {
   const { sid, roles } = log;
-  const { followerTimeouts, quorumLost, neverSynchronised, droppedFollowers } = roles;
+  const { timeouts, dropped } = roles.followers;
+  const { quorumLost, neverSynchronised } = roles.asLeader;
   // An excerpt may not show why connections closed. Assume that followers that left together have timed out.
-  const ended = isFragment(log) && logs.length === 1 ? droppedFollowers.lostTogether : new Map<string, Occurrence>();
+  const ended = isFragment(log) && logs.length === 1 ? dropped.lostTogether : new Map<string, Occurrence>();
   const [closed] = ended.values();
   const nobody = new Set<number>();
-  const silent = followerTimeouts ?? (closed && { ...closed, followers: nobody, loading: nobody, late: false });
+  const silent = timeouts ?? (closed && { ...closed, followers: nobody, loading: nobody, late: false });
   if (!silent || quorumLost || neverSynchronised) return [];
-  const hosts = [...new Set([...droppedFollowers.timedOutHosts, ...ended.keys()])];
-  const known = hosts.flatMap((host) => roles.learnerAt(host) ?? []);
+  const hosts = [...new Set([...dropped.timedOutHosts, ...ended.keys()])];
+  const known = hosts.flatMap((host) => roles.followers.sidAt(host) ?? []);
   const followers = sortUnique([...silent.followers, ...known]);
   const timedOutOnLeader = (follower: number) =>
-    logs.some(({ sid: other, roles: { leaderTimeouts } }) => {
+    logs.some(({ sid: other, roles: { asFollower } }) => {
+      const { leaderTimeouts } = asFollower;
       const isSame = other === follower && leaderTimeouts?.leader === sid;
       return isSame && Math.abs((leaderTimeouts.last.ms ?? 0) - (silent.last.ms ?? 0)) < partitionWindowMs;
     });
-  const failsToFollow = (follower: number) => logs.some((other) => other.sid === follower && other.roles.failures > 0);
+  const failsToFollow = (follower: number) =>
+    logs.some((other) => other.sid === follower && other.roles.asFollower.failures > 0);
   const hasOutdatedLog = (follower: number) => {
     const contactMs = log.heard.get(follower)?.last ?? Number.NEGATIVE_INFINITY;
     return logs.every((other) => other.sid !== follower || other.until + outOfOrderMs < contactMs);
@@ -60,7 +63,7 @@ function findSilentFollowers(log: ServerLog, { logs, states }: Facts): FindingOf
     // At level INFO, a leader does not log that a follower is in sync. Only the follower's own failure shows it.
     return failsToFollow(follower) ? true : undefined;
   };
-  const unidentifiedHosts = hosts.filter((host) => roles.learnerAt(host) === undefined);
+  const unidentifiedHosts = hosts.filter((host) => roles.followers.sidAt(host) === undefined);
   const isLoading = unidentifiedHosts.length === 0 && followers.every(wasLoading);
   const others = [...ended.values()].filter(({ first }) => first.line !== silent.first.line);
   const stillFails = isLoading && followers.some(failsToFollow);

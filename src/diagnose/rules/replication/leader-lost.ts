@@ -31,7 +31,7 @@ const maxUnreportedLosses = 2;
 function findLostLeaders(logs: readonly ServerLog[]): FindingOf<"leader-lost">[] {
   const lost = logs.flatMap((log) => {
     const { sid, roles } = log;
-    return roles.leaderLost ? [{ sid, isChosen: isFragment(log), ...roles.leaderLost }] : [];
+    return roles.asFollower.leaderLost ? [{ sid, isChosen: isFragment(log), ...roles.asFollower.leaderLost }] : [];
   });
   const reported = lost.filter(
     (one) => one.count > maxUnreportedLosses || lost.some((other) => isSameLoss(one, other)),

@@ -48,7 +48,7 @@ function checkLeader(
   need: number,
   silent: readonly Finding[],
 ): FindingOf<"never-synchronised">[] {
-  const { neverSynchronised: failure } = roles;
+  const failure = roles.asLeader.neverSynchronised;
   if (!failure) return [];
   const deaf = silent.flatMap((one) => (one.kind === "one-way" ? unheardPeers(sid, one.sids, one.peer) : []));
   const synced = parseSyncedSids(failure.reason);

@@ -28,11 +28,10 @@ function findProbes({ tallies, logs }: Facts): FindingOf<"probed">[] {
   const elections = tallies.of("challenge").filter(hangsUp);
   const clients = tallies.of("netty-exception").filter(({ cause }) => /NullPointerException/.test(cause));
   // A log at level WARN does not record received ids, so its stack traces must show that none arrived (`areSure`).
-  const quorums = logs.flatMap(({ sid, roles: { unidentifiedConnections }, logsState }) =>
-    unidentifiedConnections && (logsState || unidentifiedConnections.areSure)
-      ? [{ ...unidentifiedConnections, sid }]
-      : [],
-  );
+  const quorums = logs.flatMap(({ sid, roles, logsState }) => {
+    const seen = roles.followers.unidentifiedConnections;
+    return seen && (logsState || seen.areSure) ? [{ ...seen, sid }] : [];
+  });
   const at = (port: ProbedPort, seen: readonly (Occurrence & { sid: number })[]): Probed[] =>
     seen.map((one) => ({ ...one, port }));
   const all = [...at("election", elections), ...at("quorum", quorums), ...at("client", clients)];

@@ -20,16 +20,15 @@ const longFsyncMs = 2000;
 const minSlowFsyncs = 3;
 
 function findSlowDisks(logs: readonly ServerLog[]): FindingOf<"slow-disk">[] {
-  const slow = logs.flatMap(({ sid, roles: { slowDisk } }) => (slowDisk ? [{ sid, ...slowDisk }] : []));
+  const slow = logs.flatMap(({ sid, stalls: { slowDisk } }) => (slowDisk ? [{ sid, ...slowDisk }] : []));
   const reported = slow.filter(({ longestMs, count }) => longestMs >= longFsyncMs || count >= minSlowFsyncs);
   if (reported.length === 0) return [];
   const isDuringSlowWrites = (ms: number) =>
     reported.some(({ first, last }) => ms >= (first.ms ?? 0) && ms - (last.ms ?? 0) < partitionWindowMs);
-  const lost = logs.flatMap(({ sid, roles: { quorumLost } }) =>
-    isKnownSid(sid) && quorumLost && isDuringSlowWrites(quorumLost.last.ms ?? 0)
-      ? [{ leader: sid, at: quorumLost.last.at ?? "" }]
-      : [],
-  )[0];
+  const [lost] = logs.flatMap(({ sid, roles }) => {
+    const line = roles.asLeader.quorumLost?.last;
+    return isKnownSid(sid) && line && isDuringSlowWrites(line.ms ?? 0) ? [{ leader: sid, at: line.at ?? "" }] : [];
+  });
   const longestMs = Math.max(...reported.map((one) => one.longestMs));
   const detail = { kind: "slow-disk", longestMs, lost: lost ?? null } as const;
   return [findingFromLogs("warning", sidsOf(reported), reported, detail)];
