@@ -77,7 +77,7 @@ function findExternalAddresses(
     listenAddresses.every((place) => interfaces.some((one) => one.isOnLoopback && one.address === place))
   )
     return [...new Set(nonLoopbackAddresses)];
-  const triedAddresses = logs.flatMap(({ unreachable }) =>
+  const triedAddresses = logs.flatMap(({ peers: { unreachable } }) =>
     [...unreachable].flatMap(([sid, { address, cause }]) =>
       mayBeRefused(cause) && sids.includes(sid) ? (ipv4Of(address) ?? []) : [],
     ),

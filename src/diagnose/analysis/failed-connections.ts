@@ -1,7 +1,8 @@
 import { defaultTiming } from "../../scenario/model/defaults.ts";
 import { groupBy, sidsOf, sortUnique } from "../../trace/lists.ts";
 import type { FailureCount } from "../evidence/server-log/failure-counts.ts";
-import type { FailedConnections, ServerLog } from "../evidence/server-log/summary.ts";
+import type { FailedConnections } from "../evidence/server-log/peer-tracker.ts";
+import type { ServerLog } from "../evidence/server-log/summary.ts";
 import { isFragment } from "../evidence/server-log/summary.ts";
 import { type Facts, findingFromLogs, findingsOf, graceMs } from "../facts/facts.ts";
 import { peerPorts, serversListedOnHost, serversOnHost } from "../facts/hosts.ts";
@@ -33,7 +34,9 @@ export function findBriefFailures(facts: Facts): Finding[] {
 }
 
 function listFailures({ logs }: Facts): FailedConnection[] {
-  return logs.flatMap((log) => [...log.unreachable].map(([peer, unreachable]) => ({ log, peer, ...unreachable })));
+  return logs.flatMap((log) =>
+    [...log.peers.unreachable].map(([peer, unreachable]) => ({ log, peer, ...unreachable })),
+  );
 }
 
 function findLastingFailures(facts: Facts): FailedConnection[] {
@@ -134,7 +137,7 @@ function isWorthReporting(
   if (mayBeRefused(cause) && currentResponses(facts).some(({ sid }) => sid === peer)) return false;
   const lasted = (seen.last.ms ?? 0) - firstAttemptMs({ seen, cause });
   // A later vote from an unknown sender may be from this peer.
-  const mayBeBack = log.lastUnknownSenderMs > (seen.last.ms ?? 0);
+  const mayBeBack = log.peers.lastUnknownSenderMs > (seen.last.ms ?? 0);
   const absenceMs = mayBeBack ? 0 : (log.last.ms ?? 0) - (seen.first.ms ?? 0);
   if (cause === "tls") return true;
   const trustsExcerpt = isShownByExcerpt({ log, peer, cause }, facts);
@@ -160,7 +163,8 @@ function isShownByExcerpt(
       !(log.looking?.timeouts && mayBeStarting(log))
     : isFragment(log);
   // If the peer's log is there too, both must be excerpts with a network error.
-  const isBlocked = (one: ServerLog) => isFragment(one) && networkCauses.has(one.unreachable.get(log.sid)?.cause ?? "");
+  const isBlocked = (one: ServerLog) =>
+    isFragment(one) && networkCauses.has(one.peers.unreachable.get(log.sid)?.cause ?? "");
   return isChosenExcerpt && !logs.some((one) => one.sid === peer && !(networkCauses.has(cause) && isBlocked(one)));
 }
 
@@ -168,7 +172,7 @@ function firstAttemptMs({ seen, cause }: Pick<FailedConnections, "seen" | "cause
   return (seen.first.ms ?? 0) - (cause === "timeout" ? connectTimeoutMs : 0);
 }
 
-function isPeerRunning({ unreachable }: ServerLog, peer: number, facts: Facts): boolean {
+function isPeerRunning({ peers: { unreachable } }: ServerLog, peer: number, facts: Facts): boolean {
   const { states } = facts;
   const failedAttempts = unreachable.get(peer);
   const [from, to] = failedAttempts ? [firstAttemptMs(failedAttempts), failedAttempts.seen.last.ms ?? 0] : [0, 0];

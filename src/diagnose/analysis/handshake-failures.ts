@@ -76,7 +76,7 @@ export interface Refusal {
   readonly reasons: readonly Occurrence[];
 }
 
-export function findCertificateRefusals({ sid, tls }: ServerLog): Refusal[] {
+export function findCertificateRefusals({ sid, peers: { tls } }: ServerLog): Refusal[] {
   return tls.all.flatMap(({ peer, address, exceptionText, seen, reason }): Refusal[] => {
     const problem = classifyTlsError(exceptionText);
     if (isKeyStoreError(exceptionText) || !isCertificateProblem(problem)) return [];

@@ -105,7 +105,7 @@ function findSilence(peer: number, log: ServerLog, looking: LookingPeriod, facts
   const silence = longestUptime(peer, longestSilence(looking, peer), facts);
   const { from, to } = silence;
   // A peer whose connections are repeatedly opened and dropped is assumed to be running.
-  const isDropped = isDroppedRepeatedly(looking.droppedConnections.get(peer)) && !log.unreachable.has(peer);
+  const isDropped = isDroppedRepeatedly(looking.droppedConnections.get(peer)) && !log.peers.unreachable.has(peer);
   if (peer === log.sid || to - from < graceMs) return undefined;
   const wasSending = facts.states.ranDuring(peer, silence, graceMs) && !hasSentNoVote(peer, silence, facts);
   if (!isDropped && !wasSending) return undefined;
@@ -148,10 +148,10 @@ function longestRetryMs(sid: number, { logs }: Facts): number {
 function hasSentNoVote(peer: number, span: TimeSpan, { logs, states }: Facts): boolean {
   const inner = withoutEdges(span);
   // Without its log, only the other servers show its votes.
-  if (!states.sids.includes(peer)) return !logs.some((log) => log.votes.hasVoteWithin(peer, inner));
+  if (!states.sids.includes(peer)) return !logs.some((log) => log.peers.votes.hasVoteWithin(peer, inner));
   const change = states.changeAt(peer, inner.from);
   if (change?.state !== "looking" || states.changeAt(peer, inner.to) !== change) return false;
-  return logs.some((log) => log.sid === peer && log.votes.hasVoteWithin(peer, inner) === false);
+  return logs.some((log) => log.sid === peer && log.peers.votes.hasVoteWithin(peer, inner) === false);
 }
 
 /** When a link heals, the delayed votes of both directions arrive at about the same time. */
@@ -160,11 +160,11 @@ function withoutEdges({ from, to }: TimeSpan): TimeSpan {
 }
 
 function isHeardBy(peer: number, sid: number, span: TimeSpan, { logs }: Facts): boolean {
-  return logs.some((log) => log.sid === peer && log.votes.hasVoteWithin(sid, withoutEdges(span)));
+  return logs.some((log) => log.sid === peer && log.peers.votes.hasVoteWithin(sid, withoutEdges(span)));
 }
 
 function isKnownBlocked(peer: number, sid: number, { logs }: Facts): boolean {
-  return logs.some((log) => log.sid === peer && log.unreachable.has(sid));
+  return logs.some((log) => log.sid === peer && log.peers.unreachable.has(sid));
 }
 
 function findWildcardLines(sid: number, { configs, myids }: Facts): Evidence[] {

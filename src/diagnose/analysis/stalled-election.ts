@@ -76,14 +76,14 @@ function hasQuorum({ support }: NoQuorum): boolean {
 }
 
 /** The log may end so soon after the server's start that the other servers are not up yet. */
-export function mayBeStarting({ start, until, round, heard, looking, leaderFoundMs, roles }: ServerLog): boolean {
+export function mayBeStarting({ start, until, round, peers, looking, leaderFoundMs, roles }: ServerLog): boolean {
   if (!looking) return false;
   // The wait doubles each time, so the waits before an excerpt add up to almost the longest one.
   const waitedMs = 2 * looking.longestWaitMs - defaultTiming.minNotificationInterval;
   if (Math.max(lookingDurationMs(looking), waitedMs) >= startupElectionMs) return false;
   if (start) return until - (start.ms ?? Number.NEGATIVE_INFINITY) < graceMs;
   // A server starts in round 1.
-  const knownRound = round ?? Math.max(...Array.from(heard.values(), (peer) => peer.round));
+  const knownRound = round ?? Math.max(...Array.from(peers.heard.values(), (peer) => peer.round));
   const hadRole =
     Number.isFinite(leaderFoundMs) ||
     Boolean(roles.asLeader.quorumLost ?? roles.asFollower.leaderTimeouts ?? roles.asFollower.leaderLost);
@@ -115,7 +115,7 @@ function quorumPresentMs(searching: readonly ServerLog[], sids: readonly number[
   return until - (quorumReachedMs ?? until);
 }
 
-function reportsNotServing({ sid, unreachable }: ServerLog, { answers, logs }: Facts): boolean {
+function reportsNotServing({ sid, peers: { unreachable } }: ServerLog, { answers, logs }: Facts): boolean {
   const isOwn = (asked: number | undefined) => asked === sid || (asked === undefined && logs.length === 1);
   const isIdle = ({ mode }: StatusResponse) => mode === "not-serving" || mode === "unready";
   return unreachable.size > 0 && answers.some((answer) => isIdle(answer) && isOwn(answer.sid));
@@ -176,7 +176,7 @@ function reachesEnd({ until, looking }: ServerLog, endMs: number): boolean {
 
 /** Begins with one line from each log, because the report quotes only the first few. */
 function failedConnectionsTo(voters: readonly ServerLog[], missing: NoQuorum["missing"]): Occurrence[] {
-  const all = voters.map(({ unreachable, looking }) =>
+  const all = voters.map(({ peers: { unreachable }, looking }) =>
     missing.flatMap(
       ({ sid, why }) =>
         unreachable.get(sid)?.seen ?? (why === "mute" ? looking?.droppedConnections.get(sid) : undefined) ?? [],
@@ -188,7 +188,7 @@ function failedConnectionsTo(voters: readonly ServerLog[], missing: NoQuorum["mi
 /** A vote does not count if its receiver cannot connect to the sender. */
 function findPresentVoters(looking: readonly ServerLog[], { members }: Facts): number[] {
   const heard = looking.flatMap((log) =>
-    [...(log.looking?.firstVoteMs ?? log.heard).keys()].filter((peer) => !log.unreachable.has(peer)),
+    [...(log.looking?.firstVoteMs ?? log.peers.heard).keys()].filter((peer) => !log.peers.unreachable.has(peer)),
   );
   const present = new Set([...looking.map(({ sid }) => sid), ...heard]);
   return members.participants.filter((sid) => present.has(sid));
@@ -197,13 +197,13 @@ function findPresentVoters(looking: readonly ServerLog[], { members }: Facts): n
 /** A peer that already has a leader names it when it answers a vote. */
 function findAnnouncedLeader(looking: readonly ServerLog[], facts: Facts): number | undefined {
   const leads = (sid: number) => !facts.states.isOut(sid) && !looking.some((log) => log.sid === sid);
-  return looking.flatMap(({ reportedLeader }) => reportedLeader ?? []).find(leads);
+  return looking.flatMap((log) => log.looking?.reportedLeader ?? []).find(leads);
 }
 
 function isRefusedAtLoopback(sid: number, looking: readonly ServerLog[]): boolean {
   // A vote from the peer suggests that its address is correct.
-  if (looking.some(({ heard }) => heard.has(sid))) return false;
-  const failedAttempts = looking.flatMap(({ unreachable }) => unreachable.get(sid) ?? []);
+  if (looking.some(({ peers: { heard } }) => heard.has(sid))) return false;
+  const failedAttempts = looking.flatMap(({ peers: { unreachable } }) => unreachable.get(sid) ?? []);
   return (
     failedAttempts.length > 0 &&
     failedAttempts.every(({ cause, address }) => mayBeRefused(cause) && loopbackPattern.test(address))
@@ -213,7 +213,7 @@ function isRefusedAtLoopback(sid: number, looking: readonly ServerLog[]): boolea
 function whyMissing(sid: number, looking: readonly ServerLog[], logs: readonly ServerLog[]): MissingCause {
   if (logs.some((log) => log.sid === sid && log.exit)) return "exited";
   const isMute = looking.some(({ looking: own }) => own?.droppedConnections.has(sid));
-  const [cause] = looking.flatMap(({ unreachable }) => unreachable.get(sid)?.cause ?? []);
+  const [cause] = looking.flatMap(({ peers: { unreachable } }) => unreachable.get(sid)?.cause ?? []);
   if (cause) return cause;
   if (isMute) return "mute";
   return hearsLookingServers(sid, looking, logs) ? "unheard" : "silent";
@@ -223,7 +223,7 @@ function whyMissing(sid: number, looking: readonly ServerLog[], logs: readonly S
 function hearsLookingServers(sid: number, looking: readonly ServerLog[], logs: readonly ServerLog[]): boolean {
   const own = logs.find((log) => log.sid === sid);
   return looking.some((log) => {
-    const { first = Number.POSITIVE_INFINITY, last = 0 } = own?.heard.get(log.sid) ?? {};
+    const { first = Number.POSITIVE_INFINITY, last = 0 } = own?.peers.heard.get(log.sid) ?? {};
     const sinceMs = log.looking?.since.ms ?? first;
     return last >= sinceMs && log.until - Math.max(first, sinceMs) >= graceMs;
   });
@@ -246,7 +246,7 @@ export function findPastExclusions({ logs, states }: Facts): FindingOf<"left-out
 
 function toLeftOutFinding(log: ServerLog, leader: number | null, facts: Facts): Finding {
   const since = log.looking?.since ?? log.first;
-  const removed = facts.lists.outsiders.filter(({ sid }) => log.unreachable.has(sid));
+  const removed = facts.lists.outsiders.filter(({ sid }) => log.peers.unreachable.has(sid));
   const removals = removed.map(({ record }) => evidenceOf(record));
   const answers = responsesOfServingPeers(facts).map(({ evidence }) => evidence);
   const lines = [log.looking?.timeouts?.last, since, ...removals, ...answers];
@@ -324,13 +324,13 @@ function findServersStalledByPeer(current: readonly ServerLog[], facts: Facts): 
   if (up.some(({ roles, isAtLeast36 }) => roles.isSynchronised || isAtLeast36)) return [];
   if (!up.some((log) => isStuck(log, facts))) return [];
   const silent = members.participants.filter((sid) =>
-    up.some(({ unreachable }) => {
+    up.some(({ peers: { unreachable } }) => {
       const calls = unreachable.get(sid);
       return calls?.cause === "timeout" && calls.seen.count >= minTimeouts;
     }),
   );
   const others = members.participants.filter((sid) => !silent.includes(sid));
-  const isHeard = (sid: number) => up.some((log) => log.sid === sid || log.heard.has(sid));
+  const isHeard = (sid: number) => up.some((log) => log.sid === sid || log.peers.heard.has(sid));
   const { have, need, guessed } = members.supportOf(others.filter(isHeard));
   return silent.length > 0 && have >= need && !guessed ? up : [];
 }

@@ -9,7 +9,7 @@ import { classifyBindError } from "../parse/java-errors.ts";
 export function findLogsWithTwoProcesses({ lives, tallies, logs }: Facts): ProcessTracker[] {
   const portInUseErrors = tallies.of("cannot-listen").filter(({ cause }) => classifyBindError(cause) === "in-use");
   const receivesNoVotes = (stream: number) =>
-    logs.some((log) => log.stream === stream && log.looking && log.heard.size === 0);
+    logs.some((log) => log.stream === stream && log.looking && log.peers.heard.size === 0);
   return lives.filter(
     ({ overlappingStarts, shortestOverlapMs, stream }) =>
       overlappingStarts.length > 0 &&

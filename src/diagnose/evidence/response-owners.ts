@@ -13,7 +13,7 @@ export function assignResponsesToServers(
   const servers = configs.flatMap((config) => [...config.servers.values()]);
   const knownHosts = [
     ...servers.flatMap(({ id, endpoints }) => endpoints.map(({ host }) => ({ id, host }))),
-    ...logs.flatMap(({ hosts }) => Array.from(hosts, ([id, place]) => ({ id, host: stripPort(place) }))),
+    ...logs.flatMap(({ peers: { hosts } }) => Array.from(hosts, ([id, place]) => ({ id, host: stripPort(place) }))),
   ];
   /** A short name such as zk-0 also matches zk-0.zk-hs.default.svc. */
   const sidOfHost = (host: string | undefined) =>

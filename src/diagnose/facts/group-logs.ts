@@ -36,9 +36,9 @@ function findUnconnectedGroups(logs: readonly ServerLog[]): string[][] | undefin
   const sets: ServerLog[][] = [];
   for (const log of logs) {
     const isKnown = (other: ServerLog) =>
-      log.knownPeers.has(other.sid) ||
-      other.knownPeers.has(log.sid) ||
-      [...log.knownPeers].some((sid) => other.knownPeers.has(sid));
+      log.peers.known.has(other.sid) ||
+      other.peers.known.has(log.sid) ||
+      [...log.peers.known].some((sid) => other.peers.known.has(sid));
     const joined = sets.filter((set) => set.some(isKnown));
     for (const set of joined) sets.splice(sets.indexOf(set), 1);
     sets.push([...joined.flat(), log]);
@@ -97,8 +97,8 @@ function summarize(logs: readonly ServerLog[]): Summary {
   const isKnown = sids.length > 1 && logs.some(({ hasElectionStart }) => hasElectionStart);
   return {
     sids,
-    hosts: new Map(logs.flatMap(({ hosts }) => [...hosts])),
-    members: isKnown ? String(sortUnique(logs.flatMap(({ sid, knownPeers }) => [sid, ...knownPeers]))) : undefined,
+    hosts: new Map(logs.flatMap(({ peers: { hosts } }) => [...hosts])),
+    members: isKnown ? String(sortUnique(logs.flatMap(({ sid, peers }) => [sid, ...peers.known]))) : undefined,
     beginMs: Math.min(...logs.map(({ first }) => first.ms ?? 0)),
     endMs: Math.max(...logs.map(({ until }) => until)),
   };

@@ -25,8 +25,8 @@ export function serversListedOnHost(host: string, { configs, logs }: Facts): num
   const listed = configs.flatMap(({ servers }) => [...servers.values()].filter((one) => isAt(one, host)));
   if (listed.length > 0) return sortUnique(listed.map(({ id }) => id));
   const called = logs.flatMap((log) => [
-    ...[...log.hosts].filter(([, place]) => stripPort(place) === host),
-    ...[...log.unreachable].filter(([, { address }]) => stripPort(address).split("/").includes(host)),
+    ...[...log.peers.hosts].filter(([, place]) => stripPort(place) === host),
+    ...[...log.peers.unreachable].filter(([, { address }]) => stripPort(address).split("/").includes(host)),
   ]);
   return sortUnique(called.map(([sid]) => sid));
 }
@@ -37,7 +37,7 @@ function isAt({ endpoints }: ConfigServer, host: string): boolean {
 
 /** Returns the election ports of `sids` (all servers if empty), or none if 3888 is among them. */
 function portsFromFailedConnections(sids: readonly number[], { logs }: Facts): number[] {
-  const called = logs.flatMap(({ unreachable }) =>
+  const called = logs.flatMap(({ peers: { unreachable } }) =>
     [...unreachable].flatMap(([sid, { address }]) => (sids.length === 0 || sids.includes(sid) ? [address] : [])),
   );
   const ports = called.map((address) => Number(portOf(address) ?? 3888));

@@ -67,13 +67,10 @@ export function determineMembers(
   const unknownFields = isWeighted ? ["weight"] : [];
   if (echoed.size > 0)
     return new Members(without([...echoed.values()], 0n).map((one) => ({ ...one, inferred: unknownFields })));
-  const named = new Set([
-    ...logs.flatMap(({ sid, knownPeers: others }) => [sid, ...others]).filter(isKnownSid),
-    ...quiet,
-  ]);
+  const named = new Set([...logs.flatMap(({ sid, peers }) => [sid, ...peers.known]).filter(isKnownSid), ...quiet]);
   const removed = new Set([
     ...outsiders.map(({ sid }) => sid),
-    ...logs.flatMap(({ uncontactedPeers }) => uncontactedPeers),
+    ...logs.flatMap(({ peers, looking }) => (looking ? peers.findUncontacted(looking) : [])),
   ]);
   // An election may skip an observer that is still a member.
   const seen = [...named].filter((sid) => !removed.has(sid) || lists.roleOf(sid) === "observer");

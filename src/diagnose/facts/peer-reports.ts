@@ -2,7 +2,8 @@
 
 import type { LogPoint } from "../../logs/election-summary.ts";
 import type { LostContact, PeerReports, TimeSpan } from "../../logs/timeline/state-context.ts";
-import type { FailedConnections, ServerLog } from "../evidence/server-log/summary.ts";
+import type { FailedConnections } from "../evidence/server-log/peer-tracker.ts";
+import type { ServerLog } from "../evidence/server-log/summary.ts";
 import type { Evidence } from "../model/finding.ts";
 import type { Occurrence } from "../model/occurrence.ts";
 import { parseSyncedSids } from "../parse/java-errors.ts";
@@ -12,7 +13,7 @@ import { findChangedAddress } from "./listen-addresses.ts";
 type Known = Pick<Facts, "logs" | "tallies">;
 
 export function collectPeerReports(facts: Known): Map<number, PeerReports> {
-  const sids = new Set(facts.logs.flatMap(({ knownPeers }) => [...knownPeers]));
+  const sids = new Set(facts.logs.flatMap(({ peers }) => [...peers.known]));
   const reports = new Map<number, PeerReports>();
   for (const sid of sids) {
     const others = facts.logs.filter((log) => log.sid !== sid);
@@ -23,12 +24,12 @@ export function collectPeerReports(facts: Known): Map<number, PeerReports> {
 }
 
 function findContact(sid: number, log: ServerLog): TimeSpan | undefined {
-  const contact = log.heard.get(sid);
+  const contact = log.peers.heard.get(sid);
   return contact && { from: contact.first, to: staysInSyncWith(sid, log) ? log.until : contact.last };
 }
 
 /** A leader and its follower each log the loss of the other. */
-function staysInSyncWith(sid: number, { state, roles, broken }: ServerLog): boolean {
+function staysInSyncWith(sid: number, { state, roles, peers: { broken } }: ServerLog): boolean {
   if (!roles.isSynchronised || broken.has(sid)) return false;
   if (state === "LEADING") return roles.followers.connected.has(sid);
   return state === "FOLLOWING" && roles.leader === sid;
@@ -41,7 +42,7 @@ function findLoss(sid: number, log: ServerLog, facts: Known): LostContact | unde
     last: pointOf(last),
     isDeparture,
   });
-  const failed = log.unreachable.get(sid);
+  const failed = log.peers.unreachable.get(sid);
   if (failed) {
     // After a partition or a change of address, the server may still be running.
     const isExplained = isCutOff(log, sid, facts.logs) || findChangedAddress(sid, failed.address, facts) !== null;
@@ -65,13 +66,13 @@ export function pointOf({ ms, at, file, line }: Evidence): LogPoint {
 }
 
 function isCutOff(log: ServerLog, peer: number, logs: readonly ServerLog[]): boolean {
-  if (log.unreachable.get(peer)?.cause !== "timeout") return false;
+  if (log.peers.unreachable.get(peer)?.cause !== "timeout") return false;
   return logs.some((own) => own.sid === peer && (isMutual(log, own) || wasPartitionedFrom(log, own, logs)));
 }
 
 /** Whether the connections in the opposite direction timed out too. */
 function isMutual({ sid, first, until }: ServerLog, peerLog: ServerLog): boolean {
-  const reverseFailure = peerLog.unreachable.get(sid);
+  const reverseFailure = peerLog.peers.unreachable.get(sid);
   const ms = reverseFailure?.seen.last.ms ?? 0;
   return reverseFailure?.cause === "timeout" && ms >= (first.ms ?? 0) && ms <= until;
 }

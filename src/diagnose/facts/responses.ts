@@ -49,7 +49,7 @@ export function responsesOfServingPeers(facts: Pick<Facts, "logs" | "answers" | 
   const isOld = ({ sid, host, evidence }: StatusResponse) =>
     logs.some((log) => {
       if (log.sid === sid || (host === undefined && log.last.file === evidence.file)) return true;
-      return [...log.unreachable].some(
+      return [...log.peers.unreachable].some(
         ([peer, { cause, address }]) =>
           mayBeRefused(cause) && (sid === undefined ? host !== undefined && address.includes(host) : peer === sid),
       );
@@ -65,7 +65,7 @@ function isStuckLooking({ sid, looking }: ServerLog, answers: readonly StatusRes
 }
 
 /** A peer is lost if it seems to be down, rather than slow to start. */
-function hasLostPeers({ unreachable, heard }: ServerLog, answers: readonly StatusResponse[]): boolean {
+function hasLostPeers({ peers: { unreachable, heard } }: ServerLog, answers: readonly StatusResponse[]): boolean {
   const gone = [...unreachable.keys()];
   return gone.some((peer) => heard.has(peer)) || !areAnswering(gone, answers);
 }

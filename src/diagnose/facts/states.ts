@@ -46,7 +46,7 @@ function chooseClock(logs: readonly ServerLog[], aheadMs: ReadonlyMap<number, nu
 
 function findLogEnds(current: readonly ServerLog[]): LogEnd[] {
   return current.flatMap(({ sid, state, isStarting, last, roles }): LogEnd | [] => {
-    const isWatched = current.some((log) => log.sid !== sid && log.wouldNoticeExit(sid));
+    const isWatched = current.some((log) => log.sid !== sid && log.peers.wouldNoticeExit(sid));
     const end = { sid, evidence: pointOf(last), isWatched };
     if (state === undefined) return isStarting ? { ...end, role: "starting" } : [];
     if (state === "LOOKING") return { ...end, role: "looking" };

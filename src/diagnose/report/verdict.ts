@@ -105,7 +105,7 @@ function findServersNotYetStarted(current: readonly ServerLog[], { unlogged }: L
   const [length, ...lengths] = new Set(current.map((log) => log.length));
   const isCut = current.length > 1 && lengths.length === 0 && length !== undefined && length <= maxFragmentLines;
   if (!isCut || !current.every(({ start }) => start)) return [];
-  return unlogged.filter((sid) => current.some(({ unreachable }) => unreachable.has(sid)));
+  return unlogged.filter((sid) => current.some(({ peers: { unreachable } }) => unreachable.has(sid)));
 }
 
 const startupOutput = /Reading configuration from: |JMX enabled by default/;

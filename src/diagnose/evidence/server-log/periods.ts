@@ -1,6 +1,7 @@
+import type { Entry } from "../../../logs/records.ts";
 import type { TimeSpan } from "../../../logs/timeline/state-context.ts";
 import type { Evidence } from "../../model/finding.ts";
-import type { Occurrence } from "../../model/occurrence.ts";
+import { msOf, type Occurrence } from "../../model/occurrence.ts";
 
 /** A period in which a server led or followed. It begins with the role, before the server is in sync. */
 export interface RolePeriod {
@@ -38,10 +39,31 @@ export interface LookingPeriod {
   readonly peersWithLeader: Map<number, { readonly leader: number | null; readonly round: number }>;
   /** At any time during this period. */
   readonly peersThatHadLeader: Set<number>;
+  /** The leader that a peer reported last. */
+  reportedLeader?: number | undefined;
   /** When a peer first reported a leader. */
   leaderNamedMs?: number;
   sentMs: number | undefined;
   longestGapMs: number;
+}
+
+export function newLookingPeriod(since: Evidence): LookingPeriod {
+  return {
+    since,
+    until: msOf(since),
+    firstVoteMs: new Map(),
+    lastContactMs: new Map(),
+    longestSilences: new Map(),
+    droppedConnections: new Map(),
+    brokenConnections: new Map(),
+    longestWaitMs: 0,
+    timeouts: undefined,
+    hasUnknownSender: false,
+    peersWithLeader: new Map(),
+    peersThatHadLeader: new Set(),
+    sentMs: undefined,
+    longestGapMs: 0,
+  };
 }
 
 /** The longest time without a vote from `peer` or a failed connection to it that ends with a vote or at `until`. */
@@ -74,6 +96,21 @@ export function recordVoteReceived(looking: LookingPeriod, peer: number, ms: num
   looking.longestSilences.set(peer, longestSilence(looking, peer, ms));
   if (!looking.firstVoteMs.has(peer)) looking.firstVoteMs.set(peer, ms);
   looking.lastContactMs.set(peer, ms);
+}
+
+export function recordPeerState(
+  looking: LookingPeriod,
+  { from, state, vote }: Extract<Entry, { kind: "notification" }>,
+  ms: number,
+): void {
+  if (state === "LOOKING") {
+    looking.peersWithLeader.delete(from);
+    return;
+  }
+  looking.peersWithLeader.set(from, { leader: vote.leader, round: vote.electionEpoch });
+  looking.peersThatHadLeader.add(from);
+  looking.reportedLeader = vote.leader ?? undefined;
+  looking.leaderNamedMs ??= ms;
 }
 
 /** Per sender. Votes within a second of each other count as one. */

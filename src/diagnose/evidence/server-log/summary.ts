@@ -1,45 +1,17 @@
-import { ContactedPeerTracker } from "../../../logs/membership/trackers.ts";
 import type { ThreadAwareEntry } from "../../../logs/patterns/define.ts";
 import { isBeforeStart } from "../../../logs/patterns/startup-errors.ts";
 import type { Entry, LogRecord } from "../../../logs/records.ts";
 import { defaultTiming } from "../../../scenario/model/defaults.ts";
 import type { PeerState } from "../../../trace/format/events.ts";
 import type { Evidence } from "../../model/finding.ts";
-import type { ConnectCause } from "../../model/finding-types/connection-problems.ts";
-import { countOccurrence, evidenceOf, type Occurrence } from "../../model/occurrence.ts";
-import { stripPort, stripResolvedIp } from "../../parse/addresses.ts";
-import { classifyConnectError } from "../../parse/java-errors.ts";
-import { isWildcard } from "../zoo-cfg.ts";
+import { countOccurrence, evidenceOf, msOf, type Occurrence } from "../../model/occurrence.ts";
 import type { LastError } from "./last-errors.ts";
 import type { TailSummary } from "./log-end.ts";
 import { LoopTracker } from "./loop-tracker.ts";
-import {
-  type LookingPeriod,
-  longerPeriod,
-  lookingDurationMs,
-  recordVoteReceived,
-  recordVoteSent,
-  VoteTimes,
-} from "./periods.ts";
+import { PeerTracker } from "./peer-tracker.ts";
+import { type LookingPeriod, longerPeriod, newLookingPeriod } from "./periods.ts";
 import { RoleTracker } from "./role-tracker.ts";
 import { StallTracker } from "./stall-tracker.ts";
-import { TlsTracker } from "./tls-tracker.ts";
-
-/** Since this server last heard from the peer. */
-export interface FailedConnections {
-  seen: Occurrence;
-  cause: ConnectCause | "unresolved" | "tls";
-  address: string;
-}
-
-/** In ms since 1970. `first` is reset when the peer restarts, or its connection breaks. */
-interface PeerContact {
-  readonly first: number;
-  readonly last: number;
-  /** The electionEpoch of the peer's last vote. */
-  readonly round: number;
-  readonly isLooking: boolean;
-}
 
 /** The longest normal delay between a state change and its log line. */
 const stateLineDelayMs = 1000;
@@ -50,16 +22,16 @@ const maxExtraSilenceMs = 20_000;
 /** The wait for votes doubles after each timeout. At this length, the election is stuck. */
 const longWaitMs = 5000;
 
-/** Limits the memory used for a damaged log. */
-const maxPeers = 1000;
-
-/** Kept to detect duplicate logs. */
+/** How many of the first lines are kept to detect duplicate logs. */
 const maxLines = 500;
 
 /** A log at level WARN does not have these. */
 const infoLevelKinds: ReadonlySet<string> = new Set(["state", "phase", "notification", "start"]);
 
-/** The summary of one server's log. Its size does not grow with the log. Times are in ms since 1970. */
+/**
+ * The summary of one server's log: its extent, its gaps and its latest state. Each other subject has a tracker.
+ * Its size does not grow with the log. Times are in ms since 1970.
+ */
 export class ServerLog {
   readonly sid: number;
   readonly stream: number;
@@ -68,16 +40,16 @@ export class ServerLog {
   /** The time of the last line, even if it was not recognized. */
   until: number;
   start: Evidence | undefined;
-  /** At the start of an election, a server tries to connect to every peer. */
+  /** Whether the log shows the start of an election, at which a server tries to connect to every peer. */
   hasElectionStart = false;
   exit: Evidence | undefined;
-  /** Its thread name contains "(plain=disabled)(secure=disabled)". */
+  /** A line whose thread name contains "(plain=disabled)(secure=disabled)". */
   noClientPortLine: Evidence | undefined;
   /** Without INFO or DEBUG lines, an event may have happened without being logged. */
   hasInfoLines = true;
-  /** Otherwise the state is inferred from warnings. */
+  /** Whether the log has lines that show the state. Otherwise the state is inferred from warnings. */
   logsState = false;
-  /** Judged by the format of "Notification" lines. */
+  /** Whether the release is 3.6 or later, judged by the format of "Notification" lines. */
   isAtLeast36 = false;
   hasGaps = false;
   isEndMissing = false;
@@ -87,7 +59,7 @@ export class ServerLog {
   /** The container or pod in a line prefix such as "zoo1 | ". */
   name: string | undefined;
   isStarting = false;
-  /** In lines. Undefined if the log is too long to count, or was rotated. */
+  /** The number of lines. Undefined if the log is too long to count, or was rotated. */
   length: number | undefined;
   /** The last burst of errors near the end of the log. */
   lastErrors: readonly LastError[] = [];
@@ -104,30 +76,16 @@ export class ServerLog {
   votedEpoch: number | undefined;
   /** The longest finished period. */
   longestLooking: LookingPeriod | undefined;
-  /** The leader that a peer reported while this server was LOOKING. */
-  reportedLeader: number | undefined;
-  /** From this server's last election. */
+  /** The peers that reported a leader in this server's last finished election. */
   peersWithLeader: LookingPeriod["peersWithLeader"] = new Map();
-  /** Only the end of the log is searched for client sessions. */
+  /** When a client last opened a session. Only the end of the log is searched for that. */
   lastSessionMs = Number.NEGATIVE_INFINITY;
-  readonly heard = new Map<number, PeerContact>();
-  /** The election address (`host:port`) of each server, including this one. */
-  readonly hosts = new Map<number, string>();
-  readonly unreachable = new Map<number, FailedConnections>();
-  /** The sender of a vote is unknown if the log line is cut off. */
-  lastUnknownSenderMs = Number.NEGATIVE_INFINITY;
-  readonly lastFailedAddresses = new Map<number, { readonly address: string; readonly evidence: Evidence }>();
-  /** Since this server last heard from each peer. */
-  readonly broken = new Map<number, Occurrence>();
+  readonly peers: PeerTracker;
   readonly roles: RoleTracker;
   readonly loops = new LoopTracker();
   readonly stalls = new StallTracker();
-  readonly tls = new TlsTracker();
-  readonly votes = new VoteTimes();
   recordCount = 0;
   readonly lines = new Set<string>();
-  readonly #peers = new Set<number>();
-  readonly #contactedPeers = new ContactedPeerTracker();
   /** "Have smaller server identifier" lines from while the state is unknown, as at the start of the log. */
   readonly #dropped = new Map<number, Occurrence>();
   /** A state that so far appears only in "Notification" lines, and when it first did. */
@@ -139,6 +97,7 @@ export class ServerLog {
   /** @param before the same server's previous log. Its state carries over, unless the server exited or restarted. */
   constructor(record: LogRecord, before?: ServerLog) {
     this.sid = record.sid;
+    this.peers = new PeerTracker(record.sid);
     const isContinued = before !== undefined && record.entry.kind !== "start" && !before.exit;
     this.roles = new RoleTracker(record.sid, isContinued ? before.roles : undefined);
     if (isContinued) {
@@ -146,13 +105,32 @@ export class ServerLog {
       this.observes = before.observes;
       this.#hasStateLines = before.#hasStateLines;
       this.looking = before.looking;
-      this.reportedLeader = before.reportedLeader;
       before.looking = undefined;
     }
     this.stream = record.stream;
     this.first = evidenceOf(record);
     this.last = this.first;
     this.until = record.ms;
+  }
+
+  add(record: LogRecord): void {
+    const { entry } = record;
+    const evidence = evidenceOf(record);
+    this.last = evidence;
+    this.until = Math.max(this.until, record.ms);
+    if ((entry as ThreadAwareEntry).isClosed) this.noClientPortLine ??= evidence;
+    if (entry.kind === "left" && record.cause === undefined && entry.reason.startsWith("Exception when ")) {
+      this.lacksCause = true;
+    }
+    this.#rememberLine(evidence);
+    this.#inferState(record, evidence);
+    this.#detectGaps(record);
+    this.#trackState(record, evidence);
+    this.peers.add(record, evidence, this.looking);
+    if (this.looking && !this.#inferredState && !isBeforeStart(entry)) this.looking.until = record.ms;
+    this.roles.add(record, evidence);
+    this.loops.add(record, evidence);
+    this.stalls.add(record, evidence);
   }
 
   addTailSummary(tailSummary: TailSummary): void {
@@ -179,7 +157,7 @@ export class ServerLog {
   /** grep may have removed the result of the last election, unless that election really seems stuck. */
   markAsFiltered(): void {
     const { longestWaitMs = longWaitMs } = this.looking ?? {};
-    this.hasGaps ||= longestWaitMs < longWaitMs && this.unreachable.size === 0;
+    this.hasGaps ||= longestWaitMs < longWaitMs && this.peers.unreachable.size === 0;
   }
 
   /** The new process has not logged a state yet. */
@@ -187,43 +165,6 @@ export class ServerLog {
     this.isStarting = true;
     this.roles.endTerm(ms);
     this.#stopLooking(undefined);
-  }
-
-  add(record: LogRecord): void {
-    const { entry } = record;
-    const evidence = evidenceOf(record);
-    this.last = evidence;
-    this.until = Math.max(this.until, record.ms);
-    if ((entry as ThreadAwareEntry).isClosed) this.noClientPortLine ??= evidence;
-    if (entry.kind === "left" && record.cause === undefined && entry.reason.startsWith("Exception when ")) {
-      this.lacksCause = true;
-    }
-    this.#rememberLine(evidence);
-    this.#inferState(record, evidence);
-    this.#detectGaps(record);
-    this.#trackState(entry, evidence);
-    this.#trackConnections(record, evidence);
-    this.#contactedPeers.add(entry);
-    if (this.looking && !this.#inferredState && !isBeforeStart(entry)) this.looking.until = record.ms;
-    this.roles.add(record, evidence);
-    this.loops.add(record, evidence);
-    this.stalls.add(record, evidence);
-    this.tls.add(record, evidence);
-  }
-
-  /** The servers that this one heard from or tried to connect to. */
-  get knownPeers(): ReadonlySet<number> {
-    return this.#peers;
-  }
-
-  /** Peers that the current election did not contact were probably removed from the ensemble. */
-  get uncontactedPeers(): readonly number[] {
-    return this.looking ? this.#contactedPeers.findUncontacted(this.#peers, lookingDurationMs(this.looking)) : [];
-  }
-
-  /** That requires an open election connection to `sid`. */
-  wouldNoticeExit(sid: number): boolean {
-    return this.#contactedPeers.isConnectedTo(sid);
   }
 
   #rememberLine({ at, text }: Evidence): void {
@@ -264,15 +205,16 @@ export class ServerLog {
     }
   }
 
-  #trackState(entry: Entry, evidence: Evidence): void {
+  #trackState({ entry, cause = "" }: LogRecord, evidence: Evidence): void {
     this.logsState ||= infoLevelKinds.has(entry.kind);
     switch (entry.kind) {
+      case "notification":
+        this.#trackNotification(entry, evidence);
+        break;
       case "start":
         this.hasElectionStart = true;
         this.start = evidence;
         this.exit = undefined;
-        this.unreachable.clear();
-        this.broken.clear();
         this.#stopLooking(undefined);
         break;
       case "look":
@@ -280,14 +222,11 @@ export class ServerLog {
         if (entry.zxid === null) break;
         this.hasElectionStart = true;
         // The peers may have reconnected during a gap.
-        if (this.hasGaps) this.unreachable.clear();
+        if (this.hasGaps) this.peers.unreachable.clear();
         this.#startLooking(evidence);
         break;
       case "timeout":
-        // If the wait was still the shortest one, the election has only just started.
-        this.hasElectionStart ||= expiredTimeoutMs(entry.next) <= defaultTiming.minNotificationInterval;
-        // Only a LOOKING server logs a timeout, so it was LOOKING when the wait began.
-        if (!this.looking) this.#startLooking({ ...evidence, ms: (evidence.ms ?? 0) - expiredTimeoutMs(entry.next) });
+        this.#trackTimeout(expiredTimeoutMs(entry.next), evidence);
         break;
       case "phase":
         if (!this.#hasStateLines && this.state !== entry.state) this.#changeState(entry.state, evidence);
@@ -301,10 +240,57 @@ export class ServerLog {
         this.state = undefined;
         this.observes = entry.role === "OBSERVING";
         // A log at level WARN does not show when a peer becomes reachable again.
-        if (!this.logsState) this.unreachable.clear();
+        if (!this.logsState) this.peers.unreachable.clear();
         break;
       case "exit":
         this.exit = evidence;
+        break;
+      case "learner":
+        this.#inferLeading(msOf(evidence), true);
+        break;
+      case "failure":
+        this.#trackMessage(entry, cause, evidence);
+        break;
+    }
+  }
+
+  #trackNotification(
+    { from, myState, vote, release }: Extract<Entry, { kind: "notification" }>,
+    evidence: Evidence,
+  ): void {
+    this.isAtLeast36 ||= release === "3.6.0";
+    if (this.state === undefined && myState === "LOOKING") this.#startLooking(evidence);
+    if (from !== this.sid) return;
+    this.round = vote.electionEpoch;
+    this.votedEpoch = vote.peerEpoch;
+  }
+
+  #trackTimeout(waitMs: number, evidence: Evidence): void {
+    // If the wait was still the shortest one, the election has only just started.
+    this.hasElectionStart ||= waitMs <= defaultTiming.minNotificationInterval;
+    // Only a LOOKING server logs a timeout, so it was LOOKING when the wait began.
+    const looking = this.looking ?? this.#startLooking({ ...evidence, ms: msOf(evidence) - waitMs });
+    looking.longestWaitMs = Math.max(looking.longestWaitMs, waitMs);
+    looking.timeouts = countOccurrence(looking.timeouts, evidence);
+  }
+
+  #trackMessage({ signature, args }: Extract<Entry, { kind: "failure" }>, cause: string, evidence: Evidence): void {
+    switch (signature) {
+      case "begins":
+        this.hasElectionStart = true;
+        break;
+      case "in-office":
+        if (args["state"] === this.state) break;
+        // "LEADER ELECTION TOOK" should follow a line such as "FOLLOWING".
+        this.hasGaps = true;
+        this.#stopLooking(args["state"] as PeerState);
+        break;
+      case "smaller-id":
+        this.#recordDroppedConnection(Number(args["sid"] ?? args["to"]), evidence);
+        break;
+      case "learner-broken":
+      case "learner-closed":
+        this.#inferLeading(msOf(evidence), /Read timed out/.test(cause));
         break;
     }
   }
@@ -313,31 +299,22 @@ export class ServerLog {
     if (state === "LOOKING") this.#startLooking(evidence);
     else {
       this.#stopLooking(state);
-      this.leaderFoundMs = evidence.ms ?? this.leaderFoundMs;
+      this.leaderFoundMs = msOf(evidence);
     }
   }
 
-  #startLooking(evidence: Evidence): void {
-    const isFirst = this.state === undefined;
-    const before = isFirst ? [...this.broken] : [];
+  #startLooking(evidence: Evidence): LookingPeriod {
+    const wasStateUnknown = this.state === undefined;
     this.state = "LOOKING";
-    if (!this.looking) this.reportedLeader = undefined;
-    this.looking ??= {
-      since: evidence,
-      until: evidence.ms ?? 0,
-      firstVoteMs: new Map(),
-      lastContactMs: new Map(),
-      longestSilences: new Map(),
-      droppedConnections: new Map(isFirst ? this.#dropped : []),
-      brokenConnections: new Map(before.map(([peer, seen]) => [peer, { ...seen }])),
-      longestWaitMs: 0,
-      timeouts: undefined,
-      hasUnknownSender: false,
-      peersWithLeader: new Map(),
-      peersThatHadLeader: new Set(),
-      sentMs: undefined,
-      longestGapMs: 0,
-    };
+    if (this.looking) return this.looking;
+    const looking = newLookingPeriod(evidence);
+    // The election may have begun before the first line that shows it.
+    if (wasStateUnknown) {
+      for (const [peer, seen] of this.#dropped) looking.droppedConnections.set(peer, seen);
+      for (const [peer, seen] of this.peers.broken) looking.brokenConnections.set(peer, { ...seen });
+    }
+    this.looking = looking;
+    return looking;
   }
 
   #stopLooking(state: PeerState | undefined): void {
@@ -346,98 +323,6 @@ export class ServerLog {
     this.looking = undefined;
     this.state = state;
     if (state) this.observes = state === "OBSERVING";
-  }
-
-  #trackConnections({ entry, ms, cause = "" }: LogRecord, evidence: Evidence): void {
-    switch (entry.kind) {
-      case "notification":
-        this.#trackNotification(entry, ms, evidence);
-        break;
-      case "learner":
-        this.#inferLeading(ms, true);
-        if (this.#registerPeer(entry.sid)) this.#recordMessage(entry.sid, ms);
-        break;
-      case "unreachable":
-        if (this.#registerPeer(entry.to)) this.#recordFailedConnection(entry.to, entry.address, cause, evidence);
-        break;
-      case "broken":
-        if (entry.to === this.sid || (this.broken.size >= maxPeers && !this.broken.has(entry.to))) break;
-        // This server opens the connections to lower ids itself, so those are real members. An incoming connection can
-        // claim any id (QuorumCnxManager.handleConnection).
-        if (entry.to >= 0 && entry.to < this.sid) this.#registerPeer(entry.to);
-        // The server closed the connection itself, to reconnect or to reconfigure.
-        if (/Socket (?:is )?closed/.test(cause)) break;
-        for (const all of [this.broken, this.looking?.brokenConnections])
-          all?.set(entry.to, countOccurrence(all.get(entry.to), evidence));
-        break;
-      case "timeout":
-        if (!this.looking) break;
-        this.looking.longestWaitMs = Math.max(this.looking.longestWaitMs, expiredTimeoutMs(entry.next));
-        this.looking.timeouts = countOccurrence(this.looking.timeouts, evidence);
-        break;
-      case "failure":
-        this.#trackFailure(entry, ms, cause, evidence);
-        break;
-    }
-  }
-
-  #trackNotification(entry: Extract<Entry, { kind: "notification" }>, ms: number, evidence: Evidence): void {
-    this.isAtLeast36 ||= entry.release === "3.6.0";
-    if (this.state === undefined && entry.myState === "LOOKING") this.#startLooking(evidence);
-    if (entry.from === this.sid) {
-      this.votes.add(entry.from, ms);
-      this.round = entry.vote.electionEpoch;
-      this.votedEpoch = entry.vote.peerEpoch;
-      if (this.looking) recordVoteSent(this.looking, ms);
-    }
-    if (!this.#registerPeer(entry.from)) return;
-    this.votes.add(entry.from, ms);
-    this.#recordMessage(entry.from, ms, entry);
-    if (this.looking && entry.state !== "LOOKING") {
-      this.reportedLeader = entry.vote.leader ?? undefined;
-      this.looking.peersWithLeader.set(entry.from, { leader: entry.vote.leader, round: entry.vote.electionEpoch });
-      this.looking.peersThatHadLeader.add(entry.from);
-      this.looking.leaderNamedMs ??= ms;
-    } else this.looking?.peersWithLeader.delete(entry.from);
-  }
-
-  #trackFailure(entry: Extract<Entry, { kind: "failure" }>, ms: number, cause: string, evidence: Evidence): void {
-    if (entry.signature === "begins") {
-      this.hasElectionStart = true;
-      this.unreachable.clear();
-      this.broken.clear();
-    }
-    if (entry.signature === "in-office" && entry.args["state"] !== this.state) {
-      // "LEADER ELECTION TOOK" should follow a line such as "FOLLOWING".
-      this.hasGaps = true;
-      this.#stopLooking(entry.args["state"] as PeerState);
-    }
-    if (entry.signature === "half-notification")
-      this.#recordTruncatedVote(entry.args["named"] ?? entry.args["listed"], ms);
-    if (entry.signature === "no-secure-channel" && this.#registerPeer(Number(entry.args["to"]))) {
-      this.#recordFailedConnection(
-        Number(entry.args["to"]),
-        entry.args["address"] ?? "",
-        cause || "SSLException",
-        evidence,
-      );
-    }
-    if (entry.signature === "smaller-id")
-      this.#recordDroppedConnection(Number(entry.args["sid"] ?? entry.args["to"]), evidence);
-    if (entry.signature === "learner-broken" || entry.signature === "learner-closed")
-      this.#inferLeading(ms, /Read timed out/.test(cause));
-    if (entry.signature === "synchronised" && this.#registerPeer(Number(entry.args["id"]))) {
-      this.#recordMessage(Number(entry.args["id"]), ms);
-    }
-    if (entry.signature === "listens") this.#recordAddress(this.sid, entry.args["address"] ?? "");
-  }
-
-  /** `from` is undefined if the sender's id was cut off too. */
-  #recordTruncatedVote(from: string | undefined, ms: number): void {
-    if (from !== undefined && this.#registerPeer(Number(from))) this.#recordMessage(Number(from), ms);
-    if (from !== undefined) return;
-    this.lastUnknownSenderMs = ms;
-    if (this.looking) this.looking.hasUnknownSender = true;
   }
 
   /**
@@ -456,45 +341,10 @@ export class ServerLog {
     this.#stopLooking("LEADING");
   }
 
-  /** Returns false for this server's own id, or if there are too many peers. */
-  #registerPeer(sid: number): boolean {
-    if (sid === this.sid || (this.#peers.size >= maxPeers && !this.#peers.has(sid))) return false;
-    this.#peers.add(sid);
-    return true;
-  }
-
-  #recordFailedConnection(peer: number, address: string, cause: string, evidence: Evidence): void {
-    const seen = countOccurrence(this.unreachable.get(peer)?.seen, evidence);
-    if (this.lastFailedAddresses.get(peer)?.address !== address) this.#recordAddress(peer, address);
-    this.lastFailedAddresses.set(peer, { address, evidence });
-    this.unreachable.set(peer, { seen, cause: classifyConnectError(cause, address), address });
-    this.looking?.lastContactMs.set(peer, evidence.ms ?? 0);
-  }
-
-  #recordAddress(sid: number, address: string): void {
-    const hostAndPort = stripResolvedIp(address);
-    if (hostAndPort !== "" && !isWildcard(stripPort(hostAndPort))) this.hosts.set(sid, hostAndPort);
-  }
-
   #recordDroppedConnection(peer: number, evidence: Evidence): void {
-    if (!this.#registerPeer(peer)) return;
+    if (!this.peers.register(peer)) return;
     const dropped = this.looking?.droppedConnections ?? (this.state === undefined ? this.#dropped : undefined);
     dropped?.set(peer, countOccurrence(dropped.get(peer), evidence));
-  }
-
-  #recordMessage(peer: number, ms: number, said?: Extract<Entry, { kind: "notification" }>): void {
-    const before = this.heard.get(peer);
-    const round = said?.vote.electionEpoch ?? before?.round ?? 0;
-    const isLooking = said ? said.state === "LOOKING" : (before?.isLooking ?? false);
-    // A running peer raises its round for each election, but a restart resets it.
-    const hasRestarted =
-      before !== undefined && isLooking && (round < before.round || (round === before.round && !before.isLooking));
-    const wasConnected = before && !this.broken.has(peer) && before.last >= (this.start?.ms ?? before.last);
-    this.heard.set(peer, { first: wasConnected && !hasRestarted ? before.first : ms, last: ms, round, isLooking });
-    if (this.looking) recordVoteReceived(this.looking, peer, ms);
-    this.unreachable.delete(peer);
-    this.broken.delete(peer);
-    this.tls.clearPeer(peer);
   }
 }
 

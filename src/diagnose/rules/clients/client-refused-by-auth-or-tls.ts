@@ -26,7 +26,7 @@ const unrelatedErrors = /NotSslRecord|ClosedChannel|Connection (?:closed|reset)|
 
 function findFailedHandshakes(facts: Facts): FindingOf<"client-refused">[] {
   const { logs, tallies } = facts;
-  const all = logs.flatMap((log) => log.tls.clients.map((one) => ({ log, ...one, tls: describeHandshake(one) })));
+  const all = logs.flatMap((log) => log.peers.tls.clients.map((one) => ({ log, ...one, tls: describeHandshake(one) })));
   const failed = all.filter(
     ({ exceptionText, seen }) =>
       !unrelatedErrors.test(exceptionText + seen.first.text) && !isKeyStoreError(exceptionText),
@@ -48,7 +48,7 @@ function findFailedHandshakes(facts: Facts): FindingOf<"client-refused">[] {
   // At log level ERROR, a failed handshake is logged without its exception.
   const withoutException = tallies.of("client-handshake").filter(({ stream }) => {
     const log = logs.find((one) => one.stream === stream);
-    return log?.tls.clients.length === 0 && tallies.of("netty-exception").every((one) => one.stream !== stream);
+    return log?.peers.tls.clients.length === 0 && tallies.of("netty-exception").every((one) => one.stream !== stream);
   });
   if (withoutException.reduce((sum, { count }) => sum + count, 0) < minFailures) return [];
   const tls: ClientTls = { problem: "other", by: "server", ends: null, begins: null, reason: null };

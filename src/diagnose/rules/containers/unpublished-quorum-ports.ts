@@ -22,7 +22,7 @@ function findInContainerLists(facts: Facts): FindingOf<"unpublished">[] {
     const ports = peerPorts(serversOnHost(one.host, facts), facts).filter((port) => one.closed?.includes(port));
     return ports.length === 0 ? [] : [{ ...one, ports, sids: serversOnHost(one.host, facts) }];
   });
-  const failed = facts.logs.flatMap(({ unreachable }) =>
+  const failed = facts.logs.flatMap(({ peers: { unreachable } }) =>
     [...unreachable].filter(([, { address }]) => isRemoteHost(ipOf(address))),
   );
   const [first] = closed;

@@ -63,7 +63,7 @@ function findRejectedCertificates(facts: Facts): FindingOf<"tls">[] {
   const unverified = facts.tallies.of("host-unverified").flatMap((tally): Refusal[] => {
     if (wrongHostName.some(({ loggedBy }) => loggedBy === tally.sid)) return [];
     // Since ZooKeeper 3.9.4, "Failed to verify host" can also be about a client's certificate.
-    const clients = facts.logs.flatMap(({ stream, tls }) => (stream === tally.stream ? tls.clients : []));
+    const clients = facts.logs.flatMap(({ stream, peers: { tls } }) => (stream === tally.stream ? tls.clients : []));
     if (clients.some(({ exceptionText }) => classifyTlsError(exceptionText) === "name")) return [];
     const { sid, args, cause } = tally;
     const address = args["host"];
@@ -87,7 +87,7 @@ function findRejectedCertificates(facts: Facts): FindingOf<"tls">[] {
 
 function isOngoing(
   { rejectedBy, certificateOwner, seen }: Refusal,
-  { sid, heard }: ServerLog,
+  { sid, peers: { heard } }: ServerLog,
   { members }: Facts,
 ): boolean {
   if (rejectedBy !== null && certificateOwner !== null) return true;

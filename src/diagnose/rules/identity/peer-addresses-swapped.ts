@@ -71,7 +71,7 @@ function findSwappedAddresses({ logs, tallies }: Facts): FindingOf<"addresses-ex
     const place = parseSocketAddress(seen.args["address"]);
     if (place && isKnownSid(seen.sid)) listeners.set(seen.sid, { ...place, sid: seen.sid, seen });
   }
-  return logs.flatMap(({ sid, lastFailedAddresses }): FindingOf<"addresses-exchanged">[] => {
+  return logs.flatMap(({ sid, peers: { lastFailedAddresses } }): FindingOf<"addresses-exchanged">[] => {
     const wrong = [...lastFailedAddresses].flatMap(([peer, { address, evidence }]) => {
       const place = parseSocketAddress(address);
       const own = listeners.get(peer);

@@ -98,7 +98,7 @@ function idOfHost(host: string, { configs }: Facts): number | undefined {
 
 function idFromLoggedAddresses(host: string, { logs }: Facts): number | undefined {
   return idAmong(
-    logs.flatMap((log) => [...log.hosts].map(([id, place]) => ({ id, host: stripPort(place) }))),
+    logs.flatMap((log) => [...log.peers.hosts].map(([id, place]) => ({ id, host: stripPort(place) }))),
     host,
   );
 }

@@ -25,7 +25,7 @@ export const oldListRule: Rule<"old-list"> = {
       { how: isDynamic ? "dynamic" : "handed-on", group: reported } as const,
     ].flatMap(({ how, group }) => {
       const strangers = sortUnique(group.flatMap((one) => one.strangers));
-      const seen = group.flatMap(({ log }) => strangers.flatMap((sid) => log.unreachable.get(sid)?.seen ?? []));
+      const seen = group.flatMap(({ log }) => strangers.flatMap((sid) => log.peers.unreachable.get(sid)?.seen ?? []));
       const times = seen.flatMap(({ first, last }) => [first.ms ?? 0, last.ms ?? 0]);
       // A server that is starting may briefly try to connect to members that were removed.
       if (seen.length === 0 || (how !== "unread" && Math.max(...times) - Math.min(...times) < graceMs)) return [];
@@ -73,9 +73,11 @@ function findServersContactingUnlistedPeers({ answers, configs, logs }: Facts): 
   const listed = new Set(configs.flatMap(({ servers }) => (servers.size > 1 ? [...servers.keys()] : [])));
   const isRecentlyActive = (peer: number, ms: number) =>
     answers.some(({ sid }) => sid === peer) ||
-    logs.some(({ sid, until, heard }) => (sid === peer ? until : (heard.get(peer)?.last ?? 0)) > ms - removedAfterMs);
+    logs.some(
+      ({ sid, until, peers: { heard } }) => (sid === peer ? until : (heard.get(peer)?.last ?? 0)) > ms - removedAfterMs,
+    );
   return logs.flatMap((log) => {
-    const unlistedPeers = [...log.unreachable].filter(
+    const unlistedPeers = [...log.peers.unreachable].filter(
       ([peer, { seen }]) => !listed.has(peer) && !isRecentlyActive(peer, seen.last.ms ?? 0),
     );
     return listed.has(log.sid) && unlistedPeers.length > 0

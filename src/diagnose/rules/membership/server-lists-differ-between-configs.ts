@@ -166,7 +166,7 @@ function findWrongAddress(
   const { myids, configs, logs } = facts;
   const hasOwn = (group: readonly Line[]) => group.some(({ config }) => findConfigOwner(config, myids, configs) === id);
   // If the server receives no votes, its own file is probably the wrong one.
-  const receivesNoVotes = logs.some((log) => log.sid === id && log.looking !== undefined && log.heard.size === 0);
+  const receivesNoVotes = logs.some((log) => log.sid === id && log.looking !== undefined && log.peers.heard.size === 0);
   const weightOf = (group: readonly Line[]) => group.length - (receivesNoVotes && hasOwn(group) ? 0.5 : 0);
   const [minority = [], ...others] = [...groups].sort((a, b) => weightOf(a) - weightOf(b));
   const majority = others.at(-1) ?? [];

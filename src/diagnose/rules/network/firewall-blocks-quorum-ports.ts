@@ -1,7 +1,7 @@
 import { groupBy, sortUnique } from "../../../trace/lists.ts";
 import type { Rule } from "../../engine/rule.ts";
 import type { Firewall } from "../../evidence/hosts/firewalls.ts";
-import type { FailedConnections } from "../../evidence/server-log/summary.ts";
+import type { FailedConnections } from "../../evidence/server-log/peer-tracker.ts";
 import { type Facts, findingFromFiles } from "../../facts/facts.ts";
 import { isHostServing, isOneHost, peerPorts, serversOnHost, unidentifiedHosts } from "../../facts/hosts.ts";
 import { closingResponses } from "../../facts/responses.ts";
@@ -64,7 +64,7 @@ function checkFirewall(wall: Firewall, facts: Facts): Blocked | undefined {
   const ports = all.filter((port) => wall.isPortOpen(port) === false);
   const isUnknown = all.every((port) => wall.isPortOpen(port) === undefined);
   const failing = facts.logs.flatMap((log) =>
-    [...log.unreachable].map(([peer, one]) => ({ caller: log.sid, peer, ...one })),
+    [...log.peers.unreachable].map(([peer, one]) => ({ caller: log.sid, peer, ...one })),
   );
   const cannotReachLeader = facts.logs.flatMap(({ sid, roles }) => {
     const failed = roles.asFollower.failedFollows.get("unreachable");
@@ -92,7 +92,7 @@ function checkFirewall(wall: Firewall, facts: Facts): Blocked | undefined {
     const evidence = failed.filter(looksBlocked).map(({ seen }) => seen.first);
     return { wall, sids, ports, callers: [...callers], peers: blockedConnections.map(({ peer }) => peer), evidence };
   }
-  const isHeard = facts.logs.some(({ heard }) => sids.some((sid) => heard.has(sid)));
+  const isHeard = facts.logs.some(({ peers: { heard } }) => sids.some((sid) => heard.has(sid)));
   if (ports.length === 0 || wall.wasStopped || isHeard || (failed.length > 0 && wall.by !== "iptables"))
     return undefined;
   return { wall, sids, ports, callers: [], peers: [], evidence: [] };

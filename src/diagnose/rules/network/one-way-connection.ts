@@ -81,7 +81,7 @@ export const oneWayRule: Rule<"one-way"> = {
 function votesArriveAgain({ sids: [sid], peers, mutual, last }: FindingOf<"one-way">, { logs }: Facts): boolean {
   const later = { from: last?.ms ?? 0, to: Number.POSITIVE_INFINITY };
   const hears = (receiver: number, sender: number) =>
-    logs.some((log) => log.sid === receiver && log.votes.hasVoteWithin(sender, later));
+    logs.some((log) => log.sid === receiver && log.peers.votes.hasVoteWithin(sender, later));
   return sid !== undefined && peers.every((peer) => hears(sid, peer) && (!mutual || hears(peer, sid)));
 }
 

@@ -23,7 +23,7 @@ function findWrongHostAddresses(facts: Facts): FindingOf<"other-address">[] {
   const isWrong = (name: string, address: string) =>
     own.some(({ host }) => host === name) && !own.some((one) => one.host === name && one.address === address);
   const called = facts.logs.flatMap((log) =>
-    [...log.unreachable.values()].flatMap(({ address, seen }) => {
+    [...log.peers.unreachable.values()].flatMap(({ address, seen }) => {
       const [, name = "", number = ""] = resolvedIpv4Address.exec(address) ?? [];
       return isWrong(name, number) ? [{ name, address: number, evidence: seen.first }] : [];
     }),

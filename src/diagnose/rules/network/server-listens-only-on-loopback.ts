@@ -2,8 +2,9 @@ import { sidsOf, sortUnique } from "../../../trace/lists.ts";
 import { checkListeningPorts } from "../../analysis/closed-ports.ts";
 import type { Rule } from "../../engine/rule.ts";
 import type { LocalHostName } from "../../evidence/hosts/addresses.ts";
+import type { FailedConnections } from "../../evidence/server-log/peer-tracker.ts";
 import { longerPeriod, lookingDurationMs } from "../../evidence/server-log/periods.ts";
-import type { FailedConnections, ServerLog } from "../../evidence/server-log/summary.ts";
+import type { ServerLog } from "../../evidence/server-log/summary.ts";
 import { type ConfigServer, findConfigOwner } from "../../evidence/zoo-cfg.ts";
 import {
   type Facts,
@@ -41,10 +42,12 @@ function findInLogs({ tallies, logs }: Facts): FindingOf<"loopback">[] {
   const isRemoteAddress = ({ address, cause }: FailedConnections) =>
     cause !== "unresolved" && !loopbackPattern.test(address);
   const isElsewhere = (peer: number) =>
-    logs.some(({ unreachable }) => [...unreachable].some(([to, one]) => to === peer && isRemoteAddress(one)));
+    logs.some(({ peers: { unreachable } }) =>
+      [...unreachable].some(([to, one]) => to === peer && isRemoteAddress(one)),
+    );
   const reported = local.filter(({ sid }) => {
     const own = logs.filter((log) => log.sid === sid);
-    const others = own.flatMap(({ unreachable }) => [...unreachable.values()]);
+    const others = own.flatMap(({ peers: { unreachable } }) => [...unreachable.values()]);
     return (
       isElsewhere(sid) || others.some(isRemoteAddress) || (own.length === logs.length && own.some(receivesNoVotes))
     );
@@ -84,7 +87,7 @@ function findInEtcHosts(facts: Facts): FindingOf<"loopback">[] {
 
 function seemsUnreachable(host: string, facts: Facts): boolean {
   const { logs, answers } = facts;
-  const hasRefusedConnection = logs.some(({ unreachable }) =>
+  const hasRefusedConnection = logs.some(({ peers: { unreachable } }) =>
     [...unreachable.values()].some(({ cause, address }) => mayBeRefused(cause) && !loopbackPattern.test(address)),
   );
   return (
@@ -120,7 +123,7 @@ function isAt(endpoints: readonly { readonly host: string }[], name: string): bo
   return endpoints.some(({ host }) => host === name);
 }
 
-function receivesNoVotes({ sid, looking, longestLooking, unreachable }: ServerLog): boolean {
+function receivesNoVotes({ sid, looking, longestLooking, peers: { unreachable } }: ServerLog): boolean {
   const long = longerPeriod(longestLooking, looking);
   const isAlone = long !== undefined && [...long.firstVoteMs.keys()].every((peer) => peer === sid);
   return isAlone && lookingDurationMs(long) >= graceMs && unreachable.size === 0;

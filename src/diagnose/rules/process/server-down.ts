@@ -68,8 +68,8 @@ function findAbsence(sid: number, facts: Facts): Absence | undefined {
 function findComplaints(sid: number, { logs }: Facts): Occurrence[] {
   const others = logs.filter((log) => log.sid !== sid);
   const kinds = [
-    others.flatMap(({ unreachable }) => unreachable.get(sid)?.seen ?? []),
-    others.flatMap(({ broken }) => broken.get(sid) ?? []),
+    others.flatMap(({ peers: { unreachable } }) => unreachable.get(sid)?.seen ?? []),
+    others.flatMap(({ peers: { broken } }) => broken.get(sid) ?? []),
     others.flatMap(({ roles }) => roles.followers.departed.get(sid) ?? []),
   ];
   return kinds.find(({ length }) => length > 0)?.sort((a, b) => (a.first.ms ?? 0) - (b.first.ms ?? 0)) ?? [];

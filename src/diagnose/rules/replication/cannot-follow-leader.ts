@@ -172,7 +172,7 @@ function findAlternativeAddress(
   const reported = facts.tallies
     .of("listens")
     .map(({ sid, args, last }) => ({ sid, at: args["address"] ?? "", evidence: last }));
-  const calls = facts.logs.flatMap(({ sid, unreachable }) =>
+  const calls = facts.logs.flatMap(({ sid, peers: { unreachable } }) =>
     Array.from(unreachable.values(), ({ address, seen }) => ({ sid, at: address, evidence: seen.last })),
   );
   const logged = [...reported, ...calls].flatMap(({ sid, at, evidence }) => {
@@ -267,7 +267,7 @@ function findUnreachableLeaders(failed: readonly FailedFollow[], facts: Facts): 
 function findLeaderAddress(leader: number | null, tried: readonly FailureCount[], logs: readonly ServerLog[]): string {
   const all = tried.map(({ args }) => args["address"] ?? "");
   const hostIn = (address: string) => address.replace(/[/:].*$/, "");
-  const hosts = logs.flatMap(({ hosts: known }) => (leader === null ? [] : (known.get(leader) ?? []))).map(hostIn);
+  const hosts = logs.flatMap(({ peers }) => (leader === null ? [] : (peers.hosts.get(leader) ?? []))).map(hostIn);
   return all.findLast((address) => hosts.includes(hostIn(address))) ?? all.at(-1) ?? "";
 }
 

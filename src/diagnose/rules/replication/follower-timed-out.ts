@@ -47,7 +47,7 @@ function findSilentFollowers(log: ServerLog, { logs, states }: Facts): FindingOf
   const failsToFollow = (follower: number) =>
     logs.some((other) => other.sid === follower && other.roles.asFollower.failures > 0);
   const hasOutdatedLog = (follower: number) => {
-    const contactMs = log.heard.get(follower)?.last ?? Number.NEGATIVE_INFINITY;
+    const contactMs = log.peers.heard.get(follower)?.last ?? Number.NEGATIVE_INFINITY;
     return logs.every((other) => other.sid !== follower || other.until + outOfOrderMs < contactMs);
   };
   // A log at level WARN does not show that a follower has just connected. Nor does one that begins afterwards.
@@ -58,7 +58,7 @@ function findSilentFollowers(log: ServerLog, { logs, states }: Facts): FindingOf
     const shown =
       timeout && !hasOutdatedLog(follower) ? states.wasSynchronizingAt(follower, timeout.evidence.ms) : undefined;
     if (shown !== undefined) return shown;
-    const wasKnown = (log.heard.get(follower)?.first ?? Number.POSITIVE_INFINITY) < (silent.last.ms ?? 0);
+    const wasKnown = (log.peers.heard.get(follower)?.first ?? Number.POSITIVE_INFINITY) < (silent.last.ms ?? 0);
     if (!silent.loading.has(follower)) return showsConnects || wasKnown ? false : undefined;
     // At level INFO, a leader does not log that a follower is in sync. Only the follower's own failure shows it.
     return failsToFollow(follower) ? true : undefined;

@@ -100,7 +100,7 @@ function findStandaloneByLogs(facts: Facts): FindingOf<"stand-alone">[] {
 
 /** A standalone server does not open its election port, so its peers get "Connection refused". */
 function findRefusingServer(logs: readonly ServerLog[]): number[] {
-  const refused = logs.flatMap(({ unreachable }) =>
+  const refused = logs.flatMap(({ peers: { unreachable } }) =>
     [...unreachable].flatMap(([peer, { cause }]) => (mayBeRefused(cause) ? [peer] : [])),
   );
   const silent = [...new Set(refused)].filter((peer) => !logs.some(({ sid }) => sid === peer));
