@@ -1,7 +1,7 @@
 import { join } from "node:path";
 import { setFlagsFromString } from "node:v8";
 import { defineConfig } from "vitest/config";
-import { parseCLI } from "vitest/node";
+import { MinimalReporter, parseCLI } from "vitest/node";
 import { vitePlugin as pagePlugin } from "./src/build/bundle-html-page.mjs";
 import { vitePlugin as builtinsPlugin } from "./src/build/embed-builtin-scenarios.mjs";
 import { vitePlugin as schemasPlugin } from "./src/build/embed-json-schemas.mjs";
@@ -47,7 +47,7 @@ export default defineConfig(({ mode }) => {
     test: {
       root,
       globalSetup: ["test/global-setup.ts"],
-      reporters: ["minimal", join(root, "test/summary-reporter.ts")],
+      reporters: [new MinimalReporter(), join(root, "test/summary-reporter.ts")],
       maxWorkers: "100%",
       projects: [
         // The test files that a worker runs share its modules, so each module is loaded only once.
