@@ -75,7 +75,7 @@ function findCopies(folders: readonly DataFolder[], homes: ReadonlySet<string>):
   const originals = dataFolders.map(({ home }) => home).filter((home) => homes.has(home));
   const isCopy = (folder: DataFolder): boolean => {
     const { home } = folder;
-    if (originals.some((original) => isNamedAsCopy(home, original))) return true;
+    if (originals.some((original) => isNamedAsCopy(home, original, homes.has(home)))) return true;
     if (!dataFolders.includes(folder)) {
       const nearest = findNearest(home, dataFolders, (one) => one.home);
       return nearest.length > 0 && nearest.every(isCopy);
@@ -95,9 +95,11 @@ function isBeside(home: string, original: string): boolean {
 
 const copyName = /backup|(?<![a-z])(?:bak|old|orig|copy)(?![a-z])/i;
 
-function isNamedAsCopy(home: string, original: string): boolean {
+function isNamedAsCopy(home: string, original: string, hasMyid: boolean): boolean {
   const ownPart = home.slice(original.lastIndexOf("/") + 1);
-  return isBeside(home, original) && copyName.test(ownPart) && !copyName.test(nameOf(original));
+  if (!isBeside(home, original) || !copyName.test(ownPart) || copyName.test(nameOf(original))) return false;
+  // A server's own name may be `backup`, so with a myid file the path must also point to the original.
+  return !hasMyid || sidFromName(home, false) !== undefined || ownPart.split(/[/._-]/).includes(nameOf(original));
 }
 
 export function isDiskFile(file: string): boolean {

@@ -74,6 +74,10 @@ describe("a copy of a server's data", () => {
     });
   });
 
+  test("is recognized by the name of the original, if no path has a server's number", () => {
+    expect(findDataDirectories([...server("data"), ...server("data.bak")]).copies).toEqual(["data.bak/version-2"]);
+  });
+
   test("does not give its transaction logs to the server", () => {
     const { directories } = findDataDirectories([
       ...dataIn("zk1/tmp/data"),
@@ -87,6 +91,7 @@ describe("a copy of a server's data", () => {
     ["another server without a myid file", [...server("all/zk1"), ...dataIn("all/zk2")]],
     ["another server without a number", [...server("all/red"), ...dataIn("all/blue")]],
     ["the only data of a server", [...server("zk1-backup"), ...server("zk2")]],
+    ["a server that is named backup", [...server("all/main"), ...server("all/backup")]],
     ["a backup of all servers", [...server("backup/a"), ...server("backup/b")]],
     ["the same server of another ensemble", [...server("prod/zk1"), ...dataIn("test/zk1")]],
   ])("is not seen in %s", (_, files) => {
