@@ -6,9 +6,62 @@
 import type { GroupSupport, Support } from "../../trace/cluster/quorum.ts";
 import type { LocalizedText, StepAction, TraceServer, Vote } from "../../trace/format/events.ts";
 import type { Stuck } from "../../trace/trackers/stuck-servers.ts";
-import type { Comparison, Fact, Fate, OfServer, Proven } from "./facts.ts";
+import type {
+  CommittedFact,
+  CrashedFact,
+  DecidedFact,
+  EstablishedFact,
+  JoinedFact,
+  LookingFact,
+  ShortFact,
+  StillLookingFact,
+  TooFewFact,
+  WaitedFact,
+} from "./election-facts.ts";
+import type { Comparison, OfServer, Proven } from "./facts.ts";
+import type {
+  AgreedFact,
+  ElectionJoinedFact,
+  InitialVoteFact,
+  NotCountedFact,
+  OlderElectionFact,
+  QuorumReachedFact,
+  ReportedFact,
+  VoteChangedFact,
+  VoteLostFact,
+  WaitBrokenFact,
+} from "./vote-facts.ts";
+import type { Fate } from "./write-facts.ts";
+import type { ZabFact } from "./zab-facts.ts";
 
+export type * from "./election-facts.ts";
 export type * from "./facts.ts";
+export type * from "./vote-facts.ts";
+export type * from "./write-facts.ts";
+export type * from "./zab-facts.ts";
+
+export type Fact =
+  | LookingFact
+  | StillLookingFact
+  | CrashedFact
+  | InitialVoteFact
+  | VoteChangedFact
+  | ElectionJoinedFact
+  | VoteLostFact
+  | AgreedFact
+  | OlderElectionFact
+  | NotCountedFact
+  | ReportedFact
+  | QuorumReachedFact
+  | WaitBrokenFact
+  | DecidedFact
+  | JoinedFact
+  | WaitedFact
+  | EstablishedFact
+  | CommittedFact
+  | ShortFact
+  | TooFewFact
+  | ZabFact;
 
 /** One section of an explanation: a scenario step and the election that it causes, or an election by itself. */
 export interface Part {

@@ -2,7 +2,8 @@ import type { LostWriteCounts } from "../../messages/election-table.en.ts";
 import { sidsOf, sortUnique } from "../../trace/lists.ts";
 import type { WriteOutcome } from "../rounds/write-outcomes.ts";
 import { countWrites } from "../rounds/zxid-set.ts";
-import type { Fate, ZabFact } from "./facts.ts";
+import type { Fate } from "./write-facts.ts";
+import type { ZabFact } from "./zab-facts.ts";
 
 export function toLostFate(outcome: WriteOutcome): Fate {
   const { range, leader, isCommitted, mayBeConfirmed, holders, had, left, deletions, wipes } = outcome;

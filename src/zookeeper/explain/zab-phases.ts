@@ -4,7 +4,8 @@ import { sidsOf, sortUnique } from "../../trace/lists.ts";
 import type { Section } from "../rounds/round-log.ts";
 import { rangeOf } from "../rounds/zxid-set.ts";
 import type { EventIndex } from "./event-index.ts";
-import type { AcknowledgedFact, DiscoveredFact, LoggedFact, SynchronizedFact } from "./facts.ts";
+import type { LoggedFact } from "./write-facts.ts";
+import type { AcknowledgedFact, DiscoveredFact, SynchronizedFact } from "./zab-facts.ts";
 
 export function buildPhaseFacts(
   section: Section,

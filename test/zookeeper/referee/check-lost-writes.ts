@@ -1,6 +1,7 @@
 /** Checks that every deleted or lost write is reported, and that what is said about it is proven. */
-import type { Fate } from "../../../src/zookeeper/explain/facts.ts";
+
 import type { StepStatement } from "../../../src/zookeeper/explain/short/statements.ts";
+import type { Fate } from "../../../src/zookeeper/explain/write-facts.ts";
 import type { RawTrace } from "./raw-trace.ts";
 import { followWrites, includes, listZxids, type Write } from "./write-copies.ts";
 

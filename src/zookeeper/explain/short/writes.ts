@@ -10,9 +10,9 @@ import { epochOf, isEpochStart } from "../../../zxid.ts";
 import type { WriteOutcome } from "../../rounds/write-outcomes.ts";
 import { countWrites, mergeRanges, toValidRanges } from "../../rounds/zxid-set.ts";
 import type { Timeline } from "../../timeline/timeline.ts";
-import type { Fate } from "../facts.ts";
 import { countLostWrites, mayBeAcknowledged } from "../lost-writes.ts";
 import { type TransactionReport, TransactionTracker } from "../transaction-tracker.ts";
+import type { Fate } from "../write-facts.ts";
 import { findLastWonElection } from "./how-elected.ts";
 import { type FateClaim, place, stepAt, type WriteStatement } from "./statements.ts";
 
