@@ -14,7 +14,7 @@ import { isFromRealDisks } from "../rounds/initial-zxids.ts";
 import { WriteLedger } from "../rounds/write-ledger.ts";
 import { findWriteOutcomes, type WriteOutcome } from "../rounds/write-outcomes.ts";
 import { HistoryTracker } from "../rounds/zxid-tracker.ts";
-import type { EventAtLine } from "../timeline/election-tracker.ts";
+import type { EventAtLine } from "../timeline/standing.ts";
 import { mayBeAcknowledged, toLossFact, toLostFate } from "./lost-writes.ts";
 import type { Fate, KeptFact } from "./write-facts.ts";
 import type { ZabFact } from "./zab-facts.ts";

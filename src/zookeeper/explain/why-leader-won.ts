@@ -3,9 +3,9 @@ import { supportOf } from "../../trace/cluster/quorum.ts";
 import type { TraceServer, Vote } from "../../trace/format/events.ts";
 import { sidsOf, sortUnique } from "../../trace/lists.ts";
 import type { ElectionTracker, WonElection } from "../timeline/election-tracker.ts";
-import { ownVote, type VoteTracker } from "../timeline/election-tracker.ts";
 import { votersOf } from "../timeline/history.ts";
 import { findFinalLeader, isFollowedByQuorum } from "../timeline/outcome.ts";
+import { ownVote, type ServerStanding } from "../timeline/standing.ts";
 import type { Answer, Field } from "./explanation.ts";
 import { buildNoLeaderAnswer } from "./why-no-leader.ts";
 
@@ -101,7 +101,7 @@ function ledFromTheStart(leader: number, { header, hasElected }: ElectionTracker
 }
 
 /** The vote with which a server entered the election. Null if that is unknown, or if it did not back the winner. */
-function findInitialVote(server: VoteTracker, won: WonElection): Vote | null {
+function findInitialVote(server: ServerStanding, won: WonElection): Vote | null {
   const { leader, vote: winningVote } = won.decide.event;
   if (server.sid === leader) return winningVote;
   if (sameVote(server.vote?.event.vote ?? null, winningVote)) return server.own;

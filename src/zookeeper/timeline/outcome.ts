@@ -1,7 +1,8 @@
 import { isQuorum, supportOf } from "../../trace/cluster/quorum.ts";
 import type { Header, ServerState, TraceServer } from "../../trace/format/events.ts";
 import type { ZooKeeperView } from "../../trace/trace-view.ts";
-import type { ElectionTracker, VoteTracker } from "./election-tracker.ts";
+import type { ElectionTracker } from "./election-tracker.ts";
+import type { ServerStanding } from "./standing.ts";
 
 /** For real logs, a LEADING server is returned even if the logs do not show its quorum, unless its state is in doubt. */
 export function findFinalLeader(tracker: ElectionTracker): number | null {
@@ -15,9 +16,9 @@ export function findFinalLeader(tracker: ElectionTracker): number | null {
 /** Of several LEADING servers, returns the one that decided last. */
 function findLeaderByStates(tracker: ElectionTracker): number | null {
   // In real logs, the initial state in the header may be outdated.
-  const isShown = ({ changed }: VoteTracker) => changed !== undefined || tracker.header.source === "simulation";
+  const isShown = ({ changed }: ServerStanding) => changed !== undefined || tracker.header.source === "simulation";
   const leading = [...tracker.standings.values()].filter((one) => one.state === "LEADING" && isShown(one));
-  const decidedAt = ({ sid, changed }: VoteTracker) => tracker.electionOf(sid)?.decide.line ?? changed?.line ?? 0;
+  const decidedAt = ({ sid, changed }: ServerStanding) => tracker.electionOf(sid)?.decide.line ?? changed?.line ?? 0;
   const [last] = leading.sort((a, b) => decidedAt(b) - decidedAt(a));
   if (last) return last.sid;
   // The leader's own log may be missing.
@@ -64,7 +65,7 @@ export function mayHaveQuorum(tracker: ElectionTracker, leader: number | null): 
 }
 
 /** A leader that has served had a quorum by its own member list, which can be shorter than the list of the trace. */
-function keepsItsVoters(leader: VoteTracker | undefined, followers: readonly number[]): boolean {
+function keepsItsVoters(leader: ServerStanding | undefined, followers: readonly number[]): boolean {
   const voters = leader?.hasServed ? leader.decision?.event.supporters : undefined;
   return voters !== undefined && voters.length > 1 && voters.every((sid) => followers.includes(sid));
 }

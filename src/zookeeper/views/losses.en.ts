@@ -1,5 +1,5 @@
 import { formatTooFewGroups, pluralForm, span } from "../../messages/grammar.en.ts";
-import type { LossStatement } from "../explain/why-others-lost.ts";
+import type { LossStatement } from "../explain/losses/statements.ts";
 import { votesOf } from "./votes.en.ts";
 
 /** `numbers` is the deciding comparison, such as "7 < 8". */

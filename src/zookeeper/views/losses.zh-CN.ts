@@ -1,6 +1,6 @@
 import { formatSpan } from "../../messages/format-numbers.ts";
 import { formatShortfall } from "../../messages/grammar.zh-CN.ts";
-import type { LossStatement } from "../explain/why-others-lost.ts";
+import type { LossStatement } from "../explain/losses/statements.ts";
 
 export function describeLoss(
   { reason, own, ahead, better, latency, side }: LossStatement,

@@ -4,7 +4,7 @@
  */
 import type { TraceLine, Vote } from "../../../src/trace/format/events.ts";
 import type { Obstacle, Stuck } from "../../../src/trace/trackers/stuck-servers.ts";
-import type { LossReason, LossStatement } from "../../../src/zookeeper/explain/why-others-lost.ts";
+import type { LossReason, LossStatement } from "../../../src/zookeeper/explain/losses/statements.ts";
 import { isSameVote, type Numbered, type RawTrace, winningField } from "./raw-trace.ts";
 
 interface Count {

@@ -8,9 +8,9 @@ import type { TraceEvent, TraceLine } from "../../../src/trace/format/events.ts"
 import type { ZooKeeperView } from "../../../src/trace/trace-view.ts";
 import { ConclusionTracker } from "../../../src/zookeeper/explain/conclusion.ts";
 import { Explainer } from "../../../src/zookeeper/explain/explainer.ts";
+import { groupLosses } from "../../../src/zookeeper/explain/losses/statements.ts";
 import { describeWhatHappened } from "../../../src/zookeeper/explain/short/main-events.ts";
 import { findAnswerStatements } from "../../../src/zookeeper/explain/short/who-leads.ts";
-import { groupLosses } from "../../../src/zookeeper/explain/why-others-lost.ts";
 import { withoutDetours } from "../../../src/zookeeper/timeline/detours.ts";
 import { timelineOf } from "../../../src/zookeeper/timeline/timeline.ts";
 import { buildElectionAnimation, planScenes } from "../../../src/zookeeper/views/animation/animation.ts";

@@ -4,7 +4,7 @@ import { builtin } from "../../../src/app/protocols/parse-scenario.ts";
 import type { Cluster } from "../../../src/scenario/model/cluster.ts";
 import type { TraceLine } from "../../../src/trace/format/events.ts";
 import type { Obstacle } from "../../../src/trace/trackers/stuck-servers.ts";
-import type { LossReason } from "../../../src/zookeeper/explain/why-others-lost.ts";
+import type { LossReason } from "../../../src/zookeeper/explain/losses/statements.ts";
 import { linesOf } from "../explain/build-trace.ts";
 import { traceLogs } from "../replay/support/trace-logs.ts";
 import { findElectionTableFaults } from "./election-table.ts";

@@ -3,9 +3,9 @@ import { isBetterVote } from "../../../trace/cluster/compare-votes.ts";
 import { sortUnique } from "../../../trace/lists.ts";
 import { conclusionOf } from "../../explain/conclusion.ts";
 import type { Loss } from "../../explain/explanation.ts";
+import { findBetterField, reasonOf } from "../../explain/losses/statements.ts";
 import { findLastWonElection } from "../../explain/short/how-elected.ts";
 import { stepAt } from "../../explain/short/statements.ts";
-import { findBetterField, reasonOf } from "../../explain/why-others-lost.ts";
 import type { Timeline } from "../../timeline/timeline.ts";
 
 export interface PassedOver {
