@@ -9,11 +9,11 @@ export function groupByWatchPattern(groups: readonly Group<number>[]): readonly 
   return [names(groups.slice(0, -1)), names(groups.slice(-1))];
 }
 
-type Fate = Extract<Difference, { kind: "writes" }>["fates"][number]["is"];
+type WriteOutcome = Extract<Difference, { kind: "writes" }>["fates"][number]["is"];
 
-export function splitWriteOutcomes(groups: readonly Group<Fate>[]) {
+export function splitWriteOutcomes(groups: readonly Group<WriteOutcome>[]) {
   const uncommitted = groups.filter(
-    (group): group is Group<Exclude<Fate, "committed-lost">> => group.is !== "committed-lost",
+    (group): group is Group<Exclude<WriteOutcome, "committed-lost">> => group.is !== "committed-lost",
   );
   const committed = groups.flatMap(({ is, protocols }) => (is === "committed-lost" ? protocols : []));
   return { uncommitted, committed };

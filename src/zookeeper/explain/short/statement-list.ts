@@ -1,32 +1,73 @@
-import { firstDifference, isBetterVote } from "../../../trace/cluster/compare-votes.ts";
-import type { Vote, VoteEvent } from "../../../trace/format/events.ts";
+import type { DecideEvent, StateEvent } from "../../../trace/format/events.ts";
 import type { Occurrence } from "../../../trace/leaderships.ts";
-import { groupBy, sidsOf } from "../../../trace/lists.ts";
+import { sortUnique } from "../../../trace/lists.ts";
 import type { ZooKeeperView } from "../../../trace/trace-view.ts";
-import { type StepClaim, type StepStatement, timeOf, type VoteRule } from "./statements.ts";
+import { type StepClaim, type StepStatement, timeOf } from "./statements.ts";
+import { VoteChanges } from "./vote-changes.ts";
 
 /** Similar events within this time may share an item. */
 export const mergeWindowMs = 100;
 
 type Writable<T> = { -readonly [Field in keyof T]: T[Field] extends readonly (infer Item)[] ? Item[] : T[Field] };
 
+/** A statement into which later events may still be merged. */
 export type DraftItem<Kind extends StepClaim["kind"] = StepClaim["kind"]> = Writable<
   Extract<StepStatement, { kind: Kind }>
 >;
 
+/**
+ * Collects the statements of one step after another, in the order of their events. Vote changes wait in a buffer until
+ * something else is added.
+ */
 export class StatementList {
-  readonly statements: StepStatement[] = [];
-  readonly #step: number;
+  /** Those of the current step. */
+  statements: StepStatement[] = [];
+  readonly voteChanges: VoteChanges;
+  #step = 0;
 
-  constructor(step: number) {
-    this.#step = step;
+  constructor(view: ZooKeeperView) {
+    this.voteChanges = new VoteChanges(view);
   }
 
-  /** Returns the item, so that later events can be merged into it. `lines` are the trace lines that prove it. */
+  beginStep(step: number): void {
+    this.#step = step;
+    this.statements = [];
+  }
+
+  /** Returns the step's finished statements. */
+  endStep(): StepStatement[] {
+    return this.statements.map(sortServers);
+  }
+
+  /** The item gets the time of `first`. `lines` are the trace lines that prove it. */
   add<Claim extends StepClaim>(claim: Claim, first: Occurrence, lines: readonly number[] = [first.line]) {
-    const statement = { ...claim, ...timeOf(first), until: timeOf(first), step: this.#step, events: [...lines] };
-    this.statements.push(statement);
-    return statement as unknown as DraftItem<Claim["kind"]>;
+    this.flushVoteChanges();
+    return this.#push(claim, first, lines);
+  }
+
+  /** "S1 is down" and "S2 is down" become one item, if all their fields except the lists are equal. */
+  addOrMerge<Claim extends Extract<StepClaim, { sids: unknown }>>(
+    claim: Claim,
+    occurrence: Occurrence<StateEvent | DecideEvent>,
+  ): DraftItem<Claim["kind"]> {
+    this.flushVoteChanges();
+    const fields = Object.entries(claim).filter(([, value]) => !Array.isArray(value));
+    const saysTheSame = (other: object) => fields.every(([name, value]) => Reflect.get(other, name) === value);
+    const target = this.findMergeTarget<Claim["kind"]>(claim.kind, occurrence.event, saysTheSame);
+    if (!target) return this.add(claim, occurrence);
+    const item = target as DraftItem<"seen">;
+    item.sids.push(occurrence.event.sid);
+    mergeInto(item, occurrence);
+    return target;
+  }
+
+  flushVoteChanges(): void {
+    for (const { claim, casts } of this.voteChanges.takeGroups()) {
+      const [first, ...later] = casts;
+      if (!first) throw new Error("a group of vote changes has no vote");
+      const item = this.#push(claim, first, [first.line]);
+      for (const cast of later) mergeInto(item, cast);
+    }
   }
 
   /** Finds a recent item that reports the same event for other servers. */
@@ -43,6 +84,12 @@ export class StatementList {
     }
     return undefined;
   }
+
+  #push<Claim extends StepClaim>(claim: Claim, first: Occurrence, lines: readonly number[]) {
+    const statement = { ...claim, ...timeOf(first), until: timeOf(first), step: this.#step, events: [...lines] };
+    this.statements.push(statement);
+    return statement as unknown as DraftItem<Claim["kind"]>;
+  }
 }
 
 export function mergeInto(item: Pick<DraftItem, "events" | "until">, later: Occurrence): void {
@@ -50,63 +97,13 @@ export function mergeInto(item: Pick<DraftItem, "events" | "until">, later: Occu
   item.until = timeOf(later);
 }
 
-/** With more different vote changes in a row, all but the last are merged into one item. */
-const maxGroups = 5;
-
-/** Buffers vote changes, so that only each server's latest vote is listed. */
-export class VoteChanges {
-  readonly #view: ZooKeeperView;
-  /** The event index of each server's latest vote that is not listed yet. */
-  readonly #pending = new Map<number, number>();
-  readonly #lastListed = new Map<number, Vote>();
-
-  constructor(view: ZooKeeperView) {
-    this.#view = view;
+/** Merging adds servers in the order of their events, but sentences name them in sid order. */
+function sortServers(statement: StepStatement): StepStatement {
+  const sorted = { ...statement, events: sortUnique(statement.events) };
+  if (sorted.kind === "elected") return { ...sorted, followers: sortUnique(sorted.followers) };
+  if (sorted.kind === "looking") {
+    const votes = sorted.votes.toSorted((a, b) => Number(a.leader) - Number(b.leader));
+    return { ...sorted, sids: sortUnique(sorted.sids), votes };
   }
-
-  add({ sid }: VoteEvent, index: number): void {
-    this.#pending.set(sid, index);
-  }
-
-  /** Discards a server's buffered change. `vote` is its current vote, if that is already listed. */
-  reset(sid: number, vote?: Vote): void {
-    this.#pending.delete(sid);
-    if (vote) this.#lastListed.set(sid, vote);
-    else this.#lastListed.delete(sid);
-  }
-
-  flush(list: StatementList): void {
-    if (this.#pending.size === 0) return;
-    const indexes = [...this.#pending.values()].sort((a, b) => a - b);
-    const changes = indexes.flatMap((index) => {
-      const cast = this.#view.occurrence(index);
-      const { sid, vote } = cast.event as VoteEvent;
-      const was = this.#lastListed.get(sid);
-      const rule = was && findVoteRule(was, vote);
-      this.reset(sid, vote);
-      return was && !rule ? [] : [{ cast, sid, vote, was, rule }];
-    });
-    const groups = groupBy(changes, ({ vote, was, rule }) =>
-      [vote.leader, vote.zxid, vote.peerEpoch, was === undefined, rule].join(" "),
-    );
-    const summarized = groups.length > maxGroups ? groups.splice(0, groups.length - 1).flat() : [];
-    const add = (claim: StepClaim, some: typeof changes) => {
-      const [first, ...later] = some.map(({ cast }) => cast).sort((a, b) => a.index - b.index);
-      if (!first) return;
-      const item = list.add(claim, first);
-      for (const cast of later) mergeInto(item, cast);
-    };
-    add({ kind: "votes-changed", sids: sidsOf(summarized) }, summarized);
-    for (const group of groups) {
-      const [{ vote, rule }] = group;
-      const was = [...group].sort((a, b) => a.sid - b.sid).flatMap((change) => change.was ?? []);
-      add({ kind: "vote-changed", sids: sidsOf(group), vote, was, rule }, group);
-    }
-  }
-}
-
-function findVoteRule(was: Vote, vote: Vote): VoteRule | undefined {
-  const field = firstDifference(vote, was);
-  if (field === "equal") return undefined;
-  return isBetterVote(vote, was) ? field : "restart";
+  return "sids" in sorted ? { ...sorted, sids: sortUnique(sorted.sids) } : sorted;
 }

@@ -1,3 +1,8 @@
+/**
+ * The sentences of the short explanation, as data. A claim is what one sentence says. A statement is a claim with its
+ * step, its time and the trace lines that prove it.
+ */
+
 import { countLeading } from "../../../binary-search.ts";
 import type { PossiblyConfirmedWrites } from "../../../messages/election-table.en.ts";
 import type { Support } from "../../../trace/cluster/quorum.ts";
@@ -16,6 +21,7 @@ import type { Proven } from "../facts.ts";
  */
 export type VoteRule = "peerEpoch" | "zxid" | "sid" | "restart";
 
+/** What a sentence says about a step or an election. */
 export type StepClaim =
   /** `leader` is the server that is LEADING just before the step. */
   | { readonly kind: "step"; readonly action: StepAction; readonly leader: number | undefined }
@@ -110,6 +116,7 @@ export interface TwoLeadersClaim {
   readonly isOver: boolean;
 }
 
+/** What a sentence says about the servers' data. */
 export type WriteClaim =
   | FateClaim
   /** Servers delete their copy. `keptBy` are the servers that have the writes at the end, if they are not lost. */
@@ -140,7 +147,7 @@ export type WriteClaim =
       readonly most: number;
     };
 
-/** The kinds are those of `Fate`. */
+/** What a sentence says about the end of some writes, such as that they are lost. `Fate` describes the kinds. */
 export type FateClaim =
   /** `sids` are all servers that ever had the writes. "deleted" means that they all drop them in one step. */
   | ({

@@ -3,9 +3,10 @@ import type { ServerState } from "../../../trace/format/events.ts";
 import { groupBy, sidsOf, sortUnique } from "../../../trace/lists.ts";
 import type { Timeline } from "../../timeline/timeline.ts";
 import type { Answer, Proven } from "../explanation.ts";
-import { describeOverlap } from "./main-events.ts";
+import { describeOverlap } from "./narrator.ts";
 import type { TwoLeadersClaim } from "./statements.ts";
 
+/** What one of the opening sentences says, as data. */
 export type AnswerClaim =
   /** The common case. Each other kind says less, where incomplete logs do not bear out the whole answer. */
   | { readonly kind: "answer"; readonly answer: Answer }

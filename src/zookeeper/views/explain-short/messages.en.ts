@@ -21,6 +21,7 @@ import type { AnswerClaim } from "../../explain/short/who-leads.ts";
 import { describeLoss } from "../losses.en.ts";
 import { formatCandidate, formatLabelledPairs, supportText, type VoteText, votesOf } from "../votes.en.ts";
 
+/** The data for one kind of sentence. */
 type Claim<Kind> = Extract<StepClaim | AnswerClaim, { kind: Kind }>;
 
 const withVerb = (sids: readonly number[], one: string, many: string) =>
