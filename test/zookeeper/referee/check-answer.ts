@@ -36,7 +36,9 @@ function serversInState(raw: RawTrace, ...states: string[]): number[] {
 }
 
 function isLeaderAtEnd(leader: number, raw: RawTrace): boolean {
-  return raw.result.leader === leader || (raw.isLog && serversInState(raw, "LEADING", "unknown").includes(leader));
+  return (
+    raw.result.leader === leader || (raw.isLog && ["LEADING", "unknown"].includes(raw.stateAt(leader, raw.lastLine)))
+  );
 }
 
 function checkNoLeader(raw: RawTrace): Conditions {

@@ -22,7 +22,9 @@ function checkReason(text: string, leader: number, raw: RawTrace): Conditions {
   const [, scope, reason] = /Among the servers that (were up|voted for)[^,]*, (.*)/.exec(text) ?? [];
   if (scope === undefined || reason === undefined) return {};
   const decisions = raw.all("decide").filter((one) => one.leader === leader && one.via === "quorum");
-  const decision = decisions.findLast(({ sid }) => sid === leader) ?? decisions.at(-1);
+  // If the leader's own decision is not logged, the first follower's stands for it. Later ones only rejoin.
+  const since = raw.all("decide").findLast((one) => one.leader !== leader)?.line ?? 0;
+  const decision = decisions.findLast(({ sid }) => sid === leader) ?? decisions.find(({ line }) => line > since);
   if (!decision) return { "the trace shows the election": false };
 
   const rivals = findRivals(decision, scope === "were up", raw);
