@@ -1,0 +1,37 @@
+import type { ExplainResult } from "../../app/explain.ts";
+import type { ResolvedSource } from "../../app/input/open-source.ts";
+import type { CommandContext } from "../context.ts";
+import type { ExplainOptions } from "../options/explain-options.ts";
+import { printExplainHints, summarizeEnding } from "./hints.ts";
+
+export async function printNotesOnInput(
+  { source }: ResolvedSource,
+  { describesDisks, followersAhead }: ExplainResult,
+  context: CommandContext,
+): Promise<void> {
+  if (source.kind === "cluster" && source.disks && !describesDisks) {
+    const { printDiskNotes } = await import("./disk-notes.ts");
+    printDiskNotes(source.cluster, source.disks, context);
+  }
+  if (followersAhead) context.notify({ ...followersAhead, kind: "followers-ahead" });
+}
+
+/** Suggests what to type next, but only below the text that explains a whole election. */
+export function printNextCommands(
+  input: ResolvedSource,
+  { describesDisks, outcome }: ExplainResult,
+  { format, brief, whyNot, whatIf, full, lang, output }: ExplainOptions,
+  context: CommandContext,
+): void {
+  if (format !== "text" || describesDisks || brief || whyNot !== undefined || whatIf !== undefined) return;
+  const { source } = input;
+  const typed = { scenarioArguments: input.arguments, lang, output };
+  const ending = source.kind === "cluster" && outcome ? summarizeEnding(source.cluster.servers, outcome) : undefined;
+  printExplainHints(typed, ending, { picture: findTableCommand(input), full }, context);
+}
+
+/** The command that shows the election table for this input. */
+function findTableCommand({ source, isLog }: ResolvedSource): "trace" | "simulate" | "table" {
+  if (isLog) return "trace";
+  return source.kind === "cluster" ? "simulate" : "table";
+}
