@@ -1,3 +1,4 @@
+import { sortUnique } from "../../trace/lists.ts";
 import type { LogRecord } from "../records.ts";
 import { MonotonicClock } from "./timed-record.ts";
 
@@ -22,7 +23,10 @@ const maxCompared = 10_000;
 type Sightings = Map<string, number[]>;
 
 /** When one server committed each session, by its own clock. */
-type Commits = Map<string, { readonly ms: number; readonly mayBeLate: boolean }>;
+type Commits = Map<string, number>;
+
+/** How many ms the clock of `a` is ahead of that of `b`. Undefined if the logs do not show it. */
+type Comparison = (a: number, b: number) => number | undefined;
 
 /**
  * Compares when two servers logged the same vote, or committed the same session. A result of 2 => 5000 means that S2's clock is 5000
@@ -31,12 +35,12 @@ type Commits = Map<string, { readonly ms: number; readonly mayBeLate: boolean }>
  */
 export function estimateClockSkew(records: Iterable<LogRecord>): Map<number, number> {
   const sightings = new Map<string, Sightings>();
-  const commits = new Map<number, Commits>();
-  const joinedMs = new Map<number, number>();
+  const commits = new CommitTimes();
   const sids = new Set<number>();
   const clocks = new Map<number, MonotonicClock>();
   let coarsestMs = 0;
-  for (const { sid, stream, ms: written, tickMs = 1, entry } of records) {
+  for (const record of records) {
+    const { sid, stream, ms: written, tickMs = 1, entry } = record;
     sids.add(sid);
     if (tickMs === Number.POSITIVE_INFINITY) continue;
     if (tickMs > 1) coarsestMs = Math.max(coarsestMs, tickMs);
@@ -44,19 +48,14 @@ export function estimateClockSkew(records: Iterable<LogRecord>): Map<number, num
     clocks.set(stream, clock);
     const ms = clock.next(written);
     clock.last = ms;
-    if (entry.kind === "phase" && entry.state !== "LEADING" && !entry.session) joinedMs.set(stream, ms);
-    if (entry.kind === "commit") {
-      const mayBeLate = ms - (joinedMs.get(stream) ?? Number.NEGATIVE_INFINITY) < catchUpMs;
-      commits.set(sid, (commits.get(sid) ?? new Map()).set(entry.session, { ms, mayBeLate }));
-    }
+    commits.add(record, ms);
     if (entry.kind !== "notification" || entry.state !== "LOOKING") continue;
     const { leader, zxid, peerEpoch, electionEpoch } = entry.vote;
     addSighting(sightings, `${entry.from} ${sid}`, `${electionEpoch} ${leader} ${zxid} ${peerEpoch}`, ms);
   }
-  const ahead = combinePairSkews(
-    [...sids].sort((a, b) => a - b),
-    (a, b) => estimatePairSkew(compareVotes(sightings, a, b), commits.get(a), commits.get(b)),
-  );
+  const byVotes: Comparison = (a, b) => compareVotes(sightings, a, b);
+  const byCommits: Comparison = (a, b) => refine(commits.compare(a, b), byVotes(a, b));
+  const ahead = combinePairSkews(sortUnique(sids), [byCommits, byVotes]);
   for (const [sid, ms] of ahead) if (Math.abs(ms) < minSkewMs + coarsestMs) ahead.delete(sid);
   return ahead;
 }
@@ -77,70 +76,76 @@ function addSighting(sightings: Map<string, Sightings>, pair: string, ballot: st
   else if (times.length < maxSightings) times.push(ms);
 }
 
-/** Servers that cannot be compared directly are compared through a third one. */
-function combinePairSkews(
-  sids: readonly number[],
-  compare: (a: number, b: number) => number | undefined,
-): Map<number, number> {
+/** Servers that cannot be compared directly are compared through a third one. The best comparison comes first. */
+function combinePairSkews(sids: readonly number[], comparisons: readonly Comparison[]): Map<number, number> {
   const ahead = new Map<number, number>();
   for (const root of sids) {
     if (ahead.has(root)) continue;
     ahead.set(root, 0);
-    const reached = [root];
-    for (let from = reached.shift(); from !== undefined; from = reached.shift()) {
+    const steps = comparisons.map((compare) => ({ compare, pending: [root] }));
+    for (let step = steps[0]; step; step = steps.find(({ pending }) => pending.length > 0)) {
+      const from = step.pending.shift() as number;
       for (const to of sids) {
-        const difference = ahead.has(to) ? undefined : compare(to, from);
+        const difference = ahead.has(to) ? undefined : step.compare(to, from);
         if (difference === undefined) continue;
         ahead.set(to, (ahead.get(from) ?? 0) + difference);
-        reached.push(to);
+        for (const { pending } of steps) pending.push(to);
       }
     }
   }
   return ahead;
 }
 
-/** Each difference is in ms, and says how much later one server logged something than the other. */
-interface VoteComparison {
-  readonly differences: readonly number[];
-  /** Undefined if no vote appears in both logs. */
-  readonly skewMs: number | undefined;
+/** Every server commits a new session at almost the same time. */
+class CommitTimes {
+  readonly #bySid = new Map<number, Commits>();
+  /** By stream: when a learner joined its leader, unless it is known to have caught up. */
+  readonly #joinedMs = new Map<number, number>();
+
+  add({ sid, stream, entry }: LogRecord, ms: number): void {
+    if (entry.kind === "phase" && entry.state !== "LEADING" && !entry.session) this.#joinedMs.set(stream, ms);
+    if (entry.kind !== "commit") return;
+    // The first byte of a session is the id of the server that created it (SessionTrackerImpl.initializeNextSessionId).
+    if (BigInt(entry.session) >> 56n === BigInt(sid)) this.#joinedMs.delete(stream);
+    if (ms - (this.#joinedMs.get(stream) ?? Number.NEGATIVE_INFINITY) < catchUpMs) return;
+    this.#bySid.set(sid, (this.#bySid.get(sid) ?? new Map()).set(entry.session, ms));
+  }
+
+  /** Undefined unless most of the sessions in both logs agree. */
+  compare(a: number, b: number): number | undefined {
+    const others = this.#bySid.get(b);
+    const differences = [...(this.#bySid.get(a) ?? [])].flatMap(([session, ms]) => {
+      const otherMs = others?.get(session);
+      return otherMs === undefined ? [] : ms - otherMs;
+    });
+    const best = largestCluster(differences.sort((one, other) => one - other));
+    return 2 * best.length > differences.length ? best[best.length >> 1] : undefined;
+  }
 }
 
-/**
- * How many ms the clock of `a` is ahead of that of `b`. Votes are more exact than commits. But a server repeats its
- * vote, so a copy may be compared with the wrong original.
- */
-function estimatePairSkew(votes: VoteComparison, a: Commits = new Map(), b: Commits = new Map()): number | undefined {
-  // A server that comes back also gets one old vote from each peer.
-  const isConfirmed = (ms: number) => votes.differences.filter((one) => Math.abs(one - ms) < maxLagMs).length > 1;
-  const shared = [...a].flatMap(([session, own]) => {
-    const other = b.get(session);
-    return other ? { ms: own.ms - other.ms, mayBeLate: own.mayBeLate || other.mayBeLate } : [];
-  });
-  const differences = shared.filter(({ ms, mayBeLate }) => !mayBeLate || isConfirmed(ms)).map(({ ms }) => ms);
-  const best = largestCluster(differences.sort((one, other) => one - other));
-  const byCommits = 2 * best.length > differences.length ? best[best.length >> 1] : undefined;
-  if (byCommits === undefined) return votes.skewMs;
-  return Math.abs(byCommits - (votes.skewMs ?? 0)) < maxLagMs ? (votes.skewMs ?? 0) : byCommits;
+/** Votes are more exact than commits. But a server repeats its vote, so a copy may be compared with the wrong one. */
+function refine(byCommits: number | undefined, byVotes = 0): number | undefined {
+  return byCommits !== undefined && Math.abs(byCommits - byVotes) < maxLagMs ? byVotes : byCommits;
 }
 
-function compareVotes(sightings: Map<string, Sightings>, a: number, b: number): VoteComparison {
+/** Undefined if no vote appears in both logs. */
+function compareVotes(sightings: Map<string, Sightings>, a: number, b: number): number | undefined {
   const own = (sid: number) => sightings.get(`${sid} ${sid}`) ?? new Map<string, number[]>();
   // The real delay of a vote is tiny. So if `a` is 1 s ahead, votes to `a` seem to take +1 s, and votes to `b` -1 s.
   const toA = measureVoteDelays(sightings.get(`${b} ${a}`), own(b));
   const toB = measureVoteDelays(sightings.get(`${a} ${b}`), own(a));
   const differences = [...toA.all, ...toB.all.map((delay) => -delay)].sort((one, other) => one - other);
-  if (differences.length === 0) return { differences, skewMs: undefined };
+  if (differences.length === 0) return undefined;
   const isNearlyAll = (part: number, all: number) => (all - part) * toleranceRatio <= all;
   const isEqual = [toA, toB].every(
     ({ heard, possible, cast, answered }) =>
       isNearlyAll(possible, heard) || (answered > 0 && isNearlyAll(answered, cast)),
   );
-  if (isEqual) return { differences, skewMs: 0 };
+  if (isEqual) return 0;
   // Many votes can be delayed alike, as by a partition. But no vote arrives before it is cast.
   const possible = differences.filter((ms) => ms <= toA.shortestMs + maxLagMs && -ms <= toB.shortestMs + maxLagMs);
   const best = largestCluster(possible.length > 0 ? possible : differences);
-  return { differences, skewMs: Math.round(best.reduce((sum, each) => sum + each, 0) / best.length) };
+  return Math.round(best.reduce((sum, each) => sum + each, 0) / best.length);
 }
 
 /** `numbers` must be ascending. A tie goes to the cluster nearest 0, because small differences are more likely. */
