@@ -49,10 +49,18 @@ test("writes are lost if a leader makes a quorum drop newer data", async () => {
 });
 
 test("while a quiet leader may still lead, there is no claim of a lost quorum, and it is not spare", async () => {
-  const { findings, situation, text } = await diagnoseRun("517-blocked-restart");
+  const { findings, situation, text } = await diagnoseRun("517-blocked-restart", "early-witness");
+  expect(text).toContain("These logs do not show a leader with a quorum.");
   expect(findings).toMatchObject([{ kind: "no-quorum", perhaps: [2, 3] }]);
   expect(text).not.toContain("No quorum");
   expect(text).toContain("S2 and S3 may have a leader without S1.");
+  expect(situation?.spare).toEqual([1]);
+});
+
+test.each(["intact", "aged"])("as %s, a leader that logs while connections time out still leads", async (kind) => {
+  const { findings, service, situation } = await diagnoseRun("517-blocked-restart", kind);
+  expect(service).toMatchObject({ leader: 2, following: [3], missing: [1] });
+  expect(findings).toMatchObject([{ kind: "unreachable", sids: [1], peers: [2, 3], peerRuns: true }]);
   expect(situation?.spare).toEqual([1]);
 });
 

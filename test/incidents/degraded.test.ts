@@ -5,6 +5,7 @@ import type { Diagnosis } from "../../src/diagnose/model/diagnosis.ts";
 import { diagnose } from "../../src/index.ts";
 import { follows, leads, starts } from "../diagnose/support/ensemble-logs.ts";
 import { cfg, logOf, notificationEntry } from "../diagnose/support/log-builder.ts";
+import { grade } from "./checks.mjs";
 import { degrade, readRun } from "./degrade.mjs";
 
 type Files = Record<string, string>;
@@ -75,6 +76,8 @@ describe("clocks that differ", () => {
     ["05-term-leader", "zone-8h"],
     ["17-blocked-election-port", "zone-5.5h"],
     ["25-partition-leader", "aged+skew-40s"],
+    ["138-observers", "skew-40s"],
+    ["186-split-brain", "skew-40s"],
   ])("do not change the incidents of %s as %s", async (run, kind) => {
     const real = await diagnoseRun(run, "intact");
     const shifted = await diagnoseRun(run, kind);
@@ -86,7 +89,8 @@ describe("clocks that differ", () => {
       ]);
     expect(shifted.clock).toBe(1);
     expect(timesOf(shifted, aheadMs)).toEqual(timesOf(real, 0).map((ms) => expect.closeTo(ms, -3)));
-    expect(shifted.findings.map((finding) => finding.kind)).not.toContain("two-leaders");
+    const hasTwoLeaders = ({ findings }: Diagnosis) => findings.some((finding) => finding.kind === "two-leaders");
+    expect(hasTwoLeaders(shifted)).toBe(hasTwoLeaders(real));
   });
 
   test("are named in the report, and equal clocks are not", async () => {
@@ -107,4 +111,20 @@ test("a Notification line that says LOOKING just after the election does not mak
   });
   expect(service).toMatchObject({ leader: 3, following: [1, 2], missing: [] });
   expect(verdict.kind).toBe("healthy");
+});
+
+describe("logs that lack lines", () => {
+  test.each([
+    ["an excerpt gives only lower bounds", "23-pause-leader", "grep-states"],
+    ["a gap that a start reveals is a lower bound", "13-wipe-with-loss", "early-witness"],
+    ["a server that has connected since its log was copied is not missing", "821-flapping", "early-victim"],
+    ["a leader without a log is the former leader", "05-term-leader", "only-witness"],
+    ["a leader counts as one without a log before its log begins", "77-blocked-election-port", "kubectl"],
+    ["an error that ended long before logs at level WARN do is not current", "07-term-follower", "warn"],
+    ["sessions that a follower replays are no sign of a wrong clock", "2015-term-leader", "kubectl"],
+    ["an inferred state is no sign of a wrong clock", "821-flapping", "grep-leader"],
+    ["followers do not vouch for the time that only the leader's log covers", "39-pause-follower", "rotated-lost-one"],
+  ])("%s (%s as %s)", async (_, run, kind) => {
+    expect(await grade(readRun(`fixtures/incidents/${run}`), kind, { diagnose })).toEqual([]);
+  });
 });

@@ -1,7 +1,7 @@
 import { defaultTiming } from "../../scenario/model/defaults.ts";
 import { groupBy, sidsOf, sortUnique } from "../../trace/lists.ts";
 import type { FailureCount } from "../evidence/server-log/failure-counts.ts";
-import type { FailedConnections } from "../evidence/server-log/peer-tracker.ts";
+import { type FailedConnections, firstAttemptMs } from "../evidence/server-log/peer-tracker.ts";
 import type { ServerLog } from "../evidence/server-log/summary.ts";
 import { isFragment } from "../evidence/server-log/summary.ts";
 import { type Facts, findingFromLogs, findingsOf, graceMs } from "../facts/facts.ts";
@@ -97,9 +97,6 @@ const minAbsenceMs = 60_000;
 /** The longest time between two connection attempts of a LOOKING server. In other states, it does not retry. */
 const maxRetryMs = defaultTiming.maxNotificationInterval;
 
-/** QuorumCnxManager.cnxTO */
-const connectTimeoutMs = 5000;
-
 interface FailedConnection extends FailedConnections {
   readonly log: ServerLog;
   readonly peer: number;
@@ -166,10 +163,6 @@ function isShownByExcerpt(
   const isBlocked = (one: ServerLog) =>
     isFragment(one) && networkCauses.has(one.peers.unreachable.get(log.sid)?.cause ?? "");
   return isChosenExcerpt && !logs.some((one) => one.sid === peer && !(networkCauses.has(cause) && isBlocked(one)));
-}
-
-function firstAttemptMs({ seen, cause }: Pick<FailedConnections, "seen" | "cause">): number {
-  return (seen.first.ms ?? 0) - (cause === "timeout" ? connectTimeoutMs : 0);
 }
 
 function isPeerRunning({ peers: { unreachable } }: ServerLog, peer: number, facts: Facts): boolean {

@@ -2,7 +2,7 @@
 
 import type { LogPoint } from "../../logs/election-summary.ts";
 import type { LostContact, PeerReports, TimeSpan } from "../../logs/timeline/state-context.ts";
-import type { FailedConnections } from "../evidence/server-log/peer-tracker.ts";
+import { type FailedConnections, firstAttemptMs } from "../evidence/server-log/peer-tracker.ts";
 import type { ServerLog } from "../evidence/server-log/summary.ts";
 import type { Evidence } from "../model/finding.ts";
 import type { Occurrence } from "../model/occurrence.ts";
@@ -46,7 +46,9 @@ function findLoss(sid: number, log: ServerLog, facts: Known): LostContact | unde
   if (failed) {
     // After a partition or a change of address, the server may still be running.
     const isExplained = isCutOff(log, sid, facts.logs) || findChangedAddress(sid, failed.address, facts) !== null;
-    return isExplained || mayHaveConnected(failed) ? undefined : toLoss(failed.seen, false);
+    if (isExplained || mayHaveConnected(failed)) return undefined;
+    const loss = toLoss(failed.seen, false);
+    return failed.cause === "timeout" ? { ...loss, firstAttemptMs: firstAttemptMs(failed) } : loss;
   }
   // After a reconfiguration, a follower may have no election connections, so only its leader notices that it is gone.
   const departure = log.roles.followers.departed.get(sid);

@@ -72,10 +72,20 @@ function provesAbsence(states: ServerStates, sid: number, loss: LostContact, see
     const hasResumed = states.stateAt(by, first.ms) === "silent";
     return !hasResumed && states.context.endMs - seenMs >= minSurvivalMs;
   }
+  if (isBlockedWhileServing(states, sid, loss)) return false;
   // A server that is still starting does not listen yet.
   if (states.finalState(sid) === "starting") return true;
   // A server that ran between the failures is behind a firewall, or the peer has a wrong address.
   return !states.ranDuring(sid, { from: first.ms, to: last.ms }, outOfOrderMs);
+}
+
+/** A leader that logs on after the timeouts began is behind a firewall. So is a follower whose loss it does not log. */
+function isBlockedWhileServing(states: ServerStates, sid: number, { firstAttemptMs }: LostContact): boolean {
+  const { lastLineMs, reports, endMs } = states.context;
+  const leader = findLatestLeader(states.changesAt(endMs))?.sid;
+  if (firstAttemptMs === undefined || leader === undefined || states.finalState(sid) !== "serving") return false;
+  const hasDeparted = reports.get(sid)?.losses.some(({ isDeparture }) => isDeparture);
+  return !hasDeparted && (lastLineMs.get(leader) ?? firstAttemptMs) > firstAttemptMs + outOfOrderMs;
 }
 
 /** If followers left a leader that did not log it, the leader's log has ended. */

@@ -13,6 +13,8 @@ export interface LostContact {
   readonly last: LogPoint;
   /** A leader lost its connection to this follower. Otherwise, attempts to connect failed. */
   readonly isDeparture: boolean;
+  /** Set if the attempts timed out. The first began at this time, seconds before it was logged. */
+  readonly firstAttemptMs?: number;
 }
 
 /** What the logs of its peers show of one server. */

@@ -31,7 +31,7 @@ describe("the first paragraph", () => {
     ["31-majority-down", "The ensemble does not work at the end of the logs: no leader has a quorum."],
     ["17-blocked-election-port", "The ensemble does not work at the end of the logs: no leader has a quorum."],
     ["280-full-disk", "The ensemble works at the end of the logs"],
-    ["517-blocked-restart", "These logs do not show a leader with a quorum."],
+    ["517-blocked-restart", "The ensemble works at the end of the logs: S2 leads, and S3 follows. S1 is missing."],
     ["13-wipe-with-loss", "Some writes after zxid 0x100000078 were lost."],
   ])("of %s says: %s", async (name, sentence) => {
     expect(firstParagraph(await reportOn(name))).toContain(sentence);

@@ -23,6 +23,13 @@ export interface FailedConnections {
   address: string;
 }
 
+/** QuorumCnxManager.cnxTO */
+const connectTimeoutMs = 5000;
+
+export function firstAttemptMs({ seen, cause }: Pick<FailedConnections, "seen" | "cause">): number {
+  return (seen.first.ms ?? 0) - (cause === "timeout" ? connectTimeoutMs : 0);
+}
+
 /** When this server heard from a peer, in ms since 1970. `first` is reset when the peer restarts, or its connection breaks. */
 interface PeerContact {
   readonly first: number;
