@@ -116,9 +116,10 @@ function parseFigures(cell: string): bigint[] {
 
 test("docs/limits.md has one row per limit, with the figures that the program enforces", () => {
   const page = readFileSync(new URL("../docs/limits.md", import.meta.url), "utf8");
-  const [, , ...rows] = page.split("\n").filter((line) => line.startsWith("|"));
+  const rows = page.split("\n").filter((line) => /^\| (?!Quantity|---)/.test(line));
   const documented = rows.map((row) => {
-    const [, , quantity = "", limit = ""] = row.split("|").map((cell) => cell.trim());
+    const [, subject = "", limit = ""] = row.split("|").map((cell) => cell.trim());
+    const quantity = subject.replace(/^[^:]*: /, "");
     return `${quantity}: ${parseFigures(limit).join(", ")}`;
   });
   const expected = Object.entries(enforced).map(([quantity, figures]) => `${quantity}: ${figures.join(", ")}`);

@@ -137,13 +137,13 @@ test("a follower that catches up is accepted if the result stays the same", asyn
   expect(new Set(changedZxids.map(({ zxid }) => zxid))).toEqual(new Set([0x1_0000_0008n]));
 });
 
-test("docs/live.md lists exactly the built-in ZooKeeper scenarios that the lab refuses", async () => {
+test("docs/lab.md lists exactly the built-in ZooKeeper scenarios that the lab refuses", async () => {
   const refused = [];
   for (const { name } of builtinScenarios()) {
     const [problem] = await refusals(name);
     if (problem && problem.kind !== "other-protocol") refused.push(name);
   }
-  const page = readFileSync(join(import.meta.dirname, "../../docs/live.md"), "utf8");
+  const page = readFileSync(join(import.meta.dirname, "../../docs/lab.md"), "utf8");
   const [table = ""] = /^\| Built-in scenario .*\n(?:\|.*\n)+/m.exec(page) ?? [];
   expect(Array.from(table.matchAll(/`([\w-]+)`/g), ([, name]) => name).sort()).toEqual(refused.sort());
 });

@@ -1,4 +1,4 @@
-// Runs the rolling restart of docs/live.md against five real servers. The tests run in order, and the last one breaks a zoo.cfg.
+// Runs the rolling restart of docs/status.md against five real servers. The tests run in order, and the last one breaks a zoo.cfg.
 import { spawn } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -10,7 +10,7 @@ import { runProgram, waitForExit } from "../cli/run-program.ts";
 import { Client } from "./zookeeper-client.ts";
 
 const root = join(import.meta.dirname, "../..");
-const page = readFileSync(join(root, "docs/live.md"), "utf8");
+const page = readFileSync(join(root, "docs/status.md"), "utf8");
 const documentedScript = /^### Restart one server at a time\n.*?^```sh\n(.*?)^```$/ms.exec(page)?.[1];
 const sids = [1, 2, 3, 4, 5];
 let ensemble: Ensemble;
