@@ -99,7 +99,7 @@ class SchemaMaker {
       if (!(symbol.flags & ts.SymbolFlags.Optional) && !mayBeUndefined(own)) required.push(symbol.name);
     }
     const rest = this.#checker.getIndexTypeOfType(type, ts.IndexKind.String);
-    const description = unionMemberComment(type);
+    const description = unionMemberComment(type) ?? this.#ownComment(type);
     return {
       type: "object",
       ...(description && { description }),
@@ -107,6 +107,10 @@ class SchemaMaker {
       ...(required.length > 0 && { required }),
       ...(rest && { additionalProperties: this.#schema(rest) }),
     };
+  }
+
+  #ownComment(type) {
+    return this.#nameOf(type) && commentOf(type.aliasSymbol ?? type.symbol, this.#checker);
   }
 }
 

@@ -4,11 +4,16 @@ import type { TwoLeadersUntil } from "./leader-time.ts";
  * Measurements of one simulation run, such as election attempts and lost writes. Each protocol computes them itself.
  */
 export interface Summary {
-  /** Number of watches that fired, or null if the protocol has no watches. */
+  /** Number of watches that fired, or null if the protocol has none. Kafka counts those on the deletion of /controller. */
   readonly watches: number | null;
   /**
    * How many attempts it took to elect a leader. `unit` says what the protocol calls an attempt: Raft, for example,
    * counts terms. Null if the protocol does not count attempts.
+   *
+   * - ZooKeeper and Elasticsearch count the rounds of votes or pings per election, for the server that needed most.
+   *   Joining an existing leader does not count.
+   * - Kafka and the znode race count the requests to create the leader's znode.
+   * - Curator counts each check of a server whether it is first, or with LeaderSelector each turn.
    */
   readonly attempts: { readonly count: number; readonly unit: "round" | "term" | "attempt" | "turn" } | null;
   /**
@@ -45,11 +50,15 @@ export interface Run extends Summary {
   readonly leading: readonly number[];
   /**
    * The servers that could have won the most recent election. Null if the run had no election, because the initial
-   * leader never crashed, stepped down or was replaced.
+   * leader never crashed, stepped down or was replaced. A paused or isolated leader counts until it gives up or is replaced.
+   *
+   * For ZooKeeper this is only the best server by epoch, zxid and sid, although another can win if votes are lost. For
+   * Elasticsearch and Curator it is the next in line, and for Kafka every broker that could join the race.
    */
   readonly eligible: readonly number[] | null;
+  /** Messages sent in the whole run, without heartbeats. For ZooKeeper, only the election's notifications. */
   readonly messages: number;
-  /** Virtual time without a leader, in ms. Null if the run ends without one. */
+  /** Virtual time in which no server believed that it led, in ms. Null if the run ends without a leader. */
   readonly withoutLeaderMs: number | null;
   /**
    * How long the cluster could not serve requests after a failure, in virtual ms. Null if it had not recovered by the

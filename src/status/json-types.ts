@@ -5,7 +5,7 @@ import type { RequestFailure } from "./network.ts";
  * A server's state. NOT_SERVING: it runs but serves no clients, as during an election. NO_ANSWER: it accepted the
  * connection and sent nothing. UNREACHABLE: no connection was made.
  */
-export type ServerState =
+export type StatusState =
   | ("LEADING" | "FOLLOWING" | "OBSERVING" | "STANDALONE" | "READ_ONLY")
   | ("NOT_SERVING" | "NO_ANSWER" | "UNREACHABLE");
 
@@ -27,7 +27,7 @@ export interface ServerStatus {
   readonly address: string;
   readonly sid: number | null;
   /** The server's state. Null if the address answered, but the response could not be read. */
-  readonly state: ServerState | null;
+  readonly state: StatusState | null;
   /** The last zxid that the server has processed, as "0x…". Its transaction log may already have newer ones. */
   readonly zxid: string | null;
   readonly error: ResponseError | null;
@@ -212,8 +212,8 @@ export type StatusChange =
   | {
       readonly kind: "state";
       readonly address: string;
-      readonly from: ServerState | null;
-      readonly to: ServerState | null;
+      readonly from: StatusState | null;
+      readonly to: StatusState | null;
     }
   /**
    * The ensemble has a new leader. `gap` says how long there was no leader. It is null if the previous update showed

@@ -13,7 +13,7 @@ import { maskSecrets } from "../text/mask-secrets.ts";
 import { sanitize } from "../text/strip-control-characters.ts";
 import { hexZxid, maxZxid } from "../zxid.ts";
 import type { Target } from "./addresses.ts";
-import type { ResponseError, ServerState } from "./json-types.ts";
+import type { ResponseError, StatusState } from "./json-types.ts";
 import { type Membership, parseConfMembership, parseOwnSid, parseVotingView } from "./members.ts";
 import type { Reply, Send } from "./network.ts";
 
@@ -22,7 +22,7 @@ export interface ServerReport {
   /** The other addresses that reached the same server. */
   readonly aliases?: readonly Target[];
   readonly isKeeper?: boolean;
-  readonly state: ServerState | null;
+  readonly state: StatusState | null;
   readonly error?: ResponseError;
   readonly sid?: number | undefined;
   readonly zxid?: bigint;
@@ -43,7 +43,7 @@ export interface ServerReport {
   readonly voters?: number | undefined;
 }
 
-const servingStates: Partial<Record<ServerMode, ServerState>> = {
+const servingStates: Partial<Record<ServerMode, StatusState>> = {
   leader: "LEADING",
   follower: "FOLLOWING",
   observer: "OBSERVING",
@@ -51,13 +51,13 @@ const servingStates: Partial<Record<ServerMode, ServerState>> = {
   "read-only": "READ_ONLY",
 };
 
-const failureStates: Partial<Record<ResponseError["kind"], ServerState>> = {
+const failureStates: Partial<Record<ResponseError["kind"], StatusState>> = {
   connect: "UNREACHABLE",
   silent: "NO_ANSWER",
   closed: "NO_ANSWER",
 };
 
-export function isServing({ state }: { readonly state: ServerState | null }): boolean {
+export function isServing({ state }: { readonly state: StatusState | null }): boolean {
   return state === "LEADING" || state === "FOLLOWING" || state === "OBSERVING";
 }
 

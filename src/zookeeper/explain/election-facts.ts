@@ -28,6 +28,7 @@ export interface StillLookingFact extends OfServer {
   readonly vote: Vote | null;
 }
 
+/** The server failed. */
 export interface CrashedFact extends OfServer {
   readonly kind: "crashed";
   readonly t: number;
@@ -99,6 +100,7 @@ export interface EstablishedFact extends OfServer {
   readonly sids: readonly number[];
 }
 
+/** The leader committed transactions. */
 export interface CommittedFact extends OfServer {
   readonly kind: "committed";
   readonly t: number;

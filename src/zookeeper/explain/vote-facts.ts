@@ -12,6 +12,7 @@ interface InRound extends OfServer {
   readonly round: number;
 }
 
+/** The server voted for itself. */
 export interface InitialVoteFact extends InRound {
   readonly kind: "initial-vote";
   readonly electionEpoch: number;
