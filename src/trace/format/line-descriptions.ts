@@ -101,7 +101,8 @@ export const zookeeperLines: Readonly<Record<string, LineDescription>> = {
     "detail.epoch": "the new epoch, once it is proposed or established",
     "detail.zxid": "the server's last zxid; in synchronization, the one that it will have afterwards",
     "detail.from": "the learner's last zxid before synchronization",
-    "detail.inTree": "transactions that TRUNC leaves in the tree (ZOOKEEPER-1549), or that SNAP copies from such a tree",
+    "detail.inTree":
+      "transactions that TRUNC leaves in the tree (ZOOKEEPER-1549), or that SNAP copies from such a tree",
     "detail.why": listValues("why the leader chose this mode:", {
       same: "DIFF; the learner and the leader end with the same transaction",
       behind: "DIFF; the leader has all the missing proposals in memory or in its newest log file",
@@ -135,7 +136,8 @@ export const zookeeperLines: Readonly<Record<string, LineDescription>> = {
     notifications: "the number of notifications received, including those that a server sends to itself",
     expect,
     servers: "every configured server, in sid order",
-    "servers.leader": "the server in its last decided vote, or in its current one while LOOKING; null if it never voted",
+    "servers.leader":
+      "the server in its last decided vote, or in its current one while LOOKING; null if it never voted",
     "servers.zxid": "the zxid of that vote, as it was then; the server's own only if it never decided",
     "servers.lastZxid": "the server's own last zxid; absent in traces from logs",
     "servers.acceptedEpoch": "the highest epoch that the server has accepted; absent in traces from logs",
