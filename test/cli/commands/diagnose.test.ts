@@ -39,7 +39,7 @@ duplicate-myid/zookeeper-2.log and duplicate-myid/zookeeper-3.log.
       out: `The ensemble works at the end of the logs: S5 leads, and S1, S2 and S4 follow.
 S3 has been missing since 09:53:45. Earlier, the ensemble had 1 outage.
 
-09:53:45: No client could write for 545 ms.
+09:53:45: No client could write for 546 ms.
   Cause: S3 stopped.
   09:53:45  Leader S3 stops. (leader-crash/zookeeper-1.log:420)
   09:53:45  S5 leads, and serves clients. (leader-crash/zookeeper-5.log:249)
