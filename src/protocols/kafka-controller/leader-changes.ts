@@ -36,7 +36,16 @@ export function hasUndecidedRecords(events: readonly AnyEvent[]): boolean {
 
 type EventOf<Type> = Extract<AnyEvent, { type: Type }>;
 
-function replayPartitions(events: readonly AnyEvent[]): PartitionReplay[] {
+/** `compare` asks several questions about each of its many runs. */
+const knownReplays = new WeakMap<readonly AnyEvent[], readonly PartitionReplay[]>();
+
+function replayPartitions(events: readonly AnyEvent[]): readonly PartitionReplay[] {
+  const replays = knownReplays.get(events) ?? buildReplays(events);
+  knownReplays.set(events, replays);
+  return replays;
+}
+
+function buildReplays(events: readonly AnyEvent[]): PartitionReplay[] {
   const replays = new Map<string, PartitionReplay>();
   for (const [index, event] of events.entries()) {
     if (event.type === "partitions") {
