@@ -148,14 +148,14 @@ function drawElectionTable(
     const cuts = findNewCuts(row, above);
     const gap = (above ? gapAbove(row) : gaps.plain) + heightOfCuts(cuts);
     const isBeside = left > 0 && row.cells.length > 0;
-    const lines = isBeside ? [] : wrapToEmWidth(labelWithCount(row), available / labels.size, 2, !row.within);
+    const lines = isBeside ? [] : wrapToEmWidth(labelWithCount(row), available / labels.size, 2, !row.isIndented);
     // Arrows end above this row's label, so that they do not cross the text.
     const start: RowPosition = { top: y + gap, bottom: y + gap, gap };
     const top = start.top + (isBeside ? 0 : lines.length * labels.lineHeight + 4);
     const place: RowPosition = { top, bottom: top + (row.cells.length > 0 ? rowHeight : 0), gap };
     const layout: Layout = { ...lanes, rows: [], height: 0 };
     // A step's label often takes two lines. In a larger font, it would run into the label of the next step.
-    const size = row.within ? 16 : 14;
+    const size = row.isIndented ? 16 : 14;
     y = place.bottom;
     const parts = [
       ...drawPartition(row, { top: isBeside && above?.network ? top - gap + 3 : top - 3, bottom: y + 3 }, lanes),
@@ -193,8 +193,8 @@ function gapAbove({ elected, taken }: ElectionTableRow): number {
   return taken ? gaps.taken : gaps.plain;
 }
 
-function drawLabelLine({ within }: ElectionTableRow, line: string, y: number): string {
-  return drawText(line, { x: 0, y, size: labels.size, ...(within ? { colour: "quiet" } : { weight: 700 }) });
+function drawLabelLine({ isIndented }: ElectionTableRow, line: string, y: number): string {
+  return drawText(line, { x: 0, y, size: labels.size, ...(isIndented ? { colour: "quiet" } : { weight: 700 }) });
 }
 
 function drawArrows({ taken = [], elected }: ElectionTableRow, place: RowPosition, layout: Layout): string[] {

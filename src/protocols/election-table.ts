@@ -14,10 +14,10 @@ import { parseStep } from "../trace/parse-step.ts";
 import { lineOf, viewOf } from "../trace/trace-view.ts";
 import type { ElectionTableOptions, Fact, Part, ShortFactMessages } from "./presenter.ts";
 import {
-  buildStepRows,
   cellsAt,
   type ElectionTableContext,
   type ElectionTableExtension,
+  findRowsOfAllSteps,
   type StepRows,
 } from "./step-rows.ts";
 import { protocolElectionTableMessagesOf } from "./translations.ts";
@@ -36,7 +36,7 @@ export function renderProtocolElectionTable<E extends OwnEvent>(
     messages,
     protocolMessages: protocolElectionTableMessagesOf(language),
   };
-  const allSteps = view.segments.map((segment) => buildStepRows(segment, context));
+  const allSteps = view.segments.map((segment) => findRowsOfAllSteps(segment, context));
   const requestedSteps = step === undefined ? allSteps : allSteps.filter(({ segment }) => segment.number === step);
   const maxRows = isSlide ? maxSlideRows : maxScreenRows(trace.header.cluster.servers.length);
   const isWhole = full || step !== undefined;
@@ -49,12 +49,12 @@ export function renderProtocolElectionTable<E extends OwnEvent>(
   const title = step === undefined || view.steps.length === 1 ? titleOf(trace.header, language) : undefined;
   const subject = title ?? describeStepForHeadline(requestedSteps, context);
   const rows = [...firstRow(shown, context), ...shown.flatMap((chapter) => chapter.rows)];
-  const counts = rows.some(({ count }) => count !== undefined) ? extension.counts : undefined;
+  const votesHeading = rows.some(({ count }) => count !== undefined) ? extension.votesHeading : undefined;
   const sids = sidsOf(view.trace.header.cluster.servers);
   const electionTable: ElectionTable = {
     parties: extension.extraColumn ? [...sids, "zookeeper"] : sids,
     columns: [...sids.map(messages.server), ...(extension.extraColumn ? [extension.extraColumn.head] : [])],
-    ...(counts !== undefined && { counts }),
+    ...(votesHeading !== undefined && { votesHeading }),
     rows: dimUnchangedCells(rows),
   };
   return [

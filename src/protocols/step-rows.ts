@@ -18,7 +18,7 @@ export interface ElectionTableExtension<E extends OwnEvent> {
   /** The lines that state the election rule. */
   readonly above: readonly string[];
   /** The heading of the column that shows each row's `count`. */
-  readonly counts?: string;
+  readonly votesHeading?: string;
   /** A column after those of the servers, for example for the ZooKeeper service. */
   readonly extraColumn?: {
     readonly head: string;
@@ -47,7 +47,7 @@ export interface ProtocolRow {
   readonly cells: ReadonlyMap<number, ElectionTableCell>;
   readonly count?: string;
   /** Whether `count` is high enough to elect a leader. */
-  readonly decides?: boolean;
+  readonly hasQuorum?: boolean;
 }
 
 export interface StepRows<E extends OwnEvent> {
@@ -67,7 +67,7 @@ export interface ElectionTableContext<E extends OwnEvent> {
 
 type PlannedRow = { readonly index: number; readonly label: string } | ProtocolRow;
 
-export function buildStepRows<E extends OwnEvent>(
+export function findRowsOfAllSteps<E extends OwnEvent>(
   segment: Segment<ProtocolEvent<E>>,
   context: ElectionTableContext<E>,
 ): StepRows<E> {
@@ -90,9 +90,9 @@ export function buildStepRows<E extends OwnEvent>(
   if (last && "cells" in last) drafts.push({ index: segment.to, label: endLabel(segment.to, context) });
   const all: PlannedRow[] = segment.step ? [{ index: segment.from, label }, ...drafts] : drafts;
   const rows = all.map((draft, at): ElectionTableRow => {
-    const within = segment.step !== undefined && at > 0;
+    const isIndented = segment.step !== undefined && at > 0;
     const until = all[at + 1]?.index ?? segment.to;
-    return { ...rowOf(draft, until, context), ...(within && { within }), line: view.lineBefore(until) };
+    return { ...rowOf(draft, until, context), ...(isIndented && { isIndented }), line: view.lineBefore(until) };
   });
   if (last && "cells" in last && view.leadersAt(segment.to).length > 0 && isRepeated(rows)) rows.pop();
   return { segment, label, rows, elected: changes.flatMap(({ elected }) => elected).reverse() };
@@ -109,12 +109,12 @@ function rowOf<E extends OwnEvent>(
   context: ElectionTableContext<E>,
 ): ElectionTableRow {
   if (!("cells" in draft)) return { label: draft.label, cells: cellsAt(until, context) };
-  const { label, cells, index, at = index, count, decides } = draft;
+  const { label, cells, index, at = index, count, hasQuorum } = draft;
   return {
     label,
     cells: cellsAt(at, context, cells),
     ...(count !== undefined && { count }),
-    ...(decides !== undefined && { decides }),
+    ...(hasQuorum !== undefined && { hasQuorum }),
   };
 }
 

@@ -20,14 +20,14 @@ export function animateElectionTable(
   const notes = after.flatMap((block) => ("text" in block && block.text !== "" ? splitIntoCaptions(block.text) : []));
   const scenes = rows.map(
     (row, at): Scene => ({
-      caption: row.within
+      caption: row.isIndented
         ? [labelWithCount(row), ...describeChanges(row, rows[at - 1], columns)].join(" · ")
         : row.label,
       cells: row.cells,
       rowCount: at + 1,
       network: row.network,
       flights: findFirstRequests(row, rows[at - 1], parties, messages),
-      ...(!row.within && { begins: row.label }),
+      ...(!row.isIndented && { begins: row.label }),
       ...(at === rows.length - 1 && { isOver: true }),
     }),
   );

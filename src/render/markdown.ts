@@ -63,16 +63,16 @@ function escapeMarkdown(text: string): string {
 const maxColumns = 12;
 
 function electionTableToMarkdown(electionTable: ElectionTable, join: HeaderJoiner): string {
-  const { columns, counts, rows } =
+  const { columns, votesHeading, rows } =
     electionTable.columns.length > maxColumns
       ? mergeEqualColumns(dropShortOnlyRows(electionTable), join, false)
       : dropShortOnlyRows(electionTable);
-  const head = ["", ...columns, ...(counts === undefined ? [] : [counts])];
+  const head = ["", ...columns, ...(votesHeading === undefined ? [] : [votesHeading])];
   const line = (cells: readonly string[]) => `| ${cells.join(" | ")} |`;
-  const rowText = ({ label, within, cells, count }: ElectionTableRow) => {
-    const first = `${within ? "&nbsp;&nbsp;" : ""}${escapeMarkdown(label)}`;
+  const rowText = ({ label, isIndented, cells, count }: ElectionTableRow) => {
+    const first = `${isIndented ? "&nbsp;&nbsp;" : ""}${escapeMarkdown(label)}`;
     const texts = cells.length === 0 ? columns.map(() => "") : cells.map((cell) => cellText(cell));
-    return line([first, ...texts, ...(counts === undefined ? [] : [escapeMarkdown(count ?? "")])]);
+    return line([first, ...texts, ...(votesHeading === undefined ? [] : [escapeMarkdown(count ?? "")])]);
   };
   return [line(head.map(escapeMarkdown)), line(head.map(() => "---")), ...rows.map(rowText)].join("\n");
 }

@@ -47,21 +47,17 @@ export function describesCluster({ seed, latency, loss, ...others }: ScenarioFla
 /** A parent process can leave a pipe open without ever writing to it. */
 const pipeTimeoutMs = 2000;
 
-/**
- * Returns the input to load, or undefined if the flags define the cluster.
- *
- * @param needsPipe makes an empty pipe count, so that `failing-command | zk-elect explain` does not show the example
- */
+/** Returns the input to load, or undefined if the flags define the cluster. */
 export async function resolveInputName(
   scenario: string | undefined,
   flags: ScenarioFlags,
   { io, notify }: Context,
-  needsPipe = false,
+  { readsEmptyPipe = false } = {},
 ): Promise<string | undefined> {
   if (scenario !== undefined) return scenario;
   if (flags.servers !== undefined) return undefined;
   const stdinState = io.stdinIsPiped ? await io.waitForStdin(pipeTimeoutMs) : "silent";
-  if (stdinState === "text" || (stdinState === "end" && needsPipe)) return "-";
+  if (stdinState === "text" || (stdinState === "end" && readsEmptyPipe)) return "-";
   if (stdinState === "silent" && io.stdinIsPiped) notify({ kind: "silent-pipe", seconds: pipeTimeoutMs / 1000 });
   return describesCluster(flags) ? undefined : defaultScenario;
 }

@@ -23,14 +23,15 @@ export const explainCommand: CommandDefinition<readonly string[], ExplainOptions
 /** Opens a scenario, a trace, logs or data directories, and prints why the election ends as it does. */
 async function run(names: readonly string[], options: ExplainOptions, context: CommandContext): Promise<number> {
   const input = await openInput(names, options, context);
-  if ("standalone" in input) return reportLogsWithoutElection(input, options, context);
+  if (hasNoElection(input)) return reportLogsWithoutElection(input, options, context);
 
   const result = await buildExplanation(input, options, context);
 
   await printNotesOnInput(input, result, context);
   await writeOutput(context.io, options, (output) => output.write(result.text));
   printNextCommands(input, result, options, context);
-  return result.met ? exitCode.done : exitCode.negative;
+  const isExpectationMet = result.met;
+  return isExpectationMet ? exitCode.done : exitCode.negative;
 }
 
 async function openInput(
@@ -39,9 +40,10 @@ async function openInput(
   context: CommandContext,
 ): Promise<ResolvedSource | NoElection> {
   const flags = toScenarioFlags(options);
-  const name = await resolveInputName(first, flags, context, true);
+  // `failing-command | zk-elect explain` must not explain the default example.
+  const name = await resolveInputName(first, flags, context, { readsEmptyPipe: true });
   const input = await resolveSource(name, others, flags, options, withLogNotices(context));
-  if ("source" in input && !input.isLog && options.election !== undefined) {
+  if (!hasNoElection(input) && !input.isLog && options.election !== undefined) {
     throw new InputError([{ path: "--election", fault: ["onlyLogs"] }]);
   }
   return input;
@@ -67,7 +69,11 @@ async function buildExplanation(
   return renderExplanationPage(source, options, tools, context);
 }
 
-/** That a server runs standalone is an answer. If no log could be read, the reader has already printed the errors. */
+function hasNoElection(input: ResolvedSource | NoElection): input is NoElection {
+  return "standalone" in input;
+}
+
+/** A standalone server holds no election, so say that. If no log could be read, the errors are already printed. */
 async function reportLogsWithoutElection(
   { standalone }: NoElection,
   options: ExplainOptions,

@@ -112,7 +112,7 @@ export function renderZenElectionTable(trace: ZenTrace, options: ElectionTableOp
   return renderProtocolElectionTable(trace, options, {
     leaderTitle: "master",
     above: [messages.needed(eligible, minimumMasterNodesOf(trace), ordersByStateVersion(trace))],
-    counts: messages.seen,
+    votesHeading: messages.seen,
     cell(sid, { state }, index) {
       if (state === "LEADING") return { text: messages.master, tone: "leads" };
       if (state === "LOOKING") return { text: looking.of(sid, index)?.looks ?? messages.pings };
@@ -178,13 +178,13 @@ function rowOf(pings: readonly Ping[], number: number, eligible: number, message
     }),
   );
   const maxNodesSeen = Math.max(...pings.map(({ event }) => event.sees.length));
-  const decides = pings.some(({ event }) => event.sees.length >= event.need);
+  const hasQuorum = pings.some(({ event }) => event.sees.length >= event.need);
   return {
     index: pings[0]?.index ?? 0,
     label: messages.attempts(number, number),
     cells,
-    count: messages.count(maxNodesSeen, eligible, decides ? check : undefined),
-    decides,
+    count: messages.count(maxNodesSeen, eligible, hasQuorum ? check : undefined),
+    hasQuorum,
     first: number,
     looks: JSON.stringify([[...cells].sort(([a], [b]) => a - b), maxNodesSeen]),
   };

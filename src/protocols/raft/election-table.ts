@@ -49,7 +49,7 @@ export function renderRaftElectionTable(trace: RaftTrace, options: ElectionTable
       // A slide has no room for a third rule.
       ...(optionsIn(trace.header).checkQuorum && !options.isSlide ? [messages.checkQuorum] : []),
     ],
-    counts: messages.votes,
+    votesHeading: messages.votes,
     lostWrites: options.step === undefined ? countLostWrites(trace) : 0,
     cell(sid, status, index) {
       const { state, term = before.get(sid)?.term ?? 0 } = status;
@@ -122,7 +122,7 @@ function rowOf(rounds: readonly Round[], step: Step, { run, messages, check }: C
     label: labelOf(rounds, messages),
     cells,
     count: messages.count(most, run.voters.length, wins ? check : undefined),
-    decides: wins,
+    hasQuorum: wins,
   };
 }
 

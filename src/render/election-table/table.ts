@@ -6,7 +6,7 @@ export interface ElectionTable {
   /** Whom each column shows. Undefined for a merged column, or one that shows something else. */
   readonly parties: readonly (Party | undefined)[];
   /** The heading of the column with the vote counts, if there is one. */
-  readonly counts?: string;
+  readonly votesHeading?: string;
   readonly rows: readonly ElectionTableRow[];
   /** How to read the cells in each abbreviated form. */
   readonly legends?: Readonly<Record<CellForm, string | undefined>>;
@@ -26,7 +26,7 @@ export interface ElectionTableRow {
   /** The row shows the servers before the first step that the table has. */
   readonly isInitialState?: boolean;
   /** An indented detail of a scenario step, such as one round of votes. */
-  readonly within?: boolean;
+  readonly isIndented?: boolean;
   /** The label starts with the number of a step, so a second line beside the cells would look like another step. */
   readonly isNumbered?: boolean;
   /** Empty if the row has only a label. */
@@ -36,7 +36,7 @@ export interface ElectionTableRow {
   /** A row that is needed only if votes are shortened, such as the zxids when `(1, 8)` becomes `S1`. */
   readonly onlyShort?: boolean;
   /** The count is enough to decide the election. */
-  readonly decides?: boolean;
+  readonly hasQuorum?: boolean;
   /** The votes adopted since the previous row. Pictures draw them as arrows. */
   readonly taken?: readonly AdoptedVote[];
   /** Set if a leader was elected since the previous row. */

@@ -20,7 +20,11 @@ export interface DrawnTable {
   readonly rows: readonly (readonly string[])[];
 }
 
-/** Returns one table, unless the servers' columns fit the terminal only in several parts. */
+/**
+ * Returns one table, unless the servers' columns fit the terminal only in several parts.
+ *
+ * @param join names a merged column: to save space, equal columns merge under a heading such as "S1-S4"
+ */
 export function drawElectionTable(table: ElectionTable, join: HeaderJoiner, style: TextStyle): DrawnTable[] {
   const full = drawBestLayout(findFullLayouts(table, style.width), style);
   if (full) return [full];
@@ -60,7 +64,7 @@ function drawLayout(layout: TableLayout, style: TextStyle): DrawnTable {
 function drawHead(layout: TableLayout, { labelWidth, cellWidths, gap }: Columns): string[] {
   const heads = headLines(layout);
   const height = Math.max(1, ...heads.map((lines) => lines.length));
-  const votesHeading = layout.table.counts ?? "";
+  const votesHeading = layout.table.votesHeading ?? "";
   return Array.from({ length: height }, (_, line) => {
     const names = cellWidths.map((width, column) => pad(heads[column]?.[line] ?? "", width));
     const parts = [" ".repeat(labelWidth), ...names, line === 0 ? votesHeading : ""];
@@ -73,7 +77,9 @@ function drawRow(row: ElectionTableRow, columns: Columns, style: TextStyle): str
   const { labelWidth, gap } = columns;
   const indent = indentOf(row);
   // With a gap of one space, the label could touch the `*` that marks a changed vote.
-  const labelLines = wrapLabel(row.label, labelWidth - indent.length - (wideGap - gap));
+  const spaceForMark = wideGap - gap;
+  const labelLines = wrapLabel(row.label, labelWidth - indent.length - spaceForMark);
+  // The second line of a numbered label would look like another step.
   const fitsBeside = labelLines.length <= (row.isNumbered ? 1 : 2);
   if (fitsBeside) return drawBesideLabel(row, labelLines, columns, style);
   return [...drawWideLabel(row, style), ...drawBesideLabel(row, [], columns, style)];
@@ -94,11 +100,11 @@ function drawBesideLabel(
 ): string[] {
   const { labelWidth, gap, countsStart } = columns;
   const labelOn = (line: number) => indentOf(row) + (labelLines[line] ?? "");
-  const counts = drawCount(row, style.width - countsStart, style);
+  const countLines = drawCount(row, style.width - countsStart, style);
   const cells = row.cells.map((cell, column) => drawCell(cell, column, columns, style));
-  const lines = [pad(labelOn(0), labelWidth) + cells.join("") + " ".repeat(gap) + (counts[0] ?? "")];
-  for (let line = 1; line < Math.max(labelLines.length, counts.length); line++)
-    lines.push(pad(labelOn(line), countsStart) + (counts[line] ?? ""));
+  const lines = [pad(labelOn(0), labelWidth) + cells.join("") + " ".repeat(gap) + (countLines[0] ?? "")];
+  for (let line = 1; line < Math.max(labelLines.length, countLines.length); line++)
+    lines.push(pad(labelOn(line), countsStart) + (countLines[line] ?? ""));
   return lines.map((line) => line.trimEnd());
 }
 
@@ -110,9 +116,9 @@ function drawCell(cell: ElectionTableCell, column: number, { cellWidths, gap }: 
   return " ".repeat(gap - 1) + mark + colourCell(cell, chalk) + " ".repeat(width - widthOf(cell.text));
 }
 
-function drawCount({ count, decides }: ElectionTableRow, width: number, { chalk }: TextStyle): string[] {
+function drawCount({ count, hasQuorum }: ElectionTableRow, width: number, { chalk }: TextStyle): string[] {
   const lines = count ? wrapCount(count, width) : [];
-  return decides ? lines.map((line) => chalk.green(line)) : lines;
+  return hasQuorum ? lines.map((line) => chalk.green(line)) : lines;
 }
 
 function colourCell({ text, tone, changed }: ElectionTableCell, chalk: Style["chalk"]): string {

@@ -61,8 +61,8 @@ export function headLines({ table, maxHeadWidth }: TableLayout): string[][] {
   return table.columns.map((head) => (maxHeadWidth === undefined ? [head] : wrapCell(head, maxHeadWidth)));
 }
 
-export function indentOf({ within }: ElectionTableRow): string {
-  return within ? "   " : " ";
+export function indentOf({ isIndented }: ElectionTableRow): string {
+  return isIndented ? "   " : " ";
 }
 
 /** Breaks only between two candidates. */
@@ -86,9 +86,9 @@ function allCellsWidth(layout: TableLayout): number {
 }
 
 function countWidth({ table, gap, keepsCountsWhole }: TableLayout): number {
-  if (table.counts === undefined) return 0;
+  if (table.votesHeading === undefined) return 0;
   const texts = table.rows.flatMap(({ count = "" }) => (keepsCountsWhole ? [count] : wrapCount(count, 0)));
-  return gap + maxOf([table.counts, ...texts].map(widthOf));
+  return gap + maxOf([table.votesHeading, ...texts].map(widthOf));
 }
 
 function requiredLabelWidth(table: ElectionTable): number {

@@ -29,25 +29,27 @@ interface LabelSpace {
 const labelScales = [1, 0.9, 0.8, 0.72];
 
 export function drawRowLabel(
-  { label, within }: ElectionTableRow,
+  { label, isIndented }: ElectionTableRow,
   middle: number,
   { left, maxWidth, height, size: full }: LabelSpace,
 ): string[] {
   const variants = labelScales.map((times) => {
-    const size = full * times * (within ? 0.85 : 1);
+    const size = full * times * (isIndented ? 0.85 : 1);
     const maxLines = Math.max(1, Math.floor(height / (size + 2)));
     return { size, maxLines };
   });
-  const largestWhole = variants.find(({ size, maxLines }) => fitsInLines(label, maxWidth / size, maxLines, !within));
+  const largestWhole = variants.find(({ size, maxLines }) =>
+    fitsInLines(label, maxWidth / size, maxLines, !isIndented),
+  );
   const { size, maxLines } = largestWhole ?? (variants.at(-1) as (typeof variants)[0]);
-  const parts = wrapToEmWidth(label, maxWidth / size, maxLines, !within);
+  const parts = wrapToEmWidth(label, maxWidth / size, maxLines, !isIndented);
   return parts.map((line, at) =>
     drawText(line, {
       x: left,
       y: middle + size * 0.36 + (at - (parts.length - 1) / 2) * (size + 2),
       size,
-      weight: within ? 500 : 700,
-      ...(within && { colour: "quiet" }),
+      weight: isIndented ? 500 : 700,
+      ...(isIndented && { colour: "quiet" }),
     }),
   );
 }

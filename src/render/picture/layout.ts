@@ -39,8 +39,8 @@ export function maxSideLabelHeight(rows: readonly RowPosition[], at: number): nu
 }
 
 /** `top` and `bottom` are the space above the first row and below the last. */
-export function computeLayout({ columns, counts, rows }: ElectionTable, top: number, bottom: number): Layout {
-  const lanes = width - 2 * margin - labelWidth - (counts === undefined ? 0 : countWidth);
+export function computeLayout({ columns, votesHeading, rows }: ElectionTable, top: number, bottom: number): Layout {
+  const lanes = width - 2 * margin - labelWidth - (votesHeading === undefined ? 0 : countWidth);
   const columnWidth = lanes / Math.max(columns.length, 1);
   const baseGaps = rows.map((row, at) => {
     if (at === 0) return 0;

@@ -59,7 +59,7 @@ export function slideToSvg(slide: Slide, command: string | undefined, language: 
     ...title.map((line, at) => drawText(line, { x: margin, y: 56 + at * 32, size, weight: 800 })),
     ...rule.map((line, at) => drawText(line, { x: margin, y: 86 + below + at * 22, size: 18, colour: "quiet" })),
     ...drawColumnHeadings(electionTable, layout, top),
-    ...(electionTable.counts === undefined ? [] : [drawCount(electionTable.counts, top - 24, false)]),
+    ...(electionTable.votesHeading === undefined ? [] : [drawCount(electionTable.votesHeading, top - 24, false)]),
     ...electionTable.rows.flatMap((row, at) => drawRow(electionTable, row, at, layout)),
     ...drawCuts(cuts, { top: end, bottom: end + heightOfCuts(cuts) }, layout),
     ...why.map((line, at) =>
@@ -129,13 +129,13 @@ function drawColumnHeadings({ columns }: ElectionTable, { lane, cellWidth }: Lay
 /** With more columns, there is no room for the vote counts. */
 const maxColumnsWithCounts = 7;
 
-function withoutCounts({ counts: _, rows, ...electionTable }: ElectionTable): ElectionTable {
+function withoutCounts({ votesHeading: _, rows, ...electionTable }: ElectionTable): ElectionTable {
   return { ...electionTable, rows: rows.map(({ count: _, ...row }) => row) };
 }
 
-function drawCount(text: string, y: number, decides: boolean): string {
+function drawCount(text: string, y: number, hasQuorum: boolean): string {
   const fit = fitText(text, { width: countWidth - 4, height: 26, maxFontSize: 18, isBold: true });
-  const look = decides ? ({ weight: 700, colour: "leader" } as const) : ({ weight: 500, colour: "quiet" } as const);
+  const look = hasQuorum ? ({ weight: 700, colour: "leader" } as const) : ({ weight: 500, colour: "quiet" } as const);
   return drawCentredText(fit, { x: width - margin - countWidth / 2, y, ...look });
 }
 
@@ -158,7 +158,7 @@ function drawRow(electionTable: ElectionTable, row: ElectionTableRow, at: number
     ...(row.taken ? drawVoteArrows(row.taken, place, layout) : []),
     ...(row.elected ? drawElectionArrows(row.elected, place, layout, margin) : []),
     ...row.cells.flatMap((cell, column) => drawCell(cell, column, { place, layout, isLastRow: at === last })),
-    ...(row.count === undefined ? [] : [drawCount(row.count, middle, row.decides === true)]),
+    ...(row.count === undefined ? [] : [drawCount(row.count, middle, row.hasQuorum === true)]),
   ];
 }
 

@@ -7,7 +7,7 @@ import { supportOf } from "../../trace/cluster/quorum.ts";
 import type { Vote } from "../../trace/format/events.ts";
 import { groupBy, sidsOf } from "../../trace/lists.ts";
 import { TraceView, type ZooKeeperView } from "../../trace/trace-view.ts";
-import { buildStepRows } from "../../zookeeper/views/election-table/build-rows.ts";
+import { findRowsOfAllSteps } from "../../zookeeper/views/election-table/build-rows.ts";
 import { splitFirstRounds } from "../../zookeeper/views/election-table/collapse-rows.ts";
 import { describeExampleVote, describeSpecialCells } from "../../zookeeper/views/election-table/header.ts";
 import { buildElectionTable, createHeaderJoiner } from "../../zookeeper/views/election-table/render-rows.ts";
@@ -249,7 +249,7 @@ const maxRows = 8;
 function chooseQuizNotation(view: ZooKeeperView, questions: readonly Question[]): ElectionTableNotation {
   const { split, withEpoch } = chooseElectionTableNotation(
     view,
-    buildStepRows(view).flatMap(({ rows }) => rows.map(votesIn)),
+    findRowsOfAllSteps(view).flatMap(({ rows }) => rows.map(votesIn)),
   );
   const zxids = view.trace.header.cluster.servers.map(({ zxid }) => zxid);
   const asked = questions.flatMap((question) => {
@@ -268,7 +268,7 @@ interface ElectionTableContext {
 /** Events from `index` on would reveal the answer. */
 function renderElectionTableBefore(view: ZooKeeperView, index: number, context: ElectionTableContext): Block[] {
   const { header, events } = view.trace;
-  const steps = buildStepRows(new TraceView({ header, events: events.slice(0, index), result: undefined }));
+  const steps = findRowsOfAllSteps(new TraceView({ header, events: events.slice(0, index), result: undefined }));
   const isShown = ({ cause }: Row) => cause.kind !== "nobody";
   const all = steps.map((stepRows) => ({ ...stepRows, rows: stepRows.rows.filter(isShown) }));
   const rowCount = all.reduce((sum, { rows }) => sum + rows.length, 0);

@@ -172,7 +172,7 @@ function buildCounterexample(
       model.apply(state.slice(), action, state);
       election.perform(model.describe(action));
       sids.forEach((sid, server) => {
-        const real = election.nodeOf(sid).fle;
+        const real = election.nodeOf(sid).electionState;
         const expected = model.serverIn(state, server)?.state;
         if ((real ? serverKey(real) : "") === (expected ? serverKey(expected) : "")) return;
         throw new Error(`server ${sid} of the simulation differs from the model of check`);

@@ -50,11 +50,11 @@ export function findElectionStart(cluster: Cluster, allowsAnyDelay: boolean): El
   const dataOf = ({ currentEpoch, zxid }: ServerData): ServerData => ({ currentEpoch, zxid });
   return runWithManualElection(cluster, position, (election) => {
     const { nodes, network } = election.ensemble;
-    const voters = nodes.filter(({ self, fle, paused }) => self.canVote && fle && !paused);
+    const voters = nodes.filter(({ self, electionState, paused }) => self.canVote && electionState && !paused);
     return {
       position,
-      servers: voters.map(({ fle, history }) => ({
-        state: fle as ElectionState,
+      servers: voters.map(({ electionState, history }) => ({
+        state: electionState as ElectionState,
         data: dataOf(history),
         dataOnDisk: dataOf(loadDatabase(history, cluster.commitLogCount)),
       })),

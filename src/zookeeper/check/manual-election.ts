@@ -125,8 +125,10 @@ export class ManualElection {
     if (!isCollectingVotes(sender) || !isCollectingVotes(receiver) || sender === receiver) return false;
     if (!this.ensemble.network.isLinkIntact(sender.index, receiver.index)) return false;
     if (this.inFlight(sender.sid, receiver.sid).length > 0) return false;
-    const known = receiver.fle.recvset.get(receiver.self.verifier.indexOf(sender.sid) as number);
-    return known?.electionEpoch !== sender.fle.logicalClock || !sameVote(known.vote, sender.fle.proposal);
+    const known = receiver.electionState.recvset.get(receiver.self.verifier.indexOf(sender.sid) as number);
+    return (
+      known?.electionEpoch !== sender.electionState.logicalClock || !sameVote(known.vote, sender.electionState.proposal)
+    );
   }
 
   perform(action: CheckAction): void {
@@ -161,8 +163,8 @@ export class ManualElection {
     this.ensemble.elections.deliver(to, notification);
   }
 
-  #isOverdue({ fle, paused, pollUntil }: Node): boolean {
-    return fle?.finalizing === true && !paused && pollUntil < this.ensemble.clock.now;
+  #isOverdue({ electionState, paused, pollUntil }: Node): boolean {
+    return electionState?.finalizing === true && !paused && pollUntil < this.ensemble.clock.now;
   }
 
   #advanceTo(ms: number): void {
@@ -214,8 +216,10 @@ export class ManualElection {
   }
 }
 
-function isCollectingVotes(node: Node): node is Node & { fle: ElectionState } {
-  return node.self.canVote && !node.paused && node.fle?.peerState === "LOOKING" && !node.fle.finalizing;
+function isCollectingVotes(node: Node): node is Node & { electionState: ElectionState } {
+  return (
+    node.self.canVote && !node.paused && node.electionState?.peerState === "LOOKING" && !node.electionState.finalizing
+  );
 }
 
 function isBetween({ to, notification }: Message, from: number, sid: number): boolean {

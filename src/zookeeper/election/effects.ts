@@ -106,8 +106,8 @@ export function handled(outcome: NotificationOutcome, by: OutcomeReason): Electi
 }
 
 // Most notifications make a server keep its vote or adopt the sender's, so these effects are built only once.
-export const keptBy = effectsByRule((by) => [handled("kept", by), poll]);
-export const adoptedBy = effectsByRule((by) => [handled("adopted", by), { kind: "vote", by }, broadcast, poll]);
+export const keepVote = effectsByRule((by) => [handled("kept", by), poll]);
+export const adoptAndBroadcast = effectsByRule((by) => [handled("adopted", by), { kind: "vote", by }, broadcast, poll]);
 
 function effectsByRule(effectsOf: (rule: Rule) => ElectionEffect[]): Record<Rule, readonly ElectionEffect[]> {
   const frozen = (rule: Rule) => Object.freeze(effectsOf(rule));

@@ -44,10 +44,10 @@ export async function buildConclusionWithView(
   return { conclusion: sink.tracker.finish(result, line), view: new TraceView({ header, events, result }, lines) };
 }
 
-export function simulateAndExplain(cluster: Cluster, givesUp = false): ExplainedRun {
+export function simulateAndExplain(cluster: Cluster, throwsOnStall = false): ExplainedRun {
   // `--what-if` and `--why-not` need no individual notifications.
   const explainer = new Explainer(traceHeader(cluster), { condenses: true });
-  const { result, line } = feedCluster(cluster, explainer, givesUp);
+  const { result, line } = feedCluster(cluster, explainer, throwsOnStall);
   return { explanation: explainer.finish(result, line), result };
 }
 
@@ -92,10 +92,10 @@ async function feed<Sink extends EventSink>(source: Source, start: (header: Head
   return { header, sink, ...feedCluster(source.cluster, sink) };
 }
 
-function feedCluster(cluster: Cluster, sink: EventSink, givesUp = false): { result: ResultEvent; line: number } {
+function feedCluster(cluster: Cluster, sink: EventSink, throwsOnStall = false): { result: ResultEvent; line: number } {
   let line = 1;
   const emit = (event: TraceEvent) => sink.add(event, ++line);
-  const result = simulate(cluster, emit, givesUp);
+  const result = simulate(cluster, emit, throwsOnStall);
   return { result, line: line + 1 };
 }
 

@@ -25,7 +25,7 @@ export class ElectionReplay {
   readonly sid: number;
   self: ServerConfig;
   /** The FastLeaderElection state, or null while nothing is known about the process. */
-  fle: ElectionState | null = null;
+  electionState: ElectionState | null = null;
   /** True while the server is in an election (FastLeaderElection.lookForLeader). */
   isLooking = false;
   /** Set when the algorithm joins an existing leader, until the log shows the server leaving LOOKING. */
@@ -60,21 +60,21 @@ export class ElectionReplay {
 
   configure(settings: Partial<ServerConfig>): void {
     this.self = { ...this.self, ...settings };
-    if (!this.fle) return;
-    this.fle = { ...this.fle, self: this.self };
+    if (!this.electionState) return;
+    this.electionState = { ...this.electionState, self: this.self };
     if (!settings.verifier) return;
     // A set of votes is indexed by the voters of one member list.
     const noVotes = VoteSet.empty(settings.verifier);
-    this.fle = { ...this.fle, recvset: noVotes, outofelection: noVotes };
+    this.electionState = { ...this.electionState, recvset: noVotes, outofelection: noVotes };
   }
 
   startProcess(): void {
-    this.fle = newServer(this.self, 0);
+    this.electionState = newServer(this.self, 0);
     this.#clockKnown = true;
   }
 
   stopProcess(): void {
-    this.fle = null;
+    this.electionState = null;
     this.isLooking = false;
     this.pendingJoin = null;
     this.#clockKnown = false;
@@ -83,7 +83,7 @@ export class ElectionReplay {
 
   noteReconfiguration(): void {
     this.#isReconfigured = true;
-    if (this.fle) this.fle = { ...this.fle, logicalClock: 0 };
+    if (this.electionState) this.electionState = { ...this.electionState, logicalClock: 0 };
   }
 
   /**
@@ -92,13 +92,13 @@ export class ElectionReplay {
    * @param initial the server's first logged vote in this election
    */
   begin(ms: number, zxid: bigint, currentEpoch: number, initial: Ballot | undefined) {
-    let before = this.fle ?? newServer(this.self, 0);
+    let before = this.electionState ?? newServer(this.self, 0);
     if (initial && !this.#clockKnown) before = { ...before, logicalClock: initial.electionEpoch - 1 };
     this.#clockKnown ||= initial !== undefined;
     this.#votes.makeAllOptional();
-    this.#reporter.forget(this);
+    this.#reporter.resetTally(this);
     const { state, effects } = stepElection(before, { kind: "look", zxid, currentEpoch });
-    this.fle = state;
+    this.electionState = state;
     this.isLooking = true;
     this.pendingJoin = null;
     this.#reportedLeader = null;
@@ -111,7 +111,7 @@ export class ElectionReplay {
   feed(timed: TimedRecord, entry: LoggedNotification): void {
     const { ms } = timed;
     const notification = this.notificationOf(entry);
-    const before = this.fle;
+    const before = this.electionState;
     this.#lastNotification = timed;
     if (before && !before.finalizing && ms - this.#waitingSinceMs >= before.notTimeout) this.#isTimeoutOverdue = true;
     this.#waitingSinceMs = ms;
@@ -124,7 +124,7 @@ export class ElectionReplay {
     if (isInterrupted) this.#interruptedProposal = before.proposal;
     const receiver = isInterrupted ? { ...before, finalizing: false } : before;
     const { state, effects } = stepElection(receiver, { kind: "receive", notification });
-    this.fle = state;
+    this.electionState = state;
     this.pendingJoin = effects.find((effect) => effect.kind === "decided") ?? this.pendingJoin;
     const others = this.pendingJoin ? effects.filter((effect) => effect.kind !== "decided") : effects;
     this.perform(ms, before, others, notification);
@@ -147,8 +147,8 @@ export class ElectionReplay {
   perform(ms: number, before: ElectionState, effects: readonly ElectionEffect[], notification?: Notification): void {
     this.#reporter.effects(ms, this, before, effects, notification);
     for (const { kind } of effects) {
-      if (!this.fle || kind !== "broadcast") continue;
-      const proposal = proposalNotification(this.fle);
+      if (!this.electionState || kind !== "broadcast") continue;
+      const proposal = proposalNotification(this.electionState);
       const isNewer = notification && before.logicalClock < proposal.electionEpoch;
       if (isNewer && this.self.canVote && !sameVote(before.proposal, proposal.vote)) {
         // ZooKeeper's lookForLeader updates the electionEpoch first and the vote afterwards. Another thread
@@ -163,7 +163,7 @@ export class ElectionReplay {
   adoptLateVote(ms: number, before: ElectionState, late: LoggedNotification): void {
     const notification = this.notificationOf(late);
     const { state, effects } = stepElection(before, { kind: "receive", notification });
-    this.fle = state;
+    this.electionState = state;
     // The trace already has a `receive` event for this vote, and `handled` would add a second one.
     this.perform(
       ms,
@@ -188,38 +188,38 @@ export class ElectionReplay {
 
   /** Takes the vote from the log, so that the replay can continue after a mismatch. */
   #correctVote(t: number, { vote, electionEpoch }: Ballot): void {
-    const before = this.fle;
+    const before = this.electionState;
     if (!before) return;
     const { by } = compareVotes(vote, before.proposal, 1);
     const round = before.round + 1;
-    this.fle = { ...before, proposal: vote, round, logicalClock: electionEpoch, finalizing: false };
+    this.electionState = { ...before, proposal: vote, round, logicalClock: electionEpoch, finalizing: false };
     this.#context.casts.cast(this.sid, { vote, electionEpoch }, round, t);
     this.#reporter.event({ type: "vote", t, sid: this.sid, electionEpoch, round, vote, was: before.proposal, by });
   }
 
   timeOut(next: number, timed: TimedRecord): void {
-    if (!this.fle || !this.isLooking || this.pendingJoin) return;
+    if (!this.electionState || !this.isLooking || this.pendingJoin) return;
     const { ms } = timed;
     const quietMs = this.#lastNotification ? minElapsedMs(this.#lastNotification, timed) : Number.POSITIVE_INFINITY;
     // A timeout can be logged late, after the votes that gave the server a quorum. That is not a mismatch.
-    const isLate = this.fle.finalizing && (this.#isTimeoutOverdue || quietMs < this.self.finalizeWait);
+    const isLate = this.electionState.finalizing && (this.#isTimeoutOverdue || quietMs < this.self.finalizeWait);
     this.#waitingSinceMs = ms;
     this.#isTimeoutOverdue = false;
-    if (this.fle.finalizing && !isLate && this.fle.proposal !== this.#interruptedProposal) {
-      const { proposal } = this.fle;
+    if (this.electionState.finalizing && !isLate && this.electionState.proposal !== this.#interruptedProposal) {
+      const { proposal } = this.electionState;
       const state: PeerState = proposal.leader === this.sid ? "LEADING" : "FOLLOWING";
       const expected = { kind: "decide", state, leader: proposal.leader } as const;
       this.#reporter.diverge(expected, { kind: "none" }, this.#isReconfigured);
     }
     this.#interruptedProposal = null;
-    this.fle = { ...this.fle, finalizing: false };
+    this.electionState = { ...this.electionState, finalizing: false };
     const { maxNotificationInterval } = this.self;
-    if (Math.min(this.fle.notTimeout * 2, maxNotificationInterval) !== next) {
-      this.fle = { ...this.fle, notTimeout: next / 2 };
+    if (Math.min(this.electionState.notTimeout * 2, maxNotificationInterval) !== next) {
+      this.electionState = { ...this.electionState, notTimeout: next / 2 };
     }
-    const before = this.fle;
+    const before = this.electionState;
     const { state, effects } = stepElection(before, { kind: "timeout", delivered: false });
-    this.fle = { ...state, finalizing: isLate };
+    this.electionState = { ...state, finalizing: isLate };
     this.perform(ms, before, effects);
     if (this.self.canVote) this.#votes.add(proposalNotification(state), true);
   }
@@ -229,22 +229,22 @@ export class ElectionReplay {
     let decided = this.pendingJoin;
     if (!decided && (before.finalizing || before.proposal === this.#interruptedProposal)) {
       const result = stepElection({ ...before, finalizing: true }, { kind: "timeout", delivered: true });
-      this.fle = result.state;
+      this.electionState = result.state;
       decided = result.effects.find((effect) => effect.kind === "decided") ?? null;
     }
-    if (!decided || this.fle?.peerState !== state) {
-      const expected = decided && this.fle ? this.fle.current.vote.leader : undefined;
+    if (!decided || this.electionState?.peerState !== state) {
+      const expected = decided && this.electionState ? this.electionState.current.vote.leader : undefined;
       this.#reporter.diverge(
-        expected === undefined || !this.fle
+        expected === undefined || !this.electionState
           ? { kind: "none" }
-          : { kind: "decide", state: this.fle.peerState, leader: expected },
+          : { kind: "decide", state: this.electionState.peerState, leader: expected },
         { kind: "decide", state, leader: state === "LEADING" ? this.sid : null },
         this.#isReconfigured || !this.hasVotes,
       );
       if (!decided && state === "FOLLOWING") this.#reportEarlyFollowing(before, ms);
       const leading = this.#context.leaderBesides(this.sid, ms);
       const forced = inferLoggedDecision(this.sid, before, state, this.#reportedLeader, leading, this.hasVotes);
-      this.fle = forced.state;
+      this.electionState = forced.state;
       decided = forced.decided;
     }
     this.pendingJoin = null;

@@ -48,19 +48,26 @@ export class ReceiveQueue {
 
   /** Postpones a vote, and returns true, if the log shows that ZooKeeper moved it to the back of recvqueue. */
   #requeue({ record }: TimedRecord, entry: LoggedNotification, ahead: Lookahead): boolean {
-    if (!this.#election.fle || !endsFinalizeWait(this.#election.fle, entry.vote)) return false;
+    if (!this.#election.electionState || !endsFinalizeWait(this.#election.electionState, entry.vote)) return false;
     const later = ahead.notificationsWhileLooking().map((each) => this.#election.notificationOf(each));
-    const notificationsAhead = countNotificationsAhead(this.#election.fle, this.#election.notificationOf(entry), later);
+    const notificationsAhead = countNotificationsAhead(
+      this.#election.electionState,
+      this.#election.notificationOf(entry),
+      later,
+    );
     if (notificationsAhead === 0) return false;
-    this.#election.fle = { ...this.#election.fle, finalizing: false };
+    this.#election.electionState = { ...this.#election.electionState, finalizing: false };
     this.#requeued = { record, notificationsAhead };
     return true;
   }
 
   /** Whether a better vote arrived after the server had chosen its leader. */
   #arrivedAfterDecision({ vote, state }: LoggedNotification, ahead: Lookahead): boolean {
-    if (!this.#election.fle || state !== "LOOKING") return false;
-    return endsFinalizeWait(this.#election.fle, vote) && ahead.decidesWithoutVotingFor(this.#election.sid, vote.leader);
+    if (!this.#election.electionState || state !== "LOOKING") return false;
+    return (
+      endsFinalizeWait(this.#election.electionState, vote) &&
+      ahead.decidesWithoutVotingFor(this.#election.sid, vote.leader)
+    );
   }
 
   queueForNextElection(timed: TimedRecord): void {
@@ -106,7 +113,7 @@ export class ReceiveQueue {
    * @param own the vote that the server cast next, which shows whether it adopted the received vote
    */
   countLateVote(own: Ballot, ms: number): void {
-    const before = this.#election.fle;
+    const before = this.#election.electionState;
     if (!before || !this.#election.isLooking || this.#election.pendingJoin || sameVote(own.vote, before.proposal))
       return;
     const late = this.#votesBeforeElection.take(ms, (heard) => sameBallot(ballotOf(heard), own));
@@ -115,7 +122,7 @@ export class ReceiveQueue {
 
   /** A vote from the start of an election is first in the queue, so it can make the server skip worse votes. */
   countLateVoteFirst(ms: number, ahead: Lookahead, queued: readonly TimedRecord[] = []): void {
-    const before = this.#election.fle;
+    const before = this.#election.electionState;
     if (!before || this.#election.pendingJoin) return;
     const late = this.#votesBeforeElection.take(ms, (heard) => {
       const later = [

@@ -227,10 +227,10 @@ export class Replay {
 
   #resultOf({ sid, member }: Member): ServerResult {
     const replica = this.#replicas.get(sid);
-    const fle = replica?.fle;
-    const looking = fle && this.states.get(sid) === "LOOKING";
+    const electionState = replica?.electionState;
+    const looking = electionState && this.states.get(sid) === "LOOKING";
     const ballot = looking
-      ? { vote: fle.proposal, electionEpoch: fle.logicalClock }
+      ? { vote: electionState.proposal, electionEpoch: electionState.logicalClock }
       : (replica?.decided ?? this.#inferred.lastVoteOf(sid));
     const { leader = null, zxid = replica?.zxid ?? 0n, peerEpoch = replica?.currentEpoch ?? 0 } = ballot?.vote ?? {};
     return {

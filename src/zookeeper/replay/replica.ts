@@ -65,7 +65,7 @@ export class Replica {
         break;
       case "timeout":
         // Only FastLeaderElection.lookForLeader logs this line.
-        if (!this.#election.fle) this.#adoptState(ms, "LOOKING");
+        if (!this.#election.electionState) this.#adoptState(ms, "LOOKING");
         this.#election.timeOut(entry.next, timed);
         break;
       case "reconfigured":
@@ -110,8 +110,8 @@ export class Replica {
     if (this.#election.isLooking && !this.#hasOnlyStates) this.#reporter.tally(ms, this.#election);
   }
 
-  get fle(): ElectionState | null {
-    return this.#election.fle;
+  get electionState(): ElectionState | null {
+    return this.#election.electionState;
   }
 
   /** A LOOKING server keeps the old membership until its next election. */
@@ -123,7 +123,7 @@ export class Replica {
     this.#queue.ignoreQueued();
     this.#reporter.currentRecord = record;
     const from = this.#reporter.state;
-    const electionEpoch = this.#election.fle?.logicalClock ?? 0;
+    const electionEpoch = this.#election.electionState?.logicalClock ?? 0;
     this.#election.stopProcess();
     this.#leaveReason = null;
     if (from !== "DOWN") this.#reporter.stop(ms, electionEpoch, reason);
@@ -140,7 +140,8 @@ export class Replica {
     const zxid = logged ?? this.zxid ?? 0n;
     const initial = ahead.initialVote(this.sid);
     const from = this.#reporter.state;
-    const isStart = from === "DOWN" && (election.fle !== null || this.decided !== null || initial?.electionEpoch === 1);
+    const isStart =
+      from === "DOWN" && (election.electionState !== null || this.decided !== null || initial?.electionEpoch === 1);
     election.configure(this.#context.electorateOf(this.sid));
     this.#release.beginElection();
     this.#hasOnlyStates = logged === null;
@@ -164,7 +165,7 @@ export class Replica {
     if (reports) election.configure({ reports });
     election.hasVotes = true;
     const isOwnVote = entry.from === this.sid && entry.state === "LOOKING";
-    if (isOwnVote && election.fle && election.fle.round > 0) {
+    if (isOwnVote && election.electionState && election.electionState.round > 0) {
       const ballot = ballotOf(entry);
       this.#queue.countLateVote(ballot, timed.ms);
       election.checkVote(timed, ballot);
@@ -190,9 +191,10 @@ export class Replica {
 
   /** The line says LOOKING, but the server's election has not begun, or has just ended. */
   #handleBetweenElections(timed: TimedRecord, entry: LoggedNotification, ahead: Lookahead): void {
-    const { fle } = this.#election;
-    if (!fle && !ahead.startsElectionNext()) this.#adoptState(timed.ms, "LOOKING");
-    const isBeforeElection = this.#leaveReason || !fle || fle.round === 0 || ahead.startsElectionNext();
+    const { electionState } = this.#election;
+    if (!electionState && !ahead.startsElectionNext()) this.#adoptState(timed.ms, "LOOKING");
+    const isBeforeElection =
+      this.#leaveReason || !electionState || electionState.round === 0 || ahead.startsElectionNext();
     if (isBeforeElection) this.#queue.queueForNextElection(timed);
     else this.#election.ignore(timed, entry);
   }
@@ -200,11 +202,13 @@ export class Replica {
   #handleLoggedState(state: PeerState, ms: number): void {
     if (state === "LOOKING") {
       this.#leaveReason ??=
-        this.#election.isLooking || !this.#election.fle || this.#election.fle.round === 0 ? null : { reason: "left" };
+        this.#election.isLooking || !this.#election.electionState || this.#election.electionState.round === 0
+          ? null
+          : { reason: "left" };
     } else if (this.#election.isLooking) this.#decide(ms, state);
     else {
       this.#queue.ignoreQueued();
-      if (!this.#election.fle) this.#adoptState(ms, state);
+      if (!this.#election.electionState) this.#adoptState(ms, state);
       else if (this.decided && (state !== this.#reporter.state || this.#leaveReason)) this.#handOver(ms, state);
     }
   }
@@ -214,13 +218,13 @@ export class Replica {
    * the leader, which then names its successor (QuorumPeer.updateServerState).
    */
   #handOver(ms: number, state: PeerState): void {
-    const before = this.#election.fle;
+    const before = this.#election.electionState;
     if (!before || !this.decided) return;
     const leader =
       state === "LEADING" ? this.sid : (this.#context.leaderBesides(this.sid, ms) ?? this.decided.vote.leader);
     const vote = { ...this.decided.vote, leader };
     this.decided = { ...this.decided, vote };
-    this.#election.fle = { ...before, peerState: state, current: { ...before.current, vote } };
+    this.#election.electionState = { ...before, peerState: state, current: { ...before.current, vote } };
     this.#leaveReason = null;
     this.#phases.begin();
     const from = this.#reporter.state;
@@ -231,10 +235,19 @@ export class Replica {
 
   /** After a reconfiguration has changed the leader without an election. */
   follow(leader: number): void {
-    if (!this.decided || this.#election.isLooking || this.#reporter.state === "LEADING" || !this.#election.fle) return;
+    if (
+      !this.decided ||
+      this.#election.isLooking ||
+      this.#reporter.state === "LEADING" ||
+      !this.#election.electionState
+    )
+      return;
     const vote = { ...this.decided.vote, leader };
     this.decided = { ...this.decided, vote };
-    this.#election.fle = { ...this.#election.fle, current: { ...this.#election.fle.current, vote } };
+    this.#election.electionState = {
+      ...this.#election.electionState,
+      current: { ...this.#election.electionState.current, vote },
+    };
   }
 
   finish(): void {
@@ -249,16 +262,16 @@ export class Replica {
 
   /** Handles a log line in which the server leaves LOOKING. */
   #decide(ms: number, state: PeerState): void {
-    const before = this.#election.fle;
+    const before = this.#election.electionState;
     if (!before) return;
     const decided = this.#election.decide(ms, before, state);
     this.#leaveReason = null;
     this.#phases.begin();
     this.#isSynchronized = false;
     if (state === "LEADING") this.#context.established.delete(this.sid);
-    const { fle } = this.#election;
-    if (!fle) return;
-    const { vote, electionEpoch, round } = fle.current;
+    const { electionState } = this.#election;
+    if (!electionState) return;
+    const { vote, electionEpoch, round } = electionState.current;
     this.decided = { vote, electionEpoch };
     const { currentRecord, isDuplicateSid } = this.#reporter;
     if (isDuplicateSid) return;
@@ -267,21 +280,21 @@ export class Replica {
     // An observer that logged no notifications has no known leader, so it gets no `decide` event.
     if (vote.leader !== null) this.#reporter.effects(ms, this.#election, before, [decided]);
     const reason = decided.via === "quorum" ? "elected" : "joined";
-    this.#reporter.changeState(ms, fle.logicalClock, "LOOKING", state, reason);
+    this.#reporter.changeState(ms, electionState.logicalClock, "LOOKING", state, reason);
   }
 
   /** For releases before 3.6, which do not log the phases. */
   #synchronize(mode: PhaseEvent["detail"]["mode"], ms: number): void {
     this.#isSynchronized = true;
     this.#enterPhase("synchronization", mode ?? null, ms);
-    const leader = this.#election.fle?.current.vote.leader;
+    const leader = this.#election.electionState?.current.vote.leader;
     if (leader != null && this.#context.established.has(leader)) this.#enterPhase("broadcast", null, ms);
   }
 
   /** `leader` has gained a quorum, so its synchronized followers serve clients. Releases before 3.6 do not log this. */
   established(leader: number, ms: number, record: LogRecord): void {
     const follows =
-      this.#isSynchronized && !this.#election.isLooking && this.#election.fle?.current.vote.leader === leader;
+      this.#isSynchronized && !this.#election.isLooking && this.#election.electionState?.current.vote.leader === leader;
     if (!follows || !this.#release.lacksPhaseLines) return;
     this.#reporter.currentRecord = record;
     this.#enterPhase("broadcast", null, ms);
@@ -289,14 +302,14 @@ export class Replica {
 
   /** In the broadcast phase, the server also takes on the new leader's epoch. */
   #enterPhase(phase: PhaseEvent["phase"], mode: PhaseEvent["detail"]["mode"] | null, ms: number): void {
-    const leader = this.#election.fle?.current.vote.leader;
-    if (!this.#election.fle || leader == null || this.#election.isLooking) return;
+    const leader = this.#election.electionState?.current.vote.leader;
+    if (!this.#election.electionState || leader == null || this.#election.isLooking) return;
     const epoch = this.#context.established.get(leader);
     if (!this.#reporter.isDuplicateSid) this.#phases.enter(phase, mode ?? undefined, leader, epoch, ms);
     if (phase !== "broadcast" || epoch === undefined) return;
     this.currentEpoch = epoch;
     // Releases before 3.4.6 lack QuorumPeer.updateElectionVote.
     if (this.#release.name !== "3.4.0")
-      this.#election.fle = stepElection(this.#election.fle, { kind: "established", epoch }).state;
+      this.#election.electionState = stepElection(this.#election.electionState, { kind: "established", epoch }).state;
   }
 }

@@ -55,8 +55,8 @@ export class ServerReporter {
     if (!this.isDuplicateSid) this.#reporter.tally(t, node);
   }
 
-  forget(node: ReportedServer): void {
-    this.#reporter.forget(node);
+  resetTally(node: ReportedServer): void {
+    this.#reporter.resetTally(node);
   }
 
   /** For a notification that arrives outside an election. */

@@ -8,7 +8,7 @@ import type { StepAction } from "../../trace/format/events.ts";
 import { groupBy, sidsOf } from "../../trace/lists.ts";
 import type { ZooKeeperSegment, ZooKeeperView } from "../../trace/trace-view.ts";
 import { timelineOf } from "../timeline/timeline.ts";
-import { buildStepRows } from "../views/election-table/build-rows.ts";
+import { findRowsOfAllSteps } from "../views/election-table/build-rows.ts";
 import type { CellState } from "../views/election-table/cells.ts";
 import { buildElectionTable, createHeaderJoiner } from "../views/election-table/render-rows.ts";
 import { type Row, splitFirstRound, votesIn } from "../views/election-table/row.ts";
@@ -91,7 +91,7 @@ export function buildResizeTable(
     ...usual,
     // Followers are abbreviated in the `tight` form too, so it needs the legend of the `narrow` form.
     ...(usual.legends && { legends: { ...usual.legends, tight: usual.legends.narrow } }),
-    counts: resizeMessages.countHeading,
+    votesHeading: resizeMessages.countHeading,
     rows: resizeRows.flatMap(({ tableRow, extras }) => [tableRow, ...extras]),
   };
   return { table, rows: resizeRows };
@@ -103,7 +103,7 @@ function abbreviateFollower(cell: ElectionTableCell): ElectionTableCell {
 }
 
 function toNoteRow(label: string): ElectionTableRow {
-  return { label, within: true, cells: [] };
+  return { label, isIndented: true, cells: [] };
 }
 
 function snapshot(view: ZooKeeperView, moment: number): Row {
@@ -130,7 +130,7 @@ function planSteps(view: ZooKeeperView, wording: Wording): PlannedRow[] {
 
 /** The rows of the usual election table, without its counts, which assume one quorum. */
 function planRounds(view: ZooKeeperView, options: ResizeTableOptions): PlannedRow[] {
-  const steps = buildStepRows(view).filter(({ segment }) => segment.number === (options.step ?? segment.number));
+  const steps = findRowsOfAllSteps(view).filter(({ segment }) => segment.number === (options.step ?? segment.number));
   return steps.flatMap(({ segment, rows }) =>
     rows.flatMap(splitFirstRound).map(({ support: _, ...row }) => ({
       row: { ...row, counts: [] },
@@ -160,7 +160,7 @@ function buildListRows(
       kind === "off" ? undefined : memberLists.of(sid, row.moment),
     );
     if (!hasNewList(lists, shown)) continue;
-    listRows.set(row, { label: resizeMessages.list, within: true, cells: lists.map(toListCell) });
+    listRows.set(row, { label: resizeMessages.list, isIndented: true, cells: lists.map(toListCell) });
     shown = lists;
   }
   return listRows;
@@ -211,10 +211,10 @@ function countSupport({ cellStates, moment }: Row, view: ZooKeeperView, lists: M
 function formatCounts(
   counts: readonly OwnSupport[],
   { signs, isSlide }: ResizeTableOptions,
-): Pick<ElectionTableRow, "count" | "decides"> {
+): Pick<ElectionTableRow, "count" | "hasQuorum"> {
   if (counts.length === 0) return {};
   // A slide breaks long counts at spaces.
   const check = isSlide ? signs.check : ` ${signs.check}`;
   const texts = counts.map((one) => `S${one.sid}: ${one.have}/${one.of}${isQuorum(one) ? check : ""}`);
-  return { count: texts.join(", "), decides: counts.some(isQuorum) };
+  return { count: texts.join(", "), hasQuorum: counts.some(isQuorum) };
 }

@@ -28,7 +28,7 @@ export function performAction(ensemble: SimulatedEnsemble, action: Action): void
   const { network, elections, connections } = ensemble;
   const nodeOf = (sid: number) => ensemble.node(sid);
   // A server that the scenario started may have exited at once.
-  const running = (sids: readonly number[]) => sids.map(nodeOf).filter(({ fle }) => fle !== null);
+  const running = (sids: readonly number[]) => sids.map(nodeOf).filter(({ electionState }) => electionState !== null);
   switch (action.kind) {
     case "start":
     case "restart":
@@ -72,7 +72,7 @@ function start(
   members: readonly number[] | undefined,
 ): void {
   // The server can still be running after Kafka's `shut-down` step, which does nothing here.
-  if (node.fle) crash(ensemble, node);
+  if (node.electionState) crash(ensemble, node);
   if (members) ensemble.setMembers(node, members);
   const { zxid, currentEpoch } = node.history;
   if (ensemble.cluster.until === "established" && epochOf(zxid) > currentEpoch) {
@@ -92,7 +92,7 @@ function crash({ connections, elections, cluster }: SimulatedEnsemble, node: Nod
 }
 
 function wipe(ensemble: SimulatedEnsemble, node: Node): void {
-  if (node.fle) crash(ensemble, node);
+  if (node.electionState) crash(ensemble, node);
   node.history = emptyHistory(ensemble.cluster.commitLogCount);
   node.decided = null;
   node.startClock = 0;

@@ -127,7 +127,7 @@ export class ConnectionTimeouts {
       return Math.min(next, silentSince + this.maxLeaderSilenceMs(node), this.syncUntil(node, leadership.leader));
     }
     if (isEstablished(node, leadership)) return next;
-    const leads = node.fle?.peerState === "LEADING";
+    const leads = node.electionState?.peerState === "LEADING";
     return Math.min(next, leads ? this.quorumUntil(leadership) : this.connectUntil(node, leadership));
   }
 }

@@ -91,12 +91,12 @@ export class ElectionProgress {
   }
 
   #isStuck(node: Node): boolean {
-    return !node.fle?.finalizing && this.#changesAtLastTimeout.get(node) === this.#changes;
+    return !node.electionState?.finalizing && this.#changesAtLastTimeout.get(node) === this.#changes;
   }
 
   #hasExchangedAllVotes(node: Node): boolean {
     return this.#nodes.every((other) => {
-      if (other === node || !other.fle || other.paused) return true;
+      if (other === node || !other.electionState || other.paused) return true;
       return this.#hasHeard(other, node) && this.#hasHeard(node, other);
     });
   }
@@ -106,7 +106,7 @@ export class ElectionProgress {
     if (!newest || !this.#network.isLinkIntact(sender.index, node.index)) return true;
     // A sender that is no longer LOOKING only replies to votes. If this server's votes cannot reach it, no reply will
     // come.
-    const onlyReplies = sender.fle?.peerState !== "LOOKING" || sender.members?.includes(node.sid) === false;
+    const onlyReplies = sender.electionState?.peerState !== "LOOKING" || sender.members?.includes(node.sid) === false;
     if (onlyReplies && !this.#network.isLinkIntact(node.index, sender.index)) return true;
     const last = this.#lastReceived.get(node)?.get(sender.sid);
     return (
@@ -143,18 +143,20 @@ export class ElectionProgress {
   }
 }
 
-function isLooking({ fle, paused }: Node): boolean {
-  return fle?.peerState === "LOOKING" && !paused;
+function isLooking({ electionState, paused }: Node): boolean {
+  return electionState?.peerState === "LOOKING" && !paused;
 }
 
 /** Returns the notification that `sender` would send to `node` now, or undefined if it would send none. */
 function newestFor(node: Node, sender: Node): Notification | undefined {
-  if (!sender.fle) return undefined;
+  if (!sender.electionState) return undefined;
   if (sender.self.canVote && !listsAsVoter(node, sender)) return undefined;
   // An observer or unlisted server receives votes only as replies to its own. It sends those only while it is LOOKING.
   if (!listsAsVoter(sender, node)) {
-    return node.fle?.peerState === "LOOKING" && sender.self.canVote ? observerReply(sender.fle) : undefined;
+    return node.electionState?.peerState === "LOOKING" && sender.self.canVote
+      ? observerReply(sender.electionState)
+      : undefined;
   }
-  if (sender.fle.peerState === "LOOKING") return proposalNotification(sender.fle);
-  return sender.self.canVote ? decisionNotification(sender.fle) : undefined;
+  if (sender.electionState.peerState === "LOOKING") return proposalNotification(sender.electionState);
+  return sender.self.canVote ? decisionNotification(sender.electionState) : undefined;
 }

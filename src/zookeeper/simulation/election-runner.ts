@@ -12,13 +12,18 @@ interface Surroundings {
   readonly nodes: readonly Node[];
   readonly network: Network;
   readonly clock: Clock;
+  /**
+   * Tells the event loop when to stop. A "change" is any new state of a server. "Progress" is more: a new election, a
+   * decision or a longer timeout. Nothing here depends on it.
+   */
   readonly progress: ElectionProgress;
+  /** Writes the trace. */
   readonly report: TraceReporter | undefined;
   node(sid: number): Node;
 }
 
 /**
- * Runs the election algorithm for every simulated server. A server has three inputs: the start of an election, a
+ * Runs the election algorithm for every simulated server. In an election, a server has three inputs: the start, a
  * notification and a timeout. For each, `#step` asks the algorithm what to do, and `#perform` does it.
  */
 export class ElectionRunner {
@@ -39,7 +44,7 @@ export class ElectionRunner {
     const { clock, progress, report } = this.#ensemble;
     const before = electionOf(node);
     progress.noteNewElection(node);
-    report?.forget(node);
+    report?.resetTally(node);
     const effects = this.#step(node, {
       kind: "look",
       zxid: node.history.zxid,
@@ -52,20 +57,20 @@ export class ElectionRunner {
 
   /** A server that is down misses the notification. A paused one keeps it until it resumes. */
   deliver(node: Node, notification: Notification): void {
-    if (!node.fle) return;
+    if (!node.electionState) return;
     if (node.paused) {
       node.inbox.push(notification);
       return;
     }
     if (this.#timesOutFirst(node)) this.timeOut(node);
     this.notifications++;
-    const before = node.fle;
+    const before = node.electionState;
     const effects = this.#step(node, { kind: "receive", notification });
     this.#ensemble.progress.noteReceived(node, notification, effects);
     this.#perform(node, before, effects, notification);
   }
 
-  /** @param delivered the result of QuorumCnxManager.haveDelivered, which decides whether the server resends its vote */
+  /** @param delivered whether some voter has got all of the server's messages. Only then does it resend its vote. */
   timeOut(node: Node, delivered = this.#ensemble.network.haveDelivered(node.index)): void {
     const { network, progress } = this.#ensemble;
     const before = electionOf(node);
@@ -82,7 +87,7 @@ export class ElectionRunner {
     progress.countInput();
     const before = electionOf(node);
     const { state, effects } = stepElection(before, input);
-    node.fle = state;
+    node.electionState = state;
     if (state !== before && input.kind !== "timeout") progress.noteChange();
     return effects;
   }
@@ -215,6 +220,6 @@ export class ElectionRunner {
 }
 
 function electionOf(node: Node): ElectionState {
-  if (!node.fle) throw new Error(`server ${node.sid} is down`);
-  return node.fle;
+  if (!node.electionState) throw new Error(`server ${node.sid} is down`);
+  return node.electionState;
 }

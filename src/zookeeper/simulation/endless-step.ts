@@ -27,12 +27,12 @@ export class EndlessStepDetector {
   #checkedAbandonedLeaders: number;
   #livelocks: LivelockDetector | undefined;
 
-  /** @param givesUp whether `check` throws if the election is stalled */
-  constructor(ensemble: SimulatedEnsemble, givesUp: boolean) {
+  /** @param throwsOnStall whether `check` throws if the election is stalled */
+  constructor(ensemble: SimulatedEnsemble, throwsOnStall: boolean) {
     const { cluster } = ensemble;
     this.#ensemble = ensemble;
     this.#beginMs = ensemble.clock.now;
-    this.#stalledAfterMs = givesUp ? resendsMs(cluster, stalledAfterResends) : Number.POSITIVE_INFINITY;
+    this.#stalledAfterMs = throwsOnStall ? resendsMs(cluster, stalledAfterResends) : Number.POSITIVE_INFINITY;
     this.#futileAfterMs = hasOwnLists(cluster) ? resendsMs(cluster, futileAfterResends) : Number.POSITIVE_INFINITY;
     this.#checkedAbandonedLeaders = ensemble.abandonedLeaders;
   }

@@ -78,7 +78,7 @@ export class LeaderConnections {
 
   decided(node: Node): void {
     this.#connectionsByNode.set(node, newRoleConnections(this.#clock.now));
-    const leader = node.fle?.current.vote.leader;
+    const leader = node.electionState?.current.vote.leader;
     if (this.#simulatesZab && leader != null) this.#zab.begin(node, leader);
   }
 
@@ -276,7 +276,8 @@ export class LeaderConnections {
   #reasonForElection(node: Node): StateReason | undefined {
     const leadership = this.#connectionsByNode.get(node);
     if (!leadership) return undefined;
-    if (node.fle?.peerState === "LEADING") return this.#whyLeaderGivesUp(node, leadership) ?? leadership.leaveReason;
+    if (node.electionState?.peerState === "LEADING")
+      return this.#whyLeaderGivesUp(node, leadership) ?? leadership.leaveReason;
     if (leadership.leader) return leadership.leaveReason ?? this.#learnerLosesLeader(node, leadership.leader);
     return this.#clock.now >= this.#limits.connectUntil(node, leadership) ? "leader-unreachable" : undefined;
   }
@@ -335,7 +336,7 @@ export class LeaderConnections {
 
   /** A follower only replies to its leader's pings, so a leader hears nothing if either direction is cut. */
   #isSilent(node: Node, other: Node): boolean {
-    if (node.fle?.peerState === "LEADING") return this.#cannotReply(node, other);
+    if (node.electionState?.peerState === "LEADING") return this.#cannotReply(node, other);
     return other.paused || !this.#isLinkUp(other.index, node.index);
   }
 
@@ -346,15 +347,15 @@ export class LeaderConnections {
   }
 
   #chosenLeader(node: Node): Node | undefined {
-    const leader = node.fle?.current.vote.leader;
+    const leader = node.electionState?.current.vote.leader;
     return leader == null ? undefined : this.#bySid.get(leader);
   }
 
   #tryAttach(node: Node): boolean {
     const leadership = this.#connectionsByNode.get(node);
-    if (!leadership || leadership.leader || node.paused || node.fle?.peerState === "LEADING") return false;
+    if (!leadership || leadership.leader || node.paused || node.electionState?.peerState === "LEADING") return false;
     const leader = this.#chosenLeader(node);
-    if (leader?.fle?.peerState !== "LEADING" || this.#cannotReply(node, leader)) return false;
+    if (leader?.electionState?.peerState !== "LEADING" || this.#cannotReply(node, leader)) return false;
     if (!this.#connectionsByNode.has(leader)) return false;
     this.#zab.sendFollowerInfo(this.#attach(node, leader));
     return true;
@@ -374,7 +375,13 @@ export class LeaderConnections {
   /** If Zab is not simulated, a leader serves as soon as a quorum has connected. */
   #tryToServe(node: Node): boolean {
     const leadership = this.#connectionsByNode.get(node);
-    if (this.#simulatesZab || !leadership || leadership.established || node.paused || node.fle?.peerState !== "LEADING")
+    if (
+      this.#simulatesZab ||
+      !leadership ||
+      leadership.established ||
+      node.paused ||
+      node.electionState?.peerState !== "LEADING"
+    )
       return false;
     if (!this.#isQuorum(node, this.#reachableLearners(node, leadership))) return false;
     leadership.established = true;

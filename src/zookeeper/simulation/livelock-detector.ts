@@ -87,9 +87,9 @@ export class LivelockDetector {
   #sample(now: number): ClusterSample {
     const clocks: EpochCounter[] = [];
     const texts = this.#nodes.map((node) => {
-      const { fle, history, leader, learner, paused } = node;
-      if (!fle || paused) return "";
-      const { peerState, proposal, finalizing, logicalClock } = fle;
+      const { electionState, history, leader, learner, paused } = node;
+      if (!electionState || paused) return "";
+      const { peerState, proposal, finalizing, logicalClock } = electionState;
       const part = this.#componentOf.get(node) ?? 0;
       clocks.push({ group: `election ${part}`, value: logicalClock });
       const epochs = [epochOf(proposal.zxid), proposal.peerEpoch, epochOf(history.zxid), history.acceptedEpoch];
@@ -128,7 +128,7 @@ function haveGrownEvenly(before: readonly EpochCounter[], after: readonly EpochC
 /** Connected servers get the same number. */
 function findComponents(nodes: readonly Node[], connected: (a: Node, b: Node) => boolean): Map<Node, number> {
   const componentByNode = new Map<Node, number>();
-  const running = nodes.filter(({ fle, paused }) => fle && !paused);
+  const running = nodes.filter(({ electionState, paused }) => electionState && !paused);
   for (const [number, first] of running.entries()) {
     if (componentByNode.has(first)) continue;
     const open = [first];

@@ -28,7 +28,8 @@ export function findLeaders({ connections }: SimulatedEnsemble): Pick<ResultEven
 }
 
 function findLastElection(ensemble: SimulatedEnsemble, leader: number | null): number {
-  if (leader === null) return Math.max(0, ...ensemble.nodes.flatMap(({ fle }) => fle?.logicalClock ?? []));
+  if (leader === null)
+    return Math.max(0, ...ensemble.nodes.flatMap(({ electionState }) => electionState?.logicalClock ?? []));
   const { decided } = ensemble.node(leader);
   if (!decided) throw new Error(`server ${leader} leads without a decision`);
   return decided.electionEpoch;
@@ -37,6 +38,6 @@ function findLastElection(ensemble: SimulatedEnsemble, leader: number | null): n
 function describeServer(node: Node): ResultEvent["servers"][number] {
   const { vote, electionEpoch } = reportedVote(node);
   const { currentEpoch, acceptedEpoch, zxid } = node.history;
-  const state = node.fle?.peerState ?? "DOWN";
+  const state = node.electionState?.peerState ?? "DOWN";
   return { sid: node.sid, state, ...vote, electionEpoch, currentEpoch, acceptedEpoch, lastZxid: zxid };
 }

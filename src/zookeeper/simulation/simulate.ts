@@ -15,40 +15,40 @@ import { SimulatedEnsemble } from "./simulated-ensemble.ts";
  * from the cluster's seed.
  *
  * @param emit called with each event as it happens; omit it for a faster run
- * @param givesUp whether to throw as soon as the election is stalled, instead of at the event limit
+ * @param throwsOnStall whether to throw as soon as the election is stalled, instead of at the event limit
  * @returns the last line of the trace, with the leader and each server's final state
  * @throws InputError if the cluster does not settle within the event limit
  */
-export function simulate(cluster: Cluster, emit?: (event: TraceEvent) => void, givesUp = false): ResultEvent {
+export function simulate(cluster: Cluster, emit?: (event: TraceEvent) => void, throwsOnStall = false): ResultEvent {
   const ensemble = new SimulatedEnsemble(cluster, emit);
-  for (const [index, step] of cluster.steps.entries()) runStep(ensemble, step, index, givesUp);
+  for (const [index, step] of cluster.steps.entries()) runStep(ensemble, step, index, throwsOnStall);
   return buildResult(ensemble);
 }
 
-/**
- * Performs a step's action, such as `fail: [3, 5]`, and simulates how the servers react. A step with a duration runs
- * for that long. Any other step runs until nothing new happens.
- */
-export function runStep(ensemble: SimulatedEnsemble, step: Step, index: number, givesUp = false): void {
+/** Performs a step's action, such as `fail: [3, 5]`, and simulates how the servers react. */
+export function runStep(ensemble: SimulatedEnsemble, step: Step, index: number, throwsOnStall = false): void {
   const { cluster, clock, crashPoint, report } = ensemble;
   const { action, forMs } = step;
   const beginMs = clock.now;
   report?.event({ type: "step", t: beginMs, index, action: serializeStep(crashPoint.asPerformed(step)) });
+  // Rarely, the next step crashes a server in the middle of this one (`fail` with `at`). This step then ends early.
   crashPoint.watchFor(cluster.steps[index + 1]?.action);
 
   beginStep(ensemble, action);
   ensemble.runDueEvents();
-
+  // The action `wait: 500` lets 500 ms pass.
   if (action.kind === "wait") runFor(ensemble, index, beginMs, action.ms);
-  if (forMs === undefined) runUntilSettled(ensemble, givesUp);
+
+  // Any step then runs until nothing new happens, unless `for: 100` ends it 100 ms after it began.
+  if (forMs === undefined) runUntilSettled(ensemble, throwsOnStall);
   else runFor(ensemble, index, beginMs, forMs);
   crashPoint.stopWatching();
 }
 
 /** Jumps from event to event, until the servers are idle or only repeat themselves. */
-function runUntilSettled(ensemble: SimulatedEnsemble, givesUp: boolean): void {
+function runUntilSettled(ensemble: SimulatedEnsemble, throwsOnStall: boolean): void {
   const { clock, crashPoint, report } = ensemble;
-  const endless = new EndlessStepDetector(ensemble, givesUp);
+  const endless = new EndlessStepDetector(ensemble, throwsOnStall);
   while (!crashPoint.isReached && !endless.repetition && !ensemble.isSettled()) {
     clock.now = ensemble.nextEventMs();
     ensemble.runDueEvents();

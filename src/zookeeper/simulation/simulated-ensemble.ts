@@ -156,7 +156,7 @@ export class SimulatedEnsemble {
     for (const node of up) {
       const vote = { leader: leader.sid, zxid: leader.history.zxid, peerEpoch: leader.history.currentEpoch };
       const current = { vote, electionEpoch: node.startClock, round: 1 };
-      node.fle = initialServer(node.self, current);
+      node.electionState = initialServer(node.self, current);
       node.decided = current;
       // A running server writes into its current log file, unless it has logged nothing since its last snapshot.
       const { log, snapshot } = node.history;

@@ -13,7 +13,7 @@ export interface Clock {
   now: number;
 }
 
-/** One simulated server: its process, its data on disk and its pending notifications. It runs while `fle` is set. */
+/** One simulated server: its process, its data on disk and its pending notifications. It runs while `electionState` is set. */
 export interface Node {
   /** This server's index among all configured servers, in sid order. */
   readonly index: number;
@@ -22,7 +22,7 @@ export interface Node {
   /** The sids in this server's zoo.cfg. Undefined if all servers have the same list. */
   members: readonly number[] | undefined;
   /** The FastLeaderElection state, or null while the process is down. */
-  fle: ElectionState | null;
+  electionState: ElectionState | null;
   /** The server's data, both on disk (which survives a crash) and in memory. */
   history: History;
   /** The server's Zab state while it is the leader, or else null. It may stay null if Zab is not simulated. */
@@ -74,7 +74,7 @@ export function newNode(
     sid: server.sid,
     self,
     members: undefined,
-    fle: null,
+    electionState: null,
     history,
     leader: null,
     learner: null,
@@ -94,12 +94,12 @@ export function listsAsVoter(node: Node, other: Node): boolean {
 }
 
 export function startProcess(node: Node): ElectionState {
-  node.fle = newServer(node.self, node.startClock);
-  return node.fle;
+  node.electionState = newServer(node.self, node.startClock);
+  return node.electionState;
 }
 
 export function killProcess(node: Node): void {
-  node.fle = null;
+  node.electionState = null;
   node.startClock = 0;
   node.paused = false;
   node.inbox = [];
@@ -109,7 +109,8 @@ export function killProcess(node: Node): void {
 
 /** Returns a server's current vote while it is LOOKING, or else the final vote of its last election. */
 export function reportedVote(node: Node): { vote: Vote; electionEpoch: number } {
-  if (node.fle?.peerState === "LOOKING") return { vote: node.fle.proposal, electionEpoch: node.fle.logicalClock };
+  if (node.electionState?.peerState === "LOOKING")
+    return { vote: node.electionState.proposal, electionEpoch: node.electionState.logicalClock };
   if (node.decided) return node.decided;
   const vote = node.self.canVote
     ? { leader: null, zxid: node.history.zxid, peerEpoch: node.history.currentEpoch }

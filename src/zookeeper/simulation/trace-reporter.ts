@@ -11,7 +11,7 @@ export interface ReportedServer {
   readonly sid: number;
   readonly self: ServerConfig;
   /** The server's FastLeaderElection state, or null while the process is down. */
-  readonly fle: ElectionState | null;
+  readonly electionState: ElectionState | null;
   /** The sids in the server's zoo.cfg, if the servers have their own member lists. */
   readonly members?: readonly number[] | undefined;
 }
@@ -50,7 +50,7 @@ export class TraceReporter {
     reason: StateReason,
     zxid?: bigint,
   ): void {
-    const to = node.fle?.peerState ?? "DOWN";
+    const to = node.electionState?.peerState ?? "DOWN";
     const onDisk = zxid !== undefined && { zxid };
     const list = from === "DOWN" && node.members && { members: node.members };
     this.#emit({ type: "state", t, sid: node.sid, electionEpoch, from, to, reason, ...onDisk, ...list });
@@ -74,9 +74,9 @@ export class TraceReporter {
     effects: readonly ElectionEffect[],
     notification?: Notification,
   ): void {
-    const { fle } = node;
-    if (!fle) return;
-    const electionEpoch = fle.logicalClock;
+    const { electionState } = node;
+    if (!electionState) return;
+    const electionEpoch = electionState.logicalClock;
     for (const effect of effects) {
       if (effect.kind === "handled" && notification) {
         const { from, vote, state, round } = notification;
@@ -95,18 +95,18 @@ export class TraceReporter {
         });
       } else if (effect.kind === "vote") {
         const was = effect.by === "initial" ? null : before.proposal;
-        const { round, proposal: vote } = fle;
+        const { round, proposal: vote } = electionState;
         this.#emit({ type: "vote", t, sid: node.sid, electionEpoch, round, vote, was, by: effect.by });
       } else if (effect.kind === "backoff") {
         this.#emit({ type: "timeout", t, sid: node.sid, electionEpoch, wait: effect.waited });
       } else if (effect.kind === "decided") {
-        this.#decided(t, node, fle, effect);
+        this.#decided(t, node, electionState, effect);
       }
     }
   }
 
-  #decided(t: number, node: ReportedServer, fle: ElectionState, { via, votes, equality }: Decided): void {
-    const { vote, electionEpoch, round } = fle.current;
+  #decided(t: number, node: ReportedServer, electionState: ElectionState, { via, votes, equality }: Decided): void {
+    const { vote, electionEpoch, round } = electionState.current;
     const { leader } = vote;
     if (leader === null) throw new Error(`server ${node.sid} decided on no leader`);
     const supporters = votes.supporters(vote, electionEpoch, equality);
@@ -115,9 +115,9 @@ export class TraceReporter {
 
   /** Emits a LOOKING server's vote count if it has changed. */
   tally(t: number, node: ReportedServer): void {
-    const { fle } = node;
-    if (fle?.peerState !== "LOOKING" || fle.proposal.leader === null) return;
-    const { proposal: vote, logicalClock: electionEpoch, recvset: votes } = fle;
+    const { electionState } = node;
+    if (electionState?.peerState !== "LOOKING" || electionState.proposal.leader === null) return;
+    const { proposal: vote, logicalClock: electionEpoch, recvset: votes } = electionState;
     const lastTally = this.#lastTallies.get(node);
     if (lastTally?.votes === votes && lastTally.vote === vote && lastTally.electionEpoch === electionEpoch) return;
     const supporters = votes.supporters(vote, electionEpoch, "all");
@@ -129,7 +129,7 @@ export class TraceReporter {
     this.#emit({ type: "tally", t, sid: node.sid, electionEpoch, vote, supporters, quorum });
   }
 
-  forget(node: ReportedServer): void {
+  resetTally(node: ReportedServer): void {
     this.#lastTallies.delete(node);
   }
 }

@@ -133,12 +133,12 @@ test("a protocol can add its own rows, cell text, column and footer to the elect
   const part: ElectionTableExtension<OwnEvent> = {
     ...minimalExtension,
     leaderTitle: "master",
-    counts: "votes",
+    votesHeading: "votes",
     extraColumn: { head: "service", cell: (index) => ({ text: index < 2 ? "waits" : "knows S2" }) },
     cell: (_, { state: its }) => (its === "LEADING" ? { text: "MASTER", tone: "leads" } : undefined),
     rows: ({ number, from }) => {
       const row = { index: from + 1, label: "attempt 1", cells: new Map([[2, { text: "asks" }]]) };
-      return number === 1 ? [{ ...row, count: "2 of 3", decides: true }] : [];
+      return number === 1 ? [{ ...row, count: "2 of 3", hasQuorum: true }] : [];
     },
     below: (segments) => [{ kind: "line", text: `Because of ${segments.length} steps.` }],
   };

@@ -24,7 +24,7 @@ export function checkStepOutcomes(raw: RawTrace, rows: readonly ElectionTableRow
 function rowsOfStep(rows: readonly ElectionTableRow[], number: number, count: number): readonly ElectionTableRow[] {
   const first = rows.findIndex((row) => (count === 1 ? !row.isInitialState : row.label.startsWith(`${number}. `)));
   if (first < 0) return [];
-  const next = rows.findIndex((row, at) => at > first && !row.within);
+  const next = rows.findIndex((row, at) => at > first && !row.isIndented);
   return rows.slice(first, next < 0 ? undefined : next).filter(({ onlyShort }) => !onlyShort);
 }
 

@@ -8,7 +8,7 @@ const lineOf = (row: ElectionTableRow | undefined) => row?.cells[0]?.line ?? 1;
 export function checkLabel(raw: RawTrace, row: ElectionTableRow, above: ElectionTableRow | undefined): string[] {
   const line = lineOf(row);
   const [, number] = /^(\d+)\. /.exec(row.label) ?? [];
-  const isStep = !row.within && raw.stepAt(line) > raw.stepAt(lineOf(above));
+  const isStep = !row.isIndented && raw.stepAt(line) > raw.stepAt(lineOf(above));
   const expected = isStep && raw.all("step").length > 1 ? String(raw.stepAt(line)) : undefined;
   const [, round] = /^round (\d+)/.exec(row.label) ?? [];
   const changed = raw.sids.filter((_, column) => row.cells[column]?.changed);

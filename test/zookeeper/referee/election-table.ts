@@ -5,7 +5,7 @@ import { symbolsFor } from "../../../src/render/style.ts";
 import type { Header, ResultEvent, TraceEvent, TraceLine } from "../../../src/trace/format/events.ts";
 import { TraceView, type ZooKeeperView } from "../../../src/trace/trace-view.ts";
 import { withoutDetours } from "../../../src/zookeeper/timeline/detours.ts";
-import { buildStepRows } from "../../../src/zookeeper/views/election-table/build-rows.ts";
+import { findRowsOfAllSteps } from "../../../src/zookeeper/views/election-table/build-rows.ts";
 import { renderElectionTable } from "../../../src/zookeeper/views/election-table/render.ts";
 import {
   findElectionStatements,
@@ -37,7 +37,7 @@ export function rowsOf(view: ZooKeeperView, full: boolean): ElectionTableRow[] {
 /** Renders the election table of a trace, and returns everything that the table states. */
 export function claimsOf(trace: RawTrace, hidesDetours = false): ElectionTableClaims {
   const view = hidesDetours ? withoutDetours(new TraceView(trace)) : new TraceView(trace);
-  const steps = buildStepRows(view);
+  const steps = findRowsOfAllSteps(view);
   return {
     rows: rowsOf(view, true),
     hidesDetours,

@@ -5,6 +5,11 @@
  *   S1, S2 and S4 become LOOKING and vote   ->  "S3 and S5 fail, round 1"
  *   S1 and S4 change their votes            ->  "round 2"
  *   all three decide                        ->  "S2 is elected"
+ *
+ * If the screen has room, `fitRows` later splits the first row in two, as in the README.
+ *
+ * A row's "cause" is its label as data, such as `{ kind: "round", round: 2 }`. A "segment" is the part of the trace
+ * that belongs to one step: the events with the indexes `from` up to `to`, which begin at `start` ms.
  */
 import type { ZooKeeperSegment, ZooKeeperView } from "../../../trace/trace-view.ts";
 import { timelineOf } from "../../timeline/timeline.ts";
@@ -16,31 +21,31 @@ import type { Row, RowTime, StepRows } from "./row.ts";
 import { takeSnapshot } from "./snapshot.ts";
 import { buildStepRow, findStepCause, sharesStepRow } from "./step-row.ts";
 
-export function buildStepRows(view: ZooKeeperView): StepRows[] {
-  // A segment is the part of the trace that belongs to one step.
+export function findRowsOfAllSteps(view: ZooKeeperView): StepRows[] {
   if (view.segments.length === 0) return buildIdleStep(view);
-  const steps = view.segments.map((segment) => buildStep(segment, view));
+  const steps = view.segments.map((segment) => findRowsOfStep(segment, view));
   return view.trace.header.source === "log" ? adaptRowsToLogs(steps, view) : steps;
 }
 
-function buildStep(segment: ZooKeeperSegment, view: ZooKeeperView): StepRows {
+function findRowsOfStep(segment: ZooKeeperSegment, view: ZooKeeperView): StepRows {
   const elections = findElections(segment, view);
   const groups = groupEvents(segment, elections, timelineOf(view));
   const repetition = findRepetition(segment, view);
-  if (!repetition) return { segment, elections, rows: buildRows(segment, groups, view) };
+  if (!repetition) return { segment, elections, rows: groupsToRows(groups, segment, view) };
 
   // The step never ends, so each election is shown once, and a last row says that they repeat.
   const distinct = dropRepeatedElections(elections);
   const shown = groups.filter(({ election }) => !election || distinct.includes(election));
   const repeats = takeSnapshot({ kind: "repeats", ms: repetition.ms }, segment.to, view);
-  return { segment, elections: distinct, repetition, rows: [...buildRows(segment, shown, view), repeats] };
+  return { segment, elections: distinct, repetition, rows: [...groupsToRows(shown, segment, view), repeats] };
 }
 
-function buildRows(segment: ZooKeeperSegment, groups: readonly EventGroup[], view: ZooKeeperView): Row[] {
-  const initial = segment.from === 0 ? buildInitialRows(view) : [];
+function groupsToRows(groups: readonly EventGroup[], segment: ZooKeeperSegment, view: ZooKeeperView): Row[] {
+  const isFirstStep = segment.from === 0;
+  const initial = isFirstStep ? buildInitialRows(view) : [];
   // The step's own row already shows the crashes that the step causes.
-  const effects = segment.step && groups[0]?.kind === "down" ? groups.slice(1) : groups;
-  return [...initial, ...hideRoundJumps(buildStepAndEffects(segment, effects, view))];
+  const reactions = segment.step && groups[0]?.kind === "down" ? groups.slice(1) : groups;
+  return [...initial, ...hideRoundJumps(listStepAndReactions(reactions, segment, view))];
 }
 
 /** The row "at first". There is none if no server runs yet. */
@@ -50,22 +55,25 @@ function buildInitialRows(view: ZooKeeperView): Row[] {
   return isAnyRunning ? [row] : [];
 }
 
-/** The step's own row, and then one row for each group of events. The step may share the row of the first group. */
-function buildStepAndEffects(segment: ZooKeeperSegment, groups: readonly EventGroup[], view: ZooKeeperView): Row[] {
+/**
+ * One row names the step, and one row follows for each group of reactions. An immediate reaction shares the step's row,
+ * as in "S3 fails, round 1". A late one does not: "S3 pauses" is followed by "10 s later".
+ */
+function listStepAndReactions(groups: readonly EventGroup[], segment: ZooKeeperSegment, view: ZooKeeperView): Row[] {
   const rows: Row[] = [];
   const [firstGroup] = groups;
   const stepCause = findStepCause(segment, view);
-  const isShared = stepCause !== undefined && sharesStepRow(stepCause, firstGroup, segment);
-  if (stepCause && !isShared) rows.push(buildStepRow(stepCause, firstGroup, segment, view));
+  const isRowShared = stepCause !== undefined && sharesStepRow(stepCause, firstGroup, segment);
+  if (stepCause && !isRowShared) rows.push(buildStepRow(stepCause, firstGroup, segment, view));
 
   let previousRowMs = segment.start;
-  for (const [at, group] of groups.entries()) {
+  for (const [index, group] of groups.entries()) {
     const row = buildEventRow(group, {
       view,
       time: timeOfGroup(group, previousRowMs),
-      stepCause: isShared && group === firstGroup ? stepCause : undefined,
+      stepCause: isRowShared && group === firstGroup ? stepCause : undefined,
       above: rows.at(-1),
-      next: groups[at + 1],
+      next: groups[index + 1],
       changeGroups: groups.filter(({ kind, election }) => kind === "change" && election === group.election),
     });
     if (!row) continue;
@@ -77,10 +85,14 @@ function buildStepAndEffects(segment: ZooKeeperSegment, groups: readonly EventGr
 
 function timeOfGroup({ first }: EventGroup, previousRowMs: number): RowTime {
   const afterMs = first.t - previousRowMs;
-  return first.at === undefined ? { afterMs } : { afterMs, at: first.at };
+  const logTimestamp = first.at;
+  return logTimestamp === undefined ? { afterMs } : { afterMs, at: logTimestamp };
 }
 
-/** Turns "round 3" after "round 1" into "next round". It is not renumbered, because `--rounds 3` must still match. */
+/**
+ * A server that adopts a vote of round 2 is in round 3, even if it has only just started. So "round 3" can follow
+ * "round 1", and is then called "next round". It is not renumbered, because `--rounds 3` must still match.
+ */
 function hideRoundJumps(rows: readonly Row[]): Row[] {
   let lastShown = 0;
   return rows.map((row) => {

@@ -41,7 +41,7 @@ export function buildVoteDetailRows(
       cellState.kind === "vote" ? textOf(cellState.vote) : "-",
     );
     if (new Set(texts.filter((text) => text !== "-")).size < 2) return [];
-    return [{ label, within: true, cells: texts.map((text) => ({ text })), onlyShort: true }];
+    return [{ label, isIndented: true, cells: texts.map((text) => ({ text })), onlyShort: true }];
   };
   return [
     ...rowOf(messages.epoch, ({ peerEpoch }) => String(peerEpoch)),

@@ -5,7 +5,7 @@ import { excerptStep } from "../../../trace/excerpt.ts";
 import type { ZooKeeperView } from "../../../trace/trace-view.ts";
 import { withoutDetours } from "../../timeline/detours.ts";
 import type { ElectionTableNotation } from "../notation.ts";
-import { buildStepRows } from "./build-rows.ts";
+import { findRowsOfAllSteps } from "./build-rows.ts";
 import { mergeFutileVoting } from "./futile-voting.ts";
 import { addNoLeaderRows } from "./outcomes.ts";
 import type { Row, StepRows } from "./row.ts";
@@ -44,7 +44,7 @@ export function selectPart(trace: ZooKeeperView, { full, step }: Selection): Tra
 
 /** The rows of all steps in `view`, each ending with its outcome. */
 export function findSteps(view: ZooKeeperView, selection: Selection = {}): StepRows[] {
-  const steps = addNoLeaderRows(buildStepRows(view), view);
+  const steps = addNoLeaderRows(findRowsOfAllSteps(view), view);
   return isShortened(selection) ? mergeFutileVoting(steps, view) : steps;
 }
 

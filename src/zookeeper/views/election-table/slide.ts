@@ -4,7 +4,7 @@ import { maxSlideRows } from "../../../render/election-table/collapse-rows.ts";
 import { addNetwork, trackNetwork } from "../../../render/election-table/network-faults.ts";
 import type { ZooKeeperView } from "../../../trace/trace-view.ts";
 import { chooseElectionTableNotation, type ElectionTableNotation } from "../notation.ts";
-import { buildStepRows } from "./build-rows.ts";
+import { findRowsOfAllSteps } from "./build-rows.ts";
 import { countAllRows, fitRows } from "./collapse-rows.ts";
 import { describeSlideResult } from "./footer.ts";
 import { describeSpecialCells, renderHeading, renderLegend } from "./header.ts";
@@ -50,6 +50,6 @@ function findMaxRows(steps: readonly StepRows[]): number {
 
 /** Considers the votes of all steps. `shown` is the trace up to the last step that is shown. */
 export function chooseSlideNotation(whole: ZooKeeperView, shown: ZooKeeperView): ElectionTableNotation {
-  const rows = buildStepRows(whole).flatMap((step) => step.rows);
+  const rows = findRowsOfAllSteps(whole).flatMap((step) => step.rows);
   return chooseElectionTableNotation(shown, rows.map(votesIn));
 }

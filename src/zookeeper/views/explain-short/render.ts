@@ -11,7 +11,7 @@ import { describeWhatHappened, shortenEarlierSteps } from "../../explain/short/m
 import { type AnswerStatement, findAnswerStatements } from "../../explain/short/who-leads.ts";
 import { withoutDetours } from "../../timeline/detours.ts";
 import { type Timeline, timelineOf } from "../../timeline/timeline.ts";
-import { buildStepRows } from "../election-table/build-rows.ts";
+import { findRowsOfAllSteps } from "../election-table/build-rows.ts";
 import { describeIdleCluster } from "../election-table/footer.ts";
 import { timeOfDay } from "../election-table/log-times.ts";
 import { votesIn } from "../election-table/row.ts";
@@ -36,7 +36,7 @@ export function renderShortExplanation(
   const view = withoutDetours(trace);
   const timeline = timelineOf(view);
   // Votes are written as in the election table, whose notation depends on its rows.
-  const votes = buildStepRows(view).flatMap(({ rows }) => rows.map(votesIn));
+  const votes = findRowsOfAllSteps(view).flatMap(({ rows }) => rows.map(votesIn));
   const context = { messages, electionTable, view, notation: chooseElectionTableNotation(view, votes) };
   const answer = findAnswerStatements(conclusion.answer, timeline);
   const opening = renderOpening(answer, view, language);
