@@ -184,6 +184,15 @@ describe("a server that leads without a quorum while another has one", () => {
     expect(findings).toMatchObject([{ kind: "left-out", sids: [3], leader: 2, why: { is: "leads" } }]);
   });
 
+  test("does not rule out a split brain, because the member lists may differ", async () => {
+    const files = {
+      "all.log": `${logOf(3, [0, "LEADING"])}${logOf(2, ...leader)}${follower}`,
+      "zoo.cfg": cfg([1, 2, 3]),
+    };
+    const { out } = await run(["diagnose", "all.log", "zoo.cfg"], { files });
+    expect(out).toContain("Effect: S3 serves no clients and does not count towards a quorum.\n");
+  });
+
   test("may have stepped down since, if its log ends earlier", async () => {
     const logs = { "zk1.log": follower, "zk2.log": logOf(2, ...leader, later), "zk3.log": logOf(3, [0, "LEADING"]) };
     expect((await diagnoseTexts({ "zoo.cfg": cfg([1, 2, 3]), ...logs })).findings).toEqual([]);
