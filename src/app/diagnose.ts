@@ -1,4 +1,5 @@
 import { isServerLog, keepClientLines, readClientLog } from "../diagnose/evidence/client-log.ts";
+import { hasErrorLine } from "../diagnose/evidence/pasted-text/embedded-files.ts";
 import type { TailBuffer } from "../diagnose/evidence/server-log/tail-buffer.ts";
 import { type ClassifiedFiles, classifyFiles, unrelatedFileErrorCode } from "../diagnose/input/classify-files.ts";
 import { addInput, Collector } from "../diagnose/input/collector.ts";
@@ -282,7 +283,8 @@ function explainEmptyDiagnosis(diagnosis: Diagnosis, { classified, unusableFileE
     };
   }
   if (unusableFileErrors.length > 0 || !hasNoDiagnosableInput(diagnosis)) {
-    return { diagnosis: downgradeIfFilesNotUnderstood(diagnosis, unusableFileErrors), unusableFileErrors, faults };
+    const downgraded = downgradeIfFilesNotUnderstood(diagnosis, unusableFileErrors, classified);
+    return { diagnosis: downgraded, unusableFileErrors, faults };
   }
   const inputsByFile = new Map(inputFiles.map(({ file, inputs }) => [file, inputs]));
   const errors = Array.from(inputsByFile, ([file, inputs]): LocatedError => {
@@ -322,11 +324,20 @@ async function readScenario(text: string, file: string): Promise<unknown> {
   return (await import("./protocols/parse-scenario.ts")).readScenario(text, file);
 }
 
-/** Configurations alone are not "healthy" if other files were not understood. */
-function downgradeIfFilesNotUnderstood(diagnosis: Diagnosis, others: readonly LocatedError[]): Diagnosis {
+/** Configurations alone are not "healthy" if other files, or an error pasted next to them, were not understood. */
+function downgradeIfFilesNotUnderstood(
+  diagnosis: Diagnosis,
+  errors: readonly LocatedError[],
+  { sources, logsWithEmbeddedInputs }: ClassifiedFiles,
+): Diagnosis {
   const { logs, answers } = diagnosis.looked;
-  const files = others.filter(({ fault: [kind] }) => kind !== "emptyFile").map(({ file = "" }) => file);
-  if (diagnosis.verdict.kind !== "healthy" || logs + answers > 0 || files.length === 0) return diagnosis;
+  if (diagnosis.verdict.kind !== "healthy" || logs + answers > 0) return diagnosis;
+  const others = errors.filter(({ fault: [kind] }) => kind !== "emptyFile").map(({ file = "" }) => file);
+  const pastes = sources.filter(
+    ({ source, tail }) => logsWithEmbeddedInputs.has(source.file) && hasErrorLine(tail.text),
+  );
+  const files = [...others, ...pastes.map(({ source }) => source.file)];
+  if (files.length === 0) return diagnosis;
   return { ...diagnosis, verdict: { kind: "undecided", doubt: { why: "unread", files } } };
 }
 

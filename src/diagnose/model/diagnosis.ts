@@ -145,8 +145,8 @@ export type Doubt =
   /** The input has files from a data directory, but no logs or status responses. */
   | { readonly why: "data" }
   /**
-   * The diagnosis is inconclusive because the input files in `files` were not recognized. The configurations that could
-   * be read show no problem.
+   * The diagnosis is inconclusive because the input files in `files`, or errors in them, were not recognized. The
+   * configurations that could be read show no problem.
    */
   | { readonly why: "unread"; readonly files: readonly string[] }
   /** The logs are from several ensembles. `groups` lists the files of each. */

@@ -109,7 +109,7 @@ export function doubtText(
       };
     case "unread":
       return {
-        why: `The configuration shows no problem, but ${list(doubt.files)} ${doubt.files.length === 1 ? "was" : "were"} not recognized. ${pluralForm(doubt.files, "That file", "Those files")} may contain a problem.`,
+        why: `The configuration shows no problem, but ${list(doubt.files)} ${pluralForm(doubt.files, "has", "have")} text that was not recognized. That text may show a problem.`,
         get: "Run zkServer.sh status on each server, or provide the server logs.",
       };
     case "mixed":

@@ -109,7 +109,7 @@ export function doubtText(
       };
     case "unread":
       return {
-        why: `配置中没有问题，但 ${list(doubt.files)} 未能识别，其中可能另有问题。`,
+        why: `配置中没有问题，但 ${list(doubt.files)} 中有未能识别的内容，其中可能另有问题。`,
         get: "请查看每台服务器的状态（zkServer.sh status），或提供服务器日志。",
       };
     case "mixed":

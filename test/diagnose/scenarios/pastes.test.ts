@@ -31,6 +31,18 @@ describe("an error next to a zoo.cfg", () => {
   });
 
   test.each([
+    "ERROR Something odd happened",
+    "ERROR: something odd happened",
+    "[2024-03-01 10:00:00,123] ERROR Something odd happened (org.example.Main)",
+  ])("that matches no pattern leaves the result open: %s", async (error) => {
+    for (const text of [`${config}\n${error}\n`, `${error}\n\n${config}`])
+      expect(await diagnose(text)).toMatchObject({
+        code: 4,
+        verdict: { doubt: { why: "unread", files: ["paste.txt"] } },
+      });
+  });
+
+  test.each([
     "# My id 4 not in the peer list",
     "log4j.rootLogger=ERROR file",
     'echo "myid file is missing"',

@@ -38,7 +38,7 @@ export function hasMarkupOrPrompt(text: string): boolean {
 const settingCommentOrScript = /^\s*(?:[#!]|[\w.-]+\s*=|echo\b|$)/;
 const exceptionLine = /^\s*(?:Caused by: )?(?:[a-z]\w*\.)+[A-Z][\w$]*(?:Exception|Error)\b/;
 /** A log level that is not the value of a YAML key. */
-const errorLevel = /^(?![\s-]*[\w.-]+:\s).{0,200}\b(?:WARN|ERROR|FATAL)[\]\s]/;
+const errorLevel = /^(?:Error|ERROR|FATAL): |^(?![\s-]*[\w.-]+:\s).{0,200}\b(?:WARN|ERROR|FATAL)[\]\s]/;
 
 /** Whether an error was pasted next to the settings. ZooKeeper would take it for an unknown setting. */
 export function hasErrorLine(config: string): boolean {
