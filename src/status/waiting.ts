@@ -8,7 +8,7 @@ export function canWaitingHelp({ without, notes }: StatusDocument, view: Ensembl
   const { reports } = view;
   if (notes.some(({ kind }) => kind === "different-ensembles")) return false;
   // The next write would only hide the difference.
-  if (!without && notes.some(({ kind }) => kind === "znodes-differ")) return false;
+  if (notes.some(({ kind }) => kind === "znodes-differ")) return false;
   if (!without) return !reports.some(({ error }) => error?.kind === "refused");
   if (view.isKeeper || reports.every(({ state }) => state === "STANDALONE")) return false;
   if (reports.some(hidesSid)) return false;

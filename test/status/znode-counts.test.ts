@@ -1,6 +1,14 @@
 import { expect, test } from "vitest";
 import { run } from "../cli/fake-io.ts";
-import { type FakeServer, fakeNetwork, parseStatus, srvrOnly, status } from "./recorded-servers.ts";
+import {
+  createRecordedServer,
+  type FakeServer,
+  fakeNetwork,
+  healthy,
+  parseStatus,
+  srvrOnly,
+  status,
+} from "./recorded-servers.ts";
 
 type Answer = readonly [nodes: number, zxid?: string];
 
@@ -53,7 +61,32 @@ test.each<[string, Answer[], number]>([
   expect(await ask(withThird(...answers))).toMatchObject({ code: 0, notes: [], asked });
 });
 
-test("--wait does not wait until a write hides the difference", async () => {
+test.each([
+  [[]],
+  [["--without", "zk1"]],
+])("--wait does not wait until a write hides the difference, with %j", async (flags) => {
   const hosts = withThird([18], [18], [19, "0x200000005"]);
-  expect(await ask(hosts, "--wait", "60")).toMatchObject({ code: 1, err: expect.stringContaining("Not waiting") });
+  expect(await ask(hosts, "--wait", "60", ...flags)).toMatchObject({
+    code: 1,
+    err: expect.stringContaining("Not waiting"),
+  });
+});
+
+test.each([
+  [10, 0],
+  [9, 1],
+])("if a follower has %i of 10 znodes, --without exits with %i although a quorum is left", async (nodes, code) => {
+  const zk2 = createRecordedServer("follower", ["Node count: 10", `Node count: ${nodes}`]);
+  const network = fakeNetwork({ ...healthy, zk2 });
+  const result = await run(["status", "zk1,zk2,zk3", "--without", "3", "--json"], { network });
+  expect([result.code, parseStatus(result.out).without?.keepsServing]).toEqual([code, true]);
+});
+
+test.each<[string, number, number]>([
+  ["3.4.14", 27, 0],
+  ["3.4.14", 26, 1],
+  ["3.5.10", 27, 1],
+])("beside servers with 28 znodes, %s with %i gives the exit code %i", async (release, nodes, code) => {
+  const text = `Zookeeper version: ${release}-4c25d48\nZxid: 0x200000004\nMode: follower\nNode count: ${nodes}\n`;
+  expect(await ask({ ...withThird([28]), zk3: srvrOnly(() => ({ text })) })).toMatchObject({ code });
 });

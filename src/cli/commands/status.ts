@@ -115,8 +115,10 @@ async function noteBuiltinScenarios({ servers }: StatusDocument, { io, language 
   }
 }
 
-function exitCodeOf({ verdict, without }: StatusDocument): number {
+function exitCodeOf({ verdict, without, notes }: StatusDocument): number {
   if (!without) return verdictCode[verdict];
+  // After a stop, a server that lacks znodes could lead, and pass its data on.
+  if (notes.some(({ kind }) => kind === "znodes-differ")) return exitCode.negative;
   if (without.keepsServing === null) return exitCode.undecided;
   return without.keepsServing ? exitCode.done : exitCode.negative;
 }

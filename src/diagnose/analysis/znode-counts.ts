@@ -5,6 +5,7 @@ export interface ZnodeCount {
   readonly zxid: string;
   readonly count: number;
   readonly isLeader: boolean;
+  readonly isBefore35?: boolean | undefined;
 }
 
 export interface CountDifference<T> {
@@ -15,10 +16,15 @@ export interface CountDifference<T> {
 }
 
 export function compareZnodeCounts<T extends ZnodeCount>(servers: readonly T[]): CountDifference<T>[] {
+  // 3.5 adds the znode /zookeeper/config. During an upgrade, an older server has it only if it was sent a snapshot.
+  const isUpgrading = servers.some(({ isBefore35 }) => isBefore35) && servers.some(({ isBefore35 }) => !isBefore35);
+  const tolerance = isUpgrading ? 1 : 0;
   return groupBy(servers, ({ zxid }) => zxid).flatMap((sameZxid) => {
     const byCount = groupBy(sameZxid, ({ count }) => String(count));
     const [mostCommon] = byCount.toSorted((a, b) => b.length - a.length);
     const usual = sameZxid.find(({ isLeader }) => isLeader) ?? mostCommon?.[0] ?? sameZxid[0];
-    return byCount.filter(([{ count }]) => count !== usual.count).map((differing) => ({ differing, usual }));
+    return byCount
+      .filter(([{ count }]) => Math.abs(count - usual.count) > tolerance)
+      .map((differing) => ({ differing, usual }));
   });
 }

@@ -11,9 +11,9 @@ export const znodesDifferRule: Rule<"znodes-differ"> = {
   needs: ["status output"],
   basis: "observed",
   check({ answers }) {
-    const counts = answers.flatMap(({ sid, host, mode, zxid, nodes }) =>
+    const counts = answers.flatMap(({ sid, host, mode, zxid, nodes, isBefore35 }) =>
       nodes && zxid !== null && memberModes.has(mode)
-        ? [{ sid, host, zxid, ...nodes, isLeader: mode === "leader" }]
+        ? [{ sid, host, zxid, ...nodes, isBefore35, isLeader: mode === "leader" }]
         : [],
     );
     return compareZnodeCounts(counts).map(({ differing, usual }) => {

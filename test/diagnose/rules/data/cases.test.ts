@@ -32,6 +32,17 @@ const statuses = (zxid: string, nodes: number) =>
     srvr("zk2", "leader", "Zxid: 0x500000002", "Node count: 7"),
     srvr("zk3", "follower", "Zxid: 0x500000002", "Node count: 7"),
   );
+const withReleases = (releases: readonly string[], nodesOfFirst: number) =>
+  terminal(
+    ...releases.map((release, at) =>
+      srvr(
+        `zk${at + 1}`,
+        at === 1 ? "leader" : "follower",
+        "Zxid: 0x500000002",
+        `Node count: ${at === 0 ? nodesOfFirst : 7}`,
+      ).replace("3.8.4", release),
+    ),
+  );
 const dropsFollower = (exception: string) =>
   serverLog(3, [0, "Unexpected exception causing shutdown while sock still open", exception]);
 
@@ -118,8 +129,19 @@ testRule("znodes-differ", {
   valid: [
     { name: "all servers have the same number of znodes", files: statuses("0x500000002", 7) },
     { name: "the server with fewer znodes is at an older zxid", files: statuses("0x500000001", 5) },
+    { name: "a 3.4 server lacks the znode that 3.5 adds", files: withReleases(["3.4.14", "3.8.4", "3.8.4"], 6) },
   ],
   invalid: [
+    {
+      name: "a 3.4 server lacks more than the znode that 3.5 adds",
+      files: withReleases(["3.4.14", "3.8.4", "3.8.4"], 5),
+      finding: { sids: [1] },
+    },
+    {
+      name: "one of three 3.4 servers lacks a znode",
+      files: withReleases(["3.4.14", "3.4.14", "3.4.14"], 6),
+      finding: { sids: [1] },
+    },
     {
       name: "servers at the same zxid have different numbers of znodes",
       files: statuses("0x500000002", 5),
