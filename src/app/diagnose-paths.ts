@@ -3,7 +3,7 @@ import type { Zone } from "../logs/time/time-zone.ts";
 import type { DiagnosisFilter, DiagnosisResult } from "./diagnose.ts";
 import { diagnose } from "./diagnose.ts";
 import { createFileAccess, findLinkedData } from "./disks/file-access.ts";
-import { isDiskFile } from "./disks/find-directories.ts";
+import { isDataFile, isDiskFile } from "./disks/find-directories.ts";
 import { mountArchives } from "./files/archives.ts";
 import {
   findLogsCollectingErrors,
@@ -14,7 +14,7 @@ import {
 } from "./files/find-log-files.ts";
 import type { Io } from "./files/io.ts";
 import { isStatusResponseName } from "./files/recognize-log-files.ts";
-import { isPipe, toInputArgument } from "./input/to-command-line.ts";
+import { toInputArgument } from "./input/to-command-line.ts";
 import type { LogListener } from "./logs/warnings.ts";
 
 export interface DiagnosisInputs {
@@ -44,8 +44,12 @@ export async function findDiagnosisInputs(
   const searched = found.filter((file) => !named.has(file));
   const files = [...new Set([...found, ...findLinkedData(searched, unlistable, io)])];
   const guessed = searched.filter((file) => isNonComposeYaml(file) || mayBeTerminalOutput(file));
-  const areOnlyDisks = emptyArgumentErrors.length === 0 && files.every(isDiskFile) && !paths.some(isPipe);
-  const diskArguments = areOnlyDisks ? [...named].flatMap(toInputArgument) : undefined;
+  const areOnlyDisks = emptyArgumentErrors.length === 0 && files.every(isDiskFile);
+  // `explain` takes neither single data files nor patterns.
+  const suitExplain = areOnlyDisks && ![...named].some((path) => isDataFile(path) || /[*?]/.test(path));
+  const diskArguments = suitExplain
+    ? [...named].flatMap((path) => (path === "-" ? path : toInputArgument(path)))
+    : undefined;
   const filter = { possiblyUnrelatedFiles: new Set(guessed), mayLackFiles, emptyArgumentErrors, diskArguments };
   return { files, io, filter };
 }

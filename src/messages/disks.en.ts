@@ -4,7 +4,8 @@ import { counterOf, epochOf, shortZxid } from "../zxid.ts";
 import { plural, pluralForm, servers } from "./grammar.en.ts";
 
 const refusalReasons: Record<RefusalReason, (file: string) => string> = {
-  "mixed-up": (file) => `${file} is in the wrong folder for a server with a dataLogDir`,
+  "mixed-up": (file) =>
+    `${file} is in the wrong folder for a server with a dataLogDir, unless you merged its folders when you copied them`,
   snapshot: (file) => `${file} is damaged, and no other snapshot loads`,
   "no-snapshot": (file) => `it has ${file}, but no snapshot (3.4 starts, and so does snapshot.trust.empty=true)`,
   log: (file) => `${file} is damaged`,

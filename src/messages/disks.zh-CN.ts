@@ -4,7 +4,7 @@ import type { DiskMessages } from "./disks.en.ts";
 import { servers } from "./grammar.zh-CN.ts";
 
 const refusalReasons: Record<Parameters<DiskMessages["refuses"]>[1]["reason"], (file: string) => string> = {
-  "mixed-up": (file) => `服务器另有 dataLogDir，而 ${file} 放错了目录`,
+  "mixed-up": (file) => `服务器另有 dataLogDir，而 ${file} 放错了目录（除非是复制时合并了它的目录）`,
   snapshot: (file) => `${file} 已损坏，也没有其他快照可以加载`,
   "no-snapshot": (file) => `有 ${file}，却没有快照（3.4 可以启动，设置 snapshot.trust.empty=true 也可以）`,
   log: (file) => `${file} 已损坏`,

@@ -47,6 +47,13 @@ describe("a subfolder that cannot be listed", () => {
     expect(err).toContain(`${name}: this folder may hold a server's data`);
   });
 
+  test("is not called empty, and limits the statement about the newest data", async () => {
+    const { out } = await runIn(folder, ["diagnose", "disks"], "", ["disks/zk1/version-2"]);
+    const text = out.replace(/\s+/g, " ");
+    expect(text).toContain("Of the data that was read, the newest is on S3");
+    expect(text).toContain("No data was read from disks/zk1 and disks/zk2.");
+  });
+
   test("does not stop diagnose if it is a version-2 folder", async () => {
     const { code, err } = await runIn(folder, ["diagnose", "disks", "logs"], "", ["disks/zk1/version-2"]);
     expect(code).not.toBe(2);

@@ -314,7 +314,7 @@ describe("layouts", () => {
     renameSync(join(folder, "a/zk1/version-2"), join(folder, "elsewhere"));
     symlinkSync(join(folder, "elsewhere"), join(folder, "a/zk1/version-2"));
     expect(await votesOf(folder, "a")).toBe(votesOfA);
-    expect(await textOf(folder, "diagnose a")).toContain("The newest data is on S1, up to zxid 0x10000000f.");
+    expect(await textOf(folder, "diagnose a")).toContain("the newest is on S1, up to zxid 0x10000000f.");
   });
 
   test("warns if a dataLogDir may have been left out", async () => {
@@ -372,9 +372,18 @@ describe("layouts", () => {
   test("a server with a new dataLogDir cannot start while its logs are in dataDir", async () => {
     const folder = folderWith({ ".": "observers" });
     appendFileSync(join(folder, "zk1/zoo.cfg"), "dataLogDir=datalog\n");
-    expect(await textOf(folder, "explain .")).toContain("S1 cannot start");
+    expect(await textOf(folder, "explain .")).toMatch(/S1 cannot start: \S+ [^.]+, unless you merged its folders/);
+    expect(await textOf(folder, "diagnose .")).toContain("S1 cannot load its data, unless you merged its folders");
     const { findings } = JSON.parse((await runAt(folder, "diagnose . --json")).out);
-    expect(findings).toContainEqual(expect.objectContaining({ kind: "database", problem: "mixed-up", sids: [1] }));
+    expect(findings).toContainEqual(
+      expect.objectContaining({
+        kind: "database",
+        problem: "mixed-up",
+        sids: [1],
+        basis: "inferred",
+        assumesLayout: true,
+      }),
+    );
   });
 
   test("a zoo.cfg can let a server start without a snapshot", async () => {

@@ -10,7 +10,7 @@ export type DirectoryFinding =
     }
   | {
       readonly kind: "newest-data";
-      /** The highest zxid of the directories that load without a hole, in hexadecimal. */
+      /** The highest zxid of the directories that were read and load without a hole, in hexadecimal. */
       readonly zxid: string;
       /** The data directories that have this zxid. */
       readonly directories: readonly string[];
@@ -18,7 +18,7 @@ export type DirectoryFinding =
       readonly incomplete: readonly string[];
       /** The directories that may have older writes that the newest data lacks. */
       readonly diverged: readonly string[];
-      /** The directories of which only the myid file was found. */
+      /** The directories of which no data was read. They may be empty, or unreadable and have newer writes. */
       readonly withoutData: readonly string[];
       /** The arguments with which `zk-elect explain` reads the same data. */
       readonly inputs: readonly string[];

@@ -176,6 +176,8 @@ export type StartupFinding =
       readonly alone?: true;
       /** The names of the transaction logs that have 0 bytes. */
       readonly empty?: readonly string[];
+      /** Present if the problem exists only if the given folders are arranged as on the server. */
+      readonly assumesLayout?: true;
     };
 
 /**

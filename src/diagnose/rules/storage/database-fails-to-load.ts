@@ -6,15 +6,16 @@ import { findLoadFailures } from "../../analysis/storage-failures.ts";
 import type { Rule } from "../../engine/rule.ts";
 import type { DataFile, EpochFile } from "../../evidence/data-dir.ts";
 import { type Facts, findingFromFiles, findingsOf } from "../../facts/facts.ts";
+import { determineLeadership } from "../../facts/leadership.ts";
 import type { Evidence, FindingOf } from "../../model/finding.ts";
 import type { DatabaseProblem } from "../../model/finding-types/startup-problems.ts";
 
 export const databaseRule: Rule<"database"> = {
   kind: "database",
   summary: "A server cannot load its data, or its epoch files disagree.",
-  severities: ["error", "warning"],
+  severities: ["error", "warning", "note"],
   needs: ["server logs", "data files"],
-  basis: "observed",
+  basis: ({ assumesLayout }) => (assumesLayout ? "inferred" : "observed"),
   tags: ["process-down", "ensemble-wide"],
   recovery: ["restarted", "later-status", "closing-status"],
   check: (facts) => [
@@ -56,6 +57,7 @@ interface DataProblem {
   readonly reason: string;
   readonly evidence: readonly Evidence[];
   readonly empty?: readonly string[];
+  readonly assumesLayout?: true;
 }
 
 /** The highest epoch that fits in a signed 64-bit zxid. One more election would overflow it. */
@@ -77,8 +79,16 @@ function findRefusals(facts: Facts): FindingOf<"database">[] {
   return listDirectories(facts).flatMap(({ startup, sids, folders }) => {
     const epochs = facts.epochs.filter(({ evidence }) => folders.includes(folderOf(evidence.file) || "."));
     const problem = startup.kind === "refuses" ? describeRefusal(startup, facts) : findLargeEpoch(epochs);
-    return problem ? [toFinding(sids, problem)] : [];
+    if (!problem) return [];
+    const finding = toFinding(sids, problem);
+    // A server that serves has loaded its data, so the copy or the zoo.cfg differs from what it started with.
+    return problem.assumesLayout && isServing(sids, facts) ? { ...finding, severity: "note" } : finding;
   });
+}
+
+function isServing(sids: readonly number[], facts: Facts): boolean {
+  const { leader, following } = determineLeadership(facts);
+  return sids.some((sid) => sid === leader || following.includes(sid));
 }
 
 function describeRefusal({ reason, file, values }: Refusal, facts: Facts): DataProblem {
@@ -90,6 +100,7 @@ function describeRefusal({ reason, file, values }: Refusal, facts: Facts): DataP
     reason: values ?? (problem === "epoch-file" ? evidence.text : file),
     evidence: [evidence],
     ...(problem === "cut-short" && { empty: [name] }),
+    ...(problem === "mixed-up" && { assumesLayout: true }),
   };
 }
 

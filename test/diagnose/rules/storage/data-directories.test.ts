@@ -1,3 +1,4 @@
+import { execFileSync } from "node:child_process";
 import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -7,7 +8,9 @@ import { diagnose } from "../../../../src/library/logs.ts";
 import { makeZxid } from "../../../../src/zxid.ts";
 import { runIn } from "../../../cli/fake-io.ts";
 import { disks, readFolder, truth } from "../../../formats/data-files/helpers.ts";
-import { testRule } from "../../support/test-rule.ts";
+import { followerEntries } from "../../support/case-inputs.ts";
+import { cfg, logOf } from "../../support/log-builder.ts";
+import { diagnoseFiles, type Files, testRule } from "../../support/test-rule.ts";
 
 function filesOf(...directories: string[]): Record<string, string> {
   const entries = directories.flatMap((directory) => [
@@ -154,6 +157,31 @@ async function findSuggestion(folder: string, ...paths: string[]): Promise<strin
 test("the note on the newest data suggests explain on the same arguments", async () => {
   expect(await findSuggestion(disks, "observers")).toEqual(["explain", "observers"]);
   expect(await findSuggestion(disks, "a/zk1", "a/zk2", "a/zk3")).toEqual(["explain", "a/zk1", "a/zk2", "a/zk3"]);
+});
+
+test.each([
+  ["a pattern", ["a/zk*/version-2/*"]],
+  ["single files", Object.keys(filesOf("a/zk1", "a/zk3"))],
+])("the suggested command works if diagnose was given %s", async (_, paths) => {
+  const suggestion = await findSuggestion(disks, ...paths);
+  expect(suggestion).toEqual(["explain", "a/zk1/version-2", "a/zk3/version-2"]);
+  expect(await runIn(disks, suggestion)).toMatchObject({ code: 0 });
+});
+
+test("the suggested command reads a piped archive from the pipe again", async () => {
+  const archive = execFileSync("tar", ["cf", "-", "a"], { cwd: disks });
+  expect((await runIn(disks, ["diagnose", "-"], archive)).out).toMatch(/^ +zk-elect explain -$/m);
+});
+
+test("a merged copy of dataDir and dataLogDir is only a note if the server serves", async () => {
+  const files = { ...filesOf("a/zk1"), "a/zk1/zoo.cfg": `${cfg([1, 2, 3])}dataLogDir=/txn\n` };
+  const findDatabase = async (logs: Files) => {
+    const { findings } = await diagnoseFiles({ ...files, ...logs });
+    return findings.filter(({ kind }) => kind === "database");
+  };
+  expect(await findDatabase({})).toMatchObject([{ severity: "error", assumesLayout: true }]);
+  const logs = { "zk1.log": logOf(1, ...followerEntries) };
+  expect(await findDatabase(logs)).toMatchObject([{ severity: "note", assumesLayout: true }]);
 });
 
 test("beside a log, the suggested command still reads the disks and the member list", async () => {
