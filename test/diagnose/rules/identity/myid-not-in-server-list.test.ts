@@ -35,3 +35,9 @@ test("without the configuration, the fix allows for a dynamic file", async () =>
     /If zoo.cfg does not set dynamicConfigFile, add server.3 to zoo.cfg .* leave zoo.cfg unchanged.* reconfig -add/,
   );
 });
+
+test("the fix for a former member allows for a dynamic file too", async () => {
+  const log = logOf(3, [0, "LOOKING"], notificationEntry(1, 2), [2, "FOLLOWING"], notInPeerListLine);
+  const { out } = await run(["diagnose", "zk3.log"], { files: { "zk3.log": log } });
+  expect(out.replace(/\s+/g, " ")).toContain("add server.3 to zoo.cfg (or to its dynamicConfigFile, if it sets one)");
+});
