@@ -228,12 +228,15 @@ function timeoutOf({ truth, tolerance }, ms) {
   return silences.some(({ from }) => Math.abs(from - ms) < tolerance) ? truth.plan.syncLimit * truth.plan.tickTime : 0;
 }
 
+/** The text of an inconclusive report on an excerpt names no roles. */
+const namesRoles = ({ service, verdict }) => service.isSeen && verdict.doubt?.why !== "excerpt";
+
 function* checkFinalLeader({ truth, events, answer, diagnosis, findings }) {
   const { leader } = truth.final;
   const claims = {
     trace: events.at(-1)?.leader,
     explain: answer.inOffice === false ? null : answer.leader,
-    diagnose: diagnosis.service.isSeen ? diagnosis.service.leader : null,
+    diagnose: namesRoles(diagnosis) ? diagnosis.service.leader : null,
   };
   for (const [command, claim] of Object.entries(claims)) {
     if (claim != null && claim !== leader)
@@ -295,12 +298,10 @@ function* checkTracedStates({ truth, events, answer }) {
 
 function* checkFinalStates({ truth, diagnosis, findings }) {
   const { service, situation = {} } = diagnosis;
-  // The text of an inconclusive report on an excerpt names no roles.
-  const hasRoles = service.isSeen && diagnosis.verdict.doubt?.why !== "excerpt";
   const isDead = (sid) => modeOf(truth, sid) === "down";
   const roleOf = (sid) => (service.observing?.includes(sid) ? "observer" : "follower");
   const lists = [
-    ["following", hasRoles ? service.following : [], (sid) => modeOf(truth, sid) !== roleOf(sid)],
+    ["following", namesRoles(diagnosis) ? service.following : [], (sid) => modeOf(truth, sid) !== roleOf(sid)],
     ["missing", service.missing, (sid) => serves(truth, sid)],
     ["running", situation.running, isDead],
     ["safe to stop", situation.spare, (sid) => isNeeded(truth, sid)],

@@ -102,3 +102,12 @@ test("a follower that its leader names by id and by address counts once", async 
   const { findings } = await diagnoseRun("09-pause-follower", "aged");
   expect(ofKind("follower-silent", findings)).toMatchObject([{ followers: [1], hosts: [] }]);
 });
+
+test("digests that differ only for transactions that a log repeats are no finding", async () => {
+  // All three servers load zxid 0x10000016b with the same digest.
+  expect(ofKind("digest", (await diagnoseRun("3170-power-cut")).findings)).toEqual([]);
+  const { files } = degrade(readRun("fixtures/incidents/3170-power-cut"), "intact");
+  const goesOn = files["zk1/zookeeper.log"].replace("Last value:4294967522", "Last value:4294967600");
+  const { findings } = JSON.parse(await diagnose({ ...files, "zk1/zookeeper.log": goesOn }, { format: "json" }));
+  expect(ofKind("digest", findings)).toMatchObject([{ sids: [1], severity: "error" }]);
+});

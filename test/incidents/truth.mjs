@@ -15,11 +15,14 @@ export function truthUntil(recorded, endMs) {
   return { ...truth, final: { leader: servers.findLast(({ mode }) => mode === "leader")?.sid ?? null, servers } };
 }
 
-function findMode({ plan, down, paused, notServing, leaders }, sid) {
+function findMode({ plan, down, paused, noWrites, notServing, leaders }, sid) {
   const isIn = (list) => list.some((one) => one.sid === sid && one.isOpen);
   if (isIn(down)) return "down";
   if (isIn(paused)) return "paused";
-  if (isIn(notServing)) return "not-serving";
+  // A server's probe may need a second for a new session. But if a bare quorum runs, a write proves that all of it serves.
+  const isBare = plan.size - down.filter(({ isOpen }) => isOpen).length === Math.floor(plan.size / 2) + 1;
+  const isProven = isBare && !plan.observers && !noWrites.some(({ isOpen }) => isOpen);
+  if (isIn(notServing) && !isProven) return "not-serving";
   if (isIn(leaders)) return "leader";
   return plan.observers?.includes(sid) ? "observer" : "follower";
 }

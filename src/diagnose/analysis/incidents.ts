@@ -70,6 +70,7 @@ function isAbsence(gap: Gap, withoutQuorum: readonly Gap[], facts: Facts): boole
   const { states } = facts;
   const { sid } = gap.start;
   if (gap.end && !isLong(gap)) return false;
+  if (!gap.followsService && facts.isExcerpt) return false;
   // A server that has never served may be waiting for the others to start.
   if (!gap.followsService && states.quorumAt(gap.to - graceMs) !== true) return false;
   const { leader, following, isSeen: worksAtEnd } = cached(determineLeadership, facts);
@@ -142,7 +143,10 @@ function describeAbsence(gap: Gap, facts: Facts, findings: readonly Finding[]): 
   const sids = [gap.start.sid];
   const steps = listSteps(gap, sids, facts);
   const cause = findAbsenceCause(gap, steps, facts.states, findings);
-  return { kind: "absence", ...describeGap(gap, facts.states), sids, cause, events: listEvents(steps, facts.states) };
+  // A leader steps down only syncLimit after its followers have gone silent.
+  const hasSteppedDown = steps[0]?.kind === "left" && steps[0].change.isLeader === true && cause === null;
+  const span = describeGap(hasSteppedDown ? { ...gap, isLowerBound: true } : gap, facts.states);
+  return { kind: "absence", ...span, sids, cause, events: listEvents(steps, facts.states) };
 }
 
 function describeGap({ start, end, from, to, isLowerBound }: Gap, states: ServerStates) {

@@ -23,14 +23,13 @@ const lastingKinds: ReadonlySet<Kind> = new Set<Kind>([
 export function markOver(findings: readonly Finding[], facts: Facts, rules: RuleSet): Finding[] {
   const { states } = facts;
   const { leader, following } = determineLeadership(facts);
-  const servesAtEnd = (sid: number) => sid === leader || following.includes(sid);
+  const servesAtEnd = (sid: number) => leader !== null && (sid === leader || following.includes(sid));
   const servedAfterRestart = (sid: number, ms: number) => {
     const startMs = states.nextStartMs(sid, ms);
     return startMs !== undefined && (states.servedAfter(sid, startMs) || servesAtEnd(sid));
   };
   const served = (sid: number, ms: number) =>
-    states.servedAfter(sid, ms) ||
-    ((!states.sids.includes(sid) || states.isHeardAfterLog(sid, ms)) && servesAtEnd(sid));
+    states.servedAfter(sid, ms) || ((!states.sids.includes(sid) || states.isHeardAfterLog(sid)) && servesAtEnd(sid));
   return findings.map((finding) => {
     const ms = finding.last?.ms;
     const sids = rules.of(finding).servers?.recovered?.(finding, facts) ?? finding.sids;

@@ -1,6 +1,7 @@
 import { countLeading } from "../../binary-search.ts";
 import type { ElectionSummary } from "../../logs/election-summary.ts";
 import type { ServerStates } from "../../logs/timeline/server-states.ts";
+import type { StateChange } from "../../logs/timeline/state-recorder.ts";
 import { outOfOrderMs } from "../../logs/timeline/timed-record.ts";
 import type { StateReason } from "../../trace/format/events.ts";
 import type { LeaderChange } from "../model/diagnosis.ts";
@@ -27,6 +28,8 @@ export function findLeaderChanges(
   let before: number | null = null;
   /** The elections since a leader last had a quorum. */
   let attempts: ElectionSummary[] = [];
+  /** Whether the last attempt to join a leader without a log failed, so that it may have had no quorum any more. */
+  let mayHaveFailed = false;
   const outages = incidents.filter(({ kind, to }) => kind === "outage" && to !== null);
   for (const election of elections) {
     const { number, outcome, established } = election;
@@ -34,44 +37,59 @@ export function findLeaderChanges(
     // A server that only joins the leader is no change, but the join can end an outage.
     if (outcome.kind === "joined" && attempts.length === 0) {
       before = outcome.leader;
+      mayHaveFailed = !sidsWithLog.has(before) && hasGainedFollower(election, states) === false;
       continue;
     }
     attempts.push(election);
     const { leader } = outcome;
-    const hasLeaderLog = sidsWithLog.size === 0 || (sidsWithLog.has(leader) && !beginsLater(leader, election, states));
-    if (!established && hasLeaderLog) continue;
+    const isCovered = Boolean(established) || !isOutsideLog(election, leader, states);
+    const hasLeaderLog = sidsWithLog.size === 0 || (sidsWithLog.has(leader) && isCovered);
+    if (!established && (hasLeaderLog || hasGainedFollower(election, states) === false)) continue;
     // Without the new leader's log, a change counts only if the old leader is known to be another server.
     if (attempts.some(isReelection) && (hasLeaderLog || (before !== null && before !== leader))) {
       const { start } = attempts[0] ?? election;
       const at = states.formatTime(start.ms, start);
       const recovery = measureRecovery(attempts, sidsWithLog, outages);
-      // An excerpt may lack the timeout that shows an earlier silence.
-      const bound = isExcerpt && recovery.recoveryMs !== null ? { isLowerBound: true as const } : {};
-      changes.push({ election: number, at, leader, before, ...recovery, ...bound });
+      changes.push({ election: number, at, leader, before, ...markLowerBound(recovery, isExcerpt || mayHaveFailed) });
     }
-    before = established || !wasLeftAtOnce(election, states) ? leader : null;
+    before = leader;
     attempts = [];
+    mayHaveFailed = false;
   }
   return changes;
 }
 
-/** As after a rotation, or with the log of a restarted container. */
-function beginsLater(sid: number, { start, end }: ElectionSummary, states: ServerStates): boolean {
-  const [first] = states.changesOf(sid);
-  return first !== undefined && first.evidence.ms > (end ?? start).ms + outOfOrderMs;
+/** As after a rotation or the restart of a container, or if the log was copied early. */
+function isOutsideLog(election: ElectionSummary, sid: number, states: ServerStates): boolean {
+  const { start, end } = election;
+  const firstMs = states.changesOf(sid)[0]?.evidence.ms ?? start.ms;
+  const lastMs = states.context.lastLineMs.get(sid) ?? start.ms;
+  if (firstMs > (end ?? start).ms || lastMs < start.ms) return true;
+  // A log that begins within the election may not show how it ended, but a follower's does.
+  return firstMs > start.ms && hasGainedFollower(election, states) === true;
 }
 
-/** Whether no server with a log got in sync with the winner, which then may never have led. */
-function wasLeftAtOnce({ start, end }: ElectionSummary, states: ServerStates): boolean {
-  const joining = states.changesAt((end ?? start).ms + 1).filter(({ state }) => state === "synchronizing");
-  return joining.length > 0 && joining.every((change) => states.changeAfter(change)?.state !== "serving");
+/** Whether a server got in sync with the winner. Undefined if no log shows an attempt. */
+function hasGainedFollower({ start, end }: ElectionSummary, states: ServerStates): boolean | undefined {
+  const span = { from: start.ms, to: (end ?? start).ms + outOfOrderMs };
+  const isJoining = ({ state, isLeader }: StateChange) => state === "synchronizing" && !isLeader;
+  const joining = states.sids.flatMap((sid) => states.changesWithin(sid, span).find(isJoining) ?? []);
+  const results = joining.flatMap((change) => states.changeAfter(change) ?? []);
+  return results.length === 0 ? undefined : results.some(({ state }) => state === "serving");
+}
+
+type Recovery = Pick<LeaderChange, "recoveryMs" | "isLowerBound">;
+
+/** An excerpt, for one, may lack the timeout that shows an earlier silence. */
+function markLowerBound(recovery: Recovery, mayBeLonger: boolean): Recovery {
+  return mayBeLonger && recovery.recoveryMs !== null ? { ...recovery, isLowerBound: true } : recovery;
 }
 
 function measureRecovery(
   attempts: readonly ElectionSummary[],
   sidsWithLog: ReadonlySet<number>,
   outages: readonly Incident[],
-): Pick<LeaderChange, "recoveryMs" | "isLowerBound"> {
+): Recovery {
   const [first] = attempts;
   const { established, withoutServiceMs } = attempts.at(-1) ?? {};
   if (!first || !established) return { recoveryMs: null };

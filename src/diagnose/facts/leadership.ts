@@ -6,6 +6,7 @@ import type { ServerLog } from "../evidence/server-log/summary.ts";
 import type { StatusResponse } from "../evidence/status-responses.ts";
 import type { Leadership } from "../model/diagnosis.ts";
 import { isKnownSid } from "../model/member.ts";
+import type { Occurrence } from "../model/occurrence.ts";
 import { cached, type Facts, graceMs } from "./facts.ts";
 import { lastLogs } from "./logs.ts";
 import { currentResponses } from "./responses.ts";
@@ -85,16 +86,30 @@ function findSideOfLeader(leading: ServerLog, current: readonly ServerLog[], fac
   const presumed = named.filter((sid) => !hasLog(sid, current) && !states.isOut(sid) && !mayStillSynchronize(sid));
   // If the leader's log begins after its election, it does not name the followers that it had by then.
   const earlier = terms.length === 0 ? confirmed.filter((sid) => !departed.has(sid)) : [];
+  const unsteady = findUnsteadyFollowers(leading, current, facts);
   const mayBeConnected = (sid: number) => named.includes(sid) || (terms.length === 0 && !departed.has(sid));
   return {
     leader: leading.sid,
     confirmed,
-    following: sortUnique([...confirmed, ...presumed]),
+    following: sortUnique([...confirmed, ...presumed]).filter((sid) => !unsteady.includes(sid)),
     hasQuorum: true,
     named,
-    unsure: states.sids.filter((sid) => states.finalState(sid) === "unknown" && mayBeConnected(sid)),
+    unsure: states.sids.filter(
+      (sid) => unsteady.includes(sid) || (states.finalState(sid) === "unknown" && mayBeConnected(sid)),
+    ),
     isLosingQuorum: departed.size > 0 && !hasQuorum(facts, [leading.sid, ...connected, ...earlier]),
   };
+}
+
+/** Only its own whole log shows whether a follower that keeps reconnecting gets in sync this time. */
+function findUnsteadyFollowers(leading: ServerLog, current: readonly ServerLog[], facts: Facts): number[] {
+  const hasWholeLog = (sid: number) => hasLog(sid, current) && !facts.isExcerpt && !facts.states.isHeardAfterLog(sid);
+  const loops = [
+    ...leading.roles.followers.reconnecting,
+    ...current.map(({ sid, roles }) => [sid, roles.asFollower.briefFollows?.seen] as const),
+  ];
+  const isRecent = (seen?: Occurrence) => seen && seen.count > 1 && leading.until - (seen.last.ms ?? 0) < graceMs;
+  return loops.flatMap(([sid, seen]) => (isRecent(seen) && !hasWholeLog(sid) ? [sid] : []));
 }
 
 function findSideOfFollowers(current: readonly ServerLog[], facts: Facts): Side {

@@ -176,6 +176,12 @@ export const replicationErrorPatterns: readonly Pattern[] = [
     ["First digest mismatch on txn", "Digests are not matching"],
     /^(?:First digest mismatch on txn: |(?:\[\d+ times\] )?Message: ?Digests are not matching)/,
   ),
+  // The transaction log holds some transactions twice (FileTxnSnapLog.fastForwardFromEdits).
+  defineFailure(
+    "log-repeats",
+    ["(highestZxid) > "],
+    /^(?<highest>\d{1,19})\(highestZxid\) > \d+\(next log\) for type /,
+  ),
   // Loading transactions or taking a snapshot took 10 s or longer (FileTxnSnapLog.fastForwardFromEdits,
   // ZooKeeperServer.takeSnapshot).
   defineFailure(

@@ -1,4 +1,5 @@
 import { sortUnique } from "../../trace/lists.ts";
+import { isBeforeStart } from "../patterns/startup-errors.ts";
 import type { LogRecord } from "../records.ts";
 import { MonotonicClock } from "./timed-record.ts";
 
@@ -37,10 +38,13 @@ export function estimateClockSkew(records: Iterable<LogRecord>): Map<number, num
   const sightings = new Map<string, Sightings>();
   const commits = new CommitTimes();
   const sids = new Set<number>();
+  /** The time of the first record of each server whose log begins after its start. */
+  const cutMs = new Map<number, number>();
   const clocks = new Map<number, MonotonicClock>();
   let coarsestMs = 0;
   for (const record of records) {
     const { sid, stream, ms: written, tickMs = 1, entry } = record;
+    if (!sids.has(sid) && entry.kind !== "start" && !isBeforeStart(entry)) cutMs.set(sid, written);
     sids.add(sid);
     if (tickMs === Number.POSITIVE_INFINITY) continue;
     if (tickMs > 1) coarsestMs = Math.max(coarsestMs, tickMs);
@@ -53,7 +57,7 @@ export function estimateClockSkew(records: Iterable<LogRecord>): Map<number, num
     const { leader, zxid, peerEpoch, electionEpoch } = entry.vote;
     addSighting(sightings, `${entry.from} ${sid}`, `${electionEpoch} ${leader} ${zxid} ${peerEpoch}`, ms);
   }
-  const byVotes: Comparison = (a, b) => compareVotes(sightings, a, b);
+  const byVotes: Comparison = (a, b) => compareVotes(sightings, cutMs, a, b);
   const byCommits: Comparison = (a, b) => refine(commits.compare(a, b), byVotes(a, b));
   const ahead = combinePairSkews(sortUnique(sids), [byCommits, byVotes]);
   for (const [sid, ms] of ahead) if (Math.abs(ms) < minSkewMs + coarsestMs) ahead.delete(sid);
@@ -129,11 +133,16 @@ function refine(byCommits: number | undefined, byVotes = 0): number | undefined 
 }
 
 /** Undefined if no vote appears in both logs. */
-function compareVotes(sightings: Map<string, Sightings>, a: number, b: number): number | undefined {
+function compareVotes(
+  sightings: Map<string, Sightings>,
+  cutMs: ReadonlyMap<number, number>,
+  a: number,
+  b: number,
+): number | undefined {
   const own = (sid: number) => sightings.get(`${sid} ${sid}`) ?? new Map<string, number[]>();
   // The real delay of a vote is tiny. So if `a` is 1 s ahead, votes to `a` seem to take +1 s, and votes to `b` -1 s.
-  const toA = measureVoteDelays(sightings.get(`${b} ${a}`), own(b));
-  const toB = measureVoteDelays(sightings.get(`${a} ${b}`), own(a));
+  const toA = measureVoteDelays(sightings.get(`${b} ${a}`), own(b), cutMs.get(b));
+  const toB = measureVoteDelays(sightings.get(`${a} ${b}`), own(a), cutMs.get(a));
   const differences = [...toA.all, ...toB.all.map((delay) => -delay)].sort((one, other) => one - other);
   if (differences.length === 0) return undefined;
   const isNearlyAll = (part: number, all: number) => (all - part) * toleranceRatio <= all;
@@ -169,6 +178,7 @@ function largestCluster(numbers: readonly number[]): readonly number[] {
 function measureVoteDelays(
   heard: Sightings | undefined,
   castTimes: Sightings,
+  senderCutMs = Number.NEGATIVE_INFINITY,
 ): Readonly<Record<"possible" | "heard" | "cast" | "answered" | "shortestMs", number>> & {
   readonly all: readonly number[];
 } {
@@ -184,7 +194,10 @@ function measureVoteDelays(
     }
     for (const time of times) {
       found.heard++;
-      if (casts.some((cast) => cast <= time + maxDeliveryMs && cast >= time - maxResendMs)) found.possible++;
+      // A vote that is repeated may also have been cast before the sender's log begins.
+      const mayBeEarlier = times.length + casts.length > 2 && time < senderCutMs && time > senderCutMs - maxResendMs;
+      const isCast = casts.some((cast) => cast <= time + maxDeliveryMs && cast >= time - maxResendMs);
+      if (isCast || mayBeEarlier) found.possible++;
       for (const cast of casts) if (all.length < maxCompared) all.push(time - cast);
     }
   }

@@ -178,7 +178,7 @@ export class ServerStates {
   }
 
   /** Whether a peer got a vote or a new connection from the server after `ms` and the end of that server's log. */
-  isHeardAfterLog(sid: number, ms: number): boolean {
+  isHeardAfterLog(sid: number, ms = Number.NEGATIVE_INFINITY): boolean {
     const lastLineMs = Math.max(ms, this.context.lastLineMs.get(sid) ?? Number.POSITIVE_INFINITY);
     return (this.#recorder.lastHeard.get(sid)?.ms ?? lastLineMs) > lastLineMs + outOfOrderMs;
   }
@@ -199,7 +199,11 @@ export class ServerStates {
     const changes = this.changesOf(sid);
     const index = changes.findLastIndex(({ state }) => state === "serving");
     const serving = changes[index];
-    const untilMs = changes[index + 1]?.ms ?? Number.POSITIVE_INFINITY;
+    const loggedUntilMs = this.isHeardAfterLog(sid) ? this.context.lastLineMs.get(sid) : undefined;
+    const untilMs = Math.min(
+      changes[index + 1]?.ms ?? Number.POSITIVE_INFINITY,
+      loggedUntilMs ?? Number.POSITIVE_INFINITY,
+    );
     return serving !== undefined && (serving.ms > ms || untilMs > ms + outOfOrderMs);
   }
 

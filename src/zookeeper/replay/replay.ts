@@ -221,6 +221,8 @@ export class Replay {
 
   /** A follower without a log seems to follow forever, so only one with a log shows that a lost leader still leads. */
   #mayHaveStopped(leader: number, servers: readonly ServerResult[]): boolean {
+    const hasRival = servers.some(({ sid, state }) => state === "LEADING" && this.#logged.has(sid));
+    if (hasRival && !this.#logged.has(leader)) return true;
     const followers = servers.filter((one) => one.state === "FOLLOWING" && one.leader === leader);
     return this.#lostLeaders.has(leader) && !followers.some(({ sid }) => this.#logged.has(sid));
   }

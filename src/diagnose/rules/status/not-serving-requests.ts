@@ -122,7 +122,10 @@ function findNonServingByLogs(facts: Facts): FindingOf<"not-serving">[] {
     if (log && isFragment(log) && log.recordCount === count) return true;
     const isServing = facts.states.servedAfter(sid, last.ms ?? 0);
     const isNow = (log?.until ?? 0) - (last.ms ?? 0) < maxLagMs;
-    return !isServing && isNow && (last.ms ?? 0) - (first.ms ?? 0) >= graceMs;
+    const lastedMs = (last.ms ?? 0) - (first.ms ?? 0);
+    // A log at level WARN does not show whether the server served between rare rejections.
+    const isSteady = log?.logsState || lastedMs <= count * graceMs;
+    return !isServing && isNow && lastedMs >= graceMs && isSteady;
   });
   const [first, ...others] = idle;
   if (!first) return [];
