@@ -195,7 +195,7 @@ function measureVoteDelays(
     for (const time of times) {
       found.heard++;
       // A vote that is repeated may also have been cast before the sender's log begins.
-      const mayBeEarlier = times.length + casts.length > 2 && time < senderCutMs && time > senderCutMs - maxResendMs;
+      const mayBeEarlier = casts.length > 1 && time < senderCutMs && time > senderCutMs - maxResendMs;
       const isCast = casts.some((cast) => cast <= time + maxDeliveryMs && cast >= time - maxResendMs);
       if (isCast || mayBeEarlier) found.possible++;
       for (const cast of casts) if (all.length < maxCompared) all.push(time - cast);
