@@ -22,6 +22,7 @@ import {
   toElectionTableVoteText,
 } from "../../zookeeper/views/notation.ts";
 import { allMyths, type MythId } from "../rules/myths.ts";
+import { commandOf } from "../scenario-command.ts";
 import { mythMessagesOf } from "../translations.ts";
 import type { QuizMessages } from "./messages.en.ts";
 import { type Choice, type Mistake, type Question, refutingScenarios, type VoteQuestion } from "./questions.ts";
@@ -81,7 +82,7 @@ export function renderQuestionTexts(
       choices: question.choices.map(({ mistake }, at) => ({
         key: keys[at] ?? "",
         text: text.choices[at] ?? "",
-        ...(mistake && { mistake, why: why(mistake, at), command: `zk-elect simulate ${refutingScenarios[mistake]}` }),
+        ...(mistake && { mistake, why: why(mistake, at), command: commandOf(refutingScenarios[mistake]) }),
       })),
       answer: keys[right] ?? "",
       because: text.because,

@@ -90,13 +90,13 @@ export const terms = {
     names: [],
     found: ["newer"],
     java: ["FastLeaderElection.lookForLeader"],
-    run: "simulate higher-clock-loses",
+    run: "simulate higher-clock-loses --full",
   },
   "older-election": {
     names: [],
     found: ["older"],
     java: ["FastLeaderElection.lookForLeader"],
-    run: "simulate higher-clock-loses",
+    run: "simulate higher-clock-loses --messages",
   },
 
   zxid: {
@@ -108,7 +108,7 @@ export const terms = {
   electionEpoch: {
     names: ["election epoch", ...clockNames],
     java: ["FastLeaderElection.logicalclock"],
-    run: "simulate higher-clock-loses",
+    run: "simulate higher-clock-loses --full",
   },
   peerEpoch: { names: ["peer epoch"], java: ["Vote.peerEpoch"], run: "simulate old-epoch-loses" },
   currentEpoch: {

@@ -1,0 +1,21 @@
+import { expect, test } from "vitest";
+import { run } from "../cli/fake-io.ts";
+
+async function expectElectionNumbers(json: string): Promise<void> {
+  const examples = new Set(json.match(/simulate higher-clock-loses[^"]*/g));
+  expect(examples.size).toBeGreaterThan(0);
+  for (const example of examples) expect((await run(example.split(" "))).out, example).toMatch(/election (epoch )?5/);
+}
+
+test.each([
+  "clock",
+  "newer-election",
+  "older-election",
+])("the examples for %s show an election number", async (term) => {
+  await expectElectionNumbers((await run(["rules", term, "--json"])).out);
+});
+
+test("the example for a mistake about election numbers shows one", async () => {
+  const { questions } = JSON.parse((await run(["quiz", "higher-clock-loses", "--json"])).out);
+  await expectElectionNumbers(JSON.stringify(questions.map(({ choices }: { choices: unknown }) => choices)));
+});
