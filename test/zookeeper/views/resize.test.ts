@@ -132,3 +132,11 @@ test("a write that no leader gets is called refused, in the table and on the pag
     expect(format === "html" ? JSON.stringify(readPageData(out)) : out).toContain("1 write via S1 is refused");
   }
 });
+
+test("a server still has the writes that a TRUNC leaves in its data tree", async () => {
+  const five = [1, 2, 3, 4, 5];
+  const start = [{ start: [1, 2] }, { start: [3] }, { write: 2 }];
+  const steps = [...start, ...relist(3, five), { start: [4, 5], members: five }, write(2), ...relist(1, five)];
+  const { missing } = JSON.parse(await explain({ servers: 5, members: three, steps }, { format: "json" }));
+  expect(missing).toEqual([{ kind: "differs", leader: 2, ranges: [["0x100000003", "0x100000003"]], holders: [2] }]);
+});
