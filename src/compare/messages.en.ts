@@ -94,7 +94,7 @@ export const messages = {
     service: "time after a failure in which no leader could do its work",
     two: "time in which more than one server believed it was the leader",
     eligible: 'servers that could have won; "-" if the leader was not replaced',
-    write: "the result for writes that were not committed when the leader failed",
+    write: "the result for writes that were not committed when the leader failed, unless committed writes are lost",
     writes: {
       none: '"-" means that there were no such writes',
       outside: '"elsewhere" means that the protocol only elects a leader, and the application stores the data',

@@ -38,7 +38,7 @@ export const messages: CompareMessages = {
     service: "发生故障后，没有 Leader 能够工作的时间",
     two: "不止一台服务器自认为是 Leader 的时间",
     eligible: "哪些服务器有可能当选；- 表示 Leader 没有更换",
-    write: "Leader 失效时尚未提交的写入，最后如何",
+    write: "Leader 失效时尚未提交的写入，最后如何；已提交的写入若有丢失，则只显示这一点",
     writes: { none: "-：没有这样的写入", outside: "不涉及：协议只负责选举，数据由应用自己保存" },
   },
   ofSteps: (steps) => `到第 ${steps.join("、")} 步：表示一直持续到场景的这一步。`,

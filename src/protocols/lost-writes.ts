@@ -21,17 +21,18 @@ export function sliceLog(log: WriteLog, from: number, to: number): WriteLog {
     .filter((batch) => batch.from < batch.to);
 }
 
-/** The number of writes that both logs have. */
 export function countSharedWrites(a: WriteLog, b: WriteLog): number {
+  return countWrites(intersectLogs(a, b));
+}
+
+function intersectLogs(a: WriteLog, b: WriteLog): WriteLog {
   const batchesById = new Map<number, WriteBatch[]>();
   for (const batch of b) batchesById.set(batch.id, [...(batchesById.get(batch.id) ?? []), batch]);
-  let count = 0;
-  for (const { id, from, to } of a) {
-    for (const other of batchesById.get(id) ?? []) {
-      count += Math.max(0, Math.min(to, other.to) - Math.max(from, other.from));
-    }
-  }
-  return count;
+  return a.flatMap(({ id, from, to }) => sliceLog(batchesById.get(id) ?? [], from, to));
+}
+
+function countWrites(log: WriteLog): number {
+  return log.reduce((sum, { from, to }) => sum + to - from, 0);
 }
 
 export class CommittedWrites {
@@ -47,8 +48,8 @@ export class CommittedWrites {
   /** As for ZooKeeper, a committed write is lost if the last leader lacked it, or if no disk has it any more. */
   countLost(lastLeaderLog: WriteLog, disks: Iterable<WriteLog>): number {
     const committed = [...this.#byId.values()];
-    const total = committed.reduce((sum, { from, to }) => sum + to - from, 0);
-    const onBestDisk = Math.max(0, ...[...disks].map((log) => countSharedWrites(committed, log)));
-    return total - Math.min(countSharedWrites(committed, lastLeaderLog), onBestDisk);
+    const kept = intersectLogs(committed, lastLeaderLog);
+    const onBestDisk = Math.max(0, ...[...disks].map((log) => countSharedWrites(kept, log)));
+    return countWrites(committed) - onBestDisk;
   }
 }

@@ -22,6 +22,7 @@ test("every protocol with data loses the committed writes if a majority is wiped
   const { rows } = JSON.parse(await print(`${compare} --json`));
   expect(rows.map(({ write }: { write: string }) => write)).toEqual(protocols.map(() => "committed-lost"));
   const text = await print(compare);
+  expect(text).toContain("when the leader failed, unless committed writes are lost");
   for (const protocol of protocols) {
     const lost = "3 acknowledged writes are lost";
     expect(text).toContain(`In ${protocol}, ${lost}.`);
@@ -32,6 +33,13 @@ test("every protocol with data loses the committed writes if a majority is wiped
 
 test("a Raft write is lost although a new one has its index and term", async () => {
   expect(await print(`explain ${wipedMajority} --write 5 --protocol raft`)).toMatch(/^3 acknowledged writes are lost/);
+});
+
+test("an old disk with lost writes does not make up for newer writes that are wiped", async () => {
+  const text = await print(`compare ${wipedMajority} --write 2 --fail 1,2 --wipe 1,2`);
+  for (const protocol of ["zookeeper", "raft", "kafka-controller"]) {
+    expect(text).toContain(`In ${protocol}, 5 acknowledged writes are lost.`);
+  }
 });
 
 test("a Kafka record is lost although the new leader has another at its offset", async () => {
