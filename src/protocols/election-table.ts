@@ -57,6 +57,9 @@ export function renderProtocolElectionTable<E extends OwnEvent>(
     ...(votesHeading !== undefined && { votesHeading }),
     rows: dimUnchangedCells(rows),
   };
+  const notes = describeLeaderOverlaps(requestedSteps, context);
+  const leaderlessTime = describeLeaderlessTime(requestedSteps, context);
+  if (leaderlessTime !== undefined) notes.push(leaderlessTime);
   return [
     ...buildElectionTableHeading({ subject, outcome, legend: extension.above }, trace.header, messages),
     {
@@ -67,17 +70,10 @@ export function renderProtocolElectionTable<E extends OwnEvent>(
       join: createHeaderJoiner(messages),
     },
     ...extension.below(requestedSteps.map(({ segment }) => segment)).map(sanitizeBlock),
-    ...[
-      ...describeLeaderOverlaps(requestedSteps, context),
-      // The headline of a long table scrolls out of view, so repeat the result.
-      ...(rows.length > maxRowsWithoutRepeat ? [messages.ends(outcome)] : []),
-      describeLeaderlessTime(requestedSteps, context),
-    ].flatMap((text): Block[] => (text === undefined ? [] : [{ kind: "line", text }])),
+    ...notes.map((text): Block => ({ kind: "line", text })),
     ...buildFailedExpectationBlocks(trace, messages.expected),
   ];
 }
-
-const maxRowsWithoutRepeat = 12;
 
 /** The sentences below the table. Each election rule is stated only once. */
 export function renderReasons<F extends Fact>(parts: readonly Part<F>[], reasons: ShortFactMessages<F>): Block[] {

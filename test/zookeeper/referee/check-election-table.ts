@@ -308,15 +308,14 @@ function winningField(a: Vote, b: Vote): string | undefined {
 }
 
 function mayServe(raw: TraceReader, line: number): boolean {
-  return raw.sids.some((sid) => ["LEADING", "FOLLOWING", "OBSERVING"].includes(raw.stateAt(sid, line)));
+  const hasLeader = (sid: number) => ["LEADING", "FOLLOWING", "OBSERVING"].includes(raw.stateAt(sid, line));
+  return raw.sids.some((sid) => hasLeader(sid) && !raw.isPausedAt(sid, line));
 }
 
 /** Whether a server that is not paused still follows or leads at the end of the millisecond in which an outage begins. */
 function answersReads(raw: TraceReader, began: number, ended: number): boolean {
   const line = raw.events.findLast(({ t }) => t <= began)?.line ?? 1;
-  const isReading = (sid: number) =>
-    ["LEADING", "FOLLOWING", "OBSERVING"].includes(raw.stateAt(sid, line)) && !raw.isPausedAt(sid, line);
-  return ended > began && !raw.isLog && raw.sids.some(isReading);
+  return ended > began && !raw.isLog && mayServe(raw, line);
 }
 
 function isInItsStep(statement: FooterStatement, raw: TraceReader): boolean {

@@ -133,3 +133,13 @@ test("a slide with room for the zxids shows them, and still marks the leader at 
   expect(slide.match(/>last zxid</g)).toHaveLength(2);
   expect(slide).toContain("Solid blue: the leader at the end.");
 });
+
+test.each(["--pause 3 --fail 1", "--pause 1,2,3"])("a paused server answers no reads, after %s", async (steps) => {
+  const text = await print(`simulate --servers 3 --leader 3 ${steps}`);
+  expect(text).toContain("In the end, clients can neither read nor write.");
+});
+
+test("a long table of another protocol states its result once", async () => {
+  const text = await print(`simulate ${outage} --protocol etcd`);
+  expect(text.match(/S3 becomes the leader/g)).toHaveLength(1);
+});

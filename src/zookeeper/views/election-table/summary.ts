@@ -50,7 +50,7 @@ export type FooterStatement = Proven & {
     | ({ readonly kind: "tried-first" } & WrongTurn)
     | ({ readonly kind: "repeats" } & Repetition & Placed)
     | { readonly kind: "outages"; readonly outages: readonly Outage[] }
-    /** `canRead`: some server still follows or leads, so it may answer reads. */
+    /** `canRead`: some server that is not paused still follows or leads, so it may answer reads. */
     | { readonly kind: "no-service"; readonly canRead: boolean }
     /** At the end of the trace. */
     | ({ readonly kind: "stuck" } & Stuck)
@@ -111,7 +111,9 @@ export function findServiceStatements(view: ZooKeeperView, before?: ZooKeeperVie
   const changes = terms.flatMap(({ serving, ended }) => [serving?.line ?? [], ended?.line ?? []].flat());
   const events = sortUnique([...changes, view.lineBefore(end)]);
   if (service.isLost) {
-    const isOut = (sid: number) => ["LOOKING", "DOWN"].includes(timeline.stateAt(sid, end) ?? "unknown");
+    const isOut = (sid: number) =>
+      view.servers.of(sid, end)?.presence === "paused" ||
+      ["LOOKING", "DOWN"].includes(timeline.stateAt(sid, end) ?? "unknown");
     return [{ kind: "no-service", canRead: !sidsOf(view.trace.header.cluster.servers).every(isOut), events }];
   }
   const outages = service.outages.slice(before && timelineOf(before).service.outages.length);
