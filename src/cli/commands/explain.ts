@@ -30,8 +30,8 @@ async function run(names: readonly string[], options: ExplainOptions, context: C
   await printNotesOnInput(input, result, context);
   await writeOutput(context.io, options, (output) => output.write(result.text));
   printNextCommands(input, result, options, context);
-  const isExpectationMet = result.met;
-  return isExpectationMet ? exitCode.done : exitCode.negative;
+  // A scenario can `expect` a leader. Without that, `met` is true.
+  return result.met ? exitCode.done : exitCode.negative;
 }
 
 async function openInput(
@@ -40,7 +40,7 @@ async function openInput(
   context: CommandContext,
 ): Promise<ResolvedSource | NoElection> {
   const flags = toScenarioFlags(options);
-  // `failing-command | zk-elect explain` must not explain the default example.
+  // An empty pipe counts as input, so that `failing-command | zk-elect explain` does not show the default example.
   const name = await resolveInputName(first, flags, context, { readsEmptyPipe: true });
   const input = await resolveSource(name, others, flags, options, withLogNotices(context));
   if (!hasNoElection(input) && !input.isLog && options.election !== undefined) {
@@ -56,7 +56,7 @@ async function buildExplanation(
 ): Promise<ExplainResult> {
   const { source } = input;
   if (source.kind === "cluster") await context.io.prepareHeapFor?.(source.cluster.servers.length);
-  // What the protocols need from the command line, which they cannot import.
+  // Passed in as callbacks, because lower layers may not import cli/.
   const tools = {
     style: () => resolveStyle(options, context),
     argumentsFor: (cluster: Cluster) => input.arguments ?? clusterToArguments(cluster),

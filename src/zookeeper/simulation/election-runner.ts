@@ -13,8 +13,8 @@ interface Surroundings {
   readonly network: Network;
   readonly clock: Clock;
   /**
-   * Tells the event loop when to stop. A "change" is any new state of a server. "Progress" is more: a new election, a
-   * decision or a longer timeout. Nothing here depends on it.
+   * This class only writes to it. The event loop reads it, to notice that an election is stuck. A "change" is any new
+   * state of a server, and "progress" is a new election, a decision or a longer timeout.
    */
   readonly progress: ElectionProgress;
   /** Writes the trace. */
@@ -31,7 +31,7 @@ export class ElectionRunner {
   notifications = 0;
   readonly #ensemble: Surroundings;
   readonly #onDecided: (node: Node) => void;
-  /** Notifications that servers sent to themselves. They bypass the network. */
+  /** A server counts its own vote by receiving it. Those notifications bypass the network. */
   #loopback: Notification[] = [];
   readonly #highestRoundByElection = new Map<number, number>();
 
@@ -70,7 +70,7 @@ export class ElectionRunner {
     this.#perform(node, before, effects, notification);
   }
 
-  /** @param delivered whether some voter has got all of the server's messages. Only then does it resend its vote. */
+  /** @param delivered whether some voter has got all of the server's messages. If so, it resends its vote. If not, it reconnects. */
   timeOut(node: Node, delivered = this.#ensemble.network.haveDelivered(node.index)): void {
     const { network, progress } = this.#ensemble;
     const before = electionOf(node);
