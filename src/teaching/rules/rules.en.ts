@@ -64,7 +64,7 @@ export const messages = {
     disks: {
       question: "Can a confirmed write be lost?",
       answer:
-        "A crash loses no confirmed write, because the next leader has it. (Rare bugs break this up to 3.8.4, and in 3.9.0, 3.9.1 and 3.9.3. Use 3.9.4 or later.) Replacing a disk can lose one: a server with an empty disk may vote for a server that lacks the write. So replace one disk at a time, with all other servers up, and let that server catch up.",
+        "A crash loses no confirmed write, because the next leader has it. (Some older releases have rare bugs; use 3.9.4 or later.) Replacing a disk can lose one: a server with an empty disk may vote for a server that lacks the write. So replace one disk at a time, with all other servers up, and let that server catch up.",
     },
     "first-start": {
       question: "Does the first election differ from later elections?",
