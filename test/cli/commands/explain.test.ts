@@ -74,10 +74,14 @@ describe.each(
     const answer = whole.slice(0, whole.indexOf("\n\n")).replace(/\n/g, " ");
     // For a tie, the brief explanation names one vote, and the full explanation names all.
     const brief = answer.replace(/S\d+ \([^)]*\) and (S\d+ \([^)]*\)) each have/, "$1 has");
-    // The brief answer counts the lost writes, and the full answer continues with what happened to them.
-    const [start = "", loss] = out.trimEnd().split(/ (?=\d+ acknowledged writes? (?:is|are) lost)/);
-    expect(brief.slice(0, start.length)).toBe(start);
-    expect(/lost, though clients/.test(brief)).toBe(loss !== undefined);
+    // The brief answer first counts the lost writes, and the full answer ends with what happened to them.
+    const loss = /^\d+ acknowledged writes? (?:is|are) lost\. /;
+    const answerAlone = out
+      .trimEnd()
+      .replace(loss, "")
+      .replace(/ For [\d.]+ s, .* at the same time\.$/, "");
+    expect(brief.slice(0, answerAlone.length)).toBe(answerAlone);
+    expect(/lost, though clients/.test(brief)).toBe(loss.test(out));
   });
 });
 

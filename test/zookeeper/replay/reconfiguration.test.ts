@@ -58,7 +58,7 @@ describe("a removed server", () => {
         "S1: 1",
       ],
     ],
-    ["zh-CN", ["成员变更后，由 S1、S2 投票，需要 2 票。", "04:30:52 成员变为 S1、S2", "S1: 1"]],
+    ["zh-CN", ["成员变更后，由 S1、S2 投票，需要 2 票。", "04:30:52 成员变为 S1、S2", "S1：1 票"]],
   ])("is reported as a membership change in %s", async (language, texts) => {
     const { out } = await run(["trace", ...Object.keys(logs), "--format", "table", "--lang", language], {
       files: logs,

@@ -30,7 +30,7 @@ describe("the short explanation of any simulation", () => {
         expect(text).not.toMatch(/undefined|NaN|null|\[object/);
         if (leader === null) expect(text).toMatch(/(^|\. )There is no leader/);
         else expect(text).toMatch(new RegExp(`(^|\\. )S${leader} leads`));
-        const [, names] = /S\d+ leads: (S[^:]*) votes? for it/.exec(text) ?? [];
+        const [, names] = /S\d+ leads: (S[^:.]*) votes? for it/.exec(text) ?? [];
         for (const [, sid] of names?.matchAll(/S(\d+)(?!-|\d)/g) ?? []) {
           const votes = lines.filter((line): line is VoteEvent => line.type === "vote" && line.sid === Number(sid));
           expect(votes.some(({ vote }) => vote.leader === leader)).toBe(true);

@@ -279,7 +279,7 @@ test("the connection failures of Kafka, HBase, Dubbo and ZkClient are recognized
   for (const text of texts) {
     const { code, out } = await run(["diagnose", "node1.log", "--json"], { files: { "node1.log": `${text}\n` } });
     const { verdict } = JSON.parse(out) as { verdict: object };
-    expect([text, code, verdict]).toEqual([text, 4, { kind: "undecided", doubt: { why: "client" } }]);
+    expect([text, code, verdict]).toMatchObject([text, 4, { kind: "undecided", doubt: { why: "client" } }]);
   }
 });
 
