@@ -12,7 +12,7 @@ import {
   type Mistake,
   type NeededQuestion,
 } from "./questions.ts";
-import { listMiscomparedVotes, pickBestVote } from "./vote-questions.ts";
+import { listMiscomparedVotes, pickBestVote, winsByZxid } from "./vote-questions.ts";
 
 /** `vote` is the server's latest vote for itself. */
 interface Candidate {
@@ -92,7 +92,10 @@ function buildLeaderQuestion(
   if (asked.leads === leader) wrong.push(["takeover", best]);
   else {
     wrong.push(["old-leader-stays", asked.leads]);
-    if (leader === null) wrong.push(["those-up", best]);
+    if (leader === null) {
+      // Without a quorum, naming any server is the same mistake.
+      wrong.push(["those-up", best], ["those-up", pickBestVote(winsByZxid, first, others).leader]);
+    }
     if (elected) {
       const ifBeaten = (vote: Vote | undefined) => (vote && isBetterVote(elected.vote, vote) ? vote.leader : undefined);
       wrong.push(["late-vote", unheard.find(({ sid }) => sid === best)?.sid]);

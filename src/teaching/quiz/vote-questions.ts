@@ -134,7 +134,7 @@ type Voter = Pick<VoteQuestion, "holds" | "electionEpoch" | "hasQuorum" | "heard
 
 type Wins = (heard: Vote, held: Vote) => boolean;
 
-const winsByZxid: Wins = (a, b) => a.zxid > b.zxid;
+export const winsByZxid: Wins = (a, b) => a.zxid > b.zxid;
 const winsByZxidThenSid: Wins = (a, b) => a.zxid > b.zxid || (a.zxid === b.zxid && hasHigherSid(a, b));
 
 /** The vote that each misconception predicts, or undefined if it does not explain a wrong choice. */
@@ -166,6 +166,7 @@ export function listMiscomparedVotes(first: Vote, others: readonly Vote[], right
     ["epoch-ignored", pickIfLosesBy(winsByZxidThenSid, "peerEpoch")],
     ["largest-sid", pickIfLosesBy(hasHigherSid, "peerEpoch", "zxid")],
     ["zxid-alone", pickIfLosesBy(winsByZxid, "sid")],
+    ["epoch-ignored", pickIfLosesBy(winsByZxid, "peerEpoch")],
   ];
 }
 
