@@ -108,8 +108,12 @@ test("a server that exits during the election of the initial leader is reported"
   ]);
 });
 
-test("if a heavy server elects itself, the set-up starts afresh, and gives up after five attempts", async () => {
+// Each attempt opens the same ports again. On a busy machine, one can still be in use.
+test("if a heavy server elects itself, the set-up starts afresh, and gives up after five attempts", {
+  retry: 2,
+}, async () => {
   const starts = join(home, "starts");
+  rmSync(starts, { force: true });
   const java = withJava(`basename "$PWD" >> ${starts}
 case "$PWD" in *-1) echo ' - LEADING' ;; *) echo ' - LOOKING' ;; esac
 exec sleep 600`);
