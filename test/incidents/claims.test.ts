@@ -76,6 +76,11 @@ test("a full disk is a warning once its server serves again, and its incidents d
   expect(text).not.toContain("Cause:");
 });
 
+test("a disk that stays full is one finding, although it also ended a thread", async () => {
+  const { findings } = await diagnoseRun("3121-full-disk");
+  expect(ofKind("disk-failed", findings)).toMatchObject([{ sids: [2], severity: "error", runs: true }]);
+});
+
 test("logs at level WARN do not prove that a peer was running", async () => {
   const { findings, text } = await diagnoseRun("01-majority-down", "warn");
   expect(ofKind("unreachable", findings).filter(({ peerRuns }) => peerRuns)).toEqual([]);

@@ -159,7 +159,7 @@ function endsOnlyThread(end: ProcessEnd): boolean {
 }
 
 function markThread(finding: FindingOf<"disk-failed">, end: ProcessEnd): Finding {
-  return endsOnlyThread(end) ? { ...finding, thread: true } : finding;
+  return !finding.runs && endsOnlyThread(end) ? { ...finding, thread: true } : finding;
 }
 
 /** The server then never started. */

@@ -167,7 +167,7 @@ export type ReplicationFinding =
       readonly reason: string;
       /** Whether the server keeps running after the disk error and retries, instead of exiting. */
       readonly runs: boolean;
-      /** Present if the error ended a thread, and the log shows no exit. */
+      /** Present if the error ended a thread, and the log shows neither an exit nor that the server ran on. */
       readonly thread?: true;
     }
   | {
