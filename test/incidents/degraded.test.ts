@@ -93,6 +93,11 @@ describe("clocks that differ", () => {
     expect(hasTwoLeaders(shifted)).toBe(hasTwoLeaders(real));
   });
 
+  test("do not stretch the time span of a finding from several logs", async () => {
+    for (const kind of ["intact", "zone-8h"])
+      expect(await diagnose(filesOf("3163-flapping", kind))).toContain("7 times from 09:40:48 to 09:41:35");
+  });
+
   test("are named in the report, and equal clocks are not", async () => {
     expect(await diagnose(filesOf("35-term-leader", "zone-8h"), { width: 200 })).toContain("by the clock of S1.");
     expect(await diagnose(filesOf("35-term-leader", "intact"))).not.toContain("clock");

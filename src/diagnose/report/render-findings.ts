@@ -1,3 +1,4 @@
+import { shiftTimestamp } from "../../logs/time/shift-timestamp.ts";
 import type { Block } from "../../render/document.ts";
 import { sanitize } from "../../text/strip-control-characters.ts";
 import type { Diagnosis, Quote } from "../model/diagnosis.ts";
@@ -23,11 +24,12 @@ export class FindingWriter {
     const messages = this.#messages;
     const finding = sanitizeDeep(raw);
     const { what, effect } = describeFinding(finding, messages, diagnosis);
-    const { evidence, first, last, count, sids, severity } = finding;
+    const { evidence, first, count, sids, severity } = finding;
     const lines = evidence.map(quoteBlock);
     const namesFirst = rules.hasTag(finding, "ensemble-wide") || rules.hasTag(finding, "names-first-server");
     const others = namesFirst ? sids.slice(1) : [];
-    const seen = first?.at && last?.at ? messages.seen(...formatSpan(first.at, last.at, diagnosis), count) : undefined;
+    const lastAt = findLastTimestamp(finding, diagnosis);
+    const seen = first?.at && lastAt ? messages.seen(...formatSpan(first.at, lastAt, diagnosis), count) : undefined;
     const names = messages.createNames(diagnosis.names);
     if (finding.past) return [{ kind: "heading", text: messages.resolved(what, seen, others, names) }, ...lines];
     return [
@@ -50,6 +52,12 @@ export class FindingWriter {
       return { kind: "entry", text: (index === 0 ? messages.fix(text) : text).trimEnd() };
     });
   }
+}
+
+/** If the servers' clocks differ, it is on the clock of the first line. */
+function findLastTimestamp({ first, last }: Finding, { clock }: Diagnosis): string | null | undefined {
+  if (clock === undefined || !first?.at || !first.ms || !last?.ms || first.file === last.file) return last?.at;
+  return shiftTimestamp(first.at, last.ms - first.ms);
 }
 
 const maxQuoteLength = 160;
