@@ -493,7 +493,8 @@ function* checkOmissions(run) {
     else if (!(gap.isOpen && diagnosis.service.missing.includes(gap.sid)))
       yield ["absence", `S${gap.sid} did not serve ${describe(gap)}`];
   }
-  const isLoss = ({ kind, severity }) => severity !== "note" && (isAboutLoss({ kind }) || !knownKinds.includes(kind));
+  const isLoss = ({ kind, severity }) =>
+    severity !== "note" && (lossKinds.includes(kind) || kind === "two-leaders" || !knownKinds.includes(kind));
   if (truth.writes.missing && !findings.some(isLoss))
     return yield ["lost-writes", `${truth.writes.missing} acknowledged writes were lost`];
   if (truth.final.leader !== null && !diagnosis.service.isSeen)
