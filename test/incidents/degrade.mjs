@@ -130,7 +130,7 @@ export const groups = {
     "aged+rotated-gz+zone-8h",
     "aged+skew-40s+zone-5.5h",
   ],
-  lossy: Object.keys(lossyKinds),
+  lossy: [...Object.keys(lossyKinds), "aged-quiet+zone-8h"],
 };
 
 export const isKind = (kind) => kind.split("+").every((part) => Object.hasOwn(kinds, part));

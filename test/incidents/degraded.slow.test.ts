@@ -11,10 +11,8 @@ const names = readdirSync(root).sort();
 
 /** Returns the faults of each run that the kind applies to. */
 async function gradeAll(kind: string): Promise<string[][]> {
-  // To save time, the combinations take turns with the even and the odd runs.
-  const isSkipped = (index: number) => kind.includes("+") && (index + groups.complete.indexOf(kind)) % 2 === 1;
   const tries: string[][] = [];
-  for (const name of names.filter((_, index) => !isSkipped(index))) {
+  for (const name of names) {
     const faults: string[][] | undefined = await grade(readRun(`${root}/${name}`), kind, library);
     if (faults) tries.push(faults.map((fault) => `${fault.join(": ")} (${name})`));
   }

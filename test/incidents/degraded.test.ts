@@ -129,7 +129,26 @@ describe("logs that lack lines", () => {
     ["sessions that a follower replays are no sign of a wrong clock", "2015-term-leader", "kubectl"],
     ["an inferred state is no sign of a wrong clock", "821-flapping", "grep-leader"],
     ["followers do not vouch for the time that only the leader's log covers", "39-pause-follower", "rotated-lost-one"],
+    ["no absence spans logs that do not overlap", "25-partition-leader", "aged-quiet+zone-8h"],
+    ["a winner that is still looking is not the former leader", "280-full-disk", "aged-quiet+zone-8h"],
   ])("%s (%s as %s)", async (_, run, kind) => {
     expect(await grade(readRun(`fixtures/incidents/${run}`), kind, { diagnose })).toEqual([]);
+  });
+});
+
+describe("a split brain that has healed", () => {
+  test("is not told as an outage if one leader's log is missing", async () => {
+    const text = await diagnose(filesOf("186-split-brain", "without-2"), { width: 200 });
+    expect(text).toContain("Effect: S3 steps down, and serves no clients until it leads or follows again.\n");
+    expect(text).not.toContain("no client is served");
+  });
+
+  test.each(["186-split-brain", "3114-split-brain"])("has one fix in %s, which removes no file", async (run) => {
+    const text = await diagnose(filesOf(run, "intact"), { width: 200 });
+    expect(text.match(/Fix: .{7}/g)).toEqual(["Fix: Act now", "Fix: The sam"]);
+    expect(text).toContain("ZooKeeper cannot merge the data.");
+    expect(text).not.toContain("remove");
+    const { findings } = await diagnoseRun(run, "intact");
+    expect(findings.slice(0, 2)).toMatchObject([{ kind: "two-leaders" }, { kind: "overwritten" }]);
   });
 });

@@ -11,11 +11,6 @@ import { readRun } from "./degrade.mjs";
 
 const root = "fixtures/incidents";
 
-const knownFaults: Record<string, string[]> = {
-  // Only S2 saw S3 stop. `trace` dates the stop by a refusal 8 s later, and does not mark it as inferred.
-  "186-split-brain without-2": ["down-at-wrong-time"],
-};
-
 describe.each(sample(readdirSync(root).sort(), 4))("%s", (name) => {
   const folder = join(root, name);
   const run = readRun(folder);
@@ -34,11 +29,7 @@ describe.each(sample(readdirSync(root).sort(), 4))("%s", (name) => {
     "no-cfg",
     ...sids.map((sid) => `without-${sid}`),
   ])("as %s, nothing that is said is false", async (kind) => {
-    const faults: string[][] = (await grade(run, kind, library)) ?? [];
-    expect(
-      faults.map(([, check]) => check),
-      faults.join("\n"),
-    ).toEqual(knownFaults[`${name} ${kind}`] ?? []);
+    expect((await grade(run, kind, library)) ?? []).toEqual([]);
   });
 });
 

@@ -17,6 +17,7 @@ import type { Finding } from "../model/finding.ts";
 import type { Incident } from "../model/incident.ts";
 import { findAbsenceCause, findCauseInSteps, findOutageCause } from "./incident-causes.ts";
 import { listEvents, listSteps, type Step } from "./incident-events.ts";
+import { findBreaksMs } from "./log-periods.ts";
 import { findGaps, type Gap } from "./service-gaps.ts";
 
 /** In time order. `findings` are needed only to name a cause. */
@@ -35,9 +36,11 @@ export function findIncidents(facts: Facts, findings: readonly Finding[]): Incid
     ...outages.map((gap) => useElectionTime(describeOutage(gap, sids, facts, findings), facts)),
     ...absences.map((gap) => describeAbsence(gap, facts, findings)),
   ];
+  const breaksMs = findBreaksMs(facts);
+  const isMeasurable = ({ fromMs, ms }: Incident) => !breaksMs.some((at) => fromMs < at && at < fromMs + ms);
   // The server whose loss begins an outage is absent a moment before it.
   const orderMs = ({ kind, fromMs }: Incident) => (kind === "outage" ? fromMs - outOfOrderMs : fromMs);
-  return incidents.sort((a, b) => orderMs(a) - orderMs(b));
+  return incidents.filter(isMeasurable).sort((a, b) => orderMs(a) - orderMs(b));
 }
 
 /** Servers may need up to `graceMs` to find each other, even if nothing is wrong. */

@@ -32,3 +32,10 @@ export function findNonOverlappingLogs({ logs }: Pick<Facts, "logs">): ServerLog
     periods.some((some) => [a, b].every((sid) => some.some((log) => log.sid === sid)));
   return last.some((one) => last.some((other) => !sharePeriod(one.sid, other.sid))) ? last : [];
 }
+
+/** The middle of each time between logs that do not overlap. Such a time may only be a difference of time zones. */
+export function findBreaksMs(facts: Facts): number[] {
+  const periods = groupByPeriod(findNonOverlappingLogs(facts));
+  const ends = periods.map((logs) => Math.max(...logs.map(({ until }) => until)));
+  return periods.slice(1).map(([next], at) => ((ends[at] ?? 0) + (next?.first.ms ?? 0)) / 2);
+}

@@ -64,7 +64,11 @@ function isOutsideLog(election: ElectionSummary, sid: number, states: ServerStat
   const { start, end } = election;
   const firstMs = states.changesOf(sid)[0]?.evidence.ms ?? start.ms;
   const lastMs = states.context.lastLineMs.get(sid) ?? start.ms;
-  if (firstMs > (end ?? start).ms || lastMs < start.ms) return true;
+  const endMs = (end ?? start).ms;
+  // The winner's own log shows that it had no leader just afterwards. Its clock may be a little off.
+  const afterwards = states.changesWithin(sid, { from: endMs + 1, to: endMs + outOfOrderMs });
+  if (afterwards.some(({ state }) => state === "looking")) return false;
+  if (firstMs > endMs || lastMs < start.ms) return true;
   // A log that begins within the election may not show how it ended, but a follower's does.
   return firstMs > start.ms && hasGainedFollower(election, states) === true;
 }

@@ -2,7 +2,7 @@ import { shiftTimestamp } from "../../logs/time/shift-timestamp.ts";
 import type { Block } from "../../render/document.ts";
 import { sanitize } from "../../text/strip-control-characters.ts";
 import type { Diagnosis, Quote } from "../model/diagnosis.ts";
-import type { Finding } from "../model/finding.ts";
+import { type Finding, includesAll, ofKind } from "../model/finding.ts";
 import { rules } from "../rules/index.ts";
 import { describeFinding } from "./describe-finding.ts";
 import type { DiagnoseMessages } from "./messages.en.ts";
@@ -44,7 +44,8 @@ export class FindingWriter {
   writeFix(finding: Finding): Block[] {
     if (finding.past) return [];
     const messages = this.#messages;
-    const { fix, fixLines } = describeFinding(sanitizeDeep(finding), messages, this.#diagnosis);
+    const source = findHealedSplitBrain(finding, this.#diagnosis) ?? finding;
+    const { fix, fixLines } = describeFinding(sanitizeDeep(source), messages, this.#diagnosis);
     if (fix === this.#lastFix) return [{ kind: "entry", text: messages.fix(messages.sameFix) }];
     this.#lastFix = fix;
     return fixLines.map(({ step, text }, index): Block => {
@@ -52,6 +53,14 @@ export class FindingWriter {
       return { kind: "entry", text: (index === 0 ? messages.fix(text) : text).trimEnd() };
     });
   }
+}
+
+/** Its fix also applies to the side that was overwritten, because a restore would undo the other side's writes. */
+function findHealedSplitBrain(loss: Finding, { findings }: Diagnosis): Finding | undefined {
+  if (loss.kind !== "overwritten") return undefined;
+  return ofKind("two-leaders", findings).find(
+    ({ ended, leaders, past }) => ended && !past && leaders.includes(loss.leader) && includesAll(ended.sids, loss.sids),
+  );
 }
 
 /** If the servers' clocks differ, it is on the clock of the first line. */

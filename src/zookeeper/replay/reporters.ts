@@ -88,12 +88,13 @@ export class ServerReporter {
     this.event({ type: "state", t, sid: this.#sid, electionEpoch, from, to, reason, ...(detail && { detail }) });
   }
 
-  /** A stop that only a later start reveals happened at some unknown time before `t`, so it is marked as inferred. */
+  /** A stop that only a later start or election reveals happened at some unknown time before `t`, so it is inferred. */
   stop(t: number, electionEpoch: number, reason: StateReason): void {
     if (this.isDuplicateSid) return;
     const event = { type: "state", t, sid: this.#sid, electionEpoch, from: this.state, to: "DOWN", reason } as const;
     this.#context.states.set(this.#sid, "DOWN");
-    this.event(this.currentRecord?.entry.kind === "start" ? { ...event, inferred: true } : event);
+    const kind = this.currentRecord?.entry.kind;
+    this.event(kind === "start" || kind === "look" ? { ...event, inferred: true } : event);
   }
 
   diverge(expected: Divergence["expected"], found: Divergence["found"], unknown: boolean): void {

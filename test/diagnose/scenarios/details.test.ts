@@ -126,6 +126,7 @@ describe("an id that appears only in a broken connection", () => {
 test("many elections of the same server are not called changes of leader", async () => {
   const term = (at: number): LogEntry[] => [
     [at, "LOOKING"],
+    [at, "New election. My id = 3, proposed zxid=0x0"],
     notificationEntry(at, 3),
     notificationEntry(at, 2, "LOOKING", 3),
     [at + 0.3, "LEADING"],
@@ -135,6 +136,6 @@ test("many elections of the same server are not called changes of leader", async
   const report = await print("diagnose", {
     "zk3.log": logOf(3, ...Array.from({ length: 13 }, (_, index) => term(index * 201)).flat()),
   });
-  expect(report).toMatch(/elected/);
+  expect(report).toContain("A leader was elected 12 times");
   expect(report).not.toMatch(/leader changed/i);
 });
