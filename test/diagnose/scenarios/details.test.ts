@@ -131,6 +131,7 @@ test("many elections of the same server are not called changes of leader", async
     notificationEntry(at, 2, "LOOKING", 3),
     [at + 0.3, "LEADING"],
     [at + 0.4, "Have quorum of supporters, sids: [[2, 3]]; starting up and setting last processed zxid: 0x100000000"],
+    [at + 0.4, "Peer state changed: leading - broadcast"],
     [at + 200, "Shutdown called. For the reason Not sufficient followers synced, only synced with sids: [ [3] ]"],
   ];
   const report = await print("diagnose", {
