@@ -1,6 +1,6 @@
 import { sameTimeoutMs } from "../../logs/timeline/server-states.ts";
 import type { TimeSpan } from "../../logs/timeline/state-context.ts";
-import type { ServerState } from "../../logs/timeline/state-recorder.ts";
+import type { RecordedState } from "../../logs/timeline/state-recorder.ts";
 import { defaultTiming } from "../../scenario/model/defaults.ts";
 import { groupBy, sortUnique } from "../../trace/lists.ts";
 import {
@@ -122,7 +122,7 @@ function findSilence(peer: number, log: ServerLog, looking: LookingPeriod, facts
 /** The longest part of `span` in which the server had finished starting, and so could have sent a vote. */
 function longestUptime(sid: number, span: TimeSpan, { states }: Facts): TimeSpan {
   if (!states.sids.includes(sid)) return span;
-  const canVote = (state: ServerState) => state !== "down" && state !== "starting" && state !== "unknown";
+  const canVote = (state: RecordedState) => state !== "down" && state !== "starting" && state !== "unknown";
   let longest = { from: span.to, to: span.to };
   let from = canVote(states.stateAt(sid, span.from)) ? span.from : undefined;
   for (const { state, ms } of [...states.changesWithin(sid, span), { state: "down", ms: span.to } as const]) {

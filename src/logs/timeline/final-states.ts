@@ -3,7 +3,7 @@
 import { minSurvivalMs } from "../membership/ensemble.ts";
 import { findLatestLeader, isOutState, isServingLeader, isServingState, type ServerStates } from "./server-states.ts";
 import type { LogEnd, LostContact } from "./state-context.ts";
-import type { ServerState, StateRecorder } from "./state-recorder.ts";
+import type { RecordedState, StateRecorder } from "./state-recorder.ts";
 import { outOfOrderMs } from "./timed-record.ts";
 
 /** A LOOKING server logs a timeout at least once a minute. */
@@ -28,7 +28,7 @@ function markUnannouncedChange(states: ServerStates, { sid, role, evidence }: Lo
 }
 
 /** Undefined if the recorded state agrees with the role, or says more. */
-function findUnannouncedState(role: LogEnd["role"], recorded: ServerState): ServerState | undefined {
+function findUnannouncedState(role: LogEnd["role"], recorded: RecordedState): RecordedState | undefined {
   if (role === "starting") return recorded === "starting" ? undefined : role;
   if (role === "looking") return recorded === "starting" || recorded === "running" ? role : undefined;
   return recorded === "starting" || recorded === "looking" ? "running" : undefined;

@@ -2,7 +2,7 @@ import { countLeading } from "../../binary-search.ts";
 import type { LogPoint } from "../election-summary.ts";
 import { shiftTimestamp } from "../time/shift-timestamp.ts";
 import type { StateContext, TimeSpan } from "./state-context.ts";
-import type { LoggedChange, ServerState, StateChange, StateRecorder, Timeout } from "./state-recorder.ts";
+import type { LoggedChange, RecordedState, StateChange, StateRecorder, Timeout } from "./state-recorder.ts";
 import { outOfOrderMs } from "./timed-record.ts";
 
 /** Both ends of a dead link time out within this many ms, because the leader pings twice a tick. */
@@ -11,7 +11,7 @@ export const sameTimeoutMs = 2000;
 /** syncLimit × tickTime in ZooKeeper's sample configuration. */
 const usualSyncLimitMs = 10_000;
 
-const notServing: ReadonlySet<ServerState> = new Set([
+const notServing: ReadonlySet<RecordedState> = new Set([
   "starting",
   "looking",
   "synchronizing",
@@ -21,18 +21,18 @@ const notServing: ReadonlySet<ServerState> = new Set([
 ]);
 
 /** Undefined if the state does not say. */
-export function isServingState(state: ServerState): boolean | undefined {
+export function isServingState(state: RecordedState): boolean | undefined {
   if (state === "serving") return true;
   return notServing.has(state) ? false : undefined;
 }
 
 /** Whether the server logs nothing, because it has stopped or is frozen. */
-export function isOutState(state: ServerState): boolean {
+export function isOutState(state: RecordedState): boolean {
   return state === "down" || state === "silent";
 }
 
 /** Whether only a later timeout shows the state. */
-export function isSilenceState(state: ServerState): boolean {
+export function isSilenceState(state: RecordedState): boolean {
   return state === "silent" || state === "cut-off";
 }
 
@@ -119,7 +119,7 @@ export class ServerStates {
     return this.changesOf(change.sid)[this.#indexOf(change) + 1];
   }
 
-  stateAt(sid: number, ms: number): ServerState {
+  stateAt(sid: number, ms: number): RecordedState {
     return this.changeAt(sid, ms)?.state ?? "unknown";
   }
 
@@ -127,7 +127,7 @@ export class ServerStates {
     return this.changesOf(sid).at(-1);
   }
 
-  finalState(sid: number): ServerState {
+  finalState(sid: number): RecordedState {
     return this.stateAt(sid, Number.POSITIVE_INFINITY);
   }
 

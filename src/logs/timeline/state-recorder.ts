@@ -11,7 +11,7 @@ import { isAbortedByTakenPort } from "./second-process.ts";
  * - `cut-off`: it timed out on its leader
  * - `gone`: a peer failed to reach it, or its leader lost it, and nothing shows it at work afterwards
  */
-export type ServerState =
+export type RecordedState =
   | "starting"
   | "looking"
   | "synchronizing"
@@ -26,7 +26,7 @@ export type ServerState =
 /** A state lasts until the server's next change. */
 export interface StateChange {
   readonly sid: number;
-  readonly state: ServerState;
+  readonly state: RecordedState;
   /** In ms since 1970. A silence begins before the line that reports it. */
   readonly ms: number;
   readonly evidence: LogPoint;
@@ -293,7 +293,7 @@ function stateOfRole(role: Extract<Entry, { kind: "state" }>["state"], isServing
   return isServing ? following : joining;
 }
 
-function stateShownByMessage(signature: string, state: ServerState, server: RecordedServer): ShownState | undefined {
+function stateShownByMessage(signature: string, state: RecordedState, server: RecordedServer): ShownState | undefined {
   if (signature === "up-to-date" || (signature === "snapshot" && server.isLoadingSnapshot)) {
     server.isLoadingSnapshot = false;
     return following;
