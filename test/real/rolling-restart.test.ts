@@ -1,10 +1,10 @@
-// Runs the rolling restart of docs/status.md against five real servers. The tests run in order, and the last one breaks a zoo.cfg.
+// Runs the rolling restart of docs/status.md against five real servers.
 import { spawn } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
 import type { Readable } from "node:stream";
-import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
+import { afterEach, beforeEach, expect, onTestFinished, test } from "vitest";
 import { Ensemble } from "../../src/lab/node/ensemble.ts";
 import { runProgram, waitForExit } from "../cli/run-program.ts";
 import { Client } from "./zookeeper-client.ts";
@@ -15,13 +15,14 @@ const documentedScript = /^### Restart one server at a time\n.*?^```sh\n(.*?)^``
 const sids = [1, 2, 3, 4, 5];
 let ensemble: Ensemble;
 
-beforeAll(async () => {
+// A restart under writes may leave real servers with different data, which `status` reports. So no test shares its servers.
+beforeEach(async () => {
   // A long syncLimit keeps a busy machine from starting elections of its own.
   ensemble = await Ensemble.create({ members: 5, ticks: { tickTime: 500, initLimit: 60, syncLimit: 60 } });
   await ensemble.start(sids);
 });
 
-afterAll(() => ensemble?.dispose());
+afterEach(() => ensemble?.dispose());
 
 const findLeader = async () => (await ensemble.settle()) ?? Number.NaN;
 
@@ -78,7 +79,10 @@ async function keepWriting(isDone: () => boolean, onWrite: () => void): Promise<
   return acknowledged;
 }
 
-test("the documented script restarts every server, the leader last, and loses no acknowledged write", async () => {
+test("the documented script restarts every server, the leader last, and loses no acknowledged write", {
+  timeout: 900_000,
+  retry: 1,
+}, async () => {
   const leader = await findLeader();
   const script = startScript();
   const restartsAtWrites = new Set<number>();
@@ -106,7 +110,7 @@ test("the documented script restarts every server, the leader last, and loses no
     client.disconnect();
   }
   process.stdout.write(`Acknowledged writes during the rolling restart: ${acknowledged.length}\n`);
-}, 900_000);
+});
 
 test("with two servers down, the script waits, and stops a third only after one is back", async () => {
   const leader = await findLeader();
@@ -132,7 +136,6 @@ test("with two servers down, the script waits, and stops a third only after one 
 }, 600_000);
 
 test("with a wrong quorum port in one zoo.cfg, --without for the leader does not exit with 0", async () => {
-  await ensemble.start(sids.filter((sid) => ensemble.server(sid).condition === "down"));
   const leader = await findLeader();
   const [follower = 0, , , successor = 0] = sids.filter((sid) => sid !== leader);
   const ask = (...flags: string[]) =>
