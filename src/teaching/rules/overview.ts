@@ -1,5 +1,4 @@
 import type { Block } from "../../render/document.ts";
-import { commandOf } from "../scenario-command.ts";
 import { normalizeTermName, type TermId } from "./glossary.ts";
 import type { MythMessages } from "./myths.en.ts";
 import { allMyths, type MythGroup, type MythId } from "./myths.ts";
@@ -145,6 +144,10 @@ export function buildRulesData(messages: RulesMessages): RulesData {
     }),
     epochs: Object.entries(messages.epochs.kinds).map(([id, text]) => ({ id, text })),
   };
+}
+
+function commandOf(scenario: string): string {
+  return `zk-elect simulate ${scenario}`;
 }
 
 export function renderRulesPage(messages: RulesMessages): Block[] {
