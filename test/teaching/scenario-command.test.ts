@@ -12,7 +12,8 @@ test.each([
   "newer-election",
   "older-election",
 ])("the examples for %s show an election number", async (term) => {
-  await expectElectionNumbers((await run(["rules", term, "--json"])).out);
+  const { terms } = JSON.parse((await run(["rules", term, "--json"])).out);
+  await expectElectionNumbers(JSON.stringify(terms));
 });
 
 test("the example for a mistake about election numbers shows one", async () => {
