@@ -6,12 +6,12 @@ import { vitePlugin as pagePlugin } from "./src/build/bundle-html-page.mjs";
 import { vitePlugin as builtinsPlugin } from "./src/build/embed-builtin-scenarios.mjs";
 import { vitePlugin as schemasPlugin } from "./src/build/embed-json-schemas.mjs";
 import { vitePlugin as traditionalPlugin } from "./src/build/generate-traditional-chinese.mjs";
-import { bindImportsPlugin } from "./test/bind-imports.ts";
-import { hangLimitMs } from "./test/property-runs.ts";
-import { tableAsBuiltPlugin } from "./test/table-as-built.ts";
-import { contains, quickFiles, slowFiles, testFiles } from "./test/tier-files.ts";
+import { bindImportsPlugin } from "./test/support/bind-imports.ts";
+import { hangLimitMs } from "./test/support/property-runs.ts";
+import { tableAsBuiltPlugin } from "./test/support/table-as-built.ts";
+import { contains, quickFiles, slowFiles, testFiles } from "./test/support/tier-files.ts";
 
-// These flags and test/bind-imports.ts together save about a fifth of the CPU time of `npm test`.
+// These flags and test/support/bind-imports.ts together save about a fifth of the CPU time of `npm test`.
 // The workers inherit these V8 flags. They keep all modules loaded, so each garbage collection is expensive: start with
 // a large heap, and keep compiled code.
 setFlagsFromString("--min-semi-space-size=32 --max-semi-space-size=32 --initial-old-space-size=512");
@@ -38,7 +38,7 @@ export default defineConfig(({ mode }) => {
   const common = {
     root,
     env: { TEST_TIER: mode },
-    setupFiles: ["test/seed.ts"],
+    setupFiles: ["test/support/seed.ts"],
     testTimeout: hangLimitMs,
     hookTimeout: hangLimitMs,
     pool: "threads" as const,
@@ -46,8 +46,8 @@ export default defineConfig(({ mode }) => {
   return {
     test: {
       root,
-      globalSetup: ["test/global-setup.ts"],
-      reporters: [new MinimalReporter(), join(root, "test/summary-reporter.ts")],
+      globalSetup: ["test/support/global-setup.ts"],
+      reporters: [new MinimalReporter(), join(root, "test/support/summary-reporter.ts")],
       maxWorkers: "100%",
       projects: [
         // The test files that a worker runs share its modules, so each module is loaded only once.

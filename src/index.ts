@@ -1,14 +1,21 @@
 /** The public API of the zk-elect library, which offers the main commands as functions. */
 
-import { setErrorFormatter } from "./errors/input-error.ts";
-import { formatErrorCode } from "./messages/format-error.ts";
+import { setErrorFormatter } from "./core/errors/input-error.ts";
+import { formatErrorCode } from "./core/messages/format-error.ts";
 
 // Make the library's errors show English messages instead of raw error codes.
 setErrorFormatter(formatErrorCode);
 
-export type { RunEvent } from "./app/protocols/events.ts";
-export { builtin, readScenario } from "./app/protocols/parse-scenario.ts";
-export { InputError, type Problem, TraceError } from "./errors/input-error.ts";
+export { InputError, type Problem, TraceError } from "./core/errors/input-error.ts";
+export { Explainer } from "./core/explain/explainer.ts";
+export type * from "./core/explain/explanation.ts";
+export { builtinScenarios } from "./core/importers/builtin-scenarios.ts";
+export type { Language } from "./core/messages/languages.ts";
+export type { Action, Cluster, LocalizedText, Network, Server, Step, Timing } from "./core/scenario/model/cluster.ts";
+export { traceHeader } from "./core/simulation/trace-header.ts";
+export { encodeLine, encodeLine as encodeProtocolLine } from "./core/trace/format/encode-as-ndjson.ts";
+export type * from "./core/trace/format/events.ts";
+export type { AnyEvent, AnyResult, ProtocolEvent, ProtocolResult } from "./core/trace/format/protocol-events.ts";
 export { type CheckOptions, check } from "./library/check.ts";
 export { type CompareOptions, compare } from "./library/compare.ts";
 export {
@@ -32,13 +39,6 @@ export type {
 } from "./library/scenario.ts";
 export { type Run, run, simulate, simulateProtocol } from "./library/simulate.ts";
 export { readTrace, traceText } from "./library/traces.ts";
-export type { Language } from "./messages/languages.ts";
-export { builtinScenarios } from "./scenario/importers/builtin-scenarios.ts";
-export type { Action, Cluster, LocalizedText, Network, Server, Step, Timing } from "./scenario/model/cluster.ts";
-export { traceHeader } from "./simulation/trace-header.ts";
-export { encodeLine, encodeLine as encodeProtocolLine } from "./trace/format/encode-as-ndjson.ts";
-export type * from "./trace/format/events.ts";
-export type { AnyEvent, AnyResult, ProtocolEvent, ProtocolResult } from "./trace/format/protocol-events.ts";
-export type { CheckResult } from "./zookeeper/check/check-election.ts";
-export { Explainer } from "./zookeeper/explain/explainer.ts";
-export type * from "./zookeeper/explain/explanation.ts";
+export type { CheckResult } from "./teaching/check/check-election.ts";
+export type { RunEvent } from "./wiring/protocols/events.ts";
+export { builtin, readScenario } from "./wiring/protocols/parse-scenario.ts";

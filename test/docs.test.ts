@@ -12,10 +12,10 @@ import {
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { findingKinds } from "../src/diagnose/model/finding-kinds.ts";
+import { findingKinds } from "../src/real-ensembles/diagnose/model/finding-kinds.ts";
 import { argumentsOf, runIn } from "./cli/fake-io.ts";
-import { renderFindingsPage } from "./diagnose/support/findings-page.ts";
-import { slowTest } from "./tiers.ts";
+import { renderFindingsPage } from "./real-ensembles/diagnose/support/findings-page.ts";
+import { slowTest } from "./support/tiers.ts";
 
 // Checks the documentation against the program. In a ```console block, a line that starts with "$ " is a command, and
 // the lines below it are its output. Any block that starts with a file name in a comment is saved as that file first.
@@ -29,9 +29,9 @@ const documents = [
   "CONTRIBUTING.md",
   "CHANGELOG.md",
   "test/README.md",
-  "test/real/procedures/README.md",
+  "test/suites/real/procedures/README.md",
   "fixtures/README.md",
-  "test/recordings/README.md",
+  "test/suites/recordings/README.md",
   ...readdirSync(join(root, "docs")).flatMap((name) => (name.endsWith(".md") ? [`docs/${name}`] : [])),
 ];
 /** A new user copies commands from these pages, so all their commands are run, even those without a sample output. */
@@ -171,7 +171,7 @@ function runShell(command: string, input: string): string {
   });
 }
 
-/** Returns the zk-elect commands in a page's `sh` blocks and code spans. test/build and test/package cover the npm commands. */
+/** Returns the zk-elect commands in a page's `sh` blocks and code spans. test/build and test/suites/package cover the npm commands. */
 function commandsWithoutOutput(text: string): string[] {
   const lines = [...text.matchAll(block)].flatMap(([, language, body = ""]) =>
     language === "sh" ? body.trim().split("\n") : [],

@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join, relative } from "node:path";
 import { describe, expect, test } from "vitest";
 import { run } from "./cli/fake-io.ts";
-import { resizeScenarios } from "./scenario/zookeeper-scenarios.ts";
+import { resizeScenarios } from "./core/scenario/zookeeper-scenarios.ts";
 
 // Compares the program's output with the golden files. The worked examples were checked against the articles they come
 // from. `npm run golden` rewrites the files.

@@ -2,42 +2,47 @@
 
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { maxFaults } from "../src/app/check.ts";
-import { maxRuns } from "../src/app/compare.ts";
-import { maxBytesWithoutText } from "../src/app/files/io.ts";
-import { maxTargets } from "../src/app/status.ts";
 import { maxQuestions } from "../src/cli/commands/quiz.ts";
 import { maxResponseBytes } from "../src/cli/node/network.ts";
-import { maxConfigLength, maxHeadLines } from "../src/diagnose/input/peek.ts";
-import { maxMegabytes, maxPathDepth as maxPathParts } from "../src/formats/archives/archive.ts";
-import { alwaysAllowedBytes, maxPaddedLogs, maxRatio, paddedLogBytes } from "../src/formats/archives/unpack-limit.ts";
-import { maxTasks } from "../src/formats/containers/compose-project.ts";
-import { maxLoopItems } from "../src/formats/shell-commands.ts";
-import { maxAliases } from "../src/formats/yaml.ts";
-import * as lab from "../src/lab/plan.ts";
-import { maxWrites as maxLabWrites } from "../src/lab/prelude.ts";
-import { maxLength as maxExportBytes } from "../src/logs/exports/json.ts";
-import { maxRun } from "../src/logs/long-words.ts";
-import { maxServersPerLog } from "../src/logs/read/line-author.ts";
-import { maxLineBytes } from "../src/logs/read/line-scanner.ts";
-import { maxReversedBytes } from "../src/logs/repair/repair-log.ts";
-import { readAheadPerLog, totalReadAhead } from "../src/logs/timeline/merge-logs.ts";
-import { maxNameLength, maxPartitions } from "../src/protocols/kafka-controller/options.ts";
-import { maxTimeout } from "../src/protocols/raft/options.ts";
-import { maxServerListLength } from "../src/scenario/importers/lists/server-list.ts";
-import { maxVoteListLength } from "../src/scenario/importers/lists/vote-list.ts";
-import { maxProseLength, maxSentenceLength } from "../src/scenario/importers/prose/sentences.ts";
-import { maxFacts, maxProseServers } from "../src/scenario/importers/prose/to-flags.ts";
-import * as scenario from "../src/scenario/model/limits.ts";
-import { maxLength } from "../src/scenario/model/limits.ts";
-import { maxReportedErrors } from "../src/scenario/normalize/normalize.ts";
-import { maxInputs, maxKeptWaitLines } from "../src/simulation/protocol-runner/simulation-loop.ts";
-import { maxDepth } from "../src/text/limit-json-nesting.ts";
-import { maxSearchBytes, maxVoters } from "../src/zookeeper/check/check-election.ts";
-import { inputsPerPair, inputsPerStep } from "../src/zookeeper/simulation/election-progress.ts";
-import { stalledAfterResends } from "../src/zookeeper/simulation/endless-step.ts";
-import { maxRuns as maxTrials } from "../src/zookeeper/what-if/rerun.ts";
-import { maxEpoch, maxZxid } from "../src/zxid.ts";
+import { maxRuns as maxTrials } from "../src/core/explain/what-if/rerun.ts";
+import { maxTasks } from "../src/core/formats/containers/compose-project.ts";
+import { maxLoopItems } from "../src/core/formats/shell-commands.ts";
+import { maxAliases } from "../src/core/formats/yaml.ts";
+import { maxServerListLength } from "../src/core/importers/lists/server-list.ts";
+import { maxVoteListLength } from "../src/core/importers/lists/vote-list.ts";
+import { maxProseLength, maxSentenceLength } from "../src/core/importers/prose/sentences.ts";
+import { maxFacts, maxProseServers } from "../src/core/importers/prose/to-flags.ts";
+import * as scenario from "../src/core/scenario/model/limits.ts";
+import { maxLength } from "../src/core/scenario/model/limits.ts";
+import { maxReportedErrors } from "../src/core/scenario/normalize/normalize.ts";
+import { inputsPerPair, inputsPerStep } from "../src/core/simulation/election-progress.ts";
+import { stalledAfterResends } from "../src/core/simulation/endless-step.ts";
+import { maxDepth } from "../src/core/text/limit-json-nesting.ts";
+import { maxEpoch, maxZxid } from "../src/core/zxid.ts";
+import { maxNameLength, maxPartitions } from "../src/other-systems/kafka-controller/options.ts";
+import { maxInputs, maxKeptWaitLines } from "../src/other-systems/protocol-runner/simulation-loop.ts";
+import { maxTimeout } from "../src/other-systems/raft/options.ts";
+import { maxMegabytes, maxPathDepth as maxPathParts } from "../src/real-ensembles/archives/archive.ts";
+import {
+  alwaysAllowedBytes,
+  maxPaddedLogs,
+  maxRatio,
+  paddedLogBytes,
+} from "../src/real-ensembles/archives/unpack-limit.ts";
+import { maxConfigLength, maxHeadLines } from "../src/real-ensembles/diagnose/input/peek.ts";
+import * as lab from "../src/real-ensembles/lab/plan.ts";
+import { maxWrites as maxLabWrites } from "../src/real-ensembles/lab/prelude.ts";
+import { maxLength as maxExportBytes } from "../src/real-ensembles/logs/exports/json.ts";
+import { maxRun } from "../src/real-ensembles/logs/long-words.ts";
+import { maxServersPerLog } from "../src/real-ensembles/logs/read/line-author.ts";
+import { maxLineBytes } from "../src/real-ensembles/logs/read/line-scanner.ts";
+import { maxReversedBytes } from "../src/real-ensembles/logs/repair/repair-log.ts";
+import { readAheadPerLog, totalReadAhead } from "../src/real-ensembles/logs/server-states/merge-logs.ts";
+import { maxSearchBytes, maxVoters } from "../src/teaching/check/check-election.ts";
+import { maxFaults } from "../src/wiring/check.ts";
+import { maxRuns } from "../src/wiring/compare.ts";
+import { maxBytesWithoutText } from "../src/wiring/files/io.ts";
+import { maxTargets } from "../src/wiring/status.ts";
 
 /** The figures of each row, by its "Quantity" cell. Sizes are in bytes. */
 const enforced: Record<string, readonly (number | bigint)[]> = {
@@ -101,7 +106,7 @@ const enforced: Record<string, readonly (number | bigint)[]> = {
   "extra unpacked size for padded transaction logs": [paddedLogBytes, maxPaddedLogs],
   "packed data held in memory, of a `.tar.gz` or a pipe": [maxMegabytes * 1e6],
   "parts of a path": [maxPathParts],
-  // This limit has no constant: test/app/files/read-archives-as-folders.test.ts checks the behaviour.
+  // This limit has no constant: test/wiring/files/read-archives-as-folders.test.ts checks the behaviour.
   "archives inside each other": [2],
 };
 

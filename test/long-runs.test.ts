@@ -1,10 +1,10 @@
 /** Tests that work grows no faster than the job. The tests count operations, because times depend on the machine. */
 import { afterEach, expect, test, vi } from "vitest";
-import { ZxidSet } from "../src/zookeeper/rounds/zxid-set.ts";
-import { ElectionRunner } from "../src/zookeeper/simulation/election-runner.ts";
-import { logAfter, logUpTo, subtractLog, type TransactionLog } from "../src/zookeeper/zab/transaction-log.ts";
+import { ZxidSet } from "../src/core/rounds/zxid-set.ts";
+import { ElectionRunner } from "../src/core/simulation/election-runner.ts";
+import { logAfter, logUpTo, subtractLog, type TransactionLog } from "../src/core/zab/transaction-log.ts";
 import { run } from "./cli/fake-io.ts";
-import { slowTest } from "./tiers.ts";
+import { slowTest } from "./support/tiers.ts";
 
 afterEach(() => vi.restoreAllMocks());
 

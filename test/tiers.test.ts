@@ -1,7 +1,7 @@
 import { execFileSync } from "node:child_process";
 import { readdirSync } from "node:fs";
 import { expect, test } from "vitest";
-import { quickFiles, quickTests } from "./tier-files.ts";
+import { quickFiles, quickTests } from "./support/tier-files.ts";
 
 function listFiles(mode: string): string[] {
   const args = ["node_modules/vitest/vitest.mjs", "list", "--filesOnly", "--mode", mode];
@@ -10,7 +10,7 @@ function listFiles(mode: string): string[] {
 
 test("the two tiers together run every test file, except those that need real servers", () => {
   const files = readdirSync("test", { recursive: true, encoding: "utf8" }).map((file) => `test/${file}`);
-  const existing = files.filter((file) => /\.(test|spec)\.\w+$/.test(file) && !file.startsWith("test/real/"));
+  const existing = files.filter((file) => /\.(test|spec)\.\w+$/.test(file) && !file.startsWith("test/suites/real/"));
   expect(new Set([...listFiles("quick"), ...listFiles("slow")])).toEqual(new Set(existing));
 });
 

@@ -6,7 +6,7 @@ import { esbuildPlugin as traditionalPlugin } from "./generate-traditional-chine
 import { licencesOf } from "./licences.mjs";
 
 const moduleName = "virtual:page";
-const folder = fileURLToPath(new URL("../page/", import.meta.url));
+const folder = fileURLToPath(new URL("../teaching/page/", import.meta.url));
 
 let cachedBuilds;
 

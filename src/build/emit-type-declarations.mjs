@@ -8,7 +8,7 @@ import { createProgram, fail } from "./typescript-program.mjs";
 const writeStamp = beginBuild(".", "types");
 const program = createProgram("src/index.ts");
 
-const languages = "src/messages/languages.ts";
+const languages = "src/core/messages/languages.ts";
 
 /** Library users need only the `Language` type of languages.ts. */
 function emitLanguageType(source) {

@@ -1,4 +1,4 @@
-// Generates the JSON Schemas of the program's output from the types in `src/app/json-output-types.ts`. Doc comments
+// Generates the JSON Schemas of the program's output from the types in `src/wiring/json-output-types.ts`. Doc comments
 // become descriptions, and a bigint becomes a hexadecimal zxid string.
 // Usage: generate-json-schemas.mjs [FILE]    the default is fixtures/schemas.json
 import { writeFileSync } from "node:fs";
@@ -6,7 +6,7 @@ import ts from "typescript";
 import { schemasFile } from "./embed-json-schemas.mjs";
 import { createProgram } from "./typescript-program.mjs";
 
-const documents = "src/app/json-output-types.ts";
+const documents = "src/wiring/json-output-types.ts";
 
 const zxid = { type: "string", pattern: "^0x[0-9a-f]{1,16}$", description: "zxid, 64 bits, unsigned" };
 

@@ -6,7 +6,7 @@ import OpenCC from "opencc-js/cn2t";
 import { parse } from "yaml";
 
 const { ConverterFactory, Locale } = OpenCC;
-const terms = Object.entries(parse(readFileSync(new URL("../messages/zh-TW.yaml", import.meta.url), "utf8")));
+const terms = Object.entries(parse(readFileSync(new URL("../core/messages/zh-TW.yaml", import.meta.url), "utf8")));
 
 /** A private-use character, which hides a term of zh-TW.yaml from OpenCC. */
 const placeholderFor = (at) => String.fromCharCode(0xe000 + at);

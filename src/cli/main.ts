@@ -1,7 +1,7 @@
 import { Command } from "commander";
 import manifest from "../../package.json" with { type: "json" };
-import type { Platform, Sink } from "../app/files/io.ts";
-import type { Language } from "../messages/languages.ts";
+import type { Language } from "../core/messages/languages.ts";
+import type { Platform, Sink } from "../wiring/files/io.ts";
 import { completionCommand } from "./commands/completion.ts";
 import { helpCommand } from "./commands/help.ts";
 import type { CommandDefinition } from "./context.ts";

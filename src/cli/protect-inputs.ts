@@ -1,5 +1,5 @@
-import type { Io } from "../app/files/io.ts";
-import { InputError } from "../errors/input-error.ts";
+import { InputError } from "../core/errors/input-error.ts";
+import type { Io } from "../wiring/files/io.ts";
 
 /** Wraps an `Io` so that it refuses to overwrite any file that the program has read. */
 export function protectInputs(io: Io): Io {

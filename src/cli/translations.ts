@@ -1,4 +1,4 @@
-import { createMessageLookup } from "../messages/languages.ts";
+import { createMessageLookup } from "../core/messages/languages.ts";
 import * as notesEn from "./terminal/notes.en.ts";
 import * as notesZh from "./terminal/notes.zh-CN.ts";
 import * as helpEn from "./usage/help.en.ts";

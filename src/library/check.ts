@@ -1,5 +1,5 @@
-import { validateCheckSettings } from "../app/check.ts";
-import { type CheckResult, type CheckSettings, checkElection } from "../zookeeper/check/check-election.ts";
+import { type CheckResult, type CheckSettings, checkElection } from "../teaching/check/check-election.ts";
+import { validateCheckSettings } from "../wiring/check.ts";
 import { resolveCluster, type Scenario, type ScenarioOptions } from "./scenario.ts";
 
 /** Options for checking an election from code. Each field is named after a command-line option of `zk-elect check`. */

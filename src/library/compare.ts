@@ -1,16 +1,16 @@
+import { unknownNameErrorCode } from "../core/errors/did-you-mean.ts";
+import { pathToLocation } from "../core/errors/field-path.ts";
+import { InputError } from "../core/errors/input-error.ts";
+import { serializeCluster } from "../core/scenario/normalize/to-json.ts";
+import { splitList } from "../core/text/split-list.ts";
 import {
   type ComparedProtocol,
   compareProtocols as compareSystems,
   formatComparison,
   loadComparedProtocols,
   maxRuns,
-} from "../app/compare.ts";
-import { comparableProtocolNames, defaultProtocolNames } from "../app/protocols/registry.ts";
-import { unknownNameErrorCode } from "../errors/did-you-mean.ts";
-import { pathToLocation } from "../errors/field-path.ts";
-import { InputError } from "../errors/input-error.ts";
-import { serializeCluster } from "../scenario/normalize/to-json.ts";
-import { splitList } from "../text/split-list.ts";
+} from "../wiring/compare.ts";
+import { comparableProtocolNames, defaultProtocolNames } from "../wiring/protocols/registry.ts";
 import { type TextOptions, validateFormat } from "./options.ts";
 import { resolveCluster, type Scenario, type ScenarioOptions } from "./scenario.ts";
 import { createStyle } from "./style.ts";

@@ -1,7 +1,7 @@
-import type { Source } from "../app/explain.ts";
-import { createTables, explain as explainSource } from "../app/explain.ts";
-import { clusterToArguments } from "../app/input/to-command-line.ts";
-import { loadProtocol } from "../app/protocols/load-protocol.ts";
+import type { Source } from "../wiring/explain.ts";
+import { createTables, explain as explainSource } from "../wiring/explain.ts";
+import { clusterToArguments } from "../wiring/input/to-command-line.ts";
+import { loadProtocol } from "../wiring/protocols/load-protocol.ts";
 import { type TextOptions, validateFormat } from "./options.ts";
 import { resolveCluster, type Scenario, type ScenarioOptions } from "./scenario.ts";
 import { type Run, run } from "./simulate.ts";

@@ -1,15 +1,15 @@
-import { isDataFile, nameOf, parentOf } from "../app/disks/find-directories.ts";
-import type { DiskAccess } from "../app/disks/read-directory.ts";
-import { InputError } from "../errors/input-error.ts";
+import { InputError } from "../core/errors/input-error.ts";
+import { withMinFirstChunk } from "../core/text/detect-encoding.ts";
 import {
   formatUnpackCommand,
   looksLikeGzip,
   rejectUnreadableFormats,
-} from "../formats/archives/detect-binary-format.ts";
-import { exceedsSizeLimit } from "../formats/archives/unpack-limit.ts";
-import type { LogSource } from "../logs/read/read-log.ts";
-import type { LogWarning } from "../logs/records.ts";
-import { withMinFirstChunk } from "../text/detect-encoding.ts";
+} from "../real-ensembles/archives/detect-binary-format.ts";
+import { exceedsSizeLimit } from "../real-ensembles/archives/unpack-limit.ts";
+import type { LogSource } from "../real-ensembles/logs/read/read-log.ts";
+import type { LogWarning } from "../real-ensembles/logs/records.ts";
+import { isDataFile, nameOf, parentOf } from "../wiring/data-directories/find-directories.ts";
+import type { DiskAccess } from "../wiring/data-directories/read-directory.ts";
 
 type Content = string | Uint8Array | AsyncIterable<Uint8Array>;
 

@@ -1,10 +1,10 @@
-import { diagnose as diagnoseFiles } from "../app/diagnose.ts";
-import { checkElectionsFound, createElectionFilter, traceElections } from "../app/logs/elections.ts";
-import { openLogs } from "../app/logs/identify-logs.ts";
-import { formatDiagnosis } from "../diagnose/report/format.ts";
-import { InputError } from "../errors/input-error.ts";
-import type { Zone } from "../logs/time/time-zone.ts";
-import type { TraceEvent, TraceLine } from "../trace/format/events.ts";
+import { InputError } from "../core/errors/input-error.ts";
+import type { TraceEvent, TraceLine } from "../core/trace/format/events.ts";
+import { formatDiagnosis } from "../real-ensembles/diagnose/report/format.ts";
+import type { Zone } from "../real-ensembles/logs/time/time-zone.ts";
+import { diagnose as diagnoseFiles } from "../wiring/diagnose.ts";
+import { checkElectionsFound, createElectionFilter, traceElections } from "../wiring/logs/elections.ts";
+import { openLogs } from "../wiring/logs/identify-logs.ts";
 import { createMemoryAccess, type Files, isStream, openFile } from "./in-memory-files.ts";
 import { type TextOptions, validateFormat } from "./options.ts";
 import type { Run } from "./simulate.ts";

@@ -1,7 +1,7 @@
-import { unknownNameErrorCode } from "../errors/did-you-mean.ts";
-import { InputError } from "../errors/input-error.ts";
-import { isMapping } from "../formats/object-type-guards.ts";
-import type { Language } from "../messages/languages.ts";
+import { unknownNameErrorCode } from "../core/errors/did-you-mean.ts";
+import { InputError } from "../core/errors/input-error.ts";
+import { isMapping } from "../core/formats/object-type-guards.ts";
+import type { Language } from "../core/messages/languages.ts";
 
 /** Options for text output. */
 export interface TextOptions {

@@ -1,13 +1,13 @@
-import { applyProtocolOptions, normalize, unknownScenarioErrorCode } from "../app/protocols/parse-scenario.ts";
-import { pathToLocation } from "../errors/field-path.ts";
-import { InputError } from "../errors/input-error.ts";
-import { isMapping } from "../formats/object-type-guards.ts";
-import { canonicalize } from "../scenario/importers/aliases/shorthand.ts";
-import { builtinDescription } from "../scenario/importers/builtin-scenarios.ts";
-import type { Cluster, LocalizedText, Server, Timing } from "../scenario/model/cluster.ts";
-import type { Description } from "../scenario/model/description.ts";
-import { serializeCluster } from "../scenario/normalize/to-json.ts";
-import { isValueTooDeep, maxDepth } from "../text/limit-json-nesting.ts";
+import { pathToLocation } from "../core/errors/field-path.ts";
+import { InputError } from "../core/errors/input-error.ts";
+import { isMapping } from "../core/formats/object-type-guards.ts";
+import { canonicalize } from "../core/importers/aliases/shorthand.ts";
+import { builtinDescription } from "../core/importers/builtin-scenarios.ts";
+import type { Cluster, LocalizedText, Server, Timing } from "../core/scenario/model/cluster.ts";
+import type { Description } from "../core/scenario/model/description.ts";
+import { serializeCluster } from "../core/scenario/normalize/to-json.ts";
+import { isValueTooDeep, maxDepth } from "../core/text/limit-json-nesting.ts";
+import { applyProtocolOptions, normalize, unknownScenarioErrorCode } from "../wiring/protocols/parse-scenario.ts";
 import { normalizeSettings, type Settings } from "./options.ts";
 
 /** A zxid: a 64-bit number, a hexadecimal string such as `"0x100000008"`, or `"1:8"` for epoch and counter. */

@@ -1,11 +1,17 @@
-import type { RunEvent } from "../app/protocols/events.ts";
-import { loadProtocol } from "../app/protocols/load-protocol.ts";
-import { switchProtocol } from "../app/protocols/parse-scenario.ts";
-import type { Cluster } from "../scenario/model/cluster.ts";
-import { traceHeader } from "../simulation/trace-header.ts";
-import type { Header, ResultEvent, TraceEvent } from "../trace/format/events.ts";
-import type { AnyEvent, AnyResult, OwnEvent, ProtocolEvent, ProtocolResult } from "../trace/format/protocol-events.ts";
-import { simulate as simulateZooKeeper } from "../zookeeper/simulation/simulate.ts";
+import type { Cluster } from "../core/scenario/model/cluster.ts";
+import { simulate as simulateZooKeeper } from "../core/simulation/simulate.ts";
+import { traceHeader } from "../core/simulation/trace-header.ts";
+import type { Header, ResultEvent, TraceEvent } from "../core/trace/format/events.ts";
+import type {
+  AnyEvent,
+  AnyResult,
+  OwnEvent,
+  ProtocolEvent,
+  ProtocolResult,
+} from "../core/trace/format/protocol-events.ts";
+import type { RunEvent } from "../wiring/protocols/events.ts";
+import { loadProtocol } from "../wiring/protocols/load-protocol.ts";
+import { switchProtocol } from "../wiring/protocols/parse-scenario.ts";
 import { resolveCluster, type Scenario, type ScenarioOptions } from "./scenario.ts";
 
 /**

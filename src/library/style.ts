@@ -1,8 +1,8 @@
-import { InputError } from "../errors/input-error.ts";
-import { quote } from "../errors/quote-value.ts";
-import { languages, parseLanguageName } from "../messages/languages.ts";
-import type { Style } from "../render/style.ts";
-import { plainStyle } from "../render/style.ts";
+import { InputError } from "../core/errors/input-error.ts";
+import { quote } from "../core/errors/quote-value.ts";
+import { languages, parseLanguageName } from "../core/messages/languages.ts";
+import type { Style } from "../core/render/style.ts";
+import { plainStyle } from "../core/render/style.ts";
 import type { TextOptions } from "./options.ts";
 
 // Not in options.ts, because the declarations of that file ship, and must not name chalk.

@@ -1,7 +1,7 @@
-import { eventSchemas } from "../app/protocols/event-schemas.ts";
-import { encodeLine } from "../trace/format/encode-as-ndjson.ts";
-import type { Header, ResultEvent, TraceEvent } from "../trace/format/events.ts";
-import type { AnyLine } from "../trace/format/protocol-events.ts";
+import { encodeLine } from "../core/trace/format/encode-as-ndjson.ts";
+import type { Header, ResultEvent, TraceEvent } from "../core/trace/format/events.ts";
+import type { AnyLine } from "../core/trace/format/protocol-events.ts";
+import { eventSchemas } from "../wiring/protocols/event-schemas.ts";
 import type { Run } from "./simulate.ts";
 
 /**
@@ -15,7 +15,7 @@ import type { Run } from "./simulate.ts";
 export async function* readTrace<Line extends AnyLine = Header | TraceEvent | ResultEvent>(
   chunks: AsyncIterable<string> | Iterable<string>,
 ): AsyncGenerator<Line> {
-  const { readTraceInBatches } = await import("../trace/read/read-trace.ts");
+  const { readTraceInBatches } = await import("../core/trace/read/read-trace.ts");
   const pieces = typeof chunks === "string" ? [chunks] : chunks;
   for await (const batch of readTraceInBatches(pieces, undefined, eventSchemas)) {
     for (const { line } of batch) yield line as Line;

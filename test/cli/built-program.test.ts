@@ -2,7 +2,7 @@ import { once } from "node:events";
 import { closeSync, existsSync, openSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { slowTest } from "../tiers.ts";
+import { slowTest } from "../support/tiers.ts";
 import { run } from "./fake-io.ts";
 import { runProgram, start, waitForExit } from "./run-program.ts";
 

@@ -1,7 +1,7 @@
 /** Deeply nested input is refused with exit code 2. It must never overflow the stack. */
 import { expect, test } from "vitest";
+import { isJsonTooDeep, isValueTooDeep } from "../../src/core/text/limit-json-nesting.ts";
 import { InputError, simulate } from "../../src/index.ts";
-import { isJsonTooDeep, isValueTooDeep } from "../../src/text/limit-json-nesting.ts";
 import { run } from "./fake-io.ts";
 
 const lists = (depth: number) => "[".repeat(depth) + "]".repeat(depth);

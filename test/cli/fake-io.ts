@@ -1,9 +1,9 @@
 import { dirname, resolve } from "node:path";
-import type { OutputFile, Platform as Surroundings } from "../../src/app/files/io.ts";
 import { main } from "../../src/cli/main.ts";
 import { createNodeIo } from "../../src/cli/node/platform.ts";
-import type { ByteSource } from "../../src/formats/archives/byte-stream.ts";
-import type { Network } from "../../src/status/network.ts";
+import type { ByteSource } from "../../src/real-ensembles/archives/byte-stream.ts";
+import type { Network } from "../../src/real-ensembles/status/network.ts";
+import type { OutputFile, Platform as Surroundings } from "../../src/wiring/files/io.ts";
 
 /** The fake environment in which a test runs the program. By default it is empty, and output is not a terminal. */
 interface FakeEnvironment {

@@ -2,8 +2,8 @@ import { gunzipSync } from "node:zlib";
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import * as zk from "../../src/index.ts";
-import "../seed.ts";
-import { sampleRuns } from "../tiers.ts";
+import "../support/seed.ts";
+import { sampleRuns } from "../support/tiers.ts";
 import { run } from "./fake-io.ts";
 
 const servers = "server.1=zk1:2888:3888\nserver.2=zk2:2888:3888\nserver.3=zk3:2888:3888\n";

@@ -1,11 +1,11 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { InputError } from "../../src/errors/input-error.ts";
+import { InputError } from "../../src/core/errors/input-error.ts";
 import * as zk from "../../src/index.ts";
 import { run as command, runIn } from "../cli/fake-io.ts";
-import { oneListScenarios } from "../scenario/zookeeper-scenarios.ts";
-import { sample } from "../tiers.ts";
+import { oneListScenarios } from "../core/scenario/zookeeper-scenarios.ts";
+import { sample } from "../support/tiers.ts";
 
 const scenarios = oneListScenarios.map(({ name }) => name);
 

@@ -1,9 +1,9 @@
 /** Derives the answer to each quiz question from the trace, independently of the quiz's own code. */
 
+import type { PhaseEvent, TraceEvent } from "../../src/core/trace/format/events.ts";
 import type { Question } from "../../src/teaching/quiz/questions.ts";
-import type { PhaseEvent, TraceEvent } from "../../src/trace/format/events.ts";
-import { isQuorum, supportOf } from "../zookeeper/explain/checker/quorums.ts";
-import type { ReferenceModel } from "../zookeeper/explain/checker/reference-model.ts";
+import { isQuorum, supportOf } from "../core/explain/checker/quorums.ts";
+import type { ReferenceModel } from "../core/explain/checker/reference-model.ts";
 
 function eventAt<T extends TraceEvent["type"]>(reading: ReferenceModel, line: number | undefined, type: T) {
   const event = reading.eventAt(line ?? 0);

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import { messages as en } from "../../src/teaching/rules/faq/messages.en.ts";
-import { faqAnswers } from "../../src/teaching/rules/faq/patterns.ts";
-import { terms } from "../../src/teaching/rules/glossary.ts";
-import { messages as rules } from "../../src/teaching/rules/rules.en.ts";
+import { messages as en } from "../../src/teaching/rules-and-glossary/faq/messages.en.ts";
+import { faqAnswers } from "../../src/teaching/rules-and-glossary/faq/patterns.ts";
+import { terms } from "../../src/teaching/rules-and-glossary/glossary.ts";
+import { messages as rules } from "../../src/teaching/rules-and-glossary/rules.en.ts";
 
 test("the FAQ patterns use only meanings that the vocabulary defines", () => {
   const known = new Set([en, terms, rules.questions].flatMap(Object.keys)).add("epoch");

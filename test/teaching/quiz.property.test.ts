@@ -1,11 +1,13 @@
 import { readdirSync } from "node:fs";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { builtin, normalize } from "../../src/app/protocols/parse-scenario.ts";
+import { applyFlags } from "../../src/core/scenario/flags/apply-flags.ts";
+import type { Cluster } from "../../src/core/scenario/model/cluster.ts";
+import { simulate } from "../../src/core/simulation/simulate.ts";
+import { traceHeader } from "../../src/core/simulation/trace-header.ts";
+import type { Header, ResultEvent, TraceEvent, Vote } from "../../src/core/trace/format/events.ts";
+import { TraceView } from "../../src/core/trace/trace-view.ts";
 import { readTrace } from "../../src/library/traces.ts";
-import { applyFlags } from "../../src/scenario/flags/apply-flags.ts";
-import type { Cluster } from "../../src/scenario/model/cluster.ts";
-import { traceHeader } from "../../src/simulation/trace-header.ts";
 import { buildQuestions, generateRandomElection, selectQuestions } from "../../src/teaching/quiz/generate.ts";
 import {
   type LeaderQuestion,
@@ -13,17 +15,15 @@ import {
   type Question,
   refutingScenarios,
 } from "../../src/teaching/quiz/questions.ts";
-import type { Header, ResultEvent, TraceEvent, Vote } from "../../src/trace/format/events.ts";
-import { TraceView } from "../../src/trace/trace-view.ts";
-import { simulate } from "../../src/zookeeper/simulation/simulate.ts";
+import { builtin, normalize } from "../../src/wiring/protocols/parse-scenario.ts";
 import { runIn } from "../cli/fake-io.ts";
-import { property } from "../property-runs.ts";
-import { oneListScenarios } from "../scenario/zookeeper-scenarios.ts";
-import { sampleRuns, slowTest } from "../tiers.ts";
-import { compareReceivedVote, participants } from "../zookeeper/explain/checker/quorums.ts";
-import { ReferenceModel } from "../zookeeper/explain/checker/reference-model.ts";
-import { winningField } from "../zookeeper/referee/raw-trace.ts";
-import { runOf } from "../zookeeper/simulation/arbitrary.ts";
+import { compareReceivedVote, participants } from "../core/explain/checker/quorums.ts";
+import { ReferenceModel } from "../core/explain/checker/reference-model.ts";
+import { winningField } from "../core/referee/raw-trace.ts";
+import { oneListScenarios } from "../core/scenario/zookeeper-scenarios.ts";
+import { runOf } from "../core/simulation/arbitrary.ts";
+import { property } from "../support/property-runs.ts";
+import { sampleRuns, slowTest } from "../support/tiers.ts";
 import { deriveAnswer } from "./derive-answers.ts";
 
 function run(cluster: Cluster): { questions: Question[]; reading: ReferenceModel } {

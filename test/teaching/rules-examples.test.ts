@@ -1,14 +1,14 @@
 /** Tests that each scenario named on the rules page shows what the page says. */
 
 import { describe, expect, test } from "vitest";
-import { builtin } from "../../src/app/protocols/parse-scenario.ts";
-import { languages } from "../../src/messages/languages.ts";
-import { defaultTiming } from "../../src/scenario/model/defaults.ts";
-import { buildRulesData } from "../../src/teaching/rules/overview.ts";
+import { languages } from "../../src/core/messages/languages.ts";
+import { defaultTiming } from "../../src/core/scenario/model/defaults.ts";
+import { simulate } from "../../src/core/simulation/simulate.ts";
+import type { TraceEvent } from "../../src/core/trace/format/events.ts";
+import { buildRulesData } from "../../src/teaching/rules-and-glossary/overview.ts";
 import { rulesMessagesOf } from "../../src/teaching/translations.ts";
-import type { TraceEvent } from "../../src/trace/format/events.ts";
-import { simulate } from "../../src/zookeeper/simulation/simulate.ts";
-import { runScenario, SimulationRun } from "../zookeeper/simulation/run-scenario.ts";
+import { builtin } from "../../src/wiring/protocols/parse-scenario.ts";
+import { runScenario, SimulationRun } from "../core/simulation/run-scenario.ts";
 
 /** Simulates the built-in scenario that disproves the misconception with this id. */
 function simulateMisconception(id: string): SimulationRun {

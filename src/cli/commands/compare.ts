@@ -1,39 +1,39 @@
 import { Command, Option } from "commander";
+import { unknownNameErrorCode } from "../../core/errors/did-you-mean.ts";
+import { InputError } from "../../core/errors/input-error.ts";
+import { quote } from "../../core/errors/quote-value.ts";
+import type { ScenarioFlags } from "../../core/scenario/flags/parse-flags.ts";
+import type { Cluster } from "../../core/scenario/model/cluster.ts";
+import { findScenarioNotices } from "../../core/scenario/warnings.ts";
+import { splitList } from "../../core/text/split-list.ts";
+import { compareMessagesOf } from "../../other-systems/compare/translations.ts";
 import {
   type ComparedProtocol,
   compareProtocols,
   formatComparison,
   loadComparedProtocols,
   maxRuns,
-} from "../../app/compare.ts";
-import type { Context } from "../../app/input/caller.ts";
+} from "../../wiring/compare.ts";
+import type { Context } from "../../wiring/input/caller.ts";
 import {
   defaultScenario,
   describesCluster,
   findIgnoredFieldNotices,
   loadDescriptionWithFlags,
   resolveInputName,
-} from "../../app/input/load-scenario.ts";
+} from "../../wiring/input/load-scenario.ts";
 import {
   applySettings,
   findProtocolSettings,
   normalizeForAnyProtocol,
   type ProtocolOptions,
-} from "../../app/protocols/parse-scenario.ts";
+} from "../../wiring/protocols/parse-scenario.ts";
 import {
   comparableProtocolNames,
   defaultProtocolNames,
   parseProtocolNames,
   resolveProtocolName,
-} from "../../app/protocols/registry.ts";
-import { compareMessagesOf } from "../../compare/translations.ts";
-import { unknownNameErrorCode } from "../../errors/did-you-mean.ts";
-import { InputError } from "../../errors/input-error.ts";
-import { quote } from "../../errors/quote-value.ts";
-import type { ScenarioFlags } from "../../scenario/flags/parse-flags.ts";
-import type { Cluster } from "../../scenario/model/cluster.ts";
-import { findScenarioNotices } from "../../scenario/warnings.ts";
-import { splitList } from "../../text/split-list.ts";
+} from "../../wiring/protocols/registry.ts";
 import type { CommandContext, CommandDefinition } from "../context.ts";
 import { hideOptions } from "../options/option-combinations.ts";
 import { addTextOptions, optionValueError, type TextOptions } from "../options/output-options.ts";

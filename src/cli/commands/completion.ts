@@ -1,7 +1,7 @@
 import { Argument, Command } from "commander";
-import type { Io } from "../../app/files/io.ts";
-import { unknownNameErrorCode } from "../../errors/did-you-mean.ts";
-import { InputError } from "../../errors/input-error.ts";
+import { unknownNameErrorCode } from "../../core/errors/did-you-mean.ts";
+import { InputError } from "../../core/errors/input-error.ts";
+import type { Io } from "../../wiring/files/io.ts";
 import { langOption } from "../options/language-option.ts";
 
 /** Each script calls the program to list the candidates, and falls back to file names. */

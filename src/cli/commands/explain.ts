@@ -1,11 +1,11 @@
 import { Command } from "commander";
-import { type ExplainResult, explain } from "../../app/explain.ts";
-import { resolveInputName } from "../../app/input/load-scenario.ts";
-import { type ResolvedSource, resolveSource } from "../../app/input/open-source.ts";
-import { clusterToArguments } from "../../app/input/to-command-line.ts";
-import type { NoElection } from "../../app/logs/to-trace.ts";
-import { InputError } from "../../errors/input-error.ts";
-import type { Cluster } from "../../scenario/model/cluster.ts";
+import { InputError } from "../../core/errors/input-error.ts";
+import type { Cluster } from "../../core/scenario/model/cluster.ts";
+import { type ExplainResult, explain } from "../../wiring/explain.ts";
+import { resolveInputName } from "../../wiring/input/load-scenario.ts";
+import { type ResolvedSource, resolveSource } from "../../wiring/input/open-source.ts";
+import { clusterToArguments } from "../../wiring/input/to-command-line.ts";
+import type { NoElection } from "../../wiring/logs/to-trace.ts";
 import type { CommandContext, CommandDefinition } from "../context.ts";
 import { addExplainOptions, type ExplainOptions } from "../options/explain-options.ts";
 import { toScenarioFlags } from "../options/scenario-options.ts";

@@ -1,10 +1,10 @@
 import { Command } from "commander";
-import type { Io } from "../../app/files/io.ts";
-import { unknownNameErrorCode } from "../../errors/did-you-mean.ts";
-import { InputError } from "../../errors/input-error.ts";
-import { quote } from "../../errors/quote-value.ts";
-import type { Language } from "../../messages/languages.ts";
-import { formatShellCommand } from "../../text/shell-quote.ts";
+import { unknownNameErrorCode } from "../../core/errors/did-you-mean.ts";
+import { InputError } from "../../core/errors/input-error.ts";
+import { quote } from "../../core/errors/quote-value.ts";
+import type { Language } from "../../core/messages/languages.ts";
+import { formatShellCommand } from "../../core/text/shell-quote.ts";
+import type { Io } from "../../wiring/files/io.ts";
 import { langOption, resolveLanguage } from "../options/language-option.ts";
 import { helpTopicsOf } from "../translations.ts";
 
@@ -24,7 +24,7 @@ export function helpCommand(program: Command, io: Io): Command {
         return;
       }
       if (name !== undefined && !named) {
-        const { isTerm } = await import("../../app/input/glossary-term-names.ts");
+        const { isTerm } = await import("../../wiring/input/glossary-term-names.ts");
         if (isTerm(name)) {
           throw new InputError([{ fault: ["questionAsCommand", quote(name), formatShellCommand(["rules", name])] }]);
         }

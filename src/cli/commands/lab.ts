@@ -1,21 +1,21 @@
 import { Command, Option } from "commander";
-import { fileError } from "../../app/files/file-errors.ts";
-import { loadCluster, resolveInputName } from "../../app/input/load-scenario.ts";
-import { formatDivergences } from "../../app/logs/elections.ts";
-import { readLabLogs } from "../../app/logs/lab-logs.ts";
-import { loadProtocol } from "../../app/protocols/load-protocol.ts";
-import type { ProtocolOptions } from "../../app/protocols/parse-scenario.ts";
-import { formatProblem } from "../../errors/input-error.ts";
-import { LabError } from "../../lab/errors.ts";
-import { type Plan, planLab } from "../../lab/plan.ts";
-import { labMessagesOf } from "../../lab/translations.ts";
-import type { LabRun } from "../../lab/verdict.ts";
-import { formatVerdict, formatWrites, judgeRun } from "../../lab/verdict.ts";
-import { tableMessagesOf } from "../../messages/translations.ts";
-import { serializeStep } from "../../scenario/normalize/to-json.ts";
-import { hasOwnLists } from "../../trace/cluster/member-lists.ts";
-import { sidsOf } from "../../trace/lists.ts";
-import { pairZxid } from "../../zxid.ts";
+import { formatProblem } from "../../core/errors/input-error.ts";
+import { tableMessagesOf } from "../../core/messages/translations.ts";
+import { serializeStep } from "../../core/scenario/normalize/to-json.ts";
+import { hasOwnLists } from "../../core/trace/cluster/member-lists.ts";
+import { sidsOf } from "../../core/trace/lists.ts";
+import { pairZxid } from "../../core/zxid.ts";
+import { LabError } from "../../real-ensembles/lab/errors.ts";
+import { type Plan, planLab } from "../../real-ensembles/lab/plan.ts";
+import { labMessagesOf } from "../../real-ensembles/lab/translations.ts";
+import type { LabRun } from "../../real-ensembles/lab/verdict.ts";
+import { formatVerdict, formatWrites, judgeRun } from "../../real-ensembles/lab/verdict.ts";
+import { fileError } from "../../wiring/files/file-errors.ts";
+import { loadCluster, resolveInputName } from "../../wiring/input/load-scenario.ts";
+import { formatDivergences } from "../../wiring/logs/elections.ts";
+import { readLabLogs } from "../../wiring/logs/lab-logs.ts";
+import { loadProtocol } from "../../wiring/protocols/load-protocol.ts";
+import type { ProtocolOptions } from "../../wiring/protocols/parse-scenario.ts";
 import type { CommandContext, CommandDefinition } from "../context.ts";
 import { hideOptions } from "../options/option-combinations.ts";
 import {
@@ -81,7 +81,7 @@ async function runOnServers(plan: Plan, options: LabOptions, context: CommandCon
   const { keep, zookeeper, stay } = options;
   const messages = labMessagesOf(language);
   // Import this module late, because `--help` loads every command and must stay fast.
-  const { createEnsembleFor, runPlan } = await import("../../lab/node/run-scenario.ts");
+  const { createEnsembleFor, runPlan } = await import("../../real-ensembles/lab/node/run-scenario.ts");
   const onWait = () => notices.progress.update(() => messages.waiting(Math.floor(io.elapsedMs() / 1000)));
   const ensemble = await createEnsembleFor(plan, { keep, zookeeper, env: io.env, onWait }).catch((error) => {
     throw keep === undefined ? error : fileError(keep, error);

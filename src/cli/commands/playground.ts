@@ -1,10 +1,10 @@
 import { Command, Option } from "commander";
-import { loadCluster, resolveInputName } from "../../app/input/load-scenario.ts";
-import { loadProtocol } from "../../app/protocols/load-protocol.ts";
-import type { ProtocolOptions } from "../../app/protocols/parse-scenario.ts";
-import { simulateTrace } from "../../app/simulate.ts";
-import { flagsToArgv } from "../../scenario/flags/to-flags.ts";
-import { scenarioGroups } from "../../scenario/scenario-groups.ts";
+import { flagsToArgv } from "../../core/scenario/flags/to-flags.ts";
+import { scenarioGroups } from "../../core/scenario/scenario-groups.ts";
+import { loadCluster, resolveInputName } from "../../wiring/input/load-scenario.ts";
+import { loadProtocol } from "../../wiring/protocols/load-protocol.ts";
+import type { ProtocolOptions } from "../../wiring/protocols/parse-scenario.ts";
+import { simulateTrace } from "../../wiring/simulate.ts";
 import type { CommandContext, CommandDefinition } from "../context.ts";
 import { langOption } from "../options/language-option.ts";
 import { outputOption } from "../options/output-options.ts";

@@ -1,6 +1,6 @@
 import { Command } from "commander";
-import { InputError } from "../../errors/input-error.ts";
-import { formatRules, type RulesSubject } from "../../teaching/rules/format.ts";
+import { InputError } from "../../core/errors/input-error.ts";
+import { formatRules, type RulesSubject } from "../../teaching/rules-and-glossary/format.ts";
 import type { CommandContext, CommandDefinition } from "../context.ts";
 import { addTextOptions, type TextOptions } from "../options/output-options.ts";
 import { exitCode } from "../terminal/report-error.ts";

@@ -1,10 +1,10 @@
 import { Command } from "commander";
-import type { SchemaName } from "../../app/json-schemas.ts";
-import { loadJsonSchema, schemaNames } from "../../app/json-schemas.ts";
-import { unknownNameErrorCode } from "../../errors/did-you-mean.ts";
-import { InputError } from "../../errors/input-error.ts";
-import { quote } from "../../errors/quote-value.ts";
-import type { Language } from "../../messages/languages.ts";
+import { unknownNameErrorCode } from "../../core/errors/did-you-mean.ts";
+import { InputError } from "../../core/errors/input-error.ts";
+import { quote } from "../../core/errors/quote-value.ts";
+import type { Language } from "../../core/messages/languages.ts";
+import type { SchemaName } from "../../wiring/json-schemas.ts";
+import { loadJsonSchema, schemaNames } from "../../wiring/json-schemas.ts";
 import type { CommandContext, CommandDefinition } from "../context.ts";
 import { langOption } from "../options/language-option.ts";
 import { outputOption } from "../options/output-options.ts";

@@ -1,4 +1,16 @@
 import { Command, Option } from "commander";
+import { InputError } from "../../core/errors/input-error.ts";
+import { formatShellCommand } from "../../core/text/shell-quote.ts";
+import type { StatusDocument } from "../../real-ensembles/status/json-types.ts";
+import {
+  describeObstacle,
+  describeSkippedServers,
+  renderChanges,
+  renderStatus,
+} from "../../real-ensembles/status/report.ts";
+import { statusMessagesOf } from "../../real-ensembles/status/translations.ts";
+import { canWaitingHelp } from "../../real-ensembles/status/waiting.ts";
+import { parseServerNames, type ServerName } from "../../real-ensembles/status/without.ts";
 import {
   type ConnectionOptions,
   formatStatusScenario,
@@ -7,14 +19,7 @@ import {
   type StatusInput,
   type StatusResult,
   watchStatus,
-} from "../../app/status.ts";
-import { InputError } from "../../errors/input-error.ts";
-import type { StatusDocument } from "../../status/json-types.ts";
-import { describeObstacle, describeSkippedServers, renderChanges, renderStatus } from "../../status/report.ts";
-import { statusMessagesOf } from "../../status/translations.ts";
-import { canWaitingHelp } from "../../status/waiting.ts";
-import { parseServerNames, type ServerName } from "../../status/without.ts";
-import { formatShellCommand } from "../../text/shell-quote.ts";
+} from "../../wiring/status.ts";
 import type { CommandContext, CommandDefinition } from "../context.ts";
 import { addTextOptions, isStdout, optionValueError, type TextOptions } from "../options/output-options.ts";
 import { exitCode, verdictCode } from "../terminal/report-error.ts";
@@ -106,7 +111,7 @@ async function run(servers: readonly string[], options: Options, context: Comman
 async function noteBuiltinScenarios({ servers }: StatusDocument, { io, language }: CommandContext): Promise<void> {
   const unknown = servers.filter(({ error }) => error?.detail === "ENOTFOUND" || error?.detail === "EAI_AGAIN");
   if (unknown.length === 0) return;
-  const { builtinDescription } = await import("../../scenario/importers/builtin-scenarios.ts");
+  const { builtinDescription } = await import("../../core/importers/builtin-scenarios.ts");
   for (const { address } of unknown) {
     const host = address.replace(/:\d+$/, "");
     if (!builtinDescription(host)) continue;

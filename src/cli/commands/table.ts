@@ -1,6 +1,6 @@
 import { Command } from "commander";
-import { readTraceFile } from "../../app/input/read-trace.ts";
-import { InputError } from "../../errors/input-error.ts";
+import { InputError } from "../../core/errors/input-error.ts";
+import { readTraceFile } from "../../wiring/input/read-trace.ts";
 import type { CommandContext, CommandDefinition } from "../context.ts";
 import { addTraceOutputOptions, type TraceOutputOptions } from "../options/output-options.ts";
 import { createTracePrinter, expectationExitCode } from "../terminal/trace-printer.ts";

@@ -1,5 +1,7 @@
 import { Command } from "commander";
-import type { ElectionFilter, ElectionSelection } from "../../app/logs/elections.ts";
+import { InputError } from "../../core/errors/input-error.ts";
+import type { Zone } from "../../real-ensembles/logs/time/time-zone.ts";
+import type { ElectionFilter, ElectionSelection } from "../../wiring/logs/elections.ts";
 import {
   checkElectionsFound,
   createElectionFilter,
@@ -9,12 +11,10 @@ import {
   type ReplayCounters,
   tallyElections,
   traceElections,
-} from "../../app/logs/elections.ts";
-import type { OpenLogs } from "../../app/logs/identify-logs.ts";
-import { mountLogArchives, openLogFiles } from "../../app/logs/open-log-files.ts";
-import { loadProtocol } from "../../app/protocols/load-protocol.ts";
-import { InputError } from "../../errors/input-error.ts";
-import type { Zone } from "../../logs/time/time-zone.ts";
+} from "../../wiring/logs/elections.ts";
+import type { OpenLogs } from "../../wiring/logs/identify-logs.ts";
+import { mountLogArchives, openLogFiles } from "../../wiring/logs/open-log-files.ts";
+import { loadProtocol } from "../../wiring/protocols/load-protocol.ts";
 import type { CommandContext, CommandDefinition } from "../context.ts";
 import type { Format, TraceOutputOptions } from "../options/output-options.ts";
 import { addTraceOutputOptions, electionOption, isStdout, traceOutputFormats } from "../options/output-options.ts";

@@ -3,7 +3,7 @@
  */
 import { connect, isIP, type Socket } from "node:net";
 import type { SecureContext } from "node:tls";
-import type { ClientOptions, Network, Reply, Request, Send } from "../../status/network.ts";
+import type { ClientOptions, Network, Reply, Request, Send } from "../../real-ensembles/status/network.ts";
 
 /** A large real response (`mntr`) has about 20 KB. */
 export const maxResponseBytes = 1 << 20;

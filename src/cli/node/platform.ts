@@ -1,10 +1,10 @@
 import * as fs from "node:fs";
 import * as path from "node:path";
-import type { Platform, Sink, Terminal } from "../../app/files/io.ts";
-import { guardAgainstBinary } from "../../app/files/io.ts";
-import type { ByteSource } from "../../formats/archives/byte-stream.ts";
-import { gunzipBounded } from "../../formats/archives/size-limit.ts";
-import { decodeBytes, decodeStream } from "../../text/detect-encoding.ts";
+import { decodeBytes, decodeStream } from "../../core/text/detect-encoding.ts";
+import type { ByteSource } from "../../real-ensembles/archives/byte-stream.ts";
+import { gunzipBounded } from "../../real-ensembles/archives/size-limit.ts";
+import type { Platform, Sink, Terminal } from "../../wiring/files/io.ts";
+import { guardAgainstBinary } from "../../wiring/files/io.ts";
 import { limitHeapGrowth, prepareHeapFor } from "./heap.ts";
 import { loadLessonState, saveLessonState, stateFile } from "./lesson-state.ts";
 import { readFileBytes, readFileRange } from "./read-file.ts";

@@ -1,6 +1,6 @@
 import { type Command, Option } from "commander";
-import type { ProtocolOptions } from "../../app/protocols/parse-scenario.ts";
-import { normalizeSidList } from "../../scenario/flags/parse-flags.ts";
+import { normalizeSidList } from "../../core/scenario/flags/parse-flags.ts";
+import type { ProtocolOptions } from "../../wiring/protocols/parse-scenario.ts";
 import {
   addTextOptions,
   electionOption,

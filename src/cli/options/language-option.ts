@@ -1,10 +1,10 @@
 import { Option } from "commander";
-import type { Io } from "../../app/files/io.ts";
-import { unknownNameErrorCode } from "../../errors/did-you-mean.ts";
-import type { ErrorCode } from "../../errors/error-codes.ts";
-import { InputError } from "../../errors/input-error.ts";
-import { quote } from "../../errors/quote-value.ts";
-import { type Language, languageOfLocale, languages, parseLanguageName } from "../../messages/languages.ts";
+import { unknownNameErrorCode } from "../../core/errors/did-you-mean.ts";
+import type { ErrorCode } from "../../core/errors/error-codes.ts";
+import { InputError } from "../../core/errors/input-error.ts";
+import { quote } from "../../core/errors/quote-value.ts";
+import { type Language, languageOfLocale, languages, parseLanguageName } from "../../core/messages/languages.ts";
+import type { Io } from "../../wiring/files/io.ts";
 
 /** Informal language names that `--lang` accepts, in addition to locale names. */
 const informalNames: Readonly<Record<string, string>> = {

@@ -1,6 +1,6 @@
 import type { Command } from "commander";
-import type { Notify } from "../../app/input/caller.ts";
-import { InputError, type LocatedError } from "../../errors/input-error.ts";
+import { InputError, type LocatedError } from "../../core/errors/input-error.ts";
+import type { Notify } from "../../wiring/input/caller.ts";
 
 /** Says which options do not go with some modes. A mode is an option such as `--list`, a format, or the command. */
 interface Rule {

@@ -1,8 +1,8 @@
 import type { Command } from "commander";
-import { unknownNameErrorCode } from "../../errors/did-you-mean.ts";
-import type { ErrorCode } from "../../errors/error-codes.ts";
-import { InputError } from "../../errors/input-error.ts";
-import { quote } from "../../errors/quote-value.ts";
+import { unknownNameErrorCode } from "../../core/errors/did-you-mean.ts";
+import type { ErrorCode } from "../../core/errors/error-codes.ts";
+import { InputError } from "../../core/errors/input-error.ts";
+import { quote } from "../../core/errors/quote-value.ts";
 
 /** The output formats for each file extension. `--format` also accepts an extension as a format name, such as `md`. */
 const formatsByExtension: Readonly<Record<string, readonly string[]>> = {

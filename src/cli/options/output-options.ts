@@ -1,12 +1,12 @@
 import { type Command, Option } from "commander";
-import { unknownNameErrorCode } from "../../errors/did-you-mean.ts";
-import type { MessagePart } from "../../errors/error-codes.ts";
-import { InputError } from "../../errors/input-error.ts";
-import { quote } from "../../errors/quote-value.ts";
-import type { Language } from "../../messages/languages.ts";
-import { pictureFormats } from "../../render/print.ts";
-import { normalizeSidList, toAsciiPunctuation } from "../../scenario/flags/parse-flags.ts";
-import { splitList } from "../../text/split-list.ts";
+import { unknownNameErrorCode } from "../../core/errors/did-you-mean.ts";
+import type { MessagePart } from "../../core/errors/error-codes.ts";
+import { InputError } from "../../core/errors/input-error.ts";
+import { quote } from "../../core/errors/quote-value.ts";
+import type { Language } from "../../core/messages/languages.ts";
+import { pictureFormats } from "../../core/render/print.ts";
+import { normalizeSidList, toAsciiPunctuation } from "../../core/scenario/flags/parse-flags.ts";
+import { splitList } from "../../core/text/split-list.ts";
 import { langOption } from "./language-option.ts";
 import { resolveFormatName } from "./output-format.ts";
 

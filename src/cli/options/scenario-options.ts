@@ -1,7 +1,7 @@
 import { type Command, Option } from "commander";
-import { InputError, type LocatedError } from "../../errors/input-error.ts";
-import { quote } from "../../errors/quote-value.ts";
-import { type ScenarioFlags, type StepFlag, stepFlags } from "../../scenario/flags/apply-flags.ts";
+import { InputError, type LocatedError } from "../../core/errors/input-error.ts";
+import { quote } from "../../core/errors/quote-value.ts";
+import { type ScenarioFlags, type StepFlag, stepFlags } from "../../core/scenario/flags/apply-flags.ts";
 
 /** Each flag with its placeholder, in the order of the help. */
 const placeholders: Readonly<Record<SingleUseFlag | StepFlag["flag"], string>> = {

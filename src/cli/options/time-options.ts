@@ -1,7 +1,7 @@
 import { Option } from "commander";
-import { parseTimeArgument, type TimeArgument } from "../../logs/time/since-and-until.ts";
-import type { Zone } from "../../logs/time/time-zone.ts";
-import { offsetOf } from "../../logs/time/time-zone.ts";
+import { parseTimeArgument, type TimeArgument } from "../../real-ensembles/logs/time/since-and-until.ts";
+import type { Zone } from "../../real-ensembles/logs/time/time-zone.ts";
+import { offsetOf } from "../../real-ensembles/logs/time/time-zone.ts";
 import { optionValueError } from "./output-options.ts";
 
 export function parseTimeOption(option: string, text: string | undefined, zone: Zone = 0): TimeArgument | undefined {

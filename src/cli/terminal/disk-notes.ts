@@ -1,16 +1,16 @@
-import { findDiskInputs, type OpenDisks, openDisks } from "../../app/disks/open-disks.ts";
-import type { ProtocolOptions } from "../../app/protocols/parse-scenario.ts";
-import { InputError } from "../../errors/input-error.ts";
+import { InputError } from "../../core/errors/input-error.ts";
+import type { ScenarioFlags } from "../../core/scenario/flags/apply-flags.ts";
+import type { Cluster } from "../../core/scenario/model/cluster.ts";
+import type { DiskSet } from "../../real-ensembles/data-directories/disk.ts";
 import {
   describeFaults,
   describeHiddenLoss,
   describeMembers,
   describeRemarks,
   diskMessagesOf,
-} from "../../messages/disks.ts";
-import type { DiskSet } from "../../scenario/disks/disk.ts";
-import type { ScenarioFlags } from "../../scenario/flags/apply-flags.ts";
-import type { Cluster } from "../../scenario/model/cluster.ts";
+} from "../../real-ensembles/data-directories/notes.ts";
+import { findDiskInputs, type OpenDisks, openDisks } from "../../wiring/data-directories/open-disks.ts";
+import type { ProtocolOptions } from "../../wiring/protocols/parse-scenario.ts";
 import type { CommandContext } from "../context.ts";
 import { withLogNotices } from "./print-log-warnings.ts";
 

@@ -1,9 +1,9 @@
-import type { ExplainOptions } from "../../app/explain.ts";
-import { type ExplainResult, explain, type Source } from "../../app/explain.ts";
-import { loadProtocol } from "../../app/protocols/load-protocol.ts";
-import { collectTrace } from "../../app/simulate.ts";
-import { languages } from "../../messages/languages.ts";
-import { plainStyle } from "../../render/style.ts";
+import { languages } from "../../core/messages/languages.ts";
+import { plainStyle } from "../../core/render/style.ts";
+import type { ExplainOptions } from "../../wiring/explain.ts";
+import { type ExplainResult, explain, type Source } from "../../wiring/explain.ts";
+import { loadProtocol } from "../../wiring/protocols/load-protocol.ts";
+import { collectTrace } from "../../wiring/simulate.ts";
 import type { CommandContext } from "../context.ts";
 import { createPagePrinter } from "./trace-printer.ts";
 

@@ -2,12 +2,12 @@
  * Suggests the next command below the output of `simulate` and `explain`: only on a terminal, and only as many as fit.
  */
 
-import type { Language } from "../../messages/languages.ts";
-import { heightOf } from "../../render/text-width.ts";
-import { flagsFromCluster, flagsToArgv } from "../../scenario/flags/to-flags.ts";
-import type { Cluster } from "../../scenario/model/cluster.ts";
-import { formatShellCommand } from "../../text/shell-quote.ts";
-import type { AnyResult } from "../../trace/format/protocol-events.ts";
+import type { Language } from "../../core/messages/languages.ts";
+import { heightOf } from "../../core/render/text-width.ts";
+import { flagsFromCluster, flagsToArgv } from "../../core/scenario/flags/to-flags.ts";
+import type { Cluster } from "../../core/scenario/model/cluster.ts";
+import { formatShellCommand } from "../../core/text/shell-quote.ts";
+import type { AnyResult } from "../../core/trace/format/protocol-events.ts";
 import type { CommandContext } from "../context.ts";
 import { isStdout } from "../options/output-options.ts";
 import { noticeMessagesOf } from "../translations.ts";

@@ -1,5 +1,5 @@
-import type { Io } from "../../app/files/io.ts";
 import { lessonIds } from "../../teaching/learn/lessons.ts";
+import type { Io } from "../../wiring/files/io.ts";
 
 export interface LessonProgress {
   /** The number of the most recently started lesson, or 0. */

@@ -1,4 +1,4 @@
-import { anyServer, list, pluralForm, servers } from "../../messages/grammar.en.ts";
+import { anyServer, list, pluralForm, servers } from "../../core/messages/grammar.en.ts";
 
 /** "2:8" for server 2 is read as `epoch:counter`, but the user may have meant `sid:zxid`. */
 interface ZxidPair {

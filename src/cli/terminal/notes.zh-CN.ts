@@ -1,4 +1,4 @@
-import { list, servers, serversInOrder } from "../../messages/grammar.zh-CN.ts";
+import { list, servers, serversInOrder } from "../../core/messages/grammar.zh-CN.ts";
 import type { NoticeMessages } from "./notes.en.ts";
 
 export const messages: NoticeMessages = {

@@ -1,4 +1,4 @@
-import type { TableParts } from "../../render/table-parts.ts";
+import type { TableParts } from "../../core/render/table-parts.ts";
 import type { CommandContext } from "../context.ts";
 import { isStdout, type TraceOutputOptions } from "../options/output-options.ts";
 import { createTracePrinter } from "./trace-printer.ts";

@@ -1,13 +1,13 @@
-import type { Notice } from "../../app/input/caller.ts";
-import { compareMessagesOf } from "../../compare/translations.ts";
-import type { LocatedError } from "../../errors/input-error.ts";
-import { formatProblem } from "../../errors/input-error.ts";
-import { quote } from "../../errors/quote-value.ts";
-import { formatErrorCode } from "../../messages/format-error.ts";
-import type { Language } from "../../messages/languages.ts";
-import { errorMessagesOf } from "../../messages/translations.ts";
-import { formatShellCommand } from "../../text/shell-quote.ts";
-import { shortZxid } from "../../zxid.ts";
+import type { LocatedError } from "../../core/errors/input-error.ts";
+import { formatProblem } from "../../core/errors/input-error.ts";
+import { quote } from "../../core/errors/quote-value.ts";
+import { formatErrorCode } from "../../core/messages/format-error.ts";
+import type { Language } from "../../core/messages/languages.ts";
+import { errorMessagesOf } from "../../core/messages/translations.ts";
+import { formatShellCommand } from "../../core/text/shell-quote.ts";
+import { shortZxid } from "../../core/zxid.ts";
+import { compareMessagesOf } from "../../other-systems/compare/translations.ts";
+import type { Notice } from "../../wiring/input/caller.ts";
 import { noticeMessagesOf } from "../translations.ts";
 
 export function formatLocatedError({ fault, ...place }: LocatedError, language: Language): string {

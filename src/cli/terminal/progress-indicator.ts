@@ -1,4 +1,4 @@
-import type { Io } from "../../app/files/io.ts";
+import type { Io } from "../../wiring/files/io.ts";
 
 const initialDelayMs = 1000;
 const redrawIntervalMs = 200;

@@ -1,6 +1,6 @@
-import type { Block } from "../../render/document.ts";
-import type { Style } from "../../render/style.ts";
-import { blocksToText } from "../../render/terminal-text.ts";
+import type { Block } from "../../core/render/document.ts";
+import type { Style } from "../../core/render/style.ts";
+import { blocksToText } from "../../core/render/terminal-text.ts";
 import type { QuizFormatter } from "../../teaching/quiz/format.ts";
 import type { QuizQuestion } from "../../teaching/quiz/generate.ts";
 import type { RenderedChoice } from "../../teaching/quiz/question-text.ts";

@@ -1,9 +1,9 @@
 import { CommanderError } from "commander";
-import { systemErrorReason } from "../../app/files/file-errors.ts";
-import { ClosedPipeError, type Io } from "../../app/files/io.ts";
-import type { ErrorCode } from "../../errors/error-codes.ts";
-import { InputError, type LocatedError, maskFault, summarizeErrors } from "../../errors/input-error.ts";
-import type { Language } from "../../messages/languages.ts";
+import type { ErrorCode } from "../../core/errors/error-codes.ts";
+import { InputError, type LocatedError, maskFault, summarizeErrors } from "../../core/errors/input-error.ts";
+import type { Language } from "../../core/messages/languages.ts";
+import { systemErrorReason } from "../../wiring/files/file-errors.ts";
+import { ClosedPipeError, type Io } from "../../wiring/files/io.ts";
 import { formatLocatedError } from "./print-warnings.ts";
 
 /** The documented exit codes. Scripts depend on them, so they must not change. */

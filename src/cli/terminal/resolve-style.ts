@@ -1,8 +1,8 @@
 import { Chalk } from "chalk";
-import type { Io } from "../../app/files/io.ts";
-import type { Language } from "../../messages/languages.ts";
-import { tableMessagesOf } from "../../messages/translations.ts";
-import type { Style } from "../../render/style.ts";
+import type { Language } from "../../core/messages/languages.ts";
+import { tableMessagesOf } from "../../core/messages/translations.ts";
+import type { Style } from "../../core/render/style.ts";
+import type { Io } from "../../wiring/files/io.ts";
 import { isStdout, type TraceOutputOptions } from "../options/output-options.ts";
 
 const pipeWidth = 80;

@@ -1,11 +1,11 @@
-import type { Io } from "../../app/files/io.ts";
-import { loadCluster, resolveInputName } from "../../app/input/load-scenario.ts";
-import { buildRerunArguments } from "../../app/input/to-command-line.ts";
-import type { ProtocolOptions } from "../../app/protocols/parse-scenario.ts";
-import { InputError } from "../../errors/input-error.ts";
-import { isArchiveName } from "../../formats/archives/detect-binary-format.ts";
-import { flagsToArgv } from "../../scenario/flags/to-flags.ts";
-import type { Cluster } from "../../scenario/model/cluster.ts";
+import { InputError } from "../../core/errors/input-error.ts";
+import { flagsToArgv } from "../../core/scenario/flags/to-flags.ts";
+import type { Cluster } from "../../core/scenario/model/cluster.ts";
+import { isArchiveName } from "../../real-ensembles/archives/detect-binary-format.ts";
+import type { Io } from "../../wiring/files/io.ts";
+import { loadCluster, resolveInputName } from "../../wiring/input/load-scenario.ts";
+import { buildRerunArguments } from "../../wiring/input/to-command-line.ts";
+import type { ProtocolOptions } from "../../wiring/protocols/parse-scenario.ts";
 import type { CommandContext } from "../context.ts";
 import { type ScenarioOptions, toScenarioFlags } from "../options/scenario-options.ts";
 

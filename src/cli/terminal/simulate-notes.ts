@@ -1,6 +1,6 @@
-import { defaultScenario } from "../../app/input/load-scenario.ts";
-import { hasOwnLists } from "../../trace/cluster/member-lists.ts";
-import type { AnyResult } from "../../trace/format/protocol-events.ts";
+import { hasOwnLists } from "../../core/trace/cluster/member-lists.ts";
+import type { AnyResult } from "../../core/trace/format/protocol-events.ts";
+import { defaultScenario } from "../../wiring/input/load-scenario.ts";
 import type { CommandContext } from "../context.ts";
 import type { TraceOutputOptions } from "../options/output-options.ts";
 import { printSimulateHints, summarizeEnding } from "./hints.ts";

@@ -1,10 +1,10 @@
 import type { Command, Option } from "commander";
-import { termNames } from "../../app/input/glossary-term-names.ts";
-import { schemaNames } from "../../app/json-schemas.ts";
-import { comparableProtocolNames, protocolExtensions } from "../../app/protocols/registry.ts";
-import { findingKinds } from "../../diagnose/model/finding-kinds.ts";
-import { builtinScenarios } from "../../scenario/importers/builtin-scenarios.ts";
+import { builtinScenarios } from "../../core/importers/builtin-scenarios.ts";
+import { findingKinds } from "../../real-ensembles/diagnose/model/finding-kinds.ts";
 import { lessonIds } from "../../teaching/learn/lessons.ts";
+import { termNames } from "../../wiring/input/glossary-term-names.ts";
+import { schemaNames } from "../../wiring/json-schemas.ts";
+import { comparableProtocolNames, protocolExtensions } from "../../wiring/protocols/registry.ts";
 
 export async function findCompletions(words: readonly string[], program: Command): Promise<string[]> {
   const partial = words.at(-1) ?? "";
@@ -75,7 +75,7 @@ interface Schema {
 
 /** Lists completions for `--set`: `name=value` if a setting has few values, otherwise `name=`. */
 async function listSettingCompletions(): Promise<string[]> {
-  const { clusterJsonSchema } = await import("../../scenario/schema/json-schema.ts");
+  const { clusterJsonSchema } = await import("../../core/scenario/schema/json-schema.ts");
   const { properties = {}, $defs = {} } = (await clusterJsonSchema(protocolExtensions)) as Schema;
   const of = (path: string, schema: Schema): string[] => {
     const definition = schema.$ref?.split("/").at(-1);

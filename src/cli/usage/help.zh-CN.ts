@@ -1,4 +1,4 @@
-import { list } from "../../messages/grammar.zh-CN.ts";
+import { list } from "../../core/messages/grammar.zh-CN.ts";
 import type { HelpMessages } from "./help.en.ts";
 
 const input = "trace、真实服务器的日志、场景文件、内置场景的名称，或 -（标准输入）";

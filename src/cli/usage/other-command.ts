@@ -1,12 +1,12 @@
 /** Names the right command if a command was given the input of another. */
 
 import type { Command } from "commander";
-import type { Io } from "../../app/files/io.ts";
-import { identifyInput } from "../../app/input/identify-input.ts";
-import { isPipe, toInputArgument } from "../../app/input/to-command-line.ts";
-import type { ErrorCode, InputKind } from "../../errors/error-codes.ts";
-import type { LocatedError } from "../../errors/input-error.ts";
-import { formatShellCommand } from "../../text/shell-quote.ts";
+import type { ErrorCode, InputKind } from "../../core/errors/error-codes.ts";
+import type { LocatedError } from "../../core/errors/input-error.ts";
+import { formatShellCommand } from "../../core/text/shell-quote.ts";
+import type { Io } from "../../wiring/files/io.ts";
+import { identifyInput } from "../../wiring/input/identify-input.ts";
+import { isPipe, toInputArgument } from "../../wiring/input/to-command-line.ts";
 
 const scenarioReaders = ["simulate", "explain", "playground", "quiz", "compare", "check", "lab"] as const;
 

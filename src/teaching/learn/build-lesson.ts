@@ -1,9 +1,9 @@
-import type { Language } from "../../messages/languages.ts";
-import type { Block } from "../../render/document.ts";
-import type { Style } from "../../render/style.ts";
-import { applyFlags } from "../../scenario/flags/apply-flags.ts";
-import { flagsToArgv } from "../../scenario/flags/to-flags.ts";
-import { builtinDescription } from "../../scenario/importers/builtin-scenarios.ts";
+import { builtinDescription } from "../../core/importers/builtin-scenarios.ts";
+import type { Language } from "../../core/messages/languages.ts";
+import type { Block } from "../../core/render/document.ts";
+import type { Style } from "../../core/render/style.ts";
+import { applyFlags } from "../../core/scenario/flags/apply-flags.ts";
+import { flagsToArgv } from "../../core/scenario/flags/to-flags.ts";
 import type { QuestionDocument } from "../quiz/format.ts";
 import { createQuiz, type QuizQuestion, simulateScenario } from "../quiz/generate.ts";
 import { buildMythQuestion } from "../quiz/question-text.ts";

@@ -1,6 +1,6 @@
-import type { ScenarioFlags } from "../../scenario/flags/parse-flags.ts";
+import type { ScenarioFlags } from "../../core/scenario/flags/parse-flags.ts";
 import type { Mistake, Question } from "../quiz/questions.ts";
-import type { MythId } from "../rules/myths.ts";
+import type { MythId } from "../rules-and-glossary/myths.ts";
 
 export type LessonQuiz =
   | {

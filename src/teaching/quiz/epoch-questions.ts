@@ -1,5 +1,5 @@
-import type { DecideEvent, ReceiveEvent, StateEvent, VoteEvent } from "../../trace/format/events.ts";
-import type { ZooKeeperView } from "../../trace/trace-view.ts";
+import type { DecideEvent, ReceiveEvent, StateEvent, VoteEvent } from "../../core/trace/format/events.ts";
+import type { ZooKeeperView } from "../../core/trace/trace-view.ts";
 import { buildChoices, type ClockQuestion, type EpochQuestion } from "./questions.ts";
 
 const ascending = (a: number, b: number) => a - b;

@@ -1,8 +1,8 @@
-import type { ElectionTableMessages } from "../../messages/election-table.en.ts";
-import type { Language } from "../../messages/languages.ts";
-import { electionTableMessagesOf } from "../../messages/translations.ts";
-import type { Block } from "../../render/document.ts";
-import { formatShellCommand } from "../../text/shell-quote.ts";
+import type { ElectionTableMessages } from "../../core/messages/election-table.en.ts";
+import type { Language } from "../../core/messages/languages.ts";
+import { electionTableMessagesOf } from "../../core/messages/translations.ts";
+import type { Block } from "../../core/render/document.ts";
+import { formatShellCommand } from "../../core/text/shell-quote.ts";
 import { quizMessagesOf } from "../translations.ts";
 import type { QuizQuestion } from "./generate.ts";
 import type { QuizMessages } from "./messages.en.ts";

@@ -1,12 +1,7 @@
-import { capitalize, duration, list, plural, pluralForm, servers } from "../../messages/grammar.en.ts";
-import type { Support } from "../../trace/cluster/quorum.ts";
-import { groupBy } from "../../trace/lists.ts";
-import {
-  formatCandidate,
-  formatLabelledPairs,
-  formatLabelledVote,
-  type VoteText,
-} from "../../zookeeper/views/votes.en.ts";
+import { capitalize, duration, list, plural, pluralForm, servers } from "../../core/messages/grammar.en.ts";
+import type { Support } from "../../core/trace/cluster/quorum.ts";
+import { groupBy } from "../../core/trace/lists.ts";
+import { formatCandidate, formatLabelledPairs, formatLabelledVote, type VoteText } from "../../core/views/votes.en.ts";
 import type { DecisionTiming, LeaderQuestion, LearnerDataOutcome, Mistake } from "./questions.ts";
 
 interface ReceivedVoteText {

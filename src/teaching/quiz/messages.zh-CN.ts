@@ -1,5 +1,5 @@
-import { duration, list, padBeforeChinese, servers } from "../../messages/grammar.zh-CN.ts";
-import { formatCandidate, formatLabelledPairs, formatLabelledVote } from "../../zookeeper/views/votes.zh-CN.ts";
+import { duration, list, padBeforeChinese, servers } from "../../core/messages/grammar.zh-CN.ts";
+import { formatCandidate, formatLabelledPairs, formatLabelledVote } from "../../core/views/votes.zh-CN.ts";
 import type { QuizMessages } from "./messages.en.ts";
 
 export const messages: QuizMessages = {

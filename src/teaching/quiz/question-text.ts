@@ -1,18 +1,18 @@
-import type { ElectionTableMessages } from "../../messages/election-table.en.ts";
-import type { Language } from "../../messages/languages.ts";
-import type { Block } from "../../render/document.ts";
-import type { Symbols } from "../../render/style.ts";
-import { firstDifference, isBetterVote, sameVote } from "../../trace/cluster/compare-votes.ts";
-import { supportOf } from "../../trace/cluster/quorum.ts";
-import type { Vote } from "../../trace/format/events.ts";
-import { groupBy, sidsOf } from "../../trace/lists.ts";
-import { TraceView, type ZooKeeperView } from "../../trace/trace-view.ts";
-import { findRowsOfAllSteps } from "../../zookeeper/views/election-table/build-rows.ts";
-import { splitFirstRounds } from "../../zookeeper/views/election-table/collapse-rows.ts";
-import { describeExampleVote, describeSpecialCells } from "../../zookeeper/views/election-table/header.ts";
-import { buildElectionTable, createHeaderJoiner } from "../../zookeeper/views/election-table/render-rows.ts";
-import { type Row, votesIn } from "../../zookeeper/views/election-table/row.ts";
-import { selectStep } from "../../zookeeper/views/election-table/select-steps.ts";
+import type { ElectionTableMessages } from "../../core/messages/election-table.en.ts";
+import type { Language } from "../../core/messages/languages.ts";
+import type { Block } from "../../core/render/document.ts";
+import type { Symbols } from "../../core/render/style.ts";
+import { firstDifference, isBetterVote, sameVote } from "../../core/trace/cluster/compare-votes.ts";
+import { supportOf } from "../../core/trace/cluster/quorum.ts";
+import type { Vote } from "../../core/trace/format/events.ts";
+import { groupBy, sidsOf } from "../../core/trace/lists.ts";
+import { TraceView, type ZooKeeperView } from "../../core/trace/trace-view.ts";
+import { findRowsOfAllSteps } from "../../core/views/election-table/build-rows.ts";
+import { splitFirstRounds } from "../../core/views/election-table/collapse-rows.ts";
+import { describeExampleVote, describeSpecialCells } from "../../core/views/election-table/header.ts";
+import { buildElectionTable, createHeaderJoiner } from "../../core/views/election-table/render-rows.ts";
+import { type Row, votesIn } from "../../core/views/election-table/row.ts";
+import { selectStep } from "../../core/views/election-table/select-steps.ts";
 import {
   chooseElectionTableNotation,
   type ElectionTableNotation,
@@ -20,8 +20,8 @@ import {
   formatElectionTableZxid,
   needsEpochs,
   toElectionTableVoteText,
-} from "../../zookeeper/views/notation.ts";
-import { allMyths, type MythId } from "../rules/myths.ts";
+} from "../../core/views/notation.ts";
+import { allMyths, type MythId } from "../rules-and-glossary/myths.ts";
 import { commandOf } from "../scenario-command.ts";
 import { mythMessagesOf } from "../translations.ts";
 import type { QuizMessages } from "./messages.en.ts";

@@ -3,8 +3,8 @@
  * misconception, such as "the highest sid always wins", would predict.
  */
 
-import type { Support } from "../../trace/cluster/quorum.ts";
-import type { Vote } from "../../trace/format/events.ts";
+import type { Support } from "../../core/trace/cluster/quorum.ts";
+import type { Vote } from "../../core/trace/format/events.ts";
 
 /** For each misconception, a built-in scenario that disproves it. */
 export const refutingScenarios = {

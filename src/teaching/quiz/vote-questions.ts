@@ -1,6 +1,6 @@
-import { firstDifference, hasHigherSid, isBetterVote, sameVote } from "../../trace/cluster/compare-votes.ts";
-import type { ReceiveEvent, Vote, VoteEvent } from "../../trace/format/events.ts";
-import type { ZooKeeperView } from "../../trace/trace-view.ts";
+import { firstDifference, hasHigherSid, isBetterVote, sameVote } from "../../core/trace/cluster/compare-votes.ts";
+import type { ReceiveEvent, Vote, VoteEvent } from "../../core/trace/format/events.ts";
+import type { ZooKeeperView } from "../../core/trace/trace-view.ts";
 import { buildChoices, type IncomingVote, type Mistake, type VoteQuestion } from "./questions.ts";
 
 const maxReceivedVotes = 3;

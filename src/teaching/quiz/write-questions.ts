@@ -1,8 +1,8 @@
-import { majorityOf } from "../../trace/cluster/quorum.ts";
-import type { SyncReason } from "../../trace/format/events.ts";
-import type { ZooKeeperView } from "../../trace/trace-view.ts";
-import { trackLastWrites } from "../../zookeeper/timeline/history.ts";
-import { compareZxids } from "../../zxid.ts";
+import { trackLastWrites } from "../../core/timeline/history.ts";
+import { majorityOf } from "../../core/trace/cluster/quorum.ts";
+import type { SyncReason } from "../../core/trace/format/events.ts";
+import type { ZooKeeperView } from "../../core/trace/trace-view.ts";
+import { compareZxids } from "../../core/zxid.ts";
 import {
   buildChoices,
   type DataQuestion,

@@ -1,9 +1,9 @@
 import { describe, expect, test } from "vitest";
 import { main } from "../../../src/cli/main.ts";
+import { widthOf } from "../../../src/core/render/text-width.ts";
 import { check } from "../../../src/library/check.ts";
-import { widthOf } from "../../../src/render/text-width.ts";
-import { readPageData } from "../../page/page-data.ts";
-import { slowTest } from "../../tiers.ts";
+import { slowTest } from "../../support/tiers.ts";
+import { readPageData } from "../../teaching/page/page-data.ts";
 import { fakeIo, run, runAndGetErrors } from "../fake-io.ts";
 
 const runCheck = (flags: string) => run(["check", ...flags.split(" ").filter(Boolean)]);

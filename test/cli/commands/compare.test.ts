@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
-import { protocols } from "../../../src/app/protocols/registry.ts";
 import { main } from "../../../src/cli/main.ts";
+import { protocols } from "../../../src/wiring/protocols/registry.ts";
 import { fakeIo, run, runAndGetErrors } from "../fake-io.ts";
 import { runProgram } from "../run-program.ts";
 
@@ -58,7 +58,7 @@ describe("zk-elect compare", () => {
   });
 
   test.each([["en"], ["zh-CN"], ["zh-TW"]])("fits 80 columns in %s, and is ASCII when asked", async (lang) => {
-    const { widthOf } = await import("../../../src/render/text-width.ts");
+    const { widthOf } = await import("../../../src/core/render/text-width.ts");
     const { out } = await run(["compare", "--runs", "20", "--lang", lang]);
     for (const line of out.split("\n")) expect(widthOf(line), line).toBeLessThanOrEqual(80);
     const ascii = await run(["compare", "--runs", "20", "--ascii"]);

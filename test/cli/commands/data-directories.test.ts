@@ -13,11 +13,11 @@ import {
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
-import { buildDataFiles } from "../../../src/lab/data-files.ts";
-import { epochOf, makeZxid } from "../../../src/zxid.ts";
-import { tarOf } from "../../formats/archives/build-archive.ts";
-import { disks, truth } from "../../formats/data-files/helpers.ts";
-import { slowTest } from "../../tiers.ts";
+import { epochOf, makeZxid } from "../../../src/core/zxid.ts";
+import { buildDataFiles } from "../../../src/real-ensembles/lab/data-files.ts";
+import { tarOf } from "../../real-ensembles/archives/build-archive.ts";
+import { disks, truth } from "../../real-ensembles/data-directories/data-files/helpers.ts";
+import { slowTest } from "../../support/tiers.ts";
 import { argumentsOf, run, runIn } from "../fake-io.ts";
 
 const root = mkdtempSync(join(tmpdir(), "zk-elect-disks-"));

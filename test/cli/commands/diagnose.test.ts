@@ -2,7 +2,7 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "n
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, expect, onTestFinished, test } from "vitest";
-import { cfg, logOf } from "../../diagnose/support/log-builder.ts";
+import { cfg, logOf } from "../../real-ensembles/diagnose/support/log-builder.ts";
 import { run, runAndGetErrors, runIn } from "../fake-io.ts";
 
 const folder = join(import.meta.dirname, "../../../fixtures/logs");

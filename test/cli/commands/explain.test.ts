@@ -1,8 +1,8 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { zookeeperScenarios } from "../../scenario/zookeeper-scenarios.ts";
-import { sample } from "../../tiers.ts";
+import { zookeeperScenarios } from "../../core/scenario/zookeeper-scenarios.ts";
+import { sample } from "../../support/tiers.ts";
 import { run, runAndGetErrors, runIn } from "../fake-io.ts";
 
 const names = zookeeperScenarios.map(({ name }) => name);

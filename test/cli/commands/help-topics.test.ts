@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { languages } from "../../../src/messages/languages.ts";
+import { languages } from "../../../src/core/messages/languages.ts";
 import { run } from "../fake-io.ts";
 
 test.each(languages)("the example scenario in the help runs and meets its expectation, in %s", async (language) => {

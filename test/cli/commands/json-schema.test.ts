@@ -1,9 +1,9 @@
 import { join } from "node:path";
 import schemas from "virtual:document-schemas";
 import { describe, expect, test } from "vitest";
-import type { Documents } from "../../../src/app/json-output-types.ts";
-import { oneListScenarios } from "../../scenario/zookeeper-scenarios.ts";
-import { sample } from "../../tiers.ts";
+import type { Documents } from "../../../src/wiring/json-output-types.ts";
+import { oneListScenarios } from "../../core/scenario/zookeeper-scenarios.ts";
+import { sample } from "../../support/tiers.ts";
 import { runIn } from "../fake-io.ts";
 import { findSchemaViolation } from "../strict-schema.ts";
 
@@ -41,7 +41,7 @@ const commandLinesBySchema: Readonly<Record<keyof Documents, readonly string[]>>
   diagnosis: ["leader-crash", "no-quorum", "partition", "wiped-majority", "article-8-8-8-7-7 logs/three-confluent"].map(
     (name) => `diagnose logs/${name} --json`,
   ),
-  // test/status/ checks every status document that it prints.
+  // test/real-ensembles/status/ checks every status document that it prints.
   status: [],
   comparison: [
     ...["five-server-restart", "partition", "no-quorum"].map((name) => `compare ${name} --json`),

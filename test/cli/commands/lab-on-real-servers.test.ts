@@ -1,4 +1,4 @@
-// These tests need no Java. test/real runs the lab on real servers.
+// These tests need no Java. test/suites/real runs the lab on real servers.
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
-import { languages } from "../../../src/messages/languages.ts";
-import { widthOf } from "../../../src/render/text-width.ts";
-import { sample } from "../../tiers.ts";
+import { languages } from "../../../src/core/messages/languages.ts";
+import { widthOf } from "../../../src/core/render/text-width.ts";
+import { sample } from "../../support/tiers.ts";
 import { argumentsOf, run, runAndGetErrors, stateFile } from "../fake-io.ts";
 import { expectToFit, screensOf } from "../terminal/screens.ts";
 

@@ -3,7 +3,7 @@ import { existsSync, mkdtempSync, readFileSync, realpathSync, rmSync, writeFileS
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
-import { readPageData } from "../../page/page-data.ts";
+import { readPageData } from "../../teaching/page/page-data.ts";
 import { run, runAndGetErrors } from "../fake-io.ts";
 
 test("a scenario of the menu opens in the playground, whose menu has the order of the list of scenarios", async () => {

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
-import { languages } from "../../../src/messages/languages.ts";
-import { widthOf } from "../../../src/render/text-width.ts";
+import { languages } from "../../../src/core/messages/languages.ts";
+import { widthOf } from "../../../src/core/render/text-width.ts";
 import { run, runAndGetErrors, runIn } from "../fake-io.ts";
 
 interface Worksheet {

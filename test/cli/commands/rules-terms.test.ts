@@ -1,9 +1,9 @@
 import { describe, expect, test } from "vitest";
-import { languages } from "../../../src/messages/languages.ts";
-import { widthOf } from "../../../src/render/text-width.ts";
-import { terms } from "../../../src/teaching/rules/glossary.ts";
-import { allMyths } from "../../../src/teaching/rules/myths.ts";
-import { sample, slowTest } from "../../tiers.ts";
+import { languages } from "../../../src/core/messages/languages.ts";
+import { widthOf } from "../../../src/core/render/text-width.ts";
+import { terms } from "../../../src/teaching/rules-and-glossary/glossary.ts";
+import { allMyths } from "../../../src/teaching/rules-and-glossary/myths.ts";
+import { sample, slowTest } from "../../support/tiers.ts";
 import { argumentsOf, run, runAndGetErrors } from "../fake-io.ts";
 
 interface LookupResult {

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { builtinScenarios } from "../../../src/scenario/importers/builtin-scenarios.ts";
+import { builtinScenarios } from "../../../src/core/importers/builtin-scenarios.ts";
 import { run } from "../fake-io.ts";
 
 const scenarios = builtinScenarios();

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { builtinScenarios } from "../../../src/scenario/importers/builtin-scenarios.ts";
+import { builtinScenarios } from "../../../src/core/importers/builtin-scenarios.ts";
 import { run } from "../fake-io.ts";
 
 test("the list begins with five starter scenarios, and has every scenario once", async () => {

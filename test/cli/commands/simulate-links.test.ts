@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { protocols } from "../../../src/app/protocols/registry.ts";
+import { protocols } from "../../../src/wiring/protocols/registry.ts";
 import { run } from "../fake-io.ts";
 
 type Event = { type: string; t: number; sid?: number; from?: string; to?: string; reason?: string; leader?: number };

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
-import { zookeeperScenarios } from "../../scenario/zookeeper-scenarios.ts";
-import { sample } from "../../tiers.ts";
+import { zookeeperScenarios } from "../../core/scenario/zookeeper-scenarios.ts";
+import { sample } from "../../support/tiers.ts";
 import { run, runAndGetErrors } from "../fake-io.ts";
 
 const names = zookeeperScenarios.map(({ name }) => name);

@@ -2,8 +2,8 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { commands } from "../../../src/cli/main.ts";
-import { parseTargets } from "../../../src/status/addresses.ts";
-import { fakeNetwork, healthy } from "../../status/recorded-servers.ts";
+import { parseTargets } from "../../../src/real-ensembles/status/addresses.ts";
+import { fakeNetwork, healthy } from "../../real-ensembles/status/recorded-servers.ts";
 import { run, runAndGetErrors } from "../fake-io.ts";
 
 const files = {

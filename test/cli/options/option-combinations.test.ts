@@ -2,13 +2,13 @@
 import { readFileSync } from "node:fs";
 import { Command } from "commander";
 import { expect, test, vi } from "vitest";
-import { ClosedPipeError } from "../../../src/app/files/io.ts";
 import { commands } from "../../../src/cli/main.ts";
 import { addScenarioOptions } from "../../../src/cli/options/scenario-options.ts";
-import type { Plan } from "../../../src/lab/plan.ts";
-import type { Network } from "../../../src/status/network.ts";
-import { fakeNetwork, healthy } from "../../status/recorded-servers.ts";
-import { sample } from "../../tiers.ts";
+import type { Plan } from "../../../src/real-ensembles/lab/plan.ts";
+import type { Network } from "../../../src/real-ensembles/status/network.ts";
+import { ClosedPipeError } from "../../../src/wiring/files/io.ts";
+import { fakeNetwork, healthy } from "../../real-ensembles/status/recorded-servers.ts";
+import { sample } from "../../support/tiers.ts";
 import { run } from "../fake-io.ts";
 
 /** What the running command has asked of the servers. A change in it counts as an effect. */
@@ -19,7 +19,7 @@ vi.mock("../../../src/teaching/learn/playground.ts", () => ({
   renderPlayground: (...args: unknown[]) => `<html>${args}`,
 }));
 
-vi.mock("../../../src/lab/node/run-scenario.ts", () => ({
+vi.mock("../../../src/real-ensembles/lab/node/run-scenario.ts", () => ({
   createEnsembleFor: async (plan: Plan, { keep, zookeeper }: Record<string, unknown>) => {
     requests.push(plan, keep, zookeeper);
     return { dispose: async () => {}, sleep: async () => requests.push("stay"), connectString: "" };

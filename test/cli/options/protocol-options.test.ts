@@ -2,9 +2,9 @@
 import { describe, expect, test, vi } from "vitest";
 import { run, runAndGetErrors } from "../fake-io.ts";
 
-vi.mock("../../../src/app/protocols/registry.ts", async (original) => {
-  const { withFakeProtocol } = await import("../../protocols/fake-protocol/register.ts");
-  return withFakeProtocol(await original<typeof import("../../../src/app/protocols/registry.ts")>());
+vi.mock("../../../src/wiring/protocols/registry.ts", async (original) => {
+  const { withFakeProtocol } = await import("../../other-systems/fake-protocol/register.ts");
+  return withFakeProtocol(await original<typeof import("../../../src/wiring/protocols/registry.ts")>());
 });
 
 const talkScenario = `title: { en: Two talk, zh-CN: 两台说话, zh-TW: 兩台說話 }

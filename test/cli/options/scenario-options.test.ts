@@ -2,7 +2,7 @@
 import { execFileSync } from "node:child_process";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { languages } from "../../../src/messages/languages.ts";
+import { languages } from "../../../src/core/messages/languages.ts";
 import { run, runAndGetErrors } from "../fake-io.ts";
 
 const fiveServerFlags = ["--servers", "5", "--zxid", "8,8,8,7,7", "--epoch", "1", "--leader", "3"];

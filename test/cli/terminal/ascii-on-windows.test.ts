@@ -2,9 +2,9 @@ import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { parse } from "yaml";
 import { commands } from "../../../src/cli/main.ts";
-import { builtinScenarios } from "../../../src/scenario/importers/builtin-scenarios.ts";
-import { toAsciiJson, toAsciiYaml } from "../../../src/text/ascii-escapes.ts";
-import { fakeNetwork, healthy, srvrOnly } from "../../status/recorded-servers.ts";
+import { builtinScenarios } from "../../../src/core/importers/builtin-scenarios.ts";
+import { toAsciiJson, toAsciiYaml } from "../../../src/core/text/ascii-escapes.ts";
+import { fakeNetwork, healthy, srvrOnly } from "../../real-ensembles/status/recorded-servers.ts";
 import { run } from "../fake-io.ts";
 
 const files = {

@@ -1,6 +1,6 @@
 import { expect } from "vitest";
 import { main } from "../../../src/cli/main.ts";
-import { widthOf } from "../../../src/render/text-width.ts";
+import { widthOf } from "../../../src/core/render/text-width.ts";
 import { fakeIo } from "../fake-io.ts";
 
 /**

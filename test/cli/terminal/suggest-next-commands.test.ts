@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
-import { languages } from "../../../src/messages/languages.ts";
-import { heightOf, widthOf } from "../../../src/render/text-width.ts";
+import { languages } from "../../../src/core/messages/languages.ts";
+import { heightOf, widthOf } from "../../../src/core/render/text-width.ts";
 import { argumentsOf, run } from "../fake-io.ts";
 
 const terminal = { columns: 80 };

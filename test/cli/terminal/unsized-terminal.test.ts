@@ -2,7 +2,7 @@ import { spawnSync } from "node:child_process";
 import { join } from "node:path";
 import { stripVTControlCharacters } from "node:util";
 import { expect, test } from "vitest";
-import { hangLimitMs } from "../../property-runs.ts";
+import { hangLimitMs } from "../../support/property-runs.ts";
 
 const program = join(import.meta.dirname, "../../../bin/zk-elect.cjs");
 const script = (command: string) =>

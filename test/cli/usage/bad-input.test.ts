@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { knownFields } from "../../scenario/known-fields.ts";
+import { knownFields } from "../../core/scenario/known-fields.ts";
 import { run, runAndGetErrors, systemError } from "../fake-io.ts";
 
 /** Returns the errors for a file, without the file name. Also checks that standard input gives the same errors. */

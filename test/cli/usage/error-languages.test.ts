@@ -2,9 +2,9 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { languages } from "../../../src/messages/languages.ts";
-import { widthOf } from "../../../src/render/text-width.ts";
-import { knownFields } from "../../scenario/known-fields.ts";
+import { languages } from "../../../src/core/messages/languages.ts";
+import { widthOf } from "../../../src/core/render/text-width.ts";
+import { knownFields } from "../../core/scenario/known-fields.ts";
 import { run, runAndGetErrors, runIn, systemError } from "../fake-io.ts";
 
 const files: Record<string, string> = {

@@ -2,8 +2,8 @@ import { describe, expect, test } from "vitest";
 import manifest from "../../../package.json" with { type: "json" };
 import { helpMessagesOf } from "../../../src/cli/translations.ts";
 import { optionNamesByCommand } from "../../../src/cli/usage/suggest.ts";
-import { languages } from "../../../src/messages/languages.ts";
-import { widthOf } from "../../../src/render/text-width.ts";
+import { languages } from "../../../src/core/messages/languages.ts";
+import { widthOf } from "../../../src/core/render/text-width.ts";
 import { run, runAndGetErrors } from "../fake-io.ts";
 
 const commands = Object.keys(helpMessagesOf("en").commands);

@@ -1,5 +1,0 @@
-import { createMessageLookup } from "../messages/languages.ts";
-import * as en from "./messages.en.ts";
-import * as zhCN from "./messages.zh-CN.ts";
-
-export const compareMessagesOf = createMessageLookup({ en, "zh-CN": zhCN });

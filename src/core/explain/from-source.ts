@@ -1,0 +1,116 @@
+import { type Path, pathToLocation } from "../errors/field-path.ts";
+import { InputError } from "../errors/input-error.ts";
+import type { ExplainTools, Source } from "../protocol-service.ts";
+import type { Cluster } from "../scenario/model/cluster.ts";
+import { simulate } from "../simulation/simulate.ts";
+import { traceHeader } from "../simulation/trace-header.ts";
+import { consumeTrace } from "../trace/consume-trace.ts";
+import { toJson } from "../trace/format/encode-as-ndjson.ts";
+import type { Header, ResultEvent, TraceEvent, TraceLine } from "../trace/format/events.ts";
+import { TraceView, type ZooKeeperView } from "../trace/trace-view.ts";
+import { type Conclusion, ConclusionTracker } from "./conclusion.ts";
+import { BriefExplainer, Explainer } from "./explainer.ts";
+import type { Explanation } from "./explanation.ts";
+import type { ExplainedRun } from "./what-if/results.ts";
+
+export async function buildExplanation(source: Source, options: { readonly condenses: boolean }): Promise<Explanation> {
+  const { sink, result, line } = await feed(source, (header) => new Explainer(header, options));
+  return sink.finish(result, line);
+}
+
+/**
+ * The view omits `send`, `receive` and `timeout` events. With `isBrief` it also omits a simulation's votes and
+ * tallies, of which a large election has millions.
+ */
+export async function buildConclusionWithView(
+  source: Source,
+  { isBrief }: { readonly isBrief: boolean },
+): Promise<{ conclusion: Conclusion; view: ZooKeeperView }> {
+  const events: TraceEvent[] = [];
+  const lines: number[] = [];
+  const { header, sink, result, line } = await feed(source, (header) => {
+    const tracker = new ConclusionTracker(header);
+    const omitsVotes = isBrief && header.source === "simulation";
+    const add = (event: TraceEvent, at: number) => {
+      tracker.add(event, at);
+      const { type } = event;
+      if (type === "send" || type === "receive" || type === "timeout") return;
+      if (omitsVotes && (type === "vote" || type === "tally")) return;
+      events.push(event);
+      lines.push(at);
+    };
+    return { tracker, add };
+  });
+  return { conclusion: sink.tracker.finish(result, line), view: new TraceView({ header, events, result }, lines) };
+}
+
+export function simulateAndExplain(cluster: Cluster, throwsOnStall = false): ExplainedRun {
+  // `--what-if` and `--why-not` need no individual notifications.
+  const explainer = new Explainer(traceHeader(cluster), { condenses: true });
+  const { result, line } = feedCluster(cluster, explainer, throwsOnStall);
+  return { explanation: explainer.finish(result, line), result };
+}
+
+/** Returns the scenario, to rerun it with changes. Real logs have none, so for them it returns their explanation. */
+export async function clusterOf(
+  source: Source,
+  { normalize, reportTruncatedTrace }: Pick<ExplainTools, "normalize" | "reportTruncatedTrace">,
+): Promise<Cluster | Explanation> {
+  if (source.kind === "cluster") return source.cluster;
+  const { header, sink, result, line } = await feed(source, (header) => new Explainer(header, { condenses: true }));
+  if (header.check) throw new InputError([{ file: source.name, fault: ["counterexampleRerun"] }]);
+  if (header.source === "log") return sink.finish(result, line);
+  if (!result) reportTruncatedTrace(line);
+  const { cluster } = toJson(header) as { cluster: unknown };
+  const place = (path: Path) => ({ file: source.name, line: 1, ...pathToLocation(["cluster", ...path]) });
+  return normalize({ data: cluster, faults: [], place });
+}
+
+export async function buildBriefExplanation(source: Source) {
+  const { sink, result, line } = await feed(source, (header) => new BriefExplainer(header));
+  return { ...sink.finish(result, line), lostWrites: sink.lostWrites, expect: result?.expect };
+}
+
+interface EventSink {
+  add(event: TraceEvent, line: number): void;
+}
+
+interface FedTrace<Sink> {
+  readonly header: Header;
+  readonly sink: Sink;
+  /** Undefined if the trace is truncated. */
+  readonly result: ResultEvent | undefined;
+  /** The line of the result, or the last line that could be read. */
+  readonly line: number;
+}
+
+/** Simulates a scenario or reads a trace, and passes every event to the sink that `start` returns. */
+async function feed<Sink extends EventSink>(source: Source, start: (header: Header) => Sink): Promise<FedTrace<Sink>> {
+  if (source.kind === "trace") return feedTrace(source, start);
+  const header = traceHeader(source.cluster);
+  const sink = start(header);
+  return { header, sink, ...feedCluster(source.cluster, sink) };
+}
+
+function feedCluster(cluster: Cluster, sink: EventSink, throwsOnStall = false): { result: ResultEvent; line: number } {
+  let line = 1;
+  const emit = (event: TraceEvent) => sink.add(event, ++line);
+  const result = simulate(cluster, emit, throwsOnStall);
+  return { result, line: line + 1 };
+}
+
+async function feedTrace<Sink extends EventSink>(
+  source: Extract<Source, { kind: "trace" }>,
+  start: (header: Header) => Sink,
+): Promise<FedTrace<Sink>> {
+  let started: { header: Header; sink: Sink } | undefined;
+  let result: ResultEvent | undefined;
+  const { last } = await consumeTrace(source.name, source.lines, (any, place) => {
+    const line = any as TraceLine;
+    if (line.type === "trace") started = { header: line, sink: start(line) };
+    else if (line.type === "result") result = line;
+    else started?.sink.add(line, place);
+  });
+  if (!started) throw new Error("a trace was read to its end without a header");
+  return { ...started, result, line: last };
+}

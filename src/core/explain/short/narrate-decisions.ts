@@ -1,0 +1,93 @@
+import { wrongTurnBefore } from "../../timeline/detours.ts";
+import type { Timeline } from "../../timeline/timeline.ts";
+import { condenseThreshold } from "../../trace/cluster/servers.ts";
+import type { DecideEvent, StateEvent } from "../../trace/format/events.ts";
+import type { Occurrence } from "../../trace/leaderships.ts";
+import type { ZooKeeperSegment } from "../../trace/trace-view.ts";
+import { describeElection, findElectingDecision, findWait } from "./how-elected.ts";
+import { mergeInto, mergeWindowMs, type StatementList } from "./statement-list.ts";
+
+/** Tells who is elected, and who follows. Servers that decide at about the same time as their leader share its item. */
+export class DecisionNarrator {
+  readonly #timeline: Timeline;
+  readonly #list: StatementList;
+  /** The servers that have a `state` event. Real logs may have none for a server, so its state is unknown. */
+  readonly #sidsWithStates: ReadonlySet<number>;
+  /** In a large ensemble, the last vote changes around a decision are left out. */
+  readonly #isLarge: boolean;
+
+  constructor(timeline: Timeline, list: StatementList) {
+    const { view } = timeline;
+    this.#timeline = timeline;
+    this.#list = list;
+    this.#sidsWithStates = new Set(view.ofType("state").map(({ event }) => event.sid));
+    this.#isLarge = view.trace.header.cluster.servers.length > condenseThreshold;
+  }
+
+  /** `change` makes a server LEADING. */
+  tellLeader(change: Occurrence<StateEvent>): void {
+    const timeline = this.#timeline;
+    const term = timeline.terms.find(({ began }) => began?.index === change.index);
+    const decision = term && findElectingDecision(term, timeline);
+    if (!decision) {
+      this.#tellUnelectedLeader(change);
+      return;
+    }
+    const wait = findWait(decision, timeline);
+    if (wait) this.#list.add(wait, change, wait.events);
+    this.#list.add(describeElection(decision, change.index + 1, timeline), change, [decision.line, change.line]);
+  }
+
+  /** Ignores the leader's own decision, which `tellLeader` tells. */
+  tellFollower(decision: Occurrence<DecideEvent>, step: ZooKeeperSegment): void {
+    const { sid, leader, via, supporters } = decision.event;
+    if (sid === leader) return;
+    // The state change is the event right after the decision.
+    const observes = this.#timeline.stateAt(sid, decision.index + 2) === "OBSERVING";
+    if (via === "joined") {
+      const turn = wrongTurnBefore(decision.event);
+      if (turn) this.#list.add({ kind: "tried-first", ...turn }, decision);
+      this.#list.addOrMerge({ kind: "joins", sids: [sid], leader, observes }, decision);
+      return;
+    }
+    if (!observes && this.#leaveToLeadersItem(decision, step)) return;
+
+    const isCounted = supporters.length > 0;
+    const leaderState = this.#sidsWithStates.has(leader) ? this.#timeline.stateAt(leader, decision.index) : undefined;
+    this.#list.addOrMerge({ kind: "follows", sids: [sid], leader, leaderState, observes, isCounted }, decision);
+  }
+
+  #tellUnelectedLeader(change: Occurrence<StateEvent>): void {
+    const { sid, reason } = change.event;
+    // A log with missing lines can look like a handover, so also require a membership change.
+    const isHandover = reason === "reconfigured" && this.#timeline.view.ofType("members").length > 0;
+    if (isHandover) this.#list.add({ kind: "takes-over", leader: sid }, change);
+    else this.#list.add({ kind: "seen", sids: [sid], state: "LEADING" }, change);
+  }
+
+  /** Returns true if the leader's "is elected" item names this follower. That item comes next, or is the last one. */
+  #leaveToLeadersItem(decision: Occurrence<DecideEvent>, step: ZooKeeperSegment): boolean {
+    const list = this.#list;
+    const { sid, leader } = decision.event;
+    if (this.#isLeaderAboutToLead(decision, step)) {
+      if (!this.#isLarge || list.statements.at(-1)?.kind !== "vote-changed") list.flushVoteChanges();
+      return true;
+    }
+    if (this.#isLarge) list.voteChanges.reset(sid);
+    else list.flushVoteChanges();
+    const elected = list.findMergeTarget("elected", decision.event, (item) => item.leader === leader);
+    if (!elected || elected !== list.statements.at(-1)) return false;
+    elected.followers.push(sid);
+    mergeInto(elected, decision);
+    return true;
+  }
+
+  #isLeaderAboutToLead({ event, index }: Occurrence<DecideEvent>, step: ZooKeeperSegment): boolean {
+    const timeline = this.#timeline;
+    const term = timeline.terms.find(({ sid, began }) => sid === event.leader && began && began.index > index);
+    if (!term?.began) return false;
+    const isSoon = term.began.index < step.to && term.began.event.t - event.t <= mergeWindowMs;
+    if (!isSoon || timeline.leaderOf(event.sid, term.began.index) !== event.leader) return false;
+    return findElectingDecision(term, timeline) !== undefined;
+  }
+}

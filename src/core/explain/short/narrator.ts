@@ -1,0 +1,128 @@
+import type { LeaderOverlap, Timeline } from "../../timeline/timeline.ts";
+import type { StateEvent, StepEvent, TraceEvent } from "../../trace/format/events.ts";
+import type { Occurrence } from "../../trace/leaderships.ts";
+import { sidsOf, sortUnique } from "../../trace/lists.ts";
+import { parseStep } from "../../trace/parse-step.ts";
+import type { ZooKeeperSegment } from "../../trace/trace-view.ts";
+import { DecisionNarrator } from "./narrate-decisions.ts";
+import { ServiceNarrator } from "./narrate-service.ts";
+import { VoteNarrator } from "./narrate-votes.ts";
+import { type DraftItem, StatementList } from "./statement-list.ts";
+import type { StepStatement, TwoLeadersClaim } from "./statements.ts";
+
+/**
+ * Turns the events of a trace into statements. It tells steps and changes of state itself, and hands votes, decisions
+ * and service to a narrator each. Call `tellStep` for every step in order: an election can outlast a step.
+ */
+export class Narrator {
+  readonly #timeline: Timeline;
+  readonly #list: StatementList;
+  readonly #votes: VoteNarrator;
+  readonly #decisions: DecisionNarrator;
+  readonly #service: ServiceNarrator;
+  /** The periods with two leaders, by the index of the event that begins each. */
+  readonly #overlaps: ReadonlyMap<number, LeaderOverlap>;
+
+  constructor(timeline: Timeline) {
+    this.#timeline = timeline;
+    this.#list = new StatementList(timeline.view);
+    this.#votes = new VoteNarrator(timeline, this.#list);
+    this.#decisions = new DecisionNarrator(timeline, this.#list);
+    this.#service = new ServiceNarrator(timeline, this.#list);
+    this.#overlaps = new Map(timeline.overlaps.map((overlap) => [overlap.began?.index ?? 0, overlap]));
+  }
+
+  tellStep(step: ZooKeeperSegment): StepStatement[] {
+    this.#list.beginStep(step.number);
+    step.events.forEach((event, offset) => {
+      const index = step.from + offset;
+      this.#service.tellOutageBefore(event, index, step);
+      this.#tellEvent(event, index, step);
+      this.#tellTwoLeaders(index);
+    });
+    this.#service.tellOutageAtEnd(step);
+    this.#votes.endStep(step);
+    return this.#list.endStep();
+  }
+
+  #tellEvent(event: TraceEvent, index: number, step: ZooKeeperSegment): void {
+    // Votes come first, so that no object is allocated for them: a large election can have half a million.
+    if (event.type === "vote") {
+      this.#votes.tellVote(event, index, step);
+      return;
+    }
+    const line = this.#timeline.view.lineOf(index);
+    switch (event.type) {
+      case "step":
+        this.#tellAction({ event, index, line });
+        break;
+      case "state":
+        this.#tellStateChange({ event, index, line }, step);
+        break;
+      case "tally":
+        this.#votes.noteTally({ event, index, line });
+        break;
+      case "decide":
+        this.#decisions.tellFollower({ event, index, line }, step);
+        break;
+      case "phase":
+        this.#service.tellPhase({ event, index, line }, step);
+        break;
+      case "members": {
+        const sids = sortUnique([...event.voters, ...(event.observers ?? [])]);
+        this.#list.add({ kind: "members", sids }, { event, index, line });
+        break;
+      }
+    }
+  }
+
+  #tellAction(step: Occurrence<StepEvent>): void {
+    const leader = this.#timeline.view.leadersAt(step.index).at(-1)?.sid;
+    this.#list.add({ kind: "step", action: step.event.action, leader }, step);
+  }
+
+  #tellStateChange(change: Occurrence<StateEvent>, step: ZooKeeperSegment): void {
+    const { sid, to } = change.event;
+    let looking: DraftItem<"looking"> | undefined;
+    if (to === "LOOKING") looking = this.#tellLooking(change);
+    else if (to === "LEADING") this.#decisions.tellLeader(change);
+    else if (to === "DOWN") this.#tellDown(change, step);
+    else if (this.#lacksDecision(change)) this.#list.addOrMerge({ kind: "seen", sids: [sid], state: to }, change);
+    this.#votes.restart(sid, looking);
+  }
+
+  #tellLooking(change: Occurrence<StateEvent>): DraftItem<"looking"> {
+    const { sid, from, reason } = change.event;
+    const hadLeader = from === "FOLLOWING" || from === "OBSERVING";
+    const leader = hadLeader ? this.#timeline.leaderOf(sid, change.index) : undefined;
+    const silent = reason === "quorum-lost" ? this.#findSilentServers(change.index + 1) : [];
+    return this.#list.addOrMerge({ kind: "looking", sids: [sid], from, reason, leader, votes: [], silent }, change);
+  }
+
+  #findSilentServers(moment: number): number[] {
+    const sids = sidsOf(this.#timeline.view.trace.header.cluster.servers);
+    return sids.filter((sid) => this.#timeline.serverAt(sid, moment).kind === "silent");
+  }
+
+  #tellDown(change: Occurrence<StateEvent>, step: ZooKeeperSegment): void {
+    const { sid, from, reason, t } = change.event;
+    const isToldByStep = t === step.start && parseStep(step.step?.action).fail?.includes(sid);
+    if (isToldByStep) return;
+    this.#list.addOrMerge({ kind: "down", sids: [sid], reason, wasLeading: from === "LEADING" }, change);
+  }
+
+  /** A server normally follows or observes right after its decision, which tells it. Real logs can lack that. */
+  #lacksDecision({ event, index }: Occurrence<StateEvent>): boolean {
+    if (event.inferred || event.reason === "reconfigured") return false;
+    return this.#timeline.view.trace.events[index - 1]?.type !== "decide";
+  }
+
+  #tellTwoLeaders(index: number): void {
+    const overlap = this.#overlaps.get(index);
+    if (overlap) this.#list.add(describeOverlap(overlap), this.#timeline.view.occurrence(index), overlap.events);
+  }
+}
+
+export function describeOverlap({ sids, ms, ended }: LeaderOverlap): TwoLeadersClaim {
+  return { kind: "two-leaders", sids, ms, isOver: ended !== undefined };
+}

@@ -1,0 +1,244 @@
+/** The effect of a run on the servers' data. */
+
+import type { LostWriteCounts } from "../../messages/election-table.en.ts";
+import type { WriteOutcome } from "../../rounds/write-outcomes.ts";
+import { countWrites, mergeRanges, toValidRanges } from "../../rounds/zxid-set.ts";
+import type { Timeline } from "../../timeline/timeline.ts";
+import type { PhaseEvent, TraceCluster } from "../../trace/format/events.ts";
+import type { Occurrence } from "../../trace/leaderships.ts";
+import { groupBy, sidsOf, sortUnique } from "../../trace/lists.ts";
+import { parseStep } from "../../trace/parse-step.ts";
+import type { ZooKeeperView } from "../../trace/trace-view.ts";
+import { epochOf, isEpochStart } from "../../zxid.ts";
+import { countLostWrites, mayBeAcknowledged } from "../lost-writes.ts";
+import { type TransactionReport, TransactionTracker } from "../transaction-tracker.ts";
+import type { Fate } from "../write-facts.ts";
+import { findLastWonElection } from "./how-elected.ts";
+import { type FateClaim, place, stepAt, type WriteStatement } from "./statements.ts";
+
+type Sync = Occurrence<PhaseEvent>;
+
+const reports = new WeakMap<ZooKeeperView, TransactionReport>();
+
+/** What happened to the writes. The report cites event indexes, not lines. */
+export function reportTransactions(view: ZooKeeperView): TransactionReport {
+  const known = reports.get(view);
+  if (known) return known;
+  const tracker = new TransactionTracker(view.trace.header);
+  for (const [index, event] of view.trace.events.entries()) tracker.add(event, index);
+  const report = tracker.finish();
+  reports.set(view, report);
+  return report;
+}
+
+export function countAcknowledgedLosses(view: ZooKeeperView): LostWriteCounts | undefined {
+  return countLostWrites(reportTransactions(view).outcomes);
+}
+
+export function findWriteStatements(timeline: Timeline): WriteStatement[] {
+  const { view } = timeline;
+  const report = reportTransactions(view);
+  const syncs = view.ofType("phase").filter(({ event }) => event.detail.leader !== event.sid);
+  return [
+    ...findFailedStarts(view),
+    ...findSnapshotZxids(report, view),
+    ...mergeLosses(findFates(report, view)),
+    ...findDeletions(report.outcomes, view),
+    ...findDivergedLearners(report.outcomes, timeline),
+    ...findWinnerAfterWrite(timeline),
+    ...findWritesLeftInTree(syncs, view),
+    ...findCatchUps(syncs, view),
+  ].sort((a, b) => a.step - b.step || a.t - b.t);
+}
+
+function findFailedStarts(view: ZooKeeperView): WriteStatement[] {
+  return view.ofType("state").flatMap(({ event: { sid, reason, zxid = 0n }, index }) => {
+    return reason === "epoch-behind" ? [{ kind: "cannot-start", sid, zxid, ...place(view, [index]) }] : [];
+  });
+}
+
+/** The note is repeated for this many steps at most. */
+const maxSnapshotNotes = 2;
+
+/** Only the last such zxid that a server votes with is explained, at the snapshots that gave it. */
+function findSnapshotZxids({ facts }: TransactionReport, view: ZooKeeperView): WriteStatement[] {
+  const votes = facts.flatMap(({ fact }) => (fact.kind === "snapshot-vote" ? [fact] : []));
+  const last = votes.at(-1);
+  if (!last) return [];
+  const { leader, zxid } = last;
+  const snapshots = votes
+    .filter((vote) => vote.zxid === zxid && vote.leader === leader)
+    .map(({ sid, events }) => ({ sid, events, index: events[0] ?? 0 }))
+    .sort((a, b) => a.index - b.index);
+  const steps = groupBy(snapshots, ({ index }) => String(stepAt(view, index)));
+  return steps.slice(-maxSnapshotNotes).map((same) => {
+    const proof = same.flatMap(({ events }) => events);
+    const when = place(
+      view,
+      same.map(({ index }) => index),
+      proof,
+    );
+    return { kind: "snapshot-zxid", sids: sortUnique(sidsOf(same)), leader, zxid, ...when };
+  });
+}
+
+function findFates({ fates, outcomes }: TransactionReport, view: ZooKeeperView): WriteStatement[] {
+  const hasWrites = view.steps.some(({ step }) => parseStep(step.action).write !== undefined);
+  return fates.flatMap((fate): WriteStatement[] => {
+    const { kind, range, left, inTree, events } = fate;
+    const when = place(view, kind === "open" ? [view.trace.events.length - 1] : events.slice(-1), events);
+    if (kind === "kept") return fates.length === 1 && hasWrites ? [{ kind, ...when }] : [];
+    const claim = toFateClaim(fate, view.trace.header.cluster);
+    const outcome = outcomes.find((one) => one.range === range);
+    if (claim.kind === "lost" && outcome && isOneDeletion(outcome, view)) {
+      const indexes = outcome.deletions.map(({ line }) => line);
+      return [{ ...claim, kind: "deleted", ...place(view, indexes) }];
+    }
+    // "stays-in-tree" tells this story.
+    if (claim.kind === "lost" && !claim.doubt && inTree && left.length === 0) return [];
+    return [{ ...claim, ...when }];
+  });
+}
+
+/** One election can lose writes whose copies end differently. They share a statement, which then names no copy. */
+function mergeLosses(statements: readonly WriteStatement[]): WriteStatement[] {
+  const keyOf = (one: WriteStatement) => {
+    const isLoss = one.kind === "lost" || one.kind === "undone" || one.kind === "committed-lost";
+    return isLoss ? JSON.stringify({ ...one, ranges: [], left: [] }) : String(statements.indexOf(one));
+  };
+  return groupBy(statements, keyOf).map(([first, ...others]) => {
+    if (others.length === 0 || !("ranges" in first)) return first;
+    const ranges = mergeRanges([first, ...others].flatMap((one) => ("ranges" in one ? one.ranges : [])));
+    if (!("left" in first)) return { ...first, ranges };
+    const isLeftSame = others.every((one) => "left" in one && String(one.left) === String(first.left));
+    return { ...first, ranges, left: isLeftSame ? first.left : [] };
+  });
+}
+
+/** All servers that ever had the unacknowledged writes delete them in one step, so one sentence says it all. */
+function isOneDeletion(outcome: WriteOutcome, view: ZooKeeperView): boolean {
+  const { isLost, had, left, deletions } = outcome;
+  if (!isLost || mayBeAcknowledged(outcome) || left.length > 0) return false;
+  const steps = new Set(deletions.map(({ line }) => stepAt(view, line)));
+  return steps.size === 1 && String(sortUnique(sidsOf(deletions))) === String(had);
+}
+
+function findDeletions(outcomes: readonly WriteOutcome[], view: ZooKeeperView): WriteStatement[] {
+  const copies = outcomes
+    .filter((outcome) => !isOneDeletion(outcome, view))
+    .flatMap(({ range, isLost, left, deletions }) =>
+      groupBy(deletions, ({ line }) => String(stepAt(view, line))).map((same) => {
+        return { range, keptBy: isLost ? [] : left, sids: sortUnique(sidsOf(same)), at: same.map(({ line }) => line) };
+      }),
+    );
+  return groupBy(copies, ({ at, keptBy }) => `${at} ${keptBy}`).map((same) => {
+    const [{ sids, keptBy, at }] = same;
+    const ranges = mergeRanges(same.map(({ range }) => range));
+    return { kind: "copy-deleted", sids, ranges, keptBy, ...place(view, at) };
+  });
+}
+
+function findDivergedLearners(outcomes: readonly WriteOutcome[], timeline: Timeline): WriteStatement[] {
+  const { view, end } = timeline;
+  const isLearner = (sid: number) => ["follows", "observes"].includes(timeline.serverAt(sid, end).kind);
+  return outcomes.flatMap(({ reused, left }): WriteStatement[] => {
+    const sids = reused.length > 0 ? left.filter(isLearner) : [];
+    return sids.length === 0 ? [] : [{ kind: "diverged", sids, ranges: reused, ...place(view, [end - 1]) }];
+  });
+}
+
+/** Not for a fate of the kind "kept". */
+export function toFateClaim(fate: Fate, { servers }: Pick<TraceCluster, "servers">): FateClaim {
+  const { kind, range, leader, sids, left, had = sids, mayBeConfirmed: why } = fate;
+  const ranges = [range];
+  if (kind === "undone") return { kind, ranges, leader, left, byEpoch: fate.byEpoch === true };
+  if (kind === "survived") return { kind, ranges, leader, sids };
+  if (kind === "open" || kind === "committed-lost") return { kind, ranges, sids };
+  const empty = sidsOf(servers.filter(({ role, zxid, damaged }) => role === "participant" && zxid === 0n && !damaged));
+  return {
+    kind: "lost",
+    ranges,
+    sids: had,
+    left,
+    doubt: why && { why, empty, isOddStart: had.length === sids.length },
+  };
+}
+
+function findWinnerAfterWrite(timeline: Timeline): WriteStatement[] {
+  const { view } = timeline;
+  const won = findLastWonElection(timeline);
+  if (!won || view.trace.header.source === "log" || !isEpochStart(won.event.vote.zxid)) return [];
+  const { leader, vote } = won.event;
+  const heard = view.trace.header.cluster.servers.filter(({ sid, role, weight }) => {
+    const { presence, reaches } = view.servers.of(sid, won.index) ?? {};
+    return role === "participant" && weight !== 0 && presence === "up" && (reaches?.includes(leader) ?? true);
+  });
+  const wins = Math.max(...sidsOf(heard));
+  return [{ kind: "after-any-write", epoch: epochOf(vote.zxid), leader, wins, ...place(view, [won.index]) }];
+}
+
+function findWritesLeftInTree(syncs: readonly Sync[], view: ZooKeeperView): WriteStatement[] {
+  const last = new Map<number, Sync>();
+  for (const sync of syncs) {
+    const { sid, detail } = sync.event;
+    if (detail.mode === "SNAP") last.delete(sid);
+    if (toValidRanges(detail.inTree).length > 0) last.set(sid, sync);
+  }
+  const inOrder = [...last.values()].sort((a, b) => a.index - b.index);
+  return groupByStep(inOrder, view, ({ mode, inTree }) => `${mode === "SNAP"} ${inTree}`).map((same) => {
+    const { mode, leader, inTree } = same[0].event.detail;
+    const kind = mode === "SNAP" ? "comes-back" : "stays-in-tree";
+    return { kind, leader, sids: sidsIn(same), ranges: toValidRanges(inTree), ...placeSyncs(same, view) };
+  });
+}
+
+/** With more different catch-ups from one leader in a step, they share one statement. */
+const maxCatchUps = 2;
+
+function findCatchUps(syncs: readonly Sync[], view: ZooKeeperView): WriteStatement[] {
+  const receivedIn = ({ event }: Sync) => toValidRanges(event.detail.received);
+  const saved = syncs.filter((sync) => receivedIn(sync).length > 0 && isSaved(sync, view));
+  return groupByStep(saved, view, () => "").flatMap((all): WriteStatement[] => {
+    const { leader } = all[0].event.detail;
+    const groups = groupByStep(all, view, ({ mode, received }) => `${mode === "SNAP"} ${received}`);
+    if (groups.length > maxCatchUps) {
+      const most = Math.max(...all.map((sync) => countWrites(receivedIn(sync))));
+      return [{ kind: "all-caught-up", leader, sids: sidsIn(all), most, ...placeSyncs(all, view) }];
+    }
+    return groups.map((same) => {
+      const ranges = receivedIn(same[0]);
+      const isSnapshot = same[0].event.detail.mode === "SNAP";
+      return { kind: "caught-up", leader, sids: sidsIn(same), ranges, isSnapshot, ...placeSyncs(same, view) };
+    });
+  });
+}
+
+/** A learner may crash, or lose its leader, before it has saved what it received. */
+function isSaved({ event: { sid, detail }, index }: Sync, view: ZooKeeperView): boolean {
+  const { events } = view.trace;
+  let isWritten = false;
+  for (let at = index + 1; at < events.length; at++) {
+    const event = events[at];
+    if (!event || !("sid" in event) || event.sid !== sid) continue;
+    if (event.type === "phase") return true;
+    if (event.type === "epoch") isWritten = true;
+    if (event.type !== "state") continue;
+    const { zxid } = event;
+    return zxid === undefined ? isWritten : toValidRanges(detail.received).every(([, last]) => last <= zxid);
+  }
+  return isWritten;
+}
+
+/** Only synchronizations in one step and with one leader share a group. */
+function groupByStep(syncs: readonly Sync[], view: ZooKeeperView, keyOf: (detail: PhaseEvent["detail"]) => string) {
+  return groupBy(syncs, ({ event: { detail }, index }) => `${stepAt(view, index)} ${detail.leader} ${keyOf(detail)}`);
+}
+
+function sidsIn(syncs: readonly Sync[]): number[] {
+  return sidsOf(syncs.map(({ event }) => event));
+}
+
+function placeSyncs(syncs: readonly Sync[], view: ZooKeeperView) {
+  const indexes = syncs.map(({ index }) => index);
+  return place(view, indexes);
+}

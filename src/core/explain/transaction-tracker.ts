@@ -1,0 +1,241 @@
+import type { Batch } from "../rounds/batches.ts";
+import { isFromRealDisks } from "../rounds/initial-zxids.ts";
+import { WriteLedger } from "../rounds/write-ledger.ts";
+import { findWriteOutcomes, type WriteOutcome } from "../rounds/write-outcomes.ts";
+import { HistoryTracker } from "../rounds/zxid-tracker.ts";
+import type { EventAtLine } from "../timeline/standing.ts";
+import type {
+  CommitEvent,
+  DecideEvent,
+  Header,
+  PhaseEvent,
+  TraceEvent,
+  VoteEvent,
+  ZxidRange,
+} from "../trace/format/events.ts";
+import { sortUnique } from "../trace/lists.ts";
+import { counterOf } from "../zxid.ts";
+import { mayBeAcknowledged, toLossFact, toLostFate } from "./lost-writes.ts";
+import type { Fate, KeptFact } from "./write-facts.ts";
+import type { ZabFact } from "./zab-facts.ts";
+
+interface FactAtLine {
+  readonly line: number;
+  readonly fact: ZabFact;
+}
+
+export interface TransactionReport {
+  readonly facts: readonly FactAtLine[];
+  /** Covers the transactions that existed during a change of leader, and those still uncommitted at the end. */
+  readonly fates: readonly Fate[];
+  readonly outcomes: readonly WriteOutcome[];
+}
+
+/** The state of the writes when a leader was elected. */
+interface Term {
+  readonly decide: EventAtLine<DecideEvent>;
+  readonly open: readonly Batch[];
+  /** The uncommitted writes that a leader passed on, in a proposal or during synchronization. */
+  readonly passedOn: readonly ZxidRange[];
+  readonly committed: Quorum | undefined;
+}
+
+/** The servers that have logged the last committed transaction. */
+interface Quorum {
+  readonly zxid: bigint;
+  readonly sids: readonly number[];
+  readonly lines: readonly number[];
+}
+
+/** Tracks which transactions survive each election. Real logs show no transactions, so this needs a simulation. */
+export class TransactionTracker {
+  readonly #facts: FactAtLine[] = [];
+  readonly #history: HistoryTracker;
+  readonly #ledger: WriteLedger | undefined;
+  readonly #terms = new Map<number, Term>();
+  /** Each server's last synchronization. */
+  readonly #lastSyncs = new Map<number, EventAtLine<PhaseEvent>>();
+  readonly #written = new Map<string, Quorum>();
+  readonly #received: ZxidRange[] = [];
+  /** The zxids of real disks do not prove that a leader has every write that was committed before the trace. */
+  readonly #isFromRealDisks: boolean;
+  #committed: Quorum | undefined = undefined;
+
+  constructor(header: Header) {
+    this.#ledger = header.source === "simulation" ? new WriteLedger(header.cluster) : undefined;
+    this.#history = new HistoryTracker(header, this.#ledger);
+    this.#isFromRealDisks = isFromRealDisks(header.cluster);
+  }
+
+  add(event: TraceEvent, line: number): void {
+    if (event.type === "send" || event.type === "receive") return;
+    if (event.type === "vote") this.#voted(event, line);
+    if (!this.#ledger) {
+      if (event.type === "phase") this.#noteSync(event, line);
+      return;
+    }
+    this.#ledger.add(event, line);
+    this.#history.add(event);
+    switch (event.type) {
+      case "decide":
+        this.#decided({ event, line });
+        break;
+      case "refuse": {
+        const { sid, t, from, currentEpoch, zxid } = event;
+        const { decide } = this.#terms.get(sid) ?? {};
+        const own = decide && { currentEpoch: decide.event.vote.peerEpoch, zxid: decide.event.vote.zxid };
+        const events = [...(decide ? [decide.line] : []), line];
+        this.#facts.push({ line, fact: { kind: "refused", sid, t, from, currentEpoch, zxid, own, events } });
+        break;
+      }
+      case "epoch":
+        if (event.file === "currentEpoch") this.#noteWritten(event, line);
+        break;
+      case "phase":
+        this.#entered(event, line);
+        break;
+      case "commit":
+        this.#noteCommitted(event, line);
+        break;
+    }
+  }
+
+  /** Whether a write is lost is known only at the end: a late ACK or a later leader can still commit it. */
+  finish(): TransactionReport {
+    const outcomes = this.#ledger ? findWriteOutcomes(this.#ledger) : [];
+    const losses = outcomes
+      .filter(({ isLost }) => isLost)
+      .map((outcome) => ({ outcome, fate: this.#withTrees(toLostFate(outcome)) }));
+    const serious = losses.filter(({ outcome }) => mayBeAcknowledged(outcome));
+    const keptUntil = Math.min(...serious.map(({ outcome, fate }) => outcome.omission?.serving.line ?? lastLine(fate)));
+    const facts = [
+      ...this.#facts.filter(({ line, fact }) => fact.kind !== "kept" || line < keptUntil),
+      ...losses.flatMap(({ outcome, fate }) => toLossFact(fate, outcome) ?? []),
+    ].sort((a, b) => a.line - b.line);
+    const settled = [...facts.flatMap(({ fact }) => toSurvivedFate(fact)), ...losses.map(({ fate }) => fate)];
+    const fates = [
+      ...settled.sort((a, b) => lastLine(a) - lastLine(b)),
+      ...outcomes.flatMap(toOpenFate),
+      ...(serious.length === 0 ? this.#kept() : []),
+    ];
+    return { facts, fates, outcomes };
+  }
+
+  #withTrees({ events, ...fate }: Fate): Fate {
+    const inTree = this.#history.findServersWithTree(fate.range);
+    return { ...fate, ...(inTree.length > 0 && { inTree }), events };
+  }
+
+  #kept(): Fate[] {
+    const last = this.#facts.findLast(({ fact }) => fact.kind === "kept")?.fact;
+    if (last?.kind !== "kept") return [];
+    const { sid, sids, zxid, events } = last;
+    return [{ kind: "kept", range: [0n, zxid], leader: sid, sids, dropped: [], left: [], events }];
+  }
+
+  #voted({ sid, by, vote: { leader, zxid } }: VoteEvent, line: number): void {
+    const lastSync = this.#lastSyncs.get(sid);
+    if (by !== "initial" || leader !== sid || !lastSync || zxid === 0n || counterOf(zxid) !== 0) return;
+    const { mode, zxid: ends, leader: sender } = lastSync.event.detail;
+    if (mode !== "SNAP" || ends !== zxid) return;
+    const events = [lastSync.line, line];
+    this.#facts.push({ line, fact: { kind: "snapshot-vote", sid, leader: sender, zxid, events } });
+  }
+
+  #decided(decide: EventAtLine<DecideEvent>): void {
+    const { sid, leader, via } = decide.event;
+    if (sid !== leader || via !== "quorum") return;
+    const open = this.#history
+      .batches(({ committed, lost }) => !committed && !lost)
+      .filter(({ servers }) => servers.length > 0);
+    const isPassedOn = ({ proposed, range }: Batch) =>
+      proposed !== undefined || this.#received.some((received) => overlap(received, range));
+    const passedOn = open.filter(isPassedOn).map(({ range }) => range);
+    this.#terms.set(sid, { decide, open, passedOn, committed: this.#committed });
+  }
+
+  #noteSync(event: PhaseEvent, line: number): void {
+    const { sid, phase, detail } = event;
+    if (phase === "synchronization" && detail.leader !== sid) this.#lastSyncs.set(sid, { event, line });
+  }
+
+  #noteWritten({ sid, leader, epoch }: Extract<TraceEvent, { type: "epoch" }>, line: number): void {
+    const key = `${leader} ${epoch}`;
+    const { sids, lines } = this.#written.get(key) ?? { sids: [], lines: [] };
+    this.#written.set(key, { zxid: 0n, sids: sortUnique([...sids, sid]), lines: [...lines, line] });
+  }
+
+  #isAfterLastCommit(zxid: bigint): boolean {
+    return this.#committed === undefined || zxid > this.#committed.zxid;
+  }
+
+  #noteCommitted({ zxid, servers }: CommitEvent, line: number): void {
+    if (this.#isAfterLastCommit(zxid)) this.#committed = { zxid, sids: servers, lines: [line] };
+  }
+
+  #entered(event: PhaseEvent, line: number): void {
+    const { sid, phase, detail } = event;
+    this.#noteSync(event, line);
+    if (phase === "synchronization") this.#received.push(...(detail.received ?? []));
+    if (phase !== "broadcast" || detail.leader !== sid) return;
+    const term = this.#terms.get(sid);
+    this.#terms.delete(sid);
+    const isUndone = this.#ledger?.omitsCommitted(event) === true;
+    if (isUndone) this.#committed = undefined;
+    if (!term) return;
+    const { decide, committed } = term;
+    if (committed && !isUndone && !this.#isFromRealDisks && decide.event.supporters.length > 0) {
+      const { zxid, sids, lines } = committed;
+      this.#settle(event, line, decide, sids, (settled) => ({
+        kind: "kept",
+        zxid,
+        ...settled,
+        events: sortUnique([...lines, ...settled.events]),
+      }));
+    }
+    this.#settleOpen(term, event, line);
+  }
+
+  /** Called when the new leader starts serving. */
+  #settleOpen({ decide, open, passedOn }: Term, event: PhaseEvent, line: number): void {
+    const now = this.#history.batches(({ committed }) => committed === event);
+    for (const { range, servers } of open) {
+      // A surviving write is mentioned only if the trace shows a leader passing it on.
+      if (!passedOn.includes(range) || !now.some((batch) => overlap(batch.range, [range[0], range[0]]))) continue;
+      this.#settle(event, line, decide, servers, (settled) => ({ kind: "survived", range, ...settled }));
+      const written = this.#written.get(`${event.sid} ${event.detail.epoch}`);
+      if (written && this.#isAfterLastCommit(range[1])) this.#committed = { ...written, zxid: range[1] };
+    }
+  }
+
+  #settle(
+    { sid, t }: PhaseEvent,
+    line: number,
+    { event: { supporters }, line: decided }: EventAtLine<DecideEvent>,
+    sids: readonly number[],
+    make: (settled: Omit<KeptFact, "kind" | "zxid">) => ZabFact,
+  ): void {
+    const voters = [...supporters];
+    const both = sids.filter((other) => voters.includes(other));
+    this.#facts.push({ line, fact: make({ sid, t, sids, voters, both, events: [decided, line] }) });
+  }
+}
+
+function toSurvivedFate(fact: ZabFact): Fate[] {
+  if (fact.kind !== "survived") return [];
+  const { kind, range, sid, sids, events } = fact;
+  return [{ kind, range, leader: sid, sids, dropped: [], left: [], events }];
+}
+
+function toOpenFate({ range, isLost, isCommitted, proposal, left }: WriteOutcome): Fate[] {
+  if (isLost || isCommitted || !proposal) return [];
+  return [{ kind: "open", range, leader: proposal.event.sid, sids: left, dropped: [], left, events: [proposal.line] }];
+}
+
+function lastLine({ events }: Fate): number {
+  return events.at(-1) ?? 0;
+}
+
+function overlap([first, last]: ZxidRange, [start, end]: ZxidRange): boolean {
+  return first <= end && start <= last;
+}

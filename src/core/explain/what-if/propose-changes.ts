@@ -1,0 +1,113 @@
+import type { Cluster, Server } from "../../scenario/model/cluster.ts";
+import type { Change } from "../../scenario/model/what-if-change.ts";
+import { isBetterVote } from "../../trace/cluster/compare-votes.ts";
+import type { Vote } from "../../trace/format/events.ts";
+import { maxEpoch, maxZxid } from "../../zxid.ts";
+import type { Explanation, Loss } from "../explanation.ts";
+import { startOrder } from "./rerun.ts";
+
+/** Alternative ways to help a server win, in the order in which to try them. */
+export type Fixes = readonly (readonly Change[])[];
+
+/** FastLeaderElection ignores a zxid of all ones (`lastLoggedZxid == -1`). */
+const highestZxid = maxZxid - 1n;
+
+export function proposeFixes(loss: Loss, cluster: Cluster, explanation: Explanation): Fixes {
+  const { sid, criterion, own, winner } = loss;
+  switch (criterion) {
+    case "down":
+      return [[{ field: "up", sid }]];
+    case "observer":
+      return [makeVoter(sid, cluster, winner)];
+    case "weight":
+      return [[{ field: "weight", sid, value: 1 }]];
+    case "peerEpoch":
+      return winner
+        ? [
+            ...proposeEpoch(sid, winner.peerEpoch),
+            ...proposeEpoch(sid, winner.peerEpoch + 1),
+            ...proposeNoCrash(sid, cluster),
+          ]
+        : [];
+    case "zxid":
+      return winner
+        ? [...proposeZxid(sid, winner.zxid), ...proposeHigherVote(sid, winner), ...proposeNoCrash(sid, cluster)]
+        : [];
+    case "sid":
+      return winner ? [...proposeHigherVote(sid, winner), ...proposeNoCrash(sid, cluster)] : [];
+    case "late":
+      return [...proposeEarlierStart(loss, cluster, explanation), [{ field: "up", sid }]];
+    case "short":
+      return proposeAnotherVoter(sid, cluster, explanation, own);
+    default:
+      return [];
+  }
+}
+
+/** With hierarchical quorums, the new voter joins the winner's group. */
+function makeVoter(sid: number, { servers }: Cluster, winner: Vote | null): Change[] {
+  const grouped = servers.filter(({ group }) => group !== undefined);
+  const group = (grouped.find((server) => server.sid === winner?.leader) ?? grouped[0])?.group;
+  const role: Change = { field: "role", sid, value: "participant" };
+  return group === undefined ? [role] : [role, { field: "group", sid, value: group }];
+}
+
+/** Without its crash, the server might stay the leader or have newer data. */
+function proposeNoCrash(sid: number, { steps }: Cluster): Fixes {
+  const fails = steps.some(({ action }) =>
+    action.kind === "start" ? action.failed?.includes(sid) : action.kind === "fail" && action.sids.includes(sid),
+  );
+  return fails ? [[{ field: "up", sid }]] : [];
+}
+
+function proposeZxid(sid: number, value: bigint): Fixes {
+  return value > highestZxid ? [] : [[{ field: "zxid", sid, value }]];
+}
+
+function proposeEpoch(sid: number, value: number): Fixes {
+  return value > maxEpoch ? [] : [[{ field: "epoch", sid, value }]];
+}
+
+function proposeHigherVote(sid: number, winner: Vote): Fixes {
+  return [...proposeZxid(sid, winner.zxid + 1n), ...proposeEpoch(sid, winner.peerEpoch + 1)];
+}
+
+/** The order closest to the original comes first. */
+function proposeEarlierStart({ sid, decided = 0 }: Loss, cluster: Cluster, { parts }: Explanation): Fixes {
+  const order = startOrder(cluster);
+  const indexes = cluster.steps.flatMap(({ action }, index) => (action.kind === "start" ? [index] : []));
+  const own = order.findIndex((sids) => sids.includes(sid));
+  const inTime = indexes.filter((step, at) => {
+    const part = parts.find((one) => one.step?.index === step);
+    return at < own && part !== undefined && part.start < decided;
+  });
+  return inTime
+    .map((step) => indexes.indexOf(step))
+    .reverse()
+    .map((at) => [{ field: "start", order: moveInStartOrder(order, sid, at) }]);
+}
+
+/** Moving server 3 to index 0 turns [[1], [2], [3]] into [[1, 3], [2]]. */
+export function moveInStartOrder(order: readonly (readonly number[])[], sid: number, at: number): number[][] {
+  return order
+    .map((sids, index) => {
+      const others = sids.filter((other) => other !== sid);
+      return index === at ? [...others, sid].sort((a, b) => a - b) : others;
+    })
+    .filter((sids) => sids.length > 0);
+}
+
+/** Servers with a worse vote than `sid` come first, because they cannot beat it. */
+function proposeAnotherVoter(sid: number, { servers }: Cluster, { answer }: Explanation, own: Vote | null): Fixes {
+  const up = answer.kind === "none" ? answer.up : [];
+  const able = servers.filter((server) => {
+    return server.sid !== sid && server.role === "participant" && server.weight !== 0 && !up.includes(server.sid);
+  });
+  const worse = (server: Server) => own !== null && isBetterVote(own, voteOf(server));
+  const ordered = [...able.filter(worse), ...able.filter((server) => !worse(server))];
+  return ordered.map((server) => [{ field: "up", sid: server.sid }]);
+}
+
+function voteOf({ sid, zxid, epoch }: Server): Vote {
+  return { leader: sid, zxid, peerEpoch: epoch };
+}

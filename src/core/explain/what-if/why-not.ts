@@ -1,0 +1,236 @@
+import type { Cluster } from "../../scenario/model/cluster.ts";
+import { type Change, formatChanges, mergeChanges } from "../../scenario/model/what-if-change.ts";
+import type { ElectionJoinedFact, Explanation, Loss, VoteChangedFact } from "../explanation.ts";
+import { finalLeaderOf } from "./first-difference.ts";
+import { moveInStartOrder, proposeFixes } from "./propose-changes.ts";
+import {
+  findNewFollowersAhead,
+  type RerunnableScenario,
+  startOrder,
+  type Trial,
+  Trials,
+  toChangeFact,
+} from "./rerun.ts";
+import type { NoChange, SmallestChange, StartOrder, WhyNot } from "./results.ts";
+
+/** Real logs cannot be rerun, so for logs `baseline` is their explanation. */
+export function runWhyNot(baseline: RerunnableScenario | Explanation, sid: number): WhyNot {
+  const before = "before" in baseline ? baseline.before.explanation : baseline;
+  const loss = before.others.find((other) => other.sid === sid);
+  if (!loss) return { sid, before, loss: null, isBack: false, gaveUp: null, smallest: null };
+  const gaveUp = findSwitchToWinner(before, loss);
+  if (!("before" in baseline)) {
+    const smallest = { kind: "none", reason: "log", changes: [], text: "" } as const;
+    return { sid, before, loss, isBack: false, gaveUp, smallest };
+  }
+  const end = baseline.before.result.servers.find((server) => server.sid === sid)?.state;
+  const isBack = loss.criterion === "down" && end !== undefined && end !== "DOWN";
+  return { sid, before, loss, isBack, gaveUp, smallest: findSmallestChange(baseline, sid) };
+}
+
+function findSwitchToWinner(
+  { parts }: Explanation,
+  { sid, winner }: Loss,
+): VoteChangedFact | ElectionJoinedFact | null {
+  const changes = parts.flatMap(({ facts }) =>
+    facts.filter((fact) => fact.kind === "vote-changed" || fact.kind === "election-joined"),
+  );
+  const own = changes.filter((fact) => fact.sid === sid && winner !== null && fact.vote?.leader === winner.leader);
+  return own.at(-1) ?? null;
+}
+
+/** A large ensemble can need many, because each fix starts at most one missing server. */
+const maxFixes = 30;
+
+/** Prefers a change that a real ensemble could have: one that puts no follower ahead of the initial leader. */
+export function findSmallestChange(scenario: RerunnableScenario, sid: number): SmallestChange {
+  const smallest = search(new Trials(scenario, sid));
+  if (smallest.kind === "none" || !smallest.followersAhead) return smallest;
+  const possible = search(new Trials(scenario, sid, { raisesLeader: true }));
+  return possible.kind === "found" ? possible : smallest;
+}
+
+/** Repeats three steps: simulate, find why the server lost, and remove that cause. */
+function search(trials: Trials): SmallestChange {
+  const { sid } = trials;
+  let changes: readonly Change[] = [];
+  for (let fixes = 0; fixes < maxFixes; fixes++) {
+    const trial = trials.runWith(changes);
+    if (!trial) break;
+    const { explanation } = trial.run;
+    const loss = explanation.others.find((other) => other.sid === sid);
+    if (!loss) return found(trials, changes);
+    const candidates = proposeFixes(loss, trial.cluster, explanation).map((fix) => mergeChanges(changes, fix));
+    const next = candidates.find((candidate) => trials.wins(candidate)) ?? candidates.find(makesProgress(trials, loss));
+    if (!next) {
+      const { servers, answer } = explanation;
+      return notFound(trials, changes, reasonOf(loss, candidates.length > 0), { servers, answer, loss });
+    }
+    changes = next;
+  }
+  return notFound(trials, changes, "not-found");
+}
+
+/** Progress is losing for another reason or to another vote, or starting a server while a quorum is still missing. */
+function makesProgress(trials: Trials, before: Loss) {
+  return (changes: readonly Change[]): boolean => {
+    const explanation = trials.runWith(changes)?.run.explanation;
+    const loss = explanation?.others.find(({ sid }) => sid === before.sid);
+    if (!loss) return false;
+    if (loss.criterion !== before.criterion) return true;
+    if (loss.criterion === "short")
+      return changes.some((change) => change.field === "up" && isUp(change.sid, explanation));
+    const one = loss.winner;
+    const other = before.winner;
+    return one?.leader !== other?.leader || one?.zxid !== other?.zxid || one?.peerEpoch !== other?.peerEpoch;
+  };
+}
+
+function isUp(sid: number, explanation: Explanation | undefined): boolean {
+  return explanation?.answer.kind === "none" && explanation.answer.up.includes(sid);
+}
+
+function found(trials: Trials, changes: readonly Change[]): SmallestChange {
+  const isOwn = (change: Change) => !("sid" in change) || change.sid === trials.sid;
+  const least = minimizeChanges(trials, [...changes.filter(isOwn), ...changes.filter((change) => !isOwn(change))]);
+  const trial = least && trials.runWith(least.changes);
+  if (!least || !trial) return notFound(trials, changes, "not-found");
+  const asFact = (change: Change) => toChangeFact(change, trials.cluster);
+  const { leader } = trials.cluster;
+  const isLeaderRaised = leader !== null && trial.changes.length > least.changes.length;
+  const followersAhead = findNewFollowersAhead(trials.cluster, trial.cluster);
+  return {
+    kind: "found",
+    changes: trial.changes.map(asFact),
+    text: formatChanges(trial.changes),
+    after: trial.run,
+    attempts: least.attempts.map(({ change, instead, trial }) => ({
+      change: asFact(change),
+      instead: instead && asFact(instead),
+      text: formatChanges(trial.changes),
+      leader: finalLeaderOf(trial.run.explanation),
+    })),
+    ...(isLeaderRaised && { raisedLeader: leader }),
+    ...(followersAhead && { followersAhead }),
+  };
+}
+
+type After = Extract<SmallestChange, { kind: "none" }>["after"];
+
+function notFound(trials: Trials, changes: readonly Change[], reason: NoChange, after?: After): SmallestChange {
+  const facts = changes.map((change) => toChangeFact(change, trials.cluster));
+  return { kind: "none", reason, changes: facts, text: formatChanges(changes), ...(after && { after }) };
+}
+
+/** `tried` is true if the last step of the search tested at least one change. */
+function reasonOf({ criterion, winner }: Loss, tried: boolean): NoChange {
+  if (criterion === "cut-off" || criterion === "no-election") return criterion;
+  if (criterion === "short") return "no-quorum";
+  const byNumber = criterion === "peerEpoch" || criterion === "zxid" || criterion === "sid";
+  return byNumber && winner && !tried ? "limit" : "not-found";
+}
+
+/** The changes after `change` was reduced to `instead`, or removed if that is null. */
+interface ReducedChanges {
+  readonly change: Change;
+  readonly instead: Change | null;
+  readonly changes: readonly Change[];
+}
+
+/** A run which shows that the reduced change is not enough. */
+interface FailedReduction extends ReducedChanges {
+  readonly trial: Trial;
+}
+
+/** Each of `attempts` partly or fully undoes one of the changes, and shows that the server then loses. */
+interface Minimal {
+  readonly changes: readonly Change[];
+  readonly attempts: readonly FailedReduction[];
+}
+
+/** Removes or reduces each change as far as the server still wins. Undefined if a required simulation cannot run. */
+function minimizeChanges(trials: Trials, changes: readonly Change[]): Minimal | undefined {
+  let kept = dropUnneededChanges(trials, changes);
+  for (;;) {
+    const smaller = kept.flatMap((change) => nextSmaller(trials, kept, change) ?? []);
+    const enough = smaller.find((tried) => trials.wins(tried.changes));
+    if (!enough) return proveMinimal(trials, kept, smaller);
+    kept = findLowestValue(trials, kept, enough);
+  }
+}
+
+function dropUnneededChanges(trials: Trials, changes: readonly Change[]): readonly Change[] {
+  const needless = [...changes].reverse().find((change) => trials.wins(without(changes, change)));
+  return needless ? dropUnneededChanges(trials, without(changes, needless)) : changes;
+}
+
+function proveMinimal(
+  trials: Trials,
+  changes: readonly Change[],
+  smaller: readonly ReducedChanges[],
+): Minimal | undefined {
+  const attempts = smaller.flatMap((tried) => {
+    const trial = trials.runWith(tried.changes);
+    return trial ? [{ ...tried, trial }] : [];
+  });
+  return attempts.length === smaller.length ? { changes, attempts } : undefined;
+}
+
+/** Turning an observer into a voter can take a role and a group. The group goes with the role. */
+function without(changes: readonly Change[], removed: Change): Change[] {
+  return changes.filter(
+    (change) =>
+      change !== removed && !(removed.field === "role" && change.field === "group" && change.sid === removed.sid),
+  );
+}
+
+/** A change without a smaller form is removed. Undefined for a group, which cannot be removed by itself. */
+function nextSmaller(trials: Trials, changes: readonly Change[], change: Change): ReducedChanges | undefined {
+  if (change.field === "group") return undefined;
+  const instead = reduceChange(trials, change);
+  if (!instead) return { change, instead, changes: without(changes, change) };
+  return { change, instead, changes: replaceChange(changes, change, instead) };
+}
+
+function replaceChange(changes: readonly Change[], change: Change, instead: Change): Change[] {
+  return changes.map((other) => (other === change ? instead : other));
+}
+
+/** One step back towards the original scenario. Null if nothing would be left of the change. */
+function reduceChange({ cluster, sid }: Trials, change: Change): Change | null {
+  if (change.field === "start") return laterStart(change.order, startOrder(cluster), sid);
+  const range = rangeOf(cluster, change);
+  return range && range.value - range.was > 1n ? withValue(change, range.value - 1n) : null;
+}
+
+/** Moves `sid` one step later. Null if it would reach its original place. */
+function laterStart(order: StartOrder, originalOrder: StartOrder, sid: number): Change | null {
+  const place = (sids: StartOrder) => sids.findIndex((step) => step.includes(sid));
+  const next = place(order) + 1;
+  return next < place(originalOrder) ? { field: "start", order: moveInStartOrder(order, sid, next) } : null;
+}
+
+/** A binary search for the lowest zxid or epoch that still wins, below `smaller`, which is known to win. */
+function findLowestValue(trials: Trials, changes: readonly Change[], smaller: ReducedChanges): readonly Change[] {
+  const { change } = smaller;
+  const range = smaller.instead && rangeOf(trials.cluster, smaller.instead);
+  if (!range) return smaller.changes;
+  let { was: low, value: high } = range;
+  while (high - low > 1n) {
+    const middle = (low + high) / 2n;
+    if (trials.wins(replaceChange(changes, change, withValue(change, middle)))) high = middle;
+    else low = middle;
+  }
+  return replaceChange(changes, change, withValue(change, high));
+}
+
+function rangeOf(cluster: Cluster, change: Change): { was: bigint; value: bigint } | undefined {
+  const server = "sid" in change ? cluster.servers.find(({ sid }) => sid === change.sid) : undefined;
+  if (!server || (change.field !== "zxid" && change.field !== "epoch")) return undefined;
+  return { was: BigInt(server[change.field]), value: BigInt(change.value) };
+}
+
+function withValue(change: Change, value: bigint): Change {
+  if (change.field === "zxid") return { ...change, value };
+  return change.field === "epoch" ? { ...change, value: Number(value) } : change;
+}

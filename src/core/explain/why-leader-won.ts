@@ -1,0 +1,153 @@
+import type { ElectionTracker, WonElection } from "../timeline/election-tracker.ts";
+import { votersOf } from "../timeline/history.ts";
+import { findFinalLeader, isFollowedByQuorum } from "../timeline/outcome.ts";
+import { ownVote, type ServerStanding } from "../timeline/standing.ts";
+import { sameVote } from "../trace/cluster/compare-votes.ts";
+import { supportOf } from "../trace/cluster/quorum.ts";
+import type { TraceServer, Vote } from "../trace/format/events.ts";
+import { sidsOf, sortUnique } from "../trace/lists.ts";
+import type { Answer, Field } from "./explanation.ts";
+import { buildNoLeaderAnswer } from "./why-no-leader.ts";
+
+type ElectedAnswer = Extract<Answer, { kind: "elected" }>;
+
+export function buildAnswer(elections: ElectionTracker): Answer {
+  const leader = findFinalLeader(elections);
+  if (leader === null) return buildNoLeaderAnswer(elections);
+  const won = elections.electionOf(leader);
+  if (!won) return buildAnswerWithoutElection(leader, elections);
+
+  const { decide } = won;
+  // A log can show a decision without the votes that led to it.
+  if (decide.event.supporters.length === 0) {
+    return { kind: "unseen", leader, events: [decide.line, ...resultLines(elections)] };
+  }
+  // The leader counted no votes if the other servers told it that it leads.
+  const joined = won.returned ?? (decide.event.via === "joined" ? decide : undefined);
+  if (joined) {
+    return {
+      kind: "reported",
+      leader,
+      told: joined.event.supporters,
+      events: [joined.line, ...resultLines(elections)],
+    };
+  }
+  return buildElectedAnswer(leader, won, elections);
+}
+
+function resultLines({ result }: ElectionTracker): number[] {
+  return result ? [result.line] : [];
+}
+
+function buildAnswerWithoutElection(leader: number, elections: ElectionTracker): Answer {
+  const events = resultLines(elections);
+  if (ledFromTheStart(leader, elections)) {
+    return { kind: "in-office", leader, ...(elections.header.source === "log" && { ofLog: true }), events };
+  }
+  const lastChange = elections.standings.get(leader)?.changed;
+  // Missing log lines can look like a handover, so also require a membership change.
+  if (lastChange?.event.reason === "reconfigured" && elections.hasChangedMembers) {
+    return { kind: "unseen", leader, tookOver: true, events: [lastChange.line, ...events] };
+  }
+  return { kind: "unseen", leader, events };
+}
+
+function buildElectedAnswer(leader: number, won: WonElection, elections: ElectionTracker): ElectedAnswer {
+  const { cluster, standings, decide } = won;
+  const { electionEpoch, t, vote, supporters } = decide.event;
+  const contenders = compareInitialVotes(won);
+  const initialVoteLines = contenders.sids.flatMap((sid) => standings.get(sid)?.initial?.line ?? []);
+  const allVoters = sortUnique([...supporters, ...findAgreeingVoters(won)]);
+  const hasUncountedVoters = allVoters.length > supporters.length;
+  return {
+    kind: "elected",
+    leader,
+    electionEpoch,
+    t,
+    vote,
+    supporters,
+    support: supportOf(cluster, supporters),
+    ...(hasUncountedVoters && { voted: { sids: allVoters, support: supportOf(cluster, allVoters) } }),
+    by: findDecidingCriterion(leader, won, contenders),
+    field: contenders,
+    inOffice: elections.result?.event.leader === leader || isFollowedByQuorum(elections, leader),
+    events: sortUnique([...initialVoteLines, decide.line, ...resultLines(elections)]),
+  };
+}
+
+/** The leader stops counting at a quorum, but more servers may have voted for it. */
+export function findWinnerVoters({ voted, supporters, support }: ElectedAnswer) {
+  return voted ?? { sids: supporters, support };
+}
+
+function findAgreeingVoters(won: WonElection): number[] {
+  return [...votersOf(won.cluster)].filter((sid) => isWinningVote(won.standings.get(sid)?.vote?.event, won));
+}
+
+function isWinningVote(cast: { vote: Vote; electionEpoch: number } | undefined, { decide }: WonElection): boolean {
+  return cast?.electionEpoch === decide.event.electionEpoch && sameVote(cast.vote, decide.event.vote);
+}
+
+export function canWin({ role, weight }: TraceServer): boolean {
+  return role === "participant" && weight !== 0;
+}
+
+/** Real logs must also show no election with a winner. */
+function ledFromTheStart(leader: number, { header, hasElected }: ElectionTracker): boolean {
+  const { servers, leader: first } = header.cluster;
+  if (leader !== first) return false;
+  if (header.source === "simulation") return true;
+  return !hasElected && !servers.some(({ sid, inferred = [] }) => sid === leader && inferred.includes("state"));
+}
+
+/** The vote with which a server entered the election. Null if that is unknown, or if it did not back the winner. */
+function findInitialVote(server: ServerStanding, won: WonElection): Vote | null {
+  const { leader, vote: winningVote } = won.decide.event;
+  if (server.sid === leader) return winningVote;
+  if (sameVote(server.vote?.event.vote ?? null, winningVote)) return server.own;
+  if (isWinningVote(server.decision?.event, won)) return server.own;
+  // The server may already be in a later election, so also check its previous one.
+  const { before } = server;
+  return before && isWinningVote(before.vote?.event, won) ? ownVote(before.initial) : null;
+}
+
+/** The contenders are the electable servers that backed the winner, including the winner. */
+function compareInitialVotes(won: WonElection): Field {
+  const { standings } = won;
+  const { servers } = won.cluster;
+  const electable = servers.filter(canWin).flatMap(({ sid }) => standings.get(sid) ?? []);
+  const contenders = electable.flatMap((server) => {
+    const vote = findInitialVote(server, won);
+    return vote ? [{ sid: server.sid, vote }] : [];
+  });
+  const highestEpoch = highest(contenders, ({ vote }) => BigInt(vote.peerEpoch));
+  const highestZxid = highest(highestEpoch, ({ vote }) => vote.zxid);
+  return {
+    sids: sidsOf(contenders),
+    highestEpoch: sidsOf(highestEpoch),
+    highestZxid: sidsOf(highestZxid),
+    unable: sidsOf(servers.filter((server) => !canWin(server) && standings.get(server.sid)?.state !== "DOWN")),
+    everybody: electable.every(({ sid, state }) => state === "DOWN" || contenders.some((other) => other.sid === sid)),
+  };
+}
+
+function highest<T>(items: readonly T[], number: (item: T) => bigint): T[] {
+  const highestValue = items.reduce((max, item) => (number(item) > max ? number(item) : max), 0n);
+  return items.filter((item) => number(item) === highestValue);
+}
+
+/** "only" means that no other electable server voted for the winner, and null that the criterion is unknown. */
+function findDecidingCriterion(leader: number, won: WonElection, contenders: Field): ElectedAnswer["by"] {
+  const electable = sidsOf(won.cluster.servers.filter(canWin));
+  const supporters = won.decide.event.supporters.filter((sid) => electable.includes(sid));
+  // A server can change its vote after the winner has counted it. That alone does not hide the criterion.
+  const showsNoVote = (sid: number) => !contenders.sids.includes(sid) && won.standings.get(sid)?.vote === undefined;
+  if (supporters.some(showsNoVote)) return null;
+  if (contenders.sids.length < 2) {
+    // Every electable server first votes for itself, so any other supporter was a rival.
+    const hadRival = supporters.some((sid) => sid !== leader);
+    return hadRival ? null : "only";
+  }
+  if (contenders.highestEpoch.length < 2) return "peerEpoch";
+  return contenders.highestZxid.length < 2 ? "zxid" : "sid";
+}

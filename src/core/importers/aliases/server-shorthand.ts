@@ -1,0 +1,193 @@
+import type { Path } from "../../errors/field-path.ts";
+import { isMapping } from "../../formats/object-type-guards.ts";
+import { type ImportNotice, renamedServerNotices, unreadFieldNotices } from "../../scenario/model/import-notice.ts";
+import { findLetteredServers } from "../../scenario/model/server-names.ts";
+import { parseStatusCell } from "../../scenario/model/server-states.ts";
+import {
+  buildServerFromFields,
+  isStatusColumn,
+  type ServerField,
+  serversToDescription,
+} from "../../scenario/parse-values/server-fields.ts";
+import {
+  ignoredColumnPattern,
+  matchColumnName,
+  parseCellValue,
+} from "../../scenario/parse-values/table-column-names.ts";
+import { expandServers, parseServers } from "./field-values.ts";
+
+type Data = Readonly<Record<string, unknown>>;
+
+interface Servers {
+  readonly servers?: unknown;
+  /** Set if the input marks a server as the leader. */
+  readonly leader?: unknown;
+  /** Generated from the servers' states: `fail` for one that is down, and `start` for a LOOKING one. */
+  readonly steps?: readonly object[];
+  readonly notices?: readonly ImportNotice[];
+  readonly pathOf: (index: number, rest: Path) => Path;
+}
+
+export function canonicalizeServers(data: Data): Servers {
+  const written = expandRanges(data["servers"]);
+  const asWritten = (index: number, rest: Path) => [index, ...rest];
+  if (written === undefined) return { pathOf: asWritten };
+  const listed = toListed(written);
+  if (!listed)
+    return { servers: typeof written === "string" ? parseCellValue("epoch", written) : written, pathOf: asWritten };
+  const named = listed.servers.map((server) => (isMapping(server) ? canonicalizeServer(server, data) : undefined));
+  const parsed = named.flatMap((one) => (one ? [one.parsed] : []));
+  const { servers, ...others } = serversToDescription(parsed, typeof sidOf(data["leader"]) === "number");
+  const described = new Map(parsed.map((one, at) => [one, servers[at]]));
+  const unread = [...new Set(named.flatMap((one) => one?.unread ?? []))];
+  const names = [
+    ...(Array.isArray(written) ? written : Object.keys(written as Data)),
+    ...named.map((one) => one?.name),
+  ];
+  return {
+    ...others,
+    notices: [...unreadFieldNotices(unread), ...renamedServerNotices(findLetteredServers(names))],
+    servers: listed.servers.map((server, at) => (named[at] ? described.get(named[at].parsed) : server)),
+    pathOf: (index, [field, ...rest]) => {
+      const name = named[index]?.names.get(String(field)) ?? field;
+      return listed.pathOf(index, name === undefined ? [] : [name, ...rest]);
+    },
+  };
+}
+
+/** For `servers: 1-3` and `servers: [S1-S3, S5]`. Other names stay as written, for the note about renamed servers. */
+function expandRanges(servers: unknown): unknown {
+  const items: readonly unknown[] = Array.isArray(servers) ? servers : [servers];
+  const hasRange = items.some((item) => typeof item === "string" && item.includes("-") && parseServers(item)?.[1]);
+  return hasRange ? expandServers(items) : servers;
+}
+
+/** Needs `sid`, or an alias of it plus another server field, as in `{ myid: 1, zxid: 8 }`. */
+export function looksLikeServer(value: unknown): boolean {
+  if (!isMapping(value)) return false;
+  const known = Object.keys(value).flatMap((name) => matchColumnName(name)?.column ?? []);
+  return "sid" in value || (known.includes("sid") && known.length > 1);
+}
+
+interface Listed extends Pick<Servers, "pathOf"> {
+  readonly servers: readonly unknown[];
+}
+
+function toListed(written: unknown): Listed | undefined {
+  if (Array.isArray(written)) return listOf(written);
+  return isMapping(written) ? serverMapToList(Object.entries(written), []) : undefined;
+}
+
+function listOf(written: readonly unknown[]): Listed {
+  const sids = written.map(sidOf);
+  // `[1, 2, 3]` is a list of sids, but `[5]` may be meant as the number of servers.
+  const isBare = sids.length > 1 && !written.some(isMapping) && sids.some((sid) => sid !== undefined);
+  if (isBare) return { servers: written.map((one, at) => ({ sid: sids[at] ?? one })), pathOf: (index) => [index] };
+  // Items such as `- zk1: { zxid: 8 }`.
+  const entries = written.flatMap((one) =>
+    isMapping(one) && Object.keys(one).length === 1 ? Object.entries(one) : [],
+  );
+  const named =
+    entries.length === written.length
+      ? serverMapToList(
+          entries,
+          written.map((_, index) => index),
+        )
+      : undefined;
+  if (named) return named;
+  const partlyNamed = entries.length < written.length ? convertNamedItems(written) : undefined;
+  if (partlyNamed) return partlyNamed;
+  if (!written.some(isMapping)) return { servers: written, pathOf: (index, rest) => [index, ...rest] };
+  // A mixed list, such as `[1, { sid: 2, zxid: 9 }, 3]`.
+  return {
+    servers: written.map((server, index) => (sids[index] === undefined ? server : { sid: sids[index] })),
+    pathOf: (index, rest) => (sids[index] === undefined ? [index, ...rest] : [index]),
+  };
+}
+
+/** Leaves the other items as they are. Next to `- zk1: 8`, a bare `- 3` could be a sid or a zxid, so it is reported. */
+function convertNamedItems(written: readonly unknown[]): Listed | undefined {
+  const items = written.flatMap((item, index) => {
+    const [entry, ...more] = isMapping(item) ? Object.entries(item) : [];
+    return entry && more.length === 0 && sidOf(entry[0]) !== undefined ? [{ entry, index }] : [];
+  });
+  const entries = items.map(({ entry }) => entry);
+  const indexes = items.map(({ index }) => index);
+  const named = serverMapToList(entries, indexes);
+  if (!named) return undefined;
+  return {
+    servers: written.map((item, index) => named.servers[indexes.indexOf(index)] ?? item),
+    pathOf: (index, rest) => (indexes.includes(index) ? named.pathOf(indexes.indexOf(index), rest) : [index, ...rest]),
+  };
+}
+
+/**
+ * Converts `{ 1: 8, 2: { zxid: 9 } }`, where 8 is a zxid.
+ * @param listIndexes if the user wrote a list such as `[{ 1: 8 }, { 2: 9 }]`, the index of each entry; otherwise empty
+ */
+function serverMapToList(entries: readonly [string, unknown][], listIndexes: readonly number[]): Listed | undefined {
+  // If most entries are right, the others are converted too, so that validation reports only them.
+  const valid = entries.filter(([key, server]) => sidOf(key) !== undefined && !Array.isArray(server));
+  const isBySid =
+    valid.length * 2 > entries.length && !entries.some(([, server]) => isMapping(server) && "sid" in server);
+  // `servers: {5}` may be meant as the number of servers.
+  const isCount = entries.length === 1 && entries[0]?.[1] === null;
+  // In `{zk1: 1, zk2: 2}`, the values are probably sids, not zxids.
+  const isIds = entries.every(([key, server]) => sidOf(key) === server);
+  if (!isBySid || isCount || isIds) return undefined;
+  // In `{1: 8, 2: null}`, null is an invalid zxid. `{1: null, 2: null}` only lists the servers.
+  const haveZxids = entries.some(([, server]) => server !== null && !isMapping(server));
+  const isBareZxid = (server: unknown) => !isMapping(server) && (server !== null || haveZxids);
+  return {
+    servers: entries.map(([key, server]) => ({
+      sid: sidOf(key) ?? key,
+      ...(isBareZxid(server) ? { zxid: server } : (server as Data | null)),
+    })),
+    pathOf: (index, rest) => {
+      const [key, server] = entries[index] ?? [index];
+      return [...listIndexes.slice(index, index + 1), key, ...(isBareZxid(server) || rest[0] === "sid" ? [] : rest)];
+    },
+  };
+}
+
+function sidOf(written: unknown): number | undefined {
+  const sid = typeof written === "string" ? parseCellValue("sid", written) : written;
+  return typeof sid === "number" ? sid : undefined;
+}
+
+/** Fields of ZooKeeper's `zabstate` command. */
+const zabStateFields = /^(?:zab_?(?:epoch|counter|state)|(?:quorum|election|client)_address|command|error)$/;
+
+/** Renames fields, such as `myid` to `sid`. The returned `names` maps each new name back to the original. */
+function canonicalizeServer(server: Data, { leader }: Data) {
+  const names = new Map<string, string>();
+  const recognized: ServerField[] = [];
+  const others: Record<string, unknown> = Object.create(null);
+  const unread: string[] = [];
+  const fields = Object.entries(server).map(([name, value]) => ({ name, value, ...matchColumnName(name) }));
+  const isZabState =
+    fields.some(({ name }) => zabStateFields.test(name)) && fields.some(({ column }) => column === "zxid");
+  for (const { name, value, column, rank = 0 } of fields) {
+    const isBest = fields.every((one) => one.name === name || one.column !== column || (one.rank ?? 0) > rank);
+    const isUnusable =
+      (column === "counter" && (!("epoch" in server) || fields.some((one) => one.column === "zxid"))) ||
+      (isStatusColumn(column) && !parseStatusCell(column, String(value ?? "?")));
+    if (column && isBest && !isUnusable) {
+      names.set(column === "counter" ? "zxid" : column, name);
+      recognized.push({ column, name, value });
+    } else if (isZabState) {
+      // The output of `zabstate` varies by version, so ignore its unknown fields.
+    } else if (ignoredColumnPattern.test(name) || (column === "sid" && !isBest && typeof value === "string"))
+      unread.push(name);
+    else others[name] = value;
+  }
+  const { server: plain, status } = buildServerFromFields(recognized);
+  const contradictsLeader = status.role === "leader" && leader !== undefined && sidOf(leader) !== plain["sid"];
+  const name = recognized.find(({ column }) => column === "sid")?.value;
+  if (!contradictsLeader) return { parsed: { server: { ...others, ...plain }, status: status }, names, unread, name };
+  // The scenario's `leader` names another server. Pass the role on as written, so that validation reports it.
+  const statusFields = recognized.filter(({ column }) => column === "role" || isStatusColumn(column));
+  const asWritten = Object.fromEntries(statusFields.map(({ name, value }) => [name, value]));
+  const parsed = { server: { ...others, ...plain, ...asWritten }, status: {} };
+  return { parsed, names, unread, name };
+}

@@ -1,0 +1,134 @@
+import type { Path } from "../../errors/field-path.ts";
+import { isMapping } from "../../formats/object-type-guards.ts";
+import { parseStepFlag, type StepFlag, stepFlags } from "../../scenario/flags/parse-flags.ts";
+import { findEquivalentRelease } from "../../scenario/model/cluster.ts";
+import type { Description } from "../../scenario/model/description.ts";
+import { mergeNotices } from "../../scenario/model/import-notice.ts";
+import { hasTooManySteps } from "../../scenario/model/limits.ts";
+import { parseCellValue } from "../../scenario/parse-values/table-column-names.ts";
+import { translateChineseFields } from "./chinese-fields.ts";
+import { convertValue } from "./field-values.ts";
+import { canonicalizeServers, looksLikeServer } from "./server-shorthand.ts";
+
+type Data = Record<string, unknown>;
+
+/**
+ * Expands shorthand: `servers: [1, 2]` becomes `servers: [{ sid: 1 }, { sid: 2 }]`, and `30s` becomes 30000.
+ * Unrecognized values are left for the schema check to report.
+ */
+export function canonicalize(original: Description): Description {
+  if (!isMapping(original.data) || !hasTooManySteps(original.data)) return canonicalizeAll(original);
+  // Too many steps are no error yet, because flags may still replace them.
+  const others = canonicalizeAll({ ...original, data: { ...original.data, steps: [] } });
+  return { ...others, data: { ...(others.data as Data), steps: original.data["steps"] } };
+}
+
+const convertedFields = [
+  "servers",
+  "members",
+  "leader",
+  "down",
+  "steps",
+  "network",
+  "timing",
+  "expect",
+  "commitLogCount",
+  "kafka-controller",
+];
+
+function canonicalizeAll(original: Description): Description {
+  const description = translateChineseFields(original);
+  const { data: written } = description;
+  const isBare = Array.isArray(written) && written.some(looksLikeServer);
+  const all = isBare ? { servers: written } : written;
+  if (!isMapping(all)) return description;
+  const topLevelStep = findTopLevelStep(all);
+  const data = topLevelStep === undefined ? all : withStep(all, topLevelStep);
+  const { pathOf, notices = [], steps: setupSteps, ...serverFields } = canonicalizeServers(data);
+  const steps = canonicalizeSteps(data["steps"]);
+  const canonical: Data = {
+    ...data,
+    ...("steps" in data ? { steps } : setupSteps && { steps: setupSteps }),
+    ...serverFields,
+  };
+  for (const field of convertedFields) {
+    if (field in canonical) canonical[field] = convertValue(field, canonical[field]);
+  }
+  const before = "steps" in data ? buildSetupSteps(canonical["steps"], setupSteps) : [];
+  if (before.length > 0) canonical["steps"] = [...before, ...(canonical["steps"] as readonly unknown[])];
+  if (typeof canonical["epoch"] === "string") canonical["epoch"] = parseCellValue("epoch", canonical["epoch"]);
+  if ("release" in canonical) canonical["release"] = findEquivalentRelease(canonical["release"]);
+  return {
+    ...description,
+    data: canonical,
+    notices: mergeNotices(description.notices, notices),
+    ...(setupSteps && !("steps" in data) && { implied: [...(description.implied ?? []), "steps"] }),
+    ...(topLevelStep === "fail" && before.length === 0 && { describesFailure: true }),
+    place: (path, key) => {
+      const [first, index, ...rest] = path;
+      const followsSetup = first === "steps" && typeof index === "number" && before.length > 0;
+      if (followsSetup && index < before.length) return description.place(["servers"], key);
+      if (topLevelStep !== undefined && first === "steps") return description.place(rest, key);
+      if (followsSetup) return description.place(["steps", index - before.length, ...rest], key);
+      const inList: Path =
+        first === "servers" && typeof index === "number" ? ["servers", ...pathOf(index, rest)] : path;
+      return description.place(isBare && first === "servers" ? inList.slice(1) : inList, key);
+    },
+  };
+}
+
+function withStep(all: Data, name: string): Data {
+  const { [name]: given, ...data } = all;
+  return { ...data, steps: [{ [name]: given }] };
+}
+
+/** `fail 3,5` becomes `{ fail: [3, 5] }`. A single step is wrapped in a list. */
+function canonicalizeSteps(steps: unknown): unknown {
+  const list = isMapping(steps) ? [steps] : steps;
+  return Array.isArray(list) ? list.map(canonicalizeStep) : list;
+}
+
+/** Finds a top-level field such as `fail: 3` that stands in for `steps`. */
+function findTopLevelStep(data: Readonly<Record<string, unknown>>): StepFlag["flag"] | undefined {
+  const [name, ...more] =
+    "steps" in data ? [] : stepFlags.filter((flag) => flag !== "members" && Object.hasOwn(data, flag));
+  return more.length === 0 ? name : undefined;
+}
+
+/**
+ * `setupSteps` are generated for the servers marked as down or LOOKING. They run before the user's `steps`, without
+ * what conflicts with the user's own starts.
+ */
+function buildSetupSteps(steps: unknown, setupSteps: readonly object[] = []): readonly object[] {
+  if (!Array.isArray(steps)) return [];
+  const started: readonly unknown[] = steps.flatMap((step) => (isMapping(step) ? [step["start"] ?? []].flat() : []));
+  return setupSteps.flatMap((step) =>
+    Object.entries(step).flatMap(([name, sids]) => {
+      const others = (sids as readonly unknown[]).filter((sid) => !started.includes(sid));
+      return others.length === 0 || (name === "start" && started.length > 0) ? [] : [{ [name]: others }];
+    }),
+  );
+}
+
+function canonicalizeStep(step: unknown): unknown {
+  if (typeof step === "string") {
+    const [, flag = "", text = ""] = /^(\w+)(?:\s+(\S.*))?$/.exec(step.trim()) ?? [];
+    const given = parseArgument(flag, text);
+    return given === undefined ? step : { [flag]: given };
+  }
+  if (!isMapping(step)) return step;
+  return Object.fromEntries(Object.entries(step).map(([name, value]) => [name, canonicalizeArgument(name, value)]));
+}
+
+function canonicalizeArgument(name: string, value: unknown): unknown {
+  if (name === "heal" && value === null) return true;
+  const isText = typeof value === "string" || (typeof value === "number" && name !== "write");
+  return (isText ? parseArgument(name, String(value)) : undefined) ?? value;
+}
+
+/** Returns undefined for a malformed argument, and for `start 1,2`, which would need two steps. */
+function parseArgument(name: string, text: string): unknown {
+  const flag = stepFlags.find((one): one is StepFlag["flag"] => one === name);
+  const given = flag && parseStepFlag(flag, text);
+  return given?.length === 1 ? given[0] : undefined;
+}

@@ -1,0 +1,143 @@
+import type { ErrorCode } from "../errors/error-codes.ts";
+import { InputError } from "../errors/input-error.ts";
+import { htmlTablesToText, joinQuotedLines } from "../formats/tables.ts";
+import type { Description } from "../scenario/model/description.ts";
+import { maxLength } from "../scenario/model/limits.ts";
+import { stripPasteArtifacts, unicodeSpaces } from "../text/clean-copied-text.ts";
+import { positionAt } from "../text/line-and-column.ts";
+import { canonicalize } from "./aliases/shorthand.ts";
+import { readContainers } from "./config/containers.ts";
+import { detectKraftConfig } from "./config/kraft.ts";
+import { looksLikeZooCfg, readZooCfg } from "./config/zoo-cfg.ts";
+import { isJson, readJsonScenario } from "./json-scenario.ts";
+import { readTable } from "./lists/find-table.ts";
+import { readServerList } from "./lists/server-list.ts";
+import { readVoteList } from "./lists/vote-list.ts";
+import { rejectUnparsedProse } from "./prose/separate-server-list.ts";
+import { readProseWithList } from "./prose/with-server-list.ts";
+import { detectUnsupportedInput } from "./unsupported-input.ts";
+import { readYamlScenario } from "./yaml-scenario.ts";
+
+interface Importer {
+  readonly name: string;
+  /**
+   * Returns undefined if the input is not in this format, and throws an InputError if it is but is invalid. `text` is
+   * `original` after `cleanText`.
+   */
+  read(text: string, file: string, original: string): Description | undefined | Promise<Description | undefined>;
+}
+
+/** Tried in this order. YAML is last, because nearly every text is valid YAML. */
+const importers: readonly Importer[] = [
+  { name: "html-table", read: readHtmlTable },
+  { name: "unsupported", read: rejectUnsupported },
+  { name: "containers", read: readContainers },
+  { name: "kraft", read: rejectKraftConfig },
+  { name: "json", read: (text, file) => (isJson(text, file) ? canonicalize(readJsonScenario(text, file)) : undefined) },
+  { name: "zoo.cfg", read: (text, file) => (looksLikeZooCfg(text, file) ? readZooCfg(text, file) : undefined) },
+  { name: "list", read: readListWithProse },
+  { name: "yaml", read: async (text, file) => canonicalize(await readYamlScenario(extractObjectLiteral(text), file)) },
+];
+
+export async function importDescription(original: string, file: string): Promise<Description> {
+  if (original.length > maxLength) rejectTooLong(original, file);
+  const text = cleanText(original.replace(/^\ufeff/, ""));
+  for (const importer of importers) {
+    const description = await importer.read(text, file, original);
+    if (description) return description;
+  }
+  throw new Error(`none of the importers read the input: ${importers.map(({ name }) => name).join(", ")}`);
+}
+
+function readHtmlTable(text: string, file: string): Description | undefined {
+  const tables = htmlTablesToText(text);
+  return tables === undefined ? undefined : readTable(tables, file);
+}
+
+function rejectKraftConfig(text: string, file: string): undefined {
+  const fault = detectKraftConfig(text);
+  if (fault) throw new InputError([{ file, fault }]);
+}
+
+/** Reads a list of votes, a table or a list of servers, together with the sentences around it. */
+function readListWithProse(text: string, file: string, original: string): Description | undefined {
+  const readList = (list: string) =>
+    readVoteList(list, file) ?? readTableOnly(list, file) ?? readServerList(list, file);
+  const read = (input: string) => readProseWithList(withWholeRows(input, file), file, readList);
+  const description = read(text);
+  if (!description) return undefined;
+  // `text` may hold only a Markdown code block, but the sentences around the block may matter too.
+  const unfenced = original.replace(fences, (line) => " ".repeat(line.length));
+  return unfenced === original ? description : (read(cleanText(unfenced)) ?? description);
+}
+
+const fences = /^[^\S\n]*(?:```|~~~).*/gm;
+
+/** A quoted cell may contain a line break. */
+function withWholeRows(text: string, file: string): string {
+  const joined = joinQuotedLines(text);
+  return joined !== text && readTable(joined, file) ? joined : text;
+}
+
+function readTableOnly(text: string, file: string): Description | undefined {
+  const table = readTable(text, file);
+  if (table) rejectUnparsedProse(text, file, table.tableLines);
+  return table;
+}
+
+/** Examines only the start, because regular expressions can overflow the stack on huge strings. */
+function rejectTooLong(text: string, file: string): never {
+  const fault = detectUnsupportedInput(cleanText(text.slice(0, 10_000))) ?? (["tooLong", maxLength] as const);
+  throw new InputError([{ file, fault }]);
+}
+
+function rejectUnsupported(text: string, file: string): undefined {
+  const reject = (...fault: ErrorCode): never => {
+    throw new InputError([{ file, fault }]);
+  };
+  const other = detectUnsupportedInput(text);
+  if (other) reject(...other);
+  const unreadable = text.indexOf("\ufffd");
+  if (unreadable !== -1 && text.slice(0, 1000).includes("\0")) reject("notText");
+  if (unreadable !== -1) {
+    throw new InputError([{ file, ...positionAt(text, unreadable), fault: ["notUtf8"] }]);
+  }
+}
+
+/** Word processors turn a list's `-` or `*` into these. */
+const bullets = /^([^\S\n]*)[•·▪◦‣●–—](?=\s)/gm;
+
+/** zsh prints `%` after output that has no final newline. */
+const zshEndOfLineMark = /(?<=[}\]])%(?=\s*$)/;
+
+/** The length does not change, so offsets stay valid. */
+function cleanText(text: string): string {
+  return stripPasteArtifacts(text)
+    .replace(bullets, "$1-")
+    .replace(zshEndOfLineMark, " ")
+    .replace(/[:,{[-]\s+/g, (spaces) => spaces.replace(unicodeSpaces, " "));
+}
+
+/** The code before an object's opening brace: `const cluster =`, `module.exports =`, `return`. */
+const statement =
+  /^\s*(?:(?:export\s+)?(?:const|let|var)\s[^\n={]{1,100}=|[\w$.]{1,100}\s*=|export\s+default|return)\s*(?=\{)/;
+
+/** Strings are matched too, so that `//` or `None` inside one is left alone. */
+const stringsCommentsAndNone = /"(?:[^"\\\n]|\\.)*"|'(?:[^'\\\n]|\\.)*'|\/\/[^\n]*|\/\*[\s\S]*?\*\/|\bNone\b/g;
+
+/**
+ * Makes a JavaScript, JSON5 or Python object literal valid YAML, by replacing comments and code with spaces. Other
+ * input is returned unchanged.
+ */
+function extractObjectLiteral(text: string): string {
+  if (!/^\s*(?:[{[]|\/[/*])/.test(text) && !statement.test(text)) return text;
+  const plain = text.replace(stringsCommentsAndNone, (part) => {
+    if (part === "None") return "null";
+    return part.startsWith("/") ? blank(part) : part;
+  });
+  return plain.replace(statement, blank).replace(/(?<=[}\]]\s{0,9});\s*$/, blank);
+}
+
+function blank(text: string): string {
+  return text.replace(/[^\n]/g, " ");
+}

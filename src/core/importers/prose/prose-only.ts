@@ -1,0 +1,49 @@
+import { InputError } from "../../errors/input-error.ts";
+import { quote } from "../../errors/quote-value.ts";
+import { applyFlags } from "../../scenario/flags/apply-flags.ts";
+import { flagsToArgv } from "../../scenario/flags/to-flags.ts";
+import type { Description } from "../../scenario/model/description.ts";
+import { mergeNotices } from "../../scenario/model/import-notice.ts";
+import { positionAt } from "../../text/line-and-column.ts";
+import { isSentence } from "./is-sentence.ts";
+import { countLongRange, findNotUnderstood, notUnderstoodError, rejectTooManyServers } from "./sentence-errors.ts";
+import {
+  boundaryPatterns,
+  dropOutcomes,
+  maxProseLength,
+  maxSentenceLength,
+  readSentence,
+  splitAtBoundaries,
+} from "./sentences.ts";
+import { collectFacts, factsToFlags } from "./to-flags.ts";
+
+/**
+ * Reads a text that consists only of sentences, such as an exercise. Throws an InputError if a part that may affect the
+ * election is not understood, or if the text does not say which servers there are.
+ */
+export function readProseOnly(text: string, file: string): Description {
+  const plain = text.normalize("NFKC");
+  if (plain.length > maxProseLength) throw new InputError([{ file, fault: ["tooWordy", maxProseLength] }]);
+  const parts = splitAtBoundaries(plain, 0, boundaryPatterns.sentence);
+  const sentences = dropOutcomes(parts.filter((part) => part.text.length <= maxSentenceLength).map(readSentence));
+  const conversion = factsToFlags(sentences, collectFacts(sentences, plain, file));
+  const tooLong = parts.find((part) => part.text.length > maxSentenceLength);
+  if (tooLong && (conversion || isSentence(tooLong.text.slice(0, maxSentenceLength))))
+    throw notUnderstoodError(tooLong, plain, file);
+  if (!conversion) {
+    const withLongRange = sentences.find((sentence) => countLongRange(sentence.text) !== undefined);
+    if (withLongRange) throw notUnderstoodError(withLongRange, plain, file);
+    const [line = ""] = text.trim().split("\n", 1);
+    throw new InputError([
+      { file, ...positionAt(text, text.search(/\S/)), fault: ["noDescription", quote(line.trim())] },
+    ]);
+  }
+  rejectTooManyServers(sentences, conversion.unused, file);
+  const unclear =
+    findNotUnderstood(sentences, conversion.unused) ??
+    sentences.find(({ parsed }) => parsed.hasUnknownNumbers || parsed.hasUnreadEvent);
+  if (unclear) throw notUnderstoodError(unclear, plain, file);
+  const { describesFailure: _, ...description } = applyFlags(undefined, conversion.flags);
+  const args = ["simulate", ...flagsToArgv(conversion.flags, {})];
+  return { ...description, notices: mergeNotices(description.notices, [{ kind: "read-as", args }]) };
+}

@@ -1,0 +1,67 @@
+import type { ErrorCode } from "../../errors/error-codes.ts";
+import { InputError } from "../../errors/input-error.ts";
+import { quote } from "../../errors/quote-value.ts";
+import { positionAt } from "../../text/line-and-column.ts";
+import { countServerRanges } from "./sentence/parse-server-reference.ts";
+import type { Fact } from "./sentence/parser-state.ts";
+import { tokenize } from "./sentence/tokenize.ts";
+import { maxSentenceLength, type Sentence, type TextFragment, toSimplifiedChinese } from "./sentences.ts";
+import { maxProseServers } from "./to-flags.ts";
+
+const maxQuotedLength = 60;
+
+/** Keeps the word at `offset` visible. */
+function fragmentToQuote({ text, at }: TextFragment, offset: number): TextFragment {
+  if (text.trim().length <= maxQuotedLength) return { text, at };
+  const clause = text.lastIndexOf(",", offset - 1) + 1;
+  const from = offset - clause < maxQuotedLength - 15 ? clause : offset;
+  return { text: text.slice(from), at: at + from };
+}
+
+/** `unused` are facts that do not fit the scenario, such as the crash of a server that does not exist. */
+export function findNotUnderstood(sentences: readonly Sentence[], unused: readonly Fact[]): TextFragment | undefined {
+  const hasFailure = sentences.some(({ parsed }) =>
+    parsed.facts.some((fact) => fact.says === "event" && fact.event === "fail"),
+  );
+  const firstFact = sentences.findIndex(({ parsed }) => parsed.facts.length > 0);
+  const lastQuestion = sentences.findLastIndex(({ parsed }) => parsed.hasQuestion);
+  for (const [index, sentence] of sentences.entries()) {
+    const { facts, unparsedWords, isUnknownSentence } = sentence.parsed;
+    // Between a fact and a question, an unknown sentence may matter. Elsewhere it is probably a title.
+    if (isUnknownSentence && firstFact !== -1 && index > firstFact && index < lastQuestion) return sentence;
+    // A noun such as "the crash" is harmless if the text describes a crash elsewhere.
+    const gap = unparsedWords.find(({ word }) => word.kind !== "failure" || !hasFailure);
+    const offset = gap?.word.at ?? facts.find((fact) => unused.includes(fact))?.at;
+    if (offset !== undefined) return fragmentToQuote(sentence, offset);
+  }
+  return undefined;
+}
+
+export function notUnderstoodError(part: TextFragment, text: string, file: string): InputError {
+  const position = positionAt(text, part.at + part.text.search(/\S/));
+  return new InputError([{ file, ...position, fault: sentenceFault(part.text) }]);
+}
+
+/** Returns the number of servers in a range such as "servers 1 to 150", if it is above the limit. */
+export function countLongRange(text: string): number | undefined {
+  return countServerRanges(tokenize(toSimplifiedChinese(text))).find((count) => count > maxProseServers);
+}
+
+export function sentenceFault(text: string): ErrorCode {
+  if (text.length > maxSentenceLength) return ["longSentence", maxSentenceLength];
+  const count = countLongRange(text);
+  return count === undefined ? ["unclearSentence", quote(text.trim())] : ["tooManyInSentences", maxProseServers, count];
+}
+
+export function rejectTooManyServers(sentences: readonly Sentence[], unused: readonly Fact[], file: string): void {
+  // In a text that is not understood, a large number may be anything, such as a port.
+  if (sentences.some(({ parsed }) => parsed.unparsedWords.length > 0)) return;
+  const counts = unused.map(countServersIn);
+  const count = counts.find((one) => one > maxProseServers);
+  if (count !== undefined) throw new InputError([{ file, fault: ["tooManyInSentences", maxProseServers, count] }]);
+}
+
+function countServersIn(fact: Fact): number {
+  if (fact.says === "count") return fact.count;
+  return "values" in fact ? fact.values.length : 0;
+}

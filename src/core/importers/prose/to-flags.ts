@@ -1,0 +1,463 @@
+import { InputError } from "../../errors/input-error.ts";
+import type { ScenarioFlags, StepFlag } from "../../scenario/flags/parse-flags.ts";
+import { unknownZxid } from "../../scenario/model/defaults.ts";
+import { positionAt } from "../../text/line-and-column.ts";
+import { refersTo, type ServerReference } from "./sentence/parse-server-reference.ts";
+import type { Fact } from "./sentence/parser-state.ts";
+import type { Sentence } from "./sentences.ts";
+import { orderStarts } from "./start-order.ts";
+
+/** What a list or table in the same input says about the servers. */
+export interface KnownServers {
+  readonly sids: readonly number[];
+  readonly leader?: number | undefined;
+  readonly down: readonly number[];
+  /** Unparsed, in the order of `sids`. */
+  readonly zxids: readonly unknown[];
+  readonly hasEpochs: boolean;
+}
+
+export interface FlagConversion {
+  readonly flags: ScenarioFlags;
+  /** The facts that could not be turned into flags. If there are any, the input is rejected. */
+  readonly unused: readonly Fact[];
+}
+
+type FactOfKind<Says extends Fact["says"]> = Extract<Fact, { readonly says: Says }>;
+
+export const maxProseServers = 99;
+
+const isStep = ({ says }: Fact) => says === "event" || says === "split" || says === "heal";
+
+/** Builds flags from facts, in text order: "S3 crashes" becomes `--fail 3`. */
+class FlagBuilder {
+  private readonly unused: Fact[] = [];
+  private readonly steps: StepFlag[] = [];
+  private readonly facts: readonly Fact[];
+  private readonly known: KnownServers | undefined;
+  private readonly sids: readonly number[];
+  private leader: number | undefined;
+  /** The servers that a following "it" or "they" refers to. */
+  private last: readonly number[] = [];
+  private readonly down: Set<number>;
+  /** These never start. */
+  private readonly absent = new Set<number>();
+  private hasStarted = false;
+  /** From then on, "the leader" could mean the old leader or the new one. */
+  private mayHaveNewLeader = false;
+
+  constructor(facts: readonly Fact[], known: KnownServers | undefined) {
+    this.facts = facts;
+    this.known = known;
+    this.sids = known?.sids ?? this.members();
+    this.down = new Set(known?.down);
+    this.leader = known?.leader;
+  }
+
+  private all<Says extends Fact["says"]>(says: Says): readonly FactOfKind<Says>[] {
+    return this.facts.filter((fact): fact is FactOfKind<Says> => fact.says === says);
+  }
+
+  private markUnused(fact: Fact): void {
+    this.unused.push(fact);
+  }
+
+  private members(): readonly number[] {
+    const [members] = this.all("members");
+    if (members) return members.sids;
+    const named = this.all("zxid").flatMap(({ of }) => of);
+    const count = this.all("count")[0]?.count;
+    if (count === undefined && named.length > 1) {
+      const leaders = this.all("leader").map(({ sid }) => sid);
+      const inEvents = this.all("event").flatMap(({ who }) => who.sids);
+      return [...new Set([...named, ...leaders, ...inEvents])].sort((a, b) => a - b);
+    }
+    const started = this.all("start").flatMap(({ who }) => who.sids);
+    const listed = Math.max(0, ...this.all("zxid").map(({ values }) => values.length));
+    const size = count ?? Math.max(listed > 1 ? listed : 0, ...started);
+    return Array.from({ length: Math.min(size, maxProseServers) }, (_, at) => at + 1);
+  }
+
+  /** Returns undefined if the reference is ambiguous. */
+  private resolveReference({ sids, roleOrPronoun, any }: ServerReference): readonly number[] | undefined {
+    const { leader } = this;
+    const up = this.sids.filter((sid) => !this.down.has(sid));
+    const others = (without: readonly number[]) => up.filter((sid) => !without.includes(sid));
+    if (any !== undefined) {
+      // For "two servers crash", we may pick the servers ourselves only if they are interchangeable.
+      const areServersAlike =
+        !this.known && leader === undefined && this.all("zxid").length + this.all("epoch").length === 0;
+      if (any === up.length) return up;
+      return areServersAlike && any < up.length ? up.slice(-any) : undefined;
+    }
+    const named = roleOrPronoun === undefined ? [] : this.meant(roleOrPronoun, others);
+    return named && [...new Set([...sids, ...named])];
+  }
+
+  private meant(
+    meant: NonNullable<ServerReference["roleOrPronoun"]>,
+    others: (without: readonly number[]) => readonly number[],
+  ): readonly number[] | undefined {
+    const { leader } = this;
+    const last = this.last;
+    const leading = leader === undefined ? undefined : [leader];
+    if (meant === "leader") return leading;
+    if (meant === "it") return last.length > 0 ? last : leading;
+    if (meant === "others") return last.length > 0 ? others(last) : leading && others(leading);
+    if (meant === "followers") return leading && others(leading);
+    return meant === "all" ? others([]) : undefined;
+  }
+
+  private isMember = (sid: number) => this.sids.includes(sid);
+
+  conversion(): FlagConversion | undefined {
+    if (this.sids.length === 0 || (!this.known && this.sids.length < 2)) return undefined;
+    if (this.startOrder()) this.refuseLeadersBeforeStart();
+    else this.findLeader();
+    const observers = this.all("observers").flatMap((fact) => {
+      if (fact.sids.every(this.isMember)) return fact.sids;
+      this.markUnused(fact);
+      return [];
+    });
+    for (const fact of this.facts) this.addFact(fact);
+    this.checkOtherFacts();
+    const start = this.start() ?? this.startBeforeFailure();
+    const zxid = this.values("zxid");
+    const epoch = this.values("epoch");
+    const areSidsOneToN = [...this.sids].sort((a, b) => a - b).every((sid, at) => sid === at + 1);
+    const steps = [...(start === undefined ? [] : [{ flag: "start", text: start } as const]), ...this.steps];
+    return {
+      unused: this.unused,
+      flags: {
+        ...(!this.known && { servers: areSidsOneToN ? String(this.sids.length) : this.sids.join(",") }),
+        ...(zxid !== undefined && { zxid }),
+        ...(epoch !== undefined && { epoch }),
+        ...(observers.length > 0 && { observers: observers.join(",") }),
+        ...(this.leader !== undefined && this.leader !== this.known?.leader && { leader: String(this.leader) }),
+        ...(steps.length > 0 && { steps }),
+      },
+    };
+  }
+
+  /** These facts give no flag, but must agree with the rest. */
+  private checkOtherFacts(): void {
+    for (const fact of this.all("unsupported")) this.markUnused(fact);
+    const given = this.known ? this.known.zxids.filter((zxid) => zxid !== undefined) : this.all("zxid");
+    const areAllEqual = !this.known && new Set(this.all("zxid").flatMap(({ values }) => values)).size === 1;
+    for (const fact of this.all("data"))
+      if (given.length === 0 || (areAllEqual && !fact.isEqual)) this.markUnused(fact);
+    for (const fact of this.all("count")) if (fact.count !== this.sids.length) this.markUnused(fact);
+  }
+
+  /** There cannot be a leader before the servers start. */
+  private refuseLeadersBeforeStart(): void {
+    const firstStart = this.facts.findIndex(({ says }) => says === "start");
+    for (const fact of this.facts.slice(0, firstStart)) {
+      if (fact.says === "leader" && fact.sid !== this.leader) this.markUnused(fact);
+    }
+  }
+
+  /** Finds the initial leader. A server that only wins a later election does not count. */
+  private findLeader(): void {
+    const firstEvent = this.facts.findIndex(({ says }) => says === "event");
+    for (const [at, fact] of this.facts.entries()) {
+      if (fact.says !== "leader" || fact.sid === this.leader) continue;
+      // "S3 was elected" states a result. But before "Now S3 crashes", it makes S3 the initial leader.
+      const fails = (other: Fact) =>
+        other.says === "event" && other.event === "fail" && other.who.sids.includes(fact.sid);
+      if (fact.isOutcome && !this.facts.slice(at).some(fails)) {
+        // "S3 wins. Then S1 crashes." expects S3 to lead, but S3 might lose the simulated election.
+        if (this.leader === undefined && this.facts.slice(at).some(isStep)) this.markUnused(fact);
+        continue;
+      }
+      if (this.leader !== undefined && firstEvent !== -1 && at > firstEvent) continue;
+      if (this.leader !== undefined || !this.isMember(fact.sid)) this.markUnused(fact);
+      else this.leader = fact.sid;
+    }
+    const isNeeded = this.all("event").some(
+      ({ who }) => who.roleOrPronoun === "leader" || who.roleOrPronoun === "followers",
+    );
+    if (this.leader === undefined && isNeeded)
+      this.leader = this.all("leader").find(({ sid }) => this.isMember(sid))?.sid;
+  }
+
+  private addFact(fact: Fact): void {
+    if (fact.says === "event") this.addEvent(fact);
+    else if (fact.says === "absent") this.addAbsence(fact);
+    else if (fact.says === "start") this.addStart(fact);
+    else if (fact.says === "up") this.checkStillUp(fact);
+    else if (fact.says === "split") this.split(fact);
+    else if (fact.says === "heal") this.heal(fact);
+    else if (fact.says === "leader") this.last = [fact.sid];
+    else if (fact.says === "observers") this.last = fact.sids;
+  }
+
+  private addAbsence(fact: FactOfKind<"absent">): void {
+    const who = this.resolveReference(fact.who);
+    const started = this.all("start").flatMap((start) => start.who.sids);
+    const isAbsent = (sid: number) => this.isMember(sid) && !started.includes(sid) && !this.down.has(sid);
+    if (fact.who.roleOrPronoun === "others" && started.length > 0) {
+      for (const sid of this.sids.filter(isAbsent)) this.absent.add(sid);
+    } else if (!who?.every(isAbsent) || fact.who.roleOrPronoun === "all") this.markUnused(fact);
+    else for (const sid of who) this.absent.add(sid);
+  }
+
+  private addStart(fact: FactOfKind<"start">): void {
+    // All starts are put at the beginning, so "S1 crashes, then S4 starts" would run in the wrong order.
+    const isAfterStep = this.steps.length > 0 || fact.who.sids.some((sid) => this.down.has(sid));
+    if (isAfterStep || refersTo(fact.who, ["leader", "newLeader", "followers", "network"])) this.markUnused(fact);
+    // "Then S3 starts" implies that others started earlier, and the user has not said which.
+    const isFirstMention = !this.hasStarted && this.leader === undefined && fact.when === undefined;
+    if (fact.isFurther && isFirstMention && fact.who.sids.length > 0) this.markUnused(fact);
+    this.hasStarted = true;
+    if (fact.who.sids.length > 0) this.last = fact.who.sids;
+  }
+
+  private heal(fact: FactOfKind<"heal">): void {
+    if (this.steps.some(({ flag }) => flag === "partition")) this.steps.push({ flag: "heal", text: "" });
+    else this.markUnused(fact);
+  }
+
+  private addEvent(fact: FactOfKind<"event">): void {
+    const { event } = fact;
+    const who = this.resolveReference(fact.who);
+    if (!who || who.length === 0 || !who.every(this.isMember) || this.isMisplaced(fact) || this.isAmbiguous(fact)) {
+      this.markUnused(fact);
+      return;
+    }
+    this.last = who;
+    if (event === "fail" || event === "pause") this.mayHaveNewLeader ||= this.hasLeaderAmong(who);
+    if (event === "fail") this.addCrash(fact, who);
+    else if (event === "restart") this.addRestart(fact, who);
+    else if (who.some((sid) => this.down.has(sid))) this.markUnused(fact);
+    else this.steps.push({ flag: event, text: who.join(",") });
+  }
+
+  private hasLeaderAmong(sids: readonly number[]): boolean {
+    return this.leader !== undefined && sids.includes(this.leader);
+  }
+
+  private addCrash(fact: FactOfKind<"event">, who: readonly number[]): void {
+    // A text may mention one crash twice: "S3 crashes. After it crashes, who leads?"
+    const sids = who.filter((sid) => !this.down.has(sid));
+    if (sids.length === 0) {
+      if (fact.isFurther) this.markUnused(fact);
+      return;
+    }
+    const isAll = this.sids.every((sid) => this.down.has(sid) || sids.includes(sid));
+    if (isAll && this.isBeforeFirstElection()) {
+      this.markUnused(fact);
+      return;
+    }
+    for (const sid of sids) this.down.add(sid);
+    const before = this.steps.at(-1);
+    if (this.isBeforeFirstElection()) for (const sid of sids) this.absent.add(sid);
+    else if (fact.isTogether && before?.flag === "fail" && who.length === 1) {
+      this.steps.splice(-1, 1, { flag: "fail", text: `${before.text},${sids.join(",")}` });
+    } else this.steps.push({ flag: "fail", text: sids.join(",") });
+  }
+
+  private addRestart(fact: FactOfKind<"event">, who: readonly number[]): void {
+    if (who.length === this.sids.length && this.absent.size === 0) {
+      this.restartAll(who);
+      return;
+    }
+    const hasCrashed = (sid: number) => this.down.has(sid) && !this.absent.has(sid);
+    if (!who.every(hasCrashed)) {
+      this.markUnused(fact);
+      return;
+    }
+    for (const sid of who) this.down.delete(sid);
+    this.steps.push({ flag: "restart", text: who.join(",") });
+  }
+
+  /** As in "S1 crashes. S2 crashes first." */
+  private isMisplaced(fact: FactOfKind<"event">): boolean {
+    const steps = this.facts.filter(isStep);
+    return fact.when !== undefined && fact !== (fact.when === "first" ? steps[0] : steps.at(-1));
+  }
+
+  /** For example, "the leader" is unclear after a new election. */
+  private isAmbiguous({ who, event, isBackReference }: FactOfKind<"event">): boolean {
+    if (who.any !== undefined) return event === "fail" && this.steps.length > 0;
+    if (!this.mayHaveNewLeader || (who.roleOrPronoun !== "leader" && who.roleOrPronoun !== "followers")) return false;
+    const isOldLeader = who.roleOrPronoun === "leader" && this.hasLeaderAmong([...this.down]);
+    return !(isOldLeader && (event === "restart" || isBackReference)) && event !== "resume";
+  }
+
+  /** The running servers crash, then all restart. A cluster that has not started yet needs no steps. */
+  private restartAll(sids: readonly number[]): void {
+    const up = sids.filter((sid) => !this.down.has(sid));
+    if (this.leader === undefined && this.steps.length === 0) return;
+    if (up.length > 0) this.steps.push({ flag: "fail", text: up.join(",") });
+    this.steps.push({ flag: "restart", text: sids.join(",") });
+    this.down.clear();
+  }
+
+  /** Rejects `Servers 1 and 2 are left` if it disagrees with the crashes so far. */
+  private checkStillUp(fact: FactOfKind<"up">): void {
+    const up = this.sids.filter((sid) => !this.down.has(sid));
+    const { any, sids, roleOrPronoun } = fact.who;
+    const isSame =
+      any !== undefined
+        ? any === up.length
+        : (this.resolveReference(fact.who) ?? []).length > 0 && sids.every((sid) => up.includes(sid));
+    const isAll = sids.length < 2 || sids.length === up.length;
+    if (!isSame || (!isAll && roleOrPronoun === undefined)) this.markUnused(fact);
+  }
+
+  private isBeforeFirstElection(): boolean {
+    return this.leader === undefined && this.hasServerData() && this.steps.length === 0 && !this.hasStarted;
+  }
+
+  private hasServerData(): boolean {
+    return this.known !== undefined || this.all("zxid").length + this.all("epoch").length > 0;
+  }
+
+  /** Returns the `--start` for "All servers start. Then S3 fails." Without it, `--fail` would skip the first election. */
+  private startBeforeFailure(): string | undefined {
+    const isImplied = this.leader !== undefined || this.known?.down.length || !this.hasServerData();
+    return isImplied || this.steps[0]?.flag !== "fail" ? undefined : this.sids.toSorted((a, b) => a - b).join("+");
+  }
+
+  private split(fact: FactOfKind<"split">): void {
+    const [given = []] = fact.sides;
+    const first = fact.who ? (this.resolveReference(fact.who) ?? []) : given;
+    const sides = this.completeSides(fact, first);
+    this.last = first;
+    const isStale = fact.who?.roleOrPronoun === "leader" && this.mayHaveNewLeader;
+    this.mayHaveNewLeader = true;
+    const isClear = !isStale && sides.every((side) => side.length > 0 && side.every(this.isMember));
+    if (isClear) this.steps.push({ flag: "partition", text: sides.map((side) => side.join(",")).join("/") });
+    else this.markUnused(fact);
+  }
+
+  /** Adds the servers that the fact does not name. */
+  private completeSides({ sides, isLink }: FactOfKind<"split">, first: readonly number[]): (readonly number[])[] {
+    const others = (sids: readonly number[]) => this.sids.filter((sid) => !sids.includes(sid));
+    const rest = others(sides.flat());
+    if (isLink) return sides.map((side) => [...side, ...rest]);
+    if (sides.length < 2) return [first, others(first)];
+    return rest.length > 0 ? [...sides, rest] : [...sides];
+  }
+
+  private startOrder(): readonly FactOfKind<"start">[] | undefined {
+    const starts = this.all("start").filter(
+      ({ who, inOrder }) => inOrder || who.sids.length > 0 || who.roleOrPronoun === "others",
+    );
+    const isOrder = starts.some(({ inOrder, when }) => inOrder || when) || starts.length > 1;
+    return isOrder ? starts : undefined;
+  }
+
+  private start(): string | undefined {
+    const starts = this.startOrder() ?? [];
+    const invalid = this.all("start").find((fact) => {
+      const { sids, roleOrPronoun } = fact.who;
+      const startsLeader = this.hasLeaderAmong(sids) && starts.includes(fact);
+      return !sids.every(this.isMember) || roleOrPronoun === "it" || startsLeader;
+    });
+    if (invalid) {
+      this.markUnused(invalid);
+      return undefined;
+    }
+    const up = this.sids.filter((sid) => !this.absent.has(sid) && !this.known?.down.includes(sid));
+    if (starts.length === 0) return this.startTogether(up);
+    const { all, late, unclear } = orderStarts(starts, up);
+    for (const fact of unclear) this.markUnused(fact);
+    // With an initial leader, only a late server needs a start step.
+    return (this.leader === undefined ? all : late).join(",") || undefined;
+  }
+
+  /** Returns undefined if all servers start, which needs no flag. */
+  private startTogether(up: readonly number[]): string | undefined {
+    const named = this.all("start").flatMap(({ who }) => who.sids);
+    if (named.length === 0) return this.absent.size > 0 && up.length < this.sids.length ? up.join("+") : undefined;
+    return this.leader !== undefined || named.length < this.sids.length ? named.join("+") : undefined;
+  }
+
+  /** Returns the value of `--zxid` or `--epoch`: one number per server, or one for all. */
+  private values(says: "zxid" | "epoch"): string | undefined {
+    const facts = this.all(says);
+    const [first] = facts;
+    if (!first) return undefined;
+    const values = this.collectValues(facts);
+    if (this.known && !this.addsToList(first, values, this.known)) return undefined;
+    if (values.size === 0) return undefined;
+    const all = this.sids.map((sid) => values.get(sid));
+    if (says === "epoch" && all.includes(undefined)) {
+      for (const fact of facts) this.markUnused(fact);
+      return undefined;
+    }
+    const isAll = facts.length === 1 && first.values.length === 1 && values.size === this.sids.length;
+    return isAll ? String(all[0]) : all.map((value) => value ?? "-").join(",");
+  }
+
+  /** Returns the values by sid. */
+  private collectValues(facts: readonly FactOfKind<"zxid" | "epoch">[]): Map<number, number> {
+    const values = new Map<number, number>();
+    for (const [index, fact] of facts.entries()) {
+      const of = fact.of.length > 0 ? fact.of : this.sids;
+      const isOne = fact.values.length === 1;
+      const valueAt = (at: number) => fact.values[isOne ? 0 : at];
+      const isKnown = of.every(this.isMember) && (isOne || fact.values.length === of.length);
+      // As in "All zxids are 8. S3 has zxid 9."
+      const isSharedOrUnrelated = (other: typeof fact) =>
+        other.of.length === 0 ? other.values.length === 1 : !other.of.some((sid) => of.includes(sid));
+      const overridesSharedValue = fact.of.length > 0 && facts.slice(0, index).every(isSharedOrUnrelated);
+      const isChanged = of.some((sid, at) => values.has(sid) && values.get(sid) !== valueAt(at));
+      // JavaScript rounds numbers above 2^53, which can make different zxids equal.
+      const isRounded = !fact.values.every(Number.isSafeInteger);
+      if (!isKnown || isRounded || (isChanged && !overridesSharedValue)) this.markUnused(fact);
+      else for (const [at, sid] of of.entries()) values.set(sid, valueAt(at) ?? 0);
+    }
+    return values;
+  }
+
+  /** A sentence may repeat a zxid from the list, but must not give a different one. */
+  private addsToList(
+    fact: FactOfKind<"zxid" | "epoch">,
+    values: ReadonlyMap<number, number>,
+    { zxids, hasEpochs }: KnownServers,
+  ): boolean {
+    const isUnknown = (zxid: unknown) => zxid === undefined || zxid === unknownZxid;
+    const contradictsList = this.sids.some(
+      (sid, at) => values.has(sid) && !isUnknown(zxids[at]) && String(zxids[at]) !== String(values.get(sid)),
+    );
+    const isMissing = fact.says === "epoch" ? !hasEpochs : !contradictsList && zxids.some(isUnknown);
+    const isNew = isMissing && values.size === this.sids.length;
+    if (contradictsList && !isNew) this.markUnused(fact);
+    return isNew;
+  }
+}
+
+export const maxFacts = 200;
+
+/** Throws an InputError if there are too many, because dropping some would simulate the wrong scenario. */
+export function collectFacts(sentences: readonly Sentence[], text: string, file: string): readonly Fact[] {
+  const facts: Fact[] = [];
+  for (const { parsed, at, text: found } of sentences) {
+    facts.push(...parsed.facts);
+    if (facts.length <= maxFacts) continue;
+    throw new InputError([{ file, ...positionAt(text, at + found.search(/\S/)), fault: ["tooMuchSaid", maxFacts] }]);
+  }
+  return facts;
+}
+
+/**
+ * Returns undefined if it is unclear which servers exist. A rule such as "If the leader fails, …" is ignored, unless
+ * the input names a leader, asks a question and has no other event.
+ */
+export function factsToFlags(
+  sentences: readonly Sentence[],
+  facts: readonly Fact[],
+  known?: KnownServers,
+): FlagConversion | undefined {
+  const conversion = new FlagBuilder(facts, known).conversion();
+  const hasLeader = known?.leader !== undefined || conversion?.flags.leader !== undefined;
+  if (!hasLeader || conversion?.flags.steps || !sentences.some(({ parsed }) => parsed.hasQuestion)) return conversion;
+  const rules = sentences.flatMap(({ generalRuleFacts = [] }) => generalRuleFacts);
+  const failure = rules.find(
+    (fact) => fact.says === "event" && fact.event === "fail" && fact.who.roleOrPronoun === "leader",
+  );
+  return failure ? new FlagBuilder([...facts, failure], known).conversion() : conversion;
+}

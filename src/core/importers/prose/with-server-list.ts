@@ -1,0 +1,228 @@
+import { InputError } from "../../errors/input-error.ts";
+import { quote } from "../../errors/quote-value.ts";
+import { isMapping } from "../../formats/object-type-guards.ts";
+import { applyFlags } from "../../scenario/flags/apply-flags.ts";
+import type { StepFlag } from "../../scenario/flags/parse-flags.ts";
+import { flagsToArgv } from "../../scenario/flags/to-flags.ts";
+import { unknownZxid } from "../../scenario/model/defaults.ts";
+import type { Description } from "../../scenario/model/description.ts";
+import { findNotice, mergeNotices } from "../../scenario/model/import-notice.ts";
+import { parseTupleHeading, votePattern } from "../../scenario/parse-values/vote-tuples.ts";
+import { positionAt } from "../../text/line-and-column.ts";
+import { blankTableRows } from "../lists/row-lines.ts";
+import type { Fact } from "./sentence/parser-state.ts";
+import { findNotUnderstood, notUnderstoodError, rejectTooManyServers } from "./sentence-errors.ts";
+import {
+  boundaryPatterns,
+  dropOutcomes,
+  maxProseLength,
+  maxSentenceLength,
+  readSentence,
+  type Sentence,
+  splitAtBoundaries,
+  type TextFragment,
+} from "./sentences.ts";
+import { isProse, isTableRow, listFactKinds, splitProseFromList } from "./separate-server-list.ts";
+import { collectFacts, factsToFlags, type KnownServers, maxProseServers } from "./to-flags.ts";
+
+const scenarioSyntax = /^[^\S\n]*(?:- )?["']?(?:servers|steps|服务器|步骤)["']?[^\S\n]*[:=：]|^[^\S\n]*[{[]\s*["{\w]/m;
+
+/** The remaining text keeps its offsets. */
+function blankOut(text: string, parts: readonly TextFragment[]): string {
+  const pieces: string[] = [];
+  let begin = 0;
+  for (const { text: part, at } of parts) {
+    pieces.push(text.slice(begin, at), part.replace(/[^\n]/g, " "));
+    begin = at + part.length;
+  }
+  return (pieces.join("") + text.slice(begin)).trimEnd();
+}
+
+type ReadList = (list: string) => Description | undefined;
+
+/**
+ * Reads a list with sentences around it: "S1 (1, 8), S2 (2, 9). S2 is the leader and crashes." Returns undefined if the
+ * text contains no list. Throws an InputError if a sentence is not understood or contradicts the list.
+ */
+export function readProseWithList(text: string, file: string, readList: ReadList): Description | undefined {
+  const plain = text.normalize("NFKC");
+  if (plain.length > maxProseLength || scenarioSyntax.test(plain)) return readList(text);
+  const sentences = dropOutcomes(splitProseFromList(blankTableRows(plain)));
+  const list = sentences.length > 0 ? readListWithout(sentences, plain, readList) : undefined;
+  if (list) return applySentences(list, sentences, plain, file);
+  try {
+    const listOnly = readList(text);
+    if (listOnly) return listOnly;
+  } catch (error) {
+    if (error instanceof InputError) rejectUnclearSentence(plain, file, sentences, readList);
+    throw error;
+  }
+  rejectUnclearSentence(plain, file, sentences, readList);
+  return undefined;
+}
+
+function readListWithout(sentences: readonly Sentence[], plain: string, readList: ReadList): Description | undefined {
+  // Some sentences explain the list, such as `Votes are written (sid, zxid)`, so first try with those left in.
+  const others = sentences.filter(({ text: one }) => !parseTupleHeading(one));
+  const headed = others.length < sentences.length ? tryReadList(blankOut(plain, others), readList) : undefined;
+  return headed?.faults.length === 0 ? headed : tryReadList(blankOut(plain, sentences), readList);
+}
+
+/** If the list parses without the sentences that were not understood, blames the first of them. */
+function rejectUnclearSentence(
+  text: string,
+  file: string,
+  sentences: readonly TextFragment[],
+  readList: ReadList,
+): void {
+  const isUnclear = ({ text: one, parsed }: Sentence) =>
+    isProse(one) && one.search(votePattern) === -1 && !parsed.facts.some(({ says }) => listFactKinds.has(says));
+  let next = 0;
+  const others = splitAtBoundaries(text, 0, boundaryPatterns.sentence).filter((part) => {
+    while ((sentences[next]?.at ?? Infinity) < part.at) next++;
+    const isKnown = (sentences[next]?.at ?? Infinity) < part.at + part.text.length;
+    return part.text.length <= maxSentenceLength && !isKnown;
+  });
+  const unclear = others
+    .filter((part) => !isTableRow(part.text))
+    .map(readSentence)
+    .filter(isUnclear);
+  const [first] = unclear;
+  if (
+    !first ||
+    !tryReadList(
+      blankOut(
+        text,
+        [...sentences, ...unclear].sort((a, b) => a.at - b.at),
+      ),
+      readList,
+    )
+  )
+    return;
+  throw notUnderstoodError(first, text, file);
+}
+
+function tryReadList(text: string, readList: ReadList): Description | undefined {
+  try {
+    return readList(text);
+  } catch (error) {
+    if (error instanceof InputError) return undefined;
+    throw error;
+  }
+}
+
+function applySentences(list: Description, sentences: readonly Sentence[], text: string, file: string): Description {
+  const facts = collectFacts(sentences, text, file);
+  const whole = addMentionedServers(list, facts);
+  const known = findKnownServers(whole);
+  rejectUnknownServers(sentences, known.sids, text, file);
+  const conversion = factsToFlags(sentences, facts, known);
+  const unused = conversion?.unused ?? [];
+  rejectTooManyServers(sentences, unused, file);
+  refuseIncomplete(
+    sentences,
+    unused[0],
+    known.leader !== undefined || conversion?.flags.leader !== undefined,
+    text,
+    file,
+  );
+  const unclear = findNotUnderstood(sentences, unused);
+  if (unclear) throw notUnderstoodError(unclear, text, file);
+  if (!conversion || Object.values(conversion.flags).length === 0) return whole;
+  const description = applyFlags(whole, conversion.flags);
+  const args = [...(findNotice(whole.notices, "read-as")?.args ?? []), ...flagsToArgv(conversion.flags, {})];
+  return { ...description, notices: mergeNotices(description.notices, [{ kind: "read-as", args }]) };
+}
+
+/** Refuses "two servers crash", and "the leader crashes" without a known leader. */
+function refuseIncomplete(
+  sentences: readonly Sentence[],
+  fact: Fact | undefined,
+  hasLeader: boolean,
+  text: string,
+  file: string,
+): void {
+  if (fact?.says !== "event") return;
+  const { text: found = "", at = 0 } = sentences.find(({ parsed }) => parsed.facts.includes(fact)) ?? {};
+  const place = { file, ...positionAt(text, at + found.search(/\S/)) };
+  if (fact.who.roleOrPronoun === "leader" && !hasLeader) throw new InputError([{ ...place, fault: ["leaderUnsaid"] }]);
+  if (fact.who.any !== undefined) throw new InputError([{ ...place, fault: ["whichUnsaid", quote(found.trim())] }]);
+}
+
+/** Refuses a remark such as "S9 votes for S1" if S9 is not in the list. */
+function rejectUnknownServers(
+  sentences: readonly Sentence[],
+  sids: readonly number[],
+  text: string,
+  file: string,
+): void {
+  const invalidSentence = sentences.find(
+    ({ parsed }) =>
+      parsed.facts.length === 0 && !parsed.hasQuestion && parsed.namedSids.some((sid) => !sids.includes(sid)),
+  );
+  if (!invalidSentence) return;
+  throw notUnderstoodError(invalidSentence, text, file);
+}
+
+function findKnownServers({ data }: Description): KnownServers {
+  const { servers, leader, steps } = isMapping(data) ? data : {};
+  const all = Array.isArray(servers) ? servers.filter(isMapping) : [];
+  const sids = all.map(({ sid }) => Number(sid));
+  const written = Array.isArray(steps) ? steps.filter(isMapping) : [];
+  const sidsOf = (name: "start" | "fail") =>
+    written.flatMap((step) => (Array.isArray(step[name]) ? (step[name] as number[]) : []));
+  const started = sidsOf("start");
+  const absent = leader === undefined && started.length > 0 ? sids.filter((sid) => !started.includes(sid)) : [];
+  return {
+    sids,
+    leader: typeof leader === "number" ? leader : undefined,
+    down: [...sidsOf("fail"), ...absent],
+    zxids: all.map(({ zxid }) => zxid),
+    hasEpochs: all.some(({ epoch }) => epoch !== undefined),
+  };
+}
+
+/** Adds the servers that the sentences mention but the list leaves out, such as crashed ones. */
+function addMentionedServers(list: Description, facts: readonly Fact[]): Description {
+  const { data } = list;
+  const { sids, leader, down } = findKnownServers(list);
+  if (!isMapping(data) || !Array.isArray(data["servers"]) || sids.length === 0) return list;
+  const counts = facts.flatMap((fact) => (fact.says === "count" ? [fact.count] : []));
+  const count = Math.min(Math.max(0, ...counts), maxProseServers);
+  const named = facts.flatMap((fact) => {
+    if (fact.says === "leader" && !fact.isOutcome) return [fact.sid];
+    return fact.says === "event" && fact.event === "fail" ? fact.who.sids : [];
+  });
+  const isCounted = count > sids.length && sids.every((sid) => sid >= 1 && sid <= count);
+  const all = isCounted ? Array.from({ length: count }, (_, at) => at + 1) : named;
+  const others = [...new Set(all)].filter((sid) => !sids.includes(sid));
+  const failing = facts.flatMap((fact) => (fact.says === "event" && fact.event === "fail" ? fact.who.sids : []));
+  const leads = facts.flatMap((fact) => (fact.says === "leader" ? [fact.sid] : []));
+  if (others.length === 0 || others.length > maxProseServers) return list;
+  // They are down from the start, except the leader, and those that crash under a leader.
+  const hasLeader = leader !== undefined || leads.length > 0;
+  const off = others.filter((sid) => !leads.includes(sid) && !(hasLeader && failing.includes(sid)));
+  const added = others.map((sid) => ({ sid, ...(!off.includes(sid) && { zxid: unknownZxid }) }));
+  const servers = [...data["servers"], ...added].sort((a, b) => Number(a.sid) - Number(b.sid));
+  const isDown = new Set([...down, ...off]);
+  const up = servers.map(({ sid }) => Number(sid)).filter((sid) => !isDown.has(sid));
+  const addedStepFlags: StepFlag[] =
+    off.length === 0 ? [] : [hasLeader ? { flag: "fail", text: off.join(",") } : { flag: "start", text: up.join("+") }];
+  const step = hasLeader ? { fail: [...isDown] } : { start: up };
+  const args = flagsToArgv(
+    { servers: isCounted ? String(count) : servers.map(({ sid }) => sid).join(","), steps: addedStepFlags },
+    {},
+  );
+  return {
+    ...list,
+    data: { ...data, servers, ...(isDown.size > 0 && { steps: [step] }) },
+    implied: [...(list.implied ?? []), "steps"],
+    notices: mergeNotices(list.notices, [{ kind: "read-as", args }]),
+    place: (path, key) => {
+      const [first, index, ...rest] = path;
+      if (first !== "servers" || typeof index !== "number") return list.place(path, key);
+      const at = sids.indexOf(Number(servers[index]?.sid));
+      return list.place(at === -1 ? [] : [first, at, ...rest], key);
+    },
+  };
+}

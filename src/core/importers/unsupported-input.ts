@@ -1,0 +1,24 @@
+import type { ErrorCode } from "../errors/error-codes.ts";
+
+const kinds: readonly (readonly [begin: RegExp, fault: ErrorCode])[] = [
+  [/^(?:\s|#[^\n]*(?:\n|$))*$/, ["empty"]],
+  [/^\s*zk-elect: /, ["ownMessage"]],
+  [/^\s*(?:\[\s*)?\{(?:[^\n]*|\s*)"type"\s*:\s*"trace"/, ["isTrace"]],
+  [/^\s*\d{4}-\d{2}-\d{2} \d{2}:\d{2}:\d{2}.* - (?:TRACE|DEBUG|INFO|WARN|ERROR)\b/, ["isLog"]],
+  [/^\s*(?:[^\n]*\n){0,2}(?:Zookeeper version: |zk_version\s|Mode: )/, ["isStatus"]],
+  // The table that `zk-elect simulate` prints.
+  [/^[ |]*(?:S\d+[ |]+){2}[\s\S]*\(\d+, \d+(?::\d+)?(?:, e\d+)?\)/m, ["isBoard"]],
+  [/^\s*<(?:[!?]|\/?[a-z][\w:-]*[\s/>])/i, ["isMarkup"]],
+];
+
+export function detectUnsupportedInput(text: string): ErrorCode | undefined {
+  // Only the pattern for empty input needs the whole text.
+  return kinds.find(([begin], at) => begin.test(at === 0 ? text : text.slice(0, 2000)))?.[1];
+}
+
+/** As a key, as in `servers:` or `servers =`. The same word inside a sentence does not count. */
+export function mentionsField(text: string, fields: ReadonlySet<string>): boolean {
+  return [...text.matchAll(/(?:^|[{,，[])[\s-]*["'“‘]?([\p{L}\w$-]+)["'”’]?\s*[:：=]/gmu)].some(([, name = ""]) =>
+    fields.has(name),
+  );
+}

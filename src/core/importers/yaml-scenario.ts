@@ -1,0 +1,52 @@
+import { findClosestWord } from "../errors/did-you-mean.ts";
+import { pathToLocation } from "../errors/field-path.ts";
+import { InputError } from "../errors/input-error.ts";
+import { isMapping } from "../formats/object-type-guards.ts";
+import { readYaml } from "../formats/yaml.ts";
+import { findPunctuationTypo } from "../formats/yaml-errors.ts";
+import { blankLongList } from "../formats/yaml-long-list.ts";
+import type { Description } from "../scenario/model/description.ts";
+import { maxSteps } from "../scenario/model/limits.ts";
+import { positionAt } from "../text/line-and-column.ts";
+import { stepKinds } from "../trace/parse-step.ts";
+import { chineseFieldNames } from "./aliases/chinese-fields.ts";
+import { isSentence } from "./prose/is-sentence.ts";
+import { readProseOnly } from "./prose/prose-only.ts";
+
+import { mentionsField } from "./unsupported-input.ts";
+
+/** These help to recognise broken YAML, and typos such as `servers:5`. */
+const knownFields: ReadonlySet<string> = new Set([
+  ...chineseFieldNames,
+  ...stepKinds.filter((kind) => kind !== "command"),
+  ...`title source protocol servers epoch leader committed commitLogCount release until steps network timing expect sid zxid
+  electionEpoch acceptedEpoch role group weight log snapshot
+  for at n reach latency loss seed slow from to between ms tickTime initLimit syncLimit`.split(/\s+/),
+]);
+
+/** YAML takes such a sentence for `key: value`. */
+function isSentenceWithColon(data: unknown, text: string): boolean {
+  const isField = (name: string) =>
+    knownFields.has(name) || (!/\s/.test(name) && findClosestWord(name, [...knownFields]) !== undefined);
+  return isMapping(data) && !Object.keys(data).some(isField) && isSentence(text);
+}
+
+/** Input that turns out to be plain sentences goes to the sentence parser. */
+export async function readYamlScenario(text: string, file: string): Promise<Description> {
+  const longList = blankLongList(text, "steps", maxSteps);
+  const parsed = longList?.text ?? text;
+  const typo = findPunctuationTypo(parsed, knownFields);
+  const broken = { data: undefined, errors: typo ? [typo] : [], isBroken: true, offset: () => 0 };
+  const { data, errors, isBroken, offset } = typo ? broken : await readYaml(parsed);
+  if (isBroken && !mentionsField(text, knownFields)) return readProseOnly(text, file);
+  if (errors.length > 0) {
+    throw new InputError(errors.map((error) => ({ file, ...positionAt(text, error.offset), fault: error.fault })));
+  }
+  if (typeof data === "string" || isSentenceWithColon(data, text)) return readProseOnly(text, file);
+  return {
+    // Too many `steps` were removed before parsing. A dummy list of that length makes validation report them.
+    data: longList && isMapping(data) ? { ...data, steps: new Array(longList.count).fill(null) } : data,
+    faults: [],
+    place: (path, key) => ({ file, ...positionAt(text, offset(path, key)), ...pathToLocation(path) }),
+  };
+}

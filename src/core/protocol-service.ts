@@ -1,0 +1,108 @@
+import type { DownEnsemble } from "./down-ensemble.ts";
+import { InputError } from "./errors/input-error.ts";
+import type { PictureFormat, PrintOptions } from "./render/print.ts";
+import type { Style } from "./render/style.ts";
+import type { Cluster } from "./scenario/model/cluster.ts";
+import type { Description } from "./scenario/model/description.ts";
+import type { Change } from "./scenario/model/what-if-change.ts";
+import type { FollowersAhead } from "./scenario/warnings.ts";
+import type { AnyEvent, AnyLine, AnyResult } from "./trace/format/protocol-events.ts";
+import type { NumberedTraceLine } from "./trace/read/read-trace.ts";
+
+/** The command-line options that only some protocols support. */
+export type ProtocolQueryOption = "rounds" | "phases" | "server" | "round" | "why-not" | "what-if";
+
+/** A cluster is simulated first. */
+export type Source =
+  | { readonly kind: "cluster"; readonly cluster: Cluster; readonly down?: DownEnsemble }
+  | {
+      readonly kind: "trace";
+      /** The file or stream, for error messages. */
+      readonly name: string;
+      readonly protocol: string;
+      /** In batches, starting with the header. If the trace is cut off, iteration throws after the last usable line. */
+      readonly lines: AsyncIterable<readonly NumberedTraceLine<AnyLine>[]>;
+    };
+
+/** The `animation` format is the JSON data for the web page. */
+export interface TableOptions {
+  readonly format: "table" | "markdown" | "csv" | "animation" | PictureFormat;
+  readonly rounds?: { readonly from: number; readonly to: number } | undefined;
+  readonly server?: readonly number[] | undefined;
+  readonly phases?: true | undefined;
+  /** List every message, instead of printing the election table. */
+  readonly messages?: true | undefined;
+  readonly full?: true | undefined;
+  /** Counted from 1. CSV and the animation always have every step. */
+  readonly step?: number | undefined;
+  /** The command line, which the SVG format shows at the bottom if it fits. */
+  readonly command?: string | undefined;
+  /** Not called if the output has no election table. */
+  readonly onTableParts?: PrintOptions["onTableParts"];
+  /** A lesson's own lines above ZooKeeper's election table, in place of the headline and the legend. */
+  readonly heading?: readonly string[] | undefined;
+}
+
+export interface ExplainOptions {
+  /** `document` is JSON with the same shape for all protocols. `json` is the older shape from zk-elect 0.1. */
+  readonly format: "text" | "markdown" | "json" | "document";
+  readonly whyNot?: number | undefined;
+  readonly whatIf?: string | undefined;
+  readonly server?: readonly number[] | undefined;
+  readonly round?: { readonly from: number; readonly to: number } | undefined;
+  readonly brief?: true | undefined;
+  readonly full?: true | undefined;
+  readonly step?: number | undefined;
+  /** Cite the trace lines and the methods of the real software for each sentence. */
+  readonly source?: true | undefined;
+}
+
+export interface ExplainTools {
+  /** Loads translations, so JSON output never calls it. */
+  readonly style: () => Style;
+  readonly normalize: (description: Description) => Cluster;
+  readonly applyChanges: (cluster: Cluster, changes: readonly Change[]) => Cluster;
+  /** The arguments that recreate this cluster, or a scenario file's text if flags cannot express it. */
+  readonly argumentsFor: (cluster: Cluster) => readonly string[] | string;
+  /** Tells the user that the trace is cut off after `line`, and that its scenario will be simulated again. */
+  readonly reportTruncatedTrace: (line: number) => void;
+}
+
+export interface ExplainResult {
+  readonly text: string;
+  /** False if the scenario has an expectation that was not met. */
+  readonly met: boolean;
+  /** Set if the text describes data directories, so that they need no notes. */
+  readonly describesDisks?: true;
+  /** Set only when `explain` simulated a ZooKeeper scenario and printed its short format. */
+  readonly outcome?: Pick<AnyResult, "leader" | "servers">;
+  /** Set if `--what-if` or `--why-not` gives a state that cannot happen in a real ensemble. */
+  readonly followersAhead?: FollowersAhead | undefined;
+}
+
+export interface TracePrinter {
+  /** Returns the output after the trace's last line, and undefined before. */
+  add(line: AnyLine): string | undefined;
+}
+
+export interface ProtocolService {
+  readonly name: string;
+  readonly questions: readonly ProtocolQueryOption[];
+  /**
+   * The same cluster always gives the same events and result. If the caller `keepsEvents` in memory, the events of a
+   * `wait` step are limited.
+   *
+   * @throws InputError if the run has, or would have, too many events
+   */
+  simulate(cluster: Cluster, emit?: (event: AnyEvent) => void, options?: { readonly keepsEvents: boolean }): AnyResult;
+  /** The printer may throw an InputError if the options name a step or server that is not in the trace. */
+  tables(options: TableOptions, style: () => Style): Promise<TracePrinter>;
+  /** @throws InputError if the options name something that is not in the trace */
+  explain(source: Source, options: ExplainOptions, tools: ExplainTools): Promise<ExplainResult>;
+}
+
+export function checkStep(step: number | undefined, { steps }: { readonly steps: readonly unknown[] }): void {
+  if (step !== undefined && step > steps.length) {
+    throw new InputError([{ path: "--step", fault: ["noStep", step, steps.length] }]);
+  }
+}

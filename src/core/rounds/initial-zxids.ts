@@ -1,0 +1,100 @@
+import { isQuorum, supportOf } from "../trace/cluster/quorum.ts";
+import type { TraceCluster, TraceServer, ZxidRange } from "../trace/format/events.ts";
+import { firstOfEpoch } from "../zxid.ts";
+import { cutAtEnds, ZxidSet } from "./zxid-set.ts";
+
+/** Returns the zxids of the transactions on each server's disk when the trace begins. */
+export function buildInitialDisks({ servers }: TraceCluster): Map<number, ZxidSet> {
+  return new Map(servers.map((server) => [server.sid, initialDisk(server)]));
+}
+
+function initialDisk({ zxid, log, history, snapshot }: TraceServer): ZxidSet {
+  if (history) return new ZxidSet(history);
+  const [first] = log ?? [];
+  if (log === undefined || first === undefined) return new ZxidSet([[0n, zxid]]);
+  const shared = snapshot ?? first - 1n;
+  const disk = new ZxidSet(shared < 0n ? [] : [[0n, shared]]);
+  for (const logged of log) disk.add([logged, logged]);
+  return disk;
+}
+
+/** Returns the zxid ranges that are on some disk when the trace begins, but may be uncommitted. */
+export function findInitialUncommitted(cluster: TraceCluster, disks: ReadonlyMap<number, ZxidSet>): ZxidRange[] {
+  const parts = splitIntoSharedRanges(disks);
+  const known = findInitialCommitPoint(cluster, disks, parts);
+  return parts.filter((part) => part[1] > known && findServersWithRange(disks, part).length > 0);
+}
+
+/**
+ * Splits the zxids on the servers' disks into ranges. Each server has either all of a range or none of it. Example: if
+ * one server has 1-5 and another has 1-8, the result is 1-5 and 6-8.
+ */
+function splitIntoSharedRanges(disks: ReadonlyMap<number, ZxidSet>): ZxidRange[] {
+  const ranges = [...disks.values()].flatMap((disk) => disk.ranges);
+  return cutAtEnds(ranges).flatMap(([first, last]): ZxidRange[] => {
+    // A range must not start in an earlier epoch, whose last zxid is unknown.
+    const least = firstOfEpoch(last);
+    return least > last ? [] : [[first < least ? least : first, last]];
+  });
+}
+
+/**
+ * Returns the last committed zxid at the start of the trace. It is, in order of preference:
+ * - the zxid that the scenario gives as `committed`
+ * - the last zxid that a quorum has, if the scenario starts with a leader
+ * - the last zxid that all voters have
+ */
+export function findInitialCommitPoint(
+  cluster: TraceCluster,
+  disks: ReadonlyMap<number, ZxidSet>,
+  parts: readonly ZxidRange[] = splitIntoSharedRanges(disks),
+): bigint {
+  if (cluster.committed !== undefined) return cluster.committed;
+  const voters = cluster.servers.filter(({ role }) => role === "participant");
+  const isCommitted = (part: ZxidRange) => {
+    const sids = findServersWithRange(disks, part);
+    return cluster.leader == null ? voters.every(({ sid }) => sids.includes(sid)) : isQuorum(supportOf(cluster, sids));
+  };
+  return parts.findLast(isCommitted)?.[1] ?? 0n;
+}
+
+/**
+ * Evidence that a write may have been committed before the trace began:
+ * - `quorum`: a quorum had the write.
+ * - `observer`: an observer had the write, and observers receive only committed writes.
+ * - `members`: a quorum of the servers that have any data had the write. The empty servers may have been added to the
+ *   ensemble after the commit.
+ * - `empty-disk`: a voter had no data, or a disk was wiped or damaged. The disks then do not prove that no quorum had
+ *   the write. Neither do real data directories: a server may have run standalone, or been copied while it ran.
+ */
+export type PossibleConfirmation = "quorum" | "observer" | "members" | "empty-disk";
+
+/**
+ * Checks whether a write may have been committed before the trace began. Returns the evidence, such as "quorum" if a
+ * quorum of servers has the write, or undefined.
+ *
+ * @param sidsWithWrite the servers that have the write when the trace begins
+ */
+export function findPossibleConfirmation(
+  cluster: TraceCluster,
+  sidsWithWrite: readonly number[],
+  hasWipe: boolean,
+): PossibleConfirmation | undefined {
+  if (cluster.committed !== undefined) return undefined;
+  const { servers } = cluster;
+  if (servers.some(({ sid, role }) => role === "observer" && sidsWithWrite.includes(sid))) return "observer";
+  if (isQuorum(supportOf(cluster, sidsWithWrite))) return "quorum";
+  const withData = { ...cluster, servers: servers.filter(({ zxid }) => zxid > 0n) };
+  if (cluster.leader == null && isQuorum(supportOf(withData, sidsWithWrite))) return "members";
+  const hasEmptyVoter = servers.some(({ role, zxid, damaged }) => role === "participant" && (zxid === 0n || damaged));
+  return hasEmptyVoter || hasWipe || isFromRealDisks(cluster) ? "empty-disk" : undefined;
+}
+
+/** Data directories give each server a `history`. */
+export function isFromRealDisks({ servers }: TraceCluster): boolean {
+  return servers.some(({ history }) => history !== undefined);
+}
+
+export function findServersWithRange(disks: ReadonlyMap<number, ZxidSet>, part: ZxidRange): number[] {
+  return [...disks].flatMap(([sid, disk]) => (disk.has(part) ? [sid] : []));
+}

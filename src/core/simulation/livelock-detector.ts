@@ -1,0 +1,141 @@
+import { counterOf, epochOf } from "../zxid.ts";
+import type { Node } from "./simulated-server.ts";
+
+/** Without randomness, a state that repeats this often at equal intervals is a livelock. */
+const minRepeats = 3;
+/** With random latency or loss, a different delay can still break the cycle. */
+const minRandomRepeats = 50;
+/**
+ * With differing member lists, servers can give up on leaders at unrelated rhythms, so that no state repeats evenly.
+ * This many leaders given up in one step count as a livelock too.
+ */
+const maxUnevenChecks = 200;
+
+interface ClusterSample {
+  /** Leaves out the epochs, which keep rising even if the same election repeats forever. */
+  readonly text: string;
+  readonly clocks: readonly EpochCounter[];
+}
+
+interface EpochCounter {
+  /** Epochs are compared only within a group: "election 0" holds the electionEpochs in network partition 0. */
+  readonly group: string;
+  readonly value: number;
+}
+
+interface Sighting {
+  readonly clocks: readonly EpochCounter[];
+  readonly t: number;
+  /** When the cluster first reached this state, in virtual ms. Reset if the pattern breaks. */
+  readonly first: number;
+  readonly times: number;
+  readonly interval: number;
+}
+
+/**
+ * Detects a livelock, in which the same elections repeat forever, as when a server keeps choosing an unreachable
+ * leader. It looks for a repeated cluster state, and allows for epochs and timeouts that keep growing.
+ */
+export class LivelockDetector {
+  readonly #nodes: readonly Node[];
+  /** The ms until a server's next timeout as a leader or learner, or Infinity. */
+  readonly #timeUntilTimeout: (node: Node) => number;
+  readonly #componentOf: ReadonlyMap<Node, number>;
+  /** How long elections must keep repeating on a random network. Undefined if the network is not random. */
+  readonly #minLivelockMs: number | undefined;
+  readonly #seen = new Map<string, Sighting>();
+  #checks = 0;
+  #firstCheckMs: number | undefined;
+
+  /** @param connected checks whether two servers can communicate in at least one direction */
+  constructor(
+    nodes: readonly Node[],
+    connected: (a: Node, b: Node) => boolean,
+    timeUntilTimeout: (node: Node) => number,
+    minRandomMs: number | undefined,
+  ) {
+    this.#nodes = nodes;
+    this.#timeUntilTimeout = timeUntilTimeout;
+    this.#componentOf = findComponents(nodes, connected);
+    this.#minLivelockMs = minRandomMs;
+  }
+
+  /** Call it after a server has given up on its leader. In a livelock, returns the ms between repetitions. */
+  check(now: number): number | undefined {
+    this.#firstCheckMs ??= now;
+    if (this.#nodes[0]?.members && this.#checks++ === maxUnevenChecks) {
+      return Math.round((now - this.#firstCheckMs) / maxUnevenChecks);
+    }
+    const { text, clocks } = this.#sample(now);
+    const before = this.#seen.get(text);
+    const interval = now - (before?.t ?? now);
+    const isAgain =
+      before !== undefined &&
+      haveGrownEvenly(before.clocks, clocks) &&
+      (this.#minLivelockMs !== undefined || before.times === 0 || interval === before.interval);
+    const sighting = isAgain
+      ? { clocks, t: now, first: before.first, times: before.times + 1, interval }
+      : { clocks, t: now, first: now, times: 0, interval };
+    this.#seen.set(text, sighting);
+    const { first, times } = sighting;
+    if (this.#minLivelockMs === undefined) return times >= minRepeats ? interval : undefined;
+    return times >= minRandomRepeats && now - first >= this.#minLivelockMs
+      ? Math.round((now - first) / times)
+      : undefined;
+  }
+
+  #sample(now: number): ClusterSample {
+    const clocks: EpochCounter[] = [];
+    const texts = this.#nodes.map((node) => {
+      const { electionState, history, leader, learner, paused } = node;
+      if (!electionState || paused) return "";
+      const { peerState, proposal, finalizing, logicalClock } = electionState;
+      const part = this.#componentOf.get(node) ?? 0;
+      clocks.push({ group: `election ${part}`, value: logicalClock });
+      const epochs = [epochOf(proposal.zxid), proposal.peerEpoch, epochOf(history.zxid), history.acceptedEpoch];
+      for (const value of [...epochs, history.currentEpoch]) clocks.push({ group: `epoch ${part}`, value });
+      const wait = finalizing ? node.pollUntil - now : this.#timeUntilTimeout(node);
+      return [
+        ...[peerState, proposal.leader, counterOf(proposal.zxid), counterOf(history.zxid)],
+        ...[leader?.stage, learner?.stage, finalizing, this.#minLivelockMs === undefined && wait],
+      ].join();
+    });
+    return { text: texts.join(" "), clocks };
+  }
+}
+
+/** True if all epochs that changed rose by the same amount, and no unchanged one was higher: [1, 3, 4] to [1, 5, 6]. */
+function haveGrownEvenly(before: readonly EpochCounter[], after: readonly EpochCounter[]): boolean {
+  const scales = new Map<string, { growth: number; lowestGrown: number; highestUnchanged: number }>();
+  for (const [index, { group, value }] of before.entries()) {
+    const growth = (after[index]?.value ?? value) - value;
+    const known = scales.get(group) ?? {
+      growth: 0,
+      lowestGrown: Number.POSITIVE_INFINITY,
+      highestUnchanged: Number.NEGATIVE_INFINITY,
+    };
+    scales.set(group, known);
+    if (growth === 0) known.highestUnchanged = Math.max(known.highestUnchanged, value);
+    else if (growth < 0 || (known.growth !== 0 && known.growth !== growth)) return false;
+    else {
+      known.growth = growth;
+      known.lowestGrown = Math.min(known.lowestGrown, value);
+    }
+  }
+  return [...scales.values()].every(({ lowestGrown, highestUnchanged }) => highestUnchanged <= lowestGrown);
+}
+
+/** Connected servers get the same number. */
+function findComponents(nodes: readonly Node[], connected: (a: Node, b: Node) => boolean): Map<Node, number> {
+  const componentByNode = new Map<Node, number>();
+  const running = nodes.filter(({ electionState, paused }) => electionState && !paused);
+  for (const [number, first] of running.entries()) {
+    if (componentByNode.has(first)) continue;
+    const open = [first];
+    for (let node = open.pop(); node; node = open.pop()) {
+      componentByNode.set(node, number);
+      for (const other of running) if (!componentByNode.has(other) && connected(node, other)) open.push(other);
+    }
+  }
+  return componentByNode;
+}

@@ -1,0 +1,78 @@
+import { InputError } from "../errors/input-error.ts";
+import type { Cluster, Step } from "../scenario/model/cluster.ts";
+import { serializeStep } from "../scenario/normalize/to-json.ts";
+import type { ResultEvent, TraceEvent } from "../trace/format/events.ts";
+import { beginStep } from "./actions.ts";
+import { EndlessStepDetector, quietMsOf } from "./endless-step.ts";
+import { WaitForecast } from "./estimate-events.ts";
+import { buildResult, findLeaders } from "./result.ts";
+import { SimulatedEnsemble } from "./simulated-ensemble.ts";
+
+/**
+ * Simulates a cluster's scenario steps with ZooKeeper's election and Zab.
+ *
+ * The same cluster produces the same events and result on any machine, because time is virtual and all randomness comes
+ * from the cluster's seed.
+ *
+ * @param emit called with each event as it happens; omit it for a faster run
+ * @param throwsOnStall whether to throw as soon as the election is stalled, instead of at the event limit
+ * @returns the last line of the trace, with the leader and each server's final state
+ * @throws InputError if the cluster does not settle within the event limit
+ */
+export function simulate(cluster: Cluster, emit?: (event: TraceEvent) => void, throwsOnStall = false): ResultEvent {
+  const ensemble = new SimulatedEnsemble(cluster, emit);
+  for (const [index, step] of cluster.steps.entries()) runStep(ensemble, step, index, throwsOnStall);
+  return buildResult(ensemble);
+}
+
+/** Performs a step's action, such as `fail: [3, 5]`, and simulates how the servers react. */
+export function runStep(ensemble: SimulatedEnsemble, step: Step, index: number, throwsOnStall = false): void {
+  const { cluster, clock, crashPoint, report } = ensemble;
+  const { action, forMs } = step;
+  const beginMs = clock.now;
+  report?.event({ type: "step", t: beginMs, index, action: serializeStep(crashPoint.asPerformed(step)) });
+  // Rarely, the next step crashes a server in the middle of this one (`fail` with `at`). This step then ends early.
+  crashPoint.watchFor(cluster.steps[index + 1]?.action);
+
+  beginStep(ensemble, action);
+  ensemble.runDueEvents();
+  // The action `wait: 500` lets 500 ms pass.
+  if (action.kind === "wait") runFor(ensemble, index, beginMs, action.ms);
+
+  // Any step then runs until nothing new happens, unless `for: 100` ends it 100 ms after it began.
+  if (forMs === undefined) runUntilSettled(ensemble, throwsOnStall);
+  else runFor(ensemble, index, beginMs, forMs);
+  crashPoint.stopWatching();
+}
+
+/** Jumps from event to event, until the servers are idle or only repeat themselves. */
+function runUntilSettled(ensemble: SimulatedEnsemble, throwsOnStall: boolean): void {
+  const { clock, crashPoint, report } = ensemble;
+  const endless = new EndlessStepDetector(ensemble, throwsOnStall);
+  while (!crashPoint.isReached && !endless.repetition && !ensemble.isSettled()) {
+    clock.now = ensemble.nextEventMs();
+    ensemble.runDueEvents();
+    endless.check();
+  }
+  if (crashPoint.isReached) return;
+  report?.event({ type: "settled", t: clock.now, ...findLeaders(ensemble), ...endless.repetition });
+}
+
+/** Runs until `ms` after the step began. Throws as soon as it is clear that this takes too many events. */
+function runFor(ensemble: SimulatedEnsemble, index: number, beginMs: number, ms: number): void {
+  const { cluster, clock, crashPoint, progress } = ensemble;
+  const endMs = beginMs + ms;
+  const forecast = new WaitForecast(clock.now, endMs, quietMsOf(cluster), progress.maxInputs);
+  while (!crashPoint.isReached) {
+    const nextMs = ensemble.nextEventMs();
+    if (nextMs > endMs) {
+      clock.now = Math.max(clock.now, endMs);
+      return;
+    }
+    clock.now = nextMs;
+    ensemble.runDueEvents();
+    if (forecast.exceedsLimit(nextMs, progress.inputs, progress.lastProgressMs)) {
+      throw new InputError([{ fault: ["waitTooLong", index + 1, ms, progress.maxInputs] }]);
+    }
+  }
+}

@@ -1,0 +1,102 @@
+import { isQuorum, supportOf } from "../trace/cluster/quorum.ts";
+import type { Header, ServerState, TraceServer } from "../trace/format/events.ts";
+import type { ZooKeeperView } from "../trace/trace-view.ts";
+import type { ElectionTracker } from "./election-tracker.ts";
+import type { ServerStanding } from "./standing.ts";
+
+/** For real logs, a LEADING server is returned even if the logs do not show its quorum, unless its state is in doubt. */
+export function findFinalLeader(tracker: ElectionTracker): number | null {
+  const { result, header } = tracker;
+  if (!result) return findLeaderByStates(tracker);
+  if (result.event.leader !== null || header.source !== "log") return result.event.leader;
+  const leader = findLeaderByStates(tracker);
+  return result.event.servers.some(({ sid, inferred }) => sid === leader && inferred) ? null : leader;
+}
+
+/** Of several LEADING servers, returns the one that decided last. */
+function findLeaderByStates(tracker: ElectionTracker): number | null {
+  // In real logs, the initial state in the header may be outdated.
+  const isShown = ({ changed }: ServerStanding) => changed !== undefined || tracker.header.source === "simulation";
+  const leading = [...tracker.standings.values()].filter((one) => one.state === "LEADING" && isShown(one));
+  const decidedAt = ({ sid, changed }: ServerStanding) => tracker.electionOf(sid)?.decide.line ?? changed?.line ?? 0;
+  const [last] = leading.sort((a, b) => decidedAt(b) - decidedAt(a));
+  if (last) return last.sid;
+  // The leader's own log may be missing.
+  const withoutStateEvents = [...tracker.standings.values()]
+    .filter(({ changed }) => changed === undefined)
+    .map(({ sid }) => sid);
+  return withoutStateEvents.find((sid) => tracker.electionOf(sid) && isFollowedByQuorum(tracker, sid)) ?? null;
+}
+
+export function isFollowedByQuorum({ header, standings }: ElectionTracker, leader: number): boolean {
+  const followers = [...standings.values()].filter(
+    ({ state, decision }) => state === "FOLLOWING" && decision?.event.leader === leader,
+  );
+  return isQuorum(supportOf(header.cluster, [leader, ...followers.map(({ sid }) => sid)]));
+}
+
+/**
+ * For incomplete logs: a server whose leader is not shown is assumed to follow `leader`. Null stands for any leader.
+ */
+export function mayHaveQuorum(tracker: ElectionTracker, leader: number | null): boolean {
+  const { header, standings } = tracker;
+  if (header.source !== "log") return false;
+  // A leader outside the known members uses another configuration, so assume that it has a quorum.
+  if (leader !== null && !header.cluster.servers.some(({ sid, member }) => sid === leader && member !== false))
+    return true;
+  const isUnknown = (sid: number) => tracker.isUnknownAt(sid, Number.POSITIVE_INFINITY);
+  const mayLead = (sid: number) =>
+    leader === null ? isUnknown(sid) || standings.get(sid)?.state === "LEADING" : sid === leader;
+  const possible = [...standings.values()].filter(({ sid, state, changed, decision }) => {
+    if (isUnknown(sid) || mayLead(sid)) return true;
+    // The logs may wrongly suggest a crash. A leader that has served had a quorum, so this follower may be part of it.
+    const seemsCrashed = changed?.event.reason === "crash" && changed.event.from === "FOLLOWING";
+    if (seemsCrashed) return leader !== null && standings.get(leader)?.hasServed === true;
+    const chosen = changed ? decision?.event.leader : header.cluster.leader;
+    // A reconfiguration can give a follower a new leader without an election.
+    return state === "FOLLOWING" && (chosen == null || mayLead(chosen) || tracker.hasChangedMembers);
+  });
+  const sids = possible.map(({ sid }) => sid);
+  if (leader !== null && keepsItsVoters(standings.get(leader), sids)) return true;
+  const support = supportOf(header.cluster, sids);
+  // Logs without votes do not even name the other servers, which may have a leader.
+  const hasVotes = [...standings.values()].some(({ vote }) => vote !== undefined);
+  return isQuorum(support) || (support.guessed !== undefined && (possible.length > 0 || !hasVotes));
+}
+
+/** A leader that has served had a quorum by its own member list, which can be shorter than the list of the trace. */
+function keepsItsVoters(leader: ServerStanding | undefined, followers: readonly number[]): boolean {
+  const voters = leader?.hasServed ? leader.decision?.event.supporters : undefined;
+  return voters !== undefined && voters.length > 1 && voters.every((sid) => followers.includes(sid));
+}
+
+/** An election without a vote for this long is stuck. A normal one ends about 200 ms after the last vote. */
+const stuckMs = 2000;
+
+interface TraceEndState {
+  readonly t: number;
+  readonly lastVote: number | undefined;
+  /** Without the servers whose state never changed. */
+  readonly states: ReadonlyMap<number, ServerState>;
+}
+
+export function endsMidElection({ source, cluster }: Header, { t, lastVote, states }: TraceEndState): boolean {
+  if (source !== "log" || lastVote === undefined || t - lastVote > stuckMs) return false;
+  if (![...states.values()].includes("LOOKING")) return false;
+  // A server that appears in no log may be running, so do not count it as down.
+  const isDown = ({ sid, state, inferred = [] }: TraceServer) =>
+    (states.get(sid) ?? (inferred.includes("zxid") ? undefined : state)) === "DOWN";
+  const others = cluster.servers.filter((server) => !isDown(server)).map(({ sid }) => sid);
+  const { have, need, guessed } = supportOf(cluster, others);
+  return guessed !== undefined || have >= need;
+}
+
+export function isElectionUnfinished(view: ZooKeeperView): boolean {
+  const { header, result, events } = view.trace;
+  if (header.source !== "log" || !result || view.leadersAt(events.length).length > 0) return false;
+  return endsMidElection(header as Header, {
+    t: result.t,
+    lastVote: view.ofType("vote").at(-1)?.event.t,
+    states: new Map(view.ofType("state").map(({ event }) => [event.sid, event.to])),
+  });
+}

@@ -1,0 +1,196 @@
+import type { ElectionTableMessages } from "../../messages/election-table.en.ts";
+import type { Animation, Moment, Scene } from "../../render/animation.ts";
+import { splitIntoCaptions } from "../../render/animation.ts";
+import { dropShortOnlyRows } from "../../render/election-table/columns.ts";
+import { addNetwork, trackNetwork } from "../../render/election-table/network-faults.ts";
+import { sidsOfColumns } from "../../render/election-table/table.ts";
+import { buildFailedExpectationBlocks } from "../../render/headings.ts";
+import type { Symbols } from "../../render/style.ts";
+import { withoutDetours } from "../../timeline/detours.ts";
+import { trackLastWrites } from "../../timeline/history.ts";
+import { sortUnique } from "../../trace/lists.ts";
+import type { ZooKeeperView } from "../../trace/trace-view.ts";
+import { counterOf } from "../../zxid.ts";
+import { describeNotes, type Note } from "../election-table/footer.ts";
+import { describeOutcome, describeSubject, renderLegend } from "../election-table/header.ts";
+import { buildElectionTable, type RowContext } from "../election-table/render-rows.ts";
+import { type Row, type StepRows, votesIn } from "../election-table/row.ts";
+import { findSteps } from "../election-table/select-steps.ts";
+import { chooseElectionTableNotation, formatElectionTableZxid, toElectionTableVoteText } from "../notation.ts";
+import { buildElectionScenes } from "./election-scenes.ts";
+import type { AnimationMessages, CaptionStatement } from "./messages.en.ts";
+import { buildLabelScene, holdPicture, type PlannedScene, type SceneContext, trackOwnVotes } from "./scene.ts";
+import type { CaptionContext } from "./write-captions.ts";
+import { WriteNarrator } from "./write-scenes.ts";
+
+type Writes = ReadonlyMap<number, { readonly zxid: bigint }>;
+
+interface Options {
+  readonly messages: ElectionTableMessages;
+  readonly animationMessages: AnimationMessages;
+  readonly signs: Symbols;
+  readonly title: string | undefined;
+}
+
+/** To show votes in flight, the trace must include `send` and `receive` events. */
+export function planScenes(
+  view: ZooKeeperView,
+  steps: readonly StepRows[],
+  wording: RowContext,
+  animationMessages: AnimationMessages,
+): PlannedScene[] {
+  const context: SceneContext = {
+    view,
+    wording,
+    animationMessages,
+    lastWrites: trackLastWrites(view),
+    ownVotes: trackOwnVotes(view),
+    networkAt: trackNetwork(view),
+  };
+  const rows = steps.flatMap((stepRows) => stepRows.rows);
+  let nextRow = 0;
+  return steps.flatMap((stepRows) => {
+    const scenes = stepRows.rows.flatMap((row) => {
+      const rowIndex = nextRow++;
+      if (row.cause.kind === "first") return [buildInitialScene(row, rowIndex, context)];
+      return buildElectionScenes(row, rows[rowIndex - 1], rowIndex, context);
+    });
+    if (view.trace.header.source === "log") return scenes;
+    return scenes.map((scene, at) => ({ moment: momentOf(scene, stepRows, at === scenes.length - 1), ...scene }));
+  });
+}
+
+function momentOf({ t }: PlannedScene, { segment }: StepRows, isLast: boolean): Moment {
+  const { number: steps, start, end, settled } = segment;
+  return isLast && settled ? { steps } : { steps, ms: Math.max(0, (isLast ? end : t) - start) };
+}
+
+export function buildElectionAnimation(
+  trace: ZooKeeperView,
+  { messages, animationMessages, signs, title }: Options,
+): Animation {
+  const view = withoutDetours(trace);
+  const steps = findSteps(view);
+  const rows = steps.flatMap((stepRows) => stepRows.rows);
+  const notation = chooseElectionTableNotation(view, rows.map(votesIn));
+  const context = { messages, signs, notation };
+  const table = addNetwork(dropShortOnlyRows(buildElectionTable(rows, context)), trackNetwork(view));
+  const failures = buildFailedExpectationBlocks(view.trace, messages.expected).filter((block) => "text" in block);
+  const notes: Note[] = [...describeNotes(view, steps, context), ...failures];
+  const scenes = renderScenes(planScenes(view, steps, context, animationMessages), notes, {
+    view,
+    messages,
+    animationMessages,
+    notation,
+  });
+  const subject = title ?? describeSubject(view, steps, messages);
+  return {
+    subject,
+    title: messages.headline(subject, describeOutcome(view, steps, messages)).text,
+    rule: renderAnimationLegend(view, rows, context, animationMessages),
+    columns: table.columns,
+    sids: sidsOfColumns(table),
+    rows: table.rows,
+    scenes,
+  };
+}
+
+/** A note that no scene draws is shown with the last picture of its step. */
+function renderScenes(plan: readonly PlannedScene[], notes: readonly Note[], context: CaptionContext): Scene[] {
+  const narrator = WriteNarrator.create(context, notes);
+  return plan.flatMap((planned, at) => {
+    const { label: _label, statement: _statement, t: _t, index, ...rest } = planned;
+    const step = planned.moment?.steps;
+    const next = plan[at + 1];
+    const endsStep = !next || next.moment?.steps !== step;
+    const scene: Scene = { caption: renderCaption(planned, context), ...rest, ...(!next && { isOver: true }) };
+    const beginsStep = plan[at - 1]?.moment?.steps !== step;
+    const scenes = narrator?.narrate(scene, findNextActivity(context.view, index, endsStep), beginsStep) ?? [scene];
+    if (!endsStep) return scenes;
+    const due = (narrator?.notes ?? notes).filter((note) => (note.step ? note.step === step : !next));
+    const end = scenes.at(-1) ?? scene;
+    const last = narrator?.withStrips(end) ?? end;
+    return [...scenes, ...due.flatMap(({ text }) => splitIntoCaptions(text)).map((text) => holdPicture(last, text))];
+  });
+}
+
+/** The index of the event that ends the picture at `from`. The last picture of a step lasts until the next step. */
+function findNextActivity({ trace: { events } }: ZooKeeperView, from: number, endsStep: boolean): number {
+  for (let index = from; index < events.length; index++) {
+    const type = events[index]?.type;
+    if (type === "step" || (!endsStep && (type === "state" || type === "vote"))) return index;
+  }
+  return events.length;
+}
+
+/** The legend has no example vote, which could reveal the winner. */
+function renderAnimationLegend(
+  view: ZooKeeperView,
+  rows: readonly Row[],
+  context: RowContext,
+  animationMessages: AnimationMessages,
+): string {
+  const { messages, notation } = context;
+  const hasEpochStart = rows.flatMap(votesIn).some(({ zxid }) => zxid > 0n && counterOf(zxid) === 0);
+  return messages.sentences([
+    renderLegend(view, [], context),
+    animationMessages.voteNotation(notation.withEpoch),
+    messages.rule,
+    ...(notation.split ? [animationMessages.zxidNotation(hasEpochStart)] : []),
+  ]);
+}
+
+function buildInitialScene(row: Row, rowIndex: number, context: SceneContext): PlannedScene {
+  const scene = buildLabelScene(row, rowIndex, context);
+  // Real logs do not show the initial zxids.
+  if (context.view.trace.header.source === "log") return scene;
+  const moment = { steps: 0 };
+  const [leader, rival] = [...row.cellStates].flatMap(([sid, { kind }]) => (kind === "leads" ? [sid] : []));
+  if (leader === undefined || rival !== undefined) return { ...scene, moment };
+  const { label: _, ...rest } = scene;
+  const compared = compareWithLeader(leader, context.lastWrites.at(0));
+  return { ...rest, moment, statement: { kind: "initial", leader, ...compared, events: [1] } };
+}
+
+function compareWithLeader(leader: number, writes: Writes) {
+  const own = writes.get(leader)?.zxid ?? 0n;
+  const having = (fits: (zxid: bigint) => boolean) =>
+    sortUnique([...writes].flatMap(([sid, { zxid }]) => (fits(zxid) ? [sid] : [])));
+  return {
+    zxid: own,
+    behind: having((zxid) => zxid < own && counterOf(own) > 0),
+    ahead: having((zxid) => zxid > own && counterOf(zxid) > 0),
+    isSame: having((zxid) => zxid !== own).length === 0,
+  };
+}
+
+function renderCaption({ label, statement }: PlannedScene, context: CaptionContext): string {
+  const { messages } = context;
+  return messages.sentences([
+    ...(label === undefined ? [] : [messages.ends(label)]),
+    ...(statement ? [renderStatement(statement, context)] : []),
+  ]);
+}
+
+function renderStatement(statement: CaptionStatement, { animationMessages, notation }: CaptionContext): string {
+  switch (statement.kind) {
+    case "initial":
+      return animationMessages.initial(statement, formatElectionTableZxid(statement.zxid, notation));
+    case "looking":
+      return animationMessages.looking(statement);
+    case "own-votes":
+      return animationMessages.ownVotes(statement.sids);
+    case "sent":
+      return animationMessages.sent(statement.sids);
+    case "taken":
+      return animationMessages.taken(statement, toElectionTableVoteText(statement.vote, notation));
+    case "refused":
+      return animationMessages.refused(statement);
+    case "majority":
+      return animationMessages.majority(statement, toElectionTableVoteText(statement.vote, notation));
+    case "waited":
+      return animationMessages.waited(statement);
+    case "leading":
+      return animationMessages.leading(statement);
+  }
+}

@@ -1,0 +1,280 @@
+import { findWait } from "../../explain/short/how-elected.ts";
+import type { ComparedField, KnownVote } from "../../render/animation.ts";
+import { timelineOf } from "../../timeline/timeline.ts";
+import { firstDifference, isBetterVote, sameVote } from "../../trace/cluster/compare-votes.ts";
+import { supportOf } from "../../trace/cluster/quorum.ts";
+import type { Vote } from "../../trace/format/events.ts";
+import { groupBy, sidsOf, sortUnique } from "../../trace/lists.ts";
+import { type CellState, isSameCellState } from "../election-table/cells.ts";
+import type { Row, RowCause, VoteChange } from "../election-table/row.ts";
+import { decidingRuleOf } from "../election-table/vote-change-reasons.ts";
+import { formatElectionTableVote, formatElectionTableZxid } from "../notation.ts";
+import { isRestartedWait } from "../timing.ts";
+import { FlightFinder } from "./flights.ts";
+import { buildLabelScene, buildScene, buildTallies, type PlannedScene, type SceneContext } from "./scene.ts";
+
+/** From FastLeaderElection.lookForLeader in release 3.8.0. */
+const sceneSourceCode = {
+  looking: "logicalclock.incrementAndGet(), updateProposal(getInitId(), …)",
+  sent: "sendNotifications()",
+  newerElection: "n.electionEpoch > logicalclock: recvset.clear(), updateProposal(…), sendNotifications()",
+  taken: "totalOrderPredicate(…) is true: updateProposal(n.leader, …), sendNotifications()",
+  refused: "totalOrderPredicate(…) is false: recvset.put(n.sid, …)",
+  majority: "getVoteTracker(recvset, …).hasAllQuorums()",
+  wait: "recvqueue.poll(finalizeWait, …) returns null",
+  leads: "setPeerState(proposedLeader, …), leaveInstance(endVote)",
+} as const;
+
+/** `rowIndex` is the place of `row` in the election table, and `above` is the previous row. */
+export function buildElectionScenes(
+  row: Row,
+  above: Row | undefined,
+  rowIndex: number,
+  context: SceneContext,
+): PlannedScene[] {
+  const { cause, changes } = row;
+  if (cause.kind === "elected") return buildElectedScenes(cause.leader, row, above, rowIndex, context);
+  if (above && changes.length > 0)
+    return [
+      ...buildRejectedVoteScene(row, above, rowIndex, context),
+      ...buildVoteChangeScenes(row, above, rowIndex, context),
+    ];
+  return buildOpeningScenes(row, above, rowIndex, context);
+}
+
+function buildOpeningScenes(row: Row, above: Row | undefined, rowIndex: number, context: SceneContext): PlannedScene[] {
+  const { view } = context;
+  const { cellStates, moment, cause, counts } = row;
+  const voters = [...cellStates].flatMap(([sid, { kind }]) => (kind === "vote" ? [sid] : []));
+  const casts = voters.flatMap((sid) => {
+    const cast = timelineOf(view).voteAt(sid, moment);
+    return cast?.event.was === null && cast.event.vote.leader === sid && cast.index >= (above?.moment ?? 0)
+      ? [cast]
+      : [];
+  });
+  const plain = buildLabelScene(row, rowIndex, context);
+  const finder = new FlightFinder(row, context);
+  const dropped = finder.droppedVotes(plain.network);
+  const sent = finder.firstVotes(casts, plain.network);
+  if (casts.length === 0 || counts.length === 0) {
+    const flights = [dropped, sent, finder.replies(joinersOf(cause))].find(({ length }) => length > 0);
+    return [{ ...plain, ...(flights && { flights }) }];
+  }
+  const before = new Map<number, CellState>(cellStates);
+  for (const { event, line } of casts) before.set(event.sid, { kind: "looking", line: line - 1 });
+  const support = supportOf(view.clusterAt(moment), voters);
+  const hasLeader = view.leadersAt(moment).length > 0;
+  const looking = { kind: "looking", sids: voters, support, hasLeader, events: [view.lineBefore(moment)] } as const;
+  // Real logs may miss some servers, and the number of voters says little with weights or groups.
+  const showsLookingCount = support.unit === "votes" && view.trace.header.source === "simulation";
+  const own = buildScene(row, rowIndex + 1, context);
+  const votes = { sids: sidsOf(casts.map(({ event }) => event)), events: sortUnique(casts.map(({ line }) => line)) };
+  return [
+    {
+      ...plain,
+      ...buildScene({ cellStates: before, moment }, rowIndex, context),
+      network: plain.network,
+      flights: dropped,
+      ...(showsLookingCount && { statement: looking }),
+    },
+    { ...own, statement: { kind: "own-votes", ...votes }, source: sceneSourceCode.looking },
+    { ...own, statement: { kind: "sent", ...votes }, flights: sent, source: sceneSourceCode.sent },
+  ];
+}
+
+function joinersOf(cause: RowCause): readonly number[] {
+  if (cause.kind === "joined") return cause.sids;
+  return cause.kind === "step" ? cause.joins : [];
+}
+
+function buildVoteChangeScenes(row: Row, above: Row, rowIndex: number, context: SceneContext): PlannedScene[] {
+  const cellStates = new Map(above.cellStates);
+  const keyOf = (change: VoteChange) =>
+    [decidingRuleOf(change), change.vote.leader, change.vote.zxid, change.vote.peerEpoch].join(" ");
+  return groupBy(row.changes, keyOf).map((group, at, groups) => {
+    const [change] = group;
+    const { vote } = change;
+    const sids = sidsOf(group);
+    for (const sid of sids) cellStates.set(sid, row.cellStates.get(sid) ?? { kind: "vote", vote });
+    const rule = decidingRuleOf(change);
+    const compared = rule === "restart" ? undefined : compareFields(pickClosestChange(group), context);
+    const known = findCountedVotes(row, cellStates, context);
+    const rowCount = at === groups.length - 1 ? rowIndex + 1 : rowIndex;
+    return {
+      ...buildScene({ cellStates, moment: row.moment }, rowCount, context, new Set(sids)),
+      statement: { kind: "taken", sids, vote, rule, events: sortUnique(group.map(({ line }) => line)) },
+      focus: {
+        kind: "taken",
+        columns: columnsOf(row, sids),
+        vote: formatElectionTableVote(vote, context.wording.notation),
+      },
+      flights: new FlightFinder(row, context).changedVotes(group),
+      source: rule === "restart" ? sceneSourceCode.newerElection : sceneSourceCode.taken,
+      ...(compared && { compared }),
+      ...(known && { known }),
+    };
+  });
+}
+
+/** The change from the best previous vote, so that the animation shows the narrowest win. */
+function pickClosestChange(changes: readonly [VoteChange, ...VoteChange[]]): VoteChange {
+  return changes.reduce((best, change) => (isBetterVote(change.was, best.was) ? change : best));
+}
+
+/** Shows the highest sid losing by its zxid or epoch. Many users expect the highest sid to win. */
+function buildRejectedVoteScene(row: Row, above: Row, rowIndex: number, context: SceneContext): PlannedScene[] {
+  const { view, wording } = context;
+  const selfVotes = new Map(
+    [...above.cellStates].flatMap(([sid, cell]) =>
+      cell.kind === "vote" && cell.vote.leader === sid ? [[sid, cell.vote]] : [],
+    ),
+  );
+  const from = Math.max(...selfVotes.keys());
+  const loss = row.changes.find(({ sid }) => sid === from);
+  const rule = loss && decidingRuleOf(loss);
+  if (!loss || !row.election || (rule !== "zxid" && rule !== "peerEpoch")) return [];
+  const received = view.ofType("receive", row.election).filter(({ event }) => {
+    const own = selfVotes.get(event.sid);
+    const isRejected =
+      event.from === from && event.outcome === "kept" && event.by === rule && sameVote(event.vote, loss.was);
+    return isRejected && own !== undefined && own[rule] > loss.was[rule];
+  });
+  const sids = sidsOf(received.map(({ event }) => event));
+  const own = sids[0] === undefined ? undefined : selfVotes.get(sids[0]);
+  if (!own) return [];
+  return [
+    {
+      ...buildScene(above, rowIndex, context),
+      statement: { kind: "refused", sids, from, rule, events: received.map(({ line }) => line) },
+      focus: {
+        kind: "refused",
+        columns: columnsOf(row, sids),
+        vote: formatElectionTableVote(loss.was, wording.notation),
+      },
+      flights: new FlightFinder(row, context).rejectedVotes(received.map(({ event }) => event)),
+      source: sceneSourceCode.refused,
+      compared: compareFields({ was: own, vote: loss.was }, context),
+    },
+  ];
+}
+
+function buildElectedScenes(
+  leader: number,
+  row: Row,
+  above: Row | undefined,
+  rowIndex: number,
+  context: SceneContext,
+): PlannedScene[] {
+  const { view, wording } = context;
+  const { cellStates, moment } = row;
+  const timeline = timelineOf(view);
+  const rivals = [...cellStates].flatMap(([sid, { kind }]) =>
+    sid !== leader && (kind === "leads" || kind === "elected") ? [sid] : [],
+  );
+  const followers = timeline.followersAt(leader, moment);
+  const leading: PlannedScene = {
+    ...buildScene(row, rowIndex + 1, context),
+    statement: { kind: "leading", leader, followers, rivals, events: [view.lineBefore(moment)] },
+    source: sceneSourceCode.leads,
+  };
+  const count = above?.counts.find(({ isEnough, guessed, vote }) => (isEnough || guessed) && vote.leader === leader);
+  if (!above || !count) return [leading];
+  const { traceRound: _, ...allRounds } = above;
+  const known = findCountedVotes(allRounds, above.cellStates, context);
+  const tallies = buildTallies([count], wording.messages);
+  const held = { ...buildScene(above, rowIndex, context), tallies, ...(known && { known }) };
+  const { sids, vote } = count;
+  const decision = timeline.terms.findLast(
+    ({ sid, began }) => sid === leader && began && began.index < moment,
+  )?.decision;
+  const wait = decision && findWait(decision, timeline);
+  // The wait for a better vote ends 1 ms before the first server decides.
+  const lastMs = Math.max(held.t, (view.trace.events[above.moment]?.t ?? 0) - 1);
+  const [column = 0] = columnsOf(row, [leader]);
+  const majority: PlannedScene = {
+    ...held,
+    ...(wait && { t: Math.min(lastMs, Math.max(held.t, decision.event.t - wait.ms)) }),
+    statement: { kind: "majority", sids, vote, support: count, events: [view.lineBefore(above.moment)] },
+    focus: { kind: "counted", columns: [column], vote: formatElectionTableVote(vote, wording.notation) },
+    flights: new FlightFinder(row, context).countedVotes(vote),
+    source: sceneSourceCode.majority,
+  };
+  if (!wait || wait.ms === 0) return [majority, { ...leading, tallies }];
+  const waiting: PlannedScene = {
+    ...held,
+    t: lastMs,
+    statement: { ...wait, isRestarted: isRestartedWait(wait.ms, view) },
+    wait: { column, text: context.animationMessages.duration(wait.ms) },
+    source: sceneSourceCode.wait,
+  };
+  return [majority, waiting, { ...leading, tallies }];
+}
+
+/** Follows ZooKeeper's totalOrderPredicate. */
+function compareFields(
+  { was, vote }: Pick<VoteChange, "was" | "vote">,
+  { wording, animationMessages }: SceneContext,
+): ComparedField[] {
+  const { fields, notCompared } = animationMessages;
+  const write = (one: Vote) => ({
+    peerEpoch: String(one.peerEpoch),
+    zxid: formatElectionTableZxid(one.zxid, wording.notation),
+    sid: String(one.leader ?? "-"),
+  });
+  const theirs = write(vote);
+  const own = write(was);
+  const names = { peerEpoch: fields.epoch, zxid: fields.zxid, sid: fields.sid };
+  const deciding = firstDifference(vote, was);
+  const inequality = isBetterVote(vote, was) ? ">" : "<";
+  let isDecided = false;
+  return (["peerEpoch", "zxid", "sid"] as const).map((rule): ComparedField => {
+    const field = names[rule];
+    if (isDecided) return { field, text: notCompared, kind: "idle" };
+    isDecided = rule === deciding;
+    const sign = isDecided ? inequality : "=";
+    return { field, text: `${theirs[rule]} ${sign} ${own[rule]}`, kind: isDecided ? "decides" : "equal" };
+  });
+}
+
+function columnsOf({ cellStates }: Row, sids: readonly number[]): number[] {
+  const all = [...cellStates.keys()];
+  return sids.map((sid) => all.indexOf(sid)).filter((column) => column >= 0);
+}
+
+const maxServers = 9;
+
+/**
+ * The votes that each server counted in the rounds before `row`. Undefined outside an election, or for many servers.
+ */
+function findCountedVotes(
+  row: Row,
+  shownStates: ReadonlyMap<number, CellState>,
+  { view, wording: { notation } }: SceneContext,
+): readonly (readonly KnownVote[])[] | undefined {
+  const { election, cellStates, traceRound = Number.POSITIVE_INFINITY } = row;
+  if (!election || cellStates.size > maxServers) return undefined;
+  const counted = new Map<number, Map<number, Vote>>();
+  const decided = new Set<number>();
+  for (let index = election.from; index < election.to; index++) {
+    const event = view.trace.events[index];
+    if (event?.type === "decide") decided.add(event.sid);
+    if (event?.type !== "receive") continue;
+    const { sid, from, state, vote, round, outcome } = event;
+    const isCounted = state === "LOOKING" && (outcome === "adopted" || outcome === "kept");
+    if (!isCounted || decided.has(sid) || from === sid || round >= traceRound) continue;
+    const votes = counted.get(sid) ?? new Map<number, Vote>();
+    counted.set(sid, votes.set(from, vote));
+  }
+  return [...shownStates].map(([sid, cellState]) => {
+    if (cellState.kind !== "vote") return [];
+    const heard = isSameCellState(cellStates.get(sid), cellState) ? counted.get(sid) : undefined;
+    const votes = new Map(heard).set(sid, cellState.vote);
+    return [...votes]
+      .sort(([a], [b]) => a - b)
+      .map(([from, vote]) => ({
+        from: `S${from}`,
+        text: formatElectionTableVote(vote, notation),
+        ...(isSameCellState(cellState, { kind: "vote", vote }) && { agrees: true }),
+      }));
+  });
+}

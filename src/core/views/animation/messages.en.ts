@@ -1,0 +1,134 @@
+import type { Proven } from "../../explain/facts.ts";
+import type { VoteRule } from "../../explain/short/statements.ts";
+import type { WriteList } from "../../messages/election-table.en.ts";
+import { duration, plural, pluralForm, servers } from "../../messages/grammar.en.ts";
+import type { Support } from "../../trace/cluster/quorum.ts";
+import type { Vote } from "../../trace/format/events.ts";
+import { formatCandidate, supportText, type VoteText } from "../votes.en.ts";
+
+/** What a caption says, before it is worded. */
+type CaptionContent =
+  /** `behind` lack the leader's last write, and `ahead` have newer writes. */
+  | {
+      readonly kind: "initial";
+      readonly leader: number;
+      readonly zxid: bigint;
+      readonly behind: readonly number[];
+      readonly ahead: readonly number[];
+      readonly isSame: boolean;
+    }
+  /** With a leader, too few LOOKING voters are no obstacle, because they can join that leader. */
+  | {
+      readonly kind: "looking";
+      readonly sids: readonly number[];
+      readonly support: Support;
+      readonly hasLeader: boolean;
+    }
+  | { readonly kind: "own-votes" | "sent"; readonly sids: readonly number[] }
+  | { readonly kind: "taken"; readonly sids: readonly number[]; readonly vote: Vote; readonly rule: VoteRule }
+  /** The candidate `from` has a higher sid than `sids`, but an older epoch or zxid. */
+  | {
+      readonly kind: "refused";
+      readonly sids: readonly number[];
+      readonly from: number;
+      readonly rule: "peerEpoch" | "zxid";
+    }
+  | { readonly kind: "majority"; readonly sids: readonly number[]; readonly vote: Vote; readonly support: Support }
+  /** The wait between reaching a quorum and deciding. `isRestarted` is true if new messages prolonged it. */
+  | { readonly kind: "waited"; readonly sid: number; readonly ms: number; readonly isRestarted: boolean }
+  /** `rivals` are LEADING at the same time. */
+  | {
+      readonly kind: "leading";
+      readonly leader: number;
+      readonly followers: readonly number[];
+      readonly rivals: readonly number[];
+    };
+
+export type CaptionStatement = CaptionContent & Proven;
+
+type Content<Kind> = CaptionContent & { readonly kind: Kind };
+
+const withVerb = (sids: readonly number[], one: string, many: string) =>
+  `${servers(sids)} ${pluralForm(sids, one, many)}`;
+
+/** Whether clients were told that lost writes succeeded. */
+export type Acknowledgement = "told" | "maybe" | "never";
+
+const writes = ({ text, count }: WriteList) => `${pluralForm(count, "write", "writes")} ${text}`;
+const them = ({ count }: WriteList) => pluralForm(count, "it", "them");
+
+/** The captions of the animation on the HTML page. Each has at most 25 words. */
+export const messages = {
+  initial({ leader, behind, ahead, isSame }: Content<"initial">, zxid: string): string {
+    if (isSame) return `S${leader} leads, and all servers have the same data.`;
+    const lack =
+      behind.length > 0 ? ` ${withVerb(behind, "lacks", "lack")} the leader's last write (zxid ${zxid}).` : "";
+    return `S${leader} leads.${lack}${ahead.length > 0 ? ` ${withVerb(ahead, "has", "have")} later writes.` : ""}`;
+  },
+  looking({ sids, support: { have, need }, hasLeader }: Content<"looking">): string {
+    const looking = `${plural(sids.length, "voter is", "voters are")} LOOKING`;
+    if (have >= need) return `${looking}. A quorum is ${plural(need, "vote")}.`;
+    return hasLeader ? `${looking}.` : `${looking}. That is too few: a quorum is ${need} votes.`;
+  },
+  ownVotes: (sids: readonly number[]) => `First, ${withVerb(sids, "votes for itself", "vote for themselves")}.`,
+  sent: (sids: readonly number[]) =>
+    `${sids.length === 1 ? servers(sids) : "Each voter"} sends its vote to all other voters.`,
+  taken: ({ sids, rule }: Content<"taken">, vote: VoteText) => {
+    const why = {
+      peerEpoch: ", which has a higher epoch",
+      zxid: ", which has a higher zxid",
+      sid: ", which has the same zxid but a higher sid",
+      restart: ": votes from an older election no longer count",
+    }[rule];
+    return `${withVerb(sids, "changes its vote", "change their votes")} to ${formatCandidate(vote, sids)}${why}.`;
+  },
+  refused: ({ sids, from, rule }: Content<"refused">) =>
+    `${withVerb(sids, "rejects", "reject")} the vote for S${from}. S${from} has a higher sid, but a lower ${rule === "zxid" ? "zxid" : "epoch"}, which matters more.`,
+  majority: ({ sids, support }: Content<"majority">, vote: VoteText) =>
+    `${withVerb(sids, "votes", "vote")} for ${formatCandidate(vote, sids)}${support.guessed ? "" : `. That is a quorum (${supportText(support)})`}.`,
+  waited: ({ sid, ms, isRestarted }: Content<"waited">) =>
+    isRestarted
+      ? `S${sid} waits for a better vote, but none arrives. Other messages restart the timer, so the wait takes ${duration(ms)}.`
+      : `S${sid} waits ${duration(ms)} for a better vote. None arrives.`,
+  leading: ({ leader, followers, rivals }: Content<"leading">) =>
+    [
+      `S${leader} is elected.`,
+      ...(followers.length > 0 ? [`${withVerb(followers, "follows", "follow")} it.`] : []),
+      ...(rivals.length > 0 ? [`${withVerb(rivals, "is", "are")} LEADING too.`] : []),
+    ].join(" "),
+  proposed: (leader: number, added: WriteList) => `Leader S${leader} adds ${writes(added)} to its log.`,
+  logged: (leader: number, sids: readonly number[], added: WriteList) =>
+    `${withVerb(sids, "gets", "get")} ${writes(added)} from S${leader}, and ${pluralForm(sids, "logs", "log")} ${them(added)}.`,
+  committed: (leader: number, list: WriteList) =>
+    `A quorum has logged ${writes(list)}, so S${leader} commits ${them(list)}.`,
+  served: (leader: number, list: WriteList) =>
+    `A quorum now has the log of S${leader}, so ${writes(list)} ${pluralForm(list.count, "is", "are")} committed.`,
+  omitted: (leader: number, holders: readonly number[], list: WriteList) =>
+    `The newest leader, S${leader}, does not have ${writes(list)}. Only ${withVerb(holders, "has", "have")} ${them(list)}.`,
+  deleted: (leader: number, sids: readonly number[], removed: WriteList) =>
+    `${withVerb(sids, "deletes", "delete")} ${writes(removed)}, because leader S${leader} lacks ${them(removed)}.`,
+  replaced: (leader: number, sids: readonly number[], added: WriteList, removed: WriteList) =>
+    `${withVerb(sids, "gets", "get")} ${writes(added)} in a snapshot from S${leader}, and ${pluralForm(sids, "deletes", "delete")} ${writes(removed)}, which S${leader} lacks.`,
+  unsaved: (sids: readonly number[], removed: WriteList) =>
+    `${servers(sids)} had not saved ${writes(removed)} to disk yet, so the crash leaves no copy there.`,
+  acknowledgement(told: Acknowledgement, count: number): string {
+    const they = pluralForm(count, "it", "they");
+    return {
+      told: `Clients had been told that ${they} succeeded.`,
+      maybe: `Clients may have been told that ${they} succeeded.`,
+      never: `${pluralForm(count, "It was", "They were")} never committed, so no client was told that ${they} succeeded.`,
+    }[told];
+  },
+  fields: { epoch: "epoch", zxid: "last write (zxid)", sid: "id (sid)" },
+  notCompared: "not compared",
+  duration,
+  voteNotation: (withEpoch: boolean): string =>
+    withEpoch
+      ? "A vote (sid, zxid, epoch) gives the id, last write and epoch of the proposed leader."
+      : "A vote (sid, zxid) gives the id and last write of the proposed leader.",
+  zxidNotation: (hasEpochStart: boolean) =>
+    `A zxid is written as epoch:counter.${hasEpochStart ? " Counter 0 marks the start of an epoch, and is not a write." : ""}`,
+  changedRun: "With your changes",
+};
+
+export type AnimationMessages = typeof messages;

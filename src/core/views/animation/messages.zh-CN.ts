@@ -1,0 +1,62 @@
+import { duration, formatSupport, servers } from "../../messages/grammar.zh-CN.ts";
+import { votedFor } from "../votes.zh-CN.ts";
+import type { AnimationMessages } from "./messages.en.ts";
+
+export const messages: AnimationMessages = {
+  initial({ leader, behind, ahead, isSame }, zxid) {
+    if (isSame) return `S${leader} 是 Leader，各服务器的数据相同。`;
+    const lack = behind.length > 0 ? `${servers(behind)} 缺少写入 ${zxid}。` : "";
+    return `S${leader} 是 Leader。${lack}${ahead.length > 0 ? `${servers(ahead)} 有更新的写入。` : ""}`;
+  },
+  looking({ sids, support: { have, need }, hasLeader }) {
+    const looking = `${sids.length} 台处于 LOOKING`;
+    if (have >= need) return `${looking}，过半需要 ${need} 票。`;
+    return hasLeader ? `${looking}。` : `${looking}，票数不够：过半需要 ${need} 票。`;
+  },
+  ownVotes: (sids) => `${servers(sids)} ${sids.length === 1 ? "" : "各自"}先投自己。`,
+  sent: (sids) => `${sids.length === 1 ? `${servers(sids)} ` : "各自"}把选票发给其他有投票权的服务器。`,
+  taken: ({ sids, rule }, vote) => {
+    const why = {
+      peerEpoch: "epoch 更大",
+      zxid: "zxid 更大",
+      sid: "zxid 相同，sid 更大",
+      restart: "新的选举轮次作废了之前的选票",
+    }[rule];
+    return `${servers(sids)} 改投${votedFor(vote, sids)}：${why}。`;
+  },
+  refused: ({ sids, from, rule }) =>
+    `${servers(sids)} 不改投 S${from}：它的 ${rule === "zxid" ? "zxid" : "epoch"} 较小，sid 再大也不比较。`,
+  majority: ({ sids, support }, vote) =>
+    `${servers(sids)} ${sids.length === 1 ? "" : "都"}投${votedFor(vote, sids)}${support.guessed ? "" : `：${formatSupport(support)}，已经过半`}。`,
+  waited: ({ sid, ms, isRestarted }) =>
+    isRestarted
+      ? `S${sid} 没有收到更优的选票。每收到一条消息就重新计时，共等了 ${duration(ms)}。`
+      : `S${sid} 再等 ${duration(ms)}，没有收到更优的选票。`,
+  leading: ({ leader, followers, rivals }) =>
+    `S${leader} 当选${followers.length > 0 ? `，${servers(followers)} 跟随它` : ""}。${rivals.length > 0 ? `${servers(rivals)} 也处于 LEADING。` : ""}`,
+  proposed: (leader, { text }) => `Leader S${leader} 把写入 ${text} 记入自己的日志。`,
+  logged: (leader, sids, { text }) => `${servers(sids)} 从 S${leader} 收到写入 ${text}，记入日志。`,
+  committed: (leader, { text }) => `过半服务器已记录写入 ${text}，S${leader} 于是提交。`,
+  served: (leader, { text }) => `过半服务器已与 S${leader} 的日志一致，写入 ${text} 因此已提交。`,
+  omitted: (leader, holders, { text }) => `最新的 Leader S${leader} 没有写入 ${text}，只有 ${servers(holders)} 有。`,
+  deleted: (leader, sids, { text }) => `${servers(sids)} 删除写入 ${text}，因为 Leader S${leader} 没有。`,
+  replaced: (leader, sids, added, removed) =>
+    `${servers(sids)} 通过 S${leader} 的快照得到写入 ${added.text}，并删除 S${leader} 没有的写入 ${removed.text}。`,
+  unsaved: (sids, { text }) => `${servers(sids)} 还没把写入 ${text} 存到磁盘，宕机后就没有了。`,
+  acknowledgement: (told) =>
+    ({
+      told: "此前已向客户端确认过。",
+      maybe: "此前可能已向客户端确认过。",
+      never: "此前从未提交，也从未向客户端确认过。",
+    })[told],
+  fields: { epoch: "epoch", zxid: "最后一次写入（zxid）", sid: "ID（sid）" },
+  notCompared: "不比较",
+  duration,
+  voteNotation: (withEpoch) =>
+    withEpoch
+      ? "选票写作 (sid, zxid, epoch)，即被推举者的 ID、最后一次写入和 epoch。"
+      : "选票写作 (sid, zxid)，即被推举者的 ID 和最后一次写入。",
+  zxidNotation: (hasEpochStart) =>
+    `zxid 写作 epoch:计数器。${hasEpochStart ? "计数器为 0 表示 epoch 刚开始，不是一次写入。" : ""}`,
+  changedRun: "改动之后",
+};

@@ -1,0 +1,33 @@
+import { createMessageLookup, languages } from "../../messages/languages.ts";
+import { electionTableMessagesOf } from "../../messages/translations.ts";
+import type { TracePrinter } from "../../protocol-service.ts";
+import { titleOf } from "../../render/headings.ts";
+import { symbolsFor } from "../../render/style.ts";
+import { hasOwnLists } from "../../trace/cluster/member-lists.ts";
+import { collectView } from "../election-table/print.ts";
+import { buildResizeAnimation } from "../resize/animation.ts";
+import { resizeMessagesOf } from "../resize/print.ts";
+import { buildElectionAnimation } from "./animation.ts";
+import * as en from "./messages.en.ts";
+import * as zh from "./messages.zh-CN.ts";
+
+export const animationMessagesOf = createMessageLookup({ en, "zh-CN": zh });
+
+export function createAnimationPrinter(): TracePrinter {
+  return collectView(
+    (type) => type !== "timeout",
+    (view) => {
+      const inLanguages = languages.map((language) => {
+        const options = {
+          messages: electionTableMessagesOf(language),
+          animationMessages: animationMessagesOf(language),
+          signs: symbolsFor(false),
+          title: titleOf(view.trace.header, language),
+        };
+        if (!hasOwnLists(view.trace.header.cluster)) return [language, buildElectionAnimation(view, options)];
+        return [language, buildResizeAnimation(view, { ...options, resizeMessages: resizeMessagesOf(language) })];
+      });
+      return JSON.stringify(Object.fromEntries(inLanguages));
+    },
+  );
+}

@@ -1,0 +1,119 @@
+/** Lists what happens to the servers' logs in a simulation. Writes are the ids of the `WriteLedger`. */
+
+import { WriteLedger } from "../../rounds/write-ledger.ts";
+import { ZxidSet } from "../../rounds/zxid-set.ts";
+import type { PhaseEvent, TraceEvent, ZxidRange } from "../../trace/format/events.ts";
+import { parseStep } from "../../trace/parse-step.ts";
+import type { ZooKeeperView } from "../../trace/trace-view.ts";
+
+interface AtEvent {
+  readonly index: number;
+  readonly t: number;
+  /** From 1. */
+  readonly step: number;
+}
+
+/** "crash": the server loses writes that it had received during synchronization, but not yet saved. */
+export interface LogChange extends AtEvent {
+  readonly kind: "propose" | "log" | "sync" | "crash" | "wipe";
+  readonly sid: number;
+  /** The sender. The server itself for a proposal or a wipe. */
+  readonly leader: number;
+  readonly mode: PhaseEvent["detail"]["mode"];
+  readonly added: readonly ZxidRange[];
+  readonly removed: readonly ZxidRange[];
+}
+
+/** "serve": a new leader commits its whole log. "omit": `ids` are all writes that the newest leader lacks. */
+export interface StatusChange extends AtEvent {
+  readonly kind: "commit" | "serve" | "omit";
+  readonly leader: number;
+  readonly ids: readonly ZxidRange[];
+}
+
+export type WriteChange = LogChange | StatusChange;
+
+export function findWriteChanges({ trace }: ZooKeeperView): WriteChange[] {
+  const watcher = new LedgerWatcher(new WriteLedger(trace.header.cluster));
+  return trace.events.flatMap((event, index) => watcher.add(event, index));
+}
+
+/** Compares the ledger before and after each event. */
+class LedgerWatcher {
+  readonly #ledger: WriteLedger;
+  readonly #logs = new Map<number, ZxidSet>();
+  readonly #syncs = new Map<number, PhaseEvent["detail"]>();
+  readonly #committed: ZxidSet;
+  #omitted: readonly ZxidRange[] = [];
+  #step = 0;
+
+  constructor(ledger: WriteLedger) {
+    this.#ledger = ledger;
+    this.#committed = new ZxidSet(ledger.committed.ranges);
+    for (const [sid, { ranges }] of ledger.disks) this.#logs.set(sid, new ZxidSet(ranges));
+  }
+
+  add(event: TraceEvent, index: number): WriteChange[] {
+    this.#ledger.add(event, index);
+    if (event.type === "step") this.#step++;
+    const at = { index, t: event.t, step: this.#step };
+    switch (event.type) {
+      case "step":
+        return (parseStep(event.action).wipe ?? []).flatMap((sid) => this.#compareLog("wipe", sid, sid, at));
+      case "propose":
+        return [...this.#compareLog("propose", event.sid, event.sid, at), ...this.#compareOmitted(at)];
+      case "logged":
+        return this.#compareLog("log", event.sid, event.leader, at);
+      case "commit":
+        return this.#compareCommitted("commit", event.sid, at);
+      case "phase":
+        if (event.detail.mode) this.#syncs.set(event.sid, event.detail);
+        if (event.phase !== "broadcast" || event.sid !== event.detail.leader) return this.#compareSynced(event.sid, at);
+        return [...this.#compareCommitted("serve", event.sid, at), ...this.#compareOmitted(at)];
+      case "epoch":
+        return this.#compareSynced(event.sid, at);
+      case "state":
+        return this.#compareSynced(event.sid, at).map((change) =>
+          change.added.length > 0 ? change : { ...change, kind: "crash", mode: undefined },
+        );
+      default:
+        return [];
+    }
+  }
+
+  #compareSynced(sid: number, at: AtEvent): LogChange[] {
+    const sync = this.#syncs.get(sid);
+    if (!sync) return [];
+    return this.#compareLog("sync", sid, sync.leader, at).map((change) => ({ ...change, mode: sync.mode }));
+  }
+
+  #compareLog(kind: LogChange["kind"], sid: number, leader: number, at: AtEvent): LogChange[] {
+    const before = this.#logs.get(sid) ?? new ZxidSet();
+    const after = this.#ledger.disks.get(sid)?.copy() ?? new ZxidSet();
+    this.#logs.set(sid, after);
+    const added = subtract(after, before);
+    const removed = subtract(before, after);
+    return added.length + removed.length > 0 ? [{ kind, sid, leader, mode: undefined, added, removed, ...at }] : [];
+  }
+
+  #compareCommitted(kind: "commit" | "serve", leader: number, at: AtEvent): StatusChange[] {
+    const ids = subtract(this.#ledger.committed, this.#committed);
+    this.#committed.addAll(ids);
+    return ids.length > 0 ? [{ kind, leader, ids, ...at }] : [];
+  }
+
+  #compareOmitted(at: AtEvent): StatusChange[] {
+    const { omissions, current, leader } = this.#ledger;
+    const ids = new ZxidSet(omissions.flatMap((omission) => omission.ids.ranges)).without(current.ranges).ranges;
+    if (leader === undefined || String(ids) === String(this.#omitted)) return [];
+    this.#omitted = ids;
+    return [{ kind: "omit", leader, ids, ...at }];
+  }
+}
+
+/** A log gains a range with each epoch, and changes mostly at its end. So this skips the equal ranges at the start. */
+function subtract({ ranges }: ZxidSet, { ranges: others }: ZxidSet): readonly ZxidRange[] {
+  const start = ranges.findIndex((range, at) => range[0] !== others[at]?.[0] || range[1] !== others[at]?.[1]);
+  if (start < 0) return [];
+  return new ZxidSet(ranges.slice(start)).without(others.slice(start)).ranges;
+}

@@ -1,0 +1,161 @@
+import type { StripCell, StripSlot, Strips } from "../../render/animation.ts";
+import { findPossibleConfirmation, findServersWithRange } from "../../rounds/initial-zxids.ts";
+import { toZxidRange, WriteLedger } from "../../rounds/write-ledger.ts";
+import { countWrites, cutAtEnds, ZxidSet } from "../../rounds/zxid-set.ts";
+import type { ZxidRange } from "../../trace/format/events.ts";
+import { parseStep } from "../../trace/parse-step.ts";
+import type { ZooKeeperView } from "../../trace/trace-view.ts";
+import { compareZxids, counterOf, epochOf } from "../../zxid.ts";
+import type { WriteChange } from "./write-changes.ts";
+
+/** Older writes are only counted. */
+const maxSlots = 7;
+/** Of more writes with the same history, only the last gets a cell of its own. */
+const maxSingleWrites = 3;
+
+interface ServerLog {
+  readonly writes: ZxidSet;
+  /** Since the current step began. */
+  deleted: ZxidSet;
+  /** The initial zxid can be the start of an epoch, which is not a write. */
+  lastZxid: bigint;
+}
+
+/** The servers' logs after the changes that the animation has shown so far. */
+export class StripBoard {
+  readonly #view: ZooKeeperView;
+  readonly #atFirst: ReadonlyMap<number, ZxidSet>;
+  readonly #logs = new Map<number, ServerLog>();
+  readonly #committed: ZxidSet;
+  readonly #hasWipe: boolean;
+  /** Ranges of ids. At any time, a server has all of a slot or none of it. */
+  readonly #slots: readonly ZxidRange[];
+  #omitted = new ZxidSet();
+  #line = 1;
+
+  /** `changes` are all that will be applied, so that a write stays in its slot throughout the run. */
+  constructor(view: ZooKeeperView, changes: readonly WriteChange[]) {
+    const { cluster } = view.trace.header;
+    const { atFirst, committed } = new WriteLedger(cluster);
+    this.#view = view;
+    this.#atFirst = atFirst;
+    this.#committed = committed;
+    this.#hasWipe = view.steps.some(({ step }) => parseStep(step.action).wipe !== undefined);
+    for (const { sid, zxid } of cluster.servers) {
+      this.#logs.set(sid, { writes: new ZxidSet(atFirst.get(sid)?.ranges), deleted: new ZxidSet(), lastZxid: zxid });
+    }
+    const initial = [...atFirst.values(), committed].flatMap(({ ranges }) => ranges);
+    this.#slots = cutIntoSlots([...initial, ...changes.flatMap(idsOf)]);
+  }
+
+  get differs(): boolean {
+    return new Set([...this.#logs.values()].map(({ writes }) => String(writes.ranges))).size > 1;
+  }
+
+  get lastZxids(): bigint[] {
+    return [...this.#logs.values()].map(({ lastZxid }) => lastZxid);
+  }
+
+  /** The servers that have any of these writes. */
+  holdersOf(ids: readonly ZxidRange[]): number[] {
+    return [...this.#logs].flatMap(([sid, { writes }]) => (writes.within(ids).ranges.length > 0 ? [sid] : []));
+  }
+
+  /** Those of `ids` that some server has, and that are not yet marked as missing on the leader. */
+  findNewlyOmitted(ids: readonly ZxidRange[]): readonly ZxidRange[] {
+    const stored = new ZxidSet([...this.#logs.values()].flatMap(({ writes }) => writes.ranges));
+    return stored.within(ids).without(this.#omitted.ranges).ranges;
+  }
+
+  apply(change: WriteChange): void {
+    this.#line = this.#view.lineOf(change.index);
+    if (!("sid" in change)) {
+      if (change.kind === "omit") this.#omitted = new ZxidSet(change.ids);
+      else this.#committed.addAll(change.ids);
+      return;
+    }
+    const log = this.#logs.get(change.sid);
+    if (!log) return;
+    for (const range of change.removed) log.writes.remove(range);
+    log.writes.addAll(change.added);
+    log.deleted.addAll(change.removed);
+    log.lastZxid =
+      log.writes.ranges
+        .map((ids) => toZxidRange(ids)[1])
+        .sort(compareZxids)
+        .at(-1) ?? 0n;
+  }
+
+  forgetDeleted(): void {
+    for (const log of this.#logs.values()) log.deleted = new ZxidSet();
+  }
+
+  /** Highlights the cells that `changes` have touched. */
+  draw(changes: readonly WriteChange[] = []): Strips {
+    const slots = this.#findLastSlotsInUse();
+    const rows = [...this.#logs].map(([sid, { writes, deleted }]) => {
+      const changed = new ZxidSet(changes.filter((one) => !("sid" in one) || one.sid === sid).flatMap(idsOf));
+      const cells = slots.flatMap((ids, slot): StripCell[] => {
+        const isStored = writes.has(ids);
+        if (!isStored && !deleted.has(ids)) return [];
+        const status = isStored ? this.#statusOf(ids) : "deleted";
+        return [{ slot, status, isOmitted: isStored && this.#omitted.has(ids), isChanged: changed.has(ids) }];
+      });
+      return { earlier: countWrites(writes.without(slots).ranges), cells };
+    });
+    return { slots: slots.map(toStripSlot), rows, line: this.#line };
+  }
+
+  #findLastSlotsInUse(): ZxidRange[] {
+    const sets = [...this.#logs.values()].flatMap(({ writes, deleted }) => [writes, deleted]);
+    const highestId =
+      sets
+        .map(({ ranges }) => ranges.at(-1)?.[1] ?? 0n)
+        .sort(compareZxids)
+        .at(-1) ?? 0n;
+    // A long run has thousands of slots, so look up neither those of future writes nor the old ones.
+    const candidates = this.#slots.filter((slot) => slot[0] <= highestId).reverse();
+    const slots: ZxidRange[] = [];
+    for (const slot of candidates) {
+      if (sets.some((set) => set.has(slot))) slots.unshift(slot);
+      if (slots.length === maxSlots) break;
+    }
+    return slots;
+  }
+
+  #statusOf(ids: ZxidRange): StripCell["status"] {
+    if (this.#committed.has(ids)) return "committed";
+    const holders = findServersWithRange(this.#atFirst, ids);
+    const isInDoubt =
+      holders.length > 0 && findPossibleConfirmation(this.#view.trace.header.cluster, holders, this.#hasWipe);
+    return isInDoubt ? "unknown" : "uncommitted";
+  }
+}
+
+function idsOf(change: WriteChange): readonly ZxidRange[] {
+  return "sid" in change ? [...change.added, ...change.removed] : change.ids;
+}
+
+/** Cuts at both ends of every range. The result is in the order of the zxids. */
+function cutIntoSlots(ranges: readonly ZxidRange[]): ZxidRange[] {
+  const all = new ZxidSet(ranges);
+  return cutAtEnds(ranges)
+    .filter((part) => all.has(part))
+    .flatMap(splitOffLastWrites)
+    .sort((a, b) => compareZxids(toZxidRange(a)[0], toZxidRange(b)[0]));
+}
+
+function splitOffLastWrites([first, last]: ZxidRange): ZxidRange[] {
+  const count = countWrites([[first, last]]);
+  if (count <= maxSingleWrites)
+    return Array.from({ length: count }, (_, at) => [first + BigInt(at), first + BigInt(at)]);
+  return [
+    [first, last - 1n],
+    [last, last],
+  ];
+}
+
+function toStripSlot(ids: ZxidRange): StripSlot {
+  const [first, last] = toZxidRange(ids);
+  return { epoch: epochOf(last), first: counterOf(first), last: counterOf(last) };
+}

@@ -1,0 +1,81 @@
+/** Pictures draw an arrow for each adopted vote, and for the votes that elect the leader. Text has none. */
+import type { ElectionTableMessages } from "../../messages/election-table.en.ts";
+import type { AdoptedVote, ElectedBy, ElectionTableRow } from "../../render/election-table/table.ts";
+import { hasHigherSid } from "../../trace/cluster/compare-votes.ts";
+import type { Vote } from "../../trace/format/events.ts";
+import { type ElectionTableNotation, formatElectionTableZxid, type Wording } from "../notation.ts";
+import type { Row, VoteChange } from "./row.ts";
+import { decidingRuleOf } from "./vote-change-reasons.ts";
+
+export function buildArrows(
+  row: Row,
+  before: Row | undefined,
+  { messages, notation }: Wording,
+): Pick<ElectionTableRow, "taken" | "elected"> {
+  const columns = new Map([...row.cellStates.keys()].map((sid, column) => [sid, column]));
+  const taken = buildVoteChangeArrows(row.changes, columns, notation);
+  const elected = before && electedBy(row, before, columns, messages);
+  return { ...(taken.length > 0 && { taken }), ...(elected && { elected }) };
+}
+
+function buildVoteChangeArrows(
+  changes: readonly VoteChange[],
+  columns: ReadonlyMap<number, number>,
+  notation: ElectionTableNotation,
+): readonly AdoptedVote[] {
+  const compared = changes.flatMap((change) => {
+    if (change.vote.leader === null) return [];
+    const from = columns.get(change.vote.leader);
+    const to = columns.get(change.sid);
+    const rule = decidingRuleOf(change);
+    return from === undefined || to === undefined || from === to || rule === "restart"
+      ? []
+      : [{ from, to, rule, was: change.was, vote: change.vote }];
+  });
+  return compared.map(({ from, to, rule, was, vote }) => {
+    const rivals = compared.filter((other) => other.rule === rule && other.from === from);
+    const isBeaten = rivals.some((other) => isHigherIn(rule, other.was, was));
+    return { from, to, why: formatComparison(rule, vote, was, notation), closest: !isBeaten };
+  });
+}
+
+type Rule = Exclude<ReturnType<typeof decidingRuleOf>, "restart">;
+
+function isHigherIn(rule: Rule, a: Vote, b: Vote): boolean {
+  return rule === "sid" ? hasHigherSid(a, b) : a[rule] > b[rule];
+}
+
+/** Such as "zxid 8 > 7". The field names are not translated. */
+function formatComparison(rule: Rule, better: Vote, worse: Vote, notation: ElectionTableNotation): string {
+  if (rule === "zxid")
+    return `zxid ${formatElectionTableZxid(better.zxid, notation)} > ${formatElectionTableZxid(worse.zxid, notation)}`;
+  if (rule === "sid") return `sid ${better.leader} > ${worse.leader ?? "-"}`;
+  return `epoch ${better.peerEpoch} > ${worse.peerEpoch}`;
+}
+
+function electedBy(
+  { cause, election }: Row,
+  { counts }: Row,
+  columns: ReadonlyMap<number, number>,
+  messages: ElectionTableMessages,
+): ElectedBy | undefined {
+  if (cause.kind !== "elected") return undefined;
+  const support = counts.find(({ isEnough, guessed, vote }) => (isEnough || guessed) && vote.leader === cause.leader);
+  const leader = columns.get(cause.leader);
+  if (!support || leader === undefined) return undefined;
+  const voters = support.sids.map((sid) => columns.get(sid) ?? leader);
+  const decided = election?.decisions.find(({ sid }) => sid === cause.leader);
+  const counted = election?.quorumAt.get(cause.leader);
+  const waitMs = decided && counted !== undefined ? decided.t - counted : 0;
+  const isWait = waitMs >= minShownWaitMs;
+  return {
+    leader,
+    voters,
+    count: messages.votes(support),
+    wait: isWait ? messages.waited(waitMs) : [],
+    waitMs: isWait ? waitMs : 0,
+  };
+}
+
+/** Pictures do not show a shorter wait for better votes. */
+const minShownWaitMs = 20;

@@ -1,0 +1,97 @@
+import { reportTransactions } from "../../explain/short/writes.ts";
+import { collapseSteps } from "../../render/election-table/collapse-rows.ts";
+import { sortUnique } from "../../trace/lists.ts";
+import { parseStep } from "../../trace/parse-step.ts";
+import type { ZooKeeperView } from "../../trace/trace-view.ts";
+import { findElectedLeader } from "./elections.ts";
+import { isLabelOnly, type Row, type StepRows, splitFirstRound } from "./row.ts";
+
+/** `rows` are those of `shownSteps`. If there is room, the first votes of an election get a row of their own. */
+export function fitRows(
+  steps: readonly StepRows[],
+  maxRows: number,
+  view: ZooKeeperView,
+): { shownSteps: readonly StepRows[]; rows: Row[] } {
+  const shownSteps = collapseStepRows(steps, maxRows, view);
+  return { shownSteps, rows: splitFirstRounds(shownSteps, maxRows) };
+}
+
+/** First reduces steps to one row each, then omits steps. The last step that elects a leader keeps all its rows. */
+function collapseStepRows(steps: readonly StepRows[], maxRows: number, view: ZooKeeperView): readonly StepRows[] {
+  return collapseSteps(steps, maxRows, {
+    countRows,
+    electsLeader: ({ elections }) => elections.some((election) => findElectedLeader(election) !== undefined),
+    findEssential: () => findStepsOfLoss(steps, view),
+    toOneRow: collapseToOneRow,
+    toPlaceholder: buildPlaceholder,
+  });
+}
+
+const maxKeptWipes = 2;
+
+/** If writes are lost: the last step that made such a write, and the last wipes. */
+function findStepsOfLoss(steps: readonly StepRows[], view: ZooKeeperView): StepRows[] {
+  const lost = reportTransactions(view).outcomes.filter(({ isLost }) => isLost);
+  if (lost.length === 0) return [];
+  const makesLostWrite = ({ segment }: StepRows) =>
+    view.ofType("propose", segment).some(({ event: { zxid, count } }) => {
+      return lost.some(({ range: [first, last] }) => first <= zxid && zxid - BigInt(count) < last);
+    });
+  const wipes = steps.filter(({ segment }) => parseStep(segment.step?.action).wipe);
+  return [...steps.filter(makesLostWrite).slice(-1), ...wipes.slice(-maxKeptWipes)];
+}
+
+/** Gives each election's first votes their own row if all fit, and otherwise only the last election's, if that fits. */
+export function splitFirstRounds(steps: readonly StepRows[], maxRows: number): Row[] {
+  const rows = steps.flatMap((step) => step.rows);
+  const firstRounds = rows.filter(({ isFirstRound }) => isFirstRound);
+  const spare = maxRows - countAllRows(steps);
+  if (spare <= 0) return rows;
+  const split = new Set(firstRounds.length <= spare ? firstRounds : firstRounds.slice(-1));
+  return rows.flatMap((row) => (split.has(row) ? splitFirstRound(row) : row));
+}
+
+function countRows({ rows }: StepRows): number {
+  return rows.length + rows.filter(({ lastWrites }) => lastWrites).length;
+}
+
+export function countAllRows(steps: readonly StepRows[]): number {
+  return steps.reduce((sum, step) => sum + countRows(step), 0);
+}
+
+function collapseToOneRow(step: StepRows): StepRows {
+  const rows = step.rows.filter((row) => !mustStay(row));
+  const [first] = rows;
+  const end = rows.at(-1);
+  if (!first || !end || first === end) return step;
+  const { cause } = first;
+  if (!("joins" in cause)) return step;
+  const causes = rows.map((row) => row.cause);
+  const wins = causes.findLast((one) => one.kind === "elected")?.leader;
+  const joins = causes.flatMap((one) => (one.kind === "joined" && one.isJoin ? one.sids : []));
+  const { moment, cellStates, counts, support, election } = end;
+  const collapsed: Row = {
+    moment,
+    cellStates,
+    counts,
+    changes: [],
+    ...(support && { support }),
+    ...(election && { election }),
+    cause: { ...cause, joins: sortUnique([...cause.joins, ...joins]), ...(wins !== undefined && { wins }) },
+  };
+  return {
+    ...step,
+    rows: step.rows.filter((row) => mustStay(row) || row === end).map((row) => (row === end ? collapsed : row)),
+  };
+}
+
+/** A reconfiguration shows who can vote in all later rows. A row without cells says what no cell can. */
+function mustStay(row: Row): boolean {
+  return row.cause.kind === "first" || row.cause.kind === "members" || isLabelOnly(row);
+}
+
+function buildPlaceholder(from: StepRows, to: StepRows): StepRows {
+  const cellStates = to.rows.at(-1)?.cellStates ?? new Map();
+  const cause = { kind: "left-out", from: from.segment.number, to: to.segment.number } as const;
+  return { ...from, rows: [{ cause, moment: to.segment.to, cellStates, counts: [], changes: [] }] };
+}

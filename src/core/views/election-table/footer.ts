@@ -1,0 +1,164 @@
+import type { WriteStatement } from "../../explain/short/statements.ts";
+import { findWriteStatements } from "../../explain/short/writes.ts";
+import type { ElectionTableMessages } from "../../messages/election-table.en.ts";
+import type { Block } from "../../render/document.ts";
+import { timelineOf } from "../../timeline/timeline.ts";
+import type { Vote } from "../../trace/format/events.ts";
+import { sortUnique } from "../../trace/lists.ts";
+import type { ZooKeeperView } from "../../trace/trace-view.ts";
+import type { Wording } from "../notation.ts";
+import { type ElectionTableNotation, formatElectionTableZxid } from "../notation.ts";
+import { findPassedOverServer } from "./passed-over.ts";
+import type { StepRows } from "./row.ts";
+import {
+  type FooterStatement,
+  findCommonStep,
+  findElectionStatements,
+  findIdleCluster,
+  findOverlaps,
+  findServiceStatements,
+} from "./summary.ts";
+import { findVoteChangeReasons, type VoteChangeReason } from "./vote-change-reasons.ts";
+import { describeWrite, selectWriteNotes } from "./writes.ts";
+
+function describeVoteReasons(steps: readonly StepRows[], { messages, notation }: Wording): string[] {
+  return findVoteChangeReasons(steps).map(({ rule, sids, to, votes, zxidKind, always }) => {
+    const numbers = votes && formatVoteComparison(rule, votes, notation);
+    return always ? messages.always(rule, zxidKind) : messages.reason(rule, sids, to, numbers);
+  });
+}
+
+function formatVoteComparison(
+  rule: VoteChangeReason["rule"],
+  [better, worse]: readonly [Vote, Vote],
+  notation: ElectionTableNotation,
+): string | undefined {
+  switch (rule) {
+    case "peerEpoch":
+      return `${better.peerEpoch} > ${worse.peerEpoch}`;
+    case "zxid":
+      return `${formatElectionTableZxid(better.zxid, notation)} > ${formatElectionTableZxid(worse.zxid, notation)}`;
+    case "sid":
+      return `${better.leader} > ${worse.leader}`;
+    case "restart":
+      return undefined;
+  }
+}
+
+export interface Note {
+  readonly text: string;
+  /** Undefined for a note on the whole run. */
+  readonly step?: number | undefined;
+  readonly about?: WriteStatement;
+}
+
+/** `before` is the earlier part of the trace, if only one step is shown. Notes about that part are left out. */
+export function renderFooter(
+  view: ZooKeeperView,
+  steps: readonly StepRows[],
+  context: Wording,
+  before?: ZooKeeperView,
+): Block[] {
+  const notes = describeNotes(view, steps, context, before);
+  const toLine = ({ text }: Note): Block => ({ kind: "line", text });
+  if (view.steps.length <= 1 || before) {
+    const reasons = describeVoteReasons(steps, context).map((text): Block => ({ kind: "entry", text, isMarked: true }));
+    return [...reasons, ...notes.map(toLine)];
+  }
+  const reasons = steps.flatMap((stepRows) =>
+    describeVoteReasons([stepRows], context).map((text) => ({ text, step: stepRows.segment.number, isMarked: true })),
+  );
+  const stepNotes = notes.flatMap(({ text, step }) => (step ? [{ text, step, isMarked: false }] : []));
+  const entries = [...reasons.filter(({ step }) => step > 0), ...stepNotes]
+    .sort((a, b) => a.step - b.step)
+    .map(({ text, step, isMarked }, at, all): Block => {
+      const label = step === all[at - 1]?.step ? "" : context.messages.stepLabel(step);
+      return { kind: "entry", label, text, isMarked };
+    });
+  return [...entries, ...notes.filter(({ step }) => !step).map(toLine)];
+}
+
+export function describeNotes(
+  view: ZooKeeperView,
+  steps: readonly StepRows[],
+  context: Wording,
+  before?: ZooKeeperView,
+): Note[] {
+  const { messages } = context;
+  const isLog = view.trace.header.source === "log";
+  const describe = (statement: FooterStatement) => describeStatement(statement, messages, before !== undefined);
+  const passedOver = before && findPassedOverServer(timelineOf(before));
+  const known = new Set([
+    ...(before ? describeWrites(before, [], context).map(({ text }) => text) : []),
+    ...(passedOver ? [describe({ kind: "passed-over", ...passedOver })] : []),
+  ]);
+  const statements = findElectionStatements(view, steps);
+  const overlaps = describeOverlaps(view, steps, messages);
+  const overlapStep = findCommonStep(statements.filter(({ kind }) => kind === "overlap").map(({ step }) => step));
+  const toNote = (one: FooterStatement): Note => ({ text: describe(one), step: one.step });
+  const notes = [
+    ...(overlaps.length > 0
+      ? [{ text: messages.sentences([...overlaps, messages.overlapMeaning(isLog)]), step: overlapStep }]
+      : []),
+    ...statements.filter(({ kind }) => kind !== "overlap").map(toNote),
+    ...describeWrites(view, steps, context, before ? view.steps.length : 0),
+    ...findServiceStatements(view, before).map(toNote),
+  ];
+  return notes.filter(({ text }) => !known.has(text));
+}
+
+function describeWrites(view: ZooKeeperView, steps: readonly StepRows[], context: Wording, firstStep = 0): Note[] {
+  // A zxid from an earlier snapshot needs its note in the step whose votes show it.
+  const isWanted = ({ kind, step }: WriteStatement) => step >= firstStep || kind === "snapshot-zxid";
+  const statements = selectWriteNotes(findWriteStatements(timelineOf(view)), steps).filter(isWanted);
+  return statements.flatMap((one) => describeWrite(one, context).map((text) => ({ text, step: one.step, about: one })));
+}
+
+/** For a slide: how votes are compared, or why the best vote lost. */
+export function describeSlideResult(
+  view: ZooKeeperView,
+  steps: readonly StepRows[],
+  messages: ElectionTableMessages,
+): string[] {
+  const exceptions = findElectionStatements(view, steps).filter(
+    (one) => one.kind === "passed-over" || (one.kind === "late-votes" && !one.isPast),
+  );
+  let last = exceptions.at(-1);
+  // The table has one note for each step, but the slide has room for only one.
+  if (last?.kind === "late-votes") {
+    last = { ...last, sids: sortUnique(exceptions.flatMap((one) => (one.kind === "late-votes" ? one.sids : []))) };
+  }
+  return [last ? describeStatement(last, messages) : messages.rule, ...describeOverlaps(view, steps, messages)];
+}
+
+function describeOverlaps(view: ZooKeeperView, steps: readonly StepRows[], messages: ElectionTableMessages): string[] {
+  const statements = findOverlaps(timelineOf(view), steps[0]?.segment.from ?? 0);
+  return statements.map((statement) => describeStatement(statement, messages));
+}
+
+export function describeIdleCluster(view: ZooKeeperView, messages: ElectionTableMessages): string | undefined {
+  return findIdleCluster(view).map((statement) => describeStatement(statement, messages))[0];
+}
+
+function describeStatement(statement: FooterStatement, messages: ElectionTableMessages, isOneStep = false): string {
+  switch (statement.kind) {
+    case "idle":
+      return messages.nothingHappens(statement.leader);
+    case "overlap":
+      return messages.overlap(statement.sids, statement.ms, statement.isOver);
+    case "late-votes":
+      return messages.lateVotes(statement.sids, statement.leader, statement.isPast);
+    case "passed-over":
+      return messages.passedOver(statement.sid, statement.leader, statement.by, statement.why);
+    case "tried-first":
+      return messages.triedFirst(statement.sid, statement.tried, statement.ms);
+    case "stuck":
+      return messages.stuck(statement);
+    case "repeats":
+      return messages.repeats(statement.ms, statement.choices);
+    case "outages":
+      return messages.noService(statement.outages);
+    case "no-service":
+      return (isOneStep ? messages.noServiceNow : messages.noServiceAnyMore)(statement.canRead);
+  }
+}

@@ -1,0 +1,62 @@
+/** Voting that cannot win takes one row, which shows the last votes. */
+import { parseStep } from "../../trace/parse-step.ts";
+import type { ZooKeeperSegment, ZooKeeperView } from "../../trace/trace-view.ts";
+import { endsWithoutLeader, isBeforeFirstLeader, isLastStep } from "./outcomes.ts";
+import type { Row, RowCause, StepRows } from "./row.ts";
+
+/** A row such as "S3 fails" or "2 s later", and the rounds of votes below it. */
+type Voting = [Row, ...Row[]];
+
+const roundKinds: readonly RowCause["kind"][] = ["round", "next-round", "votes", "first-votes"];
+
+export function mergeFutileVoting(steps: readonly StepRows[], view: ZooKeeperView): StepRows[] {
+  return steps.map((step) => {
+    const { segment } = step;
+    if (keepsRounds(segment, view)) return step;
+    const rows = splitIntoVotings(step.rows).flatMap((voting) =>
+      isFutile(voting, segment, view) ? merge(voting, segment, view) : voting,
+    );
+    return { ...step, rows };
+  });
+}
+
+/** In a cold start, and in a run that ends without a leader, the missing quorum is what the table is about. */
+function keepsRounds(segment: ZooKeeperSegment, view: ZooKeeperView): boolean {
+  if (!segment.settled || isBeforeFirstLeader(segment, view)) return true;
+  return isLastStep(segment, view) && endsWithoutLeader(segment, view);
+}
+
+function splitIntoVotings(rows: readonly Row[]): Voting[] {
+  const votings: Voting[] = [];
+  for (const row of rows) {
+    const last = votings.at(-1);
+    if (last && roundKinds.includes(row.cause.kind)) last.push(row);
+    else votings.push([row]);
+  }
+  return votings;
+}
+
+/** No row reaches a quorum, and none of the voters decides in the rest of the step. */
+function isFutile(voting: Voting, { to }: ZooKeeperSegment, view: ZooKeeperView): boolean {
+  const [{ cause, moment }] = voting;
+  if (cause.kind !== "step" && cause.kind !== "looking") return false;
+  const counts = voting.flatMap(({ support = [] }) => support);
+  if (counts.length === 0 || counts.some(({ isEnough }) => isEnough)) return false;
+  const hasVoted = (sid: number) => voting.some(({ cellStates }) => cellStates.get(sid)?.kind === "vote");
+  return !view.ofType("decide", { from: moment, to }).some(({ event }) => hasVoted(event.sid));
+}
+
+function merge(voting: Voting, segment: ZooKeeperSegment, view: ZooKeeperView): Row[] {
+  const [first] = voting;
+  const last = voting.at(-1) ?? first;
+  const { partition, write } = parseStep(first.cause.kind === "step" ? first.cause.action : undefined);
+  if (!partition && !write) return [withoutCounts(last, first.cause)];
+  // The step's own row may have no cells, so the votes get a row with their time.
+  const lastVote = view.ofType("vote", { from: segment.from, to: last.moment }).at(-1);
+  const afterMs = (lastVote?.event.t ?? segment.start) - segment.start;
+  return [withoutCounts(first, first.cause), withoutCounts(last, { kind: "states", down: [], afterMs })];
+}
+
+function withoutCounts({ moment, cellStates }: Row, cause: RowCause): Row {
+  return { cause, moment, cellStates, counts: [], changes: [] };
+}

@@ -1,0 +1,206 @@
+import { countAcknowledgedLosses } from "../../explain/short/writes.ts";
+import type { ElectionTableMessages } from "../../messages/election-table.en.ts";
+import type { Block } from "../../render/document.ts";
+import { buildElectionTableHeading } from "../../render/headings.ts";
+import { timelineOf } from "../../timeline/timeline.ts";
+import { isBetterVote } from "../../trace/cluster/compare-votes.ts";
+import { groupSupportOf, supportOf } from "../../trace/cluster/quorum.ts";
+import type { Vote } from "../../trace/format/events.ts";
+import { sidsOf, sortUnique } from "../../trace/lists.ts";
+import { parseStep } from "../../trace/parse-step.ts";
+import type { ZooKeeperView } from "../../trace/trace-view.ts";
+import { counterOf, epochOf, hexZxid } from "../../zxid.ts";
+import type { Wording } from "../notation.ts";
+import { describeZxidKey, formatElectionTableVote, formatElectionTableZxid } from "../notation.ts";
+import { type Election, findElectedLeader, isJoinOnly } from "./elections.ts";
+import { type Row, type StepRows, votesIn } from "./row.ts";
+import type { ElectionTableOptions, TracePart } from "./select-steps.ts";
+import { findOutcomeStatement, type OutcomeStatement } from "./summary.ts";
+
+/** The headline, and below it the paragraphs of `legend` that are not empty. */
+export function renderHeading(
+  { whole, view }: TracePart,
+  steps: readonly StepRows[],
+  legend: readonly string[],
+  { messages, title, step, heading }: ElectionTableOptions,
+): Block[] {
+  if (heading) return heading.map((text) => ({ kind: "line", text }));
+  // The title describes all steps, so one of several steps gets its own headline.
+  const isOneOfSeveral = step !== undefined && whole.steps.length > 1;
+  const subject = title === undefined || isOneOfSeveral ? describeSubject(view, steps, messages) : title;
+  const outcome = describeOutcome(view, steps, messages);
+  const paragraphs = legend.filter((text) => text !== "");
+  return buildElectionTableHeading({ subject, outcome, legend: paragraphs }, view.trace.header, messages);
+}
+
+/** The text has no full stop. */
+export function describeOutcome(
+  view: ZooKeeperView,
+  steps: readonly StepRows[],
+  messages: ElectionTableMessages,
+): string {
+  const leader = describeLeader(findOutcomeStatement(view, steps), messages);
+  const lost = countAcknowledgedLosses(view);
+  return lost ? messages.clauses(leader, messages.lostWrites(lost)) : leader;
+}
+
+function describeLeader(outcome: OutcomeStatement, messages: ElectionTableMessages): string {
+  if (outcome.kind === "leader") return messages.leaderOutcome[outcome.how](outcome.leader);
+  return outcome.kind === "several-leaders"
+    ? messages.severalLeaders(outcome.sids)
+    : messages.noLeaderOutcome[outcome.kind];
+}
+
+/** The start of the headline for a trace without a title. */
+export function describeSubject(
+  view: ZooKeeperView,
+  steps: readonly StepRows[],
+  messages: ElectionTableMessages,
+): string | undefined {
+  const elections = steps.flatMap((stepRows) => stepRows.elections).filter((one) => !isJoinOnly(one));
+  const [won, ...others] = elections.filter((one) => findElectedLeader(one) !== undefined);
+  const { outcome } = timelineOf(view);
+  const hasLeader = outcome.kind === "leader" && outcome.quorum !== "missing";
+  const onlyWon = others.length === 0 ? won : undefined;
+  const headlineElection = hasLeader ? onlyWon : elections.at(-1);
+  const trigger = headlineElection && findTrigger(headlineElection, view);
+  if (trigger) return describeTrigger(trigger, messages);
+  const [only, second] = steps.filter(({ segment }) => segment.step);
+  return only && !second ? describeStep(view, only, messages) : undefined;
+}
+
+function describeTrigger(trigger: Trigger, messages: ElectionTableMessages): string {
+  if ("sids" in trigger) return messages.startsUp(trigger.sids, trigger.kind === "restart");
+  const { kind, leader } = trigger;
+  return kind === "deserted" ? messages.leaderDeserted(leader) : messages.leaderLeaves(leader, kind);
+}
+
+function describeStep(view: ZooKeeperView, { segment }: StepRows, messages: ElectionTableMessages): string | undefined {
+  if (!segment.step) return undefined;
+  const { action } = segment.step;
+  const leaders = view.leadersAt(segment.from).map(({ sid }) => sid);
+  const failed = parseStep(action).fail ?? [];
+  const leader = failed.find((sid) => leaders.includes(sid));
+  if (leader === undefined) return messages.subject(messages.step(action, leaders[0]));
+  return messages.failsWithLeader(
+    leader,
+    failed.filter((sid) => sid !== leader),
+  );
+}
+
+export function renderLegend(view: ZooKeeperView, rows: readonly Row[], { messages, notation }: Wording): string {
+  const { cluster } = view.trace.header;
+  const participants = cluster.servers.filter(({ role }) => role === "participant");
+  const voters = participants.filter(({ weight }) => weight !== 0);
+  const groups = (groupSupportOf(cluster, []) ?? []).map(({ group }) =>
+    voters.flatMap((server) => ((server.group ?? 0) === group ? [server.sid] : [])),
+  );
+  const observers = cluster.servers.filter(({ role, member }) => role === "observer" && member !== false).length;
+  const weightless = participants.flatMap(({ sid, weight }) => (weight === 0 ? [sid] : []));
+  const example = exampleIn(rows);
+  const zxids = rows.flatMap((row) => [...votesIn(row).map(({ zxid }) => zxid), ...(row.lastWrites?.values() ?? [])]);
+  const needed = messages.needed(voters.length, { observers, weightless }, supportOf(cluster, []), groups);
+  return messages.sentences([
+    needed,
+    ...[messages.weights(cluster.servers)].filter((text) => text !== ""),
+    ...memberSentences(view, messages),
+    ...describeExampleVote(example, { messages, notation }, zxids),
+  ]);
+}
+
+export function describeSpecialCells(
+  view: ZooKeeperView,
+  rows: readonly Row[],
+  messages: ElectionTableMessages,
+): string {
+  const kinds = new Set(rows.flatMap(({ cellStates }) => [...cellStates.values()].map(({ kind }) => kind)));
+  return messages.sentences([
+    ...(kinds.has("elected") ? [messages.notServing(view.trace.header.source === "log")] : []),
+    ...(kinds.has("unknown") ? [messages.unknownState] : []),
+  ]);
+}
+
+function memberSentences(view: ZooKeeperView, messages: ElectionTableMessages): string[] {
+  const end = view.trace.events.length;
+  const first = view.clusterAt(0);
+  const last = view.clusterAt(end);
+  const voters = last.servers.filter(({ role }) => role === "participant");
+  const nonMembers = last.servers.filter(
+    ({ sid, member }) => member === false && view.servers.of(sid, end)?.presence === "up",
+  );
+  return [
+    ...(first === last ? [] : [messages.neededSince(sidsOf(voters), supportOf(last, []))]),
+    ...(nonMembers.length === 0 ? [] : [messages.strangers(sidsOf(nonMembers))]),
+  ];
+}
+
+/** `zxids` are all that are shown. They explain the notation if the vote's own zxid has no epoch. */
+export function describeExampleVote(vote: Vote | undefined, wording: Wording, zxids: readonly bigint[] = []): string[] {
+  if (!vote || vote.leader === null) return describeZxidKey(zxids, wording);
+  const { messages, notation } = wording;
+  const { leader, zxid, peerEpoch } = vote;
+  const written = formatElectionTableZxid(zxid, notation);
+  // Users would not recognize "12" as the 0x10000000c in their logs.
+  const isEasyToRecognize = notation.split || epochOf(zxid) === 0 || counterOf(zxid) < 10;
+  return [
+    messages.vote(
+      formatElectionTableVote(vote, notation),
+      leader,
+      isEasyToRecognize ? written : `${written} (${hexZxid(zxid)})`,
+      notation.withEpoch ? peerEpoch : undefined,
+    ),
+    ...describeZxidKey(epochOf(zxid) > 0 ? zxids.filter((other) => epochOf(other) === 0).concat(zxid) : zxids, wording),
+  ];
+}
+
+/** The last election's winning vote, or else the best vote. */
+function exampleIn(rows: readonly Row[]): Vote | undefined {
+  const end = rows.findLastIndex(({ cause }) => cause.kind === "elected");
+  const lastVotesIn = (some: readonly Row[]) => {
+    const counted =
+      some.findLast(({ support }) => support !== undefined) ?? some.findLast((row) => votesIn(row).length > 0);
+    return counted ? votesIn(counted) : [];
+  };
+  const cause = rows[end]?.cause;
+  const won =
+    cause?.kind === "elected" && lastVotesIn(rows.slice(0, end)).find(({ leader }) => leader === cause.leader);
+  if (won) return won;
+  const votes = lastVotesIn(rows);
+  // Prefer a shared vote, because the table may print a server's vote for itself as just "itself".
+  const sharedVotes = votes.filter((vote) => votes.filter(({ leader }) => leader === vote.leader).length > 1);
+  return (sharedVotes.length > 0 ? sharedVotes : votes).reduce<Vote | undefined>(
+    (best, vote) => (!best || isBetterVote(vote, best) ? vote : best),
+    undefined,
+  );
+}
+
+/** What caused an election in real logs. In a simulation, the steps give the cause. */
+type Trigger =
+  | { readonly kind: "start" | "restart"; readonly sids: readonly number[] }
+  | { readonly kind: "exits" | "down" | "silent" | "gives-up"; readonly leader: number }
+  /** The leader lost its quorum. `silent` seemed frozen or cut off at that time. */
+  | { readonly kind: "deserted"; readonly leader: number; readonly silent: readonly number[] };
+
+function findTrigger({ from, to, looking }: Election, view: ZooKeeperView): Trigger | undefined {
+  if (view.trace.header.source !== "log" || looking.size === 0) return undefined;
+  const began = [...looking.values()].map(({ event }) => event);
+  if (began.every(({ reason }) => reason === "start" || reason === "restart")) {
+    const isFirst = began.every(({ reason }) => reason === "start");
+    return { kind: isFirst ? "start" : "restart", sids: sortUnique(looking.keys()) };
+  }
+  const until = view.ofType("decide", { from, to })[0]?.index ?? to;
+  const last = view.leaderships.findLast(({ began }) => !began || began.index < from);
+  if (!last) return undefined;
+  const { sid: leader, ended } = last;
+  const endedBy = ended && view.occurrence(ended.index).event;
+  if (ended && ended.index < until && endedBy?.type === "state") {
+    const { to: state, reason } = endedBy;
+    if (state === "DOWN") return { kind: reason === "exited" ? "exits" : "down", leader };
+    if (reason !== "quorum-lost") return { kind: "gives-up", leader };
+    const silent = [...view.servers.at(ended.index + 1)].flatMap(([sid, { isUnheard }]) => (isUnheard ? [sid] : []));
+    return { kind: "deserted", leader, silent: sortUnique(silent) };
+  }
+  const { presence, isUnheard } = view.servers.of(leader, until) ?? {};
+  if (presence === "failed") return { kind: "down", leader };
+  return isUnheard ? { kind: "silent", leader } : undefined;
+}

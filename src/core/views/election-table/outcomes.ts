@@ -1,0 +1,79 @@
+/** The rows that end a scenario step: each server's last write, and "no leader". */
+import type { NoLeaderReason } from "../../messages/election-table.en.ts";
+import { trackLastWrites } from "../../timeline/history.ts";
+import { isQuorum, supportOf } from "../../trace/cluster/quorum.ts";
+import { sidsOf } from "../../trace/lists.ts";
+import { parseStep } from "../../trace/parse-step.ts";
+import type { ZooKeeperSegment, ZooKeeperView } from "../../trace/trace-view.ts";
+import type { Row, StepRows } from "./row.ts";
+
+export function addNoLeaderRows(steps: readonly StepRows[], view: ZooKeeperView): StepRows[] {
+  return steps.map((step) => {
+    const { segment, rows } = step;
+    const last = rows.at(-1);
+    if (!last || !needsNoLeaderRow(segment, view)) return step;
+    // The label of a refused write has said it.
+    if (last.cause.kind === "step" && last.cause.refusal?.isLeaderless) return step;
+    const cause = { kind: "no-leader", why: findNoLeaderReason(segment.to, view) } as const;
+    const noLeader: Row = { cause, moment: last.moment, cellStates: last.cellStates, counts: [], changes: [] };
+    return { ...step, rows: [...rows, noLeader] };
+  });
+}
+
+function needsNoLeaderRow(segment: ZooKeeperSegment, view: ZooKeeperView): boolean {
+  if (!segment.step || !endsWithoutLeader(segment, view)) return false;
+  const { wipe, start, failed } = parseStep(segment.step.action);
+  // A wipe changes no running server.
+  if (wipe) return false;
+  // Nobody expects a leader while the first servers are starting.
+  const isColdStart = (start ?? failed) !== undefined && isBeforeFirstLeader(segment, view);
+  return !isColdStart || isLastStep(segment, view);
+}
+
+/** A step that runs for a fixed time has no outcome of its own. If it is the last step, it has that of the run. */
+export function endsWithoutLeader(segment: ZooKeeperSegment, view: ZooKeeperView): boolean {
+  if (segment.settled) return segment.settled.event.leader === null;
+  if (!isLastStep(segment, view)) return false;
+  return view.trace.result?.leader === null && view.leadersAt(segment.to).length === 0;
+}
+
+export function isBeforeFirstLeader({ to }: ZooKeeperSegment, view: ZooKeeperView): boolean {
+  const [first] = view.leaderships;
+  return !first || (first.began !== undefined && first.began.index >= to);
+}
+
+export function isLastStep({ to }: ZooKeeperSegment, view: ZooKeeperView): boolean {
+  return to === view.trace.events.length;
+}
+
+/** Undefined for any rarer reason, such as a cut link. */
+function findNoLeaderReason(moment: number, view: ZooKeeperView): NoLeaderReason | undefined {
+  const cluster = view.clusterAt(moment);
+  const isRunning = (sid: number) => view.servers.of(sid, moment)?.presence === "up";
+  const running = sidsOf(cluster.servers).filter(isRunning);
+  const support = supportOf(cluster, running);
+  if (!isQuorum(support)) return { kind: "too-few", support };
+  const sides = new Set(running.map((sid) => view.servers.of(sid, moment)?.reaches ?? running));
+  const hasQuorum = (side: readonly number[]) => isQuorum(supportOf(cluster, side.filter(isRunning)));
+  return [...sides].some(hasQuorum) ? undefined : { kind: "split" };
+}
+
+/** Shows what a write, a wipe or a synchronization did. A step with an election needs no such row: votes contain zxids. */
+export function addLastWrites(steps: readonly StepRows[], view: ZooKeeperView): readonly StepRows[] {
+  // Real logs do not record each write.
+  if (view.trace.header.source === "log") return steps;
+  const writes = trackLastWrites(view);
+  const zxidsAt = (moment: number) =>
+    new Map([...writes.at(moment)].sort(([a], [b]) => a - b).map(([sid, { zxid }]) => [sid, zxid]));
+  return steps.map((step) => {
+    const { segment, rows } = step;
+    const before = zxidsAt(segment.from);
+    const after = zxidsAt(segment.to);
+    const hasChanged = [...after].some(([sid, zxid]) => before.get(sid) !== zxid);
+    const hasElection = rows.some(({ counts }) => counts.length > 0);
+    const isWipe = parseStep(segment.step?.action).wipe !== undefined;
+    if (!isWipe && (!hasChanged || hasElection)) return step;
+    const last = rows.findLast(({ cause }) => cause.kind !== "no-leader");
+    return { ...step, rows: rows.map((row) => (row === last ? { ...row, lastWrites: after } : row)) };
+  });
+}

@@ -1,0 +1,81 @@
+import { electionTableMessagesOf } from "../../messages/translations.ts";
+import { checkStep, type TableOptions, type TracePrinter } from "../../protocol-service.ts";
+import { titleOf } from "../../render/headings.ts";
+import { isPicture, type PrintOptions, printElectionTable } from "../../render/print.ts";
+import { type Style, symbolsFor } from "../../render/style.ts";
+import type { Header, TraceEvent, TraceLine } from "../../trace/format/events.ts";
+import type { ZooKeeperView } from "../../trace/trace-view.ts";
+import { TraceView } from "../../trace/trace-view.ts";
+import { renderElectionTable } from "./render.ts";
+import type { ElectionTableOptions } from "./select-steps.ts";
+import { renderSlide } from "./slide.ts";
+
+export function createElectionTablePrinter(
+  options: TableOptions,
+  format: PrintOptions["format"],
+  style: () => Style,
+): TracePrinter {
+  return collectView(
+    (type) => type !== "send" && type !== "receive" && type !== "timeout",
+    (view) => {
+      const outputStyle = style();
+      const render = isPicture(format) ? renderSlide : renderElectionTable;
+      const blocks = render(view, toElectionTableOptions(view, options, outputStyle));
+      return printElectionTable(blocks, { ...options, format }, outputStyle);
+    },
+  );
+}
+
+export async function createDiagramPrinter(options: TableOptions, style: () => Style): Promise<TracePrinter> {
+  const { renderVoteDiagram } = await import("./mermaid.ts");
+  return collectView(
+    (type) => type !== "timeout",
+    (view) => renderVoteDiagram(view, toElectionTableOptions(view, options, style())),
+  );
+}
+
+function toElectionTableOptions(
+  view: ZooKeeperView,
+  { full, step, heading }: TableOptions,
+  style: Style,
+): ElectionTableOptions {
+  checkStep(step, view);
+  const { language } = style.messages;
+  return {
+    messages: electionTableMessagesOf(language),
+    signs: symbolsFor(style.ascii),
+    title: titleOf(view.trace.header, language),
+    full: full === true,
+    step,
+    heading,
+  };
+}
+
+interface CollectedEvents {
+  readonly header: Header;
+  readonly events: TraceEvent[];
+  readonly lines: number[];
+}
+
+/** Collects the selected events, and calls `print` when the trace ends. */
+export function collectView(
+  isShown: (type: TraceEvent["type"]) => boolean,
+  print: (view: ZooKeeperView) => string,
+): TracePrinter {
+  let trace: CollectedEvents | undefined;
+  let number = 0;
+  return {
+    add: (any) => {
+      const line = any as TraceLine;
+      number++;
+      if (line.type === "trace") trace = { header: line, events: [], lines: [] };
+      else if (line.type === "result") {
+        return trace && print(new TraceView({ header: trace.header, events: trace.events, result: line }, trace.lines));
+      } else if (isShown(line.type)) {
+        trace?.events.push(line);
+        trace?.lines.push(number);
+      }
+      return undefined;
+    },
+  };
+}

@@ -1,0 +1,110 @@
+/** Words the rows in the user's language. The result is the same for terminal text, Markdown and pictures. */
+import type { ElectionTableMessages } from "../../messages/election-table.en.ts";
+import type { HeaderJoiner } from "../../render/election-table/columns.ts";
+import type { ElectionTable, ElectionTableRow } from "../../render/election-table/table.ts";
+import type { Symbols } from "../../render/style.ts";
+import { formatElectionTableZxid, type Wording } from "../notation.ts";
+import { buildArrows } from "./arrows.ts";
+import { spansSeveralDays } from "./log-times.ts";
+import { buildLegends, buildVoteDetailRows } from "./narrow-table.ts";
+import { renderCells } from "./render-cells.ts";
+import { isLabelOnly, type Row, type RowCause } from "./row.ts";
+import { formatLabelWithoutCells, formatRowLabel, type LabelOptions } from "./row-labels.ts";
+
+export interface RowContext extends Wording, LabelOptions {
+  readonly signs: Symbols;
+}
+
+export function buildElectionTable(rows: readonly Row[], rowContext: RowContext): ElectionTable {
+  const context = { ...rowContext, showsDays: spansSeveralDays(rows) };
+  const { messages, signs } = context;
+  const sids = [...(rows[0]?.cellStates.keys() ?? [])];
+  const hasVotesColumn = rows.some(({ support }) => support);
+  return {
+    columns: sids.map(messages.server),
+    // The id behind each column. Other protocols also have columns that are not servers.
+    parties: sids,
+    legends: buildLegends(rows, messages, signs),
+    ...(hasVotesColumn && { votesHeading: messages.votesHeading }),
+    rows: rows.flatMap((row, at) => [renderRow(row, rows[at - 1], context), ...renderRowsBelow(row, context)]),
+  };
+}
+
+function renderRow(row: Row, above: Row | undefined, context: RowContext): ElectionTableRow {
+  if (isLabelOnly(row)) return renderLabelOnlyRow(row, context);
+  const { cause } = row;
+  const { messages } = context;
+  const label = withStepNumber(formatRowLabel(cause, messages, context), cause);
+  return {
+    label: row.isFirstRound ? messages.withFirstRound(label) : label,
+    ...(cause.kind === "first" && { isInitialState: true }),
+    ...(isConsequence(cause) && { isIndented: true }),
+    ...(cause.kind === "step" && cause.number !== undefined && { isNumbered: true }),
+    cells: renderCells(row, above, context),
+    ...renderVotesColumn(row, context),
+    // Only slides and pages draw these.
+    ...buildArrows(row, above, context),
+    line: traceLineOf(row),
+  };
+}
+
+/** Such as "no leader", or "2. the network splits: S1 S2 | S3". */
+function renderLabelOnlyRow(row: Row, context: RowContext): ElectionTableRow {
+  const { cause } = row;
+  return {
+    label: withStepNumber(formatLabelWithoutCells(cause, context.messages, context), cause),
+    ...(isConsequence(cause) && { isIndented: true }),
+    cells: [],
+    line: traceLineOf(row),
+  };
+}
+
+/** Such as "S2: 3 ✔". */
+function renderVotesColumn(
+  { support }: Row,
+  { messages, signs }: RowContext,
+): Pick<ElectionTableRow, "count" | "hasQuorum"> {
+  if (!support) return {};
+  return { count: messages.count(support, signs.check), hasQuorum: support.some(({ isEnough }) => isEnough) };
+}
+
+/** The row "last zxid", or else the rows that a narrow table needs to show the votes in full. */
+function renderRowsBelow(row: Row, context: RowContext): ElectionTableRow[] {
+  if (!row.lastWrites) return buildVoteDetailRows(row, context);
+  const texts = [...row.lastWrites.values()].map((zxid) => formatElectionTableZxid(zxid, context.notation));
+  // A picture draws a cell with the shape "off" as plain text. Without it, a zxid would look like a vote.
+  return [
+    { label: context.messages.lastWrite, isIndented: true, cells: texts.map((text) => ({ text, shape: "off" })) },
+  ];
+}
+
+function withStepNumber(label: string, cause: RowCause): string {
+  return cause.kind === "step" && cause.number !== undefined ? `${cause.number}. ${label}` : label;
+}
+
+/** Consequences of a step are indented. The step itself and rows with a log timestamp are not. */
+function isConsequence(cause: RowCause): boolean {
+  switch (cause.kind) {
+    case "first": // "at first"
+    case "step": // "S3 fails"
+    case "left-out": // "steps 4 to 8 are hidden"
+    case "members": // "members now S1-S4"
+      return false;
+    case "looking": // "10 s later", or "09:54:13" in a log
+    case "states": // "2 s later: S1 stops"
+      return cause.at === undefined;
+    default:
+      return true;
+  }
+}
+
+/** All cells of a row show the same line of the trace. Line 1 is the header. */
+function traceLineOf({ cellStates }: Row): number {
+  const [first] = cellStates.values();
+  return first?.line ?? 1;
+}
+
+/** A wide table merges equal columns. The result builds their heading, such as "S1-S4". */
+export function createHeaderJoiner(messages: ElectionTableMessages): HeaderJoiner {
+  return ({ parties }) => messages.columns(parties.filter((party) => typeof party === "number"));
+}

@@ -1,0 +1,209 @@
+import type { Proven } from "../../explain/facts.ts";
+import { type Placed, place, stepAt } from "../../explain/short/statements.ts";
+import { type WrongTurn, wrongTurnBefore } from "../../timeline/detours.ts";
+import { hasEndedBy, type Timeline, timelineOf } from "../../timeline/timeline.ts";
+import { groupBy, sidsOf, sortUnique } from "../../trace/lists.ts";
+import type { ZooKeeperView } from "../../trace/trace-view.ts";
+import type { Outage } from "../../trace/trackers/outages.ts";
+import type { Stuck } from "../../trace/trackers/stuck-servers.ts";
+import { findElectedLeader, isJoinOnly, type Repetition } from "./elections.ts";
+import { findPassedOverServer, type PassedOver } from "./passed-over.ts";
+import type { StepRows } from "./row.ts";
+
+export type OutcomeStatement = Proven &
+  (
+    | {
+        readonly kind: "leader";
+        readonly leader: number;
+        /**
+         * - "stays": has led since before the first row.
+         * - "is": the logs do not show the election.
+         * - "becomes": the only new leader.
+         * - "becomes-again": stopped leading, and was elected again.
+         * - "becomes-and-stays": still leads after later steps.
+         * - "last": the last of several new leaders.
+         * - "without-majority": LEADING with too few followers.
+         */
+        readonly how: "stays" | "is" | "becomes" | "becomes-again" | "becomes-and-stays" | "last" | "without-majority";
+      }
+    | { readonly kind: "several-leaders"; readonly sids: readonly number[] }
+    /** "deserted": a server is LEADING without a quorum. "open": the logs end during an election. */
+    | { readonly kind: "none" | "deserted" | "open" | "unknown" }
+  );
+
+export type FooterStatement = Proven & {
+  /** The step in which it happened. Undefined if it concerns the whole run, or several steps. */
+  readonly step?: number | undefined;
+} & (
+    | { readonly kind: "idle"; readonly leader: number }
+    /** Servers were LEADING together for `ms` in total. `isOver` is false if they still are. */
+    | { readonly kind: "overlap"; readonly sids: readonly number[]; readonly ms: number; readonly isOver: boolean }
+    /** `leader` was already serving when `sids` voted, so they joined it. */
+    | {
+        readonly kind: "late-votes";
+        readonly sids: readonly number[];
+        readonly leader: number;
+        /** True if `leader` has stopped leading by the end. */
+        readonly isPast: boolean;
+      }
+    | ({ readonly kind: "passed-over" } & PassedOver)
+    | ({ readonly kind: "tried-first" } & WrongTurn)
+    | ({ readonly kind: "repeats" } & Repetition & Placed)
+    | { readonly kind: "outages"; readonly outages: readonly Outage[] }
+    /** `canRead`: some server that is not paused still follows or leads, so it may answer reads. */
+    | { readonly kind: "no-service"; readonly canRead: boolean }
+    /** At the end of the trace. */
+    | ({ readonly kind: "stuck" } & Stuck)
+  );
+
+/** With more outages, one note sums them up. */
+const maxOutageNotes = 4;
+/** The note on late votes is repeated for this many steps at most. */
+const maxLateNotes = 2;
+
+export function findOutcomeStatement(view: ZooKeeperView, steps: readonly StepRows[]): OutcomeStatement {
+  const timeline = timelineOf(view);
+  const { outcome, terms, overlaps, end } = timeline;
+  const lastLine = view.lineBefore(end);
+  const together = overlaps.find(({ ended }) => !ended);
+  if (together) return { kind: "several-leaders", sids: together.sids, events: together.events };
+  if (outcome.kind !== "leader") {
+    const isDeserted = outcome.kind === "none" && view.leadersAt(end).length > 0;
+    return { kind: isDeserted ? "deserted" : outcome.kind, events: [lastLine] };
+  }
+  const { leader } = outcome;
+  const term = terms.findLast(({ sid }) => sid === leader);
+  const statement = { kind: "leader", leader, events: sortUnique([term?.began?.line ?? 1, lastLine]) } as const;
+  if (outcome.quorum === "missing") {
+    // A silent leader may have crashed, so the headline must not call it LEADING.
+    const isSilent = timeline.serverAt(leader, end).kind === "silent";
+    return isSilent ? { kind: "deserted", events: statement.events } : { ...statement, how: "without-majority" };
+  }
+  if (!term || term.ended) return { ...statement, how: "is" };
+  const from = steps[0]?.segment.from ?? 0;
+  const { began } = term;
+  if (!began || began.index < from) return { ...statement, how: "stays" };
+  if (terms.some((other) => other !== term && other.began && other.began.index >= from))
+    return { ...statement, how: "last" };
+  const isElected = steps.some(({ elections }) => elections.some((one) => findElectedLeader(one) === leader));
+  if (began.event.reason === "heard" && !isElected) return { ...statement, how: "is" };
+  if (terms[terms.indexOf(term) - 1]?.sid === leader) return { ...statement, how: "becomes-again" };
+  const isFollowedBySteps = began.index < (steps.at(-1)?.segment.from ?? 0);
+  return { ...statement, how: terms.length === 1 && isFollowedBySteps ? "becomes-and-stays" : "becomes" };
+}
+
+export function findElectionStatements(view: ZooKeeperView, steps: readonly StepRows[]): FooterStatement[] {
+  const timeline = timelineOf(view);
+  return [
+    ...findIdleCluster(view),
+    ...findOverlaps(timeline, steps[0]?.segment.from ?? 0),
+    ...findUnsuccessfulVotes(timeline, steps),
+    ...findStuck(timeline, steps),
+    ...findWrongTurns(view, steps),
+    ...findRepetitions(view, steps),
+  ];
+}
+
+/** `before` is the earlier part of the trace, whose outages are left out. */
+export function findServiceStatements(view: ZooKeeperView, before?: ZooKeeperView): FooterStatement[] {
+  const timeline = timelineOf(view);
+  const { service, terms, end } = timeline;
+  const changes = terms.flatMap(({ serving, ended }) => [serving?.line ?? [], ended?.line ?? []].flat());
+  const events = sortUnique([...changes, view.lineBefore(end)]);
+  if (service.isLost) {
+    const isOut = (sid: number) =>
+      view.servers.of(sid, end)?.presence === "paused" ||
+      ["LOOKING", "DOWN"].includes(timeline.stateAt(sid, end) ?? "unknown");
+    return [{ kind: "no-service", canRead: !sidsOf(view.trace.header.cluster.servers).every(isOut), events }];
+  }
+  const outages = service.outages.slice(before && timelineOf(before).service.outages.length);
+  if (outages.length > maxOutageNotes) return [{ kind: "outages", outages, events }];
+  const stepOf = ({ ended }: Outage) => (view.steps.find((one) => hasEndedBy(one, ended)) ?? view.steps.at(-1))?.number;
+  return groupBy(outages, (outage) => String(stepOf(outage))).map((same) => {
+    return { kind: "outages", outages: same, step: stepOf(same[0]), events };
+  });
+}
+
+/** Periods that ended before the event at index `from` are left out. */
+export function findOverlaps({ overlaps, view }: Timeline, from: number): FooterStatement[] {
+  const shown = overlaps.filter(({ ended }) => !ended || ended.index >= from);
+  return groupBy(shown, ({ sids }) => String(sids)).map((same) => ({
+    kind: "overlap",
+    step: findCommonStep(same.map(({ began }) => stepAt(view, began?.index ?? 0))),
+    sids: same[0].sids,
+    ms: same.reduce((sum, { ms }) => sum + ms, 0),
+    isOver: same.every(({ ended }) => ended),
+    events: sortUnique(same.flatMap(({ events }) => events)),
+  }));
+}
+
+export function findCommonStep(steps: readonly (number | undefined)[]): number | undefined {
+  return new Set(steps).size === 1 ? steps[0] : undefined;
+}
+
+/** The note on a step that repeats forever gives its own reason. */
+function findStuck(timeline: Timeline, steps: readonly StepRows[]): FooterStatement[] {
+  const { view, end } = timeline;
+  const stuck = steps.at(-1)?.repetition ? [] : timeline.stuckAt(end);
+  return stuck.map((one) => ({ kind: "stuck", ...one, step: view.steps.length, events: [view.lineBefore(end)] }));
+}
+
+function findUnsuccessfulVotes(timeline: Timeline, steps: readonly StepRows[]): FooterStatement[] {
+  const found = findPassedOverServer(timeline);
+  const passedOver: FooterStatement[] = found ? [{ kind: "passed-over", ...found }] : [];
+  const late = findLateVotes(timeline, steps);
+  // Show only one of the two notes if both explain why the same server lost to the same leader.
+  const same = late.find(({ sids, leader }) => found && sids.includes(found.sid) && found.leader === leader);
+  const isPlainlyLate = found?.why.kind === "late" && found.by === "sid" && late.flatMap(({ sids }) => sids).length > 1;
+  if (same && isPlainlyLate) return late.slice(0, maxLateNotes);
+  return [...late.filter((one) => one !== same).slice(0, maxLateNotes), ...passedOver];
+}
+
+/** Servers that began voting when a leader was already serving, by step. Only those of the last such leader are returned. */
+function findLateVotes(
+  timeline: Timeline,
+  steps: readonly StepRows[],
+): Extract<FooterStatement, { kind: "late-votes" }>[] {
+  const { view } = timeline;
+  const rows = steps.flatMap((stepRows) => stepRows.rows).filter(({ cause }) => cause.kind === "joined");
+  const elections = [...new Set(rows.flatMap(({ election }) => election ?? []))].filter(isJoinOnly);
+  const joins = elections.flatMap(({ votes, decisions, decidedIndex }) =>
+    // A join after a wrong turn has a note of its own.
+    decisions
+      .filter((decision) => !wrongTurnBefore(decision))
+      .flatMap(({ sid, leader }) => {
+        const own = votes.find(({ event }) => event.sid === sid && event.by === "initial" && event.vote.leader === sid);
+        if (!own || timeline.serverAt(leader, own.index).kind !== "leads") return [];
+        return [{ sid, leader, step: stepAt(view, own.index), events: [own.line, view.lineBefore(decidedIndex)] }];
+      }),
+  );
+  const last = joins.filter(({ leader }) => leader === joins.at(-1)?.leader);
+  return groupBy(last, ({ step }) => String(step)).map((same) => {
+    const [{ leader, step }] = same;
+    const isPast = timeline.serverAt(leader, timeline.end).kind !== "leads";
+    const events = sortUnique(same.flatMap((join) => join.events));
+    return { kind: "late-votes", sids: sidsOf(same), leader, isPast, step, events };
+  });
+}
+
+function findWrongTurns(view: ZooKeeperView, steps: readonly StepRows[]): FooterStatement[] {
+  return view
+    .ofType("decide", { from: steps[0]?.segment.from ?? 0, to: view.trace.events.length })
+    .flatMap(({ event, index, line }) => {
+      const turn = wrongTurnBefore(event);
+      return turn ? [{ kind: "tried-first", ...turn, step: stepAt(view, index), events: [line] }] : [];
+    });
+}
+
+export function findIdleCluster({ trace: { header, events } }: ZooKeeperView): FooterStatement[] {
+  const { leader } = header.cluster;
+  return header.source !== "log" && events.length === 0 && leader != null
+    ? [{ kind: "idle", leader, events: [1] }]
+    : [];
+}
+
+function findRepetitions(view: ZooKeeperView, steps: readonly StepRows[]): FooterStatement[] {
+  return steps.flatMap(({ repetition, segment: { settled } }): FooterStatement[] =>
+    repetition && settled ? [{ kind: "repeats", ...repetition, ...place(view, [settled.index]) }] : [],
+  );
+}

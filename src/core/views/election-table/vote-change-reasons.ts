@@ -1,0 +1,84 @@
+import { firstDifference, isBetterVote } from "../../trace/cluster/compare-votes.ts";
+import type { Vote } from "../../trace/format/events.ts";
+import { groupBy, sidsOf } from "../../trace/lists.ts";
+import { isEpochStart } from "../../zxid.ts";
+import type { StepRows, VoteChange } from "./row.ts";
+
+/** "nothing": all zxids are 0. "epoch": one is the start of an epoch, such as 2:0. */
+export type ZxidKind = "writes" | "nothing" | "epoch";
+
+function classifyZxids(zxids: readonly bigint[]): ZxidKind {
+  if (zxids.every((zxid) => zxid === 0n)) return "nothing";
+  return zxids.some(isEpochStart) ? "epoch" : "writes";
+}
+
+export interface VoteChangeReason {
+  readonly rule: "peerEpoch" | "zxid" | "sid" | "restart";
+  readonly sids: readonly number[];
+  /** The new candidate. Undefined if there are several, or too many changes to list. */
+  readonly to: number | undefined;
+  /** The new and the old vote. Undefined if no single comparison fits all of `sids`. */
+  readonly votes: readonly [Vote, Vote] | undefined;
+  readonly zxidKind: ZxidKind;
+  /** True if votes changed in several elections, and always for the same reason. */
+  readonly always?: true;
+  readonly events: readonly number[];
+}
+
+/** If more notes would be needed, there is one summary for each rule. */
+const maxNotes = 4;
+
+export function findVoteChangeReasons(steps: readonly StepRows[]): VoteChangeReason[] {
+  const rows = steps.flatMap((step) => step.rows).filter(({ changes }) => changes.length > 0);
+  const changes = rows.flatMap((row) => row.changes);
+  const rules = groupBy(changes, decidingRuleOf);
+  if (rules.length === 1 && new Set(rows.map(({ election }) => election)).size > 1) {
+    return rules.map((same) => ({ ...reasonOf(same), always: true }));
+  }
+  const each = groupInOrder(changes).map(reasonOf);
+  return each.length <= maxNotes ? each : rules.map((same) => ({ ...reasonOf(same), to: undefined }));
+}
+
+/** Groups vote changes by candidate and reason, while keeping each server's changes in order. */
+function groupInOrder(changes: readonly VoteChange[]): [VoteChange, ...VoteChange[]][] {
+  const groups: [VoteChange, ...VoteChange[]][] = [];
+  const placeByKey = new Map<string, number>();
+  const placeBySid = new Map<number, number>();
+  for (const change of changes) {
+    const key = `${decidingRuleOf(change)} ${change.vote.leader} ${comparedValuesKey(change)}`;
+    const known = placeByKey.get(key);
+    const place = known !== undefined && known >= (placeBySid.get(change.sid) ?? 0) ? known : groups.length;
+    if (place === groups.length) groups.push([change]);
+    else groups[place]?.push(change);
+    placeByKey.set(key, place);
+    placeBySid.set(change.sid, place);
+  }
+  return groups;
+}
+
+export function decidingRuleOf({ was, vote }: VoteChange): VoteChangeReason["rule"] {
+  const field = firstDifference(vote, was);
+  return field !== "equal" && isBetterVote(vote, was) ? field : "restart";
+}
+
+function comparedValuesKey(change: VoteChange): string {
+  const { was, vote } = change;
+  const rule = decidingRuleOf(change);
+  if (rule === "peerEpoch") return `${vote.peerEpoch} ${was.peerEpoch}`;
+  return rule === "zxid" ? `${vote.zxid} ${was.zxid}` : "";
+}
+
+function reasonOf(changes: readonly [VoteChange, ...VoteChange[]]): VoteChangeReason {
+  const [first] = changes;
+  const rule = decidingRuleOf(first);
+  const same = (key: (change: VoteChange) => unknown) => new Set(changes.map(key)).size === 1;
+  const isOne = rule === "sid" ? same(({ was, vote }) => `${vote.leader} ${was.leader}`) : same(comparedValuesKey);
+  return {
+    rule,
+    sids: sidsOf(changes),
+    to: same(({ vote }) => vote.leader) ? (first.vote.leader ?? undefined) : undefined,
+    votes: isOne ? [first.vote, first.was] : undefined,
+    zxidKind: classifyZxids(changes.map(({ vote }) => vote.zxid)),
+    events: changes.map(({ line }) => line),
+  };
+}

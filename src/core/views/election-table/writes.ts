@@ -1,0 +1,86 @@
+import type { WriteClaim, WriteStatement } from "../../explain/short/statements.ts";
+import type { ElectionTableMessages } from "../../messages/election-table.en.ts";
+import { countWrites } from "../../rounds/zxid-set.ts";
+import type { ZxidRange } from "../../trace/format/events.ts";
+import { formatElectionTableZxid, type Wording } from "../notation.ts";
+import type { StepRows } from "./row.ts";
+
+/**
+ * Leaves out what the rows already show. Of the writes that leaders sent to their learners, the table has room only
+ * for those of the last leader.
+ */
+export function selectWriteNotes(statements: readonly WriteStatement[], steps: readonly StepRows[]): WriteStatement[] {
+  const isCatchUp = (one: WriteStatement) => one.kind === "caught-up" || one.kind === "all-caught-up";
+  const lastSender = statements.findLast(isCatchUp)?.leader;
+  const withZxidRow = steps.filter(({ rows }) => rows.some(({ lastWrites }) => lastWrites));
+  const stepsWithZxidRow = new Set(withZxidRow.map(({ segment }) => segment.number));
+  return statements.filter((one) => {
+    if (isCatchUp(one)) return one.leader === lastSender && !stepsWithZxidRow.has(one.step);
+    return one.kind !== "kept";
+  });
+}
+
+/** Returns no sentence if the notation hides what the statement is about. */
+export function describeWrite(statement: WriteClaim, { messages, notation }: Wording): string[] {
+  const format = (zxid: bigint) => formatElectionTableZxid(zxid, notation);
+  switch (statement.kind) {
+    case "cannot-start":
+      return [
+        messages.cannotStart(statement.sid, formatElectionTableZxid(statement.zxid, { ...notation, split: true })),
+      ];
+    case "snapshot-zxid":
+      return notation.split ? [messages.fromSnapshot(format(statement.zxid), statement.sids, statement.leader)] : [];
+    case "kept":
+      return [messages.kept];
+    case "after-any-write":
+      return [messages.afterAnyWrite(statement.epoch, statement.wins, statement.wins === statement.leader)];
+    case "all-caught-up":
+      return [messages.sendsAll(statement.leader, statement.sids, statement.most)];
+    default:
+      return [describeRanges(statement, messages, format)];
+  }
+}
+
+export function describeRanges(
+  statement: Extract<WriteClaim, { ranges: unknown }>,
+  messages: ElectionTableMessages,
+  format: (zxid: bigint) => string,
+): string {
+  const writes = listWrites(statement.ranges, messages, format);
+  switch (statement.kind) {
+    case "lost":
+      return messages.lost(writes, statement.sids, statement.doubt, statement.left);
+    case "diverged":
+      return messages.diverged(writes, statement.sids);
+    case "copy-deleted":
+      return messages.copyDeleted(writes, statement.sids, statement.keptBy);
+    case "deleted":
+      return messages.deleted(writes, statement.sids);
+    case "undone":
+      return messages.undone(writes, statement.leader, statement.left, statement.byEpoch);
+    case "survived":
+      return messages.survived(writes, statement.leader, statement.sids);
+    case "open":
+      return messages.open(writes, statement.sids);
+    case "committed-lost":
+      return messages.committedLost(writes, statement.sids);
+    case "stays-in-tree":
+      return messages.staysInTree(writes, statement.sids);
+    case "comes-back":
+      return messages.comesBack(writes, statement.leader, statement.sids);
+    case "caught-up":
+      return messages.sends(statement.leader, statement.sids, writes, statement.isSnapshot);
+  }
+}
+
+export function listWrites(
+  ranges: readonly ZxidRange[],
+  messages: ElectionTableMessages,
+  format: (zxid: bigint) => string,
+) {
+  const texts = ranges.flatMap(([first, last]) => {
+    if (first === last) return [format(first)];
+    return last === first + 1n ? [format(first), format(last)] : [messages.range(format(first), format(last))];
+  });
+  return { text: messages.and(texts), count: countWrites(ranges) };
+}

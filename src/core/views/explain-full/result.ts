@@ -1,0 +1,72 @@
+import type { Answer, Explanation, Loss, Part } from "../../explain/explanation.ts";
+import { toLossStatement } from "../../explain/losses/statements.ts";
+import { findWinnerVoters } from "../../explain/why-leader-won.ts";
+import type { TableMessages } from "../../messages/translations.ts";
+import { isBetterVote } from "../../trace/cluster/compare-votes.ts";
+import { condenseThreshold } from "../../trace/cluster/servers.ts";
+import { chooseVoteNotation, formatRoundZxid, toRoundVoteText } from "../notation.ts";
+import { factsOfKind, formatComparedNumbers, formatComparison } from "./context.ts";
+import type { ExplainMessages } from "./messages.en.ts";
+
+export function describeAnswer(answer: Answer, explainMessages: ExplainMessages, parts: readonly Part[] = []): string {
+  switch (answer.kind) {
+    case "elected": {
+      const { leader, support, supporters, field, vote, by, inOffice } = answer;
+      const { split } = chooseVoteNotation([vote]);
+      const zxid = formatRoundZxid(vote.zxid, { split });
+      const { sids: voters, support: voted } = findWinnerVoters(answer);
+      const winner = { leader, support, supporters, voters, voted, field, zxid, isSplit: split };
+      return explainMessages.leads({ ...winner, epoch: vote.peerEpoch }, by, inOffice);
+    }
+    case "reported":
+      return explainMessages.leadsAgain(answer.leader, answer.told);
+    case "in-office":
+      return explainMessages.inOffice(answer.leader, answer.ofLog === true);
+    case "unseen":
+      return answer.tookOver ? explainMessages.tookOver(answer.leader) : explainMessages.unseen(answer.leader);
+    case "none":
+      return describeNoLeader(answer, parts, explainMessages);
+  }
+}
+
+function describeNoLeader(
+  answer: Extract<Answer, { kind: "none" }>,
+  parts: readonly Part[],
+  explainMessages: ExplainMessages,
+): string {
+  const { up, support, groups, best, looking, unseen } = answer;
+  if (unseen) return explainMessages.noElection;
+  if (up.length === 0) return explainMessages.nobodyUp;
+  if (support.have < support.need && !support.guessed) return explainMessages.tooFewUp(up, support, groups);
+  if (!best) return explainMessages.nobody(looking);
+  const tied = factsOfKind(parts.at(-1)?.facts ?? [], "short").flatMap(({ vote, support: { have } }) =>
+    have === best.support.have ? [vote] : [],
+  );
+  const votes = tied.length > 1 ? tied : [best.vote];
+  const notation = chooseVoteNotation(votes);
+  const texts = votes.map((vote) => toRoundVoteText(vote, notation));
+  if (support.guessed) return explainMessages.nobodyKnown(texts, best.support);
+  const pending = best.support.have >= best.support.need;
+  return pending
+    ? explainMessages.nobodyYet(toRoundVoteText(votes[0] ?? best.vote, notation), best.support)
+    : explainMessages.nobodyShort(texts, best.support);
+}
+
+export function describeLoss(
+  loss: Loss,
+  { servers }: Pick<Explanation, "servers">,
+  messages: TableMessages,
+  explainMessages: ExplainMessages,
+): string {
+  const { comparison, criterion, own, winner } = loss;
+  const statement = toLossStatement(loss);
+  const notation = chooseVoteNotation([own, winner]);
+  // In a large ensemble, all servers that lost by sid share one line.
+  const sharesLine = servers.length > condenseThreshold && criterion === "sid";
+  const numbers = comparison && !sharesLine ? formatComparedNumbers(comparison, { notation }) : undefined;
+  const text = explainMessages.loss(statement, numbers);
+  if (statement.better && criterion === "late") return explainMessages.lossTimes(text, loss);
+  const sign = formatComparison(comparison, { notation, messages });
+  const isUnheard = criterion === "cut-off" && own && winner && sign !== undefined;
+  return isUnheard ? explainMessages.lossAnyway(text, isBetterVote(own, winner), sign) : text;
+}

@@ -1,0 +1,146 @@
+import type { CrashedFact, Fact, LookingFact, Part } from "../../explain/explanation.ts";
+import { sanitize } from "../../text/strip-control-characters.ts";
+import type { StateReason } from "../../trace/format/events.ts";
+import { groupBy, minOf, sidsOf } from "../../trace/lists.ts";
+import { parseStep } from "../../trace/parse-step.ts";
+import { isPaused } from "../../trace/trackers/stuck-servers.ts";
+import { spanOf } from "../decisions.ts";
+import { type ExplainContext, factsOfKind, formatVote } from "./context.ts";
+
+export function describePartStart(
+  part: Part,
+  facts: readonly Fact[],
+  before: readonly Part[],
+  context: ExplainContext,
+): string[] {
+  const { explainMessages, explanation, selection } = context;
+  const looking = factsOfKind(facts, "looking");
+  const describesAllServers = looking.length > 0 && selection.server === undefined;
+  const texts = [
+    ...stepTexts(part, context),
+    ...describeCrashes(part, facts, context),
+    ...lookingTexts(part, looking, before, context),
+    ...describeRejectedFollowers(part, looking, before, context),
+    ...describeStillLooking(facts, context),
+  ];
+  const isElection = factsOfKind(part.facts, "joined").length < factsOfKind(part.facts, "looking").length;
+  if (describesAllServers && isElection) {
+    const voters = explanation.servers.filter(({ role }) => role === "participant");
+    const later = findCrashesAfterDecision(part).map(({ sid }) => sid);
+    const running = voters.filter(({ sid }) => later.includes(sid) || !part.down.includes(sid)).length;
+    const isFirst = !before.some(({ facts: others }) => others.some(({ kind }) => kind === "looking"));
+    const actions = [...before, part].flatMap(({ step }) => (step ? [step.action] : []));
+    const paused = voters.filter(({ sid }) => !part.down.includes(sid) && isPaused(sid, actions)).length;
+    const upCountText = (isFirst ? explainMessages.needed : explainMessages.up)(
+      explanation.quorum,
+      running - paused,
+      paused,
+    );
+    const weights = isFirst ? context.messages.weights(explanation.servers) : "";
+    // A text is empty if the quorum size is unknown, for example.
+    texts.push(...[upCountText, weights].filter((text) => text !== ""), ...epochTexts(part, before, context));
+  }
+  return texts;
+}
+
+function lookingTexts(
+  part: Part,
+  looking: readonly LookingFact[],
+  before: readonly Part[],
+  { explainMessages, messages, signs, explanation }: ExplainContext,
+): string[] {
+  // The first mention of "election epoch" also gives its other names, such as `n.round`.
+  let synonyms = before.some(({ facts }) => factsOfKind(facts, "looking").length > 0) ? "" : signs.electionEpoch;
+  // Times in real logs never match exactly.
+  const time = (t: number) => (part.at === undefined ? t : "");
+  const groupKey = ({ t, from, reason, lost, electionEpoch, detail }: LookingFact) =>
+    `${time(t)} ${reason} ${reason === "left" ? from : ""} ${lost} ${electionEpoch} ${detail}`;
+  return groupBy(looking, groupKey).map((group) => {
+    const [{ from, reason, lost, electionEpoch, detail = "" }] = group;
+    const epoch = messages.election(electionEpoch, synonyms);
+    synonyms = "";
+    const isReasonInHeading = part.step && explanation.parts.length > 1 && (reason === "start" || reason === "restart");
+    if (isReasonInHeading) return explainMessages.goesLooking(sidsOf(group), epoch);
+    const after = spanOf(group.map(({ t }) => t - part.start));
+    const cause = { reason: sanitize(reason) as StateReason, from, lost, detail: sanitize(detail) };
+    return explainMessages.looking(sidsOf(group), cause, epoch, after, part.step !== null);
+  });
+}
+
+function describeRejectedFollowers(
+  part: Part,
+  looking: readonly LookingFact[],
+  before: readonly Part[],
+  { explainMessages }: ExplainContext,
+): string[] {
+  if (part.at !== undefined || !looking.some(({ reason }) => reason === "leader-behind")) return [];
+  const [last] = before.slice(-1);
+  const refused = factsOfKind([...(last?.facts ?? []), ...part.facts], "refused");
+  const earlier = before.flatMap(({ facts }) => factsOfKind(facts, "looking"));
+  const behind = looking.filter(
+    ({ sid, reason, lost }) =>
+      reason === "leader-behind" &&
+      !refused.some(({ from }) => from === sid) &&
+      !earlier.some((other) => other.sid === sid && other.reason === reason && other.lost === lost),
+  );
+  return groupBy(behind, ({ lost }) => String(lost)).flatMap((group) => {
+    const [{ lost }] = group;
+    return lost === null ? [] : [explainMessages.zab.acceptedAhead(sidsOf(group), lost)];
+  });
+}
+
+function stepTexts({ step, facts }: Part, { explanation, messages, explainMessages }: ExplainContext): string[] {
+  if (!step || explanation.parts.length > 1) return [];
+  const { start, failed } = parseStep(step.action);
+  const shown = facts.some(({ kind }) => kind === "crashed") || (start !== undefined && !failed);
+  return shown ? [] : [explainMessages.sentence(sanitize(messages.step(1, 1, step.action)))];
+}
+
+export function firstDecisionTime({ facts }: Part): number | undefined {
+  const times = facts.flatMap((fact) => (fact.kind === "decided" || fact.kind === "joined" ? [fact.t] : []));
+  return times.length === 0 ? undefined : minOf(times);
+}
+
+/** These servers were still up for the voting. Always empty for a simulation. */
+export function findCrashesAfterDecision(part: Part): CrashedFact[] {
+  const decided = firstDecisionTime(part);
+  if (part.at === undefined || decided === undefined) return [];
+  return factsOfKind(part.facts, "crashed").filter(({ t }) => t > decided);
+}
+
+function describeCrashes(part: Part, facts: readonly Fact[], { explainMessages }: ExplainContext): string[] {
+  const later = findCrashesAfterDecision(part);
+  const crashed = factsOfKind(facts, "crashed").filter((fact) => !later.includes(fact));
+  if (crashed.length === 0) return [];
+  const leader = crashed.find(({ from }) => from === "LEADING")?.sid;
+  const others = crashed.filter(({ sid, from }) => sid !== leader && from !== "DOWN");
+  const unable = sidsOf(crashed.filter(({ from }) => from === "DOWN"));
+  return [
+    ...(others.length > 0 || leader !== undefined ? [explainMessages.crashed(leader, sidsOf(others))] : []),
+    ...(unable.length > 0 ? [explainMessages.unable(unable)] : []),
+  ];
+}
+
+function describeStillLooking(facts: readonly Fact[], context: ExplainContext): string[] {
+  const groups = groupBy(factsOfKind(facts, "still-looking"), ({ vote, electionEpoch }) =>
+    [electionEpoch, vote?.leader, vote?.zxid, vote?.peerEpoch].join(" "),
+  );
+  return groups.map((group) => {
+    const [{ vote, electionEpoch }] = group;
+    const text = vote && vote.leader !== null ? formatVote(vote, context) : undefined;
+    return context.explainMessages.stillLooking(sidsOf(group), text, electionEpoch);
+  });
+}
+
+function epochTexts(part: Part, before: readonly Part[], { explainMessages }: ExplainContext): string[] {
+  const epochOf = (facts: readonly Fact[]) => {
+    const epochs = new Set(
+      factsOfKind(facts, "initial-vote").flatMap(({ vote }) => (vote.leader === null ? [] : [vote.peerEpoch])),
+    );
+    return epochs.size === 1 ? [...epochs][0] : undefined;
+  };
+  const last = before.findLast(({ facts }) => facts.some(({ kind }) => kind === "established"));
+  const established = last && factsOfKind(last.facts, "established").at(-1)?.epoch;
+  const epoch = epochOf(part.facts);
+  return epoch !== undefined && epoch === established ? [explainMessages.epochNow(epoch)] : [];
+}

@@ -1,0 +1,47 @@
+import type { AnswerStatement } from "../../explain/short/who-leads.ts";
+import { countAcknowledgedLosses } from "../../explain/short/writes.ts";
+import { createMessageLookup, type Language } from "../../messages/languages.ts";
+import { electionTableMessagesOf } from "../../messages/translations.ts";
+import type { ZooKeeperView } from "../../trace/trace-view.ts";
+import { explainMessagesOf } from "../explain-full/render.ts";
+import { describeAnswer } from "../explain-full/result.ts";
+import * as en from "./messages.en.ts";
+import * as zh from "./messages.zh-CN.ts";
+
+export const shortExplanationMessagesOf = createMessageLookup({ en, "zh-CN": zh });
+
+/** The sentences of `explain --brief`, with which the short explanation opens too. Lost writes come first. */
+export function renderOpening(
+  statements: readonly AnswerStatement[],
+  view: ZooKeeperView,
+  language: Language,
+): string[] {
+  const table = electionTableMessagesOf(language);
+  const sentences: string[] = [];
+  const lost = countAcknowledgedLosses(view);
+  if (lost) sentences.push(table.ends(table.lostWrites(lost)));
+  for (const statement of statements) {
+    if (statement.kind !== "last-seen") sentences.push(renderAnswerStatement(statement, language));
+  }
+  return sentences;
+}
+
+export function renderAnswerStatement(statement: AnswerStatement, language: Language): string {
+  const messages = shortExplanationMessagesOf(language);
+  switch (statement.kind) {
+    case "answer":
+      return describeAnswer(statement.answer, explainMessagesOf(language));
+    case "without-quorum":
+      return messages.withoutQuorum(statement.leader);
+    case "two-leaders":
+      return messages.twoLeadersAnswer(statement);
+    case "leader-unknown":
+      return messages.leaderUnknown[statement.why];
+    case "no-leader":
+      return messages.noLeader;
+    case "undecided":
+      return messages.undecided(statement);
+    case "last-seen":
+      return messages.lastSeen(statement);
+  }
+}

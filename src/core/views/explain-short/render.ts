@@ -1,0 +1,167 @@
+import type { Conclusion } from "../../explain/conclusion.ts";
+import { groupLosses, type LossStatement } from "../../explain/losses/statements.ts";
+import { describeWhatHappened, shortenEarlierSteps } from "../../explain/short/main-events.ts";
+import { type AnswerStatement, findAnswerStatements } from "../../explain/short/who-leads.ts";
+import type { Language } from "../../messages/languages.ts";
+import { electionTableMessagesOf } from "../../messages/translations.ts";
+import type { Block } from "../../render/document.ts";
+import { describeNetwork } from "../../render/headings.ts";
+import { withoutDetours } from "../../timeline/detours.ts";
+import { type Timeline, timelineOf } from "../../timeline/timeline.ts";
+import { isQuorum } from "../../trace/cluster/quorum.ts";
+import { groupBy, sidsOf } from "../../trace/lists.ts";
+import type { ZooKeeperView } from "../../trace/trace-view.ts";
+import { findRowsOfAllSteps } from "../election-table/build-rows.ts";
+import { describeIdleCluster } from "../election-table/footer.ts";
+import { timeOfDay } from "../election-table/log-times.ts";
+import { votesIn } from "../election-table/row.ts";
+import { describeUnknown, explainMessagesOf } from "../explain-full/render.ts";
+import { chooseElectionTableNotation, describeZxidKey } from "../notation.ts";
+import type { ShortExplanationMessages } from "./messages.en.ts";
+import { renderAnswerStatement, renderOpening, shortExplanationMessagesOf } from "./opening.ts";
+import { formatFieldComparison, renderStepItems, type SentenceContext, type StepItem } from "./what-happened.ts";
+
+/** How many items of a long "What happened" list are shown: the first ones, important ones, and the last ones. */
+const keptItems = { first: 8, major: 12, last: 14 };
+const maxItems = 40;
+
+export function renderShortExplanation(
+  trace: ZooKeeperView,
+  conclusion: Conclusion,
+  language: Language,
+  step?: number,
+): Block[] {
+  const messages = shortExplanationMessagesOf(language);
+  const electionTable = electionTableMessagesOf(language);
+  const view = withoutDetours(trace);
+  const timeline = timelineOf(view);
+  // Votes are written as in the election table, whose notation depends on its rows.
+  const votes = findRowsOfAllSteps(view).flatMap(({ rows }) => rows.map(votesIn));
+  const context = { messages, electionTable, view, notation: chooseElectionTableNotation(view, votes) };
+  const answer = findAnswerStatements(conclusion.answer, timeline);
+  const opening = renderOpening(answer, view, language);
+  if (answer.some(showsMinority)) opening.push(messages.whyMajority);
+  const heading: Block[] =
+    step === undefined ? [{ kind: "line", text: messages.sentences(opening), tone: "strong" }] : [];
+  const why = answer.find((one) => one.kind === "leader-unknown")?.why;
+  if (why === "no-votes") {
+    const seen = answer.filter(({ kind }) => kind === "last-seen").map((one) => renderAnswerStatement(one, language));
+    return [...heading, ...seen.map(toEntry), { kind: "line", text: messages.diagnose }];
+  }
+  const { expect } = conclusion;
+  // If the trace does not show how the election ends, no server is known to have lost.
+  const isOpen = why !== undefined || (conclusion.answer.kind === "none" && conclusion.answer.open);
+  const losses = step === undefined && !isOpen ? groupLosses(conclusion.others) : [];
+  const unknown = conclusion.unknown.map((what) => describeUnknown(what, explainMessagesOf(language)));
+  return [
+    ...heading,
+    ...(expect?.met === false
+      ? [{ kind: "line", text: electionTable.expected(expect.leader), tone: "bad" } as const]
+      : []),
+    ...section(messages.happened, renderWhatHappened(timeline, step, context)),
+    ...section(
+      conclusion.answer.kind === "none" ? messages.whyNobody : messages.whyNot,
+      losses.map((loss) => ({
+        kind: "entry",
+        label: messages.servers(loss.sids),
+        text: renderLossStatement(loss, context),
+      })),
+    ),
+    ...section(messages.unknown, [...renderUnknownStretches(timeline, messages), ...unknown].map(toEntry)),
+  ];
+}
+
+/** Whether there is no leader because the running voters, or the best candidate's voters, are too few. */
+function showsMinority(statement: AnswerStatement): boolean {
+  if (statement.kind !== "answer" || statement.answer.kind !== "none") return false;
+  const { support: running, best } = statement.answer;
+  const support = best && isQuorum(running) ? best.support : running;
+  return support.have > 0 && !isQuorum(support);
+}
+
+function toEntry(text: string): Block {
+  return { kind: "entry", text };
+}
+
+function section(heading: string, entries: readonly Block[]): Block[] {
+  return entries.length === 0 ? [] : [{ kind: "subheading", text: heading }, ...entries];
+}
+
+function renderWhatHappened(timeline: Timeline, step: number | undefined, context: SentenceContext): Block[] {
+  const { messages, electionTable, notation, view } = context;
+  const idle = describeIdleCluster(view, electionTable);
+  if (idle !== undefined) return [toEntry(idle)];
+  const all = describeWhatHappened(timeline);
+  const statements = step === undefined ? shortenEarlierSteps(all) : all.filter((one) => one.step === step);
+  const rendered = renderStepItems(statements, context);
+  const items = (step === undefined ? shortenList(rendered, context) : rendered).map(
+    ({ label, text }): Block => ({ kind: "entry", label, text }),
+  );
+  const network = describeNetwork(view.trace.header, electionTable);
+  const toNote = (text: string): Block => ({ kind: "entry", label: "", text });
+  const zxids = view.ofType("decide").map(({ event }) => event.vote.zxid);
+  const notes = [
+    network,
+    ...(notation.split ? [] : describeZxidKey(zxids, { messages: electionTable, notation })),
+    electionTable.weights(view.trace.header.cluster.servers),
+    step === undefined && statements.length < all.length ? messages.shortened : "",
+  ];
+  return [...notes.filter((note) => note !== "").map(toNote), ...items];
+}
+
+type Entry = Pick<StepItem, "label" | "text">;
+
+/** The last election always stays, and a note stands wherever items are left out. */
+function shortenList(items: readonly StepItem[], { messages, view }: SentenceContext): readonly Entry[] {
+  if (items.length <= maxItems) return items;
+  const { first, major, last } = keptItems;
+  const kept = new Set([
+    ...items.slice(0, first),
+    ...items.filter(({ isElection }) => isElection).slice(-1),
+    ...items
+      .slice(first, -last)
+      .filter(({ isMajor }) => isMajor)
+      .slice(-major),
+    ...items.slice(-last),
+  ]);
+  // A label such as "+2 ms" counts from an earlier item, which must stay too.
+  let origin: StepItem | undefined;
+  for (const item of items) {
+    if (!item.isOffset) origin = item;
+    else if (origin && kept.has(item)) kept.add(origin);
+  }
+  const entries: Entry[] = [];
+  let gap: StepItem[] = [];
+  let hasNote = false;
+  for (const item of items) {
+    if (!kept.has(item)) {
+      gap.push(item);
+      continue;
+    }
+    if (gap.length > 1) {
+      const hint = hasNote ? [] : [messages.showAll(view.steps.length > 0)];
+      entries.push({ label: "", text: messages.sentences([messages.leftOut(gap.length), ...hint]) });
+      hasNote = true;
+    } else entries.push(...gap);
+    entries.push(item);
+    gap = [];
+  }
+  return entries;
+}
+
+function renderUnknownStretches({ unknownStretches, view }: Timeline, messages: ShortExplanationMessages): string[] {
+  const first = view.trace.events[0];
+  const late = unknownStretches.flatMap(({ sid, reason, to }) => {
+    const at = timeOfDay(view.trace.events[to]?.at);
+    return reason === "before-log" && at !== timeOfDay(first?.at) ? [{ sid, at }] : [];
+  });
+  return groupBy(late, ({ at }) => String(at)).map((same) => messages.unknownUntil(sidsOf(same), same[0].at));
+}
+
+function renderLossStatement(statement: LossStatement, { messages, notation }: SentenceContext): string {
+  const { reason, better, own, winner } = statement;
+  const field = better ?? reason;
+  const isCompared = winner && (field === "peerEpoch" || field === "zxid" || field === "sid");
+  const numbers = isCompared ? formatFieldComparison(field, own, better ? ">" : "<", [winner], notation) : undefined;
+  return messages.loss(statement, numbers);
+}

@@ -1,0 +1,266 @@
+import type { StepStatement, Time } from "../../explain/short/statements.ts";
+import type { ElectionTableMessages } from "../../messages/election-table.en.ts";
+import type { StepAction, Vote } from "../../trace/format/events.ts";
+import { parseStep } from "../../trace/parse-step.ts";
+import type { ZooKeeperView } from "../../trace/trace-view.ts";
+import { timeOfDay } from "../election-table/log-times.ts";
+import { describeWrite } from "../election-table/writes.ts";
+import { type ElectionTableNotation, formatElectionTableZxid, toElectionTableVoteText } from "../notation.ts";
+import { isRestartedWait, timingOf } from "../timing.ts";
+import type { ShortExplanationMessages } from "./messages.en.ts";
+
+export interface SentenceContext {
+  readonly messages: ShortExplanationMessages;
+  readonly electionTable: ElectionTableMessages;
+  readonly notation: ElectionTableNotation;
+  readonly view: ZooKeeperView;
+}
+
+/** Such as `7 < 8`. Undefined if the votes on one side differ in that field. */
+export function formatFieldComparison(
+  field: "peerEpoch" | "zxid" | "sid",
+  left: readonly Vote[],
+  sign: "<" | ">",
+  right: readonly Vote[],
+  notation: ElectionTableNotation,
+): string | undefined {
+  const format = (vote: Vote) => {
+    return field === "zxid"
+      ? formatElectionTableZxid(vote.zxid, notation)
+      : String(field === "sid" ? vote.leader : vote.peerEpoch);
+  };
+  const sides = [left, right].map((votes) => [...new Set(votes.map(format))]);
+  return sides.every((numbers) => numbers.length === 1) ? sides.join(` ${sign} `) : undefined;
+}
+
+export interface StepItem {
+  readonly label: string;
+  /** The label counts from an earlier item, as in "+2 ms". */
+  readonly isOffset: boolean;
+  readonly text: string;
+  readonly isMajor: boolean;
+  readonly isElection: boolean;
+}
+
+type Statement<Kind> = Extract<StepStatement, { kind: Kind }>;
+
+const maxListedVotes = 5;
+
+const slowStartMs = 1000;
+
+/** After this long, the list for real logs prints a time of day instead of "+20 ms", and counts from there. */
+const maxRelativeMs = 5000;
+
+/** A shortened list keeps these. */
+const majorKinds: ReadonlySet<StepStatement["kind"]> = new Set([
+  ...(["elected", "two-leaders", "takes-over", "serves"] as const),
+  ...([
+    "lost",
+    "deleted",
+    "copy-deleted",
+    "diverged",
+    "undone",
+    "committed-lost",
+    "stays-in-tree",
+    "comes-back",
+  ] as const),
+]);
+
+export function renderStepItems(statements: readonly StepStatement[], context: SentenceContext): StepItem[] {
+  const renderer = new StepRenderer(context);
+  const items: { first: StepStatement; until: Time; sentences: string[]; isMajor: boolean }[] = [];
+  statements.forEach((statement, at) => {
+    const { kind, until } = statement;
+    const before = statements[at - 1];
+    const sentences = renderer.render(statement, before);
+    const last = items.at(-1);
+    const isMajor = majorKinds.has(kind) || (kind === "looking" && statement.from === "LEADING");
+    if (last && before && continues(statement, before)) {
+      last.sentences.push(...sentences);
+      last.isMajor ||= isMajor;
+      // "S1 stays LOOKING" holds until the step ends, and is no event.
+      if (kind !== "no-quorum" && kind !== "stuck" && until.t > last.until.t) last.until = until;
+    } else if (sentences.length > 0 || kind === "waited") items.push({ first: statement, until, sentences, isMajor });
+  });
+  const labelOf = createLabeller(context);
+  return items.map(({ first, until, sentences, isMajor }) => {
+    const isElection = first.kind === "elected" || first.kind === "waited";
+    return { ...labelOf(first, until), text: context.messages.sentences(sentences), isMajor, isElection };
+  });
+}
+
+function continues(statement: StepStatement, before: StepStatement): boolean {
+  if (statement.step !== before.step) return false;
+  switch (statement.kind) {
+    case "quorum-size":
+    case "takes-over":
+      return before.kind === "looking" || before.kind === "members";
+    case "looking":
+      return isStartedByStep(statement, before);
+    case "elected":
+      return before.kind === "waited";
+    case "outage":
+      return before.kind === "serves" || before.t === statement.t;
+    case "stuck":
+    case "no-quorum":
+      return before.kind === "looking" || before.kind === "quorum-size" || before.kind === "vote-changed";
+    default:
+      return false;
+  }
+}
+
+/** If so, "S1 starts and becomes LOOKING" would add nothing. */
+function isStartedByStep({ sids, from, t }: Statement<"looking">, before: StepStatement | undefined): boolean {
+  if (before?.kind !== "step" || from !== "DOWN" || t !== before.t) return false;
+  const { failed, start, restart } = parseStep(before.action);
+  if (failed) return false;
+  const started = start ?? restart ?? [];
+  return started.length === sids.length;
+}
+
+type Label = Pick<StepItem, "label" | "isOffset">;
+
+/**
+ * A label is a step number, a time of day, or an offset from the last one. So call the result on the items in order.
+ */
+function createLabeller({ messages, view: { steps } }: SentenceContext): (first: StepStatement, until: Time) => Label {
+  let logStart: number | undefined;
+  return ({ kind, step, t, at }, until) => {
+    const time = timeOfDay(at) || undefined;
+    if (time !== undefined && (logStart === undefined || t - logStart > maxRelativeMs)) {
+      logStart = t;
+      const endTime = timeOfDay(until.at) || time;
+      const isMoment = until.t - t < 1000 || endTime === time;
+      return { label: isMoment ? time : `${time}-${endTime}`, isOffset: false };
+    }
+    const start = logStart ?? steps[step - 1]?.start ?? 0;
+    const since = messages.durationSpan([t - start, until.t - start]);
+    if (logStart === undefined && steps.length <= 1) return { label: since, isOffset: false };
+    if (kind === "step") return { label: messages.stepLabel(step), isOffset: false };
+    return { label: `+${since}`, isOffset: true };
+  };
+}
+
+class StepRenderer {
+  readonly #context: SentenceContext;
+  /** Each rule is explained only once. */
+  readonly #explained = new Set<string>();
+
+  constructor(context: SentenceContext) {
+    this.#context = context;
+  }
+
+  render(statement: StepStatement, before: StepStatement | undefined): string[] {
+    const { messages, electionTable, notation, view } = this.#context;
+    switch (statement.kind) {
+      case "step":
+        return [this.#renderStep(statement.action, statement.leader)];
+      case "looking":
+        return [
+          ...(isStartedByStep(statement, before) ? [] : [messages.looking(statement)]),
+          ...(statement.silent.length > 0 ? [messages.silent(statement.silent)] : []),
+          ...this.#renderFirstVotes(statement),
+        ];
+      case "quorum-size":
+        return [messages.quorumSize(statement.support)];
+      case "vote-changed":
+        return [this.#renderVoteChange(statement)];
+      case "votes-changed":
+        return [messages.votesChanged(statement.sids)];
+      case "wait-broken":
+        return [messages.waitBroken(statement)];
+      case "waited": {
+        const { finalizeWait } = timingOf(view);
+        const isLonger = isRestartedWait(statement.ms, view);
+        return isLonger
+          ? this.#once("longer", messages.waitedLonger(statement, finalizeWait))
+          : this.#once("wait", messages.waited(statement));
+      }
+      case "elected":
+        return [messages.elected(statement)];
+      case "follows":
+        return [messages.follows(statement)];
+      case "joins": {
+        const why = statement.observes ? [] : this.#once("joins", messages.whyJoins);
+        return [messages.joins(statement), ...why];
+      }
+      case "tried-first":
+        return [electionTable.triedFirst(statement.sid, statement.tried, statement.ms)];
+      case "serves": {
+        const { afterMs = 0 } = statement;
+        return [messages.serves(statement), ...(afterMs >= slowStartMs ? [messages.noServiceBefore(afterMs)] : [])];
+      }
+      case "outage": {
+        const { outage, isResumed } = statement;
+        return [isResumed ? messages.resumedInTime(outage, timingOf(view)) : messages.outage(outage)];
+      }
+      case "two-leaders":
+        return [
+          messages.twoLeaders(statement),
+          ...this.#once("two", messages.whyTwoLeaders(view.trace.header.source === "log")),
+        ];
+      case "stuck":
+        return [this.#context.electionTable.stuck(statement)];
+      case "no-quorum":
+        return [messages.noQuorum(statement)];
+      case "down":
+        return [messages.down(statement)];
+      case "seen":
+        return [messages.seen(statement)];
+      case "members":
+        return [messages.members(statement.sids)];
+      case "takes-over":
+        return [messages.takesOver(statement.leader)];
+      case "repeats":
+        return [messages.repeats(statement.ms)];
+      case "snapshot-zxid":
+        return this.#snapshotZxid(statement);
+      default:
+        return describeWrite(statement, { messages: electionTable, notation });
+    }
+  }
+
+  /** Only the first note says what such a zxid means. */
+  #snapshotZxid(statement: Statement<"snapshot-zxid">): string[] {
+    const { electionTable: messages, notation } = this.#context;
+    const { kind, zxid, sids, leader } = statement;
+    if (notation.split && this.#explained.has(kind))
+      return [messages.alsoFromSnapshot(formatElectionTableZxid(zxid, notation), sids, leader)];
+    this.#explained.add(kind);
+    return describeWrite(statement, { messages, notation });
+  }
+
+  #once(rule: string, sentence: string): string[] {
+    return !this.#explained.has(rule) && this.#explained.add(rule) ? [sentence] : [];
+  }
+
+  #renderStep(action: StepAction, leader: number | undefined): string {
+    const { messages, electionTable } = this.#context;
+    const { write, partition, fail: failed = [] } = parseStep(action);
+    if (write) return messages.writes(write, leader);
+    if (partition) return messages.step(electionTable.subject(electionTable.sides(partition)));
+    if (leader === undefined || !failed.includes(leader))
+      return messages.step(electionTable.subject(electionTable.step(action, leader)));
+    return messages.step(
+      electionTable.failsWithLeader(
+        leader,
+        failed.filter((sid) => sid !== leader),
+      ),
+    );
+  }
+
+  #renderFirstVotes({ sids, votes }: Statement<"looking">): string[] {
+    const { messages, notation } = this.#context;
+    if (votes.length === 0) return [];
+    const voters = votes.length === sids.length ? undefined : votes.flatMap(({ leader }) => leader ?? []);
+    const listed = votes.length > maxListedVotes ? [] : votes.map((vote) => toElectionTableVoteText(vote, notation));
+    return [messages.firstVotes(voters, votes.length, listed)];
+  }
+
+  #renderVoteChange(statement: Statement<"vote-changed">): string {
+    const { messages, notation } = this.#context;
+    const { vote, was, rule } = statement;
+    const numbers = rule && rule !== "restart" ? formatFieldComparison(rule, [vote], ">", was, notation) : undefined;
+    return messages.voteChanged(statement, toElectionTableVoteText(vote, notation), numbers);
+  }
+}

@@ -1,0 +1,147 @@
+import type { ElectionTableMessages } from "../messages/election-table.en.ts";
+import type { TableMessages } from "../messages/translations.ts";
+import type { Section } from "../rounds/round-log.ts";
+import { rangeOf, toValidRanges } from "../rounds/zxid-set.ts";
+import type { Vote } from "../trace/format/events.ts";
+import type { ZooKeeperView } from "../trace/trace-view.ts";
+import { counterOf, epochOf, shortZxid } from "../zxid.ts";
+import type { VoteText } from "./votes.en.ts";
+
+interface Notation {
+  /** True if zxids are written as epoch:counter, such as `1:8`. One without an epoch stays `8`. */
+  readonly split: boolean;
+  /** True if votes are written with their peerEpoch, as in `(2, 8, e1)`. */
+  readonly withEpoch: boolean;
+}
+
+/**
+ * The election table shortens `1:8` to `8`, unless the counters alone suggest the wrong order, as with `1:8` and `2:1`.
+ */
+export type ElectionTableNotation = Notation;
+
+export interface Wording {
+  readonly messages: ElectionTableMessages;
+  readonly notation: ElectionTableNotation;
+}
+
+export function formatRoundZxid(zxid: bigint, { split }: Pick<Notation, "split">): string {
+  return split ? shortZxid(zxid) : String(zxid);
+}
+
+export function formatElectionTableZxid(zxid: bigint, notation: ElectionTableNotation): string {
+  return formatRoundZxid(notation.split ? zxid : BigInt(counterOf(zxid)), notation);
+}
+
+export function formatElectionTableVote(vote: Vote, notation: ElectionTableNotation): string {
+  return formatVote(vote, formatElectionTableZxid(vote.zxid, notation), notation);
+}
+
+/** An observer's empty vote is written as `noVote`. */
+export function formatRoundVote(vote: Vote, notation: RoundNotation, noVote: string): string {
+  return vote.leader === null ? noVote : formatVote(vote, formatRoundZxid(vote.zxid, notation), notation);
+}
+
+export function toElectionTableVoteText(vote: Vote, notation: ElectionTableNotation): VoteText {
+  return toVoteText(vote, formatElectionTableZxid(vote.zxid, notation), notation);
+}
+
+export function toRoundVoteText(vote: Vote | null, notation: RoundNotation): VoteText {
+  const cast = vote ?? { leader: null, zxid: 0n, peerEpoch: 0 };
+  return toVoteText(cast, formatRoundZxid(cast.zxid, notation), notation);
+}
+
+function toVoteText(vote: Vote, zxid: string, notation: Notation): VoteText {
+  const epoch = notation.withEpoch ? vote.peerEpoch : undefined;
+  return { sid: vote.leader, zxid, epoch, pair: formatVote(vote, zxid, notation) };
+}
+
+/** `(2, 8)` is (sid, zxid), as in most ZooKeeper articles. */
+function formatVote({ leader, peerEpoch }: Vote, zxid: string, { withEpoch }: Notation): string {
+  return `(${leader}, ${zxid}${withEpoch ? `, e${peerEpoch}` : ""})`;
+}
+
+/** `rows` has the votes in each row of the table. */
+export function chooseElectionTableNotation(
+  view: ZooKeeperView,
+  rows: readonly (readonly Vote[])[],
+): ElectionTableNotation {
+  return {
+    split: needsEpochs([...rows.flat().map(({ zxid }) => zxid), ...writesIn(view)]),
+    withEpoch: rows.some((votes) => new Set(votes.map(({ peerEpoch }) => peerEpoch)).size > 1),
+  };
+}
+
+function writesIn(view: ZooKeeperView): bigint[] {
+  const written = [...view.ofType("propose"), ...view.ofType("logged")].map(({ event }) => {
+    const { zxid, count } = event;
+    return rangeOf(zxid, count);
+  });
+  const moved = view.ofType("phase").flatMap(({ event }) => {
+    const { received, discarded, inTree } = event.detail;
+    return [received, discarded, inTree].flatMap(toValidRanges);
+  });
+  const initial = view.trace.header.cluster.servers.flatMap(({ zxid, history = [] }) => [zxid, ...history.flat()]);
+  return [...initial, ...[...written, ...moved].flat()];
+}
+
+/** Explains the notation by the highest of `zxids`. Returns nothing if none has an epoch. */
+export function describeZxidKey(zxids: readonly bigint[], { messages, notation }: Wording): string[] {
+  const highest = zxids.reduce((most, zxid) => (zxid > most ? zxid : most), 0n);
+  const epoch = epochOf(highest);
+  const counter = counterOf(highest);
+  if (epoch === 0) return [];
+  if (!notation.split) return [messages.omittedEpoch(epoch, counter)];
+  const hasPlain = zxids.some((zxid) => zxid > 0n && epochOf(zxid) === 0);
+  return [messages.split(epoch, counter), ...(hasPlain ? [messages.plainZxid] : [])];
+}
+
+/** For example, 2:1 is newer than 1:8, but 1 is less than 8. */
+export function needsEpochs(zxids: readonly bigint[]): boolean {
+  const sorted = [...new Set(zxids)].sort((a, b) => (a < b ? -1 : 1));
+  return sorted.some((zxid, at) => {
+    const before = sorted[at - 1];
+    return before !== undefined && counterOf(before) >= counterOf(zxid);
+  });
+}
+
+/** For output that goes round by round, such as `--messages`. One zxid with an epoch above 0 splits all of them. */
+export interface RoundNotation extends Notation {
+  /** The peerEpoch, if all votes have the same. */
+  readonly epoch: number | undefined;
+  /**
+   * True for simplified zxids, as in many articles: a vote in epoch 1 has zxid 8, where a real server would have 1:8.
+   */
+  readonly short: boolean;
+}
+
+export function chooseSectionNotation(section: Section): RoundNotation {
+  const votes = section.rounds.flatMap((round) =>
+    round.rows.flatMap((row) => [
+      row.held,
+      row.holds,
+      ...row.heard.map(({ event }) => (event.state === "LOOKING" && event.outcome !== "replied" ? event.vote : null)),
+    ]),
+  );
+  return chooseVoteNotation(section.rounds.length > 0 ? votes : section.proposals.map(({ vote }) => vote));
+}
+
+export function chooseVoteNotation(votes: readonly (Vote | null)[]): RoundNotation {
+  const known = votes.filter((vote): vote is Vote => vote !== null && vote.leader !== null);
+  const epochs = new Set(known.map((vote) => vote.peerEpoch));
+  const [epoch] = epochs;
+  const split = known.some((vote) => epochOf(vote.zxid) > 0);
+  return {
+    withEpoch: epochs.size > 1,
+    epoch: epochs.size === 1 ? epoch : undefined,
+    split,
+    short: !split && known.some((vote) => vote.peerEpoch > 0 && vote.zxid > 0n),
+  };
+}
+
+export function describeNotation(notation: RoundNotation, messages: TableMessages): string {
+  const parts = [messages.notation.votes(notation.withEpoch)];
+  if (notation.epoch !== undefined) parts.push(messages.notation.everyEpoch(notation.epoch));
+  if (notation.split) parts.push(messages.notation.splitZxid);
+  if (notation.short) parts.push(messages.notation.shortZxid);
+  return messages.legend(parts);
+}

@@ -1,0 +1,136 @@
+import type { Explanation, Loss } from "../../explain/explanation.ts";
+import type { Attempt, ChangeFact, SmallestChange, WhyNot } from "../../explain/what-if/results.ts";
+import type { TableMessages } from "../../messages/translations.ts";
+import type { Block } from "../../render/document.ts";
+import type { Vote } from "../../trace/format/events.ts";
+import { epochOf } from "../../zxid.ts";
+import type { ExplainMessages } from "../explain-full/messages.en.ts";
+import { describeAnswer, describeLoss } from "../explain-full/result.ts";
+import { chooseVoteNotation, formatRoundZxid, toRoundVoteText } from "../notation.ts";
+import type { ChangeText, WhatIfMessages } from "./messages.en.ts";
+
+export interface WhyNotMessages {
+  readonly tables: TableMessages;
+  readonly explain: ExplainMessages;
+  readonly whatIf: WhatIfMessages;
+}
+
+/** `command` builds the command line that reruns the scenario with these changes. */
+export function renderWhyNot(whyNot: WhyNot, command: (changes: string) => string, messages: WhyNotMessages): Block[] {
+  const { sid, before, loss, smallest } = whyNot;
+  if (!loss || !smallest) {
+    return [
+      { kind: "line", text: describeAnswer(before.answer, messages.explain), tone: "strong" },
+      { kind: "line", text: messages.whatIf.leads(sid) },
+    ];
+  }
+  const voted = loss.own?.leader == null ? undefined : loss.own;
+  const own = voted ?? configuredVote(before, sid);
+  const { had, began } = messages.whatIf;
+  const vote = own && toRoundVoteText(own, chooseVoteNotation([own, loss.winner]));
+  const nobody = before.answer.kind === "none" ? [describeAnswer(before.answer, messages.explain)] : [];
+  return [
+    ...nobody.map((text): Block => ({ kind: "line", text, tone: "strong" })),
+    ...(vote === undefined
+      ? []
+      : [{ kind: "line", text: voted ? had(sid, vote) : began(sid, vote), tone: "strong" } as const]),
+    { kind: "line", text: lostText(whyNot, loss, messages), tone: "strong" },
+    { kind: "subheading", text: messages.whatIf.smallest },
+    ...smallestTexts(whyNot, smallest, messages).map((text): Block => ({ kind: "entry", text })),
+    ...(smallest.kind === "found" ? [{ kind: "command", text: command(smallest.text) } as const] : []),
+  ];
+}
+
+/** Undefined if the logs do not show the server's zxid. */
+function configuredVote({ servers }: Explanation, sid: number): Vote | undefined {
+  const server = servers.find((other) => other.sid === sid);
+  if (server?.inferred?.includes("zxid")) return undefined;
+  return { leader: sid, zxid: server?.zxid ?? 0n, peerEpoch: server?.epoch ?? 0 };
+}
+
+function lostText(whyNot: WhyNot, loss: Loss, { tables, explain, whatIf }: WhyNotMessages): string {
+  const { sid, before, isBack, gaveUp } = whyNot;
+  const { leader } = loss.winner ?? {};
+  if (isBack && leader != null) return whatIf.cameBack(sid, leader);
+  if (loss.criterion === "down") return whatIf.wasDown(sid);
+  const text = describeLoss(loss, before, tables, explain);
+  const byNumber = loss.criterion === "peerEpoch" || loss.criterion === "zxid" || loss.criterion === "sid";
+  return byNumber && loss.winner?.leader != null
+    ? whatIf.lostTo(sid, loss.winner.leader, gaveUp?.round, text)
+    : whatIf.lost(sid, text);
+}
+
+function smallestTexts(
+  whyNot: WhyNot,
+  smallest: SmallestChange,
+  { tables, explain, whatIf }: WhyNotMessages,
+): string[] {
+  const { sid } = whyNot;
+  const textOf = (change: ChangeFact): ChangeText => {
+    const text = describeChange(change, sid, whatIf);
+    return whyNot.isBack && text.field === "up" && text.other === undefined ? { ...text, field: "stays" } : text;
+  };
+  const changes = smallest.changes.map(textOf);
+  if (smallest.kind === "none") {
+    const { reason, after } = smallest;
+    if (!after || changes.length === 0) return [whatIf.none(sid, reason)];
+    return [whatIf.none(sid, reason), whatIf.tried(sid, changes, describeLoss(after.loss, after, tables, explain))];
+  }
+  const { raisedLeader } = smallest;
+  const others = smallest.changes.filter((change) => change.field === "up" && change.sid !== sid).length;
+  return [
+    whatIf.changes(sid, changes),
+    ...(others > 0 ? [whatIf.moreUp(sid, others)] : []),
+    ...(raisedLeader === undefined ? [] : [whatIf.raisedLeader(raisedLeader)]),
+    describeAnswer(smallest.after.explanation.answer, explain),
+    ...(changes.length > 1 && raisedLeader === undefined ? [whatIf.each(sid)] : []),
+    ...smallest.attempts.map((attempt) => attemptText(sid, attempt, textOf, whatIf)),
+  ];
+}
+
+function attemptText(
+  sid: number,
+  { change, instead, leader }: Attempt,
+  textOf: (change: ChangeFact) => ChangeText,
+  whatIf: WhatIfMessages,
+): string {
+  return whatIf.lesser(sid, textOf(change), instead && formatChangedValue(instead, whatIf), leader);
+}
+
+/** `sid` is the server that the sentence is about, whose name is not repeated. */
+export function describeChange(change: ChangeFact, sid: number | undefined, messages: WhatIfMessages): ChangeText {
+  const other = change.field === "start" || change.sid === sid ? undefined : change.sid;
+  return { field: change.field, other, value: formatChangedValue(change, messages), was: wasText(change, messages) };
+}
+
+function formatChangedValue(change: ChangeFact, messages: WhatIfMessages): string {
+  switch (change.field) {
+    case "start":
+      return messages.startOrder(change.value);
+    case "up":
+    case "down":
+      return "";
+    case "zxid":
+      return formatRoundZxid(change.value, splitOf(change));
+    default:
+      return String(change.value);
+  }
+}
+
+function wasText(change: ChangeFact, messages: WhatIfMessages): string | null {
+  switch (change.field) {
+    case "start":
+      return messages.startOrder(change.was);
+    case "up":
+    case "down":
+      return null;
+    case "zxid":
+      return formatRoundZxid(change.was, splitOf(change));
+    default:
+      return change.was === null ? null : String(change.was);
+  }
+}
+
+function splitOf({ value, was }: Extract<ChangeFact, { field: "zxid" }>): { split: boolean } {
+  return { split: epochOf(value) > 0 || epochOf(was) > 0 };
+}

@@ -1,0 +1,70 @@
+import type {
+  ExplainOptions,
+  ExplainResult,
+  ExplainTools,
+  ProtocolService,
+  Source,
+  TableOptions,
+  TracePrinter,
+} from "./protocol-service.ts";
+import type { Style } from "./render/style.ts";
+import type { Cluster } from "./scenario/model/cluster.ts";
+import { simulate } from "./simulation/simulate.ts";
+import { hasOwnLists } from "./trace/cluster/member-lists.ts";
+import type { TraceCluster } from "./trace/format/events.ts";
+import { isHeader } from "./trace/format/protocol-events.ts";
+import { createDiagramPrinter, createElectionTablePrinter } from "./views/election-table/print.ts";
+import { createResizePrinter, explainResize, type StillOptions } from "./views/resize/print.ts";
+
+export const zookeeper: ProtocolService = {
+  name: "zookeeper",
+  questions: ["rounds", "phases", "server", "round", "why-not", "what-if"],
+  simulate: (cluster, emit) => simulate(cluster, emit),
+  tables: createTracePrinter,
+  explain,
+};
+
+/** A run in which each server has its own member list gets other tables. Only the trace's header tells which it is. */
+async function createTracePrinter(options: TableOptions, style: () => Style): Promise<TracePrinter> {
+  const { format } = options;
+  if (format === "animation") return (await import("./views/animation/print.ts")).createAnimationPrinter();
+  let printer = await createOneListPrinter({ ...options, format }, style);
+  return {
+    add: (line) => {
+      if (isHeader(line) && hasOwnLists(line.cluster)) printer = createResizePrinter({ ...options, format }, style);
+      return printer.add(line);
+    },
+  };
+}
+
+async function explain(given: Source, options: ExplainOptions, tools: ExplainTools): Promise<ExplainResult> {
+  const { source, cluster } = await peekCluster(given);
+  if (cluster && hasOwnLists(cluster)) return explainResize(source, options, tools.style);
+  return (await import("./views/explain.ts")).explain(source, options, tools);
+}
+
+/** Reads a trace's header. The returned source still begins with it. */
+async function peekCluster(source: Source): Promise<{ source: Source; cluster: Cluster | TraceCluster | undefined }> {
+  if (source.kind === "cluster") return { source, cluster: source.cluster };
+  const batches = source.lines[Symbol.asyncIterator]();
+  let first = await batches.next();
+  while (!first.done && first.value.length === 0) first = await batches.next();
+  async function* lines() {
+    if (!first.done) yield first.value;
+    yield* { [Symbol.asyncIterator]: () => batches };
+  }
+  const header = first.done ? undefined : first.value[0]?.line;
+  return { source: { ...source, lines: lines() }, cluster: header && isHeader(header) ? header.cluster : undefined };
+}
+
+async function createOneListPrinter(options: StillOptions, style: () => Style): Promise<TracePrinter> {
+  const { format } = options;
+  if (format === "mermaid") return createDiagramPrinter(options, style);
+  if (format !== "csv" && (format === "svg" || !showsMessages(options)))
+    return createElectionTablePrinter(options, format, style);
+  return (await import("./views/message-tables/print.ts")).createRoundsPrinter(options, style);
+}
+
+function showsMessages({ messages, rounds, server, phases }: TableOptions): boolean {
+  return messages === true || rounds !== undefined || server !== undefined || phases === true;
+}

@@ -1,6 +1,0 @@
-import { createMessageLookup } from "../messages/languages.ts";
-import * as en from "./messages.en.ts";
-import * as zhCN from "./messages.zh-CN.ts";
-
-/** Apart from all other messages, so that other commands need not load them. */
-export const labMessagesOf = createMessageLookup({ en, "zh-CN": zhCN });

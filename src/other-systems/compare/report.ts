@@ -1,0 +1,270 @@
+import { serverCell } from "../../core/messages/format-server-lists.ts";
+import { electionTableMessagesOf, type TableMessages } from "../../core/messages/translations.ts";
+import type { Block, Cell } from "../../core/render/document.ts";
+import { buildTitleBlock } from "../../core/render/headings.ts";
+import type { Symbols } from "../../core/render/style.ts";
+import { sanitize } from "../../core/text/strip-control-characters.ts";
+import type { Header, StepAction } from "../../core/trace/format/events.ts";
+import { sortUnique } from "../../core/trace/lists.ts";
+import { type Comparison, type Difference, needsSentence, type WriteLoss } from "./differences.ts";
+import type { CompareMessages } from "./messages.en.ts";
+import type { Numbers, Row, Runs } from "./results.ts";
+
+export function buildComparisonBlocks(comparison: Comparison, messages: ComparisonContext): Block[] {
+  const { header, rows, differences } = comparison;
+  const { compare } = messages;
+  const hasSeveralRuns = rows.some(({ runs }) => runs !== undefined);
+  return [
+    buildTitleBlock(header, messages.tables, messages.signs),
+    ...stepTexts(header, messages.tables).map((text): Block => ({ kind: "line", text })),
+    ...comparison.losses.map((loss) => lossBlock(loss, messages)),
+    ...comparison.refusals.map((refusal): Block => ({ kind: "line", text: compare.refused(refusal) })),
+    outcomeTable(rows, compare),
+    ...outcomeLegend(rows, compare),
+    // The differences come early, so that they appear on the first screen.
+    ...differenceBlocks(differences, compare, hasSeveralRuns ? compare.withSeed(comparison.seeds[0]) : undefined),
+    ...ruleBlocks(rows, messages),
+    ...buildRaftTimeoutHint(comparison, compare),
+    costTable(rows, messages),
+    ...costLegend(rows, messages),
+    ...(hasSeveralRuns
+      ? [{ kind: "line" as const, text: compare.ofSeed(comparison.seeds[0]), tone: "quiet" as const }]
+      : []),
+    ...buildStatisticsBlocks(comparison, messages),
+  ];
+}
+
+function lossBlock({ protocol, counts, seed }: WriteLoss, { tables, compare }: ComparisonContext): Block {
+  const lost = electionTableMessagesOf(tables.language).lostWrites(counts);
+  return { kind: "line", text: compare.lostWrites(protocol, lost, seed), tone: "bad" };
+}
+
+function outcomeLegend(rows: readonly Row[], { columns, meaning, ...messages }: CompareMessages): Block[] {
+  const steps = referencedSteps(rows);
+  const believing = rows.some(({ leader, leading }) => leader === null && leading.length > 0);
+  const entry = (label: string, text: string): Block => ({ kind: "entry", label, text });
+  return [
+    ...(rows.some(({ eligible }) => eligible === null) ? [entry(columns.eligible, meaning.eligible)] : []),
+    entry(columns.without, meaning.without),
+    entry(columns.service, meaning.service),
+    ...(rows.some(({ twoLeadersMs }) => twoLeadersMs !== 0) ? [entry(columns.two, meaning.two)] : []),
+    ...(believing ? [{ kind: "entry" as const, text: messages.believing }] : []),
+    ...(steps.length > 0 ? [{ kind: "entry" as const, text: messages.ofSteps(steps) }] : []),
+  ];
+}
+
+function referencedSteps(rows: readonly Row[]): number[] {
+  const named = rows.flatMap(({ withoutServiceUntil, twoLeadersUntil }) => [withoutServiceUntil, twoLeadersUntil]);
+  return sortUnique(named.filter((step) => typeof step === "number"));
+}
+
+const maxSteps = 8;
+
+function stepTexts({ cluster: { steps } }: Header, messages: TableMessages): string[] {
+  const actions = (Array.isArray(steps) ? steps : []) as StepAction[];
+  const texts = actions.slice(0, maxSteps).map((action, at) => sanitize(messages.step(at + 1, actions.length, action)));
+  return actions.length > maxSteps ? [...texts, "…"] : texts;
+}
+
+function outcomeTable(rows: readonly Row[], { columns, ...messages }: CompareMessages): Block {
+  const inMs = (ms: number) => `${ms} ms`;
+  const head = [columns.protocol, columns.leader, columns.eligible, columns.without, columns.service, columns.two];
+  const cells = rows.map((row) => [
+    textCell(row.protocol),
+    textCell(leaderText(row, messages)),
+    textCell(row.eligible === null ? messages.nothing : serverCell(row.eligible) || messages.nobody),
+    textCell(row.withoutLeaderMs === null ? messages.toTheEnd : `${row.withoutLeaderMs} ms`),
+    textCell(formatTimeWithoutService(row, { ...messages, never: inMs(0) }, inMs)),
+    textCell(formatTwoLeadersTime(row, messages, inMs)),
+  ]);
+  return { kind: "table", table: { head, rows: cells, flexible: 2 } };
+}
+
+type Messages = Omit<CompareMessages, "columns">;
+
+function leaderText({ leader, leading }: Row, { nobody }: Messages): string {
+  if (leader !== null) return `S${leader}`;
+  return leading.length > 0 ? `(${serverCell(leading)})` : nobody;
+}
+
+function costTable(rows: readonly Row[], { compare }: ComparisonContext): Block {
+  const { columns, nothing } = compare;
+  const parts: readonly { readonly head: string; readonly of: (row: Row) => string; readonly isEmpty?: boolean }[] = [
+    { head: columns.protocol, of: ({ protocol }) => protocol },
+    { head: columns.write, of: ({ write }) => compare.write[write], isEmpty: !rows.some(hasWrites) },
+    { head: columns.messages, of: (numbers) => String(numbers.messages) },
+    {
+      head: columns.watches,
+      of: ({ watches }) => (watches === null ? nothing : String(watches)),
+      isEmpty: rows.every(({ watches }) => watches === null),
+    },
+    {
+      head: columns.attempts,
+      of: ({ attempts }) => (attempts === null ? nothing : compare.attempts(attempts.count, attempts.unit)),
+    },
+  ];
+  const shown = parts.filter(({ isEmpty }) => !isEmpty);
+  const cells = rows.map((row) => shown.map(({ of }) => textCell(of(row))));
+  return { kind: "table", table: { head: shown.map(({ head }) => head), rows: cells, flexible: undefined } };
+}
+
+function costLegend(rows: readonly Row[], { compare: { columns, meaning } }: ComparisonContext): Block[] {
+  if (!rows.some(hasWrites)) return [];
+  const entry = (text: string, label?: string): Block => ({
+    kind: "entry",
+    text,
+    ...(label !== undefined && { label }),
+  });
+  return [
+    entry(meaning.write, columns.write),
+    ...(["none", "outside"] as const)
+      .filter((fate) => rows.some(({ write }) => write === fate))
+      .map((fate) => entry(meaning.writes[fate], "")),
+  ];
+}
+
+function hasWrites({ write }: Row): boolean {
+  return write !== "none" && write !== "outside";
+}
+
+function ruleBlocks(rows: readonly Row[], { compare, decides }: ComparisonContext): Block[] {
+  const rules = rows.map(({ protocol }): Block => {
+    return { kind: "entry", label: protocol, text: decides.get(protocol) ?? compare.nothing };
+  });
+  return [{ kind: "heading", text: compare.columns.decides }, ...rules];
+}
+
+function differenceBlocks(
+  differences: readonly Difference[],
+  messages: CompareMessages,
+  note: string | undefined,
+): Block[] {
+  const texts = differences.map((difference) => formatDifference(difference, messages)).filter((text) => text !== "");
+  if (texts.length === 0) return [];
+  return [
+    { kind: "heading", text: messages.differences, ...(note !== undefined && { note }) },
+    ...texts.map((text): Block => ({ kind: "entry", text })),
+  ];
+}
+
+/** Returns "" if the tables already show the difference. */
+export function formatDifference(difference: Difference, { difference: messages }: CompareMessages): string {
+  if (!needsSentence(difference)) return "";
+  const text = messages[difference.kind] as (fact: typeof difference) => string;
+  return text(difference);
+}
+
+function buildRaftTimeoutHint({ header, rows }: Comparison, { paperTimeout }: CompareMessages): Block[] {
+  const options = header.cluster["raft"] as { readonly electionTimeout?: unknown } | undefined;
+  const names = rows.map(({ protocol }) => protocol);
+  if (!names.includes("raft") || names.includes("etcd") || options?.electionTimeout !== undefined) return [];
+  return [
+    { kind: "line", text: paperTimeout },
+    { kind: "command", text: "--protocols raft,etcd" },
+  ];
+}
+
+type WithRuns = Row & { readonly runs: Runs };
+
+function buildStatisticsBlocks({ rows, count, seeds }: Comparison, { compare, signs }: ComparisonContext): Block[] {
+  const all = rows.filter((row): row is WithRuns => row.runs !== undefined);
+  const randomized = all.filter(({ runs }) => runs.chance && runs.count > 1);
+  const differing = randomized.filter(({ runs }) => !haveSameResult(runs));
+  const alike = randomized.filter(({ runs }) => haveSameResult(runs)).map(({ protocol }) => protocol);
+  const deterministicProtocols = all.filter(({ runs }) => !runs.chance).map(({ protocol }) => protocol);
+  if (all.length === 0) return [];
+  return [
+    { kind: "heading", text: compare.runs(count, ...seeds), note: compare.medianAndWorst },
+    statisticsTable(all, compare),
+    ...(deterministicProtocols.length > 0
+      ? [{ kind: "line" as const, text: compare.single(deterministicProtocols) }]
+      : []),
+    ...(alike.length > 0 ? [{ kind: "line" as const, text: compare.alike(alike) }] : []),
+    ...differing.flatMap((row) => histogramBlocks(row, compare, signs)),
+  ];
+}
+
+function haveSameResult({ leaders, writes, histogram: { buckets, none } }: Runs): boolean {
+  const [first, ...others] = buckets;
+  if (leaders.length > 1 || writes.length > 1 || others.length > 0) return false;
+  return first === undefined || (none === 0 && first.toMs - first.fromMs === 1);
+}
+
+function statisticsTable(rows: readonly WithRuns[], { columns, ...messages }: CompareMessages): Block {
+  const head = [columns.protocol, columns.without, columns.service, columns.two, columns.messages, columns.attempts];
+  const cells = rows.map(({ protocol, runs }) => [
+    textCell(protocol),
+    medianAndWorstCell(runs, ({ withoutLeaderMs }) =>
+      withoutLeaderMs === null ? messages.toTheEnd : String(withoutLeaderMs),
+    ),
+    medianAndWorstCell(runs, (numbers) => formatTimeWithoutService(numbers, { ...messages, never: "0" }, String)),
+    medianAndWorstCell(runs, (numbers) => formatTwoLeadersTime(numbers, { ...messages, never: "0" }, String)),
+    medianAndWorstCell(runs, (numbers) => String(numbers.messages)),
+    medianAndWorstCell(runs, ({ attempts }) => (attempts === null ? messages.nothing : String(attempts))),
+  ]);
+  return { kind: "table", table: { head, rows: cells, flexible: undefined } };
+}
+
+function medianAndWorstCell({ median, worst }: Runs, of: (numbers: Numbers) => string): Cell {
+  const middle = of(median);
+  const most = of(worst);
+  return textCell(middle === most ? middle : `${middle} / ${most}`);
+}
+
+const longestBar = 40;
+
+function histogramBlocks({ protocol, runs }: WithRuns, messages: CompareMessages, { bar, to }: Symbols): Block[] {
+  const { buckets, none } = runs.histogram;
+  const lines = buckets.map(({ fromMs, toMs, runs: count }) => ({
+    label: toMs - fromMs === 1 ? String(fromMs) : `${fromMs}${to}${toMs - 1}`,
+    count,
+  }));
+  if (none > 0) lines.push({ label: messages.toTheEnd, count: none });
+  const maxCount = Math.max(...lines.map(({ count }) => count));
+  const rows = lines.map(({ label, count }) => [
+    textCell(label),
+    textCell(String(count)),
+    textCell(bar.repeat(count === 0 ? 0 : Math.max(1, Math.round((longestBar * count) / maxCount)))),
+  ]);
+  return [
+    { kind: "subheading", text: protocol },
+    { kind: "line", text: messages.led(runs.leaders) },
+    ...(runs.writes.length > 1 ? [{ kind: "line" as const, text: messages.became(runs.writes) }] : []),
+    {
+      kind: "table",
+      table: { head: [messages.columns.histogram, messages.columns.runs, ""], rows, flexible: undefined },
+    },
+  ];
+}
+
+interface ComparisonContext {
+  readonly tables: TableMessages;
+  readonly compare: CompareMessages;
+  /** Each protocol's election rule, by protocol name. */
+  readonly decides: ReadonlyMap<string, string>;
+  readonly signs: Symbols;
+}
+
+function formatTwoLeadersTime(
+  { twoLeadersMs, twoLeadersUntil }: Pick<Row, "twoLeadersMs" | "twoLeadersUntil">,
+  { toTheEnd, toStep, never }: Pick<CompareMessages, "toTheEnd" | "toStep" | "never">,
+  inMs: (ms: number) => string,
+): string {
+  if (twoLeadersUntil === "end") return toTheEnd;
+  if (twoLeadersUntil !== null) return toStep(twoLeadersUntil);
+  return twoLeadersMs ? inMs(twoLeadersMs) : never;
+}
+
+function formatTimeWithoutService(
+  { withoutServiceMs, withoutServiceUntil }: Pick<Row, "withoutServiceMs" | "withoutServiceUntil">,
+  { toTheEnd, toStep, never }: Pick<CompareMessages, "toTheEnd" | "toStep" | "never">,
+  inMs: (ms: number) => string,
+): string {
+  if (withoutServiceMs === null) return toTheEnd;
+  if (withoutServiceUntil !== null) return toStep(withoutServiceUntil);
+  return withoutServiceMs === 0 ? never : inMs(withoutServiceMs);
+}
+
+function textCell(text: string): Cell {
+  return [{ text }];
+}

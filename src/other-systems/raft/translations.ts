@@ -1,0 +1,5 @@
+import { createMessageLookup } from "../../core/messages/languages.ts";
+import * as en from "./messages.en.ts";
+import * as zhCN from "./messages.zh-CN.ts";
+
+export const messagesOf = createMessageLookup({ en, "zh-CN": zhCN });

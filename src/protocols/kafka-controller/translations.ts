@@ -1,8 +1,0 @@
-import { createMessageLookup } from "../../messages/languages.ts";
-import * as shortEn from "./explain-short.en.ts";
-import * as shortZhCN from "./explain-short.zh-CN.ts";
-import * as en from "./messages.en.ts";
-import * as zhCN from "./messages.zh-CN.ts";
-
-export const messagesOf = createMessageLookup({ en, "zh-CN": zhCN });
-export const shortMessagesOf = createMessageLookup({ en: shortEn, "zh-CN": shortZhCN });

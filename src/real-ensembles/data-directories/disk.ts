@@ -1,0 +1,21 @@
+import type { Startup } from "./data-files/startup.ts";
+
+/** One server's data directory. */
+export interface Disk {
+  readonly sid: number;
+  /** Whether the directory has no myid file, so that its name gave the sid. */
+  readonly isSidFromName: boolean;
+  readonly directory: string;
+  /** The directory, and the folder of its transaction logs if that is elsewhere. */
+  readonly paths: readonly string[];
+  readonly startup: Startup;
+}
+
+export interface DiskSet {
+  /** In the order of their sids. */
+  readonly disks: readonly Disk[];
+  /** Where the member list comes from: a configuration, `--servers`, or the number of directories. */
+  readonly members: { readonly file: string } | "given" | "assumed";
+  /** Whether no flag adds a step or changes the data. */
+  readonly isAsFound: boolean;
+}

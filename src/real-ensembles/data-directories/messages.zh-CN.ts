@@ -1,0 +1,80 @@
+import type { Assumption, FirstQuorum } from "../../core/down-ensemble.ts";
+import { list, servers } from "../../core/messages/grammar.zh-CN.ts";
+import type { ZxidRange } from "../../core/trace/format/events.ts";
+import { shortZxid } from "../../core/zxid.ts";
+import type { QuorumMessages } from "./messages.en.ts";
+
+const maxRanges = 4;
+
+function ranges(all: readonly ZxidRange[]): string {
+  const shown = all
+    .slice(0, maxRanges)
+    .map(([first, last]) => (first === last ? shortZxid(first) : `${shortZxid(first)} 到 ${shortZxid(last)}`));
+  return all.length > maxRanges ? `${shown.join("、")} 等` : list(shown);
+}
+
+function lacked({ lacks, mayLackMore, hasHole, assumes }: FirstQuorum): string {
+  if (lacks.length > 0) return mayLackMore ? `至少 ${ranges(lacks)}` : ranges(lacks);
+  if (hasHole || mayLackMore) return "未知";
+  return assumes.includes("snapshots-agree") ? "无，前提是各快照中较早的写入一致" : "无";
+}
+
+const conditions: Record<Assumption, string> = {
+  "all-voters-given": "参与投票的只有这些服务器",
+  "snapshots-agree": "各自快照中较早的写入彼此一致",
+};
+
+export const messages: QuorumMessages = {
+  noQuorum: "能启动的服务器太少，无法过半。",
+  onlyHoles: "先不要启动服务器：无论哪些服务器先过半，选出的领导者的数据都有缺口。",
+  unread: (sids) => `无法确定哪台服务器的数据最新，因为读不到 ${servers(sids)} 的数据。`,
+  withoutLogs: (sids) => `无法确定安全的启动顺序，因为没有找到 ${servers(sids)} 的事务日志。`,
+  unverified: (leader, sids) =>
+    `无法确定安全的启动顺序：部分写入只在快照里，看不出 S${leader} 是否有 ${servers(sids)} 的写入。有服务器宕机过或落后时，这很常见。但如果有服务器被清空过，或以单机模式运行过，启动就可能删掉已确认的写入。`,
+  conflicting: (leader, sids) =>
+    `没有哪种启动顺序能保住全部写入：${servers(sids)} 与 S${leader} 在相同的 zxid 下记录了不同的写入。很可能有服务器被清空过，或以单机模式运行过。`,
+  onlyReadData: "以下建议只依据已读到的 zxid。",
+  startedTogether: "这是各服务器同时启动的结果。",
+  otherOrderLoses: "换一种启动顺序，就可能丢失也许已经确认过的写入。",
+  tooFewDisks: "要找出安全的启动顺序，请同时给出其他服务器的数据目录。",
+  anyOrder: (assumes) => {
+    const condition = assumes.length > 0 ? `如果${assumes.map((one) => conditions[one]).join("，且")}，` : "";
+    return `${condition}服务器可以按任意顺序启动：无论哪些先过半，选出的领导者都有这些磁盘上的全部写入。`;
+  },
+  exclude: (sids) => `最先过半的服务器中不能有 ${servers(sids)}：其数据不是最好的，却会当选。`,
+  include: (sids, only) => {
+    const who = sids.length > 1 ? "它们" : "它";
+    const why = only.length > 0 ? `只有${who}有写入 ${ranges(only)}` : `${who}的数据最新`;
+    return `最先过半的服务器中必须有 ${servers(sids)}${sids.length > 1 ? " 中的一台" : ""}：${why}。`;
+  },
+  downWithMore: (sids) => `以下建议不含已宕机的 ${servers(sids)}，但其磁盘上有领导者缺少的写入。`,
+  alwaysLacks: ({ leader, lacks }, down) => {
+    const without = down.length > 0 ? `少了 ${servers(down)}，就` : "";
+    return `${without}没有哪个领导者拥有全部写入：即使是 S${leader}，也缺少 ${ranges(lacks)}。`;
+  },
+  diskColumns: ["", "epoch", "最后的 zxid", "目录", "读自"],
+  cannotStart: "无法启动",
+  noData: "没有数据",
+  readFrom: (snapshot, transactions, hasHole) => {
+    const parts = [snapshot ?? [], transactions > 0 ? `${transactions} 个事务` : []].flat();
+    return `${list(parts)}${hasHole ? "，有缺口" : ""}`;
+  },
+  quorumColumns: ["最先过半", "领导者", "这些磁盘上有、而领导者缺少的写入"],
+  servers,
+  withEnoughOf: (leader, others) => `S${leader}，加上 ${servers(others)} 中足够多的服务器`,
+  lacks: (quorum) => {
+    const { leader, hasHole, deletedBy, cannotJoin } = quorum;
+    const parts = [lacked(quorum)];
+    if (hasHole) parts.push(`S${leader} 会带着缺口提供服务`);
+    if (deletedBy.length > 0) parts.push(`${servers(deletedBy)} 加入时可能删掉这些写入`);
+    if (cannotJoin.length > 0) parts.push(`${servers(cannotJoin)} 起初无法加入，之后可能删掉这些写入`);
+    return parts.join("；");
+  },
+  mayBeAcknowledged: "领导者缺少的写入可能已经向客户端确认过。",
+  onNoQuorum:
+    "拥有领导者所缺写入的服务器没有过半。但这些写入仍可能已经确认过：服务器可能丢失过数据、以单机模式运行过，或者是在运行时被复制的。",
+  mayKeepInSnapshot: (sids) =>
+    `其中一些写入在 ${servers(sids)} 的快照里，可能会留下来。这样的服务器提供的数据会与领导者不同（ZOOKEEPER-1549）。`,
+  copyFirst: "启动任何服务器之前，先复制各个 version-2 目录。",
+  seeLoss: "查看丢失的过程：",
+};

@@ -1,0 +1,259 @@
+/** When an ensemble is down, the first quorum that starts decides who leads, and so which writes survive. */
+
+import type { Assumption, FirstQuorum } from "../../core/down-ensemble.ts";
+import type { Cluster, Server } from "../../core/scenario/model/cluster.ts";
+import { traceHeader } from "../../core/simulation/trace-header.ts";
+import { isBetterVote } from "../../core/trace/cluster/compare-votes.ts";
+import { isQuorum, supportOf } from "../../core/trace/cluster/quorum.ts";
+import type { TraceCluster, ZxidRange } from "../../core/trace/format/events.ts";
+import { sidsOf, sortUnique } from "../../core/trace/lists.ts";
+import {
+  containsZxid,
+  emptyLog,
+  lastZxidOf,
+  logAfter,
+  mergeLogs,
+  subtractLog,
+  type TransactionLog,
+  transactionCountOf,
+} from "../../core/zab/transaction-log.ts";
+import { compareZxids, makeZxid } from "../../core/zxid.ts";
+import { compareData } from "./data-files/compare-data.ts";
+import { lacksLogs, type Voting } from "./data-files/startup.ts";
+import type { DiskSet } from "./disk.ts";
+import { resolveHistories } from "./histories.ts";
+
+/** The servers whose writes `leader` may lack, although the zxids do not show it. */
+export interface Doubt {
+  readonly leader: number;
+  readonly unverified: readonly number[];
+  readonly conflicting: readonly number[];
+}
+
+export interface QuorumAdvice {
+  readonly quorums: readonly FirstQuorum[];
+  /** The quorum whose leader has the newest data. Undefined if there is none, or if every leader has a hole. */
+  readonly best: FirstQuorum | undefined;
+  /** The quorums whose leader lacks more than that of `best`. */
+  readonly worse: readonly FirstQuorum[];
+  /** One of these servers must be in the first quorum. Empty if that makes no difference. */
+  readonly include: readonly number[];
+  /** The writes that, of the servers that can start, only those in `include` have. */
+  readonly onlyIncluded: TransactionLog;
+  /** These servers would beat those with better data, so they must start later. */
+  readonly exclude: readonly number[];
+  /** About the first leader that the advice allows, and that may lack more than is listed. */
+  readonly doubt: Doubt | undefined;
+  /** Whether all disks look whole, and no quorum of them has a write that some leader lacks. */
+  readonly isLossOnNoQuorum: boolean;
+  /** The servers whose snapshot has writes that they would have to delete for some leader. */
+  readonly mayKeepInSnapshot: readonly number[];
+  /** The servers whose directory is missing, or does not load. */
+  readonly unread: readonly number[];
+  /** The servers whose dataLogDir may have been left out. */
+  readonly withoutLogs: readonly number[];
+  /** The voters that are declared down, and have writes that `best.leader` lacks. */
+  readonly downWithMore: readonly number[];
+}
+
+interface DiskServer extends Server {
+  readonly writes: TransactionLog;
+  readonly unknownBefore: number | undefined;
+  readonly hasHole: boolean;
+  readonly startup: Voting;
+}
+
+/** Five voters have ten smallest quorums, and seven have 35. */
+export const maxListedVoters = 5;
+
+export function adviseFirstQuorum(cluster: Cluster, { disks, members }: DiskSet): QuorumAdvice {
+  const histories = resolveHistories(disks);
+  const servers = cluster.servers.flatMap((server): DiskServer[] => {
+    const { startup } = disks.find(({ sid }) => sid === server.sid) ?? {};
+    const history = histories.get(server.sid);
+    if (!history || startup?.kind !== "votes") return [];
+    const { writes, unknownBefore } = history;
+    return [{ ...server, writes, unknownBefore, hasHole: startup.holes.length > 0, startup }];
+  });
+  const started = cluster.steps.flatMap(({ action }) => (action.kind === "start" ? action.sids : []));
+  const ranked = servers
+    .filter(({ sid, role, weight }) => started.includes(sid) && role === "participant" && weight !== 0)
+    .sort((a, b) => (isBetterVote(voteOf(a), voteOf(b)) ? -1 : 1));
+  const ensemble = traceHeader(cluster).cluster;
+  const unread = findUnread(cluster, disks);
+  const withoutLogs = sidsOf(servers.filter(({ startup }) => lacksLogs(startup)));
+  const assumes: Assumption[] = [];
+  if (members === "assumed") assumes.push("all-voters-given");
+  if (servers.some(hasWritesInSnapshot)) assumes.push("snapshots-agree");
+  const doubts = ranked.flatMap((leader) => findDoubt(leader, servers) ?? []);
+  const isPartial = unread.length > 0 || withoutLogs.length > 0;
+  const quorums = listQuorums(ensemble, ranked).map((quorum) => {
+    const isInDoubt = doubts.some(({ leader }) => leader === quorum[0].sid);
+    return describeQuorum(quorum, servers, { mayLackMore: isPartial || isInDoubt, assumes });
+  });
+  const choice = chooseServers(quorums, ranked, servers);
+  const allowed = quorums.filter((quorum) => !choice.worse.includes(quorum));
+  const ahead = [...(choice.best?.deletedBy ?? []), ...(choice.best?.cannotJoin ?? [])];
+  const down = servers.filter(({ sid, role }) => role === "participant" && !started.includes(sid));
+  const downWithMore = sidsOf(down).filter((sid) => ahead.includes(sid));
+  const leaders = ranked.filter(({ sid }) => quorums.some(({ leader }) => leader === sid));
+  const isLossListed =
+    cluster.servers.every(({ zxid, damaged }) => zxid > 0n && !damaged) &&
+    quorums.every(({ mayLackMore, hasHole }) => !mayLackMore && !hasHole);
+  return {
+    quorums,
+    ...choice,
+    doubt: doubts.find(({ leader }) => allowed.some((quorum) => quorum.leader === leader)),
+    isLossOnNoQuorum: isLossListed && !leaders.some((leader) => lacksWriteOfQuorum(ensemble, leader, servers)),
+    mayKeepInSnapshot: sidsOf(servers.filter((server) => quorums.some((quorum) => mayKeepInSnapshot(server, quorum)))),
+    unread,
+    withoutLogs,
+    downWithMore,
+  };
+}
+
+/** An observer that was left out is no reason for doubt, because it gets only writes that a quorum has. */
+function findUnread({ servers }: Cluster, disks: DiskSet["disks"]): number[] {
+  const isUnread = ({ sid, role }: Server) => {
+    const disk = disks.find((one) => one.sid === sid);
+    return disk ? disk.startup.kind === "refuses" : role === "participant";
+  };
+  return sidsOf(servers.filter(isUnread));
+}
+
+function findDoubt(leader: DiskServer, servers: readonly DiskServer[]): Doubt | undefined {
+  const results = servers.map(({ sid, startup }) => ({ sid, comparison: compareData(leader.startup, startup) }));
+  const unverified = sidsOf(results.filter(({ comparison }) => comparison === "unverified"));
+  const conflicting = sidsOf(results.filter(({ comparison }) => comparison === "conflicting"));
+  return unverified.length + conflicting.length > 0 ? { leader: leader.sid, unverified, conflicting } : undefined;
+}
+
+function snapshotOf({ startup }: DiskServer): bigint {
+  return startup.snapshot?.zxid ?? 0n;
+}
+
+/** A new ensemble's first leader sends the snapshot 1:0 before it accepts a write. */
+function hasWritesInSnapshot(server: DiskServer): boolean {
+  return ![0n, makeZxid(1)].includes(snapshotOf(server));
+}
+
+/** A TRUNC cuts only the log, and the server then loads its snapshot again (ZOOKEEPER-1549). */
+function mayKeepInSnapshot(server: DiskServer, { lacks, deletedBy }: FirstQuorum): boolean {
+  const isInSnapshot = ([first]: ZxidRange) => first <= snapshotOf(server) && containsZxid(server.writes, first);
+  return deletedBy.includes(server.sid) && lacks.some(isInSnapshot);
+}
+
+function voteOf({ sid, zxid, epoch }: Server) {
+  return { leader: sid, zxid, peerEpoch: epoch };
+}
+
+/** A quorum's servers, with its leader first. */
+type Members = readonly [DiskServer, ...DiskServer[]];
+
+/** @param ranked the voters that can start, with the best vote first */
+function listQuorums(cluster: TraceCluster, ranked: readonly DiskServer[]): Members[] {
+  const formsQuorum = (members: readonly Server[]) => isQuorum(supportOf(cluster, sidsOf(members)));
+  const pools = ranked.map((leader, at): Members => [leader, ...ranked.slice(at + 1)]).filter(formsQuorum);
+  if (countVoters(cluster) > maxListedVoters) return pools;
+  return pools.flatMap(([leader, ...others]) =>
+    listSubsets(others.sort((a, b) => a.sid - b.sid))
+      .map((followers): Members => [leader, ...followers])
+      .filter((members) => formsQuorum(members))
+      .filter((members) => members.slice(1).every((left) => !formsQuorum(members.filter((one) => one !== left)))),
+  );
+}
+
+export function countVoters({ servers }: Pick<TraceCluster, "servers">): number {
+  return servers.filter(({ role }) => role === "participant").length;
+}
+
+function listSubsets<T>([first, ...others]: readonly T[]): T[][] {
+  if (first === undefined) return [[]];
+  const without = listSubsets(others);
+  return [...without.map((subset) => [first, ...subset]), ...without];
+}
+
+function describeQuorum(
+  members: Members,
+  servers: readonly DiskServer[],
+  { mayLackMore, assumes }: Pick<FirstQuorum, "mayLackMore" | "assumes">,
+): FirstQuorum {
+  const [leader] = members;
+  const lacks = subtractLog(uniteWrites(servers), leader.writes);
+  // A server that has completed an epoch has everything from before it.
+  const hasUnlisted = ({ unknownBefore = 0 }: DiskServer) => unknownBefore > leader.epoch;
+  const ahead = servers.filter((server) => hasUnlisted(server) || hasDiverged(server, leader));
+  // Leader.getEpochToPropose, and Learner.registerWithLeader.
+  const newEpoch = Math.max(...members.map(({ acceptedEpoch }) => acceptedEpoch)) + 1;
+  const hasHole = leader.hasHole || lacks.some(({ first }) => servers.some((one) => isSkipped(first, one, leader)));
+  return {
+    servers: sortUnique(sidsOf(members)),
+    leader: leader.sid,
+    lacks: lacks.map(({ first, last }) => [first, last]),
+    mayLackMore,
+    assumes,
+    hasHole,
+    mayBeAcknowledged: hasHole || mayLackMore || lacks.length > 0,
+    deletedBy: sidsOf(ahead.filter(({ acceptedEpoch }) => acceptedEpoch <= newEpoch)),
+    cannotJoin: sidsOf(ahead.filter(({ acceptedEpoch }) => acceptedEpoch > newEpoch)),
+  };
+}
+
+function uniteWrites(servers: readonly DiskServer[]): TransactionLog {
+  return servers.reduce((all, { writes }) => mergeLogs(all, writes), emptyLog);
+}
+
+/** A leader looks only at a follower's last zxid (LearnerHandler.syncFollower). */
+function hasDiverged({ writes }: DiskServer, leader: DiskServer): boolean {
+  const last = lastZxidOf(writes);
+  return last > 0n && !containsZxid(leader.writes, last) && !(leader.hasHole && last < leader.zxid);
+}
+
+/**
+ * Two servers that share a write should share all earlier ones. So the end of an epoch is missing on the leader's disk.
+ * A server with a hole is no witness: it may have loaded writes that its damaged snapshot had replaced.
+ */
+function isSkipped(zxid: bigint, witness: DiskServer, leader: DiskServer): boolean {
+  if (witness.hasHole || !containsZxid(witness.writes, zxid)) return false;
+  const later = logAfter(witness.writes, zxid);
+  const sharesLaterZxid = transactionCountOf(subtractLog(later, leader.writes)) < transactionCountOf(later);
+  return sharesLaterZxid && compareData(leader.startup, witness.startup) !== "conflicting";
+}
+
+/** Of each range that the leader lacks, the first write is on the most disks. */
+function lacksWriteOfQuorum(cluster: TraceCluster, leader: DiskServer, servers: readonly DiskServer[]): boolean {
+  const firstWrites = servers.flatMap(({ writes }) => subtractLog(writes, leader.writes).map(({ first }) => first));
+  return firstWrites.some((zxid) => {
+    const holders = sidsOf(servers.filter(({ writes }) => containsZxid(writes, zxid)));
+    return isQuorum(supportOf(cluster, holders));
+  });
+}
+
+function chooseServers(
+  quorums: readonly FirstQuorum[],
+  ranked: readonly DiskServer[],
+  servers: readonly DiskServer[],
+): Pick<QuorumAdvice, "best" | "worse" | "include" | "onlyIncluded" | "exclude"> {
+  const quorumOf = ({ sid }: Server) => quorums.find(({ leader }) => leader === sid);
+  const [newest] = ranked
+    .filter((server) => quorumOf(server)?.hasHole === false)
+    .sort((a, b) => compareZxids(b.zxid, a.zxid));
+  const best = newest && quorumOf(newest);
+  if (!best) return { best, worse: [], include: [], onlyIncluded: emptyLog, exclude: [] };
+  const isAsGood = (server: DiskServer) => {
+    const quorum = quorumOf(server);
+    if (server.hasHole || quorum?.hasHole || subtractLog(newest.writes, server.writes).length > 0) return false;
+    return (newest.unknownBefore ?? 0) <= server.epoch;
+  };
+  const exclude = ranked.slice(0, ranked.findIndex(isAsGood));
+  const rest = ranked.slice(exclude.length);
+  const firstWorse = rest.find((server) => !isAsGood(server) && quorumOf(server));
+  const include = firstWorse ? rest.slice(0, rest.indexOf(firstWorse)) : [];
+  return {
+    best,
+    worse: quorums.filter(({ leader }) => ranked.some((server) => server.sid === leader && !isAsGood(server))),
+    include: sortUnique(sidsOf(include)),
+    onlyIncluded: subtractLog(newest.writes, uniteWrites(servers.filter((server) => !include.includes(server)))),
+    exclude: sortUnique(sidsOf(exclude)),
+  };
+}

@@ -1,0 +1,153 @@
+import type { DownEnsemble, FirstQuorum } from "../../core/down-ensemble.ts";
+import { createMessageLookup, type Language } from "../../core/messages/languages.ts";
+import type { Block } from "../../core/render/document.ts";
+import type { Cluster } from "../../core/scenario/model/cluster.ts";
+import { traceHeader } from "../../core/simulation/trace-header.ts";
+import { formatShellCommand } from "../../core/text/shell-quote.ts";
+import { sanitize } from "../../core/text/strip-control-characters.ts";
+import { isQuorum, supportOf } from "../../core/trace/cluster/quorum.ts";
+import type { ZxidRange } from "../../core/trace/format/events.ts";
+import { transactionCountOf } from "../../core/zab/transaction-log.ts";
+import { shortZxid } from "../../core/zxid.ts";
+import { isEmpty, type Startup } from "./data-files/startup.ts";
+import type { Disk, DiskSet } from "./disk.ts";
+import type { QuorumMessages } from "./messages.en.ts";
+import * as en from "./messages.en.ts";
+import * as zhCN from "./messages.zh-CN.ts";
+import { describeFaults, describeMembers, describeRemarks, diskMessagesOf } from "./notes.ts";
+import { adviseFirstQuorum, countVoters, maxListedVoters, type QuorumAdvice } from "./quorums.ts";
+
+const messagesOf = createMessageLookup({ en, "zh-CN": zhCN });
+
+export function toDownEnsemble(cluster: Cluster, disks: DiskSet): DownEnsemble {
+  return {
+    render: (input, language) => renderDisks(cluster, disks, input, language),
+    summarize: (language) => summarizeDisks(cluster, disks, language),
+    quorums: () => adviseFirstQuorum(cluster, disks).quorums,
+  };
+}
+
+/** @param input the arguments that name the directories; undefined if they came from a pipe */
+function renderDisks(
+  cluster: Cluster,
+  disks: DiskSet,
+  input: readonly string[] | undefined,
+  language: Language,
+): Block[] {
+  const messages = messagesOf(language);
+  const diskMessages = diskMessagesOf(language);
+  const advice = adviseFirstQuorum(cluster, disks);
+  const line = (text: string): Block => ({ kind: "line", text });
+  const faults = describeFaults(cluster, disks, diskMessages);
+  return [
+    ...describeAdvice(advice, disks, messages).map((text): Block => ({ kind: "line", text, tone: "strong" })),
+    ...faults.map((text): Block => ({ kind: "line", text, tone: "bad" })),
+    line(describeMembers(cluster, disks, diskMessages)),
+    toTable(
+      messages.diskColumns,
+      disks.disks.map((disk) => describeDisk(disk, messages)),
+    ),
+    ...renderQuorums(cluster, advice, messages),
+    ...[...describeLoss(advice, messages), ...describeRemarks(disks, diskMessages), messages.copyFirst].map(line),
+    ...suggestRun(cluster, advice, input, messages),
+  ];
+}
+
+/** What `--brief` adds to the result of a run in which all servers start together. */
+function summarizeDisks(cluster: Cluster, disks: DiskSet, language: Language): string[] {
+  const messages = messagesOf(language);
+  const advice = adviseFirstQuorum(cluster, disks);
+  return [
+    messages.startedTogether,
+    ...describeAdvice(advice, disks, messages),
+    ...(advice.worse.length > 0 ? [messages.otherOrderLoses] : []),
+  ];
+}
+
+function describeAdvice(advice: QuorumAdvice, { members, disks }: DiskSet, messages: QuorumMessages): string[] {
+  const { quorums, best, include, exclude, onlyIncluded, downWithMore } = advice;
+  if (quorums.length === 0) return [messages.noQuorum];
+  if (!best) return [messages.onlyHoles];
+  // A real ensemble has at least three voters, so the others could form another quorum.
+  if (members === "assumed" && disks.length < 3) return [messages.tooFewDisks];
+  const mayLoseWrites = quorums.some(({ mayBeAcknowledged }) => mayBeAcknowledged);
+  if (!mayLoseWrites) return [messages.anyOrder(best.assumes)];
+  const sentences: string[] = [];
+  if (downWithMore.length > 0) sentences.push(messages.downWithMore(downWithMore));
+  if (exclude.length > 0) sentences.push(messages.exclude(exclude));
+  if (include.length > 0) {
+    const writes = onlyIncluded.map(({ first, last }): ZxidRange => [first, last]);
+    sentences.push(messages.include(include, writes));
+  }
+  if (best.lacks.length > 0) sentences.push(messages.alwaysLacks(best, downWithMore));
+  const doubts = describeDoubts(advice, messages);
+  if (doubts.length > 0 && sentences.length > 0) doubts.push(messages.onlyReadData);
+  return [...doubts, ...sentences];
+}
+
+function describeDoubts({ unread, withoutLogs, doubt }: QuorumAdvice, messages: QuorumMessages): string[] {
+  const sentences: string[] = [];
+  if (unread.length > 0) sentences.push(messages.unread(unread));
+  if (withoutLogs.length > 0) sentences.push(messages.withoutLogs(withoutLogs));
+  if (!doubt) return sentences;
+  const { leader, conflicting, unverified } = doubt;
+  if (conflicting.length > 0) sentences.push(messages.conflicting(leader, conflicting));
+  // One reason is enough to call no order safe.
+  if (sentences.length === 0) sentences.push(messages.unverified(leader, unverified));
+  return sentences;
+}
+
+function describeDisk({ sid, directory, startup }: Disk, messages: QuorumMessages): string[] {
+  const vote = startup.kind === "votes" ? [String(startup.epoch), shortZxid(startup.zxid)] : ["-", "-"];
+  return [`S${sid}`, ...vote, sanitize(directory), sanitize(describeSource(startup, messages))];
+}
+
+function describeSource(startup: Startup, messages: QuorumMessages): string {
+  if (startup.kind === "refuses") return messages.cannotStart;
+  if (startup.kind === "abstains" || isEmpty(startup)) return messages.noData;
+  return messages.readFrom(startup.snapshot?.name, transactionCountOf(startup.logged), startup.holes.length > 0);
+}
+
+function renderQuorums(cluster: Cluster, { quorums }: QuorumAdvice, messages: QuorumMessages): Block[] {
+  const isSummarized = countVoters(cluster) > maxListedVoters;
+  const describeServers = ({ servers, leader }: FirstQuorum) => {
+    const others = servers.filter((sid) => sid !== leader);
+    const hasChoice = isSummarized && isQuorum(supportOf(traceHeader(cluster).cluster, others));
+    return hasChoice ? messages.withEnoughOf(leader, others) : messages.servers(servers);
+  };
+  const rows = quorums.map((quorum) => [describeServers(quorum), `S${quorum.leader}`, messages.lacks(quorum)]);
+  return rows.length === 0 ? [] : [toTable(messages.quorumColumns, rows)];
+}
+
+function toTable(head: readonly string[], rows: readonly (readonly string[])[]): Block {
+  const cells = rows.map((row) => row.map((text) => [{ text }]));
+  return { kind: "table", table: { head, rows: cells, flexible: undefined } };
+}
+
+function describeLoss(advice: QuorumAdvice, messages: QuorumMessages): string[] {
+  const { quorums, isLossOnNoQuorum, mayKeepInSnapshot } = advice;
+  const sentences: string[] = [];
+  if (quorums.some(({ mayBeAcknowledged }) => mayBeAcknowledged)) {
+    sentences.push(isLossOnNoQuorum ? messages.onNoQuorum : messages.mayBeAcknowledged);
+  }
+  if (mayKeepInSnapshot.length > 0) sentences.push(messages.mayKeepInSnapshot(mayKeepInSnapshot));
+  return sentences;
+}
+
+/** Suggests a run that shows the worst loss. */
+function suggestRun(
+  cluster: Cluster,
+  { best, worse }: QuorumAdvice,
+  input: readonly string[] | undefined,
+  messages: QuorumMessages,
+): Block[] {
+  const shown = [...worse.toReversed(), best].find((quorum) => quorum && quorum.lacks.length > 0 && !quorum.hasHole);
+  if (!shown || !input) return [];
+  const started = cluster.steps.flatMap(({ action }) => (action.kind === "start" ? action.sids : []));
+  const groups = [shown.servers, started.filter((sid) => !shown.servers.includes(sid))];
+  const order = groups.flatMap((sids) => (sids.length > 0 ? [sids.join("+")] : [])).join(",");
+  return [
+    { kind: "line", text: messages.seeLoss },
+    { kind: "command", text: formatShellCommand(["simulate", ...input, "--start", order]) },
+  ];
+}

@@ -1,0 +1,163 @@
+/** Lists the outages and the long absences in the record of the servers' states. */
+
+import { sidsOf, sortUnique } from "../../../core/trace/lists.ts";
+import {
+  isOutState,
+  isServingState,
+  isSilenceState,
+  type ServerStates,
+  sameTimeoutMs,
+} from "../../logs/server-states/server-states.ts";
+import type { TimeSpan } from "../../logs/server-states/state-context.ts";
+import { outOfOrderMs } from "../../logs/server-states/timed-record.ts";
+import { shiftTimestamp } from "../../logs/time/shift-timestamp.ts";
+import { cached, type Facts, graceMs } from "../facts/facts.ts";
+import { determineLeadership } from "../facts/leadership.ts";
+import type { Finding } from "../model/finding.ts";
+import type { Incident } from "../model/incident.ts";
+import { findAbsenceCause, findCauseInSteps, findOutageCause } from "./incident-causes.ts";
+import { listEvents, listSteps, type Step } from "./incident-events.ts";
+import { findBreaksMs } from "./log-periods.ts";
+import { findGaps, type Gap } from "./service-gaps.ts";
+
+/** In time order. `findings` are needed only to name a cause. */
+export function findIncidents(facts: Facts, findings: readonly Finding[]): Incident[] {
+  const { states, members } = facts;
+  const sids = states.sids.filter((sid) => members.has(sid) && !facts.misnamed.has(sid));
+  const changes = sids.flatMap((sid) => states.changesOf(sid)).sort((a, b) => a.ms - b.ms);
+  const withoutQuorum = findGaps(changes, ({ ms }) => states.quorumAt(ms), facts);
+  const outages = withoutQuorum.filter((gap) => isOutage(gap, sids, facts));
+  const absences = sids.flatMap((sid) =>
+    findGaps(states.changesOf(sid), ({ state }) => isServingState(state), facts).filter((gap) =>
+      isAbsence(gap, withoutQuorum, facts),
+    ),
+  );
+  const incidents = [
+    ...outages.map((gap) => useElectionTime(describeOutage(gap, sids, facts, findings), facts)),
+    ...absences.map((gap) => describeAbsence(gap, facts, findings)),
+  ];
+  const breaksMs = findBreaksMs(facts);
+  const isMeasurable = ({ fromMs, ms }: Incident) => !breaksMs.some((at) => fromMs < at && at < fromMs + ms);
+  // The server whose loss begins an outage is absent a moment before it.
+  const orderMs = ({ kind, fromMs }: Incident) => (kind === "outage" ? fromMs - outOfOrderMs : fromMs);
+  return incidents.filter(isMeasurable).sort((a, b) => orderMs(a) - orderMs(b));
+}
+
+/** Servers may need up to `graceMs` to find each other, even if nothing is wrong. */
+function isLong({ from, to }: TimeSpan): boolean {
+  return to - from >= graceMs;
+}
+
+/** Whether a time without a serving quorum is a fault, and not just the beginning or the end of the logs. */
+function isOutage(gap: Gap, sids: readonly number[], facts: Facts): boolean {
+  const { states } = facts;
+  if (!gap.end) {
+    // If the logs end at once, they may end in a normal election, or the whole ensemble may have been shut down.
+    if (!isLong(gap)) return false;
+    const { isSeen: worksAtEnd } = determineLeadership(facts);
+    if (worksAtEnd) return false;
+  }
+  if (!gap.followsService) {
+    // The time until the first leader of a new ensemble is not an outage.
+    const isStartUp = sids.some((sid) => states.changesOf(sid)[0]?.state === "starting");
+    return isLong(gap) && !isStartUp;
+  }
+  // Until its log begins, a server counts as possibly serving. So its first line can seem to end a quorum.
+  const beginsWithLog = states.changeBefore(gap.start) === undefined;
+  // A server whose log begins with its start may be a new member, which the quorum did not need until then.
+  return !beginsWithLog || (isLong(gap) && gap.start.state !== "starting");
+}
+
+/** Whether a time in which one server did not serve is worth telling apart from the outages. */
+function isAbsence(gap: Gap, withoutQuorum: readonly Gap[], facts: Facts): boolean {
+  const { states } = facts;
+  const { sid } = gap.start;
+  if (gap.end && !isLong(gap)) return false;
+  if (!gap.followsService && facts.isExcerpt) return false;
+  // A server that has never served may be waiting for the others to start.
+  if (!gap.followsService && states.quorumAt(gap.to - graceMs) !== true) return false;
+  const { leader, following, isSeen: worksAtEnd } = cached(determineLeadership, facts);
+  if (!gap.end && worksAtEnd) {
+    if (sid === leader || following.includes(sid)) return false;
+    // The others log nothing more after they have lost a server, so the logs may end right there.
+    if (isOutState(states.finalState(sid))) return true;
+  }
+  const withoutQuorumMs = withoutQuorum.reduce((sum, outage) => sum + overlapMs(outage, gap), 0);
+  return gap.to - gap.from - withoutQuorumMs >= graceMs;
+}
+
+function overlapMs(a: TimeSpan, b: TimeSpan): number {
+  return Math.max(0, Math.min(a.to, b.to) - Math.max(a.from, b.from));
+}
+
+function describeOutage(gap: Gap, logged: readonly number[], facts: Facts, findings: readonly Finding[]): Incident {
+  const { states } = facts;
+  const steps = listSteps(gap, logged, facts);
+  const out = sortUnique(sidsOf(steps.filter(({ change }) => isOutState(change.state)).map(({ change }) => change)));
+  const idle = logged.filter((sid) => isServingState(states.stateAt(sid, gap.from)) === false);
+  const hadTooFew = steps.some(({ change }) => hasTooFewVoters(Math.max(change.ms, gap.from), facts));
+  return {
+    kind: "outage",
+    ...describeGap(gap, states),
+    ...(beginsAtTimeout(gap, states) && { isLowerBound: true }),
+    sids: out.length > 0 ? out : sortUnique(idle),
+    cause: findOutageCause(gap, steps, states, findings),
+    ...(hadTooFew && { hadTooFew }),
+    events: listEvents(withoutRoutine(steps, gap, states), states),
+  };
+}
+
+/**
+ * Several lines within a few ms report a leader's stop, so the states alone can put the start on another line than
+ * `explain` does. If an election measured the same outage, its length counts.
+ */
+function useElectionTime(outage: Incident, { elections }: Facts): Incident {
+  const endMs = outage.fromMs + outage.ms;
+  const ms = elections.find(({ established }) => established?.ms === endMs)?.withoutServiceMs;
+  if (ms === undefined || outage.isLowerBound || Math.abs(ms - outage.ms) >= outOfOrderMs) return outage;
+  return { ...outage, from: shiftTimestamp(outage.from, outage.ms - ms), fromMs: endMs - ms, ms };
+}
+
+function hasTooFewVoters(ms: number, { states, members }: Facts): boolean {
+  const remaining = members.participants.filter((sid) => !isOutState(states.stateAt(sid, ms)));
+  const { have, need } = members.supportOf(remaining);
+  return have < need;
+}
+
+/** Writes stop when a silence begins, which is syncLimit before anyone logs it. */
+function beginsAtTimeout({ start, from }: Gap, { timeouts }: ServerStates): boolean {
+  if (isSilenceState(start.state)) return start.bound === "latest";
+  return timeouts.some(({ evidence }) => Math.abs(evidence.ms - from) <= sameTimeoutMs);
+}
+
+/** In an outage, every server loses its leader and joins the next. Those steps are shown only if no others are. */
+function withoutRoutine(steps: readonly Step[], gap: Gap, states: ServerStates): Step[] {
+  const hasSilent = steps.some(({ kind }) => kind === "silent");
+  const hasCause = findCauseInSteps(gap, steps, states) !== null;
+  const hasNewLeader = steps.some(({ kind, change }) => kind === "serving" && change.isLeader);
+  return steps.filter(({ kind, change }) => {
+    if (kind === "cut-off") return !hasSilent;
+    if (kind === "left") return !hasCause;
+    return kind !== "serving" || change.isLeader || !hasNewLeader;
+  });
+}
+
+function describeAbsence(gap: Gap, facts: Facts, findings: readonly Finding[]): Incident {
+  const sids = [gap.start.sid];
+  const steps = listSteps(gap, sids, facts);
+  const cause = findAbsenceCause(gap, steps, facts.states, findings);
+  // A leader steps down only syncLimit after its followers have gone silent.
+  const hasSteppedDown = steps[0]?.kind === "left" && steps[0].change.isLeader === true && cause === null;
+  const span = describeGap(hasSteppedDown ? { ...gap, isLowerBound: true } : gap, facts.states);
+  return { kind: "absence", ...span, sids, cause, events: listEvents(steps, facts.states) };
+}
+
+function describeGap({ start, end, from, to, isLowerBound }: Gap, states: ServerStates) {
+  return {
+    from: states.timestampOf(start),
+    to: end ? states.timestampOf(end) : null,
+    fromMs: from,
+    ms: to - from,
+    ...(isLowerBound && { isLowerBound }),
+  };
+}

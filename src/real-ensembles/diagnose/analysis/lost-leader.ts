@@ -1,0 +1,164 @@
+/**
+ * When a leader and its followers lose contact, both sides may log it: the leader loses its quorum, and each follower
+ * times out. Comparing the two sides tells a network partition from a leader that went silent.
+ */
+
+import type { Support } from "../../../core/trace/cluster/quorum.ts";
+import { sidsOf } from "../../../core/trace/lists.ts";
+import { type Facts, findingFromLogs, partitionWindowMs } from "../facts/facts.ts";
+import { determineLeadership } from "../facts/leadership.ts";
+import type { Evidence, Finding } from "../model/finding.ts";
+import { isKnownSid } from "../model/member.ts";
+import type { Occurrence } from "../model/occurrence.ts";
+import { parseSyncedSids } from "../parse/java-errors.ts";
+
+/** With at most this many ticks, even healthy followers may time out. */
+const shortSyncLimit = 2;
+
+/** The leader `sid` stepped down, because too few followers were in sync with it. */
+interface QuorumLoss extends Occurrence {
+  readonly sid: number;
+  /** The servers that were still in sync, which can include the leader. Null if the log does not list them. */
+  readonly synced: readonly number[] | null;
+  /** The leader had just dropped a slow follower. */
+  readonly late: boolean;
+}
+
+/** The follower or observer `sid` received nothing from its leader for too long. */
+interface Timeout extends Occurrence {
+  readonly sid: number;
+  /** Null if unknown. */
+  readonly leader: number | null;
+}
+
+/** A leader kept some followers, while the others timed out. */
+interface Partition {
+  readonly loss: QuorumLoss;
+  readonly leaderSide: readonly number[];
+  readonly timeouts: readonly Timeout[];
+}
+
+/** The findings have the kinds `partition`, `leader-silent` and `quorum-lost`. */
+export function findLeaderLosses(facts: Facts): Finding[] {
+  const losses = findQuorumLosses(facts);
+  const timeouts = findTimeouts(facts, losses);
+  const partitions = losses.flatMap((loss) => findPartition(loss, timeouts) ?? []);
+  const findings = partitions.map((partition) => toPartitionFinding(partition, facts));
+
+  // What a partition explains gets no finding of its own.
+  const otherTimeouts = timeouts.filter((timeout) => !partitions.some((one) => one.timeouts.includes(timeout)));
+  const otherLosses = losses.filter((loss) => !partitions.some((one) => one.loss === loss));
+  if (otherTimeouts.length > 0) findings.push(toLeaderSilentFinding(otherTimeouts, losses, facts));
+  for (const loss of otherLosses) findings.push(toQuorumLostFinding(loss, facts));
+  return findings;
+}
+
+function findQuorumLosses({ logs }: Facts): QuorumLoss[] {
+  const losses: QuorumLoss[] = [];
+  for (const { sid, roles } of logs) {
+    const { quorumLost } = roles.asLeader;
+    if (quorumLost) losses.push({ ...quorumLost, sid, synced: parseSyncedSids(quorumLost.reason) });
+  }
+  return losses;
+}
+
+function findTimeouts({ logs }: Facts, losses: readonly QuorumLoss[]): Timeout[] {
+  const timeouts: Timeout[] = [];
+  for (const { sid, roles } of logs) {
+    if (!roles.asFollower.leaderTimeouts) continue;
+    const timeout = { ...roles.asFollower.leaderTimeouts, sid };
+    timeouts.push({ ...timeout, leader: timeout.leader ?? inferLeader(timeout, losses) });
+  }
+  return timeouts;
+}
+
+/** A follower's timeout may not name the leader. Take the only server that lost its quorum at about that time. */
+function inferLeader(timeout: Timeout, losses: readonly QuorumLoss[]): number | null {
+  const [candidate, ...others] = losses.filter(
+    (loss) => isKnownSid(loss.sid) && loss.sid !== timeout.sid && isCloseInTime(timeout.last, loss.last),
+  );
+  return candidate && others.length === 0 ? candidate.sid : null;
+}
+
+function findPartition(loss: QuorumLoss, allTimeouts: readonly Timeout[]): Partition | undefined {
+  const leaderSide = loss.synced;
+  if (!isKnownSid(loss.sid) || leaderSide === null) return undefined;
+  // If the leader lost all its followers, the cause may be a pause of its process, not the network.
+  if (hasLostAllFollowers(loss)) return undefined;
+
+  const timeouts = allTimeouts.filter(({ leader }) => leader === loss.sid);
+  if (timeouts.length === 0) return undefined;
+  const isCutOff = ({ sid, first }: Timeout) => !leaderSide.includes(sid) && isCloseInTime(first, loss.first);
+  return timeouts.every(isCutOff) ? { loss, leaderSide, timeouts } : undefined;
+}
+
+function toPartitionFinding({ loss, leaderSide, timeouts }: Partition, facts: Facts): Finding {
+  const groups = [leaderSide, sidsOf(timeouts)];
+  const noSideHasQuorum = groups.every((group) => lacksQuorum(facts.members.supportOf(group)));
+  const severity = noSideHasQuorum && determineLeadership(facts).leader === null ? "error" : "warning";
+  const detail = { kind: "partition", leader: loss.sid, groups, halved: noSideHasQuorum } as const;
+  return findingFromLogs(severity, groups.flat(), [loss, ...timeouts], detail);
+}
+
+/** One finding covers all the timeouts. */
+function toLeaderSilentFinding(timeouts: readonly Timeout[], losses: readonly QuorumLoss[], facts: Facts): Finding {
+  const sids = timeouts.map(({ sid }) => sid);
+  const leader = commonLeaderOf(timeouts);
+  const areAllObservers = timeouts.every(({ last }) => /^Exception when observing/.test(last.text));
+  const leaderLosses = losses.filter(
+    (loss) => loss.sid === leader && timeouts.some((timeout) => isCloseInTime(loss.last, timeout.last)),
+  );
+  const isLeaderAlone = leaderLosses.some(hasLostAllFollowers);
+  const ticks = findShortSyncLimit(facts);
+  const detail = {
+    kind: "leader-silent",
+    leader,
+    ...(areAllObservers && { observed: true as const }),
+    ...(isLeaderAlone && { alone: true as const }),
+    ...(ticks !== undefined && { ticks }),
+  } as const;
+  if (!isLeaderAlone) return findingFromLogs("warning", sids, timeouts, detail);
+
+  // Each follower logs the same outage, so take the highest count instead of the sum.
+  const count = Math.max(...timeouts.map((timeout) => timeout.count));
+  return { ...findingFromLogs("warning", sids, [...timeouts, ...leaderLosses], detail), count };
+}
+
+function toQuorumLostFinding(loss: QuorumLoss, facts: Facts): Finding {
+  const detail = { kind: "quorum-lost", synced: loss.synced, need: quorumSize(facts), late: loss.late } as const;
+  return findingFromLogs("warning", [loss.sid], [loss], detail);
+}
+
+/** Looks only at the first configuration that sets syncLimit. */
+function findShortSyncLimit({ configs }: Facts): number | undefined {
+  const [setting] = configs.flatMap(({ settings }) => settings.get("syncLimit") ?? []);
+  if (!setting) return undefined;
+  const ticks = Number(setting.value);
+  return ticks > 0 && ticks <= shortSyncLimit ? ticks : undefined;
+}
+
+function hasLostAllFollowers({ sid: leader, synced }: QuorumLoss): boolean {
+  return synced?.every((sid) => sid === leader) ?? false;
+}
+
+function isCloseInTime(a: Evidence, b: Evidence): boolean {
+  return Math.abs((a.ms ?? 0) - (b.ms ?? 0)) < partitionWindowMs;
+}
+
+/** A guessed quorum size proves nothing. */
+function lacksQuorum({ have, need, guessed }: Support): boolean {
+  return have < need && !guessed;
+}
+
+/** Counts groups if there are `group.N` lines. Returns 0 if there are weights that the input does not show. */
+export function quorumSize({ members }: Facts): number {
+  const { need, guessed } = members.supportOf([]);
+  return guessed === "weights" ? 0 : need;
+}
+
+/** Returns null unless exactly one leader is named. */
+export function commonLeaderOf(all: readonly { readonly leader: number | null }[]): number | null {
+  const leaders = new Set(all.flatMap(({ leader }) => leader ?? []));
+  const [leader = null] = leaders;
+  return leaders.size === 1 ? leader : null;
+}

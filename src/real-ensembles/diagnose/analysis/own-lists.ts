@@ -1,0 +1,38 @@
+import { findDisjointMajorities } from "../../../core/trace/cluster/member-lists.ts";
+import { groupBy, sortUnique } from "../../../core/trace/lists.ts";
+import { type ConfigFile, findConfigOwner, isWildcard, versionOf } from "../evidence/zoo-cfg.ts";
+import type { Facts } from "../facts/facts.ts";
+
+/** Returns the field `twoLeaders` of a finding about the servers `ids`, if the files decide it. */
+export function judgeLists(ids: readonly number[], { configs, myids }: Facts): { twoLeaders?: boolean } {
+  const listed = configs.filter(({ servers }) => servers.size > 0);
+  const roleIn = (id: number) => new Set(listed.map(({ servers }) => servers.get(id)?.role));
+  if (!ids.some((id) => roleIn(id).size > 1) || !configs.every(isWholeStaticList)) return {};
+  const ofVoters = listed.filter((config) => {
+    const owner = findConfigOwner(config, myids, configs);
+    return owner === undefined || votersOf(config).includes(owner);
+  });
+  if (findDisjointMajorities(ofVoters.map(votersOf))) return { twoLeaders: true };
+  return hasIdOnTwoHosts(listed) ? {} : { twoLeaders: false };
+}
+
+function votersOf({ servers }: ConfigFile): number[] {
+  return sortUnique([...servers.values()].flatMap(({ id, role }) => (role === "observer" ? [] : id)));
+}
+
+/** A pasted text may be an excerpt. With `reconfig`, a server adopts the list of another. */
+function isWholeStaticList(config: ConfigFile): boolean {
+  const { isPartial, isOpen, shown, badLines, groups, weights, settings } = config;
+  const isDynamic = versionOf(config) > 0n || settings.get("reconfigEnabled")?.value === "true";
+  const isMajority = groups.length + weights.size === 0 && !settings.has("oraclePath");
+  return !isPartial && !isOpen && !shown && badLines.length === 0 && isMajority && !isDynamic;
+}
+
+/** Two majorities may then share an id, but no server. */
+function hasIdOnTwoHosts(configs: readonly ConfigFile[]): boolean {
+  const lines = configs
+    .flatMap(({ servers }) => [...servers.values()])
+    .map(({ id, endpoints }) => ({ id, host: endpoints[0]?.host ?? "" }))
+    .filter(({ host }) => !isWildcard(host));
+  return groupBy(lines, ({ id }) => String(id)).some((group) => group.some(({ host }) => host !== group[0].host));
+}

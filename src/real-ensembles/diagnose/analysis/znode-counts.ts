@@ -1,0 +1,30 @@
+/** Servers with the same zxid must have the same znodes. `diagnose` and `status` share this rule. */
+import { groupBy } from "../../../core/trace/lists.ts";
+
+export interface ZnodeCount {
+  readonly zxid: string;
+  readonly count: number;
+  readonly isLeader: boolean;
+  readonly isBefore35?: boolean | undefined;
+}
+
+export interface CountDifference<T> {
+  /** These have the same count as each other. */
+  readonly differing: readonly [T, ...T[]];
+  /** The leader if it has that zxid, or else a server with the most common count. */
+  readonly usual: T;
+}
+
+export function compareZnodeCounts<T extends ZnodeCount>(servers: readonly T[]): CountDifference<T>[] {
+  // 3.5 adds the znode /zookeeper/config. During an upgrade, an older server has it only if it was sent a snapshot.
+  const isUpgrading = servers.some(({ isBefore35 }) => isBefore35) && servers.some(({ isBefore35 }) => !isBefore35);
+  const tolerance = isUpgrading ? 1 : 0;
+  return groupBy(servers, ({ zxid }) => zxid).flatMap((sameZxid) => {
+    const byCount = groupBy(sameZxid, ({ count }) => String(count));
+    const [mostCommon] = byCount.toSorted((a, b) => b.length - a.length);
+    const usual = sameZxid.find(({ isLeader }) => isLeader) ?? mostCommon?.[0] ?? sameZxid[0];
+    return byCount
+      .filter(([{ count }]) => Math.abs(count - usual.count) > tolerance)
+      .map((differing) => ({ differing, usual }));
+  });
+}

@@ -1,0 +1,75 @@
+/** Collects the facts that every fix must agree with. `report/check-fix.ts` applies them. */
+
+import { sidsOf, sortUnique } from "../../../core/trace/lists.ts";
+import type { ServerLog } from "../evidence/server-log/summary.ts";
+import type { StatusResponse } from "../evidence/status-responses.ts";
+import { type Facts, graceMs, loggedReleases } from "../facts/facts.ts";
+import { findUnsettableSettings } from "../facts/image-settings.ts";
+import { determineLeadership, serversPossiblyServingElsewhere } from "../facts/leadership.ts";
+import { lastLogs } from "../facts/logs.ts";
+import type { Situation } from "../model/diagnosis.ts";
+import { type Finding, ofKind } from "../model/finding.ts";
+import { isKnownSid } from "../model/member.ts";
+import type { RuleSet } from "./rule.ts";
+
+/** @param findings all findings, including the symptoms */
+export function describeSituation(findings: readonly Finding[], facts: Facts, rules: RuleSet): Situation {
+  const { members, states, answers } = facts;
+  const problems = findings.filter(({ severity }) => severity !== "note");
+  const { leader, following, isSeen, missing } = determineLeadership(facts);
+  const serving = isSeen ? [...(leader === null ? [] : [leader]), ...following] : [];
+  const failed = problems.filter((finding) => rules.hasTag(finding, "process-down")).flatMap(rules.absent);
+  // Without a known leader, the servers that cannot be reached may be serving among themselves.
+  const absent = isSeen ? [...missing, ...problems.flatMap(rules.absent)] : failed;
+  const refusesClients = (sid: number) => answers.findLast((answer) => answer.sid === sid)?.mode === "not-serving";
+  const isIdle = (sid: number) => absent.includes(sid) || states.isIdle(sid) || refusesClients(sid);
+  const idle = members.sids.filter((sid) => !serving.includes(sid) && isIdle(sid));
+  const working = members.participants.filter((sid) => !idle.includes(sid));
+
+  const hasQuorum = (sids: readonly number[], without?: number) => {
+    const { have, need } = members.supportOf(sids.filter((sid) => sid !== without));
+    return have >= need;
+  };
+  const isGuessed = Boolean(members.supportOf(working).guessed);
+  // Guessed members may be too few, so their number alone does not justify a warning.
+  const isCountable = members.participants.length > 1 && (!isGuessed || idle.length > 0);
+  // With two leaders, the servers that one of them misses may serve clients under the other.
+  const isSplit = ofKind("two-leaders", problems).some(({ ended }) => !ended);
+  const isCertain = isSeen && !isGuessed && !isSplit;
+  // A healthy leader may log nothing for hours, and one that is cut off also times out on its followers.
+  const unseenQuorum = serversPossiblyServingElsewhere(members.participants, facts);
+  const mayServeUnseen = (sid: number) => unseenQuorum.includes(sid) || states.finalState(sid) === "silent";
+  const mayServeElsewhere = (sid: number) => isSplit || (!isSeen && mayServeUnseen(sid));
+  const behind = ofKind("cannot-follow", problems).filter(({ cause }) => cause === "leader-older");
+  return {
+    running: sortUnique([...serving, ...findRunningServers(facts, failed)]),
+    needed: isCountable && hasQuorum(working) ? working.filter((sid) => !hasQuorum(working, sid)) : [],
+    spare: sortUnique([
+      ...idle.filter((sid) => !mayServeElsewhere(sid)),
+      ...serving.filter((sid) => isCertain && hasQuorum(serving, sid)),
+    ]),
+    isCertain,
+    higherEpoch: sortUnique(behind.flatMap(({ sids }) => sids)),
+    unsettable: findUnsettableSettings(facts),
+    releases: loggedReleases(facts),
+  };
+}
+
+/** `zkServer.sh status` prints "Error contacting service" for running and stopped servers alike. */
+function showsProcess({ mode, evidence }: StatusResponse): boolean {
+  return mode !== "unreachable" && !evidence.text.startsWith("Error contacting service");
+}
+
+/** A server's own log takes precedence, because a status response has no time. */
+function findRunningServers({ logs, lives, states, answers }: Facts, failed: readonly number[]): number[] {
+  const mayBeDying = ({ stream, state }: ServerLog) =>
+    state === undefined || lives.some((one) => one.stream === stream && one.hasExited);
+  // A server that fails to start or to write may be about to exit, so only a later election shows that it runs.
+  const logged = sidsOf(lastLogs(logs).filter((log) => !mayBeDying(log)))
+    .filter((sid) => states.runsAtEnd(sid, graceMs))
+    .filter((sid) => !failed.includes(sid) || states.finalState(sid) === "looking");
+  const answering = answers
+    .flatMap((answer) => (showsProcess(answer) ? (answer.sid ?? []) : []))
+    .filter((sid) => !failed.includes(sid) && !states.sids.includes(sid));
+  return [...logged, ...answering].filter(isKnownSid);
+}

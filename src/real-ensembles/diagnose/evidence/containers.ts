@@ -1,0 +1,72 @@
+import type { Scaled } from "../../../core/formats/containers/compose-servers.ts";
+import type { DefinedContainer } from "../../../core/formats/containers/docker-commands.ts";
+import type { BadVariable, Unevaluated } from "../../../core/formats/containers/entrypoint.ts";
+import type { Setup } from "../../../core/formats/containers/images.ts";
+import type { Evidence } from "../model/finding.ts";
+import type { MyidFile } from "./data-dir.ts";
+import type { SourceText } from "./zoo-cfg.ts";
+
+export interface Container {
+  readonly name: string | undefined;
+  /** The file, or the part of a pasted text, that defines the container. */
+  readonly origin: string;
+  /**
+   * "named" if it reaches other containers by name, "own" if none is known, undefined if it may use the host network.
+   */
+  readonly network: "own" | "named" | undefined;
+  /** Undefined if the image is not known. */
+  readonly setup: Setup | undefined;
+  /** The line to quote, if the container should join an ensemble but has no server list. */
+  readonly missingServerList: Evidence | undefined;
+  readonly scaled: Scaled | undefined;
+  /** As when this container publishes `2182:2181`, and another one uses `zoo2:2182`. */
+  readonly wrongPortAddresses: readonly {
+    readonly address: string;
+    readonly port: number;
+    readonly evidence: Evidence;
+  }[];
+  /** `addresses` is the server list as `host:port:port`, for a suggested correction. Empty if unknown. */
+  readonly badVariables: readonly (Omit<BadVariable, "line"> & {
+    readonly addresses: readonly string[];
+    readonly evidence: Evidence;
+  })[];
+  readonly unevaluated: readonly Unevaluated[];
+}
+
+export function containerOf(server: DefinedContainer, source: SourceText, origin: string): Container {
+  const { name, setup, unlisted, neighbours, scaled, miscalled = [], badVariables, unevaluated } = server;
+  return {
+    name,
+    origin,
+    network: neighbours === "untold" || neighbours?.length === 0 ? "own" : neighbours && "named",
+    setup,
+    scaled,
+    missingServerList: unlisted === undefined ? undefined : source.quote(unlisted),
+    wrongPortAddresses: miscalled.map(({ line, ...one }) => ({ ...one, evidence: source.quote(line) })),
+    badVariables: badVariables.map(({ line, ...one }) => ({
+      ...one,
+      addresses: listedAddresses(server),
+      evidence: source.quote(line),
+    })),
+    unevaluated,
+  };
+}
+
+/** Empty unless the ids are 1, 2, 3 and so on, in order. */
+function listedAddresses({ settings }: DefinedContainer): string[] {
+  const lines = settings.filter(({ key }) => key.startsWith("server."));
+  const addresses = lines.flatMap(({ key, value }, index) =>
+    key === `server.${index + 1}` ? (/^[^\s:;]+:\d+:\d+(?::observer)?(?=;|$)/.exec(value) ?? []) : [],
+  );
+  return addresses.length === lines.length ? addresses : [];
+}
+
+/** Undefined if the images of `sids` use different variables or are unknown. */
+export function findCommonSetup(
+  { myids, containers }: { readonly myids: readonly MyidFile[]; readonly containers: readonly Container[] },
+  sids: readonly number[],
+): Setup | undefined {
+  const own = myids.filter(({ id, setup }) => setup && id !== undefined && sids.includes(id));
+  const [first, ...others] = (own.length > 0 ? own : containers).map(({ setup }) => setup);
+  return first?.id && others.every((other) => other?.id === first.id) ? first : undefined;
+}

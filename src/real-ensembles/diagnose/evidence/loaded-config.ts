@@ -1,0 +1,29 @@
+/** Which configuration file a server read, according to its log. */
+
+import { type ImageVariables, variablesOfImage } from "../../../core/formats/containers/images.ts";
+import type { Evidence } from "../model/finding.ts";
+import type { Document } from "./pasted-text/document.ts";
+
+export interface LoadedConfigPath {
+  readonly path: string;
+  /** Undefined unless a known image generated the file. */
+  readonly image: ImageVariables | undefined;
+  readonly evidence: Evidence;
+}
+
+/** QuorumPeerConfig.parse. */
+const readingMessage = /Reading configuration from: (\S+)/;
+
+/** Returns only the file of the last start. */
+export function readLoadedConfigPaths(document: Document): LoadedConfigPath[] {
+  const { lines } = document;
+  const at = lines.findLastIndex((line) => readingMessage.test(line));
+  const path = readingMessage.exec(lines[at] ?? "")?.[1]?.replace(/[^/]+\/\.\.\//g, "");
+  return path === undefined ? [] : [{ path, image: imageOf(path, document.text), evidence: document.evidenceAt(at) }];
+}
+
+function imageOf(path: string, text: string): ImageVariables | undefined {
+  if (path === "/conf/zoo.cfg") return variablesOfImage("zookeeper");
+  if (path.startsWith("/opt/bitnami/")) return variablesOfImage("bitnami/zookeeper");
+  return /^===> (?:Configuring|Launching)/m.test(text) ? variablesOfImage("cp-zookeeper") : undefined;
+}

@@ -1,0 +1,173 @@
+import type { ElectionSummary } from "../../logs/election-summary.ts";
+import type { MemberTracker } from "../../logs/membership/trackers.ts";
+import type { ServerStates } from "../../logs/server-states/server-states.ts";
+import type { ClientLog, ExpiredSession } from "../evidence/client-log.ts";
+import type { Container } from "../evidence/containers.ts";
+import type { DataFile, EpochFile, MyidFile } from "../evidence/data-dir.ts";
+import type { ManifestFile } from "../evidence/manifests.ts";
+import type { Observations } from "../evidence/parsers.ts";
+import type { FailureCounts } from "../evidence/server-log/failure-counts.ts";
+import type { ProcessTracker } from "../evidence/server-log/process-tracker.ts";
+import type { ServerLog } from "../evidence/server-log/summary.ts";
+import type { TailBuffer } from "../evidence/server-log/tail-buffer.ts";
+import type { ZxidTracker } from "../evidence/server-log/zxid-tracker.ts";
+import type { StatusResponse } from "../evidence/status-responses.ts";
+import type { ConfigFile } from "../evidence/zoo-cfg.ts";
+import type { Assumed } from "../model/diagnosis.ts";
+import {
+  type Common,
+  type Detail,
+  type Evidence,
+  type Finding,
+  type FindingOf,
+  type Kind,
+  ofKind,
+  type Severity,
+} from "../model/finding.ts";
+import { isKnownSid } from "../model/member.ts";
+import type { Occurrence } from "../model/occurrence.ts";
+import type { Members } from "./membership.ts";
+
+export interface LogTail {
+  readonly file: string;
+  readonly tail: TailBuffer;
+  readonly sid: number | undefined;
+}
+
+/** Everything that is known from the input. Rules turn it into findings. */
+export interface Facts extends Observations {
+  /** In order of first appearance. One log can cover several restarts. */
+  readonly logs: readonly ServerLog[];
+  /** The starts and exits in each log, even if its server id is unknown. */
+  readonly lives: readonly ProcessTracker[];
+  /** What each server did at any time. Ask this, and not a log's final state, whether a server ran or served. */
+  readonly states: ServerStates;
+  readonly tallies: FailureCounts;
+  /** By server id. */
+  readonly data: ReadonlyMap<number, ZxidTracker>;
+  /** The copies are not in `logs`. */
+  readonly copies: readonly { readonly copy: ServerLog; readonly of: ServerLog }[];
+  /** Ids that were guessed from file names for several different servers. */
+  readonly misnamed: ReadonlySet<number>;
+  /** Servers whose id was only guessed from the name of a file, host or container. */
+  readonly assumed: readonly Assumed[];
+  readonly members: Members;
+  readonly lists: MemberTracker;
+  readonly configs: readonly ConfigFile[];
+  /** Server ids that appear in outdated dynamic configuration files. */
+  readonly formerMembers: ReadonlySet<number>;
+  readonly myids: readonly MyidFile[];
+  readonly containers: readonly Container[];
+  readonly objects: readonly ManifestFile[];
+  readonly elections: readonly ElectionSummary[];
+  /** Responses to status commands, and the states of running pods, containers and services. */
+  readonly answers: readonly StatusResponse[];
+  readonly epochs: readonly EpochFile[];
+  readonly dataFiles: readonly DataFile[];
+  readonly clients: readonly ClientLog[];
+  /** The client sessions that timed out. */
+  readonly expired: readonly ExpiredSession[];
+  readonly isFromWindows: boolean;
+  /** The ids of the servers whose logs have no election messages. */
+  readonly quiet: readonly number[];
+  readonly logsWithoutElections: readonly LogTail[];
+  readonly logTails: readonly LogTail[];
+  /** Whether some log has gaps, so that a missing line proves nothing. */
+  readonly isExcerpt: boolean;
+  /** The last moment that any log shows, in ms since 1970. */
+  readonly endMs: number;
+}
+
+/** Logs without election messages may be ignored here. The output of commands such as `netstat` always is. */
+export function hasNoServerEvidence({
+  logs,
+  lives,
+  answers,
+  clients,
+  configs,
+  objects,
+  myids,
+  epochs,
+  dataFiles,
+}: Facts): boolean {
+  return [logs, lives, answers, clients, configs, objects, myids, epochs, dataFiles].every(
+    ({ length }) => length === 0,
+  );
+}
+
+/** The ZooKeeper releases that the logs name, such as "3.8.4". */
+export function loggedReleases({ logTails, logsWithoutElections }: Facts): string[] {
+  return [...new Set([...logTails, ...logsWithoutElections].flatMap(({ tail }) => tail.releases))];
+}
+
+/** The sides of a partition notice it within this time of each other: a generous estimate of `syncLimit`. */
+export const partitionWindowMs = 60_000;
+/** How long servers may need to find each other at startup. A connection problem that ends sooner is normal. */
+export const graceMs = 10_000;
+
+const maxEvidenceLines = 4;
+
+export function findingFromLogs<D extends Detail>(
+  severity: Severity,
+  sids: readonly number[],
+  seen: readonly Occurrence[],
+  detail: D,
+): Common & D {
+  const lines = seen.map(({ first }) => first);
+  const byTime = (a: Evidence, b: Evidence) => (a.ms ?? 0) - (b.ms ?? 0);
+  const first = [...lines].sort(byTime)[0] ?? null;
+  const last =
+    seen
+      .map((one) => one.last)
+      .sort(byTime)
+      .at(-1) ?? null;
+  const count = seen.reduce((sum, one) => sum + one.count, 0);
+  const known = sids.filter(isKnownSid);
+  const evidence = distinct(lines).slice(0, maxEvidenceLines);
+  return { severity, sids: [...new Set(known)], evidence, first, last, count, ...detail };
+}
+
+function distinct(lines: readonly Evidence[]): Evidence[] {
+  return [...new Map(lines.map((line) => [`${line.file}:${line.line}`, line])).values()];
+}
+
+/** Builds a finding without timestamps, as from zoo.cfg or the output of a command. */
+export function findingFromFiles<D extends Detail>(
+  severity: Severity,
+  sids: readonly number[],
+  evidence: readonly Evidence[],
+  detail: D,
+): Common & D {
+  return {
+    severity,
+    sids,
+    evidence: distinct(evidence).slice(0, maxEvidenceLines),
+    first: null,
+    last: null,
+    count: evidence.length,
+    ...detail,
+  };
+}
+
+export function singleOccurrence(evidence: Evidence): Occurrence {
+  return { first: evidence, last: evidence, count: 1 };
+}
+
+/** The analyses that several rules use run once per diagnosis. */
+
+const results = new WeakMap<Facts, Map<unknown, unknown>>();
+
+export function cached<T>(analyze: (facts: Facts) => T, facts: Facts): T {
+  const known = results.get(facts) ?? new Map<unknown, unknown>();
+  results.set(facts, known);
+  if (!known.has(analyze)) known.set(analyze, analyze(facts));
+  return known.get(analyze) as T;
+}
+
+export function findingsOf<K extends Kind>(
+  kind: K,
+  analyze: (facts: Facts) => readonly Finding[],
+  facts: Facts,
+): FindingOf<K>[] {
+  return ofKind(kind, cached(analyze, facts));
+}

@@ -1,0 +1,96 @@
+import { sortUnique } from "../../../core/trace/lists.ts";
+import { sidFromName } from "../../logs/sid-from-name.ts";
+import type { StatusResponse } from "../evidence/status-responses.ts";
+import type { ConfigServer } from "../evidence/zoo-cfg.ts";
+import { portOf, stripPort } from "../parse/addresses.ts";
+import type { Facts } from "./facts.ts";
+import { determineLeadership } from "./leadership.ts";
+
+/** A larger number in a host name, as in node102, is not taken as a server id. */
+const maxSidInName = 9;
+
+/** Returns the servers on a host, from configurations or logs, or else from the host's name. */
+export function serversOnHost(host: string | undefined, facts: Facts): number[] {
+  if (host === undefined) return [];
+  const { configs, members } = facts;
+  const listed = serversListedOnHost(host, facts);
+  if (listed.length > 0) return listed;
+  const named = sidFromName(host, false);
+  const isLikely = named !== undefined && named <= maxSidInName && configs.every(({ servers }) => servers.size === 0);
+  return named !== undefined && (isLikely || members.has(named)) ? [named] : [];
+}
+
+/** Unlike `serversOnHost`, does not guess an id from a name such as "zk3". */
+export function serversListedOnHost(host: string, { configs, logs }: Facts): number[] {
+  const listed = configs.flatMap(({ servers }) => [...servers.values()].filter((one) => isAt(one, host)));
+  if (listed.length > 0) return sortUnique(listed.map(({ id }) => id));
+  const called = logs.flatMap((log) => [
+    ...[...log.peers.hosts].filter(([, place]) => stripPort(place) === host),
+    ...[...log.peers.unreachable].filter(([, { address }]) => stripPort(address).split("/").includes(host)),
+  ]);
+  return sortUnique(called.map(([sid]) => sid));
+}
+
+function isAt({ endpoints }: ConfigServer, host: string): boolean {
+  return endpoints.some((one) => one.host === host);
+}
+
+/** Returns the election ports of `sids` (all servers if empty), or none if 3888 is among them. */
+function portsFromFailedConnections(sids: readonly number[], { logs }: Facts): number[] {
+  const called = logs.flatMap(({ peers: { unreachable } }) =>
+    [...unreachable].flatMap(([sid, { address }]) => (sids.length === 0 || sids.includes(sid) ? [address] : [])),
+  );
+  const ports = called.map((address) => Number(portOf(address) ?? 3888));
+  return ports.includes(3888) ? [] : sortUnique(ports);
+}
+
+/** The quorum and election ports, from the configuration, the logs or the defaults. */
+export function peerPorts(sids: readonly number[], facts: Facts): number[] {
+  const { configs } = facts;
+  const servers = configs.flatMap((config) => [...config.servers.values()]).filter(({ id }) => sids.includes(id));
+  const ports = servers.flatMap(({ endpoints }) =>
+    endpoints.flatMap(({ quorumPort, electionPort }) => [quorumPort, electionPort]),
+  );
+  const called = ports.length > 0 ? ports : portsFromFailedConnections(sids, facts);
+  return called.length > 0 ? sortUnique(called) : [2888, 3888];
+}
+
+export function electionPorts(sids: readonly number[], facts: Facts): number[] {
+  const { configs } = facts;
+  const servers = configs.flatMap((config) => [...config.servers.values()]).filter(({ id }) => sids.includes(id));
+  const ports = servers.flatMap(({ endpoints }) => endpoints.map(({ electionPort }) => electionPort));
+  const called = ports.length > 0 ? ports : portsFromFailedConnections(sids, facts);
+  return called.length > 0 ? sortUnique(called) : [3888];
+}
+
+export function clientPorts(sids: readonly number[], { configs }: Facts): number[] {
+  const inLines = configs
+    .flatMap(({ servers }) => [...servers.values()])
+    .flatMap(({ id, clientPort }) => (sids.includes(id) && clientPort !== null ? [clientPort] : []));
+  const set = configs.flatMap(({ settings }) => Number(settings.get("clientPort")?.value ?? Number.NaN));
+  const ports = [...inLines, ...set].filter((port) => Number.isInteger(port));
+  return ports.length > 0 ? sortUnique(ports) : [2181];
+}
+
+export function isOneHost({ configs }: Facts): boolean {
+  const hosts = configs.map(
+    ({ servers }) => new Set([...servers.values()].flatMap(({ endpoints }) => endpoints.map(({ host }) => host))),
+  );
+  return hosts.some(({ size }) => size > 0) && hosts.every(({ size }) => size <= 1);
+}
+
+export function isHostServing(host: string | undefined, sids: readonly number[], facts: Facts): boolean {
+  const { leader, following, isSeen } = determineLeadership(facts);
+  const isOwn = (one: StatusResponse) =>
+    (host !== undefined && one.host === host) || (one.sid !== undefined && sids.includes(one.sid));
+  return (
+    (isSeen && sids.some((sid) => sid === leader || following.includes(sid))) ||
+    facts.answers.some((one) => isOwn(one) && /^(?:leader|follower|observer)$/.test(one.mode))
+  );
+}
+
+export function unidentifiedHosts(
+  all: readonly { readonly host: string | undefined; readonly sids: readonly number[] }[],
+): string[] {
+  return [...new Set(all.flatMap(({ host, sids }) => (sids.length === 0 && host !== undefined ? [host] : [])))];
+}

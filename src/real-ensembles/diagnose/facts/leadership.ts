@@ -1,0 +1,248 @@
+/** A log tells which role its server had last, and under whom. The record of states tells whether that still holds. */
+
+import { groupBy, sidsOf, sortUnique } from "../../../core/trace/lists.ts";
+import { isServingState } from "../../logs/server-states/server-states.ts";
+import type { ServerLog } from "../evidence/server-log/summary.ts";
+import type { StatusResponse } from "../evidence/status-responses.ts";
+import type { Leadership } from "../model/diagnosis.ts";
+import { isKnownSid } from "../model/member.ts";
+import type { Occurrence } from "../model/occurrence.ts";
+import { cached, type Facts, graceMs } from "./facts.ts";
+import { lastLogs } from "./logs.ts";
+import { currentResponses } from "./responses.ts";
+
+/** A server logs FOLLOWING before it connects to its leader. After this many failures, success is no longer assumed. */
+const minRepeatedFailures = 2;
+
+/** A leader and its followers, as far as the logs show them. */
+interface Side {
+  readonly leader: number | null;
+  /** The followers that their own log, or that of another follower, confirms. */
+  readonly confirmed: readonly number[];
+  readonly following: readonly number[];
+  readonly hasQuorum: boolean;
+  /** The servers that the leader's log names as its followers. */
+  readonly named: readonly number[];
+  /** The servers whose own logs end too early, and that may follow for all that the leader's log shows. */
+  readonly unsure: readonly number[];
+  readonly isLosingQuorum: boolean;
+}
+
+/**
+ * The roles at the end of the input, from the leader's log, the logs of at least two followers, or status responses.
+ */
+export function determineLeadership(facts: Facts): Leadership {
+  return cached(findLeadership, facts);
+}
+
+function findLeadership(facts: Facts): Leadership {
+  const current = lastLogs(facts.logs).filter(({ sid }) => isKnownSid(sid));
+  const leading = findLeadingLog(current, facts);
+  const side = leading ? findSideOfLeader(leading, current, facts) : findSideOfFollowers(current, facts);
+  // A server answers "leader" only while it has a quorum.
+  const responses = current.length === 0 ? facts.answers : currentResponses(facts);
+  // If no follower confirms the leader in the logs, status responses are the better evidence.
+  const isConfirmed = side.hasQuorum && (side.confirmed.length > 0 || side.isLosingQuorum);
+  const isAnswered = findReportedLeader(responses) !== null || (current.length > 0 && responses.length > 0);
+  const leadership =
+    isAnswered && !isConfirmed ? describeResponses(responses, current, facts) : describeSide(side, current, facts);
+  const observing = leadership.following.filter((sid) => isObserver(sid, facts));
+  return observing.length === 0 ? leadership : { ...leadership, observing };
+}
+
+function findLeadingLog(current: readonly ServerLog[], facts: Facts): ServerLog | undefined {
+  const { states } = facts;
+  const leaders = current.filter(({ sid, state }) => state === "LEADING" && !states.isOut(sid));
+  const hasFollowers = ({ sid, roles }: ServerLog) =>
+    roles.isSynchronised ||
+    (roles.followers.synchronised.size > 0 && hasQuorum(facts, [sid, ...roles.followers.synchronised]));
+  const hasSuccessor = (leader: ServerLog) => leaders.some((log) => log !== leader && votedAfterTermBegan(log, leader));
+  return leaders
+    .filter((log) => states.keepsRole(log.sid) && hasFollowers(log) && !hasSuccessor(log))
+    .sort((a, b) => b.until - a.until)[0];
+}
+
+/** Compares epochs, because the clocks of two servers may differ. */
+function votedAfterTermBegan({ votedEpoch }: ServerLog, leader: ServerLog): boolean {
+  const epoch = leader.roles.terms.at(-1)?.epoch;
+  return epoch !== undefined && votedEpoch !== undefined && votedEpoch >= epoch;
+}
+
+function findSideOfLeader(leading: ServerLog, current: readonly ServerLog[], facts: Facts): Side {
+  const { states } = facts;
+  const { terms, followers } = leading.roles;
+  const { connected, synchronised, departed, timeouts } = followers;
+  const beginsMs = terms.at(-1)?.from.ms ?? Number.NEGATIVE_INFINITY;
+  const follows = (log: ServerLog) =>
+    mayFollow(log, facts) && (log.roles.isSynchronised || log.roles.asFollower.failures < minRepeatedFailures);
+  const endsBeforeTerm = (log: ServerLog) =>
+    !log.exit && log.until < beginsMs && connected.has(log.sid) && !votedAfterTermBegan(log, leading);
+  const confirmed = sidsOf(current.filter((log) => log !== leading && (follows(log) || endsBeforeTerm(log))));
+  const named = [...new Set([...connected, ...synchronised, ...(terms.at(-1)?.sids ?? [])])].filter(
+    (sid) => sid !== leading.sid && !departed.has(sid),
+  );
+  // The leader's log shows that a follower connects again after a timeout, but not whether it gets in sync this time.
+  const mayStillSynchronize = (sid: number) => timeouts?.loading.has(sid) && !synchronised.has(sid);
+  const presumed = named.filter((sid) => !hasLog(sid, current) && !states.isOut(sid) && !mayStillSynchronize(sid));
+  // If the leader's log begins after its election, it does not name the followers that it had by then.
+  const earlier = terms.length === 0 ? confirmed.filter((sid) => !departed.has(sid)) : [];
+  const unsteady = findUnsteadyFollowers(leading, current, facts);
+  const mayBeConnected = (sid: number) => named.includes(sid) || (terms.length === 0 && !departed.has(sid));
+  return {
+    leader: leading.sid,
+    confirmed,
+    following: sortUnique([...confirmed, ...presumed]).filter((sid) => !unsteady.includes(sid)),
+    hasQuorum: true,
+    named,
+    unsure: states.sids.filter(
+      (sid) => unsteady.includes(sid) || (states.finalState(sid) === "unknown" && mayBeConnected(sid)),
+    ),
+    isLosingQuorum: departed.size > 0 && !hasQuorum(facts, [leading.sid, ...connected, ...earlier]),
+  };
+}
+
+/** Only its own whole log shows whether a follower that keeps reconnecting gets in sync this time. */
+function findUnsteadyFollowers(leading: ServerLog, current: readonly ServerLog[], facts: Facts): number[] {
+  const hasWholeLog = (sid: number) => hasLog(sid, current) && !facts.isExcerpt && !facts.states.isHeardAfterLog(sid);
+  const loops = [
+    ...leading.roles.followers.reconnecting,
+    ...current.map(({ sid, roles }) => [sid, roles.asFollower.briefFollows?.seen] as const),
+  ];
+  const isRecent = (seen?: Occurrence) => seen && seen.count > 1 && leading.until - (seen.last.ms ?? 0) < graceMs;
+  return loops.flatMap(([sid, seen]) => (isRecent(seen) && !hasWholeLog(sid) ? [sid] : []));
+}
+
+function findSideOfFollowers(current: readonly ServerLog[], facts: Facts): Side {
+  const followers = current.filter((log) => mayFollow(log, facts) && log.roles.isSynchronised);
+  const mayLead = (sid: number | null) =>
+    sid !== null && !current.some((log) => log.sid === sid && log.state === "FOLLOWING");
+  const byLeader = groupBy(
+    followers.filter(({ roles }) => mayLead(roles.leader)),
+    ({ roles }) => String(roles.leader),
+  );
+  const leader = byLeader.sort((a, b) => b.length - a.length)[0]?.[0].roles.leader ?? null;
+  const own = followers.filter(({ sid, roles }) => sid !== leader && roles.leader === leader);
+  const fellows = own
+    .flatMap(findFellowFollowers)
+    .filter((sid) => sid !== leader && !hasLog(sid, current) && !facts.states.isOut(sid));
+  const following = sortUnique([...sidsOf(own), ...fellows]);
+  // A removed server may keep following a leader that has no quorum.
+  const members = following.filter((sid) => !facts.lists.isNonMember(sid));
+  // A leader's log without its election may go on long after those of its followers, and lack their loss.
+  const isQuorum =
+    leader !== null && !facts.quiet.includes(leader) && members.length > 1 && hasQuorum(facts, [leader, ...members]);
+  return { leader, confirmed: following, following, hasQuorum: isQuorum, named: [], unsure: [], isLosingQuorum: false };
+}
+
+function mayFollow({ sid, state }: ServerLog, { states }: Facts): boolean {
+  const isLearner = state === "FOLLOWING" || state === "OBSERVING";
+  return isLearner && states.keepsRole(sid) && states.finalState(sid) !== "synchronizing";
+}
+
+/** Finds the other followers in one follower's log. A client session proves that the leader really got a quorum. */
+function findFellowFollowers({ sid, roles, peersWithLeader, leaderFoundMs, lastSessionMs }: ServerLog): number[] {
+  if (lastSessionMs <= leaderFoundMs) return [];
+  return [...peersWithLeader].flatMap(([peer, { leader }]) => (leader === roles.leader && peer !== sid ? [peer] : []));
+}
+
+function describeSide(side: Side, current: readonly ServerLog[], facts: Facts): Leadership {
+  const { members, answers, quiet, states } = facts;
+  const { leader, following, named } = side;
+  const known = new Set([...sidsOf(current), ...answers.flatMap(({ sid }) => sid ?? []), ...quiet]);
+  const unlogged = sortUnique([...members.sids, ...named.filter((sid) => !states.isOut(sid))]).filter(
+    (sid) => !known.has(sid),
+  );
+  if (!side.hasQuorum) {
+    const elected = findElectedServer(current, facts);
+    return { leader: null, elected, isSeen: false, following, missing: [], missingSince: null, unlogged };
+  }
+  const missing = sidsOf(current.filter((log) => !hasUnknownState(log, facts) && !isJoining(log, facts))).filter(
+    (sid) => sid !== leader && !following.includes(sid) && members.has(sid) && !side.unsure.includes(sid),
+  );
+  // Some leaders' logs never name their followers. Such a leader is assumed to work.
+  const isSeen = (following.length > 0 || named.length === 0) && !side.isLosingQuorum;
+  const missingSince = findMissingSince(missing, facts);
+  return { leader, elected: null, isSeen, following, missing, missingSince, unlogged };
+}
+
+function describeResponses(
+  responses: readonly StatusResponse[],
+  current: readonly ServerLog[],
+  facts: Facts,
+): Leadership {
+  const leader = findReportedLeader(responses);
+  const others = responses.flatMap(({ sid, mode }) => (mode === "follower" || mode === "observer" ? (sid ?? []) : []));
+  const notResponding = facts.members.sids.filter((sid) => sid !== leader && !others.includes(sid));
+  const missing = notResponding.filter((sid) => hasLog(sid, current));
+  return {
+    leader,
+    elected: null,
+    isSeen: true,
+    following: sortUnique(others),
+    missing: leader === null ? [] : missing,
+    missingSince: findMissingSince(missing, facts),
+    unlogged: notResponding.filter((sid) => !missing.includes(sid)),
+  };
+}
+
+function findReportedLeader(responses: readonly StatusResponse[]): number | null {
+  return responses.find(({ mode }) => mode === "leader")?.sid ?? responses.find((one) => one.leader)?.leader ?? null;
+}
+
+/** Typical of a log that begins after the last election. */
+function hasUnknownState({ sid, stream, state, leaderFoundMs, roles }: ServerLog, { states, lives }: Facts): boolean {
+  const hasFailed = lives.some((one) => one.stream === stream && one.ends.size > 0);
+  const followsUnknownLeader = state === "FOLLOWING" && roles.leader === null && roles.asFollower.failures === 0;
+  const isUnknown = followsUnknownLeader || (state === undefined && !Number.isFinite(leaderFoundMs));
+  const isUp = states.keepsRole(sid) || states.finalChange(sid) === undefined;
+  return isUnknown && isUp && !hasFailed;
+}
+
+/** Whether a server is still in its first attempt to follow the leader when the logs end. */
+function isJoining({ sid, state, roles, leaderFoundMs }: ServerLog, { states, endMs }: Facts): boolean {
+  const wasDropped = states.timeouts.some((one) => one.follower === sid && !states.servedAfter(sid, one.evidence.ms));
+  const isUnderWay = states.finalState(sid) === "synchronizing" || endMs - leaderFoundMs < graceMs;
+  const isFirstAttempt = !roles.isSynchronised && roles.asFollower.failures < minRepeatedFailures && !wasDropped;
+  return (state === "FOLLOWING" || state === "OBSERVING") && isUnderWay && isFirstAttempt && !states.isOut(sid);
+}
+
+function findMissingSince(missing: readonly number[], { states }: Facts): string | null {
+  const starts = missing
+    .flatMap((sid) => (states.isOut(sid) ? (states.absenceStart(sid) ?? []) : []))
+    .filter(({ sid, evidence }) => !states.isHeardAfterLog(sid, evidence.ms));
+  const [first] = starts.sort((a, b) => a.ms - b.ms);
+  return first && starts.length === missing.length ? states.timestampOf(first) || null : null;
+}
+
+function findElectedServer(current: readonly ServerLog[], { states }: Facts): number | null {
+  const leaders = current
+    .filter(({ sid, state }) => state === "LEADING" && states.keepsRole(sid))
+    .sort((a, b) => b.leaderFoundMs - a.leaderFoundMs);
+  // A log that ends before the latest election can still say LEADING.
+  const [leading, ...others] = leaders.filter(({ until }) => until >= (leaders[0]?.leaderFoundMs ?? 0));
+  const isElecting = current.some(({ sid, looking }) => looking && !states.isOut(sid));
+  return leading && others.length === 0 && !isElecting ? leading.sid : null;
+}
+
+/** The server's own log or status response takes precedence over the server list. */
+function isObserver(sid: number, { logs, answers, members }: Facts): boolean {
+  const state = lastLogs(logs).find((log) => log.sid === sid)?.state;
+  if (state === "FOLLOWING" || state === "OBSERVING") return state === "OBSERVING";
+  const mode = answers.findLast((answer) => answer.sid === sid && /^(?:follower|observer)$/.test(answer.mode))?.mode;
+  return mode ? mode === "observer" : members.has(sid) && !members.participants.includes(sid);
+}
+
+function hasLog(sid: number, logs: readonly ServerLog[]): boolean {
+  return logs.some((log) => log.sid === sid);
+}
+
+function hasQuorum({ members }: Facts, sids: readonly number[]): boolean {
+  const { have, need } = members.supportOf(sids);
+  return have >= need;
+}
+
+/** Returns the servers in `sids` that may have a leader among themselves, or none if they are too few for a quorum. */
+export function serversPossiblyServingElsewhere(sids: readonly number[], facts: Facts): number[] {
+  const perhaps = sids.filter((sid) => isServingState(facts.states.finalState(sid)) !== false);
+  return hasQuorum(facts, perhaps) ? perhaps : [];
+}

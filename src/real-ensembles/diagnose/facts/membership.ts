@@ -1,0 +1,83 @@
+import { type Support, supportOf } from "../../../core/trace/cluster/quorum.ts";
+import type { TraceServer } from "../../../core/trace/format/events.ts";
+import type { MemberTracker } from "../../logs/membership/trackers.ts";
+import type { ServerLog } from "../evidence/server-log/summary.ts";
+import { type ConfigFile, membersOf, selectActiveConfigs, versionOf } from "../evidence/zoo-cfg.ts";
+import type { QuorumState } from "../model/finding-types/connection-problems.ts";
+import type { Member } from "../model/member.ts";
+import { isKnownSid } from "../model/member.ts";
+
+export class Members {
+  readonly #all: readonly TraceServer[];
+
+  constructor(members: Iterable<Member>) {
+    const all = [...members].map((member) => ({ ...member, zxid: 0n, epoch: 0, electionEpoch: 0 }));
+    this.#all = all.sort((a, b) => a.sid - b.sid);
+  }
+
+  get sids(): readonly number[] {
+    return this.#all.map(({ sid }) => sid);
+  }
+
+  get participants(): readonly number[] {
+    return this.#all.filter(({ role }) => role === "participant").map(({ sid }) => sid);
+  }
+
+  has(sid: number): boolean {
+    return this.sids.includes(sid);
+  }
+
+  /** With `group.N` lines, counts groups instead of votes. */
+  supportOf(sids: Iterable<number>): Support {
+    return supportOf({ servers: this.#all }, sids);
+  }
+
+  standing(without: readonly number[]): QuorumState {
+    const left = this.participants.filter((sid) => !without.includes(sid));
+    return { without, left, support: this.supportOf(left), elsewhere: [], leader: null };
+  }
+}
+
+interface LoggedMembership {
+  /** From the `server.N` lines that servers print in their logs. */
+  readonly echoed: ReadonlyMap<number, Member>;
+  readonly lists: MemberTracker;
+  readonly logs: readonly ServerLog[];
+  /** The ids of the servers whose logs have no election messages. */
+  readonly quiet: readonly number[];
+  readonly isWeighted: boolean;
+}
+
+/** The newest version wins, then the longest list. */
+export function findLatestMemberList(configs: readonly ConfigFile[]): ConfigFile | undefined {
+  const listed = selectActiveConfigs(configs).filter(({ servers }) => servers.size > 0);
+  return listed.sort((a, b) => Number(versionOf(b) - versionOf(a)) || b.servers.size - a.servers.size)[0];
+}
+
+/** Uses a configuration, or else the `server.N` lines in the logs, or else all ids that the logs mention. */
+export function determineMembers(
+  list: ConfigFile | undefined,
+  { echoed, lists, logs, quiet, isWeighted }: LoggedMembership,
+): Members {
+  const { outsiders } = lists;
+  // Drops the servers that a reconfiguration removed after the list's `version`.
+  const without = (members: readonly Member[], version: bigint) =>
+    members.filter(({ sid }) => !outsiders.some((one) => one.sid === sid && (one.version ?? 0n) > version));
+  if (list) return new Members(without(membersOf(list), versionOf(list)));
+  const unknownFields = isWeighted ? ["weight"] : [];
+  if (echoed.size > 0)
+    return new Members(without([...echoed.values()], 0n).map((one) => ({ ...one, inferred: unknownFields })));
+  const named = new Set([...logs.flatMap(({ sid, peers }) => [sid, ...peers.known]).filter(isKnownSid), ...quiet]);
+  const removed = new Set([
+    ...outsiders.map(({ sid }) => sid),
+    ...logs.flatMap(({ peers, looking }) => (looking ? peers.findUncontacted(looking) : [])),
+  ]);
+  // An election may skip an observer that is still a member.
+  const seen = [...named].filter((sid) => !removed.has(sid) || lists.roleOf(sid) === "observer");
+  // A server contacts all voters at the start of an election.
+  const isComplete = named.size > 2 && logs.some(({ hasElectionStart }) => hasElectionStart);
+  const inferred = isComplete || isWeighted ? unknownFields : ["role"];
+  const observes = (sid: number) => logs.some((log) => log.sid === sid && log.observes);
+  const roleOf = (sid: number) => (observes(sid) ? "observer" : (lists.roleOf(sid) ?? "participant"));
+  return new Members(seen.map((sid) => ({ sid, role: roleOf(sid), inferred })));
+}

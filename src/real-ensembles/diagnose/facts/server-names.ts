@@ -1,0 +1,49 @@
+import { groupBy } from "../../../core/trace/lists.ts";
+import { serverLabelFromName, sidFromName } from "../../logs/sid-from-name.ts";
+import { stripDeploymentSuffix } from "../evidence/pasted-text/container-names.ts";
+import type { ServerName } from "../model/diagnosis.ts";
+import type { Facts } from "./facts.ts";
+
+/** Names the servers whose id is only guessed, so that the report says "zk-1" instead of an id that may be wrong. */
+export function collectServerNames(facts: Facts): ServerName[] {
+  const { assumed, logs, kills, answers, myids, quiet } = facts;
+  const isAssumed = (file: string, sid: number) => assumed.some((one) => one.file === file && one.sid === sid);
+  const confirmedLogs = logs.filter(({ first, sid }) => !isAssumed(first.file, sid));
+  // If zk-1.log is known to be from server 1, then zk-2.log is from server 2.
+  const numberings = new Set(confirmedLogs.map(({ first, sid }) => numberingOf(first.file, sid)));
+  const shown = new Set([
+    ...confirmedLogs.map(({ sid }) => sid),
+    ...[...quiet, ...myids.flatMap(({ id }) => id ?? [])],
+  ]);
+  const hosts = answers.flatMap(({ host, sid }) =>
+    sid === undefined || host === undefined ? [] : [{ sid, name: stripDeploymentSuffix(host) }],
+  );
+  const killed = kills.flatMap(({ name, sid }) =>
+    sid === undefined || name === undefined ? [] : [{ sid, name: stripDeploymentSuffix(name) }],
+  );
+  const all = [...assumed, ...killed, ...hosts].flatMap(({ sid, name }): ServerName[] => {
+    const label = serverLabelFromName(name);
+    if (label === undefined) return [];
+    const isKnown = shown.has(sid) || numberings.has(numberingOf(name, sid)) || isListed(label, sid, facts);
+    return isKnown ? [] : [{ sid, name: label }];
+  });
+  return groupBy(all, ({ sid }) => String(sid)).map((group) => ({ sid: group[0].sid, name: joinNames(group) }));
+}
+
+/** A key for a numbering scheme. Server 5 named "zk-4" gives "zk-# 1", because its id is higher by 1. */
+function numberingOf(name: string, sid: number): string {
+  const number = sidFromName(name, false);
+  return `${number === undefined ? name : (serverLabelFromName(name) ?? name).replace(String(number), "#")} ${sid - (number ?? 0)}`;
+}
+
+function isListed(name: string, id: number, { configs }: Facts): boolean {
+  return configs.some(({ servers }) =>
+    servers.get(id)?.endpoints.some(({ host }) => host === name || host.startsWith(`${name}.`)),
+  );
+}
+
+/** Of "prod-zk1" and "zk1", keeps only the longer name. */
+function joinNames(all: readonly ServerName[]): string {
+  const names = [...new Set(all.map(({ name }) => name))];
+  return names.filter((name) => !names.some((other) => other !== name && other.includes(name))).join("/");
+}

@@ -1,0 +1,75 @@
+import { isQuorum } from "../../../core/trace/cluster/quorum.ts";
+import { sidsOf, sortUnique } from "../../../core/trace/lists.ts";
+import { inferStates } from "../../logs/server-states/infer-states.ts";
+import type { ServerStates } from "../../logs/server-states/server-states.ts";
+import type { LogEnd } from "../../logs/server-states/state-context.ts";
+import type { StateRecorder } from "../../logs/server-states/state-recorder.ts";
+import { outOfOrderMs } from "../../logs/server-states/timed-record.ts";
+import type { ServerLog } from "../evidence/server-log/summary.ts";
+import { isKnownSid } from "../model/member.ts";
+import type { Facts } from "./facts.ts";
+import { lastLogs } from "./logs.ts";
+import { collectPeerReports, pointOf } from "./peer-reports.ts";
+
+type Known = Omit<Facts, "states">;
+
+export function interpretStates(
+  recorder: StateRecorder,
+  facts: Known,
+  aheadMs: ReadonlyMap<number, number>,
+): ServerStates {
+  const { logs, members, lists, endMs } = facts;
+  const lastLineMs = new Map<number, number>();
+  for (const { sid, until } of logs) lastLineMs.set(sid, Math.max(until, lastLineMs.get(sid) ?? until));
+  const tickTime = findSetting("tickTime", facts);
+  const syncLimit = findSetting("syncLimit", facts);
+  return inferStates(recorder, {
+    voters: members.participants,
+    isQuorum: members.supportOf([]).guessed ? undefined : createQuorumTest(facts),
+    membersSinceMs: lists.changedMs,
+    syncLimitMs: tickTime === undefined || syncLimit === undefined ? undefined : tickTime * syncLimit,
+    lastLineMs,
+    endMs,
+    reports: collectPeerReports(facts),
+    logEnds: findLogEnds(lastLogs(logs)),
+    hasOnlyWarnings: !logs.some(({ hasInfoLines }) => hasInfoLines),
+    excerpts: new Set(sidsOf(logs.filter(({ hasGaps }) => hasGaps))),
+    clock: chooseClock(logs, aheadMs),
+  });
+}
+
+/** The records are on the clock of the lowest sid. A difference of under a second is not worth changing a timestamp. */
+function chooseClock(logs: readonly ServerLog[], aheadMs: ReadonlyMap<number, number>): number | undefined {
+  if (![...aheadMs.values()].some((ms) => Math.abs(ms) >= outOfOrderMs)) return undefined;
+  return sortUnique(sidsOf(logs)).find((sid) => isKnownSid(sid) && !aheadMs.has(sid));
+}
+
+function findLogEnds(current: readonly ServerLog[]): LogEnd[] {
+  return current.flatMap(({ sid, state, isStarting, last, roles }): LogEnd | [] => {
+    const isWatched = current.some((log) => log.sid !== sid && log.peers.wouldNoticeExit(sid));
+    const end = { sid, evidence: pointOf(last), isWatched };
+    if (state === undefined) return isStarting ? { ...end, role: "starting" } : [];
+    if (state === "LOOKING") return { ...end, role: "looking" };
+    if (state === "LEADING") return { ...end, role: "leading", leader: sid };
+    return { ...end, role: "following", leader: roles.leader ?? undefined };
+  });
+}
+
+/** A long log asks about the same few sets of servers at every change of state. */
+function createQuorumTest({ members }: Known): (sids: readonly number[]) => boolean {
+  const answers = new Map<string, boolean>();
+  return (sids) => {
+    const key = sids.join();
+    const answer = answers.get(key) ?? isQuorum(members.supportOf(sids));
+    answers.set(key, answer);
+    return answer;
+  };
+}
+
+/** Undefined unless the input has exactly one value. The logs come first, because zoo.cfg may have changed since. */
+function findSetting(key: "tickTime" | "syncLimit", { tallies, configs }: Known): number | undefined {
+  const logged = tallies.of("timing").flatMap(({ args }) => (args["key"] === key ? [args["value"]] : []));
+  const configured = configs.flatMap(({ settings }) => settings.get(key)?.value ?? []);
+  const [value, ...others] = new Set((logged.length > 0 ? logged : configured).map(Number));
+  return value !== undefined && value > 0 && others.length === 0 ? value : undefined;
+}

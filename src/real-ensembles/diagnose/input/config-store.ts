@@ -1,0 +1,193 @@
+import type { DefinedContainer } from "../../../core/formats/containers/docker-commands.ts";
+import { selectCertainSettings, type Unevaluated } from "../../../core/formats/containers/entrypoint.ts";
+import type { KubernetesWorkloads } from "../../../core/formats/containers/kubernetes-workloads.ts";
+import { splitLines } from "../../../core/text/line-and-column.ts";
+import type { LogRecord } from "../../logs/records.ts";
+import { type Container, containerOf } from "../evidence/containers.ts";
+import { type DataFile, type EpochFile, type MyidFile, readEpochFile, readMyidFile } from "../evidence/data-dir.ts";
+import type { ManifestFile } from "../evidence/manifests.ts";
+import type { EmbeddedFile } from "../evidence/pasted-text/embedded-files.ts";
+import {
+  type ConfigFile,
+  isWildcard,
+  membersOf,
+  type NamedText,
+  parseConfig,
+  readConfigFile,
+  SourceText,
+  selectActiveConfigs,
+} from "../evidence/zoo-cfg.ts";
+import { findLatestMemberList } from "../facts/membership.ts";
+import type { Member } from "../model/member.ts";
+
+export class ConfigStore {
+  readonly configs: ConfigFile[] = [];
+  readonly myids: MyidFile[] = [];
+  readonly containers: Container[] = [];
+  readonly objects: ManifestFile[] = [];
+  readonly epochs: EpochFile[] = [];
+  readonly dataFiles: DataFile[] = [];
+
+  addConfig(file: string, text: string): void {
+    this.configs.push(readConfigFile(file, text));
+  }
+
+  /** Named `FILE:LINE`, because the text may contain several. */
+  addEmbeddedConfig(file: string, { text, line, shown }: EmbeddedFile): void {
+    const host = shown?.host;
+    const label = `${file}:${line}${host === undefined ? "" : ` (${host})`}`;
+    this.configs.push({ ...readConfigFile(file, text), file: label, shown });
+  }
+
+  dropOtherEnsembles(records: EnsembleRecords): void {
+    this.configs.splice(0, this.configs.length, ...selectEnsembleConfigs(this.configs, records));
+  }
+
+  addMyid(file: string, text: string): void {
+    this.myids.push(readMyidFile(file, text));
+  }
+
+  addEmbeddedMyid(file: string, { text, line, host }: EmbeddedFile): void {
+    const label = host === undefined ? `${file}:${line}` : `${file} (${host})`;
+    const evidence = { file, line, at: null, ms: null, text };
+    this.myids.push({ ...readMyidFile(label, text), isPrinted: true, host, evidence });
+  }
+
+  /** @param origin a unique name, because one text may contain the Compose files of several hosts */
+  addContainers(main: NamedText, servers: readonly DefinedContainer[], origin = main.file, override?: NamedText): void {
+    if (override && this.containers.some((one) => one.origin === origin)) return;
+    const source = new SourceText(main, override);
+    for (const server of servers) {
+      this.containers.push(containerOf(server, source, origin));
+      if (server.settings.length === 0) continue;
+      const config = containerConfig(server, source, origin);
+      this.configs.push(config);
+      const { myid, setup, scaled, copies, name } = server;
+      if (!myid || hasUnusedId(server, servers)) continue;
+      const own = { ...readMyidFile(config.file, myid.text), evidence: source.quote(myid.line), setup, scaled };
+      this.myids.push(own);
+      // All replicas get the same id. A second myid file stands for them, so that the duplicate is detected.
+      if (copies > 1 && countServerLines(server) > 1) this.myids.push({ ...own, file: `${origin} (${name}.2)` });
+    }
+  }
+
+  /** The settings of each StatefulSet are also stored as if they were a zoo.cfg. */
+  addKubernetesWorkloads(file: string, text: string, objects: KubernetesWorkloads): void {
+    this.objects.push({ ...objects, file, lines: splitLines(text) });
+    if (this.configs.some(({ origin, file: other }) => (origin ?? other) === file)) return;
+    for (const { name, settings } of objects.sets.filter((set) => set.settings.length > 0)) {
+      const config = parseConfig(`${file} (${name})`, new SourceText({ file, text }), settings);
+      this.configs.push({ ...config, origin: file, isPartial: true });
+    }
+  }
+
+  addAll(other: ConfigStore): void {
+    this.configs.push(...other.configs);
+    this.myids.push(...other.myids);
+    this.containers.push(...other.containers);
+    this.objects.push(...other.objects);
+    this.epochs.push(...other.epochs);
+    this.dataFiles.push(...other.dataFiles);
+  }
+
+  /** The variables, scripts and mounted files that containers use, but that the input lacks. */
+  get unchecked(): Unevaluated[] {
+    const hasPlainConfig = this.configs.some(({ origin }) => origin === undefined);
+    const all = [...this.containers, ...this.objects.flatMap(({ sets }) => sets)]
+      .flatMap(({ unevaluated }) => unevaluated)
+      .filter(({ kind }) => kind !== "config" || !hasPlainConfig);
+    return [...new Map(all.map((one) => [`${one.kind} ${one.name}`, one])).values()];
+  }
+
+  addEpoch(file: string, text: string): void {
+    this.epochs.push(readEpochFile(file, text));
+  }
+
+  addDataFile(data: DataFile): void {
+    this.dataFiles.push(data);
+  }
+
+  get configuredMembers(): Member[] {
+    const list = findLatestMemberList(this.configs);
+    return list ? membersOf(list) : [];
+  }
+
+  get formerMembers(): Set<number> {
+    const current = new Set(selectActiveConfigs(this.configs));
+    return new Set(this.configs.flatMap((one) => (current.has(one) ? [] : [...one.servers.keys()])));
+  }
+}
+
+function containerConfig(server: DefinedContainer, source: SourceText, origin: string): ConfigFile {
+  const { name, image, neighbours, published, forwarded, version, profiles, onOtherNetworks = [] } = server;
+  const line = server.settings[0]?.line ?? 1;
+  const label = name === undefined ? `${origin}:${line}` : `${origin} (${name})`;
+  return {
+    ...parseConfig(label, source, selectCertainSettings(server)),
+    origin,
+    neighbours,
+    published,
+    forwarded,
+    isOpen: server.isOpen === true,
+    isPartial: server.unevaluated.length > 0,
+    container: { name, image, evidence: source.quote(line), profiles, onOtherNetworks },
+    image: version && { version: version.text, evidence: source.quote(version.line) },
+    ignored: server.ignored.map((one) => ({ ...one, evidence: source.quote(one.line) })),
+  };
+}
+
+function countServerLines({ settings }: DefinedContainer): number {
+  return settings.filter(({ key }) => key.startsWith("server.")).length;
+}
+
+/** A standalone server ignores its id, so a duplicate is harmless. */
+function hasUnusedId(server: DefinedContainer, all: readonly DefinedContainer[]): boolean {
+  const isStandalone = countServerLines(server) === 0 && !server.isOpen && server.unevaluated.length === 0;
+  return isStandalone && all.some((other) => other !== server && other.myid?.text === server.myid?.text);
+}
+
+/** The first records of one ensemble, and of all others in the input. */
+export interface EnsembleRecords {
+  readonly own: readonly LogRecord[];
+  readonly others: readonly LogRecord[];
+}
+
+/** Selects the configurations whose ids and addresses may belong to the logs in `own`. */
+function selectEnsembleConfigs(configs: readonly ConfigFile[], { own, others }: EnsembleRecords): ConfigFile[] {
+  const sids = new Set(own.map(({ sid }) => sid));
+  const ownAddresses = findElectionAddresses(own);
+  const otherAddresses = findElectionAddresses(others);
+  return configs.filter((config) => {
+    const { servers } = config;
+    if (servers.size > 0 && ![...servers.keys()].some((id) => sids.has(id))) return false;
+    return listsAnyAddress(config, ownAddresses) || !listsAnyAddress(config, otherAddresses);
+  });
+}
+
+/** `hosts` may have both a name and an IP address. */
+interface ElectionAddress {
+  readonly sid: number;
+  readonly hosts: readonly string[];
+  readonly port: number;
+}
+
+function findElectionAddresses(records: readonly LogRecord[]): ElectionAddress[] {
+  const addresses = new Map<string, ElectionAddress>();
+  for (const { sid: own, entry } of records) {
+    const listens = entry.kind === "failure" && entry.signature === "listens" ? entry.args["address"] : undefined;
+    const [sid, address] = entry.kind === "unreachable" ? [entry.to, entry.address] : [own, listens];
+    const [, hosts = "", port] = /^(.*):(\d+)$/.exec(address ?? "") ?? [];
+    if (port) addresses.set(`${sid} ${address}`, { sid, hosts: hosts.split("/"), port: Number(port) });
+  }
+  return [...addresses.values()];
+}
+
+function listsAnyAddress({ servers }: ConfigFile, addresses: readonly ElectionAddress[]): boolean {
+  return addresses.some(({ sid, hosts, port }) =>
+    servers
+      .get(sid)
+      ?.endpoints.some(
+        ({ host, electionPort }) => electionPort === port && (hosts.includes(host) || hosts.some(isWildcard)),
+      ),
+  );
+}

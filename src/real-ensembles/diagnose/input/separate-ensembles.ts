@@ -1,0 +1,152 @@
+import { groupBy } from "../../../core/trace/lists.ts";
+import type { MyidFile } from "../evidence/data-dir.ts";
+import type { TailBuffer } from "../evidence/server-log/tail-buffer.ts";
+import { type ConfigFile, folderOf, isWildcard, myidBelongsToConfig } from "../evidence/zoo-cfg.ts";
+import { isLoopbackHost } from "../parse/addresses.ts";
+import { findClosestGroup } from "../parse/ensemble-names.ts";
+import { ConfigStore } from "./config-store.ts";
+
+export interface ConfiguredEnsemble {
+  readonly hosts: readonly string[];
+  readonly files: readonly string[];
+  readonly store: ConfigStore;
+}
+
+/**
+ * Moves the files of each ensemble to a new store, so that no rule compares two ensembles. With only one, changes
+ * nothing and returns none. A configuration that fits no ensemble stays in `all`, and such a data file is dropped.
+ */
+export function separateEnsembles(all: ConfigStore): ConfiguredEnsemble[] {
+  const groups = groupConfigsByEnsemble(all.configs, all.myids);
+  if (groups.length < 2) return [];
+  const ensembles = groups.map((configs) => ({
+    hosts: [...new Set(configs.flatMap(listedHosts))],
+    files: [...new Set(configs.map(({ firstSetting }) => firstSetting.file))],
+    store: new ConfigStore(),
+  }));
+  const nearestStore = (file: string) => findNearestEnsemble(file, ensembles)?.store;
+  const storeOf = (config: ConfigFile) =>
+    ensembles[groups.findIndex((group) => group.includes(config))]?.store ??
+    (config.container ? undefined : nearestStore(config.firstSetting.file)) ??
+    all;
+
+  const configs = all.configs.splice(0);
+  for (const config of configs) storeOf(config).configs.push(config);
+  for (const myid of all.myids.splice(0)) {
+    const config = configs.find((one) => myidBelongsToConfig(myid, one, configs));
+    (config ? storeOf(config) : nearestStore(myid.evidence.file))?.myids.push(myid);
+  }
+  for (const container of all.containers.splice(0)) {
+    const config = configs.find(
+      ({ origin, container: own }) => origin === container.origin && own?.name === container.name,
+    );
+    (config ? storeOf(config) : all).containers.push(container);
+  }
+  for (const epoch of all.epochs.splice(0)) nearestStore(epoch.evidence.file)?.epochs.push(epoch);
+  for (const data of all.dataFiles.splice(0)) nearestStore(data.evidence.file)?.dataFiles.push(data);
+  for (const manifest of all.objects.splice(0)) {
+    for (const { hosts, store } of ensembles) {
+      const sets = manifest.sets.filter(({ name }) =>
+        hosts.some((host) => host.replace(/-\d+(?:\..*)?$/, "") === name),
+      );
+      store.objects.push({ ...manifest, sets });
+    }
+  }
+  return ensembles;
+}
+
+/** Matches by the host names in the logs, or else by the closest path. */
+export function findEnsembleOfLogs(
+  ensembles: readonly ConfiguredEnsemble[],
+  logs: readonly { readonly file: string; readonly tail: TailBuffer }[],
+): ConfiguredEnsemble | undefined {
+  if (ensembles.length === 0) return undefined;
+  // Use only real log lines: a zoo.cfg in the same file could be from another ensemble.
+  const lines = logs.flatMap(({ tail }) =>
+    tail.text.split("\n").filter((line) => /\b(?:INFO|WARN|ERROR)\b/.test(line)),
+  );
+  const addressed = new Set(lines.flatMap((line) => line.toLowerCase().match(/(?<![\w.-])[\w.-]+(?=\/|:\d)/g) ?? []));
+  const named = ensembles.filter(({ hosts }) => hosts.some((host) => addressed.has(host)));
+  if (named.length === 1) return named[0];
+  const [nearest, ...others] = new Set(logs.map(({ file }) => findNearestEnsemble(file, ensembles)));
+  return others.length === 0 ? nearest : undefined;
+}
+
+function findNearestEnsemble(file: string, ensembles: readonly ConfiguredEnsemble[]): ConfiguredEnsemble | undefined {
+  const fileGroups = ensembles.map(({ files }) => files);
+  const index = findClosestGroup(file, fileGroups);
+  return index === undefined ? undefined : ensembles[index];
+}
+
+function listedHosts({ servers }: ConfigFile): string[] {
+  const hosts = [...servers.values()].flatMap(({ endpoints }) => endpoints.map(({ host }) => host.toLowerCase()));
+  return [...new Set(hosts)].filter((host) => !isWildcard(host));
+}
+
+/** Server lists with no host in common are separate ensembles. Groups that list no hosts are dropped. */
+function groupConfigsByEnsemble(configs: readonly ConfigFile[], myids: readonly MyidFile[]): ConfigFile[][] {
+  const variants = labelAlternativeServices(configs, myids);
+  const groups = groupBy(configs, (config) => variants.get(config)).flatMap(groupBySharedHosts);
+  return groups.filter((group) => group.some((config) => listedHosts(config).length > 0));
+}
+
+function groupBySharedHosts(configs: readonly ConfigFile[]): ConfigFile[][] {
+  let groups: { hosts: Set<string>; members: Set<ConfigFile> }[] = [];
+  for (const config of configs) {
+    const own = identifyingHosts(config);
+    const related = groups.filter(({ hosts }) =>
+      [...hosts].some((host) => own.some((one) => mayBeSameHost(one, host))),
+    );
+    const [group = { hosts: new Set<string>(), members: new Set<ConfigFile>() }, ...joined] = related;
+    for (const host of [...own, ...joined.flatMap(({ hosts }) => [...hosts])]) group.hosts.add(host);
+    for (const member of [config, ...joined.flatMap(({ members }) => [...members])]) group.members.add(member);
+    groups = related.length === 0 ? [...groups, group] : groups.filter((one) => !joined.includes(one));
+  }
+  return groups.map(({ members }) => configs.filter((config) => members.has(config)));
+}
+
+function identifyingHosts(config: ConfigFile): string[] {
+  const { container, servers } = config;
+  const hosts = listedHosts(config).map((host) => (isLoopbackHost(host) ? "localhost" : host));
+  if (!container?.name) return hosts;
+  return [container.name.toLowerCase(), ...hosts.filter((host) => host !== "localhost" || servers.size > 1)];
+}
+
+/** As with `zk1` and `zk1.example.com`. */
+function mayBeSameHost(one: string, other: string): boolean {
+  return one === other || one.startsWith(`${other}.`) || other.startsWith(`${one}.`);
+}
+
+/**
+ * Compose services that never run together, as in different profiles, may share an id. They get different labels, and
+ * so count as separate ensembles.
+ */
+function labelAlternativeServices(
+  configs: readonly ConfigFile[],
+  myids: readonly MyidFile[],
+): Map<ConfigFile, string | undefined> {
+  const ids = new Map(myids.map(({ file, id }) => [file, id]));
+  const services = configs.flatMap((config) => {
+    const { name, profiles } = config.container ?? {};
+    const { origin, file, firstSetting } = config;
+    if (!profiles || origin !== firstSetting.file) return [];
+    return [{ config, name, profiles, origin, profile: `${origin} ${profiles}`, id: ids.get(file) }];
+  });
+  const labels = new Set<string>();
+  for (const sameId of groupBy(services, ({ id }) => String(id))) {
+    for (const [index, one] of sameId.entries()) {
+      for (const earlier of one.id === undefined ? [] : sameId.slice(0, index)) {
+        if (earlier.origin !== one.origin) {
+          if (earlier.name === one.name && folderOf(earlier.origin) === folderOf(one.origin)) labels.add(one.origin);
+        } else if (areExclusive(earlier.profiles, one.profiles)) labels.add(one.profile);
+      }
+    }
+  }
+  return new Map(
+    services.map(({ config, origin, profile }) => [config, [profile, origin].find((one) => labels.has(one))]),
+  );
+}
+
+function areExclusive(profiles: readonly string[], others: readonly string[]): boolean {
+  return profiles.length > 0 && others.length > 0 && !profiles.some((profile) => others.includes(profile));
+}

@@ -1,0 +1,232 @@
+/**
+ * Step-by-step instructions for moving or removing a server's data. Every fix that touches data must use these texts.
+ *
+ * Run `npm run test:real` after a change: `test/suites/real/procedures` follows the steps on real servers.
+ */
+
+import { list, pluralForm } from "../../../core/messages/grammar.en.ts";
+import { type Advice, advice, numberSteps } from "./advice.ts";
+import { findNewFiles, type Overwritten } from "./format.ts";
+import type { Names } from "./names.ts";
+import { findNewestData, initial, restart, start, stop } from "./steps.en.ts";
+
+/** Always name both folders: a server does not start if it has transaction logs but no snapshot. */
+const folders = "version-2 folders (in dataDir, and in dataLogDir if that is set)";
+
+const askMode = "echo srvr | nc HOST 2181";
+
+/** Even a healthy ensemble can lack writes that one server has, as after a time with two leaders. */
+const keepCopy = (name: string) => `Keep that backup: ${name} may hold the only copy of some acknowledged writes.`;
+
+const backUpEveryServer = `On every server, copy the ${folders} to a safe place. ${keepCopy("any server")}`;
+
+const newerWritesWarning =
+  "Restoring the old data undoes all writes made since the loss. Only the safety copies that you make below will still have those writes.";
+
+/** The ensemble keeps serving meanwhile. `change` is a step to take while the server is stopped. */
+export function resyncFromLeader(
+  names: Names,
+  sids: readonly number[],
+  { hosts = [] as readonly string[], change = "" } = {},
+): Advice {
+  const isSeveral = sids.length + hosts.length > 1;
+  const all = names.affected(sids, hosts);
+  const name = isSeveral ? "that server" : all;
+  const inTurn = isSeveral ? ", one server at a time. Pick one, do all the steps for that server, then repeat" : "";
+  return advice`Replace the data of ${all} with the leader's data${inTurn}:${numberSteps([
+    `Check that the other servers have a leader, and are a quorum without ${name} (${askMode}). If not, do not continue.`,
+    advice`${stop(sids, `Stop ${name}`)}.`,
+    `On ${name}, copy the ${folders} to a safe place. ${keepCopy(name)}`,
+    change,
+    `On ${name}, remove those version-2 folders. Keep the myid file.`,
+    `Start ${name}, and wait until ${name} answers srvr with a Mode line.`,
+  ])}`;
+}
+
+/**
+ * Returns instructions for replacing the data of all servers with one server's data.
+ *
+ * The user must empty the other servers. A leader compares only zxids, and would not notice that a follower has
+ * different data (`LearnerHandler.syncFollower`).
+ *
+ * The user then starts the source server and only as many empty servers as a quorum needs. With more, the empty servers
+ * could form a quorum alone and elect a leader that has no data.
+ *
+ * @param source the server whose data is kept, or an instruction for choosing it
+ * @param change an instruction to follow while all servers are stopped
+ */
+export function rebuildFrom(names: Names, source: number | string, change = ""): Advice {
+  const name = typeof source === "number" ? names.of(source) : "the source server";
+  return numberSteps([
+    typeof source === "string" ? source : "",
+    advice`Stop the clients, then ${stop("all", "stop all servers")}.`,
+    backUpEveryServer,
+    change,
+    `On all servers other than ${name}, remove those version-2 folders. Keep the myid files.`,
+    `Start ${name}. Then start just enough other voting servers for a quorum, and no more: one in an ensemble of three, two in an ensemble of five.`,
+    `Wait until ${name} answers with Mode: leader (${askMode}). Check with zkCli.sh that your data is there.`,
+    "Start the remaining servers, then the clients.",
+  ]);
+}
+
+export function joinServers(names: Names, change: string): Advice {
+  return advice`ZooKeeper cannot merge the data of several servers. Build the ensemble from one server's data:${rebuildFrom(
+    names,
+    "Choose the server whose data you want to keep. This is the source server.",
+    `${change} Do not start any server yet.`,
+  )}`;
+}
+
+export function addStepsForExistingData(names: Names, fix: string): Advice {
+  return advice`If the servers already hold data, do not simply change the configuration and restart: follow the numbered steps.\n${fix}\n${joinServers(names, "Change the configuration as described above.")}`;
+}
+
+export function restoreLostData(names: Names): Advice {
+  return advice`${newerWritesWarning} Restore the data as follows:${rebuildFrom(
+    names,
+    `Look for the lost data on another server, on an old disk or in a backup. If there is no such copy, do not continue. The source server is the server with the newest copy, or any voting server if you use a disk or backup. ${findNewestData}`,
+    "If you use a disk or backup, replace the version-2 folders of the source server with the folders from there.",
+  )}`;
+}
+
+export function rescueOverwritten(names: Names, finding: Overwritten): Advice {
+  const [sid = 0] = finding.sids;
+  const files = findNewFiles(finding);
+  const which =
+    "above" in files
+      ? `whose hexadecimal suffix is greater than ${files.above}`
+      : `last modified at or after ${files.since ?? "the synchronization quoted above"} (log time)`;
+  const steps = rebuildFrom(
+    names,
+    sid,
+    `On ${names.of(sid)}, remove from those folders every snapshot.* and log.* file ${which}. Keep all other files. If no snapshot.* or log.* file would remain, do not continue: you need a backup.`,
+  );
+  const mixed =
+    "above" in files
+      ? ""
+      : `\nIf ${names.of(sid)} was not restarted before that time, one log.* file may hold both old and new writes. To see the writes in that file, run zkTxnLogToolkit.sh on its safety copy.`;
+  return advice`Act now: the older files of ${names.of(sid)} hold the data until they are purged. ${newerWritesWarning}${steps}${mixed}`;
+}
+
+export function saveAbandonedWrites(names: Names, sids: readonly number[]): string {
+  return `Act now, before old files are purged: ${names.of(sids)} may hold the only copy of some acknowledged writes. On every server, copy the ${folders} to a safe place. ZooKeeper cannot merge the data. Read the copied log.* files of ${names.of(sids)} with zkTxnLogToolkit.sh, and repeat the writes that are missing.`;
+}
+
+function changeFiles(names: Names, sids: readonly number[], change: string): Advice {
+  const name = names.affected(sids);
+  return numberSteps([
+    advice`${stop(sids, `Stop ${name}`)}, if still running.`,
+    `On ${name}, copy the ${folders} to a safe place.`,
+    change,
+    `Start ${name}.`,
+  ]);
+}
+
+/** `files` has the names of the logs, if they are known. */
+export function removeEmptyLogs(names: Names, sids: readonly number[], files?: readonly string[]): Advice {
+  const name = names.affected(sids);
+  return files
+    ? advice`${list(files)} ${pluralForm(files, "has", "have")} 0 bytes, so removing ${pluralForm(files, "it", "them")} loses nothing:${changeFiles(names, sids, `On ${name}, remove only ${list(files)} from version-2, and make room on the disk.`)}`
+    : advice`Remove the empty file:${changeFiles(names, sids, `On ${name}, remove only the empty log.* file from version-2.`)}`;
+}
+
+export function sortDataFiles(names: Names, sids: readonly number[]): Advice {
+  return advice`Put each file into the right folder:${changeFiles(names, sids, `On ${names.affected(sids)}, move log.* to the version-2 folder in dataLogDir, and snapshot.* to the one in dataDir. If all files are in dataDir, you can remove dataLogDir from zoo.cfg instead.`)}`;
+}
+
+export function loadLogWithGap(names: Names, sids: readonly number[]): Advice {
+  return advice`ZooKeeper 3.9.3 and earlier load a transaction log even if it has a gap, and then write a new snapshot. The missing transactions stay lost. Start the server once with such a version:${changeFiles(names, sids, `Switch ${names.affected(sids)} to 3.9.2, or to its previous version, for one start.`)}`;
+}
+
+export function restoreFromBackup(
+  names: Names,
+  sids: readonly number[],
+  { isLogDamaged }: { isLogDamaged: boolean },
+): Advice {
+  const name = names.affected(sids);
+  const withoutBackup = isLogDamaged
+    ? "Without a backup, remove only the last log.* file: what was written to that file since the last snapshot is lost (nothing, if the file has 0 bytes)."
+    : `Without a backup, ${name} can only start with empty folders, and all data is lost.`;
+  return advice`No other server has this data, so restore a backup:${changeFiles(names, sids, `Replace the version-2 folders of ${name} with those of an earlier backup. ${withoutBackup}`)}`;
+}
+
+/** The servers that still have data start first, so that an empty server cannot be elected. */
+const startEmptyServersLast = [
+  "Start every server that has data, if not running. Then start only as many of the empty servers as are needed for a quorum: more could elect a leader without the data.",
+  `Wait until there is a leader (${askMode}), then start the remaining servers.`,
+];
+
+export function moveDataDir(names: Names, sids: readonly number[]): Advice {
+  const name = names.affected(sids);
+  return numberSteps([
+    `Set dataDir of ${name}, and dataLogDir if that is set, to new folders that are not cleaned up. Keep the old folders.`,
+    `If the old dataDir still has a version-2 folder, copy the ${folders} from the old folders into the new ones.`,
+    "Write the server's id into the file myid in the new dataDir.",
+    ...startEmptyServersLast,
+  ]);
+}
+
+export function separateDataDirs(names: Names, sids: readonly number[], folder: string): Advice {
+  const sharers = sids.length < 2 ? "the servers that share the folder" : names.of(sids);
+  return numberSteps([
+    advice`${stop(sids.length < 2 ? "each" : sids, `Stop ${sharers}`)}.`,
+    `Copy ${folder} to a safe place.`,
+    `Give ${sharers} a new dataDir each (and a new dataLogDir, if that is set), with its own myid file.`,
+    `If the data is not needed, or if the other servers have a leader (${askMode}), start ${sharers}. You are done.`,
+    `Copy the ${folders} from the old folders into the new folders of ${sids.length < 2 ? "one server" : names.of(sids[0])} only.`,
+    ...startEmptyServersLast,
+  ]);
+}
+
+/** For a standalone server that blocks the client port of an ensemble member. */
+export function replaceStandalone(names: Names, sids: readonly number[], log: string): Advice {
+  const name = names.affected(sids);
+  return advice`What clients wrote to the standalone server is not in the ensemble.${numberSteps([
+    `Stop the standalone server (its log is ${log}).`,
+    `On the standalone server, copy the ${folders} to a safe place.`,
+    `If ${name} uses other folders, start ${name}. You are done.`,
+  ])}\nContinue only if the two servers share their folders. ${resyncFromLeader(names, sids)}`;
+}
+
+export function electNewestData(names: Names, leaders: readonly number[]): Advice {
+  return numberSteps([
+    backUpEveryServer,
+    advice`With all servers up, ${restart(names, leaders, `restart ${names.affected(leaders)}`)}, so that the server with the newest data is elected.`,
+  ]);
+}
+
+/**
+ * For `db.autocreate=false`. zkServer-initialize.sh would put the marker file in dataDir, but ZooKeeper looks for it in
+ * dataLogDir (`FileTxnSnapLog.restore`).
+ */
+export function initializeEnsemble(): Advice {
+  return numberSteps([
+    advice`${stop("all", "Stop all servers")}.`,
+    backUpEveryServer,
+    "On every server, remove all files from those version-2 folders.",
+    "On every server, create an empty file named initialize in dataLogDir, or in dataDir if dataLogDir is not set. This allows one start with an empty database.",
+    "Start all servers.",
+  ]);
+}
+
+export function replaceContainer(): Advice {
+  return numberSteps([
+    "Copy dataDir and dataLogDir from the container to a safe place (docker cp).",
+    "Remove the container (docker rm). Create the new container without starting it (docker create).",
+    "Unless the new container mounts the same data, copy both folders into it (docker cp). The user that runs ZooKeeper must own them.",
+    "Start the new container (docker start).",
+  ]);
+}
+
+/** Warns against deleting files by hand, because even the oldest transaction log may hold the newest writes. */
+export function freeDiskSpace(names: Names, sids: readonly number[], hosts: readonly string[] = []): Advice {
+  const name = names.affected(sids, hosts);
+  return advice`Add disk space on ${name} (df -h; df -i for inodes). Do not delete files in version-2 by hand: even the oldest log.* file may be needed. To free space there:${numberSteps(
+    [
+      `On ${name}, copy the ${folders} to another disk.`,
+      `On ${name}, run zkCleanup.sh -n 3. This keeps three snapshots and the logs that they need.`,
+      "Set autopurge.purgeInterval=1 in zoo.cfg, so that old files are purged every hour.",
+      advice`${initial(start(names, hosts.length > 0 ? [] : sids, `start ${name}, if not running`))}.`,
+    ],
+  )}`;
+}

@@ -1,0 +1,211 @@
+/** `./procedures.en.ts` gives the reasons for the steps. */
+
+import { list } from "../../../core/messages/grammar.zh-CN.ts";
+import { type Advice, advice, numberSteps } from "./advice.ts";
+import { findNewFiles, type Overwritten } from "./format.ts";
+import type { Names } from "./names.ts";
+import { findNewestData, start } from "./steps.zh-CN.ts";
+
+const folders = "version-2 目录（dataDir 下的；如果设置了 dataLogDir，还有 dataLogDir 下的）";
+
+const askMode = "echo srvr | nc HOST 2181";
+
+const keepCopy = (name: string) => `请保留这份备份：有些已确认的写入可能只保存在${name}上。`;
+
+const backUpEveryServer = `在每台服务器上，把 ${folders}备份到安全的位置。${keepCopy("某一台服务器")}`;
+
+export const oneAtATime = "（集群有 Leader 时，等上一台重新加入后再重启下一台）";
+
+export function restart(names: Names, sids: readonly number[]): string {
+  const name = names.affected(sids);
+  return sids.length > 1 ? `逐台重启${name.trimEnd()}${oneAtATime}` : `重启${name.trimEnd()}`;
+}
+
+export function resyncFromLeader(
+  names: Names,
+  sids: readonly number[],
+  { hosts = [] as readonly string[], change = "" } = {},
+): Advice {
+  const isSeveral = sids.length + hosts.length > 1;
+  const all = names.affected(sids, hosts);
+  const name = isSeveral ? "该服务器" : all;
+  return advice`用 Leader 的数据替换${all}的数据${isSeveral ? "，每次只处理一台。做完全部步骤再换下一台" : ""}：${numberSteps(
+    [
+      `确认其余服务器有 Leader，并且不算${name}也能过半（${askMode}）。否则不要继续。`,
+      `停止${name.trimEnd()}。`,
+      `在${name}上，把 ${folders}备份到安全的位置。${keepCopy(name)}`,
+      change,
+      `在${name}上，删除上述 version-2 目录。保留 myid 文件。`,
+      `启动${name.trimEnd()}，等到${name}对 srvr 的应答中出现 Mode 一行。`,
+    ],
+  )}`;
+}
+
+export function rebuildFrom(names: Names, source: number | string, change = ""): Advice {
+  const name = typeof source === "number" ? names.affected([source]) : "源服务器";
+  return numberSteps([
+    typeof source === "string" ? source : "",
+    "先停止客户端，再停止所有服务器。",
+    backUpEveryServer,
+    change,
+    `在除${name}以外的所有服务器上，删除上述 version-2 目录。保留 myid 文件。`,
+    `先启动${name.trimEnd()}，再启动其他有投票权的服务器，数量以加上${name}刚好过半为准：三台的集群再启动一台，五台的集群再启动两台。`,
+    `等到${name}应答 Mode: leader（${askMode}），再用 zkCli.sh 确认数据都在。`,
+    "启动其余服务器，最后启动客户端。",
+  ]);
+}
+
+export function joinServers(names: Names, change: string): Advice {
+  return advice`ZooKeeper 不能合并多台服务器的数据。请以其中一台的数据为准组建集群：${rebuildFrom(
+    names,
+    "选定要保留数据的那台服务器，下面称为源服务器。",
+    `${change}暂时不要启动任何服务器。`,
+  )}`;
+}
+
+export function addStepsForExistingData(names: Names, fix: string): Advice {
+  return advice`如果这些服务器上已有数据，不要改完配置就直接重启，请按下面的编号步骤操作。\n${fix}\n${joinServers(names, "按上面的说明修改配置。")}`;
+}
+
+export function restoreLostData(names: Names): Advice {
+  return advice`恢复出的数据不包含丢失之后的写入，这些写入只保留在下面步骤所做的备份中。恢复步骤如下：${rebuildFrom(
+    names,
+    `在其他服务器、旧磁盘或以前的备份中寻找丢失的数据；找不到就不要继续。以数据最新的那台为源服务器；如果使用旧磁盘或以前的备份，任选一台有投票权的服务器作为源服务器。${findNewestData}`,
+    "如果使用旧磁盘或以前的备份，用其中的 version-2 目录替换源服务器的 version-2 目录。",
+  )}`;
+}
+
+export function rescueOverwritten(names: Names, finding: Overwritten): Advice {
+  const [sid = 0] = finding.sids;
+  const files = findNewFiles(finding);
+  const which =
+    "above" in files
+      ? `十六进制后缀大于 ${files.above} `
+      : `最后修改时间不早于${files.since === null ? "上面那次同步" : ` ${files.since}`}（以日志时间为准）`;
+  const steps = rebuildFrom(
+    names,
+    sid,
+    `在${names.affected([sid])}的上述目录中，删除${which}的所有 snapshot.* 和 log.* 文件，保留其他文件。如果这样会一个 snapshot.* 或 log.* 文件都不剩，就不要继续：只能从以前的备份恢复。`,
+  );
+  const mixed =
+    "above" in files
+      ? ""
+      : `\n如果${names.affected([sid])}在那之前没有重启过，可能有一个 log.* 文件同时含有新旧写入。请用 zkTxnLogToolkit.sh 查看该文件的备份。`;
+  return advice`请立即处理：${names.subject(sid)}的旧文件在被自动清理之前还保存着数据。恢复出的数据不包含丢失之后的写入，这些写入只保留在下面步骤所做的备份中。${steps}${mixed}`;
+}
+
+export function saveAbandonedWrites(names: Names, sids: readonly number[]): string {
+  const name = names.affected(sids);
+  return `请在旧文件被自动清理之前立即处理：有些已确认的写入可能只保存在${name}上。在每台服务器上，把 ${folders}备份到安全的位置。ZooKeeper 不能合并两边的数据。请用 zkTxnLogToolkit.sh 查看${name}的 log.* 文件的备份，再重做缺少的写入。`;
+}
+
+function changeFiles(names: Names, sids: readonly number[], change: string): Advice {
+  const name = names.affected(sids);
+  return numberSteps([
+    `如果${name}还在运行，先停止${name.trimEnd()}。`,
+    `在${name}上，把 ${folders}备份到安全的位置。`,
+    change,
+    `启动${name.trimEnd()}。`,
+  ]);
+}
+
+export function removeEmptyLogs(names: Names, sids: readonly number[], files?: readonly string[]): Advice {
+  const name = names.affected(sids);
+  return files
+    ? advice`${list(files)} 是 0 字节，删除不会丢数据：${changeFiles(names, sids, `在${name}上，只从 version-2 目录删除 ${list(files)}，并清出磁盘空间。`)}`
+    : advice`删除空文件：${changeFiles(names, sids, `在${name}上，只从 version-2 目录删除那个空的 log.* 文件。`)}`;
+}
+
+export function sortDataFiles(names: Names, sids: readonly number[]): Advice {
+  return advice`把文件放回各自的目录：${changeFiles(names, sids, `在${names.affected(sids)}上，把 log.* 移到 dataLogDir 的 version-2 目录，把 snapshot.* 移到 dataDir 的 version-2 目录。如果所有文件都在 dataDir 中，也可以改为从 zoo.cfg 中去掉 dataLogDir。`)}`;
+}
+
+export function loadLogWithGap(names: Names, sids: readonly number[]): Advice {
+  return advice`即使事务日志中间有缺失，3.9.3 及以前的版本也能加载，并写出新的快照。缺少的事务无法找回。请用这样的版本启动一次：${changeFiles(names, sids, `把${names.affected(sids)}临时换成 3.9.2 或升级前的版本，用于下一次启动。`)}`;
+}
+
+export function restoreFromBackup(
+  names: Names,
+  sids: readonly number[],
+  { isLogDamaged }: { isLogDamaged: boolean },
+): Advice {
+  const name = names.affected(sids);
+  const withoutBackup = isLogDamaged
+    ? "没有以前的备份时，只删除最后一个 log.* 文件：上次快照之后写进该文件的数据会丢失（如果该文件是 0 字节，就没有损失）。"
+    : `没有以前的备份，${name.trimStart()}就只能用空目录重新开始，所有数据都会丢失。`;
+  return advice`其他服务器都没有这份数据，只能从备份恢复：${changeFiles(names, sids, `用以前的备份替换${name}的 version-2 目录。${withoutBackup}`)}`;
+}
+
+const startEmptyServersLast = [
+  "先启动所有有数据但还没有运行的服务器。再启动没有数据的服务器，数量以刚好过半为准：启动得更多，就可能选出没有数据的 Leader。",
+  `等到选出 Leader（${askMode}），再启动其余服务器。`,
+];
+
+export function moveDataDir(names: Names, sids: readonly number[]): Advice {
+  const name = names.affected(sids);
+  return numberSteps([
+    `把${name}的 dataDir 改到不会被清理的新目录；如果设置了 dataLogDir，也同样修改。保留原来的目录。`,
+    `如果原来的 dataDir 中还有 version-2 目录，把原来的 ${folders}复制到对应的新目录。`,
+    "在新的 dataDir 中新建文件 myid，写入服务器 ID。",
+    ...startEmptyServersLast,
+  ]);
+}
+
+export function separateDataDirs(names: Names, sids: readonly number[], folder: string): Advice {
+  const sharers = sids.length < 2 ? "共用该目录的服务器" : names.affected(sids);
+  return numberSteps([
+    `停止${sharers.trimEnd()}。`,
+    `把 ${folder} 备份到安全的位置。`,
+    `给${sharers}各设置一个新的 dataDir（如果设置了 dataLogDir，也各用一个新目录），并写好各自的 myid 文件。`,
+    `如果不再需要这些数据，或者其余服务器有 Leader（${askMode}），启动${sharers}即可，不必执行后面的步骤。`,
+    `把原来的 ${folders}只复制到${sids.length < 2 ? "其中一台服务器" : ` ${names.of(sids[0])} `}的新目录。`,
+    ...startEmptyServersLast,
+  ]);
+}
+
+export function replaceStandalone(names: Names, sids: readonly number[], log: string): Advice {
+  const name = names.affected(sids);
+  return advice`客户端写到单机服务器的数据不在集群中。${numberSteps([
+    `停止那台单机服务器（日志为 ${log}）。`,
+    `在单机服务器上，把 ${folders}备份到安全的位置。`,
+    `如果${name}用的是其他目录，启动${name}即可。`,
+  ])}\n只有两者共用目录时才继续。${resyncFromLeader(names, sids)}`;
+}
+
+export function electNewestData(names: Names, leaders: readonly number[]): Advice {
+  return numberSteps([
+    backUpEveryServer,
+    `在所有服务器都在线时重启${names.affected(leaders).trimEnd()}，让数据最新的服务器当选。`,
+  ]);
+}
+
+export function initializeEnsemble(): Advice {
+  return numberSteps([
+    "停止所有服务器。",
+    backUpEveryServer,
+    "在每台服务器上，删除上述 version-2 目录中的所有文件。",
+    "在每台服务器的 dataLogDir 中（如果没有设置 dataLogDir，就在 dataDir 中）新建一个名为 initialize 的空文件。该文件允许用空数据库启动一次。",
+    "启动所有服务器。",
+  ]);
+}
+
+export function replaceContainer(): Advice {
+  return numberSteps([
+    "把容器中的 dataDir 和 dataLogDir 备份到安全的位置（docker cp）。",
+    "删除该容器（docker rm）。创建新的容器，但先不要启动（docker create）。",
+    "如果新容器没有挂载同一份数据，把这两个目录复制到新容器中（docker cp）。目录的所有者必须是运行 ZooKeeper 的用户。",
+    "启动新容器（docker start）。",
+  ]);
+}
+
+export function freeDiskSpace(names: Names, sids: readonly number[], hosts: readonly string[] = []): Advice {
+  const name = names.affected(sids, hosts);
+  return advice`为${name}增加磁盘空间（df -h；inode 用 df -i 查看）。不要手工删除 version-2 中的文件：最旧的 log.* 文件也可能还有用。要清理该目录：${numberSteps(
+    [
+      `在${name}上，把 ${folders}备份到另一块磁盘。`,
+      `在${name}上运行 zkCleanup.sh -n 3。该命令会保留三个快照及其所需的日志。`,
+      "在 zoo.cfg 中设置 autopurge.purgeInterval=1，每小时自动清理旧文件。",
+      advice`${start(names, hosts.length > 0 ? [] : sids, `如果${name}没有运行，启动${name.trimEnd()}`)}。`,
+    ],
+  )}`;
+}

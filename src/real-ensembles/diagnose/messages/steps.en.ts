@@ -1,0 +1,43 @@
+/** The steps that start or stop servers. A fix that words such a step by itself gets no warning about the quorum. */
+
+import { capitalize } from "../../../core/messages/grammar.en.ts";
+import type { Step } from "./advice.ts";
+import type { Names } from "./names.ts";
+
+/** Ends a sentence such as "Restart S1 and S2". */
+export const oneAtATime =
+  "one at a time. If the ensemble has a leader, wait for each server to rejoin before you restart the next";
+
+export function start(names: Names, sids: readonly number[], text = `start ${names.affected(sids)}`): Step {
+  const ifRunning = (up: readonly number[], down: readonly number[]) =>
+    down.length === 0 ? `restart ${names.of(up)}` : `restart ${names.of(up)}, and start ${names.of(down)}`;
+  return { action: "start", target: sids, text, ifRunning };
+}
+
+export function startAgain(names: Names, sids: readonly number[]): Step {
+  return start(names, sids, `start ${names.affected(sids)} again`);
+}
+
+export function stop(target: Step["target"], text: string): Step {
+  return { action: "stop", target, text };
+}
+
+/** The caller must add the final ".". */
+export function restart(names: Names, sids: readonly number[], text?: string): Step {
+  const usual = sids.length > 1 ? `restart ${names.affected(sids)} ${oneAtATime}` : `restart ${names.affected(sids)}`;
+  return { action: "restart", target: sids, text: text ?? usual };
+}
+
+export function restartEach(text = `restart the servers ${oneAtATime}`): Step {
+  return { action: "restart", target: "each", text };
+}
+
+/** For a step that begins a sentence. */
+export function initial(step: Step): Step {
+  const text = capitalize(step.text);
+  if (step.action !== "start") return { ...step, text };
+  return { ...step, text, ifRunning: (up, down) => capitalize(step.ifRunning(up, down)) };
+}
+
+export const findNewestData =
+  "To find the newest data, run zk-elect diagnose DIR1 DIR2, where each DIR has one server's dataDir and dataLogDir.";

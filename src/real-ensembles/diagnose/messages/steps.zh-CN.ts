@@ -1,0 +1,14 @@
+/** The warnings come from the steps of the English fix. Only a start is needed here, because its wording can change. */
+
+import { padAfterChinese } from "../../../core/messages/grammar.zh-CN.ts";
+import type { Step } from "./advice.ts";
+import type { Names } from "./names.ts";
+
+export function start(names: Names, sids: readonly number[], text = `启动${padAfterChinese(names.of(sids))}`): Step {
+  const ifRunning = (up: readonly number[], down: readonly number[]) =>
+    down.length === 0 ? `重启 ${names.of(up)}` : `重启 ${names.of(up)}，并启动 ${names.of(down)}`;
+  return { action: "start", target: sids, text, ifRunning };
+}
+
+export const findNewestData =
+  "要找出最新的数据，运行 zk-elect diagnose DIR1 DIR2，其中每个 DIR 含有一台服务器的 dataDir 和 dataLogDir。";

@@ -1,0 +1,232 @@
+import type { Unevaluated } from "../../../core/formats/containers/entrypoint.ts";
+import type { Finding } from "./finding.ts";
+import type { Supervisor } from "./finding-types/process-problems.ts";
+import type { Incident } from "./incident.ts";
+
+/** The findings, and a summary of the input that was checked. */
+export interface Diagnosis {
+  readonly looked: {
+    readonly logs: number;
+    readonly configs: number;
+    readonly myids: number;
+    /**
+     * Number of responses to status commands such as srvr, plus the number of files with other command output, such as
+     * that of kubectl or netstat.
+     */
+    readonly answers: number;
+    /** Number of epoch files, snapshots and transaction logs. */
+    readonly dataFiles: number;
+    /** The ids of the servers that wrote the logs. */
+    readonly servers: readonly number[];
+    readonly elections: number;
+  };
+  /**
+   * Present if one file holds several of the things that `looked` counts, as a Compose file does. `files` is the number
+   * of files that were used. `myids` leaves out the ids that come from container variables.
+   */
+  readonly given?: { readonly files: number; readonly myids: number };
+  readonly verdict: Verdict;
+  /** The pod or host names of servers whose ids were only guessed. The report shows these names instead of the ids. */
+  readonly names: readonly ServerName[];
+  /**
+   * Maps each zoo.cfg setting to the environment variable that sets it. Present if a Docker image generates zoo.cfg.
+   */
+  readonly variables?: Readonly<Record<string, string>>;
+  /**
+   * Variables, scripts or mounted files that the containers use, but whose content is not in the input. Findings that
+   * depend on them are left out.
+   */
+  readonly unchecked?: readonly Unevaluated[];
+  /** The leader and its followers at the end of the logs. */
+  readonly service: Leadership;
+  /** The facts that the suggested fixes take into account. Present if there are findings for one ensemble. */
+  readonly situation?: Situation;
+  /**
+   * The problems and notes to report, with the most important first. Among equally serious findings, causes come before
+   * symptoms, and earlier findings before later ones.
+   */
+  readonly findings: readonly Finding[];
+  /**
+   * Findings that are only symptoms of those in `findings`. The text report omits them, because they need no separate
+   * fix.
+   */
+  readonly explained: readonly Finding[];
+  readonly changes: readonly LeaderChange[];
+  /** The outages of the ensemble, and the long absences of its servers, in time order. */
+  readonly incidents: readonly Incident[];
+  /**
+   * Present if the servers' clocks differ by a second or more. It is the id of the server whose clock `incidents`,
+   * `changes` and `service` use. A quoted line keeps its own timestamp.
+   */
+  readonly clock?: number;
+  /** Present if the logs have so many elections that `incidents` covers only the latest thousand or so. */
+  readonly hasEarlierIncidents?: true;
+  /** Present if the logs are from more than one day. The text report then shows dates. */
+  readonly coversSeveralDays?: true;
+  /**
+   * One diagnosis per ensemble, if the logs are from several ensembles. The other fields then combine these diagnoses.
+   */
+  readonly ensembles?: readonly EnsembleDiagnosis[];
+}
+
+export interface EnsembleDiagnosis extends Omit<Diagnosis, "ensembles"> {
+  /** A label for the ensemble, such as its folder or the names of its log files. */
+  readonly name: string;
+  /** The ensemble's log files. */
+  readonly files: readonly string[];
+}
+
+/** The overall result: healthy, with problems, or inconclusive (`undecided`). */
+export type Verdict =
+  | { readonly kind: "healthy" | "problems" }
+  | {
+      readonly kind: "undecided";
+      readonly doubt: Doubt;
+      /** The last exception of each file that has one near its end. Present if there are any. They may be harmless. */
+      readonly exceptions?: readonly Quote[];
+    };
+
+/** A line of the input. */
+export interface Quote {
+  readonly file: string;
+  /** The line number, starting at 1. Null in a long log. */
+  readonly line: number | null;
+  readonly text: string;
+}
+
+/** The reason why a diagnosis is inconclusive. */
+export type Doubt =
+  /**
+   * The diagnosis is inconclusive because each log has only a few lines. `lines` is that number of lines, or null if it
+   * is not the same for all logs.
+   */
+  | { readonly why: "few-lines"; readonly lines: number | null }
+  /** The logs are excerpts with omitted lines. */
+  | { readonly why: "excerpt" }
+  /**
+   * The diagnosis is inconclusive because logs were given for too few servers. They do not prove that the leader has a
+   * quorum. `leader` is the leader that these logs name, or null.
+   */
+  | { readonly why: "one-view"; readonly leader: number | null }
+  /** The diagnosis is inconclusive because the logs end in the middle of an election. */
+  | { readonly why: "election" }
+  /** The server has no logging configuration, and writes no log. */
+  | { readonly why: "no-log" }
+  /** The log ends before the server has started. */
+  | { readonly why: "starting" }
+  /** The logs have only warnings and errors, or nothing about elections. */
+  | { readonly why: "no-states" }
+  /** The logs of the servers do not overlap in time. */
+  | { readonly why: "times" }
+  /** The input has client logs, but no server logs. */
+  | { readonly why: "client" }
+  /** The input has responses to srvr or mntr, but no logs. */
+  | { readonly why: "answers" }
+  /** There is a leader, but the servers in `sids` are still LOOKING. */
+  | { readonly why: "joining"; readonly sids: readonly number[] }
+  /** The logs end soon after startup. The servers in `sids` were unreachable, but may simply not have started yet. */
+  | { readonly why: "awaited"; readonly sids: readonly number[] }
+  /**
+   * The diagnosis is inconclusive because the input shows only that a client connected successfully. The server's own
+   * log is missing.
+   */
+  | { readonly why: "served" }
+  /**
+   * The diagnosis is inconclusive because the input shows only the state of hosts, such as ports, processes or
+   * firewalls. Only a leader listens on the quorum port, so `leader` is the host that does. It is null if the input
+   * does not show one such host clearly.
+   */
+  | { readonly why: "machines"; readonly leader: string | null }
+  /**
+   * The diagnosis is inconclusive because the input has no ZooKeeper log. It has only the log of a program that starts
+   * and monitors ZooKeeper, such as Exhibitor or Monit.
+   */
+  | { readonly why: "supervisor"; readonly by: Supervisor; readonly serves: boolean }
+  /** The input has files from a data directory, but no logs or status responses. */
+  | { readonly why: "data" }
+  /**
+   * The diagnosis is inconclusive because the input files in `files`, or errors in them, were not recognized. The
+   * configurations that could be read show no problem.
+   */
+  | { readonly why: "unread"; readonly files: readonly string[] }
+  /** The logs are from several ensembles. `groups` lists the files of each. */
+  | { readonly why: "mixed"; readonly groups: readonly (readonly string[])[] };
+
+/** The roles of the servers at the end of the logs. */
+export interface Leadership {
+  /** The id of the leader, or null if the input shows no leader with a quorum. */
+  readonly leader: number | null;
+  /**
+   * The id of a server that won an election, but is not known to have a quorum of followers. Null if the logs show a
+   * leader with a quorum, or if the election is still running.
+   */
+  readonly elected: number | null;
+  /** True if the ensemble is seen to work when the logs end: there is a leader, and it has a quorum. */
+  readonly isSeen: boolean;
+  readonly following: readonly number[];
+  /** The servers in `following` that are observers. Present only if there are any. */
+  readonly observing?: readonly number[];
+  /** Members that have a log in the input, but neither lead nor follow. Empty if no leader is known. */
+  readonly missing: readonly number[];
+  /**
+   * The time since which the ensemble has been running without some of its members. If several are missing, this is the
+   * earliest time. Null unless the time is known for each of them.
+   */
+  readonly missingSince: string | null;
+  /** Members for which no log was given. A member is not listed if a status response shows that it leads or follows. */
+  readonly unlogged: readonly number[];
+}
+
+/** The state of the servers at the end of the input, as far as it matters for a fix. */
+export interface Situation {
+  /** The servers that are known to run. A fix does not start them. */
+  readonly running: readonly number[];
+  /** The voting servers without which no quorum is left. A fix warns before it stops one of them. */
+  readonly needed: readonly number[];
+  /** The servers that can be stopped safely: they serve no clients, or the others are a quorum. */
+  readonly spare: readonly number[];
+  /** True if the members are known, and the ensemble is seen to work. Otherwise `needed` is an estimate. */
+  readonly isCertain: boolean;
+  /** The servers that reject their leader's lower epoch. In a new election, they could overwrite the others' data. */
+  readonly higherEpoch: readonly number[];
+  /** The zoo.cfg settings that fixes may suggest, but for which the Docker image in use has no variable. */
+  readonly unsettable: readonly string[];
+  /** The ZooKeeper releases that the logs name. A fix blames only a defect that one of them has. */
+  readonly releases?: readonly string[];
+}
+
+/**
+ * A change of leader. It lasts from the loss of the old leader until a new leader has a quorum, and may include several
+ * elections.
+ */
+export interface LeaderChange {
+  /** The number of the election that chose the new leader. */
+  readonly election: number;
+  /** The timestamp at which the first election after the loss of the old leader began. */
+  readonly at: string;
+  readonly leader: number;
+  /** The previous leader, or null if the logs do not show which server it was. */
+  readonly before: number | null;
+  /** The length of the outage in ms, or null if the logs do not show when service resumed. */
+  readonly recoveryMs: number | null;
+  /** Present if the outage began at an unknown earlier time, such as before a timeout whose length is unknown. */
+  readonly isLowerBound?: true;
+}
+
+/** A server whose id was taken from the name of its pod, container, host or log. */
+export interface ServerName {
+  readonly sid: number;
+  readonly name: string;
+}
+
+/**
+ * Records that a log file's server id was only guessed from a name, such as `zk2`. `name` is "" if the id came from a
+ * heading such as "Server 2" in a pasted text.
+ */
+export interface Assumed extends ServerName {
+  readonly file: string;
+}
+
+export function countParts({ logs, configs, myids, answers, dataFiles }: Diagnosis["looked"]): number {
+  return logs + configs + myids + answers + dataFiles;
+}

@@ -1,0 +1,110 @@
+import { list, padAfterChinese, padBeforeChinese } from "../../../core/messages/grammar.zh-CN.ts";
+import type { Messages } from "../messages/catalog.ts";
+import type { Names } from "../messages/names.ts";
+import { createNames } from "../messages/names.zh-CN.ts";
+import { duration } from "../messages/phrases.zh-CN.ts";
+import type { LeaderChange } from "../model/diagnosis.ts";
+import { messages as clientsMessages } from "../rules/clients/messages.zh-CN.ts";
+import { messages as containersMessages } from "../rules/containers/messages.zh-CN.ts";
+import { messages as dataMessages } from "../rules/data/messages.zh-CN.ts";
+import { messages as electionMessages } from "../rules/election/messages.zh-CN.ts";
+import { messages as generalMessages } from "../rules/general/messages.zh-CN.ts";
+import { messages as handshakeMessages } from "../rules/handshake/messages.zh-CN.ts";
+import { messages as identityMessages } from "../rules/identity/messages.zh-CN.ts";
+import { messages as membershipMessages } from "../rules/membership/messages.zh-CN.ts";
+import { messages as networkMessages } from "../rules/network/messages.zh-CN.ts";
+import { messages as processMessages } from "../rules/process/messages.zh-CN.ts";
+import { messages as replicationMessages } from "../rules/replication/messages.zh-CN.ts";
+import { messages as settingsMessages } from "../rules/settings/messages.zh-CN.ts";
+import { messages as startupMessages } from "../rules/startup/messages.zh-CN.ts";
+import { messages as statusMessages } from "../rules/status/messages.zh-CN.ts";
+import { messages as storageMessages } from "../rules/storage/messages.zh-CN.ts";
+import { messages as topologyMessages } from "../rules/topology/messages.zh-CN.ts";
+import { describeUnchecked, doubtText } from "./doubts.zh-CN.ts";
+import { incidentMessages } from "./incidents.zh-CN.ts";
+import type { DiagnoseMessages } from "./messages.en.ts";
+import { openingMessages } from "./opening.zh-CN.ts";
+
+const findings: Messages = {
+  ...clientsMessages,
+  ...containersMessages,
+  ...dataMessages,
+  ...electionMessages,
+  ...generalMessages,
+  ...handshakeMessages,
+  ...identityMessages,
+  ...membershipMessages,
+  ...networkMessages,
+  ...processMessages,
+  ...replicationMessages,
+  ...settingsMessages,
+  ...startupMessages,
+  ...statusMessages,
+  ...storageMessages,
+  ...topologyMessages,
+};
+
+export const messages: DiagnoseMessages = {
+  findings,
+  unchecked: describeUnchecked,
+  createNames,
+  resolved: (what, seen, others, names) =>
+    `已恢复：${what}${others.length === 0 ? "" : `${names.subject(others)}也出现过同样的问题。`}${seen ? `（${seen}）` : ""}`,
+  effect: (text) => `影响：${text}`,
+  fix: (text) => `解决方法：${text}`,
+  sameFix: "与上一条解决方法相同。",
+  checks: {
+    higherEpoch: (sids, names) =>
+      `暂时不要重启任何服务器。${names.subject(sids)}的 epoch 更高，重新选举可能覆盖数据，请先解决那个问题。`,
+    endsQuorum: (sids, isCertain, names) =>
+      `注意：集群${isCertain ? "已经" : "可能"}没有多余的投票服务器。${isCertain ? "" : "如果是这样，"}只要停止${padAfterChinese(names.of(sids))}${sids.length > 1 ? " 中的任何一台" : ""}，集群就不再过半，在该服务器恢复之前无法提供服务。`,
+    mayServe: (sids, names) =>
+      `注意：如果${sids.length === 0 ? "该服务器" : names.affected(sids)}正在提供服务，重启之前先确认其余服务器仍然过半。`,
+    unsettable: (setting) =>
+      `这个版本的镜像没有对应 ${setting} 的环境变量。要使用该设置，请把自己的 zoo.cfg 挂载到 /conf/zoo.cfg，或换用更新的镜像。`,
+  },
+  notes: "提示",
+  weight: (severity, seen, others, names) => {
+    const weight = [{ error: "错误", warning: "警告", note: "提示" }[severity], seen].filter(Boolean).join("，");
+    return others.length === 0 ? weight : `${weight}；${names.of(others)} 也报告了同样的问题`;
+  },
+  seen: (from, to, count) => {
+    if (count === 1) return `时间 ${from}`;
+    return from === to ? `时间 ${from}，共 ${count} 次` : `首次 ${from}，末次 ${to}，共 ${count} 次`;
+  },
+  looked: (problems, { logs, configs, myids, answers, dataFiles, servers: sids, elections }, files) => {
+    const parts = [
+      ...(logs > 0 ? [`${sids.length > 0 ? `${sids.length} 台服务器的 ` : ""}${logs} 份日志`] : []),
+      ...(configs > 0 ? [`${configs} 份配置`] : []),
+      ...(myids > 0 ? [`${myids} 个 myid 文件`] : []),
+      ...(answers > 0 ? [`${answers} 份状态输出`] : []),
+      ...(dataFiles > 0 ? [`${dataFiles} 个数据文件`] : []),
+    ];
+    const what = problems === 0 ? "没有发现问题" : `发现 ${problems} 个问题`;
+    const all = `${files === undefined ? "" : `${files} 个文件所含的 `}${list(parts)}`;
+    if (problems === null) return parts.length === 0 ? "已检查输入。" : `已检查 ${all}。`;
+    return `在${parts.length === 0 ? "输入" : ` ${all}`}${elections > 0 ? `（${elections} 次选举）` : ""}中${what}。`;
+  },
+  ensembles: (names) => `输入涉及 ${names.length} 个集群，下面分别诊断：${list(names)}。`,
+  ensemble: (name) => `集群 ${name}`,
+  undecided: (why) => `无法判断：${why}`,
+  lastExceptions: (count) => `${count === 1 ? "" : "各份日志中"}最后一个异常可能是线索：`,
+  space: "",
+  opening: openingMessages,
+  incidents: incidentMessages,
+  doubt: doubtText,
+  changes: (count, from, to, longestMs) =>
+    `${from === to ? `在 ${from}` : `从 ${from} 到 ${to}`}，共选出 ${count} 次 Leader${longestMs === 0 ? "" : `；服务最长中断 ${duration(longestMs)}`}。用 --json 可以列出每一次选举。`,
+  change: (at, change, names) => `${at}  ${describeElected(change, names)}${describeRecovery(change)}。`,
+};
+
+function describeElected({ leader, before }: LeaderChange, names: Names): string {
+  if (before === null) return `${names.of(leader)} 当选`;
+  return before === leader ? `${names.of(leader)} 再次当选` : `Leader 变为 ${names.of(leader)}`;
+}
+
+function describeRecovery({ recoveryMs, isLowerBound }: LeaderChange): string {
+  if (recoveryMs === null) return "";
+  const length = recoveryMs < 10_000 ? `${recoveryMs} ms` : duration(recoveryMs);
+  return `；${isLowerBound ? "至少 " : ""}${padBeforeChinese(length)}后恢复服务`;
+}

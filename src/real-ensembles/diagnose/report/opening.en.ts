@@ -1,0 +1,39 @@
+import { pluralForm } from "../../../core/messages/grammar.en.ts";
+import type { Names } from "../messages/names.ts";
+import type { Leadership } from "../model/diagnosis.ts";
+import { countIncidents } from "./incidents.en.ts";
+
+function describeRoles({ leader, following, observing = [] }: Leadership, names: Names): string {
+  const followers = following.filter((sid) => !observing.includes(sid));
+  const follow =
+    followers.length === 0 ? "" : `, and ${names.of(followers)} ${pluralForm(followers, "follows", "follow")}`;
+  const observe =
+    observing.length === 0 ? "" : ` ${names.of(observing)} ${pluralForm(observing, "observes", "observe")}.`;
+  return `${names.of(leader)} leads${follow}.${observe}`;
+}
+
+export const openingMessages = {
+  works: (service: Leadership, names: Names) =>
+    `The ensemble works at the end of the logs: ${describeRoles(service, names)}`,
+  leads: (service: Leadership, names: Names) =>
+    `${service.isSeen ? "At the end of the logs" : "According to its own log"}, ${describeRoles(service, names)}`,
+  isDown: "The ensemble does not work at the end of the logs: no leader has a quorum.",
+  noLeader: ({ elected, isSeen }: Leadership, names: Names): string => {
+    if (elected !== null)
+      return `${names.of(elected)} was elected, but these logs do not show that a quorum follows ${names.of(elected)}.`;
+    return isSeen
+      ? "The status output shows one leader, and the other servers follow."
+      : "These logs do not show a leader with a quorum.";
+  },
+  missing: (sids: readonly number[], since: string | null, names: Names) =>
+    since === null
+      ? `${names.subject(sids)} ${pluralForm(sids, "is", "are")} missing.`
+      : `${names.subject(sids)} ${pluralForm(sids, "has", "have")} been missing since ${since}.`,
+  lost: (afterZxid: string | null): string =>
+    afterZxid === null ? "Writes were lost." : `Some writes after zxid ${afterZxid} were lost.`,
+  hasTwoLeaders: "Writes may be lost, because the ensemble is split: it has more than one leader.",
+  hadTwoLeaders: "Writes may be lost, because two servers led at the same time.",
+  lessData: "Writes may be lost, because data was missing after a restart.",
+  count: (outages: number, absences: number) => `Earlier, the ensemble had ${countIncidents(outages, absences)}.`,
+  unlogged: (sids: readonly number[], names: Names) => `There is no log of ${names.of(sids)}.`,
+};

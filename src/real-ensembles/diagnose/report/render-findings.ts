@@ -1,0 +1,105 @@
+import type { Block } from "../../../core/render/document.ts";
+import { sanitize } from "../../../core/text/strip-control-characters.ts";
+import { shiftTimestamp } from "../../logs/time/shift-timestamp.ts";
+import type { Diagnosis, Quote } from "../model/diagnosis.ts";
+import { type Finding, includesAll, ofKind } from "../model/finding.ts";
+import { rules } from "../rules/index.ts";
+import { describeFinding } from "./describe-finding.ts";
+import type { DiagnoseMessages } from "./messages.en.ts";
+import { formatSpan } from "./times.ts";
+
+/** Call it in the order of the report, because a fix can refer to the one above. */
+export class FindingWriter {
+  readonly #diagnosis: Diagnosis;
+  readonly #messages: DiagnoseMessages;
+  #lastFix: string | undefined;
+
+  constructor(diagnosis: Diagnosis, messages: DiagnoseMessages) {
+    this.#diagnosis = diagnosis;
+    this.#messages = messages;
+  }
+
+  write(raw: Finding): Block[] {
+    const diagnosis = this.#diagnosis;
+    const messages = this.#messages;
+    const finding = sanitizeDeep(raw);
+    const { what, effect } = describeFinding(finding, messages, diagnosis);
+    const { evidence, first, count, sids, severity } = finding;
+    const lines = evidence.map(quoteBlock);
+    const namesFirst = rules.hasTag(finding, "ensemble-wide") || rules.hasTag(finding, "names-first-server");
+    const others = namesFirst ? sids.slice(1) : [];
+    const lastAt = findLastTimestamp(finding, diagnosis);
+    const seen = first?.at && lastAt ? messages.seen(...formatSpan(first.at, lastAt, diagnosis), count) : undefined;
+    const names = messages.createNames(diagnosis.names);
+    if (finding.past) return [{ kind: "heading", text: messages.resolved(what, seen, others, names) }, ...lines];
+    return [
+      { kind: "heading", text: what },
+      ...lines,
+      { kind: "entry", text: messages.weight(severity, seen, others, names) },
+      { kind: "entry", text: messages.effect(effect) },
+      ...this.writeFix(raw),
+    ];
+  }
+
+  writeFix(finding: Finding): Block[] {
+    if (finding.past) return [];
+    const messages = this.#messages;
+    const source = findHealedSplitBrain(finding, this.#diagnosis) ?? finding;
+    const { fix, fixLines } = describeFinding(sanitizeDeep(source), messages, this.#diagnosis);
+    if (fix === this.#lastFix) return [{ kind: "entry", text: messages.fix(messages.sameFix) }];
+    this.#lastFix = fix;
+    return fixLines.map(({ step, text }, index): Block => {
+      if (step !== undefined) return { kind: "entry", step, text };
+      return { kind: "entry", text: (index === 0 ? messages.fix(text) : text).trimEnd() };
+    });
+  }
+}
+
+/** Its fix also applies to the side that was overwritten, because a restore would undo the other side's writes. */
+function findHealedSplitBrain(loss: Finding, { findings }: Diagnosis): Finding | undefined {
+  if (loss.kind !== "overwritten") return undefined;
+  return ofKind("two-leaders", findings).find(
+    ({ ended, leaders, past }) => ended && !past && leaders.includes(loss.leader) && includesAll(ended.sids, loss.sids),
+  );
+}
+
+/** If the servers' clocks differ, it is on the clock of the first line. */
+function findLastTimestamp({ first, last }: Finding, { clock }: Diagnosis): string | null | undefined {
+  if (clock === undefined || !first?.at || !first.ms || !last?.ms || first.file === last.file) return last?.at;
+  return shiftTimestamp(first.at, last.ms - first.ms);
+}
+
+const maxQuoteLength = 160;
+const maxExceptionLength = 110;
+
+export function quoteBlock({ file, line, text }: Quote): Block {
+  const place = line === null ? file : `${file}:${line}`;
+  return { kind: "entry", text: `${place}  ${shortenQuote(text)}`.trimEnd(), whole: true };
+}
+
+const packagePrefix = /\b(?:[a-z][\w$]*\.){2,}(?=[A-Z])/g;
+
+const exception = /(?<![\w$.])[A-Z][\w$]*(?:Exception|Error)\b/g;
+
+/** If the line ends with an exception, cuts the middle, so that the exception stays visible. */
+function shortenQuote(text: string): string {
+  if (text.length <= maxQuoteLength) return text;
+  const plain = text.replace(packagePrefix, "");
+  if (plain.length <= maxQuoteLength) return plain;
+  const at = [...plain.matchAll(exception)].at(-1)?.index ?? 0;
+  const exceptionText = cutTo(maxExceptionLength, plain.slice(at));
+  const begin = plain.slice(0, Math.min(at, maxQuoteLength - exceptionText.length)).replace(/\s\S*$/, "");
+  return at + exceptionText.length <= maxQuoteLength ? cutTo(maxQuoteLength, plain) : `${begin} … ${exceptionText}`;
+}
+
+function cutTo(length: number, text: string): string {
+  return text.length <= length ? text : `${text.slice(0, length)}…`;
+}
+
+/** The strings come from untrusted files. */
+export function sanitizeDeep<T>(value: T): T {
+  if (typeof value === "string") return sanitize(value) as T;
+  if (Array.isArray(value)) return value.map(sanitizeDeep) as T;
+  if (value === null || typeof value !== "object") return value;
+  return Object.fromEntries(Object.entries(value).map(([key, inner]) => [key, sanitizeDeep(inner)])) as T;
+}

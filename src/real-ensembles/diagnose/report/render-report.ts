@@ -1,0 +1,102 @@
+import type { Block } from "../../../core/render/document.ts";
+import { sanitize } from "../../../core/text/strip-control-characters.ts";
+import { groupBy } from "../../../core/trace/lists.ts";
+import type { Names } from "../messages/names.ts";
+import { countParts, type Diagnosis, type Quote } from "../model/diagnosis.ts";
+import type { DiagnoseMessages } from "./messages.en.ts";
+import { writeOpening } from "./opening.ts";
+import { FindingWriter, quoteBlock, sanitizeDeep } from "./render-findings.ts";
+import { storyBlocks } from "./render-incidents.ts";
+import { arrangeStory, type Story } from "./story.ts";
+import { formatTime } from "./times.ts";
+
+export function buildDiagnosisBlocks(diagnosis: Diagnosis, messages: DiagnoseMessages): Block[] {
+  const { ensembles } = diagnosis;
+  if (!ensembles) return ensembleBlocks(diagnosis, messages);
+  return [
+    { kind: "line", text: messages.ensembles(ensembles.map(({ name }) => sanitize(name))), tone: "strong" },
+    ...ensembles.flatMap((one): Block[] => [
+      { kind: "title", text: messages.ensemble(sanitize(one.name)) },
+      ...ensembleBlocks(one, messages),
+    ]),
+  ];
+}
+
+function ensembleBlocks(raw: Diagnosis, messages: DiagnoseMessages): Block[] {
+  const diagnosis = { ...raw, names: sanitizeDeep(raw.names) };
+  const names = messages.createNames(diagnosis.names);
+  const story = arrangeStory(diagnosis);
+  const problems = story.others.filter(({ severity }) => severity !== "note");
+  const notes = story.others.filter(({ severity }) => severity === "note");
+  const opening = writeOpening(diagnosis, messages, names);
+  const writer = new FindingWriter(diagnosis, messages);
+  const blocks = doubtBlocks(diagnosis, messages, names);
+  if (opening.hasNews && opening.sentences.length > 0)
+    blocks.push({ kind: "line", text: opening.sentences.join(messages.space), tone: "strong" });
+  blocks.push(...problems.flatMap((finding) => writer.write(finding)));
+  blocks.push(...storyBlocks(story, diagnosis, messages, names, writer));
+  if (notes.some(({ past }) => !past)) blocks.push({ kind: "heading", text: messages.notes });
+  blocks.push(...notes.flatMap((finding) => writer.write(finding)));
+  const closing = [describeInput(diagnosis, story, messages), ...(opening.hasNews ? [] : opening.sentences)];
+  const isOnlyLine = blocks.length === 0;
+  blocks.push({ kind: "line", text: closing.join(messages.space), tone: isOnlyLine ? "strong" : "quiet" });
+  blocks.push(...uncheckedBlocks(diagnosis, messages), ...changeBlocks(diagnosis, messages, names));
+  return blocks;
+}
+
+/** The other changes are told with their outage. */
+function findChangesWithoutOutage({ changes, incidents }: Diagnosis): Diagnosis["changes"] {
+  const lengths = new Set(incidents.flatMap(({ kind, ms }) => (kind === "outage" ? [ms] : [])));
+  return changes.filter(({ recoveryMs }) => recoveryMs === null || !lengths.has(recoveryMs));
+}
+
+/** If there are more, one summary line replaces the list. */
+const maxChanges = 10;
+
+function changeBlocks(diagnosis: Diagnosis, messages: DiagnoseMessages, names: Names): Block[] {
+  const changes = findChangesWithoutOutage(diagnosis);
+  const first = changes[0];
+  const last = changes.at(-1);
+  if (!first || !last) return [];
+  const when = (at: string) => formatTime(at, diagnosis);
+  if (changes.length <= maxChanges) {
+    return changes.map((change) => ({ kind: "entry", text: messages.change(when(change.at), change, names) }));
+  }
+  const longest = Math.max(...changes.map(({ recoveryMs }) => recoveryMs ?? 0));
+  return [{ kind: "entry", text: messages.changes(changes.length, when(first.at), when(last.at), longest) }];
+}
+
+function doubtBlocks({ verdict, service }: Diagnosis, messages: DiagnoseMessages, names: Names): Block[] {
+  if (verdict.kind !== "undecided") return [];
+  const { why, get } = messages.doubt(names, sanitizeDeep(verdict.doubt), service);
+  return [
+    { kind: "heading", text: messages.undecided(why) },
+    ...exceptionBlocks(sanitizeDeep(verdict.exceptions ?? []), messages),
+    { kind: "entry", text: get },
+  ];
+}
+
+const maxExceptions = 3;
+
+function exceptionBlocks(exceptions: readonly Quote[], messages: DiagnoseMessages): Block[] {
+  const shown = groupBy(exceptions, ({ text }) => text).slice(0, maxExceptions);
+  if (shown.length === 0) return [];
+  return [{ kind: "entry", text: messages.lastExceptions(shown.length) }, ...shown.map(([one]) => quoteBlock(one))];
+}
+
+function describeInput(
+  { verdict, looked, given, findings, incidents }: Diagnosis,
+  { chapters }: Story,
+  messages: DiagnoseMessages,
+): string {
+  const counts = { ...looked, myids: given?.myids ?? looked.myids };
+  const files = given && given.files < countParts(counts) ? given.files : undefined;
+  const problems = findings.filter(({ severity }) => severity !== "note").length;
+  // A count must agree with what the reader sees above it.
+  const isMiscount = (problems === 0 && incidents.length > 0) || chapters.some(({ restated }) => restated.length > 0);
+  return messages.looked(verdict.kind === "undecided" || isMiscount ? null : problems, counts, files);
+}
+
+function uncheckedBlocks({ unchecked }: Diagnosis, messages: DiagnoseMessages): Block[] {
+  return unchecked ? [{ kind: "line", text: messages.unchecked(sanitizeDeep(unchecked)), tone: "quiet" }] : [];
+}

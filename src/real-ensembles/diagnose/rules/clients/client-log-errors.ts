@@ -1,0 +1,86 @@
+import { groupBy } from "../../../../core/trace/lists.ts";
+import { isCutOffFromHealthyServers } from "../../analysis/client-failures.ts";
+import type { CauseContext, Rule } from "../../engine/rule.ts";
+import type { ClientLog } from "../../evidence/client-log.ts";
+import { matchExpiredSession } from "../../evidence/client-log.ts";
+import { type Facts, findingFromFiles } from "../../facts/facts.ts";
+import type { Finding, FindingOf } from "../../model/finding.ts";
+import { isClientFault } from "../../model/finding-types/client-problems.ts";
+import { isOwnHost } from "../../parse/addresses.ts";
+
+export const clientLogRule: Rule<"client-log"> = {
+  kind: "client-log",
+  summary:
+    "The log of a client, such as Kafka or Curator. It is an error if it shows the fault: a host name that does " +
+    "not resolve, another program's port, too small a `jute.maxbuffer`, no right to log in or to a znode, a " +
+    "release that needs newer servers, or a pause longer than the session timeout. It is a warning if a server " +
+    "expired the session. If it only shows that no server answers, it is a note, and the exit code is 4 without " +
+    "the servers' logs.",
+  severities: ["error", "warning", "note"],
+  needs: ["client logs"],
+  basis: "observed",
+  check: findClientErrors,
+  isRedundant: (finding, facts, reported) =>
+    finding.severity === "note" &&
+    (isCutOffFromHealthyServers(finding, facts, reported) ||
+      facts.logs.some(({ first }) => finding.evidence.some(({ file }) => file === first.file))),
+  causedBy: [
+    {
+      anyOf: "all",
+      because: "The servers report the fault that the client sees from outside.",
+      when: isReportedByServer,
+    },
+  ],
+};
+
+function isReportedByServer(
+  { trouble, severity }: FindingOf<"client-log">,
+  cause: Finding,
+  { hasTag }: CauseContext,
+): boolean {
+  if (cause.kind === "client-log") return false;
+  if (trouble === "unknown-user")
+    return cause.kind === "client-refused" || (cause.kind === "mishap" && isLoginError(cause));
+  // Docker stops resolving a container's name when the container stops.
+  if (trouble === "unresolved")
+    return cause.severity === "error" && (hasTag(cause, "process-down") || cause.kind === "not-running");
+  const affectsClients = cause.severity === "error" || cause.first !== null || cause.kind === "killed-by-hand";
+  return severity === "note" && !isClientFault(trouble) && affectsClients;
+}
+
+function findClientErrors({ clients, expired }: Facts): FindingOf<"client-log">[] {
+  return groupBy(withoutProxied(clients), ({ trouble, hadSession }) => `${trouble} ${hadSession}`).map((group) => {
+    const servers = [...new Set(group.flatMap((one) => one.servers))];
+    const expiredSession = group.map((one) => matchExpiredSession(one, expired)).find(Boolean);
+    const evidence = [...group.map((one) => one.evidence), ...(expiredSession ? [expiredSession.evidence] : [])];
+    const [{ trouble, speaks, hadSession }] = group;
+    const isCauseKnown = isClientFault(trouble);
+    const severityOfEffect = expiredSession ? "warning" : "note";
+    const severity = isCauseKnown ? "error" : severityOfEffect;
+    const durations = {
+      ...(expiredSession && !isCauseKnown && { expiredMs: expiredSession.timeoutMs }),
+      ...(trouble === "paused" && { pausedMs: Math.max(...group.map(({ pausedMs }) => pausedMs ?? 0)) }),
+    };
+    return findingFromFiles(severity, [], evidence, {
+      kind: "client-log",
+      trouble,
+      servers,
+      speaks,
+      hadSession,
+      ...durations,
+    });
+  });
+}
+
+/** In Strimzi's pods, a client connects through a proxy on localhost. Only the proxy's log shows why it fails. */
+function withoutProxied(clients: readonly ClientLog[]): readonly ClientLog[] {
+  const usesLocalProxy = ({ trouble, servers }: ClientLog) =>
+    /^(?:silent|closed)$/.test(trouble) && servers.length > 0 && servers.every(isOwnHost);
+  const isProxy = ({ trouble, servers }: ClientLog) =>
+    /^(?:refused|unreached|unresolved)$/.test(trouble) && servers.some((one) => !isOwnHost(one));
+  return clients.some(isProxy) ? clients.filter((one) => !usesLocalProxy(one)) : clients;
+}
+
+function isLoginError({ what }: FindingOf<"mishap">): boolean {
+  return what === "user-unknown" || what === "no-login";
+}

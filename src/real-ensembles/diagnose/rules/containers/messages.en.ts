@@ -1,0 +1,172 @@
+import { list, plural, pluralForm } from "../../../../core/messages/grammar.en.ts";
+import { advice, numberSteps, setting } from "../../messages/advice.ts";
+import type { Messages } from "../../messages/catalog.ts";
+import { formatCorrectedServerList, formatImageServerList, orExampleHosts } from "../../messages/format.ts";
+import { uniqueReplicaIdsFix, verb, withQuorumState } from "../../messages/phrases.en.ts";
+import { addStepsForExistingData } from "../../messages/procedures.en.ts";
+import { oneAtATime, restartEach } from "../../messages/steps.en.ts";
+import type { FindingOf } from "../../model/finding.ts";
+import { stripPort } from "../../parse/addresses.ts";
+import { isIdVariable } from "../../parse/setting-mistakes.ts";
+
+function serverListFix({ hosts, id, list: variable, scaled }: FindingOf<"no-server-list">): string {
+  if (scaled)
+    return `${uniqueReplicaIdsFix(scaled, { id, list: variable })} If this is only for testing, you can run a single replica instead.`;
+  const note = hosts.length > 0 ? "" : " (one entry for each container)";
+  if (id === "")
+    return `This image can only run a standalone server. Use an image that supports ensembles, such as zookeeper:3.9. Give each container its own ZOO_MY_ID, and give all containers the same ZOO_SERVERS: ${formatImageServerList("ZOO_MY_ID", orExampleHosts(hosts))}${note}. If this is only for testing, you can run a single server instead.`;
+  return `Give each container its own ${id} (1, 2, …), and give all containers the same ${variable}: ${formatImageServerList(id, orExampleHosts(hosts))}${note}. If this is only for testing, you can run a single server instead.`;
+}
+
+export const messages = {
+  "bad-variable": {
+    what: ({ name, problem, containers }) => {
+      const where = containers.length === 0 ? "" : ` for ${list(containers)}`;
+      return {
+        "list-format": `${name} is not in the format that Bitnami's image expects.`,
+        "bare-addresses": `${name} has addresses without "server.N=". The official image requires that prefix.`,
+        "client-port-suffix": `${name} has client ports after a semicolon, which ZooKeeper 3.4 does not support.`,
+        "empty-entry": `${name} has an extra semicolon, so the image writes an empty server line into the configuration.`,
+        "no-client-port": `${name} is not set${where}.`,
+        "no-id": `${name} is not set${where}, although a server list is configured.`,
+      }[problem];
+    },
+    effect: ({ problem }) => {
+      if (problem === "bare-addresses")
+        return "The image writes no server lines into zoo.cfg, so the servers do not form an ensemble.";
+      return problem === "list-format" ? "The servers do not start as an ensemble." : "The container exits at startup.";
+    },
+    fix: (finding, names) => {
+      const { name, problem } = finding;
+      if (problem === "no-client-port")
+        return `Set ${name}=2181. For TLS only, set ZOOKEEPER_SECURE_CLIENT_PORT instead.`;
+      if (problem === "no-id")
+        return `On each container, set ${name} to that container's position in the server list, starting at 1.`;
+      if (problem === "client-port-suffix")
+        return `Remove the semicolon and the client port from each entry of ${name}.`;
+      const correction = `Write the list in this format on all containers: ${formatCorrectedServerList(finding)}.`;
+      return problem === "bare-addresses"
+        ? addStepsForExistingData(names, `${correction} For ZooKeeper 3.4, leave out ";2181".`)
+        : correction;
+    },
+  },
+  "hasty-update": {
+    what: ({ started, ended, age }) =>
+      `The rolling update was too fast. ${ended} was stopped when ${started} was only ${plural(age, "second")} old. At that time, ${started} had probably not rejoined the ensemble yet.`,
+    effect: () =>
+      "Two pods were probably out of the ensemble at the same time. If the remaining servers are not a quorum, no clients are served until one of the two pods has rejoined.",
+    fix: () =>
+      advice`Do not delete any data. Follow these steps:${numberSteps([
+        "Wait until the pods are running. The servers then elect a leader automatically.",
+        "Before the next update, give the StatefulSet a readinessProbe that succeeds only if the output of srvr has a Mode line. Alternatively, set updateStrategy to OnDelete and delete one pod at a time, with the leader last. Wait for each pod to rejoin before you delete the next pod.",
+      ])}`,
+  },
+  "host-port": {
+    what: ({ addresses, port }) =>
+      `${list(addresses)} ${pluralForm(addresses, "uses a port that is", "use ports that are")} published on the Docker host. Other containers must connect to port ${port} instead.`,
+    effect: () => "Clients in other containers cannot connect.",
+    fix: ({ addresses, port }) =>
+      `In the client's connect string, use ${list(addresses.map((one) => `${stripPort(one)}:${port}`))}. Published ports are only for clients outside the Docker network.`,
+  },
+  "ignored-variable": {
+    what: ({ name, wanted, servers }) =>
+      `The image does not read ${list(servers?.names ?? [name])}. The image expects ${servers ? "all servers in " : ""}${wanted}.`,
+    effect: ({ wanted, isRequired }) => {
+      if (isRequired) return `The container exits at startup, because ${wanted} is missing.`;
+      return isIdVariable(wanted)
+        ? "Every container gets the default server id, which is 1."
+        : "Each container runs standalone, not as part of an ensemble.";
+    },
+    fix: ({ name, wanted, servers, isRequired }, names) => {
+      if (isRequired) return `Rename ${name} to ${wanted}.`;
+      if (servers)
+        return addStepsForExistingData(
+          names,
+          `Set ${wanted}="${formatImageServerList(servers.id, servers.places)}" on all containers. Each container keeps its own id.`,
+        );
+      return isIdVariable(wanted)
+        ? `Rename ${name} to ${wanted}. If a volume already has a myid file, correct that file too, because the image does not overwrite it.`
+        : addStepsForExistingData(
+            names,
+            `Replace ${name} with ${wanted}. Write the server list in the format that this image expects.`,
+          );
+    },
+  },
+  "no-server-list": {
+    what: ({ hosts, scaled }) => {
+      if (scaled)
+        return `The replicas of the ${scaled.as} ${scaled.name} are probably meant to be an ensemble, but have no server list.`;
+      const who = hosts.length > 0 ? list(hosts) : "These containers";
+      return `${who} are probably meant to be an ensemble, but have no server list.`;
+    },
+    effect: ({ scaled }) =>
+      scaled
+        ? "Each server runs standalone with its own data, so a client sees different data depending on which server it reaches."
+        : "Each server runs standalone with its own data.",
+    fix: (finding, names) => addStepsForExistingData(names, serverListFix(finding)),
+  },
+  "no-such-host": {
+    what: ({ ids, hosts, self, contained, known, isolated }, names) => {
+      if (isolated)
+        return `${list(isolated)} ${pluralForm(isolated, "shares", "share")} no Docker network with ${list(hosts)}.`;
+      const lines = `The server ${pluralForm(ids, "line", "lines")} of ${names.of(ids)} ${pluralForm(ids, "uses", "use")} the ${pluralForm(hosts, "address", "addresses")} ${list(hosts)}`;
+      if (self)
+        return `${lines}. ${contained ? "Inside a container, such an address refers to the container itself" : "On each machine, such an address refers to the machine itself"}.`;
+      if (known.length === 0)
+        return `${lines}. However, containers that are started without --network cannot resolve each other's names.`;
+      return `${lines}, but no container in the file has such a name. The file defines the names ${list(known)}.`;
+    },
+    effect: ({ ids, isolated }, names) =>
+      `The other servers cannot reach ${isolated ? list(isolated) : names.of(ids)}.`,
+    fix: ({ self, contained, known, isolated, hosts }) => {
+      if (isolated)
+        return `Give ${list(isolated)} the same "networks:" as ${list(hosts)}. A service without "networks:" is only in the default network.`;
+      if (!contained)
+        return "Use the real address or host name in each server line, on all servers. A server may have 0.0.0.0 only in its own line.";
+      if (known.length === 0)
+        return advice`Put the containers on one network:${numberSteps(["Run docker network create zk.", "Use the container names (--name) in the server lines. Every container can then use the ports 2888 and 3888.", "Start all containers with --network zk."])}`;
+      if (self) return "Use the service names in the server lines, or set network_mode: host for all services.";
+      return "Use the name of the Compose service in the server line. Or keep the current host name, and add that host name to the service as a network alias.";
+    },
+  },
+  "pods-unnamed": {
+    what: ({ why, set, service, wanted, has }) => {
+      if (why === "selector")
+        return `The Service ${service} selects pods with the label "${wanted}", but the pods of the StatefulSet ${set} have ${has ? `"${has}"` : "no such label"}.`;
+      if (why === "service")
+        return `The host names in the server lines use the Service ${wanted}, but the StatefulSet ${set} has "serviceName: ${has}".`;
+      return `The Service ${service} of the StatefulSet ${set} is not headless (it lacks "clusterIP: None").`;
+    },
+    effect: ({ set, service, ids, hosts }, names) =>
+      `Names such as ${hosts[0] ?? `${set}-0.${service}`} do not resolve, so ${ids.length === 0 ? "the servers" : names.of(ids)} cannot be reached.`,
+    fix: ({ why, set, service, wanted, has }) => {
+      if (why === "selector")
+        return `Change the selector of the Service to the labels of the pods${has ? ` (${has})` : ""}. Check that kubectl get endpoints ${service} then lists the pods. No restart is needed.`;
+      if (why === "service") return `Replace ${wanted} with ${has} in the server lines, as in ${set}-0.${has}.`;
+      return `Delete the Service ${service}, and create it again with clusterIP: None. This does not delete the pods.`;
+    },
+  },
+  "scaled-down": {
+    what: ({ set, count, missing }, names) =>
+      `${names.opening(missing)} ${verb(missing, "is", "are")} not running. The StatefulSet ${set} is scaled to ${plural(count, "replica")}, but the configuration lists more servers.`,
+    effect: ({ missing, standing }, names) => withQuorumState(names, `${names.of(missing)} cannot vote`, standing),
+    fix: ({ set, namespace, wanted }) =>
+      `Do not change the data or the server lines. Scale the StatefulSet up: kubectl ${namespace === "" ? "" : `-n ${namespace} `}scale statefulset ${set} --replicas=${wanted}. If an operator or a Helm chart manages the StatefulSet, set the same number of replicas there.`,
+  },
+  sidecar: {
+    what: () =>
+      "The pods have an Istio sidecar, and zoo.cfg does not set quorumListenOnAllIPs=true. That is probably why the servers cannot reach each other.",
+    effect: () =>
+      "ZooKeeper accepts connections from other servers only on the pod's IP address. Before Istio 1.10, the sidecar forwards these connections to 127.0.0.1, where ZooKeeper does not listen.",
+    fix: () =>
+      advice`Add ${setting("quorumListenOnAllIPs", true)} to zoo.cfg (the ConfigMap) for all servers, and ${restartEach(`restart the pods ${oneAtATime}`)}. Alternatively, bypass the sidecar by setting traffic.sidecar.istio.io/excludeInboundPorts and excludeOutboundPorts to "2888,3888". If the problem remains, run diagnose again with a server log.`,
+  },
+  unpublished: {
+    what: ({ sids, hosts, ports }, names) =>
+      `The ${pluralForm(Math.max(1, sids.length + hosts.length), "container", "containers")} of ${names.machines(sids, hosts)} ${pluralForm(Math.max(1, sids.length + hosts.length), "does", "do")} not publish ${pluralForm(ports, "port", "ports")} ${list(ports.map(String))}.`,
+    effect: () =>
+      "Servers on other hosts cannot connect to a port that is not published. The servers need the election port to exchange votes, and the quorum port to follow a leader.",
+    fix: ({ ports }) =>
+      `Start every container with ${ports.map((port) => `-p ${port}:${port}`).join(" ")} (in a Compose file, use "ports"). Alternatively, start all containers with --network host.`,
+  },
+} satisfies Partial<Messages>;

@@ -1,0 +1,70 @@
+import { sortUnique } from "../../../../core/trace/lists.ts";
+import { connectionFindings, findUnresolvedHosts } from "../../analysis/failed-connections.ts";
+import type { Rule } from "../../engine/rule.ts";
+import { type Facts, findingFromFiles, findingsOf } from "../../facts/facts.ts";
+import type { Finding, FindingOf } from "../../model/finding.ts";
+
+export const scaledDownRule: Rule<"scaled-down"> = {
+  kind: "scaled-down",
+  summary: "A StatefulSet has fewer pods than the configuration has servers.",
+  severities: ["error", "warning"],
+  needs: ["containers"],
+  basis: "observed",
+  check: findMissingPods,
+  servers: { absent: ({ missing }) => missing },
+  explains: [
+    {
+      kinds: [
+        "not-serving",
+        "not-ready",
+        "no-answer",
+        "no-quorum",
+        "left-out",
+        "unreachable",
+        "unresolved",
+        "server-down",
+        "repeated-elections",
+        "stopped-outside",
+      ],
+      because: "The missing servers have no pods.",
+      when: isCausedByScaleDown,
+    },
+  ],
+};
+
+function findMissingPods(facts: Facts): FindingOf<"scaled-down">[] {
+  const listed = facts.configs.flatMap(({ servers }) =>
+    [...servers.values()].flatMap(({ id, endpoints }) => endpoints.map(({ host }) => ({ id, host }))),
+  );
+  // Failed lookups reveal the host names even if there is no zoo.cfg.
+  const unresolvedHosts = [...findingsOf("unresolved", connectionFindings, facts), ...findUnresolvedHosts(facts)]
+    .filter(({ peers, hosts }) => peers.length === hosts.length)
+    .flatMap(({ peers, hosts }) => peers.map((id, at) => ({ id, host: hosts[at] ?? "" })));
+  const hosts = [...listed, ...unresolvedHosts];
+  const sets = [...new Map(facts.replicas.map((one) => [`${one.namespace}/${one.set}`, one])).values()];
+  return sets.flatMap(({ set, namespace, count, evidence }): FindingOf<"scaled-down">[] => {
+    const isNameAmbiguous = sets.some((other) => other.set === set && other.namespace !== namespace);
+    const isInNamespace = (host: string) => namespace !== undefined && host.split(".").slice(1).includes(namespace);
+    if (isNameAmbiguous && !hosts.some(({ host }) => isInNamespace(host))) return [];
+    const pods = hosts.flatMap(({ id, host }) => {
+      const [, name, ordinal] = /^(.+)-(\d{1,4})(?:\.|$)/.exec(host) ?? [];
+      return name === set ? [{ id, ordinal: Number(ordinal) }] : [];
+    });
+    const start = facts.objects.flatMap((one) => one.sets).find(({ name }) => name === set)?.pods.start ?? 0;
+    const missing = sortUnique(pods.flatMap(({ id, ordinal }) => (ordinal >= start + count ? [id] : [])));
+    if (missing.length === 0) return [];
+    const wanted = Math.max(...pods.map(({ ordinal }) => ordinal)) + 1 - start;
+    const standing = facts.members.standing(missing);
+    const severity = standing.support.have < standing.support.need ? "error" : "warning";
+    const detail = { kind: "scaled-down", set, namespace: namespace ?? "", count, wanted, missing, standing } as const;
+    return [findingFromFiles(severity, [], [evidence], detail)];
+  });
+}
+
+function isCausedByScaleDown(one: Finding, other: FindingOf<"scaled-down">): boolean {
+  const isMissing = (sid: number) => other.missing.includes(sid);
+  if ("peers" in one) return one.peers.every(isMissing);
+  if (one.kind === "no-quorum") return one.missing.every(({ sid }) => isMissing(sid));
+  const { have, need } = other.standing.support;
+  return have < need || (one.sids.length > 0 && one.sids.every(isMissing));
+}

@@ -1,0 +1,67 @@
+import { sidsOf } from "../../../../core/trace/lists.ts";
+import { hexZxid } from "../../../../core/zxid.ts";
+import type { Rule } from "../../engine/rule.ts";
+import type { DataLoss, LoggedZxid } from "../../evidence/server-log/zxid-tracker.ts";
+import { type Facts, findingFromLogs, singleOccurrence } from "../../facts/facts.ts";
+import { ensembleKeyOf } from "../../facts/group-logs.ts";
+import { findDuplicateServerLogs } from "../../facts/logs.ts";
+import type { FindingOf } from "../../model/finding.ts";
+import { namesSuggestDifferentEnsembles } from "../../parse/ensemble-names.ts";
+
+export const dataLostRule: Rule<"data-lost"> = {
+  kind: "data-lost",
+  summary: "A server came back with a lower zxid than it had before. It is an error if the data may be gone for good.",
+  severities: ["error", "warning"],
+  needs: ["server logs"],
+  basis: "observed",
+  rank: "urgent",
+  check: findLostData,
+};
+
+/** All servers go into one finding, because together they could elect a leader that lacks the data. */
+function findLostData(facts: Facts): FindingOf<"data-lost">[] {
+  const { data, members } = facts;
+  // If two servers use one id, it is unknown which of them had the data.
+  const duplicateSids = new Set(findDuplicateServerLogs(facts.logs).map(([{ sid }]) => sid));
+  // The paths decide whether two logs belong to one ensemble, so use the original's path for a copy.
+  const originals = new Map(facts.copies.map(({ copy, of }) => [copy.first.file, of.first.file]));
+  const fileOf = ({ evidence: { file } }: LoggedZxid) => originals.get(file) ?? file;
+  const isSameEnsemble = (sid: number, { beforeRestart, afterRestart }: DataLoss) => {
+    const before = fileOf(beforeRestart);
+    const after = fileOf(afterRestart);
+    return ensembleKeyOf(before) === ensembleKeyOf(after) && !namesSuggestDifferentEnsembles(before, after, sid);
+  };
+  const losses = [...data].flatMap(([sid, { loss }]) =>
+    loss && isSameEnsemble(sid, loss) && !duplicateSids.has(sid) ? [{ sid, ...loss }] : [],
+  );
+  if (losses.length === 0) return [];
+  const sids = sidsOf(losses);
+  const { support } = members.standing(sids);
+  const isLost = support.have < support.need || losses.some(({ isPermanent }) => isPermanent);
+  const lost = losses.map(({ sid, beforeRestart, afterRestart }) => ({
+    sid,
+    had: hexZxid(beforeRestart.zxid),
+    now: hexZxid(afterRestart.zxid),
+  }));
+  const seen = losses.flatMap(({ beforeRestart, afterRestart }) => [
+    singleOccurrence(beforeRestart.evidence),
+    singleOccurrence(afterRestart.evidence),
+  ]);
+  const detail = { kind: "data-lost", lost, holder: findNewestCopy(facts, sids, losses) } as const;
+  return [findingFromLogs(isLost ? "error" : "warning", sids, seen, detail)];
+}
+
+function findNewestCopy(
+  { data }: Facts,
+  lost: readonly number[],
+  losses: readonly DataLoss[],
+): { readonly sid: number; readonly zxid: string } | null {
+  let best: { sid: number; zxid: bigint } | undefined;
+  for (const [sid, { lastZxid }] of data) {
+    // ZooKeeper uses a negative zxid for a server without a database.
+    if (!lastZxid || lastZxid.zxid < 0n || lost.includes(sid)) continue;
+    if (!best || lastZxid.zxid > best.zxid) best = { sid, zxid: lastZxid.zxid };
+  }
+  if (!best || losses.some(({ afterRestart }) => afterRestart.zxid >= (best?.zxid ?? 0n))) return null;
+  return { sid: best.sid, zxid: hexZxid(best.zxid) };
+}

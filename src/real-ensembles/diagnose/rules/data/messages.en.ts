@@ -1,0 +1,115 @@
+import { capitalize, plural } from "../../../../core/messages/grammar.en.ts";
+import { advice } from "../../messages/advice.ts";
+import type { Messages } from "../../messages/catalog.ts";
+import type { Names } from "../../messages/names.ts";
+import {
+  electNewestData,
+  rebuildFrom,
+  rescueOverwritten,
+  restoreLostData,
+  resyncFromLeader,
+} from "../../messages/procedures.en.ts";
+import { restart } from "../../messages/steps.en.ts";
+
+function zxidText(
+  names: Names,
+  lost: readonly { readonly sid: number; readonly had: string; readonly now: string }[],
+): string {
+  const pairs = lost.map(({ had, now }) => `was ${had}, and is now ${now}`);
+  if (new Set(pairs).size <= 1) return `the last zxid ${pairs[0]}`;
+  return lost.map(({ sid }, at) => `the last zxid of ${names.of(sid)} ${pairs[at]}`).join("; ");
+}
+
+const spreadsIfLeader =
+  "Clients of the affected server do not see the same data as other clients. If the affected server becomes the leader, its data can spread to all servers.";
+
+export const messages = {
+  "ahead-of-leader": {
+    what: ({ sids, membership }, names) =>
+      `A follower has ${membership ? "a later version of the member list" : "newer data"} than ${names.leader(sids[0])}.`,
+    effect: ({ membership }) =>
+      `The leader rejects the follower that has the ${membership ? "later member list" : "newer data"}.`,
+    fix: ({ sids, membership }, names) =>
+      membership
+        ? `Do not change any data. Compare the dynamic configuration files (zoo.cfg.dynamic.*) of all servers: the name of the latest file ends in the highest number. Find out why ${names.of(sids[0])} uses an earlier file. For example, a start script may overwrite dynamicConfigFile in zoo.cfg.`
+        : advice`If you restored data by hand, check that the restored data is the same on all servers. Then force an election:${electNewestData(names, sids)}`,
+  },
+  "data-lost": {
+    what: ({ sids, lost }, names) =>
+      `${names.opening(sids)} restarted with less data than before: ${zxidText(names, lost)}.`,
+    effect: ({ severity, holder }, names) => {
+      if (severity !== "error")
+        return "The other servers probably still have the data. If so, the leader sends it to each restarted server.";
+      const kept =
+        holder === null
+          ? ""
+          : ` ${names.of(holder.sid)} still has newer data than those servers (zxid ${holder.zxid}).`;
+      return `If the servers that lost the data form a quorum, they elect a leader. The ensemble then serves clients as if the lost data had never been written.${kept}`;
+    },
+    fix: ({ sids, severity, holder }, names) => {
+      const check = `whether dataDir of ${names.affected(sids)} is on temporary storage, which is emptied at a restart.`;
+      if (severity !== "error")
+        return `No action is needed if the data was removed on purpose. Otherwise, check ${check}`;
+      return holder === null
+        ? advice`Check ${check}\n${restoreLostData(names)}`
+        : advice`Do not remove the data of ${names.of(holder.sid)}. Check ${check} Rebuild the ensemble from the data of ${names.of(holder.sid)}. The rebuild discards all writes made since the data loss. Only the backup copies from step 2 will still contain those writes:${rebuildFrom(names, holder.sid)}`;
+    },
+  },
+  digest: {
+    what: ({ sids }, names) =>
+      `${names.first(sids)} and its leader have different data after the same transactions: their digests (checksums) differ.`,
+    effect: () => spreadsIfLeader,
+    fix: ({ sids }, names) => resyncFromLeader(names, sids),
+  },
+  diverged: {
+    what: ({ sids, snapshot, truncated }, names) =>
+      `${names.subject(sids[0])} still has transactions that its leader discarded. The transaction log of ${names.of(sids[0])} was truncated to zxid ${truncated}. However, a snapshot of ${names.of(sids[0])} contains later transactions, up to zxid ${snapshot}.`,
+    effect: ({ sids }, names) =>
+      `Clients of ${names.of(sids[0])} may see data that no other server has (ZOOKEEPER-1549).`,
+    fix: ({ sids }, names) => resyncFromLeader(names, sids),
+  },
+  "other-epoch": {
+    what: ({ sids, from, count }, names) =>
+      `${names.of(from)} ${count === 1 ? "sent" : "sends"} ${names.leader(sids[0])} an acknowledgement for the wrong epoch (leadership term).`,
+    effect: ({ from }, names) =>
+      `The acknowledgement of ${names.of(from)} does not count, so the leader may not reach a quorum.`,
+    fix: ({ from, count }, names) =>
+      count === 1
+        ? "Do not change any data because of this one line. If the line repeats, run diagnose again."
+        : advice`First ${restart(names, [from])}. Follow the steps below only if the error returns. ${resyncFromLeader(names, [from])}`,
+  },
+  overwritten: {
+    what: ({ sids, had, leader, taken }, names) =>
+      `Writes are lost: ${names.first(sids)} replaced its data (zxid ${had}) with the data of leader ${names.of(leader)}. ${names.of(leader)} had ${taken === "0x0" ? "no data" : `older data (zxid ${taken})`} when it was elected.`,
+    effect: ({ taken, had, leader, emptyVoters, heldBy }, names) => {
+      if (taken === "0x0") return "The ensemble has lost all earlier writes.";
+      const lost = `The ensemble has lost the writes after zxid ${taken}, up to ${had}, even if clients had seen them succeed.`;
+      if (heldBy)
+        return `${lost} A quorum (${names.of(heldBy)}) had newer data, so ${names.of(leader)} probably won through a bug in ZooKeeper (ZOOKEEPER-4643).`;
+      if (!emptyVoters)
+        return `The ensemble has lost the writes after zxid ${taken}. On a majority of the servers, the data was probably removed or restored from an older copy.`;
+      return `${lost} ${names.of(leader)} won only with the vote of ${names.of(emptyVoters)}, which had no data at all.`;
+    },
+    fix: (finding, names) =>
+      finding.isCut
+        ? advice`The transaction log of ${names.affected(finding.sids)} was truncated. To recover the data, you need a backup, or a server that has not followed ${names.of(finding.leader)} yet. If there is such a server, stop that server now.\n${restoreLostData(names)}`
+        : rescueOverwritten(names, finding),
+  },
+  "znodes-differ": {
+    what: ({ sids, hosts, nodes, usual, zxid }, names) => {
+      const who = hosts.length === 0 ? names.subject(sids) : names.affected(sids, hosts);
+      return `${who} ${sids.length + hosts.length > 1 ? "have" : "has"} ${plural(nodes, "znode")}, but the other servers have ${usual} at the same zxid (${zxid}).`;
+    },
+    effect: () => spreadsIfLeader,
+    fix: ({ sids, hosts }, names) =>
+      advice`Query the servers again, because their znode counts can differ briefly during writes. Follow the steps below only if the znode counts still differ. ${resyncFromLeader(names, sids, { hosts })}`,
+  },
+  "zxid-rollover": {
+    what: ({ sids }, names) =>
+      `${capitalize(names.leader(sids[0]))} used up all the zxids (transaction ids) that are available in one epoch.`,
+    effect: () =>
+      "The leader steps down to start a new epoch. An epoch has room for 4,294,967,295 transactions, so a short election occurs each time that number is reached.",
+    fix: (_, names) =>
+      advice`No action is needed. Another election occurs when the new epoch also reaches its limit on transactions. To choose the time of that election yourself, ${restart(names, [], "restart the leader")} before then. All other servers must be up during that restart.`,
+  },
+} satisfies Partial<Messages>;

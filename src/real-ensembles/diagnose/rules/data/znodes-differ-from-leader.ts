@@ -1,0 +1,30 @@
+import { sidsOf } from "../../../../core/trace/lists.ts";
+import { compareZnodeCounts } from "../../analysis/znode-counts.ts";
+import type { Rule } from "../../engine/rule.ts";
+import type { StatusMode } from "../../evidence/status-responses.ts";
+import { findingFromFiles } from "../../facts/facts.ts";
+
+export const znodesDifferRule: Rule<"znodes-differ"> = {
+  kind: "znodes-differ",
+  summary: "A server has a different number of znodes than its leader at the same zxid.",
+  severities: ["error"],
+  needs: ["status output"],
+  basis: "observed",
+  check({ answers }) {
+    const counts = answers.flatMap(({ sid, host, mode, zxid, nodes, isBefore35 }) =>
+      nodes && zxid !== null && memberModes.has(mode)
+        ? [{ sid, host, zxid, ...nodes, isBefore35, isLeader: mode === "leader" }]
+        : [],
+    );
+    return compareZnodeCounts(counts).map(({ differing, usual }) => {
+      const [{ count, zxid }] = differing;
+      const sids = sidsOf(differing.flatMap(({ sid }) => (sid === undefined ? [] : [{ sid }])));
+      const hosts = differing.flatMap(({ sid, host }) => (sid === undefined && host !== undefined ? [host] : []));
+      const evidence = [...differing, usual].map((one) => one.evidence);
+      const detail = { kind: "znodes-differ", hosts, nodes: count, usual: usual.count, zxid } as const;
+      return findingFromFiles("error", sids, evidence, detail);
+    });
+  },
+};
+
+const memberModes: ReadonlySet<StatusMode> = new Set<StatusMode>(["leader", "follower", "observer"]);

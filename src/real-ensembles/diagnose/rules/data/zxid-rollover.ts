@@ -1,0 +1,15 @@
+import { groupBy } from "../../../../core/trace/lists.ts";
+import type { Rule } from "../../engine/rule.ts";
+import { findingFromLogs } from "../../facts/facts.ts";
+
+export const zxidRolloverRule: Rule<"zxid-rollover"> = {
+  kind: "zxid-rollover",
+  summary: "The counter part of the zxid ran out, which forces an election.",
+  severities: ["warning"],
+  needs: ["server logs"],
+  basis: "observed",
+  check: ({ tallies }) =>
+    groupBy(tallies.of("zxid-rollover"), ({ sid }) => String(sid)).map((group) =>
+      findingFromLogs("warning", [group[0].sid], group, { kind: "zxid-rollover" }),
+    ),
+};

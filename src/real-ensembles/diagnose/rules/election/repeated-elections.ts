@@ -1,0 +1,94 @@
+import { groupBy, sortUnique } from "../../../../core/trace/lists.ts";
+import type { ElectionSummary } from "../../../logs/election-summary.ts";
+import { sharesServer } from "../../analysis/causes.ts";
+import type { Rule } from "../../engine/rule.ts";
+import { type Facts, findingFromLogs, singleOccurrence } from "../../facts/facts.ts";
+import { isLoss, isReelection } from "../../facts/leader-changes.ts";
+import type { FindingOf } from "../../model/finding.ts";
+
+export const repeatedElectionsRule: Rule<"repeated-elections"> = {
+  kind: "repeated-elections",
+  summary:
+    "There were more than three elections within ten minutes, not counting starts. The finding says what " +
+    'triggered them. In an excerpt, the lines "LEADER ELECTION TOOK" of one server are enough.',
+  severities: ["error"],
+  needs: ["server logs"],
+  basis: "observed",
+  rank: "symptom",
+  tags: ["symptom-only"],
+  recovery: ["closing-status"],
+  check(facts) {
+    const found = findRepeatedElections(facts);
+    return found.length > 0 ? found : findRepeatedElectionEnds(facts);
+  },
+  causedBy: [
+    { anyOf: ["blocks-leading"], because: "One of the servers cannot lead or follow for long.", when: sharesServer },
+  ],
+};
+
+const maxElections = 3;
+
+const withinMs = 600_000;
+
+function findRepeatedElections({ elections, logs }: Facts): FindingOf<"repeated-elections">[] {
+  const reelections = elections.filter(isReelection).sort((a, b) => a.start.ms - b.start.ms);
+  const densest = findDensestWindow(reelections);
+  const first = densest[0];
+  const last = densest.at(-1);
+  if (densest.length <= maxElections || !first || !last) return [];
+  const reasons = densest.flatMap(({ looking }) => looking.map(({ reason }) => reason).filter(isLoss)[0] ?? []);
+  const triggers = groupBy(reasons, String).map((group) => ({ reason: group[0], times: group.length }));
+  const slowDisks = logs.filter(({ stalls }) => stalls.slowDisk).map(({ sid }) => sid);
+  const seen = densest.map(({ start, looking }) =>
+    singleOccurrence({
+      file: start.file,
+      line: start.line,
+      at: start.at,
+      ms: start.ms,
+      text: `LOOKING: ${looking.map(({ sid }) => sid).join(", ")}`,
+    }),
+  );
+  return [
+    findingFromLogs("error", sortUnique(densest.flatMap(({ looking }) => looking.map(({ sid }) => sid))), seen, {
+      kind: "repeated-elections",
+      elections: densest.length,
+      withinMs: last.start.ms - first.start.ms,
+      triggers: triggers.sort((a, b) => b.times - a.times),
+      slowDisks,
+    }),
+  ];
+}
+
+/** For a log that lacks the elections themselves, such as the output of grep. Reports the server that has the most. */
+function findRepeatedElectionEnds({ logs }: Facts): FindingOf<"repeated-elections">[] {
+  const found = logs.flatMap(({ sid, logsState, loops: { elections } }) => {
+    if (logsState || !elections || elections.count <= maxElections) return [];
+    const spanMs = (elections.last.ms ?? 0) - (elections.first.ms ?? 0);
+    const isDense = spanMs > 0 && (spanMs / (elections.count - 1)) * maxElections <= withinMs;
+    if (!isDense) return [];
+    return findingFromLogs("error", [sid], [elections], {
+      kind: "repeated-elections",
+      elections: elections.count,
+      withinMs: spanMs,
+      triggers: [],
+      slowDisks: [],
+      endsOnly: true,
+    });
+  });
+  return found.sort((a, b) => b.elections - a.elections).slice(0, 1);
+}
+
+/** On a tie, the first window wins. */
+function findDensestWindow(inOrder: readonly ElectionSummary[]): ElectionSummary[] {
+  let from = 0;
+  let to = 0;
+  let next = 0;
+  for (const [at, { start }] of inOrder.entries()) {
+    while ((inOrder[next]?.start.ms ?? Number.POSITIVE_INFINITY) - start.ms <= withinMs) next++;
+    if (next - at > to - from) {
+      from = at;
+      to = next;
+    }
+  }
+  return inOrder.slice(from, to);
+}

@@ -1,0 +1,26 @@
+import { groupBy, sortUnique } from "../../../../core/trace/lists.ts";
+import { isSaslError, kerberosReason } from "../../analysis/handshake-failures.ts";
+import type { Rule } from "../../engine/rule.ts";
+import { findingFromLogs } from "../../facts/facts.ts";
+import { peersOf, sidsAndPeers } from "../../model/finding.ts";
+
+export const saslFailedRule: Rule<"sasl-failed"> = {
+  kind: "sasl-failed",
+  summary: "A server tries to authenticate to others, and fails.",
+  severities: ["error"],
+  needs: ["server logs"],
+  basis: "observed",
+  rank: "link",
+  tags: ["link-broken"],
+  check({ tallies }) {
+    // In FIPS mode, every DIGEST-MD5 login fails. The `fips-digest` rule reports that.
+    if (tallies.of("fips-digest").length > 0) return [];
+    return groupBy(tallies.of("sasl-failed").filter(isSaslError), ({ sid }) => String(sid)).map((group) => {
+      const peers = sortUnique(group.map(({ args }) => Number(args["to"])));
+      const reason = kerberosReason(group[0].cause);
+      return findingFromLogs("error", [group[0].sid], group, { kind: "sasl-failed", peers, reason });
+    });
+  },
+  servers: { involved: sidsAndPeers, absent: peersOf },
+  causedBy: [{ kind: "sasl-refused", because: "The other side logs why it refuses." }],
+};

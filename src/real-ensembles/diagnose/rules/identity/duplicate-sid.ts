@@ -1,0 +1,117 @@
+import { groupBy, sidsOf, sortUnique } from "../../../../core/trace/lists.ts";
+import { containerSetup, findLogsWithTwoProcesses } from "../../analysis/startup-failures.ts";
+import type { Rule } from "../../engine/rule.ts";
+import type { MyidFile } from "../../evidence/data-dir.ts";
+import type { ServerLog } from "../../evidence/server-log/summary.ts";
+import { type Facts, findingFromFiles, findingFromLogs, singleOccurrence } from "../../facts/facts.ts";
+import { findDuplicateServerLogs } from "../../facts/logs.ts";
+import type { Finding, FindingOf } from "../../model/finding.ts";
+
+export const duplicateSidRule: Rule<"duplicate-sid"> = {
+  kind: "duplicate-sid",
+  summary: "Several servers have the same id.",
+  severities: ["error"],
+  needs: ["server logs", "myid"],
+  basis: "observed",
+  tags: ["process-down"],
+  check(facts) {
+    const inLogs = [...findInSeparateLogs(facts), ...findInSharedLogs(facts)];
+    const known = new Set(inLogs.flatMap(({ sids }) => sids));
+    const inFiles = findInMyidFiles(facts, known);
+    return [...inLogs, ...inFiles, ...(known.size + inFiles.length > 0 ? [] : findOwnIdConnections(facts))];
+  },
+  causedBy: [
+    {
+      kind: "ignored-variable",
+      because: "Every container gets the default id if the image ignores the id variable.",
+      when: (effect) => effect.how === "files",
+    },
+    {
+      anyOf: ["id-twice", "members-differ"],
+      because: "The server lines have the same duplicate id.",
+      when: (effect, cause) => effect.how !== "connection" && effect.sids.some((sid) => isSharedId(sid, cause)),
+      forAll: (effect) => effect.sids,
+      covers: (effect, cause) => effect.sids.filter((sid) => isSharedId(sid, cause)),
+    },
+    {
+      kind: "ids-moved",
+      because: "One of the servers runs on the host of another.",
+      when: (effect, cause) => effect.sids.every((sid) => cause.hosts.some(({ id }) => id === sid)),
+    },
+  ],
+};
+
+type Duplicate = FindingOf<"duplicate-sid">;
+
+function findInSeparateLogs({ logs, tallies, misnamed }: Facts): Duplicate[] {
+  const confirmedPairs = findDuplicateServerLogs(logs).filter(([{ sid }]) => !misnamed.has(sid));
+  return groupBy(confirmedPairs, ([{ sid }]) => String(sid)).map((pairs) => {
+    const twins = [...new Set(pairs.flat())];
+    const failed = tallies.of("cannot-listen").filter(({ stream }) => twins.some((log) => log.stream === stream));
+    const starts = twins.map((log) => singleOccurrence(log.start ?? log.first));
+    const shareOneFile = new Set(twins.map(({ first }) => first.file)).size < twins.length;
+    const files = twins.map(({ name, start, first }) => {
+      const { file, line } = start ?? first;
+      return shareOneFile ? (name ?? `${file}:${line}`) : file;
+    });
+    const detail = { kind: "duplicate-sid", how: "logs", files, free: [] } as const;
+    return findingFromLogs("error", sidsOf(twins), [...starts, ...failed], detail);
+  });
+}
+
+function findInSharedLogs(facts: Facts): Duplicate[] {
+  return findLogsWithTwoProcesses(facts).map(({ sid, stream, overlappingStarts }) => {
+    const failed = facts.tallies.of("cannot-listen").filter((tally) => tally.stream === stream);
+    const files = overlappingStarts.map(({ file, line }) => `${file}:${line}`);
+    const seen = [...overlappingStarts.map(singleOccurrence), ...failed];
+    return findingFromLogs("error", [sid], seen, { kind: "duplicate-sid", how: "logs", files, free: [] });
+  });
+}
+
+function findInMyidFiles(facts: Facts, known: ReadonlySet<number>): Duplicate[] {
+  const given = facts.myids.filter(
+    (one) => one.id !== undefined && !known.has(one.id) && !belongsToContainer(one, facts.myids),
+  );
+  const twins = groupBy(given, ({ id }) => String(id)).filter((group) => group.length > 1);
+  return twins.length === 0 ? [] : [toDuplicateFilesFinding(twins.flat(), facts)];
+}
+
+function findOwnIdConnections({ logs, tallies }: Facts): Duplicate[] {
+  // A server that meets its own id may be connecting to itself through 0.0.0.0.
+  if (logs.some(({ longestLooking, looking }) => hasRepeatedDrops(longestLooking, looking))) return [];
+  return groupBy(tallies.of("own-id"), ({ sid }) => String(sid)).map((group) =>
+    findingFromLogs("error", sidsOf(group), group, { kind: "duplicate-sid", how: "connection", files: [], free: [] }),
+  );
+}
+
+/** A container's definition and the output of `cat myid` in one file are one server seen twice. */
+function belongsToContainer({ id, isPrinted, host, evidence }: MyidFile, all: readonly MyidFile[]): boolean {
+  if (!isPrinted || host !== undefined) return false;
+  return all.some((one) => one.setup && one.id === id && one.evidence.file === evidence.file);
+}
+
+function toDuplicateFilesFinding(twins: readonly MyidFile[], facts: Facts): Duplicate {
+  const ids = sortUnique(twins.flatMap(({ id }) => id ?? []));
+  const all = facts.myids.flatMap(({ id }) => id ?? []);
+  const count = facts.myids.length;
+  const expectedIds = Array.from({ length: count }, (_, at) => at + 1);
+  const isInEveryServerList = (id: number) =>
+    facts.configs.every(({ servers }) => servers.size === 0 || servers.has(id));
+  const unused = expectedIds.filter((id) => !all.includes(id) && isInEveryServerList(id));
+  const free = all.every((id) => id > 0 && id <= count) && count > 2 ? unused : [];
+  const files = twins.map(({ file }) => file);
+  const lines = twins.map(({ evidence }) => evidence);
+  const [scaled, ...others] = new Set(twins.map((one) => one.scaled));
+  const isOneService = scaled !== undefined && others.length === 0;
+  const detail = { kind: "duplicate-sid", how: "files", files, free, ...containerSetup(facts, ids) } as const;
+  return findingFromFiles("error", ids, lines, { ...detail, ...(isOneService && { scaled }) });
+}
+
+function hasRepeatedDrops(...periods: ServerLog["longestLooking"][]): boolean {
+  return periods.some((looking) => [...(looking?.droppedConnections ?? [])].some(([, { count }]) => count >= 3));
+}
+
+function isSharedId(sid: number, other: Finding): boolean {
+  if (other.kind === "id-twice") return other.id === sid;
+  return other.kind === "members-differ" && other.how === "id" && other.ids.includes(sid);
+}

@@ -1,0 +1,97 @@
+import { sortUnique } from "../../../../core/trace/lists.ts";
+import type { Rule } from "../../engine/rule.ts";
+import type { FailureCount } from "../../evidence/server-log/failure-counts.ts";
+import { isWildcard } from "../../evidence/zoo-cfg.ts";
+import { type Facts, findingFromLogs, singleOccurrence } from "../../facts/facts.ts";
+import { type FindingOf, includesAll } from "../../model/finding.ts";
+import { isKnownSid } from "../../model/member.ts";
+import { ipSocketAddress } from "../../parse/addresses.ts";
+
+export const addressesExchangedRule: Rule<"addresses-exchanged"> = {
+  kind: "addresses-exchanged",
+  summary:
+    "A server has the addresses of two others swapped, according to the logs in which those say where they listen.",
+  severities: ["error"],
+  needs: ["server logs"],
+  basis: "observed",
+  check: findSwappedAddresses,
+  explains: [
+    {
+      kinds: [
+        "unreachable",
+        "one-way",
+        "left-out",
+        "no-quorum",
+        "never-synchronised",
+        "cannot-follow",
+        "leader-silent",
+        "follower-silent",
+        "quorum-lost",
+        "leader-lost",
+        "follower-returns",
+        "repeated-elections",
+        "not-serving",
+        "server-down",
+        "partition",
+        "ends-at-once",
+      ],
+      because: "Votes and connections go to the wrong server.",
+      when: (effect, cause) => includesAll([...cause.sids, ...cause.peers], effect.sids),
+    },
+  ],
+};
+
+interface SocketAddress {
+  readonly name: string | undefined;
+  readonly ip: string;
+  readonly port: string;
+}
+
+interface Listener extends SocketAddress {
+  readonly sid: number;
+  readonly seen: FailureCount;
+}
+
+function parseSocketAddress(address: string | undefined): SocketAddress | undefined {
+  const [, name, ip, port] = address?.split("|")[0]?.match(ipSocketAddress) ?? [];
+  if (ip === undefined || port === undefined || isWildcard(ip)) return undefined;
+  // Java prints an address without a name as "/10.0.0.1:3888".
+  return { name: name || undefined, ip, port };
+}
+
+/** If both have a host name, the names must match too, because IP addresses get reassigned. */
+function isSameAddress(one: SocketAddress, other: SocketAddress): boolean {
+  if (one.name !== undefined && other.name !== undefined && one.name !== other.name) return false;
+  return one.ip === other.ip && one.port === other.port;
+}
+
+function findSwappedAddresses({ logs, tallies }: Facts): FindingOf<"addresses-exchanged">[] {
+  const listeners = new Map<number, Listener>();
+  for (const seen of tallies.of("listens")) {
+    const place = parseSocketAddress(seen.args["address"]);
+    if (place && isKnownSid(seen.sid)) listeners.set(seen.sid, { ...place, sid: seen.sid, seen });
+  }
+  return logs.flatMap(({ sid, peers: { lastFailedAddresses } }): FindingOf<"addresses-exchanged">[] => {
+    const wrong = [...lastFailedAddresses].flatMap(([peer, { address, evidence }]) => {
+      const place = parseSocketAddress(address);
+      const own = listeners.get(peer);
+      if (!place || (own && isSameAddress(place, own))) return [];
+      const at = [...listeners.values()].find(
+        (one) => one.sid !== peer && one.sid !== sid && isSameAddress(place, one),
+      );
+      return at ? [{ peer, at, own, evidence }] : [];
+    });
+    // Look for true swaps. A single wrong address may only mean that an IP address was reassigned.
+    const pairs = wrong.filter(({ peer, at }) => wrong.some((other) => other.peer === at.sid && other.at.sid === peer));
+    const isContactedAtWrongAddress = (at: Listener) => {
+      const place = parseSocketAddress(lastFailedAddresses.get(at.sid)?.address);
+      return place !== undefined && !isSameAddress(place, at);
+    };
+    const swapped = pairs.length > 0 ? pairs : wrong.filter(({ at, own }) => !own && isContactedAtWrongAddress(at));
+    const [first] = swapped;
+    if (!first) return [];
+    const peers = sortUnique(swapped.flatMap(({ peer, at }) => [peer, at.sid]));
+    const lines = swapped.flatMap(({ evidence, at }) => [singleOccurrence(evidence), singleOccurrence(at.seen.first)]);
+    return [findingFromLogs("error", [sid], lines, { kind: "addresses-exchanged", peers })];
+  });
+}

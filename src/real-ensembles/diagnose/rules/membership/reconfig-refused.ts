@@ -1,0 +1,26 @@
+import { groupBy, sidsOf } from "../../../../core/trace/lists.ts";
+import type { Rule } from "../../engine/rule.ts";
+import type { FailureCount } from "../../evidence/server-log/failure-counts.ts";
+import { findingFromLogs } from "../../facts/facts.ts";
+import { reconfigRefusals } from "../../model/finding-types/replication-problems.ts";
+
+export const reconfigRefusedRule: Rule<"reconfig-refused"> = {
+  kind: "reconfig-refused",
+  summary:
+    "A reconfiguration was refused: it is disabled, the client lacks the rights, or the new members have no " +
+    "quorum. It is an error if a pod needs it to join, and exits.",
+  severities: ["error", "warning"],
+  needs: ["server logs"],
+  basis: "observed",
+  check({ tallies, kills, states }) {
+    const whyOf = ({ args }: FailureCount) => reconfigRefusals.find((why) => args[why]) ?? "quorum";
+    return groupBy(tallies.of("reconfig-refused"), whyOf).map((group) => {
+      const waiting = states.sids.filter((sid) => states.finalState(sid) === "looking");
+      const joins = sidsOf(group).some((sid) => kills.some((one) => one.by === "itself" && one.sid === sid));
+      const detail = { kind: "reconfig-refused", why: whyOf(group[0]), ...(joins && { joins, waiting }) } as const;
+      return findingFromLogs(joins ? "error" : "warning", sidsOf(group), group, detail);
+    });
+  },
+  // A refusal for lack of a quorum is probably the result of another problem.
+  rank: ({ why }) => (why === "quorum" ? "server" : "host"),
+};

@@ -1,0 +1,15 @@
+import { groupBy } from "../../../../core/trace/lists.ts";
+import type { Rule } from "../../engine/rule.ts";
+import { findingFromLogs } from "../../facts/facts.ts";
+
+export const voterLeftRule: Rule<"voter-left"> = {
+  kind: "voter-left",
+  summary: "A new leader gave up, because servers that had voted for it were LOOKING again.",
+  severities: ["warning"],
+  needs: ["server logs"],
+  basis: "observed",
+  check: ({ tallies }) =>
+    groupBy(tallies.of("voter-left"), ({ sid }) => String(sid)).map((group) =>
+      findingFromLogs("warning", [group[0].sid], group, { kind: "voter-left" }),
+    ),
+};

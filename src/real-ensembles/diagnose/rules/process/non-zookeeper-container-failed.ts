@@ -1,0 +1,19 @@
+import { groupBy } from "../../../../core/trace/lists.ts";
+import type { Rule } from "../../engine/rule.ts";
+import { findingFromFiles } from "../../facts/facts.ts";
+import { exceptionMessageOf } from "../../parse/java-errors.ts";
+
+export const neighbourRule: Rule<"neighbour"> = {
+  kind: "neighbour",
+  summary: "In the output of several containers, a program other than ZooKeeper ended for a reason of its own.",
+  severities: ["warning"],
+  needs: ["host output"],
+  basis: "observed",
+  check(facts) {
+    const ends = facts.neighbours.filter(({ endedContainer }) => endedContainer);
+    return groupBy(ends, ({ name }) => name).map(([{ name, evidence }]) => {
+      const reason = exceptionMessageOf(evidence.text);
+      return findingFromFiles("warning", [], [evidence], { kind: "neighbour", name, reason });
+    });
+  },
+};

@@ -1,0 +1,138 @@
+import { minSurvivalMs } from "../../../logs/membership/ensemble.ts";
+import type { StateChange } from "../../../logs/server-states/state-recorder.ts";
+import { findServersReportedAbsent } from "../../analysis/causes.ts";
+import type { Rule } from "../../engine/rule.ts";
+import { type Facts, findingFromLogs, graceMs } from "../../facts/facts.ts";
+import { determineLeadership } from "../../facts/leadership.ts";
+import type { FindingOf } from "../../model/finding.ts";
+import type { Occurrence } from "../../model/occurrence.ts";
+
+export const serverDownRule: Rule<"server-down"> = {
+  kind: "server-down",
+  summary:
+    "A server is gone or was never there, and the others continue. It is a note unless no further server may fail " +
+    "and it has lasted a minute. It is also a note if only warnings are logged, because those do not show whether " +
+    "the server came back.",
+  severities: ["warning", "note"],
+  needs: ["server logs"],
+  basis: "inferred",
+  needsWholeLog: true,
+  stage: "dependent",
+  rank: "symptom",
+  tags: ["symptom-only"],
+  check(facts, earlier) {
+    const reported = findServersReportedAbsent(earlier);
+    const absences = facts.members.participants
+      .filter((sid) => !reported.has(sid))
+      .flatMap((sid) => findAbsence(sid, facts) ?? []);
+    const gone = absences.filter(({ until }) => !until);
+    return [...reportUnsureAbsences(absences, facts), ...reportGoneServers(gone, facts, reported)];
+  },
+  servers: { absent: ({ until, sids }) => (until === null ? sids : []) },
+  causedBy: [
+    {
+      anyOf: "all",
+      errorsOnly: true,
+      because: "Another finding says why the server is gone.",
+      when: (effect, _cause, context) => effect.sids.every((sid) => context.cutOff.has(sid)),
+    },
+  ],
+};
+
+const minDownMs = 60_000;
+
+interface ServerAbsence {
+  /** Undefined if nothing shows that the server ever ran. */
+  readonly since: StateChange | undefined;
+  /** Set only if the server may be back. */
+  readonly until: StateChange | undefined;
+  readonly seen: readonly Occurrence[];
+}
+
+type Absence = ServerAbsence & { readonly sid: number };
+
+function findAbsence(sid: number, facts: Facts): Absence | undefined {
+  const { states, endMs } = facts;
+  const final = states.finalChange(sid);
+  const start = states.isOut(sid) ? final : states.changesOf(sid).findLast(({ state }) => state === "gone");
+  const seen = findComplaints(sid, facts);
+  if (!start || seen.length === 0) return undefined;
+  const seenMs = states.lastSeenMs(sid);
+  // If all logs end right after its last activity, the whole ensemble may have been shut down.
+  if (endMs - (seenMs ?? start.ms) < minSurvivalMs) return undefined;
+  if (start !== final) return { sid, since: start, until: final, seen };
+  return { sid, since: seenMs === undefined ? undefined : start, until: undefined, seen };
+}
+
+/** The peers' lines about the server, in time order. Failed connections are the clearest. */
+function findComplaints(sid: number, { logs }: Facts): Occurrence[] {
+  const others = logs.filter((log) => log.sid !== sid);
+  const kinds = [
+    others.flatMap(({ peers: { unreachable } }) => unreachable.get(sid)?.seen ?? []),
+    others.flatMap(({ peers: { broken } }) => broken.get(sid) ?? []),
+    others.flatMap(({ roles }) => roles.followers.departed.get(sid) ?? []),
+  ];
+  return kinds.find(({ length }) => length > 0)?.sort((a, b) => (a.first.ms ?? 0) - (b.first.ms ?? 0)) ?? [];
+}
+
+function reportUnsureAbsences(absences: readonly Absence[], { members, states }: Facts): FindingOf<"server-down">[] {
+  return absences.flatMap(({ sid, since, until, seen }) => {
+    if (!until) return [];
+    const detail = {
+      since: since ? states.timestampOf(since) : null,
+      until: states.timestampOf(until),
+      standing: members.standing([]),
+    };
+    return [findingFromLogs("note", [sid], seen, { kind: "server-down", ...detail })];
+  });
+}
+
+function reportGoneServers(
+  gone: readonly Absence[],
+  facts: Facts,
+  reported: ReadonlySet<number>,
+): FindingOf<"server-down">[] {
+  if (gone.length === 0) return [];
+  const standing = facts.members.standing([...new Set([...gone.map(({ sid }) => sid), ...reported])]);
+  const { have, need } = standing.support;
+  const { leader } = determineLeadership(facts);
+  // The `no-quorum` rule reports this.
+  if (have < need) return [];
+  const neverSeen = gone.filter(({ since }) => !since);
+  const each = groupByDeparture(gone.filter(({ since }) => since));
+  const neverSeenGroup = {
+    sids: neverSeen.map(({ sid }) => sid),
+    since: undefined,
+    seen: neverSeen.flatMap(({ seen }) => seen),
+  };
+  return [...each, ...(neverSeen.length > 0 ? [neverSeenGroup] : [])].flatMap(
+    ({ sids, since, seen }): FindingOf<"server-down">[] => {
+      const lastedMs = facts.endMs - (since?.ms ?? seen[0]?.first.ms ?? facts.endMs);
+      // Logs at level WARN do not show who leads.
+      const mayHaveLeader = leader !== null || !facts.logs.some(({ hasInfoLines }) => hasInfoLines);
+      const isRecent =
+        lastedMs < (mayHaveLeader || facts.logs.every((log) => !sids.includes(log.sid)) ? minDownMs : graceMs);
+      if (isRecent && (mayHaveLeader || since === undefined)) return [];
+      const severity = have === need && !isRecent ? "warning" : "note";
+      return [
+        findingFromLogs(severity, sids, seen, {
+          kind: "server-down",
+          since: since ? facts.states.timestampOf(since) : null,
+          until: null,
+          standing,
+        }),
+      ];
+    },
+  );
+}
+
+function groupByDeparture(gone: readonly Absence[]): (ServerAbsence & { readonly sids: readonly number[] })[] {
+  const inOrder = gone.toSorted((a, b) => (a.since?.ms ?? 0) - (b.since?.ms ?? 0));
+  const groups: (ServerAbsence & { sids: number[] })[] = [];
+  for (const { sid, ...one } of inOrder) {
+    const last = groups.at(-1);
+    if (!last || (one.since?.ms ?? 0) - (last.since?.ms ?? 0) >= graceMs) groups.push({ sids: [sid], ...one });
+    else groups[groups.length - 1] = { ...last, sids: [...last.sids, sid], seen: [...last.seen, ...one.seen] };
+  }
+  return groups;
+}

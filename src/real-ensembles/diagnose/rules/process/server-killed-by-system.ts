@@ -1,0 +1,122 @@
+import { groupBy, sortUnique } from "../../../../core/trace/lists.ts";
+import { isBlockedByRefusedReconfig } from "../../analysis/causes.ts";
+import type { Rule } from "../../engine/rule.ts";
+import { workloadOf } from "../../evidence/pasted-text/container-names.ts";
+import type { SystemKill } from "../../evidence/processes/system-kills.ts";
+import { type Facts, findingFromFiles } from "../../facts/facts.ts";
+import { determineLeadership } from "../../facts/leadership.ts";
+import { type FindingOf, includesAll } from "../../model/finding.ts";
+import type { Killer, PodEnsemble } from "../../model/finding-types/process-problems.ts";
+import { isKnownSid } from "../../model/member.ts";
+
+export const killedRule: Rule<"killed"> = {
+  kind: "killed",
+  summary:
+    "Kubernetes, Docker, systemd or the kernel ended a server (out of memory, a liveness probe, SIGKILL), or Java " +
+    "crashed, as in an image for another CPU. Also a pod that restarts repeatedly (`CrashLoopBackOff`) or never " +
+    "ran: no node accepts it, its image cannot be pulled, its volume cannot be mounted, or its command is " +
+    "missing.",
+  severities: ["error", "warning", "note"],
+  needs: ["host output", "containers"],
+  basis: "observed",
+  tags: ["process-down"],
+  check: findKills,
+  // A process that exits by itself is reacting to some other fault.
+  rank: ({ by }) => (by === "itself" ? "symptom" : "server"),
+  causedBy: [
+    {
+      kind: "reconfig-refused",
+      because: "The pod exits when its request to join is refused.",
+      when: (effect, cause) => effect.by === "itself" && isBlockedByRefusedReconfig(effect.sids, cause),
+    },
+    {
+      kind: "killed",
+      because: "The input shows what ended the process that keeps restarting.",
+      when: (effect, cause) => effect.by === "itself" && cause.by !== "itself" && includesAll(cause.sids, effect.sids),
+    },
+    {
+      anyOf: ["process-down"],
+      errorsOnly: true,
+      because: "The server's log or its start script shows why it crashed.",
+      when: (effect, cause) =>
+        ["crashed", "uncalled", "emulated"].includes(effect.by) &&
+        cause.kind !== "killed" &&
+        cause.kind !== "stand-alone",
+    },
+    {
+      anyOf: "all",
+      errorsOnly: true,
+      because: "A server with another fault fails its probes or exits.",
+      when: (effect, cause, context) =>
+        ["probe", "itself", "stopped"].includes(effect.by) &&
+        cause.kind !== "killed" &&
+        !context.hasTag(cause, "symptom-only"),
+    },
+  ],
+};
+
+/** A restart can overcome these. */
+const transientKillers: ReadonlySet<Killer> = new Set(["memory", "signal"]);
+
+function findKills(facts: Facts): FindingOf<"killed">[] {
+  const { kills, logs, answers } = facts;
+  const { isSeen } = determineLeadership(facts);
+  const isRunningAgain = ({ by, name }: SystemKill) =>
+    transientKillers.has(by) &&
+    name !== undefined &&
+    answers.some(({ host, mode }) => host === name && mode === "running");
+  const reported = kills.map((kill) => {
+    // A kill message may not name the server. If its file also contains one server's log, assume that server.
+    const { file } = kill.evidence;
+    const own = kill.name === undefined ? logs.filter(({ first }) => first.file === file) : [];
+    const listed =
+      kill.name === undefined ? kills.filter(({ by, evidence }) => by === "itself" && evidence.file === file) : [];
+    const [{ sid = kill.sid } = {}, ...others] = own.length > 0 ? own : listed;
+    return { ...kill, sid: others.length === 0 && sid !== undefined && isKnownSid(sid) ? sid : undefined };
+  });
+  const isCrashed = reported.some(({ by }) => by === "crashed");
+  const isEmulated = reported.some(({ by, evidence }) => by === "emulated" || /^qemu/.test(evidence.text));
+  const causeOf = ({ by }: SystemKill) => (by === "crashed" && isEmulated ? "emulated" : by);
+  // Some kill messages have only the pod's name.
+  const podOf = ({ pod, name }: SystemKill) =>
+    pod ?? reported.find((other) => other.pod && other.pod.name === name)?.pod;
+  const placeOf = (kill: SystemKill) => {
+    const pod = podOf(kill);
+    return pod?.ensemble ? `${pod.namespace}/${workloadOf(pod.name)}` : "";
+  };
+  return groupBy(reported, (kill) => `${causeOf(kill)} ${isRunningAgain(kill)} ${placeOf(kill)}`).map((group) => {
+    const by = causeOf(group[0]);
+    const restarts = Math.max(...group.map((kill) => kill.restarts ?? 0));
+    const sids = sortUnique(group.flatMap(({ sid }) => sid ?? []));
+    const hasLastMessage = by === "itself" || by === "uncalled";
+    const evidence = group.flatMap((kill) => [...(hasLastMessage && kill.said ? [kill.said] : []), kill.evidence]);
+    const codes = new Set(by === "itself" ? group.map((kill) => kill.code) : []);
+    const [code = null] = codes.size === 1 ? codes : [];
+    const severityOfFailure = isRunningAgain(group[0]) ? "warning" : "error";
+    // An image built for another CPU usually works under emulation, just slowly.
+    const severity = by === "emulated" && !isCrashed ? "note" : severityOfFailure;
+    const [unit, ...others] = new Set(group.map((kill) => kill.unit));
+    return findingFromFiles(severity, sids, evidence, {
+      kind: "killed",
+      by,
+      restarts: restarts === 0 ? null : restarts,
+      code,
+      ...(unit !== undefined && others.length === 0 && { unit }),
+      pod: firstPodName(group),
+      // The pod list may be older or newer than logs that show a working leader.
+      ensemble: isSeen ? null : countReadyPods(podOf(group[0]), facts),
+    });
+  });
+}
+
+function countReadyPods(pod: SystemKill["pod"], { configs, members }: Facts): PodEnsemble | null {
+  const ensemble = pod?.ensemble;
+  const voters = configs.some(({ servers }) => servers.size > 0) ? members.participants.length : 0;
+  return ensemble ? { ...ensemble, of: Math.max(ensemble.of, voters) } : null;
+}
+
+function firstPodName(kills: readonly SystemKill[]): string | null {
+  const pod = kills.find((kill) => kill.pod)?.pod;
+  if (!pod) return null;
+  return pod.namespace === undefined ? pod.name : `${pod.name} -n ${pod.namespace}`;
+}

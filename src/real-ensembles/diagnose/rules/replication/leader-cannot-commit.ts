@@ -1,0 +1,16 @@
+import { sidsOf } from "../../../../core/trace/lists.ts";
+import type { Rule } from "../../engine/rule.ts";
+import { findingFromLogs } from "../../facts/facts.ts";
+
+export const cannotCommitRule: Rule<"cannot-commit"> = {
+  kind: "cannot-commit",
+  summary: "A leader may not commit, after a reconfiguration or because its own name did not resolve.",
+  severities: ["error"],
+  needs: ["server logs"],
+  basis: "observed",
+  tags: ["blocks-leading"],
+  check: ({ tallies }) => {
+    const seen = tallies.of("not-designated");
+    return seen.length === 0 ? [] : [findingFromLogs("error", sidsOf(seen), seen, { kind: "cannot-commit" })];
+  },
+};

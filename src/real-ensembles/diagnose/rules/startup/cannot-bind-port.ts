@@ -1,0 +1,194 @@
+import { groupBy, sidsOf, sortUnique } from "../../../../core/trace/lists.ts";
+import { areNamesZeroBased, sidFromName } from "../../../logs/sid-from-name.ts";
+import { type Collision, sharesServer } from "../../analysis/causes.ts";
+import { findHostAddressBindings, type HostAddressBinding } from "../../analysis/config-checks.ts";
+import { classifyExits } from "../../analysis/process-exits.ts";
+import { containerSetup, findLogsWithTwoProcesses } from "../../analysis/startup-failures.ts";
+import type { Rule } from "../../engine/rule.ts";
+import { findCommonSetup } from "../../evidence/containers.ts";
+import type { FailureCount } from "../../evidence/server-log/failure-counts.ts";
+import type { ServerLog } from "../../evidence/server-log/summary.ts";
+import { type Facts, findingFromFiles, findingFromLogs, findingsOf } from "../../facts/facts.ts";
+import { findDuplicateServerLogs } from "../../facts/logs.ts";
+import { type Finding, type FindingOf, includesAll, includesAny } from "../../model/finding.ts";
+import { portOf } from "../../parse/addresses.ts";
+import { classifyBindError } from "../../parse/java-errors.ts";
+
+export const cannotBindRule: Rule<"cannot-bind"> = {
+  kind: "cannot-bind",
+  summary:
+    "A server cannot listen on its election, quorum, client or AdminServer port. The port is in use or forbidden " +
+    "to its user, the address is not its own, or its own name does not resolve.",
+  severities: ["error", "warning"],
+  needs: ["server logs", "zoo.cfg"],
+  basis: "observed",
+  tags: ["blocks-leading"],
+  recovery: ["restarted", "later-status", "closing-status"],
+  check: (facts) => [
+    ...addHostAddressBindings(findListenerErrors(facts), facts),
+    ...findingsOf("cannot-bind", classifyExits, facts),
+  ],
+  servers: { absent: ({ port, sids }) => (port === "quorum" ? [] : sids) },
+  enrich: addPortOwner,
+  causedBy: [
+    {
+      anyOf: ["ids-moved", "id-not-read"],
+      because: "The server has the id of another host, and so tries that host's address.",
+      when: (effect, cause) => effect.why === "foreign" && showsSwappedIds(cause),
+    },
+    {
+      kind: "tls-differs",
+      because: "The listener fails because only some servers use TLS.",
+      when: (effect, cause, context) => effect.why === "other" && context.involves(cause, effect.sids),
+    },
+    { kind: "open-files", because: "The server cannot open another socket.", when: sharesServer },
+    {
+      kind: "port-collision",
+      because: "The configuration assigns the port twice.",
+      when: isPortAssignedTwice,
+    },
+    {
+      kind: "cannot-bind",
+      because: "The election port fails for the same reason as the quorum port.",
+      when: (effect, cause) =>
+        cause.port === "election" &&
+        effect.port === "quorum" &&
+        cause.why === effect.why &&
+        includesAll(cause.sids, effect.sids),
+    },
+  ],
+};
+
+function addPortOwner(
+  finding: FindingOf<"cannot-bind">,
+  { machines }: Facts,
+  all: readonly Finding[],
+): FindingOf<"cannot-bind"> {
+  if (finding.why !== "in-use") return finding;
+  const port = Number(portOf(finding.address) ?? defaultPorts[finding.port]);
+  const owner = machines.listings
+    .flatMap(({ listeners }) => listeners)
+    .find((listener) => listener.port === port && listener.pid !== undefined);
+  if (!owner) return addStandaloneOwner(finding, all);
+  const holder = owner.program === undefined ? `PID ${owner.pid}` : `${owner.program} (PID ${owner.pid})`;
+  return { ...finding, evidence: [...finding.evidence.slice(0, 3), owner.evidence], holder };
+}
+
+/** Skips servers that share their id with another process, because the duplicate id is the real cause. */
+function findListenerErrors(facts: Facts): FindingOf<"cannot-bind">[] {
+  const { tallies, logs } = facts;
+  const duplicateIdStreams = new Set(
+    [...findDuplicateServerLogs(logs).flat(), ...findLogsWithTwoProcesses(facts)].map(({ stream }) => stream),
+  );
+  const all = tallies
+    .of("cannot-listen", "listener-left", "cannot-bind")
+    .filter(({ stream }) => !duplicateIdStreams.has(stream));
+  const portOf = ({ signature }: FailureCount) => (signature === "cannot-bind" ? "quorum" : "election");
+  const placeOf = (tally: FailureCount) => `${tally.sid} ${portOf(tally)}`;
+  const unresolvedListeners = new Set(all.filter(isUnresolved).map(placeOf));
+  const foreign = new Set(all.filter(({ cause }) => classifyBindError(cause) === "foreign").map(placeOf));
+  const withLoggedReason = new Set(all.filter(({ signature }) => signature !== "listener-left").map(placeOf));
+  const groups = groupBy(all, (tally) => {
+    const place = placeOf(tally);
+    if (unresolvedListeners.has(place)) return portOf(tally);
+    if (foreign.has(place)) return `foreign ${portOf(tally)}`;
+    return withLoggedReason.has(place) ? place : "left";
+  });
+  return groups.map((group) => {
+    const address = group.map(({ args }) => args["address"]).find(Boolean) ?? "";
+    const causes = group.map(({ cause }) => classifyBindError(cause));
+    const why = group.some(isUnresolved) ? "unresolved" : (causes.find((one) => one !== "other") ?? "other");
+    const detail = { kind: "cannot-bind", port: portOf(group[0]), address, inUse: why === "in-use", why } as const;
+    const finding = findingFromLogs("error", sidsOf(group), group, detail);
+    if (why !== "foreign") return finding;
+    const { setup } = containerSetup(facts, []);
+    if (setup && !setup.isIdSet) return { ...finding, unset: setup.id };
+    const remedy = findBindRemedy(facts);
+    if (remedy) return { ...finding, ...remedy };
+    return isSwapped(group, logs) ? { ...finding, swapped: true } : finding;
+  });
+}
+
+/** For example, `zk1.log` was written by server 2. */
+function isSwapped(group: readonly FailureCount[], logs: readonly ServerLog[]): boolean {
+  const isFromZero = areNamesZeroBased(logs.map(({ first }) => first.file));
+  const named = group.map(({ sid, first }) => ({ sid, name: sidFromName(first.file, isFromZero) }));
+  return named.every(({ sid, name }) => name !== sid && name !== undefined);
+}
+
+function isUnresolved({ cause, args }: FailureCount): boolean {
+  return /Unresolved address|UnknownHost/.test(cause) || (args["address"] ?? "").includes("<unresolved>");
+}
+
+/** Listening on the Docker host's address always fails, so no log is needed as proof. */
+function addHostAddressBindings(
+  findings: readonly FindingOf<"cannot-bind">[],
+  facts: Facts,
+): FindingOf<"cannot-bind">[] {
+  const remedy = findBindRemedy(facts);
+  const bound = findHostAddressBindings(facts);
+  const isSilent = ({ sid }: HostAddressBinding) =>
+    facts.logs.every((log) => log.sid !== sid) && !facts.quiet.includes(sid);
+  const silent = bound.filter(isSilent);
+  if (!remedy || bound.length === 0) return [...findings];
+  const lines = bound.map(({ evidence }) => evidence);
+  const loggedFinding = findings.find((one) => one.port === "election" && one.why === "foreign");
+  if (loggedFinding) {
+    const sids = sortUnique([...loggedFinding.sids, ...silent.map(({ sid }) => sid)]);
+    const evidence = [...lines.slice(0, 2), ...loggedFinding.evidence].slice(0, 4);
+    return findings.map((one) => (one === loggedFinding ? { ...one, sids, evidence } : one));
+  }
+  const [first] = silent;
+  const serves = facts.answers.some(({ mode }) => mode === "leader" || mode === "follower");
+  if (!first || silent.length < bound.length || serves) return [...findings];
+  const sids = sortUnique(silent.map(({ sid }) => sid));
+  const detail = {
+    kind: "cannot-bind",
+    port: "election",
+    address: first.address,
+    inUse: false,
+    why: "foreign",
+  } as const;
+  return [...findings, findingFromFiles("error", sids, lines, { ...detail, ...remedy })];
+}
+
+type Remedy = Pick<FindingOf<"cannot-bind">, "services" | "apart">;
+
+/** If one Compose file defines all containers, the fix is to use the service names. Otherwise, to listen on 0.0.0.0. */
+function findBindRemedy(facts: Facts): Remedy | undefined {
+  const setup = findCommonSetup(facts, []);
+  const own = facts.containers.filter(({ network }) => network !== undefined);
+  if (!setup || own.length === 0) return undefined;
+  const { list, id } = setup;
+  const wanted = Math.max(2, ...facts.configs.map(({ servers }) => servers.size));
+  const containersInOneFile = groupBy(
+    own.filter(({ network }) => network === "named"),
+    ({ origin }) => origin,
+  ).find((group) => group.length >= wanted);
+  return containersInOneFile
+    ? { services: { names: containersInOneFile.flatMap(({ name }) => name ?? []), list, id } }
+    : { apart: { list } };
+}
+
+function isPortAssignedTwice({ port, sids }: FindingOf<"cannot-bind">, { uses }: Collision): boolean {
+  return uses.some(({ what, id }) => what === port && id !== null && sids.includes(id));
+}
+
+function showsSwappedIds(other: Finding): boolean {
+  return other.kind === "ids-moved" || (other.kind === "id-not-read" && other.severity === "error");
+}
+
+const defaultPorts = { client: 2181, admin: 8080, quorum: 2888, election: 3888, metrics: 7000 } as const;
+
+/** An earlier, standalone process of the same server probably holds the client port. */
+function addStandaloneOwner(one: FindingOf<"cannot-bind">, findings: readonly Finding[]): FindingOf<"cannot-bind"> {
+  const loner = findings.find(
+    ({ kind, sids, first }) =>
+      kind === "stand-alone" &&
+      includesAny(one.sids, sids) &&
+      first?.file !== one.first?.file &&
+      (first?.ms ?? 0) <= (one.first?.ms ?? 0),
+  );
+  if (one.port !== "client" || !loner?.first) return one;
+  return { ...one, evidence: [...one.evidence.slice(0, 3), loner.first], loner: loner.first.file };
+}

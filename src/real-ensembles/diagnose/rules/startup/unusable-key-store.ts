@@ -1,0 +1,36 @@
+import { groupBy, sidsOf } from "../../../../core/trace/lists.ts";
+import { connectionFindings } from "../../analysis/failed-connections.ts";
+import { describeKeyStoreError } from "../../analysis/handshake-failures.ts";
+import { classifyExits } from "../../analysis/process-exits.ts";
+import type { Rule } from "../../engine/rule.ts";
+import { type Facts, findingFromLogs, findingsOf } from "../../facts/facts.ts";
+import type { FindingOf } from "../../model/finding.ts";
+
+export const keyStoreRule: Rule<"key-store"> = {
+  kind: "key-store",
+  summary: "A server cannot use its keys for TLS.",
+  severities: ["error", "warning"],
+  needs: ["server logs"],
+  basis: "observed",
+  tags: ["process-down", "ensemble-wide"],
+  check: (facts) => [
+    ...findingsOf("key-store", classifyExits, facts),
+    ...findingsOf("key-store", connectionFindings, facts),
+    ...findClientStoreErrors(facts),
+    ...findMissingKeyStores(facts),
+  ],
+};
+
+/** A server reads the stores for client TLS when the first client connects, not at startup. */
+function findClientStoreErrors(facts: Facts): FindingOf<"key-store">[] {
+  return groupBy(facts.tallies.of("client-store"), ({ stream }) => String(stream)).flatMap((group) => {
+    const reason = describeKeyStoreError(group[0].cause, group[0].stream, facts);
+    return reason === null ? [] : [findingFromLogs("error", sidsOf(group), group, { kind: "key-store", reason })];
+  });
+}
+
+function findMissingKeyStores({ tallies }: Facts): FindingOf<"key-store">[] {
+  const all = tallies.of("no-key-store");
+  const [one] = all;
+  return one ? [findingFromLogs("error", sidsOf(all), all, { kind: "key-store", reason: one.first.text })] : [];
+}

@@ -1,0 +1,69 @@
+import { counterOf, hexZxid } from "../../../../core/zxid.ts";
+import { compareData } from "../../../data-directories/data-files/compare-data.ts";
+import { lacksLogs, type Voting } from "../../../data-directories/data-files/startup.ts";
+import { citeFile, listDirectories, type OwnedDirectory } from "../../analysis/data-directories.ts";
+import type { Rule } from "../../engine/rule.ts";
+import { isMyidFile } from "../../evidence/data-dir.ts";
+import { type Facts, findingFromFiles } from "../../facts/facts.ts";
+import type { FindingOf } from "../../model/finding.ts";
+
+export const newestDataRule: Rule<"newest-data"> = {
+  kind: "newest-data",
+  summary: "Of several data directories, this server's has the highest zxid and no hole.",
+  severities: ["note"],
+  needs: ["data files"],
+  basis: "observed",
+  check: findNewestData,
+};
+
+function findNewestData(facts: Facts): FindingOf<"newest-data">[] {
+  const directories = listDirectories(facts);
+  const sids = directories.flatMap((directory) => directory.sids);
+  const withoutData = facts.myids
+    .map(({ file }) => file)
+    .filter((file) => isMyidFile(file) && directories.every(({ myidFile }) => myidFile !== file));
+  // Directories with the same id are copies, or belong to different ensembles.
+  if (directories.length + withoutData.length < 2 || new Set(sids).size < sids.length) return [];
+  const sound = directories.flatMap(({ startup, ...directory }) =>
+    startup.kind === "votes" && startup.holes.length === 0 ? [{ ...directory, startup }] : [],
+  );
+  const zxid = sound.reduce((highest, { startup }) => (startup.zxid > highest ? startup.zxid : highest), 0n);
+  // Snapshots alone do not show which server wrote last.
+  if (zxid === 0n || (sound.length > 1 && sound.every(({ startup }) => lacksLogs(startup)))) return [];
+  const highest = sound.filter(({ startup }) => startup.zxid === zxid);
+  const whole = highest.filter((one) => !highest.some((other) => lacksWritesOf(one.startup, other.startup)));
+  const newest = whole.length > 0 ? whole : highest;
+  const diverged = sound.filter((other) => newest.some((one) => mayLackWritesOf(one.startup, other.startup)));
+  const isComplete = (path: string) => sound.some((one) => one.path === path && !lacksLogs(one.startup));
+  const evidence = newest.map(({ startup, path }) => citeFile(startup.lastFile ?? path, facts));
+  const newestSids = newest.every((one) => one.sids.length > 0) ? newest.flatMap((one) => one.sids) : [];
+  return [
+    findingFromFiles("note", newestSids, evidence, {
+      kind: "newest-data",
+      zxid: hexZxid(zxid),
+      directories: newest.map(({ path }) => path),
+      incomplete: directories.map(({ path }) => path).filter((path) => !isComplete(path)),
+      diverged: diverged.map(({ path }) => path),
+      withoutData: withoutData.map((file) => file.replace(/[/\\]?myid$/, "") || "."),
+      inputs: listExplainInputs(directories, withoutData),
+    }),
+  ];
+}
+
+/** Given a folder that has logs too, `explain` would read those. So the data and the configurations are then named. */
+function listExplainInputs(directories: readonly OwnedDirectory[], myidFiles: readonly string[]): readonly string[] {
+  const { diskArguments, configFiles = [] } = directories[0] ?? {};
+  return diskArguments ?? [...directories.flatMap(({ folders }) => folders), ...myidFiles, ...configFiles];
+}
+
+function mayLackWritesOf(own: Voting, other: Voting): boolean {
+  return lacksWritesOf(own, other) || compareData(own, other) !== "comparable";
+}
+
+/** A higher zxid does not prove more data: a new epoch may begin without the last writes of the one before. */
+function lacksWritesOf({ snapshot, logged }: Voting, other: Voting): boolean {
+  const base = snapshot?.zxid ?? 0n;
+  const lastWrites = [other.snapshot?.zxid ?? 0n, ...other.logged.map(({ last }) => last)];
+  const isLogged = (zxid: bigint) => logged.some(({ first, last }) => first <= zxid && zxid <= last);
+  return lastWrites.some((zxid) => counterOf(zxid) > 0 && zxid > base && !isLogged(zxid));
+}

@@ -1,0 +1,130 @@
+import { groupBy } from "../../../../core/trace/lists.ts";
+import type { Collision } from "../../analysis/causes.ts";
+import { checkEachConfig, settingsByHost } from "../../analysis/config-checks.ts";
+import type { Rule } from "../../engine/rule.ts";
+import { type ConfigFile, isWildcard } from "../../evidence/zoo-cfg.ts";
+import { type Facts, findingFromFiles } from "../../facts/facts.ts";
+import type { Evidence, FindingOf } from "../../model/finding.ts";
+import type { PortUse } from "../../model/finding-types/config-problems.ts";
+
+export const portCollisionRule: Rule<"port-collision"> = {
+  kind: "port-collision",
+  summary: "One port of a host is assigned to two purposes.",
+  severities: ["error"],
+  needs: ["zoo.cfg"],
+  basis: "observed",
+  fileGroup: "ensemble",
+  check: (facts) => [
+    ...checkEachConfig(facts, (config, [owner]) => findRepeatedPorts(config, owner)),
+    ...findSharedClientPorts(facts),
+  ],
+  causedBy: [
+    {
+      kind: "no-such-host",
+      because: "The host name refers to each container itself.",
+      when: (effect, cause) => cause.self && cause.hosts.includes(effect.host),
+    },
+    {
+      kind: "members-differ",
+      because: "One file gives these servers each other's address.",
+      when: (effect, cause) =>
+        cause.how === "address" && effect.uses.every(({ id }) => id !== null && cause.ids.includes(id)),
+    },
+    {
+      kind: "duplicate-sid",
+      because: "Replicas of one service share their name as well as their id.",
+      when: (_effect, cause) => cause.scaled !== undefined,
+    },
+    {
+      kind: "port-collision",
+      because: "Two servers have the same address, and only the quorum port is reported.",
+      when: (effect, cause) => cause.host === effect.host && isOtherPortOfSameServers(effect, cause),
+    },
+  ],
+};
+
+interface AssignedPort extends PortUse {
+  readonly host: string;
+  readonly port: number;
+  readonly evidence: Evidence;
+}
+
+function findRepeatedPorts(config: ConfigFile, owner: number | undefined): FindingOf<"port-collision">[] {
+  const uses = [...config.servers.values()].flatMap(({ id, endpoints, clientPort, evidence }): AssignedPort[] =>
+    endpoints.flatMap(({ host, quorumPort, electionPort }) => {
+      // 0.0.0.0 can mean a different machine for each server.
+      const where = isWildcard(host) ? `${host} ${id}` : host;
+      const use = (what: PortUse["what"], port: number): AssignedPort => ({ id, what, host: where, port, evidence });
+      // Each container has its own network, so their client ports do not collide.
+      const client = clientPort === null || config.neighbours ? [] : [use("client", clientPort)];
+      return [use("quorum", quorumPort), use("election", electionPort), ...client];
+    }),
+  );
+  const all = [...uses, ...(config.neighbours ? [] : ownClientPort(config, owner, uses))];
+  const sids = owner === undefined ? [] : [owner];
+  const collisions = groupBy(all, hostAndPortOf).filter((group) => new Set(group.map(purposeOf)).size > 1);
+  // A mistake such as `host:2888:2888` is usually repeated in every line, so report it only once.
+  const keyOf = (group: PortUses) => (isWithinOneLine(group) ? String(group[0].port) : hostAndPortOf(group[0]));
+  return groupBy(collisions, keyOf).map((groups) => {
+    const [[{ host, port }]] = groups;
+    const evidence = groups.flat().map((one) => one.evidence);
+    return findingFromFiles("error", sids, evidence, {
+      kind: "port-collision",
+      host: host.replace(/ .*$/, ""),
+      port,
+      uses: groups.flat().map(({ id, what }) => ({ id, what })),
+      ...(isWithinOneLine(groups[0]) && { lines: groups.flatMap(([{ id }]) => id ?? []) }),
+    });
+  });
+}
+
+type PortUses = readonly [AssignedPort, ...AssignedPort[]];
+
+const hostAndPortOf = ({ host, port }: AssignedPort) => `${host} ${port}`;
+const purposeOf = ({ id, what }: AssignedPort) => `${id} ${what}`;
+
+function isWithinOneLine(group: PortUses): boolean {
+  const [{ id }] = group;
+  return group.map(purposeOf).join() === `${id} quorum,${id} election`;
+}
+
+/** Returns [] if the port or the server is unknown, or if the server's line has its own client port. */
+function ownClientPort(
+  { settings, servers }: ConfigFile,
+  owner: number | undefined,
+  uses: readonly AssignedPort[],
+): AssignedPort[] {
+  const setting = settings.get("clientPort");
+  const port = Number(setting?.value);
+  if (!setting || !Number.isInteger(port) || uses.length === 0) return [];
+  const own =
+    owner ??
+    ([...servers.keys()].every((id) => uses.some((use) => use.id === id && use.port === port))
+      ? uses[0]?.id
+      : undefined);
+  const host = uses.find(({ id }) => id === own)?.host;
+  if (own == null || host === undefined) return [];
+  const isInServerLine = uses.some(({ id, what }) => id === own && what === "client");
+  return isInServerLine ? [] : [{ id: own, what: "client", host, port, evidence: setting.evidence }];
+}
+
+function findSharedClientPorts(facts: Facts): FindingOf<"port-collision">[] {
+  // Each container has its own network.
+  const own = settingsByHost("clientPort", facts).filter(({ config }) => config.neighbours === undefined);
+  const ports = own.map((one) => ({ ...one, port: Number(one.value) }));
+  return groupBy(ports, ({ host, port }) => `${host} ${port}`).flatMap((group): FindingOf<"port-collision">[] => {
+    const owners = [...new Set(group.flatMap(({ owner }) => owner ?? []))];
+    const [{ host, port }] = group;
+    if (owners.length < 2) return [];
+    const uses = owners.map((id) => ({ id, what: "client" }) as const);
+    const lines = group.map(({ evidence }) => evidence);
+    return [findingFromFiles("error", owners, lines, { kind: "port-collision", host, port, uses })];
+  });
+}
+
+function isOtherPortOfSameServers(one: Collision, other: Collision): boolean {
+  const ids = ({ uses }: Collision, what: string) =>
+    uses.every((use) => use.what === what) ? uses.map(({ id }) => id).join() : undefined;
+  const own = ids(one, "election") ?? ids(one, "client");
+  return own !== undefined && own === ids(other, "quorum");
+}

@@ -1,0 +1,43 @@
+import { groupBy, sortUnique } from "../../../../core/trace/lists.ts";
+import { settingsByHost } from "../../analysis/config-checks.ts";
+import type { Rule } from "../../engine/rule.ts";
+import type { ConfigFile } from "../../evidence/zoo-cfg.ts";
+import { findingFromFiles } from "../../facts/facts.ts";
+
+export const sharedFolderRule: Rule<"shared-folder"> = {
+  kind: "shared-folder",
+  summary: "Two servers on one host have the same `dataDir`.",
+  severities: ["error"],
+  needs: ["zoo.cfg"],
+  basis: "observed",
+  check(facts) {
+    // A container has its own file system, and a relative path depends on the working directory.
+    const own = settingsByHost("dataDir", facts).filter(
+      ({ config, value }) => config.ignored === undefined && /^(?:\/|[a-z]:)/i.test(value),
+    );
+    return groupBy(own, ({ host, value }) => `${host} ${value.replace(/\/+$/, "")}`).flatMap((group) => {
+      const owners = sortUnique(group.flatMap(({ owner }) => owner ?? []));
+      const evidence = group.map((one) => one.evidence);
+      // A zoo.cfg of an unknown server may be a copy. Files with the same `clientPort` count as one server.
+      const portOf = ({ settings }: ConfigFile) => settings.get("clientPort")?.value;
+      const known = new Set(group.flatMap(({ owner, config }) => (owner === undefined ? [] : portOf(config))));
+      const others = group.filter(({ owner, config }) => owner === undefined && !known.has(portOf(config)));
+      const servers = new Set(others.map(({ config }) => portOf(config)));
+      return owners.length + servers.size < 2
+        ? []
+        : [findingFromFiles("error", owners, evidence, { kind: "shared-folder", folder: group[0].value })];
+    });
+  },
+  causedBy: [
+    {
+      kind: "port-collision",
+      because: "If the ports are the same too, the host name is what is wrong.",
+      when: (_effect, cause) => cause.host !== "localhost",
+    },
+    {
+      kind: "members-differ",
+      because: "One of the files has the wrong host.",
+      when: (_effect, cause) => cause.how === "address",
+    },
+  ],
+};

@@ -1,0 +1,93 @@
+import { sidsOf, sortUnique } from "../../../core/trace/lists.ts";
+import type { LogRecord } from "../records.ts";
+import { type OrderedRecord, sortByTime } from "../server-states/timed-record.ts";
+import { findZeroWeightServers, type Member, Members } from "./members.ts";
+import { buildMemberHistory, isReconfigured, type MemberHistory, type Membership } from "./reconfiguration-history.ts";
+
+export interface Ensemble {
+  readonly members: readonly Member[];
+  /** By sid: the members in each server's own configuration, if the configurations differ. */
+  readonly ownLists?: ReadonlyMap<number, readonly ConfiguredMember[]> | undefined;
+  /** The list with which a record's server was running. Only the lab knows it, because logs do not show it. */
+  readonly listAt?: (record: LogRecord) => readonly ConfiguredMember[] | undefined;
+  /** Set if reconfigurations change the membership. */
+  readonly history?: MemberHistory | undefined;
+  /** In a reconfigured ensemble: the sid of each server that stopped, by the leader's record of the disconnection. */
+  readonly departures?: ReadonlyMap<LogRecord, number>;
+}
+
+export type ConfiguredMember = Omit<Member, "inferred">;
+
+/**
+ * @param skew how far each server's clock is ahead in ms, by sid
+ * @param configured empty if there is no configuration
+ * @param latest the members in the newest configuration, if there are several versions
+ */
+export function inferEnsemble(
+  records: readonly LogRecord[],
+  seen: Members,
+  skew: ReadonlyMap<number, number>,
+  configured: readonly ConfiguredMember[],
+  latest: readonly ConfiguredMember[] = configured,
+): Ensemble {
+  const members = seen.list(configured.length > 0 ? new Set() : findZeroWeightServers(records));
+  // Ensembles with `group.N` lines get no history, because logs do not show the groups.
+  if (!isReconfigured(records) || latest.some(({ group }) => group !== undefined)) return { members };
+  const all = sortByTime(records, (sid) => skew.get(sid) ?? 0);
+  const history = buildMemberHistory(all, latest.length > 0 ? membershipOf(latest) : undefined);
+  const departures = findDepartures(all);
+  if (!history || configured.length === 0) return { members, history, departures };
+  const others = new Members([]);
+  for (const { record } of all) others.addRecord(record);
+  const known = new Set(sidsOf(members));
+  const former = others.list(new Set()).filter(({ sid }) => !known.has(sid));
+  const both = [...members, ...former.map((one) => ({ ...one, inferred: false }))];
+  return { members: both.sort((a, b) => a.sid - b.sid), history, departures };
+}
+
+function membershipOf(members: readonly ConfiguredMember[]): Membership {
+  const of = (wanted: Member["role"]) => sortUnique(members.flatMap(({ sid, role }) => (role === wanted ? [sid] : [])));
+  return { voters: of("participant"), observers: of("observer") };
+}
+
+/** If all logs end sooner than this after a disconnection, the whole ensemble may have been shut down. */
+export const minSurvivalMs = 3000;
+
+/**
+ * Drops the leader's "closing socket to learner" records before the first reconfiguration, where they are not needed.
+ */
+export async function* filterDepartureRecords(batches: AsyncGenerator<LogRecord[]>): AsyncGenerator<LogRecord[]> {
+  let hasReconfigured = false;
+  for await (const records of batches) {
+    yield records.filter((record) => {
+      hasReconfigured ||= record.entry.kind === "reconfigured";
+      return hasReconfigured || closedLearnerOf(record) === undefined;
+    });
+  }
+}
+
+/**
+ * Normally, a broken election connection shows that a peer has stopped, but a reconfiguration closes all of them.
+ * A learner has stopped if the leader disconnects it, and it shows no more activity until a restart. Returns each such
+ * sid by the leader's record.
+ */
+function findDepartures(records: readonly OrderedRecord[]): Map<LogRecord, number> {
+  const endMs = records.at(-1)?.ms ?? 0;
+  const found = new Map<LogRecord, number>();
+  /** Whether each server's process is still running after the current record. A restart does not count. */
+  const isActiveLater = new Map<number, boolean>();
+  for (const { record, ms } of records.toReversed()) {
+    const { sid, entry } = record;
+    const closedSid = closedLearnerOf(record);
+    if (closedSid !== undefined && !isActiveLater.get(closedSid) && endMs - ms >= minSurvivalMs)
+      found.set(record, closedSid);
+    isActiveLater.set(sid, entry.kind !== "start");
+    if (entry.kind === "notification") isActiveLater.set(entry.from, true);
+    if (entry.kind === "learner") isActiveLater.set(entry.sid, true);
+  }
+  return found;
+}
+
+function closedLearnerOf({ entry }: LogRecord): number | undefined {
+  return entry.kind === "failure" && entry.signature === "learner-closed" ? Number(entry.args["id"]) : undefined;
+}

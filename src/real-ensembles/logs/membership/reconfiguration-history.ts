@@ -1,0 +1,164 @@
+import type { PeerState, TraceServer } from "../../../core/trace/format/events.ts";
+import { sortUnique } from "../../../core/trace/lists.ts";
+import type { LogRecord } from "../records.ts";
+import type { OrderedRecord } from "../server-states/timed-record.ts";
+import { Members } from "./members.ts";
+import { ContactedPeerTracker, MemberTracker } from "./trackers.ts";
+
+/** The members of an ensemble at one time. A server on neither list is not a member. */
+export interface Membership {
+  readonly voters: readonly number[];
+  readonly observers: readonly number[];
+}
+
+export interface MemberChange extends Membership {
+  readonly record: LogRecord;
+}
+
+export interface MemberHistory {
+  readonly first: Membership;
+  readonly changes: readonly MemberChange[];
+}
+
+/** Reconfiguration messages this close together are one reconfiguration. */
+const sameChangeMs = 2000;
+
+interface MembershipPeriod {
+  /** The reconfiguration that began this period. Undefined for the first period. */
+  readonly record: LogRecord | undefined;
+  readonly roles: ReadonlyMap<number, TraceServer["role"]>;
+  readonly outsiders: ReadonlySet<number>;
+  /** True if the logs may not mention every server. */
+  readonly isPartial: boolean;
+}
+
+/** False if any timestamp is missing, because the order of events is then unknown. */
+export function isReconfigured(records: readonly LogRecord[]): boolean {
+  const isTimed = records.every(({ tickMs }) => tickMs !== Number.POSITIVE_INFINITY);
+  return isTimed && records.some(({ entry }) => entry.kind === "reconfigured");
+}
+
+/** Returns undefined if every server was always a member. `last` is the final membership from a configuration. */
+export function buildMemberHistory(records: readonly OrderedRecord[], last?: Membership): MemberHistory | undefined {
+  const builder = new MembershipHistoryBuilder();
+  for (const { record, ms } of records) builder.add({ ...record, ms }, record);
+  return builder.finish(last);
+}
+
+interface ServerActivity {
+  state: PeerState | undefined;
+  /** True if the server has found a leader but is not serving yet. Only "Peer state changed" log lines show this. */
+  isJoining: boolean;
+  sinceMs: number;
+  untilMs: number;
+  readonly contacts: ContactedPeerTracker;
+}
+
+class MembershipHistoryBuilder {
+  readonly #members = new Members([]);
+  readonly #tracker = new MemberTracker();
+  readonly #activities = new Map<number, ServerActivity>();
+  readonly #periods: MembershipPeriod[] = [];
+  /** When each server's removal was detected. */
+  readonly #removedAtMs = new Map<number, number>();
+  #ms = Number.NEGATIVE_INFINITY;
+  #periodStart: { readonly record: LogRecord | undefined; ms: number } = {
+    record: undefined,
+    ms: Number.NEGATIVE_INFINITY,
+  };
+
+  /** `timed` is `record` with its time corrected for clock skew. */
+  add(timed: LogRecord, record: LogRecord): void {
+    const { sid, entry, ms } = timed;
+    const activity = this.#activities.get(sid) ?? {
+      state: undefined,
+      isJoining: false,
+      sinceMs: ms,
+      untilMs: ms,
+      contacts: new ContactedPeerTracker(),
+    };
+    this.#activities.set(sid, activity);
+    // A joining server also logs "Restarting Leader Election" for reconfigurations that happened earlier.
+    const isServing = activity.state !== undefined && activity.state !== "LOOKING" && !activity.isJoining;
+    if (entry.kind === "reconfigured" && isServing) {
+      if (ms - this.#periodStart.ms > sameChangeMs) {
+        this.#closePeriod();
+        this.#periodStart = { record, ms };
+      }
+      this.#periodStart.ms = ms;
+    }
+    this.#ms = ms;
+    updateActivity(activity, timed);
+    this.#members.addRecord(timed);
+    this.#tracker.add(timed, activity.state);
+  }
+
+  finish(last: Membership | undefined): MemberHistory | undefined {
+    this.#closePeriod();
+    const memberships: Membership[] = [];
+    for (const period of this.#periods.toReversed()) {
+      const next = memberships.at(-1);
+      memberships.push(!next && last && period.record ? last : membershipIn(period, next));
+    }
+    const [first, ...rest] = memberships.reverse();
+    if (!first) return undefined;
+    const changes = rest.flatMap((one, at): MemberChange[] => {
+      const record = this.#periods[at + 1]?.record;
+      return record && !isSame(one, memberships[at] ?? first) ? [{ ...one, record }] : [];
+    });
+    const isUnchanged = changes.length === 0 && this.#periods.every(({ outsiders }) => outsiders.size === 0);
+    return isUnchanged ? undefined : { first, changes };
+  }
+
+  #closePeriod(): void {
+    const known = this.#members.list(new Set());
+    const sids = known.map(({ sid }) => sid);
+    const uncontacted = [...this.#activities].flatMap(([own, { state, contacts, sinceMs, untilMs }]) => {
+      const others = sids.filter((sid) => sid !== own);
+      return state === "LOOKING" ? contacts.findUncontacted(others, untilMs - sinceMs) : [];
+    });
+    // A LOOKING server contacts every voter, so a former voter that it did not contact has been removed.
+    const removed = uncontacted.filter((sid) => this.#tracker.roleOf(sid) !== "observer");
+    const former = [...this.#removedAtMs].flatMap(([sid, ms]) =>
+      this.#tracker.lastSeenAsMemberMs(sid) <= ms ? [sid] : [],
+    );
+    const outsiders = new Set([...this.#tracker.outsiders.map(({ sid }) => sid), ...removed, ...former]);
+    const before = this.#periods.at(-1);
+    for (const sid of outsiders) {
+      if (before?.roles.has(sid) && !before.outsiders.has(sid)) this.#removedAtMs.set(sid, this.#ms);
+    }
+    this.#periods.push({
+      record: this.#periodStart.record,
+      roles: new Map(known.map(({ sid, role }) => [sid, this.#tracker.roleOf(sid) ?? role])),
+      outsiders,
+      isPartial: known.length === 0 || known.some(({ inferred }) => inferred),
+    });
+  }
+}
+
+function updateActivity(activity: ServerActivity, { entry, ms }: LogRecord): void {
+  const before = activity.state;
+  if (entry.kind === "state" || entry.kind === "phase") activity.state = entry.state;
+  else if (entry.kind === "look") activity.state = "LOOKING";
+  else if (entry.kind === "start" || entry.kind === "left" || entry.kind === "exit") activity.state = undefined;
+  if (entry.kind === "phase") activity.isJoining = entry.phase !== "broadcast";
+  if (activity.state !== before) activity.sinceMs = ms;
+  activity.untilMs = ms;
+  activity.contacts.add(entry);
+}
+
+/** If the logs of a period may not mention every member, adds the members of the `next` period. */
+function membershipIn({ roles, outsiders, isPartial }: MembershipPeriod, next: Membership | undefined): Membership {
+  const all = new Map(roles);
+  if (isPartial && next) {
+    for (const sid of next.voters) if (!all.has(sid)) all.set(sid, "participant");
+    for (const sid of next.observers) if (!all.has(sid)) all.set(sid, "observer");
+  }
+  const sidsWithRole = (wanted: TraceServer["role"]) =>
+    sortUnique([...all].flatMap(([sid, role]) => (role === wanted && !outsiders.has(sid) ? [sid] : [])));
+  return { voters: sidsWithRole("participant"), observers: sidsWithRole("observer") };
+}
+
+function isSame(one: Membership, other: Membership): boolean {
+  return String(one.voters) === String(other.voters) && String(one.observers) === String(other.observers);
+}

@@ -1,0 +1,156 @@
+import { formatZoneDifference } from "../../core/messages/format-numbers.ts";
+import { plural, pluralForm, serverList, servers } from "../../core/messages/grammar.en.ts";
+import type { LogWarning } from "./records.ts";
+
+/** `trace --replay` prints both the logged action and the one that the algorithm expects. */
+export type FormattedAction =
+  | { readonly kind: "vote"; readonly vote: string; readonly election: number }
+  | { readonly kind: "decide"; readonly state: string; readonly leader: number | null }
+  | { readonly kind: "none" };
+
+const repeatCount = (count: number) => (count > 1 ? ` (${count} times in this log)` : "");
+
+/** Printed as "note": they say how a log was read, and indicate no defect. */
+export const informationalWarningKinds: ReadonlySet<LogWarning["kind"]> = new Set([
+  "guessed",
+  "no-time",
+  "repeated",
+  "excerpt",
+  "older-config",
+  "data-copy",
+  "unlistable",
+  "partly-searched",
+  "long-loop",
+  "many-replicas",
+]);
+
+const warnings: Record<LogWarning["kind"], (...args: readonly (string | number)[]) => string> = {
+  "half-line": (count) =>
+    Number(count) > 1
+      ? `${count} lines in this log are truncated, so some information may be missing`
+      : "an incomplete line was skipped; the log may be truncated or still being written",
+  "long-line": (count) => `a line is longer than 64 KiB; only its beginning was read${repeatCount(Number(count))}`,
+  "long-file": (lines) =>
+    `this file is larger than 1 MiB; only its first ${plural(Number(lines), "line")} could be read`,
+  "partly-searched": (lines) =>
+    `configurations and command output were searched for only in the first ${plural(Number(lines), "line")}; put any later ones in a separate file`,
+  "long-loop": (max) => `only the first ${max} items of this loop were read`,
+  "many-replicas": (max) => `a service has more than ${max} replicas; only the first ${max} were read`,
+  "not-utf8": (count) => `not valid UTF-8; invalid bytes are shown as question marks${repeatCount(Number(count))}`,
+  "clock-backwards": (ms) => `the clock goes back by ${ms} ms here; the lines are still read in file order`,
+  "no-server": (count) =>
+    `skipped ${plural(Number(count), "line")}, because it is unknown which server wrote this log; put the server's id in the file name, such as zookeeper-1.log`,
+  "voted-server": (sid) =>
+    `assumed to be the log of S${sid}: the first vote in this log is from S${sid}, and a server normally receives its own vote first`,
+  "assumed-server": (sid, name) =>
+    name === undefined
+      ? `these log lines are assumed to be from S${sid}, only because the text above them names that server`
+      : `assumed to be the log of S${sid}, based only on the name (${name})`,
+  "same-server": (sid, other) =>
+    `this log and ${other} both claim to be from S${sid}, and they cover overlapping times`,
+  "unknown-notification": (count) =>
+    `skipped a notification in an unknown format${repeatCount(Number(count))}; please report it`,
+  guessed: (at) =>
+    `the log layout is unknown, so zk-elect searches each line for ZooKeeper's known messages${at === undefined ? "" : `, and assumes that "${at}" is a timestamp`}`,
+  "no-time": () => "the lines have no timestamps; they are read in file order",
+  repeated: () => "from here on, the log repeats earlier lines; the repeats are ignored",
+  excerpt: () => "this log looks filtered, for example by grep; events that are not in the log may still have happened",
+  nothing: () => "this input contains nothing about elections",
+  "broken-archive": () => "the compressed file is damaged or truncated; only the intact part was read",
+  "data-copy": () =>
+    "this folder was skipped, because it looks like a backup of a server's data. To read it, pass it without the original",
+  unlistable: (code) => `this folder was skipped, because it cannot be listed (${code})`,
+  "older-config": (count) =>
+    Number(count) > 1
+      ? `skipped ${count} configurations in this archive, because the configurations outside the archive are probably newer. To read the skipped files, name the archive directly on the command line`
+      : "skipped the configuration in this archive, because the configuration outside the archive is probably newer. To read the skipped file, name the archive directly on the command line",
+};
+
+export const messages = {
+  warning: ({ kind, args }: Pick<LogWarning, "kind" | "args">) =>
+    `${informationalWarningKinds.has(kind) ? "note" : "warning"}: ${warnings[kind](...args)}`,
+  skew: (sid: number, ms: number, other: number) => {
+    const zones = formatZoneDifference(ms);
+    const what =
+      zones === undefined
+        ? `the clock of S${sid} is ${Math.abs(ms)} ms ${ms > 0 ? "ahead of" : "behind"} that of S${other}`
+        : `the timestamps of S${sid} are ${zones} ${ms > 0 ? "later" : "earlier"} than those of S${other}, because the time zones differ`;
+    return `note: ${what}; the logs are merged so that each cause comes before its effect`;
+  },
+  inferred: (sids: readonly number[]) =>
+    `note: members inferred from the logs: ${servers(sids)}; pass --config for the exact list`,
+  weightless: (sids: readonly number[]) =>
+    `note: ${servers(sids)} had a better vote, but no other server adopted it. This suggests that zoo.cfg defines groups and gives ${servers(sids)} weight 0. Pass zoo.cfg with --config so that quorums are counted correctly`,
+  moreFiles: (count: number, text: string) => `${plural(count, "more file", "more files")}: ${text}`,
+  configured: (file: string) => `note: members read from ${file}`,
+  differ: (folder: string | undefined) =>
+    `note: the configuration files${folder === undefined ? "" : ` in the folder ${folder}`} disagree about the ensemble's members, so a quorum shown here may not be the one that a server used; run zk-elect diagnose for details`,
+  alone: (sids: readonly number[], place: string) => {
+    const [first, second] = sids;
+    const who =
+      first === undefined ? "the server runs" : `${servers(sids)} ${second === undefined ? "runs" : "each run"}`;
+    return `${who} standalone (see the log line at ${place}). zoo.cfg has no server.N lines, so there is no ensemble and no election. Add the same server.N lines on every server`;
+  },
+  noElection: "note: these logs contain no votes, so there is no election to show",
+  diverged: (count: number) =>
+    `note: the logs disagree with the election algorithm in ${plural(count, "place")}; use --replay for details`,
+  picked: (shown: number, total: number) =>
+    `note: showing ${shown} of ${plural(total, "election")}; use --list to list them, or --all to show them all`,
+  last: (total: number) =>
+    `note: showing the last of ${total} elections. To list them, run "zk-elect trace … --list". To explain another one, run "zk-elect explain … --election N"`,
+  disksNotRead: (command: string) => `note: reading the server logs. To read the data directories instead: ${command}`,
+  reading: (megabytes: number) => `reading: ${megabytes} MB`,
+
+  columns: { number: "#", when: "when", looking: "LOOKING", outcome: "outcome", took: "took" },
+  elected: (leader: number, supporters: readonly number[]) =>
+    `S${leader} elected${supporters.length === 0 ? "" : `, votes seen: ${serverList(supporters)}`}`,
+  joined: (sids: readonly number[], leader: number) =>
+    `${servers(sids)} ${pluralForm(sids, "joins", "join")} leader S${leader}`,
+  severalLead: (leaders: readonly number[]) => `${servers(leaders)} lead at the same time!`,
+  handedOver: (leader: number) => `S${leader} leads after a membership change`,
+  unknownLeader: (sids: readonly number[]) =>
+    `${servers(sids)} ${pluralForm(sids, "follows", "follow")} an unknown leader`,
+  none: "no leader",
+  alike: (count: number) => `${new Intl.NumberFormat("en").format(count)} more like this`,
+  goesOn: "in progress",
+  between: ", ",
+  why: (sids: readonly number[], because: string) => `${servers(sids)}${because && ` (${because})`}`,
+  seconds: (text: string) => `${text} s`,
+
+  agrees: (elections: number, notifications: number, votes: number, decisions: number) =>
+    `The logs agree with the election algorithm: ${plural(elections, "election")}, ${plural(notifications, "notification")} received, ${plural(votes, "vote")} cast and ${plural(decisions, "decision")}, all as expected.`,
+  disagrees: (count: number) =>
+    `The logs disagree with the election algorithm in ${plural(count, "place")}. A vote shows the candidate's server id, zxid and epoch, in that order.`,
+  unknown: (count: number) =>
+    `${plural(count, "logged vote or decision", "logged votes or decisions")} cannot be checked. The logs lack either the votes that the server received, or its member list after a membership change.`,
+  skipped: (
+    election: number,
+    place: string,
+    sid: number,
+    reason: "small-quorum" | "unlisted-voter" | "ignored-voter",
+    sids: readonly number[],
+  ) => {
+    const misfit = {
+      "small-quorum": `took ${servers(sids)} for a quorum, which is too small today`,
+      "unlisted-voter": `accepted a vote from ${servers(sids)}, which is no voter today`,
+      "ignored-voter": `ignored a vote for ${servers(sids)}, which is a voter today`,
+    }[reason];
+    return `Election ${election} was skipped, because the member list has changed since. S${sid} ${misfit} (${place}), and restarted later.`;
+  },
+  divergence: (sid: number, expected: FormattedAction, found: FormattedAction) =>
+    `S${sid} ${formatAction(found, "does")}; the election algorithm ${expected.kind === "none" ? `expects no ${found.kind === "vote" ? "new vote" : "decision"} at this point` : `expects it to ${formatAction(expected, "to")}`}`,
+};
+
+function formatAction(text: FormattedAction, form: "does" | "to"): string {
+  const s = form === "does" ? "s" : "";
+  switch (text.kind) {
+    case "vote":
+      return `vote${s} ${text.vote} in election epoch ${text.election}`;
+    case "decide":
+      return `become${s} ${text.state}${text.leader === null ? "" : ` with S${text.leader} as the leader`}`;
+    case "none":
+      return form === "does" ? "stays LOOKING" : "do nothing";
+  }
+}
+
+export type LogMessages = typeof messages;

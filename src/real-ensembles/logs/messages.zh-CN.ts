@@ -1,0 +1,111 @@
+import { formatZoneDifference } from "../../core/messages/format-numbers.ts";
+import { padBeforeChinese, servers } from "../../core/messages/grammar.zh-CN.ts";
+import { type FormattedAction, informationalWarningKinds, type LogMessages } from "./messages.en.ts";
+
+const repeatCount = (count: string | number | undefined) => (Number(count) > 1 ? `（此日志中共 ${count} 次）` : "");
+
+const warnings: Record<
+  Parameters<LogMessages["warning"]>[0]["kind"],
+  (...args: readonly (string | number)[]) => string
+> = {
+  "half-line": (count) =>
+    Number(count) > 1
+      ? `此日志中有 ${count} 行被截断，可能缺少部分信息`
+      : "跳过了不完整的一行；日志可能被截断，或仍在写入",
+  "long-line": (count) => `有一行超过 64 KiB，只读了开头${repeatCount(count)}`,
+  "long-file": (lines) => `此文件超过 1 MiB；只读取了前 ${lines} 行`,
+  "partly-searched": (lines) => `只在前 ${lines} 行中查找了配置和命令输出；如果后面还有，请另存为单独的文件`,
+  "long-loop": (max) => `只读取了这个循环的前 ${max} 项`,
+  "many-replicas": (max) => `有一个服务的副本超过 ${max} 个；只读取了前 ${max} 个`,
+  "not-utf8": (count) => `不是有效的 UTF-8，无效的字节显示为问号${repeatCount(count)}`,
+  "clock-backwards": (ms) => `时钟在此处倒退了 ${ms} ms；保持原来的行序`,
+  "no-server": (count) =>
+    `不知道这份日志是哪台服务器写的，其中 ${count} 行略去；请在文件名中写上服务器 ID，例如 zookeeper-1.log`,
+  "voted-server": (sid) => `当作 S${sid} 的日志：日志中的第一张选票来自 S${sid}，而服务器通常最先收到自己的选票`,
+  "assumed-server": (sid, name) =>
+    name === undefined
+      ? `假定这些日志行来自 S${sid}，依据只是上方的文字提到了它`
+      : `假定这是 S${sid} 的日志，依据只是名称（${name}）`,
+  "same-server": (sid, other) => `这份日志与 ${other} 在同一时段都声称来自 S${sid}`,
+  "unknown-notification": (count) => `跳过了格式未知的通知${repeatCount(count)}；请向我们报告`,
+  guessed: (at) =>
+    `日志格式未知，因此在每行中查找已知的 ZooKeeper 消息${at === undefined ? "" : `，并假定“${at}”是时间戳`}`,
+  "no-time": () => "各行没有时间戳；按行的顺序处理",
+  repeated: () => "日志从此处起又重复一遍；重复的内容只处理一次",
+  excerpt: () => "此日志似乎被过滤过（例如用 grep）；日志中没有的事件仍可能发生过",
+  nothing: () => "其中没有与选举有关的内容",
+  "broken-archive": () => "压缩文件已损坏或不完整；能解压的部分已经读取",
+  "data-copy": () => "跳过了这个目录，因为它像是某台服务器数据的备份；如需读取，请只指定它，不要同时指定原目录",
+  unlistable: (code) => `跳过了这个目录，因为无法列出其中的文件（${code}）`,
+  "older-config": (count) =>
+    `跳过了压缩包中的 ${count} 份配置，因为压缩包外的配置很可能更新；如需读取，请直接指定该压缩包`,
+};
+
+export const messages: LogMessages = {
+  warning: ({ kind, args }) => `${informationalWarningKinds.has(kind) ? "注意" : "警告"}：${warnings[kind](...args)}`,
+  skew: (sid, ms, other) => {
+    const zones = formatZoneDifference(ms);
+    const what =
+      zones === undefined
+        ? `S${sid} 的时钟比 S${other} ${ms > 0 ? "快" : "慢"} ${Math.abs(ms)} ms`
+        : `S${sid} 日志中的时间比 S${other} ${ms > 0 ? "晚" : "早"} ${zones}：是时区不同，不是时钟不准`;
+    return `注意：${what}；各日志按因果顺序排列`;
+  },
+  inferred: (sids) => `注意：根据日志推断成员为 ${servers(sids)}；要使用准确的成员列表，请指定 --config`,
+  weightless: (sids) =>
+    `注意：投给 ${servers(sids)} 的选票更优，却没有别的服务器投它：在设有分组的 zoo.cfg 中，它的权重可能为 0；请用 --config 给出该文件，过半才能算对`,
+  moreFiles: (count, text) => `另有 ${count} 个文件：${text}`,
+  configured: (file) => `注意：成员取自 ${file}`,
+  differ: (folder) =>
+    `注意：${folder === undefined ? "" : `目录 ${folder} 中`}各配置文件列出的集群成员不一致，所以这里显示的过半票数未必是各服务器实际使用的；详情请运行 zk-elect diagnose`,
+  alone: (sids, place) =>
+    `${padBeforeChinese(sids.length === 0 ? "服务器" : servers(sids))}${sids.length > 1 ? "各自" : ""}以单机模式运行（见日志 ${place}）：zoo.cfg 里没有 server.N 行，所以没有集群，也没有选举；请在每台服务器上写入相同的 server.N 行`,
+  noElection: "注意：这些日志里没有选票，因此没有可显示的选举",
+  diverged: (count) => `注意：有 ${count} 行与选举算法不符；--replay 会指出是哪些`,
+  picked: (shown, of) => `注意：共 ${of} 次选举，这里是 ${shown} 次；--list 列出全部，--all 显示全部`,
+  last: (of) =>
+    `注意：这是 ${of} 次选举中的最后一次；zk-elect trace … --list 列出全部，zk-elect explain … --election N 说明其中某一次`,
+  disksNotRead: (command) => `注意：这里读的是服务器的运行日志。要改读数据目录：${command}`,
+  reading: (megabytes) => `正在读取：${megabytes} MB`,
+
+  columns: { number: "#", when: "时间", looking: "LOOKING", outcome: "结果", took: "用时" },
+  elected: (leader, supporters) =>
+    `S${leader} 当选${supporters.length === 0 ? "" : `，已知选票：${servers(supporters)}`}`,
+  joined: (sids, leader) => `${servers(sids)} 加入 Leader S${leader}`,
+  severalLead: (leaders) => `${servers(leaders)} 同时为 Leader！`,
+  handedOver: (leader) => `成员变更后 S${leader} 接任`,
+  unknownLeader: (sids) => `${servers(sids)} 跟随了未知的 Leader`,
+  none: "没有 Leader",
+  alike: (count) => `同样的还有 ${count} 次`,
+  goesOn: "仍在进行",
+  between: "；",
+  why: (sids, because) => `${servers(sids)}${because && `（${because}）`}`,
+  seconds: (text) => `${text} s`,
+
+  agrees: (elections, notifications, votes, decisions) =>
+    `日志与选举算法一致：${elections} 次选举，收到 ${notifications} 个通知，投出 ${votes} 张选票，作出 ${decisions} 个决定，都符合预期。`,
+  disagrees: (count) => `日志与选举算法有 ${count} 处不一致。选票写作 (sid, zxid, peerEpoch)。`,
+  unknown: (count) =>
+    `日志中有 ${count} 次投票或决定无法核对：日志里缺少该服务器收到的选票，或者没有说明成员变更后它所知的成员列表。`,
+  skipped: (election, place, sid, reason, sids) => {
+    const misfit = {
+      "small-quorum": `把 ${servers(sids)} 当作过半，而按现在的列表并不过半`,
+      "unlisted-voter": `接受了 ${servers(sids)} 的选票，而它现在不是投票成员`,
+      "ignored-voter": `忽略了投给 ${servers(sids)} 的选票，而它现在是投票成员`,
+    }[reason];
+    return `已跳过第 ${election} 次选举，因为成员列表后来变了：S${sid} ${misfit}（${place}），之后 S${sid} 重启过。`;
+  },
+  divergence: (sid, expected, found) =>
+    `S${sid} ${formatAction(found)}；按选举算法${expected.kind === "none" ? `此时不应${found.kind === "vote" ? "投出新的选票" : "作出决定"}` : `应当${formatAction(expected)}`}`,
+};
+
+function formatAction(text: FormattedAction): string {
+  switch (text.kind) {
+    case "vote":
+      return `在选举轮次 ${text.election} 中投 ${text.vote}`;
+    case "decide":
+      return `变为 ${text.state}${text.leader === null ? "" : `，Leader 为 S${text.leader}`}`;
+    case "none":
+      return "继续 LOOKING";
+  }
+}

@@ -1,0 +1,205 @@
+import { sortUnique } from "../../../core/trace/lists.ts";
+import { isBeforeStart } from "../patterns/startup-errors.ts";
+import type { LogRecord } from "../records.ts";
+import { MonotonicClock } from "./timed-record.ts";
+
+/** A receiver normally logs a vote within this many ms after the sender logs it. */
+const maxDeliveryMs = 300;
+/** Logging can lag, so a receiver may log a vote up to this many ms before its sender does. */
+const maxLoggingLagMs = 20;
+/** Two clocks still agree if one vote in this many has an implausible delay. */
+const toleranceRatio = 10;
+/** A LOOKING server resends its vote, so a copy may arrive up to this many ms after the vote was cast. */
+const maxResendMs = 600_000;
+/** Smaller differences may just be thread or network delays. */
+const minSkewMs = 100;
+/** A busy server may log a vote or a commit this much later than the others. */
+const maxLagMs = 1000;
+/** For this long after it has joined, a learner may still commit the sessions that it had missed. */
+const catchUpMs = 10_000;
+const maxSightings = 400;
+const maxCompared = 10_000;
+
+/** The times at which one server logged each distinct vote, by its own clock. */
+type Sightings = Map<string, number[]>;
+
+/** When one server committed each session, by its own clock. */
+type Commits = Map<string, number>;
+
+/** How many ms the clock of `a` is ahead of that of `b`. Undefined if the logs do not show it. */
+type Comparison = (a: number, b: number) => number | undefined;
+
+/**
+ * Compares when two servers logged the same vote, or committed the same session. A result of 2 => 5000 means that S2's clock is 5000
+ * ms ahead of that of the lowest sid. Clocks that agree with it are left out. Each server's records must be in log
+ * order.
+ */
+export function estimateClockSkew(records: Iterable<LogRecord>): Map<number, number> {
+  const sightings = new Map<string, Sightings>();
+  const commits = new CommitTimes();
+  const sids = new Set<number>();
+  /** The time of the first record of each server whose log begins after its start. */
+  const cutMs = new Map<number, number>();
+  const clocks = new Map<number, MonotonicClock>();
+  let coarsestMs = 0;
+  for (const record of records) {
+    const { sid, stream, ms: written, tickMs = 1, entry } = record;
+    if (!sids.has(sid) && entry.kind !== "start" && !isBeforeStart(entry)) cutMs.set(sid, written);
+    sids.add(sid);
+    if (tickMs === Number.POSITIVE_INFINITY) continue;
+    if (tickMs > 1) coarsestMs = Math.max(coarsestMs, tickMs);
+    const clock = clocks.get(stream) ?? new MonotonicClock();
+    clocks.set(stream, clock);
+    const ms = clock.next(written);
+    clock.last = ms;
+    commits.add(record, ms);
+    if (entry.kind !== "notification" || entry.state !== "LOOKING") continue;
+    const { leader, zxid, peerEpoch, electionEpoch } = entry.vote;
+    addSighting(sightings, `${entry.from} ${sid}`, `${electionEpoch} ${leader} ${zxid} ${peerEpoch}`, ms);
+  }
+  const byVotes: Comparison = (a, b) => compareVotes(sightings, cutMs, a, b);
+  const byCommits: Comparison = (a, b) => refine(commits.compare(a, b), byVotes(a, b));
+  const ahead = combinePairSkews(sortUnique(sids), [byCommits, byVotes]);
+  for (const [sid, ms] of ahead) if (Math.abs(ms) < minSkewMs + coarsestMs) ahead.delete(sid);
+  return ahead;
+}
+
+const dayMs = 86_400_000;
+
+/** Removes whole days from each clock difference, for logs without dates. Example: 24 h 5 s becomes 5 s. */
+export function toTimeOfDaySkew(skew: ReadonlyMap<number, number>): Map<number, number> {
+  const rest = [...skew].map(([sid, ms]) => [sid, ms - Math.round(ms / dayMs) * dayMs] as const);
+  return new Map(rest.filter(([, ms]) => Math.abs(ms) >= minSkewMs));
+}
+
+function addSighting(sightings: Map<string, Sightings>, pair: string, ballot: string, ms: number): void {
+  const seen = sightings.get(pair) ?? new Map<string, number[]>();
+  sightings.set(pair, seen);
+  const times = seen.get(ballot);
+  if (!times) seen.set(ballot, [ms]);
+  else if (times.length < maxSightings) times.push(ms);
+}
+
+/** Servers that cannot be compared directly are compared through a third one. The best comparison comes first. */
+function combinePairSkews(sids: readonly number[], comparisons: readonly Comparison[]): Map<number, number> {
+  const ahead = new Map<number, number>();
+  for (const root of sids) {
+    if (ahead.has(root)) continue;
+    ahead.set(root, 0);
+    const steps = comparisons.map((compare) => ({ compare, pending: [root] }));
+    for (let step = steps[0]; step; step = steps.find(({ pending }) => pending.length > 0)) {
+      const from = step.pending.shift() as number;
+      for (const to of sids) {
+        const difference = ahead.has(to) ? undefined : step.compare(to, from);
+        if (difference === undefined) continue;
+        ahead.set(to, (ahead.get(from) ?? 0) + difference);
+        for (const { pending } of steps) pending.push(to);
+      }
+    }
+  }
+  return ahead;
+}
+
+/** Every server commits a new session at almost the same time. */
+class CommitTimes {
+  readonly #bySid = new Map<number, Commits>();
+  /** By stream: when a learner joined its leader, unless it is known to have caught up. */
+  readonly #joinedMs = new Map<number, number>();
+
+  add({ sid, stream, entry }: LogRecord, ms: number): void {
+    if (entry.kind === "phase" && entry.state !== "LEADING" && !entry.session) this.#joinedMs.set(stream, ms);
+    if (entry.kind !== "commit") return;
+    // The first byte of a session is the id of the server that created it (SessionTrackerImpl.initializeNextSessionId).
+    if (BigInt(entry.session) >> 56n === BigInt(sid)) this.#joinedMs.delete(stream);
+    if (ms - (this.#joinedMs.get(stream) ?? Number.NEGATIVE_INFINITY) < catchUpMs) return;
+    this.#bySid.set(sid, (this.#bySid.get(sid) ?? new Map()).set(entry.session, ms));
+  }
+
+  /** Undefined unless most of the sessions in both logs agree. */
+  compare(a: number, b: number): number | undefined {
+    const others = this.#bySid.get(b);
+    const differences = [...(this.#bySid.get(a) ?? [])].flatMap(([session, ms]) => {
+      const otherMs = others?.get(session);
+      return otherMs === undefined ? [] : ms - otherMs;
+    });
+    const best = largestCluster(differences.sort((one, other) => one - other));
+    return 2 * best.length > differences.length ? best[best.length >> 1] : undefined;
+  }
+}
+
+/** Votes are more exact than commits. But a server repeats its vote, so a copy may be compared with the wrong one. */
+function refine(byCommits: number | undefined, byVotes = 0): number | undefined {
+  return byCommits !== undefined && Math.abs(byCommits - byVotes) < maxLagMs ? byVotes : byCommits;
+}
+
+/** Undefined if no vote appears in both logs. */
+function compareVotes(
+  sightings: Map<string, Sightings>,
+  cutMs: ReadonlyMap<number, number>,
+  a: number,
+  b: number,
+): number | undefined {
+  const own = (sid: number) => sightings.get(`${sid} ${sid}`) ?? new Map<string, number[]>();
+  // The real delay of a vote is tiny. So if `a` is 1 s ahead, votes to `a` seem to take +1 s, and votes to `b` -1 s.
+  const toA = measureVoteDelays(sightings.get(`${b} ${a}`), own(b), cutMs.get(b));
+  const toB = measureVoteDelays(sightings.get(`${a} ${b}`), own(a), cutMs.get(a));
+  const differences = [...toA.all, ...toB.all.map((delay) => -delay)].sort((one, other) => one - other);
+  if (differences.length === 0) return undefined;
+  const isNearlyAll = (part: number, all: number) => (all - part) * toleranceRatio <= all;
+  const isEqual = [toA, toB].every(
+    ({ heard, possible, cast, answered }) =>
+      isNearlyAll(possible, heard) || (answered > 0 && isNearlyAll(answered, cast)),
+  );
+  if (isEqual) return 0;
+  // Many votes can be delayed alike, as by a partition. But no vote arrives before it is cast.
+  const possible = differences.filter((ms) => ms <= toA.shortestMs + maxLagMs && -ms <= toB.shortestMs + maxLagMs);
+  const best = largestCluster(possible.length > 0 ? possible : differences);
+  return Math.round(best.reduce((sum, each) => sum + each, 0) / best.length);
+}
+
+/** `numbers` must be ascending. A tie goes to the cluster nearest 0, because small differences are more likely. */
+function largestCluster(numbers: readonly number[]): readonly number[] {
+  let best: readonly [from: number, to: number] = [0, 0];
+  let from = 0;
+  for (let to = 1; to <= numbers.length; to++) {
+    while ((numbers[to - 1] ?? 0) - (numbers[from] ?? 0) > 2 * maxDeliveryMs) from++;
+    const sizeDifference = to - from - (best[1] - best[0]);
+    const isNearer = Math.abs(numbers[from] ?? 0) < Math.abs(numbers[best[0]] ?? 0);
+    if (sizeDifference > 0 || (sizeDifference === 0 && isNearer)) best = [from, to];
+  }
+  return numbers.slice(...best);
+}
+
+/**
+ * Counts only votes that appear in both logs. `all` has the delays in ms. Of the votes `cast`, `answered` arrived
+ * promptly. Of the arrivals `heard`, `possible` have a plausible time, allowing for resent votes. `shortestMs` is the
+ * shortest time from the first casting of a vote to its first arrival.
+ */
+function measureVoteDelays(
+  heard: Sightings | undefined,
+  castTimes: Sightings,
+  senderCutMs = Number.NEGATIVE_INFINITY,
+): Readonly<Record<"possible" | "heard" | "cast" | "answered" | "shortestMs", number>> & {
+  readonly all: readonly number[];
+} {
+  const all: number[] = [];
+  const found = { possible: 0, heard: 0, cast: 0, answered: 0, shortestMs: Number.POSITIVE_INFINITY };
+  for (const [ballot, times] of heard ?? []) {
+    const casts = castTimes.get(ballot) ?? [];
+    if (casts.length === 0) continue;
+    found.shortestMs = Math.min(found.shortestMs, Math.min(...times) - Math.min(...casts));
+    for (const cast of casts) {
+      found.cast++;
+      if (times.some((time) => time >= cast - maxLoggingLagMs && time <= cast + maxDeliveryMs)) found.answered++;
+    }
+    for (const time of times) {
+      found.heard++;
+      // A vote that is repeated may also have been cast before the sender's log begins.
+      const mayBeEarlier = casts.length > 1 && time < senderCutMs && time > senderCutMs - maxResendMs;
+      const isCast = casts.some((cast) => cast <= time + maxDeliveryMs && cast >= time - maxResendMs);
+      if (isCast || mayBeEarlier) found.possible++;
+      for (const cast of casts) if (all.length < maxCompared) all.push(time - cast);
+    }
+  }
+  return { all, ...found };
+}

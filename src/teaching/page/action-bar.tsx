@@ -1,0 +1,93 @@
+import type { Animation, Scene } from "../../core/render/animation.ts";
+import { isLinked } from "../../core/render/election-table/network-faults.ts";
+import type { PageMessages } from "../html-export/messages.en.ts";
+import { actionsFor, type InsertedStep } from "./changes.ts";
+
+/** A network fault for which the user must click more servers. */
+export interface PendingSelection {
+  readonly kind: "cut" | "split";
+  /** Those clicked so far. */
+  readonly columns: readonly number[];
+}
+
+/** The step is placed at the scene's moment. Returns undefined if there is none, as in an animation of logs. */
+export function toInsertedStep(
+  action: { readonly kind: InsertedStep["kind"]; readonly columns: readonly number[] },
+  { sids }: Animation,
+  { moment }: Scene,
+): InsertedStep | undefined {
+  const picked = action.columns.flatMap((column) => sids[column] ?? []).sort((a, b) => a - b);
+  return moment && { kind: action.kind, sids: picked, at: moment };
+}
+
+/** The second end of a link to cut must be connected to the first. */
+export function canPick(picking: PendingSelection | undefined, column: number, { network }: Scene): boolean {
+  const [first] = picking?.kind === "cut" ? picking.columns : [];
+  if (first === undefined) return true;
+  return first !== column && (isLinked(network, first, column) || isLinked(network, column, first));
+}
+
+interface Props {
+  readonly animation: Animation;
+  readonly scene: Scene;
+  readonly selected: number | undefined;
+  readonly picking: PendingSelection | undefined;
+  readonly messages: PageMessages;
+  readonly notice: string | undefined;
+  readonly onPicking: (picking: PendingSelection | undefined) => void;
+  readonly onChange: (step: InsertedStep | undefined) => void;
+  readonly onUndo: (() => void) | undefined;
+}
+
+export function ActionBar({
+  animation,
+  scene,
+  selected,
+  picking,
+  messages,
+  notice,
+  onPicking,
+  onChange,
+  onUndo,
+}: Props) {
+  const { columns } = animation;
+  const act = (kind: InsertedStep["kind"], ...picked: number[]) =>
+    onChange(toInsertedStep({ kind, columns: picked }, animation, scene));
+  const button = (action: string, label: string, onClick: () => void, isDisabled = false) => (
+    <button key={action} type="button" class="small" data-action={action} disabled={isDisabled} onClick={onClick}>
+      {label.replace("{name}", columns[selected ?? 0] ?? "")}
+    </button>
+  );
+  if (picking) {
+    const isSide = picking.columns.length > 0 && picking.columns.length < columns.length;
+    return (
+      <div class="actions picking">
+        <p role="status">{picking.kind === "cut" ? messages.pickOtherEnd : messages.pickSide}</p>
+        {picking.kind === "split" &&
+          button("confirm", messages.confirmSplit, () => act("split", ...picking.columns), !isSide)}
+        {button("cancel", messages.cancel, () => onPicking(undefined))}
+      </div>
+    );
+  }
+  const picked = selected === undefined ? [] : [selected];
+  const cut: PendingSelection = { kind: "cut", columns: picked };
+  const presence = selected === undefined ? undefined : scene.presence?.[selected];
+  const canWrite = scene.cells.some(({ shape }) => shape === "leads");
+  const canMissWrite = canWrite && selected !== undefined && scene.cells[selected]?.shape === "follows";
+  return (
+    <div class="actions">
+      <p role="status" class={notice && "warning"}>
+        {notice ?? (presence ? "" : messages.tryIt)}
+      </p>
+      {presence && actionsFor[presence].map((kind) => button(kind, messages[kind], () => act(kind, ...picked)))}
+      {presence &&
+        columns.some((_, other) => canPick(cut, other, scene)) &&
+        button("cut", messages.cut, () => onPicking(cut))}
+      {canMissWrite && button("miss-write", messages.missWrite, () => act("write", ...picked))}
+      {canWrite && !canMissWrite && button("write", messages.write, () => act("write"))}
+      {columns.length > 1 && button("split", messages.split, () => onPicking({ kind: "split", columns: picked }))}
+      {scene.network?.canHeal && button("heal", messages.heal, () => act("heal"))}
+      {onUndo && button("undo", messages.undo, onUndo)}
+    </div>
+  );
+}

@@ -1,0 +1,138 @@
+import type { ElectionTableCell } from "../../../core/render/election-table/table.ts";
+import { shapeOf } from "../../../core/render/picture/cells.ts";
+import { type Colour, paintAttributes } from "../../../core/render/picture/colours.ts";
+import { drawCentredText, fitText } from "../../../core/render/picture/svg.ts";
+import { chooseCellText } from "../election-table.tsx";
+import { type ClusterLayout, zxidLabelBox } from "./layout.ts";
+
+interface Props {
+  readonly name: string;
+  readonly cell: ElectionTableCell;
+  readonly column: number;
+  readonly layout: ClusterLayout;
+  readonly zxid: string | undefined;
+  /** A quorum agrees with this server's vote, but a better vote could still arrive. */
+  readonly isWaiting: boolean;
+  readonly isMarked: boolean;
+  /** Undefined if the server cannot be clicked now. */
+  readonly onPick: (() => void) | undefined;
+}
+
+/** In px, for each text in a server's circle. */
+const minRadius = { name: 12, state: 20, zxid: 31 };
+
+export function ServerNode({ name, cell, column, layout, zxid, isWaiting, isMarked, onPick }: Props) {
+  const { radius, centres } = layout;
+  const { fill, stroke, text: colour, width, dashes } = circleStyleOf(cell);
+  const hasState = radius >= minRadius.state;
+  const nameFit = fitText(onOneLine(name), {
+    width: radius * 1.5,
+    height: radius * 0.7,
+    maxFontSize: radius * (hasState ? 0.42 : 0.7),
+    isBold: true,
+  });
+  const room = radius * 1.72;
+  const isBold = cell.changed === true || fill === "leader";
+  const stateFit = fitText(chooseCellText(cell, room), {
+    width: room,
+    height: radius * 0.62,
+    maxFontSize: radius * 0.42,
+    isBold,
+  });
+  const texts = [
+    radius >= minRadius.name
+      ? drawCentredText(nameFit, { x: 0, y: hasState ? -radius * 0.4 : 0, weight: 800, colour })
+      : "",
+    hasState ? drawCentredText(stateFit, { x: 0, y: radius * 0.2, weight: isBold ? 700 : 500, colour }) : "",
+  ];
+  return (
+    // biome-ignore lint/a11y/useSemanticElements: SVG has no button element
+    <g
+      class="server"
+      role="button"
+      tabindex={0}
+      aria-label={hasState ? undefined : `${name} ${cell.text}`}
+      data-name={name}
+      aria-pressed={isMarked}
+      aria-disabled={!onPick}
+      data-column={column}
+      data-shape={shapeOf(cell)}
+      data-text={cell.text}
+      data-line={cell.line}
+      style={{ transform: `translate(${centres[column]?.x}px, ${centres[column]?.y}px)` }}
+      onClick={onPick}
+      onKeyDown={(event) => {
+        if (event.key !== "Enter" && event.key !== " ") return;
+        event.preventDefault();
+        onPick?.();
+      }}
+    >
+      <circle r={radius + 7} {...paintAttributes("none", "text")} stroke-width={3} opacity={isMarked ? 1 : 0} />
+      <circle r={radius} {...paintAttributes(fill, stroke)} stroke-width={width} stroke-dasharray={dashes} />
+      {isWaiting && (
+        <g class="timer">
+          <circle
+            r={radius + 6}
+            pathLength={1}
+            transform="rotate(-90)"
+            {...paintAttributes("none", "leader")}
+            stroke-width={6}
+          />
+        </g>
+      )}
+      <g dangerouslySetInnerHTML={{ __html: texts.join(" ") }} />
+      {zxid && radius >= minRadius.zxid && <ZxidLabel text={`zxid ${zxid}`} radius={radius} />}
+    </g>
+  );
+}
+
+function ZxidLabel({ text, radius }: { readonly text: string; readonly radius: number }) {
+  const { y, height, width: maxWidth } = zxidLabelBox({ x: 0, y: 0 }, radius);
+  const fit = fitText(onOneLine(text), { width: maxWidth - 8, height, maxFontSize: 12, isBold: false });
+  const width = fit.width + 10;
+  return (
+    <>
+      <rect
+        x={-width / 2}
+        y={y - height / 2}
+        width={width}
+        height={height}
+        rx={height / 2}
+        {...paintAttributes("background", "line")}
+      />
+      <g dangerouslySetInnerHTML={{ __html: drawCentredText(fit, { x: 0, y, weight: 500, colour: "quiet" }) }} />
+    </>
+  );
+}
+
+/** With no-break spaces, `fitText` keeps the text on one line. */
+function onOneLine(text: string): string {
+  return text.replaceAll(" ", "\u00a0");
+}
+
+interface CircleStyle {
+  readonly fill: Colour;
+  readonly stroke: Colour;
+  readonly text: Colour;
+  readonly width: number;
+  readonly dashes?: string;
+}
+
+function circleStyleOf(cell: ElectionTableCell): CircleStyle {
+  switch (shapeOf(cell)) {
+    case "leads":
+      return { fill: "leader", stroke: "leader", text: "onLeader", width: 5 };
+    case "elected":
+      return { fill: "background", stroke: "leader", text: "leader", width: 4, dashes: "9 5" };
+    case "follows":
+      return { fill: "follows", stroke: "followsLine", text: "text", width: 2 };
+    case "down":
+      return { fill: "shade", stroke: "vote", text: "quiet", width: 1.5, dashes: "6 5" };
+    case "off":
+      return { fill: "background", stroke: "line", text: "quiet", width: 1.5, dashes: "2 5" };
+    case "vote":
+      return cell.changed
+        ? { fill: "changedFill", stroke: "changed", text: "text", width: 4 }
+        : { fill: "background", stroke: "vote", text: "text", width: 2 };
+  }
+}

@@ -1,0 +1,37 @@
+import type { Animation, Scene } from "../../core/render/animation.ts";
+import type { PageMessages } from "../html-export/messages.en.ts";
+
+export interface Question {
+  readonly text: string;
+  readonly choices: readonly string[];
+  readonly answer: string;
+}
+
+const maxChoices = 5;
+
+/** Asks the user to predict the next scene. Returns undefined if there is nothing to ask. */
+export function createSceneQuestion(
+  animation: Animation,
+  scene: Scene,
+  next: Scene | undefined,
+  messages: PageMessages,
+): Question | undefined {
+  const column = next?.focus?.columns[0];
+  if (column === undefined) return undefined;
+  const name = animation.columns[column];
+  if (!next?.focus || name === undefined) return undefined;
+  const { kind, vote } = next.focus;
+  if (kind === "counted") {
+    const voters = animation.columns.filter((_, other) => next.cells[other]?.text === next.cells[column]?.text);
+    const choices = [...voters.filter((other) => other !== name).slice(0, maxChoices - 1), name];
+    return voters.length > 1
+      ? { text: messages.askLeader, choices: voters.filter((one) => choices.includes(one)), answer: name }
+      : undefined;
+  }
+  const own = scene.cells[column]?.text;
+  const answer = next.cells[column]?.text;
+  if (own === undefined || answer === undefined) return undefined;
+  const choices = [...new Set([own, vote, answer])].sort();
+  const text = messages.askVote.replace("{name}", name).replace("{own}", own).replace("{vote}", vote);
+  return choices.length > 1 ? { text, choices, answer } : undefined;
+}

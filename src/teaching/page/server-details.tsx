@@ -1,0 +1,108 @@
+import { useState } from "preact/hooks";
+import type { Animation, Scene } from "../../core/render/animation.ts";
+import type { PageMessages } from "../html-export/messages.en.ts";
+
+interface Props {
+  readonly animation: Animation;
+  readonly scene: Scene;
+  readonly selected: number | undefined;
+  readonly messages: PageMessages;
+  /** Returns false if the new initial zxid is rejected. */
+  readonly onZxid: ((sid: number, zxid: string) => boolean) | undefined;
+}
+
+/** With more columns or with strips, "→" is explained on every screen, and otherwise only on phones. */
+const maxWideColumns = 6;
+
+export function ServerDetails({ animation, scene, selected, messages, onZxid }: Props) {
+  const name = selected === undefined ? undefined : animation.columns[selected];
+  const sid = selected === undefined ? undefined : animation.sids[selected];
+  const isInFocus = selected === undefined || scene.focus === undefined || scene.focus.columns.includes(selected);
+  const compared = isInFocus ? scene.compared : undefined;
+  const known = selected === undefined ? [] : (scene.known?.[selected] ?? []);
+  return (
+    <div class="details">
+      {name !== undefined && (
+        <div class="server-heading">
+          <h2>
+            {name} <span>{scene.cells[selected ?? 0]?.text}</span>
+          </h2>
+          {onZxid && sid != null && <ZxidField key={name} messages={messages} onZxid={(zxid) => onZxid(sid, zxid)} />}
+        </div>
+      )}
+      {compared && (
+        <>
+          <p class="quiet">{messages.compared}</p>
+          <dl>
+            {compared.map(({ field, text, kind }) => (
+              <div key={field} class={kind}>
+                <dt>{field}</dt>
+                <dd>{text}</dd>
+              </div>
+            ))}
+          </dl>
+        </>
+      )}
+      {known.length > 0 && (
+        <p class="known">
+          <span class="quiet">{messages.known}</span>
+          {known.map(({ from, text, agrees }) => (
+            <span key={from} class={agrees ? "agrees" : ""}>
+              {from} {text}
+              {agrees && " ✓"}
+            </span>
+          ))}
+        </p>
+      )}
+      {name !== undefined && scene.source !== undefined && isInFocus && (
+        <p class="quiet source">
+          {messages.source} <code>{scene.source}</code>
+        </p>
+      )}
+      {name === undefined && !compared && (
+        <p class="quiet">
+          {/* Use no-break spaces, so that a vote such as "(4, 8)" stays on one line. */}
+          {animation.rule.replace(/\([^()]{1,20}\)/g, (vote) => vote.replaceAll(" ", "\u00a0"))}{" "}
+          {scene.writes && messages.zxidMeaning}{" "}
+          {scene.follows && (
+            <span class={animation.columns.length > maxWideColumns || scene.strips ? "" : "phone-only"}>
+              {messages.arrowMeaning}
+            </span>
+          )}
+        </p>
+      )}
+    </div>
+  );
+}
+
+function ZxidField({
+  messages,
+  onZxid,
+}: {
+  readonly messages: PageMessages;
+  readonly onZxid: (zxid: string) => boolean;
+}) {
+  const [zxid, setZxid] = useState("");
+  const [isRefused, setRefused] = useState(false);
+  return (
+    <form
+      onSubmit={(event) => {
+        event.preventDefault();
+        setRefused(!onZxid(zxid.trim()));
+      }}
+    >
+      <label class="quiet">
+        {messages.initialZxid}{" "}
+        <input type="text" size={5} value={zxid} onInput={({ currentTarget }) => setZxid(currentTarget.value)} />
+      </label>
+      <button type="submit" class="small" disabled={zxid.trim() === ""}>
+        {messages.runAgain}
+      </button>
+      {isRefused && (
+        <p role="alert" class="warning">
+          {messages.badZxid}
+        </p>
+      )}
+    </form>
+  );
+}

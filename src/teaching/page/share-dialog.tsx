@@ -1,0 +1,157 @@
+import { useLayoutEffect, useRef, useState } from "preact/hooks";
+import { colours, darkRules } from "../../core/render/picture/colours.ts";
+import type { PageMessages } from "../html-export/messages.en.ts";
+import type { Run } from "./engine.ts";
+
+interface Props {
+  readonly messages: PageMessages;
+  readonly link: string;
+  /** Undefined if the scenario cannot be simulated in the browser. */
+  readonly run: Run | undefined;
+  /** The name of the built-in scenario, if it is shown without changes. */
+  readonly builtin: string | undefined;
+  readonly title: string;
+  readonly caption: string;
+  readonly onClose: () => void;
+}
+
+const fileName = "scenario.yaml";
+
+export function ShareDialog({ messages, link, run, builtin, title, caption, onClose }: Props) {
+  const dialog = useRef<HTMLDialogElement>(null);
+  useLayoutEffect(() => dialog.current?.showModal(), []);
+  const yaml = run?.yaml();
+  return (
+    <dialog ref={dialog} aria-label={messages.share} onClose={onClose}>
+      <Copyable name="link" heading={messages.link} text={link} messages={messages} />
+      {yaml !== undefined && (
+        <>
+          <Copyable
+            name="command"
+            heading={messages.command}
+            text={`zk-elect simulate ${builtin ?? fileName}`}
+            messages={messages}
+          />
+          <Copyable name="yaml" heading={fileName} text={yaml} messages={messages} />
+        </>
+      )}
+      <p class="choices">
+        {run && (
+          <>
+            <button type="button" class="small" onClick={() => saveText(fileName, run.yaml())}>
+              {messages.saveScenario}
+            </button>
+            <button
+              type="button"
+              class="small"
+              data-action="save-trace"
+              title={messages.traceIsFor}
+              onClick={() => saveText(`${toSafeFileName(title)}.ndjson`, run.trace())}
+            >
+              {messages.saveTrace}
+            </button>
+          </>
+        )}
+        <button type="button" class="small" data-action="save-png" onClick={() => savePng(title, caption)}>
+          {messages.savePng}
+        </button>
+        <button type="button" class="small next" data-action="close" onClick={() => dialog.current?.close()}>
+          {messages.close}
+        </button>
+      </p>
+    </dialog>
+  );
+}
+
+interface CopyableProps {
+  readonly name: string;
+  readonly heading: string;
+  readonly text: string;
+  readonly messages: PageMessages;
+}
+
+function Copyable({ name, heading, text, messages }: CopyableProps) {
+  const [isCopied, setCopied] = useState(false);
+  const block = useRef<HTMLPreElement>(null);
+  // Select the text, so that the user can copy it by hand if the clipboard is unavailable, as on plain HTTP.
+  const select = () => block.current && getSelection()?.selectAllChildren(block.current);
+  const copy = () =>
+    navigator.clipboard ? navigator.clipboard.writeText(text).then(() => setCopied(true), select) : select();
+  return (
+    <section>
+      <h2>{heading}</h2>
+      <button type="button" class="small" onClick={copy}>
+        {isCopied ? messages.copied : messages.copy}
+      </button>
+      <pre class={name} ref={block}>
+        {text}
+      </pre>
+    </section>
+  );
+}
+
+const margin = 16;
+const captionHeight = 56;
+
+/** Saves the caption, the cluster, the strips and the election table, at double resolution. */
+async function savePng(title: string, caption: string): Promise<void> {
+  const theme = matchMedia("(prefers-color-scheme: dark)").matches ? "dark" : "light";
+  const [cluster, strips, headings, rows] = await Promise.all(
+    [".cluster > svg", ".strips > svg", ".election-table-headings", ".election-table-rows"].map((selector) => {
+      const picture = document.querySelector<SVGSVGElement>(selector);
+      return picture ? toImage(picture, theme === "dark") : undefined;
+    }),
+  );
+  const canvas = document.createElement("canvas");
+  const context = canvas.getContext("2d");
+  if (!cluster || !headings || !rows || !context) return;
+  const tableLeft = Math.max(cluster.width, strips?.width ?? 0) + 2 * margin;
+  const width = tableLeft + rows.width + margin;
+  const height =
+    captionHeight + Math.max(cluster.height + (strips?.height ?? 0), headings.height + rows.height) + margin;
+  Object.assign(canvas, { width: width * 2, height: height * 2 });
+  context.scale(2, 2);
+  context.fillStyle = colours.background[theme];
+  context.fillRect(0, 0, width, height);
+  context.fillStyle = colours.text[theme];
+  context.font = "700 20px system-ui, sans-serif";
+  context.fillText(caption, margin, 36, width - 2 * margin);
+  context.drawImage(cluster, margin, captionHeight);
+  if (strips) context.drawImage(strips, margin, captionHeight + cluster.height);
+  context.drawImage(headings, tableLeft, captionHeight);
+  context.drawImage(rows, tableLeft, captionHeight + headings.height);
+  saveAs(`${toSafeFileName(title)}.png`, canvas.toDataURL("image/png"));
+}
+
+/** An image cannot use the page's CSS, so the styles are embedded. */
+async function toImage(picture: SVGSVGElement, isDark: boolean): Promise<HTMLImageElement> {
+  const copy = picture.cloneNode(true) as SVGSVGElement;
+  const { width, height } = picture.viewBox.baseVal;
+  copy.removeAttribute("style");
+  copy.setAttribute("width", String(width));
+  copy.setAttribute("height", String(height));
+  const style = document.createElementNS("http://www.w3.org/2000/svg", "style");
+  style.textContent = `text{font-family:system-ui,sans-serif}${isDark ? darkRules() : ""}`;
+  copy.prepend(style);
+  const image = new Image();
+  image.src = `data:image/svg+xml;charset=utf-8,${encodeURIComponent(new XMLSerializer().serializeToString(copy))}`;
+  await image.decode();
+  return image;
+}
+
+function saveAs(name: string, address: string): void {
+  const link = document.createElement("a");
+  link.download = name;
+  link.href = address;
+  link.click();
+}
+
+function saveText(name: string, text: string): void {
+  const address = URL.createObjectURL(new Blob([text]));
+  saveAs(name, address);
+  URL.revokeObjectURL(address);
+}
+
+function toSafeFileName(title: string): string {
+  return title.replace(/[^\p{L}\p{N}]+/gu, "-");
+}

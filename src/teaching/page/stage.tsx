@@ -1,0 +1,264 @@
+import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
+import type { Animation, MessageOutcome, Scene, Tally } from "../../core/render/animation.ts";
+import type { PageMessages } from "../html-export/messages.en.ts";
+import { ActionBar, canPick, type PendingSelection, toInsertedStep } from "./action-bar.tsx";
+import type { Change } from "./changes.ts";
+import { ClusterView } from "./cluster/cluster-view.tsx";
+import { StripsView } from "./cluster/strips.tsx";
+import { ElectionTableView } from "./election-table.tsx";
+import { prefersReducedMotion, useKeys } from "./hooks.ts";
+import { createSceneQuestion } from "./prediction.ts";
+import { ServerDetails } from "./server-details.tsx";
+
+interface Props {
+  readonly animation: Animation;
+  readonly index: number;
+  readonly messages: PageMessages;
+  readonly isPlaying: boolean;
+  /** The selected server, as in `Address`. */
+  readonly server: string | undefined;
+  readonly notice: string | undefined;
+  readonly onScene: (index: number) => void;
+  readonly onServer: (server: string | undefined) => void;
+  readonly onPlaying: (isPlaying: boolean) => void;
+  /** Returns false if the change is impossible. Undefined if the page cannot simulate the scenario. */
+  readonly onChange: ((change: Change) => boolean) | undefined;
+  readonly onUndo: (() => void) | undefined;
+  /** In a lesson, "back" in the first scene returns to the introduction. */
+  readonly onBeforeFirst: (() => void) | undefined;
+  readonly onAfterLast: (() => void) | undefined;
+}
+
+/** A phone shows one of these at a time. */
+const panels = ["cluster", "table"] as const;
+
+export function Stage({ animation, index, messages, isPlaying, server, notice, ...on }: Props) {
+  const { scenes, columns, sids } = animation;
+  const [isQuiz, setQuiz] = useState(false);
+  /** The scene in which a question is shown. */
+  const [askedAt, setAskedAt] = useState<Scene | undefined>(undefined);
+  const [verdict, setVerdict] = useState<{ readonly at: Scene | undefined; readonly isRight: boolean }>();
+  const [picking, setPicking] = useState<PendingSelection | undefined>(undefined);
+  const [panel, setPanel] = useState<(typeof panels)[number]>("cluster");
+  const playButton = useRef<HTMLButtonElement>(null);
+  const scene = scenes[index] as Scene;
+  const shown = useArrivalDelay(scene, scenes[index - 1]);
+  const last = scenes.length - 1;
+  const nameInAddress = (column: number) => sids[column]?.toString() ?? columns[column];
+  const column = columns.findIndex((_, at) => nameInAddress(at) === server);
+  const selected = column < 0 ? undefined : column;
+  const upcoming = isQuiz ? createSceneQuestion(animation, scene, scenes[index + 1], messages) : undefined;
+  const question = askedAt === scene ? upcoming : undefined;
+
+  const goTo = (to: number) => {
+    on.onPlaying(false);
+    on.onScene(Math.max(0, Math.min(last, to)));
+  };
+  const back = () => (index === 0 ? on.onBeforeFirst?.() : goTo(index - 1));
+  const ask = () => {
+    on.onPlaying(false);
+    setAskedAt(scene);
+  };
+  const forward = () => {
+    if (upcoming && !question) ask();
+    else if (index === last) on.onAfterLast?.();
+    else goTo(index + 1);
+  };
+  const togglePlaying = () => {
+    if (!isPlaying && index === last) on.onScene(0);
+    on.onPlaying(!isPlaying);
+  };
+  const change = (made: Change | undefined) => {
+    const isMade = made !== undefined && on.onChange?.(made) === true;
+    // The change removes the clicked button. Move the focus, so that the space bar still works.
+    if (isMade) playButton.current?.focus({ preventScroll: true });
+    return isMade;
+  };
+  const pick = (picked: number) => {
+    on.onPlaying(false);
+    if (!picking) return on.onServer(picked === selected ? undefined : nameInAddress(picked));
+    const others = picking.columns.filter((one) => one !== picked);
+    const next = { ...picking, columns: others.length < picking.columns.length ? others : [...others, picked] };
+    if (picking.kind === "cut") change(toInsertedStep(next, animation, scene));
+    else setPicking(next);
+  };
+
+  useLayoutEffect(() => setPicking(undefined), [scene]);
+  useEffect(() => {
+    if (!isPlaying) return;
+    if (index === last) return on.onPlaying(false);
+    const timer = setTimeout(() => (upcoming ? ask() : on.onScene(index + 1)), readingMs(scene));
+    return () => clearTimeout(timer);
+  }, [isPlaying, scene, isQuiz]);
+  useKeys({
+    ArrowRight: forward,
+    PageDown: forward,
+    ArrowLeft: back,
+    PageUp: back,
+    Home: () => goTo(0),
+    End: () => goTo(last),
+    " ": togglePlaying,
+    p: () => setQuiz(!isQuiz),
+    Escape: () => (picking ? setPicking(undefined) : on.onServer(undefined)),
+  });
+
+  return (
+    <>
+      <main class="stage" data-panel={panel}>
+        <div class="narration">
+          <p class="caption" aria-live="polite">
+            {verdict?.at === scene && !question && (
+              <b class="verdict">{verdict.isRight ? messages.right : messages.wrong} </b>
+            )}
+            {question ? question.text : scene.caption}
+          </p>
+          {question && (
+            <p class="choices">
+              {question.choices.map((choice) => (
+                <button
+                  key={choice}
+                  type="button"
+                  onClick={() => {
+                    setVerdict({ at: scenes[index + 1], isRight: choice === question.answer });
+                    goTo(index + 1);
+                  }}
+                >
+                  {choice}
+                </button>
+              ))}
+            </p>
+          )}
+        </div>
+        <section class="panel cluster-panel" aria-label={messages.cluster}>
+          {scenes[0]?.tallies && (
+            <VoteMeter tallies={question ? [] : (shown.tallies ?? [])} scene={scene} messages={messages} />
+          )}
+          <ClusterView
+            animation={animation}
+            scene={scene}
+            shown={shown}
+            messages={messages}
+            marked={picking?.columns ?? (selected === undefined ? [] : [selected])}
+            canPick={(other) => canPick(picking, other, scene)}
+            onPick={pick}
+          />
+          {shown.strips && <StripsView animation={animation} strips={shown.strips} messages={messages} />}
+          {on.onChange && (
+            <ActionBar
+              animation={animation}
+              scene={scene}
+              selected={selected}
+              picking={picking}
+              messages={messages}
+              notice={notice}
+              onPicking={(next) => {
+                on.onPlaying(false);
+                setPicking(next);
+              }}
+              onChange={change}
+              onUndo={on.onUndo}
+            />
+          )}
+        </section>
+        <section class="panel election-table-panel" aria-label={messages.electionTable}>
+          <ElectionTableView animation={animation} rowCount={shown.rowCount} messages={messages} />
+          <ServerDetails
+            animation={animation}
+            scene={scene}
+            selected={selected}
+            messages={messages}
+            onZxid={on.onChange && ((sid, zxid) => change({ kind: "zxid", sid, zxid }))}
+          />
+        </section>
+      </main>
+      <footer>
+        <button type="button" class="back" onClick={back} disabled={index === 0 && !on.onBeforeFirst}>
+          ‹ {messages.back}
+        </button>
+        <button type="button" class="play" ref={playButton} title={messages.keys} onClick={togglePlaying}>
+          {isPlaying ? messages.stop : messages.play}
+        </button>
+        <input
+          type="range"
+          aria-label={messages.scene}
+          min={1}
+          max={last + 1}
+          value={index + 1}
+          onInput={({ currentTarget }) => goTo(currentTarget.valueAsNumber - 1)}
+        />
+        <span class="switch">
+          {panels.map((one) => (
+            <button key={one} type="button" data-panel={one} aria-pressed={one === panel} onClick={() => setPanel(one)}>
+              {messages[one]}
+            </button>
+          ))}
+        </span>
+        <span class="quiet count">
+          {index + 1} / {last + 1}
+        </span>
+        <button type="button" aria-pressed={isQuiz} onClick={() => setQuiz(!isQuiz)}>
+          {messages.ask}
+        </button>
+        <button type="button" class="next" onClick={forward} disabled={index === last && !on.onAfterLast}>
+          {index === last && on.onAfterLast ? messages.questions : messages.next} ›
+        </button>
+      </footer>
+    </>
+  );
+}
+
+/** A Chinese character takes as long to read as three letters. */
+function readingMs({ caption }: Scene): number {
+  return 1800 + 40 * caption.replace(/\p{Script=Han}/gu, "...").length;
+}
+
+/** Must match the CSS animation `fly` in page.css. */
+const flightMs = 900;
+
+const effectiveFates: readonly MessageOutcome[] = ["adopted", "copied", "synchronizes"];
+
+/** A server changes its vote or log only when the message reaches it. Until then, this returns `previous`. */
+function useArrivalDelay(scene: Scene, previous: Scene | undefined): Scene {
+  const visited = useRef({ before: scene, now: scene });
+  const [arrived, setArrived] = useState<object | undefined>(undefined);
+  if (visited.current.now !== scene) visited.current = { before: visited.current.now, now: scene };
+  const visit = visited.current;
+  const changesReceiver = scene.flights?.some(({ fate }) => effectiveFates.includes(fate));
+  const isDelayed = visit.before === previous && changesReceiver && !prefersReducedMotion();
+  useEffect(() => {
+    const timer = isDelayed ? setTimeout(() => setArrived(visit), flightMs) : undefined;
+    return () => clearTimeout(timer);
+  }, [visit]);
+  return isDelayed && arrived !== visit ? visit.before : scene;
+}
+
+interface VoteMeterProps {
+  readonly tallies: readonly Tally[];
+  readonly scene: Scene;
+  readonly messages: PageMessages;
+}
+
+function VoteMeter({ tallies, scene: { wait }, messages }: VoteMeterProps) {
+  return (
+    <div class="meters">
+      {tallies.map(({ candidate, text, have, need, of, isEnough }, at) => (
+        <div key={at} class={isEnough ? "meter enough" : "meter"}>
+          <p>
+            <b>{candidate === undefined ? messages.eachCandidate : messages.candidate.replace("{name}", candidate)}</b>{" "}
+            {text}
+            {isEnough && " ✓"}
+          </p>
+          <div class="bar" style={{ "--have": have / of, "--need": need / of, "--slots": of <= 20 ? of : 1 }}>
+            <span>{messages.quorum}</span>
+          </div>
+        </div>
+      ))}
+      {wait && (
+        <div class="meter wait">
+          <p>{messages.waits.replace("{time}", wait.text)}</p>
+          <div class="bar" />
+        </div>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,189 @@
+import { unknownNameErrorCode } from "../../../core/errors/did-you-mean.ts";
+import type { ErrorCode } from "../../../core/errors/error-codes.ts";
+import { InputError } from "../../../core/errors/input-error.ts";
+import { quote } from "../../../core/errors/quote-value.ts";
+import { type Language, languages } from "../../../core/messages/languages.ts";
+import type { Block } from "../../../core/render/document.ts";
+import { sourceTourNames } from "../../../core/views/source-tour/stops.ts";
+import { faqMessagesOf, glossaryMessagesOf, rulesMessagesOf } from "../../translations.ts";
+import { extractCandidateNames } from "../glossary.ts";
+import { listGlossaryEntries, listTermNames } from "../glossary-entries.ts";
+import { buildRulesData, listRuleNames } from "../overview.ts";
+import {
+  buildPageForEntry,
+  buildPageForNames,
+  type FaqPage,
+  markAsBestMatch,
+  markAsClosestMatch,
+  prependQuorumAnswers,
+  type RelatedEntry,
+} from "./answer-page.ts";
+import {
+  findClosestFaqEntry,
+  findFaqEntry,
+  findQuorumFaqEntry,
+  findSubjectTerms,
+  rankFaqEntries,
+} from "./match-question.ts";
+import { messages as en } from "./messages.en.ts";
+import { answerSystemQuestion, findOtherSystems, isAboutUncoveredSystem } from "./other-systems.ts";
+import { type FaqEntry, faqAnswers } from "./patterns.ts";
+import { parseQuorumQuestion } from "./quorum-sizes.ts";
+import { buildDictionary, type Dictionary, type Token, tokenize } from "./tokenize.ts";
+
+/** A prefix such as "1.", "Q2:" or "##" in a question that was copied from a list. */
+const listNumber = /^\s*(?:[qQ]?\d*\s*[.、:：)）]|#+)\s*/;
+
+/** A call or a class member. */
+const looksLikeCode = /\w[(.#]\w|\w\(\)/;
+
+/** Building a dictionary takes longer than answering a question. */
+const dictionaries = new Map<Language, Dictionary>();
+
+/**
+ * Answers a question or a term in any supported language.
+ *
+ * @throws InputError if there is no answer and no related entry
+ */
+export function lookUpPage(phrase: string, language: Language): FaqPage {
+  const own = buildPageForNames([phrase], language) ?? findPageForEntryId(phrase, language);
+  if (own) return own;
+  const { called, found } = listAllNames(language);
+  const question = phrase.replace(listNumber, "");
+  const systems = findOtherSystems(question);
+  const dictionary = dictionaries.get(language) ?? buildDictionary([...called, ...listQuestionWords()], found);
+  dictionaries.set(language, dictionary);
+  const words = tokenize(question, dictionary);
+  if (systems.length > 0) {
+    const about = answerSystemQuestion(systems, question, [...called, ...found], [...called, ...listQuestionWords()]);
+    const page = about && buildPageForEntry(about, language);
+    if (page) return markAsBestMatch(page, language);
+    const nearest = buildPageForEntry({ terms: systems.flatMap(({ electionTerms }) => electionTerms) }, language);
+    if (nearest && !isAboutUncoveredSystem(question)) return markAsClosestMatch(nearest, language);
+  }
+  const answer = findAnswerPage(question, words, language);
+  if (answer) return answer;
+  const page = findPageForNameIn(phrase, words, language);
+  if (page) return page;
+  const nearest = isAboutUncoveredSystem(question) ? undefined : findClosestFaqEntry(words);
+  const near = nearest && buildPageForEntry(nearest, language);
+  if (near) return appendRelatedEntries(markAsClosestMatch(near, language), words, language);
+  const known = [...new Set([...called, ...found].map(([name]) => name))];
+  throw new InputError([{ fault: buildUnknownTermError(phrase, words, known, language) }]);
+}
+
+/** If the question contains a server count, the page starts with the computed quorum size. */
+function findAnswerPage(question: string, words: readonly Token[], language: Language): FaqPage | undefined {
+  const entry = findFaqEntry(words);
+  const counts = isAboutUncoveredSystem(question) ? [] : parseQuorumQuestion(question);
+  const quorumEntry = counts.length > 0 ? findQuorumFaqEntry(entry, counts, words) : undefined;
+  const chosen = quorumEntry ?? entry;
+  const page = chosen && buildPageForEntry(chosen, language);
+  if (!page) return undefined;
+  // A plain definition, as for "what is a zxid", gets no related entries.
+  if (!quorumEntry && !faqAnswers.some((answer) => answer.entry === entry)) return page;
+  const listed = appendRelatedEntries(page, words, language);
+  if (!quorumEntry) return markAsBestMatch(listed, language);
+  const computed = prependQuorumAnswers(counts, listed, language);
+  // If the question has an unknown word, the answer may not fit.
+  return words.some(({ meanings }) => meanings.size === 0) ? markAsClosestMatch(computed, language) : computed;
+}
+
+function findPageForEntryId(id: string, language: Language): FaqPage | undefined {
+  const found = faqAnswers.find(({ entry }) => "myth" in entry && entry.myth === id);
+  return found && buildPageForEntry(found.entry, language);
+}
+
+/** Returns [word, id] pairs: synonyms in `called`, and related keywords in `found`. */
+function listAllNames(language: Language) {
+  const rules = listRuleNames(rulesMessagesOf(language));
+  const terms = listTermNames(languages.map(glossaryMessagesOf));
+  const javaNames = sourceTourNames.map((name) => [memberOf(name), name] as const);
+  return { called: [...rules.called, ...terms.called], found: [...rules.found, ...terms.found, ...javaNames] };
+}
+
+/** The everyday words of all languages, each with its category, as in ["how come", "why"]. */
+function listQuestionWords() {
+  return languages.flatMap((language) =>
+    Object.entries(faqMessagesOf(language)).flatMap(([meaning, words]) =>
+      words.split(/[,，、]/).map((word) => [word, meaning] as const),
+    ),
+  );
+}
+
+/** Searches the phrase for a glossary term or a Java name: `Leader.lead()` contains `Leader.lead`. */
+function findPageForNameIn(phrase: string, words: readonly Token[], language: Language): FaqPage | undefined {
+  const isQuestion = words.some(({ meanings }) => [...meanings].some((one) => Object.hasOwn(en, one)));
+  const isKnown = words.every(({ meanings }) => meanings.size > 0);
+  if ((isQuestion || !isKnown) && !looksLikeCode.test(phrase)) return undefined;
+  return extractCandidateNames(phrase)
+    .map((name) => buildPageForNames([name], language))
+    .find((page) => page !== undefined);
+}
+
+function buildUnknownTermError(
+  phrase: string,
+  words: readonly Token[],
+  known: readonly string[],
+  language: Language,
+): ErrorCode {
+  const subjects = findSubjectTerms(words).map(({ text }) => text);
+  if (subjects.length > 0) return buildSuggestionError(phrase, subjects);
+  const fault = unknownNameErrorCode("term", phrase, known);
+  if (fault[0] !== "unknownOf") return fault;
+  const alike = findNamesSharingWords(phrase, known);
+  if (alike.length > 0) return buildSuggestionError(phrase, alike);
+  const { rules, epochs } = buildRulesData(rulesMessagesOf(language));
+  const terms = listGlossaryEntries(glossaryMessagesOf(language), [...rules, ...epochs]).map(({ term }) => term);
+  return ["unknownOf", fault[1], fault[2], ["epoch", ...terms]];
+}
+
+function buildSuggestionError(phrase: string, names: readonly string[]): ErrorCode {
+  return ["unknownNear", "term", quote(phrase), [...new Set(names)].slice(0, 3)];
+}
+
+function findNamesSharingWords(phrase: string, known: readonly string[]): readonly string[] {
+  const words = extractCandidateNames(phrase).filter((word) => word.length >= (/\p{Script=Han}/u.test(word) ? 2 : 5));
+  return words.flatMap((word) => known.filter((name) => name.includes(word)));
+}
+
+function memberOf(name: string): string {
+  return name.slice(name.lastIndexOf(".") + 1);
+}
+
+const maxRelated = 2;
+
+/** Adds the next best matches below an answer, because the best one may be the wrong one. */
+function appendRelatedEntries(page: FaqPage, words: readonly Token[], language: Language): FaqPage {
+  const { questions, misunderstandings, myths, terms } = page.data;
+  const shown = new Set<string>([...questions, ...misunderstandings, ...myths, ...terms].map(({ id }) => id));
+  const related: RelatedEntry[] = [];
+  for (const entry of rankFaqEntries(words)) {
+    const id = idOf(entry);
+    if (related.length === maxRelated || shown.has(id)) continue;
+    shown.add(id);
+    related.push({ heading: headingOf(entry, language), command: `zk-elect rules ${id}` });
+  }
+  if (related.length === 0) return page;
+  const blocks: Block[] = [
+    { kind: "heading", text: rulesMessagesOf(language).otherMatches },
+    ...related.map(({ heading, command }): Block => ({ kind: "entry", text: heading, note: command })),
+  ];
+  return { blocks: [...page.blocks, ...blocks], data: { ...page.data, related } };
+}
+
+function idOf(entry: FaqEntry): string {
+  if ("terms" in entry) return entry.question ?? entry.terms[0] ?? "";
+  if ("myth" in entry) return entry.myth;
+  return "question" in entry ? entry.question : entry.misunderstanding;
+}
+
+function headingOf(entry: FaqEntry, language: Language): string {
+  const id = idOf(entry);
+  const find = <Item extends { readonly id: string }>(items: readonly Item[] = []) =>
+    items.find((item) => item.id === id);
+  const data = buildPageForEntry(entry, language)?.data;
+  const claim = (find(data?.misunderstandings) ?? find(data?.myths))?.claim;
+  if (claim !== undefined) return rulesMessagesOf(language).misconception(claim);
+  return find(data?.questions)?.question ?? find(data?.terms)?.term ?? id;
+}

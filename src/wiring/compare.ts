@@ -1,0 +1,150 @@
+import type { ErrorCode } from "../core/errors/error-codes.ts";
+import { InputError, type LocatedError } from "../core/errors/input-error.ts";
+import { renderBlocks } from "../core/render/print.ts";
+import { type Style, symbolsFor } from "../core/render/style.ts";
+import type { Cluster } from "../core/scenario/model/cluster.ts";
+import type { Description } from "../core/scenario/model/description.ts";
+import { maxSeed } from "../core/scenario/model/limits.ts";
+import { traceHeader } from "../core/simulation/trace-header.ts";
+import { refuseOwnLists } from "../core/trace/cluster/member-lists.ts";
+import { groupBy } from "../core/trace/lists.ts";
+import { comparisonToCsv } from "../other-systems/compare/csv.ts";
+import type { Comparison, WriteLoss } from "../other-systems/compare/differences.ts";
+import { findDifferences } from "../other-systems/compare/find-differences.ts";
+import { comparisonToJson } from "../other-systems/compare/json.ts";
+import { measuredZooKeeper } from "../other-systems/compare/measure-zookeeper.ts";
+import type { MeasuredProtocol, MeasuredRuns } from "../other-systems/compare/measured-protocol.ts";
+import { buildComparisonBlocks } from "../other-systems/compare/report.ts";
+import type { Row } from "../other-systems/compare/results.ts";
+import { RunStatistics } from "../other-systems/compare/statistics.ts";
+import { compareMessagesOf } from "../other-systems/compare/translations.ts";
+import { loadOtherProtocol } from "./protocols/load-protocol.ts";
+import { checkProtocolSupport, switchProtocol } from "./protocols/parse-scenario.ts";
+
+/** More runs would take minutes without improving the statistics. */
+export const maxRuns = 100_000;
+
+export interface ComparedProtocol extends MeasuredRuns {
+  /** The name of the preset, if there is one. */
+  readonly name: string;
+  readonly protocol: string;
+  readonly decides: MeasuredProtocol["decides"];
+}
+
+/** Skips the protocols that cannot run the cluster, unless they are `required`. */
+export async function loadComparedProtocols(
+  names: readonly string[],
+  cluster: Cluster,
+  description: Description,
+  required: ReadonlySet<string>,
+  onSkipped: (name: string, faults: readonly LocatedError[]) => void,
+): Promise<ComparedProtocol[]> {
+  refuseOwnLists(cluster, "compare");
+  const protocols: ComparedProtocol[] = [];
+  for (const name of names) {
+    try {
+      const own = switchProtocol(cluster, name);
+      checkProtocolSupport(own, description);
+      const { name: protocol, decides, measured } = await loadMeasuredProtocol(own.protocol);
+      protocols.push({ name, protocol, decides: (language) => decides(language, own.preset), ...measured(own) });
+    } catch (error) {
+      if (required.has(name) || !(error instanceof InputError) || error.faults.some(isInputMistake)) throw error;
+      onSkipped(name, error.faults);
+    }
+  }
+  return protocols;
+}
+
+async function loadMeasuredProtocol(name: string = measuredZooKeeper.name): Promise<MeasuredProtocol> {
+  return name === measuredZooKeeper.name ? measuredZooKeeper : loadOtherProtocol(name);
+}
+
+/** The errors that mean "this protocol cannot run this cluster". All other errors are mistakes in the user's input. */
+const cannotRun: readonly string[] = ["noInSync", "tooFewEligible"] satisfies ErrorCode[0][];
+
+function isInputMistake({ fault }: LocatedError): boolean {
+  return !cannotRun.includes(fault[0]);
+}
+
+/** @param runs the number of runs with consecutive seeds, or undefined for a single run without statistics */
+export function compareProtocols(
+  protocols: readonly ComparedProtocol[],
+  cluster: Cluster,
+  runs: number | undefined,
+  progress: (system: string, done: number) => void = () => {},
+): Comparison {
+  const { seed } = cluster.network;
+  const count = runs ?? 1;
+  const header = traceHeader(cluster);
+  const measured = protocols.map((one) => measure(one, seed, runs, (done) => progress(one.name, done)));
+  const rows = measured.map(({ row }) => row);
+  const losses = measured.flatMap(({ loss }) => loss ?? []);
+  const refusing = measured.filter(({ refusedSteps }) => refusedSteps.length > 0);
+  const refusals = groupBy(refusing, ({ refusedSteps }) => String(refusedSteps)).map((same) => ({
+    protocols: same.map(({ row }) => row.preset ?? row.protocol),
+    is: same[0].refusedSteps,
+  }));
+  const seeds = [seed, seedAfter(seed, count - 1)] as const;
+  return { header, rows, differences: findDifferences(rows, header.cluster), count, seeds, losses, refusals };
+}
+
+function seedAfter(seed: number, offset: number): number {
+  return (seed + offset) % (maxSeed + 1);
+}
+
+function measure(
+  { name, protocol, run }: ComparedProtocol,
+  seed: number,
+  count: number | undefined,
+  done: (runs: number) => void,
+): { row: Row; loss: WriteLoss | undefined; refusedSteps: readonly number[] } {
+  const first = run(seed);
+  const { refusedSteps } = first;
+  const row = { protocol, ...(name !== protocol && { preset: name }), ...first.run };
+  let loss: WriteLoss | undefined = first.lostWrites && { protocol: name, counts: first.lostWrites };
+  if (count === undefined) return { row, loss, refusedSteps };
+  const statistics = new RunStatistics();
+  statistics.add(first.run);
+  // Repeat the run only if it used random numbers. Otherwise every seed gives the same result.
+  if (first.drawn) {
+    loss &&= { ...loss, seed };
+    for (let at = 1; at < count; at++) {
+      const nextSeed = seedAfter(seed, at);
+      const next = run(nextSeed, true);
+      statistics.add(next.run);
+      if (next.lostWrites) loss ??= { protocol: name, counts: next.lostWrites, seed: nextSeed };
+      done(at + 1);
+    }
+  }
+  return { row: { ...row, runs: statistics.finish(first.drawn) }, loss, refusedSteps };
+}
+
+export function formatComparison(
+  comparison: Comparison,
+  protocols: readonly Pick<ComparedProtocol, "name" | "decides">[],
+  format: "table" | "markdown" | "csv" | "json",
+  style: () => Style,
+): string {
+  const resolvedStyle = style();
+  const { language } = resolvedStyle.messages;
+  const decides = new Map(protocols.map((one) => [one.name, one.decides(language)]));
+  const named = withPresetNames(comparison);
+  // Scripts look for "raft" in the differences too, so a preset's name appears there only if it tells two rows apart.
+  const sharesProtocol = new Set(comparison.rows.map(({ protocol }) => protocol)).size < comparison.rows.length;
+  const { differences } = sharesProtocol ? named : comparison;
+  if (format === "json") return comparisonToJson({ ...comparison, differences }, decides, language);
+  if (format === "csv") return comparisonToCsv(comparison.rows, decides);
+  const messages = {
+    tables: resolvedStyle.messages,
+    compare: compareMessagesOf(language),
+    decides,
+    signs: symbolsFor(resolvedStyle.ascii),
+  };
+  const blocks = buildComparisonBlocks(named, messages);
+  return renderBlocks(blocks, format, resolvedStyle);
+}
+
+function withPresetNames(comparison: Comparison): Comparison {
+  const rows = comparison.rows.map((row) => ({ ...row, protocol: row.preset ?? row.protocol }));
+  return { ...comparison, rows, differences: findDifferences(rows, comparison.header.cluster) };
+}

@@ -1,0 +1,192 @@
+/** Opens data directories as the input of `simulate` and `explain`. */
+
+import { InputError, type LocatedError } from "../../core/errors/input-error.ts";
+import type { ScenarioFlags } from "../../core/scenario/flags/apply-flags.ts";
+import { flagsToArgv } from "../../core/scenario/flags/to-flags.ts";
+import type { Cluster } from "../../core/scenario/model/cluster.ts";
+import { formatShellCommand } from "../../core/text/shell-quote.ts";
+import { checkStartedServers, describeDisks, hasStepsOrData } from "../../real-ensembles/data-directories/describe.ts";
+import type { Disk, DiskSet } from "../../real-ensembles/data-directories/disk.ts";
+import { readMyidFile } from "../../real-ensembles/diagnose/evidence/data-dir.ts";
+import { selectActiveConfigs } from "../../real-ensembles/diagnose/evidence/zoo-cfg.ts";
+import { sidFromName } from "../../real-ensembles/logs/sid-from-name.ts";
+import { mountArchives } from "../files/archives.ts";
+import { fileError } from "../files/file-errors.ts";
+import { findFilesRecursively, isLog, toForwardSlashes } from "../files/find-log-files.ts";
+import type { Io } from "../files/io.ts";
+import { isRealConfigName } from "../files/recognize-log-files.ts";
+import { buildCluster, readInputText } from "../input/load-scenario.ts";
+import { isPipe, toInputArgument } from "../input/to-command-line.ts";
+import { membersKey, readMemberLists } from "../logs/open-log-files.ts";
+import type { LogContext, LogListener } from "../logs/warnings.ts";
+import type { ProtocolOptions } from "../protocols/parse-scenario.ts";
+import { createFileAccess, findLinkedData } from "./file-access.ts";
+import {
+  type DataDirectory,
+  type FoundDirectories,
+  findDataDirectories,
+  isDataFile,
+  isDiskFile,
+  nameOf,
+  parentOf,
+} from "./find-directories.ts";
+import { readDirectory } from "./read-directory.ts";
+
+export interface DiskInputs extends FoundDirectories {
+  readonly names: readonly string[];
+  /** Reads ordinary files, and those inside archives. */
+  readonly io: Io;
+  readonly configFiles: readonly string[];
+  /** Whether the paths lead to more than data directories and configurations, and so may be meant as logs. */
+  readonly hasLogs: boolean;
+  /** Why the input is unfit to be read as data directories. */
+  readonly faults: readonly LocatedError[];
+}
+
+/** Opens the archives among `names`. The result has no directories if the names are another kind of input. */
+export async function findDiskInputs(names: readonly string[], context: LogContext): Promise<DiskInputs> {
+  const listener = context.createLogListener();
+  const faults: LocatedError[] = [];
+  const unlistable = new Set<string>();
+  const io = await mountArchives(names, context.io, (warning) => {
+    // A missing log would look like a server that is behind.
+    if (warning.kind === "broken-archive") faults.push({ file: warning.file, fault: ["brokenArchive"] });
+    if (warning.kind === "unlistable") unlistable.add(warning.file);
+    listener.warn(warning);
+  });
+  for (const file of [...unlistable].filter(mayHoldData)) faults.push({ file, fault: ["unlistableData"] });
+  const files = new Set<string>();
+  for (const name of names) {
+    const found = await listFiles(toForwardSlashes(name, io).replace(/(?<=.)\/+$/, ""), unlistable, io, faults);
+    for (const file of found) files.add(file);
+  }
+  const all = [...files];
+  const found = findDataDirectories(all.filter((file) => !isTextLogNamedLikeData(file, io)));
+  const folders = [...found.directories.flatMap((one) => [one.dataFolder, one.logFolder]), ...found.unpaired];
+  const others = all.filter((file) => (isDataFile(file) ? !folders.includes(parentOf(file)) : !isDiskFile(file)));
+  const hasData = found.directories.some(({ dataFolder }) => dataFolder !== undefined) || found.unpaired.length > 0;
+  return {
+    ...found,
+    names,
+    io,
+    configFiles: all.filter(isRealConfigName),
+    hasLogs: others.some((file) => !hasData || isLog(file, () => io.beginning(file))),
+    faults: [...faults, ...found.unpaired.map((file): LocatedError => ({ file, fault: ["unpairedLogs"] }))],
+  };
+}
+
+/** Without such a folder, a server would look empty or behind, or would not be counted. */
+function mayHoldData(folder: string): boolean {
+  const name = nameOf(folder);
+  return /version-2|data|txn|zookeeper/i.test(name) || sidFromName(name, false) !== undefined;
+}
+
+/** Such as snapshot.1.log. In version-2, ZooKeeper itself takes it for a snapshot. */
+function isTextLogNamedLikeData(file: string, io: Io): boolean {
+  return isDataFile(file) && nameOf(parentOf(file)) !== "version-2" && isLog(file, () => io.beginning(file));
+}
+
+async function listFiles(
+  path: string,
+  unlistable: ReadonlySet<string>,
+  io: Io,
+  faults: LocatedError[],
+): Promise<string[]> {
+  try {
+    const kind = io.find(path);
+    if (kind === "file" && isDataFile(path)) throw new InputError([{ file: path, fault: ["noDataDirectory"] }]);
+    const files = kind === "directory" ? findFilesRecursively(path, io, () => true) : [path];
+    // Reading reports why a file is missing, or why an archive could not be opened. A pattern stands for logs.
+    const isUnreadable = (kind === undefined && !/[*?]/.test(path)) || io.archive?.(path) === "closed";
+    if (isUnreadable && !isPipe(path)) for await (const _ of io.readBytes(path)) break;
+    const myid = `${parentOf(path)}/myid`;
+    if (nameOf(path) === "version-2" && io.find(myid) === "file") files.push(myid);
+    files.push(...findLinkedData(files, unlistable, io));
+    if (!files.some(isDiskFile)) faults.push({ file: path, fault: ["noDataDirectory"] });
+    return files;
+  } catch (error) {
+    faults.push(...(error instanceof InputError ? error : fileError(path, error)).faults);
+    return [];
+  }
+}
+
+/** Logs next to the data come first, unless there are flags, which logs cannot take. */
+export function meansDisks({ directories, unpaired, hasLogs }: DiskInputs, flags: ScenarioFlags): boolean {
+  if (!hasLogs) return directories.length + unpaired.length > 0;
+  return directories.some(({ dataFolder }) => dataFolder !== undefined) && flagsToArgv(flags, {}).length > 0;
+}
+
+/** Returns a command that reads the disks, and not the logs next to them. Undefined if no server has data. */
+export function formatDisksCommand({ directories, configFiles, names, io }: DiskInputs): string | undefined {
+  if (directories.every(({ dataFolder }) => dataFolder === undefined) || names.some(isPipe)) return undefined;
+  const paths = directories.flatMap(({ path, dataFolder = `${path}/myid`, logFolder }) =>
+    logFolder === undefined ? [dataFolder] : [dataFolder, logFolder],
+  );
+  return formatShellCommand(["explain", ...[...paths, ...configFiles].flatMap(toInputArgument)], io.isWindows);
+}
+
+export interface OpenDisks {
+  readonly cluster: Cluster;
+  readonly disks: DiskSet;
+  /** The arguments that open this input again. Undefined if it was read from a pipe. */
+  readonly arguments: readonly string[] | undefined;
+}
+
+export async function openDisks(
+  inputs: DiskInputs,
+  flags: ScenarioFlags,
+  options: ProtocolOptions,
+  context: LogContext,
+): Promise<OpenDisks> {
+  const { names, io, faults } = inputs;
+  if (faults.length > 0) throw new InputError(faults);
+  const configs = await readMemberLists(inputs.configFiles, io);
+  const listener = context.createLogListener();
+  for (const file of inputs.copies) listener.warn({ file, kind: "data-copy", args: [] });
+  const read = await readDisks(inputs, configs, listener).finally(() => listener.end());
+  const [config, ...others] = selectActiveConfigs(configs.filter(({ members }) => members.length > 0));
+  const doConfigsDiffer =
+    config !== undefined && others.some((it) => membersKey(it.members) !== membersKey(config.members));
+  if (doConfigsDiffer && flags.servers === undefined)
+    throw new InputError([{ file: config.file, fault: ["configsDiffer"] }]);
+  const used = doConfigsDiffer ? undefined : config;
+  const cluster = buildCluster(describeDisks(read, used?.members, flags), options, context.notify);
+  checkStartedServers(cluster, read);
+  const disks: DiskSet = {
+    disks: read,
+    members: flags.servers === undefined ? (used ?? "assumed") : "given",
+    isAsFound: !hasStepsOrData(flags),
+  };
+  const words = [...names.flatMap(toInputArgument), ...flagsToArgv(flags, options)];
+  return { cluster, disks, arguments: names.some(isPipe) ? undefined : words };
+}
+
+/** In the order of their sids. */
+async function readDisks(
+  { directories, io }: DiskInputs,
+  lists: Awaited<ReturnType<typeof readMemberLists>>,
+  listener: LogListener,
+): Promise<Disk[]> {
+  const configs = lists.map(({ config }) => config);
+  const disks: Disk[] = [];
+  for (const directory of directories) {
+    const identity = await identify(directory, io);
+    const paths = [directory.path, ...(directory.logFolder === undefined ? [] : [directory.logFolder])];
+    disks.push({
+      ...identity,
+      directory: directory.path,
+      paths,
+      startup: await readDirectory(directory, directories, configs, createFileAccess(io, listener)),
+    });
+  }
+  return disks.sort((a, b) => a.sid - b.sid);
+}
+
+async function identify({ path }: DataDirectory, io: Io): Promise<Pick<Disk, "sid" | "isSidFromName">> {
+  // "." may be a version-2 folder.
+  const file = path === "." && !io.find("myid") && !io.find("version-2") ? "../myid" : `${path}/myid`;
+  const isSidFromName = io.find(file) !== "file";
+  const sid = isSidFromName ? sidFromName(path, false) : readMyidFile(file, await readInputText(file, io)).id;
+  if (sid === undefined) throw new InputError([{ file: path, fault: ["noMyid"] }]);
+  return { sid, isSidFromName };
+}

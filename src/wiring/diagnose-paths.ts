@@ -1,0 +1,88 @@
+import { isDataFileName, isEpochFile, isMyidFile } from "../real-ensembles/diagnose/evidence/data-dir.ts";
+import type { Zone } from "../real-ensembles/logs/time/time-zone.ts";
+import { createFileAccess, findLinkedData } from "./data-directories/file-access.ts";
+import { isDataFile, isDiskFile } from "./data-directories/find-directories.ts";
+import type { DiagnosisFilter, DiagnosisResult } from "./diagnose.ts";
+import { diagnose } from "./diagnose.ts";
+import { mountArchives } from "./files/archives.ts";
+import {
+  findLogsCollectingErrors,
+  isCompanionByContent,
+  mayBeTerminalOutput,
+  openLog,
+  toForwardSlashes,
+} from "./files/find-log-files.ts";
+import type { Io } from "./files/io.ts";
+import { isStatusResponseName } from "./files/recognize-log-files.ts";
+import { toInputArgument } from "./input/to-command-line.ts";
+import type { LogListener } from "./logs/warnings.ts";
+
+export interface DiagnosisInputs {
+  readonly files: readonly string[];
+  /** Reads ordinary files, and those inside archives. */
+  readonly io: Io;
+  readonly filter: Pick<
+    DiagnosisFilter,
+    "possiblyUnrelatedFiles" | "mayLackFiles" | "emptyArgumentErrors" | "diskArguments"
+  >;
+}
+
+export async function findDiagnosisInputs(
+  paths: readonly string[],
+  baseIo: Io,
+  listener: LogListener,
+): Promise<DiagnosisInputs> {
+  let mayLackFiles = false;
+  const unlistable = new Set<string>();
+  const io = await mountArchives(paths, baseIo, (warning) => {
+    mayLackFiles ||= warning.kind === "broken-archive";
+    if (warning.kind === "unlistable") unlistable.add(warning.file);
+    listener.warn(warning);
+  });
+  const { files: found, faults: emptyArgumentErrors } = findLogsCollectingErrors(paths, io, isCompanionFile);
+  const named = new Set(paths.map((path) => toForwardSlashes(path, io)));
+  const searched = found.filter((file) => !named.has(file));
+  const files = [...new Set([...found, ...findLinkedData(searched, unlistable, io)])];
+  const guessed = searched.filter((file) => isNonComposeYaml(file) || mayBeTerminalOutput(file));
+  const areOnlyDisks = emptyArgumentErrors.length === 0 && files.every(isDiskFile);
+  // `explain` takes neither single data files nor patterns.
+  const suitExplain = areOnlyDisks && ![...named].some((path) => isDataFile(path) || /[*?]/.test(path));
+  const diskArguments = suitExplain
+    ? [...named].flatMap((path) => (path === "-" ? path : toInputArgument(path)))
+    : undefined;
+  const filter = { possiblyUnrelatedFiles: new Set(guessed), mayLackFiles, emptyArgumentErrors, diskArguments };
+  return { files, io, filter };
+}
+
+/** @throws InputError if no file has anything to diagnose */
+export function diagnoseInputs(
+  { files, io, filter }: DiagnosisInputs,
+  zone: Zone,
+  selection: Pick<DiagnosisFilter, "ignored" | "since" | "until">,
+  listener: LogListener,
+): Promise<DiagnosisResult> {
+  return diagnose(
+    files,
+    (file, warn) => listener.watch(openLog(file, io, warn)),
+    zone,
+    {
+      warn: (warning) => listener.warn(warning),
+      skew: (sid, ms, reference) => listener.notify({ kind: "clock-skew", sid, ms, reference }),
+    },
+    { ...selection, ...filter, disks: createFileAccess(io, listener) },
+  ).finally(() => listener.end());
+}
+
+function isNonComposeYaml(file: string): boolean {
+  return /\.ya?ml$/i.test(file) && !/(?:compose|stack)[^/\\]*$/i.test(file);
+}
+
+export function isCompanionFile(name: string, beginning: () => string): boolean {
+  if (isMyidFile(name) || isEpochFile(name) || isDataFileName(name) || isStatusResponseName(name)) return true;
+  if (/(?:^|[-_.])(?:describe|events?|pods?|journal(?:ctl)?|dmesg)(?![a-z]).*\.txt$/i.test(name)) return true;
+  // Kafka and NiFi use this name for zoo.cfg.
+  if (/^zookeeper(?:[-_.]?\d+)?\.properties$/i.test(name)) return true;
+  if (/^(?:docker-)?(?:compose|stack)[\w.-]*\.ya?ml$/i.test(name)) return true;
+  if (/\.(?:cfg|conf|dynamic)(?:\.dynamic)?(?:\.[0-9a-f]+)?$/i.test(name)) return true;
+  return isCompanionByContent(name, beginning);
+}

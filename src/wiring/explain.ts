@@ -1,0 +1,56 @@
+import { InputError } from "../core/errors/input-error.ts";
+import type {
+  ExplainOptions,
+  ExplainResult,
+  ExplainTools,
+  ProtocolQueryOption,
+  ProtocolService,
+  Source,
+  TableOptions,
+  TracePrinter,
+} from "../core/protocol-service.ts";
+import type { Style } from "../core/render/style.ts";
+import { loadProtocol } from "./protocols/load-protocol.ts";
+import { applyChanges, normalize } from "./protocols/parse-scenario.ts";
+
+export type { ExplainOptions, ExplainResult, ProtocolService, Source };
+
+export async function createTables(
+  protocol: ProtocolService,
+  options: TableOptions,
+  style: () => Style,
+): Promise<TracePrinter> {
+  checkSupportedOptions(protocol, findRequestedFeatures(options));
+  return protocol.tables(options, style);
+}
+
+export async function explain(
+  source: Source,
+  options: ExplainOptions,
+  tools: Omit<ExplainTools, "applyChanges" | "normalize">,
+): Promise<ExplainResult> {
+  const protocolService = await loadProtocol(source.kind === "trace" ? source.protocol : source.cluster.protocol);
+  checkSupportedOptions(protocolService, findRequestedFeatures(options));
+  return protocolService.explain(source, options, { ...tools, applyChanges, normalize });
+}
+
+function findRequestedFeatures(
+  options: { readonly [Option in keyof ExplainOptions | keyof TableOptions]?: unknown },
+): ProtocolQueryOption[] {
+  const { whyNot, whatIf, round, rounds, server, phases } = options;
+  const asked: readonly (readonly [ProtocolQueryOption, unknown])[] = [
+    ["why-not", whyNot],
+    ["what-if", whatIf],
+    ["round", round],
+    ["rounds", rounds],
+    ["server", server],
+    ["phases", phases],
+  ];
+  return asked.flatMap(([option, value]) => (value === undefined ? [] : [option]));
+}
+
+function checkSupportedOptions({ name, questions }: ProtocolService, asked: readonly ProtocolQueryOption[]): void {
+  const unsupported = asked.filter((option) => !questions.includes(option));
+  if (unsupported.length === 0) return;
+  throw new InputError(unsupported.map((option) => ({ path: `--${option}`, fault: ["notIn", name] })));
+}

@@ -1,0 +1,29 @@
+import type { LocatedError } from "../../core/errors/input-error.ts";
+import type { ScenarioNotice } from "../../core/scenario/warnings.ts";
+import type { Gap } from "../../core/trace/read/detect-missing-lines.ts";
+import type { Io } from "../files/io.ts";
+
+export type Notice =
+  | ScenarioNotice
+  /** These `protocols` ignore these scenario fields or `--set` options. */
+  | { readonly kind: "ignored-fields"; readonly protocols: readonly string[]; readonly fields: readonly string[] }
+  /** A protocol cannot run the scenario, so it is left out of a comparison. */
+  | { readonly kind: "protocol-skipped"; readonly protocol: string; readonly errors: readonly LocatedError[] }
+  /** Standard input is a pipe, but it was ignored because no data arrived within `seconds`. */
+  | { readonly kind: "silent-pipe"; readonly seconds: number }
+  /** Lines are missing from the middle of a trace. */
+  | { readonly kind: "trace-gap"; readonly gap: Gap }
+  /** The trace of a simulation is cut off at `line`. The simulation is run again to get the whole election. */
+  | { readonly kind: "truncated-trace-rerun"; readonly line: number }
+  /** An option is accepted, but `mode`, such as `--format csv`, does not use it. */
+  | { readonly kind: "no-effect"; readonly option: string; readonly mode: string }
+  | { readonly kind: "needs-terminal"; readonly option: string }
+  /** The user passed `--server` without a scenario, and may have meant `--servers`. */
+  | { readonly kind: "server-of-example"; readonly sids: readonly number[] };
+
+export type Notify = (notice: Notice) => void;
+
+export interface Context {
+  readonly io: Io;
+  readonly notify: Notify;
+}

@@ -1,0 +1,211 @@
+import type { ErrorCode } from "../../core/errors/error-codes.ts";
+import { InputError, type InputLocation } from "../../core/errors/input-error.ts";
+import { quote } from "../../core/errors/quote-value.ts";
+import { isMapping } from "../../core/formats/object-type-guards.ts";
+import { builtinDescription } from "../../core/importers/builtin-scenarios.ts";
+import { isSentence } from "../../core/importers/prose/is-sentence.ts";
+import { readDescription } from "../../core/importers/read-scenario-text.ts";
+import { applyFlags, type ScenarioFlags } from "../../core/scenario/flags/apply-flags.ts";
+import type { Cluster } from "../../core/scenario/model/cluster.ts";
+import type { Description } from "../../core/scenario/model/description.ts";
+import { maxLength } from "../../core/scenario/model/limits.ts";
+import { protocolOf } from "../../core/scenario/model/protocol-specific-fields.ts";
+import { findScenarioNotices } from "../../core/scenario/warnings.ts";
+import { decodeStream } from "../../core/text/detect-encoding.ts";
+import { formatShellCommand } from "../../core/text/shell-quote.ts";
+import { rejectUnreadableFormats } from "../../real-ensembles/archives/detect-binary-format.ts";
+import { fileError, urlErrorCode } from "../files/file-errors.ts";
+import type { Io } from "../files/io.ts";
+import {
+  applyProtocolOptions,
+  findIgnoredFields,
+  findProtocolSettings,
+  findScenarioName,
+  normalize,
+  type ProtocolOptions,
+  unknownScenarioErrorCode,
+} from "../protocols/parse-scenario.ts";
+import { protocolExtensions } from "../protocols/registry.ts";
+import type { Context, Notice, Notify } from "./caller.ts";
+
+export const defaultScenario = "five-server-restart";
+
+/** @param scenario a file, `-` or a built-in name; undefined if the flags define the cluster */
+export async function loadCluster(
+  scenario: string | undefined,
+  flags: ScenarioFlags,
+  { io, notify }: Context,
+  options: ProtocolOptions = {},
+): Promise<Cluster> {
+  return buildCluster(await loadDescriptionWithFlags(scenario, flags, io), options, notify);
+}
+
+export function describesCluster({ seed, latency, loss, ...others }: ScenarioFlags): boolean {
+  return Object.values(others).some((value) => value !== undefined);
+}
+
+/** A parent process can leave a pipe open without ever writing to it. */
+const pipeTimeoutMs = 2000;
+
+/** Returns the input to load, or undefined if the flags define the cluster. */
+export async function resolveInputName(
+  scenario: string | undefined,
+  flags: ScenarioFlags,
+  { io, notify }: Context,
+  { readsEmptyPipe = false } = {},
+): Promise<string | undefined> {
+  if (scenario !== undefined) return scenario;
+  if (flags.servers !== undefined) return undefined;
+  const stdinState = io.stdinIsPiped ? await io.waitForStdin(pipeTimeoutMs) : "silent";
+  if (stdinState === "text" || (stdinState === "end" && readsEmptyPipe)) return "-";
+  if (stdinState === "silent" && io.stdinIsPiped) notify({ kind: "silent-pipe", seconds: pipeTimeoutMs / 1000 });
+  return describesCluster(flags) ? undefined : defaultScenario;
+}
+
+export async function loadDescriptionWithFlags(
+  name: string | undefined,
+  flags: ScenarioFlags,
+  io: Io,
+): Promise<Description> {
+  const base = name === undefined ? undefined : await loadDescription(name, io);
+  return applyFlags(base, flags);
+}
+
+export function buildCluster(base: Description, options: ProtocolOptions, notify: Notify): Cluster {
+  const description = applyProtocolOptions(base, options);
+  const cluster = normalize(description);
+  for (const notice of findScenarioNotices(description, cluster)) notify(notice);
+  for (const notice of findIgnoredFieldNotices(
+    description,
+    [cluster.preset ?? cluster.protocol ?? "zookeeper"],
+    options.set,
+  ))
+    notify(notice);
+  return cluster;
+}
+
+export async function loadDescription(name: string, io: Io): Promise<Description> {
+  return (await resolveBuiltin(name, io)) ?? readDescription(await readInputText(name, io), name);
+}
+
+/** For `demo`, the error can suggest `demo.yaml`. */
+const scenarioExtensions: readonly string[] = [".yaml", ".yml", ".json", ".cfg", ".csv", ".md"];
+
+/** These errors suggest that an argument is a whole scenario, such as `servers: 3`, and not a mistyped name. */
+const scenarioErrors: readonly ErrorCode[0][] = [
+  "expected",
+  "leaderUnsaid",
+  "tooMuchSaid",
+  "unclearSentence",
+  "whichUnsaid",
+];
+
+async function readInlineScenario(name: string): Promise<Description | undefined> {
+  if (!/[\s,;:=(，；：（？。、]|\p{Script=Han}{4}/u.test(name)) return undefined;
+  // A file, line and column are useless for a command-line argument.
+  const withoutPosition = <T extends InputLocation>({ file, line, column, ...others }: T) => others;
+  try {
+    const description = await readDescription(name, "");
+    const { data, faults, place } = description;
+    const hasServers = isMapping(data) && data["servers"] !== undefined;
+    return hasServers
+      ? { ...description, faults: faults.map(withoutPosition), place: (path, key) => withoutPosition(place(path, key)) }
+      : undefined;
+  } catch (error) {
+    if (!(error instanceof InputError)) throw error;
+    const isLikelyScenario = error.faults.some(({ fault: [kind] }) => scenarioErrors.includes(kind));
+    if (isLikelyScenario) throw new InputError(error.faults.map(withoutPosition));
+    return undefined;
+  }
+}
+
+/**
+ * Loads a built-in scenario, or one that is typed as the argument. Returns undefined for `-` and for an existing file.
+ */
+export async function resolveBuiltin(name: string, io: Io): Promise<Description | undefined> {
+  const found = name === "-" ? "file" : find(name, io);
+  if (found === "file") return undefined;
+  const known = builtinDescription(name);
+  if (!known && !found) {
+    const urlError = urlErrorCode(name);
+    if (urlError) throw new InputError([{ file: name, fault: urlError }]);
+    // Suggest the real file for `@demo.yaml` or `file://demo.yaml`.
+    const plain = name
+      .trim()
+      .replace(/^(?:@|file:\/\/)/, "")
+      .replace(/^["'“](.*)["'”]$/, "$1")
+      .replaceAll("\\", "/");
+    const near = [plain, ...scenarioExtensions.map((ending) => plain.replace(/(?:\.\w+)?$/, ending))].find(
+      (other) => other !== name && find(other, io) === "file",
+    );
+    if (near !== undefined) throw new InputError([{ fault: ["noScenarioNear", quote(name), [near]] }]);
+    const inlineScenario = await readInlineScenario(name);
+    if (inlineScenario) return inlineScenario;
+    const { isTerm } = await import("./glossary-term-names.ts");
+    const fault: ErrorCode =
+      isTerm(name) && findScenarioName(name) === undefined
+        ? ["noScenarioTerm", quote(name), formatShellCommand(["rules", name])]
+        : unknownScenarioErrorCode(name);
+    throw new InputError([
+      {
+        fault:
+          fault[0] === "noScenario" && (isSentence(name) || name.trim().includes("\n"))
+            ? ["noDescription", quote(firstLine(name))]
+            : fault,
+      },
+    ]);
+  }
+  return known;
+}
+
+function firstLine(text: string): string {
+  return text.trim().split("\n", 1)[0] ?? "";
+}
+
+function find(name: string, io: Io): ReturnType<Io["find"]> {
+  try {
+    return io.find(name);
+  } catch (error) {
+    throw fileError(name, error);
+  }
+}
+
+/** Stops as soon as the text exceeds the size limit for scenarios. */
+export async function readInputText(name: string, io: Io): Promise<string> {
+  let text = "";
+  for await (const chunk of readInputChunks(name, io)) {
+    text += chunk;
+    if (text.length > maxLength) break;
+  }
+  return text;
+}
+
+export async function* readInputChunks(name: string, io: Io): AsyncGenerator<string> {
+  try {
+    yield* name === "-" ? io.stdin() : decodeStream(rejectUnreadableFormats(name, io.readBytes(name)));
+  } catch (error) {
+    if (error instanceof InputError) throw error;
+    throw fileError(name, error);
+  }
+}
+
+export function findIgnoredFieldNotices(
+  { data, implied = [] }: Description,
+  protocols: readonly string[],
+  set: readonly string[] = [],
+): Notice[] {
+  const groups = new Map<string, { readonly protocols: string[]; readonly fields: readonly string[] }>();
+  for (const protocol of protocols) {
+    const fields = findIgnoredFields(data, protocol).filter((name) => !implied.includes(name));
+    const key = [...fields].sort().join();
+    const group = groups.get(key) ?? { protocols: [], fields };
+    group.protocols.push(protocol);
+    groups.set(key, group);
+  }
+  const running = protocols.map((name) => protocolOf(name, protocolExtensions));
+  const forOthers = findProtocolSettings(set).filter(({ protocol }) => !running.includes(protocol));
+  const ignoredByAll = { protocols, fields: [...new Set(forOthers.map(({ name }) => name))] };
+  return [...groups.values(), ignoredByAll]
+    .filter(({ fields }) => fields.length > 0)
+    .map((group) => ({ kind: "ignored-fields", ...group }));
+}

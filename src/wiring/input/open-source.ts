@@ -1,0 +1,99 @@
+import { InputError } from "../../core/errors/input-error.ts";
+import { builtinDescription } from "../../core/importers/builtin-scenarios.ts";
+import { readDescription } from "../../core/importers/read-scenario-text.ts";
+import { applyFlags, type ScenarioFlags } from "../../core/scenario/flags/apply-flags.ts";
+import { flagsToArgv } from "../../core/scenario/flags/to-flags.ts";
+import type { Description } from "../../core/scenario/model/description.ts";
+import { maxLength } from "../../core/scenario/model/limits.ts";
+import type { DiskSet } from "../../real-ensembles/data-directories/disk.ts";
+import type { Source } from "../explain.ts";
+import { looksLikeLog } from "../files/recognize-log-files.ts";
+import type { NoElection } from "../logs/to-trace.ts";
+import type { LogContext } from "../logs/warnings.ts";
+import type { ProtocolOptions } from "../protocols/parse-scenario.ts";
+import { buildCluster, readInputChunks, resolveBuiltin } from "./load-scenario.ts";
+import { detectTrace, openTrace } from "./open-trace.ts";
+import { buildRerunArguments, isPipe, toInputArgument } from "./to-command-line.ts";
+
+export interface ResolvedSource {
+  readonly source: Source;
+  /** The arguments that open this input again. Undefined if it was read from a pipe. */
+  readonly arguments: readonly string[] | undefined;
+  /** The source is a trace that was made from server logs. */
+  readonly isLog?: true;
+  /** The data directories that the cluster was read from. */
+  readonly disks?: DiskSet;
+}
+
+/**
+ * Opens a trace, logs, data directories or a scenario.
+ *
+ * @param name undefined if the flags describe the cluster
+ * @param others more log files or directories
+ */
+export async function resolveSource(
+  name: string | undefined,
+  others: readonly string[],
+  flags: ScenarioFlags,
+  options: ProtocolOptions & { brief?: true; election?: number },
+  context: LogContext,
+): Promise<ResolvedSource | NoElection> {
+  const { notify } = context;
+  const cluster = (base: Description | undefined): ResolvedSource => ({
+    source: { kind: "cluster", cluster: buildCluster(applyFlags(base, flags), options, notify) },
+    arguments: buildRerunArguments(name, flags, options),
+  });
+  if (name === undefined) return cluster(undefined);
+  // Try a built-in scenario first, because loading the log readers is slow.
+  const builtin = others.length === 0 ? builtinDescription(name) : undefined;
+  if (builtin && context.io.find(name) === undefined) return cluster(builtin);
+  const { findDiskInputs, formatDisksCommand, meansDisks, openDisks } = await import(
+    "../data-directories/open-disks.ts"
+  );
+  const diskInputs = await findDiskInputs([name, ...others], context);
+  if (meansDisks(diskInputs, flags)) {
+    const { cluster, disks, arguments: rerun } = await openDisks(diskInputs, flags, options, context);
+    const { toDownEnsemble } = await import("../../real-ensembles/data-directories/render.ts");
+    const down = disks.isAsFound && { down: toDownEnsemble(cluster, disks) };
+    return { source: { kind: "cluster", cluster, ...down }, disks, arguments: rerun };
+  }
+  const { detectLogFile, isDirectoryOrPattern, openLogsAsSource } = await import("../logs/to-trace.ts");
+  const { isLog, io } = await detectLogFile(name, diskInputs.io);
+  const openAsLogs = async (firstLogChunks?: AsyncIterable<Uint8Array>) => {
+    checkFlags(flags, options);
+    const command = formatDisksCommand(diskInputs);
+    if (command !== undefined) context.createLogListener().notify({ kind: "disks-not-read", command });
+    const all = [name, ...others];
+    const found = await openLogsAsSource(all, options.election, { ...context, io }, firstLogChunks);
+    if ("standalone" in found) return found;
+    const election = options.election === undefined ? [] : ["--election", String(options.election)];
+    const words = [...all.flatMap(toInputArgument), ...election];
+    return { ...found, isLog: true, arguments: isPipe(name) ? undefined : words } as const;
+  };
+  if (isLog || others.length > 0 || isDirectoryOrPattern(name, io)) return openAsLogs();
+  const known = await resolveBuiltin(name, io);
+  if (known) return cluster(known);
+  const { isTrace, text: chunks } = await detectTrace(readInputChunks(name, io));
+  if (isTrace) {
+    checkFlags(flags, options);
+    const source = await openTrace(name, chunks, options.brief === true, (gap) => notify({ kind: "trace-gap", gap }));
+    return { source, arguments: isPipe(name) ? undefined : toInputArgument(name) };
+  }
+  const rest = chunks[Symbol.asyncIterator]();
+  let text = String((await rest.next()).value ?? "");
+  if (looksLikeLog(text)) return openAsLogs(bytesOf(text, rest));
+  for (let next = await rest.next(); !next.done && text.length <= maxLength; next = await rest.next())
+    text += next.value;
+  return cluster(await readDescription(text, name));
+}
+
+async function* bytesOf(first: string, rest: AsyncIterator<string>): AsyncGenerator<Uint8Array> {
+  const encoder = new TextEncoder();
+  yield encoder.encode(first);
+  for (let next = await rest.next(); !next.done; next = await rest.next()) yield encoder.encode(next.value);
+}
+
+function checkFlags(flags: ScenarioFlags, options: ProtocolOptions): void {
+  const given = new Set(flagsToArgv(flags, options).filter((word) => word.startsWith("--")));
+  if (given.size > 0) throw new InputError([...given].map((path) => ({ path, fault: ["onlyScenario"] })));
+}

@@ -1,0 +1,57 @@
+import { InputError } from "../../core/errors/input-error.ts";
+import { builtinScenarios } from "../../core/importers/builtin-scenarios.ts";
+import type { ScenarioFlags } from "../../core/scenario/flags/apply-flags.ts";
+import { applyFlags } from "../../core/scenario/flags/apply-flags.ts";
+import { flagsFromCluster, flagsToArgv } from "../../core/scenario/flags/to-flags.ts";
+import type { Cluster } from "../../core/scenario/model/cluster.ts";
+import { serializeCluster } from "../../core/scenario/normalize/to-json.ts";
+import type { ProtocolOptions } from "../protocols/parse-scenario.ts";
+import { builtin, normalize } from "../protocols/parse-scenario.ts";
+
+/**
+ * Returns a built-in scenario's name, or flags such as `--servers`. If neither is possible, returns the scenario as
+ * JSON.
+ */
+export function clusterToArguments(cluster: Cluster): readonly string[] | string {
+  const text = toComparableText(cluster);
+  const isSame = (other: Cluster | undefined) => other !== undefined && toComparableText(other) === text;
+  const known = builtinScenarios().find(({ name }) => isSame(builtin(name)));
+  if (known) return [known.name];
+  const flags = flagsFromCluster(cluster);
+  return flags && isSame(tryBuild(() => normalize(applyFlags(undefined, flags)))) ? flagsToArgv(flags, {}) : text;
+}
+
+function tryBuild(make: () => Cluster): Cluster | undefined {
+  try {
+    return make();
+  } catch (error) {
+    if (error instanceof InputError) return undefined;
+    throw error;
+  }
+}
+
+/** Leaves out the fields that do not change the run. */
+function toComparableText(cluster: Cluster): string {
+  const { title, source, expect, ...rest } = cluster;
+  return JSON.stringify(serializeCluster(rest));
+}
+
+/** Returns undefined if the scenario came from a pipe. */
+export function buildRerunArguments(
+  name: string | undefined,
+  flags: ScenarioFlags,
+  options: ProtocolOptions,
+): readonly string[] | undefined {
+  return name !== undefined && isPipe(name) ? undefined : [...toInputArgument(name), ...flagsToArgv(flags, options)];
+}
+
+/** Returns whether an input can be read only once: standard input, or a shell's `<(…)`. */
+export function isPipe(name: string): boolean {
+  return name === "-" || /^\/(dev|proc)\//.test(name);
+}
+
+/** `-x` becomes `./-x`, so that it does not look like an option. */
+export function toInputArgument(name: string | undefined): string[] {
+  if (name === undefined) return [];
+  return [name.startsWith("-") ? `./${name}` : name];
+}

@@ -1,0 +1,182 @@
+import { InputError } from "../../core/errors/input-error.ts";
+import type { Language } from "../../core/messages/languages.ts";
+import { tableMessagesOf } from "../../core/messages/translations.ts";
+import type { TraceLine } from "../../core/trace/format/events.ts";
+import { isKnownSid } from "../../real-ensembles/diagnose/model/member.ts";
+import type { ElectionSummary } from "../../real-ensembles/logs/election-summary.ts";
+import type { TimedRecord } from "../../real-ensembles/logs/server-states/timed-record.ts";
+import { isBefore, type TimeArgument } from "../../real-ensembles/logs/time/since-and-until.ts";
+import type { Zone } from "../../real-ensembles/logs/time/time-zone.ts";
+import { logMessagesOf } from "../../real-ensembles/logs/translations.ts";
+import type { Divergence } from "../../real-ensembles/replay/context.ts";
+import { ReplayCounters } from "../../real-ensembles/replay/counters.ts";
+import {
+  electionsToCsv,
+  electionsToJson,
+  electionsToMarkdown,
+  electionsToText,
+  electionToTextRow,
+} from "../../real-ensembles/replay/election-list.ts";
+import { ElectionFinder, type ElectionListener } from "../../real-ensembles/replay/find-elections.ts";
+import type { OlderLists } from "../../real-ensembles/replay/list-changes.ts";
+import { renderReplayJson, renderReplayText } from "../../real-ensembles/replay/replay-result.ts";
+import {
+  AllElections,
+  type ElectionFilter,
+  LiveElections,
+  SelectedElections,
+} from "../../real-ensembles/replay/select-elections.ts";
+import type { OpenLogs } from "./identify-logs.ts";
+
+export type { ElectionFilter, ReplayCounters };
+
+export async function readElections(
+  { timeline, known, electionTimeouts, logged }: OpenLogs,
+  listener: ElectionListener,
+  onRecord: (timed: TimedRecord) => void = () => {},
+  onIdle: () => void = () => {},
+): Promise<OlderLists | undefined> {
+  const loggedSids = new Set(logged);
+  const elections = new ElectionFinder(known, loggedSids, electionTimeouts, listener);
+  const add = (records: readonly TimedRecord[]) => {
+    for (const timed of records) onRecord(timed);
+    // The records of unidentified servers cannot be assigned to an election.
+    const identifiedRecords = records.filter(({ record }) => isKnownSid(record.sid));
+    // With live input (`tail -f`), a new server can appear at any time.
+    for (const { record } of identifiedRecords) loggedSids.add(record.sid);
+    elections.add(identifiedRecords);
+  };
+  for await (const records of timeline.read()) {
+    if (records.length === 0) {
+      elections.pause();
+      onIdle();
+    }
+    add(records);
+  }
+  return elections.finish();
+}
+
+export interface TracedElections {
+  /** All elections in the logs. The trace includes `shown` of them. */
+  readonly elections: number;
+  readonly shown: number;
+  /** How often a server did something that the election algorithm does not predict. */
+  readonly divergences: number;
+}
+
+/**
+ * Converts the elections in logs to one trace.
+ * @param wanted null for the last successful election and any later ones. With `all`, the trace is streamed.
+ * @param check can reject the selection by throwing, before any output. Not called if the trace is streamed.
+ * @param onIdle called when live logs wait for more input. Passing it also streams the trace if `wanted` is null.
+ */
+export async function traceElections(
+  logs: OpenLogs,
+  wanted: ElectionFilter | "all",
+  line: (line: TraceLine) => void,
+  check: (shown: number, elections: number) => void = () => {},
+  onIdle?: () => void,
+): Promise<TracedElections> {
+  const found: Divergence[] = [];
+  const diverged = (divergence: Divergence) => {
+    if (!divergence.unknown) found.push(divergence);
+  };
+  const readAndCountDivergences = async (listener: ElectionListener, onPause?: () => void) => {
+    const older = await readElections(logs, listener, undefined, onPause);
+    return found.filter((divergence) => !older?.explainDivergence(divergence)).length;
+  };
+  if (wanted === "all") {
+    const all = new AllElections(logs.known, line, diverged);
+    const divergences = await readAndCountDivergences(all, onIdle);
+    all.finish();
+    return { elections: all.elections, shown: all.elections, divergences };
+  }
+  if (wanted === null && onIdle) {
+    const live = new LiveElections(logs.known, line, diverged);
+    const divergences = await readAndCountDivergences(live, onIdle);
+    live.finish();
+    return { elections: live.elections, shown: live.shown, divergences };
+  }
+  const selected = new SelectedElections(wanted, diverged);
+  const divergences = await readAndCountDivergences(selected);
+  const { shown, elections } = selected;
+  check(shown, elections);
+  for (const each of selected.lines(logs.known)) line(each);
+  return { elections, shown, divergences };
+}
+
+/** @param onElection called only for live logs (`tail -f`), so that an election can be printed early */
+export async function tallyElections(
+  logs: OpenLogs,
+  wanted: ElectionFilter,
+  onElection: (election: ElectionSummary) => void = () => {},
+): Promise<ReplayCounters> {
+  const tally = new ReplayCounters(wanted ?? (() => true), onElection);
+  const older = await readElections(logs, tally);
+  if (older) tally.skipOlderLists(older);
+  return tally;
+}
+
+/** A row of `trace --list`. The first is preceded by the column headings. */
+export function formatElectionRow(
+  election: ElectionSummary,
+  isFirst: boolean,
+  language: Language,
+  width?: number,
+): string {
+  return electionToTextRow(election, isFirst, logMessagesOf(language), tableMessagesOf(language), width);
+}
+
+/** @param format `json` for a bare array, undefined for a text table */
+export function formatElections(
+  { elections }: ReplayCounters,
+  language: Language,
+  format: "json" | "document" | "markdown" | "csv" | undefined,
+  width?: number,
+): string {
+  if (format === "json" || format === "document") return electionsToJson(elections, format === "json");
+  const list = { markdown: electionsToMarkdown, csv: electionsToCsv, words: electionsToText }[format ?? "words"];
+  return list(elections, logMessagesOf(language), tableMessagesOf(language), width);
+}
+
+export function formatDivergences(
+  tally: ReplayCounters,
+  language: Language,
+  format: "json" | "document" | undefined,
+): string {
+  const replayed = { ...tally, elections: tally.elections.length - tally.skipped.length };
+  return format
+    ? renderReplayJson(replayed, format === "document")
+    : renderReplayText(replayed, logMessagesOf(language), tableMessagesOf(language));
+}
+
+export interface ElectionSelection {
+  readonly election?: number | undefined;
+  readonly since?: TimeArgument | undefined;
+  readonly until?: TimeArgument | undefined;
+  readonly all?: boolean | undefined;
+}
+
+/** Null if no option selects elections. */
+export function createElectionFilter({ election, since, until, all }: ElectionSelection, zone: Zone): ElectionFilter {
+  if (election === undefined && !since && !until) return all ? () => true : null;
+  return ({ number, start, end }) => {
+    if (election !== undefined && number !== election) return false;
+    if (since && end && isBefore(end.ms, since, zone)) return false;
+    return !until || isBefore(start.ms, until, zone);
+  };
+}
+
+/** @param prefix the text before the option's name in the error: `--` on the command line */
+export function checkElectionsFound(
+  found: number,
+  total: number,
+  { election, since, until }: ElectionSelection,
+  prefix = "",
+): void {
+  if (found > 0) return;
+  if (election !== undefined)
+    throw new InputError([{ path: `${prefix}election`, fault: ["noElection", election, total] }]);
+  if (since || until)
+    throw new InputError([{ path: `${prefix}${since ? "since" : "until"}`, fault: ["noElectionThen", total] }]);
+}

@@ -1,0 +1,45 @@
+import type { TraceLine } from "../../core/trace/format/events.ts";
+import type { Plan } from "../../real-ensembles/lab/plan.ts";
+import type { LabRun } from "../../real-ensembles/lab/verdict.ts";
+import type { LogRecord, LogWarning } from "../../real-ensembles/logs/records.ts";
+import { type ElectionFilter, type ReplayCounters, tallyElections, traceElections } from "./elections.ts";
+import { openLogs } from "./identify-logs.ts";
+
+interface LabLogs {
+  /** Omits the setup election of the scenario's initial leader, unless no other election follows. */
+  readonly lines: readonly TraceLine[];
+  readonly hasOnlySetupElection: boolean;
+  readonly tally: ReplayCounters;
+}
+
+export async function readLabLogs(
+  plan: Plan,
+  { logs, listChanges }: Pick<LabRun, "logs" | "listChanges">,
+  warn: (warning: LogWarning) => void,
+): Promise<LabLogs> {
+  const members = plan.members.map(({ sid, role, weight, group }) => {
+    return { sid, role, ...(weight !== undefined && { weight }), ...(group !== undefined && { group }) };
+  });
+  const listAt = ({ sid, line }: LogRecord) => {
+    const change = listChanges.findLast((each) => each.sid === sid && each.afterLine < line);
+    const list = (change ?? plan.members.find((member) => member.sid === sid))?.members;
+    return list && members.filter((member) => list.includes(member.sid));
+  };
+  const open = async (onWarning: typeof warn) => {
+    const sources = logs.map(({ file, text }) => ({ file, chunks: toChunks(text) }));
+    const opened = await openLogs(sources, { members, timing: plan.ticks, zone: 0 }, { warn: onWarning });
+    return { ...opened, known: { ...opened.known, listAt } };
+  };
+  const tally = await tallyElections(await open(warn), null);
+  const isInScenario: ElectionFilter = ({ start }) =>
+    logs.some(({ file, preludeLines }) => file === start.file && start.line > preludeLines);
+  const lines: TraceLine[] = [];
+  const hasOnlySetupElection = plan.prelude !== undefined && !tally.elections.some(isInScenario);
+  const wanted = plan.prelude && !hasOnlySetupElection ? isInScenario : "all";
+  await traceElections(await open(() => {}), wanted, (line) => lines.push(line));
+  return { lines, hasOnlySetupElection, tally };
+}
+
+async function* toChunks(text: string): AsyncGenerator<Uint8Array> {
+  yield new TextEncoder().encode(text);
+}

@@ -1,0 +1,84 @@
+import { findClosestWord } from "../../core/errors/did-you-mean.ts";
+import type { ErrorCode } from "../../core/errors/error-codes.ts";
+import { quote } from "../../core/errors/quote-value.ts";
+import { builtinDescription, builtinScenarios } from "../../core/importers/builtin-scenarios.ts";
+import { readDescription } from "../../core/importers/read-scenario-text.ts";
+import * as settings from "../../core/scenario/flags/apply-protocol-flags.ts";
+import type { Cluster } from "../../core/scenario/model/cluster.ts";
+import type { Description } from "../../core/scenario/model/description.ts";
+import type { ProtocolExtensions } from "../../core/scenario/model/protocol-specific-fields.ts";
+import * as normalizing from "../../core/scenario/normalize/normalize.ts";
+import * as protocol from "../../core/scenario/normalize/protocol-options.ts";
+import * as ignored from "../../core/scenario/warnings.ts";
+import * as changes from "../../core/scenario/what-if.ts";
+import { protocolExtensions } from "./registry.ts";
+
+/**
+ * Parses and validates a scenario. The format, such as JSON, YAML or zoo.cfg, is detected from the content.
+ *
+ * @param text the whole file; CRLF and a byte order mark are accepted
+ * @param file the name to use in error messages, or `-` for standard input
+ * @throws {InputError} with every problem and its line and column
+ */
+export async function readScenario(text: string, file: string): Promise<Cluster> {
+  return normalize(await readDescription(text, file));
+}
+
+/** Returns the built-in scenario with this name, ready to run, or undefined if there is none. */
+export function builtin(name: string): Cluster | undefined {
+  const description = builtinDescription(name);
+  return description && normalize(description);
+}
+
+export function findMatchingScenarios(words: string): readonly string[] {
+  const names = builtinScenarios().map(({ name }) => name);
+  if (names.includes(words)) return [words];
+  const typed = words
+    .trim()
+    .toLowerCase()
+    .replace(/[\s_]+/g, "-");
+  return names.filter((name) => `-${name}-`.includes(`-${typed}-`));
+}
+
+/** Ignores case and separators: `Five server restart` gives `five-server-restart`. */
+export function findScenarioName(words: string): string | undefined {
+  const [name, ...more] = findMatchingScenarios(words);
+  return more.length === 0 && name?.length === words.trim().length ? name : undefined;
+}
+
+export function unknownScenarioErrorCode(name: string): ErrorCode {
+  if (/^[\d,]+$/.test(name))
+    return ["noScenarioNumber", quote(name), `--${name.includes(",") ? "zxid" : "servers"} ${name}`];
+  const alike = findMatchingScenarios(name);
+  if (alike.length > 0) return ["noScenarioNear", quote(name), alike];
+  const near = findClosestWord(
+    name,
+    builtinScenarios().map((scenario) => scenario.name),
+  );
+  return near ? ["noScenarioNear", quote(name), [near]] : ["noScenario", quote(name)];
+}
+
+function withExtensions<Arguments extends unknown[], Result>(
+  read: (...given: [...Arguments, ProtocolExtensions]) => Result,
+): (...given: Arguments) => Result {
+  return (...given) => read(...given, protocolExtensions);
+}
+
+export const normalize = withExtensions(normalizing.normalize);
+export const normalizeForAnyProtocol = withExtensions(normalizing.normalizeForAnyProtocol);
+export const checkProtocolSupport = withExtensions(normalizing.checkProtocolSupport);
+export const applyChanges = withExtensions(changes.applyChanges);
+export const applySettings = withExtensions(settings.applySettings);
+export const findProtocolSettings = withExtensions(settings.findProtocolSettings);
+export const findIgnoredFields = withExtensions(ignored.findIgnoredFields);
+export const resolveProtocolOptions = withExtensions(protocol.resolveProtocolOptions);
+export const switchProtocol = withExtensions(protocol.switchProtocol);
+
+export interface ProtocolOptions {
+  readonly protocol?: string;
+  readonly set?: readonly string[];
+}
+
+export function applyProtocolOptions(base: Description, { protocol, set = [] }: ProtocolOptions): Description {
+  return applySettings(protocol === undefined ? base : settings.applyProtocol(base, protocol), set);
+}

@@ -1,0 +1,112 @@
+// The parts of `learn` and `quiz` that need the list of protocols. The rest is in teaching/.
+
+import { InputError } from "../core/errors/input-error.ts";
+import type { Source } from "../core/protocol-service.ts";
+import type { PrintOptions } from "../core/render/print.ts";
+import type { Style } from "../core/render/style.ts";
+import type { TableParts } from "../core/render/table-parts.ts";
+import type { Cluster } from "../core/scenario/model/cluster.ts";
+import { parseChanges } from "../core/scenario/what-if.ts";
+import { traceHeader } from "../core/simulation/trace-header.ts";
+import { refuseOwnLists } from "../core/trace/cluster/member-lists.ts";
+import type { TraceEvent } from "../core/trace/format/events.ts";
+import type { WholeTrace } from "../core/trace/trace-view.ts";
+import { type Lesson, loadLessonMessages } from "../teaching/learn/build-lesson.ts";
+import { getLesson } from "../teaching/learn/lessons.ts";
+import type { WhatIfQuestion } from "../teaching/quiz/format.ts";
+import { explain } from "./explain.ts";
+import { loadProtocol } from "./protocols/load-protocol.ts";
+import { builtin } from "./protocols/parse-scenario.ts";
+import { collectTrace, toWholeTrace } from "./simulate.ts";
+
+/** @throws InputError for any protocol other than ZooKeeper's */
+export async function loadQuizTrace(source: Source): Promise<WholeTrace<TraceEvent>> {
+  const { protocol = "zookeeper" } = source.kind === "trace" ? source : source.cluster;
+  if (protocol !== "zookeeper") throw new InputError([{ path: "quiz", fault: ["notIn", protocol] }]);
+  const trace = toWholeTrace(await collectTrace(source)) as WholeTrace<TraceEvent>;
+  refuseOwnLists(trace.header.cluster, "quiz");
+  return trace;
+}
+
+/** The election table of the scenario that a lesson shows, as `simulate` prints it, or with the lesson's legend. */
+export async function renderLessonTableParts(lesson: Lesson, style: Style): Promise<TableParts> {
+  let parts: TableParts | undefined;
+  await renderLessonTable(lesson, "table", style, (found) => {
+    parts = found;
+  });
+  if (!parts) throw new Error(`no election table for lesson ${lesson.id}`);
+  return parts;
+}
+
+export async function renderLessonTable(
+  { id, shows }: Lesson,
+  format: "table" | "markdown",
+  style: Style,
+  onTableParts?: PrintOptions["onTableParts"],
+): Promise<string> {
+  const cluster = builtin(shows);
+  if (!cluster) throw new Error(`no scenario ${shows}`);
+  const protocol = await loadProtocol(cluster.protocol);
+  const heading = loadLessonMessages(style.messages.language).lessons[id].legend;
+  const tables = await protocol.tables({ format, step: getLesson(id).step, heading, onTableParts }, () => style);
+  tables.add(traceHeader(cluster));
+  return tables.add(protocol.simulate(cluster, (event) => tables.add(event))) ?? "";
+}
+
+export interface WhatIfAttempt {
+  readonly isRight: boolean;
+  readonly leader: number | null;
+  /** The number of changes that the user typed. */
+  readonly changes: number;
+}
+
+/** Each try needs about ten simulations. */
+const maxRivals = 3;
+const maxServers = 50;
+
+/** Tries a few servers that lost, highest sid first. Returns undefined if none wins after a single change. */
+export async function createWhatIfQuestion(
+  cluster: Cluster,
+  leader: number | null,
+  style: Style,
+): Promise<WhatIfQuestion | undefined> {
+  if (cluster.servers.length > maxServers) return undefined;
+  const rivals = cluster.servers.filter(({ sid, role }) => role === "participant" && sid !== leader);
+  for (const { sid } of rivals.reverse().slice(0, maxRivals)) {
+    const { whyNot } = (await explainAsJson(cluster, { whyNot: sid }, style)) as {
+      whyNot: { smallest: { kind: string; changes: readonly object[]; text: string } | null };
+    };
+    const { smallest } = whyNot;
+    if (smallest?.kind === "found" && smallest.changes.length === 1) {
+      const exampleSid = cluster.servers.find((server) => server.sid !== sid)?.sid ?? sid;
+      return { sid, exampleSid, smallestChange: smallest.text };
+    }
+  }
+  return undefined;
+}
+
+/** @throws InputError if the answer is not a valid change for this cluster */
+export async function tryChange(
+  cluster: Cluster,
+  { sid }: WhatIfQuestion,
+  text: string,
+  style: Style,
+): Promise<WhatIfAttempt> {
+  const changes = parseChanges(text).length;
+  const { whatIf } = (await explainAsJson(cluster, { whatIf: text }, style)) as {
+    whatIf: { after: { leader: number | null } };
+  };
+  const { leader } = whatIf.after;
+  return { isRight: leader === sid && changes === 1, leader, changes };
+}
+
+async function explainAsJson(
+  cluster: Cluster,
+  asked: { whyNot: number } | { whatIf: string },
+  style: Style,
+): Promise<unknown> {
+  const source: Source = { kind: "cluster", cluster };
+  const tools = { style: () => style, argumentsFor: () => [], reportTruncatedTrace: () => {} };
+  const { text } = await explain(source, { format: "json", ...asked }, tools);
+  return JSON.parse(text);
+}

@@ -1,0 +1,76 @@
+/** Tests that every claim of an explanation is true of its trace, and that nothing that happened is left out. */
+
+import { readFile } from "node:fs/promises";
+import fc from "fast-check";
+import { describe, expect, test } from "vitest";
+import type { Cluster } from "../../../src/core/scenario/model/cluster.ts";
+import { encodeLine } from "../../../src/core/trace/format/encode-as-ndjson.ts";
+import type { TraceLine } from "../../../src/core/trace/format/events.ts";
+import { readTrace } from "../../../src/library/traces.ts";
+import { builtin, readScenario } from "../../../src/wiring/protocols/parse-scenario.ts";
+import { property } from "../../support/property-runs.ts";
+import { sampleRuns, slowTest } from "../../support/tiers.ts";
+import { zookeeperScenarios } from "../scenario/zookeeper-scenarios.ts";
+import { runOf } from "../simulation/arbitrary.ts";
+import { linesOf } from "./build-trace.ts";
+import { explain, findFalseClaims } from "./checker/check-explanation.ts";
+
+const builtins = zookeeperScenarios.map(({ name }) => ({ name, lines: linesOf(builtin(name) as Cluster) }));
+
+/** Writes trace lines as NDJSON and reads them back. */
+async function readBack(lines: readonly TraceLine[]): Promise<TraceLine[]> {
+  const read: TraceLine[] = [];
+  for await (const line of readTrace(lines.map(encodeLine))) read.push(line);
+  return read;
+}
+
+describe("every claim of an explanation is true", () => {
+  test("for any simulation", property, () => {
+    fc.assert(
+      fc.property(runOf(), ({ cluster }) => {
+        const lines = linesOf(cluster);
+        expect(findFalseClaims(explain(lines), lines)).toEqual([]);
+      }),
+      sampleRuns(150),
+    );
+  });
+
+  test("if an empty leader commits new writes under the zxids of lost ones", async () => {
+    const servers = [{ sid: 1, zxid: "1:2" }, { sid: 2 }, { sid: 3 }];
+    const description = { servers, steps: [{ start: [2, 3] }, { start: [1] }, { write: 3 }] };
+    const lines = linesOf(await readScenario(JSON.stringify(description), "cluster.json"));
+    const explanation = explain(lines);
+    expect(explanation.parts.flatMap(({ facts }) => facts.map(({ kind }) => kind))).toContain("lost");
+    expect(findFalseClaims(explanation, lines)).toEqual([]);
+  });
+
+  test.each(builtins)("for the built-in scenario $name", ({ lines }) => {
+    expect(findFalseClaims(explain(lines), lines)).toEqual([]);
+  });
+
+  slowTest("for the cases recorded from ZooKeeper's own FastLeaderElection", property, async () => {
+    const file = new URL("../../../fixtures/oracle/cases.ndjson", import.meta.url);
+    const cases = (await readFile(file, "utf8")).split("\n").filter((line) => line !== "");
+    for (const one of cases) {
+      const { name, scenario } = JSON.parse(one) as { name: string; scenario: object };
+      const lines = linesOf(await readScenario(JSON.stringify(scenario), `${name}.json`));
+      expect({ name, wrong: findFalseClaims(explain(lines), lines) }).toEqual({ name, wrong: [] });
+    }
+  });
+});
+
+describe("a trace that is written and read back", () => {
+  test("gets the same explanation as its simulation", property, async () => {
+    await fc.assert(
+      fc.asyncProperty(runOf(), async ({ cluster }) => {
+        const lines = linesOf(cluster);
+        expect(explain(await readBack(lines))).toEqual(explain(lines));
+      }),
+      sampleRuns(50),
+    );
+  });
+
+  test.each(builtins)("gets the same explanation for the built-in scenario $name", async ({ lines }) => {
+    expect(explain(await readBack(lines))).toEqual(explain(lines));
+  });
+});

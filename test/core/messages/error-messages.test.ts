@@ -1,0 +1,390 @@
+import { readdirSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { describe, expect, test } from "vitest";
+import type { ErrorCode, MessagePart, UnknownNameKind } from "../../../src/core/errors/error-codes.ts";
+import { formatByCode, type MessagePartCatalog } from "../../../src/core/messages/error-catalog.ts";
+import { messages as en, phrases } from "../../../src/core/messages/errors.en.ts";
+import { phrases as phrasesZhTW } from "../../../src/core/messages/errors.zh-CN.ts" with { script: "traditional" };
+import { phrases as phrasesZhCN } from "../../../src/core/messages/errors.zh-CN.ts";
+import { formatErrorCode } from "../../../src/core/messages/format-error.ts";
+import type { Language } from "../../../src/core/messages/languages.ts";
+import { errorMessagesOf } from "../../../src/core/messages/translations.ts";
+
+/** Requires one sample of each code in the union, with its arguments. */
+type Samples<Union extends readonly [string, ...unknown[]]> = { readonly [Each in Union as Each[0]]: Each };
+
+const word = '"fial"';
+const kinds: UnknownNameKind[] = ["command", "field", "format", "language", "option", "protocol", "step"];
+
+const problems: Samples<ErrorCode> = {
+  empty: ["empty"],
+  notUtf8: ["notUtf8"],
+  ownMessage: ["ownMessage"],
+  isTrace: ["isTrace"],
+  notLog: ["notLog"],
+  emptyFile: ["emptyFile"],
+  isLog: ["isLog"],
+  isStatus: ["isStatus"],
+  unfilledVariable: ["unfilledVariable", "ZK_SERVERS"],
+  isTemplate: ["isTemplate", "{{ host }}"],
+  isKeeper: ["isKeeper", "zk-elect simulate --servers 3 --protocol raft"],
+  isKraft: ["isKraft", "zk-elect simulate --servers 3 --protocol raft"],
+  otherOperator: ["otherOperator", '"zookeeper.stackable.tech/v1alpha1"'],
+  isOperatorResource: ["isOperatorResource", "Pravega", "kubectl logs --prefix --tail=-1 -l app=zk"],
+  isDescription: ["isDescription"],
+  noDescription: ["noDescription", word],
+  isMarkup: ["isMarkup"],
+  brokenArchive: ["brokenArchive"],
+  isBoard: ["isBoard"],
+  equalsSign: ["equalsSign", "leader"],
+  notInZooCfg: ["notInZooCfg"],
+  commentBehind: ["commentBehind"],
+  isImage: ["isImage", "PNG"],
+  isData: ["isData", "log"],
+  notText: ["notText"],
+  isDocument: ["isDocument", "PDF"],
+  tooLong: ["tooLong", 5_000_000],
+  refused: ["refused", ["ENOENT"]],
+  notWritten: ["notWritten", ["ENOSPC"]],
+  cannotWrite: ["cannotWrite", ["system", "text file is busy"]],
+  badJson: ["badJson", ["commaOr", "}"], ["end"]],
+  badJsonText: ["badJsonText"],
+  deepJson: ["deepJson", 64],
+  moreProblems: ["moreProblems", "9900"],
+  fullWidthSign: ["fullWidthSign", "：", ": "],
+  noBlankBehindColon: ["noBlankBehindColon", "servers"],
+  yamlTab: ["yamlTab"],
+  yamlIndent: ["yamlIndent"],
+  yamlColon: ["yamlColon"],
+  yamlQuote: ["yamlQuote"],
+  yamlBracket: ["yamlBracket", "]"],
+  yamlSign: ["yamlSign", "@"],
+  yamlUnexpected: ["yamlUnexpected", ["written", '"]"']],
+  severalFields: ["severalFields"],
+  yamlComma: ["yamlComma"],
+  noBlankBehindDash: ["noBlankBehindDash"],
+  aliasesForTooMuch: ["aliasesForTooMuch"],
+  aliasInItself: ["aliasInItself"],
+  deepYaml: ["deepYaml", 64],
+  secondDocument: ["secondDocument"],
+  secondTable: ["secondTable"],
+  commentOrServer: ["commentOrServer", word],
+  givenTwice: ["givenTwice", '"sid"'],
+  maybeZxids: ["maybeZxids", word],
+  unknown: ["unknown", "option", '"--x"'],
+  unknownOf: ["unknownOf", "step", word, ["fail", "start"]],
+  unknownNear: ["unknownNear", "step", word, ["fail"]],
+  electsBy: ["electsBy", '"kraft"', "raft"],
+  fieldOf: ["fieldOf", word, "steps"],
+  missing: ["missing"],
+  missingField: ["missingField", ["anySid"]],
+  expected: ["expected", ["integer", 0, 10], ["written", "-1"]],
+  tooManyItems: ["tooManyItems", 2000, 2001],
+  tooManySteps: ["tooManySteps", 10_000, 10_001],
+  noAction: ["noAction", ["start", "fail"]],
+  severalActions: ["severalActions", ["fail", "heal"]],
+  largeZxid: ["largeZxid", "18446744073709551616", "0xffffffffffffffff"],
+  largeHalf: ["largeHalf", '"5000000000:1"', 4_294_967_295],
+  inexactZxid: ["inexactZxid", "9007199254740993", "0x20000000000001"],
+  latencyReversed: ["latencyReversed", 20, 1],
+  slowHeartbeat: ["slowHeartbeat", 300, 150],
+  intervalsReversed: ["intervalsReversed", 200, 100],
+  noRound: ["noRound", 9, 3],
+  moreFiles: ["moreFiles", "1997"],
+  noServer: ["noServer", 9, { from: 1, to: 5 }],
+  sidTaken: ["sidTaken", 7, ["line", 3]],
+  onlyObservers: ["onlyObservers"],
+  observerWith: ["observerWith", 4, "weight"],
+  groupless: ["groupless", [2, 3]],
+  weightAlone: ["weightAlone"],
+  acceptedBehind: ["acceptedBehind", 1, 2],
+  noTransaction: ["noTransaction", "1:0"],
+  logDescends: ["logDescends", "1:7", "1:8"],
+  logGap: ["logGap", "1:8", "1:7", "1:9"],
+  epochBegins: ["epochBegins", 2, "2:1", "2:5"],
+  otherThanLog: ["otherThanLog", "9", "1:8"],
+  snapshotAhead: ["snapshotAhead", "1:9", "1:8"],
+  snapshotGap: ["snapshotGap", "1:6", "1:7", "1:3"],
+  committedNowhere: ["committedNowhere", "1:9"],
+  committedShort: ["committedShort", "1:8", 1, 3, 2],
+  committedAhead: ["committedAhead", "1:8", 4],
+  partitionTaken: ["partitionTaken", '"orders-0"', 1],
+  notReplica: ["notReplica", 9, { from: 1, to: 3 }],
+  noInSync: ["noInSync", { from: 1, to: 3 }],
+  tooFewBrokers: ["tooFewBrokers", 4, 3],
+  tooFewEligible: ["tooFewEligible", 9, 3],
+  noServerLine: ["noServerLine"],
+  serversElsewhere: ["serversElsewhere", '"zoo.cfg.dynamic"'],
+  sidAfterDot: ["sidAfterDot", 9007199254740991],
+  groupAfterDot: ["groupAfterDot", 9007199254740991],
+  sidOnLine: ["sidOnLine", 1, 2],
+  groupAgain: ["groupAgain", 2],
+  twiceInGroup: ["twiceInGroup", 1],
+  inOtherGroup: ["inOtherGroup", 1, 2],
+  weightAgain: ["weightAgain", 1],
+  listedTwice: ["listedTwice", 1],
+  startUnclear: ["startUnclear", ["written", '"1,2"']],
+  alreadyUp: ["alreadyUp", 1],
+  alreadyDown: ["alreadyDown", 1],
+  alreadyPaused: ["alreadyPaused", 1],
+  notStarted: ["notStarted", 1],
+  isDown: ["isDown", 1],
+  isUp: ["isUp", 1],
+  isNotPaused: ["isNotPaused", 1],
+  startInstead: ["startInstead", 1],
+  resumeInstead: ["resumeInstead", 1],
+  failFirst: ["failFirst", [1, 2], "--fail 1,2 --restart 1,2"],
+  pauseFirst: ["pauseFirst", [1], "--pause 1 --resume 1"],
+  restartCrashed: ["restartCrashed", 1],
+  restartDown: ["restartDown", 1],
+  momentOfMany: ["momentOfMany", [1, 2]],
+  reachObserver: ["reachObserver", 4, { from: 1, to: 3 }],
+  leaderObserves: ["leaderObserves", 4],
+  leaderWeightless: ["leaderWeightless", 4],
+  leaderStarts: ["leaderStarts", 2, ["written", "--start"]],
+  allDown: ["allDown"],
+  leaderDown: ["leaderDown", 3],
+  unsettled: ["unsettled", 2_000_000, 12],
+  electionTooLarge: ["electionTooLarge", 2000, 5_000_000],
+  waitTooLong: ["waitTooLong", 2, 86_400_000, 5_000_000],
+  waitTraceTooLong: ["waitTraceTooLong", 2, 86_400_000, 500_000],
+  noServers: ["noServers"],
+  valueCount: ["valueCount", 2, 3, { first: [1, 2, 4], more: false }],
+  noScenario: ["noScenario", '"nowhere"'],
+  noScenarioTerm: ["noScenarioTerm", '"recvset"', "zk-elect rules recvset"],
+  noScenarioNumber: ["noScenarioNumber", '"5"', "--servers 5"],
+  fieldAsOption: ["fieldAsOption", '"--title"', "title", "late-joiner"],
+  noFileNear: ["noFileNear", "zookeeper.out"],
+  noScenarioNear: ["noScenarioNear", '"observr"', ["observer"]],
+  otherFormat: ["otherFormat", ".svg", "csv"],
+  outputIsInput: ["outputIsInput"],
+  noBuiltin: ["noBuiltin", '"nowhere"'],
+  noBuiltinNear: ["noBuiltinNear", '"observr"', "observer"],
+  noTrace: ["noTrace"],
+  otherInput: ["otherInput", "builtin", "table", "zk-elect simulate late-joiner"],
+  pipeToExplain: ["pipeToExplain", ["notLog"]],
+  onlyLogs: ["onlyLogs"],
+  roleAsServer: ["roleAsServer", '"leader"', "--leader 3 --fail 3"],
+  noShell: ["noShell"],
+  noReset: ["noReset", '"--reset"', "learn.json"],
+  wholeTrace: ["wholeTrace", "ndjson"],
+  onlyScenario: ["onlyScenario"],
+  notIn: ["notIn", "raft"],
+  changedTwice: ["changedTwice", "4.zxid"],
+  takesNoValue: ["takesNoValue", '"1"'],
+  nobodyStarts: ["nobodyStarts", 3],
+  nobodyToStart: ["nobodyToStart"],
+  noLogFiles: ["noLogFiles"],
+  severalEnsembles: ["severalEnsembles", ["zk-elect trace prod", "zk-elect trace test"]],
+  unlistableData: ["unlistableData"],
+  sparseFile: ["sparseFile", "tar xzf bundle.tar.gz"],
+  packed: ["packed", "xz", "xz -dk zookeeper.log.xz"],
+  innerArchive: ["innerArchive", "tar xzf logs.tar.gz"],
+  archivePart: ["archivePart", "cat logs.zip.* > logs.zip"],
+  encrypted: ["encrypted", "unzip logs.zip"],
+  newestFirstTooLarge: ["newestFirstTooLarge", 256],
+  unpacksToMore: ["unpacksToMore", "tar xzf logs.tar.gz"],
+  longPipe: ["longPipe", 256],
+  notServerLog: ["notServerLog"],
+  noLogs: ["noLogs"],
+  noElectionThen: ["noElectionThen", 3],
+  noElection: ["noElection", 7, 3],
+  onlySimulated: ["onlySimulated"],
+  goesNotWith: ["goesNotWith", "--why-not"],
+  goesOnlyWith: ["goesOnlyWith", "--list"],
+  questionAsCommand: ["questionAsCommand", '"quorum"', "zk-elect rules quorum"],
+  inputAsCommand: ["inputAsCommand", '"my.yaml"', "zk-elect simulate my.yaml"],
+  unknownBeforeFile: ["unknownBeforeFile", '"validate"', "zk-elect simulate my.yaml"],
+  noInit: ["noInit", '"init"'],
+  needlessVerb: ["needlessVerb", '"show"', "zk-elect scenarios late-joiner"],
+  fileBehindOption: ["fileBehindOption", "zk-elect simulate my.yaml"],
+  isAddress: ["isAddress", "curl -O https://example.com/cluster.yaml"],
+  commandFirst: ["commandFirst", "zk-elect simulate --json"],
+  flagWithValue: ["flagWithValue", '"--json"', '"true"'],
+  valuesApart: ["valuesApart", "--fail 3,5"],
+  optionOf: ["optionOf", '"--why-not"', ["explain"]],
+  formatAsFile: ["formatAsFile", "md", "markdown"],
+  noCommand: ["noCommand", '"frobnicate"'],
+  noArgument: ["noArgument", "paths"],
+  noOptionArgument: ["noOptionArgument", '"--zxid <zxids>"'],
+  tooManyArguments: ["tooManyArguments", '"table"', 1, 2],
+  wrongUsage: ["wrongUsage", "as Commander puts it"],
+  headless: ["headless", '{"type":"trace","version":1,…}'],
+  otherDocument: ["otherDocument", '"explanation"'],
+  notTrace: ["notTrace", '{"type":"trace","version":1,…}'],
+  emptyTrace: ["emptyTrace"],
+  cutTrace: ["cutTrace"],
+  cutLine: ["cutLine"],
+  noType: ["noType"],
+  secondHeader: ["secondHeader"],
+  afterResult: ["afterResult"],
+  noAddress: ["noAddress"],
+  tooManyAddresses: ["tooManyAddresses", 101, 100],
+  notWithWatch: ["notWithWatch", "--output"],
+  notPem: ["notPem", "CERTIFICATE"],
+  keyWithoutCert: ["keyWithoutCert"],
+  unusableKey: ["unusableKey", "ERR_OSSL_X509_KEY_VALUES_MISMATCH"],
+  internalError: ["internalError", "boom"],
+};
+
+const parts: Samples<MessagePart> = {
+  written: ["written", word],
+  nothing: ["nothing"],
+  emptyList: ["emptyList"],
+  list: ["list"],
+  object: ["object"],
+  json: ["json", "number"],
+  value: ["value"],
+  zone: ["zone"],
+  fieldName: ["fieldName"],
+  commaOr: ["commaOr", "]"],
+  end: ["end"],
+  objectWith: ["objectWith", [word], true],
+  clusterDescription: ["clusterDescription"],
+  field: ["field", "leader: 3"],
+  columnNames: ["columnNames", "sid,zxid"],
+  tableRow: ["tableRow"],
+  integer: ["integer", 0, 10],
+  sid: ["sid", 0, 10],
+  sidOrNull: ["sidOrNull", 0, 10],
+  serverCount: ["serverCount", 1, 2000],
+  transactions: ["transactions", 1, 10],
+  milliseconds: ["milliseconds", 0, 10],
+  ticks: ["ticks", 1, 10],
+  probability: ["probability"],
+  latency: ["latency"],
+  latencyRange: ["latencyRange"],
+  zxid: ["zxid"],
+  zxidList: ["zxidList", '["1:7", "1:8"]'],
+  text: ["text"],
+  title: ["title"],
+  englishTitle: ["englishTitle"],
+  either: ["either", "elected", "established"],
+  server: ["server", "{ sid: 1 }"],
+  step: ["step", "{ fail: [3] }"],
+  objectSuchAs: ["objectSuchAs", "{ leader: 2 }"],
+  servers: ["servers"],
+  serversOrCount: ["serversOrCount"],
+  steps: ["steps", "[{ fail: [3] }]"],
+  partitionName: ["partitionName", "orders-0"],
+  partitionNames: ["partitionNames", "[orders-0]"],
+  partitions: ["partitions", "[{ name: orders-0, replicas: [1, 2, 3] }]"],
+  sidList: ["sidList", "[3]"],
+  sidLists: ["sidLists", "[[1, 2], [3]]"],
+  anySid: ["anySid"],
+  anySidOrNull: ["anySidOrNull"],
+  anyInteger: ["anyInteger"],
+  countOrSids: ["countOrSids"],
+  zxidForAll: ["zxidForAll"],
+  epochForAll: ["epochForAll"],
+  startOrder: ["startOrder"],
+  moment: ["moment"],
+  electionNumber: ["electionNumber"],
+  sids: ["sids", "3,5"],
+  change: ["change", "4.zxid=9"],
+  setting: ["setting"],
+  latencyFlag: ["latencyFlag"],
+  rounds: ["rounds"],
+  serverAddress: ["serverAddress"],
+  seconds: ["seconds", 0.1, 3600],
+  fileName: ["fileName"],
+  hexZxid: ["hexZxid"],
+  fromZero: ["fromZero"],
+  system: ["system", "text file is busy"],
+  ENOENT: ["ENOENT"],
+  EISDIR: ["EISDIR"],
+  EACCES: ["EACCES"],
+  EPERM: ["EPERM"],
+  ENOSPC: ["ENOSPC"],
+  ENOTDIR: ["ENOTDIR"],
+  EROFS: ["EROFS"],
+  EMFILE: ["EMFILE"],
+  EIO: ["EIO"],
+  ENAMETOOLONG: ["ENAMETOOLONG"],
+  ELOOP: ["ELOOP"],
+  EDQUOT: ["EDQUOT"],
+  EFBIG: ["EFBIG"],
+};
+
+/** Pairs of a simplified character and its traditional form. */
+const characters =
+  "务務 选選 应應 为為 实實 际際 现現 个個 过過 项項 错錯 误誤 没沒 写寫 时時 间間 组組 类類 显顯 从從 标標 输輸 动動 启啟 机機 内內 请請 场場 数數 档檔 层層 参參 给給 结結 权權 单單 长長 读讀 对對 与與 两兩 号號 后後 头頭 执執 断斷".split(
+    " ",
+  );
+
+/** Returns the names and numbers in a message, sorted so that word order does not matter. */
+function extractNamesAndNumbers(text: string): string[] {
+  return (text.match(/"[^"]*"|0x[0-9a-f]+|\d+|--\w+|zk-elect \w+|[a-z]+[A-Z]\w+|servers\[\d+\]|`\w+`/g) ?? []).sort();
+}
+
+describe.each<[Language, MessagePartCatalog]>([
+  ["zh-CN", phrasesZhCN],
+  ["zh-TW", phrasesZhTW],
+])("in %s", (language, translated) => {
+  test.each(Object.entries(problems))("formats the error %s", (_, fault) => {
+    const text = formatErrorCode(fault, errorMessagesOf(language));
+    expect(text).toMatch(/\p{Script=Han}/u);
+    expect(text).not.toMatch(/undefined|\[object|NaN/);
+    expect(text).not.toBe(formatErrorCode(fault));
+    expect(extractNamesAndNumbers(text)).toEqual(extractNamesAndNumbers(formatErrorCode(fault)));
+    // Punctuation after a Chinese character must be full-width.
+    expect(text).not.toMatch(/\p{Script=Han}[,;:?!()]/u);
+  });
+
+  // "written" only quotes the user's input, so it is not translated.
+  test.each(Object.entries(parts).filter(([key]) => key !== "written"))("formats the phrase %s", (key, part) => {
+    const text = formatByCode(translated, part);
+    expect(text).toMatch(/\p{Script=Han}/u);
+    expect(text).not.toMatch(/undefined|\[object|NaN/);
+    if (key !== "fieldName")
+      expect(extractNamesAndNumbers(text)).toEqual(extractNamesAndNumbers(formatByCode(phrases, part)));
+    expect(text).not.toMatch(/\p{Script=Han}[,;:?!()]/u);
+  });
+
+  test("names every kind of word that can be unknown", () => {
+    const texts = kinds.map((kind) => formatErrorCode(["unknown", kind, word], errorMessagesOf(language)));
+    for (const text of texts) expect(text).toMatch(/^\p{Script=Han}{4} "fial"$/u);
+    expect(new Set(texts).size).toBe(kinds.length);
+  });
+
+  test("uses only its own script", () => {
+    const column = language === "zh-CN" ? 1 : 0;
+    const foreign = new RegExp(`[${characters.map((pair) => pair[column]).join("")}]`, "u");
+    for (const fault of Object.values(problems))
+      expect(formatErrorCode(fault, errorMessagesOf(language))).not.toMatch(foreign);
+    for (const part of Object.values(parts)) expect(formatByCode(translated, part)).not.toMatch(foreign);
+  });
+});
+
+describe("the error for an unknown server lists the known sids", () => {
+  test.each<[Language, string[]]>([
+    ["en", ["no server 9; the only server is 1", "no server 9; servers are 1, 2", "no server 9; servers are 1, 3, …"]],
+    ["zh-CN", ["没有服务器 9；只有服务器 1", "没有服务器 9；现有服务器 1、2", "没有服务器 9；现有服务器 1、3……"]],
+    ["zh-TW", ["沒有伺服器 9；只有伺服器 1", "沒有伺服器 9；現有伺服器 1、2", "沒有伺服器 9；現有伺服器 1、3……"]],
+  ])("in %s", (language, texts) => {
+    const known = [
+      { first: [1], more: false },
+      { first: [1, 2], more: false },
+      { first: [1, 3], more: true },
+    ];
+    expect(known.map((sids) => formatErrorCode(["noServer", 9, sids], errorMessagesOf(language)))).toEqual(texts);
+  });
+});
+
+test("every error message belongs to an error that the program can raise", () => {
+  const root = join(import.meta.dirname, "../../../src");
+  const files = readdirSync(root, { recursive: true, encoding: "utf8" });
+  const finders = files.filter(
+    (file) =>
+      file.endsWith(".ts") && !/^(?:locales\b|diagnose.report.(?:en|zh-CN)\b|errors.error-codes\.ts)/.test(file),
+  );
+  const source = finders.map((file) => readFileSync(join(root, file), "utf8")).join("\n");
+  const keys = [...Object.keys(en), ...Object.keys(phrases).filter((key) => !/^E[A-Z]+$/.test(key))];
+  // A code is used either as the first item of an error or phrase tuple, or as a plain string.
+  const uses = source.matchAll(
+    /(?<=\[|refuse\()"([^"\n]+)(?=")|(?<=[:=] )"([^"\n]+)(?="[ ,)])|(?<=, )"([^"\n]+)(?="\))/g,
+  );
+  const used = new Set(Array.from(uses, (use) => use[1] ?? use[2] ?? use[3]));
+  const unused = keys.filter((key) => !used.has(key));
+  expect(unused).toEqual([]);
+});

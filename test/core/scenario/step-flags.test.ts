@@ -1,0 +1,56 @@
+import { expect, test } from "vitest";
+import { run } from "../../cli/fake-io.ts";
+
+const call = (line: string) => run(line.split(" "));
+
+async function stepsOf(flags: string): Promise<unknown> {
+  const { out, err } = await call(`simulate ${flags} --json`);
+  if (out === "") throw new Error(err);
+  return JSON.parse(out.split("\n")[0] ?? "").cluster.steps;
+}
+
+test.each([
+  ["--servers 3 --start 1,2 --write 2 --start 3", [{ start: [1] }, { start: [2] }, { write: 2 }, { start: [3] }]],
+  ["--servers 3 --start 1+2 --fail 2 --start 3", [{ start: [1, 2] }, { fail: [2] }, { start: [3] }]],
+  [
+    "--servers 3 --leader 3 --partition 1,2/3 --heal --partition 1/2,3",
+    [{ partition: [[1, 2], [3]] }, { heal: true }, { partition: [[1], [2, 3]] }],
+  ],
+])("%s runs its steps as typed", async (flags, steps) => {
+  expect(await stepsOf(flags)).toEqual(steps);
+});
+
+test("a single --start still runs before --fail, with a note", async () => {
+  expect(await stepsOf("--fail 3 --start 1+2+3")).toEqual([{ start: [1, 2, 3] }, { fail: [3] }]);
+  expect((await call("simulate --fail 3 --start 1+2+3")).err).toContain("runs before the first --fail");
+  expect((await call("simulate --start 1+2+3 --fail 3")).err).toBe("");
+});
+
+test.each([
+  ["--start 1,2 --write 2 --restart 3", "--start", "--start 1,2 --write 2 --start 3"],
+  ["--start 1,2,3 --fail 3 --start 3", "restart", "--start 1,2,3 --fail 3 --restart 3"],
+])("the error for %s names %s, which works", async (wrong, advice, right) => {
+  const { code, err } = await call(`simulate --servers 3 ${wrong}`);
+  expect([code, err]).toEqual([2, expect.stringContaining(advice)]);
+  expect((await call(`simulate --servers 3 ${right}`)).code).toBe(0);
+});
+
+test("a note says when flags replace the steps of a scenario", async () => {
+  expect((await call("simulate partition --fail 5")).err).toMatch(/note: your step flags replace the scenario's own/);
+  expect((await call("simulate partition --seed 2")).err).toBe("");
+  const files = { "a.yaml": "servers: 3\nleader: 3\n" };
+  expect((await run(["simulate", "a.yaml", "--fail", "3"], { files })).err).toBe("");
+});
+
+test.each([
+  ["--fail 1,2", "-,-,9,8,8"],
+  ["--down 3 --fail 5", "9,8,-,8,-"],
+])("zxids for only the servers that survive %s get the suggestion %s, which works", async (flags, zxids) => {
+  const { code, err } = await call(`simulate --servers 5 --zxid 9,8,8 ${flags}`);
+  expect([code, err]).toEqual([2, expect.stringContaining(`--zxid ${zxids}\n`)]);
+  expect((await call(`simulate --servers 5 --zxid ${zxids} ${flags}`)).code).toBe(0);
+});
+
+test("zxids that do not match the surviving servers get no suggestion", async () => {
+  expect((await call("simulate --servers 5 --zxid 9,8,8 --fail 1")).err).toContain("expected one value for all");
+});

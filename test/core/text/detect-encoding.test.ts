@@ -1,0 +1,66 @@
+import fc from "fast-check";
+import { describe, expect, test } from "vitest";
+import { decodeStream } from "../../../src/core/text/detect-encoding.ts";
+
+async function decodeInChunks(bytes: Uint8Array, chunkSize: number): Promise<string> {
+  async function* pieces() {
+    const buffer = new Uint8Array(chunkSize);
+    for (let at = 0; at < bytes.length; at += chunkSize) {
+      const part = bytes.subarray(at, at + chunkSize);
+      buffer.set(part);
+      yield buffer.subarray(0, part.length);
+    }
+  }
+  let text = "";
+  for await (const part of decodeStream(pieces())) text += part;
+  return text;
+}
+
+const encodeUtf16 = (text: string, mark: boolean, big: boolean) => {
+  const bytes = Buffer.from((mark ? "\ufeff" : "") + text, "utf16le");
+  return big ? bytes.swap16() : bytes;
+};
+
+// Chinese texts with their bytes in GBK and Big5, as produced by iconv.
+const legacyEncodings: [name: string, text: string, hex: string][] = [
+  ["GBK", "title: 领导者失败，5 台\n", "7469746c653a20c1ecb5bcd5dfcaa7b0dca3ac3520cca80a"],
+  ["Big5", "title: 領導者失敗，5 台\n", "7469746c653a20bbe2bec9aacca5a2b1d1a1413520a5780a"],
+];
+
+describe.each([1 << 16, 7, 3, 2, 1])("text that arrives in chunks of %i bytes", (piece) => {
+  const text = "title: 五台服务器 é 😀\nservers: 5\n";
+
+  test("UTF-8 and UTF-16 are decoded, with or without a byte order mark", async () => {
+    expect(await decodeInChunks(Buffer.from(text), piece)).toBe(text);
+    expect(await decodeInChunks(Buffer.from(`\ufeff${text}`), piece)).toBe(text);
+    for (const big of [false, true]) {
+      expect(await decodeInChunks(encodeUtf16(text, true, big), piece)).toBe(text);
+      if (piece > 40) expect(await decodeInChunks(encodeUtf16(text, false, big), piece)).toBe(text);
+    }
+  });
+
+  test.each(legacyEncodings)("%s is decoded", async (_, expected, hex) => {
+    if (piece > 40) expect(await decodeInChunks(Buffer.from(hex, "hex"), piece)).toBe(expected);
+  });
+
+  test("no text is lost", async () => {
+    expect(await decodeInChunks(Buffer.from("Gr\xf6\xdfe\n", "latin1"), piece)).toMatch(/^Gr\ufffd+e\n$/);
+    expect(await decodeInChunks(Buffer.from("end \xe4\xbd", "latin1"), piece)).toMatch(/^end \ufffd+$/);
+    expect(await decodeInChunks(new Uint8Array(0), piece)).toBe("");
+  });
+});
+
+test("any text in any chunks is decoded intact from UTF-8, and from UTF-16 with a byte order mark", async () => {
+  const text = fc.string({ unit: "binary", minLength: 1, maxLength: 30 }).filter((one) => !/^[\0\ufeff]|\0/.test(one));
+  const encoded = fc.constantFrom(
+    (one: string) => Buffer.from(one),
+    (one: string) => encodeUtf16(one, true, false),
+    (one: string) => encodeUtf16(one, true, true),
+  );
+  await fc.assert(
+    fc.asyncProperty(text, encoded, fc.integer({ min: 1, max: 9 }), async (one, encode, piece) => {
+      expect(await decodeInChunks(encode(one), piece)).toBe(one);
+    }),
+    { numRuns: 50 },
+  );
+});

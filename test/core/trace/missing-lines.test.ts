@@ -1,0 +1,94 @@
+import fc from "fast-check";
+import { expect, test } from "vitest";
+import { builtinScenarios } from "../../../src/core/importers/builtin-scenarios.ts";
+import type { TraceLine } from "../../../src/core/trace/format/events.ts";
+import { GapFinder } from "../../../src/core/trace/read/detect-missing-lines.ts";
+import { protocols } from "../../../src/wiring/protocols/registry.ts";
+import { run } from "../../cli/fake-io.ts";
+import { linesOf, ndjson, sampleScenario } from "./helpers.ts";
+
+const lines = await linesOf(sampleScenario);
+
+function findFirstGap(some: readonly TraceLine[]) {
+  const gaps = new GapFinder();
+  for (const [at, line] of some.entries()) gaps.add(line, at + 1);
+  return gaps.first;
+}
+
+test("a complete trace has no gap, even with all its notifications omitted", () => {
+  expect(findFirstGap(lines)).toBeUndefined();
+  expect(findFirstGap(lines.filter(({ type }) => type !== "send" && type !== "receive"))).toBeUndefined();
+});
+
+test("no example has a gap under any protocol", async () => {
+  for (const { name } of builtinScenarios().filter((one) => !one.name.endsWith("-herd"))) {
+    const { out } = await run(["simulate", name, "--json"]);
+    expect(
+      findFirstGap(
+        out
+          .trimEnd()
+          .split("\n")
+          .map((line) => JSON.parse(line)),
+      ),
+      name,
+    ).toBeUndefined();
+  }
+});
+
+test("a trace with an observer has no gap under any protocol", async () => {
+  const observer = { "four.yaml": "servers: [{ sid: 1 }, { sid: 2 }, { sid: 3 }, { sid: 4, role: observer }]" };
+  for (const protocol of Object.keys(protocols)) {
+    const args = [
+      "simulate",
+      "four.yaml",
+      "--leader",
+      "1",
+      "--fail",
+      "4",
+      "--restart",
+      "4",
+      "--protocol",
+      protocol,
+      "--json",
+      "-q",
+    ];
+    const { out } = await run(args, { files: observer });
+    const lines = out.trimEnd().split("\n");
+    expect(findFirstGap(lines.map((line) => JSON.parse(line))), protocol).toBeUndefined();
+  }
+});
+
+test("any missing state or initial vote is detected, except a state that the server returns to at once", () => {
+  const reported = lines.flatMap((line, at) =>
+    line.type === "state" || (line.type === "vote" && line.by === "initial") ? [at] : [],
+  );
+  fc.assert(
+    fc.property(fc.constantFrom(...reported), (at) => {
+      const gap = findFirstGap(lines.toSpliced(at, 1));
+      const { sid } = lines[at] as { sid: number };
+      // A missing initial vote is detected only if the server later decides on a leader.
+      const decides = lines.slice(at).some((line) => line.type === "decide" && line.sid === sid);
+      if (lines[at]?.type === "state" || decides) expect(gap).toMatchObject({ sid });
+    }),
+  );
+});
+
+test("any missing received vote is detected", () => {
+  const received = lines.flatMap(({ type }, at) => (type === "receive" ? [at] : []));
+  const count = received.length;
+  fc.assert(
+    fc.property(fc.subarray(received, { minLength: 1, maxLength: count - 1 }), (left) => {
+      const gap = findFirstGap(lines.filter((_, at) => !left.includes(at)));
+      expect(gap).toEqual({ votes: count - left.length, of: count });
+    }),
+  );
+});
+
+test("table and explain report missing lines on standard error", async () => {
+  const votes = lines.filter(({ type }) => ["trace", "vote", "result"].includes(type));
+  for (const command of ["table", "explain"]) {
+    const { code, err } = await run([command, "votes"], { files: { votes: ndjson(votes) } });
+    expect(code).toBe(0);
+    expect(err).toMatch(/^zk-elect: note: lines are missing from the trace before line \d+, including a change on S1;/);
+  }
+});

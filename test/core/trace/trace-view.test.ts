@@ -1,0 +1,252 @@
+import { describe, expect, test } from "vitest";
+import { simulate } from "../../../src/core/simulation/simulate.ts";
+import { traceHeader } from "../../../src/core/simulation/trace-header.ts";
+import type { Header, ServerState } from "../../../src/core/trace/format/events.ts";
+import type { AnyEvent, RoleEvent } from "../../../src/core/trace/format/protocol-events.ts";
+import type { Span } from "../../../src/core/trace/leaderships.ts";
+import { TraceView, viewOf, type WholeTrace } from "../../../src/core/trace/trace-view.ts";
+import { simulateProtocol } from "../../../src/library/simulate.ts";
+import { read } from "../scenario/helpers.ts";
+
+/** Builds a trace of five servers from handwritten events. */
+function buildTrace(leader: number | null, events: readonly AnyEvent[], end?: number): WholeTrace {
+  const servers = [1, 2, 3, 4, 5].map((sid) => {
+    return { sid, zxid: 0n, epoch: 0, electionEpoch: 0, role: "participant" } as const;
+  });
+  const header: Header = {
+    ...{ type: "trace", version: 1, source: "simulation", protocol: "any" },
+    cluster: { servers, leader },
+  };
+  return { header, events, result: end === undefined ? undefined : { type: "result", leader: null, t: end } };
+}
+
+const step = (t: number, action: object): AnyEvent => ({ type: "step", t, index: 0, action }) as AnyEvent;
+const state = (t: number, sid: number, to: ServerState, more: Partial<RoleEvent> = {}): AnyEvent =>
+  ({ type: "state", t, sid, from: "FOLLOWING", to, reason: "elected", ...more }) as AnyEvent;
+const settled = (t: number): AnyEvent => ({ type: "settled", t, leader: null }) as AnyEvent;
+
+/**
+ * Returns the first and last trace line of a period. Null means that it began before the first event, or lasts to the
+ * end.
+ */
+const linesOf = ({ began, ended }: Span) => [began?.line ?? null, ended?.line ?? null];
+
+describe("steps", () => {
+  const events = [
+    step(0, { fail: [5] }),
+    state(3, 5, "DOWN"),
+    settled(40),
+    step(40, { wait: 9 }),
+    state(45, 1, "LOOKING"),
+  ];
+
+  test("each step has its events, lines, times and settled event", () => {
+    const [first, second] = new TraceView(buildTrace(1, events, 49)).steps;
+    expect(first).toMatchObject({ number: 1, from: 0, to: 3, start: 0, end: 40, settled: { line: 4 } });
+    expect(first?.step?.action).toEqual({ fail: [5] });
+    expect(first?.events).toEqual(events.slice(0, 3));
+    expect([first?.lineOf(0), first?.lineOf(2), second?.lineOf(0), second?.lineOf(1)]).toEqual([2, 4, 5, 6]);
+    expect(second).toMatchObject({ number: 2, from: 3, to: 5, start: 40, end: 49, settled: undefined });
+  });
+
+  test("a truncated trace ends with its last event", () => {
+    expect(new TraceView(buildTrace(1, events)).steps.at(-1)).toMatchObject({ end: 45, settled: undefined });
+  });
+
+  test("events before the first step, or in a trace without steps, form their own segment", () => {
+    const { segments, steps } = new TraceView(buildTrace(1, [state(0, 5, "DOWN"), ...events]));
+    expect(segments.map(({ number, from, to }) => [number, from, to])).toEqual([
+      [0, 0, 1],
+      [1, 1, 4],
+      [2, 4, 6],
+    ]);
+    expect(steps).toEqual(segments.slice(1));
+    expect(new TraceView(buildTrace(1, [])).segments).toEqual([]);
+  });
+});
+
+test("ofType returns the events of one type in the whole trace or in a range", () => {
+  const events = [
+    step(0, { wait: 1 }),
+    state(1, 1, "LOOKING"),
+    settled(2),
+    step(2, { wait: 1 }),
+    state(3, 2, "LOOKING"),
+  ];
+  const view = new TraceView(buildTrace(null, events));
+  expect(view.ofType("state").map(({ index, line }) => [index, line])).toEqual([
+    [1, 3],
+    [4, 6],
+  ]);
+  const [, second] = view.steps;
+  expect(view.ofType("state", second).map(({ event }) => event)).toEqual([events[4]]);
+  expect(view.ofType("state", { from: 2, to: 4 })).toEqual([]);
+  expect(view.ofType("message")).toEqual([]);
+});
+
+describe("leaderships", () => {
+  test("leaderships have their start, end and term, including one from before the first event", () => {
+    const events = [step(0, { fail: [1] }), state(0, 1, "DOWN"), state(90, 3, "LEADING", { term: 7 })];
+    const view = new TraceView(buildTrace(1, events, 100));
+    expect(view.leaderships.map((one) => [one.sid, one.term, ...linesOf(one)])).toEqual([
+      [1, undefined, null, 3],
+      [3, 7, 4, null],
+    ]);
+    expect(view.vacancies.map(linesOf)).toEqual([[3, 4]]);
+    expect(view.overlaps).toEqual([]);
+    expect([0, 1, 2, 3].map((index) => view.leadersAt(index).map(({ sid }) => sid))).toEqual([[1], [1], [], [3]]);
+  });
+
+  test("a paused server does not lead, and leads again after resuming until it learns of its successor", () => {
+    const events = [
+      step(0, { pause: [1] }),
+      state(50, 2, "LEADING"),
+      step(100, { resume: [1] }),
+      state(130, 1, "FOLLOWING"),
+    ];
+    const view = new TraceView(buildTrace(1, events, 200));
+    expect(view.leaderships.map((one) => [one.sid, ...linesOf(one)])).toEqual([
+      [1, null, 2],
+      [2, 3, null],
+      [1, 4, 5],
+    ]);
+    expect(view.vacancies.map(linesOf)).toEqual([[2, 3]]);
+    expect(view.overlaps.map((one) => [one.leaderships.map(({ sid }) => sid), ...linesOf(one)])).toEqual([
+      [[2, 1], 4, 5],
+    ]);
+  });
+
+  test("a leader that crashes while paused does not lead after it restarts", () => {
+    const events = [step(0, { pause: [1] }), state(5, 1, "DOWN"), state(9, 1, "LOOKING"), step(10, { resume: [1] })];
+    expect(new TraceView(buildTrace(1, events, 20)).leaderships.map(linesOf)).toEqual([[null, 2]]);
+  });
+
+  test("with three leaders at once, each set of leaders is a separate overlap, and zero-length ones are omitted", () => {
+    const events = [
+      ...[state(10, 2, "LEADING"), state(20, 3, "LEADING"), state(30, 1, "FOLLOWING"), state(30, 2, "FOLLOWING")],
+      ...[state(40, 4, "LEADING"), state(40, 3, "FOLLOWING"), state(50, 4, "FOLLOWING"), state(50, 5, "LEADING")],
+    ];
+    const view = new TraceView(buildTrace(1, events, 60));
+    expect(view.overlaps.map(({ leaderships }) => leaderships.map(({ sid }) => sid))).toEqual([
+      [1, 2],
+      [1, 2, 3],
+    ]);
+    expect(view.vacancies).toEqual([]);
+  });
+
+  test("there is no vacancy before any server has started", () => {
+    const events = [step(0, { wait: 10 }), step(10, { start: [1] }), state(10, 1, "LOOKING", { from: "DOWN" })];
+    expect(new TraceView(buildTrace(null, events, 99)).vacancies.map(linesOf)).toEqual([[3, null]]);
+  });
+});
+
+describe("server status", () => {
+  const events = [
+    step(0, { start: [5] }),
+    state(0, 5, "LOOKING", { from: "DOWN", reason: "start" }),
+    step(10, { pause: [2] }),
+    step(20, {
+      partition: [
+        [1, 2],
+        [3, 4, 5],
+      ],
+    }),
+    step(30, { resume: [2] }),
+    step(40, { heal: true }),
+    step(50, { fail: [3] }),
+    state(50, 3, "DOWN", { reason: "crash" }),
+    state(60, 4, "DOWN", { reason: "shut-down" }),
+    state(70, 4, "LOOKING", { from: "DOWN", reason: "restart", term: 3 }),
+  ];
+  const { servers } = new TraceView(buildTrace(1, events, 99));
+  const presences = (index: number) => [...servers.at(index).values()].map(({ presence }) => presence);
+
+  test("a server's presence is off, up, paused, failed or stopped", () => {
+    expect(presences(0)).toEqual(["up", "up", "up", "up", "off"]);
+    expect(presences(2)).toEqual(["up", "up", "up", "up", "up"]);
+    expect(presences(3)).toEqual(["up", "paused", "up", "up", "up"]);
+    expect(presences(5)).toEqual(["up", "up", "up", "up", "up"]);
+    expect(presences(9)).toEqual(["up", "up", "failed", "stopped", "up"]);
+    expect(presences(10)).toEqual(["up", "up", "failed", "up", "up"]);
+  });
+
+  test("a server's status has its state, the reason and its term", () => {
+    expect(servers.of(1, 0)).toMatchObject({ state: "LEADING" });
+    expect(servers.of(2, 3)).toMatchObject({ state: "FOLLOWING", presence: "paused" });
+    expect(servers.of(4, 10)).toMatchObject({ state: "LOOKING", reason: "restart", term: 3 });
+    expect(servers.of(9, 10)).toBeUndefined();
+  });
+
+  test("during a partition, the status lists the reachable servers and shows whether they are too few", () => {
+    expect(servers.of(1, 3)).toMatchObject({ isCutOff: false });
+    expect(servers.of(1, 4)).toMatchObject({ reaches: [1, 2], isCutOff: true });
+    expect(servers.of(4, 5)).toMatchObject({ reaches: [3, 4, 5], isCutOff: false });
+    expect(servers.of(1, 6)).toMatchObject({ isCutOff: false });
+    expect(servers.of(1, 6)).not.toHaveProperty("reaches");
+  });
+
+  test("a server on no side of a partition reaches only itself, and a server on two sides reaches both", () => {
+    const split = new TraceView(
+      buildTrace(1, [
+        step(0, {
+          partition: [
+            [1, 2],
+            [2, 3],
+          ],
+        }),
+      ]),
+    ).servers;
+    expect(split.of(4, 1)?.reaches).toEqual([4]);
+    expect(split.of(5, 1)?.reaches).toEqual([5]);
+    expect(split.of(2, 1)).toMatchObject({ reaches: [1, 2, 3], isCutOff: false });
+  });
+});
+
+test("trackPerServer tracks per-server data from protocol-specific events", () => {
+  const events = [state(0, 1, "LOOKING"), { type: "log", t: 1, sid: 1, end: 5 }, { type: "log", t: 2, sid: 2, end: 3 }];
+  const ends = new TraceView(buildTrace(1, events)).trackPerServer(
+    new Map([
+      [1, { end: 0 }],
+      [2, { end: 1 }],
+    ]),
+    (event) => ("end" in event ? { end: event.end as number } : undefined),
+  );
+  expect([0, 1, 2, 3].map((index) => [...ends.at(index).values()].map(({ end }) => end))).toEqual([
+    [0, 1],
+    [0, 1],
+    [5, 1],
+    [5, 3],
+  ]);
+});
+
+test("viewOf returns the same view for the same trace", () => {
+  const trace = buildTrace(1, []);
+  expect(viewOf(trace)).toBe(viewOf(trace));
+  expect(viewOf(trace)).not.toBe(viewOf({ ...trace }));
+});
+
+describe("simulated traces", () => {
+  const steps = "steps: [{ pause: [3] }, { resume: [3] }, { fail: [1] }, { restart: [1] }]";
+  const text = `{ servers: 5, leader: 3, ${steps} }`;
+
+  test.each([
+    "zookeeper",
+    "raft",
+    "elasticsearch",
+    "curator",
+    "znode-race",
+    "kafka-controller",
+  ])("%s: every server's final status matches the result", async (protocol) => {
+    const cluster = await read(text);
+    const events: AnyEvent[] = [];
+    const emit = (event: AnyEvent) => events.push(event);
+    const result = protocol === "zookeeper" ? simulate(cluster, emit) : await simulateProtocol(protocol, cluster, emit);
+    const { servers, steps } = new TraceView({ header: traceHeader(cluster), events, result });
+    expect([...servers.at(events.length)].map(([sid, { state }]) => [sid, state])).toEqual(
+      result.servers.map(({ sid, state }) => [sid, state]),
+    );
+    expect(steps.map(({ step, settled }) => [step?.index, settled !== undefined])).toEqual(
+      [0, 1, 2, 3].map((index) => [index, true]),
+    );
+  });
+});

@@ -1,0 +1,228 @@
+/** Tests that a truncated trace is read up to where it stops, and is distinguished from an invalid trace. */
+import fc from "fast-check";
+import { describe, expect, test } from "vitest";
+import { TraceError } from "../../../src/core/errors/input-error.ts";
+import { toJson } from "../../../src/core/trace/format/encode-as-ndjson.ts";
+import type { TraceEvent } from "../../../src/core/trace/format/events.ts";
+import { type NumberedTraceLine, readTraceInBatches } from "../../../src/core/trace/read/read-trace.ts";
+import { property } from "../../support/property-runs.ts";
+import { sampleRuns, slowTest } from "../../support/tiers.ts";
+import { linesOf, ndjson, sampleScenario } from "./helpers.ts";
+
+const lines = await linesOf(sampleScenario);
+const text = ndjson(lines);
+const textLines = text.trimEnd().split("\n");
+const headerEnd = text.indexOf("\n");
+const numberedLines = lines.map((line, index): NumberedTraceLine => ({ line, place: index + 1 }));
+
+interface ReadResult {
+  lines: NumberedTraceLine[];
+  error: TraceError | undefined;
+}
+
+/**
+ * Reads a trace and returns the lines that were yielded before its end or its first error, together with that error.
+ */
+async function readUntilError(
+  chunks: Iterable<string>,
+  unwanted?: ReadonlySet<TraceEvent["type"]>,
+): Promise<ReadResult> {
+  const read: ReadResult = { lines: [], error: undefined };
+  try {
+    for await (const batch of readTraceInBatches(chunks, unwanted)) read.lines.push(...batch);
+  } catch (error) {
+    if (!(error instanceof TraceError)) throw error;
+    read.error = error;
+  }
+  return read;
+}
+
+describe("NDJSON", () => {
+  test("a trace truncated anywhere is read up to the last complete line", async () => {
+    for (let end = 0; end < text.length - 1; end += 31) {
+      const read = await readUntilError([text.slice(0, end)]);
+      // Count the complete lines, including one that lacks only its line break.
+      const whole = text.slice(0, end + (text[end] === "\n" ? 1 : 0)).split("\n").length - 1;
+      expect(read.lines, `the first ${end} characters`).toEqual(numberedLines.slice(0, whole));
+      expect(read.error?.cut, `the first ${end} characters`).toBe(end >= headerEnd);
+    }
+  });
+
+  slowTest("truncation just before or after any line break is handled", async () => {
+    for (let line = 1; line < lines.length; line++) {
+      const upTo = textLines.slice(0, line).join("\n");
+      for (const [end, at] of [
+        ["", line],
+        ["\n", line],
+        ["\r\n\n", line],
+        ["\n{", line + 1],
+      ] as const) {
+        const { lines: read, error } = await readUntilError([upTo + end]);
+        expect(read).toEqual(numberedLines.slice(0, line));
+        expect(error).toMatchObject({ cut: true, line: at });
+      }
+    }
+  });
+
+  test("a trace that lacks only its final line break is not truncated", async () => {
+    expect(await readUntilError([text.trimEnd()])).toEqual({ lines: numberedLines, error: undefined });
+  });
+
+  const half = textLines[1]?.slice(0, 20);
+  test.each([
+    ["empty input", ""],
+    ["blank lines", " \n\n"],
+    ["half a header", text.slice(0, 60)],
+    ["a line of invalid JSON that ends with a line break", `${textLines[0]}\n${half}\n`],
+    ["a line of invalid JSON followed by another line", `${textLines[0]}\n${half}\n${textLines[2]}`],
+    ["a last line with a missing field", `${textLines[0]}\n{"type":"settled","t":1}`],
+    ["a second header", `${textLines[0]}\n${textLines[0]}`],
+    ["a whole line after the result", text + textLines[1]],
+    ["half a line after the result", text + half],
+  ])("%s is reported as invalid, not as truncated", async (_, wrong) => {
+    const { error } = await readUntilError([wrong]);
+    expect(error).toMatchObject({ cut: false });
+  });
+
+  test("every line before an invalid one is yielded", async () => {
+    for (const at of [1, 5, lines.length - 1]) {
+      const read = await readUntilError([textLines.with(at, '{"type":"settled","t":-1}').join("\n")]);
+      expect(read.lines).toEqual(numberedLines.slice(0, at));
+      expect(read.error).toMatchObject({ cut: false, line: at + 1, path: "t" });
+    }
+  });
+});
+
+describe("a trace written as a JSON array", () => {
+  const indented = JSON.stringify(lines.map(toJson), null, 1);
+  const oneLine = `[${textLines.join(",")}]`;
+
+  slowTest.each([
+    ["indented", indented],
+    ["on one line", oneLine],
+  ])("%s, truncated anywhere, is read up to the last complete element", async (_, array) => {
+    const [first] = (await readUntilError([array])).lines;
+    const ends = fc.sample(fc.nat(array.length - 1), { numRuns: 80, seed: 1 });
+    for (const end of [...ends, array.length - 1]) {
+      const cut = array.slice(0, end);
+      const { lines: read, error } = await readUntilError([cut]);
+      const whole = lines.filter((__, index) => endOf(array, index) <= end).length;
+      expect(
+        read.map(({ line }) => line),
+        cut.slice(-40),
+      ).toEqual(lines.slice(0, whole));
+      expect(error?.cut, cut.slice(-40)).toBe(first !== undefined && end >= endOf(array, 0));
+    }
+  });
+
+  /**
+   * Returns the offset in the JSON array's text at which the element at `index` ends. It serializes the elements up to
+   * that one and subtracts the closing bracket.
+   */
+  function endOf(array: string, index: number): number {
+    const some = lines.slice(0, index + 1).map(toJson);
+    return array === oneLine ? JSON.stringify(some).length - 1 : JSON.stringify(some, null, 1).length - 2;
+  }
+
+  test("a closed array without a result is reported as truncated", async () => {
+    const read = await readUntilError([`[${textLines.slice(0, 4)}]`]);
+    expect(read.lines).toHaveLength(4);
+    expect(read.error).toMatchObject({ cut: true });
+  });
+
+  test.each([
+    ["no element", "["],
+    ["half a header", oneLine.slice(0, 60)],
+    ["invalid JSON before another element", `[${textLines[0]},{"type"},${textLines[1]}`],
+    ["invalid JSON as its last element", `[${textLines[0]},{"type"}]`],
+    ["text after its closing bracket", `${oneLine} {`],
+  ])("an array with %s is reported as invalid, not as truncated", async (_, wrong) => {
+    expect((await readUntilError([wrong])).error).toMatchObject({ cut: false });
+  });
+
+  test("each array element has the line number on which it begins", async () => {
+    const { lines: read } = await readUntilError([indented]);
+    const begin = indented.split("\n").flatMap((line, index) => (line === " {" ? [index + 1] : []));
+    expect(read.map(({ place }) => place)).toEqual(begin);
+    // If all elements are on one line of the input, each still gets its own line number, in order.
+    const inOne = (await readUntilError([oneLine])).lines;
+    expect(inOne.map(({ place }) => place)).toEqual(inOne.map((_, at) => at + 1));
+  });
+});
+
+test("line numbers count blank lines and lines of unknown type", async () => {
+  const [header = "", second = ""] = textLines;
+  const { lines: read } = await readUntilError([`\uFEFF\n${header}\r\n\r\n{"type":"weather"}\n`, `${second}\n`]);
+  expect(read.map(({ place }) => place)).toEqual([2, 5]);
+});
+
+test("unwanted types are omitted but still validated", async () => {
+  const unwanted = new Set(["send", "step"] as const);
+  const wanted = numberedLines.filter(({ line }) => line.type !== "send" && line.type !== "step");
+  expect(await readUntilError([text], unwanted)).toEqual({ lines: wanted, error: undefined });
+  const at = lines.findIndex(({ type }) => type === "send");
+  const send = textLines[at] ?? "";
+  const wrong: [string, number, string][] = [
+    [send.replace('"to":', '"to":-'), at, "to"],
+    [send.replace("LOOKING", "LOOKED"), at, "state"],
+    [send.slice(0, 50), at, ""],
+    [send, lines.length, ""],
+  ];
+  for (const [line, index, path] of wrong) {
+    const damaged = index === at ? textLines.with(index, line) : [...textLines, line];
+    const { error } = await readUntilError([damaged.join("\n")], unwanted);
+    expect(error).toMatchObject({ line: index + 1, path });
+    expect(error).toEqual((await readUntilError([damaged.join("\n")])).error);
+  }
+});
+
+test("damaged or truncated input gives the same result in chunks of any size", property, async () => {
+  const damage = fc.record({
+    at: fc.nat(text.length - 1),
+    instead: fc.constantFrom("", "\n", "{", '"', "]", "x", "\uFEFF"),
+  });
+  const places = fc.array(fc.nat(text.length), { maxLength: 12 });
+  const layouts = fc.constantFrom(text, `[${textLines.join(",\n")}]`, `\uFEFF${text.replaceAll("\n", "\r\n")}`);
+  await fc.assert(
+    fc.asyncProperty(layouts, fc.option(damage), fc.nat(text.length), places, async (layout, damaged, end, cuts) => {
+      const cut = end % 3 === 0 ? layout.slice(0, end) : layout;
+      const { at = 0, instead = "" } = damaged ?? {};
+      const whole = damaged ? cut.slice(0, at) + instead + cut.slice(at + 1) : cut;
+      const borders = [0, ...cuts.sort((a, b) => a - b), whole.length];
+      const chunks = borders.slice(1).map((border, index) => whole.slice(borders[index], border));
+      const [inOne, inMany] = [await readUntilError([whole]), await readUntilError(chunks)];
+      expect(inMany).toEqual(inOne);
+      // Compare the errors' fields separately, because `toEqual` treats errors with the same message as equal.
+      expect({ ...inMany.error }).toEqual({ ...inOne.error });
+    }),
+    sampleRuns(150),
+  );
+});
+
+test("a long trace in a single chunk is yielded in batches", async () => {
+  const [header = "", ...rest] = text.split(/(?<=\n)/);
+  const events = rest.slice(0, -1).join("");
+  const long = header + events.repeat(40) + rest.at(-1);
+  let most = 0;
+  for await (const batch of readTraceInBatches([long])) most = Math.max(most, batch.length);
+  expect(long.split("\n").length).toBeGreaterThan(3000);
+  expect(most).toBeLessThanOrEqual(1000);
+});
+
+test("the input is closed if the caller stops reading", async () => {
+  let closed = false;
+  function* chunks(): Generator<string> {
+    try {
+      for (;;) yield text;
+    } finally {
+      closed = true;
+    }
+  }
+  for await (const batch of readTraceInBatches(chunks())) if (batch.length > 0) break;
+  expect(closed).toBe(true);
+  closed = false;
+  expect((await readUntilError(chunks())).error).toMatchObject({
+    message: "a second trace begins on this line; expected only one trace",
+  });
+  expect(closed).toBe(true);
+});

@@ -1,0 +1,104 @@
+/**
+ * Tests what the election table says about lost writes: which servers had them, and whether a client may have been told
+ * that they succeeded.
+ */
+import { expect, test } from "vitest";
+import { run } from "../../cli/fake-io.ts";
+import { readPageData } from "../../teaching/page/page-data.ts";
+
+async function runSimulate(flags: string, files: Record<string, string> = {}): Promise<string> {
+  const { out } = await run(["simulate", ...flags.split(" ")], { files });
+  return out.replace(/\s+/g, " ");
+}
+
+const unconfirmed = "no client was told";
+
+test("a lost write that only a minority had is described as never confirmed", async () => {
+  expect(await runSimulate("--servers 5 --zxid 9,9,8,8,8 --start 3+4+5,1,2")).toContain(unconfirmed);
+  expect(await runSimulate("--servers 5 --zxid 9,8,8,8,8 --leader 1 --fail 1 --restart 1")).toContain(unconfirmed);
+});
+
+test("a lost write that a quorum had is described as possibly confirmed", async () => {
+  for (const flags of [
+    "--servers 5 --zxid 9,9,9,9,3 --epoch 1,1,1,1,2",
+    "--servers 3 --zxid 8,8,7 --epoch 1,1,2",
+    "--servers 5 --zxid 9,9,9,8,8 --epoch 1,1,1,2,2 --start 1+4+5",
+  ]) {
+    const text = await runSimulate(flags);
+    expect(text, flags).toContain("A quorum had");
+    expect(text, flags).not.toContain(unconfirmed);
+  }
+});
+
+test("the election table notes that a lost write may have been committed before the ensemble grew", async () => {
+  const text = await runSimulate("--servers 5 --zxid 1:3,1:3,1:2,0,0 --start 3,4,5,1,2");
+  expect(text).toContain(
+    "Clients may have been told that the write succeeded. S4 and S5 had no data at first, and may be new or have lost their disks.",
+  );
+});
+
+test("a write that an observer has is described as committed", async () => {
+  const servers =
+    "[{ sid: 1, zxid: 8 }, { sid: 2, zxid: 8 }, { sid: 3, zxid: 7 }, { sid: 4, zxid: 9, role: observer }]";
+  const text = await runSimulate("my.yaml", { "my.yaml": `{ servers: ${servers} }` });
+  expect(text).toContain("observers get only committed writes");
+});
+
+test("a server that has deleted a lost write is listed among those that had it", async () => {
+  const text = await runSimulate("--servers 5 --zxid 9,9,8,8,8 --leader 1 --fail 1,2 --restart 1");
+  expect(text).toContain("Write 9 is lost: only S1 and S2 had it");
+});
+
+test("committed writes that a newer epoch overrides are reported as lost", async () => {
+  const text = await runSimulate("--servers 5 --leader 1 --zxid 9,9,9,9,3 --epoch 1,1,1,1,2 --fail 1");
+  expect(text).toContain("Writes 4 to 9 are lost, though clients were told that they succeeded");
+});
+
+async function runExplain(flags: string): Promise<string> {
+  const { out } = await run(["explain", ...flags.split(" ")]);
+  return out.replace(/\s+/g, " ");
+}
+
+// Real servers deleted every acknowledged znode in this case.
+const emptyQuorum = "--zxid 1:15,0,0 --start 2+3,1";
+
+test("every view reports the writes that a quorum of empty disks deletes, and begins with the loss", async () => {
+  const lost = "15 writes are lost that may have been acknowledged";
+  const table = await runSimulate(emptyQuorum);
+  expect(table).toMatch(new RegExp(`^S3 becomes and stays the leader; ${lost}`));
+  const explanation = await runExplain(emptyQuorum);
+  expect(explanation).toMatch(new RegExp(`^${lost}\\. S3 leads`));
+  expect(await runExplain(`${emptyQuorum} --brief`)).toContain(lost);
+  const page = JSON.stringify(readPageData(await runSimulate(`${emptyQuorum} -f html`)));
+  for (const text of [table, explanation, page]) expect(text).toContain("S1 deletes writes 1 to 15");
+  expect(JSON.parse(await runExplain(`${emptyQuorum} --json`)).transactions).toMatchObject([
+    { kind: "lost", range: ["0x100000001", "0x10000000f"], dropped: [1], left: [], mayBeConfirmed: "members" },
+  ]);
+});
+
+test("writes that an empty disk may once have had are not described as never confirmed", async () => {
+  const text = await runSimulate("--zxid 1:15,0,1:7 --start 2+3,1");
+  expect(text).toContain(
+    "Writes 8 to 15 are lost, although S1 had them. Clients may have been told that the writes succeeded.",
+  );
+  expect(text).not.toContain(unconfirmed);
+});
+
+test("writes are lost if their only server cannot join the leader", async () => {
+  const text = await runSimulate("--zxid 4:9,0,0 --start 2+3,1");
+  expect(text).toContain("9 writes are lost that may have been acknowledged");
+  expect(text).toContain("Writes 1 to 9 are lost");
+  expect(text).toContain("it has accepted a higher epoch than the leader, S3");
+});
+
+test("old writes are lost even if new writes get the same zxids", async () => {
+  const json = await runExplain("--zxid 1:2,0,0 --start 2+3 --write 5 --start 1 --json");
+  expect(JSON.parse(json).transactions).toMatchObject([{ kind: "lost", range: ["0x100000001", "0x100000002"] }]);
+});
+
+test("a follower that keeps lost writes under the zxids of new ones is said to differ from its leader", async () => {
+  const text = await runSimulate("--zxid 1:15,0,0 --start 2+3 --write 3 --start 1");
+  expect(text).toContain("Writes 1 to 15 are lost");
+  expect(text).toContain("S1 deletes writes 4 to 15.");
+  expect(text).toContain("The data of S1 differs from the leader's. S1 keeps the lost writes 1 to 3");
+});

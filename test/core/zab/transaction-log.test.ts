@@ -1,0 +1,66 @@
+/** Tests transaction logs, which are stored as ranges of consecutive zxids, against plain sets of the same zxids. */
+import fc from "fast-check";
+import { describe, expect, test } from "vitest";
+import {
+  appendToLog,
+  containsZxid,
+  emptyLog,
+  lastZxidOf,
+  logAfter,
+  logUpTo,
+  subtractLog,
+  type TransactionLog,
+  takeNewest,
+  transactionCountOf,
+} from "../../../src/core/zab/transaction-log.ts";
+import { z } from "../trace/zab-events.ts";
+import { logOf, logText } from "./builders.ts";
+
+describe("append", () => {
+  test.each([
+    ["appending nothing to an empty log leaves it empty", "", "", ""],
+    ["consecutive zxids extend the last range", "1:1-1:3", "1:4-1:5", "1:1-1:5"],
+    ["a new epoch starts a new range", "1:1-1:3", "2:1", "1:1-1:3 2:1"],
+    ["existing zxids from the first appended one onwards are replaced", "1:1-1:9 2:1-2:4", "1:6 3:1", "1:1-1:6 3:1"],
+    ["a zxid lower than all existing ones replaces the whole log", "1:5", "1:2", "1:2"],
+  ])("%s", (_, log, more, expected) => {
+    expect(logText(appendToLog(logOf(log), logOf(more)))).toBe(expected);
+  });
+});
+
+/** Generates random zxids from three epochs, both as a transaction log and as a plain list. */
+const some = fc.uniqueArray(fc.tuple(fc.integer({ min: 1, max: 3 }), fc.integer({ min: 1, max: 6 }))).map((pairs) => {
+  const zxids = [...new Set(pairs.map(([epoch, counter]) => z(`${epoch}:${counter}`)))].sort((a, b) =>
+    a < b ? -1 : 1,
+  );
+  let log: TransactionLog = emptyLog;
+  for (const zxid of zxids) log = appendToLog(log, [{ first: zxid, last: zxid }]);
+  return { zxids, log };
+});
+
+function plain(log: TransactionLog): bigint[] {
+  return log.flatMap(({ first, last }) =>
+    Array.from({ length: Number(last - first) + 1 }, (_, at) => first + BigInt(at)),
+  );
+}
+
+test("operations on zxid ranges agree with the same operations on single zxids", () => {
+  const zxid = fc.tuple(fc.nat(4), fc.nat(7)).map(([epoch, counter]) => z(`${epoch}:${counter}`));
+  fc.assert(
+    fc.property(some, some, zxid, fc.nat(20), (one, other, at, count) => {
+      const { log, zxids } = one;
+      expect(plain(log)).toEqual(zxids);
+      expect(log.every(({ first }, index) => index === 0 || log[index - 1]?.last !== first - 1n)).toBe(true);
+      expect(transactionCountOf(log)).toBe(zxids.length);
+      expect(lastZxidOf(log)).toBe(zxids.at(-1) ?? 0n);
+      expect(containsZxid(log, at)).toBe(zxids.includes(at));
+      expect(plain(logUpTo(log, at))).toEqual(zxids.filter((has) => has <= at));
+      expect(plain(logAfter(log, at))).toEqual(zxids.filter((has) => has > at));
+      expect(plain(takeNewest(log, count))).toEqual(zxids.slice(Math.max(0, zxids.length - count)));
+      expect(plain(subtractLog(log, other.log))).toEqual(zxids.filter((has) => !other.zxids.includes(has)));
+      const first = other.zxids[0];
+      const kept = first === undefined ? zxids : zxids.filter((has) => has < first);
+      expect(plain(appendToLog(log, other.log))).toEqual([...kept, ...other.zxids]);
+    }),
+  );
+});

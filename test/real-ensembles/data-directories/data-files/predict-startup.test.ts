@@ -1,0 +1,227 @@
+import { deflateSync } from "node:zlib";
+import fc from "fast-check";
+import { describe, expect, test } from "vitest";
+import { hexZxid } from "../../../../src/core/zxid.ts";
+import { decompress } from "../../../../src/real-ensembles/archives/decompress.ts";
+import { adler32 } from "../../../../src/real-ensembles/data-directories/data-files/adler32.ts";
+import {
+  predictStartup as predictWithGunzip,
+  type ServerFiles,
+} from "../../../../src/real-ensembles/data-directories/data-files/predict-startup.ts";
+import type { Startup } from "../../../../src/real-ensembles/data-directories/data-files/startup.ts";
+import { concat, int32, int64, utf8, withLength } from "../../../../src/real-ensembles/lab/jute.ts";
+import { property } from "../../../support/property-runs.ts";
+import { sampleRuns } from "../../../support/tiers.ts";
+import { type Folder, readFolder, toDataFiles, truth } from "./helpers.ts";
+
+const predictStartup = (files: Omit<ServerFiles, "gunzip">) => predictWithGunzip({ ...files, gunzip: decompress });
+
+function predictRecorded(input: string, chunkBytes?: number): Promise<Startup> {
+  const read = (folder: string) => toDataFiles(readFolder(folder), chunkBytes);
+  if (input !== "one/datalogdir") return predictStartup({ data: read(input) });
+  return predictStartup({ data: read(`${input}/data`), dataLog: read(`${input}/datalog`) });
+}
+
+/** @param changes null removes a file */
+function predictChanged(
+  input: string,
+  changes: Record<string, Uint8Array | string | null>,
+  settings: Partial<ServerFiles> = {},
+): Promise<Startup> {
+  const folder = readFolder(input);
+  for (const [name, content] of Object.entries(changes)) {
+    if (content === null) folder.delete(name);
+    else folder.set(name, typeof content === "string" ? utf8(content) : content);
+  }
+  return predictStartup({ data: toDataFiles(folder), ...settings });
+}
+
+const fileOf = (input: string, name: string) => Buffer.from(readFolder(input).get(name) ?? []);
+
+function summarize(startup: Startup): string {
+  return startup.kind === "votes" ? `votes ${hexZxid(startup.zxid)} epoch ${startup.epoch}` : startup.kind;
+}
+
+const singleServers = truth.filter(({ start }) => start === "alone");
+
+describe("compared with real servers", () => {
+  test.each(singleServers)("$input: $real", async ({ input, real }) => {
+    expect(summarize(await predictRecorded(input))).toBe(real);
+    expect(await predictRecorded(input, 7)).toEqual(await predictRecorded(input));
+  });
+
+  test("the result says so wherever another release did something else", async () => {
+    const differing = singleServers.filter((row) =>
+      [row.in395, row.in3414].some((it) => ![row.real, "-"].includes(it)),
+    );
+    expect(await Promise.all(differing.map(({ input }) => predictRecorded(input)))).toMatchObject([
+      { reason: "empty-last-log" },
+      { remarks: [{ kind: "gap", file: "log.100000071" }] },
+      { remarks: [{ kind: "no-logs" }, { kind: "temporary-epoch" }] },
+    ]);
+  });
+
+  test("only the directories that lost files have holes", async () => {
+    const holes: Record<string, unknown> = {};
+    for (const input of [...singleServers.map((row) => row.input), "d/zk1", "e/zk2", "i/zk3"]) {
+      const startup = await predictRecorded(input);
+      if (startup.kind === "votes" && startup.holes.length > 0) holes[input] = startup.holes;
+    }
+    expect(holes).toEqual({
+      "one/log-gap": [{ after: 0x1_0000_005en, upTo: 0x1_0000_0070n, file: "log.100000071" }],
+      "one/snap-sync-bit-flip": [{ after: 0n, upTo: 0x4_0000_0005n, file: "snapshot.400000005" }],
+      "i/zk3": [{ after: 0n, upTo: 0x4_0000_0005n, file: "snapshot.400000005" }],
+    });
+  });
+});
+
+describe("snapshots", () => {
+  test.each([
+    ["one/kill9-2", "snapshot.10000006e", "snapshot.10000005d", 0x1_0000_0081n],
+    ["one/kill9-gz", "snapshot.10000018e.gz", "snapshot.10000016c.gz", 0x1_0000_019en],
+    ["one/kill9-snappy", "snapshot.10000018e.snappy", "snapshot.10000015b.snappy", 0x1_0000_019en],
+  ])("in %s, the logs make up for a damaged %s", async (input, newest, older, zxid) => {
+    expect(await predictRecorded(input)).toMatchObject({ snapshot: { name: newest } });
+    const bytes = fileOf(input, newest);
+    for (const damaged of [bytes.subarray(0, 2000), bytes.with(2000, (bytes[2000] ?? 0) ^ 1)]) {
+      const startup = await predictChanged(input, { [newest]: damaged });
+      expect(startup).toMatchObject({ zxid, snapshot: { name: older }, holes: [] });
+    }
+  });
+
+  test("a server refuses if its only snapshot is damaged, but ignores one that is incomplete", async () => {
+    const bytes = fileOf("a/zk1", "snapshot.0");
+    expect(await predictChanged("a/zk1", { "snapshot.0": bytes.with(50, 7) })).toMatchObject({ reason: "snapshot" });
+    const cut = { "snapshot.0": bytes.subarray(0, 50) };
+    expect(await predictChanged("a/zk1", cut)).toMatchObject({ reason: "no-snapshot" });
+    expect(await predictChanged("a/zk1", cut, { trustsEmptySnapshot: true })).toMatchObject({ zxid: 0x1_0000_000fn });
+  });
+
+  test("a server gives up after 100 damaged snapshots", async () => {
+    const damaged = fileOf("a/zk1", "snapshot.0").with(50, 7);
+    const copies = (length: number) =>
+      Object.fromEntries(Array.from({ length }, (_, at) => [`snapshot.${at + 1}`, damaged]));
+    expect(await predictChanged("a/zk1", copies(99))).toMatchObject({ kind: "votes" });
+    expect(await predictChanged("a/zk1", copies(100))).toMatchObject({ reason: "snapshot" });
+  });
+
+  test("a copy with a suffix counts as a snapshot", async () => {
+    const startup = await predictChanged("a/zk1", { "snapshot.100000020.bak": fileOf("a/zk1", "snapshot.0") });
+    expect(startup).toMatchObject({ zxid: 0x1_0000_0020n, remarks: [{ kind: "suffix" }] });
+  });
+
+  test("a snapshot that was still arriving leaves no hole", async () => {
+    expect(await predictChanged("a/zk1", { "snapshot.100000020.tmp": "ZKSN" })).toMatchObject({ holes: [] });
+    expect(await predictChanged("a/zk1", { "snapshot.200000005": "ZKSN" })).toMatchObject({ holes: [] });
+  });
+
+  test("a lost snapshot from the start of an epoch leaves a hole that the logs do not show", async () => {
+    const startup = await predictChanged("d/zk1", { "snapshot.400000000": "ZKSN" });
+    expect(startup).toMatchObject({ holes: [{ after: 0x1_0000_000fn, upTo: 0x4_0000_0000n }] });
+  });
+});
+
+describe("transaction logs", () => {
+  const log = fileOf("a/zk1", "log.100000001");
+  const recordOf = (zxid: bigint, dataBytes: number) => {
+    const body = concat(new Uint8Array(12), int64(zxid), new Uint8Array(12 + dataBytes));
+    return concat(int64(adler32(body)), withLength(body), utf8("B"));
+  };
+  const withNextLog = (...records: Uint8Array[]) =>
+    predictChanged("a/zk1", { "log.100000010": concat(log.subarray(0, 16), ...records) });
+
+  test("a copy of a log repeats transactions, and leaves no hole", async () => {
+    const startup = await predictChanged("a/zk1", { "log.100000001.bak": log });
+    expect(startup).toMatchObject({ logged: [{ first: 0x1_0000_0001n, last: 0x1_0000_000fn }], holes: [] });
+  });
+
+  test.each([-1, 2 ** 31 - 1, 3 << 20])("a server refuses a record of length %i", async (length) => {
+    expect(await withNextLog(int64(1), int32(length), new Uint8Array(99))).toMatchObject({ reason: "log" });
+  });
+
+  test("an intact record above the default jute.maxbuffer is read, with a remark", async () => {
+    const startup = await withNextLog(recordOf(0x1_0000_0010n, 3 << 20));
+    expect(startup).toMatchObject({ zxid: 0x1_0000_0010n, remarks: [{ kind: "long-record" }] });
+  });
+
+  test("a record without its end marker hides the rest of its file", async () => {
+    const startup = await withNextLog(recordOf(0x1_0000_0010n, 0).with(-1, 0), recordOf(0x1_0000_0011n, 0));
+    expect(startup).toMatchObject({ zxid: 0x1_0000_000fn, remarks: [{ kind: "cut-log" }] });
+  });
+
+  test("with a dataLogDir, a server refuses files in the wrong folder", async () => {
+    const dataLog = toDataFiles(readFolder("one/datalogdir/datalog"));
+    expect(await predictChanged("a/zk1", {}, { dataLog })).toMatchObject({ reason: "mixed-up" });
+  });
+});
+
+test.each([
+  [{ currentEpoch: "" }, "epoch-file"],
+  [{ acceptedEpoch: "1 " }, "epoch-file"],
+  [{ currentEpoch: "0" }, "current-epoch"],
+  [{ currentEpoch: "2\r\n" }, "accepted-epoch"],
+  [{ currentEpoch: "2", acceptedEpoch: null }, "accepted-epoch"],
+])("a server refuses the epoch files %j", async (changes, reason) => {
+  expect(await predictChanged("a/zk1", changes)).toMatchObject({ kind: "refuses", reason });
+});
+
+test("with db.autocreate=false, an empty server abstains", async () => {
+  expect(await predictStartup({ data: [] })).toMatchObject({ kind: "votes", zxid: 0n, epoch: 0 });
+  expect(await predictStartup({ data: [], distrustsEmptyDatabase: true })).toEqual({ kind: "abstains" });
+});
+
+test("the checksum equals that of zlib, also where its sums grow fastest", () => {
+  const bytes = new Uint8Array(100_000).fill(255);
+  const inTwoParts = adler32(bytes.subarray(777), adler32(bytes.subarray(0, 777)));
+  expect(inTwoParts).toBe(deflateSync(bytes).subarray(-4).readUInt32BE());
+});
+
+const damage = fc.record({
+  file: fc.nat(),
+  // Lengths and signatures are near the start of a file.
+  at: fc.oneof(fc.nat(40), fc.nat(9000)),
+  overwrite: fc.option(
+    fc.oneof(fc.uint8Array({ minLength: 1, maxLength: 8 }), fc.constant(Uint8Array.of(0x7f, 0xff, 0xff, 0xf0))),
+  ),
+});
+
+/** Without `overwrite`, the file is cut. Newer files are chosen more often, because only those are read. */
+function applyDamage(folder: Folder, { file, at, overwrite }: typeof damage extends fc.Arbitrary<infer T> ? T : never) {
+  const newest = (prefix: string) => [...folder.keys()].filter((name) => name.startsWith(prefix)).slice(-2);
+  const names = [...newest("snapshot"), ...newest("log"), "currentEpoch"];
+  const name = names[file % names.length] ?? "";
+  const bytes = folder.get(name) ?? new Uint8Array(0);
+  const start = at % (bytes.length + 1);
+  const rest = overwrite ? [overwrite, bytes.subarray(start + overwrite.length)] : [];
+  folder.set(name, concat(bytes.subarray(0, start), ...rest));
+}
+
+test(
+  "damaged files never make the reader throw, invent a zxid, or allocate by a length in them",
+  property,
+  async () => {
+    const inputs = fc.constantFrom("one/kill9-2", "one/kill9-gz", "one/kill9-snappy", "one/after-snap", "d/zk1");
+    const check = async (input: string, damages: Parameters<typeof applyDamage>[1][], chunkBytes: number) => {
+      const intact = await predictRecorded(input);
+      const folder = readFolder(input);
+      for (const one of damages) applyDamage(folder, one);
+      const before = process.memoryUsage().arrayBuffers;
+      const startup = await predictStartup({ data: toDataFiles(folder, chunkBytes) });
+      expect(process.memoryUsage().arrayBuffers - before).toBeLessThan(20e6);
+      if (startup.kind === "votes" && intact.kind === "votes") expect(startup.zxid).toBeLessThanOrEqual(intact.zxid);
+    };
+    const damages = fc.array(damage, { minLength: 1, maxLength: 4 });
+    await fc.assert(fc.asyncProperty(inputs, damages, fc.integer({ min: 200, max: 9000 }), check), sampleRuns(300));
+  },
+);
+
+test("a Snappy block that claims to be huge is damage, and takes no memory", async () => {
+  const header = fileOf("one/kill9-snappy", "snapshot.0.snappy").subarray(0, 16);
+  const claimsOneGiB = Uint8Array.of(0x80, 0x80, 0x80, 0x80, 0x04);
+  const before = process.memoryUsage().arrayBuffers;
+  for (const block of [withLength(claimsOneGiB), int32(2 ** 30)]) {
+    const data = toDataFiles(new Map([["snapshot.0.snappy", concat(header, block)]]));
+    expect(await predictStartup({ data })).toMatchObject({ reason: "snapshot" });
+  }
+  expect(process.memoryUsage().arrayBuffers - before).toBeLessThan(20e6);
+});

@@ -1,0 +1,57 @@
+import { describe, expect, test } from "vitest";
+import { advice } from "../../../../src/real-ensembles/diagnose/messages/advice.ts";
+import { createNames } from "../../../../src/real-ensembles/diagnose/messages/names.en.ts";
+import { restart, restartEach } from "../../../../src/real-ensembles/diagnose/messages/steps.en.ts";
+import type { Finding } from "../../../../src/real-ensembles/diagnose/model/finding.ts";
+import { findWarnings, unknownSituation } from "../../../../src/real-ensembles/diagnose/report/check-fix.ts";
+import { describeFinding } from "../../../../src/real-ensembles/diagnose/report/describe-finding.ts";
+import { diagnoseMessagesOf } from "../../../../src/real-ensembles/diagnose/report/translations.ts";
+import { checkMessages, findPlainSteps } from "../support/check-finding.ts";
+
+const en = diagnoseMessagesOf("en");
+const names = createNames([]);
+const common = { severity: "error", sids: [1], evidence: [], first: null, last: null, count: 1 } as const;
+const bareQuorum = { ...unknownSituation, running: [1, 2], needed: [1, 2], isCertain: true };
+
+describe("a step that stops a server", () => {
+  test("is rejected as plain text", () => {
+    expect(findPlainSteps(advice`Then restart ${names.of([1])}, and upgrade the servers.`)).toHaveLength(2);
+    expect(findPlainSteps(advice`Then ${restart(names, [1])}, and ${restartEach("upgrade the servers")}.`)).toEqual([]);
+  });
+
+  test("gets the same warning in any words", () => {
+    const warningsFor = (text: string) => findWarnings([restart(names, [1], text)], bareQuorum, en, names);
+    expect(warningsFor("restart S1")).toEqual([expect.stringContaining("A step that stops S1 ends the quorum")]);
+    expect(warningsFor("reboot the first host")).toEqual(warningsFor("restart S1"));
+  });
+
+  test("includes an upgrade", () => {
+    const finding: Finding = { ...common, kind: "mishap", what: "answer-misread", about: "", reason: null };
+    expect(describeFinding(finding, en, { situation: bareQuorum }).fix).toMatch(/^Caution: .*\nUpgrade the servers/);
+  });
+
+  test("does not replace the start of a server that may be down", () => {
+    const finding: Finding = { ...common, kind: "disk-full", hosts: ["node7"], mounts: ["/"] };
+    expect(describeFinding(finding, en, { situation: bareQuorum }).fix).toMatch(/Start S1 and node7, if not running/);
+  });
+});
+
+describe("the text that a finding quotes stays as it is", () => {
+  const finding: Finding = { ...common, kind: "key-store", reason: "/mnt/S1/store is missing" };
+
+  test("if the problem is over", () => {
+    expect(describeFinding({ ...finding, past: true }, en).what).toBe(
+      "S1 cannot use its key store or trust store: /mnt/S1/store is missing.",
+    );
+  });
+
+  test("if the server has a name", () => {
+    expect(describeFinding(finding, en, { names: [{ sid: 1, name: "zk-0" }] }).what).toBe(
+      "zk-0 cannot use its key store or trust store: /mnt/S1/store is missing.",
+    );
+  });
+});
+
+test("a setting is worded inside a nested sentence", () => {
+  checkMessages({ ...common, kind: "loopback", addresses: ["127.0.0.1:3888"] });
+});

@@ -1,0 +1,69 @@
+/** A StatefulSet with fewer pods than the configuration has servers. */
+
+import { expect, test } from "vitest";
+import type { Diagnosis } from "../../../../../src/real-ensembles/diagnose/model/diagnosis.ts";
+import { run } from "../../../../cli/fake-io.ts";
+import { type LogEntry, logOf } from "../../support/log-builder.ts";
+
+const host = (pod: number) => `zk-${pod}.zk-hs.infra.svc.cluster.local`;
+const lines = [0, 1, 2].map((pod) => `server.${pod + 1}=${host(pod)}:2888:3888`);
+const config = `${["tickTime=2000", "initLimit=5", "syncLimit=2", "dataDir=/data", "clientPort=2181", ...lines].join("\n")}\n`;
+const statefulSetList = (ready: string) => `$ kubectl get sts -n infra\nNAME  READY  AGE\nzk    ${ready}    40d\n`;
+const manifest = (count: number) =>
+  `apiVersion: apps/v1\nkind: StatefulSet\nmetadata:\n  name: zk\n  namespace: infra\nspec:\n  replicas: ${count}\n`;
+const unresolvedPodLine = (pod: number): LogEntry => [
+  pod,
+  `Cannot open channel to ${pod + 1} at election address ${host(pod)}:3888`,
+  `java.net.UnknownHostException: ${host(pod)}`,
+];
+
+async function findRootCauses(files: Record<string, string>) {
+  const { out } = await run(["diagnose", ...Object.keys(files), "--json"], { files });
+  return (JSON.parse(out) as Diagnosis).findings.filter((one) => !("explained" in one));
+}
+
+test.each([
+  ["0/1", 1, "error"],
+  ["2/2", 2, "warning"],
+])("a StatefulSet with fewer replicas than servers is reported: READY %s", async (ready, count, severity) => {
+  const down = { kind: "scaled-down", severity, set: "zk", namespace: "infra", count, wanted: 3 };
+  expect(await findRootCauses({ "zoo.cfg": config, "sets.txt": statefulSetList(ready) })).toMatchObject([down]);
+  expect(await findRootCauses({ "zoo.cfg": config, "zk.yaml": manifest(count) })).toMatchObject([down]);
+});
+
+test("a StatefulSet with all its pods is not reported", async () => {
+  expect(await findRootCauses({ "zoo.cfg": config, "sets.txt": statefulSetList("1/3") })).toEqual([]);
+});
+
+test("a scaled-down StatefulSet explains why pod names do not resolve", async () => {
+  const log = logOf(1, [0, "LOOKING"], unresolvedPodLine(1), unresolvedPodLine(2), [
+    20,
+    "Notification time out: 60000",
+  ]);
+  const found = await findRootCauses({ "zk-0.log": log, "sets.txt": statefulSetList("0/1") });
+  expect(found).toMatchObject([{ kind: "scaled-down", missing: [2, 3] }]);
+});
+
+test("a StatefulSet in another namespace, or an outdated count, is not reported", async () => {
+  const all = "$ kubectl get sts -A\nNAMESPACE  NAME  READY  AGE\ninfra  zk  3/3  40d\nqa  zk  1/1  40d\n";
+  expect(await findRootCauses({ "zoo.cfg": config, "sets.txt": all })).toEqual([]);
+  expect(
+    await findRootCauses({ "zoo.cfg": config, "1.txt": statefulSetList("1/1"), "2.txt": statefulSetList("3/3") }),
+  ).toEqual([]);
+});
+
+test("only the desired number of replicas counts, not the current number or a label", async () => {
+  const labelled = manifest(3).replace("  name: zk\n", "  labels:\n    name: other\n  name: zk\n");
+  const claims = "  volumeClaimTemplates:\n  - apiVersion: v1\n    kind: PersistentVolumeClaim\n";
+  expect(await findRootCauses({ "zoo.cfg": config, "zk.yaml": `${labelled}status:\n  replicas: 1\n` })).toEqual([]);
+  const few = labelled.replace("replicas: 3", "replicas: 2").replace("spec:\n", `spec:\n${claims}`);
+  expect(await findRootCauses({ "zoo.cfg": config, "zk.yaml": few })).toMatchObject([
+    { kind: "scaled-down", count: 2 },
+  ]);
+});
+
+test("a scaled-down StatefulSet does not hide that the remaining pods have no quorum", async () => {
+  const log = logOf(1, [0, "LOOKING"], ...[1, 20, 60].map((at): LogEntry => [at, "Notification time out: 60000 ms"]));
+  const found = await findRootCauses({ "zk-0.log": log, "zoo.cfg": config, "sets.txt": statefulSetList("2/2") });
+  expect(found.map(({ kind }) => kind)).toContain("no-quorum");
+});

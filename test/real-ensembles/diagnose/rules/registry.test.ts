@@ -1,0 +1,41 @@
+import { readdirSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { describe, expect, test } from "vitest";
+import { findingKinds } from "../../../../src/real-ensembles/diagnose/model/finding-kinds.ts";
+import { cfg } from "../support/log-builder.ts";
+import { checkInvalid, checkValid, requireCases } from "../support/test-rule.ts";
+
+test("every kind of finding has exactly one call of testRule", () => {
+  const tested = readdirSync(import.meta.dirname, { recursive: true, encoding: "utf8" })
+    .filter((file) => file.endsWith(".test.ts"))
+    .flatMap((file) => [...readFileSync(join(import.meta.dirname, file), "utf8").matchAll(/^testRule\("([^"]+)"/gm)])
+    .map(([, kind]) => kind);
+  expect(tested.sort()).toEqual([...findingKinds].sort());
+});
+
+describe("testRule fails", () => {
+  const even = { name: "", files: { "zoo.cfg": cfg([1, 2, 3, 4]) }, finding: { severity: "warning" } } as const;
+  const odd = { ...even, files: { "zoo.cfg": cfg([1, 2, 3]) } };
+
+  test("if a kind has no valid case or no invalid case", () => {
+    expect(() => requireCases("even-ensemble", { valid: [], invalid: [even] })).toThrow("no valid case");
+    expect(() => requireCases("even-ensemble", { valid: [odd], invalid: [] })).toThrow("no invalid case");
+  });
+
+  test("if a valid case is reported", async () => {
+    await checkValid("even-ensemble", odd);
+    await expect(checkValid("even-ensemble", even)).rejects.toThrow();
+  });
+
+  test("if a case has a file that is not understood", async () => {
+    const files = { ...odd.files, "notes.txt": "Nothing about the servers.\n" };
+    await expect(checkValid("even-ensemble", { name: "", files })).rejects.toThrow("not used");
+  });
+
+  test("if an invalid case is not reported as described", async () => {
+    await checkInvalid("even-ensemble", even);
+    await expect(checkInvalid("even-ensemble", odd)).rejects.toThrow();
+    await expect(checkInvalid("even-ensemble", { ...even, finding: { severity: "error" } })).rejects.toThrow();
+    await expect(checkInvalid("even-ensemble", { ...even, explains: ["no-quorum"] })).rejects.toThrow();
+  });
+});

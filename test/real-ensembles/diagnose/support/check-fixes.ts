@@ -1,0 +1,81 @@
+/** Checks that each fix agrees with its report. `testRule` applies it to every case, and cuts.test.ts to every recording. */
+import type { Diagnosis, Situation } from "../../../../src/real-ensembles/diagnose/model/diagnosis.ts";
+import type { Finding } from "../../../../src/real-ensembles/diagnose/model/finding.ts";
+import { unknownSituation } from "../../../../src/real-ensembles/diagnose/report/check-fix.ts";
+import { describeFinding } from "../../../../src/real-ensembles/diagnose/report/describe-finding.ts";
+import { diagnoseMessagesOf } from "../../../../src/real-ensembles/diagnose/report/translations.ts";
+
+/** What is true of the servers. It is taken from the findings, not from the `situation` that is under test. */
+interface Truth {
+  readonly running: readonly number[];
+  /** The servers of a quorum that has none to spare. */
+  readonly bare: readonly number[];
+}
+
+const everyServer = Array.from({ length: 10 }, (_, sid) => sid);
+
+/** Few cases have servers that run or a bare quorum, so every fix is also written for this situation. */
+const worstCase: Situation = { ...unknownSituation, running: everyServer, needed: everyServer, isCertain: true };
+
+/** Returns a line for each disagreement. */
+export function findBadFixes(diagnosis: Diagnosis, files: Readonly<Record<string, string>>): string[] {
+  if (diagnosis.ensembles) return diagnosis.ensembles.flatMap((one) => findBadFixes(one, files));
+  const input = Object.values(files).join("\n");
+  const worst = { situation: worstCase };
+  return diagnosis.findings.flatMap((finding) => {
+    const [fix, chinese] = fixesOf(finding, diagnosis);
+    const faults = checkText(fix, input);
+    if (!finding.past) {
+      faults.push(...checkServers(fix, chinese, truthOf(diagnosis)));
+      faults.push(...checkServers(...fixesOf(finding, worst), { running: everyServer, bare: everyServer }));
+    }
+    return faults.map((fault) => `the fix for ${finding.kind} ${fault}`);
+  });
+}
+
+function fixesOf(finding: Finding, diagnosis: Pick<Diagnosis, "situation">): [english: string, chinese: string] {
+  const fixIn = (language: "en" | "zh-CN") => describeFinding(finding, diagnoseMessagesOf(language), diagnosis).fix;
+  return [fixIn("en"), fixIn("zh-CN")];
+}
+
+function truthOf({ service, findings }: Diagnosis): Truth {
+  const serving = service.isSeen ? [service.leader ?? [], service.following].flat() : [];
+  const problems = findings.filter(({ past }) => !past);
+  const running = problems.flatMap((one) => {
+    if (one.kind === "unreachable") return one.peerRuns ? one.peers : [];
+    return one.kind === "left-out" || (one.kind === "not-serving" && one.isUp) ? one.sids : [];
+  });
+  const bare = problems.flatMap((one) => {
+    const { without = [], left = [], support } = ("standing" in one && one.standing) || {};
+    const isBare = without.length > 0 && support?.unit === "votes" && !support.guessed && support.have === support.need;
+    return isBare && left.every((sid) => serving.includes(sid)) ? left : [];
+  });
+  return { running: [...serving, ...running], bare };
+}
+
+function sidsAfter(verb: RegExp, fix: string): number[] {
+  const step = new RegExp(`${verb.source} (?:at least \\d of |only |leader )?((?:S\\d+(?:, | and |、)?)+)`, "gi");
+  return [...fix.matchAll(step)].flatMap(([, list = ""]) => list.match(/\d+/g)?.map(Number) ?? []);
+}
+
+function checkServers(fix: string, chinese: string, { running, bare }: Truth): string[] {
+  const started = [...sidsAfter(/(?<!not )\bstart/, fix), ...sidsAfter(/(?<!重新|不要再)启动/, chinese)];
+  const needless = /\bstop (?:S\d|all|the server)/i.test(fix) ? [] : started.filter((sid) => running.includes(sid));
+  const stopsAll = /(?<!future, )\brestart the (?:\w+ )?(?:servers|pods)/i.test(fix.replace(/Do not restart.*/, ""));
+  const stopped = stopsAll ? bare : sidsAfter(/\b(?:restart|stop)/, fix).filter((sid) => bare.includes(sid));
+  const warns = /^(?:Do not restart.*\n)?Caution: .* ends the quorum/.test(fix) && /^(?:暂时.*\n)?注意：/.test(chinese);
+  return [
+    ...needless.map((sid) => `starts S${sid}, which runs: ${fix} ${chinese}`),
+    ...(stopped.length > 0 && !warns ? [`ends the quorum without a warning: ${fix}`] : []),
+  ];
+}
+
+function checkText(fix: string, input: string): string[] {
+  const replaced = [...fix.matchAll(/\breplace (localhost|[\d.]{7,}|\[::\])/gi)].map(([, text = ""]) => text);
+  const isOldImage = /\bzookeeper:3\.(?:4\.(?:\d|1[0-3])|5\.[0-7]|6\.0)\b/.test(input);
+  return [
+    ...replaced.filter((text) => !input.includes(text)).map((text) => `replaces ${text}, which was not seen`),
+    ...(isOldImage && fix.includes("ZOO_CFG_EXTRA") ? ["uses ZOO_CFG_EXTRA, which the image does not read"] : []),
+    ...(/\n\d+\. .*Caution|[^\n]Caution|[^\n]Do not restart/s.test(fix) ? [`has a late warning: ${fix}`] : []),
+  ];
+}

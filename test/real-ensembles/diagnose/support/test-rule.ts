@@ -1,0 +1,131 @@
+/** Tests one kind of finding through the whole pipeline: file classification, readers, rules, engine and messages. */
+import { describe, expect, test } from "vitest";
+import { languages } from "../../../../src/core/messages/languages.ts";
+import { blocksToMarkdown } from "../../../../src/core/render/markdown.ts";
+import { createMemoryAccess } from "../../../../src/library/in-memory-files.ts";
+import type { Diagnosis } from "../../../../src/real-ensembles/diagnose/model/diagnosis.ts";
+import type { Finding, Severity } from "../../../../src/real-ensembles/diagnose/model/finding.ts";
+import { buildDiagnosisBlocks } from "../../../../src/real-ensembles/diagnose/report/render-report.ts";
+import { diagnoseMessagesOf } from "../../../../src/real-ensembles/diagnose/report/translations.ts";
+import { rules } from "../../../../src/real-ensembles/diagnose/rules/index.ts";
+import { diagnose } from "../../../../src/wiring/diagnose.ts";
+import { checkMessages, checkProblemIsReported } from "./check-finding.ts";
+import { findBadFixes } from "./check-fixes.ts";
+import { samples } from "./samples.ts";
+
+type Kind = Finding["kind"];
+type FindingOf<K extends Kind> = Finding & { readonly kind: K };
+/** The text of each file, by its path. */
+export type Files = Readonly<Record<string, string>>;
+
+/** A near miss: an input that resembles an invalid case, but must not be reported. */
+interface ValidCase {
+  readonly name: string;
+  readonly files: Files;
+}
+
+/** An input that must be reported exactly once, and not as the consequence of another finding. */
+interface InvalidCase<K extends Kind> extends ValidCase {
+  /** Fields that the finding must have. Assert data here, never wording. */
+  readonly finding: Omit<DeepPartial<FindingOf<K>>, "evidence"> & {
+    readonly severity: Severity;
+    /** All quoted lines, as "file:line". */
+    readonly evidence?: readonly string[];
+  };
+  /** The kinds of all findings that are marked as explained, in alphabetical order. Default: none. */
+  readonly explains?: readonly Kind[];
+}
+
+type DeepPartial<T> = T extends object ? { readonly [Key in keyof T]?: DeepPartial<T[Key]> } : T;
+
+interface RuleCases<K extends Kind> {
+  readonly valid: readonly ValidCase[];
+  readonly invalid: readonly InvalidCase<K>[];
+}
+
+/** Declares the tests of one kind. Call it at the start of a line, where rules/registry.test.ts looks for it. */
+export function testRule<K extends Kind>(kind: K, cases: RuleCases<NoInfer<K>>): void {
+  requireCases(kind, cases);
+  describe(kind, () => {
+    for (const valid of cases.valid) test(`is not reported if ${valid.name}`, () => checkValid(kind, valid));
+    for (const invalid of cases.invalid) test(`is reported if ${invalid.name}`, () => checkInvalid(kind, invalid));
+  });
+}
+
+/** Throws unless a kind has at least one valid and one invalid case. */
+export function requireCases<K extends Kind>(kind: K, { valid, invalid }: RuleCases<K>): void {
+  if (valid.length === 0) throw new Error(`${kind} has no valid case`);
+  if (invalid.length === 0) throw new Error(`${kind} has no invalid case`);
+}
+
+export async function checkValid(kind: Kind, { files }: ValidCase): Promise<void> {
+  const diagnosis = await diagnoseFiles(files);
+  expect([...diagnosis.findings, ...diagnosis.explained].filter((found) => found.kind === kind)).toEqual([]);
+  checkDeclarations(diagnosis);
+  checkRendering(diagnosis);
+  expect(findBadFixes(diagnosis, files)).toEqual([]);
+}
+
+export async function checkInvalid<K extends Kind>(kind: K, expected: InvalidCase<K>): Promise<void> {
+  const diagnosis = await diagnoseFiles(expected.files);
+  const reported = diagnosis.findings
+    .filter((found) => found.kind === kind)
+    .map((found) => ({ ...found, evidence: found.evidence.map(({ file, line }) => `${file}:${line}`) }));
+  expect(reported, `all findings: ${kindsOf(diagnosis.findings)}`).toMatchObject([expected.finding]);
+  expect(kindsOf(diagnosis.explained)).toEqual(expected.explains ?? []);
+  for (const finding of diagnosis.findings.filter((found) => found.kind === kind)) {
+    checkMessages(finding);
+    // root-causes.test.ts already mixes the kinds that have samples.
+    const hasSample = samples.some((sample) => sample.kind === kind);
+    if (finding.severity === "error" && !hasSample) checkProblemIsReported([finding], samples, 300);
+  }
+  checkDeclarations(diagnosis);
+  checkRendering(diagnosis);
+  expect(findBadFixes(diagnosis, expected.files)).toEqual([]);
+}
+
+/** Checks every finding against the severities and the basis that its rule declares. */
+function checkDeclarations({ findings, explained }: Pick<Diagnosis, "findings" | "explained">): void {
+  for (const finding of [...findings, ...explained]) {
+    if (!finding.past)
+      expect(rules.of(finding).severities, `severities of ${finding.kind}`).toContain(finding.severity);
+    expect(finding.basis, `basis of ${finding.kind}`).toMatch(/^(?:observed|inferred)$/);
+  }
+}
+
+function kindsOf(findings: readonly Finding[]): Kind[] {
+  return [...new Set(findings.map(({ kind }) => kind))].sort();
+}
+
+export async function diagnoseFiles(files: Files): Promise<Diagnosis> {
+  async function* chunksOf(file: string) {
+    const text = files[file];
+    if (text === undefined) throw new Error(`the case has no file ${file}`);
+    if (text !== "") yield Buffer.from(text);
+  }
+  // Snapshots and transaction logs are given as Latin-1 text.
+  const bytes = Object.fromEntries(
+    Object.entries(files).flatMap(([file, text]) =>
+      file.includes("version-2/") ? [[file, Buffer.from(text, "latin1")]] : [],
+    ),
+  );
+  const open = (file: string) => ({ file, chunks: chunksOf(file) });
+  const {
+    diagnosis,
+    unusableFileErrors: others,
+    faults,
+  } = await diagnose(Object.keys(files), open, 0, { warn() {}, skew() {} }, { disks: createMemoryAccess(bytes) });
+  // A file that is not understood would make any valid case pass.
+  expect([...others, ...faults], "files that were not used").toEqual([]);
+  return diagnosis;
+}
+
+/** Renders every finding, including the explained ones, in every language. */
+function checkRendering(diagnosis: Diagnosis): void {
+  const all = { ...diagnosis, findings: [...diagnosis.findings, ...diagnosis.explained] };
+  for (const language of languages) {
+    const report = blocksToMarkdown(buildDiagnosisBlocks(all, diagnoseMessagesOf(language)));
+    expect(report).not.toMatch(/undefined|NaN|\[object /);
+    expect(report).toMatch(language === "en" ? /[a-z]/ : /\p{Script=Han}/u);
+  }
+}

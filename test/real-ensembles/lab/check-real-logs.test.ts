@@ -1,0 +1,39 @@
+import { expect, test } from "vitest";
+import { planLab } from "../../../src/real-ensembles/lab/plan.ts";
+import type { LabRun } from "../../../src/real-ensembles/lab/verdict.ts";
+import { loadCluster } from "../../../src/wiring/input/load-scenario.ts";
+import { readLabLogs } from "../../../src/wiring/logs/lab-logs.ts";
+import { fakeIo } from "../../cli/fake-io.ts";
+
+const election = ["LOOKING", "New election. My id = 2, proposed zxid=0x0"];
+const vote = (from: number, leader: number, state = "LOOKING") =>
+  `Notification: my state:LOOKING; n.sid:${from}, n.state:${state}, n.leader:${leader}, n.round:0x1, n.peerEpoch:0x0, n.zxid:0x0, message format version:0x2, n.config version:0x0`;
+const twoVotes = [...election, vote(2, 2), vote(1, 2)];
+
+/** Returns the lines of the log of S2 that contradict the algorithm. At first, S2 lists S1 to S3 of five servers. */
+async function findDivergences(messages: string[], listChanges: LabRun["listChanges"] = []): Promise<string[]> {
+  const io = fakeIo({});
+  const plan = planLab(await loadCluster("grow-badly", {}, { io: { ...io, notes: io.stderr }, notify: () => {} }));
+  const lines = messages.map((message, index) => {
+    const time = new Date(Date.UTC(2024, 0, 1) + index * 300).toISOString().replace("T", " ").replace(".", ",");
+    return `${time.slice(0, -1)} [myid:2] - INFO  [QuorumPeer[myid=2]:FastLeaderElection@1] - ${message}\n`;
+  });
+  const logs = [{ file: "server-2/zookeeper.log", text: lines.join(""), preludeLines: 0 }];
+  const { tally } = await readLabLogs(plan, { logs, listChanges }, () => {});
+  return tally.divergences.map(({ record }) => messages[record.line - 1] ?? "");
+}
+
+test("a decision is checked against the member list that the server had at that time", async () => {
+  const log = [...twoVotes, "LEADING"];
+  const growAfter = (afterLine: number) => [{ sid: 2, afterLine, members: [1, 2, 3, 4, 5] }];
+  expect(await findDivergences(log, growAfter(log.length))).toEqual([]);
+  expect(await findDivergences(log, growAfter(0))).toEqual(["LEADING"]);
+});
+
+test("a better vote for an unlisted server may keep a real server from deciding", async () => {
+  const [unlisted, timeout] = [vote(3, 5, "FOLLOWING"), "Notification time out: 400 ms"];
+  const quorum = [...election, vote(1, 2), vote(2, 2)];
+  expect(await findDivergences([...quorum, unlisted, timeout])).toEqual([]);
+  expect(await findDivergences([...quorum, unlisted, "LEADING"])).toEqual([]);
+  expect(await findDivergences([...quorum, unlisted, timeout, "LEADING"])).toEqual(["LEADING"]);
+});

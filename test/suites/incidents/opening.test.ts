@@ -1,0 +1,22 @@
+/** Compares the first paragraph of the report with the truth of each recorded incident. */
+
+import { readdirSync } from "node:fs";
+import { describe, expect, test } from "vitest";
+import { diagnose } from "../../../src/index.ts";
+import { sample } from "../../support/tiers.ts";
+import { degrade, readRun } from "./degrade.mjs";
+
+const root = "fixtures/incidents";
+
+describe.each(sample(readdirSync(root).sort()))("%s", (name) => {
+  const run = readRun(`${root}/${name}`);
+  const { final, writes } = run.truth;
+
+  test.each(["intact", "only-witness", "tail-200"])("as %s, the first paragraph is true", async (kind) => {
+    const { files } = degrade(run, kind) ?? expect.unreachable();
+    const [opening = ""] = (await diagnose(files, { width: 1000 })).split("\n");
+    expect(opening).not.toContain(final.leader === null ? "The ensemble works" : "The ensemble does not work");
+    if (writes.missing === 0) expect(opening).not.toContain("were lost");
+    else if (writes.missing > 0 && kind === "intact") expect(opening).toContain("lost");
+  });
+});

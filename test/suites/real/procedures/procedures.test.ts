@@ -1,0 +1,96 @@
+// Rehearses the procedures of `diagnose` that move or remove data. Each test causes a fault on real servers, runs the
+// built program on their files, performs the printed steps, and compares every server's tree with what must survive.
+import * as fs from "node:fs";
+import { dirname, join } from "node:path";
+import { expect, test, vi } from "vitest";
+import { type Advice, joinLines, layOutAdvice } from "../../../../src/real-ensembles/diagnose/messages/advice.ts";
+import * as procedures from "../../../../src/real-ensembles/diagnose/messages/procedures.en.ts";
+import type { Diagnosis } from "../../../../src/real-ensembles/diagnose/model/diagnosis.ts";
+import { describeFinding } from "../../../../src/real-ensembles/diagnose/report/describe-finding.ts";
+import { diagnoseMessagesOf } from "../../../../src/real-ensembles/diagnose/report/translations.ts";
+import { runProgram } from "../../../cli/run-program.ts";
+import { Deployment } from "./deployment.ts";
+import { type Fault, joinThree, type Rehearsal, rehearsals } from "./rehearsals.ts";
+import { performSteps } from "./steps.ts";
+
+// The spies show which procedure a fix comes from.
+vi.mock("../../../../src/real-ensembles/diagnose/messages/procedures.en.ts", { spy: true });
+
+const exported = { ...procedures };
+
+test("every procedure that stops a server or changes its files has a rehearsal", () => {
+  // This one has no steps to perform. It only asks the operator to copy and read files.
+  const names = Object.keys(exported).filter((name) => name !== "saveAbandonedWrites");
+  expect(new Set(rehearsals.map(({ procedure }) => procedure))).toEqual(new Set(names));
+});
+
+for (const rehearsal of rehearsals) {
+  test(`${rehearsal.procedure} works if ${rehearsal.title}`, async () => {
+    const deployment = await Deployment.create(rehearsal.servers, rehearsal.proxied);
+    const fault = await rehearsal.cause(deployment);
+    await performSteps(deployment, await diagnose(deployment, rehearsal, fault), rehearsal.useAlternative);
+    await expectRecovered(deployment, fault);
+  });
+}
+
+test("the comparison fails if servers are joined without the step that empties them", async () => {
+  const deployment = await Deployment.create(joinThree.servers);
+  const fault = await joinThree.cause(deployment);
+  const steps = await diagnose(deployment, joinThree, fault);
+  await performSteps(
+    deployment,
+    steps.filter((step) => !/remove those version-2 folders|Mode: leader/.test(step)),
+  );
+  await expect(expectRecovered(deployment, fault)).rejects.toThrow(/^the tree of S\d/);
+});
+
+test("a step with changed wording is not performed", async () => {
+  const deployment = await Deployment.create(1);
+  await expect(performSteps(deployment, ["Stop S1 and remove its data."])).rejects.toThrow("no action for this step");
+});
+
+/** Runs the built program, and returns the numbered steps that it prints for the rehearsal's finding. */
+async function diagnose(deployment: Deployment, { kind, procedure }: Rehearsal, fault: Fault): Promise<string[]> {
+  const cwd = join(deployment.ensemble.folder, "input");
+  const input = fault.input ?? collectLogsAndConfigs(deployment);
+  for (const [name, content] of Object.entries(input)) {
+    fs.mkdirSync(dirname(join(cwd, name)), { recursive: true });
+    fs.writeFileSync(join(cwd, name), content);
+  }
+  const run = (format: string) =>
+    runProgram(["diagnose", ...Object.keys(input), "-f", format, "--lang", "en"], { cwd });
+  const [json, annotations] = await Promise.all([run("json"), run("github")]);
+  expect(json.out, json.err).not.toBe("");
+  const { findings, situation }: Diagnosis = JSON.parse(json.out);
+  const finding = findings.find((each) => each.kind === kind);
+  if (!finding) throw new Error(`diagnose did not report ${kind}:\n${annotations.out}`);
+
+  // The JSON has no text, so the fix is rendered here. It must be what the program prints, and use the procedure.
+  const { fix } = describeFinding(finding, diagnoseMessagesOf("en"), situation && { situation });
+  // The program calls a server by the name of its folder if no log shows its id.
+  expect(decodeURIComponent(annotations.out).replace(/server-(\d)(?!\/)/g, "S$1")).toContain(fix);
+  const { results } = vi.mocked(exported[procedure] as () => Advice).mock;
+  expect(
+    results.some(({ value }) => fix.includes(joinLines(layOutAdvice(value, { running: [] })).trim())),
+    `${procedure} is in the fix: ${fix}`,
+  ).toBe(true);
+  // If the fix offers the procedures A and B, the rehearsal takes A.
+  const [first = ""] = fix.split("\nB: ");
+  return first.match(/(?<=^\d+\. ).*/gm) ?? [];
+}
+
+function collectLogsAndConfigs({ ensemble, sids }: Deployment): Record<string, string> {
+  const files = sids.flatMap((sid) => [
+    [`server-${sid}/zookeeper.log`, ensemble.server(sid).readLog()],
+    [`server-${sid}/zoo.cfg`, fs.readFileSync(ensemble.server(sid).configFile, "utf8")],
+  ]);
+  return Object.fromEntries(files.filter(([, text]) => text !== ""));
+}
+
+/** Checks that every server has exactly the surviving nodes, and gets a new write. It starts no server. */
+async function expectRecovered(deployment: Deployment, { survivors, check }: Fault): Promise<void> {
+  for (const sid of deployment.sids) await deployment.waitForMode(sid);
+  check?.();
+  const expected = { ...survivors, ...(await deployment.write(1, "afterwards")) };
+  for (const sid of deployment.sids) expect(await deployment.readTree(sid), `the tree of S${sid}`).toEqual(expected);
+}

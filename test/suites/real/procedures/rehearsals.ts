@@ -1,0 +1,423 @@
+/** The faults with which the procedures of `diagnose` are rehearsed. */
+import * as fs from "node:fs";
+import { basename, dirname, join } from "node:path";
+import { expect } from "vitest";
+import type * as procedures from "../../../../src/real-ensembles/diagnose/messages/procedures.en.ts";
+import type { Finding } from "../../../../src/real-ensembles/diagnose/model/finding.ts";
+import type { Tree } from "../zookeeper-client.ts";
+import { type Deployment, spare, zxidOfFile } from "./deployment.ts";
+
+export interface Fault {
+  /** The nodes that every server must have after the procedure. No server may have any others. */
+  readonly survivors: Tree;
+  /** The input of `diagnose`, as texts by file name. The default is the log and the zoo.cfg of every server. */
+  readonly input?: Readonly<Record<string, string | Uint8Array>>;
+  /** Checks a further promise of the procedure, after all servers serve again. */
+  readonly check?: () => void;
+}
+
+export interface Rehearsal {
+  readonly procedure: keyof typeof procedures;
+  readonly title: string;
+  readonly servers: number;
+  /** The kind of the finding whose fix is performed. */
+  readonly kind: Finding["kind"];
+  readonly proxied?: boolean;
+  /** Whether to choose the second option at a step that offers two. */
+  readonly useAlternative?: boolean;
+  readonly cause: (deployment: Deployment) => Promise<Fault>;
+}
+
+/** Starts servers, and writes the data to keep. Reading it back makes sure that each of them has it. */
+async function serveWithData(deployment: Deployment, sids = deployment.sids, name = "keep"): Promise<Tree> {
+  await deployment.serve(sids);
+  const nodes = await deployment.write(sids[0] ?? 1, name);
+  for (const sid of sids) expect(await deployment.readTree(sid)).toMatchObject(nodes);
+  return nodes;
+}
+
+const readLog = (deployment: Deployment, sid: number) => deployment.ensemble.server(sid).readLog();
+const lastLogFile = (deployment: Deployment, sid: number) => deployment.dataFiles(sid, "log").at(-1) ?? "";
+
+/** Runs every server standalone. S1 has the data to keep and the fewest writes, so it would lose an election. */
+async function runSeparately(
+  deployment: Deployment,
+  serverLines: (sid: number) => string[] = () => [],
+): Promise<Fault> {
+  for (const sid of deployment.sids) deployment.setServerLines(sid, serverLines(sid));
+  await deployment.serve();
+  for (const sid of deployment.except(1)) await deployment.write(sid, `other-${sid}`, 4 + sid);
+  return { survivors: await deployment.write(1, "keep") };
+}
+
+/** Lets S1 follow a leader that lacks its data, and log some newer writes. */
+async function overwriteFirstServer(deployment: Deployment): Promise<void> {
+  const later = await serveWithData(deployment, [1], "later");
+  expect(await deployment.readTree(1)).toEqual(later);
+}
+
+/** Stops all servers, empties S2 and S3, and lets those two elect a leader. */
+async function emptyMajority(deployment: Deployment): Promise<void> {
+  await deployment.stop();
+  deployment.removeData([2, 3]);
+  await deployment.serve([2, 3]);
+}
+
+/** Stops S1, and creates the transaction log of 0 bytes that a full disk leaves. Returns the file's path. */
+async function leaveEmptyLog(deployment: Deployment): Promise<string> {
+  const [, zxid = ""] = /^Zxid: (\w+)/m.exec(await deployment.ensemble.server(1).sendCommand("srvr")) ?? [];
+  await deployment.stop([1]);
+  const file = join(dirname(lastLogFile(deployment, 1)), `log.${(BigInt(zxid) + 1n).toString(16)}`);
+  fs.writeFileSync(file, "");
+  await deployment.startAndFail([1]);
+  return file;
+}
+
+/** Writes more nodes on the standalone S1, and damages the transaction log that has them. */
+async function damageLastLog(deployment: Deployment): Promise<void> {
+  await serveWithData(deployment, [1], "later");
+  await deployment.stop();
+  const file = lastLogFile(deployment, 1);
+  const bytes = fs.readFileSync(file);
+  fs.writeFileSync(file, bytes.fill("x", bytes.indexOf("/later/1"), bytes.indexOf("/later/1") + 4));
+  await deployment.startAndFail([1]);
+}
+
+/** Sets dataLogDir on a server that has its transaction logs in dataDir. */
+async function addDataLogDir(deployment: Deployment): Promise<Fault> {
+  deployment.set(1, "dataLogDir", undefined);
+  const survivors = await serveWithData(deployment);
+  await deployment.stop();
+  deployment.set(1, "dataLogDir", deployment.createFolder());
+  await deployment.startAndFail([1]);
+  return { survivors };
+}
+
+/** Runs a standalone server on the client port of S1, so that S1 cannot start. */
+async function occupyClientPort(deployment: Deployment, sharedKeys: readonly string[]): Promise<Fault> {
+  const survivors = await serveWithData(deployment, [2, 3]);
+  // The path tells `diagnose` that the standalone server runs on the host of S1.
+  deployment.set(spare, "dataDir", join(deployment.ensemble.server(1).folder, "standalone"));
+  deployment.set(spare, "dataLogDir", undefined);
+  for (const key of ["clientPort", ...sharedKeys]) deployment.set(spare, key, deployment.get(1, key));
+  await deployment.start([spare]);
+  await deployment.ensemble.waitFor("the standalone server", () => deployment.askMode(1));
+  await deployment.write(1, "standalone", 9);
+  await deployment.start([1]);
+  await deployment.ensemble.waitFor("S1 to exit", () => !deployment.isRunning(1));
+  const logs = deployment.sids.map((sid) => [`server-${sid}/zookeeper.log`, readLog(deployment, sid)]);
+  return { survivors, input: { ...Object.fromEntries(logs), "server-1/zookeeper.out": readLog(deployment, spare) } };
+}
+
+/** Removes a file from the dataDir of servers, or the whole dataDir, as a cleanup of /tmp would. All servers are down. */
+async function cleanUpTmp(deployment: Deployment, sids: readonly number[], file = ""): Promise<Fault> {
+  const survivors = await serveWithData(deployment);
+  await deployment.stop();
+  for (const sid of sids) fs.rmSync(join(deployment.dataDir(sid), file), { recursive: true });
+  await deployment.startAndFail(sids);
+  // `diagnose` prints this procedure only if the error has a path in /tmp, and only release 3.4 logs the path.
+  const logs = sids.map((sid) => [
+    `server-${sid}/zookeeper.log`,
+    deployment.ensemble.server(sid).readLog("latest").replace("myid file is missing", "/tmp/zookeeper/$&"),
+  ]);
+  return { survivors, input: Object.fromEntries(logs) };
+}
+
+export const joinThree: Rehearsal = {
+  procedure: "addStepsForExistingData",
+  title: "three servers ran standalone, because all their server lines had the same id",
+  servers: 3,
+  kind: "id-twice",
+  cause: (deployment) =>
+    runSeparately(deployment, (sid) =>
+      deployment.serverLines(sid).map((line) => line.replace(/^server\.\d/, "server.1").replace(/;.*/, "")),
+    ),
+};
+
+export const rehearsals: readonly Rehearsal[] = [
+  {
+    procedure: "resyncFromLeader",
+    title: "a follower cannot load its data, and misses writes",
+    servers: 3,
+    kind: "database",
+    async cause(deployment) {
+      await deployment.serve([2, 3]);
+      const earlier = await serveWithData(deployment);
+      await deployment.stop([1]);
+      fs.writeFileSync(join(deployment.dataDir(1), "version-2/currentEpoch"), "0");
+      await deployment.startAndFail([1]);
+      return { survivors: { ...earlier, ...(await deployment.write(2, "later")) } };
+    },
+  },
+  {
+    procedure: "joinServers",
+    title: "five standalone servers have different data",
+    servers: 5,
+    kind: "stand-alone",
+    cause: (deployment) => runSeparately(deployment),
+  },
+  joinThree,
+  {
+    procedure: "rebuildFrom",
+    title: "two emptied servers have elected a leader while the third was down",
+    servers: 3,
+    kind: "data-lost",
+    async cause(deployment) {
+      // The logs must show the zxids before the loss. A server logs its zxid only when it starts an election.
+      const disk = { currentEpoch: 1, acceptedEpoch: 1, snapshot: 0x1_0000_0005n, log: [] };
+      for (const sid of deployment.sids) deployment.ensemble.server(sid).writeDisk(disk);
+      const survivors = await serveWithData(deployment);
+      await emptyMajority(deployment);
+      await deployment.write(2, "later");
+      return { survivors };
+    },
+  },
+  {
+    procedure: "restoreLostData",
+    title: "the leader of two emptied servers has truncated the log of the third, and there is a backup",
+    servers: 3,
+    kind: "overwritten",
+    async cause(deployment) {
+      const survivors = await serveWithData(deployment);
+      deployment.backup = deployment.copyData(3);
+      await emptyMajority(deployment);
+      await deployment.serve([1]);
+      await deployment.write(2, "later");
+      return { survivors };
+    },
+  },
+  {
+    procedure: "rescueOverwritten",
+    title: "a standalone server has joined two empty servers",
+    servers: 3,
+    kind: "overwritten",
+    async cause(deployment) {
+      deployment.setServerLines(1, []);
+      const survivors = await serveWithData(deployment, [1]);
+      await deployment.stop([1]);
+      deployment.setServerLines(1, deployment.serverLines(1));
+      await deployment.serve([2, 3]);
+      await overwriteFirstServer(deployment);
+      return { survivors };
+    },
+  },
+  {
+    procedure: "rescueOverwritten",
+    title: "the leader of two emptied servers has sent a snapshot to the third",
+    servers: 3,
+    kind: "overwritten",
+    async cause(deployment) {
+      const survivors = await serveWithData(deployment);
+      await emptyMajority(deployment);
+      // A second election takes the emptied servers past the epoch of S1, which then gets a snapshot.
+      await deployment.stop([3]);
+      await deployment.serve([3, 2]);
+      await overwriteFirstServer(deployment);
+      return { survivors };
+    },
+  },
+  {
+    procedure: "removeEmptyLogs",
+    title: "a standalone server has an empty log, and `diagnose` gets the file",
+    servers: 1,
+    kind: "database",
+    async cause(deployment) {
+      const survivors = await serveWithData(deployment);
+      const name = basename(await leaveEmptyLog(deployment));
+      return { survivors, input: { "zk1.log": readLog(deployment, 1), [`version-2/${name}`]: "" } };
+    },
+  },
+  {
+    procedure: "removeEmptyLogs",
+    title: "a member has an empty log, and `diagnose` gets only that member's log",
+    servers: 2,
+    kind: "database",
+    async cause(deployment) {
+      const survivors = await serveWithData(deployment);
+      await leaveEmptyLog(deployment);
+      return { survivors, input: { "zk1.log": deployment.ensemble.server(1).readLog("latest") } };
+    },
+  },
+  {
+    procedure: "sortDataFiles",
+    title: "dataLogDir was added, and the operator moves the logs",
+    servers: 1,
+    kind: "database",
+    cause: addDataLogDir,
+  },
+  {
+    procedure: "sortDataFiles",
+    title: "dataLogDir was added, and the operator removes the setting",
+    servers: 1,
+    kind: "database",
+    useAlternative: true,
+    cause: addDataLogDir,
+  },
+  {
+    procedure: "loadLogWithGap",
+    title: "a transaction is missing from the middle of a standalone server's log",
+    servers: 1,
+    kind: "database",
+    async cause(deployment) {
+      const { "/keep/1": lost = "", ...survivors } = await serveWithData(deployment);
+      await deployment.stop();
+      const file = lastLogFile(deployment, 1);
+      const bytes = fs.readFileSync(file);
+      // After the file's header, each entry has an 8-byte checksum, a 4-byte length, the transaction and an end mark.
+      let [start, end] = [0, 16];
+      while (end < bytes.indexOf(lost)) [start, end] = [end, end + 13 + bytes.readInt32BE(end + 8)];
+      fs.writeFileSync(file, Buffer.concat([bytes.subarray(0, start), bytes.subarray(end)]));
+      // Only releases from 3.9.4 on refuse the gap, so their error is added to the log.
+      const log = readLog(deployment, 1);
+      const time = log.match(/^\d{4}-\S+ \S+/gm)?.at(-1);
+      const error = "Committed proposal cached out of order: 0x4 is not the next proposal of 0x2";
+      const check = () => expect(deployment.dataFiles(1, "snapshot").map(zxidOfFile).at(-1)).toBeGreaterThan(4n);
+      return {
+        survivors,
+        input: { "zk1.log": `${log}${time} [myid:] - ERROR [main:ZKDatabase@1] - ${error}\n` },
+        check,
+      };
+    },
+  },
+  {
+    procedure: "restoreFromBackup",
+    title: "a standalone server has a damaged log and a backup",
+    servers: 1,
+    kind: "database",
+    async cause(deployment) {
+      const survivors = await serveWithData(deployment);
+      deployment.backup = deployment.copyData(1);
+      await damageLastLog(deployment);
+      return { survivors };
+    },
+  },
+  {
+    procedure: "restoreFromBackup",
+    title: "a standalone server has a damaged log and no backup",
+    servers: 1,
+    kind: "database",
+    async cause(deployment) {
+      const survivors = await serveWithData(deployment);
+      // At its next start, the server writes a snapshot and begins a new log.
+      await deployment.stop();
+      await damageLastLog(deployment);
+      return { survivors };
+    },
+  },
+  {
+    procedure: "moveDataDir",
+    title: "a cleanup of /tmp has removed only the myid files",
+    servers: 2,
+    kind: "myid-missing",
+    cause: (deployment) => cleanUpTmp(deployment, [1, 2], "myid"),
+  },
+  {
+    procedure: "moveDataDir",
+    title: "a reboot has emptied /tmp on two servers, and the third is still down",
+    servers: 3,
+    kind: "myid-missing",
+    cause: (deployment) => cleanUpTmp(deployment, [2, 3]),
+  },
+  {
+    procedure: "separateDataDirs",
+    title: "two of three servers share a folder, which has the newest data",
+    servers: 3,
+    kind: "shared-folder",
+    async cause(deployment) {
+      const survivors = await serveWithData(deployment, [1, 2]);
+      await deployment.stop([2]);
+      for (const key of ["dataDir", "dataLogDir"]) deployment.set(2, key, deployment.get(1, key));
+      return { survivors };
+    },
+  },
+  {
+    procedure: "replaceStandalone",
+    title: "a standalone server uses the client port and the folders of a member",
+    servers: 3,
+    kind: "cannot-bind",
+    cause: (deployment) => occupyClientPort(deployment, ["dataDir", "dataLogDir"]),
+  },
+  {
+    procedure: "replaceStandalone",
+    title: "a standalone server uses only the client port of a member",
+    servers: 3,
+    kind: "cannot-bind",
+    cause: (deployment) => occupyClientPort(deployment, []),
+  },
+  {
+    procedure: "electNewestData",
+    title: "two servers were restored from older copies, and their leader rejects the third",
+    servers: 3,
+    kind: "ahead-of-leader",
+    proxied: true,
+    async cause(deployment) {
+      const { ensemble } = deployment;
+      const earlier = await serveWithData(deployment);
+      const copies = [2, 3].map((sid) => [sid, deployment.copyData(sid)] as const);
+      const later = await serveWithData(deployment, deployment.sids, "later");
+      await deployment.stop();
+      for (const [sid, copy] of copies) deployment.replaceData(sid, copy);
+      // A leader rejects a follower only until it has a quorum, so S2 must not reach S3 until S3 restarts.
+      for (const sid of deployment.sids) deployment.set(sid, "initLimit", "120");
+      const release = ensemble.hold((channel, from, to) => channel === "quorum" && from === 2 && to === 3);
+      await deployment.start([2, 3]);
+      await deployment.waitForLog(3, /LEADING/);
+      await deployment.waitForLog(2, /FOLLOWING/);
+      await deployment.start([1]);
+      await deployment.waitForLog(3, /ahead of the leader/);
+      const hasRestarted = () => !ensemble.server(3).readLog("latest").includes("ahead of the leader");
+      void ensemble.waitFor("S3 to restart", hasRestarted).then(release, () => {});
+      // The zoo.cfg files are left out, because the proxies make them differ.
+      const logs = deployment.sids.map((sid) => [`zk${sid}.log`, readLog(deployment, sid)]);
+      return { survivors: { ...earlier, ...later }, input: Object.fromEntries(logs) };
+    },
+  },
+  {
+    procedure: "initializeEnsemble",
+    title: "a new ensemble has db.autocreate=false",
+    servers: 3,
+    kind: "no-database",
+    async cause(deployment) {
+      for (const sid of deployment.sids) deployment.set(sid, "db.autocreate", "false");
+      await deployment.start(deployment.sids);
+      for (const sid of deployment.sids) await deployment.waitForLog(sid, /New election/);
+      return { survivors: {} };
+    },
+  },
+  {
+    procedure: "replaceContainer",
+    title: "a stopped container has its data inside",
+    servers: 1,
+    kind: "aborted",
+    async cause(deployment) {
+      const survivors = await serveWithData(deployment);
+      await deployment.stop();
+      const error = 'docker: Error response from daemon: Conflict. The container name "/zookeeper" is already in use.';
+      return { survivors, input: { "terminal.txt": `$ docker run -d --name zookeeper zookeeper:3.8\n${error}\n` } };
+    },
+  },
+  {
+    procedure: "freeDiskSpace",
+    title: "a full disk has truncated the three newest snapshots of a standalone server",
+    servers: 1,
+    kind: "disk-failed",
+    async cause(deployment) {
+      deployment.set(1, "snapCount", "10");
+      await deployment.serve();
+      const survivors: Tree = {};
+      while (deployment.dataFiles(1, "snapshot").length < 9) {
+        Object.assign(survivors, await deployment.write(1, `keep-${Object.keys(survivors).length}`));
+      }
+      const [, zxid = ""] = /^Zxid: 0x(\w+)/m.exec(await deployment.ensemble.server(1).sendCommand("srvr")) ?? [];
+      await deployment.stop();
+      for (const file of deployment.dataFiles(1, "snapshot").slice(-3)) fs.truncateSync(file, 100);
+      // The server writes this snapshot when it starts. Writing to /dev/full fails as on a full disk.
+      const next = join(deployment.dataDir(1), `version-2/snapshot.${zxid}`);
+      fs.rmSync(next, { force: true });
+      fs.symlinkSync("/dev/full", next);
+      await deployment.startAndFail([1]);
+      fs.rmSync(next, { force: true });
+      return { survivors };
+    },
+  },
+];

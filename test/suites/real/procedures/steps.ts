@@ -1,0 +1,252 @@
+/**
+ * Performs the numbered steps that `diagnose` prints. A step must match an entry here word for word, so a change to a
+ * procedure fails its rehearsal until the entry does what the new text says.
+ */
+import { execFile } from "node:child_process";
+import * as fs from "node:fs";
+import { basename, delimiter, join } from "node:path";
+import { promisify } from "node:util";
+import { expect } from "vitest";
+import { findInstallation } from "../../../../src/real-ensembles/lab/node/installation.ts";
+import { type Deployment, spare, zxidOfFile } from "./deployment.ts";
+
+/** The server that the operator chooses as the source. It has the lowest id, so it loses every tie in an election. */
+const source = 1;
+
+interface Step {
+  readonly deployment: Deployment;
+  /** The servers that the step names, and the first of them. */
+  readonly sids: readonly number[];
+  readonly sid: number;
+  /** The text at the step's `{value}`. */
+  readonly value: string;
+  /** Whether to choose the second option, if the step offers two. */
+  readonly useAlternative: boolean;
+}
+
+/** Performs one step. Returns "done" if the step says that the remaining steps do not apply. */
+type Action = (step: Step) => unknown;
+
+const folders = "the version-2 folders (in dataDir, and in dataLogDir if that is set)";
+const mayHoldOnlyCopy = "may hold the only copy of some acknowledged writes";
+const askMode = "(echo srvr | nc HOST 2181)";
+
+/** The actions by the text of their steps. `{S}` stands for one or more servers, and `{value}` for any text. */
+const actions: Record<string, Action> = {
+  // Stopping and starting
+  "Stop {S}.": ({ deployment, sids }) => deployment.stop(sids),
+  "Stop {S}, if still running.": ({ deployment, sids }) => deployment.stop(sids),
+  "Stop all servers.": ({ deployment }) => deployment.stop(),
+  "Stop the clients, then stop all servers.": ({ deployment }) => deployment.stop(),
+  "Stop the standalone server (its log is {value}).": ({ deployment, value }) => {
+    expect(fs.readFileSync(join(deployment.ensemble.folder, "input", value), "utf8")).toContain(
+      "running in standalone mode",
+    );
+    return deployment.stop([spare]);
+  },
+  "Start {S}.": ({ deployment, sids }) => deployment.start(sids),
+  "Start {S}, if not running.": ({ deployment, sids }) => deployment.start(sids),
+  "Start {S}, and wait until {S} answers srvr with a Mode line.": ({ deployment, sids }) => deployment.serve(sids),
+  "Start all servers.": ({ deployment }) => deployment.start(deployment.sids),
+  "Start the remaining servers, then the clients.": ({ deployment }) => deployment.start(deployment.sids),
+  "Start {S}. Then start just enough other voting servers for a quorum, and no more: one in an ensemble of three, two in an ensemble of five.":
+    ({ deployment, sid }) => startBareQuorum(deployment, [sid]),
+  "Start every server that has data, if not running. Then start only as many of the empty servers as are needed for a quorum: more could elect a leader without the data.":
+    ({ deployment }) =>
+      startBareQuorum(
+        deployment,
+        deployment.sids.filter((sid) => deployment.dataFiles(sid).length > 0),
+      ),
+  [`Wait until there is a leader ${askMode}, then start the remaining servers.`]: async ({ deployment }) => {
+    await deployment.serve(deployment.sids.filter((sid) => deployment.isRunning(sid)));
+    await deployment.start(deployment.sids);
+  },
+  "With all servers up, restart {S}, so that the server with the newest data is elected.": async (step) => {
+    await step.deployment.start(step.deployment.sids);
+    await step.deployment.stop(step.sids);
+    await step.deployment.start(step.sids);
+  },
+  "If {S} uses other folders, start {S}. You are done.": async ({ deployment, sid }) => {
+    if (deployment.dataDir(sid) === deployment.dataDir(spare)) return undefined;
+    await deployment.start([sid]);
+    return "done";
+  },
+  [`If the data is not needed, or if the other servers have a leader ${askMode}, start {S}. You are done.`]: async ({
+    deployment,
+    sids,
+  }) => {
+    const modes = await Promise.all(deployment.except(...sids).map((sid) => deployment.askMode(sid)));
+    if (!modes.includes("leader")) return undefined;
+    await deployment.start(sids);
+    return "done";
+  },
+
+  // Checking
+  "Choose the server whose data you want to keep. This is the source server.": () => {},
+  "Look for the lost data on another server, on an old disk or in a backup. If there is no such copy, do not continue. The source server is the server with the newest copy, or any voting server if you use a disk or backup. To find the newest data, run zk-elect diagnose DIR1 DIR2, where each DIR has one server's dataDir and dataLogDir.":
+    ({ deployment }) => expect(deployment.backup).toBeDefined(),
+  [`Check that the other servers have a leader, and are a quorum without {S} ${askMode}. If not, do not continue.`]:
+    async ({ deployment, sid }) => {
+      expect(await Promise.all(deployment.except(sid).map((other) => deployment.waitForMode(other)))).toContain(
+        "leader",
+      );
+    },
+  [`Wait until {S} answers with Mode: leader ${askMode}. Check with zkCli.sh that your data is there.`]: async (step) =>
+    expect(await step.deployment.waitForMode(step.sid)).toBe("leader"),
+
+  // Copying
+  [`On {S}, copy ${folders} to a safe place.`]: ({ deployment, sids }) => copyToSafePlace(deployment, sids),
+  [`On {S}, copy ${folders} to another disk.`]: ({ deployment, sids }) => copyToSafePlace(deployment, sids),
+  [`On {S}, copy ${folders} to a safe place. Keep that backup: {S} ${mayHoldOnlyCopy}.`]: ({ deployment, sids }) =>
+    copyToSafePlace(deployment, [...new Set(sids)]),
+  [`On every server, copy ${folders} to a safe place. Keep that backup: any server ${mayHoldOnlyCopy}.`]: ({
+    deployment,
+  }) => copyToSafePlace(deployment, deployment.sids),
+  [`On the standalone server, copy ${folders} to a safe place.`]: ({ deployment }) =>
+    copyToSafePlace(deployment, [spare]),
+  "Copy /{value} to a safe place.": ({ deployment, value }) =>
+    fs.cpSync(`/${value}`, deployment.createFolder(), { recursive: true }),
+  "If you use a disk or backup, replace the version-2 folders of the source server with the folders from there.": ({
+    deployment,
+  }) => deployment.replaceData(source, deployment.backup),
+  "Replace the version-2 folders of {S} with those of an earlier backup. Without a backup, remove only the last log.* file: what was written to that file since the last snapshot is lost (nothing, if the file has 0 bytes).":
+    ({ deployment, sid }) =>
+      deployment.backup
+        ? deployment.replaceData(sid, deployment.backup)
+        : removeFiles(deployment.dataFiles(sid, "log").slice(-1)),
+  "On {S}, move log.* to the version-2 folder in dataLogDir, and snapshot.* to the one in dataDir. If all files are in dataDir, you can remove dataLogDir from zoo.cfg instead.":
+    ({ deployment, sid, useAlternative }) => {
+      if (useAlternative) return deployment.set(sid, "dataLogDir", undefined);
+      for (const file of deployment.dataFiles(sid)) {
+        const folder = basename(file).startsWith("log.") ? deployment.logDir(sid) : deployment.dataDir(sid);
+        fs.renameSync(file, join(folder, "version-2", basename(file)));
+      }
+    },
+
+  // Removing
+  "On {S}, remove those version-2 folders. Keep the myid file.": ({ deployment, sids }) => deployment.removeData(sids),
+  "On all servers other than {S}, remove those version-2 folders. Keep the myid files.": ({ deployment, sid }) =>
+    deployment.removeData(deployment.except(sid)),
+  "On every server, remove all files from those version-2 folders.": ({ deployment }) => {
+    const all = deployment.sids.flatMap((sid) => deployment.dataFolders(sid));
+    removeFiles(all.flatMap((folder) => fs.readdirSync(folder).map((name) => join(folder, name))));
+  },
+  "On {S}, remove from those folders every snapshot.* and log.* file whose hexadecimal suffix is greater than {value}. Keep all other files. If no snapshot.* or log.* file would remain, do not continue: you need a backup.":
+    ({ deployment, sid, value }) =>
+      removeFiles(deployment.dataFiles(sid).filter((file) => zxidOfFile(file) > BigInt(`0x${value}`))),
+  "On {S}, remove from those folders every snapshot.* and log.* file last modified at or after {value} (log time). Keep all other files. If no snapshot.* or log.* file would remain, do not continue: you need a backup.":
+    ({ deployment, sid, value }) =>
+      removeFiles(deployment.dataFiles(sid).filter((file) => fs.statSync(file).mtimeMs >= Date.parse(`${value}Z`))),
+  "On {S}, remove only {value} from version-2, and make room on the disk.": ({ deployment, sid, value }) =>
+    removeFiles(deployment.dataFiles(sid).filter((file) => basename(file) === value)),
+  "On {S}, remove only the empty log.* file from version-2.": ({ deployment, sid }) =>
+    removeFiles(deployment.dataFiles(sid, "log").filter((file) => fs.statSync(file).size === 0)),
+  "On {S}, run zkCleanup.sh {value}. This keeps three snapshots and the logs that they need.": async (step) => {
+    const { deployment, sid, value } = step;
+    const before = deployment.dataFiles(sid).length;
+    // Debian's libzookeeper-java has no scripts. This is the command that zkCleanup.sh runs.
+    const { java, classPath } = findInstallation(undefined, process.env);
+    const main = ["-cp", classPath.join(delimiter), "org.apache.zookeeper.server.PurgeTxnLog"];
+    const args = [deployment.logDir(sid), deployment.dataDir(sid), ...value.split(" ")];
+    await promisify(execFile)(java, [...main, ...args]);
+    expect(deployment.dataFiles(sid).length).toBeLessThan(before);
+  },
+
+  // Configuring
+  'Write the same server.N lines into zoo.cfg on every server (zkServer.sh prints the path after "Using config"). Add initLimit=10 and syncLimit=5 if these settings are missing. Write each server\'s own number into the myid file in its dataDir. Do not start any server yet.':
+    ({ deployment }) => configureAsEnsemble(deployment),
+  "Change the configuration as described above. Do not start any server yet.": ({ deployment }) =>
+    configureAsEnsemble(deployment),
+  "Set autopurge.purgeInterval=1 in zoo.cfg, so that old files are purged every hour.": ({ deployment }) => {
+    for (const sid of deployment.sids) deployment.set(sid, "autopurge.purgeInterval", "1");
+  },
+  "On every server, create an empty file named initialize in dataLogDir, or in dataDir if dataLogDir is not set. This allows one start with an empty database.":
+    ({ deployment }) => {
+      for (const sid of deployment.sids) fs.writeFileSync(join(deployment.logDir(sid), "initialize"), "");
+    },
+  // The installed release is the previous version. A later release, which would refuse the gap, is not run.
+  "Switch {S} to 3.9.2, or to its previous version, for one start.": () => {},
+
+  // Moving to new folders
+  "Set dataDir of {S}, and dataLogDir if that is set, to new folders that are not cleaned up. Keep the old folders.": ({
+    deployment,
+    sids,
+  }) => useNewFolders(deployment, sids),
+  "Give {S} a new dataDir each (and a new dataLogDir, if that is set), with its own myid file.": (step) => {
+    useNewFolders(step.deployment, step.sids);
+    writeMyids(step.deployment, step.sids);
+  },
+  "Write the server's id into the file myid in the new dataDir.": ({ deployment }) =>
+    writeMyids(deployment, [...deployment.oldFolders.keys()]),
+  [`If the old dataDir still has a version-2 folder, copy ${folders} from the old folders into the new ones.`]: ({
+    deployment,
+  }) => {
+    for (const [sid, old] of deployment.oldFolders) if (fs.existsSync(old[0] ?? "")) deployment.replaceData(sid, old);
+  },
+  [`Copy ${folders} from the old folders into the new folders of {S} only.`]: ({ deployment, sid }) =>
+    deployment.replaceData(sid, deployment.oldFolders.get(sid)),
+
+  // Docker is not run. S1 stands for the container, and its data folders for the container's file system.
+  "Copy dataDir and dataLogDir from the container to a safe place (docker cp).": ({ deployment }) =>
+    copyToSafePlace(deployment, [1]),
+  "Remove the container (docker rm). Create the new container without starting it (docker create).": ({ deployment }) =>
+    deployment.removeData([1]),
+  "Unless the new container mounts the same data, copy both folders into it (docker cp). The user that runs ZooKeeper must own them.":
+    ({ deployment }) => deployment.replaceData(1, deployment.safeCopies.get(1)),
+  "Start the new container (docker start).": ({ deployment }) => deployment.start([1]),
+};
+
+const matchers = Object.entries(actions).map(([text, action]) => {
+  const pattern = text
+    .replace(/[.*()|]/g, "\\$&")
+    .replace("{S}", "(?<servers>the source server|S\\d(?:(?:, | and )S\\d)*)")
+    .replaceAll("{S}", "\\k<servers>")
+    .replace("{value}", "(?<value>.+)");
+  return { pattern: new RegExp(`^${pattern}$`), action };
+});
+
+/** Performs steps in order, and throws at a step that it does not know. */
+export async function performSteps(deployment: Deployment, steps: readonly string[], useAlternative = false) {
+  for (const text of steps) {
+    const matcher = matchers.find(({ pattern }) => pattern.test(text));
+    if (!matcher) throw new Error(`steps.ts has no action for this step: ${text}`);
+    const { servers = "", value = "" } = matcher.pattern.exec(text)?.groups ?? {};
+    const sids = servers.match(/\d/g)?.map(Number) ?? [source];
+    const result = await matcher.action({ deployment, sids, sid: sids[0] ?? source, value, useAlternative });
+    if (result === "done") return;
+  }
+}
+
+/** Starts the given servers, and as many others as a quorum needs. It takes the highest ids, which win every tie. */
+async function startBareQuorum(deployment: Deployment, first: readonly number[]): Promise<void> {
+  const missing = Math.floor(deployment.sids.length / 2) + 1 - first.length;
+  const others = deployment.except(...first).reverse();
+  await deployment.start([...first, ...others.slice(0, Math.max(0, missing))]);
+}
+
+function copyToSafePlace(deployment: Deployment, sids: readonly number[]): void {
+  for (const sid of sids) deployment.safeCopies.set(sid, deployment.copyData(sid));
+}
+
+function removeFiles(paths: readonly string[]): void {
+  expect(paths, "the files that the step removes").not.toEqual([]);
+  for (const path of paths) fs.rmSync(path);
+}
+
+function writeMyids(deployment: Deployment, sids: readonly number[]): void {
+  for (const sid of sids) fs.writeFileSync(join(deployment.dataDir(sid), "myid"), `${sid}\n`);
+}
+
+function configureAsEnsemble(deployment: Deployment): void {
+  for (const sid of deployment.sids) deployment.setServerLines(sid, deployment.serverLines(sid));
+  writeMyids(deployment, deployment.sids);
+}
+
+function useNewFolders(deployment: Deployment, sids: readonly number[]): void {
+  for (const sid of sids) {
+    deployment.oldFolders.set(sid, deployment.dataFolders(sid));
+    for (const key of ["dataDir", "dataLogDir"]) {
+      if (deployment.get(sid, key) !== undefined) deployment.set(sid, key, deployment.createFolder());
+    }
+  }
+}

@@ -1,0 +1,82 @@
+/** Tests that the command lines in frozen/calls.txt keep their exit codes and their JSON fields. */
+import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterAll, expect, test } from "vitest";
+import { argumentsOf, run, runIn } from "../../cli/fake-io.ts";
+import { fakeNetwork, healthy } from "../../real-ensembles/status/recorded-servers.ts";
+import { formatFields, listFields, parseFields } from "./fields.ts";
+
+const frozen = join(import.meta.dirname, "frozen");
+const folder = mkdtempSync(join(tmpdir(), "zk-elect-released-"));
+cpSync(frozen, folder, { recursive: true });
+afterAll(() => rmSync(folder, { recursive: true }));
+
+const calls = readFileSync(join(frozen, "calls.txt"), "utf8")
+  .split("\n")
+  .filter((line) => /^\d/.test(line))
+  .map(parseCall);
+
+function parseCall(line: string) {
+  const [promised = "", command = ""] = line.split(" | ");
+  const [code, ...words] = promised.match(/(?:"[^"]*"|[^\s"])+/g) ?? [];
+  const isText = (word: string) => word.startsWith('"');
+  const unquoted = words.filter((word) => !isText(word)).map((word) => word.replaceAll('"', ""));
+  return {
+    command,
+    code: Number(code),
+    texts: words.filter(isText).map((word) => word.slice(1, -1)),
+    values: unquoted.filter((word) => word.includes("=")),
+    formats: unquoted.filter((word) => !word.includes("=")),
+  };
+}
+
+async function runCommand(command: string): Promise<{ code: number; out: string; err: string }> {
+  const [line, input] = command.split(" < ");
+  const argv = argumentsOf(`zk-elect ${line}`);
+  if (argv[0] === "status") return run(argv, { network: fakeNetwork(healthy) });
+  const ran = await runIn(folder, argv, input === undefined ? "" : readFileSync(join(folder, input), "utf8"));
+  if (ran.code === 2 || !argv.includes("-o")) return ran;
+  return { ...ran, out: readFileSync(join(folder, String(argv[argv.indexOf("-o") + 1])), "utf8") };
+}
+
+const results = new Map<string, ReturnType<typeof runCommand>>();
+
+function runOnce(command: string): ReturnType<typeof runCommand> {
+  const result = results.get(command) ?? runCommand(command);
+  results.set(command, result);
+  return result;
+}
+
+/** Returns the lines of a trace, or else the one document. */
+function parseDocuments(out: string): unknown[] {
+  const lines = out.trimEnd().split("\n");
+  if (/^\{.*\}$/.test(lines[0] ?? "")) return lines.map((line) => JSON.parse(line));
+  const document = JSON.parse(out);
+  return document[0]?.type === "trace" ? document : [document];
+}
+
+function valueAt(document: unknown, path: string): unknown {
+  return path.split(".").reduce((inner, name) => (inner as Record<string, unknown> | undefined)?.[name], document);
+}
+
+test.each(calls.map((call) => [call.command, call] as const))("zk-elect %s", async (command, call) => {
+  const { code, out, err } = await runOnce(command);
+  expect(code, err).toBe(call.code);
+  for (const text of call.texts) expect(out + err).toContain(text);
+  for (const promised of call.values) {
+    const [path = ""] = promised.split("=");
+    expect(`${path}=${valueAt(parseDocuments(out).at(-1), path)}`).toBe(promised);
+  }
+});
+
+test.each([...new Set(calls.flatMap(({ formats }) => formats))])("the JSON of %s keeps its fields", async (format) => {
+  const fields = new Set<string>();
+  for (const { command } of calls.filter(({ formats }) => formats.includes(format))) {
+    for (const document of parseDocuments((await runOnce(command)).out)) listFields(document, "", fields);
+  }
+  const file = join(frozen, `fields/${format}.txt`);
+  if (process.env["FREEZE"] && !existsSync(file)) writeFileSync(file, formatFields(fields));
+  const lost = parseFields(readFileSync(file, "utf8")).filter((field) => !fields.has(field));
+  expect(lost).toEqual([]);
+});

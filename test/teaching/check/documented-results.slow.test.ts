@@ -1,0 +1,86 @@
+/** Checks the results and the recipes in docs/check.md that test/docs.test.ts does not run. */
+import { execFileSync, spawnSync } from "node:child_process";
+import { mkdtempSync, readFileSync, rmSync, symlinkSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { describe, expect, test } from "vitest";
+import { check } from "../../../src/library/check.ts";
+import { simulate } from "../../../src/library/simulate.ts";
+import { run } from "../../cli/fake-io.ts";
+import { property } from "../../support/property-runs.ts";
+
+const root = join(import.meta.dirname, "../../..");
+const page = readFileSync(join(root, "docs/check.md"), "utf8");
+const runAndParseJson = async (line: string) => JSON.parse((await run(line.split(" "))).out);
+
+// The rows for four and five servers take too long.
+const rows = Array.from(page.matchAll(/^\| 3 \| `(.*)` \| (.*) \| (.*) \| (.*) \|$/gm), (match) => match.slice(1));
+
+test.each(rows)("three servers with %s have %s states", async (flags, states, ...verdicts) => {
+  const result: ReturnType<typeof check> = await runAndParseJson(`check ${flags} --json`);
+  const verdictOf = (name: string) => {
+    const violation = result.violations.find((one) => one.property === name);
+    return violation ? `fails in ${violation.steps} steps` : "holds";
+  };
+  expect([result.complete, result.states?.toLocaleString("en")]).toEqual([true, states]);
+  expect(["agreement", "one-leader"].map(verdictOf)).toEqual(verdicts);
+});
+
+test.each(["789", "798", "879", "897", "978", "987"])("with the zxids %s, the oldest server never wins", (zxids) => {
+  const servers = [...zxids].map((zxid, at) => ({ sid: at + 1, zxid: Number(zxid), epoch: 1 }));
+  const { complete, violations, winners } = check({ servers }, { property: ["best-vote"] });
+  expect({ complete, violations }).toEqual({ complete: true, violations: [] });
+  expect(winners).toEqual(servers.flatMap(({ sid, zxid }) => (zxid === 7 ? [] : [sid])));
+});
+
+test("three servers disagree without a fault if S3 starts 201 ms late", () => {
+  const chosenIfLateBy = (ms: number) => {
+    const chosen = new Set<number>();
+    simulate({ servers: 3, steps: [{ start: [1, 2], for: ms }, { start: [3] }] }, (event) => {
+      if (event.type === "decide") chosen.add(event.leader);
+    });
+    return [...chosen].sort();
+  };
+  expect([200, 201, 202].map(chosenIfLateBy)).toEqual([[3], [2, 3], [2]]);
+});
+
+const hasTools = ["parallel", "jq"].every((tool) => !spawnSync(tool, ["--version"]).error);
+
+describe.skipIf(!hasTools)("two shards under GNU parallel", () => {
+  /** Runs the documented recipe for a command with the built program, and returns the combined result. */
+  function runRecipe(command: string) {
+    const [, recipe = "exit 1"] = new RegExp(`\`\`\`sh\\n(parallel 'zk-elect ${command} [^\`]*)`).exec(page) ?? [];
+    const cwd = mkdtempSync(join(tmpdir(), "zk-elect-shards-"));
+    try {
+      symlinkSync(join(root, "bin/zk-elect.cjs"), join(cwd, "zk-elect"));
+      const env = { ...process.env, PATH: `${cwd}:${process.env["PATH"]}`, HOME: cwd };
+      return JSON.parse(execFileSync("bash", ["-ec", recipe], { cwd, env, encoding: "utf8" }));
+    } finally {
+      rmSync(cwd, { recursive: true });
+    }
+  }
+
+  test("combine to the shortest violations of either shard", property, () => {
+    const found = [1, 2].flatMap((seed) =>
+      check({ servers: 5 }, { walks: 2000, seed }).violations.map(({ property, steps }) => ({ property, steps, seed })),
+    );
+    found.sort((a, b) => a.steps - b.steps);
+    const shortest = ["agreement", "one-leader"].map((name) => found.find((one) => one.property === name));
+    expect(runRecipe("check")).toEqual({ walks: 4000, winners: expect.arrayContaining([4, 5]), shortest });
+  });
+
+  test("combine to the result of one comparison with all the runs", async () => {
+    const whole = await runAndParseJson("compare five-server-restart --latency 1-20 --runs 200 --seed 1 --json");
+    const combined = runRecipe("compare");
+    expect(combined).toHaveLength(whole.rows.length);
+    for (const { protocol, runs } of whole.rows) {
+      const leaders = expect.arrayContaining(runs.leaders);
+      expect(combined).toContainEqual({
+        protocol,
+        runs: 200,
+        leaders,
+        worstWithoutLeaderMs: runs.worst.withoutLeaderMs,
+      });
+    }
+  });
+});

@@ -1,0 +1,124 @@
+/** Tests folders that have more in them than the logs and data of the servers. */
+import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterAll, describe, expect, test } from "vitest";
+import { findDataDirectories } from "../../../src/wiring/data-directories/find-directories.ts";
+import { runIn } from "../../cli/fake-io.ts";
+
+const fixtures = join(import.meta.dirname, "../../../fixtures");
+const folder = mkdtempSync(join(tmpdir(), "zk-elect-folders-"));
+afterAll(() => rmSync(folder, { recursive: true }));
+const copy = (from: string, to: string) => cpSync(join(fixtures, from), join(folder, to), { recursive: true });
+
+describe("a subfolder that cannot be listed", () => {
+  copy("disks/a", "disks");
+  for (const sid of [1, 2, 3, 4, 5]) copy(`logs/leader-crash/zookeeper-${sid}.log`, `logs/zk${sid}/zookeeper.log`);
+  const unlistable = ["disks/zk1/lost+found", "logs/lost+found"];
+  for (const name of unlistable) mkdirSync(join(folder, name));
+  const noteOn = (name: string) =>
+    `zk-elect: ${name}: note: this folder was skipped, because it cannot be listed (EACCES)\n`;
+
+  test.each([
+    ["explain", "disks"],
+    ["simulate", "disks"],
+    ["diagnose", "disks"],
+    ["explain", "logs"],
+    ["trace", "logs"],
+    ["diagnose", "logs"],
+    ["diagnose", "logs/*/zookeeper.log"],
+    ["trace", "logs/**/*.log"],
+  ])("changes nothing but one note in %s %s", async (command, path) => {
+    const { code, out, err } = await runIn(folder, [command, path]);
+    const note = noteOn(path === "disks" ? "disks/zk1/lost+found" : "logs/lost+found");
+    expect(await runIn(folder, [command, path], "", unlistable)).toEqual({ code, out, err: note + err });
+  });
+
+  test("is an error if the user named it", async () => {
+    expect(await runIn(folder, ["diagnose", "logs/lost+found"], "", unlistable)).toMatchObject({
+      code: 2,
+      err: "zk-elect: logs/lost+found: permission denied\n",
+    });
+  });
+
+  test.each(["disks/zk1", "disks/zk1/version-2"])("stops explain if it is %s, and may hold data", async (name) => {
+    const { code, out, err } = await runIn(folder, ["explain", "disks"], "", [name]);
+    expect([code, out]).toEqual([2, ""]);
+    expect(err).toContain(`${name}: this folder may hold a server's data`);
+  });
+
+  test("is not called empty, and limits the statement about the newest data", async () => {
+    const { out } = await runIn(folder, ["diagnose", "disks"], "", ["disks/zk1/version-2"]);
+    const text = out.replace(/\s+/g, " ");
+    expect(text).toContain("Of the data that was read, the newest is on S3");
+    expect(text).toContain("No data was read from disks/zk1 and disks/zk2.");
+  });
+
+  test("does not stop diagnose if it is a version-2 folder", async () => {
+    const { code, err } = await runIn(folder, ["diagnose", "disks", "logs"], "", ["disks/zk1/version-2"]);
+    expect(code).not.toBe(2);
+    expect(err).toContain(noteOn("disks/zk1/version-2"));
+  });
+});
+
+describe("a copy of a server's data", () => {
+  const dataIn = (home: string) => ["currentEpoch", "snapshot.0"].map((name) => `${home}/version-2/${name}`);
+  const server = (home: string) => [`${home}/myid`, ...dataIn(home)];
+  const logsIn = (home: string) => [`${home}/version-2/log.1`];
+
+  test.each([
+    ["zk1/backup", dataIn],
+    ["zk1/before-upgrade", dataIn],
+    ["zk1/data/saved", dataIn],
+    ["zk1/data.bak", server],
+    ["zk1/backup/data", server],
+    ["zk1/datalog.old", logsIn],
+  ])("is recognized in %s", (home, filesIn) => {
+    const real = [...server("zk1/data"), ...logsIn("zk1/datalog"), ...server("zk2/data")];
+    expect(findDataDirectories([...filesIn(home), ...real])).toEqual({
+      ...findDataDirectories(real),
+      copies: [`${home}/version-2`],
+    });
+  });
+
+  test("is recognized by the name of the original, if no path has a server's number", () => {
+    expect(findDataDirectories([...server("data"), ...server("data.bak")]).copies).toEqual(["data.bak/version-2"]);
+  });
+
+  test("does not give its transaction logs to the server", () => {
+    const { directories } = findDataDirectories([
+      ...dataIn("zk1/tmp/data"),
+      ...logsIn("zk1/tmp/datalog"),
+      ...server("zk1/data"),
+    ]);
+    expect(directories).toEqual([{ path: "zk1/data", dataFolder: "zk1/data/version-2" }]);
+  });
+
+  test.each([
+    ["another server without a myid file", [...server("all/zk1"), ...dataIn("all/zk2")]],
+    ["another server without a number", [...server("all/red"), ...dataIn("all/blue")]],
+    ["the only data of a server", [...server("zk1-backup"), ...server("zk2")]],
+    ["a server that is named backup", [...server("all/main"), ...server("all/backup")]],
+    ["a backup of all servers", [...server("backup/a"), ...server("backup/b")]],
+    ["the same server of another ensemble", [...server("prod/zk1"), ...dataIn("test/zk1")]],
+  ])("is not seen in %s", (_, files) => {
+    expect(findDataDirectories(files)).toMatchObject({ directories: { length: 2 }, copies: [] });
+  });
+
+  test.each(["diagnose", "explain"])("adds only a note to %s, even if it is damaged", async (command) => {
+    for (const sid of [1, 3]) copy(`disks/a/zk${sid}`, `${command}/zk${sid}/data`);
+    const { code, out, err } = await runIn(folder, [command, command]);
+    copy("disks/a/zk1", `${command}/zk1/backup`);
+    for (const name of ["currentEpoch", "log.200000001"])
+      writeFileSync(join(folder, command, "zk1/backup/version-2", name), "");
+    const note = `zk-elect: ${command}/zk1/backup/version-2: note: this folder was skipped, because it looks like a backup of a server's data. To read it, pass it without the original\n`;
+    expect(await runIn(folder, [command, command])).toEqual({ code, out, err: note + err });
+  });
+});
+
+test.each(["snapshot.N.log", "snapshot.N", "log.N"])("text logs named %s are logs", async (name) => {
+  for (const sid of [1, 2, 3, 4, 5])
+    copy(`logs/leader-crash/zookeeper-${sid}.log`, `${name}/${name.replace("N", String(sid))}`);
+  const { code, out } = await runIn(folder, ["explain", name, "--brief"]);
+  expect([code, out]).toEqual([0, (await runIn(folder, ["explain", "logs", "--brief"])).out]);
+});
