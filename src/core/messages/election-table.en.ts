@@ -1,6 +1,6 @@
 import type { Support } from "../trace/cluster/quorum.ts";
 import type { StateReason, StepAction } from "../trace/format/events.ts";
-import { parseStep } from "../trace/parse-step.ts";
+import { parseStep, type WriteStep } from "../trace/parse-step.ts";
 import type { Outage } from "../trace/trackers/outages.ts";
 import { formatSpan, type Span } from "./format-numbers.ts";
 import { serverLabel } from "./format-server-lists.ts";
@@ -19,7 +19,7 @@ import {
 import { formatLinks, formatNetwork } from "./links.en.ts";
 import { messages as service } from "./outages.en.ts";
 import { describeStuck, describeWeights } from "./quorum.en.ts";
-import { formatCrashPoint, type StepMessages, toLinkNames } from "./scenario-steps.ts";
+import { formatCrashPoint, toLinkNames } from "./scenario-steps.ts";
 import { type CandidateCount, isOneVoteEach, selectCounts } from "./vote-counts.ts";
 
 const writes = (count: number) => plural(count, "write");
@@ -181,32 +181,46 @@ function headline(subject: string | undefined, outcome: string): Headline {
   return { text: halves.join(" "), halves };
 }
 
-const act = (sids: readonly number[] = [], one: string, many: string) =>
-  `${shortServers(sids)} ${pluralForm(sids, one, many)}`;
-
-const stepTexts: StepMessages = {
-  start: ({ start, failed }) => (failed ? act(failed, "fails", "fail") : act(start, "starts", "start")),
-  fail: ({ fail, at }) => `${act(fail, "fails", "fail")}${formatCrashPoint(at, moments)}`,
-  restart: ({ restart }) => act(restart, "is back", "are back"),
-  pause: ({ pause }) => act(pause, "pauses", "pause"),
-  resume: ({ resume }) => act(resume, "continues", "continue"),
-  wipe: ({ wipe }) => act(wipe, "loses its data", "lose their data"),
-  partition: () => "the network splits",
-  cut: ({ cut = [] }) => `messages ${formatLinks(toLinkNames(cut))} stop`,
-  heal: () => "the network heals",
-  wait: ({ waitMs }) => `${waitMs} ms pass`,
-  command: () => "a step",
-  write: ({ write: { count, reach, via } = { count: 0 } }, leader) => {
-    if (via !== undefined) return `${writes(count)} via S${via}`;
-    if (!reach || leader === undefined) return writes(count);
-    if (reach.every((sid) => sid === leader)) return `only S${leader} gets ${writes(count)}`;
-    return `${shortServers([leader, ...reach])} get ${writes(count)}`;
-  },
-};
+function act(sids: readonly number[], one: string, many: string): string {
+  return `${shortServers(sids)} ${pluralForm(sids, one, many)}`;
+}
 
 export function stepText(action: StepAction, leader: number | undefined): string {
   const step = parseStep(action);
-  return step.kind ? stepTexts[step.kind](step, leader) : "a step";
+  switch (step.kind) {
+    case "start":
+      return step.failed ? act(step.failed, "fails", "fail") : act(step.start, "starts", "start");
+    case "fail":
+      return `${act(step.fail, "fails", "fail")}${formatCrashPoint(step.at, moments)}`;
+    case "restart":
+      return act(step.restart, "is back", "are back");
+    case "pause":
+      return act(step.pause, "pauses", "pause");
+    case "resume":
+      return act(step.resume, "continues", "continue");
+    case "wipe":
+      return act(step.wipe, "loses its data", "lose their data");
+    case "partition":
+      return "the network splits";
+    case "cut":
+      return `messages ${formatLinks(toLinkNames(step.cut))} stop`;
+    case "heal":
+      return "the network heals";
+    case "write":
+      return writeStepText(step.write, leader);
+    case "wait":
+      return `${step.waitMs} ms pass`;
+    case "command":
+    case "unknown":
+      return "a step";
+  }
+}
+
+function writeStepText({ count, reach, via }: WriteStep, leader: number | undefined): string {
+  if (via !== undefined) return `${writes(count)} via S${via}`;
+  if (!reach || leader === undefined) return writes(count);
+  if (reach.every((sid) => sid === leader)) return `only S${leader} gets ${writes(count)}`;
+  return `${shortServers([leader, ...reach])} get ${writes(count)}`;
 }
 
 export const messages = {

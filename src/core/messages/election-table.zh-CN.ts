@@ -1,5 +1,5 @@
 import type { StepAction } from "../trace/format/events.ts";
-import { parseStep } from "../trace/parse-step.ts";
+import { parseStep, type WriteStep } from "../trace/parse-step.ts";
 import type { ElectionTableMessages, LostWriteCounts, NoLeaderReason, PassedOverReason } from "./election-table.en.ts";
 import { formatSpan } from "./format-numbers.ts";
 import { serverLabel } from "./format-server-lists.ts";
@@ -15,7 +15,7 @@ import {
 import { linksText, networkText } from "./links.zh-CN.ts";
 import { messages as service } from "./outages.zh-CN.ts";
 import { describeStuck, describeWeights } from "./quorum.zh-CN.ts";
-import { formatCrashPoint, type StepMessages, toLinkNames } from "./scenario-steps.ts";
+import { formatCrashPoint, toLinkNames } from "./scenario-steps.ts";
 import { type CandidateCount, isOneVoteEach, selectCounts } from "./vote-counts.ts";
 
 const inElection = (epoch: number | undefined) => (epoch === undefined ? "" : `，选举轮次 ${epoch}`);
@@ -27,28 +27,41 @@ const moments = {
   acknowledged: "刚同步完就",
 };
 
-const stepTexts: StepMessages = {
-  start: ({ start = [], failed }) => (failed ? `${servers(failed)} 宕机` : `${servers(start)} 启动`),
-  fail: ({ fail = [], at }) => `${servers(fail)} ${formatCrashPoint(at, moments)}宕机`,
-  restart: ({ restart = [] }) => `${servers(restart)} 重启`,
-  pause: ({ pause = [] }) => `${servers(pause)} 暂停`,
-  resume: ({ resume = [] }) => `${servers(resume)} 继续运行`,
-  wipe: ({ wipe = [] }) => `${servers(wipe)} 换上空磁盘`,
-  partition: () => "网络分区",
-  cut: ({ cut = [] }) => `${linksText(toLinkNames(cut))}的消息中断`,
-  heal: () => "网络恢复",
-  wait: ({ waitMs }) => `等待 ${waitMs} ms`,
-  command: () => "一个步骤",
-  write: ({ write: { count, reach, via } = { count: 0 } }, leader) => {
-    if (via !== undefined) return `${count} 次写入（经 S${via}）`;
-    if (!reach || leader === undefined) return `${count} 次写入`;
-    return `${count} 次写入，仅 ${servers([leader, ...reach])} 有`;
-  },
-};
-
 export function stepText(action: StepAction, leader: number | undefined): string {
   const step = parseStep(action);
-  return step.kind ? stepTexts[step.kind](step, leader) : "一个步骤";
+  switch (step.kind) {
+    case "start":
+      return step.failed ? `${servers(step.failed)} 宕机` : `${servers(step.start)} 启动`;
+    case "fail":
+      return `${servers(step.fail)} ${formatCrashPoint(step.at, moments)}宕机`;
+    case "restart":
+      return `${servers(step.restart)} 重启`;
+    case "pause":
+      return `${servers(step.pause)} 暂停`;
+    case "resume":
+      return `${servers(step.resume)} 继续运行`;
+    case "wipe":
+      return `${servers(step.wipe)} 换上空磁盘`;
+    case "partition":
+      return "网络分区";
+    case "cut":
+      return `${linksText(toLinkNames(step.cut))}的消息中断`;
+    case "heal":
+      return "网络恢复";
+    case "write":
+      return writeStepText(step.write, leader);
+    case "wait":
+      return `等待 ${step.waitMs} ms`;
+    case "command":
+    case "unknown":
+      return "一个步骤";
+  }
+}
+
+function writeStepText({ count, reach, via }: WriteStep, leader: number | undefined): string {
+  if (via !== undefined) return `${count} 次写入（经 S${via}）`;
+  if (!reach || leader === undefined) return `${count} 次写入`;
+  return `${count} 次写入，仅 ${servers([leader, ...reach])} 有`;
 }
 
 function failedChoiceText({

@@ -1,16 +1,6 @@
 import type { CrashPoint } from "../scenario/model/cluster.ts";
 import type { StepAction } from "../trace/format/events.ts";
-import {
-  type CommandStep,
-  type Link,
-  objectsIn,
-  type ParsedStep,
-  parseLinks,
-  parseStep,
-  type StepKind,
-} from "../trace/parse-step.ts";
-
-export type StepMessages = Readonly<Record<StepKind, (step: ParsedStep, leader: number | undefined) => string>>;
+import { type CommandStep, type Link, objectsIn, parseLinks, parseStep } from "../trace/parse-step.ts";
 
 export type CrashPointMessages = Readonly<Record<CrashPoint, string>>;
 
@@ -81,13 +71,13 @@ export function parseNetworkLinks(network: unknown): {
   };
 }
 
-interface SideMessages {
+interface StepMessages {
   sides(sides: readonly (readonly number[])[]): string;
   step(action: StepAction, leader: undefined): string;
 }
 
 /** Unlike `messages.step`, names the sides of a partition. */
-export function describeStepWithSides(action: StepAction, messages: SideMessages): string {
+export function describeStepWithSides(action: StepAction, messages: StepMessages): string {
   const { partition } = parseStep(action);
   return partition ? messages.sides(partition) : messages.step(action, undefined);
 }

@@ -17,32 +17,53 @@ export const stepKinds = [
 ] as const;
 export type StepKind = (typeof stepKinds)[number];
 
+type Sids = readonly number[];
+
 /**
- * A trace's step with typed fields. The steps of a stored trace are not validated, so a step can have several of these
- * fields or none, and its lists leave out invalid items.
+ * What a step does. Code that follows a run asks for an effect, such as `parseStep(action).cut`, and so also covers a
+ * new kind of step with that effect. A stored trace may be edited, so the lists leave out invalid items.
  */
-export interface ParsedStep {
-  readonly kind: StepKind | undefined;
-  readonly start?: readonly number[] | undefined;
+interface StepEffects {
+  readonly start?: Sids;
   /** The servers that failed before the scenario's first election. */
-  readonly failed?: readonly number[] | undefined;
-  readonly fail?: readonly number[] | undefined;
+  readonly failed?: Sids | undefined;
+  readonly fail?: Sids;
   /** The crash point of `fail`. */
   readonly at?: string | undefined;
-  readonly restart?: readonly number[] | undefined;
+  readonly restart?: Sids;
   /** The member list of the servers in `start` or `restart`. */
-  readonly members?: readonly number[] | undefined;
-  readonly wipe?: readonly number[] | undefined;
-  readonly pause?: readonly number[] | undefined;
-  readonly resume?: readonly number[] | undefined;
-  readonly partition?: readonly (readonly number[])[] | undefined;
-  readonly cut?: readonly Link[] | undefined;
-  readonly heal: boolean;
-  readonly write?: WriteStep | undefined;
+  readonly members?: Sids | undefined;
+  readonly wipe?: Sids;
+  readonly pause?: Sids;
+  readonly resume?: Sids;
+  readonly partition?: readonly Sids[];
+  readonly cut?: readonly Link[];
+  readonly heal?: true;
+  readonly write?: WriteStep;
   /** NaN if the trace has no number here. */
-  readonly waitMs?: number | undefined;
-  readonly command?: CommandStep | undefined;
+  readonly waitMs?: number;
+  readonly command?: CommandStep;
 }
+
+type StepOf<Kind extends StepKind, Effect extends keyof StepEffects> = StepEffects &
+  Required<Pick<StepEffects, Effect>> & { readonly kind: Kind };
+
+/** A trace's step with typed fields. Code that words a step switches over `kind`. */
+export type ParsedStep =
+  | StepOf<"start", "start">
+  | StepOf<"fail", "fail">
+  | StepOf<"restart", "restart">
+  | StepOf<"wipe", "wipe">
+  | StepOf<"pause", "pause">
+  | StepOf<"resume", "resume">
+  | StepOf<"partition", "partition">
+  | StepOf<"cut", "cut">
+  | StepOf<"heal", "heal">
+  | StepOf<"write", "write">
+  | StepOf<"wait", "waitMs">
+  | StepOf<"command", "command">
+  // A later version may write a kind that this one does not know.
+  | (StepEffects & { readonly kind: "unknown" });
 
 /** Each protocol parses the arguments of its own commands. */
 export interface CommandStep {
@@ -65,38 +86,85 @@ export interface Link {
 
 const parsedSteps = new WeakMap<StepAction, ParsedStep>();
 const noAction: StepAction = {};
+const unknownStep: ParsedStep = { kind: "unknown" };
 
 /** Real logs have no steps. Without an action, no field is set. */
 export function parseStep(action: StepAction = noAction): ParsedStep {
   let step = parsedSteps.get(action);
   if (!step) {
-    step = parseFields(action);
+    const [kind] = findStepKinds(action);
+    step = kind ? readStep(kind, action) : unknownStep;
     parsedSteps.set(action, step);
   }
   return step;
 }
 
-/** What each kind of step does. Trackers read only these fields. */
-const readers: Readonly<Record<StepKind, (value: unknown, action: StepAction) => Partial<ParsedStep>>> = {
-  start: (sids, { failed, members }) => ({ start: numbersIn(sids), failed: sidsIn(failed), members: sidsIn(members) }),
-  fail: (sids, { at }) => ({ fail: numbersIn(sids), at: typeof at === "string" ? at : undefined }),
-  restart: (sids, { members }) => ({ restart: numbersIn(sids), members: sidsIn(members) }),
-  wipe: (sids) => ({ wipe: numbersIn(sids) }),
-  pause: (sids) => ({ pause: numbersIn(sids) }),
-  resume: (sids) => ({ resume: numbersIn(sids) }),
-  partition: (groups) => ({ partition: Array.isArray(groups) ? groups.map(numbersIn) : undefined }),
-  cut: (links) => ({ cut: parseLinks(links) }),
-  heal: (value) => ({ heal: Boolean(value) }),
-  write: (write) => ({ write: parseWrite(write) }),
-  wait: (ms) => ({ waitMs: toNumber(ms) }),
-  command: (command) => ({ command: parseCommand(command) }),
-};
+/** The trace reader refuses an action with more than one. */
+export function findStepKinds(action: StepAction): StepKind[] {
+  return stepKinds.filter((kind) => (action[kind] ?? false) !== false);
+}
 
-const sidsIn = (value: unknown) => (value ? numbersIn(value) : undefined);
+function readStep(kind: StepKind, action: StepAction): ParsedStep {
+  const value = action[kind];
+  const { failed, members, at } = action;
+  switch (kind) {
+    case "start":
+      return { kind, start: numbersIn(value), failed: optionalSids(failed), members: optionalSids(members) };
+    case "fail":
+      return { kind, fail: numbersIn(value), at: typeof at === "string" ? at : undefined };
+    case "restart":
+      return { kind, restart: numbersIn(value), members: optionalSids(members) };
+    case "wipe":
+      return { kind, wipe: numbersIn(value) };
+    case "pause":
+      return { kind, pause: numbersIn(value) };
+    case "resume":
+      return { kind, resume: numbersIn(value) };
+    case "partition":
+      return Array.isArray(value) ? { kind, partition: value.map(numbersIn) } : unknownStep;
+    case "cut":
+      return { kind, cut: parseLinks(value) };
+    case "heal":
+      return { kind, heal: true };
+    case "write":
+      return { kind, write: parseWrite(value) };
+    case "wait":
+      return { kind, waitMs: toNumber(value) };
+    case "command": {
+      const command = parseCommand(value);
+      return command ? { kind, command } : unknownStep;
+    }
+  }
+}
 
-function parseFields(action: StepAction): ParsedStep {
-  const kind = stepKinds.find((one) => action[one] !== undefined);
-  return { kind, heal: false, ...(kind && readers[kind](action[kind], action)) };
+function optionalSids(value: unknown): Sids | undefined {
+  return value ? numbersIn(value) : undefined;
+}
+
+/** The servers that the step acts on, if it lists any. */
+export function serversOf(step: ParsedStep): Sids | undefined {
+  switch (step.kind) {
+    case "start":
+      return step.start;
+    case "fail":
+      return step.fail;
+    case "restart":
+      return step.restart;
+    case "wipe":
+      return step.wipe;
+    case "pause":
+      return step.pause;
+    case "resume":
+      return step.resume;
+    case "partition":
+    case "cut":
+    case "heal":
+    case "write":
+    case "wait":
+    case "command":
+    case "unknown":
+      return undefined;
+  }
 }
 
 /** A command is written as `{ name: argument }`. */

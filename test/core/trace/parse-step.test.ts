@@ -7,8 +7,10 @@ test("both forms of a write step give a count", () => {
 });
 
 test("invalid items of a stored step are left out", () => {
-  const step = parseStep({ fail: [1, "2", null], pause: "all", partition: [[1], 2], cut: [{ from: 1 }, {}, 3] });
-  expect(step).toMatchObject({ fail: [1], pause: [], partition: [[1], []], cut: [{ from: 1 }], start: undefined });
+  expect(parseStep({ fail: [1, "2", null] }).fail).toEqual([1]);
+  expect(parseStep({ pause: "all" }).pause).toEqual([]);
+  expect(parseStep({ partition: [[1], 2] }).partition).toEqual([[1], []]);
+  expect(parseStep({ cut: [{ from: 1 }, {}, 3] }).cut).toEqual([{ from: 1 }]);
 });
 
 test("an object in place of a number does not throw", () => {

@@ -1,6 +1,6 @@
 import { observersOf } from "../../timeline/history.ts";
 import { sortUnique } from "../../trace/lists.ts";
-import { parseStep } from "../../trace/parse-step.ts";
+import { parseStep, serversOf } from "../../trace/parse-step.ts";
 import type {
   DecidedFact,
   ElectionJoinedFact,
@@ -126,15 +126,11 @@ function isSameStep(one: Part, other: Part): boolean {
   if (!one.step || !other.step) return one.step === other.step;
   const a = parseStep(one.step.action);
   const b = parseStep(other.step.action);
-  const onServers = stepsOnServers.find((kind) => a[kind]);
-  if (onServers) return a[onServers]?.some((sid) => b[onServers]?.includes(sid)) === true;
+  if (a.kind !== b.kind) return false;
   if (a.cut) return a.cut.some((link) => b.cut?.some(({ from, to }) => from === link.from && to === link.to));
-  if (a.heal) return b.heal;
-  return otherSteps.some((kind) => a[kind] !== undefined && b[kind] !== undefined);
+  const [own, others] = [serversOf(a), serversOf(b)];
+  return own === undefined || own.some((sid) => others?.includes(sid));
 }
-
-const stepsOnServers = ["start", "fail", "restart", "wipe", "pause", "resume"] as const;
-const otherSteps = ["partition", "write", "waitMs", "command"] as const;
 
 interface Act {
   readonly t: number;

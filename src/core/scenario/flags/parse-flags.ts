@@ -1,6 +1,7 @@
 import type { ErrorCode, MessagePart } from "../../errors/error-codes.ts";
 import { InputError, type LocatedError } from "../../errors/input-error.ts";
 import { quote } from "../../errors/quote-value.ts";
+import type { StepKind } from "../../trace/parse-step.ts";
 import { maxServers } from "../model/limits.ts";
 import { replaceNamesWithSids } from "../model/server-names.ts";
 import { parseStatusWords } from "../model/server-states.ts";
@@ -22,7 +23,7 @@ export const stepFlags = [
   "heal",
   "write",
   "members",
-] as const;
+] as const satisfies readonly (StepKind | "members")[];
 
 export interface StepFlag {
   readonly flag: (typeof stepFlags)[number];
@@ -230,7 +231,12 @@ function parseStepArguments(flag: StepFlag["flag"], text: string): unknown[] {
       return [true];
     case "write":
       return [Number(text)];
-    default:
+    case "fail":
+    case "restart":
+    case "pause":
+    case "resume":
+    case "wipe":
+    case "members":
       return [integers(text)];
   }
 }

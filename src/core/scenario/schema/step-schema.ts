@@ -3,6 +3,7 @@ import { unknownNameErrorCode } from "../../errors/did-you-mean.ts";
 import type { MessagePart } from "../../errors/error-codes.ts";
 import { describeValue, escapeControlCharacters } from "../../errors/quote-value.ts";
 import { isMapping } from "../../formats/object-type-guards.ts";
+import type { StepKind } from "../../trace/parse-step.ts";
 import { crashPoints } from "../model/cluster.ts";
 import { maxCount, maxLinks, maxServers } from "../model/limits.ts";
 import { collectStepCommands, type ProtocolExtensions, type StepCommand } from "../model/protocol-specific-fields.ts";
@@ -135,7 +136,7 @@ const commonShapes = {
     for: forMs,
   }),
   wait: objectSchema(stepExample, { wait: required(ms, "Lets this much virtual time pass, in ms"), for: forMs }),
-};
+} satisfies Record<Exclude<StepKind, "command">, unknown>;
 
 function commandSchema(commands: Readonly<Record<string, StepCommand>>) {
   const names = Object.keys(commands);

@@ -4,8 +4,9 @@ import { TraceError } from "../../errors/input-error.ts";
 import { describeValue } from "../../errors/quote-value.ts";
 import { isJsonTooDeep, maxDepth } from "../../text/limit-json-nesting.ts";
 import { maskSecrets, maskSecretsIn } from "../../text/mask-secrets.ts";
-import type { TraceLine } from "../format/events.ts";
+import type { StepEvent, TraceLine } from "../format/events.ts";
 import type { LineSchema } from "../format/schema.ts";
+import { findStepKinds } from "../parse-step.ts";
 import type { FastValidator } from "./fast-validator.ts";
 import type { JsonFragment } from "./json-stream.ts";
 
@@ -33,13 +34,23 @@ export class LineParser {
     if (typeof type !== "string") throw new TraceError(fragment.line, "type", ["noType"]);
     const schema = this.#schemas.get(type);
     if (!schema) return undefined;
-    const check = this.#fastValidators.get(type);
-    if (!check) return maskInput(validate(schema, value, fragment.line));
-    // Only `validate` gives error details. It needs the JSON parsed again, because `check` may have changed `value`.
-    return maskInput(
-      (check(value) as TraceLine | undefined) ?? validate(schema, JSON.parse(fragment.text), fragment.line),
-    );
+    const line = this.#validate(type, schema, value, fragment);
+    if (line.type === "step") refuseSeveralActions(line, fragment.line);
+    return maskInput(line);
   }
+
+  #validate(type: string, schema: LineSchema, value: unknown, { text, line }: JsonFragment): TraceLine {
+    const check = this.#fastValidators.get(type);
+    if (!check) return validate(schema, value, line);
+    // Only `validate` gives error details. It needs the JSON parsed again, because `check` may have changed `value`.
+    return (check(value) as TraceLine | undefined) ?? validate(schema, JSON.parse(text), line);
+  }
+}
+
+/** No version writes such a step, so it was edited by hand. */
+function refuseSeveralActions({ action }: StepEvent, line: number): void {
+  const kinds = findStepKinds(action);
+  if (kinds.length > 1) throw new TraceError(line, "action", ["severalActions", kinds]);
 }
 
 /** Earlier versions wrote secrets unmasked into the title, the source, and `detail`, which quotes a server's log. */

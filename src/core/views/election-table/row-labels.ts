@@ -1,6 +1,6 @@
 import type { ElectionTableMessages } from "../../messages/election-table.en.ts";
 import type { StepAction } from "../../trace/format/events.ts";
-import { parseStep } from "../../trace/parse-step.ts";
+import { parseStep, serversOf } from "../../trace/parse-step.ts";
 import { formatLogTime } from "./log-times.ts";
 import type { LookingCause, MergedResults, RowCause, StepCause } from "./row.ts";
 
@@ -91,8 +91,8 @@ function withResults(
 }
 
 function listsExactly(action: StepAction, sids: readonly number[]): boolean {
-  const { start, failed, fail, restart, members, wipe, pause, resume } = parseStep(action);
-  return [start, failed, fail, restart, members, wipe, pause, resume].some(
+  const step = parseStep(action);
+  return [serversOf(step), step.failed, step.members].some(
     (listed) => listed?.length === sids.length && sids.every((sid) => listed.includes(sid)),
   );
 }
