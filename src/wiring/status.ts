@@ -7,10 +7,10 @@ import { ChangeTracker } from "../real-ensembles/status/changes.ts";
 import { buildEnsembleView, type EnsembleView } from "../real-ensembles/status/ensemble.ts";
 import { assessEnsemble } from "../real-ensembles/status/health.ts";
 import type { StatusDocument } from "../real-ensembles/status/json-types.ts";
+import { describeLiveCluster, renderScenario } from "../real-ensembles/status/live-cluster.ts";
 import type { ConfigFile } from "../real-ensembles/status/members.ts";
 import type { ClientOptions, Network, Send } from "../real-ensembles/status/network.ts";
 import { queryDetails, queryStates } from "../real-ensembles/status/query-servers.ts";
-import { renderScenario, takeSnapshot } from "../real-ensembles/status/snapshot.ts";
 import { statusMessagesOf } from "../real-ensembles/status/translations.ts";
 import { assessStop, type ServerName } from "../real-ensembles/status/without.ts";
 import { recountZnodes } from "../real-ensembles/status/znode-counts.ts";
@@ -133,15 +133,15 @@ export function formatStatusScenario(
   { status, view }: StatusResult,
   language: Language,
 ): { readonly yaml: string; readonly caveats: readonly string[] } | undefined {
-  const snapshot = status.quorum && status.next?.outcome !== "unknown" ? takeSnapshot(view) : undefined;
-  if (!snapshot) return undefined;
+  const live = status.quorum && status.next?.outcome !== "unknown" ? describeLiveCluster(view) : undefined;
+  if (!live) return undefined;
   const messages = statusMessagesOf(language);
   const doubts = status.next?.doubts.filter((doubt) => doubt !== "sids") ?? [];
   const caveats = [
-    ...(snapshot.hasRealSids ? [] : [messages.yaml.numbered]),
+    ...(live.hasRealSids ? [] : [messages.yaml.numbered]),
     ...doubts.map((doubt) => messages.doubts[doubt]),
   ];
-  return { yaml: renderScenario(snapshot, caveats, messages), caveats };
+  return { yaml: renderScenario(live, caveats, messages), caveats };
 }
 
 /**

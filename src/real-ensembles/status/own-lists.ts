@@ -3,9 +3,9 @@ import { findDisjointMajorities } from "../../core/trace/cluster/member-lists.ts
 import { sidsOf, sortUnique } from "../../core/trace/lists.ts";
 import { epochOf } from "../../core/zxid.ts";
 import { type EnsembleView, listsOf } from "./ensemble.ts";
+import type { LiveCluster } from "./live-cluster.ts";
 import { isVoter, type Membership } from "./members.ts";
 import type { ServerReport } from "./query-servers.ts";
-import type { Snapshot } from "./snapshot.ts";
 
 /** The AdminServer's list does not show whether there are groups. */
 const isPlainMajority = ({ votersOnly, members }: Membership) =>
@@ -35,7 +35,7 @@ export function allowTwoLeaders(reports: readonly ServerReport[]): boolean | und
 }
 
 /** Returns undefined unless all lists are known. They must agree on each server's role, as a scenario does. */
-export function takeListedSnapshot({ reports, leader }: EnsembleView): Snapshot | undefined {
+export function describeListedCluster({ reports, leader }: EnsembleView): LiveCluster | undefined {
   if (leader?.sid === undefined || leader.zxid === undefined || !areAllListsKnown(reports)) return undefined;
   const roles = [
     ...listMembers(reports),

@@ -16,38 +16,38 @@ import {
   pairLists,
 } from "./ensemble.ts";
 import type { Doubt, Prediction } from "./json-types.ts";
+import { describeLiveCluster, type LiveCluster, toScenarioData } from "./live-cluster.ts";
 import { findDifferingLines, formatLine } from "./member-lists.ts";
 import { isVoter } from "./members.ts";
-import { takeListedSnapshot } from "./own-lists.ts";
+import { describeListedCluster } from "./own-lists.ts";
 import { isServing } from "./query-servers.ts";
-import { type Snapshot, takeSnapshot, toScenarioData } from "./snapshot.ts";
 
 export function predictNextLeader(view: EnsembleView): Prediction {
-  const snapshot = hasNonVoterWeight(view) ? undefined : takeSnapshot(view);
-  const winner = snapshot && simulateCrash(snapshot);
+  const live = hasNonVoterWeight(view) ? undefined : describeLiveCluster(view);
+  const winner = live && simulateCrash(live);
   const doubts = findDoubts(view);
   const noWinner = { address: null, sid: null, candidates: [], decidedBy: null, doubts };
-  if (!snapshot || winner === undefined) return { outcome: "unknown", ...noWinner };
-  const elected = snapshot.servers.find(({ sid }) => sid === winner);
+  if (!live || winner === undefined) return { outcome: "unknown", ...noWinner };
+  const elected = live.servers.find(({ sid }) => sid === winner);
   // Writes in progress and unknown sids affect only who wins, so they do not apply to "no quorum".
   const quorumDoubts = doubts.filter((doubt) => doubt !== "writes" && doubt !== "sids");
   if (!elected) return { outcome: "no-quorum", ...noWinner, doubts: quorumDoubts };
 
-  const best = snapshot.servers.filter(
+  const best = live.servers.filter(
     (server) =>
       isVoter(server) &&
       server.weight !== 0 &&
       !server.isDown &&
-      server.sid !== snapshot.leader &&
+      server.sid !== live.leader &&
       server.zxid === elected.zxid,
   );
   const candidates = best.flatMap(({ report }) => report?.target.address ?? []);
   const decidedBy = best.length > 1 ? "sid" : "zxid";
-  if (decidedBy === "sid" && !snapshot.hasRealSids) return { outcome: "tie", ...noWinner, candidates, decidedBy };
+  if (decidedBy === "sid" && !live.hasRealSids) return { outcome: "tie", ...noWinner, candidates, decidedBy };
   return {
     outcome: "elected",
     address: elected.report?.target.address ?? null,
-    sid: snapshot.hasRealSids ? elected.sid : null,
+    sid: live.hasRealSids ? elected.sid : null,
     candidates,
     decidedBy,
     doubts: doubts.filter((doubt) => doubt !== "sids"),
@@ -56,9 +56,9 @@ export function predictNextLeader(view: EnsembleView): Prediction {
 
 /** The best vote need not win here, because a server ignores a candidate that it does not list. */
 export function predictWithOwnLists(view: EnsembleView): Prediction | null {
-  const snapshot = takeListedSnapshot(view);
-  if (!snapshot) return null;
-  const winner = simulateCrash(snapshot);
+  const live = describeListedCluster(view);
+  if (!live) return null;
+  const winner = simulateCrash(live);
   const hasOtherLine = pairLists(view.reports).some((pair) =>
     findDifferingLines(...pair).some((sid) => pair.every((list) => formatLine(list, sid) !== null)),
   );
@@ -69,7 +69,7 @@ export function predictWithOwnLists(view: EnsembleView): Prediction | null {
   let outcome: Prediction["outcome"] = "elected";
   if (winner === undefined) outcome = "unknown";
   else if (winner === null) outcome = "no-quorum";
-  const address = snapshot.servers.find(({ sid }) => sid === winner)?.report?.target.address ?? null;
+  const address = live.servers.find(({ sid }) => sid === winner)?.report?.target.address ?? null;
   return { outcome, address, sid: winner ?? null, candidates: [], decidedBy: null, doubts };
 }
 
@@ -77,12 +77,12 @@ export function predictWithOwnLists(view: EnsembleView): Prediction | null {
  * Returns the next leader, or null if none is elected. Returns undefined if the reported ensemble is invalid, gets two
  * leaders, or never settles.
  */
-function simulateCrash(snapshot: Snapshot): number | null | undefined {
+function simulateCrash(live: LiveCluster): number | null | undefined {
   // `timing` does not matter: a crash closes the leader's connections, and the followers notice that at once.
-  const { timing, ...scenario } = toScenarioData(snapshot);
+  const { timing, ...scenario } = toScenarioData(live);
   // With differing lists, the first server that is elected may not get a quorum, or may not be the only one.
-  const listsDiffer = hasOwnLists(snapshot);
-  const data = { ...scenario, ...(!listsDiffer && { until: "elected" }), steps: [{ fail: [snapshot.leader] }] };
+  const listsDiffer = hasOwnLists(live);
+  const data = { ...scenario, ...(!listsDiffer && { until: "elected" }), steps: [{ fail: [live.leader] }] };
   let isEndless = false;
   const watch = (event: TraceEvent) => {
     if (event.type === "settled") isEndless = event.repeats !== undefined || event.replying !== undefined;

@@ -73,6 +73,7 @@ function findReports(name: ServerName, view: EnsembleView, { quorum }: StatusDoc
   throw new InputError([{ path: "--without", fault: ["noServer", name, summarizeSids(sids)] }]);
 }
 
+/** The servers that the user wants to stop. */
 interface Stop {
   readonly sids: readonly number[];
   /** A sid has no report if its server was not queried or did not tell its sid. */
@@ -81,32 +82,60 @@ interface Stop {
 
 type Decision = Pick<StopAnswer, "keepsServing" | "election" | "doubts" | "files">;
 
+/** The answer "unknown". Each doubt is defined at `Doubt` or `StopDoubt`. */
 const undecided = (...doubts: StopDoubt[]): Decision => ({ keepsServing: null, election: null, doubts });
 
-function decide(stop: Stop, view: EnsembleView, { quorum, verdict }: StatusDocument): Decision {
-  const { reports, leader, membership, unmatched } = view;
+function decide(stop: Stop, view: EnsembleView, status: StatusDocument): Decision {
+  // ClickHouse Keeper answers the same commands, but elects with Raft.
   if (view.isKeeper) return undecided("keeper");
-  if (verdict === "healthy" && reports[0]?.state === "STANDALONE") {
-    return stop.stopped.length > 0 ? { keepsServing: false, election: false, doubts: [] } : undecided("sids");
-  }
+  const isStandalone = status.verdict === "healthy" && view.reports[0]?.state === "STANDALONE";
+  if (isStandalone) return decideForStandalone(stop);
   if (hasLostQuorum(view)) return { keepsServing: false, election: true, doubts: ["zoo-cfg"] };
-  if (!reports.some(({ state }) => state === "LEADING")) return undecided("no-leader");
-  if (!leader || !quorum) return undecided(view.areVotersAssumed && view.voters === 1 ? "members" : "conflict");
-  if (hasNonVoterWeight(view)) return undecided("non-voter-weight");
+  // `status.quorum` is set only if the answers describe one ensemble with one leader.
+  if (!view.leader || !status.quorum) return undecided(whyLeaderIsUnclear(view));
+  return decideWithLeader(stop, view.leader, view, status);
+}
 
-  const withoutSid = reports.filter(({ sid }) => sid === undefined);
-  // With more such addresses than missing members, one of them is a second name of some server.
-  const mayBeAlias = stop.stopped.some(({ sid }) => sid === undefined) && withoutSid.length > (unmatched?.length ?? 0);
-  if (membership && isWeightKnown(view) && unmatched && !mayBeAlias) {
-    return countVotes(stop.sids, membership, leader, view);
+/** The usual case. Counts the votes that remain, if the answers show enough for that. */
+function decideWithLeader(stop: Stop, leader: ServerReport, view: EnsembleView, status: StatusDocument): Decision {
+  if (hasNonVoterWeight(view)) return undecided("non-voter-weight");
+  if (view.membership && isWeightKnown(view) && areServersIdentified(stop, view)) {
+    return countVotes(stop.sids, view.membership, leader, view);
   }
-  if (verdict === "healthy" && areOnlyObservers(stop) && areAllVotersServing(view)) {
+  // Observers do not vote, so stopping them needs no count.
+  if (status.verdict === "healthy" && areOnlyObservers(stop) && areAllVotersServing(view)) {
     return { keepsServing: true, election: false, doubts: [] };
   }
-  if (isWeightKnown(view)) return undecided("sids");
-  if (areOnlyObservers(stop) && view.votersNotAsked > 0) return undecided("not-asked");
+  return undecided(whyVotesCannotBeCounted(stop, view));
+}
+
+function decideForStandalone({ stopped }: Stop): Decision {
+  // The user named a sid that the server did not report, so it may mean another server.
+  if (stopped.length === 0) return undecided("sids");
+  return { keepsServing: false, election: false, doubts: [] };
+}
+
+function whyLeaderIsUnclear({ reports, voters, areVotersAssumed }: EnsembleView): StopDoubt {
+  if (!reports.some(({ state }) => state === "LEADING")) return "no-leader";
+  const isOnlyLeaderKnown = areVotersAssumed && voters === 1;
+  return isOnlyLeaderKnown ? "members" : "conflict";
+}
+
+/** Whether the servers that serve, and those that stop, can be matched to the member list. */
+function areServersIdentified({ stopped }: Stop, { reports, unmatched: membersWithoutAnswer }: EnsembleView): boolean {
+  if (!membersWithoutAnswer) return false;
+  if (stopped.every(({ sid }) => sid !== undefined)) return true;
+  // With more such addresses than missing members, one of them is a second name of some server.
+  const addressesWithoutSid = reports.filter(({ sid }) => sid === undefined);
+  return addressesWithoutSid.length <= membersWithoutAnswer.length;
+}
+
+function whyVotesCannotBeCounted(stop: Stop, view: EnsembleView): StopDoubt {
+  // The member list is complete, so what is missing is which server is which.
+  if (isWeightKnown(view)) return "sids";
+  if (areOnlyObservers(stop) && view.votersNotAsked > 0) return "not-asked";
   // Any voter could have enough weight to break the quorum, or to keep it.
-  return undecided(view.areVotersAssumed ? "members" : "majority");
+  return view.areVotersAssumed ? "members" : "majority";
 }
 
 /** Only a zoo.cfg can show that every member was queried, because a LOOKING server does not answer `conf`. */

@@ -5,7 +5,7 @@ import { isVoter, type Member, type Membership } from "./members.ts";
 import type { StatusMessages } from "./messages.en.ts";
 import { isServing, type ServerReport } from "./query-servers.ts";
 
-interface SnapshotServer extends Member {
+interface LiveServer extends Member {
   /** Undefined if no report could be matched to this sid. */
   readonly report: ServerReport | undefined;
   readonly zxid: bigint;
@@ -14,8 +14,9 @@ interface SnapshotServer extends Member {
   readonly members?: readonly number[];
 }
 
-export interface Snapshot {
-  readonly servers: readonly SnapshotServer[];
+/** The queried ensemble as it is now, with the gaps filled in so that it can be simulated or written as a scenario. */
+export interface LiveCluster {
+  readonly servers: readonly LiveServer[];
   readonly leader: number;
   /** The leader's epoch. Every follower has it as its currentEpoch too, even if the follower's zxid is older. */
   readonly epoch: number;
@@ -25,7 +26,7 @@ export interface Snapshot {
 }
 
 /** Returns undefined if there is no leader, or if it is unclear who is up. */
-export function takeSnapshot(view: EnsembleView): Snapshot | undefined {
+export function describeLiveCluster(view: EnsembleView): LiveCluster | undefined {
   const { leader, followers, membership, unmatched } = view;
   if (leader?.zxid === undefined) return undefined;
   // For servers without a zxid, the leader's would be a bad guess: after an election, it jumps to the new epoch while
@@ -44,12 +45,12 @@ export function takeSnapshot(view: EnsembleView): Snapshot | undefined {
 }
 
 /** The count may include a voter that is down, because the leader notices a frozen follower only after syncLimit ticks. */
-function fitsLeadersCount(servers: readonly SnapshotServer[], synced: number): boolean {
+function fitsLeadersCount(servers: readonly LiveServer[], synced: number): boolean {
   const voters = servers.filter(isVoter);
   return voters.filter(({ isDown }) => !isDown).length - 1 <= synced && synced < voters.length;
 }
 
-type ServerWithoutZxid = Omit<SnapshotServer, "zxid">;
+type ServerWithoutZxid = Omit<LiveServer, "zxid">;
 
 /** A member that was not queried is assumed to be up, unless the leader counts only the followers that answered. */
 function matchMembers({
@@ -91,7 +92,7 @@ function listGivenServers(view: EnsembleView): ServerWithoutZxid[] | undefined {
   }));
 }
 
-export function toScenarioData({ servers, epoch, leader, timing }: Snapshot) {
+export function toScenarioData({ servers, epoch, leader, timing }: LiveCluster) {
   const down = servers.filter(({ isDown }) => isDown).map(({ sid }) => sid);
   return {
     servers: servers.map(({ sid, zxid, role, group, weight, members }) => ({
@@ -108,9 +109,9 @@ export function toScenarioData({ servers, epoch, leader, timing }: Snapshot) {
   };
 }
 
-export function renderScenario(snapshot: Snapshot, caveats: readonly string[], messages: StatusMessages): string {
-  const { servers, ...fields } = toScenarioData(snapshot);
-  const comments = snapshot.servers.map(({ report }) =>
+export function renderScenario(live: LiveCluster, caveats: readonly string[], messages: StatusMessages): string {
+  const { servers, ...fields } = toScenarioData(live);
+  const comments = live.servers.map(({ report }) =>
     [
       report?.target.address,
       report && report.sid === undefined && messages.yaml.assumedSid,
