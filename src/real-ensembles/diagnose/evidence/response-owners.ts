@@ -4,34 +4,70 @@ import type { ServerLog } from "./server-log/summary.ts";
 import type { StatusResponse } from "./status-responses.ts";
 import type { ConfigFile } from "./zoo-cfg.ts";
 
-/** Takes each `sid` from the hosts in configurations and logs, or from a name such as zk1. */
+interface KnownHost {
+  readonly sid: number;
+  readonly host: string;
+}
+
+/**
+ * Decides which server sent each response. The first of these clues that gives a sid wins:
+ * 1. The queried host is in a configuration or a log.
+ * 2. The response names no host, but its file is named after such a host, as in 10.0.0.3.txt.
+ * 3. The response has a numbered name in it, such as the host zk1 or the path zk1/zoo.cfg.
+ * 4. Its file has a numbered name, such as zk1.txt.
+ */
 export function assignResponsesToServers(
-  answers: readonly StatusResponse[],
+  responses: readonly StatusResponse[],
   configs: readonly ConfigFile[],
   logs: readonly ServerLog[] = [],
 ): StatusResponse[] {
-  const servers = configs.flatMap((config) => [...config.servers.values()]);
-  const knownHosts = [
-    ...servers.flatMap(({ id, endpoints }) => endpoints.map(({ host }) => ({ id, host }))),
-    ...logs.flatMap(({ peers: { hosts } }) => Array.from(hosts, ([id, place]) => ({ id, host: stripPort(place) }))),
-  ];
-  /** A short name such as zk-0 also matches zk-0.zk-hs.default.svc. */
-  const sidOfHost = (host: string | undefined) =>
-    host === undefined
-      ? undefined
-      : (knownHosts.find((one) => one.host === host) ?? knownHosts.find((one) => one.host.startsWith(`${host}.`)))?.id;
-  const isFromZero = areNamesZeroBased(answers.map(({ evidence }) => evidence.file));
-  // Host zk-0 then runs server 1.
-  const areHostsZeroBased =
-    (answers.some(({ sid }) => sid === 0) && !servers.some(({ id }) => id === 0)) ||
-    logs.some(({ sid, first, logsState }) => logsState && sid > 0 && sidFromName(first.file, false) === sid - 1);
-  return answers.map((answer) => {
-    const { host, evidence, sid } = answer;
-    const isSidFromHostName = host !== undefined && sid === sidFromName(host, false);
-    const queriedHost = host ?? hostInName(evidence.file, new Set(knownHosts.map((one) => one.host)));
-    const guessedSid = sid === undefined ? undefined : sid + (areHostsZeroBased && isSidFromHostName ? 1 : 0);
-    return { ...answer, sid: sidOfHost(queriedHost) ?? guessedSid ?? sidFromName(evidence.file, isFromZero) };
+  const knownHosts = listKnownHosts(configs, logs);
+  // If names count from 0, zk-0 is server 1. Users name their files as they like, so hosts and files can differ in this.
+  const hostsCountFromZero = doHostsCountFromZero(responses, configs, logs);
+  const filesCountFromZero = areNamesZeroBased(responses.map(({ evidence }) => evidence.file));
+  return responses.map((response) => {
+    const { file } = response.evidence;
+    const host = response.host ?? hostInName(file, new Set(knownHosts.map((known) => known.host)));
+    const sid =
+      sidOfKnownHost(host, knownHosts) ??
+      sidFromNameInResponse(response, hostsCountFromZero) ??
+      sidFromName(file, filesCountFromZero);
+    return { ...response, sid };
   });
+}
+
+function listKnownHosts(configs: readonly ConfigFile[], logs: readonly ServerLog[]): KnownHost[] {
+  const servers = configs.flatMap((config) => [...config.servers.values()]);
+  return [
+    ...servers.flatMap(({ id, endpoints }) => endpoints.map(({ host }) => ({ sid: id, host }))),
+    ...logs.flatMap(({ peers }) => Array.from(peers.hosts, ([sid, address]) => ({ sid, host: stripPort(address) }))),
+  ];
+}
+
+function doHostsCountFromZero(
+  responses: readonly StatusResponse[],
+  configs: readonly ConfigFile[],
+  logs: readonly ServerLog[],
+): boolean {
+  const isZeroNamed = responses.some(({ sid }) => sid === 0);
+  const isZeroConfigured = configs.some(({ servers }) => [...servers.values()].some(({ id }) => id === 0));
+  if (isZeroNamed && !isZeroConfigured) return true;
+  // A log shows it too, as when server 2 wrote zk-1.log.
+  return logs.some(({ sid, first, logsState }) => logsState && sid > 0 && sidFromName(first.file, false) === sid - 1);
+}
+
+/** A short name such as zk-0 also matches zk-0.zk-hs.default.svc. */
+function sidOfKnownHost(host: string | undefined, knownHosts: readonly KnownHost[]): number | undefined {
+  if (host === undefined) return undefined;
+  const exact = knownHosts.find((known) => known.host === host);
+  return (exact ?? knownHosts.find((known) => known.host.startsWith(`${host}.`)))?.sid;
+}
+
+/** The parser has already guessed `sid`. It needs correcting only if it is still the bare number in the host's name. */
+function sidFromNameInResponse({ sid, host }: StatusResponse, hostsCountFromZero: boolean): number | undefined {
+  if (sid === undefined) return undefined;
+  const isHostNumber = host !== undefined && sid === sidFromName(host, false);
+  return isHostNumber && hostsCountFromZero ? sid + 1 : sid;
 }
 
 /** As in 10.0.0.3.txt. Undefined unless exactly one of `hosts` matches. */

@@ -12,20 +12,24 @@ const slowFollowerWindowMs = 30_000;
 /** Limits the memory used for a damaged log. */
 const maxFollowers = 1000;
 
+/** Elections that a server won without then getting a quorum. The fields describe the last attempt. */
+interface FailedAttempts extends Occurrence {
+  readonly reason: string;
+  readonly connectedFollowers: readonly number[];
+  /** The new candidate of each peer that helped to elect this server and then voted for another. */
+  readonly switchedVotes: ReadonlyMap<number, number>;
+}
+
 /** Why a server stopped leading: it never got a quorum, or lost it. */
 export class StepDowns {
-  /** Elections won without then getting a quorum. `came` are the followers that connected in the last attempt. */
-  neverSynchronised:
-    | (Occurrence & { reason: string; came: readonly number[]; deserters: ReadonlyMap<number, number> })
-    | undefined;
+  neverSynchronised: FailedAttempts | undefined;
   /** `late` is true if a loss came right after the leader dropped a slow follower. */
   quorumLost: (Occurrence & { reason: string; late: boolean }) | undefined;
   readonly #connectedSinceElection = new Set<number>();
   #slowFollowerDroppedMs = Number.NEGATIVE_INFINITY;
   /** The last vote of each LOOKING peer. */
   readonly #votes = new Map<number, LoggedVote>();
-  /** The new candidate of each peer that helped to elect this server and then voted for another. */
-  #deserters = new Map<number, number>();
+  #switchedVotes = new Map<number, number>();
   readonly #sid: number;
 
   constructor(sid: number) {
@@ -41,7 +45,7 @@ export class StepDowns {
       case "state":
         if (entry.state !== "LEADING") break;
         this.#connectedSinceElection.clear();
-        this.#deserters = new Map();
+        this.#switchedVotes = new Map();
         break;
       case "learner":
         if (this.#connectedSinceElection.size < maxFollowers) this.#connectedSinceElection.add(entry.sid);
@@ -67,7 +71,7 @@ export class StepDowns {
     const awaitsQuorum = myState === "LEADING" && !period?.isSynchronised;
     const wasSupporter = before?.electionEpoch === vote.electionEpoch && before.leader === this.#sid;
     if (awaitsQuorum && wasSupporter && vote.leader !== null && vote.leader !== this.#sid)
-      this.#deserters.set(from, vote.leader);
+      this.#switchedVotes.set(from, vote.leader);
     if (this.#votes.size < maxFollowers || before) this.#votes.set(from, vote);
   }
 
@@ -77,9 +81,12 @@ export class StepDowns {
     const isRecorded = period ? period.isFailureRecorded : isSame(this.neverSynchronised) || isSame(this.quorumLost);
     if (isRecorded) return;
     if (/Waiting for a quorum of followers|Timeout while waiting for epoch/.test(reason)) {
-      const came = sortUnique(this.#connectedSinceElection);
-      const deserters = this.#deserters;
-      this.neverSynchronised = { ...countOccurrence(this.neverSynchronised, evidence), reason, came, deserters };
+      this.neverSynchronised = {
+        ...countOccurrence(this.neverSynchronised, evidence),
+        reason,
+        connectedFollowers: sortUnique(this.#connectedSinceElection),
+        switchedVotes: this.#switchedVotes,
+      };
     } else if (/Not sufficient followers|Only \d+ followers/.test(reason)) {
       const late = this.quorumLost?.late === true || ms - this.#slowFollowerDroppedMs < slowFollowerWindowMs;
       this.quorumLost = { ...countOccurrence(this.quorumLost, evidence), reason, late };

@@ -44,24 +44,43 @@ export const neverSynchronisedRule: Rule<"never-synchronised"> = {
 };
 
 function checkLeader(
-  { sid, roles }: ServerLog,
+  { sid: leader, roles }: ServerLog,
   need: number,
-  silent: readonly Finding[],
+  silences: readonly Finding[],
 ): FindingOf<"never-synchronised">[] {
   const failure = roles.asLeader.neverSynchronised;
   if (!failure) return [];
-  const deaf = silent.flatMap((one) => (one.kind === "one-way" ? unheardPeers(sid, one.sids, one.peer) : []));
   const synced = parseSyncedSids(failure.reason);
-  const late = failure.came.filter((one) => one !== sid && !synced?.includes(one));
-  const [to] = failure.deserters.values();
-  const deserted = to === undefined ? {} : { deserted: { by: sortUnique(failure.deserters.keys()), to } };
+  const switched = summarizeSwitchedVotes(failure.switchedVotes);
   return [
-    findingFromLogs("error", [sid], [failure], { kind: "never-synchronised", synced, need, deaf, late, ...deserted }),
+    findingFromLogs("error", [leader], [failure], {
+      kind: "never-synchronised",
+      synced,
+      need,
+      // Despite the field's name, it is the leader that does not hear these servers.
+      deaf: findUnheardPeers(leader, silences),
+      late: failure.connectedFollowers.filter((sid) => sid !== leader && !synced?.includes(sid)),
+      ...(switched && { deserted: switched }),
+    }),
   ];
 }
 
-/** `sids` and `peer` are from a `one-way` finding. If votes are lost in both directions, `sids` has both servers. */
-function unheardPeers(sid: number, sids: readonly number[], peer: number): number[] {
-  if (sids[0] === sid) return [peer];
-  return sids.slice(0, 1).filter(() => sids.includes(sid));
+/** Who voted for another server just as the leader was elected, and whom the first of them chose. */
+function summarizeSwitchedVotes(candidateByVoter: ReadonlyMap<number, number>) {
+  const [firstCandidate] = candidateByVoter.values();
+  if (firstCandidate === undefined) return undefined;
+  return { by: sortUnique(candidateByVoter.keys()), to: firstCandidate };
+}
+
+/** The servers whose votes do not reach the leader. */
+function findUnheardPeers(leader: number, silences: readonly Finding[]): number[] {
+  const unheard: number[] = [];
+  for (const silence of silences) {
+    if (silence.kind !== "one-way") continue;
+    // `receiver` gets no votes from `silence.peer`. Any further sids get no votes from `receiver` either.
+    const [receiver, ...cutOffBothWays] = silence.sids;
+    if (receiver === leader) unheard.push(silence.peer);
+    else if (receiver !== undefined && cutOffBothWays.includes(leader)) unheard.push(receiver);
+  }
+  return unheard;
 }
