@@ -1,6 +1,7 @@
 import { useLayoutEffect, useMemo } from "preact/hooks";
 import type { Animation } from "../../core/render/animation.ts";
 import {
+  type CutLink,
   type ElectionTableCell,
   type ElectionTableRow,
   labelWithCount,
@@ -23,6 +24,7 @@ import { useSize } from "./hooks.ts";
 /** Older rows are omitted, to keep long animations fast. */
 const maxCells = 200;
 const minRows = 5;
+const pxPerRem = 16;
 
 interface Props {
   readonly animation: Animation;
@@ -51,7 +53,7 @@ export function ElectionTableView({ animation, rowCount, messages }: Props) {
               class={`picture election-table-${part}`}
               aria-hidden="true"
               viewBox={`0 0 ${drawing.width} ${drawing[part].height}`}
-              style={{ width: `${drawing.width / 16}rem` }}
+              style={{ width: `${drawing.width / pxPerRem}rem` }}
               dangerouslySetInnerHTML={{ __html: drawing[part].markup }}
             />
           ))}
@@ -110,18 +112,30 @@ export interface ElectionTableDrawing {
 
 /** All sizes in this file are in px. */
 const rowHeight = 33;
-const headingHeight = 28;
 /** A cell's outline reaches this far below its row. */
 const borderWidth = 2;
+const bottomMargin = 8;
+/** The space above a row, by the arrows that lead to it. */
 const gaps = { plain: 10, taken: 46, elected: 54 };
-const labels = { width: 150, size: 13, lineHeight: 16 };
+const heading = { height: 28, textHeight: 26, centreY: 15, padding: 4, maxFontSize: 17 };
+const cellBox = { maxWidth: 134, margin: 12, narrowMargin: 4, padding: 8 };
+/** A step's label often takes two lines. In a larger font, it would run into the label of the next step. */
+const sideLabel = { width: 150, margin: 10, height: rowHeight + 8, stepSize: 14, indentedSize: 16 };
+const topLabel = { size: 13, lineHeight: 16, descent: 2, maxLines: 2, margin: 4 };
+/** A partition's shading reaches this far above and below a row. */
+const partitionOverhang = 3;
 /** With narrower columns, a row's label goes above the row. */
 const minColumnWidthForSideLabels = 88;
 /** With narrower columns, only one arrow per row has a label such as `zxid 8 > 7`. */
 const minColumnWidthForComparisons = 62;
 /** A table that is too wide scrolls sideways. */
 const minColumnWidth = 36;
+const maxRequiredColumnWidth = 112;
+/** The only label of a narrow row has no neighbours, so it may be wider than its column. */
+const loneComparisonWidth = 56;
 const minFontSize = 10;
+/** Columns are wide enough for each cell's shortest text in this font size, with this much room around it. */
+const tightestCell = { fontSize: 9, spacing: 10 };
 
 /** Abbreviates just enough to fit in `width`. If nothing fits, returns the shortest form. */
 export function chooseCellText({ text, tight, short, shortest, shape }: ElectionTableCell, width: number): string {
@@ -135,62 +149,84 @@ export function chooseCellText({ text, tight, short, shortest, shape }: Election
   );
 }
 
-/** `rows` are the visible rows, and `available` is the width of the panel. */
+interface Columns extends Pick<Layout, "lane" | "cellWidth"> {
+  /** Where the first column begins. 0 if there is no room for labels beside the rows. */
+  readonly left: number;
+  readonly columnWidth: number;
+}
+
+/** From the top down, a row has a gap for arrows and cut links, its label unless that is at the side, and its cells. */
+interface PlacedRow {
+  readonly row: ElectionTableRow;
+  readonly above: ElectionTableRow | undefined;
+  readonly cuts: readonly CutLink[];
+  readonly hasSideLabel: boolean;
+  readonly topLabelLines: readonly string[];
+  readonly top: number;
+  readonly labelTop: number;
+  readonly cells: RowPosition;
+}
+
 function drawElectionTable(
   animation: Animation,
-  rows: readonly ElectionTableRow[],
-  available: number,
+  visibleRows: readonly ElectionTableRow[],
+  panelWidth: number,
   panelHeight: number,
 ): ElectionTableDrawing {
+  const columns = placeColumns(animation, panelWidth);
+  const rows = placeRows(visibleRows, columns, panelWidth);
+  const tops = rows.map(({ top }) => top);
+  const height = (rows.at(-1)?.cells.bottom ?? 0) + bottomMargin;
+  return {
+    width: columns.left + columns.columnWidth * animation.columns.length,
+    headings: {
+      markup: animation.columns.map((name, column) => drawHeading(name, column, columns)).join(""),
+      height: heading.height,
+    },
+    rows: {
+      markup: rows.map((row) => drawRow(row, columns)).join(""),
+      height: padToWholeRows(height, tops, panelHeight - heading.height),
+    },
+  };
+}
+
+function placeColumns(animation: Animation, panelWidth: number): Columns {
   const count = animation.columns.length;
   const minWidth = requiredColumnWidth(animation);
-  const left = (available - labels.width) / count >= Math.max(minColumnWidthForSideLabels, minWidth) ? labels.width : 0;
-  const columnWidth = Math.max(minWidth, (available - left) / count);
-  const width = left + columnWidth * count;
-  const lanes = {
-    lane: (column: number) => left + columnWidth * (column + 0.5),
-    cellWidth: Math.min(134, columnWidth - (columnWidth < minColumnWidthForComparisons ? 4 : 12)),
-  };
-  let y = 0;
-  const tops: number[] = [];
-  const markup = rows.map((row, at) => {
-    tops.push(y);
-    const above = rows[at - 1];
-    const cuts = findNewCuts(row, above);
-    const gap = (above ? gapAbove(row) : gaps.plain) + heightOfCuts(cuts);
-    const isBeside = left > 0 && row.cells.length > 0;
-    const lines = isBeside ? [] : wrapToEmWidth(labelWithCount(row), available / labels.size, 2, !row.isIndented);
-    // Arrows end above this row's label, so that they do not cross the text.
-    const start: RowPosition = { top: y + gap, bottom: y + gap, gap };
-    const top = start.top + (isBeside ? 0 : lines.length * labels.lineHeight + 4);
-    const place: RowPosition = { top, bottom: top + (row.cells.length > 0 ? rowHeight : 0), gap };
-    const layout: Layout = { ...lanes, rows: [], height: 0 };
-    // A step's label often takes two lines. In a larger font, it would run into the label of the next step.
-    const size = row.isIndented ? 16 : 14;
-    y = place.bottom;
-    const parts = [
-      ...drawPartition(row, { top: isBeside && above?.network ? top - gap + 3 : top - 3, bottom: y + 3 }, lanes),
-      ...(above ? [...drawLifelines(above, row, start, layout), ...drawArrows(row, start, layout)] : []),
-      ...drawCuts(cuts, { top: start.top - gap, bottom: start.top }, lanes),
-      ...row.cells.flatMap((cell, column) => {
-        const text = chooseCellText(cell, lanes.cellWidth - 8);
-        return drawCell({ ...cell, text }, column, { place, layout, isLastRow: false });
-      }),
-      ...(isBeside
-        ? drawRowLabel(row, top + rowHeight / 2, { left: 0, maxWidth: left - 10, height: rowHeight + 8, size })
-        : lines.map((line, number) => drawLabelLine(row, line, start.top + (number + 1) * labels.lineHeight - 2))),
-    ];
-    return svgElement("g", {}, ...parts);
-  });
-  const headings = animation.columns.map((name, column) => {
-    const fit = fitText(name, { width: columnWidth - 4, height: 26, maxFontSize: 17, isBold: true });
-    return drawCentredText(fit, { x: lanes.lane(column), y: 15, weight: 700 });
-  });
+  const fitsSideLabels = (panelWidth - sideLabel.width) / count >= Math.max(minColumnWidthForSideLabels, minWidth);
+  const left = fitsSideLabels ? sideLabel.width : 0;
+  const columnWidth = Math.max(minWidth, (panelWidth - left) / count);
+  const margin = columnWidth < minColumnWidthForComparisons ? cellBox.narrowMargin : cellBox.margin;
   return {
-    width,
-    headings: { markup: headings.join(""), height: headingHeight },
-    rows: { markup: markup.join(""), height: padToWholeRows(y + 8, tops, panelHeight - headingHeight) },
+    left,
+    columnWidth,
+    lane: (column) => left + columnWidth * (column + 0.5),
+    cellWidth: Math.min(cellBox.maxWidth, columnWidth - margin),
   };
+}
+
+function placeRows(rows: readonly ElectionTableRow[], { left }: Columns, panelWidth: number): PlacedRow[] {
+  const placed: PlacedRow[] = [];
+  for (const row of rows) {
+    const previous = placed.at(-1);
+    const above = previous?.row;
+    const cuts = findNewCuts(row, above);
+    const hasCells = row.cells.length > 0;
+    const hasSideLabel = left > 0 && hasCells;
+    const topLabelLines = hasSideLabel ? [] : wrapTopLabel(row, panelWidth);
+
+    const top = previous?.cells.bottom ?? 0;
+    const gap = (above ? gapAbove(row) : gaps.plain) + heightOfCuts(cuts);
+    const labelTop = top + gap;
+    const cellsTop = labelTop + (hasSideLabel ? 0 : topLabelLines.length * topLabel.lineHeight + topLabel.margin);
+    const cells = { top: cellsTop, bottom: cellsTop + (hasCells ? rowHeight : 0), gap };
+    placed.push({ row, above, cuts, hasSideLabel, topLabelLines, top, labelTop, cells });
+  }
+  return placed;
+}
+
+function wrapTopLabel(row: ElectionTableRow, width: number): string[] {
+  return wrapToEmWidth(labelWithCount(row), width / topLabel.size, topLabel.maxLines, !row.isIndented);
 }
 
 /** Adds space below the rows, so that scrolling to the end cuts no row in half at the top. */
@@ -204,8 +240,44 @@ function gapAbove({ elected, taken }: ElectionTableRow): number {
   return taken ? gaps.taken : gaps.plain;
 }
 
-function drawLabelLine({ isIndented }: ElectionTableRow, line: string, y: number): string {
-  return drawText(line, { x: 0, y, size: labels.size, ...(isIndented ? { colour: "quiet" } : { weight: 700 }) });
+function drawHeading(name: string, column: number, { lane, columnWidth }: Columns): string {
+  const { padding, textHeight, maxFontSize, centreY } = heading;
+  const fit = fitText(name, { width: columnWidth - padding, height: textHeight, maxFontSize, isBold: true });
+  return drawCentredText(fit, { x: lane(column), y: centreY, weight: 700 });
+}
+
+function drawRow(placed: PlacedRow, { lane, cellWidth }: Columns): string {
+  const { row, above, cuts, hasSideLabel, top, labelTop, cells } = placed;
+  const layout: Layout = { lane, cellWidth, rows: [], height: 0 };
+  // The shading joins that of the row above, unless a label is in between.
+  const partitionTop = hasSideLabel && above?.network ? top + partitionOverhang : cells.top - partitionOverhang;
+  // Arrows end above this row's label, so that they do not cross the text.
+  const arrowEnd: RowPosition = { top: labelTop, bottom: labelTop, gap: cells.gap };
+  const parts = [
+    ...drawPartition(row, { top: partitionTop, bottom: cells.bottom + partitionOverhang }, layout),
+    ...(above ? [...drawLifelines(above, row, arrowEnd, layout), ...drawArrows(row, arrowEnd, layout)] : []),
+    ...drawCuts(cuts, { top, bottom: labelTop }, layout),
+    ...row.cells.flatMap((cell, column) => {
+      const text = chooseCellText(cell, cellWidth - cellBox.padding);
+      return drawCell({ ...cell, text }, column, { place: cells, layout, isLastRow: false });
+    }),
+    ...(hasSideLabel ? drawSideLabel(placed) : drawTopLabel(placed)),
+  ];
+  return svgElement("g", {}, ...parts);
+}
+
+function drawSideLabel({ row, cells }: PlacedRow): string[] {
+  const { width, margin, height, indentedSize, stepSize } = sideLabel;
+  const size = row.isIndented ? indentedSize : stepSize;
+  return drawRowLabel(row, cells.top + rowHeight / 2, { left: 0, maxWidth: width - margin, height, size });
+}
+
+function drawTopLabel({ row, topLabelLines, labelTop }: PlacedRow): string[] {
+  const { size, lineHeight, descent } = topLabel;
+  return topLabelLines.map((line, at) => {
+    const y = labelTop + (at + 1) * lineHeight - descent;
+    return drawText(line, { x: 0, y, size, ...(row.isIndented ? { colour: "quiet" } : { weight: 700 }) });
+  });
 }
 
 function drawArrows({ taken = [], elected }: ElectionTableRow, place: RowPosition, layout: Layout): string[] {
@@ -213,8 +285,7 @@ function drawArrows({ taken = [], elected }: ElectionTableRow, place: RowPositio
   const isNarrow = width < minColumnWidthForComparisons;
   const closest = taken.findLast((vote) => vote.closest);
   const shown = isNarrow ? taken.map((vote) => (vote === closest ? vote : { ...vote, why: "" })) : taken;
-  // The only label of a narrow row has no neighbours, so it may be wider than its column.
-  const widenedLayout = { ...layout, cellWidth: Math.max(layout.cellWidth, isNarrow ? 56 : 0) };
+  const widenedLayout = { ...layout, cellWidth: Math.max(layout.cellWidth, isNarrow ? loneComparisonWidth : 0) };
   // In a narrow table, the row label already shows the vote count.
   const count = width < minColumnWidthForSideLabels ? "" : (elected?.count ?? "");
   return [
@@ -230,8 +301,14 @@ function requiredColumnWidth(animation: Animation): number {
   const known = requiredColumnWidthCache.get(animation);
   if (known !== undefined) return known;
   const texts = new Set(animation.rows.flatMap(({ cells }) => cells.map((cell) => chooseCellText(cell, 0))));
-  const widths = [...texts].map((text) => fitText(text, { width: 1, height: 9, maxFontSize: 9, isBold: false }));
-  const needed = widths.reduce((most, { size }) => Math.max(most, 9 / size + 10), minColumnWidth);
-  requiredColumnWidthCache.set(animation, Math.min(needed, 112));
-  return Math.min(needed, 112);
+  const { fontSize, spacing } = tightestCell;
+  let needed = minColumnWidth;
+  for (const text of texts) {
+    // The font size that fits into 1 px is the inverse of the text's width in em.
+    const { size } = fitText(text, { width: 1, height: fontSize, maxFontSize: fontSize, isBold: false });
+    needed = Math.max(needed, fontSize / size + spacing);
+  }
+  const width = Math.min(needed, maxRequiredColumnWidth);
+  requiredColumnWidthCache.set(animation, width);
+  return width;
 }
