@@ -18,8 +18,12 @@ test("everything that the quick tier lists exists", () => {
   expect(quickTests.filter((path) => !quickFiles.some((file) => file.startsWith(path)))).toEqual([]);
 });
 
-test("the quick tier has a test for every folder of src/", () => {
-  const folders = readdirSync("src", { withFileTypes: true }).filter((entry) => entry.isDirectory());
-  const untested = folders.filter(({ name }) => !quickFiles.some((file) => file.startsWith(`test/${name}/`)));
-  expect(untested.map(({ name }) => name)).toEqual([]);
+test.each([
+  ["", []],
+  ["core/", ["explain", "rounds", "timeline"]],
+  ["real-ensembles/", ["archives", "data-directories"]],
+])("the quick tier has a test for every folder of src/%s except %j", (part, exceptions) => {
+  const folders = readdirSync(`src/${part}`, { withFileTypes: true }).filter((entry) => entry.isDirectory());
+  const untested = folders.filter(({ name }) => !quickFiles.some((file) => file.startsWith(`test/${part}${name}/`)));
+  expect(untested.map(({ name }) => name).sort()).toEqual(exceptions);
 });

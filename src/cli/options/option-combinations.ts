@@ -27,7 +27,7 @@ const traceOutputRules: readonly Rule[] = [
 
 /**
  * The rules of each command. If several rules name an option, the first that applies is reported. Combinations that the
- * library also refuses, such as `--why-not` with `--brief`, are checked below `app/`.
+ * library also refuses, such as `--why-not` with `--brief`, are checked below `wiring/`.
  */
 const rulesByCommand: Readonly<Record<string, readonly Rule[]>> = {
   simulate: [

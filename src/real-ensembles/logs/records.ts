@@ -159,7 +159,7 @@ export type Entry =
       readonly electionEpoch: number;
     }
   /**
-   * A log message that reports a failure or helps to explain one. `signature` names the pattern in `src/real-ensembles/logs/patterns/`
+   * A log message that reports a failure or helps to explain one. `signature` names the pattern in `patterns/`
    * that matched, such as "own-id". `args` has the values captured from the message.
    */
   | { readonly kind: "failure"; readonly signature: string; readonly args: Readonly<Record<string, string>> };
@@ -182,7 +182,7 @@ export interface Pattern {
   readonly parse: (message: string, thread: string) => Entry | undefined;
 }
 
-/** A problem with a log file itself, such as truncated lines. The wording for the user is in `src/core/messages/`. */
+/** A problem with a log file itself, such as truncated lines. Its wording is in `messages.<language>.ts`. */
 export interface LogWarning {
   readonly file: string;
   /** The 1-based line number. Absent if the warning concerns the whole file. */

@@ -374,10 +374,9 @@ describe("the error for an unknown server lists the known sids", () => {
 test("every error message belongs to an error that the program can raise", () => {
   const root = join(import.meta.dirname, "../../../src");
   const files = readdirSync(root, { recursive: true, encoding: "utf8" });
-  const finders = files.filter(
-    (file) =>
-      file.endsWith(".ts") && !/^(?:locales\b|diagnose.report.(?:en|zh-CN)\b|errors.error-codes\.ts)/.test(file),
-  );
+  const declarations = join("core", "errors", "error-codes.ts");
+  expect(files).toContain(declarations);
+  const finders = files.filter((file) => file.endsWith(".ts") && file !== declarations);
   const source = finders.map((file) => readFileSync(join(root, file), "utf8")).join("\n");
   const keys = [...Object.keys(en), ...Object.keys(phrases).filter((key) => !/^E[A-Z]+$/.test(key))];
   // A code is used either as the first item of an error or phrase tuple, or as a plain string.

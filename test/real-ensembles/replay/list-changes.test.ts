@@ -1,7 +1,7 @@
 /**
- * fixtures/special-logs/changed-lists has the election lines that ZooKeeper 3.8.0 logged in three runs of `lab`, and each server's
- * last member list. In `grown`, three servers become five. In `half-grown`, S2 keeps the list of three. In `replaced`,
- * S4 replaces S1.
+ * fixtures/special-logs/changed-lists has the election lines that ZooKeeper 3.8.0 logged in three runs of `lab`, and
+ * each server's last member list. In `grown`, three servers become five. In `half-grown`, S2 keeps the list of three.
+ * In `replaced`, S4 replaces S1.
  */
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";

@@ -1,5 +1,5 @@
 /**
- * Like FastLeaderElection.totalOrderPredicate, but without weights. zookeeper/election/vote.ts repeats this logic, so
+ * Like FastLeaderElection.totalOrderPredicate, but without weights. core/election/vote.ts repeats this logic, so
  * that it needs no outside imports. A test checks that both agree.
  */
 import type { Vote } from "../format/events.ts";

@@ -1,4 +1,4 @@
-/** Advice that moves or deletes data may appear only in shared-messages/<language>/data-recovery-procedures.ts. */
+/** Advice that moves or deletes data may appear only in messages/procedures.<language>.ts. */
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
