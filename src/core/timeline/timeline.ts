@@ -82,7 +82,7 @@ export class Timeline {
     return this.serverAt(sid, moment).kind === "unknown" ? undefined : this.view.servers.of(sid, moment)?.state;
   }
 
-  /** The leader even of a paused or cut-off server. */
+  /** The leader even of a paused or cut-off server. For a crashed server, it is the leader from before the crash. */
   leaderOf(sid: number, moment: number): number | undefined {
     return this.#servers.leaderAt(sid, moment) ?? undefined;
   }
