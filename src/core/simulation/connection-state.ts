@@ -46,8 +46,8 @@ export function newRoleConnections(since: number): RoleConnections {
 }
 
 /** Whether a quorum has ever followed this leader. */
-export function isEstablished(node: Node, leadership: RoleConnections): boolean {
-  return leadership.established || node.leader?.stage === "broadcast";
+export function isEstablished(node: Node, connections: RoleConnections): boolean {
+  return connections.established || node.leader?.stage === "broadcast";
 }
 
 /** How many times a follower tries to connect to its leader (Learner.LeaderConnector.connectToLeader). */
@@ -117,18 +117,18 @@ export class ConnectionTimeouts {
   }
 
   /** The server's earliest timeout, or Infinity. */
-  next(node: Node, leadership: RoleConnections): number {
-    let next = leadership.givesUpAt;
-    for (const [learner, { silentSince }] of leadership.learners) {
+  next(node: Node, connections: RoleConnections): number {
+    let next = connections.givesUpAt;
+    for (const [learner, { silentSince }] of connections.learners) {
       if (silentSince !== undefined) next = Math.min(next, silentSince + this.maxLearnerSilenceMs(learner, node));
     }
-    if (leadership.leader) {
-      const { silentSince = never } = leadership.leader;
-      return Math.min(next, silentSince + this.maxLeaderSilenceMs(node), this.syncUntil(node, leadership.leader));
+    if (connections.leader) {
+      const { silentSince = never } = connections.leader;
+      return Math.min(next, silentSince + this.maxLeaderSilenceMs(node), this.syncUntil(node, connections.leader));
     }
-    if (isEstablished(node, leadership)) return next;
+    if (isEstablished(node, connections)) return next;
     const leads = node.electionState?.peerState === "LEADING";
-    return Math.min(next, leads ? this.quorumUntil(leadership) : this.connectUntil(node, leadership));
+    return Math.min(next, leads ? this.quorumUntil(connections) : this.connectUntil(node, connections));
   }
 }
 

@@ -22,6 +22,10 @@ export interface LeaderConnectionEvents {
   serves(node: Node, epoch: number): void;
 }
 
+function isLeading(node: Node): boolean {
+  return node.electionState?.peerState === "LEADING";
+}
+
 function acceptsWrites(node: Node): boolean {
   return !node.paused && node.leader?.stage === "broadcast";
 }
@@ -41,8 +45,6 @@ export class LeaderConnections {
   readonly #connectionsByNode = new Map<Node, RoleConnections>();
   readonly #links: QuorumNetwork;
   readonly #zab: ZabRunner;
-  /** True if a leader has just disconnected a learner, and the learner has not reacted yet. */
-  #hasDropped = false;
   /** The first zxid of a write that reaches only some servers. Its other packets wait until the next step. */
   #heldFrom: bigint | null = null;
 
@@ -83,10 +85,10 @@ export class LeaderConnections {
   }
 
   closeConnections(node: Node): void {
-    const leadership = this.#connectionsByNode.get(node);
-    if (!leadership) return;
-    if (leadership.leader) this.#links.close(leadership.leader.link);
-    for (const { link } of leadership.learners.values()) this.#links.close(link);
+    const connections = this.#connectionsByNode.get(node);
+    if (!connections) return;
+    if (connections.leader) this.#links.close(connections.leader.link);
+    for (const { link } of connections.learners.values()) this.#links.close(link);
     this.#connectionsByNode.delete(node);
     this.#zab.end(node);
   }
@@ -107,15 +109,7 @@ export class LeaderConnections {
     let changed = true;
     while (changed) {
       changed = false;
-      for (const node of this.#nodes) {
-        const reason = node.paused ? undefined : this.#reasonForElection(node);
-        if (reason) {
-          this.#events.look(node, reason);
-          changed = true;
-        }
-      }
-      if (this.#hasDropped) changed = true;
-      this.#hasDropped = false;
+      for (const node of this.#nodes) if (this.#reactToLosses(node)) changed = true;
       for (const node of this.#nodes) if (this.#tryAttach(node)) changed = true;
       for (const node of this.#nodes) if (this.#tryToServe(node)) changed = true;
     }
@@ -134,11 +128,11 @@ export class LeaderConnections {
     for (const { link, to, packet } of this.#links.arrivals()) {
       // An earlier packet in this loop may have closed the connection or stopped the server.
       if (!link.open || to.paused) continue;
-      const leadership = this.#connectionsOf(to);
-      if (leadership.leader) leadership.leader.heardAt = this.#clock.now;
+      const connections = this.#connectionsOf(to);
+      if (connections.leader) connections.leader.heardAt = this.#clock.now;
       const stage = to.leader?.stage;
       this.#zab.receive(link, to, packet);
-      if (to.leader?.stage !== stage) leadership.since = this.#clock.now;
+      if (to.leader?.stage !== stage) connections.since = this.#clock.now;
     }
   }
 
@@ -150,15 +144,15 @@ export class LeaderConnections {
   /** Infinity if no timeout is pending. */
   nextDeadline(): number {
     let next = Number.POSITIVE_INFINITY;
-    for (const [node, leadership] of this.#connectionsByNode) {
-      if (!node.paused) next = Math.min(next, this.#limits.next(node, leadership));
+    for (const [node, connections] of this.#connectionsByNode) {
+      if (!node.paused) next = Math.min(next, this.#limits.next(node, connections));
     }
     return next;
   }
 
   timeUntilTimeout(node: Node): number {
-    const leadership = this.#connectionsByNode.get(node);
-    return leadership ? this.#limits.next(node, leadership) - this.#clock.now : Number.POSITIVE_INFINITY;
+    const connections = this.#connectionsByNode.get(node);
+    return connections ? this.#limits.next(node, connections) - this.#clock.now : Number.POSITIVE_INFINITY;
   }
 
   /** When a leader next gives up waiting for an ACK. Infinity unless the scenario is delaying them. */
@@ -178,11 +172,11 @@ export class LeaderConnections {
    */
   leaders(): Node[] {
     const leaders: Node[] = [];
-    for (const [node, leadership] of this.#connectionsByNode) {
+    for (const [node, connections] of this.#connectionsByNode) {
       if (
-        isEstablished(node, leadership) &&
+        isEstablished(node, connections) &&
         !node.paused &&
-        this.#isQuorum(node, this.#reachableLearners(node, leadership))
+        this.#isQuorum(node, this.#reachableLearners(node, connections))
       ) {
         if (!node.members) return [node];
         leaders.push(node);
@@ -213,10 +207,10 @@ export class LeaderConnections {
 
   /** Deadlines are needed only if the scenario delays the ACKs, to leave a write uncommitted. */
   #expectAcks(leader: Node): void {
-    const leadership = this.#connectionsOf(leader);
-    for (const [learner, side] of leadership.learners) {
+    const connections = this.#connectionsOf(leader);
+    for (const [learner, side] of connections.learners) {
       const view = leader.leader?.learners.get(learner.sid);
-      if (view?.votes && view.stage === "ready") side.ackUntil ??= this.#limits.ackUntil(leadership, this.#clock.now);
+      if (view?.votes && view.stage === "ready") side.ackUntil ??= this.#limits.ackUntil(connections, this.#clock.now);
     }
   }
 
@@ -247,9 +241,9 @@ export class LeaderConnections {
   }
 
   #connectionsOf(node: Node): RoleConnections {
-    const leadership = this.#connectionsByNode.get(node);
-    if (!leadership) throw new Error(`server ${node.sid} has not decided on a leader`);
-    return leadership;
+    const connections = this.#connectionsByNode.get(node);
+    if (!connections) throw new Error(`server ${node.sid} has not decided on a leader`);
+    return connections;
   }
 
   #sideOf(leader: Node, learner: number): ConnectionSide | undefined {
@@ -265,44 +259,62 @@ export class LeaderConnections {
     return this.#isBlocked(node, other) || !this.#isLinkUp(other.index, node.index);
   }
 
-  #reachableLearners(leader: Node, leadership: RoleConnections): Node[] {
-    return [...leadership.learners.keys()].filter((learner) => !this.#cannotReply(leader, learner));
+  #reachableLearners(leader: Node, connections: RoleConnections): Node[] {
+    return [...connections.learners.keys()].filter((learner) => !this.#cannotReply(leader, learner));
   }
 
   #isQuorum(leader: Node, learners: Iterable<Node>): boolean {
     return leader.self.verifier.containsQuorum([leader, ...learners].map(({ sid }) => sid));
   }
 
-  #reasonForElection(node: Node): StateReason | undefined {
-    const leadership = this.#connectionsByNode.get(node);
-    if (!leadership) return undefined;
-    if (node.electionState?.peerState === "LEADING")
-      return this.#whyLeaderGivesUp(node, leadership) ?? leadership.leaveReason;
-    if (leadership.leader) return leadership.leaveReason ?? this.#learnerLosesLeader(node, leadership.leader);
-    return this.#clock.now >= this.#limits.connectUntil(node, leadership) ? "leader-unreachable" : undefined;
+  /** Returns true if the server dropped a learner or started a new election. */
+  #reactToLosses(node: Node): boolean {
+    const connections = this.#connectionsByNode.get(node);
+    if (!connections || node.paused) return false;
+    let hasDropped = false;
+    if (isLeading(node)) {
+      hasDropped = this.#dropLostLearners(node, connections);
+      this.#scheduleGivingUp(node, connections);
+    }
+    const reason = this.#reasonForElection(node, connections);
+    if (reason) this.#events.look(node, reason);
+    return hasDropped || reason !== undefined;
   }
 
-  #whyLeaderGivesUp(node: Node, leadership: RoleConnections): StateReason | undefined {
-    for (const [learner, side] of leadership.learners) {
+  /** Disconnects the learners that are gone, silent or late with an ACK. Returns true if there were any. */
+  #dropLostLearners(leader: Node, { learners }: RoleConnections): boolean {
+    let hasDropped = false;
+    for (const [learner, side] of learners) {
       const isLate = side.ackUntil !== undefined && this.#clock.now >= side.ackUntil;
-      const isLost =
-        isLate || this.#hasLostConnection(node, learner, side, this.#limits.maxLearnerSilenceMs(learner, node));
-      if (!isLost) continue;
-      this.#drop(node, learner, side);
-      this.#hasDropped = true;
-    }
-    if (isEstablished(node, leadership)) {
-      if (this.#isQuorum(node, leadership.learners.keys())) {
-        leadership.givesUpAt = Number.POSITIVE_INFINITY;
-        return undefined;
+      const maxSilenceMs = this.#limits.maxLearnerSilenceMs(learner, leader);
+      if (isLate || this.#hasLostConnection(leader, learner, side, maxSilenceMs)) {
+        this.#drop(leader, learner, side);
+        hasDropped = true;
       }
-      // The leader notices the loss of its quorum only at its next periodic check.
-      if (leadership.givesUpAt === Number.POSITIVE_INFINITY) {
-        leadership.givesUpAt = this.#limits.nextQuorumCheck(leadership, this.#clock.now);
-      }
-      return this.#clock.now >= leadership.givesUpAt ? "quorum-lost" : undefined;
     }
-    return this.#clock.now >= this.#limits.quorumUntil(leadership) ? "quorum-never" : undefined;
+    return hasDropped;
+  }
+
+  /** A leader notices the loss of its quorum only at its next periodic check. Until then, the quorum can come back. */
+  #scheduleGivingUp(leader: Node, connections: RoleConnections): void {
+    if (!isEstablished(leader, connections)) return;
+    if (this.#isQuorum(leader, connections.learners.keys())) {
+      connections.givesUpAt = Number.POSITIVE_INFINITY;
+    } else if (connections.givesUpAt === Number.POSITIVE_INFINITY) {
+      connections.givesUpAt = this.#limits.nextQuorumCheck(connections, this.#clock.now);
+    }
+  }
+
+  #reasonForElection(node: Node, connections: RoleConnections): StateReason | undefined {
+    if (isLeading(node)) return this.#whyLeaderGivesUp(node, connections) ?? connections.leaveReason;
+    if (connections.leader) return connections.leaveReason ?? this.#whyLearnerGivesUp(node, connections.leader);
+    return this.#clock.now >= this.#limits.connectUntil(node, connections) ? "leader-unreachable" : undefined;
+  }
+
+  #whyLeaderGivesUp(leader: Node, connections: RoleConnections): StateReason | undefined {
+    const { now } = this.#clock;
+    if (isEstablished(leader, connections)) return now >= connections.givesUpAt ? "quorum-lost" : undefined;
+    return now >= this.#limits.quorumUntil(connections) ? "quorum-never" : undefined;
   }
 
   #drop(leader: Node, learner: Node, { link }: ConnectionSide): void {
@@ -315,16 +327,17 @@ export class LeaderConnections {
     const side = this.#sideOf(leader, sid);
     if (!side) return;
     this.#drop(leader, side.link.learner, side);
-    const leadership = this.#connectionsByNode.get(side.link.learner);
-    if (leadership) leadership.leaveReason = "leader-behind";
+    const connections = this.#connectionsByNode.get(side.link.learner);
+    if (connections) connections.leaveReason = "leader-behind";
   }
 
-  #learnerLosesLeader(node: Node, side: ConnectionToLeader): StateReason | undefined {
+  #whyLearnerGivesUp(node: Node, side: ConnectionToLeader): StateReason | undefined {
     if (this.#clock.now >= this.#limits.syncUntil(node, side)) return "sync-timeout";
     if (!this.#hasLostConnection(node, side.link.leader, side, this.#limits.maxLeaderSilenceMs(node))) return undefined;
     return side.silentSince === undefined ? "leader-lost" : "leader-silent";
   }
 
+  /** Also starts or clears the timer for the other end's silence. */
   #hasLostConnection(node: Node, other: Node, side: ConnectionSide, limitMs: number): boolean {
     if (this.#isSilent(node, other)) {
       side.silentSince ??= this.#clock.now;
@@ -336,7 +349,7 @@ export class LeaderConnections {
 
   /** A follower only replies to its leader's pings, so a leader hears nothing if either direction is cut. */
   #isSilent(node: Node, other: Node): boolean {
-    if (node.electionState?.peerState === "LEADING") return this.#cannotReply(node, other);
+    if (isLeading(node)) return this.#cannotReply(node, other);
     return other.paused || !this.#isLinkUp(other.index, node.index);
   }
 
@@ -352,10 +365,10 @@ export class LeaderConnections {
   }
 
   #tryAttach(node: Node): boolean {
-    const leadership = this.#connectionsByNode.get(node);
-    if (!leadership || leadership.leader || node.paused || node.electionState?.peerState === "LEADING") return false;
+    const connections = this.#connectionsByNode.get(node);
+    if (!connections || connections.leader || node.paused || isLeading(node)) return false;
     const leader = this.#chosenLeader(node);
-    if (leader?.electionState?.peerState !== "LEADING" || this.#cannotReply(node, leader)) return false;
+    if (!leader || !isLeading(leader) || this.#cannotReply(node, leader)) return false;
     if (!this.#connectionsByNode.has(leader)) return false;
     this.#zab.sendFollowerInfo(this.#attach(node, leader));
     return true;
@@ -374,18 +387,12 @@ export class LeaderConnections {
 
   /** If Zab is not simulated, a leader serves as soon as a quorum has connected. */
   #tryToServe(node: Node): boolean {
-    const leadership = this.#connectionsByNode.get(node);
-    if (
-      this.#simulatesZab ||
-      !leadership ||
-      leadership.established ||
-      node.paused ||
-      node.electionState?.peerState !== "LEADING"
-    )
-      return false;
-    if (!this.#isQuorum(node, this.#reachableLearners(node, leadership))) return false;
-    leadership.established = true;
-    leadership.since = this.#clock.now;
+    const connections = this.#connectionsByNode.get(node);
+    if (this.#simulatesZab || node.paused || !isLeading(node)) return false;
+    if (!connections || connections.established) return false;
+    if (!this.#isQuorum(node, this.#reachableLearners(node, connections))) return false;
+    connections.established = true;
+    connections.since = this.#clock.now;
     return true;
   }
 }
