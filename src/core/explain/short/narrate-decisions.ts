@@ -5,7 +5,7 @@ import type { DecideEvent, StateEvent } from "../../trace/format/events.ts";
 import type { Occurrence } from "../../trace/leaderships.ts";
 import type { ZooKeeperSegment } from "../../trace/trace-view.ts";
 import { describeElection, findElectingDecision, findWait } from "./how-elected.ts";
-import { mergeInto, mergeWindowMs, type StatementList } from "./statement-list.ts";
+import { type DraftItem, mergeInto, mergeWindowMs, type StatementList } from "./statement-list.ts";
 
 /** Tells who is elected, and who follows. Servers that decide at about the same time as their leader share its item. */
 export class DecisionNarrator {
@@ -40,7 +40,7 @@ export class DecisionNarrator {
 
   /** Ignores the leader's own decision, which `tellLeader` tells. */
   tellFollower(decision: Occurrence<DecideEvent>, step: ZooKeeperSegment): void {
-    const { sid, leader, via, supporters } = decision.event;
+    const { sid, leader, via } = decision.event;
     if (sid === leader) return;
     // The state change is the event right after the decision.
     const observes = this.#timeline.stateAt(sid, decision.index + 2) === "OBSERVING";
@@ -50,8 +50,40 @@ export class DecisionNarrator {
       this.#list.addOrMerge({ kind: "joins", sids: [sid], leader, observes }, decision);
       return;
     }
-    if (!observes && this.#leaveToLeadersItem(decision, step)) return;
+    if (observes) {
+      this.#tellInOwnItem(decision, { observes });
+    } else if (this.#isLeaderAboutToLead(decision, step)) {
+      // The leader's "is elected" item comes next and names this follower, so only its vote changes are left to tell.
+      this.#tellVotesBeforeElection();
+    } else {
+      this.#tellWithElectionIfPossible(decision);
+    }
+  }
 
+  #tellVotesBeforeElection(): void {
+    const hasJustToldVotes = this.#list.statements.at(-1)?.kind === "vote-changed";
+    if (this.#isLarge && hasJustToldVotes) return;
+    this.#list.flushVoteChanges();
+  }
+
+  /** Adds the follower to its leader's "is elected" item, if nothing has been told since. */
+  #tellWithElectionIfPossible(decision: Occurrence<DecideEvent>): void {
+    const { sid } = decision.event;
+    // Settle the waiting vote changes first. If they become an item, "is elected" is no longer the last one.
+    if (this.#isLarge) this.#list.voteChanges.reset(sid);
+    else this.#list.flushVoteChanges();
+
+    const elected = this.#findJustElected(decision.event);
+    if (elected) {
+      elected.followers.push(sid);
+      mergeInto(elected, decision);
+    } else {
+      this.#tellInOwnItem(decision, { observes: false });
+    }
+  }
+
+  #tellInOwnItem(decision: Occurrence<DecideEvent>, { observes }: { readonly observes: boolean }): void {
+    const { sid, leader, supporters } = decision.event;
     const isCounted = supporters.length > 0;
     const leaderState = this.#sidsWithStates.has(leader) ? this.#timeline.stateAt(leader, decision.index) : undefined;
     this.#list.addOrMerge({ kind: "follows", sids: [sid], leader, leaderState, observes, isCounted }, decision);
@@ -65,21 +97,10 @@ export class DecisionNarrator {
     else this.#list.add({ kind: "seen", sids: [sid], state: "LEADING" }, change);
   }
 
-  /** Returns true if the leader's "is elected" item names this follower. That item comes next, or is the last one. */
-  #leaveToLeadersItem(decision: Occurrence<DecideEvent>, step: ZooKeeperSegment): boolean {
-    const list = this.#list;
-    const { sid, leader } = decision.event;
-    if (this.#isLeaderAboutToLead(decision, step)) {
-      if (!this.#isLarge || list.statements.at(-1)?.kind !== "vote-changed") list.flushVoteChanges();
-      return true;
-    }
-    if (this.#isLarge) list.voteChanges.reset(sid);
-    else list.flushVoteChanges();
-    const elected = list.findMergeTarget("elected", decision.event, (item) => item.leader === leader);
-    if (!elected || elected !== list.statements.at(-1)) return false;
-    elected.followers.push(sid);
-    mergeInto(elected, decision);
-    return true;
+  /** The "is elected" item of the chosen leader, if it is recent and the last in the list. */
+  #findJustElected(decision: DecideEvent): DraftItem<"elected"> | undefined {
+    const elected = this.#list.findMergeTarget("elected", decision, ({ leader }) => leader === decision.leader);
+    return elected === this.#list.statements.at(-1) ? elected : undefined;
   }
 
   #isLeaderAboutToLead({ event, index }: Occurrence<DecideEvent>, step: ZooKeeperSegment): boolean {
