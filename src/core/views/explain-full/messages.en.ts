@@ -256,10 +256,8 @@ export const messages = {
     if (up === need) there = `exactly ${up}`;
     return `There ${pluralForm(total, "is", "are")} ${plural(total, "voting server")}: ${there} ${pluralForm(up, "is", "are")} up${pausedText(paused)}. A quorum (more than half) is ${need}.`;
   },
-  up: ({ need, of: total, unit, guessed }: Support, up: number, paused: number) =>
-    unit === "groups" || guessed
-      ? ""
-      : `Now ${up} of ${plural(total, "voting server")} ${pluralForm(up, "is", "are")} up${pausedText(paused)}. A quorum is ${need}.`,
+  up: ({ need, of: total }: Support, up: number, paused: number) =>
+    `Now ${up} of ${plural(total, "voting server")} ${pluralForm(up, "is", "are")} up${pausedText(paused)}. A quorum is ${need}.`,
   epochNow: (epoch: number) => `The votes now contain epoch ${epoch}, which was the previous leader's epoch.`,
 
   ownVoteEach: (sids: readonly number[]) =>

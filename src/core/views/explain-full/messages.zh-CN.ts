@@ -181,8 +181,7 @@ export const messages: ExplainMessages = {
     if (up === need) there = `正好 ${there}`;
     return `${of} 台服务器有投票权，过半需要 ${need} 票；${there}在线${pausedText(paused)}。`;
   },
-  up: ({ need, of, unit, guessed }, up, paused) =>
-    unit === "groups" || guessed ? "" : `${of} 台中有 ${up} 台在线${pausedText(paused)}，需要 ${need} 票。`,
+  up: ({ need, of }, up, paused) => `${of} 台中有 ${up} 台在线${pausedText(paused)}，需要 ${need} 票。`,
   epochNow: (epoch) => `它们的选票现在带有 epoch ${epoch}，即上一任 Leader 的 epoch。`,
 
   ownVoteEach: (sids) => `${servers(sids)} ${sids.length === 1 ? "投" : "各投"}自己。`,

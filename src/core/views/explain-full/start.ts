@@ -1,5 +1,6 @@
 import type { CrashedFact, Fact, LookingFact, Part } from "../../explain/explanation.ts";
 import { sanitize } from "../../text/strip-control-characters.ts";
+import { listHeavyVoters } from "../../trace/cluster/quorum.ts";
 import type { StateReason } from "../../trace/format/events.ts";
 import { groupBy, minOf, sidsOf } from "../../trace/lists.ts";
 import { parseStep } from "../../trace/parse-step.ts";
@@ -13,52 +14,68 @@ export function describePartStart(
   before: readonly Part[],
   context: ExplainContext,
 ): string[] {
-  const { explainMessages, explanation, selection } = context;
   const looking = factsOfKind(facts, "looking");
-  const describesAllServers = looking.length > 0 && selection.server === undefined;
   const texts = [
-    ...stepTexts(part, context),
+    ...describeStep(part, context),
     ...describeCrashes(part, facts, context),
-    ...lookingTexts(part, looking, before, context),
+    ...describeLooking(part, looking, before, context),
     ...describeRejectedFollowers(part, looking, before, context),
     ...describeStillLooking(facts, context),
   ];
+  const describesAllServers = looking.length > 0 && context.selection.server === undefined;
   const isElection = factsOfKind(part.facts, "joined").length < factsOfKind(part.facts, "looking").length;
   if (describesAllServers && isElection) {
-    const voters = explanation.servers.filter(({ role }) => role === "participant");
-    const later = findCrashesAfterDecision(part).map(({ sid }) => sid);
-    const running = voters.filter(({ sid }) => later.includes(sid) || !part.down.includes(sid)).length;
-    const isFirst = !before.some(({ facts: others }) => others.some(({ kind }) => kind === "looking"));
-    const actions = [...before, part].flatMap(({ step }) => (step ? [step.action] : []));
-    const paused = voters.filter(({ sid }) => !part.down.includes(sid) && isPaused(sid, actions)).length;
-    const upCountText = (isFirst ? explainMessages.needed : explainMessages.up)(
-      explanation.quorum,
-      running - paused,
-      paused,
-    );
-    const weights = isFirst ? context.messages.weights(explanation.servers) : "";
-    // A text is empty if the quorum size is unknown, for example.
-    texts.push(...[upCountText, weights].filter((text) => text !== ""), ...epochTexts(part, before, context));
+    texts.push(...describeQuorum(part, before, context), ...describeEpoch(part, before, context));
   }
   return texts;
 }
 
-function lookingTexts(
+/** Only real logs have timestamps. A simulation has none. */
+function isFromRealLogs(part: Part): boolean {
+  return part.at !== undefined;
+}
+
+function hasLookingServers({ facts }: Part): boolean {
+  return facts.some(({ kind }) => kind === "looking");
+}
+
+/** How many voters are up, and how many a quorum needs. Only the first election explains the rule and the weights. */
+function describeQuorum(part: Part, before: readonly Part[], context: ExplainContext): string[] {
+  const { explainMessages, messages, explanation } = context;
+  const voters = explanation.servers.filter(({ role }) => role === "participant");
+  const crashedLater = sidsOf(findCrashesAfterDecision(part));
+  const running = voters.filter(({ sid }) => crashedLater.includes(sid) || !part.down.includes(sid)).length;
+  const actions = [...before, part].flatMap(({ step }) => (step ? [step.action] : []));
+  const paused = voters.filter(({ sid }) => !part.down.includes(sid) && isPaused(sid, actions)).length;
+  const up = running - paused;
+
+  const { quorum } = explanation;
+  if (before.some(hasLookingServers)) {
+    const needsKnownNumberOfVotes = quorum.unit !== "groups" && !quorum.guessed;
+    return needsKnownNumberOfVotes ? [explainMessages.up(quorum, up, paused)] : [];
+  }
+  const texts = [explainMessages.needed(quorum, up, paused)];
+  if (listHeavyVoters(explanation.servers).length > 0) texts.push(messages.weights(explanation.servers));
+  return texts;
+}
+
+function describeLooking(
   part: Part,
   looking: readonly LookingFact[],
   before: readonly Part[],
   { explainMessages, messages, signs, explanation }: ExplainContext,
 ): string[] {
-  // The first mention of "election epoch" also gives its other names, such as `n.round`.
-  let synonyms = before.some(({ facts }) => factsOfKind(facts, "looking").length > 0) ? "" : signs.electionEpoch;
-  // Times in real logs never match exactly.
-  const time = (t: number) => (part.at === undefined ? t : "");
-  const groupKey = ({ t, from, reason, lost, electionEpoch, detail }: LookingFact) =>
-    `${time(t)} ${reason} ${reason === "left" ? from : ""} ${lost} ${electionEpoch} ${detail}`;
-  return groupBy(looking, groupKey).map((group) => {
+  const groups = groupBy(looking, ({ t, from, reason, lost, electionEpoch, detail }) => {
+    // Times in real logs never match exactly.
+    const time = isFromRealLogs(part) ? undefined : t;
+    const leftState = reason === "left" ? from : undefined;
+    return `${time} ${reason} ${leftState} ${lost} ${electionEpoch} ${detail}`;
+  });
+  return groups.map((group, index) => {
     const [{ from, reason, lost, electionEpoch, detail = "" }] = group;
-    const epoch = messages.election(electionEpoch, synonyms);
-    synonyms = "";
+    // The first mention of "election epoch" also gives its other names, such as `n.round`.
+    const isFirstMention = index === 0 && !before.some(hasLookingServers);
+    const epoch = messages.election(electionEpoch, isFirstMention ? signs.electionEpoch : undefined);
     const isReasonInHeading = part.step && explanation.parts.length > 1 && (reason === "start" || reason === "restart");
     if (isReasonInHeading) return explainMessages.goesLooking(sidsOf(group), epoch);
     const after = spanOf(group.map(({ t }) => t - part.start));
@@ -73,7 +90,7 @@ function describeRejectedFollowers(
   before: readonly Part[],
   { explainMessages }: ExplainContext,
 ): string[] {
-  if (part.at !== undefined || !looking.some(({ reason }) => reason === "leader-behind")) return [];
+  if (isFromRealLogs(part) || !looking.some(({ reason }) => reason === "leader-behind")) return [];
   const [last] = before.slice(-1);
   const refused = factsOfKind([...(last?.facts ?? []), ...part.facts], "refused");
   const earlier = before.flatMap(({ facts }) => factsOfKind(facts, "looking"));
@@ -89,7 +106,7 @@ function describeRejectedFollowers(
   });
 }
 
-function stepTexts({ step, facts }: Part, { explanation, messages, explainMessages }: ExplainContext): string[] {
+function describeStep({ step, facts }: Part, { explanation, messages, explainMessages }: ExplainContext): string[] {
   if (!step || explanation.parts.length > 1) return [];
   const { start, failed } = parseStep(step.action);
   const shown = facts.some(({ kind }) => kind === "crashed") || (start !== undefined && !failed);
@@ -104,7 +121,7 @@ export function firstDecisionTime({ facts }: Part): number | undefined {
 /** These servers were still up for the voting. Always empty for a simulation. */
 export function findCrashesAfterDecision(part: Part): CrashedFact[] {
   const decided = firstDecisionTime(part);
-  if (part.at === undefined || decided === undefined) return [];
+  if (!isFromRealLogs(part) || decided === undefined) return [];
   return factsOfKind(part.facts, "crashed").filter(({ t }) => t > decided);
 }
 
@@ -132,7 +149,7 @@ function describeStillLooking(facts: readonly Fact[], context: ExplainContext): 
   });
 }
 
-function epochTexts(part: Part, before: readonly Part[], { explainMessages }: ExplainContext): string[] {
+function describeEpoch(part: Part, before: readonly Part[], { explainMessages }: ExplainContext): string[] {
   const epochOf = (facts: readonly Fact[]) => {
     const epochs = new Set(
       factsOfKind(facts, "initial-vote").flatMap(({ vote }) => (vote.leader === null ? [] : [vote.peerEpoch])),
