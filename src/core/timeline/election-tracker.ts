@@ -8,7 +8,8 @@ import type {
   TraceEvent,
   VoteEvent,
 } from "../trace/format/events.ts";
-import { initialReach, type NetworkReach, reachAfter } from "./network-reach.ts";
+import { NetworkSplit } from "../trace/trackers/network-split.ts";
+import { Pauses } from "../trace/trackers/pauses.ts";
 import { type EventAtLine, ServerStanding } from "./standing.ts";
 import { hasGuessedState, wasAlreadyRunning } from "./unknown-periods.ts";
 
@@ -20,7 +21,8 @@ export interface WonElection {
   /** False while only followers have chosen the leader. */
   readonly hasLeaderDecided: boolean;
   readonly standings: ReadonlyMap<number, ServerStanding>;
-  readonly reach: NetworkReach;
+  readonly network: NetworkSplit;
+  readonly paused: Pauses;
   /** Each server's first vote for itself after the leader was chosen. */
   readonly laterVotes: Map<number, EventAtLine<VoteEvent>>;
   /** Set if the leader was briefly LOOKING, and led again because its followers still followed it. */
@@ -35,7 +37,8 @@ export class ElectionTracker {
   /** Its server list follows reconfigurations. */
   header: Header;
   readonly standings = new Map<number, ServerStanding>();
-  reach: NetworkReach;
+  network: NetworkSplit;
+  paused = Pauses.none;
   /** Undefined until `finish`, and for a truncated trace. */
   result: EventAtLine<ResultEvent> | undefined;
   /** Whether any server has decided on a quorum of votes. */
@@ -56,7 +59,7 @@ export class ElectionTracker {
   constructor(header: Header) {
     const { cluster, source } = header;
     this.header = header;
-    this.reach = initialReach(cluster);
+    this.network = NetworkSplit.atFirst(cluster);
     for (const [sid, state] of initialServerStates(cluster)) this.standings.set(sid, new ServerStanding(sid, state));
     if (source !== "log") return;
     for (const { sid } of cluster.servers.filter(hasGuessedState)) {
@@ -65,11 +68,12 @@ export class ElectionTracker {
   }
 
   add(event: TraceEvent, line: number): void {
+    this.paused = this.paused.after(event, line);
     switch (event.type) {
       case "receive":
         return;
       case "step":
-        this.reach = reachAfter(this.reach, event.action, line);
+        this.network = this.network.after(event.action, line);
         return;
       case "members":
         this.hasChangedMembers = true;
@@ -140,7 +144,8 @@ export class ElectionTracker {
       decide,
       hasLeaderDecided: decide.event.sid === decide.event.leader,
       standings: new Map([...this.standings].map(([sid, standing]) => [sid, standing.copy()])),
-      reach: this.reach,
+      network: this.network,
+      paused: this.paused,
       laterVotes: new Map(),
     };
   }

@@ -1,6 +1,7 @@
 import { supportOf } from "../../core/trace/cluster/quorum.ts";
 import type { TraceCluster } from "../../core/trace/format/events.ts";
 import { objectsIn, type ParsedStep, parseStep } from "../../core/trace/parse-step.ts";
+import { NetworkSplit } from "../../core/trace/trackers/network-split.ts";
 import { type Difference, groupRows, type Span, type Two } from "./differences.ts";
 import type { Row } from "./results.ts";
 
@@ -53,8 +54,7 @@ function findLeaderless(rows: readonly Row[], cluster: TraceCluster): Difference
 
 /** Whether the scenario ends with a partition in which no side has a quorum of running servers. */
 function isSplit(cluster: TraceCluster, up: readonly number[]): boolean {
-  const last = stepsOf(cluster).findLast(({ partition, heal }) => partition || heal);
-  const sides = last?.partition ?? [];
+  const sides = NetworkSplit.afterSteps(cluster, objectsIn(cluster.steps)).faults.groups ?? [];
   return (
     sides.length > 0 &&
     sides.every((side) => {

@@ -1,6 +1,6 @@
-import type { ServerState, StepEvent } from "../../core/trace/format/events.ts";
+import type { ServerState } from "../../core/trace/format/events.ts";
 import type { AnyEvent, MessageEvent, RoleEvent } from "../../core/trace/format/protocol-events.ts";
-import { parseStep } from "../../core/trace/parse-step.ts";
+import { Pauses } from "../../core/trace/trackers/pauses.ts";
 import { LeadershipTimes } from "./leader-time.ts";
 import type { Run, Summary } from "./results.ts";
 
@@ -26,7 +26,8 @@ export class RunMeter {
   #waitedForSession = false;
   /** Whether the session of a crashed or paused server expired while there was no leader. */
   #hasSessionExpired = false;
-  readonly #downOrPaused = new Set<number>();
+  readonly #down = new Set<number>();
+  #paused = Pauses.none;
   #hasHadLeader: boolean;
   #lostLeader = false;
   /** The servers that could win just after the current step's action. Undefined if there was a leader then. */
@@ -57,21 +58,22 @@ export class RunMeter {
   add(event: AnyEvent): void {
     // With `--runs`, only the first run emits `message` events, but all runs must be measured in the same way.
     if (event.type !== "message") this.#times.add(event);
+    this.#paused = this.#paused.after(event);
     if (event.type === "send") this.#messages++;
     else if (event.type === "message") {
       const { from, to } = event as MessageEvent;
       this.#messages++;
       if (from === "zookeeper" || to === "zookeeper") this.#usesZooKeeperService = true;
     } else if (event.type === "state") this.#onStateChange(event as RoleEvent);
-    else if (event.type === "step") this.#onStep(event as StepEvent);
+    else if (event.type === "step") this.#eligibleAtStepStart = undefined;
     else if (event.type === "session" && "change" in event && event.change === "expired" && "sid" in event) {
       this.#onSessionExpired(event.sid as number);
     }
   }
 
   #onStateChange({ sid, from, to }: RoleEvent): void {
-    if (to === "DOWN") this.#downOrPaused.add(sid);
-    else this.#downOrPaused.delete(sid);
+    if (to === "DOWN") this.#down.add(sid);
+    else this.#down.delete(sid);
     if (from === "LEADING" && to !== "LEADING") this.#onLeaderLost(sid);
     if (to === "LEADING") this.#onElected(sid);
     else if (from === "LEADING" && to !== "DOWN" && sid === this.#lastLeader) this.#lastLeader = null;
@@ -94,17 +96,10 @@ export class RunMeter {
     this.#lastLeader = sid;
   }
 
-  #onStep({ action }: StepEvent): void {
-    const { pause = [], resume = [] } = parseStep(action);
-    this.#eligibleAtStepStart = undefined;
-    for (const sid of pause) this.#downOrPaused.add(sid);
-    for (const sid of resume) this.#downOrPaused.delete(sid);
-  }
-
   #onSessionExpired(sid: number): void {
     if (this.#times.leaders.length > 0) return;
     if (sid === this.#lastLeader) this.#waitedForSession = true;
-    else this.#hasSessionExpired = this.#downOrPaused.has(sid);
+    else this.#hasSessionExpired = this.#down.has(sid) || this.#paused.has(sid);
   }
 
   finish({ leader, t, servers, messages = this.#messages }: RunResult, measurements: ProtocolMeasurements): Run {

@@ -1,6 +1,6 @@
 import type { LinkEnds } from "../../core/scenario/model/cluster.ts";
 import type { Links } from "../../core/simulation/network-links.ts";
-import { findZooKeeperSide } from "../../core/trace/trackers/reachability.ts";
+import { findZooKeeperSide } from "../../core/trace/trackers/network-split.ts";
 import type { Address } from "./protocol.ts";
 
 /** Which servers are up, paused or able to reach each other. The ZooKeeper service is always up. */

@@ -4,7 +4,7 @@ import type { Leadership } from "../../core/trace/leaderships.ts";
 import { groupBy } from "../../core/trace/lists.ts";
 import { parseStep } from "../../core/trace/parse-step.ts";
 import { type Range, type Step, type TraceView, viewOf, type WholeTrace } from "../../core/trace/trace-view.ts";
-import { findZooKeeperSide } from "../../core/trace/trackers/reachability.ts";
+import { NetworkSplit } from "../../core/trace/trackers/network-split.ts";
 import { measureTimeWithoutService } from "../compare/time-without-service.ts";
 import type { ServerGroupFact, Statement } from "../presenter.ts";
 import type { ZnodeEvent } from "./model.ts";
@@ -169,11 +169,9 @@ export function absenceOf<E extends AnyEvent>(view: TraceView<E>, sid: number, i
   return presence === "failed" ? "down" : presence;
 }
 
-/** In a network partition, only the largest group can. On a tie, the group that is listed first wins. */
 function reachesZooKeeper<E extends AnyEvent>(view: TraceView<E>, sid: number, index: number): boolean {
-  const steps = view.steps.filter(({ from }) => from < index).map(({ step }) => parseStep(step.action));
-  const sides = steps.findLast(({ partition, heal }) => partition || heal)?.partition;
-  return !sides || findZooKeeperSide(sides).includes(sid);
+  const actions = view.steps.filter(({ from }) => from < index).map(({ step }) => step.action);
+  return NetworkSplit.afterSteps(view.trace.header.cluster, actions).reachesZooKeeper(sid);
 }
 
 /** Groups the other servers by why they lost. `whyNot` is for those that were able to take part. */

@@ -19,6 +19,13 @@ function replaceInLine(type: string, from: string | RegExp, to: string): string 
   return textLines.with(at, line).join("\n");
 }
 
+test("a step with two actions is refused, so that none of them is left out", async () => {
+  const edited = replaceInLine("step", '"action":{', '"action":{"heal":true,');
+  expect(await readTraceError(edited)).toMatch(
+    new RegExp(`^${lineOf("step")}:action: this step has more than one action`),
+  );
+});
+
 describe("a truncated trace", () => {
   test("truncation in the middle of a line is reported at that line", async () => {
     for (const line of [2, lineOf("vote"), lineOf("receive"), count]) {

@@ -310,3 +310,17 @@ test("a server that wins its pre-vote is not said to lose it, although one voter
   expect(out).toContain("S4 wins");
   expect(out).not.toContain("S4 loses its trial election");
 });
+
+test("a server that failed during its pause is not taken for paused after its restart", async () => {
+  const steps = [
+    { pause: [2] },
+    { fail: [2] },
+    { restart: [2] },
+    { fail: [5] },
+    { partition: [[1, 2]] },
+    { restart: [5] },
+  ];
+  const scenario = { protocol: "raft", servers: 5, leader: 2, network: { seed: 32 }, steps };
+  const { out } = await run(["explain", "-"], { stdin: JSON.stringify(scenario) });
+  expect(out).toMatch(/S2 +was isolated together with leader S1/);
+});

@@ -1,6 +1,6 @@
 /** The reasons for a loss that apply both with and without a winner. */
 
-import { areOnOneSide, type NetworkReach } from "../../timeline/network-reach.ts";
+import type { WonElection } from "../../timeline/election-tracker.ts";
 import type { ServerStanding } from "../../timeline/standing.ts";
 import { firstDifference } from "../../trace/cluster/compare-votes.ts";
 import type { TraceServer, Vote } from "../../trace/format/events.ts";
@@ -55,12 +55,12 @@ export function findObstacle(
   { sid, state, changed, lost }: ServerStanding,
   winner: number,
   supporters: readonly number[],
-  reach: NetworkReach,
+  { network, paused }: Pick<WonElection, "network" | "paused">,
 ): Obstacle | undefined {
   if (state === "DOWN") return undefined;
-  if (!areOnOneSide(sid, winner, reach)) return { how: "partition", line: reach.partitionLine };
-  if (reach.links.isCut(sid, winner)) return { how: "link", line: reach.cutLine };
-  const pauseLine = reach.paused.get(sid);
+  if (!network.areOnOneSide(sid, winner)) return { how: "partition", line: network.faults.partitionLine };
+  if (network.isCut(sid, winner)) return { how: "link", line: network.faults.cutLine };
+  const pauseLine = paused.lineOf(sid);
   if (pauseLine !== undefined) return { how: "pause", line: pauseLine };
   if (state !== "LOOKING") return { how: "away", line: changed?.line ?? 0 };
   for (const supporter of supporters) {

@@ -1,9 +1,8 @@
 import type { ElectionTracker, WonElection } from "../../timeline/election-tracker.ts";
-import { canSend } from "../../timeline/network-reach.ts";
 import { type EventAtLine, ownVote } from "../../timeline/standing.ts";
 import { isBetterVote } from "../../trace/cluster/compare-votes.ts";
 import type { Header, TraceServer, VoteEvent } from "../../trace/format/events.ts";
-import { defaultLatency, linkLatency } from "../../trace/trackers/reachability.ts";
+import { defaultLatency, linkLatency } from "../../trace/trackers/network-split.ts";
 import type { Loss } from "../explanation.ts";
 import {
   type ComparedVotes,
@@ -29,7 +28,7 @@ export function explainLossToLeader(server: TraceServer, won: WonElection, elect
   const disqualification = findDisqualification(server, standing, standing?.state === "DOWN" && !initial, votes);
   if (disqualification) return disqualification;
 
-  const obstacle = standing && findObstacle(standing, leader, supporters, won.reach);
+  const obstacle = standing && findObstacle(standing, leader, supporters, won);
   if (!initial || !own) {
     // A server that backed the winner was not cut off. The trace only lacks its vote for itself.
     const backedWinner = supporters.includes(sid) || standing?.decision?.event.leader === leader;
@@ -63,7 +62,7 @@ function findInitialVote(sid: number, won: WonElection, elections: ElectionTrack
 function didVoteArrive(
   initial: InitialVote,
   { how, line }: Obstacle,
-  { decide, standings, reach }: WonElection,
+  { decide, standings, network, paused }: WonElection,
 ): boolean {
   const { sid } = initial.event;
   const { leader, supporters } = decide.event;
@@ -71,8 +70,8 @@ function didVoteArrive(
   // The server cast no vote in this election.
   if (how === "pause" || how === "away") return false;
   return [...standings.values()].some((other) => {
-    const isRunning = other.state !== "DOWN" && !reach.paused.has(other.sid);
-    return isRunning && other.sid !== sid && canSend(sid, other.sid, reach) && canSend(other.sid, leader, reach);
+    const isRunning = other.state !== "DOWN" && !paused.has(other.sid);
+    return isRunning && other.sid !== sid && network.canSend(sid, other.sid) && network.canSend(other.sid, leader);
   });
 }
 

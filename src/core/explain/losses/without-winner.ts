@@ -24,7 +24,7 @@ function explainLossWithoutLeader(server: TraceServer, elections: ElectionTracke
   if (disqualification) return disqualification;
   if (!best || own?.leader === best.vote.leader) return { ...votes, criterion: "short" };
 
-  const obstacle = standing && findObstacle(standing, best.vote.leader ?? sid, best.supporters, elections.reach);
+  const obstacle = standing && findObstacle(standing, best.vote.leader ?? sid, best.supporters, elections);
   // A partition or a cut link is reported in preference to a worse vote.
   if (obstacle?.how === "partition" || obstacle?.how === "link") return toCutOffLoss(votes, obstacle);
   if (own && !isBetterVote(own, best.vote)) return { ...votes, criterion: findLosingField(own, best.vote) };

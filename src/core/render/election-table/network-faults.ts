@@ -2,7 +2,7 @@ import type { AnyEvent } from "../../trace/format/protocol-events.ts";
 import { sidsOf } from "../../trace/lists.ts";
 import { parseStep } from "../../trace/parse-step.ts";
 import type { TraceView } from "../../trace/trace-view.ts";
-import { NetworkSplit } from "../../trace/trackers/reachability.ts";
+import { NetworkSplit } from "../../trace/trackers/network-split.ts";
 import type { CutLink, ElectionTable, ElectionTableCell, NetworkState } from "./table.ts";
 
 /** The partitions and cut links at the time of a row, or undefined if there are none. */

@@ -1,6 +1,7 @@
 import type { StepEvent } from "../format/events.ts";
 import type { AnyEvent, RoleEvent } from "../format/protocol-events.ts";
 import { parseStep } from "../parse-step.ts";
+import { Pauses } from "./pauses.ts";
 
 /**
  * A server counts as a leader while it is LEADING and not paused. So a leader that was replaced during a pause counts
@@ -9,18 +10,18 @@ import { parseStep } from "../parse-step.ts";
 export class LeadershipTracker {
   /** Includes paused servers. */
   readonly #inLeadingState: Set<number>;
-  readonly #paused = new Set<number>();
-  readonly #leaders: Set<number>;
+  #paused = Pauses.none;
+  #leaders: readonly number[];
   #hasStarted: boolean;
 
   constructor(initial: Iterable<number>) {
     this.#inLeadingState = new Set(initial);
-    this.#leaders = new Set(this.#inLeadingState);
-    this.#hasStarted = this.#leaders.size > 0;
+    this.#leaders = [...this.#inLeadingState];
+    this.#hasStarted = this.#leaders.length > 0;
   }
 
   get count(): number {
-    return this.#leaders.size;
+    return this.#leaders.length;
   }
 
   get leaders(): number[] {
@@ -29,37 +30,20 @@ export class LeadershipTracker {
 
   /** False until the first server is running. */
   get isVacant(): boolean {
-    return this.#hasStarted && this.#leaders.size === 0;
+    return this.#hasStarted && this.#leaders.length === 0;
   }
 
   add(event: AnyEvent): void {
     if (event.type === "state") this.#handleState(event as RoleEvent);
-    else if (event.type === "step") this.#handleStep(event as StepEvent);
+    else if (event.type === "step") this.#hasStarted ||= parseStep((event as StepEvent).action).start !== undefined;
+    else return;
+    this.#paused = this.#paused.after(event);
+    this.#leaders = [...this.#inLeadingState].filter((sid) => !this.#paused.has(sid));
   }
 
   #handleState({ sid, to }: RoleEvent): void {
-    if (to === "DOWN") this.#paused.delete(sid);
-    else this.#hasStarted = true;
+    if (to !== "DOWN") this.#hasStarted = true;
     if (to === "LEADING") this.#inLeadingState.add(sid);
     else this.#inLeadingState.delete(sid);
-    this.#updateLeaders(sid);
-  }
-
-  #handleStep({ action }: StepEvent): void {
-    const { start, pause = [], resume = [] } = parseStep(action);
-    if (start) this.#hasStarted = true;
-    for (const sid of pause) {
-      this.#paused.add(sid);
-      this.#updateLeaders(sid);
-    }
-    for (const sid of resume) {
-      this.#paused.delete(sid);
-      this.#updateLeaders(sid);
-    }
-  }
-
-  #updateLeaders(sid: number): void {
-    if (this.#inLeadingState.has(sid) && !this.#paused.has(sid)) this.#leaders.add(sid);
-    else this.#leaders.delete(sid);
   }
 }

@@ -4,7 +4,8 @@ import { initialServerStates } from "../cluster/servers.ts";
 import type { Header, ServerState, StepEvent, TraceCluster } from "../format/events.ts";
 import type { AnyEvent, RoleEvent } from "../format/protocol-events.ts";
 import { parseStep } from "../parse-step.ts";
-import { NetworkSplit } from "./reachability.ts";
+import { NetworkSplit } from "./network-split.ts";
+import { Pauses } from "./pauses.ts";
 import { findSilentServers } from "./silent-servers.ts";
 
 /**
@@ -37,6 +38,7 @@ export function trackServerStatuses(
 ): ServerTimeline<ServerStatus> {
   const { cluster } = header;
   let split = NetworkSplit.atFirst(cluster);
+  let paused = Pauses.none;
   const initialReachOf = createReachLookup(split, cluster);
   const states = findInitialStates(cluster, events);
   const silences = findSilentServers(header, events, states, end);
@@ -56,15 +58,19 @@ export function trackServerStatuses(
     timeline.change(sid, index, after);
   };
   events.forEach((event, index) => {
+    const pausedBefore = paused;
+    paused = paused.after(event);
     if (event.type === "state") {
       const change = event as RoleEvent;
-      updateStatus(change.sid, index, (before) => afterState(before, change));
+      updateStatus(change.sid, index, (before) => afterState(before, change, paused));
     } else if (event.type === "step") {
       const { action } = event as StepEvent;
-      const { failed = [], pause = [], resume = [] } = parseStep(action);
+      const { failed = [] } = parseStep(action);
       for (const sid of failed) updateStatus(sid, index, (before) => ({ ...before, presence: "failed" }));
-      for (const sid of pause) updateStatus(sid, index, (before) => ({ ...before, presence: "paused" }));
-      for (const sid of resume) updateStatus(sid, index, (before) => ({ ...before, presence: "up" }));
+      for (const sid of now.keys()) {
+        if (paused.has(sid) === pausedBefore.has(sid)) continue;
+        updateStatus(sid, index, (before) => ({ ...before, presence: paused.has(sid) ? "paused" : "up" }));
+      }
       const before = split;
       split = split.after(action);
       if (split === before) return;
@@ -99,20 +105,21 @@ function findInitialStates(cluster: TraceCluster, events: readonly AnyEvent[]): 
 
 function afterState(
   { isUnheard: _, ...before }: ServerStatus,
-  { to, reason, term = before.term }: RoleEvent,
+  { sid, to, reason, term = before.term }: RoleEvent,
+  paused: Pauses,
 ): ServerStatus {
   return {
     ...before,
-    presence: presenceAfter(before, to, reason),
+    presence: presenceAfter(to, reason, paused.has(sid)),
     state: to,
     reason,
     ...(term !== undefined && { term }),
   };
 }
 
-function presenceAfter({ presence }: ServerStatus, to: ServerState, reason: string): Presence {
+function presenceAfter(to: ServerState, reason: string, isPaused: boolean): Presence {
   if (to === "DOWN") return reason === "crash" ? "failed" : "stopped";
-  return presence === "paused" ? "paused" : "up";
+  return isPaused ? "paused" : "up";
 }
 
 function createReachLookup(

@@ -1,8 +1,8 @@
 import { type GroupSupport, groupSupportOf, isQuorum, type Support, supportOf } from "../cluster/quorum.ts";
 import type { Header, ServerState, StateEvent, StepAction } from "../format/events.ts";
 import { groupBy, sidsOf } from "../lists.ts";
-import { parseStep } from "../parse-step.ts";
-import { NetworkSplit } from "./reachability.ts";
+import { NetworkSplit } from "./network-split.ts";
+import { Pauses } from "./pauses.ts";
 
 /** The reason why a server stays LOOKING. */
 export type Obstacle =
@@ -37,10 +37,10 @@ export function findStuckServers(
   ahead: readonly number[],
 ): Stuck[] {
   if (source === "log") return [];
-  const network = actions.reduce((split, action) => split.after(action), NetworkSplit.atFirst(cluster));
-  const running = sidsOf(cluster.servers).filter((sid) => states.get(sid) !== "DOWN" && !isPaused(sid, actions));
-  const hears = (to: number, from: number) =>
-    to === from || (network.sideOf(to)?.includes(from) !== false && !network.isCut(from, to));
+  const network = NetworkSplit.afterSteps(cluster, actions);
+  const paused = Pauses.afterSteps(actions);
+  const running = sidsOf(cluster.servers).filter((sid) => states.get(sid) !== "DOWN" && !paused.has(sid));
+  const hears = (to: number, from: number) => to === from || network.canSend(from, to);
   const isConnected = (a: number, b: number) => hears(a, b) && hears(b, a);
   const countIf = (counts: (sid: number) => boolean) => {
     const sids = running.filter(counts);
@@ -77,13 +77,4 @@ export function findStuckServers(
 export function findServersAhead(changes: readonly StateEvent[]): number[] {
   const last = new Map(changes.map((event) => [event.sid, event]));
   return sidsOf([...last.values()].filter(({ reason }) => reason === "leader-behind"));
-}
-
-export function isPaused(sid: number, actions: readonly StepAction[]): boolean {
-  const names = (sids: readonly number[] | undefined) => sids?.includes(sid) === true;
-  const last = actions.findLast((action) => {
-    const { pause, resume, fail, restart } = parseStep(action);
-    return [pause, resume, fail, restart].some(names);
-  });
-  return names(parseStep(last).pause);
 }

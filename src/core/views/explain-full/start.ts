@@ -4,7 +4,7 @@ import { listHeavyVoters } from "../../trace/cluster/quorum.ts";
 import type { StateReason } from "../../trace/format/events.ts";
 import { groupBy, minOf, sidsOf } from "../../trace/lists.ts";
 import { parseStep } from "../../trace/parse-step.ts";
-import { isPaused } from "../../trace/trackers/stuck-servers.ts";
+import { Pauses } from "../../trace/trackers/pauses.ts";
 import { spanOf } from "../decisions.ts";
 import { type ExplainContext, factsOfKind, formatVote } from "./context.ts";
 
@@ -46,7 +46,8 @@ function describeQuorum(part: Part, before: readonly Part[], context: ExplainCon
   const crashedLater = sidsOf(findCrashesAfterDecision(part));
   const running = voters.filter(({ sid }) => crashedLater.includes(sid) || !part.down.includes(sid)).length;
   const actions = [...before, part].flatMap(({ step }) => (step ? [step.action] : []));
-  const paused = voters.filter(({ sid }) => !part.down.includes(sid) && isPaused(sid, actions)).length;
+  const pauses = Pauses.afterSteps(actions);
+  const paused = voters.filter(({ sid }) => !part.down.includes(sid) && pauses.has(sid)).length;
   const up = running - paused;
 
   const { quorum } = explanation;
