@@ -190,3 +190,14 @@ test("a partition whose name is a number is not labelled as a server", async () 
   const { out } = await run(["explain", "k.json", "--full"], { files: { "k.json": JSON.stringify(scenario) } });
   expect(out).toMatch(/^ +7 +S3 was the leader/m);
 });
+
+test("a reassignment to a broker that never started is said to wait for it", async () => {
+  const scenario = {
+    protocol: "kafka-controller",
+    servers: 4,
+    "kafka-controller": { partitions: [{ name: "orders-0", replicas: [1, 2] }] },
+    steps: [{ start: [1, 2, 3] }, { command: { reassign: { "orders-0": [3, 4] } } }],
+  };
+  const { out } = await run(["explain", "--full", "-"], { stdin: JSON.stringify(scenario) });
+  expect(out.replace(/\s+/g, " ")).toContain("S4 is not running: the reassignment cannot finish");
+});
