@@ -150,7 +150,7 @@ export function chooseCellText({ text, tight, short, shortest, shape }: Election
 }
 
 interface Columns extends Pick<Layout, "lane" | "cellWidth"> {
-  /** Where the first column begins. 0 if there is no room for labels beside the rows. */
+  /** Where the first column begins. 0 if there is no room for labels next to the rows. */
   readonly left: number;
   readonly columnWidth: number;
 }

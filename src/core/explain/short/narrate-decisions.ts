@@ -66,7 +66,7 @@ export class DecisionNarrator {
     this.#list.flushVoteChanges();
   }
 
-  /** Adds the follower to its leader's "is elected" item, if nothing has been told since. */
+  /** Adds the follower to its leader's "is elected" item, if no item has followed it. */
   #tellWithElectionIfPossible(decision: Occurrence<DecideEvent>): void {
     const { sid } = decision.event;
     // Settle the waiting vote changes first. If they become an item, "is elected" is no longer the last one.

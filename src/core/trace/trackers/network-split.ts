@@ -59,7 +59,7 @@ interface Faults {
   readonly cutLine: number;
 }
 
-/** Who is cut off from whom at one moment, by a partition or by cut links. Immutable. */
+/** The partition and the cut links that separate servers at one moment. Immutable. */
 export class NetworkSplit {
   readonly #cluster: TraceCluster;
   readonly faults: Faults;

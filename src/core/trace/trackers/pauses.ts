@@ -2,7 +2,7 @@ import type { StepAction, StepEvent } from "../format/events.ts";
 import type { AnyEvent, RoleEvent } from "../format/protocol-events.ts";
 import { parseStep } from "../parse-step.ts";
 
-/** Who is paused at one moment. A pause lasts until the server is resumed, goes down or starts again. Immutable. */
+/** The paused servers at one moment. A pause ends when the server resumes, goes down or restarts. Immutable. */
 export class Pauses {
   static readonly none = new Pauses(new Map());
   readonly #lineBySid: ReadonlyMap<number, number>;

@@ -65,7 +65,7 @@ function checkLeader(
   ];
 }
 
-/** Who voted for another server just as the leader was elected, and whom the first of them chose. */
+/** The servers that switched their votes just as the leader was elected, and the new candidate of the first. */
 function summarizeSwitchedVotes(candidateByVoter: ReadonlyMap<number, number>) {
   const [firstCandidate] = candidateByVoter.values();
   if (firstCandidate === undefined) return undefined;
