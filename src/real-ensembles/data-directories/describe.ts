@@ -4,16 +4,14 @@ import { InputError, type LocatedError } from "../../core/errors/input-error.ts"
 import { summarizeSids } from "../../core/errors/quote-value.ts";
 import { isMapping } from "../../core/formats/object-type-guards.ts";
 import { applyFlags, type ScenarioFlags } from "../../core/scenario/flags/apply-flags.ts";
-import type { Cluster, Server } from "../../core/scenario/model/cluster.ts";
+import type { Cluster } from "../../core/scenario/model/cluster.ts";
 import type { Description } from "../../core/scenario/model/description.ts";
 import { formatShellCommand } from "../../core/text/shell-quote.ts";
 import { sidsOf } from "../../core/trace/lists.ts";
 import { hexZxid } from "../../core/zxid.ts";
-import type { Voting } from "./data-files/startup.ts";
-import type { Disk } from "./disk.ts";
+import { isDamaged } from "./data-files/startup.ts";
+import type { Disk, Member } from "./disk.ts";
 import { type DiskHistory, resolveHistories } from "./histories.ts";
-
-type Member = Pick<Server, "sid" | "role" | "weight" | "group">;
 
 /**
  * A member is down if it cannot start, or if its directory is missing.
@@ -65,11 +63,6 @@ function describeDisk({ sid, startup }: Disk, histories: ReadonlyMap<number, Dis
     ...data,
     ...(isDamaged(startup) && { damaged: true }),
   };
-}
-
-/** Whether the disk may once have had writes that it no longer shows. */
-function isDamaged({ holes, remarks }: Voting): boolean {
-  return holes.length > 0 || remarks.some(({ kind }) => kind === "cut-log" || kind === "no-logs");
 }
 
 function checkSids(disks: readonly Disk[]): void {

@@ -1,3 +1,4 @@
+import type { TraceServer } from "../../core/trace/format/events.ts";
 import type { Startup } from "./data-files/startup.ts";
 
 /** One server's data directory. */
@@ -9,6 +10,19 @@ export interface Disk {
   /** The directory, and the folder of its transaction logs if that is elsewhere. */
   readonly paths: readonly string[];
   readonly startup: Startup;
+}
+
+export type Member = Pick<TraceServer, "sid" | "role" | "weight" | "group">;
+
+/** An ensemble that is down. */
+export interface StoppedServers {
+  readonly members: readonly Member[];
+  /** Whether each directory was taken for one voter, because no member list was given. */
+  readonly areMembersAssumed: boolean;
+  /** At most one for each member. */
+  readonly disks: readonly Pick<Disk, "sid" | "startup">[];
+  /** The members that will not be started. Those that cannot start need not be listed. */
+  readonly down: readonly number[];
 }
 
 export interface DiskSet {

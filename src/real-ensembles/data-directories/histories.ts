@@ -2,7 +2,7 @@
 
 import { compareZxids, counterOf, epochOf, firstOfEpoch, makeZxid } from "../../core/zxid.ts";
 import type { Voting, ZxidSpan } from "./data-files/startup.ts";
-import type { Disk } from "./disk.ts";
+import type { StoppedServers } from "./disk.ts";
 
 export interface DiskHistory {
   /** In ascending order, with one range per epoch unless there is a hole. */
@@ -15,7 +15,7 @@ export interface DiskHistory {
 }
 
 /** Returns the history of each server that can start, by sid. */
-export function resolveHistories(disks: readonly Disk[]): Map<number, DiskHistory> {
+export function resolveHistories(disks: StoppedServers["disks"]): Map<number, DiskHistory> {
   const voting = disks.flatMap(({ sid, startup }) => (startup.kind === "votes" ? [{ sid, startup }] : []));
   const resolved: Resolved[] = [];
   for (const { sid, startup } of voting.sort((a, b) => firstEpochOf(a.startup) - firstEpochOf(b.startup))) {

@@ -1,8 +1,6 @@
 /** When an ensemble is down, the first quorum that starts decides who leads, and so which writes survive. */
 
 import type { Assumption, FirstQuorum } from "../../core/down-ensemble.ts";
-import type { Cluster, Server } from "../../core/scenario/model/cluster.ts";
-import { traceHeader } from "../../core/simulation/trace-header.ts";
 import { isBetterVote } from "../../core/trace/cluster/compare-votes.ts";
 import { isQuorum, supportOf } from "../../core/trace/cluster/quorum.ts";
 import type { TraceCluster, ZxidRange } from "../../core/trace/format/events.ts";
@@ -19,8 +17,8 @@ import {
 } from "../../core/zab/transaction-log.ts";
 import { compareZxids, makeZxid } from "../../core/zxid.ts";
 import { compareData } from "./data-files/compare-data.ts";
-import { lacksLogs, type Voting } from "./data-files/startup.ts";
-import type { DiskSet } from "./disk.ts";
+import { isDamaged, lacksLogs, type Voting } from "./data-files/startup.ts";
+import type { Member, StoppedServers } from "./disk.ts";
 import { resolveHistories } from "./histories.ts";
 
 /** The servers whose writes `leader` may lack, although the zxids do not show it. */
@@ -56,7 +54,8 @@ export interface QuorumAdvice {
   readonly downWithMore: readonly number[];
 }
 
-interface DiskServer extends Server {
+/** A member that can start. */
+interface DiskServer extends Member, Pick<Voting, "zxid" | "epoch" | "acceptedEpoch"> {
   readonly writes: TransactionLog;
   readonly unknownBefore: number | undefined;
   readonly hasHole: boolean;
@@ -66,24 +65,17 @@ interface DiskServer extends Server {
 /** Five voters have ten smallest quorums, and seven have 35. */
 export const maxListedVoters = 5;
 
-export function adviseFirstQuorum(cluster: Cluster, { disks, members }: DiskSet): QuorumAdvice {
-  const histories = resolveHistories(disks);
-  const servers = cluster.servers.flatMap((server): DiskServer[] => {
-    const { startup } = disks.find(({ sid }) => sid === server.sid) ?? {};
-    const history = histories.get(server.sid);
-    if (!history || startup?.kind !== "votes") return [];
-    const { writes, unknownBefore } = history;
-    return [{ ...server, writes, unknownBefore, hasHole: startup.holes.length > 0, startup }];
-  });
-  const started = cluster.steps.flatMap(({ action }) => (action.kind === "start" ? action.sids : []));
+export function adviseFirstQuorum(stopped: StoppedServers): QuorumAdvice {
+  const servers = listDiskServers(stopped);
+  const started = sidsOf(servers).filter((sid) => !stopped.down.includes(sid));
   const ranked = servers
     .filter(({ sid, role, weight }) => started.includes(sid) && role === "participant" && weight !== 0)
     .sort((a, b) => (isBetterVote(voteOf(a), voteOf(b)) ? -1 : 1));
-  const ensemble = traceHeader(cluster).cluster;
-  const unread = findUnread(cluster, disks);
+  const ensemble = { servers: stopped.members.map((member) => ({ ...member, zxid: 0n, epoch: 0, electionEpoch: 0 })) };
+  const unread = findUnread(stopped);
   const withoutLogs = sidsOf(servers.filter(({ startup }) => lacksLogs(startup)));
   const assumes: Assumption[] = [];
-  if (members === "assumed") assumes.push("all-voters-given");
+  if (stopped.areMembersAssumed) assumes.push("all-voters-given");
   if (servers.some(hasWritesInSnapshot)) assumes.push("snapshots-agree");
   const doubts = ranked.flatMap((leader) => findDoubt(leader, servers) ?? []);
   const isPartial = unread.length > 0 || withoutLogs.length > 0;
@@ -98,7 +90,8 @@ export function adviseFirstQuorum(cluster: Cluster, { disks, members }: DiskSet)
   const downWithMore = sidsOf(down).filter((sid) => ahead.includes(sid));
   const leaders = ranked.filter(({ sid }) => quorums.some(({ leader }) => leader === sid));
   const isLossListed =
-    cluster.servers.every(({ zxid, damaged }) => zxid > 0n && !damaged) &&
+    servers.length === stopped.members.length &&
+    servers.every(({ zxid, startup }) => zxid > 0n && !isDamaged(startup)) &&
     quorums.every(({ mayLackMore, hasHole }) => !mayLackMore && !hasHole);
   return {
     quorums,
@@ -112,13 +105,25 @@ export function adviseFirstQuorum(cluster: Cluster, { disks, members }: DiskSet)
   };
 }
 
+function listDiskServers({ members, disks }: StoppedServers): DiskServer[] {
+  const histories = resolveHistories(disks);
+  return members.flatMap((member) => {
+    const { startup } = disks.find(({ sid }) => sid === member.sid) ?? {};
+    const history = histories.get(member.sid);
+    if (!history || startup?.kind !== "votes") return [];
+    const { zxid, epoch, acceptedEpoch, holes } = startup;
+    const { writes, unknownBefore } = history;
+    return [{ ...member, zxid, epoch, acceptedEpoch, writes, unknownBefore, hasHole: holes.length > 0, startup }];
+  });
+}
+
 /** An observer that was left out is no reason for doubt, because it gets only writes that a quorum has. */
-function findUnread({ servers }: Cluster, disks: DiskSet["disks"]): number[] {
-  const isUnread = ({ sid, role }: Server) => {
+function findUnread({ members, disks }: StoppedServers): number[] {
+  const isUnread = ({ sid, role }: Member) => {
     const disk = disks.find((one) => one.sid === sid);
     return disk ? disk.startup.kind === "refuses" : role === "participant";
   };
-  return sidsOf(servers.filter(isUnread));
+  return sidsOf(members.filter(isUnread));
 }
 
 function findDoubt(leader: DiskServer, servers: readonly DiskServer[]): Doubt | undefined {
@@ -143,21 +148,21 @@ function mayKeepInSnapshot(server: DiskServer, { lacks, deletedBy }: FirstQuorum
   return deletedBy.includes(server.sid) && lacks.some(isInSnapshot);
 }
 
-function voteOf({ sid, zxid, epoch }: Server) {
+function voteOf({ sid, zxid, epoch }: DiskServer) {
   return { leader: sid, zxid, peerEpoch: epoch };
 }
 
 /** A quorum's servers, with its leader first. */
-type Members = readonly [DiskServer, ...DiskServer[]];
+type Quorum = readonly [DiskServer, ...DiskServer[]];
 
 /** @param ranked the voters that can start, with the best vote first */
-function listQuorums(cluster: TraceCluster, ranked: readonly DiskServer[]): Members[] {
-  const formsQuorum = (members: readonly Server[]) => isQuorum(supportOf(cluster, sidsOf(members)));
-  const pools = ranked.map((leader, at): Members => [leader, ...ranked.slice(at + 1)]).filter(formsQuorum);
+function listQuorums(cluster: TraceCluster, ranked: readonly DiskServer[]): Quorum[] {
+  const formsQuorum = (members: readonly Member[]) => isQuorum(supportOf(cluster, sidsOf(members)));
+  const pools = ranked.map((leader, at): Quorum => [leader, ...ranked.slice(at + 1)]).filter(formsQuorum);
   if (countVoters(cluster) > maxListedVoters) return pools;
   return pools.flatMap(([leader, ...others]) =>
     listSubsets(others.sort((a, b) => a.sid - b.sid))
-      .map((followers): Members => [leader, ...followers])
+      .map((followers): Quorum => [leader, ...followers])
       .filter((members) => formsQuorum(members))
       .filter((members) => members.slice(1).every((left) => !formsQuorum(members.filter((one) => one !== left)))),
   );
@@ -174,7 +179,7 @@ function listSubsets<T>([first, ...others]: readonly T[]): T[][] {
 }
 
 function describeQuorum(
-  members: Members,
+  members: Quorum,
   servers: readonly DiskServer[],
   { mayLackMore, assumes }: Pick<FirstQuorum, "mayLackMore" | "assumes">,
 ): FirstQuorum {
@@ -234,7 +239,7 @@ function chooseServers(
   ranked: readonly DiskServer[],
   servers: readonly DiskServer[],
 ): Pick<QuorumAdvice, "best" | "worse" | "include" | "onlyIncluded" | "exclude"> {
-  const quorumOf = ({ sid }: Server) => quorums.find(({ leader }) => leader === sid);
+  const quorumOf = ({ sid }: Member) => quorums.find(({ leader }) => leader === sid);
   const [newest] = ranked
     .filter((server) => quorumOf(server)?.hasHole === false)
     .sort((a, b) => compareZxids(b.zxid, a.zxid));

@@ -7,6 +7,7 @@ import { formatShellCommand } from "../../core/text/shell-quote.ts";
 import { sanitize } from "../../core/text/strip-control-characters.ts";
 import { isQuorum, supportOf } from "../../core/trace/cluster/quorum.ts";
 import type { ZxidRange } from "../../core/trace/format/events.ts";
+import { sidsOf } from "../../core/trace/lists.ts";
 import { transactionCountOf } from "../../core/zab/transaction-log.ts";
 import { shortZxid } from "../../core/zxid.ts";
 import { isEmpty, type Startup } from "./data-files/startup.ts";
@@ -23,8 +24,14 @@ export function toDownEnsemble(cluster: Cluster, disks: DiskSet): DownEnsemble {
   return {
     render: (input, language) => renderDisks(cluster, disks, input, language),
     summarize: (language) => summarizeDisks(cluster, disks, language),
-    quorums: () => adviseFirstQuorum(cluster, disks).quorums,
+    quorums: () => adviseOn(cluster, disks).quorums,
   };
+}
+
+function adviseOn(cluster: Cluster, { disks, members }: DiskSet): QuorumAdvice {
+  const started = cluster.steps.flatMap(({ action }) => (action.kind === "start" ? action.sids : []));
+  const down = sidsOf(cluster.servers).filter((sid) => !started.includes(sid));
+  return adviseFirstQuorum({ members: cluster.servers, areMembersAssumed: members === "assumed", disks, down });
 }
 
 /** @param input the arguments that name the directories; undefined if they came from a pipe */
@@ -36,7 +43,7 @@ function renderDisks(
 ): Block[] {
   const messages = messagesOf(language);
   const diskMessages = diskMessagesOf(language);
-  const advice = adviseFirstQuorum(cluster, disks);
+  const advice = adviseOn(cluster, disks);
   const line = (text: string): Block => ({ kind: "line", text });
   const faults = describeFaults(cluster, disks, diskMessages);
   return [
@@ -56,7 +63,7 @@ function renderDisks(
 /** What `--brief` adds to the result of a run in which all servers start together. */
 function summarizeDisks(cluster: Cluster, disks: DiskSet, language: Language): string[] {
   const messages = messagesOf(language);
-  const advice = adviseFirstQuorum(cluster, disks);
+  const advice = adviseOn(cluster, disks);
   return [
     messages.startedTogether,
     ...describeAdvice(advice, disks, messages),

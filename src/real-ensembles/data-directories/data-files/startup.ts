@@ -78,8 +78,27 @@ export interface Abstention {
 
 export type Startup = Voting | Refusal | Abstention;
 
+/** How a server without a version-2 folder starts. */
+export const emptyStartup: Voting = {
+  kind: "votes",
+  zxid: 0n,
+  epoch: 0,
+  acceptedEpoch: 0,
+  snapshot: undefined,
+  lastFile: undefined,
+  logged: [],
+  timedRuns: [],
+  holes: [],
+  remarks: [],
+};
+
 export function lacksLogs(startup: Startup): boolean {
   return startup.kind === "votes" && startup.remarks.some(({ kind }) => kind === "no-logs");
+}
+
+/** Whether the disk may once have had writes that it no longer shows. */
+export function isDamaged({ holes, remarks }: Voting): boolean {
+  return holes.length > 0 || remarks.some(({ kind }) => kind === "cut-log" || kind === "no-logs");
 }
 
 export function isEmpty(startup: Startup): boolean {

@@ -1,4 +1,9 @@
-import type { ReadDirectory } from "../evidence/data-dir.ts";
+import { sidsOf } from "../../../core/trace/lists.ts";
+import { emptyStartup, type Startup } from "../../data-directories/data-files/startup.ts";
+import type { Member, StoppedServers } from "../../data-directories/disk.ts";
+import { adviseFirstQuorum, type QuorumAdvice } from "../../data-directories/quorums.ts";
+import { sidFromName } from "../../logs/sid-from-name.ts";
+import { isMyidFile, type MyidFile, type ReadDirectory } from "../evidence/data-dir.ts";
 import type { Facts } from "../facts/facts.ts";
 import type { Evidence } from "../model/finding.ts";
 
@@ -13,6 +18,40 @@ export function listDirectories({ dataFiles, myids }: Facts): OwnedDirectory[] {
     const sid = myids.find(({ file }) => file === directory.myidFile)?.id;
     return { ...directory, sids: sid === undefined ? [] : [sid] };
   });
+}
+
+/** The myid files next to which no data was read. */
+export function listMyidsWithoutData(facts: Facts): MyidFile[] {
+  const directories = listDirectories(facts);
+  return facts.myids.filter(({ file }) => isMyidFile(file) && directories.every(({ myidFile }) => myidFile !== file));
+}
+
+/**
+ * Asks what `explain` would say about the data directories. Undefined if none was read, or if it is unclear whose they
+ * are.
+ *
+ * @param down the servers that are not to be started
+ */
+export function adviseOnDisks(facts: Facts, down: readonly number[] = []): QuorumAdvice | undefined {
+  const disks = listDisks(facts);
+  if (!disks) return undefined;
+  const unlisted = sidsOf(disks).filter((sid) => !facts.members.has(sid));
+  const members = [...facts.members.all, ...unlisted.map((sid): Member => ({ sid, role: "participant" }))];
+  return adviseFirstQuorum({ members, areMembersAssumed: unlisted.length > 0, disks, down });
+}
+
+function listDisks(facts: Facts): StoppedServers["disks"] | undefined {
+  const directories = listDirectories(facts);
+  if (directories.length === 0) return undefined;
+  const mayNotVote = facts.configs.some(({ settings }) => settings.get("db.autocreate")?.value === "false");
+  const withoutData: Startup = mayNotVote ? { kind: "abstains" } : emptyStartup;
+  const found = [
+    ...directories.map(({ sids, path, startup }) => ({ sid: sids[0] ?? sidFromName(path, false), startup })),
+    ...listMyidsWithoutData(facts).map(({ id }) => ({ sid: id, startup: withoutData })),
+  ];
+  const disks = found.flatMap(({ sid, startup }) => (sid === undefined ? [] : [{ sid, startup }]));
+  // Directories with the same id are copies, or belong to different ensembles.
+  return new Set(sidsOf(disks)).size === found.length ? disks : undefined;
 }
 
 /** Never quotes a snapshot or a transaction log, because they hold the users' data. */

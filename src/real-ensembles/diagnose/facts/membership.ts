@@ -15,6 +15,10 @@ export class Members {
     this.#all = all.sort((a, b) => a.sid - b.sid);
   }
 
+  get all(): readonly Member[] {
+    return this.#all;
+  }
+
   get sids(): readonly number[] {
     return this.#all.map(({ sid }) => sid);
   }

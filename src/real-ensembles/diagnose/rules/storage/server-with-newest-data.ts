@@ -1,9 +1,13 @@
 import { counterOf, hexZxid } from "../../../../core/zxid.ts";
 import { compareData } from "../../../data-directories/data-files/compare-data.ts";
 import { lacksLogs, type Voting } from "../../../data-directories/data-files/startup.ts";
-import { citeFile, listDirectories, type OwnedDirectory } from "../../analysis/data-directories.ts";
+import {
+  citeFile,
+  listDirectories,
+  listMyidsWithoutData,
+  type OwnedDirectory,
+} from "../../analysis/data-directories.ts";
 import type { Rule } from "../../engine/rule.ts";
-import { isMyidFile } from "../../evidence/data-dir.ts";
 import { type Facts, findingFromFiles } from "../../facts/facts.ts";
 import type { FindingOf } from "../../model/finding.ts";
 
@@ -19,9 +23,7 @@ export const newestDataRule: Rule<"newest-data"> = {
 function findNewestData(facts: Facts): FindingOf<"newest-data">[] {
   const directories = listDirectories(facts);
   const sids = directories.flatMap((directory) => directory.sids);
-  const withoutData = facts.myids
-    .map(({ file }) => file)
-    .filter((file) => isMyidFile(file) && directories.every(({ myidFile }) => myidFile !== file));
+  const withoutData = listMyidsWithoutData(facts).map(({ file }) => file);
   // Directories with the same id are copies, or belong to different ensembles.
   if (directories.length + withoutData.length < 2 || new Set(sids).size < sids.length) return [];
   const sound = directories.flatMap(({ startup, ...directory }) =>
