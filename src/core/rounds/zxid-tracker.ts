@@ -93,6 +93,15 @@ export class HistoryTracker {
     return this.#shown;
   }
 
+  positionOf(sid: number): LogPosition {
+    return this.#standings.get(sid) ?? { lastZxid: 0n, acceptedEpoch: 0, currentEpoch: 0 };
+  }
+
+  /** For a server that has crashed, and will start with `zxid`. */
+  reload(sid: number, zxid: bigint): void {
+    this.#note(sid, { lastZxid: zxid });
+  }
+
   /** In zxid order. `isWanted` selects batches before their servers are looked up, which is the slow part. */
   batches(isWanted: BatchFilter = () => true): Batch[] {
     return this.#batches.select(
@@ -122,8 +131,7 @@ export class HistoryTracker {
   }
 
   #note(sid: number, change: Partial<LogPosition>): void {
-    const before = this.#standings.get(sid) ?? { lastZxid: 0n, acceptedEpoch: 0, currentEpoch: 0 };
-    this.#standings.set(sid, { ...before, ...change });
+    this.#standings.set(sid, { ...this.positionOf(sid), ...change });
     this.#shown = undefined;
   }
 
