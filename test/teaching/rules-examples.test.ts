@@ -138,6 +138,23 @@ describe("simulations disprove the misconceptions", () => {
   });
 });
 
+describe("after three of five servers are lost for good", () => {
+  const replaceAndStart = (restart: number[]) =>
+    runScenario({
+      servers: 5,
+      leader: 5,
+      steps: [{ write: 1 }, { fail: [2] }, { write: 1 }, { fail: [1, 3, 4, 5] }, { wipe: [3, 4, 5] }, { restart }],
+    });
+
+  test("the survivor with the newest data leads if just enough empty servers start", async () => {
+    expect((await replaceAndStart([1, 2, 5])).result.leader).toBe(1);
+  });
+
+  test("a quorum of empty servers elects a leader without data", async () => {
+    expect((await replaceAndStart([3, 4, 5])).result.leader).toBe(5);
+  });
+});
+
 test("the leader's zxids have the new epoch in the upper half, and a counter from 1", async () => {
   const reported = await runScenario({ servers: 3, epoch: 6, steps: [{ write: 2 }, { fail: [3] }] });
   expect([...initialVotes(reported)].slice(0, 2).map(([, { zxid }]) => zxid)).toEqual([0x7_0000_0002n, 0x7_0000_0002n]);

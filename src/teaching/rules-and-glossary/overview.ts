@@ -15,8 +15,8 @@ const scenarioByMisconception: Record<keyof RulesMessages["misunderstandings"], 
   "even-number": "four-servers",
 };
 
-/** The built-in scenario that shows each answer, if a simulation can. */
-const scenarioByQuestion: Record<keyof RulesMessages["questions"], string | undefined> = {
+/** The arguments of `simulate` that show each answer, if a simulation can. */
+const runByQuestion: Record<keyof RulesMessages["questions"], string | undefined> = {
   majority: "partition",
   odd: "split-in-half",
   "split-brain": "paused-leader",
@@ -47,6 +47,9 @@ const scenarioByQuestion: Record<keyof RulesMessages["questions"], string | unde
   grow: undefined,
   uneven: "hierarchical-groups",
   "same-id": undefined,
+  "minority-reads": "--servers 3 --leader 3 --fail 1,2",
+  "later-vote": "higher-clock-loses --messages",
+  "quorum-gone": "--zxid 8,9,9 --leader 3 --fail 1-3 --wipe 2,3 --restart 1,2",
 };
 
 const clockNames = ["logicalclock", "logical clock", "n.round", "选举轮次", "選舉輪次", "逻辑时钟", "邏輯時鐘"];
@@ -93,6 +96,7 @@ const lookupOnlyIds: readonly string[] = [
   ...["winner", "when", "duration", "why-leader", "epoch-use", "first-start", "epoch-change", "tie", "during"],
   ...["noticed", "for-clients", "consistency", "zab-raft", "zab-paxos", "start-order"],
   ...["older", "choose", "who-leads", "requests", "more-servers", "two-sites", "grow", "uneven", "same-id"],
+  ...["minority-reads", "later-vote", "quorum-gone"],
   ...["zxid-and-sid-only", "epoch-per-vote", "even-number"],
 ];
 
@@ -138,16 +142,21 @@ export function buildRulesData(messages: RulesMessages): RulesData {
       const { claim, truth } = messages.misunderstandings[id as keyof typeof scenarioByMisconception];
       return { id, claim, truth, scenario, command: commandOf(scenario) };
     }),
-    questions: Object.entries(scenarioByQuestion).map(([id, scenario]) => {
-      const { question, answer } = messages.questions[id as keyof typeof scenarioByQuestion];
-      return { id, question, answer, ...(scenario && { scenario, command: commandOf(scenario) }) };
+    questions: Object.entries(runByQuestion).map(([id, run]) => {
+      const { question, answer } = messages.questions[id as keyof typeof runByQuestion];
+      return { id, question, answer, ...(run && describeRun(run)) };
     }),
     epochs: Object.entries(messages.epochs.kinds).map(([id, text]) => ({ id, text })),
   };
 }
 
-function commandOf(scenario: string): string {
-  return `zk-elect simulate ${scenario}`;
+function describeRun(run: string): Pick<Question, "scenario" | "command"> {
+  const [first = ""] = run.split(" ");
+  return first.startsWith("--") ? { command: commandOf(run) } : { scenario: first, command: commandOf(run) };
+}
+
+function commandOf(run: string): string {
+  return `zk-elect simulate ${run}`;
 }
 
 export function renderRulesPage(messages: RulesMessages): Block[] {

@@ -161,6 +161,21 @@ export const messages = {
       answer:
         "Usually the second server with that id cannot take part. It looks up its id in zoo.cfg (server.N) and tries to listen on that address, but the address belongs to the first server. If both servers do manage to listen, the rest of the ensemble treats the two as one server with one vote. Whenever one of the two connects, the other one is disconnected. So each myid file must contain the number from that server's own server.N line.",
     },
+    "minority-reads": {
+      question: "Can clients read without a quorum?",
+      answer:
+        "No. A server answers reads only until it notices that the quorum is gone, which can take about syncLimit ticks. Then it is LOOKING, and serves no clients. The exception is read-only mode, which is off by default and may return stale data. The server needs -Dreadonlymode.enabled=true and, since 3.7, localSessionsEnabled=true. The client must ask for that mode in a new session (zkCli.sh -r).",
+    },
+    "later-vote": {
+      question: "What happens when a vote from a later election arrives?",
+      answer:
+        "A server that is LOOKING joins that election: it takes the higher election number (electionEpoch), and discards the votes that it has counted. It compares the received vote with a vote for itself, and sends the better one to all voters. So a vote does not win just because its election is later. A server that leads or follows only replies with its leader.",
+    },
+    "quorum-gone": {
+      question: "What can be done if the quorum is gone for good?",
+      answer:
+        "First try to recover the lost servers' data: the survivors may lack confirmed writes, and ZooKeeper will not warn you. If you accept that loss, stop the clients and the survivors, and back up every dataDir and dataLogDir. Replace the lost servers with empty ones that have the same ids and host names. Start all survivors, and only as many empty servers as a quorum needs: more could elect a leader without data, and the survivors would discard theirs. When a survivor leads, check the data, then start the other servers and the clients. After that, never let a lost server return with its old data.",
+    },
   },
   epochs: {
     title: "Four kinds of epoch",

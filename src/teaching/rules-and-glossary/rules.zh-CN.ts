@@ -157,6 +157,21 @@ export const messages: RulesMessages = {
       answer:
         "通常第二台无法参加选举：它要监听 zoo.cfg 里 server.N 给这个 ID 的地址，而那是另一台的。如果两台都能监听，其他服务器就把它们当成同一台，只算一票；一台连上来，另一台的连接就断开。所以每台的 myid 文件要写自己那行 server.N 的编号。",
     },
+    "minority-reads": {
+      question: "不过半时，客户端还能读吗？",
+      answer:
+        "不能。服务器只在发现失去过半之前还回答读取，这可能要大约 syncLimit 个 tick。之后它进入 LOOKING，不再为客户端服务。只读模式是例外：它默认关闭，读到的数据可能是旧的。服务器要设置 -Dreadonlymode.enabled=true，从 3.7 起还要设置 localSessionsEnabled=true；客户端要新建会话，并声明接受只读（zkCli.sh -r）。",
+    },
+    "later-vote": {
+      question: "收到选举轮次更大的选票会怎样？",
+      answer:
+        "处于 LOOKING 的服务器会加入那次选举：改用更大的选举轮次（electionEpoch），并清空已统计的选票。它比较收到的选票和投给自己的选票，把更优的一张发给所有有投票权的服务器。所以选票不会因为轮次更大就胜出。已经是 Leader 或跟随者的服务器，只回复谁是 Leader。",
+    },
+    "quorum-gone": {
+      question: "过半的服务器再也无法恢复，怎么办？",
+      answer:
+        "先设法找回这些服务器的数据：幸存的服务器可能缺少已确认的写入，而 ZooKeeper 不会提醒你。如果能接受这个损失，就停止客户端和幸存的服务器，备份每台的 dataDir 和 dataLogDir。用 ID 和主机名都相同的空服务器替换损坏的服务器。启动全部幸存的服务器，空服务器只启动到刚好过半为止：再多就可能选出没有数据的 Leader，幸存的服务器也会随之丢弃数据。等幸存的服务器当选后，检查数据，再启动其余的服务器和客户端。此后不要让被替换的服务器带着旧数据回来。",
+    },
   },
   epochs: {
     title: "四种 epoch",

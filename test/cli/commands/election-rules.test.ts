@@ -63,7 +63,7 @@ describe.each(languages)("rules in %s", (language) => {
 
 test("the commands next to questions and misunderstandings run as expected", async () => {
   const { questions, misunderstandings } = await readRulesJson("en");
-  expect([questions.length, misunderstandings.length]).toEqual([30, 7]);
+  expect([questions.length, misunderstandings.length]).toEqual([33, 7]);
   for (const { id, command, scenario } of [...questions, ...misunderstandings]) {
     if (command === undefined) {
       // Only these entries have no example command, because no simulated election demonstrates them.
@@ -71,9 +71,19 @@ test("the commands next to questions and misunderstandings run as expected", asy
       continue;
     }
     const [program, ...argv] = command.split(" ");
-    expect([program, argv.at(-1)]).toEqual(["zk-elect", scenario]);
+    expect([program, argv[1]]).toEqual(["zk-elect", scenario ?? expect.stringMatching(/^--/)]);
     expect(await run(argv)).toMatchObject({ code: 0, err: "" });
   }
+});
+
+test.each([
+  ["minority-reads", "In the end, clients can neither read nor write."],
+  ["later-vote", "from later election 5; loses"],
+  ["quorum-gone", "S1 becomes the leader; 1 acknowledged write is lost."],
+])("the run next to the question %s shows its answer", async (id, shown) => {
+  const { questions } = await readRulesJson("en");
+  const argv = questions.find((question) => question.id === id)?.command?.split(" ") ?? [];
+  expect((await run(argv.slice(1))).out).toContain(shown);
 });
 
 describe("formats of rules", () => {

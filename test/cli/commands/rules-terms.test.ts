@@ -150,6 +150,18 @@ const questionsByEntry: Record<string, readonly string[]> = {
     ...["how many servers are needed with weights", "4 台服务器加 1 台观察者，挂了 2 台还能用吗"],
   ],
   "same-id": ["What if two servers have the same myid?", "myid 重复了会怎样"],
+  "minority-reads": [
+    ...["Can clients read without a quorum?", "Can I still read when the quorum is lost?"],
+    ...["Does the minority serve reads?", "不过半时，客户端还能读吗？", "过半节点挂了还能读吗", "少数派能读数据吗"],
+  ],
+  "later-vote": [
+    ...["What happens when a vote from a later election arrives?", "What if a server receives a higher electionEpoch?"],
+    ...["What if a notification has a higher round?", "收到选举轮次更大的选票会怎样？", "对方的逻辑时钟比自己大怎么办"],
+  ],
+  "quorum-gone": [
+    ...["What can be done if the quorum is gone for good?", "How do I recover from quorum loss?"],
+    ...["2 of 3 servers are permanently lost", "过半的服务器再也无法恢复，怎么办？", "过半节点永久损坏怎么恢复"],
+  ],
   kept: ["What happens to uncommitted proposals after the leader crashes?", "未提交的提案怎么处理"],
 };
 

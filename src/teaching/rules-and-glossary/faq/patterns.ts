@@ -191,6 +191,30 @@ export const faqAnswers: readonly Answer[] = [
     alsoAllowed: "howMany few handles when not ties works acts joins",
   },
   {
+    entry: { question: "minority-reads" },
+    patterns: ["reads majority", "reads majority not|fails|loses|partition", "reads partition"],
+    alsoAllowed: "clients request works acts handles when during data follower howMany least most",
+  },
+  {
+    entry: { question: "later-vote" },
+    patterns: [
+      "laterElection vote|notification|receives",
+      "most electionEpoch vote|notification|receives",
+      "most electionEpoch handles",
+    ],
+    alsoAllowed: "receives vote notification election electionEpoch handles when looking",
+  },
+  {
+    entry: { question: "quorum-gone" },
+    patterns: [
+      "majority forGood",
+      "forGood fails|loses",
+      "majority forGood fails|loses",
+      "returns|recovery majority fails|loses|not",
+    ],
+    alsoAllowed: "majority returns recovery handles when howMany most data not",
+  },
+  {
     entry: { terms: ["broadcast"] },
     patterns: ["how data commit", "how data broadcast"],
     alsoAllowed: "leader follower when",
