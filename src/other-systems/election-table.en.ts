@@ -23,12 +23,12 @@ export const messages = {
 
   overlap: (office: string, sids: readonly number[], ms: number | undefined) =>
     `${shortServers(sids)} ${ms === undefined ? "are" : "were"} ${office}s at the same time ${ms === undefined ? "until the run ends" : `for ${formatThousands(ms)} ms`}.`,
+  /** `after` is the label of a step. */
+  vacancy: (office: string, ms: number, after: string | undefined) =>
+    `No ${office} for ${formatThousands(ms)} ms${after ? ` after "${after}"` : ""}.`,
   /** `times` holds the length of each period, in ms. */
-  vacancy: (office: string, times: readonly number[]) => {
-    const [first = 0] = times;
-    if (times.length === 1) return `No ${office} for ${formatThousands(first)} ms.`;
-    return `There were ${times.length} periods with no ${office}, lasting ${formatThousands(times.reduce((sum, ms) => sum + ms, 0))} ms in total.`;
-  },
+  vacancies: (office: string, times: readonly number[]) =>
+    `There were ${times.length} periods with no ${office}, lasting ${formatThousands(times.reduce((sum, ms) => sum + ms, 0))} ms in total.`,
   vacantFromThen: (office: string) => `There is no ${office} for the rest of the run.`,
 };
 

@@ -204,9 +204,22 @@ function describeLeaderlessTime<E extends OwnEvent>(
   context: ElectionTableContext<E>,
 ): string | undefined {
   const { view, extension, protocolMessages } = context;
-  const times = view.vacancies.filter(endsIn(chapters, context)).map(lengthOf);
-  if (times.includes(undefined)) return protocolMessages.vacantFromThen(extension.leaderTitle);
-  return times.length === 0 ? undefined : protocolMessages.vacancy(extension.leaderTitle, times as number[]);
+  const lastStart = chapters.at(-1)?.segment.from ?? 0;
+  const isOverBeforeLastStep = ({ ended }: Span) => ended !== undefined && ended.index < lastStart;
+  // The wait for the first leader is no outage, so it matters only if the table ends with it.
+  const isStartUp = ({ ended }: Span) => ended?.index === view.leaderships[0]?.began?.index;
+  const gaps = view.vacancies
+    .filter(endsIn(chapters, context))
+    .filter((gap) => !(isStartUp(gap) && isOverBeforeLastStep(gap)));
+  const [first] = gaps;
+  if (!first) return undefined;
+  const times = gaps.flatMap((gap) => lengthOf(gap) ?? []);
+  if (times.length < gaps.length) return protocolMessages.vacantFromThen(extension.leaderTitle);
+  if (times.length > 1) return protocolMessages.vacancies(extension.leaderTitle, times);
+  // Without its step, the sentence would seem to be about the last one.
+  const cause = chapters.find(({ segment }) => (first.began?.index ?? 0) < segment.to);
+  const after = isOverBeforeLastStep(first) ? cause?.label : undefined;
+  return protocolMessages.vacancy(extension.leaderTitle, times[0] ?? 0, after);
 }
 
 /** A span that never ends counts for the trace's last step. */

@@ -21,11 +21,9 @@ export const messages: ProtocolElectionTableMessages = {
 
   overlap: (office, sids, ms) =>
     `同时有 ${sids.length} 个${padAfterChinese(office)}：${servers(sids)}，${ms === undefined ? "直到最后" : `持续 ${formatThousands(ms)} ms`}。`,
-  vacancy: (office, times) => {
-    const total = `${formatThousands(times.reduce((sum, ms) => sum + ms, 0))} ms`;
-    return times.length === 1
-      ? `${total} 内没有${padAfterChinese(office)}。`
-      : `有 ${times.length} 次没有${padAfterChinese(office)}，共 ${total}。`;
-  },
+  vacancy: (office, ms, after) =>
+    `${after ? `“${after}”之后，` : ""}${formatThousands(ms)} ms 内没有${padAfterChinese(office)}。`,
+  vacancies: (office, times) =>
+    `有 ${times.length} 次没有${padAfterChinese(office)}，共 ${formatThousands(times.reduce((sum, ms) => sum + ms, 0))} ms。`,
   vacantFromThen: (office) => `此后一直没有${padAfterChinese(office)}。`,
 };

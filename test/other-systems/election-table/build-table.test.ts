@@ -63,7 +63,7 @@ test("the election table shows the leader, paused servers and two simultaneous l
     "   S1 steps down  follows  LEADS    follows",
     "",
     "S1 and S2 were leaders at the same time for 40 ms.",
-    "No leader for 500 ms.",
+    'No leader for 500 ms after "S1 pauses".',
   ]);
 });
 
