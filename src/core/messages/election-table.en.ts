@@ -418,6 +418,7 @@ export const messages = {
   overlapMeaning: (isLog: boolean) =>
     `${isLog ? "If all servers have the same member list, only" : "Only"} one leader can have a majority and commit writes. A leader without a majority gives up after initLimit or syncLimit.`,
   stuck: describeStuck,
+  servesNobody: (sids: readonly number[]) => `${pluralForm(sids, "It serves", "They serve")} no clients.`,
   weights: describeWeights,
   lateVotes: (sids: readonly number[], leader: number, isPast: boolean) =>
     `The ${pluralForm(sids, "vote", "votes")} of ${shortServers(sids)} ${isPast ? "changed" : pluralForm(sids, "changes", "change")} nothing, because S${leader} ${isPast ? "was" : "is"} already the leader.`,
@@ -486,6 +487,7 @@ export const messages = {
     `${capitalize(write(written))} ${pluralForm(written.count, "is", "are")} lost, though clients were told that ${pluralForm(written.count, "it", "they")} succeeded. ${shortServers(wiped)} had ${them(written.count)}, but ${pluralForm(wiped, "its disk was", "their disks were")} erased.`,
   kept: "Every write that reached a majority is kept.",
   stepLabel: (step: number) => `Step ${step}`,
+  inStep: (step: number, text: string) => `Step ${step}: ${text}`,
   ends: (text: string) => `${capitalize(text)}.`,
   expected: (leader: number | null) =>
     leader === null ? "No leader was expected." : `The expected leader was S${leader}.`,

@@ -290,6 +290,7 @@ export const messages: ElectionTableMessages = {
   overlapMeaning: (isLog) =>
     `${isLog ? "如果它们的服务器列表相同，那么" : ""}只有一台能得到过半支持并提交写入；得不到过半支持的 Leader 会在 initLimit 或 syncLimit 超时后放弃。`,
   stuck: describeStuck,
+  servesNobody: (sids) => `${sids.length > 1 ? "它们" : "它"}不为客户端服务。`,
   weights: describeWeights,
   lateVotes: (sids, leader, isPast) =>
     `${servers(sids)} 投给自己的票不起作用，因为 S${leader} ${isPast ? "当时" : ""}已经是 Leader。`,
@@ -340,6 +341,7 @@ export const messages: ElectionTableMessages = {
   committedLost: ({ text }, wiped) => `已向客户端确认的写入 ${text} 丢失了：${servers(wiped)} 的磁盘被清空。`,
   kept: "过半服务器已有的写入，都没有丢失。",
   stepLabel: (step) => `第 ${step} 步`,
+  inStep: (step, text) => `第 ${step} 步：${text}`,
   ends: (text) => `${text}。`,
   expected: (leader) => `预期的是${leader === null ? "没有 Leader" : ` S${leader}`}。`,
   noService: (outages) => `${service.noService(outages)}。`,

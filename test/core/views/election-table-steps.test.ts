@@ -94,5 +94,5 @@ test("rows that are no round of the trace are labelled with their time", async (
 
 test("too few votes are not written as a fraction in Chinese", async () => {
   const text = await print("simulate --servers 3 --leader 3 --fail 2,3 --lang zh-CN");
-  expect(inOneLine(text)).toContain("3 票中只有 1 票");
+  expect(inOneLine(text)).toContain("3 台中 1 台在线");
 });

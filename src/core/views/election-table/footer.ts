@@ -114,13 +114,14 @@ function describeWrites(view: ZooKeeperView, steps: readonly StepRows[], context
   return statements.flatMap((one) => describeWrite(one, context).map((text) => ({ text, step: one.step, about: one })));
 }
 
-/** For a slide: how votes are compared, or why the best vote lost. */
+/** For a slide: how votes are compared or why the best vote lost, and who is left without the leader. */
 export function describeSlideResult(
   view: ZooKeeperView,
   steps: readonly StepRows[],
   messages: ElectionTableMessages,
 ): string[] {
-  const exceptions = findElectionStatements(view, steps).filter(
+  const statements = findElectionStatements(view, steps);
+  const exceptions = statements.filter(
     (one) => one.kind === "passed-over" || (one.kind === "late-votes" && !one.isPast),
   );
   let last = exceptions.at(-1);
@@ -128,8 +129,21 @@ export function describeSlideResult(
   if (last?.kind === "late-votes") {
     last = { ...last, sids: sortUnique(exceptions.flatMap((one) => (one.kind === "late-votes" ? one.sids : []))) };
   }
-  return [last ? describeStatement(last, messages) : messages.rule, ...describeOverlaps(view, steps, messages)];
+  const leftOut = statements
+    .filter((one) => one.kind === "stuck" && "leader" in one.obstacle)
+    .slice(-maxSlideStuckNotes)
+    .map((one) => {
+      const text = describeStatement(one, messages);
+      return steps.length > 1 && one.step ? messages.inStep(one.step, text) : text;
+    });
+  return [
+    last ? describeStatement(last, messages) : messages.rule,
+    ...describeOverlaps(view, steps, messages),
+    ...leftOut,
+  ];
 }
+
+const maxSlideStuckNotes = 2;
 
 function describeOverlaps(view: ZooKeeperView, steps: readonly StepRows[], messages: ElectionTableMessages): string[] {
   const statements = findOverlaps(timelineOf(view), steps[0]?.segment.from ?? 0);
@@ -153,7 +167,8 @@ function describeStatement(statement: FooterStatement, messages: ElectionTableMe
     case "tried-first":
       return messages.triedFirst(statement.sid, statement.tried, statement.ms);
     case "stuck":
-      return messages.stuck(statement);
+      if (statement.obstacle.kind !== "unreachable") return messages.stuck(statement);
+      return messages.sentences([messages.stuck(statement), messages.servesNobody(statement.sids)]);
     case "repeats":
       return messages.repeats(statement.ms, statement.choices);
     case "outages":

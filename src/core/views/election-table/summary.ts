@@ -7,6 +7,7 @@ import type { ZooKeeperView } from "../../trace/trace-view.ts";
 import type { Outage } from "../../trace/trackers/outages.ts";
 import type { Stuck } from "../../trace/trackers/stuck-servers.ts";
 import { findElectedLeader, isJoinOnly, type Repetition } from "./elections.ts";
+import { isBeforeFirstLeader, isLastStep } from "./outcomes.ts";
 import { findPassedOverServer, type PassedOver } from "./passed-over.ts";
 import type { StepRows } from "./row.ts";
 
@@ -52,7 +53,7 @@ export type FooterStatement = Proven & {
     | { readonly kind: "outages"; readonly outages: readonly Outage[] }
     /** `canRead`: some server that is not paused still follows or leads, so it may answer reads. */
     | { readonly kind: "no-service"; readonly canRead: boolean }
-    /** At the end of the trace. */
+    /** At the end of `step`. */
     | ({ readonly kind: "stuck" } & Stuck)
   );
 
@@ -141,11 +142,43 @@ export function findCommonStep(steps: readonly (number | undefined)[]): number |
   return new Set(steps).size === 1 ? steps[0] : undefined;
 }
 
-/** The note on a step that repeats forever gives its own reason. */
+/** Each reason is told in the first step that ends with it. */
 function findStuck(timeline: Timeline, steps: readonly StepRows[]): FooterStatement[] {
-  const { view, end } = timeline;
-  const stuck = steps.at(-1)?.repetition ? [] : timeline.stuckAt(end);
-  return stuck.map((one) => ({ kind: "stuck", ...one, step: view.steps.length, events: [view.lineBefore(end)] }));
+  const { view } = timeline;
+  const statements: FooterStatement[] = [];
+  let before: readonly Stuck[] = [];
+  for (const step of steps.filter((one) => needsStuckNotes(one, view))) {
+    const { number, to } = step.segment;
+    const stuck = timeline.stuckAt(to);
+    for (const one of stuck) {
+      if (before.some((earlier) => isSameReason(one, earlier)) || isToldByRow(one, step)) continue;
+      statements.push({ kind: "stuck", ...one, step: number, events: [view.lineBefore(to)] });
+    }
+    before = stuck;
+  }
+  return statements;
+}
+
+function needsStuckNotes({ segment, rows, repetition }: StepRows, view: ZooKeeperView): boolean {
+  // The note on a step that repeats forever gives its own reason.
+  if (repetition || rows[0]?.cause.kind === "left-out") return false;
+  if (isLastStep(segment, view)) return true;
+  // Nobody expects a leader while the first servers are starting, or in a step that is cut short.
+  return segment.settled !== undefined && !isBeforeFirstLeader(segment, view);
+}
+
+function isSameReason({ sids, obstacle }: Stuck, earlier: Stuck): boolean {
+  if (obstacle.kind !== earlier.obstacle.kind) return false;
+  // If too few voters run, it does not matter who is LOOKING.
+  if (obstacle.kind === "too-few") return true;
+  return sids.every((sid) => earlier.sids.includes(sid));
+}
+
+/** The row "no leader" does not say which groups lack a majority. */
+function isToldByRow({ obstacle }: Stuck, { rows }: StepRows): boolean {
+  const cause = rows.at(-1)?.cause;
+  if (cause?.kind !== "no-leader" || cause.why === undefined) return false;
+  return "support" in obstacle && obstacle.support.unit !== "groups";
 }
 
 function findUnsuccessfulVotes(timeline: Timeline, steps: readonly StepRows[]): FooterStatement[] {
