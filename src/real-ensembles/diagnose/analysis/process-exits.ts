@@ -2,6 +2,7 @@
 
 import type { ProcessEnd, ProcessTracker } from "../evidence/server-log/process-tracker.ts";
 import { type Facts, findingFromLogs, singleOccurrence } from "../facts/facts.ts";
+import { keptRunningSince } from "../facts/history.ts";
 import type { Detail, Evidence, Finding, FindingOf } from "../model/finding.ts";
 import type { Occurrence } from "../model/occurrence.ts";
 import {
@@ -22,7 +23,6 @@ type Server = Pick<ProcessTracker, "sid" | "stream">;
 export const minExits = 3;
 /** A server that crashes on startup is restarted within seconds. Longer gaps suggest a liveness probe. */
 const minProbeIntervalMs = 20_000;
-const minSurvivalMs = 3000;
 
 /** Exceptions that any program might throw, not only a ZooKeeper server. */
 const unrelatedException =
@@ -235,11 +235,6 @@ function knownFlaw(cause: string) {
   return bugException.test(cause) ? "bug" : null;
 }
 
-/** Whether the process that logged the error is still running at the end of its log. */
-function keptRunning(server: Server | undefined, { seen }: ProcessEnd, { states }: Facts): boolean {
-  if (!server) return false;
-  const { sid } = server;
-  const failedMs = seen.last.ms ?? 0;
-  if (states.finalState(sid) === "down" || states.nextStartMs(sid, failedMs) !== undefined) return false;
-  return states.ranDuring(sid, { from: failedMs, to: Number.POSITIVE_INFINITY }, minSurvivalMs);
+function keptRunning(server: Server | undefined, { seen }: ProcessEnd, facts: Facts): boolean {
+  return server !== undefined && keptRunningSince(server.sid, seen.last.ms ?? 0, facts);
 }

@@ -40,10 +40,22 @@ type Tag =
   /** The heading names only one server. The others are listed below it. */
   | "names-first-server";
 
-/** Further ways in which a problem ends. `resolved-problems.ts` decides the usual one: its servers served again. */
-type Recovery =
-  /** The fault lasts as long as the process, so the servers must have been restarted before they served again. */
-  | "restarted"
+/** What ends a problem. All of its servers must show this after its last line. */
+export type Ending =
+  /** They served clients. */
+  | "service"
+  /** They were restarted, and then served: the fault lasts as long as the process. */
+  | "restart"
+  /** They were restarted, and began an election: the fault prevents a start. */
+  | "election"
+  /** They served in a new role, without a restart. A new role has new request threads. */
+  | "rejoin"
+  /** They have served without a break for longer than the loop would allow. A loop serves between its failures. */
+  | "calm"
+  /** They got votes from the finding's `peers`. A server can serve with a broken link to one peer. */
+  | "contact"
+  /** Their logs at level WARN went on without the error. That leaves a warning, as it does for "service". */
+  | "silence"
   /** A later status command in the same terminal session shows that the server works. */
   | "later-status"
   /** Status output that is pasted below the logs shows healthy servers. */
@@ -122,14 +134,17 @@ export interface Rule<K extends Kind = Kind, F = FindingOf<K>> {
   /** Rules with the same value break ties in the report by file, then by rule. */
   readonly fileGroup?: "values" | "ensemble";
   readonly tags?: readonly Tag[];
-  readonly recovery?: readonly Recovery[];
+  /** Any one of these ends the problem. Without one it stays, as lost data and wrong settings do. */
+  readonly endsBy?: PerFinding<F, readonly Ending[]>;
+  /** What is left of a problem that is over. Default: "past", which is a note. */
+  readonly onceOver?: (finding: F, ending: Ending, facts: Facts) => "past" | "warning" | "nothing";
   readonly servers?: {
     /** Default: `sids`. */
     readonly involved?: (finding: F) => readonly number[];
     readonly absent?: (finding: F) => readonly number[];
     /** The servers that cannot take part in an election, even if they run. Default: the absent ones. */
     readonly cutOff?: (finding: F) => readonly number[];
-    /** The servers that must have served again for the problem to be over. Default: `sids`. */
+    /** The servers that must show that the problem is over. Default: `sids`. */
     readonly recovered?: (finding: F, facts: Facts) => readonly number[];
   };
   readonly causedBy?: readonly Cause<F>[];
@@ -146,10 +161,6 @@ export interface Rule<K extends Kind = Kind, F = FindingOf<K>> {
   readonly ignoresAsCause?: (finding: F, other: Finding) => boolean;
   /** Adds details from the findings that are hidden as symptoms. */
   readonly absorb?: (finding: F, explained: readonly Finding[], facts: Facts) => F;
-  /** True drops a problem that is over, instead of keeping it as a note. */
-  readonly isNormalOnceOver?: (finding: F, facts: Facts) => boolean;
-  /** False keeps a problem as a warning although its servers serve, because they can serve without a repair. */
-  readonly isRepaired?: (finding: F, facts: Facts) => boolean;
   /** True drops the finding. Called after all rules have run. */
   readonly isRedundant?: (finding: F, facts: Facts, reported: readonly Finding[]) => boolean;
 }
@@ -173,8 +184,13 @@ export class RuleSet {
   readonly hasTag = (finding: Pick<Finding, "kind">, tag: Tag): boolean =>
     this.of(finding).tags?.includes(tag) ?? false;
 
-  recoversBy(finding: Finding, recovery: Recovery): boolean {
-    return this.of(finding).recovery?.includes(recovery) ?? false;
+  endings(finding: Finding): readonly Ending[] {
+    const { endsBy = [] } = this.of(finding);
+    return typeof endsBy === "function" ? endsBy(finding) : endsBy;
+  }
+
+  endsBy(finding: Finding, ending: Ending): boolean {
+    return this.endings(finding).includes(ending);
   }
 
   basis(finding: Finding): Basis {

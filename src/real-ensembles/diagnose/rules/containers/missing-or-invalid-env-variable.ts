@@ -10,7 +10,7 @@ export const badVariableRule: Rule<"bad-variable"> = {
   needs: ["containers"],
   basis: "observed",
   tags: ["config-error", "config-line"],
-  recovery: ["later-status"],
+  endsBy: ["later-status"],
   check({ containers }) {
     const all = containers.flatMap(({ name, setup, badVariables }) =>
       badVariables.map((one) => ({ ...one, container: name, id: setup?.id ?? "" })),

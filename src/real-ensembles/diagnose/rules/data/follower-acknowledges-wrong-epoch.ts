@@ -8,6 +8,7 @@ export const otherEpochRule: Rule<"other-epoch"> = {
   severities: ["error", "note"],
   needs: ["server logs"],
   basis: "observed",
+  endsBy: ["service"],
   check: ({ tallies }) =>
     groupBy(tallies.of("other-epoch"), ({ args }) => String(args["from"])).map((group) =>
       findingFromLogs("error", sidsOf(group), group, { kind: "other-epoch", from: Number(group[0].args["from"]) }),

@@ -9,6 +9,7 @@ export const aheadOfLeaderRule: Rule<"ahead-of-leader"> = {
   severities: ["error"],
   needs: ["server logs"],
   basis: "observed",
+  endsBy: ["service"],
   check({ tallies }) {
     const ahead = tallies
       .of("learner-broken", "peer-exception")

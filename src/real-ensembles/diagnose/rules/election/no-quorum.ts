@@ -22,7 +22,7 @@ export const noQuorumRule: Rule<"no-quorum"> = {
   needsWholeLog: true,
   rank: "symptom",
   tags: ["symptom-only"],
-  recovery: ["closing-status"],
+  endsBy: ["service", "closing-status"],
   check: (facts) => findingsOf("no-quorum", findStalledElections, facts),
   servers: { absent: missingSids },
   enrich: (finding, facts) => ({ ...finding, ...firewallHints(missingSids(finding), facts) }),

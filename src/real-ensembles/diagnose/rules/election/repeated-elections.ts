@@ -16,7 +16,7 @@ export const repeatedElectionsRule: Rule<"repeated-elections"> = {
   basis: "observed",
   rank: "symptom",
   tags: ["symptom-only"],
-  recovery: ["closing-status"],
+  endsBy: ["closing-status"],
   check(facts) {
     const found = findRepeatedElections(facts);
     return found.length > 0 ? found : findRepeatedElectionEnds(facts);

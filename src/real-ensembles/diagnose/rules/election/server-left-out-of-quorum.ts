@@ -16,7 +16,7 @@ export const leftOutRule: Rule<"left-out"> = {
   needsWholeLog: true,
   rank: "symptom",
   tags: ["symptom-only"],
-  recovery: ["closing-status"],
+  endsBy: ["service", "closing-status"],
   check: (facts) => [...findingsOf("left-out", findStalledElections, facts), ...findPastExclusions(facts)],
   causedBy: [
     {

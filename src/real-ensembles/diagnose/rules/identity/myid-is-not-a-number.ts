@@ -13,7 +13,7 @@ export const myidNotNumberRule: Rule<"myid-not-number"> = {
   needs: ["server logs", "myid", "containers"],
   basis: "observed",
   tags: ["process-down"],
-  recovery: ["restarted", "later-status", "closing-status"],
+  endsBy: ["restart", "later-status", "closing-status"],
   check: (facts) => [...findInManifests(facts), ...findInLogs(facts), ...findInFiles(facts)],
   isSameFault: (logged, inFile) => withoutNumber(logged.found) === withoutNumber(inFile.found),
 };

@@ -13,7 +13,7 @@ export const myidMissingRule: Rule<"myid-missing"> = {
   needs: ["server logs", "myid"],
   basis: "observed",
   tags: ["process-down", "ensemble-wide", "startup-complaint"],
-  recovery: ["restarted", "later-status", "closing-status"],
+  endsBy: ["restart", "later-status", "closing-status"],
   check: (facts) => [...findInLogs(facts), ...findInShellErrors(facts)],
   isSameFault: () => true,
   causedBy: [

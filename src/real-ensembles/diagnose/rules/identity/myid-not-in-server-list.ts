@@ -16,7 +16,7 @@ export const notInListRule: Rule<"not-in-list"> = {
   needs: ["server logs", "myid", "containers"],
   basis: "observed",
   tags: ["process-down", "startup-complaint"],
-  recovery: ["restarted", "later-status", "closing-status"],
+  endsBy: ["restart", "later-status", "closing-status"],
   check: (facts) => [...findUnlistedIds(facts), ...findingsOf("not-in-list", checkStatefulSets, facts)],
   causedBy: [
     {

@@ -17,7 +17,7 @@ export const firewalledRule: Rule<"firewalled"> = {
   basis: ({ ports }) => (ports.length > 0 ? "observed" : "inferred"),
   rank: "link",
   tags: ["seen-from-outside"],
-  recovery: ["closing-status"],
+  endsBy: ["closing-status"],
   check: findBlockingFirewalls,
   servers: { absent: peersOf },
 };

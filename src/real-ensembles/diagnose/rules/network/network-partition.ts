@@ -11,6 +11,7 @@ export const partitionRule: Rule<"partition"> = {
   basis: "inferred",
   needsWholeLog: true,
   rank: "symptom",
+  endsBy: ["service"],
   check: (facts) => [
     ...findingsOf("partition", findSilentPeers, facts),
     ...findingsOf("partition", findLeaderLosses, facts),

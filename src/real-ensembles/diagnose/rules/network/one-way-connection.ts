@@ -10,6 +10,7 @@ import { findSilentPeers } from "../../analysis/silent-peers.ts";
 import type { Rule } from "../../engine/rule.ts";
 import type { Facts } from "../../facts/facts.ts";
 import { findingsOf } from "../../facts/facts.ts";
+import { heardSince } from "../../facts/history.ts";
 import type { Finding } from "../../model/finding.ts";
 import { durationMs, type FindingOf, includesAll, isAmong, peersOf, sidsAndPeers } from "../../model/finding.ts";
 
@@ -22,11 +23,13 @@ export const oneWayRule: Rule<"one-way"> = {
   needsWholeLog: true,
   rank: "link",
   tags: ["link-broken"],
-  recovery: ["closing-status"],
+  endsBy: ["service", "closing-status"],
   check: (facts) => findingsOf("one-way", findSilentPeers, facts),
   servers: { involved: sidsAndPeers, cutOff: peersOf, recovered: sidsAndPeers },
-  isNormalOnceOver: isSlowFirstElection,
-  isRepaired: votesArriveAgain,
+  onceOver(finding, ending, facts) {
+    if (ending === "service" && isSlowFirstElection(finding, facts)) return "nothing";
+    return votesArriveAgain(finding, facts) ? "past" : "warning";
+  },
   causedBy: [
     {
       kind: "no-quorum",
@@ -78,10 +81,8 @@ export const oneWayRule: Rule<"one-way"> = {
 };
 
 /** The servers can also find a leader through a third server, while the link between them stays broken. */
-function votesArriveAgain({ sids: [sid], peers, mutual, last }: FindingOf<"one-way">, { logs }: Facts): boolean {
-  const later = { from: last?.ms ?? 0, to: Number.POSITIVE_INFINITY };
-  const hears = (receiver: number, sender: number) =>
-    logs.some((log) => log.sid === receiver && log.peers.votes.hasVoteWithin(sender, later));
+function votesArriveAgain({ sids: [sid], peers, mutual, last }: FindingOf<"one-way">, facts: Facts): boolean {
+  const hears = (receiver: number, sender: number) => heardSince(receiver, sender, last?.ms ?? 0, facts);
   return sid !== undefined && peers.every((peer) => hears(sid, peer) && (!mutual || hears(peer, sid)));
 }
 

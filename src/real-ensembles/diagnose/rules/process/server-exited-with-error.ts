@@ -13,6 +13,7 @@ export const endedRule: Rule<"ended"> = {
   needs: ["server logs"],
   basis: "observed",
   tags: ["process-down", "blocks-leading", "ensemble-wide"],
+  endsBy: ({ thread }) => (thread ? ["silence"] : []),
   check: (facts) => [...findingsOf("ended", classifyExits, facts), ...findLeadersWithoutProcessor(facts)],
   causedBy: [
     {

@@ -28,7 +28,7 @@ export const cannotFollowRule: Rule<"cannot-follow"> = {
   // Restarting a server for another problem could make the server with the higher epoch overwrite data.
   rank: ({ cause }) => (cause === "leader-older" ? "urgent" : "symptom"),
   tags: ["blocks-leading"],
-  recovery: ["closing-status"],
+  endsBy: ["service", "closing-status"],
   check: (facts) => [...findFailedFollows(facts), ...findOlderLeaderEpochs(facts)],
   basis: "observed",
   needsWholeLog: ({ cause, reason, count, sids, repeats }) => {

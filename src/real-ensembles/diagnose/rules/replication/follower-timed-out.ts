@@ -14,6 +14,7 @@ export const followerSilentRule: Rule<"follower-silent"> = {
   needs: ["server logs"],
   basis: "observed",
   rank: "symptom",
+  endsBy: ["service"],
   check: (facts) => facts.logs.flatMap((log) => findSilentFollowers(log, facts)),
   servers: { recovered: ({ followers }) => followers },
   causedBy: [

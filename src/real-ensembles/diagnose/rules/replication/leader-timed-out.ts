@@ -12,7 +12,7 @@ export const leaderSilentRule: Rule<"leader-silent"> = {
   basis: "observed",
   rank: "symptom",
   tags: ["symptom-only"],
-  recovery: ["closing-status"],
+  endsBy: ["closing-status"],
   check: (facts) => findingsOf("leader-silent", findLeaderLosses, facts),
   servers: { involved: sidsAndLeader },
   causedBy: leaderLossCauses,

@@ -12,7 +12,7 @@ export const quorumLostRule: Rule<"quorum-lost"> = {
   basis: "observed",
   rank: "symptom",
   tags: ["symptom-only"],
-  recovery: ["closing-status"],
+  endsBy: ["closing-status"],
   check: (facts) => findingsOf("quorum-lost", findLeaderLosses, facts),
   causedBy: [
     repeatedElectionsCause,

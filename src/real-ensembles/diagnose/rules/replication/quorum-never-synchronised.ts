@@ -16,7 +16,7 @@ export const neverSynchronisedRule: Rule<"never-synchronised"> = {
   basis: "observed",
   rank: "symptom",
   tags: ["blocks-leading"],
-  recovery: ["closing-status"],
+  endsBy: ["service", "closing-status"],
   check: (facts) => facts.logs.flatMap((log) => checkLeader(log, quorumSize(facts), cached(findSilentPeers, facts))),
   causedBy: [
     {

@@ -14,7 +14,7 @@ export const badServerLineRule: Rule<"bad-server-line"> = {
   needs: ["zoo.cfg"],
   basis: "observed",
   tags: ["config-error", "config-line"],
-  recovery: ["later-status"],
+  endsBy: ["later-status"],
   fileGroup: "ensemble",
   check: (facts) => checkEachConfig(facts, findBadLines),
   perFileFields: ["key", "keys", "value"],

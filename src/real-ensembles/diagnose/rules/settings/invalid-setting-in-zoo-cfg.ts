@@ -15,7 +15,7 @@ export const refusedSettingRule: Rule<"refused-setting"> = {
   needs: ["zoo.cfg"],
   basis: "observed",
   tags: ["config-error", "config-line"],
-  recovery: ["later-status"],
+  endsBy: ["later-status"],
   fileGroup: "values",
   check: (facts) => checkEachConfig(facts, (config, sids) => findRefusedSettings(config, sids, facts)),
   causedBy: [

@@ -10,7 +10,7 @@ export const misreadValueRule: Rule<"misread-value"> = {
   needs: ["zoo.cfg"],
   basis: "observed",
   tags: ["config-error", "config-line"],
-  recovery: ["later-status"],
+  endsBy: ["later-status"],
   fileGroup: "values",
   check: (facts) => findingsOf("misread-value", findMisreadLines, facts),
   perFileFields: ["key", "keys", "read"],

@@ -11,7 +11,7 @@ export const settingMissingRule: Rule<"setting-missing"> = {
   needs: ["zoo.cfg"],
   basis: "observed",
   tags: ["config-error", "config-line"],
-  recovery: ["later-status"],
+  endsBy: ["later-status"],
   fileGroup: "ensemble",
   check: (facts) => checkEachConfig(facts, (config, sids) => findMissingLimits(config, sids, facts)),
   perFileFields: ["key", "keys"],

@@ -23,7 +23,7 @@ export const cannotBindRule: Rule<"cannot-bind"> = {
   needs: ["server logs", "zoo.cfg"],
   basis: "observed",
   tags: ["blocks-leading"],
-  recovery: ["restarted", "later-status", "closing-status"],
+  endsBy: ["restart", "silence", "later-status", "closing-status"],
   check: (facts) => [
     ...addHostAddressBindings(findListenerErrors(facts), facts),
     ...findingsOf("cannot-bind", classifyExits, facts),

@@ -8,6 +8,7 @@ export const emptyDynamicRule: Rule<"empty-dynamic"> = {
   severities: ["error"],
   needs: ["zoo.cfg"],
   basis: "observed",
+  endsBy: ["service"],
   check({ configs, myids, lives }) {
     const empty = configs.filter((config) => isDynamic(config) && config.servers.size === 0);
     const ends = lives.flatMap((one) => [...one.ends.values()]);

@@ -10,7 +10,7 @@ export const invalidConfigRule: Rule<"invalid-config"> = {
   needs: ["server logs"],
   basis: "observed",
   tags: ["process-down", "ensemble-wide", "startup-complaint"],
-  recovery: ["restarted", "later-status", "closing-status"],
+  endsBy: ["restart", "later-status", "closing-status"],
   check: (facts) => findingsOf("invalid-config", classifyExits, facts),
   causedBy: [
     {

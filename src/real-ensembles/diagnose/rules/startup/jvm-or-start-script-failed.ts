@@ -10,7 +10,7 @@ export const abortedRule: Rule<"aborted"> = {
   needs: ["server logs", "host output"],
   basis: "observed",
   tags: ["process-down", "ensemble-wide", "startup-complaint"],
-  recovery: ["restarted", "later-status", "closing-status"],
+  endsBy: ["restart", "later-status", "closing-status"],
   check: (facts) => findingsOf("aborted", classifyExits, facts),
   causedBy: [
     {

@@ -17,6 +17,7 @@ export const notServingRule: Rule<"not-serving"> = {
   basis: "observed",
   rank: "symptom",
   tags: ["symptom-only", "seen-from-outside"],
+  endsBy: ["service"],
   check: (facts) => [...findNonServingByLogs(facts), ...findNonServingByStatus(facts)],
   causedBy: [
     {

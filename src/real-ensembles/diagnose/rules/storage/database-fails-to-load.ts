@@ -17,7 +17,7 @@ export const databaseRule: Rule<"database"> = {
   needs: ["server logs", "data files"],
   basis: ({ assumesLayout }) => (assumesLayout ? "inferred" : "observed"),
   tags: ["process-down", "ensemble-wide"],
-  recovery: ["restarted", "later-status", "closing-status"],
+  endsBy: ["restart", "later-status", "closing-status"],
   check: (facts) => [
     ...findingsOf("database", findLoadFailures, facts),
     ...findingsOf("database", classifyExits, facts),

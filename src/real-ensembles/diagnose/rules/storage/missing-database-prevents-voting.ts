@@ -11,6 +11,7 @@ export const noDatabaseRule: Rule<"no-database"> = {
   severities: ["error"],
   needs: ["server logs"],
   basis: "observed",
+  endsBy: ["service"],
   check: findEmptyDatabases,
   explains: [
     { kinds: ["no-quorum", "left-out", "not-serving", "not-ready"], because: "Too few servers are allowed to vote." },

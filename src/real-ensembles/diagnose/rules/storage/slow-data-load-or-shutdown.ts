@@ -10,6 +10,7 @@ export const standstillRule: Rule<"standstill"> = {
   severities: ["error", "warning"],
   needs: ["server logs"],
   tags: ["blocks-leading"],
+  endsBy: ["service"],
   check: ({ logs }) => logs.flatMap(findStandstill),
   basis: ({ dataMs }) => (dataMs === null ? "inferred" : "observed"),
   needsWholeLog: ({ dataMs }) => dataMs === null,
