@@ -2,6 +2,7 @@
 
 import { classifyStackTraces } from "./analysis/process-exits.ts";
 import { type LinkedFindings, separateCausesFromEffects } from "./engine/causes.ts";
+import { addDataAdvice } from "./engine/data-advice.ts";
 import {
   mergeByRule,
   mergeLogsWithFiles,
@@ -46,14 +47,16 @@ export function runRulesOnMixedLogs(facts: Facts): LinkedFindings {
 /** @param select filters and adjusts the sorted findings as the user asked */
 export function arrangeForReport(
   { causes, explained }: LinkedFindings,
+  facts: Facts,
   select: (sorted: Finding[]) => Finding[],
 ): { findings: Finding[]; explained: Finding[] } {
-  const arrange = (findings: readonly Finding[]) => {
-    const merged = mergeRepeats(findings, rules).map((finding) => ({ ...finding, basis: rules.basis(finding) }));
+  const advise = (finding: Finding) => addDataAdvice(finding, [...causes, ...explained], facts, rules);
+  const arrange = (findings: readonly Finding[], complete = (finding: Finding) => finding) => {
+    const merged = mergeRepeats(findings, rules).map((one) => complete({ ...one, basis: rules.basis(one) }));
     return select(putObservedCausesFirst(merged.sort(reportOrder(findings, rules)), rules));
   };
   const symptoms = arrange(explained);
-  return { findings: quoteStartupComplaint(arrange(causes), symptoms, rules), explained: symptoms };
+  return { findings: quoteStartupComplaint(arrange(causes, advise), symptoms, rules), explained: symptoms };
 }
 
 function runChecks(facts: Facts): Finding[] {

@@ -46,9 +46,9 @@ test("a server that has fewer znodes at the same zxid is a problem", async () =>
   expect(text).toContain("zk3:2181 has 18 znodes, but another server has 28 at the same zxid (0x200000004).");
 });
 
-test("followers are compared with their leader, even if they are the majority", async () => {
+test("the leader is reported if a majority has another count", async () => {
   const { notes } = await ask({ ...withThird([28]), zk1: serverOf("leader", [18]) });
-  expect(notes).toMatchObject([{ addresses: ["zk2:2181", "zk3:2181"], nodes: 28, usual: 18 }]);
+  expect(notes).toMatchObject([{ addresses: ["zk1:2181"], nodes: 18, usual: 28 }]);
 });
 
 test.each<[string, Answer[], number]>([

@@ -11,7 +11,7 @@ export interface ZnodeCount {
 export interface CountDifference<T> {
   /** These have the same count as each other. */
   readonly differing: readonly [T, ...T[]];
-  /** The leader if it has that zxid, or else a server with the most common count. */
+  /** A server with the most common count. In a tie, the leader decides. */
   readonly usual: T;
 }
 
@@ -21,8 +21,10 @@ export function compareZnodeCounts<T extends ZnodeCount>(servers: readonly T[]):
   const tolerance = isUpgrading ? 1 : 0;
   return groupBy(servers, ({ zxid }) => zxid).flatMap((sameZxid) => {
     const byCount = groupBy(sameZxid, ({ count }) => String(count));
-    const [mostCommon] = byCount.toSorted((a, b) => b.length - a.length);
-    const usual = sameZxid.find(({ isLeader }) => isLeader) ?? mostCommon?.[0] ?? sameZxid[0];
+    const countAgreeing = ({ count }: T) => sameZxid.filter((other) => other.count === count).length;
+    const [usual = sameZxid[0]] = sameZxid.toSorted(
+      (a, b) => countAgreeing(b) - countAgreeing(a) || Number(b.isLeader) - Number(a.isLeader),
+    );
     return byCount
       .filter(([{ count }]) => Math.abs(count - usual.count) > tolerance)
       .map((differing) => ({ differing, usual }));

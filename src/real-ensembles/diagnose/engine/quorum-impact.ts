@@ -28,8 +28,6 @@ export function addQuorumImpact(findings: readonly Finding[], facts: Facts, rule
   return findings.map((finding) => {
     if (finding.kind === "cannot-bind" && finding.port === "client" && finding.inUse && finding.sids.some(serves))
       return { ...finding, severity: "warning", serves: true };
-    if (finding.kind === "database" && isSeen && leader !== null && !finding.sids.some(serves))
-      return { ...finding, leader };
     // The pods of a scaled-down StatefulSet no longer exist, so they cannot have a quorum of their own.
     if (finding.kind === "scaled-down") return { ...finding, standing: { ...withoutAbsent, elsewhere: [] } };
     if (!("standing" in finding) || finding.standing.without.length === 0) return finding;

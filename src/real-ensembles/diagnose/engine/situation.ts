@@ -14,16 +14,12 @@ import type { RuleSet } from "./rule.ts";
 
 /** @param findings all findings, including the symptoms */
 export function describeSituation(findings: readonly Finding[], facts: Facts, rules: RuleSet): Situation {
-  const { members, states, answers } = facts;
+  const { members, states } = facts;
   const problems = findings.filter(({ severity }) => severity !== "note");
-  const { leader, following, isSeen, missing } = determineLeadership(facts);
-  const serving = isSeen ? [...(leader === null ? [] : [leader]), ...following] : [];
-  const failed = problems.filter((finding) => rules.hasTag(finding, "process-down")).flatMap(rules.absent);
-  // Without a known leader, the servers that cannot be reached may be serving among themselves.
-  const absent = isSeen ? [...missing, ...problems.flatMap(rules.absent)] : failed;
-  const refusesClients = (sid: number) => answers.findLast((answer) => answer.sid === sid)?.mode === "not-serving";
-  const isIdle = (sid: number) => absent.includes(sid) || states.isIdle(sid) || refusesClients(sid);
-  const idle = members.sids.filter((sid) => !serving.includes(sid) && isIdle(sid));
+  const { isSeen } = determineLeadership(facts);
+  const serving = findServingServers(facts);
+  const failed = findFailedServers(problems, rules);
+  const idle = findIdleServers(problems, facts, rules);
   const working = members.participants.filter((sid) => !idle.includes(sid));
 
   const hasQuorum = (sids: readonly number[], without?: number) => {
@@ -53,6 +49,28 @@ export function describeSituation(findings: readonly Finding[], facts: Facts, ru
     unsettable: findUnsettableSettings(facts),
     releases: loggedReleases(facts),
   };
+}
+
+/** The members that the input shows to serve no clients. */
+export function findIdleServers(findings: readonly Finding[], facts: Facts, rules: RuleSet): number[] {
+  const { members, states, answers } = facts;
+  const { isSeen, missing } = determineLeadership(facts);
+  const problems = findings.filter(({ severity }) => severity !== "note");
+  const serving = findServingServers(facts);
+  // Without a known leader, the servers that cannot be reached may be serving among themselves.
+  const absent = isSeen ? [...missing, ...problems.flatMap(rules.absent)] : findFailedServers(problems, rules);
+  const refusesClients = (sid: number) => answers.findLast((answer) => answer.sid === sid)?.mode === "not-serving";
+  const isIdle = (sid: number) => absent.includes(sid) || states.isIdle(sid) || refusesClients(sid);
+  return members.sids.filter((sid) => !serving.includes(sid) && isIdle(sid));
+}
+
+function findServingServers(facts: Facts): number[] {
+  const { leader, following, isSeen } = determineLeadership(facts);
+  return isSeen ? [...(leader === null ? [] : [leader]), ...following] : [];
+}
+
+function findFailedServers(problems: readonly Finding[], rules: RuleSet): number[] {
+  return problems.filter((finding) => rules.hasTag(finding, "process-down")).flatMap(rules.absent);
 }
 
 /** `zkServer.sh status` prints "Error contacting service" for running and stopped servers alike. */

@@ -1,10 +1,20 @@
 // Helpers that the messages of all languages share.
 
 import { epochOf } from "../../../core/zxid.ts";
+import type { DataAdvice } from "../model/data-advice.ts";
 import type { Finding, FindingOf } from "../model/finding.ts";
 import type { QuorumState } from "../model/finding-types/connection-problems.ts";
 import type { FirewallTool } from "../model/finding-types/host-problems.ts";
 import { setting } from "./advice.ts";
+
+/** The servers that a procedure is about. Every finding fits. */
+export interface Servers {
+  readonly sids: readonly number[];
+  readonly hosts?: readonly string[];
+}
+
+/** Only `engine/data-advice.ts` sets `dataAdvice`. */
+export type Advised = Servers & { readonly dataAdvice?: DataAdvice };
 
 export type Overwritten = Extract<Finding, { kind: "overwritten" }>;
 

@@ -5,8 +5,9 @@
  */
 
 import { list, pluralForm } from "../../../core/messages/grammar.en.ts";
+import { defaultDataAdvice, type LostData, type ReasonToKeep } from "../model/data-advice.ts";
 import { type Advice, advice, numberSteps } from "./advice.ts";
-import { findNewFiles, type Overwritten } from "./format.ts";
+import { type Advised, findNewFiles, type Overwritten, type Servers } from "./format.ts";
 import type { Names } from "./names.ts";
 import { findNewestData, initial, restart, start, stop } from "./steps.en.ts";
 
@@ -20,27 +21,90 @@ const keepCopy = (name: string) => `Keep that backup: ${name} may hold the only 
 
 const backUpEveryServer = `On every server, copy the ${folders} to a safe place. ${keepCopy("any server")}`;
 
-const newerWritesWarning =
-  "Restoring the old data undoes all writes made since the loss. Only the safety copies that you make below will still have those writes.";
+const checkQuorumWithout = (name: string) =>
+  `Check that the other servers have a leader, and are a quorum without ${name} (${askMode}). If not, do not continue.`;
 
-/** The ensemble keeps serving meanwhile. `change` is a step to take while the server is stopped. */
-export function resyncFromLeader(
-  names: Names,
-  sids: readonly number[],
-  { hosts = [] as readonly string[], change = "" } = {},
-): Advice {
-  const isSeveral = sids.length + hosts.length > 1;
-  const all = names.affected(sids, hosts);
-  const name = isSeveral ? "that server" : all;
-  const inTurn = isSeveral ? ", one server at a time. Pick one, do all the steps for that server, then repeat" : "";
+/**
+ * The only way to the steps that remove data.
+ *
+ * @param change a step to take while the servers are stopped, if the advice stops any
+ */
+export function repairData(names: Names, finding: Advised, change = ""): Advice {
+  const { dataAdvice = defaultDataAdvice } = finding;
+  switch (dataAdvice.action) {
+    case "compare":
+      return compareData(names, finding, dataAdvice.why);
+    case "replace":
+      return resyncFromLeader(names, finding, change);
+    case "rebuild":
+      return rebuild(names, dataAdvice.source, change);
+    case "restore":
+      return restore(names, finding, dataAdvice.lost);
+  }
+}
+
+function compareData(names: Names, { sids, hosts }: Servers, why: ReasonToKeep): Advice {
+  const name = names.affected(sids, hosts);
+  const reason = {
+    unproven: `The input does not show that the leader has better data than ${name}.`,
+    alone: "The server is standalone, so no other server has its data.",
+    leads: "The leader itself is affected, and a server can get data only from the leader.",
+    needed: `At the moment, the other servers are no quorum without ${name}.`,
+    "others-unsound": "The input does not show a leader and a quorum with sound data.",
+    "has-more": `The files of ${name} may have writes that the other servers lack.`,
+  }[why];
+  const next: Partial<Record<ReasonToKeep, Advice>> = {
+    leads: advice`If the other servers have sound data, ${stop(sids.length === 1 ? sids : "each", "stop the leader")}. Start it again once another server leads (${askMode}). Then repeat this diagnosis with new input.`,
+    needed: `If the other servers have the newest data, get them to elect a leader without ${name}. Then repeat this diagnosis with new input.`,
+    "has-more": `Read the copied log.* files of ${name} with zkTxnLogToolkit.sh, to see the writes that only those files have.`,
+  };
+  return advice`Do not remove any data. ${reason} First check the data:${numberSteps([
+    backUpEveryServer,
+    "Put each server's copy into a folder of its own, with its zoo.cfg and any myid file. Pass only those folders to zk-elect diagnose, which names the damaged files and the newest data.",
+    next[why] ?? "",
+  ])}`;
+}
+
+/** The ensemble keeps serving meanwhile. */
+function resyncFromLeader(names: Names, servers: Servers, change: string): Advice {
+  const { all, name, inTurn } = takeInTurn(names, servers);
   return advice`Replace the data of ${all} with the leader's data${inTurn}:${numberSteps([
-    `Check that the other servers have a leader, and are a quorum without ${name} (${askMode}). If not, do not continue.`,
-    advice`${stop(sids, `Stop ${name}`)}.`,
+    checkQuorumWithout(name),
+    advice`${stop(servers.sids, `Stop ${name}`)}.`,
     `On ${name}, copy the ${folders} to a safe place. ${keepCopy(name)}`,
     change,
     `On ${name}, remove those version-2 folders. Keep the myid file.`,
     `Start ${name}, and wait until ${name} answers srvr with a Mode line.`,
   ])}`;
+}
+
+/** For a server whose data is sound, but is not the ensemble's. Its old folders stay as they are. */
+export function joinWithNewFolders(names: Names, servers: Servers, change = ""): Advice {
+  const { all, name, inTurn } = takeInTurn(names, servers);
+  return advice`Let ${all} join with new folders${inTurn}:${numberSteps([
+    checkQuorumWithout(name),
+    advice`${stop(servers.sids, `Stop ${name}`)}, if still running.`,
+    change,
+    `Give ${name} a new, empty dataDir with its myid file, and a new, empty dataLogDir if that is set. Keep the old folders: they may hold the only copy of some acknowledged writes.`,
+    `Start ${name}, and wait until ${name} answers srvr with a Mode line.`,
+  ])}`;
+}
+
+function takeInTurn(names: Names, { sids, hosts = [] }: Servers) {
+  const all = names.affected(sids, hosts);
+  if (sids.length + hosts.length < 2) return { all, name: all, inTurn: "" };
+  const inTurn = ", one server at a time. Pick one, do all the steps for that server, then repeat";
+  return { all, name: "that server", inTurn };
+}
+
+function rebuild(names: Names, source: number | null, change: string): Advice {
+  if (source !== null)
+    return advice`Rebuild the ensemble from the data of ${names.of(source)}. The rebuild discards all writes that ${names.of(source)} lacks. Only the safety copies that you make below will still have those writes:${rebuildFrom(names, source, change)}`;
+  return advice`ZooKeeper cannot merge the data of several servers. Build the ensemble from one server's data:${rebuildFrom(
+    names,
+    "Choose the server whose data you want to keep. This is the source server.",
+    change && `${change} Do not start any server yet.`,
+  )}`;
 }
 
 /**
@@ -55,7 +119,7 @@ export function resyncFromLeader(
  * @param source the server whose data is kept, or an instruction for choosing it
  * @param change an instruction to follow while all servers are stopped
  */
-export function rebuildFrom(names: Names, source: number | string, change = ""): Advice {
+function rebuildFrom(names: Names, source: number | string, change: string): Advice {
   const name = typeof source === "number" ? names.of(source) : "the source server";
   return numberSteps([
     typeof source === "string" ? source : "",
@@ -69,24 +133,26 @@ export function rebuildFrom(names: Names, source: number | string, change = ""):
   ]);
 }
 
-export function joinServers(names: Names, change: string): Advice {
-  return advice`ZooKeeper cannot merge the data of several servers. Build the ensemble from one server's data:${rebuildFrom(
-    names,
-    "Choose the server whose data you want to keep. This is the source server.",
-    `${change} Do not start any server yet.`,
-  )}`;
+function restore(names: Names, { sids }: Servers, lost: LostData): Advice {
+  if (lost === "ensemble") return restoreEnsemble(names);
+  const name = names.affected(sids);
+  const withoutBackup =
+    lost === "log"
+      ? "Without a backup, remove only the last log.* file: what was written to that file since the last snapshot is lost (nothing, if the file has 0 bytes)."
+      : `Without a backup, ${name} can only start with empty folders, and all data is lost.`;
+  return advice`No other server has this data, so restore a backup:${changeFiles(names, sids, `Replace the version-2 folders of ${name} with those of an earlier backup. ${withoutBackup}`)}`;
 }
 
-export function addStepsForExistingData(names: Names, fix: string): Advice {
-  return advice`If the servers already hold data, do not simply change the configuration and restart: follow the numbered steps.\n${fix}\n${joinServers(names, "Change the configuration as described above.")}`;
-}
-
-export function restoreLostData(names: Names): Advice {
-  return advice`${newerWritesWarning} Restore the data as follows:${rebuildFrom(
+function restoreEnsemble(names: Names): Advice {
+  return advice`Restoring the old data undoes all writes made since the loss. Only the safety copies that you make below will still have those writes. Restore the data as follows:${rebuildFrom(
     names,
     `Look for the lost data on another server, on an old disk or in a backup. If there is no such copy, do not continue. The source server is the server with the newest copy, or any voting server if you use a disk or backup. ${findNewestData}`,
     "If you use a disk or backup, replace the version-2 folders of the source server with the folders from there.",
   )}`;
+}
+
+export function addStepsForExistingData(names: Names, finding: Advised, fix: string): Advice {
+  return advice`If the servers already hold data, do not simply change the configuration and restart: follow the numbered steps.\n${fix}\n${repairData(names, finding, "Change the configuration as described above.")}`;
 }
 
 export function rescueOverwritten(names: Names, finding: Overwritten): Advice {
@@ -96,16 +162,16 @@ export function rescueOverwritten(names: Names, finding: Overwritten): Advice {
     "above" in files
       ? `whose hexadecimal suffix is greater than ${files.above}`
       : `last modified at or after ${files.since ?? "the synchronization quoted above"} (log time)`;
-  const steps = rebuildFrom(
+  const steps = repairData(
     names,
-    sid,
+    finding,
     `On ${names.of(sid)}, remove from those folders every snapshot.* and log.* file ${which}. Keep all other files. If no snapshot.* or log.* file would remain, do not continue: you need a backup.`,
   );
   const mixed =
     "above" in files
       ? ""
       : `\nIf ${names.of(sid)} was not restarted before that time, one log.* file may hold both old and new writes. To see the writes in that file, run zkTxnLogToolkit.sh on its safety copy.`;
-  return advice`Act now: the older files of ${names.of(sid)} hold the data until they are purged. ${newerWritesWarning}${steps}${mixed}`;
+  return advice`Act now: the older files of ${names.of(sid)} hold the data until they are purged. ${steps}${mixed}`;
 }
 
 export function saveAbandonedWrites(names: Names, sids: readonly number[]): string {
@@ -136,18 +202,6 @@ export function sortDataFiles(names: Names, sids: readonly number[]): Advice {
 
 export function loadLogWithGap(names: Names, sids: readonly number[]): Advice {
   return advice`ZooKeeper 3.9.3 and earlier load a transaction log even if it has a gap, and then write a new snapshot. The missing transactions stay lost. Start the server once with such a version:${changeFiles(names, sids, `Switch ${names.affected(sids)} to 3.9.2, or to its previous version, for one start.`)}`;
-}
-
-export function restoreFromBackup(
-  names: Names,
-  sids: readonly number[],
-  { isLogDamaged }: { isLogDamaged: boolean },
-): Advice {
-  const name = names.affected(sids);
-  const withoutBackup = isLogDamaged
-    ? "Without a backup, remove only the last log.* file: what was written to that file since the last snapshot is lost (nothing, if the file has 0 bytes)."
-    : `Without a backup, ${name} can only start with empty folders, and all data is lost.`;
-  return advice`No other server has this data, so restore a backup:${changeFiles(names, sids, `Replace the version-2 folders of ${name} with those of an earlier backup. ${withoutBackup}`)}`;
 }
 
 /** The servers that still have data start first, so that an empty server cannot be elected. */
@@ -183,9 +237,8 @@ export function replaceStandalone(names: Names, sids: readonly number[], log: st
   const name = names.affected(sids);
   return advice`What clients wrote to the standalone server is not in the ensemble.${numberSteps([
     `Stop the standalone server (its log is ${log}).`,
-    `On the standalone server, copy the ${folders} to a safe place.`,
     `If ${name} uses other folders, start ${name}. You are done.`,
-  ])}\nContinue only if the two servers share their folders. ${resyncFromLeader(names, sids)}`;
+  ])}\nContinue only if the two servers share their folders. ${joinWithNewFolders(names, { sids })}`;
 }
 
 export function electNewestData(names: Names, leaders: readonly number[]): Advice {
@@ -197,13 +250,13 @@ export function electNewestData(names: Names, leaders: readonly number[]): Advic
 
 /**
  * For `db.autocreate=false`. zkServer-initialize.sh would put the marker file in dataDir, but ZooKeeper looks for it in
- * dataLogDir (`FileTxnSnapLog.restore`).
+ * dataLogDir (`FileTxnSnapLog.restore`). A server without a database has saved the epoch -1, which stops its next start.
  */
 export function initializeEnsemble(): Advice {
   return numberSteps([
     advice`${stop("all", "Stop all servers")}.`,
-    backUpEveryServer,
-    "On every server, remove all files from those version-2 folders.",
+    `On every server, look into the ${folders}. If there is a log.* file, or a snapshot other than snapshot.0, do not continue: the ensemble is not new.`,
+    "On every server, remove only the files currentEpoch and acceptedEpoch.",
     "On every server, create an empty file named initialize in dataLogDir, or in dataDir if dataLogDir is not set. This allows one start with an empty database.",
     "Start all servers.",
   ]);

@@ -1,8 +1,9 @@
 /** `./procedures.en.ts` gives the reasons for the steps. */
 
 import { list } from "../../../core/messages/grammar.zh-CN.ts";
+import { defaultDataAdvice, type LostData, type ReasonToKeep } from "../model/data-advice.ts";
 import { type Advice, advice, numberSteps } from "./advice.ts";
-import { findNewFiles, type Overwritten } from "./format.ts";
+import { type Advised, findNewFiles, type Overwritten, type Servers } from "./format.ts";
 import type { Names } from "./names.ts";
 import { findNewestData, start } from "./steps.zh-CN.ts";
 
@@ -21,27 +22,87 @@ export function restart(names: Names, sids: readonly number[]): string {
   return sids.length > 1 ? `逐台重启${name.trimEnd()}${oneAtATime}` : `重启${name.trimEnd()}`;
 }
 
-export function resyncFromLeader(
-  names: Names,
-  sids: readonly number[],
-  { hosts = [] as readonly string[], change = "" } = {},
-): Advice {
-  const isSeveral = sids.length + hosts.length > 1;
+const checkQuorumWithout = (name: string) =>
+  `确认其余服务器有 Leader，并且不算${name}也能过半（${askMode}）。否则不要继续。`;
+
+export function repairData(names: Names, finding: Advised, change = ""): Advice {
+  const { dataAdvice = defaultDataAdvice } = finding;
+  switch (dataAdvice.action) {
+    case "compare":
+      return compareData(names, finding, dataAdvice.why);
+    case "replace":
+      return resyncFromLeader(names, finding, change);
+    case "rebuild":
+      return rebuild(names, dataAdvice.source, change);
+    case "restore":
+      return restore(names, finding, dataAdvice.lost);
+  }
+}
+
+function compareData(names: Names, { sids, hosts }: Servers, why: ReasonToKeep): Advice {
+  const name = names.affected(sids, hosts);
+  const reason = {
+    unproven: `现有材料不能说明 Leader 的数据比${name}的更可靠。`,
+    alone: "该服务器以单机模式运行，其他服务器都没有这份数据。",
+    leads: "出问题的正是 Leader，而服务器只能从 Leader 获取数据。",
+    needed: `目前不算${name.trimEnd()}，其余服务器不能过半。`,
+    "others-unsound": "现有材料不能说明 Leader 和过半服务器的数据完好。",
+    "has-more": `${name.trimStart()}的文件中可能有其他服务器没有的写入。`,
+  }[why];
+  const next: Partial<Record<ReasonToKeep, Advice>> = {
+    leads: `如果其余服务器的数据完好，停止 Leader，等另一台服务器当选（${askMode}）后再启动原来的 Leader。然后重新收集材料，再诊断一次。`,
+    needed: `如果其余服务器有最新的数据，先让它们不依靠${name}选出 Leader。然后重新收集材料，再诊断一次。`,
+    "has-more": `用 zkTxnLogToolkit.sh 查看${name}的 log.* 文件的备份，找出只存在于这些文件中的写入。`,
+  };
+  return advice`不要删除任何数据。${reason}请先检查数据：${numberSteps([
+    backUpEveryServer,
+    "把每台服务器的备份连同 zoo.cfg 和 myid 文件（如果有）各放进一个目录，只把这些目录交给 zk-elect diagnose。它会指出哪些文件损坏，哪份数据最新。",
+    next[why] ?? "",
+  ])}`;
+}
+
+function resyncFromLeader(names: Names, servers: Servers, change: string): Advice {
+  const { all, name, inTurn } = takeInTurn(names, servers);
+  return advice`用 Leader 的数据替换${all}的数据${inTurn}：${numberSteps([
+    checkQuorumWithout(name),
+    `停止${name.trimEnd()}。`,
+    `在${name}上，把 ${folders}备份到安全的位置。${keepCopy(name)}`,
+    change,
+    `在${name}上，删除上述 version-2 目录。保留 myid 文件。`,
+    `启动${name.trimEnd()}，等到${name}对 srvr 的应答中出现 Mode 一行。`,
+  ])}`;
+}
+
+export function joinWithNewFolders(names: Names, servers: Servers, change = ""): Advice {
+  const { all, name, inTurn } = takeInTurn(names, servers);
+  return advice`让${all}改用新目录加入集群${inTurn}：${numberSteps([
+    checkQuorumWithout(name),
+    `如果${name}还在运行，先停止${name.trimEnd()}。`,
+    change,
+    `给${name}设置一个新的空 dataDir，并写好 myid 文件；如果设置了 dataLogDir，也换成新的空目录。保留原来的目录：有些已确认的写入可能只保存在那里。`,
+    `启动${name.trimEnd()}，等到${name}对 srvr 的应答中出现 Mode 一行。`,
+  ])}`;
+}
+
+function takeInTurn(names: Names, { sids, hosts = [] }: Servers) {
   const all = names.affected(sids, hosts);
-  const name = isSeveral ? "该服务器" : all;
-  return advice`用 Leader 的数据替换${all}的数据${isSeveral ? "，每次只处理一台。做完全部步骤再换下一台" : ""}：${numberSteps(
-    [
-      `确认其余服务器有 Leader，并且不算${name}也能过半（${askMode}）。否则不要继续。`,
-      `停止${name.trimEnd()}。`,
-      `在${name}上，把 ${folders}备份到安全的位置。${keepCopy(name)}`,
-      change,
-      `在${name}上，删除上述 version-2 目录。保留 myid 文件。`,
-      `启动${name.trimEnd()}，等到${name}对 srvr 的应答中出现 Mode 一行。`,
-    ],
+  if (sids.length + hosts.length < 2) return { all, name: all, inTurn: "" };
+  return { all, name: "该服务器", inTurn: "，每次只处理一台。做完全部步骤再换下一台" };
+}
+
+function rebuild(names: Names, source: number | null, change: string): Advice {
+  if (source !== null) {
+    const name = names.affected([source]);
+    return advice`用${name}的数据重建集群。重建会丢弃${name}没有的所有写入，这些写入只保留在下面步骤所做的备份中：${rebuildFrom(names, source, change)}`;
+  }
+  return advice`ZooKeeper 不能合并多台服务器的数据。请以其中一台的数据为准组建集群：${rebuildFrom(
+    names,
+    "选定要保留数据的那台服务器，下面称为源服务器。",
+    change && `${change}暂时不要启动任何服务器。`,
   )}`;
 }
 
-export function rebuildFrom(names: Names, source: number | string, change = ""): Advice {
+function rebuildFrom(names: Names, source: number | string, change: string): Advice {
   const name = typeof source === "number" ? names.affected([source]) : "源服务器";
   return numberSteps([
     typeof source === "string" ? source : "",
@@ -55,24 +116,26 @@ export function rebuildFrom(names: Names, source: number | string, change = ""):
   ]);
 }
 
-export function joinServers(names: Names, change: string): Advice {
-  return advice`ZooKeeper 不能合并多台服务器的数据。请以其中一台的数据为准组建集群：${rebuildFrom(
-    names,
-    "选定要保留数据的那台服务器，下面称为源服务器。",
-    `${change}暂时不要启动任何服务器。`,
-  )}`;
+function restore(names: Names, { sids }: Servers, lost: LostData): Advice {
+  if (lost === "ensemble") return restoreEnsemble(names);
+  const name = names.affected(sids);
+  const withoutBackup =
+    lost === "log"
+      ? "没有以前的备份时，只删除最后一个 log.* 文件：上次快照之后写进该文件的数据会丢失（如果该文件是 0 字节，就没有损失）。"
+      : `没有以前的备份，${name.trimStart()}就只能用空目录重新开始，所有数据都会丢失。`;
+  return advice`其他服务器都没有这份数据，只能从备份恢复：${changeFiles(names, sids, `用以前的备份替换${name}的 version-2 目录。${withoutBackup}`)}`;
 }
 
-export function addStepsForExistingData(names: Names, fix: string): Advice {
-  return advice`如果这些服务器上已有数据，不要改完配置就直接重启，请按下面的编号步骤操作。\n${fix}\n${joinServers(names, "按上面的说明修改配置。")}`;
-}
-
-export function restoreLostData(names: Names): Advice {
+function restoreEnsemble(names: Names): Advice {
   return advice`恢复出的数据不包含丢失之后的写入，这些写入只保留在下面步骤所做的备份中。恢复步骤如下：${rebuildFrom(
     names,
     `在其他服务器、旧磁盘或以前的备份中寻找丢失的数据；找不到就不要继续。以数据最新的那台为源服务器；如果使用旧磁盘或以前的备份，任选一台有投票权的服务器作为源服务器。${findNewestData}`,
     "如果使用旧磁盘或以前的备份，用其中的 version-2 目录替换源服务器的 version-2 目录。",
   )}`;
+}
+
+export function addStepsForExistingData(names: Names, finding: Advised, fix: string): Advice {
+  return advice`如果这些服务器上已有数据，不要改完配置就直接重启，请按下面的编号步骤操作。\n${fix}\n${repairData(names, finding, "按上面的说明修改配置。")}`;
 }
 
 export function rescueOverwritten(names: Names, finding: Overwritten): Advice {
@@ -82,16 +145,16 @@ export function rescueOverwritten(names: Names, finding: Overwritten): Advice {
     "above" in files
       ? `十六进制后缀大于 ${files.above} `
       : `最后修改时间不早于${files.since === null ? "上面那次同步" : ` ${files.since}`}（以日志时间为准）`;
-  const steps = rebuildFrom(
+  const steps = repairData(
     names,
-    sid,
+    finding,
     `在${names.affected([sid])}的上述目录中，删除${which}的所有 snapshot.* 和 log.* 文件，保留其他文件。如果这样会一个 snapshot.* 或 log.* 文件都不剩，就不要继续：只能从以前的备份恢复。`,
   );
   const mixed =
     "above" in files
       ? ""
       : `\n如果${names.affected([sid])}在那之前没有重启过，可能有一个 log.* 文件同时含有新旧写入。请用 zkTxnLogToolkit.sh 查看该文件的备份。`;
-  return advice`请立即处理：${names.subject(sid)}的旧文件在被自动清理之前还保存着数据。恢复出的数据不包含丢失之后的写入，这些写入只保留在下面步骤所做的备份中。${steps}${mixed}`;
+  return advice`请立即处理：${names.subject(sid)}的旧文件在被自动清理之前还保存着数据。${steps}${mixed}`;
 }
 
 export function saveAbandonedWrites(names: Names, sids: readonly number[]): string {
@@ -122,18 +185,6 @@ export function sortDataFiles(names: Names, sids: readonly number[]): Advice {
 
 export function loadLogWithGap(names: Names, sids: readonly number[]): Advice {
   return advice`即使事务日志中间有缺失，3.9.3 及以前的版本也能加载，并写出新的快照。缺少的事务无法找回。请用这样的版本启动一次：${changeFiles(names, sids, `把${names.affected(sids)}临时换成 3.9.2 或升级前的版本，用于下一次启动。`)}`;
-}
-
-export function restoreFromBackup(
-  names: Names,
-  sids: readonly number[],
-  { isLogDamaged }: { isLogDamaged: boolean },
-): Advice {
-  const name = names.affected(sids);
-  const withoutBackup = isLogDamaged
-    ? "没有以前的备份时，只删除最后一个 log.* 文件：上次快照之后写进该文件的数据会丢失（如果该文件是 0 字节，就没有损失）。"
-    : `没有以前的备份，${name.trimStart()}就只能用空目录重新开始，所有数据都会丢失。`;
-  return advice`其他服务器都没有这份数据，只能从备份恢复：${changeFiles(names, sids, `用以前的备份替换${name}的 version-2 目录。${withoutBackup}`)}`;
 }
 
 const startEmptyServersLast = [
@@ -167,9 +218,8 @@ export function replaceStandalone(names: Names, sids: readonly number[], log: st
   const name = names.affected(sids);
   return advice`客户端写到单机服务器的数据不在集群中。${numberSteps([
     `停止那台单机服务器（日志为 ${log}）。`,
-    `在单机服务器上，把 ${folders}备份到安全的位置。`,
     `如果${name}用的是其他目录，启动${name}即可。`,
-  ])}\n只有两者共用目录时才继续。${resyncFromLeader(names, sids)}`;
+  ])}\n只有两者共用目录时才继续。${joinWithNewFolders(names, { sids })}`;
 }
 
 export function electNewestData(names: Names, leaders: readonly number[]): Advice {
@@ -182,8 +232,8 @@ export function electNewestData(names: Names, leaders: readonly number[]): Advic
 export function initializeEnsemble(): Advice {
   return numberSteps([
     "停止所有服务器。",
-    backUpEveryServer,
-    "在每台服务器上，删除上述 version-2 目录中的所有文件。",
+    `在每台服务器上，查看 ${folders}。如果其中有 log.* 文件，或有 snapshot.0 以外的快照，说明这不是新集群，不要继续。`,
+    "在每台服务器上，只删除 currentEpoch 和 acceptedEpoch 两个文件。",
     "在每台服务器的 dataLogDir 中（如果没有设置 dataLogDir，就在 dataDir 中）新建一个名为 initialize 的空文件。该文件允许用空数据库启动一次。",
     "启动所有服务器。",
   ]);

@@ -1,5 +1,6 @@
 /** A finding is a problem or note that `diagnose` reports. It is plain data without message text. */
 
+import type { DataAdvice } from "./data-advice.ts";
 import type {
   AheadFinding,
   ClientFinding,
@@ -65,6 +66,8 @@ export interface Common {
   readonly count: number;
   /** Present if the problem is over: the servers served clients again after it. The severity is then "note". */
   readonly past?: true;
+  /** Present if the fix concerns the data of servers. It says whether the fix removes any. */
+  readonly dataAdvice?: DataAdvice;
 }
 
 export type Detail =

@@ -3,14 +3,38 @@ import type { Finding } from "../../../../src/real-ensembles/diagnose/model/find
 import { describeFinding } from "../../../../src/real-ensembles/diagnose/report/describe-finding.ts";
 import { diagnoseMessagesOf } from "../../../../src/real-ensembles/diagnose/report/translations.ts";
 import { run } from "../../../cli/fake-io.ts";
+import { withEachDataAdvice } from "../support/check-finding.ts";
 import { logOf } from "../support/log-builder.ts";
 import { samples } from "../support/samples.ts";
 
 const en = diagnoseMessagesOf("en");
 const common = { severity: "error", sids: [1], evidence: [], first: null, last: null, count: 1 } as const;
-const overwritten = { ...common, kind: "overwritten", had: "0x1a", leader: 5, taken: "0x0", isCut: false } as const;
-const standAlone = { ...common, kind: "stand-alone", sids: [1, 2, 3], meant: true, hosts: [] } as const;
-const missedProposal = { ...common, kind: "mishap", what: "proposal-missed", about: "", reason: null } as const;
+const overwritten = {
+  ...common,
+  kind: "overwritten",
+  had: "0x1a",
+  leader: 5,
+  taken: "0x0",
+  isCut: false,
+  dataAdvice: { action: "rebuild", source: 1 },
+} as const;
+const standAlone = {
+  ...common,
+  kind: "stand-alone",
+  sids: [1, 2, 3],
+  meant: true,
+  hosts: [],
+  dataAdvice: { action: "rebuild", source: null },
+} as const;
+const missedProposal = {
+  ...common,
+  kind: "mishap",
+  what: "proposal-missed",
+  about: "",
+  reason: null,
+  dataAdvice: { action: "replace" },
+} as const;
+const advisedSamples = samples.flatMap(withEachDataAdvice);
 
 /** What each step must say in each language. */
 const phrases = {
@@ -24,6 +48,7 @@ const phrases = {
     checkQuorum: /a quorum without S1/,
     stopOne: /Stop S1/,
     emptyOne: /On S1, remove those version-2 folders/,
+    newFolders: /Give S1 a new, empty dataDir.*Keep the old folders/,
     startOne: /Start S1/,
     newFiles: /suffix is greater than 1a\./,
     removal: /^\d+\. .*\b(?:remove|replace|move|zkCleanup)\b.*(?:version-2|log\.|snapshot)/i,
@@ -41,6 +66,7 @@ const phrases = {
     checkQuorum: /不算 S1 也能过半/,
     stopOne: /停止 S1/,
     emptyOne: /在 S1 上，删除上述 version-2/,
+    newFolders: /给 S1 设置一个新的空 dataDir.*保留原来的目录/,
     startOne: /启动 S1/,
     newFiles: /后缀大于 1a /,
     removal: /^\d+\. (?=.*(?:删除|替换|移到|zkCleanup)).*(?:version-2|log\.|快照)/,
@@ -69,7 +95,8 @@ describe.each(["en", "zh-CN"] as const)("fix procedures in %s", (language) => {
 
   test("a single standalone server can join a working ensemble without stopping it", () => {
     const [keepEnsemble = "", rebuildAll = ""] = fixOf({ ...standAlone, sids: [1] }).split("\nB");
-    expectInOrder(keepEnsemble, resync);
+    expectInOrder(keepEnsemble, [step.checkQuorum, step.stopOne, step.newFolders, step.startOne]);
+    expect(keepEnsemble).not.toMatch(step.emptying);
     expect(keepEnsemble).not.toMatch(step.stopAll);
     expectInOrder(rebuildAll, rebuild);
   });
@@ -99,15 +126,21 @@ describe.each(["en", "zh-CN"] as const)("fix procedures in %s", (language) => {
     expect(fixOf({ ...missedProposal, sids: [1, 2] })).toMatch(step.inTurn);
   });
 
+  test("no fix empties a server or restores a backup unless its advice says so", () => {
+    const comparing = [...samples, ...advisedSamples.filter(({ dataAdvice }) => dataAdvice?.action === "compare")];
+    const removes = (fix: string) => step.emptying.test(fix) || /earlier backup|以前的备份替换/.test(fix);
+    expect(comparing.map(fixOf).filter(removes)).toEqual([]);
+  });
+
   test("every procedure copies both folders before it removes data", () => {
-    const procedures = samples.flatMap((finding) => fixOf(finding).split(/\n(?=1\. )/));
+    const procedures = advisedSamples.flatMap((finding) => fixOf(finding).split(/\n(?=1\. )/));
     const removing = procedures.filter((text) => text.split("\n").some((line) => step.removal.test(line)));
     expect(removing.length).toBeGreaterThan(20);
     for (const text of removing) expectInOrder(text, [step.copy, step.removal]);
   });
 
   test("every procedure that empties a server first says that it may hold the only copy of acknowledged writes", () => {
-    const procedures = samples.flatMap((finding) => fixOf(finding).split(/\n(?=1\. )/));
+    const procedures = advisedSamples.flatMap((finding) => fixOf(finding).split(/\n(?=1\. )/));
     const emptying = procedures.filter((text) => step.emptying.test(text));
     expect(emptying.length).toBeGreaterThan(20);
     for (const text of emptying) expectInOrder(text, [step.onlyCopy, step.emptying]);

@@ -6,7 +6,7 @@ import { findingKinds } from "../../../../src/real-ensembles/diagnose/model/find
 import { buildDiagnosisBlocks } from "../../../../src/real-ensembles/diagnose/report/render-report.ts";
 import { diagnoseMessagesOf } from "../../../../src/real-ensembles/diagnose/report/translations.ts";
 import { sample } from "../../../support/tiers.ts";
-import { checkMessages } from "../support/check-finding.ts";
+import { checkMessages, withEachDataAdvice } from "../support/check-finding.ts";
 import { diagnoseFolder } from "../support/rule-tester.ts";
 import { samples } from "../support/samples.ts";
 
@@ -19,7 +19,10 @@ test("the list of kinds names every finding that has messages, once", () => {
   expect(findingKinds.toSorted()).toEqual(Object.keys(diagnoseMessagesOf("en").findings).sort());
 });
 
-test.each(sample(samples, 300))("the messages of a $kind sample are well formed in every language", checkMessages);
+test.each(sample(samples.flatMap(withEachDataAdvice), 300))(
+  "the messages of a $kind sample are well formed in every language",
+  checkMessages,
+);
 
 describe.each(languages)("messages in %s", (language) => {
   test.each(diagnosed)("the report on $name has no empty line or control character", ({ diagnosis }) => {

@@ -6,6 +6,7 @@ import { languages } from "../../../../src/core/messages/languages.ts";
 import { separateCausesFromEffects } from "../../../../src/real-ensembles/diagnose/engine/causes.ts";
 import type { Advice } from "../../../../src/real-ensembles/diagnose/messages/advice.ts";
 import type { FindingMessages } from "../../../../src/real-ensembles/diagnose/messages/catalog.ts";
+import type { DataAdvice } from "../../../../src/real-ensembles/diagnose/model/data-advice.ts";
 import type { Finding } from "../../../../src/real-ensembles/diagnose/model/finding.ts";
 import { describeFinding } from "../../../../src/real-ensembles/diagnose/report/describe-finding.ts";
 import { diagnoseMessagesOf } from "../../../../src/real-ensembles/diagnose/report/translations.ts";
@@ -13,6 +14,22 @@ import { rules } from "../../../../src/real-ensembles/diagnose/rules/index.ts";
 import "../../../support/seed.ts";
 
 const names = Array.from({ length: 20 }, (_, sid) => ({ sid, name: `pod-${sid}` }));
+
+const everyDataAdvice: readonly DataAdvice[] = [
+  { action: "replace" },
+  ...[1, null].map((source) => ({ action: "rebuild", source }) as const),
+  ...(["ensemble", "server", "log"] as const).map((lost) => ({ action: "restore", lost }) as const),
+  ...(["unproven", "alone", "leads", "needed", "others-unsound", "has-more"] as const).map(
+    (why) => ({ action: "compare", why }) as const,
+  ),
+];
+
+/** Returns the finding with each possible advice about data, or only itself if its fix does not depend on that. */
+export function withEachDataAdvice(finding: Finding): Finding[] {
+  const wordFix = (one: Finding) => describeFinding(one, diagnoseMessagesOf("en")).fix;
+  const variants = everyDataAdvice.map((dataAdvice) => ({ ...finding, dataAdvice }));
+  return wordFix(variants[0] ?? finding) === wordFix(finding) ? [finding] : variants;
+}
 
 /** Checks the messages of a finding in every language, also for a server whose id is unknown or only guessed. */
 export function checkMessages(finding: Finding): void {

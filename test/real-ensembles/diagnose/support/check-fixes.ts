@@ -4,6 +4,7 @@ import type { Finding } from "../../../../src/real-ensembles/diagnose/model/find
 import { unknownSituation } from "../../../../src/real-ensembles/diagnose/report/check-fix.ts";
 import { describeFinding } from "../../../../src/real-ensembles/diagnose/report/describe-finding.ts";
 import { diagnoseMessagesOf } from "../../../../src/real-ensembles/diagnose/report/translations.ts";
+import { findUnjustifiedSteps } from "./check-data-steps.ts";
 
 /** What is true of the servers. It is taken from the findings, not from the `situation` that is under test. */
 interface Truth {
@@ -24,7 +25,8 @@ export function findBadFixes(diagnosis: Diagnosis, files: Readonly<Record<string
   const worst = { situation: worstCase };
   return diagnosis.findings.flatMap((finding) => {
     const [fix, chinese] = fixesOf(finding, diagnosis);
-    const faults = checkText(fix, input);
+    const faults = [...checkText(fix, input), ...findUnjustifiedSteps(fix, finding, files)];
+    if (/^\d+\. Put each server's copy/m.test(fix) && !finding.dataAdvice) faults.push("was not decided on data");
     if (!finding.past) {
       faults.push(...checkServers(fix, chinese, truthOf(diagnosis)));
       faults.push(...checkServers(...fixesOf(finding, worst), { running: everyServer, bare: everyServer }));

@@ -25,7 +25,7 @@ test("every procedure that stops a server or changes its files has a rehearsal",
 });
 
 for (const rehearsal of rehearsals) {
-  test(`${rehearsal.procedure} works if ${rehearsal.title}`, async () => {
+  test(`${rehearsal.action ?? rehearsal.procedure} works if ${rehearsal.title}`, async () => {
     const deployment = await Deployment.create(rehearsal.servers, rehearsal.proxied);
     const fault = await rehearsal.cause(deployment);
     await performSteps(deployment, await diagnose(deployment, rehearsal, fault), rehearsal.useAlternative);
@@ -50,7 +50,11 @@ test("a step with changed wording is not performed", async () => {
 });
 
 /** Runs the built program, and returns the numbered steps that it prints for the rehearsal's finding. */
-async function diagnose(deployment: Deployment, { kind, procedure }: Rehearsal, fault: Fault): Promise<string[]> {
+async function diagnose(
+  deployment: Deployment,
+  { kind, procedure, action }: Rehearsal,
+  fault: Fault,
+): Promise<string[]> {
   const cwd = join(deployment.ensemble.folder, "input");
   const input = fault.input ?? collectLogsAndConfigs(deployment);
   for (const [name, content] of Object.entries(input)) {
@@ -64,6 +68,7 @@ async function diagnose(deployment: Deployment, { kind, procedure }: Rehearsal, 
   const { findings, situation }: Diagnosis = JSON.parse(json.out);
   const finding = findings.find((each) => each.kind === kind);
   if (!finding) throw new Error(`diagnose did not report ${kind}:\n${annotations.out}`);
+  if (action) expect(finding.dataAdvice).toMatchObject({ action });
 
   // The JSON has no text, so the fix is rendered here. It must be what the program prints, and use the procedure.
   const { fix } = describeFinding(finding, diagnoseMessagesOf("en"), situation && { situation });

@@ -3,6 +3,7 @@ import * as fs from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { expect } from "vitest";
 import type * as procedures from "../../../../src/real-ensembles/diagnose/messages/procedures.en.ts";
+import type { DataAdvice } from "../../../../src/real-ensembles/diagnose/model/data-advice.ts";
 import type { Finding } from "../../../../src/real-ensembles/diagnose/model/finding.ts";
 import type { Tree } from "../zookeeper-client.ts";
 import { type Deployment, spare, zxidOfFile } from "./deployment.ts";
@@ -18,6 +19,8 @@ export interface Fault {
 
 export interface Rehearsal {
   readonly procedure: keyof typeof procedures;
+  /** What `diagnose` must decide, if the procedure depends on that. */
+  readonly action?: DataAdvice["action"];
   readonly title: string;
   readonly servers: number;
   /** The kind of the finding whose fix is performed. */
@@ -136,7 +139,8 @@ export const joinThree: Rehearsal = {
 
 export const rehearsals: readonly Rehearsal[] = [
   {
-    procedure: "resyncFromLeader",
+    procedure: "repairData",
+    action: "replace",
     title: "a follower cannot load its data, and misses writes",
     servers: 3,
     kind: "database",
@@ -150,7 +154,8 @@ export const rehearsals: readonly Rehearsal[] = [
     },
   },
   {
-    procedure: "joinServers",
+    procedure: "repairData",
+    action: "rebuild",
     title: "five standalone servers have different data",
     servers: 5,
     kind: "stand-alone",
@@ -158,7 +163,42 @@ export const rehearsals: readonly Rehearsal[] = [
   },
   joinThree,
   {
-    procedure: "rebuildFrom",
+    procedure: "joinWithNewFolders",
+    title: "one server ran standalone, and the others are an ensemble",
+    servers: 3,
+    kind: "stand-alone",
+    async cause(deployment) {
+      const survivors = await serveWithData(deployment, [2, 3]);
+      deployment.setServerLines(1, []);
+      await serveWithData(deployment, [1], "standalone");
+      const old = deployment.dataFiles(1);
+      return { survivors, check: () => expect(old.filter((file) => fs.existsSync(file))).toEqual(old) };
+    },
+  },
+  {
+    procedure: "repairData",
+    action: "rebuild",
+    title: "two of three servers cannot load their data, and `diagnose` gets the directories",
+    servers: 3,
+    kind: "database",
+    async cause(deployment) {
+      const survivors = await serveWithData(deployment);
+      await deployment.stop();
+      for (const sid of [2, 3]) fs.writeFileSync(join(deployment.dataDir(sid), "version-2/currentEpoch"), "0");
+      const input: Record<string, string | Uint8Array> = { "zoo.cfg": deployment.serverLines(1).join("\n") };
+      for (const sid of deployment.sids) {
+        input[`zk${sid}/myid`] = `${sid}\n`;
+        for (const folder of deployment.dataFolders(sid)) {
+          for (const name of fs.readdirSync(folder))
+            input[`zk${sid}/version-2/${name}`] = fs.readFileSync(join(folder, name));
+        }
+      }
+      return { survivors, input };
+    },
+  },
+  {
+    procedure: "repairData",
+    action: "rebuild",
     title: "two emptied servers have elected a leader while the third was down",
     servers: 3,
     kind: "data-lost",
@@ -173,7 +213,8 @@ export const rehearsals: readonly Rehearsal[] = [
     },
   },
   {
-    procedure: "restoreLostData",
+    procedure: "repairData",
+    action: "restore",
     title: "the leader of two emptied servers has truncated the log of the third, and there is a backup",
     servers: 3,
     kind: "overwritten",
@@ -280,7 +321,8 @@ export const rehearsals: readonly Rehearsal[] = [
     },
   },
   {
-    procedure: "restoreFromBackup",
+    procedure: "repairData",
+    action: "restore",
     title: "a standalone server has a damaged log and a backup",
     servers: 1,
     kind: "database",
@@ -292,7 +334,8 @@ export const rehearsals: readonly Rehearsal[] = [
     },
   },
   {
-    procedure: "restoreFromBackup",
+    procedure: "repairData",
+    action: "restore",
     title: "a standalone server has a damaged log and no backup",
     servers: 1,
     kind: "database",

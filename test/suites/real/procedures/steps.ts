@@ -94,6 +94,9 @@ const actions: Record<string, Action> = {
   [`Wait until {S} answers with Mode: leader ${askMode}. Check with zkCli.sh that your data is there.`]: async (step) =>
     expect(await step.deployment.waitForMode(step.sid)).toBe("leader"),
 
+  [`On every server, look into ${folders}. If there is a log.* file, or a snapshot other than snapshot.0, do not continue: the ensemble is not new.`]:
+    ({ deployment }) => expect(deployment.sids.flatMap((sid) => deployment.dataFiles(sid))).toEqual([]),
+
   // Copying
   [`On {S}, copy ${folders} to a safe place.`]: ({ deployment, sids }) => copyToSafePlace(deployment, sids),
   [`On {S}, copy ${folders} to another disk.`]: ({ deployment, sids }) => copyToSafePlace(deployment, sids),
@@ -102,8 +105,6 @@ const actions: Record<string, Action> = {
   [`On every server, copy ${folders} to a safe place. Keep that backup: any server ${mayHoldOnlyCopy}.`]: ({
     deployment,
   }) => copyToSafePlace(deployment, deployment.sids),
-  [`On the standalone server, copy ${folders} to a safe place.`]: ({ deployment }) =>
-    copyToSafePlace(deployment, [spare]),
   "Copy /{value} to a safe place.": ({ deployment, value }) =>
     fs.cpSync(`/${value}`, deployment.createFolder(), { recursive: true }),
   "If you use a disk or backup, replace the version-2 folders of the source server with the folders from there.": ({
@@ -127,9 +128,9 @@ const actions: Record<string, Action> = {
   "On {S}, remove those version-2 folders. Keep the myid file.": ({ deployment, sids }) => deployment.removeData(sids),
   "On all servers other than {S}, remove those version-2 folders. Keep the myid files.": ({ deployment, sid }) =>
     deployment.removeData(deployment.except(sid)),
-  "On every server, remove all files from those version-2 folders.": ({ deployment }) => {
-    const all = deployment.sids.flatMap((sid) => deployment.dataFolders(sid));
-    removeFiles(all.flatMap((folder) => fs.readdirSync(folder).map((name) => join(folder, name))));
+  "On every server, remove only the files currentEpoch and acceptedEpoch.": ({ deployment }) => {
+    const all = deployment.sids.map((sid) => join(deployment.dataDir(sid), "version-2"));
+    removeFiles(all.flatMap((folder) => [join(folder, "currentEpoch"), join(folder, "acceptedEpoch")]));
   },
   "On {S}, remove from those folders every snapshot.* and log.* file whose hexadecimal suffix is greater than {value}. Keep all other files. If no snapshot.* or log.* file would remain, do not continue: you need a backup.":
     ({ deployment, sid, value }) =>
@@ -153,6 +154,8 @@ const actions: Record<string, Action> = {
   },
 
   // Configuring
+  'Write the same server.N lines into zoo.cfg on every server (zkServer.sh prints the path after "Using config"). Add initLimit=10 and syncLimit=5 if these settings are missing. Write each server\'s own number into the myid file in its dataDir.':
+    ({ deployment }) => configureAsEnsemble(deployment),
   'Write the same server.N lines into zoo.cfg on every server (zkServer.sh prints the path after "Using config"). Add initLimit=10 and syncLimit=5 if these settings are missing. Write each server\'s own number into the myid file in its dataDir. Do not start any server yet.':
     ({ deployment }) => configureAsEnsemble(deployment),
   "Change the configuration as described above. Do not start any server yet.": ({ deployment }) =>
@@ -176,6 +179,11 @@ const actions: Record<string, Action> = {
     useNewFolders(step.deployment, step.sids);
     writeMyids(step.deployment, step.sids);
   },
+  [`Give {S} a new, empty dataDir with its myid file, and a new, empty dataLogDir if that is set. Keep the old folders: they ${mayHoldOnlyCopy}.`]:
+    ({ deployment, sids }) => {
+      useNewFolders(deployment, sids);
+      writeMyids(deployment, sids);
+    },
   "Write the server's id into the file myid in the new dataDir.": ({ deployment }) =>
     writeMyids(deployment, [...deployment.oldFolders.keys()]),
   [`If the old dataDir still has a version-2 folder, copy ${folders} from the old folders into the new ones.`]: ({

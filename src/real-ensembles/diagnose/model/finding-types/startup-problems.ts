@@ -167,10 +167,7 @@ export type StartupFinding =
       readonly kind: "database";
       readonly problem: DatabaseProblem;
       readonly reason: string;
-      /**
-       * The id of the leader at the end of the logs. A server with damaged data files can get its data back from this
-       * leader.
-       */
+      /** The id of the leader at the end of the logs, if the server does not serve. */
       readonly leader?: number;
       /** Present if the server is standalone, so that no other server has its data. */
       readonly alone?: true;

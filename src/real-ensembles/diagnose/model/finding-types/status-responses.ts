@@ -30,7 +30,7 @@ export type StatusFinding =
   /**
    * A server has a different number of znodes than other servers with the same `zxid`.
    * - `nodes`: this server's znode count
-   * - `usual`: the count of the leader or of most servers
+   * - `usual`: the count of most servers, or in a tie the leader's
    * - `hosts`: the host names of servers whose id is unknown
    */
   | {

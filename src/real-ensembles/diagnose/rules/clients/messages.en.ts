@@ -3,7 +3,7 @@ import { type Advice, advice, numberSteps, setting } from "../../messages/advice
 import type { Messages } from "../../messages/catalog.ts";
 import type { Names } from "../../messages/names.ts";
 import { duration, protocolNames, verb } from "../../messages/phrases.en.ts";
-import { joinServers, restoreLostData } from "../../messages/procedures.en.ts";
+import { repairData } from "../../messages/procedures.en.ts";
 import { restart, restartEach } from "../../messages/steps.en.ts";
 import type { ClientTls } from "../../model/finding-types/connection-problems.ts";
 
@@ -94,9 +94,10 @@ export const messages = {
         return "The server rejects the clients that have seen a higher zxid than its own. The server will not receive the writes that those clients saw, because a standalone server never copies data from other servers.";
       return "The server rejects the clients that have seen newer data, until the server has caught up.";
     },
-    fix: ({ sids, begun, alone, fresh }, names) => {
+    fix: (finding, names) => {
+      const { sids, begun, alone, fresh } = finding;
       if (fresh)
-        return advice`If you do not need the old data, restart the clients, so that they forget the old zxid. The quoted lines show the clients' addresses (127.0.0.1 is an old client process on the server's own host).\nFollow the steps below only if you need the old data. ${restoreLostData(names)}`;
+        return advice`If you do not need the old data, restart the clients, so that they forget the old zxid. The quoted lines show the clients' addresses (127.0.0.1 is an old client process on the server's own host).\nFollow the steps below only if you need the old data. ${repairData(names, finding)}`;
       if (begun)
         return advice`Do not delete any data.${numberSteps([
           "Find the leader: run echo srvr | nc HOST 2181 for each server.",
@@ -104,7 +105,7 @@ export const messages = {
           advice`If the clients are still rejected, ${restart(names, [], "restart the leader")} while the other servers are running.`,
         ])}`;
       if (alone)
-        return advice`To keep ${names.affected(sids)} standalone, give each client the address of only one server. Follow the steps below only if you want an ensemble. ${joinServers(names, "Write the same server.N lines into zoo.cfg on all servers, and a myid file into each dataDir.")}`;
+        return advice`To keep ${names.affected(sids)} standalone, give each client the address of only one server. Follow the steps below only if you want an ensemble. ${repairData(names, finding, "Write the same server.N lines into zoo.cfg on all servers, and a myid file into each dataDir.")}`;
       return "Check whether data was lost or restored from a backup, or whether the clients used another ensemble before. If the server has the data that you want, restart the clients, so that they forget the old zxid.";
     },
   },

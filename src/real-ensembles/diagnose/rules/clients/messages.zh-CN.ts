@@ -2,7 +2,7 @@ import { list, padWithinChinese } from "../../../../core/messages/grammar.zh-CN.
 import { advice, numberSteps, setting } from "../../messages/advice.ts";
 import type { Messages } from "../../messages/catalog.ts";
 import { duration, protocolNames } from "../../messages/phrases.zh-CN.ts";
-import { joinServers, restart, restoreLostData } from "../../messages/procedures.zh-CN.ts";
+import { repairData, restart } from "../../messages/procedures.zh-CN.ts";
 import type { ClientTls } from "../../model/finding-types/connection-problems.ts";
 import type { clientTlsText as englishClientTls } from "./messages.en.ts";
 
@@ -84,9 +84,10 @@ export const messages = {
         ? "该服务器会拒绝见过更大 zxid 的客户端。单机服务器不会从其他服务器同步数据，所以也得不到这些客户端见过的写入。"
         : "在服务器的数据追上之前，见过较新数据的客户端都会被拒绝。";
     },
-    fix: ({ sids, begun, alone, fresh }, names) => {
+    fix: (finding, names) => {
+      const { sids, begun, alone, fresh } = finding;
       if (fresh)
-        return advice`如果不需要旧的数据，重启这些客户端，以清除它们记住的 zxid。客户端的地址见引用的日志行（127.0.0.1 是服务器本机上的旧客户端进程）。\n只有需要旧的数据时，才执行下面的步骤。${restoreLostData(names)}`;
+        return advice`如果不需要旧的数据，重启这些客户端，以清除它们记住的 zxid。客户端的地址见引用的日志行（127.0.0.1 是服务器本机上的旧客户端进程）。\n只有需要旧的数据时，才执行下面的步骤。${repairData(names, finding)}`;
       if (begun)
         return advice`不要删除数据。${numberSteps([
           "对每台服务器执行 echo srvr | nc HOST 2181，找出 Leader。",
@@ -94,7 +95,7 @@ export const messages = {
           "如果客户端仍被拒绝，在其余服务器运行时重启 Leader。",
         ])}`;
       if (alone)
-        return advice`如果要让${names.affected(sids)}保持单机运行，每个客户端只配置一台服务器的地址。只有要组成集群时，才执行下面的步骤。${joinServers(names, "在每台服务器的 zoo.cfg 中写入相同的 server.N 行，在各自的 dataDir 中写好 myid 文件。")}`;
+        return advice`如果要让${names.affected(sids)}保持单机运行，每个客户端只配置一台服务器的地址。只有要组成集群时，才执行下面的步骤。${repairData(names, finding, "在每台服务器的 zoo.cfg 中写入相同的 server.N 行，在各自的 dataDir 中写好 myid 文件。")}`;
       return "查明数据是否丢失过、是否从备份恢复，或者客户端是否来自另一个集群；如果服务器上的数据正是你需要的，重启客户端，以清除客户端记住的 zxid。";
     },
   },

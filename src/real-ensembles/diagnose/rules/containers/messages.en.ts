@@ -46,7 +46,7 @@ export const messages = {
         return `Remove the semicolon and the client port from each entry of ${name}.`;
       const correction = `Write the list in this format on all containers: ${formatCorrectedServerList(finding)}.`;
       return problem === "bare-addresses"
-        ? addStepsForExistingData(names, `${correction} For ZooKeeper 3.4, leave out ";2181".`)
+        ? addStepsForExistingData(names, finding, `${correction} For ZooKeeper 3.4, leave out ";2181".`)
         : correction;
     },
   },
@@ -77,17 +77,20 @@ export const messages = {
         ? "Every container gets the default server id, which is 1."
         : "Each container runs standalone, not as part of an ensemble.";
     },
-    fix: ({ name, wanted, servers, isRequired }, names) => {
+    fix: (finding, names) => {
+      const { name, wanted, servers, isRequired } = finding;
       if (isRequired) return `Rename ${name} to ${wanted}.`;
       if (servers)
         return addStepsForExistingData(
           names,
+          finding,
           `Set ${wanted}="${formatImageServerList(servers.id, servers.places)}" on all containers. Each container keeps its own id.`,
         );
       return isIdVariable(wanted)
         ? `Rename ${name} to ${wanted}. If a volume already has a myid file, correct that file too, because the image does not overwrite it.`
         : addStepsForExistingData(
             names,
+            finding,
             `Replace ${name} with ${wanted}. Write the server list in the format that this image expects.`,
           );
     },
@@ -103,7 +106,7 @@ export const messages = {
       scaled
         ? "Each server runs standalone with its own data, so a client sees different data depending on which server it reaches."
         : "Each server runs standalone with its own data.",
-    fix: (finding, names) => addStepsForExistingData(names, serverListFix(finding)),
+    fix: (finding, names) => addStepsForExistingData(names, finding, serverListFix(finding)),
   },
   "no-such-host": {
     what: ({ ids, hosts, self, contained, known, isolated }, names) => {

@@ -41,7 +41,7 @@ export const messages = {
       if (problem === "client-port-suffix") return `删除 ${name} 每一项中的分号和客户端端口。`;
       const correction = `在所有容器上按以下格式写列表：${formatCorrectedServerList(finding)}。`;
       return problem === "bare-addresses"
-        ? addStepsForExistingData(names, `${correction}ZooKeeper 3.4 要去掉“;2181”。`)
+        ? addStepsForExistingData(names, finding, `${correction}ZooKeeper 3.4 要去掉“;2181”。`)
         : correction;
     },
   },
@@ -72,16 +72,18 @@ export const messages = {
       if (isRequired) return `由于缺少 ${wanted}，容器在启动时退出。`;
       return isIdVariable(wanted) ? "容器会使用默认 ID（1）。" : "每个容器都以单机模式运行，没有其他成员。";
     },
-    fix: ({ name, wanted, servers, isRequired }, names) => {
+    fix: (finding, names) => {
+      const { name, wanted, servers, isRequired } = finding;
       if (isRequired) return `把 ${name} 改为 ${wanted}。`;
       if (servers)
         return addStepsForExistingData(
           names,
+          finding,
           `在每台上都设置 ${wanted}="${formatImageServerList(servers.id, servers.places)}"，各台的 ID 保持不变。`,
         );
       return isIdVariable(wanted)
         ? `把 ${name} 改为 ${wanted}。如果存储卷中已有 myid 文件，也要一并改正，因为镜像不会覆盖该文件。`
-        : addStepsForExistingData(names, `把 ${name} 改为 ${wanted}，并使用该镜像的列表格式。`);
+        : addStepsForExistingData(names, finding, `把 ${name} 改为 ${wanted}，并使用该镜像的列表格式。`);
     },
   },
   "no-server-list": {
@@ -95,7 +97,7 @@ export const messages = {
       scaled
         ? "各服务器以单机模式运行，数据互不同步，客户端连到不同的服务器会看到不同的数据。"
         : "各服务器以单机模式运行，数据互不同步。",
-    fix: (finding, names) => addStepsForExistingData(names, serverListFix(finding)),
+    fix: (finding, names) => addStepsForExistingData(names, finding, serverListFix(finding)),
   },
   "no-such-host": {
     what: ({ ids, hosts, self, contained, known, isolated }, names) => {

@@ -2,13 +2,7 @@ import { capitalize, plural } from "../../../../core/messages/grammar.en.ts";
 import { advice } from "../../messages/advice.ts";
 import type { Messages } from "../../messages/catalog.ts";
 import type { Names } from "../../messages/names.ts";
-import {
-  electNewestData,
-  rebuildFrom,
-  rescueOverwritten,
-  restoreLostData,
-  resyncFromLeader,
-} from "../../messages/procedures.en.ts";
+import { electNewestData, repairData, rescueOverwritten } from "../../messages/procedures.en.ts";
 import { restart } from "../../messages/steps.en.ts";
 
 function zxidText(
@@ -46,37 +40,36 @@ export const messages = {
           : ` ${names.of(holder.sid)} still has newer data than those servers (zxid ${holder.zxid}).`;
       return `If the servers that lost the data form a quorum, they elect a leader. The ensemble then serves clients as if the lost data had never been written.${kept}`;
     },
-    fix: ({ sids, severity, holder }, names) => {
+    fix: (finding, names) => {
+      const { sids, severity } = finding;
       const check = `whether dataDir of ${names.affected(sids)} is on temporary storage, which is emptied at a restart.`;
       if (severity !== "error")
         return `No action is needed if the data was removed on purpose. Otherwise, check ${check}`;
-      return holder === null
-        ? advice`Check ${check}\n${restoreLostData(names)}`
-        : advice`Do not remove the data of ${names.of(holder.sid)}. Check ${check} Rebuild the ensemble from the data of ${names.of(holder.sid)}. The rebuild discards all writes made since the data loss. Only the backup copies from step 2 will still contain those writes:${rebuildFrom(names, holder.sid)}`;
+      return advice`Check ${check}\n${repairData(names, finding)}`;
     },
   },
   digest: {
     what: ({ sids }, names) =>
       `${names.first(sids)} and its leader have different data after the same transactions: their digests (checksums) differ.`,
     effect: () => spreadsIfLeader,
-    fix: ({ sids }, names) => resyncFromLeader(names, sids),
+    fix: (finding, names) => repairData(names, finding),
   },
   diverged: {
     what: ({ sids, snapshot, truncated }, names) =>
       `${names.subject(sids[0])} still has transactions that its leader discarded. The transaction log of ${names.of(sids[0])} was truncated to zxid ${truncated}. However, a snapshot of ${names.of(sids[0])} contains later transactions, up to zxid ${snapshot}.`,
     effect: ({ sids }, names) =>
       `Clients of ${names.of(sids[0])} may see data that no other server has (ZOOKEEPER-1549).`,
-    fix: ({ sids }, names) => resyncFromLeader(names, sids),
+    fix: (finding, names) => repairData(names, finding),
   },
   "other-epoch": {
     what: ({ sids, from, count }, names) =>
       `${names.of(from)} ${count === 1 ? "sent" : "sends"} ${names.leader(sids[0])} an acknowledgement for the wrong epoch (leadership term).`,
     effect: ({ from }, names) =>
       `The acknowledgement of ${names.of(from)} does not count, so the leader may not reach a quorum.`,
-    fix: ({ from, count }, names) =>
-      count === 1
+    fix: (finding, names) =>
+      finding.count === 1
         ? "Do not change any data because of this one line. If the line repeats, run diagnose again."
-        : advice`First ${restart(names, [from])}. Follow the steps below only if the error returns. ${resyncFromLeader(names, [from])}`,
+        : advice`First ${restart(names, [finding.from])}. Follow the steps below only if the error returns. ${repairData(names, { ...finding, sids: [finding.from] })}`,
   },
   overwritten: {
     what: ({ sids, had, leader, taken }, names) =>
@@ -92,7 +85,7 @@ export const messages = {
     },
     fix: (finding, names) =>
       finding.isCut
-        ? advice`The transaction log of ${names.affected(finding.sids)} was truncated. To recover the data, you need a backup, or a server that has not followed ${names.of(finding.leader)} yet. If there is such a server, stop that server now.\n${restoreLostData(names)}`
+        ? advice`The transaction log of ${names.affected(finding.sids)} was truncated. To recover the data, you need a backup, or a server that has not followed ${names.of(finding.leader)} yet. If there is such a server, stop that server now.\n${repairData(names, finding)}`
         : rescueOverwritten(names, finding),
   },
   "znodes-differ": {
@@ -101,8 +94,8 @@ export const messages = {
       return `${who} ${sids.length + hosts.length > 1 ? "have" : "has"} ${plural(nodes, "znode")}, but the other servers have ${usual} at the same zxid (${zxid}).`;
     },
     effect: () => spreadsIfLeader,
-    fix: ({ sids, hosts }, names) =>
-      advice`Query the servers again, because their znode counts can differ briefly during writes. Follow the steps below only if the znode counts still differ. ${resyncFromLeader(names, sids, { hosts })}`,
+    fix: (finding, names) =>
+      advice`Query all servers again, because their znode counts can differ briefly during writes. Follow the steps below only if the znode counts still differ. ${repairData(names, finding)}`,
   },
   "zxid-rollover": {
     what: ({ sids }, names) =>

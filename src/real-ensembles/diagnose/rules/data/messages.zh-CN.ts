@@ -2,14 +2,7 @@ import { padWithinChinese } from "../../../../core/messages/grammar.zh-CN.ts";
 import { advice } from "../../messages/advice.ts";
 import type { Messages } from "../../messages/catalog.ts";
 import type { Names } from "../../messages/names.ts";
-import {
-  electNewestData,
-  rebuildFrom,
-  rescueOverwritten,
-  restart,
-  restoreLostData,
-  resyncFromLeader,
-} from "../../messages/procedures.zh-CN.ts";
+import { electNewestData, repairData, rescueOverwritten, restart } from "../../messages/procedures.zh-CN.ts";
 
 function zxidText(
   names: Names,
@@ -40,33 +33,32 @@ export const messages = {
       const kept = holder === null ? "" : `；${names.of(holder.sid)} 有较新的数据（zxid ${holder.zxid}）`;
       return `缺少数据的服务器一旦过半，就会选出 Leader 并提供服务，就像这些数据从未写入过一样${kept}。`;
     },
-    fix: ({ sids, severity, holder }, names) => {
+    fix: (finding, names) => {
+      const { sids, severity } = finding;
       const why = `检查${names.affected(sids)}的 dataDir 所在的存储是否会在重启时丢失。`;
       if (severity !== "error") return `如果是有意清空的，不必处理；否则${why}`;
-      return holder === null
-        ? advice`${why}\n${restoreLostData(names)}`
-        : advice`不要清空 ${names.of(holder.sid)}。${why}用 ${names.of(holder.sid)} 的数据重建集群。重建会丢弃数据丢失之后的所有写入，这些写入只保留在第 2 步的备份中：${rebuildFrom(names, holder.sid)}`;
+      return advice`${why}\n${repairData(names, finding)}`;
     },
   },
   digest: {
     what: ({ sids }, names) => `${names.first(sids)}在执行同样的事务之后，数据与 Leader 不同：两者的摘要不一致。`,
     effect: () => spreadsIfLeader,
-    fix: ({ sids }, names) => resyncFromLeader(names, sids),
+    fix: (finding, names) => repairData(names, finding),
   },
   diverged: {
     what: ({ sids, snapshot, truncated }, names) =>
       `${names.subject(sids[0])}仍保留着 Leader 已丢弃的事务：事务日志已被截断到 zxid ${truncated}，但快照中还有之后的事务，直到 zxid ${snapshot}。`,
     effect: ({ sids }, names) =>
       `连接${padWithinChinese(names.of(sids[0]))}的客户端可能看到其他服务器没有的数据（ZOOKEEPER-1549）。`,
-    fix: ({ sids }, names) => resyncFromLeader(names, sids),
+    fix: (finding, names) => repairData(names, finding),
   },
   "other-epoch": {
     what: ({ sids, from }, names) => `${names.of(from)} 发给 ${names.leader(sids[0])} 的确认（ACK）中，epoch 不正确。`,
     effect: ({ from }, names) => `${names.of(from)} 的确认无效，Leader 可能因此得不到过半的确认。`,
-    fix: ({ from, count }, names) =>
-      count === 1
+    fix: (finding, names) =>
+      finding.count === 1
         ? "不要只因为这一行就改动数据。如果这一行反复出现，再运行一次 diagnose。"
-        : advice`先${restart(names, [from])}。只有该错误再次出现时，才执行下面的步骤。${resyncFromLeader(names, [from])}`,
+        : advice`先${restart(names, [finding.from])}。只有该错误再次出现时，才执行下面的步骤。${repairData(names, { ...finding, sids: [finding.from] })}`,
   },
   overwritten: {
     what: ({ sids, had, leader, taken }, names) =>
@@ -82,15 +74,15 @@ export const messages = {
     },
     fix: (finding, names) =>
       finding.isCut
-        ? advice`${names.affected(finding.sids).trimStart()}的事务日志已被截断。要恢复数据，需要以前的备份，或一台还没有跟随 ${names.of(finding.leader)} 的服务器。如果有这样的服务器，立即停止该服务器。\n${restoreLostData(names)}`
+        ? advice`${names.affected(finding.sids).trimStart()}的事务日志已被截断。要恢复数据，需要以前的备份，或一台还没有跟随 ${names.of(finding.leader)} 的服务器。如果有这样的服务器，立即停止该服务器。\n${repairData(names, finding)}`
         : rescueOverwritten(names, finding),
   },
   "znodes-differ": {
     what: ({ sids, hosts, nodes, usual, zxid }, names) =>
       `最后一次写入相同（zxid ${zxid}），${names.affected(sids, hosts).trimStart()}却有 ${nodes} 个 znode，其他服务器有 ${usual} 个。`,
     effect: () => spreadsIfLeader,
-    fix: ({ sids, hosts }, names) =>
-      advice`再查询一次：正在写入时，各台的 znode 数可能短暂不同。只有 znode 数仍然不同时，才执行下面的步骤。${resyncFromLeader(names, sids, { hosts })}`,
+    fix: (finding, names) =>
+      advice`再查询一次所有服务器：正在写入时，各台的 znode 数可能短暂不同。只有 znode 数仍然不同时，才执行下面的步骤。${repairData(names, finding)}`,
   },
   "zxid-rollover": {
     what: ({ sids }, names) => `${names.leader(sids[0])} 用完了本 epoch 的 zxid。`,

@@ -15,7 +15,7 @@ import {
   repetition,
   serverListFile,
 } from "../../messages/phrases.en.ts";
-import { joinServers, resyncFromLeader, saveAbandonedWrites } from "../../messages/procedures.en.ts";
+import { joinWithNewFolders, repairData, saveAbandonedWrites } from "../../messages/procedures.en.ts";
 import { initial, restart, restartEach, start, stop } from "../../messages/steps.en.ts";
 import type { FindingOf } from "../../model/finding.ts";
 import type { MissingCause } from "../../model/finding-types/replication-problems.ts";
@@ -234,13 +234,19 @@ export const messages = {
       ended
         ? "The two sides accepted writes separately. Once they are one ensemble again, it has the writes of only one side."
         : "Data that clients write to one ensemble is missing from the other ensemble.",
-    fix: ({ leaders, lists, ended }, names) => {
+    fix: (finding, names) => {
+      const { leaders, lists, ended } = finding;
       if (ended) return `${saveAbandonedWrites(names, ended.sids)} Check that all servers have the same server lines.`;
       const [odd, ...others] = lists?.sids ?? [];
       const right = leaders.filter((sid) => sid !== odd);
-      return lists && odd !== undefined && others.length === 0
-        ? advice`${stop([odd], `Stop ${names.of(odd)}`)} now, so that clients write no more data to ${names.of(odd)}. Step 2 below is then already done. In the steps below, "the leader" is ${right.length === 0 ? "the other leader" : names.of(right)}, whose data is kept. ${resyncFromLeader(names, [odd], { change: `Replace the server lines in ${list(lists.files)} with the server lines that the other servers use.` })}`
-        : joinServers(names, "Make the server lines identical on all servers, including the ports.");
+      const rebuild = repairData(
+        names,
+        finding,
+        "Make the server lines identical on all servers, including the ports.",
+      );
+      if (!lists || odd === undefined || others.length > 0) return rebuild;
+      const change = `Replace the server lines in ${list(lists.files)} with the server lines that the other servers use.`;
+      return advice`${stop([odd], `Stop ${names.of(odd)}`)} now, so that clients write no more data to ${names.of(odd)}. To keep the data of ${right.length === 0 ? "the other leader" : names.of(right)}, use procedure A. Otherwise use procedure B.\nA: ${joinWithNewFolders(names, { sids: [odd] }, change)}\nB: ${rebuild}`;
     },
   },
 } satisfies Partial<Messages>;

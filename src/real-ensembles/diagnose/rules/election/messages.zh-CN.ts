@@ -16,7 +16,7 @@ import {
   repetition,
   serverListFile,
 } from "../../messages/phrases.zh-CN.ts";
-import { joinServers, oneAtATime, resyncFromLeader, saveAbandonedWrites } from "../../messages/procedures.zh-CN.ts";
+import { joinWithNewFolders, oneAtATime, repairData, saveAbandonedWrites } from "../../messages/procedures.zh-CN.ts";
 import { start } from "../../messages/steps.zh-CN.ts";
 import type { FindingOf } from "../../model/finding.ts";
 import type { MissingCause } from "../../model/finding-types/replication-problems.ts";
@@ -217,13 +217,15 @@ export const messages = {
     },
     effect: ({ ended }) =>
       ended ? "两边各自接受写入。重新合为一个集群后，只有一边的写入会保留。" : "客户端写到一边的数据，另一边没有。",
-    fix: ({ leaders, lists, ended }, names) => {
+    fix: (finding, names) => {
+      const { leaders, lists, ended } = finding;
       if (ended) return `${saveAbandonedWrites(names, ended.sids)}另外，检查所有服务器的 server 行是否一致。`;
       const [odd, ...others] = lists?.sids ?? [];
       const right = leaders.filter((sid) => sid !== odd);
-      return lists && odd !== undefined && others.length === 0
-        ? advice`立即停止 ${names.of(odd)}，不要等到第 2 步，以免客户端继续向 ${names.of(odd)} 写入数据。下面步骤中的 Leader 指${right.length === 0 ? "另一个 Leader" : ` ${names.of(right)}`}，其数据会保留。${resyncFromLeader(names, [odd], { change: `把 ${list(lists.files)} 的 server 行改成与其他文件一致。` })}`
-        : joinServers(names, "让所有服务器的 server 行（包括端口）一致。");
+      const rebuild = repairData(names, finding, "让所有服务器的 server 行（包括端口）一致。");
+      if (!lists || odd === undefined || others.length > 0) return rebuild;
+      const change = `把 ${list(lists.files)} 的 server 行改成与其他文件一致。`;
+      return advice`立即停止 ${names.of(odd)}，以免客户端继续向 ${names.of(odd)} 写入数据。要保留${right.length === 0 ? "另一个 Leader" : ` ${names.of(right)}`} 的数据，按方案 A 处理；否则按方案 B。\nA：${joinWithNewFolders(names, { sids: [odd] }, change)}\nB：${rebuild}`;
     },
   },
 } satisfies Partial<Messages>;

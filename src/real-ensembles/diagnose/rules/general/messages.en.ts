@@ -3,8 +3,9 @@ import { type Advice, advice, setting } from "../../messages/advice.ts";
 import type { Known, Messages } from "../../messages/catalog.ts";
 import type { Names } from "../../messages/names.ts";
 import { repetition, verb } from "../../messages/phrases.en.ts";
-import { resyncFromLeader } from "../../messages/procedures.en.ts";
+import { repairData } from "../../messages/procedures.en.ts";
 import { restart, restartEach } from "../../messages/steps.en.ts";
+import type { FindingOf } from "../../model/finding.ts";
 import type { RecoverableError } from "../../model/finding-types/process-problems.ts";
 
 interface MishapDetails {
@@ -19,11 +20,11 @@ interface MishapDetails {
 interface MishapMessage {
   readonly what: (details: MishapDetails, names: Names) => string;
   readonly effect: string;
-  readonly fix: Advice | ((sids: readonly number[], names: Names, known: Known) => Advice);
+  readonly fix: Advice | ((finding: FindingOf<"mishap">, names: Names, known: Known) => Advice);
 }
 
-const repairFix = (sids: readonly number[], names: Names) =>
-  advice`A full disk can truncate files. No action is needed if ${names.affected(sids)} ${verb(sids, "serves", "serve")} clients. Follow the steps below only if ${names.affected(sids)} ${verb(sids, "does", "do")} not start. ${resyncFromLeader(names, sids)}`;
+const repairFix = ({ sids }: FindingOf<"mishap">, names: Names) =>
+  `A full disk can truncate files. No action is needed if ${names.affected(sids)} ${verb(sids, "serves", "serve")} clients. If a start fails, run diagnose again with the log of that start.`;
 
 const mishaps: Readonly<Record<RecoverableError, MishapMessage>> = {
   "members-unwritten": {
@@ -35,13 +36,13 @@ const mishaps: Readonly<Record<RecoverableError, MishapMessage>> = {
     what: ({ who }) => `${who} received a member list that is older than its own list`,
     effect:
       "A server that restarted with old configuration files uses an outdated member list to decide which servers form a quorum.",
-    fix: (sids, names) =>
+    fix: ({ sids }, names) =>
       advice`Look on all servers for the newest zoo.cfg.dynamic file: its name ends in the highest number. On ${names.affected(sids)}, back up the old file, and then replace the old file with the newest file. Then ${restart(names, sids)}.`,
   },
   "epoch-unwritten": {
     what: ({ who, about }) => `${who} cannot save its epoch number to disk${about === "" ? "" : ` (${about})`}`,
     effect: "The server cannot follow a new leader.",
-    fix: (sids, names) =>
+    fix: ({ sids }, names) =>
       advice`Give the user that runs ${names.affected(sids)} write access to dataDir, and check whether that disk is full or read-only. Then ${restart(names, sids)}.`,
   },
   "log-damaged": {
@@ -84,7 +85,7 @@ const mishaps: Readonly<Record<RecoverableError, MishapMessage>> = {
   "settings-lost": {
     what: ({ about }) => `The shell cannot read ${about === "" ? "a settings file" : about}`,
     effect: "The server starts without the settings from the unreadable file, such as the heap size.",
-    fix: (sids, names) =>
+    fix: ({ sids }, names) =>
       advice`In the settings file, correct the line that the error names. The mistake may also be in an earlier line. Quote values that contain spaces, and put no spaces around =. Then ${restart(names, sids)}.`,
   },
   "keys-unread": {
@@ -96,7 +97,7 @@ const mishaps: Readonly<Record<RecoverableError, MishapMessage>> = {
   "keys-unwatched": {
     what: ({ who }) => `${who} cannot detect changes to its key store or trust store`,
     effect: "The server keeps using its old certificate, even after the certificate expires.",
-    fix: (sids, names) =>
+    fix: ({ sids }, names) =>
       advice`Check that the folder of the key store and trust store exists, and that the ZooKeeper user can read that folder. Then ${restart(names, sids)}.`,
   },
   "auth-unloaded": {
@@ -123,23 +124,23 @@ const mishaps: Readonly<Record<RecoverableError, MishapMessage>> = {
       `${who} cannot remove ${about || "a transaction log"}. That file has transactions that the leader discarded`,
     effect:
       "After a restart, the server reloads the transactions that the leader discarded. Its data then differs from the data of the other servers.",
-    fix: (sids, names) =>
-      resyncFromLeader(names, sids, { change: "Make the user that runs ZooKeeper the owner of dataLogDir (chown)." }),
+    fix: (finding, names) =>
+      repairData(names, finding, "Make the user that runs ZooKeeper the owner of dataLogDir (chown)."),
   },
   "log-short": {
     what: ({ whom }) => `The last snapshot of ${whom} is newer than the last transaction in its transaction logs`,
     effect:
       "Transaction logs were lost or moved, or the server was killed while it was writing a log. The server's data may differ from the data of the other servers.",
-    fix: (sids, names) =>
-      advice`To find the cause, first check whether dataLogDir of ${names.affected(sids)} is still the same folder as before. The repair is the same in either case. ${resyncFromLeader(names, sids)}`,
+    fix: (finding, names) =>
+      advice`To find the cause, first check whether dataLogDir of ${names.affected(finding.sids)} is still the same folder as before. The repair is the same in either case. ${repairData(names, finding)}`,
   },
   "proposal-missed": {
     what: ({ who }) => `${who} never received a transaction that the leader committed`,
     effect: "The server's data may differ from the data of the other servers, and its clients may read old values.",
-    fix: (sids, names, { mayHave }) =>
+    fix: (finding, names, { mayHave }) =>
       mayHave("ignores-missed-proposal")
-        ? advice`${resyncFromLeader(names, sids)}\nAfterwards, ${restartEach("upgrade all servers")} to 3.9.4 or later, one at a time. Older releases do not stop when they miss a transaction.`
-        : resyncFromLeader(names, sids),
+        ? advice`${repairData(names, finding)}\nAfterwards, ${restartEach("upgrade all servers")} to 3.9.4 or later, one at a time. Older releases do not stop when they miss a transaction.`
+        : repairData(names, finding),
   },
   "snapshots-skipped": {
     what: ({ who }) => `${who} is still writing a snapshot when the next snapshot is due`,
@@ -168,7 +169,7 @@ const mishaps: Readonly<Record<RecoverableError, MishapMessage>> = {
   "login-ended": {
     what: ({ who }) => `${who} cannot renew its Kerberos ticket`,
     effect: "Once the Kerberos ticket expires, SASL authentication to and from this server fails.",
-    fix: (sids, names) =>
+    fix: ({ sids }, names) =>
       advice`Check that the server can reach the Kerberos server (KDC): run kinit with the server's keytab. Check that the clocks of the server and the KDC agree. Use a keytab (useKeyTab=true in the JAAS file), not only a ticket cache. Then ${restart(names, sids)}.`,
   },
   "learner-strange": {
@@ -224,9 +225,9 @@ export const messages = {
     what: ({ sids, what, about, reason }, names) =>
       `${mishaps[what].what({ who: names.first(sids), whom: names.of(sids[0]), about }, names)}${reason === null ? "" : `: ${reason}`}.`,
     effect: ({ what }) => mishaps[what].effect,
-    fix: ({ what, sids }, names, known) => {
-      const { fix } = mishaps[what];
-      return typeof fix === "function" ? fix(sids, names, known) : fix;
+    fix: (finding, names, known) => {
+      const { fix } = mishaps[finding.what];
+      return typeof fix === "function" ? fix(finding, names, known) : fix;
     },
   },
   "other-times": {

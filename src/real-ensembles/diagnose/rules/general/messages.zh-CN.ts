@@ -3,17 +3,18 @@ import { type Advice, advice, setting } from "../../messages/advice.ts";
 import type { Known, Messages } from "../../messages/catalog.ts";
 import type { Names } from "../../messages/names.ts";
 import { repetition } from "../../messages/phrases.zh-CN.ts";
-import { oneAtATime, restart, resyncFromLeader } from "../../messages/procedures.zh-CN.ts";
+import { oneAtATime, repairData, restart } from "../../messages/procedures.zh-CN.ts";
+import type { FindingOf } from "../../model/finding.ts";
 import type { RecoverableError } from "../../model/finding-types/process-problems.ts";
 
 interface MishapMessage {
   readonly what: (who: string, about: string, names: Names) => string;
   readonly effect: string;
-  readonly fix: Advice | ((sids: readonly number[], names: Names, known: Known) => Advice);
+  readonly fix: Advice | ((finding: FindingOf<"mishap">, names: Names, known: Known) => Advice);
 }
 
-const repairFix = (sids: readonly number[], names: Names) =>
-  advice`磁盘写满可能导致文件不完整。如果${names.affected(sids)}在正常服务，就不用处理。只有无法启动时，才执行下面的步骤。${resyncFromLeader(names, sids)}`;
+const repairFix = ({ sids }: FindingOf<"mishap">, names: Names) =>
+  `磁盘写满可能导致文件不完整。如果${names.affected(sids)}在正常服务，就不用处理。如果启动失败，带上那次启动的日志再运行一次 diagnose。`;
 
 const shown = (about: string) => (about === "" ? "" : `（${about}）`);
 
@@ -26,13 +27,13 @@ const mishaps: Readonly<Record<RecoverableError, MishapMessage>> = {
   "members-stale": {
     what: (who) => `${who}收到的成员名单比它自己的旧`,
     effect: "用旧配置文件重启的服务器，会按过时的成员名单计算过半。",
-    fix: (sids, names) =>
+    fix: ({ sids }, names) =>
       `比较所有服务器的 zoo.cfg.dynamic 文件：文件名末尾数字最大的那份最新。先备份${names.affected(sids)}的旧文件，换成最新的那份，再${restart(names, sids)}。`,
   },
   "epoch-unwritten": {
     what: (who, about) => `${who}无法写入它的纪元（epoch）${shown(about)}`,
     effect: "该服务器无法跟随新的 Leader。",
-    fix: (sids, names) =>
+    fix: ({ sids }, names) =>
       `让运行${names.affected(sids)}的用户能写入 dataDir，并查看磁盘是否已满或只读，再${restart(names, sids)}。`,
   },
   "log-damaged": {
@@ -73,7 +74,7 @@ const mishaps: Readonly<Record<RecoverableError, MishapMessage>> = {
   "settings-lost": {
     what: (_, about) => `shell 无法读取${about === "" ? "含有设置的文件" : ` ${about}`}`,
     effect: "服务器照样启动，但其中的设置（例如堆大小）没有生效。",
-    fix: (sids, names) =>
+    fix: ({ sids }, names) =>
       `改正报错的那一行，或前面的某一行：含空格的值要用成对的引号括起来，= 两边不能有空格。然后${restart(names, sids)}。`,
   },
   "keys-unread": {
@@ -84,7 +85,7 @@ const mishaps: Readonly<Record<RecoverableError, MishapMessage>> = {
   "keys-unwatched": {
     what: (who) => `${who}无法检测 keyStore 或 trustStore 的更改`,
     effect: "该服务器继续使用旧证书，过期了也不换。",
-    fix: (sids, names) =>
+    fix: ({ sids }, names) =>
       `确认 keyStore 和 trustStore 所在的目录存在，并且运行 ZooKeeper 的用户能读取该目录。然后${restart(names, sids)}。`,
   },
   "auth-unloaded": {
@@ -105,22 +106,21 @@ const mishaps: Readonly<Record<RecoverableError, MishapMessage>> = {
   "log-uncut": {
     what: (who, about) => `${who}无法删除${about === "" ? "一个事务日志" : ` ${about}`}，其中有 Leader 已丢弃的事务`,
     effect: "重启后，该服务器会重新加载这些已丢弃的事务，数据将与其他服务器不同。",
-    fix: (sids, names) =>
-      resyncFromLeader(names, sids, { change: "把 dataLogDir 的属主改为运行 ZooKeeper 的用户（chown）。" }),
+    fix: (finding, names) => repairData(names, finding, "把 dataLogDir 的属主改为运行 ZooKeeper 的用户（chown）。"),
   },
   "log-short": {
     what: (who) => `${who}的事务日志中，最后一个事务早于最新的快照`,
     effect: "事务日志丢失或被移走，或者写日志时进程被杀。该服务器的数据可能与其他服务器不同。",
-    fix: (sids, names) =>
-      advice`先检查${names.affected(sids)}的 dataLogDir 是否还是原来的目录。无论结果如何，都要再执行下面的步骤。${resyncFromLeader(names, sids)}`,
+    fix: (finding, names) =>
+      advice`先检查${names.affected(finding.sids)}的 dataLogDir 是否还是原来的目录。无论结果如何，都要再执行下面的步骤。${repairData(names, finding)}`,
   },
   "proposal-missed": {
     what: (who) => `${who}缺少一个 Leader 已提交的事务`,
     effect: "该服务器的数据可能与其他服务器不同，其客户端可能读到旧值。",
-    fix: (sids, names, { mayHave }) =>
+    fix: (finding, names, { mayHave }) =>
       mayHave("ignores-missed-proposal")
-        ? advice`${resyncFromLeader(names, sids)}\n之后，请逐台把所有服务器升级到 3.9.4 或更高版本。更早的版本漏掉事务后会继续运行。`
-        : resyncFromLeader(names, sids),
+        ? advice`${repairData(names, finding)}\n之后，请逐台把所有服务器升级到 3.9.4 或更高版本。更早的版本漏掉事务后会继续运行。`
+        : repairData(names, finding),
   },
   "snapshots-skipped": {
     what: (who) => `该写下一个快照时，${who}还没有写完上一个`,
@@ -146,7 +146,7 @@ const mishaps: Readonly<Record<RecoverableError, MishapMessage>> = {
   "login-ended": {
     what: (who) => `${who}无法更新它的 Kerberos 票据`,
     effect: "票据过期后，与该服务器之间的 SASL 认证都会失败。",
-    fix: (sids, names) =>
+    fix: ({ sids }, names) =>
       `检查该服务器能否连上 KDC（用其 keytab 运行 kinit）、两边的时钟是否一致，以及使用的是 keytab（JAAS 文件中 useKeyTab=true）而不只是票据缓存。然后${restart(names, sids)}。`,
   },
   "learner-strange": {
@@ -195,9 +195,9 @@ export const messages = {
     what: ({ sids, what, about, reason }, names) =>
       `${mishaps[what].what(names.first(sids), about, names)}${reason === null ? "" : `：${reason}`}。`,
     effect: ({ what }) => mishaps[what].effect,
-    fix: ({ what, sids }, names, known) => {
-      const { fix } = mishaps[what];
-      return typeof fix === "function" ? fix(sids, names, known) : fix;
+    fix: (finding, names, known) => {
+      const { fix } = mishaps[finding.what];
+      return typeof fix === "function" ? fix(finding, names, known) : fix;
     },
   },
   "other-times": {

@@ -13,8 +13,9 @@ import {
   timesText,
   verb,
 } from "../../messages/phrases.en.ts";
-import { addStepsForExistingData, resyncFromLeader } from "../../messages/procedures.en.ts";
+import { addStepsForExistingData, repairData } from "../../messages/procedures.en.ts";
 import { initial, restart, start, startAgain } from "../../messages/steps.en.ts";
+import type { FindingOf } from "../../model/finding.ts";
 import type {
   ExitCause,
   ExitCode,
@@ -67,12 +68,12 @@ const memoryShortages: Readonly<Record<MemoryShortage, string>> = {
   unnamed: "ran out of memory or threads",
 };
 
-const exitFixes: Readonly<Record<ExitCause, (sids: readonly number[], names: Names) => Advice>> = {
+const exitFixes: Readonly<Record<ExitCause, (finding: FindingOf<"ended">, names: Names) => Advice>> = {
   jars: () => abortFixes.jars,
   "old-java": () => abortFixes["old-java"],
-  "out-of-step": (sids, names) =>
-    advice`${initial(startAgain(names, sids))}. At startup, a server fetches the missing writes from the leader. Follow the steps below only if the same error returns. ${resyncFromLeader(names, sids)}`,
-  bug: (sids, names) =>
+  "out-of-step": (finding, names) =>
+    advice`${initial(startAgain(names, finding.sids))}. At startup, a server fetches the missing writes from the leader. Follow the steps below only if the same error returns. ${repairData(names, finding)}`,
+  bug: ({ sids }, names) =>
     advice`${restart(names, sids, `Restart ${names.affected(sids)}`)}. This is probably a bug in ZooKeeper. If the exception returns, search ZooKeeper's issue tracker for the text of the exception, and upgrade to the newest release.`,
 };
 
@@ -92,13 +93,14 @@ export const messages = {
         return "The server can no longer exchange votes, so it cannot find a leader until it is restarted.";
       return "The server process may keep running without the failed thread, but may not work correctly.";
     },
-    fix: ({ sids, said, flaw }, names) => {
+    fix: (finding, names) => {
+      const { said, flaw } = finding;
       if (classifyLastWords(said) === "jvm-crash")
         return "The JVM crashed, and hs_err_pid*.log has the details. If the signal is SIGBUS, the usual cause is a full disk, possibly the disk that holds /tmp. For other crashes, update Java.";
       if (said === null) return "Look for the last error above the quoted line.";
       if (flaw === null)
         return "Fix the problem that the exception names, then start the server again. The lines above the exception may have more detail.";
-      return exitFixes[flaw](sids, names);
+      return exitFixes[flaw](finding, names);
     },
   },
   killed: {
@@ -281,10 +283,12 @@ export const messages = {
         ? `There was no quorum, so no client was served from ${from} to ${to}.`
         : "Clients cannot connect to a server that is not serving.";
     },
-    fix: ({ by, problem }, names) => {
+    fix: (finding, names) => {
+      const { by, problem } = finding;
       if (problem === "nameless")
         return addStepsForExistingData(
           names,
+          finding,
           `Start ${by} with --hostname NAME, using a name that the other hosts can resolve. Then correct the server list in ${by}.`,
         );
       return problem === "together"

@@ -10,8 +10,9 @@ import {
   servedAfterRestart,
   serverLogLocations,
 } from "../../messages/phrases.zh-CN.ts";
-import { addStepsForExistingData, resyncFromLeader } from "../../messages/procedures.zh-CN.ts";
+import { addStepsForExistingData, repairData } from "../../messages/procedures.zh-CN.ts";
 import { start } from "../../messages/steps.zh-CN.ts";
+import type { FindingOf } from "../../model/finding.ts";
 import type {
   ExitCause,
   ExitCode,
@@ -64,12 +65,12 @@ const memoryShortages: Readonly<Record<MemoryShortage, string>> = {
   unnamed: "耗尽了内存或线程",
 };
 
-const exitFixes: Readonly<Record<ExitCause, (sids: readonly number[], names: Names) => Advice>> = {
+const exitFixes: Readonly<Record<ExitCause, (finding: FindingOf<"ended">, names: Names) => Advice>> = {
   jars: () => abortFixes.jars,
   "old-java": () => abortFixes["old-java"],
-  "out-of-step": (sids, names) =>
-    advice`${start(names, sids, `再次启动${names.affected(sids).trimEnd()}`)}，从 Leader 补上缺少的数据。如果又出现同样的错误，${resyncFromLeader(names, sids)}`,
-  bug: (sids, names) =>
+  "out-of-step": (finding, names) =>
+    advice`${start(names, finding.sids, `再次启动${names.affected(finding.sids).trimEnd()}`)}，从 Leader 补上缺少的数据。只有又出现同样的错误时，才执行下面的步骤。${repairData(names, finding)}`,
+  bug: ({ sids }, names) =>
     `重启${names.affected(sids).trimEnd()}。这很可能是 ZooKeeper 的缺陷：如果再次出现，到 ZooKeeper 的 issue 列表中搜索该异常，并升级到最新版本。`,
 };
 
@@ -89,13 +90,14 @@ export const messages = {
         ? "该服务器无法再收发选票，重启之前找不到 Leader。"
         : "服务器也许还在运行，但可能不再正常工作。";
     },
-    fix: ({ sids, said, flaw }, names) => {
+    fix: (finding, names) => {
+      const { said, flaw } = finding;
       if (classifyLastWords(said) === "jvm-crash")
         return "JVM 自己崩溃了：详情见 hs_err_pid*.log。SIGBUS 通常是磁盘满了，包括 /tmp；否则请更新 Java。";
       if (said === null) return "查看所引行之前的最后一个错误。";
       return flaw === null
         ? "解决异常所指的问题，再启动该服务器；前面几行也许有更多线索。"
-        : exitFixes[flaw](sids, names);
+        : exitFixes[flaw](finding, names);
     },
   },
   killed: {
@@ -246,10 +248,12 @@ export const messages = {
         ? `从 ${from} 到 ${to} 没有过半的服务器，无法提供服务。`
         : "客户端无法连接不提供服务的服务器。";
     },
-    fix: ({ by, problem }, names) => {
+    fix: (finding, names) => {
+      const { by, problem } = finding;
       if (problem === "nameless")
         return addStepsForExistingData(
           names,
+          finding,
           `启动 ${by} 时用 --hostname 指定别的主机能解析的名字，再改正它的服务器列表。`,
         );
       return problem === "together"

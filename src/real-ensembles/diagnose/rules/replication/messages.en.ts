@@ -3,7 +3,7 @@ import { type Advice, advice, setting } from "../../messages/advice.ts";
 import type { Known, Messages } from "../../messages/catalog.ts";
 import { type Names, serverKey } from "../../messages/names.ts";
 import { repetition, verb } from "../../messages/phrases.en.ts";
-import { rebuildFrom, resyncFromLeader } from "../../messages/procedures.en.ts";
+import { joinWithNewFolders, repairData } from "../../messages/procedures.en.ts";
 import { findNewestData, restart, restartEach } from "../../messages/steps.en.ts";
 import type { FindingOf } from "../../model/finding.ts";
 import type { FollowCause } from "../../model/finding-types/replication-problems.ts";
@@ -40,14 +40,10 @@ function syncedText(names: Names, synced: readonly number[] | null, leader: numb
 const neededText = ({ need, synced }: { readonly need: number; readonly synced: readonly number[] | null }) =>
   need > 1 && (synced?.length ?? 0) < need ? `. A quorum needs ${need} servers, including the leader` : "";
 
-function newerEpochFix(names: Names, sids: readonly number[], hint = ""): Advice {
-  const name = names.affected(sids);
-  const [only] = sids.length === 1 ? sids : [];
-  const rebuild = rebuildFrom(
-    names,
-    only ?? `Choose the server with the newest data among ${name}. This is the source server. ${findNewestData}`,
-  );
-  return advice`Do not restart the other servers yet: ${name} could win the election and overwrite the data of the other servers.\n${hint}First decide whose data to keep. If the other servers were emptied or restored from an old copy by mistake, keep the data of ${name} (procedure A). If the data on the other servers is right, keep that data (procedure B).\nA: Rebuild the ensemble from the data of ${name}:${rebuild}\nB: ${resyncFromLeader(names, sids)}`;
+function newerEpochFix(names: Names, finding: FindingOf<"cannot-follow">, hint = ""): Advice {
+  const name = names.affected(finding.sids);
+  const choice = finding.sids.length === 1 ? "" : `Keep the newest data among ${name}. ${findNewestData} `;
+  return advice`Do not restart the other servers yet: ${name} could win the election and overwrite the data of the other servers.\n${hint}First decide whose data to keep. If the other servers were emptied or restored from an old copy by mistake, keep the data of ${name} (procedure A). If the data on the other servers is right, keep that data (procedure B).\nA: ${choice}${repairData(names, finding)}\nB: ${joinWithNewFolders(names, finding)}`;
 }
 
 const portsInBrackets = (ports: readonly number[] | undefined) =>
@@ -123,10 +119,10 @@ export const messages = {
       if (cause === "leader-older" && newer)
         return newerEpochFix(
           names,
-          sids,
+          finding,
           `The data of ${names.affected(sids)} is newer than the data of ${names.leader(leader)}. `,
         );
-      if (cause === "leader-older") return newerEpochFix(names, sids);
+      if (cause === "leader-older") return newerEpochFix(names, finding);
       return advice`If the snapshot is large, raise ${setting("initLimit")}. Check the leader for a slow disk, a slow network and long GC pauses. To test whether large packets get through, run ping -M do -s 1472. If only small packets get through, correct the MTU of the network.`;
     },
   },

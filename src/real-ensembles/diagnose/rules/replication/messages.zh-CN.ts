@@ -3,7 +3,7 @@ import { type Advice, advice, setting } from "../../messages/advice.ts";
 import type { Known, Messages } from "../../messages/catalog.ts";
 import { type Names, serverKey } from "../../messages/names.ts";
 import { reasonSuffix, repetition } from "../../messages/phrases.zh-CN.ts";
-import { oneAtATime, rebuildFrom, restart, resyncFromLeader } from "../../messages/procedures.zh-CN.ts";
+import { joinWithNewFolders, oneAtATime, repairData, restart } from "../../messages/procedures.zh-CN.ts";
 import { findNewestData } from "../../messages/steps.zh-CN.ts";
 import type { FindingOf } from "../../model/finding.ts";
 import type { FollowCause } from "../../model/finding-types/replication-problems.ts";
@@ -38,11 +38,10 @@ function syncedText(names: Names, synced: readonly number[] | null, leader: numb
 const neededText = ({ need, synced }: { readonly need: number; readonly synced: readonly number[] | null }) =>
   need > 1 && (synced?.length ?? 0) < need ? `；过半需要 ${need} 台（含 Leader）` : "";
 
-function newerEpochFix(names: Names, sids: readonly number[], hint = ""): Advice {
-  const name = names.affected(sids);
-  const [only] = sids.length === 1 ? sids : [];
-  const rebuild = rebuildFrom(names, only ?? `在${name}中选出数据最新的一台，下面称为源服务器。${findNewestData}`);
-  return advice`暂时不要重启其他服务器：一旦选举，${name.trimStart()}可能当选并覆盖其他服务器的数据。\n${hint}如果其他服务器被误清空或恢复成了旧数据，按方案 A 处理；如果其他服务器的数据是对的，按方案 B。\nA：用${name}的数据重建集群：${rebuild}\nB：${resyncFromLeader(names, sids)}`;
+function newerEpochFix(names: Names, finding: FindingOf<"cannot-follow">, hint = ""): Advice {
+  const name = names.affected(finding.sids);
+  const choice = finding.sids.length === 1 ? "" : `保留${name}中最新的那份数据。${findNewestData}`;
+  return advice`暂时不要重启其他服务器：一旦选举，${name.trimStart()}可能当选并覆盖其他服务器的数据。\n${hint}如果其他服务器被误清空或恢复成了旧数据，按方案 A 处理；如果其他服务器的数据是对的，按方案 B。\nA：${choice}${repairData(names, finding)}\nB：${joinWithNewFolders(names, finding)}`;
 }
 
 function lostFollowers(names: Names, sids: readonly number[], hosts: readonly string[], none: string): string {
@@ -111,8 +110,12 @@ export const messages = {
         return `输入中缺少该行下方的异常。请提供${names.affected(sids)}的完整日志，以及 ${names.leader(leader)} 在同一时刻的日志。`;
       if (cause === "other") return "解决异常所指的问题；并查看 Leader 在同一时刻的日志。";
       if (cause === "leader-older" && newer)
-        return newerEpochFix(names, sids, `${names.affected(sids).trimStart()}的数据比 ${names.leader(leader)} 的新。`);
-      if (cause === "leader-older") return newerEpochFix(names, sids);
+        return newerEpochFix(
+          names,
+          finding,
+          `${names.affected(sids).trimStart()}的数据比 ${names.leader(leader)} 的新。`,
+        );
+      if (cause === "leader-older") return newerEpochFix(names, finding);
       return advice`快照很大时，调大 ${setting("initLimit")}；检查 Leader 的磁盘、网络和长时间停顿（GC）。如果小包能通过而大包不能（ping -M do -s 1472），请改正 MTU。`;
     },
   },

@@ -106,12 +106,13 @@ export const messages = {
       alone
         ? "ZooKeeper uses only the last of the duplicate lines. The server list then has only one entry, so each server runs standalone and keeps its own data."
         : `ZooKeeper uses only the last of the duplicate lines, so the ${times === 2 ? "server in the earlier line is" : "servers in the earlier lines are"} not in the ensemble.`,
-    fix: ({ id, times, free, alone }, names) => {
+    fix: (finding, names) => {
+      const { id, times, free, alone } = finding;
       const correction =
         free !== undefined
           ? `On all servers, change the ${free > id ? "second" : "first"} of the duplicate lines to server.${free}. On the host that the changed line names, write ${free} into the myid file.`
           : `Give each server its own id (server.1, server.2${times > 2 ? ", server.3" : ""}, …), and use the same lines on all servers. Write each server's id into its myid file.`;
-      return alone ? addStepsForExistingData(names, correction) : correction;
+      return alone ? addStepsForExistingData(names, finding, correction) : correction;
     },
   },
   "line-ends": {

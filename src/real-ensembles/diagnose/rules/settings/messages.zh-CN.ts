@@ -104,12 +104,13 @@ export const messages = {
       alone
         ? "只有最后一行生效。列表中只剩一台服务器，因此各服务器都以单机模式运行，数据互不同步。"
         : "只有最后一行生效，其余几行中的服务器不在集群中。",
-    fix: ({ id, free, alone }, names) => {
+    fix: (finding, names) => {
+      const { id, free, alone } = finding;
       const correction =
         free !== undefined
           ? `把其中${free > id ? "第二" : "第一"}行改为 server.${free}，各台的配置保持一致，并在那台服务器的 myid 文件中写 ${free}。`
           : "每台服务器用自己的 ID（server.1、server.2……），各台的配置保持一致，并把这个数字写进该服务器的 myid 文件。";
-      return alone ? addStepsForExistingData(names, correction) : correction;
+      return alone ? addStepsForExistingData(names, finding, correction) : correction;
     },
   },
   "line-ends": {

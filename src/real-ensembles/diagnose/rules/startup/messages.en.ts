@@ -4,7 +4,7 @@ import { type Advice, advice, numberSteps } from "../../messages/advice.ts";
 import type { Messages } from "../../messages/catalog.ts";
 import { formatImageServerList, hostsIn, timeOf } from "../../messages/format.ts";
 import { abortFixes } from "../../messages/phrases.en.ts";
-import { joinServers, resyncFromLeader } from "../../messages/procedures.en.ts";
+import { joinWithNewFolders, repairData } from "../../messages/procedures.en.ts";
 import { initial, restartEach, startAgain } from "../../messages/steps.en.ts";
 import type { FindingOf } from "../../model/finding.ts";
 import type { SettingProblem } from "../../model/finding-types/startup-problems.ts";
@@ -53,8 +53,8 @@ const standAlone: Messages["stand-alone"] = {
     const { meant, sids, hosts } = finding;
     if (!meant) return "No action is needed if you want only one server and no ensemble.";
     const change = describeChange(finding);
-    if (sids.length + hosts.length > 1) return joinServers(names, change);
-    return advice`If the other servers are already an ensemble with the data that you want, use procedure A. Otherwise use procedure B.\nA: ${resyncFromLeader(names, sids, { hosts, change })}\nB: ${joinServers(names, change)}`;
+    if (sids.length + hosts.length > 1) return repairData(names, finding, change);
+    return advice`If the other servers are already an ensemble with the data that you want, use procedure A. Otherwise use procedure B.\nA: ${joinWithNewFolders(names, finding, change)}\nB: ${repairData(names, finding, change)}`;
   },
 };
 

@@ -4,7 +4,7 @@ import { type Advice, advice, numberSteps } from "../../messages/advice.ts";
 import type { Messages } from "../../messages/catalog.ts";
 import { formatImageServerList, hostsIn, timeOf } from "../../messages/format.ts";
 import { abortFixes } from "../../messages/phrases.zh-CN.ts";
-import { joinServers, oneAtATime, resyncFromLeader } from "../../messages/procedures.zh-CN.ts";
+import { joinWithNewFolders, oneAtATime, repairData } from "../../messages/procedures.zh-CN.ts";
 import { start } from "../../messages/steps.zh-CN.ts";
 import type { FindingOf } from "../../model/finding.ts";
 import type { SettingProblem } from "../../model/finding-types/startup-problems.ts";
@@ -49,8 +49,8 @@ const standAlone: Messages["stand-alone"] = {
     const { meant, sids, hosts } = finding;
     if (!meant) return "如果本来就是单机，不必处理。";
     const change = describeChange(finding);
-    if (sids.length + hosts.length > 1) return joinServers(names, change);
-    return advice`如果其余服务器已经组成集群，并且有你要保留的数据，按方案 A 处理；否则按方案 B。\nA：${resyncFromLeader(names, sids, { hosts, change })}\nB：${joinServers(names, change)}`;
+    if (sids.length + hosts.length > 1) return repairData(names, finding, change);
+    return advice`如果其余服务器已经组成集群，并且有你要保留的数据，按方案 A 处理；否则按方案 B。\nA：${joinWithNewFolders(names, finding, change)}\nB：${repairData(names, finding, change)}`;
   },
 };
 

@@ -10,8 +10,7 @@ import {
   initializeEnsemble,
   loadLogWithGap,
   removeEmptyLogs,
-  restoreFromBackup,
-  resyncFromLeader,
+  repairData,
   sortDataFiles,
 } from "../../messages/procedures.en.ts";
 import { initial, start } from "../../messages/steps.en.ts";
@@ -41,12 +40,6 @@ const databaseProblems: Record<DatabaseProblem, string> = {
 
 const quotesException: ReadonlySet<DatabaseProblem> = new Set(["other", "log", "snapshot", "inconsistent", "gap"]);
 
-const standaloneDatabaseFix = (names: Names, sids: readonly number[], problem: DatabaseProblem) => {
-  if (problem === "gap") return loadLogWithGap(names, sids);
-  const upgraded = problem === "no-snapshot" ? advice`${trustEmptySnapshotFix(names, sids)} ` : "";
-  return advice`${upgraded}${restoreFromBackup(names, sids, { isLogDamaged: problem === "log" || problem === "cut-short" })}`;
-};
-
 const trustEmptySnapshotFix = (names: Names, sids: readonly number[]) =>
   advice`If ${names.affected(sids)} ${verb(sids, "was", "were")} upgraded from 3.4, you only need to set snapshot.trust.empty=true (available from 3.5.6) and ${start(names, sids)}. Keep the setting until the version-2 folder has a snapshot.* file. One start may not be enough: in releases before 3.5.10, 3.6.4 and 3.7.0, a follower does not always write a snapshot at startup.\nThe rest of this fix applies only if ${names.affected(sids)} ${verb(sids, "was", "were")} not upgraded from 3.4.`;
 
@@ -70,7 +63,8 @@ function describeDiskFailure(finding: FindingOf<"disk-failed">, names: Names): s
   return `${names.first(sids)} ${failed} ${problem === "unreadable" ? "read" : "write"} its files: ${why}.`;
 }
 
-function diskFix({ sids, problem, reason }: FindingOf<"disk-failed">, names: Names): Advice {
+function diskFix(finding: FindingOf<"disk-failed">, names: Names): Advice {
+  const { sids, problem, reason } = finding;
   switch (problem) {
     case "full":
       return freeDiskSpace(names, sids);
@@ -96,7 +90,7 @@ function diskFix({ sids, problem, reason }: FindingOf<"disk-failed">, names: Nam
         ],
       )}`;
     case "gone":
-      return advice`Find out what removed the folder. For example, the operating system removes old files from /tmp. ${resyncFromLeader(names, sids, { change: 'Set dataDir (and dataLogDir) to a new, empty folder that is not cleaned up, and write the myid file into the new dataDir. In the next step, "those version-2 folders" are the old ones.' })}`;
+      return advice`Find out what removed the folder. For example, the operating system removes old files from /tmp, so dataDir must not be there. ${repairData(names, finding, 'Set dataDir (and dataLogDir) to a new, empty folder that is not cleaned up, and write the myid file into the new dataDir. In the next step, "those version-2 folders" are the old ones.')}`;
     case "relative":
       return "A relative path depends on the folder from which the server is started. Set dataDir (and dataLogDir) to an absolute path, such as /var/lib/zookeeper. The user that runs ZooKeeper must own that folder.";
     case "broken":
@@ -146,8 +140,8 @@ export const messages = {
         : `${names.first(sids)} probably has a hole in its data: its snapshot of zxid ${upTo} is damaged, and its other files skip from ${after} past that zxid.`,
     effect: ({ stopsNewerReleases }) =>
       `The server starts without those writes${stopsNewerReleases ? " (3.9.4 and later refuse to start)" : ""}. It can win an election, and then serves incomplete data. Joining a leader may not repair it.`,
-    fix: ({ sids }, names) =>
-      advice`If the ensemble is down, start only the other servers for now. ${resyncFromLeader(names, sids)}`,
+    fix: (finding, names) =>
+      advice`${finding.dataAdvice?.action === "replace" ? "If the ensemble is down, start only the other servers for now. " : ""}${repairData(names, finding)}`,
   },
   "newest-data": {
     what: ({ sids, directories, zxid, incomplete }, names) =>
@@ -179,21 +173,24 @@ export const messages = {
       problem === "epoch-large"
         ? "The server starts, but its next epoch number does not fit into a zxid. If this server helps to elect a leader, the new leader's epoch is too large, and no server can follow that leader."
         : "The server does not start.",
-    fix: ({ sids, problem, leader, empty, alone }, names) => {
+    fix: (finding, names) => {
+      const { sids, problem, leader, empty, dataAdvice } = finding;
       const name = names.affected(sids);
+      const repair = repairData(names, finding);
       if (empty) return removeEmptyLogs(names, sids, empty);
       if (problem === "too-long")
-        return advice`Check whether jute.maxbuffer was ever raised, or whether another server logs the same length. If so, set the system property jute.maxbuffer to more than that length on all servers (SERVER_JVMFLAGS), and ${start(names, sids)}.\nIf not, or if the error stays, a data file is damaged. ${alone ? standaloneDatabaseFix(names, sids, "log") : resyncFromLeader(names, sids)}`;
+        return advice`Check whether jute.maxbuffer was ever raised, or whether another server logs the same length. If so, set the system property jute.maxbuffer to more than that length on all servers (SERVER_JVMFLAGS), and ${start(names, sids)}.\nIf not, or if the error stays, a data file may be damaged. ${repair}`;
       if (problem === "newer")
         return advice`${initial(start(names, sids))} with the ZooKeeper version that wrote the data. Older versions cannot read the transactions in those files.`;
       if (problem === "mixed-up") return sortDataFiles(names, sids);
-      if (leader !== undefined) return advice`${names.of(leader)} is the leader. ${resyncFromLeader(names, sids)}`;
-      if (alone) return standaloneDatabaseFix(names, sids, problem);
-      if (problem === "no-snapshot")
-        return advice`${trustEmptySnapshotFix(names, sids)} ${resyncFromLeader(names, sids)}`;
-      return problem === "cut-short"
-        ? advice`If a log.* file of ${name} has 0 bytes, use procedure A. Otherwise use procedure B.\nA: ${removeEmptyLogs(names, sids)}\nB: ${resyncFromLeader(names, sids)}`
-        : resyncFromLeader(names, sids);
+      if (problem === "other")
+        return advice`Fix the problem that the error names, and ${start(names, sids)}. Follow the steps below only if the error stays. ${repair}`;
+      if (problem === "gap" && dataAdvice?.action === "restore") return loadLogWithGap(names, sids);
+      if (leader !== undefined && dataAdvice?.action === "replace")
+        return advice`${names.of(leader)} is the leader. ${repair}`;
+      if (problem === "no-snapshot") return advice`${trustEmptySnapshotFix(names, sids)} ${repair}`;
+      if (problem !== "cut-short") return repair;
+      return advice`If a log.* file of ${name} has 0 bytes, use procedure A. Otherwise use procedure B.\nA: ${removeEmptyLogs(names, sids)}\nB: ${repair}`;
     },
   },
   "disk-failed": {

@@ -10,8 +10,7 @@ import {
   initializeEnsemble,
   loadLogWithGap,
   removeEmptyLogs,
-  restoreFromBackup,
-  resyncFromLeader,
+  repairData,
   sortDataFiles,
 } from "../../messages/procedures.zh-CN.ts";
 import { start } from "../../messages/steps.zh-CN.ts";
@@ -39,12 +38,6 @@ const databaseProblems: Record<DatabaseProblem, string> = {
 };
 
 const quotesException: ReadonlySet<DatabaseProblem> = new Set(["other", "log", "snapshot", "inconsistent", "gap"]);
-
-const standaloneDatabaseFix = (names: Names, sids: readonly number[], problem: DatabaseProblem) => {
-  if (problem === "gap") return loadLogWithGap(names, sids);
-  const upgraded = problem === "no-snapshot" ? trustEmptySnapshotFix(names, sids) : "";
-  return advice`${upgraded}${restoreFromBackup(names, sids, { isLogDamaged: problem === "log" || problem === "cut-short" })}`;
-};
 
 const trustEmptySnapshotFix = (names: Names, sids: readonly number[]) =>
   `如果${names.affected(sids)}是从 3.4 升级来的，设置 snapshot.trust.empty=true（3.5.6 起支持）后启动即可。在 version-2 中出现 snapshot.* 文件之前，要一直保留该设置：3.5.10、3.6.4 和 3.7.0 之前的版本中，跟随者启动时不一定会写快照。\n只有${names.affected(sids)}不是从 3.4 升级来的，才按以下方法处理。`;
@@ -100,7 +93,8 @@ export const messages = {
         : `${names.first(sids)}的数据可能有缺口：zxid 为 ${upTo} 的快照已损坏，而其他文件从 ${after} 直接跳过了这个 zxid。`,
     effect: ({ stopsNewerReleases }) =>
       `该服务器缺少这些写入也会照常启动${stopsNewerReleases ? "（3.9.4 及以后的版本会拒绝启动）" : ""}。它可能当选，然后用不完整的数据提供服务。跟随 Leader 也未必能补上缺口。`,
-    fix: ({ sids }, names) => advice`如果集群已经停机，暂时只启动其他服务器。${resyncFromLeader(names, sids)}`,
+    fix: (finding, names) =>
+      advice`${finding.dataAdvice?.action === "replace" ? "如果集群已经停机，暂时只启动其他服务器。" : ""}${repairData(names, finding)}`,
   },
   "newest-data": {
     what: ({ sids, directories, zxid, incomplete }, names) =>
@@ -132,21 +126,24 @@ export const messages = {
       problem === "epoch-large"
         ? "该服务器能启动，但下一个纪元超出了 zxid 的范围，所以由它参与选出的 Leader 无法被跟随。"
         : "该服务器无法启动。",
-    fix: ({ sids, problem, leader, empty, alone }, names) => {
+    fix: (finding, names) => {
+      const { sids, problem, leader, empty, dataAdvice } = finding;
       const name = names.affected(sids);
+      const repair = repairData(names, finding);
       if (empty) return removeEmptyLogs(names, sids, empty);
       if (problem === "too-long")
-        return advice`检查是否调大过 jute.maxbuffer，或其他服务器是否报出同样的长度。如果是，就在所有服务器上把系统属性 jute.maxbuffer 调到比该长度大（SERVER_JVMFLAGS），再${start(names, sids, `启动${name.trimEnd()}`)}。\n如果不是，或仍然报错，说明数据文件已损坏。${alone ? standaloneDatabaseFix(names, sids, "log") : resyncFromLeader(names, sids)}`;
+        return advice`检查是否调大过 jute.maxbuffer，或其他服务器是否报出同样的长度。如果是，就在所有服务器上把系统属性 jute.maxbuffer 调到比该长度大（SERVER_JVMFLAGS），再${start(names, sids, `启动${name.trimEnd()}`)}。\n如果不是，或仍然报错，数据文件可能已损坏。${repair}`;
       if (problem === "newer")
         return advice`用写入数据的那个版本${start(names, sids, `启动${name.trimEnd()}`)}：降级之后，旧版本读不了新的事务。`;
       if (problem === "mixed-up") return sortDataFiles(names, sids);
-      if (leader !== undefined) return advice`${names.of(leader)} 是 Leader。${resyncFromLeader(names, sids)}`;
-      if (alone) return standaloneDatabaseFix(names, sids, problem);
-      if (problem === "no-snapshot")
-        return advice`${trustEmptySnapshotFix(names, sids)}${resyncFromLeader(names, sids)}`;
-      return problem === "cut-short"
-        ? advice`如果${name}有 0 字节的 log.* 文件，按方案 A 处理；否则按方案 B。\nA：${removeEmptyLogs(names, sids)}\nB：${resyncFromLeader(names, sids)}`
-        : resyncFromLeader(names, sids);
+      if (problem === "other")
+        return advice`先解决错误信息指出的问题，再${start(names, sids, `启动${name.trimEnd()}`)}。只有仍然报错时，才执行下面的步骤。${repair}`;
+      if (problem === "gap" && dataAdvice?.action === "restore") return loadLogWithGap(names, sids);
+      if (leader !== undefined && dataAdvice?.action === "replace")
+        return advice`${names.of(leader)} 是 Leader。${repair}`;
+      if (problem === "no-snapshot") return advice`${trustEmptySnapshotFix(names, sids)}${repair}`;
+      if (problem !== "cut-short") return repair;
+      return advice`如果${name}有 0 字节的 log.* 文件，按方案 A 处理；否则按方案 B。\nA：${removeEmptyLogs(names, sids)}\nB：${repair}`;
     },
   },
   "disk-failed": {
@@ -158,8 +155,9 @@ export const messages = {
       if (runs) return "该服务器无法持续担任 Leader 或跟随者，或者无法确认写入。";
       return severity === "warning" ? servedAfterRestart : "该服务器不提供服务，也不计入过半。";
     },
-    fix: ({ sids, problem, reason }, names) =>
-      ({
+    fix: (finding, names) => {
+      const { sids, problem, reason } = finding;
+      return {
         full: freeDiskSpace(names, sids),
         "read-only": numberSteps([
           "在 dmesg 中查明磁盘为什么变成只读。",
@@ -174,11 +172,12 @@ export const messages = {
           data: advice`把 dataDir 和 dataLogDir 的属主设为运行 ZooKeeper 的用户（chown；在 Kubernetes 中用 fsGroup），再${start(names, sids, `启动${names.affected(sids).trimEnd()}`)}。`,
         }[classifyDeniedFile(reason)],
         unreadable: advice`用 root 启动过一次，就可能留下只有 root 能读的文件。不要删除数据。${numberSteps(["把 dataDir、dataLogDir 及其中所有文件的属主设为运行 ZooKeeper 的用户（chown -R）。", advice`用该用户${start(names, sids, `启动${names.affected(sids).trimEnd()}`)}。`])}`,
-        gone: advice`查明目录是被谁删掉的，例如系统会清理 /tmp。然后${resyncFromLeader(names, sids, { change: "把 dataDir（和 dataLogDir）改到不会被清理的新的空目录，并在新的 dataDir 中写好 myid 文件。下一步针对的是原来的目录。" })}`,
+        gone: advice`查明目录是被谁删掉的，例如系统会清理 /tmp，所以 dataDir 不能放在那里。${repairData(names, finding, "把 dataDir（和 dataLogDir）改到不会被清理的新的空目录，并在新的 dataDir 中写好 myid 文件。下一步针对的是原来的目录。")}`,
         relative:
           "在 dataDir（和 dataLogDir）中写绝对路径，例如 /var/lib/zookeeper：相对路径取决于启动时所在的目录。该目录的属主要设为运行 ZooKeeper 的用户。",
         broken: advice`修好磁盘，再${start(names, sids, `启动${names.affected(sids).trimEnd()}`)}。`,
-      })[problem],
+      }[problem];
+    },
   },
   "disk-full": {
     what: ({ sids, hosts, mounts }, names) => `${names.machines(sids, hosts)}上挂载在 ${list(mounts)} 的磁盘已满。`,

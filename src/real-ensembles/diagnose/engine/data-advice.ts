@@ -1,0 +1,247 @@
+/** The only place that decides whether a fix may remove data. `repairData` in `messages/procedures.en.ts` words it. */
+
+import { isQuorum } from "../../../core/trace/cluster/quorum.ts";
+import { counterOf } from "../../../core/zxid.ts";
+import { isSameServer } from "../analysis/causes.ts";
+import { adviseOnDisks, listDirectories } from "../analysis/data-directories.ts";
+import type { Facts } from "../facts/facts.ts";
+import { determineLeadership } from "../facts/leadership.ts";
+import type { DataAdvice, ReasonToKeep } from "../model/data-advice.ts";
+import { type Finding, type FindingOf, includesAll, includesAny, isAmong, ofKind } from "../model/finding.ts";
+import { isIdVariable } from "../parse/setting-mistakes.ts";
+import type { RuleSet } from "./rule.ts";
+import { findIdleServers } from "./situation.ts";
+
+/**
+ * What a finding shows about data.
+ * - `damaged`: the data of its servers is wrong
+ * - `suspect`: their data is one possible cause
+ * - `separate`: servers have different histories, and only the user knows which one to keep
+ * - `lost`: the ensemble has lost writes
+ */
+type Damage = "damaged" | "suspect" | "separate" | "lost";
+
+interface Context {
+  readonly facts: Facts;
+  /** The findings that are not over, including the symptoms. */
+  readonly current: readonly Finding[];
+  readonly rules: RuleSet;
+}
+
+/** @param all the findings before they were merged, including the symptoms */
+export function addDataAdvice(finding: Finding, all: readonly Finding[], facts: Facts, rules: RuleSet): Finding {
+  const context = { facts, current: all.filter(({ past }) => !past), rules };
+  const damage = finding.past ? undefined : assessDamage(finding, context);
+  const advised = damage ? { ...finding, dataAdvice: adviseOnData(finding, damage, context) } : finding;
+  return advised.kind === "database" ? addLeader(advised, facts) : advised;
+}
+
+function addLeader(finding: FindingOf<"database">, facts: Facts): Finding {
+  const { leader, isSeen, following } = determineLeadership(facts);
+  return isSeen && leader !== null && !includesAny([leader, ...following], finding.sids)
+    ? { ...finding, leader }
+    : finding;
+}
+
+function adviseOnData(finding: Finding, damage: Damage, context: Context): DataAdvice {
+  if (damage === "separate") return { action: "rebuild", source: findHigherEpoch(finding) };
+  if (damage === "lost") return adviseAfterLoss(finding, context);
+  if (standsAlone(finding, context.facts)) return adviseStandalone(finding, damage);
+  if (damage === "suspect") return { action: "compare", why: "unproven" };
+  const why = findReasonToKeep(finding, context);
+  if (!why) return { action: "replace" };
+  const source = why === "others-unsound" && finding.kind === "database" ? findSoundDisk(context) : undefined;
+  return source === undefined ? { action: "compare", why } : { action: "rebuild", source };
+}
+
+/** Undefined if the finding's fix has no step that could remove data. */
+function assessDamage(finding: Finding, context: Context): Damage | undefined {
+  switch (finding.kind) {
+    case "database":
+      return assessLoadFailure(finding, context);
+    case "digest":
+    case "diverged":
+    case "data-hole":
+      return "damaged";
+    case "mishap":
+      return ["log-uncut", "log-short", "proposal-missed"].includes(finding.what) ? "damaged" : undefined;
+    case "disk-failed":
+      return finding.problem === "gone" ? assessFailure(finding) : undefined;
+    case "znodes-differ":
+      return isOutvoted(finding, context.facts) ? "damaged" : "suspect";
+    case "other-epoch":
+      return finding.count > 1 ? "suspect" : undefined;
+    case "ended":
+      return finding.flaw === "out-of-step" ? "suspect" : undefined;
+    case "overwritten":
+      return "lost";
+    case "data-lost":
+      return finding.severity === "error" ? "lost" : undefined;
+    default:
+      if (finding.kind === "client-ahead" && finding.fresh) return "lost";
+      return showsSeparateData(finding) ? "separate" : undefined;
+  }
+}
+
+function assessLoadFailure(finding: FindingOf<"database">, { current }: Context): Damage | undefined {
+  const { problem, empty } = finding;
+  if (empty || problem === "newer" || problem === "mixed-up") return undefined;
+  if (problem === "other" || problem === "too-long") return "suspect";
+  // A server that cannot open its snapshots reports that none of them is valid.
+  if (ofKind("open-files", current).some((other) => isSameServer(finding, other))) return "suspect";
+  return assessFailure(finding);
+}
+
+/** Only an error lasts. After a warning, the server has worked again. */
+function assessFailure({ severity }: Finding): Damage {
+  return severity === "error" ? "damaged" : "suspect";
+}
+
+function isOutvoted({ zxid, usual }: FindingOf<"znodes-differ">, { answers, members }: Facts): boolean {
+  const voting = answers.filter(({ mode }) => mode === "leader" || mode === "follower");
+  const agreeing = voting.filter((answer) => answer.zxid === zxid && answer.nodes?.count === usual);
+  const countServers = (some: typeof answers) =>
+    new Set(some.map(({ sid, host, evidence }) => sid ?? host ?? evidence)).size;
+  const voters = Math.max(members.participants.length, countServers(voting), ...voting.map((one) => one.voters ?? 0));
+  return countServers(agreeing) * 2 > voters;
+}
+
+function showsSeparateData(finding: Finding): boolean {
+  switch (finding.kind) {
+    case "no-server-list":
+      return true;
+    case "stand-alone":
+      return finding.meant;
+    case "two-leaders":
+      return !finding.ended;
+    case "cannot-follow":
+      return finding.cause === "leader-older";
+    case "client-ahead":
+      return Boolean(finding.alone) && !finding.begun;
+    case "id-twice":
+      return finding.alone;
+    case "bad-variable":
+      return finding.problem === "bare-addresses";
+    case "ignored-variable":
+      return !finding.isRequired && (finding.servers !== undefined || !isIdVariable(finding.wanted));
+    case "supervised":
+      return finding.problem === "nameless";
+    default:
+      return false;
+  }
+}
+
+/** The fix offers the rebuild from this server as one of two choices. */
+function findHigherEpoch({ kind, sids }: Finding): number | null {
+  return kind === "cannot-follow" && sids.length === 1 ? (sids[0] ?? null) : null;
+}
+
+function adviseAfterLoss(finding: Finding, context: Context): DataAdvice {
+  const [sid] = finding.sids;
+  if (finding.kind === "overwritten" && !finding.isCut && sid !== undefined) return { action: "rebuild", source: sid };
+  const holder = finding.kind === "data-lost" ? finding.holder : null;
+  if (holder && !listDamaged(context).some(({ sids }) => sids.includes(holder.sid)))
+    return { action: "rebuild", source: holder.sid };
+  return { action: "restore", lost: "ensemble" };
+}
+
+/** A backup is older than the server's data, so it is only for a server that cannot start. */
+function adviseStandalone(finding: Finding, damage: Damage): DataAdvice {
+  if (finding.kind !== "database" || damage !== "damaged") return { action: "compare", why: "alone" };
+  return { action: "restore", lost: finding.problem === "log" || finding.problem === "cut-short" ? "log" : "server" };
+}
+
+function standsAlone(finding: Finding, { tallies, answers, configs, members, myids }: Facts): boolean {
+  if (finding.kind === "database" && finding.alone) return true;
+  if (tallies.of("stand-alone").some(({ first }) => quotes(finding, first.file))) return true;
+  if (answers.some(({ sid, mode }) => mode === "standalone" && isAmong(sid, finding.sids))) return true;
+  // Only a member of an ensemble logs "Unable to load database on disk".
+  if (members.sids.length > 1 || myids.length > 0 || tallies.of("database").length > 0) return false;
+  return configs.some(
+    ({ settings, isOpen, isPartial }) =>
+      !isOpen &&
+      !isPartial &&
+      settings.has("dataDir") &&
+      settings.has("clientPort") &&
+      !settings.has("dynamicConfigFile"),
+  );
+}
+
+function findReasonToKeep(finding: Finding, context: Context): ReasonToKeep | undefined {
+  const { facts, current, rules } = context;
+  const damaged = listDamaged(context);
+  const unsound = damaged.flatMap(({ sids }) => sids);
+  // Each log without an id may be from another server.
+  const unidentified = new Set(damaged.flatMap(({ sids, first }) => (sids.length === 0 && first ? first.file : [])));
+
+  if (mayHaveMoreWrites(finding.sids, facts)) return "has-more";
+  if (unidentified.size > 1 || !isQuorumLeft(unsound, facts) || current.some(castsDoubtOnLeader))
+    return "others-unsound";
+  if (!isQuorumLeft([...unsound, ...findIdleServers(current, facts, rules)], facts)) return "needed";
+  if (leads(finding, facts)) return "leads";
+  return damaged.some((other) => leads(other, facts)) ? "others-unsound" : undefined;
+}
+
+function listDamaged(context: Context): Finding[] {
+  return context.current.filter((finding) => assessDamage(finding, context) === "damaged");
+}
+
+/** One log rarely shows the members. If only one server is missing, the steps then begin by checking the quorum. */
+function isQuorumLeft(without: readonly number[], { members }: Facts): boolean {
+  const { support } = members.standing(without);
+  const isUnknown = members.sids.length === 0 || support.guessed !== undefined;
+  return isQuorum(support) || (isUnknown && new Set(without).size < 2);
+}
+
+function castsDoubtOnLeader(finding: Finding): boolean {
+  if (finding.kind === "cannot-follow") return finding.cause === "leader-older";
+  if (finding.kind === "ahead-of-leader") return !finding.membership;
+  if (finding.kind === "data-lost") return finding.severity === "error";
+  return finding.kind === "overwritten" || finding.kind === "two-leaders";
+}
+
+/** A log or a status response shows that its server leads even if it does not show the server's id. */
+function leads(finding: Finding, facts: Facts): boolean {
+  const { leader, elected } = determineLeadership(facts);
+  if (isAmong(leader ?? elected, finding.sids)) return true;
+  if (finding.kind === "znodes-differ") {
+    const { zxid, nodes } = finding;
+    return facts.answers.some((one) => one.mode === "leader" && one.zxid === zxid && one.nodes?.count === nodes);
+  }
+  const logs = finding.sids.length === 0 ? facts.logs : [];
+  return logs.some(({ state, exit, last }) => state === "LEADING" && !exit && quotes(finding, last.file));
+}
+
+function quotes({ evidence }: Finding, file: string): boolean {
+  return evidence.some((line) => line.file === file);
+}
+
+/** Of a directory that does not load, only the file names show how far its writes go. */
+function mayHaveMoreWrites(sids: readonly number[], facts: Facts): boolean {
+  const disks = adviseOnDisks(facts, sids);
+  if (!disks) return false;
+  if (disks.downWithMore.length > 0) return true;
+  const directories = listDirectories(facts);
+  const own = directories.filter((directory) => includesAny(directory.sids, sids)).map(({ path }) => path);
+  const others = directories.filter(({ path }) => !own.includes(path));
+  if (!includesAll(sids, disks.unread) || others.length + disks.quorums.length === 0) return false;
+  const isReached = (zxid: bigint) => others.some(({ startup }) => startup.kind === "votes" && startup.zxid >= zxid);
+  return facts.dataFiles.some(
+    ({ directory, zxid, isEmpty }) =>
+      directory && own.includes(directory.path) && !isEmpty && counterOf(zxid) > 0 && !isReached(zxid),
+  );
+}
+
+/** The server with the newest usable data, if the ensemble is down, and the disks of all its voters were read. */
+function findSoundDisk(context: Context): number | undefined {
+  const { facts, current } = context;
+  const { members } = facts;
+  const [newest] = ofKind("newest-data", current);
+  const read = listDirectories(facts).flatMap(({ sids }) => sids);
+  if (!newest || determineLeadership(facts).isSeen || current.some(castsDoubtOnLeader)) return undefined;
+  if (members.sids.length === 0 || members.supportOf(read).guessed) return undefined;
+  if (!includesAll(read, members.participants) || adviseOnDisks(facts)?.withoutLogs.length !== 0) return undefined;
+  const unsound = listDamaged(context).flatMap(({ sids }) => sids);
+  if (newest.diverged.length > 0 || mayHaveMoreWrites(unsound, facts)) return undefined;
+  return newest.sids.find((sid) => members.participants.includes(sid) && !unsound.includes(sid));
+}

@@ -1,0 +1,28 @@
+/**
+ * What the fix of a finding does with the servers' data.
+ * - `replace`: empties the finding's servers, which then get the leader's data
+ * - `rebuild`: keeps the data of the server `source`, and empties all others. If `source` is null, the user chooses.
+ * - `restore`: uses a backup or another old copy
+ * - `compare`: only copies and reads the data
+ */
+export type DataAdvice =
+  | { readonly action: "replace" }
+  | { readonly action: "rebuild"; readonly source: number | null }
+  | { readonly action: "restore"; readonly lost: LostData }
+  | { readonly action: "compare"; readonly why: ReasonToKeep };
+
+/** The data of the whole `ensemble`, the data of a standalone `server`, or only a transaction `log` of such a server. */
+export type LostData = "ensemble" | "server" | "log";
+
+/**
+ * Why a server's data is not replaced.
+ * - `unproven`: the input shows neither known damage nor a majority that disagrees with the server
+ * - `alone`: the server is standalone
+ * - `leads`: the server is the leader
+ * - `needed`: the other servers are no quorum at the moment
+ * - `others-unsound`: the leader, or too many servers, may have damaged or incomplete data
+ * - `has-more`: the server's files may have writes that the other servers lack
+ */
+export type ReasonToKeep = "unproven" | "alone" | "leads" | "needed" | "others-unsound" | "has-more";
+
+export const defaultDataAdvice: DataAdvice = { action: "compare", why: "unproven" };
