@@ -10,23 +10,15 @@ import {
   emptyLog,
   lastZxidOf,
   logAfter,
-  mergeLogs,
   subtractLog,
   type TransactionLog,
   transactionCountOf,
 } from "../../core/zab/transaction-log.ts";
 import { compareZxids, makeZxid } from "../../core/zxid.ts";
 import { compareData } from "./data-files/compare-data.ts";
-import { isDamaged, lacksLogs, type Voting } from "./data-files/startup.ts";
+import { isDamaged, lacksLogs } from "./data-files/startup.ts";
 import type { Member, StoppedServers } from "./disk.ts";
-import { resolveHistories } from "./histories.ts";
-
-/** The servers whose writes `leader` may lack, although the zxids do not show it. */
-export interface Doubt {
-  readonly leader: number;
-  readonly unverified: readonly number[];
-  readonly conflicting: readonly number[];
-}
+import { type DiskServer, type Doubt, findDoubt, listDiskServers, uniteWrites } from "./disk-servers.ts";
 
 export interface QuorumAdvice {
   readonly quorums: readonly FirstQuorum[];
@@ -52,14 +44,6 @@ export interface QuorumAdvice {
   readonly withoutLogs: readonly number[];
   /** The voters that are declared down, and have writes that `best.leader` lacks. */
   readonly downWithMore: readonly number[];
-}
-
-/** A member that can start. */
-interface DiskServer extends Member, Pick<Voting, "zxid" | "epoch" | "acceptedEpoch"> {
-  readonly writes: TransactionLog;
-  readonly unknownBefore: number | undefined;
-  readonly hasHole: boolean;
-  readonly startup: Voting;
 }
 
 /** Five voters have ten smallest quorums, and seven have 35. */
@@ -105,18 +89,6 @@ export function adviseFirstQuorum(stopped: StoppedServers): QuorumAdvice {
   };
 }
 
-function listDiskServers({ members, disks }: StoppedServers): DiskServer[] {
-  const histories = resolveHistories(disks);
-  return members.flatMap((member) => {
-    const { startup } = disks.find(({ sid }) => sid === member.sid) ?? {};
-    const history = histories.get(member.sid);
-    if (!history || startup?.kind !== "votes") return [];
-    const { zxid, epoch, acceptedEpoch, holes } = startup;
-    const { writes, unknownBefore } = history;
-    return [{ ...member, zxid, epoch, acceptedEpoch, writes, unknownBefore, hasHole: holes.length > 0, startup }];
-  });
-}
-
 /** An observer that was left out is no reason for doubt, because it gets only writes that a quorum has. */
 function findUnread({ members, disks }: StoppedServers): number[] {
   const isUnread = ({ sid, role }: Member) => {
@@ -124,13 +96,6 @@ function findUnread({ members, disks }: StoppedServers): number[] {
     return disk ? disk.startup.kind === "refuses" : role === "participant";
   };
   return sidsOf(members.filter(isUnread));
-}
-
-function findDoubt(leader: DiskServer, servers: readonly DiskServer[]): Doubt | undefined {
-  const results = servers.map(({ sid, startup }) => ({ sid, comparison: compareData(leader.startup, startup) }));
-  const unverified = sidsOf(results.filter(({ comparison }) => comparison === "unverified"));
-  const conflicting = sidsOf(results.filter(({ comparison }) => comparison === "conflicting"));
-  return unverified.length + conflicting.length > 0 ? { leader: leader.sid, unverified, conflicting } : undefined;
 }
 
 function snapshotOf({ startup }: DiskServer): bigint {
@@ -202,10 +167,6 @@ function describeQuorum(
     deletedBy: sidsOf(ahead.filter(({ acceptedEpoch }) => acceptedEpoch <= newEpoch)),
     cannotJoin: sidsOf(ahead.filter(({ acceptedEpoch }) => acceptedEpoch > newEpoch)),
   };
-}
-
-function uniteWrites(servers: readonly DiskServer[]): TransactionLog {
-  return servers.reduce((all, { writes }) => mergeLogs(all, writes), emptyLog);
 }
 
 /** A leader looks only at a follower's last zxid (LearnerHandler.syncFollower). */
