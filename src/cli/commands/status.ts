@@ -9,7 +9,7 @@ import {
   renderStatus,
 } from "../../real-ensembles/status/report.ts";
 import { statusMessagesOf } from "../../real-ensembles/status/translations.ts";
-import { canWaitingHelp } from "../../real-ensembles/status/waiting.ts";
+import { findReasonNotToWait } from "../../real-ensembles/status/waiting.ts";
 import { parseServerNames, type ServerName } from "../../real-ensembles/status/without.ts";
 import {
   type ConnectionOptions,
@@ -141,8 +141,9 @@ async function queryUntilDone(
     const result = await queryStatus(input, without);
     const leftMs = endMs - io.elapsedMs();
     if (leftMs <= 0 || exitCodeOf(result.status) === exitCode.done) return result;
-    if (!canWaitingHelp(result.status, result.view)) {
-      io.notes.write(`zk-elect: ${messages.notWaiting}\n`);
+    const reason = findReasonNotToWait(result.status, result.view);
+    if (reason) {
+      io.notes.write(`zk-elect: ${messages.notWaiting[reason]}\n`);
       return result;
     }
     const obstacle = describeObstacle(result.status, messages);

@@ -146,7 +146,10 @@ export const messages = {
     remedies,
   },
   waiting: (seconds: number, obstacle: string) => `Waiting for up to ${seconds} s. ${obstacle}`,
-  notWaiting: "Not waiting, because the answer depends on the arguments or on the servers' configuration.",
+  notWaiting: {
+    data: "Not waiting, because the servers have different znodes. The next write would hide that, and not repair it.",
+    setup: "Not waiting, because the answer depends on the arguments or on the servers' configuration.",
+  },
 
   severalLeadersHint:
     "An old leader steps down within the syncLimit timeout. If there are still several leaders after that, their member lists differ, or you listed servers of different ensembles, or one server twice.",

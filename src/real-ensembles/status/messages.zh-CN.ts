@@ -120,7 +120,10 @@ export const messages: StatusMessages = {
     },
   },
   waiting: (seconds, obstacle) => `最多再等 ${seconds} 秒。${obstacle}`,
-  notWaiting: "不再等待：结论取决于参数或服务器的配置，等待不会改变它。",
+  notWaiting: {
+    data: "不再等待：各服务器的 znode 不一致。下一次写入只会掩盖这个差异，不会修复它。",
+    setup: "不再等待：结论取决于参数或服务器的配置，等待不会改变它。",
+  },
 
   severalLeadersHint:
     "旧 Leader 会在 syncLimit 个 tick 内退位。如果之后仍有多个 Leader，说明它们的成员列表不一致，或给出的地址属于不同的集群，或其中几个指向同一台服务器。",

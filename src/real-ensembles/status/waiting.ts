@@ -3,12 +3,18 @@ import type { EnsembleView } from "./ensemble.ts";
 import type { StatusDocument } from "./json-types.ts";
 import { isServing, type ServerReport } from "./query-servers.ts";
 
-/** Returns false if exit code 0 needs other arguments or another configuration of the servers. */
-export function canWaitingHelp({ without, notes }: StatusDocument, view: EnsembleView): boolean {
+/**
+ * - `data`: the servers have different znodes, and the next write would only hide that
+ * - `setup`: exit code 0 needs other arguments or another configuration of the servers
+ */
+export function findReasonNotToWait(status: StatusDocument, view: EnsembleView): "data" | "setup" | undefined {
+  if (status.notes.some(({ kind }) => kind === "znodes-differ")) return "data";
+  return canWaitingHelp(status, view) ? undefined : "setup";
+}
+
+function canWaitingHelp({ without, notes }: StatusDocument, view: EnsembleView): boolean {
   const { reports } = view;
   if (notes.some(({ kind }) => kind === "different-ensembles")) return false;
-  // The next write would only hide the difference.
-  if (notes.some(({ kind }) => kind === "znodes-differ")) return false;
   if (!without) return !reports.some(({ error }) => error?.kind === "refused");
   if (view.isKeeper || reports.every(({ state }) => state === "STANDALONE")) return false;
   if (reports.some(hidesSid)) return false;

@@ -68,7 +68,7 @@ test.each([
   const hosts = withThird([18], [18], [19, "0x200000005"]);
   expect(await ask(hosts, "--wait", "60", ...flags)).toMatchObject({
     code: 1,
-    err: expect.stringContaining("Not waiting"),
+    err: expect.stringContaining("Not waiting, because the servers have different znodes."),
   });
 });
 
