@@ -15,10 +15,16 @@ const documentedScript = /^### Restart one server at a time\n.*?^```sh\n(.*?)^``
 const sids = [1, 2, 3, 4, 5];
 let ensemble: Ensemble;
 
-// A restart under writes may leave real servers with different data, which `status` reports. So no test shares its servers.
+/**
+ * ZooKeeper's defaults. With the lab's delayed logging, a restart during writes can really leave servers with different
+ * znodes (probably ZOOKEEPER-4712), and `status` then stops the script.
+ */
+const diskSettings = ["forceSync=yes", "flushDelay=0", "maxWriteQueuePollTime=0"];
+
 beforeEach(async () => {
   // A long syncLimit keeps a busy machine from starting elections of its own.
-  ensemble = await Ensemble.create({ members: 5, ticks: { tickTime: 500, initLimit: 60, syncLimit: 60 } });
+  const ticks = { tickTime: 500, initLimit: 60, syncLimit: 60 };
+  ensemble = await Ensemble.create({ members: 5, ticks, settings: () => diskSettings });
   await ensemble.start(sids);
 });
 
@@ -64,9 +70,9 @@ async function keepWriting(isDone: () => boolean, onWrite: () => void): Promise<
     const client = await Client.open(ensemble.server(1 + (attempt % 5)).ports.client).catch(() => undefined);
     try {
       while (client && !isDone()) {
-        const path = `/write-${writes++}`;
-        await client.create(path, "x");
-        acknowledged.push(path);
+        const name = `write-${writes++}`;
+        await client.create(`/${name}`, "x");
+        acknowledged.push(name);
         onWrite();
       }
     } catch {
@@ -79,9 +85,19 @@ async function keepWriting(isDone: () => boolean, onWrite: () => void): Promise<
   return acknowledged;
 }
 
+/** Names the znodes that each server lacks, although another server has them or a client was told of them. */
+function describeDifferences(trees: ReadonlyMap<number, ReadonlySet<string>>, acknowledged: readonly string[]): string {
+  const all = new Set([...acknowledged, ...[...trees.values()].flatMap((names) => [...names])]);
+  const label = (name: string) => (acknowledged.includes(name) ? `${name} (acknowledged)` : name);
+  const lines = [...trees].map(([sid, names]) => {
+    const missing = [...all].filter((name) => !names.has(name));
+    return `S${sid} has ${names.size} znodes, and lacks: ${missing.map(label).join(", ") || "none"}`;
+  });
+  return lines.join("\n");
+}
+
 test("the documented script restarts every server, the leader last, and loses no acknowledged write", {
   timeout: 900_000,
-  retry: 1,
 }, async () => {
   const leader = await findLeader();
   const script = startScript();
@@ -95,20 +111,19 @@ test("the documented script restarts every server, the leader last, and loses no
   await ensemble.waitFor("a write after the script", () => restartsAtWrites.has(script.restarted.length));
   isDone = true;
   const acknowledged = await writing;
+  await findLeader();
+  const trees = await ensemble.readZnodes();
+  const differences = describeDifferences(trees, acknowledged);
 
-  expect(code, out + err).toBe(0);
+  expect(code, out + err + differences).toBe(0);
   expect(script.restarted).toEqual([...sids.filter((sid) => sid !== leader), leader]);
   expect(out.match(/without an election|after an election/g)).toEqual([
     ...Array(4).fill("without an election"),
     "after an election",
   ]);
   expect([...restartsAtWrites]).toEqual(expect.arrayContaining([1, 2, 3, 4, 5]));
-  await findLeader();
-  for (const { ports } of ensemble.servers) {
-    const client = await Client.open(ports.client);
-    expect(Object.keys(await client.readTree())).toEqual(expect.arrayContaining(acknowledged));
-    client.disconnect();
-  }
+  const hasEveryWrite = (sid: number) => acknowledged.every((name) => trees.get(sid)?.has(name));
+  expect(sids.filter(hasEveryWrite), differences).toEqual(sids);
   process.stdout.write(`Acknowledged writes during the rolling restart: ${acknowledged.length}\n`);
 });
 
