@@ -72,8 +72,8 @@ export interface ExplainResult {
   readonly text: string;
   /** False if the scenario has an expectation that was not met. */
   readonly met: boolean;
-  /** Set if the text describes data directories, so that they need no notes. */
-  readonly describesDisks?: true;
+  /** Set if the text describes data directories, and not a run. After the full text, they need no notes. */
+  readonly describesDisks?: "fully" | "briefly";
   /** Set only when `explain` simulated a ZooKeeper scenario and printed its short format. */
   readonly outcome?: Pick<AnyResult, "leader" | "servers">;
   /** Set if `--what-if` or `--why-not` gives a state that cannot happen in a real ensemble. */

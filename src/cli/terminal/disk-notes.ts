@@ -5,6 +5,7 @@ import type { DiskSet } from "../../real-ensembles/data-directories/disk.ts";
 import {
   describeFaults,
   describeHiddenLoss,
+  describeLoadingTimes,
   describeMembers,
   describeRemarks,
   diskMessagesOf,
@@ -31,16 +32,24 @@ export async function loadDisks(
     return undefined;
   }
   const opened = await openDisks(inputs, flags, options, context);
-  printDiskNotes(opened.cluster, opened.disks, context);
+  printDiskNotes(opened.cluster, opened.disks, context, { showsRun: true });
   return opened;
 }
 
 /** A run looks sound even if a server has a hole in its data, so `--quiet` does not hide the faults. */
-export function printDiskNotes(cluster: Cluster, disks: DiskSet, { io, language }: CommandContext): void {
+export function printDiskNotes(
+  cluster: Cluster,
+  disks: DiskSet,
+  { io, language }: CommandContext,
+  { showsRun }: { showsRun: boolean },
+): void {
   const messages = diskMessagesOf(language);
-  const warnings = [...describeFaults(cluster, disks, messages), ...describeHiddenLoss(disks, messages)];
-  for (const text of warnings) io.stderr.write(`zk-elect: ${text}\n`);
-  for (const text of [describeMembers(cluster, disks, messages), ...describeRemarks(disks, messages)]) {
-    io.notes.write(`zk-elect: ${text}\n`);
+  const warnings = describeFaults(cluster, disks, messages);
+  const notes = [describeMembers(cluster, disks, messages), ...describeRemarks(disks, messages)];
+  if (showsRun) {
+    warnings.push(...describeHiddenLoss(disks, messages));
+    notes.push(...describeLoadingTimes(cluster, disks, messages));
   }
+  for (const text of warnings) io.stderr.write(`zk-elect: ${text}\n`);
+  for (const text of notes) io.notes.write(`zk-elect: ${text}\n`);
 }

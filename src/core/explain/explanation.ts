@@ -283,6 +283,10 @@ export interface Explanation {
   readonly quorum: Support;
   /** The leader at the start of the trace; null if there was none. */
   readonly leader: number | null;
+  /**
+   * For data directories without steps, this assumes that all servers start together and load their data equally fast.
+   * Real servers do not, so choose a start order from `quorums`.
+   */
   readonly answer: Answer;
   readonly parts: readonly Part[];
   /** Why each configured server except the leader did not win, in sid order. */

@@ -23,7 +23,7 @@ interface Answered {
   readonly whatIf?: WhatIfData;
   /**
    * For data directories without steps: the result of each quorum that can be the first to start. The rest of the
-   * document describes a run in which all servers start together.
+   * document describes a run in which all servers start together, with equal loading times.
    */
   readonly quorums?: readonly FirstQuorum[];
 }

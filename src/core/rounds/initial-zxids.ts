@@ -95,6 +95,11 @@ export function isFromRealDisks({ servers }: TraceCluster): boolean {
   return servers.some(({ history }) => history !== undefined);
 }
 
+/** A leader compares only zxids. So without a snapshot, a damaged server may still lack writes after it has joined. */
+export function mayStayDifferent({ servers }: TraceCluster, sid: number, mode: string | undefined): boolean {
+  return mode !== "SNAP" && servers.some((server) => server.sid === sid && server.damaged);
+}
+
 export function findServersWithRange(disks: ReadonlyMap<number, ZxidSet>, part: ZxidRange): number[] {
   return [...disks].flatMap(([sid, disk]) => (disk.has(part) ? [sid] : []));
 }

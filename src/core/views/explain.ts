@@ -48,7 +48,7 @@ function explainDisks({ cluster, down }: DownSource, { format }: ExplainOptions,
   const style = tools.style();
   const input = tools.argumentsFor(cluster);
   const blocks = down.render(typeof input === "string" ? undefined : input, style.messages.language);
-  return { text: renderBlocks(blocks, format, style), met: true, describesDisks: true };
+  return { text: renderBlocks(blocks, format, style), met: true, describesDisks: "fully" };
 }
 
 function printJson(explanation: Explanation, source: Source, options: ExplainOptions): string {
@@ -78,11 +78,14 @@ async function explainBrief(source: Source, { style }: ExplainTools): Promise<Ex
   const { conclusion, view } = await buildConclusionWithView(source, { isBrief: true });
   const { language } = style().messages;
   const messages = explainMessagesOf(language);
+  const met = conclusion.expect?.met !== false;
+  if (isDownEnsemble(source)) {
+    return { text: `${messages.paragraph(source.down.summarize(language))}\n`, met, describesDisks: "briefly" };
+  }
   const sentences = renderOpening(findAnswerStatements(conclusion.answer, timelineOf(view)), view, language);
-  if (isDownEnsemble(source)) sentences.push(...source.down.summarize(language));
   const cut = conclusion.unknown.find(({ kind }) => kind === "cut");
   if (cut) sentences.push(describeUnknown(cut, messages));
-  return { text: `${messages.paragraph(sentences)}\n`, met: conclusion.expect?.met !== false };
+  return { text: `${messages.paragraph(sentences)}\n`, met };
 }
 
 async function explainBriefAsJson(source: Source): Promise<ExplainResult> {

@@ -9,6 +9,7 @@ import type { Description } from "../../core/scenario/model/description.ts";
 import { formatShellCommand } from "../../core/text/shell-quote.ts";
 import { sidsOf } from "../../core/trace/lists.ts";
 import { hexZxid } from "../../core/zxid.ts";
+import { hasReusedZxids } from "./data-files/compare-data.ts";
 import { isDamaged } from "./data-files/startup.ts";
 import type { Disk, Member } from "./disk.ts";
 import { type DiskHistory, resolveHistories } from "./histories.ts";
@@ -27,7 +28,7 @@ export function describeDisks(
   const servers = [
     ...disks.map((disk) => ({
       ...members?.find(({ sid }) => sid === disk.sid),
-      ...describeDisk(disk, histories),
+      ...describeDisk(disk, disks, histories),
     })),
     ...(members ?? []).filter(({ sid }) => !sidsOf(disks).includes(sid)),
   ];
@@ -50,7 +51,11 @@ export function describeDisks(
   return { ...description, data: { ...data, servers: marked, down: [...down] } };
 }
 
-function describeDisk({ sid, startup }: Disk, histories: ReadonlyMap<number, DiskHistory>): object {
+function describeDisk(
+  { sid, startup }: Disk,
+  all: readonly Disk[],
+  histories: ReadonlyMap<number, DiskHistory>,
+): object {
   if (startup.kind !== "votes") return { sid };
   const { zxid, epoch, acceptedEpoch, snapshot } = startup;
   const data = snapshot || zxid > 0n ? { snapshot: hexZxid(snapshot?.zxid ?? 0n) } : {};
@@ -61,7 +66,7 @@ function describeDisk({ sid, startup }: Disk, histories: ReadonlyMap<number, Dis
     acceptedEpoch,
     history: histories.get(sid)?.writes.map(({ first, last }) => [hexZxid(first), hexZxid(last)]),
     ...data,
-    ...(isDamaged(startup) && { damaged: true }),
+    ...((isDamaged(startup) || hasReusedZxids(startup, all)) && { damaged: true }),
   };
 }
 

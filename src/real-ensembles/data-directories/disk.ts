@@ -1,4 +1,6 @@
+import type { Cluster } from "../../core/scenario/model/cluster.ts";
 import type { TraceServer } from "../../core/trace/format/events.ts";
+import { sidsOf } from "../../core/trace/lists.ts";
 import type { Startup } from "./data-files/startup.ts";
 
 /** One server's data directory. */
@@ -32,4 +34,10 @@ export interface DiskSet {
   readonly members: { readonly file: string } | "given" | "assumed";
   /** Whether no flag adds a step or changes the data. */
   readonly isAsFound: boolean;
+}
+
+export function toStoppedServers({ servers, steps }: Cluster, { disks, members }: DiskSet): StoppedServers {
+  const started = steps.flatMap(({ action }) => (action.kind === "start" ? action.sids : []));
+  const down = sidsOf(servers).filter((sid) => !started.includes(sid));
+  return { members: servers, areMembersAssumed: members === "assumed", disks, down };
 }

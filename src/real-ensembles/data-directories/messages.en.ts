@@ -2,6 +2,7 @@ import type { Assumption, FirstQuorum } from "../../core/down-ensemble.ts";
 import { anyServer, list, plural, pluralForm, servers } from "../../core/messages/grammar.en.ts";
 import type { ZxidRange } from "../../core/trace/format/events.ts";
 import { shortZxid } from "../../core/zxid.ts";
+import type { Rescue, SideChoice, StartOrder } from "./start-plan.ts";
 
 const maxRanges = 4;
 
@@ -28,7 +29,33 @@ const conditions: Record<Assumption, string> = {
   "snapshots-agree": "they agree on the older writes in their snapshots",
 };
 
+function order({ first, later }: StartOrder): string {
+  const then = later.length > 0 ? ` Then start ${servers(later)}.` : "";
+  return `Start only ${servers(first)}. Wait for a leader.${then}`;
+}
+
+function moveOthersAside(source: string): string[] {
+  return [
+    `Make sure that all servers are stopped. On ${source}, copy the version-2 folders (in dataDir, and in dataLogDir if that is set) to a safe place.`,
+    `On all servers other than ${source}, move those folders to a safe place, and keep them. Leave the myid files where they are.`,
+  ];
+}
+
 export const messages = {
+  order,
+  doNotStart: "Do not start the servers yet.",
+  rescue: ({ source, withHigherEpoch }: Rescue) =>
+    `S${source} has every write that was read, but loses to the higher epoch of ${servers(withHigherEpoch)}. To keep these writes:`,
+  rescueSteps: (rescue: Rescue) => [...moveOthersAside(`S${rescue.source}`), order(rescue.order)],
+  chooseSide: ({ sid, others }: SideChoice) =>
+    `No start order keeps all writes: ${servers(others)} logged other writes than S${sid} under the same zxids. A server was probably wiped, or ran standalone. The two sides keep different data after they join, unless the leader happens to send a snapshot. ZooKeeper cannot merge them, so you must choose a side:`,
+  sideSteps: [
+    "Choose the side whose writes you want to keep (zkTxnLogToolkit.sh shows them). Its server with the highest zxid and no hole is the source server.",
+    ...moveOthersAside("the source server"),
+    "Start the source server, and only as many other voters as a quorum needs. Wait for a leader. Then start the rest.",
+  ],
+  checkLogs: (sids: readonly number[]) =>
+    `No transaction log was found for ${servers(sids)}. If a dataLogDir was left out, do not continue: pass that folder too.`,
   noQuorum: "Too few servers can start to form a quorum.",
   onlyHoles: "Do not start the servers yet: every first quorum would elect a leader with a hole in its data.",
   unread: (sids: readonly number[]) =>
@@ -37,11 +64,8 @@ export const messages = {
     `The disks do not show a safe start order, because no transaction log was found for ${servers(sids)}.`,
   unverified: (leader: number, sids: readonly number[]) =>
     `The disks do not show a safe start order: a snapshot hides whether S${leader} has the writes of ${servers(sids)}. That is normal after a server was down or behind. But if a server was wiped or ran standalone, starting can delete acknowledged writes.`,
-  conflicting: (leader: number, sids: readonly number[]) =>
-    `No start order keeps all writes: ${servers(sids)} logged other writes than S${leader} under the same zxids. A server was probably wiped, or ran standalone.`,
   onlyReadData: "The following advice covers only the zxids that were read.",
-  startedTogether: "That is the result if the servers start together.",
-  otherOrderLoses: "Another start order can lose writes that may have been acknowledged.",
+  otherOrderLoses: "Another order, or starting all servers at once, can lose writes that may have been acknowledged.",
   tooFewDisks: "To find a safe start order, pass the data directories of the other servers too.",
   anyOrder: (assumes: readonly Assumption[]) => {
     const condition = assumes.length > 0 ? `, if ${assumes.map((one) => conditions[one]).join(", and if ")}` : "";

@@ -3,6 +3,7 @@ import { list, servers } from "../../core/messages/grammar.zh-CN.ts";
 import type { ZxidRange } from "../../core/trace/format/events.ts";
 import { shortZxid } from "../../core/zxid.ts";
 import type { QuorumMessages } from "./messages.en.ts";
+import type { StartOrder } from "./start-plan.ts";
 
 const maxRanges = 4;
 
@@ -24,18 +25,41 @@ const conditions: Record<Assumption, string> = {
   "snapshots-agree": "各自快照中较早的写入彼此一致",
 };
 
+function order({ first, later }: StartOrder): string {
+  const then = later.length > 0 ? `然后再启动 ${servers(later)}。` : "";
+  return `先只启动 ${servers(first)}，等待选出领导者。${then}`;
+}
+
+function moveOthersAside(source: string): string[] {
+  return [
+    `确认所有服务器都已停止。在${source}上，把 version-2 目录（dataDir 中的；如果设置了 dataLogDir，还有其中的）复制到安全的地方。`,
+    `在除${source}以外的所有服务器上，把上述目录移到安全的地方并保留。myid 文件留在原处。`,
+  ];
+}
+
 export const messages: QuorumMessages = {
+  order,
+  doNotStart: "先不要启动服务器。",
+  rescue: ({ source, withHigherEpoch }) =>
+    `S${source} 拥有已读到的全部写入，但 ${servers(withHigherEpoch)} 的 epoch 更大，所以它无法当选。要保住这些写入：`,
+  rescueSteps: (rescue) => [...moveOthersAside(` S${rescue.source} `), order(rescue.order)],
+  chooseSide: ({ sid, others }) =>
+    `没有哪种启动顺序能保住全部写入：${servers(others)} 与 S${sid} 在相同的 zxid 下记录了不同的写入。很可能有服务器被清空过，或以单机模式运行过。除非领导者恰好发送快照，否则双方加入同一集群后数据仍然不同。ZooKeeper 无法合并它们，所以必须选择一方：`,
+  sideSteps: [
+    "选择要保留哪一方的写入（可用 zkTxnLogToolkit.sh 查看）。这一方中 zxid 最大且没有缺口的服务器就是源服务器。",
+    ...moveOthersAside("源服务器"),
+    "启动源服务器，再启动其他参与投票的服务器，刚好过半即止。等待选出领导者，然后再启动其余服务器。",
+  ],
+  checkLogs: (sids) =>
+    `没有找到 ${servers(sids)} 的事务日志。如果漏掉了 dataLogDir，请不要继续，先把该目录也一并给出。`,
   noQuorum: "能启动的服务器太少，无法过半。",
   onlyHoles: "先不要启动服务器：无论哪些服务器先过半，选出的领导者的数据都有缺口。",
   unread: (sids) => `无法确定哪台服务器的数据最新，因为读不到 ${servers(sids)} 的数据。`,
   withoutLogs: (sids) => `无法确定安全的启动顺序，因为没有找到 ${servers(sids)} 的事务日志。`,
   unverified: (leader, sids) =>
     `无法确定安全的启动顺序：部分写入只在快照里，看不出 S${leader} 是否有 ${servers(sids)} 的写入。有服务器宕机过或落后时，这很常见。但如果有服务器被清空过，或以单机模式运行过，启动就可能删掉已确认的写入。`,
-  conflicting: (leader, sids) =>
-    `没有哪种启动顺序能保住全部写入：${servers(sids)} 与 S${leader} 在相同的 zxid 下记录了不同的写入。很可能有服务器被清空过，或以单机模式运行过。`,
   onlyReadData: "以下建议只依据已读到的 zxid。",
-  startedTogether: "这是各服务器同时启动的结果。",
-  otherOrderLoses: "换一种启动顺序，就可能丢失也许已经确认过的写入。",
+  otherOrderLoses: "换一种顺序，或者同时启动所有服务器，都可能丢失也许已经确认过的写入。",
   tooFewDisks: "要找出安全的启动顺序，请同时给出其他服务器的数据目录。",
   anyOrder: (assumes) => {
     const condition = assumes.length > 0 ? `如果${assumes.map((one) => conditions[one]).join("，且")}，` : "";

@@ -50,6 +50,10 @@ export const messages = {
     `Joining a leader may not repair S${sid}. Before you start it, follow the steps that zk-elect diagnose prints for its directory.`,
   hiddenLoss:
     "A run may lose more writes than it shows: it compares zxids, and on these disks they do not prove which writes a server has.",
+  reusedZxids:
+    "Some servers logged different writes under the same zxids, and can keep different data after they join. Before you start them, follow the steps that zk-elect explain prints.",
+  equalLoadingTimes:
+    "This run assumes that all servers load their data equally fast. Real ones do not, so start them in the order that zk-elect explain prints.",
   empty: (sids: readonly number[]) =>
     `Check that ${servers(sids)} really ${pluralForm(sids, "has", "have")} no data: a renamed version-2, or a broken link to it, looks the same.`,
   noLogs: (sid: number) =>

@@ -4,12 +4,13 @@ import { traceHeader } from "../../core/simulation/trace-header.ts";
 import { sanitize } from "../../core/text/strip-control-characters.ts";
 import { supportOf } from "../../core/trace/cluster/quorum.ts";
 import { sidsOf } from "../../core/trace/lists.ts";
-import { compareData } from "./data-files/compare-data.ts";
+import { compareData, hasReusedZxids } from "./data-files/compare-data.ts";
 import { isEmpty, lacksLogs, type Startup, selectRemarks } from "./data-files/startup.ts";
-import type { DiskSet } from "./disk.ts";
+import { type DiskSet, toStoppedServers } from "./disk.ts";
 import type { DiskMessages } from "./notes.en.ts";
 import * as en from "./notes.en.ts";
 import * as zhCN from "./notes.zh-CN.ts";
+import { adviseFirstQuorum } from "./quorums.ts";
 
 export const diskMessagesOf = createMessageLookup({ en, "zh-CN": zhCN });
 
@@ -28,11 +29,19 @@ export function describeFaults({ servers }: Cluster, { disks }: DiskSet, message
 
 /** A run takes equal zxids for the same write, and assumes that a snapshot has the writes of older disks. */
 export function describeHiddenLoss({ disks }: DiskSet, messages: DiskMessages): string[] {
+  if (disks.some(({ startup }) => hasReusedZxids(startup, disks))) return [messages.hiddenLoss, messages.reusedZxids];
   const voting = disks.flatMap(({ startup }) => (startup.kind === "votes" ? [startup] : []));
   // What an empty leader loses is plain to see.
   const withData = voting.filter(({ zxid }) => zxid > 0n);
   const isComparable = withData.every((own) => voting.every((other) => compareData(own, other) === "comparable"));
   return isComparable ? [] : [messages.hiddenLoss];
+}
+
+/** Without steps, a run starts all servers at the same instant. */
+export function describeLoadingTimes(cluster: Cluster, disks: DiskSet, messages: DiskMessages): string[] {
+  if (!disks.isAsFound) return [];
+  const { worse } = adviseFirstQuorum(toStoppedServers(cluster, disks));
+  return worse.length > 0 ? [messages.equalLoadingTimes] : [];
 }
 
 /** Further holes of one server add nothing to the advice. */

@@ -37,6 +37,9 @@ export const messages: DiskMessages = {
   holeStays: (sid) =>
     `S${sid} 加入领导者后，缺口也未必能补上。启动它之前，请对它的目录运行 zk-elect diagnose，并按步骤处理。`,
   hiddenLoss: "实际丢失的写入可能比模拟显示的多：模拟只比较 zxid，而这些磁盘上的 zxid 不能证明服务器有哪些写入。",
+  reusedZxids:
+    "有些服务器在相同的 zxid 下记录了不同的写入，加入集群后数据仍可能不同。启动之前，请先按 zk-elect explain 给出的步骤处理。",
+  equalLoadingTimes: "这次模拟假定各服务器加载数据一样快。真实的服务器并非如此，请按 zk-elect explain 给出的顺序启动。",
   empty: (sids) => `请确认 ${servers(sids)} 确实没有数据：version-2 被改名，或者是失效的链接时，看起来也是这样。`,
   noLogs: (sid) => `S${sid} 有快照，但没有事务日志。如果它另有 dataLogDir，请一并给出：其中可能有更新的写入。`,
   sidFromName: (sid, directory) => `${directory} 中没有 myid 文件，服务器 ID ${sid} 取自目录名。`,

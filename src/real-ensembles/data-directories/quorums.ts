@@ -19,9 +19,16 @@ import { compareData } from "./data-files/compare-data.ts";
 import { isDamaged, lacksLogs } from "./data-files/startup.ts";
 import type { Member, StoppedServers } from "./disk.ts";
 import { type DiskServer, type Doubt, findDoubt, listDiskServers, uniteWrites } from "./disk-servers.ts";
+import { type Candidates, findRescue, findSideChoice, findStartOrder, type StartPlan } from "./start-plan.ts";
 
 export interface QuorumAdvice {
   readonly quorums: readonly FirstQuorum[];
+  /** Undefined if the order makes no difference, or if the disks show nothing that would help. */
+  readonly plan: StartPlan | undefined;
+  /** Whether every first quorum loses writes that were read. */
+  readonly alwaysLoses: boolean;
+  /** A real ensemble has at least three voters, so servers that were not given could form another quorum. */
+  readonly hasTooFewDisks: boolean;
   /** The quorum whose leader has the newest data. Undefined if there is none, or if every leader has a hole. */
   readonly best: FirstQuorum | undefined;
   /** The quorums whose leader lacks more than that of `best`. */
@@ -46,14 +53,16 @@ export interface QuorumAdvice {
   readonly downWithMore: readonly number[];
 }
 
+type Choice = Pick<QuorumAdvice, "best" | "worse" | "include" | "onlyIncluded" | "exclude">;
+
 /** Five voters have ten smallest quorums, and seven have 35. */
 export const maxListedVoters = 5;
 
 export function adviseFirstQuorum(stopped: StoppedServers): QuorumAdvice {
   const servers = listDiskServers(stopped);
-  const started = sidsOf(servers).filter((sid) => !stopped.down.includes(sid));
-  const ranked = servers
-    .filter(({ sid, role, weight }) => started.includes(sid) && role === "participant" && weight !== 0)
+  const started = servers.filter(({ sid }) => !stopped.down.includes(sid));
+  const ranked = started
+    .filter(({ role, weight }) => role === "participant" && weight !== 0)
     .sort((a, b) => (isBetterVote(voteOf(a), voteOf(b)) ? -1 : 1));
   const ensemble = { servers: stopped.members.map((member) => ({ ...member, zxid: 0n, epoch: 0, electionEpoch: 0 })) };
   const unread = findUnread(stopped);
@@ -70,15 +79,21 @@ export function adviseFirstQuorum(stopped: StoppedServers): QuorumAdvice {
   const choice = chooseServers(quorums, ranked, servers);
   const allowed = quorums.filter((quorum) => !choice.worse.includes(quorum));
   const ahead = [...(choice.best?.deletedBy ?? []), ...(choice.best?.cannotJoin ?? [])];
-  const down = servers.filter(({ sid, role }) => role === "participant" && !started.includes(sid));
+  const down = servers.filter(({ sid, role }) => role === "participant" && stopped.down.includes(sid));
   const downWithMore = sidsOf(down).filter((sid) => ahead.includes(sid));
   const leaders = ranked.filter(({ sid }) => quorums.some(({ leader }) => leader === sid));
   const isLossListed =
     servers.length === stopped.members.length &&
     servers.every(({ zxid, startup }) => zxid > 0n && !isDamaged(startup)) &&
     quorums.every(({ mayLackMore, hasHole }) => !mayLackMore && !hasHole);
+  const hasTooFewDisks = stopped.areMembersAssumed && stopped.disks.length < 3;
+  const mayAdvise = quorums.length > 0 && !hasTooFewDisks;
+  const plan = mayAdvise ? choosePlan({ cluster: ensemble, servers, started, ranked }, choice, unread) : undefined;
   return {
     quorums,
+    plan,
+    alwaysLoses: mayAdvise && (plan?.kind === "choose-side" || quorums.every(({ lacks }) => lacks.length > 0)),
+    hasTooFewDisks,
     ...choice,
     doubt: doubts.find(({ leader }) => allowed.some((quorum) => quorum.leader === leader)),
     isLossOnNoQuorum: isLossListed && !leaders.some((leader) => lacksWriteOfQuorum(ensemble, leader, servers)),
@@ -87,6 +102,16 @@ export function adviseFirstQuorum(stopped: StoppedServers): QuorumAdvice {
     withoutLogs,
     downWithMore,
   };
+}
+
+function choosePlan(candidates: Candidates, { best, worse }: Choice, unread: readonly number[]): StartPlan | undefined {
+  if (!best) return undefined;
+  const sideChoice = findSideChoice(candidates);
+  if (sideChoice) return sideChoice;
+  // A rescue would also take away the data that was not read.
+  const rescue = best.lacks.length > 0 && unread.length === 0 ? findRescue(candidates) : undefined;
+  if (rescue) return rescue;
+  return worse.length > 0 ? findStartOrder(candidates, best.leader) : undefined;
 }
 
 /** An observer that was left out is no reason for doubt, because it gets only writes that a quorum has. */
@@ -199,7 +224,7 @@ function chooseServers(
   quorums: readonly FirstQuorum[],
   ranked: readonly DiskServer[],
   servers: readonly DiskServer[],
-): Pick<QuorumAdvice, "best" | "worse" | "include" | "onlyIncluded" | "exclude"> {
+): Choice {
   const quorumOf = ({ sid }: Member) => quorums.find(({ leader }) => leader === sid);
   const [newest] = ranked
     .filter((server) => quorumOf(server)?.hasHole === false)

@@ -7,11 +7,10 @@ import { formatShellCommand } from "../../core/text/shell-quote.ts";
 import { sanitize } from "../../core/text/strip-control-characters.ts";
 import { isQuorum, supportOf } from "../../core/trace/cluster/quorum.ts";
 import type { ZxidRange } from "../../core/trace/format/events.ts";
-import { sidsOf } from "../../core/trace/lists.ts";
 import { transactionCountOf } from "../../core/zab/transaction-log.ts";
 import { shortZxid } from "../../core/zxid.ts";
 import { isEmpty, type Startup } from "./data-files/startup.ts";
-import type { Disk, DiskSet } from "./disk.ts";
+import { type Disk, type DiskSet, toStoppedServers } from "./disk.ts";
 import type { QuorumMessages } from "./messages.en.ts";
 import * as en from "./messages.en.ts";
 import * as zhCN from "./messages.zh-CN.ts";
@@ -24,14 +23,8 @@ export function toDownEnsemble(cluster: Cluster, disks: DiskSet): DownEnsemble {
   return {
     render: (input, language) => renderDisks(cluster, disks, input, language),
     summarize: (language) => summarizeDisks(cluster, disks, language),
-    quorums: () => adviseOn(cluster, disks).quorums,
+    quorums: () => adviseFirstQuorum(toStoppedServers(cluster, disks)).quorums,
   };
-}
-
-function adviseOn(cluster: Cluster, { disks, members }: DiskSet): QuorumAdvice {
-  const started = cluster.steps.flatMap(({ action }) => (action.kind === "start" ? action.sids : []));
-  const down = sidsOf(cluster.servers).filter((sid) => !started.includes(sid));
-  return adviseFirstQuorum({ members: cluster.servers, areMembersAssumed: members === "assumed", disks, down });
 }
 
 /** @param input the arguments that name the directories; undefined if they came from a pipe */
@@ -43,11 +36,12 @@ function renderDisks(
 ): Block[] {
   const messages = messagesOf(language);
   const diskMessages = diskMessagesOf(language);
-  const advice = adviseOn(cluster, disks);
+  const advice = adviseFirstQuorum(toStoppedServers(cluster, disks));
   const line = (text: string): Block => ({ kind: "line", text });
   const faults = describeFaults(cluster, disks, diskMessages);
   return [
-    ...describeAdvice(advice, disks, messages).map((text): Block => ({ kind: "line", text, tone: "strong" })),
+    ...describeAdvice(advice, messages).map((text): Block => ({ kind: "line", text, tone: "strong" })),
+    ...listSteps(advice, messages).map((text, at): Block => ({ kind: "entry", text, step: at + 1 })),
     ...faults.map((text): Block => ({ kind: "line", text, tone: "bad" })),
     line(describeMembers(cluster, disks, diskMessages)),
     toTable(
@@ -60,48 +54,68 @@ function renderDisks(
   ];
 }
 
-/** What `--brief` adds to the result of a run in which all servers start together. */
+/** The whole answer of `--brief`. It names no leader, because that depends on which servers load first. */
 function summarizeDisks(cluster: Cluster, disks: DiskSet, language: Language): string[] {
   const messages = messagesOf(language);
-  const advice = adviseOn(cluster, disks);
-  return [
-    messages.startedTogether,
-    ...describeAdvice(advice, disks, messages),
-    ...(advice.worse.length > 0 ? [messages.otherOrderLoses] : []),
-  ];
+  const advice = adviseFirstQuorum(toStoppedServers(cluster, disks));
+  const sentences = [...describeAdvice(advice, messages), ...listSteps(advice, messages)];
+  if (advice.alwaysLoses) sentences.push(messages.mayBeAcknowledged);
+  else if (advice.worse.length > 0) sentences.push(messages.otherOrderLoses);
+  return sentences;
 }
 
-function describeAdvice(advice: QuorumAdvice, { members, disks }: DiskSet, messages: QuorumMessages): string[] {
-  const { quorums, best, include, exclude, onlyIncluded, downWithMore } = advice;
+function describeAdvice(advice: QuorumAdvice, messages: QuorumMessages): string[] {
+  const { quorums, best, plan, downWithMore } = advice;
   if (quorums.length === 0) return [messages.noQuorum];
   if (!best) return [messages.onlyHoles];
-  // A real ensemble has at least three voters, so the others could form another quorum.
-  if (members === "assumed" && disks.length < 3) return [messages.tooFewDisks];
+  if (advice.hasTooFewDisks) return [messages.tooFewDisks];
+  if (plan?.kind === "choose-side")
+    return [messages.doNotStart, ...describeUnread(advice, messages), messages.chooseSide(plan)];
+  if (plan?.kind === "rescue") return [messages.doNotStart, messages.alwaysLacks(best, []), messages.rescue(plan)];
   const mayLoseWrites = quorums.some(({ mayBeAcknowledged }) => mayBeAcknowledged);
   if (!mayLoseWrites) return [messages.anyOrder(best.assumes)];
+
+  // What the best order may still lose comes before the order.
   const sentences: string[] = [];
   if (downWithMore.length > 0) sentences.push(messages.downWithMore(downWithMore));
-  if (exclude.length > 0) sentences.push(messages.exclude(exclude));
-  if (include.length > 0) {
-    const writes = onlyIncluded.map(({ first, last }): ZxidRange => [first, last]);
-    sentences.push(messages.include(include, writes));
-  }
   if (best.lacks.length > 0) sentences.push(messages.alwaysLacks(best, downWithMore));
+  if (plan) sentences.push(messages.order(plan));
+  sentences.push(...explainOrder(advice, messages));
   const doubts = describeDoubts(advice, messages);
   if (doubts.length > 0 && sentences.length > 0) doubts.push(messages.onlyReadData);
   return [...doubts, ...sentences];
 }
 
-function describeDoubts({ unread, withoutLogs, doubt }: QuorumAdvice, messages: QuorumMessages): string[] {
+function explainOrder({ include, exclude, onlyIncluded }: QuorumAdvice, messages: QuorumMessages): string[] {
   const sentences: string[] = [];
-  if (unread.length > 0) sentences.push(messages.unread(unread));
-  if (withoutLogs.length > 0) sentences.push(messages.withoutLogs(withoutLogs));
-  if (!doubt) return sentences;
-  const { leader, conflicting, unverified } = doubt;
-  if (conflicting.length > 0) sentences.push(messages.conflicting(leader, conflicting));
-  // One reason is enough to call no order safe.
-  if (sentences.length === 0) sentences.push(messages.unverified(leader, unverified));
+  if (exclude.length > 0) sentences.push(messages.exclude(exclude));
+  if (include.length > 0) {
+    const writes = onlyIncluded.map(({ first, last }): ZxidRange => [first, last]);
+    sentences.push(messages.include(include, writes));
+  }
   return sentences;
+}
+
+function describeUnread({ unread }: QuorumAdvice, messages: QuorumMessages): string[] {
+  return unread.length > 0 ? [messages.unread(unread)] : [];
+}
+
+function describeDoubts(advice: QuorumAdvice, messages: QuorumMessages): string[] {
+  const { withoutLogs, doubt } = advice;
+  const sentences = describeUnread(advice, messages);
+  if (withoutLogs.length > 0) sentences.push(messages.withoutLogs(withoutLogs));
+  // One reason is enough to call no order safe.
+  if (doubt && sentences.length === 0) sentences.push(messages.unverified(doubt.leader, doubt.unverified));
+  return sentences;
+}
+
+/** The steps that make one server the source of all data. */
+function listSteps({ plan, withoutLogs }: QuorumAdvice, messages: QuorumMessages): string[] {
+  if (!plan || plan.kind === "order") return [];
+  const steps = withoutLogs.length > 0 ? [messages.checkLogs(withoutLogs)] : [];
+  if (plan.kind === "rescue") steps.push(...messages.rescueSteps(plan));
+  else steps.push(...messages.sideSteps);
+  return steps;
 }
 
 function describeDisk({ sid, directory, startup }: Disk, messages: QuorumMessages): string[] {

@@ -98,13 +98,27 @@ describe.each(truth.filter(({ start }) => start !== "alone"))("real ensemble $in
 
 describe("explain", () => {
   test.each([
-    ["a", "S1 must be in the first quorum: only S1 has the writes 1:8 to 1:15."],
-    ["c", "No leader has everything: even S3 lacks the writes 1:8"],
-    ["i", "S3 must not be in the first quorum: it would win with worse data than others have. S3 has a hole"],
-    ["i/zk1 i/zk2 b/zk3", "No start order keeps all writes: S3 logged other writes than S2 under the same zxids."],
+    [
+      "a",
+      "Start only S1 and S3. Wait for a leader. Then start S2. S1 must be in the first quorum: only S1 has the writes 1:8 to 1:15.",
+    ],
+    ["h", "Start only S1 and S2. Wait for a leader. Then start S3."],
+    ["e", "No leader has everything: even S2 lacks the writes 1:8 to 1:10. Start only S1, S2 and S5. Wait"],
+    ["c", "Do not start the servers yet. No leader has everything: even S3 lacks the writes 1:8"],
+    [
+      "i",
+      "Start only S1 and S2. Wait for a leader. S3 must not be in the first quorum: it would win with worse data than others have. S3 has a hole",
+    ],
+    [
+      "i/zk1 i/zk2 b/zk3",
+      "Do not start the servers yet. No start order keeps all writes: S3 logged other writes than S2 under the same zxids.",
+    ],
     ["observers", "The servers can start in any order: every first quorum"],
     ["two-wiped", "The disks do not show a safe start order: a snapshot hides whether S3 has the writes of S1."],
-    ["cut-snapshot", "S3 must not be in the first quorum"],
+    [
+      "cut-snapshot",
+      "No leader has everything: even S2 lacks the writes 1:9 to 1:12. Start only S1 and S2. Wait for a leader. S3 must not",
+    ],
     ["a/zk1 a/zk3", "To find a safe start order, pass the data directories of the other servers too."],
     [
       "a --down 1",
@@ -202,7 +216,9 @@ describe("explain", () => {
   test("a server that lacks the end of an epoch has a hole, which only the other disks show", async () => {
     const whole: Parameters<typeof ensembleWith>[0] = [0n, [1, 1, 9], [2, 1, 3]];
     const folder = ensembleWith(whole, whole, [0n, [1, 1, 5], [2, 1, 3]]);
-    expect(await textOf(folder, "explain .")).toMatch(/^S3 must not be in the first quorum/);
+    expect(await textOf(folder, "explain .")).toMatch(
+      /^Start only S1 and S2\. Wait for a leader\. .*S3 must not be in/,
+    );
   });
 
   test.each([
@@ -223,7 +239,7 @@ describe("explain", () => {
     const folder = folderWith({ a: "a" });
     rmSync(join(folder, "a/zk1/version-2/log.100000001"));
     expect(await textOf(folder, "explain a")).toContain(
-      "for S1. The following advice covers only the zxids that were read. S3 must be in the first quorum: only S3 has the writes 1:1 to 1:7.",
+      "for S1. The following advice covers only the zxids that were read. Start only S1 and S3. Wait for a leader. Then start S2. S3 must be in the first quorum: only S3 has the writes 1:1 to 1:7.",
     );
   });
 
@@ -248,17 +264,77 @@ describe("explain", () => {
     expect(await textOf(folder, "explain b")).toContain("Check that S2 really has no data");
   });
 
-  test("--brief says in its one line which start order loses writes", async () => {
+  test("--brief gives the start order in one line, and not the leader of a simulated run", async () => {
     const { out } = await runAt(disks, "explain a --brief");
-    expect(out).toMatch(/^S1 leads: .* S1 must be in the first quorum: .* may have been acknowledged\.\n$/);
+    expect(out).toMatch(/^Start only S1 and S3\. .* starting all servers at once, can lose .* acknowledged\.\n$/);
+    expect(out).not.toContain("leads");
     expect(await textOf(disks, "explain observers --brief")).not.toContain("acknowledged");
     expect(await textOf(disks, "explain a --start 2+3,1 --brief")).toMatch(/^8 writes are lost that may .* S3 leads/);
+  });
+
+  test("a run in which the start order matters says that it assumes equal loading times", async () => {
+    const note = "assumes that all servers load their data equally fast";
+    for (const line of ["simulate a", "explain a --full", "explain a --json"]) {
+      expect((await runAt(disks, line)).err).toContain(note);
+    }
+    for (const line of ["simulate observers", "simulate a --start 1+2,3", "explain a --brief"]) {
+      expect((await runAt(disks, line)).err).not.toContain(note);
+    }
+  });
+
+  test("with weights, the first servers have no quorum without the one that has the data", async () => {
+    const weights = "group.1=1:2:3\nweight.1=1\nweight.2=1\nweight.3=";
+    const explainWith = (weight: number) =>
+      textOf(folderWith({ h: "h" }, { "zoo.cfg": `${zooCfg(1, 2, 3)}${weights}${weight}` }), "explain .");
+    expect(await explainWith(2)).toMatch(/^Start only S1 and S3\. Wait for a leader\. Then start S2\./);
+    expect(await explainWith(5)).not.toContain("Start only");
+  });
+
+  test.each(["", "--brief"])("stale servers with a higher epoch are moved aside (%s)", async (flag) => {
+    expect(await textOf(disks, `explain higher-epoch ${flag}`)).toMatch(
+      /^Do not start .* S2 has every write .* higher epoch of S1 and S3\..* other than S2, move .* Start only S1 and S2\. Wait for a leader\. Then start S3\./,
+    );
+  });
+
+  test("no rescue moves data aside that was not read", async () => {
+    const folder = folderWith({ c: "c" }, { "c/zk1/version-2/currentEpoch": "x" });
+    for (const text of [await textOf(folder, "explain c"), await textOf(disks, "explain c --servers 4")]) {
+      expect(text).toMatch(/^It is unknown which server has the newest data/);
+      expect(text).not.toContain("safe place");
+    }
+  });
+
+  test("a rescue begins by asking for the logs that may have been left out", async () => {
+    const folder = ensembleWith([0n, [1, 1, 15]], [0n], [0n]);
+    for (const sid of [2, 3]) {
+      for (const name of ["currentEpoch", "acceptedEpoch"])
+        writeFileSync(join(folder, `zk${sid}/version-2`, name), "2");
+    }
+    expect(await textOf(folder, "explain .")).toContain(
+      "1. No transaction log was found for S2 and S3. If a dataLogDir was left out, do not continue",
+    );
+  });
+
+  test("sides that reused zxids are said to stay different, and the user chooses one", async () => {
+    const text = await textOf(disks, "explain reused-zxids");
+    expect(text).toMatch(/^Do not start .* keep different data after they join.* must choose a side: 1\. Choose/);
+    expect(text).not.toContain("Start only");
+  });
+
+  test.each([
+    "simulate",
+    "explain",
+  ])("%s does not say that a server with reused zxids got what it lacked", async (command) => {
+    const { out, err } = await runAt(disks, `-q ${command} reused-zxids --start 2+3,1`);
+    expect(out).not.toContain("lacked");
+    expect(err).toContain("can keep different data after they join");
+    expect(await textOf(disks, `${command} a --start 1+2,3`)).toContain("S2 lacked");
   });
 
   test("a large ensemble gets one row per possible leader", async () => {
     const folder = ensembleWith(...[9, 9, 8, 8, 8, 8, 8].map((last): [bigint, [1, 1, number]] => [0n, [1, 1, last]]));
     expect(await textOf(folder, "explain .")).toMatch(
-      /^S1 or S2 must be in the first quorum: only they have the write 1:9/,
+      /^Start only S1 to S4\. Wait for a leader\. Then start S5, S6 and S7\. S1 or S2 must be in the first quorum: only they have the write 1:9/,
     );
     expect(await quorumsOf(folder, ".")).toMatchObject([{ leader: 2 }, { leader: 1 }, { leader: 7 }, { leader: 6 }]);
   });
@@ -269,7 +345,7 @@ describe("explain", () => {
     const { out, err } = await runAt(folder, "explain a");
     expect(out).not.toContain("first quorum");
     const [, command = ""] = /instead: zk-elect (.*)/.exec(err) ?? [];
-    expect(await textOf(folder, command)).toMatch(/^S1 must be in the first quorum.* 3 voters/);
+    expect(await textOf(folder, command)).toMatch(/^Start only S1 and S3.* 3 voters/);
   });
 });
 
@@ -347,7 +423,9 @@ describe("layouts", () => {
   slowTest("reads a compressed archive of logs with their real padding", { timeout: 120_000 }, async () => {
     const folder = folderWith({ i: "i" });
     execFileSync("sh", ["-c", "truncate -s 64M i/*/version-2/log.* && tar czf i.tgz i"], { cwd: folder });
-    expect(await textOf(folder, "explain i.tgz")).toMatch(/^S3 must not be in the first quorum/);
+    expect(await textOf(folder, "explain i.tgz")).toMatch(
+      /^Start only S1 and S2\. Wait for a leader\. .*S3 must not be in/,
+    );
   });
 
   test("a zoo.cfg gives the members, and a member without a directory is down", async () => {

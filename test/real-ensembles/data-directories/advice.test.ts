@@ -4,6 +4,7 @@ import { join } from "node:path";
 import fc from "fast-check";
 import { afterAll, expect, test } from "vitest";
 import type { FirstQuorum } from "../../../src/core/down-ensemble.ts";
+import type { Finding } from "../../../src/real-ensembles/diagnose/model/finding.ts";
 import { runIn } from "../../cli/fake-io.ts";
 import { property } from "../../support/property-runs.ts";
 import { isQuickTier, sampleRuns } from "../../support/tiers.ts";
@@ -83,8 +84,36 @@ function findAdvisedQuorums(text: string, quorums: readonly FirstQuorum[]): (rea
     .filter((sids) => !sids.some((sid) => exclude.includes(sid)));
 }
 
+/** Returns the kind of plan, if the text has one that names no loss or doubt. */
+function expectPlanToKeepWrites(
+  servers: readonly Server[],
+  text: string,
+  notes: string,
+): "order" | "rescue" | undefined {
+  const first = sidsIn(/Start only (.*?)\./.exec(text)?.[1]?.replace(/S(\d) to S(\d)/, spellOutRange));
+  if (first.length === 0) {
+    // Only a server with a hole can stand in the way of an order.
+    if (text.includes("be in the first quorum")) expect(notes).toContain("hole");
+    return undefined;
+  }
+  // Whichever server loads first, there is no quorum until all of them are up.
+  expect(first.length).toBe((servers.length + 1) / 2);
+  const [source] = sidsIn(/other than (S\d), move/.exec(text)?.[1]);
+  const hasCaveat =
+    source === undefined ? /covers only|leader has everything/.test(text) : text.includes("do not continue");
+  if (hasCaveat) return undefined;
+  if (source !== undefined) expect(first).toContain(source);
+  expect(findLostWrites(servers, source === undefined ? first : [source], true), text).toEqual([]);
+  return source === undefined ? "order" : "rescue";
+}
+
+function spellOutRange(_: string, from: string, to: string): string {
+  return Array.from({ length: Number(to) - Number(from) + 1 }, (_, at) => `S${Number(from) + at}`).join();
+}
+
 test("a start order that is said to keep all writes does keep them", property, async () => {
   const seen = { json: 0, table: 0, text: 0, brief: 0, losses: 0 };
+  const plans = { order: 0, rescue: 0, warning: 0 };
   const check = async ({ size, events, logsLeftOut }: typeof stories extends fc.Arbitrary<infer T> ? T : never) => {
     const ensemble = new Ensemble(size);
     for (const event of events) ensemble.apply(event);
@@ -114,8 +143,18 @@ test("a start order that is said to keep all writes does keep them", property, a
       const snapshotsAgree = !texts[format].includes("in any order") || texts[format].includes("in their snapshots");
       for (const sids of findAdvisedQuorums(texts[format], quorums)) expectNoLoss(format, sids, snapshotsAgree);
     }
+    const plan = expectPlanToKeepWrites(servers, texts.brief, markdown);
+    if (plan) plans[plan]++;
+
+    const { findings } = JSON.parse((await runIn(folder, ["diagnose", ".", "--json"])).out);
+    const problems: string[] = findings.flatMap(({ kind, severity }: Finding) => (severity === "note" ? [] : kind));
+    const alwaysLoses = /leader has everything|No start order keeps/.test(texts.brief);
+    if (alwaysLoses) plans.warning++;
+    if (!texts.brief.includes("a leader with a hole"))
+      expect(problems.includes("newest-data"), texts.brief).toBe(alwaysLoses);
     expect(markdown + texts.brief).not.toMatch(/no client/i);
   };
   await fc.assert(fc.asyncProperty(stories, check), sampleRuns(300));
   if (!isQuickTier) expect(Math.min(...Object.values(seen)), JSON.stringify(seen)).toBeGreaterThan(100);
+  if (!isQuickTier) expect(Math.min(...Object.values(plans)), JSON.stringify(plans)).toBeGreaterThan(0);
 });

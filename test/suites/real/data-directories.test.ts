@@ -1,8 +1,15 @@
 // Real servers write data directories. What zk-elect predicts from these must happen when the servers start again.
-import { readdirSync } from "node:fs";
+import { readdirSync, renameSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { makeZxid } from "../../../src/core/zxid.ts";
+import {
+  buildCreateRequest,
+  buildListRequests,
+  parseStrings,
+  type Reply,
+} from "../../../src/real-ensembles/lab/jute.ts";
+import { Session } from "../../../src/real-ensembles/lab/node/client.ts";
 import { runIn } from "../../cli/fake-io.ts";
 import { Deployment, zxidOfFile } from "./procedures/deployment.ts";
 import { Client } from "./zookeeper-client.ts";
@@ -113,4 +120,106 @@ test.each([
   await deployment.serve([2, 3]);
   await deployment.serve();
   expect(await deployment.readTree(3)).toEqual(recent);
+});
+
+/** Sends all requests at once, which is much faster than `Client`. */
+async function send(deployment: Deployment, sid: number, requests: readonly Uint8Array[]): Promise<Reply[]> {
+  const session = new Session(deployment.ensemble.server(sid).ports.client, requests);
+  await deployment.ensemble.waitFor(`the answers of S${sid}`, () => session.isAnswered);
+  session.close();
+  return session.replies;
+}
+
+const sidsIn = (text = "") => [...text.matchAll(/S(\d)/g)].map(([, sid]) => Number(sid));
+
+/** Starts each group of servers at once, as a user would. */
+async function followStartOrder(deployment: Deployment, text: string): Promise<void> {
+  const [, first, later] = /Start only (.*?)\. Wait for a leader\. Then start (.*?)\./.exec(text) ?? [];
+  expect([...sidsIn(first), ...sidsIn(later)].sort(), text).toEqual(deployment.sids);
+  await deployment.serve(sidsIn(first));
+  await deployment.serve(sidsIn(later));
+}
+
+test("the printed start order keeps 50,000 znodes that one server has, although two empty ones load faster", async () => {
+  const deployment = await Deployment.create(3);
+  await deployment.serve([1, 2]);
+  const names = Array.from({ length: 50_000 }, (_, index) => `n${index}`);
+  const batch = 5000;
+  for (let at = 0; at < names.length; at += batch) {
+    const replies = await send(deployment, 2, names.slice(at, at + batch).map(buildCreateRequest));
+    expect(replies.filter(({ isOk }) => !isOk)).toEqual([]);
+  }
+  await deployment.stop();
+  deployment.removeData([1]);
+
+  const text = await runOnDisks(deployment, "explain", ["--brief"]);
+  expect(text).toMatch(/^Start only /);
+  await followStartOrder(deployment, text);
+  for (const sid of deployment.sids) {
+    const [, children] = await send(deployment, sid, buildListRequests());
+    const found = new Set(children && parseStrings(children.body));
+    expect(names.filter((name) => !found.has(name)).length, `znodes missing on S${sid}`).toBe(0);
+  }
+});
+
+/** Does what the steps say, for the server that they name or that the user has chosen. */
+function moveOthersAside(deployment: Deployment, source: number): void {
+  for (const folder of deployment.except(source).flatMap((sid) => deployment.dataFolders(sid))) {
+    renameSync(folder, join(deployment.createFolder(), "version-2"));
+  }
+}
+
+test.each([
+  "stale",
+  "empty",
+])("the printed rescue keeps the writes that two %s servers with a higher epoch lack", async (state) => {
+  const deployment = await Deployment.create(3);
+  await deployment.serve([1, 2]);
+  const old = await deployment.write(2, "old");
+  const backup = deployment.copyData(1);
+  const recent = await deployment.write(2, "recent", 9);
+  await deployment.stop();
+  deployment.removeData([1]);
+  if (state === "stale") deployment.replaceData(1, backup);
+  // Empty servers begin again with epoch 1.
+  for (let count = state === "stale" ? 1 : 2; count > 0; count--) {
+    await deployment.serve([1, 3]);
+    await deployment.stop();
+  }
+
+  const { findings } = JSON.parse(await runOnDisks(deployment, "diagnose"));
+  expect(findings).toContainEqual(expect.objectContaining({ kind: "newest-data", severity: "warning" }));
+  const text = await runOnDisks(deployment, "explain", ["--brief"]);
+  expect(text).toMatch(
+    /^Do not start the servers yet\..* On all servers other than S2, move those folders to a safe place/,
+  );
+  moveOthersAside(deployment, 2);
+  await followStartOrder(deployment, text);
+  for (const sid of deployment.sids) expect(await deployment.readTree(sid)).toEqual({ ...old, ...recent });
+});
+
+test("sides that reused zxids stay different after joining, and the printed steps give all servers the chosen side", async () => {
+  const deployment = await Deployment.create(3);
+  await deployment.serve([1, 2]);
+  const chosen = await deployment.write(2, "chosen");
+  await deployment.stop();
+  deployment.removeData([1]);
+  await deployment.serve([1, 3]);
+  await deployment.write(3, "other", 6);
+  await deployment.stop([1]);
+  const before = deployment.copyData(2);
+  const text = await runOnDisks(deployment, "explain", ["--brief"]);
+  expect(text).toMatch(/keep different data after they join.* must choose a side/);
+  await deployment.serve([2, 3]);
+  expect(await deployment.readTree(2)).not.toEqual(await deployment.readTree(3));
+  await deployment.stop();
+  deployment.replaceData(2, before);
+
+  expect(text).toMatch(
+    /other than the source server, move .* Start the source server, and only as many other voters as a quorum needs\. Wait/,
+  );
+  moveOthersAside(deployment, 2);
+  await deployment.serve([2, 3]);
+  await deployment.serve();
+  for (const sid of deployment.sids) expect(await deployment.readTree(sid)).toEqual(chosen);
 });

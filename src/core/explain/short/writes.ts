@@ -1,6 +1,7 @@
 /** The effect of a run on the servers' data. */
 
 import type { LostWriteCounts } from "../../messages/election-table.en.ts";
+import { mayStayDifferent } from "../../rounds/initial-zxids.ts";
 import type { WriteOutcome } from "../../rounds/write-outcomes.ts";
 import { countWrites, mergeRanges, toValidRanges } from "../../rounds/zxid-set.ts";
 import type { Timeline } from "../../timeline/timeline.ts";
@@ -197,7 +198,8 @@ const maxCatchUps = 2;
 
 function findCatchUps(syncs: readonly Sync[], view: ZooKeeperView): WriteStatement[] {
   const receivedIn = ({ event }: Sync) => toValidRanges(event.detail.received);
-  const saved = syncs.filter((sync) => receivedIn(sync).length > 0 && isSaved(sync, view));
+  const catchesUp = ({ event }: Sync) => !mayStayDifferent(view.trace.header.cluster, event.sid, event.detail.mode);
+  const saved = syncs.filter((sync) => receivedIn(sync).length > 0 && catchesUp(sync) && isSaved(sync, view));
   return groupByStep(saved, view, () => "").flatMap((all): WriteStatement[] => {
     const { leader } = all[0].event.detail;
     const groups = groupByStep(all, view, ({ mode, received }) => `${mode === "SNAP"} ${received}`);

@@ -104,7 +104,7 @@ export interface TraceServer {
   readonly snapshot?: bigint;
   /** All transactions of the server, if the scenario lists them as ranges. */
   readonly history?: readonly ZxidRange[];
-  /** Set if the server's disk may have lost transactions. */
+  /** Set if the server's disk may have lost transactions, or has other ones than another server under the same zxids. */
   readonly damaged?: true;
   readonly role: "participant" | "observer";
   readonly weight?: number;

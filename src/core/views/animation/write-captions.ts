@@ -1,6 +1,7 @@
 import { mayBeAcknowledged } from "../../explain/lost-writes.ts";
 import { reportTransactions } from "../../explain/short/writes.ts";
 import type { WriteList } from "../../messages/election-table.en.ts";
+import { mayStayDifferent } from "../../rounds/initial-zxids.ts";
 import { toZxidRange } from "../../rounds/write-ledger.ts";
 import { mergeRanges, ZxidSet } from "../../rounds/zxid-set.ts";
 import type { ZxidRange } from "../../trace/format/events.ts";
@@ -38,7 +39,10 @@ export function describeLogChange(change: LogChange, sids: readonly number[], co
     case "crash":
       return [animationMessages.unsaved(sids, removed)];
     case "sync": {
-      if (removed.count === 0) return [messages.sends(leader, sids, added, mode === "SNAP")];
+      if (removed.count === 0) {
+        const caughtUp = sids.filter((sid) => !mayStayDifferent(context.view.trace.header.cluster, sid, mode));
+        return caughtUp.length > 0 ? [messages.sends(leader, caughtUp, added, mode === "SNAP")] : [];
+      }
       const action =
         added.count > 0
           ? animationMessages.replaced(leader, sids, added, removed)

@@ -3,7 +3,7 @@
  * that the leader puts into each transaction tells such writes apart.
  */
 
-import type { Voting } from "./startup.ts";
+import type { Startup, Voting } from "./startup.ts";
 
 /**
  * - `comparable`: the zxids show which writes of the other server are missing. This assumes that two servers that
@@ -23,6 +23,11 @@ export function compareData(own: Voting, other: Voting): Comparison {
   const ownSnapshot = own.snapshot?.zxid ?? 0n;
   const mayBeInOwnSnapshot = other.logged.some(({ first, last }) => last > shared && first <= ownSnapshot);
   return ownSnapshot > shared && mayBeInOwnSnapshot ? "unverified" : "comparable";
+}
+
+export function hasReusedZxids(own: Startup, all: readonly { readonly startup: Startup }[]): boolean {
+  if (own.kind !== "votes") return false;
+  return all.some(({ startup }) => startup.kind === "votes" && compareData(own, startup) === "conflicting");
 }
 
 /** Returns 0 if the servers logged no write in common. */

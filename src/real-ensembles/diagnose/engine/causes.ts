@@ -28,6 +28,8 @@ export function separateCausesFromEffects(
 
 /** A problem that is over does not explain one that lasts. It does explain a warning or a loop from its own time. */
 function mayCause(cause: Finding, effect: Finding): boolean {
+  // This warning is about the next start.
+  if (cause.kind === "newest-data") return false;
   if (!cause.past || effect.past) return true;
   const mayBeOver = effect.severity !== "error" || effect.kind === "repeated-elections";
   return mayBeOver && (effect.last?.ms ?? Number.POSITIVE_INFINITY) <= (cause.last?.ms ?? 0) + graceMs;

@@ -60,7 +60,7 @@ const minRepeats = 3;
 /** A loop has ended if the log goes on for this many of its periods, and at least for `graceMs`. */
 const quietPeriods = 3;
 
-/** These say that a server keeps failing, but not why. */
+/** These do not say why a server keeps failing. */
 const loopSymptoms: ReadonlySet<Kind> = new Set([
   "repeated-elections",
   "never-synchronised",
@@ -70,6 +70,7 @@ const loopSymptoms: ReadonlySet<Kind> = new Set([
   "quorum-lost",
   "unreachable",
   "server-down",
+  "newest-data",
 ]);
 
 function findExceptionLoops({ logs }: Facts, others: readonly Finding[]): FindingOf<"unknown-error">[] {

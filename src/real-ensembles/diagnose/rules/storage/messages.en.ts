@@ -144,8 +144,8 @@ export const messages = {
       advice`${finding.dataAdvice?.action === "replace" ? "If the ensemble is down, start only the other servers for now. " : ""}${repairData(names, finding)}`,
   },
   "newest-data": {
-    what: ({ sids, directories, zxid, incomplete }, names) =>
-      `Of the ${incomplete.length > 0 ? "usable " : ""}data that was read, the newest is ${sids.length > 0 ? `on ${names.of(sids)}` : `in ${list(directories)}`}, up to zxid ${zxid}.`,
+    what: ({ severity, sids, directories, zxid, incomplete }, names) =>
+      `${severity === "warning" ? "Every start order of these data directories loses writes that may have been acknowledged. " : ""}Of the ${incomplete.length > 0 ? "usable " : ""}data that was read, the newest is ${sids.length > 0 ? `on ${names.of(sids)}` : `in ${list(directories)}`}, up to zxid ${zxid}.`,
     effect: ({ incomplete, diverged, withoutData }) =>
       [
         "If the ensemble is down, the first quorum that starts decides which data survives.",
@@ -153,8 +153,8 @@ export const messages = {
         ...(diverged.length > 0 ? [`The newest data may lack older writes that are in ${list(diverged)}.`] : []),
         ...(withoutData.length > 0 ? [`No data was read from ${list(withoutData)}.`] : []),
       ].join(" "),
-    fix: ({ inputs }) =>
-      `Before you start a stopped ensemble, see which servers must start first:\n${formatShellCommand(["explain", ...inputs])}`,
+    fix: ({ severity, inputs }) =>
+      `${severity === "warning" ? "Do not start a stopped ensemble yet. See which writes are lost, and whether you can keep them" : "Before you start a stopped ensemble, see which servers must start first"}:\n${formatShellCommand(["explain", ...inputs])}`,
   },
   "data-caveat": {
     what: ({ sids, caveat }, names) =>

@@ -97,8 +97,8 @@ export const messages = {
       advice`${finding.dataAdvice?.action === "replace" ? "如果集群已经停机，暂时只启动其他服务器。" : ""}${repairData(names, finding)}`,
   },
   "newest-data": {
-    what: ({ sids, directories, zxid, incomplete }, names) =>
-      `在已读取的${incomplete.length > 0 ? "可用" : ""}数据中，最新的在${sids.length > 0 ? `${names.affected(sids)}上` : ` ${list(directories)} 中`}，直到 zxid ${zxid}。`,
+    what: ({ severity, sids, directories, zxid, incomplete }, names) =>
+      `${severity === "warning" ? "这些数据目录无论按什么顺序启动，都会丢失也许已经确认过的写入。" : ""}在已读取的${incomplete.length > 0 ? "可用" : ""}数据中，最新的在${sids.length > 0 ? `${names.affected(sids)}上` : ` ${list(directories)} 中`}，直到 zxid ${zxid}。`,
     effect: ({ incomplete, diverged, withoutData }) =>
       [
         "如果集群已经停机，最先过半的那些服务器决定哪份数据留下来。",
@@ -106,8 +106,8 @@ export const messages = {
         diverged.length > 0 ? `最新的数据可能缺少 ${list(diverged)} 中较早的写入。` : "",
         withoutData.length > 0 ? `${list(withoutData)} 中没有读到数据。` : "",
       ].join(""),
-    fix: ({ inputs }) =>
-      `启动已停机的集群之前，先查看哪些服务器必须先启动：\n${formatShellCommand(["explain", ...inputs])}`,
+    fix: ({ severity, inputs }) =>
+      `${severity === "warning" ? "先不要启动已停机的集群。查看哪些写入会丢失，以及能否保住" : "启动已停机的集群之前，先查看哪些服务器必须先启动"}：\n${formatShellCommand(["explain", ...inputs])}`,
   },
   "data-caveat": {
     what: ({ sids, caveat }, names) =>

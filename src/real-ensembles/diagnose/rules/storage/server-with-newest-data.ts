@@ -2,6 +2,7 @@ import { counterOf, hexZxid } from "../../../../core/zxid.ts";
 import { compareData } from "../../../data-directories/data-files/compare-data.ts";
 import { lacksLogs, type Voting } from "../../../data-directories/data-files/startup.ts";
 import {
+  adviseOnDisks,
   citeFile,
   listDirectories,
   listMyidsWithoutData,
@@ -13,8 +14,9 @@ import type { FindingOf } from "../../model/finding.ts";
 
 export const newestDataRule: Rule<"newest-data"> = {
   kind: "newest-data",
-  summary: "Of several data directories, this server's has the highest zxid and no hole.",
-  severities: ["note"],
+  summary:
+    "Of several data directories, this server's has the highest zxid and no hole. A warning if every start order loses writes.",
+  severities: ["warning", "note"],
   needs: ["data files"],
   basis: "observed",
   check: findNewestData,
@@ -30,8 +32,10 @@ function findNewestData(facts: Facts): FindingOf<"newest-data">[] {
     startup.kind === "votes" && startup.holes.length === 0 ? [{ ...directory, startup }] : [],
   );
   const zxid = sound.reduce((highest, { startup }) => (startup.zxid > highest ? startup.zxid : highest), 0n);
+  const alwaysLoses = adviseOnDisks(facts)?.alwaysLoses;
   // Snapshots alone do not show which server wrote last.
-  if (zxid === 0n || (sound.length > 1 && sound.every(({ startup }) => lacksLogs(startup)))) return [];
+  const hasOnlySnapshots = sound.length > 1 && sound.every(({ startup }) => lacksLogs(startup));
+  if (zxid === 0n || (hasOnlySnapshots && !alwaysLoses)) return [];
   const highest = sound.filter(({ startup }) => startup.zxid === zxid);
   const whole = highest.filter((one) => !highest.some((other) => lacksWritesOf(one.startup, other.startup)));
   const newest = whole.length > 0 ? whole : highest;
@@ -40,7 +44,7 @@ function findNewestData(facts: Facts): FindingOf<"newest-data">[] {
   const evidence = newest.map(({ startup, path }) => citeFile(startup.lastFile ?? path, facts));
   const newestSids = newest.every((one) => one.sids.length > 0) ? newest.flatMap((one) => one.sids) : [];
   return [
-    findingFromFiles("note", newestSids, evidence, {
+    findingFromFiles(alwaysLoses ? "warning" : "note", newestSids, evidence, {
       kind: "newest-data",
       zxid: hexZxid(zxid),
       directories: newest.map(({ path }) => path),

@@ -84,7 +84,7 @@ testRule("newest-data", {
     {
       name: "a server with a lower zxid has writes that the newest lacks",
       files: filesOf("e/zk1", "e/zk2", "e/zk5"),
-      finding: { severity: "note", sids: [2], diverged: ["e/zk5"] },
+      finding: { severity: "warning", sids: [2], diverged: ["e/zk5"] },
     },
     {
       name: "the newest snapshot is from a later epoch, and may be that of an empty server",
@@ -95,6 +95,11 @@ testRule("newest-data", {
       name: "another server has the same zxid, but lacks the end of an epoch",
       files: { ...serverWith(1, 0n, 9), ...serverWith(2, 0n, 5) },
       finding: { severity: "note", sids: [1], diverged: [] },
+    },
+    {
+      name: "every start order loses the newest writes",
+      files: filesOf("c/zk1", "c/zk2", "c/zk3"),
+      finding: { severity: "warning", sids: [2] },
     },
     {
       name: "the ids are unknown",
@@ -147,6 +152,34 @@ test.each(truth.filter(({ start }) => start === "alone"))("$input, on which a re
   const kinds = row.real === "refuses" ? ["database"] : [];
   if (["one/log-gap", "one/snap-sync-bit-flip"].includes(row.input)) kinds.push("data-hole");
   expect(await findProblems(row.input)).toEqual({ code: kinds.length > 0 ? 1 : 4, err: "", kinds });
+});
+
+test.each([
+  "c",
+  "e",
+  "higher-epoch",
+  "reused-zxids",
+])("every start order of %s loses writes, which is a problem", async (input) => {
+  expect(await findProblems(input)).toEqual({ code: 1, err: "", kinds: ["newest-data"] });
+});
+
+test.each([
+  "a",
+  "b",
+  "observers",
+  "two-wiped",
+  "c/zk1 c/zk2",
+])("%s does not show that every order loses writes", async (input) => {
+  expect(await findProblems(...input.split(" "))).toEqual({ code: 4, err: "", kinds: [] });
+});
+
+test("the warning about the next start hides no other problem", async () => {
+  const mntr = "zk_version\t3.8.0\nzk_server_state\tleader\nzk_synced_followers\t1\nzk_quorum_size\t3\n";
+  const kindsOf = async (files: Files) => (await diagnoseFiles(files)).findings.map(({ kind }) => kind);
+  const alone = await kindsOf({ "mntr.txt": mntr });
+  expect(alone).not.toEqual([]);
+  const withDisks = await kindsOf({ ...filesOf("c/zk1", "c/zk2", "c/zk3"), "mntr.txt": mntr });
+  expect(withDisks.toSorted()).toEqual([...alone, "newest-data"].sort());
 });
 
 async function findSuggestion(folder: string, ...paths: string[]): Promise<string[]> {

@@ -1,0 +1,97 @@
+/** What the user should do with an ensemble that is down, if simply starting it can lose writes. */
+
+import { isQuorum, supportOf } from "../../core/trace/cluster/quorum.ts";
+import type { TraceCluster } from "../../core/trace/format/events.ts";
+import { sidsOf, sortUnique } from "../../core/trace/lists.ts";
+import { subtractLog } from "../../core/zab/transaction-log.ts";
+import { lacksLogs } from "./data-files/startup.ts";
+import { type DiskServer, findDoubt, uniteWrites } from "./disk-servers.ts";
+
+/**
+ * Servers that start together form a quorum in the order in which they load their data, and an empty server loads
+ * fastest. So `first` has no quorum without the wanted leader.
+ */
+export interface StartOrder {
+  readonly kind: "order";
+  readonly first: readonly number[];
+  /** These start once there is a leader. */
+  readonly later: readonly number[];
+}
+
+/** `source` has every write, but can lead only if all other servers start without their data. */
+export interface Rescue {
+  readonly kind: "rescue";
+  readonly source: number;
+  readonly withHigherEpoch: readonly number[];
+  readonly order: StartOrder;
+}
+
+/** `others` have other writes than `sid` under the same zxids. Only the user knows which data to keep. */
+export interface SideChoice {
+  readonly kind: "choose-side";
+  readonly sid: number;
+  readonly others: readonly number[];
+}
+
+export type StartPlan = StartOrder | Rescue | SideChoice;
+
+export interface Candidates {
+  readonly cluster: TraceCluster;
+  /** All members that can start. */
+  readonly servers: readonly DiskServer[];
+  /** Those that the user wants to start. */
+  readonly started: readonly DiskServer[];
+  /** The voters among those, with the best vote first. */
+  readonly ranked: readonly DiskServer[];
+}
+
+export function findSideChoice({ servers, ranked }: Candidates): SideChoice | undefined {
+  for (const server of ranked) {
+    const others = findDoubt(server, servers)?.conflicting ?? [];
+    if (others.length > 0) return { kind: "choose-side", sid: server.sid, others };
+  }
+  return undefined;
+}
+
+export function findRescue({ cluster, servers, started, ranked }: Candidates): Rescue | undefined {
+  const source = ranked.find((server) => isShownToHaveEverything(server, servers));
+  if (!source) return undefined;
+  const withHigherEpoch = sidsOf(ranked.filter(({ epoch }) => epoch > source.epoch));
+  const followers = sidsOf(ranked.filter((server) => server !== source));
+  const order = orderServers(cluster, source.sid, followers, sidsOf(started));
+  if (!order || withHigherEpoch.length === 0) return undefined;
+  return { kind: "rescue", source: source.sid, withHigherEpoch, order };
+}
+
+function isShownToHaveEverything(server: DiskServer, servers: readonly DiskServer[]): boolean {
+  if (server.hasHole || lacksLogs(server.startup) || findDoubt(server, servers)) return false;
+  return subtractLog(uniteWrites(servers), server.writes).length === 0;
+}
+
+/** Leaves out the servers with a hole, which must be repaired before they start. */
+export function findStartOrder({ cluster, started, ranked }: Candidates, leader: number): StartOrder | undefined {
+  const beaten = ranked.slice(ranked.findIndex(({ sid }) => sid === leader) + 1).filter(({ hasHole }) => !hasHole);
+  // The new epoch is above those that the first quorum has accepted. A later server with a higher one cannot join.
+  const followers = beaten.sort((a, b) => b.acceptedEpoch - a.acceptedEpoch || a.sid - b.sid).map(({ sid }) => sid);
+  return orderServers(cluster, leader, followers, sidsOf(started.filter(({ hasHole }) => !hasHole)));
+}
+
+/** @param followers the servers that would vote for `leader`, with the preferred one first */
+function orderServers(
+  cluster: TraceCluster,
+  leader: number,
+  followers: readonly number[],
+  all: readonly number[],
+): StartOrder | undefined {
+  const formQuorum = (sids: readonly number[]) => isQuorum(supportOf(cluster, sids));
+  if (!formQuorum([leader, ...followers])) return undefined;
+  let needed = followers;
+  for (const follower of followers.toReversed()) {
+    const others = needed.filter((sid) => sid !== follower);
+    if (formQuorum([leader, ...others])) needed = others;
+  }
+  // With weights, the leader's vote may not be needed.
+  if (formQuorum(needed)) return undefined;
+  const first = sortUnique([leader, ...needed]);
+  return { kind: "order", first, later: all.filter((sid) => !first.includes(sid)) };
+}
