@@ -1,3 +1,4 @@
+import { advisedRelease } from "../../core/messages/advised-release.ts";
 import { anyServer, list, pluralForm, servers } from "../../core/messages/grammar.en.ts";
 
 /** "2:8" for server 2 is read as `epoch:counter`, but the user may have meant `sid:zxid`. */
@@ -53,8 +54,7 @@ export const messages = {
     `note: your step flags replace the scenario's own ${count === 1 ? "step" : `${count} steps`}. To keep ${pluralForm(count, "it", "them")}, add your steps to the scenario's file`,
   lateStart:
     "note: a single --start runs before the first --fail, wherever you type it. To bring a server back after a failure, use --restart",
-  unsafeRelease:
-    "note: on real 3.9.3 servers, crashes and restarts can leave a server without acknowledged writes (ZOOKEEPER-4925). This bug is not simulated. Use 3.9.4 or later",
+  unsafeRelease: `note: on real 3.9.3 servers, crashes and restarts can leave a server without acknowledged writes (ZOOKEEPER-4925). This bug is not simulated. Use ${advisedRelease} or later`,
   aheadOfLeader: (sids: readonly number[], leader: number, by: "epoch" | "zxid") =>
     `note: ${list(sids.map((sid) => `S${sid}`))} ${pluralForm(sids, "has", "have")} ${by === "epoch" ? "a newer epoch" : "newer writes"} than leader S${leader}. This cannot happen in a real ensemble, because followers get all their data from the leader`,
   leftOut: (sids: readonly number[], total: number) =>

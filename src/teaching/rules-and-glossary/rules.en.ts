@@ -1,3 +1,5 @@
+import { advisedRelease } from "../../core/messages/advised-release.ts";
+
 /** The keys also serve as ids in the JSON output. */
 export const messages = {
   title: "The rules of ZooKeeper's leader election",
@@ -63,8 +65,7 @@ export const messages = {
     },
     disks: {
       question: "Can a confirmed write be lost?",
-      answer:
-        "A crash loses no confirmed write, because the next leader has it. (Some older releases have rare bugs; use 3.9.4 or later.) Replacing a disk can lose one: a server with an empty disk may vote for a server that lacks the write. So replace one disk at a time, with all other servers up, and let that server catch up.",
+      answer: `A crash loses no confirmed write, because the next leader has it. (Some older releases have rare bugs; use ${advisedRelease} or later.) Replacing a disk can lose one: a server with an empty disk may vote for a server that lacks the write. So replace one disk at a time, with all other servers up, and let that server catch up.`,
     },
     "first-start": {
       question: "Does the first election differ from later elections?",

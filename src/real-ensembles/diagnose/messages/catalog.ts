@@ -3,7 +3,7 @@ import type { Defect } from "../model/releases.ts";
 import type { Advice } from "./advice.ts";
 import type { Names } from "./names.ts";
 
-/** What a fix may assume about the servers. */
+/** What a message may assume about the servers. */
 export interface Known {
   readonly running: readonly number[];
   /** False if no release in the logs has the defect. */
@@ -14,7 +14,7 @@ export interface Known {
 
 export interface FindingMessages<F> {
   readonly what: (finding: F, names: Names) => string;
-  readonly effect: (finding: F, names: Names) => string;
+  readonly effect: (finding: F, names: Names, known: Known) => string;
   /** Use `numberSteps` to get a numbered list. */
   readonly fix: (finding: F, names: Names, known: Known) => Advice;
 }

@@ -212,3 +212,7 @@ export function uniqueReplicaIdsFix({ as, name }: Scaled, { id, list: variable }
 
 /** A server does not start if its zoo.cfg has both server lines and dynamicConfigFile. */
 export const serverListFile = "zoo.cfg (or to its dynamicConfigFile, if it sets one)";
+
+/** Follows every advice to run reconfig. */
+export const reconfigNeeds =
+  "A reconfiguration needs reconfigEnabled=true on all servers, and write permission on /zookeeper/config. By default, only the super user has that (zookeeper.DigestAuthenticationProvider.superDigest).";

@@ -184,3 +184,6 @@ export function uniqueReplicaIdsFix({ as, name }: Scaled, { id, list: variable }
 }
 
 export const serverListFile = "zoo.cfg（如果设置了 dynamicConfigFile，则改为该文件）";
+
+export const reconfigNeeds =
+  "重新配置需要所有服务器都设置 reconfigEnabled=true，还需要 /zookeeper/config 的写权限。默认只有超级用户有该权限（zookeeper.DigestAuthenticationProvider.superDigest）。";

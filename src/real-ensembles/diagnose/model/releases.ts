@@ -20,6 +20,10 @@ const defects = {
   /** ZOOKEEPER-3988 */
   "netty-needs-leader": { from: "3.6.0", fixedIn: ["3.6.4", "3.7.1"] },
   "resolves-own-name-once": { fixedIn: ["3.8.4", "3.9.2"] },
+  /** ZOOKEEPER-4643. The change for ZOOKEEPER-4785 saves the transactions first. */
+  "saves-epoch-first": { fixedIn: ["3.8.5", "3.9.2"] },
+  /** ZOOKEEPER-2332 */
+  "refuses-empty-last-log": { fixedIn: ["3.9.3"] },
   "observer-skips-sasl": { fixedIn: ["3.8.5", "3.9.4"] },
   "ignores-missed-proposal": { fixedIn: ["3.9.4"] },
 } satisfies Record<string, Affected>;

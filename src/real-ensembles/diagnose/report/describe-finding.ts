@@ -1,7 +1,7 @@
 import { type FixLine, joinLines, layOutAdvice, settingsOf, stepsOf } from "../messages/advice.ts";
 import type { FindingMessages, Known } from "../messages/catalog.ts";
 import type { Names } from "../messages/names.ts";
-import type { Diagnosis } from "../model/diagnosis.ts";
+import type { Diagnosis, Situation } from "../model/diagnosis.ts";
 import type { Finding } from "../model/finding.ts";
 import { placeholderSid } from "../model/member.ts";
 import { isOlder, mayHaveDefect } from "../model/releases.ts";
@@ -26,19 +26,23 @@ export function describeFinding(found: Finding, messages: DiagnoseMessages, cont
   const { what, effect } = messagesFor(finding, messages);
   if (finding.past) return { what: what(finding, names), effect: "", fix: "", fixLines: [] };
   const fixLines = writeFix(finding, messages, names, context);
-  return { what: what(finding, names), effect: effect(finding, names), fix: joinLines(fixLines), fixLines };
+  const known = listKnown(context.situation ?? unknownSituation);
+  return { what: what(finding, names), effect: effect(finding, names, known), fix: joinLines(fixLines), fixLines };
 }
 
-function writeFix(finding: Finding, messages: DiagnoseMessages, names: Names, context: Context): FixLine[] {
-  const { situation = unknownSituation, variables } = context;
-  const { running, releases = [] } = situation;
-  const known: Known = {
+function listKnown({ running, releases = [] }: Situation): Known {
+  return {
     running,
     mayHave: (defect) => mayHaveDefect(releases, defect),
     mayBeAtLeast: (release) => releases.length === 0 || releases.some((one) => !isOlder(one, release)),
   };
+}
+
+function writeFix(finding: Finding, messages: DiagnoseMessages, names: Names, context: Context): FixLine[] {
+  const { situation = unknownSituation, variables } = context;
+  const known = listKnown(situation);
   const fix = messagesFor(finding, messages).fix(finding, names, known);
-  const lines = layOutAdvice(fix, { running, variables });
+  const lines = layOutAdvice(fix, { running: situation.running, variables });
 
   // The English fix is the reference, so that all languages get the same warnings.
   const steps = stepsOf(messagesFor(finding, diagnoseMessagesOf("en")).fix(finding, names, known));

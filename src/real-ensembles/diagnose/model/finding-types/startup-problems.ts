@@ -173,6 +173,8 @@ export type StartupFinding =
       readonly alone?: true;
       /** The names of the transaction logs that have 0 bytes. */
       readonly empty?: readonly string[];
+      /** Present if the empty file is the last transaction log. ZooKeeper 3.9.3 and later delete that file, and start. */
+      readonly isLastLog?: true;
       /** Present if the problem exists only if the given folders are arranged as on the server. */
       readonly assumesLayout?: true;
     };

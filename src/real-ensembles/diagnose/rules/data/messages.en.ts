@@ -74,11 +74,13 @@ export const messages = {
   overwritten: {
     what: ({ sids, had, leader, taken }, names) =>
       `Writes are lost: ${names.first(sids)} replaced its data (zxid ${had}) with the data of leader ${names.of(leader)}. ${names.of(leader)} had ${taken === "0x0" ? "no data" : `older data (zxid ${taken})`} when it was elected.`,
-    effect: ({ taken, had, leader, emptyVoters, heldBy }, names) => {
+    effect: ({ taken, had, leader, emptyVoters, heldBy }, names, { mayHave }) => {
       if (taken === "0x0") return "The ensemble has lost all earlier writes.";
       const lost = `The ensemble has lost the writes after zxid ${taken}, up to ${had}, even if clients had seen them succeed.`;
-      if (heldBy)
+      if (heldBy && mayHave("saves-epoch-first"))
         return `${lost} A quorum (${names.of(heldBy)}) had newer data, so ${names.of(leader)} probably won through a bug in ZooKeeper (ZOOKEEPER-4643).`;
+      if (heldBy)
+        return `${lost} A quorum (${names.of(heldBy)}) had newer data, and the logs do not show why ${names.of(leader)} still won.`;
       if (!emptyVoters)
         return `The ensemble has lost the writes after zxid ${taken}. On a majority of the servers, the data was probably removed or restored from an older copy.`;
       return `${lost} ${names.of(leader)} won only with the vote of ${names.of(emptyVoters)}, which had no data at all.`;

@@ -63,11 +63,13 @@ export const messages = {
   overwritten: {
     what: ({ sids, had, leader, taken }, names) =>
       `写入已丢失：${names.first(sids)}用 Leader ${names.of(leader)} 的数据替换了自己的数据（zxid ${had}），而 ${names.of(leader)} 当选时${taken === "0x0" ? "没有任何数据" : `只有较旧的数据（zxid ${taken}）`}。`,
-    effect: ({ taken, had, leader, emptyVoters, heldBy }, names) => {
+    effect: ({ taken, had, leader, emptyVoters, heldBy }, names, { mayHave }) => {
       if (taken === "0x0") return "集群丢失了之前的所有写入。";
       const lost = `集群丢失了 zxid ${taken} 之后直到 ${had} 的写入，即使客户端已经收到成功的答复。`;
-      if (heldBy)
+      if (heldBy && mayHave("saves-epoch-first"))
         return `${lost}过半的服务器（${names.of(heldBy)}）都有较新的数据，${names.of(leader)} 很可能是因为 ZooKeeper 的缺陷才当选的（ZOOKEEPER-4643）。`;
+      if (heldBy)
+        return `${lost}过半的服务器（${names.of(heldBy)}）都有较新的数据，日志中看不出 ${names.of(leader)} 为什么仍然当选。`;
       if (!emptyVoters)
         return `集群丢失了 zxid ${taken} 之后的写入。很可能有过半的服务器被清空，或恢复成了较旧的副本。`;
       return `${lost}${names.of(leader)} 是靠 ${names.of(emptyVoters)} 的选票才当选的，而 ${names.of(emptyVoters)} 当时没有任何数据。`;

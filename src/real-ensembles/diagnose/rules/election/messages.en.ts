@@ -1,3 +1,4 @@
+import { advisedRelease } from "../../../../core/messages/advised-release.ts";
 import { list, plural, pluralForm } from "../../../../core/messages/grammar.en.ts";
 import type { StateReason } from "../../../../core/trace/format/events.ts";
 import type { Advice } from "../../messages/advice.ts";
@@ -11,6 +12,7 @@ import {
   noFirewallHint,
   noRouteHint,
   pingHint,
+  reconfigNeeds,
   reconnectFix,
   repetition,
   serverListFile,
@@ -63,7 +65,7 @@ const addVotersFix = (
 ) =>
   isStatic
     ? advice`Then add ${list(sids.map((sid) => `server.${sid}`))} to ${serverListFile} on all servers, and ${restartEach()}.`
-    : `Once there is a leader, add ${names.of(sids)} (reconfig -add in zkCli.sh). Only then remove old servers, one at a time.`;
+    : `Once there is a leader, add ${names.of(sids)} (reconfig -add in zkCli.sh). Only then remove old servers, one at a time. ${reconfigNeeds}`;
 
 /** @param down the missing servers that may be started */
 function startMissingFix(names: Names, finding: FindingOf<"no-quorum">, down: readonly number[]): Advice {
@@ -172,7 +174,7 @@ export const messages = {
       if (short <= 0 && (support.guessed !== "weights" || sids.length === 0))
         return mayHave("connecting-blocks-votes") &&
           missing.some(({ sid, why }) => why === "timeout" && down.includes(sid))
-          ? advice`${initial(start(names, down))}, or upgrade to 3.5.8, 3.6.1 or later. In older releases, a server sends no votes while it is waiting for a connection to a server that does not answer. As a workaround, set the system property zookeeper.cnxTimeout=500.`
+          ? advice`${initial(start(names, down))}, or upgrade to ${advisedRelease} or later. Before 3.5.8 and 3.6.1, a server sends no votes while it is waiting for a connection to a server that does not answer. As a workaround, set the system property zookeeper.cnxTimeout=500.`
           : advice`${restart(names, looking, `Restart ${names.of(looking)}`)} one at a time, so that they reconnect and vote again. If that does not help, compare their server lines and versions. If zoo.cfg has groups or weights, run diagnose again with that file.`;
       const isShut = missing.every(({ why }) => why === "timeout" || why === "no-route");
       if (pinged && isShut && !(unwalled && pinged === "all")) return pingHint(names, sids, pinged, open);

@@ -1,3 +1,4 @@
+import { advisedRelease } from "../../../../core/messages/advised-release.ts";
 import { list, padAfterChinese, padBeforeChinese, padWithinChinese } from "../../../../core/messages/grammar.zh-CN.ts";
 import type { Support } from "../../../../core/trace/cluster/quorum.ts";
 import type { StateReason } from "../../../../core/trace/format/events.ts";
@@ -12,6 +13,7 @@ import {
   noRouteHint,
   pingHint,
   reasonSuffix,
+  reconfigNeeds,
   reconnectFix,
   repetition,
   serverListFile,
@@ -66,7 +68,7 @@ const addVotersFix = (
 ) =>
   isStatic
     ? `然后把 ${list(sids.map((sid) => `server.${sid}`))} 写进所有服务器的 ${serverListFile}，再逐台重启${oneAtATime}。`
-    : `选出 Leader 之后，再加入${padAfterChinese(names.of(sids))}（在 zkCli.sh 中执行 reconfig -add）；之后才能逐台撤下旧的服务器。`;
+    : `选出 Leader 之后，再加入${padAfterChinese(names.of(sids))}（在 zkCli.sh 中执行 reconfig -add）；之后才能逐台撤下旧的服务器。${reconfigNeeds}`;
 
 /** @param down the missing servers that may be started */
 function startMissingFix(names: Names, finding: FindingOf<"no-quorum">, down: readonly number[]): Advice {
@@ -167,7 +169,7 @@ export const messages = {
       if (short <= 0 && (support.guessed !== "weights" || sids.length === 0))
         return mayHave("connecting-blocks-votes") &&
           away.some(({ sid, why }) => why === "timeout" && down.includes(sid))
-          ? advice`${start(names, down)}，或使用 3.5.8、3.6.1 及以后的版本：在更早的版本中，服务器等待连接一台没有应答的服务器时，不会发送任何选票。升级之前，可以设置系统属性 zookeeper.cnxTimeout=500。`
+          ? advice`${start(names, down)}，或使用 ${advisedRelease} 或更新的版本：在 3.5.8 和 3.6.1 之前的版本中，服务器等待连接一台没有应答的服务器时，不会发送任何选票。升级之前，可以设置系统属性 zookeeper.cnxTimeout=500。`
           : `逐台重新启动${padAfterChinese(names.of(looking))}，让它们重新连接和投票。如果问题仍未解决，比较它们的 server 行和版本；zoo.cfg 中有 group 或 weight 时，请同时提供该文件。`;
       const isShut = away.every(({ why }) => why === "timeout" || why === "no-route");
       if (pinged && isShut && !(unwalled && pinged === "all")) return pingHint(names, sids, pinged, open);

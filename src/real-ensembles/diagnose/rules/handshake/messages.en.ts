@@ -1,3 +1,4 @@
+import { advisedRelease } from "../../../../core/messages/advised-release.ts";
 import { capitalize, list, pluralForm } from "../../../../core/messages/grammar.en.ts";
 import { type Advice, advice, numberSteps } from "../../messages/advice.ts";
 import type { Messages } from "../../messages/catalog.ts";
@@ -130,10 +131,10 @@ export const messages = {
       if (speaks === "much-newer")
         return advice`Releases from 3.4.6 on understand both the old and the new connection format.${numberSteps([
           advice`${restartEach("Upgrade all servers")} to the last 3.4 release, one at a time.`,
-          "Only then upgrade to 3.5 or later.",
+          "Only then go on to a newer release.",
         ])}`;
       if (speaks === "ipv6")
-        return `${mayHave("greeting-splits-ipv6") ? "Upgrade to 3.5.7 or later, or use" : "Use"} host names instead of addresses in the server lines of all servers.`;
+        return `${mayHave("greeting-splits-ipv6") ? `Upgrade to ${advisedRelease} or later, or use` : "Use"} host names instead of addresses in the server lines of all servers.`;
       if (speaks === "newer")
         return "Set multiAddress.enabled=false on the newer servers, until all servers run 3.6 or later.";
       if (speaks === "tls") return sslQuorumFix;
@@ -184,7 +185,7 @@ export const messages = {
         return "On all servers, correct the host names in the server lines. Each name must be exactly the host in that server's Kerberos principal (service/host@REALM).";
       if (reason !== null) return saslFix(names, sids, peer, reason);
       if (observes && mayHave("observer-skips-sasl"))
-        return `Upgrade to 3.8.5, 3.9.4 or later. In earlier releases, an observer does not authenticate if its id is lower than the ids of the other servers. As a workaround, give ${names.of(peer)} the highest id.`;
+        return `Upgrade to ${advisedRelease} or later. Before 3.8.5 and 3.9.4, an observer does not authenticate if its id is lower than the ids of the other servers. As a workaround, give ${names.of(peer)} the highest id.`;
       return `On ${peer === null ? "the rejected server" : names.of(peer)}, set quorum.auth.enableSasl=true and quorum.auth.learnerRequireSasl=true, and check the QuorumLearner section of the JAAS file.`;
     },
   },

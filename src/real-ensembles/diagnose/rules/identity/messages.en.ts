@@ -3,7 +3,7 @@ import { type Advice, advice, numberSteps } from "../../messages/advice.ts";
 import type { Messages } from "../../messages/catalog.ts";
 import { shortenFileLabels } from "../../messages/format.ts";
 import type { Names } from "../../messages/names.ts";
-import { copiesOf, serverListFile, uniqueReplicaIdsFix, verb } from "../../messages/phrases.en.ts";
+import { copiesOf, reconfigNeeds, serverListFile, uniqueReplicaIdsFix, verb } from "../../messages/phrases.en.ts";
 import { moveDataDir } from "../../messages/procedures.en.ts";
 import { initial, oneAtATime, restart, restartEach, start, stop } from "../../messages/steps.en.ts";
 import { hasByteOrderMark } from "../../parse/setting-mistakes.ts";
@@ -20,7 +20,7 @@ function addByReconfig(names: Names, id: number, file: string): Advice {
   return numberSteps([
     `Add server.${id} to the ${file} that ${names.of(id)} reads, next to the lines of the current members.`,
     advice`${initial(start(names, [id]))}.`,
-    `Connect zkCli.sh to a current member, and run reconfig -add "server.${id}=…".`,
+    `Connect zkCli.sh to a current member, and run reconfig -add "server.${id}=…". ${reconfigNeeds}`,
   ]);
 }
 

@@ -3,7 +3,7 @@ import { type Advice, advice, numberSteps } from "../../messages/advice.ts";
 import type { Messages } from "../../messages/catalog.ts";
 import { shortenFileLabels } from "../../messages/format.ts";
 import type { Names } from "../../messages/names.ts";
-import { copiesOf, serverListFile, uniqueReplicaIdsFix } from "../../messages/phrases.zh-CN.ts";
+import { copiesOf, reconfigNeeds, serverListFile, uniqueReplicaIdsFix } from "../../messages/phrases.zh-CN.ts";
 import { moveDataDir, oneAtATime, restart } from "../../messages/procedures.zh-CN.ts";
 import { start } from "../../messages/steps.zh-CN.ts";
 import { hasByteOrderMark } from "../../parse/setting-mistakes.ts";
@@ -20,7 +20,7 @@ function addByReconfig(names: Names, id: number, file: string): Advice {
   return numberSteps([
     `在 ${names.of(id)} 读取的${file}中，除现有成员外再加上 server.${id}。`,
     advice`${start(names, [id])}。`,
-    `用 zkCli.sh 连接一台现有成员，执行 reconfig -add "server.${id}=…"。`,
+    `用 zkCli.sh 连接一台现有成员，执行 reconfig -add "server.${id}=…"。${reconfigNeeds}`,
   ]);
 }
 

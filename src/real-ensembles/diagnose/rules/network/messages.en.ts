@@ -1,3 +1,4 @@
+import { advisedRelease } from "../../../../core/messages/advised-release.ts";
 import { list, plural, pluralForm } from "../../../../core/messages/grammar.en.ts";
 import { type Advice, advice, numberSteps, setting } from "../../messages/advice.ts";
 import type { Messages } from "../../messages/catalog.ts";
@@ -251,7 +252,7 @@ export const messages = {
     fix: ({ sids, peers, proven, evidence }, names, { mayHave }) => {
       const own = serverKey(sids.length === 1 ? sids[0] : undefined);
       return proven || peers.length === 0
-        ? advice`In ${verb(sids, "that", "each")} server's own configuration, replace ${classifyWildcard(evidence)} in ${own} with the real address. If a server cannot listen on that address, also set ${setting("quorumListenOnAllIPs", true)}.${mayHave("announces-wildcard") ? " Or upgrade to 3.5.8, 3.6.1 or later." : ""}`
+        ? advice`In ${verb(sids, "that", "each")} server's own configuration, replace ${classifyWildcard(evidence)} in ${own} with the real address. If a server cannot listen on that address, also set ${setting("quorumListenOnAllIPs", true)}.${mayHave("announces-wildcard") ? ` Or upgrade to ${advisedRelease} or later.` : ""}`
         : advice`The logs do not show the cause.${numberSteps([`Check whether ${names.of(peers)} can connect to the election port of ${names.of(sids[0])} (firewall, NAT, network policy).`, mayHave("announces-wildcard") ? `If you run ZooKeeper 3.5.0 to 3.5.7 or 3.6.0, check whether ${own} is 0.0.0.0 in the zoo.cfg of ${names.of(sids[0])}. If so, use the real address.` : "", advice`If ${names.of(sids[0])} has a new address, for example because its pod was recreated, ${restart(names, peers)}.`])}`;
     },
   },

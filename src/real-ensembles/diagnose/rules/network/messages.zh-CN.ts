@@ -1,3 +1,4 @@
+import { advisedRelease } from "../../../../core/messages/advised-release.ts";
 import { list, padBeforeChinese, padWithinChinese } from "../../../../core/messages/grammar.zh-CN.ts";
 import { type Advice, advice, numberSteps, setting } from "../../messages/advice.ts";
 import type { Messages } from "../../messages/catalog.ts";
@@ -230,7 +231,7 @@ export const messages = {
     fix: ({ sids, peers, proven }, names, { mayHave }) => {
       const own = serverKey(sids.length === 1 ? sids[0] : undefined);
       return proven || peers.length === 0
-        ? advice`在${sids.length > 1 ? "各自" : "该服务器自己"}的配置里，把 ${own} 写成真实地址。如果服务器无法监听该地址，再设置 ${setting("quorumListenOnAllIPs", true)}。${mayHave("announces-wildcard") ? "也可以升级到 3.5.8、3.6.1 及以后的版本。" : ""}`
+        ? advice`在${sids.length > 1 ? "各自" : "该服务器自己"}的配置里，把 ${own} 写成真实地址。如果服务器无法监听该地址，再设置 ${setting("quorumListenOnAllIPs", true)}。${mayHave("announces-wildcard") ? `也可以升级到 ${advisedRelease} 或更新的版本。` : ""}`
         : advice`日志没有说明原因。${numberSteps([`检查 ${names.of(peers)} 能否连上${padWithinChinese(names.of(sids[0]))}的选举端口（防火墙、NAT、网络策略）。`, mayHave("announces-wildcard") ? `在 3.5.0 到 3.5.7 以及 3.6.0 中，检查${padWithinChinese(names.of(sids[0]))}的 zoo.cfg 里 ${own} 是否为 0.0.0.0；如果是，改成真实地址。` : "", `如果${padWithinChinese(names.of(sids[0]))}换了地址（例如新的 Pod），请${restart(names, peers)}。`])}`;
     },
   },

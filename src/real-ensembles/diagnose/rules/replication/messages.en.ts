@@ -1,3 +1,4 @@
+import { advisedRelease } from "../../../../core/messages/advised-release.ts";
 import { capitalize, list, pluralForm } from "../../../../core/messages/grammar.en.ts";
 import { type Advice, advice, setting } from "../../messages/advice.ts";
 import type { Known, Messages } from "../../messages/catalog.ts";
@@ -102,7 +103,7 @@ export const messages = {
       if (cause === "no-address")
         return wildcard
           ? advice`In each server's own configuration, replace 0.0.0.0 in the server line with the real address. If a server cannot listen on that address, also set ${setting("quorumListenOnAllIPs", true)}. Then ${restartEach()}.`
-          : `${known.mayHave("pings-leader") ? "In ZooKeeper 3.6.0, a follower connects to the leader only if the leader answers a ping. Upgrade to 3.6.1 or later. As a workaround, allow ping (ICMP), or start with -Dzookeeper.multiAddress.reachabilityCheckEnabled=false. " : ""}If ${serverKey(leader)} is 0.0.0.0 in any zoo.cfg, use the real address.`;
+          : `${known.mayHave("pings-leader") ? `In ZooKeeper 3.6.0, a follower connects to the leader only if the leader answers a ping. Upgrade to ${advisedRelease} or later. As a workaround, allow ping (ICMP), or start with -Dzookeeper.multiAddress.reachabilityCheckEnabled=false. ` : ""}If ${serverKey(leader)} is 0.0.0.0 in any zoo.cfg, use the real address.`;
       if (cause === "unresolved")
         return `Correct ${serverKey(leader)} in zoo.cfg on ${names.of(sids)}, or correct the host's entry in /etc/hosts or DNS.`;
       if (cause === "closed")
@@ -111,7 +112,7 @@ export const messages = {
       if (cause === "tls")
         return "Use the same sslQuorum setting on all servers, and compare their certificates, host names and trust stores (ssl.quorum.*).";
       if (cause === "gap")
-        return advice`Check that the servers other than the leader are a quorum. Then ${restart(names, leader === null ? [] : [leader], `restart ${names.leader(leader)}`)}, so that the leader reloads its transactions from disk. ZooKeeper 3.9.3 has a bug that causes missing transactions. If a server runs that release, ${restartEach("upgrade all servers")} to 3.9.4 or later.`;
+        return advice`Check that the servers other than the leader are a quorum. Then ${restart(names, leader === null ? [] : [leader], `restart ${names.leader(leader)}`)}, so that the leader reloads its transactions from disk. ZooKeeper 3.9.3 has a bug that causes missing transactions. If a server runs that release, ${restartEach("upgrade all servers")} to ${advisedRelease} or later.`;
       if (cause === "other" && reason === "")
         return `The input lacks the exception that follows the quoted log line. Provide the full log of ${names.of(sids)}, and the log of ${names.leader(leader)} for the same time.`;
       if (cause === "other")

@@ -1,3 +1,4 @@
+import { advisedRelease } from "../../../../core/messages/advised-release.ts";
 import { extractInvalidNumber } from "../../../../core/messages/format-numbers.ts";
 import { list, pluralForm } from "../../../../core/messages/grammar.en.ts";
 import { type Advice, advice, numberSteps } from "../../messages/advice.ts";
@@ -59,8 +60,7 @@ const standAlone: Messages["stand-alone"] = {
 };
 
 const settingFixes: Readonly<Record<SettingProblem, Advice>> = {
-  "client-port":
-    "Versions before 3.5 do not accept a client port at the end of a server line. Remove ;2181 from the server lines and set clientPort instead, or upgrade to 3.5 or later.",
+  "client-port": `Versions before 3.5 do not accept a client port at the end of a server line. Remove ;2181 from the server lines and set clientPort instead, or upgrade to ${advisedRelease} or later.`,
   "no-file":
     "Create the file (for example, run cp zoo_sample.cfg zoo.cfg in conf), or start the server with the path of an existing file. In a container, check whether a folder or an old volume is mounted over conf. Such a mount hides the image's files. Remove that mount, or put the file into the mounted folder.",
   template:

@@ -5,10 +5,11 @@ import { classifyExits } from "../../analysis/process-exits.ts";
 import { findLoadFailures } from "../../analysis/storage-failures.ts";
 import type { Rule } from "../../engine/rule.ts";
 import type { DataFile, EpochFile } from "../../evidence/data-dir.ts";
-import { type Facts, findingFromFiles, findingsOf } from "../../facts/facts.ts";
+import { type Facts, findingFromFiles, findingsOf, loggedReleases } from "../../facts/facts.ts";
 import { determineLeadership } from "../../facts/leadership.ts";
 import type { Evidence, FindingOf } from "../../model/finding.ts";
 import type { DatabaseProblem } from "../../model/finding-types/startup-problems.ts";
+import { mayHaveDefect } from "../../model/releases.ts";
 
 export const databaseRule: Rule<"database"> = {
   kind: "database",
@@ -21,14 +22,17 @@ export const databaseRule: Rule<"database"> = {
   check: (facts) => [
     ...findingsOf("database", findLoadFailures, facts),
     ...findingsOf("database", classifyExits, facts),
-    ...findRefusals(facts),
-    ...checkLooseFiles(facts),
+    ...[...findRefusals(facts), ...checkLooseFiles(facts)].filter((finding) => mayStopStart(finding, facts)),
   ],
   isSameFault: (logged, inFile) =>
     logged.problem === inFile.problem ||
     !(unmergedProblems.has(logged.problem) || unmergedProblems.has(inFile.problem)),
   merge: mergeEmptyLogs,
 };
+
+function mayStopStart({ isLastLog }: FindingOf<"database">, facts: Facts): boolean {
+  return !isLastLog || mayHaveDefect(loggedReleases(facts), "refuses-empty-last-log");
+}
 
 /** An empty transaction log can be found twice: in the server's log and in a directory listing. */
 function mergeEmptyLogs(
@@ -57,6 +61,7 @@ interface DataProblem {
   readonly reason: string;
   readonly evidence: readonly Evidence[];
   readonly empty?: readonly string[];
+  readonly isLastLog?: true;
   readonly assumesLayout?: true;
 }
 
@@ -100,6 +105,7 @@ function describeRefusal({ reason, file, values }: Refusal, facts: Facts): DataP
     reason: values ?? (problem === "epoch-file" ? evidence.text : file),
     evidence: [evidence],
     ...(problem === "cut-short" && { empty: [name] }),
+    ...(reason === "empty-last-log" && { isLastLog: true }),
     ...(problem === "mixed-up" && { assumesLayout: true }),
   };
 }
@@ -145,7 +151,13 @@ function findLargeEpoch(epochs: readonly EpochFile[]): DataProblem | undefined {
 function findEmptyLog(files: readonly DataFile[]): DataProblem | undefined {
   const [newest] = files.filter(({ which }) => which === "log").sort((a, b) => (a.zxid < b.zxid ? 1 : -1));
   if (!newest?.isEmpty) return undefined;
-  return { problem: "cut-short", reason: newest.evidence.file, evidence: [newest.evidence], empty: [newest.name] };
+  return {
+    problem: "cut-short",
+    reason: newest.evidence.file,
+    evidence: [newest.evidence],
+    empty: [newest.name],
+    isLastLog: true,
+  };
 }
 
 function folderOf(file: string): string {

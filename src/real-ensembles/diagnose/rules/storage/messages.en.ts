@@ -163,16 +163,21 @@ export const messages = {
     fix: ({ caveat }) => caveats[caveat].fix,
   },
   database: {
-    what: ({ sids, problem, reason, assumesLayout }, names) => {
+    what: ({ sids, problem, reason, assumesLayout, isLastLog, first }, names) => {
+      if (isLastLog && !first)
+        return `The last transaction log of ${names.of(sids[0])} is empty. A full disk can cause this.`;
       if (problem === "epoch-large") return `${names.first(sids)} has reached the highest possible epoch (${reason}).`;
       const quoted = quotesException.has(problem) && reason !== "" ? ` (${reason})` : "";
       const condition = assumesLayout ? ", unless you merged its folders when you copied them" : "";
       return `${names.first(sids)} cannot load its data${condition}: ${databaseProblems[problem]}${quoted}.`;
     },
-    effect: ({ problem }) =>
-      problem === "epoch-large"
+    effect: ({ problem, isLastLog, first }) => {
+      if (isLastLog && !first)
+        return "Before ZooKeeper 3.9.3, the server does not start. From 3.9.3, the server deletes the empty file, and starts.";
+      return problem === "epoch-large"
         ? "The server starts, but its next epoch number does not fit into a zxid. If this server helps to elect a leader, the new leader's epoch is too large, and no server can follow that leader."
-        : "The server does not start.",
+        : "The server does not start.";
+    },
     fix: (finding, names) => {
       const { sids, problem, leader, empty, dataAdvice } = finding;
       const name = names.affected(sids);

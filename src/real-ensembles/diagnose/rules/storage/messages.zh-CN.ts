@@ -116,16 +116,20 @@ export const messages = {
     fix: ({ caveat }) => caveats[caveat].fix,
   },
   database: {
-    what: ({ sids, problem, reason, assumesLayout }, names) => {
+    what: ({ sids, problem, reason, assumesLayout, isLastLog, first }, names) => {
+      if (isLastLog && !first) return `${names.first(sids)}的最后一个事务日志是空文件，磁盘写满可能导致这种情况。`;
       if (problem === "epoch-large") return `${names.first(sids)}的纪元（epoch）已达到上限（${reason}）。`;
       const quoted = quotesException.has(problem) && reason !== "" ? `（${reason}）` : "";
       const condition = assumesLayout ? "（除非是复制时合并了它的目录）" : "";
       return `${names.first(sids)}无法加载数据${condition}：${databaseProblems[problem]}${quoted}。`;
     },
-    effect: ({ problem }) =>
-      problem === "epoch-large"
+    effect: ({ problem, isLastLog, first }) => {
+      if (isLastLog && !first)
+        return "在 3.9.3 之前的版本中，该服务器无法启动。从 3.9.3 起，服务器会删掉这个空文件并启动。";
+      return problem === "epoch-large"
         ? "该服务器能启动，但下一个纪元超出了 zxid 的范围，所以由它参与选出的 Leader 无法被跟随。"
-        : "该服务器无法启动。",
+        : "该服务器无法启动。";
+    },
     fix: (finding, names) => {
       const { sids, problem, leader, empty, dataAdvice } = finding;
       const name = names.affected(sids);

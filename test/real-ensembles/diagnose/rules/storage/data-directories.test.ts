@@ -249,3 +249,17 @@ test.each(["one/kill9-gz", "one/kill9-snappy"])("the library reads %s", async (i
   const report = await diagnose({ ...Object.fromEntries(entries), "other/myid": "9" }, { format: "json" });
   expect(JSON.parse(report).findings).toMatchObject([{ kind: "newest-data", zxid: "0x10000019e" }]);
 });
+
+test.each([
+  ["3.8.5", [{ isLastLog: true }]],
+  ["3.9.2", [{ isLastLog: true }]],
+  ["3.9.3", []],
+])("an empty last log is reported for release %s only if that release refuses it", async (release, expected) => {
+  const log = logOf(1, [0, `Server environment:zookeeper.version=${release}-abc, built on 2025`], ...followerEntries);
+  const { findings } = await diagnoseFiles({
+    ...serverWith(1, 0n, 3),
+    "zk1/version-2/log.200000002": "",
+    "zk1.log": log,
+  });
+  expect(findings.filter(({ kind }) => kind === "database")).toMatchObject(expected);
+});
