@@ -1,8 +1,8 @@
 /** The order of the stages matters, because a stage can change a finding's severity. */
 
+import { addDataAdvice } from "./analysis/data-advice.ts";
 import { classifyStackTraces } from "./analysis/process-exits.ts";
 import { type LinkedFindings, separateCausesFromEffects } from "./engine/causes.ts";
-import { addDataAdvice } from "./engine/data-advice.ts";
 import {
   mergeByRule,
   mergeLogsWithFiles,

@@ -13,7 +13,7 @@ export interface Servers {
   readonly hosts?: readonly string[];
 }
 
-/** Only `engine/data-advice.ts` sets `dataAdvice`. */
+/** Only `analysis/data-advice.ts` sets `dataAdvice`. */
 export type Advised = Servers & { readonly dataAdvice?: DataAdvice };
 
 export type Overwritten = Extract<Finding, { kind: "overwritten" }>;

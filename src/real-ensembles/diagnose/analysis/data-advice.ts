@@ -2,15 +2,15 @@
 
 import { isQuorum } from "../../../core/trace/cluster/quorum.ts";
 import { counterOf } from "../../../core/zxid.ts";
-import { isSameServer } from "../analysis/causes.ts";
-import { adviseOnDisks, listDirectories } from "../analysis/data-directories.ts";
+import type { RuleSet } from "../engine/rule.ts";
+import { findIdleServers } from "../engine/situation.ts";
 import type { Facts } from "../facts/facts.ts";
 import { determineLeadership } from "../facts/leadership.ts";
 import type { DataAdvice, ReasonToKeep } from "../model/data-advice.ts";
 import { type Finding, type FindingOf, includesAll, includesAny, isAmong, ofKind } from "../model/finding.ts";
 import { isIdVariable } from "../parse/setting-mistakes.ts";
-import type { RuleSet } from "./rule.ts";
-import { findIdleServers } from "./situation.ts";
+import { isSameServer } from "./causes.ts";
+import { adviseOnDisks, listDirectories } from "./data-directories.ts";
 
 /**
  * What a finding shows about data.
