@@ -8,7 +8,7 @@ export interface LogRecord {
   readonly line: number;
   /**
    * Groups the lines that one server wrote to one log file: they all have the same number. One file can mix several
-   * servers, as Docker Compose output does.
+   * servers, as Docker Compose output does. After `Servers.join`, a log's rotations and copies share one number.
    */
   readonly stream: number;
   /** The sid of the server that wrote the log line. */

@@ -1,7 +1,7 @@
 import { InputError } from "../../core/errors/input-error.ts";
 import { defaultTiming } from "../../core/scenario/model/defaults.ts";
 import { formatShellCommand } from "../../core/text/shell-quote.ts";
-import { groupRecordsByEnsemble } from "../../real-ensembles/diagnose/facts/group-logs.ts";
+import { groupFilesByEnsemble } from "../../real-ensembles/diagnose/facts/group-logs.ts";
 import type { EnsembleRecords } from "../../real-ensembles/diagnose/input/config-store.ts";
 import { isKnownSid, placeholderSid } from "../../real-ensembles/diagnose/model/member.ts";
 import { findClosestGroup, groupsToArguments } from "../../real-ensembles/diagnose/parse/ensemble-names.ts";
@@ -15,11 +15,13 @@ import { nonMemberVotePatterns } from "../../real-ensembles/logs/patterns/connec
 import { electionPatterns } from "../../real-ensembles/logs/patterns/election-messages.ts";
 import { departurePatterns } from "../../real-ensembles/logs/patterns/replication-errors.ts";
 import { abortedPattern, ensembleIdentityPatterns } from "../../real-ensembles/logs/patterns/startup-errors.ts";
-import { type LogSource, type ReadOptions, readLog } from "../../real-ensembles/logs/read/read-log.ts";
+import type { LogSource, ReadOptions } from "../../real-ensembles/logs/read/read-log.ts";
 import type { LogRecord } from "../../real-ensembles/logs/records.ts";
 import { MergedLogs } from "../../real-ensembles/logs/server-states/merge-logs.ts";
 import { addInferredStates } from "../../real-ensembles/logs/server-states/missing-states.ts";
 import { dropDuplicateStarts } from "../../real-ensembles/logs/server-states/second-process.ts";
+import { type LogFile, openFiles } from "../../real-ensembles/logs/servers/log-file.ts";
+import { Servers } from "../../real-ensembles/logs/servers/servers.ts";
 import { areNamesZeroBased } from "../../real-ensembles/logs/sid-from-name.ts";
 import type { Zone } from "../../real-ensembles/logs/time/time-zone.ts";
 import type { ElectionTimeouts } from "../../real-ensembles/replay/context.ts";
@@ -40,6 +42,7 @@ export interface KnownEnsemble {
 /** The logs of one ensemble. Their first lines have been read, to identify the servers. */
 export interface OpenLogs {
   readonly timeline: MergedLogs;
+  readonly servers: Servers;
   readonly known: EnsembleInfo;
   readonly electionTimeouts: ElectionTimeouts;
   /** The servers whose logs were given. */
@@ -89,50 +92,46 @@ export async function openEnsembles(
   reading: LogReadingOptions,
 ): Promise<OpenLogs[]> {
   let streams = 0;
-  const nextStream = () => streams++;
-  const files = sources.map(({ file }) => file);
-  const isFromZero = areNamesZeroBased(files);
-  const logs = sources.map((source) => {
-    const records = addInferredStates(
-      readLog(source, {
-        ...reading,
-        takesOwnVote: !reading.keepsUnnamed,
-        unnamed: placeholderSid(),
-        zone,
-        isFromZero,
-        nextStream,
-      }),
-    );
-    return reading.keepsUnnamed
-      ? records
-      : dropUnknownServers(filterDepartureRecords(dropDuplicateStarts(records)), source.file, reading.warn);
+  const names = sources.map(({ file }) => file);
+  const files = await openFiles(sources, {
+    ...reading,
+    takesOwnVote: !reading.keepsUnnamed,
+    unnamed: placeholderSid(),
+    zone,
+    isFromZero: areNamesZeroBased(names),
+    nextStream: () => streams++,
   });
-  const timeline = new MergedLogs(logs, reading.warn);
-  const records = await timeline.open();
   // A single file always counts as one ensemble.
-  const groups = files.length > 1 ? groupRecordsByEnsemble(records) : undefined;
-  if (!groups) return [buildOpenLogs(timeline, records, files, configurationOf(0, [files], undefined))];
+  const groups = files.length > 1 ? groupFilesByEnsemble(files) : undefined;
+  if (!groups) return [await openEnsemble(files, reading, configurationOf(0, [names], undefined))];
   const groupIndexOf = (file: string) => {
     const known = groups.findIndex((group) => group.includes(file));
     return known < 0 ? (findClosestGroup(file, groups) ?? 0) : known;
   };
-  const all = groups.map((_, at) => files.filter((file) => groupIndexOf(file) === at));
+  const all = groups.map((_, at) => names.filter((file) => groupIndexOf(file) === at));
+  const records = files.flatMap((file) => file.records);
   return Promise.all(
-    all.map(async (group, at) => {
-      const part = timeline.subset(group.map((file) => files.indexOf(file)));
-      const first = await part.open();
+    all.map((group, at) => {
+      const own = records.filter(({ file }) => group.includes(file));
       const others = records.filter(({ file }) => !group.includes(file));
-      return buildOpenLogs(part, first, group, configurationOf(at, all, { own: first, others }));
+      const ownFiles = files.filter(({ name }) => group.includes(name));
+      return openEnsemble(ownFiles, reading, configurationOf(at, all, { own, others }));
     }),
   );
 }
 
-function buildOpenLogs(
-  timeline: MergedLogs,
-  records: readonly LogRecord[],
-  files: readonly string[],
+async function openEnsemble(
+  files: readonly LogFile[],
+  { keepsUnnamed, warn }: LogReadingOptions,
   { members: configured, latest, ownLists, timing }: Omit<KnownEnsemble, "zone">,
-): OpenLogs {
+): Promise<OpenLogs> {
+  const servers = new Servers(warn);
+  const logs = servers.join(files).map((joined) => {
+    const records = addInferredStates(joined);
+    return keepsUnnamed ? records : dropUnknownServers(filterDepartureRecords(dropDuplicateStarts(records)), warn);
+  });
+  const timeline = new MergedLogs(logs, (stream) => servers.processNumberOf(stream));
+  const records = await timeline.open();
   const members = new Members(configured);
   for (const record of records) if (isKnownSid(record.sid)) members.addRecord(record);
   const known: EnsembleInfo = {
@@ -140,13 +139,14 @@ function buildOpenLogs(
     ownLists,
     isKnown: (sid) => members.isKnown(sid),
     wasRefused: (sid) => members.refused.has(sid),
-    files,
+    files: files.map(({ name }) => name),
     skew: timeline.skew,
     timing,
   };
   const standaloneRecords = members.hasAny ? [] : records.filter(({ entry }) => isStandalone(entry));
   return {
     timeline,
+    servers,
     known,
     electionTimeouts: findElectionTimeouts(records),
     logged: members.logged,
@@ -156,16 +156,16 @@ function buildOpenLogs(
 
 async function* dropUnknownServers(
   batches: AsyncGenerator<LogRecord[]>,
-  file: string,
   warn: ReadOptions["warn"],
 ): AsyncGenerator<LogRecord[]> {
-  let dropped = 0;
+  const dropped = new Map<string, number>();
+  const isKept = ({ sid, entry }: LogRecord) => isKnownSid(sid) || isStandalone(entry);
   for await (const records of batches) {
-    const kept = records.filter(({ sid, entry }) => sid !== placeholderSid() || isStandalone(entry));
-    dropped += records.length - kept.length;
+    const kept = records.filter(isKept);
+    for (const record of records) if (!isKept(record)) dropped.set(record.file, (dropped.get(record.file) ?? 0) + 1);
     if (kept.length > 0 || records.length === 0) yield kept;
   }
-  if (dropped > 0) warn({ file, kind: "no-server", args: [dropped] });
+  for (const [file, count] of dropped) warn({ file, kind: "no-server", args: [count] });
 }
 
 function isStandalone(entry: LogRecord["entry"]): boolean {

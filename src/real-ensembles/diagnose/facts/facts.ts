@@ -1,6 +1,7 @@
 import type { ElectionSummary } from "../../logs/election-summary.ts";
 import type { MemberTracker } from "../../logs/membership/trackers.ts";
 import type { ServerStates } from "../../logs/server-states/server-states.ts";
+import type { Servers } from "../../logs/servers/servers.ts";
 import type { ClientLog, ExpiredSession } from "../evidence/client-log.ts";
 import type { Container } from "../evidence/containers.ts";
 import type { DataFile, EpochFile, MyidFile } from "../evidence/data-dir.ts";
@@ -36,7 +37,7 @@ export interface LogTail {
 
 /** Everything that is known from the input. Rules turn it into findings. */
 export interface Facts extends Observations {
-  /** In order of first appearance. One log can cover several restarts. */
+  /** In order of first appearance. One log can cover several restarts, rotations and copies. */
   readonly logs: readonly ServerLog[];
   /** The starts and exits in each log, even if its server id is unknown. */
   readonly lives: readonly ProcessTracker[];
@@ -45,8 +46,8 @@ export interface Facts extends Observations {
   readonly tallies: FailureCounts;
   /** By server id. */
   readonly data: ReadonlyMap<number, ZxidTracker>;
-  /** The copies are not in `logs`. */
-  readonly copies: readonly { readonly copy: ServerLog; readonly of: ServerLog }[];
+  /** Which server wrote a stream or a file. A server's key is the `sid` of its logs. */
+  readonly servers: Servers;
   /** Ids that were guessed from file names for several different servers. */
   readonly misnamed: ReadonlySet<number>;
   /** Servers whose id was only guessed from the name of a file, host or container. */

@@ -1,9 +1,11 @@
 import { groupBy, sortUnique } from "../../../core/trace/lists.ts";
 import type { LogRecord } from "../../logs/records.ts";
+import { areCopies } from "../../logs/servers/copies.ts";
+import { type LogFile, rolledLogStem } from "../../logs/servers/log-file.ts";
 import { ServerLog } from "../evidence/server-log/summary.ts";
 import { isKnownSid } from "../model/member.ts";
 import { splitFileName } from "../parse/ensemble-names.ts";
-import { findDuplicateLogs, findDuplicateServerLogs, rolledLogStem } from "./logs.ts";
+import { findDuplicateServerLogs } from "./logs.ts";
 
 type GroupKey = (file: string) => string;
 
@@ -50,17 +52,20 @@ function findUnconnectedGroups(logs: readonly ServerLog[]): string[][] | undefin
 }
 
 /** Uses only the first records of each log. */
-export function groupRecordsByEnsemble(records: readonly LogRecord[]): string[][] | undefined {
-  const logs = new Map<string, ServerLog>();
-  for (const record of records) {
-    if (!isKnownSid(record.sid) || record.tickMs === Number.POSITIVE_INFINITY) continue;
-    const key = `${record.stream} ${record.sid}`;
-    const log = logs.get(key) ?? new ServerLog(record);
-    logs.set(key, log);
-    log.add(record);
+export function groupFilesByEnsemble(files: readonly LogFile[]): string[][] | undefined {
+  const isUsable = ({ sid, tickMs }: LogRecord) => isKnownSid(sid) && tickMs !== Number.POSITIVE_INFINITY;
+  const streams = files.flatMap(({ records }) => groupBy(records.filter(isUsable), ({ stream }) => String(stream)));
+  const logs = new Map<ServerLog, LogRecord[]>();
+  for (const records of streams) {
+    const log = new ServerLog(records[0]);
+    for (const record of records) log.add(record);
+    logs.set(log, records);
   }
-  const copied = new Set(findDuplicateLogs([...logs.values()]).map(({ copy }) => copy));
-  return groupLogsByEnsemble([...logs.values()].filter((log) => !copied.has(log)));
+  for (const [one, other] of findDuplicateServerLogs([...logs.keys()])) {
+    if (areCopies(logs.get(one) ?? [], logs.get(other) ?? []))
+      logs.delete(one.recordCount < other.recordCount ? one : other);
+  }
+  return groupLogsByEnsemble([...logs.keys()]);
 }
 
 /** What the log names of one ensemble share: `kafka-zk2.log.1.gz` gives `kafka-zk.log`. */

@@ -9,10 +9,10 @@ export interface Member {
 
 /**
  * Stands for a server that exists but whose id is unknown, for example because it found no myid file. Records and maps
- * are keyed by sid, so each log gets its own negative number. Messages never print it.
+ * are keyed by sid, so `Servers` gives each such server its own negative number. Messages never print it.
  */
-export function placeholderSid(stream = 0): number {
-  return -1 - stream;
+export function placeholderSid(): number {
+  return -1;
 }
 
 export function isKnownSid(sid: number): boolean {

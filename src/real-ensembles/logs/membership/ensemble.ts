@@ -33,7 +33,10 @@ export function inferEnsemble(
   const members = seen.list(configured.length > 0 ? new Set() : findZeroWeightServers(records));
   // Ensembles with `group.N` lines get no history, because logs do not show the groups.
   if (!isReconfigured(records) || latest.some(({ group }) => group !== undefined)) return { members };
-  const all = sortByTime(records, (sid) => skew.get(sid) ?? 0);
+  const all = sortByTime(
+    records.filter(({ sid }) => sid >= 0),
+    (sid) => skew.get(sid) ?? 0,
+  );
   const history = buildMemberHistory(all, latest.length > 0 ? membershipOf(latest) : undefined);
   const departures = findDepartures(all);
   if (!history || configured.length === 0) return { members, history, departures };

@@ -3,11 +3,8 @@ import type { LoggedVote, LogRecord } from "../records.ts";
 /** One server's log records that have not been merged into the timeline yet. `records[at]` is the next one. */
 interface PendingRecords {
   readonly sid: number;
-  readonly log: number;
   readonly records: readonly LogRecord[];
   readonly at: number;
-  /** The server's next log file, if any. */
-  readonly next?: PendingRecords | undefined;
 }
 
 const maxAhead = 500;
@@ -135,9 +132,8 @@ function isDecision(entry: LogRecord["entry"]): boolean {
   return (entry.kind === "state" || entry.kind === "phase") && entry.state !== "LOOKING";
 }
 
-function upcomingRecords({ records, at, next }: PendingRecords): readonly LogRecord[] {
-  const own = records.slice(at, at + maxAhead);
-  return own.length < maxAhead && next ? [...own, ...next.records.slice(next.at, next.at + maxAhead)] : own;
+function upcomingRecords({ records, at }: PendingRecords): readonly LogRecord[] {
+  return records.slice(at, at + maxAhead);
 }
 
 /** Records after a restart belong to a new process, and are ignored. */
@@ -152,8 +148,8 @@ function isBefore(
   [one, ms]: readonly [PendingRecords, number],
   [other, otherMs]: readonly [PendingRecords, number],
 ): boolean {
-  if (one.log !== other.log) return ms < otherMs;
-  return (one.records[one.at]?.line ?? 0) < (other.records[other.at]?.line ?? 0);
+  const [record, otherRecord] = [one.records[one.at] as LogRecord, other.records[other.at] as LogRecord];
+  return record.file === otherRecord.file ? record.line < otherRecord.line : ms < otherMs;
 }
 
 function keyOf({ leader, zxid, peerEpoch, electionEpoch }: LoggedVote): string {

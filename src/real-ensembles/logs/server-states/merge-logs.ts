@@ -1,4 +1,4 @@
-import type { LogRecord, LogWarning } from "../records.ts";
+import type { LogRecord } from "../records.ts";
 import { estimateClockSkew, toTimeOfDaySkew } from "./clock-skew.ts";
 import { MergeQueue } from "./merge-queue.ts";
 import type { TimedRecord } from "./timed-record.ts";
@@ -23,7 +23,6 @@ interface Log {
 export class MergedLogs {
   readonly #logs: Log[];
   readonly #streams: MergeQueue;
-  readonly #warn: (warning: LogWarning) => void;
   #isPaused = false;
   #isOpen = false;
   /** How many ms each server's clock is ahead. */
@@ -31,10 +30,9 @@ export class MergedLogs {
   /** The skew for display, without whole days if the logs have no dates. */
   clocksApart: ReadonlyMap<number, number> = new Map();
 
-  constructor(logs: readonly RecordBatches[], warn: (warning: LogWarning) => void) {
+  constructor(logs: readonly RecordBatches[], processNumberOf = (_stream: number) => 0) {
     this.#logs = logs.map((batches, index) => ({ index, batches, done: false, held: 0 }));
-    this.#warn = warn;
-    this.#streams = new MergeQueue((sid) => this.skew.get(sid) ?? 0, warn);
+    this.#streams = new MergeQueue((sid) => this.skew.get(sid) ?? 0, processNumberOf);
   }
 
   /** Reads and returns the first records of every log, and estimates the clock skew. */
@@ -48,15 +46,6 @@ export class MergedLogs {
     this.skew = estimateClockSkew(records);
     this.clocksApart = records.every(({ at }) => /^\d\d?:/.test(at)) ? toTimeOfDaySkew(this.skew) : this.skew;
     return records;
-  }
-
-  /** A timeline of the logs at the given indexes. Call it before `read`, which consumes the records. */
-  subset(logs: readonly number[]): MergedLogs {
-    const parts = logs.flatMap((at) => {
-      const log = this.#logs[at];
-      return log ? [prependRecords(this.#streams.held(at), log.batches)] : [];
-    });
-    return new MergedLogs(parts, this.#warn);
   }
 
   /** Yields all log records chronologically, in batches. An empty batch means that a live log has no new data yet. */
@@ -104,9 +93,4 @@ export class MergedLogs {
       log.held += done ? 0 : value.length;
     }
   }
-}
-
-async function* prependRecords(first: readonly LogRecord[], rest: RecordBatches): RecordBatches {
-  if (first.length > 0) yield first;
-  yield* rest;
 }

@@ -48,16 +48,15 @@ export interface OrderedRecord {
 }
 
 /** `aheadMs` returns how far a server's clock is ahead. */
-export function sortByTime(records: readonly LogRecord[], aheadMs: (sid: number) => number): OrderedRecord[] {
+export function sortByTime(records: readonly LogRecord[], aheadMs = (_sid: number) => 0): OrderedRecord[] {
   // Keep each server's records in line order, even if its clock was set back.
   const clocks = new Map<number, MonotonicClock>();
-  const timed = records.flatMap((record) => {
+  const timed = records.map((record) => {
     const { sid, stream } = record;
-    if (sid < 0) return [];
     const clock = clocks.get(stream) ?? new MonotonicClock();
     clocks.set(stream, clock);
     clock.last = clock.next(record.ms - aheadMs(sid));
-    return [{ record, ms: clock.last }];
+    return { record, ms: clock.last };
   });
   return timed.sort((a, b) => a.ms - b.ms);
 }

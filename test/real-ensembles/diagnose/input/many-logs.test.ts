@@ -1,9 +1,11 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { ServerLog } from "../../../../src/real-ensembles/diagnose/evidence/server-log/summary.ts";
-import { findDuplicateLogs, findDuplicateServerLogs } from "../../../../src/real-ensembles/diagnose/facts/logs.ts";
+import { findDuplicateServerLogs } from "../../../../src/real-ensembles/diagnose/facts/logs.ts";
 import type { LogRecord } from "../../../../src/real-ensembles/logs/records.ts";
 import { MergedLogs } from "../../../../src/real-ensembles/logs/server-states/merge-logs.ts";
+import { LogFile } from "../../../../src/real-ensembles/logs/servers/log-file.ts";
+import { Servers } from "../../../../src/real-ensembles/logs/servers/servers.ts";
 
 const dayMs = 86_400_000;
 const days = 300;
@@ -35,24 +37,26 @@ function countReads<T extends object>(items: readonly T[], counter: { reads: num
 describe("the work for rolled logs grows with the number of files, not with its square", () => {
   const dailyLogs = () => Array.from({ length: days }, (_, day) => serverLogOf(recordsOf(day)));
 
-  test.each([
-    ["copies", (logs: ServerLog[]) => findDuplicateLogs(logs).map(({ copy, of }) => [of.stream, copy.stream])],
-    [
-      "logs written at the same time",
-      (logs: ServerLog[]) => findDuplicateServerLogs(logs).map((two) => two.map((log) => log.stream)),
-    ],
-  ])("the search for %s finds the one pair without comparing all pairs", (_, search) => {
+  test("the search for logs written at the same time finds the one pair without comparing all pairs", () => {
     const counter = { reads: 0 };
-    expect(search(countReads([...dailyLogs(), serverLogOf(recordsOf(7, days))], counter))).toEqual([[7, days]]);
+    const pairs = findDuplicateServerLogs(countReads([...dailyLogs(), serverLogOf(recordsOf(7, days))], counter));
+    expect(pairs.map((two) => two.map((log) => log.stream))).toEqual([[7, days]]);
     expect(counter.reads).toBeLessThan(30 * days);
   });
 
   test("the merge puts files given newest first in order without looking at later files", async () => {
     const counter = { reads: 0 };
-    const logs = Array.from({ length: days }, async function* (_, at) {
-      yield countReads(recordsOf(days - 1 - at), counter);
+    const files = Array.from({ length: days }, (_, at) => {
+      const records = countReads(recordsOf(days - 1 - at), counter);
+      return new LogFile(
+        `zookeeper.log.${at}`,
+        (async function* () {
+          yield records;
+        })(),
+      );
     });
-    const timeline = new MergedLogs(logs, () => {});
+    for (const file of files) await file.readAhead(100);
+    const timeline = new MergedLogs(new Servers().join(files));
     await timeline.open();
     const times: number[] = [];
     for await (const batch of timeline.read()) times.push(...batch.map(({ ms }) => ms));

@@ -10,8 +10,9 @@ import { placeholderSid } from "../../../../src/real-ensembles/diagnose/model/me
 import { withThreadDetails } from "../../../../src/real-ensembles/logs/patterns/define.ts";
 import { electionPatterns } from "../../../../src/real-ensembles/logs/patterns/election-messages.ts";
 import { failurePatterns } from "../../../../src/real-ensembles/logs/patterns/failures.ts";
-import { readLog } from "../../../../src/real-ensembles/logs/read/read-log.ts";
-import { MergedLogs, type RecordBatches } from "../../../../src/real-ensembles/logs/server-states/merge-logs.ts";
+import type { LogSource } from "../../../../src/real-ensembles/logs/read/read-log.ts";
+import { MergedLogs } from "../../../../src/real-ensembles/logs/server-states/merge-logs.ts";
+import { openFiles } from "../../../../src/real-ensembles/logs/servers/log-file.ts";
 
 const patterns = [...electionPatterns, ...failurePatterns].map(withThreadDetails);
 
@@ -21,7 +22,7 @@ const patterns = [...electionPatterns, ...failurePatterns].map(withThreadDetails
  */
 export async function diagnoseTexts(files: Readonly<Record<string, string>>): Promise<Diagnosis> {
   const diagnoser = new Collector();
-  const logs: RecordBatches[] = [];
+  const sources: LogSource[] = [];
   let stream = 0;
   for (const [file, text] of Object.entries(files)) {
     if (isMyidFile(file)) diagnoser.given.addMyid(file, text);
@@ -32,11 +33,14 @@ export async function diagnoseTexts(files: Readonly<Record<string, string>>): Pr
       const chunks = (async function* () {
         yield Buffer.from(text);
       })();
-      const options = { patterns, unnamed: placeholderSid(), nextStream: () => stream++, warn: () => {} };
-      logs.push(readLog({ file, chunks }, options));
+      sources.push({ file, chunks });
     }
   }
-  const timeline = new MergedLogs(logs, () => {});
+  const options = { patterns, unnamed: placeholderSid(), nextStream: () => stream++, warn: () => {} };
+  const { servers } = diagnoser;
+  const timeline = new MergedLogs(servers.join(await openFiles(sources, options)), (one) =>
+    servers.processNumberOf(one),
+  );
   await timeline.open();
   for await (const batch of timeline.read())
     for (const { record, processNumber, died } of batch) diagnoser.add(record, processNumber > 0, died);

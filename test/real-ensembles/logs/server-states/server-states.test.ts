@@ -24,7 +24,7 @@ async function record(logs: Logs): Promise<StateRecorder> {
     }
     return readLog({ file: `zk${sid}.log`, chunks: chunks() }, options);
   });
-  const timeline = new MergedLogs(sources, () => {});
+  const timeline = new MergedLogs(sources);
   await timeline.open();
   const recorder = new StateRecorder();
   for await (const batch of timeline.read()) for (const { record, died } of batch) recorder.add(record, died);

@@ -11,13 +11,8 @@ export class ChosenLeader {
   #reported: number | null = null;
   readonly #ownSid: number;
 
-  /** @param before from the previous log file, if the server did not restart in between */
-  constructor(ownSid: number, before?: ChosenLeader) {
+  constructor(ownSid: number) {
     this.#ownSid = ownSid;
-    if (!before) return;
-    this.selfDeclared = before.selfDeclared;
-    this.#ownVote = before.#ownVote;
-    this.#reported = before.#reported;
   }
 
   /** The leader that other peers named comes last, because it may be outdated. */

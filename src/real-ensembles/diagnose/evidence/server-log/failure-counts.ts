@@ -31,12 +31,6 @@ export class FailureCounts {
     }
   }
 
-  without(streams: ReadonlySet<number>): FailureCounts {
-    const rest = new FailureCounts();
-    for (const [key, tally] of this.#all) if (!streams.has(tally.stream)) rest.#all.set(key, tally);
-    return rest;
-  }
-
   /** In order of first occurrence. */
   of(...signatures: string[]): FailureCount[] {
     return [...this.#all.values()].filter(({ signature }) => signatures.includes(signature));

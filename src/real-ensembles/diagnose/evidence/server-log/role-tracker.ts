@@ -40,17 +40,10 @@ export class RoleTracker {
   /** A log at level WARN has no lines such as "FOLLOWING". */
   #hasStates = false;
 
-  /** @param before the tracker of the previous log file, if the server did not restart in between */
-  constructor(sid: number, before?: RoleTracker) {
-    this.#leader = new ChosenLeader(sid, before ? before.#leader : undefined);
+  constructor(sid: number) {
+    this.#leader = new ChosenLeader(sid);
     this.asLeader = new StepDowns(sid);
     this.asFollower = new FollowFailures(this.#leader);
-    if (!before) return;
-    this.#period = before.#period;
-    this.#hasPhases = before.#hasPhases;
-    this.#hasStates = before.#hasStates;
-    const term = before.terms.at(-1);
-    if (term && term.to === undefined) this.terms.push(...before.terms.splice(-1));
   }
 
   get isSynchronised(): boolean {

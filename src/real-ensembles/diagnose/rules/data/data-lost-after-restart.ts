@@ -24,7 +24,7 @@ function findLostData(facts: Facts): FindingOf<"data-lost">[] {
   // If two servers use one id, it is unknown which of them had the data.
   const duplicateSids = new Set(findDuplicateServerLogs(facts.logs).map(([{ sid }]) => sid));
   // The paths decide whether two logs belong to one ensemble, so use the original's path for a copy.
-  const originals = new Map(facts.copies.map(({ copy, of }) => [copy.first.file, of.first.file]));
+  const originals = new Map(facts.servers.copies.map(({ copy, of }) => [copy.file, of.file]));
   const fileOf = ({ evidence: { file } }: LoggedZxid) => originals.get(file) ?? file;
   const isSameEnsemble = (sid: number, { beforeRestart, afterRestart }: DataLoss) => {
     const before = fileOf(beforeRestart);

@@ -1,5 +1,6 @@
 import type { Rule } from "../../engine/rule.ts";
 import { findingFromLogs, singleOccurrence } from "../../facts/facts.ts";
+import { evidenceOf } from "../../model/occurrence.ts";
 
 export const logCopyRule: Rule<"log-copy"> = {
   kind: "log-copy",
@@ -7,11 +8,11 @@ export const logCopyRule: Rule<"log-copy"> = {
   severities: ["note"],
   needs: ["server logs"],
   basis: "observed",
-  check({ copies }) {
+  check({ servers: { copies } }) {
     if (copies.length === 0) return [];
     const sids = copies.map(({ copy }) => copy.sid);
-    const seen = copies.map(({ copy }) => singleOccurrence(copy.first));
-    const files = copies.map(({ copy, of }) => ({ file: copy.first.file, of: of.first.file }));
+    const seen = copies.map(({ copy }) => singleOccurrence(evidenceOf(copy)));
+    const files = copies.map(({ copy, of }) => ({ file: copy.file, of: of.file }));
     return [findingFromLogs("note", sids, seen, { kind: "log-copy", files })];
   },
 };

@@ -1,0 +1,119 @@
+import { groupBy } from "../../../core/trace/lists.ts";
+import { type LogSource, type ReadOptions, readLog } from "../read/read-log.ts";
+import type { LogRecord, LogWarning } from "../records.ts";
+import { type RecordBatches, readAheadPerLog, totalReadAhead } from "../server-states/merge-logs.ts";
+import { outOfOrderMs } from "../server-states/timed-record.ts";
+import { areCopies, maxCompared } from "./copies.ts";
+
+/** `zookeeper.log.1.gz`, `zookeeper-2026-11-22.0.log` and `zookeeper (1).log` give `zookeeper.log`. */
+export function rolledLogStem(file: string): string {
+  return file
+    .replace(/\.gz$/, "")
+    .replace(/(?<=\.(?:log|out)|\b(?:syslog|messages))[._-](?:\d[\d._T-]*|old|bak)$/, "")
+    .replace(/(?:[-_.]\d{4}-?\d\d-?\d\d(?:[-_.T]\d+)*| \(\d+\))(?=\.(?:log|out)$)/, "");
+}
+
+/** One file, and the part of its records that is in memory. */
+export class LogFile {
+  readonly name: string;
+  readonly stem: string;
+  records: LogRecord[] = [];
+  /** The index of the next record to use. */
+  at = 0;
+  /** Whether the file's last record is in memory. */
+  isRead = false;
+  /** A live log has no new data. */
+  isPaused = false;
+  readonly #batches: RecordBatches;
+
+  constructor(name: string, batches: RecordBatches) {
+    this.name = name;
+    this.stem = rolledLogStem(name);
+    this.#batches = batches;
+  }
+
+  get unused(): number {
+    return this.records.length - this.at;
+  }
+
+  async readAhead(count: number): Promise<void> {
+    const dropped = Math.max(0, this.at - maxCompared);
+    this.records = this.records.slice(dropped);
+    this.at -= dropped;
+    while (!this.isRead && this.unused < count) {
+      const { value = [], done = false } = await this.#batches.next();
+      this.isRead = done;
+      this.isPaused = !done && value.length === 0;
+      if (this.isPaused) return;
+      for (const record of value) this.records.push(record);
+    }
+  }
+
+  recordsOf(stream: number): LogRecord[] {
+    return this.records.filter((record) => record.stream === stream);
+  }
+}
+
+/** Reads the first records of each file. A file that does not state its server's id may get it from another file. */
+export async function openFiles(sources: readonly LogSource[], options: ReadOptions): Promise<LogFile[]> {
+  const guessed = new Set<number>();
+  const onGuess = (stream: number) => guessed.add(stream);
+  const held: LogWarning[] = [];
+  let report = (warning: LogWarning): unknown => held.push(warning);
+  const reading = { ...options, onGuess, warn: (warning: LogWarning) => report(warning) };
+  const files = sources.map((source) => new LogFile(source.file, readLog(source, reading)));
+  const count = Math.min(readAheadPerLog, Math.ceil(totalReadAhead / files.length));
+  for (const file of files) {
+    do await file.readAhead(count);
+    while (!file.isRead && file.unused === 0);
+  }
+  const identified = new Set<string>();
+  for (const [file, sid] of findIds(files, guessed)) {
+    file.records = file.records.map((record) => ({ ...record, sid }));
+    identified.add(file.name);
+  }
+  report = (warning) => (isGuessWarning(warning) && identified.has(warning.file)) || options.warn(warning);
+  for (const warning of held) report(warning);
+  return files;
+}
+
+function isGuessWarning({ kind }: LogWarning): boolean {
+  return kind === "assumed-server" || kind === "voted-server";
+}
+
+/** A file with the lines of only one server. */
+interface Single {
+  readonly file: LogFile;
+  readonly first: LogRecord;
+  readonly last: LogRecord;
+}
+
+/** A stated id also holds for the rotations of its file, and for its copies. */
+function findIds(files: readonly LogFile[], guessed: ReadonlySet<number>): Map<LogFile, number> {
+  const singles = files.flatMap((file): Single[] => {
+    const [first] = file.records;
+    const last = file.records.at(-1);
+    return first && last && file.records.every(({ stream }) => stream === first.stream) ? [{ file, first, last }] : [];
+  });
+  singles.sort((a, b) => a.first.ms - b.first.ms);
+  const isStated = ({ first }: Single) => !guessed.has(first.stream);
+  const ids = new Map<LogFile, number>();
+  for (const rotations of groupBy(singles, ({ file }) => file.stem)) {
+    let known = rotations.find(isStated);
+    for (const one of rotations) {
+      if (isStated(one)) known = one;
+      else if (known && !overlap(one, known)) ids.set(one.file, known.first.sid);
+    }
+  }
+  const named = singles.filter(({ file, first }) => ids.has(file) || first.sid >= 0);
+  for (const { file, first } of singles) {
+    if (ids.has(file) || first.sid >= 0) continue;
+    const original = named.find((other) => areCopies(file.records, other.file.records));
+    if (original) ids.set(file, ids.get(original.file) ?? original.first.sid);
+  }
+  return ids;
+}
+
+function overlap(one: Single, other: Single): boolean {
+  return one.first.ms < other.last.ms - outOfOrderMs && other.first.ms < one.last.ms - outOfOrderMs;
+}
