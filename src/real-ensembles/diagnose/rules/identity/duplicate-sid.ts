@@ -5,6 +5,7 @@ import type { MyidFile } from "../../evidence/data-dir.ts";
 import type { ServerLog } from "../../evidence/server-log/summary.ts";
 import { type Facts, findingFromFiles, findingFromLogs, singleOccurrence } from "../../facts/facts.ts";
 import { findDuplicateServerLogs } from "../../facts/logs.ts";
+import { selectOneMyidPerServer } from "../../facts/myids.ts";
 import type { Finding, FindingOf } from "../../model/finding.ts";
 
 export const duplicateSidRule: Rule<"duplicate-sid"> = {
@@ -69,11 +70,10 @@ function findInSharedLogs(facts: Facts): Duplicate[] {
 }
 
 function findInMyidFiles(facts: Facts, known: ReadonlySet<number>): Duplicate[] {
-  const given = facts.myids.filter(
-    (one) => one.id !== undefined && !known.has(one.id) && !belongsToContainer(one, facts.myids),
-  );
+  const myids = selectOneMyidPerServer(facts);
+  const given = myids.filter(({ id }) => id !== undefined && !known.has(id));
   const twins = groupBy(given, ({ id }) => String(id)).filter((group) => group.length > 1);
-  return twins.length === 0 ? [] : [toDuplicateFilesFinding(twins.flat(), facts)];
+  return twins.length === 0 ? [] : [toDuplicateFilesFinding(twins.flat(), myids, facts)];
 }
 
 function findOwnIdConnections({ logs, tallies }: Facts): Duplicate[] {
@@ -84,16 +84,10 @@ function findOwnIdConnections({ logs, tallies }: Facts): Duplicate[] {
   );
 }
 
-/** A container's definition and the output of `cat myid` in one file are one server seen twice. */
-function belongsToContainer({ id, isPrinted, host, evidence }: MyidFile, all: readonly MyidFile[]): boolean {
-  if (!isPrinted || host !== undefined) return false;
-  return all.some((one) => one.setup && one.id === id && one.evidence.file === evidence.file);
-}
-
-function toDuplicateFilesFinding(twins: readonly MyidFile[], facts: Facts): Duplicate {
+function toDuplicateFilesFinding(twins: readonly MyidFile[], myids: readonly MyidFile[], facts: Facts): Duplicate {
   const ids = sortUnique(twins.flatMap(({ id }) => id ?? []));
-  const all = facts.myids.flatMap(({ id }) => id ?? []);
-  const count = facts.myids.length;
+  const all = myids.flatMap(({ id }) => id ?? []);
+  const count = myids.length;
   const expectedIds = Array.from({ length: count }, (_, at) => at + 1);
   const isInEveryServerList = (id: number) =>
     facts.configs.every(({ servers }) => servers.size === 0 || servers.has(id));
