@@ -1,5 +1,6 @@
 import { type Support, supportOf } from "../../../core/trace/cluster/quorum.ts";
 import type { TraceServer } from "../../../core/trace/format/events.ts";
+import { groupBy } from "../../../core/trace/lists.ts";
 import type { MemberTracker } from "../../logs/membership/trackers.ts";
 import type { ServerLog } from "../evidence/server-log/summary.ts";
 import { type ConfigFile, membersOf, selectActiveConfigs, versionOf } from "../evidence/zoo-cfg.ts";
@@ -52,10 +53,20 @@ interface LoggedMembership {
   readonly isWeighted: boolean;
 }
 
-/** The newest version wins, then the longest list. */
+/** The newest version wins, then the longest list, then the most common one. The order of the files never decides. */
 export function findLatestMemberList(configs: readonly ConfigFile[]): ConfigFile | undefined {
   const listed = selectActiveConfigs(configs).filter(({ servers }) => servers.size > 0);
-  return listed.sort((a, b) => Number(versionOf(b) - versionOf(a)) || b.servers.size - a.servers.size)[0];
+  const keyOf = (config: ConfigFile) =>
+    JSON.stringify([`${versionOf(config)}`, membersOf(config).sort((a, b) => a.sid - b.sid)]);
+  const lists = groupBy(listed, keyOf).map((same) => ({ config: same[0], count: same.length, key: keyOf(same[0]) }));
+  lists.sort(
+    (a, b) =>
+      Number(versionOf(b.config) - versionOf(a.config)) ||
+      b.config.servers.size - a.config.servers.size ||
+      b.count - a.count ||
+      (a.key < b.key ? -1 : 1),
+  );
+  return lists[0]?.config;
 }
 
 /** Uses a configuration, or else the `server.N` lines in the logs, or else all ids that the logs mention. */

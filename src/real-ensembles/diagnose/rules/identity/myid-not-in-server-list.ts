@@ -60,9 +60,12 @@ function findUnlistedIds(facts: Facts): FindingOf<"not-in-list">[] {
       (one) =>
         one.servers.size === 1 && !isEnsembleConfig(one) && !isDynamic(one) && myidBelongsToConfig(myid, one, configs),
     );
+  // If the configurations differ, `members` has only one of their lists.
+  const isListed = (myid: MyidFile, id: number) =>
+    members.has(id) || configs.some((one) => one.servers.has(id) && myidBelongsToConfig(myid, one, configs));
   const unlistedMyids = configs.some((one) => one.servers.size > 0 && (isEnsembleConfig(one) || isDynamic(one)))
     ? myids.filter(
-        (one) => one.id !== undefined && !members.has(one.id) && !isCoveredByLog(one.id) && !isStandalone(one),
+        (one) => one.id !== undefined && !isListed(one, one.id) && !isCoveredByLog(one.id) && !isStandalone(one),
       )
     : [];
   const ids = sortUnique(unlistedMyids.flatMap(({ id }) => id ?? []));
