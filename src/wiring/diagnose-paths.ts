@@ -1,12 +1,13 @@
 import { isDataFileName, isEpochFile, isMyidFile } from "../real-ensembles/diagnose/evidence/data-dir.ts";
 import type { Zone } from "../real-ensembles/logs/time/time-zone.ts";
 import { createFileAccess, findLinkedData } from "./data-directories/file-access.ts";
-import { isDataFile, isDiskFile } from "./data-directories/find-directories.ts";
+import { isDataFile, isDiskFile, parentOf } from "./data-directories/find-directories.ts";
 import type { DiagnosisFilter, DiagnosisResult } from "./diagnose.ts";
 import { diagnose } from "./diagnose.ts";
 import { mountArchives } from "./files/archives.ts";
 import {
   findLogsCollectingErrors,
+  findSkippedFiles,
   isCompanionByContent,
   mayBeTerminalOutput,
   openLog,
@@ -43,6 +44,11 @@ export async function findDiagnosisInputs(
   const named = new Set(paths.map((path) => toForwardSlashes(path, io)));
   const searched = found.filter((file) => !named.has(file));
   const files = [...new Set([...found, ...findLinkedData(searched, unlistable, io)])];
+  // The reader of a data directory lists it itself.
+  const dataFolders = new Set(files.filter(isDataFile).map(parentOf));
+  for (const file of files.length > 0 ? findSkippedFiles([...named], files, io) : []) {
+    if (!dataFolders.has(parentOf(file))) listener.warn({ file, kind: "skipped", args: [] });
+  }
   const guessed = searched.filter((file) => isNonComposeYaml(file) || mayBeTerminalOutput(file));
   const areOnlyDisks = emptyArgumentErrors.length === 0 && files.every(isDiskFile);
   // `explain` takes neither single data files nor patterns.

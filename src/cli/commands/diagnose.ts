@@ -67,12 +67,12 @@ async function run(paths: readonly string[], options: Options, context: CommandC
     );
     return readErrors.length > 0 ? exitCode.badInput : verdictCode[diagnosis.verdict.kind];
   } finally {
-    notices.printLayoutNotes();
+    notices.printHeldNotes();
   }
 }
 
-/** Part of the log could not be used. */
-const lossKinds: ReadonlySet<LogWarning["kind"]> = new Set([
+const layoutKinds: ReadonlySet<LogWarning["kind"]> = new Set([
+  "guessed",
   "half-line",
   "long-line",
   "no-server",
@@ -80,19 +80,21 @@ const lossKinds: ReadonlySet<LogWarning["kind"]> = new Set([
   "unknown-notification",
 ]);
 
-/** Holds back the notes about a log's layout, so that the report starts with the findings. */
+/** Holds back the notes about layouts and skipped files, so that the report starts with the findings. */
 class DiagnoseNotices extends LogNotices {
   readonly #held: LogWarning[] = [];
+  readonly #skipped = new Set<string>();
 
   override warn(warning: LogWarning): void {
-    if (warning.kind === "guessed" || lossKinds.has(warning.kind)) this.#held.push(warning);
+    if (warning.kind === "skipped") this.#skipped.add(warning.file);
+    else if (layoutKinds.has(warning.kind)) this.#held.push(warning);
     else super.warn(warning);
   }
 
-  /** An unknown layout is worth a note only if something was lost. */
-  printLayoutNotes(): void {
-    const lossy = new Set(this.#held.flatMap(({ kind, file }) => (lossKinds.has(kind) ? [file] : [])));
-    for (const warning of this.#held) if (lossy.has(warning.file)) super.warn(warning);
+  printHeldNotes(): void {
+    for (const warning of this.#held) super.warn(warning);
+    const [file, ...others] = [...this.#skipped].sort();
+    if (file !== undefined) super.warn({ file, kind: "skipped", args: others });
     this.end();
   }
 }

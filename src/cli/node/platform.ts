@@ -3,7 +3,7 @@ import * as path from "node:path";
 import { decodeBytes, decodeStream } from "../../core/text/detect-encoding.ts";
 import type { ByteSource } from "../../real-ensembles/archives/byte-stream.ts";
 import { gunzipBounded } from "../../real-ensembles/archives/size-limit.ts";
-import type { Platform, Sink, Terminal } from "../../wiring/files/io.ts";
+import type { FolderEntry, Platform, Sink, Terminal } from "../../wiring/files/io.ts";
 import { guardAgainstBinary } from "../../wiring/files/io.ts";
 import { limitHeapGrowth, prepareHeapFor } from "./heap.ts";
 import { loadLessonState, saveLessonState, stateFile } from "./lesson-state.ts";
@@ -133,28 +133,35 @@ function beginning(file: string): string {
   }
 }
 
-function list(directory: string): { name: string; kind: "file" | "directory" }[] {
-  return fs.readdirSync(directory, { withFileTypes: true }).flatMap((entry): ReturnType<typeof list> => {
+function list(directory: string): FolderEntry[] {
+  return fs.readdirSync(directory, { withFileTypes: true }).map((entry) => {
     const { name } = entry;
-    if (entry.isDirectory()) return [{ name, kind: "directory" }];
-    const isFile = entry.isFile() || (entry.isSymbolicLink() && isRegular(path.join(directory, name)));
-    return isFile ? [{ name, kind: "file" }] : [];
+    const isLink = entry.isSymbolicLink();
+    const target = isLink ? followLink(path.join(directory, name)) : entry;
+    if (target?.isDirectory()) return { name, kind: "directory", isLink };
+    return { name, kind: target?.isFile() ? "file" : "other", isLink };
   });
 }
 
-/** Resolves symbolic links for a regular file. Other files, such as pipes, only get an absolute path. */
+/** Undefined if the target is missing or forbidden, or if links form a circle. */
+function followLink(link: string): fs.Stats | undefined {
+  try {
+    return fs.statSync(link);
+  } catch {
+    return undefined;
+  }
+}
+
+/** Resolves symbolic links. A pipe or a device only gets an absolute path. */
 function realPath(file: string): string {
-  return fs.statSync(file).isFile() ? fs.realpathSync.native(file) : path.resolve(file);
+  const found = fs.statSync(file);
+  return found.isFile() || found.isDirectory() ? fs.realpathSync.native(file) : path.resolve(file);
 }
 
 /** Returns false for a pipe or device, which may produce data forever, and true for any other path. */
 function isFinitePath(file: string): boolean {
   const found = fs.statSync(file, { throwIfNoEntry: false });
   return !found || found.isFile() || found.isDirectory();
-}
-
-function isRegular(file: string): boolean {
-  return fs.statSync(file, { throwIfNoEntry: false })?.isFile() === true;
 }
 
 /** Maximum length of a file name on common file systems, in bytes. */

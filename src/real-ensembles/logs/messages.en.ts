@@ -10,6 +10,12 @@ export type FormattedAction =
 
 const repeatCount = (count: number) => (count > 1 ? ` (${count} times in this log)` : "");
 
+const maxListedFiles = 4;
+
+export function listSomeFiles(files: LogWarning["args"], separator: string): string {
+  return (files.length > maxListedFiles ? [...files.slice(0, maxListedFiles), "…"] : files).join(separator);
+}
+
 /** Printed as "note": they say how a log was read, and indicate no defect. */
 export const informationalWarningKinds: ReadonlySet<LogWarning["kind"]> = new Set([
   "guessed",
@@ -19,6 +25,9 @@ export const informationalWarningKinds: ReadonlySet<LogWarning["kind"]> = new Se
   "older-config",
   "data-copy",
   "unlistable",
+  "broken-link",
+  "looping-link",
+  "skipped",
   "partly-searched",
   "long-loop",
   "many-replicas",
@@ -60,6 +69,12 @@ const warnings: Record<LogWarning["kind"], (...args: readonly (string | number)[
   "data-copy": () =>
     "this folder was skipped, because it looks like a backup of a server's data. To read it, pass it without the original",
   unlistable: (code) => `this folder was skipped, because it cannot be listed (${code})`,
+  "broken-link": () => "this link was skipped, because its target is missing or cannot be reached",
+  "looping-link": () => "this link was skipped, because it leads to a folder that contains it",
+  skipped: (...others) =>
+    others.length === 0
+      ? "this file was skipped, because it does not look like input for this command. To read it, name it"
+      : `this file and ${others.length} more (${listSomeFiles(others, ", ")}) were skipped, because they do not look like input for this command. To read one, name it`,
   "older-config": (count) =>
     Number(count) > 1
       ? `skipped ${count} configurations in this archive, because the configurations outside the archive are probably newer. To read the skipped files, name the archive directly on the command line`

@@ -1,6 +1,6 @@
 import { formatZoneDifference } from "../../core/messages/format-numbers.ts";
 import { padBeforeChinese, servers } from "../../core/messages/grammar.zh-CN.ts";
-import { type FormattedAction, informationalWarningKinds, type LogMessages } from "./messages.en.ts";
+import { type FormattedAction, informationalWarningKinds, type LogMessages, listSomeFiles } from "./messages.en.ts";
 
 const repeatCount = (count: string | number | undefined) => (Number(count) > 1 ? `（此日志中共 ${count} 次）` : "");
 
@@ -37,6 +37,12 @@ const warnings: Record<
   "broken-archive": () => "压缩文件已损坏或不完整；能解压的部分已经读取",
   "data-copy": () => "跳过了这个目录，因为它像是某台服务器数据的备份；如需读取，请只指定它，不要同时指定原目录",
   unlistable: (code) => `跳过了这个目录，因为无法列出其中的文件（${code}）`,
+  "broken-link": () => "跳过了这个链接，因为它的目标不存在或无法访问",
+  "looping-link": () => "跳过了这个链接，因为它指向包含它自己的目录",
+  skipped: (...others) =>
+    others.length === 0
+      ? "跳过了这个文件，因为它不像本命令能用的输入；如需读取，请直接指定它"
+      : `跳过了这个文件和另外 ${others.length} 个文件（${listSomeFiles(others, "、")}），因为它们不像本命令能用的输入；如需读取，请直接指定文件`,
   "older-config": (count) =>
     `跳过了压缩包中的 ${count} 份配置，因为压缩包外的配置很可能更新；如需读取，请直接指定该压缩包`,
 };

@@ -200,6 +200,7 @@ export interface LogWarning {
    *   guessed.
    * - `broken-archive`: the string "told" if the user was already warned about the archive that contains this file
    * - `older-config`: the number of configurations in an archive that were skipped
+   * - `skipped`: the other files that were skipped
    * - `unlistable`: the system's error code, such as EACCES
    */
   readonly kind:
@@ -220,6 +221,9 @@ export interface LogWarning {
     | "older-config"
     | "data-copy"
     | "unlistable"
+    | "broken-link"
+    | "looping-link"
+    | "skipped"
     | "guessed"
     | "no-time"
     | "repeated"

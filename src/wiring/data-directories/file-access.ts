@@ -21,7 +21,7 @@ export function createFileAccess(io: Io, listener: LogListener): DiskAccess {
 }
 
 /**
- * A search does not follow links to folders, but a server whose version-2 is such a link is not empty.
+ * A search lists each file once, perhaps under its real path. But a server whose version-2 is a link is not empty.
  * @param unlistable the folders that the search has reported already
  */
 export function findLinkedData(files: readonly string[], unlistable: ReadonlySet<string>, io: Io): string[] {

@@ -8,7 +8,7 @@ import { looksLikeStatusOutput } from "../../real-ensembles/diagnose/evidence/st
 import type { LogSource } from "../../real-ensembles/logs/read/read-log.ts";
 import type { LogWarning } from "../../real-ensembles/logs/records.ts";
 import { fileError, systemErrorReason, urlErrorCode } from "./file-errors.ts";
-import { type Io, NotTextError } from "./io.ts";
+import { type FolderEntry, type Io, NotTextError } from "./io.ts";
 import { isLogName, isSampleName } from "./recognize-log-files.ts";
 
 export type Warn = (warning: LogWarning) => void;
@@ -56,6 +56,32 @@ export function findLogsCollectingErrors(
     files: found.size === 1 ? [...found.values()].flat() : findLogs([...found.keys()], io, isCompanion),
     faults,
   };
+}
+
+/** The files in the folders among `paths` that are not in `used`, under any name. */
+export function findSkippedFiles(paths: readonly string[], used: readonly string[], io: Io): string[] {
+  const names = new Set(used);
+  const isUnused = (_: string, path: string) => !names.has(path);
+  const search = (path: string) => (io.find(path) === "directory" ? findFilesRecursively(path, io, isUnused) : []);
+  // The search for the logs has reported the paths that cannot be read.
+  const others = paths.flatMap((path) =>
+    skipUnlistable(
+      path,
+      () => {},
+      () => search(path),
+    ),
+  );
+  if (others.length === 0) return [];
+  const realPaths = new Set(
+    used.flatMap((file) =>
+      skipUnlistable(
+        file,
+        () => {},
+        () => [io.realPath(file)],
+      ),
+    ),
+  );
+  return others.filter((file) => !realPaths.has(io.realPath(file)));
 }
 
 export function isLog(path: string, beginning: () => string): boolean {
@@ -142,7 +168,7 @@ function filesOf(argument: string, io: Io, isCompanion: CompanionFileFilter): st
 export function findMatchingFiles(pattern: string, io: Io, warn: Warn = () => {}): string[] {
   // A root is `/`, a drive such as `C:/`, or a network share such as `//host/share/`.
   const [root = ""] = /^(?:[a-z]:|\/\/[^/*?]+\/[^/*?]+)?\//i.exec(pattern) ?? [];
-  return expandGlob(root, pattern.slice(root.length).split("/").filter(Boolean), io, warn);
+  return expandGlob(root, pattern.slice(root.length).split("/").filter(Boolean), new FolderWalk(io, warn));
 }
 
 function findSimilarName(file: string, io: Io): string | undefined {
@@ -162,11 +188,48 @@ export function findFilesRecursively(
   isWanted: (name: string, path: string) => boolean,
   warn: Warn = () => {},
 ): string[] {
-  return entries(directory, io).flatMap(({ name, kind }) => {
-    const path = joinPath(directory, name);
-    if (kind === "directory") return skipUnlistable(path, warn, () => findFilesRecursively(path, io, isWanted, warn));
-    return isWanted(name, path) ? [path] : [];
-  });
+  const folders = new FolderWalk(io, warn);
+  const search = (folder: string): string[] =>
+    folders.list(folder).flatMap(({ name, kind }) => {
+      const path = joinPath(folder, name);
+      if (kind === "directory") return skipUnlistable(path, warn, () => search(path));
+      return isWanted(name, path) ? [path] : [];
+    });
+  return search(directory);
+}
+
+/** Lists the folders of one search. It follows a link to a folder only once, and never upwards, so the search ends. */
+class FolderWalk {
+  readonly io: Io;
+  readonly warn: Warn;
+  /** The link through which each real folder is searched. */
+  readonly #links = new Map<string, string>();
+
+  constructor(io: Io, warn: Warn) {
+    this.io = io;
+    this.warn = warn;
+  }
+
+  /** An empty `folder` means the current one. */
+  list(folder: string): FolderEntry[] {
+    return entries(folder || ".", this.io).filter(({ name, kind, isLink }) => {
+      const file = joinPath(folder, name);
+      if (kind === "other" && isLink) this.warn({ file, kind: "broken-link", args: [] });
+      if (kind === "other" && !isLink && isLogName(name)) this.warn({ file, kind: "skipped", args: [] });
+      return kind === "file" || (kind === "directory" && (!isLink || this.#follows(file, folder || ".")));
+    });
+  }
+
+  #follows(link: string, folder: string): boolean {
+    const realFolder = (path: string) => this.io.realPath(path).replaceAll("\\", "/").replace(/\/?$/, "/");
+    const target = realFolder(link);
+    if (realFolder(folder).startsWith(target)) {
+      this.warn({ file: link, kind: "looping-link", args: [] });
+      return false;
+    }
+    if (!this.#links.has(target)) this.#links.set(target, link);
+    return this.#links.get(target) === link;
+  }
 }
 
 /**
@@ -184,24 +247,25 @@ function skipUnlistable(folder: string, warn: Warn, search: () => string[]): str
 }
 
 /** An empty `directory` means the current one. */
-function expandGlob(directory: string, [segment = "", ...rest]: readonly string[], io: Io, warn: Warn): string[] {
+function expandGlob(directory: string, [segment = "", ...rest]: readonly string[], folders: FolderWalk): string[] {
+  const { io, warn } = folders;
   if (!/[*?]/.test(segment)) {
     const path = joinPath(directory, segment);
     if (rest.length === 0) return io.find(path) === "file" || io.archive?.(path) === "open" ? [path] : [];
-    return io.find(path) === "directory" ? expandGlob(path, rest, io, warn) : [];
+    return io.find(path) === "directory" ? expandGlob(path, rest, folders) : [];
   }
-  const children = entries(directory === "" ? "." : directory, io);
+  const children = folders.list(directory);
   const searchIn = (name: string, segments: readonly string[]) => {
     const folder = joinPath(directory, name);
-    return skipUnlistable(folder, warn, () => expandGlob(folder, segments, io, warn));
+    return skipUnlistable(folder, warn, () => expandGlob(folder, segments, folders));
   };
   if (segment === "**") {
     const deeper = children.filter(({ kind }) => kind === "directory");
-    const here = expandGlob(directory, rest.length > 0 ? rest : ["*"], io, warn);
+    const here = expandGlob(directory, rest.length > 0 ? rest : ["*"], folders);
     return [...here, ...deeper.flatMap(({ name }) => searchIn(name, ["**", ...rest]))];
   }
   const fits = globToRegExp(segment, io);
-  const isWanted = ({ name, kind }: (typeof children)[number]) =>
+  const isWanted = ({ name, kind }: FolderEntry) =>
     rest.length > 0 ? kind === "directory" : kind === "file" || io.archive?.(joinPath(directory, name)) === "open";
   return children
     .filter((entry) => fits.test(entry.name) && isWanted(entry))
@@ -213,7 +277,7 @@ function globToRegExp(segment: string, { isWindows }: Io): RegExp {
   return new RegExp(`^${literal.replace(/\*+/g, ".*").replace(/\?/g, ".")}$`, isWindows ? "isu" : "su");
 }
 
-function entries(directory: string, io: Io): ReturnType<Io["list"]> {
+function entries(directory: string, io: Io): FolderEntry[] {
   const visible = io.list(directory).filter(({ name }) => !name.startsWith("."));
   return visible.sort((a, b) => (a.name < b.name ? -1 : 1));
 }

@@ -24,6 +24,13 @@ export interface OutputFile {
   discard(): void;
 }
 
+/** A link has the kind of its target. "other" is a pipe, a device, or a link without a target. */
+export interface FolderEntry {
+  readonly name: string;
+  readonly kind: "file" | "directory" | "other";
+  readonly isLink?: boolean;
+}
+
 export interface Io extends Platform {
   /** Standard error, for notes and progress. With `--quiet`, it discards everything. */
   readonly notes: Sink;
@@ -75,8 +82,8 @@ export interface Platform {
   raw(file: string): ByteSource;
   /** Up to the first 64 KiB, or "" if the file cannot be read. */
   beginning(file: string): string;
-  /** Links to files count as files, and links to directories are omitted. Throws node:fs errors. */
-  list(directory: string): readonly { readonly name: string; readonly kind: "file" | "directory" }[];
+  /** Throws node:fs errors. */
+  list(directory: string): readonly FolderEntry[];
   /** Throws node:fs errors. */
   realPath(file: string): string;
   /** Undefined for a missing path. Throws any other node:fs error. */

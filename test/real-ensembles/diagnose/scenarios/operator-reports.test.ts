@@ -118,8 +118,8 @@ describe("a note about an unknown layout", () => {
   const line = (message: string) => `node1 ~ 2024-03-05 10:00:00,000 ~ [myid:1] ~ ${message}\n`;
   const log = line("LOOKING") + line("Notification time out: 60000");
 
-  test("is left out if nothing was lost", async () => {
-    expect((await run({ "zk1.log": log })).err).toBe("");
+  test("is printed even if no line is known to be lost", async () => {
+    expect((await run({ "zk1.log": log })).err).toContain("the log layout is unknown");
   });
 
   test("is printed if a line was lost", async () => {
