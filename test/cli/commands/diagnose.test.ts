@@ -7,10 +7,12 @@ import { run, runAndGetErrors, runIn } from "../fake-io.ts";
 
 const folder = join(import.meta.dirname, "../../../fixtures/logs");
 
+const onlySkipsObservations = expect.stringMatching(/^zk-elect: \S+observed\.txt: note: this file was skipped.*\n$/);
+
 describe("the program on real logs", () => {
   test("reports a problem with its log line, and exits with code 1", async () => {
     const { code, out, err } = await runIn(folder, ["diagnose", "duplicate-myid"]);
-    expect({ code, err }).toEqual({ code: 1, err: "" });
+    expect({ code, err }).toEqual({ code: 1, err: onlySkipsObservations });
     expect(out).toBe(`At the end of the logs, S2 leads, and S1 follows. There is no log of S3.
 
 Two servers run with the id 2. Their log lines come from
@@ -51,7 +53,7 @@ Since 09:53:45: S3 serves no clients. This lasts until the end of the logs.
 
 Checked 5 logs of 5 servers and 5 configurations (4 elections).
 `,
-      err: "",
+      err: onlySkipsObservations,
     });
   });
 
@@ -159,7 +161,7 @@ election).
     const { findings, looked } = JSON.parse(out) as { findings: { kind: string }[]; looked: { servers: number[] } };
     expect(looked.servers).toEqual([1, 2]);
     expect(findings.map(({ kind }) => kind)).toEqual(expect.arrayContaining(["scaled-down", "unit-returns"]));
-    expect(err).not.toContain("todo.txt");
+    expect(err).toMatch(/todo\.txt\) were skipped/);
   });
 
   test("that do not show the leader give an undecided verdict, with advice on what to add", async () => {

@@ -1,5 +1,5 @@
 /** Tests folders that have more in them than the logs and data of the servers. */
-import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, mkdirSync, mkdtempSync, renameSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
@@ -121,4 +121,54 @@ test.each(["snapshot.N.log", "snapshot.N", "log.N"])("text logs named %s are log
     copy(`logs/leader-crash/zookeeper-${sid}.log`, `${name}/${name.replace("N", String(sid))}`);
   const { code, out } = await runIn(folder, ["explain", name, "--brief"]);
   expect([code, out]).toEqual([0, (await runIn(folder, ["explain", "logs", "--brief"])).out]);
+});
+
+describe("a link in a folder", () => {
+  const link = (target: string, name: string) => symlinkSync(join(folder, target), join(folder, name));
+  const diagnose = (path: string) => runIn(folder, ["diagnose", path]);
+  const copyLogs = (to: string) => {
+    for (const sid of [1, 2, 3]) copy(`incidents/13-wipe-with-loss/zk${sid}`, `${to}/zk${sid}`);
+  };
+
+  test.each(["mounted", "mounted/*/*.gz", "mounted/**"])("leads to a server's logs in %s", async (path) => {
+    copyLogs("mounted");
+    const whole = await diagnose(path);
+    renameSync(join(folder, "mounted/zk1"), join(folder, "volume"));
+    link("volume", "mounted/zk1");
+    expect(await diagnose(path)).toEqual(whole);
+    for (const name of ["mounted", "volume"]) rmSync(join(folder, name), { recursive: true });
+  });
+
+  test.each([
+    ["upwards", "leads to a folder that contains it"],
+    ["broken", "its target is missing"],
+    ["circle", "its target is missing"],
+  ] as const)("adds only a note if it is %s", async (name, reason) => {
+    copyLogs(name);
+    const { code, out } = await diagnose(name);
+    link({ upwards: ".", broken: "nowhere", circle: "circle/link" }[name], `${name}/link`);
+    expect(await diagnose(name)).toEqual({
+      code,
+      out,
+      err: expect.stringMatching(`^zk-elect: ${name}/link: note: .*${reason}.*\n$`),
+    });
+  });
+
+  test("is followed once if folders link to each other", async () => {
+    copyLogs("mutual");
+    const { code, out } = await diagnose("mutual");
+    for (const from of [1, 2, 3])
+      for (const to of [1, 2, 3]) if (from < to) link(`mutual/zk${from}`, `mutual/zk${to}/zz${from}`);
+    link("mutual/zk3", "mutual/zk2/zz3");
+    expect(await diagnose("mutual")).toMatchObject({ code, out: expect.stringContaining(out.split("\n")[0] ?? "") });
+  });
+});
+
+test("diagnose names the files that it skips, in one note", async () => {
+  copy("logs/leader-crash/zookeeper-1.log", "cluttered/zookeeper-1.log");
+  for (const name of ["a.json", "b.txt", "c", "d.yaml", "e.png", "f.md"])
+    writeFileSync(join(folder, "cluttered", name), "x");
+  expect((await runIn(folder, ["diagnose", "cluttered"])).err).toBe(
+    "zk-elect: cluttered/a.json: note: this file and 5 more (cluttered/b.txt, cluttered/c, cluttered/d.yaml, cluttered/e.png, …) were skipped, because they do not look like input for this command. To read one, name it\n",
+  );
 });

@@ -414,7 +414,7 @@ describe("damaged or unsupported archives", () => {
       });
       const { out, err } = await runIn(writeTestFolder({ ...parts, [joined]: whole }), ["diagnose", "."]);
       expect(out).toContain("in 1 log of 1 server ");
-      expect(err).toMatch(/^zk-elect: \S+: note: this file .* skipped, .*\n$/);
+      expect(err).toMatch(/^zk-elect: .+: note: this file .* skipped, .*\n$/);
     }
   });
 
