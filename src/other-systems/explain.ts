@@ -151,7 +151,7 @@ async function readTrace({ name, lines }: Extract<Source, { kind: "trace" }>): P
   let result: ProtocolResult | undefined;
   const events: ProtocolEvent[] = [];
   const inputLines: number[] = [];
-  const { last, isCut } = await consumeTrace(name, lines, (line, place) => {
+  const { last, cut } = await consumeTrace(name, lines, (line, place) => {
     if (isHeader(line)) header = line;
     else if (isResult(line)) result = line as ProtocolResult;
     else {
@@ -160,7 +160,7 @@ async function readTrace({ name, lines }: Extract<Source, { kind: "trace" }>): P
     }
   });
   if (!header) throw new Error("a trace was read to its end without a header");
-  return { trace: { header, events, result }, inputLines, cutAfter: isCut ? last : undefined };
+  return { trace: { header, events, result }, inputLines, cutAfter: cut ? last : undefined };
 }
 
 /** Line numbers of the trace and of the input file differ if the file also contains other text. */

@@ -1,5 +1,6 @@
 import type { Cluster } from "../core/scenario/model/cluster.ts";
 import { traceHeader } from "../core/simulation/trace-header.ts";
+import { consumeWholeTrace } from "../core/trace/consume-trace.ts";
 import type { Header } from "../core/trace/format/events.ts";
 import {
   type AnyEvent,
@@ -29,7 +30,7 @@ export function simulateTrace(
 export async function collectTrace(source: Source): Promise<readonly NumberedTraceLine<AnyLine>[]> {
   const numberedLines: NumberedTraceLine<AnyLine>[] = [];
   if (source.kind === "trace") {
-    for await (const batch of source.lines) numberedLines.push(...batch);
+    await consumeWholeTrace(source.name, source.lines, (line, place) => numberedLines.push({ line, place }));
     return numberedLines;
   }
   const { cluster } = source;

@@ -10,7 +10,8 @@ import type { CommandContext, CommandDefinition } from "../context.ts";
 import { addExplainOptions, type ExplainOptions } from "../options/explain-options.ts";
 import { toScenarioFlags } from "../options/scenario-options.ts";
 import { printNextCommands, printNotesOnInput } from "../terminal/explain-notes.ts";
-import { formatStandaloneNotice, withLogNotices } from "../terminal/print-log-warnings.ts";
+import { reportLogsWithoutElection } from "../terminal/no-election.ts";
+import { withLogNotices } from "../terminal/print-log-warnings.ts";
 import { exitCode } from "../terminal/report-error.ts";
 import { resolveStyle } from "../terminal/resolve-style.ts";
 import { writeOutput } from "../terminal/write-output.ts";
@@ -71,16 +72,4 @@ async function buildExplanation(
 
 function hasNoElection(input: ResolvedSource | NoElection): input is NoElection {
   return "standalone" in input;
-}
-
-/** A standalone server holds no election, so say that. If no log could be read, the errors are already printed. */
-async function reportLogsWithoutElection(
-  { standalone }: NoElection,
-  options: ExplainOptions,
-  { io, language }: CommandContext,
-): Promise<number> {
-  if (standalone.length === 0) return exitCode.badInput;
-  const text = `${formatStandaloneNotice(standalone, language)}\n`;
-  await writeOutput(io, { ...options, format: "text" }, (output) => output.write(text));
-  return exitCode.negative;
 }

@@ -18,7 +18,8 @@ import type { CommandContext, CommandDefinition } from "../context.ts";
 import { hideOptions } from "../options/option-combinations.ts";
 import { addTextOptions, optionValueError, type TextOptions } from "../options/output-options.ts";
 import { addScenarioOptions, type ScenarioOptions, toScenarioFlags } from "../options/scenario-options.ts";
-import { formatStandaloneNotice, withLogNotices } from "../terminal/print-log-warnings.ts";
+import { reportLogsWithoutElection } from "../terminal/no-election.ts";
+import { withLogNotices } from "../terminal/print-log-warnings.ts";
 import { askQuestions, type PromptSession, printBlocks } from "../terminal/quiz-prompt.ts";
 import { exitCode, reportError } from "../terminal/report-error.ts";
 import { resolveStyle } from "../terminal/resolve-style.ts";
@@ -72,11 +73,7 @@ async function run(inputs: readonly string[], options: QuizOptions, context: Com
   const isInteractive =
     io.stdout.isTTY && !io.stdinIsPiped && options.format === "text" && options.output === undefined;
   const asked = await (options.random ? quizOnRandomElections : quizOnOneElection)(inputs, options, context);
-  if ("standalone" in asked) {
-    const reason = asked.standalone.length > 0 ? formatStandaloneNotice(asked.standalone, language) : "";
-    await writeOutput(io, { ...options, format: "text" }, (output) => output.write(`${reason}\n`));
-    return exitCode.negative;
-  }
+  if ("standalone" in asked) return reportLogsWithoutElection(asked, options, context);
   if (isInteractive && options.answers === undefined) {
     await runSession(asked, { screen: new Screen(io, language), style, formatter }, io);
     return exitCode.done;

@@ -186,6 +186,7 @@ async function printChanges(
       if (options.format === "json") output.write(`${JSON.stringify(status)}\n`);
       else output.write(isFirst ? `${renderStatus(status, style)}\n` : renderChanges(status, style));
       output.flush();
+      output.stopIfClosed();
       if (isFirst) await noteBuiltinScenarios(status, context);
       if (isFirst && io.stderr.isTTY) io.notes.write(`${statusMessagesOf(language).watching(intervalMs)}\n`);
     }

@@ -3,7 +3,7 @@ import { InputError } from "../../core/errors/input-error.ts";
 import { readTraceFile } from "../../wiring/input/read-trace.ts";
 import type { CommandContext, CommandDefinition } from "../context.ts";
 import { addTraceOutputOptions, type TraceOutputOptions } from "../options/output-options.ts";
-import { createTracePrinter, expectationExitCode } from "../terminal/trace-printer.ts";
+import { createTracePrinter, expectationExitCode, printWhileRead } from "../terminal/trace-printer.ts";
 import { writeOutput } from "../terminal/write-output.ts";
 
 export const tableCommand: CommandDefinition<string | undefined, TraceOutputOptions> = {
@@ -16,7 +16,9 @@ async function run(trace: string | undefined, options: TraceOutputOptions, conte
   if (trace === undefined && !io.stdinIsPiped) throw new InputError([{ fault: ["noTrace"] }]);
   const file = trace ?? "-";
   const result = await writeOutput(io, options, (output) =>
-    readTraceFile(file, context, (protocol) => createTracePrinter(protocol, options, output, context)),
+    readTraceFile(file, context, async (protocol) =>
+      printWhileRead(await createTracePrinter(protocol, options, output, context), output),
+    ),
   );
   return expectationExitCode(result);
 }

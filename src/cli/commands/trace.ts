@@ -1,6 +1,7 @@
 import { Command } from "commander";
 import { InputError } from "../../core/errors/input-error.ts";
 import type { Zone } from "../../real-ensembles/logs/time/time-zone.ts";
+import { ClosedPipeError } from "../../wiring/files/io.ts";
 import type { ElectionFilter, ElectionSelection } from "../../wiring/logs/elections.ts";
 import {
   checkElectionsFound,
@@ -21,7 +22,7 @@ import { addTraceOutputOptions, electionOption, isStdout, traceOutputFormats } f
 import { parseTimeOption, zoneOption } from "../options/time-options.ts";
 import { formatStandaloneNotice, LogNotices, withLogNotices } from "../terminal/print-log-warnings.ts";
 import { exitCode } from "../terminal/report-error.ts";
-import { createTracePrinter } from "../terminal/trace-printer.ts";
+import { createTracePrinter, printWhileRead } from "../terminal/trace-printer.ts";
 import { type Output, writeOutput } from "../terminal/write-output.ts";
 import { noticeMessagesOf } from "../translations.ts";
 
@@ -104,7 +105,10 @@ async function traceLogs(args: readonly string[], options: TraceOptions, context
     isText ? { ...options, format: "text" } : options,
     (output) => print({ logs, selection, wanted, options, output, notices }, context),
     () => notices.progress.end(),
-  );
+  ).catch((error) => {
+    if (error instanceof ClosedPipeError) return exitCode.done;
+    throw error;
+  });
   const showsHint =
     io.stdout.isTTY && isStdout(options.output) && !options.isFormatExplicit && !options.list && !options.replay;
   if (showsHint) io.notes.write(noticeMessagesOf(context.language).afterTrace(io.program));
@@ -140,7 +144,7 @@ async function printElectionTrace(
   const { shown, elections, divergences } = await traceElections(
     logs,
     options.all ? "all" : wanted,
-    (line) => printer.line(line),
+    printWhileRead(printer, output),
     (found, all) => checkElectionsFound(found, all, selection, "--"),
     // Other formats are not usable until the trace is complete.
     format === "ndjson" ? () => output.flush() : undefined,
@@ -162,6 +166,7 @@ async function printElectionList(job: PrintJob, { io, language }: CommandContext
     if (format) return;
     output.write(formatElectionRow(election, printed++ === 0, language, width));
     output.flush();
+    output.stopIfClosed();
   });
   const isNone = tally.elections.length === 0;
   // An empty plain-text list gets no heading, because a script may count the lines.

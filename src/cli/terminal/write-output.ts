@@ -28,13 +28,20 @@ export function mayBeRecoded(io: Io, file: string | undefined): boolean {
   return io.isWindows === true && isStdout(file) && !io.stdout.isTTY;
 }
 
-/** A command's buffered output: standard output, or a file that appears only when it is complete. */
+/**
+ * A command's buffered output: standard output, or a file that appears only when it is complete. If the reader of a pipe
+ * exits, the rest is dropped, so that the command still reaches its exit code.
+ */
 export class Output {
   readonly #write: (text: string) => void;
   readonly #file: OutputFile | undefined;
   readonly #name: string | undefined;
   readonly #toAscii: ((text: string) => string) | undefined;
   #buffer = "";
+  #isClosed = false;
+  /** The `ending` of the last text in the buffer, and of the last text that has left it. */
+  #bufferedEnding = "";
+  #writtenEnding = "";
   /** Undefined if paging is off, or if output has already started. */
   #terminal: Terminal | undefined;
 
@@ -51,7 +58,10 @@ export class Output {
     };
   }
 
-  write(text: string): void {
+  /** @param ending keeps the output well-formed if the command fails after this text, such as the `]` of a JSON array */
+  write(text: string, ending = ""): void {
+    if (this.#isClosed) return;
+    this.#bufferedEnding = ending;
     this.#buffer += this.#toAscii?.(text) ?? text;
     if (this.#buffer.length < (this.#terminal ? maxPagedSize : chunkSize)) return;
     this.flush();
@@ -62,7 +72,13 @@ export class Output {
     this.#terminal = undefined;
     const text = this.#buffer;
     this.#buffer = "";
+    this.#writtenEnding = this.#bufferedEnding;
     if (text !== "") this.#guard(() => this.#write(text));
+  }
+
+  /** For long or endless work whose exit code does not depend on the rest. */
+  stopIfClosed(): void {
+    if (this.#isClosed) throw new ClosedPipeError();
   }
 
   /** Writes the text that is still buffered. Text that does not fit in the terminal window is shown in a pager. */
@@ -77,14 +93,19 @@ export class Output {
   }
 
   abandon(): void {
-    this.#file?.discard();
+    if (this.#file) this.#file.discard();
+    else if (this.#writtenEnding !== "") this.#guard(() => this.#write(this.#writtenEnding));
   }
 
-  #guard<T>(action: () => T): T {
+  #guard<T>(action: () => T): T | undefined {
     try {
       return action();
     } catch (error) {
-      if (error instanceof ClosedPipeError || error instanceof InputError) throw error;
+      if (error instanceof ClosedPipeError) {
+        this.#isClosed = true;
+        return undefined;
+      }
+      if (error instanceof InputError) throw error;
       throw this.#name === undefined ? outputError(error) : fileError(this.#name, error);
     }
   }

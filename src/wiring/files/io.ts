@@ -99,7 +99,7 @@ export interface Platform {
   readonly prepareHeapFor?: (servers: number) => Promise<void>;
 }
 
-/** The reader of the output has exited, as with `| head`. The program then stops without an error. */
+/** The reader of the output has exited, as with `| head`. */
 export class ClosedPipeError extends Error {}
 
 /** A pipe or a device, such as /dev/zero, delivers a lot of data but no text. */

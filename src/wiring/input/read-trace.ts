@@ -1,4 +1,4 @@
-import { addFileToError } from "../../core/errors/input-error.ts";
+import { consumeWholeTrace } from "../../core/trace/consume-trace.ts";
 import type { AnyLine, AnyResult } from "../../core/trace/format/protocol-events.ts";
 import { isResult } from "../../core/trace/format/protocol-events.ts";
 import type { ProtocolService } from "../explain.ts";
@@ -7,29 +7,19 @@ import type { Context } from "./caller.ts";
 import { readInputChunks } from "./load-scenario.ts";
 import { openTrace } from "./open-trace.ts";
 
-interface TraceConsumer {
-  line(line: AnyLine): void;
-}
-
 /** Passes each line to a consumer, and returns the last one. */
 export async function readTraceFile(
   file: string,
   { io, notify }: Context,
-  createConsumer: (protocol: ProtocolService) => Promise<TraceConsumer>,
+  createConsumer: (protocol: ProtocolService) => Promise<(line: AnyLine) => void>,
 ): Promise<AnyResult> {
+  const source = await openTrace(file, readInputChunks(file, io), false, (gap) => notify({ kind: "trace-gap", gap }));
+  const consume = await createConsumer(await loadProtocol(source.protocol));
   let result: AnyResult | undefined;
-  try {
-    const source = await openTrace(file, readInputChunks(file, io), false, (gap) => notify({ kind: "trace-gap", gap }));
-    const consumer = await createConsumer(await loadProtocol(source.protocol));
-    for await (const batch of source.lines) {
-      for (const { line } of batch) {
-        consumer.line(line);
-        if (isResult(line)) result = line;
-      }
-    }
-  } catch (error) {
-    throw addFileToError(file, error);
-  }
+  await consumeWholeTrace(file, source.lines, (line) => {
+    consume(line);
+    if (isResult(line)) result = line;
+  });
   if (!result) throw new Error("a trace was read to its end without a result");
   return result;
 }

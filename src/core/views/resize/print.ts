@@ -1,4 +1,4 @@
-import { addFileToError, InputError } from "../../errors/input-error.ts";
+import { InputError } from "../../errors/input-error.ts";
 import { createMessageLookup, type Language } from "../../messages/languages.ts";
 import { electionTableMessagesOf } from "../../messages/translations.ts";
 import {
@@ -14,6 +14,7 @@ import { printElectionTable, renderBlocks } from "../../render/print.ts";
 import { type Style, symbolsFor } from "../../render/style.ts";
 import { simulate } from "../../simulation/simulate.ts";
 import { traceHeader } from "../../simulation/trace-header.ts";
+import { consumeWholeTrace } from "../../trace/consume-trace.ts";
 import type { AnyLine, AnyResult } from "../../trace/format/protocol-events.ts";
 import type { ZooKeeperView } from "../../trace/trace-view.ts";
 import { collectView } from "../election-table/print.ts";
@@ -97,11 +98,7 @@ export async function explainResize(
     add(simulate(source.cluster, add));
     return explained;
   }
-  try {
-    for await (const batch of source.lines) for (const { line } of batch) add(line);
-  } catch (error) {
-    // Only the end of a run shows which writes are lost, so a cut trace is an error too.
-    throw addFileToError(source.name, error);
-  }
+  // Only the end of a run shows which writes are lost.
+  await consumeWholeTrace(source.name, source.lines, add);
   return explained;
 }
