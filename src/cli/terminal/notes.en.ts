@@ -71,8 +71,8 @@ export const messages = {
     `note: standard input is ignored, because no data arrived within ${seconds} s; to wait longer, pass - as the file name`,
   bareHex: (zxid: string) =>
     `note: the zxid ${zxid} is read as decimal; if it is hexadecimal, as in the names of transaction log files, write 0x${zxid}`,
-  failWithoutLeader:
-    "note: no leader was given, so the servers elect one before --fail takes effect. After this first election, all servers have the same zxid. To skip the first election, name the initial leader with --leader",
+  failWithoutLeader: (fail: string, leader: string) =>
+    `note: no leader was given, so the servers elect one before ${fail} takes effect. After this first election, they all have the same zxid and epoch. To skip the first election, name the initial leader with ${leader}`,
   alreadyFailed: (sids: readonly number[], all: readonly number[]) =>
     `note: no leader was given, so the failure comes before any election, as with --down ${sids.join(",")}. To elect a leader first, use --start ${all.join("+")} --fail ${sids.join(",")}`,
   startsTogether: (sids: readonly number[]) =>
@@ -95,6 +95,8 @@ export const messages = {
     `note: lines are missing from the trace before line ${line}, including a change on S${sid}; the output may be wrong`,
   votesMissing: (votes: number, total: number) =>
     `note: lines are missing from the trace, so the output may be wrong. The trace shows only ${votes} of the ${total} votes that were received`,
+  writesMissing: (line: number) =>
+    `note: lines are missing from the trace before line ${line}, so it does not show what became of the writes. The output may omit lost writes`,
   runAgain: (line: number) =>
     `the trace is cut off after line ${line}, so the scenario in the trace's header is simulated again`,
 };

@@ -53,8 +53,8 @@ export const messages: NoticeMessages = {
     `注意：--server ${sids.join(",")} 不是定义集群，而是选择默认示例中的 ${serversInOrder(sids)}；要定义自己的集群，请用 --servers`,
   silentPipe: (seconds) => `注意：标准输入 ${seconds} 秒内没有数据，已忽略；要一直等待，请把文件名写成 -`,
   bareHex: (zxid) => `注意：zxid ${zxid} 按十进制读取；如果是十六进制（例如来自事务日志的文件名），请写成 0x${zxid}`,
-  failWithoutLeader:
-    "注意：没有指定 Leader，所以在 --fail 生效之前会先选出一个，之后所有服务器的 zxid 都相同；要跳过这次选举，请用 --leader 指定初始 Leader",
+  failWithoutLeader: (fail, leader) =>
+    `注意：没有指定 Leader，所以在 ${fail} 生效之前会先选出一个，之后各服务器的 zxid 和 epoch 都相同；要跳过这次选举，请用 ${leader} 指定初始 Leader`,
   alreadyFailed: (sids, all) =>
     `注意：没有指定 Leader，所以宕机发生在选举之前，相当于 --down ${sids.join(",")}；要先选出 Leader，请用 --start ${all.join("+")} --fail ${sids.join(",")}`,
   startsTogether: (sids) =>
@@ -74,5 +74,7 @@ export const messages: NoticeMessages = {
     `注意：${text} 表示 epoch ${sid} 的第 ${counter} 次写入；如果想说 S${sid} 的 zxid 是 ${counter}，请按服务器的顺序只写 zxid：--zxid ${counters.join(",")}`,
   gap: (sid, line) => `注意：trace 在第 ${line} 行之前缺少几行（S${sid} 的变化）；以下内容可能有误`,
   votesMissing: (votes, of) => `注意：trace 缺少几行，收到的 ${of} 张选票只剩 ${votes} 张；以下内容可能有误`,
+  writesMissing: (line) =>
+    `注意：trace 在第 ${line} 行之前缺少几行，看不出写入的去向；即使有写入丢失，输出也可能不会提到`,
   runAgain: (line) => `trace 在第 ${line} 行之后中断；因此按文件头记录的场景重新模拟`,
 };

@@ -49,7 +49,9 @@ export function formatNotice(notice: Notice, language: Language): string {
     case "redundant-start":
       return messages.startsTogether(notice.sids);
     case "fail-without-leader":
-      return messages.failWithoutLeader;
+      return notice.isFlag
+        ? messages.failWithoutLeader("--fail", "--leader")
+        : messages.failWithoutLeader("fail", "leader:");
     case "already-failed":
       return messages.alreadyFailed(notice.sids, notice.all);
     case "pod-order":
@@ -70,6 +72,7 @@ export function formatNotice(notice: Notice, language: Language): string {
       return messages.silentPipe(notice.seconds);
     case "trace-gap": {
       const { gap } = notice;
+      if ("writesBefore" in gap) return messages.writesMissing(gap.writesBefore);
       return "sid" in gap ? messages.gap(gap.sid, gap.place) : messages.votesMissing(gap.votes, gap.of);
     }
     case "truncated-trace-rerun":

@@ -1,9 +1,11 @@
 import { isMapping } from "../formats/object-type-guards.ts";
+import { isQuorum, supportOf } from "../trace/cluster/quorum.ts";
 import { compareZxids } from "../zxid.ts";
 import type { Cluster } from "./model/cluster.ts";
 import type { Description, PodOrder } from "./model/description.ts";
 import { findNotice, type ImportNotice } from "./model/import-notice.ts";
 import { type ProtocolExtensions, protocolOf } from "./model/protocol-specific-fields.ts";
+import { hasDifferentData } from "./normalize/initial-leader.ts";
 import { findAssumedZxids } from "./normalize/servers.ts";
 
 type Found<Check extends (...args: never[]) => unknown> = NonNullable<ReturnType<Check>>;
@@ -17,7 +19,8 @@ export type ScenarioNotice =
   | ({ readonly kind: "missing-servers" } & Found<typeof findMissingServers>)
   | { readonly kind: "missing-hex-prefix"; readonly zxid: string }
   | { readonly kind: "redundant-start"; readonly sids: readonly number[] }
-  | Found<typeof findFailWithoutLeader>
+  | ({ readonly kind: "already-failed" } & Found<typeof findAlreadyFailed>)
+  | ({ readonly kind: "fail-without-leader" } & Found<typeof findFailWithoutLeader>)
   | { readonly kind: "pod-order"; readonly order: PodOrder; readonly sids: readonly number[] }
   | { readonly kind: "servers-not-started"; readonly sids: readonly number[] }
   | { readonly kind: "external-servers"; readonly sids: readonly number[]; readonly local: readonly number[] }
@@ -35,6 +38,8 @@ export function findScenarioNotices(description: Description, cluster: Cluster):
   const missing = findMissingServers(description, cluster);
   const bareZxid = findMissingHexPrefix(data);
   const startedTogether = findRedundantStart(description, cluster);
+  const alreadyFailed = findAlreadyFailed(description, cluster);
+  const lateFailure = findFailWithoutLeader(description, cluster);
   const external = findNotice(notices, "external-servers");
   const pairs = detectSidsAsEpochs(data);
   const candidates: (ScenarioNotice | false | undefined)[] = [
@@ -55,7 +60,8 @@ export function findScenarioNotices(description: Description, cluster: Cluster):
     missing && { ...missing, kind: "missing-servers" },
     bareZxid !== undefined && { kind: "missing-hex-prefix", zxid: bareZxid },
     startedTogether && { kind: "redundant-start", sids: startedTogether },
-    findFailWithoutLeader(description, cluster),
+    alreadyFailed && { ...alreadyFailed, kind: "already-failed" },
+    lateFailure && { ...lateFailure, kind: "fail-without-leader" },
     pods && { kind: "pod-order", order: pods, sids: sidsExcept(off) },
     off.length > 0 && { kind: "servers-not-started", sids: off },
     external && { ...external, local: sidsExcept(external.sids) },
@@ -132,26 +138,26 @@ function findRedundantStart(
   return sids.length > 1 && sids.every((sid) => start.includes(sid)) ? sids : undefined;
 }
 
-type FailNotice =
-  /** The servers in `sids` count as failed before the first election. */
-  | { readonly kind: "already-failed"; readonly sids: readonly number[]; readonly all: readonly number[] }
-  /** All servers fail, so they elect a leader first. That election makes their different zxids equal. */
-  | { readonly kind: "fail-without-leader" };
+/** Without a leader, the servers of a first `--fail` or a top-level `fail` fail before the first election. */
+function findAlreadyFailed({ describesFailure }: Description, { servers, steps }: Cluster) {
+  const start = steps[0]?.action;
+  if (!describesFailure || start?.kind !== "start" || !start.failed) return undefined;
+  return { sids: start.failed, all: servers.map(({ sid }) => sid) };
+}
 
-/** Returns a note on how `--fail` or a top-level `fail` was read without a leader, if that matters for the result. */
-function findFailWithoutLeader(
-  { describesFailure, place }: Description,
-  { servers, steps, until, protocol }: Cluster,
-): FailNotice | undefined {
-  const [start, fail] = steps.map(({ action }) => action);
-  if (!describesFailure || start?.kind !== "start") return undefined;
-  const { path } = place(["steps", 0, "fail"]);
-  const isFlagOrTopLevel = path === "--fail" || path === "fail";
-  if (!isFlagOrTopLevel) return undefined;
-  if (start.failed) return { kind: "already-failed", sids: start.failed, all: servers.map(({ sid }) => sid) };
+/** An election that the user did not ask for makes the servers' data equal before the first `fail` step. */
+function findFailWithoutLeader({ data, beginsWithSetup, place }: Description, cluster: Cluster) {
+  const { servers, steps, leader, until, protocol } = cluster;
   // With `until: elected`, followers never copy the leader's data.
-  if (protocol || until === "elected" || fail?.kind !== "fail" || start.sids.length < servers.length) return undefined;
-  return new Set(servers.map(({ zxid }) => zxid)).size > 1 ? { kind: "fail-without-leader" } : undefined;
+  if (leader !== null || protocol || until === "elected") return undefined;
+  const written = mappings(isMapping(data) ? data["steps"] : undefined);
+  const start = steps[0]?.action;
+  const isStartImplied = beginsWithSetup || steps.length > written.length;
+  if (start?.kind !== "start" || !isStartImplied) return undefined;
+  const failure = written.findIndex((step) => "fail" in step && !("at" in step));
+  const started = servers.filter(({ sid }) => start.sids.includes(sid));
+  if (failure === -1 || !hasDifferentData(started) || !isQuorum(supportOf({ servers }, start.sids))) return undefined;
+  return { isFlag: place(["steps", failure, "fail"]).path === "--fail" };
 }
 
 export interface SidsAsEpochs {

@@ -35,11 +35,13 @@ export function applyFlags(base: Description | undefined, flags: ScenarioFlags):
   setNetwork(data, values);
 
   const describesFailure = steps.length > 0 ? steps[0]?.flag === "fail" : base?.describesFailure;
+  const beginsWithSetup = steps.length > 0 ? steps[0] === undefined : base?.beginsWithSetup;
   return {
     data,
     faults,
     ...(base && keepWhatStillHolds(base, values)),
     ...(describesFailure && { describesFailure }),
+    ...(beginsWithSetup && { beginsWithSetup }),
     notices: collectNotices(base, flags, values),
     place: (path, key) => locateInFlags(values, steps, path, servers) ?? locateInFile(base, path, key, servers),
   };

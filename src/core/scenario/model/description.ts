@@ -33,6 +33,8 @@ export interface Description {
   readonly implied?: readonly string[];
   /** Set if the first step comes from `--fail` or a top-level `fail` field, and not from a list of steps. */
   readonly describesFailure?: true;
+  /** Set if the importer generated the first step from the servers' states, even if the user's own steps follow. */
+  readonly beginsWithSetup?: true;
   /** At most one of each kind. */
   readonly notices?: readonly ImportNotice[];
   /** Set if the scenario comes from a Kubernetes manifest. */

@@ -1,6 +1,7 @@
 import { initialServerStates } from "../cluster/servers.ts";
-import type { Header, ServerState } from "../format/events.ts";
+import type { Header, ServerState, TraceLine } from "../format/events.ts";
 import { type AnyLine, type AnyResult, isHeader, isResult, type RoleEvent } from "../format/protocol-events.ts";
+import { WriteGapFinder } from "./detect-missing-writes.ts";
 
 interface ServerGap {
   readonly sid: number;
@@ -14,7 +15,12 @@ interface VoteGap {
   readonly of: number;
 }
 
-export type Gap = ServerGap | VoteGap;
+/** Lines that show where the writes are should have come before the line `writesBefore`. */
+interface WriteGap {
+  readonly writesBefore: number;
+}
+
+export type Gap = ServerGap | VoteGap | WriteGap;
 
 /**
  * Detects lines that were removed from a trace, for example by grep. It checks that each state change starts from the
@@ -28,12 +34,15 @@ export class GapFinder {
   #isSimulation = false;
   #receiveCount = 0;
   #first: Gap | undefined;
+  #writes: WriteGapFinder | undefined;
+  #writeGap: WriteGap | undefined;
 
   get first(): Gap | undefined {
-    return this.#first;
+    return this.#first ?? this.#writeGap;
   }
 
   add(line: AnyLine, place: number): void {
+    if (this.#writes?.accept(line as TraceLine) === false) this.#writeGap ??= { writesBefore: place };
     if (isHeader(line)) this.#begin(line);
     else if (isResult(line)) this.#checkResult(line, place);
     else if (line.type === "receive") this.#receiveCount++;
@@ -43,10 +52,12 @@ export class GapFinder {
     }
   }
 
-  #begin({ cluster, source, protocol }: Header): void {
+  #begin({ cluster, source, protocol, check }: Header): void {
     this.#states = initialServerStates(cluster);
     this.#isSimulation = source === "simulation";
     this.#isZooKeeper = protocol === "zookeeper";
+    const runsZab = this.#isSimulation && this.#isZooKeeper && !check && cluster["until"] === "established";
+    if (runsZab) this.#writes = new WriteGapFinder(cluster);
     // Other protocols may run an observer as an ordinary server, so its initial state is unknown.
     for (const { sid, role } of cluster.servers)
       if (!this.#isZooKeeper && role === "observer") this.#states.delete(sid);

@@ -74,7 +74,7 @@ function rowRecords(
       from,
       state,
       outcome,
-      by,
+      by: sanitize(by),
       ...voteFields(event.vote),
     };
   });
