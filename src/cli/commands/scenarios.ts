@@ -16,7 +16,7 @@ import { formatParser, outputOption } from "../options/output-options.ts";
 import { exitCode } from "../terminal/report-error.ts";
 import { writeOutput } from "../terminal/write-output.ts";
 
-const formats = ["text", "json", "document", "html"] as const;
+const formats = ["text", "yaml", "json", "document", "html"] as const;
 
 interface Options {
   format: (typeof formats)[number];
@@ -45,6 +45,7 @@ async function run(name: string | undefined, options: Options, { io, language }:
 }
 
 async function print(name: string | undefined, options: Options, language: Language): Promise<string> {
+  if (options.format === "yaml" && name === undefined) throw new InputError([{ fault: ["noArgument", quote("name")] }]);
   if (options.format !== "html")
     return name === undefined ? list(options, language) : formatScenario(name, options, language);
   if (name !== undefined) throw new InputError([{ path: "--format html", fault: ["goesNotWith", quote(name)] }]);
@@ -97,13 +98,14 @@ function json(value: unknown): string {
 function formatScenario(part: string, options: Options, language: Language): string {
   const names = findMatchingScenarios(part);
   if (names.length > 1) {
+    if (options.format === "yaml") throw new InputError([{ fault: ["noScenarioNear", quote(part), names] }]);
     const some = entriesIn(language).filter(({ name }) => names.includes(name));
     return options.format === "text" ? some.map(lineFor(some)).join("") : listJson(some, options, language);
   }
   const scenario = builtinScenarios().find(({ name }) => name === names[0]);
   const cluster = scenario && builtin(scenario.name);
   if (cluster) {
-    return options.format === "text" ? scenario.text : json(serializeCluster(cluster));
+    return options.format === "text" || options.format === "yaml" ? scenario.text : json(serializeCluster(cluster));
   }
   const all = builtinScenarios().map(({ name }) => name);
   const near = findClosestWord(part, all);

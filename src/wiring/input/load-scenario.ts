@@ -4,7 +4,6 @@ import { quote } from "../../core/errors/quote-value.ts";
 import { isMapping } from "../../core/formats/object-type-guards.ts";
 import { builtinDescription } from "../../core/importers/builtin-scenarios.ts";
 import { isSentence } from "../../core/importers/prose/is-sentence.ts";
-import { readDescription } from "../../core/importers/read-scenario-text.ts";
 import { applyFlags, type ScenarioFlags } from "../../core/scenario/flags/apply-flags.ts";
 import type { Cluster } from "../../core/scenario/model/cluster.ts";
 import type { Description } from "../../core/scenario/model/description.ts";
@@ -23,6 +22,7 @@ import {
   findScenarioName,
   normalize,
   type ProtocolOptions,
+  readDescription,
   unknownScenarioErrorCode,
 } from "../protocols/parse-scenario.ts";
 import { protocolExtensions } from "../protocols/registry.ts";

@@ -1,6 +1,5 @@
 import { InputError } from "../../core/errors/input-error.ts";
 import { builtinDescription } from "../../core/importers/builtin-scenarios.ts";
-import { readDescription } from "../../core/importers/read-scenario-text.ts";
 import { applyFlags, type ScenarioFlags } from "../../core/scenario/flags/apply-flags.ts";
 import { flagsToArgv } from "../../core/scenario/flags/to-flags.ts";
 import type { Description } from "../../core/scenario/model/description.ts";
@@ -10,7 +9,7 @@ import type { Source } from "../explain.ts";
 import { looksLikeLog } from "../files/recognize-log-files.ts";
 import type { NoElection } from "../logs/to-trace.ts";
 import type { LogContext } from "../logs/warnings.ts";
-import type { ProtocolOptions } from "../protocols/parse-scenario.ts";
+import { type ProtocolOptions, readDescription } from "../protocols/parse-scenario.ts";
 import { buildCluster, readInputChunks, resolveBuiltin } from "./load-scenario.ts";
 import { detectTrace, openTrace } from "./open-trace.ts";
 import { buildRerunArguments, isPipe, toInputArgument } from "./to-command-line.ts";

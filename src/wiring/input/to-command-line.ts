@@ -1,12 +1,10 @@
-import { InputError } from "../../core/errors/input-error.ts";
 import { builtinScenarios } from "../../core/importers/builtin-scenarios.ts";
 import type { ScenarioFlags } from "../../core/scenario/flags/apply-flags.ts";
 import { applyFlags } from "../../core/scenario/flags/apply-flags.ts";
 import { flagsFromCluster, flagsToArgv } from "../../core/scenario/flags/to-flags.ts";
 import type { Cluster } from "../../core/scenario/model/cluster.ts";
-import { serializeCluster } from "../../core/scenario/normalize/to-json.ts";
 import type { ProtocolOptions } from "../protocols/parse-scenario.ts";
-import { builtin, normalize } from "../protocols/parse-scenario.ts";
+import { builtin, isSameRun, toComparableText } from "../protocols/parse-scenario.ts";
 
 /**
  * Returns a built-in scenario's name, or flags such as `--servers`. If neither is possible, returns the scenario as
@@ -18,22 +16,7 @@ export function clusterToArguments(cluster: Cluster): readonly string[] | string
   const known = builtinScenarios().find(({ name }) => isSame(builtin(name)));
   if (known) return [known.name];
   const flags = flagsFromCluster(cluster);
-  return flags && isSame(tryBuild(() => normalize(applyFlags(undefined, flags)))) ? flagsToArgv(flags, {}) : text;
-}
-
-function tryBuild(make: () => Cluster): Cluster | undefined {
-  try {
-    return make();
-  } catch (error) {
-    if (error instanceof InputError) return undefined;
-    throw error;
-  }
-}
-
-/** Leaves out the fields that do not change the run. */
-function toComparableText(cluster: Cluster): string {
-  const { title, source, expect, ...rest } = cluster;
-  return JSON.stringify(serializeCluster(rest));
+  return flags && isSameRun(() => applyFlags(undefined, flags), cluster) ? flagsToArgv(flags, {}) : text;
 }
 
 /** Returns undefined if the scenario came from a pipe. */

@@ -1,14 +1,17 @@
 import { findClosestWord } from "../../core/errors/did-you-mean.ts";
 import type { ErrorCode } from "../../core/errors/error-codes.ts";
+import { InputError } from "../../core/errors/input-error.ts";
 import { quote } from "../../core/errors/quote-value.ts";
+import { isMapping } from "../../core/formats/object-type-guards.ts";
 import { builtinDescription, builtinScenarios } from "../../core/importers/builtin-scenarios.ts";
-import { readDescription } from "../../core/importers/read-scenario-text.ts";
+import * as importing from "../../core/importers/read-scenario-text.ts";
 import * as settings from "../../core/scenario/flags/apply-protocol-flags.ts";
 import type { Cluster } from "../../core/scenario/model/cluster.ts";
 import type { Description } from "../../core/scenario/model/description.ts";
 import type { ProtocolExtensions } from "../../core/scenario/model/protocol-specific-fields.ts";
 import * as normalizing from "../../core/scenario/normalize/normalize.ts";
 import * as protocol from "../../core/scenario/normalize/protocol-options.ts";
+import { serializeCluster } from "../../core/scenario/normalize/to-json.ts";
 import * as ignored from "../../core/scenario/warnings.ts";
 import * as changes from "../../core/scenario/what-if.ts";
 import { protocolExtensions } from "./registry.ts";
@@ -22,6 +25,45 @@ import { protocolExtensions } from "./registry.ts";
  */
 export async function readScenario(text: string, file: string): Promise<Cluster> {
   return normalize(await readDescription(text, file));
+}
+
+/** Parses a scenario in any format, but does not validate it, so that flags can still change it. */
+export async function readDescription(text: string, file: string): Promise<Description> {
+  return dropCopiedTitle(await importing.readDescription(text, file));
+}
+
+/** An edited copy of a built-in scenario loses that scenario's title, but keeps the translations that the user wrote. */
+function dropCopiedTitle(description: Description): Description {
+  if (!isMapping(description.data)) return description;
+  const { title, ...data } = description.data;
+  const translations = Object.entries(isMapping(title) ? title : { en: title });
+  const isTitleOf = (scenario: { title: object | string }, text: unknown) =>
+    Object.values(scenario.title).includes(text);
+  const originals = builtinScenarios().filter((one) => translations.some(([, text]) => isTitleOf(one, text)));
+  // A user may write the same words by chance, so a plain title counts as copied only next to the same source.
+  const isCopy = isMapping(title) || originals.some(({ name }) => builtin(name)?.source === (data["source"] ?? ""));
+  if (originals.length === 0 || !isCopy || originals.some(({ name }) => isSameRun(() => description, builtin(name)))) {
+    return description;
+  }
+  const own = translations.filter(([, text]) => !originals.some((one) => isTitleOf(one, text)));
+  const [first] = own;
+  return { ...description, data: first ? { title: { en: first[1], ...Object.fromEntries(own) }, ...data } : data };
+}
+
+/** False if the description is invalid. */
+export function isSameRun(describe: () => Description, cluster: Cluster | undefined): boolean {
+  try {
+    return cluster !== undefined && toComparableText(normalize(describe())) === toComparableText(cluster);
+  } catch (error) {
+    if (error instanceof InputError) return false;
+    throw error;
+  }
+}
+
+/** Leaves out the fields that do not change the run. */
+export function toComparableText(cluster: Cluster): string {
+  const { title, source, expect, ...rest } = cluster;
+  return JSON.stringify(serializeCluster(rest));
 }
 
 /** Returns the built-in scenario with this name, ready to run, or undefined if there is none. */
