@@ -31,12 +31,15 @@ export function resolveFormatName<T extends string>(typed: string, known: readon
 /** Values of kubectl's `-o` option. They are rejected, because `-o` names an output file in zk-elect. */
 const foreignFormats: readonly string[] = ["yaml", "wide"];
 
+const foreignQuery = /^(?:jsonpath(?:-as-json)?|custom-columns|(?:go-)?template)(?:-?file)?(?:=|$)/;
+
 /** Extensions of image and document formats that zk-elect cannot write. */
 const unsupportedExtension =
   /\.(png|jpe?g|gif|webp|bmp|tiff?|eps|ps|pdf|docx?|pptx?|xlsx?|od[tps]|rtf|tex|tikz|dot|gv|puml|drawio)$/i;
 
 /** Returns an error if an output file name is really a format name, or has an unsupported extension. */
 function checkOutputName(name: string, known: readonly string[]): ErrorCode | undefined {
+  if (foreignQuery.test(name)) return ["queryAsFile", quote(name)];
   const format = [name, ...(formatsByExtension[name] ?? [])].find((one) => known.includes(one));
   if (format !== undefined) return ["formatAsFile", name, format];
   const [, ending] = unsupportedExtension.exec(name) ?? [];

@@ -39,7 +39,7 @@ export async function suggestOtherCommand(
   faults: readonly LocatedError[],
   io: Io,
 ): Promise<readonly LocatedError[] | undefined> {
-  if (faults.some(isAboutPipe)) return command.name() === "explain" ? undefined : faults.map(suggestExplain);
+  if (faults.some(isAboutPipe)) return faults.map(command.name() === "explain" ? suggestDiagnose : suggestExplain);
   const isAboutOption = ({ file, path }: LocatedError) =>
     path?.startsWith("--") || (file !== undefined && file === command.getOptionValue("output"));
   if (faults.some((one) => isAboutOption(one) || helpfulErrors.includes(one.fault[0]))) return undefined;
@@ -62,6 +62,16 @@ async function identifyMainInput(args: readonly string[], io: Io) {
 
 function isAboutPipe({ file }: LocatedError): boolean {
   return file !== undefined && isPipe(file);
+}
+
+/** `explain` takes a few pasted log lines without timestamps for a scenario, and fails to read that. */
+function suggestDiagnose(error: LocatedError): LocatedError {
+  const { fault } = error;
+  const isNoScenario =
+    fault[0] === "noDescription" ||
+    fault[0] === "unclearSentence" ||
+    (fault[0] === "expected" && fault[1][0] === "clusterDescription");
+  return isAboutPipe(error) && isNoScenario ? { ...error, fault: ["pipeToDiagnose", fault] } : error;
 }
 
 /** A pipe cannot be read again, so its kind stays unknown. `explain` reads the most kinds. */

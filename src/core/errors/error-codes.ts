@@ -116,6 +116,9 @@ export type ErrorCode = Readonly<
   | ["secondTable"]
   /** A table row such as `#3,9` could be a comment, or could describe server 3. */
   | ["commentOrServer", row: string]
+  /** A column or field that would be ignored has a value such as "crashed at noon". */
+  | ["unclearRemark", text: string]
+  | ["unclearColumn", column: string]
   | ["givenTwice", field: string]
   /** A table of servers has no zxid column, but an unrecognized column (`column`) has numbers that may be zxids. */
   | ["maybeZxids", column: string]
@@ -123,6 +126,9 @@ export type ErrorCode = Readonly<
   // A scenario's fields and values
   | ["unknown", kind: UnknownNameKind, word: string]
   | ["unknownOf", kind: UnknownNameKind, word: string, known: readonly string[]]
+  /** `example` is a valid object of the kind that has the unknown field. */
+  | ["unknownField", field: string, example: string]
+  | ["unknownOption", option: string, command: string]
   | ["unknownNear", kind: UnknownNameKind, word: string, words: readonly string[]]
   /**
    * The user asked for a system that is not simulated, such as Consul. `protocol` is that system's election protocol,
@@ -131,15 +137,21 @@ export type ErrorCode = Readonly<
   | ["electsBy", system: string, protocol: string]
   /** A scenario has `field` at the top level, but it belongs inside the field `owner`. */
   | ["fieldOf", field: string, owner: string]
+  /** A top-level list such as `zxids` would replace this field of a server. */
+  | ["alsoInServers", field: string]
+  | ["sidCount", sids: number, servers: number]
   | ["missing"]
   | ["missingField", expected: MessagePart]
   | ["expected", what: MessagePart, found: MessagePart]
   | ["tooManyItems", max: number, found: number]
+  | ["tooManyRows", max: number]
   | ["tooManySteps", max: number, found: number]
   | ["noAction", known: readonly string[]]
   | ["severalActions", actions: readonly string[]]
   | ["largeZxid", zxid: string, max: string]
   | ["largeHalf", zxid: string, max: number]
+  /** In `1.000`, the point may separate thousands or decimals. */
+  | ["unclearPoint", written: string, whole: string]
   | ["inexactZxid", zxid: string, hex: string]
   | ["latencyReversed", min: number, max: number]
   | ["linkNowhere"]
@@ -268,6 +280,7 @@ export type ErrorCode = Readonly<
   | ["noServers"]
   | ["flagTwice", first: string, second: string]
   | ["zxidsOfRunning", values: number, servers: number, suggestion: string]
+  | ["tooFewZxids", values: number, servers: number, sids: SidSummary]
   | ["valueCount", values: number, servers: number, sids: SidSummary]
   | ["noScenario", name: string]
   /** The user passed a command-line option that exists only as a field of scenario files. */
@@ -284,6 +297,12 @@ export type ErrorCode = Readonly<
   /** The command `name` does not read this kind of input. `suggested` is a command line that does. */
   | ["otherInput", kind: InputKind, name: string, suggested: string]
   /** A pipe has the problem `fault`, and may be meant for another command. */
+  | [
+      "pipeToDiagnose",
+      fault: Readonly<
+        ["noDescription" | "unclearSentence", text: string] | ["expected", what: MessagePart, found: MessagePart]
+      >,
+    ]
   | ["pipeToExplain", fault: Readonly<["notTrace", header: string] | ["notLog"] | ["notServerLog"]>]
   | ["onlyLogs"]
   /** A flag has a role, such as "leader", where it needs server ids. */
@@ -333,6 +352,8 @@ export type ErrorCode = Readonly<
   /** The user asked for a bitmap such as PNG, with a file extension or `--format`. zk-elect cannot write bitmaps. */
   | ["pixels", ending: string]
   | ["outputIsInput"]
+  /** The value of `-o` selects fields, as with kubectl. */
+  | ["queryAsFile", name: string]
   | ["noCommand", name: string]
   /** The user typed a file or scenario name instead of a command. The error suggests `command`, which runs it. */
   | ["inputAsCommand", name: string, command: string]

@@ -3,6 +3,7 @@ import type { Document } from "yaml";
 import type { Path } from "../errors/field-path.ts";
 import { quote } from "../errors/quote-value.ts";
 import { isValueTooDeep, maxDepth } from "../text/limit-json-nesting.ts";
+import { mayBeThousands } from "../text/thousands.ts";
 import { translateYamlError, unknownAliasProblem, type YamlProblem } from "./yaml-errors.ts";
 
 export interface ParsedYaml {
@@ -24,7 +25,7 @@ export async function readYaml(text: string): Promise<ParsedYaml> {
   const deep = findTooDeepOffset(text);
   if (deep !== undefined) return failed({ offset: deep, fault: ["deepYaml", maxDepth] });
   const yaml = await import("./yaml-library.ts");
-  const document = yaml.parseDocument(text, {
+  const document = yaml.parseDocument(withoutClosingMarker(text), {
     intAsBigInt: true,
     merge: true,
     stringKeys: true,
@@ -36,6 +37,7 @@ export async function readYaml(text: string): Promise<ParsedYaml> {
   const [first] = document.errors;
   const syntaxErrors = first ? [translateYamlError(first, text)] : repeatedFields(yaml, document.contents);
   if (syntaxErrors.length > 0) return { ...failed(...syntaxErrors), isBroken: true };
+  keepThousandsAsText(yaml, document.contents);
   try {
     const data = toPlainData(document.toJS({ maxAliasCount: maxAliases }));
     // Aliases, or brackets inside strings, can mislead the check of the raw text.
@@ -53,6 +55,25 @@ export async function readYaml(text: string): Promise<ParsedYaml> {
 
 function failed(...errors: YamlProblem[]): ParsedYaml {
   return { data: undefined, errors, offset: () => 0 };
+}
+
+/** A last `---` would begin an empty second document. */
+function withoutClosingMarker(text: string): string {
+  const at = text.lastIndexOf("\n---");
+  const isClosing =
+    at !== -1 &&
+    text
+      .slice(at + "\n---".length)
+      .replace(/\s#.*/g, "")
+      .trim() === "";
+  return isClosing ? text.slice(0, at + 1) : text;
+}
+
+/** YAML reads `1.000` as 1, but many countries write 1000 that way. The reader of the field decides. */
+function keepThousandsAsText(yaml: Yaml, node: unknown): void {
+  if (yaml.isSeq(node)) for (const item of node.items) keepThousandsAsText(yaml, item);
+  else if (yaml.isMap(node)) for (const { value } of node.items) keepThousandsAsText(yaml, value);
+  else if (yaml.isScalar(node) && mayBeThousands(node.source ?? "")) node.value = node.source;
 }
 
 /** The merge key `<<` may be repeated. */

@@ -5,6 +5,7 @@ import type { Description } from "../scenario/model/description.ts";
 import { maxLength } from "../scenario/model/limits.ts";
 import { stripPasteArtifacts, unicodeSpaces } from "../text/clean-copied-text.ts";
 import { positionAt } from "../text/line-and-column.ts";
+import { hasFieldLists } from "./aliases/field-lists.ts";
 import { canonicalize } from "./aliases/shorthand.ts";
 import { readContainers } from "./config/containers.ts";
 import { detectKraftConfig } from "./config/kraft.ts";
@@ -61,6 +62,7 @@ function rejectKraftConfig(text: string, file: string): undefined {
 
 /** Reads a list of votes, a table or a list of servers, together with the sentences around it. */
 function readListWithProse(text: string, file: string, original: string): Description | undefined {
+  if (hasFieldLists(text)) return undefined;
   const readList = (list: string) =>
     readVoteList(list, file) ?? readTableOnly(list, file) ?? readServerList(list, file);
   const read = (input: string) => readProseWithList(withWholeRows(input, file), file, readList);

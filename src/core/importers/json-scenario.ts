@@ -7,7 +7,7 @@ import { inexactZxidErrorCode } from "../scenario/schema/cluster-schema.ts";
 import { positionAt } from "../text/line-and-column.ts";
 import { maxZxid } from "../zxid.ts";
 
-const zxidFields: readonly unknown[] = ["zxid", "log", "history", "snapshot", "committed"];
+const zxidFields: readonly unknown[] = ["zxid", "zxids", "log", "history", "snapshot", "committed"];
 
 /** `{ servers: 5 }`, with unquoted keys, is left to the YAML parser unless the file name ends in `.json`. */
 export function isJson(text: string, file: string): boolean {

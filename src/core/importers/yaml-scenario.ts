@@ -20,6 +20,7 @@ const knownFields: ReadonlySet<string> = new Set([
   ...chineseFieldNames,
   ...stepKinds.filter((kind) => kind !== "command"),
   ...`title source protocol servers epoch leader committed commitLogCount release until steps network timing expect sid zxid
+  sids zxids epochs observers failed crashed
   electionEpoch acceptedEpoch role group weight log snapshot
   for at n reach latency loss seed slow from to between ms tickTime initLimit syncLimit`.split(/\s+/),
 ]);

@@ -19,7 +19,7 @@ export const phrases: MessagePartCatalog = {
   commaOr: (close) => `"," or "${close}"`,
   end: "the end of the text",
 
-  clusterDescription: "a scenario (an object with a servers field)",
+  clusterDescription: 'a scenario such as {"zxids": [8, 8, 7], "fail": [2]}',
   field: (example) => `a field and its value, such as ${example}`,
   columnNames: (example) => `a header row, such as ${example}`,
   tableRow: "a table row with as many cells as the header row",
@@ -203,6 +203,10 @@ export const messages: ErrorMessages = {
     `the row ${row} could be a server or a comment. If it is a server, remove the "#". If it is a comment, add a space after the "#"`,
   secondTable: "found a second table of servers; expected only one per file",
   secondDocument: "found a second YAML document; expected only one scenario per file",
+  unclearRemark: (text) =>
+    `${text} may change which server leads, but is not understood here; write down, leader or observer in a column or field named state, or remove this text`,
+  unclearColumn: (column) =>
+    `the column ${column} may change which server leads, but is not understood; rename it to zxid, epoch, state or failed. Otherwise remove it, and give events as flags, such as --start 3,1,2`,
   givenTwice: (field) => `field ${field} is given twice`,
   maybeZxids: (column) =>
     `the column ${column} may contain zxids. If it does, rename the column to zxid. Otherwise, remove the column`,
@@ -211,18 +215,25 @@ export const messages: ErrorMessages = {
   unknown: (kind, word) => `unknown ${kind} ${word}`,
   unknownOf: (kind, word, known) => `unknown ${kind} ${word}; known: ${known.join(", ")}`,
   fieldOf: (field, owner) => `the field ${field} is not allowed at the top level; it belongs inside ${owner}`,
+  unknownField: (field, example) =>
+    `unknown field ${field}; a valid example is ${example}. For all fields, run: zk-elect schema cluster`,
+  unknownOption: (option, command) => `unknown option ${option}; zk-elect help ${command} lists the options`,
   unknownNear: (kind, word, words) => `unknown ${kind} ${word}; ${didYouMean(words)}`,
   electsBy: (system, protocol) =>
     `unknown protocol ${system}; its election is based on ${protocol}, so use ${protocol} instead`,
+  alsoInServers: (field) => `a server also has the field ${field}; give the values either here or inside servers`,
+  sidCount: (sids, servers) => `${sids} ids for ${servers} servers; list every server, also those that fail`,
   missing: "this field is missing",
   missingField: (expected) => `no value was given for this field; expected ${formatPart(expected)}`,
   expected: (what, found) => `expected ${formatPart(what)}, found ${formatPart(found)}`,
   tooManyItems: (max, found) => `expected at most ${max} items, found ${found}`,
+  tooManyRows: (max) => `the table has too many servers; expected at most ${max}`,
   tooManySteps: (max, found) => `expected at most ${max} steps, found ${found}`,
   noAction: (known) => `the step has no action; add one of: ${known.join(", ")}`,
   severalActions: (actions) => `this step has more than one action (${actions.join(", ")}); use one step per action`,
   largeZxid: (zxid, max) => `${zxid} does not fit in 64 bits (0x0 to ${max})`,
   largeHalf: (zxid, max) => `${zxid} is out of range; the epoch and the counter must each fit in 32 bits (0 to ${max})`,
+  unclearPoint: (written, whole) => `${written} could mean ${whole} or ${whole}000; write one of these`,
   inexactZxid: (zxid, hex) => `${zxid} loses precision as a number; write it as a string, "${hex}"`,
   latencyReversed: (min, max) => `expected [min, max] with min not larger than max, found [${min}, ${max}]`,
   linkNowhere: 'the network link names no server; expected the field "from", the field "to", or both',
@@ -367,6 +378,8 @@ export const messages: ErrorMessages = {
   flagTwice: (first, second) => `this option is given twice, as ${first} and as ${second}; give it only once`,
   zxidsOfRunning: (values, servers, suggestion) =>
     `${values} values for ${servers} servers; expected one per server, with - for a failed server whose zxid is unknown: --zxid ${suggestion}`,
+  tooFewZxids: (values, servers, sids) =>
+    `${values} values for ${servers} servers (${sidsText(sids)}); expected one value for all, or one per server, with - for an unknown zxid`,
   valueCount: (values, servers, sids) =>
     `${values} values for ${servers} servers (${sidsText(sids)}); expected one value for all, or one per server`,
   noScenario: (name) => `no scenario or file ${name}; zk-elect scenarios lists the built-in ones`,
@@ -380,6 +393,7 @@ export const messages: ErrorMessages = {
   noTrace: "no trace was given; pass a trace file, or use a pipe: zk-elect simulate --json | zk-elect table",
   otherInput: (kind, name, suggested) =>
     `${name} does not read ${inputKinds[kind].noun}; to ${inputKinds[kind].use}, run: ${suggested}`,
+  pipeToDiagnose: (fault) => `${formatByCode<ErrorCode>(messages, fault)}. For lines from a log, use zk-elect diagnose`,
   pipeToExplain: (fault) =>
     `${formatByCode<ErrorCode>(messages, fault)}. For a scenario, a trace or server logs, use zk-elect explain`,
   onlyLogs: "this option applies only to server logs",
@@ -448,6 +462,7 @@ export const messages: ErrorMessages = {
   optionOf: (option, commands) => `unknown option ${option}; it works only with ${commands.join(", ")}`,
   formatAsFile: (name, format) =>
     `${name} is a format, not a file; use --format ${format}. If you do mean a file, write ./${name}`,
+  queryAsFile: (name) => `expected a file name, found ${name}; to select fields, pipe --json to jq`,
   noCommand: (name) => `unknown command ${name}; zk-elect help lists the commands`,
   noArgument: (name) => `the required argument ${name} is missing`,
   noOptionArgument: (option) => `option ${option} needs a value`,

@@ -29,7 +29,7 @@ export const phrases: MessagePartCatalog = {
   commaOr: (close) => `"," 或 "${close}"`,
   end: "文本末尾",
 
-  clusterDescription: "场景描述（含 servers 字段的对象）",
+  clusterDescription: '场景描述（例如 {"zxids": [8, 8, 7], "fail": [2]}）',
   field: (example) => `字段和它的值${suchAs(example)}`,
   columnNames: (example) => `表头行${suchAs(example)}`,
   tableRow: "列数与表头相同的一行",
@@ -215,23 +215,34 @@ export const messages: ErrorMessages = {
     `无法判断 ${row} 这一行是服务器还是注释；如果是服务器，请去掉 "#"；如果是注释，请在 "#" 后面加一个空格`,
   secondTable: "出现第二个表格；一个文件只能有一个",
   secondDocument: "出现第二个 YAML 文档；一个文件只能有一个场景描述",
+  unclearRemark: (text) =>
+    `${text} 可能影响谁当选，但写在这里无法识别；请在名为 state 的列或字段中写 down、leader 或 observer，或者删去这段文字`,
+  unclearColumn: (column) =>
+    `${column} 这一列可能影响谁当选，但无法识别；请把列名改为 zxid、epoch、state 或 failed。否则请删去这一列，改用选项描述事件，例如 --start 3,1,2`,
   givenTwice: (field) => `字段 ${field} 出现了两次`,
   maybeZxids: (column) => `${column} 这一列可能是 zxid；如果是，请把列名改为 zxid，否则请删去这一列`,
 
   unknown: (kind, word) => `${unknown[kind]} ${word}`,
   unknownOf: (kind, word, known) => `${unknown[kind]} ${word}；可用：${list(known)}`,
   fieldOf: (field, owner) => `字段 ${field} 不能写在顶层；应写在 ${owner} 里`,
+  unknownField: (field, example) =>
+    `${unknown.field} ${field}；正确的写法例如 ${example}。要查看所有字段，请运行：zk-elect schema cluster`,
+  unknownOption: (option, command) => `${unknown.option} ${option}；zk-elect help ${command} 可列出所有选项`,
   unknownNear: (kind, word, words) => `${unknown[kind]} ${word}；${didYouMean(words)}`,
   electsBy: (system, protocol) => `没有协议 ${system}；它的选举基于 ${protocol}，请改用 ${protocol}`,
+  alsoInServers: (field) => `服务器里也有字段 ${field}；请只写在这里，或只写在 servers 里`,
+  sidCount: (sids, servers) => `${servers} 台服务器给了 ${sids} 个编号；请列出所有服务器，包括宕机的`,
   missing: "缺少该字段",
   missingField: (what) => `没有给出该字段的值，${mustBe(what)}`,
   expected: (what, seen) => `${mustBe(what)}，${found(seen)}`,
   tooManyItems: (max, count) => `最多 ${max} 项，实际有 ${count} 项`,
+  tooManyRows: (max) => `表格中的服务器太多；最多 ${max} 台`,
   tooManySteps: (max, count) => `最多 ${max} 个步骤，实际有 ${count} 个`,
   noAction: (known) => `这个步骤没有动作；请添加其中之一：${list(known)}`,
   severalActions: (actions) => `这个步骤有多个动作（${list(actions)}）；请每个动作写一个步骤`,
   largeZxid: (zxid, max) => `${zxid} 超出 64 位（0x0 到 ${max}）`,
   largeHalf: (zxid, max) => `${zxid} 超出范围；epoch 和 counter 都不能超过 32 位（0 到 ${max}）`,
+  unclearPoint: (written, whole) => `${written} 可能是 ${whole}，也可能是 ${whole}000；请写成其中一个`,
   inexactZxid: (zxid, hex) => `${zxid} 作为数字不精确，请写成字符串 "${hex}"`,
   latencyReversed: (min, max) => `应为 [min, max]，且 min 不大于 max，实际是 [${min}, ${max}]`,
   linkNowhere: '没有指明链路的任何一端；应给出字段 "from"、"to" 或两者',
@@ -353,6 +364,8 @@ export const messages: ErrorMessages = {
   flagTwice: (first, second) => `给了两次（${first} 和 ${second}），只应给一次`,
   zxidsOfRunning: (values, servers, suggestion) =>
     `${servers} 台服务器给了 ${values} 个值；应为每台一个，宕机服务器的 zxid 未知时写 -：--zxid ${suggestion}`,
+  tooFewZxids: (values, servers, sids) =>
+    `${servers} 台服务器（${sidsText(sids)}）给了 ${values} 个值；应为共用一个，或每台一个，未知的 zxid 写 -`,
   valueCount: (values, servers, sids) =>
     `${servers} 台服务器（${sidsText(sids)}）给了 ${values} 个值；应为共用一个，或每台一个`,
   noScenario: (name) => `没有场景或文件 ${name}；zk-elect scenarios 可列出内置场景`,
@@ -366,6 +379,7 @@ export const messages: ErrorMessages = {
   noTrace: "没有 trace；请给出文件，或通过管道输入：zk-elect simulate --json | zk-elect table",
   otherInput: (kind, name, suggested) =>
     `${name} 不能读取${inputKinds[kind].noun}；要${inputKinds[kind].use}，请运行：${suggested}`,
+  pipeToDiagnose: (fault) => `${formatByCode<ErrorCode>(messages, fault)}。如果是日志片段，请用 zk-elect diagnose`,
   pipeToExplain: (fault) =>
     `${formatByCode<ErrorCode>(messages, fault)}。如果是场景、trace 或服务器日志，请用 zk-elect explain`,
   onlyLogs: "这个选项只用于服务器日志",
@@ -422,6 +436,7 @@ export const messages: ErrorMessages = {
   valuesApart: (option) => `一个选项的多个值连在一起写，中间不留空格：${option}`,
   optionOf: (option, commands) => `未知选项 ${option}；它只适用于 ${list(commands)}`,
   formatAsFile: (name, format) => `${name} 是格式，不是文件；请用 --format ${format}，若文件名就是它，写成 ./${name}`,
+  queryAsFile: (name) => `应为文件名，实际是 ${name}；要选取字段，请把 --json 的输出交给 jq`,
   noCommand: (name) => `未知命令 ${name}；zk-elect help 可列出所有命令`,
   noArgument: (name) => `缺少参数 ${name}`,
   noOptionArgument: (option) => `选项 ${option} 缺少值`,

@@ -95,7 +95,7 @@ describe("a scenario from flags", () => {
   test("still reports errors in the file at their locations", async () => {
     const files = { "cluster.yaml": "servers: 3\nleader: 9\n" };
     expect(await runAndGetErrors(["simulate", "cluster.yaml", "--zxid", "9,8"], { files })).toEqual([
-      "--zxid: 2 values for 3 servers (1 to 3); expected one value for all, or one per server",
+      "--zxid: 2 values for 3 servers (1 to 3); expected one value for all, or one per server, with - for an unknown zxid",
       "cluster.yaml:2:9: leader: no server 9; servers are 1 to 3",
     ]);
   });

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { knownFields } from "../../core/scenario/known-fields.ts";
+import { scenarioAdvice } from "../../core/scenario/field-advice.ts";
 import { run, runAndGetErrors, systemError } from "../fake-io.ts";
 
 /** Returns the errors for a file, without the file name. Also checks that standard input gives the same errors. */
@@ -24,7 +24,7 @@ describe("an invalid YAML scenario", () => {
     [
       "has unknown fields",
       "servers: 3\nfoo: 1\nserverz: 2\n",
-      [`2:1: unknown field "foo"; known: ${knownFields}`, '3:1: unknown field "serverz"; did you mean servers?'],
+      [`2:1: unknown field "foo"; ${scenarioAdvice}`, '3:1: unknown field "serverz"; did you mean servers?'],
     ],
     [
       "has the same sid twice",
@@ -70,7 +70,7 @@ describe("an invalid YAML scenario", () => {
     [
       "has control characters in a field name",
       'servers: 3\n"\\e]0;x\\a": 2\n',
-      [String.raw`2:1: unknown field "\u001b]0;x\u0007"; known: ${knownFields}`],
+      [String.raw`2:1: unknown field "\u001b]0;x\u0007"; ${scenarioAdvice}`],
     ],
   ])("is rejected if it %s", async (_, text, expected) => {
     expect(await problemsOf("simulate", "cluster.yaml", text)).toEqual(expected);

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { languages } from "../../../src/core/messages/languages.ts";
 import { widthOf } from "../../../src/core/render/text-width.ts";
-import { knownFields } from "../../core/scenario/known-fields.ts";
+import { chineseScenarioAdvice } from "../../core/scenario/field-advice.ts";
 import { run, runAndGetErrors, runIn, systemError } from "../fake-io.ts";
 
 const files: Record<string, string> = {
@@ -38,7 +38,7 @@ describe("with --lang zh-CN, the program", () => {
       [
         'fields.yaml:2:21: servers[0].zxid: 应为 zxid（整数、"0x…" 或 "epoch:counter"），实际是 -1',
         'fields.yaml:3:15: servers[1]: 未知字段 "zxidd"；是否想写 zxid？',
-        `fields.yaml:4:1: 未知字段 "foo"；可用：${knownFields.replaceAll(", ", "、")}`,
+        `fields.yaml:4:1: 未知字段 "foo"；${chineseScenarioAdvice}`,
         "fields.yaml:5:7: epoch: 应为 0 到 4294967295 的整数，实际是空值",
       ],
     ],
@@ -58,10 +58,7 @@ describe("with --lang zh-CN, the program", () => {
       ],
     ],
     ["simulate tab.yaml", ["tab.yaml:2:1: 用制表符缩进；应使用空格"]],
-    [
-      "simulate evil.yaml",
-      [String.raw`evil.yaml:2:1: 未知字段 "\u001b]0;x\u0007"；可用：${knownFields.replaceAll(", ", "、")}`],
-    ],
+    ["simulate evil.yaml", [String.raw`evil.yaml:2:1: 未知字段 "\u001b]0;x\u0007"；${chineseScenarioAdvice}`]],
     ["simulate comma.json", ['comma.json:2:4: 不是有效的 JSON：应为一个值，实际是 ","']],
     [
       "simulate rounded.json",
@@ -86,7 +83,7 @@ describe("with --lang zh-CN, the program", () => {
     [
       "simulate --servers 5 --leader 9 --zxid 1,2",
       [
-        "--zxid: 5 台服务器（1 到 5）给了 2 个值；应为共用一个，或每台一个",
+        "--zxid: 5 台服务器（1 到 5）给了 2 个值；应为共用一个，或每台一个，未知的 zxid 写 -",
         "--leader: 没有服务器 9；现有服务器 1 到 5",
       ],
     ],

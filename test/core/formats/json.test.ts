@@ -1,8 +1,8 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { readJson } from "../../../src/core/formats/json.ts";
+import { scenarioAdvice } from "../scenario/field-advice.ts";
 import { problemsOf, read } from "../scenario/helpers.ts";
-import { knownFields } from "../scenario/known-fields.ts";
 
 /** Invalid JSON texts, each with its expected error. */
 const broken: [string, string][] = [
@@ -55,10 +55,10 @@ describe("problems in JSON", () => {
 
   test("names from Object.prototype get no special treatment", async () => {
     expect(await problemsOf('{"servers": 3, "toString": 1}', "c.json")).toEqual([
-      `c.json:1:16: unknown field "toString"; known: ${knownFields}`,
+      `c.json:1:16: unknown field "toString"; ${scenarioAdvice}`,
     ]);
     expect(await problemsOf('{"__proto__": {"servers": 3}}', "c.json")).toEqual([
-      'c.json:1:1: expected a scenario (an object with a servers field), found an object with the field "__proto__"',
+      'c.json:1:1: expected a scenario such as {"zxids": [8, 8, 7], "fail": [2]}, found an object with the field "__proto__"',
     ]);
   });
 

@@ -217,7 +217,7 @@ test("a deployment file without an ensemble gets a one-line error", async () => 
     "f: no server.N line was found, so this is a standalone server, which has no election",
   ]);
   expect(await problemsOf("apiVersion: v1\nkind: Service\nmetadata: { name: zookeeper }\n", "f")).toEqual([
-    'f:1:1: expected a scenario (an object with a servers field), found an object with the fields "apiVersion", "kind", "metadata"',
+    'f:1:1: expected a scenario such as {"zxids": [8, 8, 7], "fail": [2]}, found an object with the fields "apiVersion", "kind", "metadata"',
   ]);
   expect(await problemsOf(json(statefulSet({ image: "zookeeper" }, 0)), "f")).toEqual([
     "f:12:1: servers: expected a number of servers from 1 to 2000, found 0",

@@ -128,11 +128,13 @@ test("a server that is down crashes if there is a leader, and otherwise never st
   const absent = await read(`${servers}\nsteps: [{ start: [1, 2] }]`);
   expect(await read("sid,zxid,state\n1,8,up\n2,8,up\n3,8,crashed\n")).toEqual(absent);
   expect(await read("sid,zxid,online\n1,8,✓\n2,8,✓\n3,8,\n")).toEqual(absent);
-  // Ambiguous status columns are ignored.
-  const plain = await read(servers);
-  expect(await read("sid,zxid,online\n1,8,yes\n2,8,no\n3,8,\n")).toEqual(plain);
-  expect(await read("sid,zxid,online\n1,8,x\n2,8,x\n3,8,\n")).toEqual(plain);
-  expect(await read("sid,zxid,leader\n1,8,1\n2,8,1\n3,8,1\n")).toEqual(plain);
+  for (const unclear of [
+    "online\n1,8,yes\n2,8,no\n3,8,",
+    "online\n1,8,x\n2,8,x\n3,8,",
+    "leader\n1,8,1\n2,8,1\n3,8,1",
+  ]) {
+    expect(await problemsOf(`sid,zxid,${unclear}\n`, "f")).toEqual([expect.stringContaining("expected yes or no")]);
+  }
 });
 
 test("a server name without a number gives exactly one error", async () => {

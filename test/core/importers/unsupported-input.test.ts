@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { problemsOf } from "../scenario/helpers.ts";
 
-const expected = "1:1: expected a scenario (an object with a servers field), found";
+const expected = '1:1: expected a scenario such as {"zxids": [8, 8, 7], "fail": [2]}, found';
 const formatProseError = (line: string) =>
   `1:1: expected a scenario (YAML, JSON, a table or zoo.cfg), found "${line}"; try describing the cluster with flags, for example: zk-elect simulate --servers 5 --zxid 8,8,8,7,7 --leader 3 --fail 3,5`;
 

@@ -125,3 +125,24 @@ test.each([
   const { code, err } = await run(["simulate", "-"], { stdin: JSON.stringify({ servers: 3, steps }) });
   expect([code, err]).toEqual([2, expect.stringMatching(message)]);
 });
+
+test.each([
+  { steps: [{ fail: [3, 5] }] },
+  { steps: [{ write: 1 }, { fail: [3, 5] }] },
+  { down: [5], fail: [3] },
+  { servers: servers.map((server) => ({ ...server, failed: server.sid === 5 })), fail: [3] },
+])("a file with %j is told that the first election evens out its zxids", async (fields) => {
+  const { err } = await run(["simulate", "-"], { stdin: JSON.stringify({ servers, ...fields }) });
+  expect(err).toMatch(/^zk-elect: note: no leader was given, so the servers elect one before fail .* with leader:\n$/);
+  expect(err).not.toContain("--");
+});
+
+test.each([
+  { leader: 3, steps: [{ fail: [3, 5] }] },
+  { title: "Started on purpose", steps: firstElection },
+  { until: "elected", steps: [{ fail: [3, 5] }] },
+  { down: [1, 2, 5], steps: [{ fail: [3] }] },
+  { servers: 5, steps: [{ fail: [3, 5] }] },
+])("a file with %j gets no note", async (fields) => {
+  expect((await run(["simulate", "-"], { stdin: JSON.stringify({ servers, ...fields }) })).err).toBe("");
+});

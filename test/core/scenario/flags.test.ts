@@ -231,7 +231,7 @@ describe("invalid flags", () => {
     [
       { servers: "5", zxid: "1,2", epoch: "1,2,3" },
       [
-        "--zxid: 2 values for 5 servers (1 to 5); expected one value for all, or one per server",
+        "--zxid: 2 values for 5 servers (1 to 5); expected one value for all, or one per server, with - for an unknown zxid",
         "--epoch: 3 values for 5 servers (1 to 5); expected one value for all, or one per server",
       ],
     ],
@@ -278,20 +278,20 @@ describe("invalid flags", () => {
     const text = "servers:\n- { sid: 1 }\n- { sid: 2, zxid: x, foo: 1 }\nsteps:\n- fail: [1]\n";
     expect(await failure(() => withFlags({ servers: "2" }, text))).toEqual([
       'c.yaml:3:19: servers[1].zxid: expected a zxid (an integer, "0x…" or "epoch:counter"), found "x"',
-      'c.yaml:3:22: servers[1]: unknown field "foo"; known: sid, zxid, epoch, acceptedEpoch, log, snapshot, history, damaged, electionEpoch, role, weight, group, members',
+      'c.yaml:3:22: servers[1]: unknown field "foo"; a valid example is {"sid": 1, "zxid": 8, "epoch": 1, "failed": true}. For all fields, run: zk-elect schema cluster',
     ]);
     expect(await failure(() => withFlags({ servers: "2,3" }, five))).toEqual([
       "c.yaml:12:15: steps[0].fail[1]: no server 5; servers are 2, 3",
     ]);
     expect(await failure(() => withFlags({ servers: "2,1" }, text))).toEqual([
       'c.yaml:3:19: servers[1].zxid: expected a zxid (an integer, "0x…" or "epoch:counter"), found "x"',
-      'c.yaml:3:22: servers[1]: unknown field "foo"; known: sid, zxid, epoch, acceptedEpoch, log, snapshot, history, damaged, electionEpoch, role, weight, group, members',
+      'c.yaml:3:22: servers[1]: unknown field "foo"; a valid example is {"sid": 1, "zxid": 8, "epoch": 1, "failed": true}. For all fields, run: zk-elect schema cluster',
     ]);
   });
 
   test("a file that is not a scenario is rejected even with flags", async () => {
     expect(await failure(() => withFlags({ servers: "3" }, "- 1"))).toEqual([
-      "c.yaml:1:1: expected a scenario (an object with a servers field), found a list",
+      'c.yaml:1:1: expected a scenario such as {"zxids": [8, 8, 7], "fail": [2]}, found a list',
     ]);
   });
 

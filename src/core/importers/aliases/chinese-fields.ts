@@ -35,11 +35,19 @@ function translateName(name: string): string {
   return fieldByAlias.get(name) ?? name;
 }
 
+/** Only at the top level, because a `start` step has a field `failed` of its own. */
+const failedServers =
+  /^(?:(?:failed|crashed)(?:_?(?:servers|nodes|sids))?|已?(?:宕机|當機|故障|崩溃|崩潰)的?(?:服务器|伺服器|节点|節點)?)$/i;
+
+export function translateTopLevelName(name: string): string {
+  return failedServers.test(name) ? "fail" : translateName(name);
+}
+
 /** Error messages still show the names that the user wrote. */
 export function translateChineseFields(description: Description): Description {
   const { data: written } = description;
   if (!isMapping(written)) return description;
-  const data = translateKeys(written);
+  const data = translateKeys(written, translateTopLevelName);
   const { steps } = data;
   const list = isMapping(steps) ? [steps] : steps;
   if (Array.isArray(list))
@@ -70,16 +78,21 @@ function translateStepString(step: unknown): unknown {
   return typeof step === "string" ? step.replace(/^\s*\p{Script=Han}+/u, (word) => translateName(word.trim())) : step;
 }
 
-function translateKeys(object: Data): Record<string, unknown> {
+function translateKeys(object: Data, translate = translateName): Record<string, unknown> {
+  const taken = new Set(Object.keys(object));
   return Object.fromEntries(
     Object.entries(object).map(([name, value]) => {
-      const other = translateName(name);
-      // If the field is also given in English, keep the Chinese name, so that validation reports it.
-      return [other !== name && Object.hasOwn(object, other) ? name : other, value];
+      const other = translate(name);
+      // If the field is also given under another name, keep this name, so that validation reports it.
+      const key = taken.has(other) ? name : other;
+      taken.add(key);
+      return [key, value];
     }),
   );
 }
 
 function findOriginalKey(object: Data, name: string): string {
-  return Object.hasOwn(object, name) ? name : (Object.keys(object).find((one) => translateName(one) === name) ?? name);
+  return Object.hasOwn(object, name)
+    ? name
+    : (Object.keys(object).find((one) => translateTopLevelName(one) === name) ?? name);
 }

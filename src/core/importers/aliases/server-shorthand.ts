@@ -1,19 +1,18 @@
 import type { Path } from "../../errors/field-path.ts";
+import { describeValue, quote } from "../../errors/quote-value.ts";
 import { isMapping } from "../../formats/object-type-guards.ts";
+import type { ValidationIssue } from "../../scenario/model/description.ts";
 import { type ImportNotice, renamedServerNotices, unreadFieldNotices } from "../../scenario/model/import-notice.ts";
 import { findLetteredServers } from "../../scenario/model/server-names.ts";
 import { parseStatusCell } from "../../scenario/model/server-states.ts";
+import { applyRemarks, isRemarkName, parseRemark, type Remark } from "../../scenario/parse-values/remarks.ts";
 import {
   buildServerFromFields,
   isStatusColumn,
   type ServerField,
   serversToDescription,
 } from "../../scenario/parse-values/server-fields.ts";
-import {
-  ignoredColumnPattern,
-  matchColumnName,
-  parseCellValue,
-} from "../../scenario/parse-values/table-column-names.ts";
+import { type Column, matchColumnName, parseCellValue } from "../../scenario/parse-values/table-column-names.ts";
 import { expandServers, parseServers } from "./field-values.ts";
 
 type Data = Readonly<Record<string, unknown>>;
@@ -25,6 +24,7 @@ interface Servers {
   /** Generated from the servers' states: `fail` for one that is down, and `start` for a LOOKING one. */
   readonly steps?: readonly object[];
   readonly notices?: readonly ImportNotice[];
+  readonly issues?: readonly ValidationIssue[];
   readonly pathOf: (index: number, rest: Path) => Path;
 }
 
@@ -36,9 +36,24 @@ export function canonicalizeServers(data: Data): Servers {
   if (!listed)
     return { servers: typeof written === "string" ? parseCellValue("epoch", written) : written, pathOf: asWritten };
   const named = listed.servers.map((server) => (isMapping(server) ? canonicalizeServer(server, data) : undefined));
-  const parsed = named.flatMap((one) => (one ? [one.parsed] : []));
-  const { servers, ...others } = serversToDescription(parsed, typeof sidOf(data["leader"]) === "number");
-  const described = new Map(parsed.map((one, at) => [one, servers[at]]));
+  const indexes = named.flatMap((one, index) => (one ? [index] : []));
+  const issues: ValidationIssue[] = [];
+  const remarks = indexes.map((index) => (named[index]?.remarks ?? []).map((remark) => ({ ...remark, index })));
+  const hasLeader = typeof sidOf(data["leader"]) === "number";
+  const plain = named.flatMap((one) => (one ? [one.parsed] : []));
+  const parsed = applyRemarks(plain, remarks, hasLeader, ({ index, name, text }) => {
+    issues.push({ path: ["servers", index, name], fault: ["unclearRemark", quote(text)] });
+  });
+  for (const index of indexes) {
+    for (const { name, value } of named[index]?.badAnswers ?? []) {
+      issues.push({
+        path: ["servers", index, name],
+        fault: ["expected", ["either", "true", "false"], describeValue(value)],
+      });
+    }
+  }
+  const { servers, ...others } = serversToDescription(parsed, hasLeader);
+  const described = new Map(indexes.map((index, at) => [index, servers[at]]));
   const unread = [...new Set(named.flatMap((one) => one?.unread ?? []))];
   const names = [
     ...(Array.isArray(written) ? written : Object.keys(written as Data)),
@@ -46,8 +61,9 @@ export function canonicalizeServers(data: Data): Servers {
   ];
   return {
     ...others,
+    issues,
     notices: [...unreadFieldNotices(unread), ...renamedServerNotices(findLetteredServers(names))],
-    servers: listed.servers.map((server, at) => (named[at] ? described.get(named[at].parsed) : server)),
+    servers: listed.servers.map((server, at) => described.get(at) ?? server),
     pathOf: (index, [field, ...rest]) => {
       const name = named[index]?.names.get(String(field)) ?? field;
       return listed.pathOf(index, name === undefined ? [] : [name, ...rest]);
@@ -164,30 +180,39 @@ function canonicalizeServer(server: Data, { leader }: Data) {
   const recognized: ServerField[] = [];
   const others: Record<string, unknown> = Object.create(null);
   const unread: string[] = [];
+  const remarks: Remark[] = [];
+  const badAnswers: ServerField[] = [];
   const fields = Object.entries(server).map(([name, value]) => ({ name, value, ...matchColumnName(name) }));
   const isZabState =
     fields.some(({ name }) => zabStateFields.test(name)) && fields.some(({ column }) => column === "zxid");
+  const isUsable = (column: Column, value: unknown, isBest: boolean) => {
+    if (isStatusColumn(column))
+      return typeof value !== "object" && parseStatusCell(column, String(value)) !== undefined;
+    if (column === "counter") return isBest && "epoch" in server && !fields.some((one) => one.column === "zxid");
+    return isBest;
+  };
   for (const { name, value, column, rank = 0 } of fields) {
     const isBest = fields.every((one) => one.name === name || one.column !== column || (one.rank ?? 0) > rank);
-    const isUnusable =
-      (column === "counter" && (!("epoch" in server) || fields.some((one) => one.column === "zxid"))) ||
-      (isStatusColumn(column) && !parseStatusCell(column, String(value ?? "?")));
-    if (column && isBest && !isUnusable) {
+    const remark = { name, text: typeof value === "string" ? value : "" };
+    if (column && isUsable(column, value, isBest)) {
       names.set(column === "counter" ? "zxid" : column, name);
       recognized.push({ column, name, value });
-    } else if (isZabState) {
-      // The output of `zabstate` varies by version, so ignore its unknown fields.
-    } else if (ignoredColumnPattern.test(name) || (column === "sid" && !isBest && typeof value === "string"))
+    } else if (column === "isUp" || column === "isDown") badAnswers.push({ column, name, value });
+    // The output of `zabstate` varies by version, so its unknown fields get no note.
+    else if (isZabState || parseRemark(remark)) remarks.push(remark);
+    else if (isRemarkName(name) || (column === "sid" && typeof value === "string")) {
+      remarks.push(remark);
       unread.push(name);
-    else others[name] = value;
+    } else others[name] = value;
   }
   const { server: plain, status } = buildServerFromFields(recognized);
   const contradictsLeader = status.role === "leader" && leader !== undefined && sidOf(leader) !== plain["sid"];
   const name = recognized.find(({ column }) => column === "sid")?.value;
-  if (!contradictsLeader) return { parsed: { server: { ...others, ...plain }, status: status }, names, unread, name };
+  if (!contradictsLeader)
+    return { parsed: { server: { ...others, ...plain }, status }, names, unread, remarks, badAnswers, name };
   // The scenario's `leader` names another server. Pass the role on as written, so that validation reports it.
   const statusFields = recognized.filter(({ column }) => column === "role" || isStatusColumn(column));
   const asWritten = Object.fromEntries(statusFields.map(({ name, value }) => [name, value]));
   const parsed = { server: { ...others, ...plain, ...asWritten }, status: {} };
-  return { parsed, names, unread, name };
+  return { parsed, names, unread, remarks, badAnswers, name };
 }

@@ -7,6 +7,7 @@ import { mergeNotices } from "../../scenario/model/import-notice.ts";
 import { hasTooManySteps } from "../../scenario/model/limits.ts";
 import { parseCellValue } from "../../scenario/parse-values/table-column-names.ts";
 import { translateChineseFields } from "./chinese-fields.ts";
+import { applyFieldLists } from "./field-lists.ts";
 import { convertValue } from "./field-values.ts";
 import { canonicalizeServers, looksLikeServer } from "./server-shorthand.ts";
 
@@ -17,9 +18,9 @@ type Data = Record<string, unknown>;
  * Unrecognized values are left for the schema check to report.
  */
 export function canonicalize(original: Description): Description {
-  if (!isMapping(original.data) || !hasTooManySteps(original.data)) return canonicalizeAll(original);
+  if (!isMapping(original.data) || !hasTooManySteps(original.data)) return applyFieldLists(canonicalizeAll(original));
   // Too many steps are no error yet, because flags may still replace them.
-  const others = canonicalizeAll({ ...original, data: { ...original.data, steps: [] } });
+  const others = applyFieldLists(canonicalizeAll({ ...original, data: { ...original.data, steps: [] } }));
   return { ...others, data: { ...(others.data as Data), steps: original.data["steps"] } };
 }
 
@@ -44,7 +45,7 @@ function canonicalizeAll(original: Description): Description {
   if (!isMapping(all)) return description;
   const topLevelStep = findTopLevelStep(all);
   const data = topLevelStep === undefined ? all : withStep(all, topLevelStep);
-  const { pathOf, notices = [], steps: setupSteps, ...serverFields } = canonicalizeServers(data);
+  const { pathOf, notices = [], issues = [], steps: setupSteps, ...serverFields } = canonicalizeServers(data);
   const steps = canonicalizeSteps(data["steps"]);
   const canonical: Data = {
     ...data,
@@ -58,22 +59,24 @@ function canonicalizeAll(original: Description): Description {
   if (before.length > 0) canonical["steps"] = [...before, ...(canonical["steps"] as readonly unknown[])];
   if (typeof canonical["epoch"] === "string") canonical["epoch"] = parseCellValue("epoch", canonical["epoch"]);
   if ("release" in canonical) canonical["release"] = findEquivalentRelease(canonical["release"]);
+  const place: Description["place"] = (path, key) => {
+    const [first, index, ...rest] = path;
+    const followsSetup = first === "steps" && typeof index === "number" && before.length > 0;
+    if (followsSetup && index < before.length) return description.place(["servers"], key);
+    if (topLevelStep !== undefined && first === "steps") return description.place(rest, key);
+    if (followsSetup) return description.place(["steps", index - before.length, ...rest], key);
+    const inList: Path = first === "servers" && typeof index === "number" ? ["servers", ...pathOf(index, rest)] : path;
+    return description.place(isBare && first === "servers" ? inList.slice(1) : inList, key);
+  };
   return {
     ...description,
     data: canonical,
     notices: mergeNotices(description.notices, notices),
     ...(setupSteps && !("steps" in data) && { implied: [...(description.implied ?? []), "steps"] }),
     ...(topLevelStep === "fail" && before.length === 0 && { describesFailure: true }),
-    place: (path, key) => {
-      const [first, index, ...rest] = path;
-      const followsSetup = first === "steps" && typeof index === "number" && before.length > 0;
-      if (followsSetup && index < before.length) return description.place(["servers"], key);
-      if (topLevelStep !== undefined && first === "steps") return description.place(rest, key);
-      if (followsSetup) return description.place(["steps", index - before.length, ...rest], key);
-      const inList: Path =
-        first === "servers" && typeof index === "number" ? ["servers", ...pathOf(index, rest)] : path;
-      return description.place(isBare && first === "servers" ? inList.slice(1) : inList, key);
-    },
+    ...(before.length > 0 && { beginsWithSetup: true }),
+    faults: [...description.faults, ...issues.map(({ path, fault }) => ({ ...place(path), fault }))],
+    place,
   };
 }
 

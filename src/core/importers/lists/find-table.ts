@@ -3,8 +3,9 @@ import { InputError, type LocatedError } from "../../errors/input-error.ts";
 import { quote } from "../../errors/quote-value.ts";
 import { type Cell, parseRow, type Row, separators } from "../../formats/tables.ts";
 import type { Description } from "../../scenario/model/description.ts";
+import { maxServers } from "../../scenario/model/limits.ts";
 import { matchColumnName, parseCellValue } from "../../scenario/parse-values/table-column-names.ts";
-import { findSidCell, type Table, tableToDescription } from "./rows-to-servers.ts";
+import { findSidCell, findSidColumn, type Table, tableToDescription } from "./rows-to-servers.ts";
 
 /** Counts non-empty lines. Those above the header are titles. */
 export const maxHeaderSearchLines = 20;
@@ -23,6 +24,9 @@ export function readTable(text: string, file: string): Description | undefined {
     // The header may be written as a comment.
     const head = firstLineIndexes.map((at) => rowAt((lines[at] ?? "").replace(/^\s*#+/, blanked), at));
     const header = head.find(isHeader);
+    if (header && hasTooManyServers(header, lines, rowAt)) {
+      throw new InputError([{ file, line: header.line, column: 1, fault: ["tooManyRows", maxServers] }]);
+    }
     const table = header && { header, rows: below(header.line).filter(({ cells }) => cells.length > 0) };
     if (
       table &&
@@ -44,6 +48,18 @@ export function readTable(text: string, file: string): Description | undefined {
   if (stacked) return tableToDescription(stacked, file);
   rejectMissingHeader(lines, file);
   return undefined;
+}
+
+/** Stops at the limit, because parsing a huge table takes seconds. */
+function hasTooManyServers(header: Row, lines: readonly string[], rowAt: (line: string, at: number) => Row): boolean {
+  if (lines.length <= maxServers) return false;
+  const sidAt = findSidColumn(header) ?? 0;
+  let count = 0;
+  for (const line of withoutComments(lines, header.line)) {
+    if (typeof parseCellValue("sid", rowAt(line, 0).cells[sidAt]?.text ?? "") === "number") count++;
+    if (count > maxServers) return true;
+  }
+  return false;
 }
 
 function blanked(text: string): string {

@@ -1,5 +1,5 @@
 import { unknownNameErrorCode } from "../../errors/did-you-mean.ts";
-import type { ErrorCode } from "../../errors/error-codes.ts";
+import type { ErrorCode, MessagePart } from "../../errors/error-codes.ts";
 import { pathToLocation } from "../../errors/field-path.ts";
 import type { LocatedError } from "../../errors/input-error.ts";
 import { quote } from "../../errors/quote-value.ts";
@@ -10,6 +10,13 @@ import { renamedServerNotices, unreadFieldNotices } from "../../scenario/model/i
 import { findLetteredServers, type NamedServer, sidFromName } from "../../scenario/model/server-names.ts";
 import { parseStatusCell } from "../../scenario/model/server-states.ts";
 import {
+  applyRemarks,
+  isRemarkName,
+  mayChangeLeader,
+  parseRemark,
+  type Remark,
+} from "../../scenario/parse-values/remarks.ts";
+import {
   buildServerFromFields,
   isStatusColumn,
   serversToDescription,
@@ -17,11 +24,11 @@ import {
 import {
   type Column,
   columnFields,
-  ignoredColumnPattern,
   matchColumnName,
   parseCellValue,
 } from "../../scenario/parse-values/table-column-names.ts";
 import { expandVoteColumns, parseVoteTuple } from "../../scenario/parse-values/vote-tuples.ts";
+import { parseZxid } from "../../zxid.ts";
 
 export interface Table {
   readonly header: Row;
@@ -29,19 +36,21 @@ export interface Table {
   readonly rows: readonly Row[];
 }
 
-/** Undefined for an unknown or duplicate column. */
+/** Undefined for an unknown or duplicate column. Several columns of yes and no are all read. */
 type Columns = readonly (Column | undefined)[];
+
+type ReportCell = (cell: Cell, fault: ErrorCode) => void;
 
 function columnsOf({ cells }: Row): Columns {
   const found = cells.map(({ text }) => matchColumnName(text));
   return found.map((one, at) => {
     const isBetter = (other: typeof one, index: number) =>
       other?.column === one?.column && (other?.rank ?? 0) * cells.length + index < (one?.rank ?? 0) * cells.length + at;
-    return found.some(isBetter) ? undefined : one?.column;
+    return found.some(isBetter) && !isStatusColumn(one?.column) ? undefined : one?.column;
   });
 }
 
-function findSidColumn(header: Row): number | undefined {
+export function findSidColumn(header: Row): number | undefined {
   const at = columnsOf(header).indexOf("sid");
   return at === -1 ? undefined : at;
 }
@@ -52,26 +61,16 @@ export function findSidCell(row: Row | undefined, header: Row): Cell | undefined
 }
 
 export function tableToDescription(written: Table, file: string): Description {
-  const table = expandVoteColumns(written, findSidColumn(written.header));
-  const { header } = table;
-  const columns = keepUsableColumns(columnsOf(header), table);
+  const expanded = expandVoteColumns(written, findSidColumn(written.header));
+  const { header } = expanded;
   const faults: LocatedError[] = [];
-  const report = ({ line, column }: Cell, fault: ErrorCode) => faults.push({ file, line, column, fault });
-  const unread: string[] = [];
-  for (const [at, cell] of header.cells.entries()) {
-    const isDuplicate = matchColumnName(cell.text) && header.cells.slice(0, at).some(({ text }) => text === cell.text);
-    if (isDuplicate) report(cell, ["givenTwice", quote(cell.text)]);
-    const known = matchColumnName(cell.text)?.column;
-    if (cell.text === "" || columns[at] || columnFields.some((field) => field === known)) continue;
-    const fault = known ? undefined : unknownNameErrorCode("field", cell.text, columnFields);
-    if (fault?.[0] === "unknownNear") report(cell, fault);
-    else if (!columns.includes("zxid") && !columns.includes("counter") && mayBeZxids(table, at)) {
-      report(cell, ["maybeZxids", quote(cell.text)]);
-    } else unread.push(cell.text);
-  }
-  const rows = serverRows(table, columns, report).flatMap((row) => expandSidRange(row, columns.indexOf("sid"), report));
+  const report: ReportCell = ({ line, column }, fault) => faults.push({ file, line, column, fault });
+  const table = { header, rows: serverRows(expanded, columnsOf(header), report) };
+  const columns = keepUsableColumns(columnsOf(header), table);
+  const unused = findUnusedColumns(table, columns, report);
+  const rows = table.rows.flatMap((row) => expandSidRange(row, columns.indexOf("sid"), report));
   const isUsed = columns.map((_, at) => rows.some(({ cells }) => (cells[at]?.text ?? "") !== ""));
-  const parsed = rows.map(({ cells }) => {
+  const plain = rows.map(({ cells }) => {
     // The first column needs no name, because it may hold row numbers.
     const cellWithoutHeader = cells.find(
       ({ text }, at) => text !== "" && at > 0 && (header.cells[at]?.text ?? "") === "",
@@ -86,6 +85,14 @@ export function tableToDescription(written: Table, file: string): Description {
       }),
     );
   });
+  const remarks = rows.map(({ cells }) =>
+    cells.flatMap((cell, at) => (unused.includes(at) ? [{ ...cell, name: header.cells[at]?.text ?? "" }] : [])),
+  );
+  const parsed = applyRemarks(plain, remarks, false, (cell) => report(cell, ["unclearRemark", quote(cell.text)]));
+  const unread = listIgnoredNames(
+    unused.map((at) => header.cells[at]?.text ?? ""),
+    remarks.flat(),
+  );
   const leader = parsed.findIndex(({ status }) => status.role === "leader");
   const data = serversToDescription(parsed);
   const sidAt = columns.indexOf("sid");
@@ -114,10 +121,76 @@ export function tableToDescription(written: Table, file: string): Description {
   };
 }
 
+/** Returns the indexes of the columns that are no server fields, and reports those that must not be ignored. */
+function findUnusedColumns(table: Table, columns: Columns, report: ReportCell): number[] {
+  const { cells } = table.header;
+  return cells.flatMap((cell, at) => {
+    const known = matchColumnName(cell.text)?.column;
+    const isDuplicate = known && cells.slice(0, at).some(({ text }) => text === cell.text);
+    if (isDuplicate) report(cell, ["givenTwice", quote(cell.text)]);
+    if (isDuplicate || columns[at]) return [];
+    if (cell.text === "") return at === 0 ? [at] : [];
+    const problem = findBadAnswer(table, at) ?? { cell, fault: findHeadingFault(table, columns, at) };
+    if (!problem.fault) return [at];
+    report(problem.cell, problem.fault);
+    return [];
+  });
+}
+
+/** Leaves out row numbers, the servers' names, and notes that were read. */
+function listIgnoredNames(unused: readonly string[], remarks: readonly Remark[]): string[] {
+  const read = new Set(remarks.filter(parseRemark).map(({ name }) => name));
+  return unused.filter((name) => name !== "" && matchColumnName(name)?.column !== "sid" && !read.has(name));
+}
+
+/** The first cell that keeps a column of yes and no from being read. */
+function findBadAnswer({ header, rows }: Table, at: number): { cell: Cell; fault: ErrorCode } | undefined {
+  const column = matchColumnName(header.cells[at]?.text ?? "")?.column;
+  if (!isStatusColumn(column) || column === "type") return undefined;
+  const cells = rows.map(({ cells, line }) => cells[at] ?? { text: "", line, column: 1 });
+  // In a table of first votes, each server names itself as the leader.
+  const isOwnSid = (cell: Cell, row: number) =>
+    sidFromName(cell.text) === sidFromName(findSidCell(rows[row], header)?.text ?? "");
+  if (column === "isLeader" && cells.every(isOwnSid)) return undefined;
+  const cell = cells.find(({ text }) => !parseStatusCell(column, text)) ?? cells.find(({ text }) => text === "");
+  const found: MessagePart = cell?.text ? ["written", quote(cell.text)] : ["nothing"];
+  return cell && { cell, fault: ["expected", ["either", "yes", "no"], found] };
+}
+
+/** Every table has its sid column, so "ssd" is no typo. */
+const otherFields = columnFields.filter((field) => field !== "sid");
+
+function findHeadingFault(table: Table, columns: Columns, at: number): ErrorCode | undefined {
+  const name = table.header.cells[at]?.text ?? "";
+  const known = matchColumnName(name)?.column;
+  if (known === "zxid" || known === "epoch") {
+    return isRivalColumn(table, known, at, columns.indexOf(known)) ? ["givenTwice", quote(known)] : undefined;
+  }
+  if (columnFields.some((field) => field === known)) return undefined;
+  const misspelt = known ? undefined : unknownNameErrorCode("field", name, otherFields);
+  if (misspelt?.[0] === "unknownNear") return misspelt;
+  const differs = new Set(table.rows.map(({ cells }) => cells[at]?.text ?? "")).size > 1;
+  if (differs && mayChangeLeader(name, columns.includes("epoch"))) return ["unclearColumn", quote(name)];
+  const hasZxids = columns.includes("zxid") || columns.includes("counter");
+  return !hasZxids && mayBeZxids(table, at) ? ["maybeZxids", quote(name)] : undefined;
+}
+
+/** Whether the column has as good a name as the one in use, but other numbers: "last logged zxid", "last committed zxid". */
+function isRivalColumn({ header, rows }: Table, field: "zxid" | "epoch", at: number, usedAt: number): boolean {
+  const nameAt = (index: number) => header.cells[index]?.text ?? "";
+  if (matchColumnName(nameAt(at))?.rank !== matchColumnName(nameAt(usedAt))?.rank) return false;
+  return rows.some(({ cells }) => {
+    const [one, other] = [at, usedAt].map((index) =>
+      parseZxid(parseCellValue(field, cells[index]?.text ?? "", nameAt(index))),
+    );
+    return typeof one === "bigint" && one !== other;
+  });
+}
+
 function mayBeZxids({ header, rows }: Table, at: number): boolean {
   const given = rows.flatMap(({ cells }) => cells[at]?.text || []);
   const isNumber = (text: string) => /^(?:0x[\da-f]+|[\d.,: -]+)$/i.test(text) || parseVoteTuple(text) !== undefined;
-  return given.length > 0 && given.every(isNumber) && !ignoredColumnPattern.test(header.cells[at]?.text ?? "");
+  return given.length > 0 && given.every(isNumber) && !isRemarkName(header.cells[at]?.text ?? "");
 }
 
 /** Such as `zk1` with myid 3. Returns undefined if there are none. */
@@ -133,7 +206,7 @@ function findMismatchedNames(header: Row, rows: readonly Row[], sidAt: number): 
 }
 
 /** `S1-S3` or `1、2` gives one row per server. */
-function expandSidRange(row: Row, at: number, report: (cell: Cell, fault: ErrorCode) => void): readonly Row[] {
+function expandSidRange(row: Row, at: number, report: ReportCell): readonly Row[] {
   const sidCell = row.cells[at];
   const text = sidCell?.text ?? "";
   const fault = findRangeFault("fail", text);
@@ -153,7 +226,7 @@ function isRequiredCell(column: Column, isUsed: boolean | undefined): boolean {
   return column === "zxid" || (isUsed === true && ["epoch", "counter", "isUp"].includes(column));
 }
 
-/** For example, an "up" column is ignored if it contains anything but yes or no. */
+/** For example, an "up" column cannot be read if it contains anything but yes or no. */
 function keepUsableColumns(columns: Columns, { rows }: Table): Columns {
   const needsCounter = columns.includes("epoch") && !columns.includes("zxid");
   return columns.map((column, at) => {
@@ -169,7 +242,7 @@ function keepUsableColumns(columns: Columns, { rows }: Table): Columns {
 
 const summaryRowLabel = /^(?:(?:grand )?totals?|sum|average|mean|合计|总计|總計|合計|小计|平均)[:：]?$/i;
 
-function serverRows({ rows }: Table, columns: Columns, report: (cell: Cell, fault: ErrorCode) => void): readonly Row[] {
+function serverRows({ rows }: Table, columns: Columns, report: ReportCell): readonly Row[] {
   const sid = columns.indexOf("sid");
   const second = rows.findIndex(({ cells }) => matchColumnName(cells[sid]?.text ?? "")?.column === "sid");
   const [cell] = rows[second]?.cells ?? [];

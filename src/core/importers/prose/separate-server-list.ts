@@ -1,6 +1,7 @@
 import { InputError } from "../../errors/input-error.ts";
 import { sidFromName } from "../../scenario/model/server-names.ts";
-import { parseStatusWords } from "../../scenario/model/server-states.ts";
+import { parseStatusCell, parseStatusWords } from "../../scenario/model/server-states.ts";
+import { isStatusColumn } from "../../scenario/parse-values/server-fields.ts";
 import { matchColumnName } from "../../scenario/parse-values/table-column-names.ts";
 import { votePattern } from "../../scenario/parse-values/vote-tuples.ts";
 import { parseServerReference } from "./sentence/parse-server-reference.ts";
@@ -58,6 +59,7 @@ export function isTableRow(written: string): boolean {
   return separators.some((separator) => {
     const cells = line.split(separator).map((cell) => cell.replace(/["'=*`_]/g, "").trim());
     if (cells.length < 2) return false;
+    if (isRowOfAnswers(cells)) return true;
     const named = cells.filter((cell) => matchColumnName(cell)).length;
     if (!/\d/.test(line)) return !/[.。!]$/.test(line) && named >= Math.max(2, cells.length / 2);
     const isCell = (cell: string) =>
@@ -66,6 +68,12 @@ export function isTableRow(written: string): boolean {
     const isList = separator === separators[0] || cells.every((cell) => /\d/.test(cell) || parseStatusWords(cell));
     return isList && cells.some((cell) => number.test(cell)) && cells.every(isCell);
   });
+}
+
+/** `failed, no, no, yes`, in a table with one server per column. */
+function isRowOfAnswers([name = "", ...answers]: readonly string[]): boolean {
+  const column = matchColumnName(name)?.column;
+  return isStatusColumn(column) && answers.length > 1 && answers.every((answer) => parseStatusCell(column, answer));
 }
 
 /** For rows such as `1;8;leader`. */

@@ -53,11 +53,7 @@ function setFields(
     if (!given) continue;
     if (given.length !== 1 && given.length !== servers.length) {
       const sids = servers.map((server) => (isMapping(server) ? Number(server.sid) : Number.NaN));
-      const suggestion = field === "zxid" ? suggestUnknownZxids(values, sids) : undefined;
-      const fault: ErrorCode = suggestion
-        ? ["zxidsOfRunning", given.length, servers.length, suggestion]
-        : ["valueCount", given.length, servers.length, summarizeSids(sids)];
-      faults.push({ path: `--${field}`, fault });
+      faults.push({ path: `--${field}`, fault: describeWrongCount(field, values, sids) });
       continue;
     }
     servers = servers.map((server, index) =>
@@ -67,6 +63,14 @@ function setFields(
   if (!values.zxid && !values.epoch) return servers;
   const known = servers.every(isMapping) ? convertZxidPairs(servers) : servers;
   return known.map((server) => (isMapping(server) ? dropStaleAcceptedEpoch(server, epoch) : server));
+}
+
+function describeWrongCount(field: "zxid" | "epoch", values: FlagValues, sids: number[]): ErrorCode {
+  const count = values[field]?.length ?? 0;
+  if (field === "epoch" || count > sids.length) return ["valueCount", count, sids.length, summarizeSids(sids)];
+  const suggestion = suggestUnknownZxids(values, sids);
+  if (suggestion) return ["zxidsOfRunning", count, sids.length, suggestion];
+  return ["tooFewZxids", count, sids.length, summarizeSids(sids)];
 }
 
 /** If `--zxid` has one value for each server that keeps running, returns the list with `-` for the others. */

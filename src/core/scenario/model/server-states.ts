@@ -6,7 +6,7 @@ export interface ReportedStatus {
 }
 
 /** All contain yes or no, except `type`, which contains a role name. */
-export const statusColumns = ["isLeader", "isObserver", "isVoter", "isUp", "type"] as const;
+export const statusColumns = ["isLeader", "isObserver", "isVoter", "isUp", "isDown", "type"] as const;
 export type StatusColumn = (typeof statusColumns)[number];
 
 const statusPatterns: readonly (readonly [RegExp, ReportedStatus])[] = [
@@ -14,21 +14,27 @@ const statusPatterns: readonly (readonly [RegExp, ReportedStatus])[] = [
   [/^(?:observ(?:er|ing|es)|观察者|觀察者)$/, { role: "observer" }],
   [/^looking$/, { role: "participant", isLooking: true }],
   [/^(?:participant|follow(?:er|ing|s)|跟随者|追随者|跟隨者|从|从节点)$/, { role: "participant" }],
-  [/^(?:up|alive|running|ok|online|healthy|正常|存活|在线|运行中?|运行正常)$/, { isDown: false }],
+  [/^(?:up|alive|running|ok|online|healthy|正常|存活|在线|在線|运行中?|运行正常)$/, { isDown: false }],
   [
-    /^(?:down|dead|died|killed|crash(?:ed|es)?|fail(?:ed|s)?|dies?|stopped|stops?|offline|off|宕机|已宕机|当机|挂了|挂掉|故障|崩溃|离线|停机|停止|已停止)$/,
+    /^(?:down|dead|died|killed|crash(?:ed|es)?|fail(?:ed|s)?|dies?|stopped|stops?|offline|off|宕机|faulty|已?(?:宕机|当机|當機|挂了|掛了|挂掉|掛掉|故障|崩溃|崩潰|离线|離線|下线|停机|停機|停止|失效))$/,
     { isDown: true },
   ],
 ];
 
 /** These reject 1 and 0, which could be sids. */
 const checkmarkPatterns = { yes: /^(?:yes|y|true|x|✓|✔|√|是)$/, no: /^(?:|no|n|false|-|✗|✘|×|否|不是)$/ };
-const booleanPatterns = { yes: /^(?:yes|y|true|1|✓|✔|√|是|有)$/, no: /^(?:|no|n|false|0|✗|✘|×|否|无|無|没有)$/ };
+const booleanPatterns = {
+  yes: /^(?:yes|y|true|1|✓|✔|✅|√|是|有)$/,
+  no: /^(?:|no|n|false|0|✗|✘|❌|×|否|无|無|没有|沒有)$/,
+};
+/** Under "failed", a cross could mean either. */
+const failurePatterns = { yes: booleanPatterns.yes, no: /^(?:|no|n|false|0|-|否|无|無|没有|沒有)$/ };
 const yesNoPatternsByColumn = {
   isLeader: checkmarkPatterns,
   isObserver: checkmarkPatterns,
   isVoter: booleanPatterns,
   isUp: booleanPatterns,
+  isDown: failurePatterns,
 } as const;
 const statusByAnswer: Readonly<
   Record<keyof typeof yesNoPatternsByColumn, Readonly<Record<"yes" | "no", ReportedStatus>>>
@@ -37,6 +43,7 @@ const statusByAnswer: Readonly<
   isObserver: { yes: { role: "observer" }, no: {} },
   isVoter: { yes: {}, no: { role: "observer" } },
   isUp: { yes: { isDown: false }, no: { isDown: true } },
+  isDown: { yes: { isDown: true }, no: { isDown: false } },
 };
 
 /** Suggested in an error message. */
@@ -89,5 +96,14 @@ export function parseStatusCell(column: StatusColumn, cell: string): ReportedSta
   const text = cell.normalize("NFKC").trim().toLowerCase();
   const { yes, no } = yesNoPatternsByColumn[column];
   if (yes.test(text)) return statusByAnswer[column].yes;
-  return no.test(text) ? statusByAnswer[column].no : undefined;
+  if (no.test(text)) return statusByAnswer[column].no;
+  // Such as "crashed" or "ok" under "failed".
+  const status = column === "isUp" || column === "isDown" ? parseStatusWords(text) : undefined;
+  return status?.isDown === undefined ? undefined : status;
+}
+
+/** Joins what two columns say. Being down, leading or observing is never undone by the ordinary case. */
+export function mergeStatus(first: ReportedStatus, second: ReportedStatus): ReportedStatus {
+  const keepsRole = first.role !== undefined && second.role === "participant";
+  return { ...first, ...second, ...(first.isDown && { isDown: true }), ...(keepsRole && { role: first.role }) };
 }

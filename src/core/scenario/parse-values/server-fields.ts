@@ -1,6 +1,7 @@
 import { parseZxid } from "../../zxid.ts";
 import { unknownZxid } from "../model/defaults.ts";
 import {
+  mergeStatus,
   parseStatusCell,
   parseStatusWords,
   type ReportedStatus,
@@ -33,11 +34,11 @@ export function buildServerFromFields(fields: readonly ServerField[]): ParsedSer
   let status: ReportedStatus = {};
   for (const { column, name, value } of fields) {
     const text = typeof value === "object" ? "" : String(value ?? "");
-    if (isStatusColumn(column)) status = { ...status, ...parseStatusCell(column, text) };
+    if (isStatusColumn(column)) status = mergeStatus(status, parseStatusCell(column, text) ?? {});
     else if (column === "counter") counter = parseCellValue("epoch", text);
     else if (column === "role") {
       const found = parseStatusWords(text);
-      if (found) status = { ...status, ...found };
+      if (found) status = mergeStatus(status, found);
       else server["role"] = value;
     } else server[column] = typeof value === "string" ? parseCellValue(column, value, name) : value;
   }

@@ -1,6 +1,7 @@
+import { mayBeThousands } from "../../text/thousands.ts";
 import { unknownZxid } from "../model/defaults.ts";
 import { sidFromName } from "../model/server-names.ts";
-import { type StatusColumn, statusColumns } from "../model/server-states.ts";
+import { parseStatusWords, type StatusColumn, statusColumns } from "../model/server-states.ts";
 
 const fields = [
   "sid",
@@ -26,15 +27,15 @@ const columnAliases: Readonly<Partial<Record<Column, readonly string[]>>> = {
     " ",
   ),
   zxid: ["epochcounter"],
-  epoch: ["currentepoch", "peerepoch", "纪元", "紀元", "任期"],
+  epoch: ["currentepoch", "peerepoch", "纪元", "紀元", "任期", "任期号", "term", "朝代"],
   electionEpoch: ["logicalclock", "nround", "electionround", "选举轮次", "選舉輪次", "逻辑时钟", "邏輯時鐘"],
   role: ["state", "status", "mode", "角色", "状态", "狀態"],
+  weight: ["权重", "權重"],
   counter: ["计数器", "計數器", "计数", "計數"],
   isLeader: ["leader", "领导者", "領導者", "是否leader", "是否领导者"],
   isObserver: ["observer", "观察者", "觀察者", "是否观察者"],
   isVoter: ["voting", "voter", "canvote", "hasvote", "投票权", "有投票权", "是否有投票权", "是否参与投票"],
   type: ["peertype", "类型", "類型"],
-  isUp: ["up", "alive", "running", "online", "存活", "在线", "是否存活", "是否在线"],
 };
 
 const newest = "last|latest|newest|max|highest|logged|committed|最大|最新|最后|最後|最近|已?提交|的";
@@ -60,12 +61,18 @@ export function matchColumnName(name: string): { readonly column: Column; readon
     const other = columns.find((one) => columnAliases[one]?.includes(part));
     if (other) return { column: other, rank: 1 + (columnAliases[other] ?? []).indexOf(part) };
     if (lastZxidNamePattern.test(part)) return { column: "zxid", rank: 2 };
+    const question = matchUpOrDown(part);
+    if (question) return { column: question, rank: 1 };
   }
   return undefined;
 }
 
-export const ignoredColumnPattern =
-  /^(?:(?:.*\W)?(?:name|host|hostname|ip|address|port)|comment|notes?|remarks?|description|名称|主机|端口|备注|说明)$/i;
+/** Any word for a server that is up or down can head a column of yes and no: `alive`, `hasFailed`, `是否宕机`. */
+function matchUpOrDown(name: string): Column | undefined {
+  const { isDown, role } = parseStatusWords(name.replace(/^(?:is|has|是否)/, "")) ?? {};
+  if (isDown === undefined || role !== undefined) return undefined;
+  return isDown ? "isDown" : "isUp";
+}
 
 const hexadecimal = /zxid.*(?:\bhex|十六进制|十六進位|16\s*进制)/i;
 
@@ -78,6 +85,7 @@ const unknown = /^(?:|[-–—?？/]|n\/?a|null|none|unknown|未知|不详|不�
 export function parseCellValue(field: Field, cell: string, name = ""): unknown {
   const text = cell.normalize("NFKC").trim();
   if (field === "zxid" && unknown.test(text)) return unknownZxid;
+  if (field === "zxid" && mayBeThousands(text)) return text;
   const digits = wholeNumber(text) ?? findNumberInName(field, text);
   if (hexadecimal.test(name) && /^[\da-f]+$/i.test(digits ?? text)) return `0x${digits ?? text}`;
   // In a zxid, `1-3` means `1:3`.

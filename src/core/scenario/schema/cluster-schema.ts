@@ -6,6 +6,7 @@ import * as v from "valibot";
 import { unknownNameErrorCode } from "../../errors/did-you-mean.ts";
 import type { ErrorCode } from "../../errors/error-codes.ts";
 import { describeValue, formatScalar } from "../../errors/quote-value.ts";
+import { mayBeThousands } from "../../text/thousands.ts";
 import { hexZxid, hexZxidPattern, maxEpoch, maxZxid, pairZxidPattern, parseZxid } from "../../zxid.ts";
 import { releases } from "../model/cluster.ts";
 import { unknownZxid } from "../model/defaults.ts";
@@ -298,6 +299,7 @@ export type ClusterData = v.InferOutput<DescriptionSchema["cluster"]>;
 export type ServerData = v.InferOutput<typeof server>;
 
 export function invalidZxidErrorCode(value: unknown): ErrorCode {
+  if (typeof value === "string" && mayBeThousands(value)) return ["unclearPoint", value, String(Number(value))];
   switch (parseZxid(value)) {
     case "tooLarge":
       // A bigint shows all its digits, and not "1e+30".

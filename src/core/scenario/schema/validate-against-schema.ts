@@ -52,7 +52,7 @@ function mergeRelatedIssues(
   data: Readonly<Record<string, unknown>>,
 ): ValidationIssue[] {
   const names = Object.keys(data);
-  const unknownFields = findings.filter(({ path, fault: [kind] }) => path.length === 0 && kind === "unknownOf");
+  const unknownFields = findings.filter(({ path, fault: [kind] }) => path.length === 0 && kind === "unknownField");
   if (names.length > 0 && unknownFields.length === names.length) {
     const shown = names.slice(0, maxNamesShown).map(quote);
     return [
@@ -72,7 +72,7 @@ const maxNamesShown = 3;
 
 /** Lets an error say where a misplaced field belongs. */
 const nestedFields: Readonly<Record<string, readonly string[]>> = {
-  servers: ["sid", "zxid", "role", "weight", "group", "log", "history", "snapshot", "electionEpoch", "acceptedEpoch"],
+  servers: ["sid", "role", "weight", "group", "log", "history", "snapshot", "electionEpoch", "acceptedEpoch"],
   steps: stepKinds.filter((kind) => kind !== "command"),
   network: ["latency", "loss", "seed", "slow"],
   timing: ["tickTime", "initLimit", "syncLimit", "finalizeWait"],
@@ -84,7 +84,15 @@ function toValidationIssue(issue: v.BaseIssue<unknown>): ValidationIssue {
   const key = String(path.at(-1));
   const owner = path.length === 1 && Object.keys(nestedFields).find((name) => nestedFields[name]?.includes(key));
   if (owner) return { path: [], key, fault: ["fieldOf", quote(key), owner] };
-  return { path: path.slice(0, -1), key, fault: unknownNameErrorCode("field", key, issue.message.split(" ")) };
+  const fault = unknownNameErrorCode("field", key, issue.message.split(" "));
+  const example = fault[0] === "unknownOf" ? findExample(path) : undefined;
+  return { path: path.slice(0, -1), key, fault: example ? ["unknownField", quote(key), example] : fault };
+}
+
+/** A scenario and a server have too many fields to list. The examples are valid as JSON and as YAML. */
+function findExample(path: Path): string | undefined {
+  if (path.length === 1) return '{"zxids": [8, 8, 7], "leader": 2, "fail": [2]}';
+  return path[0] === "servers" ? '{"sid": 1, "zxid": 8, "epoch": 1, "failed": true}' : undefined;
 }
 
 /** A step such as `fail 1-5000` or `fail: 1-5000` is still a string here, because its range was not expanded. */

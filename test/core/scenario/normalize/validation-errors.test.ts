@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
+import { scenarioAdvice } from "../field-advice.ts";
 import { problemsOf } from "../helpers.ts";
-import { knownFields } from "../known-fields.ts";
 
 /** Invalid YAML scenarios, each with all its expected errors (without the file name). */
 const cases: { [what: string]: { text: string; problems: string[] } } = {
@@ -10,11 +10,11 @@ const cases: { [what: string]: { text: string; problems: string[] } } = {
   },
   "a null document": {
     text: "---\n",
-    problems: ["1:4: expected a scenario (an object with a servers field), found nothing"],
+    problems: ['1:4: expected a scenario such as {"zxids": [8, 8, 7], "fail": [2]}, found nothing'],
   },
   "a list instead of a scenario": {
     text: "- 1",
-    problems: ["1:1: expected a scenario (an object with a servers field), found a list"],
+    problems: ['1:1: expected a scenario such as {"zxids": [8, 8, 7], "fail": [2]}, found a list'],
   },
   "a sentence instead of a scenario": {
     text: "some servers",
@@ -48,14 +48,14 @@ const cases: { [what: string]: { text: string; problems: string[] } } = {
       '1:1: unknown field "sevrers"; did you mean servers?',
       '3:15: servers[0]: unknown field "zxidd"; did you mean zxid?',
       "4:5: servers[1].sid: no value was given for this field; expected a server id",
-      '4:16: servers[1]: unknown field "foo"; known: sid, zxid, epoch, acceptedEpoch, log, snapshot, history, damaged, electionEpoch, role, weight, group, members',
+      '4:16: servers[1]: unknown field "foo"; a valid example is {"sid": 1, "zxid": 8, "epoch": 1, "failed": true}. For all fields, run: zk-elect schema cluster',
       '4:24: servers[1]: unknown field "rolle"; did you mean role?',
     ],
   },
   "nested fields at the top level": {
-    text: "servers: 5\nzxid: [8, 8, 8, 7, 7]\nfail: [3]\nheal: true\nlatency: 5\ntickTime: 500\n",
+    text: "servers: 5\nweight: [8, 8, 8, 7, 7]\nfail: [3]\nheal: true\nlatency: 5\ntickTime: 500\n",
     problems: [
-      '2:1: the field "zxid" is not allowed at the top level; it belongs inside servers',
+      '2:1: the field "weight" is not allowed at the top level; it belongs inside servers',
       '3:1: the field "fail" is not allowed at the top level; it belongs inside steps',
       '4:1: the field "heal" is not allowed at the top level; it belongs inside steps',
       '5:1: the field "latency" is not allowed at the top level; it belongs inside network',
@@ -190,7 +190,7 @@ const cases: { [what: string]: { text: string; problems: string[] } } = {
   "control characters in escaped form": {
     text: 'servers: 2\n"\\e[31mservers": 3\nuntil: "\\e[31m\\u202e\\n"',
     problems: [
-      `2:1: unknown field "\\u001b[31mservers"; known: ${knownFields}`,
+      `2:1: unknown field "\\u001b[31mservers"; ${scenarioAdvice}`,
       '3:8: until: expected elected or established, found "\\u001b[31m\\u202e\\n"',
     ],
   },

@@ -1,0 +1,144 @@
+/** Top-level fields that stand for flags: `zxids: [8, 8, 7]` is `--zxid 8,8,7`. */
+
+import { InputError, type LocatedError } from "../../errors/input-error.ts";
+import { describeValue, quote } from "../../errors/quote-value.ts";
+import { isMapping } from "../../formats/object-type-guards.ts";
+import { applyServerFlags, inferServerCount } from "../../scenario/flags/apply-servers.ts";
+import { type FlagValues, parseFlags } from "../../scenario/flags/parse-flags.ts";
+import type { Data, Description } from "../../scenario/model/description.ts";
+import { matchColumnName, parseCellValue } from "../../scenario/parse-values/table-column-names.ts";
+import { translateTopLevelName } from "./chinese-fields.ts";
+import { expandServers } from "./field-values.ts";
+
+type List = "sid" | "zxid" | "epoch" | "observers";
+
+/** The name that the user gave each list. */
+type ListNames = Partial<Record<List, string>>;
+
+const topLevelField = /^([^\s:#-][^:\n]{0,40}):(?:[^\S\n]+(.*))?$/;
+
+/**
+ * Whether YAML text has lists such as `zxids: [8, 8, 7]`, which also look like votes or sentences. Without brackets,
+ * a row such as `state: up up down` makes it a table.
+ */
+export function hasFieldLists(text: string): boolean {
+  const lines = text.split(/\r?\n/, maxFieldLines).filter((line) => /^[^\s#-]/.test(line));
+  const fields = lines.map((line) => topLevelField.exec(line) ?? []);
+  const names = fields.map(([, name = ""]) => name);
+  if (names.includes("") || new Set(names).size < names.length) return false;
+  const lists = fields.filter(([, name = ""]) => matchListName(name) === "zxid" || matchListName(name) === "sid");
+  if (lists.some(([, , value = ""]) => value.startsWith("["))) return true;
+  return (
+    lists.some(([, , value]) => value) &&
+    names.every((name) => matchListName(name) || otherField.test(translateTopLevelName(name)))
+  );
+}
+
+const maxFieldLines = 1000;
+const otherField = /^(?:title|leader|down|fail|steps|expect)$/;
+
+/** Moves the values of the lists into `servers`. Errors in a value then point to its place in the list. */
+export function applyFieldLists(description: Description): Description {
+  const { data: written, place } = description;
+  if (!isMapping(written)) return description;
+  const names = findLists(written);
+  const listNames = Object.values(names);
+  if (listNames.length === 0) return description;
+
+  const data = Object.fromEntries(Object.entries(written).filter(([name]) => !listNames.includes(name)));
+  const faults: LocatedError[] = [];
+  const values = readValues(written, names, faults);
+  if (names.sid) setSids(data, expandServers([written[names.sid]].flat()), faults);
+  data["servers"] ??= inferServerCount(values)?.[0];
+  if (data["servers"] === undefined) delete data["servers"];
+  faults.push(...findRepeatedFields(data["servers"], names));
+  applyServerFlags(data, values, faults);
+
+  const placeOf = (list: string) => place([names[list as List] ?? list]);
+  const located = faults.map(({ path = "", fault }) => ({ ...placeOf(path.replace("--", "")), fault }));
+  // Without the values, validation would report errors that are not the user's.
+  if (located.length > 0) throw new InputError([...description.faults, ...located]);
+  return {
+    ...description,
+    data,
+    place: (path, key) => {
+      const [first, index, field = "sid"] = path;
+      const name = first === "servers" && key === undefined ? names[field as List] : undefined;
+      if (name === undefined) return place(path, key);
+      const list = written[name];
+      return place(Array.isArray(list) && typeof index === "number" && index < list.length ? [name, index] : [name]);
+    },
+  };
+}
+
+/** Only the first name of a list counts, so that validation reports a second one. */
+function findLists(data: Readonly<Data>): ListNames {
+  const names: ListNames = {};
+  for (const [name, value] of Object.entries(data)) {
+    const list = matchListName(name);
+    if (list && isListValue(list, name, value)) names[list] ??= name;
+  }
+  return names;
+}
+
+function matchListName(name: string): List | undefined {
+  if (name === "servers") return undefined;
+  const singular = name.replace(/(?:s|_?list|列表)$/i, "");
+  const column = matchColumnName(singular)?.column;
+  if (column === "isObserver") return "observers";
+  return column === "sid" || column === "zxid" || column === "epoch" ? column : undefined;
+}
+
+function isListValue(list: List, name: string, value: unknown): boolean {
+  if (Array.isArray(value)) return value.length > 0 && !value.some(isMapping);
+  // `sid: 3` could be a count, and a single `epoch` is a field of its own.
+  if (list === "sid") return expandServers([value]).length > 1;
+  if (name === "epoch") return typeof value === "string" && /\d[,，、\s]+\S/.test(value);
+  return typeof value === "string" || typeof value === "bigint" || Number.isInteger(value);
+}
+
+/** A list's items are checked later, as fields of their servers. Text such as `8,8,7` is parsed like a flag's value. */
+function readValues(data: Readonly<Data>, names: ListNames, faults: LocatedError[]): FlagValues {
+  const values: Data = {};
+  for (const list of ["zxid", "epoch", "observers"] as const) {
+    const name = names[list];
+    if (name === undefined) continue;
+    const written = data[name];
+    if (Array.isArray(written) && list !== "observers") {
+      values[list] = written.map((item) =>
+        typeof item === "string" || item === null ? parseCellValue(list, item ?? "") : item,
+      );
+      continue;
+    }
+    // `observers: 2` could be a count.
+    if (list === "observers" && typeof written === "number") {
+      faults.push({ path: "--observers", fault: ["expected", ["sidList", `[${written}]`], describeValue(written)] });
+      continue;
+    }
+    try {
+      Object.assign(values, parseFlags({ [list]: String(written) }));
+    } catch (error) {
+      if (!(error instanceof InputError)) throw error;
+      faults.push(...error.faults);
+    }
+  }
+  return values as FlagValues;
+}
+
+/** Next to `servers: 5`, three sids may be only the survivors, so the numbers must agree. */
+function setSids(data: Data, sids: readonly unknown[], faults: LocatedError[]): void {
+  const { servers: count = sids.length } = data;
+  if (count === sids.length) data["servers"] = sids.map((sid) => ({ sid }));
+  else if (typeof count !== "number") faults.push({ path: "--sid", fault: ["goesNotWith", "servers"] });
+  else faults.push({ path: "--sid", fault: ["sidCount", sids.length, count] });
+}
+
+/** A flag overrides the file. Within one file, neither value may silently win. */
+function findRepeatedFields(servers: unknown, names: ListNames): LocatedError[] {
+  const listed = Array.isArray(servers) ? servers.filter(isMapping) : [];
+  const fieldsByList = { zxid: ["zxid", "log", "history", "snapshot"], epoch: ["epoch"] };
+  return (["zxid", "epoch"] as const).flatMap((list): LocatedError[] => {
+    const field = fieldsByList[list].find((one) => listed.some((server) => one in server));
+    return names[list] && field ? [{ path: `--${list}`, fault: ["alsoInServers", quote(field)] }] : [];
+  });
+}

@@ -1,0 +1,58 @@
+import { expect, test } from "vitest";
+import { run, runAndGetErrors } from "../../cli/fake-io.ts";
+import { problemsOf, read } from "../scenario/helpers.ts";
+
+const meant = await read("servers: [{ sid: 1, zxid: 8 }, { sid: 2, zxid: 9 }, { sid: 3, zxid: 7 }]\nepoch: 1\nfail: 2");
+
+test.each([
+  '{"sids": [1, 2, 3], "zxids": [8, 9, 7], "epochs": [1, 1, 1], "fail": [2]}',
+  "zxid: 8,9,7\nepoch: 1,1,1\nfailed: [2]",
+  'servers: 3\nzxids: ["0x8", "9", 7.0]\nepochs: 1\ncrashed: S2',
+  "sids: S1-S3\nzxids: [8, 9, 7]\nepoch: 1\nfail: 2\n---\n# the end\n",
+  "编号: [1, 2, 3]\n事务ID: [8, 9, 7]\n纪元: [1, 1, 1]\n故障节点: [2]",
+])("%j is read like the flags", async (text) => {
+  expect(await read(text)).toEqual(meant);
+});
+
+test("the articles' example as lists elects S2, and keeps its title and expect", async () => {
+  const stdin =
+    '{"title":"Mine","sids":[1,2,3,4,5],"zxids":[8,8,8,7,7],"epochs":[1,1,1,1,1],"fail":[3,5],"expect":{"leader":4}}';
+  const { code, out } = await run(["simulate", "-"], { stdin });
+  expect([code, out.split("\n")[0]]).toEqual([1, "Mine: S2 becomes the leader."]);
+});
+
+test.each([
+  ["zxids: [8, x, 7]", /^f:1:12: zxids\[1\]: expected a zxid/],
+  ["zxids: [8, 1.10]", /^f:1:12: zxids\[1\]: expected a zxid/],
+  ["servers: 5\nzxids: [8, 8, 7]", /^f:2:8: zxids: 3 values for 5 servers .* - for an unknown zxid$/],
+  ["servers: 5\nsids: [1, 2, 4]", /^f:2:7: sids: 3 ids for 5 servers/],
+  ["servers: [{ sid: 1, zxid: 9 }, { sid: 2 }]\nzxid: 8", /^f:2:7: zxid: a server also has the field "zxid"/],
+  ["zxids: [8, 9]\nfailed: [3]", /^f:2:10: failed\[0\]: no server 3/],
+  ["servers: [{ sid: 1, zxid: 1.000 }]", /^f:1:27: servers\[0\]\.zxid: 1\.000 could mean 1 or 1000/],
+  ["sid;zxid\n1;12.000\n2;8.0", /^f:2:3: zxid: 12\.000 could mean 12 or 12000/],
+  ["servers: 5\nobservers: 2", /^f:2:12: observers: expected a list of server ids such as \[2\]/],
+  ["servers: 3\n---\nservers: 5", /second YAML document/],
+])("%j is refused", async (text, problem) => {
+  expect(await problemsOf(text, "f")).toEqual([expect.stringMatching(problem)]);
+});
+
+test("1.000 is still a number where it cannot mean a thousand", async () => {
+  expect((await read("servers: 3\nnetwork: { loss: 1.000 }")).network.loss).toBe(1);
+});
+
+test.each([
+  ["servers: 3\ncolour: red", (example: string) => example],
+  ["colour: red", (example: string) => example],
+  ["servers: [{ sid: 1, colour: red }]", (example: string) => `{"servers": [${example}, {"sid": 2}]}`],
+])("the error for %j has an example that works", async (stdin, toScenario) => {
+  const [error = ""] = await runAndGetErrors(["simulate", "-"], { stdin });
+  const [example = ""] = /\{.*\}/.exec(error) ?? [];
+  expect((await run(["simulate", "-"], { stdin: toScenario(example) })).code).toBe(0);
+});
+
+test("a table with too many servers is refused without reading its other rows", async () => {
+  const rows = Array.from({ length: 2001 }, (_, at) => `${at + 1},8\n`).join("");
+  expect(await problemsOf(`sid,zxid\n${rows}x,y\n`, "f")).toEqual([
+    "f:1:1: the table has too many servers; expected at most 2000",
+  ]);
+});
