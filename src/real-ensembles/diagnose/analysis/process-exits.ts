@@ -1,5 +1,6 @@
 /** Says why a server process exited. Repeated exits with the same error share one finding. */
 
+import type { Ending } from "../engine/rule.ts";
 import type { ProcessEnd, ProcessTracker } from "../evidence/server-log/process-tracker.ts";
 import { type Facts, findingFromLogs, singleOccurrence } from "../facts/facts.ts";
 import { keptRunningSince } from "../facts/history.ts";
@@ -52,21 +53,16 @@ export function classifyExits(facts: Facts): Finding[] {
     [...server.ends.values()].flatMap((end) => {
       if (isReportedElsewhere(server, end)) return [];
       const finding = { ...classifyExit(server, end, facts), count: end.seen.count };
-      if (finding.kind === "disk-failed" && finding.runs && servesAgain(server, end, facts))
-        return { ...finding, severity: "warning" };
-      if (end.seen.count >= minExits) return finding;
-      if (end.isSurvived && finding.kind === "ended") return { ...finding, thread: true, severity: "note", past: true };
       // A follower that loses its leader may close the connection while a request thread still writes to it.
       const hasLostLeader = endsOnlyThread(end) && /SocketException: Socket closed/.test(end.reason ?? "");
-      return end.isResolved || hasLostLeader ? { ...finding, severity: "warning" } : finding;
+      return hasLostLeader && end.seen.count < minExits ? { ...finding, severity: "warning" } : finding;
     }),
   );
 }
 
-/** A server must write its epoch to the disk before it serves. */
-function servesAgain({ sid }: Server, { seen }: ProcessEnd, { states }: Facts): boolean {
-  const final = states.finalChange(sid);
-  return final?.state === "serving" && final.ms > (seen.last.ms ?? final.ms);
+/** One restart that works does not end a crash loop. */
+export function endingsOfCrash({ count }: Finding): Ending[] {
+  return count < minExits ? ["restart"] : ["calm"];
 }
 
 /** Reads a stack trace that was pasted without its log as the reason why a server failed to start. */
@@ -76,7 +72,7 @@ export function classifyStackTraces(facts: Facts): Finding[] {
     const isFatal = from === "start" || (from === "untold" && isDown && !unrelatedException.test(evidence.text));
     if (!isFatal) return isInServerContainer && facts.logs.length === 0 ? quoteException(evidence, facts) : [];
     const error = { seen: singleOccurrence(evidence), errorLine: evidence, reason: evidence.text };
-    const end = { ...error, signature: "aborted", code: null, isResolved: false };
+    const end = { ...error, signature: "aborted", code: null };
     return classifyExit(undefined, end, facts);
   });
 }

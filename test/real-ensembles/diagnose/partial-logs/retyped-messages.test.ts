@@ -41,7 +41,7 @@ test.each([
   expect(kinds.join()).toContain(said);
 });
 
-test("a rejected configuration is only a warning if the server later starts an election", async () => {
+test("a rejected configuration is over if the server later starts an election", async () => {
   const log = logOf(
     2,
     [0, "Reading configuration from: /etc/zoo.cfg"],
@@ -56,7 +56,7 @@ test("a rejected configuration is only a warning if the server later starts an e
   const { findings } = await diagnoseTexts({ "zoo.cfg": cfg([1, 2, 3]), "zk2.log": log });
   expect(findings.map(({ kind, severity }) => `${severity} ${kind}`)).toEqual([
     "error no-quorum",
-    "warning invalid-config",
+    "note invalid-config",
   ]);
 });
 

@@ -14,10 +14,6 @@ export interface ProcessEnd {
   code: number | null;
   /** Otherwise the process may have run on after the error. */
   isExitLogged?: boolean;
-  /** The server later ran without this problem. */
-  isResolved: boolean;
-  /** Only a thread ended, and the server rejoined a quorum without a restart. */
-  isSurvived?: boolean;
 }
 
 export interface ProcessStart {
@@ -45,7 +41,6 @@ const fatalSignatures: ReadonlySet<string> = new Set([
 /** An earlier line often gives a more specific reason. */
 const genericError =
   /^Command \[\S*ub ensure |Could not create the Java Virtual Machine|during initialization of VM|insufficient memory for the Java|FAILED TO START$/;
-const preElectionErrors: ReadonlySet<string> = new Set(["invalid-config", "not-in-list", "no-jvm", "script-failed"]);
 const launchErrors: ReadonlySet<string> = new Set(["no-jvm", "script-failed"]);
 
 const runningServerMessages: ReadonlySet<string> = new Set([
@@ -98,7 +93,6 @@ export class ProcessTracker {
   add(record: LogRecord): void {
     const { entry } = record;
     const isRunning = runningServerMessages.has(entry.kind === "failure" ? entry.signature : entry.kind);
-    if (entry.kind === "look") this.#markStartupErrorsResolved();
     if (isRunning && this.#pending?.signature === "script-failed") this.#pending = undefined;
     switch (entry.kind) {
       case "start":
@@ -111,9 +105,6 @@ export class ProcessTracker {
         break;
       case "phase":
         if (entry.phase === "broadcast") this.#recordServing();
-        break;
-      case "sync":
-        this.#markAllErrorsResolved();
         break;
       case "quorum":
         this.#recordServing();
@@ -134,28 +125,14 @@ export class ProcessTracker {
     if (this.#pending) this.#recordEnd(null, this.#pending.errorLine);
   }
 
-  /** A server that starts an election has accepted its configuration. */
-  #markStartupErrorsResolved(): void {
-    if (this.#pending) return;
-    for (const end of this.ends.values()) {
-      if (end.signature !== undefined && preElectionErrors.has(end.signature)) end.isResolved = true;
-    }
-  }
-
   #recordServing(): void {
     const pending = this.#pending;
     // Restarting a thread does not fix these.
     const isLasting = classifyDiskError(pending?.reason ?? "") || /OutOfMemoryError/.test(pending?.reason ?? "");
     if (pending?.signature === "cannot-go-on" && pending.hasNewRole && !isLasting) {
-      const end = this.#recordEnd(null, pending.errorLine);
-      if (end) end.isSurvived = true;
+      this.#recordEnd(null, pending.errorLine);
       this.hasExited = false;
     }
-    this.#markAllErrorsResolved();
-  }
-
-  #markAllErrorsResolved(): void {
-    if (!this.#pending) for (const end of this.ends.values()) end.isResolved = true;
   }
 
   #recordStart(evidence: Evidence): void {
@@ -285,20 +262,8 @@ export class ProcessTracker {
       seen.last = repeats.last;
       seen.count = seen.count + repeats.count;
     }
-    if (known) {
-      known.code ??= code;
-      known.isResolved = false;
-      known.isSurvived = false;
-    } else if (this.ends.size < maxEntries) {
-      this.ends.set(key, {
-        seen,
-        signature,
-        errorLine,
-        reason,
-        code,
-        isResolved: false,
-      });
-    }
+    if (known) known.code ??= code;
+    else if (this.ends.size < maxEntries) this.ends.set(key, { seen, signature, errorLine, reason, code });
     return this.ends.get(key);
   }
 }

@@ -1,5 +1,5 @@
 import { findProfileByIdVariable } from "../../../../core/formats/containers/images.ts";
-import { classifyExits } from "../../analysis/process-exits.ts";
+import { classifyExits, endingsOfCrash } from "../../analysis/process-exits.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { findCommonSetup } from "../../evidence/containers.ts";
 import { findingsOf } from "../../facts/facts.ts";
@@ -12,6 +12,8 @@ export const outOfMemoryRule: Rule<"out-of-memory"> = {
   basis: "observed",
   rank: "host",
   tags: ["process-down", "blocks-leading", "ensemble-wide"],
+  endsBy: endingsOfCrash,
+  onceOver: () => "warning",
   check: (facts) => findingsOf("out-of-memory", classifyExits, facts),
   enrich: (finding, facts) => {
     const heapVariable = findProfileByIdVariable(findCommonSetup(facts, finding.sids)?.id)?.heapVariable;

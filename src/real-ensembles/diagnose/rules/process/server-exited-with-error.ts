@@ -1,6 +1,6 @@
 import { isSameServer } from "../../analysis/causes.ts";
-import { classifyExits } from "../../analysis/process-exits.ts";
-import type { Rule } from "../../engine/rule.ts";
+import { classifyExits, endingsOfCrash, minExits } from "../../analysis/process-exits.ts";
+import type { Ending, Rule } from "../../engine/rule.ts";
 import { type Facts, findingFromLogs, findingsOf } from "../../facts/facts.ts";
 import type { FindingOf } from "../../model/finding.ts";
 
@@ -13,7 +13,8 @@ export const endedRule: Rule<"ended"> = {
   needs: ["server logs"],
   basis: "observed",
   tags: ["process-down", "blocks-leading", "ensemble-wide"],
-  endsBy: ({ thread }) => (thread ? ["silence"] : []),
+  endsBy: findEndings,
+  onceOver: (_finding, ending) => (ending === "rejoin" ? "past" : "warning"),
   check: (facts) => [...findingsOf("ended", classifyExits, facts), ...findLeadersWithoutProcessor(facts)],
   causedBy: [
     {
@@ -35,6 +36,14 @@ export const endedRule: Rule<"ended"> = {
     },
   ],
 };
+
+function findEndings(finding: FindingOf<"ended">): Ending[] {
+  const endings = endingsOfCrash(finding);
+  if (!finding.thread) return endings;
+  const isRequestThread = finding.said?.startsWith("Severe unrecoverable error");
+  if (isRequestThread && finding.count < minExits) endings.unshift("rejoin");
+  return [...endings, "silence"];
+}
 
 /** A leader that stops processing requests normally starts an election or exits within this time. */
 const shutdownMs = 10_000;

@@ -6,11 +6,11 @@ import { includesAny } from "../../model/finding.ts";
 export const invalidConfigRule: Rule<"invalid-config"> = {
   kind: "invalid-config",
   summary: "A server does not start because it rejects its configuration.",
-  severities: ["error", "warning"],
+  severities: ["error"],
   needs: ["server logs"],
   basis: "observed",
   tags: ["process-down", "ensemble-wide", "startup-complaint"],
-  endsBy: ["restart", "later-status", "closing-status"],
+  endsBy: ["restart", "election", "later-status", "closing-status"],
   check: (facts) => findingsOf("invalid-config", classifyExits, facts),
   causedBy: [
     {

@@ -6,11 +6,11 @@ import { includesAny } from "../../model/finding.ts";
 export const abortedRule: Rule<"aborted"> = {
   kind: "aborted",
   summary: "A server does not start because of Java, its options, an agent, a script or systemd.",
-  severities: ["error", "warning"],
+  severities: ["error"],
   needs: ["server logs", "host output"],
   basis: "observed",
   tags: ["process-down", "ensemble-wide", "startup-complaint"],
-  endsBy: ["restart", "later-status", "closing-status"],
+  endsBy: ["restart", "election", "later-status", "closing-status"],
   check: (facts) => findingsOf("aborted", classifyExits, facts),
   causedBy: [
     {

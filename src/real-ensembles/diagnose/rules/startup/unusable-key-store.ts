@@ -1,7 +1,7 @@
 import { groupBy, sidsOf } from "../../../../core/trace/lists.ts";
 import { connectionFindings } from "../../analysis/failed-connections.ts";
 import { describeKeyStoreError } from "../../analysis/handshake-failures.ts";
-import { classifyExits } from "../../analysis/process-exits.ts";
+import { classifyExits, endingsOfCrash } from "../../analysis/process-exits.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { type Facts, findingFromLogs, findingsOf } from "../../facts/facts.ts";
 import type { FindingOf } from "../../model/finding.ts";
@@ -13,6 +13,8 @@ export const keyStoreRule: Rule<"key-store"> = {
   needs: ["server logs"],
   basis: "observed",
   tags: ["process-down", "ensemble-wide"],
+  endsBy: endingsOfCrash,
+  onceOver: () => "warning",
   check: (facts) => [
     ...findingsOf("key-store", classifyExits, facts),
     ...findingsOf("key-store", connectionFindings, facts),

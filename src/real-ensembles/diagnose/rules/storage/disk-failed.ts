@@ -1,6 +1,6 @@
 import { groupBy, sidsOf } from "../../../../core/trace/lists.ts";
 import { isSameServer } from "../../analysis/causes.ts";
-import { classifyExits } from "../../analysis/process-exits.ts";
+import { classifyExits, endingsOfCrash } from "../../analysis/process-exits.ts";
 import { findLoadFailures, toDiskFinding } from "../../analysis/storage-failures.ts";
 import type { Rule } from "../../engine/rule.ts";
 import type { Facts } from "../../facts/facts.ts";
@@ -16,6 +16,9 @@ export const diskFailedRule: Rule<"disk-failed"> = {
   basis: "observed",
   rank: "host",
   tags: ["process-down", "blocks-leading", "ensemble-wide"],
+  // A server must write its epoch to the disk before it serves.
+  endsBy: (finding) => (finding.runs ? ["rejoin", "restart"] : endingsOfCrash(finding)),
+  onceOver: () => "warning",
   check: (facts) => [
     ...findingsOf("disk-failed", findLoadFailures, facts),
     ...findingsOf("disk-failed", classifyExits, facts),
