@@ -11,12 +11,17 @@ export const repeatedElectionsRule: Rule<"repeated-elections"> = {
   summary:
     "There were more than three elections within ten minutes, not counting starts. The finding says what " +
     'triggered them. In an excerpt, the lines "LEADER ELECTION TOOK" of one server are enough.',
-  severities: ["error"],
+  severities: ["error", "warning"],
   needs: ["server logs"],
   basis: "observed",
   rank: "symptom",
   tags: ["symptom-only"],
-  endsBy: ["closing-status"],
+  endsBy: ["calm", "service", "closing-status"],
+  // The servers also serve between two elections of the loop.
+  onceOver: (_finding, ending) => (ending === "service" ? "warning" : "past"),
+  servers: {
+    recovered: ({ sids }, { states }) => sids.filter((sid) => states.sids.includes(sid) && !states.isOut(sid)),
+  },
   check(facts) {
     const found = findRepeatedElections(facts);
     return found.length > 0 ? found : findRepeatedElectionEnds(facts);
@@ -32,14 +37,14 @@ const withinMs = 600_000;
 
 function findRepeatedElections({ elections, logs }: Facts): FindingOf<"repeated-elections">[] {
   const reelections = elections.filter(isReelection).sort((a, b) => a.start.ms - b.start.ms);
-  const densest = findDensestWindow(reelections);
-  const first = densest[0];
-  const last = densest.at(-1);
-  if (densest.length <= maxElections || !first || !last) return [];
-  const reasons = densest.flatMap(({ looking }) => looking.map(({ reason }) => reason).filter(isLoss)[0] ?? []);
+  const burst = findLastBurst(reelections);
+  const first = burst[0];
+  const last = burst.at(-1);
+  if (!first || !last) return [];
+  const reasons = burst.flatMap(({ looking }) => looking.map(({ reason }) => reason).filter(isLoss)[0] ?? []);
   const triggers = groupBy(reasons, String).map((group) => ({ reason: group[0], times: group.length }));
   const slowDisks = logs.filter(({ stalls }) => stalls.slowDisk).map(({ sid }) => sid);
-  const seen = densest.map(({ start, looking }) =>
+  const seen = burst.map(({ start, looking }) =>
     singleOccurrence({
       file: start.file,
       line: start.line,
@@ -49,9 +54,9 @@ function findRepeatedElections({ elections, logs }: Facts): FindingOf<"repeated-
     }),
   );
   return [
-    findingFromLogs("error", sortUnique(densest.flatMap(({ looking }) => looking.map(({ sid }) => sid))), seen, {
+    findingFromLogs("error", sortUnique(burst.flatMap(({ looking }) => looking.map(({ sid }) => sid))), seen, {
       kind: "repeated-elections",
-      elections: densest.length,
+      elections: burst.length,
       withinMs: last.start.ms - first.start.ms,
       triggers: triggers.sort((a, b) => b.times - a.times),
       slowDisks,
@@ -78,17 +83,11 @@ function findRepeatedElectionEnds({ logs }: Facts): FindingOf<"repeated-election
   return found.sort((a, b) => b.elections - a.elections).slice(0, 1);
 }
 
-/** On a tie, the first window wins. */
-function findDensestWindow(inOrder: readonly ElectionSummary[]): ElectionSummary[] {
-  let from = 0;
-  let to = 0;
-  let next = 0;
-  for (const [at, { start }] of inOrder.entries()) {
-    while ((inOrder[next]?.start.ms ?? Number.POSITIVE_INFINITY) - start.ms <= withinMs) next++;
-    if (next - at > to - from) {
-      from = at;
-      to = next;
-    }
-  }
-  return inOrder.slice(from, to);
+/** An earlier burst may have been worse, but only the last one shows whether the problem is over. */
+function findLastBurst(inOrder: readonly ElectionSummary[]): ElectionSummary[] {
+  const end = inOrder.findLastIndex(
+    ({ start }, at) => start.ms - (inOrder[at - maxElections]?.start.ms ?? Number.NEGATIVE_INFINITY) <= withinMs,
+  );
+  const endMs = inOrder[end]?.start.ms ?? 0;
+  return inOrder.slice(0, end + 1).filter(({ start }) => endMs - start.ms <= withinMs);
 }

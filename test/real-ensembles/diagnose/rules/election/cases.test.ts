@@ -76,7 +76,7 @@ testRule("repeated-elections", {
     {
       name: "there is an election every minute",
       files: electionsAt(...minutes),
-      finding: { severity: "error", sids: [1, 2, 3], elections: 8 },
+      finding: { severity: "warning", sids: [1, 2, 3], elections: 8 },
     },
   ],
 });
