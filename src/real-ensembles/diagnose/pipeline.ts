@@ -12,7 +12,7 @@ import {
 } from "./engine/merge-findings.ts";
 import { addQuorumImpact } from "./engine/quorum-impact.ts";
 import { downgradePast, markByClosingStatus, markByLaterStatus, markOver } from "./engine/resolved-problems.ts";
-import type { AnyRule } from "./engine/rule.ts";
+import type { AnyRule, EarlierFindings } from "./engine/rule.ts";
 import { putObservedCausesFirst, registryOrder, reportOrder } from "./engine/sort-findings.ts";
 import type { Facts } from "./facts/facts.ts";
 import { determineLeadership } from "./facts/leadership.ts";
@@ -34,7 +34,7 @@ export function runRules(facts: Facts): LinkedFindings {
   reported = addQuorumImpact(reported, facts, rules);
   reported = downgradePast(reported, facts, rules);
   reported = markByClosingStatus(reported, facts, rules);
-  reported = runLateChecks(reported, findings, facts);
+  reported = runLateChecks(reported, downgradePast(findings, facts, rules), facts);
   return { causes: reported, explained: downgradePast(explained, facts, rules) };
 }
 
@@ -62,10 +62,16 @@ export function arrangeForReport(
 function runChecks(facts: Facts): Finding[] {
   const check = (stage: AnyRule["stage"], earlier: readonly Finding[]) =>
     rules.all.flatMap((rule) =>
-      rule.stage === stage ? rule.check(facts, { all: earlier, reported: earlier, absent: rules.absent }) : [],
+      rule.stage === stage ? rule.check(facts, describeEarlier(earlier, earlier, facts)) : [],
     );
   const independent = markOver(check(undefined, []), facts, rules);
   return [...independent, ...check("dependent", independent)].sort(registryOrder(facts, rules));
+}
+
+function describeEarlier(all: readonly Finding[], reported: readonly Finding[], facts: Facts): EarlierFindings {
+  const settle = <F extends Finding>(findings: readonly F[]) =>
+    downgradePast(markOver(findings, facts, rules), facts, rules) as F[];
+  return { all, reported, absent: rules.absent, settle };
 }
 
 function mergeFindings(findings: readonly Finding[], facts: Facts): Finding[] {
@@ -96,7 +102,7 @@ function absorb(causes: readonly Finding[], explained: readonly Finding[], facts
 function runLateChecks(causes: readonly Finding[], all: readonly Finding[], facts: Facts): Finding[] {
   const reported = [...causes];
   for (const rule of rules.all) {
-    if (rule.stage === "late") reported.push(...rule.check(facts, { all, reported, absent: rules.absent }));
+    if (rule.stage === "late") reported.push(...rule.check(facts, describeEarlier(all, reported, facts)));
   }
   return reported.filter((finding) => !rules.of(finding).isRedundant?.(finding, facts, causes));
 }

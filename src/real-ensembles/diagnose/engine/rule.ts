@@ -72,6 +72,8 @@ export interface EarlierFindings {
   /** For a "late" rule, the findings chosen for the report so far. Otherwise the same as `all`. */
   readonly reported: readonly Finding[];
   readonly absent: (finding: Finding) => readonly number[];
+  /** Applies the rule's `endsBy` and `onceOver`. The engine does that itself only in the first stage. */
+  readonly settle: <F extends Finding>(findings: readonly F[]) => F[];
 }
 
 /** What `when` and `covers` get to decide whether one finding explains another. */

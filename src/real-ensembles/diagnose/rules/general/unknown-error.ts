@@ -3,9 +3,9 @@ import { failurePatterns, persistentErrorPattern } from "../../../logs/patterns/
 import type { Rule } from "../../engine/rule.ts";
 import { isZooKeeperLine, type LastError } from "../../evidence/server-log/last-errors.ts";
 import type { Loop } from "../../evidence/server-log/loop-tracker.ts";
-import { type Facts, findingFromLogs, graceMs, type LogTail, singleOccurrence } from "../../facts/facts.ts";
+import { type Facts, findingFromLogs, type LogTail, singleOccurrence } from "../../facts/facts.ts";
 import { determineLeadership } from "../../facts/leadership.ts";
-import { areAllNotes, type Finding, type FindingOf, type Kind, periodMs, type Severity } from "../../model/finding.ts";
+import { areAllNotes, type Finding, type FindingOf, type Kind, type Severity } from "../../model/finding.ts";
 import { evidenceAt } from "../../model/occurrence.ts";
 import { classifyDiskError, exceptionMessageOf } from "../../parse/java-errors.ts";
 
@@ -20,8 +20,9 @@ export const unknownErrorRule: Rule<"unknown-error"> = {
   needs: ["server logs"],
   basis: "observed",
   stage: "late",
-  check(facts, { all, reported }) {
-    const loops = findExceptionLoops(facts, all);
+  endsBy: ({ repeats }) => (repeats ? ["calm"] : []),
+  check(facts, { all, reported, settle }) {
+    const loops = settle(findExceptionLoops(facts, all));
     if (!areAllNotes(loops)) return loops;
     const hasLeader = determineLeadership(facts).isSeen;
     const atEnd = areAllNotes(all) && !hasLeader && !facts.isExcerpt ? findFinalErrors(facts) : [];
@@ -57,9 +58,6 @@ const closingExceptions =
 
 const minRepeats = 3;
 
-/** A loop has ended if the log goes on for this many of its periods, and at least for `graceMs`. */
-const quietPeriods = 3;
-
 /** These do not say why a server keeps failing. */
 const loopSymptoms: ReadonlySet<Kind> = new Set([
   "repeated-elections",
@@ -77,7 +75,7 @@ function findExceptionLoops({ logs }: Facts, others: readonly Finding[]): Findin
   const causes = others.filter(({ kind, severity }) => severity !== "note" && !loopSymptoms.has(kind));
   const quoted = others.flatMap(({ last }) => last ?? []);
   const isQuoted = ({ last }: Loop) => quoted.some(({ file, line }) => file === last.file && line === last.line);
-  return logs.flatMap(({ sid, loops, roles, until }) => {
+  return logs.flatMap(({ sid, loops }) => {
     if (causes.some(({ sids }) => sids.length === 0 || sids.includes(sid))) return [];
     const repeated = [...loops.exceptions.values()].filter((loop) => loop.count >= minRepeats && !isQuoted(loop));
     return repeated.slice(0, maxPerServer).flatMap((loop) => {
@@ -87,10 +85,7 @@ function findExceptionLoops({ logs }: Facts, others: readonly Finding[]): Findin
         reason: loop.exception ?? null,
         repeats: true,
       } as const;
-      const finding = findingFromLogs("warning", [sid], [loop], detail);
-      const quietMs = until - (loop.last.ms ?? until);
-      const isOver = roles.isSynchronised && quietMs > Math.max(graceMs, quietPeriods * periodMs(finding));
-      return isOver ? { ...finding, severity: "note", past: true } : finding;
+      return findingFromLogs("warning", [sid], [loop], detail);
     });
   });
 }

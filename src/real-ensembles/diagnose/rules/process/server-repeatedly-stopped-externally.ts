@@ -9,10 +9,12 @@ export const stoppedOutsideRule: Rule<"stopped-outside"> = {
   summary:
     "A server restarts repeatedly without logging an error first, as with a liveness probe, the OOM killer or a " +
     "supervisor.",
-  severities: ["error", "note"],
+  severities: ["error", "warning", "note"],
   needs: ["server logs"],
   basis: "inferred",
   tags: ["blocks-leading", "symptom-only"],
+  endsBy: ["calm"],
+  onceOver: () => "warning",
   check: findSilentRestarts,
   causedBy: [
     { kind: "killed", because: "The input shows what killed the process." },

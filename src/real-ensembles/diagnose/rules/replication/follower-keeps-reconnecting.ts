@@ -1,6 +1,6 @@
 import type { Rule } from "../../engine/rule.ts";
 import type { ServerLog } from "../../evidence/server-log/summary.ts";
-import { findingFromLogs, partitionWindowMs } from "../../facts/facts.ts";
+import { findingFromLogs } from "../../facts/facts.ts";
 import type { FindingOf } from "../../model/finding.ts";
 import { exceptionMessageOf } from "../../parse/java-errors.ts";
 
@@ -13,6 +13,8 @@ export const followerReturnsRule: Rule<"follower-returns"> = {
   needs: ["server logs"],
   basis: "observed",
   rank: "symptom",
+  endsBy: ["calm"],
+  servers: { recovered: ({ follower }) => [follower] },
   check: ({ logs }) => [...logs.flatMap(findInFollowerLog), ...findInLeaderLogs(logs)],
   causedBy: [
     {
@@ -30,11 +32,9 @@ export const followerReturnsRule: Rule<"follower-returns"> = {
 
 const minRejoins = 3;
 
-function findInFollowerLog(log: ServerLog): FindingOf<"follower-returns">[] {
-  const { sid, state, leaderFoundMs, until } = log;
-  const { briefFollows } = log.roles.asFollower;
-  const stays = state !== undefined && state !== "LOOKING" && until - leaderFoundMs > partitionWindowMs;
-  if (!briefFollows || briefFollows.seen.count < minRejoins || stays) return [];
+function findInFollowerLog({ sid, roles }: ServerLog): FindingOf<"follower-returns">[] {
+  const { briefFollows } = roles.asFollower;
+  if (!briefFollows || briefFollows.seen.count < minRejoins) return [];
   const reason = /^Exception when /.test(briefFollows.reason) ? "" : exceptionMessageOf(briefFollows.reason);
   const { leader, seen } = briefFollows;
   return [findingFromLogs("error", [leader], [seen], { kind: "follower-returns", follower: sid, reason })];

@@ -111,13 +111,13 @@ describe("a follower that leaves a stable leader", () => {
     expect(findings.map(({ kind }) => kind)).not.toContain("follower-returns");
   });
 
-  test("is not reported if it stays in the end", async () => {
+  test("is a past problem if it stays in the end", async () => {
     const stays: LogEntry[] = [
       ...visit(60).slice(0, -1),
       [400, "Snapshotting: 0x200000009 to /data/version-2/snapshot.2"],
     ];
     const { findings } = await diagnoseTexts({ "zk1.log": logOf(1, ...[0, 20, 40].flatMap(visit), ...stays) });
-    expect(findings).toEqual([]);
+    expect(findings).toMatchObject([{ kind: "follower-returns", severity: "note", past: true }]);
   });
 
   test("is reported if it leaves while it receives a snapshot", async () => {
