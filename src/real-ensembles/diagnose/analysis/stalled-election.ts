@@ -5,6 +5,7 @@ import type { ServerLog } from "../evidence/server-log/summary.ts";
 import type { StatusResponse } from "../evidence/status-responses.ts";
 import { versionOf } from "../evidence/zoo-cfg.ts";
 import { type Facts, findingFromLogs, graceMs, singleOccurrence } from "../facts/facts.ts";
+import { servedSince } from "../facts/history.ts";
 import { determineLeadership, serversPossiblyServingElsewhere } from "../facts/leadership.ts";
 import { lastLogs } from "../facts/logs.ts";
 import { responsesOfServingPeers } from "../facts/responses.ts";
@@ -233,12 +234,12 @@ function hearsLookingServers(sid: number, looking: readonly ServerLog[], logs: r
 const minPastExclusionMs = 2 * defaultTiming.maxNotificationInterval;
 
 /** Reports servers that kept looking for minutes although their peers named a leader, and then joined. */
-export function findPastExclusions({ logs, states }: Facts): FindingOf<"left-out">[] {
-  return logs.flatMap(({ sid, longestLooking: period }) => {
+export function findPastExclusions(facts: Facts): FindingOf<"left-out">[] {
+  return facts.logs.flatMap(({ sid, longestLooking: period }) => {
     if (!period?.timeouts) return [];
     const ms = lookingDurationMs(period);
     if (period.leaderNamedMs === undefined || period.until - period.leaderNamedMs < minPastExclusionMs) return [];
-    if (!states.servedAfter(sid, period.until)) return [];
+    if (!servedSince(sid, period.until, facts)) return [];
     const seen = [singleOccurrence(period.since), singleOccurrence(period.timeouts.last)];
     return [findingFromLogs("error", [sid], seen, { kind: "left-out", leader: null, ms, why: null })];
   });

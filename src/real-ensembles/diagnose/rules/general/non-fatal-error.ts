@@ -17,6 +17,7 @@ export const mishapRule: Rule<"mishap"> = {
   severities: ["warning", "note"],
   needs: ["server logs", "host output"],
   basis: ({ what }) => (what === "answer-misread" ? "inferred" : "observed"),
+  endsBy: ({ what }) => (errorsResolvedByServing.has(what) ? ["service"] : []),
   check: (facts) => [...findLoggedErrors(facts), ...findUnreadSettings(facts), ...findOutdatedClients(facts)],
   causedBy: [
     {
@@ -71,15 +72,13 @@ function findUnreadSettings({ lostSettings }: Facts): FindingOf<"mishap">[] {
 }
 
 function findLoggedErrors({ tallies, logs }: Facts): FindingOf<"mishap">[] {
-  const serves = (stream: number) => logs.some((log) => log.stream === stream && log.roles.isSynchronised);
   return groupBy(tallies.of(...recoverableErrorNames), ({ signature }) => signature).map((group) => {
     const [{ signature, cause, args }] = group;
     const what = recoverableErrorNames.find((name) => name === signature) ?? "log-damaged";
     const about = args["user"] ?? args["named"] ?? args["path"] ?? args["file"] ?? args["from"] ?? "";
     const reason = innermostCause(group[0], logs) ?? (cause.includes(": ") ? cause : null);
-    const isOver = errorsResolvedByServing.has(what) && group.every(({ stream }) => serves(stream));
     const detail = { kind: "mishap", what, about, reason: reason && exceptionMessageOf(reason) } as const;
-    return findingFromLogs(isOver || isNote(what, group) ? "note" : "warning", sidsOf(group), group, detail);
+    return findingFromLogs(isNote(what, group) ? "note" : "warning", sidsOf(group), group, detail);
   });
 }
 

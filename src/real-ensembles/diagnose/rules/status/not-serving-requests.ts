@@ -5,6 +5,7 @@ import type { Rule } from "../../engine/rule.ts";
 import { isFragment } from "../../evidence/server-log/summary.ts";
 import type { StatusResponse } from "../../evidence/status-responses.ts";
 import { type Facts, findingFromLogs, graceMs } from "../../facts/facts.ts";
+import { servedSince } from "../../facts/history.ts";
 import { electionPorts, serversOnHost } from "../../facts/hosts.ts";
 import type { Evidence } from "../../model/finding.ts";
 import { type FindingOf, includesAll } from "../../model/finding.ts";
@@ -121,7 +122,7 @@ function findNonServingByLogs(facts: Facts): FindingOf<"not-serving">[] {
     const log = logs.find((one) => one.sid === sid);
     // An excerpt with nothing but rejected clients cannot show how long the problem lasted.
     if (log && isFragment(log) && log.recordCount === count) return true;
-    const isServing = facts.states.servedAfter(sid, last.ms ?? 0);
+    const isServing = servedSince(sid, last.ms ?? 0, facts);
     const isNow = (log?.until ?? 0) - (last.ms ?? 0) < maxLagMs;
     const lastedMs = (last.ms ?? 0) - (first.ms ?? 0);
     // A log at level WARN does not show whether the server served between rare rejections.
