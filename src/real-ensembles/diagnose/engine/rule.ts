@@ -52,7 +52,7 @@ export type Ending =
   | "rejoin"
   /** They have served without a break for longer than the loop would allow. A loop serves between its failures. */
   | "calm"
-  /** They got votes from the finding's `peers`. A server can serve with a broken link to one peer. */
+  /** They got votes from the finding's peers. A server can serve with a broken link to one peer. */
   | "contact"
   /** Their logs at level WARN went on without the error. That leaves a warning, as it does for "service". */
   | "silence"

@@ -10,6 +10,7 @@ export const fipsDigestRule: Rule<"fips-digest"> = {
   needs: ["server logs"],
   basis: "observed",
   rank: "link",
+  endsBy: ["restart"],
   check: ({ tallies }) => {
     const refused = tallies.of("fips-digest");
     return refused.length === 0 ? [] : [findingFromLogs("error", sidsOf(refused), refused, { kind: "fips-digest" })];

@@ -17,6 +17,7 @@ export const saslRefusedRule: Rule<"sasl-refused"> = {
   basis: "observed",
   rank: "link",
   tags: ["link-broken"],
+  endsBy: ["contact"],
   check: findSaslRefusals,
   servers: { involved: ({ sids, peer }) => (peer === null ? sids : [...sids, peer]) },
 };

@@ -20,6 +20,7 @@ export const tlsRule: Rule<"tls"> = {
   basis: "observed",
   rank: "link",
   tags: ["link-broken", "names-first-server"],
+  endsBy: ["contact"],
   check: (facts) => {
     const outgoing = [...findingsOf("tls", connectionFindings, facts), ...findRejectedCertificates(facts)];
     return outgoing.length > 0 ? outgoing : findFailedIncomingHandshakes(facts);

@@ -12,6 +12,7 @@ export const saslFailedRule: Rule<"sasl-failed"> = {
   basis: "observed",
   rank: "link",
   tags: ["link-broken"],
+  endsBy: ["contact"],
   check({ tallies }) {
     // In FIPS mode, every DIGEST-MD5 login fails. The `fips-digest` rule reports that.
     if (tallies.of("fips-digest").length > 0) return [];

@@ -13,6 +13,7 @@ export const membersDisagreeRule: Rule<"members-disagree"> = {
   basis: "observed",
   rank: "link",
   tags: ["link-broken"],
+  endsBy: ["restart"],
   check(facts) {
     const { tallies, lists } = facts;
     const all = tallies

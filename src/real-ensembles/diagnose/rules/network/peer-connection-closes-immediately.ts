@@ -16,6 +16,7 @@ export const endsAtOnceRule: Rule<"ends-at-once"> = {
   basis: "inferred",
   rank: "link",
   tags: ["link-broken"],
+  endsBy: ["contact"],
   check({ logs, members }) {
     const lost = logs
       .flatMap((log) => closedAtOnce(log).map(([peer, seen]) => ({ log, peer, seen })))

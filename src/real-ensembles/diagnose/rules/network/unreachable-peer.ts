@@ -29,7 +29,7 @@ export const unreachableRule: Rule<"unreachable"> = {
   needs: ["server logs"],
   rank: "link",
   tags: ["link-broken", "symptom-only", "names-first-server"],
-  endsBy: ["closing-status"],
+  endsBy: ["contact", "closing-status"],
   check: (facts) => [
     ...findingsOf("unreachable", connectionFindings, facts),
     ...findingsOf("unreachable", findBriefFailures, facts),

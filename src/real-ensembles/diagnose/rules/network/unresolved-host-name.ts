@@ -13,7 +13,7 @@ export const unresolvedRule: Rule<"unresolved"> = {
   basis: "observed",
   rank: "link",
   tags: ["link-broken", "symptom-only", "names-first-server"],
-  endsBy: ["closing-status"],
+  endsBy: ["contact", "restart", "closing-status"],
   check: (facts) => [
     ...findingsOf("unresolved", connectionFindings, facts),
     ...findingsOf("unresolved", findBriefFailures, facts),

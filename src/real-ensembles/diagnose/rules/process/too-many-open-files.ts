@@ -5,9 +5,11 @@ import { findingFromLogs } from "../../facts/facts.ts";
 export const openFilesRule: Rule<"open-files"> = {
   kind: "open-files",
   summary: "A server cannot open any more files or connections.",
-  severities: ["error"],
+  severities: ["error", "warning"],
   needs: ["server logs"],
   basis: "observed",
+  endsBy: ["restart"],
+  onceOver: () => "warning",
   check({ tallies, machines }) {
     // Under systemd, LimitNOFILE applies instead of the shell's ulimit.
     const limits = machines.units.flatMap(({ openFilesLimit }) => openFilesLimit ?? []);

@@ -9,6 +9,7 @@ export const cannotCommitRule: Rule<"cannot-commit"> = {
   needs: ["server logs"],
   basis: "observed",
   tags: ["blocks-leading"],
+  endsBy: ["restart"],
   check: ({ tallies }) => {
     const seen = tallies.of("not-designated");
     return seen.length === 0 ? [] : [findingFromLogs("error", sidsOf(seen), seen, { kind: "cannot-commit" })];
