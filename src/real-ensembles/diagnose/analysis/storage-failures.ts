@@ -1,4 +1,5 @@
 import { type Facts, findingFromLogs } from "../facts/facts.ts";
+import { keptRunningSince } from "../facts/history.ts";
 import type { Finding, FindingOf } from "../model/finding.ts";
 import type { DiskProblem } from "../model/finding-types/replication-problems.ts";
 import type { Occurrence } from "../model/occurrence.ts";
@@ -28,7 +29,9 @@ export function findLoadFailures(facts: Facts): Finding[] {
     }
     const disk = classifyDiskError(cause);
     if (disk) {
-      return toDiskFinding([sid], [tally], cause, isUnreadableDataError(cause) ? "unreadable" : disk, false);
+      // A server may also load its data before a later election, and it survives a failure there.
+      const runs = keptRunningSince(sid, tally.first.ms ?? 0, facts);
+      return toDiskFinding([sid], [tally], cause, isUnreadableDataError(cause) ? "unreadable" : disk, runs);
     }
     return toDatabaseFinding(tally, [...damaged, tally], { said: cause, reason: cause }, facts);
   });
