@@ -34,6 +34,7 @@ export class ElectionFinder implements SegmentSink {
   #outages: OutageTracker | undefined;
   #number = 0;
   #begun = false;
+  #lastElected: DecideEvent | undefined;
 
   constructor(ensemble: Ensemble, logged: ReadonlySet<number>, waits: ElectionTimeouts, listener: ElectionListener) {
     this.#listener = listener;
@@ -91,7 +92,9 @@ export class ElectionFinder implements SegmentSink {
     if (this.#begun) return;
     this.#begun = true;
     const before = this.#replay.results();
-    this.#summary = new ElectionSummarizer(before.servers.find(({ state }) => state === "LEADING")?.sid);
+    const leader = before.servers.find(({ state }) => state === "LEADING")?.sid;
+    this.#lastElected = this.#summary.elected ?? this.#lastElected;
+    this.#summary = new ElectionSummarizer(leader, this.#lastElected);
     const states = new Map(before.servers.map(({ sid, state }) => [sid, state]));
     this.#outages ??= new OutageTracker({ servers: before.members.map(emptyServer) }, states);
     this.#listener.begin(before);
@@ -120,14 +123,19 @@ class ElectionSummarizer {
   #established: LogPoint | null = null;
   #electionEpoch = 0;
   readonly #previousLeader: number | undefined;
+  readonly #previousDecision: DecideEvent | undefined;
   #elected: DecideEvent | undefined;
   #decided: LogPoint | null = null;
   readonly #joined: DecideEvent[] = [];
   #handedOver: { readonly leader: number; readonly point: LogPoint } | undefined;
 
-  /** `before` is the sid of the previous leader. */
-  constructor(before?: number) {
-    this.#previousLeader = before;
+  constructor(previousLeader?: number, previousDecision?: DecideEvent) {
+    this.#previousLeader = previousLeader;
+    this.#previousDecision = previousDecision;
+  }
+
+  get elected(): DecideEvent | undefined {
+    return this.#elected;
   }
 
   /** `event.t` is in ms since 1970. */
@@ -199,10 +207,18 @@ class ElectionSummarizer {
     }
   }
 
+  /** A slow server can count the votes that elected its leader earlier. That is a join, not a new election. */
+  #isLateCount({ sid, leader, electionEpoch, vote }: DecideEvent): boolean {
+    if (sid === leader || leader !== this.#previousLeader) return false;
+    if (!this.#looking.has(leader)) return true;
+    // A leader without a log also seems to be LOOKING if its old vote arrives late.
+    const before = this.#previousDecision;
+    return before?.electionEpoch === electionEpoch && before.vote.peerEpoch === vote.peerEpoch;
+  }
+
   #outcome(): ElectionSummary["outcome"] {
     const elected = this.#elected;
-    if (elected && elected.sid !== elected.leader && elected.leader === this.#previousLeader) {
-      // A slow server can count a quorum for a leader that was elected earlier. That is a join, not a new election.
+    if (elected && this.#isLateCount(elected)) {
       const sids = [elected, ...this.#joined].map(({ sid }) => sid);
       return { kind: "joined", leader: elected.leader, sids: sortUnique(sids) };
     }

@@ -101,7 +101,9 @@ export class Segmenter {
     const before = this.#looking.size;
     if (died) for (const gone of died) this.#looking.delete(gone);
     if (processNumber === 0) this.#trackState(record);
-    if (before > 0 && this.#looking.size === 0) this.#isElectionOpen = false;
+    // If a reconfiguration chooses the leader, no server is LOOKING. Then the new leader's quorum is the end.
+    const mayEnd = before > 0 || record.entry.kind === "quorum";
+    if (mayEnd && this.#looking.size === 0) this.#isElectionOpen = false;
   }
 
   #trackState({ sid, entry }: TimedRecord["record"]): void {
