@@ -7,7 +7,7 @@ import type { StatusResponse } from "../evidence/status-responses.ts";
 import type { Leadership } from "../model/diagnosis.ts";
 import { isKnownSid } from "../model/member.ts";
 import type { Occurrence } from "../model/occurrence.ts";
-import { cached, type Facts, graceMs } from "./facts.ts";
+import { cached, type Facts, graceMs, partitionWindowMs } from "./facts.ts";
 import { lastLogs } from "./logs.ts";
 import { currentResponses } from "./responses.ts";
 
@@ -47,7 +47,8 @@ function findLeadership(facts: Facts): Leadership {
   const leadership =
     isAnswered && !isConfirmed ? describeResponses(responses, current, facts) : describeSide(side, current, facts);
   const observing = leadership.following.filter((sid) => isObserver(sid, facts));
-  return observing.length === 0 ? leadership : { ...leadership, observing };
+  const mayObserve = leadership.following.filter((sid) => hasUnknownType(sid, current, facts));
+  return { ...leadership, ...(observing.length > 0 && { observing }), ...(mayObserve.length > 0 && { mayObserve }) };
 }
 
 function findLeadingLog(current: readonly ServerLog[], facts: Facts): ServerLog | undefined {
@@ -122,12 +123,15 @@ function findSideOfFollowers(current: readonly ServerLog[], facts: Facts): Side 
   );
   const leader = byLeader.sort((a, b) => b.length - a.length)[0]?.[0].roles.leader ?? null;
   const own = followers.filter(({ sid, roles }) => sid !== leader && roles.leader === leader);
-  const fellows = own
-    .flatMap(findFellowFollowers)
-    .filter((sid) => sid !== leader && !hasLog(sid, current) && !facts.states.isOut(sid));
-  const following = sortUnique([...sidsOf(own), ...fellows]);
+  const fellowsOf = (logs: readonly ServerLog[]) =>
+    logs
+      .flatMap(findFellowFollowers)
+      .filter((sid) => sid !== leader && !hasLog(sid, current) && !facts.states.isOut(sid));
+  // An old vote still shows that the leader got a quorum, but not that its sender follows now.
+  const recent = own.filter(({ until, leaderFoundMs }) => until - leaderFoundMs < partitionWindowMs);
+  const following = sortUnique([...sidsOf(own), ...fellowsOf(recent)]);
   // A removed server may keep following a leader that has no quorum.
-  const members = following.filter((sid) => !facts.lists.isNonMember(sid));
+  const members = sortUnique([...sidsOf(own), ...fellowsOf(own)]).filter((sid) => !facts.lists.isNonMember(sid));
   // A leader's log without its election may go on long after those of its followers, and lack their loss.
   const isQuorum =
     leader !== null && !facts.quiet.includes(leader) && members.length > 1 && hasQuorum(facts, [leader, ...members]);
@@ -230,6 +234,12 @@ function isObserver(sid: number, { logs, answers, members }: Facts): boolean {
   if (state === "FOLLOWING" || state === "OBSERVING") return state === "OBSERVING";
   const mode = answers.findLast((answer) => answer.sid === sid && /^(?:follower|observer)$/.test(answer.mode))?.mode;
   return mode ? mode === "observer" : members.has(sid) && !members.participants.includes(sid);
+}
+
+/** An observer commits a session with the same words as a follower. */
+function hasUnknownType(sid: number, current: readonly ServerLog[], { configs, answers }: Facts): boolean {
+  const isListed = configs.some(({ servers }) => servers.has(sid)) || answers.some((answer) => answer.sid === sid);
+  return !isListed && current.some((log) => log.sid === sid && log.isStateFromSession);
 }
 
 function hasLog(sid: number, logs: readonly ServerLog[]): boolean {

@@ -166,6 +166,8 @@ export interface Leadership {
   readonly following: readonly number[];
   /** The servers in `following` that are observers. Present only if there are any. */
   readonly observing?: readonly number[];
+  /** The servers in `following` of which the input does not show whether they vote. Present only if there are any. */
+  readonly mayObserve?: readonly number[];
   /** Members that have a log in the input, but neither lead nor follow. Empty if no leader is known. */
   readonly missing: readonly number[];
   /**

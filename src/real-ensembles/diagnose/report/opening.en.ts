@@ -3,10 +3,12 @@ import type { Names } from "../messages/names.ts";
 import type { Leadership } from "../model/diagnosis.ts";
 import { countIncidents } from "./incidents.en.ts";
 
-function describeRoles({ leader, following, observing = [] }: Leadership, names: Names): string {
+function describeRoles({ leader, following, observing = [], mayObserve }: Leadership, names: Names): string {
   const followers = following.filter((sid) => !observing.includes(sid));
-  const follow =
-    followers.length === 0 ? "" : `, and ${names.of(followers)} ${pluralForm(followers, "follows", "follow")}`;
+  const verb = mayObserve
+    ? pluralForm(followers, "follows or observes", "follow or observe")
+    : pluralForm(followers, "follows", "follow");
+  const follow = followers.length === 0 ? "" : `, and ${names.of(followers)} ${verb}`;
   const observe =
     observing.length === 0 ? "" : ` ${names.of(observing)} ${pluralForm(observing, "observes", "observe")}.`;
   return `${names.of(leader)} leads${follow}.${observe}`;
@@ -18,6 +20,8 @@ export const openingMessages = {
   leads: (service: Leadership, names: Names) =>
     `${service.isSeen ? "At the end of the logs" : "According to its own log"}, ${describeRoles(service, names)}`,
   isDown: "The ensemble does not work at the end of the logs: no leader has a quorum.",
+  inSync: (sids: readonly number[], names: Names) =>
+    `At the end of the logs, ${names.of(sids)} ${pluralForm(sids, "is", "are")} in sync with a leader.`,
   noLeader: ({ elected, isSeen }: Leadership, names: Names): string => {
     if (elected !== null)
       return `${names.of(elected)} was elected, but these logs do not show that a quorum follows ${names.of(elected)}.`;

@@ -2,7 +2,7 @@
 
 import type { Names } from "../messages/names.ts";
 import type { Diagnosis } from "../model/diagnosis.ts";
-import { type Finding, includesAny, isAmong, ofKind } from "../model/finding.ts";
+import { type Finding, includesAll, includesAny, isAmong, ofKind } from "../model/finding.ts";
 import { rules } from "../rules/index.ts";
 import type { DiagnoseMessages } from "./messages.en.ts";
 import { countByKind } from "./story.ts";
@@ -36,12 +36,14 @@ export function writeOpening(diagnosis: Diagnosis, all: DiagnoseMessages, names:
 }
 
 function describeService(diagnosis: Diagnosis, { opening: messages }: DiagnoseMessages, names: Names): string[] {
-  const { service, findings, incidents } = diagnosis;
-  const { leader, missing, missingSince } = service;
+  const { service, findings, incidents, looked } = diagnosis;
+  const { leader, following, missing, missingSince } = service;
   if (leader === null) {
     const outage = incidents.find(({ kind, to }) => kind === "outage" && to === null);
     const isDown = !service.isSeen && (outage !== undefined || hasNoQuorum(findings));
-    return [isDown ? messages.isDown : messages.noLeader(service, names)];
+    if (isDown) return [messages.isDown];
+    const areAllInSync = !service.isSeen && includesAll(following, looked.servers);
+    return [areAllInSync ? messages.inSync(looked.servers, names) : messages.noLeader(service, names)];
   }
   const sentences = [isProvenToWork(diagnosis) ? messages.works(service, names) : messages.leads(service, names)];
   const since = missingSince === null ? null : formatTime(missingSince, diagnosis);

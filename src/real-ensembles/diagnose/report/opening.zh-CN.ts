@@ -3,16 +3,17 @@ import type { Leadership } from "../model/diagnosis.ts";
 import { countIncidents } from "./incidents.zh-CN.ts";
 import type { openingMessages as english } from "./opening.en.ts";
 
-function describeRoles({ leader, following, observing = [] }: Leadership, names: Names): string {
+function describeRoles({ leader, following, observing = [], mayObserve }: Leadership, names: Names): string {
   const role = (sids: readonly number[], text: string) => (sids.length === 0 ? "" : `，${names.subject(sids)}${text}`);
   const followers = following.filter((sid) => !observing.includes(sid));
-  return `${names.subject(leader)}是 Leader${role(followers, "跟随它")}${role(observing, "是观察者")}。`;
+  return `${names.subject(leader)}是 Leader${role(followers, mayObserve ? "是跟随者或观察者" : "跟随它")}${role(observing, "是观察者")}。`;
 }
 
 export const openingMessages: typeof english = {
   works: (service, names) => `日志结束时集群可以提供服务：${describeRoles(service, names)}`,
   leads: (service, names) => `${service.isSeen ? "日志结束时" : "根据其自身的日志"}，${describeRoles(service, names)}`,
   isDown: "日志结束时集群无法提供服务：没有得到过半支持的 Leader。",
+  inSync: (sids, names) => `日志结束时，${names.subject(sids)}已与 Leader 同步。`,
   noLeader: ({ elected, isSeen }, names) => {
     if (elected !== null) return `日志结束时 ${names.of(elected)} 已当选，但看不出有过半的服务器跟随它。`;
     return isSeen ? "状态输出显示有一台 Leader，其他服务器都在跟随。" : "从这些日志看不出有得到过半支持的 Leader。";
