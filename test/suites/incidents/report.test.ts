@@ -91,7 +91,7 @@ test("after a handover, an outage does not begin at the stop of the removed lead
   const diagnosis = JSON.parse((await runIn("fixtures/special-logs/handover", ["diagnose", ".", "--json"])).out);
   const elections = JSON.parse((await runIn("fixtures/special-logs/handover", ["trace", ".", "--list", "--json"])).out);
   // The removed S3 stops at 18:38:53. Its successor S2 stops at 18:39:01.4, and S4 serves at 18:39:02.0.
-  for (const ms of [diagnosis.changes[0].recoveryMs, elections[3].withoutServiceMs]) {
+  for (const ms of [diagnosis.changes[0].recoveryMs, elections[4].withoutServiceMs]) {
     expect(ms).toBeGreaterThan(500);
     expect(ms).toBeLessThan(700);
   }

@@ -1,0 +1,36 @@
+import { readdirSync } from "node:fs";
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import type { ElectionSummary } from "../../../src/real-ensembles/logs/election-summary.ts";
+import { runIn } from "../../cli/fake-io.ts";
+import { logsFolder } from "../logs/support/recordings.ts";
+
+async function listElections(path: string): Promise<ElectionSummary[]> {
+  return JSON.parse((await runIn(logsFolder, ["trace", "--list", "--json", path])).out);
+}
+
+test.each([
+  "3.8.0-leader-disk-full",
+  "leader-port-blocked",
+  "leader-crash",
+  "rejoin-established",
+  "paused-leader",
+])("in %s, a follower's log alone tells a new election from a join, as all logs do", async (name) => {
+  const all = await listElections(name);
+  let compared = 0;
+  for (const file of readdirSync(join(logsFolder, name)).filter((one) => one.endsWith(".log"))) {
+    for (const { outcome, decided } of await listElections(join(name, file))) {
+      if (!decided) continue;
+      const same = all.findLast(({ start }) => start.ms <= decided.ms);
+      expect([file, decided.at, outcome.kind]).toEqual([file, decided.at, same?.outcome.kind]);
+      compared++;
+    }
+  }
+  expect(compared).toBeGreaterThan(0);
+});
+
+test("a handover is listed apart from the election that follows it", async () => {
+  const [handover, next] = (await listElections("left-behind")).slice(-2);
+  expect(handover).toMatchObject({ looking: [], outcome: { kind: "handed-over", leader: 4 } });
+  expect(next).toMatchObject({ looking: [{ sid: 3 }], outcome: { kind: "none" } });
+});
