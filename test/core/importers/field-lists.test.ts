@@ -50,6 +50,11 @@ test.each([
   expect((await run(["simulate", "-"], { stdin: toScenario(example) })).code).toBe(0);
 });
 
+test("a table with too many servers in its columns is refused", async () => {
+  const sids = Array.from({ length: 2001 }, (_, at) => at + 1);
+  expect(await problemsOf(`sid,${sids}\nzxid,${sids}\n`, "f")).toEqual([expect.stringContaining("too many servers")]);
+});
+
 test("a table with too many servers is refused without reading its other rows", async () => {
   const rows = Array.from({ length: 2001 }, (_, at) => `${at + 1},8\n`).join("");
   expect(await problemsOf(`sid,zxid\n${rows}x,y\n`, "f")).toEqual([

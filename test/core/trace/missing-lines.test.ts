@@ -5,7 +5,7 @@ import type { TraceLine } from "../../../src/core/trace/format/events.ts";
 import { GapFinder } from "../../../src/core/trace/read/detect-missing-lines.ts";
 import { protocols } from "../../../src/wiring/protocols/registry.ts";
 import { run } from "../../cli/fake-io.ts";
-import { linesOf, ndjson, sampleScenario } from "./helpers.ts";
+import { linesOf, ndjson, read, sampleScenario } from "./helpers.ts";
 
 const lines = await linesOf(sampleScenario);
 
@@ -23,15 +23,7 @@ test("a complete trace has no gap, even with all its notifications omitted", () 
 test("no example has a gap under any protocol", async () => {
   for (const { name } of builtinScenarios().filter((one) => !one.name.endsWith("-herd"))) {
     const { out } = await run(["simulate", name, "--json"]);
-    expect(
-      findFirstGap(
-        out
-          .trimEnd()
-          .split("\n")
-          .map((line) => JSON.parse(line)),
-      ),
-      name,
-    ).toBeUndefined();
+    expect(findFirstGap(await read(out)), name).toBeUndefined();
   }
 });
 
@@ -53,8 +45,7 @@ test("a trace with an observer has no gap under any protocol", async () => {
       "-q",
     ];
     const { out } = await run(args, { files: observer });
-    const lines = out.trimEnd().split("\n");
-    expect(findFirstGap(lines.map((line) => JSON.parse(line))), protocol).toBeUndefined();
+    expect(findFirstGap(await read(out)), protocol).toBeUndefined();
   }
 });
 

@@ -24,9 +24,7 @@ export function readTable(text: string, file: string): Description | undefined {
     // The header may be written as a comment.
     const head = firstLineIndexes.map((at) => rowAt((lines[at] ?? "").replace(/^\s*#+/, blanked), at));
     const header = head.find(isHeader);
-    if (header && hasTooManyServers(header, lines, rowAt)) {
-      throw new InputError([{ file, line: header.line, column: 1, fault: ["tooManyRows", maxServers] }]);
-    }
+    if (header && hasTooManyServers(header, lines, rowAt)) throw tooManyServersError(header, file);
     const table = header && { header, rows: below(header.line).filter(({ cells }) => cells.length > 0) };
     if (
       table &&
@@ -39,6 +37,7 @@ export function readTable(text: string, file: string): Description | undefined {
     }
     const rows = head.map((row) => (separator.isSure ? row : withCornerCell(row)));
     const sids = rows.find(isSidHeader);
+    if (sids && sids.cells.length - 1 > maxServers) throw tooManyServersError(sids, file);
     const others = sids && below(sids.line);
     const isTable = separator.isSure || (sids && others && areFieldRows(others, sids.cells.length));
     const transposed = sids && others && isTable && transpose([sids, ...others]);
@@ -60,6 +59,10 @@ function hasTooManyServers(header: Row, lines: readonly string[], rowAt: (line: 
     if (count > maxServers) return true;
   }
   return false;
+}
+
+function tooManyServersError({ line }: Row, file: string): InputError {
+  return new InputError([{ file, line, column: 1, fault: ["tooManyRows", maxServers] }]);
 }
 
 function blanked(text: string): string {
