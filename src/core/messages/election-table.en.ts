@@ -1,4 +1,4 @@
-import type { Support } from "../trace/cluster/quorum.ts";
+import type { ShownSupport, Support } from "../trace/cluster/quorum.ts";
 import type { StateReason, StepAction } from "../trace/format/events.ts";
 import { parseStep, type WriteStep } from "../trace/parse-step.ts";
 import type { Outage } from "../trace/trackers/outages.ts";
@@ -45,14 +45,14 @@ export type PassedOverReason =
   | { readonly kind: "side"; readonly side: Support };
 
 /** `too-few`: `support` counts the running voters. `split`: enough voters run, but on no one side of a partition. */
-export type NoLeaderReason = { readonly kind: "too-few"; readonly support: Support } | { readonly kind: "split" };
+export type NoLeaderReason = { readonly kind: "too-few"; readonly support: ShownSupport } | { readonly kind: "split" };
 
 function noLeaderText(why: NoLeaderReason | undefined): string {
   if (!why) return "no leader";
   if (why.kind === "split") return "no leader: no side of the network has a quorum";
   const { have, of: total, unit } = why.support;
   if (unit === "groups") return "no leader: too few voters are running";
-  return `no leader: too few voters are running (${have} of ${total})`;
+  return `no leader: too few voters are running (${unit === "weight" ? "weight " : ""}${have} of ${total})`;
 }
 
 function refusedText(action: StepAction, isLeaderless: boolean): string {
@@ -240,6 +240,7 @@ export const messages = {
   },
   itself: "itself",
   votesHeading: "votes",
+  weightHeading: "weight",
   /** `counts` is sorted, with the highest count first. */
   count: (counts: readonly CandidateCount[], check: string) => {
     if (isOneVoteEach(counts)) return "1 each";
@@ -249,9 +250,12 @@ export const messages = {
     if (others) texts.push(`rest ${amount(others)} each`);
     return `${texts.join(", ")}${isCut ? " …" : ""}`;
   },
+  voters: (sids: readonly number[], check: string) => `${serverLabel(sids)} ${check}`,
 
-  votes: ({ have, of: total, unit, guessed }: Support) =>
-    guessed ? plural(have, "vote") : `${have} of ${total} ${unit}`,
+  votes: ({ have, of: total, unit, guessed }: ShownSupport) => {
+    if (guessed) return plural(have, "vote");
+    return unit === "weight" ? `weight ${have} of ${total}` : `${have} of ${total} ${unit}`;
+  },
   waited: (ms: number): readonly string[] => [`${duration(ms)} pass:`, "no better vote comes"],
 
   filled: {
@@ -298,6 +302,7 @@ export const messages = {
   logsEnd: "the logs end",
   again: (ms: number) => `again every ${duration(ms)}`,
   lastWrite: "last zxid",
+  zxid: "zxid",
   epoch: "epoch",
   shortCells: (parts: readonly string[]) => `In the cells below, ${parts.join("; ")}.`,
   shortVote: (leader: number) => `"S${leader}" means a vote for S${leader}`,
@@ -348,7 +353,7 @@ export const messages = {
   needed: (
     voters: number,
     { observers, weightless }: { readonly observers: number; readonly weightless: readonly number[] },
-    support: Support,
+    support: ShownSupport,
     groups: readonly (readonly number[])[],
   ) => {
     const { need, unit, of: total, guessed } = support;
@@ -362,9 +367,10 @@ export const messages = {
         ? ` ${shortServers(weightless)} ${pluralForm(weightless, "has weight 0, so it cannot lead and its vote does", "have weight 0, so they cannot lead and their votes do")} not count.`
         : "",
     ].join("");
+    if (unit === "weight") return `A leader needs weight ${need} of ${total}.${aside}`;
     if (unit === "groups") {
       const which = groups.map((sids) => serverLabel(sids)).join(" | ");
-      return `${who} in ${plural(total, "group")} (${which}). A leader needs a weighted majority in ${total === 1 ? "this group" : formatNeededGroups(support)}.${aside}`;
+      return `${who} in ${plural(total, "group")} (${which}). A leader needs a weighted majority in ${formatNeededGroups(support)}.${aside}`;
     }
     return `${who}, so ${need} vote${pluralForm(need, " is", "s are")} needed.${aside}`;
   },
@@ -374,9 +380,19 @@ export const messages = {
     counter === 0
       ? `The zxid ${epoch}:0 marks the start of epoch ${epoch}; it is not a write.`
       : `The zxid ${epoch}:${counter} is write ${counter} of epoch ${epoch}; each new leader begins an epoch.`,
-  plainZxid: "A zxid without a colon is older.",
+  colons: "A zxid is epoch:counter.",
+  givenCounter: (counter: number) => `0:${counter} is the given ${counter}.`,
+  epochStart: (zxid: string) =>
+    `${zxid} is not a write: a new leader holds it in memory, and a server that joins later can get it in a snapshot.`,
+  inHex: (zxids: readonly { readonly shown: string; readonly hex: string }[]) =>
+    `In hex, ${list(zxids.map(({ shown, hex }) => `${shown} is ${hex}`))}.`,
   omittedEpoch: (epoch: number, counter: number) => `Zxids omit their epoch: ${counter} is ${epoch}:${counter}.`,
-  rule: "The higher epoch wins, then the higher zxid (last write), then the higher sid.",
+  rules: {
+    plain: "The higher epoch wins, then the higher zxid (last write), then the higher sid.",
+    equalEpochs: "The higher epoch wins (equal here), then the higher zxid, then the higher sid.",
+    withEpochs: "The higher epoch wins, then the higher zxid, then the higher sid.",
+  },
+  waitsAfterCheck: (check: string, ms: number) => `After a ${check}, servers wait ${duration(ms)} for a better vote.`,
   notServing: (isLog: boolean): string =>
     isLog
       ? "(LEADING) marks an elected server. The logs do not show that it served clients."
@@ -443,8 +459,6 @@ export const messages = {
     `${shortServers(sids)} got zxid ${zxid} from a snapshot when ${pluralForm(sids, "it", "they")} joined S${leader}. That zxid marks the start of an epoch, not a write.`,
   alsoFromSnapshot: (zxid: string, sids: readonly number[], leader: number) =>
     `${shortServers(sids)} got zxid ${zxid} from a snapshot too, when ${pluralForm(sids, "it", "they")} joined S${leader}.`,
-  afterAnyWrite: (epoch: number, wins: number, isSame: boolean) =>
-    `S${wins} would ${isSame ? "also win" : "win instead"} if all voters had received a write in epoch ${epoch}. Their zxids would then be equal, so the highest server id would decide.`,
   deleted: (written: WriteList, sids: readonly number[]) =>
     `${shortServers(sids)} ${pluralForm(sids, "deletes", "delete")} ${write(written)}: no other server ever had ${them(written.count)}, and no client was told that ${pluralForm(written.count, "it", "they")} succeeded.`,
   copyDeleted: (written: WriteList, sids: readonly number[], keptBy: readonly number[]) => {

@@ -102,6 +102,7 @@ function noLeaderText(why: NoLeaderReason | undefined): string {
   if (!why) return "没有 Leader";
   if (why.kind === "split") return "没有 Leader：哪一侧都不过半";
   const { have, of, unit } = why.support;
+  if (unit === "weight") return `没有 Leader：总权重 ${of}，在线的只有 ${have}，不过半`;
   return unit === "groups" ? "没有 Leader：在线的服务器不够" : `没有 Leader：${of} 台中 ${have} 台在线，不过半`;
 }
 
@@ -153,10 +154,11 @@ export const messages: ElectionTableMessages = {
   },
   itself: "投自己",
   votesHeading: "得票",
+  weightHeading: "得票权重",
   count: (counts) => {
     if (isOneVoteEach(counts)) return "各 1 票";
     const [only, second] = counts;
-    if (only && !second)
+    if (only && !second && only.unit !== "weight")
       return `S${only.vote.leader}：${only.have} ${only.unit === "groups" ? "组" : "票"}${only.isEnough ? "，过半" : ""}`;
     // Several candidates fit the column only in this short form.
     const { listed, others, isCut } = selectCounts(counts);
@@ -165,6 +167,7 @@ export const messages: ElectionTableMessages = {
     if (others) texts.push(`其余各 ${amount(others)}`);
     return `${texts.join(", ")}${isCut ? " …" : ""}`;
   },
+  voters: (sids) => `${serverLabel(sids)} 过半`,
 
   votes: formatShare,
   waited: (ms) => [`再等 ${duration(ms)}：`, "没有更优的选票"],
@@ -195,6 +198,7 @@ export const messages: ElectionTableMessages = {
   refused: refusedText,
   logsEnd: "日志结束",
   lastWrite: "最新 zxid",
+  zxid: "zxid",
   epoch: "epoch",
   shortCells: (parts) => `下表中，${parts.join("；")}。`,
   shortVote: (leader) => `“S${leader}”表示投给 S${leader}`,
@@ -245,6 +249,7 @@ export const messages: ElectionTableMessages = {
       ...(weightless.length > 0 ? [`${servers(weightless)} 权重为 0，既不能当选，选票也不计`] : []),
     ];
     const aside = others.length > 0 ? `（另有 ${others.join("；")}）` : "";
+    if (unit === "weight") return `总权重为 ${of}${aside}，当选需要 ${need}。`;
     if (unit === "groups") {
       const which = groups.map((sids) => serverLabel(sids)).join(" | ");
       return `${voters} 台服务器分 ${of} 组（${which}）${aside}：需要 ${need} 组的票，每组的得票权重须过半。`;
@@ -257,12 +262,20 @@ export const messages: ElectionTableMessages = {
     counter === 0
       ? `${epoch}:0 是 epoch ${epoch} 的起点，不是写入。`
       : `${epoch}:${counter} 是 epoch ${epoch} 的第 ${counter} 次写入；每任新 Leader 开始一个新 epoch。`,
-  plainZxid: "不带冒号的 zxid 更旧。",
+  colons: "zxid 写作 epoch:计数器。",
+  givenCounter: (counter) => `0:${counter} 就是给定的 ${counter}。`,
+  epochStart: (zxid) => `${zxid} 不是写入：新 Leader 只把它记在内存里，之后加入的服务器可能通过快照得到它。`,
+  inHex: (zxids) => `写成十六进制，${zxids.map(({ shown, hex }) => `${shown} 是 ${hex}`).join("，")}。`,
   omittedEpoch: (epoch, counter) => `zxid 省略了 epoch：${counter} 即 ${epoch}:${counter}。`,
   network: networkText,
   chosenDelays: "这次运行中的延迟由 zk-elect check 选定。",
   lateTimer: (sid) => `S${sid} 的定时器没有按时触发，就像服务器卡顿时那样。`,
-  rule: "先比 epoch，再比 zxid（最后一次写入），最后比 sid（myid），大的胜出。",
+  rules: {
+    plain: "先比 epoch，再比 zxid（最后一次写入），最后比 sid（myid），大的胜出。",
+    equalEpochs: "先比 epoch（这里都相同），再比 zxid，最后比 sid（myid），大的胜出。",
+    withEpochs: "先比 epoch，再比 zxid，最后比 sid（myid），大的胜出。",
+  },
+  waitsAfterCheck: (_, ms) => `得票过半后，服务器还会等 ${duration(ms)}，看有没有更优的选票。`,
   notServing: (isLog) =>
     isLog ? "(LEADING) 表示已经当选，但日志没有显示它对外服务。" : "(LEADING) 表示已经当选，但还没有对外服务。",
   unknownState: "“未知”表示从日志看不出这台服务器的状态。",
@@ -314,8 +327,6 @@ export const messages: ElectionTableMessages = {
   fromSnapshot: (zxid, sids, leader) =>
     `没有哪次写入的 zxid 是 ${zxid}：${servers(sids)} 加入时收到 S${leader} 的快照，zxid 由此而来。`,
   alsoFromSnapshot: (zxid, sids, leader) => `${servers(sids)} 加入时也收到 S${leader} 的快照，zxid ${zxid} 由此而来。`,
-  afterAnyWrite: (epoch, wins, isSame) =>
-    `如果参加投票的服务器都收到过 epoch ${epoch} 中的写入，它们的 zxid 就会相同，那时 S${wins} ${isSame ? "同样" : ""}会因 sid 更大而当选。`,
   deleted: ({ text, count }, sids) =>
     `${servers(sids)} 删除写入 ${text}：其他服务器都没有这${count > 1 ? "些" : "次"}写入，也从未向客户端确认过。`,
   copyDeleted: ({ text }, sids, keptBy) =>

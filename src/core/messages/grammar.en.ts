@@ -1,4 +1,4 @@
-import type { Support } from "../trace/cluster/quorum.ts";
+import type { ShownSupport, Support } from "../trace/cluster/quorum.ts";
 import { formatDuration, formatDurationSpan, formatSpan, type Span } from "./format-numbers.ts";
 import { formatServerRanges, joinList } from "./format-server-lists.ts";
 
@@ -54,8 +54,9 @@ export function explainUnknownQuorum(voters: number, guessed: NonNullable<Suppor
 }
 
 /** "3 of 5", "2 of 3 groups", or "3 votes" if the total is unknown. */
-export function formatSupport({ have, of, unit, guessed }: Support): string {
+export function formatSupport({ have, of, unit, guessed }: ShownSupport): string {
   if (guessed) return plural(have, "vote");
+  if (unit === "weight") return `weight ${have} of ${of}`;
   return unit === "votes" ? `${have} of ${of}` : `${have} of ${plural(of, "group")}`;
 }
 
@@ -64,13 +65,14 @@ export function formatNeededSupport(support: Support): string {
   return formatSupport({ ...support, have: support.need });
 }
 
-export function formatNeededGroups({ need, of: total }: Support): string {
+export function formatNeededGroups({ need, of: total }: ShownSupport): string {
   if (total === 1) return "the only server group";
   return need < total ? `any ${need} of the ${total} server groups` : "every server group";
 }
 
 /** The result follows "has" or "have". */
 export function formatTooFewGroups({ have, need, of: total }: Support): string {
+  if (total === 1) return "no more than half of the weight";
   if (have === 0) return "no majority in any server group";
   return `a majority in only ${have} of the ${total} server groups, and a quorum needs ${need}`;
 }

@@ -1,4 +1,4 @@
-import type { Support } from "../trace/cluster/quorum.ts";
+import type { ShownSupport, Support } from "../trace/cluster/quorum.ts";
 import { formatDuration, formatDurationSpan, type Span } from "./format-numbers.ts";
 import { formatServerRanges } from "./format-server-lists.ts";
 
@@ -20,19 +20,23 @@ export function explainUnknownQuorum(voters: number, guessed: NonNullable<Suppor
     : `日志提到 ${voters} 台服务器，但实际可能更多，所以无法确定需要多少票。`;
 }
 
-export function formatSupport({ have, of, unit, guessed }: Support): string {
+export function formatSupport({ have, of, unit, guessed }: ShownSupport): string {
   if (guessed) return `${have} 票`;
+  if (unit === "weight") return `权重 ${have}/${of}`;
+  if (unit === "groups" && of === 1) return have === 1 ? "过半的权重" : "不过半的权重";
   return unit === "votes" ? `${have}/${of}` : `${have}/${of} 组`;
 }
 
 /** "1/3 票" would read as a third of the votes. */
-export function formatShare({ have, of, unit, guessed }: Support): string {
+export function formatShare({ have, of, unit, guessed }: ShownSupport): string {
+  if (unit === "weight") return `总权重 ${of} 中的 ${have}`;
   const noun = unit === "votes" ? "票" : "组";
   return guessed ? `${have} 票` : `${of} ${noun}中的 ${have} ${noun}`;
 }
 
 /** Such as "在 3 票中只有 1 票". It follows its subject. */
 export function formatShortfall({ have, of, unit, guessed }: Support): string {
+  if (unit === "groups" && of === 1) return "权重不足";
   const noun = unit === "votes" ? "票" : "组";
   return guessed ? `只有 ${have} 票` : `在 ${of} ${noun}中只有 ${have} ${noun}`;
 }

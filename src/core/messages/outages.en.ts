@@ -8,10 +8,14 @@ function timeText(outages: readonly Outage[]): string {
   return times === 1 ? time : `${times} times, ${time} ${areAllEqual ? "each time" : "in total"}`;
 }
 
-function revivedText({ sids, endedByServers, ms, times, areAllEqual }: RevivedOutages): string {
+const couldNot = (hadReads: boolean) => `could not ${hadReads ? "write" : "read or write"}`;
+
+function revivedText(revived: RevivedOutages): string {
+  const { sids, endedByServers, ms, times, areAllEqual, hadReadsBefore, hadReadsAfter } = revived;
   const who = sids.length > 0 ? shortServers(sids) : "enough servers";
   const what = endedByServers ? "came back" : "reached each other again";
-  const after = ms === "0" ? "" : `, and for ${areAllEqual ? "" : "up to "}${ms} ms after that`;
+  const onlyWrites = hadReadsAfter && !hadReadsBefore ? `${couldNot(true)} ` : "";
+  const after = ms === "0" ? "" : `, and ${onlyWrites}for ${areAllEqual ? "" : "up to "}${ms} ms after that`;
   return `until ${who} ${what}${after}${times === 1 ? "" : ` (${times} times)`}`;
 }
 
@@ -19,9 +23,11 @@ function revivedText({ sids, endedByServers, ms, times, areAllEqual }: RevivedOu
 export const messages = {
   noService: (outages: readonly Outage[]) => {
     const { timed, revived } = splitOutages(outages);
-    const texts = [timed.length > 0 ? timeText(timed) : [], revived ? revivedText(revived) : []].flat();
-    const verbs = outages.some(({ hadReads }) => hadReads) ? "write" : "read or write";
-    return `clients could not ${verbs} ${texts.join(", and again ")}`;
+    const hadReads = timed.some((outage) => outage.hadReads);
+    if (!revived) return `clients ${couldNot(hadReads)} ${timeText(timed)}`;
+    if (timed.length === 0) return `clients ${couldNot(revived.hadReadsBefore)} ${revivedText(revived)}`;
+    const again = revived.hadReadsBefore === hadReads ? "again" : couldNot(revived.hadReadsBefore);
+    return `clients ${couldNot(hadReads)} ${timeText(timed)}, and ${again} ${revivedText(revived)}`;
   },
 };
 

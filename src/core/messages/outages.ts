@@ -14,6 +14,9 @@ export interface RevivedOutages {
   readonly ms: string;
   readonly times: number;
   readonly areAllEqual: boolean;
+  /** Whether clients could read in any of the outages: before that step, and after it. */
+  readonly hadReadsBefore: boolean;
+  readonly hadReadsAfter: boolean;
 }
 
 export function splitOutages(outages: readonly Outage[]) {
@@ -35,6 +38,8 @@ function summarizeRevivedOutages(outages: readonly Outage[]): RevivedOutages | u
     ms: formatThousands(Math.max(...all.map(({ ms }) => ms))),
     times: all.length,
     areAllEqual: all.every(({ ms }) => ms === first.ms),
+    hadReadsBefore: all.some(({ hadReadsBefore }) => hadReadsBefore),
+    hadReadsAfter: all.some(({ hadReadsAfter }) => hadReadsAfter),
   };
 }
 

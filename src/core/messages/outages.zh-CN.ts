@@ -11,14 +11,18 @@ function timeText(outages: readonly Outage[]): string {
     : `中断 ${times} 次，${areAllEqual ? "每次" : "共"}${padAfterChinese(time)}`;
 }
 
-/** `what` is what stopped: writing, or reading and writing. */
-function describeRevived(what: string, revived: RevivedOutages): string {
-  const { sids, endedByServers, endedByRestart, ms, times, areAllEqual } = revived;
+const whatStopped = (hadReads: boolean) => (hadReads ? "写入" : "读写");
+
+function describeRevived(revived: RevivedOutages): string {
+  const { sids, endedByServers, endedByRestart, ms, times, areAllEqual, hadReadsBefore, hadReadsAfter } = revived;
+  const what = whatStopped(hadReadsBefore);
   const who = sids.length > 0 ? `${servers(sids)} ` : "足够多的服务器";
   let event = "重新连通";
   if (endedByRestart) event = "重启";
   else if (endedByServers) event = "恢复运行";
   const delay = ms === "0" ? "" : `又过了${areAllEqual ? "" : "最多"} ${ms} ms`;
+  if (hadReadsAfter && !hadReadsBefore && delay !== "")
+    return `${who}${event}之前无法读写，之后${delay}，写入才恢复${times === 1 ? "" : `（共 ${times} 次）`}`;
   if (times === 1) return `${who}${event}后${delay}，${what}才恢复`;
   return `${what}中断 ${times} 次，每次都在${who}${event}后${delay === "" ? "" : `${delay} `}才恢复`;
 }
@@ -26,10 +30,10 @@ function describeRevived(what: string, revived: RevivedOutages): string {
 export const messages: OutageMessages = {
   noService: (outages) => {
     const { timed, revived } = splitOutages(outages);
-    const what = outages.some(({ hadReads }) => hadReads) ? "写入" : "读写";
+    const what = whatStopped(timed.some(({ hadReads }) => hadReads));
     const texts: string[] = [];
     if (timed.length > 0) texts.push(`${what}${timeText(timed)}`);
-    if (revived) texts.push(describeRevived(what, revived));
+    if (revived) texts.push(describeRevived(revived));
     return texts.join("；另外，");
   },
 };

@@ -14,9 +14,10 @@ export function describeWeights(servers: readonly TraceServer[]): string {
 /** Returns a sentence with a leading space, or "". `holder` is text such as "the running servers". */
 export function describeGroups(groups: readonly GroupSupport[] | undefined, holder: string): string {
   if (!groups?.length) return "";
+  const where = (group: number) => (groups.length > 1 ? ` in group ${group}` : "");
   const texts = groups.map(
     ({ group, have, need, of: total }) =>
-      `${have} of ${total} in group ${group} (${have >= need ? "a majority" : `${need} needed`})`,
+      `${have} of ${total}${where(group)} (${have >= need ? "a majority" : `${need} needed`})`,
   );
   return ` The voting weight of ${holder} is ${list(texts)}.`;
 }

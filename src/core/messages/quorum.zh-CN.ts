@@ -10,7 +10,8 @@ export function describeWeights(all: readonly TraceServer[]): string {
 
 export function describeGroups(groups: readonly GroupSupport[] | undefined): string {
   if (!groups) return "";
-  const texts = groups.map(({ group, have, need, of }) => `组 ${group} 的权重为 ${have}/${of}，需要 ${need}`);
+  const whose = (group: number) => (groups.length > 1 ? `组 ${group} 的` : "");
+  const texts = groups.map(({ group, have, need, of }) => `${whose(group)}权重为 ${have}/${of}，需要 ${need}`);
   return `（${texts.join("；")}）`;
 }
 
@@ -29,6 +30,7 @@ export function describeStuck({ sids, obstacle }: Stuck): string {
     case "side": {
       const { have, need, of } = obstacle.support;
       const who = `${obstacle.kind === "side" ? "所在一侧" : ""}正在运行的服务器`;
+      if (obstacle.groups?.length === 1) return `${stays}${who}权重不足${describeGroups(obstacle.groups)}。`;
       return obstacle.groups
         ? `${stays}${who}在 ${of} 组中只有 ${have} 组的权重过半，需要 ${need} 组${describeGroups(obstacle.groups)}。`
         : `${stays}${who}${formatShortfall(obstacle.support)}，需要 ${need} 票。`;

@@ -1,7 +1,7 @@
-import type { Support } from "../trace/cluster/quorum.ts";
+import type { ShownSupport } from "../trace/cluster/quorum.ts";
 import type { Vote } from "../trace/format/events.ts";
 
-export interface CandidateCount extends Support {
+export interface CandidateCount extends ShownSupport {
   readonly vote: Pick<Vote, "leader">;
   readonly sids: readonly number[];
   readonly isEnough: boolean;
@@ -29,5 +29,6 @@ export function selectCounts(counts: readonly CandidateCount[]): ListedCounts {
 }
 
 export function isOneVoteEach(counts: readonly CandidateCount[]): boolean {
-  return counts.length > 1 && counts.every(({ sids, isEnough }) => sids.length === 1 && !isEnough);
+  const isOne = ({ sids, unit, have }: CandidateCount) => sids.length === 1 && (unit === "groups" || have === 1);
+  return counts.length > 1 && counts.every((count) => isOne(count) && !count.isEnough);
 }

@@ -4,11 +4,11 @@ import type { Section } from "../rounds/round-log.ts";
 import { rangeOf, toValidRanges } from "../rounds/zxid-set.ts";
 import type { Vote } from "../trace/format/events.ts";
 import type { ZooKeeperView } from "../trace/trace-view.ts";
-import { counterOf, epochOf, shortZxid } from "../zxid.ts";
+import { counterOf, epochOf, pairZxid } from "../zxid.ts";
 import type { VoteText } from "./votes.en.ts";
 
 interface Notation {
-  /** True if zxids are written as epoch:counter, such as `1:8`. One without an epoch stays `8`. */
+  /** True if zxids are written as epoch:counter, such as `1:8` and `0:3`. Only `0`, no data, stays bare. */
   readonly split: boolean;
   /** True if votes are written with their peerEpoch, as in `(2, 8, e1)`. */
   readonly withEpoch: boolean;
@@ -17,7 +17,10 @@ interface Notation {
 /**
  * The election table shortens `1:8` to `8`, unless the counters alone suggest the wrong order, as with `1:8` and `2:1`.
  */
-export type ElectionTableNotation = Notation;
+export interface ElectionTableNotation extends Notation {
+  /** True if the epochs stand in rows of their own, and not in the votes. */
+  readonly hasEpochRows?: boolean;
+}
 
 export interface Wording {
   readonly messages: ElectionTableMessages;
@@ -25,7 +28,7 @@ export interface Wording {
 }
 
 export function formatRoundZxid(zxid: bigint, { split }: Pick<Notation, "split">): string {
-  return split ? shortZxid(zxid) : String(zxid);
+  return split && zxid > 0n ? pairZxid(zxid) : String(zxid);
 }
 
 export function formatElectionTableZxid(zxid: bigint, notation: ElectionTableNotation): string {
@@ -60,13 +63,14 @@ function formatVote({ leader, peerEpoch }: Vote, zxid: string, { withEpoch }: No
   return `(${leader}, ${zxid}${withEpoch ? `, e${peerEpoch}` : ""})`;
 }
 
-/** `rows` has the votes in each row of the table. */
+/** `rows` has the votes in each row of the table. `others` are the zxids that it shows outside of votes. */
 export function chooseElectionTableNotation(
   view: ZooKeeperView,
   rows: readonly (readonly Vote[])[],
+  others: readonly bigint[] = [],
 ): ElectionTableNotation {
   return {
-    split: needsEpochs([...rows.flat().map(({ zxid }) => zxid), ...writesIn(view)]),
+    split: needsEpochs([...rows.flat().map(({ zxid }) => zxid), ...others, ...writesIn(view)]),
     withEpoch: rows.some((votes) => new Set(votes.map(({ peerEpoch }) => peerEpoch)).size > 1),
   };
 }
@@ -90,9 +94,7 @@ export function describeZxidKey(zxids: readonly bigint[], { messages, notation }
   const epoch = epochOf(highest);
   const counter = counterOf(highest);
   if (epoch === 0) return [];
-  if (!notation.split) return [messages.omittedEpoch(epoch, counter)];
-  const hasPlain = zxids.some((zxid) => zxid > 0n && epochOf(zxid) === 0);
-  return [messages.split(epoch, counter), ...(hasPlain ? [messages.plainZxid] : [])];
+  return [notation.split ? messages.split(epoch, counter) : messages.omittedEpoch(epoch, counter)];
 }
 
 /** For example, 2:1 is newer than 1:8, but 1 is less than 8. */

@@ -1,6 +1,6 @@
 /** Votes and vote counts in sentences. Tables use the shorter notation `(2, 8)`. */
 import { formatSupport, list, plural } from "../messages/grammar.en.ts";
-import type { Support } from "../trace/cluster/quorum.ts";
+import type { ShownSupport, Support } from "../trace/cluster/quorum.ts";
 
 export interface VoteText {
   /** Null for an observer's empty vote. */
@@ -31,8 +31,9 @@ export function formatLabelledPairs(votes: readonly VoteText[]): string {
 }
 
 /** "3 of 5", "3 votes", or "a majority in 2 of 3 server groups" */
-export function supportText(support: Support): string {
+export function supportText(support: ShownSupport): string {
   const { have, of: total, unit } = support;
+  if (unit === "groups" && total === 1) return `${have === 1 ? "" : "no "}more than half of the weight`;
   return unit === "groups" ? `a majority in ${have} of ${plural(total, "server group")}` : formatSupport(support);
 }
 

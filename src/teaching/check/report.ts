@@ -11,7 +11,7 @@ import { TraceView } from "../../core/trace/trace-view.ts";
 import { describeExampleVote } from "../../core/views/election-table/header.ts";
 import { renderElectionTable } from "../../core/views/election-table/render.ts";
 import type { ElectionTableOptions } from "../../core/views/election-table/select-steps.ts";
-import { chooseSlideNotation } from "../../core/views/election-table/slide.ts";
+import { chooseTableNotation } from "../../core/views/election-table/table-notation.ts";
 import type { CheckResult, Counterexample } from "./check-election.ts";
 import * as en from "./messages.en.ts";
 import * as zhCN from "./messages.zh-CN.ts";
@@ -115,7 +115,7 @@ function renderViolations({ violations, walks }: CheckResult, style: Style, isMa
   const messages = checkMessagesOf(language);
   const tableMessages = electionTableMessagesOf(language);
   const view = viewUntilViolation(last);
-  const notation = chooseSlideNotation(view, view);
+  const notation = chooseTableNotation(view);
   // The search has no clock, so a time in a row's label would be arbitrary.
   const untimedMessages = { ...tableMessages, votesAfter: () => messages.later };
   const options = { messages: untimedMessages, signs: symbolsFor(style.ascii), title: undefined, full: true, notation };

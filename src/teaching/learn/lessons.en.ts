@@ -86,11 +86,11 @@ export const messages: LessonMessages = {
     epoch: {
       title: "epoch versus election epoch",
       lines: [
-        "Each new leader starts a higher epoch. The table shows epochs as e1 and e2.",
+        "Each new leader starts a higher epoch. The table shows it in the row epoch.",
         "Votes are compared by epoch first, because a later leader's writes are newer.",
         "Only if the epochs are equal does the zxid decide, and then the server id.",
         "The election epoch (n.round) only counts elections. Servers join the newest one.",
-        "Here S3 restarts. Only S3 has the write with zxid 9, but S3 missed epoch 2 (e2):",
+        "Here S3 restarts. Only S3 has the write with zxid 9, but S3 missed epoch 2:",
       ],
     },
     wait: {

@@ -64,10 +64,10 @@ export const messages: LessonMessages = {
       title: "epoch 与选举轮次的区别",
       lines: [
         "每个新 Leader 开始一个新的 epoch，它的写入比以前的都新。",
-        "所以选票先比较 epoch（e1、e2），再比较 zxid，最后比较 ID。",
+        "所以选票先比较 epoch（见表中的 epoch 一行），再比较 zxid，最后比较 ID。",
         "选举轮次（日志里的 n.round）是另一个数：每开始一次选举就加 1。",
         "服务器会加入最新的轮次。轮次不决定谁胜出，也不是表中的“第 2 轮交换”。",
-        "这里 S3 恢复时，只有它有写入 9，但它错过了 epoch 2（e2）：",
+        "这里 S3 恢复时，只有它有写入 9，但它错过了 epoch 2：",
       ],
     },
     wait: {

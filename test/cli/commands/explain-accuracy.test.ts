@@ -213,7 +213,7 @@ epoch: 1
 steps: [{ start: [1, 2] }, { fail: [1] }, { wipe: [1] }, { fail: [2] }, { start: [3] }, { restart: [1] }]
 `;
     expect(await runAndJoinLines(["simulate", "my.yaml"], scenario)).toContain(
-      "Write 8 is lost, though clients were told",
+      "Write 0:8 is lost, though clients were told",
     );
     expect(await card("can I lose data")).toContain(
       "a server with an empty disk may vote for a server that lacks the write",

@@ -34,7 +34,7 @@ test("a single wiped server gets all its data back", async () => {
   const text = JSON.stringify({ servers, leader: 3, steps: [{ fail: [1] }, { wipe: [1] }, { restart: [1] }] });
   const { out } = await run(["simulate", "c.json"], { files: { "c.json": text } });
   expect(out).not.toContain("lost");
-  expect(out.replace(/\s+/g, " ")).toContain("S1 joins S3 FOLLOWING FOLLOWING LEADING last zxid 8 8 8");
+  expect(out.replace(/\s+/g, " ")).toContain("S1 joins S3 FOLLOWING FOLLOWING LEADING zxid 8 8 8");
 });
 
 test("wipe erases the log in protocols that keep one, and other protocols ignore it", async () => {

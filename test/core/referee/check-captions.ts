@@ -85,10 +85,11 @@ export function checkCaptionClaim(statement: CaptionStatement, raw: RawTrace, li
     }
     case "majority": {
       const { sids, vote, support } = statement;
+      const { have, of } = raw.countShown(sids, line);
+      const isCounted = support.guessed !== undefined || (support.have === have && support.of === of);
       return {
         "they hold this vote": sids.every((sid) => isLooking(sid) && isSameVote(raw.voteAt(sid, line), vote)),
-        "they are a quorum":
-          isCountTrue(support, sids, line, raw) && (support.have >= support.need || support.guessed !== undefined),
+        "they are a quorum": isCounted && (support.have >= support.need || support.guessed !== undefined),
       };
     }
     case "waited": {

@@ -389,7 +389,7 @@ export function checkStatement(trace: RawTrace, statement: FooterStatement): str
       case "tried-first":
         return Object.values(checkWrongTurn(statement, statement.events[0] ?? 1, read(trace))).every(Boolean);
       case "stuck":
-        return Object.values(checkStuck(statement, trace.events.length + 1, read(trace))).every(Boolean);
+        return Object.values(checkStuck(statement, statement.events[0] ?? 1, read(trace))).every(Boolean);
       case "repeats":
         return cited.some(({ event }) => event?.type === "settled" && event.repeats === statement.ms);
       case "no-service":

@@ -14,18 +14,19 @@ export function checkStepOutcomes(raw: RawTrace, rows: readonly ElectionTableRow
     const conditions = {
       ...checkLeader(raw, step, end, own),
       ...checkRefusal(raw, step, end, own),
-      ...checkLastZxids(raw, step, end, own),
+      ...checkZxids(raw, step, end, own),
     };
     return Object.entries(conditions).flatMap(([text, holds]) => (holds ? [] : [`step ${at + 1}, expected: ${text}`]));
   });
   return [...faults, ...checkRounds(rows)];
 }
 
-function rowsOfStep(rows: readonly ElectionTableRow[], number: number, count: number): readonly ElectionTableRow[] {
+function rowsOfStep(all: readonly ElectionTableRow[], number: number, count: number): readonly ElectionTableRow[] {
+  const rows = all.filter(({ onlyShort }) => !onlyShort);
   const first = rows.findIndex((row) => (count === 1 ? !row.isInitialState : row.label.startsWith(`${number}. `)));
   if (first < 0) return [];
   const next = rows.findIndex((row, at) => at > first && !row.isIndented);
-  return rows.slice(first, next < 0 ? undefined : next).filter(({ onlyShort }) => !onlyShort);
+  return rows.slice(first, next < 0 ? undefined : next);
 }
 
 function checkLeader(
@@ -43,8 +44,8 @@ function checkLeader(
     raw.header.cluster.leader != null || raw.all("state").some(({ to, line }) => to === "LEADING" && line <= end);
   const isColdStart = !hadLeader && ("start" in step.action || "failed" in step.action) && end < raw.lastLine - 1;
   const running = raw.sids.filter((sid) => raw.stateAt(sid, end) !== "DOWN" && !raw.isPausedAt(sid, end));
-  const { have, of } = raw.count(running, end);
-  const [, numbers] = /running \((.*)\)/.exec(label) ?? [];
+  const { have, of } = raw.countShown(running, end);
+  const [, numbers] = /running \((?:weight )?(.*)\)/.exec(label) ?? [];
   const split = raw
     .all("step")
     .findLast(({ line, action }) => line <= end && ("partition" in action || "heal" in action));
@@ -74,36 +75,39 @@ function checkRefusal(
   return { "exactly the writes without a proposal are refused": row?.label.includes("refused") === isRefused };
 }
 
-function checkLastZxids(
-  raw: RawTrace,
-  step: Numbered<"step">,
-  end: number,
-  rows: readonly ElectionTableRow[],
-): Conditions {
-  const cells = rows.find(({ label }) => label === "last zxid")?.cells;
-  if (!cells) return { "a wipe has a row of zxids": !("wipe" in step.action) };
+/** The row that ends a step has the zxid that each server next votes with, unless its data changes before that. */
+function checkZxids(raw: RawTrace, step: Numbered<"step">, end: number, rows: readonly ElectionTableRow[]): Conditions {
+  const last = rows.findLast(({ label }) => !label.startsWith("no leader") && label !== "epoch");
+  if (last?.label !== "zxid") return { "a wipe has a row of zxids": !("wipe" in step.action) };
   const isShown = (sid: number, column: number) => {
-    const zxid = findLastWrite(raw, sid, end);
-    const [counter, epoch] = (cells[column]?.text ?? "").split(":").reverse().map(BigInt);
-    return counter === (zxid & 0xffff_ffffn) && (epoch === undefined || epoch === zxid >> 32n);
+    const [counter, epoch] = (last.cells[column]?.text ?? "").split(":").reverse().map(BigInt);
+    const fits = (zxid: bigint) => counter === (zxid & 0xffff_ffffn) && (epoch === undefined || epoch === zxid >> 32n);
+    return findPossibleZxids(raw, sid, end).some(fits);
   };
-  return { "each last zxid is that of the trace": raw.sids.every(isShown) };
+  return { "each zxid is that of the trace": raw.sids.every(isShown) };
 }
 
-function findLastWrite(raw: RawTrace, sid: number, end: number): bigint {
-  const isEpochStart = (zxid: bigint) => zxid > 0n && (zxid & 0xffff_ffffn) === 0n;
-  for (const event of raw.events.filter(({ line }) => line <= end).reverse()) {
-    if (event.type === "step" && (event.action["wipe"] as number[] | undefined)?.includes(sid)) return 0n;
-    if (!("sid" in event) || event.sid !== sid) continue;
-    if (event.type === "propose" || event.type === "logged") return event.zxid;
-    // A crash can lose what was not on the disk yet. The server's next vote shows what is left.
-    if (event.type === "vote" && event.by === "initial" && event.vote.leader === sid && !isEpochStart(event.vote.zxid))
-      return event.vote.zxid;
-    if (event.type !== "phase" || event.phase !== "synchronization") continue;
-    const { leader, zxid } = event.detail;
-    if (leader !== sid && zxid !== undefined) return isEpochStart(zxid) ? findLastWrite(raw, leader, event.line) : zxid;
-  }
-  return raw.header.cluster.servers.find((one) => one.sid === sid)?.zxid ?? 0n;
+/** One zxid, unless the server has crashed and does not vote again. It then has any zxid that it ever had. */
+function findPossibleZxids(raw: RawTrace, sid: number, end: number): bigint[] {
+  const given = raw.header.cluster.servers.find((one) => one.sid === sid)?.zxid ?? 0n;
+  const values = raw.events.flatMap((event) => {
+    const zxid = readZxid(event, sid);
+    return zxid === undefined ? [] : [{ zxid, line: event.line, type: event.type }];
+  });
+  const past = values.filter(({ line }) => line <= end);
+  const next = values.find(({ line }) => line > end);
+  const crash = raw.last("state", sid, end);
+  const last = past.at(-1);
+  if (!last || crash?.to !== "DOWN" || crash.line < last.line || last.type === "step") return [last?.zxid ?? given];
+  return next?.type === "vote" ? [next.zxid] : [given, ...past.map(({ zxid }) => zxid)];
+}
+
+function readZxid(event: RawTrace["events"][number], sid: number): bigint | undefined {
+  if (event.type === "step") return (event.action["wipe"] as number[] | undefined)?.includes(sid) ? 0n : undefined;
+  if (!("sid" in event) || event.sid !== sid) return undefined;
+  if (event.type === "propose" || event.type === "logged") return event.zxid;
+  if (event.type === "vote") return event.by === "initial" && event.vote.leader === sid ? event.vote.zxid : undefined;
+  return event.type === "phase" ? event.detail.zxid : undefined;
 }
 
 function checkRounds(rows: readonly ElectionTableRow[]): string[] {

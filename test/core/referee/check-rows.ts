@@ -1,5 +1,6 @@
 /** Checks the labels and the votes column of an election table against the raw events. */
 import type { ElectionTableRow } from "../../../src/core/render/election-table/table.ts";
+import { readServers } from "./printed-table.ts";
 import { isSameVote, type RawTrace } from "./raw-trace.ts";
 
 const lineOf = (row: ElectionTableRow | undefined) => row?.cells[0]?.line ?? 1;
@@ -32,6 +33,7 @@ export function checkCount(
   const { count, cells } = row;
   if (count === undefined || raw.all("members").length > 0) return [];
   const line = lineOf(row);
+  if (row.label.endsWith("is elected")) return checkVoters(raw, row, count);
   const split = raw
     .all("step")
     .findLast((one) => one.line <= line && ("partition" in one.action || "heal" in one.action));
@@ -50,7 +52,7 @@ export function checkCount(
   }
   if (count === "1 each")
     return [...supporters.values()].every(({ length }) => length === 1) ? [] : ["a candidate has more than one vote"];
-  const amountOf = (candidate: number) => raw.count(supporters.get(candidate) ?? [], line).have;
+  const amountOf = (candidate: number) => raw.countShown(supporters.get(candidate) ?? [], line).have;
   const shown = [...count.matchAll(/S(\d+): (\d+)(?: groups?)?( ✔)?/g)];
   const [, others] = /rest (\d+)/.exec(count) ?? [];
   const rest = [...supporters.keys()].filter((candidate) => !shown.some(([, sid]) => Number(sid) === candidate));
@@ -66,6 +68,13 @@ export function checkCount(
   return conditions.every(Boolean)
     ? []
     : [`the count ${count} does not fit ${cells.map(({ text }) => text).join(" ")}`];
+}
+
+/** Such as "S1 S4 S5 ✔": the servers whose votes the leader counted. */
+function checkVoters(raw: RawTrace, row: ElectionTableRow, count: string): string[] {
+  const [leader = 0] = readServers(row.label);
+  const counted = raw.last("decide", leader, lineOf(row))?.supporters;
+  return String(readServers(count)) === String(counted) ? [] : [`S${leader} counted ${counted}, and not ${count}`];
 }
 
 /** A quorum of votes has a check mark, unless the network may keep the voters apart or the quorum's size is a guess. */

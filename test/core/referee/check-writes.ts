@@ -41,17 +41,6 @@ export function checkWrite(statement: WriteStatement, raw: RawTrace): Conditions
           }),
       };
     }
-    case "after-any-write": {
-      const { epoch, leader, wins } = statement;
-      const [decision] = raw.on("decide", events);
-      const voters = raw.votersAt(line);
-      return {
-        "it won with the start of this epoch": decision?.sid === leader && decision.vote.zxid === BigInt(epoch) << 32n,
-        "the other winner could have won":
-          voters.includes(wins) && raw.stateAt(wins, line) !== "DOWN" && !raw.isPausedAt(wins, line),
-        "no supporter has a higher sid": !decision?.supporters.some((sid) => sid > wins && voters.includes(sid)),
-      };
-    }
     case "stays-in-tree":
     case "comes-back":
       return {

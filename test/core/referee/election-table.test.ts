@@ -113,7 +113,7 @@ describe("the referee detects a fault injected into a correct election table", a
     ["a step without a leader that does not say so", outage, replaceLabels("no leader:", ""), /whether there is/],
     ["a wrong number of running voters", outage, replaceLabels("1 of 3", "0 of 3"), /voters are counted/],
     ["a refused write that looks accepted", outage, replaceLabels(" are refused", ""), /without a proposal/],
-    ["a wiped server that keeps its zxid", outage, replaceCells("0", "1"), /each last zxid/],
+    ["a wiped server that keeps its zxid", outage, replaceCells("0", "1"), /each zxid/],
     ["a round that is skipped", outage, replaceLabels("round 2", "round 3"), /round 3 follows round 1/],
     ["a server whose log starts later shown as off", lateLog, replaceCells("unknown", "off"), /not off/],
     [

@@ -156,7 +156,7 @@ test("merged vote changes are given a range of time, and the referee rejects the
 });
 
 test("a note on writes is printed at its own step, and the referee rejects the last step", async () => {
-  const lines = await simulate("--servers 5 --zxid 8,8,8,7,7 --leader 3 --fail 3,5 --fail 2");
+  const lines = await simulate("--servers 5 --zxid 8,8,8,7,7 --leader 3 --fail 3,5 --restart 3");
   const text = "S4 lacked the write with zxid 8 and got it from S2.";
   // In the explanation, under the table and on the page.
   expect(explainLines(lines).printed.filter((one) => one.text === text)).toEqual([

@@ -163,6 +163,15 @@ export class RawTrace {
     return { have: [...margins.values()].filter((margin) => margin > 0).length, of: margins.size };
   }
 
+  /** Like `count`, but with only one group it adds up the weights. */
+  countShown(sids: readonly number[], line: number): { readonly have: number; readonly of: number } {
+    const voters = this.votersAt(line);
+    const grouped = this.header.cluster.servers.filter(({ sid, group }) => group !== undefined && voters.includes(sid));
+    if (new Set(grouped.map(({ group }) => group)).size !== 1) return this.count(sids, line);
+    const weigh = (some: typeof grouped) => some.reduce((sum, { weight = 1 }) => sum + weight, 0);
+    return { have: weigh(grouped.filter(({ sid }) => sids.includes(sid))), of: weigh(grouped) };
+  }
+
   isQuorum(sids: readonly number[], line: number): boolean {
     const { have, of } = this.count(sids, line);
     return have * 2 > of;

@@ -115,7 +115,7 @@ const obstacles: Record<Obstacle["kind"], readonly [run: Run, text: string, wron
   ],
   "too-few": [
     led(weighted(7, 1, 1), 3, { fail: [1] }),
-    "The voting weight of these servers is 2 of 9 in group 1 (5 needed).",
+    "The voting weight of these servers is 2 of 9 (5 needed).",
     "side",
   ],
   side: [

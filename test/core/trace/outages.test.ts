@@ -84,11 +84,12 @@ describe("outages", () => {
   test("an outage that a step ends is measured from that step, whose real time is unknown", async () => {
     const revivals = async (steps: readonly object[]) => (await trackerOf(steps)).outages.map(({ revival }) => revival);
     const restart = { restart: [3] };
-    expect(await revivals([{ fail: [3, 4, 5] }, restart])).toEqual([{ action: restart, ms: 208 }]);
+    const reads = { hadReadsBefore: false, hadReadsAfter: false };
+    expect(await revivals([{ fail: [3, 4, 5] }, restart])).toEqual([{ action: restart, ms: 208, ...reads }]);
     // Restart all servers at once, one with a wiped disk. Nothing happens while they are down, so no time passes.
     const all = { restart: [1, 2, 3, 4, 5] };
     const steps = [{ fail: [1, 2, 3, 4, 5] }, { wipe: [2] }, all];
-    expect(await revivals(steps)).toEqual([{ action: all, ms: 207 }]);
+    expect(await revivals(steps)).toEqual([{ action: all, ms: 207, ...reads }]);
     // If the scenario states how long the servers stay down, the outage includes that whole time.
     expect(await revivals([{ fail: [3, 4, 5] }, { wait: 3000 }, restart])).toEqual([undefined]);
     expect(await revivals([{ fail: [3, 4, 5], for: 3000 }, restart])).toEqual([undefined]);

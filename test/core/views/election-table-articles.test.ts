@@ -80,8 +80,9 @@ const examples: readonly Example[] = [
     flags: "--zxid 1:900,2:1,1:950",
     rows: `
       S1, S2 and S3 start | ?              | ?            | ?              |
-      round 1             | (1, 1:900, e1) | (2, 2:1, e2) | (3, 1:950, e1) | 1 each
-      round 2             | *(2, 2:1, e2)  | (2, 2:1, e2) | *(2, 2:1, e2)  | S2: 3 ✔
+      epoch               | 1              | 2            | 1              |
+      round 1             | (1, 1:900)     | (2, 2:1)     | (3, 1:950)     | 1 each
+      round 2             | *(2, 2:1)      | (2, 2:1)     | *(2, 2:1)      | S2: 3 ✔
       S2 is elected       | F              | L            | F              |`,
   },
   {
@@ -93,8 +94,7 @@ const examples: readonly Example[] = [
       round 2       | *(4, 8) | *(4, 8) | *(4, 8) | (4, 8) | off    | S4: 4 ✔
       S4 is elected | F       | F       | F       | L      | off    |
       2. S5 starts  | F       | F       | F       | L      | (5, 9) | S4: 4, S5: 1
-      S5 joins S4   | F       | F       | F       | L      | F      |
-      last zxid     | 8       | 8       | 8       | 8      | 8      |`,
+      S5 joins S4   | F       | F       | F       | L      | F      |`,
   },
   {
     name: "no-quorum",

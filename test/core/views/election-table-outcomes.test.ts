@@ -63,14 +63,14 @@ test.each([
 
 test("a shortened table keeps the line of a step without a leader", async () => {
   const rows = await printRows(`${outage} --fail 1 --restart 1 --fail 3 --restart 2,3 --fail 3`);
-  expect(rows).toContain("4. S1 is back: S3 wins FOLLOWING down LEADING");
-  expect(rows.filter((row) => row.startsWith("no leader"))).toHaveLength(3);
+  expect(rows).toContain("6. S1 is back: S3 wins FOLLOWING down LEADING");
+  expect(rows.filter((row) => row.startsWith("no leader"))).toHaveLength(2);
 });
 
 test("a wipe ends with the zxids, and the wiped server has 0 until it gets data", async () => {
   const rows = await printRows("--servers 3 --leader 3 --zxid 1:3 --fail 1 --wipe 1 --write 2 --restart 1");
-  const zxids = rows.filter((row) => row.startsWith("last zxid"));
-  expect(zxids).toEqual(["last zxid 0 3 3", "last zxid 0 5 5", "last zxid 5 5 5"]);
+  const zxids = rows.filter((row) => row.startsWith("zxid"));
+  expect(zxids).toEqual(["zxid 0 3 3", "zxid 0 5 5", "zxid 5 5 5"]);
 });
 
 test("a note does not repeat the row of zxids", async () => {
@@ -80,14 +80,14 @@ test("a note does not repeat the row of zxids", async () => {
 
 test("voting that cannot win takes one row, except with --full or --step", async () => {
   const rows = await printRows(healed);
-  expect(rows).toContain("1.8 s later (2,1) (2,1) FOLLOWING FOLLOWING LEADING");
+  expect(rows).toContain("1.8 s later (2,0:1) (2,0:1) FOLLOWING FOLLOWING LEADING S2: 2");
   expect(rows.filter((row) => row.startsWith("round 2"))).toHaveLength(1);
   for (const flag of ["--full", "--step 2"])
     expect((await printRows(`${healed} ${flag}`)).filter((row) => row.startsWith("round 2"))).toHaveLength(2);
 });
 
 test("a leader that no voter can reach is not counted", async () => {
-  expect(await printRows(healed)).toContain("round 2 FOLLOWING LEADING *(5,1) *(5,1) (5,1) S5: 3 ✔");
+  expect(await printRows(healed)).toContain("round 2 FOLLOWING LEADING *(5,0:1) *(5,0:1) (5,0:1) S5: 3 ✔");
 });
 
 test("no round number jumps", async () => {
@@ -130,7 +130,7 @@ test.each([
 
 test("a slide with room for the zxids shows them, and still marks the leader at the end", async () => {
   const slide = await print("simulate --servers 3 --leader 3 --fail 1 --wipe 1 --write 2 -f svg");
-  expect(slide.match(/>last zxid</g)).toHaveLength(2);
+  expect(slide.match(/>zxid</g)).toHaveLength(2);
   expect(slide).toContain("Solid blue: the leader at the end.");
 });
 

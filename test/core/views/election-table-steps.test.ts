@@ -28,14 +28,13 @@ test("a returning server takes two rows, and the leader and its follower count f
 });
 
 test("--full shows the old vote that a returning server adopts, and counts it for the leader", async () => {
-  expect(await printRows(`${returning} --full`)).toContain("next round, election 2 FOLLOWING LEADING *(2, 3) S2: 3");
+  expect(await printRows(`${returning} --full`)).toContain("next round, election 2 FOLLOWING LEADING *(2, 0:3) S2: 3");
 });
 
 test("each note stands under the number of its step", async () => {
   const notes = inOneLine(await print("simulate --servers 3 --start 1,2,3 --fail 2 --restart 2")).split(/Step (?=\d)/);
   expect(notes.slice(1)).toEqual([
     expect.stringMatching(/^2 \* S1 changed its vote to S2/),
-    expect.stringMatching(/^3 S3 got zxid 1:0 from a snapshot/),
     expect.stringMatching(/^4 \* S1 changed its vote to S3.* Clients could not read or write for 207 ms/),
     expect.stringMatching(/^5 Why does S2 not lead again/),
   ]);

@@ -104,18 +104,15 @@ test("the legend uses the winner's vote, and the election table explains why a b
     " ",
   );
   expect(weights).toContain("(2, 0) is a vote for S2");
-  expect(weights).toContain("2 voting servers in 1 group (S1 S2).");
+  expect(weights).toContain("2 voting servers, so 2 votes are needed.");
   expect(weights).toContain("S3 has weight 0, so it cannot lead and its vote does not count.");
   expect(weights).toContain("Why not S3, whose sid is higher? Its weight is 0");
 });
 
-test("if nothing was written, no write is called newer, and the output says which server would win after a write", async () => {
+test("if nothing was written, no write is called newer", async () => {
   for (const command of ["simulate", "explain"]) {
     const text = (await runCommand(`${command} --servers 5 --start 5,4,3,2,1 --fail 5`)).replace(/\s+/g, " ");
     expect(text).not.toMatch(/newest|: newer|newer (write|data)/);
-    expect(text).toContain(
-      "S4 would win instead if all voters had received a write in epoch 1. Their zxids would then be equal, so the highest server id would decide.",
-    );
   }
 });
 
@@ -126,8 +123,10 @@ test("a scenario with a leader and no steps shows the leader, and suggests how t
 });
 
 test("the election table shows the deciding epochs even if its columns are narrow", async () => {
-  expect(await runCommand("simulate --servers 5 --zxid 8,8,8,7,7 --epoch 1,1,1,2,2")).toContain("(5,7,e2)");
-  const short = await runCommand("simulate --servers 7 --zxid 8,8,8,7,7,7,7 --epoch 1,1,1,2,2,2,2");
+  expect(await runCommand("simulate --servers 5 --zxid 8,8,8,7,7 --epoch 1,1,1,2,2")).toMatch(/epoch +1 +1 +1 +2 +2\n/);
+  const short = await runCommand(
+    "simulate --servers 7 --zxid 8000,8000,8000,7000,7000,7000,7000 --epoch 1,1,1,2,2,2,2",
+  );
   expect(short).toMatch(/epoch +1 +1 +1 +2 +2 +2 +2\n/);
   expect(short).toContain('"S7" means a vote for S7');
 });
@@ -142,7 +141,7 @@ test.each([7, 8, 9])("%i servers that start one by one fit in one election table
 test("no leader is said to have served in epoch 0", async () => {
   const led = "simulate --servers 5 --leader 3 --zxid 8 --fail 3";
   const text = await runCommand(`${led} --write 2`);
-  expect(text.replaceAll("\n", " ")).toContain("A zxid without a colon is older.");
+  expect(text.replaceAll("\n", " ")).toContain("0:8 is the given 8.");
   expect(text).not.toContain("epoch 0");
   expect(await runCommand(`${led} --write 2 --lang zh`)).not.toContain("epoch 0");
   expect(await runCommand(`${led} --phases`)).toContain(

@@ -34,7 +34,7 @@ test("with groups, the short, the brief and the full explanation name the same v
 });
 
 test.each([...views, "simulate --phases", "simulate --step 1"])("%s keeps a zxid that was typed as 8", async (view) => {
-  const text = await print(`${view} --servers 3 --leader 3 --zxid 8 --epoch 1 --fail 3 --write 1`);
+  const text = await print(`${view} --servers 3 --leader 3 --zxid 8 --epoch 1 --fail 3`);
   expect(text).toContain("(2, 8)");
   expect(text).not.toContain("0:8");
 });

@@ -14,13 +14,13 @@ test.each([
     "a server lacks two writes of a new epoch",
     `${restarted} --write 2 --restart 3`,
     "S3 lacked the writes with zxids 1:1 and 1:2 and got them",
-    "last zxid 1:2 1:2 1:2",
+    "zxid 1:2 1:2 1:2",
   ],
   [
     "the new epoch has more writes than the old one",
     `${restarted} --write 7 --restart 3`,
     "S3 lacked the writes with zxids 1:1 to 1:7 and got them",
-    "last zxid 1:7 1:7 1:7",
+    "zxid 1:7 1:7 1:7",
   ],
   ["a server deletes writes", "deposed-leader-late", "S3 deletes writes 1:9 and 1:10", undefined],
   [

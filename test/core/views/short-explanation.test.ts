@@ -156,6 +156,8 @@ test("a server that joins a leader is not said to have a better vote", async () 
 test("an outage has a total, and no election is named by its number", async () => {
   const steps = [{ write: 2 }, { pause: [4] }, { fail: [3] }, { resume: [4] }];
   const text = await explainScenario({ servers: 4, leader: 4, steps });
-  expect(text).toMatch(/Clients could not write until S4 came back, and for [\d,]+ ms after that\./);
+  expect(text).toMatch(
+    /Clients could not read or write until S4 came back, and could not write for [\d,]+ ms after that\./,
+  );
   expect(text).not.toMatch(/ms voting|election \d/);
 });

@@ -134,8 +134,6 @@ export type WriteClaim =
     }
   /** A new leader has every write that a quorum had. */
   | { readonly kind: "kept" }
-  /** `leader` won with the zxid that starts `epoch`. After one write in that epoch, `wins` would have won. */
-  | { readonly kind: "after-any-write"; readonly epoch: number; readonly leader: number; readonly wins: number }
   /** Writes stay in memory after a TRUNC (ZOOKEEPER-1549), or come back with the snapshot of such a leader. */
   | ({ readonly kind: "stays-in-tree" | "comes-back"; readonly leader: number } & WritesOn)
   | ({ readonly kind: "caught-up"; readonly leader: number; readonly isSnapshot: boolean } & WritesOn)

@@ -10,11 +10,9 @@ import type { Occurrence } from "../../trace/leaderships.ts";
 import { groupBy, sidsOf, sortUnique } from "../../trace/lists.ts";
 import { parseStep } from "../../trace/parse-step.ts";
 import type { ZooKeeperView } from "../../trace/trace-view.ts";
-import { epochOf, isEpochStart } from "../../zxid.ts";
 import { countLostWrites, mayBeAcknowledged } from "../lost-writes.ts";
 import { type TransactionReport, TransactionTracker } from "../transaction-tracker.ts";
 import type { Fate } from "../write-facts.ts";
-import { findLastWonElection } from "./how-elected.ts";
 import { type FateClaim, place, stepAt, type WriteStatement } from "./statements.ts";
 
 type Sync = Occurrence<PhaseEvent>;
@@ -46,7 +44,6 @@ export function findWriteStatements(timeline: Timeline): WriteStatement[] {
     ...mergeLosses(findFates(report, view)),
     ...findDeletions(report.outcomes, view),
     ...findDivergedLearners(report.outcomes, timeline),
-    ...findWinnerAfterWrite(timeline),
     ...findWritesLeftInTree(syncs, view),
     ...findCatchUps(syncs, view),
   ].sort((a, b) => a.step - b.step || a.t - b.t);
@@ -163,19 +160,6 @@ export function toFateClaim(fate: Fate, { servers }: Pick<TraceCluster, "servers
     left,
     doubt: why && { why, empty, isOddStart: had.length === sids.length },
   };
-}
-
-function findWinnerAfterWrite(timeline: Timeline): WriteStatement[] {
-  const { view } = timeline;
-  const won = findLastWonElection(timeline);
-  if (!won || view.trace.header.source === "log" || !isEpochStart(won.event.vote.zxid)) return [];
-  const { leader, vote } = won.event;
-  const heard = view.trace.header.cluster.servers.filter(({ sid, role, weight }) => {
-    const { presence, reaches } = view.servers.of(sid, won.index) ?? {};
-    return role === "participant" && weight !== 0 && presence === "up" && (reaches?.includes(leader) ?? true);
-  });
-  const wins = Math.max(...sidsOf(heard));
-  return [{ kind: "after-any-write", epoch: epochOf(vote.zxid), leader, wins, ...place(view, [won.index]) }];
 }
 
 function findWritesLeftInTree(syncs: readonly Sync[], view: ZooKeeperView): WriteStatement[] {

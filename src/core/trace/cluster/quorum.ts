@@ -56,7 +56,7 @@ export function majorityOf(total: number): number {
   return Math.floor(total / 2) + 1;
 }
 
-export function isQuorum({ have, need }: Support): boolean {
+export function isQuorum({ have, need }: Pick<Support, "have" | "need">): boolean {
   return have >= need;
 }
 
@@ -77,6 +77,20 @@ export function supportOf(cluster: TraceCluster, supporters: Iterable<number>): 
   const groups = groupSupportOf(cluster, supporting) ?? [];
   const have = groups.filter((group) => group.have >= group.need).length;
   return { unit: "groups", have, need: majorityOf(groups.length), of: groups.length };
+}
+
+/** A `Support` for people to read. JSON has no unit "weight". */
+export interface ShownSupport extends Omit<Support, "unit"> {
+  readonly unit: Support["unit"] | "weight";
+}
+
+/** With only one group, "0 of 1 groups" says nothing, so this counts the weight within the group. */
+export function shownSupportOf(cluster: TraceCluster, supporters: readonly number[]): ShownSupport {
+  const support = supportOf(cluster, supporters);
+  const [only] = support.unit === "groups" && support.of === 1 ? (groupSupportOf(cluster, supporters) ?? []) : [];
+  if (!only) return support;
+  const unit = listHeavyVoters(cluster.servers).length > 0 ? "weight" : "votes";
+  return { unit, have: only.have, need: only.need, of: only.of };
 }
 
 /** Returns undefined if there are no groups. The result is sorted by group, and omits groups of weight 0. */

@@ -24,7 +24,16 @@ export interface Outage {
    * That step, and the ms from it until clients were served. Omitted if the outage included a `wait` step, because the
    * scenario then sets its length on purpose.
    */
-  readonly revival?: { readonly action: StepAction; readonly ms: number };
+  readonly revival?: Revival;
+}
+
+interface Revival {
+  readonly action: StepAction;
+  readonly ms: number;
+  /** Whether a server still answered reads once the servers had reacted to the failure, until this step. */
+  readonly hadReadsBefore: boolean;
+  /** Whether a server answered reads during `ms`, as a resumed leader does. */
+  readonly hadReadsAfter: boolean;
 }
 
 /** What is known about an outage that has not ended yet. */
@@ -38,6 +47,9 @@ interface OpenOutage {
   /** The servers that have won an election since then. */
   readonly elected: Set<number>;
   hadReads: boolean;
+  /** The same from the last `settled` event until the current step, and in the current step. */
+  hadReadsBeforeStep: boolean;
+  hadReadsInStep: boolean;
   /** True once a scenario step has ended, so only a later step can end the outage. */
   outlastedStep: boolean;
   hadWaitStep: boolean;
@@ -77,7 +89,7 @@ export class OutageTracker {
     this.#serving.add(event);
     if (type === "step") this.#onStep(event);
     else if (type === "state") this.#onState(event);
-    else if (type === "settled" && this.#open) this.#open.outlastedStep = true;
+    else if (type === "settled") this.#onSettled();
     else if (type === "decide" && event.via === "quorum" && event.sid === event.leader)
       this.#open?.elected.add(event.sid);
   }
@@ -113,7 +125,19 @@ export class OutageTracker {
 
   #onStep({ index, action }: StepEvent): void {
     this.#step = { number: index + 1, action, activeMs: this.#clock.now };
-    if (this.#open && parseStep(action).waitMs !== undefined) this.#open.hadWaitStep = true;
+    const open = this.#open;
+    if (!open) return;
+    if (parseStep(action).waitMs !== undefined) open.hadWaitStep = true;
+    open.hadReadsBeforeStep ||= open.hadReadsInStep;
+    open.hadReadsInStep = false;
+  }
+
+  #onSettled(): void {
+    const open = this.#open;
+    if (!open) return;
+    open.outlastedStep = true;
+    open.hadReadsBeforeStep = this.#serving.isAnyRunning(open.unaware);
+    open.hadReadsInStep = false;
   }
 
   #onState(event: StateEvent): void {
@@ -136,7 +160,9 @@ export class OutageTracker {
     const open = this.#open;
     if (!open) return;
     if (this.#leader === undefined) {
-      open.hadReads ||= this.#serving.isAnyRunning(open.unaware);
+      const hasReads = this.#serving.isAnyRunning(open.unaware);
+      open.hadReads ||= hasReads;
+      open.hadReadsInStep ||= hasReads;
     } else {
       this.#outages.push(this.#end(open, this.#leader));
       this.#open = undefined;
@@ -154,6 +180,8 @@ export class OutageTracker {
       elected: new Set(),
       // The server that timed out answered reads until then.
       hadReads: beginsWithTimeout,
+      hadReadsBeforeStep: false,
+      hadReadsInStep: false,
       outlastedStep: false,
       hadWaitStep: false,
     };
@@ -173,6 +201,7 @@ export class OutageTracker {
       endedBy: step?.number ?? null,
     };
     if (!step || open.hadWaitStep) return outage;
-    return { ...outage, revival: { action: step.action, ms: now - step.activeMs } };
+    const reads = { hadReadsBefore: open.hadReadsBeforeStep, hadReadsAfter: open.hadReadsInStep };
+    return { ...outage, revival: { action: step.action, ms: now - step.activeMs, ...reads } };
   }
 }

@@ -12,11 +12,12 @@ import { sortUnique } from "../../trace/lists.ts";
 import type { ZooKeeperView } from "../../trace/trace-view.ts";
 import { counterOf } from "../../zxid.ts";
 import { describeNotes, type Note } from "../election-table/footer.ts";
-import { describeOutcome, describeSubject, renderLegend } from "../election-table/header.ts";
+import { describeOutcome, describeRule, describeSubject, renderLegend } from "../election-table/header.ts";
 import { buildElectionTable, type RowContext } from "../election-table/render-rows.ts";
 import { type Row, type StepRows, votesIn } from "../election-table/row.ts";
 import { findSteps } from "../election-table/select-steps.ts";
-import { chooseElectionTableNotation, formatElectionTableZxid, toElectionTableVoteText } from "../notation.ts";
+import { chooseSentenceNotation } from "../election-table/table-notation.ts";
+import { formatElectionTableZxid, toElectionTableVoteText } from "../notation.ts";
 import { buildElectionScenes } from "./election-scenes.ts";
 import type { AnimationMessages, CaptionStatement } from "./messages.en.ts";
 import { buildLabelScene, holdPicture, type PlannedScene, type SceneContext, trackOwnVotes } from "./scene.ts";
@@ -72,7 +73,7 @@ export function buildElectionAnimation(
   const view = withoutDetours(trace);
   const steps = findSteps(view);
   const rows = steps.flatMap((stepRows) => stepRows.rows);
-  const notation = chooseElectionTableNotation(view, rows.map(votesIn));
+  const notation = chooseSentenceNotation(view);
   const context = { messages, signs, notation };
   const table = addNetwork(dropShortOnlyRows(buildElectionTable(rows, context)), trackNetwork(view));
   const failures = buildFailedExpectationBlocks(view.trace, messages.expected).filter((block) => "text" in block);
@@ -135,7 +136,7 @@ function renderAnimationLegend(
   return messages.sentences([
     renderLegend(view, [], context),
     animationMessages.voteNotation(notation.withEpoch),
-    messages.rule,
+    describeRule(view, context),
     ...(notation.split ? [animationMessages.zxidNotation(hasEpochStart)] : []),
   ]);
 }

@@ -2,7 +2,7 @@ import type { Proven } from "../../explain/facts.ts";
 import type { VoteRule } from "../../explain/short/statements.ts";
 import type { WriteList } from "../../messages/election-table.en.ts";
 import { duration, plural, pluralForm, servers } from "../../messages/grammar.en.ts";
-import type { Support } from "../../trace/cluster/quorum.ts";
+import type { ShownSupport, Support } from "../../trace/cluster/quorum.ts";
 import type { Vote } from "../../trace/format/events.ts";
 import { formatCandidate, supportText, type VoteText } from "../votes.en.ts";
 
@@ -33,7 +33,7 @@ type CaptionContent =
       readonly from: number;
       readonly rule: "peerEpoch" | "zxid";
     }
-  | { readonly kind: "majority"; readonly sids: readonly number[]; readonly vote: Vote; readonly support: Support }
+  | { readonly kind: "majority"; readonly sids: readonly number[]; readonly vote: Vote; readonly support: ShownSupport }
   /** The wait between reaching a quorum and deciding. `isRestarted` is true if new messages prolonged it. */
   | { readonly kind: "waited"; readonly sid: number; readonly ms: number; readonly isRestarted: boolean }
   /** `rivals` are LEADING at the same time. */

@@ -22,7 +22,15 @@ import type { Row, RowTime, StepRows } from "./row.ts";
 import { takeSnapshot } from "./snapshot.ts";
 import { buildStepRow, findStepCause, sharesStepRow } from "./step-row.ts";
 
-export function findRowsOfAllSteps(view: ZooKeeperView): StepRows[] {
+const rowsByView = new WeakMap<ZooKeeperView, readonly StepRows[]>();
+
+export function findRowsOfAllSteps(view: ZooKeeperView): readonly StepRows[] {
+  const steps = rowsByView.get(view) ?? buildAllSteps(view);
+  rowsByView.set(view, steps);
+  return steps;
+}
+
+function buildAllSteps(view: ZooKeeperView): StepRows[] {
   if (view.segments.length === 0) return buildIdleStep(view);
   const steps = view.segments.map((segment) => findRowsOfStep(segment, view));
   return view.trace.header.source === "log" ? adaptRowsToLogs(steps, view) : steps;
@@ -107,13 +115,10 @@ function hideRoundJumps(rows: readonly Row[]): Row[] {
   });
 }
 
-/** A trace without events has only the row "at first", with the servers' zxids below it. */
+/** A trace without events has only the row "at first". */
 function buildIdleStep(view: ZooKeeperView): StepRows[] {
   const [initial] = buildInitialRows(view);
-  if (!initial) return [];
-  const lastWrites = new Map(view.trace.header.cluster.servers.map(({ sid, zxid }) => [sid, zxid]));
-  const hasWrites = [...lastWrites.values()].some((zxid) => zxid > 0n);
-  return [{ segment: emptySegment, elections: [], rows: [hasWrites ? { ...initial, lastWrites } : initial] }];
+  return initial ? [{ segment: emptySegment, elections: [], rows: [initial] }] : [];
 }
 
 const emptySegment: ZooKeeperSegment = {

@@ -1,7 +1,7 @@
 import type { CandidateCount } from "../../messages/vote-counts.ts";
 import type { ServerSituation } from "../../timeline/timeline.ts";
 import { sameVote } from "../../trace/cluster/compare-votes.ts";
-import { isQuorum, type Support, supportOf } from "../../trace/cluster/quorum.ts";
+import { isQuorum, type ShownSupport, shownSupportOf, supportOf } from "../../trace/cluster/quorum.ts";
 import type { Vote } from "../../trace/format/events.ts";
 import { groupBy, sidsOf } from "../../trace/lists.ts";
 import type { ZooKeeperView } from "../../trace/trace-view.ts";
@@ -22,7 +22,7 @@ export function isSameCellState(a: CellState | undefined, b: CellState): boolean
   return true;
 }
 
-export interface VoteCount extends Support {
+export interface VoteCount extends ShownSupport {
   readonly vote: Vote;
   readonly sids: readonly number[];
   /** True if one of these servers can reach enough of the others to form a quorum. False if its size is a guess. */
@@ -35,7 +35,7 @@ export function countVotes(cells: ReadonlyMap<number, CellState>, moment: number
   const groups = groupBy(voters, ({ vote }) => `${vote.leader} ${vote.zxid} ${vote.peerEpoch}`);
   const counts = groups.map((same): VoteCount => {
     const sids = sidsOf(same);
-    const support = supportOf(cluster, sids);
+    const support = shownSupportOf(cluster, sids);
     const reachesQuorum = (sid: number) => {
       const reaches = view.servers.of(sid, moment)?.reaches;
       if (!reaches) return true;
@@ -71,7 +71,7 @@ export function countSupport(
     const [{ leader }] = same;
     const sids = sidsOf(same);
     const isEnough = votes.some((count) => count.isEnough && count.vote.leader === leader);
-    return { ...supportOf(cluster, sids), vote: { leader }, sids, isEnough };
+    return { ...shownSupportOf(cluster, sids), vote: { leader }, sids, isEnough };
   });
   return counts.sort(byMostSupport);
 }

@@ -1,10 +1,12 @@
 import { reportTransactions } from "../../explain/short/writes.ts";
 import { collapseSteps } from "../../render/election-table/collapse-rows.ts";
+import { isQuorum, supportOf } from "../../trace/cluster/quorum.ts";
 import { sortUnique } from "../../trace/lists.ts";
 import { parseStep } from "../../trace/parse-step.ts";
 import type { ZooKeeperView } from "../../trace/trace-view.ts";
+import { showOrigins } from "./data-rows.ts";
 import { findElectedLeader } from "./elections.ts";
-import { isLabelOnly, type Row, type StepRows, splitFirstRound } from "./row.ts";
+import { isLabelOnly, type Row, type StepRows, selectJoined, splitFirstRound, votesIn } from "./row.ts";
 
 /** `rows` are those of `shownSteps`. If there is room, the first votes of an election get a row of their own. */
 export function fitRows(
@@ -12,8 +14,32 @@ export function fitRows(
   maxRows: number,
   view: ZooKeeperView,
 ): { shownSteps: readonly StepRows[]; rows: Row[] } {
-  const shownSteps = collapseStepRows(steps, maxRows, view);
-  return { shownSteps, rows: splitFirstRounds(shownSteps, maxRows) };
+  const shownSteps = showOrigins(collapseStepRows(steps, maxRows, view), view);
+  return { shownSteps, rows: listHiddenVoters(splitFirstRounds(shownSteps, maxRows), view) };
+}
+
+/** A leader also counts the vote of a server that has since decided, crashed or changed its vote. */
+function listHiddenVoters(rows: readonly Row[], view: ZooKeeperView): Row[] {
+  if (view.trace.header.source === "log") return [...rows];
+  let lastVotes: Row["cellStates"] = new Map();
+  return rows.map((row) => {
+    const { cause, election, cellStates, moment } = row;
+    const above = [...lastVotes];
+    if (!isLabelOnly(row) && votesIn(row).length > 0) lastVotes = cellStates;
+    if (cause.kind !== "elected") return row;
+    const shown = above.filter(([, cell]) => cell.kind === "vote" && cell.vote.leader === cause.leader);
+    if (
+      isQuorum(
+        supportOf(
+          view.clusterAt(moment),
+          shown.map(([sid]) => sid),
+        ),
+      )
+    )
+      return row;
+    const decision = election?.decisions.findLast(({ sid }) => sid === cause.leader);
+    return decision ? { ...row, voters: decision.supporters } : row;
+  });
 }
 
 /** First reduces steps to one row each, then omits steps. The last step that elects a leader keeps all its rows. */
@@ -52,10 +78,10 @@ export function splitFirstRounds(steps: readonly StepRows[], maxRows: number): R
 }
 
 function countRows({ rows }: StepRows): number {
-  return rows.length + rows.filter(({ lastWrites }) => lastWrites).length;
+  return rows.reduce((sum, { data = [] }) => sum + 1 + data.length, 0);
 }
 
-export function countAllRows(steps: readonly StepRows[]): number {
+function countAllRows(steps: readonly StepRows[]): number {
   return steps.reduce((sum, step) => sum + countRows(step), 0);
 }
 
@@ -65,11 +91,13 @@ function collapseToOneRow(step: StepRows): StepRows {
   const end = rows.at(-1);
   if (!first || !end || first === end) return step;
   const { cause } = first;
-  if (!("joins" in cause)) return step;
+  // The votes further down need a row of epochs or zxids in the middle of the step.
+  if (!("joins" in cause) || rows.some((row) => row.data && row !== end)) return step;
   const causes = rows.map((row) => row.cause);
   const wins = causes.findLast((one) => one.kind === "elected")?.leader;
   const joins = causes.flatMap((one) => (one.kind === "joined" && one.isJoin ? one.sids : []));
-  const { moment, cellStates, counts, support, election } = end;
+  const { moment, cellStates, counts, support, election, data } = end;
+  const joined = selectJoined(sortUnique([...cause.joins, ...joins]), cellStates);
   const collapsed: Row = {
     moment,
     cellStates,
@@ -77,7 +105,8 @@ function collapseToOneRow(step: StepRows): StepRows {
     changes: [],
     ...(support && { support }),
     ...(election && { election }),
-    cause: { ...cause, joins: sortUnique([...cause.joins, ...joins]), ...(wins !== undefined && { wins }) },
+    ...(data && { data }),
+    cause: { ...cause, joins: joined, ...(wins !== undefined && { wins }) },
   };
   return {
     ...step,

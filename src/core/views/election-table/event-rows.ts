@@ -8,7 +8,7 @@ import type { ZooKeeperView } from "../../trace/trace-view.ts";
 import { isSameCellState } from "./cells.ts";
 import { findElectedLeader, isJoinOnly } from "./elections.ts";
 import { type EventGroup, isJoin, maxGapMs } from "./group-events.ts";
-import type { Row, RowCause, RowTime, StepCause, VoteChange } from "./row.ts";
+import { type Row, type RowCause, type RowTime, type StepCause, selectJoined, type VoteChange } from "./row.ts";
 import { hasServingLeader, takeSnapshot, withCounts } from "./snapshot.ts";
 
 /** What surrounds a group of events. */
@@ -123,8 +123,9 @@ function findVoteChanges(before: Row, { cellStates, moment }: Row, view: ZooKeep
 // Servers become LEADING, FOLLOWING or OBSERVING.
 
 function buildDecisionRow(group: EventGroup, { view, time, stepCause }: RowPlace): Row {
-  const cause = stepCause ? { ...stepCause, joins: sidsOf(group.decisions) } : findDecisionCause(group, time);
-  return takeSnapshotAfter(group, cause, view);
+  const row = takeSnapshotAfter(group, stepCause ?? findDecisionCause(group, time), view);
+  if (!stepCause) return row;
+  return { ...row, cause: { ...stepCause, joins: selectJoined(sidsOf(group.decisions), row.cellStates) } };
 }
 
 function findDecisionCause(group: EventGroup, time: RowTime): RowCause {

@@ -8,6 +8,7 @@ import { sortUnique } from "../../trace/lists.ts";
 import type { ZooKeeperView } from "../../trace/trace-view.ts";
 import type { Wording } from "../notation.ts";
 import { type ElectionTableNotation, formatElectionTableZxid } from "../notation.ts";
+import { describeRule } from "./header.ts";
 import { findPassedOverServer } from "./passed-over.ts";
 import type { StepRows } from "./row.ts";
 import {
@@ -108,18 +109,16 @@ export function describeNotes(
 }
 
 function describeWrites(view: ZooKeeperView, steps: readonly StepRows[], context: Wording, firstStep = 0): Note[] {
-  // A zxid from an earlier snapshot needs its note in the step whose votes show it.
-  const isWanted = ({ kind, step }: WriteStatement) => step >= firstStep || kind === "snapshot-zxid";
+  // In a simulation, the row `zxid` shows what a snapshot brought.
+  const isLog = view.trace.header.source === "log";
+  const isWanted = ({ kind, step }: WriteStatement) => (kind === "snapshot-zxid" ? isLog : step >= firstStep);
   const statements = selectWriteNotes(findWriteStatements(timelineOf(view)), steps).filter(isWanted);
   return statements.flatMap((one) => describeWrite(one, context).map((text) => ({ text, step: one.step, about: one })));
 }
 
 /** For a slide: how votes are compared or why the best vote lost, and who is left without the leader. */
-export function describeSlideResult(
-  view: ZooKeeperView,
-  steps: readonly StepRows[],
-  messages: ElectionTableMessages,
-): string[] {
+export function describeSlideResult(view: ZooKeeperView, steps: readonly StepRows[], wording: Wording): string[] {
+  const { messages } = wording;
   const statements = findElectionStatements(view, steps);
   const exceptions = statements.filter(
     (one) => one.kind === "passed-over" || (one.kind === "late-votes" && !one.isPast),
@@ -137,7 +136,7 @@ export function describeSlideResult(
       return steps.length > 1 && one.step ? messages.inStep(one.step, text) : text;
     });
   return [
-    last ? describeStatement(last, messages) : messages.rule,
+    last ? describeStatement(last, messages) : describeRule(view, wording),
     ...describeOverlaps(view, steps, messages),
     ...leftOut,
   ];

@@ -13,8 +13,10 @@ export function mergeFutileVoting(steps: readonly StepRows[], view: ZooKeeperVie
   return steps.map((step) => {
     const { segment } = step;
     if (keepsRounds(segment, view)) return step;
+    // The row "no leader" says that the votes are too few.
+    const keepsCount = step.rows.at(-1)?.cause.kind !== "no-leader";
     const rows = splitIntoVotings(step.rows).flatMap((voting) =>
-      isFutile(voting, segment, view) ? merge(voting, segment, view) : voting,
+      isFutile(voting, segment, view) ? merge(voting, keepsCount, segment, view) : voting,
     );
     return { ...step, rows };
   });
@@ -40,21 +42,28 @@ function splitIntoVotings(rows: readonly Row[]): Voting[] {
 function isFutile(voting: Voting, { to }: ZooKeeperSegment, view: ZooKeeperView): boolean {
   const [{ cause, moment }] = voting;
   if (cause.kind !== "step" && cause.kind !== "looking") return false;
+  // A restarted server can adopt the vote that it cast before its crash. In one row, that would look like its first vote.
+  if (voting.some(({ changes }) => changes.some(({ sid, vote }) => vote.leader === sid))) return false;
   const counts = voting.flatMap(({ support = [] }) => support);
   if (counts.length === 0 || counts.some(({ isEnough }) => isEnough)) return false;
   const hasVoted = (sid: number) => voting.some(({ cellStates }) => cellStates.get(sid)?.kind === "vote");
   return !view.ofType("decide", { from: moment, to }).some(({ event }) => hasVoted(event.sid));
 }
 
-function merge(voting: Voting, segment: ZooKeeperSegment, view: ZooKeeperView): Row[] {
+function merge(voting: Voting, keepsCount: boolean, segment: ZooKeeperSegment, view: ZooKeeperView): Row[] {
   const [first] = voting;
   const last = voting.at(-1) ?? first;
   const { partition, write } = parseStep(first.cause.kind === "step" ? first.cause.action : undefined);
-  if (!partition && !write) return [withoutCounts(last, first.cause)];
+  const { support } = last;
+  const count = keepsCount && support && { support };
+  if (!partition && !write) return [{ ...withoutCounts(last, first.cause), ...count }];
   // The step's own row may have no cells, so the votes get a row with their time.
   const lastVote = view.ofType("vote", { from: segment.from, to: last.moment }).at(-1);
   const afterMs = (lastVote?.event.t ?? segment.start) - segment.start;
-  return [withoutCounts(first, first.cause), withoutCounts(last, { kind: "states", down: [], afterMs })];
+  return [
+    withoutCounts(first, first.cause),
+    { ...withoutCounts(last, { kind: "states", down: [], afterMs }), ...count },
+  ];
 }
 
 function withoutCounts({ moment, cellStates }: Row, cause: RowCause): Row {

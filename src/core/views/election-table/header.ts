@@ -4,16 +4,17 @@ import type { Block } from "../../render/document.ts";
 import { buildElectionTableHeading } from "../../render/headings.ts";
 import { timelineOf } from "../../timeline/timeline.ts";
 import { isBetterVote } from "../../trace/cluster/compare-votes.ts";
-import { groupSupportOf, supportOf } from "../../trace/cluster/quorum.ts";
+import { groupSupportOf, shownSupportOf, supportOf } from "../../trace/cluster/quorum.ts";
 import type { Vote } from "../../trace/format/events.ts";
 import { sidsOf, sortUnique } from "../../trace/lists.ts";
 import { parseStep } from "../../trace/parse-step.ts";
 import type { ZooKeeperView } from "../../trace/trace-view.ts";
-import { counterOf, epochOf, hexZxid } from "../../zxid.ts";
+import { counterOf, epochOf, hexZxid, isEpochStart } from "../../zxid.ts";
 import type { Wording } from "../notation.ts";
 import { describeZxidKey, formatElectionTableVote, formatElectionTableZxid } from "../notation.ts";
+import { timingOf } from "../timing.ts";
 import { type Election, findElectedLeader, isJoinOnly } from "./elections.ts";
-import { type Row, type StepRows, votesIn } from "./row.ts";
+import { type Row, type StepRows, votesIn, zxidsIn } from "./row.ts";
 import type { ElectionTableOptions, TracePart } from "./select-steps.ts";
 import { findOutcomeStatement, type OutcomeStatement } from "./summary.ts";
 
@@ -97,15 +98,87 @@ export function renderLegend(view: ZooKeeperView, rows: readonly Row[], { messag
   );
   const observers = cluster.servers.filter(({ role, member }) => role === "observer" && member !== false).length;
   const weightless = participants.flatMap(({ sid, weight }) => (weight === 0 ? [sid] : []));
-  const example = exampleIn(rows);
-  const zxids = rows.flatMap((row) => [...votesIn(row).map(({ zxid }) => zxid), ...(row.lastWrites?.values() ?? [])]);
-  const needed = messages.needed(voters.length, { observers, weightless }, supportOf(cluster, []), groups);
+  const support = shownSupportOf(cluster, []);
+  const needed = messages.needed(voters.length, { observers, weightless }, support, groups);
+  const weights = messages.weights(cluster.servers);
+  const quorum = support.unit === "weight" ? [weights, needed] : [needed, weights];
   return messages.sentences([
-    needed,
-    ...[messages.weights(cluster.servers)].filter((text) => text !== ""),
+    ...quorum.filter((text) => text !== ""),
     ...memberSentences(view, messages),
-    ...describeExampleVote(example, { messages, notation }, zxids),
+    ...describeVotes(view, rows, { messages, notation }),
   ]);
+}
+
+function describeVotes(view: ZooKeeperView, rows: readonly Row[], wording: Wording): string[] {
+  const example = exampleIn(rows);
+  const zxids = rows.flatMap(zxidsIn);
+  if (view.trace.header.source === "log" || zxids.length === 0) return describeExampleVote(example, wording, zxids);
+  const { messages, notation } = wording;
+  const sentences: string[] = [];
+  if (example && example.leader !== null) {
+    const zxid = formatElectionTableZxid(example.zxid, notation);
+    sentences.push(messages.vote(formatElectionTableVote(example, notation), example.leader, zxid, undefined));
+  }
+  const hasEpoch = example !== undefined && epochOf(example.zxid) > 0;
+  if (notation.split) sentences.push(...describeColons(view, zxids, wording));
+  else sentences.push(...describeZxidKey(hasEpoch ? [example.zxid] : zxids, wording));
+  return [...sentences, ...describeHex(view, wording)];
+}
+
+/** For a notation with colons. `shown` are the zxids that the reader will see. */
+export function describeColons(
+  view: ZooKeeperView,
+  shown: readonly bigint[],
+  { messages, notation }: Wording,
+): string[] {
+  const sentences = [messages.colons];
+  const bare = view.trace.header.cluster.servers.find(({ zxid }) => zxid > 0n && epochOf(zxid) === 0);
+  if (bare) sentences.push(messages.givenCounter(counterOf(bare.zxid)));
+  const epochStart = shown.find(isEpochStart);
+  if (epochStart) sentences.push(messages.epochStart(formatElectionTableZxid(epochStart, notation)));
+  return sentences;
+}
+
+const maxHexZxids = 7;
+
+/** Users would not recognize "12" or "1:12" as the 0x10000000c that they gave. */
+function isHardToRecognize(zxid: bigint): boolean {
+  return epochOf(zxid) > 0 && counterOf(zxid) > 9;
+}
+
+function describeHex(view: ZooKeeperView, { messages, notation }: Wording): string[] {
+  const given = new Set(view.trace.header.cluster.servers.map(({ zxid }) => zxid).filter(isHardToRecognize));
+  const pairs = [...given].map((zxid) => ({ shown: formatElectionTableZxid(zxid, notation), hex: hexZxid(zxid) }));
+  return pairs.length === 0 ? [] : [messages.inHex(pairs.slice(0, maxHexZxids))];
+}
+
+export function describeRule(view: ZooKeeperView, { messages, notation }: Wording): string {
+  if (notation.hasEpochRows) return messages.rules.withEpochs;
+  return notation.split && view.trace.header.source !== "log" ? messages.rules.equalEpochs : messages.rules.plain;
+}
+
+/** Returns "" unless a candidate has a check mark, and then another one is elected. */
+export function describeWait(
+  view: ZooKeeperView,
+  rows: readonly Row[],
+  { messages, signs }: Pick<ElectionTableOptions, "messages" | "signs">,
+): string {
+  if (view.trace.header.source === "log") return "";
+  let checked: (number | null)[] = [];
+  for (const row of rows) {
+    checked.push(...(row.support ?? []).filter(({ isEnough }) => isEnough).map(({ vote }) => vote.leader));
+    const winner = winnerIn(row);
+    if (winner === undefined) continue;
+    if (checked.some((sid) => sid !== winner))
+      return messages.waitsAfterCheck(signs.check, timingOf(view).finalizeWait);
+    checked = [];
+  }
+  return "";
+}
+
+function winnerIn({ cause }: Row): number | undefined {
+  if (cause.kind === "elected") return cause.leader;
+  return "wins" in cause ? cause.wins : undefined;
 }
 
 export function describeSpecialCells(
@@ -140,8 +213,7 @@ export function describeExampleVote(vote: Vote | undefined, wording: Wording, zx
   const { messages, notation } = wording;
   const { leader, zxid, peerEpoch } = vote;
   const written = formatElectionTableZxid(zxid, notation);
-  // Users would not recognize "12" as the 0x10000000c in their logs.
-  const isEasyToRecognize = notation.split || epochOf(zxid) === 0 || counterOf(zxid) < 10;
+  const isEasyToRecognize = notation.split || !isHardToRecognize(zxid);
   return [
     messages.vote(
       formatElectionTableVote(vote, notation),
@@ -149,7 +221,7 @@ export function describeExampleVote(vote: Vote | undefined, wording: Wording, zx
       isEasyToRecognize ? written : `${written} (${hexZxid(zxid)})`,
       notation.withEpoch ? peerEpoch : undefined,
     ),
-    ...describeZxidKey(epochOf(zxid) > 0 ? zxids.filter((other) => epochOf(other) === 0).concat(zxid) : zxids, wording),
+    ...describeZxidKey(epochOf(zxid) > 0 ? [zxid] : zxids, wording),
   ];
 }
 

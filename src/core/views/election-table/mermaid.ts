@@ -1,14 +1,14 @@
 import { blocksToMermaid, type DiagramMessage } from "../../render/mermaid.ts";
-import { excerptStep } from "../../trace/excerpt.ts";
 import type { ReceiveEvent, SendEvent } from "../../trace/format/events.ts";
 import type { ZooKeeperView } from "../../trace/trace-view.ts";
 import { type ElectionTableNotation, formatElectionTableVote } from "../notation.ts";
 import type { ElectionTableOptions } from "./select-steps.ts";
-import { chooseSlideNotation, renderSlide } from "./slide.ts";
+import { renderSlide } from "./slide.ts";
+import { chooseSentenceNotation } from "./table-notation.ts";
 
 export function renderVoteDiagram(view: ZooKeeperView, options: ElectionTableOptions): string {
-  const { messages, step, full = false } = options;
-  const notation = chooseSlideNotation(view, step === undefined ? view : excerptStep(view, step).view);
+  const { messages, full = false } = options;
+  const notation = chooseSentenceNotation(view);
   // For real logs, draw the arrows from `receive` events. Logs usually do not show which notifications were sent.
   const type = view.trace.header.source === "log" ? "receive" : "send";
   const sent = view.ofType(type).map(({ event, line }) => toDiagramMessage(event, line, notation));

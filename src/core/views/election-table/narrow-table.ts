@@ -28,7 +28,10 @@ export function buildLegends(
   };
 }
 
-/** A narrow table shortens `(2, 8, e1)` to `S2`. These extra rows then show each vote's epoch and zxid. */
+/**
+ * A narrow table shortens `(2, 8, e1)` to `S2`. A table without rows of zxids, such as that of real logs, then
+ * shows each vote's epoch and zxid in these rows.
+ */
 export function buildVoteDetailRows(
   { cause, cellStates, counts }: Row,
   { messages, notation }: Wording,

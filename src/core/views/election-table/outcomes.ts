@@ -1,7 +1,6 @@
-/** The rows that end a scenario step: each server's last write, and "no leader". */
+/** The row "no leader", which ends a scenario step. */
 import type { NoLeaderReason } from "../../messages/election-table.en.ts";
-import { trackLastWrites } from "../../timeline/history.ts";
-import { isQuorum, supportOf } from "../../trace/cluster/quorum.ts";
+import { isQuorum, shownSupportOf, supportOf } from "../../trace/cluster/quorum.ts";
 import { sidsOf } from "../../trace/lists.ts";
 import { parseStep } from "../../trace/parse-step.ts";
 import type { ZooKeeperSegment, ZooKeeperView } from "../../trace/trace-view.ts";
@@ -51,29 +50,9 @@ function findNoLeaderReason(moment: number, view: ZooKeeperView): NoLeaderReason
   const cluster = view.clusterAt(moment);
   const isRunning = (sid: number) => view.servers.of(sid, moment)?.presence === "up";
   const running = sidsOf(cluster.servers).filter(isRunning);
-  const support = supportOf(cluster, running);
+  const support = shownSupportOf(cluster, running);
   if (!isQuorum(support)) return { kind: "too-few", support };
   const sides = new Set(running.map((sid) => view.servers.of(sid, moment)?.reaches ?? running));
   const hasQuorum = (side: readonly number[]) => isQuorum(supportOf(cluster, side.filter(isRunning)));
   return [...sides].some(hasQuorum) ? undefined : { kind: "split" };
-}
-
-/** Shows what a write, a wipe or a synchronization did. A step with an election needs no such row: votes contain zxids. */
-export function addLastWrites(steps: readonly StepRows[], view: ZooKeeperView): readonly StepRows[] {
-  // Real logs do not record each write.
-  if (view.trace.header.source === "log") return steps;
-  const writes = trackLastWrites(view);
-  const zxidsAt = (moment: number) =>
-    new Map([...writes.at(moment)].sort(([a], [b]) => a - b).map(([sid, { zxid }]) => [sid, zxid]));
-  return steps.map((step) => {
-    const { segment, rows } = step;
-    const before = zxidsAt(segment.from);
-    const after = zxidsAt(segment.to);
-    const hasChanged = [...after].some(([sid, zxid]) => before.get(sid) !== zxid);
-    const hasElection = rows.some(({ counts }) => counts.length > 0);
-    const isWipe = parseStep(segment.step?.action).wipe !== undefined;
-    if (!isWipe && (!hasChanged || hasElection)) return step;
-    const last = rows.findLast(({ cause }) => cause.kind !== "no-leader");
-    return { ...step, rows: rows.map((row) => (row === last ? { ...row, lastWrites: after } : row)) };
-  });
 }

@@ -8,26 +8,48 @@ import { buildArrows } from "./arrows.ts";
 import { spansSeveralDays } from "./log-times.ts";
 import { buildLegends, buildVoteDetailRows } from "./narrow-table.ts";
 import { renderCells } from "./render-cells.ts";
-import { isLabelOnly, type Row, type RowCause } from "./row.ts";
+import { type DataRow, isLabelOnly, type Row, type RowCause } from "./row.ts";
 import { formatLabelWithoutCells, formatRowLabel, type LabelOptions } from "./row-labels.ts";
 
 export interface RowContext extends Wording, LabelOptions {
   readonly signs: Symbols;
+  /** For a table with rows of zxids: the given zxids. A narrow table starts with them, because its votes have none. */
+  readonly firstZxids?: DataRow | undefined;
 }
 
 export function buildElectionTable(rows: readonly Row[], rowContext: RowContext): ElectionTable {
   const context = { ...rowContext, showsDays: spansSeveralDays(rows) };
   const { messages, signs } = context;
   const sids = [...(rows[0]?.cellStates.keys() ?? [])];
-  const hasVotesColumn = rows.some(({ support }) => support);
+  const hasVotesColumn = rows.some(({ support, voters }) => support ?? voters);
+  const isWeighted = rows.some(({ support }) => support?.[0]?.unit === "weight");
+  const rendered = rows.flatMap((row, at) => [renderRow(row, rows[at - 1], context), ...renderRowsBelow(row, context)]);
   return {
     columns: sids.map(messages.server),
     // The id behind each column. Other protocols also have columns that are not servers.
     parties: sids,
     legends: buildLegends(rows, messages, signs),
-    ...(hasVotesColumn && { votesHeading: messages.votesHeading }),
-    rows: rows.flatMap((row, at) => [renderRow(row, rows[at - 1], context), ...renderRowsBelow(row, context)]),
+    ...(hasVotesColumn && { votesHeading: isWeighted ? messages.weightHeading : messages.votesHeading }),
+    rows: addFirstZxids(rendered, rows, context),
   };
+}
+
+/** Only servers that vote get a cell. In a table of one later step, the given zxids of the others can be outdated. */
+function addFirstZxids(rendered: ElectionTableRow[], rows: readonly Row[], context: RowContext): ElectionTableRow[] {
+  const { firstZxids } = context;
+  const [first] = rows;
+  if (!firstZxids || !first) return rendered;
+  const votes = [...first.cellStates.keys()].map((sid) => rows.some((row) => row.cellStates.get(sid)?.kind === "vote"));
+  if (!firstZxids.values.some((zxid, column) => zxid > 0n && votes[column])) return rendered;
+  const { cells, ...label } = renderDataRow(firstZxids, context);
+  const row = {
+    ...label,
+    cells: cells.map((cell, at) => (votes[at] ? cell : { ...cell, text: "-" })),
+    onlyShort: true,
+  };
+  if (first.cause.kind !== "first") return [row, ...rendered];
+  const { data = [] } = first;
+  return data.some(({ field }) => field === "zxid") ? rendered : rendered.toSpliced(1 + data.length, 0, row);
 }
 
 function renderRow(row: Row, above: Row | undefined, context: RowContext): ElectionTableRow {
@@ -61,21 +83,24 @@ function renderLabelOnlyRow(row: Row, context: RowContext): ElectionTableRow {
 
 /** Such as "S2: 3 ✔". */
 function renderVotesColumn(
-  { support }: Row,
+  { support, voters }: Row,
   { messages, signs }: RowContext,
 ): Pick<ElectionTableRow, "count" | "hasQuorum"> {
+  if (voters) return { count: messages.voters(voters, signs.check), hasQuorum: true };
   if (!support) return {};
   return { count: messages.count(support, signs.check), hasQuorum: support.some(({ isEnough }) => isEnough) };
 }
 
-/** The row "last zxid", or else the rows that a narrow table needs to show the votes in full. */
 function renderRowsBelow(row: Row, context: RowContext): ElectionTableRow[] {
-  if (!row.lastWrites) return buildVoteDetailRows(row, context);
-  const texts = [...row.lastWrites.values()].map((zxid) => formatElectionTableZxid(zxid, context.notation));
+  if (!context.firstZxids) return buildVoteDetailRows(row, context);
+  return (row.data ?? []).map((data) => renderDataRow(data, context));
+}
+
+function renderDataRow({ field, values }: DataRow, { messages, notation }: RowContext): ElectionTableRow {
+  const format = (value: bigint) => (field === "zxid" ? formatElectionTableZxid(value, notation) : String(value));
   // A picture draws a cell with the shape "off" as plain text. Without it, a zxid would look like a vote.
-  return [
-    { label: context.messages.lastWrite, isIndented: true, cells: texts.map((text) => ({ text, shape: "off" })) },
-  ];
+  const cells = values.map((value) => ({ text: format(value), shape: "off" }) as const);
+  return { label: field === "zxid" ? messages.zxid : messages.epoch, isIndented: true, cells };
 }
 
 function withStepNumber(label: string, cause: RowCause): string {

@@ -25,8 +25,20 @@ export interface Row {
   readonly election?: Election;
   /** The trace's round of the row's first change. */
   readonly traceRound?: number;
-  /** Each server's last zxid, for an extra row below this one. */
-  readonly lastWrites?: ReadonlyMap<number, bigint>;
+  /** Extra rows below this one, the epochs first. */
+  readonly data?: readonly DataRow[];
+  /** For "S2 is elected": the servers whose votes the leader counted, if the votes above do not show them all. */
+  readonly voters?: readonly number[];
+}
+
+export type DataField = "peerEpoch" | "zxid";
+
+/** The epoch or the zxid that each server would vote with, just before the event at index `moment`. */
+export interface DataRow {
+  readonly field: DataField;
+  readonly moment: number;
+  /** By column. */
+  readonly values: readonly bigint[];
 }
 
 /** The rows of one scenario step. Real logs have no steps, so there they are the rows of one election. */
@@ -121,6 +133,22 @@ export function votesIn({ cellStates }: Row): Vote[] {
   return [...cellStates.values()].flatMap((cellState) => (cellState.kind === "vote" ? [cellState.vote] : []));
 }
 
+/** Those in the row's votes, and in the row `zxid` below it. */
+export function zxidsIn(row: Row): bigint[] {
+  const below = row.data?.find(({ field }) => field === "zxid")?.values ?? [];
+  return [...votesIn(row).map(({ zxid }) => zxid), ...below];
+}
+
+export function withData(row: Row, data: DataRow): Row {
+  const others = (row.data ?? []).filter(({ field }) => field !== data.field);
+  return { ...row, data: data.field === "peerEpoch" ? [data, ...others] : [...others, data] };
+}
+
+/** A server that a leader has refused is LOOKING again, and has not joined. */
+export function selectJoined(sids: readonly number[], cellStates: Row["cellStates"]): number[] {
+  return sids.filter((sid) => ["follows", "observes"].includes(cellStates.get(sid)?.kind ?? ""));
+}
+
 /** The row of a refused write has no cells. Nor has that of a partition, unless it also shows what followed. */
 export function isLabelOnly({ cause, counts }: Row): boolean {
   if (cause.kind !== "step") return cause.kind === "left-out" || cause.kind === "no-leader";
@@ -129,11 +157,18 @@ export function isLabelOnly({ cause, counts }: Row): boolean {
   return parseStep(cause.action).partition !== undefined && !showsEffects;
 }
 
-/** Splits a row with `isFirstRound` in two: the servers' states, and their votes. */
 export function splitFirstRound(row: Row): Row[] {
-  const { isFirstRound, ...rest } = row;
-  if (!isFirstRound) return [row];
-  return [withoutVotes(rest), { ...rest, cause: { kind: "round", round: 1, newElectionEpoch: undefined } }];
+  return row.isFirstRound ? separateVotes(row) : [row];
+}
+
+/** Splits a row in two: the servers' states, and their votes. */
+export function separateVotes({ isFirstRound, data, ...row }: Row): [states: Row, votes: Row] {
+  const hasOnlyOwnVotes = [...row.cellStates].every(([sid, cell]) => cell.kind !== "vote" || cell.vote.leader === sid);
+  const cause: RowCause =
+    isFirstRound || hasOnlyOwnVotes
+      ? { kind: "round", round: 1, newElectionEpoch: undefined }
+      : { kind: "next-round", newElectionEpoch: undefined };
+  return [withoutVotes(row), { ...row, cause, ...(data && { data }) }];
 }
 
 export function withoutVotes({ support: _, ...row }: Row): Row {

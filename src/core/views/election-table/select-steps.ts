@@ -22,7 +22,7 @@ export interface ElectionTableOptions extends Selection {
   readonly signs: Symbols;
   /** The scenario's title. */
   readonly title: string | undefined;
-  /** Lets several tables share one notation. */
+  /** Lets several tables write their zxids alike. */
   readonly notation?: ElectionTableNotation;
   /** Replaces the headline and the legend. */
   readonly heading?: readonly string[] | undefined;

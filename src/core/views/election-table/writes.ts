@@ -12,7 +12,7 @@ import type { StepRows } from "./row.ts";
 export function selectWriteNotes(statements: readonly WriteStatement[], steps: readonly StepRows[]): WriteStatement[] {
   const isCatchUp = (one: WriteStatement) => one.kind === "caught-up" || one.kind === "all-caught-up";
   const lastSender = statements.findLast(isCatchUp)?.leader;
-  const withZxidRow = steps.filter(({ rows }) => rows.some(({ lastWrites }) => lastWrites));
+  const withZxidRow = steps.filter(({ rows }) => rows.some(({ data }) => data?.some(({ field }) => field === "zxid")));
   const stepsWithZxidRow = new Set(withZxidRow.map(({ segment }) => segment.number));
   return statements.filter((one) => {
     if (isCatchUp(one)) return one.leader === lastSender && !stepsWithZxidRow.has(one.step);
@@ -32,8 +32,6 @@ export function describeWrite(statement: WriteClaim, { messages, notation }: Wor
       return notation.split ? [messages.fromSnapshot(format(statement.zxid), statement.sids, statement.leader)] : [];
     case "kept":
       return [messages.kept];
-    case "after-any-write":
-      return [messages.afterAnyWrite(statement.epoch, statement.wins, statement.wins === statement.leader)];
     case "all-caught-up":
       return [messages.sendsAll(statement.leader, statement.sids, statement.most)];
     default:

@@ -141,10 +141,12 @@ export const messages: ExplainMessages = {
   nobodyAtCut: "trace 中断时还没有 Leader。",
   open: "日志结束时选举还在进行。",
   nobodyUp: "没有 Leader：有投票权的服务器都不在线。",
-  tooFewUp: (up, support, groups) =>
-    support.unit === "votes"
-      ? `没有 Leader：${support.of} 台有投票权的服务器中，只有 ${support.have} 台在线（${servers(up)}），需要 ${support.need} 台。`
-      : `没有 Leader：在线的服务器（${servers(up)}）只能凑成 ${formatSupport(support)}，需要 ${support.need} 组${describeGroups(groups)}。`,
+  tooFewUp: (up, support, groups) => {
+    if (support.unit === "votes")
+      return `没有 Leader：${support.of} 台有投票权的服务器中，只有 ${support.have} 台在线（${servers(up)}），需要 ${support.need} 台。`;
+    const lack = support.of === 1 ? "权重不足" : `只能凑成 ${formatSupport(support)}，需要 ${support.need} 组`;
+    return `没有 Leader：在线的服务器（${servers(up)}）${lack}${describeGroups(groups)}。`;
+  },
   nobodyShort: (tied, support) =>
     `没有 Leader：${list(tied.map(formatCandidate))}${tied.length === 1 ? "只" : "各"}获得 ${votes(support)}，${missing(support)}。`,
   nobodyKnown: (tied, support) =>

@@ -1,5 +1,5 @@
 import type { Answer, Explanation, Loss, Part } from "../../explain/explanation.ts";
-import { toLossStatement } from "../../explain/losses/statements.ts";
+import { toLossStatement, withoutComparison } from "../../explain/losses/statements.ts";
 import { findWinnerVoters } from "../../explain/why-leader-won.ts";
 import type { TableMessages } from "../../messages/translations.ts";
 import { isBetterVote } from "../../trace/cluster/compare-votes.ts";
@@ -53,11 +53,12 @@ function describeNoLeader(
 }
 
 export function describeLoss(
-  loss: Loss,
-  { servers }: Pick<Explanation, "servers">,
+  given: Loss,
+  { servers, answer }: Pick<Explanation, "servers" | "answer">,
   messages: TableMessages,
   explainMessages: ExplainMessages,
 ): string {
+  const loss = answer.kind === "none" ? withoutComparison(given) : given;
   const { comparison, criterion, own, winner } = loss;
   const statement = toLossStatement(loss);
   const notation = chooseVoteNotation([own, winner]);

@@ -118,6 +118,7 @@ export const messages = {
   quorumSize: (support: Support) => {
     const { need, of: total, unit, guessed } = support;
     if (guessed) return explainUnknownQuorum(total, guessed);
+    if (unit === "groups" && total === 1) return "A quorum needs more than half of the weight.";
     if (unit === "groups") return `A quorum needs a majority in ${formatNeededGroups(support)}.`;
     return total === 1 ? "There is only one voter, so one vote is a quorum." : `A quorum is ${need} of ${total} votes.`;
   },
@@ -189,6 +190,10 @@ export const messages = {
 
   // Why the others did not win.
   loss: describeLoss,
+  missingQuorum: ({ need, of: total, unit, guessed }: Support): string =>
+    unit === "votes" && !guessed
+      ? `not enough votes: a quorum is ${need} of ${total}`
+      : "not enough votes for a quorum",
 
   unknownUntil: (sids: readonly number[], at: string | undefined) =>
     `The state of ${shortServers(sids)} is unknown${at === undefined ? "" : ` before ${at}`}.`,

@@ -89,7 +89,7 @@ export const messages: ShortExplanationMessages = {
     `${sids ? `${servers(sids)} ` : ""}${count === 1 ? "" : "各自"}先投自己${votes.length > 0 ? `：${formatLabelledPairs(votes)}` : ""}。`,
   quorumSize: ({ need, of, unit, guessed }) => {
     if (guessed) return explainUnknownQuorum(of, guessed);
-    if (unit === "groups") return `共 ${of} 组，过半需要 ${need} 组。`;
+    if (unit === "groups") return of === 1 ? "得票的权重须过半。" : `共 ${of} 组，过半需要 ${need} 组。`;
     return of === 1 ? "只有一台服务器有投票权，一票即过半。" : `共 ${of} 票，过半需要 ${need} 票。`;
   },
   voteChanged: ({ sids, rule }, vote, numbers) => {
@@ -147,6 +147,8 @@ export const messages: ShortExplanationMessages = {
   repeats: (ms) => `如果不干预，这个过程每 ${padBeforeChinese(duration(ms))}重复一次，永不结束。`,
 
   loss: describeLoss,
+  missingQuorum: ({ need, of, unit, guessed }) =>
+    unit === "votes" && !guessed ? `票数不够：共 ${of} 票，过半需要 ${need} 票` : "票数不够，没有过半",
 
   unknownUntil: (sids, at) => `${servers(sids)} ${at === undefined ? "" : `在 ${at} 之前`}的状态未知。`,
 };

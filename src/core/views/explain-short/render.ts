@@ -1,5 +1,5 @@
 import type { Conclusion } from "../../explain/conclusion.ts";
-import { groupLosses, type LossStatement } from "../../explain/losses/statements.ts";
+import { groupLosses, type LossStatement, withoutComparison } from "../../explain/losses/statements.ts";
 import { describeWhatHappened, shortenEarlierSteps } from "../../explain/short/main-events.ts";
 import { type AnswerStatement, findAnswerStatements } from "../../explain/short/who-leads.ts";
 import type { Language } from "../../messages/languages.ts";
@@ -11,12 +11,11 @@ import { type Timeline, timelineOf } from "../../timeline/timeline.ts";
 import { isQuorum } from "../../trace/cluster/quorum.ts";
 import { groupBy, sidsOf } from "../../trace/lists.ts";
 import type { ZooKeeperView } from "../../trace/trace-view.ts";
-import { findRowsOfAllSteps } from "../election-table/build-rows.ts";
 import { describeIdleCluster } from "../election-table/footer.ts";
 import { timeOfDay } from "../election-table/log-times.ts";
-import { votesIn } from "../election-table/row.ts";
+import { chooseSentenceNotation } from "../election-table/table-notation.ts";
 import { describeUnknown, explainMessagesOf } from "../explain-full/render.ts";
-import { chooseElectionTableNotation, describeZxidKey } from "../notation.ts";
+import { describeZxidKey } from "../notation.ts";
 import type { ShortExplanationMessages } from "./messages.en.ts";
 import { renderAnswerStatement, renderOpening, shortExplanationMessagesOf } from "./opening.ts";
 import { formatFieldComparison, renderStepItems, type SentenceContext, type StepItem } from "./what-happened.ts";
@@ -35,9 +34,7 @@ export function renderShortExplanation(
   const electionTable = electionTableMessagesOf(language);
   const view = withoutDetours(trace);
   const timeline = timelineOf(view);
-  // Votes are written as in the election table, whose notation depends on its rows.
-  const votes = findRowsOfAllSteps(view).flatMap(({ rows }) => rows.map(votesIn));
-  const context = { messages, electionTable, view, notation: chooseElectionTableNotation(view, votes) };
+  const context = { messages, electionTable, view, notation: chooseSentenceNotation(view) };
   const answer = findAnswerStatements(conclusion.answer, timeline);
   const opening = renderOpening(answer, view, language);
   if (answer.some(showsMinority)) opening.push(messages.whyMajority);
@@ -51,7 +48,8 @@ export function renderShortExplanation(
   const { expect } = conclusion;
   // If the trace does not show how the election ends, no server is known to have lost.
   const isOpen = why !== undefined || (conclusion.answer.kind === "none" && conclusion.answer.open);
-  const losses = step === undefined && !isOpen ? groupLosses(conclusion.others) : [];
+  const others = conclusion.answer.kind === "none" ? conclusion.others.map(withoutComparison) : conclusion.others;
+  const losses = step === undefined && !isOpen ? groupLosses(others) : [];
   const unknown = conclusion.unknown.map((what) => describeUnknown(what, explainMessagesOf(language)));
   return [
     ...heading,
@@ -64,7 +62,7 @@ export function renderShortExplanation(
       losses.map((loss) => ({
         kind: "entry",
         label: messages.servers(loss.sids),
-        text: renderLossStatement(loss, context),
+        text: renderLossStatement(loss, conclusion, context),
       })),
     ),
     ...section(messages.unknown, [...renderUnknownStretches(timeline, messages), ...unknown].map(toEntry)),
@@ -158,8 +156,13 @@ function renderUnknownStretches({ unknownStretches, view }: Timeline, messages: 
   return groupBy(late, ({ at }) => String(at)).map((same) => messages.unknownUntil(sidsOf(same), same[0].at));
 }
 
-function renderLossStatement(statement: LossStatement, { messages, notation }: SentenceContext): string {
+function renderLossStatement(
+  statement: LossStatement,
+  { answer }: Conclusion,
+  { messages, notation }: SentenceContext,
+): string {
   const { reason, better, own, winner } = statement;
+  if (reason === "short" && answer.kind === "none") return messages.missingQuorum(answer.support);
   const field = better ?? reason;
   const isCompared = winner && (field === "peerEpoch" || field === "zxid" || field === "sid");
   const numbers = isCompared ? formatFieldComparison(field, own, better ? ">" : "<", [winner], notation) : undefined;
