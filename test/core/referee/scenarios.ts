@@ -126,6 +126,56 @@ function drawSteps(dice: Dice, sids: readonly number[], voters: number, leader: 
 }
 
 /**
+ * Returns a scenario that a reader can follow with the rule alone: every message arrives at once, and every step runs to
+ * its end. It may have given zxids, an observer or weights.
+ */
+export function randomPlainScenario(seed: number): object {
+  const dice = new Dice(seed);
+  const sids = Array.from({ length: dice.pick([3, 3, 3, 4, 5, 5, 7]) }, (_, at) => at + 1);
+  const leader = dice.oneIn(2) ? 1 + dice.below(sids.length - 1) : undefined;
+  const zxids = dice.pick<readonly (number | string)[]>([[0], [0], [7, 8, 9], ["4:32", "5:18", "5:21"]]);
+  const common = dice.pick(zxids);
+  const oddity = dice.pick(["none", "none", "none", "none", "weights", "observer"]);
+  const servers = sids.map((sid) => ({
+    sid,
+    zxid: leader ? common : dice.pick(zxids),
+    ...(oddity === "weights" && { group: 1, weight: sid === sids.length ? dice.pick([0, 2, 3]) : 1 }),
+    ...(oddity === "observer" && sid === sids.length && { role: "observer" }),
+  }));
+  const now = new Map(sids.map((sid) => [sid, leader ? "up" : "off"]));
+  const those = (condition: string) => sids.filter((sid) => now.get(sid) === condition);
+  const steps: object[] = [];
+  const change = (action: string, from: string, to: string) => {
+    if (those(from).length === 0) return;
+    const chosen = dice.some(those(from));
+    for (const sid of chosen) now.set(sid, to);
+    steps.push({ [action]: chosen });
+  };
+  const splitOrHeal = () => {
+    const side = dice.some(sids);
+    const last = steps.findLast((step) => "partition" in step || "heal" in step);
+    if (last && "partition" in last) steps.push({ heal: true });
+    else if (side.length < sids.length) steps.push({ partition: [side, sids.filter((sid) => !side.includes(sid))] });
+  };
+  const actions = [
+    () => change("start", "off", "up"),
+    () => change("fail", "up", "down"),
+    () => change("fail", "up", "down"),
+    () => change("restart", "down", "up"),
+    () => change("restart", "down", "up"),
+    () => change("wipe", "down", "down"),
+    () => dice.oneIn(2) && change("pause", "up", "paused"),
+    () => change("resume", "paused", "up"),
+    () => steps.push({ write: 1 + dice.below(3) }),
+    splitOrHeal,
+  ];
+  while (2 * those("up").length <= sids.length) change("start", "off", "up");
+  const length = steps.length + 1 + dice.below(6);
+  while (steps.length < length) dice.pick(actions)();
+  return { servers, leader, steps };
+}
+
+/**
  * Returns a scenario in which data is at risk: disks are empty, wiped or from different epochs, and the servers start in
  * any order.
  */
