@@ -14,9 +14,13 @@ import { runIn } from "../../cli/fake-io.ts";
 import { Deployment, zxidOfFile } from "./procedures/deployment.ts";
 import { Client } from "./zookeeper-client.ts";
 
-/** Runs a command on the dataDir and dataLogDir of every server. */
+/** Runs a command on every server's dataDir, and on each dataLogDir that has a log. */
 async function runOnDisks(deployment: Deployment, command: string, flags = ["--json"]): Promise<string> {
-  const folders = deployment.sids.flatMap((sid) => [deployment.dataDir(sid), deployment.logDir(sid)]);
+  const withLogs = deployment.sids.filter((sid) => deployment.dataFiles(sid, "log").length > 0);
+  const folders = [
+    ...deployment.sids.map((sid) => deployment.dataDir(sid)),
+    ...withLogs.map((sid) => deployment.logDir(sid)),
+  ];
   const { out, err } = await runIn(deployment.ensemble.folder, [command, ...new Set(folders), ...flags]);
   if (out === "") throw new Error(err);
   return out;
@@ -142,9 +146,10 @@ async function followStartOrder(deployment: Deployment, text: string): Promise<v
 
 test("the printed start order keeps 50,000 znodes that one server has, although two empty ones load faster", async () => {
   const deployment = await Deployment.create(3);
+  const batch = 5000;
+  for (const sid of [1, 2]) deployment.set(sid, "maxBatchSize", String(batch));
   await deployment.serve([1, 2]);
   const names = Array.from({ length: 50_000 }, (_, index) => `n${index}`);
-  const batch = 5000;
   for (let at = 0; at < names.length; at += batch) {
     const replies = await send(deployment, 2, names.slice(at, at + batch).map(buildCreateRequest));
     expect(replies.filter(({ isOk }) => !isOk)).toEqual([]);
@@ -180,7 +185,7 @@ test.each([
   const recent = await deployment.write(2, "recent", 9);
   await deployment.stop();
   deployment.removeData([1]);
-  if (state === "stale") deployment.replaceData(1, backup);
+  if (state === "stale") for (const sid of [1, 3]) deployment.replaceData(sid, backup);
   // Empty servers begin again with epoch 1.
   for (let count = state === "stale" ? 1 : 2; count > 0; count--) {
     await deployment.serve([1, 3]);
@@ -206,7 +211,7 @@ test("sides that reused zxids stay different after joining, and the printed step
   deployment.removeData([1]);
   await deployment.serve([1, 3]);
   await deployment.write(3, "other", 6);
-  await deployment.stop([1]);
+  await deployment.stop();
   const before = deployment.copyData(2);
   const text = await runOnDisks(deployment, "explain", ["--brief"]);
   expect(text).toMatch(/keep different data after they join.* must choose a side/);
