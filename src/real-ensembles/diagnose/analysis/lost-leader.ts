@@ -27,8 +27,10 @@ interface QuorumLoss extends Occurrence {
 /** The follower or observer `sid` received nothing from its leader for too long. */
 interface Timeout extends Occurrence {
   readonly sid: number;
-  /** Null if unknown. */
+  /** The leader of the last timeout. Null if unknown. */
   readonly leader: number | null;
+  /** Whether an earlier timeout may have been under another leader. */
+  readonly isMixed: boolean;
 }
 
 /** A leader kept some followers, while the others timed out. */
@@ -103,7 +105,7 @@ function toPartitionFinding({ loss, leaderSide, timeouts }: Partition, facts: Fa
 /** One finding covers all the timeouts. */
 function toLeaderSilentFinding(timeouts: readonly Timeout[], losses: readonly QuorumLoss[], facts: Facts): Finding {
   const sids = timeouts.map(({ sid }) => sid);
-  const leader = commonLeaderOf(timeouts);
+  const leader = timeouts.some(({ isMixed }) => isMixed) ? null : commonLeaderOf(timeouts);
   const areAllObservers = timeouts.every(({ last }) => /^Exception when observing/.test(last.text));
   const leaderLosses = losses.filter(
     (loss) => loss.sid === leader && timeouts.some((timeout) => isCloseInTime(loss.last, timeout.last)),

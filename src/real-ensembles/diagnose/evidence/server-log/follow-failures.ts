@@ -49,6 +49,18 @@ const longSyncMs = 600_000;
 /** If the log does not name the leader, it is the peer whose connection broke within this time of the loss. */
 const brokenConnectionWindowMs = 2000;
 
+interface LeaderLosses extends Occurrence {
+  /** The leader of the last loss. Null if unknown. */
+  readonly leader: number | null;
+  /** Whether an earlier loss may have been of another leader. */
+  readonly isMixed: boolean;
+}
+
+function countLoss(before: LeaderLosses | undefined, leader: number | null, evidence: Evidence): LeaderLosses {
+  const isMixed = before !== undefined && (before.isMixed || before.leader !== leader);
+  return { ...countOccurrence(before, evidence), leader, isMixed };
+}
+
 /** Why a server could not follow a leader, or stopped following one. */
 export class FollowFailures {
   readonly failedFollows = new Map<FollowCause, FailedFollow>();
@@ -56,9 +68,9 @@ export class FollowFailures {
   failures = 0;
   /** In the current attempt to follow. */
   failedLeaderConnections: (Occurrence & { reason: string; address: string | undefined }) | undefined;
-  leaderTimeouts: (Occurrence & { leader: number | null }) | undefined;
+  leaderTimeouts: LeaderLosses | undefined;
   /** Counted only if the log has no state lines. With them, losses are classified in more detail. */
-  leaderLost: (Occurrence & { leader: number | null }) | undefined;
+  leaderLost: LeaderLosses | undefined;
   briefFollows: BriefFollows | undefined;
   /** Votes from the leader arrived while connections to its quorum port were failing. */
   #hasVotesFromLeader = false;
@@ -137,8 +149,8 @@ export class FollowFailures {
   }
 
   #recordLoss(cause: FollowCause, leader: number | null, evidence: Evidence): void {
-    if (cause === "read-timeout") this.leaderTimeouts = { ...countOccurrence(this.leaderTimeouts, evidence), leader };
-    else this.leaderLost = { ...countOccurrence(this.leaderLost, evidence), leader };
+    if (cause === "read-timeout") this.leaderTimeouts = countLoss(this.leaderTimeouts, leader, evidence);
+    else this.leaderLost = countLoss(this.leaderLost, leader, evidence);
   }
 
   #recordFailedFollow(cause: FollowCause, shown: Evidence, attempt: Omit<FailedFollow, "seen" | "leaders">): void {

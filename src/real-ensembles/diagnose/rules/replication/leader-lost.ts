@@ -31,7 +31,9 @@ const maxUnreportedLosses = 2;
 function findLostLeaders(logs: readonly ServerLog[]): FindingOf<"leader-lost">[] {
   const lost = logs.flatMap((log) => {
     const { sid, roles } = log;
-    return roles.asFollower.leaderLost ? [{ sid, isChosen: isFragment(log), ...roles.asFollower.leaderLost }] : [];
+    const { leaderLost } = roles.asFollower;
+    if (!leaderLost) return [];
+    return [{ ...leaderLost, sid, isChosen: isFragment(log), leader: leaderLost.isMixed ? null : leaderLost.leader }];
   });
   const reported = lost.filter(
     (one) => one.count > maxUnreportedLosses || lost.some((other) => isSameLoss(one, other)),

@@ -61,6 +61,17 @@ testRule("leader-lost", {
       files: bothLoseLeader(0, 420),
       finding: { severity: "warning", sids: [1, 2], times: 2, together: true },
     },
+    {
+      name: "two leaders go away in turn, so neither is named",
+      files: serverLog(
+        1,
+        ...[2, 2, 3].flatMap((leader, at): LogEntry[] => [
+          [at * 600, `Connection broken for id ${leader}, my id = 1`],
+          lostLeaderEntry(at * 600 + 0.1),
+        ]),
+      ),
+      finding: { severity: "warning", leader: null, times: 3 },
+    },
   ],
 });
 
@@ -91,6 +102,21 @@ testRule("quorum-lost", {
   ],
 });
 
+/** S1 follows each of these leaders in turn, and times out. */
+function timesOutUnder(...leaders: readonly number[]) {
+  const terms = leaders.flatMap((leader, at): LogEntry[] => {
+    const seconds = at * 600;
+    return [
+      [seconds, "LOOKING"],
+      notificationEntry(seconds + 0.5, leader, "LEADING"),
+      [seconds + 1, "FOLLOWING"],
+      [seconds + 1.5, "Peer state changed: following - broadcast"],
+      lostLeaderEntry(seconds + 599, readTimeout),
+    ];
+  });
+  return serverLog(1, ...terms);
+}
+
 testRule("leader-silent", {
   valid: [{ name: "the leader closes the connection", files: serverLog(1, lostLeaderEntry(0)) }],
   invalid: [
@@ -98,6 +124,16 @@ testRule("leader-silent", {
       name: "a read from the leader times out",
       files: serverLog(1, lostLeaderEntry(0, readTimeout)),
       finding: { severity: "warning", sids: [1] },
+    },
+    {
+      name: "all timeouts are under one leader",
+      files: timesOutUnder(3, 3),
+      finding: { severity: "warning", leader: 3, count: 2 },
+    },
+    {
+      name: "the timeouts are under two leaders, so neither is named",
+      files: timesOutUnder(2, 3, 3),
+      finding: { severity: "warning", leader: null, count: 3 },
     },
   ],
 });
