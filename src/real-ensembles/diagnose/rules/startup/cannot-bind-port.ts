@@ -44,6 +44,7 @@ export const cannotBindRule: Rule<"cannot-bind"> = {
     { kind: "open-files", because: "The server cannot open another socket.", when: sharesServer },
     {
       kind: "port-collision",
+      errorsOnly: true,
       because: "The configuration assigns the port twice.",
       when: isPortAssignedTwice,
     },

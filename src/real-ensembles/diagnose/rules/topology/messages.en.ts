@@ -47,10 +47,13 @@ export const messages = {
       lines
         ? `${list(lines.map((id) => `server.${id}`))} ${lines.length > 1 ? "each use" : "uses"} port ${port} twice. The quorum port and the election port must differ.`
         : `Port ${port} of ${host} is assigned ${all.length > 2 ? `${all.length} times` : "twice"}: ${list(all.map((use) => `as ${portUseText(names, use)}`))}.`,
-    effect: ({ lines }) =>
-      lines
+    effect: ({ severity, lines }) => {
+      if (severity === "warning")
+        return "Only a leader opens its quorum port, so the servers can elect a leader. But while a former leader hangs and keeps the port open, no other server on this host can lead.";
+      return lines
         ? "Depending on the ZooKeeper version, the server either does not start, or can open only one of its quorum and election ports."
-        : "A port can be opened only once. A server therefore fails to start, or cannot take part in elections.",
+        : "A port can be opened only once. A server therefore fails to start, or cannot take part in elections.";
+    },
     fix: ({ lines, port }) =>
       lines
         ? advice`Use two different ports:${numberSteps([`On all servers, write ${lines.length > 1 ? "each of these lines" : "the line"} as server.N=HOST:${suggestPortPair(port)}.`, "Open both ports in the firewalls.", advice`${initial(restartEach())}.`])}`

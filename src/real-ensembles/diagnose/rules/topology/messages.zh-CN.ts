@@ -41,10 +41,13 @@ export const messages = {
       lines
         ? `${list(lines.map((id) => `server.${id}`))} ${lines.length > 1 ? "各自" : ""}把端口 ${port} 写了两次。quorum 端口和选举端口必须不同。`
         : `${host} 的端口 ${port} 重复：${list(all.map((use) => portUseText(names, use)))}。`,
-    effect: ({ lines }) =>
-      lines
+    effect: ({ severity, lines }) => {
+      if (severity === "warning")
+        return "只有 Leader 才监听 quorum 端口，所以这些服务器能选出 Leader。但如果前任 Leader 卡住并一直占用该端口，这台主机上的其他服务器就无法担任 Leader。";
+      return lines
         ? "视版本而定，服务器要么无法启动，要么无法同时监听这两个端口。"
-        : "该端口只能被监听一次，因此会有服务器无法启动或无法参加选举。",
+        : "该端口只能被监听一次，因此会有服务器无法启动或无法参加选举。";
+    },
     fix: ({ lines, port }) =>
       lines
         ? advice`使用两个不同的端口：${numberSteps([`在所有服务器上写成 server.N=HOST:${suggestPortPair(port)}。`, "在防火墙中放行这两个端口。", `逐台重启服务器${oneAtATime}。`])}`

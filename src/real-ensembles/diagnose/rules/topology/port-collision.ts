@@ -10,7 +10,7 @@ import type { PortUse } from "../../model/finding-types/config-problems.ts";
 export const portCollisionRule: Rule<"port-collision"> = {
   kind: "port-collision",
   summary: "One port of a host is assigned to two purposes.",
-  severities: ["error"],
+  severities: ["error", "warning"],
   needs: ["zoo.cfg"],
   basis: "observed",
   fileGroup: "ensemble",
@@ -37,6 +37,7 @@ export const portCollisionRule: Rule<"port-collision"> = {
     },
     {
       kind: "port-collision",
+      errorsOnly: true,
       because: "Two servers have the same address, and only the quorum port is reported.",
       when: (effect, cause) => cause.host === effect.host && isOtherPortOfSameServers(effect, cause),
     },
@@ -68,7 +69,8 @@ function findRepeatedPorts(config: ConfigFile, owner: number | undefined): Findi
   return groupBy(collisions, keyOf).map((groups) => {
     const [[{ host, port }]] = groups;
     const evidence = groups.flat().map((one) => one.evidence);
-    return findingFromFiles("error", sids, evidence, {
+    const severity = sharesOnlyQuorumPort(groups[0], collisions) ? "warning" : "error";
+    return findingFromFiles(severity, sids, evidence, {
       kind: "port-collision",
       host: host.replace(/ .*$/, ""),
       port,
@@ -82,6 +84,12 @@ type PortUses = readonly [AssignedPort, ...AssignedPort[]];
 
 const hostAndPortOf = ({ host, port }: AssignedPort) => `${host} ${port}`;
 const purposeOf = ({ id, what }: AssignedPort) => `${id} ${what}`;
+
+/** Only a leader listens on its quorum port (Leader's constructor). */
+function sharesOnlyQuorumPort(group: PortUses, collisions: readonly PortUses[]): boolean {
+  const uses = collisions.flat().filter(({ id }) => group.some((use) => use.id === id));
+  return uses.every(({ what }) => what === "quorum");
+}
 
 function isWithinOneLine(group: PortUses): boolean {
   const [{ id }] = group;

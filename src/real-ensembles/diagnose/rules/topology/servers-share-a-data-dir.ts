@@ -31,6 +31,7 @@ export const sharedFolderRule: Rule<"shared-folder"> = {
   causedBy: [
     {
       kind: "port-collision",
+      errorsOnly: true,
       because: "If the ports are the same too, the host name is what is wrong.",
       when: (_effect, cause) => cause.host !== "localhost",
     },

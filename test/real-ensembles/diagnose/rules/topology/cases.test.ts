@@ -37,6 +37,17 @@ testRule("port-collision", {
         ],
       },
     },
+    {
+      name: "servers on one host share only the quorum port, which only a leader opens",
+      files: { "zoo.cfg": onOneHost(3883).replace(/:288\d:/g, ":2888:") },
+      finding: { severity: "warning", port: 2888 },
+    },
+    {
+      name: "servers on one host share the quorum port and the election port",
+      files: { "zoo.cfg": onOneHost(3883).replace(/:288\d:388\d/g, ":2888:3888") },
+      finding: { severity: "error", port: 2888 },
+      explains: ["port-collision"],
+    },
   ],
 });
 
