@@ -46,6 +46,8 @@ export type Block =
       readonly tone?: "strong" | "quiet" | "bad";
       /** Set on the first line above an election table. A slide shows it as its title. */
       readonly headline?: Headline;
+      /** The commands within `text`. They are not wrapped. */
+      readonly commands?: readonly string[];
     }
   /** An indented paragraph. With `whole` it is not wrapped, as a quotation requires. */
   | {
@@ -58,6 +60,7 @@ export type Block =
       readonly isMarked?: boolean;
       /** Makes the paragraph an item of a numbered list. */
       readonly step?: number;
+      readonly commands?: readonly string[];
     }
   /** Never wrapped, so that it can be copied. */
   | { readonly kind: "command"; readonly text: string }

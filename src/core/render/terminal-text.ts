@@ -69,15 +69,15 @@ function needsEmptyLine(previous: Block, block: Block): boolean {
   }
 }
 
-function renderLine({ text, tone }: Line, { chalk, width }: Style): string {
-  const lines = wrap(text, width);
+function renderLine({ text, tone, commands }: Line, { chalk, width }: Style): string {
+  const lines = wrap(text, width, commands);
   if (!tone) return lines.join("\n");
   const colour = { strong: chalk.bold, quiet: chalk.dim, bad: chalk.red }[tone];
   return lines.map((line) => colour(line)).join("\n");
 }
 
 function renderEntry(
-  { label, text, note, whole, isMarked }: Entry,
+  { label, text, note, whole, isMarked, commands }: Entry,
   labelWidth: number,
   { chalk, width }: Style,
 ): string {
@@ -85,14 +85,14 @@ function renderEntry(
   const start = label === undefined ? indent : `${indent}${chalk.bold(label)}${padding}`;
   const hang = " ".repeat(label === undefined ? indent.length : 2 * indent.length + labelWidth);
   const marked = isMarked ? `* ${text}` : text;
-  const [first = "", ...rest] = whole ? [marked] : wrap(marked, width - hang.length);
+  const [first = "", ...rest] = whole ? [marked] : wrap(marked, width - hang.length, commands);
   const notes = note === undefined ? [] : wrap(note, width - hang.length).map((line) => hang + chalk.dim(line));
   return [start + first, ...rest.map((line) => hang + line), ...notes].join("\n");
 }
 
-function renderNumberedItem({ step, text }: Entry, { width }: Style): string {
+function renderNumberedItem({ step, text, commands }: Entry, { width }: Style): string {
   const marker = `${indent}${indent}${step}. `;
-  return marker + wrap(text, width - marker.length).join(`\n${" ".repeat(marker.length)}`);
+  return marker + wrap(text, width - marker.length, commands).join(`\n${" ".repeat(marker.length)}`);
 }
 
 function widestLabel(blocks: readonly Block[], from: number): number {
@@ -132,5 +132,7 @@ const asciiReplacements: Readonly<Record<string, string>> = { "…": "...", "×"
 
 function toAscii(block: Block): Block {
   if (!("text" in block)) return block;
-  return { ...block, text: block.text.replace(/[…×§]/g, (sign) => asciiReplacements[sign] ?? sign) };
+  const replace = (text: string) => text.replace(/[…×§]/g, (sign) => asciiReplacements[sign] ?? sign);
+  const commands = "commands" in block && block.commands ? { commands: block.commands.map(replace) } : {};
+  return { ...block, text: replace(block.text), ...commands };
 }

@@ -26,22 +26,13 @@ const words = new RegExp(wordEnds, "u");
 // A line may also break between Chinese characters, but not before punctuation or after an opening bracket.
 const pieces = new RegExp(String.raw`${wordEnds}|(?<=\p{Script=Han})(?=[\p{Script=Han}（(])(?!${inTerm})`, "gu");
 
-// A command in a sentence begins with one of these programs. It ends at punctuation, Chinese, or an English word.
-const programs = [
-  "ausearch|chmod|chown|cp|docker|echo|firewall-cmd|getent|iostat|journalctl|jstack|keytool|klist|kubectl|kvno|mkdir",
-  String.raw`netsh|openssl|semanage|systemctl|ulimit|zkCleanup\.sh|zkServer\.sh(?= st| restart)`,
-  // These are also ordinary words.
-  String.raw`(?:df|java|ping|ps|reconfig|sed|ss)(?= -)|export(?= \S+=)|ip(?= addr)|zk-elect(?= diagnose| explain)`,
-].join("|");
-const englishWords = "again|and|as|compares|fails?|for|in|instead|is|looks|on|or|prints|then|to|with";
-const argument = String.raw`(?<![^ .][.,;:)"]) (?!(?:${englishWords})(?![\w/-]))(?=[!-~])(?:'[^']*')?[!-~]*`;
-const commandPattern = new RegExp(String.raw`\b(?:${programs})(?:${argument})+`, "g");
-
-/** A word that is wider than a line is not split. Neither is a command, so that it can be copied. */
-export function wrap(text: string, width: number): string[] {
-  const commands = [...text.matchAll(commandPattern)];
+/** A word that is wider than a line is not split. Neither is any of `commands`, so that it can be copied. */
+export function wrap(text: string, width: number, commands: readonly string[] = []): string[] {
   const isInCommand = (at: number) =>
-    commands.some(({ 0: command, index }) => index < at && at < index + command.length);
+    commands.some((command) => {
+      const start = text.lastIndexOf(command, at - 1);
+      return start >= 0 && at < start + command.length;
+    });
   const parts: string[] = [];
   let start = 0;
   for (const { 0: blank, index } of text.matchAll(pieces)) {

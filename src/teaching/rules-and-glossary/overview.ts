@@ -1,4 +1,5 @@
 import type { Block } from "../../core/render/document.ts";
+import { answerCommands } from "./answer-commands.ts";
 import { normalizeTermName, type TermId } from "./glossary.ts";
 import type { MythMessages } from "./myths.en.ts";
 import { allMyths, type MythGroup, type MythId } from "./myths.ts";
@@ -224,7 +225,7 @@ export function listRuleNames(messages: RulesMessages) {
 function questionBlocks({ question, answer, command }: Question): Block[] {
   return [
     { kind: "subheading", text: question, ...(command && { note: command }) },
-    { kind: "line", text: answer },
+    { kind: "line", text: answer, commands: Object.values(answerCommands) },
   ];
 }
 

@@ -1,4 +1,5 @@
 import { advisedRelease } from "../../core/messages/advised-release.ts";
+import { answerCommands } from "./answer-commands.ts";
 
 /** The keys also serve as ids in the JSON output. */
 export const messages = {
@@ -35,8 +36,7 @@ export const messages = {
     },
     winner: {
       question: "Why this leader, and not another?",
-      answer:
-        "Among the servers that voted, the leader had the newest write. On a tie, the highest id won. Servers that start later follow the leader. To see why S4 lost, for example, run zk-elect explain --why-not 4.",
+      answer: `Among the servers that voted, the leader had the newest write. On a tie, the highest id won. Servers that start later follow the leader. To see why S4 lost, for example, run ${answerCommands.whyNot}.`,
     },
     when: {
       question: "When is there an election?",
@@ -129,8 +129,7 @@ export const messages = {
     },
     "who-leads": {
       question: "Which server leads now?",
-      answer:
-        "Run zkServer.sh status on each server: the leader prints Mode: leader. The srvr command on the client port prints the same line: echo srvr | nc HOST 2181.",
+      answer: `Run ${answerCommands.status} on each server: the leader prints Mode: leader. The srvr command on the client port prints the same line: ${answerCommands.srvr}.`,
     },
     requests: {
       question: "Which requests does a follower answer?",

@@ -1,4 +1,5 @@
 import { advisedRelease } from "../../core/messages/advised-release.ts";
+import { answerCommands } from "./answer-commands.ts";
 import type { RulesMessages } from "./rules.en.ts";
 
 export const messages: RulesMessages = {
@@ -36,8 +37,7 @@ export const messages: RulesMessages = {
     },
     winner: {
       question: "为什么是这台当选，而不是别的？",
-      answer:
-        "在参加投票的服务器中，Leader 的写入最新；写入相同时，ID 最大的当选。后启动的服务器直接跟随 Leader。例如想知道 S4 为什么没有当选，可以运行 zk-elect explain --why-not 4。",
+      answer: `在参加投票的服务器中，Leader 的写入最新；写入相同时，ID 最大的当选。后启动的服务器直接跟随 Leader。例如想知道 S4 为什么没有当选，可以运行 ${answerCommands.whyNot}。`,
     },
     when: {
       question: "什么时候会选举？",
@@ -125,8 +125,7 @@ export const messages: RulesMessages = {
     },
     "who-leads": {
       question: "怎么查看现在谁是 Leader？",
-      answer:
-        "在每台服务器上运行 zkServer.sh status，其中一台显示 Mode: leader。也可以向客户端端口发送 srvr：echo srvr | nc HOST 2181。",
+      answer: `在每台服务器上运行 ${answerCommands.status}，其中一台显示 Mode: leader。也可以向客户端端口发送 srvr：${answerCommands.srvr}。`,
     },
     requests: {
       question: "跟随者处理哪些请求？",

@@ -197,6 +197,7 @@ function castsDoubtOnLeader(finding: Finding): boolean {
   if (finding.kind === "cannot-follow") return finding.cause === "leader-older";
   if (finding.kind === "ahead-of-leader") return !finding.membership;
   if (finding.kind === "data-lost") return finding.severity === "error";
+  if (finding.kind === "newest-data") return finding.severity === "warning";
   return finding.kind === "overwritten" || finding.kind === "two-leaders";
 }
 

@@ -2,7 +2,7 @@
 
 export type Advice = Part | { readonly parts: readonly Advice[] };
 
-export type Part = string | Step | Setting | { readonly numberedLine: number };
+export type Part = string | Step | Setting | Command | { readonly numberedLine: number };
 
 export type Step =
   | {
@@ -29,7 +29,16 @@ export function setting(key: string, value?: Setting["value"]): Setting {
   return { key, value };
 }
 
-/** Use this tag for every template that contains a step or a setting. */
+interface Command {
+  readonly command: string;
+}
+
+/** A command that the user may copy. It is never wrapped. */
+export function command(text: string): Command {
+  return { command: text };
+}
+
+/** Use this tag for every template that contains a step, a setting or a command. */
 export function advice(texts: TemplateStringsArray, ...values: readonly (Advice | number | undefined)[]): Advice {
   const parts = texts.flatMap((text, index) => {
     const value = values[index] ?? "";
@@ -59,6 +68,10 @@ export function settingsOf(fix: Advice): string[] {
   return partsOf(fix).flatMap((part) => (typeof part === "object" && "key" in part ? [part.key] : []));
 }
 
+export function commandsOf(fix: Advice): string[] {
+  return partsOf(fix).flatMap((part) => (typeof part === "object" && "command" in part ? [part.command] : []));
+}
+
 export interface FixLine {
   /** The number of the line in a list of steps. */
   readonly step?: number;
@@ -85,6 +98,7 @@ export function layOutAdvice(fix: Advice, { running, variables = {} }: Deploymen
       line.text += end;
       for (const text of following) startLine({ text });
     } else if ("numberedLine" in part) startLine({ step: part.numberedLine, text: "" });
+    else if ("command" in part) line.text += part.command;
     else if ("key" in part) line.text += wordSetting(part, variables[part.key]);
     else line.text += wordStep(part, running);
   }
@@ -93,6 +107,11 @@ export function layOutAdvice(fix: Advice, { running, variables = {} }: Deploymen
 
 export function joinLines(lines: readonly FixLine[]): string {
   return lines.map(({ step, text }) => (step === undefined ? text : `${step}. ${text}`)).join("\n");
+}
+
+/** For advice that does not depend on the servers. */
+export function wordAdvice(text: Advice): string {
+  return joinLines(layOutAdvice(text, { running: [] }));
 }
 
 /** As in "ZOO_INIT_LIMIT=10" and "initLimit (ZOO_INIT_LIMIT)". */

@@ -7,7 +7,7 @@ import type { ForeignProtocol, QuorumState } from "../model/finding-types/connec
 import type { FirewallTool } from "../model/finding-types/host-problems.ts";
 import type { Supervisor } from "../model/finding-types/process-problems.ts";
 import type { AbortProblem } from "../model/finding-types/startup-problems.ts";
-import { type Advice, advice, numberSteps } from "./advice.ts";
+import { type Advice, advice, command, numberSteps } from "./advice.ts";
 import { findUnableToVote, formatImageServerList, openPortCommands, usualPorts } from "./format.ts";
 import type { Names } from "./names.ts";
 import { replaceContainer } from "./procedures.en.ts";
@@ -104,8 +104,8 @@ export function cannotVoteText(names: Names, sids: readonly number[], standing: 
     : withQuorumState(names, `${names.subject(absent)} cannot vote`, standing);
 }
 
-const afterOpeningPorts: Readonly<Record<FirewallTool, string>> = {
-  firewalld: ", then firewall-cmd --reload",
+const afterOpeningPorts: Readonly<Record<FirewallTool, Advice>> = {
+  firewalld: advice`, then ${command("firewall-cmd --reload")}`,
   ufw: "",
   iptables: ", and save the rules",
 };
@@ -114,16 +114,16 @@ export function openPortsFix(
   requiredPorts: readonly number[] = usualPorts,
   by: FirewallTool = "firewalld",
   blockedPorts: readonly number[] = [],
-): string {
-  const commands = openPortCommands[by](blockedPorts.length > 0 ? blockedPorts : requiredPorts) + afterOpeningPorts[by];
+): Advice {
+  const commands = advice`${command(openPortCommands[by](blockedPorts.length > 0 ? blockedPorts : requiredPorts))}${afterOpeningPorts[by]}`;
   if (blockedPorts.length > 0 || requiredPorts.length > 1) return commands;
-  return `for the election port, run ${commands}. Then do the same for the quorum port (the first port in the server lines)`;
+  return advice`for the election port, run ${commands}. Then do the same for the quorum port (the first port in the server lines)`;
 }
 
 export const pingHint = (names: Names, sids: readonly number[], pinged: "all" | "none", open?: readonly number[]) =>
   pinged === "none"
-    ? `${names.subject(sids)} ${pluralForm(sids, "does", "do")} not answer a ping. Check whether the ${pluralForm(sids, "host is off or has", "hosts are off or have")} a new address (ip addr), and correct /etc/hosts if needed.`
-    : `${names.subject(sids)} ${pluralForm(sids, "answers", "answer")} a ping, so a firewall or security group probably blocks the connection. Open the election and quorum ports on ${names.of(sids)}: ${openPortsFix(open)}.`;
+    ? advice`${names.subject(sids)} ${pluralForm(sids, "does", "do")} not answer a ping. Check whether the ${pluralForm(sids, "host is off or has", "hosts are off or have")} a new address (${command("ip addr")}), and correct /etc/hosts if needed.`
+    : advice`${names.subject(sids)} ${pluralForm(sids, "answers", "answer")} a ping, so a firewall or security group probably blocks the connection. Open the election and quorum ports on ${names.of(sids)}: ${openPortsFix(open)}.`;
 
 export const noFirewallHint = (names: Names, sids: readonly number[]) =>
   `The firewall of ${names.of(sids)} is off, so that firewall is not the cause. Check that the ${pluralForm(sids, "host answers", "hosts answer")} a ping, and that the address in the quoted line is correct (/etc/hosts). Then check the network between the servers (security groups, virtual machine networks).`;
@@ -132,12 +132,12 @@ export const noFirewallHint = (names: Names, sids: readonly number[]) =>
 export const noRouteHint = (names: Names, sids: readonly number[], isFirewallOff?: true, open?: readonly number[]) =>
   isFirewallOff
     ? noFirewallHint(names, sids)
-    : `Check that ${names.of(sids)} ${pluralForm(sids, "is", "are")} up. If the host answers a ping, a firewall probably blocks the connection. In that case, open the election and quorum ports: ${openPortsFix(open)}.`;
+    : advice`Check that ${names.of(sids)} ${pluralForm(sids, "is", "are")} up. If the host answers a ping, a firewall probably blocks the connection. In that case, open the election and quorum ports: ${openPortsFix(open)}.`;
 
 export const abortFixes: Readonly<Record<AbortProblem, Advice>> = {
   sources:
     "Install the binary package, not the source package. The name of ZooKeeper's binary package ends in -bin.tar.gz. The name of Kafka's binary package starts with kafka_2.",
-  "old-java": "Start the server with a newer Java: set JAVA_HOME, and check with java -version.",
+  "old-java": advice`Start the server with a newer Java: set JAVA_HOME, and check with ${command("java -version")}.`,
   "no-java": "Install Java, or set JAVA_HOME to the folder of the installed Java.",
   jars: "The class path probably lacks some jars, or has jars of another version. Unpack the whole release (apache-zookeeper-VERSION-bin.tar.gz) into an empty folder, or use the official image.",
   kdc: "The Kerberos server does not respond. Check that the Kerberos server is running, and that its port 88 is open for UDP and TCP. Also check its address in the kdc line of krb5.conf.",
@@ -149,32 +149,28 @@ export const abortFixes: Readonly<Record<AbortProblem, Advice>> = {
   agent: "Correct the path of the agent (-javaagent) in the JVM options, or remove that option.",
   "agent-port":
     "The JMX port, or the port of the Java agent (-javaagent), is in use. Check whether a server is already running. If not, choose another port, or remove the port setting.",
-  cpu: "Use an image that is built for the CPU of the host (arm64 or amd64). Choose a newer tag, or use docker pull --platform.",
+  cpu: advice`Use an image that is built for the CPU of the host (arm64 or amd64). Choose a newer tag, or use ${command("docker pull --platform")}.`,
   shell: "The script needs bash. Run the script directly or with bash, not with sh.",
   script:
     "Save the start script with Unix line endings (LF, not CRLF), and rebuild the image. If the line endings are right, correct the path of the start command.",
   ordinal: "Run the servers as a StatefulSet, because the server id comes from the number at the end of the pod name.",
   arguments:
     'Pass the path of zoo.cfg as the only argument. If there are several arguments, ZooKeeper reads the first argument as a port number. On Windows, run zkServer.cmd without arguments. Only zkServer.sh accepts the argument "start".',
-  running:
-    "Check whether the process in the quoted line is a ZooKeeper server (ps -p PID). If not, remove zookeeper_server.pid from dataDir, and start the server again.",
-  variable:
-    'Give the container the variable that the error names. Set the variable under "environment" in a compose file, under "env" in a pod, or with docker run -e NAME=VALUE.',
+  running: advice`Check whether the process in the quoted line is a ZooKeeper server (${command("ps -p PID")}). If not, remove zookeeper_server.pid from dataDir, and start the server again.`,
+  variable: advice`Give the container the variable that the error names. Set the variable under "environment" in a compose file, under "env" in a pod, or with ${command("docker run -e NAME=VALUE")}.`,
   netty:
     "Set serverCnxnFactory=org.apache.zookeeper.server.NettyServerCnxnFactory in zoo.cfg, or remove secureClientPort from zoo.cfg.",
   program:
     "The start script probably does not match the image: the folder that the error names is missing, or contains another ZooKeeper version. Use a fixed image tag instead of latest, and pull the image again. If you start the server by hand, correct the path.",
-  missing:
-    "Create the folder that the error names (mkdir -p). Make the user that runs ZooKeeper the owner of that folder.",
+  missing: advice`Create the folder that the error names (${command("mkdir -p")}). Make the user that runs ZooKeeper the owner of that folder.`,
   quotes:
     "Set JAVA_HOME without quotes, to a path without parentheses. For example, write C:\\PROGRA~2\\Java\\jre8 if Java is installed in C:\\Program Files (x86).",
   output:
     "Look for the reason at the end of the console output (logs/zookeeper-*.out or zookeeper.out), or pass that file to diagnose too.",
   daemon:
     "Correct the mount path, command, network or port that Docker names in the error, then start the container again.",
-  "name-taken": advice`Start the existing container (docker start). If you want a new container instead:${replaceContainer()}`,
-  supervisor:
-    "Correct the systemd unit. If the unit runs zkServer.sh start, use Type=forking, and set PIDFile= to the file zookeeper_server.pid in dataDir. Or use Type=simple with zkServer.sh start-foreground.",
+  "name-taken": advice`Start the existing container (${command("docker start")}). If you want a new container instead:${replaceContainer()}`,
+  supervisor: advice`Correct the systemd unit. If the unit runs ${command("zkServer.sh start")}, use Type=forking, and set PIDFile= to the file zookeeper_server.pid in dataDir. Or use Type=simple with ${command("zkServer.sh start-foreground")}.`,
   "own-name": "Add the host's own name and address to /etc/hosts.",
   "large-id":
     "Give the server a smaller id, in its myid file and in the server.N lines on all servers. The setting zookeeper.extendedTypesEnabled limits the id. If you do not need TTL nodes (znodes that expire), you can remove that setting instead.",
@@ -193,9 +189,9 @@ export function copiesOf({ as, name }: Scaled): string {
   return `${as === "service" ? "containers" : "pods"} of ${name}`;
 }
 
-export function uniqueReplicaIdsFix({ as, name }: Scaled, { id, list: variable }: Pick<Setup, "id" | "list">): string {
+export function uniqueReplicaIdsFix({ as, name }: Scaled, { id, list: variable }: Pick<Setup, "id" | "list">): Advice {
   if (id === "")
-    return `This image can only run a standalone server. Use an image that supports ensembles, such as zookeeper:3.9. ${uniqueReplicaIdsFix({ as, name }, { id: "ZOO_MY_ID", list: "ZOO_SERVERS" })}`;
+    return advice`This image can only run a standalone server. Use an image that supports ensembles, such as zookeeper:3.9. ${uniqueReplicaIdsFix({ as, name }, { id: "ZOO_MY_ID", list: "ZOO_SERVERS" })}`;
   if (as === "service") {
     const services = [1, 2, 3].map((at) => `${name}${at}`);
     return `Define one service per server, each with its own ${id}. Give all services the same ${variable}: ${formatImageServerList(id, services)}.`;
@@ -204,7 +200,7 @@ export function uniqueReplicaIdsFix({ as, name }: Scaled, { id, list: variable }
     as === "Deployment"
       ? "Replace the Deployment with a StatefulSet, because a StatefulSet numbers its pods. Also add a headless Service. "
       : "";
-  return `${set}In the start command, derive the id from the pod name (export ${id}=$((\${HOSTNAME##*-}+1))). In ${variable}, list each pod by the DNS name that the headless Service gives it: ${formatImageServerList(
+  return advice`${set}In the start command, derive the id from the pod name (${command(`export ${id}=$((\${HOSTNAME##*-}+1))`)}). In ${variable}, list each pod by the DNS name that the headless Service gives it: ${formatImageServerList(
     id,
     [0, 1, 2].map((at) => `${name}-${at}.SERVICE`),
   )}.`;

@@ -5,7 +5,7 @@ import type { ForeignProtocol, QuorumState } from "../model/finding-types/connec
 import type { FirewallTool } from "../model/finding-types/host-problems.ts";
 import type { Supervisor } from "../model/finding-types/process-problems.ts";
 import type { AbortProblem } from "../model/finding-types/startup-problems.ts";
-import { type Advice, advice, numberSteps } from "./advice.ts";
+import { type Advice, advice, command, numberSteps } from "./advice.ts";
 import { findUnableToVote, formatImageServerList, openPortCommands, usualPorts } from "./format.ts";
 import type { Names } from "./names.ts";
 import { replaceContainer, restart } from "./procedures.zh-CN.ts";
@@ -88,8 +88,8 @@ export function cannotVoteText(names: Names, sids: readonly number[], standing: 
     : withQuorumState(names, `${names.subject(absent)}不能投票`, standing);
 }
 
-const afterOpeningPorts: Readonly<Record<FirewallTool, string>> = {
-  firewalld: "，再执行 firewall-cmd --reload",
+const afterOpeningPorts: Readonly<Record<FirewallTool, Advice>> = {
+  firewalld: advice`，再执行 ${command("firewall-cmd --reload")}`,
   ufw: "",
   iptables: "，并保存规则",
 };
@@ -98,16 +98,16 @@ export function openPortsFix(
   requiredPorts: readonly number[] = usualPorts,
   by: FirewallTool = "firewalld",
   blockedPorts: readonly number[] = [],
-): string {
-  const commands = openPortCommands[by](blockedPorts.length > 0 ? blockedPorts : requiredPorts) + afterOpeningPorts[by];
+): Advice {
+  const commands = advice`${command(openPortCommands[by](blockedPorts.length > 0 ? blockedPorts : requiredPorts))}${afterOpeningPorts[by]}`;
   if (blockedPorts.length > 0 || requiredPorts.length > 1) return commands;
-  return `${commands}；这只开放了选举端口，还要同样开放 quorum 端口，即 server 行中的第一个端口`;
+  return advice`${commands}；这只开放了选举端口，还要同样开放 quorum 端口，即 server 行中的第一个端口`;
 }
 
 export const pingHint = (names: Names, sids: readonly number[], pinged: "all" | "none", open?: readonly number[]) =>
   pinged === "none"
-    ? `${names.of(sids)} ping 不通。检查主机是否已关机，或地址是否已改变（ip addr）；必要时改正 /etc/hosts。`
-    : `${names.subject(sids)}能 ping 通，所以很可能是防火墙或安全组拦截了连接。在${names.affected(sids)}上开放选举端口和 quorum 端口（${openPortsFix(open)}）。`;
+    ? advice`${names.of(sids)} ping 不通。检查主机是否已关机，或地址是否已改变（${command("ip addr")}）；必要时改正 /etc/hosts。`
+    : advice`${names.subject(sids)}能 ping 通，所以很可能是防火墙或安全组拦截了连接。在${names.affected(sids)}上开放选举端口和 quorum 端口（${openPortsFix(open)}）。`;
 
 export const noFirewallHint = (names: Names, sids: readonly number[]) =>
   `${names.subject(sids)}的防火墙已关闭，所以另有原因。检查主机能否 ping 通，所引行中的地址是否正确（/etc/hosts），再检查中间的网络（安全组、虚拟机网络）。`;
@@ -115,11 +115,11 @@ export const noFirewallHint = (names: Names, sids: readonly number[]) =>
 export const noRouteHint = (names: Names, sids: readonly number[], isFirewallOff?: true, open?: readonly number[]) =>
   isFirewallOff
     ? noFirewallHint(names, sids)
-    : `检查${names.affected(sids)}是否在线。如果能 ping 通，很可能是防火墙拦截了连接：开放选举端口和 quorum 端口（${openPortsFix(open)}）。`;
+    : advice`检查${names.affected(sids)}是否在线。如果能 ping 通，很可能是防火墙拦截了连接：开放选举端口和 quorum 端口（${openPortsFix(open)}）。`;
 
 export const abortFixes: Readonly<Record<AbortProblem, Advice>> = {
   sources: "安装二进制包，而不是源码包。二进制包的名称以 -bin.tar.gz 结尾（Kafka 的以 kafka_2 开头）。",
-  "old-java": "用更新的 Java 启动：设置 JAVA_HOME，并用 java -version 查看版本。",
+  "old-java": advice`用更新的 Java 启动：设置 JAVA_HOME，并用 ${command("java -version")} 查看版本。`,
   "no-java": "安装 Java，或把 JAVA_HOME 设为已有 Java 的目录。",
   jars: "类路径中很可能缺少 jar，或混有其他版本的 jar。把完整的发行包（apache-zookeeper-VERSION-bin.tar.gz）解压到一个空目录，或使用官方镜像。",
   kdc: "Kerberos 服务器没有响应。检查它是否在运行、88 端口（UDP 和 TCP）是否放行，以及 krb5.conf 中 kdc 的地址是否正确。",
@@ -131,26 +131,24 @@ export const abortFixes: Readonly<Record<AbortProblem, Advice>> = {
   agent: "改正 JVM 选项中该 agent（-javaagent）的路径，或去掉该选项。",
   "agent-port":
     "JMX 或 agent（-javaagent）的端口已被占用。先检查是否已有服务器在运行；如果没有，换一个端口，或去掉端口设置。",
-  cpu: "使用适合主机 CPU（arm64 或 amd64）的镜像：换用更新的标签，或用 docker pull --platform 指定平台。",
+  cpu: advice`使用适合主机 CPU（arm64 或 amd64）的镜像：换用更新的标签，或用 ${command("docker pull --platform")} 指定平台。`,
   shell: "直接运行脚本，或用 bash 运行，不要用 sh：该脚本需要 bash。",
   script: "用 Linux 的换行符（LF，不是 CRLF）保存启动脚本，并重新构建镜像。如果换行符没有问题，改正启动命令的路径。",
   ordinal: "用 StatefulSet 运行服务器：服务器 ID 取自 Pod 名称末尾的数字。",
   arguments:
     "启动时只给 zoo.cfg 的路径：有多个参数时，ZooKeeper 会把第一个当作端口。在 Windows 上只运行 zkServer.cmd，后面不加任何内容；只有 zkServer.sh 接受 start 参数。",
-  running:
-    "查看所引行中的进程是不是 ZooKeeper 服务器（ps -p PID）。如果不是，删除 dataDir 中的 zookeeper_server.pid，再启动。",
-  variable: "为该容器设置错误中提到的环境变量：compose 文件用 environment，Pod 用 env，docker run 用 -e NAME=VALUE。",
+  running: advice`查看所引行中的进程是不是 ZooKeeper 服务器（${command("ps -p PID")}）。如果不是，删除 dataDir 中的 zookeeper_server.pid，再启动。`,
+  variable: advice`为该容器设置错误中提到的环境变量：compose 文件用 environment，Pod 用 env，${command("docker run")} 用 -e NAME=VALUE。`,
   netty:
     "在 zoo.cfg 中设置 serverCnxnFactory=org.apache.zookeeper.server.NettyServerCnxnFactory，或去掉 secureClientPort。",
   program:
     "启动脚本很可能与镜像不匹配：该目录不存在，或里面是其他版本。改用带明确版本标签的镜像（不要用 latest），并重新拉取；手动启动时改正路径。",
-  missing: "创建错误中提到的目录（mkdir -p），并把属主设为运行 ZooKeeper 的用户。",
+  missing: advice`创建错误中提到的目录（${command("mkdir -p")}），并把属主设为运行 ZooKeeper 的用户。`,
   quotes: "JAVA_HOME 不要加引号，路径中也不要有括号：例如用 C:\\PROGRA~2\\Java\\jre8 代替 C:\\Program Files (x86)。",
   output: "在控制台输出（logs/zookeeper-*.out 或 zookeeper.out）的末尾查找原因，或把该文件也交给 diagnose。",
   daemon: "改正 Docker 报错中提到的挂载路径、命令、网络或端口，再启动容器。",
-  "name-taken": advice`启动已有的容器（docker start）。如果要换成新的容器：${replaceContainer()}`,
-  supervisor:
-    "改正 systemd 的 unit。如果执行的是 zkServer.sh start，就用 Type=forking，并让 PIDFile= 指向 dataDir 中的 zookeeper_server.pid；也可以改用 Type=simple 和 zkServer.sh start-foreground。",
+  "name-taken": advice`启动已有的容器（${command("docker start")}）。如果要换成新的容器：${replaceContainer()}`,
+  supervisor: advice`改正 systemd 的 unit。如果执行的是 ${command("zkServer.sh start")}，就用 Type=forking，并让 PIDFile= 指向 dataDir 中的 zookeeper_server.pid；也可以改用 Type=simple 和 ${command("zkServer.sh start-foreground")}。`,
   "own-name": "把本机的主机名和地址写进 /etc/hosts。",
   "large-id":
     "给该服务器换一个更小的 ID：修改其 myid 文件，以及所有服务器上的 server.N。zookeeper.extendedTypesEnabled 会限制 ID 的大小；如果不需要带 TTL 的节点，也可以去掉该设置。",
@@ -169,15 +167,15 @@ export function copiesOf({ as, name }: Scaled): string {
   return `${name} 的各个${as === "service" ? "容器" : " Pod "}`;
 }
 
-export function uniqueReplicaIdsFix({ as, name }: Scaled, { id, list: variable }: Pick<Setup, "id" | "list">): string {
+export function uniqueReplicaIdsFix({ as, name }: Scaled, { id, list: variable }: Pick<Setup, "id" | "list">): Advice {
   if (id === "")
-    return `这个镜像只能单机运行，要换用支持集群的镜像，例如 zookeeper:3.9。${uniqueReplicaIdsFix({ as, name }, { id: "ZOO_MY_ID", list: "ZOO_SERVERS" })}`;
+    return advice`这个镜像只能单机运行，要换用支持集群的镜像，例如 zookeeper:3.9。${uniqueReplicaIdsFix({ as, name }, { id: "ZOO_MY_ID", list: "ZOO_SERVERS" })}`;
   if (as === "service") {
     const services = [1, 2, 3].map((at) => `${name}${at}`);
     return `每台服务器单独写成一个 service，设置各自的 ${id}，并都设置相同的 ${variable}：${formatImageServerList(id, services)}。`;
   }
   const set = as === "Deployment" ? "改用 StatefulSet（它的 Pod 有编号），并配上 Headless Service。" : "";
-  return `${set}在启动命令中用 Pod 名末尾的编号设置 ID（export ${id}=$((\${HOSTNAME##*-}+1))），并在 ${variable} 中写 Headless Service 给各个 Pod 的名字：${formatImageServerList(
+  return advice`${set}在启动命令中用 Pod 名末尾的编号设置 ID（${command(`export ${id}=$((\${HOSTNAME##*-}+1))`)}），并在 ${variable} 中写 Headless Service 给各个 Pod 的名字：${formatImageServerList(
     id,
     [0, 1, 2].map((at) => `${name}-${at}.SERVICE`),
   )}。`;

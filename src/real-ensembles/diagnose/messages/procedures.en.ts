@@ -6,7 +6,7 @@
 
 import { list, pluralForm } from "../../../core/messages/grammar.en.ts";
 import { defaultDataAdvice, type LostData, type ReasonToKeep } from "../model/data-advice.ts";
-import { type Advice, advice, numberSteps } from "./advice.ts";
+import { type Advice, advice, command, numberSteps } from "./advice.ts";
 import { type Advised, findNewFiles, type Overwritten, type Servers } from "./format.ts";
 import type { Names } from "./names.ts";
 import { findNewestData, initial, restart, start, stop } from "./steps.en.ts";
@@ -14,7 +14,7 @@ import { findNewestData, initial, restart, start, stop } from "./steps.en.ts";
 /** Always name both folders: a server does not start if it has transaction logs but no snapshot. */
 const folders = "version-2 folders (in dataDir, and in dataLogDir if that is set)";
 
-const askMode = "echo srvr | nc HOST 2181";
+const askMode = command("echo srvr | nc HOST 2181");
 
 /** Even a healthy ensemble can lack writes that one server has, as after a time with two leaders. */
 const keepCopy = (name: string) => `Keep that backup: ${name} may hold the only copy of some acknowledged writes.`;
@@ -22,7 +22,7 @@ const keepCopy = (name: string) => `Keep that backup: ${name} may hold the only 
 const backUpEveryServer = `On every server, copy the ${folders} to a safe place. ${keepCopy("any server")}`;
 
 const checkQuorumWithout = (name: string) =>
-  `Check that the other servers have a leader, and are a quorum without ${name} (${askMode}). If not, do not continue.`;
+  advice`Check that the other servers have a leader, and are a quorum without ${name} (${askMode}). If not, do not continue.`;
 
 /**
  * The only way to the steps that remove data.
@@ -60,7 +60,7 @@ function compareData(names: Names, { sids, hosts }: Servers, why: ReasonToKeep):
   };
   return advice`Do not remove any data. ${reason} First check the data:${numberSteps([
     backUpEveryServer,
-    "Put each server's copy into a folder of its own, with its zoo.cfg and any myid file. Pass only those folders to zk-elect diagnose, which names the damaged files and the newest data.",
+    advice`Put each server's copy into a folder of its own, with its zoo.cfg and any myid file. Pass only those folders to ${command("zk-elect diagnose")}, which names the damaged files and the newest data.`,
     next[why] ?? "",
   ])}`;
 }
@@ -119,16 +119,16 @@ function rebuild(names: Names, source: number | null, change: string): Advice {
  * @param source the server whose data is kept, or an instruction for choosing it
  * @param change an instruction to follow while all servers are stopped
  */
-function rebuildFrom(names: Names, source: number | string, change: string): Advice {
+function rebuildFrom(names: Names, source: number | Advice, change: string): Advice {
   const name = typeof source === "number" ? names.of(source) : "the source server";
   return numberSteps([
-    typeof source === "string" ? source : "",
+    typeof source === "number" ? "" : source,
     advice`Stop the clients, then ${stop("all", "stop all servers")}.`,
     backUpEveryServer,
     change,
     `On all servers other than ${name}, remove those version-2 folders. Keep the myid files.`,
     `Start ${name}. Then start just enough other voting servers for a quorum, and no more: one in an ensemble of three, two in an ensemble of five.`,
-    `Wait until ${name} answers with Mode: leader (${askMode}). Check with zkCli.sh that your data is there.`,
+    advice`Wait until ${name} answers with Mode: leader (${askMode}). Check with zkCli.sh that your data is there.`,
     "Start the remaining servers, then the clients.",
   ]);
 }
@@ -146,12 +146,12 @@ function restore(names: Names, { sids }: Servers, lost: LostData): Advice {
 function restoreEnsemble(names: Names): Advice {
   return advice`Restoring the old data undoes all writes made since the loss. Only the safety copies that you make below will still have those writes. Restore the data as follows:${rebuildFrom(
     names,
-    `Look for the lost data on another server, on an old disk or in a backup. If there is no such copy, do not continue. The source server is the server with the newest copy, or any voting server if you use a disk or backup. ${findNewestData}`,
+    advice`Look for the lost data on another server, on an old disk or in a backup. If there is no such copy, do not continue. The source server is the server with the newest copy, or any voting server if you use a disk or backup. ${findNewestData}`,
     "If you use a disk or backup, replace the version-2 folders of the source server with the folders from there.",
   )}`;
 }
 
-export function addStepsForExistingData(names: Names, finding: Advised, fix: string): Advice {
+export function addStepsForExistingData(names: Names, finding: Advised, fix: Advice): Advice {
   return advice`If the servers already hold data, do not simply change the configuration and restart: follow the numbered steps.\n${fix}\n${repairData(names, finding, "Change the configuration as described above.")}`;
 }
 
@@ -207,7 +207,7 @@ export function loadLogWithGap(names: Names, sids: readonly number[]): Advice {
 /** The servers that still have data start first, so that an empty server cannot be elected. */
 const startEmptyServersLast = [
   "Start every server that has data, if not running. Then start only as many of the empty servers as are needed for a quorum: more could elect a leader without the data.",
-  `Wait until there is a leader (${askMode}), then start the remaining servers.`,
+  advice`Wait until there is a leader (${askMode}), then start the remaining servers.`,
 ];
 
 export function moveDataDir(names: Names, sids: readonly number[]): Advice {
@@ -226,7 +226,7 @@ export function separateDataDirs(names: Names, sids: readonly number[], folder: 
     advice`${stop(sids.length < 2 ? "each" : sids, `Stop ${sharers}`)}.`,
     `Copy ${folder} to a safe place.`,
     `Give ${sharers} a new dataDir each (and a new dataLogDir, if that is set), with its own myid file.`,
-    `If the data is not needed, or if the other servers have a leader (${askMode}), start ${sharers}. You are done.`,
+    advice`If the data is not needed, or if the other servers have a leader (${askMode}), start ${sharers}. You are done.`,
     `Copy the ${folders} from the old folders into the new folders of ${sids.length < 2 ? "one server" : names.of(sids[0])} only.`,
     ...startEmptyServersLast,
   ]);
@@ -264,20 +264,20 @@ export function initializeEnsemble(): Advice {
 
 export function replaceContainer(): Advice {
   return numberSteps([
-    "Copy dataDir and dataLogDir from the container to a safe place (docker cp).",
-    "Remove the container (docker rm). Create the new container without starting it (docker create).",
-    "Unless the new container mounts the same data, copy both folders into it (docker cp). The user that runs ZooKeeper must own them.",
-    "Start the new container (docker start).",
+    advice`Copy dataDir and dataLogDir from the container to a safe place (${command("docker cp")}).`,
+    advice`Remove the container (${command("docker rm")}). Create the new container without starting it (${command("docker create")}).`,
+    advice`Unless the new container mounts the same data, copy both folders into it (${command("docker cp")}). The user that runs ZooKeeper must own them.`,
+    advice`Start the new container (${command("docker start")}).`,
   ]);
 }
 
 /** Warns against deleting files by hand, because even the oldest transaction log may hold the newest writes. */
 export function freeDiskSpace(names: Names, sids: readonly number[], hosts: readonly string[] = []): Advice {
   const name = names.affected(sids, hosts);
-  return advice`Add disk space on ${name} (df -h; df -i for inodes). Do not delete files in version-2 by hand: even the oldest log.* file may be needed. To free space there:${numberSteps(
+  return advice`Add disk space on ${name} (${command("df -h")}; ${command("df -i")} for inodes). Do not delete files in version-2 by hand: even the oldest log.* file may be needed. To free space there:${numberSteps(
     [
       `On ${name}, copy the ${folders} to another disk.`,
-      `On ${name}, run zkCleanup.sh -n 3. This keeps three snapshots and the logs that they need.`,
+      advice`On ${name}, run ${command("zkCleanup.sh -n 3")}. This keeps three snapshots and the logs that they need.`,
       "Set autopurge.purgeInterval=1 in zoo.cfg, so that old files are purged every hour.",
       advice`${initial(start(names, hosts.length > 0 ? [] : sids, `start ${name}, if not running`))}.`,
     ],

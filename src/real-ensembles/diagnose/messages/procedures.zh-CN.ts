@@ -2,14 +2,14 @@
 
 import { list } from "../../../core/messages/grammar.zh-CN.ts";
 import { defaultDataAdvice, type LostData, type ReasonToKeep } from "../model/data-advice.ts";
-import { type Advice, advice, numberSteps } from "./advice.ts";
+import { type Advice, advice, command, numberSteps } from "./advice.ts";
 import { type Advised, findNewFiles, type Overwritten, type Servers } from "./format.ts";
 import type { Names } from "./names.ts";
 import { findNewestData, start } from "./steps.zh-CN.ts";
 
 const folders = "version-2 目录（dataDir 下的；如果设置了 dataLogDir，还有 dataLogDir 下的）";
 
-const askMode = "echo srvr | nc HOST 2181";
+const askMode = command("echo srvr | nc HOST 2181");
 
 const keepCopy = (name: string) => `请保留这份备份：有些已确认的写入可能只保存在${name}上。`;
 
@@ -23,7 +23,7 @@ export function restart(names: Names, sids: readonly number[]): string {
 }
 
 const checkQuorumWithout = (name: string) =>
-  `确认其余服务器有 Leader，并且不算${name}也能过半（${askMode}）。否则不要继续。`;
+  advice`确认其余服务器有 Leader，并且不算${name}也能过半（${askMode}）。否则不要继续。`;
 
 export function repairData(names: Names, finding: Advised, change = ""): Advice {
   const { dataAdvice = defaultDataAdvice } = finding;
@@ -50,13 +50,13 @@ function compareData(names: Names, { sids, hosts }: Servers, why: ReasonToKeep):
     "has-more": `${name.trimStart()}的文件中可能有其他服务器没有的写入。`,
   }[why];
   const next: Partial<Record<ReasonToKeep, Advice>> = {
-    leads: `如果其余服务器的数据完好，停止 Leader，等另一台服务器当选（${askMode}）后再启动原来的 Leader。然后重新收集材料，再诊断一次。`,
+    leads: advice`如果其余服务器的数据完好，停止 Leader，等另一台服务器当选（${askMode}）后再启动原来的 Leader。然后重新收集材料，再诊断一次。`,
     needed: `如果其余服务器有最新的数据，先让它们不依靠${name}选出 Leader。然后重新收集材料，再诊断一次。`,
     "has-more": `用 zkTxnLogToolkit.sh 查看${name}的 log.* 文件的备份，找出只存在于这些文件中的写入。`,
   };
   return advice`不要删除任何数据。${reason}请先检查数据：${numberSteps([
     backUpEveryServer,
-    "把每台服务器的备份连同 zoo.cfg 和 myid 文件（如果有）各放进一个目录，只把这些目录交给 zk-elect diagnose。它会指出哪些文件损坏，哪份数据最新。",
+    advice`把每台服务器的备份连同 zoo.cfg 和 myid 文件（如果有）各放进一个目录，只把这些目录交给 ${command("zk-elect diagnose")}。它会指出哪些文件损坏，哪份数据最新。`,
     next[why] ?? "",
   ])}`;
 }
@@ -102,16 +102,16 @@ function rebuild(names: Names, source: number | null, change: string): Advice {
   )}`;
 }
 
-function rebuildFrom(names: Names, source: number | string, change: string): Advice {
+function rebuildFrom(names: Names, source: number | Advice, change: string): Advice {
   const name = typeof source === "number" ? names.affected([source]) : "源服务器";
   return numberSteps([
-    typeof source === "string" ? source : "",
+    typeof source === "number" ? "" : source,
     "先停止客户端，再停止所有服务器。",
     backUpEveryServer,
     change,
     `在除${name}以外的所有服务器上，删除上述 version-2 目录。保留 myid 文件。`,
     `先启动${name.trimEnd()}，再启动其他有投票权的服务器，数量以加上${name}刚好过半为准：三台的集群再启动一台，五台的集群再启动两台。`,
-    `等到${name}应答 Mode: leader（${askMode}），再用 zkCli.sh 确认数据都在。`,
+    advice`等到${name}应答 Mode: leader（${askMode}），再用 zkCli.sh 确认数据都在。`,
     "启动其余服务器，最后启动客户端。",
   ]);
 }
@@ -129,12 +129,12 @@ function restore(names: Names, { sids }: Servers, lost: LostData): Advice {
 function restoreEnsemble(names: Names): Advice {
   return advice`恢复出的数据不包含丢失之后的写入，这些写入只保留在下面步骤所做的备份中。恢复步骤如下：${rebuildFrom(
     names,
-    `在其他服务器、旧磁盘或以前的备份中寻找丢失的数据；找不到就不要继续。以数据最新的那台为源服务器；如果使用旧磁盘或以前的备份，任选一台有投票权的服务器作为源服务器。${findNewestData}`,
+    advice`在其他服务器、旧磁盘或以前的备份中寻找丢失的数据；找不到就不要继续。以数据最新的那台为源服务器；如果使用旧磁盘或以前的备份，任选一台有投票权的服务器作为源服务器。${findNewestData}`,
     "如果使用旧磁盘或以前的备份，用其中的 version-2 目录替换源服务器的 version-2 目录。",
   )}`;
 }
 
-export function addStepsForExistingData(names: Names, finding: Advised, fix: string): Advice {
+export function addStepsForExistingData(names: Names, finding: Advised, fix: Advice): Advice {
   return advice`如果这些服务器上已有数据，不要改完配置就直接重启，请按下面的编号步骤操作。\n${fix}\n${repairData(names, finding, "按上面的说明修改配置。")}`;
 }
 
@@ -189,7 +189,7 @@ export function loadLogWithGap(names: Names, sids: readonly number[]): Advice {
 
 const startEmptyServersLast = [
   "先启动所有有数据但还没有运行的服务器。再启动没有数据的服务器，数量以刚好过半为准：启动得更多，就可能选出没有数据的 Leader。",
-  `等到选出 Leader（${askMode}），再启动其余服务器。`,
+  advice`等到选出 Leader（${askMode}），再启动其余服务器。`,
 ];
 
 export function moveDataDir(names: Names, sids: readonly number[]): Advice {
@@ -208,7 +208,7 @@ export function separateDataDirs(names: Names, sids: readonly number[], folder: 
     `停止${sharers.trimEnd()}。`,
     `把 ${folder} 备份到安全的位置。`,
     `给${sharers}各设置一个新的 dataDir（如果设置了 dataLogDir，也各用一个新目录），并写好各自的 myid 文件。`,
-    `如果不再需要这些数据，或者其余服务器有 Leader（${askMode}），启动${sharers}即可，不必执行后面的步骤。`,
+    advice`如果不再需要这些数据，或者其余服务器有 Leader（${askMode}），启动${sharers}即可，不必执行后面的步骤。`,
     `把原来的 ${folders}只复制到${sids.length < 2 ? "其中一台服务器" : ` ${names.of(sids[0])} `}的新目录。`,
     ...startEmptyServersLast,
   ]);
@@ -241,19 +241,19 @@ export function initializeEnsemble(): Advice {
 
 export function replaceContainer(): Advice {
   return numberSteps([
-    "把容器中的 dataDir 和 dataLogDir 备份到安全的位置（docker cp）。",
-    "删除该容器（docker rm）。创建新的容器，但先不要启动（docker create）。",
-    "如果新容器没有挂载同一份数据，把这两个目录复制到新容器中（docker cp）。目录的所有者必须是运行 ZooKeeper 的用户。",
-    "启动新容器（docker start）。",
+    advice`把容器中的 dataDir 和 dataLogDir 备份到安全的位置（${command("docker cp")}）。`,
+    advice`删除该容器（${command("docker rm")}）。创建新的容器，但先不要启动（${command("docker create")}）。`,
+    advice`如果新容器没有挂载同一份数据，把这两个目录复制到新容器中（${command("docker cp")}）。目录的所有者必须是运行 ZooKeeper 的用户。`,
+    advice`启动新容器（${command("docker start")}）。`,
   ]);
 }
 
 export function freeDiskSpace(names: Names, sids: readonly number[], hosts: readonly string[] = []): Advice {
   const name = names.affected(sids, hosts);
-  return advice`为${name}增加磁盘空间（df -h；inode 用 df -i 查看）。不要手工删除 version-2 中的文件：最旧的 log.* 文件也可能还有用。要清理该目录：${numberSteps(
+  return advice`为${name}增加磁盘空间（${command("df -h")}；inode 用 ${command("df -i")} 查看）。不要手工删除 version-2 中的文件：最旧的 log.* 文件也可能还有用。要清理该目录：${numberSteps(
     [
       `在${name}上，把 ${folders}备份到另一块磁盘。`,
-      `在${name}上运行 zkCleanup.sh -n 3。该命令会保留三个快照及其所需的日志。`,
+      advice`在${name}上运行 ${command("zkCleanup.sh -n 3")}。该命令会保留三个快照及其所需的日志。`,
       "在 zoo.cfg 中设置 autopurge.purgeInterval=1，每小时自动清理旧文件。",
       advice`${start(names, hosts.length > 0 ? [] : sids, `如果${name}没有运行，启动${name.trimEnd()}`)}。`,
     ],

@@ -2,6 +2,7 @@
 
 import { capitalize } from "../../../core/messages/grammar.en.ts";
 import type { Step } from "./advice.ts";
+import { advice, command } from "./advice.ts";
 import type { Names } from "./names.ts";
 
 /** Ends a sentence such as "Restart S1 and S2". */
@@ -39,5 +40,4 @@ export function initial(step: Step): Step {
   return { ...step, text, ifRunning: (up, down) => capitalize(step.ifRunning(up, down)) };
 }
 
-export const findNewestData =
-  "To find the newest data, run zk-elect diagnose DIR1 DIR2, where each DIR has one server's dataDir and dataLogDir.";
+export const findNewestData = advice`To find the newest data, run ${command("zk-elect diagnose DIR1 DIR2")}, where each DIR has one server's dataDir and dataLogDir.`;

@@ -2,6 +2,7 @@
 
 import { padAfterChinese } from "../../../core/messages/grammar.zh-CN.ts";
 import type { Step } from "./advice.ts";
+import { advice, command } from "./advice.ts";
 import type { Names } from "./names.ts";
 
 export function start(names: Names, sids: readonly number[], text = `启动${padAfterChinese(names.of(sids))}`): Step {
@@ -10,5 +11,4 @@ export function start(names: Names, sids: readonly number[], text = `启动${pad
   return { action: "start", target: sids, text, ifRunning };
 }
 
-export const findNewestData =
-  "要找出最新的数据，运行 zk-elect diagnose DIR1 DIR2，其中每个 DIR 含有一台服务器的 dataDir 和 dataLogDir。";
+export const findNewestData = advice`要找出最新的数据，运行 ${command("zk-elect diagnose DIR1 DIR2")}，其中每个 DIR 含有一台服务器的 dataDir 和 dataLogDir。`;

@@ -1,4 +1,4 @@
-import { type FixLine, joinLines, layOutAdvice, settingsOf, stepsOf } from "../messages/advice.ts";
+import { commandsOf, type FixLine, joinLines, layOutAdvice, settingsOf, stepsOf } from "../messages/advice.ts";
 import type { FindingMessages, Known } from "../messages/catalog.ts";
 import type { Names } from "../messages/names.ts";
 import type { Diagnosis, Situation } from "../model/diagnosis.ts";
@@ -17,6 +17,8 @@ interface Description {
   readonly fix: string;
   /** The same text as `fix`. */
   readonly fixLines: readonly FixLine[];
+  /** The commands within the fix. */
+  readonly commands: readonly string[];
 }
 
 /** A problem that is over has no effect and no fix. */
@@ -24,10 +26,16 @@ export function describeFinding(found: Finding, messages: DiagnoseMessages, cont
   const names = messages.createNames(context.names ?? []);
   const finding = withPlaceholderSid(found);
   const { what, effect } = messagesFor(finding, messages);
-  if (finding.past) return { what: what(finding, names), effect: "", fix: "", fixLines: [] };
-  const fixLines = writeFix(finding, messages, names, context);
+  if (finding.past) return { what: what(finding, names), effect: "", fix: "", fixLines: [], commands: [] };
+  const { fixLines, commands } = writeFix(finding, messages, names, context);
   const known = listKnown(context.situation ?? unknownSituation);
-  return { what: what(finding, names), effect: effect(finding, names, known), fix: joinLines(fixLines), fixLines };
+  return {
+    what: what(finding, names),
+    effect: effect(finding, names, known),
+    fix: joinLines(fixLines),
+    fixLines,
+    commands,
+  };
 }
 
 function listKnown({ running, releases = [] }: Situation): Known {
@@ -38,7 +46,7 @@ function listKnown({ running, releases = [] }: Situation): Known {
   };
 }
 
-function writeFix(finding: Finding, messages: DiagnoseMessages, names: Names, context: Context): FixLine[] {
+function writeFix(finding: Finding, messages: DiagnoseMessages, names: Names, context: Context) {
   const { situation = unknownSituation, variables } = context;
   const known = listKnown(situation);
   const fix = messagesFor(finding, messages).fix(finding, names, known);
@@ -49,7 +57,8 @@ function writeFix(finding: Finding, messages: DiagnoseMessages, names: Names, co
   const warnings = findWarnings(steps, situation, messages, names);
   const lacking = situation.unsettable.filter((key) => settingsOf(fix).includes(key)).map(messages.checks.unsettable);
   if (warnings.length > 0 && lines[0]?.text === "") lines.shift();
-  return [...warnings.map((text) => ({ text })), ...lines, ...lacking.map((text) => ({ text }))];
+  const fixLines: FixLine[] = [...warnings.map((text) => ({ text })), ...lines, ...lacking.map((text) => ({ text }))];
+  return { fixLines, commands: commandsOf(fix) };
 }
 
 function messagesFor({ kind }: Finding, { findings }: DiagnoseMessages) {

@@ -1,32 +1,33 @@
 import type { Unevaluated } from "../../../core/formats/containers/entrypoint.ts";
 import { list, pluralForm } from "../../../core/messages/grammar.en.ts";
+import { formatShellCommand } from "../../../core/text/shell-quote.ts";
 import { groupBy } from "../../../core/trace/lists.ts";
+import { type Advice, advice, command, joinAdvice } from "../messages/advice.ts";
 import type { Names } from "../messages/names.ts";
 import { serverLogLocations, verb } from "../messages/phrases.en.ts";
 import type { Doubt, Leadership } from "../model/diagnosis.ts";
 
-const howToGetLogs =
-  'You can use log files, or the output of "docker compose logs --no-color" or "kubectl logs --tail=-1 POD". If you select pods by label (-l), kubectl prints only the last 10 lines unless you add --tail=-1.';
+const howToGetLogs = advice`You can use log files, or the output of "${command("docker compose logs --no-color")}" or "${command("kubectl logs --tail=-1 POD")}". If you select pods by label (-l), kubectl prints only the last 10 lines unless you add --tail=-1.`;
 
-const checkStatusOrLogs = `Run zkServer.sh status on each server, or provide the server logs. ${howToGetLogs}`;
+const checkStatusOrLogs = advice`Run ${command("zkServer.sh status")} on each server, or provide the server logs. ${howToGetLogs}`;
 
 export function doubtText(
   names: Names,
   doubt: Doubt,
   { leader, elected, following, unlogged }: Leadership,
-): { why: string; get: string } {
+): { why: string; get: Advice } {
   const others = unlogged.length === 0 ? "all servers" : names.of(unlogged);
   const hasLeader = leader === null ? "There is a leader" : `${names.of(leader)} leads`;
   switch (doubt.why) {
     case "few-lines":
       return {
         why: `The input seems to be only the last ${doubt.lines === 1 ? "line" : `${doubt.lines ?? "few"} lines`} of each log. These lines do not show who the leader is.`,
-        get: `Provide the complete logs. ${howToGetLogs}`,
+        get: advice`Provide the complete logs. ${howToGetLogs}`,
       };
     case "excerpt":
       return {
         why: `${elected === null ? "" : `${names.of(elected)} was elected. `}These lines are an excerpt. The omitted lines may show a problem.`,
-        get: `Provide the complete logs. ${howToGetLogs}`,
+        get: advice`Provide the complete logs. ${howToGetLogs}`,
       };
     case "one-view":
       return {
@@ -34,7 +35,7 @@ export function doubtText(
           following.length === 0
             ? `${names.of(doubt.leader)} is the leader, but the end of its log shows that it is losing its followers.`
             : `${names.of(following)} ${pluralForm(following, "follows", "follow")} ${doubt.leader === null ? "a leader" : names.of(doubt.leader)}, but the input does not show whether that leader has a quorum.`,
-        get: `Also provide the logs of ${others}. ${howToGetLogs}`,
+        get: advice`Also provide the logs of ${others}. ${howToGetLogs}`,
       };
     case "election":
       return {
@@ -42,52 +43,52 @@ export function doubtText(
           elected === null
             ? "The logs end during an election, or just after one."
             : `${names.of(elected)} was elected. However, the logs end too early to show whether a quorum follows ${names.of(elected)}.`,
-        get: `Provide up-to-date logs of ${others}. ${howToGetLogs}`,
+        get: advice`Provide up-to-date logs of ${others}. ${howToGetLogs}`,
       };
     case "no-log":
       return {
         why: "The server writes no log, because it cannot find a logging configuration.",
-        get: "Copy the logging configuration from the ZooKeeper release into the folder of zoo.cfg. The file is log4j.properties up to version 3.7, and logback.xml from version 3.8. Start the server with zkServer.sh, and provide the new log. Meanwhile, check each server with echo srvr | nc HOST 2181.",
+        get: advice`Copy the logging configuration from the ZooKeeper release into the folder of zoo.cfg. The file is log4j.properties up to version 3.7, and logback.xml from version 3.8. Start the server with zkServer.sh, and provide the new log. Meanwhile, check each server with ${command("echo srvr | nc HOST 2181")}.`,
       };
     case "joining":
       return {
         why: `${hasLeader}, but ${names.of(doubt.sids)} ${verb(doubt.sids, "is", "are")} still LOOKING at the end of the logs.`,
-        get: `Run zkServer.sh status on ${names.of(doubt.sids)} in a minute, or provide the rest of the logs. ${howToGetLogs}`,
+        get: advice`Run ${command("zkServer.sh status")} on ${names.of(doubt.sids)} in a minute, or provide the rest of the logs. ${howToGetLogs}`,
       };
     case "awaited":
       return {
         why: `${hasLeader}, but the logs end soon after startup, while ${names.of(doubt.sids)} still could not be reached.`,
-        get: `Run zkServer.sh status on ${names.of(doubt.sids)}, or provide the rest of the logs. ${howToGetLogs}`,
+        get: advice`Run ${command("zkServer.sh status")} on ${names.of(doubt.sids)}, or provide the rest of the logs. ${howToGetLogs}`,
       };
     case "served":
       return {
         why: "The server is running: a client established a session. The input does not show whether the server is in an ensemble, or who the leader is.",
-        get: "Check the server with zkServer.sh status or echo srvr | nc HOST 2181.",
+        get: advice`Check the server with ${command("zkServer.sh status")} or ${command("echo srvr | nc HOST 2181")}.`,
       };
     case "starting":
       return {
         why: "The log ends during startup, before the first election.",
-        get: `If the log has more lines, provide the whole log. ${howToGetLogs} If nothing is logged for a minute, run jstack PID to see what the server is waiting for. A server often waits for DNS, a slow disk or random numbers (entropy). If the server waits for random numbers, try the JVM option -Djava.security.egd=file:/dev/./urandom.`,
+        get: advice`If the log has more lines, provide the whole log. ${howToGetLogs} If nothing is logged for a minute, run ${command("jstack PID")} to see what the server is waiting for. A server often waits for DNS, a slow disk or random numbers (entropy). If the server waits for random numbers, try the JVM option -Djava.security.egd=file:/dev/./urandom.`,
       };
     case "no-states":
       return {
         why: "These logs do not show who the leader is. They may contain only warnings, or start after the election.",
-        get: `Check each server with echo srvr | nc HOST 2181, or provide complete logs at level INFO. ${howToGetLogs}`,
+        get: advice`Check each server with ${command("echo srvr | nc HOST 2181")}, or provide complete logs at level INFO. ${howToGetLogs}`,
       };
     case "times":
       return {
         why: "The logs cover different periods, so they cannot be combined to show who the leader was.",
-        get: `Provide the logs of all servers for the same period. ${howToGetLogs}`,
+        get: advice`Provide the logs of all servers for the same period. ${howToGetLogs}`,
       };
     case "client":
       return {
         why: "This is a client log. It shows whether the servers respond, but not why a server fails.",
-        get: `Provide the logs of the ZooKeeper servers. ${howToGetLogs}`,
+        get: advice`Provide the logs of the ZooKeeper servers. ${howToGetLogs}`,
       };
     case "answers":
       return {
         why: "The input contains only the output of status commands, which describes a single moment. The output does not show a leader with a quorum.",
-        get: `Provide the status output or the logs of all servers. ${howToGetLogs}`,
+        get: advice`Provide the status output or the logs of all servers. ${howToGetLogs}`,
       };
     case "machines":
       return {
@@ -100,7 +101,7 @@ export function doubtText(
     case "supervisor":
       return {
         why: `This is the log of ${doubt.by}, which starts and monitors ZooKeeper. It ${doubt.serves ? "reports that ZooKeeper is serving, but " : ""}does not show who the leader is.`,
-        get: `Provide ZooKeeper's own log (${serverLogLocations[doubt.by]}), or check each server with echo srvr | nc HOST 2181.`,
+        get: advice`Provide ZooKeeper's own log (${serverLogLocations[doubt.by]}), or check each server with ${command("echo srvr | nc HOST 2181")}.`,
       };
     case "data":
       return {
@@ -110,12 +111,15 @@ export function doubtText(
     case "unread":
       return {
         why: `The configuration shows no problem, but ${list(doubt.files)} ${pluralForm(doubt.files, "has", "have")} text that was not recognized. That text may show a problem.`,
-        get: "Run zkServer.sh status on each server, or provide the server logs.",
+        get: advice`Run ${command("zkServer.sh status")} on each server, or provide the server logs.`,
       };
     case "mixed":
       return {
         why: `These logs are from ${doubt.groups.length} ensembles: ${list(doubt.groups.map(([first]) => `${first} …`))}.`,
-        get: `Diagnose each ensemble separately: ${list(doubt.groups.map((files) => `zk-elect diagnose ${files.join(" ")}`))}.`,
+        get: advice`Diagnose each ensemble separately: ${joinAdvice(
+          doubt.groups.map((files) => command(formatShellCommand(["diagnose", ...files]))),
+          " and ",
+        )}.`,
       };
   }
 }

@@ -1,40 +1,41 @@
 import type { Unevaluated } from "../../../core/formats/containers/entrypoint.ts";
 import { list } from "../../../core/messages/grammar.zh-CN.ts";
+import { formatShellCommand } from "../../../core/text/shell-quote.ts";
 import { groupBy } from "../../../core/trace/lists.ts";
+import { type Advice, advice, command, joinAdvice } from "../messages/advice.ts";
 import type { Names } from "../messages/names.ts";
 import { serverLogLocations } from "../messages/phrases.zh-CN.ts";
 import type { Doubt, Leadership } from "../model/diagnosis.ts";
 
-const howToGetLogs =
-  "可以使用日志文件，也可以使用 docker compose logs --no-color 或 kubectl logs --tail=-1 POD 的输出。按标签（-l）选择 Pod 时，如果不加 --tail=-1，kubectl 只输出最后 10 行。";
+const howToGetLogs = advice`可以使用日志文件，也可以使用 ${command("docker compose logs --no-color")} 或 ${command("kubectl logs --tail=-1 POD")} 的输出。按标签（-l）选择 Pod 时，如果不加 --tail=-1，kubectl 只输出最后 10 行。`;
 
 export function doubtText(
   names: Names,
   doubt: Doubt,
   { leader, elected, following, unlogged }: Leadership,
-): { why: string; get: string } {
+): { why: string; get: Advice } {
   const others = unlogged.length === 0 ? "所有服务器" : ` ${names.of(unlogged)} `;
   switch (doubt.why) {
     case "few-lines":
       return {
         why: `这些看起来只是每份日志的最后${doubt.lines === null ? "几" : ` ${doubt.lines} `}行，从中看不出谁是 Leader。`,
-        get: `请提供完整的日志。${howToGetLogs}`,
+        get: advice`请提供完整的日志。${howToGetLogs}`,
       };
     case "excerpt":
       return {
         why: `${elected === null ? "" : `${names.of(elected)} 已当选。`}这些行只是节选，省略的行中可能有问题。`,
-        get: `请提供完整的日志。${howToGetLogs}`,
+        get: advice`请提供完整的日志。${howToGetLogs}`,
       };
     case "one-view":
       if (following.length === 0) {
         return {
           why: `${names.of(doubt.leader)} 是 Leader，但日志结束时正在失去跟随者。`,
-          get: `请同时提供${others}的日志。${howToGetLogs}`,
+          get: advice`请同时提供${others}的日志。${howToGetLogs}`,
         };
       }
       return {
         why: `${names.of(following)} ${doubt.leader === null ? "有 Leader" : `跟随 ${names.of(doubt.leader)}`}；但跟随者是否过半，这里看不出来。`,
-        get: `请同时提供${others}的日志。${howToGetLogs}`,
+        get: advice`请同时提供${others}的日志。${howToGetLogs}`,
       };
     case "election":
       return {
@@ -42,52 +43,52 @@ export function doubtText(
           elected === null
             ? "日志结束时，选举还在进行，或刚刚结束。"
             : `${names.of(elected)} 已当选，但日志结束时，还看不出有过半的服务器跟随它。`,
-        get: `请提供${others}的最新日志。${howToGetLogs}`,
+        get: advice`请提供${others}的最新日志。${howToGetLogs}`,
       };
     case "no-log":
       return {
         why: "服务器没有写日志，因为找不到日志配置。",
-        get: "把发行包中的 log4j.properties（3.7 及以前）或 logback.xml（3.8 起）放到 zoo.cfg 所在的目录，用 zkServer.sh 启动，再提供新生成的日志。在此之前可以先查看每台服务器的状态：echo srvr | nc HOST 2181。",
+        get: advice`把发行包中的 log4j.properties（3.7 及以前）或 logback.xml（3.8 起）放到 zoo.cfg 所在的目录，用 zkServer.sh 启动，再提供新生成的日志。在此之前可以先查看每台服务器的状态：${command("echo srvr | nc HOST 2181")}。`,
       };
     case "joining":
       return {
         why: `${leader === null ? "已经有 Leader" : `${names.of(leader)} 是 Leader`}，但日志结束时，${names.of(doubt.sids)} 仍处于 LOOKING 状态。`,
-        get: `请一分钟后在 ${names.of(doubt.sids)} 上运行 zkServer.sh status，或提供日志的其余部分。${howToGetLogs}`,
+        get: advice`请一分钟后在 ${names.of(doubt.sids)} 上运行 ${command("zkServer.sh status")}，或提供日志的其余部分。${howToGetLogs}`,
       };
     case "awaited":
       return {
         why: `${leader === null ? "已经有 Leader" : `${names.of(leader)} 是 Leader`}，但日志在启动后不久就结束了，那时还连不上 ${names.of(doubt.sids)}。`,
-        get: `请在 ${names.of(doubt.sids)} 上运行 zkServer.sh status，或提供日志的其余部分。${howToGetLogs}`,
+        get: advice`请在 ${names.of(doubt.sids)} 上运行 ${command("zkServer.sh status")}，或提供日志的其余部分。${howToGetLogs}`,
       };
     case "served":
       return {
         why: "服务器在运行：有客户端成功建立了会话。该服务器是单机还是集群中的一台、谁是 Leader，这里看不出来。",
-        get: "请查看该服务器的状态：zkServer.sh status，或 echo srvr | nc HOST 2181。",
+        get: advice`请查看该服务器的状态：${command("zkServer.sh status")}，或 ${command("echo srvr | nc HOST 2181")}。`,
       };
     case "starting":
       return {
         why: "日志在服务器启动过程中就结束了，还没有开始选举。",
-        get: `如果后面还有内容，请一并提供。${howToGetLogs}如果一分钟内都没有新内容，用 jstack PID 查看服务器在等什么。常见原因是 DNS、磁盘慢或随机数熵不足（可以试试 -Djava.security.egd=file:/dev/./urandom）。`,
+        get: advice`如果后面还有内容，请一并提供。${howToGetLogs}如果一分钟内都没有新内容，用 ${command("jstack PID")} 查看服务器在等什么。常见原因是 DNS、磁盘慢或随机数熵不足（可以试试 -Djava.security.egd=file:/dev/./urandom）。`,
       };
     case "no-states":
       return {
         why: "日志里看不出谁是 Leader：日志可能只有警告，或者从选举之后才开始。",
-        get: `请查看每台服务器的状态（echo srvr | nc HOST 2181），或提供 INFO 级别的完整日志。${howToGetLogs}`,
+        get: advice`请查看每台服务器的状态（${command("echo srvr | nc HOST 2181")}），或提供 INFO 级别的完整日志。${howToGetLogs}`,
       };
     case "times":
       return {
         why: "各份日志的时间段不同，合起来看不出当时谁是 Leader。",
-        get: `请提供所有服务器在同一时间段的日志。${howToGetLogs}`,
+        get: advice`请提供所有服务器在同一时间段的日志。${howToGetLogs}`,
       };
     case "client":
       return {
         why: "这是客户端的日志：只能看出服务器有没有应答，看不出服务器出故障的原因。",
-        get: `请提供 ZooKeeper 服务器的日志。${howToGetLogs}`,
+        get: advice`请提供 ZooKeeper 服务器的日志。${howToGetLogs}`,
       };
     case "answers":
       return {
         why: "这里只有某一时刻的状态输出，看不出有过半的服务器跟随 Leader。",
-        get: `请提供所有服务器的状态输出或日志。${howToGetLogs}`,
+        get: advice`请提供所有服务器的状态输出或日志。${howToGetLogs}`,
       };
     case "machines":
       return {
@@ -95,27 +96,30 @@ export function doubtText(
           doubt.leader === null
             ? "这里只有主机的情况（进程、端口、防火墙），其中没有问题；但看不出谁是 Leader。"
             : `这些端口没有问题。只有 Leader 才监听 quorum 端口（2888），所以 ${doubt.leader} 是 Leader；但看不出其他服务器是否在跟随它。`,
-        get: `请查看每台服务器的状态（zkServer.sh status），或提供服务器日志。${howToGetLogs}`,
+        get: advice`请查看每台服务器的状态（${command("zkServer.sh status")}），或提供服务器日志。${howToGetLogs}`,
       };
     case "supervisor":
       return {
         why: `这是 ${doubt.by} 的日志，它负责启动和监视 ZooKeeper${doubt.serves ? "，并报告 ZooKeeper 在正常服务" : ""}；但看不出谁是 Leader。`,
-        get: `请提供 ZooKeeper 自己的日志（${serverLogLocations[doubt.by]}），或查看每台服务器的状态：echo srvr | nc HOST 2181。`,
+        get: advice`请提供 ZooKeeper 自己的日志（${serverLogLocations[doubt.by]}），或查看每台服务器的状态：${command("echo srvr | nc HOST 2181")}。`,
       };
     case "data":
       return {
         why: "数据目录中的这些文件没有问题，但看不出服务器是否在运行，也看不出谁是 Leader。",
-        get: `请查看每台服务器的状态（zkServer.sh status），或提供服务器日志。${howToGetLogs}`,
+        get: advice`请查看每台服务器的状态（${command("zkServer.sh status")}），或提供服务器日志。${howToGetLogs}`,
       };
     case "unread":
       return {
         why: `配置中没有问题，但 ${list(doubt.files)} 中有未能识别的内容，其中可能另有问题。`,
-        get: "请查看每台服务器的状态（zkServer.sh status），或提供服务器日志。",
+        get: advice`请查看每台服务器的状态（${command("zkServer.sh status")}），或提供服务器日志。`,
       };
     case "mixed":
       return {
         why: `这些是 ${doubt.groups.length} 个集群的日志：${list(doubt.groups.map(([first]) => `${first} 等`))}。`,
-        get: `请分别诊断：${list(doubt.groups.map((files) => `zk-elect diagnose ${files.join(" ")}`))}。`,
+        get: advice`请分别诊断：${joinAdvice(
+          doubt.groups.map((files) => command(formatShellCommand(["diagnose", ...files]))),
+          "、",
+        )}。`,
       };
   }
 }

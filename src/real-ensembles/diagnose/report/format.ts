@@ -1,6 +1,7 @@
 import { escapeJsonForTerminal } from "../../../core/errors/quote-value.ts";
 import { renderBlocks } from "../../../core/render/print.ts";
 import type { Style } from "../../../core/render/style.ts";
+import { wordAdvice } from "../messages/advice.ts";
 import type { Diagnosis, EnsembleDiagnosis } from "../model/diagnosis.ts";
 import type { Finding } from "../model/finding.ts";
 import { describeFinding } from "./describe-finding.ts";
@@ -74,7 +75,7 @@ function renderGithubAnnotations(diagnosis: Diagnosis, messages: DiagnoseMessage
   });
   if (verdict.kind === "undecided") {
     const { why, get } = messages.doubt(messages.createNames(names), sanitizeDeep(verdict.doubt), service);
-    lines.push(`::warning title=undecided::${escapeData(`${messages.undecided(why)}\n${get}`)}`);
+    lines.push(`::warning title=undecided::${escapeData(`${messages.undecided(why)}\n${wordAdvice(get)}`)}`);
   }
   if (diagnosis.unchecked)
     lines.push(`::notice title=unchecked::${escapeData(messages.unchecked(sanitizeDeep(diagnosis.unchecked)))}`);

@@ -45,12 +45,12 @@ export class FindingWriter {
     if (finding.past) return [];
     const messages = this.#messages;
     const source = findHealedSplitBrain(finding, this.#diagnosis) ?? finding;
-    const { fix, fixLines } = describeFinding(sanitizeDeep(source), messages, this.#diagnosis);
+    const { fix, fixLines, commands } = describeFinding(sanitizeDeep(source), messages, this.#diagnosis);
     if (fix === this.#lastFix) return [{ kind: "entry", text: messages.fix(messages.sameFix) }];
     this.#lastFix = fix;
     return fixLines.map(({ step, text }, index): Block => {
-      if (step !== undefined) return { kind: "entry", step, text };
-      return { kind: "entry", text: (index === 0 ? messages.fix(text) : text).trimEnd() };
+      if (step !== undefined) return { kind: "entry", step, text, commands };
+      return { kind: "entry", text: (index === 0 ? messages.fix(text) : text).trimEnd(), commands };
     });
   }
 }

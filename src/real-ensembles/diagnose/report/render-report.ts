@@ -1,6 +1,7 @@
 import type { Block } from "../../../core/render/document.ts";
 import { sanitize } from "../../../core/text/strip-control-characters.ts";
 import { groupBy } from "../../../core/trace/lists.ts";
+import { commandsOf, wordAdvice } from "../messages/advice.ts";
 import type { Names } from "../messages/names.ts";
 import { countParts, type Diagnosis, type Quote } from "../model/diagnosis.ts";
 import type { DiagnoseMessages } from "./messages.en.ts";
@@ -72,7 +73,7 @@ function doubtBlocks({ verdict, service }: Diagnosis, messages: DiagnoseMessages
   return [
     { kind: "heading", text: messages.undecided(why) },
     ...exceptionBlocks(sanitizeDeep(verdict.exceptions ?? []), messages),
-    { kind: "entry", text: get },
+    { kind: "entry", text: wordAdvice(get), commands: commandsOf(get) },
   ];
 }
 

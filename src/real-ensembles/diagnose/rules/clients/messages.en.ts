@@ -1,6 +1,6 @@
 import { advisedRelease } from "../../../../core/messages/advised-release.ts";
 import { list, plural, pluralForm } from "../../../../core/messages/grammar.en.ts";
-import { type Advice, advice, numberSteps, setting } from "../../messages/advice.ts";
+import { type Advice, advice, command, numberSteps, setting } from "../../messages/advice.ts";
 import type { Messages } from "../../messages/catalog.ts";
 import type { Names } from "../../messages/names.ts";
 import { duration, protocolNames, verb } from "../../messages/phrases.en.ts";
@@ -11,8 +11,7 @@ import type { ClientTls } from "../../model/finding-types/connection-problems.ts
 const longerSessionHint =
   " A session usually survives an election if the session timeout is 15 s or more. On the servers, maxSessionTimeout must allow that value.";
 
-const networkPathFix =
-  "Check the firewalls and security groups between the client and the address that it connects to. In Kubernetes, also check kube-proxy on the client's node, the NetworkPolicy, and the endpoints of the Service (kubectl get endpoints).";
+const networkPathFix = advice`Check the firewalls and security groups between the client and the address that it connects to. In Kubernetes, also check kube-proxy on the client's node, the NetworkPolicy, and the endpoints of the Service (${command("kubectl get endpoints")}).`;
 
 const noSession = "The client has no session, so it cannot read or write.";
 
@@ -51,7 +50,7 @@ export const clientTlsText = {
     if (by === "client" && problem !== "version") {
       if (problem === "time")
         return advice`Renew the certificate in ssl.keyStore.location of ${who}, then ${restart(names, sids)}.`;
-      return `Check the expiry date, host names and issuer of the certificate in ssl.keyStore.location of ${who} (keytool -list -v). Renew the certificate, or add its CA to the trust store of the clients that reject the certificate (zookeeper.ssl.trustStore.location).`;
+      return advice`Check the expiry date, host names and issuer of the certificate in ssl.keyStore.location of ${who} (${command("keytool -list -v")}). Renew the certificate, or add its CA to the trust store of the clients that reject the certificate (zookeeper.ssl.trustStore.location).`;
     }
     switch (problem) {
       case "time":
@@ -101,7 +100,7 @@ export const messages = {
         return advice`If you do not need the old data, restart the clients, so that they forget the old zxid. The quoted lines show the clients' addresses (127.0.0.1 is an old client process on the server's own host).\nFollow the steps below only if you need the old data. ${repairData(names, finding)}`;
       if (begun)
         return advice`Do not delete any data.${numberSteps([
-          "Find the leader: run echo srvr | nc HOST 2181 for each server.",
+          advice`Find the leader: run ${command("echo srvr | nc HOST 2181")} for each server.`,
           "Read the leader's log, starting at the time when the leader was elected.",
           advice`If the clients are still rejected, ${restart(names, [], "restart the leader")} while the other servers are running.`,
         ])}`;
@@ -189,8 +188,7 @@ export const messages = {
           : "Check the server's log. The usual cause is that the server has no leader, and rejects clients until a leader is elected.",
         unreached: networkPathFix,
         silent: `Check the server's log for long pauses, and check any firewall or load balancer between the client and the server.${expiredMs === undefined ? "" : longerSessionHint}`,
-        unresolved:
-          "Correct the client's connect string, or the DNS entry. The name of a container or pod resolves only while that container or pod is running, and only inside its own network. Check with docker compose ps -a or kubectl get svc,pods.",
+        unresolved: advice`Correct the client's connect string, or the DNS entry. The name of a container or pod resolves only while that container or pod is running, and only inside its own network. Check with ${command("docker compose ps -a")} or ${command("kubectl get svc,pods")}.`,
         none: "No action is needed.",
       })[trouble],
   },

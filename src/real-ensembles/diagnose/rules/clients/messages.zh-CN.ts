@@ -1,14 +1,13 @@
 import { advisedRelease } from "../../../../core/messages/advised-release.ts";
 import { list, padWithinChinese } from "../../../../core/messages/grammar.zh-CN.ts";
-import { advice, numberSteps, setting } from "../../messages/advice.ts";
+import { advice, command, numberSteps, setting } from "../../messages/advice.ts";
 import type { Messages } from "../../messages/catalog.ts";
 import { duration, protocolNames } from "../../messages/phrases.zh-CN.ts";
 import { repairData, restart } from "../../messages/procedures.zh-CN.ts";
 import type { ClientTls } from "../../model/finding-types/connection-problems.ts";
 import type { clientTlsText as englishClientTls } from "./messages.en.ts";
 
-const networkPathFix =
-  "检查客户端所在机器与该地址之间的防火墙、安全组；在 Kubernetes 中检查该节点的 kube-proxy、NetworkPolicy，以及 Service 的 endpoints（kubectl get endpoints）。";
+const networkPathFix = advice`检查客户端所在机器与该地址之间的防火墙、安全组；在 Kubernetes 中检查该节点的 kube-proxy、NetworkPolicy，以及 Service 的 endpoints（${command("kubectl get endpoints")}）。`;
 
 const longerSessionHint = "客户端的会话超时设为 15 秒或更长（不超过 maxSessionTimeout），通常就能撑过一次选举。";
 
@@ -42,7 +41,7 @@ const clientTlsText: typeof englishClientTls = {
     const whose = sids.length === 0 ? "服务器" : names.affected(sids);
     if (by === "client" && problem !== "version") {
       if (problem === "time") return `更新${whose}的 ssl.keyStore.location 中的证书，再${restart(names, sids)}。`;
-      return `查看${whose}的 ssl.keyStore.location 中证书的有效期、主机名和签发者（keytool -list -v）：更新证书，或把签发它的 CA 放进这些客户端的信任库（zookeeper.ssl.trustStore.location）。`;
+      return advice`查看${whose}的 ssl.keyStore.location 中证书的有效期、主机名和签发者（${command("keytool -list -v")}）：更新证书，或把签发它的 CA 放进这些客户端的信任库（zookeeper.ssl.trustStore.location）。`;
     }
     switch (problem) {
       case "time":
@@ -91,7 +90,7 @@ export const messages = {
         return advice`如果不需要旧的数据，重启这些客户端，以清除它们记住的 zxid。客户端的地址见引用的日志行（127.0.0.1 是服务器本机上的旧客户端进程）。\n只有需要旧的数据时，才执行下面的步骤。${repairData(names, finding)}`;
       if (begun)
         return advice`不要删除数据。${numberSteps([
-          "对每台服务器执行 echo srvr | nc HOST 2181，找出 Leader。",
+          advice`对每台服务器执行 ${command("echo srvr | nc HOST 2181")}，找出 Leader。`,
           "查看 Leader 自当选以来的日志。",
           "如果客户端仍被拒绝，在其余服务器运行时重启 Leader。",
         ])}`;
@@ -171,8 +170,7 @@ export const messages = {
           : "查看服务器的日志：通常是服务器没有 Leader，在选出之前会拒绝客户端。",
         unreached: networkPathFix,
         silent: `查看服务器的日志中有没有长时间停顿，并检查客户端与服务器之间的防火墙和负载均衡器。${expiredMs === undefined ? "" : longerSessionHint}`,
-        unresolved:
-          "改正客户端的连接字符串，或 DNS 记录。容器或 Pod 没有运行，或在另一个网络中时，也无法解析它的名称：docker compose ps -a、kubectl get svc,pods。",
+        unresolved: advice`改正客户端的连接字符串，或 DNS 记录。容器或 Pod 没有运行，或在另一个网络中时，也无法解析它的名称：${command("docker compose ps -a")}、${command("kubectl get svc,pods")}。`,
         none: "不需要处理。",
       })[trouble],
   },

@@ -1,5 +1,5 @@
 import { list, plural, pluralForm } from "../../../../core/messages/grammar.en.ts";
-import { advice, numberSteps, setting } from "../../messages/advice.ts";
+import { type Advice, advice, command, numberSteps, setting } from "../../messages/advice.ts";
 import type { Messages } from "../../messages/catalog.ts";
 import { formatCorrectedServerList, formatImageServerList, orExampleHosts } from "../../messages/format.ts";
 import { uniqueReplicaIdsFix, verb, withQuorumState } from "../../messages/phrases.en.ts";
@@ -9,9 +9,9 @@ import type { FindingOf } from "../../model/finding.ts";
 import { stripPort } from "../../parse/addresses.ts";
 import { isIdVariable } from "../../parse/setting-mistakes.ts";
 
-function serverListFix({ hosts, id, list: variable, scaled }: FindingOf<"no-server-list">): string {
+function serverListFix({ hosts, id, list: variable, scaled }: FindingOf<"no-server-list">): Advice {
   if (scaled)
-    return `${uniqueReplicaIdsFix(scaled, { id, list: variable })} If this is only for testing, you can run a single replica instead.`;
+    return advice`${uniqueReplicaIdsFix(scaled, { id, list: variable })} If this is only for testing, you can run a single replica instead.`;
   const note = hosts.length > 0 ? "" : " (one entry for each container)";
   if (id === "")
     return `This image can only run a standalone server. Use an image that supports ensembles, such as zookeeper:3.9. Give each container its own ZOO_MY_ID, and give all containers the same ZOO_SERVERS: ${formatImageServerList("ZOO_MY_ID", orExampleHosts(hosts))}${note}. If this is only for testing, you can run a single server instead.`;
@@ -127,7 +127,7 @@ export const messages = {
       if (!contained)
         return "Use the real address or host name in each server line, on all servers. A server may have 0.0.0.0 only in its own line.";
       if (known.length === 0)
-        return advice`Put the containers on one network:${numberSteps(["Run docker network create zk.", "Use the container names (--name) in the server lines. Every container can then use the ports 2888 and 3888.", "Start all containers with --network zk."])}`;
+        return advice`Put the containers on one network:${numberSteps([advice`Run ${command("docker network create zk")}.`, "Use the container names (--name) in the server lines. Every container can then use the ports 2888 and 3888.", "Start all containers with --network zk."])}`;
       if (self) return "Use the service names in the server lines, or set network_mode: host for all services.";
       return "Use the name of the Compose service in the server line. Or keep the current host name, and add that host name to the service as a network alias.";
     },
@@ -144,7 +144,7 @@ export const messages = {
       `Names such as ${hosts[0] ?? `${set}-0.${service}`} do not resolve, so ${ids.length === 0 ? "the servers" : names.of(ids)} cannot be reached.`,
     fix: ({ why, set, service, wanted, has }) => {
       if (why === "selector")
-        return `Change the selector of the Service to the labels of the pods${has ? ` (${has})` : ""}. Check that kubectl get endpoints ${service} then lists the pods. No restart is needed.`;
+        return advice`Change the selector of the Service to the labels of the pods${has ? ` (${has})` : ""}. Check that ${command(`kubectl get endpoints ${service}`)} then lists the pods. No restart is needed.`;
       if (why === "service") return `Replace ${wanted} with ${has} in the server lines, as in ${set}-0.${has}.`;
       return `Delete the Service ${service}, and create it again with clusterIP: None. This does not delete the pods.`;
     },
@@ -154,7 +154,7 @@ export const messages = {
       `${names.opening(missing)} ${verb(missing, "is", "are")} not running. The StatefulSet ${set} is scaled to ${plural(count, "replica")}, but the configuration lists more servers.`,
     effect: ({ missing, standing }, names) => withQuorumState(names, `${names.of(missing)} cannot vote`, standing),
     fix: ({ set, namespace, wanted }) =>
-      `Do not change the data or the server lines. Scale the StatefulSet up: kubectl ${namespace === "" ? "" : `-n ${namespace} `}scale statefulset ${set} --replicas=${wanted}. If an operator or a Helm chart manages the StatefulSet, set the same number of replicas there.`,
+      advice`Do not change the data or the server lines. Scale the StatefulSet up: ${command(`kubectl ${namespace === "" ? "" : `-n ${namespace} `}scale statefulset ${set} --replicas=${wanted}`)}. If an operator or a Helm chart manages the StatefulSet, set the same number of replicas there.`,
   },
   sidecar: {
     what: () =>

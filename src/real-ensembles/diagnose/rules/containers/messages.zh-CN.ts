@@ -1,5 +1,5 @@
 import { list } from "../../../../core/messages/grammar.zh-CN.ts";
-import { advice, numberSteps, setting } from "../../messages/advice.ts";
+import { type Advice, advice, command, numberSteps, setting } from "../../messages/advice.ts";
 import type { Messages } from "../../messages/catalog.ts";
 import { formatCorrectedServerList, formatImageServerList, orExampleHosts } from "../../messages/format.ts";
 import { uniqueReplicaIdsFix, withQuorumState } from "../../messages/phrases.zh-CN.ts";
@@ -8,8 +8,8 @@ import type { FindingOf } from "../../model/finding.ts";
 import { stripPort } from "../../parse/addresses.ts";
 import { isIdVariable } from "../../parse/setting-mistakes.ts";
 
-function serverListFix({ hosts, id, list: variable, scaled }: FindingOf<"no-server-list">): string {
-  if (scaled) return `${uniqueReplicaIdsFix(scaled, { id, list: variable })}如果只是试用，一台就够了。`;
+function serverListFix({ hosts, id, list: variable, scaled }: FindingOf<"no-server-list">): Advice {
+  if (scaled) return advice`${uniqueReplicaIdsFix(scaled, { id, list: variable })}如果只是试用，一台就够了。`;
   const note = hosts.length > 0 ? "" : "（每个容器写一项）";
   if (id === "")
     return `这个镜像只能单机运行。换用支持集群的镜像，例如 zookeeper:3.9，为每个容器设置各自的 ZOO_MY_ID，并都设置 ZOO_SERVERS：${formatImageServerList("ZOO_MY_ID", orExampleHosts(hosts))}${note}。如果只是试用，一台就够了。`;
@@ -115,7 +115,7 @@ export const messages = {
       if (!contained)
         return "在每一行 server 中写上那台服务器的地址或主机名，所有服务器都写成一样；每台服务器只能在自己的那一行使用 0.0.0.0。";
       if (known.length === 0)
-        return advice`把容器放到同一个网络中：${numberSteps(["运行 docker network create zk。", "在 server 行中使用容器名（--name）。这样每个容器都可以使用 2888 和 3888 端口。", "所有容器都用 --network zk 启动。"])}`;
+        return advice`把容器放到同一个网络中：${numberSteps([advice`运行 ${command("docker network create zk")}。`, "在 server 行中使用容器名（--name）。这样每个容器都可以使用 2888 和 3888 端口。", "所有容器都用 --network zk 启动。"])}`;
       return self
         ? "在 server 行中写服务的名字，或让所有容器使用 network_mode: host。"
         : "在 server 行中使用服务名，或把现有的名字添加为该服务的网络别名。";
@@ -133,7 +133,7 @@ export const messages = {
       `${hosts[0] ?? `${set}-0.${service}`} 这样的名字无法解析：连不上${ids.length === 0 ? "这些服务器" : ` ${names.of(ids)}`}。`,
     fix: ({ why, set, service, wanted, has }) => {
       if (why === "selector")
-        return `把 Service 的 selector 改成 Pod 的标签${has ? `（${has}）` : ""}，之后 kubectl get endpoints ${service} 应当列出这些 Pod。Pod 不必重启。`;
+        return advice`把 Service 的 selector 改成 Pod 的标签${has ? `（${has}）` : ""}，之后 ${command(`kubectl get endpoints ${service}`)} 应当列出这些 Pod。Pod 不必重启。`;
       return why === "service"
         ? `把 server 行中的 ${wanted} 改成 ${has}，例如 ${set}-0.${has}。`
         : `删除 Service ${service}，加上 clusterIP: None 后重建。这不会删除 Pod。`;
@@ -144,7 +144,7 @@ export const messages = {
       `${names.of(missing)} 没有运行：StatefulSet ${set} 的副本数是 ${count}，少于配置中的服务器数。`,
     effect: ({ missing, standing }, names) => withQuorumState(names, `${names.of(missing)} 不能投票`, standing),
     fix: ({ set, namespace, wanted }) =>
-      `数据和 server 行都不要动。恢复副本数：kubectl ${namespace === "" ? "" : `-n ${namespace} `}scale statefulset ${set} --replicas=${wanted}。如果该 StatefulSet 由 operator 或 Helm chart 管理，在那里也要设成这个数。`,
+      advice`数据和 server 行都不要动。恢复副本数：${command(`kubectl ${namespace === "" ? "" : `-n ${namespace} `}scale statefulset ${set} --replicas=${wanted}`)}。如果该 StatefulSet 由 operator 或 Helm chart 管理，在那里也要设成这个数。`,
   },
   sidecar: {
     what: () =>

@@ -2,7 +2,7 @@ import { advisedRelease } from "../../../../core/messages/advised-release.ts";
 import { list, plural, pluralForm } from "../../../../core/messages/grammar.en.ts";
 import type { StateReason } from "../../../../core/trace/format/events.ts";
 import type { Advice } from "../../messages/advice.ts";
-import { advice, numberSteps, setting } from "../../messages/advice.ts";
+import { advice, command, numberSteps, setting } from "../../messages/advice.ts";
 import type { Messages } from "../../messages/catalog.ts";
 import { findStartable } from "../../messages/format.ts";
 import type { Names } from "../../messages/names.ts";
@@ -65,7 +65,7 @@ const addVotersFix = (
 ) =>
   isStatic
     ? advice`Then add ${list(sids.map((sid) => `server.${sid}`))} to ${serverListFile} on all servers, and ${restartEach()}.`
-    : `Once there is a leader, add ${names.of(sids)} (reconfig -add in zkCli.sh). Only then remove old servers, one at a time. ${reconfigNeeds}`;
+    : advice`Once there is a leader, add ${names.of(sids)} (${command("reconfig -add")} in zkCli.sh). Only then remove old servers, one at a time. ${reconfigNeeds}`;
 
 /** @param down the missing servers that may be started */
 function startMissingFix(names: Names, finding: FindingOf<"no-quorum">, down: readonly number[]): Advice {

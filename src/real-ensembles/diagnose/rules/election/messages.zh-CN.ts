@@ -3,7 +3,7 @@ import { list, padAfterChinese, padBeforeChinese, padWithinChinese } from "../..
 import type { Support } from "../../../../core/trace/cluster/quorum.ts";
 import type { StateReason } from "../../../../core/trace/format/events.ts";
 import type { Advice } from "../../messages/advice.ts";
-import { advice, numberSteps } from "../../messages/advice.ts";
+import { advice, command, numberSteps } from "../../messages/advice.ts";
 import type { Messages } from "../../messages/catalog.ts";
 import { findStartable } from "../../messages/format.ts";
 import type { Names } from "../../messages/names.ts";
@@ -68,7 +68,7 @@ const addVotersFix = (
 ) =>
   isStatic
     ? `然后把 ${list(sids.map((sid) => `server.${sid}`))} 写进所有服务器的 ${serverListFile}，再逐台重启${oneAtATime}。`
-    : `选出 Leader 之后，再加入${padAfterChinese(names.of(sids))}（在 zkCli.sh 中执行 reconfig -add）；之后才能逐台撤下旧的服务器。${reconfigNeeds}`;
+    : advice`选出 Leader 之后，再加入${padAfterChinese(names.of(sids))}（在 zkCli.sh 中执行 ${command("reconfig -add")}）；之后才能逐台撤下旧的服务器。${reconfigNeeds}`;
 
 /** @param down the missing servers that may be started */
 function startMissingFix(names: Names, finding: FindingOf<"no-quorum">, down: readonly number[]): Advice {

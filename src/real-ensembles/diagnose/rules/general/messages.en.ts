@@ -1,6 +1,6 @@
 import { advisedRelease } from "../../../../core/messages/advised-release.ts";
 import { list, pluralForm } from "../../../../core/messages/grammar.en.ts";
-import { type Advice, advice, setting } from "../../messages/advice.ts";
+import { type Advice, advice, command, setting } from "../../messages/advice.ts";
 import type { Known, Messages } from "../../messages/catalog.ts";
 import type { Names } from "../../messages/names.ts";
 import { repetition, verb } from "../../messages/phrases.en.ts";
@@ -210,8 +210,7 @@ export const messages = {
         expiry:
           "No action is needed if these clients have exited. Otherwise, check the clients for long GC pauses and a slow network, or raise their session timeout.",
         command: "No action is needed.",
-        early:
-          "No action is needed if all servers have started by now. To check, run zkServer.sh status on each server.",
+        early: advice`No action is needed if all servers have started by now. To check, run ${command("zkServer.sh status")} on each server.`,
         admin:
           "No action is needed. To use the AdminServer, set admin.serverPort to a free port. To silence the error, set admin.enableServer=false.",
       })[what],

@@ -1,6 +1,6 @@
 import { advisedRelease } from "../../../../core/messages/advised-release.ts";
 import { list } from "../../../../core/messages/grammar.zh-CN.ts";
-import { type Advice, advice, setting } from "../../messages/advice.ts";
+import { type Advice, advice, command, setting } from "../../messages/advice.ts";
 import type { Known, Messages } from "../../messages/catalog.ts";
 import type { Names } from "../../messages/names.ts";
 import { repetition } from "../../messages/phrases.zh-CN.ts";
@@ -182,7 +182,7 @@ export const messages = {
         expiry:
           "如果这些客户端已经结束，不必处理。如果还在运行，检查那里有没有长时间停顿（GC）、网络是否太慢，或调大会话超时。",
         command: "不必处理。",
-        early: "如果所有服务器后来都已启动，不必处理；在每台上运行 zkServer.sh status 就能看到。",
+        early: advice`如果所有服务器后来都已启动，不必处理；在每台上运行 ${command("zkServer.sh status")} 就能看到。`,
         admin:
           "不必处理。需要 AdminServer 时，把 admin.serverPort 设为空闲的端口；不需要时，设置 admin.enableServer=false，日志就不再报错。",
       })[what],

@@ -1,6 +1,6 @@
 import { advisedRelease } from "../../../../core/messages/advised-release.ts";
 import { capitalize, list, pluralForm } from "../../../../core/messages/grammar.en.ts";
-import { type Advice, advice, numberSteps } from "../../messages/advice.ts";
+import { type Advice, advice, command, numberSteps } from "../../messages/advice.ts";
 import type { Messages } from "../../messages/catalog.ts";
 import { isMutual } from "../../messages/format.ts";
 import type { Names } from "../../messages/names.ts";
@@ -10,12 +10,12 @@ import type { FindingOf } from "../../model/finding.ts";
 import type { Certificate, QuorumState, TlsProblem } from "../../model/finding-types/connection-problems.ts";
 import { classifySaslError } from "../../parse/error-causes.ts";
 
-function saslFix(names: Names, sids: readonly number[], peer: number | null, reason: string): string {
+function saslFix(names: Names, sids: readonly number[], peer: number | null, reason: string): Advice {
   const cause = classifySaslError(reason);
   if (cause === "clock") return clockFix;
   return cause === "password"
     ? `Look up the user and password in the QuorumLearner section of the JAAS file of ${peer === null ? "the rejected server" : names.of(peer)}. On the other servers, the QuorumServer section must have a matching user_NAME entry. Every server also accepts connections, so check the opposite direction too.`
-    : `Check whether the keytab of ${names.affected(sids)} is out of date. To do so, run klist -kt KEYTAB and kvno PRINCIPAL, and compare the key versions in their output. Also check whether the host name matches the principal. Then generate the keytab again.`;
+    : advice`Check whether the keytab of ${names.affected(sids)} is out of date. To do so, run ${command("klist -kt KEYTAB")} and ${command("kvno PRINCIPAL")}, and compare the key versions in their output. Also check whether the host name matches the principal. Then generate the keytab again.`;
 }
 
 function saslRefusal({ principal, reason }: FindingOf<"sasl-refused">): string {
@@ -76,7 +76,7 @@ export const certificateText = {
         if (begins)
           return `Synchronize the clocks of all hosts (NTP). If the clocks are right, reissue ${certificate}.`;
         return numberSteps([
-          ends ? "" : `Check the validity dates of ${certificate} (keytool -list -v).`,
+          ends ? "" : advice`Check the validity dates of ${certificate} (${command("keytool -list -v")}).`,
           `Renew ${certificate} in ssl.quorum.keyStore of ${owners}.`,
           isOne
             ? advice`${restart(names, of, `Restart only ${owners}`)}.`
@@ -87,7 +87,7 @@ export const certificateText = {
       case "untrusted":
         return by.length === 1 && !isOne
           ? advice`Add the CA that issued these certificates to ssl.quorum.trustStore of ${names.of(by)}, and ${restart(names, by, `restart ${names.of(by)}`)}.`
-          : `Check which CA issued ${certificate} (keytool -list -v). Give ${owners} ${isOne ? "a certificate" : "certificates"} from a CA that the other servers trust, or add the issuing CA to ssl.quorum.trustStore of ${by.length === 0 ? "all servers" : names.of(by)}.`;
+          : advice`Check which CA issued ${certificate} (${command("keytool -list -v")}). Give ${owners} ${isOne ? "a certificate" : "certificates"} from a CA that the other servers trust, or add the issuing CA to ssl.quorum.trustStore of ${by.length === 0 ? "all servers" : names.of(by)}.`;
       default:
         return `Look for the reason in the log of ${by.length === 0 ? "each connecting server" : names.of(by)}. "NotAfter" means that a certificate has expired. "Failed to verify host" means that a host name is wrong (check reverse DNS). "PKIX path" means that the CA is not trusted.`;
     }

@@ -1,6 +1,6 @@
 import { advisedRelease } from "../../../../core/messages/advised-release.ts";
 import { list, padWithinChinese } from "../../../../core/messages/grammar.zh-CN.ts";
-import { advice, numberSteps } from "../../messages/advice.ts";
+import { type Advice, advice, command, numberSteps } from "../../messages/advice.ts";
 import type { Messages } from "../../messages/catalog.ts";
 import { isMutual } from "../../messages/format.ts";
 import type { Names } from "../../messages/names.ts";
@@ -12,12 +12,12 @@ import type { Certificate, TlsProblem } from "../../model/finding-types/connecti
 import { classifySaslError } from "../../parse/error-causes.ts";
 import type { certificateText as englishCertificate } from "./messages.en.ts";
 
-function saslFix(names: Names, sids: readonly number[], peer: number | null, reason: string): string {
+function saslFix(names: Names, sids: readonly number[], peer: number | null, reason: string): Advice {
   const cause = classifySaslError(reason);
   if (cause === "clock") return clockFix;
   return cause === "password"
     ? `让${peer === null ? "被拒绝的服务器" : ` ${names.of(peer)} `}的 JAAS 文件中 QuorumLearner 部分的用户和密码，与其他服务器 QuorumServer 部分的（user_NAME）一致，反过来也一样。`
-    : `检查${names.affected(sids)}的 keytab 是否已过时（比较 klist -kt KEYTAB 与 kvno PRINCIPAL），以及主机名是否与 principal 一致，然后重新生成 keytab。`;
+    : advice`检查${names.affected(sids)}的 keytab 是否已过时（比较 ${command("klist -kt KEYTAB")} 与 ${command("kvno PRINCIPAL")}），以及主机名是否与 principal 一致，然后重新生成 keytab。`;
 }
 
 function saslRefusal({ principal, reason }: FindingOf<"sasl-refused">): string {
@@ -64,7 +64,7 @@ const certificateText: typeof englishCertificate = {
       case "time":
         if (begins) return "校准所有机器的时钟（NTP）；如果时钟都正确，重新签发证书。";
         return numberSteps([
-          ends ? "" : "查看证书的有效期（keytool -list -v）。",
+          ends ? "" : advice`查看证书的有效期（${command("keytool -list -v")}）。`,
           `更新${whose}的 ssl.quorum.keyStore 中的证书。`,
           `${of.length > 1 ? restart(names, of) : `只重启${whose.trimEnd()}`}。`,
         ]);
@@ -73,7 +73,7 @@ const certificateText: typeof englishCertificate = {
       case "untrusted":
         return by.length === 1 && of.length > 1
           ? `把签发这些证书的 CA 放进 ${names.of(by)} 的 ssl.quorum.trustStore，再重新启动 ${names.of(by)}。`
-          : `查看证书由谁签发（keytool -list -v）：给${whose}换上由其他服务器信任的 CA 签发的证书，或把那个 CA 放进${by.length === 0 ? "所有服务器" : ` ${names.of(by)} `}的 ssl.quorum.trustStore。`;
+          : advice`查看证书由谁签发（${command("keytool -list -v")}）：给${whose}换上由其他服务器信任的 CA 签发的证书，或把那个 CA 放进${by.length === 0 ? "所有服务器" : ` ${names.of(by)} `}的 ssl.quorum.trustStore。`;
       default:
         return `在${by.length === 0 ? "发起连接的服务器" : ` ${names.of(by)} `}的日志中查找原因：NotAfter 表示证书已过期，Failed to verify host 表示主机名不符（检查反向 DNS），PKIX path 表示 CA 不受信任。`;
     }

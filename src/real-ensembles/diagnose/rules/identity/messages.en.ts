@@ -1,5 +1,5 @@
 import { capitalize, list, pluralForm, spellOutCount } from "../../../../core/messages/grammar.en.ts";
-import { type Advice, advice, numberSteps } from "../../messages/advice.ts";
+import { type Advice, advice, command, numberSteps } from "../../messages/advice.ts";
 import type { Messages } from "../../messages/catalog.ts";
 import { shortenFileLabels } from "../../messages/format.ts";
 import type { Names } from "../../messages/names.ts";
@@ -20,7 +20,7 @@ function addByReconfig(names: Names, id: number, file: string): Advice {
   return numberSteps([
     `Add server.${id} to the ${file} that ${names.of(id)} reads, next to the lines of the current members.`,
     advice`${initial(start(names, [id]))}.`,
-    `Connect zkCli.sh to a current member, and run reconfig -add "server.${id}=…". ${reconfigNeeds}`,
+    advice`Connect zkCli.sh to a current member, and run ${command(`reconfig -add "server.${id}=…"`)}. ${reconfigNeeds}`,
   ]);
 }
 
@@ -129,7 +129,8 @@ export const messages = {
           sids,
           `Use the pod's number as the id. From Kubernetes 1.28, use fieldPath: metadata.labels['apps.kubernetes.io/pod-index']. Or use \${HOSTNAME##*-} in the start command. Pod numbers start at 0, so the server lines must start at server.0.`,
         );
-      if (hasByteOrderMark(found)) return "Save myid without a byte-order mark (BOM), for example with echo 1 > myid.";
+      if (hasByteOrderMark(found))
+        return advice`Save myid without a byte-order mark (BOM), for example with ${command("echo 1 > myid")}.`;
       return variable
         ? recreateMyid(
             names,

@@ -1,5 +1,5 @@
 import { list, padWithinChinese } from "../../../../core/messages/grammar.zh-CN.ts";
-import { type Advice, advice, numberSteps } from "../../messages/advice.ts";
+import { type Advice, advice, command, numberSteps } from "../../messages/advice.ts";
 import type { Messages } from "../../messages/catalog.ts";
 import { shortenFileLabels } from "../../messages/format.ts";
 import type { Names } from "../../messages/names.ts";
@@ -20,7 +20,7 @@ function addByReconfig(names: Names, id: number, file: string): Advice {
   return numberSteps([
     `在 ${names.of(id)} 读取的${file}中，除现有成员外再加上 server.${id}。`,
     advice`${start(names, [id])}。`,
-    `用 zkCli.sh 连接一台现有成员，执行 reconfig -add "server.${id}=…"。${reconfigNeeds}`,
+    advice`用 zkCli.sh 连接一台现有成员，执行 ${command(`reconfig -add "server.${id}=…"`)}。${reconfigNeeds}`,
   ]);
 }
 
@@ -119,7 +119,7 @@ export const messages = {
           sids,
           `改为取 Pod 的编号（fieldPath: metadata.labels['apps.kubernetes.io/pod-index']，需要 Kubernetes 1.28 及以后的版本），或在启动命令中取主机名末尾的数字（\${HOSTNAME##*-}）。编号从 0 开始，server 行也要从 0 开始。`,
         );
-      if (hasByteOrderMark(found)) return "把 myid 存为不带 BOM 的文件，例如用 echo 1 > myid。";
+      if (hasByteOrderMark(found)) return advice`把 myid 存为不带 BOM 的文件，例如用 ${command("echo 1 > myid")}。`;
       if (variable)
         return recreateMyid(
           names,

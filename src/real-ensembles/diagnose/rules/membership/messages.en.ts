@@ -1,6 +1,6 @@
 import { advisedRelease } from "../../../../core/messages/advised-release.ts";
 import { capitalize, list, pluralForm } from "../../../../core/messages/grammar.en.ts";
-import { advice } from "../../messages/advice.ts";
+import { advice, command } from "../../messages/advice.ts";
 import type { Messages } from "../../messages/catalog.ts";
 import { serverKey } from "../../messages/names.ts";
 import { reconfigNeeds, serverListFile, verb, withQuorumState } from "../../messages/phrases.en.ts";
@@ -83,7 +83,7 @@ export const messages = {
         : `The votes of ${names.of(stranger)} do not count, and the servers disagree about which servers form a quorum. ${names.of(stranger)} may be unable to join the ensemble${twoLeaders === undefined ? ", or two leaders may be elected" : ""}.${describeRisk(twoLeaders)}`,
     fix: ({ sids, stranger }, names) =>
       isRemoved(sids, stranger)
-        ? advice`If a reconfiguration removed ${names.of(stranger)} on purpose, ${stop([stranger], `stop ${names.of(stranger)}`)}. If a reconfiguration removed ${names.of(stranger)} by mistake, connect zkCli.sh to a working server, and run reconfig -add. ${reconfigNeeds} If no reconfiguration removed ${names.of(stranger)}, correct the line server.${stranger} on ${names.of(stranger)}, and ${restart(names, [stranger])}. The line is in the dynamic configuration file if there is one, and otherwise in zoo.cfg.`
+        ? advice`If a reconfiguration removed ${names.of(stranger)} on purpose, ${stop([stranger], `stop ${names.of(stranger)}`)}. If a reconfiguration removed ${names.of(stranger)} by mistake, connect zkCli.sh to a working server, and run ${command("reconfig -add")}. ${reconfigNeeds} If no reconfiguration removed ${names.of(stranger)}, correct the line server.${stranger} on ${names.of(stranger)}, and ${restart(names, [stranger])}. The line is in the dynamic configuration file if there is one, and otherwise in zoo.cfg.`
         : advice`Make the server lines identical on all servers, starting with ${names.of(sids)}. Then ${restartEach()}.`,
   },
   "no-vote": {
@@ -94,7 +94,7 @@ export const messages = {
     fix: ({ sids, isStatic }, names) =>
       isStatic
         ? advice`If you want ${names.of(sids[0])} to vote, add ${serverKey(sids[0])} to ${serverListFile} on all servers, and ${restartEach()}.`
-        : advice`If ${names.of(sids[0])} was removed from the ensemble, ${stop(sids.slice(0, 1), `stop ${names.of(sids[0])}`)}. To give ${names.of(sids[0])} a vote, use reconfig -add in zkCli.sh. ${reconfigNeeds}`,
+        : advice`If ${names.of(sids[0])} was removed from the ensemble, ${stop(sids.slice(0, 1), `stop ${names.of(sids[0])}`)}. To give ${names.of(sids[0])} a vote, use ${command("reconfig -add")} in zkCli.sh. ${reconfigNeeds}`,
   },
   "observer-counted": {
     what: ({ sids, leader }, names) =>
@@ -116,7 +116,7 @@ export const messages = {
     fix: ({ sids, strangers, how }, names, { mayHave }) => {
       if (how === "unread") return advice`Do not change any data. To load the new zoo.cfg, ${restart(names, sids)}.`;
       if (how === "dynamic")
-        return `To remove ${names.of(strangers)}, connect zkCli.sh to a current member and run reconfig -remove ${strangers.join(",")}. With reconfigEnabled=true, editing zoo.cfg does not remove a member. ${reconfigNeeds}`;
+        return advice`To remove ${names.of(strangers)}, connect zkCli.sh to a current member and run ${command(`reconfig -remove ${strangers.join(",")}`)}. With reconfigEnabled=true, editing zoo.cfg does not remove a member. ${reconfigNeeds}`;
       if (mayHave("keeps-old-list"))
         return advice`${restartEach("Upgrade all servers")} to ${advisedRelease} or later. Upgrade one server at a time, and the leader last. Releases before 3.5.9 and 3.6.2 keep the old member list across restarts (ZOOKEEPER-3829). You do not need to change data or host names.`;
       return `Find where ${names.of(sids)} got the old list. Check whether zoo.cfg sets dynamicConfigFile, and whether the start command uses another zoo.cfg. Also compare the server lines of the members whose files you did not provide.`;
@@ -137,10 +137,9 @@ export const messages = {
         : {
             off: advice`Set reconfigEnabled=true on all servers, or change the server lines on all servers. Then ${restartEach()}.`,
             few: "Keep at least two voting members. With standaloneEnabled=false, one voting member is enough.",
-            groups: "Pass the complete new member list, with reconfig -members or reconfig -file in zkCli.sh.",
+            groups: advice`Pass the complete new member list, with ${command("reconfig -members")} or ${command("reconfig -file")} in zkCli.sh.`,
             auth: "Run reconfig as the super user (zookeeper.DigestAuthenticationProvider.superDigest), or give the user write permission on /zookeeper/config.",
-            quorum:
-              "First find out why the other members are down. A reconfiguration needs a quorum of the old members and a quorum of the new members. If a server is permanently gone, remove that server while the ensemble still has a quorum (reconfig -remove ID). Start new servers as observers, and add them one at a time.",
+            quorum: advice`First find out why the other members are down. A reconfiguration needs a quorum of the old members and a quorum of the new members. If a server is permanently gone, remove that server while the ensemble still has a quorum (${command("reconfig -remove ID")}). Start new servers as observers, and add them one at a time.`,
           }[why],
   },
   "voter-left": {

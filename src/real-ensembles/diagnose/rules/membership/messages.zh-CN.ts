@@ -1,5 +1,6 @@
 import { advisedRelease } from "../../../../core/messages/advised-release.ts";
 import { list, padAfterChinese, padWithinChinese } from "../../../../core/messages/grammar.zh-CN.ts";
+import { advice, command } from "../../messages/advice.ts";
 import type { Messages } from "../../messages/catalog.ts";
 import { serverKey } from "../../messages/names.ts";
 import { reconfigNeeds, serverListFile, withQuorumState } from "../../messages/phrases.zh-CN.ts";
@@ -78,7 +79,7 @@ export const messages = {
         : `${names.of(stranger)} 的选票不计入，各台按不同的成员名单计算过半；${names.of(stranger)} 可能被排除在外${twoLeaders === undefined ? "，也可能出现两个 Leader" : ""}。${describeRisk(twoLeaders)}`,
     fix: ({ sids, stranger }, names) =>
       isRemoved(sids, stranger)
-        ? `如果是有意通过重新配置移除的，停止 ${names.of(stranger)}。如果是误移除的，用 zkCli.sh 连接一台正常的服务器，执行 reconfig -add。${reconfigNeeds}如果不是重新配置移除的，改正 ${names.of(stranger)} 上的 server.${stranger} 一行，再重启 ${names.of(stranger)}。有动态配置文件时，这一行在动态配置文件中，否则在 zoo.cfg 中。`
+        ? advice`如果是有意通过重新配置移除的，停止 ${names.of(stranger)}。如果是误移除的，用 zkCli.sh 连接一台正常的服务器，执行 ${command("reconfig -add")}。${reconfigNeeds}如果不是重新配置移除的，改正 ${names.of(stranger)} 上的 server.${stranger} 一行，再重启 ${names.of(stranger)}。有动态配置文件时，这一行在动态配置文件中，否则在 zoo.cfg 中。`
         : `让所有服务器的 server 行一致，先改${padAfterChinese(names.of(sids))}，再逐台重启${oneAtATime}。`,
   },
   "no-vote": {
@@ -88,7 +89,7 @@ export const messages = {
     fix: ({ sids, isStatic }, names) =>
       isStatic
         ? `如果要让${padWithinChinese(names.of(sids[0]))}投票，在所有服务器的 ${serverListFile}中写上 ${serverKey(sids[0])}，再逐台重启${oneAtATime}。`
-        : `如果已经移除了${padAfterChinese(names.of(sids[0]))}，就停止${padAfterChinese(names.of(sids[0]))}；如果要让${padWithinChinese(names.of(sids[0]))}投票，在 zkCli.sh 中执行 reconfig -add。${reconfigNeeds}`,
+        : advice`如果已经移除了${padAfterChinese(names.of(sids[0]))}，就停止${padAfterChinese(names.of(sids[0]))}；如果要让${padWithinChinese(names.of(sids[0]))}投票，在 zkCli.sh 中执行 ${command("reconfig -add")}。${reconfigNeeds}`,
   },
   "observer-counted": {
     what: ({ sids, leader }, names) => `${names.first(sids)}是观察者，${names.of(leader)} 却把它当作有投票权的成员。`,
@@ -109,7 +110,7 @@ export const messages = {
     fix: ({ sids, strangers, how }, names, { mayHave }) => {
       if (how === "unread") return `数据不用动。${restart(names, sids)}，以读取新的 zoo.cfg。`;
       if (how === "dynamic")
-        return `在任一成员上用 zkCli.sh 移除 ${names.of(strangers)}：reconfig -remove ${strangers.join(",")}。reconfigEnabled=true 时，只改 zoo.cfg 不起作用。${reconfigNeeds}`;
+        return advice`在任一成员上用 zkCli.sh 移除 ${names.of(strangers)}：${command(`reconfig -remove ${strangers.join(",")}`)}。reconfigEnabled=true 时，只改 zoo.cfg 不起作用。${reconfigNeeds}`;
       if (mayHave("keeps-old-list"))
         return `把所有服务器逐台升级到 ${advisedRelease} 或更新的版本，Leader 最后：3.5.9 和 3.6.2 之前的版本重启后仍会保留旧名单（ZOOKEEPER-3829）。不用改数据，也不用改主机名。`;
       return `查明${names.affected(sids)}的旧名单来自哪里：zoo.cfg 是否设置了 dynamicConfigFile，启动命令是否用了另一个 zoo.cfg。再对照其他成员的 server 行。`;
@@ -130,10 +131,9 @@ export const messages = {
         : {
             off: `在所有服务器上设置 reconfigEnabled=true，或者修改所有服务器的 server 行。然后逐台重启${oneAtATime}。`,
             few: "至少保留两名有投票权的成员；设置 standaloneEnabled=false 后，一名也可以。",
-            groups: "给出完整的新成员列表：在 zkCli.sh 中用 reconfig -members 或 -file。",
+            groups: advice`给出完整的新成员列表：在 zkCli.sh 中用 ${command("reconfig -members")} 或 -file。`,
             auth: "以超级用户（zookeeper.DigestAuthenticationProvider.superDigest）请求，或给该用户 /zookeeper/config 的写权限。",
-            quorum:
-              "先查明其他成员为什么不在线：更改成员时，新旧两组成员都要过半。已经永久下线的成员，趁还有过半服务器在运行时移除：reconfig -remove ID。让要加入的服务器先以观察者身份启动，再逐台加入。",
+            quorum: advice`先查明其他成员为什么不在线：更改成员时，新旧两组成员都要过半。已经永久下线的成员，趁还有过半服务器在运行时移除：${command("reconfig -remove ID")}。让要加入的服务器先以观察者身份启动，再逐台加入。`,
           }[why],
   },
   "voter-left": {

@@ -1,6 +1,6 @@
 import { advisedRelease } from "../../../../core/messages/advised-release.ts";
 import { list, plural, pluralForm } from "../../../../core/messages/grammar.en.ts";
-import { type Advice, advice, numberSteps, setting } from "../../messages/advice.ts";
+import { type Advice, advice, command, numberSteps, setting } from "../../messages/advice.ts";
 import type { Messages } from "../../messages/catalog.ts";
 import { isMutual, isPodHost } from "../../messages/format.ts";
 import type { Names } from "../../messages/names.ts";
@@ -84,7 +84,7 @@ export const messages = {
       return "The firewall blocks connections from other servers, unless it has a rule that allows them. The input shows no such rule.";
     },
     fix: ({ by, ports, open }) =>
-      `Open the quorum and election ports on every server: ${openPortsFix(open, by, ports)}.`,
+      advice`Open the quorum and election ports on every server: ${openPortsFix(open, by, ports)}.`,
   },
   loopback: {
     what: ({ sids, addresses, reached, unlisted }, names) => {
@@ -192,7 +192,7 @@ export const messages = {
         return advice`Compare server.${peer} in all zoo.cfg files. If the other servers all use port ${portOf(address)}, write that port into the zoo.cfg of ${names.of(peer)} too, and ${restart(names, [peer], `restart only ${names.of(peer)}`)}.`;
       if (movedTo !== null && uncalled) {
         const all = [...new Set([...sids, ...uncalled.by])].sort((a, b) => a - b);
-        return advice`Do not change any data.${numberSteps([`On ${names.of(all)}, look up the host name of ${names.of(peer)} (getent hosts NAME).`, "If you get the old address, correct DNS.", advice`If you get the new address, ${restart(names, all)}. ${cachedAddresses}`])}`;
+        return advice`Do not change any data.${numberSteps([advice`On ${names.of(all)}, look up the host name of ${names.of(peer)} (${command("getent hosts NAME")}).`, "If you get the old address, correct DNS.", advice`If you get the new address, ${restart(names, all)}. ${cachedAddresses}`])}`;
       }
       if (movedTo !== null)
         return advice`On ${names.of(sids)}, check that the host name resolves to the new address. Then ${restart(names, sids)}. ${cachedAddresses}`;
@@ -226,7 +226,7 @@ export const messages = {
         return `The DNS server of ${names.of(sids)} does not answer. Check the nameserver line in /etc/resolv.conf. Also check that the DNS server (CoreDNS in Kubernetes) is running.`;
       if (hosts.some(isPodHost))
         return numberSteps([
-          "Check that the pods named in the server lines exist (kubectl get pods).",
+          advice`Check that the pods named in the server lines exist (${command("kubectl get pods")}).`,
           "Set publishNotReadyAddresses: true in the headless Service, and podManagementPolicy: Parallel in the StatefulSet. Otherwise a pod's name does not resolve until the pod is ready, and the pod is not ready until there is a quorum.",
           "If both settings are already present, check that the host name ends with the cluster's domain. The file /etc/resolv.conf in any pod shows that domain.",
         ]);

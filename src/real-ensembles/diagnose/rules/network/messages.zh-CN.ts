@@ -1,6 +1,6 @@
 import { advisedRelease } from "../../../../core/messages/advised-release.ts";
 import { list, padBeforeChinese, padWithinChinese } from "../../../../core/messages/grammar.zh-CN.ts";
-import { type Advice, advice, numberSteps, setting } from "../../messages/advice.ts";
+import { type Advice, advice, command, numberSteps, setting } from "../../messages/advice.ts";
 import type { Messages } from "../../messages/catalog.ts";
 import { isMutual, isPodHost } from "../../messages/format.ts";
 import type { Names } from "../../messages/names.ts";
@@ -75,7 +75,7 @@ export const messages = {
         ? cannotVoteText(names, peers, standing)
         : "除非有放行规则，否则防火墙会阻止其他服务器的连接。输入中没有这样的规则。";
     },
-    fix: ({ by, ports, open }) => `在每台服务器上开放 quorum 端口和选举端口：${openPortsFix(open, by, ports)}。`,
+    fix: ({ by, ports, open }) => advice`在每台服务器上开放 quorum 端口和选举端口：${openPortsFix(open, by, ports)}。`,
   },
   loopback: {
     what: ({ sids, addresses, reached, unlisted }, names) => {
@@ -171,7 +171,7 @@ export const messages = {
         return `对照所有 zoo.cfg 中的 server.${peer}。如果其他服务器写的都是端口 ${portOf(address)}，就把 ${names.of(peer)} 的 zoo.cfg 也改成该端口，然后只重启 ${names.of(peer)}。`;
       if (movedTo !== null && uncalled) {
         const all = [...new Set([...sids, ...uncalled.by])].sort((a, b) => a - b);
-        return advice`不要改动数据。${numberSteps([`在 ${names.of(all)} 上解析 ${names.of(peer)} 的主机名（getent hosts 主机名）。`, "如果得到旧地址，修正 DNS。", `如果得到新地址，${restart(names, all)}。Java 和较旧的 ZooKeeper 会缓存地址（networkaddress.cache.ttl）。`])}`;
+        return advice`不要改动数据。${numberSteps([advice`在 ${names.of(all)} 上解析 ${names.of(peer)} 的主机名（${command("getent hosts")} 主机名）。`, "如果得到旧地址，修正 DNS。", `如果得到新地址，${restart(names, all)}。Java 和较旧的 ZooKeeper 会缓存地址（networkaddress.cache.ttl）。`])}`;
       }
       if (movedTo !== null)
         return `确认在${names.affected(sids)}上该主机名已解析到新地址，然后${restart(names, sids)}。Java 和较旧的 ZooKeeper 会缓存地址（networkaddress.cache.ttl）。`;
@@ -205,7 +205,7 @@ export const messages = {
         return `${names.subject(sids)}的 DNS 服务器没有应答。检查 /etc/resolv.conf 中的 nameserver，以及 DNS（Kubernetes 中为 CoreDNS）是否在运行。`;
       if (hosts.some(isPodHost))
         return numberSteps([
-          "检查 server 行中的 Pod 是否存在（kubectl get pods）。",
+          advice`检查 server 行中的 Pod 是否存在（${command("kubectl get pods")}）。`,
           "为 headless Service 设置 publishNotReadyAddresses: true，并在 StatefulSet 中设置 podManagementPolicy: Parallel。否则 Pod 就绪之前名字无法解析，而就绪又需要过半的服务器。",
           "如果两者都已设置，检查主机名是否以 Kubernetes 集群的域名结尾（该域名见任一 Pod 的 /etc/resolv.conf）。",
         ]);

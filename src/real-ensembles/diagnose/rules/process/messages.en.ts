@@ -1,5 +1,5 @@
 import { plural, pluralForm } from "../../../../core/messages/grammar.en.ts";
-import { type Advice, advice } from "../../messages/advice.ts";
+import { type Advice, advice, command } from "../../messages/advice.ts";
 import type { Messages } from "../../messages/catalog.ts";
 import { timeOf } from "../../messages/format.ts";
 import type { Names } from "../../messages/names.ts";
@@ -139,35 +139,32 @@ export const messages = {
     },
     fix: ({ by, unit, pod }) =>
       ({
-        pending: `Check the pod's events${pod ? ` (kubectl describe pod ${pod})` : ""}. Often there are too few nodes for the podAntiAffinity rule, or the nodes have too little memory. Also check the pod's volume. Its claim may be unbound, or the volume may be usable only on another node.`,
+        pending: advice`Check the pod's events${pod ? advice` (${command(`kubectl describe pod ${pod}`)})` : ""}. Often there are too few nodes for the podAntiAffinity rule, or the nodes have too little memory. Also check the pod's volume. Its claim may be unbound, or the volume may be usable only on another node.`,
         forbidden:
           "Fix the problem that the Kubernetes event names: a quota, a security policy (PodSecurity, SCC), or a missing service account.",
         image:
           "Correct the image's name, tag or pull secret. Old Bitnami images have moved to docker.io/bitnamilegacy.",
-        volume:
-          "Find out which node or pod still uses the volume (kubectl get pod -o wide, kubectl get volumeattachment). A failed node or an old pod must release the volume before the new pod can start.",
-        setup: `Check the pod's events${pod ? ` (kubectl describe pod ${pod})` : ""} for a missing ConfigMap, Secret, volume or command, and create or correct the missing item.`,
-        unit: "The command, user or working directory in the systemd unit file does not exist, or is not accessible. Show the unit file with systemctl cat UNIT, and correct the wrong setting.",
+        volume: advice`Find out which node or pod still uses the volume (${command("kubectl get pod -o wide")}, ${command("kubectl get volumeattachment")}). A failed node or an old pod must release the volume before the new pod can start.`,
+        setup: advice`Check the pod's events${pod ? advice` (${command(`kubectl describe pod ${pod}`)})` : ""} for a missing ConfigMap, Secret, volume or command, and create or correct the missing item.`,
+        unit: advice`The command, user or working directory in the systemd unit file does not exist, or is not accessible. Show the unit file with ${command("systemctl cat UNIT")}, and correct the wrong setting.`,
         evicted:
           "Set suitable resource requests for the pod (memory, ephemeral-storage). Put the data and logs on a volume, and free up space on the node.",
-        node: "Bring the node back online. Force the deletion of the pod (kubectl delete pod --force) only if the node is permanently switched off. A new pod can then replace the old pod. Keep the volume claim, which holds the data.",
+        node: advice`Bring the node back online. Force the deletion of the pod (${command("kubectl delete pod --force")}) only if the node is permanently switched off. A new pod can then replace the old pod. Keep the volume claim, which holds the data.`,
         memory:
           "Raise the memory limit of the container or host, or keep the Java heap well below that limit. Set the heap size with -Xmx in SERVER_JVMFLAGS, or with ZK_SERVER_HEAP.",
         probe:
           "If the log shows that the server was serving, correct the liveness probe. Use only the ruok command in the probe, because srvr and mntr fail without a quorum. Also raise timeoutSeconds and failureThreshold. If the server was still loading its data, add a startupProbe or raise initialDelaySeconds.",
-        itself: `Check the end of the server's log: ${
+        itself: advice`Check the end of the server's log: ${
           unit === undefined
-            ? `kubectl logs --previous ${pod ?? "POD, or docker logs CONTAINER"}`
-            : `journalctl -u ${unit}, or the newest file in the log folder (zookeeper*.out, *.log). If neither has an error, run zkServer.sh start-foreground as the service's user`
+            ? advice`${command(`kubectl logs --previous ${pod ?? "POD"}`)}${pod === null ? advice`, or ${command("docker logs CONTAINER")}` : ""}`
+            : advice`${command(`journalctl -u ${unit}`)}, or the newest file in the log folder (zookeeper*.out, *.log). If neither has an error, run ${command("zkServer.sh start-foreground")} as the service's user`
         }. Run diagnose again with that log.`,
         crashed:
           "Read hs_err_pid*.log in the server's working directory. Common causes are an image for a different CPU, a very old Java on a new kernel, and a full disk. Use a newer image, or update Java.",
         emulated:
           'Use an image for the host\'s CPU. The official image (zookeeper) is available for amd64 and arm64. Check the "platform:" key in the Compose file, and pull the image again.',
-        uncalled:
-          "Read the container's output (docker logs CONTAINER, kubectl logs --previous POD). Its last line names the command that failed. Correct the command or entrypoint. A script must be executable (chmod +x) and have LF line endings.",
-        stopped:
-          "Start the server (systemctl start UNIT, or docker start). To start the server at boot, run systemctl enable UNIT.",
+        uncalled: advice`Read the container's output (${command("docker logs CONTAINER")}, ${command("kubectl logs --previous POD")}). Its last line names the command that failed. Correct the command or entrypoint. A script must be executable (${command("chmod +x")}) and have LF line endings.`,
+        stopped: advice`Start the server (${command("systemctl start UNIT")}, or ${command("docker start")}). To start the server at boot, run ${command("systemctl enable UNIT")}.`,
         signal:
           "Find out what killed the process. It may be the kernel's out-of-memory (OOM) killer, which dmesg shows. It may also be the container's memory limit, a supervisor or a user.",
       })[by],
@@ -181,8 +178,8 @@ export const messages = {
     effect: () => "The server has not been started again, so clients cannot connect.",
     fix: ({ port }) =>
       port === 8080
-        ? "ZooKeeper's AdminServer uses port 8080, but another program needs that port. Set admin.serverPort=8081 or admin.enableServer=false in zoo.cfg. Then start the server again (zkServer.sh start)."
-        : "Start the server again (zkServer.sh start).",
+        ? advice`ZooKeeper's AdminServer uses port 8080, but another program needs that port. Set admin.serverPort=8081 or admin.enableServer=false in zoo.cfg. Then start the server again (${command("zkServer.sh start")}).`
+        : advice`Start the server again (${command("zkServer.sh start")}).`,
   },
   neighbour: {
     what: ({ name, reason }) => `${name}, which is not ZooKeeper, exited: ${reason}.`,
@@ -198,13 +195,13 @@ export const messages = {
     effect: ({ sids, hosts }) =>
       `${pluralForm(Math.max(1, sids.length + hosts.length), "That server", "Those servers")} cannot vote.`,
     fix: () =>
-      "Start the server (zkServer.sh start). If it exits immediately, run diagnose again with its log (logs/zookeeper-*.out). Note that jps lists only your own processes, unless you run jps as root.",
+      advice`Start the server (${command("zkServer.sh start")}). If it exits immediately, run diagnose again with its log (logs/zookeeper-*.out). Note that jps lists only your own processes, unless you run jps as root.`,
   },
   "open-files": {
     what: ({ sids }, names) => `${names.first(sids)} cannot open any more files or connections.`,
     effect: () => "The server accepts no connections from clients or other servers, and may exit.",
     fix: () =>
-      "Raise the limit on open files (ulimit -n, or LimitNOFILE in systemd). To find clients with many connections, run echo cons | nc HOST 2181.",
+      advice`Raise the limit on open files (${command("ulimit -n")}, or LimitNOFILE in systemd). To find clients with many connections, run ${command("echo cons | nc HOST 2181")}.`,
   },
   "out-of-memory": {
     what: ({ sids, reason, count }, names) =>
@@ -215,13 +212,12 @@ export const messages = {
         : "The server exits. Before it exits, the server often has several long pauses.",
     fix: ({ reason, heapVariable = "-Xmx in SERVER_JVMFLAGS or ZK_SERVER_HEAP" }) =>
       ({
-        threads:
-          "Raise the thread limit of the server's user or container (ulimit -u, pids limit). If a container reports EPERM, update Docker to 20.10.10 or later, because older Docker versions do not let newer images create threads.",
+        threads: advice`Raise the thread limit of the server's user or container (${command("ulimit -u")}, pids limit). If a container reports EPERM, update Docker to 20.10.10 or later, because older Docker versions do not let newer images create threads.`,
         host: `The host or container has less free memory than the JVM needs. Reduce the heap size (${heapVariable}), or add memory.`,
         heap: `Give the server a larger heap (${heapVariable}), but stay below the memory limit of its container. Then find out why the data grew.`,
         other:
           "Raise the JVM's limit for the memory that the error names, such as -XX:MaxMetaspaceSize or -XX:MaxDirectMemorySize. A larger heap does not help.",
-        unnamed: `The error does not say what ran out. Look for an earlier OutOfMemoryError in the console output (zookeeper.out, docker logs), and check the GC log. If the heap was full, give the server a larger heap (${heapVariable}).`,
+        unnamed: advice`The error does not say what ran out. Look for an earlier OutOfMemoryError in the console output (zookeeper.out, ${command("docker logs")}), and check the GC log. If the heap was full, give the server a larger heap (${heapVariable}).`,
       })[classifyMemoryError(reason)],
   },
   paused: {
@@ -252,7 +248,7 @@ export const messages = {
         : cannotVoteText(names, sids, standing),
     fix: ({ sids, until }, names) =>
       until !== null
-        ? `Check whether ${names.of(sids)} ${pluralForm(sids, "is", "are")} up now: echo srvr | nc HOST 2181.`
+        ? advice`Check whether ${names.of(sids)} ${pluralForm(sids, "is", "are")} up now: ${command("echo srvr | nc HOST 2181")}.`
         : advice`${initial(start(names, sids))}, or check ${pluralForm(sids, "its log", "their logs")} to see why the process exited.`,
   },
   "stopped-outside": {
@@ -268,7 +264,7 @@ export const messages = {
     fix: ({ mute }) =>
       mute
         ? "Remove leaderServes=no, or use ruok in health checks. With leaderServes=no, a leader answers the srvr command as if it were not serving. A health check that uses srvr then fails, which causes a restart of the leader."
-        : "Find out what stops the server. The cause may be a failing liveness probe (see kubectl describe pod) or a process supervisor. It may also be the kernel's out-of-memory killer (see dmesg, and look for exit code 137). If a probe is the cause, give the probe more time.",
+        : advice`Find out what stops the server. The cause may be a failing liveness probe (see ${command("kubectl describe pod")}) or a process supervisor. It may also be the kernel's out-of-memory killer (see dmesg, and look for exit code 137). If a probe is the cause, give the probe more time.`,
   },
   supervised: {
     what: ({ by, problem, servers: count, list: managed }) => {
@@ -292,7 +288,7 @@ export const messages = {
           `Start ${by} with --hostname NAME, using a name that the other hosts can resolve. Then correct the server list in ${by}.`,
         );
       return problem === "together"
-        ? `In future, restart the servers one at a time. Wait until each server reports that it is the leader or a follower (echo srvr | nc HOST 2181). Be careful when you change the configuration, because ${by} then restarts all servers by itself.`
+        ? advice`In future, restart the servers one at a time. Wait until each server reports that it is the leader or a follower (${command("echo srvr | nc HOST 2181")}). Be careful when you change the configuration, because ${by} then restarts all servers by itself.`
         : `Run diagnose again with ZooKeeper's own log: ${serverLogLocations[by]}.`;
     },
   },
@@ -303,7 +299,7 @@ export const messages = {
       "When zkServer.sh exits, the service manager assumes that the server has exited too, and kills or restarts the server.",
     fix: ({ by }) =>
       by === "systemd"
-        ? "Add Type=forking to the [Service] section of the unit, or use zkServer.sh start-foreground. Then run systemctl daemon-reload."
-        : "Change the command to zkServer.sh start-foreground.",
+        ? advice`Add Type=forking to the [Service] section of the unit, or use ${command("zkServer.sh start-foreground")}. Then run ${command("systemctl daemon-reload")}.`
+        : advice`Change the command to ${command("zkServer.sh start-foreground")}.`,
   },
 } satisfies Partial<Messages>;

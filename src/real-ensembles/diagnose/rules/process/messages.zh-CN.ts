@@ -1,5 +1,5 @@
 import { padBeforeChinese } from "../../../../core/messages/grammar.zh-CN.ts";
-import { type Advice, advice } from "../../messages/advice.ts";
+import { type Advice, advice, command } from "../../messages/advice.ts";
 import type { Messages } from "../../messages/catalog.ts";
 import { timeOf } from "../../messages/format.ts";
 import type { Names } from "../../messages/names.ts";
@@ -127,30 +127,28 @@ export const messages = {
     },
     fix: ({ by, unit, pod }) =>
       ({
-        pending: `查看该 Pod 的事件${pod ? `（kubectl describe pod ${pod}）` : ""}。常见原因是节点太少，不满足反亲和性（podAntiAffinity），或节点内存不足。还要检查存储卷：PVC 可能没有绑定，存储卷也可能只能在别的节点上使用。`,
+        pending: advice`查看该 Pod 的事件${pod ? advice`（${command(`kubectl describe pod ${pod}`)}）` : ""}。常见原因是节点太少，不满足反亲和性（podAntiAffinity），或节点内存不足。还要检查存储卷：PVC 可能没有绑定，存储卷也可能只能在别的节点上使用。`,
         forbidden: "解决该事件所指的问题：配额、安全策略（PodSecurity、SCC），或缺少的 service account。",
         image: "改正镜像的名称和标签，或拉取镜像所用的 secret。Bitnami 的旧镜像已移到 docker.io/bitnamilegacy。",
-        volume:
-          "查看是谁占用了存储卷（kubectl get pod -o wide、kubectl get volumeattachment）：要先让已失效的节点或旧的 Pod 释放它。",
-        setup: `在该 Pod 的事件中查看${pod ? `（kubectl describe pod ${pod}）` : ""}缺少哪个 ConfigMap、Secret、存储卷或命令，创建或改正它。`,
-        unit: "systemd 的 unit 文件中，命令、用户或工作目录不存在，或无权访问。用 systemctl cat UNIT 查看该文件，并改正有误的设置。",
+        volume: advice`查看是谁占用了存储卷（${command("kubectl get pod -o wide")}、${command("kubectl get volumeattachment")}）：要先让已失效的节点或旧的 Pod 释放它。`,
+        setup: advice`在该 Pod 的事件中查看${pod ? advice`（${command(`kubectl describe pod ${pod}`)}）` : ""}缺少哪个 ConfigMap、Secret、存储卷或命令，创建或改正它。`,
+        unit: advice`systemd 的 unit 文件中，命令、用户或工作目录不存在，或无权访问。用 ${command("systemctl cat UNIT")} 查看该文件，并改正有误的设置。`,
         evicted: "为该 Pod 设置合适的 requests（memory、ephemeral-storage），把数据和日志放在卷中，并为节点腾出空间。",
-        node: "恢复该节点。只有确定该节点已关机且不会再启动，才强制删除 Pod（kubectl delete pod --force），让新的 Pod 接替。PVC 中存有数据，务必保留。",
+        node: advice`恢复该节点。只有确定该节点已关机且不会再启动，才强制删除 Pod（${command("kubectl delete pod --force")}），让新的 Pod 接替。PVC 中存有数据，务必保留。`,
         memory: "调大容器或主机的内存限制，或让堆明显小于该限制（SERVER_JVMFLAGS 中的 -Xmx，或 ZK_SERVER_HEAP）。",
         probe:
           "如果日志表明服务器当时在正常服务，问题就在存活探针：探针中只使用 ruok 命令，因为没有过半时 srvr 和 mntr 都会失败；并调大 timeoutSeconds 和 failureThreshold。如果服务器当时还在加载数据，就延长启动时间：使用 startupProbe，或调大 initialDelaySeconds。",
-        itself: `查看该服务器日志的末尾：${
+        itself: advice`查看该服务器日志的末尾：${
           unit === undefined
-            ? `kubectl logs --previous ${pod ?? "POD，或 docker logs CONTAINER"}`
-            : `journalctl -u ${unit}，或日志目录中最新的文件（zookeeper*.out、*.log）；如果都没有写，就以该服务的用户执行 zkServer.sh start-foreground`
+            ? advice`${command(`kubectl logs --previous ${pod ?? "POD"}`)}${pod === null ? advice`，或 ${command("docker logs CONTAINER")}` : ""}`
+            : advice`${command(`journalctl -u ${unit}`)}，或日志目录中最新的文件（zookeeper*.out、*.log）；如果都没有写，就以该服务的用户执行 ${command("zkServer.sh start-foreground")}`
         }。请同时提供这份日志。`,
         crashed:
           "在服务器的工作目录中查看 hs_err_pid*.log，里面写有出错的原因。为别的 CPU 构建的镜像、新内核上过旧的 Java、磁盘写满都会这样：换用更新的镜像，或更新 Java。",
         emulated:
           "使用为那台机器的 CPU 构建的镜像：官方镜像（zookeeper）有 amd64 和 arm64 两种。同时检查 compose 文件中的 platform:，并重新拉取镜像。",
-        uncalled:
-          "容器输出的最后一行写有该命令（docker logs CONTAINER、kubectl logs --previous POD）。改正 command 或 entrypoint；脚本必须可以执行（chmod +x），并使用 Linux 的换行符（LF）。",
-        stopped: "启动该服务器（systemctl start UNIT，或 docker start）。要开机自动启动，执行 systemctl enable UNIT。",
+        uncalled: advice`容器输出的最后一行写有该命令（${command("docker logs CONTAINER")}、${command("kubectl logs --previous POD")}）。改正 command 或 entrypoint；脚本必须可以执行（${command("chmod +x")}），并使用 Linux 的换行符（LF）。`,
+        stopped: advice`启动该服务器（${command("systemctl start UNIT")}，或 ${command("docker start")}）。要开机自动启动，执行 ${command("systemctl enable UNIT")}。`,
         signal: "查出是什么终止了进程：OOM killer（dmesg）、容器的限制、守护程序，还是人为操作。",
       })[by],
   },
@@ -163,8 +161,8 @@ export const messages = {
     effect: () => "之后没有重新启动，客户端连不上。",
     fix: ({ port }) =>
       port === 8080
-        ? "在 zoo.cfg 中设置 admin.serverPort=8081，或 admin.enableServer=false：ZooKeeper 的 AdminServer 占用 8080，而另一个程序也要用这个端口。然后再次启动该服务器（zkServer.sh start）。"
-        : "再次启动该服务器（zkServer.sh start）。",
+        ? advice`在 zoo.cfg 中设置 admin.serverPort=8081，或 admin.enableServer=false：ZooKeeper 的 AdminServer 占用 8080，而另一个程序也要用这个端口。然后再次启动该服务器（${command("zkServer.sh start")}）。`
+        : advice`再次启动该服务器（${command("zkServer.sh start")}）。`,
   },
   neighbour: {
     what: ({ name, reason }) => `${name}（不是 ZooKeeper）退出了：${reason}。`,
@@ -179,13 +177,13 @@ export const messages = {
       `${names.machines(sids, hosts)}上没有运行 ZooKeeper 服务器：进程中没有 QuorumPeerMain。`,
     effect: () => "没有运行的服务器不能投票。",
     fix: () =>
-      "启动该服务器（zkServer.sh start）。如果一启动就退出，请同时提供日志（logs/zookeeper-*.out）。除非由 root 执行，jps 只列出自己用户的进程。",
+      advice`启动该服务器（${command("zkServer.sh start")}）。如果一启动就退出，请同时提供日志（logs/zookeeper-*.out）。除非由 root 执行，jps 只列出自己用户的进程。`,
   },
   "open-files": {
     what: ({ sids }, names) => `${names.first(sids)}不能再打开文件或连接。`,
     effect: () => "该服务器不再接受客户端和其他服务器的连接，也可能退出。",
     fix: () =>
-      "调大文件描述符上限（ulimit -n，systemd 的 LimitNOFILE），并查明哪些客户端打开了这么多连接：echo cons | nc HOST 2181。",
+      advice`调大文件描述符上限（${command("ulimit -n")}，systemd 的 LimitNOFILE），并查明哪些客户端打开了这么多连接：${command("echo cons | nc HOST 2181")}。`,
   },
   "out-of-memory": {
     what: ({ sids, reason, count }, names) =>
@@ -194,12 +192,11 @@ export const messages = {
       severity === "warning" ? servedAfterRestart : "该服务器会退出，退出之前往往多次长时间停顿。",
     fix: ({ reason, heapVariable = "SERVER_JVMFLAGS 中的 -Xmx 或 ZK_SERVER_HEAP" }) =>
       ({
-        threads:
-          "调大该服务器的用户或容器的线程数上限（ulimit -u、pids 限制）。如果容器中报 EPERM，把 Docker 更新到 20.10.10 及以后的版本：旧版本不让新镜像创建线程。",
+        threads: advice`调大该服务器的用户或容器的线程数上限（${command("ulimit -u")}、pids 限制）。如果容器中报 EPERM，把 Docker 更新到 20.10.10 及以后的版本：旧版本不让新镜像创建线程。`,
         host: `主机或容器的空闲内存不够 JVM 使用。请调小堆（${heapVariable}），或增加内存。`,
         heap: `调大该服务器的堆（${heapVariable}，要小于容器的限制），并查明数据为什么变多。`,
         other: "调大报错所指的那部分内存的上限，例如 -XX:MaxMetaspaceSize 或 -XX:MaxDirectMemorySize。调大堆没有用。",
-        unnamed: `报错没有说明耗尽的是什么。在控制台输出（zookeeper.out、docker logs）中查找更早的 OutOfMemoryError，并查看 GC 日志。如果是堆满了，就调大堆（${heapVariable}）。`,
+        unnamed: advice`报错没有说明耗尽的是什么。在控制台输出（zookeeper.out、${command("docker logs")}）中查找更早的 OutOfMemoryError，并查看 GC 日志。如果是堆满了，就调大堆（${heapVariable}）。`,
       })[classifyMemoryError(reason)],
   },
   paused: {
@@ -223,7 +220,7 @@ export const messages = {
       until !== null ? `宕机期间，${names.subject(sids)}不能投票。` : cannotVoteText(names, sids, standing),
     fix: ({ sids, until }, names) =>
       until !== null
-        ? `检查${names.affected(sids)}现在是否在线：echo srvr | nc HOST 2181。`
+        ? advice`检查${names.affected(sids)}现在是否在线：${command("echo srvr | nc HOST 2181")}。`
         : advice`${start(names, sids)}，或在日志中查看退出的原因。`,
   },
   "stopped-outside": {
@@ -233,7 +230,7 @@ export const messages = {
     fix: ({ mute }) =>
       mute
         ? "去掉 leaderServes=no：设置该项后，Leader 对 srvr 的应答与未提供服务时相同，健康检查会因此重启 Leader。也可以让健康检查改用 ruok。"
-        : "检查是什么停止了进程：存活探针（kubectl describe pod）、OOM killer（退出码 137，dmesg）或守护程序。如果是探针，就放宽探针的时限。",
+        : advice`检查是什么停止了进程：存活探针（${command("kubectl describe pod")}）、OOM killer（退出码 137，dmesg）或守护程序。如果是探针，就放宽探针的时限。`,
   },
   supervised: {
     what: ({ by, problem, servers: count, list: managed }) => {
@@ -257,7 +254,7 @@ export const messages = {
           `启动 ${by} 时用 --hostname 指定别的主机能解析的名字，再改正它的服务器列表。`,
         );
       return problem === "together"
-        ? `今后请逐台重启：等上一台报告自己是 leader 或 follower（echo srvr | nc HOST 2181），再重启下一台。修改配置时要小心，${by} 会自动重启所有服务器。`
+        ? advice`今后请逐台重启：等上一台报告自己是 leader 或 follower（${command("echo srvr | nc HOST 2181")}），再重启下一台。修改配置时要小心，${by} 会自动重启所有服务器。`
         : `请同时提供 ZooKeeper 自己的日志：${serverLogLocations[by]}。`;
     },
   },
@@ -267,7 +264,7 @@ export const messages = {
     effect: () => "服务管理器会以为服务器已经退出，于是终止服务器，或一再重新启动。",
     fix: ({ by }) =>
       by === "systemd"
-        ? "在 unit 的 [Service] 部分加上 Type=forking，或改为执行 zkServer.sh start-foreground；然后执行 systemctl daemon-reload。"
-        : "改为执行 zkServer.sh start-foreground。",
+        ? advice`在 unit 的 [Service] 部分加上 Type=forking，或改为执行 ${command("zkServer.sh start-foreground")}；然后执行 ${command("systemctl daemon-reload")}。`
+        : advice`改为执行 ${command("zkServer.sh start-foreground")}。`,
   },
 } satisfies Partial<Messages>;

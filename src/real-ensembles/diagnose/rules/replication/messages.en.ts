@@ -1,6 +1,6 @@
 import { advisedRelease } from "../../../../core/messages/advised-release.ts";
 import { capitalize, list, pluralForm } from "../../../../core/messages/grammar.en.ts";
-import { type Advice, advice, setting } from "../../messages/advice.ts";
+import { type Advice, advice, command, setting } from "../../messages/advice.ts";
 import type { Known, Messages } from "../../messages/catalog.ts";
 import { type Names, serverKey } from "../../messages/names.ts";
 import { repetition, verb } from "../../messages/phrases.en.ts";
@@ -43,7 +43,7 @@ const neededText = ({ need, synced }: { readonly need: number; readonly synced: 
 
 function newerEpochFix(names: Names, finding: FindingOf<"cannot-follow">, hint = ""): Advice {
   const name = names.affected(finding.sids);
-  const choice = finding.sids.length === 1 ? "" : `Keep the newest data among ${name}. ${findNewestData} `;
+  const choice = finding.sids.length === 1 ? "" : advice`Keep the newest data among ${name}. ${findNewestData} `;
   return advice`Do not restart the other servers yet: ${name} could win the election and overwrite the data of the other servers.\n${hint}First decide whose data to keep. If the other servers were emptied or restored from an old copy by mistake, keep the data of ${name} (procedure A). If the data on the other servers is right, keep that data (procedure B).\nA: ${choice}${repairData(names, finding)}\nB: ${joinWithNewFolders(names, finding)}`;
 }
 
@@ -124,7 +124,7 @@ export const messages = {
           `The data of ${names.affected(sids)} is newer than the data of ${names.leader(leader)}. `,
         );
       if (cause === "leader-older") return newerEpochFix(names, finding);
-      return advice`If the snapshot is large, raise ${setting("initLimit")}. Check the leader for a slow disk, a slow network and long GC pauses. To test whether large packets get through, run ping -M do -s 1472. If only small packets get through, correct the MTU of the network.`;
+      return advice`If the snapshot is large, raise ${setting("initLimit")}. Check the leader for a slow disk, a slow network and long GC pauses. To test whether large packets get through, run ${command("ping -M do -s 1472")}. If only small packets get through, correct the MTU of the network.`;
     },
   },
   "follower-returns": {
@@ -172,7 +172,7 @@ export const messages = {
     effect: () =>
       "Each time the leader is lost, no client is served until a new leader is elected. These logs contain only warnings, so they do not show the new leader.",
     fix: ({ leader, together }, names) =>
-      `Check whether ${names.leader(leader)} exited or was restarted at those times. ${together ? "Provide the leader's log, including the log from before its restart (kubectl logs --previous POD, and kubectl describe pod)" : "Set the log level to INFO to see the elections"}.`,
+      advice`Check whether ${names.leader(leader)} exited or was restarted at those times. ${together ? advice`Provide the leader's log, including the log from before its restart (${command("kubectl logs --previous POD")}, and ${command("kubectl describe pod")})` : "Set the log level to INFO to see the elections"}.`,
   },
   "leader-silent": {
     what: ({ sids, leader, alone: isAlone }, names) =>

@@ -1,6 +1,6 @@
 import { advisedRelease } from "../../../../core/messages/advised-release.ts";
 import { list, padAfterChinese, padWithinChinese } from "../../../../core/messages/grammar.zh-CN.ts";
-import { type Advice, advice, setting } from "../../messages/advice.ts";
+import { type Advice, advice, command, setting } from "../../messages/advice.ts";
 import type { Known, Messages } from "../../messages/catalog.ts";
 import { type Names, serverKey } from "../../messages/names.ts";
 import { reasonSuffix, repetition } from "../../messages/phrases.zh-CN.ts";
@@ -41,7 +41,7 @@ const neededText = ({ need, synced }: { readonly need: number; readonly synced: 
 
 function newerEpochFix(names: Names, finding: FindingOf<"cannot-follow">, hint = ""): Advice {
   const name = names.affected(finding.sids);
-  const choice = finding.sids.length === 1 ? "" : `保留${name}中最新的那份数据。${findNewestData}`;
+  const choice = finding.sids.length === 1 ? "" : advice`保留${name}中最新的那份数据。${findNewestData}`;
   return advice`暂时不要重启其他服务器：一旦选举，${name.trimStart()}可能当选并覆盖其他服务器的数据。\n${hint}如果其他服务器被误清空或恢复成了旧数据，按方案 A 处理；如果其他服务器的数据是对的，按方案 B。\nA：${choice}${repairData(names, finding)}\nB：${joinWithNewFolders(names, finding)}`;
 }
 
@@ -117,7 +117,7 @@ export const messages = {
           `${names.affected(sids).trimStart()}的数据比 ${names.leader(leader)} 的新。`,
         );
       if (cause === "leader-older") return newerEpochFix(names, finding);
-      return advice`快照很大时，调大 ${setting("initLimit")}；检查 Leader 的磁盘、网络和长时间停顿（GC）。如果小包能通过而大包不能（ping -M do -s 1472），请改正 MTU。`;
+      return advice`快照很大时，调大 ${setting("initLimit")}；检查 Leader 的磁盘、网络和长时间停顿（GC）。如果小包能通过而大包不能（${command("ping -M do -s 1472")}），请改正 MTU。`;
     },
   },
   "follower-returns": {
@@ -162,7 +162,7 @@ export const messages = {
     effect: () =>
       "每次失去 Leader 之后，都要等选出新的 Leader 才能恢复服务。这些日志只记录了警告，看不出新的 Leader 是谁。",
     fix: ({ leader, together }, names) =>
-      `检查 ${names.leader(leader)} 在那些时刻是否退出或被重启；${together ? "请同时提供 Leader 的日志，包括重启之前的日志（kubectl logs --previous POD，以及 kubectl describe pod）" : "把日志级别设为 INFO，才能看到选举"}。`,
+      advice`检查 ${names.leader(leader)} 在那些时刻是否退出或被重启；${together ? advice`请同时提供 Leader 的日志，包括重启之前的日志（${command("kubectl logs --previous POD")}，以及 ${command("kubectl describe pod")}）` : "把日志级别设为 INFO，才能看到选举"}。`,
   },
   "leader-silent": {
     what: ({ sids, leader, alone: isAlone }, names) =>

@@ -1,6 +1,6 @@
 import { expandExponent } from "../../../../core/messages/format-numbers.ts";
 import { list, pluralForm, spellOutCount } from "../../../../core/messages/grammar.en.ts";
-import { type Advice, advice, joinAdvice, setting } from "../../messages/advice.ts";
+import { type Advice, advice, command, joinAdvice, setting } from "../../messages/advice.ts";
 import type { Messages } from "../../messages/catalog.ts";
 import { usualSetting } from "../../messages/format.ts";
 import type { Names } from "../../messages/names.ts";
@@ -119,7 +119,8 @@ export const messages = {
     what: () => "zoo.cfg has Windows line endings (CRLF).",
     effect: () =>
       "The server reads zoo.cfg correctly. On Linux, however, the Windows line endings make zkServer.sh status fail even while the server is running. Up to version 3.5.2, zkServer.sh stop fails too.",
-    fix: () => "Convert the line endings (sed -i 's/\\r$//' zoo.cfg), and run zkServer.sh status again.",
+    fix: () =>
+      advice`Convert the line endings (${command("sed -i 's/\\r$//' zoo.cfg")}), and run ${command("zkServer.sh status")} again.`,
   },
   "long-limit": {
     what: ({ key, ticks, ms, keys }) =>
@@ -181,7 +182,7 @@ export const messages = {
       if (comment) return "Move each comment to its own line. zoo.cfg does not allow a comment after a value.";
       if (want === "switch") return "Write the value as true or false, without quotes.";
       if (want === "port")
-        return "Remove the whitespace next to the ports, including any at the end of a line (sed -i 's/[[:blank:]]*$//' zoo.cfg).";
+        return advice`Remove the whitespace next to the ports, including any at the end of a line (${command("sed -i 's/[[:blank:]]*$//' zoo.cfg")}).`;
       if (want === "path") return "Write the path without quotes. Use / or \\\\ instead of a single backslash.";
       if (expandExponent(read))
         return `Write the number in full: ${expandExponent(read)}. In Helm values, put large numbers in quotes. Otherwise Helm converts large numbers to exponent notation.`;

@@ -1,6 +1,6 @@
 import { expandExponent } from "../../../../core/messages/format-numbers.ts";
 import { list } from "../../../../core/messages/grammar.zh-CN.ts";
-import { type Advice, advice, joinAdvice, setting } from "../../messages/advice.ts";
+import { type Advice, advice, command, joinAdvice, setting } from "../../messages/advice.ts";
 import type { Messages } from "../../messages/catalog.ts";
 import { usualSetting } from "../../messages/format.ts";
 import type { Names } from "../../messages/names.ts";
@@ -117,7 +117,8 @@ export const messages = {
     what: () => "zoo.cfg 使用了 Windows 的换行符（CRLF）。",
     effect: () =>
       "服务器能正确读取该文件，但在 Linux 上，即使服务器在运行，zkServer.sh status 也会失败。在 3.5.2 及更早的版本中，zkServer.sh stop 同样会失败。",
-    fix: () => "转换换行符（sed -i 's/\\r$//' zoo.cfg），然后重新运行 zkServer.sh status。",
+    fix: () =>
+      advice`转换换行符（${command("sed -i 's/\\r$//' zoo.cfg")}），然后重新运行 ${command("zkServer.sh status")}。`,
   },
   "long-limit": {
     what: ({ key, ticks, ms, keys }) => `${list(keys)} 的单位是 tick，不是毫秒：${key}=${ticks} 就是 ${duration(ms)}。`,
@@ -169,7 +170,8 @@ export const messages = {
     fix: ({ want, comment, read }) => {
       if (comment) return "把注释移到单独的一行。zoo.cfg 不支持在值的后面写注释。";
       if (want === "switch") return "写成 true 或 false，不加引号。";
-      if (want === "port") return "删掉空格，尤其是看不见的行尾空格（sed -i 's/[[:blank:]]*$//' zoo.cfg）。";
+      if (want === "port")
+        return advice`删掉空格，尤其是看不见的行尾空格（${command("sed -i 's/[[:blank:]]*$//' zoo.cfg")}）。`;
       if (want === "path") return "只写路径：不加引号，单个反斜杠要写成 / 或两个反斜杠。";
       if (expandExponent(read))
         return `写成完整的数字 ${expandExponent(read)}；Helm 的 values 中，大数字要加引号，否则会被转成科学计数法。`;

@@ -1,5 +1,5 @@
 import { advisedRelease } from "../../../../core/messages/advised-release.ts";
-import { advice, numberSteps, setting } from "../../messages/advice.ts";
+import { advice, command, numberSteps, setting } from "../../messages/advice.ts";
 import { chooseBindFix } from "../../messages/bind-fix.ts";
 import type { Messages } from "../../messages/catalog.ts";
 import { formatImageServerList, isPodHost, portSettings } from "../../messages/format.ts";
@@ -58,7 +58,7 @@ const cannotBind: Messages["cannot-bind"] = {
           advice`${restartEach("Recreate the containers")}, keeping the data volumes.`,
         ])}`;
       case "started-twice":
-        return advice`Use zkServer.sh restart, or the service manager, to ${restart(names, sids)}.`;
+        return advice`Use ${command("zkServer.sh restart")}, or the service manager, to ${restart(names, sids)}.`;
       case "swapped-ids":
         return advice`If disks were attached to the wrong hosts, attach each disk to its own host again. Otherwise:${numberSteps(
           [
@@ -80,14 +80,14 @@ const cannotBind: Messages["cannot-bind"] = {
       case "privileged-port":
         return advice`Only root may use ports below 1024. Set ${portSettings[port]} in zoo.cfg, or choose any other port from 1024 up. Then ${startAgain(names, sids)}.`;
       case "denied-port":
-        return "Use another port, or allow ZooKeeper to use this port. Only root may use ports below 1024. SELinux may deny other ports: check with ausearch -m avc -ts recent, and allow the port with semanage port. Windows reserves some ports. To list the reserved ports, run netsh interface ipv4 show excludedportrange protocol=tcp.";
+        return advice`Use another port, or allow ZooKeeper to use this port. Only root may use ports below 1024. SELinux may deny other ports: check with ${command("ausearch -m avc -ts recent")}, and allow the port with ${command("semanage port")}. Windows reserves some ports. To list the reserved ports, run ${command("netsh interface ipv4 show excludedportrange protocol=tcp")}.`;
       case "admin-port":
         return "Set admin.serverPort in zoo.cfg to a different port (the default is 8080), or set admin.enableServer=false.";
       case "metrics-port":
         return "Set metricsProvider.httpPort in zoo.cfg to a different port (the default is 7000).";
       case "client-port":
         return numberSteps([
-          "Find the process that uses the port (ss -ltnp). It may be a ZooKeeper server that is already running. HBase also starts its own ZooKeeper, which jps lists as HQuorumPeer. To stop HBase from starting ZooKeeper, set HBASE_MANAGES_ZK=false.",
+          advice`Find the process that uses the port (${command("ss -ltnp")}). It may be a ZooKeeper server that is already running. HBase also starts its own ZooKeeper, which jps lists as HQuorumPeer. To stop HBase from starting ZooKeeper, set HBASE_MANAGES_ZK=false.`,
           "Stop that process, or set clientPort to a different port.",
           advice`${initial(startAgain(names, sids))}.`,
         ]);
@@ -95,7 +95,7 @@ const cannotBind: Messages["cannot-bind"] = {
         return advice`A server does not reopen the port by itself, so ${restart(names, sids)}. If the port closes again, fix the problem that the exception names. If there is no exception and sslQuorum=true is set, check that the Netty jars are installed.`;
       case "port-in-use":
         return numberSteps([
-          "Find the process that uses the port (ss -ltnp). It may be another server on that host, or a server with the same id.",
+          advice`Find the process that uses the port (${command("ss -ltnp")}). It may be another server on that host, or a server with the same id.`,
           advice`Resolve the port conflict, then ${restart(names, sids)}.`,
         ]);
       case "pod-address":

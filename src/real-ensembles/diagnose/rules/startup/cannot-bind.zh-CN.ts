@@ -1,6 +1,6 @@
 import { advisedRelease } from "../../../../core/messages/advised-release.ts";
 import { padAfterChinese } from "../../../../core/messages/grammar.zh-CN.ts";
-import { advice, numberSteps, setting } from "../../messages/advice.ts";
+import { advice, command, numberSteps, setting } from "../../messages/advice.ts";
 import { chooseBindFix } from "../../messages/bind-fix.ts";
 import type { Messages } from "../../messages/catalog.ts";
 import { formatImageServerList, isPodHost, portSettings } from "../../messages/format.ts";
@@ -55,7 +55,7 @@ const cannotBind: Messages["cannot-bind"] = {
       case "id-not-set":
         return advice`没有设置 ${fix.variable}，所以每台的 ID 都是 1。${numberSteps([`为每个容器设置各自的 ID，即对应 server 行的编号（-e ${fix.variable}=N）。`, "重建容器，并保留数据卷。"])}`;
       case "started-twice":
-        return `需要时，用 zkServer.sh restart 或服务管理器${restart(names, sids)}。`;
+        return advice`需要时，用 ${command("zkServer.sh restart")} 或服务管理器${restart(names, sids)}。`;
       case "swapped-ids":
         return advice`如果是磁盘挂到了别的主机上，把磁盘各自换回来。否则：${numberSteps([`在${name}的主机上，把本机地址所在 server 行的编号写入 myid 文件。`, `重启${name.trimEnd()}。`])}`;
       case "foreign-addresses":
@@ -72,14 +72,14 @@ const cannotBind: Messages["cannot-bind"] = {
       case "privileged-port":
         return `在 zoo.cfg 中设置 ${portSettings[port]}，或任何不小于 1024 的端口：更小的端口只有 root 能用。然后重新启动。`;
       case "denied-port":
-        return "1024 以下的端口只有 root 能用，请换一个。其他端口可能被 SELinux 拒绝（用 ausearch -m avc -ts recent 查看，用 semanage port 允许），或被 Windows 保留（netsh interface ipv4 show excludedportrange protocol=tcp）。";
+        return advice`1024 以下的端口只有 root 能用，请换一个。其他端口可能被 SELinux 拒绝（用 ${command("ausearch -m avc -ts recent")} 查看，用 ${command("semanage port")} 允许），或被 Windows 保留（${command("netsh interface ipv4 show excludedportrange protocol=tcp")}）。`;
       case "admin-port":
         return "在 zoo.cfg 中换一个 admin.serverPort（默认 8080），或设置 admin.enableServer=false。";
       case "metrics-port":
         return "在 zoo.cfg 中换一个 metricsProvider.httpPort（默认 7000）。";
       case "client-port":
         return numberSteps([
-          "用 ss -ltnp 查出占用端口的进程。可能是已经在运行的 ZooKeeper，也可能是 HBase 自带的（jps 中的 HQuorumPeer，设置 HBASE_MANAGES_ZK=false 后不再启动）。",
+          advice`用 ${command("ss -ltnp")} 查出占用端口的进程。可能是已经在运行的 ZooKeeper，也可能是 HBase 自带的（jps 中的 HQuorumPeer，设置 HBASE_MANAGES_ZK=false 后不再启动）。`,
           "停止该进程，或换一个 clientPort。",
           advice`${start(names, sids, `重新启动${name.trimEnd()}`)}。`,
         ]);
@@ -87,7 +87,7 @@ const cannotBind: Messages["cannot-bind"] = {
         return `${restart(names, sids)}：服务器不会自己重新监听。如果再次出现，解决异常所指的问题；如果没有异常，而设置了 sslQuorum=true，检查 netty 的 jar 是否都在。`;
       case "port-in-use":
         return numberSteps([
-          "用 ss -ltnp 查出占用端口的进程。可能是同一主机上的另一台服务器，或 ID 相同的服务器。",
+          advice`用 ${command("ss -ltnp")} 查出占用端口的进程。可能是同一主机上的另一台服务器，或 ID 相同的服务器。`,
           `解决冲突后，${restart(names, sids)}。`,
         ]);
       case "pod-address":

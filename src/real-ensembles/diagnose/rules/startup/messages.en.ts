@@ -1,7 +1,7 @@
 import { advisedRelease } from "../../../../core/messages/advised-release.ts";
 import { extractInvalidNumber } from "../../../../core/messages/format-numbers.ts";
 import { list, pluralForm } from "../../../../core/messages/grammar.en.ts";
-import { type Advice, advice, numberSteps } from "../../messages/advice.ts";
+import { type Advice, advice, command, numberSteps } from "../../messages/advice.ts";
 import type { Messages } from "../../messages/catalog.ts";
 import { formatImageServerList, hostsIn, timeOf } from "../../messages/format.ts";
 import { abortFixes } from "../../messages/phrases.en.ts";
@@ -61,8 +61,7 @@ const standAlone: Messages["stand-alone"] = {
 
 const settingFixes: Readonly<Record<SettingProblem, Advice>> = {
   "client-port": `Versions before 3.5 do not accept a client port at the end of a server line. Remove ;2181 from the server lines and set clientPort instead, or upgrade to ${advisedRelease} or later.`,
-  "no-file":
-    "Create the file (for example, run cp zoo_sample.cfg zoo.cfg in conf), or start the server with the path of an existing file. In a container, check whether a folder or an old volume is mounted over conf. Such a mount hides the image's files. Remove that mount, or put the file into the mounted folder.",
+  "no-file": advice`Create the file (for example, run ${command("cp zoo_sample.cfg zoo.cfg")} in conf), or start the server with the path of an existing file. In a container, check whether a folder or an old volume is mounted over conf. Such a mount hides the image's files. Remove that mount, or put the file into the mounted folder.`,
   template:
     "A template variable in zoo.cfg was not replaced with its value. Look for the reason in the preceding log lines, and correct zoo.cfg.",
   port: "Remove whatever follows the port number in the line that the error names. Even a trailing space causes this error.",
@@ -135,9 +134,9 @@ export const messages = {
     effect: () => "The server cannot open TLS connections, so it fails to start or cannot talk to the other servers.",
     fix: ({ reason }) =>
       classifyKeyStoreError(reason) === "nothing-trusted"
-        ? advice`The trust store has no certificate that Java trusts. This happens if the store was created with openssl pkcs12 -nokeys.${numberSteps(
+        ? advice`The trust store has no certificate that Java trusts. This happens if the store was created with ${command("openssl pkcs12 -nokeys")}.${numberSteps(
             [
-              "On each server, import your CA certificate: keytool -importcert -alias ca -file ca.crt -keystore TRUSTSTORE.",
+              advice`On each server, import your CA certificate: ${command("keytool -importcert -alias ca -file ca.crt -keystore TRUSTSTORE")}.`,
               advice`${initial(restartEach())}.`,
             ],
           )}`
@@ -162,10 +161,10 @@ export const messages = {
     effect: () => "That command started no process, so no server log was written.",
     fix: ({ why, script, call }) => {
       if (why === "path")
-        return "Check the output of echo %JAVA_HOME%. JAVA_HOME must be the path of a JDK. The path must have no quotes, and must not end with a space or with \\bin. Open a new terminal window after you change JAVA_HOME.";
+        return advice`Check the output of ${command("echo %JAVA_HOME%")}. JAVA_HOME must be the path of a JDK. The path must have no quotes, and must not end with a space or with \\bin. Open a new terminal window after you change JAVA_HOME.`;
       if (why === "unknown")
         return `Change to the script's folder (bin, or bin\\windows for Kafka), and run .\\${script}.`;
-      return `Add the missing argument to the command: ${call}.`;
+      return advice`Add the missing argument to the command: ${command(call)}.`;
     },
   },
   "stand-alone": standAlone,
@@ -174,6 +173,6 @@ export const messages = {
       `${names.first(sids)} probably did not finish starting. Its log shows a start at ${timeOf(since)}, but no election afterwards. The logs of the other servers continue after that time.`,
     effect: () => "The server cannot vote until it has started.",
     fix: ({ sids }, names) =>
-      `Check whether the process of ${names.affected(sids)} is running. If the process is not running, look for the reason in the console output (zookeeper.out, docker logs or journalctl). If the process is running, the server may still be loading its data, or waiting for a disk or DNS. Run jstack PID to see what the server is doing.`,
+      advice`Check whether the process of ${names.affected(sids)} is running. If the process is not running, look for the reason in the console output (zookeeper.out, ${command("docker logs")} or journalctl). If the process is running, the server may still be loading its data, or waiting for a disk or DNS. Run ${command("jstack PID")} to see what the server is doing.`,
   },
 } satisfies Partial<Messages>;

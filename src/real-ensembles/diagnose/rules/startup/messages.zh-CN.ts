@@ -1,7 +1,7 @@
 import { advisedRelease } from "../../../../core/messages/advised-release.ts";
 import { extractInvalidNumber } from "../../../../core/messages/format-numbers.ts";
 import { list, padAfterChinese } from "../../../../core/messages/grammar.zh-CN.ts";
-import { type Advice, advice, numberSteps } from "../../messages/advice.ts";
+import { type Advice, advice, command, numberSteps } from "../../messages/advice.ts";
 import type { Messages } from "../../messages/catalog.ts";
 import { formatImageServerList, hostsIn, timeOf } from "../../messages/format.ts";
 import { abortFixes } from "../../messages/phrases.zh-CN.ts";
@@ -57,8 +57,7 @@ const standAlone: Messages["stand-alone"] = {
 
 const settingFixes: Readonly<Record<SettingProblem, Advice>> = {
   "client-port": `3.5 之前的版本不支持 server 行末尾的客户端端口：去掉 ;2181，改为设置 clientPort，或升级到 ${advisedRelease} 或更新的版本。`,
-  "no-file":
-    "在容器中，挂载到 conf 上的目录或旧的卷会遮住镜像自带的文件：去掉该挂载，或把文件放进去。否则写好该文件（可在 conf 目录中执行 cp zoo_sample.cfg zoo.cfg，再修改），或用现有文件的路径启动。",
+  "no-file": advice`在容器中，挂载到 conf 上的目录或旧的卷会遮住镜像自带的文件：去掉该挂载，或把文件放进去。否则写好该文件（可在 conf 目录中执行 ${command("cp zoo_sample.cfg zoo.cfg")}，再修改），或用现有文件的路径启动。`,
   template: "模板中的变量没有被替换：查看前面的几行，并改正 zoo.cfg。",
   port: "删掉报错那一行中端口号后面的内容。行尾多一个空格也会导致这个错误。",
   line: "每台服务器写一行 server.N=host:2888:3888，所有服务器上都一样。",
@@ -120,7 +119,7 @@ export const messages = {
     effect: () => "该服务器无法建立 TLS 连接，因而无法启动，或无法与其他服务器通信。",
     fix: ({ reason }) =>
       classifyKeyStoreError(reason) === "nothing-trusted"
-        ? advice`信任库中没有 Java 信任的证书，用 openssl pkcs12 -nokeys 生成的信任库就是这样。${numberSteps(["在每台服务器上导入 CA 证书：keytool -importcert -alias ca -file ca.crt -keystore TRUSTSTORE。", `逐台重启服务器${oneAtATime}。`])}`
+        ? advice`信任库中没有 Java 信任的证书，用 ${command("openssl pkcs12 -nokeys")} 生成的信任库就是这样。${numberSteps([advice`在每台服务器上导入 CA 证书：${command("keytool -importcert -alias ca -file ca.crt -keystore TRUSTSTORE")}。`, `逐台重启服务器${oneAtATime}。`])}`
         : "检查 ssl.quorum.keyStore 和 ssl.quorum.trustStore（客户端用 ssl.keyStore）的路径、密码和类型，以及运行 ZooKeeper 的用户能否读取这些文件。",
   },
   "no-client-port": {
@@ -139,10 +138,10 @@ export const messages = {
     effect: () => "这条命令没有启动进程，所以也没有服务器日志。",
     fix: ({ why, script, call }) => {
       if (why === "path")
-        return "用 echo %JAVA_HOME% 查看：它必须是 JDK 的路径本身，不带引号，末尾没有空格，也不含 \\bin。修改之后要打开新的命令行窗口。";
+        return advice`用 ${command("echo %JAVA_HOME%")} 查看：它必须是 JDK 的路径本身，不带引号，末尾没有空格，也不含 \\bin。修改之后要打开新的命令行窗口。`;
       return why === "unknown"
         ? `进入脚本所在的目录（bin；Kafka 是 bin\\windows），用 .\\${script} 调用。`
-        : `在命令后面加上要执行的操作：${call}。`;
+        : advice`在命令后面加上要执行的操作：${command(call)}。`;
     },
   },
   "stand-alone": standAlone,
@@ -151,6 +150,6 @@ export const messages = {
       `${names.opening(sids)}很可能没有完成启动：日志显示在 ${timeOf(since)} 启动，但没有开始选举，而其他日志还在继续。`,
     effect: () => "启动完成之前，该服务器不能投票。",
     fix: ({ sids }, names) =>
-      `检查${names.affected(sids)}的进程是否还在。如果不在，到控制台输出中查找原因（zookeeper.out、docker logs、journalctl）。如果还在，服务器可能仍在加载数据，或在等待磁盘、DNS（jstack PID）。`,
+      advice`检查${names.affected(sids)}的进程是否还在。如果不在，到控制台输出中查找原因（zookeeper.out、${command("docker logs")}、journalctl）。如果还在，服务器可能仍在加载数据，或在等待磁盘、DNS（${command("jstack PID")}）。`,
   },
 } satisfies Partial<Messages>;

@@ -1,6 +1,6 @@
 import { advisedRelease } from "../../../../core/messages/advised-release.ts";
 import { capitalize, list, plural, pluralForm } from "../../../../core/messages/grammar.en.ts";
-import { advice, numberSteps } from "../../messages/advice.ts";
+import { type Advice, advice, command, numberSteps } from "../../messages/advice.ts";
 import type { Messages } from "../../messages/catalog.ts";
 import { formatWhitelistSetting, helmWhitelistKey, timeOf } from "../../messages/format.ts";
 import { noRouteHint, verb } from "../../messages/phrases.en.ts";
@@ -14,9 +14,9 @@ const roles: Readonly<Record<string, string>> = {
   "read-only": "is read-only because it has no leader",
 };
 
-function notServingFix(name: string, restartedAt: string | undefined): string {
+function notServingFix(name: string, restartedAt: string | undefined): Advice {
   return restartedAt === undefined
-    ? `These lines do not show the cause. Check whether ${name} has a leader (echo srvr | nc HOST 2181), and provide the logs of the other servers.`
+    ? advice`These lines do not show the cause. Check whether ${name} has a leader (${command("echo srvr | nc HOST 2181")}), and provide the logs of the other servers.`
     : `At ${timeOf(restartedAt)}, ${name} restarted without logging an error. Check whether the process was killed, for example for lack of memory (dmesg). Also check whether a large snapshot makes startup slow. Provide the logs of the other servers.`;
 }
 
@@ -49,7 +49,7 @@ export const messages = {
         : "Monitoring that uses a refused command gets no result, and may report a healthy server as down.",
     fix: ({ commands, variable }) =>
       variable
-        ? advice`Set ${formatWhitelistSetting(variable, commands)} ${variable === helmWhitelistKey ? "in the chart's values, and run helm upgrade" : advice`in the environment of each server. Then ${restartEach("recreate the containers")} one at a time, keeping their data volumes (docker compose up -d SERVICE, kubectl apply)`}.`
+        ? advice`Set ${formatWhitelistSetting(variable, commands)} ${variable === helmWhitelistKey ? advice`in the chart's values, and run ${command("helm upgrade")}` : advice`in the environment of each server. Then ${restartEach("recreate the containers")} one at a time, keeping their data volumes (${command("docker compose up -d SERVICE")}, ${command("kubectl apply")})`}.`
         : advice`Add ${list(commands)} to 4lw.commands.whitelist in the zoo.cfg of each server, and ${restartEach()}. If you do not want to change the whitelist, use the AdminServer${commands.includes("srvr") ? "" : ", or the srvr command, which is always allowed"}.`,
   },
   "commands-closed": {
@@ -71,7 +71,7 @@ export const messages = {
         : "If one more server fails, the ensemble stops serving clients.";
     },
     fix: () =>
-      "Check each of the other servers with echo srvr | nc HOST 2181. Read the log of any server that is not a follower.",
+      advice`Check each of the other servers with ${command("echo srvr | nc HOST 2181")}. Read the log of any server that is not a follower.`,
   },
   "no-answer": {
     what: ({ sids, hosts, ports, left }, names) => {
@@ -100,7 +100,7 @@ export const messages = {
     },
     effect: () => "Clients are not routed to a server that is not ready.",
     fix: () =>
-      "A server that is not serving usually has no leader. To find the cause, provide the logs of all servers: kubectl logs --tail=-1 POD, or docker logs CONTAINER.",
+      advice`A server that is not serving usually has no leader. To find the cause, provide the logs of all servers: ${command("kubectl logs --tail=-1 POD")}, or ${command("docker logs CONTAINER")}.`,
   },
   "not-serving": {
     what: ({ sids, isUp, hosts }, names) => {

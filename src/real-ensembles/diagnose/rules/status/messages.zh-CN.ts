@@ -1,15 +1,15 @@
 import { advisedRelease } from "../../../../core/messages/advised-release.ts";
 import { list, padBeforeChinese } from "../../../../core/messages/grammar.zh-CN.ts";
-import { advice, numberSteps } from "../../messages/advice.ts";
+import { type Advice, advice, command, numberSteps } from "../../messages/advice.ts";
 import type { Messages } from "../../messages/catalog.ts";
 import { formatWhitelistSetting, helmWhitelistKey, timeOf } from "../../messages/format.ts";
 import { noRouteHint } from "../../messages/phrases.zh-CN.ts";
 import { oneAtATime } from "../../messages/procedures.zh-CN.ts";
 import { start } from "../../messages/steps.zh-CN.ts";
 
-function notServingFix(name: string, restartedAt: string | undefined): string {
+function notServingFix(name: string, restartedAt: string | undefined): Advice {
   return restartedAt === undefined
-    ? `这些日志没有说明原因。检查${name}是否有 Leader（echo srvr | nc HOST 2181），并提供其他服务器的日志。`
+    ? advice`这些日志没有说明原因。检查${name}是否有 Leader（${command("echo srvr | nc HOST 2181")}），并提供其他服务器的日志。`
     : `${name.trimStart()}在 ${timeOf(restartedAt)} 重启过，之前没有记录任何错误。检查进程是否被杀（例如内存不足，见 dmesg），以及快照是否太大、导致启动缓慢。请同时提供其他服务器的日志。`;
 }
 
@@ -42,7 +42,7 @@ export const messages = {
         : "使用该命令的监控得不到结果，可能把健康的服务器当作宕机。",
     fix: ({ commands, variable }) =>
       variable
-        ? `在${variable === helmWhitelistKey ? " chart 的 values " : "每台服务器的环境变量"}中设置 ${formatWhitelistSetting(variable, commands)}，再${variable === helmWhitelistKey ? "执行 helm upgrade" : "逐个重建容器并保留数据卷（docker compose up -d SERVICE、kubectl apply）"}。`
+        ? advice`在${variable === helmWhitelistKey ? " chart 的 values " : "每台服务器的环境变量"}中设置 ${formatWhitelistSetting(variable, commands)}，再${variable === helmWhitelistKey ? advice`执行 ${command("helm upgrade")}` : advice`逐个重建容器并保留数据卷（${command("docker compose up -d SERVICE")}、${command("kubectl apply")}）`}。`
         : `把 ${list(commands)} 加入每台服务器 zoo.cfg 的 4lw.commands.whitelist 并逐台重启${oneAtATime}，或改用${commands.includes("srvr") ? " " : "始终可用的 srvr 或 "}AdminServer。`,
   },
   "commands-closed": {
@@ -58,7 +58,8 @@ export const messages = {
       const spare = synced + 1 - (Math.floor(voters / 2) + 1);
       return spare > 0 ? `集群还能再容忍 ${spare} 台故障。` : "再有一台故障，整个集群就会停止服务。";
     },
-    fix: () => "逐台查看其他服务器的状态（echo srvr | nc HOST 2181），并查看不是跟随者的服务器的日志。",
+    fix: () =>
+      advice`逐台查看其他服务器的状态（${command("echo srvr | nc HOST 2181")}），并查看不是跟随者的服务器的日志。`,
   },
   "no-answer": {
     what: ({ sids, hosts, ports, left }, names) => {
@@ -82,7 +83,7 @@ export const messages = {
       `${hosts.length > 0 ? names.machines(sids, hosts) : names.opening(sids)}在运行，但没有就绪。`,
     effect: () => "客户端请求不会转发到未就绪的服务器。",
     fix: () =>
-      "通常是因为该服务器没有 Leader。请提供所有服务器的日志：kubectl logs --tail=-1 POD，或 docker logs CONTAINER。",
+      advice`通常是因为该服务器没有 Leader。请提供所有服务器的日志：${command("kubectl logs --tail=-1 POD")}，或 ${command("docker logs CONTAINER")}。`,
   },
   "not-serving": {
     what: ({ sids, isUp, hosts }, names) => {

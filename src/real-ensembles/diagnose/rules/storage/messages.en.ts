@@ -1,6 +1,6 @@
 import { list, pluralForm } from "../../../../core/messages/grammar.en.ts";
 import { formatShellCommand } from "../../../../core/text/shell-quote.ts";
-import { type Advice, advice, numberSteps } from "../../messages/advice.ts";
+import { type Advice, advice, command, numberSteps } from "../../messages/advice.ts";
 import type { Messages } from "../../messages/catalog.ts";
 import { timeOf } from "../../messages/format.ts";
 import type { Names } from "../../messages/names.ts";
@@ -85,7 +85,7 @@ function diskFix(finding: FindingOf<"disk-failed">, names: Names): Advice {
     case "unreadable":
       return advice`If ZooKeeper was once started as root, some files may be readable only by root. Do not remove any data.${numberSteps(
         [
-          "Make the user that runs ZooKeeper the owner of everything in dataDir and dataLogDir (chown -R).",
+          advice`Make the user that runs ZooKeeper the owner of everything in dataDir and dataLogDir (${command("chown -R")}).`,
           advice`${initial(start(names, sids))} as that user.`,
         ],
       )}`;
@@ -154,7 +154,7 @@ export const messages = {
         ...(withoutData.length > 0 ? [`No data was read from ${list(withoutData)}.`] : []),
       ].join(" "),
     fix: ({ severity, inputs }) =>
-      `${severity === "warning" ? "Do not start a stopped ensemble yet. See which writes are lost, and whether you can keep them" : "Before you start a stopped ensemble, see which servers must start first"}:\n${formatShellCommand(["explain", ...inputs])}`,
+      advice`${severity === "warning" ? "Do not start a stopped ensemble yet. See which writes are lost, and whether you can keep them" : "Before you start a stopped ensemble, see which servers must start first"}:\n${command(formatShellCommand(["explain", ...inputs]))}`,
   },
   "data-caveat": {
     what: ({ sids, caveat }, names) =>
@@ -239,6 +239,6 @@ export const messages = {
         ? "While it was stalled, the server neither voted nor served clients. If the other servers needed this server's vote, they had no quorum."
         : "After each restart or leader change, the server may again be unavailable while it reads or writes its data.",
     fix: ({ sids }, names) =>
-      `Check the disk (iostat -x), memory, swap and GC pauses of ${names.affected(sids)} at that time. To make the data load faster, lower snapCount, and keep fewer or smaller znodes. The mntr command shows the number of znodes (zk_znode_count) and their size (zk_approximate_data_size).`,
+      advice`Check the disk (${command("iostat -x")}), memory, swap and GC pauses of ${names.affected(sids)} at that time. To make the data load faster, lower snapCount, and keep fewer or smaller znodes. The mntr command shows the number of znodes (zk_znode_count) and their size (zk_approximate_data_size).`,
   },
 } satisfies Partial<Messages>;

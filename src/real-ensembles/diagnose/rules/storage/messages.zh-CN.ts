@@ -1,6 +1,6 @@
 import { list } from "../../../../core/messages/grammar.zh-CN.ts";
 import { formatShellCommand } from "../../../../core/text/shell-quote.ts";
-import { advice, numberSteps } from "../../messages/advice.ts";
+import { advice, command, numberSteps } from "../../messages/advice.ts";
 import type { Messages } from "../../messages/catalog.ts";
 import { timeOf } from "../../messages/format.ts";
 import type { Names } from "../../messages/names.ts";
@@ -107,7 +107,7 @@ export const messages = {
         withoutData.length > 0 ? `${list(withoutData)} 中没有读到数据。` : "",
       ].join(""),
     fix: ({ severity, inputs }) =>
-      `${severity === "warning" ? "先不要启动已停机的集群。查看哪些写入会丢失，以及能否保住" : "启动已停机的集群之前，先查看哪些服务器必须先启动"}：\n${formatShellCommand(["explain", ...inputs])}`,
+      advice`${severity === "warning" ? "先不要启动已停机的集群。查看哪些写入会丢失，以及能否保住" : "启动已停机的集群之前，先查看哪些服务器必须先启动"}：\n${command(formatShellCommand(["explain", ...inputs]))}`,
   },
   "data-caveat": {
     what: ({ sids, caveat }, names) =>
@@ -175,7 +175,7 @@ export const messages = {
           config: advice`让运行 ZooKeeper 的用户能写入该文件及其所在目录（chown），或在那里挂载可写的卷，再${start(names, sids, `启动${names.affected(sids).trimEnd()}`)}。`,
           data: advice`把 dataDir 和 dataLogDir 的属主设为运行 ZooKeeper 的用户（chown；在 Kubernetes 中用 fsGroup），再${start(names, sids, `启动${names.affected(sids).trimEnd()}`)}。`,
         }[classifyDeniedFile(reason)],
-        unreadable: advice`用 root 启动过一次，就可能留下只有 root 能读的文件。不要删除数据。${numberSteps(["把 dataDir、dataLogDir 及其中所有文件的属主设为运行 ZooKeeper 的用户（chown -R）。", advice`用该用户${start(names, sids, `启动${names.affected(sids).trimEnd()}`)}。`])}`,
+        unreadable: advice`用 root 启动过一次，就可能留下只有 root 能读的文件。不要删除数据。${numberSteps([advice`把 dataDir、dataLogDir 及其中所有文件的属主设为运行 ZooKeeper 的用户（${command("chown -R")}）。`, advice`用该用户${start(names, sids, `启动${names.affected(sids).trimEnd()}`)}。`])}`,
         gone: advice`查明目录是被谁删掉的，例如系统会清理 /tmp，所以 dataDir 不能放在那里。${repairData(names, finding, "把 dataDir（和 dataLogDir）改到不会被清理的新的空目录，并在新的 dataDir 中写好 myid 文件。下一步针对的是原来的目录。")}`,
         relative:
           "在 dataDir（和 dataLogDir）中写绝对路径，例如 /var/lib/zookeeper：相对路径取决于启动时所在的目录。该目录的属主要设为运行 ZooKeeper 的用户。",
@@ -212,6 +212,6 @@ export const messages = {
         ? "这段时间该服务器既不投票，也不提供服务。如果其他服务器需要这一票，就无法过半。"
         : "每次重启或更换 Leader 后，该服务器都可能因读写数据而再次不可用。",
     fix: ({ sids }, names) =>
-      `查看${names.affected(sids)}在那段时间的磁盘（iostat -x）、内存和 swap，以及停顿（GC）。减少要读的数据：调小 snapCount，减少或缩小 znode（mntr 中的 zk_znode_count、zk_approximate_data_size）。`,
+      advice`查看${names.affected(sids)}在那段时间的磁盘（${command("iostat -x")}）、内存和 swap，以及停顿（GC）。减少要读的数据：调小 snapCount，减少或缩小 znode（mntr 中的 zk_znode_count、zk_approximate_data_size）。`,
   },
 } satisfies Partial<Messages>;
