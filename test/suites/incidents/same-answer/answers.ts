@@ -49,14 +49,14 @@ function save({ logs, others, linked }: Input, folder: string): void {
   symlinkSync(join(folder, "volume"), join(folder, "in", linked));
 }
 
-/** `json` is undefined if the command refuses the input. */
+/** `json` is undefined if the command has nothing to show. */
 export async function runOn<Json>(input: Input, ...command: string[]): Promise<{ code: number; json?: Json }> {
   const folder = mkdtempSync(join(tmpdir(), "zk-elect-"));
   try {
     save(input, folder);
     const paths = input.named?.map((name) => `in/${name}`) ?? ["in"];
     const { code, out } = await runIn(folder, [...command, ...paths, ...(input.options ?? []), "--json"]);
-    return out === "" ? { code } : { code, json: JSON.parse(out) };
+    return /^[[{]/.test(out) ? { code, json: JSON.parse(out) } : { code };
   } finally {
     rmSync(folder, { recursive: true });
   }
