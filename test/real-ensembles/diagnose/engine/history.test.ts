@@ -75,11 +75,12 @@ test("a dead thread is over in the server's next role, not in the same one", asy
 });
 
 describe("repeated elections", () => {
+  const reelects = (seconds: number): LogEntry[] => [
+    losesLeader(seconds),
+    ...follows(seconds, 1, 3).map(([at, text]): LogEntry => [at, text.replace("n.round:0x1", `n.round:0x${seconds}`)]),
+  ];
   const burst = (from: number, count: number) =>
-    Array.from({ length: count }, (_, at) => from + 20 * at).flatMap((at, n) => [
-      losesLeader(at),
-      ...follows(at, 1, 2 + (n % 2)),
-    ]);
+    Array.from({ length: count }, (_, at) => reelects(from + 20 * at)).flat();
   const restless = [...joins(0), ...burst(20, 8)];
 
   test("are an error while one goes on, a warning while the servers serve, and over when they keep serving", async () => {
