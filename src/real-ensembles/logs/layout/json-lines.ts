@@ -1,5 +1,6 @@
-/** Parses JSON log lines from Docker, journald, ECS, logstash, log4j2, Loki, filebeat and cloud consoles. */
+/** Parses JSON log lines from Docker, journald, ECS, logstash, logback, log4j2, Loki, filebeat and cloud consoles. */
 import { completeTimestamp, findTimestamps, type Timestamp, timestampFromEpochMs } from "../time/parse-timestamp.ts";
+import { formatLogbackRecord } from "./logback-json.ts";
 
 export interface JsonLine {
   /** The message's first line. It is usually a complete ZooKeeper log line, with its own time and level. */
@@ -17,7 +18,7 @@ type Leaf = readonly [path: string, value: string | number];
 
 /** These also match the end of a nested name, such as `kubernetes.pod_name`. */
 const fields = {
-  text: /(?:^|\.)(?:log|MESSAGE|message|@message|msg|line|textPayload|event\.original|full_message|short_message|_raw|LogMessage|LogEntry|body|content|text)$/,
+  text: /(?:^|\.)(?:log|Log|MESSAGE|message|@message|msg|line|textPayload|event\.original|full_message|short_message|_raw|LogMessage|LogEntry|body|content|text)$/,
   time: /(?:^|\.)(?:@timestamp|timestamp|time|ts|asctime|datetime|date|timeMillis|__REALTIME_TIMESTAMP|_SOURCE_REALTIME_TIMESTAMP|eventTime|receiveTimestamp|timeUnixNano|t)$/i,
   thread: /(?:^|\.)(?:thread|thread[._]?name)$/i,
   logger: /(?:^|\.)(?:logger|logger_?name|log\.logger|class|category)$/i,
@@ -100,7 +101,7 @@ function leavesOf(value: unknown, path: string, depth: number): Leaf[] {
   if (typeof key === "string" && typeof own === "object" && own !== null) {
     return Object.values(own).flatMap((each) => leavesOf(each, `${path}.${key}`, depth + 1));
   }
-  const entries = Object.entries(value);
+  const entries = Object.entries(formatLogbackRecord(value as Record<string, unknown>));
   return entries.flatMap(([name, each]) => {
     const inner = path === "" ? name : `${path}.${name}`;
     return leavesOf(each, typedValue.test(name) ? path : inner, depth + 1);

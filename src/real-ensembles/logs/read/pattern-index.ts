@@ -1,3 +1,4 @@
+import { templateKeyword } from "../layout/logback-json.ts";
 import type { Pattern } from "../records.ts";
 import { fileHeadingKeywords, idKeywords } from "./line-author.ts";
 import { LineCache } from "./line-cache.ts";
@@ -20,7 +21,7 @@ export function lineParserFor(all: readonly Pattern[]): LineParser {
 
 function buildParser(all: readonly Pattern[]): LineParser {
   const lines = new LineReader(all, idKeywords);
-  const patterns = new KeywordIndex(all, [...idKeywords, ...fileHeadingKeywords]);
+  const patterns = new KeywordIndex(all, [...idKeywords, ...fileHeadingKeywords, templateKeyword]);
   const readPlain = (found: FoundLine) => {
     if (!found.isPlain()) return undefined;
     const text = found.text();

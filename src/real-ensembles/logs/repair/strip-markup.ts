@@ -38,6 +38,8 @@ const markupKinds: readonly (readonly [sign: RegExp, marks: string])[] = [
   // The ">" markers of a quotation in an email.
   [/^(?:> ?)+(?=[^>]).*\d:\d\d:\d\d/m, "^(?:> ?)+"],
   [/<br ?\/?>\r?$|<\/(?:p|div|span|li|td)>\r?$/m, tag],
+  // Markdown and Jira escape punctuation outside a code block, as in `\[myid:1\]`.
+  [/\d:\d\d:\d\d.{0,200}?(?<!\\)\\[[\]]/, "(?<!\\\\)\\\\(?=[[\\]_*<>#$()~|-])"],
   [new RegExp(jiraTag, "m"), jiraTag],
   [new RegExp(replaceableCharacters), replaceableCharacters],
   // Double spaces where an editor joined lines. ZooKeeper itself writes them before "id" and "for".

@@ -33,6 +33,31 @@ describe("attributing lines to servers", () => {
     expect(await sids(confluent("LOOKING") + smaller)).toEqual([[7, 0]]);
   });
 
+  const logback = (thread: string, message: string) =>
+    `2026-11-22 09:42:08,070 [myid:] - INFO  [${thread}:o.a.z.s.q.Learner@1] - ${message}\n`;
+
+  test.each([
+    "SyncThread:7",
+    "CommitProcessor:7",
+    "FollowerRequestProcessor:7",
+    "ObserverRequestProcessor:7",
+    "ProcessThread(sid:7 cport:-1):",
+  ])("the thread %s shows the id that logback omits", async (thread) => {
+    expect(await sids(logback(thread, "LOOKING"))).toEqual([[7, 0]]);
+  });
+
+  test("a new transaction log shows the id", async () => {
+    const log = logback("SyncThread:7", "Creating new log file: log.100000001") + logback("main", "LOOKING");
+    expect(await sids(log)).toEqual([[7, 0]]);
+  });
+
+  test.each(["SendWorker:3", "RecvWorker:3", "CommitProcessor:0"])("the thread %s shows no id", async (thread) => {
+    expect(await sids(logback(thread, "LOOKING") + logback("SyncThread:7", "LOOKING"))).toEqual([
+      [7, 0],
+      [7, 0],
+    ]);
+  });
+
   test("a server that restarts with another id is a different server from then on", async () => {
     const log = apache("1", "LOOKING") + apache("", "LOOKING") + apache("2", "LOOKING") + apache("", "LOOKING");
     expect(await sids(log)).toEqual([

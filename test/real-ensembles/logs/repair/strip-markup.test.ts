@@ -53,6 +53,8 @@ slowTest.each<[string, (text: string) => string]>([
   ["HTML line breaks", eachLine((line) => `${escapeHtml(line)}<br>`)],
   ["an HTML element around each line", eachLine((line) => `<div class="line">${escapeHtml(line)}</div>`)],
   ["HTML entities", escapeHtml],
+  ["brackets that Markdown escaped", (text) => text.replace(/[[\]]/g, "\\$&")],
+  ["other punctuation that Markdown escaped", (text) => text.replace(/[[\]_*<>$()-]/g, "\\$&")],
   [
     "typographic quotes and dashes",
     (text) =>

@@ -42,6 +42,36 @@ const jsonPerEntryLayout =
   (write: (line: RecordedEntry, stack: string, sid: string) => object): Layout =>
   (line, sid) => [JSON.stringify(write(line, line.below.join("\n"), sid))];
 
+/** As logback's JsonEncoder writes a stack trace. */
+function throwableOf([heading, ...rest]: readonly string[]): object | null {
+  const [, className, message = "null"] = /^(?:Caused by: )?([\w.$]+)(?:: (.*))?$/.exec(heading ?? "") ?? [];
+  if (className === undefined) return null;
+  const causeAt = rest.findIndex((text) => text.startsWith("Caused by: "));
+  const stepArray = rest.slice(0, causeAt < 0 ? undefined : causeAt).flatMap((text) => {
+    const [, owner, methodName, fileName, lineNumber] = /^\tat (.*)\.(.*)\((.*):(\d+)\)/.exec(text) ?? [];
+    return owner ? { className: owner, methodName, fileName, lineNumber: Number(lineNumber) } : [];
+  });
+  return { className, message, stepArray, ...(causeAt >= 0 && { cause: throwableOf(rest.slice(causeAt)) }) };
+}
+
+const templateArgument = /\d+|\b[A-Z]{4,}\b|(?<=changed: ).*/g;
+
+/** The thread `main` is the only one with a `myid`. */
+const logbackJson =
+  (format: (message: string) => object): Layout =>
+  (line) => [
+    JSON.stringify({
+      timestamp: ms(line),
+      level: line.level,
+      threadName: line.thread,
+      loggerName: className(line),
+      mdc: line.thread === "main" ? { myid: line.myid } : {},
+      message: line.message.replace(templateArgument, "{}"),
+      ...format(line.message),
+      throwable: throwableOf(line.below),
+    }),
+  ];
+
 /** Layouts with millisecond timestamps. They must give exactly the same trace as the original. */
 export const exactLayouts: Readonly<Record<string, Layout>> = {
   NiFi: firstLineLayout((line) => `${line.at} ${line.level} [${line.thread}] ${shortClassName(line)} ${line.message}`),
@@ -244,6 +274,8 @@ export const exactLayouts: Readonly<Record<string, Layout>> = {
     `zoo${sid}  | ${JSON.stringify({ ts: ms(line) / 1000, thread: line.thread, msg: line.message, exception: line.below.join("\n") })}`,
   ],
   CSV: prefixLayout((line, sid) => `"Nov ${day(line)}, ${line.at.slice(0, 4)} @ ${time(line)}",zk${sid},`),
+  "logback's JSON with arguments": logbackJson((message) => ({ arguments: message.match(templateArgument) ?? [] })),
+  "logback's JSON with a formatted message": logbackJson((formattedMessage) => ({ formattedMessage })),
 };
 
 /** Layouts without milliseconds. They must give the same elections as the original. */
