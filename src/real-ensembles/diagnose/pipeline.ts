@@ -40,7 +40,7 @@ export function runRules(facts: Facts): LinkedFindings {
 
 /** Reports only unrecognized errors, because the usual rules would compare unrelated servers. */
 export function runRulesOnMixedLogs(facts: Facts): LinkedFindings {
-  const causes = determineLeadership(facts).isSeen ? [] : errorsInLogsWithoutElections(facts.logsWithoutElections);
+  const causes = determineLeadership(facts).isSeen ? [] : errorsInLogsWithoutElections(facts);
   return { causes, explained: [] };
 }
 

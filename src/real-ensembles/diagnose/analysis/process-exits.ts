@@ -1,6 +1,7 @@
 /** Says why a server process exited. Repeated exits with the same error share one finding. */
 
 import type { Ending } from "../engine/rule.ts";
+import { burstBeforeExit } from "../evidence/server-log/last-errors.ts";
 import type { ProcessEnd, ProcessTracker } from "../evidence/server-log/process-tracker.ts";
 import { type Facts, findingFromLogs, singleOccurrence } from "../facts/facts.ts";
 import { keptRunningSince } from "../facts/history.ts";
@@ -163,10 +164,12 @@ function hasMainThreadDied({ signature, errorLine }: ProcessEnd): boolean {
   return signature === "thread-died" && errorLine !== null && mainThreadDied.test(errorLine.text);
 }
 
-/** Falls back on the errors at the end of the log if the exit names none. */
+/** Falls back on the errors just before the exit if the exit names none. */
 function lastErrorOf(server: Server | undefined, { errorLine, reason, signature, seen }: ProcessEnd, facts: Facts) {
-  if (!errorLine)
-    return facts.logs.find((log) => log.stream === server?.stream)?.lastErrors[0] ?? { errorLine, reason: null };
+  if (!errorLine) {
+    const errors = facts.logs.find((log) => log.stream === server?.stream)?.errors ?? [];
+    return burstBeforeExit(errors, seen.last)[0] ?? { errorLine, reason: null };
+  }
   const isReasonBelow = signature === "cannot-go-on" || signature === "aborted";
   return { errorLine, reason: reason ?? (isReasonBelow ? findDetachedDiskError(seen, facts) : null) };
 }

@@ -136,7 +136,7 @@ const afterMessage =
   /\s+(?=\d{4}-\d\d-\d\d[T ]\d\d:)|\s+[([{]|\s{2,}|["'`<|,;)\]}]|\\[nrtu]|\s*(?=(?:javax?|org|com|io|sun|jdk)\.[\w.$]*(?:Exception|Error)\b)|\s+(?=[\w.-]+=)/g;
 
 /** Matches the class and thread that some layouts put at the end of a line. */
-const trailingClass = /(?<! ) +\((?:[\w$]+\.)*[A-Z][\w$]*(?::\d+)?\)(?: \[.*\])?$/;
+const trailingClass = /(?<! ) +\((?:[\w$]+\.)*[A-Z][\w$]*(?:\.java)?(?::\d+)?\)(?: \[.*\])?$/;
 
 function messageFrom(
   text: string,
@@ -169,6 +169,31 @@ const onlyLevel = new RegExp(`^\\W*${level}\\W*$`, "i");
 const classes =
   /(?:\b(?:[a-z][\w-]*\.)+[A-Z][\w$]*|\b(?=\w*[a-z])[A-Z]\w*[A-Z][\w$]*|\b(?:Leader|Learner|Listener|Follower|Observer|Login)\b)(?:\.java)?(?:[@:]\d+)?/;
 const onlyClass = new RegExp(`^${classes.source}:?$`);
+
+const headerFields: readonly RegExp[] = [
+  /[\s\]:|-]+/,
+  // A thread, in brackets or without them.
+  /\[(?:[^[\]]|\[[^[\]]*\])*\]|\((?:[^()]|\([^()]*\))*\)|\w+\[myid=\d+\]/,
+  // A date, a time or a process id.
+  /\d[\d:.,/TZ+-]*(?=\s)/,
+  /\w+=(?:"[^"]*"|\S+) /,
+  classes,
+];
+const headerField = new RegExp(headerFields.map(({ source }) => source).join("|"), "y");
+
+/** Most of ZooKeeper's messages begin like a sentence, and no header field does. */
+const sentenceStart = /^[A-Z][a-z]+(?:'t)?(?:[:,]? |$)/;
+
+/** Parses a line that no pattern recognizes. Undefined if it is unclear where its message begins. */
+export function parseLineAfterLevel(text: string, levelEnd: number): Line | undefined {
+  let from = levelEnd;
+  headerField.lastIndex = from;
+  while (from < maxContextLength && headerField.test(text)) from = headerField.lastIndex;
+  const rest = text.slice(from).trimEnd();
+  if (!sentenceStart.test(rest)) return undefined;
+  const [length = 0] = endsOf(rest);
+  return lineAround(text, from, from + length);
+}
 
 function endsLikeHeader(before: string): boolean {
   const [secondLast = "", last = ""] = before.slice(-maxNameLength).trimEnd().split(/\s+/).slice(-2);

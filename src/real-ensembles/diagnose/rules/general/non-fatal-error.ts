@@ -82,10 +82,11 @@ function findLoggedErrors({ tallies, logs }: Facts): FindingOf<"mishap">[] {
   });
 }
 
-/** Stack traces are kept only for the end of a log, so this is null for earlier errors. */
 function innermostCause({ stream, first }: FailureCount, logs: Facts["logs"]): string | null {
   const own = logs.find((log) => log.stream === stream);
-  return own?.errors.find(({ errorLine }) => errorLine.line === first.line)?.reason ?? null;
+  return (
+    own?.errors.find(({ errorLine }) => errorLine.line === first.line && errorLine.file === first.file)?.reason ?? null
+  );
 }
 
 /** The report shows a finding of these kinds instead of the error. */

@@ -1,19 +1,26 @@
-import { groupBy, sidsOf } from "../../../../core/trace/lists.ts";
-import { failurePatterns, persistentErrorPattern } from "../../../logs/patterns/failures.ts";
+import { groupBy, sidsOf, sortUnique } from "../../../../core/trace/lists.ts";
+import { failurePatterns } from "../../../logs/patterns/failures.ts";
 import type { Rule } from "../../engine/rule.ts";
-import { isZooKeeperLine, type LastError } from "../../evidence/server-log/last-errors.ts";
+import { type LastError, lastBurst, toErrors } from "../../evidence/server-log/last-errors.ts";
 import type { Loop } from "../../evidence/server-log/loop-tracker.ts";
-import { type Facts, findingFromLogs, type LogTail, singleOccurrence } from "../../facts/facts.ts";
+import { type Facts, findingFromLogs, singleOccurrence } from "../../facts/facts.ts";
+import { provedServiceSince } from "../../facts/history.ts";
 import { determineLeadership } from "../../facts/leadership.ts";
-import { areAllNotes, type Finding, type FindingOf, type Kind, type Severity } from "../../model/finding.ts";
-import { evidenceAt } from "../../model/occurrence.ts";
+import {
+  areAllNotes,
+  type Evidence,
+  type Finding,
+  type FindingOf,
+  type Kind,
+  type Severity,
+} from "../../model/finding.ts";
 import { classifyDiskError, exceptionMessageOf } from "../../parse/java-errors.ts";
 
 export const unknownErrorRule: Rule<"unknown-error"> = {
   kind: "unknown-error",
   summary:
     "An error that no rule knows, with its innermost exception. It is reported only if nothing else is found. For " +
-    "a server that serves, only errors since it last found a leader count, if they are near the end of its log. " +
+    "a server that serves, only errors since it last found a leader count. " +
     "An exception in a log that ends during startup is a note. An exception that keeps repeating in the threads " +
     "that elect and synchronize is reported unless another finding explains that server's trouble.",
   severities: ["warning", "note"],
@@ -28,7 +35,7 @@ export const unknownErrorRule: Rule<"unknown-error"> = {
     const atEnd = areAllNotes(all) && !hasLeader && !facts.isExcerpt ? findFinalErrors(facts) : [];
     const found = [...loops, ...atEnd, ...(areAllNotes(all) ? findErrorsWhileServing(facts) : [])];
     const isUnexplained = !hasLeader && areAllNotes([...reported, ...found]);
-    if (isUnexplained) found.push(...errorsInLogsWithoutElections(facts.logsWithoutElections));
+    if (isUnexplained) found.push(...errorsInLogsWithoutElections(facts));
     return isUnexplained && found.length + all.length === 0 ? findStartupException(facts) : found;
   },
 };
@@ -55,6 +62,27 @@ const requestErrors =
 
 const closingExceptions =
   /RejectedExecution|CancelledKey|ClosedChannel|AsynchronousClose|Interrupted|Socket closed|Broken pipe|Connection reset/;
+
+// Errors that leave a server damaged until it is restarted. They come from SecretUtils, X509Util, ZKConfig,
+// MetricsProviderBootstrap, NIOServerCnxnFactory, NettyServerCnxnFactory, ZooKeeperServer, FileTxnSnapLog,
+// CommitProcessor, SaslServerCallbackHandler, SecurityUtils and ServiceUtils.
+const lastingErrors: readonly string[] = [
+  "Exception occurred when reading secret from file",
+  "Error parsing config property",
+  "Error while configuration from",
+  "Cannot boot MetricsProvider",
+  "Selector failed to open",
+  "Error reconfiguring client port",
+  "X509 Auth provider not found",
+  "Auth provider not found",
+  "Error updating DB",
+  "Unable to truncate Txn log",
+  "Unexpected exception causing CommitProcessor to exit",
+  "Exception thrown by downstream processor",
+  "Failed to set name based on Kerberos",
+  "server principal name/hostname determination error",
+  "Fatal error, JVM should exit with code",
+];
 
 const minRepeats = 3;
 
@@ -90,18 +118,19 @@ function findExceptionLoops({ logs }: Facts, others: readonly Finding[]): Findin
   });
 }
 
-function findFinalErrors({ logs, tallies }: Facts): FindingOf<"unknown-error">[] {
+function findFinalErrors(facts: Facts): FindingOf<"unknown-error">[] {
+  const { logs, tallies } = facts;
   // A standalone server's log does not show whether it still serves clients.
   if (tallies.of("stand-alone").length > 0) return [];
-  const last = logs.flatMap(({ sid, lastErrors, roles }) => {
+  const last = logs.flatMap(({ sid, errors, roles }) => {
     // The `cannot-follow` rule reports these.
     const isFailedLeaderConnection = ({ errorLine }: LastError) =>
       (roles.asFollower.failedFollows.size > 0 || roles.asFollower.failedLeaderConnections !== undefined) &&
       errorLine.text.startsWith("Failed connect to ");
     const first = roles.isSynchronised
       ? undefined
-      : lastErrors.find((error) => isUnknown(error) && !isFailedLeaderConnection(error));
-    return first ? [{ sid, ...first }] : [];
+      : lastBurst(errors).find((error) => isUnknown(error) && !isFailedLeaderConnection(error));
+    return first && !provedServiceSince(sid, first.errorLine.ms, facts) ? [{ sid, ...first }] : [];
   });
   return groupBy(last, ({ errorLine, reason }) => `${errorLine.text} ${reason}`).map((group) =>
     toFinding("warning", sidsOf(group), group),
@@ -114,10 +143,9 @@ function findStartupException({ logs, logTails, logsWithoutElections }: Facts): 
   const starting = logsWithoutElections.filter(({ tail }) => tail.text.includes("Reading configuration from: "));
   return [...logTails, ...starting].flatMap(
     ({ file, tail, sid = logs.find(({ last }) => last.file === file)?.sid }) => {
-      const lines = tail.isWhole ? tail.text.split(/\r?\n/) : [];
-      const at = lines.findIndex((line) => exceptionLine.test(line));
-      if (at < 0) return [];
-      const error = { errorLine: evidenceAt(file, at, lines[at] ?? ""), reason: null, isFromZooKeeper: true };
+      const thrown = tail.isWhole ? tail.end.firstException : undefined;
+      if (!thrown) return [];
+      const error = { errorLine: { file, line: thrown.line, at: null, ms: null, text: thrown.text }, reason: null };
       return [toFinding("note", sid === undefined ? [] : [sid], [error])];
     },
   );
@@ -127,19 +155,13 @@ function findStartupException({ logs, logTails, logsWithoutElections }: Facts): 
 const maxPerServer = 3;
 
 /** Most errors from before a server's last election are ignored, because the server joined despite them. */
-function findErrorsWhileServing({ logs, tallies }: Facts): FindingOf<"unknown-error">[] {
-  const seen = logs.flatMap(({ sid, stream, start, errors, state, looking, leaderFoundMs, exit }) => {
+function findErrorsWhileServing({ logs }: Facts): FindingOf<"unknown-error">[] {
+  const seen = logs.flatMap(({ sid, start, errors, state, looking, leaderFoundMs, exit }) => {
     if (state === undefined || looking || exit) return [];
-    const sinceElection = errors.filter((one) => (one.errorLine.ms ?? 0) >= leaderFoundMs);
-    const isKnown = (line: number) => sinceElection.some(({ errorLine }) => errorLine.line === line);
-    // Some errors affect a server until it restarts, even if they were logged before the last election.
-    const lasting = tallies.of("lasting-error").flatMap(({ first, last, cause, stream: of }): LastError[] => {
-      const isOver = (last.ms ?? 0) < (start?.ms ?? 0) || isKnown(first.line) || isKnown(last.line);
-      return of !== stream || isOver
-        ? []
-        : [{ errorLine: first, reason: cause === "" ? null : cause, isFromZooKeeper: true }];
+    const own = errors.filter(({ errorLine: { ms, text } }) => {
+      const isLasting = lastingErrors.some((prefix) => text.startsWith(prefix));
+      return ms >= leaderFoundMs || (isLasting && ms >= (start?.ms ?? 0));
     });
-    const own = [...lasting, ...sinceElection];
     const unknown = own.filter(
       (one) => isUnknown(one) && !harmlessWhileServing.some((known) => known.test(one.errorLine.text)),
     );
@@ -157,26 +179,16 @@ function messageKey({ errorLine, reason }: LastError): string {
   return `${errorLine.text} ${reason}`.replace(/\d[\da-fx]*/g, "0");
 }
 
-const errorLevel = /^.{0,200}?\b(?:ERROR|FATAL|SEVERE)\b[\]:]?\s*(?:\[[^\]]*(?:\[[^\]]*\])?[^\]]*\]\s*)?(?:- )?/;
-
-const exceptionLine = /^(?:Caused by: )?((?:[\w$]+\.)+[\w$]*(?:Exception|Error)\b.*)$/;
-
-export function errorsInLogsWithoutElections(logs: readonly LogTail[]): FindingOf<"unknown-error">[] {
-  return logs.flatMap(({ file, tail, sid }): FindingOf<"unknown-error">[] => {
-    const lines = tail.isWhole ? tail.text.split("\n") : [];
-    const errors = lines.flatMap((line, at) =>
-      errorLevel.test(line) && isZooKeeperLine(line) ? [errorAt(at, lines, file)] : [],
-    );
-    const first = errors.find(isUnknown);
-    return first ? [toFinding("warning", sid === undefined ? [] : [sid], [first])] : [];
+export function errorsInLogsWithoutElections({ logsWithoutElections, servers }: Facts): FindingOf<"unknown-error">[] {
+  // The errors in a rotated file of another log are that log's.
+  const logs = logsWithoutElections.filter(({ file }) => servers.logsIn(file).length === 0);
+  const firsts = logs.flatMap(({ file, tail, sid }) => {
+    const first = toErrors(file, tail.end.errors).find(isUnknown);
+    return first ? [{ sid, ...first }] : [];
   });
-}
-
-function errorAt(at: number, lines: readonly string[], file: string): LastError {
-  const next = lines.findIndex((line, below) => below > at && errorLevel.test(line));
-  const below = lines.slice(at + 1, next < 0 ? at + 100 : next).flatMap((line) => exceptionLine.exec(line)?.[1] ?? []);
-  const text = lines[at]?.replace(errorLevel, "").trim() ?? "";
-  return { errorLine: evidenceAt(file, at, text), reason: below.at(-1) ?? null, isFromZooKeeper: true };
+  return groupBy(firsts, messageKey).map((group) =>
+    toFinding("warning", sortUnique(group.flatMap(({ sid }) => sid ?? [])), group),
+  );
 }
 
 function isUnknown({ errorLine, reason, isFromZooKeeper }: LastError): boolean {
@@ -188,10 +200,15 @@ function isUnknown({ errorLine, reason, isFromZooKeeper }: LastError): boolean {
     closingExceptions.test(reason ?? "")
   )
     return false;
-  return !failurePatterns.some((one) => one !== persistentErrorPattern && one.parse(errorLine.text, "") !== undefined);
+  return !failurePatterns.some((one) => one.parse(errorLine.text, "") !== undefined);
 }
 
-function toFinding(severity: Severity, sids: readonly number[], errors: readonly [LastError, ...LastError[]]) {
+interface QuotedError {
+  readonly errorLine: Evidence;
+  readonly reason: string | null;
+}
+
+function toFinding(severity: Severity, sids: readonly number[], errors: readonly [QuotedError, ...QuotedError[]]) {
   const [{ errorLine, reason }] = errors;
   const seen = errors.map((one) => singleOccurrence(one.errorLine));
   const detail = { kind: "unknown-error", said: errorLine.text, reason: reason && exceptionMessageOf(reason) } as const;
