@@ -57,12 +57,46 @@ describe.each(["en", "zh-CN"])("a slide in %s", (language) => {
       expect(Number(attributes["y"])).toBeLessThan(height);
       expect(Number(attributes["font-size"])).toBeGreaterThan(8);
     }
+    expect(elements.filter(({ text }) => text.endsWith("…"))).toEqual([]);
     const { leader } = (await simulated(name)).result;
     const filled = elements.filter(
       ({ name: kind, attributes }) => kind === "rect" && attributes["rx"] === "3" && attributes["fill"] === "#0B4F8A",
     );
     if (leader !== null) expect(filled.length).toBeGreaterThan(0);
   });
+});
+
+describe.each(["en", "zh-CN"])("a slide with rows of zxids in %s", (language) => {
+  test.each([
+    ["--servers 5 --start 1,2,3,4,5 --fail 3", 6],
+    ["--servers 3 --leader 3 --write 2 --fail 3 --fail 1 --restart 3", 4],
+    ["--servers 5 --leader 5 --write 3 --fail 5 --wipe 5 --restart 5 --fail 4", 5],
+    ["--servers 5 --leader 3 --partition 1,2,3/4,5 --write 2 --heal", 3],
+  ])("keeps its size and all steps of %s", async (flags, steps) => {
+    const elements = await renderSlide([...flags.split(" "), "--lang", language]);
+    const texts = elements.filter(({ name }) => name === "text").map(({ text }) => text);
+    expect(elements[0]?.attributes["height"]).toBe("720");
+    expect(texts.filter((text) => /^\d\. /.test(text))).toHaveLength(steps);
+    expect(texts).toContain("zxid");
+    expect(texts.filter((text) => text.endsWith("…"))).toEqual([]);
+  });
+});
+
+test("a long legend is not cut off", async () => {
+  const zxids = Array.from({ length: 7 }, (_, at) => `0x${at + 11}00000${at + 1}ab`);
+  const elements = await renderSlide(["--zxid", zxids.join(), "--start", "1+2+3+4,5+6+7", "--fail", "4"]);
+  const drawn = elements.flatMap(({ name, text }) => (name === "text" ? text : [])).join(" ");
+  for (const zxid of zxids) expect(drawn).toContain(zxid);
+  expect(drawn).not.toContain("…");
+});
+
+test("a row of zxids does not interrupt a cut link", async () => {
+  const countCrosses = async (writes: object[]) => {
+    const steps = [{ cut: [{ between: [1, 2] }] }, ...writes, { pause: [4] }];
+    const elements = await renderSlide(["t.json"], { "t.json": JSON.stringify({ servers: 5, leader: 3, steps }) });
+    return elements.filter(({ attributes }) => attributes["stroke-dasharray"] === "5 4").length;
+  };
+  expect(await countCrosses([{ write: 1 }])).toBe(await countCrosses([]));
 });
 
 test("many servers with identical cells share a lane", async () => {

@@ -3,7 +3,7 @@ import { sidsOf } from "../../trace/lists.ts";
 import { parseStep } from "../../trace/parse-step.ts";
 import type { TraceView } from "../../trace/trace-view.ts";
 import { NetworkSplit } from "../../trace/trackers/network-split.ts";
-import type { CutLink, ElectionTable, ElectionTableCell, NetworkState } from "./table.ts";
+import { type CutLink, type ElectionTable, type ElectionTableCell, type NetworkState, showsData } from "./table.ts";
 
 /** The partitions and cut links at the time of a row, or undefined if there are none. */
 export type NetworkLookup = (cells: readonly ElectionTableCell[]) => NetworkState | undefined;
@@ -30,8 +30,9 @@ export function trackNetwork<E extends AnyEvent>(view: TraceView<E>, hasZooKeepe
 }
 
 export function addNetwork(electionTable: ElectionTable, networkAt: NetworkLookup): ElectionTable {
+  let network: NetworkState | undefined;
   const rows = electionTable.rows.map((row) => {
-    const network = networkAt(row.cells);
+    if (!showsData(row)) network = networkAt(row.cells);
     return network ? { ...row, network } : row;
   });
   return { ...electionTable, rows };

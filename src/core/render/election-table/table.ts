@@ -110,6 +110,11 @@ export function showsStates({ cells, line }: ElectionTableRow): boolean {
   return cells.length > 0 && line !== undefined;
 }
 
+/** True for a row such as `zxid`, which adds values to the row above. */
+export function showsData(row: ElectionTableRow): boolean {
+  return row.cells.length > 0 && !showsStates(row);
+}
+
 export function labelWithCount({ label, count }: ElectionTableRow): string {
   return count === undefined ? label : `${label} (${count})`;
 }

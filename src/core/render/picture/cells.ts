@@ -26,7 +26,7 @@ interface LabelSpace {
 }
 
 /** Tried in this order until a label fits. If none does, the label is truncated. */
-const labelScales = [1, 0.9, 0.8, 0.72];
+const labelScales = [1, 0.9, 0.8, 0.72, 0.62];
 
 export function drawRowLabel(
   { label, isIndented }: ElectionTableRow,
@@ -80,6 +80,14 @@ export function drawCell(cell: ElectionTableCell, column: number, { place, layou
   const middle = { x: lane(column), y: (place.top + place.bottom) / 2 };
   const words = drawCentredText(fit, { ...middle, colour, weight: isStrong ? 800 : 500 });
   return shape === "off" ? [words] : [svgElement("rect", box), words];
+}
+
+/** The values of a row such as `zxid`. */
+export function drawValues({ cells }: ElectionTableRow, { top, bottom }: RowPosition, layout: Layout): string[] {
+  const room = { width: layout.cellWidth, height: bottom - top, maxFontSize: (bottom - top) * 0.72, isBold: false };
+  return cells.map(({ text }, column) =>
+    drawCentredText(fitText(text, room), { x: layout.lane(column), y: (top + bottom) / 2 + 2, weight: 500 }),
+  );
 }
 
 function textColourOf(shape: CellShape, isLastRow: boolean): Colour {

@@ -1,4 +1,4 @@
-import type { ElectionTable } from "../election-table/table.ts";
+import { type ElectionTable, showsData } from "../election-table/table.ts";
 import { findNewCuts, heightOfCuts } from "./faults.ts";
 
 /** All sizes are in px. */
@@ -11,10 +11,12 @@ export const countWidth = 120;
 const gaps = { plain: 10, taken: 54, elected: 78 };
 const maxRowHeight = 56;
 const minRowHeight = 34;
+/** A row of data is plain text, directly below the row that it belongs to. */
+const dataRowHeight = 24;
 /** Spare height enlarges the gaps by at most this factor. */
 const maxGapScale = 1.62;
-/** For a slide with many rows: `row` is the row height, and `gap` scales the gaps. */
-const tight = { row: 28, gap: 0.6 };
+/** For a slide with many rows: the heights of rows, and the factor of the gaps. */
+const tight = { maxRow: 28, minRow: 24, dataRow: 20, gap: 0.6 };
 
 export interface Layout {
   /** The x of a column's centre. */
@@ -43,21 +45,30 @@ export function computeLayout({ columns, votesHeading, rows }: ElectionTable, to
   const lanes = width - 2 * margin - labelWidth - (votesHeading === undefined ? 0 : countWidth);
   const columnWidth = lanes / Math.max(columns.length, 1);
   const baseGaps = rows.map((row, at) => {
-    if (at === 0) return 0;
+    if (at === 0 || showsData(row)) return 0;
     if (row.elected) return gaps.elected;
     return row.taken ? gaps.taken : gaps.plain + heightOfCuts(findNewCuts(row, rows[at - 1]));
   });
   const sum = baseGaps.reduce((all, gap) => all + gap, 0);
+  const boxed = rows.filter((row) => !showsData(row)).length;
+  const dataRows = rows.length - boxed;
   const room = minHeight - bottom - top;
-  const isTight = sum + minRowHeight * rows.length > room && sum * tight.gap + tight.row * rows.length <= room;
-  const rowHeight = isTight ? tight.row : Math.max(minRowHeight, Math.min(maxRowHeight, (room - sum) / rows.length));
-  const spareHeight = room - sum - rowHeight * rows.length;
+  const roomyRow = (room - sum - dataRowHeight * dataRows) / boxed;
+  const tightRow = (room - sum * tight.gap - tight.dataRow * dataRows) / boxed;
+  const isTight = roomyRow < minRowHeight && tightRow >= tight.minRow;
+  const rowHeight = isTight
+    ? Math.min(tight.maxRow, tightRow)
+    : Math.max(minRowHeight, Math.min(maxRowHeight, roomyRow));
+  const dataHeight = isTight ? tight.dataRow : dataRowHeight;
+  const spareHeight = room - sum - rowHeight * boxed - dataHeight * dataRows;
   const gapScale = sum === 0 ? 1 : Math.min(maxGapScale, Math.max(isTight ? tight.gap : 1, 1 + spareHeight / sum));
   const places: RowPosition[] = [];
   let y = top;
-  for (const gap of baseGaps.map((one) => one * gapScale)) {
-    places.push({ top: y + gap, bottom: y + gap + rowHeight, gap });
-    y += gap + rowHeight;
+  for (const [at, row] of rows.entries()) {
+    const gap = (baseGaps[at] ?? 0) * gapScale;
+    const height = showsData(row) ? dataHeight : rowHeight;
+    places.push({ top: y + gap, bottom: y + gap + height, gap });
+    y += gap + height;
   }
   return {
     lane: (column) => margin + labelWidth + columnWidth * (column + 0.5),

@@ -4,9 +4,9 @@ import { electionTableMessagesOf } from "../../messages/translations.ts";
 import type { Block } from "../document.ts";
 import { dropShortOnlyRows, mergeEqualColumns } from "../election-table/columns.ts";
 import type { CutLink, ElectionTable, ElectionTableRow } from "../election-table/table.ts";
-import { labelWithCount, showsStates } from "../election-table/table.ts";
+import { labelWithCount, showsData, showsStates } from "../election-table/table.ts";
 import { drawElectionArrows, drawVoteArrows } from "./arrows.ts";
-import { drawCell, drawLifelines, drawRowLabel, shapeOf } from "./cells.ts";
+import { drawCell, drawLifelines, drawRowLabel, drawValues, shapeOf } from "./cells.ts";
 import { darkStyle, paintAttributes } from "./colours.ts";
 import { drawCuts, drawPartition, findNewCuts, heightOfCuts } from "./faults.ts";
 import { computeLayout, countWidth, type Layout, labelWidth, margin, maxSideLabelHeight, width } from "./layout.ts";
@@ -41,14 +41,15 @@ export function slideToSvg(slide: Slide, command: string | undefined, language: 
     slide.electionTable.columns.length > maxColumnsWithCounts
       ? withoutCounts(slide.electionTable)
       : slide.electionTable;
-  const rule = wrapToEmWidth(slide.rule, (width - 2 * margin) / 18, 2);
+  const rule = wrapParagraph(slide.rule, 18, false);
   const title = titleLines(slide.title);
   const size = Math.min(34, ...title.map((line) => (width - 2 * margin) / emWidth(line, true)));
   const below = (title.length - 1) * 32;
-  const top = 150 + below + (rule.length - 1) * 22;
-  const why = wrapToEmWidth(slide.why, (width - 2 * margin) / 20, 3, true);
+  const top = 150 + below + (rule.lines.length - 1) * rule.lineHeight;
+  const why = wrapParagraph(slide.why, 20, true);
   const cuts = findLastingCuts(electionTable);
-  const layout = computeLayout(electionTable, top, 84 + Math.max(0, why.length - 1) * 26 + heightOfCuts(cuts));
+  const whyHeight = Math.max(0, why.lines.length - 1) * why.lineHeight;
+  const layout = computeLayout(electionTable, top, 84 + whyHeight + heightOfCuts(cuts));
   const { height } = layout;
   const end = (layout.rows.at(-1)?.bottom ?? top) + 6;
   const content = [
@@ -57,13 +58,15 @@ export function slideToSvg(slide: Slide, command: string | undefined, language: 
     svgElement("style", {}, darkStyle()),
     svgElement("rect", { width, height, ...paintAttributes("background") }),
     ...title.map((line, at) => drawText(line, { x: margin, y: 56 + at * 32, size, weight: 800 })),
-    ...rule.map((line, at) => drawText(line, { x: margin, y: 86 + below + at * 22, size: 18, colour: "quiet" })),
+    ...rule.lines.map((line, at) =>
+      drawText(line, { x: margin, y: 86 + below + at * rule.lineHeight, size: rule.size, colour: "quiet" }),
+    ),
     ...drawColumnHeadings(electionTable, layout, top),
     ...(electionTable.votesHeading === undefined ? [] : [drawCount(electionTable.votesHeading, top - 24, false)]),
     ...electionTable.rows.flatMap((row, at) => drawRow(electionTable, row, at, layout)),
     ...drawCuts(cuts, { top: end, bottom: end + heightOfCuts(cuts) }, layout),
-    ...why.map((line, at) =>
-      drawText(line, { x: margin, y: height - 40 - (why.length - 1 - at) * 26, size: 20, weight: 600 }),
+    ...why.lines.map((line, at) =>
+      drawText(line, { x: margin, y: height - 40 - whyHeight + at * why.lineHeight, size: why.size, weight: 600 }),
     ),
     ...drawFooter(describeFills(electionTable, language), command ?? "", height - 14),
   ];
@@ -78,6 +81,15 @@ export function slideToSvg(slide: Slide, command: string | undefined, language: 
       "system-ui, 'Segoe UI', 'DejaVu Sans', 'PingFang SC', 'Microsoft YaHei', 'Noto Sans CJK SC', sans-serif",
   };
   return `${svgElement("svg", attributes, ...content)}\n`;
+}
+
+const smallFontSize = 15;
+
+/** Text is never cut off. If it needs more than two lines, it gets a smaller font, which leaves the table its room. */
+function wrapParagraph(text: string, fullSize: number, isBold: boolean) {
+  const wrap = (size: number) => wrapToEmWidth(text, (width - 2 * margin) / size, Number.POSITIVE_INFINITY, isBold);
+  const size = wrap(fullSize).length <= 2 ? fullSize : smallFontSize;
+  return { lines: wrap(size), size, lineHeight: Math.round(size * (isBold ? 1.3 : 1.22)) };
 }
 
 /** The links that are still cut at the end. Returns none if the last row already draws them all. */
@@ -143,7 +155,7 @@ function drawRow(electionTable: ElectionTable, row: ElectionTableRow, at: number
   const place = layout.rows[at];
   if (!place) return [];
   const last = electionTable.rows.findLastIndex(showsStates);
-  const above = electionTable.rows[at - 1];
+  const above = electionTable.rows.slice(0, at).findLast((one) => !showsData(one));
   const middle = (place.top + place.bottom) / 2;
   const gap = { top: place.top - place.gap, bottom: place.top };
   return [
@@ -157,7 +169,9 @@ function drawRow(electionTable: ElectionTable, row: ElectionTableRow, at: number
     }),
     ...(row.taken ? drawVoteArrows(row.taken, place, layout) : []),
     ...(row.elected ? drawElectionArrows(row.elected, place, layout, margin) : []),
-    ...row.cells.flatMap((cell, column) => drawCell(cell, column, { place, layout, isLastRow: at === last })),
+    ...(showsData(row)
+      ? drawValues(row, place, layout)
+      : row.cells.flatMap((cell, column) => drawCell(cell, column, { place, layout, isLastRow: at === last }))),
     ...(row.count === undefined ? [] : [drawCount(row.count, middle, row.hasQuorum === true)]),
   ];
 }

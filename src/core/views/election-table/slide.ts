@@ -6,9 +6,9 @@ import type { ZooKeeperView } from "../../trace/trace-view.ts";
 import { fitRows } from "./collapse-rows.ts";
 import { addDataRows, findFirstZxids } from "./data-rows.ts";
 import { describeSlideResult } from "./footer.ts";
-import { describeSpecialCells, renderHeading, renderLegend } from "./header.ts";
+import { describeSpecialCells, describeWait, renderHeading, renderLegend } from "./header.ts";
 import { buildElectionTable, createHeaderJoiner } from "./render-rows.ts";
-import type { StepRows } from "./row.ts";
+import type { Row, StepRows } from "./row.ts";
 import { type ElectionTableOptions, findSteps, isShortened, selectPart, selectStep } from "./select-steps.ts";
 import { chooseTableNotation } from "./table-notation.ts";
 
@@ -17,8 +17,7 @@ export function renderSlide(trace: ZooKeeperView, options: ElectionTableOptions)
   const part = selectPart(trace, options);
   const { whole, view } = part;
   const steps = selectStep(options.step, addDataRows(findSteps(view, options), view));
-  const maxRows = isShortened(options) ? findMaxRows(steps) : Number.POSITIVE_INFINITY;
-  const { rows } = fitRows(steps, maxRows, view);
+  const rows = isShortened(options) ? fitSlide(steps, view) : fitRows(steps, Number.POSITIVE_INFINITY, view).rows;
 
   // The slides of one run share its notation. Real logs have only one slide.
   const wording = {
@@ -27,15 +26,34 @@ export function renderSlide(trace: ZooKeeperView, options: ElectionTableOptions)
   };
   const labels = { isSlide: true, showsElections: options.full === true };
   const table = buildElectionTable(rows, { ...wording, ...labels, signs, firstZxids: findFirstZxids(view) });
-  const legend = messages.sentences([renderLegend(view, rows, wording), describeSpecialCells(view, rows, messages)]);
+  const legend = messages.sentences(
+    [
+      renderLegend(view, rows, wording),
+      describeWait(view, rows, options),
+      describeSpecialCells(view, rows, messages),
+    ].filter((text) => text !== ""),
+  );
   return [
-    ...renderHeading(part, steps, [legend.trim(), ...describeSlideResult(view, steps, wording)], options),
+    ...renderHeading(part, steps, [legend, ...describeSlideResult(view, steps, wording)], options),
     {
       kind: "election-table",
       electionTable: addNetwork(table, trackNetwork(whole)),
       join: createHeaderJoiner(messages),
     },
   ];
+}
+
+const maxFreeDataRows = 3;
+
+/** The rows `epoch` and `zxid` are drawn low, so a few of them take no step's place. */
+function fitSlide(steps: readonly StepRows[], view: ZooKeeperView): Row[] {
+  const maxRows = findMaxRows(steps);
+  for (let free = maxFreeDataRows; free > 0; free--) {
+    const { rows } = fitRows(steps, maxRows + free, view);
+    const dataRows = rows.flatMap(({ data = [] }) => data);
+    if (rows.length <= maxRows && rows.length + dataRows.length <= maxRows + maxFreeDataRows) return rows;
+  }
+  return fitRows(steps, maxRows, view).rows;
 }
 
 /** The arrows of an election take the height of a row. With only one, a table that is one row too long stays whole. */

@@ -8,6 +8,8 @@ export async function run(session) {
   const page = await session.newPage({ viewport: { width: 1400, height: 900 } });
   const slides = [
     ["--servers", "9", "--zxid", longZxids, "--leader", "9", "--fail", "9"],
+    "--servers 5 --leader 5 --write 3 --fail 5 --wipe 5 --restart 5 --fail 4".split(" "),
+    "--servers 3 --leader 3 --write 2 --fail 3 --fail 1 --restart 3".split(" "),
     ...scenarios.map(({ name }) => [name]),
   ];
   for (const [at, args] of slides.entries()) {
