@@ -40,12 +40,21 @@ export interface Scene {
   readonly known?: readonly (readonly KnownVote[])[];
   /** The place in ZooKeeper's source that does what this scene shows. */
   readonly source?: string;
-  /** Each server's last zxid as text, or "" to hide it. Set only for simulations of ZooKeeper's own election. */
-  readonly writes?: readonly string[];
+  /** One per column. Set only for simulations of ZooKeeper's own election. */
+  readonly labels?: readonly ServerLabel[];
   /** Set in all scenes of a run or in none. */
   readonly strips?: Strips;
   readonly presence?: readonly Presence[];
   readonly moment?: Moment;
+}
+
+/** What stands below a server. */
+export interface ServerLabel {
+  /** Set for all servers of a run, if its table needs epochs or colons. */
+  readonly epoch?: number;
+  readonly zxid: string;
+  /** The zxid is one such as 1:0, which is not a write. */
+  readonly isEpochStart?: true;
 }
 
 /** The end of each server's log. A write is in the same slot on every server. */
@@ -53,6 +62,8 @@ export interface Strips {
   readonly slots: readonly StripSlot[];
   /** One per column. `earlier` counts the server's writes before the first slot. */
   readonly rows: readonly { readonly earlier: number; readonly cells: readonly StripCell[] }[];
+  /** The table writes a zxid of epoch 0 as `0:3`. */
+  readonly hasColons: boolean;
   /** The last trace line that the strips show. */
   readonly line: number;
 }

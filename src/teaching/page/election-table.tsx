@@ -5,9 +5,10 @@ import {
   type ElectionTableCell,
   type ElectionTableRow,
   labelWithCount,
+  showsData,
 } from "../../core/render/election-table/table.ts";
 import { drawElectionArrows, drawVoteArrows } from "../../core/render/picture/arrows.ts";
-import { drawCell, drawLifelines, drawRowLabel } from "../../core/render/picture/cells.ts";
+import { drawCell, drawLifelines, drawRowLabel, drawValues } from "../../core/render/picture/cells.ts";
 import { drawCuts, drawPartition, findNewCuts, heightOfCuts } from "../../core/render/picture/faults.ts";
 import type { Layout, RowPosition } from "../../core/render/picture/layout.ts";
 import {
@@ -112,11 +113,12 @@ export interface ElectionTableDrawing {
 
 /** All sizes in this file are in px. */
 const rowHeight = 33;
+const dataRowHeight = 21;
 /** A cell's outline reaches this far below its row. */
 const borderWidth = 2;
 const bottomMargin = 8;
 /** The space above a row, by the arrows that lead to it. */
-const gaps = { plain: 10, taken: 46, elected: 54 };
+const gaps = { data: 3, plain: 10, taken: 46, elected: 54 };
 const heading = { height: 28, textHeight: 26, centreY: 15, padding: 4, maxFontSize: 17 };
 const cellBox = { maxWidth: 134, margin: 12, narrowMargin: 4, padding: 8 };
 /** A step's label often takes two lines. In a larger font, it would run into the label of the next step. */
@@ -209,17 +211,17 @@ function placeRows(rows: readonly ElectionTableRow[], { left }: Columns, panelWi
   const placed: PlacedRow[] = [];
   for (const row of rows) {
     const previous = placed.at(-1);
-    const above = previous?.row;
+    const above = placed.findLast((one) => !showsData(one.row))?.row;
     const cuts = findNewCuts(row, above);
     const hasCells = row.cells.length > 0;
     const hasSideLabel = left > 0 && hasCells;
     const topLabelLines = hasSideLabel ? [] : wrapTopLabel(row, panelWidth);
 
     const top = previous?.cells.bottom ?? 0;
-    const gap = (above ? gapAbove(row) : gaps.plain) + heightOfCuts(cuts);
+    const gap = (previous ? gapAbove(row) : gaps.plain) + heightOfCuts(cuts);
     const labelTop = top + gap;
     const cellsTop = labelTop + (hasSideLabel ? 0 : topLabelLines.length * topLabel.lineHeight + topLabel.margin);
-    const cells = { top: cellsTop, bottom: cellsTop + (hasCells ? rowHeight : 0), gap };
+    const cells = { top: cellsTop, bottom: cellsTop + heightOf(row), gap };
     placed.push({ row, above, cuts, hasSideLabel, topLabelLines, top, labelTop, cells });
   }
   return placed;
@@ -235,9 +237,15 @@ function padToWholeRows(height: number, tops: readonly number[], visibleHeight: 
   return top ? top + borderWidth + visibleHeight : height;
 }
 
-function gapAbove({ elected, taken }: ElectionTableRow): number {
-  if (elected) return gaps.elected;
-  return taken ? gaps.taken : gaps.plain;
+function heightOf(row: ElectionTableRow): number {
+  if (row.cells.length === 0) return 0;
+  return showsData(row) ? dataRowHeight : rowHeight;
+}
+
+function gapAbove(row: ElectionTableRow): number {
+  if (showsData(row)) return gaps.data;
+  if (row.elected) return gaps.elected;
+  return row.taken ? gaps.taken : gaps.plain;
 }
 
 function drawHeading(name: string, column: number, { lane, columnWidth }: Columns): string {
@@ -257,19 +265,23 @@ function drawRow(placed: PlacedRow, { lane, cellWidth }: Columns): string {
     ...drawPartition(row, { top: partitionTop, bottom: cells.bottom + partitionOverhang }, layout),
     ...(above ? [...drawLifelines(above, row, arrowEnd, layout), ...drawArrows(row, arrowEnd, layout)] : []),
     ...drawCuts(cuts, { top, bottom: labelTop }, layout),
-    ...row.cells.flatMap((cell, column) => {
-      const text = chooseCellText(cell, cellWidth - cellBox.padding);
-      return drawCell({ ...cell, text }, column, { place: cells, layout, isLastRow: false });
-    }),
+    ...(showsData(row) ? drawValues(row, cells, layout) : drawCells(row, cells, layout)),
     ...(hasSideLabel ? drawSideLabel(placed) : drawTopLabel(placed)),
   ];
   return svgElement("g", {}, ...parts);
 }
 
+function drawCells({ cells }: ElectionTableRow, place: RowPosition, layout: Layout): string[] {
+  return cells.flatMap((cell, column) => {
+    const text = chooseCellText(cell, layout.cellWidth - cellBox.padding);
+    return drawCell({ ...cell, text }, column, { place, layout, isLastRow: false });
+  });
+}
+
 function drawSideLabel({ row, cells }: PlacedRow): string[] {
   const { width, margin, height, indentedSize, stepSize } = sideLabel;
   const size = row.isIndented ? indentedSize : stepSize;
-  return drawRowLabel(row, cells.top + rowHeight / 2, { left: 0, maxWidth: width - margin, height, size });
+  return drawRowLabel(row, (cells.top + cells.bottom) / 2, { left: 0, maxWidth: width - margin, height, size });
 }
 
 function drawTopLabel({ row, topLabelLines, labelTop }: PlacedRow): string[] {

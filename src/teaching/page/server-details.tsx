@@ -1,6 +1,7 @@
 import { useState } from "preact/hooks";
 import type { Animation, Scene } from "../../core/render/animation.ts";
 import type { PageMessages } from "../html-export/messages.en.ts";
+import { linesOf } from "./cluster/server-node.tsx";
 
 interface Props {
   readonly animation: Animation;
@@ -17,6 +18,7 @@ const maxWideColumns = 6;
 export function ServerDetails({ animation, scene, selected, messages, onZxid }: Props) {
   const name = selected === undefined ? undefined : animation.columns[selected];
   const sid = selected === undefined ? undefined : animation.sids[selected];
+  const label = selected === undefined ? undefined : scene.labels?.[selected];
   const isInFocus = selected === undefined || scene.focus === undefined || scene.focus.columns.includes(selected);
   const compared = isInFocus ? scene.compared : undefined;
   const known = selected === undefined ? [] : (scene.known?.[selected] ?? []);
@@ -27,6 +29,7 @@ export function ServerDetails({ animation, scene, selected, messages, onZxid }: 
           <h2>
             {name} <span>{scene.cells[selected ?? 0]?.text}</span>
           </h2>
+          {label && <span class="quiet">{linesOf(label).join(", ")}</span>}
           {onZxid && sid != null && <ZxidField key={name} messages={messages} onZxid={(zxid) => onZxid(sid, zxid)} />}
         </div>
       )}
@@ -63,7 +66,6 @@ export function ServerDetails({ animation, scene, selected, messages, onZxid }: 
         <p class="quiet">
           {/* Use no-break spaces, so that a vote such as "(4, 8)" stays on one line. */}
           {animation.rule.replace(/\([^()]{1,20}\)/g, (vote) => vote.replaceAll(" ", "\u00a0"))}{" "}
-          {scene.writes && messages.zxidMeaning}{" "}
           {scene.follows && (
             <span class={animation.columns.length > maxWideColumns || scene.strips ? "" : "phone-only"}>
               {messages.arrowMeaning}

@@ -142,7 +142,9 @@ export function Stage({ animation, index, messages, isPlaying, server, notice, .
             canPick={(other) => canPick(picking, other, scene)}
             onPick={pick}
           />
-          {shown.strips && <StripsView animation={animation} strips={shown.strips} messages={messages} />}
+          {shown.strips && (
+            <StripsView animation={animation} strips={shown.strips} labels={shown.labels} messages={messages} />
+          )}
           {on.onChange && (
             <ActionBar
               animation={animation}

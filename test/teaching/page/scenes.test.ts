@@ -73,8 +73,8 @@ test("a server that starts late gets replies that name the leader", () => {
   expect(flightsOf(joined)).toEqual(["1>4 reply", "2>4 reply", "3>4 reply"]);
 });
 
-test("each scene shows the servers' last writes at the time of that scene", () => {
-  const writes = scenesOf("partition").map((scene) => scene.writes?.join(""));
+test("each scene shows the servers' zxids at the time of that scene", () => {
+  const writes = scenesOf("partition").map((scene) => scene.labels?.map(({ zxid }) => zxid).join(""));
   expect([...writes.slice(0, 3), writes.at(-1)]).toEqual(["88888", "98888", "99888", "88888"]);
 });
 
@@ -140,12 +140,6 @@ test.each([
 test("a link that the scenario cuts for the whole run cannot be healed", () => {
   const [first] = scenesOf({ servers: 3, network: { cut: [{ between: [1, 2] }] } });
   expect(first?.network).toEqual({ sides: [], cuts: [{ from: 0, to: 1, isOneWay: false }], canHeal: false });
-});
-
-test("a server that votes with the start of an epoch does not show a different last write next to it", () => {
-  const voting = scenesOf("five-server-cold-start", "fail-3@5").findLast(({ caption }) => caption.startsWith("First"));
-  expect(voting?.cells.map(({ text }) => text)).toEqual(["(1, 0)", "(2, 0)", "down", "(4, 1:0)", "(5, 1:0)"]);
-  expect(voting?.writes).toEqual(["0", "0", "0", "", ""]);
 });
 
 test("a closing note does not call a server the leader after it has failed", () => {

@@ -43,7 +43,7 @@ test("the old leader's writes arrive, are left out by the new leader, and are de
     ],
   ]);
   const deletion = scenes.findIndex(({ caption }) => caption.includes("deletes"));
-  expect(scenes.slice(deletion - 1, deletion + 1).map(({ writes }) => writes?.[2])).toEqual(["10", "8"]);
+  expect(scenes.slice(deletion - 1, deletion + 1).map(({ labels }) => labels?.[2]?.zxid)).toEqual(["10", "8"]);
   expect(scenes[deletion]?.flights).toMatchObject([{ from: 4, to: 2, text: "TRUNC" }]);
 });
 

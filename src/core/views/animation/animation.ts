@@ -6,21 +6,31 @@ import { addNetwork, trackNetwork } from "../../render/election-table/network-fa
 import { sidsOfColumns } from "../../render/election-table/table.ts";
 import { buildFailedExpectationBlocks } from "../../render/headings.ts";
 import type { Symbols } from "../../render/style.ts";
+import { ownVoteAt } from "../../rounds/own-votes.ts";
 import { withoutDetours } from "../../timeline/detours.ts";
 import { trackLastWrites } from "../../timeline/history.ts";
 import { sortUnique } from "../../trace/lists.ts";
 import type { ZooKeeperView } from "../../trace/trace-view.ts";
 import { counterOf } from "../../zxid.ts";
+import { addDataRows, findFirstZxids } from "../election-table/data-rows.ts";
 import { describeNotes, type Note } from "../election-table/footer.ts";
-import { describeOutcome, describeRule, describeSubject, renderLegend } from "../election-table/header.ts";
+import {
+  describeColons,
+  describeHex,
+  describeOutcome,
+  describeRule,
+  describeSubject,
+  renderLegend,
+} from "../election-table/header.ts";
 import { buildElectionTable, type RowContext } from "../election-table/render-rows.ts";
-import { type Row, type StepRows, votesIn } from "../election-table/row.ts";
+import { type Row, type StepRows, zxidsIn } from "../election-table/row.ts";
 import { findSteps } from "../election-table/select-steps.ts";
-import { chooseSentenceNotation } from "../election-table/table-notation.ts";
+import { chooseTableNotation } from "../election-table/table-notation.ts";
 import { formatElectionTableZxid, toElectionTableVoteText } from "../notation.ts";
 import { buildElectionScenes } from "./election-scenes.ts";
 import type { AnimationMessages, CaptionStatement } from "./messages.en.ts";
-import { buildLabelScene, holdPicture, type PlannedScene, type SceneContext, trackOwnVotes } from "./scene.ts";
+import { buildLabelScene, holdPicture, type PlannedScene, type SceneContext } from "./scene.ts";
+import { trackLabels } from "./server-labels.ts";
 import type { CaptionContext } from "./write-captions.ts";
 import { WriteNarrator } from "./write-scenes.ts";
 
@@ -44,8 +54,6 @@ export function planScenes(
     view,
     wording,
     animationMessages,
-    lastWrites: trackLastWrites(view),
-    ownVotes: trackOwnVotes(view),
     networkAt: trackNetwork(view),
   };
   const rows = steps.flatMap((stepRows) => stepRows.rows);
@@ -73,12 +81,14 @@ export function buildElectionAnimation(
   const view = withoutDetours(trace);
   const steps = findSteps(view);
   const rows = steps.flatMap((stepRows) => stepRows.rows);
-  const notation = chooseSentenceNotation(view);
-  const context = { messages, signs, notation };
-  const table = addNetwork(dropShortOnlyRows(buildElectionTable(rows, context)), trackNetwork(view));
+  const tableRows = addDataRows(steps, view).flatMap((stepRows) => stepRows.rows);
+  const notation = chooseTableNotation(view);
+  const context = { messages, signs, notation, firstZxids: findFirstZxids(view) };
+  const table = addNetwork(dropShortOnlyRows(buildElectionTable(tableRows, context)), trackNetwork(view));
   const failures = buildFailedExpectationBlocks(view.trace, messages.expected).filter((block) => "text" in block);
   const notes: Note[] = [...describeNotes(view, steps, context), ...failures];
-  const scenes = renderScenes(planScenes(view, steps, context, animationMessages), notes, {
+  const plan = planScenes(view, steps, context, animationMessages);
+  const scenes = renderScenes(plan, findRowEnds(rows, tableRows), notes, {
     view,
     messages,
     animationMessages,
@@ -88,7 +98,7 @@ export function buildElectionAnimation(
   return {
     subject,
     title: messages.headline(subject, describeOutcome(view, steps, messages)).text,
-    rule: renderAnimationLegend(view, rows, context, animationMessages),
+    rule: renderAnimationLegend(view, tableRows, context, animationMessages),
     columns: table.columns,
     sids: sidsOfColumns(table),
     rows: table.rows,
@@ -96,17 +106,52 @@ export function buildElectionAnimation(
   };
 }
 
+/** How many rows of the table stand up to a planned row, without and with the rows `epoch` and `zxid` below it. */
+interface RowEnd {
+  readonly own: number;
+  readonly withData: number;
+}
+
+/** Scenes are planned on `rows`. The table also has rows of data, and splits a row if they must precede its votes. */
+function findRowEnds(rows: readonly Row[], tableRows: readonly Row[]): RowEnd[] {
+  const ends: RowEnd[] = [];
+  let count = 0;
+  for (const { cellStates, data = [] } of tableRows) {
+    const own = count + 1;
+    count = own + data.length;
+    if (cellStates === rows[ends.length]?.cellStates) ends.push({ own, withData: count });
+  }
+  return ends;
+}
+
 /** A note that no scene draws is shown with the last picture of its step. */
-function renderScenes(plan: readonly PlannedScene[], notes: readonly Note[], context: CaptionContext): Scene[] {
+function renderScenes(
+  plan: readonly PlannedScene[],
+  rowEnds: readonly RowEnd[],
+  notes: readonly Note[],
+  context: CaptionContext,
+): Scene[] {
   const narrator = WriteNarrator.create(context, notes);
+  const labelsAt = trackLabels(context.view, context.notation);
+  let rowCount = 0;
   return plan.flatMap((planned, at) => {
     const { label: _label, statement: _statement, t: _t, index, ...rest } = planned;
     const step = planned.moment?.steps;
     const next = plan[at + 1];
     const endsStep = !next || next.moment?.steps !== step;
-    const scene: Scene = { caption: renderCaption(planned, context), ...rest, ...(!next && { isOver: true }) };
+    const until = findNextActivity(context.view, index, endsStep);
+    const labels = labelsAt(until);
+    const caption = renderCaption(planned, context);
+    const scene: Scene = { caption, ...rest, ...(labels && { labels }), ...(!next && { isOver: true }) };
     const beginsStep = plan[at - 1]?.moment?.steps !== step;
-    const scenes = narrator?.narrate(scene, findNextActivity(context.view, index, endsStep), beginsStep) ?? [scene];
+    const told = narrator?.narrate(scene, until, beginsStep) ?? [scene];
+
+    // A row of data appears when the changes that lead to it have been told.
+    const { own = 0, withData = 0 } = rowEnds[planned.rowCount - 1] ?? {};
+    const scenes = told.map((one) => {
+      rowCount = Math.max(rowCount, one === told.at(-1) ? withData : own);
+      return { ...one, rowCount };
+    });
     if (!endsStep) return scenes;
     const due = (narrator?.notes ?? notes).filter((note) => (note.step ? note.step === step : !next));
     const end = scenes.at(-1) ?? scene;
@@ -132,12 +177,15 @@ function renderAnimationLegend(
   animationMessages: AnimationMessages,
 ): string {
   const { messages, notation } = context;
-  const hasEpochStart = rows.flatMap(votesIn).some(({ zxid }) => zxid > 0n && counterOf(zxid) === 0);
+  const { cluster, source } = view.trace.header;
+  const ends = source === "log" ? [] : view.steps.map(({ to }) => to);
+  const inLabels = ends.flatMap((end) => cluster.servers.map(({ sid }) => ownVoteAt(view, sid, end).zxid));
   return messages.sentences([
     renderLegend(view, [], context),
-    animationMessages.voteNotation(notation.withEpoch),
+    animationMessages.voteNotation(notation.withEpoch, !notation.split),
     describeRule(view, context),
-    ...(notation.split ? [animationMessages.zxidNotation(hasEpochStart)] : []),
+    ...(notation.split ? describeColons(view, [...rows.flatMap(zxidsIn), ...inLabels], context) : []),
+    ...(source === "log" ? [] : describeHex(view, context)),
   ]);
 }
 
@@ -149,7 +197,7 @@ function buildInitialScene(row: Row, rowIndex: number, context: SceneContext): P
   const [leader, rival] = [...row.cellStates].flatMap(([sid, { kind }]) => (kind === "leads" ? [sid] : []));
   if (leader === undefined || rival !== undefined) return { ...scene, moment };
   const { label: _, ...rest } = scene;
-  const compared = compareWithLeader(leader, context.lastWrites.at(0));
+  const compared = compareWithLeader(leader, trackLastWrites(context.view).at(0));
   return { ...rest, moment, statement: { kind: "initial", leader, ...compared, events: [1] } };
 }
 

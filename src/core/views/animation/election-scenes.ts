@@ -223,7 +223,11 @@ function compareFields(
   });
   const theirs = write(vote);
   const own = write(was);
-  const names = { peerEpoch: fields.epoch, zxid: fields.zxid, sid: fields.sid };
+  const names = {
+    peerEpoch: fields.epoch,
+    zxid: wording.notation.split ? fields.zxid : fields.lastWrite,
+    sid: fields.sid,
+  };
   const deciding = firstDifference(vote, was);
   const inequality = isBetterVote(vote, was) ? ">" : "<";
   let isDecided = false;

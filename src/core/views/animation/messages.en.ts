@@ -119,15 +119,16 @@ export const messages = {
       never: `${pluralForm(count, "It was", "They were")} never committed, so no client was told that ${they} succeeded.`,
     }[told];
   },
-  fields: { epoch: "epoch", zxid: "last write (zxid)", sid: "id (sid)" },
+  fields: { epoch: "epoch", zxid: "zxid", lastWrite: "last write (zxid)", sid: "id (sid)" },
   notCompared: "not compared",
   duration,
-  voteNotation: (withEpoch: boolean): string =>
-    withEpoch
-      ? "A vote (sid, zxid, epoch) gives the id, last write and epoch of the proposed leader."
-      : "A vote (sid, zxid) gives the id and last write of the proposed leader.",
-  zxidNotation: (hasEpochStart: boolean) =>
-    `A zxid is written as epoch:counter.${hasEpochStart ? " Counter 0 marks the start of an epoch, and is not a write." : ""}`,
+  /** A zxid such as 1:0 is not the last write. */
+  voteNotation(withEpoch: boolean, isLastWrite: boolean): string {
+    const zxid = isLastWrite ? "last write" : "zxid";
+    return withEpoch
+      ? `A vote (sid, zxid, epoch) gives the id, ${zxid} and epoch of the proposed leader.`
+      : `A vote (sid, zxid) gives the id and ${zxid} of the proposed leader.`;
+  },
   changedRun: "With your changes",
 };
 

@@ -49,14 +49,14 @@ export const messages: AnimationMessages = {
       maybe: "此前可能已向客户端确认过。",
       never: "此前从未提交，也从未向客户端确认过。",
     })[told],
-  fields: { epoch: "epoch", zxid: "最后一次写入（zxid）", sid: "ID（sid）" },
+  fields: { epoch: "epoch", zxid: "zxid", lastWrite: "最后一次写入（zxid）", sid: "ID（sid）" },
   notCompared: "不比较",
   duration,
-  voteNotation: (withEpoch) =>
-    withEpoch
-      ? "选票写作 (sid, zxid, epoch)，即被推举者的 ID、最后一次写入和 epoch。"
-      : "选票写作 (sid, zxid)，即被推举者的 ID 和最后一次写入。",
-  zxidNotation: (hasEpochStart) =>
-    `zxid 写作 epoch:计数器。${hasEpochStart ? "计数器为 0 表示 epoch 刚开始，不是一次写入。" : ""}`,
+  voteNotation(withEpoch, isLastWrite) {
+    const zxid = isLastWrite ? "最后一次写入" : "事务 ID（zxid）";
+    return withEpoch
+      ? `选票写作 (sid, zxid, epoch)，即被推举者的 ID、${zxid}和 epoch。`
+      : `选票写作 (sid, zxid)，即被推举者的 ID 和${zxid}。`;
+  },
   changedRun: "改动之后",
 };

@@ -1,23 +1,18 @@
 import type { ElectionTableMessages } from "../../messages/election-table.en.ts";
 import type { Scene, Tally } from "../../render/animation.ts";
 import type { NetworkLookup } from "../../render/election-table/network-faults.ts";
-import type { trackLastWrites } from "../../timeline/history.ts";
 import type { ZooKeeperView } from "../../trace/trace-view.ts";
 import { countVotes, type VoteCount } from "../election-table/cells.ts";
 import { buildCell, countLeaders } from "../election-table/render-cells.ts";
 import type { RowContext } from "../election-table/render-rows.ts";
 import type { Row } from "../election-table/row.ts";
 import { formatRowLabel } from "../election-table/row-labels.ts";
-import { formatElectionTableZxid } from "../notation.ts";
 import type { AnimationMessages, CaptionStatement } from "./messages.en.ts";
 
 export interface SceneContext {
   readonly view: ZooKeeperView;
   readonly wording: RowContext;
   readonly animationMessages: AnimationMessages;
-  readonly lastWrites: ReturnType<typeof trackLastWrites>;
-  /** The zxid in each server's latest vote for itself. */
-  readonly ownVotes: ReturnType<typeof trackOwnVotes>;
   readonly networkAt: NetworkLookup;
 }
 
@@ -43,7 +38,7 @@ export function buildLabelScene(row: Row, rowIndex: number, context: SceneContex
 export function buildScene(
   { cellStates, moment }: Snapshot,
   rowCount: number,
-  { view, wording, lastWrites, ownVotes, networkAt }: SceneContext,
+  { view, wording, networkAt }: SceneContext,
   changed: ReadonlySet<number> = new Set(),
 ): PlannedScene {
   const leaders = countLeaders(cellStates);
@@ -65,23 +60,13 @@ export function buildScene(
     index: moment,
     tallies: buildTallies(countVotes(cellStates, moment, view), wording.messages),
   };
-  // Logs do not record every write.
   if (view.trace.header.source === "log") return scene;
-  return {
-    ...scene,
-    writes: [...cellStates].map(([sid, { kind }]) => {
-      const zxid = lastWrites.of(sid, moment)?.zxid ?? 0n;
-      // A server can vote with another zxid than that of its last write. Then show no last write.
-      const voteHasOtherZxid = kind === "vote" && ownVotes.of(sid, moment)?.zxid !== zxid;
-      return voteHasOtherZxid ? "" : formatElectionTableZxid(zxid, wording.notation);
-    }),
-    presence: sids.map((sid) => view.servers.of(sid, moment)?.presence ?? "off"),
-  };
+  return { ...scene, presence: sids.map((sid) => view.servers.of(sid, moment)?.presence ?? "off") };
 }
 
 /** The servers as in `scene`, without its messages, counts and highlighted votes. */
 export function holdPicture(scene: Scene, caption: string): Scene {
-  const { cells, rowCount, follows = [], network, writes, strips, presence, moment, isOver } = scene;
+  const { cells, rowCount, follows = [], network, labels, strips, presence, moment, isOver } = scene;
   return {
     caption,
     cells: cells.map(({ changed: _, ...cell }) => cell),
@@ -89,17 +74,10 @@ export function holdPicture(scene: Scene, caption: string): Scene {
     network,
     follows,
     ...(isOver && { isOver }),
-    ...(writes && { writes }),
+    ...(labels && { labels }),
     ...(strips && { strips }),
     ...(presence && moment && { presence, moment }),
   };
-}
-
-export function trackOwnVotes(view: ZooKeeperView) {
-  const initial = new Map(view.trace.header.cluster.servers.map(({ sid, zxid }) => [sid, { zxid }]));
-  return view.trackPerServer(initial, (event) =>
-    event.type === "vote" && event.by === "initial" ? { zxid: event.vote.zxid } : undefined,
-  );
 }
 
 /** Counters for the top one or two candidates. There are none if the quorum size is a guess. */

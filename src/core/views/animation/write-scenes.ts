@@ -1,14 +1,13 @@
 /** Draws the servers' logs in each scene, and gives each change of a log a scene of its own. */
 import { countLeading } from "../../binary-search.ts";
 import type { WriteStatement } from "../../explain/short/statements.ts";
-import { type Flight, type Scene, splitIntoCaptions } from "../../render/animation.ts";
+import { type Flight, type Scene, type ServerLabel, splitIntoCaptions } from "../../render/animation.ts";
 import { toZxidRange } from "../../rounds/write-ledger.ts";
 import { ZxidSet } from "../../rounds/zxid-set.ts";
 import { hasOwnLists } from "../../trace/cluster/member-lists.ts";
 import type { ZxidRange } from "../../trace/format/events.ts";
 import { sidsOf } from "../../trace/lists.ts";
 import type { Note } from "../election-table/footer.ts";
-import { formatElectionTableZxid } from "../notation.ts";
 import { holdPicture } from "./scene.ts";
 import { type CaptionContext, describeLogChange, listWritesById } from "./write-captions.ts";
 import { findWriteChanges, type LogChange, type StatusChange, type WriteChange } from "./write-changes.ts";
@@ -33,6 +32,9 @@ export class WriteNarrator {
   readonly #groups: readonly Group[];
   readonly #notes: Set<Note>;
   #next = 0;
+  /** The changes that have happened behind the current picture, and still need their scene. */
+  #untold: Group[] = [];
+  #labels: readonly ServerLabel[] | undefined;
 
   private constructor(
     context: CaptionContext,
@@ -70,6 +72,7 @@ export class WriteNarrator {
       countLeading(this.#groups, ([{ index }]) => index < until),
     );
     const groups = this.#groups.slice(first, this.#next);
+    this.#untold = [...groups];
     const firstKind = groups[0]?.[0].kind;
     const own = beginsStep && (firstKind === "propose" || firstKind === "wipe") ? groups[0] : undefined;
     const scenes = own ? [] : [this.withStrips(scene)];
@@ -86,6 +89,7 @@ export class WriteNarrator {
     const [change] = group;
     const omitted = change.kind === "omit" ? this.#board.findNewlyOmitted(change.ids) : undefined;
     for (const one of group) this.#board.apply(one);
+    this.#untold.shift();
     if (omitted?.length === 0) return [];
     const shown: Group = omitted && !("sid" in change) ? [{ ...change, ids: omitted }] : group;
     const notes = this.#takeNotes(shown);
@@ -123,12 +127,15 @@ export class WriteNarrator {
     return notes;
   }
 
-  /** Draws the logs as narrated so far, and highlights `changes`. The zxid below a server follows its strip. */
+  /** Draws the logs as narrated so far, and highlights `changes`. The label below a server waits for its strip. */
   withStrips(scene: Scene, changes: readonly WriteChange[] = []): Scene {
-    const { lastZxids } = this.#board;
-    const format = (column: number) => formatElectionTableZxid(lastZxids[column] ?? 0n, this.#context.notation);
-    const writes = scene.writes?.map((text, column) => text && format(column));
-    return { ...scene, strips: this.#board.draw(changes), ...(writes && { writes }) };
+    const { view, notation } = this.#context;
+    const waiting = sidsOf(logChangesIn(this.#untold.flat()));
+    const isWaiting = view.trace.header.cluster.servers.map(({ sid }) => waiting.includes(sid));
+    const labels = scene.labels?.map((label, column) => (isWaiting[column] && this.#labels?.[column]) || label);
+    this.#labels = labels;
+    const strips = { ...this.#board.draw(changes), hasColons: notation.split };
+    return { ...scene, strips, ...(labels && { labels }) };
   }
 
   /** Lets the user interrupt a write before it is committed. */

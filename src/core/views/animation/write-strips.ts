@@ -17,8 +17,6 @@ interface ServerLog {
   readonly writes: ZxidSet;
   /** Since the current step began. */
   deleted: ZxidSet;
-  /** The initial zxid can be the start of an epoch, which is not a write. */
-  lastZxid: bigint;
 }
 
 /** The servers' logs after the changes that the animation has shown so far. */
@@ -41,8 +39,8 @@ export class StripBoard {
     this.#atFirst = atFirst;
     this.#committed = committed;
     this.#hasWipe = view.steps.some(({ step }) => parseStep(step.action).wipe !== undefined);
-    for (const { sid, zxid } of cluster.servers) {
-      this.#logs.set(sid, { writes: new ZxidSet(atFirst.get(sid)?.ranges), deleted: new ZxidSet(), lastZxid: zxid });
+    for (const { sid } of cluster.servers) {
+      this.#logs.set(sid, { writes: new ZxidSet(atFirst.get(sid)?.ranges), deleted: new ZxidSet() });
     }
     const initial = [...atFirst.values(), committed].flatMap(({ ranges }) => ranges);
     this.#slots = cutIntoSlots([...initial, ...changes.flatMap(idsOf)]);
@@ -50,10 +48,6 @@ export class StripBoard {
 
   get differs(): boolean {
     return new Set([...this.#logs.values()].map(({ writes }) => String(writes.ranges))).size > 1;
-  }
-
-  get lastZxids(): bigint[] {
-    return [...this.#logs.values()].map(({ lastZxid }) => lastZxid);
   }
 
   /** The servers that have any of these writes. */
@@ -79,11 +73,6 @@ export class StripBoard {
     for (const range of change.removed) log.writes.remove(range);
     log.writes.addAll(change.added);
     log.deleted.addAll(change.removed);
-    log.lastZxid =
-      log.writes.ranges
-        .map((ids) => toZxidRange(ids)[1])
-        .sort(compareZxids)
-        .at(-1) ?? 0n;
   }
 
   forgetDeleted(): void {
@@ -91,7 +80,7 @@ export class StripBoard {
   }
 
   /** Highlights the cells that `changes` have touched. */
-  draw(changes: readonly WriteChange[] = []): Strips {
+  draw(changes: readonly WriteChange[] = []): Omit<Strips, "hasColons"> {
     const slots = this.#findLastSlotsInUse();
     const rows = [...this.#logs].map(([sid, { writes, deleted }]) => {
       const changed = new ZxidSet(changes.filter((one) => !("sid" in one) || one.sid === sid).flatMap(idsOf));

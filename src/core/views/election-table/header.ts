@@ -146,7 +146,7 @@ function isHardToRecognize(zxid: bigint): boolean {
   return epochOf(zxid) > 0 && counterOf(zxid) > 9;
 }
 
-function describeHex(view: ZooKeeperView, { messages, notation }: Wording): string[] {
+export function describeHex(view: ZooKeeperView, { messages, notation }: Wording): string[] {
   const given = new Set(view.trace.header.cluster.servers.map(({ zxid }) => zxid).filter(isHardToRecognize));
   const pairs = [...given].map((zxid) => ({ shown: formatElectionTableZxid(zxid, notation), hex: hexZxid(zxid) }));
   return pairs.length === 0 ? [] : [messages.inHex(pairs.slice(0, maxHexZxids))];

@@ -27,9 +27,10 @@ export function ClusterView({ animation, scene, shown, messages, marked, canPick
   const [area, size] = useSize();
   const { columns } = animation;
   const sides = scene.network?.sides ?? [];
+  const labelLines = scene.labels?.[0]?.epoch === undefined ? 1 : 2;
   const layout = useMemo(
-    () => size && layOutCluster(columns.length, sides, size),
-    [columns.length, JSON.stringify(sides), size],
+    () => size && layOutCluster(columns.length, sides, size, labelLines),
+    [columns.length, JSON.stringify(sides), size, labelLines],
   );
   const index = animation.scenes.indexOf(scene);
   return (
@@ -48,7 +49,7 @@ export function ClusterView({ animation, scene, shown, messages, marked, canPick
                 column={column}
                 layout={layout}
                 name={columns[column] ?? ""}
-                zxid={shown.writes?.[column]}
+                label={shown.labels?.[column]}
                 isWaiting={scene.wait?.column === column}
                 isMarked={marked.includes(column)}
                 onPick={canPick(column) ? () => onPick(column) : undefined}

@@ -17,14 +17,18 @@ export interface Box extends Point {
 export interface ClusterLayout {
   readonly centres: readonly Point[];
   readonly radius: number;
+  /** The lines of the label below each server. */
+  readonly labelLines: number;
   readonly width: number;
   /** From left to right. Empty if there is no partition. */
   readonly sides: readonly Box[];
 }
 
 const maxRadius = 48;
-/** Room for a server's selection ring and zxid label. */
+/** Room for a server's selection ring and the first line of its label. */
 const padding = 13;
+export const labelLineHeight = 13;
+const minLabelWidth = 56;
 const sideGap = 22;
 
 /** The servers form a ring, or a grid in a large cluster. Each side of a partition gets its own. */
@@ -32,6 +36,7 @@ export function layOutCluster(
   count: number,
   sides: readonly (readonly number[])[],
   size: Pick<Box, "width" | "height">,
+  labelLines = 1,
 ): ClusterLayout {
   const groups = sides.length > 0 ? sides : [Array.from({ length: count }, (_, column) => column)];
   // A side with three or more servers needs more width.
@@ -43,9 +48,11 @@ export function layOutCluster(
     left += area.width + sideGap;
     return area;
   });
+  const below = (labelLines - 1) * labelLineHeight;
+  const rooms = areas.map((area) => ({ ...area, y: area.y - below / 2, height: area.height - below }));
   for (let radius = maxRadius; ; radius -= 2) {
-    const rings = areas.map((area, at) =>
-      placeServers(groups[at]?.length ?? 0, area, radius, count > maxLinkedServers),
+    const rings = rooms.map((room, at) =>
+      placeServers(groups[at]?.length ?? 0, room, radius, count > maxLinkedServers),
     );
     const spacing = spacingOf(count, radius);
     const fitsWidth = areas.every(({ width }) => width >= 2 * radius + 8);
@@ -54,7 +61,7 @@ export function layOutCluster(
     for (const [at, group] of groups.entries()) {
       for (const [place, column] of group.entries()) centres[column] = rings[at]?.[place] ?? { x: 0, y: 0 };
     }
-    return { centres, radius, width: size.width, sides: sides.length > 0 ? areas : [] };
+    return { centres, radius, labelLines, width: size.width, sides: sides.length > 0 ? areas : [] };
   }
 }
 
@@ -212,15 +219,19 @@ function findLossPoint(start: Point, end: Point, { sides }: ClusterLayout): Poin
   return along(start, end, (edge - start.x) / (end.x - start.x));
 }
 
-function isFree(box: Box, taken: readonly Box[], { centres, radius, width }: ClusterLayout): boolean {
+function isFree(box: Box, taken: readonly Box[], layout: ClusterLayout): boolean {
+  const { centres, radius, width } = layout;
   const gapsTo = ({ x, y }: Point) =>
     [Math.abs(x - box.x) - box.width / 2, Math.abs(y - box.y) - box.height / 2] as const;
   const overlaps = (other: Box) => gapsTo(other)[0] < other.width / 2 + 1 && gapsTo(other)[1] < other.height / 2 + 1;
   const coversServer = (centre: Point) =>
-    Math.hypot(...gapsTo(centre).map((gap) => Math.max(0, gap))) < radius - 3 || overlaps(zxidLabelBox(centre, radius));
+    Math.hypot(...gapsTo(centre).map((gap) => Math.max(0, gap))) < radius - 3 ||
+    overlaps(serverLabelBox(centre, layout));
   return Math.abs(box.x - width / 2) <= (width - box.width) / 2 && !taken.some(overlaps) && !centres.some(coversServer);
 }
 
-export function zxidLabelBox({ x, y }: Point, radius: number): Box {
-  return { x, y: y + radius - 1, width: radius * 1.7, height: 17 };
+/** The first line of the label lies on the server's rim. */
+export function serverLabelBox({ x, y }: Point, { radius, labelLines }: ClusterLayout): Box {
+  const below = (labelLines - 1) * labelLineHeight;
+  return { x, y: y + radius - 1 + below / 2, width: Math.max(radius * 1.7, minLabelWidth), height: 17 + below };
 }

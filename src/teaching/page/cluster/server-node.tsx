@@ -1,16 +1,17 @@
+import type { ServerLabel } from "../../../core/render/animation.ts";
 import type { ElectionTableCell } from "../../../core/render/election-table/table.ts";
 import { shapeOf } from "../../../core/render/picture/cells.ts";
 import { type Colour, paintAttributes } from "../../../core/render/picture/colours.ts";
 import { drawCentredText, fitText } from "../../../core/render/picture/svg.ts";
 import { chooseCellText } from "../election-table.tsx";
-import { type ClusterLayout, zxidLabelBox } from "./layout.ts";
+import { type ClusterLayout, labelLineHeight, serverLabelBox } from "./layout.ts";
 
 interface Props {
   readonly name: string;
   readonly cell: ElectionTableCell;
   readonly column: number;
   readonly layout: ClusterLayout;
-  readonly zxid: string | undefined;
+  readonly label: ServerLabel | undefined;
   /** A quorum agrees with this server's vote, but a better vote could still arrive. */
   readonly isWaiting: boolean;
   readonly isMarked: boolean;
@@ -19,9 +20,9 @@ interface Props {
 }
 
 /** In px, for each text in a server's circle. */
-const minRadius = { name: 12, state: 20, zxid: 31 };
+const minRadius = { name: 12, state: 20, label: 24 };
 
-export function ServerNode({ name, cell, column, layout, zxid, isWaiting, isMarked, onPick }: Props) {
+export function ServerNode({ name, cell, column, layout, label, isWaiting, isMarked, onPick }: Props) {
   const { radius, centres } = layout;
   const { fill, stroke, text: colour, width, dashes } = circleStyleOf(cell);
   const hasState = radius >= minRadius.state;
@@ -81,15 +82,24 @@ export function ServerNode({ name, cell, column, layout, zxid, isWaiting, isMark
         </g>
       )}
       <g dangerouslySetInnerHTML={{ __html: texts.join(" ") }} />
-      {zxid && radius >= minRadius.zxid && <ZxidLabel text={`zxid ${zxid}`} radius={radius} />}
+      {label && radius >= minRadius.label && <Label lines={linesOf(label)} layout={layout} />}
     </g>
   );
 }
 
-function ZxidLabel({ text, radius }: { readonly text: string; readonly radius: number }) {
-  const { y, height, width: maxWidth } = zxidLabelBox({ x: 0, y: 0 }, radius);
-  const fit = fitText(onOneLine(text), { width: maxWidth - 8, height, maxFontSize: 12, isBold: false });
-  const width = fit.width + 10;
+export function linesOf({ epoch, zxid }: ServerLabel): string[] {
+  return epoch === undefined ? [`zxid ${zxid}`] : [`epoch ${epoch}`, `zxid ${zxid}`];
+}
+
+function Label({ lines, layout }: { readonly lines: readonly string[]; readonly layout: ClusterLayout }) {
+  const { y, height, width: maxWidth } = serverLabelBox({ x: 0, y: 0 }, layout);
+  const room = { width: maxWidth - 4, height: labelLineHeight, maxFontSize: 12, isBold: false };
+  const fits = lines.map((line) => fitText(onOneLine(line), room));
+  const width = Math.max(...fits.map((fit) => fit.width)) + 8;
+  const first = y - ((lines.length - 1) * labelLineHeight) / 2;
+  const texts = fits.map((fit, at) =>
+    drawCentredText(fit, { x: 0, y: first + at * labelLineHeight, weight: 500, colour: "quiet" }),
+  );
   return (
     <>
       <rect
@@ -97,10 +107,10 @@ function ZxidLabel({ text, radius }: { readonly text: string; readonly radius: n
         y={y - height / 2}
         width={width}
         height={height}
-        rx={height / 2}
+        rx={8.5}
         {...paintAttributes("background", "line")}
       />
-      <g dangerouslySetInnerHTML={{ __html: drawCentredText(fit, { x: 0, y, weight: 500, colour: "quiet" }) }} />
+      <g class="label" dangerouslySetInnerHTML={{ __html: texts.join(" ") }} />
     </>
   );
 }

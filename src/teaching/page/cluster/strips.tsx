@@ -1,6 +1,6 @@
 /** Each server's log as a strip of cells. Sizes are in px. */
 import { useMemo } from "preact/hooks";
-import type { Animation, StripCell, StripSlot, Strips } from "../../../core/render/animation.ts";
+import type { Animation, ServerLabel, StripCell, StripSlot, Strips } from "../../../core/render/animation.ts";
 import { type Colour, paintAttributes } from "../../../core/render/picture/colours.ts";
 import { emWidth } from "../../../core/render/picture/svg.ts";
 import type { PageMessages } from "../../html-export/messages.en.ts";
@@ -32,22 +32,31 @@ const signWidth = 14;
 interface Props {
   readonly animation: Animation;
   readonly strips: Strips;
+  readonly labels: readonly ServerLabel[] | undefined;
   readonly messages: PageMessages;
 }
 
-export function StripsView({ animation, strips, messages }: Props) {
+export function StripsView({ animation, strips, labels, messages }: Props) {
   const { columns } = animation;
   const notes = strips.rows.map((row) => noteOf(row, messages));
   const nameWidth = widthOf(columns) + 2 * gap;
   let right = nameWidth + widthOf(strips.rows.map(({ earlier }, at) => (earlier > 0 ? notes[at] : undefined)));
   const boxes = strips.slots.map((slot, at) => {
-    const text = labelOf(slot, messages);
+    const text = labelOf(slot, strips, messages);
     const hasTwoSigns = strips.rows.some(({ cells }) => cells.some((cell) => cell.slot === at && cell.isOmitted));
     const box = { slot, text, x: right + gap, width: widthOf([text]) + signWidth * (hasTwoSigns ? 1.4 : 1) + 2 * gap };
     right = box.x + box.width;
     return box;
   });
-  const width = Math.max(right, nameWidth + widthOf(notes)) + gap;
+  const epochStarts = strips.rows.map(({ cells }, column) => {
+    const { zxid = "", isEpochStart } = labels?.[column] ?? {};
+    if (!isEpochStart) return undefined;
+    const last = boxes[cells.at(-1)?.slot ?? -1];
+    const left = last ? last.x + last.width : nameWidth + widthOf([notes[column]]);
+    return { text: zxid, x: left + gap, width: widthOf([zxid]) + 4 * gap };
+  });
+  const ends = epochStarts.map((box) => (box ? box.x + box.width : 0));
+  const width = Math.max(right, nameWidth + widthOf(notes), ...ends) + gap;
   const height = rowHeight * columns.length;
   return (
     <div class="writes" style={{ "--width": `${width / 16}rem`, "--height": `${height / 16}rem` }}>
@@ -73,8 +82,8 @@ export function StripsView({ animation, strips, messages }: Props) {
                 return (
                   box && (
                     <g
-                      key={`${zxidsOf(box.slot)} ${statesOf(cell)}`}
-                      data-zxids={zxidsOf(box.slot)}
+                      key={`${zxidsOf(box.slot, strips)} ${statesOf(cell)}`}
+                      data-zxids={zxidsOf(box.slot, strips)}
                       data-status={cell.status}
                       data-changed={cell.isChanged}
                     >
@@ -83,6 +92,7 @@ export function StripsView({ animation, strips, messages }: Props) {
                   )
                 );
               })}
+              {epochStarts[column] && <HollowCell {...epochStarts[column]} />}
             </g>
           ))}
         </svg>
@@ -91,6 +101,7 @@ export function StripsView({ animation, strips, messages }: Props) {
       <ul class="screen-reader-only" aria-label={messages.logs}>
         {strips.rows.map(({ cells }, column) => {
           const parts = [notes[column], ...cells.map((cell) => describeCell(cell, strips, messages))];
+          if (epochStarts[column]) parts.push(`zxid ${epochStarts[column].text} (${messages.epochStart})`);
           return <li key={columns[column]}>{`${columns[column]}: ${parts.filter(Boolean).join("; ")}`}</li>;
         })}
       </ul>
@@ -107,25 +118,25 @@ function widthOf(texts: readonly (string | undefined)[]): number {
   return Math.max(...texts.map((text = "") => emWidth(text) * fontSize));
 }
 
-/** Such as `1:8` or `1:1–7`. As in the election table, epoch 0 is left out. */
-function zxidsOf({ epoch, first, last }: StripSlot): string {
+/** Such as `1:8` or `1:1–7`. Epoch 0 is written as in the election table. */
+function zxidsOf({ epoch, first, last }: StripSlot, { hasColons }: Strips): string {
   const counters = first === last ? String(last) : `${first}–${last}`;
-  return epoch === 0 ? counters : `${epoch}:${counters}`;
+  return epoch === 0 && !hasColons ? counters : `${epoch}:${counters}`;
 }
 
-function labelOf(slot: StripSlot, messages: PageMessages): string {
+function labelOf(slot: StripSlot, strips: Strips, messages: PageMessages): string {
   const count = slot.last - slot.first + 1;
-  return count === 1 ? zxidsOf(slot) : messages.writeCount.replace("{count}", String(count));
+  return count === 1 ? zxidsOf(slot, strips) : messages.writeCount.replace("{count}", String(count));
 }
 
 function statesOf({ status, isOmitted }: StripCell): [WriteState, ...WriteState[]] {
   return isOmitted ? [status, "omitted"] : [status];
 }
 
-function describeCell(cell: StripCell, { slots }: Strips, messages: PageMessages): string | undefined {
-  const slot = slots[cell.slot];
+function describeCell(cell: StripCell, strips: Strips, messages: PageMessages): string | undefined {
+  const slot = strips.slots[cell.slot];
   const states = statesOf(cell).map((state) => messages.writeStates[state]);
-  return slot && `zxid ${zxidsOf(slot)} (${states.join(", ")})`;
+  return slot && `zxid ${zxidsOf(slot, strips)} (${states.join(", ")})`;
 }
 
 interface CellProps {
@@ -166,6 +177,23 @@ function Cell({ x, width, text, states, isChanged }: CellProps) {
   );
 }
 
+/** The start of an epoch, such as 1:0. It is round, because a write that is not committed has no fill either. */
+function HollowCell({ x, width, text }: Pick<CellProps, "x" | "width" | "text">) {
+  return (
+    <g>
+      <rect
+        x={x}
+        y={-cellHeight / 2}
+        width={width}
+        height={cellHeight}
+        rx={cellHeight / 2}
+        {...paintAttributes("none", "vote")}
+      />
+      <Text x={x + 2 * gap} text={text} colour="quiet" />
+    </g>
+  );
+}
+
 interface TextProps {
   readonly x: number;
   readonly text: string;
@@ -190,12 +218,13 @@ function Text({ x, text, colour, anchor, isBold }: TextProps) {
 }
 
 /** Covers all scenes, so that the layout stays still while the run plays. */
-function StripLegend({ animation, messages }: Omit<Props, "strips">) {
-  const { states, example } = useMemo(() => {
+function StripLegend({ animation, messages }: Omit<Props, "strips" | "labels">) {
+  const { states, hasEpochStart, example } = useMemo(() => {
     const all = animation.scenes.flatMap(({ strips }) => strips ?? []);
     const used = new Set(all.flatMap(({ rows }) => rows.flatMap(({ cells }) => cells.flatMap(statesOf))));
     return {
       states: (Object.keys(cellStyles) as WriteState[]).filter((state) => used.has(state)),
+      hasEpochStart: animation.scenes.some(({ labels }) => labels?.some(({ isEpochStart }) => isEpochStart)),
       example: all.flatMap(({ slots }) => slots).find(({ epoch, first, last }) => epoch > 0 && first === last),
     };
   }, [animation]);
@@ -210,6 +239,14 @@ function StripLegend({ animation, messages }: Omit<Props, "strips">) {
           {messages.writeStates[state]}
         </span>
       ))}
+      {hasEpochStart && (
+        <span>
+          <svg viewBox={`0 ${-rowHeight / 2} 30 ${rowHeight}`} aria-hidden="true">
+            <HollowCell x={1} width={28} text="" />
+          </svg>
+          {messages.epochStart}
+        </span>
+      )}
       {example && (
         <span>
           {messages.epochMeaning

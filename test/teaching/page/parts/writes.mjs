@@ -27,7 +27,18 @@ export async function run(session) {
     counts.scenes += scenes.length;
     counts.runs++;
   }
+  await checkEpochStart(session);
   return `the strips of ${counts.runs} runs agree with the trace in ${counts.scenes} scenes, of which ${counts.changes} change them`;
+}
+
+async function checkEpochStart(session) {
+  const url = session.pageOf("simulate", ..."--servers 3 --leader 3 --write 2 --fail 3 --fail 1".split(" "));
+  const page = await session.open(`${url}#scene=9999`);
+  const textsOf = async (selector) =>
+    (await page.locator(selector).allTextContents()).map((text) => text.replace(/\s/g, " "));
+  const labels = ["epoch 1 zxid 0:2", "epoch 1 zxid 1:0", "epoch 0 zxid 0:2"];
+  session.checkEqual(await textsOf(".server .label"), labels, "the labels below the servers");
+  session.checkEqual(await textsOf(".strip"), ["S10:1✓0:2✓", "S20:1✓0:2✓1:0", "S30:1✓0:2✓"], "the strips");
 }
 
 /** Runs in the browser. */

@@ -1,0 +1,97 @@
+/** Tests that the page shows every number of a vote before the vote. */
+import { expect, test } from "vitest";
+import { electionTableMessagesOf } from "../../../src/core/messages/translations.ts";
+import type { Animation, Scene } from "../../../src/core/render/animation.ts";
+import { symbolsFor } from "../../../src/core/render/style.ts";
+import { buildElectionAnimation } from "../../../src/core/views/animation/animation.ts";
+import { animationMessagesOf } from "../../../src/core/views/animation/print.ts";
+import { seeds, simulateScenario, viewOfLines } from "../../core/referee/runs.ts";
+import { randomDiskScenario, randomScenario } from "../../core/referee/scenarios.ts";
+import { slowTest } from "../../support/tiers.ts";
+import { runOnPage } from "./engine.ts";
+
+const animate = (scenario: string | object, changes = "") => runOnPage(scenario, changes).animation("en");
+const zxidsOf = (scene: Scene | undefined) => scene?.labels?.map(({ zxid }) => zxid);
+const epochsOf = (scene: Scene | undefined) => scene?.labels?.map(({ epoch }) => epoch);
+const before = (scenes: readonly Scene[], label: string) =>
+  scenes[scenes.findIndex(({ begins }) => begins === label) - 1];
+
+const epochDecides = { servers: 3, leader: 3, steps: [{ write: 2 }, { fail: [3] }, { fail: [1] }, { restart: [3] }] };
+
+test("servers that joined late have the zxid 1:0 before they vote with it, and while they vote", () => {
+  const { scenes, rule } = animate("five-server-cold-start", "fail-3@5");
+  const settled = before(scenes, "S3 fails");
+  expect(zxidsOf(settled)).toEqual(["0", "0", "1:0", "1:0", "1:0"]);
+  expect(epochsOf(settled)).toEqual([1, 1, 1, 1, 1]);
+  const voting = scenes.findLast(({ caption }) => caption.startsWith("First"));
+  expect(voting?.cells.map(({ text }) => text)).toEqual(["(1, 0)", "(2, 0)", "down", "(4, 1:0)", "(5, 1:0)"]);
+  // The leader had 1:0 only in memory.
+  expect(zxidsOf(voting)).toEqual(["0", "0", "0", "1:0", "1:0"]);
+  expect(rule).toContain("1:0 is not a write");
+  expect(rule).not.toContain("last write");
+});
+
+test("the epoch that decides stands below the servers and in the table, but in no vote", () => {
+  const { scenes, rows } = animate(epochDecides);
+  const settled = before(scenes, "S3 is back");
+  expect(settled?.labels).toEqual([
+    { epoch: 1, zxid: "0:2" },
+    { epoch: 1, zxid: "1:0", isEpochStart: true },
+    { epoch: 0, zxid: "0:2" },
+  ]);
+  expect(settled?.strips?.hasColons).toBe(true);
+  const shown = rows.slice(0, settled?.rowCount).map(({ label, cells }) => [label, ...cells.map(({ text }) => text)]);
+  expect(shown).toContainEqual(["epoch", "1", "1", "0"]);
+  expect(shown).toContainEqual(["zxid", "0:2", "1:0", "0:2"]);
+  expect(JSON.stringify(scenes)).not.toMatch(/, e\d\)/);
+});
+
+test("without colons or epochs, a label is the last write", () => {
+  expect(animate("five-server-restart").scenes.at(-1)?.labels).toEqual(
+    ["8", "8", "8", "8", "7"].map((zxid) => ({ zxid })),
+  );
+});
+
+test("a row of zxids appears after the scenes of its writes", () => {
+  const { scenes, rows } = animate({ servers: 3, leader: 3, steps: [{ write: 1 }] });
+  expect(scenes.map(({ rowCount }) => rows[rowCount - 1]?.label)).toEqual(["at first", "1 write", "1 write", "zxid"]);
+});
+
+/** Compares each server's label with its vote for itself, and with a row of data when that row appears. */
+function findDisagreements({ scenes, rows, sids }: Animation): string[] {
+  return scenes.flatMap((scene, at) => {
+    const zxids = zxidsOf(scene) ?? [];
+    const problems = scene.cells.flatMap(({ text }, column) => {
+      const [, sid, zxid] = /^\((\d+), (.+)\)$/.exec(text) ?? [];
+      return Number(sid) === sids[column] && zxid !== zxids[column] ? [`${text} above zxid ${zxids[column]}`] : [];
+    });
+    const newest = scene.rowCount > (scenes[at - 1]?.rowCount ?? 0) ? rows[scene.rowCount - 1] : undefined;
+    if (newest?.label === "zxid" || newest?.label === "epoch") {
+      const inRow = String(newest.cells.map(({ text }) => text));
+      const inLabels = String(newest.label === "zxid" ? zxids : epochsOf(scene));
+      if (inRow !== inLabels) problems.push(`the row ${newest.label} ${inRow}, the labels ${inLabels}`);
+    }
+    return problems.map((problem) => `scene ${at + 1}, "${scene.caption}": ${problem}`);
+  });
+}
+
+slowTest(
+  "in random runs, the labels agree with the votes and the rows, and every row appears",
+  async () => {
+    const options = {
+      messages: electionTableMessagesOf("en"),
+      animationMessages: animationMessagesOf("en"),
+      signs: symbolsFor(false),
+      title: undefined,
+    };
+    const problems: string[] = [];
+    for (const seed of seeds) {
+      const scenario = seed % 3 === 0 ? randomScenario(seed) : randomDiskScenario(seed);
+      const animation = buildElectionAnimation(viewOfLines(await simulateScenario(scenario), true), options);
+      problems.push(...findDisagreements(animation).map((problem) => `seed ${seed}, ${problem}`));
+      expect(animation.scenes.at(-1)?.rowCount, `seed ${seed}`).toBe(animation.rows.length);
+    }
+    expect(problems).toEqual([]);
+  },
+  0,
+);
