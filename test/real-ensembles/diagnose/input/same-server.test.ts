@@ -86,3 +86,22 @@ describe("configurations with different members", () => {
     expect(findings.map(({ kind }) => kind)).not.toContain("not-in-list");
   });
 });
+
+test("a transaction that is applied twice is no digest mismatch, even if the log is rotated after it", async () => {
+  const entries = readRecording("fixtures/incidents/3170-power-cut").logs[0]?.entries ?? [];
+  const cut = entries.findIndex((entry) => /digest/i.test(entry) && / - (WARN|ERROR)/.test(entry));
+  expect(cut).toBeGreaterThan(0);
+  const files = { "zk1.log.1": entries.slice(0, cut).join(""), "zk1.log": entries.slice(cut).join("") };
+  expect(await errorsOf(files)).not.toContain("digest");
+});
+
+test("the newest file ends a log, even if it has no known message", async () => {
+  const files = {
+    "zk1.log.1": logOf(1, starts(0, 1), ...follows(1, 1, 3)),
+    "zk1.log": logOf(1, [3600, "Nobody foresaw this", "java.io.IOException: bad table"]).replace("WARN ", "ERROR"),
+  };
+  const summarize = ({ service, findings }: Diagnosis) => [service, findings.map(({ kind, last }) => [kind, last?.at])];
+  const rotated = await diagnoseFiles(files);
+  expect(rotated.findings).toMatchObject([{ kind: "unknown-error" }]);
+  expect(summarize(rotated)).toEqual(summarize(await diagnoseFiles({ "zk1.log": Object.values(files).join("") })));
+});

@@ -99,7 +99,7 @@ describe("the files of one server", () => {
       "kafka/zookeeper.out": lines(3, 9, ""),
       "other/server.log": lines(0, 9, "", 7),
     });
-    const keysIn = (file: string) => servers.serversIn(file).map(({ key }) => key);
+    const keysIn = (file: string) => servers.serversIn(file);
     const [key] = keysIn("kafka/server.log.2026-11-22-10");
     for (const name of ["server.log", "server.log.2026-11-22-11", "zookeeper.out"])
       expect(keysIn(`kafka/${name}`)).toEqual([key]);

@@ -12,7 +12,7 @@ const seed = process.env["SEED"] ?? "1";
 const recordingsPerLaw = runs(2).numRuns;
 
 /** The laws that the program does not keep yet. */
-const broken = new Set(["no-final-break", "rotated-just-now"]);
+const broken = new Set(["no-final-break"]);
 
 const folders = ["fixtures/logs", "fixtures/incidents"].flatMap((root) =>
   readdirSync(root).map((name) => `${root}/${name}`),

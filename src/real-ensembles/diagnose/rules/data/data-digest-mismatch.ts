@@ -33,6 +33,6 @@ function areAllRepeats(mismatches: readonly FailureCount[], repeats: readonly Fa
     const zxid = /(?:[Vv]alue:|on txn: -?\d+,-?\d+,)(\d{1,19})\b/.exec(last.text)?.[1];
     const isRepeated = (one: FailureCount) =>
       one.stream === stream && zxid !== undefined && BigInt(zxid) <= BigInt(one.args["highest"] ?? 0);
-    return repeats.some((one) => isRepeated(one) && one.first.line < last.line && one.first.file === last.file);
+    return repeats.some((one) => isRepeated(one) && (one.first.ms ?? 0) <= (last.ms ?? 0));
   });
 }
