@@ -90,7 +90,8 @@ class Reader {
     this.#hasColons = this.#zxids.some((text) => text.includes(":"));
     this.#needed = Math.floor(this.#weigh(servers) / 2) + 1;
     // Epochs count as equal until a row shows them.
-    for (const { sid, zxid } of servers) this.#show({ sid, zxid: this.#shorten(zxid), epoch: 0n });
+    const epoch = BigInt(Math.min(...servers.map((server) => server.epoch)));
+    for (const { sid, zxid } of servers) this.#show({ sid, zxid: this.#shorten(zxid), epoch });
   }
 
   read(): string[] {
