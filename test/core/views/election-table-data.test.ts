@@ -128,6 +128,7 @@ describe("counts", () => {
     expect(text).toContain("S1: 3 ✔, S2: 1");
     expect(text).toContain("After a ✔, servers wait 200 ms for a better vote.");
     expect(text).toContain("too few voters are running (weight 1 of 5)");
+    expect(text).not.toContain("stays LOOKING");
   });
 
   test.each([

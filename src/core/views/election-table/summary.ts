@@ -174,11 +174,11 @@ function isSameReason({ sids, obstacle }: Stuck, earlier: Stuck): boolean {
   return sids.every((sid) => earlier.sids.includes(sid));
 }
 
-/** The row "no leader" does not say which groups lack a majority. */
+/** The row "no leader" does not say which of several groups lack a majority. */
 function isToldByRow({ obstacle }: Stuck, { rows }: StepRows): boolean {
   const cause = rows.at(-1)?.cause;
   if (cause?.kind !== "no-leader" || cause.why === undefined) return false;
-  return "support" in obstacle && obstacle.support.unit !== "groups";
+  return "support" in obstacle && (obstacle.groups?.length ?? 1) === 1;
 }
 
 function findUnsuccessfulVotes(timeline: Timeline, steps: readonly StepRows[]): FooterStatement[] {
