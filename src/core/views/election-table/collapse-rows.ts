@@ -94,7 +94,10 @@ function collapseToOneRow(step: StepRows): StepRows {
   // The votes further down need a row of epochs or zxids in the middle of the step.
   if (!("joins" in cause) || rows.some((row) => row.data && row !== end)) return step;
   const causes = rows.map((row) => row.cause);
-  const wins = causes.findLast((one) => one.kind === "elected")?.leader;
+  const elected = causes.findLast((one) => one.kind === "elected")?.leader;
+  // A winner can give up within the step, and the label must agree with the cells.
+  const state = elected === undefined ? undefined : end.cellStates.get(elected)?.kind;
+  const wins = state === "leads" || state === "elected" ? elected : undefined;
   const joins = causes.flatMap((one) => (one.kind === "joined" && one.isJoin ? one.sids : []));
   const { moment, cellStates, counts, support, election, data } = end;
   const joined = selectJoined(sortUnique([...cause.joins, ...joins]), cellStates);
