@@ -1,7 +1,7 @@
-import { InputError } from "../core/errors/input-error.ts";
-import type { LogRecord } from "../real-ensembles/logs/records.ts";
-import { isBefore, type TimeArgument } from "../real-ensembles/logs/time/since-and-until.ts";
-import type { Zone } from "../real-ensembles/logs/time/time-zone.ts";
+import { InputError } from "../../../core/errors/input-error.ts";
+import type { LogRecord } from "../../logs/records.ts";
+import { isBefore, type TimeArgument } from "../../logs/time/since-and-until.ts";
+import type { Zone } from "../../logs/time/time-zone.ts";
 
 /** The time between `--since` and `--until`. */
 export class Period {
