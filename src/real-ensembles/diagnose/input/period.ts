@@ -1,9 +1,10 @@
 import { InputError } from "../../../core/errors/input-error.ts";
+import type { ElectionSummary } from "../../logs/election-summary.ts";
 import type { LogRecord } from "../../logs/records.ts";
 import { isBefore, type TimeArgument } from "../../logs/time/since-and-until.ts";
 import type { Zone } from "../../logs/time/time-zone.ts";
 
-/** The time between `--since` and `--until`. */
+/** The time between `--since` and `--until`. Only the collector applies it. */
 export class Period {
   readonly #since: TimeArgument | undefined;
   readonly #until: TimeArgument | undefined;
@@ -12,7 +13,7 @@ export class Period {
   #first: LogRecord | undefined;
   #last: LogRecord | undefined;
 
-  constructor(since: TimeArgument | undefined, until: TimeArgument | undefined, zone: Zone) {
+  constructor(since?: TimeArgument, until?: TimeArgument, zone: Zone = 0) {
     this.#since = since;
     this.#until = until;
     this.#zone = zone;
@@ -24,6 +25,10 @@ export class Period {
 
   hasEndedBy(ms: number): boolean {
     return this.#until !== undefined && !isBefore(ms, this.#until, this.#zone);
+  }
+
+  overlaps({ start, end }: ElectionSummary): boolean {
+    return !(end && this.beginsAfter(end.ms)) && !this.hasEndedBy(start.ms);
   }
 
   add(record: LogRecord): void {

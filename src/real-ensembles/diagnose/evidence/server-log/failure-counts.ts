@@ -1,5 +1,6 @@
 import type { LogRecord } from "../../../logs/records.ts";
 import type { Evidence } from "../../model/finding.ts";
+import { recoverableErrorNames } from "../../model/finding-types/process-problems.ts";
 import { countOccurrence, type Occurrence } from "../../model/occurrence.ts";
 
 /** How often one failure message occurs in one log. `signature` is its name in `src/real-ensembles/logs/patterns`. */
@@ -15,6 +16,13 @@ export interface FailureCount extends Occurrence {
 /** Limits the memory used for a damaged log. */
 const maxEntries = 2000;
 
+/** Each line of these is an event of its own, after which the server goes on. */
+const eventSignatures: ReadonlySet<string> = new Set([
+  ...recoverableErrorNames,
+  ...["too-many-connections", "client-refused", "client-handshake", "command-blocked", "reconfig-refused"],
+  ...["voter-left", "zxid-rollover", "bad-greeting", "open-files", "too-long", "client-ahead"],
+]);
+
 export class FailureCounts {
   readonly #all = new Map<string, FailureCount>();
 
@@ -29,6 +37,11 @@ export class FailureCounts {
       const first = countOccurrence(undefined, evidence);
       this.#all.set(key, { ...first, signature: entry.signature, sid, stream, args: entry.args, cause });
     }
+  }
+
+  forgetEvents(stream: number): void {
+    for (const [key, one] of this.#all)
+      if (one.stream === stream && eventSignatures.has(one.signature)) this.#all.delete(key);
   }
 
   /** In order of first occurrence. */

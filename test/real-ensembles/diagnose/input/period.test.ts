@@ -1,0 +1,59 @@
+import { readdirSync } from "node:fs";
+import { expect, test } from "vitest";
+import { run, runIn } from "../../../cli/fake-io.ts";
+import { sample } from "../../../support/tiers.ts";
+import { logsFolder } from "../../logs/support/recordings.ts";
+import { follows, leads, looks, losesLeader, starts } from "../support/ensemble-logs.ts";
+import { type LogEntry, logOf } from "../support/log-builder.ts";
+
+test.each(sample(readdirSync(logsFolder)))("a period that covers all of %s changes nothing", async (name) => {
+  const diagnose = (...period: string[]) => runIn(logsFolder, ["diagnose", name, "--json", ...period]);
+  expect(await diagnose("--since", "1990-01-01", "--until", "2099-01-01")).toEqual(await diagnose());
+});
+
+/** Line numbers are left out. */
+async function findingsSince(time: string, ...entries: LogEntry[]): Promise<unknown[]> {
+  const files = { "zk1.log": logOf(1, ...entries) };
+  const { out } = await run(["diagnose", "zk1.log", "--json", "--since", time], { files });
+  return JSON.parse(out, (key, value) => (key === "line" ? undefined : value)).findings;
+}
+
+const timeout = "java.net.SocketTimeoutException: Read timed out";
+
+/** The earlier event is the worse one. */
+const events: Record<string, (seconds: number, ms: number) => LogEntry[]> = {
+  pause: (at, ms) => [
+    [at, `Detected pause in JVM or host machine (eg GC): pause of approximately ${ms}ms, total pause: info level: 1`],
+  ],
+  "slow disk": (at, ms) => [
+    [at, `fsync-ing the write ahead log in SyncThread:1 took ${ms}ms which will adversely effect operation latency.`],
+  ],
+  refusal: (at) => [[at, "Too many connections from /10.9.0.7 - max is 60"]],
+  "timeout on the leader": (at) => [losesLeader(at, timeout), ...follows(at, 1, 3)],
+  "lost quorum": (at) => [
+    ...leads(at, 1),
+    [
+      at + 30,
+      "Shutdown called",
+      "java.lang.Exception: shutdown Leader! reason: Not sufficient followers synced, only synced with sids: [ [1] ]",
+    ],
+    ...follows(at + 30, 1, 3),
+  ],
+};
+
+test.each(Object.entries(events))("an earlier %s does not change what is said about a later one", async (_, event) => {
+  const start = [starts(0, 1), ...follows(0, 1, 3)];
+  const alone = await findingsSince("2026-11-22 11:00", ...start, ...event(7200, 6000));
+  expect(alone).not.toEqual([]);
+  expect(await findingsSince("2026-11-22 11:00", ...start, ...event(900, 9000), ...event(7200, 6000))).toEqual(alone);
+});
+
+test("an earlier error is reported while its server has no leader", async () => {
+  const died: LogEntry[] = [
+    starts(0, 1),
+    ...looks(0, 1),
+    [1, "Exception occurred from thread WorkerReceiver[myid=1]", "java.lang.NullPointerException"],
+  ];
+  const findings = await findingsSince("2026-11-22 11:00", ...died, [3700, "Notification time out: 60000"]);
+  expect(findings).toContainEqual(expect.objectContaining({ kind: "ended", severity: "error" }));
+});
