@@ -117,6 +117,12 @@ test("a lack of file descriptors lasts until a restart", async () => {
   expect(await stateOf("open-files", [...joins(0), lacks, ...joins(600)])).toBe("warning");
 });
 
+test("thousands of snapshots do not hide a later problem", async () => {
+  const snapshots = Array.from({ length: 2500 }, (_, at): LogEntry => [10 + at, `Snapshotting: 0x1${at} to /data/s`]);
+  const lacks: LogEntry = [3000, "Error accepting new connection", "java.io.IOException: Too many open files"];
+  expect(await stateOf("open-files", [...joins(0), ...snapshots, lacks])).toBe("error");
+});
+
 test("a server that goes on electing after a failed load has not exited", async () => {
   const failed: LogEntry[] = [
     ...joins(0),
