@@ -18,6 +18,8 @@ This page lists everything that [\`diagnose\`](diagnose.md) can report. \`npm ru
   missing lines or is only the likeliest cause. An inferred finding never comes before an observed cause for the same servers.
 - **Rule** is the source file, in the topic's folder of \`src/real-ensembles/diagnose/rules/\`.
 
+[Follow a fix](diagnose.md#follow-a-fix) says when a fix removes data.
+
 A finding that only follows from another one is left out of the text, and has \`"explained": true\` in \`--json\`. A note is never a cause.
 In a rule's source, \`causedBy\` and \`explains\` list its possible causes and symptoms.`;
 
