@@ -151,9 +151,10 @@ function adviseStandalone(finding: Finding, damage: Damage): DataAdvice {
   return { action: "restore", lost: finding.problem === "log" || finding.problem === "cut-short" ? "log" : "server" };
 }
 
-function standsAlone(finding: Finding, { tallies, answers, configs, members, myids }: Facts): boolean {
+function standsAlone(finding: Finding, facts: Facts): boolean {
+  const { tallies, answers, configs, members, myids } = facts;
   if (finding.kind === "database" && finding.alone) return true;
-  if (tallies.of("stand-alone").some(({ first }) => quotes(finding, first.file))) return true;
+  if (tallies.of("stand-alone").some(({ sid }) => quotesLogOf(finding, sid, facts))) return true;
   if (answers.some(({ sid, mode }) => mode === "standalone" && isAmong(sid, finding.sids))) return true;
   // Only a member of an ensemble logs "Unable to load database on disk".
   if (members.sids.length > 1 || myids.length > 0 || tallies.of("database").length > 0) return false;
@@ -210,11 +211,11 @@ function leads(finding: Finding, facts: Facts): boolean {
     return facts.answers.some((one) => one.mode === "leader" && one.zxid === zxid && one.nodes?.count === nodes);
   }
   const logs = finding.sids.length === 0 ? facts.logs : [];
-  return logs.some(({ state, exit, last }) => state === "LEADING" && !exit && quotes(finding, last.file));
+  return logs.some(({ sid, state, exit }) => state === "LEADING" && !exit && quotesLogOf(finding, sid, facts));
 }
 
-function quotes({ evidence }: Finding, file: string): boolean {
-  return evidence.some((line) => line.file === file);
+function quotesLogOf({ evidence }: Finding, server: number, { servers }: Facts): boolean {
+  return evidence.some(({ file }) => servers.serversIn(file).includes(server));
 }
 
 /** Of a directory that does not load, only the file names show how far its writes go. */

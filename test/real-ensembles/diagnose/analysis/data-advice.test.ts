@@ -78,6 +78,11 @@ test.each<[string, Files, object]>([
     compare("others-unsound"),
   ],
   ["a standalone server's digest differs", logs([standalone, badDigest]), compare("alone")],
+  [
+    "only an older file of the log shows that the server is standalone",
+    { "zk1.log.1": logOf(1, standalone), "zk1.log": logOf(1, badDigest) },
+    compare("alone"),
+  ],
   ["a standalone server has a failed checksum", logs([standalone, badChecksum]), { action: "restore", lost: "log" }],
   ["a standalone server has an unknown error", logs([standalone, noRename]), compare("alone")],
   ["a follower's znode count is the odd one", counts(24, 25, 25), { action: "replace" }],
