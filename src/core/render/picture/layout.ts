@@ -15,6 +15,8 @@ const minRowHeight = 34;
 const dataRowHeight = 24;
 /** Spare height enlarges the gaps by at most this factor. */
 const maxGapScale = 1.62;
+/** A row of data has no gap above it, but its text leaves this much free. */
+const minLabelOverhang = 5;
 /** For a slide with many rows: the heights of rows, and the factor of the gaps. */
 const tight = { maxRow: 28, minRow: 24, dataRow: 20, gap: 0.6 };
 
@@ -36,8 +38,10 @@ export interface RowPosition {
 /** How tall the label of row `at` can be without overlapping its neighbours. */
 export function maxSideLabelHeight(rows: readonly RowPosition[], at: number): number {
   const place = rows[at];
-  const gaps = [place, rows[at + 1]].flatMap((one) => (one && one.gap > 0 ? one.gap : []));
-  return place ? place.bottom - place.top + Math.min(...gaps, gaps.length === 0 ? 0 : Number.POSITIVE_INFINITY) : 0;
+  if (!place) return 0;
+  const neighbours = rows.slice(Math.max(at, 1), at + 2);
+  const spare = neighbours.map(({ gap }) => Math.max(gap, minLabelOverhang));
+  return place.bottom - place.top + (spare.length === 0 ? 0 : Math.min(...spare));
 }
 
 /** `top` and `bottom` are the space above the first row and below the last. */
