@@ -11,9 +11,6 @@ import { laws } from "./laws.ts";
 const seed = process.env["SEED"] ?? "1";
 const recordingsPerLaw = runs(2).numRuns;
 
-/** The laws that the program does not keep yet. */
-const broken = new Set(["no-final-break"]);
-
 const folders = ["fixtures/logs", "fixtures/incidents"].flatMap((root) =>
   readdirSync(root).map((name) => `${root}/${name}`),
 );
@@ -55,7 +52,7 @@ async function casesOf(folder: string, salt: string): Promise<Case[]> {
 }
 
 describe("the same events get the same answer", () => {
-  test.each(Object.entries(laws).filter(([name]) => !broken.has(name)))("%s", async (lawName, law) => {
+  test.each(Object.entries(laws))("%s", async (lawName, law) => {
     const failures: string[] = [];
     const tryCase = async ({ name, input, answer }: Case) => {
       const check = law(input, answer);

@@ -177,8 +177,8 @@ const formatSyslogTime = (ms: number) =>
 
 export const ways: Readonly<Record<string, Way>> = {
   crlf: encode((text) => text.replaceAll("\n", "\r\n")),
-  // A vote without a line break may be cut.
-  "no-final-break": encode((text) => text.replace(/\n$(?<!Notification.*\n)/, "")),
+  // Without a line break, a vote or a limit may be cut.
+  "no-final-break": encode((text) => text.replace(/\n$(?<!(?:Notification|max is ).*\n)/, "")),
   "utf-16": encode((text) => Buffer.from(`\ufeff${text}`, "utf16le")),
   gzip: encode((text) => gzipSync(text, { level: 1 }), ".gz"),
   "rotated-numbers": rotate(byNumber),
