@@ -61,3 +61,12 @@ test("a table with too many servers is refused without reading its other rows", 
     "f:1:1: the table has too many servers; expected at most 2000",
   ]);
 });
+
+test.each([
+  ["zxid: S1=8, S2=9, S3=7", ""],
+  ["Servers: [(1,8),(2,9),(3,7)]", ""],
+  ["sid: 1 2 3\nzxid: 8 9 7\nleader: - x -", "leader: 2"],
+  ["sid: 1 2 3\nzxid: 8 9 7\nleader: no yes no", "leader: 2"],
+])("%j is left to the readers of votes and tables", async (text, leader) => {
+  expect(await read(text)).toEqual(await read(`zxids: [8, 9, 7]\n${leader}`));
+});

@@ -14,6 +14,7 @@ test.each([
   table("alive", "up", "up", "crashed"),
   table("notes", "", "new disk", "crashed"),
   table("备注", "", "", "已宕机"),
+  table("notes", "", "", "old leader (crashed)"),
   table("role,status", "follower,up", "follower,up", "leader,down"),
   table("status,role", "up,follower", "up,follower", "down,leader"),
   table("failed,alive", "no,yes", "no,yes", "yes,yes"),
@@ -33,6 +34,8 @@ test.each([
   [table("voting", "yes", "yes", "later"), /^f:4:5: expected yes or no/],
   [table("leader", "2", "2", "2"), /^f:2:5: expected yes or no/],
   [table("notes", "", "", "crashed at noon"), /^f:4:5: "crashed at noon" may change which server leads/],
+  [table("notes", "", "", "not running"), /^f:4:5: "not running" may change/],
+  [table("notes", "", "", "crashed down the hall"), /^f:4:5: "crashed down the hall" may change/],
   [table("情况", "正常", "正常", "宕机"), /^f:4:5: "宕机" may change/],
   [table("身份", "Follower", "Leader", "Follower"), /^f:3:5: "Leader" may change/],
   [table("host", "a", "b", "c (down)"), /^f:4:5: "c \(down\)" may change/],
@@ -53,6 +56,28 @@ test.each([
   table("result", "Follower", "Follower", "Leader"),
   table("leader", "1", "2", "3"),
   table("health", "good", "good", "good"),
+  ...["old leader", "原 leader", "leader", "rack down the hall", "never fails", "从未宕机", "not an observer"].map(
+    (note) => table("notes", "", "", note),
+  ),
+  ...["failure domain", "故障域", "disk partition", "restarts", "last restart", "active connections", "权重"].map(
+    (name) => table(name, "1", "2", "3"),
+  ),
+  table("expected", "follower", "follower", "leader"),
+  table("up", "3d", "4d", "5d"),
+  table("observer", "0", "0", "0"),
 ])("the last column of %j is harmless", async (text) => {
   expect(await read(text)).toEqual(await read("sid,zxid\n1,8\n2,8\n3,9\n"));
+});
+
+test.each([
+  ["crashed", "fail: [3]"],
+  ["crashed at noon", "fail: 3"],
+  ["fails", "leader: 3\nsteps: [write: 1, fail 3]"],
+])("the note %j only describes %j", async (note, steps) => {
+  expect(await read(`${servers(`note: ${note}`)}\n${steps}`)).toEqual(await read(`${servers("")}\n${steps}`));
+});
+
+test("a note still counts if the steps fail another server", async () => {
+  const text = `${servers("note: crashed at noon")}\nfail: 1`;
+  expect(await problemsOf(text, "f")).toEqual([expect.stringContaining("may change")]);
 });

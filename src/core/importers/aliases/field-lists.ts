@@ -7,6 +7,7 @@ import { applyServerFlags, inferServerCount } from "../../scenario/flags/apply-s
 import { type FlagValues, parseFlags } from "../../scenario/flags/parse-flags.ts";
 import type { Data, Description } from "../../scenario/model/description.ts";
 import { matchColumnName, parseCellValue } from "../../scenario/parse-values/table-column-names.ts";
+import { isRowOfAnswers } from "../prose/separate-server-list.ts";
 import { translateTopLevelName } from "./chinese-fields.ts";
 import { expandServers } from "./field-values.ts";
 
@@ -27,13 +28,17 @@ export function hasFieldLists(text: string): boolean {
   const names = fields.map(([, name = ""]) => name);
   if (names.includes("") || new Set(names).size < names.length) return false;
   const lists = fields.filter(([, name = ""]) => matchListName(name) === "zxid" || matchListName(name) === "sid");
+  if (lists.some(([, , value = ""]) => valuesByServer.test(value))) return false;
   if (lists.some(([, , value = ""]) => value.startsWith("["))) return true;
+  if (fields.some(([, name = "", value = ""]) => isRowOfAnswers([name, ...value.trim().split(/\s+/)]))) return false;
   return (
     lists.some(([, , value]) => value) &&
     names.every((name) => matchListName(name) || otherField.test(translateTopLevelName(name)))
   );
 }
 
+/** Such as `S1=8` or `[(1, 8), (2, 9)]`, which the readers of sentences and votes understand. */
+const valuesByServer = /^(?:\[\s*[(（]|[^[#]*(?:[=(（]|\b[a-z]+\d+:))/i;
 const maxFieldLines = 1000;
 const otherField = /^(?:title|leader|down|fail|steps|expect)$/;
 

@@ -5,7 +5,13 @@ import type { ValidationIssue } from "../../scenario/model/description.ts";
 import { type ImportNotice, renamedServerNotices, unreadFieldNotices } from "../../scenario/model/import-notice.ts";
 import { findLetteredServers } from "../../scenario/model/server-names.ts";
 import { parseStatusCell } from "../../scenario/model/server-states.ts";
-import { applyRemarks, isRemarkName, parseRemark, type Remark } from "../../scenario/parse-values/remarks.ts";
+import {
+  applyRemarks,
+  isRemarkName,
+  isRemarkUsed,
+  mentionsFailure,
+  type Remark,
+} from "../../scenario/parse-values/remarks.ts";
 import {
   buildServerFromFields,
   isStatusColumn,
@@ -28,7 +34,7 @@ interface Servers {
   readonly pathOf: (index: number, rest: Path) => Path;
 }
 
-export function canonicalizeServers(data: Data): Servers {
+export function canonicalizeServers(data: Data, failedInSteps: readonly unknown[]): Servers {
   const written = expandRanges(data["servers"]);
   const asWritten = (index: number, rest: Path) => [index, ...rest];
   if (written === undefined) return { pathOf: asWritten };
@@ -38,7 +44,12 @@ export function canonicalizeServers(data: Data): Servers {
   const named = listed.servers.map((server) => (isMapping(server) ? canonicalizeServer(server, data) : undefined));
   const indexes = named.flatMap((one, index) => (one ? [index] : []));
   const issues: ValidationIssue[] = [];
-  const remarks = indexes.map((index) => (named[index]?.remarks ?? []).map((remark) => ({ ...remark, index })));
+  const remarks = indexes.map((index) => {
+    const own = (named[index]?.remarks ?? []).map((remark) => ({ ...remark, index }));
+    if (!failedInSteps.includes(named[index]?.parsed.server["sid"])) return own;
+    // "crashed" then describes the step, and not an earlier failure.
+    return own.filter((remark) => !mentionsFailure.test(remark.text));
+  });
   const hasLeader = typeof sidOf(data["leader"]) === "number";
   const plain = named.flatMap((one) => (one ? [one.parsed] : []));
   const parsed = applyRemarks(plain, remarks, hasLeader, ({ index, name, text }) => {
@@ -199,7 +210,7 @@ function canonicalizeServer(server: Data, { leader }: Data) {
       recognized.push({ column, name, value });
     } else if (column === "isUp" || column === "isDown") badAnswers.push({ column, name, value });
     // The output of `zabstate` varies by version, so its unknown fields get no note.
-    else if (isZabState || parseRemark(remark)) remarks.push(remark);
+    else if (isZabState || isRemarkUsed(remark)) remarks.push(remark);
     else if (isRemarkName(name) || (column === "sid" && typeof value === "string")) {
       remarks.push(remark);
       unread.push(name);

@@ -45,8 +45,9 @@ function canonicalizeAll(original: Description): Description {
   if (!isMapping(all)) return description;
   const topLevelStep = findTopLevelStep(all);
   const data = topLevelStep === undefined ? all : withStep(all, topLevelStep);
-  const { pathOf, notices = [], issues = [], steps: setupSteps, ...serverFields } = canonicalizeServers(data);
   const steps = canonicalizeSteps(data["steps"]);
+  const failed = [steps].flat().flatMap((step) => (isMapping(step) ? (step["fail"] ?? []) : []));
+  const { pathOf, notices = [], issues = [], steps: setupSteps, ...serverFields } = canonicalizeServers(data, failed);
   const canonical: Data = {
     ...data,
     ...("steps" in data ? { steps } : setupSteps && { steps: setupSteps }),

@@ -12,8 +12,8 @@ import { parseStatusCell } from "../../scenario/model/server-states.ts";
 import {
   applyRemarks,
   isRemarkName,
+  isRemarkUsed,
   mayChangeLeader,
-  parseRemark,
   type Remark,
 } from "../../scenario/parse-values/remarks.ts";
 import {
@@ -139,7 +139,7 @@ function findUnusedColumns(table: Table, columns: Columns, report: ReportCell): 
 
 /** Leaves out row numbers, the servers' names, and notes that were read. */
 function listIgnoredNames(unused: readonly string[], remarks: readonly Remark[]): string[] {
-  const read = new Set(remarks.filter(parseRemark).map(({ name }) => name));
+  const read = new Set(remarks.filter(isRemarkUsed).map(({ name }) => name));
   return unused.filter((name) => name !== "" && matchColumnName(name)?.column !== "sid" && !read.has(name));
 }
 
@@ -152,6 +152,10 @@ function findBadAnswer({ header, rows }: Table, at: number): { cell: Cell; fault
   const isOwnSid = (cell: Cell, row: number) =>
     sidFromName(cell.text) === sidFromName(findSidCell(rows[row], header)?.text ?? "");
   if (column === "isLeader" && cells.every(isOwnSid)) return undefined;
+  if (column !== "isUp" && cells.every(({ text }) => text === "0")) return undefined;
+  // An uptime under "up", or a version under "running".
+  if (column === "isUp" && cells.every(({ text }) => /\d/.test(text) && !parseStatusCell(column, text)))
+    return undefined;
   const cell = cells.find(({ text }) => !parseStatusCell(column, text)) ?? cells.find(({ text }) => text === "");
   const found: MessagePart = cell?.text ? ["written", quote(cell.text)] : ["nothing"];
   return cell && { cell, fault: ["expected", ["either", "yes", "no"], found] };
@@ -227,9 +231,12 @@ function isRequiredCell(column: Column, isUsed: boolean | undefined): boolean {
 }
 
 /** For example, an "up" column cannot be read if it contains anything but yes or no. */
-function keepUsableColumns(columns: Columns, { rows }: Table): Columns {
+function keepUsableColumns(columns: Columns, { header, rows }: Table): Columns {
   const needsCounter = columns.includes("epoch") && !columns.includes("zxid");
   return columns.map((column, at) => {
+    // Chinese articles also call a server's rank in the election its weight. Without groups, it changes nothing.
+    const isWeightAlias = column === "weight" && matchColumnName(header.cells[at]?.text ?? "")?.rank !== 0;
+    if (isWeightAlias && !columns.includes("group")) return undefined;
     if (column === "counter") return needsCounter ? column : undefined;
     if (!isStatusColumn(column)) return column;
     const given = rows.map(({ cells }) => cells[at]?.text ?? "");

@@ -71,7 +71,7 @@ export function isTableRow(written: string): boolean {
 }
 
 /** `failed, no, no, yes`, in a table with one server per column. */
-function isRowOfAnswers([name = "", ...answers]: readonly string[]): boolean {
+export function isRowOfAnswers([name = "", ...answers]: readonly string[]): boolean {
   const column = matchColumnName(name)?.column;
   return isStatusColumn(column) && answers.length > 1 && answers.every((answer) => parseStatusCell(column, answer));
 }
