@@ -23,13 +23,19 @@ export interface ServerFiles {
 
 type NumberedFile = DataFile & DataFileName;
 
+/** What is known even if the start fails. */
+interface Progress {
+  readonly remarks: Remark[];
+  lastRead: bigint;
+}
+
 /** Reads one snapshot and the logs after it. It throws only what reading a file throws. */
 export async function predictStartup(files: ServerFiles): Promise<Startup> {
-  const remarks: Remark[] = [];
+  const progress: Progress = { remarks: [], lastRead: 0n };
   try {
-    return await load(files, remarks);
+    return await load(files, progress);
   } catch (error) {
-    if (error instanceof StartupFailure) return { kind: "refuses", ...error.refusal, remarks };
+    if (error instanceof StartupFailure) return { kind: "refuses", ...error.refusal, ...progress };
     throw error;
   }
 }
@@ -44,7 +50,8 @@ class StartupFailure extends Error {
   }
 }
 
-async function load(files: ServerFiles, remarks: Remark[]): Promise<Startup> {
+async function load(files: ServerFiles, progress: Progress): Promise<Startup> {
+  const { remarks } = progress;
   const { data, dataLog } = files;
   const misplaced = dataLog && (listFiles(data, "log")[0] ?? listFiles(dataLog, "snapshot")[0]);
   if (misplaced) throw new StartupFailure("mixed-up", misplaced);
@@ -54,7 +61,7 @@ async function load(files: ServerFiles, remarks: Remark[]): Promise<Startup> {
   if (!snapshot && !logs[0] && files.distrustsEmptyDatabase) return { kind: "abstains" };
   const base = snapshot?.zxid ?? 0n;
   if (snapshot && !logs[0] && !files.hasAllFolders) remarks.push({ kind: "no-logs", file: snapshot.path });
-  const timedRuns = await readLogs(logs, base, remarks);
+  const timedRuns = await readLogs(logs, base, progress);
   const runs = mergeRunsAfter(base, timedRuns);
   remarkOnGap(runs, remarks);
   const zxid = runs.at(-1)?.last ?? base;
@@ -115,7 +122,8 @@ interface Run {
 }
 
 /** Reads the same logs as FileTxnSnapLog.fastForwardFromEdits, for a snapshot with the zxid `snapshot`. */
-async function readLogs(logs: readonly NumberedFile[], snapshot: bigint, remarks: Remark[]) {
+async function readLogs(logs: readonly NumberedFile[], snapshot: bigint, progress: Progress) {
+  const { remarks } = progress;
   const lastBeforeSnapshot = logs.findLastIndex(({ zxid }) => zxid <= snapshot);
   const runs: (Run & { readonly timesMs: number[] })[] = [];
   for (const log of logs.slice(Math.max(lastBeforeSnapshot, 0))) {
@@ -128,6 +136,7 @@ async function readLogs(logs: readonly NumberedFile[], snapshot: bigint, remarks
     });
     for await (const chunk of log.read()) if (!scanner.push(chunk)) break;
     const end = scanner.finish();
+    progress.lastRead = runs.at(-1)?.last ?? 0n;
     remarkOnSuffix(log, remarks);
     if (end === "empty") throw new StartupFailure(log === logs.at(-1) ? "empty-last-log" : "empty-log", log);
     if (end === "no-header" || end === "damaged") throw new StartupFailure("log", log);

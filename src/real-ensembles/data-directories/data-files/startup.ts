@@ -68,6 +68,8 @@ export interface Refusal {
   readonly file: string;
   /** The values that disagree, such as "currentEpoch 3 > acceptedEpoch 2". */
   readonly values?: string;
+  /** The last transaction that was read before the failure, or 0. The files may have later ones. */
+  readonly lastRead: bigint;
   readonly remarks: readonly Remark[];
 }
 

@@ -2,6 +2,7 @@
 
 import { isQuorum } from "../../../core/trace/cluster/quorum.ts";
 import { counterOf } from "../../../core/zxid.ts";
+import type { Startup } from "../../data-directories/data-files/startup.ts";
 import type { RuleSet } from "../engine/rule.ts";
 import { findIdleServers } from "../engine/situation.ts";
 import type { Facts } from "../facts/facts.ts";
@@ -218,7 +219,7 @@ function quotesLogOf({ evidence }: Finding, server: number, { servers }: Facts):
   return evidence.some(({ file }) => servers.serversIn(file).includes(server));
 }
 
-/** Of a directory that does not load, only the file names show how far its writes go. */
+/** Of a directory that does not load, only the file names and the readable transactions show how far it got. */
 function mayHaveMoreWrites(sids: readonly number[], facts: Facts): boolean {
   const disks = adviseOnDisks(facts, sids);
   if (!disks) return false;
@@ -228,6 +229,9 @@ function mayHaveMoreWrites(sids: readonly number[], facts: Facts): boolean {
   const others = directories.filter(({ path }) => !own.includes(path));
   if (!includesAll(sids, disks.unread) || others.length + disks.quorums.length === 0) return false;
   const isReached = (zxid: bigint) => others.some(({ startup }) => startup.kind === "votes" && startup.zxid >= zxid);
+  const hasReadMore = (startup: Startup) =>
+    startup.kind === "refuses" && startup.lastRead > 0n && !isReached(startup.lastRead);
+  if (directories.some(({ path, startup }) => own.includes(path) && hasReadMore(startup))) return true;
   return facts.dataFiles.some(
     ({ directory, zxid, isEmpty }) =>
       directory && own.includes(directory.path) && !isEmpty && counterOf(zxid) > 0 && !isReached(zxid),

@@ -93,6 +93,8 @@ test.each<[string, Files, object]>([
   ["the damaged disk has a later epoch", { ...disk(1, 5, 0, 2), ...disk(2, 5), ...disk(3, 5) }, compare("has-more")],
   ["the other disks are empty", { ...disk(1, 5, 0), "zk2/myid": "2", "zk3/myid": "3" }, compare("has-more")],
   ["only one disk is sound", { ...disk(1, 5, 0), ...disk(2, 5, 0), ...disk(3, 5) }, { action: "rebuild", source: 3 }],
+  ["the only sound disk is behind", { ...disk(1, 9, 0), ...disk(2, 9, 0), ...disk(3, 5) }, compare("has-more")],
+  ["the damaged disk has more writes", { ...disk(1, 9, 0), ...disk(2, 5), ...disk(3, 5) }, compare("has-more")],
   ["the only sound disk was not given", { ...disk(1, 5, 0), ...disk(2, 5, 0) }, compare("others-unsound")],
 ])("the advice fits if %s", async (_, files, expected) => {
   const diagnosis = await diagnoseFiles(files);

@@ -182,7 +182,11 @@ export const rehearsals: readonly Rehearsal[] = [
     servers: 3,
     kind: "database",
     async cause(deployment) {
-      const survivors = await serveWithData(deployment);
+      await deployment.serve([1, 2]);
+      const earlier = await serveWithData(deployment);
+      // Without S3, a write needs S1. So S1 cannot be behind when it is killed.
+      await deployment.stop([3]);
+      const survivors = { ...earlier, ...(await deployment.write(2, "later")) };
       await deployment.stop();
       for (const sid of [2, 3]) fs.writeFileSync(join(deployment.dataDir(sid), "version-2/currentEpoch"), "0");
       const input: Record<string, string | Uint8Array> = { "zoo.cfg": deployment.serverLines(1).join("\n") };
