@@ -247,7 +247,13 @@ function findSoundDisk(context: Context): number | undefined {
   if (!newest || determineLeadership(facts).isSeen || current.some(castsDoubtOnLeader)) return undefined;
   if (members.sids.length === 0 || members.supportOf(read).guessed) return undefined;
   if (!includesAll(read, members.participants) || adviseOnDisks(facts)?.withoutLogs.length !== 0) return undefined;
+  if (listDirectories(facts).some(({ startup }) => mayHideWrites(startup))) return undefined;
   const unsound = listDamaged(context).flatMap(({ sids }) => sids);
   if (newest.diverged.length > 0 || mayHaveMoreWrites(unsound, facts)) return undefined;
   return newest.sids.find((sid) => members.participants.includes(sid) && !unsound.includes(sid));
+}
+
+/** A server reads its epoch files last. After any other failure, some of its transactions were not read. */
+function mayHideWrites(startup: Startup): boolean {
+  return startup.kind === "refuses" && !["epoch-file", "current-epoch", "accepted-epoch"].includes(startup.reason);
 }

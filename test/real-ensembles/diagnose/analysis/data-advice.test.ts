@@ -49,6 +49,14 @@ function disk(sid: number, writes: number, currentEpoch = 1, epoch = 1): Files {
   return { [`zk${sid}/myid`]: String(sid), "zoo.cfg": threeServers, ...Object.fromEntries(named) };
 }
 
+/** A data directory whose first transaction has a wrong checksum. */
+function badLog(sid: number): Files {
+  const files = disk(sid, 9);
+  const name = `zk${sid}/version-2/log.100000001`;
+  const log = String(files[name]);
+  return { ...files, [name]: `${log.slice(0, 20)}xxxx${log.slice(24)}` };
+}
+
 function judge({ findings, situation }: Pick<Diagnosis, "findings" | "situation">, files: Files): string[] {
   return findings.flatMap((finding) =>
     findUnjustifiedSteps(describeFinding(finding, en, situation && { situation }).fix, finding, files),
@@ -94,6 +102,7 @@ test.each<[string, Files, object]>([
   ["the other disks are empty", { ...disk(1, 5, 0), "zk2/myid": "2", "zk3/myid": "3" }, compare("has-more")],
   ["only one disk is sound", { ...disk(1, 5, 0), ...disk(2, 5, 0), ...disk(3, 5) }, { action: "rebuild", source: 3 }],
   ["the only sound disk is behind", { ...disk(1, 9, 0), ...disk(2, 9, 0), ...disk(3, 5) }, compare("has-more")],
+  ["two logs cannot be read to their end", { ...badLog(1), ...badLog(2), ...disk(3, 5) }, compare("others-unsound")],
   ["the damaged disk has more writes", { ...disk(1, 9, 0), ...disk(2, 5), ...disk(3, 5) }, compare("has-more")],
   ["the only sound disk was not given", { ...disk(1, 5, 0), ...disk(2, 5, 0) }, compare("others-unsound")],
 ])("the advice fits if %s", async (_, files, expected) => {
