@@ -89,6 +89,8 @@ export const messages = {
     `note: ${servers(sids)} ${pluralForm(sids, "is", "are")} in the list of servers, but the file starts no container for ${pluralForm(sids, "it", "them")}`,
   elsewhere: (sids: readonly number[], others: readonly number[]) =>
     `note: the file has no container for ${anyServer(sids)}, so zk-elect assumes that ${servers(sids)} ${pluralForm(sids, "runs", "run")} elsewhere. To start only the other servers, use --start ${others.join("+")}`,
+  roundsAsEpochs:
+    'note: the rounds or logical clocks are read as electionEpoch, which does not decide the vote. If you meant the epoch that votes compare first, name the column or field "epoch"',
   sidsAsEpochs: ({ text, sid, counter }: ZxidPair, counters: readonly string[]) =>
     `note: the zxid ${text} is read as epoch ${sid}, counter ${counter}. If you meant that S${sid} has zxid ${counter}, leave out the server ids, and list the zxids in server order: --zxid ${counters.join(",")}`,
   gap: (sid: number, line: number) =>

@@ -70,6 +70,8 @@ export const messages: NoticeMessages = {
   off: (sids) => `注意：${servers(sids)} 在服务器列表里，但文件没有启动对应的容器`,
   elsewhere: (sids, others) =>
     `注意：文件里没有 ${servers(sids)} 的容器，因此假定在别处运行；要只启动其余服务器，请用 --start ${others.join("+")}`,
+  roundsAsEpochs:
+    '注意：选举轮次（逻辑时钟）指 electionEpoch，它不决定谁当选；如果想说的是选票最先比较的纪元，请把这一列或字段改名为 "epoch"',
   sidsAsEpochs: ({ text, sid, counter }, counters) =>
     `注意：${text} 表示 epoch ${sid} 的第 ${counter} 次写入；如果想说 S${sid} 的 zxid 是 ${counter}，请按服务器的顺序只写 zxid：--zxid ${counters.join(",")}`,
   gap: (sid, line) => `注意：trace 在第 ${line} 行之前缺少几行（S${sid} 的变化）；以下内容可能有误`,

@@ -46,6 +46,8 @@ export function formatNotice(notice: Notice, language: Language): string {
       return messages.leftOut(notice.sids, notice.of);
     case "missing-hex-prefix":
       return messages.bareHex(notice.zxid);
+    case "rounds-as-epochs":
+      return messages.roundsAsEpochs;
     case "redundant-start":
       return messages.startsTogether(notice.sids);
     case "fail-without-leader":

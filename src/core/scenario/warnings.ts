@@ -18,6 +18,7 @@ export type ScenarioNotice =
   | ({ readonly kind: "followers-ahead" } & Found<typeof findFollowersAhead>)
   | ({ readonly kind: "missing-servers" } & Found<typeof findMissingServers>)
   | { readonly kind: "missing-hex-prefix"; readonly zxid: string }
+  | { readonly kind: "rounds-as-epochs" }
   | { readonly kind: "redundant-start"; readonly sids: readonly number[] }
   | ({ readonly kind: "already-failed" } & Found<typeof findAlreadyFailed>)
   | ({ readonly kind: "fail-without-leader" } & Found<typeof findFailWithoutLeader>)
@@ -59,6 +60,7 @@ export function findScenarioNotices(description: Description, cluster: Cluster):
     ahead && { ...ahead, kind: "followers-ahead" },
     missing && { ...missing, kind: "missing-servers" },
     bareZxid !== undefined && { kind: "missing-hex-prefix", zxid: bareZxid },
+    isZooKeeper && mayMeanEpochs(description) && { kind: "rounds-as-epochs" },
     startedTogether && { kind: "redundant-start", sids: startedTogether },
     alreadyFailed && { ...alreadyFailed, kind: "already-failed" },
     lateFailure && { ...lateFailure, kind: "fail-without-leader" },
@@ -119,6 +121,17 @@ function findMissingHexPrefix(data: unknown): string | undefined {
     .filter((zxid) => typeof zxid === "number" || typeof zxid === "bigint")
     .map(String)
     .find((zxid) => looksHexadecimal.test(zxid));
+}
+
+/** Articles also call the epoch 选举轮次 or "logical clock". Someone who writes `electionEpoch` knows the difference. */
+function mayMeanEpochs({ data, place }: Description): boolean {
+  if (!isMapping(data)) return false;
+  const servers = mappings(data["servers"]);
+  if ([data, ...servers].some((one) => one["epoch"] !== undefined)) return false;
+  const rounds = servers.map((server) => server["electionEpoch"]);
+  if (new Set(rounds).size < 2) return false;
+  const { path } = place(["servers", rounds.findIndex((round) => round !== undefined), "electionEpoch"]);
+  return path !== undefined && !/election.?epoch/i.test(path);
 }
 
 /**

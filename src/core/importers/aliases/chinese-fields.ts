@@ -39,8 +39,20 @@ function translateName(name: string): string {
 const failedServers =
   /^(?:(?:failed|crashed)(?:_?(?:servers|nodes|sids))?|已?(?:宕机|當機|故障|崩溃|崩潰)的?(?:服务器|伺服器|节点|節點)?)$/i;
 
-export function translateTopLevelName(name: string): string {
-  return failedServers.test(name) ? "fail" : translateName(name);
+/** Top-level names that are clear only with the right kind of value: `failures: 2` could be a count. */
+const synonyms: readonly (readonly [name: RegExp, field: string, fits: (value: unknown) => boolean])[] = [
+  [/^(?:name|名称|名稱)$/, "title", (value) => typeof value === "string"],
+  [/^nodes$/, "servers", (value) => value !== undefined],
+  [/^(?:服务器|伺服器|节点|節點)[数數]量?$/, "servers", (value) => typeof value === "number"],
+  [/^(?:current_?leader|[当當]前(?:领导者|領導者|leader))$/i, "leader", (value) => value !== undefined],
+  [/^failures$/, "fail", Array.isArray],
+  [/^(?:失效|挂掉|掛掉)的?(?:服务器|伺服器|节点|節點)$/, "fail", (value) => value !== undefined],
+];
+
+export function translateTopLevelName(name: string, value?: unknown): string {
+  if (failedServers.test(name)) return "fail";
+  const [, field] = synonyms.find(([pattern, , fits]) => pattern.test(name) && fits(value)) ?? [];
+  return field ?? translateName(name);
 }
 
 /** Error messages still show the names that the user wrote. */
@@ -78,11 +90,11 @@ function translateStepString(step: unknown): unknown {
   return typeof step === "string" ? step.replace(/^\s*\p{Script=Han}+/u, (word) => translateName(word.trim())) : step;
 }
 
-function translateKeys(object: Data, translate = translateName): Record<string, unknown> {
+function translateKeys(object: Data, translate: typeof translateTopLevelName = translateName): Record<string, unknown> {
   const taken = new Set(Object.keys(object));
   return Object.fromEntries(
     Object.entries(object).map(([name, value]) => {
-      const other = translate(name);
+      const other = translate(name, value);
       // If the field is also given under another name, keep this name, so that validation reports it.
       const key = taken.has(other) ? name : other;
       taken.add(key);
@@ -94,5 +106,5 @@ function translateKeys(object: Data, translate = translateName): Record<string, 
 function findOriginalKey(object: Data, name: string): string {
   return Object.hasOwn(object, name)
     ? name
-    : (Object.keys(object).find((one) => translateTopLevelName(one) === name) ?? name);
+    : (Object.keys(object).find((one) => translateTopLevelName(one, object[one]) === name) ?? name);
 }

@@ -44,8 +44,10 @@ const otherField = /^(?:title|leader|down|fail|steps|expect)$/;
 
 /** Moves the values of the lists into `servers`. Errors in a value then point to its place in the list. */
 export function applyFieldLists(description: Description): Description {
-  const { data: written, place } = description;
-  if (!isMapping(written)) return description;
+  const { place } = description;
+  if (!isMapping(description.data)) return description;
+  const original = description.data;
+  const written = convertNumberedValues(original);
   const names = findLists(written);
   const listNames = Object.values(names);
   if (listNames.length === 0) return description;
@@ -70,10 +72,25 @@ export function applyFieldLists(description: Description): Description {
       const [first, index, field = "sid"] = path;
       const name = first === "servers" && key === undefined ? names[field as List] : undefined;
       if (name === undefined) return place(path, key);
-      const list = written[name];
+      const list = original[name];
       return place(Array.isArray(list) && typeof index === "number" && index < list.length ? [name, index] : [name]);
     },
   };
+}
+
+/** `zxid: {1: 8, 2: 9}` becomes `zxid: [8, 9]`, but only if the servers have the sids 1 to n. */
+function convertNumberedValues(data: Readonly<Data>): Readonly<Data> {
+  const listsServers = typeof data["servers"] === "object" || findLists(data).sid !== undefined;
+  if (listsServers) return data;
+  const converted = { ...data };
+  for (const [name, value] of Object.entries(data)) {
+    const list = matchListName(name);
+    if ((list !== "zxid" && list !== "epoch") || !isMapping(value)) continue;
+    const keys = Object.keys(value);
+    const isNumbered = keys.length > 1 && keys.every((key, at) => parseCellValue("sid", key) === at + 1);
+    if (isNumbered) converted[name] = Object.values(value);
+  }
+  return converted;
 }
 
 /** Only the first name of a list counts, so that validation reports a second one. */

@@ -17,11 +17,23 @@ type Data = Record<string, unknown>;
  * Expands shorthand: `servers: [1, 2]` becomes `servers: [{ sid: 1 }, { sid: 2 }]`, and `30s` becomes 30000.
  * Unrecognized values are left for the schema check to report.
  */
-export function canonicalize(original: Description): Description {
+export function canonicalize(written: Description): Description {
+  const original = unwrapCluster(written);
   if (!isMapping(original.data) || !hasTooManySteps(original.data)) return applyFieldLists(canonicalizeAll(original));
   // Too many steps are no error yet, because flags may still replace them.
   const others = applyFieldLists(canonicalizeAll({ ...original, data: { ...original.data, steps: [] } }));
   return { ...others, data: { ...(others.data as Data), steps: original.data["steps"] } };
+}
+
+const wrapperName = /^(?:cluster|ensemble|集群|叢集)$/;
+
+/** A file may have all its fields under one heading, such as `cluster:`. */
+function unwrapCluster(description: Description): Description {
+  const [only, ...others] = isMapping(description.data) ? Object.entries(description.data) : [];
+  if (!only || others.length > 0) return description;
+  const [name, data] = only;
+  if (!wrapperName.test(name) || !isMapping(data)) return description;
+  return { ...description, data, place: (path, key) => description.place([name, ...path], key) };
 }
 
 const convertedFields = [

@@ -74,6 +74,8 @@ export function serversToDescription(
     if (role === "leader") return { ...written[at], role: one === leader ? "participant" : role };
     return { ...written[at], ...(role && { role }) };
   });
+  // A missing sid has its own error. A leader or step without it would add errors about fields that nobody wrote.
+  if (parsed.some(({ server }) => server["sid"] === undefined)) return { servers };
   const sids = (isDown: boolean) =>
     parsed.filter(({ status }) => (status.isDown === true) === isDown).map(({ server }) => server["sid"]);
   const down = sids(true);

@@ -27,7 +27,7 @@ const columnAliases: Readonly<Partial<Record<Column, readonly string[]>>> = {
     " ",
   ),
   zxid: ["epochcounter"],
-  epoch: ["currentepoch", "peerepoch", "纪元", "紀元", "任期", "任期号", "term", "朝代"],
+  epoch: ["currentepoch", "peerepoch", "纪元", "紀元", "任期", "任期号", "term", "朝代", "周期", "週期"],
   electionEpoch: ["logicalclock", "nround", "electionround", "选举轮次", "選舉輪次", "逻辑时钟", "邏輯時鐘"],
   role: ["state", "status", "mode", "角色", "状态", "狀態"],
   weight: ["权重", "權重"],

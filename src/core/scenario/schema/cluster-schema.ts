@@ -208,7 +208,10 @@ function clusterSchema(extensions: ProtocolExtensions, step: ReturnType<typeof s
         v.picklist(presets, expectedMessage(["written", presets.join(", ")])),
         "A system whose settings replace the protocol's defaults. `protocol: etcd` is short for `protocol: raft` with `preset: etcd`",
       ),
-      servers: required(servers, "The configured servers"),
+      servers: required(
+        servers,
+        "The configured servers. zk-elect also reads them from top-level lists, such as `zxids: [8, 8, 7]`, `sids` and `epochs`, which this schema does not check",
+      ),
       members: optional(
         memberList,
         "The sids in each server's zoo.cfg, until a start or restart step changes its list. Default: all servers",
