@@ -165,14 +165,27 @@ function findErrorsWhileServing({ logs }: Facts): FindingOf<"unknown-error">[] {
     const unknown = own.filter(
       (one) => isUnknown(one) && !harmlessWhileServing.some((known) => known.test(one.errorLine.text)),
     );
-    return groupBy(unknown, messageKey)
-      .slice(0, maxPerServer)
-      .flatMap((group) => group.map((one) => ({ sid, ...one })));
+    return selectMostUrgent(groupBy(unknown, messageKey)).flatMap((group) => group.map((one) => ({ sid, ...one })));
   });
   return groupBy(seen, messageKey).map((group) => {
-    const severity = requestErrors.test(group[0].errorLine.text) ? "note" : "warning";
+    const severity = isRequestError(group[0]) ? "note" : "warning";
     return { ...toFinding(severity, sidsOf(group), group), serves: true };
   });
+}
+
+type ErrorGroup = readonly [LastError, ...LastError[]];
+
+/** Prefers warnings, and then the newest, because `--since` drops older findings later. Keeps the order. */
+function selectMostUrgent(groups: readonly ErrorGroup[]): ErrorGroup[] {
+  const lastMs = (group: ErrorGroup) => group.at(-1)?.errorLine.ms ?? 0;
+  const urgent = groups
+    .toSorted((a, b) => Number(isRequestError(a[0])) - Number(isRequestError(b[0])) || lastMs(b) - lastMs(a))
+    .slice(0, maxPerServer);
+  return groups.filter((group) => urgent.includes(group));
+}
+
+function isRequestError({ errorLine }: LastError): boolean {
+  return requestErrors.test(errorLine.text);
 }
 
 function messageKey({ errorLine, reason }: LastError): string {

@@ -116,6 +116,21 @@ describe("in an ensemble that serves", () => {
       expect(await found(said(text), "java.io.IOException: it broke"), text).toEqual([0]);
   });
 
+  test("failed client requests do not displace an error, before or after it", async () => {
+    const requests = (at: number) =>
+      ["create", "delete", "setData"].map((type) => line(at, "ERROR", `Failed to process sessionid:0x1 type:${type}`));
+    const broken = [line(8, "ERROR", "Nobody foresaw this"), "java.lang.IllegalStateException: it broke"];
+    expect(await found(...requests(7), ...broken)).toContain("warning unknown-error it broke");
+    expect(await found(...broken, ...requests(9))).toContain("warning unknown-error it broke");
+  });
+
+  test("errors before --since do not displace a later one", async () => {
+    const old = ["Alpha", "Kilo", "Zulu"].map((name) => line(7, "ERROR", `${name} went wrong`));
+    const files = { "zk1.log": `${follows(1, ...old, said("Nobody foresaw this"))}\n`, "zk3.log": `${leads}\n` };
+    const { out } = await run(["diagnose", ...Object.keys(files), "--json", "--since", "10:00:08"], { files });
+    expect(JSON.parse(out).findings).toMatchObject([{ severity: "warning", said: "Nobody foresaw this" }]);
+  });
+
   test("a failed client request and a failed AdminServer are not problems", async () => {
     expect(await found(said("Failed to process sessionid:0x1 type:create"))).toEqual([0, "note unknown-error null"]);
     const admin = [
