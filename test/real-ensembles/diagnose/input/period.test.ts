@@ -57,3 +57,12 @@ test("an earlier error is reported while its server has no leader", async () => 
   const findings = await findingsSince("2026-11-22 11:00", ...died, [3700, "Notification time out: 60000"]);
   expect(findings).toContainEqual(expect.objectContaining({ kind: "ended", severity: "error" }));
 });
+
+test.each<[string, LogEntry]>([
+  ["open-files", [1, "Exception while listening", "java.net.SocketException: Too many open files"]],
+  ["bad-greeting", [1, "Got unrecognized protocol version -1234"]],
+  ["too-long", [1, "Exception when following the leader", "java.io.IOException: Unreasonable length = 2000000"]],
+])("an earlier %s that lasts is reported while its server has no leader", async (kind, cause) => {
+  const entries: LogEntry[] = [starts(0, 1), ...looks(0, 1), cause, [3700, "Notification time out: 60000"]];
+  expect(await findingsSince("2026-11-22 11:00", ...entries)).toContainEqual(expect.objectContaining({ kind }));
+});

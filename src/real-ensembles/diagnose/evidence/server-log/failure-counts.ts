@@ -16,11 +16,11 @@ export interface FailureCount extends Occurrence {
 /** Limits the memory used for a damaged log. */
 const maxEntries = 2000;
 
-/** Each line of these is an event of its own, after which the server goes on. */
+/** Each line of these is an event of its own. An error that can keep a server out of the quorum is not one. */
 const eventSignatures: ReadonlySet<string> = new Set([
   ...recoverableErrorNames,
-  ...["too-many-connections", "client-refused", "client-handshake", "command-blocked", "reconfig-refused"],
-  ...["voter-left", "zxid-rollover", "bad-greeting", "open-files", "too-long", "client-ahead"],
+  ...["too-many-connections", "client-refused", "client-handshake", "command-blocked"],
+  ...["voter-left", "zxid-rollover", "client-ahead"],
 ]);
 
 export class FailureCounts {
