@@ -150,13 +150,13 @@ export const messages = {
         unreached: `A client cannot connect to ${at}: the connection is neither accepted nor refused.`,
         silent: `A client timed out waiting for a response from ${at}.`,
         unresolved: `A client cannot resolve the host name of ${at}.`,
-        none: `zk-elect found no problem in the log of a client${called.length === 0 ? "" : ` that connects to ${at}`}.`,
+        none: `zk-elect found no problem at the end of the log of a client${called.length === 0 ? "" : ` that connects to ${at}`}.`,
       }[trouble];
     },
     effect: ({ trouble, hadSession, expiredMs }) => {
       if (expiredMs !== undefined)
         return "The client's ephemeral nodes are deleted. The client must open a new session and create those nodes again.";
-      if (trouble === "none") return "The client's log shows no problem.";
+      if (trouble === "none") return "Errors before the client's last successful connection are not reported.";
       if (trouble === "too-new" || trouble === "forbidden")
         return "The client is connected, but the server rejects the client's request.";
       if (trouble === "paused") return "The client's sessions have expired, and their ephemeral nodes are deleted.";

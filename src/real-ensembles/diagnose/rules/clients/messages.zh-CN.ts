@@ -137,12 +137,12 @@ export const messages = {
         unreached: `客户端连不上${at.trimEnd()}：没有应答，也没有被拒绝。`,
         silent: `客户端没有按时收到${at}的应答。`,
         unresolved: `客户端无法解析${at}的主机名。`,
-        none: `客户端的日志中没有发现问题${called.length === 0 ? "" : `，该客户端连接的是 ${list(called)}`}。`,
+        none: `客户端日志的末尾没有发现问题${called.length === 0 ? "" : `，该客户端连接的是 ${list(called)}`}。`,
       }[trouble];
     },
     effect: ({ trouble, hadSession, expiredMs }) => {
       if (expiredMs !== undefined) return "客户端的临时节点已被删除，客户端要建立新的会话，并再次创建这些节点。";
-      if (trouble === "none") return "客户端日志中没有问题。";
+      if (trouble === "none") return "客户端最后一次连接成功之前的错误不会报告。";
       if (trouble === "too-new" || trouble === "forbidden") return "客户端已连接，但请求被服务器拒绝。";
       if (trouble === "paused") return "客户端的会话已过期，临时节点也已被删除。";
       return hadSession ? "如果没有及时重新连上，会话就会过期。" : "客户端没有会话，不能读也不能写。";

@@ -310,6 +310,14 @@ test("a refusal at ::1 is ignored if a session follows", async () => {
   expect(await kindOf(python)).toBe("none");
 });
 
+test("a client log with an error before its last session is not called free of problems", async () => {
+  const text =
+    "kazoo.client WARNING Cannot resolve zk1: not known\nkazoo.client INFO Zookeeper connection established\n";
+  const { out } = await run(["diagnose", "a.txt"], { files: { "a.txt": text } });
+  expect(out).toContain("no problem at the end of the log");
+  expect(out).not.toContain("log shows no problem");
+});
+
 test("zkCli.sh output without a session is read as a client log", async () => {
   const text =
     "Connecting to localhost:2181\n[zk: localhost:2181(CONNECTING) 0] ls /\nKeeperErrorCode = ConnectionLoss for /\n";
