@@ -166,6 +166,14 @@ test("an exception is no clue once its server has served", async () => {
   expect((await diagnose({ "zk1.log": looks + follows(2) })).verdict.exceptions).toBeUndefined();
 });
 
+test("the routine interruption of a SendWorker is no clue, and hides none", async () => {
+  const looks = entry(0, "INFO", "LOOKING");
+  const refused = entry(1, "WARN", "Something failed", "java.net.ConnectException: Connection refused");
+  const stops = entry(2, "WARN", "Interrupted while waiting for message on queue", "java.lang.InterruptedException");
+  expect((await diagnose({ "zk1.log": looks + stops })).verdict.exceptions).toBeUndefined();
+  expect((await diagnose({ "zk1.log": looks + refused + stops })).verdict.exceptions).toMatchObject([{ line: 3 }]);
+});
+
 describe("an exit that names no error", () => {
   const exit = (seconds: number) => entry(seconds, "ERROR", "Exiting JVM with code 1");
 
