@@ -168,7 +168,8 @@ function filesOf(argument: string, io: Io, isCompanion: CompanionFileFilter): st
 export function findMatchingFiles(pattern: string, io: Io, warn: Warn = () => {}): string[] {
   // A root is `/`, a drive such as `C:/`, or a network share such as `//host/share/`.
   const [root = ""] = /^(?:[a-z]:|\/\/[^/*?]+\/[^/*?]+)?\//i.exec(pattern) ?? [];
-  return expandGlob(root, pattern.slice(root.length).split("/").filter(Boolean), new FolderWalk(io, warn));
+  const folders = new FolderWalk(io, warn);
+  return folders.dropRepeats(expandGlob(root, pattern.slice(root.length).split("/").filter(Boolean), folders));
 }
 
 function findSimilarName(file: string, io: Io): string | undefined {
@@ -195,7 +196,7 @@ export function findFilesRecursively(
       if (kind === "directory") return skipUnlistable(path, warn, () => search(path));
       return isWanted(name, path) ? [path] : [];
     });
-  return search(directory);
+  return folders.dropRepeats(search(directory));
 }
 
 /** Lists the folders of one search. It follows a link to a folder only once, and never upwards, so the search ends. */
@@ -218,6 +219,15 @@ class FolderWalk {
       if (kind === "other" && !isLink && isLogName(name)) this.warn({ file, kind: "skipped", args: [] });
       return kind === "file" || (kind === "directory" && (!isLink || this.#follows(file, folder || ".")));
     });
+  }
+
+  /** A file that the search found both in its real folder and through a link keeps only its real path. */
+  dropRepeats(files: string[]): string[] {
+    if (this.#links.size === 0) return files;
+    const links = [...this.#links.values()];
+    const isLinked = (file: string) => links.some((link) => file.startsWith(`${link}/`));
+    const direct = new Set(files.filter((file) => !isLinked(file)).map((file) => this.io.realPath(file)));
+    return files.filter((file) => !isLinked(file) || !direct.has(this.io.realPath(file)));
   }
 
   #follows(link: string, folder: string): boolean {

@@ -154,6 +154,17 @@ describe("a link in a folder", () => {
     });
   });
 
+  test.each([
+    ["explain", "disks/a", "aliased-disks", ""],
+    ["diagnose", "incidents/13-wipe-with-loss", "aliased-logs", ""],
+    ["diagnose", "incidents/13-wipe-with-loss", "aliased-glob", "/*/*.gz"],
+  ])("changes nothing in %s %s if its target is also searched (%s)", async (command, fixture, name, pattern) => {
+    copy(fixture, name);
+    const plain = await runIn(folder, [command, name + pattern, "--json"]);
+    link(`${name}/zk1`, `${name}/current`);
+    expect(await runIn(folder, [command, name + pattern, "--json"])).toEqual(plain);
+  });
+
   test("is followed once if folders link to each other", async () => {
     copyLogs("mutual");
     const { code, out } = await diagnose("mutual");
