@@ -70,7 +70,7 @@ export function groupFilesByEnsemble(files: readonly LogFile[]): string[][] | un
 
 /** What the log names of one ensemble share: `kafka-zk2.log.1.gz` gives `kafka-zk.log`. */
 export function ensembleKeyOf(file: string): string {
-  return rolledLogStem(file)
+  return rolledLogStem(file.replace(/ \(\d+\)/, ""))
     .replace(/\d+/g, "")
     .replace(/[-_.]+$/, "");
 }

@@ -5,12 +5,15 @@ import { type RecordBatches, readAheadPerLog, totalReadAhead } from "../server-s
 import { outOfOrderMs } from "../server-states/timed-record.ts";
 import { areCopies, maxCompared } from "./copies.ts";
 
-/** `zookeeper.log.1.gz`, `zookeeper-2026-11-22.0.log` and `zookeeper (1).log` give `zookeeper.log`. */
+/**
+ * `zookeeper.log.1.gz` and `zookeeper-2026-11-22.0.log` give `zookeeper.log`. `zookeeper (1).log` is no rotation: a
+ * browser also gives that name to the log of another server.
+ */
 export function rolledLogStem(file: string): string {
   return file
     .replace(/\.gz$/, "")
     .replace(/(?<=\.(?:log|out)|\b(?:syslog|messages))[._-](?:\d[\d._T-]*|old|bak)$/, "")
-    .replace(/(?:[-_.]\d{4}-?\d\d-?\d\d(?:[-_.T]\d+)*| \(\d+\))(?=\.(?:log|out)$)/, "");
+    .replace(/[-_.]\d{4}-?\d\d-?\d\d(?:[-_.T]\d+)*(?=\.(?:log|out)$)/, "");
 }
 
 /** One file, and the part of its records that is in memory. */
@@ -88,7 +91,7 @@ interface Single {
   readonly last: LogRecord;
 }
 
-/** A stated id also holds for the rotations of its file, and for its copies. */
+/** A stated id also holds for the copies of its file, and for its rotations unless one states another id. */
 function findIds(files: readonly LogFile[], guessed: ReadonlySet<number>): Map<LogFile, number> {
   const singles = files.flatMap((file): Single[] => {
     const [first] = file.records;
@@ -99,7 +102,9 @@ function findIds(files: readonly LogFile[], guessed: ReadonlySet<number>): Map<L
   const isStated = ({ first }: Single) => !guessed.has(first.stream);
   const ids = new Map<LogFile, number>();
   for (const rotations of groupBy(singles, ({ file }) => file.stem)) {
-    let known = rotations.find(isStated);
+    const stated = rotations.filter(isStated);
+    if (new Set(stated.map(({ first }) => first.sid)).size > 1) continue;
+    let [known] = stated;
     for (const one of rotations) {
       if (isStated(one)) known = one;
       else if (known && !overlap(one, known)) ids.set(one.file, known.first.sid);

@@ -107,6 +107,19 @@ describe("the files of one server", () => {
   });
 });
 
+test.each([
+  ["a download of the same name", { "zk.log": lines(0, 5, "2"), "zk (1).log": lines(20, 25, "") }],
+  ["a download without an id", { "zk.log": lines(0, 5, ""), "zk (1).log": lines(20, 25, "") }],
+  [
+    "a rotation of files with different ids",
+    { "zk.log.2": lines(0, 5, "2"), "zk.log.1": lines(10, 15, "3"), "zk.log": lines(20, 25, "") },
+  ],
+])("%s may be the log of another server", async (_, files) => {
+  const { logs } = await join(files);
+  expect(logs).toHaveLength(Object.keys(files).length);
+  expect(logs).toContainEqual({ sid: -1, process: 0, lines: range(20, 25) });
+});
+
 test("two servers with one id stay apart, and each keeps its own rotations", async () => {
   const { logs, copies, warnings } = await join({
     "a/zk.log.1": lines(0, 10),
