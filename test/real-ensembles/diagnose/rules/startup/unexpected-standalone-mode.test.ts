@@ -98,3 +98,20 @@ test("a deliberately standalone server is not a problem", async () => {
   const broker = "zookeeper.connect=localhost:2181\nlisteners=PLAINTEXT://kafka1:9092,SSL://kafka1:9093\n";
   expect(await diagnoseWithStandaloneLog({ "run.sh": one, "server.properties": broker })).toMatchObject({ code: 0 });
 });
+
+test.each([
+  ["one after another in one folder", "logs/zookeeper.out", 30, "ash", "note"],
+  ["at the same time", "logs/zookeeper.out", 5, "ash", "error"],
+  ["in different folders", "other/zookeeper.out", 30, "ash", "error"],
+  ["on different hosts", "logs/zookeeper.out", 30, "oak", "error"],
+])("two standalone logs without ids, written %s", async (_, file, minute, host, severity) => {
+  const line = (at: number, text: string) =>
+    `[2026-02-01 10:${at + 10}:00,000] INFO ${text} (org.apache.zookeeper.Z)\n`;
+  const life = (at: number, name: string) =>
+    line(at, "Either no config or no quorum defined in config, running in standalone mode") +
+    line(at + 1, `Server environment:host.name=${name}`) +
+    line(at + 10, "Snapshotting: 0x2c to /srv/zk/version-2/snapshot.2c");
+  const files = { "logs/server.log": life(0, "ash"), [file]: life(minute, host) };
+  const { out } = await run(["diagnose", ...Object.keys(files), "--json"], { files });
+  expect((JSON.parse(out) as Diagnosis).findings).toMatchObject([{ kind: "stand-alone", severity }]);
+});
