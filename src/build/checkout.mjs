@@ -18,8 +18,18 @@ const buildInputs = [
 
 /** The parts of dist/. A stamp holds a hash of the inputs that its part was built from. */
 const parts = {
-  bundles: { script: "src/build/build-all.mjs", stamp: "dist/.bundled-from", name: "the program" },
-  types: { script: "src/build/emit-type-declarations.mjs", stamp: "dist/.types-from", name: "the type declarations" },
+  bundles: {
+    name: "the program",
+    script: "src/build/build-all.mjs",
+    outputs: ["dist/cli/quick.cjs", "dist/lib", "dist/index.js"],
+    stamp: "dist/.bundled-from",
+  },
+  types: {
+    name: "the type declarations",
+    script: "src/build/emit-type-declarations.mjs",
+    outputs: ["dist/types/index.d.ts"],
+    stamp: "dist/.types-from",
+  },
 };
 
 /** @typedef {keyof typeof parts} Part */
@@ -46,7 +56,9 @@ function isInstalled(root) {
 function fingerprint(root) {
   const hash = createHash("sha256");
   const add = (/** @type {string} */ path) => {
-    const stats = statSync(join(root, path));
+    const stats = statSync(join(root, path), { throwIfNoEntry: false });
+    // Emacs locks a file with a link that leads nowhere.
+    if (!stats) return;
     if (stats.isDirectory()) for (const name of readdirSync(join(root, path)).sort()) add(join(path, name));
     else hash.update(`${path} ${stats.size} ${stats.mtimeMs}\n`);
   };
@@ -55,14 +67,15 @@ function fingerprint(root) {
 }
 
 /**
- * Returns true if no build input has changed since the stamp was written.
+ * Returns true if the part's outputs exist, and no build input has changed since the stamp was written.
  *
  * @param {string} root
  * @param {Part} part
  */
 function isUpToDate(root, part) {
-  const stamp = join(root, parts[part].stamp);
-  return existsSync(stamp) && readFileSync(stamp, "utf8") === fingerprint(root);
+  const { stamp, outputs } = parts[part];
+  if (![stamp, ...outputs].every((path) => existsSync(join(root, path)))) return false;
+  return readFileSync(join(root, stamp), "utf8") === fingerprint(root);
 }
 
 /**

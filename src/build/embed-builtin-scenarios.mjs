@@ -12,7 +12,7 @@ const moduleName = "virtual:builtin-scenarios";
 /** Returns the source of a module whose default export is [{ name, text, description }], sorted by name. */
 function moduleSource() {
   const scenarios = readdirSync(folder)
-    .filter((file) => file.endsWith(".yaml"))
+    .filter((file) => file.endsWith(".yaml") && !file.startsWith("."))
     .map((file) => file.slice(0, -".yaml".length))
     .sort()
     .map((name) => {

@@ -1,5 +1,5 @@
 import { execFileSync } from "node:child_process";
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
@@ -28,7 +28,7 @@ describe("setting up a checkout", () => {
     buildIfChanged(root, part, () => {
       steps.push("build");
       const writeStamp = beginBuild(root, part);
-      write("dist/index.js");
+      for (const file of ["cli/quick.cjs", "lib/a.js", "index.js", "types/index.d.ts"]) write(`dist/${file}`);
       writeStamp();
     });
     return steps;
@@ -64,6 +64,18 @@ describe("setting up a checkout", () => {
     runSetUp();
     beginBuild(root, "bundles");
     expect(runSetUp()).toEqual(["build"]);
+  });
+
+  test.each(["dist/cli", "dist/lib"])("a deleted %s is built again", (folder) => {
+    runSetUp();
+    rmSync(join(root, folder), { recursive: true });
+    expect(runSetUp()).toEqual(["build"]);
+  });
+
+  test("an editor's link that leads nowhere is ignored", () => {
+    runSetUp();
+    symlinkSync("user@host.1234", join(root, "src/a/.#b.ts"));
+    expect(runSetUp()).toEqual([]);
   });
 
   test("a build of the program does not count as a build of the type declarations", () => {
