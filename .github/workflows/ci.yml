@@ -18,9 +18,9 @@ jobs:
       options: --init
     timeout-minutes: 60
     steps:
-      - uses: actions/checkout@v4
-      # test:windows gets node.exe with micromamba.
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: actions/checkout@v6
+      # .ci/run gets Node.js 24 and node.exe with micromamba.
+      - uses: mamba-org/setup-micromamba@v3
         with:
           init-shell: none
       - run: .ci/run
