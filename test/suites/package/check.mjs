@@ -1,29 +1,16 @@
-// Installs the package into an empty project outside the checkout, runs its program, and compiles and runs a library
-// client. It also installs it globally under a temporary prefix. By default it packs the current build. Pass an
-// argument such as git+file:///path/to/a/clone to install that instead.
+// Tries every documented way to install the package, with npm 10 and npm 12, outside the checkout. Then it runs the
+// program, the example of docs/library.md, and a typed library client.
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
-import { copyFileSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { dirname, join } from "node:path";
+import { delimiter, dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 
 const root = fileURLToPath(new URL("../../..", import.meta.url));
-const project = mkdtempSync(join(tmpdir(), "zk-elect-package-"));
-
-/** Runs a command in the test project, or in `cwd`, and returns its output. Fails if the exit code is not 0. */
-function run(command, args, cwd = project) {
-  const { status, stdout, stderr } = spawnSync(command, args, { cwd, encoding: "utf8" });
-  assert.equal(status, 0, `${command} ${args.join(" ")}\n${stdout}${stderr}`);
-  return stdout;
-}
-
-function pack() {
-  const [{ filename }] = JSON.parse(
-    run("npm", ["pack", "--ignore-scripts", "--json", "--pack-destination", project], root),
-  );
-  return join(project, filename);
-}
+const temporary = mkdtempSync(join(tmpdir(), "zk-elect-package-"));
+const read = (file) => readFileSync(join(root, file), "utf8");
+const golden = read("fixtures/golden/no-quorum.txt");
 
 /** Strict compiler options: the package's declarations are checked too, without Node or DOM types. */
 const compilerOptions = {
@@ -35,24 +22,91 @@ const compilerOptions = {
   skipLibCheck: false,
 };
 
-try {
+/** The environment of a user's shell, without the variables that describe the npm that started this script. */
+const shellEnv = Object.fromEntries(
+  Object.entries(process.env).filter(
+    ([name]) => !/^npm_(?!config_)|^npm_config_(local_prefix|user_agent)$/.test(name) && name !== "INIT_CWD",
+  ),
+);
+
+/** Runs a shell command, and returns its output. Fails if the exit code is not 0. */
+function run(command, cwd, env = shellEnv) {
+  const { status, stdout, stderr } = spawnSync(command, { cwd, env, shell: true, encoding: "utf8" });
+  assert.equal(status, 0, `${command}\n${stdout}${stderr}`);
+  return stdout;
+}
+
+function makeFolder(...names) {
+  const folder = join(temporary, ...names);
+  mkdirSync(folder, { recursive: true });
+  return folder;
+}
+
+/** Returns an environment whose `npm` has the major version, or undefined if there is no Node.js that can run it. */
+function setUpNpm(major) {
+  const folder = makeFolder(`npm-${major}`);
+  const paths = [join(folder, "node_modules/.bin")];
+  // npm 12 needs Node.js 22 or later.
+  if (major >= 12 && Number.parseInt(process.versions.node, 10) < 22) {
+    if (spawnSync("micromamba", ["--version"]).status !== 0) return undefined;
+    run("micromamba create -q -y -p ./node -c conda-forge nodejs=24", folder);
+    paths.push(join(folder, "node/bin"));
+  }
+  const env = { ...shellEnv, PATH: [...paths, process.env["PATH"]].join(delimiter) };
+  run(`npm install --prefix . npm@${major}`, folder, env);
+  assert.equal(Number.parseInt(run("npm --version", folder, env), 10), major);
+  return { ...env, npm_config_prefix: makeFolder(`npm-${major}`, "global") };
+}
+
+/** Makes a repository of the files that a build needs, as they are now, so that uncommitted changes are tested too. */
+function makeClone(name) {
+  const clone = makeFolder(name, "clone");
+  const files = ["package.json", "package-lock.json", "tsconfig.json", ".gitignore", "fixtures/schemas.json"];
+  const pages = ["README.md", "README.zh-CN.md", "CHANGELOG.md", "LICENSE"];
+  for (const path of ["src", "bin", "docs", "fixtures/scenarios", ...files, ...pages]) {
+    cpSync(join(root, path), join(clone, path), { recursive: true });
+  }
+  const identity = "-c user.name=test -c user.email=test@example.invalid -c commit.gpgsign=false";
+  run(`git init -q && git add . && git ${identity} commit -q -m test`, clone);
+  return clone;
+}
+
+function checkReadmeInstalls(name, env) {
+  const clone = makeClone(name);
+  assert.equal(run("npm start -s -- simulate no-quorum", clone, env), golden);
+
+  const [globalInstall] = /^npm install --global .*/m.exec(read("README.md"));
+  run(globalInstall, clone, env);
+  assert.equal(run(`"${env.npm_config_prefix}/bin/zk-elect" simulate no-quorum`, temporary, env), golden);
+}
+
+/** Returns a new project that has the current build installed. */
+function installTarball(name, env) {
+  const project = makeFolder(name, "project");
   writeFileSync(join(project, "package.json"), '{ "private": true, "type": "module" }');
-  const install = ["install", "--no-audit", "--no-fund", process.argv[2] ?? pack()];
-  run("npm", install);
+  const packed = run(`npm pack --ignore-scripts --json --pack-destination "${project}"`, root, env);
+  // npm 10 prints a list of packages, and npm 12 an object.
+  const [{ filename }] = Object.values(JSON.parse(packed));
+  run(`npm install --no-audit --no-fund ./${filename}`, project, env);
+  return project;
+}
 
-  const golden = readFileSync(join(root, "fixtures/golden/no-quorum.txt"), "utf8");
-  assert.equal(run("npx", ["--no", "zk-elect", "simulate", "no-quorum"]), golden);
+function checkProgram(project, env) {
+  assert.equal(run("npx --no zk-elect simulate no-quorum", project, env), golden);
   // The schemas are a file next to the bundles, which only the built program reads.
-  assert.match(JSON.parse(run("npx", ["--no", "zk-elect", "schema", "lesson"])).$schema, /json-schema\.org/);
+  assert.match(JSON.parse(run("npx --no zk-elect schema lesson", project, env)).$schema, /json-schema\.org/);
 
-  const installed = join(project, "node_modules/zk-elect");
   // `script` provides the terminal, and a stand-in for xdg-open records what it is asked to open.
   if (process.platform === "linux") {
     writeFileSync(join(project, "xdg-open"), '#!/bin/sh\nprintf %s "$1" > opened\n', { mode: 0o755 });
-    const command = `TMPDIR="${project}" PATH="${project}:$PATH" node_modules/.bin/zk-elect playground`;
-    run("script", ["-qefc", command, "/dev/null"]);
+    const withBrowser = { ...env, TMPDIR: project, PATH: `${project}:${env.PATH}` };
+    run('script -qefc "node_modules/.bin/zk-elect playground" /dev/null', project, withBrowser);
     assert.match(readFileSync(readFileSync(join(project, "opened"), "utf8"), "utf8"), /^<!doctype html>/);
   }
+}
+
+function checkShippedFiles(project) {
+  const installed = join(project, "node_modules/zk-elect");
   assert.match(readFileSync(join(installed, "dist/THIRD_PARTY_LICENSES.txt"), "utf8"), /^open \d/m);
 
   for (const page of readdirSync(installed, { recursive: true }).filter((file) => file.endsWith(".md"))) {
@@ -60,16 +114,22 @@ try {
       assert.ok(existsSync(join(installed, dirname(page), target)), `${page} links to ${target}, which is not shipped`);
     }
   }
+}
 
-  const prefix = join(project, "global");
-  run("npm", [...install, "--global", "--install-links", "--prefix", prefix]);
-  assert.equal(run(join(prefix, "bin/zk-elect"), ["simulate", "no-quorum"]), golden);
+function checkLibraryExample(project, env) {
+  const page = read("docs/library.md");
+  const [, example] = /^```js\n(\/\/ example\.mjs\n.*?)^```/ms.exec(page);
+  const [, output] = /^\$ node example\.mjs\n(.*?)^```/ms.exec(page);
+  writeFileSync(join(project, "example.mjs"), example);
+  assert.equal(run("node example.mjs", project, env), output);
+}
 
+function checkTypedClient(project, env) {
   writeFileSync(join(project, "tsconfig.json"), JSON.stringify({ compilerOptions }));
-  copyFileSync(join(root, "test/suites/package/program.mts"), join(project, "program.mts"));
-  run(process.execPath, [join(root, "node_modules/typescript/bin/tsc"), "-p", "."]);
+  cpSync(join(root, "test/suites/package/program.mts"), join(project, "program.mts"));
+  run(`node "${join(root, "node_modules/typescript/bin/tsc")}" -p .`, project, env);
   const print = 'import { found } from "./program.mjs"; process.stdout.write(JSON.stringify(found));';
-  assert.deepEqual(JSON.parse(run(process.execPath, ["--input-type=module", "-e", print])), {
+  assert.deepEqual(JSON.parse(run(`node --input-type=module -e '${print}'`, project, env)), {
     leader: 2,
     zxids: ["9", "9"],
     leaders: [1, 2, 4],
@@ -79,7 +139,23 @@ try {
     problem: "leader",
     line: 1,
   });
-  process.stdout.write("The package installs, runs and compiles.\n");
+}
+
+try {
+  for (const major of [10, 12]) {
+    const env = setUpNpm(major);
+    if (!env) {
+      process.stdout.write(`skipped: npm ${major} needs Node.js 22 or later, or micromamba\n`);
+      continue;
+    }
+    checkReadmeInstalls(`npm-${major}`, env);
+    const project = installTarball(`npm-${major}`, env);
+    checkProgram(project, env);
+    checkShippedFiles(project);
+    checkLibraryExample(project, env);
+    checkTypedClient(project, env);
+    process.stdout.write(`With npm ${major}, the package installs, runs and compiles.\n`);
+  }
 } finally {
-  rmSync(project, { recursive: true, force: true });
+  rmSync(temporary, { recursive: true, force: true });
 }
