@@ -41,7 +41,7 @@ export const messages = {
     `No server can win the election${describePlace(voters, step)}, under the assumptions below.`,
   searched: (states: number) => `Searched all ${count(states, "election state")}.`,
   stopped: (states: number, depth: number) =>
-    `Incomplete: the search stopped after ${count(states, "state")}, at a depth of ${count(depth, "step")}.`,
+    `Incomplete: the search stopped after ${count(states, "state")}, at a depth of ${count(depth, "move")}.`,
   walked: (walks: number, seed: number) =>
     `Incomplete: the search tried only ${count(walks, "random message order")} (seed ${seed}).`,
   bounds: (bounds: CheckBounds) => `Assumptions: ${describeDelays(bounds)}; ${describeFaults(bounds)}.`,
@@ -61,8 +61,8 @@ export const messages = {
     "best-vote": "the leader has the newest data in a quorum",
   } satisfies Record<PropertyName, string>,
 
-  run: (property: PropertyName, steps: number, isShortest: boolean) =>
-    `${property} fails in ${count(steps, "step")}${isShortest ? "" : " (a shorter example may exist)"}:`,
+  run: (property: PropertyName, moves: number, isShortest: boolean) =>
+    `${property} fails in ${count(moves, "move")}${isShortest ? "" : " (a shorter example may exist)"}:`,
   lost: (from: number, to: number) => `A vote from S${from} to S${to} is lost.`,
   late: (from: readonly number[], to: number, better: number) =>
     from.length === 1

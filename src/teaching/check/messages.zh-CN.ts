@@ -49,7 +49,8 @@ export const messages: CheckMessages = {
     "best-vote": "Leader 的数据不比过半的服务器旧",
   },
 
-  run: (property, steps, isShortest) => `${property} 的反例有 ${steps} 步${isShortest ? "" : "（可能还有更短的）"}。`,
+  run: (property, moves, isShortest) =>
+    `${property} 的反例有 ${moves} 个动作${isShortest ? "" : "（可能还有更短的）"}。`,
   lost: (from, to) => `S${from} 发给 S${to} 的一张选票丢失。`,
   late: (from, to, better) => `${servers(from)} 投给 S${better} 的选票没有及时到达 S${to}。`,
   decidesEarly: (sid, better) => `S${sid} 还没收到投给 S${better} 的选票就做出了决定。`,

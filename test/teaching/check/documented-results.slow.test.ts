@@ -20,7 +20,7 @@ test.each(rows)("three servers with %s have %s states", async (flags, states, ..
   const result: ReturnType<typeof check> = await runAndParseJson(`check ${flags} --json`);
   const verdictOf = (name: string) => {
     const violation = result.violations.find((one) => one.property === name);
-    return violation ? `fails in ${violation.steps} steps` : "holds";
+    return violation ? `fails in ${violation.steps} moves` : "holds";
   };
   expect([result.complete, result.states?.toLocaleString("en")]).toEqual([true, states]);
   expect(["agreement", "one-leader"].map(verdictOf)).toEqual(verdicts);
