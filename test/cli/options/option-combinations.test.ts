@@ -149,6 +149,8 @@ const harmless: readonly RegExp[] = [
   /^check --faults \S+ with --counterexample/,
   // Either filter removes the only finding.
   /^diagnose (--since \S+ with --ignore|--ignore \S+ with --(since|until))/,
+  // A scenario's text is YAML.
+  /^scenarios --format yaml /,
   // The mode implies the option.
   /^\w+ --messages with --(rounds|server|phases)/,
   /^explain --full with --(server|round|source|format json|format document)/,
