@@ -98,9 +98,9 @@ async function runOnServers(plan: Plan, options: LabOptions, context: CommandCon
     notices.progress.end();
     // Stop the servers before printing, because a pager can stay open for a long time.
     if (!stay) await ensemble.dispose();
-    const code = await printRun(plan, labRun, options, context, notices);
+    const { code, isPipeClosed } = await printRun(plan, labRun, options, context, notices);
     if (keep !== undefined) notices.note(messages.kept(keep));
-    if (stay) {
+    if (stay && !isPipeClosed) {
       notices.printError(messages.staying(ensemble.connectString));
       await ensemble.sleep(Number.POSITIVE_INFINITY);
     }
@@ -136,13 +136,15 @@ async function printRun(plan: Plan, labRun: LabRun, options: LabOptions, context
   else if (verdict.kind === "contradiction" && !(io.stdout.isTTY && isStdout(options.output))) {
     notices.printError(messages.contradiction);
   }
-  await writeOutput(io, options, async (output) => {
+  const isPipeClosed = await writeOutput(io, options, async (output) => {
     const printer = await createTracePrinter(await loadProtocol(), options, output, context);
     const isOmitted = isTable && whyNoTable !== undefined;
     if (!isOmitted) for (const line of lines) printer.line(line);
     if (isTable) output.write(isOmitted ? report : `\n${report}`);
     // The servers' traffic passes through this process, so a pager would cut them off. Flushing prevents the pager.
     if (options.stay) output.flush();
+    return output.isClosed;
   });
-  return { agreement: exitCode.done, contradiction: exitCode.negative, unfinished: exitCode.undecided }[verdict.kind];
+  const codes = { agreement: exitCode.done, contradiction: exitCode.negative, unfinished: exitCode.undecided };
+  return { code: codes[verdict.kind], isPipeClosed };
 }

@@ -76,6 +76,10 @@ export class Output {
     if (text !== "") this.#guard(() => this.#write(text));
   }
 
+  get isClosed(): boolean {
+    return this.#isClosed;
+  }
+
   /** For long or endless work whose exit code does not depend on the rest. */
   stopIfClosed(): void {
     if (this.#isClosed) throw new ClosedPipeError();
