@@ -30,8 +30,9 @@ beforeEach(() => {
   folder = mkdtempSync(join(tmpdir(), "zk-elect-cache-"));
   for (const part of ["bin", "dist/cli", "package.json"])
     cpSync(join(root, part), join(folder, part), { recursive: true });
-  // Other tests also leave caches of the other bundles.
-  for (const file of caches()) if (!/quick-\w+-v[\d.]+-\w+\.cache$/.test(file)) rmSync(file);
+  // Other tests also leave caches of the other bundles, and of other versions of Node.
+  const ownCache = new RegExp(`quick-\\w+-${process.version}-\\w+\\.cache$`);
+  for (const file of caches()) if (!ownCache.test(file)) rmSync(file);
 });
 
 afterEach(() => rmSync(folder, { recursive: true }));
