@@ -23,6 +23,8 @@ export interface WriteOutcome {
   readonly mayBeConfirmed: PossibleConfirmation | undefined;
   /** Undefined for writes from before the trace. If committed writes span several proposals, this is the first. */
   readonly proposal: WriteLedger["proposals"][number] | undefined;
+  /** The proposal of the last write. Zxids cannot tell it, because a wiped ensemble uses them again. */
+  readonly lastProposal: WriteOutcome["proposal"];
   /** The last time that a serving leader lacked the writes. Undefined if the newest leader has them. */
   readonly omission: Omission | undefined;
   /** The servers that had the writes when the leader of `omission` was elected. Without an omission, same as `left`. */
@@ -91,8 +93,9 @@ function rangesOf(sets: Iterable<ZxidSet>): ZxidRange[] {
 
 /** Returns undefined for writes that were wiped in a run that never had a leader. */
 function findOutcome(ids: ZxidRange, ledger: WriteLedger): WriteOutcome | undefined {
-  const [firstId] = ids;
-  const proposal = ledger.proposals.find(({ ids: [first, last] }) => first <= firstId && firstId <= last);
+  const [proposal, lastProposal] = ids.map((id) =>
+    ledger.proposals.find(({ ids: [first, last] }) => first <= id && id <= last),
+  );
   const newestLeaderHasThem = ledger.current.has(ids);
   const omission = newestLeaderHasThem ? undefined : ledger.omissions.findLast((one) => one.ids.has(ids));
   const deletions = ledger.deletions.filter((one) => one.ids.has(ids));
@@ -112,6 +115,7 @@ function findOutcome(ids: ZxidRange, ledger: WriteLedger): WriteOutcome | undefi
     isCommitted,
     mayBeConfirmed: isFromBeforeTrace && !isCommitted ? findEarlierConfirmation(ids, ledger) : undefined,
     proposal,
+    lastProposal,
     omission,
     holders,
     had: sortUnique(findServersWithRange(ledger.everHad, ids)),
@@ -166,14 +170,24 @@ function canJoin(previous: WriteOutcome, next: WriteOutcome): boolean {
 }
 
 function joinOutcomes(first: WriteOutcome, next: WriteOutcome): WriteOutcome {
-  return { ...first, range: [first.range[0], next.range[1]], reused: mergeRanges([...first.reused, ...next.reused]) };
+  const reused = mergeRanges([...first.reused, ...next.reused]);
+  return { ...first, range: [first.range[0], next.range[1]], lastProposal: next.lastProposal, reused };
 }
 
 /** Equal for outcomes that differ only in their zxids. Events are compared by their line numbers. */
 function historyKey(outcome: WriteOutcome): string {
-  const { range: _range, reused: _reused, proposal, omission, deletions, wipes, ...otherFields } = outcome;
+  const {
+    range: _range,
+    reused: _reused,
+    lastProposal: _last,
+    proposal,
+    omission,
+    deletions,
+    wipes,
+    ...rest
+  } = outcome;
   // Committed writes are joined even if they come from different proposals.
   const proposalLine = outcome.isCommitted ? undefined : proposal?.line;
   const removals = [...deletions, ...wipes].map(({ sid, line }) => [sid, line]);
-  return JSON.stringify([otherFields, proposalLine, omission?.serving.line, removals]);
+  return JSON.stringify([rest, proposalLine, omission?.serving.line, removals]);
 }

@@ -116,6 +116,20 @@ test("a slide keeps the write that is lost and the wipe that lost it", async () 
 });
 
 test.each([
+  ["--servers 3 --start 1+2+3", 2],
+  ["--servers 3 --start 1+2+3", 5],
+  ["--zxid 1:4,1:4,1:4 --leader 3 --write 1", 9],
+])("a shortened table of %s keeps the lost writes, not %i later ones with their zxids", async (start, later) => {
+  const padding = "--fail 1 --restart 1 ".repeat(4);
+  const wipe = "--fail 1,2,3 --wipe 1,2,3 --restart 1+2+3";
+  const table = await print(
+    `simulate ${start} ${padding}--write 3 ${padding}${wipe} ${padding}--write ${later} ${padding}--heal`,
+  );
+  expect(table).toContain("are hidden");
+  expect(table).toMatch(/\d\. 3 writes/);
+});
+
+test.each([
   wiped,
   healed,
   "deposed-leader-late",

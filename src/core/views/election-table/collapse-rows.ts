@@ -60,9 +60,7 @@ function findStepsOfLoss(steps: readonly StepRows[], view: ZooKeeperView): StepR
   const lost = reportTransactions(view).outcomes.filter(({ isLost }) => isLost);
   if (lost.length === 0) return [];
   const makesLostWrite = ({ segment }: StepRows) =>
-    view.ofType("propose", segment).some(({ event: { zxid, count } }) => {
-      return lost.some(({ range: [first, last] }) => first <= zxid && zxid - BigInt(count) < last);
-    });
+    view.ofType("propose", segment).some(({ event }) => lost.some(({ lastProposal }) => lastProposal?.event === event));
   const wipes = steps.filter(({ segment }) => parseStep(segment.step?.action).wipe);
   return [...steps.filter(makesLostWrite).slice(-1), ...wipes.slice(-maxKeptWipes)];
 }
