@@ -283,7 +283,7 @@ function upToDate(to: number): ZabEffect {
  */
 function serve(state: LeaderState): Result {
   const { verifier, newLeaderAcks, epoch, history, learners } = state;
-  if (state.stage !== "newleader" || !verifier.containsQuorum(newLeaderAcks)) return { state, effects: [] };
+  if (!verifier.containsQuorum(newLeaderAcks)) return { state, effects: [] };
   const begin = makeZxid(epoch);
   const next: LeaderState = {
     ...state,
@@ -316,7 +316,7 @@ export function propose(state: LeaderState, count: number): Result {
   const effects: ZabEffect[] = [{ kind: "proposed", count: fits, zxid }];
   const learners = new Map(state.learners);
   for (const [to, view] of state.learners) {
-    if (!view.votes || view.stage === "connected" || view.stage === "acked") continue;
+    if (!view.votes || view.stage === "connected") continue;
     const log = logAfter(history.log, view.sent);
     if (log.length === 0) continue;
     effects.push({ kind: "send", to, packet: { kind: "PROPOSAL", log } });
@@ -367,7 +367,7 @@ function tryToCommit(state: LeaderState): Result {
   ];
   const learners = new Map(state.learners);
   for (const [to, view] of state.learners) {
-    if (view.stage === "connected" || view.stage === "acked") continue;
+    if (view.stage === "connected") continue;
     if (view.votes) {
       effects.push({ kind: "send", to, packet: { kind: "COMMIT", zxid } });
     } else {
