@@ -110,3 +110,9 @@ describe("after the decision", () => {
     expect(() => applyInput(startLooking().state, { kind: "established", epoch: 1 })).toThrow("LOOKING");
   });
 });
+
+test("a follower of the same leader with another zxid is not one of the votes that decided", () => {
+  const other = from(2, vote(3, 4n), { state: "FOLLOWING" });
+  const counted = deliverNotifications(startLooking(), other, from(3, vote(3, 5n)), from(1, vote(3, 5n)));
+  expect(fireTimeout(counted).done.decided).toEqual({ via: "quorum", supporters: [1, 3] });
+});

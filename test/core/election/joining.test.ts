@@ -179,3 +179,17 @@ test("reports from another election are kept after a timeout or a switch to a ne
   const newer = fireTimeout(deliverNotifications(begun, from(2, vote(2), { electionEpoch: 6 })));
   expect(deliverNotifications(newer, buildReport(3, 3)).state.peerState).toBe("FOLLOWING");
 });
+
+test("a repeated report counts as a vote once the server has entered the reporter's election", () => {
+  const report = from(2, vote(3), { state: "FOLLOWING", electionEpoch: 2 });
+  const entered = deliverNotifications(startLooking({ voters: 5 }), report, from(3, vote(3), { electionEpoch: 2 }));
+  const ownVote = from(1, vote(3), { electionEpoch: 2 });
+  expect(deliverNotifications(entered, ownVote).state.finalizing).toBe(false);
+  expect(deliverNotifications(entered, report, ownVote).state.finalizing).toBe(true);
+});
+
+test("a leader's report replaces its report from an earlier election, although the vote is the same", () => {
+  const leading = (electionEpoch: number) => from(3, vote(3), { state: "LEADING", electionEpoch });
+  const { state } = deliverNotifications(startLooking(), leading(4), leading(5));
+  expect(state.outofelection.get(2)).toEqual(leading(5));
+});

@@ -25,6 +25,14 @@ describe("the beginning of an election", () => {
     expect(deliverNotifications(begun, from(1, vote(1))).state.finalizing).toBe(true);
   });
 
+  test("the trace is told of the first vote, of a wait in vain, and of a vote in a newer election", () => {
+    const begun = startLooking();
+    expect(begun.effects).toContainEqual({ kind: "vote", by: "initial" });
+    expect(fireTimeout(begun).effects).toContainEqual({ kind: "backoff", waited: 200 });
+    const newer = deliverNotifications(begun, from(2, vote(2), { electionEpoch: 2 }));
+    expect(newer.effects).toContainEqual({ kind: "vote", by: "electionEpoch" });
+  });
+
   test("an observer proposes no leader", () => {
     expect(startLooking({ sid: 9, zxid: 7n, currentEpoch: 3 }).state.proposal).toEqual(vote(null));
   });

@@ -1,5 +1,6 @@
 /** Tests the replies that a server's receiving thread (WorkerReceiver) sends, in every state of the server. */
 import { describe, expect, test } from "vitest";
+import { initialServer } from "../../../src/core/election/election-state.ts";
 import type { PeerState } from "../../../src/core/election/vote.ts";
 import {
   applyInput,
@@ -97,4 +98,15 @@ describe("an observer never replies to a voter, which would cause an endless exc
     expect(describeHandling(after)).toBe("ignored observer");
     expect(after.done.answers).toEqual([]);
   });
+});
+
+test("an observer is told the last leader during every later election", () => {
+  const look = { kind: "look", zxid: 0n, currentEpoch: 0 } as const;
+  const following = initialServer(follower.state.self, { vote: vote(3), electionEpoch: 1, round: 1 });
+  expect(following.peerState).toBe("FOLLOWING");
+  const once = applyInput(following, look);
+  for (const server of [once, applyInput(once.state, look)]) {
+    const { answers } = deliverNotifications(server, from(9, vote(null))).done;
+    expect(answers).toMatchObject([{ to: 9, notification: { state: "LOOKING", vote: vote(3) } }]);
+  }
 });

@@ -40,6 +40,8 @@ test("a candidate of weight 0 never wins", () => {
 test("the vote of a non-voting server loses to every other vote", () => {
   expect(compareVotes(vote(0, 0n, 0), noVote, 1).wins).toBe(true);
   expect(compareVotes(noVote, vote(0, 0n, 0), 1).wins).toBe(false);
+  expect(compareVotes(vote(0, 0n, 0), { ...noVote, peerEpoch: 9 }, 1).wins).toBe(true);
+  expect(compareVotes({ ...noVote, peerEpoch: 9 }, vote(0, 0n, 0), 1).wins).toBe(false);
   expect(compareVotes(noVote, noVote, 1)).toEqual({ wins: false, by: "equal" });
 });
 

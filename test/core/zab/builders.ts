@@ -51,12 +51,18 @@ export function majority(size: number): QuorumVerifier {
   return new QuorumVerifier(Array.from({ length: size }, (_, at) => ({ sid: at + 1, weight: 1, group: 0 })));
 }
 
-/**
- * Formats Zab effects as text. It omits the `reached` effects, which mark possible crash points and are tested with
- * whole ensembles.
- */
+/** Omits the `reached` effects, which `formatMoments` shows. */
 export function formatEffects(effects: readonly ZabEffect[]): string[] {
   return effects.filter(({ kind }) => kind !== "reached").map(formatEffect);
+}
+
+/** What is on the server's disk at each moment at which it can crash, such as `epoch-written 2/2 [1:1-1:8]`. */
+export function formatMoments(effects: readonly ZabEffect[]): string[] {
+  return effects.flatMap((effect) => {
+    if (effect.kind !== "reached") return [];
+    const { acceptedEpoch, currentEpoch, log } = effect.history;
+    return `${effect.moment} ${acceptedEpoch}/${currentEpoch} [${logText(log)}]`;
+  });
 }
 
 /** Formats a Zab effect as text, for example `2: LEADERINFO 2` or `serves 2`. */

@@ -2,12 +2,15 @@
 import { describe, expect, test } from "vitest";
 import {
   historyAfterShutdown,
+  initialLearner,
   registrationPacket,
   type SyncOrder,
   startFollowing,
+  stepLearner,
 } from "../../../src/core/zab/learner.ts";
+import type { Packet } from "../../../src/core/zab/packets.ts";
 import { z, zxidText } from "../trace/zab-events.ts";
-import { disk, LearnerHarness, logOf, logText } from "./builders.ts";
+import { disk, formatMoments, LearnerHarness, logOf, logText } from "./builders.ts";
 
 /** The order in which a learner writes its epoch and its transactions at NEWLEADER, which differs between releases. */
 const first: SyncOrder = { epochFirst: true, logsUncommittedEarly: true };
@@ -75,6 +78,20 @@ describe("a DIFF", () => {
     expect(one.state.history).toMatchObject({ currentEpoch: 2, snapshot: 0n, zxid: z("2:1") });
   });
 
+  test("a DIFF is kept in memory, so that the learner can pass it on as a leader", () => {
+    const one = syncing();
+    one.hears(diff("2:1", "2:1"));
+    one.hears(newLeader);
+    expect(logText(one.state.history.committedLog)).toBe("1:1-1:8 2:1");
+  });
+
+  test("a DIFF does not report what an earlier TRUNC left in the data tree, and does not reload the data", () => {
+    const history = { ...disk("1:1-1:6"), treeOnly: logOf("1:7-1:8"), beginsFile: false };
+    const one = new LearnerHarness(startFollowing(9, true, history, 500, latest));
+    expect(one.hears(diff("2:1", "2:1"))).toEqual(["DIFF behind 1:6>2:1 -[] +[2:1]"]);
+    expect(one.state.history).toEqual(history);
+  });
+
   test("an empty DIFF keeps the last zxid, although a new epoch has begun", () => {
     const one = syncing();
     expect(one.hears({ ...diff("1:8", ""), why: "same" })).toEqual(["DIFF same 1:8>1:8 -[] +[]"]);
@@ -93,12 +110,20 @@ describe("a TRUNC", () => {
     expect(zxidText(one.state.history.snapshot)).toBe("1:6");
   });
 
+  test("a TRUNC does not undo a later snapshot (ZOOKEEPER-1549)", () => {
+    const one = syncing({ snapshot: "1:7" });
+    expect(one.hears(trunc("1:6"))).toEqual(["TRUNC ahead 1:8>1:6 -[1:8] +[] in the tree [1:7]"]);
+    one.hears(newLeader);
+    expect(zxidText(one.state.history.snapshot)).toBe("1:7");
+  });
+
   test("the leader's transactions follow a TRUNC", () => {
     const one = syncing();
     expect(one.hears(trunc("1:6", "1:7 2:1"))).toEqual(["TRUNC ahead 1:8>2:1 -[1:7-1:8] +[1:7 2:1]"]);
     one.hears(newLeader);
     expect(logText(one.state.history.log)).toBe("1:1-1:7 2:1");
     expect(zxidText(one.state.history.zxid)).toBe("2:1");
+    expect(logText(one.state.history.committedLog)).toBe("1:1-1:7 2:1");
   });
 });
 
@@ -120,6 +145,12 @@ describe("a SNAP", () => {
     expect(committedLog).toEqual([]);
   });
 
+  test("a SNAP replaces a later snapshot, and the commits that follow it are not kept in memory", () => {
+    const one = syncing({ snapshot: "1:8" });
+    for (const packet of [snap("1:5", "1:1-1:5"), proposal("1:6"), commit("1:6"), newLeader]) one.hears(packet);
+    expect(one.state.history).toMatchObject({ snapshot: z("1:6"), committedLog: [], files: [z("1:6")] });
+  });
+
   test("a SNAP is lost if the learner leaves before NEWLEADER", () => {
     const one = syncing();
     one.hears(snap("2:0", "1:1-1:7"));
@@ -129,7 +160,46 @@ describe("a SNAP", () => {
   });
 });
 
+describe("what a crash leaves on the disk", () => {
+  const momentsAtNewLeader = (order: SyncOrder, packet: Packet) => {
+    const one = syncing({ order });
+    one.hears(packet);
+    return formatMoments(stepLearner(one.state, newLeader).effects);
+  };
+
+  test("after LEADERINFO, only acceptedEpoch is new", () => {
+    const { effects } = stepLearner(learner().state, { kind: "LEADERINFO", epoch: 2 });
+    expect(formatMoments(effects)).toEqual(["epoch-accepted 2/1 [1:1-1:8]"]);
+  });
+
+  test("up to 3.8.4 and 3.9.1, the new epoch is acknowledged without the transactions of a DIFF", () => {
+    expect(momentsAtNewLeader(first, diff("1:9", "1:9"))).toEqual([
+      "epoch-written 2/2 [1:1-1:8]",
+      "acknowledged 2/2 [1:1-1:8]",
+      "transactions-written 2/2 [1:1-1:9]",
+    ]);
+  });
+
+  test("the transactions that follow a TRUNC are in a snapshot before the epoch is written", () => {
+    expect(momentsAtNewLeader(first, trunc("1:6", "2:1"))[0]).toBe("epoch-written 2/2 [1:1-1:6 2:1]");
+  });
+
+  test("later releases write the transactions first", () => {
+    expect(momentsAtNewLeader(latest, diff("1:9", "1:9"))).toEqual([
+      "transactions-written 2/1 [1:1-1:9]",
+      "epoch-written 2/2 [1:1-1:9]",
+      "acknowledged 2/2 [1:1-1:9]",
+    ]);
+  });
+});
+
 describe("proposals that arrive before UPTODATE", () => {
+  test.each([first, second, latest])("a DIFF alone is acknowledged once, and written once: %j", (order) => {
+    const one = syncing({ order });
+    one.hears(diff("1:9", "1:9"));
+    expect([one.hears(newLeader), one.hears(upToDate)]).toEqual([["currentEpoch 1>2", "9: ACK 2:0"], ["serves 2"]]);
+  });
+
   test("a proposal committed before NEWLEADER is written on NEWLEADER", () => {
     const one = syncing();
     one.hears({ ...diff("1:8", ""), why: "same" });
@@ -189,6 +259,13 @@ describe("in broadcast", () => {
     one.hears(commit("2:2"));
     const { zxid, processed } = one.state.history;
     expect([zxid, processed].map(zxidText)).toEqual(["2:3", "2:2"]);
+  });
+
+  test("a follower that serves from the start applies no more than it has logged", () => {
+    const one = new LearnerHarness(initialLearner(9, true, disk("1:1-1:8"), 500, latest));
+    expect(one.hears(proposal("1:9"))).toEqual(["logged 1 1:9", "9: ACK 1:9"]);
+    one.hears(commit("1:12"));
+    expect(zxidText(one.state.history.processed)).toBe("1:9");
   });
 
   test("an observer logs transactions that are already committed", () => {

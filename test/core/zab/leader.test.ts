@@ -1,9 +1,9 @@
 /** Tests the Zab leader against Leader.java and LearnerHandler.java, method by method. */
 import { describe, expect, test } from "vitest";
-import { initialLeader, startLeading } from "../../../src/core/zab/leader.ts";
+import { ackersOf, initialLeader, startLeading, stepLeader } from "../../../src/core/zab/leader.ts";
 import { makeZxid } from "../../../src/core/zxid.ts";
 import { z, zxidText } from "../trace/zab-events.ts";
-import { disk, LeaderHarness, logText, majority } from "./builders.ts";
+import { disk, formatMoments, LeaderHarness, logOf, logText, majority } from "./builders.ts";
 
 /**
  * Returns server 1 as the new leader of `size` servers. By default, it has the transactions 1:1-1:8 and has served in
@@ -52,6 +52,13 @@ describe("getEpochToPropose", () => {
     ]);
   });
 
+  test("a leader can crash with only acceptedEpoch written, or with both epochs", () => {
+    expect(formatMoments(startLeading(1, majority(1), disk("1:1-1:8"), 500).effects)).toEqual([
+      "epoch-accepted 2/1 [1:1-1:8]",
+      "epoch-written 2/2 [1:1-1:8]",
+    ]);
+  });
+
   test("a new leader takes a snapshot of all its data", () => {
     expect(zxidText(createLeader(3).state.history.snapshot)).toBe("1:8");
   });
@@ -71,6 +78,24 @@ describe("waitForEpochAck", () => {
       "3: DIFF 1:8 []",
       "3: NEWLEADER 2",
     ]);
+  });
+
+  test("a learner that has only connected is not synchronized", () => {
+    const leader = createLeader(3);
+    for (const sid of [2, 3]) leader.comes(sid, 1);
+    expect(leader.acksEpoch(2, 1, "1:8").slice(2)).toEqual(["2: DIFF 1:8 []", "2: NEWLEADER 2"]);
+  });
+
+  test("a snapshot has the transactions that are only in the leader's data tree", () => {
+    const history = { ...disk("1:1-1:6", { snapshot: "1:8" }), treeOnly: logOf("1:7-1:8") };
+    const leader = new LeaderHarness(startLeading(1, majority(3), history, 500));
+    leader.comes(2, 0);
+    const packet = { kind: "ACKEPOCH", currentEpoch: 0, zxid: 0n } as const;
+    expect(stepLeader(leader.state, { kind: "packet", from: 2, packet }).effects).toContainEqual({
+      kind: "send",
+      to: 2,
+      packet: { kind: "SNAP", why: "too-far", zxid: z("1:8"), log: logOf("1:1-1:6"), treeOnly: logOf("1:7-1:8") },
+    });
   });
 
   test("an ACKEPOCH of -1 does not count, but that follower is synchronized with the others", () => {
@@ -128,6 +153,13 @@ describe("waitForNewLeaderAck", () => {
     expect(logText(history.log)).toBe("1:1-1:8");
   });
 
+  test("a learner that has not acknowledged gets no UPTODATE", () => {
+    const leader = createLeader(3);
+    for (const sid of [2, 3]) leader.comes(sid, 1);
+    for (const sid of [2, 3]) leader.acksEpoch(sid, 1, "1:8");
+    expect(leader.acks(2, "2:0")).toEqual(["serves 2", "2: UPTODATE"]);
+  });
+
   test("an observer also gets UPTODATE, but does not count towards the quorum", () => {
     const leader = createLeader(3);
     leader.comes(9, 1, false);
@@ -173,10 +205,31 @@ describe("propose and tryToCommit", () => {
     leader.write(1);
     leader.write(1);
     expect(leader.acks(2, "2:3")).toEqual([]);
+    expect(leader.acks(2, "2:1")).toEqual([]);
     expect(leader.acks(3, "2:1")[0]).toBe("committed 1 2:1");
     expect(leader.acks(4, "2:1")).toEqual([]);
     expect(leader.acks(4, "2:3")[0]).toBe("committed 2 2:3");
     expect(leader.acks(3, "2:2")).toEqual([]);
+  });
+
+  test("the servers that have a transaction are the leader and the voters that have acknowledged it", () => {
+    const followers = new Map([
+      [2, { zxid: z("1:7"), votes: true }],
+      [3, { zxid: z("1:6"), votes: true }],
+      [4, { zxid: z("1:8"), votes: false }],
+      // Server 9 is not in the leader's member list.
+      [9, { zxid: z("1:8"), votes: true }],
+    ]);
+    const state = initialLeader(1, majority(5), disk("1:1-1:8"), 500, followers, undefined);
+    expect(["1:6", "1:7", "1:8"].map((zxid) => ackersOf(state, z(zxid)))).toEqual([[1, 2, 3], [1, 2], [1]]);
+  });
+
+  test("a follower whose connection has closed gets no proposal, and the others still do", () => {
+    const leader = createServingLeader();
+    leader.comes(3, 1);
+    leader.acksEpoch(3, 1, "1:8");
+    expect(leader.input({ kind: "gone", from: 2 })).toEqual([]);
+    expect(leader.write(1)).toEqual(["proposed 1 2:1", "3: PROPOSAL 2:1"]);
   });
 
   test("an observer receives a transaction only after it is committed", () => {
@@ -219,10 +272,19 @@ describe("startForwarding", () => {
     expect(leader.acks(2, "2:1")).toEqual(["committed 1 2:1", "2: COMMIT 2:1", "3: COMMIT 2:1"]);
   });
 
-  test("a learner that has only connected receives no proposals", () => {
+  test("a learner that has only connected receives no proposal and no commit", () => {
     const leader = createServingLeader();
     leader.comes(3, 1);
     expect(leader.write(1)).toEqual(["proposed 1 2:1", "2: PROPOSAL 2:1"]);
+    expect(leader.acks(2, "2:1")).toEqual(["committed 1 2:1", "2: COMMIT 2:1"]);
+  });
+
+  test("a follower does not get a proposal again that came with its synchronization", () => {
+    const leader = createServingLeader();
+    leader.write(2);
+    leader.comes(3, 1);
+    leader.acksEpoch(3, 1, "1:8");
+    expect(leader.write(1)).toEqual(["proposed 1 2:3", "2: PROPOSAL 2:3", "3: PROPOSAL 2:3"]);
   });
 
   test("transactions committed in the meantime are included in the DIFF", () => {
@@ -260,6 +322,7 @@ test("by default, an initial leader has committed the transactions that a quorum
   const history = disk("1:1-1:8");
   const state = initialLeader(1, majority(3), history, 500, followers, undefined);
   expect(zxidText(state.committed)).toBe("1:6");
+  expect([zxidText(state.history.processed), logText(state.history.committedLog)]).toEqual(["1:6", "1:1-1:6"]);
   expect(zxidText(initialLeader(1, majority(3), history, 500, followers, z("1:8")).committed)).toBe("1:8");
   // The transactions that the followers lack are sent with the next proposal.
   const leader = new LeaderHarness({ state, effects: [] });

@@ -74,3 +74,21 @@ describe("truncating a log (truncateLog)", () => {
     expect(left.log).toEqual([]);
   });
 });
+
+describe("log files", () => {
+  test("the first transaction after a start begins a file, and later ones do not", () => {
+    const started = disk("1:1-1:3", { files: ["1:1"] });
+    const written = logTransactions(logTransactions(started, logOf("1:4-1:5")), logOf("1:6"));
+    expect(written.files.map(zxidText)).toEqual(["1:1", "1:4"]);
+    expect(logTransactions(loadDatabase(written, 500), logOf("2:1")).files.map(zxidText)).toEqual([
+      "1:1",
+      "1:4",
+      "2:1",
+    ]);
+  });
+
+  test("truncating deletes the files that begin after the truncation point", () => {
+    const left = truncateHistory(disk("1:1-1:8", { files: ["1:1", "1:5", "1:6"] }), z("1:5"), 500);
+    expect(left.files.map(zxidText)).toEqual(["1:1", "1:5"]);
+  });
+});

@@ -8,6 +8,7 @@ import {
   lastZxidOf,
   logAfter,
   logUpTo,
+  mergeLogs,
   subtractLog,
   type TransactionLog,
   takeNewest,
@@ -58,6 +59,9 @@ test("operations on zxid ranges agree with the same operations on single zxids",
       expect(plain(logAfter(log, at))).toEqual(zxids.filter((has) => has > at));
       expect(plain(takeNewest(log, count))).toEqual(zxids.slice(Math.max(0, zxids.length - count)));
       expect(plain(subtractLog(log, other.log))).toEqual(zxids.filter((has) => !other.zxids.includes(has)));
+      const both = [...new Set([...zxids, ...other.zxids])].sort((a, b) => Number(a - b));
+      expect(plain(mergeLogs(log, other.log))).toEqual(both);
+      expect(takeNewest(log, count).filter(({ first, last }) => first > last)).toEqual([]);
       const first = other.zxids[0];
       const kept = first === undefined ? zxids : zxids.filter((has) => has < first);
       expect(plain(appendToLog(log, other.log))).toEqual([...kept, ...other.zxids]);
