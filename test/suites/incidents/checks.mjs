@@ -10,7 +10,7 @@ const probeDelayMs = 800;
 /** Over twice that delay, plus one tick, because servers check their timeouts and their quorum once a tick. */
 const toleranceOf = ({ plan }) => 2000 + plan.tickTime;
 
-// ---- The kinds of findings. A kind that is not listed here is never false, and may report anything.
+// ---- The kinds of findings. A kind that is not listed here is never false, and may report anything but lost writes.
 
 const stoppedKinds = ["server-down", "unreachable", "no-quorum", "stopped-outside", "killed", "not-running"];
 const silentKinds = ["leader-silent", "follower-silent"];
@@ -493,8 +493,7 @@ function* checkOmissions(run) {
     else if (!(gap.isOpen && diagnosis.service.missing.includes(gap.sid)))
       yield ["absence", `S${gap.sid} did not serve ${describe(gap)}`];
   }
-  const isLoss = ({ kind, severity }) =>
-    severity !== "note" && (lossKinds.includes(kind) || kind === "two-leaders" || !knownKinds.includes(kind));
+  const isLoss = ({ kind, severity }) => severity !== "note" && (lossKinds.includes(kind) || kind === "two-leaders");
   if (truth.writes.missing && !findings.some(isLoss))
     return yield ["lost-writes", `${truth.writes.missing} acknowledged writes were lost`];
   if (truth.final.leader !== null && !diagnosis.service.isSeen)
