@@ -170,6 +170,15 @@ test("pasted notifications are read as the log of the server whose vote comes fi
   expect(out).toContain("S3  still LOOKING when the trace ends");
 });
 
+test("no criterion is named if the trace lacks the votes of a server that backed the winner", async () => {
+  const { out: trace } = await run(["simulate", "--zxid", "9,5,5,5,9", "--json"]);
+  const explain = async (stdin: string) => JSON.parse((await run(["explain", "-", "--json"], { stdin })).out).answer;
+  expect(await explain(trace)).toMatchObject({ leader: 5, supporters: expect.arrayContaining([1]), by: "sid" });
+  // Of the servers that are left, S5 alone has the highest zxid.
+  const partial = trace.replace(/^.*"type":"vote".*"sid":1,.*\n/gm, "");
+  expect(await explain(partial)).toMatchObject({ leader: 5, field: { highestZxid: [5] }, by: null });
+});
+
 describe("a majority that agrees but has not decided", () => {
   const log = (...later: LogEntry[]) =>
     logOf(
@@ -184,6 +193,17 @@ describe("a majority that agrees but has not decided", () => {
     [
       "waits for a better vote",
       log([0.3, "Notification time out: 400"]),
+      "There is no leader yet: S3 has 2 of 3 votes, and the logs end during the wait",
+    ],
+    [
+      "gets the deciding vote long after the election began",
+      logOf(
+        3,
+        [0, "New election. My id = 3, proposed zxid=0x0"],
+        notificationEntry(0.1, 3),
+        notificationEntry(60, 1, "LOOKING", 3),
+        [60.1, "Notification time out: 60000"],
+      ),
       "There is no leader yet: S3 has 2 of 3 votes, and the logs end during the wait",
     ],
     [

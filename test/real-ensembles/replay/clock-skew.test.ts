@@ -1,6 +1,7 @@
 /** Tests that wrong server clocks are detected and reported, and do not change the elections that are found. */
 import { describe, expect, test } from "vitest";
 import type { TraceEvent } from "../../../src/core/trace/format/events.ts";
+import { run } from "../../cli/fake-io.ts";
 import { sample } from "../../support/tiers.ts";
 import { configOf, type Logs, logsOf, recorded, type TracedLogs, traceLogs } from "./support/trace-logs.ts";
 
@@ -113,6 +114,14 @@ test("the skew is measured in a recording with deliberately wrong clocks", async
     { kind: "elected", leader: 1, supporters: [1, 2] },
     { kind: "joined", leader: 1, sids: [3] },
   ]);
+});
+
+test("a slow clock and a fast clock are both reported for logs without dates", async () => {
+  const logs = Object.entries(logsOf("skewed-clocks"));
+  const files = Object.fromEntries(logs.map(([file, text]) => [file, text.replace(/^\d{4}-\d\d-\d\d /gm, "")]));
+  const { err } = await run(["trace", ...Object.keys(files)], { files });
+  expect(err).toMatch(/the clock of S2 is \d+ ms behind that of S1/);
+  expect(err).toMatch(/the clock of S3 is \d+ ms ahead of that of S1/);
 });
 
 test("daily restarts with identical votes are not mistaken for a skew of one day", async () => {

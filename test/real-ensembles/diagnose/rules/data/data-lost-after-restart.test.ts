@@ -55,6 +55,20 @@ test("servers that restart without their data are reported first, with the serve
   ]);
 });
 
+test.each([
+  [3, ["100000009", "100000005", "100000007"]],
+  [4, ["100000005", "100000009", "100000007"]],
+  [5, ["100000005", "100000007", "100000009"]],
+])("the server that still has the data is the one with the newest copy: S%i of %j", async (sid, zxids) => {
+  const others = zxids.map((zxid, at) => [`zk${at + 3}.log`, logOf(at + 3, newElectionLine(11, at + 3, zxid))]);
+  const { findings } = await diagnoseTexts({
+    "zoo.cfg": cfg([1, 2, 3, 4, 5]),
+    "zk1.log": buildRestartLog(1, "100000003", "0"),
+    ...Object.fromEntries(others),
+  });
+  expect(findings.find(({ kind }) => kind === "data-lost")).toMatchObject({ holder: { sid, zxid: "0x100000009" } });
+});
+
 test("the votes for the leader show whether a follower has newer data", async () => {
   const said = "java.io.IOException: Leaders epoch, 1 is less than accepted epoch, 2";
   const follows = (zxid: string) =>

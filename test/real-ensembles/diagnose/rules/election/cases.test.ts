@@ -36,6 +36,13 @@ testRule("two-leaders", {
       name: "the same host answers twice as the leader",
       files: terminal(srvr("zk1", "leader"), srvr("zk1", "leader")),
     },
+    {
+      name: "one server answers as the leader in two files",
+      files: {
+        "zk1/before.txt": "Zookeeper version: 3.8.4\nZxid: 0x100000005\nMode: leader\n",
+        "zk1/after.txt": "Zookeeper version: 3.8.4\nZxid: 0x100000009\nMode: leader\n",
+      },
+    },
   ],
   invalid: [
     {

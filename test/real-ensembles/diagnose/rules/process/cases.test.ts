@@ -186,6 +186,9 @@ testRule("server-down", {
   ],
 });
 
+const loggedPause = (seconds: number, ms: number) =>
+  [seconds, `Detected pause in JVM or host machine (eg GC): pause of approximately ${ms} ms`] as const;
+
 testRule("paused", {
   valid: [
     {
@@ -198,6 +201,11 @@ testRule("paused", {
       name: "a garbage collection takes seconds",
       files: { "gc.log": `${gcPause(6215)}\n` },
       finding: { severity: "warning", longestMs: 6215 },
+    },
+    {
+      name: "a short pause follows a long one",
+      files: serverLog(1, ...followerEntries, loggedPause(20, 9000), loggedPause(30, 1200)),
+      finding: { severity: "warning", longestMs: 9000 },
     },
   ],
 });
