@@ -11,7 +11,7 @@ import {
 } from "../../real-ensembles/archives/detect-binary-format.ts";
 import { gunzipBounded } from "../../real-ensembles/archives/size-limit.ts";
 import { detectTtyChanges, undoTtyChanges } from "../../real-ensembles/archives/tty-damage.ts";
-import { ArchiveDuplicateFinder } from "./archive-duplicates.ts";
+import { UnpackedFiles } from "./archived-configs.ts";
 import { fileError } from "./file-errors.ts";
 import { findFilesRecursively, findMatchingFiles, isLog, toForwardSlashes, type Warn } from "./find-log-files.ts";
 import { guardAgainstBinary, type Io } from "./io.ts";
@@ -25,11 +25,11 @@ export async function mountArchives(paths: readonly string[], baseIo: Io, warn: 
   const archives: Archives = new Map();
   const budget = new MemoryBudget();
   let io = baseIo;
-  let duplicates: ArchiveDuplicateFinder | undefined;
+  let unpacked: UnpackedFiles | undefined;
   const { named, found } = findArchiveCandidates(names, baseIo, warn);
-  const removeDuplicates = (file: string, contents: Archive) => {
-    duplicates ??= new ArchiveDuplicateFinder(names, baseIo);
-    const { copies, older } = duplicates.findDuplicates(file, contents);
+  const removeReplacedConfigs = (file: string, contents: Archive) => {
+    unpacked ??= new UnpackedFiles(names, baseIo);
+    const { copies, older } = unpacked.findReplacedConfigs(file, contents);
     if (older.length > 0) warn({ file, kind: "older-config", args: [older.length] });
     contents.remove([...copies, ...older]);
   };
@@ -47,7 +47,7 @@ export async function mountArchives(paths: readonly string[], baseIo: Io, warn: 
     const { contents, isBroken } = await openArchive(file, sniffed.raw, sniffed.kind, budget);
     if (!names.includes(file) && isDistribution(contents)) return;
     if (isBroken) handleBrokenArchive(file, contents, warn);
-    if (!named.has(file)) removeDuplicates(file, contents);
+    if (!named.has(file)) removeReplacedConfigs(file, contents);
     archives.set(file, contents);
     await mountNestedArchives(file, contents, archives, budget, warn);
   };

@@ -6,6 +6,7 @@ import { gzipSync } from "node:zlib";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { MemoryBudget } from "../../../src/real-ensembles/archives/archive.ts";
 import { openArchive } from "../../../src/real-ensembles/archives/open-archive.ts";
+import type { Diagnosis } from "../../../src/real-ensembles/diagnose/model/diagnosis.ts";
 import { runIn } from "../../cli/fake-io.ts";
 import { tarOf, zipOf } from "../../real-ensembles/archives/build-archive.ts";
 import { sample, slowTest } from "../../support/tiers.ts";
@@ -161,24 +162,29 @@ describe("an archive is read like a directory", () => {
   const config = (host: string) =>
     `dataDir=/data\n${[1, 2, 3].map((sid) => `server.${sid}=${host}${sid}:2888:3888\n`).join("")}`;
 
-  test("a log that is both inside and next to an archive counts once", async () => {
-    const logs = { "zk1/zookeeper.log": lookingLine(1).repeat(20), "zk2/zookeeper.log": lookingLine(2).repeat(20) };
-    const alone = writeTestFolder({ ...logs, "zoo.cfg": config("zk") });
-    const wanted = await runIn(alone, ["diagnose", "."]);
-    expect(wanted.out).toContain("2 logs of 2 servers and 1 configuration");
-    // The archive has older copies of the logs. The files outside it have grown since, so the copies are skipped.
-    const earlier = {
-      "a/1.log": lookingLine(1).repeat(15),
-      "a/2.log": lookingLine(2).repeat(20),
-      "a/zoo.cfg": config("zk"),
+  const standaloneLine =
+    "2026-11-22 08:00:00,000 [myid:] - WARN  [main:QuorumPeerMain@139] - Either no config or no quorum defined in config, running in standalone mode\n";
+
+  test.each([
+    ["an ensemble", fiveServerFiles],
+    ["a standalone server", { "zookeeper.log": Buffer.from(standaloneLine) }],
+  ])("the files of %s count once if they are both inside and next to an archive", async (_, files) => {
+    const summarize = async (cwd: string) => {
+      const { code, out } = await runIn(cwd, ["diagnose", ".", "--json"]);
+      const { findings, service, looked } = JSON.parse(out) as Diagnosis;
+      return { code, service, configs: looked.configs, findings: findings.map(({ kind, count }) => ({ kind, count })) };
     };
-    const cwd = writeTestFolder({ ...logs, "zoo.cfg": config("zk"), "logs.tgz": gzipSync(tarOf(earlier)) });
-    expect(await runIn(cwd, ["diagnose", "."])).toEqual(wanted);
-    expect((await runIn(cwd, ["trace", ".", "--list"])).err).not.toContain("both claim to be from");
-    // An archived log that is longer than the file outside the archive is read.
-    const longer = { "a/1.log": lookingLine(1).repeat(25) };
-    const other = writeTestFolder({ ...logs, "logs.tgz": gzipSync(tarOf(longer)) });
-    expect((await runIn(other, ["diagnose", "."])).out).toContain("3 logs of 2 servers");
+    const alone = await summarize(writeTestFolder(files));
+    const { findings, ...both } = await summarize(writeTestFolder({ ...files, "logs.tgz": gzipSync(tarOf(files)) }));
+    expect(findings.map(({ kind }) => kind)).toContain("log-copy");
+    expect({ ...both, findings: findings.filter(({ kind }) => kind !== "log-copy") }).toEqual(alone);
+  });
+
+  test("an archived log that only begins like a longer one next to it is read", async () => {
+    const start = lookingLine(1).repeat(2000);
+    const archive = gzipSync(tarOf({ "zk1.log": start + failingLog }));
+    const cwd = writeTestFolder({ "zk1.log": start + lookingLine(1).repeat(10), "logs.tgz": archive });
+    expect((await runIn(cwd, ["diagnose", "."])).out).toContain(unreachable);
   });
 
   test("an older configuration in it is read only if the archive is named or belongs to another server", async () => {

@@ -25,8 +25,11 @@ export function areCopies(one: readonly LogRecord[], other: readonly LogRecord[]
   const agree = lacksNone(ownOnly, other, others) || lacksNone(othersOnly, one, own);
   if (shared.length === 0) return false;
   // Without an id, nothing else suggests a copy. And all servers commit a session at the same time.
-  if (!hasId(one) || !hasId(other))
-    return isPrecise && agree && shared.filter(({ entry }) => entry.kind !== "commit").length > 1;
+  if (!hasId(one) || !hasId(other)) {
+    const ownLines = shared.filter(({ entry }) => entry.kind !== "commit").length;
+    const areEqual = ownLines === one.length && ownLines === other.length;
+    return isPrecise && agree && (ownLines > 1 || areEqual);
+  }
   const isWithin = (missing: readonly LogRecord[], log: readonly LogRecord[]) =>
     missing.length === 0 && startOf(log) === fromMs;
   if (isWithin(ownOnly, one) || isWithin(othersOnly, other)) return true;
