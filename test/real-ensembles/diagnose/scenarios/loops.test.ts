@@ -64,6 +64,15 @@ testRule("unknown-error", {
   ],
 });
 
+test.each([4, 150])("of %i exceptions that repeat, the three that occurred last are reported", async (count) => {
+  const exceptionOf = (n: number) => `java.lang.IllegalStateException: ${"z".repeat(n + 1)}`;
+  const order = [...Array(count).keys(), 0];
+  const entries = order.flatMap((n, at) => repeat(3, 2, (seconds) => throwing(exceptionOf(n))(6 * at + seconds)));
+  const { findings } = await diagnoseFiles(log(...entries));
+  const reasons = findings.flatMap((one) => (one.kind === "unknown-error" ? [one.reason] : []));
+  expect(reasons.sort()).toEqual(order.slice(-3).map(exceptionOf).sort());
+});
+
 test("a repeated exception is a resolved note once the server has stayed in sync", async () => {
   const files = log(...repeat(4, 2, crash), ...joinLeader(10), [300, "Snapshotting: 0x5 to /data/snapshot.5"]);
   expect((await diagnoseFiles(files)).findings).toMatchObject([

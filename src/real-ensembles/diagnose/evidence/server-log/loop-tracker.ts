@@ -17,7 +17,7 @@ const maxExceptions = 100;
 
 /** Keeps the latest series of each event that shows a server going round in circles, whatever the cause. */
 export class LoopTracker {
-  /** The exceptions in the threads that elect and synchronize, apart from lost connections. */
+  /** The exceptions in the threads that elect and synchronize, apart from lost connections. Newest last. */
   readonly exceptions = new Map<string, Loop>();
   /** The "LEADER ELECTION TOOK" lines of one process. */
   elections: Loop | undefined;
@@ -42,7 +42,10 @@ export class LoopTracker {
     // Numbers such as zxids vary between repeats.
     const key = exception.replace(/\d[\da-fx]*/g, "0");
     const known = this.exceptions.get(key);
-    if (known || this.exceptions.size < maxExceptions) this.exceptions.set(key, extend(known, evidence, exception));
+    this.exceptions.delete(key);
+    this.exceptions.set(key, extend(known, evidence, exception));
+    const [oldest = key] = this.exceptions.keys();
+    if (this.exceptions.size > maxExceptions) this.exceptions.delete(oldest);
   }
 }
 

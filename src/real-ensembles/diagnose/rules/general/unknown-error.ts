@@ -106,7 +106,7 @@ function findExceptionLoops({ logs }: Facts, others: readonly Finding[]): Findin
   return logs.flatMap(({ sid, loops }) => {
     if (causes.some(({ sids }) => sids.length === 0 || sids.includes(sid))) return [];
     const repeated = [...loops.exceptions.values()].filter((loop) => loop.count >= minRepeats && !isQuoted(loop));
-    return repeated.slice(0, maxPerServer).flatMap((loop) => {
+    return repeated.slice(-maxPerServer).flatMap((loop) => {
       const detail = {
         kind: "unknown-error",
         said: loop.first.text,
