@@ -187,3 +187,10 @@ describe("an exit that names no error", () => {
     expect(await problemsIn(follows(0) + unknownError(20) + exit(3600))).toEqual(["ended [1] null: null"]);
   });
 });
+
+test("a JSON line with a myid field is ZooKeeper's, even if its logger has a short name", async () => {
+  const line = (second: number, level: string, message: string) =>
+    `${JSON.stringify({ "@timestamp": `2026-11-22T10:00:0${second}.000Z`, myid: "1", level, message, logger_name: "DataTree" })}\n`;
+  const log = line(0, "INFO", "Peer state changed: following - broadcast") + line(5, "ERROR", "Cannot go on");
+  expect(await problemsIn(log)).toEqual(["unknown-error [1] Cannot go on: null"]);
+});

@@ -69,3 +69,15 @@ test("exceptions without frames after a container prefix are not treated as wrap
     expect(await summariseFindings({ "all.log": log })).toEqual(["cannot-follow 1"]);
   }
 });
+
+test("the thread field of a JSON line shows that a server has no client port", async () => {
+  const thread = "QuorumPeer[myid=1](plain=disabled)(secure=disabled)";
+  const messages = ["LOOKING", "FOLLOWING", "Peer state changed: following - broadcast"];
+  const asText = logOf(1, ...messages.map((message, at) => [at, message] as const)).replaceAll("main:", `${thread}:`);
+  const asJson = messages.map(
+    (message, at) => `${JSON.stringify({ time: `2026-11-22T10:00:0${at}.000Z`, level: "INFO", thread, message })}\n`,
+  );
+  const expected = await summariseFindings({ "zk1.log": asText });
+  expect(expected).toEqual(["no-client-port 1"]);
+  expect(await summariseFindings({ "zk1.log": asJson.join("") })).toEqual(expected);
+});
