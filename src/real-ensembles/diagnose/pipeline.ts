@@ -28,7 +28,8 @@ export function runRules(facts: Facts): LinkedFindings {
   findings = enrich(findings, facts);
   findings = markByLaterStatus(findings, facts, rules);
 
-  const { causes, explained } = separateCausesFromEffects(findings, determineLeadership(facts).leader, rules);
+  const { leader } = determineLeadership(facts);
+  const { causes, explained } = separateCausesFromEffects(findings, { leader, servers: facts.servers }, rules);
 
   let reported = absorb(causes, explained, facts);
   reported = addQuorumImpact(reported, facts, rules);

@@ -76,9 +76,16 @@ export function isReportedWithElection(silence: Finding, election: Finding): boo
   return includesAll(unheard, silence.peers) && isAmong(silence.sids[0], election.looking);
 }
 
-export function isSameServer(one: Finding, other: Finding): boolean {
+type WithServers = Pick<CauseContext, "servers">;
+
+/** `sids` lacks the servers that have no id. */
+export function isSameServer(one: Finding, other: Finding, context: WithServers): boolean {
   if (one.sids.length > 0 && other.sids.length > 0) return includesAny(other.sids, one.sids);
-  return one.first !== null && one.first.file === other.first?.file;
+  return isFromSameLog(one, other, context);
+}
+
+export function isFromSameLog({ first }: Finding, other: Finding, { servers }: WithServers): boolean {
+  return first !== null && other.first !== null && servers.shareServer(first.file, other.first.file);
 }
 
 export function explainsTwoLeaders({ sids }: FindingOf<"members-differ">, other: Finding): boolean {

@@ -84,12 +84,12 @@ function assessDamage(finding: Finding, context: Context): Damage | undefined {
   }
 }
 
-function assessLoadFailure(finding: FindingOf<"database">, { current }: Context): Damage | undefined {
+function assessLoadFailure(finding: FindingOf<"database">, { current, facts }: Context): Damage | undefined {
   const { problem, empty } = finding;
   if (empty || problem === "newer" || problem === "mixed-up") return undefined;
   if (problem === "other" || problem === "too-long") return "suspect";
   // A server that cannot open its snapshots reports that none of them is valid.
-  if (ofKind("open-files", current).some((other) => isSameServer(finding, other))) return "suspect";
+  if (ofKind("open-files", current).some((other) => isSameServer(finding, other, facts))) return "suspect";
   return assessFailure(finding);
 }
 

@@ -10,17 +10,19 @@ export interface LinkedFindings {
   readonly explained: readonly Finding[];
 }
 
-/** @param leader the server that leads at the end of the logs, if any */
+/** `leader` is the server that leads at the end of the logs, if any. */
+type Ensemble = Pick<CauseContext, "leader" | "servers">;
+
 export function separateCausesFromEffects(
   findings: readonly Finding[],
-  leader: number | null,
+  ensemble: Ensemble,
   rules: RuleSet,
 ): LinkedFindings {
   const followsFrom = (effect: Finding, candidates: readonly Finding[]) => {
     const others = candidates.filter(
       (other) => other !== effect && other.severity !== "note" && mayCause(other, effect),
     );
-    return hasCause(effect, others, leader, rules);
+    return hasCause(effect, others, ensemble, rules);
   };
   const roots = findRootCauses(findings, followsFrom, reportOrder(findings, rules));
   return { causes: findings.filter((one) => roots.has(one)), explained: findings.filter((one) => !roots.has(one)) };
@@ -35,13 +37,13 @@ function mayCause(cause: Finding, effect: Finding): boolean {
   return mayBeOver && (effect.last?.ms ?? Number.POSITIVE_INFINITY) <= (cause.last?.ms ?? 0) + graceMs;
 }
 
-function hasCause(effect: Finding, candidates: readonly Finding[], leader: number | null, rules: RuleSet): boolean {
+function hasCause(effect: Finding, candidates: readonly Finding[], ensemble: Ensemble, rules: RuleSet): boolean {
   const { causedBy = [], ignoresAsCause } = rules.of(effect);
   const others = candidates.filter((other) => !ignoresAsCause?.(effect, other));
   const errors = others.filter(({ severity, kind }) => severity === "error" && kind !== "no-quorum");
   const context: CauseContext = {
+    ...ensemble,
     others,
-    leader,
     cutOff: new Set(errors.flatMap((error) => rules.cutOff(error))),
     hasTag: rules.hasTag,
     involves: (finding, sids) => includesAny(rules.involved(finding), sids),
@@ -50,7 +52,7 @@ function hasCause(effect: Finding, candidates: readonly Finding[], leader: numbe
       hasCause(
         other,
         others.filter((rest) => rest !== other),
-        leader,
+        ensemble,
         rules,
       ),
   };

@@ -81,6 +81,7 @@ export interface CauseContext {
   /** The possible causes: errors and warnings, never notes. */
   readonly others: readonly Finding[];
   readonly leader: number | null;
+  readonly servers: Facts["servers"];
   /** The servers that other errors, except `no-quorum`, report as down, unreachable or sending no votes. */
   readonly cutOff: ReadonlySet<number>;
   readonly hasTag: (finding: Finding, tag: Tag) => boolean;

@@ -53,6 +53,11 @@ export class Servers {
     return sortUnique(this.logsIn(file).map((stream) => this.serverOf(stream)));
   }
 
+  /** True for the rotations and copies of a log, and for any file and itself. */
+  shareServer(file: string, other: string): boolean {
+    return file === other || this.serversIn(file).some((key) => this.serversIn(other).includes(key));
+  }
+
   /** The stream of the joined log that has the lines of `stream`. */
   logOf(stream: number): number | undefined {
     return this.#parts.get(stream)?.log.first.stream;

@@ -5,7 +5,7 @@ import { diagnose } from "../../../../src/index.ts";
 import type { Diagnosis } from "../../../../src/real-ensembles/diagnose/model/diagnosis.ts";
 import { readRecording, standalone } from "../../../suites/incidents/same-answer/inputs.ts";
 import { follows, leads, starts } from "../support/ensemble-logs.ts";
-import { cfg, logOf } from "../support/log-builder.ts";
+import { cfg, type LogEntry, logOf } from "../support/log-builder.ts";
 
 type Files = Record<string, string>;
 
@@ -104,4 +104,14 @@ test("the newest file ends a log, even if it has no known message", async () => 
   const rotated = await diagnoseFiles(files);
   expect(rotated.findings).toMatchObject([{ kind: "unknown-error" }]);
   expect(summarize(rotated)).toEqual(summarize(await diagnoseFiles({ "zk1.log": Object.values(files).join("") })));
+});
+
+test("a finding of a server without an id is explained by one in another of its rotations", async () => {
+  const withoutId = (...entries: LogEntry[]) => logOf(1, ...entries).replaceAll("myid:1", "myid:");
+  const older = withoutId([0, "First digest mismatch on txn: 1,2,4294967301,4,1"]);
+  const newer = withoutId([9, "Unable to load database on disk", "java.io.IOException: CRC check failed"]);
+  const causesOf = async (files: Files) =>
+    (await diagnoseFiles(files)).findings.flatMap((one) => ("explained" in one ? [] : one.kind));
+  expect(await causesOf({ "server.log.1": older, "server.log": newer })).toEqual(["database"]);
+  expect(await causesOf({ "a/server.log": older, "b/server.log": newer })).toContain("digest");
 });

@@ -11,6 +11,7 @@ import type { Finding } from "../../../../src/real-ensembles/diagnose/model/find
 import { describeFinding } from "../../../../src/real-ensembles/diagnose/report/describe-finding.ts";
 import { diagnoseMessagesOf } from "../../../../src/real-ensembles/diagnose/report/translations.ts";
 import { rules } from "../../../../src/real-ensembles/diagnose/rules/index.ts";
+import { Servers } from "../../../../src/real-ensembles/logs/servers/servers.ts";
 import "../../../support/seed.ts";
 
 const names = Array.from({ length: 20 }, (_, sid) => ({ sid, name: `pod-${sid}` }));
@@ -92,7 +93,7 @@ export function checkProblemIsReported(errors: readonly Finding[], others: reado
   const some = fc.array(fc.constantFrom(...others), { minLength: 1, maxLength: 4 });
   const property = fc.property(fc.constantFrom(...errors), some, fc.constantFrom(null, 1, 3), (first, rest, leader) => {
     const findings = [first, ...rest].map((one) => ({ ...one }));
-    const { causes, explained } = separateCausesFromEffects(findings, leader, rules);
+    const { causes, explained } = separateCausesFromEffects(findings, { leader, servers: new Servers() }, rules);
     return causes.some(({ severity }) => severity !== "note") && causes.length + explained.length === findings.length;
   });
   fc.assert(property, { numRuns });

@@ -20,7 +20,7 @@ export const myidMissingRule: Rule<"myid-missing"> = {
     {
       kind: "disk-failed",
       because: "The file could not be written, or was deleted with the data.",
-      when: (effect, cause) => isSameServer(effect, cause) || wasDeletedWithTmp(effect, cause),
+      when: (effect, cause, context) => isSameServer(effect, cause, context) || wasDeletedWithTmp(effect, cause),
     },
     {
       anyOf: ["misread-value", "misread-key"],

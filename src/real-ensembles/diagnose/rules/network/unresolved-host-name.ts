@@ -37,11 +37,11 @@ export const unresolvedRule: Rule<"unresolved"> = {
     {
       kind: "cannot-bind",
       because: "The name is the server's own.",
-      when: (effect, cause) =>
+      when: (effect, cause, context) =>
         effect.peers.length === 0 &&
         effect.hosts.length === 1 &&
         cause.why === "unresolved" &&
-        isSameServer(effect, cause),
+        isSameServer(effect, cause, context),
     },
     {
       anyOf: ["no-such-host", "pods-unnamed"],

@@ -48,7 +48,8 @@ export const wildcardAddressRule: Rule<"wildcard-address"> = {
     {
       kind: "wildcard-address",
       because: "A log shows the harm that the configured address does.",
-      when: (effect, cause) => effect.peer === null && (cause.peer !== null || isSameServer(effect, cause)),
+      when: (effect, cause, context) =>
+        effect.peer === null && (cause.peer !== null || isSameServer(effect, cause, context)),
     },
     {
       kind: "cannot-follow",

@@ -1,4 +1,5 @@
 import { findProfileByIdVariable } from "../../../../core/formats/containers/images.ts";
+import { isFromSameLog } from "../../analysis/causes.ts";
 import { classifyExits, endingsOfCrash } from "../../analysis/process-exits.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { findCommonSetup } from "../../evidence/containers.ts";
@@ -23,8 +24,8 @@ export const outOfMemoryRule: Rule<"out-of-memory"> = {
     {
       kind: "out-of-memory",
       because: "The JVM repeats the error in the same log, without a server id.",
-      when: (effect, cause) =>
-        effect.sids.length === 0 && cause.sids.length > 0 && cause.first?.file === effect.first?.file,
+      when: (effect, cause, context) =>
+        effect.sids.length === 0 && cause.sids.length > 0 && isFromSameLog(effect, cause, context),
     },
   ],
 };

@@ -26,7 +26,7 @@ export const endedRule: Rule<"ended"> = {
         effect.reason === null &&
         cause.kind !== "ended" &&
         !context.hasTag(cause, "symptom-only") &&
-        isSameServer(effect, cause),
+        isSameServer(effect, cause, context),
     },
     {
       kind: "open-files",

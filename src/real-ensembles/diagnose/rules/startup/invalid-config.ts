@@ -1,3 +1,4 @@
+import { isFromSameLog } from "../../analysis/causes.ts";
 import { classifyExits } from "../../analysis/process-exits.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { findingsOf } from "../../facts/facts.ts";
@@ -16,7 +17,8 @@ export const invalidConfigRule: Rule<"invalid-config"> = {
     {
       anyOf: ["myid-missing", "myid-not-number"],
       because: "The exception below the message is about the myid file.",
-      when: (effect, cause) => /^Invalid config, /.test(effect.reason) && cause.first?.file === effect.first?.file,
+      when: (effect, cause, context) =>
+        /^Invalid config, /.test(effect.reason) && isFromSameLog(effect, cause, context),
     },
     {
       kind: "empty-dynamic",

@@ -29,11 +29,11 @@ export const diskFailedRule: Rule<"disk-failed"> = {
       kind: "disk-failed",
       errorsOnly: true,
       because: "At the next start, FileTxnSnapLog only reports that it cannot write to the failed disk.",
-      when: (effect, cause) =>
+      when: (effect, cause, context) =>
         effect.problem === "denied" &&
         /^Cannot write to |^Unable to create data directory/.test(effect.reason) &&
         hardwareProblems.has(cause.problem) &&
-        isSameServer(effect, cause),
+        isSameServer(effect, cause, context),
     },
   ],
 };
