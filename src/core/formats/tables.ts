@@ -44,7 +44,13 @@ const borderLine = /^[\s|+:=\-\u2500-\u257f]*$/;
 /** Jira or Confluence markup: `||sid||zxid||`. */
 const wikiHeader = /^\s*\|\|(?:[^|]+\|\|)+\s*$/;
 
-export function parseRow(rawLine: string, lineNumber: number, { pattern, isFrame }: Separator): Row {
+/** @param maxCells the rest of a longer line is not parsed */
+export function parseRow(
+  rawLine: string,
+  lineNumber: number,
+  { pattern, isFrame }: Separator,
+  maxCells = Infinity,
+): Row {
   if (borderLine.test(rawLine)) return { cells: [], line: lineNumber, isSeparated: false };
   const line = wikiHeader.test(rawLine) ? rawLine.replaceAll("||", " |") : rawLine;
   const cells: Cell[] = [];
@@ -58,8 +64,9 @@ export function parseRow(rawLine: string, lineNumber: number, { pattern, isFrame
     if (part.startsWith('"')) continue;
     add(index);
     begin = index + part.length;
+    if (cells.length === maxCells) break;
   }
-  add(line.length);
+  if (cells.length < maxCells) add(line.length);
   const isSeparated = cells.length > 1;
   if (isFrame && cells[0]?.text === "") cells.shift();
   while (cells.at(-1)?.text === "") cells.pop();

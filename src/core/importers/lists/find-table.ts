@@ -10,6 +10,9 @@ import { findSidCell, findSidColumn, type Table, tableToDescription } from "./ro
 /** Counts non-empty lines. Those above the header are titles. */
 export const maxHeaderSearchLines = 20;
 
+/** Enough to see that a header names too many servers: a frame, a corner cell, and one server more than allowed. */
+const maxHeaderCells = maxServers + 3;
+
 /**
  * Finds a table with one server per row or per column: CSV, cells from a spreadsheet, Markdown, or space-separated
  * columns. Its header must include a sid field. Throws an InputError for numbers without a header.
@@ -22,7 +25,9 @@ export function readTable(text: string, file: string): Description | undefined {
     const rowAt = (line: string, at: number) => parseRow(line, at + 1, separator);
     const below = (line: number) => withoutComments(lines, line).map((one, at) => rowAt(one, line + at));
     // The header may be written as a comment.
-    const head = firstLineIndexes.map((at) => rowAt((lines[at] ?? "").replace(/^\s*#+/, blanked), at));
+    const head = firstLineIndexes.map((at) =>
+      parseRow((lines[at] ?? "").replace(/^\s*#+/, blanked), at + 1, separator, maxHeaderCells),
+    );
     const header = head.find(isHeader);
     if (header && hasTooManyServers(header, lines, rowAt)) throw tooManyServersError(header, file);
     const table = header && { header, rows: below(header.line).filter(({ cells }) => cells.length > 0) };
@@ -110,15 +115,17 @@ function startsWithSid(table: Table): boolean {
 
 /** `sid, 1, 2, 3`: the header of a table with one server per column. */
 function isSidHeader({ cells: [first, ...others] }: Row): boolean {
-  const isName = first?.text === "" || matchColumnName(first?.text ?? "")?.column === "sid";
-  return isName && others.length > 1 && others.every(({ text }) => typeof parseCellValue("sid", text) === "number");
+  if (!first || others.length < 2) return false;
+  const isName = first.text === "" || matchColumnName(first.text)?.column === "sid";
+  return isName && others.every(({ text }) => typeof parseCellValue("sid", text) === "number");
 }
 
 /** Splitting `S1 S2 S3` at spaces does not detect the blank top-left corner. */
 function withCornerCell(row: Row): Row {
   const { cells, line } = row;
   const [first] = cells;
-  const startsWithServer = first !== undefined && typeof parseCellValue("sid", first.text) === "number";
+  const startsWithServer =
+    first !== undefined && cells.length > 1 && typeof parseCellValue("sid", first.text) === "number";
   return startsWithServer ? { ...row, cells: [{ text: "", line, column: 1 }, ...cells] } : row;
 }
 
