@@ -2,6 +2,11 @@ export function isMapping(input: unknown): input is Record<string, unknown> {
   return typeof input === "object" && input !== null && !Array.isArray(input);
 }
 
+/** The objects in a list. Anything else has none. */
+export function mappingsIn(value: unknown): Record<string, unknown>[] {
+  return Array.isArray(value) ? value.filter(isMapping) : [];
+}
+
 export function fieldsOf(value: unknown): Record<string, unknown> {
   return isMapping(value) ? value : {};
 }

@@ -1,4 +1,4 @@
-import { isMapping } from "../formats/object-type-guards.ts";
+import { isMapping, mappingsIn } from "../formats/object-type-guards.ts";
 import { isQuorum, supportOf } from "../trace/cluster/quorum.ts";
 import { compareZxids } from "../zxid.ts";
 import type { Cluster } from "./model/cluster.ts";
@@ -126,7 +126,7 @@ function findMissingHexPrefix(data: unknown): string | undefined {
 /** Articles also call the epoch 选举轮次 or "logical clock". Someone who writes `electionEpoch` knows the difference. */
 function mayMeanEpochs({ data, place }: Description): boolean {
   if (!isMapping(data)) return false;
-  const servers = mappings(data["servers"]);
+  const servers = mappingsIn(data["servers"]);
   if ([data, ...servers].some((one) => one["epoch"] !== undefined)) return false;
   const rounds = servers.map((server) => server["electionEpoch"]);
   if (new Set(rounds).size < 2) return false;
@@ -163,7 +163,7 @@ function findFailWithoutLeader({ data, beginsWithSetup, place }: Description, cl
   const { servers, steps, leader, until, protocol } = cluster;
   // With `until: elected`, followers never copy the leader's data.
   if (leader !== null || protocol || until === "elected") return undefined;
-  const written = mappings(isMapping(data) ? data["steps"] : undefined);
+  const written = mappingsIn(isMapping(data) ? data["steps"] : undefined);
   const start = steps[0]?.action;
   const isStartImplied = beginsWithSetup || steps.length > written.length;
   if (start?.kind !== "start" || !isStartImplied) return undefined;
@@ -202,8 +202,8 @@ export function findIgnoredFields(data: unknown, protocol: string, extensions: P
 
 function collectUsedNames(data: unknown): Set<string> {
   if (!isMapping(data)) return new Set();
-  const servers = mappings(data.servers);
-  const steps = mappings(data.steps);
+  const servers = mappingsIn(data.servers);
+  const steps = mappingsIn(data.steps);
   const writes = steps.flatMap(({ write }) => (isMapping(write) ? Object.keys(write) : []));
   const names = [data, data.timing, data.network, ...servers, ...steps].flatMap((part) =>
     isMapping(part) ? Object.keys(part) : [],
@@ -214,9 +214,5 @@ function collectUsedNames(data: unknown): Set<string> {
 
 function commandsIn(data: unknown): string[] {
   if (!isMapping(data)) return [];
-  return mappings(data.steps).flatMap(({ command }) => (isMapping(command) ? Object.keys(command) : []));
-}
-
-function mappings(value: unknown): Record<string, unknown>[] {
-  return Array.isArray(value) ? value.filter(isMapping) : [];
+  return mappingsIn(data.steps).flatMap(({ command }) => (isMapping(command) ? Object.keys(command) : []));
 }

@@ -81,7 +81,7 @@ test.each([
 test("step errors keep their position when setup steps are added before them", async () => {
   const text = `${four}leader: 3\nsteps:\n- fail: 3\n- fail: 9\n`;
   expect(await problemsOf(text, "f")).toEqual([expect.stringMatching(/^f:9:\d+: steps\[1\]/)]);
-  expect(await problemsOf(`${four}leader: 3\nsteps:\n- fail: 4\n`, "f")).toHaveLength(1);
+  expect(await problemsOf(`${four}leader: 3\nsteps:\n- resume: 4\n`, "f")).toHaveLength(1);
 });
 
 test("an observer can be marked with several field names", async () => {

@@ -1,17 +1,11 @@
 import type { Path } from "../../errors/field-path.ts";
-import { describeValue, quote } from "../../errors/quote-value.ts";
+import { describeValue } from "../../errors/quote-value.ts";
 import { isMapping } from "../../formats/object-type-guards.ts";
 import type { ValidationIssue } from "../../scenario/model/description.ts";
 import { type ImportNotice, renamedServerNotices, unreadFieldNotices } from "../../scenario/model/import-notice.ts";
 import { findLetteredServers } from "../../scenario/model/server-names.ts";
 import { parseStatusCell } from "../../scenario/model/server-states.ts";
-import {
-  applyRemarks,
-  isRemarkName,
-  isRemarkUsed,
-  mentionsFailure,
-  type Remark,
-} from "../../scenario/parse-values/remarks.ts";
+import { applyRemarks, isRemarkName, isRemarkUsed, type Remark } from "../../scenario/parse-values/remarks.ts";
 import {
   buildServerFromFields,
   isStatusColumn,
@@ -28,53 +22,40 @@ interface Servers {
   /** Set if the input marks a server as the leader. */
   readonly leader?: unknown;
   /** Generated from the servers' states: `fail` for one that is down, and `start` for a LOOKING one. */
-  readonly steps?: readonly object[];
+  readonly steps?: readonly Data[];
   readonly notices?: readonly ImportNotice[];
   readonly issues?: readonly ValidationIssue[];
   readonly pathOf: (index: number, rest: Path) => Path;
 }
 
-export function canonicalizeServers(data: Data, failedInSteps: readonly unknown[]): Servers {
+export function canonicalizeServers(data: Data): Servers {
   const written = expandRanges(data["servers"]);
   const asWritten = (index: number, rest: Path) => [index, ...rest];
   if (written === undefined) return { pathOf: asWritten };
   const listed = toListed(written);
   if (!listed)
     return { servers: typeof written === "string" ? parseCellValue("epoch", written) : written, pathOf: asWritten };
-  const named = listed.servers.map((server) => (isMapping(server) ? canonicalizeServer(server, data) : undefined));
-  const indexes = named.flatMap((one, index) => (one ? [index] : []));
-  const issues: ValidationIssue[] = [];
-  const remarks = indexes.map((index) => {
-    const own = (named[index]?.remarks ?? []).map((remark) => ({ ...remark, index }));
-    if (!failedInSteps.includes(named[index]?.parsed.server["sid"])) return own;
-    // "crashed" then describes the step, and not an earlier failure.
-    return own.filter((remark) => !mentionsFailure.test(remark.text));
-  });
+  const named = listed.servers.map((server, index) =>
+    isMapping(server) ? canonicalizeServer(server, index, data) : undefined,
+  );
+  const read = named.filter((one) => one !== undefined);
+  const issues = read.flatMap((one) => one.issues);
   const hasLeader = typeof sidOf(data["leader"]) === "number";
-  const plain = named.flatMap((one) => (one ? [one.parsed] : []));
-  const parsed = applyRemarks(plain, remarks, hasLeader, ({ index, name, text }) => {
-    issues.push({ path: ["servers", index, name], fault: ["unclearRemark", quote(text)] });
-  });
-  for (const index of indexes) {
-    for (const { name, value } of named[index]?.badAnswers ?? []) {
-      issues.push({
-        path: ["servers", index, name],
-        fault: ["expected", ["either", "true", "false"], describeValue(value)],
-      });
-    }
-  }
+  const parsed = applyRemarks(
+    read.map((one) => one.parsed),
+    read.map((one) => one.remarks),
+    hasLeader,
+    ({ path }, fault) => issues.push({ path, fault }),
+  );
   const { servers, ...others } = serversToDescription(parsed, hasLeader);
-  const described = new Map(indexes.map((index, at) => [index, servers[at]]));
-  const unread = [...new Set(named.flatMap((one) => one?.unread ?? []))];
-  const names = [
-    ...(Array.isArray(written) ? written : Object.keys(written as Data)),
-    ...named.map((one) => one?.name),
-  ];
+  const described = new Map(read.map((one, at) => [one, servers[at]]));
+  const unread = [...new Set(read.flatMap((one) => one.unread))];
+  const names = [...(Array.isArray(written) ? written : Object.keys(written as Data)), ...read.map((one) => one.name)];
   return {
     ...others,
     issues,
     notices: [...unreadFieldNotices(unread), ...renamedServerNotices(findLetteredServers(names))],
-    servers: listed.servers.map((server, at) => described.get(at) ?? server),
+    servers: listed.servers.map((server, at) => (named[at] ? described.get(named[at]) : server)),
     pathOf: (index, [field, ...rest]) => {
       const name = named[index]?.names.get(String(field)) ?? field;
       return listed.pathOf(index, name === undefined ? [] : [name, ...rest]);
@@ -186,13 +167,13 @@ function sidOf(written: unknown): number | undefined {
 const zabStateFields = /^(?:zab_?(?:epoch|counter|state)|(?:quorum|election|client)_address|command|error)$/;
 
 /** Renames fields, such as `myid` to `sid`. The returned `names` maps each new name back to the original. */
-function canonicalizeServer(server: Data, { leader }: Data) {
+function canonicalizeServer(server: Data, index: number, { leader }: Data) {
   const names = new Map<string, string>();
   const recognized: ServerField[] = [];
   const others: Record<string, unknown> = Object.create(null);
   const unread: string[] = [];
-  const remarks: Remark[] = [];
-  const badAnswers: ServerField[] = [];
+  const remarks: (Remark & { path: Path })[] = [];
+  const issues: ValidationIssue[] = [];
   const fields = Object.entries(server).map(([name, value]) => ({ name, value, ...matchColumnName(name) }));
   const isZabState =
     fields.some(({ name }) => zabStateFields.test(name)) && fields.some(({ column }) => column === "zxid");
@@ -204,14 +185,17 @@ function canonicalizeServer(server: Data, { leader }: Data) {
   };
   for (const { name, value, column, rank = 0 } of fields) {
     const isBest = fields.every((one) => one.name === name || one.column !== column || (one.rank ?? 0) > rank);
-    const remark = { name, text: typeof value === "string" ? value : "" };
+    const path = ["servers", index, name];
+    const remark = { name, text: typeof value === "string" ? value : "", path };
     if (column && isUsable(column, value, isBest)) {
       names.set(column === "counter" ? "zxid" : column, name);
       recognized.push({ column, name, value });
-    } else if (column === "isUp" || column === "isDown") badAnswers.push({ column, name, value });
-    // The output of `zabstate` varies by version, so its unknown fields get no note.
-    else if (isZabState || isRemarkUsed(remark)) remarks.push(remark);
-    else if (isRemarkName(name) || (column === "sid" && typeof value === "string")) {
+    } else if (column === "isUp" || column === "isDown") {
+      issues.push({ path, fault: ["expected", ["either", "true", "false"], describeValue(value)] });
+    } else if (isZabState || isRemarkUsed(remark)) {
+      // The output of `zabstate` varies by version, so its unknown fields get no note.
+      remarks.push(remark);
+    } else if (isRemarkName(name) || (column === "sid" && typeof value === "string")) {
       remarks.push(remark);
       unread.push(name);
     } else others[name] = value;
@@ -220,10 +204,10 @@ function canonicalizeServer(server: Data, { leader }: Data) {
   const contradictsLeader = status.role === "leader" && leader !== undefined && sidOf(leader) !== plain["sid"];
   const name = recognized.find(({ column }) => column === "sid")?.value;
   if (!contradictsLeader)
-    return { parsed: { server: { ...others, ...plain }, status }, names, unread, remarks, badAnswers, name };
+    return { parsed: { server: { ...others, ...plain }, status }, names, unread, remarks, issues, name };
   // The scenario's `leader` names another server. Pass the role on as written, so that validation reports it.
   const statusFields = recognized.filter(({ column }) => column === "role" || isStatusColumn(column));
   const asWritten = Object.fromEntries(statusFields.map(({ name, value }) => [name, value]));
   const parsed = { server: { ...others, ...plain, ...asWritten }, status: {} };
-  return { parsed, names, unread, remarks, badAnswers, name };
+  return { parsed, names, unread, remarks, issues, name };
 }

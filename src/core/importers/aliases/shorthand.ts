@@ -1,17 +1,16 @@
 import type { Path } from "../../errors/field-path.ts";
-import { isMapping } from "../../formats/object-type-guards.ts";
+import { isMapping, mappingsIn } from "../../formats/object-type-guards.ts";
 import { parseStepFlag, type StepFlag, stepFlags } from "../../scenario/flags/parse-flags.ts";
 import { findEquivalentRelease } from "../../scenario/model/cluster.ts";
-import type { Description } from "../../scenario/model/description.ts";
+import type { Data, Description } from "../../scenario/model/description.ts";
 import { mergeNotices } from "../../scenario/model/import-notice.ts";
 import { hasTooManySteps } from "../../scenario/model/limits.ts";
+import { withoutAnsweredRemarks, withoutRepeatedFailures } from "../../scenario/parse-values/own-steps.ts";
 import { parseCellValue } from "../../scenario/parse-values/table-column-names.ts";
 import { translateChineseFields } from "./chinese-fields.ts";
 import { applyFieldLists } from "./field-lists.ts";
 import { convertValue } from "./field-values.ts";
 import { canonicalizeServers, looksLikeServer } from "./server-shorthand.ts";
-
-type Data = Record<string, unknown>;
 
 /**
  * Expands shorthand: `servers: [1, 2]` becomes `servers: [{ sid: 1 }, { sid: 2 }]`, and `30s` becomes 30000.
@@ -57,18 +56,17 @@ function canonicalizeAll(original: Description): Description {
   if (!isMapping(all)) return description;
   const topLevelStep = findTopLevelStep(all);
   const data = topLevelStep === undefined ? all : withStep(all, topLevelStep);
-  const steps = canonicalizeSteps(data["steps"]);
-  const failed = [steps].flat().flatMap((step) => (isMapping(step) ? (step["fail"] ?? []) : []));
-  const { pathOf, notices = [], issues = [], steps: setupSteps, ...serverFields } = canonicalizeServers(data, failed);
-  const canonical: Data = {
-    ...data,
-    ...("steps" in data ? { steps } : setupSteps && { steps: setupSteps }),
-    ...serverFields,
-  };
+  const { pathOf, notices = [], issues = [], steps: generated = [], ...serverFields } = canonicalizeServers(data);
+  const canonical: Data = { ...data, ...serverFields };
+  if ("steps" in data) canonical["steps"] = canonicalizeSteps(data["steps"]);
   for (const field of convertedFields) {
     if (field in canonical) canonical[field] = convertValue(field, canonical[field]);
   }
-  const before = "steps" in data ? buildSetupSteps(canonical["steps"], setupSteps) : [];
+  const ownSteps = mappingsIn(canonical["steps"]);
+  const setupSteps = withoutRepeatedFailures(generated, ownSteps, canonical);
+  const hasOnlySetup = !("steps" in data) && setupSteps.length > 0;
+  const before = buildSetupSteps(canonical["steps"], setupSteps);
+  if (hasOnlySetup) canonical["steps"] = setupSteps;
   if (before.length > 0) canonical["steps"] = [...before, ...(canonical["steps"] as readonly unknown[])];
   if (typeof canonical["epoch"] === "string") canonical["epoch"] = parseCellValue("epoch", canonical["epoch"]);
   if ("release" in canonical) canonical["release"] = findEquivalentRelease(canonical["release"]);
@@ -81,14 +79,15 @@ function canonicalizeAll(original: Description): Description {
     const inList: Path = first === "servers" && typeof index === "number" ? ["servers", ...pathOf(index, rest)] : path;
     return description.place(isBare && first === "servers" ? inList.slice(1) : inList, key);
   };
+  const faults = issues.map(({ path, fault }) => ({ ...place(path), fault }));
   return {
     ...description,
     data: canonical,
     notices: mergeNotices(description.notices, notices),
-    ...(setupSteps && !("steps" in data) && { implied: [...(description.implied ?? []), "steps"] }),
+    ...(hasOnlySetup && { implied: [...(description.implied ?? []), "steps"] }),
     ...(topLevelStep === "fail" && before.length === 0 && { describesFailure: true }),
     ...(before.length > 0 && { beginsWithSetup: true }),
-    faults: [...description.faults, ...issues.map(({ path, fault }) => ({ ...place(path), fault }))],
+    faults: [...description.faults, ...withoutAnsweredRemarks(faults, ownSteps, canonical)],
     place,
   };
 }
@@ -115,7 +114,7 @@ function findTopLevelStep(data: Readonly<Record<string, unknown>>): StepFlag["fl
  * `setupSteps` are generated for the servers marked as down or LOOKING. They run before the user's `steps`, without
  * what conflicts with the user's own starts.
  */
-function buildSetupSteps(steps: unknown, setupSteps: readonly object[] = []): readonly object[] {
+function buildSetupSteps(steps: unknown, setupSteps: readonly Data[]): readonly object[] {
   if (!Array.isArray(steps)) return [];
   const started: readonly unknown[] = steps.flatMap((step) => (isMapping(step) ? [step["start"] ?? []].flat() : []));
   return setupSteps.flatMap((step) =>

@@ -1,5 +1,4 @@
-import { unknownNameErrorCode } from "../../errors/did-you-mean.ts";
-import type { ErrorCode, MessagePart } from "../../errors/error-codes.ts";
+import type { ErrorCode } from "../../errors/error-codes.ts";
 import { pathToLocation } from "../../errors/field-path.ts";
 import type { LocatedError } from "../../errors/input-error.ts";
 import { quote } from "../../errors/quote-value.ts";
@@ -9,26 +8,15 @@ import type { Description } from "../../scenario/model/description.ts";
 import { renamedServerNotices, unreadFieldNotices } from "../../scenario/model/import-notice.ts";
 import { findLetteredServers, type NamedServer, sidFromName } from "../../scenario/model/server-names.ts";
 import { parseStatusCell } from "../../scenario/model/server-states.ts";
-import {
-  applyRemarks,
-  isRemarkName,
-  isRemarkUsed,
-  mayChangeLeader,
-  type Remark,
-} from "../../scenario/parse-values/remarks.ts";
+import { applyRemarks, isRemarkUsed, type Remark } from "../../scenario/parse-values/remarks.ts";
 import {
   buildServerFromFields,
   isStatusColumn,
   serversToDescription,
 } from "../../scenario/parse-values/server-fields.ts";
-import {
-  type Column,
-  columnFields,
-  matchColumnName,
-  parseCellValue,
-} from "../../scenario/parse-values/table-column-names.ts";
-import { expandVoteColumns, parseVoteTuple } from "../../scenario/parse-values/vote-tuples.ts";
-import { parseZxid } from "../../zxid.ts";
+import { type Column, matchColumnName, parseCellValue } from "../../scenario/parse-values/table-column-names.ts";
+import { expandVoteColumns } from "../../scenario/parse-values/vote-tuples.ts";
+import { checkUnusedColumn } from "./unused-columns.ts";
 
 export interface Table {
   readonly header: Row;
@@ -88,7 +76,7 @@ export function tableToDescription(written: Table, file: string): Description {
   const remarks = rows.map(({ cells }) =>
     cells.flatMap((cell, at) => (unused.includes(at) ? [{ ...cell, name: header.cells[at]?.text ?? "" }] : [])),
   );
-  const parsed = applyRemarks(plain, remarks, false, (cell) => report(cell, ["unclearRemark", quote(cell.text)]));
+  const parsed = applyRemarks(plain, remarks, false, report);
   const unread = listIgnoredNames(
     unused.map((at) => header.cells[at]?.text ?? ""),
     remarks.flat(),
@@ -122,16 +110,21 @@ export function tableToDescription(written: Table, file: string): Description {
 }
 
 /** Returns the indexes of the columns that are no server fields, and reports those that must not be ignored. */
-function findUnusedColumns(table: Table, columns: Columns, report: ReportCell): number[] {
-  const { cells } = table.header;
-  return cells.flatMap((cell, at) => {
-    const known = matchColumnName(cell.text)?.column;
-    const isDuplicate = known && cells.slice(0, at).some(({ text }) => text === cell.text);
-    if (isDuplicate) report(cell, ["givenTwice", quote(cell.text)]);
-    if (isDuplicate || columns[at]) return [];
-    if (cell.text === "") return at === 0 ? [at] : [];
-    const problem = findBadAnswer(table, at) ?? { cell, fault: findHeadingFault(table, columns, at) };
-    if (!problem.fault) return [at];
+function findUnusedColumns({ header, rows }: Table, fields: Columns, report: ReportCell): number[] {
+  const all = header.cells.map((heading, at) => ({
+    heading,
+    cells: rows.map(({ cells, line }) => cells[at] ?? { text: "", line, column: 1 }),
+    field: fields[at],
+  }));
+  return all.flatMap((column, at) => {
+    const { heading, field } = column;
+    const isDuplicate =
+      matchColumnName(heading.text) && header.cells.slice(0, at).some(({ text }) => text === heading.text);
+    if (isDuplicate) report(heading, ["givenTwice", quote(heading.text)]);
+    if (isDuplicate || field) return [];
+    if (heading.text === "") return at === 0 ? [at] : [];
+    const problem = checkUnusedColumn(column, all);
+    if (!problem) return [at];
     report(problem.cell, problem.fault);
     return [];
   });
@@ -141,60 +134,6 @@ function findUnusedColumns(table: Table, columns: Columns, report: ReportCell): 
 function listIgnoredNames(unused: readonly string[], remarks: readonly Remark[]): string[] {
   const read = new Set(remarks.filter(isRemarkUsed).map(({ name }) => name));
   return unused.filter((name) => name !== "" && matchColumnName(name)?.column !== "sid" && !read.has(name));
-}
-
-/** The first cell that keeps a column of yes and no from being read. */
-function findBadAnswer({ header, rows }: Table, at: number): { cell: Cell; fault: ErrorCode } | undefined {
-  const column = matchColumnName(header.cells[at]?.text ?? "")?.column;
-  if (!isStatusColumn(column) || column === "type") return undefined;
-  const cells = rows.map(({ cells, line }) => cells[at] ?? { text: "", line, column: 1 });
-  // In a table of first votes, each server names itself as the leader.
-  const isOwnSid = (cell: Cell, row: number) =>
-    sidFromName(cell.text) === sidFromName(findSidCell(rows[row], header)?.text ?? "");
-  if (column === "isLeader" && cells.every(isOwnSid)) return undefined;
-  if (column !== "isUp" && cells.every(({ text }) => text === "0")) return undefined;
-  // An uptime under "up", or a version under "running".
-  if (column === "isUp" && cells.every(({ text }) => /\d/.test(text) && !parseStatusCell(column, text)))
-    return undefined;
-  const cell = cells.find(({ text }) => !parseStatusCell(column, text)) ?? cells.find(({ text }) => text === "");
-  const found: MessagePart = cell?.text ? ["written", quote(cell.text)] : ["nothing"];
-  return cell && { cell, fault: ["expected", ["either", "yes", "no"], found] };
-}
-
-/** Every table has its sid column, so "ssd" is no typo. */
-const otherFields = columnFields.filter((field) => field !== "sid");
-
-function findHeadingFault(table: Table, columns: Columns, at: number): ErrorCode | undefined {
-  const name = table.header.cells[at]?.text ?? "";
-  const known = matchColumnName(name)?.column;
-  if (known === "zxid" || known === "epoch") {
-    return isRivalColumn(table, known, at, columns.indexOf(known)) ? ["givenTwice", quote(known)] : undefined;
-  }
-  if (columnFields.some((field) => field === known)) return undefined;
-  const misspelt = known ? undefined : unknownNameErrorCode("field", name, otherFields);
-  if (misspelt?.[0] === "unknownNear") return misspelt;
-  const differs = new Set(table.rows.map(({ cells }) => cells[at]?.text ?? "")).size > 1;
-  if (differs && mayChangeLeader(name, columns.includes("epoch"))) return ["unclearColumn", quote(name)];
-  const hasZxids = columns.includes("zxid") || columns.includes("counter");
-  return !hasZxids && mayBeZxids(table, at) ? ["maybeZxids", quote(name)] : undefined;
-}
-
-/** Whether the column has as good a name as the one in use, but other numbers: "last logged zxid", "last committed zxid". */
-function isRivalColumn({ header, rows }: Table, field: "zxid" | "epoch", at: number, usedAt: number): boolean {
-  const nameAt = (index: number) => header.cells[index]?.text ?? "";
-  if (matchColumnName(nameAt(at))?.rank !== matchColumnName(nameAt(usedAt))?.rank) return false;
-  return rows.some(({ cells }) => {
-    const [one, other] = [at, usedAt].map((index) =>
-      parseZxid(parseCellValue(field, cells[index]?.text ?? "", nameAt(index))),
-    );
-    return typeof one === "bigint" && one !== other;
-  });
-}
-
-function mayBeZxids({ header, rows }: Table, at: number): boolean {
-  const given = rows.flatMap(({ cells }) => cells[at]?.text || []);
-  const isNumber = (text: string) => /^(?:0x[\da-f]+|[\d.,: -]+)$/i.test(text) || parseVoteTuple(text) !== undefined;
-  return given.length > 0 && given.every(isNumber) && !isRemarkName(header.cells[at]?.text ?? "");
 }
 
 /** Such as `zk1` with myid 3. Returns undefined if there are none. */

@@ -4,6 +4,7 @@ import { splitList } from "../../text/split-list.ts";
 import type { Data, Description } from "../model/description.ts";
 import { type ImportNotice, mergeNotices, renamedServerNotices } from "../model/import-notice.ts";
 import { findLetteredServers } from "../model/server-names.ts";
+import { withoutAnsweredRemarks } from "../parse-values/own-steps.ts";
 import { applyServerFlags, inferServerCount } from "./apply-servers.ts";
 import { applyStepFlags, keepsStartOrder } from "./apply-steps.ts";
 import { locateInFile, locateInFlags } from "./locate-field.ts";
@@ -34,11 +35,12 @@ export function applyFlags(base: Description | undefined, flags: ScenarioFlags):
   const steps = applyStepFlags(data, values, base);
   setNetwork(data, values);
 
+  const ownSteps = steps.filter((one) => one !== undefined).map(({ step }) => step);
   const describesFailure = steps.length > 0 ? steps[0]?.flag === "fail" : base?.describesFailure;
   const beginsWithSetup = steps.length > 0 ? steps[0] === undefined : base?.beginsWithSetup;
   return {
     data,
-    faults,
+    faults: withoutAnsweredRemarks(faults, ownSteps, data),
     ...(base && keepWhatStillHolds(base, values)),
     ...(describesFailure && { describesFailure }),
     ...(beginsWithSetup && { beginsWithSetup }),

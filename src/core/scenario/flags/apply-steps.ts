@@ -1,5 +1,6 @@
-import { isMapping } from "../../formats/object-type-guards.ts";
+import { isMapping, mappingsIn } from "../../formats/object-type-guards.ts";
 import type { Data, Description, PodOrder } from "../model/description.ts";
+import { withoutRepeatedFailures } from "../parse-values/own-steps.ts";
 import { startStepsFor } from "../parse-values/pod-order.ts";
 import type { FlagValues } from "./parse-flags.ts";
 import { type StepWithFlag, stepsOf } from "./step-flags.ts";
@@ -19,7 +20,10 @@ export function applyStepFlags(
   const written = findSetupSteps(data, values, base);
   const hadLeader = typeof data.leader === "number";
   setLeader(data, values.leader, steps);
-  const setupSteps = adaptSetupSteps(data, written, hadLeader);
+  const adapted = adaptSetupSteps(data, written, hadLeader);
+  const ownSteps = steps.map(({ step }) => step);
+  // A container that never starts cannot fail later.
+  const setupSteps = base?.pods || base?.off ? adapted : withoutRepeatedFailures(adapted, ownSteps, data);
   startAfterFirstPartition(data, steps, setupSteps);
 
   const before = steps.some(({ step }) => "start" in step) ? [] : setupSteps;
@@ -67,7 +71,7 @@ function resetToPodOrder(data: Data, pods: PodOrder | undefined, off: readonly u
 
 /** With an initial leader, servers run by default: for three servers, `start: [1, 2]` becomes `fail: [3]`. */
 function adaptSetupSteps({ leader, servers }: Data, setupSteps: unknown, hadLeader: boolean): readonly Data[] {
-  const steps = Array.isArray(setupSteps) ? setupSteps.filter(isMapping) : [];
+  const steps = mappingsIn(setupSteps);
   const start = steps.find((step) => Array.isArray(step.start))?.start;
   if (typeof leader !== "number" || !Array.isArray(start)) return steps;
   // The file's steps already assume a leader, so only take the new one out of the `start` step.

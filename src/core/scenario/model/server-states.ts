@@ -1,3 +1,5 @@
+import type { RemarkTopic } from "../../errors/error-codes.ts";
+
 export interface ReportedStatus {
   readonly role?: "leader" | "participant" | "observer";
   /** Undefined if the input does not say. */
@@ -9,16 +11,17 @@ export interface ReportedStatus {
 export const statusColumns = ["isLeader", "isObserver", "isVoter", "isUp", "isDown", "type"] as const;
 export type StatusColumn = (typeof statusColumns)[number];
 
+const downWords = "(?:shut)?down|dead|die[sd]?|killed|crash(?:e[sd])?|fail(?:s|ed)?|faulty|stopped|offline|gone";
+const chineseDownWords = "[宕当當停关關死][机機]|[挂掛][了掉]|故障|崩[溃潰]|[离離下掉][线線]|停止|失效";
+const observerWords = "observ(?:er|ing|es)|观察者|觀察者";
+
 const statusPatterns: readonly (readonly [RegExp, ReportedStatus])[] = [
   [/^(?:lead(?:er|ing|s)?|领导者|領導者|领导|主|主节点)$/, { role: "leader" }],
-  [/^(?:observ(?:er|ing|es)|观察者|觀察者)$/, { role: "observer" }],
+  [new RegExp(`^(?:${observerWords})$`), { role: "observer" }],
   [/^looking$/, { role: "participant", isLooking: true }],
   [/^(?:participant|follow(?:er|ing|s)|跟随者|追随者|跟隨者|从|从节点)$/, { role: "participant" }],
   [/^(?:up|alive|running|ok|online|healthy|正常|存活|在线|在線|运行中?|运行正常)$/, { isDown: false }],
-  [
-    /^(?:down|dead|died|killed|crash(?:ed|es)?|fail(?:ed|s)?|dies?|stopped|stops?|offline|off|宕机|faulty|已?(?:宕机|当机|當機|挂了|掛了|挂掉|掛掉|故障|崩溃|崩潰|离线|離線|下线|停机|停機|停止|失效))$/,
-    { isDown: true },
-  ],
+  [new RegExp(`^(?:${downWords}|stops?|off|已?(?:${chineseDownWords})了?)$`), { isDown: true }],
 ];
 
 /** These reject 1 and 0, which could be sids. */
@@ -70,6 +73,41 @@ export function parseStatusWords(cell: string): ReportedStatus | undefined {
   if (found.includes(undefined) || found.length === 0) return undefined;
   const status: ReportedStatus = Object.assign({}, ...found);
   return formerPrefix.test(text) && !status.isDown ? undefined : status;
+}
+
+/** A server that is described so may take no part in the election, but it may still run. */
+const troubleWords = [
+  "failure|unreachable|unavailable|unresponsive|disconnected|isolated|partitioned|paused|hung|frozen|terminated",
+  "not (?:running|started|up|alive|responding)|(?:powered|turned|switched) off",
+  // With more words, these are usually about data: "missing two writes".
+  "^(?:missing|removed|absent|broken|inactive|decommissioned)$",
+].join("|");
+const chineseTroubleWords =
+  "宕|失[联聯]|隔[离離]|[断斷][网網开開电電]|未[启啟][动動]|不可用|[无無][响響][应應]|^(?:已?[关關][闭閉]|[异異]常|[损損][坏壞]|[死坏壞]了)$";
+const failureWord = `(?:(?<![a-z])(?:${downWords}|${troubleWords})(?![a-z])|${chineseDownWords}|${chineseTroubleWords})`;
+const observerWord = `(?:${observerWords}|non-?voting)`;
+
+const mentionsFailure = new RegExp(failureWord, "i");
+const mentionsObserver = new RegExp(observerWord, "i");
+const mentionsCurrentLeader = /(?:\bcurrent|[当當]前|[现現]任)\s*(?:leader|[领領][导導])/i;
+
+/** Such a word says nothing about the server's state if it is denied, in the past, or part of another term. */
+const harmlessPhrases = [
+  `(?:\\b(?:not|no|never) (?:an? |been )?|未|[没沒]有?|[无無]|不是?|非)(?:${failureWord}|${observerWord})`,
+  `\\bwas (?:down|offline) (?:yesterday|last (?:week|month|year))|^(?:restarted|recovered) (?:after|from) (?:an? |the )?${failureWord}`,
+  `${failureWord}(?:[过過]|已[经經]?恢[复復])`,
+  "\\bdown[ -]the\\b|\\bfail(?:ure)?[ -](?:domain|zone|over|safe)|故障(?:域|[转轉]移)",
+].map((phrase) => new RegExp(phrase, "gi"));
+
+/** The states that free text such as "crashed at noon" may give to a server. */
+export function findMentionedStates(text: string): RemarkTopic[] {
+  const words = harmlessPhrases.reduce((rest, phrase) => rest.replace(phrase, " "), text);
+  const status = parseStatusWords(text);
+  const states: RemarkTopic[] = [];
+  if (status?.isDown || mentionsFailure.test(words)) states.push("down");
+  if (mentionsObserver.test(words)) states.push("observer");
+  if (status?.role === "leader" || mentionsCurrentLeader.test(words)) states.push("leader");
+  return states;
 }
 
 /** "Was the leader" alone is taken to mean that the leader has crashed. */

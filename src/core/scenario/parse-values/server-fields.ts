@@ -1,5 +1,6 @@
 import { parseZxid } from "../../zxid.ts";
 import { unknownZxid } from "../model/defaults.ts";
+import type { Data } from "../model/description.ts";
 import {
   mergeStatus,
   parseStatusCell,
@@ -64,7 +65,7 @@ export function serversToDescription(
 ): {
   readonly servers: readonly object[];
   readonly leader?: unknown;
-  readonly steps?: readonly object[];
+  readonly steps?: readonly Data[];
 } {
   const leader = parsed.find(({ status }) => status.role === "leader");
   const written = convertZxidPairs(parsed.map(({ server }) => server));
