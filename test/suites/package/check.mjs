@@ -1,5 +1,5 @@
-// Tries every documented way to install the package, with npm 10 and npm 12, outside the checkout. Then it runs the
-// program, the example of docs/library.md, and a typed library client.
+// Tries the package with npm 10 and npm 12, outside the checkout: in a clone, globally from a git URL, and in a project
+// from a tarball. Then it runs the program, the example of docs/library.md, and a typed library client.
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
