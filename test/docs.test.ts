@@ -12,6 +12,8 @@ import {
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { translateTopLevelName } from "../src/core/importers/aliases/chinese-fields.ts";
+import { matchColumnName } from "../src/core/scenario/parse-values/table-column-names.ts";
 import { findingKinds } from "../src/real-ensembles/diagnose/model/finding-kinds.ts";
 import { argumentsOf, runIn } from "./cli/fake-io.ts";
 import { renderFindingsPage } from "./real-ensembles/diagnose/support/findings-page.ts";
@@ -69,6 +71,11 @@ describe.each(documents)("%s", (name) => {
     actual += text.slice(end);
     if (isUpdating) writeFileSync(file, actual);
     else expect(text).toBe(actual);
+  });
+
+  test("cuts no sample inside a sentence", () => {
+    const cutSamples = text.matchAll(/^\$ .*\| head -n \d+\n((?:(?!\$ |```|\{).*\n)+)/gm);
+    for (const [, output] of cutSamples) expect(output).toMatch(/[.。]\n$/);
   });
 
   if (firstPages.includes(name)) {
@@ -132,6 +139,22 @@ test("docs/findings.md is generated from the rules, and has one row for each kin
   expect(readFileSync(file, "utf8")).toBe(page);
   const rows = page.matchAll(/^\| `([\w-]+)`/gm);
   expect(Array.from(rows, ([, kind]) => kind).sort()).toEqual(findingKinds.toSorted());
+});
+
+test("docs/input-formats.md lists only names that the program reads", () => {
+  const page = readFileSync(join(root, "docs/input-formats.md"), "utf8");
+  const namesUnder = (heading: string) => {
+    const [, rows = ""] = new RegExp(`^\\| ${heading} \\| Also \\|\\n.*\\n((?:\\|.*\\n)+)`, "m").exec(page) ?? [];
+    expect(rows).not.toBe("");
+    return rows.split("\n").map((row) => Array.from(row.matchAll(/`([^`]+)`/g), ([, name = ""]) => name));
+  };
+  for (const [column, ...others] of namesUnder("Name")) {
+    for (const name of others) expect(matchColumnName(name)?.column, name).toBe(column);
+  }
+  for (const [field, ...others] of namesUnder("Field")) {
+    const value = field === "title" ? "text" : [1];
+    for (const name of others) expect(translateTopLevelName(name, value), name).toBe(field);
+  }
 });
 
 async function renderConsoleBlock(body: string): Promise<string> {

@@ -9,6 +9,7 @@ import {
   formatShare,
   formatShortfall,
   list,
+  nameWrites,
   padBeforeChinese,
   servers,
 } from "./grammar.zh-CN.ts";
@@ -163,9 +164,9 @@ export const messages: ElectionTableMessages = {
     // Several candidates fit the column only in this short form.
     const { listed, others, isCut } = selectCounts(counts);
     const amount = ({ have, unit }: CandidateCount) => (unit === "groups" ? `${have} 组` : have);
-    const texts = listed.map((one) => `S${one.vote.leader}: ${amount(one)}${one.isEnough ? " 过半" : ""}`);
+    const texts = listed.map((one) => `S${one.vote.leader}：${amount(one)}${one.isEnough ? " 过半" : ""}`);
     if (others) texts.push(`其余各 ${amount(others)}`);
-    return `${texts.join(", ")}${isCut ? " …" : ""}`;
+    return `${texts.join("，")}${isCut ? " …" : ""}`;
   },
   voters: (sids) => `${serverLabel(sids)} 过半`,
 
@@ -317,7 +318,7 @@ export const messages: ElectionTableMessages = {
   and: (texts) => list(texts),
   range: (from, to) => `${from} 到 ${to}`,
   sends: (leader, sids, { text }, snapshot) =>
-    `${servers(sids)} 缺少写入 ${text}，由 S${leader} ${snapshot ? "通过快照" : ""}同步补齐。`,
+    `${servers(sids)} 缺少 ${nameWrites(text)}，由 S${leader} ${snapshot ? "通过快照" : ""}同步补齐。`,
   sendsAll: (leader, sids, maxMissingWrites) =>
     `${servers(sids)} 最多缺少 ${maxMissingWrites} 次写入，由 S${leader} 同步补齐。`,
   triedFirst: (sid, tried, ms) =>
@@ -328,28 +329,28 @@ export const messages: ElectionTableMessages = {
     `没有哪次写入的 zxid 是 ${zxid}：${servers(sids)} 加入时收到 S${leader} 的快照，zxid 由此而来。`,
   alsoFromSnapshot: (zxid, sids, leader) => `${servers(sids)} 加入时也收到 S${leader} 的快照，zxid ${zxid} 由此而来。`,
   deleted: ({ text, count }, sids) =>
-    `${servers(sids)} 删除写入 ${text}：其他服务器都没有这${count > 1 ? "些" : "次"}写入，也从未向客户端确认过。`,
+    `${servers(sids)} 删除 ${nameWrites(text)}：其他服务器都没有这${count > 1 ? "些" : "次"}写入，也从未向客户端确认过。`,
   copyDeleted: ({ text }, sids, keptBy) =>
-    `${servers(sids)} 删除写入 ${text}。${keptBy.length === 0 ? "" : `最终 ${servers(keptBy)} 有这些数据。`}`,
+    `${servers(sids)} 删除 ${nameWrites(text)}。${keptBy.length === 0 ? "" : `最终 ${servers(keptBy)} 有这些数据。`}`,
   diverged: ({ text }, sids) =>
-    `${servers(sids)} 的数据与 Leader 不一致：还留着已丢失的写入 ${text}，而 Leader 上相同的 zxid 对应别的写入。同步时只比较 zxid。`,
+    `${servers(sids)} 的数据与 Leader 不一致：${nameWrites(text)}已经丢失，却还留在那里，而 Leader 上相同的 zxid 对应别的写入。同步时只比较 zxid。`,
   staysInTree: ({ text }, sids) =>
-    `${servers(sids)} 把写入 ${text} 从日志中截掉，但最近的快照里仍有这些数据，所以从 ${servers(sids)} 读取的客户端会一直看到（ZOOKEEPER-1549）。`,
+    `${servers(sids)} 把 ${nameWrites(text)}从日志中截掉，但最近的快照里仍有这些数据，所以从 ${servers(sids)} 读取的客户端会一直看到（ZOOKEEPER-1549）。`,
   cannotStart: (sid, zxid) =>
     `S${sid} 无法启动：currentEpoch 文件里的 epoch 小于它最后一次写入（zxid ${zxid}）的 epoch。它会立即退出，不参加投票。`,
   comesBack: ({ text }, leader, sids) =>
-    `写入 ${text} 从未提交，却又出现了：S${leader} 的数据里还留着，并以快照发给 ${servers(sids)}。`,
+    `${nameWrites(text)}从未提交，却又出现了：S${leader} 的数据里还留着，并以快照发给 ${servers(sids)}。`,
   lost: ({ text }, sids, doubt, left) =>
-    `写入 ${text} 丢失了${doubt ? `，尽管 ${servers(sids)} 保存过。${leftoverText(left)}${doubtText(doubt)}` : `：只有 ${servers(sids)} 有，也从未向客户端确认过。`}`,
+    `${nameWrites(text)}丢失了${doubt ? `，尽管 ${servers(sids)} 保存过。${leftoverText(left)}${doubtText(doubt)}` : `：只有 ${servers(sids)} 有，也从未向客户端确认过。`}`,
   undone: ({ text }, leader, left, byEpoch) => {
-    const lost = `已向客户端确认的写入 ${text} 丢失了：S${leader} 缺少这些数据`;
+    const lost = `${nameWrites(text)}已向客户端确认，却丢失了：S${leader} 缺少这些数据`;
     if (!byEpoch) return `${lost}，却成了 Leader。${leftoverText(left)}`;
     return `${lost}，但 epoch 更大，而选举先比 epoch，所以仍然当选。在 3.8.4、3.9.1 及以前的版本中，服务器保存了 epoch、还没保存数据就崩溃，可能导致这种情况（ZOOKEEPER-4643）。${leftoverText(left)}`;
   },
   survived: ({ text }, leader, sids) =>
-    `写入 ${text} 没有丢失：此前 ${servers(sids)} 都已记录，当选的 S${leader} 就是其中之一。`,
-  open: ({ text }, sids) => `写入 ${text} 尚未提交：只有 ${servers(sids)} 有，也没有向客户端确认。`,
-  committedLost: ({ text }, wiped) => `已向客户端确认的写入 ${text} 丢失了：${servers(wiped)} 的磁盘被清空。`,
+    `${nameWrites(text)}没有丢失：此前 ${servers(sids)} 都已记录，当选的 S${leader} 就是其中之一。`,
+  open: ({ text }, sids) => `${nameWrites(text)}尚未提交：只有 ${servers(sids)} 有，也没有向客户端确认。`,
+  committedLost: ({ text }, wiped) => `${nameWrites(text)}已向客户端确认，却丢失了：${servers(wiped)} 的磁盘被清空。`,
   kept: "过半服务器已有的写入，都没有丢失。",
   stepLabel: (step) => `第 ${step} 步`,
   inStep: (step, text) => `第 ${step} 步：${text}`,

@@ -14,6 +14,11 @@ export function serversInOrder(sids: readonly number[]): string {
   return list(sids.map((sid) => `S${sid}`));
 }
 
+/** "写入 8" would read as an order to write the number 8. */
+export function nameWrites(zxids: string): string {
+  return `zxid 为 ${padBeforeChinese(zxids)}的写入`;
+}
+
 export function explainUnknownQuorum(voters: number, guessed: NonNullable<Support["guessed"]>): string {
   return guessed === "weights"
     ? "各服务器的选票有权重，没有配置文件就无法确定需要多少票。"
@@ -29,9 +34,9 @@ export function formatSupport({ have, of, unit, guessed }: ShownSupport): string
 
 /** "1/3 票" would read as a third of the votes. */
 export function formatShare({ have, of, unit, guessed }: ShownSupport): string {
-  if (unit === "weight") return `总权重 ${of} 中的 ${have}`;
+  if (unit === "weight") return `权重 ${have}（共 ${of}）`;
   const noun = unit === "votes" ? "票" : "组";
-  return guessed ? `${have} 票` : `${of} ${noun}中的 ${have} ${noun}`;
+  return guessed ? `${have} 票` : `${have} ${noun}（共 ${of} ${noun}）`;
 }
 
 /** Such as "在 3 票中只有 1 票". It follows its subject. */

@@ -25,7 +25,7 @@ export function describeStuck({ sids, obstacle }: Stuck): string {
     case "ahead":
       return `${stays}已接受的 epoch 比 Leader S${obstacle.leader} 的更大，所以无法跟随。`;
     case "not-joined":
-      return `${stays}还没有加入 Leader S${obstacle.leader}。`;
+      return `${stays}还没有跟随 Leader S${obstacle.leader}。`;
     case "too-few":
     case "side": {
       const { have, need, of } = obstacle.support;

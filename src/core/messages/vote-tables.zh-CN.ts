@@ -147,7 +147,7 @@ export const messages: TableCatalog = {
   finalized: (ms) => `等了 ${ms} ms，没有收到更优的选票。`,
   become: (becoming) =>
     `${becoming.map(({ state, sids, leader }) => `${servers(sids)} 变为 ${state}${leader === undefined ? "" : `，跟随 S${leader}`}`).join("；")}。`,
-  joins: (sids, leader, told) => `${servers(sids)} 根据 ${servers(told)} 的答复，加入 Leader S${leader}。`,
+  joins: (sids, leader, told) => `${servers(sids)} 根据 ${servers(told)} 的答复，跟随 Leader S${leader}。`,
   established: (epoch) => `过半的服务器已跟随 Leader，进入 epoch ${epoch}。`,
   commit: (count, leader, zxid, on) =>
     `Leader S${leader} 提交 ${count} 次写入（${count === 1 ? "" : "到 "}zxid ${zxid}），${servers(on)} 已记入日志。`,
@@ -160,7 +160,7 @@ export const messages: TableCatalog = {
     return `S${leader} ${where}当选 Leader：${votedText(voted, support)}；${rounds} 轮交换，${ms} ms。`;
   },
   follows: (sids, leader, told) =>
-    `${servers(sids)} 根据 ${servers(told)} 的答复，加入 Leader S${leader}；没有新的选举。`,
+    `${servers(sids)} 根据 ${servers(told)} 的答复，跟随 Leader S${leader}；没有新的选举。`,
   undecided: (sids, vote, support, ms) =>
     `${sids ? `${servers(sids)} 找不到 Leader` : `${ms} ms 后仍无 Leader`}：${nameVote(vote)}得到 ${formatSupport(support)}，需要 ${formatNeededSupport(support)}。`,
   pending: (vote, support, ms, waitMs) =>

@@ -21,10 +21,18 @@ const inTerm = terms
 
 // Matches where a line may break: at a space, or after Chinese punctuation. Phrases such as "zxid 7 < 8", "(4, 8)", "3
 // of 5", "200 ms" and "第 2 轮" stay together.
-const wordEnds = String.raw`(?<![<>第组組]|\bof(?= \d)|\b(?:zxid|sid|epoch)|\((?:sid|\d+),|\((?:sid, zxid|\d+, [\d:]+),) (?![<>]|of \d|ms\b|[票台組组次轮輪])|(?<=[，：；、。）])(?=[\w\p{Script=Han}（(])`;
+const wordEnds = String.raw`(?<![<>第共组組]|\bof(?= \d)|\b(?:zxid|sid|epoch)|\((?:sid|\d+),|\((?:sid, zxid|\d+, [\d:]+),) (?![<>]|of \d|ms\b|[票台組组次轮輪])|(?<=[，：；、。）])(?=[\w\p{Script=Han}（(])`;
 const words = new RegExp(wordEnds, "u");
 // A line may also break between Chinese characters, but not before punctuation or after an opening bracket.
 const pieces = new RegExp(String.raw`${wordEnds}|(?<=\p{Script=Han})(?=[\p{Script=Han}（(])(?!${inTerm})`, "gu");
+
+const lastCharacter = String.raw`\p{Script=Han}|\w{1,2}(?=[）。])`;
+const lonelyEnd = new RegExp(`^(?:${lastCharacter})?(?:（[^（）]*）)?[）。：？！]*$`, "u");
+
+/** Chinese text does not end with a line of one character, or of a remark in brackets, such as "（9）。". */
+export function isTooShortForLastLine(text: string): boolean {
+  return text !== "" && lonelyEnd.test(text);
+}
 
 /** A word that is wider than a line is not split. Neither is any of `commands`, so that it can be copied. */
 export function wrap(text: string, width: number, commands: readonly string[] = []): string[] {
@@ -37,8 +45,10 @@ export function wrap(text: string, width: number, commands: readonly string[] = 
   let start = 0;
   for (const { 0: blank, index } of text.matchAll(pieces)) {
     if (isInCommand(index)) continue;
+    const next = index + blank.length;
+    if (isTooShortForLastLine(text.slice(next)) && widthOf(text.slice(start)) <= width) continue;
     parts.push(text.slice(start, index));
-    start = index + blank.length;
+    start = next;
   }
   return fillLines(text, [...parts, text.slice(start)], width);
 }

@@ -48,7 +48,7 @@ const facts: FactMessages<ZenFact> = {
         : `在它看到的有 master 资格的节点（${servers(sees)}）中，${rule}`;
     const votes =
       have === 1 ? "它自己的一票就够了" : `它连自己在内得到 ${have} 票；节点向候选者发送加入请求，就是投票给它`;
-    return `S${sid} 是 master：${which}。当选需要 ${eligible} 个有 master 资格的节点中的 ${need} 票；${votes}。`;
+    return `S${sid} 是 master：${which}。有 master 资格的节点共 ${eligible} 个，当选需要 ${need} 票；${votes}。`;
   },
   stays: ({ sid, nodes: its }) =>
     `S${sid} 仍是 master，与第一步之前一样，集群里有 ${servers(its)}；有 master 时不会选举。`,
@@ -72,8 +72,8 @@ const facts: FactMessages<ZenFact> = {
     switch (why) {
       case "named":
         return masters.length === 1
-          ? `${who}：其他节点说 master 是 S${chosen}，于是加入它。`
-          : `${who}：其他节点说的 master 有 ${servers(masters)}，其中 S${chosen} 的 id 最小，于是加入它。`;
+          ? `${who}：其他节点说 master 是 S${chosen}，于是向它请求加入。`
+          : `${who}：其他节点说的 master 有 ${servers(masters)}，其中 S${chosen} 的 id 最小，于是向它请求加入。`;
       case "unreachable":
         return `${who}：其他节点说 master 是 S${chosen}，但它没有应答，于是重新 ping。`;
       case "first":
@@ -260,7 +260,7 @@ const short: ShortFactMessages<ZenFact> = {
   started: () => undefined,
   removed: () => undefined,
   elected: ({ sid, have }) =>
-    have === 1 ? `S${sid} 成为 master。` : `连它自己共 ${have} 个节点加入 S${sid}，它成为 master。`,
+    have === 1 ? `S${sid} 成为 master。` : `S${sid} 收到加入请求，连它自己共 ${have} 个节点，于是成为 master。`,
   joined: () => undefined,
   sides: () => undefined,
   today: () => "Elasticsearch 7 起改用另一种算法：每个节点在一个 term 里只投一票，master 须获得过半选票。",

@@ -96,15 +96,15 @@ const facts: FactMessages<RaftFact> = {
       ? `它的选举超时最先到期（本步开始后 ${ms} ms），而且${good}`
       : `它的选举超时在本步开始后 ${ms} ms 到期，而且${good}`;
     const before = behind.length > 0 ? `${servers(behind)} 先发起过竞选，但日志太旧。` : "";
-    return `S${leader} 在 term ${term} 当选 Leader，获得 ${of} 票中的 ${votes.length} 票（${servers(votes)}）：${because}。${before}${split > 0 ? `此前 ${split} 个 term 里选票都被瓜分。` : ""}`;
+    return `S${leader} 在 term ${term} 当选 Leader，获得 ${servers(votes)} 的 ${votes.length} 票（共 ${of} 票）：${because}。${before}${split > 0 ? `此前 ${split} 个 term 里选票都被瓜分。` : ""}`;
   },
   "leads-late": ({ leader, term, votes, of }) => {
     const others = servers(votes.filter((sid) => sid !== leader));
-    return `S${leader} 在 term ${term} 当选 Leader，获得 ${of} 票中的 ${votes.length} 票（${servers(votes)}），这些票是它在先前的步骤里请求的；它的日志不比 ${others} 的旧。`;
+    return `S${leader} 在 term ${term} 当选 Leader，获得 ${servers(votes)} 的 ${votes.length} 票（共 ${of} 票），这些票是它在先前的步骤里请求的；它的日志不比 ${others} 的旧。`;
   },
   "still-leads": ({ leader, term }) => `S${leader} 一直是 term ${term} 的 Leader：没有其他服务器当选。`,
   "too-few": ({ up, of, need, terms }) =>
-    `没有 Leader：需要 ${of} 票中的 ${need} 票，而有投票权的服务器${up === 0 ? "一台都不在线" : `只有 ${up} 台在线`}。${terms > 0 ? "每次选举都失败。" : ""}`,
+    `没有 Leader：共 ${of} 票，过半需要 ${need} 票，而有投票权的服务器${up === 0 ? "一台都不在线" : `只有 ${up} 台在线`}。${terms > 0 ? "每次选举都失败。" : ""}`,
   "cut-off": ({ leader, term, need, of, justWon }) =>
     justWon
       ? `没有能正常工作的 Leader：S${leader} 已在 term ${term} 当选，但模拟结束时，跟随它的服务器没有过半。`
@@ -149,7 +149,7 @@ const facts: FactMessages<RaftFact> = {
     return `S${candidate} ${what}发出的${pre ? "预投票（pre-vote）" : "拉票"}请求现在才到。${agree}${refuse}`;
   },
   "won-late": ({ sid, term, votes, of }) =>
-    `S${sid} 现在有了 term ${term} 的 ${of} 票中的 ${votes.length} 票（${servers(votes)}），成为 Leader。`,
+    `S${sid} 在 term ${term} 获得 ${servers(votes)} 的 ${votes.length} 票（共 ${of} 票），成为 Leader。`,
   "steps-down": ({ sid, was, term, from }) =>
     `S${sid} 原是 term ${was} 的 Leader，现在从 S${from} 得知 term ${term}，于是退位：以 term 高的为准（Raft 论文 §5.1）。`,
   "loses-quorum": ({ sid, term, ms, need }) =>
@@ -314,13 +314,13 @@ const short: ShortFactMessages<RaftFact> = {
     const order = rivals.length > 0 ? "" : "在日志够新的候选者中，它最先拉票。";
     const why = split > 0 ? `它在 term ${term} 最先拉票；此前选票被瓜分。` : order;
     const earlier = behind.length > 0 ? `${servers(behind)} 拉票更早，但日志较旧。` : "";
-    return `Leader 是 S${leader}：${servers(votes)} 都投给它，${of} 票中的 ${votes.length} 票。${why}${earlier}`;
+    return `Leader 是 S${leader}：${servers(votes)} 都投给它，得 ${votes.length} 票（共 ${of} 票）。${why}${earlier}`;
   },
   "leads-late": ({ leader, votes, of }) =>
-    `Leader 是 S${leader}：${servers(votes)} 都投给它，${of} 票中的 ${votes.length} 票。这些票是它先前拉的，现在才到。`,
+    `Leader 是 S${leader}：${servers(votes)} 都投给它，得 ${votes.length} 票（共 ${of} 票）。这些票是它先前拉的，现在才到。`,
   "still-leads": ({ leader, term }) => `Leader 仍是 S${leader}，term ${term}：没有其他服务器当选。`,
   "too-few": ({ up, of, need }) =>
-    `没有 Leader：需要 ${of} 票中的 ${need} 票，而有投票权的服务器${up === 0 ? "一台都不在线" : `只有 ${up} 台在线`}。`,
+    `没有 Leader：共 ${of} 票，过半需要 ${need} 票，而有投票权的服务器${up === 0 ? "一台都不在线" : `只有 ${up} 台在线`}。`,
   step: ({ action }) => `${describeStepWithSides(action, shared)}。`,
   "leader-gone": ({ alone }, isNew) =>
     alone || !isNew("gone") ? undefined : "跟随者不会收到通知，只能各自等待随机的选举超时到期。",

@@ -1,5 +1,5 @@
 import type { Assumption, FirstQuorum } from "../../core/down-ensemble.ts";
-import { list, servers } from "../../core/messages/grammar.zh-CN.ts";
+import { list, nameWrites, servers } from "../../core/messages/grammar.zh-CN.ts";
 import type { ZxidRange } from "../../core/trace/format/events.ts";
 import { shortZxid } from "../../core/zxid.ts";
 import type { QuorumMessages } from "./messages.en.ts";
@@ -68,13 +68,13 @@ export const messages: QuorumMessages = {
   exclude: (sids) => `最先过半的服务器中不能有 ${servers(sids)}：其数据不是最好的，却会当选。`,
   include: (sids, only) => {
     const who = sids.length > 1 ? "它们" : "它";
-    const why = only.length > 0 ? `只有${who}有写入 ${ranges(only)}` : `${who}的数据最新`;
+    const why = only.length > 0 ? `只有${who}有 ${nameWrites(ranges(only))}` : `${who}的数据最新`;
     return `最先过半的服务器中必须有 ${servers(sids)}${sids.length > 1 ? " 中的一台" : ""}：${why}。`;
   },
   downWithMore: (sids) => `以下建议不含已宕机的 ${servers(sids)}，但其磁盘上有领导者缺少的写入。`,
   alwaysLacks: ({ leader, lacks }, down) => {
     const without = down.length > 0 ? `少了 ${servers(down)}，就` : "";
-    return `${without}没有哪个领导者拥有全部写入：即使是 S${leader}，也缺少 ${ranges(lacks)}。`;
+    return `${without}没有哪个领导者拥有全部写入：即使是 S${leader}，也缺少 ${nameWrites(ranges(lacks))}。`;
   },
   diskColumns: ["", "epoch", "最后的 zxid", "目录", "读自"],
   cannotStart: "无法启动",

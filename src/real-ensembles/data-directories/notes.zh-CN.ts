@@ -35,7 +35,7 @@ export const messages: DiskMessages = {
     return `S${sid} 的数据有缺口：它缺少${from}直到 ${shortZxid(upTo)} 的写入，却会照常启动（见 ${file}）。`;
   },
   holeStays: (sid) =>
-    `S${sid} 加入领导者后，缺口也未必能补上。启动它之前，请对它的目录运行 zk-elect diagnose，并按步骤处理。`,
+    `S${sid} 加入集群后，缺口也未必能补上。启动它之前，请对它的目录运行 zk-elect diagnose，并按步骤处理。`,
   hiddenLoss: "实际丢失的写入可能比模拟显示的多：模拟只比较 zxid，而这些磁盘上的 zxid 不能证明服务器有哪些写入。",
   reusedZxids:
     "有些服务器在相同的 zxid 下记录了不同的写入，加入集群后数据仍可能不同。启动之前，请先按 zk-elect explain 给出的步骤处理。",

@@ -34,7 +34,7 @@ function describeProblem(problem: LabProblem): string {
     case "exact-time":
       return `场景要求这一步恰好在 ${problem.ms} ms 后结束，而 lab 的每一步都要等到集群稳定；请删除 for 字段`;
     case "never-settles":
-      return "lab 无法运行这一步：在模拟中有服务器退出或始终无法加入 Leader，lab 无法判断这一步何时结束；请改用 zk-elect simulate";
+      return "lab 无法运行这一步：在模拟中有服务器退出或始终无法加入集群，lab 无法判断这一步何时结束；请改用 zk-elect simulate";
     case "not-a-follower":
       return `S${problem.leader} 担任初始 Leader 时，lab 无法让 S${problem.sid} 持有这样的 ${problem.field}；${dataFixes[problem.field] ?? `请删除 S${problem.sid} 的这个字段`}`;
     case "leader-without-quorum":

@@ -77,7 +77,7 @@ export const messages: LogMessages = {
   columns: { number: "#", when: "时间", looking: "LOOKING", outcome: "结果", took: "用时" },
   elected: (leader, supporters) =>
     `S${leader} 当选${supporters.length === 0 ? "" : `，已知选票：${servers(supporters)}`}`,
-  joined: (sids, leader) => `${servers(sids)} 加入 Leader S${leader}`,
+  joined: (sids, leader) => `${servers(sids)} 跟随 Leader S${leader}`,
   severalLead: (leaders) => `${servers(leaders)} 同时为 Leader！`,
   handedOver: (leader) => `成员变更后 S${leader} 接任`,
   unknownLeader: (sids) => `${servers(sids)} 跟随了未知的 Leader`,

@@ -73,7 +73,7 @@ export const messages: QuizMessages = {
     `选举轮次 ${election} 较新，S${sid} 加入这次选举，从自己最初的选票${formatLabelledVote(initial)}重新开始`,
   because: {
     stays: (leader) => `S${leader} 已经是 Leader，直到宕机或失去过半的支持`,
-    noMajority: (need, of) => `需要 ${of} 票中的 ${need} 票，没有哪台服务器得到这么多票`,
+    noMajority: (need, of) => `共 ${of} 票，过半需要 ${need} 票，没有哪台服务器得到这么多票`,
     elected: (winner) => `在处于 LOOKING 的服务器中，${formatCandidate(winner)}是最优的候选者`,
     enough: (leader) => `过半的服务器最后投给 S${leader}`,
     unheard: (leader, sids) => `S${leader} 的票数已够；${servers(sids)} 的选票更优，但没有及时送到`,

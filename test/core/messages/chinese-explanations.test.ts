@@ -87,8 +87,8 @@ const cases: [about: string, scenario: string[], en: string, zhCN: string, zhTW:
     "a quorum that has not waited long enough",
     [...starts3, "steps: [{ start: [1, 2], for: 50 }]"],
     "S2 (zxid 8) has a quorum (2 of 3 votes), but the wait for a better vote is not over",
-    "S2（zxid 8）获得 3 票中的 2 票，已过半，但等待更优选票的时间还没有过去",
-    "S2（zxid 8）獲得 3 票中的 2 票，已過半，但等待更優選票的時間還沒有過去",
+    "S2（zxid 8）获得 2 票（共 3 票），已过半，但等待更优选票的时间还没有过去",
+    "S2（zxid 8）獲得 2 票（共 3 票），已過半，但等待更優選票的時間還沒有過去",
   ],
   [
     "groups without a quorum",

@@ -90,7 +90,7 @@ test("each side of a split network has its own count, and the highest comes firs
   const split = "simulate --servers 5 --leader 5 --partition";
   expect(await runCommand(`${split} 1,2,3/4,5`)).toContain("S3: 3 ✔, S5: 2");
   expect(await runCommand(`${split} 4,5/1,2,3`)).toContain("S3: 3 ✔, S5: 2");
-  expect(await runCommand(`${split} 1,2,3/4,5 --lang zh`)).toContain("S3: 3 过半");
+  expect(await runCommand(`${split} 1,2,3/4,5 --lang zh`)).toContain("S3：3 过半");
   expect(await runCommand(`${split} 1,2/4,5/3`)).toContain("S2: 2");
 });
 
@@ -153,7 +153,7 @@ test("no leader is said to have served in epoch 0", async () => {
 
 test("Chinese text uses the plural for several writes", async () => {
   const text = (await runCommand("simulate --servers 3 --zxid 5,5,9 --start 1,2,3 --lang zh")).replace(/\s+/g, "");
-  expect(text).toContain("删除写入6到9：其他服务器都没有这些写入");
+  expect(text).toContain("删除zxid为6到9的写入：其他服务器都没有这些写入");
 });
 
 test("narrow columns do not break the words of a row label", async () => {

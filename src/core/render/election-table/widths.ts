@@ -65,15 +65,18 @@ export function indentOf({ isIndented }: ElectionTableRow): string {
   return isIndented ? "   " : " ";
 }
 
+/** The comma in "S2：3 票，过半" is within one candidate's count. */
+const betweenCandidates = /(?<=, )|(?<=，)(?![过過])/;
+
 /** Breaks only between two candidates. */
 export function wrapCount(count: string, width: number): string[] {
   const lines: string[] = [];
-  for (const item of count.split(/(?<=,) /)) {
-    const joined = `${lines.at(-1)} ${item}`;
-    if (lines.length > 0 && widthOf(joined) <= width) lines[lines.length - 1] = joined;
+  for (const item of count.split(betweenCandidates)) {
+    const joined = `${lines.at(-1)}${item}`;
+    if (lines.length > 0 && widthOf(joined.trimEnd()) <= width) lines[lines.length - 1] = joined;
     else lines.push(item);
   }
-  return lines;
+  return lines.map((line) => line.trimEnd());
 }
 
 /** The width of everything except the labels. */

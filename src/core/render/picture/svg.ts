@@ -1,3 +1,4 @@
+import { isTooShortForLastLine } from "../text-width.ts";
 import { type Colour, paintAttributes } from "./colours.ts";
 
 type Value = string | number | undefined;
@@ -53,7 +54,13 @@ export function fitsInLines(text: string, em: number, maxLines: number, bold: bo
 function breakIntoLines(text: string, em: number, bold: boolean): string[] {
   const found: string[] = [];
   // Chinese may break between any two characters, except before a punctuation mark.
-  const words = text.match(/[\u2e80-\u9fff](?:[，。、：；）」！？]*)|[^\s\u2e80-\u9fff]+[、。]*\s*|\s+/gu) ?? [];
+  const words: string[] =
+    text.match(/[\u2e80-\u9fff](?:[，。、：；）」！？]*)|[^\s\u2e80-\u9fff]+[、。]*\s*|\s+/gu) ?? [];
+  while (words.length > 1 && isTooShortForLastLine(words.at(-1)?.trim() ?? "")) {
+    const end = words.slice(-2).join("");
+    if (emWidth(end, bold) > em) break;
+    words.splice(-2, 2, end);
+  }
   let line = "";
   for (const word of words) {
     if (line !== "" && emWidth((line + word).trimEnd(), bold) > em) {

@@ -1,11 +1,11 @@
-import { duration, formatSupport, servers } from "../../messages/grammar.zh-CN.ts";
+import { duration, formatSupport, nameWrites, servers } from "../../messages/grammar.zh-CN.ts";
 import { votedFor } from "../votes.zh-CN.ts";
 import type { AnimationMessages } from "./messages.en.ts";
 
 export const messages: AnimationMessages = {
   initial({ leader, behind, ahead, isSame }, zxid) {
     if (isSame) return `S${leader} 是 Leader，各服务器的数据相同。`;
-    const lack = behind.length > 0 ? `${servers(behind)} 缺少写入 ${zxid}。` : "";
+    const lack = behind.length > 0 ? `${servers(behind)} 缺少 ${nameWrites(zxid)}。` : "";
     return `S${leader} 是 Leader。${lack}${ahead.length > 0 ? `${servers(ahead)} 有更新的写入。` : ""}`;
   },
   looking({ sids, support: { have, need }, hasLeader }) {
@@ -34,15 +34,16 @@ export const messages: AnimationMessages = {
       : `S${sid} 再等 ${duration(ms)}，没有收到更优的选票。`,
   leading: ({ leader, followers, rivals }) =>
     `S${leader} 当选${followers.length > 0 ? `，${servers(followers)} 跟随它` : ""}。${rivals.length > 0 ? `${servers(rivals)} 也处于 LEADING。` : ""}`,
-  proposed: (leader, { text }) => `Leader S${leader} 把写入 ${text} 记入自己的日志。`,
-  logged: (leader, sids, { text }) => `${servers(sids)} 从 S${leader} 收到写入 ${text}，记入日志。`,
-  committed: (leader, { text }) => `过半服务器已记录写入 ${text}，S${leader} 于是提交。`,
-  served: (leader, { text }) => `过半服务器已与 S${leader} 的日志一致，写入 ${text} 因此已提交。`,
-  omitted: (leader, holders, { text }) => `最新的 Leader S${leader} 没有写入 ${text}，只有 ${servers(holders)} 有。`,
-  deleted: (leader, sids, { text }) => `${servers(sids)} 删除写入 ${text}，因为 Leader S${leader} 没有。`,
+  proposed: (leader, { text }) => `Leader S${leader} 把 ${nameWrites(text)}记入自己的日志。`,
+  logged: (leader, sids, { text }) => `${servers(sids)} 从 S${leader} 收到 ${nameWrites(text)}，记入日志。`,
+  committed: (leader, { text }) => `过半服务器已记录 ${nameWrites(text)}，S${leader} 于是提交。`,
+  served: (leader, { text }) => `过半服务器已与 S${leader} 的日志一致，${nameWrites(text)}因此已提交。`,
+  omitted: (leader, holders, { text }) =>
+    `最新的 Leader S${leader} 缺少 ${nameWrites(text)}，只有 ${servers(holders)} 有。`,
+  deleted: (leader, sids, { text }) => `${servers(sids)} 删除 ${nameWrites(text)}，因为 Leader S${leader} 没有。`,
   replaced: (leader, sids, added, removed) =>
-    `${servers(sids)} 通过 S${leader} 的快照得到写入 ${added.text}，并删除 S${leader} 没有的写入 ${removed.text}。`,
-  unsaved: (sids, { text }) => `${servers(sids)} 还没把写入 ${text} 存到磁盘，宕机后就没有了。`,
+    `${servers(sids)} 通过 S${leader} 的快照得到 ${nameWrites(added.text)}，并删除 ${nameWrites(removed.text)}，因为 S${leader} 没有。`,
+  unsaved: (sids, { text }) => `${servers(sids)} 还没把 ${nameWrites(text)}存到磁盘，宕机后就没有了。`,
   acknowledgement: (told) =>
     ({
       told: "此前已向客户端确认过。",

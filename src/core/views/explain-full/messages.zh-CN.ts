@@ -1,5 +1,5 @@
 import { formatSpan } from "../../messages/format-numbers.ts";
-import { explainUnknownQuorum, formatSupport, list, servers } from "../../messages/grammar.zh-CN.ts";
+import { explainUnknownQuorum, formatShare, formatSupport, list, servers } from "../../messages/grammar.zh-CN.ts";
 import { messages as frame } from "../../messages/headings.zh-CN.ts";
 import { describeGroups } from "../../messages/quorum.zh-CN.ts";
 import type { Support } from "../../trace/cluster/quorum.ts";
@@ -14,12 +14,6 @@ import { zab } from "./zab.zh-CN.ts";
 const whyNoQuorumIsSeen = "可能是 trace 不完整，也可能是服务器使用的成员列表与 zk-elect 所知的不同。";
 
 const unitOf = ({ unit }: Support) => (unit === "votes" ? "票" : "组");
-
-function votes(support: Support): string {
-  const unit = unitOf(support);
-  if (support.guessed) return `${support.have} ${unit}`;
-  return `${support.of} ${unit}中的 ${support.have} ${unit}`;
-}
 
 function missing(support: Support): string {
   const { have, need } = support;
@@ -56,11 +50,11 @@ function whyBest(winner: WinnerNumbers, by: "peerEpoch" | "zxid" | "sid"): strin
 
 function votedText({ voters, voted, support: { need } }: WinnerNumbers): string {
   if (voted.guessed) return `${servers(voters)} 投给它`;
-  if (voted.unit === "groups") return `${servers(voters)} 投给它，${votes(voted)}`;
+  if (voted.unit === "groups") return `${servers(voters)} 投给它，得 ${formatShare(voted)}`;
   const enough = voted.have > need ? `，${need} 票即过半` : "";
   return voted.have === voted.of && voted.of > 2
     ? `${voted.of} 台都投给它${enough}`
-    : `${servers(voters)} 投给它，${votes(voted)}${enough}`;
+    : `${servers(voters)} 投给它，得 ${formatShare(voted)}${enough}`;
 }
 
 const pausedText = (paused: number) => (paused === 0 ? "" : `，另有 ${paused} 台暂停`);
@@ -148,11 +142,11 @@ export const messages: ExplainMessages = {
     return `没有 Leader：在线的服务器（${servers(up)}）${lack}${describeGroups(groups)}。`;
   },
   nobodyShort: (tied, support) =>
-    `没有 Leader：${list(tied.map(formatCandidate))}${tied.length === 1 ? "只" : "各"}获得 ${votes(support)}，${missing(support)}。`,
+    `没有 Leader：${list(tied.map(formatCandidate))}${tied.length === 1 ? "只" : "各"}获得 ${formatShare(support)}，${missing(support)}。`,
   nobodyKnown: (tied, support) =>
-    `没有 Leader：${list(tied.map(formatCandidate))}${tied.length === 1 ? "" : "各"}获得 ${votes(support)}；需要多少票，日志没有说明。`,
+    `没有 Leader：${list(tied.map(formatCandidate))}${tied.length === 1 ? "" : "各"}获得 ${formatShare(support)}；需要多少票，日志没有说明。`,
   nobodyYet: (vote, support) =>
-    `尚无 Leader：${formatCandidate(vote)}获得 ${votes(support)}，已过半，但等待更优选票的时间还没有过去。`,
+    `尚无 Leader：${formatCandidate(vote)}获得 ${formatShare(support)}，已过半，但等待更优选票的时间还没有过去。`,
   nobody: (looking) =>
     looking.length === 0 ? "没有 Leader，也没有服务器在找 Leader。" : `没有 Leader：${servers(looking)} 处于 LOOKING。`,
 
@@ -244,7 +238,7 @@ export const messages: ExplainMessages = {
     return reason === "leader" ? "Leader 自己还没有报告 LEADING。" : "";
   },
   reached: (sids, vote, support) =>
-    `${servers(sids)} 统计到 ${formatCandidate(vote)}获得 ${votes(support)}${support.guessed ? "" : "，过半"}。`,
+    `${servers(sids)} 统计到 ${formatCandidate(vote)}获得 ${formatShare(support)}${support.guessed ? "" : "，过半"}。`,
   waitBroken: (sids, vote, better, waited) =>
     `先前 ${servers(sids)} 统计到 ${formatCandidate(vote)}得票过半，但 ${waited} ms 后又收到投给 ${formatCandidate(better)}的更优选票：等待就是为了应对这种情况。`,
 
@@ -273,28 +267,28 @@ export const messages: ExplainMessages = {
       ? ""
       : `服务器统计到过半就不再计票：${counts.map(({ sids, supporters }) => `${servers(sids)} 统计了 ${servers(supporters)} 的选票`).join("，")}。`,
   countedEach: (sids, vote, least) =>
-    `${servers(sids)} 各自统计到 ${formatCandidate(vote)}至少获得 ${votes(least)}，过半。`,
+    `${servers(sids)} 各自统计到 ${formatCandidate(vote)}至少获得 ${formatShare(least)}，过半。`,
   toldObserver:
     "观察者收到的选票可能与其他服务器收到的不同：LOOKING 的服务器把最新的提议发给有投票权的服务器，回复观察者时却使用 currentVote 中保存的选票，这张选票可能较旧。",
   inElection: (epoch, text) => `选举轮次 ${epoch}：${text}`,
   waitsOut: (sids, ms, isNamed) =>
     `${isNamed ? `${servers(sids)} ` : ""}${sids.length === 1 ? "再等" : "各等"} ${formatSpan(ms, " 至 ")} ms，以防更优的选票还在路上；没有收到更优的选票。`,
   joins: (sids, leader, told, isQuorum) => {
-    if (told.length === 0) return `${servers(sids)} 加入 Leader S${leader}；trace 中看不出是谁答复的。`;
+    if (told.length === 0) return `${servers(sids)} 跟随 Leader S${leader}；trace 中看不出是谁答复的。`;
     if (!isQuorum)
-      return `${servers(sids)} 根据 ${servers(told)} 的答复加入 Leader S${leader}，但按已知的成员计算，这些答复没有过半。${whyNoQuorumIsSeen}`;
-    return `${servers(sids)} 根据 ${servers(told)} 的答复加入 Leader S${leader}：答复已过半${told.includes(leader) ? "，Leader 也在其中" : ""}；没有新的选举。`;
+      return `${servers(sids)} 根据 ${servers(told)} 的答复跟随 Leader S${leader}，但按已知的成员计算，这些答复没有过半。${whyNoQuorumIsSeen}`;
+    return `${servers(sids)} 根据 ${servers(told)} 的答复跟随 Leader S${leader}：答复已过半${told.includes(leader) ? "，Leader 也在其中" : ""}；没有新的选举。`;
   },
   wouldHaveWon: (sid, vote, elected) => {
     const isTie = vote.zxid === elected.zxid && vote.epoch !== undefined && vote.epoch === elected.epoch;
     return `S${sid} 投给${votedFor(vote, [sid])}的选票${isTie ? "因 sid 更大而" : ""}胜过当选的 ${formatCandidate(elected)}，但没有及时计入。`;
   },
   short: (sids, vote, support, groups) =>
-    `${formatCandidate(vote)}获得 ${votes(support)}${describeGroups(groups)}，${missing(support)}：${servers(sids)} 仍在 LOOKING。`,
+    `${formatCandidate(vote)}获得 ${groups ? `${support.have} ${unitOf(support)}${describeGroups(groups)}` : formatShare(support)}，${missing(support)}：${servers(sids)} 仍在 LOOKING。`,
   pending: (vote, support) =>
     support.guessed
-      ? `${formatCandidate(vote)}获得 ${votes(support)}；需要多少票，日志没有说明。`
-      : `${formatCandidate(vote)}获得 ${votes(support)}，已过半；等待更优选票的时间还没有过去。`,
+      ? `${formatCandidate(vote)}获得 ${formatShare(support)}；需要多少票，日志没有说明。`
+      : `${formatCandidate(vote)}获得 ${formatShare(support)}，已过半；等待更优选票的时间还没有过去。`,
   tooFew: ({ have, need, unit }) =>
     unit === "votes"
       ? `有投票权的只有 ${have} 台在线，哪个候选者都得不到 ${need} 票。`

@@ -1,4 +1,4 @@
-import { list, servers } from "../../messages/grammar.zh-CN.ts";
+import { list, nameWrites, servers } from "../../messages/grammar.zh-CN.ts";
 import type { Support } from "../../trace/cluster/quorum.ts";
 import type { ExplainPhasesMessages, SyncDescription, ZxidListText } from "./zab.en.ts";
 
@@ -8,16 +8,11 @@ function quorum({ have, need, of, unit }: Support): string {
 }
 
 function transactions({ count, zxids }: ZxidListText): string {
-  if (count <= 2) return `写入 ${list(zxids)}`;
-  return `写入 ${zxids[0]} 到 ${zxids.at(-1)}（共 ${count} 次）`;
+  if (count <= 2) return nameWrites(list(zxids));
+  return `${nameWrites(`${zxids[0]} 到 ${zxids.at(-1)}`)}（共 ${count} 次）`;
 }
 
 const it = ({ count }: ZxidListText) => (count === 1 ? "它" : "它们");
-
-/** Appends a space if the text ends in a digit, to separate it from the Chinese that follows. */
-function spaced(what: ZxidListText): string {
-  return what.count <= 2 ? `${transactions(what)} ` : transactions(what);
-}
 
 export const zab: ExplainPhasesMessages = {
   epochSkipped: (epoch, highest, most) =>
@@ -37,15 +32,15 @@ export const zab: ExplainPhasesMessages = {
   zxidSign: (zxid) => `zxid ${zxid}`,
 
   lacked: ({ sids, leader, received }) =>
-    received ? `${servers(sids)} 缺少${transactions(received)}，由 S${leader} 补上（DIFF）。` : "",
+    received ? `${servers(sids)} 缺少 ${transactions(received)}，由 S${leader} 补上（DIFF）。` : "",
   truncated: ({ sids, leader, discarded, inTree, received, to }) => {
     const cuts = `把日志截断${to === undefined ? "" : `到 ${to}`}（TRUNC）`;
-    const gets = received ? `，再补上${transactions(received)}` : "";
+    const gets = received ? `，再补上 ${transactions(received)}` : "";
     const keeps = inTree
-      ? `但${spaced(inTree)}一直留在它的数据树里：TRUNC 只截断日志，随后重新读取最近的快照，而快照里有${it(inTree)}（ZOOKEEPER-1549）。`
+      ? `但 ${transactions(inTree)}一直留在它的数据树里：TRUNC 只截断日志，随后重新读取最近的快照，而快照里有${it(inTree)}（ZOOKEEPER-1549）。`
       : "";
     return discarded
-      ? `${servers(sids)} 有${transactions(discarded)}，而 Leader S${leader} 从未有过，于是${cuts}${gets}。${keeps}`
+      ? `${servers(sids)} 有 ${transactions(discarded)}，而 Leader S${leader} 从未有过，于是${cuts}${gets}。${keeps}`
       : `${servers(sids)} ${cuts}${gets}，与 Leader S${leader} 一致。${keeps}`;
   },
   snapshot: ({ sids, leader, from, to, discarded, inTree }: SyncDescription, why) => {
@@ -57,9 +52,9 @@ export const zab: ExplainPhasesMessages = {
     };
     const reason = why === undefined ? undefined : reasons[why];
     const takes = `取得 Leader S${leader} 的快照${to === undefined ? "" : `，到 ${to} 为止`}（SNAP）`;
-    const drops = discarded ? `${spaced(discarded)}是 S${leader} 从来没有的，随之丢弃。` : "";
+    const drops = discarded ? `${transactions(discarded)}是 S${leader} 从来没有的，随之丢弃。` : "";
     const comes = inTree
-      ? `快照还带来${spaced(inTree)}：S${leader} 曾把${it(inTree)}从日志中截掉，数据树里却一直留着。`
+      ? `快照还带来 ${transactions(inTree)}：S${leader} 曾把${it(inTree)}从日志中截掉，数据树里却一直留着。`
       : "";
     return reason === undefined
       ? `${servers(sids)} ${takes}。${drops}${comes}`
@@ -76,23 +71,23 @@ export const zab: ExplainPhasesMessages = {
 
   logged: (what, leader, sids, support) => {
     return support.have >= support.need
-      ? `${spaced(what)}记入了 ${servers(sids)} 的日志（${quorum(support)}），但 Leader S${leader} 收到的确认还不够，所以没有提交。`
-      : `${spaced(what)}只记入了 ${servers(sids)} 的日志（${quorum(support)}），什么也没有提交。`;
+      ? `${transactions(what)}记入了 ${servers(sids)} 的日志（${quorum(support)}），但 Leader S${leader} 收到的确认还不够，所以没有提交。`
+      : `${transactions(what)}只记入了 ${servers(sids)} 的日志（${quorum(support)}），什么也没有提交。`;
   },
   survived: (what, { leader, sids, voters, both }) =>
-    `${spaced(what)}没有提交，但 ${servers(sids)} 的日志里有，其中 ${servers(both)} 参与选出了 S${leader}（${servers(voters)} 投票）。epoch 相同时，有${it(what)}的服务器不会投给缺少${it(what)}的服务器。当选的 S${leader} 有${it(what)}，并在开始服务时提交。`,
+    `${transactions(what)}没有提交，但 ${servers(sids)} 的日志里有，其中 ${servers(both)} 参与选出了 S${leader}（${servers(voters)} 投票）。epoch 相同时，有${it(what)}的服务器不会投给缺少${it(what)}的服务器。当选的 S${leader} 有${it(what)}，并在开始服务时提交。`,
   lost: (what, { leader, sids, voters, both }, doubt) =>
     both.length === 0
-      ? `${spaced(what)}只在 ${servers(sids)} 上，选出 S${leader} 的 ${servers(voters)} 都没有。${doubt ? `但${it(what)}可能在 trace 开始之前就已提交。` : `${it(what)}从未提交，所以已提交的写入没有丢失。`}`
-      : `${spaced(what)}在 ${servers(sids)} 上，但 ${servers(both)} 的选票还是落败了：先比 epoch，再比 zxid。S${leader} 没有${it(what)}。`,
+      ? `${transactions(what)}只在 ${servers(sids)} 上，选出 S${leader} 的 ${servers(voters)} 都没有。${doubt ? `但${it(what)}可能在 trace 开始之前就已提交。` : `${it(what)}从未提交，所以已提交的写入没有丢失。`}`
+      : `${transactions(what)}在 ${servers(sids)} 上，但 ${servers(both)} 的选票还是落败了：先比 epoch，再比 zxid。S${leader} 没有${it(what)}。`,
   committedLost: (what, leader, wiped) =>
-    `${spaced(what)}已经提交，却丢失了：${servers(wiped)} 的日志里有，但磁盘换成了空的，S${leader} 开始服务时没有${it(what)}。只有过半的服务器保住磁盘，已提交的写入才不会丢失。`,
+    `${transactions(what)}已经提交，却丢失了：${servers(wiped)} 的日志里有，但磁盘换成了空的，S${leader} 开始服务时没有${it(what)}。只有过半的服务器保住磁盘，已提交的写入才不会丢失。`,
   kept: (zxid, { leader, sids, voters, both }) =>
     `已提交的写入没有丢失：到 ${zxid} 为止的全部写入已记入 ${servers(sids)} 的日志，已过半，而任何两个过半的集合必有交集。投票选出 S${leader} 的服务器（${servers(voters)}）中，${both.length === voters.length ? "每台都" : `${servers(both)} `}有这些写入；epoch 相同时，缺少这些写入的服务器 zxid 更小，不可能胜出。`,
   undone: (what, { leader, sids, voters, both }) =>
-    `${spaced(what)}已提交，记入了 ${servers(sids)} 的日志，却还是丢失了：S${leader} 没有${it(what)}，但它的 epoch 较新，而 epoch 先于 zxid 比较${both.length === 0 ? "" : `；投票的 ${servers(voters)} 中，${servers(both)} 有${it(what)}`}。服务器若在保存 currentEpoch 之后、保存该 epoch 的 Leader 发来的写入之前崩溃，就会显得比实际更新。3.8.4、3.9.1 及以前的版本按这个顺序保存，之后的版本先保存写入（ZOOKEEPER-4643）。`,
+    `${transactions(what)}已提交，记入了 ${servers(sids)} 的日志，却还是丢失了：S${leader} 没有${it(what)}，但它的 epoch 较新，而 epoch 先于 zxid 比较${both.length === 0 ? "" : `；投票的 ${servers(voters)} 中，${servers(both)} 有${it(what)}`}。服务器若在保存 currentEpoch 之后、保存该 epoch 的 Leader 发来的写入之前崩溃，就会显得比实际更新。3.8.4、3.9.1 及以前的版本按这个顺序保存，之后的版本先保存写入（ZOOKEEPER-4643）。`,
   leftOut: (what, { leader, sids }) =>
-    `${spaced(what)}已经提交，却丢失了：${servers(sids)} 的日志里有，但 S${leader} 开始服务时没有${it(what)}。`,
+    `${transactions(what)}已经提交，却丢失了：${servers(sids)} 的日志里有，但 S${leader} 开始服务时没有${it(what)}。`,
   keptAgain: (zxid, { leader, both }) =>
     `已提交的写入（到 ${zxid} 为止）全部保留，因为 ${servers(both)} 有这些写入，并且投给了 S${leader}。`,
   snapshotVotes: (sids, zxid, leader, epoch) =>

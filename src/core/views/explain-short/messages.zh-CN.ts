@@ -6,6 +6,7 @@ import {
   formatShare,
   formatShortfall,
   formatSupport,
+  padAfterChinese,
   padBeforeChinese,
   servers,
 } from "../../messages/grammar.zh-CN.ts";
@@ -64,8 +65,8 @@ export const messages: ShortExplanationMessages = {
     "少数派无法知道其他服务器是宕机了，还是只是网络不通。如果两边都继续服务，就可能各自接受不同的写入；而只有一边能过半。",
   undecided: ({ candidate, support, isOverdue }) =>
     isOverdue
-      ? `没有 Leader：S${candidate} 得到 ${formatShare(support)}，但没有服务器认它为 Leader。集群可能配置了分组或权重，过半的算法因此不同。要确认，请把 zoo.cfg 和日志一起传入。`
-      : `还没有 Leader：S${candidate} 得到 ${formatShare(support)}，日志结束时还在等待更优的选票。`,
+      ? `没有 Leader：S${candidate} 得到${padAfterChinese(formatShare(support))}，但没有服务器认它为 Leader。集群可能配置了分组或权重，过半的算法因此不同。要确认，请把 zoo.cfg 和日志一起传入。`
+      : `还没有 Leader：S${candidate} 得到${padAfterChinese(formatShare(support))}，日志结束时还在等待更优的选票。`,
   lastSeen: ({ sids, state }) => (state === "DOWN" ? `${servers(sids)} 已退出。` : `${servers(sids)} 处于 ${state}。`),
   diagnose: "运行 zk-elect diagnose 可查看日志中的其他信息。",
 

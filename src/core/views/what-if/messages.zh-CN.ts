@@ -73,7 +73,7 @@ function actionText(sid: number, deed: ActionText): string {
     case "decides":
       return `选定 S${deed.leader}`;
     case "joins":
-      return `加入 Leader S${deed.leader}`;
+      return `跟随 Leader S${deed.leader}`;
     case "keeps":
       return `仍投 S${deed.leader}`;
     case "down":

@@ -1,4 +1,4 @@
-import { formatSupport, list, servers } from "../../messages/grammar.zh-CN.ts";
+import { formatSupport, list, nameWrites, servers } from "../../messages/grammar.zh-CN.ts";
 import type { Support } from "../../trace/cluster/quorum.ts";
 import type { PhaseMessages } from "./messages.en.ts";
 
@@ -70,11 +70,11 @@ export const messages: PhaseMessages = {
   onlyLogged: "只写入日志",
   unheard: (leader) => `过半已写入日志，但 Leader S${leader} 未收够 ACK`,
   lostHere: "丢失",
-  carriedOn: (zxids, count, leader) => `写入 ${zxids} 此时提交，因为 Leader S${leader} 的日志里有${it(count)}。`,
+  carriedOn: (zxids, count, leader) => `${nameWrites(zxids)}此时提交，因为 Leader S${leader} 的日志里有${it(count)}。`,
   lost: (zxids, count, leader, on) =>
-    `写入 ${zxids} 丢失：Leader S${leader} 没有${it(count)}就开始服务${on.length === 0 ? "" : `；只有 ${servers(on)} 还留着${it(count)}`}。`,
+    `${nameWrites(zxids)}丢失：Leader S${leader} 没有${it(count)}就开始服务${on.length === 0 ? "" : `；只有 ${servers(on)} 还留着${it(count)}`}。`,
   undone: (zxids, count, leader, on) =>
-    `写入 ${zxids} 已提交却丢失：Leader S${leader} 没有${it(count)}就开始服务${on.length === 0 ? "" : `；只有 ${servers(on)} 还留着${it(count)}`}。`,
+    `${nameWrites(zxids)}已提交却丢失：Leader S${leader} 没有${it(count)}就开始服务${on.length === 0 ? "" : `；只有 ${servers(on)} 还留着${it(count)}`}。`,
   drops: (sids, zxids, mode) => `${servers(sids)} 丢弃 ${zxids}${mode === undefined ? "" : `（${mode}）`}。`,
   logOnly: (zxid) => `${zxid}，仅日志`,
   keepsInTree: (sids, zxids, count) =>

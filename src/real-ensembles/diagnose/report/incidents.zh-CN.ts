@@ -7,7 +7,7 @@ import type { incidentMessages as english } from "./incidents.en.ts";
 export function countIncidents(outages: number, absences: number): string {
   const parts: string[] = [];
   if (outages > 0) parts.push(`${outages} 次服务中断`);
-  if (absences > 0) parts.push(`${absences} 次服务器长时间缺席`);
+  if (absences > 0) parts.push(`${absences} 次单台服务器长时间不可用`);
   return list(parts);
 }
 
@@ -81,6 +81,6 @@ export const incidentMessages: typeof english = {
     `${names.subject(sids)}停止之前没有已知的错误，所以很可能是从外部停止的。请查看当时 systemd、Kubernetes 或内核的日志。`,
   omitted: (outages, absences, longestMs) =>
     `另有 ${countIncidents(outages, absences)}没有列出，最长 ${duration(longestMs)}。用 --json 可以列出全部。`,
-  clock: (sid, names) => `各服务器的时钟不一致。服务中断和缺席的时间以 ${names.subject([sid])}的时钟为准。`,
+  clock: (sid, names) => `各服务器的时钟不一致。各次中断的时间以 ${names.subject([sid])}的时钟为准。`,
   earlier: "日志中的选举太多，无法全部保留，所以没有统计最早的服务中断。",
 };

@@ -18,7 +18,7 @@ export const openingMessages: typeof english = {
     if (elected !== null) return `日志结束时 ${names.of(elected)} 已当选，但看不出有过半的服务器跟随它。`;
     return isSeen ? "状态输出显示有一台 Leader，其他服务器都在跟随。" : "从这些日志看不出有得到过半支持的 Leader。";
   },
-  missing: (sids, since, names) => `${names.subject(sids)}${since === null ? "" : `自 ${since} 起`}缺席。`,
+  missing: (sids, since, names) => `${names.subject(sids)}${since === null ? "" : `自 ${since} 起`}没有提供服务。`,
   lost: (afterZxid) => (afterZxid === null ? "有写入已经丢失。" : `zxid ${afterZxid} 之后的部分写入已经丢失。`),
   hasTwoLeaders: "可能有写入丢失，因为集群发生了脑裂：现在不止一个 Leader。",
   hadTwoLeaders: "可能有写入丢失，因为曾经同时有两个 Leader。",
