@@ -206,7 +206,7 @@ function describeLeaderlessTime<E extends OwnEvent>(
   const { view, extension, protocolMessages } = context;
   const lastStart = chapters.at(-1)?.segment.from ?? 0;
   const isOverBeforeLastStep = ({ ended }: Span) => ended !== undefined && ended.index < lastStart;
-  // The wait for the first leader is no outage, so it matters only if the table ends with it.
+  // The wait for the first leader is not an outage, so it matters only if the table ends with it.
   const isStartUp = ({ ended }: Span) => ended?.index === view.leaderships[0]?.began?.index;
   const gaps = view.vacancies
     .filter(endsIn(chapters, context))

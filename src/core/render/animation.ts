@@ -48,7 +48,7 @@ export interface Scene {
   readonly moment?: Moment;
 }
 
-/** What stands below a server. */
+/** The label below a server. */
 export interface ServerLabel {
   /** Set for all servers of a run, if its table needs epochs or colons. */
   readonly epoch?: number;

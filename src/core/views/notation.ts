@@ -18,7 +18,7 @@ interface Notation {
  * The election table shortens `1:8` to `8`, unless the counters alone suggest the wrong order, as with `1:8` and `2:1`.
  */
 export interface ElectionTableNotation extends Notation {
-  /** True if the epochs stand in rows of their own, and not in the votes. */
+  /** True if the epochs have rows of their own, and are left out of the votes. */
   readonly hasEpochRows?: boolean;
 }
 

@@ -19,7 +19,7 @@ export type Member = Pick<TraceServer, "sid" | "role" | "weight" | "group">;
 /** An ensemble that is down. */
 export interface StoppedServers {
   readonly members: readonly Member[];
-  /** Whether each directory was taken for one voter, because no member list was given. */
+  /** Whether each directory counts as one voter, because no member list was given. */
   readonly areMembersAssumed: boolean;
   /** At most one for each member. */
   readonly disks: readonly Pick<Disk, "sid" | "startup">[];

@@ -75,7 +75,7 @@ function describeAdvice(advice: QuorumAdvice, messages: QuorumMessages): string[
   const mayLoseWrites = quorums.some(({ mayBeAcknowledged }) => mayBeAcknowledged);
   if (!mayLoseWrites) return [messages.anyOrder(best.assumes)];
 
-  // What the best order may still lose comes before the order.
+  // Warn of the writes that even the best order may lose, and only then give the order.
   const sentences: string[] = [];
   if (downWithMore.length > 0) sentences.push(messages.downWithMore(downWithMore));
   if (best.lacks.length > 0) sentences.push(messages.alwaysLacks(best, downWithMore));

@@ -24,7 +24,7 @@ export function reasonOf({ criterion, how, detail }: Loss): LossReason {
   return detail ?? (criterion === "cut-off" ? (how ?? "unknown") : criterion);
 }
 
-/** If nobody was elected, a worse vote is no reason: the best vote lacks a quorum too. */
+/** If nobody was elected, a worse vote does not explain a loss: the best vote lacks a quorum too. */
 export function withoutComparison(loss: Loss): Loss {
   const isCompared = loss.criterion === "peerEpoch" || loss.criterion === "zxid" || loss.criterion === "sid";
   return { ...loss, criterion: isCompared ? "short" : loss.criterion, comparison: undefined };

@@ -109,7 +109,7 @@ export function tableToDescription(written: Table, file: string): Description {
   };
 }
 
-/** Returns the indexes of the columns that are no server fields, and reports those that must not be ignored. */
+/** Returns the indexes of the columns that are not server fields, and reports those that must not be ignored. */
 function findUnusedColumns({ header, rows }: Table, fields: Columns, report: ReportCell): number[] {
   const all = header.cells.map((heading, at) => ({
     heading,

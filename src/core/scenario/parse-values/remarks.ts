@@ -1,4 +1,4 @@
-/** Columns and fields that are no server fields. They are ignored only if that cannot change the leader. */
+/** Columns and fields that are not server fields. They are ignored only if that cannot change the leader. */
 
 import type { ErrorCode, RemarkTopic } from "../../errors/error-codes.ts";
 import { quote } from "../../errors/quote-value.ts";
@@ -7,7 +7,7 @@ import type { ParsedServer } from "./server-fields.ts";
 import { matchColumnName } from "./table-column-names.ts";
 
 export interface Remark {
-  /** Of the column or field. */
+  /** The heading of the column, or the name of the field. */
   readonly name: string;
   readonly text: string;
 }

@@ -47,7 +47,7 @@ interface OpenOutage {
   /** The servers that have won an election since then. */
   readonly elected: Set<number>;
   hadReads: boolean;
-  /** The same from the last `settled` event until the current step, and in the current step. */
+  /** Like `hadReads`, but from the last `settled` event until the current step, and in the current step. */
   hadReadsBeforeStep: boolean;
   hadReadsInStep: boolean;
   /** True once a scenario step has ended, so only a later step can end the outage. */

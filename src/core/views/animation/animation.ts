@@ -146,7 +146,7 @@ function renderScenes(
     const beginsStep = plan[at - 1]?.moment?.steps !== step;
     const told = narrator?.narrate(scene, until, beginsStep) ?? [scene];
 
-    // A row of data appears when the changes that lead to it have been told.
+    // A row of data appears after the scenes of the changes that lead to it.
     const { own = 0, withData = 0 } = rowEnds[planned.rowCount - 1] ?? {};
     const scenes = told.map((one) => {
       rowCount = Math.max(rowCount, one === told.at(-1) ? withData : own);

@@ -138,7 +138,7 @@ class OriginFinder {
   readonly #field: DataField;
   readonly #view: ZooKeeperView;
   readonly #stretches: readonly Stretch[];
-  /** The moments that the rows of `field` show, by the row that they stand below or above. */
+  /** The moment that each row of `field` shows. The key is the row that it follows, or precedes. */
   readonly #below = new Map<Row, number>();
   readonly #above = new Map<Row, number>();
   /** The moment of the values that the reader knows. At 0, they are those of the scenario. */

@@ -142,7 +142,7 @@ export function findCommonStep(steps: readonly (number | undefined)[]): number |
   return new Set(steps).size === 1 ? steps[0] : undefined;
 }
 
-/** Each reason is told in the first step that ends with it. */
+/** Each reason appears in the first step that ends with it. */
 function findStuck(timeline: Timeline, steps: readonly StepRows[]): FooterStatement[] {
   const { view } = timeline;
   const statements: FooterStatement[] = [];
@@ -151,7 +151,7 @@ function findStuck(timeline: Timeline, steps: readonly StepRows[]): FooterStatem
     const { number, to } = step.segment;
     const stuck = timeline.stuckAt(to);
     for (const one of stuck) {
-      if (before.some((earlier) => isSameReason(one, earlier)) || isToldByRow(one, step)) continue;
+      if (before.some((earlier) => isSameReason(one, earlier)) || isInNoLeaderRow(one, step)) continue;
       statements.push({ kind: "stuck", ...one, step: number, events: [view.lineBefore(to)] });
     }
     before = stuck;
@@ -175,7 +175,7 @@ function isSameReason({ sids, obstacle }: Stuck, earlier: Stuck): boolean {
 }
 
 /** The row "no leader" does not say which of several groups lack a majority. */
-function isToldByRow({ obstacle }: Stuck, { rows }: StepRows): boolean {
+function isInNoLeaderRow({ obstacle }: Stuck, { rows }: StepRows): boolean {
   const cause = rows.at(-1)?.cause;
   if (cause?.kind !== "no-leader" || cause.why === undefined) return false;
   return "support" in obstacle && (obstacle.groups?.length ?? 1) === 1;

@@ -219,7 +219,7 @@ function quotesLogOf({ evidence }: Finding, server: number, { servers }: Facts):
   return evidence.some(({ file }) => servers.serversIn(file).includes(server));
 }
 
-/** Of a directory that does not load, only the file names and the readable transactions show how far it got. */
+/** If a directory does not load, only the file names and the readable transactions show how far it got. */
 function mayHaveMoreWrites(sids: readonly number[], facts: Facts): boolean {
   const disks = adviseOnDisks(facts, sids);
   if (!disks) return false;

@@ -49,7 +49,7 @@ function compareData(names: Names, { sids, hosts }: Servers, why: ReasonToKeep):
     unproven: `The input does not show that the leader has better data than ${name}.`,
     alone: "The server is standalone, so no other server has its data.",
     leads: "The leader itself is affected, and a server can get data only from the leader.",
-    needed: `At the moment, the other servers are no quorum without ${name}.`,
+    needed: `At the moment, the other servers have no quorum without ${name}.`,
     "others-unsound": "The input does not show a leader and a quorum with sound data.",
     "has-more": `The files of ${name} may have writes that the other servers lack.`,
   }[why];

@@ -6,7 +6,7 @@ import { outOfOrderMs } from "../server-states/timed-record.ts";
 import { areCopies, maxCompared } from "./copies.ts";
 
 /**
- * `zookeeper.log.1.gz` and `zookeeper-2026-11-22.0.log` give `zookeeper.log`. `zookeeper (1).log` is no rotation: a
+ * `zookeeper.log.1.gz` and `zookeeper-2026-11-22.0.log` give `zookeeper.log`. `zookeeper (1).log` is not a rotation: a
  * browser also gives that name to the log of another server.
  */
 export function rolledLogStem(file: string): string {

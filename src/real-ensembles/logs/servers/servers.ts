@@ -130,7 +130,7 @@ export class Servers {
     return undefined;
   }
 
-  /** A log that overlaps with another of the same id, and is no copy, comes from a second process. */
+  /** A log that overlaps with another of the same id, and is not a copy, comes from a second process. */
   #numberProcess({ file, first }: Part, sameId: readonly JoinedLog[], group: FileGroup): number {
     const main = sameId.findLast(({ processNumber }) => processNumber === 0);
     if (!main) return 0;
