@@ -151,7 +151,7 @@ const columnAdvice: Readonly<Record<ColumnTopic, string>> = {
   partition: "请用选项给出分区，例如 --partition 1,2/3",
   members: "请改用 YAML，在每台服务器的 members 字段中给出",
   epoch: "请把列名改为 epoch",
-  fail: "请改成名为“是否宕机”的一列，填“是”或“否”",
+  fail: "请把这一列换成“是否宕机”，填“是”或“否”",
 };
 
 export const messages: ErrorMessages = {
@@ -234,7 +234,7 @@ export const messages: ErrorMessages = {
     `${text} 可能影响谁当选；如果意思是 "${state}"，请把这个词写在名为 state 的列或字段中，否则请删去这段文字`,
   unclearColumn: (column, topic) =>
     `${column} 这一列可能影响谁当选；${columnAdvice[topic]}。如果与选举无关，请删去这一列`,
-  rivalColumns: (first, second) => `${first} 和 ${second} 两列的值不同；请删去其中一列`,
+  rivalColumns: (first, second) => `${second} 这一列与 ${first} 的值不同；请删去其中之一`,
   givenTwice: (field) => `字段 ${field} 出现了两次`,
   maybeZxids: (column) => `${column} 这一列可能是 zxid；如果是，请把列名改为 zxid，否则请删去这一列`,
 
