@@ -148,7 +148,11 @@ test("neither a server in `down` nor one that is marked as down starts", async (
 test.each([
   [table("start order", "2", "3", "1"), "--start 3,1,2"],
   [table("分区", "A", "A", "B"), "--partition 1,2/3"],
-])("%j works with the flag that its error names", async (stdin, flags) => {
-  expect((await run(["simulate", "-"], { stdin })).err).toContain(flags);
+  [table("leader epoch", "2", "1", "1"), "--epoch 2,1,1"],
+  [table("reachable", "yes", "yes", "no"), "--down 3"],
+  [table("notes", "", "", "an observer in Paris"), "--observers 3"],
+  [table("notes", "", "", "the current leader"), "--leader 3"],
+])("%j is refused, but not with %s", async (stdin, flags) => {
+  expect((await simulate(stdin, "--seed 1")).code).toBe(2);
   expect(await simulate(stdin, flags)).toEqual(await simulate(servers(""), flags));
 });

@@ -1,9 +1,7 @@
 /** The fields inside a server are translated by `matchColumnName` instead. */
 
 import { isMapping } from "../../formats/object-type-guards.ts";
-import type { Description } from "../../scenario/model/description.ts";
-
-type Data = Readonly<Record<string, unknown>>;
+import type { Data, Description } from "../../scenario/model/description.ts";
 
 /** Ambiguous words such as 恢复 (restart, resume or heal) are left out. */
 const names: Readonly<Record<string, string>> = {
@@ -36,23 +34,18 @@ function translateName(name: string): string {
 }
 
 /** Only at the top level, because a `start` step has a field `failed` of its own. */
-const failedServers =
-  /^(?:(?:failed|crashed)(?:_?(?:servers|nodes|sids))?|已?(?:宕机|當機|故障|崩溃|崩潰)的?(?:服务器|伺服器|节点|節點)?)$/i;
-
-/** Top-level names that are clear only with the right kind of value: `failures: 2` could be a count. */
-const synonyms: readonly (readonly [name: RegExp, field: string, fits: (value: unknown) => boolean])[] = [
-  [/^(?:name|名称|名稱)$/, "title", (value) => typeof value === "string"],
-  [/^nodes$/, "servers", (value) => value !== undefined],
-  [/^(?:服务器|伺服器|节点|節點)[数數]量?$/, "servers", (value) => typeof value === "number"],
-  [/^(?:current_?leader|[当當]前(?:领导者|領導者|leader))$/i, "leader", (value) => value !== undefined],
-  [/^failures$/, "fail", Array.isArray],
-  [/^(?:失效|挂掉|掛掉)的?(?:服务器|伺服器|节点|節點)$/, "fail", (value) => value !== undefined],
+const topLevelNames: readonly (readonly [name: RegExp, field: string])[] = [
+  [/^(?:failed|crashed)(?:_?(?:servers|nodes|sids))?$/i, "fail"],
+  [/^已?(?:宕机|當機|故障|崩溃|崩潰|失效|挂掉|掛掉)的?(?:服务器|伺服器|节点|節點)?$/, "fail"],
+  [/^(?:nodes|(?:服务器|伺服器|节点|節點)[数數]量?)$/, "servers"],
+  [/^(?:current_?leader|[当當]前(?:领导者|領導者|leader))$/i, "leader"],
 ];
 
 export function translateTopLevelName(name: string, value?: unknown): string {
-  if (failedServers.test(name)) return "fail";
-  const [, field] = synonyms.find(([pattern, , fits]) => pattern.test(name) && fits(value)) ?? [];
-  return field ?? translateName(name);
+  // `failures: 2` could be a count, and a list of names is no title.
+  if (name === "failures" && Array.isArray(value)) return "fail";
+  if (/^(?:name|名称|名稱)$/.test(name) && typeof value === "string") return "title";
+  return topLevelNames.find(([pattern]) => pattern.test(name))?.[1] ?? translateName(name);
 }
 
 /** Error messages still show the names that the user wrote. */

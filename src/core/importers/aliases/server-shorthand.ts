@@ -1,7 +1,7 @@
 import type { Path } from "../../errors/field-path.ts";
 import { describeValue } from "../../errors/quote-value.ts";
 import { isMapping } from "../../formats/object-type-guards.ts";
-import type { ValidationIssue } from "../../scenario/model/description.ts";
+import type { Data, ValidationIssue } from "../../scenario/model/description.ts";
 import { type ImportNotice, renamedServerNotices, unreadFieldNotices } from "../../scenario/model/import-notice.ts";
 import { findLetteredServers } from "../../scenario/model/server-names.ts";
 import { parseStatusCell } from "../../scenario/model/server-states.ts";
@@ -14,8 +14,6 @@ import {
 } from "../../scenario/parse-values/server-fields.ts";
 import { type Column, matchColumnName, parseCellValue } from "../../scenario/parse-values/table-column-names.ts";
 import { expandServers, parseServers } from "./field-values.ts";
-
-type Data = Readonly<Record<string, unknown>>;
 
 interface Servers {
   readonly servers?: unknown;
@@ -203,11 +201,10 @@ function canonicalizeServer(server: Data, index: number, { leader }: Data) {
   const { server: plain, status } = buildServerFromFields(recognized);
   const contradictsLeader = status.role === "leader" && leader !== undefined && sidOf(leader) !== plain["sid"];
   const name = recognized.find(({ column }) => column === "sid")?.value;
-  if (!contradictsLeader)
-    return { parsed: { server: { ...others, ...plain }, status }, names, unread, remarks, issues, name };
+  const found = { names, unread, remarks, issues, name };
+  if (!contradictsLeader) return { ...found, parsed: { server: { ...others, ...plain }, status } };
   // The scenario's `leader` names another server. Pass the role on as written, so that validation reports it.
   const statusFields = recognized.filter(({ column }) => column === "role" || isStatusColumn(column));
   const asWritten = Object.fromEntries(statusFields.map(({ name, value }) => [name, value]));
-  const parsed = { server: { ...others, ...plain, ...asWritten }, status: {} };
-  return { parsed, names, unread, remarks, issues, name };
+  return { ...found, parsed: { server: { ...others, ...plain, ...asWritten }, status: {} } };
 }

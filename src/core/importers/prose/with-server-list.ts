@@ -1,6 +1,6 @@
 import { InputError } from "../../errors/input-error.ts";
 import { quote } from "../../errors/quote-value.ts";
-import { isMapping } from "../../formats/object-type-guards.ts";
+import { isMapping, mappingsIn } from "../../formats/object-type-guards.ts";
 import { applyFlags } from "../../scenario/flags/apply-flags.ts";
 import type { StepFlag } from "../../scenario/flags/parse-flags.ts";
 import { flagsToArgv } from "../../scenario/flags/to-flags.ts";
@@ -166,9 +166,9 @@ function rejectUnknownServers(
 
 function findKnownServers({ data }: Description): KnownServers {
   const { servers, leader, steps } = isMapping(data) ? data : {};
-  const all = Array.isArray(servers) ? servers.filter(isMapping) : [];
+  const all = mappingsIn(servers);
   const sids = all.map(({ sid }) => Number(sid));
-  const written = Array.isArray(steps) ? steps.filter(isMapping) : [];
+  const written = mappingsIn(steps);
   const sidsOf = (name: "start" | "fail") =>
     written.flatMap((step) => (Array.isArray(step[name]) ? (step[name] as number[]) : []));
   const started = sidsOf("start");
