@@ -72,6 +72,8 @@ export function translateYamlError(error: YAMLError, text: string): YamlProblem 
   const begin = text.lastIndexOf("\n", offset - 1) + 1;
   const line = text.slice(begin).split("\n", 1)[0] ?? "";
   const isAfterField = /:\s/.test(line.slice(0, offset - begin));
+  // A lone `-`, as for an unknown zxid, begins a list in YAML.
+  if (isAfterField && /^-\s*(?:[,\]}]|$)/.test(line.slice(offset - begin))) return { offset, fault: ["yamlSign", "-"] };
   switch (error.code) {
     case "MULTIPLE_DOCS":
       return { offset, fault: ["secondDocument"] };
@@ -93,17 +95,20 @@ export function translateYamlError(error: YAMLError, text: string): YamlProblem 
       if (/map values/.test(error.message)) return expectedFieldProblem(offset, line);
       return { offset, fault: /indicator/.test(error.message) ? ["yamlIndent"] : ["yamlComma"] };
     case "BAD_INDENT":
-    case "BLOCK_AS_IMPLICIT_KEY": {
-      const [, bracket] = /end with an? ([\]}])/.exec(error.message) ?? [];
-      if (bracket) return { offset, fault: ["yamlBracket", bracket] };
-      const [, field = "", second] = /^[\s-]*["']?([\w$-]+)["']?:\s.*?([a-z]\w*)?:(?:\s|$)/i.exec(line) ?? [];
-      if (second !== undefined && !freeTextFields.test(field)) return { offset, fault: ["severalFields"] };
-      if (/:\s.*:(?:\s|$)/.test(line)) return { offset, fault: ["yamlColon"] };
-      return { offset: /[^\s]/.test(line.slice(0, -1)) ? nextLine(text, offset) : offset, fault: ["yamlIndent"] };
-    }
+    case "BLOCK_AS_IMPLICIT_KEY":
+      return nestingProblem(error, text, offset, line);
   }
   const [found = ""] = /^\S{1,20}/.exec(text.slice(offset)) ?? [];
   return { offset, fault: ["yamlUnexpected", found === "" ? ["end"] : ["written", quote(found)]] };
+}
+
+function nestingProblem({ message }: YAMLError, text: string, offset: number, line: string): YamlProblem {
+  const [, bracket] = /end with an? ([\]}])/.exec(message) ?? [];
+  if (bracket) return { offset, fault: ["yamlBracket", bracket] };
+  const [, field = "", second] = /^[\s-]*["']?([\w$-]+)["']?:\s.*?([a-z]\w*)?:(?:\s|$)/i.exec(line) ?? [];
+  if (second !== undefined && !freeTextFields.test(field)) return { offset, fault: ["severalFields"] };
+  if (/:\s.*:(?:\s|$)/.test(line)) return { offset, fault: ["yamlColon"] };
+  return { offset: /[^\s]/.test(line.slice(0, -1)) ? nextLine(text, offset) : offset, fault: ["yamlIndent"] };
 }
 
 function expectedFieldProblem(offset: number, line: string): YamlProblem {

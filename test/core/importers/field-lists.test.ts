@@ -6,7 +6,7 @@ const meant = await read("servers: [{ sid: 1, zxid: 8 }, { sid: 2, zxid: 9 }, { 
 
 test.each([
   '{"sids": [1, 2, 3], "zxids": [8, 9, 7], "epochs": [1, 1, 1], "fail": [2]}',
-  "zxid: 8,9,7\nepoch: 1,1,1\nfailed: [2]",
+  "zxid: 8,9,7\nepoch: 1,1,1\nfailed: [2]\nobservers: []",
   'servers: 3\nzxids: ["0x8", "9", 7.0]\nepochs: 1\ncrashed: S2',
   "sids: S1-S3\nzxids: [8, 9, 7]\nepoch: 1\nfail: 2\n---\n# the end\n",
   "编号: [1, 2, 3]\n事务ID: [8, 9, 7]\n纪元: [1, 1, 1]\n故障节点: [2]",
@@ -25,6 +25,8 @@ test.each([
   ["zxids: [8, x, 7]", /^f:1:12: zxids\[1\]: expected a zxid/],
   ["zxids: [8, 1.10]", /^f:1:12: zxids\[1\]: expected a zxid/],
   ["servers: 5\nzxids: [8, 8, 7]", /^f:2:8: zxids: 3 values for 5 servers .* - for an unknown zxid$/],
+  ["zxids: [8, -, 7]", /^f:1:12: a value that begins with - must be quoted$/],
+  ["servers: [{ sid: 1, zxid: - }]", /^f:1:27: a value that begins with - must be quoted$/],
   ["servers: 5\nsids: [1, 2, 4]", /^f:2:7: sids: 3 ids for 5 servers/],
   ["servers: [{ sid: 1, zxid: 9 }, { sid: 2 }]\nzxid: 8", /^f:2:7: zxid: a server also has the field "zxid"/],
   ["zxids: [8, 9]\nfailed: [3]", /^f:2:10: failed\[0\]: no server 3/],
@@ -34,6 +36,12 @@ test.each([
   ["servers: 3\n---\nservers: 5", /second YAML document/],
 ])("%j is refused", async (text, problem) => {
   expect(await problemsOf(text, "f")).toEqual([expect.stringMatching(problem)]);
+});
+
+test("commas in `epoch` separate the servers next to another list, and thousands otherwise", async () => {
+  const epochsOf = async (text: string) => (await read(text)).servers.map(({ epoch }) => epoch);
+  expect(await epochsOf("zxid: 8,9,7\nepoch: 102,101,101")).toEqual([102, 101, 101]);
+  expect(await epochsOf("servers: 2\nepoch: 1,000")).toEqual([1000, 1000]);
 });
 
 test("1.000 is still a number where it cannot mean a thousand", async () => {

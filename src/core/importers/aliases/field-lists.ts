@@ -2,7 +2,7 @@
 
 import { InputError, type LocatedError } from "../../errors/input-error.ts";
 import { describeValue, quote } from "../../errors/quote-value.ts";
-import { isMapping } from "../../formats/object-type-guards.ts";
+import { isMapping, mappingsIn } from "../../formats/object-type-guards.ts";
 import { applyServerFlags, inferServerCount } from "../../scenario/flags/apply-servers.ts";
 import { type FlagValues, parseFlags } from "../../scenario/flags/parse-flags.ts";
 import type { Data, Description } from "../../scenario/model/description.ts";
@@ -93,6 +93,12 @@ function convertNumberedValues(data: Readonly<Data>): Readonly<Data> {
   return converted;
 }
 
+/** Next to another list, `epoch: 101,102,101` is a list too, and not a number with separators. */
+export function hasEpochList(data: Readonly<Data>): boolean {
+  const { epoch, ...others } = findLists(data);
+  return epoch === "epoch" && Object.keys(others).length > 0;
+}
+
 /** Only the first name of a list counts, so that validation reports a second one. */
 function findLists(data: Readonly<Data>): ListNames {
   const names: ListNames = {};
@@ -112,7 +118,7 @@ function matchListName(name: string): List | undefined {
 }
 
 function isListValue(list: List, name: string, value: unknown): boolean {
-  if (Array.isArray(value)) return value.length > 0 && !value.some(isMapping);
+  if (Array.isArray(value)) return !value.some(isMapping) && (value.length > 0 || list === "observers");
   // `sid: 3` could be a count, and a single `epoch` is a field of its own.
   if (list === "sid") return expandServers([value]).length > 1;
   if (name === "epoch") return typeof value === "string" && /\d[,，、\s]+\S/.test(value);
@@ -126,6 +132,7 @@ function readValues(data: Readonly<Data>, names: ListNames, faults: LocatedError
     const name = names[list];
     if (name === undefined) continue;
     const written = data[name];
+    if (list === "observers" && Array.isArray(written) && written.length === 0) continue;
     if (Array.isArray(written) && list !== "observers") {
       values[list] = written.map((item) =>
         typeof item === "string" || item === null ? parseCellValue(list, item ?? "") : item,
@@ -157,7 +164,7 @@ function setSids(data: Data, sids: readonly unknown[], faults: LocatedError[]): 
 
 /** A flag overrides the file. Within one file, neither value may silently win. */
 function findRepeatedFields(servers: unknown, names: ListNames): LocatedError[] {
-  const listed = Array.isArray(servers) ? servers.filter(isMapping) : [];
+  const listed = mappingsIn(servers);
   const fieldsByList = { zxid: ["zxid", "log", "history", "snapshot"], epoch: ["epoch"] };
   return (["zxid", "epoch"] as const).flatMap((list): LocatedError[] => {
     const field = fieldsByList[list].find((one) => listed.some((server) => one in server));

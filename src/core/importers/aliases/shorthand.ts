@@ -8,7 +8,7 @@ import { hasTooManySteps } from "../../scenario/model/limits.ts";
 import { withoutAnsweredRemarks, withoutRepeatedFailures } from "../../scenario/parse-values/own-steps.ts";
 import { parseCellValue } from "../../scenario/parse-values/table-column-names.ts";
 import { translateChineseFields } from "./chinese-fields.ts";
-import { applyFieldLists } from "./field-lists.ts";
+import { applyFieldLists, hasEpochList } from "./field-lists.ts";
 import { convertValue } from "./field-values.ts";
 import { canonicalizeServers, looksLikeServer } from "./server-shorthand.ts";
 
@@ -68,7 +68,9 @@ function canonicalizeAll(original: Description): Description {
   const before = buildSetupSteps(canonical["steps"], setupSteps);
   if (hasOnlySetup) canonical["steps"] = setupSteps;
   if (before.length > 0) canonical["steps"] = [...before, ...(canonical["steps"] as readonly unknown[])];
-  if (typeof canonical["epoch"] === "string") canonical["epoch"] = parseCellValue("epoch", canonical["epoch"]);
+  if (typeof canonical["epoch"] === "string" && !hasEpochList(canonical)) {
+    canonical["epoch"] = parseCellValue("epoch", canonical["epoch"]);
+  }
   if ("release" in canonical) canonical["release"] = findEquivalentRelease(canonical["release"]);
   const place: Description["place"] = (path, key) => {
     const [first, index, ...rest] = path;
