@@ -32,8 +32,9 @@ export function findIncidents(facts: Facts, findings: readonly Finding[]): Incid
       isAbsence(gap, withoutQuorum, facts),
     ),
   );
+  const measuredMs = new Map(facts.elections.map((one) => [one.established?.ms, one.withoutServiceMs]));
   const incidents = [
-    ...outages.map((gap) => useElectionTime(describeOutage(gap, sids, facts, findings), facts)),
+    ...outages.map((gap) => useElectionTime(describeOutage(gap, sids, facts, findings), measuredMs)),
     ...absences.map((gap) => describeAbsence(gap, facts, findings)),
   ];
   const breaksMs = findBreaksMs(facts);
@@ -110,10 +111,11 @@ function describeOutage(gap: Gap, logged: readonly number[], facts: Facts, findi
 /**
  * Several lines within a few ms report a leader's stop, so the states alone can put the start on another line than
  * `explain` does. If an election measured the same outage, its length counts.
+ * @param measuredMs by the time at which the election's leader was established
  */
-function useElectionTime(outage: Incident, { elections }: Facts): Incident {
+function useElectionTime(outage: Incident, measuredMs: ReadonlyMap<number | undefined, number | undefined>): Incident {
   const endMs = outage.fromMs + outage.ms;
-  const ms = elections.find(({ established }) => established?.ms === endMs)?.withoutServiceMs;
+  const ms = measuredMs.get(endMs);
   if (ms === undefined || outage.isLowerBound || Math.abs(ms - outage.ms) >= outOfOrderMs) return outage;
   return { ...outage, from: shiftTimestamp(outage.from, outage.ms - ms), fromMs: endMs - ms, ms };
 }
