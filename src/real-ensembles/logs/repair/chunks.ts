@@ -5,7 +5,7 @@
 export async function* mapLines(
   chunks: AsyncIterable<Uint8Array>,
   transform: (line: string) => string,
-  flush = () => "",
+  flush = (_hasFinalBreak: boolean) => "",
 ): AsyncGenerator<Uint8Array> {
   let rest = "";
   for await (const chunk of chunks) {
@@ -14,7 +14,9 @@ export async function* mapLines(
     const text = lines.map(transform).join("");
     if (text !== "" || chunk.length === 0) yield Buffer.from(text, "latin1");
   }
-  const last = (rest === "" ? "" : transform(rest).replace(/\n$/, "")) + flush();
+  const text = rest === "" ? "" : transform(rest);
+  const held = flush(rest === "");
+  const last = held === "" ? text.replace(/\n$/, "") : text + held;
   if (last !== "") yield Buffer.from(last, "latin1");
 }
 

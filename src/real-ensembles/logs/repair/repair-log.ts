@@ -3,6 +3,7 @@ import { parsePromptCommand } from "../../../core/text/detect-shell-prompt.ts";
 import { csvToJsonLines, detectSeparator } from "../exports/csv.ts";
 import { type ExportedRecords, isJsonDocument, parseJsonDocument, readWholeText } from "../exports/json.ts";
 import { isYamlExport, parseYamlExport } from "../exports/yaml.ts";
+import { exceptionLine, frameLine, stackTraceLine } from "../layout/stack-traces.ts";
 import { shortenLongRuns } from "../long-words.ts";
 import { findTimestamps } from "../time/parse-timestamp.ts";
 import { dayMs } from "../time/time-zone.ts";
@@ -17,6 +18,7 @@ import {
   type LineInterpreter,
   rejoinBrokenLines,
   unfoldHeaders,
+  unwrapAtWidth,
   unwrapLines,
 } from "./wrapped-lines.ts";
 
@@ -67,8 +69,8 @@ async function repairLines(
     return { ...(await repairLines(normalizeGrepPrefixes(all), meaningOf, file)), isExcerpt: true };
   const cutDates = findTruncatedDates(head);
   if (cutDates.size > 0) return repairLines(restoreTruncatedDates(all, cutDates), meaningOf, file);
-  const doubled = detectDuplication(head, startsEntry);
-  if (doubled) return repairLines(removeDuplicatedLines(all, doubled, startsEntry), meaningOf, file);
+  const doubled = detectDuplication(head);
+  if (doubled) return repairLines(removeDuplicatedLines(all, doubled), meaningOf, file);
   if (isNewestFirst(head)) return reverseLog(all, file);
   if (isJavaUtilLogging(head)) return { chunks: joinTwoLineEntries(all), numberOf: (line) => line };
   const whole = rejoinLines(all, head, meaningOf);
@@ -84,7 +86,7 @@ function rejoinLines(
 ): AsyncGenerator<Uint8Array> {
   const isWhole = (line: string) => meaningOf(line) !== undefined;
   const width = detectTerminalWidth(head, isWhole);
-  if (width !== undefined) return unwrapAtWidth(all, width);
+  if (width !== undefined) return unwrapAtWidth(all, width, startsOwnLine);
   const wrap = detectWrapWidth(head, startsOwnLine);
   if (wrap !== undefined) return unwrapLines(all, wrap, startsOwnLine);
   if (hasFoldedHeaders(head)) return unfoldHeaders(all);
@@ -102,13 +104,13 @@ async function repairExport(
   const { held, isWhole: isComplete, rest } = await readWholeText(chunks);
   const found = isComplete ? read(held.toString("utf8")) : undefined;
   if (!found) return repairLines(prependChunk(held, rest), meaningOf, file);
-  const lines = found.lines.map((line) => Buffer.from(`${line}\n`, "utf8"));
-  const { chunks: arrangedLines, numberOf } = await repairLines(inBuffers(lines), meaningOf, file);
+  const { chunks: arrangedLines, numberOf } = await repairLines(toChunks(found.lines, "utf8"), meaningOf, file);
   return { chunks: arrangedLines, numberOf: (line) => found.numbers[numberOf(line) - 1] ?? 1 };
 }
 
-async function* inBuffers(lines: readonly Buffer[]): AsyncGenerator<Uint8Array> {
-  for (let at = 0; at < lines.length; at += 10_000) yield Buffer.concat(lines.slice(at, at + 10_000));
+async function* toChunks(lines: readonly string[], encoding: BufferEncoding): AsyncGenerator<Uint8Array> {
+  for (let at = 0; at < lines.length; at += 10_000)
+    yield Buffer.from(`${lines.slice(at, at + 10_000).join("\n")}\n`, encoding);
 }
 
 /** One character per byte, which loses nothing, whatever the real encoding is. */
@@ -124,8 +126,6 @@ function linesOf(text: string): string[] {
 }
 
 const timestampSearchLength = 120;
-const stackTraceLine =
-  /^\s*(?:at [\w$./@-]+\(|\.\.\. \d|Caused by: |(?:[a-z]\w*\.)+(?:[A-Z][\w$]*)?(?:Exception|Error)\b)/;
 
 function startsEntry(line: string): boolean {
   return /\d:\d\d:\d\d|^\s*\{"/.test(line.slice(0, timestampSearchLength));
@@ -155,29 +155,6 @@ function detectTerminalWidth(lines: readonly string[], isWhole: (line: string) =
   const continued = full.filter((at) => !startsOwnLine(lines[at + 1] as string));
   const unrecognized = continued.filter((at) => !isWhole(lines[at] as string));
   return continued.length * 5 >= full.length * 4 && unrecognized.length * 2 > continued.length ? width : undefined;
-}
-
-async function* unwrapAtWidth(chunks: AsyncIterable<Uint8Array>, width: number): AsyncGenerator<Uint8Array> {
-  let rest = "";
-  let line = "";
-  let breaks = 0;
-  let fillsWidth = false;
-  const take = (next: string): string => {
-    const bare = stripCarriageReturn(next);
-    const isContinuation = fillsWidth && !startsOwnLine(bare);
-    const done = isContinuation ? "" : `${line}${"\n".repeat(breaks)}`;
-    line = isContinuation ? line + bare : bare;
-    breaks = isContinuation ? breaks + 1 : 1;
-    fillsWidth = bare.length === width;
-    return done;
-  };
-  for await (const chunk of chunks) {
-    const lines = (rest + latin1(chunk)).split("\n");
-    rest = lines.pop() ?? "";
-    yield Buffer.from(lines.map(take).join(""), "latin1");
-  }
-  const last = rest === "" ? "" : take(rest);
-  yield Buffer.from(`${last}${line}${"\n".repeat(rest === "" ? breaks : breaks - 1)}`, "latin1");
 }
 
 /** Some log viewers list the newest line first. Among rising times, fewer backward steps may be clock changes. */
@@ -221,16 +198,9 @@ async function reverseLog(chunks: AsyncIterable<Uint8Array>, file: string): Prom
   // `linesOf` drops a last line that has no line break, so add one.
   const lines = linesOf(log.endsWith("\n") ? log : `${log}\n`);
   const order = chronologicalLineOrder(lines);
-  const text = order.map((at) => `${lines[at]}\n`);
-  return { chunks: linesToChunks(text), numberOf: (line) => (order[line - 1] ?? line - 1) + 1 };
+  const ordered = order.map((at) => lines[at] as string);
+  return { chunks: toChunks(ordered, "latin1"), numberOf: (line) => (order[line - 1] ?? line - 1) + 1 };
 }
-
-async function* linesToChunks(lines: readonly string[]): AsyncGenerator<Uint8Array> {
-  for (let at = 0; at < lines.length; at += 10_000) yield Buffer.from(lines.slice(at, at + 10_000).join(""), "latin1");
-}
-
-const exceptionLine = /^(?:[a-z]\w*\.)+(?:[A-Z][\w$]*)?(?:Exception|Error)\b/;
-const frame = /^\s*(?:at [\w$./@-]+\(|\.\.\. \d)/;
 
 /** Each stack trace stays below its message. */
 function chronologicalLineOrder(lines: readonly string[]): number[] {
@@ -251,7 +221,7 @@ function isReversedByLine(lines: readonly string[], begins: readonly boolean[]):
   if (!begins.at(-1)) return false;
   // The "at ..." lines normally come below the exception's name.
   const exceptionIndex = lines.findIndex((line, at) => begins[at] === false && exceptionLine.test(line));
-  return exceptionIndex >= 0 && !frame.test(lines[exceptionIndex + 1] ?? "");
+  return exceptionIndex >= 0 && !frameLine.test(lines[exceptionIndex + 1] ?? "");
 }
 
 /** In the output of `grep -A`, `-B` or `-C`, "--" marks omitted lines. */
@@ -304,10 +274,8 @@ function restoreTruncatedDates(
 /** A few repeated lines are normal, because a server can log the same text twice in one ms. */
 const minPairs = 8;
 
-type StartsEntry = (line: string) => boolean;
-
 /** Two collectors that write to one file double everything: each line, or each entry with its stack trace. */
-function detectDuplication(lines: readonly string[], startsEntry: StartsEntry): "lines" | "entries" | undefined {
+function detectDuplication(lines: readonly string[]): "lines" | "entries" | undefined {
   if (arePairs(lines)) return "lines";
   const entries: string[] = [];
   for (const line of lines) {
@@ -335,7 +303,6 @@ function arePairs(texts: readonly string[]): boolean {
 function removeDuplicatedLines(
   chunks: AsyncIterable<Uint8Array>,
   which: "lines" | "entries",
-  startsEntry: StartsEntry,
 ): AsyncGenerator<Uint8Array> {
   // The lines of the first copy.
   let entry: string[] = [];

@@ -1,9 +1,10 @@
+import { frameLine } from "../layout/stack-traces.ts";
 import { mapLines, stripCarriageReturn } from "./chunks.ts";
 
 const minWidth = 50;
 const minWrappedLines = 3;
 
-export type StartsOwnLine = (line: string) => boolean;
+type StartsOwnLine = (line: string) => boolean;
 
 function lengthWithNextWord(line: string, next: string): number {
   return line.length + 1 + next.search(/\s|$/);
@@ -36,20 +37,34 @@ export function unwrapLines(
   width: number,
   startsOwnLine: StartsOwnLine,
 ): AsyncGenerator<Uint8Array> {
-  let line: string | undefined;
-  let last = "";
-  let breaks = 0;
+  const continues = (last: string, next: string) =>
+    /^\S/.test(next) && !startsOwnLine(next) && lengthWithNextWord(last, next) > width;
+  return joinContinuations(chunks, continues, " ");
+}
+
+/** A terminal also breaks lines in the middle of a word. */
+export function unwrapAtWidth(
+  chunks: AsyncIterable<Uint8Array>,
+  width: number,
+  startsOwnLine: StartsOwnLine,
+): AsyncGenerator<Uint8Array> {
+  return joinContinuations(chunks, (last, next) => last.length === width && !startsOwnLine(next), "");
+}
+
+function joinContinuations(
+  chunks: AsyncIterable<Uint8Array>,
+  continues: (last: string, next: string) => boolean,
+  separator: string,
+): AsyncGenerator<Uint8Array> {
+  const pieces: string[] = [];
   const take = (written: string): string => {
     const next = stripCarriageReturn(written);
-    const isContinuation =
-      line !== undefined && /^\S/.test(next) && !startsOwnLine(next) && lengthWithNextWord(last, next) > width;
-    const done = isContinuation || line === undefined ? "" : `${line}${"\n".repeat(breaks)}`;
-    line = isContinuation ? `${line} ${next}` : next;
-    breaks = isContinuation ? breaks + 1 : 1;
-    last = next;
-    return done;
+    const last = pieces.at(-1);
+    const done = last === undefined || continues(last, next) ? [] : pieces.splice(0);
+    pieces.push(next);
+    return done.join(separator) + "\n".repeat(done.length);
   };
-  return mapLines(chunks, take, () => (line === undefined ? "" : `${line}\n`));
+  return mapLines(chunks, take, (hasFinalBreak) => pieces.join(separator) + (hasFinalBreak ? "\n" : ""));
 }
 
 const quote = "(?:> ?)*";
@@ -91,7 +106,6 @@ const exception = /^(?:Caused by: )?(?:[a-z]\w*\.)+[A-Z][\w$]*(?:Exception|Error
 /** Matches a log line that has only a header (time, level, thread) and no message. */
 const headerOnly = /\d:\d\d:\d\d.*(?:-|@\d+\]|\b(?:TRACE|DEBUG|INFO|WARN|ERROR)) *$/;
 const level = /\b(?:TRACE|DEBUG|INFO|WARN|ERROR|FATAL)\b/;
-const frame = /^\s*(?:at [\w$./@-]+\(|\.\.\. \d)/;
 
 /** Lines that mean the same give equal strings. An unknown message gives undefined. */
 export type LineInterpreter = (line: string) => string | undefined;
@@ -170,7 +184,7 @@ function countContinuations(
   const next = below[0] ?? "";
   // An exception's text can span several lines. Unless a frame shows where it ends, join at most one.
   if (exception.test(line))
-    return frame.test(below[maxJoined] ?? "") ? maxJoined : Number(/^[a-z\d]/.test(next) && !level.test(next));
+    return frameLine.test(below[maxJoined] ?? "") ? maxJoined : Number(/^[a-z\d]/.test(next) && !level.test(next));
   const meaning = meaningOf(line);
   // A known message is probably complete, unless the next line looks like its rest.
   if (meaning !== undefined && (!startsOwnLine(line) || /^(?:[A-Z]|\d+$)/.test(next))) return 0;

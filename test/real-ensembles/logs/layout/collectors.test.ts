@@ -124,6 +124,14 @@ describe("rearranged lines", () => {
     expect(await numbers(log)).toEqual((await numbers(text)).map((line) => starts[line - 1]));
   });
 
+  test("a log with a broken line keeps its last lines apart, even without a final line break", async () => {
+    const header = (second: number) => `10:00:0${second}.000 [main] INFO  o.a.z.s.q.QuorumPeer -`;
+    const broken = `${header(0)} New election. My id = 1,\nproposed zxid=0x0`;
+    const states = [1, 2, 3, 4, 5, 6, 7].map((second) => `${header(second)} ${second % 2 ? "FOLLOWING" : "LOOKING"}`);
+    const log = [broken, ...states].join("\n");
+    expect(await numbers(log)).toEqual([1, 3, 4, 5, 6, 7, 8, 9]);
+  });
+
   test("a newest-first log is read, whether reversed by line or by entry", async () => {
     const isBegin = (line: string) => /^\d{4}-/.test(line);
     const blocks = lines.reduce<string[][]>((all, line) => {
