@@ -1,7 +1,7 @@
 import { memoize } from "../memoize.ts";
 import { translateOsMessages } from "../os-messages.ts";
 import { completeTimestamp, msOfDay, parseZoneOffset, type Timestamp } from "../time/parse-timestamp.ts";
-import { daysFromCivil } from "../time/time-zone.ts";
+import { dayMs, daysFromCivil } from "../time/time-zone.ts";
 
 export interface Line {
   /** The container, pod or host name that docker compose, kubectl or syslog added before the line. */
@@ -209,7 +209,7 @@ function matchAt(pattern: RegExp, text: string, at: number): RegExpExecArray | u
 function stampOf(match: RegExpExecArray): Timestamp {
   const [, at, year, month, day, hour, minute, second, fraction, zone] = match;
   const days = daysFromCivil(Number(year), Number(month), Number(day));
-  const local = days * 86_400_000 + msOfDay(hour, minute, second, fraction);
+  const local = days * dayMs + msOfDay(hour, minute, second, fraction);
   const offset = zone === undefined ? undefined : parseZoneOffset(zone);
   return { at: at as string, local, offset, yearless: undefined, tickMs: fraction === undefined ? 1000 : 1 };
 }
@@ -228,7 +228,7 @@ function monthDayStamp([, at, month, day, ...time]: RegExpExecArray): Timestamp 
 
 /** `time` has the hour, minute, second and fraction of a second. */
 function withoutYear(at: string, month: number, day: number, time: readonly (string | undefined)[]): Timestamp {
-  const local = daysFromCivil(0, month, day) * 86_400_000 + msOfDay(...time);
+  const local = daysFromCivil(0, month, day) * dayMs + msOfDay(...time);
   return { at, local, offset: undefined, yearless: month, tickMs: time[3] === undefined ? 1000 : 1 };
 }
 
@@ -238,7 +238,6 @@ const myidPrefix = " [myid:";
 const commonLevels = [" - INFO  [", " - WARN  ["];
 const level = / - (?:TRACE|DEBUG|INFO|WARN|ERROR|FATAL) +\[/y;
 const classAtEnd = /:[\w.$]+@[\d?]+$/y;
-const shortThreadId = /\[myid=(\d{1,15})\]/;
 /** The length of a timestamp such as `2026-11-22 09:54:13,058`. */
 const timeLength = 23;
 
@@ -279,7 +278,7 @@ function parseDefaultLayout(text: string): Line | undefined {
     prefix,
     pod: false,
     stamp: stampAt(text, begin),
-    myid: idTo > idFrom ? id : idIn(thread),
+    myid: idTo > idFrom ? id : sidOfThread(thread),
     thread,
     message: message.endsWith(" ") ? message.trimEnd() : message,
     headed: true,
@@ -305,11 +304,6 @@ function threadOffset(text: string, at: number): number {
   return level.test(text) ? level.lastIndex : -1;
 }
 
-function idIn(thread: string): number | undefined {
-  const myid = shortThreadId.exec(thread)?.[1];
-  return myid === undefined ? undefined : Number(myid);
-}
-
 function isDigit(text: string, at: number): boolean {
   const code = text.charCodeAt(at);
   return code >= 48 && code <= 57;
@@ -330,7 +324,7 @@ function stampAt(text: string, from: number): Line["stamp"] {
   if (day === undefined || !text.startsWith(day.date, from)) {
     const date = text.slice(from, from + 11);
     const [year, month, ofMonth] = date.split("-").map(Number) as [number, number, number];
-    day = { date, ms: daysFromCivil(year, month, ofMonth) * 86_400_000 };
+    day = { date, ms: daysFromCivil(year, month, ofMonth) * dayMs };
   }
   const twoDigitsAt = (at: number) => text.charCodeAt(from + at) * 10 + text.charCodeAt(from + at + 1) - 528;
   const seconds = (twoDigitsAt(11) * 60 + twoDigitsAt(14)) * 60 + twoDigitsAt(17);

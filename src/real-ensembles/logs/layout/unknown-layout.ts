@@ -6,8 +6,7 @@
 import { translateGlibcMessages } from "../os-messages.ts";
 import type { Entry, Pattern } from "../records.ts";
 import { completeTimestamp, findTimestamps } from "../time/parse-timestamp.ts";
-import type { Line } from "./known-layouts.ts";
-import { parseSid } from "./known-layouts.ts";
+import { type Line, parseSid } from "./known-layouts.ts";
 
 /** How many characters around a message are searched for its time, thread and server. */
 const maxContextLength = 2000;

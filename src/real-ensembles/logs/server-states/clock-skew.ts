@@ -1,6 +1,7 @@
 import { sortUnique } from "../../../core/trace/lists.ts";
 import { isBeforeStart } from "../patterns/startup-errors.ts";
 import type { LogRecord } from "../records.ts";
+import { dayMs } from "../time/time-zone.ts";
 import { MonotonicClock } from "./timed-record.ts";
 
 /** A receiver normally logs a vote within this many ms after the sender logs it. */
@@ -63,8 +64,6 @@ export function estimateClockSkew(records: Iterable<LogRecord>): Map<number, num
   for (const [sid, ms] of ahead) if (Math.abs(ms) < minSkewMs + coarsestMs) ahead.delete(sid);
   return ahead;
 }
-
-const dayMs = 86_400_000;
 
 /** Removes whole days from each clock difference, for logs without dates. Example: 24 h 5 s becomes 5 s. */
 export function toTimeOfDaySkew(skew: ReadonlyMap<number, number>): Map<number, number> {

@@ -1,4 +1,4 @@
-import { dateOf, dayMs, daysFromCivil, offsetOf, timeOfDay, type Zone } from "./time-zone.ts";
+import { dateOf, dayMs, daysFromCivil, offsetOf, quarterMs, timeOfDay, type Zone } from "./time-zone.ts";
 
 export interface Timestamp {
   /** The timestamp as written in the line. A Unix or TAI64N timestamp is converted to ISO 8601. */
@@ -127,9 +127,6 @@ export function parseZoneOffset(zone: string): number {
   const minutes = Number(match[2]) * 60 + Number(match[3] ?? 0);
   return (match[1] === "-" ? -minutes : minutes) * 60_000;
 }
-
-/** All time zone offsets are multiples of this many ms. */
-const quarterMs = 15 * 60_000;
 
 /** Fills in a missing date or zone from `outer`, which a forwarder such as Docker or syslog added to the line. */
 export function completeTimestamp(own: Timestamp, outer: Timestamp | undefined): Timestamp {

@@ -4,8 +4,8 @@ export type Zone = number | string;
 export const dayMs = 86_400_000;
 
 const formats = new Map<string, Intl.DateTimeFormat>();
-/** Offsets are cached per quarter hour, because a time zone changes its offset only on a full quarter hour. */
-const quarterMs = 15 * 60_000;
+/** A time zone's offset is a multiple of this, and changes only on a full quarter hour. */
+export const quarterMs = 15 * 60_000;
 const offsets = new Map<string, Map<number, number>>();
 
 /**
