@@ -61,7 +61,7 @@ function textsOf(field: Column, all: readonly TableColumn[]): string[] {
   return all.find((column) => column.field === field)?.cells.map(({ text }) => text) ?? [];
 }
 
-/** Every table has its sid column, so "ssd" is no typo. */
+/** Every table has its sid column, so "ssd" is not a typo for it. */
 const otherFields = columnFields.filter((field) => field !== "sid");
 
 function findHeadingFault(column: TableColumn, all: readonly TableColumn[]): ErrorCode | undefined {
