@@ -14,8 +14,8 @@ function zxidText(
   return lost.map(({ sid }, at) => `the last zxid of ${names.of(sid)} ${pairs[at]}`).join("; ");
 }
 
-const spreadsIfLeader =
-  "Clients of the affected server do not see the same data as other clients. If the affected server becomes the leader, its data can spread to all servers.";
+const wrongDataMaySpread =
+  "Clients of the affected server may see wrong data. Whenever that server leads, its data can spread to other servers.";
 
 export const messages = {
   "ahead-of-leader": {
@@ -50,8 +50,8 @@ export const messages = {
   },
   digest: {
     what: ({ sids }, names) =>
-      `${names.first(sids)} and its leader have different data after the same transactions: their digests (checksums) differ.`,
-    effect: () => spreadsIfLeader,
+      `${names.first(sids)} has data that does not match the digest (checksum) recorded with its transactions.`,
+    effect: () => wrongDataMaySpread,
     fix: (finding, names) => repairData(names, finding),
   },
   diverged: {
@@ -95,7 +95,7 @@ export const messages = {
       const who = hosts.length === 0 ? names.subject(sids) : names.affected(sids, hosts);
       return `${who} ${sids.length + hosts.length > 1 ? "have" : "has"} ${plural(nodes, "znode")}, but the other servers have ${usual} at the same zxid (${zxid}).`;
     },
-    effect: () => spreadsIfLeader,
+    effect: () => wrongDataMaySpread,
     fix: (finding, names) =>
       advice`Query all servers again, because their znode counts can differ briefly during writes. Follow the steps below only if the znode counts still differ. ${repairData(names, finding)}`,
   },

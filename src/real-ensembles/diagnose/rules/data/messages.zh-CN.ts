@@ -13,8 +13,8 @@ function zxidText(
   return lost.map(({ sid }, at) => `${names.of(sid)} 的 ${pairs[at]}`).join("；");
 }
 
-const spreadsIfLeader =
-  "连接该服务器的客户端读到的数据与其他客户端不同。如果该服务器成为 Leader，其数据还可能扩散到所有服务器。";
+const wrongDataMaySpread =
+  "连接该服务器的客户端可能读到错误的数据。该服务器担任 Leader 期间，其数据还可能扩散到其他服务器。";
 
 export const messages = {
   "ahead-of-leader": {
@@ -41,8 +41,8 @@ export const messages = {
     },
   },
   digest: {
-    what: ({ sids }, names) => `${names.first(sids)}在执行同样的事务之后，数据与 Leader 不同：两者的摘要不一致。`,
-    effect: () => spreadsIfLeader,
+    what: ({ sids }, names) => `${names.first(sids)}的数据与事务中记录的摘要（校验和）不一致。`,
+    effect: () => wrongDataMaySpread,
     fix: (finding, names) => repairData(names, finding),
   },
   diverged: {
@@ -82,7 +82,7 @@ export const messages = {
   "znodes-differ": {
     what: ({ sids, hosts, nodes, usual, zxid }, names) =>
       `最后一次写入相同（zxid ${zxid}），${names.affected(sids, hosts).trimStart()}却有 ${nodes} 个 znode，其他服务器有 ${usual} 个。`,
-    effect: () => spreadsIfLeader,
+    effect: () => wrongDataMaySpread,
     fix: (finding, names) =>
       advice`再查询一次所有服务器：正在写入时，各台的 znode 数可能短暂不同。只有 znode 数仍然不同时，才执行下面的步骤。${repairData(names, finding)}`,
   },
