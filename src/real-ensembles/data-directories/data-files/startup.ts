@@ -94,6 +94,11 @@ export const emptyStartup: Voting = {
   remarks: [],
 };
 
+/** A snapshot does not list its writes, so it counts as having all earlier ones. */
+export function hasWrite({ snapshot, logged }: Voting, zxid: bigint): boolean {
+  return zxid <= (snapshot?.zxid ?? 0n) || logged.some(({ first, last }) => first <= zxid && zxid <= last);
+}
+
 export function lacksLogs(startup: Startup): boolean {
   return startup.kind === "votes" && startup.remarks.some(({ kind }) => kind === "no-logs");
 }

@@ -2,16 +2,16 @@
 
 import { isQuorum } from "../../../core/trace/cluster/quorum.ts";
 import { counterOf } from "../../../core/zxid.ts";
-import type { Startup } from "../../data-directories/data-files/startup.ts";
+import { hasWrite, type Startup } from "../../data-directories/data-files/startup.ts";
 import type { RuleSet } from "../engine/rule.ts";
 import { findIdleServers } from "../engine/situation.ts";
 import type { Facts } from "../facts/facts.ts";
 import { determineLeadership } from "../facts/leadership.ts";
-import type { DataAdvice, ReasonToKeep } from "../model/data-advice.ts";
+import type { DataAdvice, ReasonToKeep, SoundDisk } from "../model/data-advice.ts";
 import { type Finding, type FindingOf, includesAll, includesAny, isAmong, ofKind } from "../model/finding.ts";
 import { isIdVariable } from "../parse/setting-mistakes.ts";
 import { isSameServer } from "./causes.ts";
-import { adviseOnDisks, listDirectories } from "./data-directories.ts";
+import { adviseOnDisks, listDirectories, listEmptyServers } from "./data-directories.ts";
 
 /**
  * What a finding shows about data.
@@ -51,8 +51,11 @@ function adviseOnData(finding: Finding, damage: Damage, context: Context): DataA
   if (damage === "suspect") return { action: "compare", why: "unproven" };
   const why = findReasonToKeep(finding, context);
   if (!why) return { action: "replace" };
-  const source = why === "others-unsound" && finding.kind === "database" ? findSoundDisk(context) : undefined;
-  return source === undefined ? { action: "compare", why } : { action: "rebuild", source };
+  const newest = finding.kind === "database" ? findSoundDisk(context) : undefined;
+  if (!newest) return { action: "compare", why };
+  return hasEveryWrite(newest.sid, context)
+    ? { action: "rebuild", source: newest.sid }
+    : { action: "compare", why, newest };
 }
 
 /** Undefined if the finding's fix has no step that could remove data. */
@@ -139,11 +142,29 @@ function findHigherEpoch({ kind, sids }: Finding): number | null {
 
 function adviseAfterLoss(finding: Finding, context: Context): DataAdvice {
   const [sid] = finding.sids;
-  if (finding.kind === "overwritten" && !finding.isCut && sid !== undefined) return { action: "rebuild", source: sid };
-  const holder = finding.kind === "data-lost" ? finding.holder : null;
-  if (holder && !listDamaged(context).some(({ sids }) => sids.includes(holder.sid)))
-    return { action: "rebuild", source: holder.sid };
-  return { action: "restore", lost: "ensemble" };
+  if (finding.kind === "overwritten" && !finding.isCut && sid !== undefined)
+    return hasLaterCopy(finding, context)
+      ? { action: "compare", why: "others-unsound" }
+      : { action: "rebuild", source: sid };
+  const source = finding.kind === "data-lost" ? findOnlySurvivor(finding, context) : undefined;
+  return source === undefined ? { action: "restore", lost: "ensemble" } : { action: "rebuild", source };
+}
+
+/** Whether another server has more of the overwritten writes: in its older files, or because it has not joined yet. */
+function hasLaterCopy({ had, taken, last }: FindingOf<"overwritten">, { facts, current }: Context): boolean {
+  if (ofKind("overwritten", current).some((other) => !other.isCut && BigInt(other.had) > BigInt(had))) return true;
+  return [...facts.data.values()].some(({ lastZxid, replacements }) => {
+    if (!lastZxid || replacements.some(({ ownZxid }) => ownZxid === lastZxid)) return false;
+    // A later line may count the writes of the new leader.
+    const isEarlier = (lastZxid.evidence.ms ?? 0) <= (last?.ms ?? 0);
+    return isEarlier && lastZxid.zxid > BigInt(had) && lastZxid.zxid > BigInt(taken);
+  });
+}
+
+/** A server logs its zxid only at an election, so the logs cannot say which of two survivors got further. */
+function findOnlySurvivor({ sids, holder }: FindingOf<"data-lost">, context: Context): number | undefined {
+  if (!holder || listDamaged(context).some((damaged) => damaged.sids.includes(holder.sid))) return undefined;
+  return includesAll([...sids, holder.sid], context.facts.members.participants) ? holder.sid : undefined;
 }
 
 /** A backup is older than the server's data, so it is only for a server that cannot start. */
@@ -172,20 +193,28 @@ function standsAlone(finding: Finding, facts: Facts): boolean {
 function findReasonToKeep(finding: Finding, context: Context): ReasonToKeep | undefined {
   const { facts, current, rules } = context;
   const damaged = listDamaged(context);
-  const unsound = damaged.flatMap(({ sids }) => sids);
+  const unsound = listUnsound(context);
   // Each log without an id may be from another server.
   const unidentified = new Set(damaged.flatMap(({ sids, first }) => (sids.length === 0 && first ? first.file : [])));
 
   if (mayHaveMoreWrites(finding.sids, facts)) return "has-more";
   if (unidentified.size > 1 || !isQuorumLeft(unsound, facts) || current.some(castsDoubtOnLeader))
     return "others-unsound";
-  if (!isQuorumLeft([...unsound, ...findIdleServers(current, facts, rules)], facts)) return "needed";
+  // Such a server may still count as serving, if its log ends before its exit.
+  const failing = ofKind("database", current).flatMap(({ severity, sids }) => (severity === "error" ? sids : []));
+  if (!isQuorumLeft([...unsound, ...failing, ...findIdleServers(current, facts, rules)], facts)) return "needed";
   if (leads(finding, facts)) return "leads";
   return damaged.some((other) => leads(other, facts)) ? "others-unsound" : undefined;
 }
 
 function listDamaged(context: Context): Finding[] {
   return context.current.filter((finding) => assessDamage(finding, context) === "damaged");
+}
+
+/** In a stopped ensemble, an empty disk may have had the second copy of a damaged server's writes. */
+function listUnsound(context: Context): number[] {
+  const empty = determineLeadership(context.facts).isSeen ? [] : listEmptyServers(context.facts);
+  return [...listDamaged(context).flatMap(({ sids }) => sids), ...empty];
 }
 
 /** One log rarely shows the members. If only one server is missing, the steps then begin by checking the quorum. */
@@ -238,19 +267,33 @@ function mayHaveMoreWrites(sids: readonly number[], facts: Facts): boolean {
   );
 }
 
-/** The server with the newest usable data, if the ensemble is down, and the disks of all its voters were read. */
-function findSoundDisk(context: Context): number | undefined {
+/** The voter with the newest usable data, if the ensemble is down, and the sound disks are no quorum. */
+function findSoundDisk(context: Context): SoundDisk | undefined {
   const { facts, current } = context;
-  const { members } = facts;
   const [newest] = ofKind("newest-data", current);
-  const read = listDirectories(facts).flatMap(({ sids }) => sids);
-  if (!newest || determineLeadership(facts).isSeen || current.some(castsDoubtOnLeader)) return undefined;
-  if (members.sids.length === 0 || members.supportOf(read).guessed) return undefined;
-  if (!includesAll(read, members.participants) || adviseOnDisks(facts)?.withoutLogs.length !== 0) return undefined;
-  if (listDirectories(facts).some(({ startup }) => mayHideWrites(startup))) return undefined;
-  const unsound = listDamaged(context).flatMap(({ sids }) => sids);
-  if (newest.diverged.length > 0 || mayHaveMoreWrites(unsound, facts)) return undefined;
-  return newest.sids.find((sid) => members.participants.includes(sid) && !unsound.includes(sid));
+  const unsound = listUnsound(context);
+  if (!newest || newest.diverged.length > 0 || adviseOnDisks(facts)?.withoutLogs.length !== 0) return undefined;
+  if (isQuorumLeft(unsound, facts) || determineLeadership(facts).isSeen || current.some(castsDoubtOnLeader))
+    return undefined;
+  const sid = newest.sids.find((one) => facts.members.participants.includes(one) && !unsound.includes(one));
+  return sid === undefined ? undefined : { sid, zxid: newest.zxid };
+}
+
+/** Whether the disks of all voters were read to their end, and have no write that the disk of `source` lacks. */
+function hasEveryWrite(source: number, context: Context): boolean {
+  const { facts } = context;
+  const { members } = facts;
+  const directories = listDirectories(facts);
+  const read = directories.flatMap(({ sids }) => sids);
+  if (!includesAll(read, members.participants) || members.supportOf(read).guessed) return false;
+  if (directories.some(({ startup }) => mayHideWrites(startup))) return false;
+  const kept = directories.find(({ sids }) => sids.includes(source))?.startup;
+  const isKept = (zxid: bigint) => kept?.kind === "votes" && hasWrite(kept, zxid);
+  if (directories.some(({ startup }) => startup.kind === "refuses" && !isKept(startup.lastRead))) return false;
+  return !mayHaveMoreWrites(
+    listDamaged(context).flatMap(({ sids }) => sids),
+    facts,
+  );
 }
 
 /** A server reads its epoch files last. After any other failure, some of its transactions were not read. */

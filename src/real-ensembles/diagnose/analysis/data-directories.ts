@@ -40,6 +40,12 @@ export function adviseOnDisks(facts: Facts, down: readonly number[] = []): Quoru
   return adviseFirstQuorum({ members, areMembersAssumed: unlisted.length > 0, disks, down });
 }
 
+export function listEmptyServers(facts: Facts): number[] {
+  const hasNoWrites = (startup: Startup) =>
+    startup.kind === "abstains" || (startup.kind === "votes" && startup.zxid === 0n);
+  return sidsOf((listDisks(facts) ?? []).filter(({ startup }) => hasNoWrites(startup)));
+}
+
 function listDisks(facts: Facts): StoppedServers["disks"] | undefined {
   const directories = listDirectories(facts);
   if (directories.length === 0) return undefined;

@@ -5,7 +5,7 @@
  */
 
 import { list, pluralForm } from "../../../core/messages/grammar.en.ts";
-import { defaultDataAdvice, type LostData, type ReasonToKeep } from "../model/data-advice.ts";
+import { defaultDataAdvice, type LostData, type ReasonToKeep, type SoundDisk } from "../model/data-advice.ts";
 import { type Advice, advice, command, numberSteps } from "./advice.ts";
 import { type Advised, findNewFiles, type Overwritten, type Servers } from "./format.ts";
 import type { Names } from "./names.ts";
@@ -13,6 +13,10 @@ import { findNewestData, initial, restart, start, stop } from "./steps.en.ts";
 
 /** Always name both folders: a server does not start if it has transaction logs but no snapshot. */
 const folders = "version-2 folders (in dataDir, and in dataLogDir if that is set)";
+
+const newFolders = "a new, empty dataDir with its myid file, and a new, empty dataLogDir if that is set";
+
+const stopEverything = advice`Stop the clients, then ${stop("all", "stop all servers")}.`;
 
 const askMode = command("echo srvr | nc HOST 2181");
 
@@ -33,7 +37,7 @@ export function repairData(names: Names, finding: Advised, change = ""): Advice 
   const { dataAdvice = defaultDataAdvice } = finding;
   switch (dataAdvice.action) {
     case "compare":
-      return compareData(names, finding, dataAdvice.why);
+      return compareData(names, finding, dataAdvice.why, dataAdvice.newest);
     case "replace":
       return resyncFromLeader(names, finding, change);
     case "rebuild":
@@ -43,7 +47,7 @@ export function repairData(names: Names, finding: Advised, change = ""): Advice 
   }
 }
 
-function compareData(names: Names, { sids, hosts }: Servers, why: ReasonToKeep): Advice {
+function compareData(names: Names, { sids, hosts }: Servers, why: ReasonToKeep, newest?: SoundDisk): Advice {
   const name = names.affected(sids, hosts);
   const reason = {
     unproven: `The input does not show that the leader has better data than ${name}.`,
@@ -53,6 +57,7 @@ function compareData(names: Names, { sids, hosts }: Servers, why: ReasonToKeep):
     "others-unsound": "The input does not show a leader and a quorum with sound data.",
     "has-more": `The files of ${name} may have writes that the other servers lack.`,
   }[why];
+  if (newest) return advice`Do not remove any data. ${reason} ${checkSoundDisk(names, newest)}`;
   const next: Partial<Record<ReasonToKeep, Advice>> = {
     leads: advice`If the other servers have sound data, ${stop(sids.length === 1 ? sids : "each", "stop the leader")}. Start it again once another server leads (${askMode}). Then repeat this diagnosis with new input.`,
     needed: `If the other servers have the newest data, get them to elect a leader without ${name}. Then repeat this diagnosis with new input.`,
@@ -60,8 +65,21 @@ function compareData(names: Names, { sids, hosts }: Servers, why: ReasonToKeep):
   };
   return advice`Do not remove any data. ${reason} First check the data:${numberSteps([
     backUpEveryServer,
-    advice`Put each server's copy into a folder of its own, with its zoo.cfg and any myid file. Pass only those folders to ${command("zk-elect diagnose")}, which names the damaged files and the newest data.`,
+    advice`Make one folder for each server. Copy into it the server's zoo.cfg, and its whole dataDir and dataLogDir as subfolders. Pass only those folders to ${command("zk-elect diagnose")}, which names the damaged files and the newest data.`,
     next[why] ?? "",
+  ])}`;
+}
+
+/** ZooKeeper's own tool reads past a wrong checksum, where a server and `diagnose` stop. */
+function checkSoundDisk(names: Names, { sid, zxid }: SoundDisk): Advice {
+  const name = names.of(sid);
+  return advice`The newest data that loads is on ${name}. Check whether it is complete:${numberSteps([
+    stopEverything,
+    backUpEveryServer,
+    advice`Print each copied log.* file with ${command("zkTxnLogToolkit.sh FILE")}, which continues after a wrong checksum.`,
+    `Check that every file is printed to its end, and that ${name} has all those writes (its data ends at zxid ${zxid}). If not, do not continue until you have decided to repeat the missing writes by hand, or to give them up: clients may have seen them succeed.`,
+    `Give every server other than ${name} ${newFolders}. Keep the old folders.`,
+    ...startFrom(name),
   ])}`;
 }
 
@@ -85,7 +103,7 @@ export function joinWithNewFolders(names: Names, servers: Servers, change = ""):
     checkQuorumWithout(name),
     advice`${stop(servers.sids, `Stop ${name}`)}, if still running.`,
     change,
-    `Give ${name} a new, empty dataDir with its myid file, and a new, empty dataLogDir if that is set. Keep the old folders: they may hold the only copy of some acknowledged writes.`,
+    `Give ${name} ${newFolders}. Keep the old folders: they may hold the only copy of some acknowledged writes.`,
     `Start ${name}, and wait until ${name} answers srvr with a Mode line.`,
   ])}`;
 }
@@ -113,9 +131,6 @@ function rebuild(names: Names, source: number | null, change: string): Advice {
  * The user must empty the other servers. A leader compares only zxids, and would not notice that a follower has
  * different data (`LearnerHandler.syncFollower`).
  *
- * The user then starts the source server and only as many empty servers as a quorum needs. With more, the empty servers
- * could form a quorum alone and elect a leader that has no data.
- *
  * @param source the server whose data is kept, or an instruction for choosing it
  * @param change an instruction to follow while all servers are stopped
  */
@@ -123,14 +138,21 @@ function rebuildFrom(names: Names, source: number | Advice, change: string): Adv
   const name = typeof source === "number" ? names.of(source) : "the source server";
   return numberSteps([
     typeof source === "number" ? "" : source,
-    advice`Stop the clients, then ${stop("all", "stop all servers")}.`,
+    stopEverything,
     backUpEveryServer,
     change,
     `On all servers other than ${name}, remove those version-2 folders. Keep the myid files.`,
+    ...startFrom(name),
+  ]);
+}
+
+/** With more empty servers than a quorum needs, those could form a quorum alone, and elect a leader without data. */
+function startFrom(name: string): Advice[] {
+  return [
     `Start ${name}. Then start just enough other voting servers for a quorum, and no more: one in an ensemble of three, two in an ensemble of five.`,
     advice`Wait until ${name} answers with Mode: leader (${askMode}). Check with zkCli.sh that your data is there.`,
     "Start the remaining servers, then the clients.",
-  ]);
+  ];
 }
 
 function restore(names: Names, { sids }: Servers, lost: LostData): Advice {

@@ -1,13 +1,17 @@
 /** `./procedures.en.ts` gives the reasons for the steps. */
 
 import { list } from "../../../core/messages/grammar.zh-CN.ts";
-import { defaultDataAdvice, type LostData, type ReasonToKeep } from "../model/data-advice.ts";
+import { defaultDataAdvice, type LostData, type ReasonToKeep, type SoundDisk } from "../model/data-advice.ts";
 import { type Advice, advice, command, numberSteps } from "./advice.ts";
 import { type Advised, findNewFiles, type Overwritten, type Servers } from "./format.ts";
 import type { Names } from "./names.ts";
 import { findNewestData, start } from "./steps.zh-CN.ts";
 
 const folders = "version-2 目录（dataDir 下的；如果设置了 dataLogDir，还有 dataLogDir 下的）";
+
+const newFolders = "一个新的空 dataDir，并写好 myid 文件；如果设置了 dataLogDir，也换成新的空目录";
+
+const stopEverything = "先停止客户端，再停止所有服务器。";
 
 const askMode = command("echo srvr | nc HOST 2181");
 
@@ -29,7 +33,7 @@ export function repairData(names: Names, finding: Advised, change = ""): Advice 
   const { dataAdvice = defaultDataAdvice } = finding;
   switch (dataAdvice.action) {
     case "compare":
-      return compareData(names, finding, dataAdvice.why);
+      return compareData(names, finding, dataAdvice.why, dataAdvice.newest);
     case "replace":
       return resyncFromLeader(names, finding, change);
     case "rebuild":
@@ -39,7 +43,7 @@ export function repairData(names: Names, finding: Advised, change = ""): Advice 
   }
 }
 
-function compareData(names: Names, { sids, hosts }: Servers, why: ReasonToKeep): Advice {
+function compareData(names: Names, { sids, hosts }: Servers, why: ReasonToKeep, newest?: SoundDisk): Advice {
   const name = names.affected(sids, hosts);
   const reason = {
     unproven: `现有材料不能说明 Leader 的数据比${name}的更可靠。`,
@@ -49,6 +53,7 @@ function compareData(names: Names, { sids, hosts }: Servers, why: ReasonToKeep):
     "others-unsound": "现有材料不能说明 Leader 和过半服务器的数据完好。",
     "has-more": `${name.trimStart()}的文件中可能有其他服务器没有的写入。`,
   }[why];
+  if (newest) return advice`不要删除任何数据。${reason}${checkSoundDisk(names, newest)}`;
   const next: Partial<Record<ReasonToKeep, Advice>> = {
     leads: advice`如果其余服务器的数据完好，停止 Leader，等另一台服务器当选（${askMode}）后再启动原来的 Leader。然后重新收集材料，再诊断一次。`,
     needed: `如果其余服务器有最新的数据，先让它们不依靠${name}选出 Leader。然后重新收集材料，再诊断一次。`,
@@ -56,8 +61,20 @@ function compareData(names: Names, { sids, hosts }: Servers, why: ReasonToKeep):
   };
   return advice`不要删除任何数据。${reason}请先检查数据：${numberSteps([
     backUpEveryServer,
-    advice`把每台服务器的备份连同 zoo.cfg 和 myid 文件（如果有）各放进一个目录，只把这些目录交给 ${command("zk-elect diagnose")}。它会指出哪些文件损坏，哪份数据最新。`,
+    advice`为每台服务器各建一个目录，放入它的 zoo.cfg，再把整个 dataDir 和 dataLogDir 复制进去，各作为一个子目录。只把这些目录交给 ${command("zk-elect diagnose")}。它会指出哪些文件损坏，哪份数据最新。`,
     next[why] ?? "",
+  ])}`;
+}
+
+function checkSoundDisk(names: Names, { sid, zxid }: SoundDisk): Advice {
+  const name = names.affected([sid]);
+  return advice`在能加载的数据中，${name.trimStart()}的最新。请确认这份数据是否完整：${numberSteps([
+    stopEverything,
+    backUpEveryServer,
+    advice`用 ${command("zkTxnLogToolkit.sh FILE")} 逐个打印备份的 log.* 文件。该工具遇到校验和错误时会继续往下读。`,
+    `确认每个文件都打印到了末尾，并且其中的写入${name}都有（它的数据到 zxid ${zxid} 为止）。否则先不要继续：客户端可能已经得知这些写入成功，你要先决定是手工重做，还是放弃。`,
+    `给除${name}以外的每台服务器设置${newFolders}。保留原来的目录。`,
+    ...startFrom(name),
   ])}`;
 }
 
@@ -79,7 +96,7 @@ export function joinWithNewFolders(names: Names, servers: Servers, change = ""):
     checkQuorumWithout(name),
     `如果${name}还在运行，先停止${name.trimEnd()}。`,
     change,
-    `给${name}设置一个新的空 dataDir，并写好 myid 文件；如果设置了 dataLogDir，也换成新的空目录。保留原来的目录：有些已确认的写入可能只保存在那里。`,
+    `给${name}设置${newFolders}。保留原来的目录：有些已确认的写入可能只保存在那里。`,
     `启动${name.trimEnd()}，等到${name}对 srvr 的应答中出现 Mode 一行。`,
   ])}`;
 }
@@ -106,14 +123,20 @@ function rebuildFrom(names: Names, source: number | Advice, change: string): Adv
   const name = typeof source === "number" ? names.affected([source]) : "源服务器";
   return numberSteps([
     typeof source === "number" ? "" : source,
-    "先停止客户端，再停止所有服务器。",
+    stopEverything,
     backUpEveryServer,
     change,
     `在除${name}以外的所有服务器上，删除上述 version-2 目录。保留 myid 文件。`,
+    ...startFrom(name),
+  ]);
+}
+
+function startFrom(name: string): Advice[] {
+  return [
     `先启动${name.trimEnd()}，再启动其他有投票权的服务器，数量以加上${name}刚好过半为准：三台的集群再启动一台，五台的集群再启动两台。`,
     advice`等到${name}应答 Mode: leader（${askMode}），再用 zkCli.sh 确认数据都在。`,
     "启动其余服务器，最后启动客户端。",
-  ]);
+  ];
 }
 
 function restore(names: Names, { sids }: Servers, lost: LostData): Advice {

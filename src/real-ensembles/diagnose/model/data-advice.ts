@@ -3,13 +3,19 @@
  * - `replace`: empties the finding's servers, which then get the leader's data
  * - `rebuild`: keeps the data of the server `source`, and empties all others. If `source` is null, the user chooses.
  * - `restore`: uses a backup or another old copy
- * - `compare`: only copies and reads the data
+ * - `compare`: removes nothing. If `newest` is set, the user may restart from that disk after reading the damaged logs.
  */
 export type DataAdvice =
   | { readonly action: "replace" }
   | { readonly action: "rebuild"; readonly source: number | null }
   | { readonly action: "restore"; readonly lost: LostData }
-  | { readonly action: "compare"; readonly why: ReasonToKeep };
+  | { readonly action: "compare"; readonly why: ReasonToKeep; readonly newest?: SoundDisk };
+
+/** The server with the newest data that loads, and its last zxid. */
+export interface SoundDisk {
+  readonly sid: number;
+  readonly zxid: string;
+}
 
 /** The data of the whole `ensemble`, the data of a standalone `server`, or only a transaction `log` of such a server. */
 export type LostData = "ensemble" | "server" | "log";

@@ -4,7 +4,7 @@ import { join, relative } from "node:path";
 import { gunzipSync } from "node:zlib";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { makeZxid } from "../../../../src/core/zxid.ts";
+import { epochOf, makeZxid } from "../../../../src/core/zxid.ts";
 import { diagnose } from "../../../../src/library/logs.ts";
 import type { Diagnosis } from "../../../../src/real-ensembles/diagnose/model/diagnosis.ts";
 import { describeFinding } from "../../../../src/real-ensembles/diagnose/report/describe-finding.ts";
@@ -12,9 +12,9 @@ import { diagnoseMessagesOf } from "../../../../src/real-ensembles/diagnose/repo
 import { buildDataFiles } from "../../../../src/real-ensembles/lab/data-files.ts";
 import "../../../support/seed.ts";
 import { sample, sampleRuns } from "../../../support/tiers.ts";
-import { followerEntries, leaderEntries, looking, threeServers } from "../support/case-inputs.ts";
+import { followerEntries, leaderEntries, looking, startEntry } from "../support/case-inputs.ts";
 import { findUnjustifiedSteps } from "../support/check-data-steps.ts";
-import { cfg, type LogEntry, logOf } from "../support/log-builder.ts";
+import { cfg, type LogEntry, logOf, notificationEntry } from "../support/log-builder.ts";
 import { diagnoseFiles, type Files } from "../support/test-rule.ts";
 
 const en = diagnoseMessagesOf("en");
@@ -41,20 +41,58 @@ function counts(...nodes: readonly number[]): Files {
   return Object.fromEntries(nodes.map((count, at) => [`zk${at + 1}/srvr.txt`, answer(count, at)]));
 }
 
-/** A data directory with some writes of `epoch`. A currentEpoch of 0 keeps the server from starting. */
-function disk(sid: number, writes: number, currentEpoch = 1, epoch = 1): Files {
-  const log = Array.from({ length: writes }, (_, at) => makeZxid(epoch, at + 1));
-  const files = [...buildDataFiles({ currentEpoch, acceptedEpoch: epoch, snapshot: 0n, log })];
-  const named = files.map(([name, bytes]) => [`zk${sid}/version-2/${name}`, Buffer.from(bytes).toString("latin1")]);
-  return { [`zk${sid}/myid`]: String(sid), "zoo.cfg": threeServers, ...Object.fromEntries(named) };
+const writesOf = (epoch: number, count: number) => Array.from({ length: count }, (_, at) => makeZxid(epoch, at + 1));
+
+type DiskFault = "none" | "epoch" | "checksum" | "no-snapshot" | "emptied";
+
+/** A data directory with these writes. A wrong checksum is that of the first transaction. */
+function buildDisk(sid: number, log: readonly bigint[], fault: DiskFault): Files {
+  const myid = { [`zk${sid}/myid`]: String(sid) };
+  if (fault === "emptied") return myid;
+  const epoch = epochOf(log.at(-1) ?? 0n);
+  const files = buildDataFiles({
+    currentEpoch: fault === "epoch" ? 0 : epoch,
+    acceptedEpoch: epoch,
+    snapshot: 0n,
+    log,
+  });
+  if (fault === "no-snapshot") files.delete("snapshot.0");
+  if (fault === "checksum") files.get("log.100000001")?.fill(1, 20, 24);
+  const named = [...files].map(([name, bytes]) => [
+    `zk${sid}/version-2/${name}`,
+    Buffer.from(bytes).toString("latin1"),
+  ]);
+  return { ...myid, ...Object.fromEntries(named) };
 }
 
-/** A data directory whose first transaction has a wrong checksum. */
-function badLog(sid: number): Files {
-  const files = disk(sid, 9);
-  const name = `zk${sid}/version-2/log.100000001`;
-  const log = String(files[name]);
-  return { ...files, [name]: `${log.slice(0, 20)}xxxx${log.slice(24)}` };
+/** The data directories of S1, S2 and so on, with the writes of epoch 1 or any others. There are at least three voters. */
+function disks(...servers: readonly (readonly [writes: number | readonly bigint[], fault?: DiskFault])[]): Files {
+  const all = servers.map(([writes, fault = "none"], at) =>
+    buildDisk(at + 1, typeof writes === "number" ? writesOf(1, writes) : writes, fault),
+  );
+  return Object.assign({ "zoo.cfg": cfg(servers.length > 3 ? [1, 2, 3, 4, 5] : [1, 2, 3]) }, ...all);
+}
+
+/** What a server does when emptied servers elect the last server. */
+type Fate = "emptied" | "down" | "gets-snapshot" | "truncates";
+
+/** The logs of S1, S2 and so on, which had these numbers of writes. */
+function lossLogs(...servers: readonly (readonly [writes: number, fate: Fate])[]): Files {
+  const entries = servers.map(([writes, fate], at): LogEntry[] => {
+    const elect = (seconds: number, zxid: bigint): LogEntry[] => [
+      startEntry(seconds, at + 1),
+      [seconds + 1, `New election. My id = ${at + 1}, proposed zxid=0x${zxid.toString(16)}`],
+    ];
+    const before = elect(0, makeZxid(1, writes));
+    if (fate === "down") return before;
+    if (fate === "emptied")
+      return [...before, ...elect(10, 0n), [12, at + 1 === servers.length ? "LEADING" : "FOLLOWING"]];
+    const sync =
+      fate === "truncates" ? "Truncating log to get in sync with the leader" : "Getting a snapshot from leader";
+    const vote = notificationEntry(22, servers.length, "LEADING");
+    return [...before, ...elect(20, makeZxid(1, writes)), vote, [23, "FOLLOWING"], [24, `${sync} 0x200000000`]];
+  });
+  return { "zoo.cfg": cfg(servers.map((_, at) => at + 1)), ...logs(...entries) };
 }
 
 function judge({ findings, situation }: Pick<Diagnosis, "findings" | "situation">, files: Files): string[] {
@@ -64,6 +102,10 @@ function judge({ findings, situation }: Pick<Diagnosis, "findings" | "situation"
 }
 
 const compare = (why: string) => ({ action: "compare", why });
+const restore = { action: "restore", lost: "ensemble" };
+const newest = { sid: 3, zxid: "0x100000005" };
+const laterEpoch = [...writesOf(1, 5), ...writesOf(2, 1)];
+const emptied = [9, "emptied"] as const;
 const withConfig = (files: Files, ids = [1, 2, 3]) => ({ "zoo.cfg": cfg(ids), ...files });
 
 test.each<[string, Files, object]>([
@@ -74,6 +116,11 @@ test.each<[string, Files, object]>([
   ["no server loads its data", logs([badChecksum], [badChecksum], [badChecksum]), compare("others-unsound")],
   ["the other server is the only one", withConfig(logs([badChecksum]), [1, 2]), compare("others-unsound")],
   ["a second server has no leader", withConfig(logs([badChecksum], [looking])), compare("needed")],
+  [
+    "a second server has just failed to load its data",
+    withConfig(logs([badChecksum], [...followerEntries, noRename], leaderEntries)),
+    compare("needed"),
+  ],
   ["a follower's digest differs", logs([...followerEntries, badDigest]), { action: "replace" }],
   [
     "the leader's digest differs",
@@ -97,18 +144,49 @@ test.each<[string, Files, object]>([
   ["the leader's znode count is the odd one", counts(25, 25, 24), compare("leads")],
   ["only two servers were asked for their znodes", counts(24, 25), compare("unproven")],
   ["two of five servers agree on their znodes", withConfig(counts(24, 25, 25), [1, 2, 3, 4, 5]), compare("unproven")],
-  ["one of three disks is damaged", { ...disk(1, 5, 0), ...disk(2, 5), ...disk(3, 5) }, { action: "replace" }],
-  ["the damaged disk has a later epoch", { ...disk(1, 5, 0, 2), ...disk(2, 5), ...disk(3, 5) }, compare("has-more")],
-  ["the other disks are empty", { ...disk(1, 5, 0), "zk2/myid": "2", "zk3/myid": "3" }, compare("has-more")],
-  ["only one disk is sound", { ...disk(1, 5, 0), ...disk(2, 5, 0), ...disk(3, 5) }, { action: "rebuild", source: 3 }],
-  ["the only sound disk is behind", { ...disk(1, 9, 0), ...disk(2, 9, 0), ...disk(3, 5) }, compare("has-more")],
-  ["two logs cannot be read to their end", { ...badLog(1), ...badLog(2), ...disk(3, 5) }, compare("others-unsound")],
-  ["the damaged disk has more writes", { ...disk(1, 9, 0), ...disk(2, 5), ...disk(3, 5) }, compare("has-more")],
-  ["the only sound disk was not given", { ...disk(1, 5, 0), ...disk(2, 5, 0) }, compare("others-unsound")],
+  ["one of three disks is damaged", disks([5, "epoch"], [5], [5]), { action: "replace" }],
+  ["the damaged disk has a later epoch", disks([writesOf(2, 5), "epoch"], [5], [5]), compare("has-more")],
+  ["the other disks are empty", disks([5, "epoch"], [5, "emptied"], [5, "emptied"]), compare("has-more")],
+  ["only one disk is sound", disks([5, "epoch"], [5, "epoch"], [5]), { action: "rebuild", source: 3 }],
+  ["the only sound disk is behind", disks([9, "epoch"], [9, "epoch"], [5]), { ...compare("has-more"), newest }],
+  [
+    "two logs cannot be read to their end",
+    disks([9, "checksum"], [9, "checksum"], [5]),
+    { ...compare("others-unsound"), newest },
+  ],
+  [
+    "one log is damaged, and another disk is empty",
+    disks([9, "checksum"], emptied, [5]),
+    { ...compare("others-unsound"), newest },
+  ],
+  ["one log is damaged, and both other disks are sound", disks([9, "checksum"], [9], [5]), { action: "replace" }],
+  [
+    "the only sound disk has a later epoch, but lacks writes",
+    disks([9, "epoch"], [9, "epoch"], [laterEpoch]),
+    { ...compare("others-unsound"), newest: { sid: 3, zxid: "0x200000001" } },
+  ],
+  ["the damaged disk has more writes", disks([9, "epoch"], [5], [5]), compare("has-more")],
+  ["the only sound disk was not given", disks([5, "epoch"], [5, "epoch"]), compare("others-unsound")],
+  [
+    "only a stopped server has kept its data",
+    lossLogs([5, "down"], emptied, emptied),
+    { action: "rebuild", source: 1 },
+  ],
+  ["the last server with the data has truncated its log", lossLogs([5, "truncates"], emptied, emptied), restore],
+  ["two servers have kept their data", lossLogs([5, "down"], [9, "down"], emptied, emptied, emptied), restore],
 ])("the advice fits if %s", async (_, files, expected) => {
   const diagnosis = await diagnoseFiles(files);
   expect(diagnosis.findings.find(({ dataAdvice }) => dataAdvice)?.dataAdvice).toEqual(expected);
   expect(judge(diagnosis, files)).toEqual([]);
+});
+
+test("of two overwritten servers, only the one that had more writes is the source", async () => {
+  const files = lossLogs([5, "gets-snapshot"], [9, "gets-snapshot"], emptied, emptied, emptied);
+  expect((await diagnoseFiles(files)).findings).toMatchObject([
+    { kind: "data-lost", holder: null, dataAdvice: restore },
+    { kind: "overwritten", sids: [1], dataAdvice: compare("others-unsound") },
+    { kind: "overwritten", sids: [2], dataAdvice: { action: "rebuild", source: 2 } },
+  ]);
 });
 
 test("a leader whose znode count differs from that of both followers is the one that is reported", async () => {
@@ -137,7 +215,9 @@ describe("the input justifies every step that removes data", () => {
   test("for any mixture of faults and roles", async () => {
     const fault = fc.constantFrom<LogEntry[]>([], [], [badChecksum], [noRename], [noFiles], [badDigest], [missed]);
     const server = (role: readonly LogEntry[]) =>
-      fc.tuple(fc.constantFrom(role, role, role, [], [looking], [standalone]), fault).map((parts) => parts.flat());
+      fc
+        .tuple(fc.constantFrom<readonly LogEntry[]>(role, role, role, [], [[5, "LOOKING"]], [standalone]), fault)
+        .map((parts) => parts.flat());
     const ensemble = fc.tuple(server(followerEntries), server(followerEntries), server(leaderEntries));
     const inputs = fc.oneof(
       { weight: 4, arbitrary: ensemble.map((servers) => logs(...servers)) },
@@ -148,7 +228,39 @@ describe("the input justifies every step that removes data", () => {
       const files = ids.length === 0 ? input : withConfig(input, ids);
       expect(judge(await diagnoseFiles(files), files)).toEqual([]);
     });
-    await fc.assert(property, { numRuns: sampleRuns(400) });
+    await fc.assert(property, sampleRuns(400));
+  });
+
+  test("for any mixture of disks", async () => {
+    const writes = fc.constantFrom<number | bigint[]>(5, 5, 9, laterEpoch);
+    const fault = fc.constantFrom<DiskFault>(
+      "none",
+      "none",
+      "none",
+      "epoch",
+      "epoch",
+      "checksum",
+      "no-snapshot",
+      "emptied",
+    );
+    const ensemble = (size: number) => fc.array(fc.tuple(writes, fault), { minLength: size, maxLength: size });
+    const property = fc.asyncProperty(fc.oneof(ensemble(3), ensemble(3), ensemble(5)), async (servers) => {
+      const files = disks(...servers);
+      expect(judge(await diagnoseFiles(files), files)).toEqual([]);
+    });
+    await fc.assert(property, sampleRuns(400));
+  });
+
+  test("whatever the other servers do after a majority was emptied", async () => {
+    const other = fc.tuple(
+      fc.constantFrom(5, 9),
+      fc.constantFrom<Fate>("emptied", "down", "gets-snapshot", "truncates"),
+    );
+    const property = fc.asyncProperty(fc.array(other, { minLength: 1, maxLength: 2 }), async (others) => {
+      const files = lossLogs(...others, ...Array(others.length + 1).fill(emptied));
+      expect(judge(await diagnoseFiles(files), files)).toEqual([]);
+    });
+    await fc.assert(property, sampleRuns(200));
   });
 
   test.each<[string, Files]>([
@@ -157,9 +269,25 @@ describe("the input justifies every step that removes data", () => {
     ["the leader's data", counts(25, 25, 24)],
     ["a standalone server's data", logs([standalone, badDigest])],
     ["the quorum needs", withConfig(logs([badChecksum], [badChecksum]))],
+    ["the only copy", disks([9, "checksum"], emptied, [5])],
   ])("and the checker says %s if the steps are forced", async (fault, files) => {
     const { findings } = await diagnoseFiles(files);
     const forced = findings.map((finding) => ({ ...finding, dataAdvice: { action: "replace" } as const }));
+    expect(judge({ findings: forced }, files).join("\n")).toContain(fault);
+  });
+
+  test.each<[string, Files, source: number]>([
+    ["its disk was not given", disks([5, "epoch"], [5, "epoch"]), 3],
+    ["a voter's disk was not given", disks([5, "epoch"], [5]), 2],
+    ["a disk cannot be read to its end", disks([5, "checksum"], [5, "checksum"], [5]), 3],
+    ["another disk has a write that it lacks", disks([9, "epoch"], [9, "epoch"], [5]), 3],
+    ["its log does not show that it has the data", lossLogs([5, "truncates"], emptied, emptied), 1],
+    ["a leader's snapshot has replaced its data", lossLogs([5, "gets-snapshot"], emptied, emptied), 1],
+    ["another server has logged a later zxid", lossLogs([5, "down"], [9, "down"], emptied, emptied, emptied), 1],
+    ["another server has kept its data too", lossLogs([5, "down"], [9, "down"], emptied, emptied, emptied), 2],
+  ])("and the checker says that %s if a rebuild is forced", async (fault, files, source) => {
+    const { findings } = await diagnoseFiles(files);
+    const forced = findings.map((finding) => ({ ...finding, dataAdvice: { action: "rebuild", source } as const }));
     expect(judge({ findings: forced }, files).join("\n")).toContain(fault);
   });
 });

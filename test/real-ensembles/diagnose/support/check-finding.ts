@@ -23,6 +23,7 @@ const everyDataAdvice: readonly DataAdvice[] = [
   ...(["unproven", "alone", "leads", "needed", "others-unsound", "has-more"] as const).map(
     (why) => ({ action: "compare", why }) as const,
   ),
+  { action: "compare", why: "others-unsound", newest: { sid: 3, zxid: "0x100000005" } },
 ];
 
 /** Returns the finding with each possible advice about data, or only itself if its fix does not depend on that. */

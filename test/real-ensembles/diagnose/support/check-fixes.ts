@@ -26,7 +26,8 @@ export function findBadFixes(diagnosis: Diagnosis, files: Readonly<Record<string
   return diagnosis.findings.flatMap((finding) => {
     const [fix, chinese] = fixesOf(finding, diagnosis);
     const faults = [...checkText(fix, input), ...findUnjustifiedSteps(fix, finding, files)];
-    if (/^\d+\. Put each server's copy/m.test(fix) && !finding.dataAdvice) faults.push("was not decided on data");
+    if (/^\d+\. Make one folder for each server/m.test(fix) && !finding.dataAdvice)
+      faults.push("was not decided on data");
     if (!finding.past) {
       faults.push(...checkServers(fix, chinese, truthOf(diagnosis)));
       faults.push(...checkServers(...fixesOf(finding, worst), { running: everyServer, bare: everyServer }));

@@ -57,9 +57,12 @@ function findNewestCopy(
   losses: readonly DataLoss[],
 ): { readonly sid: number; readonly zxid: string } | null {
   let best: { sid: number; zxid: bigint } | undefined;
-  for (const [sid, { lastZxid }] of data) {
+  const lostMs = Math.min(...losses.map(({ afterRestart }) => afterRestart.evidence.ms ?? 0));
+  for (const [sid, { lastZxid, replacements }] of data) {
     // ZooKeeper uses a negative zxid for a server without a database.
     if (!lastZxid || lastZxid.zxid < 0n || lost.includes(sid)) continue;
+    // This server has taken over the data of the new leader.
+    if (replacements.some(({ evidence }) => (evidence.ms ?? 0) > lostMs)) continue;
     if (!best || lastZxid.zxid > best.zxid) best = { sid, zxid: lastZxid.zxid };
   }
   if (!best || losses.some(({ afterRestart }) => afterRestart.zxid >= (best?.zxid ?? 0n))) return null;

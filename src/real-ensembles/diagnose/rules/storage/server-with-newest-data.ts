@@ -1,6 +1,6 @@
 import { counterOf, hexZxid } from "../../../../core/zxid.ts";
 import { compareData } from "../../../data-directories/data-files/compare-data.ts";
-import { lacksLogs, type Voting } from "../../../data-directories/data-files/startup.ts";
+import { hasWrite, lacksLogs, type Voting } from "../../../data-directories/data-files/startup.ts";
 import {
   adviseOnDisks,
   citeFile,
@@ -67,9 +67,7 @@ function mayLackWritesOf(own: Voting, other: Voting): boolean {
 }
 
 /** A higher zxid does not prove more data: a new epoch may begin without the last writes of the one before. */
-function lacksWritesOf({ snapshot, logged }: Voting, other: Voting): boolean {
-  const base = snapshot?.zxid ?? 0n;
+function lacksWritesOf(own: Voting, other: Voting): boolean {
   const lastWrites = [other.snapshot?.zxid ?? 0n, ...other.logged.map(({ last }) => last)];
-  const isLogged = (zxid: bigint) => logged.some(({ first, last }) => first <= zxid && zxid <= last);
-  return lastWrites.some((zxid) => counterOf(zxid) > 0 && zxid > base && !isLogged(zxid));
+  return lastWrites.some((zxid) => counterOf(zxid) > 0 && !hasWrite(own, zxid));
 }
