@@ -21,6 +21,11 @@ export class Deployment {
   /** The version-2 folders that a server had before a step gave it new ones. */
   readonly oldFolders = new Map<number, readonly string[]>();
 
+  /** What `diagnose` has printed for the copies that a step gave it. */
+  reportOnCopies = "";
+  /** What zkTxnLogToolkit.sh has printed for each file. */
+  readonly printedLogs: string[] = [];
+
   /**
    * Creates the servers 1 to `count`, without starting them. A single server is standalone. Servers with an odd id have
    * a separate dataLogDir.

@@ -1,8 +1,9 @@
 // Rehearses the procedures of `diagnose` that move or remove data. Each test causes a fault on real servers, runs the
 // built program on their files, performs the printed steps, and compares every server's tree with what must survive.
+import { createHash } from "node:crypto";
 import * as fs from "node:fs";
 import { dirname, join } from "node:path";
-import { expect, test, vi } from "vitest";
+import { describe, expect, test, vi } from "vitest";
 import { type Advice, joinLines, layOutAdvice } from "../../../../src/real-ensembles/diagnose/messages/advice.ts";
 import * as procedures from "../../../../src/real-ensembles/diagnose/messages/procedures.en.ts";
 import type { Diagnosis } from "../../../../src/real-ensembles/diagnose/model/diagnosis.ts";
@@ -10,7 +11,7 @@ import { describeFinding } from "../../../../src/real-ensembles/diagnose/report/
 import { diagnoseMessagesOf } from "../../../../src/real-ensembles/diagnose/report/translations.ts";
 import { runProgram } from "../../../cli/run-program.ts";
 import { Deployment } from "./deployment.ts";
-import { type Fault, joinThree, type Rehearsal, rehearsals } from "./rehearsals.ts";
+import { damageTwoLogs, electHollowServer, type Fault, joinThree, type Rehearsal, rehearsals } from "./rehearsals.ts";
 import { performSteps } from "./steps.ts";
 
 // The spies show which procedure a fix comes from.
@@ -44,6 +45,61 @@ test("the comparison fails if servers are joined without the step that empties t
   await expect(expectRecovered(deployment, fault)).rejects.toThrow(/^the tree of S\d/);
 });
 
+describe("compare", () => {
+  const comparing = { procedure: "repairData", action: "compare" } as const;
+
+  /** Performs the steps for the logs, and then those that `diagnose` prints for the copies. */
+  async function compareTwice(deployment: Deployment, fault: Fault): Promise<void> {
+    const damaged = hashFiles([2, 3].flatMap((sid) => deployment.dataFolders(sid)));
+    await performSteps(deployment, await diagnose(deployment, { ...comparing, kind: "database" }, fault));
+    const report = deployment.reportOnCopies.replace(/\n {5,}/g, " ");
+    expect(report.replace(/\s+/g, " ")).toMatch(/S2 cannot load its data: .*\/log\.100000001.* the newest is on S1/);
+    const [firstFinding = ""] = report.split("\n\n").filter((part) => part.includes("cannot load"));
+    await performSteps(deployment, firstFinding.match(/(?<=^ {4}\d+\. ).*/gm) ?? []);
+    expect(deployment.printedLogs.filter((log) => log.includes("CRC ERROR"))).toHaveLength(2);
+    expect(hashFiles(Object.keys(damaged).map(dirname))).toEqual(damaged);
+  }
+
+  test("with two damaged logs leads to a restart from the sound disk, and removes nothing", async () => {
+    const deployment = await Deployment.create(3);
+    const fault = await damageTwoLogs(deployment, { isSoundDiskBehind: false });
+    await compareTwice(deployment, fault);
+    await expectRecovered(deployment, fault);
+  });
+
+  test("with two damaged logs shows the writes that the sound disk lacks, and stops there", async () => {
+    const deployment = await Deployment.create(3);
+    await compareTwice(deployment, await damageTwoLogs(deployment, { isSoundDiskBehind: true }));
+    expect(deployment.printedLogs.join()).toContain("/later/2");
+    expect(deployment.sids.filter((sid) => deployment.isRunning(sid))).toEqual([]);
+  });
+
+  test("with a leader that lacks znodes leads to another leader, whose data then replaces the old one's", async () => {
+    const deployment = await Deployment.create(3);
+    const survivors = await electHollowServer(deployment);
+    for (const action of ["compare", "replace"] as const) {
+      // Only after a write do the leader and its followers report the same zxid.
+      Object.assign(survivors, await deployment.write(1, `before-${action}`));
+      const input: Record<string, string> = {};
+      for (const sid of deployment.sids) {
+        await deployment.readTree(sid);
+        input[`server-${sid}/srvr.txt`] = await deployment.ensemble.server(sid).sendCommand("srvr");
+      }
+      const steps = await diagnose(deployment, { ...comparing, action, kind: "znodes-differ" }, { survivors, input });
+      await performSteps(deployment, steps);
+    }
+    await expectRecovered(deployment, { survivors });
+  });
+});
+
+/** The checksum of each file in some folders, by its path. */
+function hashFiles(folders: readonly string[]): Record<string, string> {
+  const paths = folders.flatMap((folder) => fs.readdirSync(folder).map((name) => join(folder, name)));
+  return Object.fromEntries(
+    paths.map((path) => [path, createHash("sha1").update(fs.readFileSync(path)).digest("hex")]),
+  );
+}
+
 test("a step with changed wording is not performed", async () => {
   const deployment = await Deployment.create(1);
   await expect(performSteps(deployment, ["Stop S1 and remove its data."])).rejects.toThrow("no action for this step");
@@ -52,7 +108,7 @@ test("a step with changed wording is not performed", async () => {
 /** Runs the built program, and returns the numbered steps that it prints for the rehearsal's finding. */
 async function diagnose(
   deployment: Deployment,
-  { kind, procedure, action }: Rehearsal,
+  { kind, procedure, action }: Pick<Rehearsal, "kind" | "procedure" | "action">,
   fault: Fault,
 ): Promise<string[]> {
   const cwd = join(deployment.ensemble.folder, "input");

@@ -2,6 +2,7 @@
 import * as fs from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { expect } from "vitest";
+import { makeZxid } from "../../../../src/core/zxid.ts";
 import type * as procedures from "../../../../src/real-ensembles/diagnose/messages/procedures.en.ts";
 import type { DataAdvice } from "../../../../src/real-ensembles/diagnose/model/data-advice.ts";
 import type { Finding } from "../../../../src/real-ensembles/diagnose/model/finding.ts";
@@ -124,6 +125,40 @@ async function cleanUpTmp(deployment: Deployment, sids: readonly number[], file 
     deployment.ensemble.server(sid).readLog("latest").replace("myid file is missing", "/tmp/zookeeper/$&"),
   ]);
   return { survivors, input: Object.fromEntries(logs) };
+}
+
+/** Gives an early transaction of S2 and S3 a wrong checksum. All servers are then down. */
+export async function damageTwoLogs(
+  deployment: Deployment,
+  { isSoundDiskBehind }: { isSoundDiskBehind: boolean },
+): Promise<Fault> {
+  await deployment.serve([2, 3]);
+  const earlier = await serveWithData(deployment);
+  // A write then needs both servers that are left.
+  await deployment.stop([isSoundDiskBehind ? 1 : 2]);
+  const later = await deployment.write(3, "later");
+  await deployment.stop();
+  for (const file of [2, 3].map((sid) => lastLogFile(deployment, sid))) {
+    const bytes = fs.readFileSync(file);
+    fs.writeFileSync(file, bytes.fill("x", bytes.indexOf("/keep/1") + 1, bytes.indexOf("/keep/1") + 5));
+  }
+  await deployment.startAndFail([2, 3]);
+  return { survivors: { ...earlier, ...later } };
+}
+
+/** Gives S3 the ensemble's last zxid without its nodes, and lets S3 lead. Returns the nodes that the others have. */
+export async function electHollowServer(deployment: Deployment): Promise<Tree> {
+  await deployment.serve([1, 2]);
+  const survivors = await serveWithData(deployment, [1, 2]);
+  await deployment.stop();
+  // With this transaction in its log, S3 sends no snapshot to a follower.
+  const last = makeZxid(1, Object.keys(survivors).length);
+  deployment.set(3, "dataLogDir", undefined);
+  deployment.ensemble.server(3).writeDisk({ currentEpoch: 1, acceptedEpoch: 1, snapshot: last - 1n, log: [last] });
+  await deployment.serve([3, 1]);
+  await deployment.serve();
+  expect(await deployment.askMode(3)).toBe("leader");
+  return survivors;
 }
 
 export const joinThree: Rehearsal = {

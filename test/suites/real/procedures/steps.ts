@@ -8,6 +8,7 @@ import { basename, delimiter, join } from "node:path";
 import { promisify } from "node:util";
 import { expect } from "vitest";
 import { findInstallation } from "../../../../src/real-ensembles/lab/node/installation.ts";
+import { runProgram } from "../../../cli/run-program.ts";
 import { type Deployment, spare, zxidOfFile } from "./deployment.ts";
 
 /** The server that the operator chooses as the source. It has the lowest id, so it loses every tie in an election. */
@@ -97,6 +98,37 @@ const actions: Record<string, Action> = {
   [`On every server, look into ${folders}. If there is a log.* file, or a snapshot other than snapshot.0, do not continue: the ensemble is not new.`]:
     ({ deployment }) => expect(deployment.sids.flatMap((sid) => deployment.dataFiles(sid))).toEqual([]),
 
+  // Comparing
+  "Make one folder for each server. Copy into it the server's zoo.cfg, and its whole dataDir and dataLogDir as subfolders. Pass only those folders to zk-elect {value}, which names the damaged files and the newest data.":
+    ({ deployment, value }) => diagnoseCopies(deployment, value),
+  "Print each copied log.* file with zkTxnLogToolkit.sh FILE, which continues after a wrong checksum.": ({
+    deployment,
+  }) => printLogs(deployment, deployment.sids),
+  "Read the copied log.* files of {S} with zkTxnLogToolkit.sh, to see the writes that only those files have.": ({
+    deployment,
+    sids,
+  }) => printLogs(deployment, sids),
+  "Check that every file is printed to its end, and that {S} has all those writes (its data ends at zxid {value}). If not, do not continue until you have decided to repeat the missing writes by hand, or to give them up: clients may have seen them succeed.":
+    ({ deployment, value }) => {
+      const logs = deployment.printedLogs;
+      const zxids = logs.flatMap((log) => log.match(/(?<= zxid )0x\w+/g) ?? []).map(BigInt);
+      expect(zxids).toContain(BigInt(value));
+      const isComplete =
+        logs.every((log) => log.includes("EOF reached")) && zxids.every((zxid) => zxid <= BigInt(value));
+      return isComplete ? undefined : "done";
+    },
+  [`If the other servers have sound data, stop the leader. Start it again once another server leads ${askMode}. Then repeat this diagnosis with new input.`]:
+    async ({ deployment }) => {
+      const findLeader = async (sids: readonly number[]) => {
+        const modes = await Promise.all(sids.map((sid) => deployment.askMode(sid)));
+        return sids[modes.indexOf("leader")];
+      };
+      const leader = (await findLeader(deployment.sids)) ?? Number.NaN;
+      await deployment.stop([leader]);
+      await deployment.ensemble.waitFor("another leader", () => findLeader(deployment.except(leader)));
+      await deployment.serve();
+    },
+
   // Copying
   [`On {S}, copy ${folders} to a safe place.`]: ({ deployment, sids }) => copyToSafePlace(deployment, sids),
   [`On {S}, copy ${folders} to another disk.`]: ({ deployment, sids }) => copyToSafePlace(deployment, sids),
@@ -145,11 +177,7 @@ const actions: Record<string, Action> = {
   "On {S}, run zkCleanup.sh {value}. This keeps three snapshots and the logs that they need.": async (step) => {
     const { deployment, sid, value } = step;
     const before = deployment.dataFiles(sid).length;
-    // Debian's libzookeeper-java has no scripts. This is the command that zkCleanup.sh runs.
-    const { java, classPath } = findInstallation(undefined, process.env);
-    const main = ["-cp", classPath.join(delimiter), "org.apache.zookeeper.server.PurgeTxnLog"];
-    const args = [deployment.logDir(sid), deployment.dataDir(sid), ...value.split(" ")];
-    await promisify(execFile)(java, [...main, ...args]);
+    await runTool("PurgeTxnLog", [deployment.logDir(sid), deployment.dataDir(sid), ...value.split(" ")]);
     expect(deployment.dataFiles(sid).length).toBeLessThan(before);
   },
 
@@ -183,6 +211,11 @@ const actions: Record<string, Action> = {
     ({ deployment, sids }) => {
       useNewFolders(deployment, sids);
       writeMyids(deployment, sids);
+    },
+  "Give every server other than {S} a new, empty dataDir with its myid file, and a new, empty dataLogDir if that is set. Keep the old folders.":
+    ({ deployment, sid }) => {
+      useNewFolders(deployment, deployment.except(sid));
+      writeMyids(deployment, deployment.except(sid));
     },
   "Write the server's id into the file myid in the new dataDir.": ({ deployment }) =>
     writeMyids(deployment, [...deployment.oldFolders.keys()]),
@@ -230,6 +263,36 @@ async function startBareQuorum(deployment: Deployment, first: readonly number[])
   const missing = Math.floor(deployment.sids.length / 2) + 1 - first.length;
   const others = deployment.except(...first).reverse();
   await deployment.start([...first, ...others.slice(0, Math.max(0, missing))]);
+}
+
+/** Debian's libzookeeper-java has no scripts, so this runs the class that a script such as zkCleanup.sh would run. */
+async function runTool(name: string, args: readonly string[]): Promise<string> {
+  const { java, classPath } = findInstallation(undefined, process.env);
+  const main = ["-cp", classPath.join(delimiter), `org.apache.zookeeper.server.${name}`];
+  const { stdout } = await promisify(execFile)(java, [...main, ...args]);
+  return stdout;
+}
+
+async function printLogs(deployment: Deployment, sids: readonly number[]): Promise<void> {
+  for (const folder of sids.flatMap((sid) => deployment.safeCopies.get(sid) ?? [])) {
+    for (const name of fs.readdirSync(folder).filter((one) => one.startsWith("log.")))
+      deployment.printedLogs.push(await runTool("persistence.TxnLogToolkit", [join(folder, name)]));
+  }
+}
+
+async function diagnoseCopies(deployment: Deployment, command: string): Promise<void> {
+  const cwd = deployment.createFolder();
+  for (const sid of deployment.sids) {
+    for (const path of new Set([
+      deployment.ensemble.server(sid).configFile,
+      deployment.dataDir(sid),
+      deployment.logDir(sid),
+    ]))
+      fs.cpSync(path, join(cwd, `zk${sid}`, basename(path)), { recursive: true });
+  }
+  const { out, err } = await runProgram([command, ...fs.readdirSync(cwd), "--lang", "en"], { cwd });
+  expect(err).toBe("");
+  deployment.reportOnCopies = out;
 }
 
 function copyToSafePlace(deployment: Deployment, sids: readonly number[]): void {
