@@ -130,6 +130,7 @@ test("a remark still counts if the steps fail another server", async () => {
     expect.stringContaining("may change"),
   ]);
   expect((await simulate(servers("note: crashed at noon"), "--fail 1")).code).toBe(2);
+  expect((await simulate(table("reachable", "yes", "yes", "no"), "--fail 1")).code).toBe(2);
   expect((await simulate(servers("note: crashed"), "--leader 1 --fail 2")).out).toEqual(
     (await simulate(servers(""), "--leader 1 --fail 3 --fail 2")).out,
   );
@@ -149,10 +150,10 @@ test.each([
   [table("start order", "2", "3", "1"), "--start 3,1,2"],
   [table("分区", "A", "A", "B"), "--partition 1,2/3"],
   [table("leader epoch", "2", "1", "1"), "--epoch 2,1,1"],
-  [table("reachable", "yes", "yes", "no"), "--down 3"],
   [table("notes", "", "", "an observer in Paris"), "--observers 3"],
   [table("notes", "", "", "the current leader"), "--leader 3"],
 ])("%j is refused, but not with %s", async (stdin, flags) => {
   expect((await simulate(stdin, "--seed 1")).code).toBe(2);
+  expect((await run(["simulate", "-", ...flags.split(" ")], { stdin })).err).toContain("is ignored");
   expect(await simulate(stdin, flags)).toEqual(await simulate(servers(""), flags));
 });

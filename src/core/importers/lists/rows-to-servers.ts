@@ -124,9 +124,9 @@ function findUnusedColumns({ header, rows }: Table, fields: Columns, report: Rep
     if (isDuplicate || field) return [];
     if (heading.text === "") return at === 0 ? [at] : [];
     const problem = checkUnusedColumn(column, all);
-    if (!problem) return [at];
-    report(problem.cell, problem.fault);
-    return [];
+    if (problem) report(problem.cell, problem.fault);
+    // Flags may still stand in for an unclear column, which is then ignored.
+    return !problem || problem.fault[0] === "unclearColumn" ? [at] : [];
   });
 }
 

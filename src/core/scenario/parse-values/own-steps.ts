@@ -44,7 +44,8 @@ export function withoutAnsweredRemarks(
     if (fault[0] === "unclearColumn") {
       const [, , topic] = fault;
       if (topic === "epoch") return servers.some((server) => "epoch" in server);
-      return actions.has(topic) || (topic === "fail" && "down" in data);
+      // A column about failures may mark other servers than the steps do.
+      return topic !== "fail" && actions.has(topic);
     }
     if (fault[0] !== "unclearRemark") return false;
     const [, , state, sid] = fault;
