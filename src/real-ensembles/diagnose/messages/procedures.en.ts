@@ -160,7 +160,7 @@ function restore(names: Names, { sids }: Servers, lost: LostData): Advice {
   const name = names.affected(sids);
   const withoutBackup =
     lost === "log"
-      ? "Without a backup, remove only the last log.* file: what was written to that file since the last snapshot is lost (nothing, if the file has 0 bytes)."
+      ? "Without a backup, remove only the last log.* file, and only if zkTxnLogToolkit.sh finds the damage there: what was written to that file since the last snapshot is lost."
       : `Without a backup, ${name} can only start with empty folders, and all data is lost.`;
   return advice`No other server has this data, so restore a backup:${changeFiles(names, sids, `Replace the version-2 folders of ${name} with those of an earlier backup. ${withoutBackup}`)}`;
 }

@@ -144,7 +144,7 @@ function restore(names: Names, { sids }: Servers, lost: LostData): Advice {
   const name = names.affected(sids);
   const withoutBackup =
     lost === "log"
-      ? "没有以前的备份时，只删除最后一个 log.* 文件：上次快照之后写进该文件的数据会丢失（如果该文件是 0 字节，就没有损失）。"
+      ? "没有以前的备份时，先用 zkTxnLogToolkit.sh 确认损坏的是最后一个 log.* 文件，再只删除该文件：上次快照之后写进该文件的数据会丢失。"
       : `没有以前的备份，${name.trimStart()}就只能用空目录重新开始，所有数据都会丢失。`;
   return advice`其他服务器都没有这份数据，只能从备份恢复：${changeFiles(names, sids, `用以前的备份替换${name}的 version-2 目录。${withoutBackup}`)}`;
 }

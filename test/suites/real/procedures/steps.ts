@@ -103,11 +103,7 @@ const actions: Record<string, Action> = {
     ({ deployment, value }) => diagnoseCopies(deployment, value),
   "Print each copied log.* file with zkTxnLogToolkit.sh FILE, which continues after a wrong checksum.": ({
     deployment,
-  }) => printLogs(deployment, deployment.sids),
-  "Read the copied log.* files of {S} with zkTxnLogToolkit.sh, to see the writes that only those files have.": ({
-    deployment,
-    sids,
-  }) => printLogs(deployment, sids),
+  }) => printLogs(deployment),
   "Check that every file is printed to its end, and that {S} has all those writes (its data ends at zxid {value}). If not, do not continue until you have decided to repeat the missing writes by hand, or to give them up: clients may have seen them succeed.":
     ({ deployment, value }) => {
       const logs = deployment.printedLogs;
@@ -142,11 +138,13 @@ const actions: Record<string, Action> = {
   "If you use a disk or backup, replace the version-2 folders of the source server with the folders from there.": ({
     deployment,
   }) => deployment.replaceData(source, deployment.backup),
-  "Replace the version-2 folders of {S} with those of an earlier backup. Without a backup, remove only the last log.* file: what was written to that file since the last snapshot is lost (nothing, if the file has 0 bytes).":
-    ({ deployment, sid }) =>
-      deployment.backup
-        ? deployment.replaceData(sid, deployment.backup)
-        : removeFiles(deployment.dataFiles(sid, "log").slice(-1)),
+  "Replace the version-2 folders of {S} with those of an earlier backup. Without a backup, remove only the last log.* file, and only if zkTxnLogToolkit.sh finds the damage there: what was written to that file since the last snapshot is lost.":
+    async ({ deployment, sid }) => {
+      if (deployment.backup) return deployment.replaceData(sid, deployment.backup);
+      const last = deployment.dataFiles(sid, "log").slice(-1);
+      expect(await runTool("persistence.TxnLogToolkit", last)).toContain("CRC ERROR");
+      removeFiles(last);
+    },
   "On {S}, move log.* to the version-2 folder in dataLogDir, and snapshot.* to the one in dataDir. If all files are in dataDir, you can remove dataLogDir from zoo.cfg instead.":
     ({ deployment, sid, useAlternative }) => {
       if (useAlternative) return deployment.set(sid, "dataLogDir", undefined);
@@ -273,8 +271,8 @@ async function runTool(name: string, args: readonly string[]): Promise<string> {
   return stdout;
 }
 
-async function printLogs(deployment: Deployment, sids: readonly number[]): Promise<void> {
-  for (const folder of sids.flatMap((sid) => deployment.safeCopies.get(sid) ?? [])) {
+async function printLogs(deployment: Deployment): Promise<void> {
+  for (const folder of [...deployment.safeCopies.values()].flat()) {
     for (const name of fs.readdirSync(folder).filter((one) => one.startsWith("log.")))
       deployment.printedLogs.push(await runTool("persistence.TxnLogToolkit", [join(folder, name)]));
   }
