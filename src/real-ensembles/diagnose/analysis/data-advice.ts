@@ -11,7 +11,7 @@ import type { DataAdvice, ReasonToKeep, SoundDisk } from "../model/data-advice.t
 import { type Finding, type FindingOf, includesAll, includesAny, isAmong, ofKind } from "../model/finding.ts";
 import { isIdVariable } from "../parse/setting-mistakes.ts";
 import { isSameServer } from "./causes.ts";
-import { adviseOnDisks, listDirectories, listEmptyServers } from "./data-directories.ts";
+import { adviseOnDisks, listDirectories, listEmptyServers, type OwnedDirectory } from "./data-directories.ts";
 
 /**
  * What a finding shows about data.
@@ -81,8 +81,10 @@ function assessDamage(finding: Finding, context: Context): Damage | undefined {
       return "lost";
     case "data-lost":
       return finding.severity === "error" ? "lost" : undefined;
+    case "client-ahead":
+      if (finding.fresh) return "lost";
+      return finding.alone && !finding.begun ? "separate" : undefined;
     default:
-      if (finding.kind === "client-ahead" && finding.fresh) return "lost";
       return showsSeparateData(finding) ? "separate" : undefined;
   }
 }
@@ -120,8 +122,6 @@ function showsSeparateData(finding: Finding): boolean {
       return !finding.ended;
     case "cannot-follow":
       return finding.cause === "leader-older";
-    case "client-ahead":
-      return Boolean(finding.alone) && !finding.begun;
     case "id-twice":
       return finding.alone;
     case "bad-variable":
@@ -163,7 +163,7 @@ function hasLaterCopy({ had, taken, last }: FindingOf<"overwritten">, { facts, c
 
 /** A server logs its zxid only at an election, so the logs cannot say which of two survivors got further. */
 function findOnlySurvivor({ sids, holder }: FindingOf<"data-lost">, context: Context): number | undefined {
-  if (!holder || listDamaged(context).some((damaged) => damaged.sids.includes(holder.sid))) return undefined;
+  if (!holder || listDamagedServers(context).includes(holder.sid)) return undefined;
   return includesAll([...sids, holder.sid], context.facts.members.participants) ? holder.sid : undefined;
 }
 
@@ -211,10 +211,14 @@ function listDamaged(context: Context): Finding[] {
   return context.current.filter((finding) => assessDamage(finding, context) === "damaged");
 }
 
+function listDamagedServers(context: Context): number[] {
+  return listDamaged(context).flatMap(({ sids }) => sids);
+}
+
 /** In a stopped ensemble, an empty disk may have had the second copy of a damaged server's writes. */
 function listUnsound(context: Context): number[] {
   const empty = determineLeadership(context.facts).isSeen ? [] : listEmptyServers(context.facts);
-  return [...listDamaged(context).flatMap(({ sids }) => sids), ...empty];
+  return [...listDamagedServers(context), ...empty];
 }
 
 /** One log rarely shows the members. If only one server is missing, the steps then begin by checking the quorum. */
@@ -248,23 +252,24 @@ function quotesLogOf({ evidence }: Finding, server: number, { servers }: Facts):
   return evidence.some(({ file }) => servers.serversIn(file).includes(server));
 }
 
-/** If a directory does not load, only the file names and the readable transactions show how far it got. */
 function mayHaveMoreWrites(sids: readonly number[], facts: Facts): boolean {
   const disks = adviseOnDisks(facts, sids);
   if (!disks) return false;
   if (disks.downWithMore.length > 0) return true;
   const directories = listDirectories(facts);
-  const own = directories.filter((directory) => includesAny(directory.sids, sids)).map(({ path }) => path);
-  const others = directories.filter(({ path }) => !own.includes(path));
+  const own = directories.filter((directory) => includesAny(directory.sids, sids));
+  const others = directories.filter((directory) => !own.includes(directory));
   if (!includesAll(sids, disks.unread) || others.length + disks.quorums.length === 0) return false;
   const isReached = (zxid: bigint) => others.some(({ startup }) => startup.kind === "votes" && startup.zxid >= zxid);
-  const hasReadMore = (startup: Startup) =>
-    startup.kind === "refuses" && startup.lastRead > 0n && !isReached(startup.lastRead);
-  if (directories.some(({ path, startup }) => own.includes(path) && hasReadMore(startup))) return true;
-  return facts.dataFiles.some(
-    ({ directory, zxid, isEmpty }) =>
-      directory && own.includes(directory.path) && !isEmpty && counterOf(zxid) > 0 && !isReached(zxid),
-  );
+  return !listKnownWrites(own, facts).every(isReached);
+}
+
+/** If a directory does not load, only the file names and the readable transactions show how far it got. */
+function listKnownWrites(directories: readonly OwnedDirectory[], { dataFiles }: Facts): bigint[] {
+  const files = dataFiles.filter(({ directory }) => directories.some(({ path }) => path === directory?.path));
+  const named = files.flatMap(({ zxid, isEmpty }) => (isEmpty ? [] : zxid));
+  const read = directories.flatMap(({ startup }) => (startup.kind === "refuses" ? startup.lastRead : []));
+  return [...named, ...read].filter((zxid) => counterOf(zxid) > 0);
 }
 
 /** The voter with the newest usable data, if the ensemble is down, and the sound disks are no quorum. */
@@ -288,12 +293,8 @@ function hasEveryWrite(source: number, context: Context): boolean {
   if (!includesAll(read, members.participants) || members.supportOf(read).guessed) return false;
   if (directories.some(({ startup }) => mayHideWrites(startup))) return false;
   const kept = directories.find(({ sids }) => sids.includes(source))?.startup;
-  const isKept = (zxid: bigint) => kept?.kind === "votes" && hasWrite(kept, zxid);
-  if (directories.some(({ startup }) => startup.kind === "refuses" && !isKept(startup.lastRead))) return false;
-  return !mayHaveMoreWrites(
-    listDamaged(context).flatMap(({ sids }) => sids),
-    facts,
-  );
+  if (kept?.kind !== "votes" || mayHaveMoreWrites(listDamagedServers(context), facts)) return false;
+  return listKnownWrites(directories, facts).every((zxid) => hasWrite(kept, zxid));
 }
 
 /** A server reads its epoch files last. After any other failure, some of its transactions were not read. */

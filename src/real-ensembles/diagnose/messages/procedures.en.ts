@@ -23,7 +23,9 @@ const askMode = command("echo srvr | nc HOST 2181");
 /** Even a healthy ensemble can lack writes that one server has, as after a time with two leaders. */
 const keepCopy = (name: string) => `Keep that backup: ${name} may hold the only copy of some acknowledged writes.`;
 
-const backUpEveryServer = `On every server, copy the ${folders} to a safe place. ${keepCopy("any server")}`;
+const backUp = (name: string) => `On ${name}, copy the ${folders} to a safe place.`;
+
+const backUpEveryServer = `${backUp("every server")} ${keepCopy("any server")}`;
 
 const checkQuorumWithout = (name: string) =>
   advice`Check that the other servers have a leader, and are a quorum without ${name} (${askMode}). If not, do not continue.`;
@@ -89,7 +91,7 @@ function resyncFromLeader(names: Names, servers: Servers, change: string): Advic
   return advice`Replace the data of ${all} with the leader's data${inTurn}:${numberSteps([
     checkQuorumWithout(name),
     advice`${stop(servers.sids, `Stop ${name}`)}.`,
-    `On ${name}, copy the ${folders} to a safe place. ${keepCopy(name)}`,
+    `${backUp(name)} ${keepCopy(name)}`,
     change,
     `On ${name}, remove those version-2 folders. Keep the myid file.`,
     `Start ${name}, and wait until ${name} answers srvr with a Mode line.`,
@@ -197,14 +199,14 @@ export function rescueOverwritten(names: Names, finding: Overwritten): Advice {
 }
 
 export function saveAbandonedWrites(names: Names, sids: readonly number[]): string {
-  return `Act now, before old files are purged: ${names.of(sids)} may hold the only copy of some acknowledged writes. On every server, copy the ${folders} to a safe place. ZooKeeper cannot merge the data. Read the copied log.* files of ${names.of(sids)} with zkTxnLogToolkit.sh, and repeat the writes that are missing.`;
+  return `Act now, before old files are purged: ${names.of(sids)} may hold the only copy of some acknowledged writes. ${backUp("every server")} ZooKeeper cannot merge the data. Read the copied log.* files of ${names.of(sids)} with zkTxnLogToolkit.sh, and repeat the writes that are missing.`;
 }
 
 function changeFiles(names: Names, sids: readonly number[], change: string): Advice {
   const name = names.affected(sids);
   return numberSteps([
     advice`${stop(sids, `Stop ${name}`)}, if still running.`,
-    `On ${name}, copy the ${folders} to a safe place.`,
+    backUp(name),
     change,
     `Start ${name}.`,
   ]);

@@ -17,7 +17,9 @@ const askMode = command("echo srvr | nc HOST 2181");
 
 const keepCopy = (name: string) => `请保留这份备份：有些已确认的写入可能只保存在${name}上。`;
 
-const backUpEveryServer = `在每台服务器上，把 ${folders}备份到安全的位置。${keepCopy("某一台服务器")}`;
+const backUp = (name: string) => `在${name}上，把 ${folders}备份到安全的位置。`;
+
+const backUpEveryServer = `${backUp("每台服务器")}${keepCopy("某一台服务器")}`;
 
 export const oneAtATime = "（集群有 Leader 时，等上一台重新加入后再重启下一台）";
 
@@ -83,7 +85,7 @@ function resyncFromLeader(names: Names, servers: Servers, change: string): Advic
   return advice`用 Leader 的数据替换${all}的数据${inTurn}：${numberSteps([
     checkQuorumWithout(name),
     `停止${name.trimEnd()}。`,
-    `在${name}上，把 ${folders}备份到安全的位置。${keepCopy(name)}`,
+    `${backUp(name)}${keepCopy(name)}`,
     change,
     `在${name}上，删除上述 version-2 目录。保留 myid 文件。`,
     `启动${name.trimEnd()}，等到${name}对 srvr 的应答中出现 Mode 一行。`,
@@ -182,14 +184,14 @@ export function rescueOverwritten(names: Names, finding: Overwritten): Advice {
 
 export function saveAbandonedWrites(names: Names, sids: readonly number[]): string {
   const name = names.affected(sids);
-  return `请在旧文件被自动清理之前立即处理：有些已确认的写入可能只保存在${name}上。在每台服务器上，把 ${folders}备份到安全的位置。ZooKeeper 不能合并两边的数据。请用 zkTxnLogToolkit.sh 查看${name}的 log.* 文件的备份，再重做缺少的写入。`;
+  return `请在旧文件被自动清理之前立即处理：有些已确认的写入可能只保存在${name}上。${backUp("每台服务器")}ZooKeeper 不能合并两边的数据。请用 zkTxnLogToolkit.sh 查看${name}的 log.* 文件的备份，再重做缺少的写入。`;
 }
 
 function changeFiles(names: Names, sids: readonly number[], change: string): Advice {
   const name = names.affected(sids);
   return numberSteps([
     `如果${name}还在运行，先停止${name.trimEnd()}。`,
-    `在${name}上，把 ${folders}备份到安全的位置。`,
+    backUp(name),
     change,
     `启动${name.trimEnd()}。`,
   ]);
