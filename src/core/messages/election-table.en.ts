@@ -31,11 +31,6 @@ export interface WriteList {
   readonly count: number;
 }
 
-/**
- * What the zxids in the votes stand for: client writes, no data (all are 0), or the start of an epoch without writes.
- */
-type ZxidMeaning = "writes" | "nothing" | "epoch";
-
 export type BetterBy = "peerEpoch" | "zxid" | "sid";
 
 /** The reasons for a loss that the table can word. `LossReason` defines them. */
@@ -420,11 +415,11 @@ export const messages = {
     return `${changed}${to === undefined ? "" : ` to S${to}`}: ${why}${numbers === undefined ? "" : ` (${numbers})`}`;
   },
   /** For votes that changed in several elections, always for the same reason. */
-  always: (rule: BetterBy | "restart", held: ZxidMeaning) =>
+  always: (rule: BetterBy | "restart", areZxidsZero: boolean) =>
     ({
       peerEpoch: "Votes always changed to a server with a higher epoch",
       zxid: "Votes always changed to a server with a higher zxid",
-      sid: `Votes always changed to a higher server id, because the zxids were ${held === "nothing" ? "all 0" : "equal"}`,
+      sid: `Votes always changed to a higher server id, because the zxids were ${areZxidsZero ? "all 0" : "equal"}`,
       restart: "Votes changed only because a newer election had begun",
     })[rule],
   overlap: (sids: readonly number[], ms: number, isOver: boolean) =>

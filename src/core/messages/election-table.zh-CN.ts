@@ -290,11 +290,11 @@ export const messages: ElectionTableMessages = {
     }[rule];
     return `${servers(sids)} 改投${to === undefined ? "" : ` S${to}`}：${why}${numbers === undefined ? "" : `（${numbers}）`}`;
   },
-  always: (rule, held) =>
+  always: (rule, areZxidsZero) =>
     ({
       peerEpoch: "每次都改投 epoch 更大的服务器",
       zxid: "每次都改投 zxid 更大的服务器",
-      sid: `zxid ${held === "nothing" ? "都是 0" : "相同"}，所以每次都改投 sid 更大的服务器`,
+      sid: `zxid ${areZxidsZero ? "都是 0" : "相同"}，所以每次都改投 sid 更大的服务器`,
       restart: "每次改投都是因为进入了新的选举轮次",
     })[rule],
   overlap: (sids, ms, isOver) =>

@@ -1,4 +1,4 @@
-import type { CellShape, ElectionTableCell, ElectionTableRow } from "../election-table/table.ts";
+import { type CellShape, type ElectionTableCell, type ElectionTableRow, showsData } from "../election-table/table.ts";
 import { type Colour, paintAttributes } from "./colours.ts";
 import type { Layout, RowPosition } from "./layout.ts";
 import { drawCentredText, drawText, fitsInLines, fitText, svgElement, wrapToEmWidth } from "./svg.ts";
@@ -9,6 +9,7 @@ export function drawLifelines(
   place: RowPosition,
   { lane }: Layout,
 ): string[] {
+  if (showsData(row)) return [];
   const isUp = (cell: ElectionTableCell | undefined) => cell !== undefined && !["down", "off"].includes(shapeOf(cell));
   return row.cells.flatMap((cell, column) => {
     if (!isUp(cell) || !isUp(above.cells[column])) return [];

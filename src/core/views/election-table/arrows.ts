@@ -1,11 +1,11 @@
 /** Pictures draw an arrow for each adopted vote, and for the votes that elect the leader. Text has none. */
-import type { ElectionTableMessages } from "../../messages/election-table.en.ts";
+import type { BetterBy, ElectionTableMessages } from "../../messages/election-table.en.ts";
 import type { AdoptedVote, ElectedBy, ElectionTableRow } from "../../render/election-table/table.ts";
 import { hasHigherSid } from "../../trace/cluster/compare-votes.ts";
 import type { Vote } from "../../trace/format/events.ts";
-import { type ElectionTableNotation, formatElectionTableZxid, type Wording } from "../notation.ts";
+import type { ElectionTableNotation, Wording } from "../notation.ts";
 import type { Row, VoteChange } from "./row.ts";
-import { decidingRuleOf } from "./vote-change-reasons.ts";
+import { decidingRuleOf, formatComparison } from "./vote-change-reasons.ts";
 
 export function buildArrows(
   row: Row,
@@ -35,22 +35,16 @@ function buildVoteChangeArrows(
   return compared.map(({ from, to, rule, was, vote }) => {
     const rivals = compared.filter((other) => other.rule === rule && other.from === from);
     const isBeaten = rivals.some((other) => isHigherIn(rule, other.was, was));
-    return { from, to, why: formatComparison(rule, vote, was, notation), closest: !isBeaten };
+    const why = `${fieldNames[rule]} ${formatComparison(rule, [vote, was], notation)}`;
+    return { from, to, why, closest: !isBeaten };
   });
 }
 
-type Rule = Exclude<ReturnType<typeof decidingRuleOf>, "restart">;
+/** They are not translated. */
+const fieldNames = { peerEpoch: "epoch", zxid: "zxid", sid: "sid" };
 
-function isHigherIn(rule: Rule, a: Vote, b: Vote): boolean {
+function isHigherIn(rule: BetterBy, a: Vote, b: Vote): boolean {
   return rule === "sid" ? hasHigherSid(a, b) : a[rule] > b[rule];
-}
-
-/** Such as "zxid 8 > 7". The field names are not translated. */
-function formatComparison(rule: Rule, better: Vote, worse: Vote, notation: ElectionTableNotation): string {
-  if (rule === "zxid")
-    return `zxid ${formatElectionTableZxid(better.zxid, notation)} > ${formatElectionTableZxid(worse.zxid, notation)}`;
-  if (rule === "sid") return `sid ${better.leader} > ${worse.leader ?? "-"}`;
-  return `epoch ${better.peerEpoch} > ${worse.peerEpoch}`;
 }
 
 function electedBy(

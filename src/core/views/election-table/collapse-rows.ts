@@ -28,15 +28,8 @@ function listHiddenVoters(rows: readonly Row[], view: ZooKeeperView): Row[] {
     if (!isLabelOnly(row) && votesIn(row).length > 0) lastVotes = cellStates;
     if (cause.kind !== "elected") return row;
     const shown = above.filter(([, cell]) => cell.kind === "vote" && cell.vote.leader === cause.leader);
-    if (
-      isQuorum(
-        supportOf(
-          view.clusterAt(moment),
-          shown.map(([sid]) => sid),
-        ),
-      )
-    )
-      return row;
+    const shownSids = shown.map(([sid]) => sid);
+    if (isQuorum(supportOf(view.clusterAt(moment), shownSids))) return row;
     const decision = election?.decisions.findLast(({ sid }) => sid === cause.leader);
     return decision ? { ...row, voters: decision.supporters } : row;
   });

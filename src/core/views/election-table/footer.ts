@@ -3,11 +3,9 @@ import { findWriteStatements } from "../../explain/short/writes.ts";
 import type { ElectionTableMessages } from "../../messages/election-table.en.ts";
 import type { Block } from "../../render/document.ts";
 import { timelineOf } from "../../timeline/timeline.ts";
-import type { Vote } from "../../trace/format/events.ts";
 import { sortUnique } from "../../trace/lists.ts";
 import type { ZooKeeperView } from "../../trace/trace-view.ts";
 import type { Wording } from "../notation.ts";
-import { type ElectionTableNotation, formatElectionTableZxid } from "../notation.ts";
 import { describeRule } from "./header.ts";
 import { findPassedOverServer } from "./passed-over.ts";
 import type { StepRows } from "./row.ts";
@@ -19,31 +17,14 @@ import {
   findOverlaps,
   findServiceStatements,
 } from "./summary.ts";
-import { findVoteChangeReasons, type VoteChangeReason } from "./vote-change-reasons.ts";
+import { findVoteChangeReasons, formatComparison } from "./vote-change-reasons.ts";
 import { describeWrite, selectWriteNotes } from "./writes.ts";
 
 function describeVoteReasons(steps: readonly StepRows[], { messages, notation }: Wording): string[] {
-  return findVoteChangeReasons(steps).map(({ rule, sids, to, votes, zxidKind, always }) => {
-    const numbers = votes && formatVoteComparison(rule, votes, notation);
-    return always ? messages.always(rule, zxidKind) : messages.reason(rule, sids, to, numbers);
+  return findVoteChangeReasons(steps).map(({ rule, sids, to, votes, areZxidsZero, always }) => {
+    const numbers = votes && rule !== "restart" ? formatComparison(rule, votes, notation) : undefined;
+    return always ? messages.always(rule, areZxidsZero) : messages.reason(rule, sids, to, numbers);
   });
-}
-
-function formatVoteComparison(
-  rule: VoteChangeReason["rule"],
-  [better, worse]: readonly [Vote, Vote],
-  notation: ElectionTableNotation,
-): string | undefined {
-  switch (rule) {
-    case "peerEpoch":
-      return `${better.peerEpoch} > ${worse.peerEpoch}`;
-    case "zxid":
-      return `${formatElectionTableZxid(better.zxid, notation)} > ${formatElectionTableZxid(worse.zxid, notation)}`;
-    case "sid":
-      return `${better.leader} > ${worse.leader}`;
-    case "restart":
-      return undefined;
-  }
 }
 
 export interface Note {

@@ -249,9 +249,8 @@ function exampleIn(rows: readonly Row[]): Vote | undefined {
 /** What caused an election in real logs. In a simulation, the steps give the cause. */
 type Trigger =
   | { readonly kind: "start" | "restart"; readonly sids: readonly number[] }
-  | { readonly kind: "exits" | "down" | "silent" | "gives-up"; readonly leader: number }
-  /** The leader lost its quorum. `silent` seemed frozen or cut off at that time. */
-  | { readonly kind: "deserted"; readonly leader: number; readonly silent: readonly number[] };
+  /** "deserted": the leader lost its quorum. */
+  | { readonly kind: "exits" | "down" | "silent" | "gives-up" | "deserted"; readonly leader: number };
 
 function findTrigger({ from, to, looking }: Election, view: ZooKeeperView): Trigger | undefined {
   if (view.trace.header.source !== "log" || looking.size === 0) return undefined;
@@ -268,9 +267,7 @@ function findTrigger({ from, to, looking }: Election, view: ZooKeeperView): Trig
   if (ended && ended.index < until && endedBy?.type === "state") {
     const { to: state, reason } = endedBy;
     if (state === "DOWN") return { kind: reason === "exited" ? "exits" : "down", leader };
-    if (reason !== "quorum-lost") return { kind: "gives-up", leader };
-    const silent = [...view.servers.at(ended.index + 1)].flatMap(([sid, { isUnheard }]) => (isUnheard ? [sid] : []));
-    return { kind: "deserted", leader, silent: sortUnique(silent) };
+    return { kind: reason === "quorum-lost" ? "deserted" : "gives-up", leader };
   }
   const { presence, isUnheard } = view.servers.of(leader, until) ?? {};
   if (presence === "failed") return { kind: "down", leader };

@@ -98,8 +98,7 @@ function renderRowsBelow(row: Row, context: RowContext): ElectionTableRow[] {
 
 function renderDataRow({ field, values }: DataRow, { messages, notation }: RowContext): ElectionTableRow {
   const format = (value: bigint) => (field === "zxid" ? formatElectionTableZxid(value, notation) : String(value));
-  // A picture draws a cell with the shape "off" as plain text. Without it, a zxid would look like a vote.
-  const cells = values.map((value) => ({ text: format(value), shape: "off" }) as const);
+  const cells = values.map((value) => ({ text: format(value) }));
   return { label: field === "zxid" ? messages.zxid : messages.epoch, isIndented: true, cells };
 }
 

@@ -1,25 +1,18 @@
+import type { BetterBy } from "../../messages/election-table.en.ts";
 import { firstDifference, isBetterVote } from "../../trace/cluster/compare-votes.ts";
 import type { Vote } from "../../trace/format/events.ts";
 import { groupBy, sidsOf } from "../../trace/lists.ts";
-import { isEpochStart } from "../../zxid.ts";
+import { type ElectionTableNotation, formatElectionTableZxid } from "../notation.ts";
 import type { StepRows, VoteChange } from "./row.ts";
 
-/** "nothing": all zxids are 0. "epoch": one is the start of an epoch, such as 2:0. */
-export type ZxidKind = "writes" | "nothing" | "epoch";
-
-function classifyZxids(zxids: readonly bigint[]): ZxidKind {
-  if (zxids.every((zxid) => zxid === 0n)) return "nothing";
-  return zxids.some(isEpochStart) ? "epoch" : "writes";
-}
-
 export interface VoteChangeReason {
-  readonly rule: "peerEpoch" | "zxid" | "sid" | "restart";
+  readonly rule: BetterBy | "restart";
   readonly sids: readonly number[];
   /** The new candidate. Undefined if there are several, or too many changes to list. */
   readonly to: number | undefined;
   /** The new and the old vote. Undefined if no single comparison fits all of `sids`. */
   readonly votes: readonly [Vote, Vote] | undefined;
-  readonly zxidKind: ZxidKind;
+  readonly areZxidsZero: boolean;
   /** True if votes changed in several elections, and always for the same reason. */
   readonly always?: true;
   readonly events: readonly number[];
@@ -78,7 +71,23 @@ function reasonOf(changes: readonly [VoteChange, ...VoteChange[]]): VoteChangeRe
     sids: sidsOf(changes),
     to: same(({ vote }) => vote.leader) ? (first.vote.leader ?? undefined) : undefined,
     votes: isOne ? [first.vote, first.was] : undefined,
-    zxidKind: classifyZxids(changes.map(({ vote }) => vote.zxid)),
+    areZxidsZero: changes.every(({ vote }) => vote.zxid === 0n),
     events: changes.map(({ line }) => line),
   };
+}
+
+/** The values that decide, such as "8 > 7". */
+export function formatComparison(
+  rule: BetterBy,
+  [better, worse]: readonly [Vote, Vote],
+  notation: ElectionTableNotation,
+): string {
+  switch (rule) {
+    case "peerEpoch":
+      return `${better.peerEpoch} > ${worse.peerEpoch}`;
+    case "zxid":
+      return `${formatElectionTableZxid(better.zxid, notation)} > ${formatElectionTableZxid(worse.zxid, notation)}`;
+    case "sid":
+      return `${better.leader} > ${worse.leader ?? "-"}`;
+  }
 }

@@ -178,9 +178,8 @@ function isSameList(one: OwnList, other: OwnList): boolean {
   return one?.join() === other?.join();
 }
 
-/** With any other shape, a picture would draw the list as a vote or a role. */
 function toListCell(list: OwnList): ElectionTableCell {
-  return { text: list ? formatList(list) : "-", shape: "off" };
+  return { text: list ? formatList(list) : "-" };
 }
 
 /** Returns the leader or candidate that the server supports. */
