@@ -384,9 +384,9 @@ export const messages = {
   omittedEpoch: (epoch: number, counter: number) => `Zxids omit their epoch: ${counter} is ${epoch}:${counter}.`,
   rules: {
     plain: "The higher epoch wins, then the higher zxid (last write), then the higher sid.",
-    equalEpochs: "The higher epoch wins (equal here), then the higher zxid, then the higher sid.",
     withEpochs: "The higher epoch wins, then the higher zxid, then the higher sid.",
   },
+  equalEpochs: "Here the candidates have the same epoch, even if a zxid is from an older one.",
   waitsAfterCheck: (check: string, ms: number) => `After a ${check}, servers wait ${duration(ms)} for a better vote.`,
   notServing: (isLog: boolean): string =>
     isLog

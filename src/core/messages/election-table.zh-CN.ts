@@ -273,9 +273,9 @@ export const messages: ElectionTableMessages = {
   lateTimer: (sid) => `S${sid} 的定时器没有按时触发，就像服务器卡顿时那样。`,
   rules: {
     plain: "先比 epoch，再比 zxid（最后一次写入），最后比 sid（myid），大的胜出。",
-    equalEpochs: "先比 epoch（这里都相同），再比 zxid，最后比 sid（myid），大的胜出。",
     withEpochs: "先比 epoch，再比 zxid，最后比 sid（myid），大的胜出。",
   },
+  equalEpochs: "这里参选服务器的 epoch 都相同，但 zxid 可能来自更早的 epoch。",
   waitsAfterCheck: (_, ms) => `得票过半后，服务器还会等 ${duration(ms)}，看有没有更优的选票。`,
   notServing: (isLog) =>
     isLog ? "(LEADING) 表示已经当选，但日志没有显示它对外服务。" : "(LEADING) 表示已经当选，但还没有对外服务。",

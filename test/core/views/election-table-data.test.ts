@@ -101,7 +101,7 @@ describe("the row epoch", () => {
 
   test("is left out if only equal epochs compete, and the rule says so", async () => {
     const text = await printFlat("simulate --servers 5 --start 1,2,3,4,5 --fail 3");
-    expect(text).toContain("The higher epoch wins (equal here),");
+    expect(text).toContain("Here the candidates have the same epoch, even if a zxid is from an older one.");
     expect(text).not.toMatch(/epoch \d/);
   });
 });

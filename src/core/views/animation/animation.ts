@@ -16,6 +16,7 @@ import { addDataRows, findFirstZxids } from "../election-table/data-rows.ts";
 import { describeNotes, type Note } from "../election-table/footer.ts";
 import {
   describeColons,
+  describeEqualEpochs,
   describeHex,
   describeOutcome,
   describeRule,
@@ -180,13 +181,15 @@ function renderAnimationLegend(
   const { cluster, source } = view.trace.header;
   const ends = source === "log" ? [] : view.steps.map(({ to }) => to);
   const inLabels = ends.flatMap((end) => cluster.servers.map(({ sid }) => ownVoteAt(view, sid, end).zxid));
-  return messages.sentences([
+  const sentences = [
     renderLegend(view, [], context),
     animationMessages.voteNotation(notation.withEpoch, !notation.split),
     describeRule(view, context),
+    describeEqualEpochs(view, context),
     ...(notation.split ? describeColons(view, [...rows.flatMap(zxidsIn), ...inLabels], context) : []),
     ...(source === "log" ? [] : describeHex(view, context)),
-  ]);
+  ];
+  return messages.sentences(sentences.filter((text) => text !== ""));
 }
 
 function buildInitialScene(row: Row, rowIndex: number, context: SceneContext): PlannedScene {

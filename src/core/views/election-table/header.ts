@@ -153,8 +153,13 @@ export function describeHex(view: ZooKeeperView, { messages, notation }: Wording
 }
 
 export function describeRule(view: ZooKeeperView, { messages, notation }: Wording): string {
-  if (notation.hasEpochRows) return messages.rules.withEpochs;
-  return notation.split && view.trace.header.source !== "log" ? messages.rules.equalEpochs : messages.rules.plain;
+  const showsEpochs = notation.hasEpochRows || (notation.split && view.trace.header.source !== "log");
+  return showsEpochs ? messages.rules.withEpochs : messages.rules.plain;
+}
+
+/** Returns "" unless the zxids show epochs that could be taken for those of the servers. */
+export function describeEqualEpochs(view: ZooKeeperView, { messages, notation }: Wording): string {
+  return notation.split && !notation.hasEpochRows && view.trace.header.source !== "log" ? messages.equalEpochs : "";
 }
 
 /** Returns "" unless a candidate has a check mark, and then another one is elected. */

@@ -6,7 +6,14 @@ import type { ZooKeeperView } from "../../trace/trace-view.ts";
 import { fitRows } from "./collapse-rows.ts";
 import { addDataRows, findFirstZxids } from "./data-rows.ts";
 import { renderFooter } from "./footer.ts";
-import { describeRule, describeSpecialCells, describeWait, renderHeading, renderLegend } from "./header.ts";
+import {
+  describeEqualEpochs,
+  describeRule,
+  describeSpecialCells,
+  describeWait,
+  renderHeading,
+  renderLegend,
+} from "./header.ts";
 import { buildElectionTable, createHeaderJoiner } from "./render-rows.ts";
 import { type ElectionTableOptions, findSteps, isShortened, selectPart, selectStep } from "./select-steps.ts";
 import { chooseTableNotation } from "./table-notation.ts";
@@ -41,6 +48,7 @@ export function renderElectionTable(trace: ZooKeeperView, options: ElectionTable
   const legend = [
     renderLegend(view, rows, wording),
     describeRule(view, wording),
+    describeEqualEpochs(view, wording),
     describeWait(view, rows, options),
     describeSpecialCells(view, rows, messages),
   ];

@@ -6,7 +6,7 @@ import type { ZooKeeperView } from "../../trace/trace-view.ts";
 import { fitRows } from "./collapse-rows.ts";
 import { addDataRows, findFirstZxids } from "./data-rows.ts";
 import { describeSlideResult } from "./footer.ts";
-import { describeSpecialCells, describeWait, renderHeading, renderLegend } from "./header.ts";
+import { describeEqualEpochs, describeSpecialCells, describeWait, renderHeading, renderLegend } from "./header.ts";
 import { buildElectionTable, createHeaderJoiner } from "./render-rows.ts";
 import type { Row, StepRows } from "./row.ts";
 import { type ElectionTableOptions, findSteps, isShortened, selectPart, selectStep } from "./select-steps.ts";
@@ -29,6 +29,7 @@ export function renderSlide(trace: ZooKeeperView, options: ElectionTableOptions)
   const legend = messages.sentences(
     [
       renderLegend(view, rows, wording),
+      describeEqualEpochs(view, wording),
       describeWait(view, rows, options),
       describeSpecialCells(view, rows, messages),
     ].filter((text) => text !== ""),
