@@ -29,6 +29,8 @@ const maxRadius = 48;
 const padding = 13;
 export const labelLineHeight = 13;
 const minLabelWidth = 56;
+/** A smaller server has no label. */
+export const minLabelRadius = 24;
 const sideGap = 22;
 
 /** The servers form a ring, or a grid in a large cluster. Each side of a partition gets its own. */
@@ -61,8 +63,23 @@ export function layOutCluster(
     for (const [at, group] of groups.entries()) {
       for (const [place, column] of group.entries()) centres[column] = rings[at]?.[place] ?? { x: 0, y: 0 };
     }
-    return { centres, radius, labelLines, width: size.width, sides: sides.length > 0 ? areas : [] };
+    const layout = { centres, radius, labelLines, width: size.width, sides: sides.length > 0 ? areas : [] };
+    if (radius < minLabelRadius || areLabelsClear(layout)) return layout;
   }
+}
+
+function areLabelsClear(layout: ClusterLayout): boolean {
+  const { centres, radius } = layout;
+  return centres.every((centre) => {
+    const label = serverLabelBox(centre, layout);
+    return centres.every((other) => other === centre || distanceToBox(other, label) >= radius);
+  });
+}
+
+function distanceToBox({ x, y }: Point, box: Box): number {
+  const across = Math.abs(x - box.x) - box.width / 2;
+  const down = Math.abs(y - box.y) - box.height / 2;
+  return Math.hypot(Math.max(0, across), Math.max(0, down));
 }
 
 /** Between neighbours, as a multiple of the radius. */
@@ -221,12 +238,11 @@ function findLossPoint(start: Point, end: Point, { sides }: ClusterLayout): Poin
 
 function isFree(box: Box, taken: readonly Box[], layout: ClusterLayout): boolean {
   const { centres, radius, width } = layout;
-  const gapsTo = ({ x, y }: Point) =>
-    [Math.abs(x - box.x) - box.width / 2, Math.abs(y - box.y) - box.height / 2] as const;
-  const overlaps = (other: Box) => gapsTo(other)[0] < other.width / 2 + 1 && gapsTo(other)[1] < other.height / 2 + 1;
+  const overlaps = (other: Box) =>
+    Math.abs(other.x - box.x) < (box.width + other.width) / 2 + 1 &&
+    Math.abs(other.y - box.y) < (box.height + other.height) / 2 + 1;
   const coversServer = (centre: Point) =>
-    Math.hypot(...gapsTo(centre).map((gap) => Math.max(0, gap))) < radius - 3 ||
-    overlaps(serverLabelBox(centre, layout));
+    distanceToBox(centre, box) < radius - 3 || overlaps(serverLabelBox(centre, layout));
   return Math.abs(box.x - width / 2) <= (width - box.width) / 2 && !taken.some(overlaps) && !centres.some(coversServer);
 }
 

@@ -4,7 +4,7 @@ import { shapeOf } from "../../../core/render/picture/cells.ts";
 import { type Colour, paintAttributes } from "../../../core/render/picture/colours.ts";
 import { drawCentredText, fitText } from "../../../core/render/picture/svg.ts";
 import { chooseCellText } from "../election-table.tsx";
-import { type ClusterLayout, labelLineHeight, serverLabelBox } from "./layout.ts";
+import { type ClusterLayout, labelLineHeight, minLabelRadius, serverLabelBox } from "./layout.ts";
 
 interface Props {
   readonly name: string;
@@ -20,7 +20,7 @@ interface Props {
 }
 
 /** In px, for each text in a server's circle. */
-const minRadius = { name: 12, state: 20, label: 24 };
+const minRadius = { name: 12, state: 20 };
 
 export function ServerNode({ name, cell, column, layout, label, isWaiting, isMarked, onPick }: Props) {
   const { radius, centres } = layout;
@@ -82,7 +82,7 @@ export function ServerNode({ name, cell, column, layout, label, isWaiting, isMar
         </g>
       )}
       <g dangerouslySetInnerHTML={{ __html: texts.join(" ") }} />
-      {label && radius >= minRadius.label && <Label lines={linesOf(label)} layout={layout} />}
+      {label && radius >= minLabelRadius && <Label lines={linesOf(label)} layout={layout} />}
     </g>
   );
 }
