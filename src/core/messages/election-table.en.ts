@@ -56,6 +56,14 @@ function refusedText(action: StepAction, isLeaderless: boolean): string {
   return `${subject} ${pluralForm(count, "is", "are")} refused${isLeaderless ? ": no leader" : ""}`;
 }
 
+function changedText(sids: readonly number[], to: number | undefined): string {
+  return `changed ${pluralForm(sids, "its vote", "their votes")}${to === undefined ? "" : ` to S${to}`}`;
+}
+
+function adoptedText(to: number | undefined, epoch: number | undefined): string {
+  return `adopted an old vote${to === undefined ? "" : ` for S${to}`}${epoch === undefined ? "" : ` from epoch ${epoch}`}`;
+}
+
 const staysLeader = "A leader stays until it fails or loses its majority.";
 
 function passedOverText(sid: number, leader: number, why: PassedOverReason): string {
@@ -404,6 +412,7 @@ export const messages = {
     sids: readonly number[],
     to: number | undefined,
     numbers: string | undefined,
+    old: { readonly epoch: number | undefined } | undefined,
   ) => {
     const why = {
       peerEpoch: "higher epoch",
@@ -411,8 +420,8 @@ export const messages = {
       sid: "same zxid, higher server id",
       restart: "a newer election had begun",
     }[rule];
-    const changed = `${shortServers(sids)} changed ${pluralForm(sids, "its vote", "their votes")}`;
-    return `${changed}${to === undefined ? "" : ` to S${to}`}: ${why}${numbers === undefined ? "" : ` (${numbers})`}`;
+    const change = old ? adoptedText(to, old.epoch) : changedText(sids, to);
+    return `${shortServers(sids)} ${change}: ${why}${numbers === undefined ? "" : ` (${numbers})`}`;
   },
   /** For votes that changed in several elections, always for the same reason. */
   always: (rule: BetterBy | "restart", areZxidsZero: boolean) =>

@@ -281,14 +281,16 @@ export const messages: ElectionTableMessages = {
     isLog ? "(LEADING) 表示已经当选，但日志没有显示它对外服务。" : "(LEADING) 表示已经当选，但还没有对外服务。",
   unknownState: "“未知”表示从日志看不出这台服务器的状态。",
 
-  reason: (rule, sids, to, numbers) => {
+  reason: (rule, sids, to, numbers, old) => {
     const why = {
       peerEpoch: "epoch 更大",
       zxid: "zxid 更大",
       sid: "zxid 相同，sid 更大",
       restart: "进入新的选举轮次，重新投票",
     }[rule];
-    return `${servers(sids)} 改投${to === undefined ? "" : ` S${to}`}：${why}${numbers === undefined ? "" : `（${numbers}）`}`;
+    const age = old?.epoch === undefined ? "" : ` epoch ${old.epoch} 时的`;
+    const source = old ? `（采纳了${age}旧选票）` : "";
+    return `${servers(sids)} 改投${to === undefined ? "" : ` S${to}`}${source}：${why}${numbers === undefined ? "" : `（${numbers}）`}`;
   },
   always: (rule, areZxidsZero) =>
     ({

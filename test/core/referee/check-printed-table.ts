@@ -42,6 +42,35 @@ export function findUnreadableLines(markdown: string, cluster: TraceCluster): st
   return reader.read();
 }
 
+/** A note such as "S1 changed its vote to S2: higher zxid (8 > 7)". */
+interface Reason {
+  readonly sids: readonly number[];
+  readonly to: number | undefined;
+  readonly isOld: boolean;
+  /** That of an old vote, if the note gives it. */
+  readonly epoch: bigint | undefined;
+  /** Undefined if a newer election is the reason. */
+  readonly field: Field | undefined;
+  readonly high: string | undefined;
+  readonly low: string | undefined;
+}
+
+function readReason({ text }: PrintedNote): Reason | undefined {
+  const change = String.raw`(changed \w+ votes?|adopted an old vote)(?: (?:to|for) S(\d+))?(?: from epoch (\d+))?: `;
+  const [, who, verb, to, epoch] = new RegExp(`(${serverList}) ${change}`).exec(text) ?? [];
+  if (verb === undefined) return undefined;
+  const [, why, high, low] = /higher (epoch|zxid|server id)(?: \((\S+) > (\S+)\))?/.exec(text) ?? [];
+  return {
+    sids: readServers(who),
+    to: to === undefined ? undefined : Number(to),
+    isOld: verb.includes("old"),
+    epoch: epoch === undefined ? undefined : BigInt(epoch),
+    field: why === "server id" ? "sid" : (why as Field | undefined),
+    high,
+    low,
+  };
+}
+
 function findDecidingField(a: Vote, b: Vote): Field | undefined {
   return (["epoch", "zxid", "sid"] as const).find((field) => a[field] !== b[field]);
 }
@@ -69,6 +98,8 @@ class Reader {
   /** The texts of all cells with a zxid. */
   readonly #zxids: readonly string[];
   readonly #hasColons: boolean;
+  /** Without a row of epochs, all that compete are equal. */
+  readonly #hasEpochs: boolean;
   readonly #needed: number;
   /** What each server would vote with, by the rows so far, and all that it had before. */
   readonly #columns = new Map<number, Vote>();
@@ -88,6 +119,7 @@ class Reader {
       cells.flatMap(({ text }) => (label === "zxid" ? text : (/^\(\d+, (.*)\)$/.exec(text)?.[1] ?? []))),
     );
     this.#hasColons = this.#zxids.some((text) => text.includes(":"));
+    this.#hasEpochs = table.rows.some(({ label }) => label === "epoch");
     this.#needed = Math.floor(this.#weigh(servers) / 2) + 1;
     // Epochs count as equal until a row shows them.
     const epoch = BigInt(Math.min(...servers.map((server) => server.epoch)));
@@ -199,7 +231,7 @@ class Reader {
     const [, candidate, zxidText] = /^\((\d+), ([\d:]+)\)$/.exec(text) ?? [];
     if (zxidText === undefined) return undefined;
     const above = this.#above.find((cell) => cell.sid === sid);
-    if (above?.text === text) return above.vote;
+    if (above?.text === text && !isMarked) return above.vote;
     const where = `step ${step}, ${label}, ${text} of S${sid}`;
     const own = this.#columnOf(sid);
     const zxid = this.#parseZxid(zxidText);
@@ -207,7 +239,14 @@ class Reader {
     const isFirst = Number(candidate) === sid && !isMarked;
     const origin = (isFirst ? [own] : this.#past).findLast((one) => one.sid === Number(candidate) && one.zxid === zxid);
     this.#check("origin", origin !== undefined, `${where} does not stand earlier in the column of S${candidate}`);
-    const vote = origin ?? { ...this.#columnOf(Number(candidate)), zxid };
+    const current = this.#columnOf(Number(candidate));
+    const reason = isMarked ? this.#findReason(step, sid, current.sid) : undefined;
+    this.#check("old", !isMarked || zxid === current.zxid || reason?.isOld === true, `${where} is not called old`);
+    const vote = {
+      ...(origin ?? current),
+      zxid,
+      ...(reason?.epoch !== undefined && this.#hasEpochs && { epoch: reason.epoch }),
+    };
     this.#check("change", vote.sid === sid || beats(vote, own), `${where} does not beat the server's own data`);
     if (isMarked) {
       const was = above?.vote ?? own;
@@ -216,6 +255,16 @@ class Reader {
       this.#check("change", isExplained, `${where} does not beat the vote above it`);
     }
     return vote;
+  }
+
+  /** The notes of a step tell each server's changes in order. A note without a candidate sums up several. */
+  #findReason(step: number, sid: number, candidate: number): Reason | undefined {
+    const own = this.#table.notes
+      .flatMap((note) => (note.step === step && readReason(note)) || [])
+      .filter(({ sids }) => sids.includes(sid));
+    const told = this.#changes.filter((one) => one.step === step && one.sid === sid && one.vote.sid === candidate);
+    const named = own.filter(({ to }) => to === candidate);
+    return named[told.length] ?? named.at(-1) ?? own.find(({ to, isOld }) => to === undefined && isOld);
   }
 
   #checkCount({ step, label, count }: PrintedRow, cells: readonly Cell[]): void {
@@ -283,17 +332,16 @@ class Reader {
     else if (headline.includes("no leader")) this.#check("says", leaders.length === 0, headline);
   }
 
-  #checkReason({ step, text }: PrintedNote): void {
-    const reason = String.raw`higher (epoch|zxid|server id)(?: \((\S+) > (\S+)\))?`;
-    const [, who, to, why, high, low] =
-      new RegExp(`(${serverList}) changed \\w+ votes?(?: to S(\\d+))?: .*?${reason}`).exec(text) ?? [];
-    const field = why === "server id" ? "sid" : (why as Field);
+  #checkReason(note: PrintedNote): void {
+    const { step, text } = note;
+    const { sids = [], to, field, high, low } = readReason(note) ?? {};
+    if (field === undefined) return;
     const parse = (value: string) => (field === "zxid" ? this.#parseZxid(value) : BigInt(value));
     const isTold = ({ vote, was }: Change) =>
       findDecidingField(vote, was) === field &&
-      (to === undefined || vote.sid === Number(to)) &&
+      (to === undefined || vote.sid === to) &&
       (!high || !low || (BigInt(vote[field]) === parse(high) && BigInt(was[field]) === parse(low)));
-    for (const sid of readServers(who)) {
+    for (const sid of sids) {
       const isShown = this.#changes.some((change) => change.step === step && change.sid === sid && isTold(change));
       this.#check("reason", isShown, `step ${step}: ${text}`);
     }

@@ -21,11 +21,14 @@ test("a reader can recompute the table of a random run from its printed text", a
   expect(faults.slice(0, 20)).toEqual([]);
 });
 
-test("a reader can recompute the full table of a random run, except for the reasons", async () => {
+test("a reader can recompute the full table of a random run", async () => {
   const faults: string[] = [];
   for (const seed of sample(seeds, 10)) faults.push(...(await findFaults(seed, ["--full"])));
-  // A joining server can adopt an old vote for the leader. Its cell does not tell that it has the leader's old epoch.
-  expect(faults.filter((fault) => !fault.includes(": reason: ")).slice(0, 20)).toEqual([]);
+  expect(faults.slice(0, 20)).toEqual([]);
+});
+
+test.each([302, 367, 569, 971, 1137])("a reader can follow a joiner that adopts an old vote, seed %i", async (seed) => {
+  expect(await findFaults(seed, ["--full"])).toEqual([]);
 });
 
 test("a collapsed step does not name a winner that has given up again", async () => {
@@ -40,8 +43,10 @@ describe("the reader detects a fault injected into a correct table", () => {
     leader: 3,
     steps: [{ fail: [3] }],
   };
+  const ownOldVote = { servers: 4, steps: [{ start: [2, 3, 4] }, { pause: [3] }, { fail: [4] }, { restart: [4] }] };
 
   test.each([
+    ["old", "an old vote that passes for a new one", ownOldVote, "adopted an old vote for", "changed its vote to"],
     ["origin", "no rows of zxids", inTurn, /^.*zxid \|.*\n/gm, ""],
     ["change", "no row of epochs", { ...byEpoch, steps: byEpoch.steps.slice(1) }, "| 1 | 1 | 0 |", "| 1 | 1 | 2 |"],
     ["notation", "a bare counter beside epoch:counter", byEpoch, /0:2/g, "2"],

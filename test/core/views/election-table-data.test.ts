@@ -106,6 +106,20 @@ describe("the row epoch", () => {
   });
 });
 
+describe("an adopted vote whose candidate has other values by now", () => {
+  const restart = "simulate --servers 4 --start 2+3+4 --pause 3 --fail 4 --restart 4";
+  const join = "simulate --servers 3 --zxid 5:21,5:21,4:32 --start 2+3,1 --full";
+
+  test.each([
+    [restart, "S4 adopted an old vote for S4: higher zxid (1:0 > 0)"],
+    [`${restart} --lang zh-CN`, "S4 改投 S4（采纳了旧选票）：zxid 更大（1:0 > 0）"],
+    [join, "S1 adopted an old vote for S2 from epoch 5: same zxid, higher server id (2 > 1)"],
+    [`${join} --lang zh-CN`, "S1 改投 S2（采纳了 epoch 5 时的旧选票）：zxid 相同"],
+  ])("is called old in %s", async (command, note) => {
+    expect(await printFlat(command)).toContain(note);
+  });
+});
+
 describe("the legend", () => {
   test.each([
     ["0x500000012,0x500000015,0x500000010", "In hex, 18 is 0x500000012, 21 is 0x500000015 and 16 is 0x500000010."],

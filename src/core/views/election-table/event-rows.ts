@@ -1,14 +1,23 @@
 /** Turns one group of events into a row: servers begin to vote, change their votes, decide, or go down. */
 
+import { ownVoteAt } from "../../rounds/own-votes.ts";
 import { votersOf } from "../../timeline/history.ts";
 import { timelineOf } from "../../timeline/timeline.ts";
-import type { StateReason } from "../../trace/format/events.ts";
+import type { StateReason, Vote } from "../../trace/format/events.ts";
 import { sidsOf, sortUnique } from "../../trace/lists.ts";
 import type { ZooKeeperView } from "../../trace/trace-view.ts";
 import { isSameCellState } from "./cells.ts";
 import { findElectedLeader, isJoinOnly } from "./elections.ts";
 import { type EventGroup, isJoin, maxGapMs } from "./group-events.ts";
-import { type Row, type RowCause, type RowTime, type StepCause, selectJoined, type VoteChange } from "./row.ts";
+import {
+  type DataField,
+  type Row,
+  type RowCause,
+  type RowTime,
+  type StepCause,
+  selectJoined,
+  type VoteChange,
+} from "./row.ts";
 import { hasServingLeader, takeSnapshot, withCounts } from "./snapshot.ts";
 
 /** What surrounds a group of events. */
@@ -116,8 +125,15 @@ function findVoteChanges(before: Row, { cellStates, moment }: Row, view: ZooKeep
     if (cell.kind !== "vote" || was?.kind !== "vote" || isSameCellState(was, cell)) return [];
     const cast = timelineOf(view).voteAt(sid, moment);
     if (!cast) throw new Error(`S${sid} has a vote that it never cast`);
-    return [{ sid, was: was.vote, vote: cell.vote, line: cast.line }];
+    const outdated = findOutdatedField(cell.vote, moment, view);
+    return [{ sid, was: was.vote, vote: cell.vote, line: cast.line, ...(outdated && { outdated }) }];
   });
+}
+
+function findOutdatedField(vote: Vote, moment: number, view: ZooKeeperView): DataField | undefined {
+  if (vote.leader === null || view.trace.header.source === "log") return undefined;
+  const current = ownVoteAt(view, vote.leader, moment);
+  return (["peerEpoch", "zxid"] as const).find((field) => vote[field] !== current[field]);
 }
 
 // Servers become LEADING, FOLLOWING or OBSERVING.

@@ -21,9 +21,9 @@ import { findVoteChangeReasons, formatComparison } from "./vote-change-reasons.t
 import { describeWrite, selectWriteNotes } from "./writes.ts";
 
 function describeVoteReasons(steps: readonly StepRows[], { messages, notation }: Wording): string[] {
-  return findVoteChangeReasons(steps).map(({ rule, sids, to, votes, areZxidsZero, always }) => {
+  return findVoteChangeReasons(steps).map(({ rule, sids, to, votes, old, areZxidsZero, always }) => {
     const numbers = votes && rule !== "restart" ? formatComparison(rule, votes, notation) : undefined;
-    return always ? messages.always(rule, areZxidsZero) : messages.reason(rule, sids, to, numbers);
+    return always ? messages.always(rule, areZxidsZero) : messages.reason(rule, sids, to, numbers, old);
   });
 }
 

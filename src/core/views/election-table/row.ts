@@ -125,6 +125,8 @@ export interface VoteChange {
   readonly sid: number;
   readonly was: Vote;
   readonly vote: Vote;
+  /** Set if the candidate's epoch or zxid has changed since it cast this vote: the first of them that has. */
+  readonly outdated?: DataField;
   /** The trace line of the new vote. */
   readonly line: number;
 }

@@ -12,6 +12,8 @@ export interface VoteChangeReason {
   readonly to: number | undefined;
   /** The new and the old vote. Undefined if no single comparison fits all of `sids`. */
   readonly votes: readonly [Vote, Vote] | undefined;
+  /** Set if the new vote no longer has its candidate's values. `epoch` is the vote's, if the candidate has left it. */
+  readonly old?: { readonly epoch: number | undefined };
   readonly areZxidsZero: boolean;
   /** True if votes changed in several elections, and always for the same reason. */
   readonly always?: true;
@@ -24,7 +26,7 @@ const maxNotes = 4;
 export function findVoteChangeReasons(steps: readonly StepRows[]): VoteChangeReason[] {
   const rows = steps.flatMap((step) => step.rows).filter(({ changes }) => changes.length > 0);
   const changes = rows.flatMap((row) => row.changes);
-  const rules = groupBy(changes, decidingRuleOf);
+  const rules = groupBy(changes, (change) => `${decidingRuleOf(change)} ${ageKey(change)}`);
   if (rules.length === 1 && new Set(rows.map(({ election }) => election)).size > 1) {
     return rules.map((same) => ({ ...reasonOf(same), always: true }));
   }
@@ -38,7 +40,7 @@ function groupInOrder(changes: readonly VoteChange[]): [VoteChange, ...VoteChang
   const placeByKey = new Map<string, number>();
   const placeBySid = new Map<number, number>();
   for (const change of changes) {
-    const key = `${decidingRuleOf(change)} ${change.vote.leader} ${comparedValuesKey(change)}`;
+    const key = `${decidingRuleOf(change)} ${change.vote.leader} ${comparedValuesKey(change)} ${ageKey(change)}`;
     const known = placeByKey.get(key);
     const place = known !== undefined && known >= (placeBySid.get(change.sid) ?? 0) ? known : groups.length;
     if (place === groups.length) groups.push([change]);
@@ -52,6 +54,10 @@ function groupInOrder(changes: readonly VoteChange[]): [VoteChange, ...VoteChang
 export function decidingRuleOf({ was, vote }: VoteChange): VoteChangeReason["rule"] {
   const field = firstDifference(vote, was);
   return field !== "equal" && isBetterVote(vote, was) ? field : "restart";
+}
+
+function ageKey({ outdated, vote }: VoteChange): string {
+  return outdated === "peerEpoch" ? `epoch ${vote.peerEpoch}` : (outdated ?? "");
 }
 
 function comparedValuesKey(change: VoteChange): string {
@@ -71,6 +77,7 @@ function reasonOf(changes: readonly [VoteChange, ...VoteChange[]]): VoteChangeRe
     sids: sidsOf(changes),
     to: same(({ vote }) => vote.leader) ? (first.vote.leader ?? undefined) : undefined,
     votes: isOne ? [first.vote, first.was] : undefined,
+    ...(first.outdated && { old: { epoch: first.outdated === "peerEpoch" ? first.vote.peerEpoch : undefined } }),
     areZxidsZero: changes.every(({ vote }) => vote.zxid === 0n),
     events: changes.map(({ line }) => line),
   };
