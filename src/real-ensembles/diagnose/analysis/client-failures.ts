@@ -55,6 +55,3 @@ function isAfter(line: Evidence, bound: Evidence): boolean {
   const [one, other] = [line.at, bound.at].map((at) => findTimestamps(at ?? "")[0]?.stamp);
   return !one || !other || one.yearless !== other.yearless || one.local >= other.local;
 }
-
-/** While a server catches up, it is normal for this long that it rejects clients that have seen newer data. */
-export const maxLagMs = 60_000;

@@ -54,6 +54,8 @@ export type Ending =
   | "calm"
   /** They got votes from the finding's peers. A server can serve with a broken link to one peer. */
   | "contact"
+  /** Their logs went on for a minute, in which a failure that lasts is repeated. */
+  | "no-repeat"
   /** Their logs at level WARN went on without the error. That leaves a warning, as it does for "service". */
   | "silence"
   /** A later status command in the same terminal session shows that the server works. */
@@ -72,7 +74,10 @@ export interface EarlierFindings {
   /** For a "late" rule, the findings chosen for the report so far. Otherwise the same as `all`. */
   readonly reported: readonly Finding[];
   readonly absent: (finding: Finding) => readonly number[];
-  /** Applies the rule's `endsBy` and `onceOver`. The engine does that itself only in the first stage. */
+  /**
+   * Applies the rule's `endsBy` and `onceOver`. The engine does that itself only in the first stage, and only to whole
+   * findings. A rule that joins several servers in one finding asks about each before it joins them.
+   */
   readonly settle: <F extends Finding>(findings: readonly F[]) => F[];
 }
 

@@ -102,7 +102,7 @@ export function areAllNotes(findings: readonly Finding[]): boolean {
   return findings.every(({ severity }) => severity === "note");
 }
 
-export function durationMs({ first, last }: Finding): number {
+export function durationMs({ first, last }: Pick<Common, "first" | "last">): number {
   return (last?.ms ?? 0) - (first?.ms ?? 0);
 }
 

@@ -1,6 +1,5 @@
 import { sidsOf } from "../../../../core/trace/lists.ts";
 import { counterOf, epochOf } from "../../../../core/zxid.ts";
-import { maxLagMs } from "../../analysis/client-failures.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { isFragment } from "../../evidence/server-log/summary.ts";
 import { type Facts, findingFromLogs } from "../../facts/facts.ts";
@@ -14,6 +13,9 @@ export const clientAheadRule: Rule<"client-ahead"> = {
   basis: "observed",
   check: findClientsAhead,
 };
+
+/** While a server catches up, it is normal for this long that it rejects clients that have seen newer data. */
+const maxLagMs = 60_000;
 
 const zxidPair = /zxid (0x[0-9a-f]+) .* (0x[0-9a-f]+)/;
 

@@ -1,14 +1,12 @@
 import { groupBy, sidsOf } from "../../../../core/trace/lists.ts";
-import { maxLagMs } from "../../analysis/client-failures.ts";
 import { findingFromResponses, responsesInMode, unidentifiedResponders } from "../../analysis/status-responses.ts";
-import type { Rule } from "../../engine/rule.ts";
+import type { EarlierFindings, Rule } from "../../engine/rule.ts";
+import type { FailureCount } from "../../evidence/server-log/failure-counts.ts";
 import { isFragment } from "../../evidence/server-log/summary.ts";
 import type { StatusResponse } from "../../evidence/status-responses.ts";
 import { type Facts, findingFromLogs, graceMs } from "../../facts/facts.ts";
-import { servedSince } from "../../facts/history.ts";
 import { electionPorts, serversOnHost } from "../../facts/hosts.ts";
-import type { Evidence } from "../../model/finding.ts";
-import { type FindingOf, includesAll } from "../../model/finding.ts";
+import { durationMs, type Evidence, type FindingOf, includesAll } from "../../model/finding.ts";
 
 export const notServingRule: Rule<"not-serving"> = {
   kind: "not-serving",
@@ -18,8 +16,11 @@ export const notServingRule: Rule<"not-serving"> = {
   basis: "observed",
   rank: "symptom",
   tags: ["symptom-only", "seen-from-outside"],
-  endsBy: ["service"],
-  check: (facts) => [...findNonServingByLogs(facts), ...findNonServingByStatus(facts)],
+  // Brief rejections are reported only from an excerpt, which may lack their repeats.
+  endsBy: (finding) => (durationMs(finding) < graceMs ? ["service"] : ["service", "no-repeat"]),
+  // Servers reject clients during every election.
+  onceOver: () => "nothing",
+  check: (facts, earlier) => [...findNonServingByLogs(facts, earlier), ...findNonServingByStatus(facts)],
   causedBy: [
     {
       kind: "killed-by-hand",
@@ -116,24 +117,26 @@ function isRunningOnHost(host: string, facts: Facts): boolean {
   );
 }
 
-function findNonServingByLogs(facts: Facts): FindingOf<"not-serving">[] {
-  const { tallies, logs } = facts;
-  const idle = tallies.of("not-running").filter(({ sid, first, last, count }) => {
-    const log = logs.find((one) => one.sid === sid);
-    // An excerpt with nothing but rejected clients cannot show how long the problem lasted.
-    if (log && isFragment(log) && log.recordCount === count) return true;
-    const isServing = servedSince(sid, last.ms ?? 0, facts);
-    const isNow = (log?.until ?? 0) - (last.ms ?? 0) < maxLagMs;
-    const lastedMs = (last.ms ?? 0) - (first.ms ?? 0);
-    // A log at level WARN does not show whether the server served between rare rejections.
-    const isSteady = log?.logsState || lastedMs <= count * graceMs;
-    return !isServing && isNow && lastedMs >= graceMs && isSteady;
-  });
+function findNonServingByLogs(facts: Facts, { settle }: EarlierFindings): FindingOf<"not-serving">[] {
+  const toFinding = (seen: readonly FailureCount[]) =>
+    findingFromLogs("error", sidsOf(seen), seen, { kind: "not-serving", isUp: true, hosts: [] });
+  const idle = facts.tallies
+    .of("not-running")
+    .filter((one) => isSteady(one, facts) && settle([toFinding([one])]).length > 0);
   const [first, ...others] = idle;
   if (!first) return [];
-  const finding = findingFromLogs("error", sidsOf(idle), idle, { kind: "not-serving", isUp: true, hosts: [] });
+  const finding = toFinding(idle);
   const restart = others.length === 0 ? findSilentRestart(first.stream, facts) : undefined;
   return [restart?.at ? { ...finding, evidence: [restart, ...finding.evidence], restartedAt: restart.at } : finding];
+}
+
+function isSteady(rejections: FailureCount, { logs }: Facts): boolean {
+  const log = logs.find(({ sid }) => sid === rejections.sid);
+  // An excerpt with nothing but rejected clients cannot show how long the problem lasted.
+  if (log && isFragment(log) && log.recordCount === rejections.count) return true;
+  const lastedMs = durationMs(rejections);
+  // A log at level WARN does not show whether the server served between rare rejections.
+  return lastedMs >= graceMs && (log?.logsState || lastedMs <= rejections.count * graceMs);
 }
 
 /** A restart after which the server never served clients, yet logged no fatal error. */
