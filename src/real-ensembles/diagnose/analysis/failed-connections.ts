@@ -1,10 +1,10 @@
-import { defaultTiming } from "../../../core/scenario/model/defaults.ts";
 import { groupBy, sidsOf, sortUnique } from "../../../core/trace/lists.ts";
 import type { FailureCount } from "../evidence/server-log/failure-counts.ts";
 import { type FailedConnections, firstAttemptMs } from "../evidence/server-log/peer-tracker.ts";
 import type { ServerLog } from "../evidence/server-log/summary.ts";
 import { isFragment } from "../evidence/server-log/summary.ts";
 import { type Facts, findingFromLogs, findingsOf, graceMs } from "../facts/facts.ts";
+import { loggedOnSince } from "../facts/history.ts";
 import { peerPorts, serversListedOnHost, serversOnHost } from "../facts/hosts.ts";
 import { determineLeadership } from "../facts/leadership.ts";
 import { findChangedAddress, lastListenLine } from "../facts/listen-addresses.ts";
@@ -94,9 +94,6 @@ function findListenLine(peer: number, triedAddress: string, facts: Facts): Failu
 /** A peer that stays unreachable this long can be reported, even if only one attempt failed. */
 const minAbsenceMs = 60_000;
 
-/** The longest time between two connection attempts of a LOOKING server. In other states, it does not retry. */
-const maxRetryMs = defaultTiming.maxNotificationInterval;
-
 interface FailedConnection extends FailedConnections {
   readonly log: ServerLog;
   readonly peer: number;
@@ -144,7 +141,8 @@ function isWorthReporting(
   if (missing.has(peer) && !peerIsRunning) return false;
   if (peerIsRunning && lasted < graceMs) return false;
   if (!peerIsRunning && !trustsExcerpt && facts.states.wasSeenAfter(peer, seen.last.ms ?? 0)) return false;
-  if (!log.hasInfoLines && log.until - (seen.last.ms ?? 0) > maxRetryMs) return false;
+  // Only a LOOKING server retries, and a log at level WARN does not show that it has stopped looking.
+  if (!log.hasInfoLines && loggedOnSince(log.sid, seen.last.ms ?? 0, facts)) return false;
   // The user probably cut the log there to show that error.
   const endsWithError = cause === "no-route" && log.last.line === seen.last.line && log.length !== undefined;
   return trustsExcerpt || endsWithError || lasted >= graceMs || absenceMs >= minAbsenceMs;
