@@ -7,11 +7,11 @@ import type { ServerLog } from "../../evidence/server-log/summary.ts";
 import { isFragment } from "../../evidence/server-log/summary.ts";
 import type { ZxidTracker } from "../../evidence/server-log/zxid-tracker.ts";
 import { findOwnServerLine, isOwnWildcard } from "../../evidence/zoo-cfg.ts";
-import { type Facts, findingFromLogs, partitionWindowMs, singleOccurrence } from "../../facts/facts.ts";
+import { type Facts, findingFromLogs, singleOccurrence } from "../../facts/facts.ts";
+import { loggedOnSince } from "../../facts/history.ts";
 import { serversListedOnHost, serversOnHost } from "../../facts/hosts.ts";
 import { determineLeadership } from "../../facts/leadership.ts";
-import type { Evidence } from "../../model/finding.ts";
-import { type FindingOf, includesAll, isAmong, sidsAndLeader } from "../../model/finding.ts";
+import { durationMs, type Evidence, type FindingOf, includesAll, isAmong, sidsAndLeader } from "../../model/finding.ts";
 import type { FollowCause } from "../../model/finding-types/replication-problems.ts";
 import { isKnownSid } from "../../model/member.ts";
 import type { Occurrence } from "../../model/occurrence.ts";
@@ -197,7 +197,7 @@ function findFailedFollows(facts: Facts): FindingOf<"cannot-follow">[] {
       // Otherwise a follower must fail twice, because one error may just mean that the leader stopped.
       isSure: (isFragment(log) && cause !== "closed") || one.isBlocked,
     })),
-    ...findOngoingAttempts(log, logs),
+    ...findOngoingAttempts(log, facts),
     ...findBrokenSyncs(log),
   ]);
   const reported = failed.filter(
@@ -281,21 +281,19 @@ function leaderAddress(cause: FollowCause, reason: string, tried: string): strin
 /** A newly elected leader may need this long to open its quorum port. */
 const maxPortOpeningMs = 2000;
 
-function findOngoingAttempts(log: ServerLog, logs: readonly ServerLog[]) {
+function findOngoingAttempts(log: ServerLog, facts: Facts) {
   const { leader, isSynchronised } = log.roles;
-  const { failedLeaderConnections } = log.roles.asFollower;
-  if (!failedLeaderConnections || failedLeaderConnections.count < 2) return [];
-  const triedMs = (failedLeaderConnections.last.ms ?? 0) - (failedLeaderConnections.first.ms ?? 0);
-  const isTrying =
-    (log.state === "FOLLOWING" || log.state === "OBSERVING") && !isSynchronised && triedMs >= maxPortOpeningMs;
+  const seen = log.roles.asFollower.failedLeaderConnections;
+  if (!seen || seen.count < 2) return [];
+  const isLong = durationMs(seen) >= maxPortOpeningMs;
+  const isJoining = (log.state === "FOLLOWING" || log.state === "OBSERVING") && !isSynchronised;
+  const isTrying = isJoining && isLong && !loggedOnSince(log.sid, seen.last.ms ?? 0, facts);
   const isReportedFromExcerpt =
-    isFragment(log) && (triedMs >= maxPortOpeningMs || logs.every((one) => isFragment(one) && one.state !== "LEADING"));
-  if (!isReportedFromExcerpt && !(isTrying && log.until - (failedLeaderConnections.last.ms ?? 0) < partitionWindowMs))
-    return [];
-  const { reason, address } = failedLeaderConnections;
+    isFragment(log) && (isLong || facts.logs.every((one) => isFragment(one) && one.state !== "LEADING"));
+  if (!isTrying && !isReportedFromExcerpt) return [];
+  const { reason, address } = seen;
   const cause = classifyFollowError(reason || "refused");
-  const leaders = new Set<number>();
-  return [{ sid: log.sid, cause, seen: failedLeaderConnections, reason, leader, leaders, address, isSure: true }];
+  return [{ sid: log.sid, cause, seen, reason, leader, leaders: new Set<number>(), address, isSure: true }];
 }
 
 const minBrokenSyncs = 3;
