@@ -48,6 +48,8 @@ export type Ending =
   | "restart"
   /** They were restarted, and began an election: the fault prevents a start. */
   | "election"
+  /** A list of pods or containers shows that the killed one is running. */
+  | "running"
   /** They served in a new role, without a restart. A new role has new request threads. */
   | "rejoin"
   /** They have served without a break for longer than the loop would allow. A loop serves between its failures. */

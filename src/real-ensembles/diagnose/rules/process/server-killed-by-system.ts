@@ -1,6 +1,6 @@
 import { groupBy, sortUnique } from "../../../../core/trace/lists.ts";
 import { isBlockedByRefusedReconfig } from "../../analysis/causes.ts";
-import type { Rule } from "../../engine/rule.ts";
+import type { EarlierFindings, Rule } from "../../engine/rule.ts";
 import { workloadOf } from "../../evidence/pasted-text/container-names.ts";
 import type { SystemKill } from "../../evidence/processes/system-kills.ts";
 import { type Facts, findingFromFiles } from "../../facts/facts.ts";
@@ -20,6 +20,8 @@ export const killedRule: Rule<"killed"> = {
   needs: ["host output", "containers"],
   basis: "observed",
   tags: ["process-down"],
+  endsBy: ({ by }) => (transientKillers.has(by) ? ["running"] : []),
+  onceOver: () => "warning",
   check: findKills,
   // A process that exits by itself is reacting to some other fault.
   rank: ({ by }) => (by === "itself" ? "symptom" : "server"),
@@ -58,13 +60,9 @@ export const killedRule: Rule<"killed"> = {
 /** A restart can overcome these. */
 const transientKillers: ReadonlySet<Killer> = new Set(["memory", "signal"]);
 
-function findKills(facts: Facts): FindingOf<"killed">[] {
-  const { kills, logs, answers } = facts;
+function findKills(facts: Facts, { settle }: EarlierFindings): FindingOf<"killed">[] {
+  const { kills, logs } = facts;
   const { isSeen } = determineLeadership(facts);
-  const isRunningAgain = ({ by, name }: SystemKill) =>
-    transientKillers.has(by) &&
-    name !== undefined &&
-    answers.some(({ host, mode }) => host === name && mode === "running");
   const reported = kills.map((kill) => {
     // A kill message may not name the server. If its file also contains one server's log, assume that server.
     const { file } = kill.evidence;
@@ -84,7 +82,7 @@ function findKills(facts: Facts): FindingOf<"killed">[] {
     const pod = podOf(kill);
     return pod?.ensemble ? `${pod.namespace}/${workloadOf(pod.name)}` : "";
   };
-  return groupBy(reported, (kill) => `${causeOf(kill)} ${isRunningAgain(kill)} ${placeOf(kill)}`).map((group) => {
+  const toFinding = (group: readonly [SystemKill, ...SystemKill[]]): FindingOf<"killed"> => {
     const by = causeOf(group[0]);
     const restarts = Math.max(...group.map((kill) => kill.restarts ?? 0));
     const sids = sortUnique(group.flatMap(({ sid }) => sid ?? []));
@@ -92,9 +90,8 @@ function findKills(facts: Facts): FindingOf<"killed">[] {
     const evidence = group.flatMap((kill) => [...(hasLastMessage && kill.said ? [kill.said] : []), kill.evidence]);
     const codes = new Set(by === "itself" ? group.map((kill) => kill.code) : []);
     const [code = null] = codes.size === 1 ? codes : [];
-    const severityOfFailure = isRunningAgain(group[0]) ? "warning" : "error";
     // An image built for another CPU usually works under emulation, just slowly.
-    const severity = by === "emulated" && !isCrashed ? "note" : severityOfFailure;
+    const severity = by === "emulated" && !isCrashed ? "note" : "error";
     const [unit, ...others] = new Set(group.map((kill) => kill.unit));
     return findingFromFiles(severity, sids, evidence, {
       kind: "killed",
@@ -106,7 +103,9 @@ function findKills(facts: Facts): FindingOf<"killed">[] {
       // The pod list may be older or newer than logs that show a working leader.
       ensemble: isSeen ? null : countReadyPods(podOf(group[0]), facts),
     });
-  });
+  };
+  const severityOf = (kill: SystemKill) => settle([toFinding([kill])])[0]?.severity;
+  return groupBy(reported, (kill) => `${causeOf(kill)} ${severityOf(kill)} ${placeOf(kill)}`).map(toFinding);
 }
 
 function countReadyPods(pod: SystemKill["pod"], { configs, members }: Facts): PodEnsemble | null {
