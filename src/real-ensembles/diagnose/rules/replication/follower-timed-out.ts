@@ -15,6 +15,8 @@ export const followerSilentRule: Rule<"follower-silent"> = {
   basis: "observed",
   rank: "symptom",
   endsBy: ["service"],
+  // The next synchronization may take as long.
+  onceOver: () => "warning",
   check: (facts) => facts.logs.flatMap((log) => findSilentFollowers(log, facts)),
   servers: { recovered: ({ followers }) => followers },
   causedBy: [
@@ -67,18 +69,18 @@ function findSilentFollowers(log: ServerLog, { logs, states }: Facts): FindingOf
   const unidentifiedHosts = hosts.filter((host) => roles.followers.sidAt(host) === undefined);
   const isLoading = unidentifiedHosts.length === 0 && followers.every(wasLoading);
   const others = [...ended.values()].filter(({ first }) => first.line !== silent.first.line);
-  const stillFails = isLoading && followers.some(failsToFollow);
+  const loading = isLoading && followers.length > 0;
   const mayBeLoading =
     followers.length > 0 ? followers.some((follower) => wasLoading(follower) !== false) : !showsConnects && !closed;
   const isLimitUnknown = !isLoading && !silent.late && mayBeLoading;
   return [
-    findingFromLogs(stillFails ? "error" : "warning", [sid], [silent, ...others], {
+    findingFromLogs(loading ? "error" : "warning", [sid], [silent, ...others], {
       kind: "follower-silent",
       followers,
       hosts: unidentifiedHosts,
       ended: closed !== undefined,
       late: silent.late,
-      ...(isLoading && followers.length > 0 && { loading: true as const }),
+      ...(loading && { loading }),
       ...(isLimitUnknown && { isLimitUnknown }),
       mutual: followers.length > 0 && followers.every(timedOutOnLeader),
     }),
