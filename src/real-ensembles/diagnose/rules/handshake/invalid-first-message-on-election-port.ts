@@ -14,6 +14,10 @@ export const badGreetingRule: Rule<"bad-greeting"> = {
   basis: "observed",
   rank: "link",
   tags: ["link-broken"],
+  endsBy: ["service"],
+  onceOver: () => "warning",
+  // The log does not name the sender. It may be any server that has no leader.
+  servers: { recovered: (_, { logs }) => sidsOf(logs.filter(({ looking }) => looking)) },
   check(facts) {
     const { tallies, logs } = facts;
     const sasl = new Set(tallies.of("sasl-refused").map(({ stream }) => stream));
