@@ -3,8 +3,8 @@ import { sharesServer } from "../../analysis/causes.ts";
 import { connectionFindings } from "../../analysis/failed-connections.ts";
 import { findCertificateRefusals, isCertificateProblem, type Refusal } from "../../analysis/handshake-failures.ts";
 import type { Rule } from "../../engine/rule.ts";
-import type { ServerLog } from "../../evidence/server-log/summary.ts";
 import { type Facts, findingFromLogs, findingsOf } from "../../facts/facts.ts";
+import { heardSince } from "../../facts/history.ts";
 import { type Finding, type FindingOf, includesAll, sidsAndPeers } from "../../model/finding.ts";
 import type { Certificate } from "../../model/finding-types/connection-problems.ts";
 import { isKnownSid } from "../../model/member.ts";
@@ -58,7 +58,7 @@ export const tlsRule: Rule<"tls"> = {
 };
 
 function findRejectedCertificates(facts: Facts): FindingOf<"tls">[] {
-  const all = facts.logs.flatMap((log) => findCertificateRefusals(log).filter((one) => isOngoing(one, log, facts)));
+  const all = facts.logs.flatMap(findCertificateRefusals).filter((one) => isOngoing(one, facts));
   const wrongHostName = all.filter(({ problem }) => problem === "name");
   // This message gives the host, but no server id.
   const unverified = facts.tallies.of("host-unverified").flatMap((tally): Refusal[] => {
@@ -86,14 +86,11 @@ function findRejectedCertificates(facts: Facts): FindingOf<"tls">[] {
   return groupBy(known, ({ problem }) => problem).map((group) => toTlsFinding(group, facts));
 }
 
-function isOngoing(
-  { rejectedBy, certificateOwner, seen }: Refusal,
-  { sid, peers: { heard } }: ServerLog,
-  { members }: Facts,
-): boolean {
+/** A refusal that names no peer may be about any voter. */
+function isOngoing({ rejectedBy, certificateOwner, loggedBy, seen }: Refusal, facts: Facts): boolean {
   if (rejectedBy !== null && certificateOwner !== null) return true;
-  const others = members.participants.filter((one) => one !== sid);
-  return others.length === 0 || others.some((one) => (heard.get(one)?.last ?? 0) <= (seen.last.ms ?? 0));
+  const others = facts.members.participants.filter((sid) => sid !== loggedBy);
+  return others.length === 0 || !others.every((peer) => heardSince(loggedBy, peer, seen.last.ms ?? 0, facts));
 }
 
 /** Often only one end of a connection logs the reason, such as "expired", so it is copied to the other end. */
