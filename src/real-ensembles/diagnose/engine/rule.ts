@@ -54,7 +54,7 @@ export type Ending =
   | "rejoin"
   /** They have served without a break for longer than the loop would allow. A loop serves between its failures. */
   | "calm"
-  /** They got votes from the finding's peers. A server can serve with a broken link to one peer. */
+  /** They got votes from the finding's peers, or from all if it names none. A server can serve with a broken link to one peer. */
   | "contact"
   /** Their logs went on for a minute, in which a failure that lasts is repeated. */
   | "no-repeat"
