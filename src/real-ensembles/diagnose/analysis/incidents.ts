@@ -11,8 +11,8 @@ import {
 import type { TimeSpan } from "../../logs/server-states/state-context.ts";
 import { outOfOrderMs } from "../../logs/server-states/timed-record.ts";
 import { shiftTimestamp } from "../../logs/time/shift-timestamp.ts";
-import { cached, type Facts, graceMs } from "../facts/facts.ts";
-import { determineLeadership } from "../facts/leadership.ts";
+import { type Facts, graceMs } from "../facts/facts.ts";
+import { determineLeadership, findServingServers } from "../facts/leadership.ts";
 import type { Finding } from "../model/finding.ts";
 import type { Incident } from "../model/incident.ts";
 import { findAbsenceCause, findCauseInSteps, findOutageCause } from "./incident-causes.ts";
@@ -77,9 +77,9 @@ function isAbsence(gap: Gap, withoutQuorum: readonly Gap[], facts: Facts): boole
   if (!gap.followsService && facts.isExcerpt) return false;
   // A server that has never served may be waiting for the others to start.
   if (!gap.followsService && states.quorumAt(gap.to - graceMs) !== true) return false;
-  const { leader, following, isSeen: worksAtEnd } = cached(determineLeadership, facts);
+  const { isSeen: worksAtEnd } = determineLeadership(facts);
   if (!gap.end && worksAtEnd) {
-    if (sid === leader || following.includes(sid)) return false;
+    if (findServingServers(facts).includes(sid)) return false;
     // The others log nothing more after they have lost a server, so the logs may end right there.
     if (isOutState(states.finalState(sid))) return true;
   }
@@ -122,8 +122,7 @@ function useElectionTime(outage: Incident, measuredMs: ReadonlyMap<number | unde
 
 function hasTooFewVoters(ms: number, { states, members }: Facts): boolean {
   const remaining = members.participants.filter((sid) => !isOutState(states.stateAt(sid, ms)));
-  const { have, need } = members.supportOf(remaining);
-  return have < need;
+  return !members.hasQuorum(remaining);
 }
 
 /** Writes stop when a silence begins, which is syncLimit before anyone logs it. */

@@ -3,7 +3,6 @@
  * times out. Comparing the two sides tells a network partition from a leader that went silent.
  */
 
-import type { Support } from "../../../core/trace/cluster/quorum.ts";
 import { sidsOf } from "../../../core/trace/lists.ts";
 import { type Facts, findingFromLogs, partitionWindowMs } from "../facts/facts.ts";
 import { determineLeadership } from "../facts/leadership.ts";
@@ -96,7 +95,7 @@ function findPartition(loss: QuorumLoss, allTimeouts: readonly Timeout[]): Parti
 
 function toPartitionFinding({ loss, leaderSide, timeouts }: Partition, facts: Facts): Finding {
   const groups = [leaderSide, sidsOf(timeouts)];
-  const noSideHasQuorum = groups.every((group) => lacksQuorum(facts.members.supportOf(group)));
+  const noSideHasQuorum = groups.every((group) => facts.members.surelyLacksQuorum(group));
   const severity = noSideHasQuorum && determineLeadership(facts).leader === null ? "error" : "warning";
   const detail = { kind: "partition", leader: loss.sid, groups, halved: noSideHasQuorum } as const;
   return findingFromLogs(severity, groups.flat(), [loss, ...timeouts], detail);
@@ -145,11 +144,6 @@ function hasLostAllFollowers({ sid: leader, synced }: QuorumLoss): boolean {
 
 function isCloseInTime(a: Evidence, b: Evidence): boolean {
   return Math.abs((a.ms ?? 0) - (b.ms ?? 0)) < partitionWindowMs;
-}
-
-/** A guessed quorum size proves nothing. */
-function lacksQuorum({ have, need, guessed }: Support): boolean {
-  return have < need && !guessed;
 }
 
 /** Counts groups if there are `group.N` lines. Returns 0 if there are weights that the input does not show. */

@@ -43,7 +43,7 @@ function findPartition(pairs: readonly Silence[], facts: Facts): Finding[] {
     sides.push([...own.flat(), sid]);
   }
   if (sides.length !== 2 || sides.some((side) => side.length < 2)) return [];
-  const halved = sides.map((side) => facts.members.supportOf(side)).every((one) => one.have < one.need && !one.guessed);
+  const halved = sides.every((side) => facts.members.surelyLacksQuorum(side));
   const seen = mutual.flatMap(({ evidence }) => evidence.slice(0, 1).map(singleOccurrence));
   return [findingFromLogs("error", sides.flat(), seen, { kind: "partition", leader: null, groups: sides, halved })];
 }

@@ -1,4 +1,5 @@
 import { defaultTiming } from "../../../core/scenario/model/defaults.ts";
+import { isQuorum } from "../../../core/trace/cluster/quorum.ts";
 import { sidsOf, sortUnique } from "../../../core/trace/lists.ts";
 import { lookingDurationMs } from "../evidence/server-log/periods.ts";
 import type { ServerLog } from "../evidence/server-log/summary.ts";
@@ -59,7 +60,8 @@ export function findStalledElections(facts: Facts): Finding[] {
   const [first, ...rest] = [voters, observers, nonMembers].find(({ length }) => length > 0) ?? [];
   const found = first && toNoQuorumFinding([first, ...rest], current, facts);
   // Servers that completed a quorum only in the last few seconds still need time to agree.
-  const isNew = found && hasQuorum(found) && quorumPresentMs(lookingAtEnd, found.looking, facts) < startupElectionMs;
+  const isNew =
+    found && isQuorum(found.support) && quorumPresentMs(lookingAtEnd, found.looking, facts) < startupElectionMs;
   return found && !isNew && !isCompletedByNewcomers(found, current, facts) ? [found] : [];
 }
 
@@ -71,10 +73,6 @@ function showsLeader({ state, roles: { leader }, until }: ServerLog, { states }:
 }
 
 type NoQuorum = FindingOf<"no-quorum">;
-
-function hasQuorum({ support }: NoQuorum): boolean {
-  return support.have >= support.need;
-}
 
 /** The log may end so soon after the server's start that the other servers are not up yet. */
 export function mayBeStarting({ start, until, round, peers, looking, leaderFoundMs, roles }: ServerLog): boolean {
@@ -99,8 +97,8 @@ function isCompletedByNewcomers(
 ): boolean {
   const isNew = ({ start, until, exit, isStarting }: ServerLog) =>
     !exit && endMs - until < graceMs && (isStarting || endMs - (start?.ms ?? Number.NEGATIVE_INFINITY) < graceMs);
-  const { have, need } = members.supportOf([...looking, ...sidsOf(current.filter(isNew))]);
-  return have >= need && current.some((log) => isNew(log) && !looking.includes(log.sid));
+  const isComplete = members.hasQuorum([...looking, ...sidsOf(current.filter(isNew))]);
+  return isComplete && current.some((log) => isNew(log) && !looking.includes(log.sid));
 }
 
 function quorumPresentMs(searching: readonly ServerLog[], sids: readonly number[], { members }: Facts): number {
@@ -109,10 +107,7 @@ function quorumPresentMs(searching: readonly ServerLog[], sids: readonly number[
     Math.min(...searching.flatMap(({ looking }) => looking?.firstVoteMs.get(sid) ?? []));
   const times = sortUnique(sids.map(joinedAtMs));
   const until = Math.max(...searching.map((log) => log.until));
-  const quorumReachedMs = times.find((ms) => {
-    const { have, need } = members.supportOf(sids.filter((sid) => joinedAtMs(sid) <= ms));
-    return have >= need;
-  });
+  const quorumReachedMs = times.find((ms) => members.hasQuorum(sids.filter((sid) => joinedAtMs(sid) <= ms)));
   return until - (quorumReachedMs ?? until);
 }
 

@@ -1,13 +1,13 @@
 import type { Facts } from "../facts/facts.ts";
-import { determineLeadership, serversPossiblyServingElsewhere } from "../facts/leadership.ts";
+import { determineLeadership, findServingServers, serversPossiblyServingElsewhere } from "../facts/leadership.ts";
 import type { Finding } from "../model/finding.ts";
 import type { RuleSet } from "./rule.ts";
 
 /** Records whether a quorum remains without all the servers that any finding reports as absent. */
 export function addQuorumImpact(findings: readonly Finding[], facts: Facts, rules: RuleSet): Finding[] {
-  const { leader, isSeen, following } = determineLeadership(facts);
+  const { leader, isSeen } = determineLeadership(facts);
   const { participants } = facts.members;
-  const serves = (sid: number) => isSeen && (sid === leader || following.includes(sid));
+  const serves = (sid: number) => findServingServers(facts).includes(sid);
   const stateWithout = (without: readonly number[]) => {
     const elsewhere = serversPossiblyServingElsewhere(without, facts);
     const leaderElsewhere = isSeen && leader !== null && elsewhere.includes(leader) ? leader : null;

@@ -5,7 +5,7 @@ import type { ServerLog } from "../evidence/server-log/summary.ts";
 import type { StatusResponse } from "../evidence/status-responses.ts";
 import { type Facts, graceMs, loggedReleases } from "../facts/facts.ts";
 import { findUnsettableSettings } from "../facts/image-settings.ts";
-import { determineLeadership, serversPossiblyServingElsewhere } from "../facts/leadership.ts";
+import { determineLeadership, findServingServers, serversPossiblyServingElsewhere } from "../facts/leadership.ts";
 import { lastLogs } from "../facts/logs.ts";
 import type { Situation } from "../model/diagnosis.ts";
 import { type Finding, ofKind } from "../model/finding.ts";
@@ -22,10 +22,8 @@ export function describeSituation(findings: readonly Finding[], facts: Facts, ru
   const idle = findIdleServers(problems, facts, rules);
   const working = members.participants.filter((sid) => !idle.includes(sid));
 
-  const hasQuorum = (sids: readonly number[], without?: number) => {
-    const { have, need } = members.supportOf(sids.filter((sid) => sid !== without));
-    return have >= need;
-  };
+  const hasQuorumWithout = (sids: readonly number[], lost: number) =>
+    members.hasQuorum(sids.filter((sid) => sid !== lost));
   const isGuessed = Boolean(members.supportOf(working).guessed);
   // Guessed members may be too few, so their number alone does not justify a warning.
   const isCountable = members.participants.length > 1 && (!isGuessed || idle.length > 0);
@@ -39,10 +37,10 @@ export function describeSituation(findings: readonly Finding[], facts: Facts, ru
   const behind = ofKind("cannot-follow", problems).filter(({ cause }) => cause === "leader-older");
   return {
     running: sortUnique([...serving, ...findRunningServers(facts, failed)]),
-    needed: isCountable && hasQuorum(working) ? working.filter((sid) => !hasQuorum(working, sid)) : [],
+    needed: isCountable && members.hasQuorum(working) ? working.filter((sid) => !hasQuorumWithout(working, sid)) : [],
     spare: sortUnique([
       ...idle.filter((sid) => !mayServeElsewhere(sid)),
-      ...serving.filter((sid) => isCertain && hasQuorum(serving, sid)),
+      ...serving.filter((sid) => isCertain && hasQuorumWithout(serving, sid)),
     ]),
     isCertain,
     higherEpoch: sortUnique(behind.flatMap(({ sids }) => sids)),
@@ -62,11 +60,6 @@ export function findIdleServers(findings: readonly Finding[], facts: Facts, rule
   const refusesClients = (sid: number) => answers.findLast((answer) => answer.sid === sid)?.mode === "not-serving";
   const isIdle = (sid: number) => absent.includes(sid) || states.isIdle(sid) || refusesClients(sid);
   return members.sids.filter((sid) => !serving.includes(sid) && isIdle(sid));
-}
-
-function findServingServers(facts: Facts): number[] {
-  const { leader, following, isSeen } = determineLeadership(facts);
-  return isSeen ? [...(leader === null ? [] : [leader]), ...following] : [];
 }
 
 function findFailedServers(problems: readonly Finding[], rules: RuleSet): number[] {

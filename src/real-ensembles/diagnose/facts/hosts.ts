@@ -2,9 +2,10 @@ import { sortUnique } from "../../../core/trace/lists.ts";
 import { sidFromName } from "../../logs/sid-from-name.ts";
 import type { StatusResponse } from "../evidence/status-responses.ts";
 import type { ConfigServer } from "../evidence/zoo-cfg.ts";
+import { includesAny } from "../model/finding.ts";
 import { portOf, stripPort } from "../parse/addresses.ts";
 import type { Facts } from "./facts.ts";
-import { determineLeadership } from "./leadership.ts";
+import { findServingServers } from "./leadership.ts";
 
 /** A larger number in a host name, as in node102, is not taken as a server id. */
 const maxSidInName = 9;
@@ -80,11 +81,10 @@ export function isOneHost({ configs }: Facts): boolean {
 }
 
 export function isHostServing(host: string | undefined, sids: readonly number[], facts: Facts): boolean {
-  const { leader, following, isSeen } = determineLeadership(facts);
   const isOwn = (one: StatusResponse) =>
     (host !== undefined && one.host === host) || (one.sid !== undefined && sids.includes(one.sid));
   return (
-    (isSeen && sids.some((sid) => sid === leader || following.includes(sid))) ||
+    includesAny(findServingServers(facts), sids) ||
     facts.answers.some((one) => isOwn(one) && /^(?:leader|follower|observer)$/.test(one.mode))
   );
 }

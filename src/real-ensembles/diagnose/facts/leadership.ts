@@ -35,6 +35,12 @@ export function determineLeadership(facts: Facts): Leadership {
   return cached(findLeadership, facts);
 }
 
+/** The leader and its followers, if the input shows that they work at its end. */
+export function findServingServers(facts: Facts): number[] {
+  const { leader, following, isSeen } = determineLeadership(facts);
+  return isSeen ? [...(leader === null ? [] : [leader]), ...following] : [];
+}
+
 function findLeadership(facts: Facts): Leadership {
   const current = lastLogs(facts.logs).filter(({ sid }) => isKnownSid(sid));
   const leading = findLeadingLog(current, facts);
@@ -56,7 +62,7 @@ function findLeadingLog(current: readonly ServerLog[], facts: Facts): ServerLog 
   const leaders = current.filter(({ sid, state }) => state === "LEADING" && !states.isOut(sid));
   const hasFollowers = ({ sid, roles }: ServerLog) =>
     roles.isSynchronised ||
-    (roles.followers.synchronised.size > 0 && hasQuorum(facts, [sid, ...roles.followers.synchronised]));
+    (roles.followers.synchronised.size > 0 && facts.members.hasQuorum([sid, ...roles.followers.synchronised]));
   const hasSuccessor = (leader: ServerLog) => leaders.some((log) => log !== leader && votedAfterTermBegan(log, leader));
   return leaders
     .filter((log) => states.keepsRole(log.sid) && hasFollowers(log) && !hasSuccessor(log))
@@ -98,7 +104,7 @@ function findSideOfLeader(leading: ServerLog, current: readonly ServerLog[], fac
     unsure: states.sids.filter(
       (sid) => unsteady.includes(sid) || (states.finalState(sid) === "unknown" && mayBeConnected(sid)),
     ),
-    isLosingQuorum: departed.size > 0 && !hasQuorum(facts, [leading.sid, ...connected, ...earlier]),
+    isLosingQuorum: departed.size > 0 && !facts.members.hasQuorum([leading.sid, ...connected, ...earlier]),
   };
 }
 
@@ -134,7 +140,10 @@ function findSideOfFollowers(current: readonly ServerLog[], facts: Facts): Side 
   const members = sortUnique([...sidsOf(own), ...fellowsOf(own)]).filter((sid) => !facts.lists.isNonMember(sid));
   // A leader's log without its election may go on long after those of its followers, and lack their loss.
   const isQuorum =
-    leader !== null && !facts.quiet.includes(leader) && members.length > 1 && hasQuorum(facts, [leader, ...members]);
+    leader !== null &&
+    !facts.quiet.includes(leader) &&
+    members.length > 1 &&
+    facts.members.hasQuorum([leader, ...members]);
   return { leader, confirmed: following, following, hasQuorum: isQuorum, named: [], unsure: [], isLosingQuorum: false };
 }
 
@@ -246,13 +255,8 @@ function hasLog(sid: number, logs: readonly ServerLog[]): boolean {
   return logs.some((log) => log.sid === sid);
 }
 
-function hasQuorum({ members }: Facts, sids: readonly number[]): boolean {
-  const { have, need } = members.supportOf(sids);
-  return have >= need;
-}
-
 /** Returns the servers in `sids` that may have a leader among themselves, or none if they are too few for a quorum. */
 export function serversPossiblyServingElsewhere(sids: readonly number[], facts: Facts): number[] {
   const perhaps = sids.filter((sid) => isServingState(facts.states.finalState(sid)) !== false);
-  return hasQuorum(facts, perhaps) ? perhaps : [];
+  return facts.members.hasQuorum(perhaps) ? perhaps : [];
 }

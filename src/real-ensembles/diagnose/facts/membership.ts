@@ -1,4 +1,4 @@
-import { type Support, supportOf } from "../../../core/trace/cluster/quorum.ts";
+import { isQuorum, type Support, supportOf } from "../../../core/trace/cluster/quorum.ts";
 import type { TraceServer } from "../../../core/trace/format/events.ts";
 import { groupBy } from "../../../core/trace/lists.ts";
 import type { MemberTracker } from "../../logs/membership/trackers.ts";
@@ -35,6 +35,16 @@ export class Members {
   /** With `group.N` lines, counts groups instead of votes. */
   supportOf(sids: Iterable<number>): Support {
     return supportOf({ servers: this.#all }, sids);
+  }
+
+  hasQuorum(sids: Iterable<number>): boolean {
+    return isQuorum(this.supportOf(sids));
+  }
+
+  /** A guessed quorum size proves nothing. */
+  surelyLacksQuorum(sids: Iterable<number>): boolean {
+    const support = this.supportOf(sids);
+    return !isQuorum(support) && !support.guessed;
   }
 
   standing(without: readonly number[]): QuorumState {

@@ -55,8 +55,7 @@ export function responsesOfServingPeers(facts: Pick<Facts, "logs" | "answers" | 
       );
     });
   const others = members.participants.filter((sid) => !logs.some((log) => log.sid === sid));
-  const { have, need, guessed } = members.supportOf(others);
-  return serving.some(isOld) || (have < need && !guessed) ? [] : serving;
+  return serving.some(isOld) || members.surelyLacksQuorum(others) ? [] : serving;
 }
 
 /** A LOOKING server counts as stuck after `graceMs`, or at once if there is no status response from it. */

@@ -1,4 +1,3 @@
-import { isQuorum } from "../../../core/trace/cluster/quorum.ts";
 import { sidsOf, sortUnique } from "../../../core/trace/lists.ts";
 import { inferStates } from "../../logs/server-states/infer-states.ts";
 import type { ServerStates } from "../../logs/server-states/server-states.ts";
@@ -60,7 +59,7 @@ function createQuorumTest({ members }: Known): (sids: readonly number[]) => bool
   const answers = new Map<string, boolean>();
   return (sids) => {
     const key = sids.join();
-    const answer = answers.get(key) ?? isQuorum(members.supportOf(sids));
+    const answer = answers.get(key) ?? members.hasQuorum(sids);
     answers.set(key, answer);
     return answer;
   };

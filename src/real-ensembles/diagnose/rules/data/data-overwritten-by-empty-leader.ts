@@ -87,7 +87,7 @@ function findDecisiveEmptyVoters(election: WonElection, { data, members }: Facts
     if (line) emptyVoters.set(sid, line);
   }
   const others = voters.filter((sid) => !emptyVoters.has(sid));
-  return emptyVoters.size > 0 && !isQuorum(members.supportOf(others)) ? emptyVoters : new Map();
+  return emptyVoters.size > 0 && !members.hasQuorum(others) ? emptyVoters : new Map();
 }
 
 /**

@@ -4,7 +4,7 @@ import type { MyidFile } from "../../evidence/data-dir.ts";
 import type { ServerLog } from "../../evidence/server-log/summary.ts";
 import { folderOf } from "../../evidence/zoo-cfg.ts";
 import { type Facts, findingFromLogs, singleOccurrence } from "../../facts/facts.ts";
-import { determineLeadership } from "../../facts/leadership.ts";
+import { findServingServers } from "../../facts/leadership.ts";
 import type { Evidence, FindingOf } from "../../model/finding.ts";
 import { isKnownSid } from "../../model/member.ts";
 import { classifyBindError } from "../../parse/java-errors.ts";
@@ -40,8 +40,7 @@ function findUnreadIds(facts: Facts): FindingOf<"id-not-read">[] {
     const isFileIdCorrect = isChangedAfterStart || isListed || bindFailure !== undefined;
     const howIfChanged = isFileIdCorrect ? "changed" : "unknown";
     const how = isChangedAfterStart === false ? "elsewhere" : howIfChanged;
-    const { isSeen, leader, following } = determineLeadership(facts);
-    const serves = isSeen && (leader === log.sid || following.includes(log.sid));
+    const serves = findServingServers(facts).includes(log.sid);
     const severity = !serves && how !== "unknown" ? "error" : "note";
     const lines = [log.start ?? log.first, evidence, ...(written && how !== "unknown" ? [written] : [])];
     const seen = [...(bindFailure ? [bindFailure] : []), ...lines.map(singleOccurrence)];

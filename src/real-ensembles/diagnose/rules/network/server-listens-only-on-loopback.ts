@@ -15,7 +15,7 @@ import {
   hasNoServerEvidence,
 } from "../../facts/facts.ts";
 import { isHostServing, serversOnHost } from "../../facts/hosts.ts";
-import { determineLeadership } from "../../facts/leadership.ts";
+import { findServingServers } from "../../facts/leadership.ts";
 import type { FindingOf } from "../../model/finding.ts";
 import { isKnownSid } from "../../model/member.ts";
 import { loopbackPattern } from "../../parse/addresses.ts";
@@ -98,7 +98,6 @@ function seemsUnreachable(host: string, facts: Facts): boolean {
 
 function findInServerLines(facts: Facts): FindingOf<"loopback">[] {
   const { configs, myids } = facts;
-  const { isSeen, leader, following } = determineLeadership(facts);
   const reported = configs.flatMap((config) => {
     const owner = findConfigOwner(config, myids, configs);
     const own = owner === undefined ? undefined : config.servers.get(owner);
@@ -107,7 +106,7 @@ function findInServerLines(facts: Facts): FindingOf<"loopback">[] {
     const isOpen = config.settings.get("quorumListenOnAllIPs")?.value === "true" || config.neighbours !== undefined;
     if (!own || isOpen || others.length === 0 || !isLoopback(own) || others.some(isLoopback)) return [];
     // The server with the highest id can join anyway, because it opens all of its election connections itself.
-    if (isSeen && (own.id === leader || following.includes(own.id))) return [];
+    if (findServingServers(facts).includes(own.id)) return [];
     return [own];
   });
   if (reported.length === 0) return [];
