@@ -9,6 +9,7 @@ import {
   serversOnHost,
   unidentifiedHosts,
 } from "../facts/hosts.ts";
+import { listFailedConnections } from "../facts/logs.ts";
 import { type Finding, includesAll, includesAny } from "../model/finding.ts";
 import { ipv4Of, loopbackListener } from "../parse/addresses.ts";
 import { mayBeRefused } from "../parse/java-errors.ts";
@@ -77,11 +78,8 @@ function findExternalAddresses(
     listenAddresses.every((place) => interfaces.some((one) => one.isOnLoopback && one.address === place))
   )
     return [...new Set(nonLoopbackAddresses)];
-  const triedAddresses = logs.flatMap(({ peers: { unreachable } }) =>
-    [...unreachable].flatMap(([sid, { address, cause }]) =>
-      mayBeRefused(cause) && sids.includes(sid) ? (ipv4Of(address) ?? []) : [],
-    ),
-  );
+  const refused = listFailedConnections(logs).filter(({ peer, cause }) => mayBeRefused(cause) && sids.includes(peer));
+  const triedAddresses = refused.flatMap(({ address }) => ipv4Of(address) ?? []);
   // The server can listen on the tried addresses only if they belong to this host.
   const hostHasAddresses = includesAll(nonLoopbackAddresses, triedAddresses);
   return hostHasAddresses && !includesAny(listenAddresses, triedAddresses) ? [...new Set(triedAddresses)] : [];

@@ -1,6 +1,6 @@
 import { groupBy, sidsOf, sortUnique } from "../../../core/trace/lists.ts";
 import type { FailureCount } from "../evidence/server-log/failure-counts.ts";
-import { type FailedConnections, firstAttemptMs } from "../evidence/server-log/peer-tracker.ts";
+import { firstAttemptMs } from "../evidence/server-log/peer-tracker.ts";
 import type { ServerLog } from "../evidence/server-log/summary.ts";
 import { isFragment } from "../evidence/server-log/summary.ts";
 import { type Facts, findingFromLogs, findingsOf, graceMs } from "../facts/facts.ts";
@@ -8,6 +8,7 @@ import { loggedOnSince } from "../facts/history.ts";
 import { peerPorts, serversListedOnHost, serversOnHost } from "../facts/hosts.ts";
 import { determineLeadership } from "../facts/leadership.ts";
 import { findChangedAddress, lastListenLine } from "../facts/listen-addresses.ts";
+import { type FailedConnection, listFailedConnections } from "../facts/logs.ts";
 import { currentResponses } from "../facts/responses.ts";
 import { type Detail, type Finding, type FindingOf, includesAll } from "../model/finding.ts";
 import { hostNameOf, resolvedAddress } from "../parse/addresses.ts";
@@ -23,7 +24,7 @@ export function connectionFindings(facts: Facts): Finding[] {
 /** Notes on failed connections that are too brief for an error. A refusal is left out, because it is normal at startup. */
 export function findBriefFailures(facts: Facts): Finding[] {
   const lasting = findLastingFailures(facts);
-  const brief = listFailures(facts).filter(
+  const brief = listFailedConnections(facts.logs).filter(
     ({ peer, cause, seen }) =>
       networkCauses.has(cause) &&
       facts.members.has(peer) &&
@@ -33,17 +34,11 @@ export function findBriefFailures(facts: Facts): Finding[] {
   return groupByCause(brief, facts).map((group) => ({ ...toConnectionFinding(group, facts), severity: "note" }));
 }
 
-function listFailures({ logs }: Facts): FailedConnection[] {
-  return logs.flatMap((log) =>
-    [...log.peers.unreachable].map(([peer, unreachable]) => ({ log, peer, ...unreachable })),
-  );
-}
-
 function findLastingFailures(facts: Facts): FailedConnection[] {
   const missing = new Set(
     findingsOf("no-quorum", findStalledElections, facts).flatMap((election) => election.missing.map(({ sid }) => sid)),
   );
-  const failed = listFailures(facts);
+  const failed = listFailedConnections(facts.logs);
   const lasting = failed.filter((one) => !isCertificateRefusal(one) && isWorthReporting(one, facts, missing));
   // A brief DNS failure is included if another server's failure to resolve the same name is reported.
   const hasSameBadName = (one: FailedConnection) =>
@@ -93,11 +88,6 @@ function findListenLine(peer: number, triedAddress: string, facts: Facts): Failu
 
 /** A peer that stays unreachable this long can be reported, even if only one attempt failed. */
 const minAbsenceMs = 60_000;
-
-interface FailedConnection extends FailedConnections {
-  readonly log: ServerLog;
-  readonly peer: number;
-}
 
 type Failures = readonly [FailedConnection, ...FailedConnection[]];
 

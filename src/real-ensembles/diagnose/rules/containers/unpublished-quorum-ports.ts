@@ -4,6 +4,7 @@ import type { Rule } from "../../engine/rule.ts";
 import { findConfigOwner } from "../../evidence/zoo-cfg.ts";
 import { type Facts, findingFromFiles } from "../../facts/facts.ts";
 import { peerPorts, serversOnHost, unidentifiedHosts } from "../../facts/hosts.ts";
+import { listFailedConnections } from "../../facts/logs.ts";
 import { type FindingOf, peersOf } from "../../model/finding.ts";
 import { ipOf, isRemoteHost } from "../../parse/addresses.ts";
 
@@ -22,14 +23,12 @@ function findInContainerLists(facts: Facts): FindingOf<"unpublished">[] {
     const ports = peerPorts(serversOnHost(one.host, facts), facts).filter((port) => one.closed?.includes(port));
     return ports.length === 0 ? [] : [{ ...one, ports, sids: serversOnHost(one.host, facts) }];
   });
-  const failed = facts.logs.flatMap(({ peers: { unreachable } }) =>
-    [...unreachable].filter(([, { address }]) => isRemoteHost(ipOf(address))),
-  );
+  const failed = listFailedConnections(facts.logs).filter(({ address }) => isRemoteHost(ipOf(address)));
   const [first] = closed;
   if (!first || failed.length === 0) return [];
   const sids = sortUnique(closed.flatMap((one) => one.sids));
-  const peers = sortUnique(failed.map(([peer]) => peer));
-  const evidence = [...closed.map((one) => one.evidence), ...failed.map(([, { seen }]) => seen.first)];
+  const peers = sortUnique(failed.map(({ peer }) => peer));
+  const evidence = [...closed.map((one) => one.evidence), ...failed.map(({ seen }) => seen.first)];
   return [
     findingFromFiles("error", sids, evidence, {
       kind: "unpublished",

@@ -4,6 +4,7 @@ import type { Firewall } from "../../evidence/hosts/firewalls.ts";
 import type { FailedConnections } from "../../evidence/server-log/peer-tracker.ts";
 import { type Facts, findingFromFiles } from "../../facts/facts.ts";
 import { isHostServing, isOneHost, peerPorts, serversOnHost, unidentifiedHosts } from "../../facts/hosts.ts";
+import { listFailedConnections } from "../../facts/logs.ts";
 import { closingResponses } from "../../facts/responses.ts";
 import type { Evidence } from "../../model/finding.ts";
 import { type FindingOf, isAmong, peersOf } from "../../model/finding.ts";
@@ -63,9 +64,7 @@ function checkFirewall(wall: Firewall, facts: Facts): Blocked | undefined {
   const all = peerPorts(sids, facts);
   const ports = all.filter((port) => wall.isPortOpen(port) === false);
   const isUnknown = all.every((port) => wall.isPortOpen(port) === undefined);
-  const failing = facts.logs.flatMap((log) =>
-    [...log.peers.unreachable].map(([peer, one]) => ({ caller: log.sid, peer, ...one })),
-  );
+  const failing = listFailedConnections(facts.logs);
   const cannotReachLeader = facts.logs.flatMap(({ sid, roles }) => {
     const failed = roles.asFollower.failedFollows.get("unreachable");
     const isLeaderOnThisHost =
@@ -82,12 +81,12 @@ function checkFirewall(wall: Firewall, facts: Facts): Blocked | undefined {
   // "Connection refused" usually means that the firewall let the connection through.
   const looksBlocked = ({ cause }: Pick<FailedConnections, "cause">) => cause === "timeout" || cause === "no-route";
   if (failed.some(looksBlocked) && (ports.length > 0 || isUnknown)) {
-    const callers = new Set(failed.filter(looksBlocked).map(({ caller }) => caller));
+    const callers = new Set(failed.filter(looksBlocked).map(({ log }) => log.sid));
     const sidsWithoutFirewall = facts.machines.firewalls
       .filter(({ isOn }) => !isOn)
       .flatMap(({ host }) => serversOnHost(host, facts));
     const blockedConnections = failing.filter(
-      (one) => looksBlocked(one) && callers.has(one.caller) && !sidsWithoutFirewall.includes(one.peer),
+      (one) => looksBlocked(one) && callers.has(one.log.sid) && !sidsWithoutFirewall.includes(one.peer),
     );
     const evidence = failed.filter(looksBlocked).map(({ seen }) => seen.first);
     return { wall, sids, ports, callers: [...callers], peers: blockedConnections.map(({ peer }) => peer), evidence };

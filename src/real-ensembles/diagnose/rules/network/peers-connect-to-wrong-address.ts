@@ -2,6 +2,7 @@ import { groupBy } from "../../../../core/trace/lists.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { type Facts, findingFromFiles } from "../../facts/facts.ts";
 import { isHostServing, serversOnHost } from "../../facts/hosts.ts";
+import { listFailedConnections } from "../../facts/logs.ts";
 import { type FindingOf, peersOf } from "../../model/finding.ts";
 import { resolvedIpv4Address } from "../../parse/addresses.ts";
 
@@ -22,12 +23,10 @@ function findWrongHostAddresses(facts: Facts): FindingOf<"other-address">[] {
   const own = addresses.filter(({ host, name }) => host !== undefined && host === name);
   const isWrong = (name: string, address: string) =>
     own.some(({ host }) => host === name) && !own.some((one) => one.host === name && one.address === address);
-  const called = facts.logs.flatMap((log) =>
-    [...log.peers.unreachable.values()].flatMap(({ address, seen }) => {
-      const [, name = "", number = ""] = resolvedIpv4Address.exec(address) ?? [];
-      return isWrong(name, number) ? [{ name, address: number, evidence: seen.first }] : [];
-    }),
-  );
+  const called = listFailedConnections(facts.logs).flatMap(({ address, seen }) => {
+    const [, name = "", number = ""] = resolvedIpv4Address.exec(address) ?? [];
+    return isWrong(name, number) ? [{ name, address: number, evidence: seen.first }] : [];
+  });
   // Check only private addresses: a cloud machine's public address is often missing from its own interfaces.
   const listed = addresses.flatMap(({ host, name, address, evidence }) => {
     if (name === undefined || name === host) return [];

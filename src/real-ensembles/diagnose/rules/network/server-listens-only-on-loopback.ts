@@ -16,6 +16,7 @@ import {
 } from "../../facts/facts.ts";
 import { isHostServing, serversOnHost } from "../../facts/hosts.ts";
 import { findServingServers } from "../../facts/leadership.ts";
+import { listFailedConnections } from "../../facts/logs.ts";
 import type { FindingOf } from "../../model/finding.ts";
 import { isKnownSid } from "../../model/member.ts";
 import { loopbackPattern } from "../../parse/addresses.ts";
@@ -41,16 +42,10 @@ function findInLogs({ tallies, logs }: Facts): FindingOf<"loopback">[] {
   const local = tallies.of("listens").filter(({ args }) => loopbackPattern.test(args["address"] ?? ""));
   const isRemoteAddress = ({ address, cause }: FailedConnections) =>
     cause !== "unresolved" && !loopbackPattern.test(address);
-  const isElsewhere = (peer: number) =>
-    logs.some(({ peers: { unreachable } }) =>
-      [...unreachable].some(([to, one]) => to === peer && isRemoteAddress(one)),
-    );
+  const remote = listFailedConnections(logs).filter(isRemoteAddress);
   const reported = local.filter(({ sid }) => {
-    const own = logs.filter((log) => log.sid === sid);
-    const others = own.flatMap(({ peers: { unreachable } }) => [...unreachable.values()]);
-    return (
-      isElsewhere(sid) || others.some(isRemoteAddress) || (own.length === logs.length && own.some(receivesNoVotes))
-    );
+    if (remote.some(({ log, peer }) => log.sid === sid || peer === sid)) return true;
+    return logs.every((log) => log.sid === sid) && logs.some(receivesNoVotes);
   });
   if (reported.length === 0) return [];
   const addresses = [...new Set(reported.map(({ args }) => String(args["address"])))];
@@ -87,8 +82,8 @@ function findInEtcHosts(facts: Facts): FindingOf<"loopback">[] {
 
 function seemsUnreachable(host: string, facts: Facts): boolean {
   const { logs, answers } = facts;
-  const hasRefusedConnection = logs.some(({ peers: { unreachable } }) =>
-    [...unreachable.values()].some(({ cause, address }) => mayBeRefused(cause) && !loopbackPattern.test(address)),
+  const hasRefusedConnection = listFailedConnections(logs).some(
+    ({ cause, address }) => mayBeRefused(cause) && !loopbackPattern.test(address),
   );
   return (
     (hasRefusedConnection || answers.some(({ mode }) => mode === "not-serving")) &&

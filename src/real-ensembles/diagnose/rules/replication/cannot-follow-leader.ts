@@ -11,6 +11,7 @@ import { type Facts, findingFromLogs, singleOccurrence } from "../../facts/facts
 import { loggedOnSince } from "../../facts/history.ts";
 import { serversListedOnHost, serversOnHost } from "../../facts/hosts.ts";
 import { determineLeadership } from "../../facts/leadership.ts";
+import { listFailedConnections } from "../../facts/logs.ts";
 import { durationMs, type Evidence, type FindingOf, includesAll, isAmong, sidsAndLeader } from "../../model/finding.ts";
 import type { FollowCause } from "../../model/finding-types/replication-problems.ts";
 import { isKnownSid } from "../../model/member.ts";
@@ -172,9 +173,11 @@ function findAlternativeAddress(
   const reported = facts.tallies
     .of("listens")
     .map(({ sid, args, last }) => ({ sid, at: args["address"] ?? "", evidence: last }));
-  const calls = facts.logs.flatMap(({ sid, peers: { unreachable } }) =>
-    Array.from(unreachable.values(), ({ address, seen }) => ({ sid, at: address, evidence: seen.last })),
-  );
+  const calls = listFailedConnections(facts.logs).map(({ log, address, seen }) => ({
+    sid: log.sid,
+    at: address,
+    evidence: seen.last,
+  }));
   const logged = [...reported, ...calls].flatMap(({ sid, at, evidence }) => {
     const [, other, address = ""] = resolvedIpv4Address.exec(at) ?? [];
     return other === name && !sids.includes(sid) ? [{ address, evidence }] : [];
