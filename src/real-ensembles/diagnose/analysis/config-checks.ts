@@ -66,6 +66,10 @@ function checkPeerType({ settings, servers, isPartial }: ConfigFile, owner: numb
   return [findingFromFiles("note", [own.id], [own.evidence], { kind: "observer-untold" })];
 }
 
+export function isInEveryList(id: number, { configs }: Facts): boolean {
+  return configs.every(({ servers }) => servers.size === 0 || servers.has(id));
+}
+
 export function ownersOf(files: readonly string[], { configs, myids }: Facts): number[] {
   return configs
     .filter(({ file }) => files.includes(file))

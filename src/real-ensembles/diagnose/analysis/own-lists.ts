@@ -2,6 +2,7 @@ import { findDisjointMajorities } from "../../../core/trace/cluster/member-lists
 import { groupBy, sortUnique } from "../../../core/trace/lists.ts";
 import { type ConfigFile, findConfigOwner, isWildcard, versionOf } from "../evidence/zoo-cfg.ts";
 import type { Facts } from "../facts/facts.ts";
+import { listServerLines } from "../facts/hosts.ts";
 
 /** Returns the field `twoLeaders` of a finding about the servers `ids`, if the files decide it. */
 export function judgeLists(ids: readonly number[], { configs, myids }: Facts): { twoLeaders?: boolean } {
@@ -30,8 +31,7 @@ function isWholeStaticList(config: ConfigFile): boolean {
 
 /** Two majorities may then share an id, but no server. */
 function hasIdOnTwoHosts(configs: readonly ConfigFile[]): boolean {
-  const lines = configs
-    .flatMap(({ servers }) => [...servers.values()])
+  const lines = listServerLines(configs)
     .map(({ id, endpoints }) => ({ id, host: endpoints[0]?.host ?? "" }))
     .filter(({ host }) => !isWildcard(host));
   return groupBy(lines, ({ id }) => String(id)).some((group) => group.some(({ host }) => host !== group[0].host));

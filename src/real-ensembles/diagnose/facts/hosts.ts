@@ -1,7 +1,7 @@
 import { sortUnique } from "../../../core/trace/lists.ts";
 import { sidFromName } from "../../logs/sid-from-name.ts";
 import type { StatusResponse } from "../evidence/status-responses.ts";
-import type { ConfigServer } from "../evidence/zoo-cfg.ts";
+import type { ConfigFile, ConfigServer } from "../evidence/zoo-cfg.ts";
 import { includesAny } from "../model/finding.ts";
 import { portOf, stripPort } from "../parse/addresses.ts";
 import type { Facts } from "./facts.ts";
@@ -24,7 +24,7 @@ export function serversOnHost(host: string | undefined, facts: Facts): number[] 
 
 /** Unlike `serversOnHost`, does not guess an id from a name such as "zk3". */
 export function serversListedOnHost(host: string, { configs, logs }: Facts): number[] {
-  const listed = configs.flatMap(({ servers }) => [...servers.values()].filter((one) => isAt(one, host)));
+  const listed = listServerLines(configs).filter((one) => isAt(one, host));
   if (listed.length > 0) return sortUnique(listed.map(({ id }) => id));
   const called = logs.flatMap((log) => [
     ...[...log.peers.hosts].filter(([, place]) => stripPort(place) === host),
@@ -33,7 +33,12 @@ export function serversListedOnHost(host: string, { configs, logs }: Facts): num
   return sortUnique(called.map(([sid]) => sid));
 }
 
-function isAt({ endpoints }: ConfigServer, host: string): boolean {
+/** The `server.N` lines of all configurations. */
+export function listServerLines(configs: readonly ConfigFile[]): ConfigServer[] {
+  return configs.flatMap(({ servers }) => [...servers.values()]);
+}
+
+export function isAt({ endpoints }: ConfigServer, host: string): boolean {
   return endpoints.some((one) => one.host === host);
 }
 
@@ -46,8 +51,7 @@ function portsFromFailedConnections(sids: readonly number[], { logs }: Facts): n
 
 /** The quorum and election ports, from the configuration, the logs or the defaults. */
 export function peerPorts(sids: readonly number[], facts: Facts): number[] {
-  const { configs } = facts;
-  const servers = configs.flatMap((config) => [...config.servers.values()]).filter(({ id }) => sids.includes(id));
+  const servers = listServerLines(facts.configs).filter(({ id }) => sids.includes(id));
   const ports = servers.flatMap(({ endpoints }) =>
     endpoints.flatMap(({ quorumPort, electionPort }) => [quorumPort, electionPort]),
   );
@@ -56,20 +60,26 @@ export function peerPorts(sids: readonly number[], facts: Facts): number[] {
 }
 
 export function electionPorts(sids: readonly number[], facts: Facts): number[] {
-  const { configs } = facts;
-  const servers = configs.flatMap((config) => [...config.servers.values()]).filter(({ id }) => sids.includes(id));
+  const servers = listServerLines(facts.configs).filter(({ id }) => sids.includes(id));
   const ports = servers.flatMap(({ endpoints }) => endpoints.map(({ electionPort }) => electionPort));
   const called = ports.length > 0 ? ports : portsFromFailedConnections(sids, facts);
   return called.length > 0 ? sortUnique(called) : [3888];
 }
 
 export function clientPorts(sids: readonly number[], { configs }: Facts): number[] {
-  const inLines = configs
-    .flatMap(({ servers }) => [...servers.values()])
-    .flatMap(({ id, clientPort }) => (sids.includes(id) && clientPort !== null ? [clientPort] : []));
+  const inLines = listServerLines(configs).flatMap(({ id, clientPort }) =>
+    sids.includes(id) && clientPort !== null ? [clientPort] : [],
+  );
   const set = configs.flatMap(({ settings }) => Number(settings.get("clientPort")?.value ?? Number.NaN));
   const ports = [...inLines, ...set].filter((port) => Number.isInteger(port));
   return ports.length > 0 ? sortUnique(ports) : [2181];
+}
+
+/** Whether the line of server `id` names `host`, with or without a domain. */
+export function isHostOf(host: string, id: number, { configs }: Facts): boolean {
+  return configs.some(({ servers }) =>
+    servers.get(id)?.endpoints.some((one) => one.host === host || one.host.startsWith(`${host}.`)),
+  );
 }
 
 export function isOneHost({ configs }: Facts): boolean {

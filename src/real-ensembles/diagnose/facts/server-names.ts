@@ -3,6 +3,7 @@ import { serverLabelFromName, sidFromName } from "../../logs/sid-from-name.ts";
 import { stripDeploymentSuffix } from "../evidence/pasted-text/container-names.ts";
 import type { ServerName } from "../model/diagnosis.ts";
 import type { Facts } from "./facts.ts";
+import { isHostOf } from "./hosts.ts";
 
 /** Names the servers whose id is only guessed, so that the report says "zk-1" instead of an id that may be wrong. */
 export function collectServerNames(facts: Facts): ServerName[] {
@@ -24,7 +25,7 @@ export function collectServerNames(facts: Facts): ServerName[] {
   const all = [...assumed, ...killed, ...hosts].flatMap(({ sid, name }): ServerName[] => {
     const label = serverLabelFromName(name);
     if (label === undefined) return [];
-    const isKnown = shown.has(sid) || numberings.has(numberingOf(name, sid)) || isListed(label, sid, facts);
+    const isKnown = shown.has(sid) || numberings.has(numberingOf(name, sid)) || isHostOf(label, sid, facts);
     return isKnown ? [] : [{ sid, name: label }];
   });
   return groupBy(all, ({ sid }) => String(sid)).map((group) => ({ sid: group[0].sid, name: joinNames(group) }));
@@ -34,12 +35,6 @@ export function collectServerNames(facts: Facts): ServerName[] {
 function numberingOf(name: string, sid: number): string {
   const number = sidFromName(name, false);
   return `${number === undefined ? name : (serverLabelFromName(name) ?? name).replace(String(number), "#")} ${sid - (number ?? 0)}`;
-}
-
-function isListed(name: string, id: number, { configs }: Facts): boolean {
-  return configs.some(({ servers }) =>
-    servers.get(id)?.endpoints.some(({ host }) => host === name || host.startsWith(`${name}.`)),
-  );
 }
 
 /** Of "prod-zk1" and "zk1", keeps only the longer name. */

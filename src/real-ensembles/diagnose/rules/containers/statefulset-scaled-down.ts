@@ -2,6 +2,7 @@ import { sortUnique } from "../../../../core/trace/lists.ts";
 import { connectionFindings, findUnresolvedHosts } from "../../analysis/failed-connections.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { type Facts, findingFromFiles, findingsOf } from "../../facts/facts.ts";
+import { listServerLines } from "../../facts/hosts.ts";
 import type { Finding, FindingOf } from "../../model/finding.ts";
 
 export const scaledDownRule: Rule<"scaled-down"> = {
@@ -33,8 +34,8 @@ export const scaledDownRule: Rule<"scaled-down"> = {
 };
 
 function findMissingPods(facts: Facts): FindingOf<"scaled-down">[] {
-  const listed = facts.configs.flatMap(({ servers }) =>
-    [...servers.values()].flatMap(({ id, endpoints }) => endpoints.map(({ host }) => ({ id, host }))),
+  const listed = listServerLines(facts.configs).flatMap(({ id, endpoints }) =>
+    endpoints.map(({ host }) => ({ id, host })),
   );
   // Failed lookups reveal the host names even if there is no zoo.cfg.
   const unresolvedHosts = [...findingsOf("unresolved", connectionFindings, facts), ...findUnresolvedHosts(facts)]

@@ -1,4 +1,6 @@
 import { groupBy, sidsOf, sortUnique } from "../../../../core/trace/lists.ts";
+import { isInEveryList } from "../../analysis/config-checks.ts";
+import { minDropped } from "../../analysis/silent-peers.ts";
 import { containerSetup, findLogsWithTwoProcesses } from "../../analysis/startup-failures.ts";
 import type { Rule } from "../../engine/rule.ts";
 import type { MyidFile } from "../../evidence/data-dir.ts";
@@ -89,9 +91,7 @@ function toDuplicateFilesFinding(twins: readonly MyidFile[], myids: readonly Myi
   const all = myids.flatMap(({ id }) => id ?? []);
   const count = myids.length;
   const expectedIds = Array.from({ length: count }, (_, at) => at + 1);
-  const isInEveryServerList = (id: number) =>
-    facts.configs.every(({ servers }) => servers.size === 0 || servers.has(id));
-  const unused = expectedIds.filter((id) => !all.includes(id) && isInEveryServerList(id));
+  const unused = expectedIds.filter((id) => !all.includes(id) && isInEveryList(id, facts));
   const free = all.every((id) => id > 0 && id <= count) && count > 2 ? unused : [];
   const files = twins.map(({ file }) => file);
   const lines = twins.map(({ evidence }) => evidence);
@@ -102,7 +102,9 @@ function toDuplicateFilesFinding(twins: readonly MyidFile[], myids: readonly Myi
 }
 
 function hasRepeatedDrops(...periods: ServerLog["longestLooking"][]): boolean {
-  return periods.some((looking) => [...(looking?.droppedConnections ?? [])].some(([, { count }]) => count >= 3));
+  return periods.some((looking) =>
+    [...(looking?.droppedConnections ?? [])].some(([, { count }]) => count >= minDropped),
+  );
 }
 
 function isSharedId(sid: number, other: Finding): boolean {

@@ -4,6 +4,7 @@ import type { MyidFile } from "../../evidence/data-dir.ts";
 import type { ServerLog } from "../../evidence/server-log/summary.ts";
 import { folderOf } from "../../evidence/zoo-cfg.ts";
 import { type Facts, findingFromLogs, singleOccurrence } from "../../facts/facts.ts";
+import { isHostOf } from "../../facts/hosts.ts";
 import { findServingServers } from "../../facts/leadership.ts";
 import type { Evidence, FindingOf } from "../../model/finding.ts";
 import { isKnownSid } from "../../model/member.ts";
@@ -59,12 +60,6 @@ function ownLogOf({ file, host }: MyidFile, count: number, { logs, assumed }: Fa
   const [own = known[0], ...others] = named;
   const isOnly = known.length === 1 && count === 1 && logs.length === 1;
   return others.length === 0 && (named.length === 1 || isOnly) ? own : undefined;
-}
-
-function isHostOf(host: string, id: number, { configs }: Facts): boolean {
-  return configs.some(({ servers }) =>
-    servers.get(id)?.endpoints.some((one) => one.host === host || one.host.startsWith(`${host}.`)),
-  );
 }
 
 /** The evidence is a line of `ls -l`. Returns undefined if the order is unknown. */

@@ -1,8 +1,10 @@
 import { groupBy, sortUnique } from "../../../../core/trace/lists.ts";
+import { isInEveryList } from "../../analysis/config-checks.ts";
 import type { Rule } from "../../engine/rule.ts";
 import type { MyidFile } from "../../evidence/data-dir.ts";
 import type { FailureCount } from "../../evidence/server-log/failure-counts.ts";
 import { type Facts, findingFromLogs, singleOccurrence } from "../../facts/facts.ts";
+import { listServerLines } from "../../facts/hosts.ts";
 import { determineLeadership } from "../../facts/leadership.ts";
 import type { Evidence, FindingOf } from "../../model/finding.ts";
 import { isKnownSid } from "../../model/member.ts";
@@ -39,16 +41,12 @@ function findMovedIds(facts: Facts): FindingOf<"ids-moved">[] {
     return wanted === undefined || wanted === place.id ? [] : [{ ...place, wanted }];
   });
   const isListedAndUnique = ({ id }: HostWithId) =>
-    isListed(id, facts) && places.filter((one) => one.id === id).length === 1;
+    isInEveryList(id, facts) && places.filter((one) => one.id === id).length === 1;
   if (moved.length === 0 || !moved.every(isListedAndUnique)) return [];
   const sids = sortUnique(moved.flatMap(({ id, wanted }) => [id, wanted]));
   const seen = [...foreign, ...moved.map(({ evidence }) => singleOccurrence(evidence))];
   const hosts = moved.map(({ host, id, wanted }) => ({ host, id, wanted }));
   return [findingFromLogs("error", sids, seen, { kind: "ids-moved", hosts })];
-}
-
-function isListed(id: number, { configs }: Facts): boolean {
-  return configs.every(({ servers }) => servers.size === 0 || servers.has(id));
 }
 
 /** For example after cloning a machine: the server on zk3 has id 2, but zoo.cfg says `server.3=zk3`. */
@@ -57,7 +55,7 @@ function findInLogs(facts: Facts): FindingOf<"ids-moved">[] {
   const ms = ({ last }: FailureCount) => last.ms ?? 0;
   const known = tallies
     .of("host-name")
-    .filter(({ sid }) => isKnownSid(sid) && !misnamed.has(sid) && isListed(sid, facts));
+    .filter(({ sid }) => isKnownSid(sid) && !misnamed.has(sid) && isInEveryList(sid, facts));
   const latest = groupBy(known, ({ args, stream }) => `${args["host"]} ${stream}`).map((group) =>
     group.reduce((one, other) => (ms(other) >= ms(one) ? other : one)),
   );
@@ -89,18 +87,15 @@ function hostsOfMyid({ file, host, id, evidence }: MyidFile, facts: Facts): Host
 }
 
 function idOfHost(host: string, { configs }: Facts): number | undefined {
-  const lines = configs.flatMap(({ servers }) => [...servers.values()]);
-  return idAmong(
-    lines.flatMap(({ id, endpoints }) => endpoints.map((one) => ({ id, host: one.host }))),
-    host,
+  const listed = listServerLines(configs).flatMap(({ id, endpoints }) =>
+    endpoints.map((one) => ({ id, host: one.host })),
   );
+  return idAmong(listed, host);
 }
 
 function idFromLoggedAddresses(host: string, { logs }: Facts): number | undefined {
-  return idAmong(
-    logs.flatMap((log) => [...log.peers.hosts].map(([id, place]) => ({ id, host: stripPort(place) }))),
-    host,
-  );
+  const logged = logs.flatMap((log) => [...log.peers.hosts].map(([id, place]) => ({ id, host: stripPort(place) })));
+  return idAmong(logged, host);
 }
 
 function idAmong(all: readonly { readonly id: number; readonly host: string }[], host: string): number | undefined {

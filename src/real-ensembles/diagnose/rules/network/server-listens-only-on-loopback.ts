@@ -14,7 +14,7 @@ import {
   graceMs,
   hasNoServerEvidence,
 } from "../../facts/facts.ts";
-import { isHostServing, serversOnHost } from "../../facts/hosts.ts";
+import { isAt, isHostServing, serversOnHost } from "../../facts/hosts.ts";
 import { findServingServers } from "../../facts/leadership.ts";
 import { listFailedConnections } from "../../facts/logs.ts";
 import type { FindingOf } from "../../model/finding.ts";
@@ -63,12 +63,10 @@ function findInEtcHosts(facts: Facts): FindingOf<"loopback">[] {
   const isListed = configs.some(({ servers }) => servers.size > 0);
   const reported = ownNames.flatMap((own): (LocalHostName & { readonly sid?: number })[] => {
     if (!isListed) return own.hasSimilarHosts && seemsUnreachable(own.name, facts) ? [own] : [];
-    const config = configs.find(({ servers }) =>
-      [...servers.values()].some(({ endpoints }) => isAt(endpoints, own.name)),
-    );
+    const config = configs.find(({ servers }) => [...servers.values()].some((line) => isAt(line, own.name)));
     const servers = [...(config?.servers.values() ?? [])];
-    const server = servers.find(({ endpoints }) => isAt(endpoints, own.name));
-    const isAlone = servers.every(({ endpoints }) => isAt(endpoints, own.name));
+    const server = servers.find((line) => isAt(line, own.name));
+    const isAlone = servers.every((line) => isAt(line, own.name));
     const isOpen = config?.settings.get("quorumListenOnAllIPs")?.value === "true";
     const serves = answers.some(({ sid, mode }) => sid === server?.id && (mode === "leader" || mode === "follower"));
     return !server || isAlone || isOpen || serves ? [] : [{ ...own, sid: server.id }];
@@ -111,10 +109,6 @@ function findInServerLines(facts: Facts): FindingOf<"loopback">[] {
   );
   const sids = sortUnique(reported.map(({ id }) => id));
   return [findingFromFiles("error", sids, evidence, { kind: "loopback", addresses: [...new Set(places)] })];
-}
-
-function isAt(endpoints: readonly { readonly host: string }[], name: string): boolean {
-  return endpoints.some(({ host }) => host === name);
 }
 
 function receivesNoVotes({ sid, looking, longestLooking, peers: { unreachable } }: ServerLog): boolean {

@@ -4,6 +4,7 @@ import { findingFromResponses, responsesInMode } from "../../analysis/status-res
 import type { Rule } from "../../engine/rule.ts";
 import { findCommonSetup } from "../../evidence/containers.ts";
 import { type Facts, findingFromFiles, findingFromLogs } from "../../facts/facts.ts";
+import { isAt, listServerLines } from "../../facts/hosts.ts";
 import { determineLeadership } from "../../facts/leadership.ts";
 import type { FindingOf, Severity } from "../../model/finding.ts";
 
@@ -33,11 +34,8 @@ function findRefusalsByStatus(facts: Facts): FindingOf<"command-blocked">[] {
 function findRefusalsInClientOutput(facts: Facts): FindingOf<"command-blocked">[] {
   const { refusedCommands, configs, tallies } = facts;
   if (refusedCommands.length === 0 || tallies.of("command-blocked").length > 0) return [];
-  const hosts = new Set(refusedCommands.map(({ host }) => host));
-  const servers = configs.flatMap((config) => [...config.servers.values()]);
-  const sids = sortUnique(
-    servers.flatMap(({ id, endpoints }) => (endpoints.some((one) => hosts.has(one.host)) ? [id] : [])),
-  );
+  const asked = listServerLines(configs).filter((line) => refusedCommands.some(({ host }) => host && isAt(line, host)));
+  const sids = sortUnique(asked.map(({ id }) => id));
   const commands = [...new Set(refusedCommands.flatMap((one) => one.commands))];
   const lines = refusedCommands.map(({ evidence }) => evidence);
   const probed = lines.some(({ text }) => /Liveness probe failed/.test(text));
