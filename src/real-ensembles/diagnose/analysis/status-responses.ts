@@ -7,7 +7,7 @@ export function responsesInMode(mode: StatusMode, { answers }: Facts): StatusRes
   return answers.filter((response) => response.mode === mode);
 }
 
-export function respondingSids(responses: readonly StatusResponse[]): number[] {
+export function respondingSids(responses: readonly Pick<StatusResponse, "sid">[]): number[] {
   return sidsOf(responses.flatMap(({ sid }) => (sid === undefined ? [] : [{ sid }])));
 }
 
@@ -20,6 +20,6 @@ export function findingFromResponses<D extends Detail>(
   return findingFromFiles(severity, respondingSids(responses), lines, detail);
 }
 
-export function unidentifiedResponders(answers: readonly StatusResponse[]): string[] {
+export function unidentifiedResponders(answers: readonly Pick<StatusResponse, "sid" | "host">[]): string[] {
   return [...new Set(answers.flatMap(({ sid, host }) => (sid === undefined && host !== undefined ? [host] : [])))];
 }

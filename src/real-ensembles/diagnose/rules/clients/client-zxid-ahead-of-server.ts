@@ -3,7 +3,7 @@ import { counterOf, epochOf } from "../../../../core/zxid.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { isFragment } from "../../evidence/server-log/summary.ts";
 import { type Facts, findingFromLogs } from "../../facts/facts.ts";
-import type { FindingOf } from "../../model/finding.ts";
+import { durationMs, type FindingOf } from "../../model/finding.ts";
 
 export const clientAheadRule: Rule<"client-ahead"> = {
   kind: "client-ahead",
@@ -44,7 +44,7 @@ function findClientsAhead({ tallies, logs }: Facts): FindingOf<"client-ahead">[]
       isEpochGapInExcerpt ||
       hasNoData(first.text) ||
       areBothInEpochZero(first.text) ||
-      (last.ms ?? 0) - (first.ms ?? 0) >= maxLagMs
+      durationMs({ first, last }) >= maxLagMs
     );
   });
   const [, seen, own] = zxidPair.exec(reported[0]?.first.text ?? "") ?? [];

@@ -1,4 +1,4 @@
-import { sidsOf } from "../../../../core/trace/lists.ts";
+import { respondingSids, unidentifiedResponders } from "../../analysis/status-responses.ts";
 import { compareZnodeCounts } from "../../analysis/znode-counts.ts";
 import type { Rule } from "../../engine/rule.ts";
 import type { StatusMode } from "../../evidence/status-responses.ts";
@@ -18,11 +18,10 @@ export const znodesDifferRule: Rule<"znodes-differ"> = {
     );
     return compareZnodeCounts(counts).map(({ differing, usual }) => {
       const [{ count, zxid }] = differing;
-      const sids = sidsOf(differing.flatMap(({ sid }) => (sid === undefined ? [] : [{ sid }])));
-      const hosts = differing.flatMap(({ sid, host }) => (sid === undefined && host !== undefined ? [host] : []));
+      const hosts = unidentifiedResponders(differing);
       const evidence = [...differing, usual].map((one) => one.evidence);
       const detail = { kind: "znodes-differ", hosts, nodes: count, usual: usual.count, zxid } as const;
-      return findingFromFiles("error", sids, evidence, detail);
+      return findingFromFiles("error", respondingSids(differing), evidence, detail);
     });
   },
 };

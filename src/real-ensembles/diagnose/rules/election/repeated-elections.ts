@@ -4,7 +4,7 @@ import { sharesServer } from "../../analysis/causes.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { type Facts, findingFromLogs, singleOccurrence } from "../../facts/facts.ts";
 import { isLoss, isReelection } from "../../facts/leader-changes.ts";
-import type { FindingOf } from "../../model/finding.ts";
+import { durationMs, type FindingOf } from "../../model/finding.ts";
 
 export const repeatedElectionsRule: Rule<"repeated-elections"> = {
   kind: "repeated-elections",
@@ -68,7 +68,7 @@ function findRepeatedElections({ elections, logs }: Facts): FindingOf<"repeated-
 function findRepeatedElectionEnds({ logs }: Facts): FindingOf<"repeated-elections">[] {
   const found = logs.flatMap(({ sid, logsState, loops: { elections } }) => {
     if (logsState || !elections || elections.count <= maxElections) return [];
-    const spanMs = (elections.last.ms ?? 0) - (elections.first.ms ?? 0);
+    const spanMs = durationMs(elections);
     const isDense = spanMs > 0 && (spanMs / (elections.count - 1)) * maxElections <= withinMs;
     if (!isDense) return [];
     return findingFromLogs("error", [sid], [elections], {
