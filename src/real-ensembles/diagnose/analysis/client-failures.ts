@@ -2,8 +2,7 @@ import { sortUnique } from "../../../core/trace/lists.ts";
 import { findTimestamps } from "../../logs/time/parse-timestamp.ts";
 import type { Facts } from "../facts/facts.ts";
 import { determineLeadership } from "../facts/leadership.ts";
-import type { Evidence, Finding } from "../model/finding.ts";
-import { areAllNotes, type FindingOf } from "../model/finding.ts";
+import { areAllNotes, type Evidence, type Finding, type FindingOf } from "../model/finding.ts";
 import { portOf } from "../parse/addresses.ts";
 
 export function isCutOffFromHealthyServers(

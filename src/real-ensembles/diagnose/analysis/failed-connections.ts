@@ -1,8 +1,7 @@
 import { groupBy, sidsOf, sortUnique } from "../../../core/trace/lists.ts";
 import type { FailureCount } from "../evidence/server-log/failure-counts.ts";
 import { firstAttemptMs } from "../evidence/server-log/peer-tracker.ts";
-import type { ServerLog } from "../evidence/server-log/summary.ts";
-import { isFragment } from "../evidence/server-log/summary.ts";
+import { isFragment, type ServerLog } from "../evidence/server-log/summary.ts";
 import { type Facts, findingFromLogs, findingsOf, graceMs } from "../facts/facts.ts";
 import { loggedOnSince } from "../facts/history.ts";
 import { peerPorts, serversListedOnHost, serversOnHost } from "../facts/hosts.ts";

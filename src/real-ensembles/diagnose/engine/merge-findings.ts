@@ -1,7 +1,6 @@
 import { groupBy, sortUnique } from "../../../core/trace/lists.ts";
 import type { Facts } from "../facts/facts.ts";
-import type { Evidence, Finding } from "../model/finding.ts";
-import { ofKind } from "../model/finding.ts";
+import { type Evidence, type Finding, ofKind } from "../model/finding.ts";
 import type { RuleSet } from "./rule.ts";
 
 /** Merges a fault in a log with the same fault in a file. Not if it is over: the file may have changed since. */

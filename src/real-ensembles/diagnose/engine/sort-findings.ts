@@ -1,6 +1,5 @@
 import type { Facts } from "../facts/facts.ts";
-import type { Finding, Severity } from "../model/finding.ts";
-import { includesAny } from "../model/finding.ts";
+import { type Finding, includesAny, type Severity } from "../model/finding.ts";
 import type { Rank, RuleSet } from "./rule.ts";
 
 const severityOrder: readonly Severity[] = ["error", "warning", "note"];

@@ -5,8 +5,7 @@ import type { MemberTracker } from "../../logs/membership/trackers.ts";
 import type { ServerLog } from "../evidence/server-log/summary.ts";
 import { type ConfigFile, membersOf, selectActiveConfigs, versionOf } from "../evidence/zoo-cfg.ts";
 import type { QuorumState } from "../model/finding-types/connection-problems.ts";
-import type { Member } from "../model/member.ts";
-import { isKnownSid } from "../model/member.ts";
+import { isKnownSid, type Member } from "../model/member.ts";
 
 export class Members {
   readonly #all: readonly TraceServer[];

@@ -1,7 +1,6 @@
 import { parsePromptCommand } from "../../../../core/text/detect-shell-prompt.ts";
 import { translateOsMessages } from "../../../logs/os-messages.ts";
-import type { Document } from "./document.ts";
-import { commandTarget } from "./document.ts";
+import { commandTarget, type Document } from "./document.ts";
 import { parseShellLoop, type ShellLoop } from "./for-loops.ts";
 
 export interface PrintedMyid {

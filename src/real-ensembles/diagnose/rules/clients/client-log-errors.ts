@@ -1,8 +1,7 @@
 import { groupBy } from "../../../../core/trace/lists.ts";
 import { isCutOffFromHealthyServers } from "../../analysis/client-failures.ts";
 import type { CauseContext, Rule } from "../../engine/rule.ts";
-import type { ClientLog } from "../../evidence/client-log.ts";
-import { matchExpiredSession } from "../../evidence/client-log.ts";
+import { type ClientLog, matchExpiredSession } from "../../evidence/client-log.ts";
 import { type Facts, findingFromFiles } from "../../facts/facts.ts";
 import type { Finding, FindingOf } from "../../model/finding.ts";
 import { isClientFault } from "../../model/finding-types/client-problems.ts";

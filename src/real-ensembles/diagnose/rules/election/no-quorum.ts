@@ -8,8 +8,7 @@ import { firewallHints } from "../../analysis/failed-connections.ts";
 import { findStalledElections } from "../../analysis/stalled-election.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { findingsOf } from "../../facts/facts.ts";
-import type { Finding } from "../../model/finding.ts";
-import { type FindingOf, includesAll, includesAny } from "../../model/finding.ts";
+import { type Finding, type FindingOf, includesAll, includesAny } from "../../model/finding.ts";
 import type { MissingCause } from "../../model/finding-types/replication-problems.ts";
 import { mayBeRefused } from "../../parse/java-errors.ts";
 

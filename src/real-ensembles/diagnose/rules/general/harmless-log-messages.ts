@@ -3,8 +3,7 @@ import type { Rule } from "../../engine/rule.ts";
 import { maxFragmentLines } from "../../evidence/server-log/summary.ts";
 import { findingFromFiles, type LogTail } from "../../facts/facts.ts";
 import { determineLeadership } from "../../facts/leadership.ts";
-import type { Finding } from "../../model/finding.ts";
-import { areAllNotes, type FindingOf } from "../../model/finding.ts";
+import { areAllNotes, type Finding, type FindingOf } from "../../model/finding.ts";
 import type { Harmless } from "../../model/finding-types/client-problems.ts";
 import { evidenceAt } from "../../model/occurrence.ts";
 

@@ -5,8 +5,7 @@ import { judgeLists } from "../../analysis/own-lists.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { type ConfigFile, type ConfigServer, findConfigOwner, isWildcard, versionOf } from "../../evidence/zoo-cfg.ts";
 import { type Facts, findingFromFiles } from "../../facts/facts.ts";
-import type { Evidence, Finding } from "../../model/finding.ts";
-import { type FindingOf, includesAll } from "../../model/finding.ts";
+import { type Evidence, type Finding, type FindingOf, includesAll } from "../../model/finding.ts";
 
 export const membersDifferRule: Rule<"members-differ"> = {
   kind: "members-differ",

@@ -6,8 +6,7 @@ import { type Facts, findingFromFiles } from "../../facts/facts.ts";
 import { isHostServing, isOneHost, peerPorts, serversOnHost, unidentifiedHosts } from "../../facts/hosts.ts";
 import { listFailedConnections } from "../../facts/logs.ts";
 import { closingResponses } from "../../facts/responses.ts";
-import type { Evidence } from "../../model/finding.ts";
-import { type FindingOf, isAmong, peersOf } from "../../model/finding.ts";
+import { type Evidence, type FindingOf, isAmong, peersOf } from "../../model/finding.ts";
 
 export const firewalledRule: Rule<"firewalled"> = {
   kind: "firewalled",

@@ -8,8 +8,7 @@ import {
 } from "../../analysis/causes.ts";
 import { findSilentPeers } from "../../analysis/silent-peers.ts";
 import type { Rule } from "../../engine/rule.ts";
-import type { Facts } from "../../facts/facts.ts";
-import { findingsOf } from "../../facts/facts.ts";
+import { type Facts, findingsOf } from "../../facts/facts.ts";
 import { heardSince } from "../../facts/history.ts";
 import type { Finding } from "../../model/finding.ts";
 import { durationMs, type FindingOf, includesAll, isAmong, peersOf, sidsAndPeers } from "../../model/finding.ts";

@@ -2,8 +2,7 @@ import { isNoteBesideOthers, isSameServer, sharesServer } from "../../analysis/c
 import { connectionFindings, findBriefFailures, findUnresolvedHosts } from "../../analysis/failed-connections.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { findingsOf } from "../../facts/facts.ts";
-import type { Finding } from "../../model/finding.ts";
-import { includesAll, peersOf, sidsAndPeers } from "../../model/finding.ts";
+import { type Finding, includesAll, peersOf, sidsAndPeers } from "../../model/finding.ts";
 
 export const unresolvedRule: Rule<"unresolved"> = {
   kind: "unresolved",

@@ -3,8 +3,7 @@ import { hasWrongAddressFor, isAcrossPartition, leaderLossErrors } from "../../a
 import { commonLeaderOf } from "../../analysis/lost-leader.ts";
 import type { Rule } from "../../engine/rule.ts";
 import type { FailureCount } from "../../evidence/server-log/failure-counts.ts";
-import type { ServerLog } from "../../evidence/server-log/summary.ts";
-import { isFragment } from "../../evidence/server-log/summary.ts";
+import { isFragment, type ServerLog } from "../../evidence/server-log/summary.ts";
 import type { ZxidTracker } from "../../evidence/server-log/zxid-tracker.ts";
 import { findOwnServerLine, isOwnWildcard } from "../../evidence/zoo-cfg.ts";
 import { type Facts, findingFromLogs, singleOccurrence } from "../../facts/facts.ts";

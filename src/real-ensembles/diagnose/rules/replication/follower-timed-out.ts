@@ -1,8 +1,7 @@
 import { sortUnique } from "../../../../core/trace/lists.ts";
 import { outOfOrderMs } from "../../../logs/server-states/timed-record.ts";
 import type { Rule } from "../../engine/rule.ts";
-import type { ServerLog } from "../../evidence/server-log/summary.ts";
-import { isFragment } from "../../evidence/server-log/summary.ts";
+import { isFragment, type ServerLog } from "../../evidence/server-log/summary.ts";
 import { type Facts, findingFromLogs, partitionWindowMs } from "../../facts/facts.ts";
 import { type FindingOf, includesAny } from "../../model/finding.ts";
 import type { Occurrence } from "../../model/occurrence.ts";

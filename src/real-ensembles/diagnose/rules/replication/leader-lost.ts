@@ -1,11 +1,9 @@
 import { groupBy, sidsOf } from "../../../../core/trace/lists.ts";
 import { leaderLossCauses } from "../../analysis/causes.ts";
 import type { Rule } from "../../engine/rule.ts";
-import type { ServerLog } from "../../evidence/server-log/summary.ts";
-import { isFragment } from "../../evidence/server-log/summary.ts";
+import { isFragment, type ServerLog } from "../../evidence/server-log/summary.ts";
 import { findingFromLogs } from "../../facts/facts.ts";
-import type { Evidence } from "../../model/finding.ts";
-import { type FindingOf, sidsAndLeader } from "../../model/finding.ts";
+import { type Evidence, type FindingOf, sidsAndLeader } from "../../model/finding.ts";
 import type { Occurrence } from "../../model/occurrence.ts";
 
 export const leaderLostRule: Rule<"leader-lost"> = {

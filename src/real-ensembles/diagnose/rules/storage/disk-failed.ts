@@ -3,8 +3,7 @@ import { isSameServer } from "../../analysis/causes.ts";
 import { classifyExits, endingsOfCrash } from "../../analysis/process-exits.ts";
 import { findLoadFailures, toDiskFinding } from "../../analysis/storage-failures.ts";
 import type { Rule } from "../../engine/rule.ts";
-import type { Facts } from "../../facts/facts.ts";
-import { findingsOf } from "../../facts/facts.ts";
+import { type Facts, findingsOf } from "../../facts/facts.ts";
 import type { FindingOf } from "../../model/finding.ts";
 import type { DiskProblem } from "../../model/finding-types/replication-problems.ts";
 

@@ -1,6 +1,5 @@
 import type { Rule } from "../../engine/rule.ts";
-import type { ServerLog } from "../../evidence/server-log/summary.ts";
-import { isFragment } from "../../evidence/server-log/summary.ts";
+import { isFragment, type ServerLog } from "../../evidence/server-log/summary.ts";
 import { findingFromLogs, singleOccurrence } from "../../facts/facts.ts";
 import type { FindingOf } from "../../model/finding.ts";
 
