@@ -204,12 +204,10 @@ export const problems: Partial<Record<Kind, Problem>> = {
   "follower-silent": {
     logs: {
       2: [
-        looking,
+        ...looks(0, 2),
         notificationEntry(0.5, 3, "LEADING"),
         [1, "FOLLOWING"],
         [1, "Peer state changed: following - synchronization"],
-        losesLeader(31),
-        ...looks(31, 2),
       ],
       3: [
         ...leaderEntries,
