@@ -1,0 +1,244 @@
+/** One row for each decision of `addDataAdvice`. The facts come from files, and the findings are written by hand. */
+import { describe, expect, test, vi } from "vitest";
+import { addDataAdvice } from "../../../../src/real-ensembles/diagnose/analysis/data-advice.ts";
+import type { Facts } from "../../../../src/real-ensembles/diagnose/facts/facts.ts";
+import type { Finding } from "../../../../src/real-ensembles/diagnose/model/finding.ts";
+import { rules } from "../../../../src/real-ensembles/diagnose/rules/index.ts";
+import { databaseRule } from "../../../../src/real-ensembles/diagnose/rules/storage/database-fails-to-load.ts";
+import { followerEntries, leaderEntries, serverLog, srvr, terminal } from "../support/case-inputs.ts";
+import { cfg, logOf } from "../support/log-builder.ts";
+import { diagnoseFiles, type Files } from "../support/test-rule.ts";
+
+/** Only the fields that the decision reads. By default, it is an error about S1. */
+type Sketch = Partial<Finding> & Pick<Finding, "kind">;
+
+const complete = (sketch: Sketch) =>
+  ({ severity: "error", sids: [1], evidence: [], first: null, last: null, count: 1, ...sketch }) as Finding;
+
+async function readFacts(files: Files): Promise<Facts> {
+  const check = vi.spyOn(databaseRule, "check");
+  await diagnoseFiles(files);
+  const [facts] = check.mock.lastCall ?? [];
+  check.mockRestore();
+  return facts ?? expect.fail("no rule was run");
+}
+
+async function advise(files: Files, sketch: Sketch, ...others: Sketch[]): Promise<Finding> {
+  const finding = complete(sketch);
+  return addDataAdvice(finding, [finding, ...others.map(complete)], await readFacts(files), rules);
+}
+
+const adviceFor = async (...given: Parameters<typeof advise>) => (await advise(...given)).dataAdvice;
+
+const three = { "zoo.cfg": cfg([1, 2, 3]) };
+const five = { "zoo.cfg": cfg([1, 2, 3, 4, 5]) };
+const ledByS3 = { "zk2.log": logOf(2, ...followerEntries), "zk3.log": logOf(3, ...leaderEntries) };
+
+const replace = { action: "replace" };
+const compare = (why: string) => ({ action: "compare", why });
+const rebuild = (source: number | null) => ({ action: "rebuild", source });
+const restore = (lost: string) => ({ action: "restore", lost });
+
+const badLog = { kind: "database", problem: "log" } as const;
+const digest = { kind: "digest" } as const;
+const overwritten = { kind: "overwritten", had: "0x5", taken: "0x0", isCut: false } as const;
+const heldByS3 = { kind: "data-lost", sids: [1, 2], holder: { sid: 3, zxid: "0x5" } } as const;
+const perServer = { names: [], places: [], id: "ZOO_MY_ID" };
+
+/** A finding of a log that does not show its server's id. */
+function inFile(file: string, sketch: Sketch): Sketch {
+  const first = { file, line: 1, at: null, ms: null, text: "" };
+  return { ...sketch, sids: [], first, evidence: [first, { ...first, file: "zoo.cfg" }] };
+}
+
+describe("a finding alone", () => {
+  test.each<Sketch>([
+    badLog,
+    { kind: "diverged" },
+    { kind: "data-hole" },
+    { kind: "mishap", what: "log-uncut" },
+    { kind: "mishap", what: "log-short" },
+    { kind: "disk-failed", problem: "gone" },
+  ])("shows damage, so the data is replaced: %j", async (finding) => {
+    expect(await adviceFor(three, finding)).toEqual(replace);
+  });
+
+  test.each<Sketch>([
+    { ...badLog, severity: "warning" },
+    { kind: "database", problem: "too-long" },
+    { kind: "disk-failed", problem: "gone", severity: "warning" },
+    { kind: "other-epoch", count: 2 },
+    { kind: "ended", flaw: "out-of-step" },
+  ])("does not prove damage, so nothing is removed: %j", async (finding) => {
+    expect(await adviceFor(three, finding)).toEqual(compare("unproven"));
+  });
+
+  test.each<[Sketch, object]>([
+    [{ kind: "no-server-list" }, rebuild(null)],
+    [{ kind: "stand-alone", meant: true }, rebuild(null)],
+    [{ kind: "two-leaders" }, rebuild(null)],
+    [{ kind: "client-ahead", alone: true }, rebuild(null)],
+    [{ kind: "id-twice", alone: true }, rebuild(null)],
+    [{ kind: "bad-variable", problem: "bare-addresses" }, rebuild(null)],
+    [{ kind: "ignored-variable", wanted: "ZOO_SERVERS" }, rebuild(null)],
+    [{ kind: "ignored-variable", wanted: "ZOO_MY_ID", servers: perServer }, rebuild(null)],
+    [{ kind: "supervised", problem: "nameless" }, rebuild(null)],
+    [{ kind: "cannot-follow", cause: "leader-older", sids: [1, 2] }, rebuild(null)],
+    [{ kind: "cannot-follow", cause: "leader-older", sids: [2] }, rebuild(2)],
+  ])("shows separate histories, so the user chooses one: %j", async (finding, expected) => {
+    expect(await adviceFor(three, finding)).toEqual(expected);
+  });
+
+  test.each<[Sketch, object]>([
+    [overwritten, rebuild(1)],
+    [{ ...overwritten, isCut: true }, restore("ensemble")],
+    [{ ...overwritten, sids: [] }, restore("ensemble")],
+    [heldByS3, rebuild(3)],
+    [{ ...heldByS3, holder: null }, restore("ensemble")],
+    [{ kind: "client-ahead", fresh: true }, restore("ensemble")],
+  ])("shows lost writes, which come back from a server that has them, or a backup: %j", async (finding, expected) => {
+    expect(await adviceFor(three, finding)).toEqual(expected);
+  });
+
+  test.each<Sketch>([
+    { ...badLog, past: true },
+    { kind: "database", problem: "cut-short", empty: ["log.1"] },
+    { kind: "database", problem: "newer" },
+    { kind: "database", problem: "mixed-up" },
+    { kind: "disk-failed", problem: "read-only" },
+    { kind: "other-epoch" },
+    { kind: "ended", flaw: null },
+    { ...heldByS3, severity: "warning" },
+    { kind: "client-ahead" },
+    { kind: "client-ahead", alone: true, begun: true },
+    { kind: "stand-alone", meant: false },
+    { kind: "two-leaders", ended: { afterMs: 1, sids: [1] } },
+    { kind: "cannot-follow", cause: "refused" },
+    { kind: "id-twice", alone: false },
+    { kind: "bad-variable", problem: "no-ports" },
+    { kind: "ignored-variable", wanted: "ZOO_MY_ID" },
+    { kind: "ignored-variable", wanted: "ZOO_SERVERS", isRequired: true },
+    { kind: "supervised", problem: "together" },
+    { kind: "paused" },
+  ])("gets no advice about data: %j", async (finding) => {
+    expect(await adviceFor(three, finding)).toBeUndefined();
+  });
+});
+
+describe("other findings", () => {
+  test.each<[Sketch, object]>([
+    [{ kind: "cannot-follow", cause: "leader-older" }, compare("others-unsound")],
+    [{ kind: "cannot-follow", cause: "refused" }, replace],
+    [{ kind: "ahead-of-leader" }, compare("others-unsound")],
+    [{ kind: "ahead-of-leader", membership: true }, replace],
+    [heldByS3, compare("others-unsound")],
+    [{ ...heldByS3, severity: "warning" }, replace],
+    [{ kind: "newest-data", severity: "warning" }, compare("others-unsound")],
+    [{ kind: "newest-data", severity: "note" }, replace],
+    [overwritten, compare("others-unsound")],
+    [{ kind: "two-leaders" }, compare("others-unsound")],
+    [{ ...digest, sids: [3] }, compare("others-unsound")],
+    [{ ...digest, sids: [3], past: true }, replace],
+    [{ ...digest, sids: [2] }, replace],
+  ])("keep the data of S1 if they cast doubt on its leader S3: %j", async (other, expected) => {
+    const followers = { "zk4.log": logOf(4, ...followerEntries), "zk5.log": logOf(5, ...followerEntries) };
+    expect(await adviceFor({ ...five, ...ledByS3, ...followers }, digest, other)).toEqual(expected);
+  });
+
+  test("show that a server could not open its files, so these may be sound", async () => {
+    const noSnapshot = { kind: "database", problem: "snapshot" } as const;
+    expect(await adviceFor(three, noSnapshot, { kind: "open-files" })).toEqual(compare("unproven"));
+    expect(await adviceFor(five, noSnapshot, { kind: "open-files", sids: [2] })).toEqual(replace);
+  });
+
+  test("show that the last server with the lost writes is damaged, so it is no source", async () => {
+    expect(await adviceFor(three, heldByS3, digest)).toEqual(rebuild(3));
+    expect(await adviceFor(three, heldByS3, digest, { ...digest, sids: [3] })).toEqual(restore("ensemble"));
+  });
+
+  test("count as another damaged server only if they come from another log", async () => {
+    const own = inFile("a.log", digest);
+    expect(await adviceFor(three, own, inFile("a.log", badLog))).toEqual(replace);
+    expect(await adviceFor(three, own, inFile("b.log", badLog))).toEqual(compare("others-unsound"));
+    expect(await adviceFor(three, { ...own, sids: [1] }, { ...inFile("b.log", badLog), sids: [1] })).toEqual(replace);
+  });
+
+  test("show a second damaged server, and the input does not show how many servers there are", async () => {
+    const files = { "zk1.log": logOf(1, ...followerEntries) };
+    expect(await adviceFor(files, digest, { ...digest, sids: [2] })).toEqual(compare("others-unsound"));
+  });
+});
+
+describe("a standalone server", () => {
+  test.each<[Sketch, object]>([
+    [{ ...badLog, alone: true }, restore("log")],
+    [{ kind: "database", problem: "cut-short", alone: true }, restore("log")],
+    [{ kind: "database", problem: "snapshot", alone: true }, restore("server")],
+  ])("needs a backup if it cannot start: %j", async (finding, expected) => {
+    expect(await adviceFor(three, finding)).toEqual(expected);
+  });
+
+  const single = cfg([]);
+  test.each<[string, Files, boolean]>([
+    ["its own answer", terminal(srvr("zk1", "standalone")), true],
+    ["another server's answer", terminal(srvr("zk2", "standalone")), false],
+    ["a zoo.cfg without servers", { "zoo.cfg": single }, true],
+    ["a zoo.cfg with one server", { "zoo.cfg": cfg([1]) }, true],
+    ["such a zoo.cfg next to a myid", { "zoo.cfg": single, myid: "1" }, false],
+    ["a zoo.cfg that names a dynamic file", { "zoo.cfg": `${single}dynamicConfigFile=/conf/dynamic\n` }, false],
+    ["a part of a zoo.cfg without dataDir", { "zoo.cfg": single.replace(/dataDir.*\n/, "") }, false],
+    ["a part of a zoo.cfg without clientPort", { "zoo.cfg": single.replace(/clientPort.*\n/, "") }, false],
+    [
+      "a zoo.cfg without servers, if the log is that of a member",
+      { ...serverLog(1, [0, "Unable to load database on disk"]), "zoo.cfg": single },
+      false,
+    ],
+  ])("may be shown by %s", async (_, files, isAlone) => {
+    expect(await adviceFor(files, { kind: "other-epoch", count: 2 })).toEqual(compare(isAlone ? "alone" : "unproven"));
+  });
+});
+
+describe("a server without a known id", () => {
+  const withoutId = (log: string) => log.replace(/\[myid:\d\]/g, "[myid:]");
+  const leads = withoutId(logOf(3, [0, "LEADING"]));
+  const follows = withoutId(logOf(1, [0, "FOLLOWING"]));
+
+  test.each<[string, Files, object]>([
+    ["leads", { "a.log": leads }, compare("leads")],
+    ["follows", { "a.log": follows }, replace],
+    ["has led, and has exited", { "a.log": leads + withoutId(logOf(3, [1, "Exiting JVM with code 1"])) }, replace],
+    ["follows, and another log shows the leader", { "a.log": follows, "b.log": leads }, replace],
+  ])("keeps its data only while it leads: it %s", async (_, files, expected) => {
+    expect(await adviceFor({ ...three, ...files }, inFile("a.log", digest))).toEqual(expected);
+  });
+});
+
+describe("a znode count of 24, where 25 is usual", () => {
+  const answer = (host: string, mode: string, nodes: number, zxid = "0x5") =>
+    srvr(host, mode, `Zxid: ${zxid}`, `Node count: ${nodes}`);
+  const odd = answer("ant", "follower", 24);
+  const leader = answer("bee", "leader", 25);
+
+  test.each<[string, string[], object]>([
+    ["both other voters agree", [odd, leader, answer("cat", "follower", 25)], replace],
+    ["only an observer agrees with the leader", [odd, leader, answer("cat", "observer", 25)], compare("unproven")],
+    ["the third count is of another zxid", [odd, leader, answer("cat", "follower", 25, "0x6")], compare("unproven")],
+    ["the third server tells no count", [odd, leader, srvr("cat", "follower", "Zxid: 0x5")], compare("unproven")],
+    [
+      "it is that of the leader",
+      [answer("ant", "leader", 24), answer("bee", "follower", 25), answer("cat", "follower", 25)],
+      compare("leads"),
+    ],
+  ])("is judged by the voters: %s", async (_, answers, expected) => {
+    const finding = { kind: "znodes-differ", sids: [], zxid: "0x5", nodes: 24, usual: 25 } as const;
+    expect(await adviceFor({ "paste.txt": `${answers.join("\n")}\n` }, finding)).toEqual(expected);
+  });
+});
+
+test("a server that cannot load its data is told the leader, unless it serves by now", async () => {
+  const files = { ...three, ...ledByS3 };
+  expect(await advise(files, { ...badLog, sids: [4] })).toHaveProperty("leader", 3);
+  for (const sid of [2, 3]) expect(await advise(files, { ...badLog, sids: [sid] })).not.toHaveProperty("leader");
+  expect(await advise(files, { ...digest, sids: [4] })).not.toHaveProperty("leader");
+  expect(await advise(three, badLog)).not.toHaveProperty("leader");
+});
