@@ -2,7 +2,11 @@
 import { describe, expect, test } from "vitest";
 import { lastZxidOf } from "../../../src/core/zab/transaction-log.ts";
 import { counterOf, epochOf } from "../../../src/core/zxid.ts";
-import type { RemarkKind, Startup } from "../../../src/real-ensembles/data-directories/data-files/startup.ts";
+import {
+  emptyStartup,
+  type RemarkKind,
+  type Startup,
+} from "../../../src/real-ensembles/data-directories/data-files/startup.ts";
 import type { Member, StoppedServers } from "../../../src/real-ensembles/data-directories/disk.ts";
 import { resolveHistories } from "../../../src/real-ensembles/data-directories/histories.ts";
 import { adviseFirstQuorum } from "../../../src/real-ensembles/data-directories/quorums.ts";
@@ -117,7 +121,7 @@ describe("the plan", () => {
       plan: order([1, 2], [3]),
       alwaysLoses: false,
       best: { leader: 2 },
-      worse: [{ leader: 3 }],
+      worse: [{ leader: 3, mayBeAcknowledged: true }],
       include: [2],
       onlyIncluded: logOf("1:6-1:9"),
       exclude: [],
@@ -131,6 +135,8 @@ describe("the plan", () => {
 
   test("starts a server later that would win with fewer writes", () => {
     expect(advise([nine, five, movedOn])).toMatchObject({ plan: order([1, 2], [3]), include: [], exclude: [3] });
+    expect(advise([movedOn, nine, five, five, five])).toMatchObject({ include: [2], exclude: [1] });
+    expect(advise([movedOn, movedOn, nine, five, five]).plan).toEqual(order([3, 4, 5], [1, 2]));
   });
 
   test("never starts a server with a hole", () => {
@@ -240,6 +246,10 @@ describe("a hole", () => {
     expect(hasHole([nine, five, short])).toBe(false);
   });
 
+  test("keeps a server out of the first quorum, although it has all writes of the others", () => {
+    expect(advise([five, five, short, whole], { roles: { 4: observer } }).exclude).toEqual([3]);
+  });
+
   test("is not shown by a server with a hole, or with other writes under the same zxids", () => {
     expect(hasHole([disk("1:1-1:9 2:1", { hole: ["1:9", "2:0"] }), five, short])).toBe(false);
     expect(hasHole([disk("1:1-1:9 2:1", { timeMs: 1 }), five, short])).toBe(false);
@@ -256,7 +266,7 @@ describe("lost writes", () => {
     ["a quorum has them", [nine, nine, movedOn], false],
     ["a quorum has the first of them", [nine, disk("1:1-1:6"), movedOn], false],
     ["a quorum has them, but no server without them can lead", [nine, nine, five], true],
-    ["a disk is empty", [nine, five, disk("")], false],
+    ["a disk is empty", [nine, five, emptyStartup], false],
     ["a log is cut", [nine, five, disk("1:1-1:5", { remark: "cut-log" })], false],
     ["a disk is missing", [nine, five, undefined], false],
     ["a disk cannot be compared", [nine, disk("1:1-1:3"), disk("1:6-1:7", { snapshot: "1:5" })], false],
@@ -264,11 +274,17 @@ describe("lost writes", () => {
     expect(advise(disks)).toMatchObject({ isLossOnNoQuorum });
   });
 
+  test("are not said to be on no quorum if an observer's disk is missing", () => {
+    expect(advise([nine, five, five, undefined], { roles: { 4: observer } }).isLossOnNoQuorum).toBe(false);
+  });
+
   test("may stay in a snapshot that has them", () => {
     const keepers = (snapshot: string, writes: string, accepted = 1) =>
       advise([disk(writes, { snapshot, accepted }), five, five]).mayKeepInSnapshot;
     expect(keepers("1:5", "1:6-1:9")).toEqual([]);
     expect(keepers("1:6", "1:7-1:9")).toEqual([1]);
+    const twoEpochs = disk("1:7-1:9 2:1", { snapshot: "1:6" });
+    expect(advise([twoEpochs, five, five]).mayKeepInSnapshot).toEqual([1]);
     // This server cannot join, so it deletes nothing.
     expect(keepers("1:6", "1:7-1:9", 3)).toEqual([]);
   });
