@@ -82,6 +82,13 @@ describe.each(["en", "zh-CN"])("a slide with rows of zxids in %s", (language) =>
   });
 });
 
+test("a Chinese count breaks between its candidates", async () => {
+  const servers = [3, 1, 1].map((weight, at) => ({ sid: at + 1, group: 1, weight }));
+  const files = { "t.json": JSON.stringify({ servers, leader: 3, steps: [{ fail: [3] }] }) };
+  const elements = await renderSlide(["t.json", "--lang", "zh-CN"], files);
+  expect(elements.map(({ text }) => text)).toContain("S1：3 过半，");
+});
+
 test("a long legend is not cut off", async () => {
   const zxids = Array.from({ length: 7 }, (_, at) => `0x${at + 11}00000${at + 1}ab`);
   const elements = await renderSlide(["--zxid", zxids.join(), "--start", "1+2+3+4,5+6+7", "--fail", "4"]);

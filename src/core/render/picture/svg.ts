@@ -127,7 +127,9 @@ export interface FittedText {
 
 /** Finds the largest font size that fits. If that is too small to read, also tries two lines. */
 export function fitText(text: string, { width, height, maxFontSize, isBold }: TextBox): FittedText {
-  const splits = [...text.matchAll(/ /g)].map(({ index }) => [text.slice(0, index), text.slice(index + 1)]);
+  // In Chinese, a comma separates more than a space does.
+  const breaks = [...text.matchAll(text.includes("，") ? /，/g : / /g)];
+  const splits = breaks.map(({ index }) => [text.slice(0, index + 1).trimEnd(), text.slice(index + 1)]);
   const fitLines = (lines: readonly string[]): FittedText => {
     const em = Math.max(...lines.map((line) => emWidth(line, isBold)));
     const size = Math.min(maxFontSize, width / em, height / (1 + (lines.length - 1) * lineHeight));

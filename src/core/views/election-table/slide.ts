@@ -34,8 +34,9 @@ export function renderSlide(trace: ZooKeeperView, options: ElectionTableOptions)
       describeSpecialCells(view, rows, messages),
     ].filter((text) => text !== ""),
   );
+  const result = messages.sentences(describeSlideResult(view, steps, wording));
   return [
-    ...renderHeading(part, steps, [legend, ...describeSlideResult(view, steps, wording)], options),
+    ...renderHeading(part, steps, [legend, result], options),
     {
       kind: "election-table",
       electionTable: addNetwork(table, trackNetwork(whole)),
