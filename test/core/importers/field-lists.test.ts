@@ -38,10 +38,15 @@ test.each([
   expect(await problemsOf(text, "f")).toEqual([expect.stringMatching(problem)]);
 });
 
-test("commas in `epoch` separate the servers next to another list, and thousands otherwise", async () => {
-  const epochsOf = async (text: string) => (await read(text)).servers.map(({ epoch }) => epoch);
-  expect(await epochsOf("zxid: 8,9,7\nepoch: 102,101,101")).toEqual([102, 101, 101]);
-  expect(await epochsOf("servers: 2\nepoch: 1,000")).toEqual([1000, 1000]);
+test.each([
+  ["zxid: 8,9,7\nepoch: 102,101,101", [102, 101, 101]],
+  ["servers: 3\nepoch: 102,101,101", [102, 101, 101]],
+  ["servers: [4, 5, 6]\nepoch: 99 100 100", [99, 100, 100]],
+  ["servers: 3\nepoch: 1,234", [1234, 1234, 1234]],
+  ["servers: 2\nepoch: 1,000", [1000, 1000]],
+  ["zxids: [8, 9]\nepoch: 1,000", [1000, 1000]],
+])("%j has the epochs %j", async (text, epochs) => {
+  expect((await read(text)).servers.map(({ epoch }) => epoch)).toEqual(epochs);
 });
 
 test("1.000 is still a number where it cannot mean a thousand", async () => {

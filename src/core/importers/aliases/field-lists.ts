@@ -93,10 +93,14 @@ function convertNumberedValues(data: Readonly<Data>): Readonly<Data> {
   return converted;
 }
 
-/** Next to another list, `epoch: 101,102,101` is a list too, and not a number with separators. */
+/** `epoch: 101,102,101` is a list for three servers, or next to another list. `1,000` is always one number. */
 export function hasEpochList(data: Readonly<Data>): boolean {
   const { epoch, ...others } = findLists(data);
-  return epoch === "epoch" && Object.keys(others).length > 0;
+  const values = String(data["epoch"]).split(/[, ]+/);
+  if (epoch !== "epoch" || values.some((value) => /^0\d/.test(value))) return false;
+  const { servers } = data;
+  const count = Array.isArray(servers) ? servers.length : servers;
+  return values.length === count || Object.keys(others).length > 0;
 }
 
 /** Only the first name of a list counts, so that validation reports a second one. */
