@@ -136,6 +136,19 @@ test("a remark still counts if the steps fail another server", async () => {
   );
 });
 
+test("a partition covers a remark about the network, but not a crash or a start order", async () => {
+  expect((await simulate(table("start order", "2", "3", "1"), "--partition 1/2,3")).code).toBe(2);
+  expect((await simulate(servers("note: crashed at noon"), "--partition 1/2,3")).code).toBe(2);
+  expect((await simulate(servers("note: isolated"), "--partition 1,2/3")).code).toBe(0);
+});
+
+test("without a leader, steps cannot fail only some of the servers that are marked as down", async () => {
+  const stdin = "sid,zxid,state\n1,8,up\n2,8,up\n3,8,down\n4,7,up\n5,7,down\n";
+  expect((await run(["explain", "-", "--brief", "--fail", "3,5"], { stdin })).out).toMatch(/^S2 leads/);
+  const { code, err } = await run(["explain", "-", "--brief", "--fail", "3"], { stdin });
+  expect([code, err]).toEqual([2, expect.stringContaining("server 3 has not started")]);
+});
+
 test("a server that is marked as down may restart, and then fail", async () => {
   const { steps } = await read(`${servers("state: down")}\nleader: 1\nsteps: [restart: 3, fail: 3]`);
   expect(steps.map(({ action }) => action.kind)).toEqual(["fail", "restart", "fail"]);

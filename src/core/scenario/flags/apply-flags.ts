@@ -35,7 +35,7 @@ export function applyFlags(base: Description | undefined, flags: ScenarioFlags):
   const steps = applyStepFlags(data, values, base);
   setNetwork(data, values);
 
-  const ownSteps = steps.filter((one) => one !== undefined).map(({ step }) => step);
+  const ownSteps = stepsOf(values.steps ?? []).map(({ step }) => step);
   const describesFailure = steps.length > 0 ? steps[0]?.flag === "fail" : base?.describesFailure;
   const beginsWithSetup = steps.length > 0 ? steps[0] === undefined : base?.beginsWithSetup;
   return {

@@ -75,15 +75,18 @@ export function parseStatusWords(cell: string): ReportedStatus | undefined {
   return formerPrefix.test(text) && !status.isDown ? undefined : status;
 }
 
+const isolationWords = "unreachable|disconnected|isolated|partitioned";
+const chineseIsolationWords = "失[联聯]|隔[离離]|[断斷][网網开開]";
+export const mentionsIsolation = new RegExp(`${isolationWords}|${chineseIsolationWords}`, "i");
+
 /** A server that is described so may take no part in the election, but it may still run. */
 const troubleWords = [
-  "failure|unreachable|unavailable|unresponsive|disconnected|isolated|partitioned|paused|hung|frozen|terminated",
+  `${isolationWords}|failure|unavailable|unresponsive|paused|hung|frozen|terminated`,
   "not (?:running|started|up|alive|responding)|(?:powered|turned|switched) off",
   // With more words, these are usually about data: "missing two writes".
   "^(?:missing|removed|absent|broken|inactive|decommissioned)$",
 ].join("|");
-const chineseTroubleWords =
-  "宕|失[联聯]|隔[离離]|[断斷][网網开開电電]|未[启啟][动動]|不可用|[无無][响響][应應]|^(?:已?[关關][闭閉]|[异異]常|[损損][坏壞]|[死坏壞]了)$";
+const chineseTroubleWords = `${chineseIsolationWords}|宕|[断斷][电電]|未[启啟][动動]|不可用|[无無][响響][应應]|^(?:已?[关關][闭閉]|[异異]常|[损損][坏壞]|[死坏壞]了)$`;
 const failureWord = `(?:(?<![a-z])(?:${downWords}|${troubleWords})(?![a-z])|${chineseDownWords}|${chineseTroubleWords})`;
 const observerWord = `(?:${observerWords}|non-?voting)`;
 

@@ -7,6 +7,7 @@ import type { ErrorCode } from "../../errors/error-codes.ts";
 import type { LocatedError } from "../../errors/input-error.ts";
 import { mappingsIn } from "../../formats/object-type-guards.ts";
 import type { Data } from "../model/description.ts";
+import { mentionsIsolation } from "../model/server-states.ts";
 
 /** Changes the steps that an importer generated from the servers' states, so that no server fails twice. */
 export function withoutRepeatedFailures(setupSteps: readonly Data[], ownSteps: readonly Data[], data: Data): Data[] {
@@ -22,9 +23,10 @@ export function withoutRepeatedFailures(setupSteps: readonly Data[], ownSteps: r
     // Under a leader, `start` names the LOOKING servers. Otherwise it names all that are up.
     if (typeof data.leader === "number") return [step];
     const up = listOf(step.start);
-    const added = all.filter((sid) => failsLater(sid) && !up.includes(sid));
-    const start = [...up, ...added].filter((sid) => !down.includes(sid));
-    return added.length > 0 && start.length === all.length ? [] : [{ start }];
+    const marked = all.filter((sid) => !up.includes(sid) && !down.includes(sid));
+    // Starting only some of them would add an election that evens out the zxids.
+    if (marked.length > 0 && marked.every(failsLater)) return [];
+    return [{ start: up.filter((sid) => !down.includes(sid)) }];
   });
 }
 
@@ -38,7 +40,7 @@ export function withoutAnsweredRemarks(
   const servers = mappingsIn(data.servers);
   const actions = new Set(ownSteps.flatMap(Object.keys));
   const partitioned = ownSteps.flatMap(({ partition }) => listOf(partition).flat());
-  const named = new Set([...findFirstActions(ownSteps).keys(), ...partitioned, ...listOf(data.down)]);
+  const named = new Set([...findFirstActions(ownSteps).keys(), ...listOf(data.down)]);
 
   function isAnswered(fault: ErrorCode): boolean {
     if (fault[0] === "unclearColumn") {
@@ -48,13 +50,14 @@ export function withoutAnsweredRemarks(
       return topic !== "fail" && actions.has(topic);
     }
     if (fault[0] !== "unclearRemark") return false;
-    const [, , state, sid] = fault;
+    const [, text, state, sid] = fault;
     switch (state) {
       case "leader":
         return hasLeader;
       case "observer":
         return servers.some((server) => server.sid === sid && server.role === "observer");
       case "down":
+        if (partitioned.includes(sid) && mentionsIsolation.test(text)) return true;
         // Without a leader, `start` steps say of every server whether it runs.
         return named.has(sid) || (!hasLeader && actions.has("start"));
     }
