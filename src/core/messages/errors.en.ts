@@ -122,7 +122,7 @@ const columnAdvice: Readonly<Record<ColumnTopic, string>> = {
   start: "give the order with a flag, such as --start 3,1,2",
   partition: "give the sides with a flag, such as --partition 1,2/3",
   members: "write the servers in YAML, each with its field members",
-  epoch: "rename it to epoch",
+  epoch: "if it holds the epoch, and not a count of elections, rename it to epoch",
   fail: "replace it with a column named failed that has yes or no",
 };
 

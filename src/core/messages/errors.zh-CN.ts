@@ -150,7 +150,7 @@ const columnAdvice: Readonly<Record<ColumnTopic, string>> = {
   start: "请用选项给出启动顺序，例如 --start 3,1,2",
   partition: "请用选项给出分区，例如 --partition 1,2/3",
   members: "请改用 YAML，在每台服务器的 members 字段中给出",
-  epoch: "请把列名改为 epoch",
+  epoch: "如果它是 epoch 而不是选举轮次，请把列名改为 epoch",
   fail: "请把这一列换成“是否宕机”，填“是”或“否”",
 };
 
