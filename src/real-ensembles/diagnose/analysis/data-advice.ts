@@ -280,8 +280,15 @@ function findSoundDisk(context: Context): SoundDisk | undefined {
   if (!newest || newest.diverged.length > 0 || adviseOnDisks(facts)?.withoutLogs.length !== 0) return undefined;
   if (isQuorumLeft(unsound, facts) || determineLeadership(facts).isSeen || current.some(castsDoubtOnLeader))
     return undefined;
-  const sid = newest.sids.find((one) => facts.members.participants.includes(one) && !unsound.includes(one));
+  const sid = newest.sids.find((one) => canLeadEmptyServers(one, facts) && !unsound.includes(one));
   return sid === undefined ? undefined : { sid, zxid: newest.zxid };
+}
+
+/** Nobody votes for a server with the weight 0, and a server that is a quorum alone can elect itself. */
+function canLeadEmptyServers(source: number, { members }: Facts): boolean {
+  const { all, participants } = members;
+  if (!participants.includes(source) || all.some(({ sid, weight }) => sid === source && weight === 0)) return false;
+  return !participants.some((sid) => sid !== source && members.hasQuorum([sid]));
 }
 
 /** Whether the disks of all voters were read to their end, and have no write that the disk of `source` lacks. */

@@ -107,6 +107,10 @@ const newest = { sid: 3, zxid: "0x100000005" };
 const laterEpoch = [...writesOf(1, 5), ...writesOf(2, 1)];
 const emptied = [9, "emptied"] as const;
 const withConfig = (files: Files, ids = [1, 2, 3]) => ({ "zoo.cfg": cfg(ids), ...files });
+const withWeights = (...weights: readonly number[]) => ({
+  ...disks([5, "epoch"], [5, "epoch"], [5]),
+  "zoo.cfg": cfg([1, 2, 3], "group.1=1:2:3", ...weights.map((weight, at) => `weight.${at + 1}=${weight}`)),
+});
 
 test.each<[string, Files, object]>([
   ["one log shows a failed checksum", logs([badChecksum]), { action: "replace" }],
@@ -148,6 +152,9 @@ test.each<[string, Files, object]>([
   ["the damaged disk has a later epoch", disks([writesOf(2, 5), "epoch"], [5], [5]), compare("has-more")],
   ["the other disks are empty", disks([5, "epoch"], [5, "emptied"], [5, "emptied"]), compare("has-more")],
   ["only one disk is sound", disks([5, "epoch"], [5, "epoch"], [5]), { action: "rebuild", source: 3 }],
+  ["the only sound disk has the weight 0", withWeights(1, 1, 0), compare("others-unsound")],
+  ["an emptied server would be a quorum alone", withWeights(3, 1, 1), compare("others-unsound")],
+  ["the only sound disk has an ordinary weight", withWeights(2, 2, 1), { action: "rebuild", source: 3 }],
   ["the only sound disk is behind", disks([9, "epoch"], [9, "epoch"], [5]), { ...compare("has-more"), newest }],
   [
     "two logs cannot be read to their end",
