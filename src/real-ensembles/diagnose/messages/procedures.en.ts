@@ -72,14 +72,17 @@ function compareData(names: Names, { sids, hosts }: Servers, why: ReasonToKeep, 
   ])}`;
 }
 
-/** ZooKeeper's own tool reads past a wrong checksum, where a server and `diagnose` stop. */
+/**
+ * ZooKeeper's own tool reads past a wrong checksum, where a server and `diagnose` stop. Writes that came with a leader's
+ * snapshot are in no log of that server.
+ */
 function checkSoundDisk(names: Names, { sid, zxid }: SoundDisk): Advice {
   const name = names.of(sid);
-  return advice`The newest data that loads is on ${name}. Check whether it is complete:${numberSteps([
+  return advice`The newest sound data in the input is on ${name}. Check whether it is complete:${numberSteps([
     stopEverything,
     backUpEveryServer,
     advice`Print each copied log.* file with ${command("zkTxnLogToolkit.sh FILE")}, which continues after a wrong checksum.`,
-    `Check that every file is printed to its end, and that ${name} has all those writes (its data ends at zxid ${zxid}). If not, do not continue until you have decided to repeat the missing writes by hand, or to give them up: clients may have seen them succeed.`,
+    `Check that every file is printed to its end, that ${name} has all those writes (its data ends at zxid ${zxid}), and that no snapshot.* file has a higher hexadecimal suffix. If not, do not continue until you have decided to repeat the missing writes by hand, or to give them up: clients may have seen them succeed.`,
     `Give every server other than ${name} ${newFolders}. Keep the old folders.`,
     ...startFrom(name),
   ])}`;

@@ -70,11 +70,11 @@ function compareData(names: Names, { sids, hosts }: Servers, why: ReasonToKeep, 
 
 function checkSoundDisk(names: Names, { sid, zxid }: SoundDisk): Advice {
   const name = names.affected([sid]);
-  return advice`在能加载的数据中，${name.trimStart()}的最新。请确认这份数据是否完整：${numberSteps([
+  return advice`在已读取的完好数据中，${name.trimStart()}的最新。请确认这份数据是否完整：${numberSteps([
     stopEverything,
     backUpEveryServer,
     advice`用 ${command("zkTxnLogToolkit.sh FILE")} 逐个打印备份的 log.* 文件。该工具遇到校验和错误时会继续往下读。`,
-    `确认每个文件都打印到了末尾，并且其中的写入${name}都有（它的数据到 zxid ${zxid} 为止）。否则先不要继续：客户端可能已经得知这些写入成功，你要先决定是手工重做，还是放弃。`,
+    `确认每个文件都打印到了末尾，其中的写入${name}都有（它的数据到 zxid ${zxid} 为止），并且所有 snapshot.* 文件的十六进制后缀都不大于该 zxid。否则先不要继续：客户端可能已经得知这些写入成功，你要先决定是手工重做，还是放弃。`,
     `给除${name}以外的每台服务器设置${newFolders}。保留原来的目录。`,
     ...startFrom(name),
   ])}`;

@@ -101,6 +101,11 @@ function judge({ findings, situation }: Pick<Diagnosis, "findings" | "situation"
   );
 }
 
+async function printFirstFix(files: Files, language: "en" | "zh-CN"): Promise<string> {
+  const { findings, situation } = await diagnoseFiles(files);
+  return findings.map((finding) => describeFinding(finding, diagnoseMessagesOf(language), situation).fix)[0] ?? "";
+}
+
 const compare = (why: string) => ({ action: "compare", why });
 const restore = { action: "restore", lost: "ensemble" };
 const newest = { sid: 3, zxid: "0x100000005" };
@@ -194,6 +199,15 @@ test("of two overwritten servers, only the one that had more writes is the sourc
     { kind: "overwritten", sids: [1], dataAdvice: compare("others-unsound") },
     { kind: "overwritten", sids: [2], dataAdvice: { action: "rebuild", source: 2 } },
   ]);
+});
+
+test.each([
+  ["en", /0x100000005\), and that no snapshot\.\* file has a higher/],
+  ["zh-CN", /0x100000005 为止），并且所有 snapshot\.\* 文件的十六进制后缀都不大于/],
+] as const)("the check before a restart covers writes that are only in a snapshot, in %s", async (language, check) => {
+  const files = disks([5, "epoch"], emptied, [5]);
+  const snapshot = { "zk1/version-2/snapshot.100000009": files["zk1/version-2/snapshot.0"] ?? "" };
+  expect(await printFirstFix({ ...files, ...snapshot }, language)).toMatch(check);
 });
 
 test("a leader whose znode count differs from that of both followers is the one that is reported", async () => {
