@@ -60,10 +60,11 @@ function compareData(names: Names, { sids, hosts }: Servers, why: ReasonToKeep, 
     "has-more": `The files of ${name} may have writes that the other servers lack.`,
   }[why];
   if (newest) return advice`Do not remove any data. ${reason} ${checkSoundDisk(names, newest)}`;
+  const electWithout = `get them to elect a leader without ${name}. Then repeat this diagnosis with new input.`;
   const next: Partial<Record<ReasonToKeep, Advice>> = {
     leads: advice`If the other servers have sound data, ${stop(sids.length === 1 ? sids : "each", "stop the leader")}. Start it again once another server leads (${askMode}). Then repeat this diagnosis with new input.`,
-    needed: `If the other servers have the newest data, get them to elect a leader without ${name}. Then repeat this diagnosis with new input.`,
-    "has-more": `Read the copied log.* files of ${name} with zkTxnLogToolkit.sh, to see the writes that only those files have.`,
+    needed: `If the other servers have the newest data, ${electWithout}`,
+    "has-more": `Read the copied log.* files of ${name} with zkTxnLogToolkit.sh, to see the writes that only those files have. If the other servers have all the data that you need, ${electWithout}`,
   };
   return advice`Do not remove any data. ${reason} First check the data:${numberSteps([
     backUpEveryServer,

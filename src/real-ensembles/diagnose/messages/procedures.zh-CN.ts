@@ -56,10 +56,11 @@ function compareData(names: Names, { sids, hosts }: Servers, why: ReasonToKeep, 
     "has-more": `${name.trimStart()}的文件中可能有其他服务器没有的写入。`,
   }[why];
   if (newest) return advice`不要删除任何数据。${reason}${checkSoundDisk(names, newest)}`;
+  const electWithout = `先让它们不依靠${name}选出 Leader。然后重新收集材料，再诊断一次。`;
   const next: Partial<Record<ReasonToKeep, Advice>> = {
     leads: advice`如果其余服务器的数据完好，停止 Leader，等另一台服务器当选（${askMode}）后再启动原来的 Leader。然后重新收集材料，再诊断一次。`,
-    needed: `如果其余服务器有最新的数据，先让它们不依靠${name}选出 Leader。然后重新收集材料，再诊断一次。`,
-    "has-more": `用 zkTxnLogToolkit.sh 查看${name}的 log.* 文件的备份，找出只存在于这些文件中的写入。`,
+    needed: `如果其余服务器有最新的数据，${electWithout}`,
+    "has-more": `用 zkTxnLogToolkit.sh 查看${name}的 log.* 文件的备份，找出只存在于这些文件中的写入。如果你需要的数据其余服务器都有，${electWithout}`,
   };
   return advice`不要删除任何数据。${reason}请先检查数据：${numberSteps([
     backUpEveryServer,

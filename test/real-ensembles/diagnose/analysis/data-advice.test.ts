@@ -210,6 +210,13 @@ test.each([
   expect(await printFirstFix({ ...files, ...snapshot }, language)).toMatch(check);
 });
 
+test("a damaged disk with one more write is replaced after the others have gone on without it", async () => {
+  const stopped = disks([6, "epoch"], [5], [5]);
+  expect(await printFirstFix(stopped, "en")).toMatch(/If the other servers have all .* elect a leader without S1/);
+  expect(await printFirstFix(stopped, "zh-CN")).toMatch(/如果你需要的数据其余服务器都有，先让它们不依靠 S1 选出/);
+  expect(await printFirstFix(disks([6, "epoch"], [laterEpoch], [laterEpoch]), "en")).toMatch(/^Replace the data of S1/);
+});
+
 test("a leader whose znode count differs from that of both followers is the one that is reported", async () => {
   const { findings } = await diagnoseFiles(counts(25, 25, 24));
   expect(findings.filter(({ kind }) => kind === "znodes-differ")).toMatchObject([{ sids: [3], nodes: 24, usual: 25 }]);
