@@ -83,7 +83,7 @@ function checkSoundDisk(names: Names, { sid, zxid }: SoundDisk): Advice {
     stopEverything,
     backUpEveryServer,
     advice`Print each copied log.* file with ${command("zkTxnLogToolkit.sh FILE")}, which continues after a wrong checksum.`,
-    `Check that every file is printed to its end, that ${name} has all those writes (its data ends at zxid ${zxid}), and that no snapshot.* file has a higher hexadecimal suffix. If not, do not continue until you have decided to repeat the missing writes by hand, or to give them up: clients may have seen them succeed.`,
+    `Check that every file is printed to its end, and that ${name} has all those writes. Its data ends at zxid ${zxid}, and may lack the last writes of an earlier epoch. Check that no snapshot.* file has a hexadecimal suffix above that zxid. If a check fails, do not continue until you have decided to repeat the missing writes by hand, or to give them up: clients may have seen them succeed.`,
     `Give every server other than ${name} ${newFolders}. Keep the old folders.`,
     ...startFrom(name),
   ])}`;

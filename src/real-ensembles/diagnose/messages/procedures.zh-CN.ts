@@ -75,7 +75,7 @@ function checkSoundDisk(names: Names, { sid, zxid }: SoundDisk): Advice {
     stopEverything,
     backUpEveryServer,
     advice`用 ${command("zkTxnLogToolkit.sh FILE")} 逐个打印备份的 log.* 文件。该工具遇到校验和错误时会继续往下读。`,
-    `确认每个文件都打印到了末尾，其中的写入${name}都有（它的数据到 zxid ${zxid} 为止），并且所有 snapshot.* 文件的十六进制后缀都不大于该 zxid。否则先不要继续：客户端可能已经得知这些写入成功，你要先决定是手工重做，还是放弃。`,
+    `确认每个文件都打印到了末尾，并且其中的写入${name}都有。它的数据到 zxid ${zxid} 为止，但可能缺少更早的 epoch 末尾的写入。再确认所有 snapshot.* 文件的十六进制后缀都不大于该 zxid。只要有一项不符，就先不要继续：客户端可能已经得知这些写入成功，你要先决定是手工重做，还是放弃。`,
     `给除${name}以外的每台服务器设置${newFolders}。保留原来的目录。`,
     ...startFrom(name),
   ])}`;

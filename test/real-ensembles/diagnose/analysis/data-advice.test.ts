@@ -103,7 +103,8 @@ function judge({ findings, situation }: Pick<Diagnosis, "findings" | "situation"
 
 async function printFirstFix(files: Files, language: "en" | "zh-CN"): Promise<string> {
   const { findings, situation } = await diagnoseFiles(files);
-  return findings.map((finding) => describeFinding(finding, diagnoseMessagesOf(language), situation).fix)[0] ?? "";
+  const [first] = findings;
+  return first ? describeFinding(first, diagnoseMessagesOf(language), situation && { situation }).fix : "";
 }
 
 const compare = (why: string) => ({ action: "compare", why });
@@ -202,9 +203,9 @@ test("of two overwritten servers, only the one that had more writes is the sourc
 });
 
 test.each([
-  ["en", /0x100000005\), and that no snapshot\.\* file has a higher/],
-  ["zh-CN", /0x100000005 为止），并且所有 snapshot\.\* 文件的十六进制后缀都不大于/],
-] as const)("the check before a restart covers writes that are only in a snapshot, in %s", async (language, check) => {
+  ["en", /0x100000005, and may lack .* an earlier epoch\. Check that no snapshot\.\* file has a hex/],
+  ["zh-CN", /0x100000005 为止，但可能缺少更早的 epoch .*再确认所有 snapshot\.\* 文件的十六进制后缀都不大于/],
+] as const)("the check before a restart covers writes in a snapshot or an earlier epoch, in %s", async (language, check) => {
   const files = disks([5, "epoch"], emptied, [5]);
   const snapshot = { "zk1/version-2/snapshot.100000009": files["zk1/version-2/snapshot.0"] ?? "" };
   expect(await printFirstFix({ ...files, ...snapshot }, language)).toMatch(check);

@@ -104,7 +104,7 @@ const actions: Record<string, Action> = {
   "Print each copied log.* file with zkTxnLogToolkit.sh FILE, which continues after a wrong checksum.": ({
     deployment,
   }) => printLogs(deployment),
-  "Check that every file is printed to its end, that {S} has all those writes (its data ends at zxid {value}), and that no snapshot.* file has a higher hexadecimal suffix. If not, do not continue until you have decided to repeat the missing writes by hand, or to give them up: clients may have seen them succeed.":
+  "Check that every file is printed to its end, and that {S} has all those writes. Its data ends at zxid {value}, and may lack the last writes of an earlier epoch. Check that no snapshot.* file has a hexadecimal suffix above that zxid. If a check fails, do not continue until you have decided to repeat the missing writes by hand, or to give them up: clients may have seen them succeed.":
     ({ deployment, value }) => {
       const logs = deployment.printedLogs;
       const zxids = logs.flatMap((log) => log.match(/(?<= zxid )0x\w+/g) ?? []).map(BigInt);
