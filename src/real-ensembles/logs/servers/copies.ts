@@ -27,8 +27,9 @@ export function areCopies(one: readonly LogRecord[], other: readonly LogRecord[]
   // Without an id, nothing else suggests a copy. And all servers commit a session at the same time.
   if (!hasId(one) || !hasId(other)) {
     const ownLines = shared.filter(({ entry }) => entry.kind !== "commit").length;
-    const areEqual = ownLines === one.length && ownLines === other.length;
-    return isPrecise && agree && (ownLines > 1 || areEqual);
+    // In the output of several containers, one equal line is chance.
+    const areEqualFiles = one[0]?.file !== other[0]?.file && ownLines === one.length && ownLines === other.length;
+    return isPrecise && agree && (ownLines > 1 || areEqualFiles);
   }
   const isWithin = (missing: readonly LogRecord[], log: readonly LogRecord[]) =>
     missing.length === 0 && startOf(log) === fromMs;

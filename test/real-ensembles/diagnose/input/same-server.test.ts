@@ -115,3 +115,9 @@ test("a finding of a server without an id is explained by one in another of its 
   expect(await causesOf({ "server.log.1": older, "server.log": newer })).toEqual(["database"]);
   expect(await causesOf({ "a/server.log": older, "b/server.log": newer })).toContain("digest");
 });
+
+test("two containers that log one line in the same millisecond are two servers", async () => {
+  const line = logOf(1, [0, "Either no config or no quorum defined in config, running in standalone mode"]);
+  const output = ["alder", "birch"].map((name) => `${name}  | ${line.replace("myid:1", "myid:")}`).join("");
+  expect(await errorsOf({ "compose.log": output })).toEqual(["stand-alone"]);
+});
