@@ -111,6 +111,18 @@ test("a failed authentication is over once that peer's votes arrive, not once th
   expect(await stateOf("sasl-failed", [...serves, notificationEntry(600, 2)])).toBe("past");
 });
 
+test("a rejected certificate of an unknown sender is no problem once all voters have joined", async () => {
+  const rejects: LogEntry = [
+    0.1,
+    "Exception reading or writing challenge",
+    "javax.net.ssl.SSLHandshakeException: PKIX path building failed: unable to find valid certification path",
+  ];
+  const leader = [...leads(0, 1), rejects].sort(([a], [b]) => a - b);
+  const learner = (sid: number): LogEntry => [0.8, `Follower sid: ${sid} : info : zk${sid}:2888:3888:participant`];
+  expect(await stateOf("tls", [...leader, learner(2)])).toBe("error");
+  expect(await stateOf("tls", [...leader, learner(2), learner(3)])).toBeUndefined();
+});
+
 test("a lack of file descriptors lasts until a restart", async () => {
   const lacks: LogEntry = [50, "Error accepting new connection", "java.io.IOException: Too many open files"];
   expect(await stateOf("open-files", [...joins(0), lacks, session(600)])).toBe("error");

@@ -4,7 +4,7 @@ import { connectionFindings } from "../../analysis/failed-connections.ts";
 import { findCertificateRefusals, isCertificateProblem, type Refusal } from "../../analysis/handshake-failures.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { type Facts, findingFromLogs, findingsOf } from "../../facts/facts.ts";
-import { heardSince } from "../../facts/history.ts";
+import { connectedSince } from "../../facts/history.ts";
 import { type Finding, type FindingOf, includesAll, sidsAndPeers } from "../../model/finding.ts";
 import type { Certificate } from "../../model/finding-types/connection-problems.ts";
 import { isKnownSid } from "../../model/member.ts";
@@ -86,11 +86,11 @@ function findRejectedCertificates(facts: Facts): FindingOf<"tls">[] {
   return groupBy(known, ({ problem }) => problem).map((group) => toTlsFinding(group, facts));
 }
 
-/** A refusal that names no peer may be about any voter. */
+/** A refusal that names no peer may be about any voter. Both ports use the same certificate. */
 function isOngoing({ rejectedBy, certificateOwner, loggedBy, seen }: Refusal, facts: Facts): boolean {
   if (rejectedBy !== null && certificateOwner !== null) return true;
   const others = facts.members.participants.filter((sid) => sid !== loggedBy);
-  return others.length === 0 || !others.every((peer) => heardSince(loggedBy, peer, seen.last.ms ?? 0, facts));
+  return others.length === 0 || !others.every((peer) => connectedSince(loggedBy, peer, seen.last.ms ?? 0, facts));
 }
 
 /** Often only one end of a connection logs the reason, such as "expired", so it is copied to the other end. */
