@@ -123,6 +123,15 @@ test("a rejected certificate of an unknown sender is no problem once all voters 
   expect(await stateOf("tls", [...leader, learner(2), learner(3)])).toBeUndefined();
 });
 
+test("a quiet minute ends the rejection of clients, unless an excerpt has nothing else", async () => {
+  const rejects = [1, 20, 40].map(
+    (at): LogEntry => [at, "Exception causing close of session 0x0: ZooKeeperServer not running"],
+  );
+  const goesOn: LogEntry = [200, "Unable to read additional data from client, it probably closed the socket"];
+  expect(await stateOf("not-serving", [...rejects, goesOn])).toBe("warning");
+  expect(await stateOf("not-serving", [...looks(0, 1), ...rejects, goesOn])).toBeUndefined();
+});
+
 test("a lack of file descriptors lasts until a restart", async () => {
   const lacks: LogEntry = [50, "Error accepting new connection", "java.io.IOException: Too many open files"];
   expect(await stateOf("open-files", [...joins(0), lacks, session(600)])).toBe("error");

@@ -19,7 +19,10 @@ export const notServingRule: Rule<"not-serving"> = {
   // Brief rejections are reported only from an excerpt, which may lack their repeats.
   endsBy: (finding) => (durationMs(finding) < graceMs ? ["service"] : ["service", "no-repeat"]),
   // Servers reject clients during every election.
-  onceOver: () => "nothing",
+  onceOver: ({ last }, ending, facts) => {
+    const isExcerpt = facts.tallies.of("not-running").some((one) => one.last === last && fillsExcerpt(one, facts));
+    return ending === "no-repeat" && isExcerpt ? "warning" : "nothing";
+  },
   check: (facts, earlier) => [...findNonServingByLogs(facts, earlier), ...findNonServingByStatus(facts)],
   causedBy: [
     {
@@ -130,10 +133,15 @@ function findNonServingByLogs(facts: Facts, { settle }: EarlierFindings): Findin
   return [restart?.at ? { ...finding, evidence: [restart, ...finding.evidence], restartedAt: restart.at } : finding];
 }
 
-function isSteady(rejections: FailureCount, { logs }: Facts): boolean {
-  const log = logs.find(({ sid }) => sid === rejections.sid);
-  // An excerpt with nothing but rejected clients cannot show how long the problem lasted.
-  if (log && isFragment(log) && log.recordCount === rejections.count) return true;
+/** An excerpt with nothing but rejected clients cannot show how long the problem lasted. */
+function fillsExcerpt({ sid, count }: FailureCount, { logs }: Facts): boolean {
+  const log = logs.find((one) => one.sid === sid);
+  return log !== undefined && isFragment(log) && log.recordCount === count;
+}
+
+function isSteady(rejections: FailureCount, facts: Facts): boolean {
+  if (fillsExcerpt(rejections, facts)) return true;
+  const log = facts.logs.find(({ sid }) => sid === rejections.sid);
   const lastedMs = durationMs(rejections);
   // A log at level WARN does not show whether the server served between rare rejections.
   return lastedMs >= graceMs && (log?.logsState || lastedMs <= rejections.count * graceMs);
