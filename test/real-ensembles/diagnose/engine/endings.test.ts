@@ -34,11 +34,18 @@ const events: Record<Ending, string | ((sid: number) => LogEntry[])> = {
 async function find(kind: Kind, problem: Problem, event: (typeof events)[Ending] = ""): Promise<Finding | undefined> {
   const { logs = {}, text = "", files = { "zoo.cfg": threeServers } } = problem;
   const next = (sid: number) => (typeof event === "string" ? [] : event(sid));
-  const written = Object.entries(logs).map(([sid, entries]) => logOf(Number(sid), ...entries, ...next(Number(sid))));
+  const written: string[] = [];
+  const newLogs: Record<string, string> = {};
+  for (const [id, entries] of Object.entries(logs)) {
+    const sid = Number(id);
+    const isSplit = problem.hasNewLog && next(sid).length > 0;
+    if (isSplit) newLogs[`zk${sid}.log`] = logOf(sid, starts(later, sid), ...next(sid));
+    written.push(logOf(sid, ...entries, ...(isSplit ? [] : next(sid))));
+  }
   const paste = ["[root@zk1 ~]# cat zookeeper.out\n", ...written, text, typeof event === "string" ? event : ""].join(
     "",
   );
-  const { findings, explained } = await diagnoseFiles({ ...files, "paste.txt": paste });
+  const { findings, explained } = await diagnoseFiles({ ...files, ...newLogs, "paste.txt": paste });
   return [...findings, ...explained].find((one) => one.kind === kind);
 }
 
@@ -71,8 +78,7 @@ test.each(
   for (const ending of endings) {
     const ended = async () => stateOf(await find(kind, problem, problem.event ?? events[ending]));
     const left = problem.left?.[ending] ?? "past";
-    expect(await ended(), `after ${ending}`).toBe(left === "undetected" ? "nothing" : left);
-    const undeclared = left === "undetected" ? "nothing" : stateOf(current);
-    expect(await withoutEndings(kind, ended), `after ${ending}, if that is not declared`).toBe(undeclared);
+    expect(await ended(), `after ${ending}`).toBe(left);
+    expect(await withoutEndings(kind, ended), `after ${ending}, if that is not declared`).toBe(stateOf(current));
   }
 });

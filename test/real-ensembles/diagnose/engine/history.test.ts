@@ -2,7 +2,7 @@
 import { describe, expect, test } from "vitest";
 import { run } from "../../../cli/fake-io.ts";
 import { follows, leads, looks, losesLeader, starts } from "../support/ensemble-logs.ts";
-import { type LogEntry, logOf, notificationEntry } from "../support/log-builder.ts";
+import { type LogEntry, logOf, notificationEntry, refusedEntry } from "../support/log-builder.ts";
 
 interface Found {
   readonly kind: string;
@@ -130,6 +130,15 @@ test("a quiet minute ends the rejection of clients, unless an excerpt has nothin
   const goesOn: LogEntry = [200, "Unable to read additional data from client, it probably closed the socket"];
   expect(await stateOf("not-serving", [...rejects, goesOn])).toBe("warning");
   expect(await stateOf("not-serving", [...looks(0, 1), ...rejects, goesOn])).toBeUndefined();
+});
+
+test("an election is not over while its server waits for the next timeout", async () => {
+  const waits = [0, 60].flatMap((at): LogEntry[] => [
+    refusedEntry(at, 2),
+    refusedEntry(at, 3),
+    [at, "Notification time out: 60000"],
+  ]);
+  expect(await stateOf("no-quorum", [...waits, [90, "Processing ruok command from /10.9.0.5:40000"]])).toBe("error");
 });
 
 test("a lack of file descriptors lasts until a restart", async () => {

@@ -16,9 +16,11 @@ export interface Problem {
   /** Default: "error". */
   readonly severity?: Severity;
   /** What the server logs next, if the usual event of the ending does not fit. */
-  readonly event?: () => LogEntry[];
-  /** Default: "past". A problem is "undetected" if the rule sees it only while it lasts. */
-  readonly left?: Partial<Record<Ending, "warning" | "nothing" | "undetected">>;
+  readonly event?: (sid: number) => LogEntry[];
+  /** The server restarts into another log file. Within one log, the tracker forgets a failure at the next contact. */
+  readonly hasNewLog?: true;
+  /** Default: "past". */
+  readonly left?: Partial<Record<Ending, "warning" | "nothing">>;
 }
 
 const logged = (...entries: readonly LogEntry[]): Problem => ({ logs: { 1: entries } });
@@ -31,6 +33,7 @@ const losesThread = (cause: string) =>
 const showsConfig = (text: string): Problem => ({ text: `[root@zk1 ~]# cat zoo.cfg\n${text}`, files: {} });
 const thrice = (entry: (seconds: number) => LogEntry) => [1, 20, 40].map(entry);
 
+const hasNoData: LogEntry = [0, "Unexpected empty data tree, setting zxid to -1"];
 const readTimeout = "java.net.SocketTimeoutException: Read timed out";
 const dropsFollower = (cause: string): LogEntry => [
   30,
@@ -111,8 +114,10 @@ export const problems: Partial<Record<Kind, Problem>> = {
   "open-files": { ...logged([0, "Error accepting new connection: Too many open files"]), left: { restart: "warning" } },
   standstill: logged(...followerEntries, losesLeader(9), [100, "Snapshot taken in 90000 ms"], [100, "LOOKING"]),
   "no-database": {
-    logs: Object.fromEntries([1, 2].map((sid) => [sid, [...looks(0, sid, "0xffffffffffffffff"), stillLooking]])),
-    left: { service: "undetected" },
+    logs: Object.fromEntries(
+      [1, 2].map((sid) => [sid, [hasNoData, ...looks(0, sid, "0xffffffffffffffff"), stillLooking]]),
+    ),
+    event: (sid) => [starts(100, sid), ...follows(100, sid, 3), losesLeader(900), ...looks(900, sid)],
   },
   mishap: {
     ...logged(looking, [
@@ -127,9 +132,11 @@ export const problems: Partial<Record<Kind, Problem>> = {
   },
 
   unreachable: {
-    ...logged(...thrice((at) => timedOutEntry(at, 3))),
-    severity: "warning",
-    left: { contact: "undetected" },
+    logs: {
+      1: [...followerEntries, ...thrice((at) => timedOutEntry(at + 1, 3))],
+      3: [...leaderEntries, [45, "Snapshotting: 0x5 to /data/snapshot.5"]],
+    },
+    hasNewLog: true,
   },
   unresolved: logged(
     looking,
@@ -137,7 +144,7 @@ export const problems: Partial<Record<Kind, Problem>> = {
   ),
   "ends-at-once": {
     logs: { 2: [looking, broken(1, 1, 2), broken(2, 1, 2), broken(3, 1, 2), stillLooking] },
-    left: { contact: "undetected" },
+    hasNewLog: true,
   },
   "one-way": { logs: { 2: hearsOnly(2, 2), 3: hearsOnly(3, 2, 3) }, left: { "closing-status": "warning" } },
   partition: {
@@ -172,10 +179,7 @@ export const problems: Partial<Record<Kind, Problem>> = {
     "javax.security.sasl.SaslException: GSS initiate failed",
   ]),
 
-  "no-quorum": {
-    ...logged(looking, refusedEntry(1, 2), refusedEntry(1, 3), stillLooking),
-    left: { service: "undetected" },
-  },
+  "no-quorum": logged(looking, refusedEntry(1, 2), refusedEntry(1, 3), stillLooking),
   "left-out": logged(
     looking,
     ...[1, 100, 200].flatMap((at): LogEntry[] => [

@@ -21,7 +21,7 @@ export const noQuorumRule: Rule<"no-quorum"> = {
   needsWholeLog: true,
   rank: "symptom",
   tags: ["symptom-only"],
-  endsBy: ["service", "closing-status"],
+  endsBy: ["closing-status"],
   check: (facts) => findingsOf("no-quorum", findStalledElections, facts),
   servers: { absent: missingSids },
   enrich: (finding, facts) => ({ ...finding, ...firewallHints(missingSids(finding), facts) }),

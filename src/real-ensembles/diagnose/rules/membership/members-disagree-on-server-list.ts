@@ -18,6 +18,7 @@ export const membersDisagreeRule: Rule<"members-disagree"> = {
     const { tallies, lists } = facts;
     const all = tallies
       .of(...Object.keys(unknownMemberMessages))
+      // Earlier lines are about another list, and are normal during a reconfiguration.
       .filter(({ last }) => (last.ms ?? 0) >= lists.changedMs)
       .flatMap((tally) => parseDisagreement(tally) ?? []);
     return groupBy(all, ({ stranger }) => String(stranger)).map((group) => {
