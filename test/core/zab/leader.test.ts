@@ -196,6 +196,12 @@ describe("propose and tryToCommit", () => {
     expect(new LeaderHarness({ state, effects: [] }).write(1)).toEqual(["proposed 1 1:9", "2: PROPOSAL 1:9"]);
   });
 
+  test("an observer that starts ahead of the leader gets no INFORM", () => {
+    const observers = new Map([[9, { zxid: z("1:12"), votes: false }]]);
+    const state = initialLeader(1, majority(1), disk("1:1-1:8"), 500, observers, undefined);
+    expect(new LeaderHarness({ state, effects: [] }).write(1)).toEqual(["proposed 1 1:9", "committed 1 1:9"]);
+  });
+
   test("an acknowledgement covers all earlier proposals, and an older one changes nothing", () => {
     const leader = createLeader(5);
     for (const sid of [2, 3, 4]) leader.comes(sid, 1);
@@ -324,6 +330,7 @@ test("by default, an initial leader has committed the transactions that a quorum
   expect(zxidText(state.committed)).toBe("1:6");
   expect([zxidText(state.history.processed), logText(state.history.committedLog)]).toEqual(["1:6", "1:1-1:6"]);
   expect(zxidText(initialLeader(1, majority(3), history, 500, followers, z("1:8")).committed)).toBe("1:8");
+  expect(zxidText(initialLeader(1, majority(3), history, 500, followers, z("1:9")).committed)).toBe("1:8");
   // The transactions that the followers lack are sent with the next proposal.
   const leader = new LeaderHarness({ state, effects: [] });
   expect(leader.write(1)).toEqual(["proposed 1 1:9", "2: PROPOSAL 1:7-1:9", "3: PROPOSAL 1:5-1:9"]);

@@ -112,6 +112,9 @@ const restore = { action: "restore", lost: "ensemble" };
 const newest = { sid: 3, zxid: "0x100000005" };
 const laterEpoch = [...writesOf(1, 5), ...writesOf(2, 1)];
 const emptied = [9, "emptied"] as const;
+const badEpoch = [5, "epoch"] as const;
+const without = (name: string, files: Files) =>
+  Object.fromEntries(Object.entries(files).filter(([file]) => file !== name));
 const withConfig = (files: Files, ids = [1, 2, 3]) => ({ "zoo.cfg": cfg(ids), ...files });
 const withWeights = (...weights: readonly number[]) => ({
   ...disks([5, "epoch"], [5, "epoch"], [5]),
@@ -179,6 +182,51 @@ test.each<[string, Files, object]>([
     { ...compare("others-unsound"), newest: { sid: 3, zxid: "0x200000001" } },
   ],
   ["the damaged disk has more writes", disks([9, "epoch"], [5], [5]), compare("has-more")],
+  ["only the damaged disk was given", disks(badEpoch), { action: "replace" }],
+  ["only a file name shows a later write", disks([writesOf(2, 5), "no-snapshot"], [5], [5]), compare("has-more")],
+  [
+    "only the start of an epoch is later on the damaged disk",
+    { ...disks(badEpoch, [5], [5]), "zk1/version-2/snapshot.200000000": "damaged" },
+    { action: "replace" },
+  ],
+  [
+    "a disk with a wrong digest loads, and has more writes",
+    { ...disks([9], [5], [5]), ...logs([...followerEntries, badDigest]) },
+    compare("has-more"),
+  ],
+  [
+    "only the epoch files of two disks are damaged",
+    { ...disks([5], [5], [5]), "zk1/version-2/currentEpoch": "x", "zk2/version-2/acceptedEpoch": "0" },
+    { action: "rebuild", source: 3 },
+  ],
+  [
+    "one disk is sound, and that of the fifth voter was not given",
+    disks(badEpoch, badEpoch, [5], badEpoch),
+    { ...compare("others-unsound"), newest },
+  ],
+  [
+    "the newest disk is an observer's",
+    { ...disks(badEpoch, badEpoch, [5], [9]), "zoo.cfg": cfg([1, 2, 3], "server.4=zk4:2888:3888:observer") },
+    compare("others-unsound"),
+  ],
+  [
+    "the two sound disks have diverged",
+    disks(badEpoch, badEpoch, badEpoch, [9], [laterEpoch]),
+    compare("others-unsound"),
+  ],
+  [
+    "the logs of a sound disk were not given",
+    {
+      ...without("zk5/version-2/log.100000001", disks(badEpoch, badEpoch, badEpoch, [5], [5])),
+      "zk5/zoo.cfg": cfg([1, 2, 3, 4, 5], "dataLogDir=/logs"),
+    },
+    compare("others-unsound"),
+  ],
+  [
+    "a disk with a hole has more writes than the only sound one",
+    disks(badEpoch, [writesOf(1, 9).toSpliced(3, 3)], [5]),
+    compare("others-unsound"),
+  ],
   ["the only sound disk was not given", disks([5, "epoch"], [5, "epoch"]), compare("others-unsound")],
   [
     "only a stopped server has kept its data",
@@ -191,6 +239,13 @@ test.each<[string, Files, object]>([
   const diagnosis = await diagnoseFiles(files);
   expect(diagnosis.findings.find(({ dataAdvice }) => dataAdvice)?.dataAdvice).toEqual(expected);
   expect(judge(diagnosis, files)).toEqual([]);
+});
+
+test("the only sound disk is no source if a server has seen a later epoch than its leader", async () => {
+  const said = "java.io.IOException: Leaders epoch, 1 is less than accepted epoch, 2";
+  const refuses = logs([], [], [looking, [1, "FOLLOWING"], [2, "Exception when following the leader", said]]);
+  const { findings } = await diagnoseFiles({ ...disks(badEpoch, badEpoch, [5]), ...refuses });
+  expect(findings.find(({ kind }) => kind === "database")?.dataAdvice).toEqual(compare("others-unsound"));
 });
 
 test("of two overwritten servers, only the one that had more writes is the source", async () => {
@@ -216,6 +271,14 @@ test("a damaged disk with one more write is replaced after the others have gone 
   expect(await printFirstFix(stopped, "en")).toMatch(/If the other servers have all .* elect a leader without S1/);
   expect(await printFirstFix(stopped, "zh-CN")).toMatch(/如果你需要的数据其余服务器都有，先让它们不依靠 S1 选出/);
   expect(await printFirstFix(disks([6, "epoch"], [laterEpoch], [laterEpoch]), "en")).toMatch(/^Replace the data of S1/);
+});
+
+test("a server that has truncated its log no longer counts as having more writes", async () => {
+  const { findings } = await diagnoseFiles(lossLogs([5, "gets-snapshot"], [9, "truncates"], emptied, emptied, emptied));
+  expect(findings.find(({ kind, sids }) => kind === "overwritten" && sids[0] === 1)?.dataAdvice).toEqual({
+    action: "rebuild",
+    source: 1,
+  });
 });
 
 test("a leader whose znode count differs from that of both followers is the one that is reported", async () => {

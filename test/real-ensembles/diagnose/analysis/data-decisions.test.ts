@@ -58,6 +58,7 @@ describe("a finding alone", () => {
     { kind: "data-hole" },
     { kind: "mishap", what: "log-uncut" },
     { kind: "mishap", what: "log-short" },
+    { kind: "mishap", what: "proposal-missed" },
     { kind: "disk-failed", problem: "gone" },
   ])("shows damage, so the data is replaced: %j", async (finding) => {
     expect(await adviceFor(three, finding)).toEqual(replace);
@@ -169,6 +170,25 @@ describe("other findings", () => {
   });
 });
 
+describe("S1 had 5 writes when a leader's snapshot replaced them", () => {
+  const last = { file: "zk1.log", line: 1, at: null, ms: Date.parse("2026-11-22T10:00:20Z"), text: "" };
+  const votes = (seconds: number, zxid: number) => ({
+    ...three,
+    "zk2.log": logOf(2, [seconds, `New election. My id = 2, proposed zxid=0x${zxid}`]),
+  });
+
+  test.each<[string, Files, string, object]>([
+    ["more writes before", votes(10, 9), "0x7", compare("others-unsound")],
+    ["more writes in the same ms", votes(20, 9), "0x7", compare("others-unsound")],
+    ["more writes only afterwards", votes(30, 9), "0x7", rebuild(1)],
+    ["no more than the leader", votes(10, 7), "0x7", rebuild(1)],
+    ["more than an empty leader, but no more than S1", votes(10, 5), "0x0", rebuild(1)],
+    ["no zxid in its log", { ...three, "zk2.log": logOf(2, [10, "LOOKING"]) }, "0x7", rebuild(1)],
+  ])("and is the source unless another server has a later copy: S2 has %s", async (_, files, taken, expected) => {
+    expect(await adviceFor(files, { ...overwritten, taken, last })).toEqual(expected);
+  });
+});
+
 describe("a standalone server", () => {
   test.each<[Sketch, object]>([
     [{ ...badLog, alone: true }, restore("log")],
@@ -233,6 +253,23 @@ describe("a znode count of 24, where 25 is usual", () => {
     const finding = { kind: "znodes-differ", sids: [], zxid: "0x5", nodes: 24, usual: 25 } as const;
     expect(await adviceFor({ "paste.txt": `${answers.join("\n")}\n` }, finding)).toEqual(expected);
   });
+});
+
+test("a zoo.cfg that may lack settings does not show that a server is standalone", async () => {
+  const facts = await readFacts({ "zoo.cfg": cfg([]) });
+  const finding = complete({ kind: "other-epoch", count: 2 });
+  for (const doubt of [{ isOpen: true }, { isPartial: true }]) {
+    const configs = facts.configs.map((config) => ({ ...config, ...doubt }));
+    expect(addDataAdvice(finding, [finding], { ...facts, configs }, rules).dataAdvice).toEqual(compare("unproven"));
+  }
+});
+
+test("two servers that agree on their znodes are no majority if the leader counts five voters", async () => {
+  const answers = ["ant", "bee"].map((host) => srvr(host, "follower", "Zxid: 0x5", "Node count: 25"));
+  const facts = await readFacts({ "paste.txt": `${answers.join("\n")}\n` });
+  const ofFive = { ...facts, answers: facts.answers.map((answer) => ({ ...answer, voters: 5 })) };
+  const finding = complete({ kind: "znodes-differ", zxid: "0x5", nodes: 24, usual: 25 });
+  expect(addDataAdvice(finding, [finding], ofFive, rules).dataAdvice).toEqual(compare("unproven"));
 });
 
 test("a server that cannot load its data is told the leader, unless it serves by now", async () => {
