@@ -42,7 +42,7 @@ const topLevelNames: readonly (readonly [name: RegExp, field: string])[] = [
 ];
 
 export function translateTopLevelName(name: string, value?: unknown): string {
-  // `failures: 2` could be a count, and a list of names is no title.
+  // `failures: 2` could be a count, and a list of names is not a title.
   if (name === "failures" && Array.isArray(value)) return "fail";
   if (/^(?:name|名称|名稱)$/.test(name) && typeof value === "string") return "title";
   return topLevelNames.find(([pattern]) => pattern.test(name))?.[1] ?? translateName(name);

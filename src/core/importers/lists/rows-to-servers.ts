@@ -125,7 +125,7 @@ function findUnusedColumns({ header, rows }: Table, fields: Columns, report: Rep
     if (heading.text === "") return at === 0 ? [at] : [];
     const problem = checkUnusedColumn(column, all);
     if (problem) report(problem.cell, problem.fault);
-    // Flags may still stand in for an unclear column, which is then ignored.
+    // Flags may still replace an unclear column, which is then ignored.
     return !problem || problem.fault[0] === "unclearColumn" ? [at] : [];
   });
 }

@@ -1,4 +1,4 @@
-/** A table's column that is no server field is ignored with a note, unless it may change the leader. */
+/** A table's column that is not a server field is ignored with a note, unless it may change the leader. */
 
 import { unknownNameErrorCode } from "../../errors/did-you-mean.ts";
 import type { ColumnTopic, ErrorCode, MessagePart } from "../../errors/error-codes.ts";
@@ -99,7 +99,7 @@ const headingsByTopic = {
   fail: /\b(?:reachable|connected|health|active|available|started)$|健康(?:[状狀][态態况況])?$|可用$|[连連]通|是否[启啟][动動]/i,
 } as const satisfies Record<ColumnTopic, RegExp>;
 
-/** What an unknown column may say about the election, judged by its heading. Equal cells favour no server. */
+/** Guesses an unknown column's topic from its heading. Equal cells favour no server. */
 function findTopic({ heading, cells }: TableColumn, all: readonly TableColumn[]): ColumnTopic | undefined {
   if (cells.every(({ text }) => text === cells[0]?.text)) return undefined;
   const words = heading.text.replace(/(?<=[a-z])(?=[A-Z])|[_-]/g, " ").replace(/\s*(?:[(（].*|[?？])$/, "");

@@ -47,13 +47,13 @@ export function applyRemarks<One extends Remark>(
   // Next to a known leader, "leader" in a remark names the winner of the next election.
   const hasLeader = hasLeaderElsewhere || servers.some(({ status }) => status.role === "leader");
   // So does "leader" in a note, unless the remarks also say who is down.
-  const tellStates = remarks.flat().some((remark) => parseRemark(remark)?.isDown);
+  const hasDownRemark = remarks.flat().some((remark) => parseRemark(remark)?.isDown);
   return servers.map(({ server, status: given }, at) => {
     let status = given;
     const own = remarks[at] ?? [];
     for (const remark of own) {
       const { role, ...others } = parseRemark(remark) ?? {};
-      const namesWinner = hasLeader || (notesName.test(remark.name) && !tellStates);
+      const namesWinner = hasLeader || (notesName.test(remark.name) && !hasDownRemark);
       const keepsRole = role === "observer" || (role === "leader" && !namesWinner);
       status = mergeStatus(status, { ...others, ...(keepsRole && { role }) });
     }

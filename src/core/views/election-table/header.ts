@@ -157,7 +157,7 @@ export function describeRule(view: ZooKeeperView, { messages, notation }: Wordin
   return showsEpochs ? messages.rules.withEpochs : messages.rules.plain;
 }
 
-/** Returns "" unless the zxids show epochs that could be taken for those of the servers. */
+/** Returns "" unless the zxids show epochs that a reader could confuse with the servers' epochs. */
 export function describeEqualEpochs(view: ZooKeeperView, { messages, notation }: Wording): string {
   return notation.split && !notation.hasEpochRows && view.trace.header.source !== "log" ? messages.equalEpochs : "";
 }

@@ -272,7 +272,7 @@ function listKnownWrites(directories: readonly OwnedDirectory[], { dataFiles }: 
   return [...named, ...read].filter((zxid) => counterOf(zxid) > 0);
 }
 
-/** The voter with the newest usable data, if the ensemble is down, and the sound disks are no quorum. */
+/** The voter with the newest usable data, if the ensemble is down, and the sound disks are not a quorum. */
 function findSoundDisk(context: Context): SoundDisk | undefined {
   const { facts, current } = context;
   const [newest] = ofKind("newest-data", current);

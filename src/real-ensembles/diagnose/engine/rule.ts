@@ -56,7 +56,7 @@ export type Ending =
   | "calm"
   /** They got votes from the finding's peers, or from all if it names none. A server can serve with a broken link to one peer. */
   | "contact"
-  /** Their logs went on for a minute, in which a failure that lasts is repeated. */
+  /** Their logs continued for a minute, in which a failure that lasts is repeated. */
   | "no-repeat"
   /** Their logs at level WARN went on without the error. That leaves a warning, as it does for "service". */
   | "silence"
