@@ -4,7 +4,8 @@ import { readFileSync, writeFileSync } from "node:fs";
 const moduleName = "virtual:document-schemas";
 export const schemasFile = new URL("../../fixtures/schemas.json", import.meta.url);
 
-const readSchemas = () => readFileSync(schemasFile, "utf8");
+/** The file is indented so that its diffs can be read. The program gets it without the spaces. */
+const readSchemas = () => JSON.stringify(JSON.parse(readFileSync(schemasFile, "utf8")));
 
 /** The schemas stay outside the bundles, so that only `zk-elect schema` reads them. */
 export function copySchemas() {

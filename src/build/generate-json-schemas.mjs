@@ -162,12 +162,5 @@ function generateSchemas(program) {
   );
 }
 
-/** Like JSON.stringify, but each field of the first `depth` levels gets a line. */
-function formatJson(value, depth) {
-  if (depth === 0 || typeof value !== "object" || Array.isArray(value)) return JSON.stringify(value);
-  const fields = Object.entries(value).map(([key, field]) => `${JSON.stringify(key)}:${formatJson(field, depth - 1)}`);
-  return `{\n${fields.join(",\n")}\n}`;
-}
-
-// Each named type gets one line, so that a diff shows which types have changed.
-writeFileSync(process.argv[2] ?? schemasFile, `${formatJson(generateSchemas(createProgram(documents)), 3)}\n`);
+const schemas = generateSchemas(createProgram(documents));
+writeFileSync(process.argv[2] ?? schemasFile, `${JSON.stringify(schemas, null, 2)}\n`);
