@@ -93,6 +93,7 @@ const scenarioExtensions: readonly string[] = [".yaml", ".yml", ".json", ".cfg",
 
 /** These errors suggest that an argument is a whole scenario, such as `servers: 3`, and not a mistyped name. */
 const scenarioErrors: readonly ErrorCode[0][] = [
+  "countOrSid",
   "expected",
   "leaderUnsaid",
   "tooMuchSaid",

@@ -6,7 +6,7 @@ import { maxSentenceLength, readSentence } from "../prose/sentences.ts";
 const maxSkippedTitles = 20;
 
 /** The errors about a sentence, as opposed to those about a table. */
-const sentenceErrors: ReadonlySet<string> = new Set(["unclearSentence", "leaderUnsaid", "whichUnsaid"]);
+const sentenceErrors: ReadonlySet<string> = new Set(["unclearSentence", "leaderUnsaid", "whichUnsaid", "countOrSid"]);
 
 /** If `read` does not understand a title above a table, reads the text without it, and quotes it in a notice. */
 export function skipUnclearTitles(

@@ -6,7 +6,13 @@ import type { Description } from "../../scenario/model/description.ts";
 import { mergeNotices } from "../../scenario/model/import-notice.ts";
 import { positionAt } from "../../text/line-and-column.ts";
 import { isSentence } from "./is-sentence.ts";
-import { countLongRange, findNotUnderstood, notUnderstoodError, rejectTooManyServers } from "./sentence-errors.ts";
+import {
+  countLongRange,
+  findNotUnderstood,
+  notUnderstoodError,
+  rejectBareNumber,
+  rejectTooManyServers,
+} from "./sentence-errors.ts";
 import {
   boundaryPatterns,
   dropOutcomes,
@@ -39,6 +45,7 @@ export function readProseOnly(text: string, file: string): Description {
     ]);
   }
   rejectTooManyServers(sentences, conversion.unused, file);
+  rejectBareNumber(sentences, conversion.unused[0], plain, file);
   const unclear =
     findNotUnderstood(sentences, conversion.unused) ??
     sentences.find(({ parsed }) => parsed.hasUnknownNumbers || parsed.hasUnreadEvent);

@@ -53,6 +53,19 @@ export function sentenceFault(text: string): ErrorCode {
   return count === undefined ? ["unclearSentence", quote(text.trim())] : ["tooManyInSentences", maxProseServers, count];
 }
 
+/** Refuses "Failed: 3", if `fact` is such an event. */
+export function rejectBareNumber(
+  sentences: readonly Sentence[],
+  fact: Fact | undefined,
+  text: string,
+  file: string,
+): void {
+  if (fact?.says !== "event" || !fact.who.mayBeSid || fact.who.any === undefined) return;
+  const { text: found = "", at = 0 } = sentences.find(({ parsed }) => parsed.facts.includes(fact)) ?? {};
+  const fault: ErrorCode = ["countOrSid", quote(found.trim()), fact.who.any];
+  throw new InputError([{ file, ...positionAt(text, at + found.search(/\S/)), fault }]);
+}
+
 export function rejectTooManyServers(sentences: readonly Sentence[], unused: readonly Fact[], file: string): void {
   // In a text that is not understood, a large number may be anything, such as a port.
   if (sentences.some(({ parsed }) => parsed.unparsedWords.length > 0)) return;

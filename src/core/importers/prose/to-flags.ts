@@ -79,7 +79,7 @@ class FlagBuilder {
   }
 
   /** Returns undefined if the reference is ambiguous. */
-  private resolveReference({ sids, roleOrPronoun, any }: ServerReference): readonly number[] | undefined {
+  private resolveReference({ sids, roleOrPronoun, any, mayBeSid }: ServerReference): readonly number[] | undefined {
     const { leader } = this;
     const up = this.sids.filter((sid) => !this.down.has(sid));
     const others = (without: readonly number[]) => up.filter((sid) => !without.includes(sid));
@@ -87,7 +87,7 @@ class FlagBuilder {
       // For "two servers crash", we may pick the servers ourselves only if they are interchangeable.
       const areServersAlike =
         !this.known && leader === undefined && this.all("zxid").length + this.all("epoch").length === 0;
-      if (any === up.length) return up;
+      if (any === up.length) return mayBeSid && this.isMember(any) ? undefined : up;
       return areServersAlike && any < up.length ? up.slice(-any) : undefined;
     }
     const named = roleOrPronoun === undefined ? [] : this.meant(roleOrPronoun, others);

@@ -41,9 +41,10 @@ function readObject(state: ParserState): ServerReference | undefined {
   if (following) {
     const { found, next } = following;
     state.at = next;
-    // In `loses 2`, the bare number is a count of servers, not a sid.
-    const isCount = state.words[next - 1]?.kind === "number" && found.sids.length === 1;
-    return isCount ? { sids: [], any: found.sids[0] ?? 0 } : found;
+    // A bare number is a count in `loses 2` and in a summary such as `Down: 1`, so it is never read as a sid.
+    const last = state.words[next - 1];
+    if (last?.kind !== "number" || found.sids.length !== 1) return found;
+    return { sids: [], any: found.sids[0] ?? 0, mayBeSid: hasText(last, /^[1-9]/) };
   }
   const kind = state.words[state.at]?.kind;
   if (kind !== "leader" && kind !== "it") return undefined;

@@ -7,6 +7,8 @@ export interface ServerReference {
   readonly roleOrPronoun?: "leader" | "newLeader" | "followers" | "it" | "others" | "all" | "network";
   /** A count instead of names: 2 for "two servers crash". */
   readonly any?: number;
+  /** The count is only digits, as in "Failed: 3". */
+  readonly mayBeSid?: boolean;
   /** The count is not the size of the ensemble, as in "2 followers". */
   readonly isPartOfEnsemble?: boolean;
   /**
