@@ -1,6 +1,7 @@
 import { execFileSync } from "node:child_process";
-import { readdirSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
 import { expect, test } from "vitest";
+import { parse } from "yaml";
 import { quickFiles, quickTests } from "./support/tier-files.ts";
 
 function listFiles(mode: string): string[] {
@@ -26,4 +27,12 @@ test.each([
   const folders = readdirSync(`src/${part}`, { withFileTypes: true }).filter((entry) => entry.isDirectory());
   const untested = folders.filter(({ name }) => !quickFiles.some((file) => file.startsWith(`test/${part}${name}/`)));
   expect(untested.map(({ name }) => name).sort()).toEqual(exceptions);
+});
+
+test("the workflow has a job for each stage of .ci/run", () => {
+  const script = readFileSync(".ci/run", "utf8");
+  const defined = script.match(/(?<=^stage_)\w+/gm)?.filter((stage) => stage !== "install");
+  const workflow = parse(readFileSync(".github/workflows/ci.yml", "utf8"));
+  expect(script).toContain(`all_stages=(${defined?.join(" ")})`);
+  expect(workflow.jobs.test.strategy.matrix.stage).toEqual(defined);
 });
