@@ -2,21 +2,22 @@
 import { evaluateWithLibrary, print } from "../measure.mjs";
 
 export function bench() {
-  print("five-server elections, no trace", electionsPerSecond("undefined"));
-  print("five-server elections, with events", electionsPerSecond("() => {}"));
+  print("five-server elections, no trace", electionsPerSecond("cluster"));
+  print("five-server elections, from a plain object", electionsPerSecond("{ servers: 5 }"));
+  print("five-server elections, with events", electionsPerSecond("cluster, () => {}"));
   print("101 servers at once, no trace", largeEnsemble(101));
   print("1001 servers at once, no trace", largeEnsemble(1001));
   print("10,000 writes at once, with events", writes("[{ write: 10000 }]"));
   print("10,000 writes one after another, with events", writes("Array(10000).fill({ write: 1 })"));
 }
 
-function electionsPerSecond(emit) {
+function electionsPerSecond(args) {
   const { best, middle } = evaluateWithLibrary(`
     const cluster = await zk.readScenario("servers: 5", "bench");
     const rates = [];
     for (let batch = 0; batch < 60; batch++) {
       const begin = process.hrtime.bigint();
-      for (let run = 0; run < 500; run++) zk.simulate(cluster, ${emit});
+      for (let run = 0; run < 500; run++) zk.simulate(${args});
       rates.push(500 / (Number(process.hrtime.bigint() - begin) / 1e9));
     }
     rates.sort((a, b) => a - b);
