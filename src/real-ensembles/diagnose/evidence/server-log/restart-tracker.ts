@@ -40,6 +40,11 @@ export class RestartTracker {
   #position: Position | undefined;
   #highestCandidateEpoch = 0;
 
+  /** When the server last synchronized with a leader, or got its own quorum. */
+  get joinedMs(): number {
+    return this.#position?.joinedMs ?? Number.NEGATIVE_INFINITY;
+  }
+
   restart(startMs: number, zxid: bigint): Restart {
     const before = this.#position;
     const restart = { startMs, zxid, before };

@@ -393,6 +393,8 @@ export type DataFinding =
       readonly emptyVoters?: readonly number[];
       /** Present if these servers, which are a quorum, had newer data than the leader, and still lost the election. */
       readonly heldBy?: readonly number[];
+      /** Present if `leader` or an earlier one began this epoch from `taken`, after the ensemble had reached it. */
+      readonly reusedEpoch?: number;
       /** Present if a later repair kept data that lacks the lost writes. The finding is then a warning. */
       readonly abandoned?: true;
     }

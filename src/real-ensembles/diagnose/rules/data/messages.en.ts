@@ -81,8 +81,12 @@ export const messages = {
     },
   },
   overwritten: {
-    what: ({ sids, had, leader, taken, past }, names) =>
-      `${past ? "" : "Writes are lost: "}${names.first(sids)} replaced its data (zxid ${had}) with the data of leader ${names.of(leader)}. ${names.of(leader)} had ${taken === "0x0" ? "no data" : `older data (zxid ${taken})`} when it was elected.`,
+    what: ({ sids, had, leader, taken, reusedEpoch, past }, names) => {
+      const replaced = `${past ? "" : "Writes are lost: "}${names.first(sids)} replaced its data (zxid ${had}) with the data of leader ${names.of(leader)}.`;
+      const data = taken === "0x0" ? "no data" : `older data (zxid ${taken})`;
+      if (reusedEpoch === undefined) return `${replaced} ${names.of(leader)} had ${data} when it was elected.`;
+      return `${replaced} Before that, a leader with ${data} began epoch ${reusedEpoch}, which the ensemble had already reached.`;
+    },
     effect: ({ taken, had, leader, emptyVoters, heldBy, abandoned }, names, { mayHave }) => {
       if (abandoned) return repairLacksWrites;
       if (taken === "0x0") return "The ensemble has lost all earlier writes.";

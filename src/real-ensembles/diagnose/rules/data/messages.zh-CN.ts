@@ -69,8 +69,12 @@ export const messages = {
     },
   },
   overwritten: {
-    what: ({ sids, had, leader, taken, past }, names) =>
-      `${past ? "" : "写入已丢失："}${names.first(sids)}用 Leader ${names.of(leader)} 的数据替换了自己的数据（zxid ${had}），而 ${names.of(leader)} 当选时${taken === "0x0" ? "没有任何数据" : `只有较旧的数据（zxid ${taken}）`}。`,
+    what: ({ sids, had, leader, taken, reusedEpoch, past }, names) => {
+      const replaced = `${past ? "" : "写入已丢失："}${names.first(sids)}用 Leader ${names.of(leader)} 的数据替换了自己的数据（zxid ${had}）`;
+      const data = taken === "0x0" ? "没有任何数据" : `只有较旧的数据（zxid ${taken}）`;
+      if (reusedEpoch === undefined) return `${replaced}，而 ${names.of(leader)} 当选时${data}。`;
+      return `${replaced}。此前，一个${data}的 Leader 开始了 epoch ${reusedEpoch}，而集群早已到达过这个 epoch。`;
+    },
     effect: ({ taken, had, leader, emptyVoters, heldBy, abandoned }, names, { mayHave }) => {
       if (abandoned) return repairLacksWrites;
       if (taken === "0x0") return "集群丢失了之前的所有写入。";
