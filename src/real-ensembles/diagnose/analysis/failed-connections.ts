@@ -7,7 +7,7 @@ import { loggedOnSince } from "../facts/history.ts";
 import { peerPorts, serversListedOnHost, serversOnHost } from "../facts/hosts.ts";
 import { determineLeadership } from "../facts/leadership.ts";
 import { findChangedAddress, lastListenLine } from "../facts/listen-addresses.ts";
-import { type FailedConnection, listFailedConnections } from "../facts/logs.ts";
+import { type FailedConnection, listFailuresOfEachLog } from "../facts/logs.ts";
 import { currentResponses } from "../facts/responses.ts";
 import { type Detail, type Finding, type FindingOf, includesAll } from "../model/finding.ts";
 import { hostNameOf, resolvedAddress } from "../parse/addresses.ts";
@@ -23,7 +23,7 @@ export function connectionFindings(facts: Facts): Finding[] {
 /** Notes on failed connections that are too brief for an error. A refusal is left out, because it is normal at startup. */
 export function findBriefFailures(facts: Facts): Finding[] {
   const lasting = findLastingFailures(facts);
-  const brief = listFailedConnections(facts.logs).filter(
+  const brief = listFailuresOfEachLog(facts.logs).filter(
     ({ peer, cause, seen }) =>
       networkCauses.has(cause) &&
       facts.members.has(peer) &&
@@ -37,7 +37,7 @@ function findLastingFailures(facts: Facts): FailedConnection[] {
   const missing = new Set(
     findingsOf("no-quorum", findStalledElections, facts).flatMap((election) => election.missing.map(({ sid }) => sid)),
   );
-  const failed = listFailedConnections(facts.logs);
+  const failed = listFailuresOfEachLog(facts.logs);
   const lasting = failed.filter((one) => !isCertificateRefusal(one) && isWorthReporting(one, facts, missing));
   // A brief DNS failure is included if another server's failure to resolve the same name is reported.
   const hasSameBadName = (one: FailedConnection) =>

@@ -30,8 +30,9 @@ export function separateCausesFromEffects(
 
 /** A problem that is over does not explain one that lasts. It does explain a warning or a loop from its own time. */
 function mayCause(cause: Finding, effect: Finding): boolean {
-  // This warning is about the next start.
+  // These warnings are about the next start.
   if (cause.kind === "newest-data") return false;
+  if (cause.kind === "loopback" && cause.severity === "warning" && !cause.unlisted) return false;
   if (!cause.past || effect.past) return true;
   const mayBeOver = effect.severity !== "error" || effect.kind === "repeated-elections";
   return mayBeOver && (effect.last?.ms ?? Number.POSITIVE_INFINITY) <= (cause.last?.ms ?? 0) + graceMs;

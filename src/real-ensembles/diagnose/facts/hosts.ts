@@ -6,7 +6,7 @@ import { includesAny } from "../model/finding.ts";
 import { portOf, stripPort } from "../parse/addresses.ts";
 import type { Facts } from "./facts.ts";
 import { findServingServers } from "./leadership.ts";
-import { listFailedConnections } from "./logs.ts";
+import { listFailuresOfEachLog } from "./logs.ts";
 
 /** A larger number in a host name, as in node102, is not taken as a server id. */
 const maxSidInName = 9;
@@ -44,7 +44,7 @@ export function isAt({ endpoints }: ConfigServer, host: string): boolean {
 
 /** Returns the election ports of `sids` (all servers if empty), or none if 3888 is among them. */
 function portsFromFailedConnections(sids: readonly number[], { logs }: Facts): number[] {
-  const called = listFailedConnections(logs).filter(({ peer }) => sids.length === 0 || sids.includes(peer));
+  const called = listFailuresOfEachLog(logs).filter(({ peer }) => sids.length === 0 || sids.includes(peer));
   const ports = called.map(({ address }) => Number(portOf(address) ?? 3888));
   return ports.includes(3888) ? [] : sortUnique(ports);
 }

@@ -2,7 +2,7 @@ import { sidsOf, sortUnique } from "../../../../core/trace/lists.ts";
 import { checkListeningPorts } from "../../analysis/closed-ports.ts";
 import type { Rule } from "../../engine/rule.ts";
 import type { LocalHostName } from "../../evidence/hosts/addresses.ts";
-import type { FailedConnections } from "../../evidence/server-log/peer-tracker.ts";
+import type { FailureCount } from "../../evidence/server-log/failure-counts.ts";
 import { longerPeriod, lookingDurationMs } from "../../evidence/server-log/periods.ts";
 import type { ServerLog } from "../../evidence/server-log/summary.ts";
 import { type ConfigServer, findConfigOwner } from "../../evidence/zoo-cfg.ts";
@@ -14,42 +14,101 @@ import {
   graceMs,
   hasNoServerEvidence,
 } from "../../facts/facts.ts";
+import { heardSince, servedSince } from "../../facts/history.ts";
 import { isAt, isHostServing, serversOnHost } from "../../facts/hosts.ts";
 import { findServingServers } from "../../facts/leadership.ts";
-import { listFailedConnections } from "../../facts/logs.ts";
-import type { FindingOf } from "../../model/finding.ts";
+import { lastListenLine } from "../../facts/listen-addresses.ts";
+import { type FailedConnection, listFailedConnections, listFailuresOfEachLog } from "../../facts/logs.ts";
+import type { FindingOf, Severity } from "../../model/finding.ts";
 import { isKnownSid } from "../../model/member.ts";
-import { loopbackPattern } from "../../parse/addresses.ts";
+import { msOf } from "../../model/occurrence.ts";
+import { ipSocketAddress, isWildcardAddress, loopbackPattern, resolvedLoopbackOf } from "../../parse/addresses.ts";
 import { mayBeRefused } from "../../parse/java-errors.ts";
 
 export const loopbackRule: Rule<"loopback"> = {
   kind: "loopback",
-  summary: "A server listens for elections on 127.0.0.1 or 127.0.1.1, and the others are on other hosts.",
+  summary:
+    "A server listens for elections on 127.0.0.1 or 127.0.1.1, and the others are on other hosts. It is a warning if the server still serves.",
   severities: ["error", "warning"],
   needs: ["server logs", "zoo.cfg", "host output"],
   basis: ({ unlisted }) => (unlisted ? "inferred" : "observed"),
   rank: "link",
   tags: ["link-broken", "server-trait"],
-  check: (facts) => [
-    ...findInLogs(facts),
-    ...findInEtcHosts(facts),
-    ...findInServerLines(facts),
-    ...findingsOf("loopback", checkListeningPorts, facts),
-  ],
+  check(facts, { settle }) {
+    const lines = facts.tallies.of("listens").filter((line) => loopbackPattern.test(addressOf(line)));
+    const former = lines.filter((line) => settle(toFindings("error", [line])).some(({ past }) => past));
+    const current = lines.filter((line) => !former.includes(line) && line === lastListenLine(line.sid, facts));
+    const harmed = current.filter((line) => isHarmedNow(line, facts));
+    const found = [
+      ...toFindings("error", harmed),
+      ...findInEtcHosts(facts),
+      ...findInServerLines(facts),
+      ...findingsOf("loopback", checkListeningPorts, facts),
+    ];
+    const reported = found.flatMap(({ sids }) => sids);
+    const atRisk = listServingAnyway(current, facts).filter(({ sid }) => !reported.includes(sid));
+    return [...found, ...toFindings("warning", atRisk), ...findEarlierHarm(former, facts)];
+  },
 };
 
-function findInLogs({ tallies, logs }: Facts): FindingOf<"loopback">[] {
-  const local = tallies.of("listens").filter(({ args }) => loopbackPattern.test(args["address"] ?? ""));
-  const isRemoteAddress = ({ address, cause }: FailedConnections) =>
-    cause !== "unresolved" && !loopbackPattern.test(address);
-  const remote = listFailedConnections(logs).filter(isRemoteAddress);
-  const reported = local.filter(({ sid }) => {
-    if (remote.some(({ log, peer }) => log.sid === sid || peer === sid)) return true;
-    return logs.every((log) => log.sid === sid) && logs.some(receivesNoVotes);
-  });
-  if (reported.length === 0) return [];
-  const addresses = [...new Set(reported.map(({ args }) => String(args["address"])))];
-  return [findingFromLogs("error", sidsOf(reported), reported, { kind: "loopback", addresses })];
+function toFindings(severity: Severity, lines: readonly FailureCount[]): FindingOf<"loopback">[] {
+  if (lines.length === 0) return [];
+  const addresses = [...new Set(lines.map(addressOf))];
+  return [findingFromLogs(severity, sidsOf(lines), lines, { kind: "loopback", addresses })];
+}
+
+function addressOf({ args }: FailureCount): string {
+  return args["address"] ?? "";
+}
+
+function isOtherHost(address: string): boolean {
+  return !loopbackPattern.test(address) && !isWildcardAddress(address);
+}
+
+function concerns({ log, peer, address, cause }: FailedConnection, { sid }: FailureCount): boolean {
+  return (log.sid === sid || peer === sid) && cause !== "unresolved" && isOtherHost(address);
+}
+
+function isSince({ seen }: FailedConnection, { first }: FailureCount): boolean {
+  return msOf(seen.last) >= msOf(first);
+}
+
+function isHarmedNow(line: FailureCount, facts: Facts): boolean {
+  const { logs } = facts;
+  const failures = listFailedConnections(logs).filter((one) => concerns(one, line));
+  if (failures.some((one) => isSince(one, line))) return true;
+  // Pasted logs often cover different times, so an earlier failure counts unless the server has served since.
+  if (failures.length > 0 && !servedSince(line.sid, msOf(line.first), facts)) return true;
+  return logs.every((log) => log.sid === line.sid) && logs.some(receivesNoVotes);
+}
+
+function findEarlierHarm(former: readonly FailureCount[], { logs }: Facts): FindingOf<"loopback">[] {
+  const failures = listFailuresOfEachLog(logs);
+  const harmed = former.filter((line) => failures.some((one) => concerns(one, line) && isSince(one, line)));
+  return toFindings("error", harmed).map((finding) => ({ ...finding, past: true }));
+}
+
+/** A server opens the connections to lower ids itself, so it can serve. A peer that restarts cannot connect to it. */
+function listServingAnyway(lines: readonly FailureCount[], facts: Facts): FailureCount[] {
+  // A sidecar or a tunnel may forward the connections.
+  if (lines.some((line) => isReachedByHigherId(line, facts))) return [];
+  const serving = findServingServers(facts);
+  return lines.filter((line) => serving.includes(line.sid) && hasRemotePeer(line, facts));
+}
+
+function isReachedByHigherId({ sid, last }: FailureCount, facts: Facts): boolean {
+  return facts.members.sids.some((peer) => peer > sid && heardSince(sid, peer, msOf(last), facts));
+}
+
+function hasRemotePeer(line: FailureCount, facts: Facts): boolean {
+  const { logs } = facts;
+  const attempts = logs.flatMap(({ peers }) => peers.lastFailedAddresses.get(line.sid) ?? []);
+  const recent = attempts.filter(({ evidence }) => msOf(evidence) >= msOf(line.first));
+  if (recent.length > 0) return recent.some(({ address }) => isOtherHost(address) && ipSocketAddress.test(address));
+  // Servers on one host may be listed as localhost next to that host's own address.
+  if (resolvedLoopbackOf(addressOf(line)) === undefined) return false;
+  const peerLines = sidsOf(logs).flatMap((sid) => lastListenLine(sid, facts) ?? []);
+  return peerLines.some((one) => isOtherHost(addressOf(one)));
 }
 
 /** A server that listens on a name which /etc/hosts maps to loopback is unreachable from other hosts. */
