@@ -2,7 +2,6 @@
 
 import { splitLines } from "../../../core/text/line-and-column.ts";
 import { translateOsMessages } from "../../logs/os-messages.ts";
-import { rolledLogStem } from "../../logs/servers/log-file.ts";
 import { findTimestamps } from "../../logs/time/parse-timestamp.ts";
 import type { Evidence } from "../model/finding.ts";
 import type { ClientTrouble } from "../model/finding-types/client-problems.ts";
@@ -77,8 +76,6 @@ export interface ClientLog {
   readonly pausedMs: number | null;
   /** The sessions whose connection the client lost. */
   readonly sessions: ReadonlySet<string>;
-  /** The timestamp at which the client last got a session. */
-  readonly connectedAt: string | undefined;
   readonly evidence: Evidence;
 }
 
@@ -93,7 +90,7 @@ const anyServer = /^.*(?<![\w.-])([\w.-]+:(?:2181|2182|2281))\b/;
 const opening = /Opening socket connection to server/;
 const opened = /Socket connection established/;
 /** In the Java, C, Python and Go clients and in Curator. */
-const established =
+export const sessionEstablished =
   /session establishment complete on server|State change: (?:RE)?CONNECTED|Zookeeper connection established|\bAuthenticated: id=\d/i;
 
 /** Since 3.5, clients log `[myid:` too, but with an address instead of a number. */
@@ -156,7 +153,6 @@ export function readClientLog(file: string, text: string, isWhole: boolean): Cli
     hadSession,
     pausedMs: pause?.ms ?? null,
     sessions: findLostSessionIds(lines),
-    connectedAt: findLastConnection(lines),
     servers: [...(servers.size > 0 ? servers : new Set(unresolvedHosts))].slice(0, 5),
     evidence: { file, line: isWhole ? at + 1 : 1, at: time.at(-1)?.stamp.at ?? null, ms: null, text: message },
   };
@@ -164,42 +160,12 @@ export function readClientLog(file: string, text: string, isWhole: boolean): Cli
 
 function findTrouble(lines: readonly string[]): { readonly trouble: ClientTrouble; readonly at: number } {
   // Ignore errors before the last session. For example, localhost is first tried at ::1, which may fail.
-  const from = lines.findLastIndex((line) => established.test(line)) + 1;
+  const from = lines.findLastIndex((line) => sessionEstablished.test(line)) + 1;
   for (const [trouble, pattern] of clientErrorPatterns) {
     const at = lines.findIndex((line, at) => at >= from && pattern.test(line));
     if (at >= 0) return { trouble, at };
   }
   return { trouble: "none", at: lines.findIndex(isClientLine) };
-}
-
-function findLastConnection(lines: readonly string[]): string | undefined {
-  return findTimestamps(lines.findLast((line) => established.test(line)) ?? "")[0]?.stamp.at;
-}
-
-/**
- * Like `findTrouble`, ignores errors before the last session, if that is in another rotation of the same log.
- * @param serverLogs a client may log to the file of a server, as Kafka does
- */
-export function dropReconnectedClients(
-  clients: readonly ClientLog[],
-  serverLogs: readonly { readonly file: string; readonly tail: TailBuffer }[],
-): ClientLog[] {
-  return clients.filter(({ trouble, evidence }) => {
-    if (trouble === "none" || trouble === "paused") return true;
-    const isRotation = (file: string) => file !== evidence.file && rolledLogStem(file) === rolledLogStem(evidence.file);
-    const connections = [
-      ...clients.filter((other) => isRotation(other.evidence.file)).map(({ connectedAt }) => connectedAt),
-      ...serverLogs.filter(({ file }) => isRotation(file)).map(({ tail }) => findLastConnection(splitLines(tail.text))),
-    ];
-    return !connections.some((at) => isLater(at, evidence.at));
-  });
-}
-
-/** False if the order is unknown. */
-function isLater(at: string | undefined, than: string | null): boolean {
-  const [one, other] = [at, than].map((text) => findTimestamps(text ?? "")[0]?.stamp);
-  if (!one || !other || one.yearless !== undefined || other.yearless !== undefined) return false;
-  return one.local > other.local;
 }
 
 function isOpening(lines: readonly string[]): boolean {

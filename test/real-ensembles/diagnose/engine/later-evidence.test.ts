@@ -157,6 +157,15 @@ describe("a client's error", () => {
     expect(await isReported({ "server.log.1": fails(21), "server.log": server + connects(22) })).toBe(false);
   });
 
+  test("is over if the session is far from the end of that rotation", async () => {
+    const server = logOf(1, ...runsAlone(0)).replaceAll("myid:1", "myid:");
+    const more = line(23, "Processing srvr command").repeat(1000);
+    const files = (session: string) => ({ "server.log.1": fails(21), "server.log": server + session + more });
+    expect(await isReported(files(connects(22)))).toBe(false);
+    expect(await isReported(files(connects(20)))).toBe(true);
+    expect(await isReported(files(""))).toBe(true);
+  });
+
   test("stays if the session is earlier, or belongs to another client", async () => {
     expect(await isReported({ "server.log.1": connects(21), "server.log": fails(22) })).toBe(true);
     expect(await isReported({ "broker1/server.log": fails(21), "broker2/server.log": connects(22) })).toBe(true);
