@@ -1,4 +1,9 @@
-import { type CheckResult, type CheckSettings, checkElection } from "../teaching/check/check-election.ts";
+import {
+  type CheckResult,
+  type CheckSettings,
+  checkElection,
+  refuseOtherProtocol,
+} from "../teaching/check/check-election.ts";
 import { validateCheckSettings } from "../wiring/check.ts";
 import { resolveCluster, type Scenario, type ScenarioOptions } from "./scenario.ts";
 
@@ -18,5 +23,5 @@ export interface CheckOptions extends CheckSettings, Pick<ScenarioOptions, "set"
  */
 export function check(scenario: Scenario, options: CheckOptions = {}): CheckResult {
   const settings = validateCheckSettings(options, "");
-  return checkElection(resolveCluster(scenario, options), settings);
+  return checkElection(resolveCluster(scenario, options, refuseOtherProtocol), settings);
 }

@@ -12,7 +12,7 @@ import {
 } from "../wiring/compare.ts";
 import { comparableProtocolNames, defaultProtocolNames } from "../wiring/protocols/registry.ts";
 import { type TextOptions, validateFormat } from "./options.ts";
-import { resolveCluster, type Scenario, type ScenarioOptions } from "./scenario.ts";
+import { loadCluster, type Scenario, type ScenarioOptions } from "./scenario.ts";
 import { createStyle } from "./style.ts";
 
 const formats = ["text", "markdown", "csv", "json"] as const;
@@ -37,7 +37,7 @@ export async function compare(scenario: Scenario, options: CompareOptions = {}):
   const style = createStyle(options);
   const named = protocols === undefined ? undefined : parseProtocols(protocols);
   if (runs !== undefined) checkRuns(runs);
-  const cluster = resolveCluster(scenario, options);
+  const cluster = await loadCluster(scenario, options, "compare");
   const description = { data: serializeCluster(cluster), faults: [], place: pathToLocation };
   const systems: ComparedProtocol[] = await loadComparedProtocols(
     named ?? defaultProtocolNames(cluster),

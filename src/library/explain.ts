@@ -1,9 +1,9 @@
 import type { Source } from "../wiring/explain.ts";
-import { createTables, explain as explainSource } from "../wiring/explain.ts";
+import { createTables, explain as explainSource, findRerunOption } from "../wiring/explain.ts";
 import { clusterToArguments } from "../wiring/input/to-command-line.ts";
 import { loadProtocol } from "../wiring/protocols/load-protocol.ts";
 import { type TextOptions, validateFormat } from "./options.ts";
-import { resolveCluster, type Scenario, type ScenarioOptions } from "./scenario.ts";
+import { loadCluster, type Scenario, type ScenarioOptions } from "./scenario.ts";
 import { type Run, run } from "./simulate.ts";
 import { createStyle } from "./style.ts";
 
@@ -86,7 +86,7 @@ export async function explain(subject: Subject, options: ExplainOptions = {}): P
     full: flag(options.full),
     source: flag(options.source),
   };
-  const { text } = await explainSource(sourceOf(subject, options), wanted, {
+  const { text } = await explainSource(await sourceOf(subject, options), wanted, {
     style: () => style,
     argumentsFor: clusterToArguments,
     reportTruncatedTrace: () => {},
@@ -94,8 +94,9 @@ export async function explain(subject: Subject, options: ExplainOptions = {}): P
   return text;
 }
 
-function sourceOf(subject: Subject, options: ScenarioOptions): Source {
-  if (!isRun(subject)) return { kind: "cluster", cluster: resolveCluster(subject, options) };
+async function sourceOf(subject: Subject, options: ExplainOptions): Promise<Source> {
+  if (!isRun(subject))
+    return { kind: "cluster", cluster: await loadCluster(subject, options, findRerunOption(options)) };
   const { header, events, result } = subject;
   const lines = [header, ...events, result].map((line, at) => ({ line, place: at + 1 }));
   return { kind: "trace", name: "trace", protocol: header.protocol, lines: singleBatch(lines) };

@@ -6,8 +6,10 @@ import { builtinDescription } from "../core/importers/builtin-scenarios.ts";
 import type { Cluster, LocalizedText, Server, Timing } from "../core/scenario/model/cluster.ts";
 import type { Description } from "../core/scenario/model/description.ts";
 import { serializeCluster } from "../core/scenario/normalize/to-json.ts";
+import { findLeaderBefore } from "../core/simulation/simulate.ts";
 import { isValueTooDeep, maxDepth } from "../core/text/limit-json-nesting.ts";
 import { applyProtocolOptions, normalize, unknownScenarioErrorCode } from "../wiring/protocols/parse-scenario.ts";
+import { resolveLeaderSteps, resolveLeaderStepsWith } from "../wiring/protocols/resolve-leader.ts";
 import { normalizeSettings, type Settings } from "./options.ts";
 
 /** A zxid: a 64-bit number, a hexadecimal string such as `"0x100000008"`, or `"1:8"` for epoch and counter. */
@@ -40,7 +42,7 @@ export interface LinkDescription {
   readonly between?: readonly [number, number];
 }
 
-/** A scenario step, such as `{ fail: [3] }`. */
+/** A scenario step, such as `{ fail: [3] }`. `fail` and `pause` also accept `"leader"`: the server that leads then. */
 export type StepDescription = Readonly<Record<string, unknown>>;
 
 /** A scenario as a plain object, with the same fields as a JSON or YAML scenario file. */
@@ -90,12 +92,40 @@ export interface ScenarioOptions {
   readonly set?: Settings;
 }
 
-export function resolveCluster(scenario: Scenario, { protocol, set = [] }: ScenarioOptions = {}): Cluster {
+/** @param rerunBy the function or option that will run the scenario again in another way */
+export async function loadCluster(scenario: Scenario, options: ScenarioOptions, rerunBy?: string): Promise<Cluster> {
+  const given = applyOptions(scenario, options);
+  return "cluster" in given ? given.cluster : normalize(await resolveLeaderSteps(given.description, rerunBy));
+}
+
+/**
+ * For the synchronous functions, which cannot load a protocol.
+ *
+ * @param refuseOtherProtocol called before ZooKeeper's election is run to resolve `leader` in a step
+ */
+export function resolveCluster(
+  scenario: Scenario,
+  options: ScenarioOptions = {},
+  refuseOtherProtocol?: (cluster: Cluster) => void,
+): Cluster {
+  const given = applyOptions(scenario, options);
+  if ("cluster" in given) return given.cluster;
+  const findLeader = (cluster: Cluster, stepIndex: number) => {
+    refuseOtherProtocol?.(cluster);
+    return findLeaderBefore(cluster, stepIndex);
+  };
+  return normalize(resolveLeaderStepsWith(findLeader, given.description));
+}
+
+function applyOptions(
+  scenario: Scenario,
+  { protocol, set = [] }: ScenarioOptions,
+): { cluster: Cluster } | { description: Description } {
   const settings = normalizeSettings(set);
   const isChanged = protocol !== undefined || settings.length > 0;
-  if (isCluster(scenario) && !isChanged) return scenario;
+  if (isCluster(scenario) && !isChanged) return { cluster: scenario };
   const base = typeof scenario === "string" ? loadBuiltin(scenario) : toDescription(scenario);
-  return normalize(applyProtocolOptions(base, { ...(protocol !== undefined && { protocol }), set: settings }));
+  return { description: applyProtocolOptions(base, { ...(protocol !== undefined && { protocol }), set: settings }) };
 }
 
 function loadBuiltin(name: string): Description {

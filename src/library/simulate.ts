@@ -12,7 +12,7 @@ import type {
 import type { RunEvent } from "../wiring/protocols/events.ts";
 import { loadProtocol } from "../wiring/protocols/load-protocol.ts";
 import { switchProtocol } from "../wiring/protocols/parse-scenario.ts";
-import { resolveCluster, type Scenario, type ScenarioOptions } from "./scenario.ts";
+import { loadCluster, resolveCluster, type Scenario, type ScenarioOptions } from "./scenario.ts";
 
 /**
  * Simulates a scenario under ZooKeeper's election.
@@ -25,11 +25,14 @@ import { resolveCluster, type Scenario, type ScenarioOptions } from "./scenario.
  * @throws RangeError for a scenario of another protocol; use `run` for those
  */
 export function simulate(scenario: Scenario, emit?: (event: TraceEvent) => void): ResultEvent {
-  const cluster = resolveCluster(scenario);
-  if (cluster.protocol !== undefined) {
-    throw new RangeError(`simulate() runs ZooKeeper's election; await run() runs a scenario of ${cluster.protocol}`);
-  }
+  const cluster = resolveCluster(scenario, {}, refuseOtherProtocol);
+  refuseOtherProtocol(cluster);
   return simulateZooKeeper(cluster, emit);
+}
+
+function refuseOtherProtocol({ protocol }: Cluster): void {
+  if (protocol === undefined) return;
+  throw new RangeError(`simulate() runs ZooKeeper's election; await run() runs a scenario of ${protocol}`);
 }
 
 /** A complete trace: its header, its events and its result. */
@@ -45,7 +48,7 @@ export interface Run<Event = AnyEvent, Result = AnyResult> {
  * @throws InputError for an invalid scenario or option
  */
 export async function run(scenario: Scenario, options: ScenarioOptions = {}): Promise<Run<RunEvent>> {
-  const cluster = resolveCluster(scenario, options);
+  const cluster = await loadCluster(scenario, options);
   const system = await loadProtocol(cluster.protocol);
   const events: RunEvent[] = [];
   const result = system.simulate(cluster, (event) => events.push(event as RunEvent), { keepsEvents: true });
@@ -66,7 +69,7 @@ export async function simulateProtocol(
   cluster: Cluster,
   emit?: (event: ProtocolEvent | OwnEvent) => void,
 ): Promise<ProtocolResult> {
-  const own = switchProtocol(resolveCluster(cluster), name);
+  const own = switchProtocol(await loadCluster(cluster, {}, "simulateProtocol"), name);
   const system = await loadProtocol(own.protocol);
   return system.simulate(own, emit) as ProtocolResult;
 }

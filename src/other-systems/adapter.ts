@@ -28,6 +28,8 @@ export function createActorService(
     name,
     questions: [],
     simulate,
+    findLeaderBefore: (cluster, stepCount) =>
+      runProtocol(protocol, cluster, optionsOf(cluster), undefined, { stepCount }).leader,
     tables: async (options, style) => createTracePrinter(presenter, options, style),
     animations: async () => createAnimationPrinter(presenter),
     explain: (source, options, { style }) => explainActorProtocol(presenter, simulate, source, options, style),

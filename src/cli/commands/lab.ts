@@ -56,7 +56,8 @@ function folderOption(name: string): Option {
 
 async function run(scenario: string | undefined, options: LabOptions, context: CommandContext): Promise<number> {
   const flags = toScenarioFlags(options);
-  const cluster = await loadCluster(await resolveInputName(scenario, flags, context), flags, context, options);
+  const name = await resolveInputName(scenario, flags, context);
+  const cluster = await loadCluster(name, flags, context, { ...options, rerunBy: "lab" });
   const notices = new LogNotices(context);
   try {
     const plan = planLab(cluster);

@@ -1,5 +1,6 @@
 import type { Command, Option } from "commander";
 import { builtinScenarios } from "../../core/importers/builtin-scenarios.ts";
+import { leaderTarget } from "../../core/scenario/model/leader-target.ts";
 import { findingKinds } from "../../real-ensembles/diagnose/model/finding-kinds.ts";
 import { lessonIds } from "../../teaching/learn/lessons.ts";
 import { termNames } from "../../wiring/input/glossary-term-names.ts";
@@ -52,6 +53,9 @@ async function valuesOf(option: Option, partial: string): Promise<readonly strin
       return completeListItem(comparableProtocolNames, partial);
     case "ignore":
       return completeListItem(findingKinds, partial);
+    case "fail":
+    case "pause":
+      return completeListItem([leaderTarget], partial);
     case "set":
       return listSettingCompletions();
     default:

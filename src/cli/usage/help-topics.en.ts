@@ -6,7 +6,7 @@ servers: 5              # or [{ sid: 1, zxid: 8 }, { sid: 2, role: observer }]
 leader: 5               # initial leader; if omitted, all start together
 steps:                  # each step runs until the cluster has settled
   - start: [1, 2]       # start together; use separate steps to start in turn
-  - fail: [5]           # a crash
+  - fail: [5]           # a crash; "fail: leader" crashes whoever leads then
   - write: 2            # commit two transactions
   - restart: [5]
   - pause: [4]          # the process freezes; its connections stay open

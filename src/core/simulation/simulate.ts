@@ -25,6 +25,12 @@ export function simulate(cluster: Cluster, emit?: (event: TraceEvent) => void, t
   return buildResult(ensemble);
 }
 
+export function findLeaderBefore(cluster: Cluster, stepIndex: number): number | null {
+  const ensemble = new SimulatedEnsemble(cluster, undefined);
+  for (const [index, step] of cluster.steps.slice(0, stepIndex).entries()) runStep(ensemble, step, index);
+  return findLeaders(ensemble).leader;
+}
+
 /** Performs a step's action, such as `fail: [3, 5]`, and simulates how the servers react. */
 export function runStep(ensemble: SimulatedEnsemble, step: Step, index: number, throwsOnStall = false): void {
   const { cluster, clock, crashPoint, report } = ensemble;

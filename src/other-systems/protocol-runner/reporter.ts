@@ -7,6 +7,8 @@ import type { ActorState, Address, Effect, Message, UntimedEvent } from "./proto
 
 /** Options for a simulation, and callbacks that report details which are not in the trace. */
 export interface RunListener {
+  /** End the run after this many steps. */
+  readonly stepCount?: number;
   /** If false, messages are counted, but no `message` events are emitted. */
   readonly messages?: boolean;
   /** Whether the caller keeps all events in memory. A `wait` step with too many events then throws. */

@@ -25,7 +25,7 @@ export function runProtocol<S, M extends Message, E extends UntimedEvent, O>(
     throw new InputError([{ fault: ["electionTooLarge", voters, maxInputs] }]);
   }
   const simulation = new ActorSimulation(protocol, cluster, initialState, emit, listener);
-  cluster.steps.forEach((step, index) => {
+  cluster.steps.slice(0, listener?.stepCount).forEach((step, index) => {
     simulation.run(step, index);
   });
   return simulation.result(cluster.expect);

@@ -83,8 +83,7 @@ export function checkElection(
   settings: CheckSettings,
   { stopsAtViolation = false, onProgress }: CheckControl = {},
 ): CheckResult {
-  if (cluster.protocol !== undefined)
-    throw new InputError([{ path: "check", fault: ["notIn", cluster.preset ?? cluster.protocol] }]);
+  refuseOtherProtocol(cluster);
   const configured = cluster.servers.filter(({ role }) => role === "participant").length;
   if (configured > maxVoters) throw new InputError([{ fault: ["tooManyVoters", configured, maxVoters] }]);
   const { wait = "any", slow, seed = 1 } = settings;
@@ -194,4 +193,8 @@ function buildCounterexample(
 function keepOnlyCuts({ cut = [], slow = [] }: Network): Network {
   const dead = [...cut, ...slow.filter(({ loss }) => loss === 1).map(({ latency, loss, ...ends }) => ends)];
   return { ...defaultNetwork, ...(dead.length > 0 && { cut: dead }) };
+}
+
+export function refuseOtherProtocol({ protocol, preset }: Cluster): void {
+  if (protocol !== undefined) throw new InputError([{ path: "check", fault: ["notIn", preset ?? protocol] }]);
 }

@@ -26,16 +26,22 @@ import {
   unknownScenarioErrorCode,
 } from "../protocols/parse-scenario.ts";
 import { protocolExtensions } from "../protocols/registry.ts";
+import { resolveLeaderSteps } from "../protocols/resolve-leader.ts";
 import type { Context, Notice, Notify } from "./caller.ts";
 
 export const defaultScenario = "five-server-restart";
+
+export interface LoadOptions extends ProtocolOptions {
+  /** The command or option that will run the scenario again in another way, so that another server may lead. */
+  readonly rerunBy?: string | undefined;
+}
 
 /** @param scenario a file, `-` or a built-in name; undefined if the flags define the cluster */
 export async function loadCluster(
   scenario: string | undefined,
   flags: ScenarioFlags,
   { io, notify }: Context,
-  options: ProtocolOptions = {},
+  options: LoadOptions = {},
 ): Promise<Cluster> {
   return buildCluster(await loadDescriptionWithFlags(scenario, flags, io), options, notify);
 }
@@ -71,8 +77,8 @@ export async function loadDescriptionWithFlags(
   return applyFlags(base, flags);
 }
 
-export function buildCluster(base: Description, options: ProtocolOptions, notify: Notify): Cluster {
-  const description = applyProtocolOptions(base, options);
+export async function buildCluster(base: Description, options: LoadOptions, notify: Notify): Promise<Cluster> {
+  const description = await resolveLeaderSteps(applyProtocolOptions(base, options), options.rerunBy);
   const cluster = normalize(description);
   for (const notice of findScenarioNotices(description, cluster)) notify(notice);
   for (const notice of findIgnoredFieldNotices(

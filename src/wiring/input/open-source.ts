@@ -10,13 +10,14 @@ import { looksLikeLog } from "../files/recognize-log-files.ts";
 import type { NoElection } from "../logs/to-trace.ts";
 import type { LogContext } from "../logs/warnings.ts";
 import { type ProtocolOptions, readDescription } from "../protocols/parse-scenario.ts";
-import { buildCluster, readInputChunks, resolveBuiltin } from "./load-scenario.ts";
+import { mayLeaderDiffer } from "../protocols/resolve-leader.ts";
+import { buildCluster, type LoadOptions, readInputChunks, resolveBuiltin } from "./load-scenario.ts";
 import { detectTrace, openTrace } from "./open-trace.ts";
-import { buildRerunArguments, isPipe, toInputArgument } from "./to-command-line.ts";
+import { buildRerunArguments, clusterToArguments, isPipe, toInputArgument } from "./to-command-line.ts";
 
 export interface ResolvedSource {
   readonly source: Source;
-  /** The arguments that open this input again. Undefined if it was read from a pipe. */
+  /** The arguments that open this input again. Undefined if there are none, as for a pipe. */
   readonly arguments: readonly string[] | undefined;
   /** The source is a trace that was made from server logs. */
   readonly isLog?: true;
@@ -34,14 +35,18 @@ export async function resolveSource(
   name: string | undefined,
   others: readonly string[],
   flags: ScenarioFlags,
-  options: ProtocolOptions & { brief?: true; election?: number },
+  options: LoadOptions & { brief?: true; election?: number },
   context: LogContext,
 ): Promise<ResolvedSource | NoElection> {
   const { notify } = context;
-  const cluster = (base: Description | undefined): ResolvedSource => ({
-    source: { kind: "cluster", cluster: buildCluster(applyFlags(base, flags), options, notify) },
-    arguments: buildRerunArguments(name, flags, options),
-  });
+  const cluster = async (base: Description | undefined): Promise<ResolvedSource> => {
+    const description = applyFlags(base, flags);
+    const built = await buildCluster(description, options, notify);
+    // The arguments are suggested together with `--what-if` and `--why-not`, which would refuse `leader`.
+    const needsSids = mayLeaderDiffer(description) && built.protocol === undefined;
+    const words = needsSids ? clusterToArguments(built) : buildRerunArguments(name, flags, options);
+    return { source: { kind: "cluster", cluster: built }, arguments: typeof words === "string" ? undefined : words };
+  };
   if (name === undefined) return cluster(undefined);
   // Try a built-in scenario first, because loading the log readers is slow.
   const builtin = others.length === 0 ? builtinDescription(name) : undefined;

@@ -26,6 +26,8 @@ test.each([
     ["en", "zh-CN", "zh-TW"],
   ],
   [["--quiet", "expl"], ["explain"]],
+  [["simulate", "--fail", "l"], ["leader"]],
+  [["explain", "--pause", "1,"], ["1,leader"]],
   [["compare", "--protocols", "ra"], ["raft"]],
   [["compare", "--protocols", "raft,zo"], ["raft,zookeeper"]],
   [["diagnose", "--ignore", "clock-skew,slow-d"], ["clock-skew,slow-disk"]],

@@ -168,11 +168,7 @@ describe("the hints on a terminal", () => {
 });
 
 test.each([
-  [
-    "simulate --servers 3 --fail leader",
-    'found the role "leader"; name the server by its id, as in --leader 3 --fail 3',
-  ],
-  ["simulate --servers 3 --pause 领导者", "as in --leader 3 --pause 3"],
+  ["simulate --servers 3 --pause 跟随者", "name the server by its id, as in --pause 1"],
   ["learn --reset", `to start again, run: zk-elect learn 1. To erase your scores, delete ${stateFile}`],
   ["help zxid", "to look it up, run: zk-elect rules zxid"],
   ["help leader", "to look it up, run: zk-elect rules leader"],

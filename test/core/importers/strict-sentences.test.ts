@@ -6,10 +6,6 @@ import { run } from "../../cli/fake-io.ts";
 import { problemsOf } from "../scenario/helpers.ts";
 
 test.each([
-  [
-    "We have 5 nodes and node 5 is the leader. Node 5 fails, then the new leader fails too. Who leads in the end?",
-    "the new leader fails too",
-  ],
   ["配置了三台服务器，但3号一直没启动，只启动了1号和2号，谁是leader？", "只启动了1号和2号"],
   [
     "Three servers. Server 1 starts with zxid 9. Then server 2 starts with zxid 5. Who is the leader?",
@@ -184,12 +180,10 @@ test.each([
   "Three servers, S3 is the leader. S3 does not answer. Who is elected?",
   "Five servers, leader 3. Half of the followers crash. Who leads?",
   "Three servers. All have zxid 5 except server 1, which has zxid 6. Who wins?",
-  "Three servers start in the order 2, 3, 1. Then the leader crashes. Who leads?",
   "Three servers, S2 was elected. Then S1 crashes. Who leads?",
   "Three servers, leader 1. The leader has zxid 9 and the others have zxid 8. The leader dies. Who wins?",
   "Five servers, S3 is the leader. S1 crashes, and then one more server crashes. Who leads?",
   "5台服务器，5号是leader。5号宕机之前，4号已经宕机了。谁当选？",
-  "5台服务器，5号是leader。5号宕机后，新leader也宕机了。谁当选？",
   "5台服务器，3号是leader，一台follower宕机了，谁是leader？",
   "5台服务器，只启动了1号和2号，能选出leader吗？",
   "5台服务器，先启动1号，再启动2号，有leader吗？",
@@ -208,7 +202,6 @@ test.each([
   "Five servers, leader 5. Server 5 crashes. Another one follows. Who leads?",
   "Five servers, leader 5. Server 5 crashes, and so does its successor.",
   "Five servers, leader 5. Server 5 crashes. The winner crashes.",
-  "Five servers, leader 5. Server 5 crashes. Who leads if the new leader also crashes?",
   "Five servers, leader 5. Server 4 or server 5 crashes.",
   "Five servers, leader 5. Server 5 crashes during the vote of server 4.",
   "Three servers. Server 1 starts. Server 2 joins. Server 3 starts. Who leads?",

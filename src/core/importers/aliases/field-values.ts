@@ -2,6 +2,7 @@
 
 import { isMapping } from "../../formats/object-type-guards.ts";
 import { parseStepFlag } from "../../scenario/flags/parse-flags.ts";
+import { acceptsLeader, isLeaderWord, leaderTarget } from "../../scenario/model/leader-target.ts";
 import { maxServers } from "../../scenario/model/limits.ts";
 import { parseNumberWithUnit } from "../../scenario/parse-values/quantities.ts";
 import { parseCellValue } from "../../scenario/parse-values/table-column-names.ts";
@@ -39,6 +40,7 @@ function convertCollection(field: string, value: object, cache: Cache): unknown 
     );
   }
   if (!Array.isArray(value)) return value;
+  if (acceptsLeader(field)) return expandServers(value).map((item) => (isLeaderWord(item) ? leaderTarget : item));
   if (serverListFields.has(field)) return expandServers(value);
   // A bare number is no side of a partition: `partition: [1, 2]` could be one side or two.
   if (field === "partition")
@@ -64,7 +66,7 @@ function isOneServer(value: unknown): boolean {
 export function parseServers(value: unknown): unknown[] | undefined {
   if (typeof value !== "string") return typeof value === "number" ? [value] : undefined;
   // As a cell of a table, `101,102` would be one number.
-  const [sids] = parseStepFlag("fail", value) ?? [];
+  const [sids] = parseStepFlag("members", value) ?? [];
   if (Array.isArray(sids)) return sids;
   const sid = parseCellValue("sid", value);
   return typeof sid === "number" ? [sid] : undefined;

@@ -27,14 +27,17 @@ export function skipUnclearTitles(
     const title = lines[line - 1]?.trim() ?? "";
     if (!isTitle(title)) throw error;
     const table = skipUnclearTitles(lines.with(line - 1, "").join("\n"), read, [...titles, title]);
-    const isAboveTable = table?.tableLines && [...table.tableLines].every((one) => one > line);
-    if (!isAboveTable) throw error;
+    if (!isAboveTable(line, table?.tableLines)) throw error;
     return table;
   }
 }
 
+export function isAboveTable(line: number, tableLines: Description["tableLines"]): boolean {
+  return tableLines !== undefined && [...tableLines].every((one) => one > line);
+}
+
 /** A comment, a Markdown heading, or a line that names no server and does not end like a sentence. */
-function isTitle(line: string): boolean {
+export function isTitle(line: string): boolean {
   if (/^(?:#|\/\/)/.test(line)) return true;
   if (line === "" || line.length > maxSentenceLength || /[.!?。！？]$/.test(line)) return false;
   return readSentence({ text: line.normalize("NFKC"), at: 0 }).parsed.namedSids.length === 0;

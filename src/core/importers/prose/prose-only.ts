@@ -22,6 +22,7 @@ import {
   splitAtBoundaries,
 } from "./sentences.ts";
 import { collectFacts, factsToFlags } from "./to-flags.ts";
+import { refuseIncomplete } from "./with-server-list.ts";
 
 /**
  * Reads a text that consists only of sentences, such as an exercise. Throws an InputError if a part that may affect the
@@ -46,6 +47,11 @@ export function readProseOnly(text: string, file: string): Description {
   }
   rejectTooManyServers(sentences, conversion.unused, file);
   rejectBareNumber(sentences, conversion.unused[0], plain, file);
+  const [unused] = conversion.unused;
+  const { zxid, epoch, leader, steps } = conversion.flags;
+  const needsLeader =
+    (zxid ?? epoch) !== undefined && !steps && unused?.says === "event" && unused.who.any === undefined;
+  if (needsLeader) refuseIncomplete(sentences, unused, leader !== undefined, plain, file);
   const unclear =
     findNotUnderstood(sentences, conversion.unused) ??
     sentences.find(({ parsed }) => parsed.hasUnknownNumbers || parsed.hasUnreadEvent);

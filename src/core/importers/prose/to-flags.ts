@@ -1,6 +1,7 @@
 import { InputError } from "../../errors/input-error.ts";
 import type { ScenarioFlags, StepFlag } from "../../scenario/flags/parse-flags.ts";
 import { unknownZxid } from "../../scenario/model/defaults.ts";
+import { leaderTarget } from "../../scenario/model/leader-target.ts";
 import { positionAt } from "../../text/line-and-column.ts";
 import { refersTo, type ServerReference } from "./sentence/parse-server-reference.ts";
 import type { Fact } from "./sentence/parser-state.ts";
@@ -21,6 +22,8 @@ export interface FlagConversion {
   readonly flags: ScenarioFlags;
   /** The facts that could not be turned into flags. If there are any, the input is rejected. */
   readonly unused: readonly Fact[];
+  /** The facts that became a step with `leader`. */
+  readonly aboutLeader: readonly Fact[];
 }
 
 type FactOfKind<Says extends Fact["says"]> = Extract<Fact, { readonly says: Says }>;
@@ -32,6 +35,8 @@ const isStep = ({ says }: Fact) => says === "event" || says === "split" || says 
 /** Builds flags from facts, in text order: "S3 crashes" becomes `--fail 3`. */
 class FlagBuilder {
   private readonly unused: Fact[] = [];
+  /** After the first of these, it is unknown which servers are up. */
+  private readonly aboutLeader: FactOfKind<"event">[] = [];
   private readonly steps: StepFlag[] = [];
   private readonly facts: readonly Fact[];
   private readonly known: KnownServers | undefined;
@@ -80,6 +85,7 @@ class FlagBuilder {
 
   /** Returns undefined if the reference is ambiguous. */
   private resolveReference({ sids, roleOrPronoun, any, mayBeSid }: ServerReference): readonly number[] | undefined {
+    if (this.aboutLeader.length > 0) return roleOrPronoun === undefined && any === undefined ? sids : undefined;
     const { leader } = this;
     const up = this.sids.filter((sid) => !this.down.has(sid));
     const others = (without: readonly number[]) => up.filter((sid) => !without.includes(sid));
@@ -128,6 +134,7 @@ class FlagBuilder {
     const steps = [...(start === undefined ? [] : [{ flag: "start", text: start } as const]), ...this.steps];
     return {
       unused: this.unused,
+      aboutLeader: this.aboutLeader,
       flags: {
         ...(!this.known && { servers: areSidsOneToN ? String(this.sids.length) : this.sids.join(",") }),
         ...(zxid !== undefined && { zxid }),
@@ -219,6 +226,11 @@ class FlagBuilder {
   }
 
   private addEvent(fact: FactOfKind<"event">): void {
+    if (this.repeatsLeaderCrash(fact)) return;
+    if (this.meansWhoeverLeads(fact)) {
+      this.addLeaderEvent(fact);
+      return;
+    }
     const { event } = fact;
     const who = this.resolveReference(fact.who);
     if (!who || who.length === 0 || !who.every(this.isMember) || this.isMisplaced(fact) || this.isAmbiguous(fact)) {
@@ -231,6 +243,43 @@ class FlagBuilder {
     else if (event === "restart") this.addRestart(fact, who);
     else if (who.some((sid) => this.down.has(sid))) this.markUnused(fact);
     else this.steps.push({ flag: event, text: who.join(",") });
+  }
+
+  /** Whether the event happens to a leader that only the simulation can name. */
+  private meansWhoeverLeads(fact: FactOfKind<"event">): boolean {
+    const { event, who, isFurther, isBackReference, isTogether } = fact;
+    if ((event !== "fail" && event !== "pause") || !who.sids.every(this.isMember) || this.isMisplaced(fact))
+      return false;
+    const hasEarlierEvent = this.steps.length > 0 || this.down.size > 0;
+    // An election would even out the data that the text gives.
+    if (!hasEarlierEvent && this.isBeforeFirstElection() && !this.isDataEqual()) return false;
+    if (who.roleOrPronoun === "successor") return hasEarlierEvent ? !isTogether : this.leader === undefined;
+    if (who.roleOrPronoun !== "leader" || this.leader !== undefined || this.aboutLeader.length > 0) return false;
+    if (!hasEarlierEvent) return true;
+    // "S3 crashes. The leader is down." may tell one crash twice.
+    return this.steps.length > 0 && isFurther === true && !isBackReference && !fact.namesOldLeader;
+  }
+
+  private addLeaderEvent(fact: FactOfKind<"event">): void {
+    const { event, who } = fact;
+    this.aboutLeader.push(fact);
+    if (event === "fail") for (const sid of who.sids) this.down.add(sid);
+    this.steps.push({ flag: event, text: [leaderTarget, ...who.sids].join(",") });
+  }
+
+  /** As in "The leader crashes. After the leader crashes, who leads?" */
+  private repeatsLeaderCrash({ event, who, isBackReference, isFurther }: FactOfKind<"event">): boolean {
+    const last = this.steps.at(-1);
+    if (event !== "fail" || last?.flag !== "fail" || last.text !== leaderTarget) return false;
+    const isSameServer = who.roleOrPronoun === "it" || who.roleOrPronoun === this.aboutLeader.at(-1)?.who.roleOrPronoun;
+    return isBackReference === true && !isFurther && who.sids.length === 0 && isSameServer;
+  }
+
+  private isDataEqual(): boolean {
+    const { known } = this;
+    const valuesOf = (says: "zxid" | "epoch") => this.all(says).flatMap(({ values }) => values);
+    const zxids = [...(known?.zxids ?? []).map(String), ...valuesOf("zxid").map(String)];
+    return new Set(zxids).size <= 1 && new Set(valuesOf("epoch")).size <= 1;
   }
 
   private hasLeaderAmong(sids: readonly number[]): boolean {
@@ -262,7 +311,8 @@ class FlagBuilder {
       this.restartAll(who);
       return;
     }
-    const hasCrashed = (sid: number) => this.down.has(sid) && !this.absent.has(sid);
+    const mayHaveLed = this.aboutLeader.length > 0;
+    const hasCrashed = (sid: number) => (mayHaveLed || this.down.has(sid)) && !this.absent.has(sid);
     if (!who.every(hasCrashed)) {
       this.markUnused(fact);
       return;
@@ -303,7 +353,7 @@ class FlagBuilder {
         ? any === up.length
         : (this.resolveReference(fact.who) ?? []).length > 0 && sids.every((sid) => up.includes(sid));
     const isAll = sids.length < 2 || sids.length === up.length;
-    if (!isSame || (!isAll && roleOrPronoun === undefined)) this.markUnused(fact);
+    if (this.aboutLeader.length > 0 || !isSame || (!isAll && roleOrPronoun === undefined)) this.markUnused(fact);
   }
 
   private isBeforeFirstElection(): boolean {
@@ -317,7 +367,9 @@ class FlagBuilder {
   /** Returns the `--start` for "All servers start. Then S3 fails." Without it, `--fail` would skip the first election. */
   private startBeforeFailure(): string | undefined {
     const isImplied = this.leader !== undefined || this.known?.down.length || !this.hasServerData();
-    return isImplied || this.steps[0]?.flag !== "fail" ? undefined : this.sids.toSorted((a, b) => a - b).join("+");
+    const [first] = this.steps;
+    const needsStart = first?.text.startsWith(leaderTarget) ? this.hasStarted : first?.flag === "fail";
+    return isImplied || !needsStart ? undefined : this.sids.toSorted((a, b) => a - b).join("+");
   }
 
   private split(fact: FactOfKind<"split">): void {

@@ -2,13 +2,14 @@ import type { ErrorCode, MessagePart } from "../../errors/error-codes.ts";
 import { InputError, type LocatedError } from "../../errors/input-error.ts";
 import { quote } from "../../errors/quote-value.ts";
 import type { StepKind } from "../../trace/parse-step.ts";
+import { acceptsLeader, isLeaderWord, leaderTarget } from "../model/leader-target.ts";
 import { maxServers } from "../model/limits.ts";
 import { replaceNamesWithSids } from "../model/server-names.ts";
 import { parseStatusWords } from "../model/server-states.ts";
 import { parseNumberWithUnit } from "../parse-values/quantities.ts";
 
 /**
- * The flags that add steps. Most take sids (`3,5`). `start` takes an order, with `+` between servers that start
+ * The flags that add steps. Most take sids (`3,5`), and `fail` and `pause` also `leader`. `start` takes an order, with `+` between servers that start
  * together (`1+2,3`), `partition` sides (`1,2,3/4,5`), `write` a count, and `heal` nothing. `members` adds no step, but
  * gives later steps their member list.
  */
@@ -75,6 +76,8 @@ const zxidItem = String.raw`(?:[(<⟨][^()<>⟨⟩\s]+[)>⟩]|[^,\s()<>⟨⟩]+)
 
 const sidListSyntax: FlagSyntax = { pattern: /^\d+([+,]\d+)*$/, expected: ["sids", "3,5"] };
 
+const targetListSyntax: FlagSyntax = { ...sidListSyntax, pattern: /^(\d+|leader)([+,](\d+|leader))*$/ };
+
 const flagSyntax: Readonly<Record<SingleFlag | StepFlag["flag"], FlagSyntax>> = {
   servers: { pattern: /^\d+(,\d+)*$/, expected: ["countOrSids"] },
   zxid: { pattern: new RegExp(`^${zxidItem}(,${zxidItem})*$`, "u"), expected: ["zxidForAll"] },
@@ -84,9 +87,9 @@ const flagSyntax: Readonly<Record<SingleFlag | StepFlag["flag"], FlagSyntax>> = 
   members: sidListSyntax,
   leader: { pattern: /^\d+$/, expected: ["anySid"] },
   start: { pattern: /^\d+([+,]\d+)*$/, expected: ["startOrder"] },
-  fail: sidListSyntax,
+  fail: targetListSyntax,
   restart: sidListSyntax,
-  pause: sidListSyntax,
+  pause: targetListSyntax,
   resume: sidListSyntax,
   wipe: sidListSyntax,
   partition: { pattern: /^\d+([+,]\d+)*(\/\d+([+,]\d+)*)*$/, expected: ["sides", "1,2,3/4,5"] },
@@ -183,6 +186,7 @@ function normalizeFlagValue(name: string, written: string): string {
   if (name === "epoch") return text.replace(/(?<!\w)e(?=\d)/gi, "").replace(/\s+/g, ",");
   if (!sidFlags.includes(name) || takesCount(name, text)) return text;
   const sids = replaceNamesWithSids(text)
+    .replace(/(?:the )?\p{L}+/giu, (word) => (isLeaderWord(word) ? leaderTarget : word))
     // zk-elect prints a partition as `S1 S2 | S3`.
     .replace(/\s*\|\s*/g, "/")
     .replace(/\s+/g, ",");
@@ -213,12 +217,18 @@ export function findRangeFault(name: string, written: string): ErrorCode | undef
   return count === undefined ? undefined : ["tooManyItems", maxServers, count];
 }
 
-/** For `--fail leader`. */
+/** For `--fail follower` and `--restart leader`. */
 function findRoleFault(name: string, written: string): ErrorCode | undefined {
-  if (name !== "fail" && name !== "pause") return undefined;
-  const role = parseStatusWords(written)?.role;
-  if (role === undefined) return undefined;
-  return ["roleAsServer", quote(written), role === "leader" ? `--leader 3 --${name} 3` : `--${name} 1`];
+  if (acceptsLeader(name)) {
+    return parseStatusWords(written)?.role ? ["roleAsServer", quote(written), `--${name} 1`] : undefined;
+  }
+  const isStep = stepFlags.some((flag) => flag === name) && !takesCount(name, written);
+  return isStep && mentionsLeader(written) ? ["leaderNeedsSid"] : undefined;
+}
+
+/** Whether `leader` is one of the words of a value that should hold only sids. */
+export function mentionsLeader(written: string): boolean {
+  return written.split(/\P{L}+/u).some(isLeaderWord);
 }
 
 function parseStepArguments(flag: StepFlag["flag"], text: string): unknown[] {
@@ -232,8 +242,9 @@ function parseStepArguments(flag: StepFlag["flag"], text: string): unknown[] {
     case "write":
       return [Number(text)];
     case "fail":
-    case "restart":
     case "pause":
+      return [text.split(/[,+]/).map((target) => (target === leaderTarget ? target : Number(target)))];
+    case "restart":
     case "resume":
     case "wipe":
     case "members":

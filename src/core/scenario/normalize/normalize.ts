@@ -8,6 +8,7 @@ import { readZxid } from "../../zxid.ts";
 import type { Cluster, LocalizedText } from "../model/cluster.ts";
 import { defaultCommitLogCount, defaultRelease } from "../model/defaults.ts";
 import { type Description, describeLocation, type Report, type ValidationIssue } from "../model/description.ts";
+import { findLeaderSteps } from "../model/leader-target.ts";
 import type { ProtocolExtensions } from "../model/protocol-specific-fields.ts";
 import type { ClusterData } from "../schema/cluster-schema.ts";
 import { checkShape } from "../schema/validate-against-schema.ts";
@@ -51,6 +52,17 @@ export function checkProtocolSupport(cluster: Cluster, description: Description,
 
 /** Like `normalize`, but skips the checks of the selected protocol. */
 export function normalizeForAnyProtocol(description: Description, extensions: ProtocolExtensions): Cluster {
+  // `resolveLeaderSteps` has replaced `leader`, unless the description is the header of a trace.
+  const [unresolved] = findLeaderSteps(description);
+  if (!unresolved) return normalizeBeforeLeaderStep(description, extensions);
+  throw new InputError([{ ...description.place(["steps", unresolved.index]), fault: ["leaderNeedsSid"] }]);
+}
+
+/**
+ * The result can run only until the first step that names `leader`: what is possible after it depends on who leads. It
+ * has the later steps too, because they affect the earlier ones. For example, a server that starts later is off at first.
+ */
+export function normalizeBeforeLeaderStep(description: Description, extensions: ProtocolExtensions): Cluster {
   const { data, broken, findings } = checkShape(description.data, extensions);
   const report = (finding: ValidationIssue) => findings.push(finding);
 
@@ -62,12 +74,12 @@ export function normalizeForAnyProtocol(description: Description, extensions: Pr
   const committed = data.committed === undefined ? undefined : readZxid(data.committed);
   const steps = (data.steps ?? []).map(normalizeStep);
   if (areValid("servers", "steps")) checkWriteTargets(steps, servers, report);
-  if (areValid("steps")) checkCrashPoints(steps, report);
+  if (areValid("steps")) checkCrashPoints(data.steps ?? [], report);
   if (areValid("servers")) checkCuts(data.steps ?? [], servers, report);
   const setup = { leader, down: data.down ?? [], servers, steps };
   if (areValid("servers", "leader", "down", "steps")) {
     const expected = areValid("expect") ? data.expect?.leader : null;
-    checkCourse(setup, expected, extensions, describePath, report);
+    checkCourse(setup, findLeaderSteps(description)[0]?.index, expected, extensions, describePath, report);
   }
   const listed = areValid("servers", "leader", "down", "steps", "members")
     ? normalizeMemberLists(data, setup, report)
@@ -96,9 +108,10 @@ export function normalizeForAnyProtocol(description: Description, extensions: Pr
   };
 }
 
-/** Follows the servers from their initial states through the steps. */
+/** Follows the servers from their initial states through the steps, until a step names `leader`. */
 function checkCourse(
   setup: InitialSetup,
+  firstLeaderStep: number | undefined,
   expectedLeader: number | null | undefined,
   extensions: ProtocolExtensions,
   describePath: (path: Path) => MessagePart,
@@ -107,7 +120,13 @@ function checkCourse(
   const { leader, servers, steps } = setup;
   checkDownServers(setup, report);
   if (leader !== null) checkInitialLeader(leader, servers, steps, describePath, report);
-  const conditions = checkStepPreconditions(initialConditions(setup), steps, extensions, report);
+  const conditions = checkStepPreconditions(
+    initialConditions(setup),
+    steps.slice(0, firstLeaderStep),
+    extensions,
+    report,
+  );
+  if (firstLeaderStep !== undefined) return;
   if (typeof expectedLeader === "number") checkExpectedLeader(expectedLeader, servers, conditions, report);
 }
 

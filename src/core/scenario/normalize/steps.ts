@@ -4,6 +4,7 @@ import type { LocatedError } from "../../errors/input-error.ts";
 import { summarizeSids } from "../../errors/quote-value.ts";
 import type { Action, Server, Step } from "../model/cluster.ts";
 import type { Report } from "../model/description.ts";
+import { leaderTarget, type Target } from "../model/leader-target.ts";
 import { collectStepCommands, type ProtocolExtensions } from "../model/protocol-specific-fields.ts";
 import type { StepData } from "../schema/step-schema.ts";
 import { checkLinks, expandLinkDirections } from "./network.ts";
@@ -27,10 +28,10 @@ export function normalizeStep(data: StepData): Step {
 function toAction(data: StepData): Action {
   const list = "members" in data && data.members && { members: data.members };
   if ("start" in data) return { kind: "start", sids: data.start, ...(data.failed && { failed: data.failed }), ...list };
-  if ("fail" in data) return { kind: "fail", sids: data.fail, ...(data.at && { at: data.at }) };
+  if ("fail" in data) return { kind: "fail", sids: listSids(data.fail), ...(data.at && { at: data.at }) };
   if ("restart" in data) return { kind: "restart", sids: data.restart, ...list };
   if ("wipe" in data) return { kind: "wipe", sids: data.wipe };
-  if ("pause" in data) return { kind: "pause", sids: data.pause };
+  if ("pause" in data) return { kind: "pause", sids: listSids(data.pause) };
   if ("resume" in data) return { kind: "resume", sids: data.resume };
   if ("partition" in data) return { kind: "partition", groups: data.partition };
   if ("heal" in data) return { kind: "heal" };
@@ -38,6 +39,11 @@ function toAction(data: StepData): Action {
   if ("write" in data) return toWrite(data.write);
   if ("command" in data) return toCommand(data.command);
   return { kind: "wait", ms: data.wait };
+}
+
+/** A step that still names `leader` is never run. */
+function listSids(targets: readonly Target[] | typeof leaderTarget): number[] {
+  return [targets].flat().filter((target) => target !== leaderTarget);
 }
 
 function toCommand(command: Readonly<Record<string, unknown>>): Action {
@@ -64,11 +70,15 @@ export function checkWriteTargets(steps: readonly Step[], servers: readonly Serv
   }
 }
 
-/** Several servers would not reach a crash point at the same moment. */
-export function checkCrashPoints(steps: readonly Step[], report: Report): void {
-  for (const [index, { action }] of steps.entries()) {
-    if (action.kind !== "fail" || !action.at || action.sids.length === 1) continue;
-    report({ path: ["steps", index, "at"], fault: ["momentOfMany", action.sids] });
+export function checkCrashPoints(steps: readonly StepData[], report: Report): void {
+  for (const [index, step] of steps.entries()) {
+    if (!("fail" in step) || !step.at) continue;
+    const path = ["steps", index, "at"];
+    const sids = listSids(step.fail);
+    // The crash would end the earlier step, whose result says who leads.
+    if (step.fail.includes(leaderTarget)) report({ path, fault: ["momentOfLeader"] });
+    // Several servers would not reach a crash point at the same moment.
+    else if (sids.length > 1) report({ path, fault: ["momentOfMany", sids] });
   }
 }
 

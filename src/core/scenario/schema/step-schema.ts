@@ -5,6 +5,7 @@ import { describeValue, escapeControlCharacters } from "../../errors/quote-value
 import { isMapping } from "../../formats/object-type-guards.ts";
 import type { StepKind } from "../../trace/parse-step.ts";
 import { crashPoints } from "../model/cluster.ts";
+import { leaderTarget } from "../model/leader-target.ts";
 import { maxCount, maxLinks, maxServers } from "../model/limits.ts";
 import { collectStepCommands, type ProtocolExtensions, type StepCommand } from "../model/protocol-specific-fields.ts";
 import {
@@ -46,6 +47,12 @@ const cutLinkSchema = linkSchema("{ from: 1, to: 2 }", {});
 export const cutLinksSchema = listSchema(cutLinkSchema, ["links", "[{ from: 1, to: 2 }]"], maxLinks);
 
 const sids = listSchema(sid, ["sidList", "[3]"], maxServers);
+const leader = v.literal(leaderTarget);
+const target = dualSchema(v.union([sid, leader]), (input) => (input === leaderTarget ? leader : sid));
+const targetList = listSchema(target, ["sidList", "[3]"], maxServers);
+// The importer has already made a list of a bare `leader`.
+const targets = dualSchema(v.union([targetList, leader]), () => targetList);
+const leaderMeaning = '"leader" is the server that leads when the step begins';
 /** In `start: 1,2`, it is unclear whether the servers start together or one after another. */
 const ambiguousStart = reject((input) => ["startUnclear", describeValue(input)]);
 const started = dualSchema(sids, (input) => (typeof input === "string" && /[,+]/.test(input) ? ambiguousStart : sids));
@@ -95,7 +102,7 @@ const commonShapes = {
     for: forMs,
   }),
   fail: objectSchema(stepExample, {
-    fail: required(sids, "Crashes these servers. Messages in flight to and from them are lost"),
+    fail: required(targets, `Crashes these servers. Messages in flight to and from them are lost. ${leaderMeaning}`),
     at: optional(
       v.picklist(crashPoints, expectedMessage(["oneOf", crashPoints])),
       "Crashes the server during the previous step, as soon as its synchronisation with a leader reaches this point",
@@ -112,7 +119,7 @@ const commonShapes = {
     for: forMs,
   }),
   pause: objectSchema(stepExample, {
-    pause: required(sids, "Pauses these servers. Their sockets stay open"),
+    pause: required(targets, `Pauses these servers. Their sockets stay open. ${leaderMeaning}`),
     for: forMs,
   }),
   resume: objectSchema(stepExample, { resume: required(sids, "Resumes these paused servers"), for: forMs }),

@@ -1,5 +1,5 @@
 import { clauseAround } from "./find-unparsed-words.ts";
-import { parseServerReference, type ServerReference } from "./parse-server-reference.ts";
+import { isNewLeaderNoun, parseServerReference, type ServerReference } from "./parse-server-reference.ts";
 import type { Fact, ParserState, ServerEventKind } from "./parser-state.ts";
 import { finishSubject, hasUnparsedSubject, isNamed, isSpecific } from "./subject.ts";
 import { hasKind, hasText, type Token } from "./tokenize.ts";
@@ -22,8 +22,9 @@ export function readEvent(state: ParserState, event: ServerEventKind): void {
     return;
   }
   const isCountNext = parseServerReference(state.words, state.at)?.found.any !== undefined;
-  if (isCountNext) finishSubject(state);
-  const who = !subject || isCountNext ? (readObject(state) ?? subject) : subject;
+  const hasObject = isCountNext || isNewLeaderObject(state);
+  if (hasObject) finishSubject(state);
+  const who = !subject || hasObject ? (readObject(state) ?? subject) : subject;
   if ((!who && state.isInQuestion) || (who === subject && hasUnparsedSubject(state))) state.refuse();
   // Skip a sentence of a single word, such as "down".
   else if (who || state.words.length > 1) {
@@ -32,6 +33,13 @@ export function readEvent(state: ParserState, event: ServerEventKind): void {
     state.subject = who;
   }
   state.hasPredicate = true;
+}
+
+/** As in "then kill the new leader", but not in "S3 crashes the new leader is S5". */
+function isNewLeaderObject({ words, at, currentToken }: ParserState): boolean {
+  const [noun, following] = words.slice(at).filter(({ kind }) => kind !== "fill");
+  const startsClause = hasKind(words[currentToken - 1], ["joint", "and", "sign"]);
+  return startsClause && isNewLeaderNoun(noun) && (following === undefined || following.kind === "sign");
 }
 
 /** Reads the servers that are named after the verb. */
@@ -45,6 +53,10 @@ function readObject(state: ParserState): ServerReference | undefined {
     const last = state.words[next - 1];
     if (last?.kind !== "number" || found.sids.length !== 1) return found;
     return { sids: [], any: found.sids[0] ?? 0, mayBeSid: hasText(last, /^[1-9]/) };
+  }
+  if (isNewLeaderNoun(state.words[state.at])) {
+    state.at++;
+    return { sids: [], roleOrPronoun: "successor" };
   }
   const kind = state.words[state.at]?.kind;
   if (kind !== "leader" && kind !== "it") return undefined;
@@ -62,7 +74,7 @@ const orderWords = { first: /^(?:first|最先|首先|最早|先)$/, last: /^(?:l
 
 function orderOfEvent(
   state: ParserState,
-): Pick<Extract<Fact, { says: "event" }>, "isFurther" | "isBackReference" | "when"> {
+): Pick<Extract<Fact, { says: "event" }>, "isFurther" | "isBackReference" | "namesOldLeader" | "when"> {
   const clause = clauseAround(state.words, state.currentToken);
   const from = state.words.indexOf(clause[0] as Token);
   const opener = state.words[from - 1];
@@ -72,6 +84,9 @@ function orderOfEvent(
   return {
     isFurther: state.isAfterThen || hasText(opener, /^[又再]$/) || has(/^(?:again|too|also|as well|也)$/),
     isBackReference: hasText(opener, /^(?:after|once|when|since|because|if)$/) || hasText(closer, /^(?:[之以]?后|时)$/),
+    namesOldLeader: clause.some(
+      ({ kind, text }) => kind === "leader" && /^(?:old|former|previous|ex-|[原旧前])/.test(text),
+    ),
     ...(when && { when }),
   };
 }

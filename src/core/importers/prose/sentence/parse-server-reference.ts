@@ -3,8 +3,11 @@ import { hasKind, hasText, type Token } from "./tokenize.ts";
 /** A phrase that refers to servers, such as "S1 and S2", "the leader", "it" or "two servers". */
 export interface ServerReference {
   readonly sids: readonly number[];
-  /** The phrase may name sids too. */
-  readonly roleOrPronoun?: "leader" | "newLeader" | "followers" | "it" | "others" | "all" | "network";
+  /**
+   * The phrase may name sids too. `newLeader` comes from any word about winning, and `successor` only from "the new
+   * leader" next to a verb such as "crashes".
+   */
+  readonly roleOrPronoun?: "leader" | "newLeader" | "successor" | "followers" | "it" | "others" | "all" | "network";
   /** A count instead of names: 2 for "two servers crash". */
   readonly any?: number;
   /** The count is only digits, as in "Failed: 3". */
@@ -113,4 +116,8 @@ export function countServerRanges(words: readonly Token[]): number[] {
     const last = words[at + 2]?.value;
     return kind === "name" && isRange(words[at + 1]) && last !== undefined ? [last - value + 1] : [];
   });
+}
+
+export function isNewLeaderNoun(word: Token | undefined): boolean {
+  return word?.kind === "elected" && /^(?:(?:new|next) leader|新的? ?(?:leader|领导者|主节点))$/.test(word.text);
 }

@@ -27,6 +27,7 @@ export type Fact = FactPosition &
         readonly isFurther?: boolean;
         /** A clause such as "after it crashes" may refer to a crash that was already described. */
         readonly isBackReference?: boolean;
+        readonly namesOldLeader?: boolean;
         readonly when?: "first" | "last";
       }
     /** `inOrder` is set if the servers start one at a time. */

@@ -1,5 +1,5 @@
 import { clauseAround } from "./find-unparsed-words.ts";
-import { isServerNameToken, parseNumberList, parseServerReference } from "./parse-server-reference.ts";
+import { isNewLeaderNoun, isServerNameToken, parseNumberList, parseServerReference } from "./parse-server-reference.ts";
 import type { ParserState } from "./parser-state.ts";
 import { isSpecific, setSubjectByRole } from "./subject.ts";
 import { hasKind, hasText, type Token } from "./tokenize.ts";
@@ -43,13 +43,21 @@ export function readLeader(state: ParserState): void {
 
 export function readElected(state: ParserState): void {
   const [sid, ...others] = state.subject?.sids ?? [];
-  if (sid !== undefined && others.length === 0 && !state.isInQuestion && !state.isNegated && !state.hasPredicate) {
+  if (isNewLeaderFailing(state)) setSubjectByRole(state, "successor");
+  else if (sid !== undefined && others.length === 0 && !state.isInQuestion && !state.isNegated && !state.hasPredicate) {
     state.add({ says: "leader", sid, isOutcome: true });
     state.hasPredicate = true;
   } else if (state.subject === undefined && !state.isInQuestion)
     state.subject = { sids: [], roleOrPronoun: "newLeader" };
   state.hasHarmlessVerb = true;
   state.isNegated = false;
+}
+
+/** As in "then the new leader crashes", but not in "S4 is the new leader". */
+function isNewLeaderFailing({ words, at, subject, hasPredicate, isInQuestion }: ParserState): boolean {
+  if (!isNewLeaderNoun(words[at - 1]) || isInQuestion || (subject && !hasPredicate)) return false;
+  const verb = words.slice(at).find((word) => !hasKind(word, ["fill", "also", "is"]) && !hasText(word, /^[又再]$/));
+  return hasKind(verb, ["down", "pause"]);
 }
 
 export function readObserver(state: ParserState): void {

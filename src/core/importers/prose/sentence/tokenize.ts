@@ -67,7 +67,7 @@ const lexicon = {
   ],
   elected: [
     "(?:be)?(?:comes?|came) (?:the )?(?:new |next )?leader|wins?|won|winner|elect(?:s|ed)?|chosen|new leader|next leader|takes? over|next",
-    "(?:当选|成为|选为|选举为|推举为|被选为)为?了?(?:新的?)?(?:一任)?(?:leader|领导者|主节点)?|胜出|获胜|选举?出来?(?:一个)?(?:新的?)?(?:leader|领导者|主节点)?|新的?(?:leader|领导者|主节点)|当老大",
+    "(?:当选|成为|选为|选举为|推举为|被选为)为?了?(?:新的?)?(?:一任)?(?:leader|领导者|主节点)?|胜出|获胜|选举?出来?(?:一个)?(?:新的?)?(?:leader|领导者|主节点)?|新的?(?:leader|领导者|主节点)|新(?<=(?:^|[,:后着掉果]) ?新)的? leader|当老大",
   ],
   leader: [
     "(?:old |former |previous |current |ex-)?(?:leader|master|primary)|leads?|led|leading",

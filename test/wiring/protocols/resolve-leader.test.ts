@@ -1,0 +1,198 @@
+import { describe, expect, test } from "vitest";
+import { clusterJsonSchema } from "../../../src/core/scenario/schema/json-schema.ts";
+import { check, compare, explain, readScenario, run as runScenario, simulate } from "../../../src/index.ts";
+import { protocolExtensions } from "../../../src/wiring/protocols/registry.ts";
+import { run, runAndGetErrors } from "../../cli/fake-io.ts";
+import { problemsOf } from "../../core/scenario/helpers.ts";
+import { accepts } from "../../core/scenario/json-schema-check.ts";
+
+const wordsOf = (line: string) => line.split(" ");
+const runLine = (line: string) => run(wordsOf(line));
+
+async function describeSteps(text: string): Promise<string> {
+  const { steps } = await readScenario(text, "f");
+  return steps.map(({ action }) => `${action.kind} ${"sids" in action ? action.sids : ""}`.trim()).join("; ");
+}
+
+describe("leader as a flag's value", () => {
+  test.each([
+    ["--servers 5 --start 1,2,3,4,5", "--fail leader", "--fail 3"],
+    ["--servers 7 --leader 3", "--fail leader --fail leader", "--fail 3 --fail 7"],
+    ["--servers 5", "--fail leader", "--fail 5"],
+    ["--servers 5 --leader 3", "--fail Leader,S1", "--fail 3,1"],
+    ["--servers 5 --leader 1", "--fail leader,1", "--fail 1"],
+    ["--servers 5 --leader 3", "--pause 领导者 --fail leader --resume 3", "--pause 3 --fail 5 --resume 3"],
+    ["--zxid 8,8,8,7,7 --fail 3", "--fail leader", "--fail 2"],
+    ["--zxid 9,8,8 --start 1+2+3", "--fail leader", "--fail 1"],
+    ["--zxid 8,8,9 --down 3", "--fail leader", "--fail 2"],
+    ["--servers 3 --protocol kafka-controller", "--fail leader", "--fail 1"],
+  ])("with %s, %s gives the trace of %s", async (setup, withLeader, withSids) => {
+    const expected = await runLine(`simulate ${setup} ${withSids} --json`);
+    expect(await runLine(`simulate ${setup} ${withLeader} --json`)).toMatchObject({ code: 0, out: expected.out });
+  });
+
+  test("two failures after a start in turn give three elections, and their trace can be explained", async () => {
+    const line = "simulate --servers 5 --start 1,2,3,4,5 --fail leader --fail leader";
+    expect((await runLine(line)).out.match(/S\d(?= is elected)/g)).toEqual(["S3", "S5", "S4"]);
+    const { out: stdin } = await runLine(`${line} --json`);
+    expect(await run(["explain"], { stdin })).toMatchObject({ code: 0, out: expect.stringMatching(/^S4 leads/) });
+  });
+
+  test.each([
+    ["--servers 3 --leader 1 --fail 1,2 --fail leader", "--fail: there is no leader when step 2 begins"],
+    ["--servers 3 --start 1 --pause leader", "--pause: there is no leader when step 2 begins"],
+    ["--zxid 8,8,8,7,7 --fail leader", "name the leader, as in --leader 3"],
+    ["--epoch 1,1,2 --write 1 --pause leader", "name the leader, as in --leader 3"],
+    ["--servers 3 --leader 3 --down 3 --fail leader", "server 3 has already failed"],
+    ["--servers 3 --fail leader --restart leader", "--restart: only the fail and pause steps"],
+    ["--servers 3 --fail leader --restart 1", "--restart: server 1 has not crashed"],
+    ["--servers 3 --fail follower", 'found the role "follower"; name the server by its id, as in --fail 1'],
+    [`--servers 3 ${"--fail leader ".repeat(21)}`, 'at most 20 steps can use "leader", found 21'],
+  ])("%s is refused", async (flags, message) => {
+    expect(await runAndGetErrors(wordsOf(`simulate ${flags.trim()}`))).toEqual([expect.stringContaining(message)]);
+  });
+});
+
+describe("leader in a file", () => {
+  const marked = "servers: [{ sid: 1 }, { sid: 2 }, { sid: 3, failed: true }]";
+
+  test.each([
+    ["{ servers: 3, steps: [{ start: [1, 2, 3] }, { pause: leader }] }", "start 1,2,3; pause 3"],
+    ["{ servers: 5, fail: leader }", "start 1,2,3,4,5; fail 5"],
+    ["{ servers: 5, steps: [fail leader, { pause: [Leader, S1] }] }", "start 1,2,3,4,5; fail 5; pause 4,1"],
+    ["服务器: 5\n步骤:\n- 宕机 领导者\n- 暂停: Leader", "start 1,2,3,4,5; fail 5; pause 4"],
+    ["{ servers: 5, leader: 3, steps: [fail leader, fail leader, start 5] }", "fail 3; fail 4; start 5"],
+    ["{ servers: 3, fail: leader, expect: { leader: 2 } }", "start 1,2,3; fail 3"],
+    [`{ ${marked}, leader: 1, fail: leader }`, "fail 3; fail 1"],
+    [`{ ${marked}, steps: [write 1, fail leader] }`, "start 1,2; write; fail 2"],
+  ])("%j has the steps %s", async (text, steps) => {
+    expect(await describeSteps(text)).toBe(steps);
+  });
+
+  test.each([
+    ["{ zxids: [8, 8, 7], fail: leader }", /name the leader, as in leader: 3$/],
+    [`{ ${marked}, fail: leader }`, /server 3 has already failed, .* write its id, 2$/],
+    [`{ ${marked}, leader: 3, fail: leader }`, /server 3 has already failed/],
+    ["{ servers: 3, steps: [fail 3, restart leader] }", /steps\[1\]: only the fail and pause steps/],
+    ["{ servers: 3, steps: [{ partition: [[leader]] }] }", /partition\[0\]\[0\]: only the fail and pause steps/],
+    ["{ servers: 3, steps: [{ fail: leader, at: acknowledged }] }", /"at" does not work with "leader"/],
+    ["{ servers: 3, steps: [fail leader, 5] }", /steps\[1\]: expected a step/],
+  ])("%j is refused", async (text, message) => {
+    expect(await problemsOf(text, "f")).toEqual([expect.stringMatching(message)]);
+  });
+
+  test("a table that marks a server as down does not accept --fail leader as its first step", async () => {
+    const stdin = "sid,zxid,state\n1,8,up\n2,9,up\n3,9,down\n";
+    const errors = await runAndGetErrors(["simulate", "-", "--fail", "leader"], { stdin });
+    expect(errors).toEqual([expect.stringMatching(/^--fail: server 3 has already failed/)]);
+  });
+
+  test("the JSON Schema accepts leader only for fail and pause", async () => {
+    const schema = (await clusterJsonSchema(protocolExtensions)) as Record<string, unknown>;
+    const steps = [{ fail: "leader" }, { pause: ["leader", 1] }, { restart: ["leader"] }, { fail: ["follower"] }];
+    expect(steps.map((step) => accepts(schema, { servers: 3, steps: [step] }))).toEqual([true, true, false, false]);
+  });
+});
+
+describe("the leader in a sentence", () => {
+  const inTurn = "start 1; start 2; start 3; start 4; start 5";
+  const together = "start 1,2,3,4,5";
+
+  test.each([
+    ["Five servers start one by one. The leader crashes.", `${inTurn}; fail 3`],
+    ["Five servers start one by one. The leader crashes. Then the new leader crashes.", `${inTurn}; fail 3; fail 5`],
+    ["五台服务器依次启动。Leader 宕机。然后新 Leader 宕机。", `${inTurn}; fail 3; fail 5`],
+    ["5台服务器依次启动，leader挂了，新的leader也挂了，谁是leader？", `${inTurn}; fail 3; fail 5`],
+    ["五台服务器，领导者暂停，然后新领导者又宕机了", `${together}; pause 5; fail 4`],
+    ["Start five servers, then fail the leader, then kill the new leader", `${together}; fail 5; fail 4`],
+    ["Five servers. The leader and S1 crash.", `${together}; fail 5,1`],
+    ["Five servers. S1 crashes. Then the leader crashes.", `${together}; fail 1; fail 5`],
+    ["Five servers. The leader crashes. Who leads after it crashes?", `${together}; fail 5`],
+    ["Five servers. The leader crashes. Then S5 restarts.", `${together}; fail 5; restart 5`],
+    ["Five servers, leader 3. S3 crashes. Who leads if the new leader also crashes?", "fail 3; fail 5"],
+    ["Five servers. All zxids are 8. The leader crashes.", `${together}; fail 5`],
+    ["Five servers with zxids 8, 8, 8, 7, 7. All servers start. Then the leader crashes.", `${together}; fail 3`],
+    ["sid,zxid\n1,8\n2,8\n3,8\nThe leader crashes.", "start 1,2,3; fail 3"],
+    ["# The leader crashes\nsid,zxid\n1,8\n2,8\n3,8", "start 1,2,3"],
+  ])("%j has the steps %s", async (text, steps) => {
+    expect(await describeSteps(text)).toBe(steps);
+  });
+
+  test("a leader that the text names keeps its sid", async () => {
+    const { err } = await run(["simulate", "Five servers. S3 is the leader. The leader crashes."]);
+    expect(err).toContain("--leader 3 --fail 3\n");
+  });
+
+  test.each([
+    ["Five servers with zxids 8, 8, 8, 7, 7. The leader crashes.", "does not name the leader"],
+    ["sid,zxid,epoch\n1,8,1\n2,8,2\n3,8,1\nThe leader crashes.", "name the leader"],
+    ["Five servers. S5 crashes. The leader is down.", "is not understood"],
+    ["Five servers. S5 crashes. Then the old leader crashes.", "is not understood"],
+    ["Five servers. The leader crashes. Then the leader crashes.", "is not understood"],
+    ["Five servers, leader 3. S3 crashes. The next server crashes.", "is not understood"],
+    ["Five servers, leader 3. S3 crashes. Then the new leader crashes. Then it restarts.", "is not understood"],
+  ])("%j is refused", async (text, message) => {
+    expect(await problemsOf(text, "f")).toEqual([expect.stringContaining(message)]);
+  });
+});
+
+describe("a command that runs the scenario again", () => {
+  test.each([
+    ["compare --servers 5 --fail=leader,1 --pause leader", "compare --servers 5 --fail 5,1 --pause 4"],
+    ["lab --servers 3 --fail leader", "lab --servers 3 --fail 3"],
+    ["explain --servers 5 --fail leader --why-not 2", "explain --servers 5 --fail 5 --why-not 2"],
+    [
+      "explain --servers 5 --leader 1 --fail leader --fail leader --what-if 2.zxid=9",
+      "explain --servers 5 --leader 1 --fail 1 --fail 5 --what-if 2.zxid=9",
+    ],
+  ])("refuses %s, and gives the command with sids", async (line, corrected) => {
+    const [error, ...others] = await runAndGetErrors(wordsOf(line));
+    expect([error?.split(": zk-elect ")[1], others]).toEqual([corrected, []]);
+  });
+
+  test("gives the sid for each step of a file", async () => {
+    const files = { "a.yaml": "servers: 5\nsteps:\n  - fail: leader\n  - pause: leader\n" };
+    expect(await runAndGetErrors(["compare", "a.yaml"], { files })).toEqual([
+      expect.stringMatching(/^a\.yaml:3:.* name server 5,/),
+      expect.stringMatching(/^a\.yaml:4:.* name server 4,/),
+    ]);
+  });
+
+  test.each([
+    "compare",
+    "explain --why-not 1",
+    "explain --what-if 1.zxid=9",
+  ])("%s accepts a first step with an initial leader", async (command) => {
+    const { code, out } = await runLine(`${command} --servers 3 --leader 2 --fail leader --json`);
+    expect({ code, out }).toEqual({
+      code: 0,
+      out: (await runLine(`${command} --servers 3 --leader 2 --fail 2 --json`)).out,
+    });
+  });
+
+  test("is suggested by explain with sids", async () => {
+    const { err } = await run(wordsOf("explain --servers 3 --fail leader"), { columns: 120, rows: 100 });
+    expect(err).toContain("explain --servers 3 --fail 3 --what-if 3.up");
+  });
+});
+
+describe("leader in the library", () => {
+  const scenario = { servers: 3, steps: [{ fail: "leader" }] };
+
+  test("simulate and check stay synchronous", () => {
+    expect(simulate(scenario).leader).toBe(2);
+    expect(check(scenario)).toEqual(check({ servers: 3, steps: [{ fail: [3] }] }));
+    expect(() => simulate({ ...scenario, protocol: "raft" })).toThrow(RangeError);
+  });
+
+  test("run asks the protocol from its options", async () => {
+    const { header } = await runScenario(scenario, { protocol: "kafka-controller" });
+    expect(header.cluster.steps.at(-1)).toEqual({ fail: [1] });
+  });
+
+  test("compare and whyNot need sids, which a cluster has", async () => {
+    await expect(compare(scenario)).rejects.toThrow("name server 3,");
+    await expect(explain(scenario, { whyNot: 1 })).rejects.toThrow("name server 3,");
+    expect(await explain(await readScenario(JSON.stringify(scenario), "f"), { whyNot: 1 })).toContain("S1");
+  });
+});
