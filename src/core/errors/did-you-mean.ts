@@ -58,10 +58,13 @@ const protocolAbbreviations = new Map([
   ["elastic", "elasticsearch"],
 ]);
 
+export function expandProtocolAbbreviation(word: string): string {
+  return protocolAbbreviations.get(word.trim().toLowerCase()) ?? word;
+}
+
 /** Other words than abbreviations and systems' names are returned unchanged. */
 export function resolveProtocolAlias(word: string): string {
-  const name = word.trim().toLowerCase();
-  return protocolOfSystem.get(name) ?? protocolAbbreviations.get(name) ?? word;
+  return protocolOfSystem.get(word.trim().toLowerCase()) ?? expandProtocolAbbreviation(word);
 }
 
 /** Suggests similar names, or lists the known ones if none is similar. */

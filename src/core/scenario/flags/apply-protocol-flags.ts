@@ -1,4 +1,4 @@
-import { unknownNameErrorCode } from "../../errors/did-you-mean.ts";
+import { expandProtocolAbbreviation, unknownNameErrorCode } from "../../errors/did-you-mean.ts";
 import { formatPath, type Path, parsePath } from "../../errors/field-path.ts";
 import { InputError, type InputLocation } from "../../errors/input-error.ts";
 import { quote } from "../../errors/quote-value.ts";
@@ -18,8 +18,9 @@ const timing = "timing";
 const release = "release";
 
 /** A new protocol removes `expect` and `source`, which apply only to the original one. */
-export function applyProtocol(base: Description, protocol: string): Description {
+export function applyProtocol(base: Description, name: string): Description {
   if (!isMapping(base.data)) return base;
+  const protocol = expandProtocolAbbreviation(name);
   const { protocol: originalProtocol = "zookeeper", preset = originalProtocol, ...data } = base.data;
   if (preset !== protocol) for (const field of ["expect", "source"]) delete data[field];
   return {
