@@ -8,6 +8,7 @@ import { findEquivalentRelease } from "../model/cluster.ts";
 import type { Description } from "../model/description.ts";
 import { mergeNotices } from "../model/import-notice.ts";
 import type { ProtocolExtensions } from "../model/protocol-specific-fields.ts";
+import { parseNumberWithUnit } from "../parse-values/quantities.ts";
 
 interface Setting {
   readonly path: Path;
@@ -78,7 +79,9 @@ function readSetting(text: string, extensions: ProtocolExtensions): Setting {
       { path: `--set ${formatPath(path)}`, fault: unknownNameErrorCode("field", String(path[0]), known) },
     ]);
   }
-  return { path, value: readValue(written) };
+  const value = readValue(written);
+  const mayHaveUnit = path[0] === timing && typeof value === "string";
+  return { path, value: mayHaveUnit ? parseNumberWithUnit(String(path[1]), value) : value };
 }
 
 function readValue(written: string): unknown {
