@@ -28,6 +28,7 @@ const synonyms: Readonly<Record<string, string>> = {
   write: "commit propose transaction transactions txn",
   wait: "sleep",
   servers: "nodes peers members participants size count replicas ensemble hosts sid sids ids myid myids",
+  steps: "events actions",
   leader: "master primary",
   elasticsearch: "es elastic zen",
   curator: "latch leaderlatch selector leaderselector",

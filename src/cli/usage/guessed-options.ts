@@ -1,0 +1,79 @@
+/** Options that new users try, for something that zk-elect does in another way. */
+
+import type { ErrorCode } from "../../core/errors/error-codes.ts";
+import { quote } from "../../core/errors/quote-value.ts";
+import { formatShellCommand } from "../../core/text/shell-quote.ts";
+
+interface Guess {
+  readonly name: string;
+  readonly value: string | undefined;
+  /** The command line without the option's name. */
+  readonly rest: readonly string[];
+}
+
+/** @param known the names of the command's options */
+export function suggestForGuess(
+  option: string,
+  argv: readonly string[],
+  known: readonly string[],
+  isFile: (name: string) => boolean,
+): ErrorCode | undefined {
+  const guess = parseGuess(option, argv);
+  const { name, value, rest } = guess;
+  if (name === "--node" && known.includes("server")) return didYouMean(guess, ["server"]);
+  if (name === "--trace" && value !== undefined && isFile(value)) return ["fileBehindOption", formatShellCommand(rest)];
+  if (name === "--trace" && known.includes("json")) return suggestForTrace(guess);
+  if (name === "--example" && argv[0] === "scenarios") return suggestForExample(guess);
+  return known.includes("servers") ? suggestForScenarioOption(guess, known) : undefined;
+}
+
+function suggestForScenarioOption(guess: Guess, known: readonly string[]): ErrorCode | undefined {
+  const { name, value = "" } = guess;
+  switch (name) {
+    case "--order":
+    case "--start-order":
+      return ["startInTurn", quote(name), `--start ${/^\d+(?:,\d+)+$/.test(value) ? value : "1,2,3"}`];
+    case "--simultaneous":
+    case "--together":
+      return ["startTogether", quote(name), "--start 1+2+3"];
+    case "-n":
+      return didYouMean(
+        guess,
+        countOptions.filter((one) => known.includes(one)),
+      );
+    case "--node":
+      return didYouMean(guess, ["servers"]);
+    case "--example":
+      return suggestForExample(guess);
+    default:
+      return undefined;
+  }
+}
+
+const countOptions = ["servers", "questions", "runs"];
+
+/** Keeps the number that the user typed. */
+function didYouMean({ name, value = "" }: Guess, options: readonly string[]): ErrorCode {
+  const number = /^\d+$/.test(value) ? value : "3";
+  return ["unknownNear", "option", quote(name), options.map((option) => `--${option} ${number}`)];
+}
+
+/** The file does not exist, so the user may want to write a trace. */
+function suggestForTrace({ name, value, rest }: Guess): ErrorCode {
+  const isOutput = value === undefined || rest[0] === "simulate";
+  return isOutput ? ["unknownNear", "option", quote(name), ["--json"]] : ["fileBehindOption", formatShellCommand(rest)];
+}
+
+function suggestForExample({ name, value, rest }: Guess): ErrorCode {
+  if (value === undefined) return ["unknownNear", "option", quote(name), ["zk-elect scenarios"]];
+  return ["nameBehindOption", formatShellCommand(rest)];
+}
+
+/** `option` may include its value, as in `--order=1,2` and `-n3`. */
+function parseGuess(option: string, argv: readonly string[]): Guess {
+  const at = argv.indexOf(option);
+  const [, name = option, attached] = /^(--[^=]+|-n(?=\d))=?(.+)?$/s.exec(option) ?? [];
+  if (attached !== undefined) return { name, value: attached, rest: argv.with(at, attached) };
+  const next = argv[at + 1];
+  return { name, value: next?.startsWith("--") ? undefined : next, rest: argv.toSpliced(at, 1) };
+}
