@@ -36,7 +36,7 @@ const synonyms: Readonly<Record<string, string>> = {
   zxid: "txid xid",
   latency: "delay rtt",
   loss: "drop",
-  title: "name description",
+  title: "name",
   output: "out save",
   simulate: "run sim elect election play",
   scenarios: "list ls get examples",

@@ -1,7 +1,7 @@
 import { findClosestWord } from "../errors/did-you-mean.ts";
 import { pathToLocation } from "../errors/field-path.ts";
 import { InputError } from "../errors/input-error.ts";
-import { isMapping } from "../formats/object-type-guards.ts";
+import { isMapping, mappingsIn } from "../formats/object-type-guards.ts";
 import { readYaml } from "../formats/yaml.ts";
 import { findPunctuationTypo } from "../formats/yaml-errors.ts";
 import { blankLongList } from "../formats/yaml-long-list.ts";
@@ -11,6 +11,7 @@ import { isHexHeading } from "../text/hex-heading.ts";
 import { positionAt } from "../text/line-and-column.ts";
 import { stepKinds } from "../trace/parse-step.ts";
 import { chineseFieldNames } from "./aliases/chinese-fields.ts";
+import { looksLikeServer } from "./aliases/server-shorthand.ts";
 import { isSentence } from "./prose/is-sentence.ts";
 import { readProseOnly } from "./prose/prose-only.ts";
 
@@ -32,7 +33,14 @@ function isSentenceWithColon(data: unknown, text: string): boolean {
     knownFields.has(name) ||
     isHexHeading(name) ||
     (!/\s/.test(name) && findClosestWord(name, [...knownFields]) !== undefined);
-  return isMapping(data) && !Object.keys(data).some(isField) && isSentence(text);
+  if (!isMapping(data) || Object.keys(data).some(isField)) return false;
+  // As under `nodes:` or `cluster:`, next to a `description`.
+  const hasNestedFields = Object.values(data).some((value) =>
+    mappingsIn([value].flat()).some(
+      (nested) => "servers" in nested || [nested, ...Object.values(nested)].some(looksLikeServer),
+    ),
+  );
+  return !hasNestedFields && isSentence(text);
 }
 
 /** Input that turns out to be plain sentences goes to the sentence parser. */

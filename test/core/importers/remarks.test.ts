@@ -90,7 +90,7 @@ test("the note quotes only the first seven cells", async () => {
 
 test.each([
   `S3 caught fire\n${plain}`,
-  `${plain}\n# The leader crashes\n`,
+  `${plain}\nThe leader crashes\n`,
   "# restart test\nS3 caught fire.\n",
 ])("%j is refused, because it has more than a title above a table", async (text) => {
   expect(await problemsOf(text, "f")).toHaveLength(1);

@@ -155,7 +155,7 @@ test("errors point to the cell that causes them", async () => {
     'f:4:1: expected a table row with as many cells as the header row, found "quorum: 1"',
   ]);
   expect(await problemsOf("|sid|zxid|\n|1|8|\n\nLater:\n|sid|zxid|\n|1|9|\n", "f")).toEqual([
-    "f:5:2: found a second table of servers; expected only one per file",
+    "f:5:1: found a second table, besides the table of servers in line 1; keep only one table",
   ]);
   expect(await problemsOf(",S1,S2\nzxid,8,x\n", "f")).toEqual([
     'f:2:8: zxid: expected a zxid (an integer, "0x…" or "epoch:counter"), found "x"',

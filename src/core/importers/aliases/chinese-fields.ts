@@ -41,10 +41,14 @@ const topLevelNames: readonly (readonly [name: RegExp, field: string])[] = [
   [/^(?:current_?leader|[当當]前(?:领导者|領導者|leader))$/i, "leader"],
 ];
 
+export function isTitleAlias(name: string): boolean {
+  return /^(?:name|名称|名稱)$/.test(name);
+}
+
 export function translateTopLevelName(name: string, value?: unknown): string {
   // `failures: 2` could be a count, and a list of names is not a title.
   if (name === "failures" && Array.isArray(value)) return "fail";
-  if (/^(?:name|名称|名稱)$/.test(name) && typeof value === "string") return "title";
+  if (isTitleAlias(name) && typeof value === "string") return "title";
   return topLevelNames.find(([pattern]) => pattern.test(name))?.[1] ?? translateName(name);
 }
 

@@ -36,9 +36,9 @@ export function isAboveTable(line: number, tableLines: Description["tableLines"]
   return tableLines !== undefined && [...tableLines].every((one) => one > line);
 }
 
-/** A comment, a Markdown heading, or a line that names no server and does not end like a sentence. */
+/** A comment, a Markdown heading, a description, or a line that names no server and does not end like a sentence. */
 export function isTitle(line: string): boolean {
-  if (/^(?:#|\/\/)/.test(line)) return true;
+  if (/^(?:#|\/\/|description:|comment:)/.test(line)) return true;
   if (line === "" || line.length > maxSentenceLength || /[.!?。！？]$/.test(line)) return false;
   return readSentence({ text: line.normalize("NFKC"), at: 0 }).parsed.namedSids.length === 0;
 }

@@ -1,0 +1,145 @@
+/** A second table runs into the table of servers, and the errors would blame its rows one by one. */
+
+import { InputError } from "../../errors/input-error.ts";
+import { isMapping } from "../../formats/object-type-guards.ts";
+import { htmlTablesToText, parseRow, type Row, type Separator, separators } from "../../formats/tables.ts";
+import type { Description } from "../../scenario/model/description.ts";
+import { addUnreadText } from "../../scenario/model/import-notice.ts";
+import { sidFromName } from "../../scenario/model/server-names.ts";
+import { checkShape } from "../../scenario/schema/validate-against-schema.ts";
+import { positionAt } from "../../text/line-and-column.ts";
+import { maxProseLength, maxSentenceLength, readSentence, type TextFragment } from "../prose/sentences.ts";
+import { blankOut } from "../prose/with-server-list.ts";
+import { isSidHeader, readTable } from "./find-table.ts";
+
+interface WrittenTable extends TextFragment {
+  /** Without HTML tags and blank lines. The first is the header. */
+  readonly rows: readonly string[];
+}
+
+type Read = (text: string) => Promise<Description>;
+
+/**
+ * If `read` fails only because of other tables than the one of servers, ignores them with a notice. Throws an
+ * InputError that names such a table if it may say something about the servers.
+ */
+export async function skipOtherTables(text: string, file: string, read: Read): Promise<Description> {
+  const whole = await read(text).catch(keepInputError);
+  if (!(whole instanceof InputError) && !hasBadCells(whole)) return whole;
+  const tables = text.length > maxProseLength ? [] : findTables(text);
+  const main = tables.length > 1 ? tables.find((table) => listsServers(table, file)) : undefined;
+  if (!main) {
+    if (whole instanceof InputError) throw whole;
+    return whole;
+  }
+  const others = tables.filter((table) => table !== main);
+  const description = await read(
+    blankOut(
+      text,
+      others.map((table) => withCaption(table, text)),
+    ),
+  );
+  const second = others.find(mayDescribeServers);
+  if (second && !hasBadCells(description)) {
+    const { line } = positionAt(text, main.at);
+    throw new InputError([{ file, ...positionAt(text, second.at), fault: ["secondTable", line] }]);
+  }
+  const unread = others.map(({ rows: [header = ""] }) => ({ text: header, kind: "table" as const }));
+  return { ...description, notices: addUnreadText(description.notices, unread) };
+}
+
+/** Left alone below the servers, a caption such as `Later:` would look like a setting. */
+function withCaption(table: TextFragment, text: string): TextFragment {
+  const above = text.slice(0, table.at).trimEnd();
+  const at = above.lastIndexOf("\n") + 1;
+  return /^[\w-]+:$/.test(above.slice(at)) ? { text: text.slice(at, table.at) + table.text, at } : table;
+}
+
+function keepInputError(error: unknown): InputError {
+  if (error instanceof InputError) return error;
+  throw error;
+}
+
+function hasBadCells({ data, faults, tableLines }: Description): boolean {
+  if (!tableLines || !isMapping(data)) return false;
+  return faults.length > 0 || checkShape({ servers: data["servers"] }, {}).findings.length > 0;
+}
+
+/** A glossary's row `sid | server id` looks like a header too, but is not the first. */
+function listsServers({ rows }: WrittenTable, file: string): boolean {
+  try {
+    const [headerLine] = readTable(rows.join("\n"), file)?.tableLines ?? [];
+    return headerLine === 1;
+  } catch (error) {
+    keepInputError(error);
+    return false;
+  }
+}
+
+function mayDescribeServers({ rows }: WrittenTable): boolean {
+  return rows.some((row) => {
+    const text = row.normalize("NFKC");
+    if (/\d/.test(text) || text.length > maxSentenceLength) return true;
+    const { facts, hasUnreadEvent, namedSids } = readSentence({ text, at: 0 }).parsed;
+    return facts.length > 0 || hasUnreadEvent || namedSids.length > 0;
+  });
+}
+
+const htmlTable = /<table\b[\s\S]*?(?:<\/table>|$)/gi;
+
+function findTables(text: string): WrittenTable[] {
+  if (htmlTablesToText(text) === undefined) return findTextTables(text);
+  return [...text.matchAll(htmlTable)].map(({ 0: table, index }) => {
+    const lines = htmlTablesToText(table)?.split("\n") ?? [];
+    return { text: table, at: index, rows: lines.filter((line) => line !== "") };
+  });
+}
+
+/** A table is a header and the lines that directly follow it with the same separator. */
+function findTextTables(text: string): WrittenTable[] {
+  const lines = [...text.matchAll(/[^\n]*\n?/g)].map(({ 0: line, index }) => ({ text: line.trimEnd(), at: index }));
+  const tables: WrittenTable[] = [];
+  for (let from = 0; from < lines.length; from++) {
+    const rows = separators.map((separator) => takeRows(lines, from, separator)).find(({ length }) => length > 0) ?? [];
+    const [first] = rows;
+    const last = rows.at(-1);
+    if (!first || !last) continue;
+    const written = text.slice(first.at, last.at + last.text.length);
+    tables.push({ text: written, at: first.at, rows: rows.map((row) => row.text) });
+    from += rows.length - 1;
+  }
+  return tables;
+}
+
+/** Returns no lines if no table begins at the index `from`. */
+function takeRows(lines: readonly TextFragment[], from: number, separator: Separator): TextFragment[] {
+  const header = parseRow(lines[from]?.text ?? "", from + 1, separator);
+  if (!isSidHeader(header) && !hasOnlyHeadings(header)) return [];
+  let hasRow = false;
+  let end = from + 1;
+  for (; lines[end]?.text; end++) {
+    const row = parseRow(lines[end]?.text ?? "", end + 1, separator);
+    const isBorder = row.cells.length === 0;
+    if (isBorder) continue;
+    if (!fitsBelow(row, header, separator)) break;
+    hasRow = true;
+  }
+  return hasRow ? lines.slice(from, end) : [];
+}
+
+/** At most three words, without the punctuation of a sentence or a setting. */
+const heading = /^(?:#|\p{L}[^\s:=.!?：。！？]*(?:\s[^\s:=.!?]+){0,2})?$/u;
+
+function hasOnlyHeadings({ cells }: Row): boolean {
+  if (cells.length < 2 || sidFromName(cells[0]?.text ?? "") !== undefined) return false;
+  return cells.every(({ text }) => heading.test(text));
+}
+
+function fitsBelow({ cells, isSeparated }: Row, header: Row, { isSure, isFrame }: Separator): boolean {
+  if (!isSeparated) return false;
+  // A sentence may have a comma, but no bars.
+  if (isSure) return isFrame || !/[.!?。！？]$/.test(cells.at(-1)?.text ?? "");
+  // Any text has spaces, so two short lines of words are no table yet.
+  if (cells.length !== header.cells.length || cells.some(({ text }) => /[:=]$/.test(text))) return false;
+  return cells.some(({ text }) => /^\d/.test(text));
+}
