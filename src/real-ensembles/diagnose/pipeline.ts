@@ -13,7 +13,7 @@ import {
 import { addQuorumImpact } from "./engine/quorum-impact.ts";
 import { downgradePast, markByClosingStatus, markByLaterStatus, markOver } from "./engine/resolved-problems.ts";
 import type { AnyRule, EarlierFindings } from "./engine/rule.ts";
-import { putObservedCausesFirst, registryOrder, reportOrder } from "./engine/sort-findings.ts";
+import { putLastFailedStartFirst, putObservedCausesFirst, registryOrder, reportOrder } from "./engine/sort-findings.ts";
 import type { Facts } from "./facts/facts.ts";
 import { determineLeadership } from "./facts/leadership.ts";
 import type { Finding } from "./model/finding.ts";
@@ -54,7 +54,8 @@ export function arrangeForReport(
   const advise = (finding: Finding) => addDataAdvice(finding, [...causes, ...explained], facts, rules);
   const arrange = (findings: readonly Finding[], complete = (finding: Finding) => finding) => {
     const merged = mergeRepeats(findings, rules).map((one) => complete({ ...one, basis: rules.basis(one) }));
-    return select(putObservedCausesFirst(merged.sort(reportOrder(findings, rules)), rules));
+    const sorted = putLastFailedStartFirst(merged.sort(reportOrder(findings, rules)), facts, rules);
+    return select(putObservedCausesFirst(sorted, rules));
   };
   const symptoms = arrange(explained);
   return { findings: quoteStartupComplaint(arrange(causes, advise), symptoms, rules), explained: symptoms };

@@ -1,5 +1,5 @@
 import { groupBy, sidsOf } from "../../../core/trace/lists.ts";
-import type { FailureCount } from "../evidence/server-log/failure-counts.ts";
+import { type FailureCount, keepLatestProcess } from "../evidence/server-log/failure-counts.ts";
 import type { ServerLog } from "../evidence/server-log/summary.ts";
 import { type Facts, findingFromLogs, singleOccurrence } from "../facts/facts.ts";
 import type { Finding } from "../model/finding.ts";
@@ -91,7 +91,7 @@ export function findCertificateRefusals({ sid, peers: { tls } }: ServerLog): Ref
 
 export function describeKeyStoreError(cause: string, stream: number, { tallies }: Facts): string | null {
   if (!isKeyStoreError(cause)) return null;
-  const below = tallies.of("caused-by").filter((tally) => tally.stream === stream);
-  const reason = below.map(({ args }) => /(?:Key|Trust)ManagerException: (.*)/.exec(args["cause"] ?? "")?.[1]);
-  return exceptionMessageOf(reason.find((one) => one !== undefined) ?? cause);
+  const reasonOf = ({ args }: FailureCount) => /(?:Key|Trust)ManagerException: (.*)/.exec(args["cause"] ?? "")?.[1];
+  const below = tallies.of("caused-by").filter((tally) => tally.stream === stream && reasonOf(tally) !== undefined);
+  return exceptionMessageOf(keepLatestProcess(below).map(reasonOf)[0] ?? cause);
 }

@@ -1,8 +1,10 @@
-import { type Facts, findingFromLogs } from "../facts/facts.ts";
+import { type FailureCount, hasRestartedBetween } from "../evidence/server-log/failure-counts.ts";
+import { type Facts, findingFromLogs, graceMs } from "../facts/facts.ts";
 import { keptRunningSince } from "../facts/history.ts";
 import type { Evidence, Finding, FindingOf } from "../model/finding.ts";
 import type { DiskProblem } from "../model/finding-types/replication-problems.ts";
-import type { Occurrence } from "../model/occurrence.ts";
+import { isKnownSid } from "../model/member.ts";
+import { msOf, type Occurrence } from "../model/occurrence.ts";
 import {
   classifyDatabaseError,
   classifyDiskError,
@@ -14,12 +16,17 @@ import {
 export function findLoadFailures(facts: Facts): Finding[] {
   const { tallies } = facts;
   // If a gap in the transaction log made the server exit, report only the exit.
-  const reported = new Set(tallies.of("database", "aborted", "cannot-go-on").map(({ stream }) => stream));
-  const gaps = tallies.of("log-gap").filter(({ stream }) => !reported.has(stream));
+  const exits = tallies.of("database", "aborted", "cannot-go-on");
+  const gaps = tallies
+    .of("log-gap")
+    .filter((gap) => !exits.some((exit) => exit.stream === gap.stream && !hasRestartedBetween(exit, gap)));
   return [...tallies.of("database"), ...gaps].map((tally) => {
     const { sid } = tally;
-    // "Unable to load database" may not say what is damaged, but other messages in the same log do.
-    const damaged = tallies.of("log-damaged", "snapshot-damaged").filter(({ stream }) => stream === tally.stream);
+    // "Unable to load database" may not say what is damaged, but other messages of the same process do.
+    const damaged = tallies
+      .of("log-damaged", "snapshot-damaged")
+      .filter((one) => one.stream === tally.stream)
+      .filter((one) => !hasRestartedBetween(one, tally) && !hasRestartedBetween(tally, one));
     // If a user retyped the log by hand, the exception may be on the same line as the message.
     const inlineException = /(?:[a-z]\w*\.)+[A-Z]\w*Exception: .*/.exec(tally.first.text)?.[0];
     const cause =
@@ -46,15 +53,19 @@ export function toDatabaseFinding(
   facts: Facts,
 ): Finding {
   // A standalone server needs a different fix, because no other server has a copy of its data.
-  const isStandalone =
-    facts.tallies.of("stand-alone").some((one) => one.stream === server?.stream) ||
-    seen.some(({ last }) => isStandaloneError(last, facts));
+  const isStandalone = ranStandalone(server?.stream, facts) || seen.some(({ last }) => isStandaloneError(last, facts));
   return findingFromLogs("error", server ? [server.sid] : [], seen, {
     kind: "database",
     problem: classifyDatabaseError(said),
     reason: exceptionMessageOf(reason),
     ...(isStandalone && { alone: true }),
   });
+}
+
+/** False if the server has since been started as a member of an ensemble. */
+function ranStandalone(stream: number | undefined, { tallies, logs }: Facts): boolean {
+  const start = logs.find((log) => log.stream === stream)?.start;
+  return tallies.of("stand-alone").some((one) => one.stream === stream && !hasRestartedBetween(one, { start }));
 }
 
 /** A pasted error lacks the line "running in standalone mode", but its logger or stack trace may show the mode. */
@@ -77,6 +88,9 @@ export function toDiskFinding(
 }
 
 /** If the user has sorted a log's lines, an exception can be anywhere in the file, not only below its message. */
-export function findDetachedDiskError({ first: { file } }: Occurrence, { tallies }: Facts): string | null {
-  return tallies.of("disk-error").find(({ first }) => first.file === file)?.first.text ?? null;
+export function findDetachedDiskError(error: Occurrence, { tallies }: Facts): string | null {
+  // An exception that still stands below its message has the time of that message.
+  const isOfOtherError = ({ sid, last }: FailureCount) => isKnownSid(sid) && msOf(last) < msOf(error.last) - graceMs;
+  const exceptions = tallies.of("disk-error").filter((one) => one.first.file === error.first.file);
+  return exceptions.find((one) => !isOfOtherError(one))?.first.text ?? null;
 }

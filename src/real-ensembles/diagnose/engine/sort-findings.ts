@@ -1,3 +1,4 @@
+import { maxExitDelayMs } from "../evidence/server-log/process-tracker.ts";
 import type { Facts } from "../facts/facts.ts";
 import { type Finding, includesAny, type Severity } from "../model/finding.ts";
 import type { Rank, RuleSet } from "./rule.ts";
@@ -20,6 +21,28 @@ export function reportOrder(findings: readonly Finding[], rules: RuleSet): (a: F
   const depth = (finding: Finding) => depths[rules.rank(finding)];
   const time = ({ first }: Finding) => first?.ms ?? Number.NEGATIVE_INFINITY;
   return (a, b) => urgency(a) - urgency(b) || weight(a) - weight(b) || depth(a) - depth(b) || time(a) - time(b);
+}
+
+/** If a server failed to start in several ways, the user has probably corrected all but the last. */
+export function putLastFailedStartFirst(sorted: readonly Finding[], { servers }: Facts, rules: RuleSet): Finding[] {
+  const lastLineOf = (finding: Finding) =>
+    finding.severity === "error" && rules.hasTag(finding, "failed-start") ? finding.last : null;
+  const isLaterStart = (finding: Finding, other: Finding) => {
+    const [line, otherLine] = [lastLineOf(finding), lastLineOf(other)];
+    if (!line || !otherLine || !servers.shareServer(line.file, otherLine.file)) return false;
+    return mayBeSameServer(finding, other) && (line.ms ?? 0) > (otherLine.ms ?? 0) + maxExitDelayMs;
+  };
+  const ordered: Finding[] = [];
+  for (const finding of sorted) {
+    const at = ordered.findIndex((other) => isLaterStart(finding, other));
+    ordered.splice(at < 0 ? ordered.length : at, 0, finding);
+  }
+  return ordered;
+}
+
+function mayBeSameServer(one: Finding, other: Finding): boolean {
+  const lacksOwnId = ({ kind, sids }: Finding) => sids.length === 0 || kind === "not-in-list";
+  return lacksOwnId(one) || lacksOwnId(other) || includesAny(one.sids, other.sids);
 }
 
 /** For each server, moves proven causes before findings that are only inferred. Logged errors also precede differences. */

@@ -1,6 +1,7 @@
 import { sidsOf } from "../../../../core/trace/lists.ts";
 import { minDropped } from "../../analysis/silent-peers.ts";
 import type { Rule } from "../../engine/rule.ts";
+import { hasRestartedBetween } from "../../evidence/server-log/failure-counts.ts";
 import { findingFromLogs, loggedReleases } from "../../facts/facts.ts";
 import { mayHaveDefect } from "../../model/releases.ts";
 import { detectProtocol } from "../../parse/foreign-traffic.ts";
@@ -20,8 +21,10 @@ export const badGreetingRule: Rule<"bad-greeting"> = {
   servers: { recovered: (_, { logs }) => sidsOf(logs.filter(({ looking }) => looking)) },
   check(facts) {
     const { tallies, logs } = facts;
-    const sasl = new Set(tallies.of("sasl-refused").map(({ stream }) => stream));
-    const rejected = tallies.of("turned-away").filter(({ stream }) => !sasl.has(stream));
+    const sasl = tallies.of("sasl-refused");
+    const rejected = tallies
+      .of("turned-away")
+      .filter((one) => !sasl.some((refusal) => refusal.stream === one.stream && !hasRestartedBetween(refusal, one)));
     const isMany = rejected.reduce((sum, { count }) => sum + count, 0) >= minDropped;
     // Servers up to 3.4.5 mistake the protocol version for a server id (QuorumCnxManager.receiveConnection).
     const versionsReadAsSid = tallies.of("unknown-sid").filter(({ args }) => protocolVersions.has(args["to"] ?? ""));

@@ -1,6 +1,7 @@
 import { groupBy, sortUnique } from "../../../../core/trace/lists.ts";
 import { isSaslError, kerberosReason } from "../../analysis/handshake-failures.ts";
 import type { Rule } from "../../engine/rule.ts";
+import { hasRestartedBetween, keepLatestProcess } from "../../evidence/server-log/failure-counts.ts";
 import { findingFromLogs } from "../../facts/facts.ts";
 import { peersOf, sidsAndPeers } from "../../model/finding.ts";
 
@@ -15,8 +16,11 @@ export const saslFailedRule: Rule<"sasl-failed"> = {
   endsBy: ["contact"],
   check({ tallies }) {
     // In FIPS mode, every DIGEST-MD5 login fails. The `fips-digest` rule reports that.
-    if (tallies.of("fips-digest").length > 0) return [];
-    return groupBy(tallies.of("sasl-failed").filter(isSaslError), ({ sid }) => String(sid)).map((group) => {
+    const refusals = tallies.of("fips-digest");
+    const failures = keepLatestProcess(tallies.of("sasl-failed").filter(isSaslError)).filter((failure) =>
+      refusals.every((refusal) => hasRestartedBetween(refusal, failure)),
+    );
+    return groupBy(failures, ({ sid }) => String(sid)).map((group) => {
       const peers = sortUnique(group.map(({ args }) => Number(args["to"])));
       const reason = kerberosReason(group[0].cause);
       return findingFromLogs("error", [group[0].sid], group, { kind: "sasl-failed", peers, reason });

@@ -12,8 +12,8 @@ export const myidNotNumberRule: Rule<"myid-not-number"> = {
   severities: ["error"],
   needs: ["server logs", "myid", "containers"],
   basis: "observed",
-  tags: ["process-down"],
-  endsBy: ["restart", "later-status", "closing-status"],
+  tags: ["process-down", "failed-start"],
+  endsBy: ["restart", "later-failure", "later-status", "closing-status"],
   check: (facts) => [...findInManifests(facts), ...findInLogs(facts), ...findInFiles(facts)],
   isSameFault: (logged, inFile) => withoutNumber(logged.found) === withoutNumber(inFile.found),
 };

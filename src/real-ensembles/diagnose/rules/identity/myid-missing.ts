@@ -12,8 +12,8 @@ export const myidMissingRule: Rule<"myid-missing"> = {
   severities: ["error"],
   needs: ["server logs", "myid"],
   basis: "observed",
-  tags: ["process-down", "ensemble-wide", "startup-complaint"],
-  endsBy: ["restart", "later-status", "closing-status"],
+  tags: ["process-down", "failed-start", "ensemble-wide", "startup-complaint"],
+  endsBy: ["restart", "later-failure", "later-status", "closing-status"],
   check: (facts) => [...findInLogs(facts), ...findInShellErrors(facts)],
   isSameFault: () => true,
   causedBy: [

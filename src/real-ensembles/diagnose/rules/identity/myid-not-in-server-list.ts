@@ -15,7 +15,7 @@ export const notInListRule: Rule<"not-in-list"> = {
   severities: ["error"],
   needs: ["server logs", "myid", "containers"],
   basis: "observed",
-  tags: ["process-down", "startup-complaint"],
+  tags: ["process-down", "failed-start", "startup-complaint"],
   endsBy: ["restart", "later-status", "closing-status"],
   check: (facts) => [...findUnlistedIds(facts), ...findingsOf("not-in-list", checkStatefulSets, facts)],
   causedBy: [

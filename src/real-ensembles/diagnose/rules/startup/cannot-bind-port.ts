@@ -7,7 +7,7 @@ import { findFirstProcess } from "../../analysis/second-start.ts";
 import { containerSetup, findLogsWithTwoProcesses } from "../../analysis/startup-failures.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { findCommonSetup } from "../../evidence/containers.ts";
-import type { FailureCount } from "../../evidence/server-log/failure-counts.ts";
+import { type FailureCount, keepLatestProcess } from "../../evidence/server-log/failure-counts.ts";
 import type { ServerLog } from "../../evidence/server-log/summary.ts";
 import { type Facts, findingFromFiles, findingFromLogs, findingsOf } from "../../facts/facts.ts";
 import { findDuplicateServerLogs } from "../../facts/logs.ts";
@@ -24,7 +24,7 @@ export const cannotBindRule: Rule<"cannot-bind"> = {
   severities: ["error", "warning"],
   needs: ["server logs", "zoo.cfg"],
   basis: ({ presumed }) => (presumed ? "inferred" : "observed"),
-  tags: ["blocks-leading"],
+  tags: ["blocks-leading", "failed-start"],
   endsBy: ["restart", "silence", "later-status", "closing-status"],
   check: (facts) => [
     ...addHostAddressBindings(findListenerErrors(facts), facts),
@@ -105,8 +105,8 @@ function findListenerErrors(facts: Facts): FindingOf<"cannot-bind">[] {
   const duplicateIdStreams = new Set(
     [...findDuplicateServerLogs(logs).flat(), ...findLogsWithTwoProcesses(facts)].map(({ stream }) => stream),
   );
-  const all = tallies
-    .of("cannot-listen", "listener-left", "cannot-bind")
+  const all = [tallies.of("cannot-listen", "listener-left"), tallies.of("cannot-bind")]
+    .flatMap(keepLatestProcess)
     .filter(({ stream }) => !duplicateIdStreams.has(stream));
   const portOf = ({ signature }: FailureCount) => (signature === "cannot-bind" ? "quorum" : "election");
   const placeOf = (tally: FailureCount) => `${tally.sid} ${portOf(tally)}`;

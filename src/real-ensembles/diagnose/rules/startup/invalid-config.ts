@@ -10,8 +10,8 @@ export const invalidConfigRule: Rule<"invalid-config"> = {
   severities: ["error"],
   needs: ["server logs"],
   basis: "observed",
-  tags: ["process-down", "ensemble-wide", "startup-complaint"],
-  endsBy: ["restart", "election", "later-status", "closing-status"],
+  tags: ["process-down", "failed-start", "ensemble-wide", "startup-complaint"],
+  endsBy: ["restart", "election", "later-failure", "later-status", "closing-status"],
   check: (facts) => findingsOf("invalid-config", classifyExits, facts),
   causedBy: [
     {

@@ -9,7 +9,7 @@ export const abortedRule: Rule<"aborted"> = {
   severities: ["error"],
   needs: ["server logs", "host output"],
   basis: "observed",
-  tags: ["process-down", "ensemble-wide", "startup-complaint"],
+  tags: ["process-down", "failed-start", "ensemble-wide", "startup-complaint"],
   endsBy: ["restart", "election", "later-status", "closing-status"],
   check: (facts) => findingsOf("aborted", classifyExits, facts),
   causedBy: [

@@ -3,6 +3,7 @@ import { connectionFindings } from "../../analysis/failed-connections.ts";
 import { describeKeyStoreError } from "../../analysis/handshake-failures.ts";
 import { classifyExits, endingsOfCrash } from "../../analysis/process-exits.ts";
 import type { Rule } from "../../engine/rule.ts";
+import { keepLatestProcess } from "../../evidence/server-log/failure-counts.ts";
 import { type Facts, findingFromLogs, findingsOf } from "../../facts/facts.ts";
 import type { FindingOf } from "../../model/finding.ts";
 
@@ -12,7 +13,7 @@ export const keyStoreRule: Rule<"key-store"> = {
   severities: ["error", "warning"],
   needs: ["server logs"],
   basis: "observed",
-  tags: ["process-down", "ensemble-wide"],
+  tags: ["process-down", "failed-start", "ensemble-wide"],
   endsBy: endingsOfCrash,
   onceOver: () => "warning",
   check: (facts) => [
@@ -25,7 +26,8 @@ export const keyStoreRule: Rule<"key-store"> = {
 
 /** A server reads the stores for client TLS when the first client connects, not at startup. */
 function findClientStoreErrors(facts: Facts): FindingOf<"key-store">[] {
-  return groupBy(facts.tallies.of("client-store"), ({ stream }) => String(stream)).flatMap((group) => {
+  const errors = keepLatestProcess(facts.tallies.of("client-store"));
+  return groupBy(errors, ({ stream }) => String(stream)).flatMap((group) => {
     const reason = describeKeyStoreError(group[0].cause, group[0].stream, facts);
     return reason === null ? [] : [findingFromLogs("error", sidsOf(group), group, { kind: "key-store", reason })];
   });

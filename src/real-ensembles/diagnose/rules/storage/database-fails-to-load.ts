@@ -17,7 +17,7 @@ export const databaseRule: Rule<"database"> = {
   severities: ["error", "warning", "note"],
   needs: ["server logs", "data files"],
   basis: ({ assumesLayout }) => (assumesLayout ? "inferred" : "observed"),
-  tags: ["process-down", "ensemble-wide"],
+  tags: ["process-down", "failed-start", "ensemble-wide"],
   endsBy: ["restart", "later-status", "closing-status"],
   check: (facts) => [
     ...findingsOf("database", findLoadFailures, facts),
