@@ -1,6 +1,7 @@
 import { type FailureCount, hasRestartedBetween } from "../evidence/server-log/failure-counts.ts";
 import { type Facts, findingFromLogs, graceMs } from "../facts/facts.ts";
 import { keptRunningSince } from "../facts/history.ts";
+import { findStandaloneStarts } from "../facts/logs.ts";
 import type { Evidence, Finding, FindingOf } from "../model/finding.ts";
 import type { DiskProblem } from "../model/finding-types/replication-problems.ts";
 import { isKnownSid } from "../model/member.ts";
@@ -53,19 +54,15 @@ export function toDatabaseFinding(
   facts: Facts,
 ): Finding {
   // A standalone server needs a different fix, because no other server has a copy of its data.
-  const isStandalone = ranStandalone(server?.stream, facts) || seen.some(({ last }) => isStandaloneError(last, facts));
+  const isStandalone =
+    findStandaloneStarts(facts).some((one) => one.stream === server?.stream) ||
+    seen.some(({ last }) => isStandaloneError(last, facts));
   return findingFromLogs("error", server ? [server.sid] : [], seen, {
     kind: "database",
     problem: classifyDatabaseError(said),
     reason: exceptionMessageOf(reason),
     ...(isStandalone && { alone: true }),
   });
-}
-
-/** False if the server has since been started as a member of an ensemble. */
-function ranStandalone(stream: number | undefined, { tallies, logs }: Facts): boolean {
-  const start = logs.find((log) => log.stream === stream)?.start;
-  return tallies.of("stand-alone").some((one) => one.stream === stream && !hasRestartedBetween(one, { start }));
 }
 
 /** A pasted error lacks the line "running in standalone mode", but its logger or stack trace may show the mode. */

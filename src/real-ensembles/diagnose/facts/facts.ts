@@ -50,6 +50,8 @@ export interface Facts extends Observations {
   readonly servers: Servers;
   /** Ids that were guessed from file names for several different servers. */
   readonly misnamed: ReadonlySet<number>;
+  /** The logs that a server wrote under a wrong id, each with the id that the server has had since. */
+  readonly correctedIds: ReadonlyMap<ServerLog, number>;
   /** Servers whose id was only guessed from the name of a file, host or container. */
   readonly assumed: readonly Assumed[];
   readonly members: Members;

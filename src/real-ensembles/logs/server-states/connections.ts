@@ -1,5 +1,6 @@
 import { isBeforeStart } from "../patterns/startup-errors.ts";
 import type { LogRecord } from "../records.ts";
+import { isAbortedByTakenPort } from "./second-process.ts";
 
 /** Both ends of a connection log its end within this many ms, even if their clocks differ a little. */
 const sameBreakMs = 5000;
@@ -19,6 +20,27 @@ interface Connections {
   readonly refusingSinceMs: Map<number, number>;
   /** The time of the last line, once the process has logged a state or a vote. At level WARN, it logs neither. */
   activeMs: number | undefined;
+  /** Whether an earlier process has logged a state or a vote. */
+  readonly followsActive: boolean;
+  /** Whether that process may still run, because this one found the client port in use. */
+  isSecond: boolean;
+}
+
+function createConnections(isStartLogged: boolean, earlier: Connections | undefined): Connections {
+  return {
+    isOpen: isStartLogged ? new Map() : undefined,
+    heard: new Set(),
+    reset: new Set(),
+    brokenMs: new Map(),
+    refusingSinceMs: new Map(),
+    activeMs: undefined,
+    followsActive: earlier !== undefined && mayHaveConnections(earlier),
+    isSecond: false,
+  };
+}
+
+function mayHaveConnections({ activeMs, isSecond }: Connections): boolean {
+  return activeMs !== undefined || isSecond;
 }
 
 export function isRefused({ entry, cause = "" }: LogRecord): boolean {
@@ -33,15 +55,7 @@ export class ConnectionWatch {
     const { sid, entry } = record;
     let own = this.#servers.get(sid);
     if (!own || entry.kind === "start") {
-      const isOpen = entry.kind === "start" ? new Map() : undefined;
-      own = {
-        isOpen,
-        heard: new Set(),
-        reset: new Set(),
-        brokenMs: new Map(),
-        refusingSinceMs: new Map(),
-        activeMs: undefined,
-      };
+      own = createConnections(entry.kind === "start", own);
       this.#servers.set(sid, own);
     }
     const showsState = entry.kind === "notification" || entry.kind === "state" || entry.kind === "phase";
@@ -60,6 +74,9 @@ export class ConnectionWatch {
         else if (own.reset.size < maxPeers) own.reset.add(entry.to);
         if (this.#servers.has(entry.to)) own.brokenMs.set(entry.to, ms);
         break;
+      case "failure":
+        own.isSecond ||= own.followsActive && isAbortedByTakenPort(record);
+        break;
       case "unreachable": {
         const peer = this.#servers.get(entry.to);
         // A server that is still starting does not listen yet.
@@ -72,7 +89,7 @@ export class ConnectionWatch {
   /** Whether `sid` ended the connection without logging it. A running server logs each connection that it closes. */
   isClosedUnnoticed(sid: number, { sid: peer, cause = "" }: LogRecord, ms: number): boolean {
     const own = this.#servers.get(sid);
-    if (own?.activeMs === undefined || !/EOFException|Connection reset/.test(cause)) return false;
+    if (!own || !mayHaveConnections(own) || !/EOFException|Connection reset/.test(cause)) return false;
     // A connection that never carried a vote may have ended at a proxy, or at the wrong port.
     const other = this.#servers.get(peer);
     if (other?.isOpen && !other.heard.has(sid)) return false;

@@ -17,7 +17,7 @@ export interface FailureCount extends Occurrence {
 }
 
 /** Whether the server was started again between the two messages, so that `earlier` says nothing about `later`. */
-export function hasRestartedBetween(earlier: Occurrence, later: Pick<FailureCount, "start">): boolean {
+export function hasRestartedBetween(earlier: Occurrence, later: FailureCount): boolean {
   return later.start !== undefined && msOf(later.start) > msOf(earlier.last);
 }
 
@@ -34,7 +34,7 @@ const maxEntries = 2000;
 /** Only the exception says what went wrong, so each exception is counted separately. */
 const signaturesWithCause: ReadonlySet<string> = new Set([
   ...["database", "aborted", "invalid-config", "cannot-listen", "cannot-bind"],
-  ...["client-store", "sasl-failed", "netty-exception", "peer-exception"],
+  ...["client-store", "sasl-failed", "challenge", "netty-exception", "peer-exception", "learner-broken"],
 ]);
 
 /** Zxids, ports and addresses vary between repeats. */

@@ -15,6 +15,8 @@ export type StartupFinding =
       readonly id: number;
       readonly ids: readonly number[];
       readonly listed: readonly number[];
+      /** Present if the server has since been started with another id. The list has the new id. */
+      readonly correctedTo?: readonly number[];
       readonly setup?: Setup;
       readonly dynamic?: true;
       /** Present if ZooKeeper refused a `reconfig` request. That may be why the server list lacks some servers. */
@@ -54,6 +56,8 @@ export type StartupFinding =
        * be in every server list to appear here.
        */
       readonly free: readonly number[];
+      /** Present if all servers but one have since been started with other ids. The list has the new ids. */
+      readonly correctedTo?: readonly number[];
       readonly setup?: Setup;
       /**
        * The Compose service, Deployment or StatefulSet that causes a duplicate server id by giving all its replicas the

@@ -6,6 +6,7 @@ import type { Loop } from "../../evidence/server-log/loop-tracker.ts";
 import { type Facts, findingFromLogs, singleOccurrence } from "../../facts/facts.ts";
 import { provedServiceSince } from "../../facts/history.ts";
 import { determineLeadership } from "../../facts/leadership.ts";
+import { findStandaloneStarts } from "../../facts/logs.ts";
 import {
   areAllNotes,
   type Evidence,
@@ -119,9 +120,9 @@ function findExceptionLoops({ logs }: Facts, others: readonly Finding[]): Findin
 }
 
 function findFinalErrors(facts: Facts): FindingOf<"unknown-error">[] {
-  const { logs, tallies } = facts;
+  const { logs } = facts;
   // A standalone server's log does not show whether it still serves clients.
-  if (tallies.of("stand-alone").length > 0) return [];
+  if (findStandaloneStarts(facts).length > 0) return [];
   const last = logs.flatMap(({ sid, errors, roles }) => {
     // The `cannot-follow` rule reports these.
     const isFailedLeaderConnection = ({ errorLine }: LastError) =>

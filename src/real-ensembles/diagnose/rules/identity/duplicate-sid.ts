@@ -1,14 +1,21 @@
 import { groupBy, sidsOf, sortUnique } from "../../../../core/trace/lists.ts";
 import { isInEveryList } from "../../analysis/config-checks.ts";
 import { minDropped } from "../../analysis/silent-peers.ts";
-import { containerSetup, findLogsWithTwoProcesses } from "../../analysis/startup-failures.ts";
+import {
+  containerSetup,
+  findLogsWithTwoProcesses,
+  findTwins,
+  isCausedByTwin,
+  presentIdsOf,
+  type Twins,
+} from "../../analysis/startup-failures.ts";
 import type { Rule } from "../../engine/rule.ts";
 import type { MyidFile } from "../../evidence/data-dir.ts";
 import type { ServerLog } from "../../evidence/server-log/summary.ts";
 import { type Facts, findingFromFiles, findingFromLogs, singleOccurrence } from "../../facts/facts.ts";
-import { findDuplicateServerLogs } from "../../facts/logs.ts";
 import { selectOneMyidPerServer } from "../../facts/myids.ts";
 import type { Finding, FindingOf } from "../../model/finding.ts";
+import { msOf } from "../../model/occurrence.ts";
 
 export const duplicateSidRule: Rule<"duplicate-sid"> = {
   kind: "duplicate-sid",
@@ -17,12 +24,15 @@ export const duplicateSidRule: Rule<"duplicate-sid"> = {
   needs: ["server logs", "myid"],
   basis: "observed",
   tags: ["process-down"],
+  endsBy: ({ correctedTo }) => [correctedTo ? "restart" : "next-start"],
   check(facts) {
-    const inLogs = [...findInSeparateLogs(facts), ...findInSharedLogs(facts)];
-    const known = new Set(inLogs.flatMap(({ sids }) => sids));
+    const twins = findTwins(facts).filter(({ logs }) => !logs.some(({ sid }) => facts.misnamed.has(sid)));
+    const inLogs = [...twins.map((one) => describeTwins(one, facts)), ...findInSharedLogs(facts)];
+    const known = new Set(inLogs.flatMap(({ sids, correctedTo }) => (correctedTo ? [] : sids)));
     const inFiles = findInMyidFiles(facts, known);
-    return [...inLogs, ...inFiles, ...(known.size + inFiles.length > 0 ? [] : findOwnIdConnections(facts))];
+    return [...inLogs, ...inFiles, ...(known.size + inFiles.length > 0 ? [] : findOwnIdConnections(facts, twins))];
   },
+  servers: { involved: presentIdsOf, recovered: presentIdsOf },
   causedBy: [
     {
       kind: "ignored-variable",
@@ -46,20 +56,20 @@ export const duplicateSidRule: Rule<"duplicate-sid"> = {
 
 type Duplicate = FindingOf<"duplicate-sid">;
 
-function findInSeparateLogs({ logs, tallies, misnamed }: Facts): Duplicate[] {
-  const confirmedPairs = findDuplicateServerLogs(logs).filter(([{ sid }]) => !misnamed.has(sid));
-  return groupBy(confirmedPairs, ([{ sid }]) => String(sid)).map((pairs) => {
-    const twins = [...new Set(pairs.flat())];
-    const failed = tallies.of("cannot-listen").filter(({ stream }) => twins.some((log) => log.stream === stream));
-    const starts = twins.map((log) => singleOccurrence(log.start ?? log.first));
-    const shareOneFile = new Set(twins.map(({ first }) => first.file)).size < twins.length;
-    const files = twins.map(({ name, start, first }) => {
-      const { file, line } = start ?? first;
-      return shareOneFile ? (name ?? `${file}:${line}`) : file;
-    });
-    const detail = { kind: "duplicate-sid", how: "logs", files, free: [] } as const;
-    return findingFromLogs("error", sidsOf(twins), [...starts, ...failed], detail);
+function describeTwins(twins: Twins, { tallies }: Facts): Duplicate {
+  const { logs, correctedTo, untilMs } = twins;
+  const failed = tallies.of("cannot-listen").filter((tally) => isCausedByTwin(tally, twins));
+  // The server that keeps the id may have been restarted since the correction.
+  const startOf = ({ start, first }: ServerLog) => (start && msOf(start) <= untilMs ? start : first);
+  const starts = logs.map((log) => singleOccurrence(startOf(log)));
+  const shareOneFile = new Set(logs.map(({ first }) => first.file)).size < logs.length;
+  const files = logs.map((log) => {
+    const { file, line } = startOf(log);
+    return shareOneFile ? (log.name ?? `${file}:${line}`) : file;
   });
+  const detail = { kind: "duplicate-sid", how: "logs", files, free: [] } as const;
+  const finding = findingFromLogs("error", sidsOf(logs), [...starts, ...failed], detail);
+  return correctedTo.length > 0 ? { ...finding, correctedTo } : finding;
 }
 
 function findInSharedLogs(facts: Facts): Duplicate[] {
@@ -78,10 +88,11 @@ function findInMyidFiles(facts: Facts, known: ReadonlySet<number>): Duplicate[] 
   return twins.length === 0 ? [] : [toDuplicateFilesFinding(twins.flat(), myids, facts)];
 }
 
-function findOwnIdConnections({ logs, tallies }: Facts): Duplicate[] {
+function findOwnIdConnections({ logs, tallies }: Facts, twins: readonly Twins[]): Duplicate[] {
   // A server that meets its own id may be connecting to itself through 0.0.0.0.
   if (logs.some(({ longestLooking, looking }) => hasRepeatedDrops(longestLooking, looking))) return [];
-  return groupBy(tallies.of("own-id"), ({ sid }) => String(sid)).map((group) =>
+  const connections = tallies.of("own-id").filter((tally) => !twins.some((one) => isCausedByTwin(tally, one)));
+  return groupBy(connections, ({ sid }) => String(sid)).map((group) =>
     findingFromLogs("error", sidsOf(group), group, { kind: "duplicate-sid", how: "connection", files: [], free: [] }),
   );
 }

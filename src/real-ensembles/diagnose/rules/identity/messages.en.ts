@@ -37,7 +37,9 @@ export const messages = {
       ]),
   },
   "duplicate-sid": {
-    what: ({ sids, how, files, scaled }, names) => {
+    what: ({ sids, how, files, scaled, correctedTo }, names) => {
+      if (correctedTo)
+        return `${names.of(correctedTo)} ${pluralForm(correctedTo, "was", "were")} started with the id ${sids[0]}, which another server also had.`;
       if (how === "connection") return `${names.first(sids)} received a connection from a server with the same id.`;
       if (scaled) return `The ${copiesOf(scaled)} all have the id ${sids[0]}.`;
       if (how === "logs")
@@ -141,8 +143,12 @@ export const messages = {
     },
   },
   "not-in-list": {
-    what: ({ ids, listed }, names) =>
-      `${names.of(ids)} ${pluralForm(ids, "is", "are")} not in the server list${listed.length === 0 ? "" : ` (${names.of(listed)})`}.`,
+    what: ({ id, ids, listed, correctedTo }, names) => {
+      const members = listed.length === 0 ? "" : ` (${names.of(listed)})`;
+      if (correctedTo)
+        return `${names.of(correctedTo)} was started with the id ${id}, which is not in the server list${members}.`;
+      return `${names.of(ids)} ${pluralForm(ids, "is", "are")} not in the server list${members}.`;
+    },
     effect: ({ ids }, names) => `${names.of(ids)} ${pluralForm(ids, "does", "do")} not start.`,
     fix: ({ id, ids, setup, dynamic, refused, removed, pods, listed }, names) => {
       const myids = `the myid ${pluralForm(ids, "file", "files")} of ${names.of(ids)}`;

@@ -1,7 +1,7 @@
 import { groupBy, sortUnique } from "../../../../core/trace/lists.ts";
 import { isEnsembleConfig } from "../../analysis/config-checks.ts";
 import { checkStatefulSets } from "../../analysis/pod-names.ts";
-import { containerSetup, fullTextOf, notInPeerList } from "../../analysis/startup-failures.ts";
+import { containerSetup, fullTextOf, notInPeerList, presentIdsOf } from "../../analysis/startup-failures.ts";
 import type { Rule } from "../../engine/rule.ts";
 import type { MyidFile } from "../../evidence/data-dir.ts";
 import type { FailureCount } from "../../evidence/server-log/failure-counts.ts";
@@ -18,6 +18,7 @@ export const notInListRule: Rule<"not-in-list"> = {
   tags: ["process-down", "failed-start", "startup-complaint"],
   endsBy: ["restart", "later-status", "closing-status"],
   check: (facts) => [...findUnlistedIds(facts), ...findingsOf("not-in-list", checkStatefulSets, facts)],
+  servers: { involved: presentIdsOf, recovered: presentIdsOf },
   causedBy: [
     {
       anyOf: ["id-twice", "members-differ", "misread-key", "bad-server-line"],
@@ -44,16 +45,22 @@ function findUnlistedIds(facts: Facts): FindingOf<"not-in-list">[] {
   const wasMember = (id: number) =>
     facts.formerMembers.has(id) || logs.some((log) => log.sid === id && Number.isFinite(log.leaderFoundMs));
   const wasNeverListed = (id: number) => members.sids.length > 0 && !members.has(id) && !wasMember(id);
-  const keyOf = (tally: FailureCount) => (wasNeverListed(Number(idIn(tally))) ? "strangers" : idIn(tally));
-  const inLogs = groupBy([...fatalErrors, ...messagesOnly], keyOf).map((group) => {
+  const keyOf = (tally: FailureCount) => {
+    if (correctedIdOf(tally, facts) !== undefined) return `corrected ${tally.stream}`;
+    return wasNeverListed(Number(idIn(tally))) ? "strangers" : idIn(tally);
+  };
+  const inLogs = groupBy([...fatalErrors, ...messagesOnly], keyOf).map((group): FindingOf<"not-in-list"> => {
     const id = Number(idIn(group[0]));
     const ids = sortUnique(group.map((tally) => Number(idIn(tally))));
     const listed = members.sids.filter((sid) => sid !== id);
     const detail = { ...kind, id, ids, listed, ...(wasMember(id) && { removed: true as const }) };
-    return findingFromLogs("error", ids, group, { ...detail, ...containerSetup(facts, ids) });
+    const finding = findingFromLogs("error", ids, group, { ...detail, ...containerSetup(facts, ids) });
+    const corrected = correctedIdOf(group[0], facts);
+    return corrected === undefined ? finding : { ...finding, correctedTo: [corrected] };
   });
   const isCoveredByLog = (id: number) =>
-    inLogs.some((one) => one.ids.includes(id)) || logs.some(({ sid, state }) => sid === id && state);
+    inLogs.some((one) => one.ids.includes(id) && !one.correctedTo) ||
+    logs.some(({ sid, state }) => sid === id && state);
   // With a single server line, ZooKeeper runs standalone and ignores the id.
   const isStandalone = (myid: MyidFile) =>
     configs.some(
@@ -74,6 +81,10 @@ function findUnlistedIds(facts: Facts): FindingOf<"not-in-list">[] {
   const lines = unlistedMyids.map(({ evidence }) => evidence);
   const detail = { ...kind, id, ids, listed: members.sids, ...containerSetup(facts, ids) } as const;
   return [...inLogs, findingFromFiles("error", ids, lines, detail)];
+}
+
+function correctedIdOf({ stream }: FailureCount, { correctedIds }: Facts): number | undefined {
+  return [...correctedIds].find(([log]) => log.stream === stream)?.[1];
 }
 
 function idIn(tally: FailureCount): string {

@@ -3,14 +3,18 @@ import { areNamesZeroBased, sidFromName } from "../../../logs/sid-from-name.ts";
 import { type Collision, sharesServer } from "../../analysis/causes.ts";
 import { findHostAddressBindings, type HostAddressBinding } from "../../analysis/config-checks.ts";
 import { classifyExits } from "../../analysis/process-exits.ts";
-import { findFirstProcess } from "../../analysis/second-start.ts";
-import { containerSetup, findLogsWithTwoProcesses } from "../../analysis/startup-failures.ts";
+import { findPortHolder } from "../../analysis/second-start.ts";
+import {
+  containerSetup,
+  findLogsWithTwoProcesses,
+  findTwins,
+  isCausedByTwin,
+} from "../../analysis/startup-failures.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { findCommonSetup } from "../../evidence/containers.ts";
 import { type FailureCount, keepLatestProcess } from "../../evidence/server-log/failure-counts.ts";
 import type { ServerLog } from "../../evidence/server-log/summary.ts";
 import { type Facts, findingFromFiles, findingFromLogs, findingsOf } from "../../facts/facts.ts";
-import { findDuplicateServerLogs } from "../../facts/logs.ts";
 import { type Finding, type FindingOf, includesAll, includesAny } from "../../model/finding.ts";
 import { isKnownSid } from "../../model/member.ts";
 import { portOf } from "../../parse/addresses.ts";
@@ -28,9 +32,9 @@ export const cannotBindRule: Rule<"cannot-bind"> = {
   endsBy: ["restart", "silence", "later-status", "closing-status"],
   check: (facts) => [
     ...addHostAddressBindings(findListenerErrors(facts), facts),
-    ...findingsOf("cannot-bind", classifyExits, facts).map((finding) => markSecondStart(finding, facts)),
+    ...findingsOf("cannot-bind", classifyExits, facts).flatMap((finding) => markSecondStart(finding, facts)),
   ],
-  servers: { absent: ({ port, sids }) => (port === "quorum" ? [] : sids) },
+  servers: { absent: ({ port, serves, sids }) => (port === "quorum" || serves ? [] : sids) },
   enrich: addPortOwner,
   causedBy: [
     {
@@ -62,21 +66,18 @@ export const cannotBindRule: Rule<"cannot-bind"> = {
   ],
 };
 
-function findRunningProcess({ port, inUse, last }: FindingOf<"cannot-bind">, facts: Facts): ServerLog | undefined {
-  if (port !== "client" || !inUse) return undefined;
-  const failed = facts.logs.filter(({ errors }) =>
-    errors.some(({ errorLine }) => errorLine.file === last?.file && errorLine.line === last.line),
-  );
-  return failed.map((log) => findFirstProcess(log, facts)).find(Boolean);
-}
-
-function markSecondStart(finding: FindingOf<"cannot-bind">, facts: Facts): FindingOf<"cannot-bind"> {
-  const running = findRunningProcess(finding, facts);
+function markSecondStart(finding: FindingOf<"cannot-bind">, facts: Facts): FindingOf<"cannot-bind"> | [] {
+  const { port, inUse, last } = finding;
+  const holder = port === "client" && inUse && last ? findPortHolder(last, facts) : undefined;
   const program = findPortOwner(finding, facts)?.program ?? "java";
-  if (!running || !program.startsWith("java")) return finding;
-  const sids = [running.sid].filter(isKnownSid);
+  if (!holder || !program.startsWith("java")) return finding;
+  const { log, isProven } = holder;
+  const sids = [log.sid].filter(isKnownSid);
+  // The second start has nothing to do with a later stop, and must not seem to explain it.
+  if (isProven && log.logsState && facts.states.isOut(log.sid)) return [];
+  if (isProven) return { ...finding, sids, severity: "warning", serves: true };
   // For a member of an ensemble, `addQuorumImpact` decides whether it still serves.
-  if (running.logsState) return { ...finding, sids };
+  if (log.logsState) return { ...finding, sids };
   return { ...finding, sids, severity: "warning", serves: true, presumed: true };
 }
 
@@ -102,12 +103,13 @@ function addPortOwner(
 /** Skips servers that share their id with another process, because the duplicate id is the real cause. */
 function findListenerErrors(facts: Facts): FindingOf<"cannot-bind">[] {
   const { tallies, logs } = facts;
-  const duplicateIdStreams = new Set(
-    [...findDuplicateServerLogs(logs).flat(), ...findLogsWithTwoProcesses(facts)].map(({ stream }) => stream),
-  );
+  const twins = findTwins(facts);
+  const shared = findLogsWithTwoProcesses(facts);
+  const hasDuplicateId = (tally: FailureCount) =>
+    shared.some(({ stream }) => stream === tally.stream) || twins.some((one) => isCausedByTwin(tally, one));
   const all = [tallies.of("cannot-listen", "listener-left"), tallies.of("cannot-bind")]
     .flatMap(keepLatestProcess)
-    .filter(({ stream }) => !duplicateIdStreams.has(stream));
+    .filter((tally) => !hasDuplicateId(tally));
   const portOf = ({ signature }: FailureCount) => (signature === "cannot-bind" ? "quorum" : "election");
   const placeOf = (tally: FailureCount) => `${tally.sid} ${portOf(tally)}`;
   const unresolvedListeners = new Set(all.filter(isUnresolved).map(placeOf));
