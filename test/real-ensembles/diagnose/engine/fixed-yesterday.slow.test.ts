@@ -5,19 +5,10 @@ import { follows, looks, starts } from "../support/ensemble-logs.ts";
 import { type LogEntry, logOf, refusedEntry } from "../support/log-builder.ts";
 import { diagnoseFiles, judgeNextDay } from "../support/test-rule.ts";
 
-/** Known faults. In both, the repair changes the id of a server, so one file continues as the log of another id. */
-const known: Readonly<Record<string, string[]>> = {
-  // The finding quotes the latest start of each twin. For the rightful S2, that is the clean start itself. An earlier
-  // start would not do: S2 can also restart and serve while its twin keeps the id and logs nothing.
-  "fixtures/logs/duplicate-myid": ["in the same file: duplicate-sid is still an error"],
-  "fixtures/logs/swapped-ids": ["in the same file: cannot-bind is still an error"],
-};
-
 test.each(recordingFolders)("the errors of %s are over a day later", async (folder) => {
   const logs = readLogs(folder);
   const before = await diagnoseFiles(logs);
-  if (before.findings.some(({ severity }) => severity !== "note"))
-    expect(await judgeNextDay(logs, before)).toEqual(known[folder] ?? []);
+  if (before.findings.some(({ severity }) => severity !== "note")) expect(await judgeNextDay(logs, before)).toEqual([]);
 });
 
 const startAndServe = (at: number): LogEntry[] => [starts(at + 0.2, 1), ...follows(at + 1, 1, 3)];

@@ -16,6 +16,8 @@ const logLine = /^(\d{4}-\d\d-\d\d) (\d\d:\d\d:\d\d),\d{3} \[myid:\d*\] - /gm;
 const numbersIn = (text: string, pattern: RegExp) => [...text.matchAll(pattern)].map(([, digits]) => Number(digits));
 const hex = (value: number) => `0x${value.toString(16)}`;
 
+type Line = readonly [seconds: number, message: string];
+
 interface Ensemble {
   readonly voters: readonly number[];
   /** Higher than any epoch in the old logs, so that no zxid goes back. */
@@ -23,7 +25,7 @@ interface Ensemble {
 }
 
 /** The messages of the last start in fixtures/logs/restarted-ensemble, for any ids. Times are in seconds. */
-function restartOf(sid: number, { voters, epoch }: Ensemble): (readonly [number, string])[] {
+function restartOf(sid: number, { voters, epoch }: Ensemble): Line[] {
   const leader = Math.max(...voters);
   const zxid = `${hex(epoch)}00000003`;
   const role = sid === leader ? "leading" : voters.includes(sid) ? "following" : "observing";
@@ -51,7 +53,7 @@ function restartOf(sid: number, { voters, epoch }: Ensemble): (readonly [number,
 }
 
 /** Returns undefined unless the input has logs in Apache's layout, each from one server with a known id. */
-export function withRestart(files: Files, place: Place): Files | undefined {
+function readCase(files: Files) {
   const all = Object.values(files).join("\n");
   const times = [...all.matchAll(logLine)].map(([, day, time]) => Date.parse(`${day}T${time}Z`));
   const logs = Object.entries(files)
@@ -63,19 +65,72 @@ export function withRestart(files: Files, place: Place): Files | undefined {
   const observers = logs.filter(({ text }) => text.includes("- OBSERVING")).map(({ sid }) => sid);
   const voters = [...new Set([1, 2, 3, ...named])].filter((sid) => !observers.includes(sid));
   const epochs = numbersIn(all, /(0x[\da-f]{1,4})[\da-f]{8}\b/g).concat(numbersIn(all, /[Ee]poch\W{1,4}(\d{1,4})\b/g));
+  return { logs, times, voters, epochs };
+}
+
+function formatLines(sid: number, startMs: number, lines: readonly Line[]): string {
+  const texts = lines.map(([seconds, message]) => {
+    const time = new Date(startMs + seconds * 1000).toISOString().replace("T", " ").replace(".", ",").slice(0, -1);
+    return `${time} [myid:${sid}] - INFO  [main:QuorumPeer@1] - ${message}\n`;
+  });
+  return texts.join("");
+}
+
+/** Returns undefined if `readCase` does. */
+export function withRestart(files: Files, place: Place): Files | undefined {
+  const read = readCase(files);
+  if (!read) return undefined;
+  const { logs, times, voters, epochs } = read;
   const ensemble = { voters, epoch: epochs.reduce((a, b) => Math.max(a, b), 0) + 1 };
   const startMs = times.reduce((a, b) => Math.max(a, b)) + dayMs;
-
   const changed = logs.map(({ file, text, sid }) => {
-    const lines = restartOf(sid, ensemble).map(([seconds, message]) => {
-      const time = new Date(startMs + seconds * 1000).toISOString().replace("T", " ").replace(".", ",").slice(0, -1);
-      return `${time} [myid:${sid}] - INFO  [main:QuorumPeer@1] - ${message}\n`;
-    });
-    return place === "a new file"
-      ? [file.replace(/\.\w+$/, "-root.out"), lines.join("")]
-      : [file, text + lines.join("")];
+    const lines = formatLines(sid, startMs, restartOf(sid, ensemble));
+    return place === "a new file" ? [file.replace(/\.\w+$/, "-root.out"), lines] : [file, text + lines];
   });
   return { ...files, ...Object.fromEntries(changed) };
+}
+
+const inUse = "java.net.BindException: Address already in use";
+
+/** One start after another fails, each in its own way. */
+function failedStartsOf(sid: number): Line[] {
+  const start = `Starting quorum peer, myid=${sid}`;
+  const aborted = "Unexpected exception, exiting abnormally";
+  const invalid = "Invalid config, exiting abnormally\nCaused by: java.lang";
+  const attempts = [
+    [`${invalid}.IllegalArgumentException: myid file is missing`],
+    [`${invalid}.NumberFormatException: For input string: "5s"`],
+    [start, `Unable to start AdminServer, exiting abnormally\n${inUse}`],
+    [start, "Unable to load database on disk\njava.io.IOException: CRC check failed", aborted],
+    [
+      start,
+      `Exception while listening\n${inUse}`,
+      "As I'm leaving the listener thread, I won't be able to participate in leader election any longer",
+    ],
+  ];
+  return attempts.flatMap((messages, at) =>
+    [...messages, "Exiting JVM with code 1"].map((message) => [60 * at, message] as const),
+  );
+}
+
+/** Two days before the case, each server fails to start. An hour later it is repaired, and serves. */
+export function withRepairedFailures(files: Files): Files | undefined {
+  const read = readCase(files);
+  if (!read) return undefined;
+  const { logs, times, voters } = read;
+  const failedMs = times.reduce((a, b) => Math.min(a, b)) - 2 * dayMs;
+  const changed = logs.map(({ file, text, sid }) => {
+    const failures = formatLines(sid, failedMs, failedStartsOf(sid));
+    const repair = formatLines(sid, failedMs + 3_600_000, restartOf(sid, { voters, epoch: 0 }));
+    return [file, failures + repair + text];
+  });
+  return { ...files, ...Object.fromEntries(changed) };
+}
+
+/** The kind of a finding, and what tells its variants apart. */
+export function identify(finding: Finding): string {
+  const { problem, port, why }: { problem?: unknown; port?: unknown; why?: unknown } = { ...finding };
+  return [finding.kind, problem, port, why].filter((part) => typeof part === "string").join("/");
 }
 
 /** The file name comes first, because a wrong id is one of the faults that get fixed. */
