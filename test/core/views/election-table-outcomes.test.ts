@@ -61,6 +61,24 @@ test.each([
   expect(rows.at(-1)).toBe(line);
 });
 
+const articles = "--servers 5 --zxid 8,8,8,7,7 --epoch 1 --leader 3";
+
+test.each([
+  [`${articles} --fail 2,3,5`, "--restart 5", "(4, 7)", "S4 changed its vote to S1: higher zxid (8 > 7)"],
+  [`${articles} --fail 4,5 --write 1 --fail 3`, "--restart 5", "(1, 9)", "same zxid, higher server id (2 > 1)"],
+  ["--servers 4 --leader 4 --partition 1,2/3,4", "--heal", "(1, 0)", "same zxid, higher server id (2 > 1)"],
+])("after %s, the step %s keeps the vote %s and its reason", async (flags, step, vote, reason) => {
+  const text = inOneLine(await print(`simulate ${flags} ${step}`));
+  expect(text).toContain("is elected");
+  expect(text).toContain(vote);
+  expect(text).toContain(reason);
+});
+
+test("the rounds of a step without a leader do not push an earlier election out of a long table", async () => {
+  const rows = await printRows("--servers 5 --start 1,2,3,4,5 --partition 1,2/3,4,5 --fail 5 --heal");
+  expect(rows).toContain("round 2 *(3, 0) *(3, 0) (3, 0) off off S3: 3 ✔");
+});
+
 test("a shortened table keeps the line of a step without a leader", async () => {
   const rows = await printRows(`${outage} --fail 1 --restart 1 --fail 3 --restart 2,3 --fail 3`);
   expect(rows).toContain("6. S1 is back: S3 wins FOLLOWING down LEADING");

@@ -72,7 +72,7 @@ function countRows({ rows }: StepRows): number {
   return rows.reduce((sum, { data = [] }) => sum + 1 + data.length, 0);
 }
 
-function countAllRows(steps: readonly StepRows[]): number {
+export function countAllRows(steps: readonly StepRows[]): number {
   return steps.reduce((sum, step) => sum + countRows(step), 0);
 }
 

@@ -1,6 +1,8 @@
 /** Voting that cannot win takes one row, which shows the last votes. */
 import { parseStep } from "../../trace/parse-step.ts";
 import type { ZooKeeperSegment, ZooKeeperView } from "../../trace/trace-view.ts";
+import { countAllRows } from "./collapse-rows.ts";
+import { addDataRows } from "./data-rows.ts";
 import { endsWithoutLeader, isBeforeFirstLeader, isLastStep } from "./outcomes.ts";
 import type { Row, RowCause, StepRows } from "./row.ts";
 
@@ -9,17 +11,28 @@ type Voting = [Row, ...Row[]];
 
 const roundKinds: readonly RowCause["kind"][] = ["round", "next-round", "votes", "first-votes"];
 
-export function mergeFutileVoting(steps: readonly StepRows[], view: ZooKeeperView): StepRows[] {
-  return steps.map((step) => {
-    const { segment } = step;
-    if (keepsRounds(segment, view)) return step;
-    // The row "no leader" says that the votes are too few.
-    const keepsCount = step.rows.at(-1)?.cause.kind !== "no-leader";
-    const rows = splitIntoVotings(step.rows).flatMap((voting) =>
-      isFutile(voting, segment, view) ? merge(voting, keepsCount, segment, view) : voting,
-    );
-    return { ...step, rows };
-  });
+export function mergeFutileVoting(steps: readonly StepRows[], maxRows: number, view: ZooKeeperView): StepRows[] {
+  const shorten = (step: StepRows) => (keepsRounds(step.segment, view) ? step : mergeStep(step, view));
+  if (!steps.some((step) => passesOnChangedVote(step, view))) return steps.map(shorten);
+  const withReasons = steps.map((step) => (passesOnChangedVote(step, view) ? step : shorten(step)));
+  // A longer table would fold its earlier elections, which tell more than these rounds.
+  return countAllRows(addDataRows(withReasons, view)) <= maxRows ? withReasons : steps.map(shorten);
+}
+
+/** The election goes on in a later step. A vote that has changed still counts there, so it needs its reason. */
+function passesOnChangedVote({ segment, rows }: StepRows, view: ZooKeeperView): boolean {
+  if (keepsRounds(segment, view) || !endsWithoutLeader(segment, view)) return false;
+  return rows.some(({ changes }) => changes.length > 0);
+}
+
+function mergeStep(step: StepRows, view: ZooKeeperView): StepRows {
+  const { segment } = step;
+  // The row "no leader" says that the votes are too few.
+  const keepsCount = step.rows.at(-1)?.cause.kind !== "no-leader";
+  const rows = splitIntoVotings(step.rows).flatMap((voting) =>
+    isFutile(voting, segment, view) ? merge(voting, keepsCount, segment, view) : voting,
+  );
+  return { ...step, rows };
 }
 
 /** In a cold start, and in a run that ends without a leader, the missing quorum is what the table is about. */

@@ -1,5 +1,6 @@
 /** What `--full` and `--step N` mean for the election table. */
 import type { ElectionTableMessages } from "../../messages/election-table.en.ts";
+import { maxScreenRows } from "../../render/election-table/collapse-rows.ts";
 import type { Symbols } from "../../render/style.ts";
 import { withoutDetours } from "../../timeline/detours.ts";
 import { excerptStep } from "../../trace/excerpt.ts";
@@ -40,9 +41,13 @@ export function selectPart(trace: ZooKeeperView, { full, step }: Selection): Tra
 }
 
 /** The rows of all steps in `view`, each ending with its outcome. */
-export function findSteps(view: ZooKeeperView, selection: Selection = {}): StepRows[] {
+export function findSteps(
+  view: ZooKeeperView,
+  selection: Selection = {},
+  maxRows = maxScreenRows(view.trace.header.cluster.servers.length),
+): StepRows[] {
   const steps = addNoLeaderRows(findRowsOfAllSteps(view), view);
-  return isShortened(selection) ? mergeFutileVoting(steps, view) : steps;
+  return isShortened(selection) ? mergeFutileVoting(steps, maxRows, view) : steps;
 }
 
 export function isShortened({ full, step }: Selection): boolean {
