@@ -16,6 +16,14 @@ export function findClosestWord(word: string, known: readonly string[]): string 
   return best;
 }
 
+/** The words that have at least half of their letters in common with `word`, the most similar one first. */
+export function findNearestWords(word: string, known: readonly string[]): string[] {
+  const typed = word.slice(0, 100).toLowerCase();
+  const differenceOf = (other: string) =>
+    editDistance(typed, other.toLowerCase()) / Math.max(typed.length, other.length);
+  return known.filter((other) => differenceOf(other) <= 0.5).sort((a, b) => differenceOf(a) - differenceOf(b));
+}
+
 /** For each zk-elect name, the words that a user might type instead. */
 const synonyms: Readonly<Record<string, string>> = {
   fail: "crash crashes kill stop down die dead shutdown terminate failure fault",

@@ -20,11 +20,28 @@ export interface GlossaryMessages {
     readonly run: string;
     readonly between: string;
   };
+  /** The heading of `rules glossary`, and the line below its list. */
+  readonly list: { readonly title: string; readonly hint: string };
+  /** The definitions of single zxids, as in `rules 1:0`. */
+  readonly zxids: {
+    readonly empty: string;
+    readonly write: (epoch: number, counter: number) => string;
+    readonly epochStart: (epoch: number) => string;
+  };
   readonly terms: Readonly<Record<TermId, TermText>>;
 }
 
 export const messages: GlossaryMessages = {
   labels: { not: "caution", java: "Java", names: "synonyms", run: "example", between: ", " },
+  list: { title: "Glossary", hint: "Look up a term, or a zxid such as 1:0" },
+
+  zxids: {
+    empty: "the zxid of a server that has no data",
+    write: (epoch, counter) =>
+      `write ${counter} of epoch ${epoch}. A zxid is epoch:counter; in hex, the last 8 digits are the counter. It is higher than every zxid of an earlier epoch`,
+    epochStart: (epoch) =>
+      `the start of epoch ${epoch}, not a write. A zxid is epoch:counter, and the first write of this epoch is ${epoch}:1. Until that write, the leader holds ${epoch}:0 in memory, and a server that joins later can get it in a snapshot. It is higher than every zxid of an earlier epoch. So such a server can win the next election against servers with the same writes`,
+  },
 
   terms: {
     election: {

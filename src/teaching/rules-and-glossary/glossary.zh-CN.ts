@@ -2,6 +2,15 @@ import type { GlossaryMessages } from "./glossary.en.ts";
 
 export const messages: GlossaryMessages = {
   labels: { not: "注意", java: "Java", names: "也叫", run: "演示", between: "、" },
+  list: { title: "术语表", hint: "查询一个术语，或 1:0 这样的 zxid" },
+
+  zxids: {
+    empty: "没有任何数据的服务器的 zxid",
+    write: (epoch, counter) =>
+      `epoch ${epoch} 的第 ${counter} 次写入。zxid 写作“epoch:计数器”；写成十六进制时，最后 8 位是计数器。它比更早的 epoch 的所有 zxid 都大`,
+    epochStart: (epoch) =>
+      `epoch ${epoch} 的起点，不是写入。zxid 写作“epoch:计数器”，这个 epoch 的第一次写入是 ${epoch}:1。在那之前，Leader 只把 ${epoch}:0 记在内存里，之后加入的服务器可能通过快照得到它。它比更早的 epoch 的所有 zxid 都大，所以在下一次选举中，这样的服务器能胜过写入相同的其他服务器`,
+  },
 
   terms: {
     election: {

@@ -145,10 +145,50 @@ test.each([
   ["rules -f table", '--format: unknown format "table"; known: text, markdown, json, document'],
   ["rules -f jsno", '--format: unknown format "jsno"; did you mean json?'],
   ["rules --lang zh-WT", '--lang: unknown language "zh-WT"; did you mean zh-TW?'],
-  ["rules 顺序编码", 'unknown term "顺序编码"; did you mean one of 顺序节点, 临时顺序节点?'],
-  ["rules qorum", 'unknown term "qorum"; did you mean quorum?'],
+  [
+    "rules 顺序编码",
+    'unknown term "顺序编码"; did you mean one of 顺序节点, 临时顺序节点? To list all terms, run: zk-elect rules glossary',
+  ],
+  ["rules qorum", 'unknown term "qorum"; did you mean quorum? To list all terms, run: zk-elect rules glossary'],
+  [
+    "rules falloir",
+    'unknown term "falloir"; did you mean one of follower, FOLLOWING? To list all terms, run: zk-elect rules glossary',
+  ],
+  ["rules banana", 'unknown term "banana"; to list all terms, run: zk-elect rules glossary'],
+  ["rules 4294967296:0", 'unknown term "4294967296:0"; to list all terms, run: zk-elect rules glossary'],
 ])("%s is rejected", async (line, problem) => {
   expect(await runAndGetErrors(line.split(" "))).toEqual([problem]);
+});
+
+test.each([
+  ["1:0", "1:0", "the start of epoch 1, not a write"],
+  ["2：0", "2:0", "the start of epoch 2, not a write"],
+  ["0x300000000", "3:0", "the start of epoch 3, not a write"],
+  ["zxid 0x20000000a", "2:10", "write 10 of epoch 2"],
+  ["0x0", "0:0", "the zxid of a server that has no data"],
+  ["what is zxid 2:0", "2:0", "the start of epoch 2, not a write"],
+  ["1:0 是什么", "1:0", "the start of epoch 1, not a write"],
+])("rules %s explains that zxid", async (phrase, zxid, meaning) => {
+  expect((await run(["rules", phrase])).out).toMatch(new RegExp(`^zxid ${zxid}\\n  ${meaning}`));
+});
+
+test("the example of rules 1:0 shows that zxid, and a write before the failure removes it", async () => {
+  const { terms } = JSON.parse((await run(["rules", "1:0", "--json"])).out) as { terms: [{ command: string }] };
+  expect((await run(terms[0].command.split(" ").slice(1))).out).toContain("(5, 1:0)");
+  const { out } = await run("simulate --servers 5 --start 1,2,3,4,5 --write 1 --fail 3".split(" "));
+  expect(out).toContain("(5, 1:1)");
+  expect(out).not.toContain("1:0");
+});
+
+test.each(["en", "zh-CN", "zh-TW"])("rules glossary lists terms that can be looked up, in %s", async (language) => {
+  const call = (...words: string[]) => run(["rules", ...words, "--lang", language]);
+  const { terms } = JSON.parse((await call("glossary", "--json")).out) as { terms: { term: string }[] };
+  expect(terms.length).toBeGreaterThan(70);
+  const { out } = await call("glossary");
+  for (const { term } of terms) {
+    expect(out).toContain(term);
+    expect((await call(term)).code, term).toBe(0);
+  }
 });
 
 test("a term prints only its own entries, under any of its names", async () => {

@@ -75,6 +75,7 @@ const problems: Samples<ErrorCode> = {
   unknownOf: ["unknownOf", "step", word, ["fail", "start"]],
   unknownField: ["unknownField", word, "{ sid: 1 }"],
   unknownOption: ["unknownOption", '"--x"', "simulate"],
+  unknownTerm: ["unknownTerm", word, ["quorum"]],
   unknownNear: ["unknownNear", "step", word, ["fail"]],
   electsBy: ["electsBy", '"kraft"', "raft"],
   fieldOf: ["fieldOf", word, "steps"],

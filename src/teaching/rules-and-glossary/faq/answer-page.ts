@@ -3,7 +3,13 @@ import type { Block } from "../../../core/render/document.ts";
 import { renderTourStop, sourceTourMessagesOf } from "../../../core/views/source-tour/render.ts";
 import { findTourStop, type TourStop } from "../../../core/views/source-tour/stops.ts";
 import { glossaryMessagesOf, mythMessagesOf, quorumAnswerMessagesOf, rulesMessagesOf } from "../../translations.ts";
-import { type Entry, findTermsByName, getGlossaryEntry, renderGlossaryEntry } from "../glossary-entries.ts";
+import {
+  type Entry,
+  findTermsByName,
+  getGlossaryEntry,
+  listGlossaryEntries,
+  renderGlossaryEntry,
+} from "../glossary-entries.ts";
 import {
   buildRulesData,
   findRulesForTerm,
@@ -52,6 +58,27 @@ export function buildPageForNames(names: readonly string[], language: Language):
   if (entries.length === 0 && !place && Object.values(about).every((found) => found.length === 0)) return undefined;
   const myths = ids.length === 1 ? listMyths(mythMessagesOf(language), ids[0]) : [];
   return buildPage({ about, entries, place, myths }, language);
+}
+
+export function buildPageForTerms(entries: readonly Entry[], language: Language): FaqPage {
+  return buildPage({ about: findRulesForTerm(rulesMessagesOf(language)), entries, myths: [] }, language);
+}
+
+/** The text has only the names of the terms. The data has their entries. */
+export function buildGlossaryPage(language: Language): FaqPage {
+  const { list } = glossaryMessagesOf(language);
+  const entries = listAllEntries(language);
+  const blocks: Block[] = [
+    { kind: "subheading", text: list.title },
+    ...entries.map(({ term }): Block => ({ kind: "entry", text: term })),
+    { kind: "heading", text: list.hint, note: "zk-elect rules epoch" },
+  ];
+  return { ...buildPageForTerms(entries, language), blocks };
+}
+
+export function listAllEntries(language: Language): Entry[] {
+  const { rules, epochs } = buildRulesData(rulesMessagesOf(language));
+  return listGlossaryEntries(glossaryMessagesOf(language), [...rules, ...epochs]);
 }
 
 export function buildPageForEntry(entry: FaqEntry, language: Language): FaqPage | undefined {

@@ -1,18 +1,19 @@
-import { unknownNameErrorCode } from "../../../core/errors/did-you-mean.ts";
-import type { ErrorCode } from "../../../core/errors/error-codes.ts";
+import { findNearestWords, unknownNameErrorCode } from "../../../core/errors/did-you-mean.ts";
 import { InputError } from "../../../core/errors/input-error.ts";
 import { quote } from "../../../core/errors/quote-value.ts";
 import { type Language, languages } from "../../../core/messages/languages.ts";
 import type { Block } from "../../../core/render/document.ts";
 import { sourceTourNames } from "../../../core/views/source-tour/stops.ts";
 import { faqMessagesOf, glossaryMessagesOf, rulesMessagesOf } from "../../translations.ts";
-import { extractCandidateNames } from "../glossary.ts";
-import { listGlossaryEntries, listTermNames } from "../glossary-entries.ts";
-import { buildRulesData, listRuleNames } from "../overview.ts";
+import { extractCandidateNames, normalizeTermName } from "../glossary.ts";
+import { listTermNames } from "../glossary-entries.ts";
+import { listRuleNames } from "../overview.ts";
 import {
+  buildGlossaryPage,
   buildPageForEntry,
   buildPageForNames,
   type FaqPage,
+  listAllEntries,
   markAsBestMatch,
   markAsClosestMatch,
   prependQuorumAnswers,
@@ -30,12 +31,17 @@ import { answerSystemQuestion, findOtherSystems, isAboutUncoveredSystem } from "
 import { type FaqEntry, faqAnswers } from "./patterns.ts";
 import { parseQuorumQuestion } from "./quorum-sizes.ts";
 import { buildDictionary, type Dictionary, type Token, tokenize } from "./tokenize.ts";
+import { buildZxidPage, findEpochStartIn, parseZxidTerm } from "./zxid-page.ts";
 
 /** A prefix such as "1.", "Q2:" or "##" in a question that was copied from a list. */
 const listNumber = /^\s*(?:[qQ]?\d*\s*[.、:：)）]|#+)\s*/;
 
 /** A call or a class member. */
 const looksLikeCode = /\w[(.#]\w|\w\(\)/;
+
+const maxSuggestions = 3;
+
+const glossaryNames = ["glossary", "terms", "术语", "术语表", "術語", "術語表"];
 
 /** Building a dictionary takes longer than answering a question. */
 const dictionaries = new Map<Language, Dictionary>();
@@ -46,7 +52,7 @@ const dictionaries = new Map<Language, Dictionary>();
  * @throws InputError if there is no answer and no related entry
  */
 export function lookUpPage(phrase: string, language: Language): FaqPage {
-  const own = buildPageForNames([phrase], language) ?? findPageForEntryId(phrase, language);
+  const own = findExactPage(phrase, language);
   if (own) return own;
   const { called, found } = listAllNames(language);
   const question = phrase.replace(listNumber, "");
@@ -62,6 +68,9 @@ export function lookUpPage(phrase: string, language: Language): FaqPage {
     if (nearest && !isAboutUncoveredSystem(question)) return markAsClosestMatch(nearest, language);
   }
   const answer = findAnswerPage(question, words, language);
+  const epochStart = findEpochStartIn(phrase);
+  // The general definition of a zxid does not say what 1:0 is.
+  if (epochStart && (!answer || answer.data.terms[0]?.id === "zxid")) return buildZxidPage(epochStart, language);
   if (answer) return answer;
   const page = findPageForNameIn(phrase, words, language);
   if (page) return page;
@@ -69,7 +78,15 @@ export function lookUpPage(phrase: string, language: Language): FaqPage {
   const near = nearest && buildPageForEntry(nearest, language);
   if (near) return appendRelatedEntries(markAsClosestMatch(near, language), words, language);
   const known = [...new Set([...called, ...found].map(([name]) => name))];
-  throw new InputError([{ fault: buildUnknownTermError(phrase, words, known, language) }]);
+  const suggestions = [...new Set(findNearestTerms(phrase, words, known, language))].slice(0, maxSuggestions);
+  throw new InputError([{ fault: ["unknownTerm", quote(phrase), suggestions] }]);
+}
+
+function findExactPage(phrase: string, language: Language): FaqPage | undefined {
+  if (glossaryNames.includes(normalizeTermName(phrase))) return buildGlossaryPage(language);
+  const zxid = parseZxidTerm(phrase);
+  if (zxid !== undefined) return buildZxidPage(zxid, language);
+  return buildPageForNames([phrase], language) ?? findPageForEntryId(phrase, language);
 }
 
 /** If the question contains a server count, the page starts with the computed quorum size. */
@@ -121,25 +138,19 @@ function findPageForNameIn(phrase: string, words: readonly Token[], language: La
     .find((page) => page !== undefined);
 }
 
-function buildUnknownTermError(
+function findNearestTerms(
   phrase: string,
   words: readonly Token[],
   known: readonly string[],
   language: Language,
-): ErrorCode {
+): readonly string[] {
   const subjects = findSubjectTerms(words).map(({ text }) => text);
-  if (subjects.length > 0) return buildSuggestionError(phrase, subjects);
-  const fault = unknownNameErrorCode("term", phrase, known);
-  if (fault[0] !== "unknownOf") return fault;
+  if (subjects.length > 0) return subjects;
+  const misspelt = unknownNameErrorCode("term", phrase, known);
+  if (misspelt[0] === "unknownNear") return misspelt[3];
   const alike = findNamesSharingWords(phrase, known);
-  if (alike.length > 0) return buildSuggestionError(phrase, alike);
-  const { rules, epochs } = buildRulesData(rulesMessagesOf(language));
-  const terms = listGlossaryEntries(glossaryMessagesOf(language), [...rules, ...epochs]).map(({ term }) => term);
-  return ["unknownOf", fault[1], fault[2], ["epoch", ...terms]];
-}
-
-function buildSuggestionError(phrase: string, names: readonly string[]): ErrorCode {
-  return ["unknownNear", "term", quote(phrase), [...new Set(names)].slice(0, 3)];
+  if (alike.length > 0) return alike;
+  return findNearestWords(phrase, ["epoch", ...listAllEntries(language).map(({ term }) => term)]);
 }
 
 function findNamesSharingWords(phrase: string, known: readonly string[]): readonly string[] {

@@ -1,0 +1,41 @@
+/** Explains a zxid that the user has seen in a table or a log, such as `1:0` or `0x300000002`. */
+import type { Language } from "../../../core/messages/languages.ts";
+import { counterOf, epochOf, hexZxid, isEpochStart, pairZxid, parseZxid } from "../../../core/zxid.ts";
+import { glossaryMessagesOf } from "../../translations.ts";
+import { type Entry, getGlossaryEntry } from "../glossary-entries.ts";
+import { buildPageForTerms, type FaqPage } from "./answer-page.ts";
+
+/** Not a part of a time or an address, such as 12:00:00 or 10.0.0.1:0. */
+const zxidInText = /(?<![\w:.])(?:0x[\da-f]+|\d+:\d+)(?![\w:])/i;
+
+/** The zxid, if the phrase is nothing else: `1:0`, or `zxid 1:0`. */
+export function parseZxidTerm(phrase: string): bigint | undefined {
+  const plain = phrase.normalize("NFKC").trim();
+  const zxid = parseZxid(plain.replace(/^zxid\s*=?\s*/i, ""));
+  return typeof zxid === "bigint" ? zxid : undefined;
+}
+
+/** In a question, `2:2` may be a split of the network. Only a zxid such as `2:0` is unmistakable. */
+export function findEpochStartIn(question: string): bigint | undefined {
+  const [text] = zxidInText.exec(question.normalize("NFKC")) ?? [];
+  const zxid = parseZxid(text);
+  return typeof zxid === "bigint" && isEpochStart(zxid) ? zxid : undefined;
+}
+
+export function buildZxidPage(zxid: bigint, language: Language): FaqPage {
+  const messages = glossaryMessagesOf(language);
+  const entry: Entry = {
+    ...getGlossaryEntry("zxid", messages, []),
+    term: `zxid ${pairZxid(zxid)}`,
+    text: describeZxid(zxid, language),
+    names: [hexZxid(zxid)],
+    ...(isEpochStart(zxid) && { command: "zk-elect simulate late-joiners-win" }),
+  };
+  return buildPageForTerms([entry], language);
+}
+
+function describeZxid(zxid: bigint, language: Language): string {
+  const { zxids } = glossaryMessagesOf(language);
+  if (zxid === 0n) return zxids.empty;
+  return isEpochStart(zxid) ? zxids.epochStart(epochOf(zxid)) : zxids.write(epochOf(zxid), counterOf(zxid));
+}
