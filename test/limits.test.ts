@@ -88,7 +88,7 @@ const enforced: Record<string, readonly (number | bigint)[]> = {
   ],
   "epoch on real servers": [lab.maxEpoch],
   "`--questions`": [maxQuestions],
-  "simulations tried in one search; a second search looks for a possible state": [maxTrials],
+  "simulations tried in one search; further searches look for a possible or lossless change": [maxTrials],
   "time without progress in one tried simulation": [stalledAfterResends],
   "length of a line": [maxLineBytes],
   "length of a word or of a run of spaces (quotes, commas and semicolons end a word)": [maxRun],

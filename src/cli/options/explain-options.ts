@@ -30,7 +30,7 @@ export function addExplainOptions(command: Command): Command {
   command
     .addOption(electionOption())
     .addOption(new Option("--why-not <sid>").argParser(parseSid("why-not")))
-    .option("--what-if <changes>")
+    .addOption(new Option("--what-if <changes>").argParser(addChanges))
     .option("--brief")
     .option("--source");
   addProtocolOptions(addScenarioOptions(command))
@@ -39,6 +39,10 @@ export function addExplainOptions(command: Command): Command {
     .option("--full")
     .addOption(new Option("--step <number>").argParser(parseStepNumber));
   return addTextOptions(command, explainFormats);
+}
+
+function addChanges(text: string, earlier: string | undefined): string {
+  return earlier === undefined ? text : `${earlier};${text}`;
 }
 
 function parseSid(option: string): (text: string) => number {

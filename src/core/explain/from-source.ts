@@ -12,6 +12,7 @@ import { type Conclusion, ConclusionTracker } from "./conclusion.ts";
 import { BriefExplainer, Explainer } from "./explainer.ts";
 import type { Explanation } from "./explanation.ts";
 import type { ExplainedRun } from "./what-if/results.ts";
+import { RunWritesTracker } from "./what-if/write-losses.ts";
 
 export async function buildExplanation(source: Source, options: { readonly condenses: boolean }): Promise<Explanation> {
   const { sink, result, line } = await feed(source, (header) => new Explainer(header, options));
@@ -45,10 +46,16 @@ export async function buildConclusionWithView(
 }
 
 export function simulateAndExplain(cluster: Cluster, throwsOnStall = false): ExplainedRun {
+  const header = traceHeader(cluster);
   // `--what-if` and `--why-not` need no individual notifications.
-  const explainer = new Explainer(traceHeader(cluster), { condenses: true });
-  const { result, line } = feedCluster(cluster, explainer, throwsOnStall);
-  return { explanation: explainer.finish(result, line), result };
+  const explainer = new Explainer(header, { condenses: true });
+  const writes = new RunWritesTracker(header.cluster);
+  const add = (event: TraceEvent, line: number) => {
+    explainer.add(event, line);
+    writes.add(event, line);
+  };
+  const { result, line } = feedCluster(cluster, { add }, throwsOnStall);
+  return { explanation: explainer.finish(result, line), result, writes: writes.finish() };
 }
 
 /** Returns the scenario, to rerun it with changes. Real logs have none, so for them it returns their explanation. */

@@ -4,6 +4,7 @@ import { type Change, formatChange, formatChanges, mergeChanges } from "../../sc
 import { type FollowersAhead, findFollowersAhead } from "../../scenario/warnings.ts";
 import { finalLeaderOf, findFirstDivergence } from "./first-difference.ts";
 import type { ChangeFact, ExplainedRun, StartOrder, WhatIf } from "./results.ts";
+import { findWriteLoss, isHarmful, type WriteLoss } from "./write-losses.ts";
 
 /** Passed in, so that the search does not import the simulator. */
 export interface Runner {
@@ -32,15 +33,23 @@ export class Trials {
   readonly cluster: Cluster;
   readonly sid: number;
   readonly #runner: Runner;
+  readonly #before: ExplainedRun;
   readonly #raisesLeader: boolean;
+  readonly #keepsWrites: boolean;
   readonly #known = new Map<string, Trial | undefined>();
 
-  /** With `raisesLeader`, the initial leader gets any newer data that a change gives to a follower. */
-  constructor({ cluster, before, ...runner }: RerunnableScenario, sid: number, { raisesLeader = false } = {}) {
+  /**
+   * With `raisesLeader`, the initial leader gets any newer data that a change gives to a follower. With `keepsWrites`,
+   * a win that loses acknowledged writes does not count.
+   */
+  constructor(scenario: RerunnableScenario, sid: number, { raisesLeader = false, keepsWrites = false } = {}) {
+    const { cluster, before, ...runner } = scenario;
     this.cluster = cluster;
     this.sid = sid;
     this.#runner = runner;
+    this.#before = before;
     this.#raisesLeader = raisesLeader;
+    this.#keepsWrites = keepsWrites;
     this.#known.set("", { changes: [], cluster, run: before });
   }
 
@@ -53,7 +62,12 @@ export class Trials {
 
   wins(changes: readonly Change[]): boolean {
     const trial = this.runWith(changes);
-    return trial !== undefined && finalLeaderOf(trial.run.explanation) === this.sid;
+    if (!trial || finalLeaderOf(trial.run.explanation) !== this.sid) return false;
+    return !this.#keepsWrites || !isHarmful(this.lostWritesOf(trial));
+  }
+
+  lostWritesOf({ run }: Trial): WriteLoss | undefined {
+    return findWriteLoss(this.#before.writes, run.writes);
   }
 
   #try(changes: readonly Change[]): Trial | undefined {
@@ -86,6 +100,7 @@ export function runWhatIf(cluster: Cluster, changes: readonly Change[], { change
   const changed = change(cluster, changes);
   const after = run(changed);
   const followersAhead = findNewFollowersAhead(cluster, changed);
+  const lostWrites = findWriteLoss(before.writes, after.writes);
   return {
     changes: changes.map((change) => toChangeFact(change, cluster)),
     text: formatChanges(changes),
@@ -93,6 +108,7 @@ export function runWhatIf(cluster: Cluster, changes: readonly Change[], { change
     after,
     parting: findFirstDivergence(before.explanation, after.explanation),
     ...(followersAhead && { followersAhead }),
+    ...(lostWrites && { lostWrites }),
   };
 }
 

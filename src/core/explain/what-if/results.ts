@@ -2,10 +2,12 @@ import type { FollowersAhead } from "../../scenario/warnings.ts";
 import type { ResultEvent } from "../../trace/format/events.ts";
 import type { ElectionJoinedFact, Explanation, Loss, VoteChangedFact } from "../explanation.ts";
 import { type FirstDivergence, finalLeaderOf } from "./first-difference.ts";
+import type { RunWrites, WriteLoss } from "./write-losses.ts";
 
 export interface ExplainedRun {
   readonly explanation: Explanation;
   readonly result: ResultEvent;
+  readonly writes: RunWrites;
 }
 
 /** One change to the scenario. `value` is the new value and `was` is the original one. */
@@ -79,6 +81,10 @@ export type SmallestChange =
       readonly raisedLeader?: number;
       /** Set if the changes put followers ahead of the initial leader, which cannot happen in a real ensemble. */
       readonly followersAhead?: FollowersAhead;
+      /** Set if the changed run loses writes that the original run keeps. */
+      readonly lostWrites?: WriteLoss;
+      /** True if the search passed over a change that makes the server win, because it loses acknowledged writes. */
+      readonly avoidsLoss?: true;
     }
   | {
       readonly kind: "none";
@@ -118,6 +124,8 @@ export interface WhatIf {
   readonly parting: FirstDivergence | null;
   /** Set if the changes put followers ahead of the initial leader, which cannot happen in a real ensemble. */
   readonly followersAhead?: FollowersAhead;
+  /** Set if the changed run loses writes that the original run keeps. */
+  readonly lostWrites?: WriteLoss;
 }
 
 interface Outcome

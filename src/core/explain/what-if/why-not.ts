@@ -2,7 +2,7 @@ import type { Cluster } from "../../scenario/model/cluster.ts";
 import { type Change, formatChanges, mergeChanges } from "../../scenario/model/what-if-change.ts";
 import type { ElectionJoinedFact, Explanation, Loss, VoteChangedFact } from "../explanation.ts";
 import { finalLeaderOf } from "./first-difference.ts";
-import { moveInStartOrder, proposeFixes } from "./propose-changes.ts";
+import { moveInStartOrder, proposeFixes, proposeNoCrash } from "./propose-changes.ts";
 import {
   findNewFollowersAhead,
   type RerunnableScenario,
@@ -12,6 +12,7 @@ import {
   toChangeFact,
 } from "./rerun.ts";
 import type { NoChange, SmallestChange, StartOrder, WhyNot } from "./results.ts";
+import { isHarmful } from "./write-losses.ts";
 
 /** Real logs cannot be rerun, so for logs `baseline` is their explanation. */
 export function runWhyNot(baseline: RerunnableScenario | Explanation, sid: number): WhyNot {
@@ -42,8 +43,27 @@ function findSwitchToWinner(
 /** A large ensemble can need many, because each fix starts at most one missing server. */
 const maxFixes = 30;
 
-/** Prefers a change that a real ensemble could have: one that puts no follower ahead of the initial leader. */
+/** Prefers a change that loses no acknowledged write, even if it is larger. */
 export function findSmallestChange(scenario: RerunnableScenario, sid: number): SmallestChange {
+  const smallest = findPossibleChange(scenario, sid);
+  if (smallest.kind === "none" || !isHarmful(smallest.lostWrites)) return smallest;
+  return findHarmlessChange(scenario, sid) ?? smallest;
+}
+
+function findHarmlessChange(scenario: RerunnableScenario, sid: number): SmallestChange | undefined {
+  const trials = new Trials(scenario, sid, { raisesLeader: true, keepsWrites: true });
+  // A server that stays up gets the writes, so begin with that.
+  for (const first of [...proposeNoCrash(sid, scenario.cluster), []]) {
+    const harmless = search(trials, first);
+    // An attempt must show that the server loses with less, not that it wins and loses writes.
+    const isProven = harmless.kind === "found" && harmless.attempts.every(({ leader }) => leader !== sid);
+    if (isProven) return { ...harmless, avoidsLoss: true };
+  }
+  return undefined;
+}
+
+/** Prefers a change that a real ensemble could have: one that puts no follower ahead of the initial leader. */
+function findPossibleChange(scenario: RerunnableScenario, sid: number): SmallestChange {
   const smallest = search(new Trials(scenario, sid));
   if (smallest.kind === "none" || !smallest.followersAhead) return smallest;
   const possible = search(new Trials(scenario, sid, { raisesLeader: true }));
@@ -51,15 +71,16 @@ export function findSmallestChange(scenario: RerunnableScenario, sid: number): S
 }
 
 /** Repeats three steps: simulate, find why the server lost, and remove that cause. */
-function search(trials: Trials): SmallestChange {
+function search(trials: Trials, first: readonly Change[] = []): SmallestChange {
   const { sid } = trials;
-  let changes: readonly Change[] = [];
+  let changes = first;
   for (let fixes = 0; fixes < maxFixes; fixes++) {
     const trial = trials.runWith(changes);
     if (!trial) break;
     const { explanation } = trial.run;
     const loss = explanation.others.find((other) => other.sid === sid);
-    if (!loss) return found(trials, changes);
+    if (trials.wins(changes)) return found(trials, changes);
+    if (!loss) break;
     const candidates = proposeFixes(loss, trial.cluster, explanation).map((fix) => mergeChanges(changes, fix));
     const next = candidates.find((candidate) => trials.wins(candidate)) ?? candidates.find(makesProgress(trials, loss));
     if (!next) {
@@ -99,6 +120,7 @@ function found(trials: Trials, changes: readonly Change[]): SmallestChange {
   const { leader } = trials.cluster;
   const isLeaderRaised = leader !== null && trial.changes.length > least.changes.length;
   const followersAhead = findNewFollowersAhead(trials.cluster, trial.cluster);
+  const lostWrites = trials.lostWritesOf(trial);
   return {
     kind: "found",
     changes: trial.changes.map(asFact),
@@ -112,6 +134,7 @@ function found(trials: Trials, changes: readonly Change[]): SmallestChange {
     })),
     ...(isLeaderRaised && { raisedLeader: leader }),
     ...(followersAhead && { followersAhead }),
+    ...(lostWrites && { lostWrites }),
   };
 }
 

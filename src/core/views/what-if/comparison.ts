@@ -17,7 +17,7 @@ import type { WhyNotMessages } from "./why-not.ts";
 import { describeChange } from "./why-not.ts";
 
 export function renderWhatIf(whatIf: WhatIf, messages: WhyNotMessages): Block[] {
-  const { before, after, text, parting } = whatIf;
+  const { before, after, text, parting, lostWrites } = whatIf;
   const { outcome, columns } = messages.whatIf;
   const { asItIs, changed, long } = columns;
   const changes = whatIf.changes.map((change) => describeChange(change, undefined, messages.whatIf));
@@ -36,6 +36,7 @@ export function renderWhatIf(whatIf: WhatIf, messages: WhyNotMessages): Block[] 
       ),
       tone: "strong",
     },
+    ...(lostWrites ? [{ kind: "line", text: messages.whatIf.lostWrites(lostWrites), tone: "bad" } as const] : []),
     ...sameLeaderTexts(before, after, messages).map((text): Block => ({ kind: "line", text })),
     { kind: "table", table: { head: ["", asItIs, fits ? changed(text) : long], rows, flexible: undefined } },
     { kind: "line", text: divergenceText(parting, before.explanation, messages) },
@@ -94,7 +95,8 @@ function rowOf(name: string, original: string, changed: string): Cell[] {
   ];
 }
 
-function columnOf({ explanation, result }: ExplainedRun, messages: WhyNotMessages): Map<string, string> {
+function columnOf(run: ExplainedRun, messages: WhyNotMessages): Map<string, string> {
+  const { explanation, result } = run;
   const { rows } = messages.whatIf;
   const { answer } = explanation;
   const leader = finalLeaderOf(explanation);
@@ -102,7 +104,7 @@ function columnOf({ explanation, result }: ExplainedRun, messages: WhyNotMessage
     [rows.leader, leader === null ? none : `S${leader}`],
     [rows.by, byText(explanation, messages, messages.tables.rule)],
     [rows.votes, votesText(answer, messages)],
-    [rows.rounds, roundsText({ explanation, result })],
+    [rows.rounds, roundsText(run)],
     [rows.ms, msText(explanation)],
     ...stateRows(result, messages),
   ]);

@@ -1,0 +1,89 @@
+/** Tests that `--what-if` and `--why-not` say which writes a change costs, and that `--why-not` avoids that cost. */
+import fc from "fast-check";
+import { expect, test } from "vitest";
+import type { WhatIfData, WhyNotData } from "../../../../src/core/explain/what-if/results.ts";
+import type { LostWriteCounts } from "../../../../src/core/messages/election-table.en.ts";
+import { run } from "../../../cli/fake-io.ts";
+import { property } from "../../../support/property-runs.ts";
+import { sampleRuns } from "../../../support/tiers.ts";
+
+async function explain(flags: string): Promise<string> {
+  return (await run(["explain", ...flags.split(" ")])).out.replace(/\s+/g, " ");
+}
+
+async function explainAsJson(flags: string) {
+  const text = await explain(`${flags} --json`);
+  return JSON.parse(text) as { whyNot: WhyNotData; whatIf: WhatIfData; lostWrites?: LostWriteCounts };
+}
+
+/** The server misses two writes, and then meets the one server that has them. */
+const stale = (sid: number) => `--servers 3 --leader 2 --fail ${sid} --write 2 --fail 2 --restart ${sid}`;
+
+test("--why-not lets a server stay up, where a higher epoch would lose the writes that it missed", async () => {
+  const text = await explain(`${stale(3)} --why-not 3`);
+  expect(text).toContain("Smallest change that keeps the writes S3 wins if it stays up.");
+  expect(text).not.toContain("loses");
+  const { whyNot } = await explainAsJson(`${stale(3)} --why-not 3`);
+  expect(whyNot).toMatchObject({ loss: { criterion: "zxid" }, smallest: { text: "3.up", avoidsLoss: true } });
+});
+
+test("--why-not names the price if only a higher epoch wins", async () => {
+  // With the writes, S1 would still lose to the higher sid.
+  const text = await explain(`${stale(1)} --why-not 1`);
+  expect(text).toContain("S1 wins if it has epoch 1 instead of 0");
+  expect(text).toContain("The changed run loses 2 acknowledged writes. The original run keeps them.");
+});
+
+test.each([
+  ["en", "The changed run loses 2 acknowledged writes. The original run keeps them."],
+  ["zh-CN", "改动之后会丢失 2 次已确认的写入；原来不会丢失。"],
+])("--what-if names the price in %s", async (language, sentence) => {
+  expect(await explain(`${stale(3)} --what-if 3.epoch=1,2.epoch=1 --lang ${language}`)).toContain(sentence);
+});
+
+test.each([
+  ["--zxid 9,9,7 --what-if 3.epoch=1", { acknowledged: 0, possibly: 2, unacknowledged: 0 }],
+  ["--zxid 9,8,8 --what-if 1.down", { acknowledged: 0, possibly: 0, unacknowledged: 1 }],
+  // Only the changed run has the write with zxid 9.
+  ["--zxid 8,8,8 --start 2+3,1 --what-if 1.zxid=9", undefined],
+  // Both runs lose the writes, under different zxids.
+  ["--servers 3 --leader 3 --fail 1 --write 2 --fail 2,3 --wipe 2 --restart 1,2 --what-if 3.epoch=4", undefined],
+])("explain %s loses %o", async (flags, lostWrites) => {
+  expect((await explainAsJson(flags)).whatIf.lostWrites).toEqual(lostWrites);
+});
+
+test("a repeated --what-if combines its values, and refuses two values for one field", async () => {
+  const together = await explain(`${stale(3)} --what-if 3.epoch=1,2.epoch=1`);
+  expect(await explain(`${stale(3)} --what-if 3.epoch=1 --what-if 2.epoch=1`)).toBe(together);
+  const { code, err } = await run("explain --what-if 4.zxid=8 --what-if 4.zxid=9".split(" "));
+  expect(code).toBe(2);
+  expect(err).toContain("4.zxid");
+});
+
+const staleRuns = fc.constantFrom(3, 5).chain((servers) =>
+  fc.record({
+    servers: fc.constant(servers),
+    order: fc.shuffledSubarray([1, 2, 3, 4, 5].slice(0, servers), { minLength: 2, maxLength: 2 }),
+    earlier: fc.constantFrom("", " --write 1"),
+    writes: fc.integer({ min: 1, max: 3 }),
+  }),
+);
+
+test("the price of a change is what the changed scenario loses when it runs alone", property, async () => {
+  await fc.assert(
+    fc.asyncProperty(staleRuns, async ({ servers, order: [leader, sid], earlier, writes }) => {
+      const steps = `--fail ${sid} --write ${writes} --fail ${leader}`;
+      const flags = `--servers ${servers} --leader ${leader}${earlier} ${steps} --restart ${sid}`;
+      const { smallest } = (await explainAsJson(`${flags} --why-not ${sid}`)).whyNot;
+      if (smallest?.kind !== "found") return;
+      const epochs = Array.from({ length: servers }, () => 0);
+      for (const change of smallest.changes) if (change.field === "epoch") epochs[change.sid - 1] = change.value;
+      const staysUp = smallest.changes.some(({ field }) => field === "up");
+      const changed = staysUp ? flags.replace(` --fail ${sid}`, "").replace(` --restart ${sid}`, "") : flags;
+      const alone = await explainAsJson(`${changed} --epoch ${epochs} --brief`);
+      expect(alone).toMatchObject({ answer: { leader: sid } });
+      expect(smallest.lostWrites?.acknowledged).toBe(alone.lostWrites?.acknowledged);
+    }),
+    sampleRuns(30),
+  );
+});
