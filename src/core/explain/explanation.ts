@@ -124,6 +124,11 @@ export type Answer =
       /** All servers that voted for the leader. Present only if the leader decided before it had counted them all. */
       readonly voted?: { readonly sids: readonly number[]; readonly support: Support };
       /**
+       * The servers that voted for the leader, but have since failed, paused, been cut off or left it. Absent if there
+       * are none.
+       */
+      readonly formerVoters?: readonly number[];
+      /**
        * The vote field that made the leader win. It is "only" if no other electable server voted for the leader, and
        * null if the trace lacks votes.
        */

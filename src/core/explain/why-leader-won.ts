@@ -59,6 +59,7 @@ function buildElectedAnswer(leader: number, won: WonElection, elections: Electio
   const initialVoteLines = contenders.sids.flatMap((sid) => standings.get(sid)?.initial?.line ?? []);
   const allVoters = sortUnique([...supporters, ...findAgreeingVoters(won)]);
   const hasUncountedVoters = allVoters.length > supporters.length;
+  const formerVoters = allVoters.filter((sid) => sid !== leader && hasLeftLeader(sid, won, elections));
   return {
     kind: "elected",
     leader,
@@ -68,11 +69,22 @@ function buildElectedAnswer(leader: number, won: WonElection, elections: Electio
     supporters,
     support: supportOf(cluster, supporters),
     ...(hasUncountedVoters && { voted: { sids: allVoters, support: supportOf(cluster, allVoters) } }),
+    ...(formerVoters.length > 0 && { formerVoters }),
     by: findDecidingCriterion(leader, won, contenders),
     field: contenders,
     inOffice: elections.result?.event.leader === leader || isFollowedByQuorum(elections, leader),
     events: sortUnique([...initialVoteLines, decide.line, ...resultLines(elections)]),
   };
+}
+
+function hasLeftLeader(sid: number, { decide }: WonElection, { standings, network, paused }: ElectionTracker): boolean {
+  const { leader } = decide.event;
+  if (paused.has(sid) || !network.canSend(sid, leader)) return true;
+  const { state, changed, decision } = standings.get(sid) ?? {};
+  if (decision) return decision.event.leader !== leader;
+  // Real logs may show nothing of a voter, or end before it decides.
+  if (!changed) return false;
+  return state === "DOWN" || (state === "LOOKING" && changed.line > decide.line);
 }
 
 /** The leader stops counting at a quorum, but more servers may have voted for it. */

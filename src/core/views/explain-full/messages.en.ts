@@ -46,6 +46,8 @@ export interface WinnerNumbers {
   /** Includes the votes that came too late to be counted. */
   readonly voters: readonly number[];
   readonly voted: Support;
+  /** True if some of `voters` no longer support the leader. */
+  readonly isPast: boolean;
   readonly field: Field;
   readonly epoch: number;
   readonly zxid: string;
@@ -92,13 +94,14 @@ function whyBest(winner: WinnerNumbers, by: "peerEpoch" | "zxid" | "sid"): strin
   }
 }
 
-function votedText({ leader, voters, voted, support: { need } }: WinnerNumbers): string {
+function votedText({ leader, voters, voted, isPast, support: { need } }: WinnerNumbers): string {
   const isAlone = voters.length === 1 && voters[0] === leader;
-  const who = isAlone ? "it votes for itself" : `${servers(voters)} ${pluralForm(voters, "votes", "vote")} for it`;
+  const vote = isPast ? "voted" : pluralForm(voters, "votes", "vote");
+  const who = isAlone ? "it votes for itself" : `${servers(voters)} ${vote} for it`;
   if (voted.guessed) return who;
   const enough = voted.unit === "votes" && voted.have > need ? `, and a quorum is ${need}` : "";
   if (voted.unit === "votes" && voted.have === voted.of && voted.of > 2)
-    return `it has all ${spellOutCount(voted.of)} votes${enough}`;
+    return `it ${isPast ? "got" : "has"} all ${spellOutCount(voted.of)} votes${enough}`;
   return `${who} (${supportText(voted)})${enough}`;
 }
 
@@ -398,7 +401,7 @@ export const messages = {
   },
   wouldHaveWon: (sid: number, vote: VoteText, elected: VoteText) => {
     const isTie = vote.zxid === elected.zxid && vote.epoch !== undefined && vote.epoch === elected.epoch;
-    return `S${sid}'s vote for ${formatCandidate(vote, [sid])} is better than the winning vote for ${formatCandidate(elected)}${isTie ? ", because the higher server id wins a tie" : ""}. But S${sid}'s vote was not counted in time.`;
+    return `S${sid}'s vote for ${formatCandidate(vote, [sid])} is better than the winning vote for ${formatCandidate(elected)}${isTie ? ", because the higher server id wins a tie" : ""}. But S${elected.sid} is already the leader, so S${sid}'s vote changes nothing.`;
   },
   short: (sids: readonly number[], vote: VoteText, support: Support, groups: readonly GroupSupport[] | undefined) =>
     `${formatCandidate(vote)} has ${support.unit === "groups" ? formatTooFewGroups(support) : `${votesOf(support)}, but a quorum is ${quorumText(support)}`}.${describeGroups(groups, "its voters")} So ${servers(sids)} ${pluralForm(sids, "stays", "stay")} LOOKING.`,

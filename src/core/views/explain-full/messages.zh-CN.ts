@@ -48,13 +48,14 @@ function whyBest(winner: WinnerNumbers, by: "peerEpoch" | "zxid" | "sid"): strin
   }
 }
 
-function votedText({ voters, voted, support: { need } }: WinnerNumbers): string {
-  if (voted.guessed) return `${servers(voters)} 投给它`;
-  if (voted.unit === "groups") return `${servers(voters)} 投给它，得 ${formatShare(voted)}`;
+function votedText({ voters, voted, isPast, support: { need } }: WinnerNumbers): string {
+  const vote = isPast ? "曾投给它" : "投给它";
+  if (voted.guessed) return `${servers(voters)} ${vote}`;
+  if (voted.unit === "groups") return `${servers(voters)} ${vote}，得 ${formatShare(voted)}`;
   const enough = voted.have > need ? `，${need} 票即过半` : "";
   return voted.have === voted.of && voted.of > 2
-    ? `${voted.of} 台都投给它${enough}`
-    : `${servers(voters)} 投给它，得 ${formatShare(voted)}${enough}`;
+    ? `${voted.of} 台都${vote}${enough}`
+    : `${servers(voters)} ${vote}，得 ${formatShare(voted)}${enough}`;
 }
 
 const pausedText = (paused: number) => (paused === 0 ? "" : `，另有 ${paused} 台暂停`);
@@ -281,7 +282,7 @@ export const messages: ExplainMessages = {
   },
   wouldHaveWon: (sid, vote, elected) => {
     const isTie = vote.zxid === elected.zxid && vote.epoch !== undefined && vote.epoch === elected.epoch;
-    return `S${sid} 投给${votedFor(vote, [sid])}的选票${isTie ? "因 sid 更大而" : ""}胜过当选的 ${formatCandidate(elected)}，但没有及时计入。`;
+    return `S${sid} 投给${votedFor(vote, [sid])}的选票${isTie ? "因 sid 更大而" : ""}胜过当选的 ${formatCandidate(elected)}，但 S${elected.sid} 已经是 Leader，这张票改变不了结果。`;
   },
   short: (sids, vote, support, groups) =>
     `${formatCandidate(vote)}获得 ${groups ? `${support.have} ${unitOf(support)}${describeGroups(groups)}` : formatShare(support)}，${missing(support)}：${servers(sids)} 仍在 LOOKING。`,

@@ -16,7 +16,8 @@ export function describeAnswer(answer: Answer, explainMessages: ExplainMessages,
       const zxid = shortZxid(vote.zxid);
       const { sids: voters, support: voted } = findWinnerVoters(answer);
       const winner = { leader, support, supporters, voters, voted, field, zxid, isSplit: hasEpoch(vote.zxid) };
-      return explainMessages.leads({ ...winner, epoch: vote.peerEpoch }, by, inOffice);
+      const isPast = answer.formerVoters !== undefined;
+      return explainMessages.leads({ ...winner, epoch: vote.peerEpoch, isPast }, by, inOffice);
     }
     case "reported":
       return explainMessages.leadsAgain(answer.leader, answer.told);
