@@ -82,6 +82,7 @@ const urlPassword = /:\/\/[^\s:/@]{0,80}:([^\s/]{1,200})@/dy;
 const javaException = /(?:[a-z]\w{0,40}\.){2,12}[\w$]{0,80}(?:Exception|Error)\b/y;
 const port = /:\d{1,5}\b/y;
 const openingQuote = /\\?["']|“/y;
+const wordAfterQuote = /["'”][ \t]\w/y;
 
 const lineEnd = /[\r\n]/g;
 const wordEnd = /(?<!\\)[ \t]|[\r\n]/g;
@@ -174,7 +175,12 @@ function chooseValueEnd(before: string, separatorText: string, isOption: boolean
 function inlineValue(text: string, from: number, terminator: RegExp): Span {
   const quote = matchAt(openingQuote, text, from)?.[0] ?? "";
   const start = from + quote.length;
-  return { from: start, to: search(closingQuotes[quote] ?? terminator, text, start) };
+  const to = search(closingQuotes[quote] ?? terminator, text, start);
+  if (quote === "" || !matchAt(wordAfterQuote, text, to)) return { from: start, to };
+  // In `password="a" b`, the quotes may be a part of the password.
+  const afterQuote = to + 1;
+  const end = search(terminator, text, afterQuote);
+  return end === afterQuote ? { from: start, to } : { from, to: end };
 }
 
 /** The value continues on lines that are indented by more than `indent`, and after a trailing backslash. */

@@ -32,6 +32,8 @@ test.each([
   ["curl https://bob:abc@example.org/zk.log", "curl https://bob:***@example.org/zk.log"],
   ["curl -u bob:abc zk1:8080", "curl -u bob:*** zk1:8080"],
   ["addauth digest bob:abc", "addauth digest bob:***"],
+  [`-e 'ZK_PASSWORD="a" b' zookeeper`, "-e 'ZK_PASSWORD=***' zookeeper"],
+  ['--password "a" zk1', '--password "***" zk1'],
   ["curl -H 'Authorization: Bearer abc' zk1", "curl -H 'Authorization: ***' zk1"],
 ])("masks the secret in %j, and masking again changes nothing", (text, masked) => {
   expect(maskSecrets(text)).toBe(masked);
