@@ -29,13 +29,13 @@ const maxZeroedBytes = 512 << 10;
 export class LogScanner {
   /** Whether an intact record exceeds the default of jute.maxbuffer. Its writer must have had a higher limit. */
   hasLongRecord = false;
-  /** Whether more than padding follows the place where a server stops reading, as after a zeroed sector. */
+  /** Whether more than padding follows the place where a server stops reading, as after a zeroed sector or a wrong length. */
   hasUnreadData = false;
   readonly #onTransaction: (zxid: bigint, timeMs: number) => void;
   readonly #parts = {
     header: new Uint8Array(partBytes.header),
     start: new Uint8Array(partBytes.start),
-    body: new Uint8Array(txnHeaderBytes),
+    body: new Uint8Array(defaultMaxRecordBytes),
     marker: new Uint8Array(partBytes.marker),
   };
   readonly #start = new DataView(this.#parts.start.buffer);
@@ -124,7 +124,23 @@ export class LogScanner {
 
   /** A server rejects an absurd length before it notices that the record is incomplete. */
   #endInRecord(): LogEnd {
-    return this.#bodyBytes > defaultMaxRecordBytes ? "damaged" : "cut";
+    if (this.#bodyBytes > defaultMaxRecordBytes) return "damaged";
+    this.hasUnreadData ||= this.#endsBeforeItsLength();
+    return "cut";
+  }
+
+  /** A length that is too high looks like a crash during the write, but the checksum then fits a part of the body. */
+  #endsBeforeItsLength(): boolean {
+    const body = this.#parts.body.subarray(0, this.#part === "body" ? this.#filled : this.#bodyBytes);
+    const marker = endMarker.charCodeAt(0);
+    let checksum = 1;
+    let from = 0;
+    for (let end = body.indexOf(marker); end !== -1; end = body.indexOf(marker, end + 1)) {
+      checksum = adler32(body.subarray(from, end), checksum);
+      if (matchesChecksum(this.#start, checksum)) return true;
+      from = end;
+    }
+    return false;
   }
 }
 

@@ -149,6 +149,20 @@ describe("transaction logs", () => {
     expect(startup).toMatchObject({ zxid: 0x1_0000_000fn, remarks: [{ kind: "unread-records" }] });
   });
 
+  test.each([
+    ["cut off", 0],
+    ["padded", 1 << 18],
+  ])("no wrong bit in a length hides a record without a remark, if the file is %s", async (_, padding) => {
+    for (const damaged of [0, 1]) {
+      for (let bit = 0; bit < 32; bit++) {
+        const records = [0x1_0000_0010n, 0x1_0000_0011n].map((zxid) => Buffer.from(recordOf(zxid, 8)));
+        records[damaged]?.writeInt32BE(records[damaged].readInt32BE(8) ^ (1 << bit), 8);
+        const startup = await withNextLog(...records, new Uint8Array(padding));
+        expect(startup.kind === "refuses" || hasUnreadRecords(startup), `record ${damaged}, bit ${bit}`).toBe(true);
+      }
+    }
+  });
+
   test("a crash at any byte of the last record leaves nothing unread", async () => {
     const record = recordOf(0x1_0000_0010n, 8);
     for (let written = 0; written <= record.length; written++) {
