@@ -12,6 +12,16 @@ export interface DataFolders {
   readonly settings: readonly string[];
 }
 
+/** Separates the settings that all configuration files have, so that a step can name them once. */
+export function splitFolders(all: readonly DataFolders[]): { common: string[]; others: DataFolders[] } {
+  const isCommon = (setting: string) => all.every(({ settings }) => settings.includes(setting));
+  const others = all.map(({ files, settings }) => ({ files, settings: settings.filter((one) => !isCommon(one)) }));
+  return {
+    common: all[0]?.settings.filter(isCommon) ?? [],
+    others: others.filter(({ settings }) => settings.length > 0),
+  };
+}
+
 export interface Rebuild {
   /** The name of the server whose data is kept. Undefined if an earlier step lets the user choose the source. */
   readonly source?: string | undefined;

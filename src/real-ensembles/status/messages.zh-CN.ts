@@ -111,7 +111,7 @@ export const messages: StatusMessages = {
       majority: showMembers,
       lists: showMembers,
       "not-asked": "请给出每个成员的地址。",
-      "not-serving": "请等它们恢复服务。如果它们已宕机，请允许 mntr，以便由 Leader 确认。",
+      "not-serving": "请等它们恢复服务。如果它们已宕机，请在 4lw.commands.whitelist 中允许 mntr，以便由 Leader 确认。",
       unsynced: "请等到所有 Follower 都已同步。",
       "lines-differ": "请让每台服务器使用相同的 server.N；可以用 zk-elect diagnose 比较它们的 zoo.cfg。",
       "non-voter-weight": "请从 group.N 和 weight.N 中去掉 Observer 和已移除的成员。",

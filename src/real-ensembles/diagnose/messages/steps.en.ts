@@ -1,7 +1,7 @@
 /** The steps that start or stop servers. A fix that words such a step by itself gets no warning about the quorum. */
 
 import { capitalize } from "../../../core/messages/grammar.en.ts";
-import type { Step } from "./advice.ts";
+import type { Advice, Step } from "./advice.ts";
 import { advice, command } from "./advice.ts";
 import type { Names } from "./names.ts";
 
@@ -40,4 +40,7 @@ export function initial(step: Step): Step {
   return { ...step, text, ifRunning: (up, down) => capitalize(step.ifRunning(up, down)) };
 }
 
-export const findNewestData = advice`To find the newest data, run ${command("zk-elect diagnose DIR1 DIR2")}, where each DIR has one server's dataDir and dataLogDir.`;
+/** The caller must limit the copies, because an emptied server can have the highest zxid of all. */
+export function findNewestData(copies: string): Advice {
+  return advice`To find the newest data among ${copies}, run ${command("zk-elect diagnose DIR1 DIR2")} on only those. Each DIR has the dataDir and dataLogDir of one server.`;
+}

@@ -1,7 +1,7 @@
 /** The warnings come from the steps of the English fix. Only a start is needed here, because its wording can change. */
 
 import { padAfterChinese } from "../../../core/messages/grammar.zh-CN.ts";
-import type { Step } from "./advice.ts";
+import type { Advice, Step } from "./advice.ts";
 import { advice, command } from "./advice.ts";
 import type { Names } from "./names.ts";
 
@@ -11,4 +11,6 @@ export function start(names: Names, sids: readonly number[], text = `启动${pad
   return { action: "start", target: sids, text, ifRunning };
 }
 
-export const findNewestData = advice`要找出最新的数据，运行 ${command("zk-elect diagnose DIR1 DIR2")}，其中每个 DIR 含有一台服务器的 dataDir 和 dataLogDir。`;
+export function findNewestData(copies: string): Advice {
+  return advice`要在${copies}中找出最新的数据，只对它们运行 ${command("zk-elect diagnose DIR1 DIR2")}，其中每个 DIR 含有一台服务器的 dataDir 和 dataLogDir。`;
+}

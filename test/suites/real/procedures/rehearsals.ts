@@ -323,6 +323,53 @@ export const rehearsals: readonly Rehearsal[] = [
     },
   },
   {
+    procedure: "repairData",
+    action: "restore",
+    title: "three of five voters were emptied and reached a higher epoch, while the voters with the data were stopped",
+    servers: 5,
+    kind: "data-lost",
+    async cause(deployment) {
+      startInEpoch(deployment, 1);
+      const earlier = await serveWithData(deployment);
+      await deployment.stop([1]);
+      const more = await serveWithData(deployment, [2, 3, 4, 5], "more");
+      await deployment.stop();
+      deployment.removeData([3, 4, 5]);
+      // The lost data is of epoch 2. Each start of S5 restores the quorum, and begins an epoch.
+      for (let epoch = 1; epoch <= 3; epoch++) {
+        await deployment.stop([5]);
+        await deployment.serve([3, 4, 5]);
+      }
+      await deployment.write(3, "later");
+      const epochOf = (sid: number) => Number(fs.readFileSync(join(deployment.dataDir(sid), "version-2/currentEpoch")));
+      expect(epochOf(3)).toBeGreaterThan(epochOf(2));
+      return { survivors: { ...earlier, ...more } };
+    },
+  },
+  {
+    procedure: "repairData",
+    action: "restore",
+    title: "all servers were emptied, and the backup is one snapshot without epoch files",
+    servers: 3,
+    kind: "data-lost",
+    async cause(deployment) {
+      startInEpoch(deployment, 7);
+      const survivors = await serveWithData(deployment);
+      // A new leader writes a snapshot of all its data.
+      await deployment.stop();
+      await deployment.serve();
+      const snapshots = deployment.sids.flatMap((sid) => deployment.dataFiles(sid, "snapshot"));
+      const last = snapshots.reduce((a, b) => (zxidOfFile(a) > zxidOfFile(b) ? a : b));
+      await deployment.stop();
+      const backup = deployment.createFolder();
+      fs.copyFileSync(last, join(backup, basename(last)));
+      deployment.backup = [backup];
+      deployment.removeData(deployment.sids);
+      await serveWithData(deployment, deployment.sids, "later");
+      return { survivors };
+    },
+  },
+  {
     procedure: "rescueOverwritten",
     title: "a standalone server has joined two empty servers",
     servers: 3,

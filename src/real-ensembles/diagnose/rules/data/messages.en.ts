@@ -32,7 +32,7 @@ export const messages = {
     fix: ({ sids, membership }, names) =>
       membership
         ? `Do not change any data. Compare the dynamic configuration files (zoo.cfg.dynamic.*) of all servers: the name of the latest file ends in the highest number. Find out why ${names.of(sids[0])} uses an earlier file. For example, a start script may overwrite dynamicConfigFile in zoo.cfg.`
-        : advice`If you restored data by hand, check that the restored data is the same on all servers. Then force an election:${electNewestData(names, sids)}`,
+        : advice`If you restored data by hand, check that the restored data is the same on all servers. The next election can replace the leader's data with that follower's, and after a wipe or a restore the newer data may lack writes. If the follower has all the data that you need, force an election:${electNewestData(names, sids)}`,
   },
   "data-lost": {
     what: ({ sids, lost }, names) =>

@@ -256,6 +256,6 @@ export const messages = {
         ? "While it was stalled, the server neither voted nor served clients. If the other servers needed this server's vote, they had no quorum."
         : "After each restart or leader change, the server may again be unavailable while it reads or writes its data.",
     fix: ({ sids }, names) =>
-      advice`Check the disk (${command("iostat -x")}), memory, swap and GC pauses of ${names.affected(sids)} at that time. To make the data load faster, lower snapCount, and keep fewer or smaller znodes. The mntr command shows the number of znodes (zk_znode_count) and their size (zk_approximate_data_size).`,
+      advice`Check the disk (${command("iostat -x")}), memory, swap and GC pauses of ${names.affected(sids)} at that time. To make the data load faster, lower snapCount, and keep fewer or smaller znodes. If 4lw.commands.whitelist allows it, the mntr command shows the number of znodes (zk_znode_count) and their size (zk_approximate_data_size).`,
   },
 } satisfies Partial<Messages>;

@@ -231,6 +231,6 @@ export const messages = {
         ? "这段时间该服务器既不投票，也不提供服务。如果其他服务器需要这一票，就无法过半。"
         : "每次重启或更换 Leader 后，该服务器都可能因读写数据而再次不可用。",
     fix: ({ sids }, names) =>
-      advice`查看${names.affected(sids)}在那段时间的磁盘（${command("iostat -x")}）、内存和 swap，以及停顿（GC）。减少要读的数据：调小 snapCount，减少或缩小 znode（mntr 中的 zk_znode_count、zk_approximate_data_size）。`,
+      advice`查看${names.affected(sids)}在那段时间的磁盘（${command("iostat -x")}）、内存和 swap，以及停顿（GC）。减少要读的数据：调小 snapCount，减少或缩小 znode（mntr 中的 zk_znode_count、zk_approximate_data_size；4lw.commands.whitelist 中要有 mntr）。`,
   },
 } satisfies Partial<Messages>;
