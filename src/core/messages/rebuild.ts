@@ -2,6 +2,8 @@
 export interface DataFound {
   /** The highest number in the epoch files that were read. Absent if there are none, or if one is unreadable. */
   readonly highestEpoch?: number;
+  /** The epoch to write instead, if the data has a higher epoch than every acceptedEpoch file that was read. */
+  readonly safeEpoch?: number;
   readonly folders: readonly DataFolders[];
 }
 

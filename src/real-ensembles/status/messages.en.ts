@@ -53,7 +53,8 @@ const remedies: Partial<Record<StopDoubt, string>> = {
   majority: showMembers,
   lists: showMembers,
   "not-asked": "Pass the address of every member.",
-  "not-serving": "Wait until they serve. If they are down, allow mntr in 4lw.commands.whitelist, so that the leader can confirm it.",
+  "not-serving":
+    "Wait until they serve. If they are down, allow mntr in 4lw.commands.whitelist, so that the leader can confirm it.",
   unsynced: "Wait until the leader counts every follower.",
   "lines-differ": "Give every server the same lines; zk-elect diagnose compares their zoo.cfg files.",
   "non-voter-weight": "Remove the observers and former members from the group.N and weight.N lines.",

@@ -3,7 +3,8 @@
  * that the leader puts into each transaction tells such writes apart.
  */
 
-import type { Startup, Voting } from "./startup.ts";
+import { counterOf } from "../../../core/zxid.ts";
+import { hasWrite, type Startup, type Voting } from "./startup.ts";
 
 /**
  * - `comparable`: the zxids show which writes of the other server are missing. This assumes that two servers that
@@ -23,6 +24,16 @@ export function compareData(own: Voting, other: Voting): Comparison {
   const ownSnapshot = own.snapshot?.zxid ?? 0n;
   const mayBeInOwnSnapshot = other.logged.some(({ first, last }) => last > shared && first <= ownSnapshot);
   return ownSnapshot > shared && mayBeInOwnSnapshot ? "unverified" : "comparable";
+}
+
+export function mayLackWritesOf(own: Voting, other: Voting): boolean {
+  return lacksWritesOf(own, other) || compareData(own, other) !== "comparable";
+}
+
+/** A higher zxid does not prove more data: a new epoch may begin without the last writes of the one before. */
+export function lacksWritesOf(own: Voting, other: Voting): boolean {
+  const lastWrites = [other.snapshot?.zxid ?? 0n, ...other.logged.map(({ last }) => last)];
+  return lastWrites.some((zxid) => counterOf(zxid) > 0 && !hasWrite(own, zxid));
 }
 
 export function hasReusedZxids(own: Startup, all: readonly { readonly startup: Startup }[]): boolean {

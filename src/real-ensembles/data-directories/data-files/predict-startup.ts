@@ -27,6 +27,7 @@ type NumberedFile = DataFile & DataFileName;
 interface Progress {
   readonly remarks: Remark[];
   lastRead: bigint;
+  withoutEpochFiles?: Voting;
 }
 
 /** Reads one snapshot and the logs after it. It throws only what reading a file throws. */
@@ -60,25 +61,29 @@ async function load(files: ServerFiles, progress: Progress): Promise<Startup> {
   if (!snapshot && logs[0] && !files.trustsEmptySnapshot) throw new StartupFailure("no-snapshot", logs[0]);
   if (!snapshot && !logs[0] && files.distrustsEmptyDatabase) return { kind: "abstains" };
   const base = snapshot?.zxid ?? 0n;
+  progress.lastRead = base;
   if (snapshot && !logs[0] && !files.hasAllFolders) remarks.push({ kind: "no-logs", file: snapshot.path });
   const timedRuns = await readLogs(logs, base, progress);
   const runs = mergeRunsAfter(base, timedRuns);
   remarkOnGap(runs, remarks);
   const zxid = runs.at(-1)?.last ?? base;
-  const epochs = await loadEpochs(data, zxid, remarks);
   // A server that dies while it receives a snapshot leaves a .tmp file, or still has its old epoch. It has lost nothing.
-  const lost = skipped.filter((file) => epochOf(file.zxid) <= epochs.epoch && !file.name.endsWith(".tmp"));
-  return {
+  const finished = skipped.filter((file) => !file.name.endsWith(".tmp"));
+  progress.withoutEpochFiles = {
     kind: "votes",
     zxid,
-    ...epochs,
+    epoch: epochOf(zxid),
+    acceptedEpoch: epochOf(zxid),
     snapshot: snapshot && { name: snapshot.name, zxid: base },
     lastFile: (logs.findLast((log) => log.zxid <= zxid && zxid > base) ?? snapshot)?.path,
     logged: runs.map(({ first, last }) => ({ first, last })),
     timedRuns,
-    holes: findHoles(base, runs, lost),
+    holes: findHoles(base, runs, finished),
     remarks,
   };
+  const epochs = await loadEpochs(data, zxid, remarks);
+  const lost = finished.filter((file) => epochOf(file.zxid) <= epochs.epoch);
+  return { ...progress.withoutEpochFiles, ...epochs, holes: findHoles(base, runs, lost) };
 }
 
 /** In ascending order. */
@@ -136,7 +141,8 @@ async function readLogs(logs: readonly NumberedFile[], snapshot: bigint, progres
     });
     for await (const chunk of log.read()) if (!scanner.push(chunk)) break;
     const end = scanner.finish();
-    progress.lastRead = runs.at(-1)?.last ?? 0n;
+    const lastLogged = runs.at(-1)?.last ?? 0n;
+    progress.lastRead = lastLogged > snapshot ? lastLogged : snapshot;
     remarkOnSuffix(log, remarks);
     if (end === "empty") throw new StartupFailure(log === logs.at(-1) ? "empty-last-log" : "empty-log", log);
     if (end === "no-header" || end === "damaged") throw new StartupFailure("log", log);

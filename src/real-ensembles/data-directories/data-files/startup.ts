@@ -69,8 +69,10 @@ export interface Refusal {
   readonly file: string;
   /** The values that disagree, such as "currentEpoch 3 > acceptedEpoch 2". */
   readonly values?: string;
-  /** The last transaction that was read before the failure, or 0. The files may have later ones. */
+  /** The last zxid that was read before the failure, or 0. The files may have later ones. */
   readonly lastRead: bigint;
+  /** Present if only the epoch files stop the start. It is what the server would load without them. */
+  readonly withoutEpochFiles?: Voting;
   readonly remarks: readonly Remark[];
 }
 

@@ -46,7 +46,8 @@ export function listEmptyServers(facts: Facts): number[] {
   return sidsOf((listDisks(facts) ?? []).filter(({ startup }) => hasNoWrites(startup)));
 }
 
-function listDisks(facts: Facts): StoppedServers["disks"] | undefined {
+/** Undefined if no directory was read, or if it is unclear whose they are. */
+export function listDisks(facts: Facts): StoppedServers["disks"] | undefined {
   const directories = listDirectories(facts);
   if (directories.length === 0) return undefined;
   const mayNotVote = facts.configs.some(({ settings }) => settings.get("db.autocreate")?.value === "false");

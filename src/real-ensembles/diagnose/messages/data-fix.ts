@@ -11,6 +11,12 @@ export function chooseDatabaseFix({ problem, leader, empty, dataAdvice }: Findin
   return problem === "no-snapshot" || problem === "cut-short" ? problem : "repair";
 }
 
+/** Null if the server with the highest zxid is no source, because it has served since the loss. */
+export function findHolderToName({ holder, dataAdvice, copies = [] }: FindingOf<"data-lost">) {
+  const isRuledOut = dataAdvice?.action === "restore" && !copies.some(({ sid }) => sid === holder?.sid);
+  return isRuledOut ? null : holder;
+}
+
 /** If only one server is standalone, the others may already be an ensemble that it can join. */
 export function chooseStandAloneFix({ meant, sids, hosts }: FindingOf<"stand-alone">) {
   if (!meant) return "none";

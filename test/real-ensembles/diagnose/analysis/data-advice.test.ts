@@ -160,7 +160,11 @@ test.each<[string, Files, object]>([
   ["two of five servers agree on their znodes", withConfig(counts(24, 25, 25), [1, 2, 3, 4, 5]), compare("unproven")],
   ["one of three disks is damaged", disks([5, "epoch"], [5], [5]), { action: "replace" }],
   ["the damaged disk has a later epoch", disks([writesOf(2, 5), "epoch"], [5], [5]), compare("has-more")],
-  ["the other disks are empty", disks([5, "epoch"], [5, "emptied"], [5, "emptied"]), compare("has-more")],
+  [
+    "the other disks are empty",
+    disks([5, "epoch"], [5, "emptied"], [5, "emptied"]),
+    { ...compare("has-more"), newest: { ...newest, sid: 1 } },
+  ],
   ["only one disk is sound", disks([5, "epoch"], [5, "epoch"], [5]), rebuild(3)],
   ["the only sound disk has the weight 0", withWeights(1, 1, 0), rebuild(3)],
   ["a damaged server is a quorum alone", withWeights(3, 1, 1), rebuild(3)],
@@ -224,7 +228,22 @@ test.each<[string, Files, object]>([
     disks(badEpoch, [writesOf(1, 9).toSpliced(3, 3)], [5]),
     compare("others-unsound"),
   ],
-  ["the only sound disk was not given", disks([5, "epoch"], [5, "epoch"]), compare("others-unsound")],
+  [
+    "the only sound disk was not given",
+    disks([5, "epoch"], [5, "epoch"]),
+    { ...compare("others-unsound"), newest: { ...newest, sid: 1 } },
+  ],
+  ["all epoch files are too low", disks(badEpoch, [9, "epoch"], badEpoch), rebuild(2)],
+  [
+    "all epoch files are too low, and the disks have diverged",
+    disks(badEpoch, [9, "epoch"], [laterEpoch, "epoch"]),
+    rebuild(null),
+  ],
+  [
+    "one epoch file is too low, and the other disks have damaged logs",
+    disks([9, "checksum"], [9, "checksum"], badEpoch),
+    { ...compare("others-unsound"), newest },
+  ],
   ["only a stopped server has kept its data", lossLogs([5, "down"], emptied, emptied), rebuild(1)],
   ["the last server with the data has truncated its log", lossLogs([5, "truncates"], emptied, emptied), restore],
   ["two servers have kept their data", lossLogs([5, "down"], [9, "down"], emptied, emptied, emptied), restore],
@@ -261,6 +280,94 @@ test.each([
   expect(fix).toMatch(/dataDir=\/srv\/zk\b.* 42[,，]/s);
   const unreadable = await printFirstFix({ ...files, "zk2/version-2/acceptedEpoch": "x" }, language);
   expect(unreadable).toMatch(/currentEpoch (?:in the new folder\.|两个文件。)$/m);
+});
+
+describe("if no data directory starts", () => {
+  const faults = ["epoch", "checksum", "no-snapshot"] as const;
+  const combinations = faults.flatMap((a) =>
+    faults.flatMap((b) => [...faults, "emptied" as const].map((c) => [a, b, c])),
+  );
+
+  test.each(sample(combinations))("every fix says what each has, and has a next step: %s, %s, %s", async (...all) => {
+    const files = disks(...all.map((fault, at) => [5 + at, fault] as const));
+    const diagnosis = await diagnoseFiles(files);
+    expect(judge(diagnosis, files)).toEqual([]);
+    expect(diagnosis.findings).not.toEqual([]);
+    for (const finding of diagnosis.findings) {
+      const { fix } = describeFinding(finding, en);
+      expect(finding.readable).toEqual(
+        all.map((fault, at) => ({ sid: at + 1, zxid: fault === "epoch" ? `0x10000000${5 + at}` : null })),
+      );
+      expect(fix).toMatch(/No data directory in the input loads.*(?:Start the servers in any order|rules rebuild)/s);
+      expect(fix).not.toContain("Pass only those folders");
+    }
+  });
+
+  test.each([
+    ["en", "1", /S1, S2 and S3 can be read up to zxid 0x300000004.*Write 1003 into both/s],
+    ["en", "", /Write 1003 into both/],
+    ["zh-CN", "1", /可以读到 zxid 0x300000004.*把 1003 写入/s],
+  ] as const)("the new epoch is above that of the data, in %s, if the epoch files have %j", async (language, text, fix) => {
+    // The name of this log has epoch 1.
+    const disk = [[...writesOf(1, 2), ...writesOf(3, 4)]] as const;
+    const epochs = [1, 2, 3].flatMap((sid) =>
+      ["accepted", "current"].map((one) => [`zk${sid}/version-2/${one}Epoch`, text]),
+    );
+    expect(await printFirstFix({ ...disks(disk, disk, disk), ...Object.fromEntries(epochs) }, language)).toMatch(fix);
+  });
+});
+
+describe("the source of a restore", () => {
+  test.each([
+    [
+      "en",
+      /newest copy from before the loss\. Look first on S1 and S2:.* no write made since the loss.* on only those/,
+    ],
+    ["zh-CN", /丢失之前的副本中最新的一份.*先在 S1、S2 上找.*没有丢失之后的写入.*只对它们运行/],
+  ] as const)("is from before the loss, and the stopped servers are named, in %s", async (language, step) => {
+    const files = lossLogs([5, "down"], [9, "down"], emptied, emptied, emptied);
+    expect(await printFirstFix(files, language)).toMatch(step);
+  });
+
+  test("may be a stopped voter, if the leader has truncated the log of another", async () => {
+    const { findings } = await diagnoseFiles(lossLogs([5, "truncates"], [9, "down"], emptied, emptied, emptied));
+    expect(findings.find(({ kind }) => kind === "overwritten")?.copies).toEqual([{ sid: 2, zxid: "0x100000009" }]);
+  });
+
+  test("is not a leader whose log begins after the loss, although it has the highest zxid", async () => {
+    const leader: LogEntry[] = [
+      [30, "New election. My id = 3, proposed zxid=0x300000002"],
+      [31, "LEADING"],
+      [32, "Have quorum of supporters, sids: [[1, 2, 3]]; starting up and setting last processed zxid: 0x400000000"],
+    ];
+    const files = { ...lossLogs(emptied, emptied, emptied), ...logs([], [], leader) };
+    const finding = (await diagnoseFiles(files)).findings.find(({ kind }) => kind === "data-lost");
+    expect(finding).toMatchObject({ holder: { sid: 3 }, dataAdvice: restore });
+    expect(JSON.stringify(finding && describeFinding(finding, en))).not.toMatch(/S3 still has|on S3/);
+  });
+});
+
+test("a rebuild names a folder that all servers have only once", async () => {
+  const configs = [1, 2, 3].map((sid) => [
+    `zk${sid}/zoo.cfg`,
+    cfg([1, 2, 3], "dataDir=/srv/zk", `dataLogDir=/log${sid}`),
+  ]);
+  const files = { ...lossLogs([5, "down"], emptied, emptied), ...Object.fromEntries(configs) };
+  const fix = await printFirstFix(without("zoo.cfg", files), "en");
+  expect(fix).toContain("The given configuration has dataDir=/srv/zk. The file zk1/zoo.cfg has dataLogDir=/log1.");
+  expect(fix.match(/dataDir=/g)).toHaveLength(1);
+});
+
+test("a record with a wrong length is reported, because it may hide the newest writes", async () => {
+  const files = disks([5], [9], [5]);
+  const log = Buffer.from(files["zk2/version-2/log.100000001"] ?? "", "latin1");
+  // After the file's header and the first record's checksum.
+  log.writeInt32BE(0x2_0000, 24);
+  const { findings } = await diagnoseFiles({ ...files, "zk2/version-2/log.100000001": log.toString("latin1") });
+  expect(findings).toMatchObject([
+    { kind: "data-caveat", caveat: "unread-records", sids: [2] },
+    { kind: "newest-data", incomplete: ["zk2"] },
+  ]);
 });
 
 test("of two overwritten servers, only the one that had more writes is the source", async () => {

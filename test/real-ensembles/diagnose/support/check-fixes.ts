@@ -28,12 +28,18 @@ export function findBadFixes(diagnosis: Diagnosis, files: Readonly<Record<string
     const faults = [...checkText(fix, input), ...findUnjustifiedSteps(fix, finding, files)];
     if (/^\d+\. Make one folder for each server/m.test(fix) && !finding.dataAdvice)
       faults.push("was not decided on data");
+    if (lacksWhitelist(fix) || lacksWhitelist(chinese)) faults.push(`advises a command that is not allowed: ${fix}`);
     if (!finding.past) {
       faults.push(...checkServers(fix, chinese, truthOf(diagnosis)));
       faults.push(...checkServers(...fixesOf(finding, worst), { running: everyServer, bare: everyServer }));
     }
     return faults.map((fault) => `the fix for ${finding.kind} ${fault}`);
   });
+}
+
+/** Only srvr is allowed by default. The AdminServer's paths, such as /commands/ruok, need no entry. */
+function lacksWhitelist(fix: string): boolean {
+  return /(?<!\/)\b(?:ruok|mntr|cons|isro|envi|wchs)\b/.test(fix) && !/whitelist/i.test(fix);
 }
 
 function fixesOf(finding: Finding, diagnosis: Pick<Diagnosis, "situation">): [english: string, chinese: string] {
@@ -78,6 +84,8 @@ function checkText(fix: string, input: string): string[] {
   const isOldImage = /\bzookeeper:3\.(?:4\.(?:\d|1[0-3])|5\.[0-7]|6\.0)\b/.test(input);
   return [
     ...replaced.filter((text) => !input.includes(text)).map((text) => `replaces ${text}, which was not seen`),
+    // A server line may end with the client port.
+    ...(/:observer to the end|append :observer/.test(fix) ? ["puts :observer at the end of a line"] : []),
     ...(isOldImage && fix.includes("ZOO_CFG_EXTRA") ? ["uses ZOO_CFG_EXTRA, which the image does not read"] : []),
     ...(/\n\d+\. .*Caution|[^\n]Caution|[^\n]Do not restart/s.test(fix) ? [`has a late warning: ${fix}`] : []),
   ];

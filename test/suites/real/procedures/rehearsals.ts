@@ -168,6 +168,18 @@ function startInEpoch(deployment: Deployment, epoch: number): void {
   for (const sid of deployment.sids) deployment.ensemble.server(sid).writeDisk(disk);
 }
 
+function collectDirectories(deployment: Deployment): Record<string, string | Uint8Array> {
+  const input: Record<string, string | Uint8Array> = { "zoo.cfg": deployment.serverLines(1).join("\n") };
+  for (const sid of deployment.sids) {
+    input[`zk${sid}/myid`] = `${sid}\n`;
+    for (const folder of deployment.dataFolders(sid)) {
+      for (const name of fs.readdirSync(folder))
+        input[`zk${sid}/version-2/${name}`] = fs.readFileSync(join(folder, name));
+    }
+  }
+  return input;
+}
+
 export const joinThree: Rehearsal = {
   procedure: "addStepsForExistingData",
   title: "three servers ran standalone, because all their server lines had the same id",
@@ -231,15 +243,24 @@ export const rehearsals: readonly Rehearsal[] = [
       const survivors = { ...earlier, ...(await deployment.write(2, "later")) };
       await deployment.stop();
       for (const sid of [2, 3]) fs.writeFileSync(join(deployment.dataDir(sid), "version-2/currentEpoch"), "0");
-      const input: Record<string, string | Uint8Array> = { "zoo.cfg": deployment.serverLines(1).join("\n") };
+      return { survivors, input: collectDirectories(deployment) };
+    },
+  },
+  {
+    procedure: "repairData",
+    action: "rebuild",
+    title: "the epoch files of all servers are too low, and `diagnose` gets the directories",
+    servers: 3,
+    kind: "database",
+    async cause(deployment) {
+      startInEpoch(deployment, 4);
+      const survivors = await serveWithData(deployment);
+      await deployment.stop();
       for (const sid of deployment.sids) {
-        input[`zk${sid}/myid`] = `${sid}\n`;
-        for (const folder of deployment.dataFolders(sid)) {
-          for (const name of fs.readdirSync(folder))
-            input[`zk${sid}/version-2/${name}`] = fs.readFileSync(join(folder, name));
-        }
+        for (const name of ["acceptedEpoch", "currentEpoch"])
+          fs.writeFileSync(join(deployment.dataDir(sid), "version-2", name), "1");
       }
-      return { survivors, input };
+      return { survivors, input: collectDirectories(deployment) };
     },
   },
   {

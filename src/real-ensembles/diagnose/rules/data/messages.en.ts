@@ -1,7 +1,7 @@
 import { capitalize, plural } from "../../../../core/messages/grammar.en.ts";
 import { advice } from "../../messages/advice.ts";
 import type { Messages } from "../../messages/catalog.ts";
-import { findSenderToRepair } from "../../messages/data-fix.ts";
+import { findHolderToName, findSenderToRepair } from "../../messages/data-fix.ts";
 import type { Names } from "../../messages/names.ts";
 import { electNewestData, repairData, rescueOverwritten } from "../../messages/procedures.en.ts";
 import { restart } from "../../messages/steps.en.ts";
@@ -37,7 +37,9 @@ export const messages = {
   "data-lost": {
     what: ({ sids, lost }, names) =>
       `${names.opening(sids)} restarted with less data than before: ${zxidText(names, lost)}.`,
-    effect: ({ severity, holder, abandoned }, names) => {
+    effect: (finding, names) => {
+      const { severity, abandoned } = finding;
+      const holder = findHolderToName(finding);
       if (abandoned) return repairLacksWrites;
       if (severity !== "error")
         return "The other servers probably still have the data. If so, the leader sends it to each restarted server.";

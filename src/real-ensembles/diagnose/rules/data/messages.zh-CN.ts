@@ -1,7 +1,7 @@
 import { padWithinChinese } from "../../../../core/messages/grammar.zh-CN.ts";
 import { advice } from "../../messages/advice.ts";
 import type { Messages } from "../../messages/catalog.ts";
-import { findSenderToRepair } from "../../messages/data-fix.ts";
+import { findHolderToName, findSenderToRepair } from "../../messages/data-fix.ts";
 import type { Names } from "../../messages/names.ts";
 import { electNewestData, repairData, rescueOverwritten, restart } from "../../messages/procedures.zh-CN.ts";
 
@@ -33,7 +33,9 @@ export const messages = {
   },
   "data-lost": {
     what: ({ sids, lost }, names) => `${names.subject(sids)}重新启动后，数据比原有的少：${zxidText(names, lost)}。`,
-    effect: ({ severity, holder, abandoned }, names) => {
+    effect: (finding, names) => {
+      const { severity, abandoned } = finding;
+      const holder = findHolderToName(finding);
       if (abandoned) return repairLacksWrites;
       if (severity !== "error") return "其他服务器很可能还有这些数据；如果有，Leader 会同步缺少的部分。";
       const kept = holder === null ? "" : `；${names.of(holder.sid)} 有较新的数据（zxid ${holder.zxid}）`;

@@ -1,6 +1,6 @@
-import { counterOf, hexZxid } from "../../../../core/zxid.ts";
-import { compareData } from "../../../data-directories/data-files/compare-data.ts";
-import { hasUnreadRecords, hasWrite, lacksLogs, type Voting } from "../../../data-directories/data-files/startup.ts";
+import { hexZxid } from "../../../../core/zxid.ts";
+import { lacksWritesOf, mayLackWritesOf } from "../../../data-directories/data-files/compare-data.ts";
+import { hasUnreadRecords, lacksLogs } from "../../../data-directories/data-files/startup.ts";
 import {
   adviseOnDisks,
   citeFile,
@@ -61,14 +61,4 @@ function findNewestData(facts: Facts): FindingOf<"newest-data">[] {
 function listExplainInputs(directories: readonly OwnedDirectory[], myidFiles: readonly string[]): readonly string[] {
   const { diskArguments, configFiles = [] } = directories[0] ?? {};
   return diskArguments ?? [...directories.flatMap(({ folders }) => folders), ...myidFiles, ...configFiles];
-}
-
-function mayLackWritesOf(own: Voting, other: Voting): boolean {
-  return lacksWritesOf(own, other) || compareData(own, other) !== "comparable";
-}
-
-/** A higher zxid does not prove more data: a new epoch may begin without the last writes of the one before. */
-function lacksWritesOf(own: Voting, other: Voting): boolean {
-  const lastWrites = [other.snapshot?.zxid ?? 0n, ...other.logged.map(({ last }) => last)];
-  return lastWrites.some((zxid) => counterOf(zxid) > 0 && !hasWrite(own, zxid));
 }
