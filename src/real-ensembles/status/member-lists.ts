@@ -1,5 +1,5 @@
 /** Compares the member lists of servers. Client addresses are left out, because the election does not use them. */
-import type { Endpoint } from "../../core/formats/containers/server-line.ts";
+import { type Endpoint, normalizeHost } from "../../core/formats/containers/server-line.ts";
 import { hasWildcardHost, isVoter, type Member, type Membership, wildcardHost } from "./members.ts";
 
 export interface OwnedList {
@@ -24,7 +24,7 @@ function isSameLine(sid: number, a: OwnedList, b: OwnedList): boolean {
   if (!one.endpoints || !other.endpoints) return true;
   const comparesHosts = areAlike && !isOwnWildcard(one, a) && !isOwnWildcard(other, b);
   const format = (endpoints: readonly Endpoint[]) =>
-    formatEndpoints(comparesHosts ? endpoints : endpoints.map((endpoint) => ({ ...endpoint, host: "" })));
+    formatEndpoints(endpoints.map((one) => ({ ...one, host: comparesHosts ? normalizeHost(one.host) : "" })));
   return format(one.endpoints) === format(other.endpoints);
 }
 
@@ -77,7 +77,7 @@ export function areSameLists(a: OwnedList, b: OwnedList): boolean {
 export function areDifferentEnsembles(a: OwnedList, b: OwnedList): boolean {
   const [one = [], other = []] = [a, b].map(({ membership }) =>
     membership.members
-      .flatMap(({ endpoints = [] }) => endpoints.map(({ host }) => host.toLowerCase()))
+      .flatMap(({ endpoints = [] }) => endpoints.map(({ host }) => normalizeHost(host)))
       .filter((host) => !wildcardHost.test(host)),
   );
   if (a.membership.votersOnly !== b.membership.votersOnly || one.length === 0 || other.length === 0) return false;

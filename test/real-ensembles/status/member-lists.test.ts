@@ -30,6 +30,13 @@ describe("the servers' lines", () => {
     expect(await status(hosts)).toMatchObject({ code: 0, next: { doubts: [] } });
   });
 
+  test("are equal if one server has localhost where the others have 127.0.0.1", async () => {
+    const hosts = hostsOf(ensemble, (config, sid) =>
+      config.replace(/zk(\d):2888:3888/g, `${sid === 1 ? "localhost" : "127.0.0.1"}:288$1:388$1`),
+    );
+    expect(await status(hosts)).toMatchObject({ code: 0, next: { doubts: [] } });
+  });
+
   test.each<[string, (config: string) => string]>([
     ["different-ensembles", (config) => config.replaceAll("zk", "test")],
     ["members-differ", (config) => `${config}\ngroup.1=1:2:3\nweight.1=3`],

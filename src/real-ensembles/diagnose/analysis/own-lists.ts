@@ -1,3 +1,4 @@
+import { normalizeHost } from "../../../core/formats/containers/server-line.ts";
 import { findDisjointMajorities } from "../../../core/trace/cluster/member-lists.ts";
 import { groupBy, sortUnique } from "../../../core/trace/lists.ts";
 import { type ConfigFile, findConfigOwner, isWildcard, versionOf } from "../evidence/zoo-cfg.ts";
@@ -32,7 +33,7 @@ function isWholeStaticList(config: ConfigFile): boolean {
 /** Two majorities may then share an id, but no server. */
 function hasIdOnTwoHosts(configs: readonly ConfigFile[]): boolean {
   const lines = listServerLines(configs)
-    .map(({ id, endpoints }) => ({ id, host: endpoints[0]?.host ?? "" }))
+    .map(({ id, endpoints }) => ({ id, host: normalizeHost(endpoints[0]?.host ?? "") }))
     .filter(({ host }) => !isWildcard(host));
   return groupBy(lines, ({ id }) => String(id)).some((group) => group.some(({ host }) => host !== group[0].host));
 }

@@ -1,3 +1,4 @@
+import { normalizeHost } from "../../../../core/formats/containers/server-line.ts";
 import { groupBy, sortUnique } from "../../../../core/trace/lists.ts";
 import { disagreeOnOwnAddress, explainsTwoLeaders } from "../../analysis/causes.ts";
 import { ownersOf } from "../../analysis/config-checks.ts";
@@ -149,7 +150,7 @@ function differenceOf(id: number, configs: readonly ConfigFile[], facts: Facts):
     ({ server }) => !server.endpoints.some(({ host }) => isWildcard(host) || host.includes("$")),
   );
   const addresses = groupBy(known, ({ server }) => addressOf(server));
-  const hosts = new Set(known.map(({ server }) => server.endpoints.map(({ host }) => host).join()));
+  const hosts = new Set(known.map(({ server }) => hostsOf(server)));
   return addresses.length > 1
     ? { id, how: "address", ports: hosts.size === 1, ...findWrongAddress(id, addresses, facts) }
     : undefined;
@@ -170,12 +171,12 @@ function findWrongAddress(
   const [minority = [], ...others] = [...groups].sort((a, b) => weightOf(a) - weightOf(b));
   const majority = others.at(-1) ?? [];
   const wrongFiles = describeMinority([minority, ...others]);
-  const hostsOf = ([line]: readonly Line[]) => line?.server.endpoints.map(({ host }) => host).join();
+  const hostsIn = ([line]: readonly Line[]) => line && hostsOf(line.server);
   const right = majority[0]?.server.evidence.text.trim();
   const isClear = others.length === 1 && weightOf(minority) < weightOf(majority);
   // If only the server's own zoo.cfg has a different host, the server may have moved.
   const isRightLineKnown =
-    isClear && right !== undefined && (!hasOwn(minority) || hostsOf(minority) === hostsOf(majority));
+    isClear && right !== undefined && (!hasOwn(minority) || hostsIn(minority) === hostsIn(majority));
   return isRightLineKnown ? { ...wrongFiles, right } : wrongFiles;
 }
 
@@ -187,7 +188,11 @@ function describeMinority(groups: readonly (readonly Line[])[]): Pick<Difference
 }
 
 function addressOf({ endpoints }: ConfigServer): string {
-  return endpoints.map(({ host, quorumPort, electionPort }) => `${host}:${quorumPort}:${electionPort}`).join("|");
+  return endpoints.map((one) => `${normalizeHost(one.host)}:${one.quorumPort}:${one.electionPort}`).join("|");
+}
+
+function hostsOf({ endpoints }: ConfigServer): string {
+  return endpoints.map(({ host }) => normalizeHost(host)).join();
 }
 
 function unresolvedServers(one: Finding): readonly number[] {

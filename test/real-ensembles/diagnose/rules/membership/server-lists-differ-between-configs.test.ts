@@ -64,3 +64,13 @@ test("a server that does not serve is reported once if its log says why", async 
   const { findings } = await diagnoseTexts({ "zk1.log": log, "srvr.txt": `${answers.join("\n")}\n` });
   expect(findings.map(({ kind }) => kind)).not.toContain("not-serving");
 });
+
+test.each([
+  ["localhost", 0],
+  ["LocalHost", 0],
+  ["127.0.0.2", 1],
+])("a list with %s beside one with 127.0.0.1 gives %i findings", async (other, count) => {
+  const listOn = (host: string) => cfg([], ...[1, 2, 3].map((sid) => `server.${sid}=${host}:288${sid}:388${sid}`));
+  const { findings } = await diagnoseTexts({ "a/zoo.cfg": listOn("127.0.0.1"), "b/zoo.cfg": listOn(other) });
+  expect(findings.filter(({ kind }) => kind === "members-differ")).toHaveLength(count);
+});
