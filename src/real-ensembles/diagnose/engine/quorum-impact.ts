@@ -1,3 +1,4 @@
+import { findDisconnectedVoters } from "../analysis/disconnected-peers.ts";
 import type { Facts } from "../facts/facts.ts";
 import { determineLeadership, findServingServers, serversPossiblyServingElsewhere } from "../facts/leadership.ts";
 import type { Finding } from "../model/finding.ts";
@@ -13,7 +14,7 @@ export function addQuorumImpact(findings: readonly Finding[], facts: Facts, rule
     const leaderElsewhere = isSeen && leader !== null && elsewhere.includes(leader) ? leader : null;
     return { ...facts.members.standing(without), elsewhere, leader: leaderElsewhere };
   };
-  const reported = new Set(findings.flatMap(rules.absent));
+  const reported = new Set([...findings.flatMap(rules.absent), ...findDisconnectedVoters(facts)]);
   const isOut = (sid: number) => !serves(sid) && facts.states.isOut(sid);
   const absent = participants.filter((sid) => reported.has(sid) || isOut(sid));
   const withoutAbsent = stateWithout(absent);

@@ -145,3 +145,28 @@ test("a server whose vote receiver died is not also reported for receiving no vo
   expect(kindsOf(findings)).toEqual(["ended"]);
   expect(kindsOf(explained)).toContain("one-way");
 });
+
+test.each([
+  ["does not count towards a quorum", [], [1], "S2 and S3 may still be running"],
+  ["counts again once it votes", [notificationEntry(300.4, 2)], [1, 2], "2 of 3 voting servers are up"],
+])("a peer whose connection broke %s", async (_, later, left, text) => {
+  const log = logOf(
+    1,
+    startEntry(0, 1),
+    looking,
+    newElection(1),
+    notificationEntry(0.2, 2, "FOLLOWING", 3),
+    ...followerEntries.slice(1),
+    brokenConnectionEntry(300, 2, 1),
+    brokenConnectionEntry(300.3, 3, 1),
+    [300.301, "Exception when following the leader", "java.io.EOFException"],
+    [300.305, "LOOKING"],
+    refusedEntry(300.31, 3),
+    ...later,
+  );
+  const { findings } = await diagnoseTexts({ "zk1.log": log });
+  expect(findings).toMatchObject([{ kind: "server-down", sids: [3], standing: { left } }]);
+  const report = await renderReport({ "zk1.log": log });
+  expect(report).toContain(text);
+  expect(report).not.toContain("1 of 3");
+});
