@@ -246,6 +246,10 @@ export type LossDetail =
   | "down"
   /** The server was down during the election, but is running at the end. */
   | "back"
+  /** The server was not a member during the election, but is one at the end. */
+  | "added"
+  /** The server was an observer during the election, but is a voter at the end. */
+  | "promoted"
   /** The server's vote reached the winner before the winner was LOOKING. */
   | "early"
   /** The server voted before the winner decided, but over a link that has its own `latency`. */

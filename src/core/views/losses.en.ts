@@ -19,6 +19,10 @@ export function describeLoss(
       return "an observer has no vote and cannot lead";
     case "member":
       return pluralForm(sids, "not a member", "not members");
+    case "added":
+      return "added to the ensemble after the election";
+    case "promoted":
+      return `had no vote in the election, and became ${pluralForm(sids, "a voter", "voters")} later`;
     case "weight":
       return "a server with weight 0 cannot lead";
     case "peerEpoch":

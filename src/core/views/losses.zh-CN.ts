@@ -17,6 +17,10 @@ export function describeLoss(
       return "观察者，没有投票权，也不能当选";
     case "member":
       return "不是成员";
+    case "added":
+      return "选举之后才加入集群";
+    case "promoted":
+      return "选举时没有投票权，后来才获得";
     case "weight":
       return "权重为 0，不能当选";
     case "peerEpoch":

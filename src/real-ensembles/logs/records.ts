@@ -24,6 +24,9 @@ export interface LogRecord {
   readonly cause?: string | undefined;
 }
 
+/** The zxid that an observer logs in an election: Long.MIN_VALUE (FastLeaderElection.getInitLastLoggedZxid). */
+export const observerZxid = 1n << 63n;
+
 /** A vote as it appears in a log. `leader` is null in an observer's vote, where the log shows Long.MIN_VALUE. */
 export interface LoggedVote {
   readonly leader: number | null;

@@ -3,7 +3,7 @@ import { stepElection } from "../../core/election/fast-leader-election.ts";
 import { maskSecrets } from "../../core/text/mask-secrets.ts";
 import type { PeerState, PhaseEvent, StateReason } from "../../core/trace/format/events.ts";
 import { epochOf } from "../../core/zxid.ts";
-import type { LogRecord } from "../logs/records.ts";
+import { type LogRecord, observerZxid } from "../logs/records.ts";
 import type { TimedRecord } from "../logs/server-states/timed-record.ts";
 import type { Ballot } from "./cast-votes.ts";
 import type { ReplayContext } from "./context.ts";
@@ -137,12 +137,14 @@ export class Replica {
 
   #startElection(logged: bigint | null, ms: number, ahead: Lookahead): void {
     const election = this.#election;
-    const zxid = logged ?? this.zxid ?? 0n;
+    const isObserver = logged === observerZxid;
+    const zxid = (isObserver ? null : logged) ?? this.zxid ?? 0n;
     const initial = ahead.initialVote(this.sid);
     const from = this.#reporter.state;
     const isStart =
       from === "DOWN" && (election.electionState !== null || this.decided !== null || initial?.electionEpoch === 1);
-    election.configure(this.#context.electorateOf(this.sid));
+    const { verifier, canVote } = this.#context.electorateOf(this.sid);
+    election.configure({ verifier, canVote: canVote && !isObserver });
     this.#release.beginElection();
     this.#hasOnlyStates = logged === null;
     this.zxid = election.self.canVote && !this.#hasOnlyStates ? zxid : undefined;

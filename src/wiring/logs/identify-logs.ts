@@ -7,11 +7,11 @@ import { isKnownSid, placeholderSid } from "../../real-ensembles/diagnose/model/
 import { findClosestGroup, groupsToArguments } from "../../real-ensembles/diagnose/parse/ensemble-names.ts";
 import {
   type ConfiguredMember,
-  filterDepartureRecords,
+  filterReconfigurationRecords,
   inferEnsemble,
 } from "../../real-ensembles/logs/membership/ensemble.ts";
 import { Members } from "../../real-ensembles/logs/membership/members.ts";
-import { nonMemberVotePatterns } from "../../real-ensembles/logs/patterns/connection-errors.ts";
+import { nonMemberVotePatterns, smallerIdPattern } from "../../real-ensembles/logs/patterns/connection-errors.ts";
 import { electionPatterns } from "../../real-ensembles/logs/patterns/election-messages.ts";
 import { departurePatterns } from "../../real-ensembles/logs/patterns/replication-errors.ts";
 import { abortedPattern, ensembleIdentityPatterns } from "../../real-ensembles/logs/patterns/startup-errors.ts";
@@ -68,6 +68,7 @@ export async function openLogs(
     ...ensembleIdentityPatterns,
     ...nonMemberVotePatterns,
     ...departurePatterns,
+    smallerIdPattern,
     abortedPattern,
   ];
   const reading = { patterns, keepsUnnamed: false, warn };
@@ -128,7 +129,9 @@ async function openEnsemble(
   const servers = new Servers(warn);
   const logs = servers.join(files).map((joined) => {
     const records = addInferredStates(joined);
-    return keepsUnnamed ? records : dropUnknownServers(filterDepartureRecords(dropDuplicateStarts(records)), warn);
+    return keepsUnnamed
+      ? records
+      : dropUnknownServers(filterReconfigurationRecords(dropDuplicateStarts(records)), warn);
   });
   const timeline = new MergedLogs(logs, (stream) => servers.processNumberOf(stream));
   const records = await timeline.open();

@@ -161,6 +161,12 @@ interface Loser {
 
 const serverOf = ({ raw, sid }: Loser) => raw.header.cluster.servers.find((one) => one.sid === sid);
 
+function isMemberAt(one: Loser, line: number): boolean {
+  const changed = one.raw.all("members").findLast((event) => event.line <= line);
+  if (!changed) return serverOf(one)?.member !== false;
+  return [...changed.voters, ...(changed.observers ?? [])].includes(one.sid);
+}
+
 /** In logs, a crash shows only afterwards: the log ends, or its next change reports a crash. */
 function wasDown({ raw, sid, at }: Loser): boolean {
   const next = raw.all("state", sid).find(({ line }) => line > at.line);
@@ -190,6 +196,8 @@ export const lossChecks: Record<LossReason, (loser: Loser) => boolean> = {
   back: (one) => wasDown(one) && one.end.state(one.sid) !== "DOWN",
   observer: (one) => !one.raw.votersAt(one.at.line).includes(one.sid) && serverOf(one)?.weight !== 0,
   member: (one) => one.raw.isLog && !one.raw.votersAt(one.at.line).includes(one.sid),
+  added: (one) => !isMemberAt(one, one.at.line) && isMemberAt(one, one.end.line),
+  promoted: ({ sid, raw, at, end }) => !raw.votersAt(at.line).includes(sid) && raw.votersAt(end.line).includes(sid),
   weight: (one) => serverOf(one)?.weight === 0,
   peerEpoch: losesBy("peerEpoch"),
   zxid: losesBy("zxid"),

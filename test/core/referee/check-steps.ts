@@ -236,10 +236,9 @@ export function checkStepClaim(statement: StepStatement, before: readonly StepSt
           haveSameServers(statement.sids, states) && states.every(({ to }) => to === statement.state),
       };
     case "members": {
-      const { voters = [], observers = [] } = raw.on("members", events)[0] ?? {};
-      return {
-        "these are the members": String([...voters, ...observers].sort()) === String([...statement.sids].sort()),
-      };
+      const format = (one: Partial<typeof statement.change> = {}) =>
+        [one.voters, one.observers, one.inferred].join(";");
+      return { "these are the members": format(raw.on("members", events)[0]) === format(statement.change) };
     }
     case "takes-over":
       return {

@@ -5,7 +5,7 @@ import type { Cluster } from "../../../src/core/scenario/model/cluster.ts";
 import type { TraceLine } from "../../../src/core/trace/format/events.ts";
 import type { Obstacle } from "../../../src/core/trace/trackers/stuck-servers.ts";
 import { builtin } from "../../../src/wiring/protocols/parse-scenario.ts";
-import { traceLogs } from "../../real-ensembles/replay/support/trace-logs.ts";
+import { logsOf, textOf, traceLogs } from "../../real-ensembles/replay/support/trace-logs.ts";
 import { linesOf } from "../explain/build-trace.ts";
 import { findElectionTableFaults } from "./election-table.ts";
 import { explainLines, findExplanationFaults } from "./explanation.ts";
@@ -32,6 +32,15 @@ function recording(name: string, version = "whole"): Run {
   };
 }
 
+const grown: Run = async () =>
+  (await traceLogs({ "1.log": textOf("with-promoted-observers", "zookeeper-1.log") })).lines;
+
+/** As if a reconfiguration had made the observer a voter at the end of the logs. */
+const withPromotion: Run = async () => {
+  const { lines, result } = await traceLogs(logsOf("observer-leader-crash"));
+  return lines.toSpliced(-1, 0, { type: "members", t: result.t, voters: result.servers.map(({ sid }) => sid) });
+};
+
 const cutFollower = led(5, 5, cut(5, 1));
 const loneVoter = led([{ sid: 1 }, { sid: 2 }, { sid: 3 }, { sid: 4, role: "observer" }], 3, { fail: [2, 3] });
 
@@ -42,6 +51,8 @@ const losses: Record<LossReason, readonly [sid: number, run: Run, wrong: LossRea
   back: [3, led(3, 3, { fail: [3] }, { restart: [3] }), "down"],
   observer: [4, loneVoter, "weight"],
   member: [1, recording("left-behind"), "sid"],
+  added: [2, grown, "down"],
+  promoted: [4, withPromotion, "added"],
   weight: [3, run({ servers: weighted(1, 1, 0) }), "observer"],
   peerEpoch: [1, named("epoch-beats-zxid"), "zxid"],
   zxid: [4, named("five-server-restart"), "sid"],

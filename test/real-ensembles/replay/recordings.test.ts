@@ -40,7 +40,7 @@ function lastObservationOf(name: string) {
 }
 
 test("the final leader is compared in nearly all recordings", () => {
-  expect([recorded.filter(canCompareLeader).length, recorded.length]).toEqual([53, 55]);
+  expect([recorded.filter(canCompareLeader).length, recorded.length]).toEqual([54, 56]);
 });
 
 test.each(Object.keys(disagreeing))("%s agrees with the algorithm if each server has its own zoo.cfg", async (name) => {

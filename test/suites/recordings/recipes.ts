@@ -587,4 +587,38 @@ export const recipes: Readonly<Record<string, Recipe>> = {
       await r.observe(3, 4, 5);
     },
   },
+  // As in the Pravega operator, a server is added as an observer before it starts, and is promoted once it serves.
+  "with-promoted-observers": {
+    members: [1],
+    extras: [2, 3],
+    async run(r) {
+      const lineOf = (sid: number, role: string) => `${r.memberLine(sid)}:${role};${r.ensemble.server(sid).address}`;
+      r.configure(1, [1], allowReconfig);
+      await startAll(r, () => r.transact(1, 4));
+      const observers: string[] = [];
+      for (const sid of [2, 3]) {
+        observers.push(lineOf(sid, "observer"));
+        await reconfigure(r, 1, { joining: lineOf(sid, "observer") });
+        r.configure(sid, [1], [...observers, ...allowReconfig]);
+        await r.start(sid);
+        await r.waitForLog(sid, "Peer state changed: observing - broadcast");
+        await r.observe(1, sid);
+        await r.sleep(3000);
+      }
+      // The new list needs a quorum of connected followers (PrepRequestProcessor). S2 follows once it is removed.
+      await reconfigure(r, 1, { leaving: "2" });
+      await r.sleep(1000);
+      for (const sid of [2, 3]) {
+        await reconfigure(r, 1, { joining: lineOf(sid, "participant") });
+        await r.observe(1, 2, 3);
+        await r.sleep(3000);
+      }
+      r.mark();
+      await r.crash(1);
+      await r.waitUntilSettled(2, 3);
+      r.note("killed leader 1");
+      await r.transact(2, 3);
+      await r.observe(2, 3);
+    },
+  },
 };

@@ -48,6 +48,9 @@ function findDetail(loss: Loss, answer: Answer, moment: number, timeline: Timeli
   const isBack = atEnd === "up" || atEnd === "paused";
 
   switch (loss.criterion) {
+    case "member":
+    case "observer":
+      return findLaterMembership(loss, timeline);
     case "down":
       if (isBack) return "back";
       return atEnd === "off" && view.trace.header.source !== "log" ? "unstarted" : undefined;
@@ -64,6 +67,13 @@ function findDetail(loss: Loss, answer: Answer, moment: number, timeline: Timeli
     default:
       return undefined;
   }
+}
+
+function findLaterMembership({ sid, criterion }: Loss, { view, end }: Timeline): LossDetail | undefined {
+  const atEnd = view.clusterAt(end).servers.find((server) => server.sid === sid);
+  if (!atEnd || atEnd.member === false) return undefined;
+  if (criterion === "member") return "added";
+  return atEnd.role === "participant" ? "promoted" : undefined;
 }
 
 /** The trace ends after a vote has a quorum, but before any server decides. */

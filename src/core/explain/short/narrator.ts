@@ -1,7 +1,7 @@
 import type { LeaderOverlap, Timeline } from "../../timeline/timeline.ts";
 import type { StateEvent, StepEvent, TraceEvent } from "../../trace/format/events.ts";
 import type { Occurrence } from "../../trace/leaderships.ts";
-import { sidsOf, sortUnique } from "../../trace/lists.ts";
+import { sidsOf } from "../../trace/lists.ts";
 import { parseStep } from "../../trace/parse-step.ts";
 import type { ZooKeeperSegment } from "../../trace/trace-view.ts";
 import { DecisionNarrator } from "./narrate-decisions.ts";
@@ -68,11 +68,9 @@ export class Narrator {
       case "phase":
         this.#service.tellPhase({ event, index, line }, step);
         break;
-      case "members": {
-        const sids = sortUnique([...event.voters, ...(event.observers ?? [])]);
-        this.#list.add({ kind: "members", sids }, { event, index, line });
+      case "members":
+        this.#list.add({ kind: "members", change: event }, { event, index, line });
         break;
-      }
     }
   }
 

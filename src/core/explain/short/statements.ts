@@ -7,7 +7,15 @@ import { countLeading } from "../../binary-search.ts";
 import type { PossiblyConfirmedWrites } from "../../messages/election-table.en.ts";
 import type { WrongTurn } from "../../timeline/detours.ts";
 import type { Support } from "../../trace/cluster/quorum.ts";
-import type { PeerState, ServerState, StateReason, StepAction, Vote, ZxidRange } from "../../trace/format/events.ts";
+import type {
+  MembersEvent,
+  PeerState,
+  ServerState,
+  StateReason,
+  StepAction,
+  Vote,
+  ZxidRange,
+} from "../../trace/format/events.ts";
 import type { Occurrence } from "../../trace/leaderships.ts";
 import { sortUnique } from "../../trace/lists.ts";
 import type { ZooKeeperView } from "../../trace/trace-view.ts";
@@ -100,7 +108,7 @@ export type StepClaim =
     }
   /** The logs show the state, but not the election that led to it. */
   | { readonly kind: "seen"; readonly sids: readonly number[]; readonly state: PeerState }
-  | { readonly kind: "members"; readonly sids: readonly number[] }
+  | { readonly kind: "members"; readonly change: MembersEvent }
   /** Through a reconfiguration. */
   | { readonly kind: "takes-over"; readonly leader: number }
   /** The same events repeat forever, every `ms`. */

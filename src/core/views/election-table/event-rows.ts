@@ -172,6 +172,5 @@ function buildDownRow({ sids, to, lastMs }: EventGroup, { view, time, next }: Ro
 
 function buildMembersRow({ first, to }: EventGroup, { view }: RowPlace): Row {
   if (first.type !== "members") throw new Error(`a change of members begins with a ${first.type} event`);
-  const sids = sortUnique([...first.voters, ...(first.observers ?? [])]);
-  return takeSnapshot({ kind: "members", sids, at: first.at }, to, view);
+  return takeSnapshot({ kind: "members", change: first, at: first.at }, to, view);
 }

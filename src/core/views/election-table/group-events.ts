@@ -121,7 +121,8 @@ class EventGrouper {
     const kind = groupKinds[to] ?? "decide";
     // A reconfiguration's state changes get no row. Nor does DOWN to FOLLOWING: the server just first appears in the
     // logs.
-    const isSideEffect = last?.kind === "members" || (last?.kind !== "down" && from === "DOWN" && to !== "LEADING");
+    const isFirstSight = last?.kind !== "down" && from === "DOWN" && to !== "LEADING";
+    const isSideEffect = last?.kind === "members" ? event.t - last.lastMs <= maxGapMs : isFirstSight;
     if (last && kind === "decide" && isSideEffect) return;
     const group = this.#groupFor(kind, event, index, to === "LEADING" && this.#hasNewLeader());
     group.states.push(event);

@@ -51,7 +51,7 @@ export function formatRowLabel(
     case "nobody":
       return cause.isOpen ? messages.logsEnd : messages.nobody;
     case "members":
-      return messages.members(logTime, cause.sids);
+      return messages.members(logTime, cause.change);
   }
 }
 

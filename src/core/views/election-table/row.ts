@@ -1,7 +1,7 @@
 /** The election table as data. `build-rows.ts` finds the rows in a trace, and `render-rows.ts` words them. */
 import type { NoLeaderReason } from "../../messages/election-table.en.ts";
 import type { CandidateCount } from "../../messages/vote-counts.ts";
-import type { StepAction, Vote } from "../../trace/format/events.ts";
+import type { MembersEvent, StepAction, Vote } from "../../trace/format/events.ts";
 import { parseStep } from "../../trace/parse-step.ts";
 import type { ZooKeeperSegment } from "../../trace/trace-view.ts";
 import type { CellState, VoteCount } from "./cells.ts";
@@ -87,7 +87,7 @@ export type RowCause =
   /** Only in real logs: "the logs end" if `isOpen`, and otherwise "nobody is elected". */
   | { readonly kind: "nobody"; readonly isOpen: boolean }
   /** Only in real logs: "members now S1-S4", after a reconfiguration. */
-  | { readonly kind: "members"; readonly sids: readonly number[]; readonly at: string | undefined };
+  | { readonly kind: "members"; readonly change: MembersEvent; readonly at: string | undefined };
 
 export interface StepCause extends MergedResults {
   readonly kind: "step";

@@ -1,6 +1,6 @@
 import { isQuorum, type Support, supportOf } from "../../../core/trace/cluster/quorum.ts";
 import type { TraceServer } from "../../../core/trace/format/events.ts";
-import { groupBy } from "../../../core/trace/lists.ts";
+import { groupBy, sidsOf } from "../../../core/trace/lists.ts";
 import type { MemberTracker } from "../../logs/membership/trackers.ts";
 import type { ServerLog } from "../evidence/server-log/summary.ts";
 import { type ConfigFile, membersOf, selectActiveConfigs, versionOf } from "../evidence/zoo-cfg.ts";
@@ -92,15 +92,14 @@ export function determineMembers(
   if (echoed.size > 0)
     return new Members(without([...echoed.values()], 0n).map((one) => ({ ...one, inferred: unknownFields })));
   const named = new Set([...logs.flatMap(({ sid, peers }) => [sid, ...peers.known]).filter(isKnownSid), ...quiet]);
-  const removed = new Set([
-    ...outsiders.map(({ sid }) => sid),
-    ...logs.flatMap(({ peers, looking }) => (looking ? peers.findUncontacted(looking) : [])),
-  ]);
+  const uncontacted = logs.flatMap(({ peers, looking }) => (looking ? peers.findUncontacted(looking) : []));
   // An election may skip an observer that is still a member.
-  const seen = [...named].filter((sid) => !removed.has(sid) || lists.roleOf(sid) === "observer");
+  const removed = new Set([...sidsOf(outsiders), ...uncontacted.filter((sid) => lists.roleOf(sid) !== "observer")]);
+  const seen = [...named].filter((sid) => !removed.has(sid));
   // A server contacts all voters at the start of an election.
   const isComplete = named.size > 2 && logs.some(({ hasElectionStart }) => hasElectionStart);
-  const inferred = isComplete || isWeighted ? unknownFields : ["role"];
+  const areVotersKnown = isComplete && !seen.some((sid) => lists.isRoleUnknown(sid));
+  const inferred = areVotersKnown || isWeighted ? unknownFields : ["role"];
   const observes = (sid: number) => logs.some((log) => log.sid === sid && log.observes);
   const roleOf = (sid: number) => (observes(sid) ? "observer" : (lists.roleOf(sid) ?? "participant"));
   return new Members(seen.map((sid) => ({ sid, role: roleOf(sid), inferred })));

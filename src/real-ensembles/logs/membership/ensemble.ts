@@ -56,15 +56,16 @@ function membershipOf(members: readonly ConfiguredMember[]): Membership {
 /** If all logs end sooner than this after a disconnection, the whole ensemble may have been shut down. */
 export const minSurvivalMs = 3000;
 
-/**
- * Drops the leader's "closing socket to learner" records before the first reconfiguration, where they are not needed.
- */
-export async function* filterDepartureRecords(batches: AsyncGenerator<LogRecord[]>): AsyncGenerator<LogRecord[]> {
+/** These messages matter only in a reconfigured ensemble. */
+const reconfigurationSignatures: ReadonlySet<string> = new Set(["learner-closed", "smaller-id"]);
+
+/** Drops the records that are not needed before the first reconfiguration. */
+export async function* filterReconfigurationRecords(batches: AsyncGenerator<LogRecord[]>): AsyncGenerator<LogRecord[]> {
   let hasReconfigured = false;
   for await (const records of batches) {
-    yield records.filter((record) => {
-      hasReconfigured ||= record.entry.kind === "reconfigured";
-      return hasReconfigured || closedLearnerOf(record) === undefined;
+    yield records.filter(({ entry }) => {
+      hasReconfigured ||= entry.kind === "reconfigured";
+      return hasReconfigured || entry.kind !== "failure" || !reconfigurationSignatures.has(entry.signature);
     });
   }
 }

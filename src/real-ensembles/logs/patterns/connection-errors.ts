@@ -15,6 +15,16 @@ export const nonMemberVotePatterns: readonly Pattern[] = [
   ),
 ];
 
+/**
+ * The server drops its connection to a peer with a larger sid, and waits for that peer to connect back
+ * (QuorumCnxManager.startConnection, or initiateConnection in older releases).
+ */
+export const smallerIdPattern = defineFailure(
+  "smaller-id",
+  ["Have smaller server identifier"],
+  /^Have smaller server identifier, so dropping the connection: \((?:myId:(?<my>\d+) --> sid:(?<sid>\d+)|(?<to>\d+), \d+)\)/,
+);
+
 /** Messages about errors that prevent votes from arriving or being counted. */
 export const connectionErrorPatterns: readonly Pattern[] = [
   // A TLS connection to a peer's election port failed (QuorumCnxManager.initiateConnection, since 3.5).
@@ -35,13 +45,7 @@ export const connectionErrorPatterns: readonly Pattern[] = [
   // A connection broke, and the peer has the same sid as this server (QuorumCnxManager.RecvWorker.run). This reveals a
   // duplicate sid in older releases, which do not reject such connections.
   defineFailure("own-id", ["Connection broken for id"], /^Connection broken for id (\d+), my id = \1(?!\d)/),
-  // The server drops its connection to a peer with a larger sid, and waits for that peer to connect back
-  // (QuorumCnxManager.startConnection, or initiateConnection in older releases).
-  defineFailure(
-    "smaller-id",
-    ["Have smaller server identifier"],
-    /^Have smaller server identifier, so dropping the connection: \((?:myId:(?<my>\d+) --> sid:(?<sid>\d+)|(?<to>\d+), \d+)\)/,
-  ),
+  smallerIdPattern,
   ...nonMemberVotePatterns,
   // The server tried to connect to a sid that is not in its configuration (QuorumCnxManager.connectOne).
   defineFailure("unknown-sid", ["Invalid server id: "], /^Invalid server id: (?<to>-?\d+)/),

@@ -51,6 +51,7 @@ const faults: Readonly<Record<string, readonly Kind[]>> = {
   "unlisted-follower": wrongList,
   "unresolved-host": [...peerDown, "unresolved"],
   "wiped-majority": [...peerDown, "data-lost", "cannot-follow", "ahead-of-leader"],
+  "with-promoted-observers": ["observer-untold"],
 };
 
 /** Notes that starting, killing and reconfiguring servers can give. */

@@ -170,3 +170,20 @@ test.each([
   expect(report).toContain(text);
   expect(report).not.toContain("1 of 3");
 });
+
+test("a server that was added and never connected is not reported as a missing voter", async () => {
+  const log = logOf(
+    3,
+    startEntry(0, 3),
+    looking,
+    newElection(3),
+    notificationEntry(0.1, 1, "LOOKING", 3),
+    notificationEntry(0.1, 2, "LOOKING", 3),
+    [1, "LEADING"],
+    [1.2, "Have quorum of supporters, sids: [[1, 2, 3]]; starting up and setting last processed zxid: 0x100000000"],
+    refusedEntry(60, 4),
+    [60.1, "Restarting Leader Election"],
+    [300, "Committing global session 0x100001eb6bf0001"],
+  );
+  expect(await renderReport({ "zk3.log": log })).not.toMatch(/of (?:the )?4 voting|S4 cannot vote|just enough/);
+});

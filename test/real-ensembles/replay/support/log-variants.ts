@@ -66,7 +66,7 @@ export const consistentRecordings = recordings.filter(
   (name) =>
     ![
       ...["duplicate-myid", "members-disagree", "unlisted-follower", "3.8.0-reconfig-add-server"],
-      ...["swapped-ids", "started-twice", "removed-member", "left-behind"],
+      ...["swapped-ids", "started-twice", "removed-member", "left-behind", "with-promoted-observers"],
     ].includes(name) && isPlain(name),
 );
 
