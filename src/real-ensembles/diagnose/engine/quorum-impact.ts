@@ -1,4 +1,4 @@
-import { findDisconnectedVoters } from "../analysis/disconnected-peers.ts";
+import { findDisconnectedVoters } from "../facts/disconnected-peers.ts";
 import type { Facts } from "../facts/facts.ts";
 import { determineLeadership, findServingServers, serversPossiblyServingElsewhere } from "../facts/leadership.ts";
 import type { Finding } from "../model/finding.ts";

@@ -1,7 +1,7 @@
-import type { Facts } from "../facts/facts.ts";
-import { findServingServers } from "../facts/leadership.ts";
-import { lastLogs } from "../facts/logs.ts";
 import { msOf } from "../model/occurrence.ts";
+import type { Facts } from "./facts.ts";
+import { findServingServers } from "./leadership.ts";
+import { lastLogs } from "./logs.ts";
 
 /**
  * The voters that closed their connection to a server that is now LOOKING, and have shown no sign of life since. That
