@@ -30,7 +30,7 @@ describe("the built program", () => {
     expect({ code, err }).toEqual({ code: 0, err: "" });
     expect(await runProgram(["simulate", "-"], { input: json })).toEqual({ code, out, err });
     const zooCfg = "tickTime=2000\nserver.1=a:2888:3888\nserver.2=b:2888:3888\nserver.3=c:2888:3888\n";
-    expect(await runProgram(["simulate", "-"], { input: zooCfg })).toMatchObject({ code: 0, err: "" });
+    expect(await runProgram(["simulate", "-", "--zxid", "8"], { input: zooCfg })).toMatchObject({ code: 0, err: "" });
   });
 
   test.each<[string, string, number, string]>([
@@ -71,7 +71,7 @@ describe("the built program", () => {
 
 describe("a closed pipe ends the program quietly", () => {
   // A complete run of this command writes gigabytes, so finishing before the timeout proves that it stopped early.
-  const large = ["simulate", "--servers", "2000", "--json"];
+  const large = ["simulate", "--servers", "2000", "--zxid", "8", "--json"];
 
   slowTest("when it closes in the middle of a large simulation", async () => {
     const child = start(large);
@@ -137,5 +137,5 @@ describe.each(["/dev/full"].filter(existsSync))("the full device %s", (device) =
 
 slowTest("the election table handles a round with more votes than a function can take as arguments", async () => {
   const { code, out } = await runProgram(["simulate", "--servers", "600"]);
-  expect([code, out.split("\n")[0]]).toEqual([0, "S1-S600 start: S600 becomes the leader."]);
+  expect([code, out.split("\n")[0]]).toEqual([0, "S1-S600 start together: S600 becomes the leader."]);
 });

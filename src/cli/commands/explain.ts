@@ -43,13 +43,8 @@ async function openInput(
   const flags = toScenarioFlags(options);
   // An empty pipe counts as input, so that `failing-command | zk-elect explain` does not show the default example.
   const name = await resolveInputName(first, flags, context, { readsEmptyPipe: true });
-  const input = await resolveSource(
-    name,
-    others,
-    flags,
-    { ...options, rerunBy: findRerunOption(options) },
-    withLogNotices(context),
-  );
+  const loadOptions = { ...options, rerunBy: findRerunOption(options), notesDefaultStart: true } as const;
+  const input = await resolveSource(name, others, flags, loadOptions, withLogNotices(context));
   if (!hasNoElection(input) && !input.isLog && options.election !== undefined) {
     throw new InputError([{ path: "--election", fault: ["onlyLogs"] }]);
   }

@@ -35,7 +35,7 @@ export async function loadScenarioInput(
   if (names.length > 1) throw new InputError([{ fault: ["tooManyArguments", '"simulate"', 1, names.length] }]);
   const name = await resolveInputName(names[0], flags, context);
   return {
-    cluster: await loadCluster(name, flags, context, options),
+    cluster: await loadCluster(name, flags, context, { ...options, notesDefaultStart: true }),
     name,
     rerunArguments: buildRerunArguments(name, flags, options),
     hasScenarioArguments: names.length > 0 || flagsToArgv(flags, options).length > 0,

@@ -73,11 +73,18 @@ export function parseNetworkLinks(network: unknown): {
 
 interface StepMessages {
   sides(sides: readonly (readonly number[])[]): string;
-  step(action: StepAction, leader: undefined): string;
+  startTogether(sids: readonly number[]): string;
+  step(action: StepAction, leader: number | undefined): string;
 }
 
 /** Unlike `messages.step`, names the sides of a partition. */
-export function describeStepWithSides(action: StepAction, messages: StepMessages): string {
+export function describeStepWithSides(action: StepAction, messages: Omit<StepMessages, "startTogether">): string {
   const { partition } = parseStep(action);
   return partition ? messages.sides(partition) : messages.step(action, undefined);
+}
+
+/** Unlike `messages.step`, which must fit a row's label, says that several servers start at the same moment. */
+export function describeStepInSentence(action: StepAction, leader: number | undefined, messages: StepMessages): string {
+  const { start = [], failed } = parseStep(action);
+  return start.length > 1 && !failed ? messages.startTogether(start) : messages.step(action, leader);
 }

@@ -20,6 +20,7 @@ export type ScenarioNotice =
   | { readonly kind: "missing-hex-prefix"; readonly zxid: string }
   | { readonly kind: "rounds-as-epochs" }
   | { readonly kind: "redundant-start"; readonly sids: readonly number[] }
+  | ({ readonly kind: "default-start" } & Found<typeof findDefaultStart>)
   | ({ readonly kind: "already-failed" } & Found<typeof findAlreadyFailed>)
   | ({ readonly kind: "fail-without-leader" } & Found<typeof findFailWithoutLeader>)
   | { readonly kind: "pod-order"; readonly order: PodOrder; readonly sids: readonly number[] }
@@ -149,6 +150,22 @@ function findRedundantStart(
   if (!Array.isArray(start) || place(["steps", 0]).path?.startsWith("--")) return undefined;
   const sids = servers.map(({ sid }) => sid);
   return sids.length > 1 && sids.every((sid) => start.includes(sid)) ? sids : undefined;
+}
+
+/**
+ * Empty servers that start together elect the highest sid. Readers of the articles expect another leader, because there
+ * the servers start in turn. The author of a scenario with a `title` or `expect` probably knows that.
+ */
+export function findDefaultStart({ data, place, startsTogether }: Description, cluster: Cluster) {
+  const { servers, steps, protocol, title, expect } = cluster;
+  if (protocol || title || expect || startsTogether) return undefined;
+  const written = mappingsIn(isMapping(data) ? data["steps"] : undefined);
+  const start = steps[0]?.action;
+  if (start?.kind !== "start" || steps.length === written.length) return undefined;
+  // Two servers elect the same leader in any order.
+  if (start.sids.length < 3 || servers.some(({ zxid, epoch }) => zxid !== 0n || epoch !== 0)) return undefined;
+  const hasSteps = written.length > 0;
+  return { sids: start.sids, hasSteps, areStepsInFile: hasSteps && !place(["steps", 0]).path?.startsWith("--") };
 }
 
 /** Without a leader, the servers of a first `--fail` or a top-level `fail` fail before the first election. */

@@ -9,7 +9,7 @@ import type { Cluster } from "../../core/scenario/model/cluster.ts";
 import type { Description } from "../../core/scenario/model/description.ts";
 import { maxLength } from "../../core/scenario/model/limits.ts";
 import { protocolOf } from "../../core/scenario/model/protocol-specific-fields.ts";
-import { findScenarioNotices } from "../../core/scenario/warnings.ts";
+import { findDefaultStart, findScenarioNotices } from "../../core/scenario/warnings.ts";
 import { decodeStream } from "../../core/text/detect-encoding.ts";
 import { formatShellCommand } from "../../core/text/shell-quote.ts";
 import { rejectUnreadableFormats } from "../../real-ensembles/archives/detect-binary-format.ts";
@@ -34,6 +34,8 @@ export const defaultScenario = "five-server-restart";
 export interface LoadOptions extends ProtocolOptions {
   /** The command or option that will run the scenario again in another way, so that another server may lead. */
   readonly rerunBy?: string | undefined;
+  /** Add a note if empty servers start together only by default. */
+  readonly notesDefaultStart?: true;
 }
 
 /** @param scenario a file, `-` or a built-in name; undefined if the flags define the cluster */
@@ -81,6 +83,8 @@ export async function buildCluster(base: Description, options: LoadOptions, noti
   const description = await resolveLeaderSteps(applyProtocolOptions(base, options), options.rerunBy);
   const cluster = normalize(description);
   for (const notice of findScenarioNotices(description, cluster)) notify(notice);
+  const defaultStart = options.notesDefaultStart && findDefaultStart(description, cluster);
+  if (defaultStart) notify({ ...defaultStart, kind: "default-start" });
   for (const notice of findIgnoredFieldNotices(
     description,
     [cluster.preset ?? cluster.protocol ?? "zookeeper"],

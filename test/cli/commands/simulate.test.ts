@@ -152,7 +152,7 @@ test.each([
   ["sid,zxid\n1,8\n2,9\n3,7"],
 ])("an inline list of servers can replace the scenario name: %j", async (text) => {
   const first = async (command: string) => (await run([command, text])).out.split("\n")[0];
-  expect(await first("simulate")).toBe("S1, S2 and S3 start: S2 becomes the leader.");
+  expect(await first("simulate")).toBe("S1, S2 and S3 start together: S2 becomes the leader.");
   expect(await first("explain")).toMatch(/^S2 leads/);
 });
 

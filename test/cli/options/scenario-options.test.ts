@@ -143,5 +143,5 @@ test("zoo.cfg features that are not simulated get a note", async () => {
   expect(await errOf("reconfigEnabled=true\noraclePath=/oracle\n", "--zxid", "8")).toBe(
     "zk-elect: note: oraclePath and reconfigEnabled are ignored: these features are not simulated\n",
   );
-  expect(await errOf("reconfigEnabled=false\n")).toBe("");
+  expect(await errOf("reconfigEnabled=false\n", "--zxid", "8")).toBe("");
 });

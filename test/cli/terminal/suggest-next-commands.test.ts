@@ -65,7 +65,7 @@ test.each([
   ["the format is CSV", ["simulate", "-f", "csv"], terminal],
   ["the format is JSON", ["explain", "late-joiner", "--json"], terminal],
   ["the user asked for one line", ["explain", "late-joiner", "--brief"], terminal],
-  ["the scenario came from standard input", ["simulate", "-"], { ...terminal, stdin: "servers: 3" }],
+  ["the scenario came from standard input", ["simulate", "-"], { ...terminal, stdin: "zxids: [8, 8, 7]" }],
 ])("no commands are suggested if %s: %s", async (_, argv, world) => {
   expect(await run(argv, world)).toMatchObject({ code: 0, err: "" });
 });

@@ -113,7 +113,7 @@ test.each([
   [
     "may run elsewhere",
     compose({ ZOO_MY_ID: 1 }, { ZOO_MY_ID: 2 }),
-    "S1, S2 and S3 start: S3 becomes the leader.",
+    "S1, S2 and S3 start together: S3 becomes the leader.",
     "note: the file has no container for S3, so zk-elect assumes that S3 runs elsewhere. To start only the other servers, use --start 1+2",
   ],
   [
@@ -125,7 +125,7 @@ test.each([
   [
     "has a Deployment with 0 replicas",
     json(deployment("a", "1"), deployment("b", "2"), deployment("c", "3", 0)),
-    "S1 and S2 start: S2 becomes the leader.",
+    "S1 and S2 start together: S2 becomes the leader.",
     "note: S3 is in the list",
   ],
 ])("a note is printed if a server without a container %s", async (_, text, first, note) => {

@@ -107,7 +107,8 @@ test("a row of zxids does not interrupt a cut link", async () => {
 });
 
 test("many servers with identical cells share a lane", async () => {
-  const texts = (await renderSlide(["--servers", "200"])).filter(({ name }) => name === "text").map(({ text }) => text);
+  const elements = await renderSlide(["--servers", "200", "--quiet"]);
+  const texts = elements.filter(({ name }) => name === "text").map(({ text }) => text);
   expect(texts).toContain("S1-S199");
   expect(texts).toContain("200 of 200 votes");
 });

@@ -142,7 +142,7 @@ test.each([
   { title: "Started on purpose", steps: firstElection },
   { until: "elected", steps: [{ fail: [3, 5] }] },
   { down: [1, 2, 5], steps: [{ fail: [3] }] },
-  { servers: 5, steps: [{ fail: [3, 5] }] },
+  { servers: 5, epoch: 1, steps: [{ fail: [3, 5] }] },
 ])("a file with %j gets no note", async (fields) => {
   expect((await run(["simulate", "-"], { stdin: JSON.stringify({ servers, ...fields }) })).err).toBe("");
 });

@@ -35,5 +35,5 @@ test.each([
 test("a table with consecutive or arbitrary sids gets no note", async () => {
   expect(await collectNotes("t.csv", "sid,zxid\n1,8\n2,8\n3,7\n")).toBe("");
   expect(await collectNotes("t.csv", "sid,zxid\n10,8\n20,8\n30,7\n")).toBe("");
-  expect(await collectNotes("--servers 1,2,4")).toBe("");
+  expect(await collectNotes("--servers 1,2,4 --zxid 8")).toBe("");
 });

@@ -35,7 +35,7 @@ test.runIf(existsSync("/proc/self/fd") && !isQuickTier)(
   async () => {
     const slow = runInShellPipeline("/bin/sleep 4; echo 'servers: 3'", "simulate --lang en");
     const open = waitForExit(start(["simulate", "--lang", "en"], { input: new PassThrough() }));
-    expect((await slow).out).toContain("S1, S2 and S3 start: S3 becomes the leader.");
+    expect((await slow).out).toContain("S1, S2 and S3 start together: S3 becomes the leader.");
     expect(await open).toMatchObject({
       out: (await run(["simulate"])).out,
       err: expect.stringContaining("standard input is ignored, because no data arrived within 2 s"),

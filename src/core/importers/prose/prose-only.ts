@@ -58,5 +58,7 @@ export function readProseOnly(text: string, file: string): Description {
   if (unclear) throw notUnderstoodError(unclear, plain, file);
   const { describesFailure: _, ...description } = applyFlags(undefined, conversion.flags);
   const args = ["simulate", ...flagsToArgv(conversion.flags, {})];
-  return { ...description, notices: mergeNotices(description.notices, [{ kind: "read-as", args }]) };
+  const notices = mergeNotices(description.notices, [{ kind: "read-as", args }]);
+  const startsTogether = sentences.some(({ parsed }) => parsed.startsTogether);
+  return { ...description, notices, ...(startsTogether && { startsTogether }) };
 }

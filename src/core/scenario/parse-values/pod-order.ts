@@ -33,7 +33,8 @@ export function applyPodOrder(order: PodOrder | undefined, description: Descript
   const { off = [], implied = [] } = description;
   const sids = Array.isArray(servers) ? servers.map((server) => fieldsOf(server)["sid"]) : sidsFromCount(servers);
   const up = sids.filter((sid) => !off.some((one) => one === sid));
-  if (up.length === 0 || sids.length < 2 || (!order && off.length === 0)) return description;
+  if (up.length === 0 || sids.length < 2) return description;
+  if (!order && off.length === 0) return { ...description, startsTogether: true };
   const start = order ? startStepsFor(order, up) : {};
   const steps = start.steps ?? (off.length > 0 && start.leader === undefined ? [{ start: up }] : undefined);
   return {

@@ -40,6 +40,7 @@ export interface ParsedSentence {
   readonly hasUnknownNumbers: boolean;
   readonly namedSids: readonly number[];
   readonly mentionsVoting: boolean;
+  readonly startsTogether: boolean;
 }
 
 /** These affect who wins the election, so they must not be overlooked. */
@@ -69,6 +70,7 @@ export function parseSentence(text: string, words: readonly Token[]): ParsedSent
     hasUnknownNumbers,
     namedSids: words.filter(isServerNameToken).map(({ value = 0 }) => value),
     mentionsVoting: words.some(isAboutVoting),
+    startsTogether: words.some(({ kind }) => kind === "start") && words.some(({ kind }) => kind === "together"),
   };
 }
 
