@@ -52,7 +52,7 @@ const inputs: Readonly<Record<string, string>> = {
   ...Object.fromEntries(recordings.flatMap(readRecording)),
   "restart.ndjson": await traceOf("five-server-restart"),
   "cold-start.ndjson": await traceOf("five-server-cold-start"),
-  "no-quorum.ndjson": await traceOf("--servers 5 --leader 3 --fail 3-5 --restart 3"),
+  "no-quorum.ndjson": await traceOf("--servers 3 --leader 3 --fail 1,2 --restart 1"),
   "wrong-expect.yaml": "{ servers: 3, expect: { leader: 1 } }",
   "network.yaml": "{ servers: 3, network: { latency: 5, loss: 0.5, seed: 9 }, timing: { tickTime: 100 } }",
   "sound-link.yaml": "{ servers: 3, network: { loss: 1, slow: [{ between: [1, 2], loss: 0 }] } }",
