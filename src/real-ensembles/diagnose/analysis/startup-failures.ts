@@ -43,10 +43,10 @@ export function findLogsWithTwoProcesses({ lives, tallies, logs }: Facts): Proce
   const receivesNoVotes = (stream: number) =>
     logs.some((log) => log.stream === stream && log.looking && log.peers.heard.size === 0);
   return lives.filter(
-    ({ overlappingStarts, shortestOverlapMs, stream }) =>
-      overlappingStarts.length > 0 &&
+    ({ overlap, stream }) =>
+      overlap !== undefined &&
       (portInUseErrors.some((tally) => tally.stream === stream) ||
-        (shortestOverlapMs >= graceMs && receivesNoVotes(stream))),
+        (overlap.shortestMs >= graceMs && receivesNoVotes(stream))),
   );
 }
 

@@ -73,10 +73,11 @@ function describeTwins(twins: Twins, { tallies }: Facts): Duplicate {
 }
 
 function findInSharedLogs(facts: Facts): Duplicate[] {
-  return findLogsWithTwoProcesses(facts).map(({ sid, stream, overlappingStarts }) => {
+  return findLogsWithTwoProcesses(facts).map(({ sid, stream, overlap }) => {
+    const starts = overlap?.starts ?? [];
     const failed = facts.tallies.of("cannot-listen").filter((tally) => tally.stream === stream);
-    const files = overlappingStarts.map(({ file, line }) => `${file}:${line}`);
-    const seen = [...overlappingStarts.map(singleOccurrence), ...failed];
+    const files = starts.map(({ file, line }) => `${file}:${line}`);
+    const seen = [...starts.map(singleOccurrence), ...failed];
     return findingFromLogs("error", [sid], seen, { kind: "duplicate-sid", how: "logs", files, free: [] });
   });
 }
