@@ -122,7 +122,9 @@ class EventGrouper {
     // A reconfiguration's state changes get no row. Nor does DOWN to FOLLOWING: the server just first appears in the
     // logs.
     const isFirstSight = last?.kind !== "down" && from === "DOWN" && to !== "LEADING";
-    const isSideEffect = last?.kind === "members" ? event.t - last.lastMs <= maxGapMs : isFirstSight;
+    // While members change, the row in which a server connects matters.
+    const isLater = this.#timeline.view.ofType("members").length > 0 && event.t - (last?.lastMs ?? 0) > maxGapMs;
+    const isSideEffect = !isLater && (last?.kind === "members" || isFirstSight);
     if (last && kind === "decide" && isSideEffect) return;
     const group = this.#groupFor(kind, event, index, to === "LEADING" && this.#hasNewLeader());
     group.states.push(event);
