@@ -13,8 +13,7 @@ import { maxVoteListLength } from "../src/core/importers/lists/vote-list.ts";
 import { maxProseLength, maxSentenceLength } from "../src/core/importers/prose/sentences.ts";
 import { maxFacts, maxProseServers } from "../src/core/importers/prose/to-flags.ts";
 import * as scenario from "../src/core/scenario/model/limits.ts";
-import { maxLength } from "../src/core/scenario/model/limits.ts";
-import { maxReportedErrors } from "../src/core/scenario/normalize/normalize.ts";
+import { maxLength, maxReportedErrors } from "../src/core/scenario/model/limits.ts";
 import { inputsPerPair, inputsPerStep } from "../src/core/simulation/election-progress.ts";
 import { stalledAfterResends } from "../src/core/simulation/endless-step.ts";
 import { maxDepth } from "../src/core/text/limit-json-nesting.ts";
@@ -69,6 +68,7 @@ const enforced: Record<string, readonly (number | bigint)[]> = {
   "nesting of YAML": [maxDepth],
   "nesting of an export in JSON": [maxDepth],
   "expansions of YAML aliases": [maxAliases],
+  "rows of a transposed table": [scenario.maxFieldRows],
   "length of a text in sentences": [maxProseLength],
   "length of one sentence": [maxSentenceLength],
   "servers described in sentences": [maxProseServers],

@@ -1,12 +1,12 @@
 import { findClosestWord } from "../errors/did-you-mean.ts";
 import { pathToLocation } from "../errors/field-path.ts";
-import { InputError } from "../errors/input-error.ts";
+import { InputError, type LocatedError } from "../errors/input-error.ts";
 import { isMapping, mappingsIn } from "../formats/object-type-guards.ts";
 import { readYaml } from "../formats/yaml.ts";
 import { findPunctuationTypo } from "../formats/yaml-errors.ts";
 import { blankLongList } from "../formats/yaml-long-list.ts";
 import type { Description } from "../scenario/model/description.ts";
-import { maxSteps } from "../scenario/model/limits.ts";
+import { maxReportedErrors, maxSteps } from "../scenario/model/limits.ts";
 import { isHexHeading } from "../text/hex-heading.ts";
 import { positionAt } from "../text/line-and-column.ts";
 import { stepKinds } from "../trace/parse-step.ts";
@@ -52,7 +52,10 @@ export async function readYamlScenario(text: string, file: string): Promise<Desc
   const { data, errors, isBroken, offset } = typo ? broken : await readYaml(parsed);
   if (isBroken && !mentionsField(text, knownFields)) return readProseOnly(text, file);
   if (errors.length > 0) {
-    throw new InputError(errors.map((error) => ({ file, ...positionAt(text, error.offset), fault: error.fault })));
+    const listed = errors.slice(0, maxReportedErrors);
+    const faults: LocatedError[] = listed.map(({ offset, fault }) => ({ file, ...positionAt(text, offset), fault }));
+    if (errors.length > listed.length) faults.push({ fault: ["moreProblems", String(errors.length - listed.length)] });
+    throw new InputError(faults);
   }
   if (typeof data === "string" || isSentenceWithColon(data, text)) return readProseOnly(text, file);
   return {

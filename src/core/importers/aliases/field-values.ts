@@ -53,7 +53,7 @@ export function expandServers(items: readonly unknown[]): unknown[] {
   const sids: unknown[] = [];
   for (const item of items) {
     const expanded = sids.length <= maxServers ? parseServers(item) : undefined;
-    sids.push(...(expanded ?? [item]));
+    for (const sid of expanded ?? [item]) sids.push(sid);
   }
   return sids;
 }

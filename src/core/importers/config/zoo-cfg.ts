@@ -10,7 +10,7 @@ import { escapeControlCharacters, quote, summarizeSids } from "../../errors/quot
 import { parseServerRole, serverAddressForm } from "../../formats/containers/server-line.ts";
 import { type Property, readProperties } from "../../formats/java-properties.ts";
 import type { Description } from "../../scenario/model/description.ts";
-import { maxSid } from "../../scenario/model/limits.ts";
+import { maxServers, maxSid } from "../../scenario/model/limits.ts";
 
 type ServerField = "sid" | "role" | "group" | "weight";
 type ServerData = { sid: number; role?: string; group?: number; weight?: number | string };
@@ -158,7 +158,12 @@ class ZooCfgReader {
       return;
     }
     this.groups.add(group);
-    for (const member of property.value.split(":").map((part) => part.trim())) {
+    const members = property.value.split(":").map((part) => part.trim());
+    if (members.length > maxServers) {
+      this.report(property, ["tooManyItems", maxServers, members.length]);
+      return;
+    }
+    for (const member of members) {
       const server = this.findServer(property, member);
       if (!server) continue;
       if (server.group !== undefined) {

@@ -1,3 +1,4 @@
+import { maxOf } from "../../trace/lists.ts";
 import { type ParsedSentence, parseSentence } from "./sentence/parse-sentence.ts";
 import { isServerNameToken } from "./sentence/parse-server-reference.ts";
 import type { Fact } from "./sentence/parser-state.ts";
@@ -215,7 +216,7 @@ export function dropOutcomes<Sentence extends WithParseResult>(sentences: readon
   const hasServerCount = sentences.some(
     (sentence, at) => !isNarration(sentence, at) && sentence.parsed.facts.some(({ says }) => says === "count"),
   );
-  const highestSid = Math.max(...sentences.flatMap(startedSids));
+  const highestSid = maxOf(sentences.flatMap(startedSids));
   return sentences.map((sentence, at) => {
     const { parsed } = sentence;
     if (!isNarration(sentence, at)) return sentence;

@@ -3,6 +3,7 @@ import type { ScenarioFlags, StepFlag } from "../../scenario/flags/parse-flags.t
 import { unknownZxid } from "../../scenario/model/defaults.ts";
 import { leaderTarget } from "../../scenario/model/leader-target.ts";
 import { positionAt } from "../../text/line-and-column.ts";
+import { maxOf } from "../../trace/lists.ts";
 import { refersTo, type ServerReference } from "./sentence/parse-server-reference.ts";
 import type { Fact } from "./sentence/parser-state.ts";
 import type { Sentence } from "./sentences.ts";
@@ -79,7 +80,7 @@ class FlagBuilder {
     }
     const started = this.all("start").flatMap(({ who }) => who.sids);
     const listed = Math.max(0, ...this.all("zxid").map(({ values }) => values.length));
-    const size = count ?? Math.max(listed > 1 ? listed : 0, ...started);
+    const size = count ?? Math.max(listed > 1 ? listed : 0, maxOf(started));
     return Array.from({ length: Math.min(size, maxProseServers) }, (_, at) => at + 1);
   }
 

@@ -2,6 +2,7 @@ import type { ErrorCode } from "../../errors/error-codes.ts";
 import type { LocatedError } from "../../errors/input-error.ts";
 import { summarizeSids } from "../../errors/quote-value.ts";
 import { isMapping } from "../../formats/object-type-guards.ts";
+import { maxOf } from "../../trace/lists.ts";
 import { epochOf, parseZxid } from "../../zxid.ts";
 import type { Data } from "../model/description.ts";
 import { maxServers } from "../model/limits.ts";
@@ -88,6 +89,10 @@ function withObservers(
   sids: readonly number[] = [],
   faults: LocatedError[],
 ): unknown[] {
+  if (sids.length > maxServers) {
+    faults.push({ path: "--observers", fault: ["tooManyItems", maxServers, sids.length] });
+    return entries.map(({ server }) => server);
+  }
   const known = entries.flatMap(({ server }) => (isMapping(server) ? Number(server.sid) : []));
   for (const sid of sids) {
     if (!known.includes(sid)) faults.push({ path: "--observers", fault: ["noServer", sid, summarizeSids(known)] });
@@ -123,5 +128,5 @@ export function inferServerCount({ zxid = [], epoch = [], steps = [] }: FlagValu
     .flatMap(({ stepArguments }) => stepArguments);
   const sids = new Set((named as (number | number[])[][]).flat(2));
   // The flags must name every sid from 1 to n: `--start 2,3` does not say whether S1 exists.
-  return sids.size > 1 && sids.size === Math.max(...sids) ? [sids.size] : undefined;
+  return sids.size > 1 && sids.size === maxOf([...sids]) ? [sids.size] : undefined;
 }

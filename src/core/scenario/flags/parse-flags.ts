@@ -201,7 +201,17 @@ export function normalizeSidList(written: string): string {
 
 const sidRange = /(?<![\d-])(\d{1,16})-(\d{1,16})(?![\d-])/g;
 
+/** Of all ranges in one value. Ranges may overlap, so this is more than the servers of an ensemble. */
+const maxSidsInRanges = 10 * maxServers;
+
+function countSidsInRanges(sids: string): number[] {
+  return [...sids.matchAll(sidRange)].map(([, first, last]) => Math.max(0, Number(last) - Number(first) + 1));
+}
+
+const sum = (counts: readonly number[]) => counts.reduce((total, count) => total + count, 0);
+
 function expandRanges(sids: string): string {
+  if (sum(countSidsInRanges(sids)) > maxSidsInRanges) return sids;
   return sids.replace(sidRange, (range, first: string, last: string) => {
     const count = Number(last) - Number(first) + 1;
     if (!(count > 1 && count <= maxServers)) return range;
@@ -212,9 +222,9 @@ function expandRanges(sids: string): string {
 /** Returns an error if the flag takes ranges of sids, and one in `written` is too long to be expanded. */
 export function findRangeFault(name: string, written: string): ErrorCode | undefined {
   if (!sidFlags.includes(name) || ["leader", "start", "heal", "write"].includes(name)) return undefined;
-  const ranges = [...normalizeFlagValue(name, written).matchAll(sidRange)];
-  const count = ranges.map(([, first, last]) => Number(last) - Number(first) + 1).find((one) => one > maxServers);
-  return count === undefined ? undefined : ["tooManyItems", maxServers, count];
+  const counts = countSidsInRanges(normalizeFlagValue(name, written));
+  const count = counts.find((one) => one > maxServers) ?? sum(counts);
+  return count > maxServers ? ["tooManyItems", maxServers, count] : undefined;
 }
 
 /** For `--fail follower` and `--restart leader`. */

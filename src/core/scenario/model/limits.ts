@@ -20,6 +20,12 @@ export const maxCount = 2 ** 31 - 1;
 /** Of a scenario file, in UTF-16 code units. */
 export const maxLength = 5_000_000;
 
+/** The rows of a table with one server per column. */
+export const maxFieldRows = 2_000;
+
+/** Finding each error's line is slow. */
+export const maxReportedErrors = 100;
+
 export function hasTooManySteps<T extends object>(data: T): data is T & { readonly steps: readonly unknown[] } {
   return "steps" in data && Array.isArray(data.steps) && data.steps.length > maxSteps;
 }

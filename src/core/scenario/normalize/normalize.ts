@@ -9,6 +9,7 @@ import type { Cluster, LocalizedText } from "../model/cluster.ts";
 import { defaultCommitLogCount, defaultRelease } from "../model/defaults.ts";
 import { type Description, describeLocation, type Report, type ValidationIssue } from "../model/description.ts";
 import { findLeaderSteps } from "../model/leader-target.ts";
+import { maxReportedErrors } from "../model/limits.ts";
 import type { ProtocolExtensions } from "../model/protocol-specific-fields.ts";
 import type { ClusterData } from "../schema/cluster-schema.ts";
 import { checkShape } from "../schema/validate-against-schema.ts";
@@ -140,9 +141,6 @@ function describeCluster(data: Partial<ClusterData>, extensions: ProtocolExtensi
     ...(Object.keys(protocolFields).length > 0 && { parts: protocolFields }),
   };
 }
-
-/** Finding each error's line is slow. */
-export const maxReportedErrors = 100;
 
 function throwIfInvalid(description: Description, findings: readonly ValidationIssue[]): void {
   // An error in a field that an importer added may be only a side effect of a mistake elsewhere.

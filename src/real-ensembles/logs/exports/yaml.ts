@@ -1,5 +1,6 @@
 /** Logs exported as YAML, by `gcloud logging read` or `aws logs --output yaml`. */
 
+import { minOf } from "../../../core/trace/lists.ts";
 import { jsonMessageOf } from "../layout/json-lines.ts";
 import { type ExportedRecords, recordToLine } from "./json.ts";
 
@@ -63,7 +64,7 @@ function indentOf(line: string): number {
 /** Parses a YAML scalar from its first line and its continuation lines. */
 function parseScalar(begin: string, more: readonly string[]): string {
   if (/^[|>][-+\d]*$/.test(begin)) {
-    const indent = Math.min(...more.filter((line) => /\S/.test(line)).map(indentOf));
+    const indent = minOf(more.filter((line) => /\S/.test(line)).map(indentOf));
     const lines = more.map((line) => line.slice(indent));
     return begin.startsWith("|") ? lines.join("\n") : joinFoldedLines(lines);
   }
