@@ -67,7 +67,7 @@ const problems: Samples<ErrorCode> = {
   aliasInItself: ["aliasInItself"],
   deepYaml: ["deepYaml", 64],
   secondDocument: ["secondDocument"],
-  secondTable: ["secondTable"],
+  secondTable: ["secondTable", 7],
   commentOrServer: ["commentOrServer", word],
   givenTwice: ["givenTwice", '"sid"'],
   maybeZxids: ["maybeZxids", word],
