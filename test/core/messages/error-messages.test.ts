@@ -9,12 +9,25 @@ import { phrases as phrasesZhCN } from "../../../src/core/messages/errors.zh-CN.
 import { formatErrorCode } from "../../../src/core/messages/format-error.ts";
 import type { Language } from "../../../src/core/messages/languages.ts";
 import { errorMessagesOf } from "../../../src/core/messages/translations.ts";
+import { slowTest } from "../../support/tiers.ts";
+import { listUnionMembers } from "../../support/union-members.ts";
 
-/** Requires one sample of each code in the union, with its arguments. */
 type Samples<Union extends readonly [string, ...unknown[]]> = { readonly [Each in Union as Each[0]]: Each };
 
 const word = '"fial"';
-const kinds: UnknownNameKind[] = ["command", "field", "format", "language", "option", "protocol", "step"];
+const kinds: UnknownNameKind[] = [
+  "command",
+  "field",
+  "finding",
+  "format",
+  "language",
+  "option",
+  "partition",
+  "protocol",
+  "shell",
+  "step",
+  "term",
+];
 
 const problems: Samples<ErrorCode> = {
   empty: ["empty"],
@@ -242,6 +255,57 @@ const problems: Samples<ErrorCode> = {
   notPem: ["notPem", "CERTIFICATE"],
   keyWithoutCert: ["keyWithoutCert"],
   unusableKey: ["unusableKey", "ERR_OSSL_X509_KEY_VALUES_MISMATCH"],
+  longConfig: ["longConfig", 1],
+  noDataDirectory: ["noDataDirectory"],
+  mayLackFiles: ["mayLackFiles"],
+  noMyid: ["noMyid"],
+  sameMyid: ["sameMyid", 2, "zk1/myid"],
+  configsDiffer: ["configsDiffer"],
+  unpairedLogs: ["unpairedLogs"],
+  cannotStart: ["cannotStart", 2, "zk-elect diagnose data"],
+  abstains: ["abstains", 2],
+  noDisk: ["noDisk", 3],
+  notMember: ["notMember", 9, { from: 1, to: 3 }],
+  nameAgainstSid: ["nameAgainstSid", '"zk1"', 1, 2],
+  tooManyFieldRows: ["tooManyFieldRows", 50],
+  linkNowhere: ["linkNowhere"],
+  linkToItself: ["linkToItself"],
+  linkAsUsual: ["linkAsUsual"],
+  noStep: ["noStep", 5, 3],
+  noOtherZxid: ["noOtherZxid"],
+  logAndHistory: ["logAndHistory"],
+  rangeSpansEpochs: ["rangeSpansEpochs", "1:7", "2:3"],
+  sameId: ["sameId", "1", ["zoo1", "zoo2"], "ZOO_MY_ID", true],
+  idNotListed: ["idNotListed", "zoo4", "4", [1, 2, 3]],
+  listsDiffer: ["listsDiffer", ["zoo1", "zoo2"], [3]],
+  podsUnlisted: ["podsUnlisted", 5, 3],
+  notFailedAtStart: ["notFailedAtStart", 2],
+  notInOwnList: ["notInOwnList", 4],
+  leaderUnlisted: ["leaderUnlisted", 4, 3],
+  membersWithGroups: ["membersWithGroups"],
+  membersUnused: ["membersUnused"],
+  needsOneList: ["needsOneList", "check"],
+  leaderUnsaid: ["leaderUnsaid"],
+  whichUnsaid: ["whichUnsaid", '"two servers crash"'],
+  countOrSid: ["countOrSid", '"Failed: 3"', 3],
+  tooMuchSaid: ["tooMuchSaid", 100],
+  tooWordy: ["tooWordy", 1000],
+  longSentence: ["longSentence", 2000],
+  longVoteList: ["longVoteList", 2000],
+  tooManyInSentences: ["tooManyInSentences", 99, 100],
+  unclearSentence: ["unclearSentence", '"S3 sleeps"'],
+  flagTwice: ["flagTwice", "--zxid 8", "--zxid 9"],
+  zxidsOfRunning: ["zxidsOfRunning", 3, 5, "--zxid 8,8,-,7,-"],
+  noLinesThen: ["noLinesThen", "09:53", "09:54"],
+  counterexampleRerun: ["counterexampleRerun"],
+  nothingToCheck: ["nothingToCheck"],
+  tooManyVoters: ["tooManyVoters", 9, 7],
+  pixels: ["pixels", ".png"],
+  startInTurn: ["startInTurn", '"--order"', "--start 1,2,3"],
+  startTogether: ["startTogether", '"--together"', "--start 1+2+3"],
+  noStepNumber: ["noStepNumber"],
+  commandAsInput: ["commandAsInput", '"rules"', "zk-elect rules"],
+  nameBehindOption: ["nameBehindOption", "zk-elect simulate late-joiner"],
   internalError: ["internalError", "boom"],
 };
 
@@ -308,6 +372,14 @@ const parts: Samples<MessagePart> = {
   fileName: ["fileName"],
   hexZxid: ["hexZxid"],
   fromZero: ["fromZero"],
+  line: ["line", 3],
+  oneOf: ["oneOf", ["any", "own", "all"]],
+  links: ["links", "[{ from: 1, to: 2 }]"],
+  sidPair: ["sidPair", "[1, 2]"],
+  zxidRange: ["zxidRange", '["1:1", "1:8"]'],
+  zxidRanges: ["zxidRanges", '[["1:1", "1:8"]]'],
+  sides: ["sides", "1,2/3"],
+  queriedServer: ["queriedServer"],
   system: ["system", "text file is busy"],
   ENOENT: ["ENOENT"],
   EISDIR: ["EISDIR"],
@@ -324,6 +396,22 @@ const parts: Samples<MessagePart> = {
   EFBIG: ["EFBIG"],
 };
 
+test.each([
+  ["error", problems, en],
+  ["phrase", parts, phrases],
+])("each %s has a sample, with as many arguments as its message takes", (_, samples, catalog) => {
+  expect(Object.keys(samples).sort()).toEqual(Object.keys(catalog).sort());
+  for (const [name, [code, ...data]] of Object.entries(samples)) {
+    expect(code).toBe(name);
+    const message = catalog[name];
+    expect(data.length, name).toBeGreaterThanOrEqual(typeof message === "string" ? 0 : message.length);
+  }
+});
+
+slowTest("each kind of unknown name has a sample", async () => {
+  expect(kinds).toEqual(await listUnionMembers("src/core/errors/error-codes.ts", "UnknownNameKind"));
+});
+
 /** Pairs of a simplified character and its traditional form. */
 const characters =
   "务務 选選 应應 为為 实實 际際 现現 个個 过過 项項 错錯 误誤 没沒 写寫 时時 间間 组組 类類 显顯 从從 标標 输輸 动動 启啟 机機 内內 请請 场場 数數 档檔 层層 参參 给給 结結 权權 单單 长長 读讀 对對 与與 两兩 号號 后後 头頭 执執 断斷".split(
@@ -332,7 +420,9 @@ const characters =
 
 /** Returns the names and numbers in a message, sorted so that word order does not matter. */
 function extractNamesAndNumbers(text: string): string[] {
-  return (text.match(/"[^"]*"|0x[0-9a-f]+|\d+|--\w+|zk-elect \w+|[a-z]+[A-Z]\w+|servers\[\d+\]|`\w+`/g) ?? []).sort();
+  // The page's button has a translated label.
+  const names = text.replace('"Save as PNG"', "");
+  return (names.match(/"[^"]*"|0x[0-9a-f]+|\d+|--\w+|zk-elect \w+|[a-z]+[A-Z]\w+|servers\[\d+\]|`\w+`/g) ?? []).sort();
 }
 
 describe.each<[Language, MessagePartCatalog]>([
@@ -361,7 +451,7 @@ describe.each<[Language, MessagePartCatalog]>([
 
   test("names every kind of word that can be unknown", () => {
     const texts = kinds.map((kind) => formatErrorCode(["unknown", kind, word], errorMessagesOf(language)));
-    for (const text of texts) expect(text).toMatch(/^\p{Script=Han}{4} "fial"$/u);
+    for (const text of texts) expect(text).toMatch(/^未知(?:\p{Script=Han}+| shell) "fial"$/u);
     expect(new Set(texts).size).toBe(kinds.length);
   });
 

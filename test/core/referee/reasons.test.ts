@@ -6,6 +6,7 @@ import type { TraceLine } from "../../../src/core/trace/format/events.ts";
 import type { Obstacle } from "../../../src/core/trace/trackers/stuck-servers.ts";
 import { builtin } from "../../../src/wiring/protocols/parse-scenario.ts";
 import { logsOf, textOf, traceLogs } from "../../real-ensembles/replay/support/trace-logs.ts";
+import { listUnionMembers } from "../../support/union-members.ts";
 import { linesOf } from "../explain/build-trace.ts";
 import { findElectionTableFaults } from "./election-table.ts";
 import { explainLines, findExplanationFaults } from "./explanation.ts";
@@ -135,6 +136,13 @@ const obstacles: Record<Obstacle["kind"], readonly [run: Run, text: string, wron
     "too-few",
   ],
 };
+
+test.each([
+  ["LossReason", "src/core/explain/losses/statements.ts", losses],
+  ["Obstacle", "src/core/trace/trackers/stuck-servers.ts", obstacles],
+])("each %s has an example", async (type, file, examples) => {
+  expect(Object.keys(examples).sort()).toEqual(await listUnionMembers(file, type));
+});
 
 test.each(Object.entries(obstacles))("the obstacle %s is given and checked", async (kind, [trace, text, wrong]) => {
   const lines = await trace();

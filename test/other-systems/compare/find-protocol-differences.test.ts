@@ -263,6 +263,10 @@ const samples: { [K in Difference["kind"]]: Extract<Difference, { kind: K }> } =
   },
 };
 
+test("each kind of difference that has a sentence has a sample", () => {
+  expect(Object.keys(samples)).toEqual(expect.arrayContaining(Object.keys(compareMessagesOf("en").difference)));
+});
+
 describe.each(Object.values(samples))("a difference of kind $kind", (difference) => {
   test.each(languages)("has the same protocol names and numbers in %s as in English", (language) => {
     const text = formatDifference(difference, compareMessagesOf(language));

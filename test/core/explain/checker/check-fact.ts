@@ -30,7 +30,7 @@ import {
 
 type Check<F extends Fact> = (fact: F, place: SectionContext) => void;
 
-/** The check for each kind of explanation entry. A new kind does not compile until it has one. */
+/** `checkFact` throws for a kind that is missing here. */
 const checks: { readonly [K in Fact["kind"]]: Check<Extract<Fact, { kind: K }>> } = {
   looking: checkLooking,
   "still-looking": checkStillLooking,
