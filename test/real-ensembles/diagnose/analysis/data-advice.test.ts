@@ -334,6 +334,18 @@ describe("the source of a restore", () => {
     expect(findings.find(({ kind }) => kind === "overwritten")?.copies).toEqual([{ sid: 2, zxid: "0x100000009" }]);
   });
 
+  test("may be a server that served the old leader, and whose stop was not logged", async () => {
+    const kept: LogEntry[] = [
+      [1, "New election. My id = 1, proposed zxid=0x100000009"],
+      [2, "FOLLOWING"],
+      [3, "Peer state changed: following - broadcast"],
+      [20, "LOOKING"],
+      [20, "New election. My id = 1, proposed zxid=0x100000009"],
+    ];
+    const { findings } = await diagnoseFiles({ ...lossLogs(emptied, emptied, emptied), ...logs(kept) });
+    expect(findings.find(({ kind }) => kind === "data-lost")?.dataAdvice).toEqual(rebuild(1));
+  });
+
   test("is not a leader whose log begins after the loss, although it has the highest zxid", async () => {
     const leader: LogEntry[] = [
       [30, "New election. My id = 3, proposed zxid=0x300000002"],
