@@ -54,49 +54,29 @@ export function renderMessageTables(
   const weights = messages.weights(header.cluster.servers);
   if (weights !== "") blocks.push({ kind: "line", text: weights });
   const zab = phaseMessagesOf(messages.language);
-  let notation: string | undefined;
-  let isSplitLegendShown = false;
-  let areSynonymsShown = false;
-  let areMarksExplained = false;
-  const started = new Set(
-    header.source === "log" ? header.cluster.servers.map(({ sid }) => sid) : initiallyRunning(header),
-  );
-  const steps = sections.filter(({ step }) => step).length;
-  const describeLegends = (section: Section, context: SectionContext): Block[] => {
-    const legend = describeNotation(context.notation, messages);
-    const marks = !areMarksExplained && hasMarks(section) ? [messages.legend([messages.notation.changed])] : [];
-    const newLegends = [...(legend === notation ? [] : [legend]), ...marks];
-    notation = legend;
-    areMarksExplained ||= marks.length > 0;
-    isSplitLegendShown ||= context.notation.split;
-    return newLegends.length === 0 ? [] : [{ kind: "line", text: messages.sentences(newLegends), tone: "quiet" }];
-  };
-  sections.forEach((section, index) => {
-    for (const sid of [...startedIn(section), ...(parseStep(section.step?.action).failed ?? [])]) started.add(sid);
-    const number = sections.slice(0, index + 1).filter((other) => other.step).length;
-    if (!isWholeRun && number !== selection.step) return;
+  const legends = new Legends(messages, signs);
+  const started = new Set(initiallyRunning(header));
+  const stepCount = sections.filter(({ step }) => step).length;
+  let stepNumber = 0;
+  for (const [index, section] of sections.entries()) {
+    for (const sid of startedIn(section)) started.add(sid);
+    if (section.step) stepNumber++;
+    if (!isWholeRun && stepNumber !== selection.step) continue;
     const context = { cluster: section.cluster, notation: chooseSectionNotation(section), messages, zab, signs };
-    blocks.push(buildHeadingBlock(section, number, steps, messages));
-    if (section.looking.length + section.stillLooking.length > 0 && section.rounds.length > 0) {
+    blocks.push(buildHeadingBlock(section, stepNumber, stepCount, messages));
+    if (hasElection(section)) {
       const unstarted = [...section.states.keys()].filter((sid) => !started.has(sid));
-      blocks.push({ kind: "line", text: lookingText(section, unstarted, areSynonymsShown, context) });
-      areSynonymsShown = true;
-      blocks.push(...describeLegends(section, context));
+      blocks.push({ kind: "line", text: lookingText(section, unstarted, legends.takeEpochSynonyms(), context) });
+      blocks.push(...legends.takeForVotes(section, context));
     }
-    const rounds = section.rounds.filter(({ round }) => isSelected(round, selection));
-    const roundContext = { ...context, isOld: createStaleVoteCheck(section, sections[index - 1]?.states ?? new Map()) };
-    for (const round of joinsOnly(section) ? mergeReplyRounds(rounds) : rounds) {
-      blocks.push(...roundBlocks(round, section, selection, roundContext));
-    }
+    blocks.push(...renderRounds(section, sections[index - 1], selection, context));
     blocks.push(...renderSectionOutcome(section, roundLog, context));
-    if (!selection.phases) return;
-    const inPhases = createZabContext(section, header, selection.servers, context);
-    const phases = renderPhases(inPhases);
-    const split = phases.length > 0 && inPhases.notation.split && !isSplitLegendShown;
-    if (split) blocks.push({ kind: "line", text: messages.legend([messages.notation.splitZxid]), tone: "quiet" });
-    isSplitLegendShown ||= split;
-    blocks.push(...phases);
-  });
+    if (selection.phases) {
+      const zabContext = createZabContext(section, header, selection.servers, context);
+      const phases = renderPhases(zabContext);
+      if (phases.length > 0) blocks.push(...legends.takeForPhases(zabContext), ...phases);
+    }
+  }
   if (isWholeRun && sections.length > 1) blocks.push(buildEndHeading(roundLog, messages));
   if (isWholeRun && selection.phases) {
     const fates = describeWriteOutcomes(roundLog, { zab, signs });
@@ -104,13 +84,55 @@ export function renderMessageTables(
   }
   // The first lines have scrolled away by now, and the summary above covers only the writes of this run.
   blocks.push(...losses);
-  if (result.expect === "failed" || (isWholeRun && result.expect)) {
-    const expected = expectedLeader(header);
-    const met = result.expect === "met";
-    const text = messages.expected(met, expected, result.leader);
-    blocks.push({ kind: "line", text, tone: met ? "strong" : "bad" });
-  }
+  if (isWholeRun || result.expect === "failed") blocks.push(...renderExpectation(roundLog, messages));
   return blocks;
+}
+
+/** Remembers what the output has explained so far. Each method returns only what is new to the reader. */
+class Legends {
+  readonly #messages: TableMessages;
+  readonly #signs: Symbols;
+  readonly #explained = new Set<"epoch-synonyms" | "changed-mark" | "split-zxid">();
+  /** The notation of votes is explained again whenever it changes. */
+  #latestNotation: string | undefined;
+
+  constructor(messages: TableMessages, signs: Symbols) {
+    this.#messages = messages;
+    this.#signs = signs;
+  }
+
+  takeEpochSynonyms(): string {
+    if (this.#explained.has("epoch-synonyms")) return "";
+    this.#explained.add("epoch-synonyms");
+    return this.#signs.electionEpoch;
+  }
+
+  takeForVotes(section: Section, { notation }: SectionContext): Block[] {
+    const messages = this.#messages;
+    const sentences: string[] = [];
+    const legend = describeNotation(notation, messages);
+    if (legend !== this.#latestNotation) sentences.push(legend);
+    this.#latestNotation = legend;
+    if (notation.split) this.#explained.add("split-zxid");
+    if (!this.#explained.has("changed-mark") && hasMarks(section)) {
+      sentences.push(messages.legend([messages.notation.changed]));
+      this.#explained.add("changed-mark");
+    }
+    return sentences.length === 0 ? [] : [{ kind: "line", text: messages.sentences(sentences), tone: "quiet" }];
+  }
+
+  takeForPhases({ notation }: ZabContext): Block[] {
+    if (!notation.split || this.#explained.has("split-zxid")) return [];
+    this.#explained.add("split-zxid");
+    return [{ kind: "line", text: this.#messages.legend([this.#messages.notation.splitZxid]), tone: "quiet" }];
+  }
+}
+
+function renderExpectation({ header, result }: RoundLog, messages: TableMessages): Block[] {
+  if (!result.expect) return [];
+  const met = result.expect === "met";
+  const text = messages.expected(met, expectedLeader(header), result.leader);
+  return [{ kind: "line", text, tone: met ? "strong" : "bad" }];
 }
 
 function renderLostWrites({ outcomes }: RoundLog, { language }: TableMessages): Block[] {
@@ -126,13 +148,20 @@ function buildEndHeading({ header, sections, result }: RoundLog, messages: Table
   return { kind: "heading", text: messages.end(result.leader ?? leads?.at(-1) ?? null, states) };
 }
 
-function initiallyRunning({ cluster }: Header): number[] {
+/** A real server may have run before its log begins. */
+function initiallyRunning({ cluster, source }: Header): number[] {
+  if (source === "log") return cluster.servers.map(({ sid }) => sid);
   return [...initialServerStates(cluster)].flatMap(([sid, state]) => (state === "DOWN" ? [] : [sid]));
 }
 
-function startedIn({ states, looking, crashed }: Section): number[] {
+function startedIn({ states, looking, crashed, step }: Section): number[] {
   const up = [...states].flatMap(([sid, state]) => (state === "DOWN" ? [] : [sid]));
-  return [...up, ...sidsOf(looking), ...sidsOf(crashed)];
+  const failed = parseStep(step?.action).failed ?? [];
+  return [...up, ...sidsOf(looking), ...sidsOf(crashed), ...failed];
+}
+
+function hasElection({ looking, stillLooking, rounds }: Section): boolean {
+  return looking.length + stillLooking.length > 0 && rounds.length > 0;
 }
 
 /** The tables mark a changed vote with an asterisk. */
@@ -144,12 +173,13 @@ function hasMarks({ rounds }: Section): boolean {
 function lookingText(
   section: Section,
   unstarted: readonly number[],
-  areSynonymsShown: boolean,
+  epochSynonyms: string,
   { cluster, messages, signs }: SectionContext,
 ): string {
   const still = section.stillLooking.filter(({ sid }) => !section.looking.some((event) => event.sid === sid));
   const epochs = electionEpochsOf(section);
-  let synonyms = areSynonymsShown ? "" : signs.electionEpoch;
+  // Only the first epoch in the line gets the synonyms.
+  let synonyms = epochSynonyms;
   const named = (epoch: number) => {
     const text = messages.election(epoch, synonyms);
     synonyms = "";
@@ -224,30 +254,46 @@ function createStaleVoteCheck(
     (hadLeader(event) || decisions.some(({ sid, t }) => sid === event.from && t < event.t));
 }
 
-function roundBlocks(round: Round, section: Section, selection: RoundSelection, context: RoundContext): Block[] {
-  const { messages } = context;
-  const { servers } = selection;
+function renderRounds(
+  section: Section,
+  previous: Section | undefined,
+  selection: RoundSelection,
+  context: SectionContext,
+): Block[] {
+  const selected = section.rounds.filter(({ round }) => isSelected(round, selection));
+  const rounds = joinsOnly(section) ? mergeReplyRounds(selected) : selected;
+  const roundContext = { ...context, isOld: createStaleVoteCheck(section, previous?.states ?? new Map()) };
+  return rounds.flatMap((round) => renderRound(round, section, selection, roundContext));
+}
+
+function renderRound(round: Round, section: Section, { servers }: RoundSelection, context: RoundContext): Block[] {
   const rows = servers ? round.rows.filter((row) => servers.includes(row.sid)) : round.rows;
   if (rows.length === 0) return [];
   const shown = { ...round, rows };
-  const first = !round.rows.some(hasReceivedVotes);
-  const answers = joinsOnly(section) && !first;
-  const isLast = round.round === section.rounds.at(-1)?.round;
-  const own = first && round.rows.every(({ sid, holds }) => holds?.leader == null || holds.leader === sid);
-  let text = round.casts || !isLast ? messages.round(round.round) : messages.counting;
-  let note = own ? messages.ownVotes : messages.votesArrive;
-  if (answers) {
-    const isOld = shown.rows.some(({ heard }) => heard.some(({ event }) => context.isOld(event)));
-    text = messages.answers;
-    note = isOld ? messages.oldVotes : "";
-  } else if (!round.casts) note = unchangedNote(shown, messages);
-  const buildTable = first ? buildInitialVotesTable : buildVotesTable;
+  const buildTable = round.rows.some(hasReceivedVotes) ? buildVotesTable : buildInitialVotesTable;
   const table =
     section.states.size > condenseThreshold ? buildCondensedTable(shown, context) : buildTable(shown, context);
   return [
-    { kind: "subheading", text, note },
+    { kind: "subheading", ...describeRound(round, shown, section, context) },
     { kind: "table", table },
   ];
+}
+
+/** `shown` is `round` with only the rows of the selected servers. */
+function describeRound(round: Round, shown: Round, section: Section, context: RoundContext) {
+  const { messages } = context;
+  const hasArrivals = round.rows.some(hasReceivedVotes);
+  if (hasArrivals && joinsOnly(section)) {
+    const hasOldVotes = shown.rows.some(({ heard }) => heard.some(({ event }) => context.isOld(event)));
+    return { text: messages.answers, note: hasOldVotes ? messages.oldVotes : "" };
+  }
+  if (!round.casts) {
+    const isLast = round.round === section.rounds.at(-1)?.round;
+    return { text: isLast ? messages.counting : messages.round(round.round), note: unchangedNote(shown, messages) };
+  }
+  const areOwnVotes =
+    !hasArrivals && round.rows.every(({ sid, holds }) => holds?.leader == null || holds.leader === sid);
+  return { text: messages.round(round.round), note: areOwnVotes ? messages.ownVotes : messages.votesArrive };
 }
 
 function renderPhases(context: ZabContext): Block[] {
