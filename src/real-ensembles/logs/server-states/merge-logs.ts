@@ -23,8 +23,9 @@ interface Log {
 export class MergedLogs {
   readonly #logs: Log[];
   readonly #streams: MergeQueue;
-  #isPaused = false;
-  #isOpen = false;
+  /** Set when a live log has no new data yet, until `read` has reported that. */
+  #isAwaitingData = false;
+  #readAhead = readAheadPerLog;
   /** How many ms each server's clock is ahead. */
   skew: ReadonlyMap<number, number> = new Map();
   /** The skew for display, without whole days if the logs have no dates. */
@@ -41,7 +42,7 @@ export class MergedLogs {
       do await this.#fill(log);
       while (!log.done && log.held === 0);
     }
-    this.#isOpen = true;
+    this.#readAhead = laterReadAhead;
     const records = this.#streams.held();
     this.skew = estimateClockSkew(records);
     this.clocksApart = records.every(({ at }) => /^\d\d?:/.test(at)) ? toTimeOfDaySkew(this.skew) : this.skew;
@@ -55,20 +56,21 @@ export class MergedLogs {
     let unfinished = this.#logs.filter(({ done }) => !done).length;
     for (;;) {
       const batch: TimedRecord[] = [];
-      const waiting = this.#isPaused ? 0 : this.#window >> 1;
-      let isOpen = [...needRefill].every(({ held }) => held > waiting);
-      while (isOpen) {
+      // Each unfinished log keeps some records as lookahead. While a live log is silent, they would be shown too late.
+      const reserve = this.#isAwaitingData ? 0 : this.#window >> 1;
+      let hasLookahead = [...needRefill].every(({ held }) => held > reserve);
+      while (hasLookahead) {
         const timed = this.#streams.take();
         if (!timed) break;
         const log = this.#logs[this.#streams.log] as Log;
         log.held--;
         if (needsRefill(log)) needRefill.add(log);
-        isOpen = log.done || log.held > waiting;
+        hasLookahead = log.done || log.held > reserve;
         batch.push(timed);
       }
       if (batch.length > 0) yield batch;
-      if (this.#isPaused) yield [];
-      this.#isPaused = false;
+      if (this.#isAwaitingData) yield [];
+      this.#isAwaitingData = false;
       if (unfinished === 0) return;
       const toFill = [...needRefill].sort((a, b) => a.index - b.index);
       for (const log of toFill) await this.#fill(log);
@@ -77,20 +79,24 @@ export class MergedLogs {
     }
   }
 
+  /** How many records of one log to hold in memory. */
   get #window(): number {
-    return Math.min(this.#isOpen ? laterReadAhead : readAheadPerLog, Math.ceil(totalReadAhead / this.#logs.length));
+    return Math.min(this.#readAhead, Math.ceil(totalReadAhead / this.#logs.length));
   }
 
   async #fill(log: Log): Promise<void> {
     while (!log.done && log.held < this.#window) {
       const { value, done } = await log.batches.next();
-      if (value?.length === 0) {
-        this.#isPaused = true;
+      if (done) {
+        log.done = true;
         return;
       }
-      if (done) log.done = true;
-      else for (const record of value) this.#streams.add(record, log.index);
-      log.held += done ? 0 : value.length;
+      if (value.length === 0) {
+        this.#isAwaitingData = true;
+        return;
+      }
+      for (const record of value) this.#streams.add(record, log.index);
+      log.held += value.length;
     }
   }
 }
