@@ -142,18 +142,18 @@ function compareVotes(
   // The real delay of a vote is tiny. So if `a` is 1 s ahead, votes to `a` seem to take +1 s, and votes to `b` -1 s.
   const toA = measureVoteDelays(sightings.get(`${b} ${a}`), own(b), cutMs.get(b));
   const toB = measureVoteDelays(sightings.get(`${a} ${b}`), own(a), cutMs.get(a));
-  const differences = [...toA.all, ...toB.all.map((delay) => -delay)].sort((one, other) => one - other);
+  const differences = [...toA.delaysMs, ...toB.delaysMs.map((delay) => -delay)].sort((one, other) => one - other);
   if (differences.length === 0) return undefined;
-  const isNearlyAll = (part: number, all: number) => (all - part) * toleranceRatio <= all;
-  const isEqual = [toA, toB].every(
-    ({ heard, possible, cast, answered }) =>
-      isNearlyAll(possible, heard) || (answered > 0 && isNearlyAll(answered, cast)),
-  );
-  if (isEqual) return 0;
+  if (fitsEqualClocks(toA) && fitsEqualClocks(toB)) return 0;
   // Many votes can be delayed alike, as by a partition. But no vote arrives before it is cast.
-  const possible = differences.filter((ms) => ms <= toA.shortestMs + maxLagMs && -ms <= toB.shortestMs + maxLagMs);
-  const best = largestCluster(possible.length > 0 ? possible : differences);
+  const feasible = differences.filter((ms) => ms <= toA.shortestMs + maxLagMs && -ms <= toB.shortestMs + maxLagMs);
+  const best = largestCluster(feasible.length > 0 ? feasible : differences);
   return Math.round(best.reduce((sum, each) => sum + each, 0) / best.length);
+}
+
+function fitsEqualClocks({ arrivals, explainedArrivals, casts, promptCasts }: VoteDelays): boolean {
+  const isNearlyAll = (part: number, all: number) => (all - part) * toleranceRatio <= all;
+  return isNearlyAll(explainedArrivals, arrivals) || (promptCasts > 0 && isNearlyAll(promptCasts, casts));
 }
 
 /** `numbers` must be ascending. A tie goes to the cluster nearest 0, because small differences are more likely. */
@@ -169,36 +169,50 @@ function largestCluster(numbers: readonly number[]): readonly number[] {
   return numbers.slice(...best);
 }
 
-/**
- * Counts only votes that appear in both logs. `all` has the delays in ms. Of the votes `cast`, `answered` arrived
- * promptly. Of the arrivals `heard`, `possible` have a plausible time, allowing for resent votes. `shortestMs` is the
- * shortest time from the first casting of a vote to its first arrival.
- */
+/** How the votes of one sender reached one receiver. Counts only votes that appear in both logs. */
+interface VoteDelays {
+  /** From each casting of a vote to each arrival of the same vote. */
+  readonly delaysMs: number[];
+  /** The shortest time from the first casting of a vote to its first arrival. */
+  shortestMs: number;
+  casts: number;
+  /** The casts that an arrival follows within `maxDeliveryMs`. */
+  promptCasts: number;
+  arrivals: number;
+  /** The arrivals whose time is plausible with equal clocks, allowing for resent votes. */
+  explainedArrivals: number;
+}
+
 function measureVoteDelays(
-  heard: Sightings | undefined,
-  castTimes: Sightings,
+  received: Sightings | undefined,
+  sent: Sightings,
   senderCutMs = Number.NEGATIVE_INFINITY,
-): Readonly<Record<"possible" | "heard" | "cast" | "answered" | "shortestMs", number>> & {
-  readonly all: readonly number[];
-} {
-  const all: number[] = [];
-  const found = { possible: 0, heard: 0, cast: 0, answered: 0, shortestMs: Number.POSITIVE_INFINITY };
-  for (const [ballot, times] of heard ?? []) {
-    const casts = castTimes.get(ballot) ?? [];
+): VoteDelays {
+  const delays: VoteDelays = {
+    delaysMs: [],
+    shortestMs: Number.POSITIVE_INFINITY,
+    casts: 0,
+    promptCasts: 0,
+    arrivals: 0,
+    explainedArrivals: 0,
+  };
+  for (const [ballot, arrivals] of received ?? []) {
+    const casts = sent.get(ballot) ?? [];
     if (casts.length === 0) continue;
-    found.shortestMs = Math.min(found.shortestMs, Math.min(...times) - Math.min(...casts));
+    delays.shortestMs = Math.min(delays.shortestMs, Math.min(...arrivals) - Math.min(...casts));
     for (const cast of casts) {
-      found.cast++;
-      if (times.some((time) => time >= cast - maxLoggingLagMs && time <= cast + maxDeliveryMs)) found.answered++;
+      delays.casts++;
+      const isPrompt = arrivals.some((arrival) => arrival >= cast - maxLoggingLagMs && arrival <= cast + maxDeliveryMs);
+      if (isPrompt) delays.promptCasts++;
     }
-    for (const time of times) {
-      found.heard++;
+    for (const arrival of arrivals) {
+      delays.arrivals++;
+      const followsCast = casts.some((cast) => cast <= arrival + maxDeliveryMs && cast >= arrival - maxResendMs);
       // A vote that is repeated may also have been cast before the sender's log begins.
-      const mayBeEarlier = casts.length > 1 && time < senderCutMs && time > senderCutMs - maxResendMs;
-      const isCast = casts.some((cast) => cast <= time + maxDeliveryMs && cast >= time - maxResendMs);
-      if (isCast || mayBeEarlier) found.possible++;
-      for (const cast of casts) if (all.length < maxCompared) all.push(time - cast);
+      const mayPrecedeLog = casts.length > 1 && arrival < senderCutMs && arrival > senderCutMs - maxResendMs;
+      if (followsCast || mayPrecedeLog) delays.explainedArrivals++;
+      for (const cast of casts) if (delays.delaysMs.length < maxCompared) delays.delaysMs.push(arrival - cast);
     }
   }
-  return { all, ...found };
+  return delays;
 }
