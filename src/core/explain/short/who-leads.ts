@@ -23,6 +23,8 @@ export type AnswerClaim =
   | { readonly kind: "undecided"; readonly candidate: number; readonly support: Support; readonly isOverdue: boolean }
   | { readonly kind: "last-seen"; readonly sids: readonly number[]; readonly state: ServerState };
 
+type NoLeaderAnswer = Extract<Answer, { kind: "none" }>;
+
 export type AnswerStatement = AnswerClaim & Proven;
 
 /** A server normally chooses its leader 200 ms (finalizeWait) after it counts a quorum. */
@@ -58,37 +60,52 @@ function describeLeader(answer: Exclude<Answer, { kind: "none" }>, { outcome, vi
   return lacksQuorum ? { kind: "without-quorum", leader: answer.leader } : { kind: "answer", answer };
 }
 
-function describeNoLeader(
-  answer: Extract<Answer, { kind: "none" }>,
-  timeline: Timeline,
-): (AnswerClaim | AnswerStatement)[] {
-  const { view, outcome, end } = timeline;
+/** First come the cases in which a leader may exist that the trace does not show, from the least evidence to the most. */
+function describeNoLeader(answer: NoLeaderAnswer, timeline: Timeline): (AnswerClaim | AnswerStatement)[] {
+  const { view, outcome } = timeline;
   const { header, result } = view.trace;
   if (!result) return [{ kind: "leader-unknown", why: "cut" }];
-  if (header.source === "log" && view.ofType("vote").every(({ event }) => event.vote.leader === null)) {
-    return [{ kind: "leader-unknown", why: "no-votes" }, ...describeLastStates(timeline)];
+  const lacksVotes = header.source === "log" && view.ofType("vote").every(({ event }) => event.vote.leader === null);
+  if (lacksVotes) return [{ kind: "leader-unknown", why: "no-votes" }, ...describeLastStates(timeline)];
+  if (answer.open && !findAgreedVote(answer)) return [{ kind: "leader-unknown", why: "open" }];
+  if (outcome.kind === "unknown" || answer.unseen) return [describeUnseenLeader(result as ResultEvent)];
+  return [describeWhyNoLeader(answer, timeline, result.t)];
+}
+
+/** The vote that a quorum of the LOOKING servers holds. Null if there is none, or if the quorum was guessed. */
+function findAgreedVote({ best }: NoLeaderAnswer): NoLeaderAnswer["best"] {
+  return best && !best.support.guessed && isQuorum(best.support) ? best : null;
+}
+
+function describeUnseenLeader({ servers }: ResultEvent): AnswerClaim {
+  const seenLooking = servers.filter(({ state, inferred }) => state === "LOOKING" && !inferred);
+  if (seenLooking.length === 0) return { kind: "leader-unknown", why: "not-shown" };
+  return { kind: "leader-unknown", why: "left-out", sids: sidsOf(seenLooking) };
+}
+
+function describeWhyNoLeader(answer: NoLeaderAnswer, timeline: Timeline, endMs: number): AnswerClaim {
+  const { view, end } = timeline;
+  // Without the size of the quorum, the trace cannot show that servers or votes are too few.
+  if (answer.support.guessed) return { kind: "no-leader" };
+  const areTooFewUp = !isQuorum(answer.support);
+  if (areTooFewUp) {
+    // A server whose state is unknown at the end may be up.
+    const mayMoreBeUp = timeline.unknownStretches.some(({ to }) => to === end);
+    return mayMoreBeUp ? { kind: "no-leader" } : { kind: "answer", answer };
   }
-  const { support, best, open } = answer;
-  const isAgreed = best !== null && !best.support.guessed && isQuorum(best.support);
-  if (open && !isAgreed) return [{ kind: "leader-unknown", why: "open" }];
-  if (outcome.kind === "unknown" || answer.unseen) {
-    const sids = sidsOf(
-      (result as ResultEvent).servers.filter(({ state, inferred }) => state === "LOOKING" && !inferred),
-    );
-    if (sids.length === 0) return [{ kind: "leader-unknown", why: "not-shown" }];
-    return [{ kind: "leader-unknown", why: "left-out", sids }];
-  }
-  const hasUnknown = timeline.unknownStretches.some(({ to }) => to === end);
-  if (support.guessed) return [{ kind: "no-leader" }];
-  if (!isQuorum(support)) return [hasUnknown ? { kind: "no-leader" } : { kind: "answer", answer }];
-  const candidate = best?.vote.leader;
-  if (!isAgreed || candidate == null || header.source !== "log") return [{ kind: "answer", answer }];
+  const agreed = findAgreedVote(answer);
+  const candidate = agreed?.vote.leader;
+  if (!agreed || candidate == null || view.trace.header.source !== "log") return { kind: "answer", answer };
+  return { kind: "undecided", candidate, support: agreed.support, isOverdue: isOverdue(candidate, timeline, endMs) };
+}
+
+/** Counts from the first quorum for `candidate` since any server last chose a leader. */
+function isOverdue(candidate: number, { view, end }: Timeline, endMs: number): boolean {
   const from = view.ofType("decide").at(-1)?.index ?? 0;
-  const agreed = view
+  const firstQuorum = view
     .ofType("tally", { from, to: end })
     .find(({ event }) => event.quorum && event.vote.leader === candidate);
-  const isOverdue = agreed !== undefined && result.t - agreed.event.t > overdueMs;
-  return [{ kind: "undecided", candidate, support: best.support, isOverdue }];
+  return firstQuorum !== undefined && endMs - firstQuorum.event.t > overdueMs;
 }
 
 function describeLastStates({ view }: Timeline): AnswerStatement[] {

@@ -30,6 +30,7 @@ export function describeAnswer(answer: Answer, explainMessages: ExplainMessages,
   }
 }
 
+/** Too few running servers explain any count of votes, so that reason comes before the votes. */
 function describeNoLeader(
   answer: Extract<Answer, { kind: "none" }>,
   parts: readonly Part[],
@@ -38,7 +39,8 @@ function describeNoLeader(
   const { up, support, groups, best, looking, unseen } = answer;
   if (unseen) return explainMessages.noElection;
   if (up.length === 0) return explainMessages.nobodyUp;
-  if (support.have < support.need && !support.guessed) return explainMessages.tooFewUp(up, support, groups);
+  const areTooFewUp = support.have < support.need && !support.guessed;
+  if (areTooFewUp) return explainMessages.tooFewUp(up, support, groups);
   if (!best) return explainMessages.nobody(looking);
   const tied = factsOfKind(parts.at(-1)?.facts ?? [], "short").flatMap(({ vote, support: { have } }) =>
     have === best.support.have ? [vote] : [],
@@ -47,8 +49,8 @@ function describeNoLeader(
   const notation = chooseVoteNotation(votes);
   const texts = votes.map((vote) => toRoundVoteText(vote, notation));
   if (support.guessed) return explainMessages.nobodyKnown(texts, best.support);
-  const pending = best.support.have >= best.support.need;
-  return pending
+  const isWaitingForBetterVote = best.support.have >= best.support.need;
+  return isWaitingForBetterVote
     ? explainMessages.nobodyYet(toRoundVoteText(votes[0] ?? best.vote, notation), best.support)
     : explainMessages.nobodyShort(texts, best.support);
 }
