@@ -5,17 +5,16 @@ import { startStepsFor } from "../parse-values/pod-order.ts";
 import type { FlagValues } from "./parse-flags.ts";
 import { type StepWithFlag, stepsOf } from "./step-flags.ts";
 
+/** The flag that a step came from, or "setup" for a step that an importer generated. */
+export type StepOrigin = StepWithFlag["flag"] | "setup";
+
 /**
  * Sets `data.leader` and `data.steps`. Steps from flags replace those that the user wrote in the file. Setup steps, which
  * an importer generated (such as `fail` for a server marked as down), run first, unless `--start` replaces them.
  *
- * @returns the flag behind each resulting step, or undefined for a setup step
+ * @returns the origin of each step that it sets. Empty if the steps that the user wrote in the file stay.
  */
-export function applyStepFlags(
-  data: Data,
-  values: FlagValues,
-  base: Description | undefined,
-): readonly (StepWithFlag | undefined)[] {
+export function applyStepFlags(data: Data, values: FlagValues, base: Description | undefined): readonly StepOrigin[] {
   const steps = stepsOf(values.steps ?? []);
   const written = findSetupSteps(data, values, base);
   const hadLeader = typeof data.leader === "number";
@@ -29,7 +28,7 @@ export function applyStepFlags(
   const before = steps.some(({ step }) => "start" in step) ? [] : setupSteps;
   if (steps.length + before.length > 0) data.steps = [...before, ...steps.map(({ step }) => step)];
   else if (written) delete data.steps;
-  return [...before.map(() => undefined), ...steps];
+  return [...before.map((): StepOrigin => "setup"), ...steps.map(({ flag }) => flag)];
 }
 
 /** Whether the servers still start as a Compose or Kubernetes file says. */
