@@ -15,10 +15,12 @@ function closes(action: StepAction): string | undefined {
 
 const full: FactMessages<CuratorFact> = {
   ...fullSessions,
-  leads: ({ leader, znode, inTurns }) =>
-    inTurns
-      ? `It is S${leader}'s turn to lead: its znode ${znode} has the lowest number in the queue. After its turn, S${leader} ${inTurns === "again" ? "goes to the back of the queue" : "does not rejoin the queue"}.`
-      : `S${leader} leads: its znode ${znode} has the lowest number in the queue. The first server to join the queue leads. There is no vote, and a server's id (sid) and data (zxid) do not matter.`,
+  leads: ({ leader, znode, inTurns }) => {
+    if (!inTurns)
+      return `S${leader} leads: its znode ${znode} has the lowest number in the queue. The first server to join the queue leads. There is no vote, and a server's id (sid) and data (zxid) do not matter.`;
+    const afterTurn = inTurns === "again" ? "goes to the back of the queue" : "does not rejoin the queue";
+    return `It is S${leader}'s turn to lead: its znode ${znode} has the lowest number in the queue. After its turn, S${leader} ${afterTurn}.`;
+  },
   nobody: ({ down, empty }) => {
     if (down) return "There is no leader: every server is down.";
     return empty
@@ -100,10 +102,11 @@ const short: ShortFactMessages<CuratorFact> = {
     led
       ? `S${sid}'s znode is deleted at once, without waiting for the session to expire.`
       : `S${sid}'s znode is deleted at once, so S${sid} leaves the queue.`,
-  turns: ({ order, ms, inTurns }, isNew) =>
-    isNew("turns")
-      ? `The servers take turns as leader, in the order ${serversInOrder(order)}. Each turn lasts ${formatThousands(ms)} ms. After its turn, a server ${inTurns === "again" ? "goes to the back of the queue" : "leaves the queue"}.`
-      : `The servers lead in the order ${serversInOrder(order)}.`,
+  turns: ({ order, ms, inTurns }, isNew) => {
+    if (!isNew("turns")) return `The servers lead in the order ${serversInOrder(order)}.`;
+    const afterTurn = inTurns === "again" ? "goes to the back of the queue" : "leaves the queue";
+    return `The servers take turns as leader, in the order ${serversInOrder(order)}. Each turn lasts ${formatThousands(ms)} ms. After its turn, a server ${afterTurn}.`;
+  },
   listener: ({ interrupted }) =>
     interrupted
       ? "After a connection problem, a real LeaderSelector stops leading only under two conditions. First, your listener must throw CancelLeadershipException, as LeaderSelectorListenerAdapter does. Second, your takeLeadership method must return when Curator interrupts it. Otherwise two servers lead at the same time."

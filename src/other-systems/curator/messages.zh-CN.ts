@@ -12,10 +12,12 @@ function closes(action: StepAction): string | undefined {
 
 const full: Messages["full"] = {
   ...fullSessions,
-  leads: ({ leader, znode, inTurns }) =>
-    inTurns
-      ? `现在轮到 S${leader}：它的 znode（${znode}）在队列中序号最小。任期结束后它${inTurns === "again" ? "会重新排到队尾" : "不再排队"}。`
-      : `S${leader} 是 Leader：它的 znode（${znode}）在队列中序号最小。这里不投票，也不比较 sid 和 zxid：先来的就是 Leader。`,
+  leads: ({ leader, znode, inTurns }) => {
+    if (!inTurns)
+      return `S${leader} 是 Leader：它的 znode（${znode}）在队列中序号最小。这里不投票，也不比较 sid 和 zxid：先来的就是 Leader。`;
+    const afterTurn = inTurns === "again" ? "会重新排到队尾" : "不再排队";
+    return `现在轮到 S${leader}：它的 znode（${znode}）在队列中序号最小。任期结束后它${afterTurn}。`;
+  },
   nobody: ({ down, empty }) => {
     if (down) return "没有 Leader：所有服务器都已宕机。";
     return empty
@@ -89,10 +91,11 @@ const short: Messages["short"] = {
     `S${sid} 仍自认为是 Leader，直到 Curator 通知它连接已断开（SUSPENDED）；要多久取决于机器。之后它要 1.1 到 2.1 s 才能重连。`,
   closed: ({ sid, led }) =>
     led ? `S${sid} 的 znode 立即删除，不必等会话过期。` : `S${sid} 的 znode 立即删除，它离开队列。`,
-  turns: ({ order, ms, inTurns }, isNew) =>
-    isNew("turns")
-      ? `${serversInOrder(order)} 依次担任 Leader，每任 ${formatThousands(ms)} ms；任期结束后${inTurns === "again" ? "重新排到队尾" : "离开队列"}。`
-      : `${serversInOrder(order)} 依次担任 Leader。`,
+  turns: ({ order, ms, inTurns }, isNew) => {
+    if (!isNew("turns")) return `${serversInOrder(order)} 依次担任 Leader。`;
+    const afterTurn = inTurns === "again" ? "重新排到队尾" : "离开队列";
+    return `${serversInOrder(order)} 依次担任 Leader，每任 ${formatThousands(ms)} ms；任期结束后${afterTurn}。`;
+  },
   listener: ({ interrupted }) =>
     interrupted
       ? "只有当 listener 抛出 CancelLeadershipException（如 LeaderSelectorListenerAdapter），并且 takeLeadership 响应中断时，selector 才会这样退位；否则它会继续当 Leader，与下一任并存。"

@@ -126,12 +126,15 @@ const facts: FactMessages<ZenFact> = {
   unaware: ({ masters }) =>
     `${shortServers(masters)} remain masters and do not discover each other. A master pings only the nodes in its own cluster (Elasticsearch's class NodesFaultDetection). During the network split, each master removed the nodes on the other side from its cluster. A node that had no master would ping all nodes and find both masters. But no node is looking for a master now.`,
   overlaps: () => "Two masters at once",
-  overlap: ({ masters, from, to, cut, need, majority, eligible }) =>
-    `${shortServers(masters)} were masters at the same time. The overlap began ${from} ms into the run, and ${to === null ? `continues until the ${cut ? "trace" : "run"} ends` : `lasted ${to - from} ms`}. ${
+  overlap: ({ masters, from, to, cut, need, majority, eligible }) => {
+    const record = cut ? "trace" : "run";
+    const lasts = to === null ? `continues until the ${record} ends` : `lasted ${to - from} ms`;
+    const why =
       need < majority
         ? `minimum_master_nodes is only ${need}, but a majority of the ${eligible} nodes is ${majority}. With minimum_master_nodes=${majority}, only one side of a network partition could have had a master.`
-        : "One master had not yet noticed that the other nodes no longer followed it. Without enough nodes, a master cannot change the cluster state."
-    }`,
+        : "One master had not yet noticed that the other nodes no longer followed it. Without enough nodes, a master cannot change the cluster state.";
+    return `${shortServers(masters)} were masters at the same time. The overlap began ${from} ms into the run, and ${lasts}. ${why}`;
+  },
 
   others: () => "Why the other nodes are not master",
   not: ({ why, than: master }) => {
@@ -220,8 +223,16 @@ const electionTable = {
   chooses: (sid: number) => `for S${sid}`,
   nobody: "too few",
 
-  needed: (eligible: number, need: number, byVersion: boolean) =>
-    `To elect a master, ${need === 1 ? `1 of ${plural(eligible, "master-eligible node")} is enough` : `${need} of the ${eligible} master-eligible nodes must see each other`} (minimum_master_nodes). A node without a master pings the others. ${byVersion ? "The node with the newest cluster state wins. On a tie, the lowest id wins." : "The node with the lowest id wins."}`,
+  needed: (eligible: number, need: number, byVersion: boolean) => {
+    const quorum =
+      need === 1
+        ? `1 of ${plural(eligible, "master-eligible node")} is enough`
+        : `${need} of the ${eligible} master-eligible nodes must see each other`;
+    const whoWins = byVersion
+      ? "The node with the newest cluster state wins. On a tie, the lowest id wins."
+      : "The node with the lowest id wins.";
+    return `To elect a master, ${quorum} (minimum_master_nodes). A node without a master pings the others. ${whoWins}`;
+  },
 
   reasons: {
     lost: ({ sids, master, why, afterMs, tries }) =>

@@ -199,8 +199,15 @@ const facts: FactMessages<RaftFact> = {
     `S${sid} led in term ${was}. Now it learns of term ${term} from S${from}, and steps down, as a leader must when it sees a higher term (Raft paper, §5.1).`,
   "loses-quorum": ({ sid, term, ms, need }) =>
     `After ${ms} ms, S${sid} steps down as the leader of term ${term}. Once per election timeout, a leader counts the voters that have answered it (check quorum). S${sid} counts fewer than ${need}, including itself.`,
-  "no-op": ({ leader, term, index, commits, later, on, of: total }) =>
-    `S${leader} begins term ${term} by appending an empty entry to its log, as entry ${index} (Raft paper, §8).${index === 1 ? "" : " A leader can commit entries from earlier terms only together with an entry of its own term (§5.4.2)."} ${on.length === 1 && total > 1 ? "Only " : ""}${shortServers(on)} (${on.length} of ${total} servers) ${pluralForm(on, "has", "have")} the empty entry. ${commits === undefined ? describeUncommitted(1, later) : describeCommit(commits)}`,
+  "no-op": ({ leader, term, index, commits, later, on, of: total }) => {
+    const why =
+      index === 1
+        ? ""
+        : " A leader can commit entries from earlier terms only together with an entry of its own term (§5.4.2).";
+    const only = on.length === 1 && total > 1 ? "Only " : "";
+    const outcome = commits === undefined ? describeUncommitted(1, later) : describeCommit(commits);
+    return `S${leader} begins term ${term} by appending an empty entry to its log, as entry ${index} (Raft paper, §8).${why} ${only}${shortServers(on)} (${on.length} of ${total} servers) ${pluralForm(on, "has", "have")} the empty entry. ${outcome}`;
+  },
   written({ leader, term, entries, on, of: total, need, committed, later }) {
     const count = entries.last - entries.first + 1;
     const appends = `Leader S${leader} appends ${range(entries)} in term ${term}.`;

@@ -154,8 +154,10 @@ const facts: FactMessages<RaftFact> = {
     `S${sid} 原是 term ${was} 的 Leader，现在从 S${from} 得知 term ${term}，于是退位：以 term 高的为准（Raft 论文 §5.1）。`,
   "loses-quorum": ({ sid, term, ms, need }) =>
     `${ms} ms 后，term ${term} 的 Leader S${sid} 自行退位。Leader 每过一个选举超时，就清点一次回应过自己的投票者（check quorum）；这次连同 S${sid} 自己也不足 ${need} 台。`,
-  "no-op": ({ leader, term, index, commits, later, on, of }) =>
-    `S${leader} 上任后先追加一条没有内容的条目（Raft 论文 §8），即 term ${term} 的条目 ${index}：以前的 term 留下的条目，只能随 Leader 自己 term 的条目一起提交（§5.4.2）。${commits === undefined ? `这个空条目复制到了 ${servers(on)}（${on.length}/${of}），${describeUncommitted(later)}。` : `这个空条目复制到了 ${servers(on)}（${on.length}/${of}），所以条目 ${commits} 及之前的都已提交。`}`,
+  "no-op": ({ leader, term, index, commits, later, on, of }) => {
+    const outcome = commits === undefined ? describeUncommitted(later) : `所以条目 ${commits} 及之前的都已提交`;
+    return `S${leader} 上任后先追加一条没有内容的条目（Raft 论文 §8），即 term ${term} 的条目 ${index}：以前的 term 留下的条目，只能随 Leader 自己 term 的条目一起提交（§5.4.2）。这个空条目复制到了 ${servers(on)}（${on.length}/${of}），${outcome}。`;
+  },
   written({ leader, term, entries, on, of, need, committed, later }) {
     const appends = `Leader S${leader} 在 term ${term} 追加${range(entries)}。`;
     if (committed) return `${appends}${servers(on)} 都有，${on.length}/${of}：已提交。`;

@@ -60,8 +60,11 @@ const full: FactMessages<RaceFact> = {
       partitions === 1 || worst === ms ? "" : ` For other partitions, the disagreement lasted up to ${worst} ms.`;
     return `For ${ms} ms, the servers disagreed about who the leader was. S${first} already knew that it had won, but S${last} had not yet read the leader znode.${most}`;
   },
-  load: ({ messages, held, replicas, partitions }) =>
-    `The race to become leader took ${messages} messages between the servers and ZooKeeper. ZooKeeper now holds ${watches(held)} on the leader ${partitions === 1 ? "znode" : `znodes of the ${partitions} partitions${held === replicas * partitions ? ` (${replicas} per partition)` : ""}`}.`,
+  load: ({ messages, held, replicas, partitions }) => {
+    const each = held === replicas * partitions ? ` (${replicas} per partition)` : "";
+    const znodes = partitions === 1 ? "znode" : `znodes of the ${partitions} partitions${each}`;
+    return `The race to become leader took ${messages} messages between the servers and ZooKeeper. ZooKeeper now holds ${watches(held)} on the leader ${znodes}.`;
+  },
   choice: () =>
     "ZooKeeper's own recipe for leader election avoids the herd effect. The clients form a queue of znodes, and each client watches only the znode just before its own. Curator's LeaderLatch uses this recipe (--protocol curator).",
   kafka: () =>

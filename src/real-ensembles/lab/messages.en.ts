@@ -59,8 +59,13 @@ function describeProblem(problem: LabProblem): string {
       return "the lab found no free ports on 127.0.0.1";
     case "folder-not-empty":
       return `${problem.folder} is not empty; choose a new or empty folder`;
-    case "server-exited":
-      return `S${problem.sid} exited unexpectedly${problem.logLine ? ` (${problem.logLine})` : ""}; ${problem.logFile ? `its log is ${problem.logFile}` : "to keep its log, run again with --keep DIR"}`;
+    case "server-exited": {
+      const lastWords = problem.logLine ? ` (${problem.logLine})` : "";
+      const whereIsLog = problem.logFile
+        ? `its log is ${problem.logFile}`
+        : "to keep its log, run again with --keep DIR";
+      return `S${problem.sid} exited unexpectedly${lastWords}; ${whereIsLog}`;
+    }
   }
 }
 

@@ -59,8 +59,11 @@ function describeProblem(problem: LabProblem): string {
       return "lab 在 127.0.0.1 上找不到空闲端口";
     case "folder-not-empty":
       return `${problem.folder} 不是空目录；请指定一个新目录或空目录`;
-    case "server-exited":
-      return `S${problem.sid} 意外退出${problem.logLine ? `（${problem.logLine}）` : ""}；${problem.logFile ? `它的日志是 ${problem.logFile}` : "用 --keep DIR 可以保留它的日志"}`;
+    case "server-exited": {
+      const lastWords = problem.logLine ? `（${problem.logLine}）` : "";
+      const whereIsLog = problem.logFile ? `它的日志是 ${problem.logFile}` : "用 --keep DIR 可以保留它的日志";
+      return `S${problem.sid} 意外退出${lastWords}；${whereIsLog}`;
+    }
   }
 }
 

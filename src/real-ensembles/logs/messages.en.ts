@@ -155,8 +155,12 @@ export const messages = {
     }[reason];
     return `Election ${election} was skipped, because the member list has changed since. S${sid} ${misfit} (${place}), and restarted later.`;
   },
-  divergence: (sid: number, expected: FormattedAction, found: FormattedAction) =>
-    `S${sid} ${formatAction(found, "does")}; the election algorithm ${expected.kind === "none" ? `expects no ${found.kind === "vote" ? "new vote" : "decision"} at this point` : `expects it to ${formatAction(expected, "to")}`}`,
+  divergence: (sid: number, expected: FormattedAction, found: FormattedAction) => {
+    const action = found.kind === "vote" ? "new vote" : "decision";
+    const expects =
+      expected.kind === "none" ? `expects no ${action} at this point` : `expects it to ${formatAction(expected, "to")}`;
+    return `S${sid} ${formatAction(found, "does")}; the election algorithm ${expects}`;
+  },
 };
 
 function formatAction(text: FormattedAction, form: "does" | "to"): string {

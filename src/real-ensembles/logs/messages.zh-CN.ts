@@ -104,8 +104,11 @@ export const messages: LogMessages = {
     }[reason];
     return `已跳过第 ${election} 次选举，因为成员列表后来变了：S${sid} ${misfit}（${place}），之后 S${sid} 重启过。`;
   },
-  divergence: (sid, expected, found) =>
-    `S${sid} ${formatAction(found)}；按选举算法${expected.kind === "none" ? `此时不应${found.kind === "vote" ? "投出新的选票" : "作出决定"}` : `应当${formatAction(expected)}`}`,
+  divergence: (sid, expected, found) => {
+    const action = found.kind === "vote" ? "投出新的选票" : "作出决定";
+    const expects = expected.kind === "none" ? `此时不应${action}` : `应当${formatAction(expected)}`;
+    return `S${sid} ${formatAction(found)}；按选举算法${expects}`;
+  },
 };
 
 function formatAction(text: FormattedAction): string {

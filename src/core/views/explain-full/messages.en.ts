@@ -121,8 +121,11 @@ const lookingBecause: Partial<
     `${servers(sids)} ${pluralForm(sids, "was elected, but does", "were elected, but do")} not get a quorum of followers within initLimit ticks,`,
   "sync-timeout": (sids) =>
     `${servers(sids)} cannot synchronize with ${pluralForm(sids, "its", "their")} leader in time`,
-  "leader-behind": (sids, lost) =>
-    `${servers(sids)} ${pluralForm(sids, "has", "have")} a newer epoch or newer data than ${lost === null ? "the leader" : `leader S${lost}`}. So ${servers(sids)} cannot follow ${lost === null ? "the leader" : `S${lost}`},`,
+  "leader-behind": (sids, lost) => {
+    const leader = lost === null ? "the leader" : `leader S${lost}`;
+    const sameLeader = lost === null ? "the leader" : `S${lost}`;
+    return `${servers(sids)} ${pluralForm(sids, "has", "have")} a newer epoch or newer data than ${leader}. So ${servers(sids)} cannot follow ${sameLeader},`;
+  },
   "zxid-rollover": (sids) =>
     `${servers(sids)} ${pluralForm(sids, "is the leader, runs", "are leaders, run")} out of zxids for this epoch,`,
   left: (sids, _, from) => {

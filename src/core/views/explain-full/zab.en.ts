@@ -132,10 +132,14 @@ export const zab = {
   survived: (txns: ZxidListText, electors: HoldersAndVoters) =>
     `${Transactions(txns)} ${was(txns)} logged on ${servers(electors.sids)}, but not committed. ${votersHad(theTransactions(txns), electors)} Within one epoch, a voter never votes for older data, so the winner has ${it(txns)} too. S${electors.leader} commits ${theTransactions(txns)} when it starts to serve clients.`,
   /** `doubt` is true if the transactions may have been committed before the trace began. */
-  lost: (txns: ZxidListText, { leader, sids, voters, both }: HoldersAndVoters, doubt: boolean) =>
-    both.length === 0
-      ? `${Transactions(txns)} ${was(txns)} only on ${servers(sids)}. S${leader} was elected by ${servers(voters)}, which did not have ${it(txns)}. ${pluralForm(txns.count, "The transaction", "The transactions")} ${doubt ? "may still have been committed before the trace begins." : `${was(txns)} not committed, so no committed transaction is lost.`}`
-      : `${Transactions(txns)} ${was(txns)} on ${servers(sids)}. But ${servers(both)} lost the election anyway, because the epoch is compared before the zxid. Leader S${leader} starts without ${theTransactions(txns)}.`,
+  lost: (txns: ZxidListText, { leader, sids, voters, both }: HoldersAndVoters, doubt: boolean) => {
+    if (both.length > 0)
+      return `${Transactions(txns)} ${was(txns)} on ${servers(sids)}. But ${servers(both)} lost the election anyway, because the epoch is compared before the zxid. Leader S${leader} starts without ${theTransactions(txns)}.`;
+    const verdict = doubt
+      ? "may still have been committed before the trace begins."
+      : `${was(txns)} not committed, so no committed transaction is lost.`;
+    return `${Transactions(txns)} ${was(txns)} only on ${servers(sids)}. S${leader} was elected by ${servers(voters)}, which did not have ${it(txns)}. ${pluralForm(txns.count, "The transaction", "The transactions")} ${verdict}`;
+  },
   committedLost: (txns: ZxidListText, leader: number, wiped: readonly number[]) =>
     `${Transactions(txns)} ${was(txns)} committed, but ${is(txns)} lost. ${servers(wiped)} had ${it(txns)}, but ${pluralForm(wiped, "its disk was replaced by an empty one", "their disks were replaced by empty ones")}. Leader S${leader} starts without ${theTransactions(txns)}. Committed transactions are safe only as long as a majority of the servers keep their disks.`,
   kept: (zxid: string, electors: HoldersAndVoters) =>

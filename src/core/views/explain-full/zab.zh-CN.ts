@@ -74,10 +74,14 @@ export const zab: ExplainPhasesMessages = {
   },
   survived: (what, { leader, sids, voters, both }) =>
     `${transactions(what)}没有提交，但 ${servers(sids)} 的日志里有，其中 ${servers(both)} 参与选出了 S${leader}（${servers(voters)} 投票）。epoch 相同时，有${it(what)}的服务器不会投给缺少${it(what)}的服务器。当选的 S${leader} 有${it(what)}，并在开始服务时提交。`,
-  lost: (what, { leader, sids, voters, both }, doubt) =>
-    both.length === 0
-      ? `${transactions(what)}只在 ${servers(sids)} 上，选出 S${leader} 的 ${servers(voters)} 都没有。${doubt ? `但${it(what)}可能在 trace 开始之前就已提交。` : `${it(what)}从未提交，所以已提交的写入没有丢失。`}`
-      : `${transactions(what)}在 ${servers(sids)} 上，但 ${servers(both)} 的选票还是落败了：先比 epoch，再比 zxid。S${leader} 没有${it(what)}。`,
+  lost: (what, { leader, sids, voters, both }, doubt) => {
+    if (both.length > 0)
+      return `${transactions(what)}在 ${servers(sids)} 上，但 ${servers(both)} 的选票还是落败了：先比 epoch，再比 zxid。S${leader} 没有${it(what)}。`;
+    const verdict = doubt
+      ? `但${it(what)}可能在 trace 开始之前就已提交。`
+      : `${it(what)}从未提交，所以已提交的写入没有丢失。`;
+    return `${transactions(what)}只在 ${servers(sids)} 上，选出 S${leader} 的 ${servers(voters)} 都没有。${verdict}`;
+  },
   committedLost: (what, leader, wiped) =>
     `${transactions(what)}已经提交，却丢失了：${servers(wiped)} 的日志里有，但磁盘换成了空的，S${leader} 开始服务时没有${it(what)}。只有过半的服务器保住磁盘，已提交的写入才不会丢失。`,
   kept: (zxid, { leader, sids, voters, both }) =>

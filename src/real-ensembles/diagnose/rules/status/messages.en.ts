@@ -47,10 +47,17 @@ export const messages = {
       probed
         ? "A liveness probe that uses a refused command fails even on a healthy server, so the server is restarted repeatedly."
         : "Monitoring that uses a refused command gets no result, and may report a healthy server as down.",
-    fix: ({ commands, variable }) =>
-      variable
-        ? advice`Set ${formatWhitelistSetting(variable, commands)} ${variable === helmWhitelistKey ? advice`in the chart's values, and run ${command("helm upgrade")}` : advice`in the environment of each server. Then ${restartEach("recreate the containers")} one at a time, keeping their data volumes (${command("docker compose up -d SERVICE")}, ${command("kubectl apply")})`}.`
-        : advice`Add ${list(commands)} to 4lw.commands.whitelist in the zoo.cfg of each server, and ${restartEach()}. If you do not want to change the whitelist, use the AdminServer${commands.includes("srvr") ? "" : ", or the srvr command, which is always allowed"}.`,
+    fix: ({ commands, variable }) => {
+      if (!variable) {
+        const orSrvr = commands.includes("srvr") ? "" : ", or the srvr command, which is always allowed";
+        return advice`Add ${list(commands)} to 4lw.commands.whitelist in the zoo.cfg of each server, and ${restartEach()}. If you do not want to change the whitelist, use the AdminServer${orSrvr}.`;
+      }
+      const whereAndHow =
+        variable === helmWhitelistKey
+          ? advice`in the chart's values, and run ${command("helm upgrade")}`
+          : advice`in the environment of each server. Then ${restartEach("recreate the containers")} one at a time, keeping their data volumes (${command("docker compose up -d SERVICE")}, ${command("kubectl apply")})`;
+      return advice`Set ${formatWhitelistSetting(variable, commands)} ${whereAndHow}.`;
+    },
   },
   "commands-closed": {
     what: ({ allowed }) =>

@@ -40,10 +40,18 @@ export const messages = {
       probed
         ? "使用该命令的存活探针总是失败，健康的服务器也会一再被重新启动。"
         : "使用该命令的监控得不到结果，可能把健康的服务器当作宕机。",
-    fix: ({ commands, variable }) =>
-      variable
-        ? advice`在${variable === helmWhitelistKey ? " chart 的 values " : "每台服务器的环境变量"}中设置 ${formatWhitelistSetting(variable, commands)}，再${variable === helmWhitelistKey ? advice`执行 ${command("helm upgrade")}` : advice`逐个重建容器并保留数据卷（${command("docker compose up -d SERVICE")}、${command("kubectl apply")}）`}。`
-        : `把 ${list(commands)} 加入每台服务器 zoo.cfg 的 4lw.commands.whitelist 并逐台重启${oneAtATime}，或改用${commands.includes("srvr") ? " " : "始终可用的 srvr 或 "}AdminServer。`,
+    fix: ({ commands, variable }) => {
+      if (!variable) {
+        const srvrOr = commands.includes("srvr") ? " " : "始终可用的 srvr 或 ";
+        return `把 ${list(commands)} 加入每台服务器 zoo.cfg 的 4lw.commands.whitelist 并逐台重启${oneAtATime}，或改用${srvrOr}AdminServer。`;
+      }
+      const where = variable === helmWhitelistKey ? " chart 的 values " : "每台服务器的环境变量";
+      const apply =
+        variable === helmWhitelistKey
+          ? advice`执行 ${command("helm upgrade")}`
+          : advice`逐个重建容器并保留数据卷（${command("docker compose up -d SERVICE")}、${command("kubectl apply")}）`;
+      return advice`在${where}中设置 ${formatWhitelistSetting(variable, commands)}，再${apply}。`;
+    },
   },
   "commands-closed": {
     what: ({ allowed }) =>

@@ -153,8 +153,15 @@ export const messages = {
       advice`${finding.dataAdvice?.action === "replace" ? "If the ensemble is down, start only the other servers for now. " : ""}${repairData(names, finding)}`,
   },
   "newest-data": {
-    what: ({ severity, sids, directories, zxid, incomplete }, names) =>
-      `${severity === "warning" ? "Every start order of these data directories loses writes that may have been acknowledged. " : ""}Of the ${incomplete.length > 0 ? "usable " : ""}data that was read, the newest is ${sids.length > 0 ? `on ${names.of(sids)}` : `in ${list(directories)}`}, up to zxid ${zxid}.`,
+    what: ({ severity, sids, directories, zxid, incomplete }, names) => {
+      const warning =
+        severity === "warning"
+          ? "Every start order of these data directories loses writes that may have been acknowledged. "
+          : "";
+      const usable = incomplete.length > 0 ? "usable " : "";
+      const where = sids.length > 0 ? `on ${names.of(sids)}` : `in ${list(directories)}`;
+      return `${warning}Of the ${usable}data that was read, the newest is ${where}, up to zxid ${zxid}.`;
+    },
     effect: ({ incomplete, diverged, withoutData }) =>
       [
         "If the ensemble is down, the first quorum that starts decides which data survives.",
@@ -247,9 +254,12 @@ export const messages = {
   },
   standstill: {
     what: ({ sids, ms, dataMs, left }, names) => {
-      return left
-        ? `${names.first(sids)} stalled for ${duration(ms)} before it started a new election. ${dataMs === null ? "The cause was probably a slow shutdown" : `Reading or writing its data took ${duration(dataMs)}`}.`
-        : `${names.first(sids)} spent ${duration(ms)} reading or writing its data.`;
+      if (!left) return `${names.first(sids)} spent ${duration(ms)} reading or writing its data.`;
+      const why =
+        dataMs === null
+          ? "The cause was probably a slow shutdown"
+          : `Reading or writing its data took ${duration(dataMs)}`;
+      return `${names.first(sids)} stalled for ${duration(ms)} before it started a new election. ${why}.`;
     },
     effect: ({ left }) =>
       left

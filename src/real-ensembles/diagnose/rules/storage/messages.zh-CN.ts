@@ -103,8 +103,12 @@ export const messages = {
       advice`${finding.dataAdvice?.action === "replace" ? "如果集群已经停机，暂时只启动其他服务器。" : ""}${repairData(names, finding)}`,
   },
   "newest-data": {
-    what: ({ severity, sids, directories, zxid, incomplete }, names) =>
-      `${severity === "warning" ? "这些数据目录无论按什么顺序启动，都会丢失也许已经确认过的写入。" : ""}在已读取的${incomplete.length > 0 ? "可用" : ""}数据中，最新的在${sids.length > 0 ? `${names.affected(sids)}上` : ` ${list(directories)} 中`}，直到 zxid ${zxid}。`,
+    what: ({ severity, sids, directories, zxid, incomplete }, names) => {
+      const warning = severity === "warning" ? "这些数据目录无论按什么顺序启动，都会丢失也许已经确认过的写入。" : "";
+      const usable = incomplete.length > 0 ? "可用" : "";
+      const where = sids.length > 0 ? `${names.affected(sids)}上` : ` ${list(directories)} 中`;
+      return `${warning}在已读取的${usable}数据中，最新的在${where}，直到 zxid ${zxid}。`;
+    },
     effect: ({ incomplete, diverged, withoutData }) =>
       [
         "如果集群已经停机，最先过半的那些服务器决定哪份数据留下来。",

@@ -54,10 +54,17 @@ export const messages = {
         ? "Depending on the ZooKeeper version, the server either does not start, or can open only one of its quorum and election ports."
         : "A port can be opened only once. A server therefore fails to start, or cannot take part in elections.";
     },
-    fix: ({ lines, port }) =>
-      lines
-        ? advice`Use two different ports:${numberSteps([`On all servers, write ${lines.length > 1 ? "each of these lines" : "the line"} as server.N=HOST:${suggestPortPair(port)}.`, "Open both ports in the firewalls.", advice`${initial(restartEach())}.`])}`
-        : "If the servers are on different hosts, correct the host in the server line. Otherwise, change the ports so that each port is used only once.",
+    fix: ({ lines, port }) => {
+      if (!lines)
+        return "If the servers are on different hosts, correct the host in the server line. Otherwise, change the ports so that each port is used only once.";
+      const theLines = lines.length > 1 ? "each of these lines" : "the line";
+      const steps = [
+        `On all servers, write ${theLines} as server.N=HOST:${suggestPortPair(port)}.`,
+        "Open both ports in the firewalls.",
+        advice`${initial(restartEach())}.`,
+      ];
+      return advice`Use two different ports:${numberSteps(steps)}`;
+    },
   },
   "shared-folder": {
     what: ({ sids, folder }, names) =>

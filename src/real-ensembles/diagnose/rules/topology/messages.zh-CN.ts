@@ -48,10 +48,15 @@ export const messages = {
         ? "视版本而定，服务器要么无法启动，要么无法同时监听这两个端口。"
         : "该端口只能被监听一次，因此会有服务器无法启动或无法参加选举。";
     },
-    fix: ({ lines, port }) =>
-      lines
-        ? advice`使用两个不同的端口：${numberSteps([`在所有服务器上写成 server.N=HOST:${suggestPortPair(port)}。`, "在防火墙中放行这两个端口。", `逐台重启服务器${oneAtATime}。`])}`
-        : "如果这些服务器在不同的主机上，改正 server 行中的主机；否则为每种用途分配不同的端口。",
+    fix: ({ lines, port }) => {
+      if (!lines) return "如果这些服务器在不同的主机上，改正 server 行中的主机；否则为每种用途分配不同的端口。";
+      const steps = [
+        `在所有服务器上写成 server.N=HOST:${suggestPortPair(port)}。`,
+        "在防火墙中放行这两个端口。",
+        `逐台重启服务器${oneAtATime}。`,
+      ];
+      return advice`使用两个不同的端口：${numberSteps(steps)}`;
+    },
   },
   "shared-folder": {
     what: ({ sids, folder }, names) =>
