@@ -53,6 +53,8 @@ function findLoss(
   const lost = terms.findLast((term) => term.epoch === epoch && term.beganMs <= joinedMs);
   const reused = reusing.find((term) => term.epoch <= epoch && term.beganMs > joinedMs);
   if (!lost || !reused || reused.voters.includes(sid)) return undefined;
+  // A wrong clock can put terms out of order, but cannot show one epoch twice.
+  if (!terms.some((term) => term.epoch === epoch && term.beganMs > joinedMs)) return undefined;
 
   const joined = terms.find((term) => term.ms >= reused.ms && isJoinedTerm(term, sid, replacement));
   if (!joined) return undefined;

@@ -75,6 +75,19 @@ describe("S3 led epoch 2, and comes back with its writes", () => {
     expect(await listLosses(logs(next, ...returns(200, "Getting a snapshot from leader 0x300000005")))).toEqual([]);
   });
 
+  test("no loss is claimed if only the clock of S2 puts its epoch 1 after epoch 2", async () => {
+    const had = "0x200000020";
+    const files = {
+      "zk2.log": logOf(2, ...withoutS3(3600, 2, "0x0", 0), ...withoutS3(3800, 2, had, 2)),
+      "zk3.log": logOf(
+        3,
+        ...first(3),
+        ...returns(9000, "Getting a snapshot from leader 0x300000905", { elected: had }),
+      ),
+    };
+    expect(await listLosses(files)).toEqual([]);
+  });
+
   test("no loss is claimed if S3 got the backup too, and has the writes of the second epoch 2", async () => {
     const joins = startsWith(150, 3, { zxid: backup, epoch: 1, leader: 2 });
     const files = logs(restored, ...joins, ...returns(200, "Getting a snapshot from leader 0x200000900"));
