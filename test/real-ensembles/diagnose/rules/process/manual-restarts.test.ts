@@ -10,14 +10,21 @@ const start = (at: number): LogEntry[] => [
   [at + 0.5, "maxCnxns is not configured, using default value 0."],
 ];
 
-async function diagnoseRestarts() {
-  const { findings } = await diagnoseFiles({ "zk1.log": logOf(1, ...[0, 200, 700, 900].flatMap(start)) });
+async function diagnoseRestarts(linesOfStart = start) {
+  const { findings } = await diagnoseFiles({ "zk1.log": logOf(1, ...[0, 200, 700, 900].flatMap(linesOfStart)) });
   return findings.filter(({ kind }) => kind === "stopped-outside");
 }
 
 test("the restarts of a standalone server are shown by the line that names its mode", async () => {
   const evidence = [1, 3, 5, 7].map((line) => ({ line, text: standalone }));
   expect(await diagnoseRestarts()).toMatchObject([{ severity: "error", starts: 4, withinMs: 900_000, evidence }]);
+});
+
+test("without that line, they are shown by the line that opens the client port", async () => {
+  const binding = "binding to port 0.0.0.0/0.0.0.0:2181";
+  const startDirectly = (at: number): LogEntry[] => [...start(at).slice(1), [at + 0.6, binding]];
+  const evidence = [2, 4, 6, 8].map((line) => ({ line, text: binding }));
+  expect(await diagnoseRestarts(startDirectly)).toMatchObject([{ severity: "error", starts: 4, evidence }]);
 });
 
 test("another program is only one possible cause of restarts", async () => {
