@@ -50,8 +50,6 @@ export function findLogsWithTwoProcesses({ lives, tallies, logs }: Facts): Proce
   );
 }
 
-export const notInPeerList = /My id (-?\d+) not in the peer list/;
-
 /** The servers of a finding about a wrong id, by the ids that they have now. */
 export function presentIdsOf({ sids, correctedTo }: FindingOf<"not-in-list" | "duplicate-sid">): readonly number[] {
   return correctedTo ?? sids;

@@ -194,6 +194,17 @@ describe("a wrong id", () => {
     expect(await problemsOf({ "all.log": log })).toContain("error not-in-list [7]");
   });
 
+  test.each([
+    ["damaged-log", "error database/log [1]"],
+    ["client-port-taken", "error cannot-bind/client/in-use [1]"],
+    ["election-port-taken", "error cannot-bind/election/in-use [1]"],
+    ["myid-unlisted", "error not-in-list [7]"],
+  ])("is not assumed to be corrected after %s, if a later log of S2 is pasted below", async (fault, problem) => {
+    const failed = readEpisode("today", fault)["zk1.log"];
+    const later = logOf(2, ...joinsLater(0, 2)).replaceAll("2026-11-22", "2027-01-01");
+    expect(await problemsOf({ "all.log": failed + later })).toEqual([problem]);
+  });
+
   test("stays if the twin is restarted with the same id", async () => {
     const logs = { "zk1.log": runsAs(30, 2) + runsAs(100, 2), "zk2.log": rightful };
     expect(await problemsOf(logs)).toContain("error duplicate-sid [2]");

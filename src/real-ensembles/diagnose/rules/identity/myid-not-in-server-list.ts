@@ -1,13 +1,14 @@
 import { groupBy, sortUnique } from "../../../../core/trace/lists.ts";
 import { isEnsembleConfig } from "../../analysis/config-checks.ts";
 import { checkStatefulSets } from "../../analysis/pod-names.ts";
-import { containerSetup, fullTextOf, notInPeerList, presentIdsOf } from "../../analysis/startup-failures.ts";
+import { containerSetup, fullTextOf, presentIdsOf } from "../../analysis/startup-failures.ts";
 import type { Rule } from "../../engine/rule.ts";
 import type { MyidFile } from "../../evidence/data-dir.ts";
 import type { FailureCount } from "../../evidence/server-log/failure-counts.ts";
 import { isDynamic, myidBelongsToConfig } from "../../evidence/zoo-cfg.ts";
 import { type Facts, findingFromFiles, findingFromLogs, findingsOf } from "../../facts/facts.ts";
 import { type Finding, type FindingOf, includesAll } from "../../model/finding.ts";
+import { notInPeerList } from "../../parse/java-errors.ts";
 
 export const notInListRule: Rule<"not-in-list"> = {
   kind: "not-in-list",
