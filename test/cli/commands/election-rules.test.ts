@@ -172,6 +172,15 @@ test.each([
   expect((await run(["rules", phrase])).out).toMatch(new RegExp(`^zxid ${zxid}\\n  ${meaning}`));
 });
 
+test.each([
+  ["2888:3888", "ports"],
+  ["2181:2181", "ports"],
+  ["Getting a diff from the leader 0x100000000", "DIFF"],
+  ["Notification: 3 (n.leader), 0x100000000 (n.zxid), 0x1 (n.round), LOOKING (n.state)", "notification"],
+])("rules %s is not about a zxid", async (phrase, term) => {
+  expect((await run(["rules", phrase])).out.split("\n").slice(0, 3)).toContain(term);
+});
+
 test("the example of rules 1:0 shows that zxid, and a write before the failure removes it", async () => {
   const { terms } = JSON.parse((await run(["rules", "1:0", "--json"])).out) as { terms: [{ command: string }] };
   expect((await run(terms[0].command.split(" ").slice(1))).out).toContain("(5, 1:0)");

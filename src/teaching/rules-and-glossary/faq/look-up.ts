@@ -67,19 +67,23 @@ export function lookUpPage(phrase: string, language: Language): FaqPage {
     const nearest = buildPageForEntry({ terms: systems.flatMap(({ electionTerms }) => electionTerms) }, language);
     if (nearest && !isAboutUncoveredSystem(question)) return markAsClosestMatch(nearest, language);
   }
-  const answer = findAnswerPage(question, words, language);
+  const page =
+    findAnswerPage(question, words, language) ??
+    findPageForNameIn(phrase, words, language) ??
+    findNearestPage(question, words, language);
   const epochStart = findEpochStartIn(phrase);
   // The general definition of a zxid does not say what 1:0 is.
-  if (epochStart && (!answer || answer.data.terms[0]?.id === "zxid")) return buildZxidPage(epochStart, language);
-  if (answer) return answer;
-  const page = findPageForNameIn(phrase, words, language);
+  if (epochStart && (!page || page.data.terms[0]?.id === "zxid")) return buildZxidPage(epochStart, language);
   if (page) return page;
-  const nearest = isAboutUncoveredSystem(question) ? undefined : findClosestFaqEntry(words);
-  const near = nearest && buildPageForEntry(nearest, language);
-  if (near) return appendRelatedEntries(markAsClosestMatch(near, language), words, language);
   const known = [...new Set([...called, ...found].map(([name]) => name))];
   const suggestions = [...new Set(findNearestTerms(phrase, words, known, language))].slice(0, maxSuggestions);
   throw new InputError([{ fault: ["unknownTerm", quote(phrase), suggestions] }]);
+}
+
+function findNearestPage(question: string, words: readonly Token[], language: Language): FaqPage | undefined {
+  const nearest = isAboutUncoveredSystem(question) ? undefined : findClosestFaqEntry(words);
+  const near = nearest && buildPageForEntry(nearest, language);
+  return near && appendRelatedEntries(markAsClosestMatch(near, language), words, language);
 }
 
 function findExactPage(phrase: string, language: Language): FaqPage | undefined {

@@ -8,9 +8,13 @@ import { buildPageForTerms, type FaqPage } from "./answer-page.ts";
 /** Not a part of a time or an address, such as 12:00:00 or 10.0.0.1:0. */
 const zxidInText = /(?<![\w:.])(?:0x[\da-f]+|\d+:\d+)(?![\w:])/i;
 
+/** As in zoo.cfg's 2888:3888, or Docker's 2181:2181. */
+const portPair = /^\d{4,5}:\d{4,5}$/;
+
 /** The zxid, if the phrase is nothing else: `1:0`, or `zxid 1:0`. */
 export function parseZxidTerm(phrase: string): bigint | undefined {
   const plain = phrase.normalize("NFKC").trim();
+  if (portPair.test(plain)) return undefined;
   const zxid = parseZxid(plain.replace(/^zxid\s*=?\s*/i, ""));
   return typeof zxid === "bigint" ? zxid : undefined;
 }
