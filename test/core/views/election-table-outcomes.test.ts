@@ -74,6 +74,13 @@ test.each([
   expect(text).toContain(reason);
 });
 
+test("sides that vote in vain at different times keep one row each when a step follows", async () => {
+  const text = await print("simulate --servers 5 --leader 3 --fail 3 --partition 1,2/4,5 --restart 3");
+  const [, split] = text.split(/^ [23]\. /m);
+  expect(split).toContain("(5, 1:0)");
+  expect(split).not.toContain("round");
+});
+
 test("the rounds of a step without a leader do not push an earlier election out of a long table", async () => {
   const rows = await printRows("--servers 5 --start 1,2,3,4,5 --partition 1,2/3,4,5 --fail 5 --heal");
   expect(rows).toContain("round 2 *(3, 0) *(3, 0) (3, 0) off off S3: 3 ✔");

@@ -22,7 +22,9 @@ export function mergeFutileVoting(steps: readonly StepRows[], maxRows: number, v
 /** The election goes on in a later step. A vote that has changed still counts there, so it needs its reason. */
 function passesOnChangedVote({ segment, rows }: StepRows, view: ZooKeeperView): boolean {
   if (keepsRounds(segment, view) || !endsWithoutLeader(segment, view)) return false;
-  return rows.some(({ changes }) => changes.length > 0);
+  const changing = splitIntoVotings(rows).filter((voting) => voting.some(({ changes }) => changes.length > 0));
+  // If the sides of a split vote at different times, one step would have two sets of rounds.
+  return changing.length === 1;
 }
 
 function mergeStep(step: StepRows, view: ZooKeeperView): StepRows {
