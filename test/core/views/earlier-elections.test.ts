@@ -37,6 +37,12 @@ test.each([
   expect(await print(`explain ${flags} --why-not ${sid}`)).toContain(sentence);
 });
 
+test("a failed --why-not does not report a tried run in which the server is down", async () => {
+  const text = await print("explain --servers 3 --write 1 --fail 1 --write 1 --fail 2,3 --restart 1,2 --why-not 1");
+  expect(text).toContain("found no change that makes S1 win");
+  expect(text).not.toContain("even if");
+});
+
 test("the note on 1:0 names the snapshot, unless the sentence before it does", async () => {
   expect(await print(`explain ${inTurn} --fail 3`)).toContain(
     "from a snapshot when it joined S3. The zxid 1:0 is the start of epoch 1, not a write. Its leader holds it in memory. step 5",

@@ -21,8 +21,8 @@ const stale = (sid: number) => `--servers 3 --leader 2 --fail ${sid} --write 2 -
 
 test("--why-not lets a server stay up, where a higher epoch would lose the writes that it missed", async () => {
   const text = await explain(`${stale(3)} --why-not 3`);
-  expect(text).toContain("Smallest change that keeps the writes S3 wins if it stays up.");
-  expect(text).not.toContain("loses");
+  expect(text).toContain("Smallest change that loses no acknowledged write S3 wins if it stays up.");
+  expect(text).not.toContain("The changed run");
   const { whyNot } = await explainAsJson(`${stale(3)} --why-not 3`);
   expect(whyNot).toMatchObject({ loss: { criterion: "zxid" }, smallest: { text: "3.up", avoidsLoss: true } });
 });
