@@ -112,6 +112,7 @@ const rebuild = (source: number | null) => ({ action: "rebuild", source });
 const restore = { action: "restore", lost: "ensemble" };
 const newest = { sid: 3, zxid: "0x100000005" };
 const laterEpoch = [...writesOf(1, 5), ...writesOf(2, 1)];
+const withHole = writesOf(1, 9).toSpliced(3, 3);
 const emptied = [9, "emptied"] as const;
 const badEpoch = [5, "epoch"] as const;
 const without = (name: string, files: Files) =>
@@ -233,6 +234,16 @@ test.each<[string, Files, object]>([
     disks([5, "epoch"], [5, "epoch"]),
     { ...compare("others-unsound"), newest: { ...newest, sid: 1 } },
   ],
+  [
+    "the other disks were emptied, and have a higher epoch",
+    disks([9, "epoch"], [writesOf(2, 3)], [writesOf(2, 3)]),
+    compare("has-more"),
+  ],
+  [
+    "one epoch file is too low, and the other disks have later writes after a hole",
+    disks([withHole], [withHole], badEpoch),
+    { ...compare("others-unsound"), newest },
+  ],
   ["all epoch files are too low", disks(badEpoch, [9, "epoch"], badEpoch), rebuild(2)],
   [
     "all epoch files are too low, and the disks have diverged",
@@ -315,6 +326,14 @@ describe("if no data directory starts", () => {
     );
     expect(await printFirstFix({ ...disks(disk, disk, disk), ...Object.fromEntries(epochs) }, language)).toMatch(fix);
   });
+});
+
+test("a disk with only wrong epoch files is among the copies to choose from", async () => {
+  const { findings } = await diagnoseFiles(disks([9, "epoch"], [withHole], [writesOf(2, 3)]));
+  expect(findings.find(({ kind }) => kind === "database")?.copies).toEqual([
+    { sid: 1, zxid: "0x100000009" },
+    { sid: 3, zxid: "0x200000003" },
+  ]);
 });
 
 describe("the source of a restore", () => {
