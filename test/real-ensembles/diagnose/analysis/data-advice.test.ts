@@ -340,12 +340,25 @@ describe("the source of a restore", () => {
   test.each([
     [
       "en",
-      /newest copy from before the loss\. Look first on S1 and S2:.* no write made since the loss.* on only those/,
+      /Do not start a stopped server yet.*\n.*newest copy from before the loss\. Look first on S1 and S2:.* no write made since the loss.* on only those/,
     ],
-    ["zh-CN", /丢失之前的副本中最新的一份.*先在 S1、S2 上找.*没有丢失之后的写入.*只对它们运行/],
+    [
+      "zh-CN",
+      /先不要启动已停止的服务器.*\n.*丢失之前的副本中最新的一份.*先在 S1、S2 上找.*没有丢失之后的写入.*只对它们运行/,
+    ],
   ] as const)("is from before the loss, and the stopped servers are named, in %s", async (language, step) => {
     const files = lossLogs([5, "down"], [9, "down"], emptied, emptied, emptied);
     expect(await printFirstFix(files, language)).toMatch(step);
+  });
+
+  test.each([
+    ["en", /Those files count as a copy from before the loss.*A snapshot\.\* file from after the loss can hide/s],
+    ["zh-CN", /这些旧文件也算丢失之前的副本.*丢失之后生成的 snapshot/s],
+  ] as const)("is an overwritten server only without its new files, in %s", async (language, text) => {
+    const { findings } = await diagnoseFiles(lossLogs([9, "gets-snapshot"], [5, "down"], emptied, emptied, emptied));
+    const [lost, overwritten] = findings;
+    expect(lost).toMatchObject({ kind: "data-lost", copies: [{ sid: 2 }] });
+    expect(overwritten && describeFinding(overwritten, diagnoseMessagesOf(language)).fix).toMatch(text);
   });
 
   test("may be a stopped voter, if the leader has truncated the log of another", async () => {
