@@ -13,7 +13,7 @@ export interface Servers {
 }
 
 /** Only `analysis/data-advice.ts` sets `dataAdvice`. */
-export type Advised = Servers & Pick<Finding, "dataAdvice" | "dataFound" | "copies" | "readable">;
+export type Advised = Servers & Pick<Finding, "dataAdvice" | "dataFound" | "copies" | "readable" | "disksRead">;
 
 export type Overwritten = Extract<Finding, { kind: "overwritten" }>;
 

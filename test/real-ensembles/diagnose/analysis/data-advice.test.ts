@@ -336,6 +336,15 @@ test("a disk with only wrong epoch files is among the copies to choose from", as
   ]);
 });
 
+test.each([
+  ["two disks have a hole", disks([5], [withHole], [withHole]), "rules rebuild"],
+  ["the damaged disk has more", disks([5], [5], [9, "epoch"]), "rules rebuild"],
+  ["a voter's disk is missing", disks([5], [withHole]), "diagnose"],
+])("a fix asks for the data directories only if some are missing: %s", async (_, files, command) => {
+  for (const language of ["en", "zh-CN"] as const)
+    expect(await printFirstFix(files, language)).toMatch(new RegExp(`\\n\\d\\. .*zk-elect ${command}`));
+});
+
 describe("the source of a restore", () => {
   test.each([
     [
