@@ -61,7 +61,7 @@ function buildTraceServer(
   { inferred, ...member }: Member,
   before: Snapshot,
   events: readonly TraceEvent[],
-  { isKnown, wasRefused }: EnsembleInfo,
+  { isKnown, wasRefused, history }: EnsembleInfo,
 ): TraceServer {
   const previous = before.servers.find(({ sid }) => sid === member.sid);
   const initial = events.find((event) => event.type === "vote" && event.sid === member.sid && event.by === "initial");
@@ -76,6 +76,7 @@ function buildTraceServer(
   const isStateKnown = isKnown(member.sid) && !(isUnseen && (ownEvents.length > 0 || !wasRefused(member.sid)));
   const guessedFields = [
     ...(inferred ? ["role"] : []),
+    ...(member.member === false && history?.unmentioned.includes(member.sid) ? ["member"] : []),
     // ZooKeeper uses weights only together with groups.
     ...(member.weight !== undefined && member.group === undefined ? ["weight"] : []),
     ...(unknown ? ["zxid", "epoch", "electionEpoch"] : []),

@@ -121,6 +121,34 @@ describe("two observers are added and promoted, and the leader is killed", () =>
     expect((await jsonOf("explain", files)).answer).toMatchObject({ leader: 1, support: { have: 1, need: 1 } });
   });
 
+  test.each([
+    ["was an observer", /$^/, "07:23:12.900", undefined],
+    ["is new, and has had time to connect again", /Follower sid: 2 : info|channel to 2 /, "07:23:18.500", undefined],
+    [
+      "is new, and may still connect again as an observer",
+      /Follower sid: 2 : info|channel to 2 /,
+      "07:23:12.900",
+      true,
+    ],
+    ["has not connected to the leader", /Follower sid: 2 /, "07:23:18.500", true],
+  ])("the leader's log shows the role of a running server that is added, or not, if it %s", async (_, unseen, end, inferred) => {
+    const lines = until(end)["zookeeper-1.log"]?.split("\n") ?? [];
+    const changes = await changesIn({
+      "zookeeper-1.log": lines.filter((line) => !line || !unseen.test(line)).join("\n"),
+    });
+    const added = changes.find(({ at }) => at?.endsWith("07:23:12,692"));
+    expect([added?.voters, added?.inferred]).toEqual([[1, 2], inferred]);
+  });
+
+  test.each([
+    [1, []],
+    [3, [2]],
+  ])("the log of S%i only guesses that these servers were no members at first: %j", async (sid, guessed) => {
+    const [header] = (await traceLogs(only(sid))).lines;
+    const servers = header?.type === "trace" ? header.cluster.servers : undefined;
+    expect(servers?.filter(({ inferred }) => inferred?.includes("member")).map((one) => one.sid)).toEqual(guessed);
+  });
+
   test("an observer's placeholder is no zxid, even if the configuration lists the server as a voter", async () => {
     const config = [1, 2, 3].map((sid) => `server.${sid}=zk${sid}:2888:3888\n`).join("");
     const { lines } = await traceLogs(only(2, until("07:23:02.000")), { config });
