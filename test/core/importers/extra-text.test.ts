@@ -52,6 +52,16 @@ describe("a comment below a table's header", () => {
     expect(problems).toEqual([expect.stringMatching(/^f:6:1: "S2 is slow today." is not understood/)]);
   });
 
+  test("is obeyed below very many that are not understood", async () => {
+    const weeks = Array.from({ length: 30 }, (_, at) => `# S1 restarted in week ${at}\n`).join("");
+    expect((await simulate(`${csv}${weeks}# S3 crashes\n`)).leader).toBe(2);
+  });
+
+  test("adds no server to those named #1, #2 and #3", async () => {
+    const stdin = "sid,zxid\n#1,8\n#2,8\n#3,9\n# TODO add server 4\n";
+    expect(await simulate(stdin)).toEqual({ leader: 3, err: expect.stringContaining('"# TODO add server 4"') });
+  });
+
   test("may be one of many, of which the note quotes seven", async () => {
     const stdin = csv + Array.from({ length: 30 }, (_, at) => `# S1 restarted in week ${at}\n`).join("");
     expect(await simulate(stdin)).toEqual({ leader: 3, err: expect.stringContaining('week 6" and 23 more.') });
@@ -83,6 +93,7 @@ describe("a second table", () => {
     "step,event\n1,S3 crashes\n",
     "when,event\nnoon,the leader crashes\n",
     "setting,value\ntickTime,2000\n",
+    "host,power\ngamma,off\n",
     "sid,state\n1,up\n2,up\n3,down\n",
     "sid,zxid\n4,8\n5,8\n",
   ])("is named in the only error if it may describe them: %j", async (other) => {
@@ -92,6 +103,11 @@ describe("a second table", () => {
         `f:${above.split("\n").length}:1: found a second table, besides the table of servers in line 1; keep only one table`,
       ]);
     }
+  });
+
+  test("is named if its caption is a state", async () => {
+    const problems = await problemsOf(`${markdown}\nCrashed:\n${toMarkdown("host,why\ngamma,disk\n")}`, "f");
+    expect(problems).toEqual([expect.stringMatching(/^f:8:1: found a second table/)]);
   });
 
   test("is named if it is above the servers, too", async () => {
@@ -129,6 +145,14 @@ describe("a note at the top level", () => {
     ["comment: mine\nservers: [{ sid: 1, note: new }]\n", '"mine" and "new"'],
   ])("is ignored and quoted: %j", async (text, quoted) => {
     expect(await simulate(text)).toEqual({ leader: 1, err: expect.stringContaining(quoted) });
+  });
+
+  test.each([
+    "description:\n  fail: S3\n",
+    "description:\n  leader: 1\n",
+    "notes: [up, up, down]\n",
+  ])("is refused if it may hold fields or states: %j", async (note) => {
+    expect(await problemsOf(`servers: 3\n${note}`, "f")).toEqual([expect.stringMatching(/^f:2:1: unknown field/)]);
   });
 
   test.each(["zxdi", "fial"])("does not hide the typo %s", async (typo) => {

@@ -12,20 +12,23 @@ interface Comment {
 
 type Read = (text: string) => Description | undefined;
 
-/** Each one costs another reading of the text. After that many, all comments are ignored. */
+/** Each one costs another reading of the text. After that many, the others are judged by their own words. */
 const maxUnclearComments = 20;
 
 /** Obeys the comments below a table's header that `read` understands. Quotes the others in a notice. */
 export function skipUnclearComments(text: string, file: string, read: Read): Description | undefined {
   const comments = findComments(text, file);
   if (comments.length === 0) return read(text);
-  const kept = new Set(text.length > maxProseLength ? [] : comments.filter(isWorthReading));
+  let kept = text.length > maxProseLength ? [] : comments.filter(isWorthReading);
   for (let attempt = 0; ; attempt++) {
-    if (attempt === maxUnclearComments) kept.clear();
-    const skipped = comments.filter((comment) => !kept.has(comment));
-    const { description, unclear } = readComments(withoutLines(text, skipped), [...kept], read);
+    if (attempt === maxUnclearComments) kept = kept.filter(hasOnlyKnownWords);
+    const lines = new Set(kept.map(({ line }) => line));
+    const skipped = comments.filter(({ line }) => !lines.has(line));
+    // In the end, refuse the text: ignoring all comments could drop `# S3 crashes`.
+    const suspects = attempt < 2 * maxUnclearComments ? kept : [];
+    const { description, unclear } = readComments(withoutLines(text, skipped), suspects, read);
     if (!unclear) return description && quoteComments(description, skipped);
-    kept.delete(unclear);
+    kept = kept.filter((comment) => comment !== unclear);
   }
 }
 
@@ -46,6 +49,10 @@ function isWorthReading({ text }: Comment): boolean {
   return splitProseFromList(text.normalize("NFKC")).some(
     ({ parsed, generalRuleFacts = [] }) => parsed.facts.length > 0 || parsed.hasQuestion || generalRuleFacts.length > 0,
   );
+}
+
+function hasOnlyKnownWords({ text }: Comment): boolean {
+  return splitProseFromList(text.normalize("NFKC")).every(({ parsed }) => parsed.unparsedWords.length === 0);
 }
 
 function withoutLines(text: string, comments: readonly Comment[]): string {

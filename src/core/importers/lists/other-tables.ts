@@ -6,6 +6,7 @@ import { htmlTablesToText, parseRow, type Row, type Separator, separators } from
 import type { Description } from "../../scenario/model/description.ts";
 import { addUnreadText } from "../../scenario/model/import-notice.ts";
 import { sidFromName } from "../../scenario/model/server-names.ts";
+import { parseStatusWords } from "../../scenario/model/server-states.ts";
 import { checkShape } from "../../scenario/schema/validate-against-schema.ts";
 import { positionAt } from "../../text/line-and-column.ts";
 import { maxProseLength, maxSentenceLength, readSentence, type TextFragment } from "../prose/sentences.ts";
@@ -39,7 +40,7 @@ export async function skipOtherTables(text: string, file: string, read: Read): P
       others.map((table) => withCaption(table, text)),
     ),
   );
-  const second = others.find(mayDescribeServers);
+  const second = others.find((table) => mayDescribeServers(table) || hasStates(table, text));
   if (second && !hasBadCells(description)) {
     const { line } = positionAt(text, main.at);
     throw new InputError([{ file, ...positionAt(text, second.at), fault: ["secondTable", line] }]);
@@ -83,6 +84,18 @@ function mayDescribeServers({ rows }: WrittenTable): boolean {
     const { facts, hasUnreadEvent, namedSids } = readSentence({ text, at: 0 }).parsed;
     return facts.length > 0 || hasUnreadEvent || namedSids.length > 0;
   });
+}
+
+/** As in `gamma | off`, or below the caption `Crashed:`. The first column of a glossary may have such words, too. */
+function hasStates(table: WrittenTable, text: string): boolean {
+  const caption = text.slice(withCaption(table, text).at, table.at).replace(":", "");
+  const cells = table.rows.flatMap((row) =>
+    row
+      .replace(/^\s*\|/, "")
+      .split(/[|,;\t]/)
+      .slice(1),
+  );
+  return [caption, ...cells].some((cell) => parseStatusWords(cell.trim()) !== undefined);
 }
 
 const htmlTable = /<table\b[\s\S]*?(?:<\/table>|$)/gi;
