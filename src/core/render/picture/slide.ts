@@ -126,8 +126,8 @@ function titleLines({ text, halves }: Headline): string[] {
   // A slightly smaller font is better than a second line with one word.
   if (emWidth(text, true) <= (width - 2 * margin) / 24) return [text];
   const em = (width - 2 * margin) / 26;
-  const lines = wrapToEmWidth(text, em, Number.POSITIVE_INFINITY, true);
-  if (lines.length <= 2 || !halves) return wrapToEmWidth(text, em, 2, true);
+  const hasThirdLine = wrapToEmWidth(text, em, 3, true).length > 2;
+  if (!hasThirdLine || !halves) return wrapToEmWidth(text, em, 2, true);
   return halves.flatMap((half) => wrapToEmWidth(half, em, 1, true));
 }
 

@@ -38,7 +38,7 @@ export function emWidth(text: string, bold = false): number {
 
 /** Excess text and overlong words are truncated with "…". */
 export function wrapToEmWidth(text: string, em: number, maxLines: number, bold = false): string[] {
-  const found = breakIntoLines(text, em, bold);
+  const found = breakIntoLines(text, em, maxLines, bold);
   const shown = found.slice(0, maxLines);
   return shown
     .map((one, at) => (at === maxLines - 1 && found.length > maxLines ? `${one}…` : one))
@@ -47,11 +47,11 @@ export function wrapToEmWidth(text: string, em: number, maxLines: number, bold =
 
 /** Whether `wrapToEmWidth` keeps the whole text. */
 export function fitsInLines(text: string, em: number, maxLines: number, bold: boolean): boolean {
-  const lines = breakIntoLines(text, em, bold);
+  const lines = breakIntoLines(text, em, maxLines, bold);
   return lines.length <= maxLines && lines.every((line) => fitsInLine(line, em, bold));
 }
 
-function breakIntoLines(text: string, em: number, bold: boolean): string[] {
+function breakIntoLines(text: string, em: number, maxLines: number, bold: boolean): string[] {
   const found: string[] = [];
   // Chinese may break between any two characters, except before a punctuation mark.
   const words: string[] =
@@ -63,6 +63,8 @@ function breakIntoLines(text: string, em: number, bold: boolean): string[] {
   }
   let line = "";
   for (const word of words) {
+    // One more line shows that the text goes on.
+    if (found.length > maxLines) break;
     if (line !== "" && emWidth((line + word).trimEnd(), bold) > em) {
       found.push(line.trimEnd());
       line = "";
@@ -80,8 +82,11 @@ function fitsInLine(text: string, em: number, bold: boolean): boolean {
 
 function truncateToEmWidth(text: string, em: number, bold: boolean): string {
   if (fitsInLine(text, em, bold)) return text;
-  let short = text;
-  while (short.length > 1 && emWidth(`${short}…`, bold) > em) short = short.slice(0, -1);
+  let short = "";
+  for (const character of text) {
+    if (short !== "" && emWidth(`${short}${character}…`, bold) > em) break;
+    short += character;
+  }
   return `${short}…`;
 }
 
