@@ -24,7 +24,7 @@ export function findMissingResponses(lines: readonly string[]): MissingResponse[
       }));
     }
     const command = iterations ? undefined : parsePromptCommand(line);
-    const next = lines.slice(at + 1).find((one) => !isBlank(one));
+    const next = findNextText(lines, at);
     if (command === undefined || next === undefined) return [];
     return [
       {
@@ -39,6 +39,12 @@ export function findMissingResponses(lines: readonly string[]): MissingResponse[
   return asked.flatMap(({ isSilent, asked: { host, isPod = false } = {}, port = null, line }) =>
     isSilent && host !== undefined ? [{ host, isPod, port, line }] : [],
   );
+}
+
+function findNextText(lines: readonly string[], at: number): string | undefined {
+  let next = at + 1;
+  while (next < lines.length && isBlank(lines[next])) next++;
+  return lines[next];
 }
 
 function isBlank(line = ""): boolean {

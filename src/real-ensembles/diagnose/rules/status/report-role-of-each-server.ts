@@ -13,9 +13,9 @@ export const answerRule: Rule<"answer"> = {
   basis: "observed",
   check(facts) {
     const { answers: all } = facts;
-    const saysMore = (host: string | undefined) => all.some((other) => other.mode !== "alive" && other.host === host);
+    const hostsSayingMore = new Set(all.filter(({ mode }) => mode !== "alive").map(({ host }) => host));
     const responses = all.filter(
-      ({ mode, host }) => !skippedModes.includes(mode) && (mode !== "alive" || !saysMore(host)),
+      ({ mode, host }) => !skippedModes.includes(mode) && (mode !== "alive" || !hostsSayingMore.has(host)),
     );
     if (responses.length === 0 || !addsToLogs(facts)) return [];
     const answers = responses.map(({ sid = null, host = "", mode, zxid, leader, isNonServingLeader }) => ({
