@@ -68,7 +68,7 @@ const enforced: Record<string, readonly (number | bigint)[]> = {
   "nesting of YAML": [maxDepth],
   "nesting of an export in JSON": [maxDepth],
   "expansions of YAML aliases": [maxAliases],
-  "rows of a transposed table": [scenario.maxFieldRows],
+  "rows (cells) of a transposed table": [scenario.maxFieldRows, scenario.maxFieldCells],
   "length of a text in sentences": [maxProseLength],
   "length of one sentence": [maxSentenceLength],
   "servers described in sentences": [maxProseServers],

@@ -1,5 +1,7 @@
 /** A list from the input can be too long to pass as arguments, which overflows the stack at about 120,000 items. */
 import { expect, test } from "vitest";
+import type { LogRecord } from "../../src/real-ensembles/logs/records.ts";
+import { dropDuplicateStarts } from "../../src/real-ensembles/logs/server-states/second-process.ts";
 import { run } from "./fake-io.ts";
 
 const many = 150_000;
@@ -18,8 +20,10 @@ test.each<[string, () => string, string]>([
   [
     "a transposed table",
     () => `sid,1,2,3\nzxid,1,2,3\n${"a,b\n".repeat(many)}`,
-    "too many rows; expected at most 2000",
+    "too many rows; expected at most 25000",
   ],
+  ["a map of servers", () => `{"servers": {"${numbers('": 8, "')}": 8}}`, `${tooManyItems}, found ${many}`],
+  ["a story", () => "Servers 1 to 99 start.\n".repeat(4000), "more than 200 statements"],
   ["a repeated field", () => `servers: 3\n${"a: 1\n".repeat(many)}`, "149899"],
   ["a story of starts", () => `Servers ${"1 to 99,".repeat(120)}1 start.\n`.repeat(12), tooManyItems],
 ])("%s that is too long is refused with its limit", async (_, input, limit) => {
@@ -32,9 +36,24 @@ test.each([" ", "/"])("a note of 200,000 state words separated by %j is read", a
   expect(out).toBe((await run(["simulate", "-"], { stdin: `${table}down` })).out);
 });
 
+test("a transposed table of three servers may have thousands of rows", async () => {
+  const rows = Array.from({ length: 3000 }, (_, at) => `metric_${at},a,b,c\n`).join("");
+  const { out } = await run(["simulate", "-"], { stdin: `sid,1,2,3\nzxid,8,9,8\n${rows}` });
+  expect(out).toContain("S2 becomes the leader");
+});
+
 const logLine = (message: string) => `2024-01-01 00:00:00,000 [myid:1] - WARN  [main:QuorumPeer@1] - ${message}\n`;
 
 test("a YAML export with a message of very many lines is read", async () => {
   const stdin = `timestamp: 2024-01-01T00:00:00Z\ntextPayload: |\n  ${logLine("LOOKING")}${"  a\n".repeat(many)}`;
   expect((await run(["trace", "-"], { stdin })).code).toBe(0);
+});
+
+test("very many records of a starting process are all passed on", async () => {
+  const record = (kind: string) => ({ stream: 0, entry: { kind } }) as LogRecord;
+  async function* batches() {
+    yield [record("start"), ...Array.from({ length: many }, () => record("member")), record("look")];
+  }
+  const { value } = await dropDuplicateStarts(batches()).next();
+  expect(value).toHaveLength(many + 2);
 });

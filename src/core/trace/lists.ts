@@ -16,6 +16,11 @@ export function minOf(numbers: readonly number[]): number {
   return numbers.reduce((min, number) => Math.min(min, number), Number.POSITIVE_INFINITY);
 }
 
+/** Like `list.push(...items)`, for any number of items. */
+export function pushAll<T>(list: T[], items: readonly T[]): void {
+  for (const item of items) list.push(item);
+}
+
 /** The groups are in the order of their first items. */
 export function groupBy<T>(items: readonly T[], key: (item: T) => string | undefined): [T, ...T[]][] {
   const groups = new Map<string | undefined, [T, ...T[]]>();

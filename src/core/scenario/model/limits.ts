@@ -20,8 +20,9 @@ export const maxCount = 2 ** 31 - 1;
 /** Of a scenario file, in UTF-16 code units. */
 export const maxLength = 5_000_000;
 
-/** The rows of a table with one server per column. */
+/** A table with one server per column is refused if it exceeds both. */
 export const maxFieldRows = 2_000;
+export const maxFieldCells = 100_000;
 
 /** Finding each error's line is slow. */
 export const maxReportedErrors = 100;

@@ -1,4 +1,5 @@
 import type { PeerState } from "../../../core/trace/format/events.ts";
+import { pushAll } from "../../../core/trace/lists.ts";
 import type { Entry, LogRecord } from "../records.ts";
 import { outOfOrderMs } from "./timed-record.ts";
 
@@ -109,7 +110,7 @@ class StateInference {
     if (inferred.length > 0 || this.#held.length > 0) {
       // In time order: the inferred result of the previous election, the held votes, then other inferred events.
       const decided = inferred.splice(0, inferred[0]?.entry.kind === "state" ? 1 : 0);
-      all.push(...decided, ...this.#held.splice(0), ...inferred);
+      pushAll(all, [...decided, ...this.#held.splice(0), ...inferred]);
     }
     all.push(record);
     this.#takenMs = record.ms;

@@ -1,3 +1,4 @@
+import { pushAll } from "../../../core/trace/lists.ts";
 import type { Entry, LogRecord } from "../records.ts";
 
 const portTaken = /BindException: Address already in use/;
@@ -17,13 +18,13 @@ export async function* dropDuplicateStarts(batches: AsyncGenerator<LogRecord[]>)
     if (held && isAborted(entry)) {
       starting.delete(stream);
       if (isAbortedByTakenPort(record)) failedStreams.add(stream);
-      else all.push(...held, record);
+      else pushAll(all, [...held, record]);
     } else if (entry.kind === "start") {
-      all.push(...(held ?? []));
+      pushAll(all, held ?? []);
       starting.set(stream, [record]);
     } else if (held && !isAfterStartup(entry)) held.push(record);
     else {
-      all.push(...(held ?? []));
+      pushAll(all, held ?? []);
       starting.delete(stream);
       if (!(failedStreams.delete(stream) && entry.kind === "exit")) all.push(record);
     }
@@ -32,7 +33,7 @@ export async function* dropDuplicateStarts(batches: AsyncGenerator<LogRecord[]>)
     const all: LogRecord[] = [];
     for (const record of records) pass(record, all);
     const isPaused = records.length === 0;
-    if (isPaused) all.push(...drain(starting));
+    if (isPaused) pushAll(all, drain(starting));
     if (all.length > 0) yield all;
     if (isPaused) yield [];
   }

@@ -1,4 +1,5 @@
 import { countLeading } from "../../../core/binary-search.ts";
+import { maxOf } from "../../../core/trace/lists.ts";
 import type { LogPoint } from "../election-summary.ts";
 import { shiftTimestamp } from "../time/shift-timestamp.ts";
 import type { StateContext, TimeSpan } from "./state-context.ts";
@@ -174,7 +175,7 @@ export class ServerStates {
     const times = reports.get(sid)?.contacts.map(({ to }) => to) ?? [];
     const ownMs = lastLineMs.get(sid);
     if (ownMs !== undefined) times.push(ownMs);
-    return times.length === 0 ? undefined : Math.max(...times);
+    return times.length === 0 ? undefined : maxOf(times);
   }
 
   /** Whether a peer got a vote or a new connection from the server after `ms` and the end of that server's log. */
