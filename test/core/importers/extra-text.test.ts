@@ -105,6 +105,11 @@ describe("a second table", () => {
     }
   });
 
+  test("is quoted if it lists servers above the table that is read", async () => {
+    const { err } = await simulate(`${csv}\n${toMarkdown("sid,state\n1,up\n2,up\n3,up\n")}`);
+    expect(err).toContain('ignoring the table "sid,zxid"');
+  });
+
   test("is named if its caption is a state", async () => {
     const problems = await problemsOf(`${markdown}\nCrashed:\n${toMarkdown("host,why\ngamma,disk\n")}`, "f");
     expect(problems).toEqual([expect.stringMatching(/^f:8:1: found a second table/)]);

@@ -26,7 +26,8 @@ type Read = (text: string) => Promise<Description>;
  */
 export async function skipOtherTables(text: string, file: string, read: Read): Promise<Description> {
   const whole = await read(text).catch(keepInputError);
-  if (!(whole instanceof InputError) && !hasBadCells(whole)) return whole;
+  if (!(whole instanceof InputError) && !hasBadCells(whole))
+    return quoteTables(whole, findTablesAbove(whole, text, file));
   const tables = text.length > maxProseLength ? [] : findTables(text);
   const main = tables.length > 1 ? tables.find((table) => listsServers(table, file)) : undefined;
   if (!main) {
@@ -45,7 +46,19 @@ export async function skipOtherTables(text: string, file: string, read: Read): P
     const { line } = positionAt(text, main.at);
     throw new InputError([{ file, ...positionAt(text, second.at), fault: ["secondTable", line] }]);
   }
-  const unread = others.map(({ rows: [header = ""] }) => ({ text: header, kind: "table" as const }));
+  return quoteTables(description, others);
+}
+
+/** A table with another separator is skipped like a title, though it may hold the zxids or the states. */
+function findTablesAbove({ tableLines }: Description, text: string, file: string): WrittenTable[] {
+  const [headerLine = 1] = tableLines ?? [];
+  const above = text.split("\n", headerLine - 1).join("\n");
+  return findTextTables(above).filter((table) => listsServers(table, file));
+}
+
+function quoteTables(description: Description, tables: readonly WrittenTable[]): Description {
+  if (tables.length === 0) return description;
+  const unread = tables.map(({ rows: [header = ""] }) => ({ text: header, kind: "table" as const }));
   return { ...description, notices: addUnreadText(description.notices, unread) };
 }
 
