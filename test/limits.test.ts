@@ -8,6 +8,7 @@ import { maxRuns as maxTrials } from "../src/core/explain/what-if/rerun.ts";
 import { maxTasks } from "../src/core/formats/containers/compose-project.ts";
 import { maxLoopItems } from "../src/core/formats/shell-commands.ts";
 import { maxAliases } from "../src/core/formats/yaml.ts";
+import { maxWrittenServers } from "../src/core/importers/aliases/server-shorthand.ts";
 import { maxServerListLength } from "../src/core/importers/lists/server-list.ts";
 import { maxVoteListLength } from "../src/core/importers/lists/vote-list.ts";
 import { maxProseLength, maxSentenceLength } from "../src/core/importers/prose/sentences.ts";
@@ -45,7 +46,7 @@ import { maxTargets } from "../src/wiring/status.ts";
 
 /** The figures of each row, by its "Quantity" cell. Sizes are in bytes. */
 const enforced: Record<string, readonly (number | bigint)[]> = {
-  servers: [scenario.maxServers],
+  "servers (listed, before `--servers` picks some)": [scenario.maxServers, maxWrittenServers],
   "voting servers": [maxVoters],
   "faults of one kind": [maxFaults],
   "memory that `--states` asks for": [maxSearchBytes],
