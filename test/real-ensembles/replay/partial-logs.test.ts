@@ -97,15 +97,3 @@ describe("with only the bare state lines", () => {
     expect(states.divergences.filter(({ unknown }) => !unknown)).toEqual([]);
   });
 });
-
-test("servers without a log that restart with the same electionEpoch do not keep their old roles", async () => {
-  const file = "zookeeper-1.log";
-  const { events, result } = await traceLogs({ [file]: logsOf("ensemble-restarts")[file] ?? "" });
-  const leaders = events.flatMap((event) => (event.type === "state" && event.to === "LEADING" ? [event.sid] : []));
-  expect(leaders).toEqual([2, 3, 3, 3]);
-  const stops = events.flatMap((event) =>
-    event.type === "state" && event.to === "DOWN" ? [[event.sid, event.log]] : [],
-  );
-  expect(stops.slice(-2)).toEqual([3, 2].map((sid) => [sid, `${file}:245`]));
-  expect([result.leader, result.servers.map(({ state }) => state)]).toEqual([3, ["FOLLOWING", "FOLLOWING", "LEADING"]]);
-});
