@@ -32,7 +32,7 @@ const fullWidth = new RegExp(`[${Object.keys(asciiEquivalents).join("")}]`);
 export function findPunctuationTypo(text: string, fields: ReadonlySet<string>): YamlProblem | undefined {
   let offset = 0;
   for (const line of text.split("\n")) {
-    const typo = findTypoInLine(line.replace(/(?:^|\s)#.*$/, ""), fields);
+    const typo = findTypoInLine(line.replace(/(?:^|\s)#.*/, ""), fields);
     if (typo) return { ...typo, offset: offset + typo.offset };
     offset += line.length + 1;
   }

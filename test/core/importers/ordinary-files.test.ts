@@ -1,4 +1,5 @@
 /** Tests that files written by spreadsheets and editors are either read, or rejected with the real cause. */
+import { readdirSync, readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { simulate } from "../../../src/index.ts";
 import { problemsOf, read } from "../scenario/helpers.ts";
@@ -34,6 +35,18 @@ test.each([
 test("rows after a cell with a line break keep their line numbers", async () => {
   const problems = await problemsOf('sid,host,zxid\n1,"a\nb",9\n2,c,x\n', "a.csv");
   expect(problems).toEqual([expect.stringMatching(/^a\.csv:4:5: /)]);
+});
+
+test("a comment may have Chinese punctuation, with either line ending", async () => {
+  const scenarios = readdirSync("fixtures/scenarios").filter((name) => name.endsWith(".yaml"));
+  expect(scenarios).not.toEqual([]);
+  for (const name of scenarios) {
+    const text = readFileSync(`fixtures/scenarios/${name}`, "utf8");
+    const commented = `# 实验二：宕机\n${text.replace(/^servers:.*/m, "$&  # 注：甲，乙")}`;
+    const expected = await read(text);
+    expect(await read(commented), name).toEqual(expected);
+    expect(await read(commented.replaceAll("\n", "\r\n")), name).toEqual(expected);
+  }
 });
 
 test("numbers may be written as strings", async () => {
