@@ -44,6 +44,10 @@ test("Chinese breaks after punctuation, but not inside a vote or between a numbe
   expect(wrap("参加第 2 次选举", 9)).toEqual(["参加", "第 2 次", "选举"]);
 });
 
+test.each(["ms", "s", "min", "h"])("a number stays on the line of its unit %s", (unit) => {
+  expect(wrap(`within 12 ${unit}.`, 10)).toEqual(["within", `12 ${unit}.`]);
+});
+
 test("a count of votes breaks only between two candidates", () => {
   expect(wrapCount("S2: 2 ✔, S3: 1, S1: 1", 15)).toEqual(["S2: 2 ✔, S3: 1,", "S1: 1"]);
   expect(wrapCount("S2：2 过半，S3：1，S1：1", 19)).toEqual(["S2：2 过半，S3：1，", "S1：1"]);
@@ -53,7 +57,7 @@ test("a count of votes breaks only between two candidates", () => {
 test("wrapping loses no text, and only a single long word can exceed the width", () => {
   const words = fc.array(
     // Exclude words such as "ms" and "zxid", which wrapping keeps on the same line as their neighbour.
-    fc.stringMatching(/^[a-z0-9,]{1,12}$/).filter((word) => !/\b(of|ms|zxid|sid|epoch)\b/.test(word)),
+    fc.stringMatching(/^[a-z0-9,]{1,12}$/).filter((word) => !/\b(of|ms|s|min|h|zxid|sid|epoch)\b/.test(word)),
     { minLength: 1, maxLength: 20 },
   );
   fc.assert(
