@@ -83,3 +83,8 @@ const diskFiles = readdirSync(new URL("disks/with-hole", import.meta.url), { rec
 const disks = Object.fromEntries(diskFiles.map((name) => [name, readFileSync(new URL(name, import.meta.url))]));
 assert.equal(JSON.parse(await diagnose(disks, { format: "json" })).findings[0].kind, "data-hole");
 assert.equal(simulate({ servers: [{ sid: 1, history: [["1:1", "1:8"]] }, { sid: 2, damaged: true }] }).leader, 1);
+
+// Since 1.3
+const twoLeadersFail = { servers: 5, steps: [{ fail: "leader" }, { fail: "leader" }] };
+assert.equal(simulate(twoLeadersFail).leader, 3);
+assert.equal((await run({ servers: 3, leader: 3, steps: [{ pause: ["leader"] }] })).result.leader, 2);

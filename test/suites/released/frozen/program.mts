@@ -169,3 +169,6 @@ told.push(checked.states, checked.winners[0], checked.violations[0]?.property);
 // Since 0.5.0
 const withHistory: All.ClusterDescription = { servers: [{ sid: 1, history: [["1:1", 0x100000008n]], damaged: true }] };
 export const isInferred: boolean | undefined = simulate(withHistory).servers[0]?.inferred;
+
+// Since 1.3.0
+export const failsLeader: All.ClusterDescription = { servers: 3, steps: [{ fail: "leader" }, { pause: ["leader"] }] };
