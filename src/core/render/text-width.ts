@@ -19,9 +19,11 @@ const inTerm = terms
   .flatMap((term) => [...term].slice(1).map((_, at) => `(?<=${term.slice(0, at + 1)})${term.slice(at + 1)}`))
   .join("|");
 
+const timeUnit = String.raw`(?:ms|s|min|h)\b|秒|分[ 钟鐘]|小[时時]`;
+
 // Matches where a line may break: at a space, or after Chinese punctuation. Phrases such as "zxid 7 < 8", "(4, 8)", "3
 // of 5", "200 ms" and "第 2 轮" stay together.
-const wordEnds = String.raw`(?<![<>第共组組]|\bof(?= \d)|\b(?:zxid|sid|epoch)|\((?:sid|\d+),|\((?:sid, zxid|\d+, [\d:]+),) (?![<>]|of \d|(?:ms|s|min|h)\b|[票台組组次轮輪])|(?<=[，：；、。）])(?=[\w\p{Script=Han}（(])`;
+const wordEnds = String.raw`(?<![<>第共组組]|\bof(?= \d)|\b(?:zxid|sid|epoch)|\((?:sid|\d+),|\((?:sid, zxid|\d+, [\d:]+),) (?![<>]|of \d|(?<=\d )(?:${timeUnit})|[票台組组次轮輪])|(?<=[，：；、。）])(?=[\w\p{Script=Han}（(])`;
 const words = new RegExp(wordEnds, "u");
 // A line may also break between Chinese characters, but not before punctuation or after an opening bracket.
 const pieces = new RegExp(String.raw`${wordEnds}|(?<=\p{Script=Han})(?=[\p{Script=Han}（(])(?!${inTerm})`, "gu");
