@@ -2,6 +2,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { simulate } from "../../../src/index.ts";
+import { sample } from "../../support/tiers.ts";
 import { problemsOf, read } from "../scenario/helpers.ts";
 
 test.each([
@@ -37,16 +38,12 @@ test("rows after a cell with a line break keep their line numbers", async () => 
   expect(problems).toEqual([expect.stringMatching(/^a\.csv:4:5: /)]);
 });
 
-test("a comment may have Chinese punctuation, with either line ending", async () => {
-  const scenarios = readdirSync("fixtures/scenarios").filter((name) => name.endsWith(".yaml"));
-  expect(scenarios).not.toEqual([]);
-  for (const name of scenarios) {
-    const text = readFileSync(`fixtures/scenarios/${name}`, "utf8");
-    const commented = `# 实验二：宕机\n${text.replace(/^servers:.*/m, "$&  # 注：甲，乙")}`;
-    const expected = await read(text);
-    expect(await read(commented), name).toEqual(expected);
-    expect(await read(commented.replaceAll("\n", "\r\n")), name).toEqual(expected);
-  }
+test.each(sample(readdirSync("fixtures/scenarios")))("%s may have Chinese comments, also with CRLF", async (name) => {
+  const text = readFileSync(`fixtures/scenarios/${name}`, "utf8");
+  const commented = `# 实验二：宕机\n${text.replace(/^servers:.*/m, "$&  # 注：甲，乙")}`;
+  const expected = await read(text);
+  expect(await read(commented)).toEqual(expected);
+  expect(await read(commented.replaceAll("\n", "\r\n"))).toEqual(expected);
 });
 
 test("numbers may be written as strings", async () => {
