@@ -6,6 +6,7 @@ import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, 
 import { tmpdir } from "node:os";
 import { delimiter, dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
+import { isMainThread, Worker, workerData } from "node:worker_threads";
 
 const root = fileURLToPath(new URL("../../..", import.meta.url));
 const temporary = mkdtempSync(join(tmpdir(), "zk-elect-package-"));
@@ -141,21 +142,32 @@ function checkTypedClient(project, env) {
   });
 }
 
-try {
-  for (const major of [10, 12]) {
-    const env = setUpNpm(major);
-    if (!env) {
-      process.stdout.write(`skipped: npm ${major} needs Node.js 22 or later, or micromamba\n`);
-      continue;
-    }
-    checkReadmeInstalls(`npm-${major}`, env);
-    const project = installTarball(`npm-${major}`, env);
-    checkProgram(project, env);
-    checkShippedFiles(project);
-    checkLibraryExample(project, env);
-    checkTypedClient(project, env);
-    process.stdout.write(`With npm ${major}, the package installs, runs and compiles.\n`);
+function checkWithNpm(major) {
+  const env = setUpNpm(major);
+  if (!env) {
+    process.stdout.write(`skipped: npm ${major} needs Node.js 22 or later, or micromamba\n`);
+    return;
   }
+  checkReadmeInstalls(`npm-${major}`, env);
+  const project = installTarball(`npm-${major}`, env);
+  checkProgram(project, env);
+  checkShippedFiles(project);
+  checkLibraryExample(project, env);
+  checkTypedClient(project, env);
+  process.stdout.write(`With npm ${major}, the package installs, runs and compiles.\n`);
+}
+
+/** A check keeps only one core busy. If it fails, the other one still finishes, and removes its files. */
+function checkInThread(major) {
+  new Worker(new URL(import.meta.url), { workerData: major }).on("error", (error) => {
+    process.stderr.write(`With npm ${major}: ${error.stack}\n`);
+    process.exitCode = 1;
+  });
+}
+
+try {
+  if (isMainThread) for (const major of [10, 12]) checkInThread(major);
+  else checkWithNpm(workerData);
 } finally {
   rmSync(temporary, { recursive: true, force: true });
 }
