@@ -19,7 +19,7 @@ const inTerm = terms
   .flatMap((term) => [...term].slice(1).map((_, at) => `(?<=${term.slice(0, at + 1)})${term.slice(at + 1)}`))
   .join("|");
 
-const timeUnit = String.raw`(?:ms|s|min|h)\b|秒|分[ 钟鐘]|小[时時]`;
+const timeUnit = String.raw`(?:ms|s|min|h)\b|毫?秒|分(?![区區])|小[时時]`;
 
 // Matches where a line may break: at a space, or after Chinese punctuation. Phrases such as "zxid 7 < 8", "(4, 8)", "3
 // of 5", "200 ms" and "第 2 轮" stay together.

@@ -44,7 +44,7 @@ test("Chinese breaks after punctuation, but not inside a vote or between a numbe
   expect(wrap("参加第 2 次选举", 9)).toEqual(["参加", "第 2 次", "选举"]);
 });
 
-test.each(["ms", "s", "min", "h", "秒", "分钟", "小时"])("a number stays on the line of its unit %s", (unit) => {
+test.each(["ms", "s", "min", "h", "毫秒", "秒", "分", "小时"])("a number stays on the line of its unit %s", (unit) => {
   expect(wrap(`within 12 ${unit}.`, 10)).toEqual(["within", `12 ${unit}.`]);
   expect(wrap(`within an ${unit}.`, 10)).toEqual(["within an", `${unit}.`]);
 });
