@@ -1,4 +1,5 @@
 import { describe, expect, test } from "vitest";
+import { slowTest } from "../../../../support/tiers.ts";
 import { threeServers } from "../../support/case-inputs.ts";
 import { looks, starts, startsWith } from "../../support/ensemble-logs.ts";
 import { type LogEntry, logOf, notificationEntry } from "../../support/log-builder.ts";
@@ -10,7 +11,7 @@ async function listLosses(files: Files) {
   return [...findings, ...explained].filter(({ kind }) => kind === "overwritten");
 }
 
-test("real servers that got an old backup overwrite the third", () =>
+slowTest("real servers that got an old backup overwrite the third", () =>
   checkInvalid("overwritten", {
     name: "recording",
     files: readSpecialLogs("epoch-twice"),
@@ -24,7 +25,8 @@ test("real servers that got an old backup overwrite the third", () =>
       dataAdvice: { action: "rebuild", source: 3 },
       evidence: ["zk3.log:269", "zk2.log:407", "zk3.log:359", "zk3.log:395"],
     },
-  }));
+  }),
+);
 
 describe("S3 led epoch 2, and comes back with its writes", () => {
   const backup = "0x100000016";
