@@ -1,11 +1,10 @@
 import type { ElectionEffect } from "../../core/election/effects.ts";
-import type { ElectionState } from "../../core/election/election-state.ts";
+import { type ElectionState, proposalNotification } from "../../core/election/election-state.ts";
 import { stepElection } from "../../core/election/fast-leader-election.ts";
 import { compareVotes, type Notification, sameVote, type Vote } from "../../core/election/vote.ts";
 import type { VoteSet } from "../../core/election/vote-set.ts";
 import type { PeerState } from "../../core/trace/format/events.ts";
 import type { Entry } from "../logs/records.ts";
-import type { TimedRecord } from "../logs/server-states/timed-record.ts";
 import type { Ballot } from "./cast-votes.ts";
 
 /** The votes that a server should log next, according to the election algorithm. */
@@ -44,33 +43,11 @@ export class ExpectedVotes {
   }
 }
 
-export function sameBallot(a: Ballot, b: Ballot): boolean {
+function sameBallot(a: Ballot, b: Ballot): boolean {
   return a.electionEpoch === b.electionEpoch && sameVote(a.vote, b.vote);
 }
 
 export type LoggedNotification = Extract<Entry, { kind: "notification" }>;
-
-const maxKept = 8;
-/** A server that adopts a received vote is expected to log the change within this many ms. */
-const maxLogLineGapMs = 1000;
-
-/**
- * The last few votes that arrived while the server was not LOOKING. An election that starts just then can count one.
- */
-export class VotesBeforeElection {
-  #kept: readonly { readonly heard: LoggedNotification; readonly ms: number }[] = [];
-
-  add(heard: LoggedNotification, { ms }: TimedRecord): void {
-    if (heard.state === "LOOKING") this.#kept = [...this.#kept.slice(1 - maxKept), { heard, ms }];
-  }
-
-  /** Removes and returns a vote from the last second that the server must have counted. */
-  take(ms: number, wasCounted: (heard: LoggedNotification) => boolean): LoggedNotification | undefined {
-    const late = this.#kept.find(({ heard, ms: heardMs }) => heardMs > ms - maxLogLineGapMs && wasCounted(heard));
-    this.#kept = this.#kept.filter((each) => each !== late);
-    return late?.heard;
-  }
-}
 
 /**
  * After reaching a quorum, a server waits briefly for a better vote (finalizeWait). If one arrives, ZooKeeper moves it
@@ -112,10 +89,34 @@ export function countNotificationsAhead(
   return 0;
 }
 
-/** Whether the server's logged votes are explained only if it handled `first` before the notifications in `later`. */
-export function wasHandledFirst(server: ElectionState, first: Notification, later: readonly Notification[]): boolean {
-  const { inputs, logged } = untilLastOwnVote(server, later);
-  return logged.length > 0 && !castsVotes(server, inputs, logged) && castsVotes(server, [first, ...inputs], logged);
+/**
+ * Runs the algorithm on the notifications of an election. Counts the server's own logged votes, and then its decision,
+ * up to the first that the algorithm does not reproduce.
+ *
+ * @param decides true if the log shows a decision after `inputs`
+ */
+export function countExplained(server: ElectionState, inputs: readonly Notification[], decides: boolean): number {
+  const expected = new ExpectedVotes();
+  expected.add(proposalNotification(server), true);
+  let state = server;
+  let explained = 0;
+  let lastLogged = server.proposal;
+  const withQuorum: Vote[] = [];
+  for (const notification of inputs) {
+    if (notification.from === server.self.sid) {
+      if (expected.matchLoggedVote(notification) !== undefined) return explained;
+      explained++;
+      lastLogged = notification.vote;
+    }
+    if (state.peerState !== "LOOKING") continue;
+    const result = stepElection(state, { kind: "receive", notification });
+    state = result.state;
+    if (result.effects.some(({ kind }) => kind === "broadcast")) expected.add(proposalNotification(state), false);
+    if (state.finalizing) withQuorum.push(state.proposal);
+  }
+  // The last state may have no quorum, because a better vote can arrive after the decision.
+  const canDecide = state.peerState !== "LOOKING" || withQuorum.some((vote) => sameVote(vote, lastLogged));
+  return decides && canDecide ? explained + 1 : explained;
 }
 
 /** `logged` has the server's new votes, and `inputs` has the notifications up to the last of them. */

@@ -1,19 +1,13 @@
-import { sameVote } from "../../core/election/vote.ts";
 import type { LogRecord } from "../logs/records.ts";
 import type { TimedRecord } from "../logs/server-states/timed-record.ts";
-import type { Ballot } from "./cast-votes.ts";
 import type { ReplayContext } from "./context.ts";
 import type { ElectionReplay } from "./election-replay.ts";
-import {
-  countNotificationsAhead,
-  endsFinalizeWait,
-  type LoggedNotification,
-  sameBallot,
-  VotesBeforeElection,
-  wasHandledFirst,
-} from "./logged-votes.ts";
+import { countExplained, countNotificationsAhead, endsFinalizeWait, type LoggedNotification } from "./logged-votes.ts";
 import { ballotOf, type Lookahead } from "./lookahead.ts";
 import type { ServerReporter } from "./reporters.ts";
+
+/** A vote that was logged longer than this before an election is assumed not to have reached it. */
+const maxLateVoteAgeMs = 1000;
 
 /**
  * One thread of a server logs a notification, and another takes it from FastLeaderElection.recvqueue. So the order of
@@ -26,7 +20,11 @@ export class ReceiveQueue {
   #queuedBeforeElection: TimedRecord[] = [];
   /** A vote that ZooKeeper moved to the back of its receive queue, and how many notifications come before it. */
   #requeued: { readonly record: LogRecord; notificationsAhead: number } | null = null;
-  readonly #votesBeforeElection = new VotesBeforeElection();
+  /**
+   * The last notification that was logged while the server was not LOOKING. WorkerReceiver.run logs first and checks the
+   * state later, so this one, and no earlier one, can be first in the queue of an election that begins just then.
+   */
+  #lateVote: { readonly heard: LoggedNotification; readonly ms: number } | null = null;
 
   constructor(election: ElectionReplay, context: ReplayContext, reporter: ServerReporter) {
     this.#election = election;
@@ -49,7 +47,7 @@ export class ReceiveQueue {
   /** Postpones a vote, and returns true, if the log shows that ZooKeeper moved it to the back of recvqueue. */
   #requeue({ record }: TimedRecord, entry: LoggedNotification, ahead: Lookahead): boolean {
     if (!this.#election.electionState || !endsFinalizeWait(this.#election.electionState, entry.vote)) return false;
-    const later = ahead.notificationsWhileLooking().map((each) => this.#election.notificationOf(each));
+    const later = ahead.restOfElection().notifications.map((each) => this.#election.notificationOf(each));
     const notificationsAhead = countNotificationsAhead(
       this.#election.electionState,
       this.#election.notificationOf(entry),
@@ -80,7 +78,7 @@ export class ReceiveQueue {
     this.#queuedBeforeElection = [];
     this.#requeued = null;
     this.#election.hasVotes = early.length > 0;
-    this.countLateVoteFirst(ms, ahead, early);
+    this.countLateVote(ms, ahead, early);
     for (const { record, ...timed } of early) {
       this.#reporter.currentRecord = record;
       const entry = record.entry as LoggedNotification;
@@ -101,40 +99,21 @@ export class ReceiveQueue {
     this.#reporter.currentRecord = now;
   }
 
-  /** For a vote that was logged while the server was not LOOKING. It counts only if later votes show that. */
-  keepLateVote(timed: TimedRecord, entry: LoggedNotification): void {
-    this.#votesBeforeElection.add(entry, timed);
+  keepLateVote({ ms }: TimedRecord, heard: LoggedNotification): void {
+    this.#lateVote = heard.state === "LOOKING" ? { heard, ms } : null;
   }
 
-  /**
-   * Counts a vote that arrived just as the server began an election, if the server adopted it. The log line of such a
-   * vote can still show the server's previous state, because WorkerReceiver.run logs first and checks the state later.
-   *
-   * @param own the vote that the server cast next, which shows whether it adopted the received vote
-   */
-  countLateVote(own: Ballot, ms: number): void {
+  /** Counts the late vote, if the server's votes or its decision show that it reached the election. */
+  countLateVote(ms: number, ahead: Lookahead, queued: readonly TimedRecord[] = []): void {
+    const late = this.#lateVote;
+    this.#lateVote = null;
     const before = this.#election.electionState;
-    if (!before || !this.#election.isLooking || this.#election.pendingJoin || sameVote(own.vote, before.proposal))
-      return;
-    const late = this.#votesBeforeElection.take(ms, (heard) => sameBallot(ballotOf(heard), own));
-    if (late) this.#election.adoptLateVote(ms, before, late);
-  }
-
-  /** A vote from the start of an election is first in the queue, so it can make the server skip worse votes. */
-  countLateVoteFirst(ms: number, ahead: Lookahead, queued: readonly TimedRecord[] = []): void {
-    const before = this.#election.electionState;
-    if (!before || this.#election.pendingJoin) return;
-    const late = this.#votesBeforeElection.take(ms, (heard) => {
-      const later = [
-        ...queued.map(({ record }) => record.entry as LoggedNotification),
-        ...ahead.notificationsWhileLooking(),
-      ];
-      return wasHandledFirst(
-        before,
-        this.#election.notificationOf(heard),
-        later.map((each) => this.#election.notificationOf(each)),
-      );
-    });
-    if (late) this.#election.adoptLateVote(ms, before, late);
+    if (!late || ms - late.ms >= maxLateVoteAgeMs || !before || this.#election.pendingJoin) return;
+    const { notifications, decides } = ahead.restOfElection();
+    const heard = [...queued.map(({ record }) => record.entry as LoggedNotification), ...notifications];
+    const later = heard.map((each) => this.#election.notificationOf(each));
+    const first = this.#election.notificationOf(late.heard);
+    if (countExplained(before, [first, ...later], decides) > countExplained(before, later, decides))
+      this.#election.adoptLateVote(ms, before, late.heard);
   }
 }

@@ -167,11 +167,8 @@ export class Replica {
     if (reports) election.configure({ reports });
     election.hasVotes = true;
     const isOwnVote = entry.from === this.sid && entry.state === "LOOKING";
-    if (isOwnVote && election.electionState && election.electionState.round > 0) {
-      const ballot = ballotOf(entry);
-      this.#queue.countLateVote(ballot, timed.ms);
-      election.checkVote(timed, ballot);
-    }
+    if (isOwnVote && election.electionState && election.electionState.round > 0)
+      election.checkVote(timed, ballotOf(entry));
     if (entry.myState !== "LOOKING") this.#handleWhileDecided(timed, entry, ahead);
     else if (election.isLooking) this.#queue.handleInElection(timed, entry, ahead);
     else this.#handleBetweenElections(timed, entry, ahead);
@@ -184,7 +181,7 @@ export class Replica {
     if (election.isLooking && ahead.isStillLooking()) {
       // This vote arrived just before the election began, but was logged afterwards.
       election.answer(timed.ms, entry);
-      this.#queue.countLateVoteFirst(timed.ms, ahead);
+      this.#queue.countLateVote(timed.ms, ahead);
       return;
     }
     if (election.isLooking) this.#decide(timed.ms, entry.myState);

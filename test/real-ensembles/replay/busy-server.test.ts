@@ -1,5 +1,6 @@
 // On a busy machine, the thread that runs the election lags behind the thread that logs the notifications.
 import { expect, test } from "vitest";
+import { ThreadedServer } from "./support/threaded-server.ts";
 import { traceLogs } from "./support/trace-logs.ts";
 
 const config = [1, 2, 3, 4, 5].map((sid) => `server.${sid}=zoo${sid}:2888:3888\n`).join("");
@@ -33,6 +34,10 @@ function replay(lines: readonly Line[], before: readonly Line[] = []) {
 function formatNotification([from, state, leader, peerEpoch]: LoggedNotification): string {
   const vote = `n.leader:${leader}, n.round:0x1, n.peerEpoch:0x${peerEpoch}, n.zxid:0x8`;
   return `Notification: my state:LOOKING; n.sid:${from}, n.state:${state}, ${vote}, message format version:0x2, n.config version:0x0`;
+}
+
+function whileFollowing(notification: LoggedNotification): string {
+  return formatNotification(notification).replace("my state:LOOKING", "my state:FOLLOWING");
 }
 
 // A real 3.8.0 server on a busy machine logged this order. Three old votes start finalizeWait, and the report of S2
@@ -88,7 +93,7 @@ test.each([
   ["the best vote, so the worse ones change nothing", 4, [2, 3, 4], [4]],
   ["a vote that a better one replaces before the server logs it", 2, [4], [2, 4]],
 ])("a vote that is logged just before the election can be handled first: %s", async (_, first, others, own) => {
-  const late = formatNotification([first, "LOOKING", first, 2]).replace("my state:LOOKING", "my state:FOLLOWING");
+  const late = whileFollowing([first, "LOOKING", first, 2]);
   const votes = others.map((leader): Line => [leader === 4 ? 1 : leader, "LOOKING", leader, 2]);
   const quorum: Line[] = [[2, "LOOKING", 4, 2], [3, "LOOKING", 4, 2], 200];
   const { divergences, events } = await replay([...votes, ...own.map(ownVoteFor), ...quorum], [late]);
@@ -97,4 +102,49 @@ test.each([
     5,
     ...own,
   ]);
+});
+
+// Real 3.8.0 servers logged the orders of the next two tests.
+test("a vote that is logged just before the election can complete the quorum", async () => {
+  const before = [whileFollowing([1, "LOOKING", 3, 2])];
+  const { divergences, events } = await replay([[3, "LOOKING", 3, 2], ownVoteFor(3), 200], before);
+  expect(divergences).toEqual([]);
+  expect(events.find(({ type }) => type === "decide")).toMatchObject({ sid: 5, supporters: [1, 3, 5] });
+});
+
+test("a vote from before the election does not replace its sender's newer vote", async () => {
+  const votes: Line[] = [
+    [2, "LOOKING", 3, 2],
+    [3, "LOOKING", 4, 2],
+    [2, "LOOKING", 4, 2],
+  ];
+  const before = [whileFollowing([3, "LOOKING", 3, 2])];
+  const { divergences } = await replay([...votes, ownVoteFor(3), ownVoteFor(4), 200], before);
+  expect(divergences).toEqual([]);
+});
+
+test.each<[string, Line[]]>([
+  ["another vote was logged after it", [whileFollowing([2, "LOOKING", 2, 1])]],
+  ["it was logged 2 s earlier", [2000]],
+])("a vote from before the election completes no quorum if %s", async (_, between) => {
+  const before = [whileFollowing([1, "LOOKING", 3, 2]), ...between];
+  const { divergences } = await replay([[3, "LOOKING", 3, 2], ownVoteFor(3), 200], before);
+  expect(divergences).toMatchObject([{ expected: { kind: "none" }, found: { kind: "decide" } }]);
+});
+
+test("the replay agrees with a server whose threads take turns at random", async () => {
+  const disagreeing: number[] = [];
+  let decisionsAfterLateVote = 0;
+  for (let seed = 0; seed < 1000; seed++) {
+    const { sid, log, leader, hasLateVote } = new ThreadedServer(seed);
+    const { divergences, events } = await traceLogs({ [`zookeeper-${sid}.log`]: log }, { config });
+    if (divergences.length > 0) disagreeing.push(seed);
+    const decision = events.find((event) => event.type === "decide" && event.sid === sid);
+    if (leader === undefined) expect(decision, `seed ${seed}`).toBeUndefined();
+    else expect(decision, `seed ${seed}`).toMatchObject({ leader });
+    if (hasLateVote && leader !== undefined) decisionsAfterLateVote++;
+  }
+  expect(decisionsAfterLateVote).toBeGreaterThan(200);
+  // Here the late vote shows only in that a better vote is queued again. The replay tries each race alone.
+  expect(disagreeing).toEqual([810]);
 });
