@@ -119,6 +119,16 @@ export function countExplained(server: ElectionState, inputs: readonly Notificat
   return decides && canDecide ? explained + 1 : explained;
 }
 
+/** Whether one of the notifications completes a quorum, or makes the server join a leader. */
+export function reachesDecision(server: ElectionState, inputs: readonly Notification[]): boolean {
+  let state = server;
+  for (const notification of inputs) {
+    state = stepElection(state, { kind: "receive", notification }).state;
+    if (state.finalizing || state.peerState !== "LOOKING") return true;
+  }
+  return false;
+}
+
 /** `logged` has the server's new votes, and `inputs` has the notifications up to the last of them. */
 function untilLastOwnVote(server: ElectionState, later: readonly Notification[]) {
   const isNewOwnVote = ({ from, state, electionEpoch, vote }: Notification) =>

@@ -1,8 +1,15 @@
+import type { Notification } from "../../core/election/vote.ts";
 import type { LogRecord } from "../logs/records.ts";
 import type { TimedRecord } from "../logs/server-states/timed-record.ts";
 import type { ReplayContext } from "./context.ts";
 import type { ElectionReplay } from "./election-replay.ts";
-import { countExplained, countNotificationsAhead, endsFinalizeWait, type LoggedNotification } from "./logged-votes.ts";
+import {
+  countExplained,
+  countNotificationsAhead,
+  endsFinalizeWait,
+  type LoggedNotification,
+  reachesDecision,
+} from "./logged-votes.ts";
 import { ballotOf, type Lookahead } from "./lookahead.ts";
 import type { ServerReporter } from "./reporters.ts";
 
@@ -47,7 +54,7 @@ export class ReceiveQueue {
   /** Postpones a vote, and returns true, if the log shows that ZooKeeper moved it to the back of recvqueue. */
   #requeue({ record }: TimedRecord, entry: LoggedNotification, ahead: Lookahead): boolean {
     if (!this.#election.electionState || !endsFinalizeWait(this.#election.electionState, entry.vote)) return false;
-    const later = ahead.restOfElection().notifications.map((each) => this.#election.notificationOf(each));
+    const later = this.#notificationsOf(ahead.restOfElection(this.#election.sid).notifications);
     const notificationsAhead = countNotificationsAhead(
       this.#election.electionState,
       this.#election.notificationOf(entry),
@@ -59,13 +66,18 @@ export class ReceiveQueue {
     return true;
   }
 
-  /** Whether a better vote arrived after the server had chosen its leader. */
-  #arrivedAfterDecision({ vote, state }: LoggedNotification, ahead: Lookahead): boolean {
-    if (!this.#election.electionState || state !== "LOOKING") return false;
-    return (
-      endsFinalizeWait(this.#election.electionState, vote) &&
-      ahead.decidesWithoutVotingFor(this.#election.sid, vote.leader)
-    );
+  /** Whether a better vote, or a report of a better leader, arrived after the server had chosen its leader. */
+  #arrivedAfterDecision(entry: LoggedNotification, ahead: Lookahead): boolean {
+    const { electionState, sid } = this.#election;
+    if (!electionState || !endsFinalizeWait(electionState, entry.vote)) return false;
+    const { notifications, decides, lastVotes } = ahead.restOfElection(sid);
+    if (!decides) return false;
+    if (entry.state === "LOOKING")
+      return ![...notifications, ...lastVotes].some(
+        ({ from, vote }) => from === sid && vote.leader === entry.vote.leader,
+      );
+    // A report is never adopted. If it came in time, the server needed later notifications to decide.
+    return !reachesDecision(electionState, this.#notificationsOf([entry, ...notifications]));
   }
 
   queueForNextElection(timed: TimedRecord): void {
@@ -109,11 +121,17 @@ export class ReceiveQueue {
     this.#lateVote = null;
     const before = this.#election.electionState;
     if (!late || ms - late.ms >= maxLateVoteAgeMs || !before || this.#election.pendingJoin) return;
-    const { notifications, decides } = ahead.restOfElection();
-    const heard = [...queued.map(({ record }) => record.entry as LoggedNotification), ...notifications];
-    const later = heard.map((each) => this.#election.notificationOf(each));
+    // Otherwise an even later vote is still to be logged with the server's old state.
+    if (!ahead.isStillLooking()) return;
+    const { notifications, decides, lastVotes } = ahead.restOfElection(this.#election.sid);
+    const early = queued.map(({ record }) => record.entry as LoggedNotification);
+    const later = this.#notificationsOf([...early, ...notifications, ...lastVotes]);
     const first = this.#election.notificationOf(late.heard);
     if (countExplained(before, [first, ...later], decides) > countExplained(before, later, decides))
       this.#election.adoptLateVote(ms, before, late.heard);
+  }
+
+  #notificationsOf(logged: readonly LoggedNotification[]): Notification[] {
+    return logged.map((each) => this.#election.notificationOf(each));
   }
 }

@@ -104,7 +104,7 @@ test.each([
   ]);
 });
 
-// Real 3.8.0 servers logged the orders of the next two tests.
+// Real 3.8.0 servers logged the orders of the next four tests.
 test("a vote that is logged just before the election can complete the quorum", async () => {
   const before = [whileFollowing([1, "LOOKING", 3, 2])];
   const { divergences, events } = await replay([[3, "LOOKING", 3, 2], ownVoteFor(3), 200], before);
@@ -121,6 +121,28 @@ test("a vote from before the election does not replace its sender's newer vote",
   const before = [whileFollowing([3, "LOOKING", 3, 2])];
   const { divergences } = await replay([...votes, ownVoteFor(3), ownVoteFor(4), 200], before);
   expect(divergences).toEqual([]);
+});
+
+test("a vote from before the election counts if the server logs its own vote only after it has joined a leader", async () => {
+  const reports: Line[] = [
+    [4, "LEADING", 4, 3],
+    [1, "FOLLOWING", 4, 3],
+    [2, "FOLLOWING", 4, 3],
+  ];
+  const afterJoin = ["FOLLOWING", whileFollowing([5, "LOOKING", 4, 2])];
+  const { divergences } = await replay([...reports, ...afterJoin], [whileFollowing([1, "LOOKING", 4, 2])]);
+  expect(divergences).toEqual([]);
+});
+
+test("a report of the old leader that arrives just as the server decides does not end finalizeWait", async () => {
+  const quorum: Line[] = [[3, "LOOKING", 3, 2], ownVoteFor(3), [1, "LOOKING", 3, 2], 200];
+  const { divergences, events } = await replay([...quorum, [2, "FOLLOWING", 4, 2]]);
+  expect(divergences).toEqual([]);
+  expect(events.findLast(({ type }) => type === "receive")).toMatchObject({
+    from: 2,
+    outcome: "ignored",
+    by: "decided",
+  });
 });
 
 test.each<[string, Line[]]>([
