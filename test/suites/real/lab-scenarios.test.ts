@@ -12,13 +12,23 @@ interface Line {
   vote: { zxid: string };
 }
 
+/** A race is hard to repeat, so a failure shows the votes around each line of a kept log that the lab names. */
+function describeFailure({ err }: LabProcess): string {
+  const excerpts = [...err.matchAll(/^(\/.*\/zookeeper\.log):(\d+):/gm)].flatMap(([, file = "", line]) => {
+    const lines = readFileSync(file, "utf8").split("\n", Number(line) + 10);
+    const election = lines.filter((text) => /Notification|New election|Peer state/.test(text)).slice(-25);
+    return [file, ...election.map((text) => text.replace(/\[myid.*@\d+\] - |, message format.*/g, ""))];
+  });
+  return [err, ...excerpts].join("\n");
+}
+
 /**
  * Runs a scenario, and checks its leader and the zxid in each server's first vote. On a busy machine another server
  * may win. The lab must then say so, and still exit with 0.
  */
 async function checkScenario(line: string, leader: number, firstVotes: Record<number, string>): Promise<void> {
   const lab = new LabProcess(`${line} --json`);
-  expect(await lab.ended, lab.err).toBe(0);
+  expect(await lab.ended, describeFailure(lab)).toBe(0);
   const trace = lab.out
     .trim()
     .split("\n")
@@ -40,7 +50,8 @@ test.each<[string, number, Record<number, string>]>([
   ["five-server-zxid-wins", 3, { 3: z9, 4: z8, 5: z8 }],
   ["partition", 5, { 1: z9, 2: z9, 3: z8, 4: z8, 5: z8 }],
   ["paused-leader", 4, { 1: z8, 2: z8, 3: z8, 4: z8, 5: z8 }],
-])("real servers vote with the zxids of %s, and agree with the model", checkScenario);
+])("real servers vote with the zxids of %s, and agree with the model", (name, leader, firstVotes) =>
+  checkScenario(`${name} --keep ${join(createTestFolder(), "kept")}`, leader, firstVotes));
 
 test("two labs run at once", async () => {
   await Promise.all([
