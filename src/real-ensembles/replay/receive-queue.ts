@@ -32,6 +32,8 @@ export class ReceiveQueue {
    * state later, so this one, and no earlier one, can be first in the queue of an election that begins just then.
    */
   #lateVote: { readonly heard: LoggedNotification; readonly ms: number } | null = null;
+  /** The last notification that arrived outside finalizeWait. If the server now waits, it began no earlier than this. */
+  #lastBeforeWait: LogRecord | null = null;
 
   constructor(election: ElectionReplay, context: ReplayContext, reporter: ServerReporter) {
     this.#election = election;
@@ -41,6 +43,7 @@ export class ReceiveQueue {
 
   handleInElection(timed: TimedRecord, entry: LoggedNotification, ahead: Lookahead): void {
     const requeued = this.#requeued;
+    if (!this.#election.electionState?.finalizing) this.#lastBeforeWait = timed.record;
     if (this.#election.pendingJoin || this.#arrivedAfterDecision(entry, ahead)) this.#election.ignore(timed, entry);
     else if (requeued || !this.#requeue(timed, entry, ahead)) this.#election.feed(timed, entry);
     if (!requeued || --requeued.notificationsAhead > 0) return;
@@ -76,6 +79,7 @@ export class ReceiveQueue {
       return ![...notifications, ...lastVotes].some(
         ({ from, vote }) => from === sid && vote.leader === entry.vote.leader,
       );
+    if (!ahead.decidesAfterFinalizeWait(this.#lastBeforeWait)) return false;
     // A report is never adopted. If it came in time, the server needed later notifications to decide.
     return !reachesDecision(electionState, this.#notificationsOf([entry, ...notifications]));
   }
@@ -89,6 +93,7 @@ export class ReceiveQueue {
     const early = this.#queuedBeforeElection;
     this.#queuedBeforeElection = [];
     this.#requeued = null;
+    this.#lastBeforeWait = null;
     this.#election.hasVotes = early.length > 0;
     this.countLateVote(ms, ahead, early);
     for (const { record, ...timed } of early) {

@@ -12,7 +12,7 @@ type LoggedNotification = readonly [from: number, state: string, leader: number,
 type Line = LoggedNotification | string | number;
 
 /** Replays the log of S5, which starts with an old epoch, logs the lines, and then follows. */
-function replay(lines: readonly Line[], before: readonly Line[] = []) {
+function replay(lines: readonly Line[], before: readonly Line[] = [], edit = (log: string) => log) {
   const all: Line[] = [
     ...before,
     "LOOKING",
@@ -28,7 +28,7 @@ function replay(lines: readonly Line[], before: readonly Line[] = []) {
     const at = new Date(ms).toISOString().slice(11, 23).replace(".", ",");
     log += `2026-12-26 ${at} [myid:5] - INFO  [main:Peer@1] - ${typeof line === "string" ? line : formatNotification(line)}\n`;
   }
-  return traceLogs({ "zookeeper-5.log": log }, { config });
+  return traceLogs({ "zookeeper-5.log": edit(log) }, { config });
 }
 
 function formatNotification([from, state, leader, peerEpoch]: LoggedNotification): string {
@@ -39,6 +39,8 @@ function formatNotification([from, state, leader, peerEpoch]: LoggedNotification
 function whileFollowing(notification: LoggedNotification): string {
   return formatNotification(notification).replace("my state:LOOKING", "my state:FOLLOWING");
 }
+
+const inWholeSeconds = (log: string) => log.replace(/,\d{3} /g, " ");
 
 // A real 3.8.0 server on a busy machine logged this order. Three old votes start finalizeWait, and the report of S2
 // ends it.
@@ -134,15 +136,31 @@ test("a vote from before the election counts if the server logs its own vote onl
   expect(divergences).toEqual([]);
 });
 
+const quorumFor3: Line[] = [[3, "LOOKING", 3, 2], ownVoteFor(3), [1, "LOOKING", 3, 2]];
+const reportOf4: Line = [2, "FOLLOWING", 4, 2];
+
 test("a report of the old leader that arrives just as the server decides does not end finalizeWait", async () => {
-  const quorum: Line[] = [[3, "LOOKING", 3, 2], ownVoteFor(3), [1, "LOOKING", 3, 2], 200];
-  const { divergences, events } = await replay([...quorum, [2, "FOLLOWING", 4, 2]]);
+  const { divergences, events } = await replay([...quorumFor3, 200, reportOf4]);
   expect(divergences).toEqual([]);
   expect(events.findLast(({ type }) => type === "receive")).toMatchObject({
     from: 2,
     outcome: "ignored",
     by: "decided",
   });
+});
+
+test.each<[string, Line[]]>([
+  ["decides before finalizeWait can have run out", []],
+  ["times out afterwards", [200, "Notification time out: 400 ms", 200]],
+])("a report ends finalizeWait, so a decision is a difference, if the server %s", async (_, afterReport) => {
+  const { divergences, events } = await replay([...quorumFor3, reportOf4, ...afterReport]);
+  expect(divergences).toMatchObject([{ expected: { kind: "none" }, found: { kind: "decide" } }]);
+  expect(events.findLast(({ type }) => type === "receive")).toMatchObject({ from: 2, outcome: "kept" });
+});
+
+test("a report can arrive after the decision even if whole seconds do not show finalizeWait", async () => {
+  const { divergences } = await replay([...quorumFor3, 200, reportOf4], [], inWholeSeconds);
+  expect(divergences).toEqual([]);
 });
 
 test.each<[string, Line[]]>([
