@@ -125,7 +125,7 @@ export class ReceiveQueue {
     const late = this.#lateVote;
     this.#lateVote = null;
     const before = this.#election.electionState;
-    if (!late || ms - late.ms >= maxLateVoteAgeMs || !before || this.#election.pendingJoin) return;
+    if (!late || ms - late.ms > maxLateVoteAgeMs || !before || this.#election.pendingJoin) return;
     // Otherwise an even later vote is still to be logged with the server's old state.
     if (!ahead.isStillLooking()) return;
     const { notifications, decides, lastVotes } = ahead.restOfElection(this.#election.sid);

@@ -172,6 +172,12 @@ test.each<[string, Line[]]>([
   expect(divergences).toMatchObject([{ expected: { kind: "none" }, found: { kind: "decide" } }]);
 });
 
+test("a vote from before the election counts if whole seconds put it in the second before", async () => {
+  const before = [998, whileFollowing([1, "LOOKING", 3, 2])];
+  const { divergences } = await replay([[3, "LOOKING", 3, 2], ownVoteFor(3), 200], before, inWholeSeconds);
+  expect(divergences).toEqual([]);
+});
+
 test("the replay agrees with a server whose threads take turns at random", async () => {
   const disagreeing: number[] = [];
   let decisionsAfterLateVote = 0;
