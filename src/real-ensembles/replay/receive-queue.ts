@@ -126,7 +126,7 @@ export class ReceiveQueue {
     this.#lateVote = null;
     const before = this.#election.electionState;
     if (!late || ms - late.ms > maxLateVoteAgeMs || !before || this.#election.pendingJoin) return;
-    // Otherwise an even later vote is still to be logged with the server's old state.
+    // If the next notification also shows the old state, only that one can have reached the election.
     if (!ahead.isStillLooking()) return;
     const { notifications, decides, lastVotes } = ahead.restOfElection(this.#election.sid);
     const early = queued.map(({ record }) => record.entry as LoggedNotification);
