@@ -189,3 +189,9 @@ test.each(["en", "zh-CN"])("the help of learn in %s counts all lessons", async (
     new RegExp(`1 (?:to|到) ${lessonIds.length}\\b`),
   );
 });
+
+test("explain sends the admin server's long list of metrics to diagnose", async () => {
+  const { code, err } = await runIn(fixtures, ["explain", "status/leader/admin-mntr.json"]);
+  expect(code).toBe(2);
+  expect(err).toContain("run: zk-elect diagnose status/leader/admin-mntr.json");
+});

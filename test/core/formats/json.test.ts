@@ -15,6 +15,10 @@ const broken: [string, string][] = [
   ['{"servers": 03}', '1:14: not valid JSON: expected "," or "}", found "3"'],
   ['{"servers": 3} x', '1:16: not valid JSON: expected the end of the text, found "x"'],
   ['{"title": "a\\x"}', "1:11: not valid JSON: a string is unterminated or has an invalid escape"],
+  [
+    '{"title": "Five servers lose their leader and one follower,\n "servers": 5}',
+    "1:11: not valid JSON: a string is unterminated or has an invalid escape",
+  ],
   [`{"a": ${"[".repeat(100)}`, "1:71: not valid JSON: more than 64 levels deep"],
 ];
 
