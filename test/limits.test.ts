@@ -50,7 +50,7 @@ const enforced: Record<string, readonly (number | bigint)[]> = {
   "voting servers": [maxVoters],
   "faults of one kind": [maxFaults],
   "memory that `--states` asks for": [maxSearchBytes],
-  "steps (with `leader`)": [scenario.maxSteps, scenario.maxLeaderSteps],
+  "steps (with roles)": [scenario.maxSteps, scenario.maxRoleSteps],
   "links in one list (`slow`, `cut`)": [scenario.maxLinks],
   "transactions in one server's `log`": [scenario.maxLogEntries],
   "sid or group number": [scenario.maxSid],

@@ -6,9 +6,9 @@ servers: 5              # or [{ sid: 1, zxid: 8 }, { sid: 2, role: observer }]
 leader: 5               # initial leader; if omitted, all start together
 steps:                  # each step runs until the cluster has settled
   - start: [1, 2]       # start together; use separate steps to start in turn
-  - fail: [5]           # a crash; "fail: leader" crashes whoever leads then
+  - fail: [5]           # a crash, also "stop"; or a role: leader, follower, all
   - write: 2            # commit two transactions
-  - restart: [5]
+  - restart: [5]        # "restart: leader" brings the old leader back
   - pause: [4]          # the process freezes; its connections stay open
   - resume: [4]
   - partition: [[1, 2], [3, 4, 5]]

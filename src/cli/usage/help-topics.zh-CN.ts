@@ -7,9 +7,9 @@ servers: 5              # 或 [{ sid: 1, zxid: 8 }, { sid: 2, role: observer }]
 leader: 5               # 起初的 Leader；不写则全部同时启动
 steps:                  # 每一步进行到集群稳定为止
   - start: [1, 2]       # 两台同时启动；依次启动则每台写一步
-  - fail: [5]           # 宕机；"fail: leader" 让当时的 Leader 宕机
+  - fail: [5]           # 宕机，也可写 stop；角色：leader、follower、all
   - write: 2            # 提交两个事务
-  - restart: [5]        # 重新启动
+  - restart: [5]        # 重新启动；"restart: leader" 重启原 Leader
   - pause: [4]          # 进程暂停，连接不断开
   - resume: [4]         # 恢复运行
   - partition: [[1, 2], [3, 4, 5]]

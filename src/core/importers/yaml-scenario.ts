@@ -21,6 +21,7 @@ import { mentionsField } from "./unsupported-input.ts";
 const knownFields: ReadonlySet<string> = new Set([
   ...chineseFieldNames,
   ...stepKinds.filter((kind) => kind !== "command"),
+  "stop",
   ...`title source protocol servers epoch leader committed commitLogCount release until steps network timing expect sid zxid
   sids zxids epochs observers failed crashed
   electionEpoch acceptedEpoch role group weight log snapshot

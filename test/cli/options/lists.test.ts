@@ -21,6 +21,7 @@ const linesWithLists = [
   "simulate --servers 5 --down 1,3-4",
   "simulate --start 1+2,3",
   "simulate --servers 5 --leader 3 --fail 3,5 --wipe 3,5 --restart 3,5",
+  "simulate --servers 5 --leader 3 --stop 3,5",
   "simulate --servers 5 --leader 3 --pause 1,2 --resume 1,2",
   "simulate --partition 1,2,3/4,5",
   "simulate --servers 4 --members 1,2,3 --start 1,2,3",

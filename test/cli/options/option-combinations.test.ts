@@ -87,6 +87,7 @@ const values: Record<string, string> = {
   "--down": "2",
   "--start": "2,1",
   "--fail": "3",
+  "--stop": "3",
   "--restart": "2",
   "--pause": "3",
   "--resume": "2",

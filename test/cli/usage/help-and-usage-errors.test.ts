@@ -219,7 +219,7 @@ describe("wrong usage", () => {
     ],
     ["simulate --set leader=3", '--set: unknown field "leader"; did you mean --leader 3?'],
     ["simulate --set network.latency=5", '--set: unknown field "network.latency"; did you mean --latency 5?'],
-    ["simulate --stop 5", 'unknown option "--stop"; did you mean --fail?'],
+    ["simulate --terminate 5", 'unknown option "--terminate"; did you mean --fail?'],
     ["run", 'unknown command "run"; did you mean simulate?'],
     [
       "simulate -o a.png",

@@ -168,7 +168,7 @@ describe("the hints on a terminal", () => {
 });
 
 test.each([
-  ["simulate --servers 3 --pause 跟随者", "name the server by its id, as in --pause 1"],
+  ["simulate --servers 3 --pause 观察者", "write one word for each server, as in --pause follower,follower"],
   ["learn --reset", `to start again, run: zk-elect learn 1. To erase your scores, delete ${stateFile}`],
   ["help zxid", "to look it up, run: zk-elect rules zxid"],
   ["help leader", "to look it up, run: zk-elect rules leader"],

@@ -48,7 +48,8 @@ function findPlaces(written: Schema, path: string, fill: Place["fill"]): Place[]
   const schema = resolve(written);
   const { anyOf, items, prefixItems, properties = {}, additionalProperties, required = [] } = schema;
   if (isSid(schema)) return [{ path, isList: false, fill }];
-  if (isSid(items) || isSid(prefixItems?.[0])) return [{ path, isList: true, fill }];
+  const isSidOrRole = items && isSid(resolve(items).anyOf?.[0]);
+  if (isSid(items) || isSidOrRole || isSid(prefixItems?.[0])) return [{ path, isList: true, fill }];
   if (anyOf) return anyOf.flatMap((one) => findPlaces(one, path, fill));
   if (items) return findPlaces(items, `${path}[]`, (value) => fill([value]));
   const others = Object.fromEntries(required.map((name) => [name, fillers[name]]));

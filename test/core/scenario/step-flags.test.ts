@@ -28,7 +28,7 @@ test("a single --start still runs before --fail, with a note", async () => {
 
 test.each([
   ["--start 1,2 --write 2 --restart 3", "--start", "--start 1,2 --write 2 --start 3"],
-  ["--start 1,2,3 --fail 3 --start 3", "restart", "--start 1,2,3 --fail 3 --restart 3"],
+  ["--start 1,2 --fail 2 --start 2+3", "--restart", "--start 1,2 --fail 2 --restart 2 --start 3"],
 ])("the error for %s names %s, which works", async (wrong, advice, right) => {
   const { code, err } = await call(`simulate --servers 3 ${wrong}`);
   expect([code, err]).toEqual([2, expect.stringContaining(advice)]);

@@ -14,7 +14,7 @@ async function describeSteps(text: string): Promise<string> {
   return steps.map(({ action }) => `${action.kind} ${"sids" in action ? action.sids : ""}`.trim()).join("; ");
 }
 
-describe("leader as a flag's value", () => {
+describe("a role as a flag's value", () => {
   test.each([
     ["--servers 5 --start 1,2,3,4,5", "--fail leader", "--fail 3"],
     ["--servers 7 --leader 3", "--fail leader --fail leader", "--fail 3 --fail 7"],
@@ -26,6 +26,24 @@ describe("leader as a flag's value", () => {
     ["--zxid 9,8,8 --start 1+2+3", "--fail leader", "--fail 1"],
     ["--zxid 8,8,9 --down 3", "--fail leader", "--fail 2"],
     ["--servers 3 --protocol kafka-controller", "--fail leader", "--fail 1"],
+    ["--start 1,2,3,4,5", "--stop leader --start leader", "--fail 3 --restart 3"],
+    ["--start 1,2,3", "--fail leader --restart old-leader", "--fail 2 --restart 2"],
+    ["--start 1,2,3,4,5", "--partition leader --heal", "--partition 3 --heal"],
+    ["--servers 5", "--partition leader,follower", "--start 1+2+3+4+5 --partition 5,1"],
+    ["--servers 5 --leader 1", "--fail follower,follower --restart follower", "--fail 2,3 --restart 2"],
+    ["--servers 5 --leader 3", "--fail 1,follower", "--fail 1,2"],
+    ["--servers 5 --leader 3", "--fail 1 --fail 2 --restart follower", "--fail 1 --fail 2 --restart 2"],
+    ["--servers 5 --leader 3", "--partition 1,2 --fail follower", "--partition 1,2 --fail 4"],
+    ["--servers 4 --leader 3 --observers 1", "--fail follower", "--fail 2"],
+    ["--servers 3", "--pause 跟随者 --resume all", "--pause 1 --resume 1"],
+    ["--servers 3", "--start all --stop all --start all", "--fail 1,2,3 --restart 1,2,3"],
+    ["--servers 3", "--fail all --start 1,2,3", "--fail 1,2,3 --restart 1 --restart 2 --restart 3"],
+    ["--servers 3", "--stop 3 --start 3 --stop 2", "--fail 3 --restart 3 --fail 2"],
+    ["--servers 3", "--stop leader --start 3", "--fail 3 --restart 3"],
+    ["--servers 5 --leader 2", "--stop leader --stop leader --start 2,5", "--fail 2 --fail 5 --restart 2 --restart 5"],
+    ["--servers 5 --leader 3", "--start 5 --stop leader --start 3", "--start 5 --fail 3 --restart 3"],
+    ["--servers 5 --leader 3 --down 4", "--start 4", "--restart 4"],
+    ["--zxid 8,8,8,7,7", "--stop 3,5", "--fail 3,5"],
   ])("with %s, %s gives the trace of %s", async (setup, withLeader, withSids) => {
     const expected = await runLine(`simulate ${setup} ${withSids} --json`);
     expect(await runLine(`simulate ${setup} ${withLeader} --json`)).toMatchObject({ code: 0, out: expected.out });
@@ -44,16 +62,29 @@ describe("leader as a flag's value", () => {
     ["--zxid 8,8,8,7,7 --fail leader", "name the leader, as in --leader 3"],
     ["--epoch 1,1,2 --write 1 --pause leader", "name the leader, as in --leader 3"],
     ["--servers 3 --leader 3 --down 3 --fail leader", "server 3 has already failed"],
-    ["--servers 3 --fail leader --restart leader", "--restart: only the fail and pause steps"],
+    [
+      "--servers 3 --restart leader",
+      "no former leader that is down; stop one first, as in --fail leader --restart leader",
+    ],
+    ["--servers 3 --start leader", "as in --stop leader --start leader"],
+    ["--servers 3 --resume all", "as in --pause all --resume all"],
+    ["--servers 3 --stop follower,follower,follower", "--stop: step 2 needs another follower"],
+    ["--servers 3 --stop all --stop all", '--stop: "all" matches no server in step 3'],
+    ["--servers 3 --stop 7", "--stop: no server 7"],
+    ["--servers 3 --stop leader --start 1", "--start: server 1 has not crashed; crash it first: --stop 1 --start 1"],
+    ["--servers 3 --partition all", '--partition: expected server ids, "leader" or "follower", found "all"'],
     ["--servers 3 --fail leader --restart 1", "--restart: server 1 has not crashed"],
-    ["--servers 3 --fail follower", 'found the role "follower"; name the server by its id, as in --fail 1'],
-    [`--servers 3 ${"--fail leader ".repeat(21)}`, 'at most 20 steps can use "leader", found 21'],
+    [
+      "--servers 3 --fail followers",
+      'found "followers"; write one word for each server, as in --fail follower,follower',
+    ],
+    [`--servers 3 ${"--fail leader ".repeat(41)}`, "at most 40 steps can name roles, found 41"],
   ])("%s is refused", async (flags, message) => {
     expect(await runAndGetErrors(wordsOf(`simulate ${flags.trim()}`))).toEqual([expect.stringContaining(message)]);
   });
 });
 
-describe("leader in a file", () => {
+describe("a role in a file", () => {
   const marked = "servers: [{ sid: 1 }, { sid: 2 }, { sid: 3, failed: true }]";
 
   test.each([
@@ -63,6 +94,12 @@ describe("leader in a file", () => {
     ["服务器: 5\n步骤:\n- 宕机 领导者\n- 暂停: Leader", "start 1,2,3,4,5; fail 5; pause 4"],
     ["{ servers: 5, leader: 3, steps: [fail leader, fail leader, start 5] }", "fail 3; fail 4; start 5"],
     ["{ servers: 3, fail: leader, expect: { leader: 2 } }", "start 1,2,3; fail 3"],
+    ["{ servers: 3, steps: [{ stop: leader }, { start: leader }] }", "start 1,2,3; fail 3; restart 3"],
+    ["{ servers: 3, steps: [stop S1, start S1] }", "start 1,2,3; fail 1; restart 1"],
+    ["{ servers: 3, stop: [leader] }", "start 1,2,3; fail 3"],
+    ["服务器: 3\n步骤:\n- 停止 领导者\n- 启动: 全部", "start 1,2,3; fail 3; restart 3"],
+    ["{ servers: 5, leader: 3, steps: [stop leader, start leader, start 5] }", "fail 3; restart 3; start 5"],
+    ["{ servers: 3, down: [1], steps: [stop leader, start 1] }", "start 2,3; fail 3; start 1"],
     [`{ ${marked}, leader: 1, fail: leader }`, "fail 3; fail 1"],
     [`{ ${marked}, steps: [write 1, fail leader] }`, "start 1,2; write; fail 2"],
   ])("%j has the steps %s", async (text, steps) => {
@@ -73,9 +110,11 @@ describe("leader in a file", () => {
     ["{ zxids: [8, 8, 7], fail: leader }", /name the leader, as in leader: 3$/],
     [`{ ${marked}, fail: leader }`, /server 3 has already failed, .* write its id, 2$/],
     [`{ ${marked}, leader: 3, fail: leader }`, /server 3 has already failed/],
-    ["{ servers: 3, steps: [fail 3, restart leader] }", /steps\[1\]: only the fail and pause steps/],
-    ["{ servers: 3, steps: [{ partition: [[leader]] }] }", /partition\[0\]\[0\]: only the fail and pause steps/],
-    ["{ servers: 3, steps: [{ fail: leader, at: acknowledged }] }", /"at" does not work with "leader"/],
+    ["{ servers: 3, steps: [fail 1, restart leader] }", /no former leader .* \[fail leader, restart leader\]$/],
+    ["{ servers: 3, steps: [{ stop: [7] }] }", /^f:1:32: steps\[0\]\.stop\[0\]: no server 7/],
+    ["{ servers: 3, steps: [stop leader, { start: [1] }] }", /steps\[1\]\.start\[0\]: server 1 must be down/],
+    ["{ servers: 3, steps: [{ partition: [[all]] }] }", /partition\[0\]\[0\]: expected/],
+    ["{ servers: 3, steps: [{ fail: leader, at: acknowledged }] }", /"at" does not work with a role/],
     ["{ servers: 3, steps: [fail leader, 5] }", /steps\[1\]: expected a step/],
   ])("%j is refused", async (text, message) => {
     expect(await problemsOf(text, "f")).toEqual([expect.stringMatching(message)]);
@@ -87,10 +126,17 @@ describe("leader in a file", () => {
     expect(errors).toEqual([expect.stringMatching(/^--fail: server 3 has already failed/)]);
   });
 
-  test("the JSON Schema accepts leader only for fail and pause", async () => {
+  test.each(["leader", "[leader]", "[[leader]]"])("partition: %s cuts off the leader", async (sides) => {
+    const { steps } = await readScenario(`{ servers: 3, steps: [{ partition: ${sides} }] }`, "f");
+    expect(steps.at(-1)?.action).toEqual({ kind: "partition", groups: [[3], [1, 2]] });
+  });
+
+  test("the JSON Schema accepts roles and stop", async () => {
     const schema = (await clusterJsonSchema(protocolExtensions)) as Record<string, unknown>;
-    const steps = [{ fail: "leader" }, { pause: ["leader", 1] }, { restart: ["leader"] }, { fail: ["follower"] }];
-    expect(steps.map((step) => accepts(schema, { servers: 3, steps: [step] }))).toEqual([true, true, false, false]);
+    const isAccepted = (step: object) => accepts(schema, { servers: 3, steps: [step] });
+    const valid = [{ stop: "leader" }, { pause: ["follower", 1] }, { start: "all" }, { partition: ["leader"] }];
+    expect(valid.filter(isAccepted)).toEqual(valid);
+    expect([{ partition: [["all"]] }, { fail: ["observer"] }].filter(isAccepted)).toEqual([]);
   });
 });
 
@@ -141,46 +187,27 @@ describe("the leader in a sentence", () => {
 });
 
 describe("a command that runs the scenario again", () => {
-  test.each([
-    ["compare --servers 5 --fail=leader,1 --pause leader", "compare --servers 5 --fail 5,1 --pause 4"],
-    ["lab --servers 3 --fail leader", "lab --servers 3 --fail 3"],
-    ["explain --servers 5 --fail leader --why-not 2", "explain --servers 5 --fail 5 --why-not 2"],
-    [
-      "explain --servers 5 --leader 1 --fail leader --fail leader --what-if 2.zxid=9",
-      "explain --servers 5 --leader 1 --fail 1 --fail 5 --what-if 2.zxid=9",
-    ],
-  ])("refuses %s, and gives the command with sids", async (line, corrected) => {
-    const [error, ...others] = await runAndGetErrors(wordsOf(line));
-    expect([error?.split(": zk-elect ")[1], others]).toEqual([corrected, []]);
+  test.each(["--why-not 2", "--what-if 2.zxid=9"])("explain %s keeps the sids, and lists them", async (question) => {
+    const withSids = await runLine(`explain --servers 5 --fail 5 --restart 5 ${question} --json`);
+    const { code, out, err } = await runLine(`explain --servers 5 --fail leader --restart leader ${question} --json`);
+    expect({ code, out }).toEqual({ code: 0, out: withSids.out });
+    expect(err).toMatch(/fail leader = fail 5; restart leader = restart 5/);
   });
 
-  test("gives the sid for each step of a file", async () => {
-    const files = { "a.yaml": "servers: 5\nsteps:\n  - fail: leader\n  - pause: leader\n" };
-    expect(await runAndGetErrors(["compare", "a.yaml"], { files })).toEqual([
-      expect.stringMatching(/^a\.yaml:3:.* name server 5,/),
-      expect.stringMatching(/^a\.yaml:4:.* name server 4,/),
-    ]);
+  test("compare stops each protocol's own leader", async () => {
+    const { rows } = JSON.parse((await runLine("compare --start 1,2,3,4,5 --fail leader --json")).out);
+    expect(rows.map(({ lostLeader }: { lostLeader: boolean }) => lostLeader)).toEqual(Array(6).fill(true));
   });
 
-  test.each([
-    "compare",
-    "explain --why-not 1",
-    "explain --what-if 1.zxid=9",
-  ])("%s accepts a first step with an initial leader", async (command) => {
-    const { code, out } = await runLine(`${command} --servers 3 --leader 2 --fail leader --json`);
-    expect({ code, out }).toEqual({
-      code: 0,
-      out: (await runLine(`${command} --servers 3 --leader 2 --fail 2 --json`)).out,
-    });
-  });
-
-  test("is suggested by explain with sids", async () => {
-    const { err } = await run(wordsOf("explain --servers 3 --fail leader"), { columns: 120, rows: 100 });
-    expect(err).toContain("explain --servers 3 --fail 3 --what-if 3.up");
+  test("compare names the protocol and the seed in which a step is impossible", async () => {
+    const line = "compare --servers 3 --fail leader --restart 3 --protocols zookeeper,kafka-controller";
+    expect((await runAndGetErrors(wordsOf(line))).join(" ")).toMatch(
+      /3 has not crashed.* kafka-controller with seed 1/,
+    );
   });
 });
 
-describe("leader in the library", () => {
+describe("a role in the library", () => {
   const scenario = { servers: 3, steps: [{ fail: "leader" }] };
 
   test("simulate and check stay synchronous", () => {
@@ -194,9 +221,10 @@ describe("leader in the library", () => {
     expect(header.cluster.steps.at(-1)).toEqual({ fail: [1] });
   });
 
-  test("compare and whyNot need sids, which a cluster has", async () => {
-    await expect(compare(scenario)).rejects.toThrow("name server 3,");
-    await expect(explain(scenario, { whyNot: 1 })).rejects.toThrow("name server 3,");
-    expect(await explain(await readScenario(JSON.stringify(scenario), "f"), { whyNot: 1 })).toContain("S1");
+  test("compare and whyNot take roles", async () => {
+    const { rows } = JSON.parse(await compare(scenario, { protocols: "zookeeper,kafka-controller", format: "json" }));
+    expect(rows.map(({ steps }: { steps?: unknown[] }) => steps?.at(-1))).toEqual([undefined, { fail: [1] }]);
+    const withSids = { servers: 3, steps: [{ fail: [3] }] };
+    expect(await explain(scenario, { whyNot: 1 })).toBe(await explain(withSids, { whyNot: 1 }));
   });
 });

@@ -12,6 +12,7 @@ const names: Readonly<Record<string, string>> = {
   steps: "步骤 步驟",
   start: "启动 啟動",
   fail: "宕机 当机 當機 故障 崩溃 崩潰 挂掉",
+  stop: "停止",
   restart: "重启 重啟 重新启动",
   pause: "暂停 暫停",
   partition: "分区 分區 网络分区",

@@ -141,7 +141,6 @@ const cases: { [what: string]: { text: string; problems: string[] } } = {
       "5:11: steps[2].pause[0]: server 2 has not started",
       "6:12: steps[3].resume[0]: server 3 has not started",
       "7:11: steps[4].start[0]: server 1 is already up",
-      "9:11: steps[6].start[0]: server 1 has crashed; to start it again, use restart",
       "10:11: steps[7].start[0]: server 2 is already up",
       "12:19: expect.leader: server 3 is down after the last step, so it cannot be the expected leader",
     ],
