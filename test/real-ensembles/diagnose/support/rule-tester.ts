@@ -12,7 +12,7 @@ import { electionPatterns } from "../../../../src/real-ensembles/logs/patterns/e
 import { failurePatterns } from "../../../../src/real-ensembles/logs/patterns/failures.ts";
 import type { LogSource } from "../../../../src/real-ensembles/logs/read/read-log.ts";
 import { MergedLogs } from "../../../../src/real-ensembles/logs/server-states/merge-logs.ts";
-import { openFiles } from "../../../../src/real-ensembles/logs/servers/log-file.ts";
+import { openFiles } from "../../../../src/real-ensembles/logs/servers/open-files.ts";
 
 const patterns = [...electionPatterns, ...failurePatterns].map(withThreadDetails);
 

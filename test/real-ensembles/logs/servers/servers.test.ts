@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { electionPatterns } from "../../../../src/real-ensembles/logs/patterns/election-messages.ts";
 import type { LogRecord } from "../../../../src/real-ensembles/logs/records.ts";
-import { openFiles } from "../../../../src/real-ensembles/logs/servers/log-file.ts";
+import { openFiles } from "../../../../src/real-ensembles/logs/servers/open-files.ts";
 import { Servers } from "../../../../src/real-ensembles/logs/servers/servers.ts";
 import { runs } from "../../../support/property-runs.ts";
 
