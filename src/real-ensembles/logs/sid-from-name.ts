@@ -5,10 +5,10 @@ export function areNamesZeroBased(files: readonly string[]): boolean {
 
 /**
  * Matches the server number in `zk1`, `prodzk1`, `pzoo-0` or `node-2`. It does not match a version (zookeeper-3.8.0), a
- * date (zookeeper-2026-11-22) or a Deployment's pod (zookeeper-6c7d9b8f5d-2kx8p).
+ * date (zookeeper-2026-11-22), a Deployment's pod (zookeeper-6c7d9b8f5d-2kx8p) or a container id (server-3fa91c07be12).
  */
 const numberedName =
-  /(?:(?:^|[^a-z])(?:server|node|myid)|zookeeper|zoo|zk)[-_.]?(\d{1,3})(?![\d]|\.\d|[\da-z]{5,9}-[\da-z]{5}(?![\da-z]))/i;
+  /(?:(?:^|[^a-z])(?:server|node|myid)|zookeeper|zoo|zk)[-_.]?(?![\da-f]{12})(\d{1,3})(?![\d]|\.\d|[\da-z]{5,9}-[\da-z]{5}(?![\da-z]))/i;
 
 /**
  * Returns the sid in a name such as zookeeper-3.log, zk1/zookeeper.log or zoo3_1. Pods are numbered from 0, so by
@@ -24,6 +24,27 @@ export function sidFromName(name: string, isPod: boolean): number | undefined {
     if (match) return Number(match[1]) + (isPod ? 1 : 0);
   }
   return undefined;
+}
+
+/** zkServer.sh writes `zookeeper-USER-server-HOST.out` and `.log`. */
+export const scriptLogName = /\bzookeeper-(?<user>[^/\\]*?)-server-(?<host>[^/\\]+?)(?=\.(?:log|out)\b[^/\\]*$)/;
+
+/** Such as "zk" and 1 for each of `zk1.out`, `zk-01.log` and `zk1/zookeeper.log`. */
+export function findNumberedWords(name: string): { readonly word: string; readonly number: number }[] {
+  return name.split(/[/\\]/).flatMap((part) => {
+    const [text, digits] = numberedName.exec(part) ?? [];
+    return text === undefined ? [] : { word: text.toLowerCase().replace(/[^a-z]/g, ""), number: Number(digits) };
+  });
+}
+
+/** Whether the names of two files or containers show that they are from one host. */
+export function nameSameHost(name: string, other: string): boolean {
+  const [host, otherHost] = [name, other].map((one) => scriptLogName.exec(one)?.groups?.["host"]);
+  if (host !== undefined && otherHost !== undefined) return host === otherHost;
+  const own = findNumberedWords(name);
+  return findNumberedWords(other).some(({ word, number }) =>
+    own.some((one) => one.word === word && one.number === number),
+  );
 }
 
 /** Matches the pod UID that a log collector appends to a file name: "_5f0c…" in "kafka_zk-0_5f0c…". */

@@ -48,7 +48,7 @@ export interface Facts extends Observations {
   readonly data: ReadonlyMap<number, ZxidTracker>;
   /** Which server wrote a stream or a file. A server's key is the `sid` of its logs. */
   readonly servers: Servers;
-  /** Ids that were guessed from file names for several different servers. */
+  /** Ids that were guessed from file names, and may stand for several different servers. */
   readonly misnamed: ReadonlySet<number>;
   /** The logs that a server wrote under a wrong id, each with the id that the server has had since. */
   readonly correctedIds: ReadonlyMap<ServerLog, number>;

@@ -1,15 +1,19 @@
-import { groupBy } from "../../../core/trace/lists.ts";
+import { groupBy, sidsOf } from "../../../core/trace/lists.ts";
+import type { StateRecorder } from "../../logs/server-states/state-recorder.ts";
+import { outOfOrderMs } from "../../logs/server-states/timed-record.ts";
 import { serverLabelFromName, sidFromName } from "../../logs/sid-from-name.ts";
 import { stripDeploymentSuffix } from "../evidence/pasted-text/container-names.ts";
-import type { ServerName } from "../model/diagnosis.ts";
+import type { ServerLog } from "../evidence/server-log/summary.ts";
+import type { Assumed, ServerName } from "../model/diagnosis.ts";
+import { isKnownSid } from "../model/member.ts";
 import type { Facts } from "./facts.ts";
 import { isHostOf } from "./hosts.ts";
+import { findDuplicateServerLogs, hasGuessedSid } from "./logs.ts";
 
 /** Names the servers whose id is only guessed, so that the report says "zk-1" instead of an id that may be wrong. */
 export function collectServerNames(facts: Facts): ServerName[] {
   const { assumed, logs, kills, answers, myids, quiet } = facts;
-  const isAssumed = (file: string, sid: number) => assumed.some((one) => one.file === file && one.sid === sid);
-  const confirmedLogs = logs.filter(({ first, sid }) => !isAssumed(first.file, sid));
+  const confirmedLogs = logs.filter((log) => !hasGuessedSid(log, assumed));
   // If zk-1.log is known to be from server 1, then zk-2.log is from server 2.
   const numberings = new Set(confirmedLogs.map(({ first, sid }) => numberingOf(first.file, sid)));
   const shown = new Set([
@@ -29,6 +33,28 @@ export function collectServerNames(facts: Facts): ServerName[] {
     return isKnown ? [] : [{ sid, name: label }];
   });
   return groupBy(all, ({ sid }) => String(sid)).map((group) => ({ sid: group[0].sid, name: joinNames(group) }));
+}
+
+/** The guessed ids that may stand for several servers. */
+export function findMisnamedSids(
+  logs: readonly ServerLog[],
+  assumed: readonly Assumed[],
+  { lastHeard }: StateRecorder,
+): Set<number> {
+  const isGuessed = (log: ServerLog) => hasGuessedSid(log, assumed);
+  const twins = findDuplicateServerLogs(logs).filter((pair) => pair.every(isGuessed));
+  const votesAfter = ({ sid, until }: ServerLog) => (lastHeard.get(sid)?.ms ?? until) > until + outOfOrderMs;
+  // If an id votes after a log that has no election, nothing but a name connects the two.
+  const isOutlived = (log: ServerLog) => isGuessed(log) && log.state === undefined && votesAfter(log);
+  const outlived = groupBy(logs, ({ sid }) => String(sid)).filter((own) => own.every(isOutlived));
+  return new Set(sidsOf([...twins, ...outlived].flat()));
+}
+
+/** The files that have the log of one server, whose id is unknown. */
+export function findUnidentifiedLogs({ logs, misnamed, servers }: Facts): string[] {
+  const unknown = logs.filter(({ sid }) => !isKnownSid(sid) || misnamed.has(sid));
+  const files = new Set(unknown.flatMap(({ first, last }) => [first.file, last.file]));
+  return [...files].filter((file) => servers.serversIn(file).length === 1);
 }
 
 /** A key for a numbering scheme. Server 5 named "zk-4" gives "zk-# 1", because its id is higher by 1. */

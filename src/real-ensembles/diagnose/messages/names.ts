@@ -14,7 +14,7 @@ export interface Names {
   of(who: Who): string;
   /** Begins a sentence: "S1 and S2", "The server" */
   subject(who: Who): string;
-  /** Begins a heading: "S1", "A server" */
+  /** Begins a heading: "S1", "A server", "The server that wrote a.log" */
   first(sids: readonly number[]): string;
   /** Begins a heading: "Servers S1 and S2", "A server" */
   opening(sids: readonly number[]): string;

@@ -3,36 +3,100 @@ import { type LogSource, type ReadOptions, readLog } from "../read/read-log.ts";
 import type { LogRecord, LogWarning } from "../records.ts";
 import { readAheadPerLog, totalReadAhead } from "../server-states/merge-logs.ts";
 import { outOfOrderMs } from "../server-states/timed-record.ts";
-import { sidFromName } from "../sid-from-name.ts";
+import { findNumberedWords, nameSameHost, scriptLogName, sidFromName } from "../sid-from-name.ts";
 import { areCopies } from "./copies.ts";
 import { LogFile } from "./log-file.ts";
 
-/** Reads the first records of each file. A file that does not state its server's id may get it from another file. */
+/**
+ * Reads the first records of each file. A log that does not state its server's id may get it from another file, and
+ * loses an id that was guessed from its name if the other logs contradict the guess.
+ */
 export async function openFiles(sources: readonly LogSource[], options: ReadOptions): Promise<LogFile[]> {
   const guessed = new Set<number>();
-  const onGuess = (stream: number) => guessed.add(stream);
+  const prefixes = new Map<number, string | undefined>();
   const held: LogWarning[] = [];
   let report = (warning: LogWarning): unknown => held.push(warning);
-  const reading = { ...options, onGuess, warn: (warning: LogWarning) => report(warning) };
+  const reading: ReadOptions = {
+    ...options,
+    nextStream(prefix) {
+      const stream = options.nextStream(prefix);
+      prefixes.set(stream, prefix);
+      return stream;
+    },
+    onGuess: (stream) => guessed.add(stream),
+    warn: (warning) => report(warning),
+  };
   const files = sources.map((source) => new LogFile(source.file, readLog(source, reading)));
   const count = Math.min(readAheadPerLog, Math.ceil(totalReadAhead / files.length));
   for (const file of files) {
     do await file.readAhead(count);
     while (!file.isRead && file.unused === 0);
   }
+
   const singles = findSingles(files, guessed);
   const known = findIds(singles);
   const renumbered = options.isFromZero ? findIdsFromZero(singles) : [];
   const ids = new Map([...renumbered, ...known]);
   for (const [file, sid] of ids) file.records = file.records.map((record) => ({ ...record, sid }));
+
+  const unmatched = files.filter((file) => !known.has(file));
+  const wrong = findWrongGuesses(listAuthors(unmatched, prefixes), guessed);
+  for (const { file, stream } of wrong)
+    file.records = file.records.map((record) => (record.stream === stream ? { ...record, sid: unknownSid } : record));
+
   report = (warning) => {
     const file = isGuessWarning(warning) ? files.find(({ name }) => name === warning.file) : undefined;
-    const sid = file && ids.get(file);
-    if (sid === undefined) options.warn(warning);
-    else if (file && !known.has(file)) options.warn({ ...warning, args: warning.args.with(0, sid) });
+    if (!file) return options.warn(warning);
+    const sid = ids.get(file) ?? Number(warning.args[0]);
+    const isReplaced = known.has(file) || wrong.some((one) => one.file === file && one.sid === sid);
+    if (!isReplaced) options.warn({ ...warning, args: warning.args.with(0, sid) });
   };
   for (const warning of held) report(warning);
   return files;
+}
+
+const unknownSid = -1;
+
+/** The lines of one server in one file. */
+interface Author {
+  readonly file: LogFile;
+  readonly stream: number;
+  readonly sid: number;
+  /** The prefix of its lines, or else the file's name. */
+  readonly name: string;
+}
+
+function listAuthors(files: readonly LogFile[], prefixes: ReadonlyMap<number, string | undefined>): Author[] {
+  return files.flatMap((file) => {
+    const sids = new Map<number, number>();
+    for (const { stream, sid } of file.records) sids.set(stream, sid);
+    return Array.from(sids, ([stream, sid]) => ({ file, stream, sid, name: prefixes.get(stream) ?? file.name }));
+  });
+}
+
+/** `node1` is not server 1 if `master` states that id, or if `node2` states that it is server 3. */
+function findWrongGuesses(authors: readonly Author[], guessed: ReadonlySet<number>): Author[] {
+  const stated = authors.filter(({ stream }) => !guessed.has(stream));
+  // A log has several ids if its server was once started with a wrong one.
+  const statedByName = groupBy(stated, ({ name }) => name);
+  return authors.filter((guess) => {
+    const numbering = guessed.has(guess.stream) && guess.sid >= 0 ? numberingOf(guess) : undefined;
+    if (!numbering) return false;
+    const owners = stated.filter(({ sid }) => sid === guess.sid);
+    const ownerNames = owners.flatMap(({ name, file }) => [name, file.name]);
+    if (owners.length > 0) return !ownerNames.some((name) => nameSameHost(name, guess.name));
+    const countsOtherwise = (author: Author) => {
+      const other = numberingOf(author);
+      return other?.word === numbering.word && other.offset !== numbering.offset;
+    };
+    return statedByName.some((group) => group.every(countsOtherwise));
+  });
+}
+
+/** Server 3 named `node2` gives "node" and 1. Undefined if the name has no number. */
+function numberingOf({ name, sid }: Author): { readonly word: string; readonly offset: number } | undefined {
+  const numbered = findNumberedWords(name).at(-1);
+  return numbered && { word: numbered.word, offset: sid - numbered.number };
 }
 
 function isGuessWarning({ kind }: LogWarning): boolean {
@@ -80,7 +144,7 @@ function findIds(singles: readonly Single[]): Map<LogFile, number> {
     let [known] = stated;
     for (const one of rotations) {
       if (one.isStated) known = one;
-      else if (known && !overlap(one, known)) ids.set(one.file, known.first.sid);
+      else if (known && !overlap(one, known) && !mayRunBeside(one, stated)) ids.set(one.file, known.first.sid);
     }
   }
   const named = singles.filter(({ file, first }) => ids.has(file) || first.sid >= 0);
@@ -90,6 +154,12 @@ function findIds(singles: readonly Single[]): Map<LogFile, number> {
     if (original) ids.set(file, ids.get(original.file) ?? original.first.sid);
   }
   return ids;
+}
+
+/** Another user may try to start a server that already runs. That failure must not count as the server's end. */
+function mayRunBeside({ file, first }: Single, stated: readonly Single[]): boolean {
+  const userOf = ({ name }: LogFile) => scriptLogName.exec(name)?.groups?.["user"];
+  return stated.every((one) => one.first.ms < first.ms && userOf(one.file) !== userOf(file));
 }
 
 function overlap(one: Single, other: Single): boolean {

@@ -6,6 +6,7 @@ import { folderOf } from "../../evidence/zoo-cfg.ts";
 import { type Facts, findingFromLogs, singleOccurrence } from "../../facts/facts.ts";
 import { isHostOf } from "../../facts/hosts.ts";
 import { findServingServers } from "../../facts/leadership.ts";
+import { hasGuessedSid } from "../../facts/logs.ts";
 import type { Evidence, FindingOf } from "../../model/finding.ts";
 import { isKnownSid } from "../../model/member.ts";
 import { classifyBindError } from "../../parse/java-errors.ts";
@@ -50,7 +51,7 @@ function findUnreadIds(facts: Facts): FindingOf<"id-not-read">[] {
 }
 
 function ownLogOf({ file, host }: MyidFile, count: number, { logs, assumed }: Facts): ServerLog | undefined {
-  const known = logs.filter(({ sid, first }) => !assumed.some((one) => one.file === first.file && one.sid === sid));
+  const known = logs.filter((log) => !hasGuessedSid(log, assumed));
   const folder = folderOf(file);
   const isNamed = ({ first, name = "" }: ServerLog) =>
     host === undefined
