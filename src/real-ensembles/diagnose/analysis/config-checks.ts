@@ -1,3 +1,4 @@
+import { normalizeHost } from "../../../core/formats/containers/server-line.ts";
 import { type ConfigFile, type ConfigLine, findConfigOwner, isWildcard } from "../evidence/zoo-cfg.ts";
 import { type Facts, findingFromFiles, findingFromLogs, loggedReleases } from "../facts/facts.ts";
 import type { Evidence, Finding } from "../model/finding.ts";
@@ -90,8 +91,8 @@ export function settingsByHost(key: string, { configs, myids }: Facts) {
 }
 
 function onlyHost({ servers }: ConfigFile): string | undefined {
-  const hosts = new Set([...servers.values()].flatMap(({ endpoints }) => endpoints.map(({ host }) => host)));
-  return servers.size > 1 && hosts.size === 1 ? [...hosts][0] : undefined;
+  const hosts = [...servers.values()].flatMap(({ endpoints }) => endpoints.map(({ host }) => host));
+  return servers.size > 1 && new Set(hosts.map(normalizeHost)).size === 1 ? hosts[0] : undefined;
 }
 
 /** QuorumPeerConfig.isDistributed */

@@ -1,3 +1,4 @@
+import { normalizeHost } from "../../../../core/formats/containers/server-line.ts";
 import { groupBy } from "../../../../core/trace/lists.ts";
 import type { Collision } from "../../analysis/causes.ts";
 import { checkEachConfig, settingsByHost } from "../../analysis/config-checks.ts";
@@ -39,7 +40,8 @@ export const portCollisionRule: Rule<"port-collision"> = {
       kind: "port-collision",
       errorsOnly: true,
       because: "Two servers have the same address, and only the quorum port is reported.",
-      when: (effect, cause) => cause.host === effect.host && isOtherPortOfSameServers(effect, cause),
+      when: (effect, cause) =>
+        normalizeHost(cause.host) === normalizeHost(effect.host) && isOtherPortOfSameServers(effect, cause),
     },
   ],
 };
@@ -82,7 +84,7 @@ function findRepeatedPorts(config: ConfigFile, owner: number | undefined): Findi
 
 type PortUses = readonly [AssignedPort, ...AssignedPort[]];
 
-const hostAndPortOf = ({ host, port }: AssignedPort) => `${host} ${port}`;
+const hostAndPortOf = ({ host, port }: Pick<AssignedPort, "host" | "port">) => `${normalizeHost(host)} ${port}`;
 const purposeOf = ({ id, what }: AssignedPort) => `${id} ${what}`;
 
 /** Only a leader listens on its quorum port (Leader's constructor). */
@@ -120,7 +122,7 @@ function findSharedClientPorts(facts: Facts): FindingOf<"port-collision">[] {
   // Each container has its own network.
   const own = settingsByHost("clientPort", facts).filter(({ config }) => config.neighbours === undefined);
   const ports = own.map((one) => ({ ...one, port: Number(one.value) }));
-  return groupBy(ports, ({ host, port }) => `${host} ${port}`).flatMap((group): FindingOf<"port-collision">[] => {
+  return groupBy(ports, hostAndPortOf).flatMap((group): FindingOf<"port-collision">[] => {
     const owners = [...new Set(group.flatMap(({ owner }) => owner ?? []))];
     const [{ host, port }] = group;
     if (owners.length < 2) return [];

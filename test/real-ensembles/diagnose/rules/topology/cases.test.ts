@@ -22,9 +22,29 @@ const observerLine = "server.4=zk4:2888:3888:observer";
 const fourthServer = (...lines: readonly string[]) => ({ "zk4/zoo.cfg": cfg([1, 2, 3], ...lines), "zk4/myid": "4\n" });
 const twoGroups = ["group.1=1:2", "group.2=3"];
 
+const besideLocalhost = (second: string) =>
+  cfg([], "server.1=localhost:2888:3888", `server.2=${second}`, "server.3=localhost:2890:3890");
+
 testRule("port-collision", {
-  valid: [{ name: "servers on one host use different ports", files: { "zoo.cfg": onOneHost(3883) } }],
+  valid: [
+    { name: "servers on one host use different ports", files: { "zoo.cfg": onOneHost(3883) } },
+    { name: "two loopback addresses use the same ports", files: { "zoo.cfg": besideLocalhost("127.0.0.2:2888:3888") } },
+  ],
   invalid: [
+    {
+      name: "localhost and 127.0.0.1 use the same ports",
+      files: { "zoo.cfg": besideLocalhost("127.0.0.1:2888:3888") },
+      finding: { severity: "error", host: "localhost", port: 2888 },
+      explains: ["port-collision"],
+    },
+    {
+      name: "localhost and 127.0.0.1 use the same client port",
+      files: {
+        "zk1/zoo.cfg": besideLocalhost("127.0.0.1:2889:3889").replace("/data", "/data1"),
+        "zk2/zoo.cfg": besideLocalhost("127.0.0.1:2889:3889").replace("/data", "/data2"),
+      },
+      finding: { severity: "error", sids: [1, 2], port: 2181 },
+    },
     {
       name: "two servers on one host use the same port",
       files: { "zoo.cfg": onOneHost(3881) },
