@@ -126,8 +126,8 @@ export function keepClientLines(text: string): string {
   return lines.join("\n");
 }
 
-/** Undefined if the text is not from a client. Line numbers are known only if `isWhole`. */
-export function readClientLog(file: string, text: string, isWhole: boolean): ClientLog | undefined {
+/** Undefined if the text is not from a client. It begins at line `firstLine` of the file. */
+export function readClientLog(file: string, text: string, firstLine: number): ClientLog | undefined {
   const lines = splitLines(translateOsMessages(text));
   if (!lines.some(isClientLine)) return undefined;
   const isFromOtherProgram = (line: string) => !clientMarker.test(line) && connectFailedPattern.test(line);
@@ -154,7 +154,7 @@ export function readClientLog(file: string, text: string, isWhole: boolean): Cli
     pausedMs: pause?.ms ?? null,
     sessions: findLostSessionIds(lines),
     servers: [...(servers.size > 0 ? servers : new Set(unresolvedHosts))].slice(0, 5),
-    evidence: { file, line: isWhole ? at + 1 : 1, at: time.at(-1)?.stamp.at ?? null, ms: null, text: message },
+    evidence: { file, line: firstLine + at, at: time.at(-1)?.stamp.at ?? null, ms: null, text: message },
   };
 }
 

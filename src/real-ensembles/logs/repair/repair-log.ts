@@ -33,6 +33,8 @@ export interface RepairedLog {
   readonly chunks: AsyncIterable<Uint8Array>;
   /** Maps a line number in the repaired log to its number in the original file. */
   readonly numberOf: (line: number) => number;
+  /** The original file's line breaks plus one. Set if the repair may change that number. */
+  readonly lineCount?: number;
   /** Set if lines are missing from the middle of the log, as in grep output. */
   readonly isExcerpt?: true;
 }
@@ -105,7 +107,14 @@ async function repairExport(
   const found = isComplete ? read(held.toString("utf8")) : undefined;
   if (!found) return repairLines(prependChunk(held, rest), meaningOf, file);
   const { chunks: arrangedLines, numberOf } = await repairLines(toChunks(found.lines, "utf8"), meaningOf, file);
-  return { chunks: arrangedLines, numberOf: (line) => found.numbers[numberOf(line) - 1] ?? 1 };
+  const lineCount = countLines(held);
+  return { chunks: arrangedLines, numberOf: (line) => found.numbers[numberOf(line) - 1] ?? 1, lineCount };
+}
+
+function countLines(bytes: Buffer): number {
+  let count = 1;
+  for (let at = bytes.indexOf("\n"); at >= 0; at = bytes.indexOf("\n", at + 1)) count++;
+  return count;
 }
 
 async function* toChunks(lines: readonly string[], encoding: BufferEncoding): AsyncGenerator<Uint8Array> {
@@ -199,7 +208,8 @@ async function reverseLog(chunks: AsyncIterable<Uint8Array>, file: string): Prom
   const lines = linesOf(log.endsWith("\n") ? log : `${log}\n`);
   const order = chronologicalLineOrder(lines);
   const ordered = order.map((at) => lines[at] as string);
-  return { chunks: toChunks(ordered, "latin1"), numberOf: (line) => (order[line - 1] ?? line - 1) + 1 };
+  const lineCount = lines.length + (log.endsWith("\n") ? 1 : 0);
+  return { chunks: toChunks(ordered, "latin1"), numberOf: (line) => (order[line - 1] ?? line - 1) + 1, lineCount };
 }
 
 /** Each stack trace stays below its message. */
