@@ -31,10 +31,11 @@ export function classifyPacketLengths({ tallies }: Facts): Finding[] {
     loadFailures.some(
       (one) => one.stream === stream && parseUnreasonableLength(fullTextOf(one)) === Number(args["length"]),
     );
-  const received = tallies.of("too-long", "len-error").filter((tally) => !isFromDisk(tally));
+  const received = tallies.of("too-long", "len-error", "foreign-request").filter((tally) => !isFromDisk(tally));
   const all = received.map((tally) => {
     const length = tally.args["length"] ?? "";
-    return { tally, length: Number(length), speaks: detectProtocol(length, 4) };
+    const speaks = tally.signature === "foreign-request" ? "text" : detectProtocol(length, 4);
+    return { tally, length: Number(length), speaks };
   });
   const real = all.filter(({ length, speaks }) => mayBeRealLength(length) && speaks === undefined);
   const seen = real.map(({ tally }) => tally);
@@ -50,7 +51,7 @@ export function classifyPacketLengths({ tallies }: Facts): Finding[] {
       return findingFromLogs(isStray ? "note" : "warning", sidsOf(tallies), tallies, {
         kind: "other-protocol",
         speaks: group[0].speaks ?? "text",
-        port: group[0].tally.signature === "len-error" ? "client" : "quorum",
+        port: group[0].tally.signature === "too-long" ? "quorum" : "client",
         clients,
       } as const);
     }),

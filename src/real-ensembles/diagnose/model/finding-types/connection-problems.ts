@@ -166,7 +166,7 @@ export type TlsProblem = "plain" | "untrusted" | "refused" | "name" | "time" | "
 /** Why a connection could not be opened. `other` is also used if the log gives no reason. */
 export type ConnectCause = "refused" | "timeout" | "no-route" | "other";
 
-/** A protocol other than ZooKeeper's. `text` means readable text in an unknown protocol. */
+/** A protocol other than ZooKeeper's. `text` means an unknown protocol, such as that of a Kafka client. */
 export type ForeignProtocol = "http" | "tls" | "ssh" | "text";
 
 /** Findings about listening addresses and authentication. */

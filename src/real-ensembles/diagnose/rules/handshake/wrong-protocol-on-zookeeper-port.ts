@@ -6,7 +6,7 @@ import { includesAll } from "../../model/finding.ts";
 
 export const otherProtocolRule: Rule<"other-protocol"> = {
   kind: "other-protocol",
-  summary: "Something speaks HTTP, TLS or SSH to the client port or the quorum port.",
+  summary: "Something speaks another protocol, such as HTTP, TLS or Kafka's, to the client port or the quorum port.",
   severities: ["warning", "note"],
   needs: ["server logs"],
   basis: "observed",

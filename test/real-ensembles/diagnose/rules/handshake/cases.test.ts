@@ -1,6 +1,7 @@
+import { expect, test } from "vitest";
 import { followerEntries, looking, serverLog, stillLooking } from "../../support/case-inputs.ts";
-import { cfg, refusedEntry } from "../../support/log-builder.ts";
-import { testRule } from "../../support/test-rule.ts";
+import { cfg, type LogEntry, refusedEntry } from "../../support/log-builder.ts";
+import { diagnoseFiles, testRule } from "../../support/test-rule.ts";
 
 const sslQuorum = (first: boolean, second: boolean) => ({
   "zk1/zoo.cfg": cfg([1, 2, 3], `sslQuorum=${first}`),
@@ -127,6 +128,15 @@ testRule("too-long", {
   ],
 });
 
+const kafkaLength = "java.io.IOException: Unreasonable length = 308375649";
+const connectRequestFrames = [
+  "\tat org.apache.jute.BinaryInputArchive.checkLength(BinaryInputArchive.java:166)",
+  "\tat org.apache.jute.BinaryInputArchive.readBuffer(BinaryInputArchive.java:127)",
+  "\tat org.apache.zookeeper.proto.ConnectRequest.deserialize(ConnectRequest.java:91)",
+];
+const kafkaClient = (message: string, ...below: string[]) =>
+  serverLog(1, ...[0, 1, 2].map((second): LogEntry => [second, message, ...below]));
+
 testRule("other-protocol", {
   valid: [{ name: "the length is that of a large request", files: lengthError(1_300_456) }],
   invalid: [
@@ -135,5 +145,35 @@ testRule("other-protocol", {
       files: lengthError(httpGet),
       finding: { severity: "warning", sids: [1], speaks: "http", port: "client" },
     },
+    {
+      name: "a Kafka client connects to the client port",
+      files: kafkaClient("Close of session 0x0", kafkaLength),
+      finding: { severity: "warning", sids: [1], speaks: "text", port: "client", count: 3 },
+    },
+    {
+      name: "a Kafka client connects to a server of 3.4",
+      files: kafkaClient(`Exception causing close of session 0x0 due to ${kafkaLength}`),
+      finding: { severity: "warning", port: "client" },
+    },
+    {
+      name: "a Kafka client connects to a server that uses Netty",
+      files: kafkaClient("Closing connection to /10.0.0.9:40000", kafkaLength, ...connectRequestFrames),
+      finding: { severity: "warning", port: "client" },
+    },
   ],
+});
+
+test("only a client with a session can send a packet that is really too long", async () => {
+  const kindsOf = async (session: string) => {
+    const { findings } = await diagnoseFiles(kafkaClient(`Close of session ${session}`, kafkaLength));
+    return findings.map(({ kind }) => kind);
+  };
+  expect(await kindsOf("0x0")).toEqual(["other-protocol"]);
+  expect(await kindsOf("0x100003900a10000")).toEqual(["too-long"]);
+});
+
+test("a Kafka client on the client port does not explain the error of a ZooKeeper client", async () => {
+  const client = "2026-11-22 10:00:05,000 WARN [main-SendThread(zk2:2181):ClientCnxn@1] - Connection refused\n";
+  const { findings } = await diagnoseFiles({ ...kafkaClient("Close of session 0x0", kafkaLength), "app.log": client });
+  expect(findings.map(({ kind }) => kind)).toEqual(["other-protocol", "client-log"]);
 });
