@@ -25,6 +25,15 @@ export const smallerIdPattern = defineFailure(
   /^Have smaller server identifier, so dropping the connection: \((?:myId:(?<my>\d+) --> sid:(?<sid>\d+)|(?<to>\d+), \d+)\)/,
 );
 
+const fipsServerPattern = defineFailure(
+  "fips-server",
+  ["because FIPS mode is enabled"],
+  /^SaslServer will not use DIGEST-MD5 as SASL mechanism, because FIPS mode is enabled\.?$/,
+);
+
+/** The threads that accept the connections of other servers. */
+const quorumThread = /^(?:QuorumConnectionThread|ListenerHandler|LearnerCnxAcceptor|LearnerHandler)/;
+
 /** Messages about errors that prevent votes from arriving or being counted. */
 export const connectionErrorPatterns: readonly Pattern[] = [
   // A TLS connection to a peer's election port failed (QuorumCnxManager.initiateConnection, since 3.5).
@@ -91,8 +100,18 @@ export const connectionErrorPatterns: readonly Pattern[] = [
   defineFailure(
     "fips-digest",
     ["because FIPS mode is enabled"],
-    /^(?!Client\b)\S+ will not use DIGEST-MD5 as SASL mechanism, because FIPS mode is enabled\.?$/,
+    /^(?!Client\b|SaslServer\b)\S+ will not use DIGEST-MD5 as SASL mechanism, because FIPS mode is enabled\.?$/,
   ),
+  // 3.9.6 logs this for each connection that it accepts, also for one from a client that does not use SASL.
+  {
+    words: fipsServerPattern.words,
+    parse(message, thread) {
+      const entry = fipsServerPattern.parse(message, thread);
+      return entry?.kind === "failure" && quorumThread.test(thread) ? { ...entry, signature: "fips-digest" } : entry;
+    },
+  },
+  // A client then tried to log in (ZooKeeperSaslServer.evaluateResponse).
+  defineFailure("fips-client", ["FIPS mode may have blocked"], /^SaslServer failed to initialize \(FIPS mode/),
   // This server failed to authenticate to the peer that it connected to (QuorumCnxManager.initiateConnection).
   defineFailure(
     "sasl-failed",

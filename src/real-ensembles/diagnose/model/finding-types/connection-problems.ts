@@ -204,8 +204,11 @@ export type ListenerOrAuthFinding =
     }
   /** A server's log ends before its first election, while the other logs continue. */
   | { readonly kind: "start-unfinished"; readonly since: string }
-  /** Servers are configured for DIGEST-MD5, which FIPS mode does not allow. FIPS mode is the default from 3.9. */
-  | { readonly kind: "fips-digest" }
+  /**
+   * Servers are configured for DIGEST-MD5, which FIPS mode does not allow. FIPS mode is the default from 3.9. With
+   * `onlyClients`, the logs show this only for the logins of clients, so elections are not affected.
+   */
+  | { readonly kind: "fips-digest"; readonly onlyClients?: true }
   /** A server cannot authenticate to `peers`. `reason` is the Kerberos error message. */
   | { readonly kind: "sasl-failed"; readonly peers: readonly number[]; readonly reason: string | null }
   /**

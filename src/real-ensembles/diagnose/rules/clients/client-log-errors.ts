@@ -39,6 +39,7 @@ function isReportedByServer(
   if (cause.kind === "client-log") return false;
   // Of the other protocols, a ZooKeeper client can only speak TLS.
   if (cause.kind === "other-protocol" && cause.speaks !== "tls") return false;
+  if (cause.kind === "fips-digest" && cause.onlyClients) return trouble === "unknown-user";
   if (trouble === "unknown-user")
     return cause.kind === "client-refused" || (cause.kind === "mishap" && isLoginError(cause));
   // Docker stops resolving a container's name when the container stops.

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { followerEntries, looking, serverLog, stillLooking } from "../../support/case-inputs.ts";
-import { cfg, type LogEntry, refusedEntry } from "../../support/log-builder.ts";
+import { cfg, type LogEntry, logOf, refusedEntry } from "../../support/log-builder.ts";
 import { diagnoseFiles, testRule } from "../../support/test-rule.ts";
 
 const sslQuorum = (first: boolean, second: boolean) => ({
@@ -19,12 +19,10 @@ const lengthError = (length: number) =>
 
 /** The bytes "GET " as a 32-bit length. */
 const httpGet = 1195725856;
-const fips = (login: string) =>
-  serverLog(
-    1,
-    [0, `${login} will not use DIGEST-MD5 as SASL mechanism, because FIPS mode is enabled.`],
-    ...followerEntries,
-  );
+const fipsLine = (login: string) => `${login} will not use DIGEST-MD5 as SASL mechanism, because FIPS mode is enabled.`;
+const fips = (login: string) => serverLog(1, [0, fipsLine(login)], ...followerEntries);
+const fipsRejection =
+  "SaslServer failed to initialize (FIPS mode may have blocked DIGEST-MD5). Cannot authenticate client.";
 
 testRule("tls", {
   valid: [{ name: "a connection without TLS is refused", files: serverLog(1, refusedEntry(0, 3)) }],
@@ -95,7 +93,31 @@ testRule("fips-digest", {
       files: fips("QuorumLearner"),
       finding: { severity: "error", sids: [1] },
     },
+    {
+      name: "FIPS mode keeps a server from accepting another server",
+      files: { "zk1.log": logOf(1, [0, fipsLine("SaslServer")]).replace("[main:", "[QuorumConnectionThread-1:") },
+      finding: { severity: "error", sids: [1] },
+    },
+    {
+      name: "FIPS mode would keep a client from logging in",
+      files: fips("SaslServer"),
+      finding: { severity: "note", sids: [1], onlyClients: true },
+    },
+    {
+      name: "FIPS mode keeps a client from logging in",
+      files: serverLog(1, ...followerEntries, [60, fipsLine("SaslServer")], [60, fipsRejection]),
+      finding: { severity: "warning", sids: [1], onlyClients: true },
+    },
   ],
+});
+
+test("a client that FIPS mode rejects does not hide a missing quorum", async () => {
+  const log = serverLog(1, looking, [1, fipsLine("SaslServer")], [1, fipsRejection], stillLooking);
+  const { findings } = await diagnoseFiles({ ...log, "zoo.cfg": cfg([1, 2, 3]) });
+  expect(findings.map(({ severity, kind }) => `${severity} ${kind}`)).toEqual([
+    "error no-quorum",
+    "warning fips-digest",
+  ]);
 });
 
 testRule("sasl-failed", {
