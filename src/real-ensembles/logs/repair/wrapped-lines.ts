@@ -64,7 +64,11 @@ function joinContinuations(
     pieces.push(next);
     return done.join(separator) + "\n".repeat(done.length);
   };
-  return mapLines(chunks, take, (hasFinalBreak) => pieces.join(separator) + (hasFinalBreak ? "\n" : ""));
+  return mapLines(
+    chunks,
+    take,
+    (hasFinalBreak) => pieces.join(separator) + "\n".repeat(hasFinalBreak ? pieces.length : 0),
+  );
 }
 
 const quote = "(?:> ?)*";
