@@ -23,9 +23,14 @@ export const protocolNames: Readonly<Record<ForeignProtocol, string>> = {
 export const servedAfterRestart =
   "The server was unavailable until it restarted. After the restart, the server served clients again.";
 
+/** Without a failed connection, nothing shows that the network is at fault. */
+export const compareListsFix =
+  "Compare the server lines of all servers: a server ignores the votes of a server that it does not list.";
+
 /** Votes sent by `from` do not reach `to`. */
 export function reconnectFix(names: Names, from: readonly number[], to: readonly number[]): Advice {
   return numberSteps([
+    compareListsFix,
     `Check that ${names.of(from)} can connect to ${names.of(to)} on the election port (3888 by default). Also check the opposite direction.`,
     "If a firewall drops idle connections, raise the firewall's idle timeout, or set the system property zookeeper.tcpKeepAlive=true.",
     advice`To force a new connection, ${restart(names, from)}. You do not need to delete any data.`,

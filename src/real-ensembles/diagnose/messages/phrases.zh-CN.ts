@@ -19,8 +19,11 @@ export const protocolNames: Readonly<Record<ForeignProtocol, string>> = {
   text: "其他协议",
 };
 
+export const compareListsFix = "比较所有服务器的 server 行：服务器会忽略不在自己列表中的服务器的选票。";
+
 export function reconnectFix(names: Names, from: readonly number[], to: readonly number[]): Advice {
   return numberSteps([
+    compareListsFix,
     `检查${names.affected(from)}与${names.affected(to)}之间的选举端口（默认 3888）双向是否都能连通。`,
     "如果防火墙会断开空闲连接，调大其空闲超时，或设置系统属性 zookeeper.tcpKeepAlive=true。",
     `${restart(names, from)}，以重新建立连接。不需要删除任何数据。`,

@@ -41,6 +41,11 @@ export const oneWayRule: Rule<"one-way"> = {
       when: (effect, cause) => disagreeOnOwnAddress(effect.sids, cause) || disagreeOnOwnAddress(effect.peers, cause),
     },
     {
+      kind: "members-disagree",
+      because: "One side is no longer in the server lists of the others.",
+      when: (effect, cause) => effect.sids[0] === cause.stranger || effect.peers.every((sid) => sid === cause.stranger),
+    },
+    {
       kind: "ended",
       because: "The peers lost a thread that handles votes.",
       when: (_effect, cause) => hasLostVoteThread(cause),

@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { run } from "../../../../cli/fake-io.ts";
 import {
   followerEntries,
   leaderEntries,
@@ -19,7 +20,7 @@ import {
   timedOutEntry,
 } from "../../support/log-builder.ts";
 import { diagnoseTexts } from "../../support/rule-tester.ts";
-import { testRule } from "../../support/test-rule.ts";
+import { diagnoseFiles, testRule } from "../../support/test-rule.ts";
 
 const callFails = (exception: string) =>
   serverLog(1, [0, "Cannot open channel to 3 at election address zk3:3888", exception]);
@@ -122,6 +123,27 @@ testRule("one-way", {
       explains: ["no-quorum"],
     },
   ],
+});
+
+test.each([
+  ["a former leader hears nobody", { "zoo.cfg": threeServers, "zk3.log": hearsOnly(3, [3]) }],
+  ["votes arrive in one direction", { "zk2.log": hearsOnly(2, [2]), "zk3.log": hearsOnly(3, [2, 3]) }],
+  ["two servers do not hear each other", { ...splitInto([1, 2, 3], [4]), "zk1.log": hearsOnly(1, [1]) }],
+  ["two halves do not hear each other", splitInto([1, 2], [3, 4])],
+])("without a failed connection, advice about firewalls also names the server lists: %s", async (_, files) => {
+  const { out } = await run(["diagnose", ...Object.keys(files)], { files });
+  const paragraphs = out.split("\n\n").map((one) => one.replace(/\s+/g, " "));
+  const aboutFirewalls = paragraphs.filter((one) => one.includes("firewall"));
+  expect(aboutFirewalls).not.toEqual([]);
+  for (const paragraph of aboutFirewalls) expect(paragraph).toContain("Compare the server lines");
+});
+
+test("the network is not blamed for the lost votes of a server that the others no longer list", async () => {
+  const ignored = logOf(2, [20, "Ignoring notification for non-cluster member sid 3 from sid 1"]);
+  const files = { "zk2.log": hearsOnly(2, [2]) + ignored, "zk3.log": hearsOnly(3, [2, 3]) };
+  const { findings, explained } = await diagnoseFiles(files);
+  expect(findings.map(({ kind }) => kind)).toEqual(["members-disagree"]);
+  expect(explained.map(({ kind }) => kind)).toContain("one-way");
 });
 
 testRule("partition", {
