@@ -231,7 +231,7 @@ election).
     expect(code).toBe(0);
     expect(out).toContain("Notes");
     expect(out).toContain("zoo.cfg:9  4lw.commands.whitelist=ruok");
-    expect(out).toMatch(/No problem found in 1 configuration\.\n$/);
+    expect(out).toMatch(/^No problem found in 1 configuration\.\n/);
   });
 
   test("get GitHub workflow annotations, with each finding's severity and line", async () => {

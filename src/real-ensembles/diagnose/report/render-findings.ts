@@ -24,21 +24,33 @@ export class FindingWriter {
     const messages = this.#messages;
     const finding = sanitizeDeep(raw);
     const { what, effect } = describeFinding(finding, messages, diagnosis);
-    const { evidence, first, count, sids, severity } = finding;
-    const lines = evidence.map(quoteBlock);
-    const namesFirst = rules.hasTag(finding, "ensemble-wide") || rules.hasTag(finding, "names-first-server");
-    const others = namesFirst ? sids.slice(1) : [];
-    const lastAt = findLastTimestamp(finding, diagnosis);
-    const seen = first?.at && lastAt ? messages.seen(...formatSpan(first.at, lastAt, diagnosis), count) : undefined;
-    const names = messages.createNames(diagnosis.names);
-    if (finding.past) return [{ kind: "heading", text: messages.resolved(what, seen, others, names) }, ...lines];
+    const lines = finding.evidence.map(quoteBlock);
+    if (finding.past) {
+      const { seen, others, names } = this.#describeOccurrence(finding);
+      return [{ kind: "heading", text: messages.resolved(what, seen, others, names) }, ...lines];
+    }
     return [
       { kind: "heading", text: what },
       ...lines,
-      { kind: "entry", text: messages.weight(severity, seen, others, names) },
+      this.writeSeverity(raw),
       { kind: "entry", text: messages.effect(effect) },
       ...this.writeFix(raw),
     ];
+  }
+
+  writeSeverity(finding: Finding): Block {
+    const { seen, others, names } = this.#describeOccurrence(sanitizeDeep(finding));
+    return { kind: "entry", text: this.#messages.weight(finding.severity, seen, others, names) };
+  }
+
+  #describeOccurrence(finding: Finding) {
+    const diagnosis = this.#diagnosis;
+    const messages = this.#messages;
+    const { first, count, sids } = finding;
+    const namesFirst = rules.hasTag(finding, "ensemble-wide") || rules.hasTag(finding, "names-first-server");
+    const lastAt = findLastTimestamp(finding, diagnosis);
+    const seen = first?.at && lastAt ? messages.seen(...formatSpan(first.at, lastAt, diagnosis), count) : undefined;
+    return { seen, others: namesFirst ? sids.slice(1) : [], names: messages.createNames(diagnosis.names) };
   }
 
   writeFix(finding: Finding): Block[] {

@@ -8,7 +8,7 @@ import type { DiagnoseMessages } from "./messages.en.ts";
 import { writeOpening } from "./opening.ts";
 import { FindingWriter, quoteBlock, sanitizeDeep } from "./render-findings.ts";
 import { storyBlocks } from "./render-incidents.ts";
-import { arrangeStory, type Story } from "./story.ts";
+import { arrangeStory, findRestatedWarning, type Story } from "./story.ts";
 import { formatTime } from "./times.ts";
 
 export function buildDiagnosisBlocks(diagnosis: Diagnosis, messages: DiagnoseMessages): Block[] {
@@ -35,12 +35,15 @@ function ensembleBlocks(raw: Diagnosis, messages: DiagnoseMessages): Block[] {
   if (opening.hasNews && opening.sentences.length > 0)
     blocks.push({ kind: "line", text: opening.sentences.join(messages.space), tone: "strong" });
   blocks.push(...problems.flatMap((finding) => writer.write(finding)));
+  // Without a doubt, an opening or a problem, only the summary gives the verdict.
+  const isSummaryFirst = blocks.length === 0;
   blocks.push(...storyBlocks(story, diagnosis, messages, names, writer));
   if (notes.some(({ past }) => !past)) blocks.push({ kind: "heading", text: messages.notes });
   blocks.push(...notes.flatMap((finding) => writer.write(finding)));
-  const closing = [describeInput(diagnosis, story, messages), ...(opening.hasNews ? [] : opening.sentences)];
-  const isOnlyLine = blocks.length === 0;
-  blocks.push({ kind: "line", text: closing.join(messages.space), tone: isOnlyLine ? "strong" : "quiet" });
+  const summary = [describeInput(diagnosis, story, messages), ...(opening.hasNews ? [] : opening.sentences)];
+  const text = summary.join(messages.space);
+  if (isSummaryFirst) blocks.unshift({ kind: "line", text, tone: "strong" });
+  else blocks.push({ kind: "line", text, tone: "quiet" });
   blocks.push(...uncheckedBlocks(diagnosis, messages), ...changeBlocks(diagnosis, messages, names));
   return blocks;
 }
@@ -86,16 +89,18 @@ function exceptionBlocks(exceptions: readonly Quote[], messages: DiagnoseMessage
 }
 
 function describeInput(
-  { verdict, looked, given, findings, incidents }: Diagnosis,
-  { chapters }: Story,
+  { verdict, looked, given, incidents }: Diagnosis,
+  { chapters, others }: Story,
   messages: DiagnoseMessages,
 ): string {
   const counts = { ...looked, myids: given?.myids ?? looked.myids };
   const files = given && given.files < countParts(counts) ? given.files : undefined;
-  const problems = findings.filter(({ severity }) => severity !== "note").length;
-  // A count must agree with what the reader sees above it.
-  const isMiscount = (problems === 0 && incidents.length > 0) || chapters.some(({ restated }) => restated.length > 0);
-  return messages.looked(verdict.kind === "undecided" || isMiscount ? null : problems, counts, files);
+  // The count must agree with what the reader sees.
+  const shown = [...others, ...chapters.flatMap(({ findings }) => findings)];
+  const problems =
+    shown.filter(({ severity }) => severity !== "note").length + chapters.filter(findRestatedWarning).length;
+  const hasNoCount = verdict.kind === "undecided" || (problems === 0 && incidents.length > 0);
+  return messages.looked(hasNoCount ? null : problems, counts, files);
 }
 
 function uncheckedBlocks({ unchecked }: Diagnosis, messages: DiagnoseMessages): Block[] {
