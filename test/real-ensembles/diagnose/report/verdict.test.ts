@@ -1,7 +1,7 @@
 /** What every report promises about its verdict, whichever of a recording's logs it gets. */
 import { readdirSync } from "node:fs";
 import { expect, test } from "vitest";
-import { run } from "../../../cli/fake-io.ts";
+import { run, runIn } from "../../../cli/fake-io.ts";
 import { sample } from "../../../support/tiers.ts";
 import { readLogs, recordingFolders } from "../../logs/support/all-recordings.ts";
 import { cfg, logOf } from "../support/log-builder.ts";
@@ -19,8 +19,10 @@ const severity = /^ +(?:Error|Warning)\b/gm;
 const cannotServe =
   /No client can write|ensemble (?:serves no|accepts no|cannot serve|does not work)|No quorum:|no leader can be elected/i;
 
-async function checkReport(files: Files): Promise<void> {
-  const { out, code } = await run(["diagnose", ...Object.keys(files)], { files });
+const diagnose = (files: Files, ...options: string[]) =>
+  run(["diagnose", ...Object.keys(files), ...options], { files });
+
+function checkReport({ out, code }: { readonly out: string; readonly code: number }): void {
   if (code === 2) return;
   const [first = ""] = out.split("\n\n");
   const isProblemFirst = code === 1 && first.match(severity) !== null;
@@ -45,7 +47,9 @@ test.each(
   const logs = Object.entries(readLogs(folder));
   const alone = logs.map((log) => [log]);
   const allButOne = logs.length > 2 ? logs.map((log) => logs.filter((other) => other !== log)) : [];
-  for (const given of [logs, ...alone, ...allButOne]) await checkReport(Object.fromEntries(given));
+  for (const given of [logs, ...alone, ...allButOne]) checkReport(await diagnose(Object.fromEntries(given)));
+  // With the configurations.
+  checkReport(await runIn(folder, ["diagnose", "."]));
 });
 
 test.each([
@@ -55,6 +59,6 @@ test.each([
   ],
   ["a configuration", { "zk1/zoo.cfg": cfg([1, 2, 3]).replace("zk1:2888:3888", "$&:observer"), "zk1/myid": "1" }],
 ])("the verdict on %s comes before the notes", async (_, files) => {
-  const { out } = await run(["diagnose", ...Object.keys(files), "--ignore", "tiny-ensemble"], { files });
+  const { out } = await diagnose(files, "--ignore", "tiny-ensemble");
   expect(out).toMatch(/^No problem found in .*\n\nNotes\n/);
 });
