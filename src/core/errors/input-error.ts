@@ -142,3 +142,13 @@ function withinQuotes(text: string, change: (content: string) => string): string
   const changed = change(content);
   return changed === content ? text : escapeControlCharacters(JSON.stringify(changed));
 }
+
+/** Returns undefined if `read` throws an InputError. */
+export function unlessRefused<T>(read: () => T): T | undefined {
+  try {
+    return read();
+  } catch (error) {
+    if (error instanceof InputError) return undefined;
+    throw error;
+  }
+}

@@ -12,7 +12,8 @@ const zxidFields: readonly unknown[] = ["zxid", "zxids", "log", "history", "snap
 /** `{ servers: 5 }`, with unquoted keys, is left to the YAML parser unless the file name ends in `.json`. */
 export function isJson(text: string, file: string): boolean {
   const begin = text.slice(0, 10_000).replace(/(?:\/\/[^\n]*|\/\*[\s\S]*?\*\/)\s*/g, "");
-  return /^\s*(?:\{\s*["}]|\[\s*[{[\]])/.test(begin) || (/^\s*\{/.test(text) && /\.json$/i.test(file));
+  if (/^\s*(?:(?:\[\s*)?\{\s*["}]|\[\s*[[\]])/.test(begin)) return true;
+  return /^\s*(?:\[\s*)?\{/.test(text) && /\.json$/i.test(file);
 }
 
 export function readJsonScenario(text: string, file: string): Description {

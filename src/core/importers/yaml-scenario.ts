@@ -46,11 +46,7 @@ function isSentenceWithColon(data: unknown, text: string): boolean {
 
 /** Input that turns out to be plain sentences goes to the sentence parser. */
 export async function readYamlScenario(text: string, file: string): Promise<Description> {
-  const longList = blankLongList(text, "steps", maxSteps);
-  const parsed = longList?.text ?? text;
-  const typo = findPunctuationTypo(parsed, knownFields);
-  const broken = { data: undefined, errors: typo ? [typo] : [], isBroken: true, offset: () => 0 };
-  const { data, errors, isBroken, offset } = typo ? broken : await readYaml(parsed);
+  const { description, errors, isBroken } = await parseYamlScenario(text, file);
   if (isBroken && !mentionsField(text, knownFields)) return readProseOnly(text, file);
   if (errors.length > 0) {
     const listed = errors.slice(0, maxReportedErrors);
@@ -58,11 +54,22 @@ export async function readYamlScenario(text: string, file: string): Promise<Desc
     if (errors.length > listed.length) faults.push({ fault: ["moreProblems", String(errors.length - listed.length)] });
     throw new InputError(faults);
   }
-  if (typeof data === "string" || isSentenceWithColon(data, text)) return readProseOnly(text, file);
-  return {
+  const { data } = description;
+  return typeof data === "string" || isSentenceWithColon(data, text) ? readProseOnly(text, file) : description;
+}
+
+/** The description has no data if there are `errors`. */
+export async function parseYamlScenario(text: string, file: string) {
+  const longList = blankLongList(text, "steps", maxSteps);
+  const parsed = longList?.text ?? text;
+  const typo = findPunctuationTypo(parsed, knownFields);
+  const broken = { data: undefined, errors: typo ? [typo] : [], isBroken: true, offset: () => 0 };
+  const { data, errors, isBroken, offset } = typo ? broken : await readYaml(parsed);
+  const description: Description = {
     // Too many `steps` were removed before parsing. A dummy list of that length makes validation report them.
     data: longList && isMapping(data) ? { ...data, steps: new Array(longList.count).fill(null) } : data,
     faults: [],
     place: (path, key) => ({ file, ...positionAt(text, offset(path, key)), ...pathToLocation(path) }),
   };
+  return { description, errors, isBroken };
 }

@@ -1,0 +1,131 @@
+import fc from "fast-check";
+import { describe, expect, test } from "vitest";
+import { stringify } from "yaml";
+import { property } from "../../support/property-runs.ts";
+import { sample, sampleRuns } from "../../support/tiers.ts";
+import { problemsOf, read, refusal } from "../scenario/helpers.ts";
+
+/** The names in docs/input-formats.md. */
+const names = {
+  sid: "sid|myid|id|server|node|编号|服务器|节点",
+  zxid: "zxid|last zxid|last txn|transaction id|事务ID",
+  epoch: "epoch|currentEpoch|peerEpoch|term|纪元|任期|周期",
+  electionEpoch: "electionEpoch|logicalclock|n.round|选举轮次|逻辑时钟",
+  role: "role|state|status|mode|角色|状态",
+  title: "title|name|标题|名称",
+  servers: "servers|nodes|服务器|节点",
+  leader: "leader|currentLeader|领导者|当前领导者",
+  fail: "fail|failed|crashed|failures|宕机|故障",
+  steps: "steps|步骤",
+};
+type Field = keyof typeof names;
+const fields = Object.keys(names) as Field[];
+
+const server = fc.record({
+  sid: fc.integer({ min: 1, max: 12 }),
+  zxid: fc.integer({ min: 0, max: 200 }),
+  epoch: fc.integer({ min: 1, max: 3 }),
+  electionEpoch: fc.integer({ min: 0, max: 3 }),
+});
+
+const description = fc.record({
+  servers: fc.uniqueArray(server, { minLength: 3, maxLength: 5, selector: ({ sid }) => sid }),
+  optional: fc.subarray<Field>(["epoch", "electionEpoch", "role", "title", "leader"]),
+  event: fc.constantFrom<Field | undefined>(undefined, "fail", "steps"),
+  spelling: fc.tuple(...fields.map((field) => fc.constantFrom(...names[field].split("|")))),
+  order: fc.shuffledSubarray(fields, { minLength: fields.length }),
+  isBare: fc.boolean(),
+});
+
+test("JSON, block YAML and flow YAML give the same cluster, with any field names in any order", property, async () => {
+  await fc.assert(
+    fc.asyncProperty(description, async ({ servers, optional, event, spelling, order, isBare }) => {
+      const used = order.filter((field) => ["sid", "zxid", "servers", event, ...optional].includes(field));
+      const build = (nameOf: (field: Field) => string) => {
+        const pick = (values: Partial<Record<Field, unknown>>) =>
+          Object.fromEntries(used.filter((field) => field in values).map((field) => [nameOf(field), values[field]]));
+        const [first, second] = servers.map(({ sid }) => sid);
+        // A leader has the newest epoch.
+        const listed = servers.map((one, at) =>
+          pick({ ...one, ...(at === 0 && { epoch: 3 }), role: at === 2 ? "observer" : "participant" }),
+        );
+        const all = { title: "S2 crashes", servers: listed, leader: first, fail: [first], steps: [{ fail: [second] }] };
+        return isBare ? listed : pick(all);
+      };
+      const plain = build((field) => field);
+      const expected = await read(JSON.stringify(plain), "c.json");
+      const data = build((field) => spelling[fields.indexOf(field)] ?? field);
+      const texts = [
+        JSON.stringify(data, null, 2),
+        stringify(data, { indentSeq: true }),
+        stringify(data, { indentSeq: false }),
+        stringify(data, { collectionStyle: "flow" }),
+        stringify(data, { collectionStyle: "flow", lineWidth: 0 }),
+      ];
+      for (const text of texts) expect(await read(text, "-"), text).toEqual(expected);
+    }),
+    sampleRuns(200),
+  );
+});
+
+describe("YAML that looks like a list of servers", () => {
+  const nodes = "nodes:\n- S1: 8\n- S2: 9\n- S3: 7\n";
+
+  test("keeps its other fields", async () => {
+    expect(await read(`protocol: raft\n${nodes}`)).toMatchObject({ protocol: "raft" });
+    expect(await read(`title: S3 crashes\n${nodes}`)).toEqual({ ...(await read(nodes)), title: "S3 crashes" });
+  });
+
+  test("gives a field before the sid to the server of its own item", async () => {
+    const { leader } = await read("- state: follower\n  sid: 1\n  zxid: 8\n- state: leader\n  sid: 2\n  zxid: 8\n");
+    expect(leader).toBe(2);
+  });
+
+  test("gets the errors of YAML", async () => {
+    expect(await problemsOf("nodes:\n  - sid: 1\n    zxid: 8\n  - sid: 2\n    zxidd: 9\n", "c.yaml")).toEqual([
+      'c.yaml:5:5: nodes[1]: unknown field "zxidd"; did you mean zxid?',
+    ]);
+  });
+
+  test.each([
+    `${nodes}# S2 is the leader\n`,
+    `${nodes}Leader: S2\n`,
+    "nodes:\n- S1: (1, 8)\n- S2: (2, 9) leader\n- S3: (3, 7)\n",
+  ])("is still a list if that says more: %j", async (text) => {
+    expect(await read(text)).toEqual(await read(`${nodes}leader: 2\n`));
+  });
+});
+
+const title = "Five servers lose their leader and one follower, and the three others elect again";
+const scenario = {
+  title,
+  servers: [8, 9, 7].map((counter, at) => ({ sid: at + 1, zxid: `0x10000000${counter}`, epoch: 1 })),
+  leader: 2,
+  steps: [{ fail: [2] }, { restart: [2] }],
+};
+const { servers: nodes, leader } = scenario;
+
+const files = [
+  ["c.json", JSON.stringify(scenario, null, 2)],
+  ["servers.yaml", stringify(scenario)],
+  ["nodes.yaml", stringify({ title, nodes, leader }, { indentSeq: false })],
+  ["c.csv", `# ${title}\nsid,zxid,epoch,state,notes\n1,8,1,follower,"${title}"\n2,9,1,leader,\n3,7,1,down,\n`],
+] as const;
+
+test.each(
+  files,
+)("one missing or doubled character in %s gives a result or an error with a line", async (file, text) => {
+  expect(await problemsOf(text, file)).toEqual([]);
+  for (const at of sample(
+    [...text].map((_, index) => index),
+    30,
+  )) {
+    for (const typo of [text.slice(0, at) + text.slice(at + 1), text.slice(0, at + 1) + text.slice(at)]) {
+      const faults = (await refusal(() => read(typo, file)))?.faults ?? [];
+      expect(
+        faults.filter(({ line }) => line === undefined),
+        typo,
+      ).toEqual([]);
+    }
+  }
+});
