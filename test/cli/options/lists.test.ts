@@ -66,3 +66,13 @@ test("a list of URLs is split only before a URL", () => {
 test("a chroot in the middle of a list is refused, and does not hide the later servers", async () => {
   expect(await runAndGetErrors(["status", "zk1/kafka zk2/kafka"])).toEqual([expect.stringContaining('"zk1/kafka"')]);
 });
+
+test.each([
+  ["explain", "--server", "1", "4"],
+  ["simulate", "--server", "1", "4"],
+  ["compare", "--protocols", "raft", "zookeeper"],
+])("%s combines a repeated %s", async (command, option, first, second) => {
+  const joined = await run([command, "five-server-restart", option, `${first},${second}`]);
+  expect(joined.code).toBe(0);
+  expect(await run([command, "five-server-restart", option, first, option, second])).toEqual(joined);
+});
