@@ -4,6 +4,7 @@ import type { Io } from "../wiring/files/io.ts";
 /** Wraps an `Io` so that it refuses to overwrite any file that the program has read. */
 export function protectInputs(io: Io): Io {
   const inputs = new Set<string>();
+  let hasReadStdin = false;
   const pathOf = (file: string) => {
     try {
       return io.realPath(file);
@@ -15,15 +16,25 @@ export function protectInputs(io: Io): Io {
     return (file: string) => {
       const path = pathOf(file);
       if (path !== undefined) inputs.add(path);
+      hasReadStdin ||= file === "-";
       return read(file);
+    };
+  };
+  const trackStdin = <T>(read: () => T) => {
+    return () => {
+      hasReadStdin = true;
+      return read();
     };
   };
   const check = (file: string) => {
     const path = pathOf(file);
-    if (path !== undefined && inputs.has(path)) throw new InputError([{ file, fault: ["outputIsInput"] }]);
+    const isInput = (path !== undefined && inputs.has(path)) || (hasReadStdin && io.isStdin?.(file));
+    if (isInput) throw new InputError([{ file, fault: ["outputIsInput"] }]);
   };
   return {
     ...io,
+    stdin: trackStdin(io.stdin),
+    stdinBytes: trackStdin(io.stdinBytes),
     read: trackReads(io.read),
     readBytes: trackReads(io.readBytes),
     raw: trackReads(io.raw),

@@ -19,6 +19,7 @@ export function createNodeIo(): Platform {
     stderr: ignoreWriteErrors(createSink(2, () => process.stderr)),
     stdinIsPiped: !isClosedOrNull(0) && !isTerminal(0),
     waitForStdin: waitForStdinData,
+    isStdin,
     elapsedMs: () => performance.now(),
     prepareHeapFor,
     stateFile: stateFile(),
@@ -67,6 +68,17 @@ function waitForStdinData(ms: number): ReturnType<Platform["waitForStdin"]> {
     }, ms);
     stdin.once("readable", onReadable);
   });
+}
+
+function isStdin(file: string): boolean {
+  try {
+    // On Windows, the number of a file can exceed 2^53.
+    const input = fs.fstatSync(0, { bigint: true });
+    const { dev, ino } = fs.statSync(file, { bigint: true });
+    return input.isFile() && input.dev === dev && input.ino === ino;
+  } catch {
+    return false;
+  }
 }
 
 /** Skips encoding detection, which would wait for more bytes. */

@@ -56,6 +56,8 @@ export interface Platform {
    * pipeline, which only Linux can detect, the wait has no time limit.
    */
   waitForStdin(ms: number): Promise<"text" | "end" | "silent">;
+  /** Whether standard input is redirected from this file, as with `< file`. */
+  isStdin?(file: string): boolean;
   /** Since the program started. */
   elapsedMs(): number;
   /** Where the lesson progress is saved. Undefined if the user has no folder for it. */

@@ -11,6 +11,8 @@ export type Notice =
   | { readonly kind: "protocol-skipped"; readonly protocol: string; readonly errors: readonly LocatedError[] }
   /** Standard input is a pipe, but it was ignored because no data arrived within `seconds`. */
   | { readonly kind: "silent-pipe"; readonly seconds: number }
+  /** Standard input is an empty pipe, so the built-in `example` runs. */
+  | { readonly kind: "empty-pipe"; readonly example: string }
   /** Lines are missing from the middle of a trace. */
   | { readonly kind: "trace-gap"; readonly gap: Gap }
   /** The trace of a simulation is cut off at `line`. The simulation is run again to get the whole election. */

@@ -185,6 +185,7 @@ const problems: Samples<ErrorCode> = {
   otherInput: ["otherInput", "builtin", "table", "zk-elect simulate late-joiner"],
   pipeToDiagnose: ["pipeToDiagnose", ["noDescription", '"x"']],
   pipeToExplain: ["pipeToExplain", ["notLog"]],
+  pipeBesideFlags: ["pipeBesideFlags", 3, "/dev/null"],
   onlyLogs: ["onlyLogs"],
   roleAsServer: ["roleAsServer", '"follower"', "--fail 1", true],
   leaderNeedsSid: ["leaderNeedsSid"],

@@ -1,9 +1,10 @@
-import { spawn } from "node:child_process";
-import { existsSync } from "node:fs";
+import { execSync, spawn } from "node:child_process";
+import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { PassThrough } from "node:stream";
-import { expect, test } from "vitest";
-import { run } from "../../cli/fake-io.ts";
+import { expect, onTestFinished, test } from "vitest";
+import { run, runAndGetErrors } from "../../cli/fake-io.ts";
 import { start, waitForExit } from "../../cli/run-program.ts";
 import { isQuickTier } from "../../support/tiers.ts";
 
@@ -17,8 +18,12 @@ test.each(["simulate", "explain", "compare", "quiz"])("%s reads a pipe if no inp
   expect(out).not.toBe((await run([command])).out);
 });
 
-test("simulate ignores an empty pipe, but explain reports it as an error", async () => {
-  expect(await run(["simulate"], { stdin: "" })).toMatchObject({ code: 0, out: (await run(["simulate"])).out });
+test("after an empty pipe, simulate runs the example with a note, but explain reports an error", async () => {
+  expect(await run(["simulate"], { stdin: "" })).toMatchObject({
+    code: 0,
+    out: (await run(["simulate"])).out,
+    err: "zk-elect: note: standard input is empty, so this is the built-in example five-server-restart\n",
+  });
   expect(await run(["explain"], { stdin: "" })).toMatchObject({
     code: 2,
     out: "",
@@ -26,9 +31,50 @@ test("simulate ignores an empty pipe, but explain reports it as an error", async
   });
 });
 
+const command = `"${process.execPath}" "${program}"`;
+
+test("the empty pipe of execSync does not matter if flags describe the cluster", () => {
+  const out = execSync(`${command} explain --zxid 9,8,8 --json 2>&1`, { encoding: "utf8" });
+  expect(JSON.parse(out).answer.leader).toBe(1);
+});
+
+test("explain still reports an empty pipe if the flags need a scenario", async () => {
+  expect(await runAndGetErrors(["explain", "--fail", "3"], { stdin: "" })).toEqual([
+    expect.stringContaining("-: this input is empty"),
+  ]);
+});
+
+test.each([
+  "simulate",
+  "explain",
+  "compare",
+  "check",
+])("in a loop, %s says how to leave the pipe unread", async (name) => {
+  const argv = [name, "--zxid", "9,8,8"];
+  for (const stdin of ["8,9,8\n8,8,9\n", "staging\nproduction\n"]) {
+    expect((await runAndGetErrors(argv, { stdin })).at(-1)).toMatch(/add --servers 3 or <\/dev\/null$/);
+    expect((await runAndGetErrors(argv, { stdin, isWindows: true })).at(-1)).toMatch(/<NUL$/);
+    expect((await runAndGetErrors([...argv, "-"], { stdin })).join()).not.toContain("/dev/null");
+  }
+  const { code, out } = await run(argv);
+  expect(await run([...argv, "--servers", "3"], { stdin: "8,9,8\n" })).toMatchObject({ code, out });
+});
+
+test.each(["simulate -", "simulate"])("%s does not replace the file that is its standard input", (words) => {
+  const cwd = mkdtempSync(join(tmpdir(), "zk-elect-stdin-"));
+  onTestFinished(() => rmSync(cwd, { recursive: true }));
+  const table = "sid,zxid\n1,8\n2,9\n3,7\n";
+  for (const file of ["s.csv", "other.csv"]) writeFileSync(join(cwd, file), table);
+  const writeTo = (file: string) => execSync(`${command} ${words} -o ${file} < s.csv`, { cwd, stdio: "pipe" });
+  expect(() => writeTo("s.csv")).toThrow(expect.objectContaining({ status: 2 }));
+  writeTo("other.csv");
+  expect(readFileSync(join(cwd, "s.csv"), "utf8")).toBe(table);
+  expect(readFileSync(join(cwd, "other.csv"), "utf8")).not.toBe(table);
+});
+
 /** Runs `writer | zk-elect command` in a shell, so that the writing process is a sibling of the program. */
-const runInShellPipeline = (writer: string, command: string) =>
-  waitForExit(spawn("sh", ["-c", `(${writer}) | "${process.execPath}" "${program}" ${command}`], { env: {} }));
+const runInShellPipeline = (writer: string, words: string) =>
+  waitForExit(spawn("sh", ["-c", `(${writer}) | ${command} ${words}`], { env: {} }));
 
 test.runIf(existsSync("/proc/self/fd") && !isQuickTier)(
   "the program waits for a slow writer, but ignores a pipe that only its parent holds",
