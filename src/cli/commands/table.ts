@@ -3,15 +3,21 @@ import { InputError } from "../../core/errors/input-error.ts";
 import { readTraceFile } from "../../wiring/input/read-trace.ts";
 import type { CommandContext, CommandDefinition } from "../context.ts";
 import { addTraceOutputOptions, type TraceOutputOptions } from "../options/output-options.ts";
+import { type AsTyped, parseServerOptions } from "../options/server-options.ts";
 import { createTracePrinter, expectationExitCode, printWhileRead } from "../terminal/trace-printer.ts";
 import { writeOutput } from "../terminal/write-output.ts";
 
-export const tableCommand: CommandDefinition<string | undefined, TraceOutputOptions> = {
+export const tableCommand: CommandDefinition<string | undefined, AsTyped<TraceOutputOptions>> = {
   define: () => addTraceOutputOptions(new Command("table").argument("[trace]"), "json"),
   run,
 };
 
-async function run(trace: string | undefined, options: TraceOutputOptions, context: CommandContext): Promise<number> {
+async function run(
+  trace: string | undefined,
+  typed: AsTyped<TraceOutputOptions>,
+  context: CommandContext,
+): Promise<number> {
+  const options = parseServerOptions<TraceOutputOptions>(typed, [], context.notify);
   const { io } = context;
   if (trace === undefined && !io.stdinIsPiped) throw new InputError([{ fault: ["noTrace"] }]);
   const file = trace ?? "-";

@@ -19,6 +19,7 @@ import { loadProtocol } from "../../wiring/protocols/load-protocol.ts";
 import type { CommandContext, CommandDefinition } from "../context.ts";
 import type { Format, TraceOutputOptions } from "../options/output-options.ts";
 import { addTraceOutputOptions, electionOption, isStdout, traceOutputFormats } from "../options/output-options.ts";
+import { type AsTyped, parseServerOptions } from "../options/server-options.ts";
 import { parseTimeOption, zoneOption } from "../options/time-options.ts";
 import { formatStandaloneNotice, LogNotices, withLogNotices } from "../terminal/print-log-warnings.ts";
 import { exitCode } from "../terminal/report-error.ts";
@@ -40,7 +41,7 @@ interface TraceOptions extends Omit<TraceOutputOptions, "format"> {
   tz?: Zone;
 }
 
-export const traceCommand: CommandDefinition<readonly string[], TraceOptions> = {
+export const traceCommand: CommandDefinition<readonly string[], AsTyped<TraceOptions>> = {
   define: () => {
     const command = new Command("trace")
       .argument("[logs...]")
@@ -63,13 +64,14 @@ export const traceCommand: CommandDefinition<readonly string[], TraceOptions> = 
 
 async function run(
   args: readonly string[],
-  options: TraceOptions,
+  typed: AsTyped<TraceOptions>,
   context: CommandContext,
   command: Command,
 ): Promise<number> {
   const { io } = context;
   if (args.length === 0 && !io.stdinIsPiped) throw new InputError([{ fault: ["noLogs"] }]);
   const isFormatExplicit = command.getOptionValueSource("format") !== "default";
+  const options = parseServerOptions<TraceOptions>(typed, [], context.notify);
   return traceLogs(args.length === 0 ? ["-"] : args, { ...options, isFormatExplicit }, context);
 }
 

@@ -1,9 +1,10 @@
 import { InputError } from "../../core/errors/input-error.ts";
 import { flagsToArgv } from "../../core/scenario/flags/to-flags.ts";
 import type { Cluster } from "../../core/scenario/model/cluster.ts";
+import type { Description } from "../../core/scenario/model/description.ts";
 import { isArchiveName } from "../../real-ensembles/archives/detect-binary-format.ts";
 import type { Io } from "../../wiring/files/io.ts";
-import { loadCluster, resolveInputName } from "../../wiring/input/load-scenario.ts";
+import { buildCluster, loadDescriptionWithFlags, resolveInputName } from "../../wiring/input/load-scenario.ts";
 import { buildRerunArguments } from "../../wiring/input/to-command-line.ts";
 import type { ProtocolOptions } from "../../wiring/protocols/parse-scenario.ts";
 import type { CommandContext } from "../context.ts";
@@ -11,6 +12,7 @@ import { type ScenarioOptions, toScenarioFlags } from "../options/scenario-optio
 
 export interface ScenarioInput {
   readonly cluster: Cluster;
+  readonly serverNames?: Description["names"];
   /** The file or the built-in scenario. */
   readonly name: string | undefined;
   /** The arguments that select this scenario again. Undefined if it came through a pipe. */
@@ -34,8 +36,10 @@ export async function loadScenarioInput(
   }
   if (names.length > 1) throw new InputError([{ fault: ["tooManyArguments", '"simulate"', 1, names.length] }]);
   const name = await resolveInputName(names[0], flags, context);
+  const description = await loadDescriptionWithFlags(name, flags, context.io);
   return {
-    cluster: await loadCluster(name, flags, context, { ...options, notesDefaultStart: true }),
+    cluster: await buildCluster(description, { ...options, notesDefaultStart: true }, context.notify),
+    serverNames: description.names,
     name,
     rerunArguments: buildRerunArguments(name, flags, options),
     hasScenarioArguments: names.length > 0 || flagsToArgv(flags, options).length > 0,

@@ -178,9 +178,9 @@ describe("servers under their names", () => {
     expect(await simulate(text)).toEqual({ leader: 2, err: "" });
   });
 
-  test("are refused if a name means another sid, since `leader` could use that name", async () => {
-    expect(await problemsOf("servers:\n  zk1: {sid: 1}\n  zk2: {myid: 3}\n", "f")).toEqual([
-      'f:3:15: servers.zk2.myid: the name "zk2" means server 2, but its id is 3; correct the id, or rename the server to S3',
+  test("are refused if the key is a number, but not the sid", async () => {
+    expect(await problemsOf("servers:\n  1: {sid: 1}\n  2: {myid: 3}\n", "f")).toEqual([
+      'f:3:13: servers.2.myid: the name "2" means server 2, but its id is 3; correct the id, or rename the server to S3',
     ]);
   });
 });

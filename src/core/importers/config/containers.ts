@@ -16,7 +16,10 @@ import type { Property } from "../../formats/java-properties.ts";
 import { fieldsOf } from "../../formats/object-type-guards.ts";
 import { readYaml } from "../../formats/yaml.ts";
 import type { Description, PodOrder } from "../../scenario/model/description.ts";
+import { toGivenName } from "../../scenario/model/given-names.ts";
 import { mergeNotices } from "../../scenario/model/import-notice.ts";
+import { maxServers } from "../../scenario/model/limits.ts";
+import type { NamedServer } from "../../scenario/model/server-names.ts";
 import { applyPodOrder, podOrderOf } from "../../scenario/parse-values/pod-order.ts";
 import { positionAt } from "../../text/line-and-column.ts";
 import { groupBy } from "../../trace/lists.ts";
@@ -31,9 +34,11 @@ export async function readContainers(text: string, file: string): Promise<Descri
     const settings = servers.map((server) => server.settings);
     // Containers without `server.N` lines run standalone.
     const described = settings.find(hasServerLines) ?? settings[0] ?? [];
-    return servers.length > 0
-      ? applyContainerState(matchContainers(servers, file), propertiesToDescription(described, file))
-      : undefined;
+    if (servers.length === 0) return undefined;
+    const ensemble = applyContainerState(matchContainers(servers, file), propertiesToDescription(described, file));
+    // A container may list itself as 0.0.0.0, so the hosts do not name all servers.
+    const services = servers.flatMap(({ name, myid }) => (myid ? toGivenName(name, Number(myid.text)) : []));
+    return { ...ensemble, names: [...(ensemble.names ?? []), ...services] };
   }
   return looksLikeManifest(text) ? readManifests(text, file) : undefined;
 }
@@ -86,7 +91,19 @@ async function readManifests(text: string, file: string): Promise<Description | 
   if (typeof set?.replicas !== "number") return undefined;
   const place = { file, line: set.line, column: 1 };
   const data = { servers: set.replicas };
-  return applyPodOrder(set.order, { data, faults: [], place: (path) => ({ ...place, ...pathToLocation(path) }) });
+  const names = listPodNames(set.name, set.replicas, set.start);
+  return applyPodOrder(set.order, {
+    data,
+    names,
+    faults: [],
+    place: (path) => ({ ...place, ...pathToLocation(path) }),
+  });
+}
+
+/** Without a list of servers, the pods have the sids 1 to n. */
+function listPodNames(name: string, replicas: number, start = 0): NamedServer[] {
+  const indexes = Array.from({ length: Math.min(replicas, maxServers) }, (_, index) => index);
+  return indexes.flatMap((index) => toGivenName(`${name}-${start + index}`, index + 1));
 }
 
 /** Each operator has its own fields for the number of servers, and its own start order. */

@@ -7,10 +7,12 @@ import type { ErrorCode } from "../../errors/error-codes.ts";
 import { formatPath, type Path } from "../../errors/field-path.ts";
 import { InputError, type InputLocation, type LocatedError } from "../../errors/input-error.ts";
 import { escapeControlCharacters, quote, summarizeSids } from "../../errors/quote-value.ts";
-import { parseServerRole, serverAddressForm } from "../../formats/containers/server-line.ts";
+import { parseServerAddress, parseServerRole, serverAddressForm } from "../../formats/containers/server-line.ts";
 import { type Property, readProperties } from "../../formats/java-properties.ts";
 import type { Description } from "../../scenario/model/description.ts";
+import { toGivenName } from "../../scenario/model/given-names.ts";
 import { maxServers, maxSid } from "../../scenario/model/limits.ts";
+import type { NamedServer } from "../../scenario/model/server-names.ts";
 
 type ServerField = "sid" | "role" | "group" | "weight";
 type ServerData = { sid: number; role?: string; group?: number; weight?: number | string };
@@ -96,6 +98,7 @@ class ZooCfgReader {
   private readonly timings: Record<string, number | string> = {};
   private readonly faults: LocatedError[] = [];
   private readonly written = new Map<string, Property>();
+  private readonly names: NamedServer[] = [];
   private readonly groups = new Set<number>();
 
   constructor(file: string) {
@@ -131,7 +134,8 @@ class ZooCfgReader {
       this.report(property, ["sidOnLine", sid, first.line]);
       return;
     }
-    const role = parseServerRole(property.value);
+    const { role, endpoints = [] } = parseServerAddress(property.value) ?? {};
+    for (const { host } of endpoints) this.names.push(...toGivenName(host, sid));
     if (!role) this.report(property, ["expected", ["written", serverAddressForm], ["written", quote(property.value)]]);
     this.servers.set(sid, { sid, role: role ?? "participant" });
     this.remember(sid, "sid", property);
@@ -216,7 +220,7 @@ class ZooCfgReader {
     };
     const timing = { tickTime: defaultTickTime, ...this.timings };
     const implied = "tickTime" in this.timings ? [] : ["tickTime"];
-    return { data: { servers, timing }, faults: this.faults, place, implied };
+    return { data: { servers, timing }, faults: this.faults, names: this.names, place, implied };
   }
 
   private findServer(property: Property, id: string): ServerData | undefined {

@@ -198,6 +198,7 @@ function parseServerEntry(text: string): ServerEntry | undefined {
     const column = columnFields.find((field) => field === matchColumnName(own)?.column);
     // A field is taken only once, except a sid guessed from the name: `zk1 myid=3` has sid 3.
     if (column === undefined || (values.has(column) && !(column === "sid" && isSidFromName))) return all;
+    if (column === "sid" && name !== undefined) values.set("server", name);
     if (column === "sid") isSidFromName = false;
     values.set(column, given);
     const before = title.length - own.length;

@@ -191,7 +191,7 @@ const tokenPatterns: readonly (readonly [kind: TokenKind, form: string])[] = [
 const pattern = new RegExp(tokenPatterns.map(([, form]) => `(${form})`).join("|"), "gu");
 
 /** "A" as an article (`A leader is…`), but not as a server name (`A crashes`). */
-const article =
+export const article =
   /^A (?!(?:is|was|has|had|and|or|then|now|also|goes|went|comes|came|down|up|lost|led|cannot|can|will|to|from)\b)[A-Za-z-]*(?:[^sd\W]|ss)\b/;
 
 /** Avoids `matchAll`, which would copy the very long pattern on each call. */

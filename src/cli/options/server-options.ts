@@ -1,0 +1,50 @@
+/** Options that refer to servers. They are parsed after the input, which may give the servers names. */
+
+import { normalizeSidList } from "../../core/scenario/flags/parse-flags.ts";
+import type { Description } from "../../core/scenario/model/description.ts";
+import { NameResolver } from "../../core/scenario/model/given-names.ts";
+import { splitList } from "../../core/text/split-list.ts";
+import type { Notify } from "../../wiring/input/caller.ts";
+import { optionValueError } from "./output-options.ts";
+
+interface ServerOptions {
+  server?: number[];
+  whyNot?: number;
+  whatIf?: string;
+}
+
+export type AsTyped<Options> = Omit<Options, "server" | "whyNot"> & {
+  server?: readonly string[];
+  whyNot?: string;
+  whatIf?: string;
+};
+
+export function parseServerOptions<Options>(
+  { server, whyNot, ...others }: AsTyped<Options>,
+  given: Description["names"],
+  notify: Notify,
+): Options {
+  const names = new NameResolver(given);
+  const parsed: ServerOptions = {};
+  if (server) parsed.server = server.flatMap((text) => parseSids(text, names));
+  if (whyNot !== undefined) parsed.whyNot = parseWhyNot(whyNot, names);
+  if (others.whatIf !== undefined) parsed.whatIf = names.resolve(others.whatIf);
+  for (const notice of names.findAmbiguous()) notify(notice);
+  return { ...others, ...parsed } as Options;
+}
+
+function parseSids(text: string, names: NameResolver): number[] {
+  const items = splitList(normalizeSidList(names.resolve(text)));
+  if (items.every(isSid)) return items.map(Number);
+  throw optionValueError("server", ["sids", "1,4"], text);
+}
+
+function parseWhyNot(text: string, names: NameResolver): number {
+  const plain = normalizeSidList(names.resolve(text));
+  if (isSid(plain)) return Number(plain);
+  throw optionValueError("why-not", ["anySid"], text);
+}
+
+function isSid(text: string): boolean {
+  return /^\d{1,16}$/.test(text) && Number.isSafeInteger(Number(text));
+}
