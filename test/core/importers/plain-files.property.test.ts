@@ -129,3 +129,28 @@ test.each(
     }
   }
 });
+
+test.each([
+  ["protocol: kafka\nservers: 3\n", "protocol: kafka-controller\nservers: 3\n"],
+  ["ensemble:\n  zk1: {zxid: 8}\n  zk2: {zxid: 9}\n", "zxids: [8, 9]"],
+  ["ensemble:\n  red: {myid: 1, zxid: 8}\n  blue: {myid: 2, zxid: 9}\nleader: blue\n", "zxids: [8, 9]\nleader: 2"],
+  ["ensemble:\n- name: zk-0\n  myid: 1\n  zxid: 8\n- name: zk-1\n  myid: 2\n  zxid: 9\n", "zxids: [8, 9]"],
+  ["cluster:\n  servers: 3\n  leader: 3\nfailures: [3]\n", "servers: 3\nleader: 3\nfail: 3"],
+  ['{"cluster": {"nodes": [{"id": 1}, {"id": 2}], "leader": 2}, "failures": [2]}', "servers: 2\nleader: 2\nfail: 2"],
+])("%j means %j", async (text, plain) => {
+  expect(await read(text)).toEqual(await read(plain));
+});
+
+test("an error points to its own line, inside a heading or beside it", async () => {
+  expect(await problemsOf("cluster:\n  servers: 3\n  leader: 7\nfailures: [8]\n", "c")).toEqual([
+    expect.stringMatching(/^c:3:11: cluster\.leader: no server 7/),
+    expect.stringMatching(/^c:4:12: failures\[0\]: no server 8/),
+  ]);
+  expect(await problemsOf("ensemble:\n  zk1: {zxid: 8}\n  zk2: {zxid: x}\n", "c")).toEqual([
+    expect.stringMatching(/^c:3:15: ensemble\.zk2\.zxid: /),
+  ]);
+});
+
+test("a field may not be both inside a heading and beside it", async () => {
+  expect(await problemsOf("cluster:\n  servers: 3\n  fail: [2]\nfailures: [3]\n", "c")).not.toEqual([]);
+});
