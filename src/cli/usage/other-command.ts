@@ -43,12 +43,27 @@ export async function suggestOtherCommand(
   const isAboutOption = ({ file, path }: LocatedError) =>
     path?.startsWith("--") || (file !== undefined && file === command.getOptionValue("output"));
   if (faults.some((one) => isAboutOption(one) || helpfulErrors.includes(one.fault[0]))) return undefined;
+  const [first = ""] = command.args;
+  if (await hasSeveralRuns(command, io)) {
+    const suggested = formatShellCommand([command.name(), ...toInputArgument(first)], io.isWindows, io.program);
+    return [{ fault: ["oneAtATime", command.name(), suggested] }];
+  }
   const input = await identifyMainInput(command.args, io);
   const [kind] = input?.kinds ?? [];
   if (!input || !kind || input.kinds.some((one) => readers[one].includes(command.name()))) return undefined;
   const words = [readers[kind][0], ...command.args.flatMap(toInputArgument)];
   const suggested = formatShellCommand(words, io.isWindows, io.program);
   return [{ file: input.name, fault: ["otherInput", kind, command.name(), suggested] }];
+}
+
+/** `explain` and `quiz` take several arguments only for logs and disks. */
+async function hasSeveralRuns(command: Command, io: Io): Promise<boolean> {
+  if (command.args.length < 2 || !["explain", "quiz"].includes(command.name())) return false;
+  for (const name of command.args) {
+    const [kind] = await identifyInput(name, io);
+    if (kind !== "trace" && kind !== "scenario" && kind !== "builtin") return false;
+  }
+  return true;
 }
 
 /** In `logs/*`, the logs matter and not the zoo.cfg among them. Only logs and disks come as several arguments. */
