@@ -84,11 +84,11 @@ test("the electionEpoch column is recognized under its aliases", async () => {
 });
 
 test("unrelated columns are ignored, with a note", async () => {
-  const files = { "a.csv": "sid,host,zxid,Remarks\n1,a,8,old\n2,b,7,\n3,c,7,\n", "b.csv": "sid,zxid\n1,8\n2,7\n3,7\n" };
+  const files = { "a.csv": "sid,rack,zxid,Remarks\n1,a,8,old\n2,b,7,\n3,c,7,\n", "b.csv": "sid,zxid\n1,8\n2,7\n3,7\n" };
   const { out, err } = await run(["simulate", "a.csv"], { files });
   expect(out).toBe((await run(["simulate", "b.csv"], { files })).out);
   expect(err).toBe(
-    'zk-elect: note: ignoring the column or field "host"; the text "old" under "Remarks". If a server is down, write "down" in a column or field named "state"\n',
+    'zk-elect: note: ignoring the column or field "rack"; the text "old" under "Remarks". If a server is down, write "down" in a column or field named "state"\n',
   );
 });
 
