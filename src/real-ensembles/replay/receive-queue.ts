@@ -31,7 +31,7 @@ export class ReceiveQueue {
    * The last notification that was logged while the server was not LOOKING. WorkerReceiver.run logs first and checks the
    * state later, so this one, and no earlier one, can be first in the queue of an election that begins just then.
    */
-  #lateVote: { readonly heard: LoggedNotification; readonly ms: number } | null = null;
+  #lateVote: { readonly heard: LoggedNotification; readonly ms: number; readonly record: LogRecord } | null = null;
   /** The last notification that arrived outside finalizeWait. If the server now waits, it began no earlier than this. */
   #lastBeforeWait: LogRecord | null = null;
 
@@ -116,8 +116,8 @@ export class ReceiveQueue {
     this.#reporter.currentRecord = now;
   }
 
-  keepLateVote({ ms }: TimedRecord, heard: LoggedNotification): void {
-    this.#lateVote = heard.state === "LOOKING" ? { heard, ms } : null;
+  keepLateVote({ ms, record }: TimedRecord, heard: LoggedNotification): void {
+    this.#lateVote = heard.state === "LOOKING" ? { heard, ms, record } : null;
   }
 
   /** Counts the late vote, if the server's votes or its decision show that it reached the election. */
@@ -132,8 +132,11 @@ export class ReceiveQueue {
     const early = queued.map(({ record }) => record.entry as LoggedNotification);
     const later = this.#notificationsOf([...early, ...notifications, ...lastVotes]);
     const first = this.#election.notificationOf(late.heard);
-    if (countExplained(before, [first, ...later], decides) > countExplained(before, later, decides))
-      this.#election.adoptLateVote(ms, before, late.heard);
+    if (countExplained(before, [first, ...later], decides) <= countExplained(before, later, decides)) return;
+    const now = this.#reporter.currentRecord;
+    this.#reporter.currentRecord = late.record;
+    this.#election.adoptLateVote(ms, before, late.heard);
+    this.#reporter.currentRecord = now;
   }
 
   #notificationsOf(logged: readonly LoggedNotification[]): Notification[] {
