@@ -13,6 +13,7 @@ import type { Member } from "../logs/membership/members.ts";
 export interface Snapshot {
   readonly servers: readonly ServerResult[];
   readonly members: readonly Member[];
+  readonly areMembersGuessed?: boolean;
 }
 
 export const emptySnapshot: Snapshot = { servers: [], members: [] };
@@ -104,7 +105,10 @@ export function buildLogTraceResult(
   events: EventCounts,
   t: number,
 ): ResultEvent {
-  const { servers, members } = after;
+  const { servers, areMembersGuessed } = after;
+  // If the list is a guess, a server that is down may have been removed. A leader without a quorum would step down.
+  const isDown = (sid: number) => servers.some((one) => one.sid === sid && one.state === "DOWN");
+  const members = areMembersGuessed ? after.members.filter(({ sid }) => !isDown(sid)) : after.members;
   const leading = servers.filter(({ state, inferred }) => state === "LEADING" && !inferred);
   const cluster = { servers: members.map((member) => buildTraceServer(member, after, [], ensemble)) };
   const leader = leading.find(({ sid }) => {

@@ -7,12 +7,15 @@ const sameBreakMs = 1000;
 export class LostLeaders {
   readonly #lostMs = new Map<number, number>();
   readonly #seenMs = new Map<number, number>();
+  /** The leaders that a follower has left because of a reconfiguration, which has probably named another. */
+  readonly deposed = new Set<number>();
 
   /** @param leader the leader that the record's server last chose */
   add({ record: { sid, entry, cause }, ms }: TimedRecord, leader: number | null | undefined): void {
     this.#seenMs.set(sid, ms);
     if (entry.kind === "notification" && entry.state === "LEADING") this.#seenMs.set(entry.from, ms);
     if (entry.kind !== "left" || entry.role !== "FOLLOWING" || leader == null) return;
+    if (cause?.includes("changes proposed in reconfig")) this.deposed.add(leader);
     // A follower that times out may itself be cut off, which says nothing about its leader.
     if (cause !== undefined && /EOFException|Connection reset/.test(cause)) this.#lostMs.set(leader, ms);
   }

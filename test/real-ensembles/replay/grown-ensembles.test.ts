@@ -104,7 +104,8 @@ describe("two observers are added and promoted, and the leader is killed", () =>
   });
 
   test("an observer's log cannot tell its removal from its promotion", async () => {
-    expect(await changesIn(only(2))).toMatchObject([{ inferred: true }, { voters: [1, 2, 3] }]);
+    // The first change adds S3, which this log does not show.
+    expect(await changesIn(only(2))).toMatchObject([{ inferred: true }, { inferred: true }, { voters: [1, 2, 3] }]);
     const files = only(2, until("07:23:11.000"));
     expect(await textOf("explain", files)).toContain("The logs do not show the whole new list.");
     expect(await textOf("trace", files, "-f", "table")).toContain("The logs do not show which servers vote after");

@@ -62,8 +62,8 @@ test("an ignored vote for a server that is listed today shows a change", async (
   expect(skipped).toContainEqual(expect.objectContaining({ reason: "ignored-voter", sids: [4] }));
 });
 
-test("the followers' logs show a change if the leader still has the old list", async () => {
-  expect(await replay(readRun("half-grown"))).toMatchObject({ code: 4, divergences: [] });
+test("a leader that still has the old list is checked against that list", async () => {
+  expect(await replay(readRun("half-grown"))).toMatchObject({ code: 0, divergences: [] });
 });
 
 test("a follower's log alone shows a change", async () => {
@@ -75,7 +75,9 @@ test("without a later restart, a quorum that is too small is a difference", asyn
   const beforeRestart = editLog(grown, 1, (log) =>
     log.slice(0, log.lastIndexOf("\n", log.lastIndexOf("Starting quorum"))),
   );
-  const { code, skipped } = await replay(beforeRestart);
+  // The log of the next leader would prove that the list has changed.
+  const { "zookeeper-5.log": _, ...files } = beforeRestart;
+  const { code, skipped } = await replay(files);
   expect({ code, skipped }).toEqual({ code: 1, skipped: undefined });
 });
 

@@ -40,7 +40,7 @@ function lastObservationOf(name: string) {
 }
 
 test("the final leader is compared in nearly all recordings", () => {
-  expect([recorded.filter(canCompareLeader).length, recorded.length]).toEqual([54, 56]);
+  expect([recorded.filter(canCompareLeader).length, recorded.length]).toEqual([56, 58]);
 });
 
 test.each(Object.keys(disagreeing))("%s agrees with the algorithm if each server has its own zoo.cfg", async (name) => {
@@ -69,7 +69,9 @@ describe.each(sample(recorded, 10))("%s", async (name) => {
   test.skipIf(!isObserved(name))("the trace ends in the recorded state", () => {
     const { seen, text } = lastObservationOf(name);
     expect(seen.size).toBeGreaterThan(0);
-    for (const { sid, state } of result.servers) {
+    // The log of a removed leader may end before it steps down.
+    const servers = result.servers.filter(({ member, inferred }) => !(member === false && inferred));
+    for (const { sid, state } of servers) {
       const mode = seen.get(sid);
       if (mode !== undefined) expect({ sid, state }).toEqual({ sid, state: modes[mode] });
       else expect({ sid, serves: /LOOKING|DOWN/.test(state) ? undefined : state }).toEqual({ sid, serves: undefined });
@@ -77,7 +79,7 @@ describe.each(sample(recorded, 10))("%s", async (name) => {
     // The epoch of the leader's last zxid is the one that it established, and all its followers must have it as their
     // currentEpoch.
     const [, epoch] = /Zxid: 0x([0-9a-f]+)[0-9a-f]{8} Mode: leader/.exec(text) ?? [];
-    for (const { state, currentEpoch } of result.servers) {
+    for (const { state, currentEpoch } of servers) {
       if (epoch && /FOLLOWING|LEADING/.test(state)) expect(currentEpoch).toBe(Number.parseInt(epoch, 16));
     }
   });

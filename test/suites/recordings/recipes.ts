@@ -129,6 +129,29 @@ async function reconfigure(r: Recorder, sid: number, change: { joining: string }
   r.note(`reconfig ${"joining" in change ? `-add ${change.joining}` : `-remove ${change.leaving}`}`);
 }
 
+/** Lets the servers notice the last action, and notes the time, who votes, and what each of S1 to S6 answers. */
+async function noteMoment(r: Recorder, action: string, voters: readonly number[] | "mixed"): Promise<void> {
+  await r.sleep(4000);
+  r.note(`${new Date().toISOString()} ${action}; voters ${voters}`);
+  await r.observe(...five, 6);
+}
+
+/** Kills `sid`, and waits until the others have elected a leader. */
+async function crashLeader(r: Recorder, sid: number, others: readonly number[]): Promise<void> {
+  r.mark();
+  await r.crash(sid);
+  await r.waitUntilSettled(...others);
+}
+
+/** Starts five servers so that S5 leads, and kills it. S4 is elected. */
+async function startFiveAndKillLeader(r: Recorder): Promise<void> {
+  await r.serve(1, 2, 5);
+  await r.serve(3, 4);
+  await noteMoment(r, "started 1 to 5", five);
+  await crashLeader(r, 5, [1, 2, 3, 4]);
+  await noteMoment(r, "killed leader 5", five);
+}
+
 export const recipes: Readonly<Record<string, Recipe>> = {
   "three-confluent": {
     layout: layouts.confluent,
@@ -619,6 +642,73 @@ export const recipes: Readonly<Record<string, Recipe>> = {
       r.note("killed leader 1");
       await r.transact(2, 3);
       await r.observe(2, 3);
+    },
+  },
+  "with-reconfigured-members": {
+    members: five,
+    extras: [6],
+    quiet: true,
+    async run(r) {
+      for (const sid of five) r.configure(sid, five, allowReconfig);
+      await startFiveAndKillLeader(r);
+      await reconfigure(r, 1, { leaving: "5" });
+      await noteMoment(r, "removed 5", [1, 2, 3, 4]);
+      r.mark();
+      // The change of leader can close the connection before the answer arrives.
+      await reconfigure(r, 1, { leaving: "4" }).catch(() => r.note("reconfig -remove 4"));
+      await r.waitUntilSettled(1, 2, 3);
+      await r.crash(4);
+      await noteMoment(r, "removed and killed leader 4", [1, 2, 3]);
+      const leader = await r.findLeader();
+      const [old = 0, kept = 0] = r.others(leader);
+      await r.crash(kept);
+      await noteMoment(r, `killed ${kept}`, [1, 2, 3]);
+      await r.serve(kept);
+      await noteMoment(r, `started ${kept}`, [1, 2, 3]);
+      r.configure(6, [1, 2, 3, 6], allowReconfig);
+      await r.serve(6);
+      await reconfigure(r, leader, { joining: `${r.memberLine(6)};${r.ensemble.server(6).address}` });
+      await noteMoment(r, "started and added 6", [1, 2, 3, 6]);
+      await reconfigure(r, leader, { leaving: `${old}` });
+      await r.crash(old);
+      const voters = [kept, leader, 6].sort();
+      await noteMoment(r, `removed and killed ${old}`, voters);
+      await crashLeader(r, leader, [kept, 6]);
+      await noteMoment(r, `killed leader ${leader}`, voters);
+    },
+  },
+  "with-restarted-members": {
+    members: five,
+    extras: [6],
+    quiet: true,
+    async run(r) {
+      const restart = async (sid: number, members: readonly number[]) => {
+        await r.crash(sid);
+        await r.sleep(1000);
+        r.configure(sid, members);
+        await r.serve(sid);
+      };
+      await startFiveAndKillLeader(r);
+      await crashLeader(r, 4, [1, 2, 3]);
+      await noteMoment(r, "killed leader 4", five);
+      for (const sid of [1, 2, 3]) {
+        await restart(sid, [1, 2, 3]);
+        await noteMoment(r, `restarted ${sid} with the list 1,2,3`, sid === 3 ? [1, 2, 3] : "mixed");
+      }
+      const leader = await r.findLeader();
+      const [old = 0, kept = 0] = r.others(leader);
+      await r.crash(old);
+      await noteMoment(r, `killed ${old}`, [1, 2, 3]);
+      const voters = [kept, leader, 6].sort();
+      r.configure(6, voters);
+      await r.serve(6);
+      await noteMoment(r, `started 6 with the list ${voters}`, "mixed");
+      await restart(kept, voters);
+      await noteMoment(r, `restarted ${kept} with that list`, "mixed");
+      await restart(leader, voters);
+      await noteMoment(r, `restarted ${leader} with that list`, voters);
+      await r.crash(kept);
+      await noteMoment(r, `killed ${kept}`, voters);
     },
   },
 };

@@ -12,7 +12,7 @@ export interface Support {
   /**
    * Set if the voting servers were guessed from logs, so the quorum size (`need`) may be wrong. The value says what is
    * uncertain:
-   * - `members`: there may be more voters
+   * - `members`: there may be more or fewer voters
    * - `weights`: the voters' groups and weights are unknown
    */
   readonly guessed?: "members" | "weights";

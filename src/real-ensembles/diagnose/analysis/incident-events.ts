@@ -68,7 +68,8 @@ function findSyncTimeouts({ from, to }: TimeSpan, sids: readonly number[], state
 }
 
 /** Finds the first time at which a quorum looked for a leader in vain. */
-function findStall(span: TimeSpan, logged: readonly number[], { states, members }: Facts): Step[] {
+function findStall(span: TimeSpan, logged: readonly number[], { states, membersAt }: Facts): Step[] {
+  const members = membersAt(span.to);
   const voters = members.participants.filter((sid) => logged.includes(sid));
   const changes = voters.flatMap((sid) => states.changesWithin(sid, span));
   for (const change of changes.filter(({ state }) => state === "looking").sort((a, b) => a.ms - b.ms)) {

@@ -22,11 +22,12 @@ import { findGaps, type Gap } from "./service-gaps.ts";
 
 /** In time order. `findings` are needed only to name a cause. */
 export function findIncidents(facts: Facts, findings: readonly Finding[]): Incident[] {
-  const { states, members } = facts;
-  const sids = states.sids.filter((sid) => members.has(sid) && !facts.misnamed.has(sid));
+  const { states, members, membersAt } = facts;
+  const wasMember = (sid: number) => members.has(sid) || states.changesOf(sid).some(({ ms }) => membersAt(ms).has(sid));
+  const sids = states.sids.filter((sid) => wasMember(sid) && !facts.misnamed.has(sid));
   const changes = sids.flatMap((sid) => states.changesOf(sid)).sort((a, b) => a.ms - b.ms);
   const withoutQuorum = findGaps(changes, ({ ms }) => states.quorumAt(ms), facts);
-  const outages = withoutQuorum.filter((gap) => isOutage(gap, sids, facts));
+  const outages = withoutQuorum.filter((gap) => isOutage(gap, findInvolved(gap, sids, facts), facts));
   const absences = sids.flatMap((sid) =>
     findGaps(states.changesOf(sid), ({ state }) => isServingState(state), facts).filter((gap) =>
       isAbsence(gap, withoutQuorum, facts),
@@ -34,7 +35,7 @@ export function findIncidents(facts: Facts, findings: readonly Finding[]): Incid
   );
   const measuredMs = new Map(facts.elections.map((one) => [one.established?.ms, one.withoutServiceMs]));
   const incidents = [
-    ...outages.map((gap) => useElectionTime(describeOutage(gap, sids, facts, findings), measuredMs)),
+    ...outages.map((gap) => useElectionTime(describeOutage(gap, findInvolved(gap, sids, facts), facts, findings), measuredMs)),
     ...absences.map((gap) => describeAbsence(gap, facts, findings)),
   ];
   const breaksMs = findBreaksMs(facts);
@@ -42,6 +43,12 @@ export function findIncidents(facts: Facts, findings: readonly Finding[]): Incid
   // The server whose loss begins an outage is absent a moment before it.
   const orderMs = ({ kind, fromMs }: Incident) => (kind === "outage" ? fromMs - outOfOrderMs : fromMs);
   return incidents.filter(isMeasurable).sort((a, b) => orderMs(a) - orderMs(b));
+}
+
+/** A server that was out before the outage does not count if the ensemble went on without it. */
+function findInvolved({ from, to }: Gap, sids: readonly number[], { states, membersAt }: Facts): number[] {
+  const wasAtWork = (sid: number) => membersAt(from).has(sid) && !isOutState(states.stateAt(sid, from - outOfOrderMs));
+  return sids.filter((sid) => membersAt(to).has(sid) || wasAtWork(sid));
 }
 
 /** Servers may need up to `graceMs` to find each other, even if nothing is wrong. */
@@ -74,6 +81,8 @@ function isAbsence(gap: Gap, withoutQuorum: readonly Gap[], facts: Facts): boole
   const { states } = facts;
   const { sid } = gap.start;
   if (gap.end && !isLong(gap)) return false;
+  // Nobody misses a server that has been removed.
+  if (!facts.membersAt(gap.end ? gap.from : Number.POSITIVE_INFINITY).has(sid)) return false;
   if (!gap.followsService && facts.isExcerpt) return false;
   // A server that has never served may be waiting for the others to start.
   if (!gap.followsService && states.quorumAt(gap.to - graceMs) !== true) return false;
@@ -96,7 +105,7 @@ function describeOutage(gap: Gap, logged: readonly number[], facts: Facts, findi
   const steps = listSteps(gap, logged, facts);
   const out = sortUnique(sidsOf(steps.filter(({ change }) => isOutState(change.state)).map(({ change }) => change)));
   const idle = logged.filter((sid) => isServingState(states.stateAt(sid, gap.from)) === false);
-  const hadTooFew = steps.some(({ change }) => hasTooFewVoters(Math.max(change.ms, gap.from), facts));
+  const hadTooFew = steps.some(({ change }) => hasTooFewVoters(Math.max(change.ms, gap.from), gap, facts));
   return {
     kind: "outage",
     ...describeGap(gap, states),
@@ -120,9 +129,11 @@ function useElectionTime(outage: Incident, measuredMs: ReadonlyMap<number | unde
   return { ...outage, from: shiftTimestamp(outage.from, outage.ms - ms), fromMs: endMs - ms, ms };
 }
 
-function hasTooFewVoters(ms: number, { states, members }: Facts): boolean {
+/** The election that ends the outage may have had another member list than the leader before. */
+function hasTooFewVoters(ms: number, { to }: Gap, { states, membersAt }: Facts): boolean {
+  const members = membersAt(to);
   const remaining = members.participants.filter((sid) => !isOutState(states.stateAt(sid, ms)));
-  return !members.hasQuorum(remaining);
+  return !members.mayHaveQuorum(remaining);
 }
 
 /** Writes stop when a silence begins, which is syncLimit before anyone logs it. */

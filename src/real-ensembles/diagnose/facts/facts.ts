@@ -54,7 +54,9 @@ export interface Facts extends Observations {
   readonly correctedIds: ReadonlyMap<ServerLog, number>;
   /** Servers whose id was only guessed from the name of a file, host or container. */
   readonly assumed: readonly Assumed[];
+  /** At the end of the input. */
   readonly members: Members;
+  readonly membersAt: (ms: number) => Members;
   readonly lists: MemberTracker;
   readonly configs: readonly ConfigFile[];
   /** Server ids that appear in outdated dynamic configuration files. */

@@ -1,16 +1,22 @@
+import { countLeading } from "../../../core/binary-search.ts";
 import { isQuorum, type Support, supportOf } from "../../../core/trace/cluster/quorum.ts";
 import type { TraceServer } from "../../../core/trace/format/events.ts";
 import { groupBy, sidsOf } from "../../../core/trace/lists.ts";
+import type { MemberHistory } from "../../logs/membership/reconfiguration-history.ts";
 import type { MemberTracker } from "../../logs/membership/trackers.ts";
+import type { MyidFile } from "../evidence/data-dir.ts";
 import type { ServerLog } from "../evidence/server-log/summary.ts";
-import { type ConfigFile, membersOf, selectActiveConfigs, versionOf } from "../evidence/zoo-cfg.ts";
+import { type ConfigFile, findConfigOwner, membersOf, selectActiveConfigs, versionOf } from "../evidence/zoo-cfg.ts";
 import type { QuorumState } from "../model/finding-types/connection-problems.ts";
 import { isKnownSid, type Member } from "../model/member.ts";
 
 export class Members {
   readonly #all: readonly TraceServer[];
+  /** The voters that may have been removed. */
+  readonly doubtful: readonly number[];
 
-  constructor(members: Iterable<Member>) {
+  constructor(members: Iterable<Member>, doubtful: readonly number[] = []) {
+    this.doubtful = doubtful;
     const all = [...members].map((member) => ({ ...member, zxid: 0n, epoch: 0, electionEpoch: 0 }));
     this.#all = all.sort((a, b) => a.sid - b.sid);
   }
@@ -33,7 +39,19 @@ export class Members {
 
   /** With `group.N` lines, counts groups instead of votes. */
   supportOf(sids: Iterable<number>): Support {
-    return supportOf({ servers: this.#all }, sids);
+    const support = supportOf({ servers: this.#all }, sids);
+    return this.doubtful.length > 0 ? { ...support, guessed: "members" } : support;
+  }
+
+  /** Whether there may be further voters, or unknown weights. */
+  get isIncomplete(): boolean {
+    return supportOf({ servers: this.#all }, []).guessed !== undefined;
+  }
+
+  /** Like `hasQuorum`, but assumes that the other doubtful voters were removed. */
+  mayHaveQuorum(sids: readonly number[]): boolean {
+    const servers = this.#all.filter(({ sid }) => sids.includes(sid) || !this.doubtful.includes(sid));
+    return isQuorum(supportOf({ servers }, sids));
   }
 
   hasQuorum(sids: Iterable<number>): boolean {
@@ -48,7 +66,8 @@ export class Members {
 
   standing(without: readonly number[]): QuorumState {
     const left = this.participants.filter((sid) => !without.includes(sid));
-    return { without, left, support: this.supportOf(left), elsewhere: [], leader: null };
+    const state = { without, left, support: this.supportOf(left), elsewhere: [], leader: null };
+    return this.doubtful.length > 0 ? { ...state, mayBeRemoved: this.doubtful } : state;
   }
 }
 
@@ -89,8 +108,10 @@ export function determineMembers(
     members.filter(({ sid }) => !outsiders.some((one) => one.sid === sid && (one.version ?? 0n) > version));
   if (list) return new Members(without(membersOf(list), versionOf(list)));
   const unknownFields = isWeighted ? ["weight"] : [];
+  // With weights, a small quorum proves nothing.
+  const toMembers = (all: readonly Member[]) => (isWeighted ? new Members(all) : dropFormerVoters(all, lists));
   if (echoed.size > 0)
-    return new Members(without([...echoed.values()], 0n).map((one) => ({ ...one, inferred: unknownFields })));
+    return toMembers(without([...echoed.values()], 0n).map((one) => ({ ...one, inferred: unknownFields })));
   const named = new Set([...logs.flatMap(({ sid, peers }) => [sid, ...peers.known]).filter(isKnownSid), ...quiet]);
   const uncontacted = logs.flatMap(({ peers, looking }) => (looking ? peers.findUncontacted(looking) : []));
   // An election may skip an observer that is still a member.
@@ -102,5 +123,36 @@ export function determineMembers(
   const inferred = areVotersKnown || isWeighted ? unknownFields : ["role"];
   const observes = (sid: number) => logs.some((log) => log.sid === sid && log.observes);
   const roleOf = (sid: number) => (observes(sid) ? "observer" : (lists.roleOf(sid) ?? "participant"));
-  return new Members(seen.map((sid) => ({ sid, role: roleOf(sid), inferred })));
+  return toMembers(seen.map((sid) => ({ sid, role: roleOf(sid), inferred })));
+}
+
+function dropFormerVoters(all: readonly Member[], lists: MemberTracker): Members {
+  const removed = lists.voterLists.findRemoved();
+  const current = all.filter(({ sid }) => !removed.includes(sid));
+  return new Members(current, lists.findDoubtful(sidsOf(current.filter(({ role }) => role === "participant"))));
+}
+
+/** Leaves out the zoo.cfg that a removed server has kept, unless that server may still be running with it. */
+export function dropFormerConfigs(
+  configs: readonly ConfigFile[],
+  myids: readonly MyidFile[],
+  { voterLists }: MemberTracker,
+): readonly ConfigFile[] {
+  const gone = voterLists.findRemoved().filter((sid) => voterLists.isLost(sid));
+  if (gone.length === 0) return configs;
+  return configs.filter((config) => !gone.some((sid) => sid === findConfigOwner(config, myids, configs)));
+}
+
+/** Returns the members at a time. From the last change before `endMs` on, they are `current`. */
+export function createMembersAt(
+  current: Members,
+  history: MemberHistory | undefined,
+  endMs: number,
+): (ms: number) => Members {
+  const changes = history?.changes.filter(({ ms }) => ms <= endMs) ?? [];
+  const earlier = (history ? [history.first, ...changes] : []).slice(0, -1).map(({ voters, observers }) => {
+    const roleOf = (sid: number) => (voters.includes(sid) ? "participant" : "observer");
+    return new Members([...voters, ...observers].map((sid) => ({ sid, role: roleOf(sid) })));
+  });
+  return (ms) => earlier[countLeading(changes, (change) => change.ms <= ms)] ?? current;
 }

@@ -8,6 +8,7 @@ import type { ServerLog } from "../evidence/server-log/summary.ts";
 import { isKnownSid } from "../model/member.ts";
 import type { Facts } from "./facts.ts";
 import { lastLogs } from "./logs.ts";
+import type { Members } from "./membership.ts";
 import { collectPeerReports, pointOf } from "./peer-reports.ts";
 
 type Known = Omit<Facts, "states">;
@@ -17,14 +18,14 @@ export function interpretStates(
   facts: Known,
   aheadMs: ReadonlyMap<number, number>,
 ): ServerStates {
-  const { logs, members, lists, endMs } = facts;
+  const { logs, members, membersAt, lists, endMs } = facts;
   const lastLineMs = new Map<number, number>();
   for (const { sid, until } of logs) lastLineMs.set(sid, Math.max(until, lastLineMs.get(sid) ?? until));
   const tickTime = findSetting("tickTime", facts);
   const syncLimit = findSetting("syncLimit", facts);
   return inferStates(recorder, {
-    voters: members.participants,
-    isQuorum: members.supportOf([]).guessed ? undefined : createQuorumTest(facts),
+    votersAt: (ms) => membersAt(ms).participants,
+    isQuorum: members.isIncomplete ? undefined : createQuorumTest(facts),
     membersSinceMs: lists.changedMs,
     syncLimitMs: tickTime === undefined || syncLimit === undefined ? undefined : tickTime * syncLimit,
     lastLineMs,
@@ -55,11 +56,14 @@ function findLogEnds(current: readonly ServerLog[]): LogEnd[] {
 }
 
 /** A long log asks about the same few sets of servers at every change of state. */
-function createQuorumTest({ members }: Known): (sids: readonly number[]) => boolean {
-  const answers = new Map<string, boolean>();
-  return (sids) => {
+function createQuorumTest({ membersAt }: Known): (sids: readonly number[], ms: number) => boolean {
+  const answersByMembers = new Map<Members, Map<string, boolean>>();
+  return (sids, ms) => {
+    const members = membersAt(ms);
+    const answers = answersByMembers.get(members) ?? new Map<string, boolean>();
+    answersByMembers.set(members, answers);
     const key = sids.join();
-    const answer = answers.get(key) ?? members.hasQuorum(sids);
+    const answer = answers.get(key) ?? members.mayHaveQuorum(sids);
     answers.set(key, answer);
     return answer;
   };

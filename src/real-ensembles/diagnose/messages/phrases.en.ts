@@ -74,7 +74,10 @@ export const countSupport = (support: Support) =>
   `${support.have} of ${plural(support.of, support.unit === "votes" ? "voting server" : "server group")}`;
 
 /** Returns "" if no server is absent, or the quorum is unknown. */
-function quorumStateText(names: Names, { without, left, support, elsewhere, leader }: QuorumState): string {
+function quorumStateText(names: Names, standing: QuorumState): string {
+  const { without, left, support, mayBeRemoved, elsewhere, leader } = standing;
+  if (without.length > 0 && mayBeRemoved)
+    return `The member list may have changed, and the logs do not show whether ${names.of(mayBeRemoved)} still ${pluralForm(mayBeRemoved, "votes", "vote")}. To count the quorum, add the leader's zoo.cfg, with its dynamic file if it has one.`;
   if (without.length === 0 || support.guessed) return "";
   if (elsewhere.length > 0 && support.have < support.need) {
     const minority = `${left.length === 0 ? "There is no" : `${names.of(left)} cannot form a`} quorum without ${names.of(without)}.`;

@@ -57,7 +57,10 @@ export function repetition(finding: Finding): string {
   return `共 ${finding.count} 次${ms > 0 ? `，平均间隔 ${duration(ms)}` : ""}`;
 }
 
-function quorumStateText(names: Names, { without, left, support, elsewhere, leader }: QuorumState): string {
+function quorumStateText(names: Names, standing: QuorumState): string {
+  const { without, left, support, mayBeRemoved, elsewhere, leader } = standing;
+  if (without.length > 0 && mayBeRemoved)
+    return `成员列表可能改过，从日志看不出 ${names.of(mayBeRemoved)} 是否仍有投票权。要判断是否过半，请一并提供 Leader 的 zoo.cfg（如有动态配置文件，也请提供）`;
   if (without.length === 0 || support.guessed) return "";
   if (elsewhere.length > 0 && support.have < support.need) {
     const few = `缺少 ${names.of(without)}，${left.length === 0 ? "就" : `${names.of(left)} `}无法过半`;

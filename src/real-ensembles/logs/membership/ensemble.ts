@@ -3,14 +3,17 @@ import type { LogRecord } from "../records.ts";
 import { type OrderedRecord, sortByTime } from "../server-states/timed-record.ts";
 import { findZeroWeightServers, type Member, Members } from "./members.ts";
 import { buildMemberHistory, isReconfigured, type MemberHistory, type Membership } from "./reconfiguration-history.ts";
+import { buildRestartHistory } from "./restart-history.ts";
 
 export interface Ensemble {
   readonly members: readonly Member[];
   /** By sid: the members in each server's own configuration, if the configurations differ. */
   readonly ownLists?: ReadonlyMap<number, readonly ConfiguredMember[]> | undefined;
+  /** From the configuration, if there is one and the members had been others. */
+  readonly today?: readonly ConfiguredMember[];
   /** The list with which a record's server was running. Only the lab knows it, because logs do not show it. */
   readonly listAt?: (record: LogRecord) => readonly ConfiguredMember[] | undefined;
-  /** Set if reconfigurations change the membership. */
+  /** Set if the membership changes. */
   readonly history?: MemberHistory | undefined;
   /** In a reconfigured ensemble: the sid of each server that stopped, by the leader's record of the disconnection. */
   readonly departures?: ReadonlyMap<LogRecord, number>;
@@ -32,20 +35,40 @@ export function inferEnsemble(
 ): Ensemble {
   const members = seen.list(configured.length > 0 ? new Set() : findZeroWeightServers(records));
   // Ensembles with `group.N` lines get no history, because logs do not show the groups.
-  if (!isReconfigured(records) || latest.some(({ group }) => group !== undefined)) return { members };
+  if (latest.some(({ group }) => group !== undefined)) return { members };
+  const byReconfig = isReconfigured(records);
+  if (!byReconfig && !hasSmallQuorum(records, seen.count)) return { members };
   const all = sortByTime(
     records.filter(({ sid }) => sid >= 0),
     (sid) => skew.get(sid) ?? 0,
   );
-  const history = buildMemberHistory(all, latest.length > 0 ? membershipOf(latest) : undefined);
-  const departures = findDepartures(all);
+  const last = latest.length > 0 ? membershipOf(latest) : undefined;
+  const history = byReconfig ? buildMemberHistory(all, last) : findRestartHistory(all, members, last);
+  const departures = byReconfig ? findDepartures(all) : new Map();
   if (!history || configured.length === 0) return { members, history, departures };
   const others = new Members([]);
   for (const { record } of all) others.addRecord(record);
   const known = new Set(sidsOf(members));
   const former = others.list(new Set()).filter(({ sid }) => !known.has(sid));
   const both = [...members, ...former.map((one) => ({ ...one, inferred: false }))];
-  return { members: both.sort((a, b) => a.sid - b.sid), history, departures };
+  return { members: both.sort((a, b) => a.sid - b.sid), history, departures, today: configured };
+}
+
+/** Whether a leader's quorum was no majority of all the servers that were ever members. */
+function hasSmallQuorum(records: readonly LogRecord[], count: number): boolean {
+  return records.some(
+    ({ entry }) => entry.kind === "quorum" && entry.sids.length > 0 && 2 * entry.sids.length <= count,
+  );
+}
+
+/** Only if it ends with the `last` membership. Otherwise the logs do not fit the configuration. */
+function findRestartHistory(
+  records: readonly OrderedRecord[],
+  members: readonly Member[],
+  last: Membership | undefined,
+): MemberHistory | undefined {
+  const history = buildRestartHistory(records, membershipOf(members).observers);
+  return !last || String(history?.changes.at(-1)?.voters) === String(last.voters) ? history : undefined;
 }
 
 function membershipOf(members: readonly ConfiguredMember[]): Membership {

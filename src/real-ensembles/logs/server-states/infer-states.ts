@@ -39,7 +39,7 @@ function markSilentLeader(states: ServerStates, { evidence }: Timeout): void {
   if (!leader || states.splitBrains.some(({ older, newer }) => older === leader && evidence.ms < newer.ms)) return;
   const near = states.timeouts.filter((one) => Math.abs(one.evidence.ms - evidence.ms) <= sameTimeoutMs);
   const kept = states
-    .findPossiblyServing(before)
+    .findPossiblyServing(evidence.ms, before)
     .filter((sid) => !near.some((one) => (one.follower ?? one.by) === sid));
   const isReplaced = states.sids.some((sid) => {
     const term = states.changesWithin(sid, { from: evidence.ms, to: evidence.ms + maxQuietMs }).find(isServingLeader);
@@ -49,7 +49,8 @@ function markSilentLeader(states: ServerStates, { evidence }: Timeout): void {
     const leadsOn = states.finalChange(leader.sid) === leader && states.wasSeenAfter(leader.sid, term.ms);
     return !(hasRestarted && leadsOn);
   });
-  if (isReplaced || states.context.isQuorum?.(kept) === false) markSilence(states, leader.sid, "silent", evidence);
+  if (isReplaced || states.context.isQuorum?.(kept, evidence.ms) === false)
+    markSilence(states, leader.sid, "silent", evidence);
 }
 
 /** A leader that resumes after a pause also times out on its former followers. */

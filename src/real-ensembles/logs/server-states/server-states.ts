@@ -227,10 +227,10 @@ export class ServerStates {
     const current = this.changesAt(ms);
     const isAnyServing = current.some(({ state }) => state === "serving");
     if (isAnyServing && ms < membersSinceMs) return true;
-    if (!isQuorum || isQuorum(this.findPossiblyServing(current))) return isAnyServing || undefined;
+    if (!isQuorum || isQuorum(this.findPossiblyServing(ms, current), ms)) return isAnyServing || undefined;
     // A leader without a quorum steps down. Servers that go on serving together count by another member list.
     const lasting = this.findLastingService(ms);
-    const unlogged = this.context.voters.filter((sid) => !this.#changes.has(sid));
+    const unlogged = this.context.votersAt(ms).filter((sid) => !this.#changes.has(sid));
     return lasting.length > 0 && lasting.length + unlogged.length > 1 ? undefined : false;
   }
 
@@ -259,12 +259,12 @@ export class ServerStates {
     return current;
   }
 
-  findPossiblyServing(current: readonly StateChange[]): number[] {
+  findPossiblyServing(atMs: number, current = this.changesAt(atMs)): number[] {
     const termMs = findLatestLeader(current)?.ms ?? Number.NEGATIVE_INFINITY;
     // A leader serves as soon as a quorum has its data. Those followers log it a moment later.
     const isAboutToServe = ({ state, ms }: StateChange) => state === "synchronizing" && ms <= termMs;
     const idle = current.filter((change) => isServingState(change.state) === false && !isAboutToServe(change));
-    return this.context.voters.filter((voter) => !idle.some(({ sid }) => sid === voter));
+    return this.context.votersAt(atMs).filter((voter) => !idle.some(({ sid }) => sid === voter));
   }
 
   #indexOf(change: StateChange): number {

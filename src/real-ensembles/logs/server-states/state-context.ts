@@ -37,10 +37,10 @@ export interface LogEnd {
 
 /** What the records of the logs do not show. */
 export interface StateContext {
-  readonly voters: readonly number[];
+  readonly votersAt: (ms: number) => readonly number[];
   /** Undefined if the members are only guessed. */
-  readonly isQuorum: ((sids: readonly number[]) => boolean) | undefined;
-  /** Before this time, the ensemble had other members than `voters`. */
+  readonly isQuorum: ((sids: readonly number[], ms: number) => boolean) | undefined;
+  /** The time of the last reconfiguration. The logs may not show the voters before it. */
   readonly membersSinceMs: number;
   /** syncLimit × tickTime. */
   readonly syncLimitMs: number | undefined;

@@ -52,6 +52,7 @@ const faults: Readonly<Record<string, readonly Kind[]>> = {
   "unresolved-host": [...peerDown, "unresolved"],
   "wiped-majority": [...peerDown, "data-lost", "cannot-follow", "ahead-of-leader"],
   "with-promoted-observers": ["observer-untold"],
+  "with-restarted-members": [...wrongList, "repeated-elections", "cannot-follow"],
 };
 
 /** Notes that starting, killing and reconfiguring servers can give. */

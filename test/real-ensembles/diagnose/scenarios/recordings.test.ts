@@ -120,6 +120,13 @@ const expectedFindings: Record<string, readonly Expected[]> = {
     expectedFinding("data-lost", [1, 2], "zookeeper-1.log", "New election. My id = 1, proposed zxid=0x0"),
     expectedFinding("cannot-follow", [3], "zookeeper-3.log", "Exception when following the leader"),
   ],
+  // Each restart of a follower left the leader without a quorum of its own list.
+  "with-restarted-members": [
+    expectedFinding("quorum-lost", [3], "zookeeper-3.log", "Not sufficient followers synced"),
+    expectedFinding("quorum-lost", [2], "zookeeper-2.log", "Not sufficient followers synced"),
+    expectedFinding("members-disagree", [2], "zookeeper-2.log", "Ignoring notification for non-cluster member sid 6"),
+    expectedFinding("cannot-follow", [1], "zookeeper-1.log", followerException),
+  ],
 };
 
 describe.each(sample(readdirSync(folder), 10))("%s", (name) => {

@@ -65,8 +65,13 @@ describe("the members of a reconfigured ensemble", () => {
     expect(history?.changes).toMatchObject([{ voters: [1, 2], record: { line: 20_000 } }]);
   });
 
+  test("a reconfiguration without a visible effect leaves the members open, until each shows that it votes", () => {
+    const entries: readonly TimedEntry[] = [...leaderEntries, [20_000, 1, reconfigured], [21_000, 1, voter(2)]];
+    expect(historyOf(entries)?.changes).toMatchObject([{ voters: [1, 2, 3], isGuess: true }]);
+    expect(historyOf([...entries, [22_000, 1, voter(3)]])).toBeUndefined();
+  });
+
   test("there is no history if the logs show no change", () => {
-    expect(historyOf([...leaderEntries, [20_000, 1, reconfigured]])).toBeUndefined();
     // A new ensemble assigns a version to its first configuration before it serves. That is not a reconfiguration.
     const joining: Entry = { kind: "phase", state: "LEADING", phase: "synchronization", mode: null };
     expect(

@@ -34,7 +34,7 @@ async function record(logs: Logs): Promise<StateRecorder> {
 /** For three voters and a syncLimit of 10 s. */
 async function statesOf(logs: Logs, context: Partial<StateContext> = {}): Promise<ServerStates> {
   return inferStates(await record(logs), {
-    voters: [1, 2, 3],
+    votersAt: () => [1, 2, 3],
     isQuorum: (sids) => sids.length >= 2,
     membersSinceMs: Number.NEGATIVE_INFINITY,
     syncLimitMs: 10_000,

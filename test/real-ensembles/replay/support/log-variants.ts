@@ -67,6 +67,7 @@ export const consistentRecordings = recordings.filter(
     ![
       ...["duplicate-myid", "members-disagree", "unlisted-follower", "3.8.0-reconfig-add-server"],
       ...["swapped-ids", "started-twice", "removed-member", "left-behind", "with-promoted-observers"],
+      ...["with-reconfigured-members", "with-restarted-members"],
     ].includes(name) && isPlain(name),
 );
 

@@ -88,7 +88,9 @@ export function isObserved(name: string): boolean {
 
 /** Returns the zoo.cfg of one server of a recording, or undefined if it has no `server.N` lines. */
 export function configOf(name: string): string | undefined {
-  const text = textOf(name, readdirSync(join(logsFolder, name)).filter((file) => file.endsWith(".cfg"))[0] ?? "");
+  const files = readdirSync(join(logsFolder, name)).filter((file) => file.endsWith(".cfg"));
+  // There, S1 has been replaced and keeps an older list.
+  const text = textOf(name, files.at(name === "with-restarted-members" ? -1 : 0) ?? "");
   return /^server\./m.test(text) ? text : undefined;
 }
 

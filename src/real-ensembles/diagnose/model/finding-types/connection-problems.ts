@@ -237,6 +237,8 @@ export interface QuorumState {
   /** The ids of the voting servers that can still count towards a quorum despite the problem. */
   readonly left: readonly number[];
   readonly support: Support;
+  /** The voters that may no longer be members, if the logs leave that open. `support` still counts them. */
+  readonly mayBeRemoved?: readonly number[];
   /**
    * The missing servers that may still be running with a leader of their own. Empty if they are too few for a quorum.
    */

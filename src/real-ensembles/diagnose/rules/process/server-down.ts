@@ -97,7 +97,7 @@ function reportGoneServers(
   const { have, need } = standing.support;
   const { leader } = determineLeadership(facts);
   // The `no-quorum` rule reports this.
-  if (have < need) return [];
+  if (!facts.members.mayHaveQuorum(standing.left)) return [];
   const neverSeen = gone.filter(({ since }) => !since);
   const each = groupByDeparture(gone.filter(({ since }) => since));
   const neverSeenGroup = {
@@ -113,7 +113,7 @@ function reportGoneServers(
       const isRecent =
         lastedMs < (mayHaveLeader || facts.logs.every((log) => !sids.includes(log.sid)) ? minDownMs : graceMs);
       if (isRecent && (mayHaveLeader || since === undefined)) return [];
-      const severity = have === need && !isRecent ? "warning" : "note";
+      const severity = have <= need && !isRecent ? "warning" : "note";
       return [
         findingFromLogs(severity, sids, seen, {
           kind: "server-down",
