@@ -35,7 +35,9 @@ export function findIncidents(facts: Facts, findings: readonly Finding[]): Incid
   );
   const measuredMs = new Map(facts.elections.map((one) => [one.established?.ms, one.withoutServiceMs]));
   const incidents = [
-    ...outages.map((gap) => useElectionTime(describeOutage(gap, findInvolved(gap, sids, facts), facts, findings), measuredMs)),
+    ...outages.map((gap) =>
+      useElectionTime(describeOutage(gap, findInvolved(gap, sids, facts), facts, findings), measuredMs),
+    ),
     ...absences.map((gap) => describeAbsence(gap, facts, findings)),
   ];
   const breaksMs = findBreaksMs(facts);

@@ -28,7 +28,7 @@ export function addQuorumImpact(findings: readonly Finding[], facts: Facts, rule
     !reachesNoQuorum && finding.kind === "unreachable" && finding.peers.every(serves) && !finding.sids.some(serves);
   return findings.map((finding) => {
     if (finding.kind === "cannot-bind" && finding.port === "client" && finding.inUse && finding.sids.some(serves))
-      return { ...finding, severity: "warning", serves: true };
+      return finding.past ? finding : { ...finding, severity: "warning", serves: true };
     // The pods of a scaled-down StatefulSet no longer exist, so they cannot have a quorum of their own.
     if (finding.kind === "scaled-down") return { ...finding, standing: { ...withoutAbsent, elsewhere: [] } };
     if (!("standing" in finding) || finding.standing.without.length === 0) return finding;

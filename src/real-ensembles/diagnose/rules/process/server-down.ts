@@ -71,6 +71,8 @@ function findComplaints(sid: number, { logs }: Facts): Occurrence[] {
     others.flatMap(({ peers: { unreachable } }) => unreachable.get(sid)?.seen ?? []),
     others.flatMap(({ peers: { broken } }) => broken.get(sid) ?? []),
     others.flatMap(({ roles }) => roles.followers.departed.get(sid) ?? []),
+    // A hung server keeps its connections open.
+    others.flatMap(({ roles: { followers } }) => (followers.timeouts?.followers.has(sid) ? followers.timeouts : [])),
   ];
   return kinds.find(({ length }) => length > 0)?.sort((a, b) => (a.first.ms ?? 0) - (b.first.ms ?? 0)) ?? [];
 }
