@@ -154,6 +154,13 @@ describe("the leader in a sentence", () => {
     ["Five servers. The leader and S1 crash.", `${together}; fail 5,1`],
     ["Five servers. S1 crashes. Then the leader crashes.", `${together}; fail 1; fail 5`],
     ["Five servers. The leader crashes. Who leads after it crashes?", `${together}; fail 5`],
+    ["There are 3 servers. S3 is the leader. Stop S3. Start it again. Stop S2.", "fail 3; restart 3; fail 2"],
+    ["Five servers, leader 3. S3 crashes. Then the new leader crashes. Then it restarts.", "fail 3; fail 5; restart 5"],
+    ["Five servers. Stop the leader. Start it again.", `${together}; fail 5; restart 5`],
+    ["有3台服务器，S3是leader。S3宕机。再启动它。", "fail 3; restart 3"],
+    ["Five servers. Stop S1 and S2. Start them again.", `${together}; fail 1,2; restart 1,2`],
+    ["Five servers. Stop S5. The others start an election. Who leads after startup?", `${together}; fail 5`],
+    ["Three servers with zxids 8, 9, 9. S3 is down. Start the cluster.", "start 1,2"],
     ["Five servers. The leader crashes. Then S5 restarts.", `${together}; fail 5; restart 5`],
     ["Five servers, leader 3. S3 crashes. Who leads if the new leader also crashes?", "fail 3; fail 5"],
     ["Five servers. All zxids are 8. The leader crashes.", `${together}; fail 5`],
@@ -162,6 +169,23 @@ describe("the leader in a sentence", () => {
     ["# The leader crashes\nsid,zxid\n1,8\n2,8\n3,8", "start 1,2,3"],
   ])("%j has the steps %s", async (text, steps) => {
     expect(await describeSteps(text)).toBe(steps);
+  });
+
+  test.each([
+    "Start it.",
+    "Then start.",
+    "Start the leader again.",
+    "Start all servers again.",
+    "Start three servers.",
+    "Start ZooKeeper again.",
+    "Stop S1. Start them again.",
+    "再启动。",
+    "启动所有服务器。",
+  ])("%j after a crash is refused, not dropped", async (sentence) => {
+    for (const servers of ["Three servers. S3 is the leader.", "sid,role\n1,follower\n2,follower\n3,leader\n"]) {
+      const problems = await problemsOf(`${servers} Stop S3. ${sentence}`, "f");
+      expect(problems).toEqual([expect.stringContaining("is not understood")]);
+    }
   });
 
   test("a leader that the text names keeps its sid", async () => {
@@ -180,7 +204,6 @@ describe("the leader in a sentence", () => {
     ["Five servers. S5 crashes. Then the old leader crashes.", "is not understood"],
     ["Five servers. The leader crashes. Then the leader crashes.", "is not understood"],
     ["Five servers, leader 3. S3 crashes. The next server crashes.", "is not understood"],
-    ["Five servers, leader 3. S3 crashes. Then the new leader crashes. Then it restarts.", "is not understood"],
   ])("%j is refused", async (text, message) => {
     expect(await problemsOf(text, "f")).toEqual([expect.stringContaining(message)]);
   });

@@ -9,6 +9,7 @@ import { isSentence } from "./is-sentence.ts";
 import {
   countLongRange,
   findNotUnderstood,
+  findStartAfterCrash,
   notUnderstoodError,
   rejectBareNumber,
   rejectTooManyServers,
@@ -54,6 +55,7 @@ export function readProseOnly(text: string, file: string): Description {
   if (needsLeader) refuseIncomplete(sentences, unused, leader !== undefined, plain, file);
   const unclear =
     findNotUnderstood(sentences, conversion.unused) ??
+    findStartAfterCrash(sentences, conversion.flags) ??
     sentences.find(({ parsed }) => parsed.hasUnknownNumbers || parsed.hasUnreadEvent);
   if (unclear) throw notUnderstoodError(unclear, plain, file);
   const { describesFailure: _, ...description } = applyFlags(undefined, conversion.flags);

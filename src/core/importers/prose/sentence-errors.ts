@@ -1,6 +1,7 @@
 import type { ErrorCode } from "../../errors/error-codes.ts";
 import { InputError } from "../../errors/input-error.ts";
 import { quote } from "../../errors/quote-value.ts";
+import type { ScenarioFlags } from "../../scenario/flags/parse-flags.ts";
 import { positionAt } from "../../text/line-and-column.ts";
 import { countServerRanges } from "./sentence/parse-server-reference.ts";
 import type { Fact } from "./sentence/parser-state.ts";
@@ -33,6 +34,26 @@ export function findNotUnderstood(sentences: readonly Sentence[], unused: readon
     const gap = unparsedWords.find(({ word }) => word.kind !== "failure" || !hasFailure);
     const offset = gap?.word.at ?? facts.find((fact) => unused.includes(fact))?.at;
     if (offset !== undefined) return fragmentToQuote(sentence, offset);
+  }
+  return undefined;
+}
+
+/** As in "Stop S3. Start it." Skipping the second sentence would simulate another experiment. */
+export function findStartAfterCrash(
+  sentences: readonly Sentence[],
+  { steps = [] }: ScenarioFlags,
+): TextFragment | undefined {
+  // Without such a step, the servers were down before the others started: "S3 is down. Start the cluster."
+  const hasCrashStep = steps.some(({ flag }) => flag === "fail");
+  let isAfterCrash = false;
+  for (const sentence of sentences) {
+    const { facts, skippedStarts } = sentence.parsed;
+    const crash = facts.find((fact) => fact.says === "event" && fact.event === "fail");
+    const start = skippedStarts.find(
+      ({ word, refersBack }) => (isAfterCrash || (crash && crash.at < word.at)) && (hasCrashStep || refersBack),
+    );
+    if (start) return fragmentToQuote(sentence, start.word.at);
+    isAfterCrash ||= crash !== undefined;
   }
   return undefined;
 }

@@ -66,6 +66,7 @@ export function readSentence({ text, at }: TextFragment): Sentence {
       ...parsed,
       facts: [],
       unparsedWords: [],
+      skippedStarts: [],
       isUnknownSentence: false,
       hasUnreadEvent: false,
       hasUnknownNumbers: false,

@@ -18,6 +18,13 @@ export interface UnparsedWord {
   readonly isRemark: boolean;
 }
 
+/** A word such as "start" that gave no fact. That is harmless, because servers start by default, but not after a crash. */
+export interface SkippedStart {
+  readonly word: Token;
+  /** As in "start it", unlike in "start the cluster". */
+  readonly refersBack: boolean;
+}
+
 const eventKinds: ReadonlySet<TokenKind> = new Set<TokenKind>([
   ...(["down", "lose", "failure", "back", "pause", "resume", "wipe", "cut", "split", "heal"] as const),
   ...(["start", "observer", "except", "inTurn"] as const),
@@ -120,5 +127,16 @@ export function findUnparsedWords(text: string, usage: WordUsage): readonly Unpa
       eventKinds.has(other.kind) || (value !== undefined && /^(?:zxid|epoch)$/.test(other.kind));
     const isRemark = kind !== "joint" && !words.slice(from, to).some(isEventOrValue);
     return [{ word, isRemark }];
+  });
+}
+
+export function findSkippedStarts({ words, actions }: Pick<WordUsage, "words" | "actions">): SkippedStart[] {
+  return words.flatMap((word, index) => {
+    if (word.kind !== "start" || word.text === "startup") return [];
+    const [from, to] = rangeAround(words, index, isBoundary);
+    if (actions.some((at) => at >= from && at < to)) return [];
+    const clauseHas = (kinds: readonly TokenKind[]) => words.slice(from, to).some(({ kind }) => kinds.includes(kind));
+    // "They start an election" and "start the others" bring no crashed server back.
+    return clauseHas(["talk", "elected", "others"]) ? [] : [{ word, refersBack: clauseHas(["it", "leader"]) }];
   });
 }

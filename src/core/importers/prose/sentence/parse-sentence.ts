@@ -8,7 +8,14 @@ import {
   readStartOrder,
   readStillUp,
 } from "./events.ts";
-import { clauseAround, findUnparsedWords, isUnknownAndOffTopic, type UnparsedWord } from "./find-unparsed-words.ts";
+import {
+  clauseAround,
+  findSkippedStarts,
+  findUnparsedWords,
+  isUnknownAndOffTopic,
+  type SkippedStart,
+  type UnparsedWord,
+} from "./find-unparsed-words.ts";
 import { isServerNameToken } from "./parse-server-reference.ts";
 import { type Fact, ParserState } from "./parser-state.ts";
 import {
@@ -35,6 +42,7 @@ export interface ParsedSentence {
   /** The sentence has an important word such as "crash", but no statement or question was found in it. */
   readonly hasUnreadEvent: boolean;
   readonly unparsedWords: readonly UnparsedWord[];
+  readonly skippedStarts: readonly SkippedStart[];
   /** Nothing was understood, as in "The power goes out". */
   readonly isUnknownSentence: boolean;
   readonly hasUnknownNumbers: boolean;
@@ -67,6 +75,7 @@ export function parseSentence(text: string, words: readonly Token[]): ParsedSent
     hasUnreadEvent: !isRead && words.some(({ kind }) => significantKinds.has(kind)),
     isUnknownSentence: !isRead && isUnknownAndOffTopic(text, words),
     unparsedWords: findUnparsedWords(text, { words, consumed, actions, claims }),
+    skippedStarts: findSkippedStarts({ words, actions }),
     hasUnknownNumbers,
     namedSids: words.filter(isServerNameToken).map(({ value = 0 }) => value),
     mentionsVoting: words.some(isAboutVoting),

@@ -8,6 +8,8 @@ export interface ServerReference {
    * leader" next to a verb such as "crashes".
    */
   readonly roleOrPronoun?: "leader" | "newLeader" | "successor" | "followers" | "it" | "others" | "all" | "network";
+  /** "them", as opposed to "it". */
+  readonly isPlural?: boolean;
   /** A count instead of names: 2 for "two servers crash". */
   readonly any?: number;
   /** The count is only digits, as in "Failed: 3". */
