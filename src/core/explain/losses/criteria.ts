@@ -32,8 +32,8 @@ export function findDisqualification(
   votes: ComparedVotes,
 ): Loss | undefined {
   if (member === false) return { ...votes, criterion: "member", events: [] };
-  if (isDown) return { ...votes, criterion: "down", events: standing?.changed ? [standing.changed.line] : [] };
   if (role === "observer") return { ...votes, criterion: "observer", events: [] };
+  if (isDown) return { ...votes, criterion: "down", events: standing?.changed ? [standing.changed.line] : [] };
   if (weight === 0) return { ...votes, criterion: "weight", events: [] };
   return undefined;
 }
