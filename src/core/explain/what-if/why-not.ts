@@ -2,7 +2,7 @@ import type { Cluster } from "../../scenario/model/cluster.ts";
 import { type Change, formatChanges, mergeChanges } from "../../scenario/model/what-if-change.ts";
 import type { ElectionJoinedFact, Explanation, Loss, VoteChangedFact } from "../explanation.ts";
 import { finalLeaderOf } from "./first-difference.ts";
-import { moveInStartOrder, proposeFixes, proposeNoCrash } from "./propose-changes.ts";
+import { moveInStartOrder, proposeFixes, proposeFixesWithoutEpoch, proposeNoCrash } from "./propose-changes.ts";
 import {
   findNewFollowersAhead,
   type RerunnableScenario,
@@ -43,18 +43,29 @@ function findSwitchToWinner(
 /** A large ensemble can need many, because each fix starts at most one missing server. */
 const maxFixes = 30;
 
-/** Prefers a change that loses no acknowledged write, even if it is larger. */
+/** Prefers a change that a person can make, even if it is larger: nobody can give a server an epoch. */
 export function findSmallestChange(scenario: RerunnableScenario, sid: number): SmallestChange {
-  const smallest = findPossibleChange(scenario, sid);
-  if (smallest.kind === "none" || !isHarmful(smallest.lostWrites)) return smallest;
-  return findHarmlessChange(scenario, sid) ?? smallest;
+  const smallest = findSafestChange(scenario, sid, proposeFixes);
+  if (smallest.kind === "none" || smallest.changes.every(({ field }) => field !== "epoch")) return smallest;
+  const other = findSafestChange(scenario, sid, proposeFixesWithoutEpoch);
+  if (other.kind === "none" || other.followersAhead) return smallest;
+  return isHarmful(other.lostWrites) ? smallest : other;
 }
 
-function findHarmlessChange(scenario: RerunnableScenario, sid: number): SmallestChange | undefined {
+type Propose = typeof proposeFixes;
+
+/** Prefers a change that loses no acknowledged write, even if it is larger. */
+function findSafestChange(scenario: RerunnableScenario, sid: number, propose: Propose): SmallestChange {
+  const smallest = findPossibleChange(scenario, sid, propose);
+  if (smallest.kind === "none" || !isHarmful(smallest.lostWrites)) return smallest;
+  return findHarmlessChange(scenario, sid, propose) ?? smallest;
+}
+
+function findHarmlessChange(scenario: RerunnableScenario, sid: number, propose: Propose): SmallestChange | undefined {
   const trials = new Trials(scenario, sid, { raisesLeader: true, keepsWrites: true });
   // A server that stays up gets the writes, so begin with that.
   for (const first of [...proposeNoCrash(sid, scenario.cluster), []]) {
-    const harmless = search(trials, first);
+    const harmless = search(trials, propose, first);
     // An attempt must show that the server loses with less, not that it wins and loses writes.
     const isProven = harmless.kind === "found" && harmless.attempts.every(({ leader }) => leader !== sid);
     if (isProven) return { ...harmless, avoidsLoss: true };
@@ -63,15 +74,15 @@ function findHarmlessChange(scenario: RerunnableScenario, sid: number): Smallest
 }
 
 /** Prefers a change that a real ensemble could have: one that puts no follower ahead of the initial leader. */
-function findPossibleChange(scenario: RerunnableScenario, sid: number): SmallestChange {
-  const smallest = search(new Trials(scenario, sid));
+function findPossibleChange(scenario: RerunnableScenario, sid: number, propose: Propose): SmallestChange {
+  const smallest = search(new Trials(scenario, sid), propose);
   if (smallest.kind === "none" || !smallest.followersAhead) return smallest;
-  const possible = search(new Trials(scenario, sid, { raisesLeader: true }));
+  const possible = search(new Trials(scenario, sid, { raisesLeader: true }), propose);
   return possible.kind === "found" ? possible : smallest;
 }
 
 /** Repeats three steps: simulate, find why the server lost, and remove that cause. */
-function search(trials: Trials, first: readonly Change[] = []): SmallestChange {
+function search(trials: Trials, propose: Propose, first: readonly Change[] = []): SmallestChange {
   const { sid } = trials;
   let changes = first;
   for (let fixes = 0; fixes < maxFixes; fixes++) {
@@ -81,7 +92,7 @@ function search(trials: Trials, first: readonly Change[] = []): SmallestChange {
     const loss = explanation.others.find((other) => other.sid === sid);
     if (trials.wins(changes)) return found(trials, changes);
     if (!loss) break;
-    const candidates = proposeFixes(loss, trial.cluster, explanation).map((fix) => mergeChanges(changes, fix));
+    const candidates = propose(loss, trial.cluster, explanation).map((fix) => mergeChanges(changes, fix));
     const next = candidates.find((candidate) => trials.wins(candidate)) ?? candidates.find(makesProgress(trials, loss));
     if (!next) {
       const { servers, answer } = explanation;
