@@ -8,6 +8,7 @@ import { createSeededRandom } from "../../core/simulation/seeded-random.ts";
 import { simulate } from "../../core/simulation/simulate.ts";
 import { traceHeader } from "../../core/simulation/trace-header.ts";
 import type { TraceEvent } from "../../core/trace/format/events.ts";
+import { parseStep } from "../../core/trace/parse-step.ts";
 import { TraceView, type WholeTrace, type ZooKeeperView } from "../../core/trace/trace-view.ts";
 import { quizMessagesOf } from "../translations.ts";
 import { clockQuestions, epochQuestions } from "./epoch-questions.ts";
@@ -28,6 +29,8 @@ interface QuestionFilter {
   readonly mistake?: Mistake | undefined;
   /** What was asked so far, so that the quiz does not repeat itself. */
   readonly asked?: QuestionCounts;
+  /** Whether one more question may follow these `count`, if they all come before the first failure. */
+  readonly allowsExtra?: (count: number) => boolean;
 }
 
 /** Selects the most instructive questions about an election, in chronological order. */
@@ -36,7 +39,7 @@ export function createQuiz(
   maxQuestions: number,
   { messages: { language }, ascii }: Style,
   election: readonly string[] | undefined,
-  { kinds, mistake, asked }: QuestionFilter = {},
+  { kinds, mistake, asked, allowsExtra }: QuestionFilter = {},
 ): QuizQuestion[] {
   const view = new TraceView(trace);
   const messages = {
@@ -49,8 +52,20 @@ export function createQuiz(
       (kinds === undefined || kinds.includes(kind)) &&
       (mistake === undefined || choices.some((choice) => choice.mistake === mistake)),
   );
-  const rendered = renderQuestionTexts(view, selectQuestions(all, maxQuestions, asked), messages);
+  const selected = selectQuestions(all, maxQuestions, asked);
+  const added = allowsExtra?.(selected.length) ? findMissedFailure(view, all, selected) : [];
+  const rendered = renderQuestionTexts(view, [...selected, ...added], messages);
   return rendered.map((question) => ({ ...question, election }));
+}
+
+/** "Who leads?" for the first vote after a failure, unless a selected question gets that far. */
+function findMissedFailure(view: ZooKeeperView, all: readonly Question[], selected: readonly Question[]): Question[] {
+  const failure = view.segments.find(({ step }) => {
+    const { fail, pause, partition, cut } = parseStep(step?.action);
+    return fail ?? pause ?? partition ?? cut;
+  });
+  if (!failure || selected.some(({ before }) => before > failure.from)) return [];
+  return all.filter(({ kind, before }) => kind === "leader" && before > failure.from).slice(0, 1);
 }
 
 /** For the scenarios of the lessons and the random quiz, which use only ZooKeeper's own fields. */
