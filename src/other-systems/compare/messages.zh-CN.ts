@@ -44,6 +44,8 @@ export const messages: CompareMessages = {
   ofSteps: (steps) => `到第 ${steps.join("、")} 步：表示一直持续到场景的这一步。`,
   paperTimeout:
     "这里 Raft 的时间基于论文中的选举超时（150 到 300 ms）。etcd 默认等待 1000 到 2000 ms。要对比两者，请使用：",
+  byProtocol: (parts) => parts.map(({ text, protocols }) => `${text}（${protocols.join("、")}）`).join("；"),
+  splitsOff: (servers) => `网络分区，隔离 ${servers}`,
   ofSeed: (seed) => `两张表取自随机种子为 ${seed} 的那次运行。`,
   believing: "括号内：仍自认为是 Leader，其实已经不是。",
   nobody: "无",
