@@ -1,0 +1,82 @@
+import { describe, expect, test } from "vitest";
+import { run } from "../../cli/fake-io.ts";
+
+async function print(line: string): Promise<string> {
+  const { code, out, err } = await run(line.split(" "));
+  if (code !== 0) throw new Error(err);
+  return out;
+}
+
+describe("the headline", () => {
+  test.each([
+    ["--start 1,2,3,4,5 --stop leader --start leader", "S3 leads first, then S5."],
+    ["--start 1,2,3,4,5 --stop leader --stop leader", "S3 leads first, then S5, then S4."],
+    ["--servers 5 --leader 1 --stop leader --stop leader", "S1 leads first, then S5, then S4."],
+    ["--servers 3 --partition leader --heal", "S3 leads first, then S2."],
+    ["--start 1,2,3,4,5 --stop leader --lang zh-CN", "Leader 依次是 S3、S5。"],
+    ["--servers 7 --stop leader --stop leader --stop leader", "S4 leads in the end."],
+  ])("of %s is %j", async (flags, headline) => {
+    expect((await print(`simulate ${flags}`)).split("\n")[0]).toBe(headline);
+  });
+});
+
+describe("the note on why the leader stays", () => {
+  test.each([
+    ["--servers 5 --leader 3 --fail 1", ["S3 still has a quorum (4 of 5)"]],
+    ["--servers 5 --leader 3 --fail 1 --fail 2", ["S3 still has a quorum (4 of 5)"]],
+    ["--servers 5 --stop leader --stop follower", ["S4 still has a quorum (3 of 5)"]],
+    ["--servers 5 --leader 3 --pause 2 --fail 1", ["S3 still has a quorum (3 of 5)"]],
+    ["--servers 5 --leader 3 --partition 2 --fail 1", ["S3 still has a quorum (3 of 5)"]],
+    ["--servers 4 --observers 4 --leader 3 --fail 1", ["S3 still has a quorum (2 of 3)"]],
+    ["--servers 4 --observers 4 --leader 3 --fail 4", []],
+    ["--servers 3 --leader 3 --fail 1,2", []],
+    ["--servers 5 --leader 3 --fail 1,3", []],
+  ])("for %s is %j", async (flags, notes) => {
+    expect((await print(`simulate ${flags}`)).match(/S\d still has a quorum \(.*?\)/g) ?? []).toEqual(notes);
+  });
+});
+
+test.each([
+  "--leader 3 --fail 3,4",
+  "--leader 3 --fail 4",
+  "--start 1,2,3",
+  "--leader 3 --fail 3,4 --restart 4",
+  "--leader 3 --fail 2,3,4",
+])("an observer that is down with %s lost because it is an observer", async (flags) => {
+  const { others } = JSON.parse(await print(`explain --servers 4 --observers 4 ${flags} --json`));
+  expect(others.at(-1)).toMatchObject({ sid: 4, criterion: "observer" });
+});
+
+describe("--why-not", () => {
+  test.each([
+    ["--start 1,2,3,4,5 --fail 3 --why-not 4", "5.down"],
+    ["--servers 3 --why-not 1", "1.zxid=1"],
+    ["--epoch 1,1,2 --why-not 2", "2.epoch=3"],
+  ])("%s proposes %s", async (flags, changes) => {
+    expect(JSON.parse(await print(`explain ${flags} --json`)).whyNot.smallest.text).toBe(changes);
+  });
+});
+
+describe("a quiz whose usual questions all come before the failure", () => {
+  const quiz = "quiz --start 1,2,3,4,5 --fail leader --json";
+  const questionsOf = async (line: string) => JSON.parse(await print(line)).questions as { answer: string }[];
+
+  test("ends with one more question, about the election after the failure", async () => {
+    const questions = await questionsOf(quiz);
+    expect(questions.slice(0, -1)).toEqual(await questionsOf(`${quiz} --questions 6`));
+    expect(await print(quiz.replace("--json", "-f markdown"))).toMatch(/^\|.*S3 fails/m);
+  });
+
+  test.each([6, 7])("accepts %i right answers", async (count) => {
+    const answers = (await questionsOf(quiz)).slice(0, count).map(({ answer }) => answer);
+    expect(await questionsOf(`${quiz} --answers ${answers}`)).toHaveLength(count);
+  });
+});
+
+test.each([
+  ["--fail leader", "Step 2 of 2: S5 fails (zookeeper); S3 fails (raft)"],
+  ["--partition leader", "Step 2 of 2: the network cuts off S5 (zookeeper); S3 (raft)"],
+  ["--partition leader --lang zh-CN", "第 2/2 步：网络分区，隔离 S5（zookeeper）；S3（raft）"],
+])("compare %s names each protocol's servers", async (flags, line) => {
+  expect((await print(`compare --servers 5 --protocols zookeeper,raft ${flags}`)).split("\n")).toContain(line);
+});
