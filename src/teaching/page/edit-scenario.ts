@@ -1,7 +1,7 @@
 import { pathToLocation } from "../../core/errors/field-path.ts";
 import { InputError } from "../../core/errors/input-error.ts";
+import { initialConditions } from "../../core/scenario/beginning.ts";
 import type { Action, Cluster, Step } from "../../core/scenario/model/cluster.ts";
-import { initialConditions } from "../../core/scenario/normalize/initial-leader.ts";
 import { normalize } from "../../core/scenario/normalize/normalize.ts";
 import { checkStepPreconditions } from "../../core/scenario/normalize/steps.ts";
 import { serializeCluster } from "../../core/scenario/normalize/to-json.ts";

@@ -1,9 +1,8 @@
 import { hasOwnLists } from "../../trace/cluster/member-lists.ts";
 import { epochOf, shortZxid } from "../../zxid.ts";
+import { findLateStart, hasDifferentData } from "../beginning.ts";
 import type { Cluster, Server, Step } from "../model/cluster.ts";
-import { hasDifferentData } from "../normalize/initial-leader.ts";
-import type { ScenarioFlags, StepFlag } from "./apply-flags.ts";
-import { findLateStart } from "./step-flags.ts";
+import type { ScenarioFlags, StepFlag } from "./parse-flags.ts";
 
 /**
  * Leaves out settings such as weights and timing. Returns undefined if there are slow or cut links, member lists, or a

@@ -1,9 +1,9 @@
 import type { Path } from "../../errors/field-path.ts";
 import { sortUnique } from "../../trace/lists.ts";
+import { type InitialSetup, initialConditions } from "../beginning.ts";
 import type { Server, Step } from "../model/cluster.ts";
 import type { Report } from "../model/description.ts";
 import type { ClusterData } from "../schema/cluster-schema.ts";
-import { type InitialSetup, initialConditions } from "./initial-leader.ts";
 import { checkSidList } from "./steps.ts";
 
 /** A member list, and the field that gave it. */
