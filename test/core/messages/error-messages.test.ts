@@ -197,6 +197,8 @@ const problems: Samples<ErrorCode> = {
   leaderUnnamed: ["leaderUnnamed", "--leader"],
   leaderFailsTwice: ["leaderFailsTwice", [3, 5], 4],
   noFollowerAtStep: ["noFollowerAtStep", 2],
+  startRanFirst: ["startRanFirst", "--fail 3 --restart 3"],
+  stepsReplaced: ["stepsReplaced", ["failFirst", [3], "--fail 3 --restart 3"]],
   noServerAtStep: ["noServerAtStep", 2],
   noneStopped: ["noneStopped", 2, "leader", "down", "--fail leader --restart leader"],
   rolesOfRun: ["rolesOfRun", "raft", 1],

@@ -35,6 +35,41 @@ test.each([
   expect((await call(`simulate --servers 3 ${right}`)).code).toBe(0);
 });
 
+test.each([
+  ["--servers 3 --fail 3 --start 3", 0, "--servers 3 --fail 3 --restart 3"],
+  ["--servers 3 --fail leader --start 3", 2, "--servers 3 --fail leader --restart 3"],
+  ["--servers 3 --leader 3 --fail 3 --start 3", 2, "--servers 3 --leader 3 --fail 3 --restart 3"],
+  ["--fail 1,2,3 --start 1+2,3", 0, "--servers 3 --fail 1,2,3 --restart 1,2 --restart 3"],
+])("%s exits with %i, and suggests %s, which works", async (flags, exitCode, suggested) => {
+  const { code, err } = await call(`simulate ${flags}`);
+  expect([code, err]).toEqual([exitCode, expect.stringContaining(`use ${suggested}\n`)]);
+  expect((await call(`simulate ${suggested}`)).code).toBe(0);
+});
+
+test("a late --start of servers that have not crashed gets no command with --restart", async () => {
+  expect((await call("simulate --fail 3 --start 1,2,3")).err).toContain("use --restart\n");
+});
+
+test("--restart 1+2,3 is one step, and a note shows two", async () => {
+  const before = "--start 1+2+3 --fail 1,2,3";
+  expect(await stepsOf(`${before} --restart 1+2,3`)).toEqual(await stepsOf(`${before} --restart 1,2,3`));
+  expect((await call(`simulate ${before} --restart 1+2,3`)).err).toContain("use --restart 1,2 --restart 3\n");
+  expect((await call(`simulate ${before} --restart 1+2+3`)).err).toBe("");
+});
+
+test.each([
+  "3",
+  "leader",
+])("the error for a scenario with --restart %s says that its steps are replaced", async (who) => {
+  const { code, err } = await call(`simulate five-server-restart --restart ${who}`);
+  expect([code, err]).toEqual([
+    2,
+    expect.stringMatching(/^zk-elect: --restart: your step flags replace the scenario's own/),
+  ]);
+  expect(err).toContain(`--fail ${who} --restart ${who}\n`);
+  expect((await call(`simulate five-server-restart --fail ${who} --restart ${who}`)).code).toBe(0);
+});
+
 test("a note says when flags replace the steps of a scenario", async () => {
   expect((await call("simulate partition --fail 5")).err).toMatch(/note: your step flags replace the scenario's own/);
   expect((await call("simulate partition --seed 2")).err).toBe("");

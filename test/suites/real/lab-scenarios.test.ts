@@ -97,3 +97,12 @@ test("a light server becomes the initial leader, although a heavy one is a quoru
   expect(await lab.ended, lab.err).toBe(0);
   expect(lab.out).toContain("On the real servers S2 leads, as in the simulation.");
 });
+
+test("the leader stops and starts again, and then follows its successor", async () => {
+  const lab = new LabProcess("--start 1,2,3,4,5 --stop leader --start leader --json");
+  expect(await lab.ended, describeFailure(lab)).toBe(0);
+  expect(lab.err).toContain("On the real servers S5 leads, as in the simulation.");
+  const { servers } = JSON.parse(lab.out.trim().split("\n").at(-1) ?? "");
+  expect(servers).toContainEqual(expect.objectContaining({ sid: 3, state: "FOLLOWING" }));
+  expect(lab.leftovers()).toEqual({ processes: [], files: [] });
+});

@@ -1,4 +1,35 @@
+import type { ErrorCode } from "../../errors/error-codes.ts";
 import type { LocatedError } from "../../errors/input-error.ts";
+import { findNotice, type ImportNotice } from "../model/import-notice.ts";
+
+/** Words the errors in terms of the flags that the user typed. Errors in a file stay as they are. */
+export function explainFlagErrors(
+  faults: readonly LocatedError[],
+  notices?: readonly ImportNotice[],
+): readonly LocatedError[] {
+  const errors = rewriteFlagErrors(faults);
+  const first = errors.find(({ path, fault }) => path?.startsWith("--") && causedByOtherSteps.includes(fault[0]));
+  if (!first) return errors;
+  return errors.map((one) => (one === first ? { ...one, fault: addCause(one.fault, notices) } : one));
+}
+
+const causedByOtherSteps: readonly ErrorCode[0][] = [
+  "failFirst",
+  "pauseFirst",
+  "noneStopped",
+  "notStarted",
+  "startInstead",
+  "noLeaderAtStep",
+  "leaderStarts",
+];
+
+/** Notes are printed only for a valid scenario, so the error must say that other steps ran than the user expects. */
+function addCause(fault: ErrorCode, notices: readonly ImportNotice[] | undefined): ErrorCode {
+  const withRestart = findNotice(notices, "late-start")?.withRestart;
+  if (withRestart) return ["startRanFirst", withRestart];
+  const isNotStopped = fault[0] === "failFirst" || fault[0] === "pauseFirst" || fault[0] === "noneStopped";
+  return isNotStopped && findNotice(notices, "replaced-steps") ? ["stepsReplaced", fault] : fault;
+}
 
 /** `[error code, flag to add first]`. For example, `--restart 3` needs `--fail 3` before it. */
 const fixedByEarlierStep = { isUp: ["failFirst", "--fail"], isNotPaused: ["pauseFirst", "--pause"] } as const;
@@ -16,7 +47,7 @@ function isKey<T extends object>(key: PropertyKey, of: T): key is keyof T {
 }
 
 /** Makes the advice say `--restart` and not `restart:`. */
-export function rewriteFlagErrors(faults: readonly LocatedError[]): readonly LocatedError[] {
+function rewriteFlagErrors(faults: readonly LocatedError[]): readonly LocatedError[] {
   return faults.flatMap((one): readonly LocatedError[] => {
     const { fault, path } = one;
     const [kind, sid] = fault;
