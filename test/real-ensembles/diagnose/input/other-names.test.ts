@@ -74,6 +74,12 @@ describe("a failed start that logs no id", () => {
     expect({ err, code }).toEqual({ err: "", code: 1 });
   });
 
+  test("names no file if all logs are from one server", async () => {
+    const files = { "zookeeper.out": failed, "zookeeper.out.1": earlier };
+    const { out } = await run(["diagnose", ...Object.keys(files)], { files });
+    expect(out).toMatch(/^A server cannot find its myid file/);
+  });
+
   test("is not ended by another container in the same file", async () => {
     const prefix = (name: string, log: string) => log.replace(/^(?=.)/gm, `${name}  | `);
     const all = prefix("node1", earlier) + prefix("master", s1) + prefix("backup", s3);
