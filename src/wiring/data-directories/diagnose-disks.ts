@@ -1,6 +1,13 @@
 /** Reads the data directories among the files of a diagnosis. */
 
 import { InputError } from "../../core/errors/input-error.ts";
+import { compareZxids } from "../../core/zxid.ts";
+import type { Startup } from "../../real-ensembles/data-directories/data-files/startup.ts";
+import {
+  describeLoaded,
+  findNewestSnapshot,
+  readWritten,
+} from "../../real-ensembles/data-directories/data-files/written.ts";
 import { parseDataFileName, type ReadDirectory } from "../../real-ensembles/diagnose/evidence/data-dir.ts";
 import { readConfigFile } from "../../real-ensembles/diagnose/evidence/zoo-cfg.ts";
 import type { ClassifiedFiles } from "../../real-ensembles/diagnose/input/classify-files.ts";
@@ -65,28 +72,40 @@ export async function addDirectories(
     inputs.flatMap((input) => (input.kind === "config" ? [readConfigFile(file, input.text)] : [])),
   );
   const configFiles = configs.map(({ file }) => file).filter(isRealConfigName);
+  const loaded: { given: GivenDirectory; startup: Startup }[] = [];
   for (const given of directories) {
-    const { path, dataFolder, logFolder, myidFile } = given;
-    try {
+    await reportFaults(classified, async () => {
+      loaded.push({ given, startup: await readDirectory(given, directories, configs, access) });
+    });
+  }
+  // Only older logs can show that a server has the writes of a damaged one that stopped before its last snapshot.
+  const [compareFrom] = loaded
+    .filter(({ startup }) => startup.kind === "refuses" || (startup.kind === "votes" && startup.holes.length > 0))
+    .map(({ given }) => findNewestSnapshot(given.files.map((file) => ({ name: nameOf(file) }))))
+    .sort(compareZxids);
+  for (const { given, startup } of loaded) {
+    await reportFaults(classified, async () => {
+      const { path, dataFolder, logFolder, myidFile } = given;
       const folders = [dataFolder, logFolder].filter((folder) => folder !== undefined);
-      const directory: ReadDirectory = {
-        path,
-        folders,
-        myidFile,
-        configFiles,
-        diskArguments,
-        startup: await readDirectory(given, directories, configs, access),
-      };
+      const listFiles = () => folders.flatMap((folder) => access.list(folder));
+      const written = compareFrom === undefined ? describeLoaded(startup) : await readWritten(listFiles(), compareFrom);
+      const directory: ReadDirectory = { path, folders, myidFile, configFiles, diskArguments, startup, written };
       for (const file of given.files) {
         const named = parseDataFileName(file, false);
         if (named)
           classified.inputFiles.push({ file, inputs: [{ kind: "data-file", dataFile: { ...named, directory } }] });
       }
-    } catch (error) {
-      if (!(error instanceof InputError)) throw error;
-      // The logs in a sparse archive are still complete, so this is no failure of the diagnosis.
-      const isSparse = error.faults.every(({ fault: [kind] }) => kind === "sparseFile");
-      (isSparse ? classified.unusable : classified.faults).push(...error.faults);
-    }
+    });
+  }
+}
+
+async function reportFaults(classified: ClassifiedFiles, read: () => Promise<void>): Promise<void> {
+  try {
+    await read();
+  } catch (error) {
+    if (!(error instanceof InputError)) throw error;
+    // The logs in a sparse archive are still complete, so this is no failure of the diagnosis.
+    const isSparse = error.faults.every(({ fault: [kind] }) => kind === "sparseFile");
+    (isSparse ? classified.unusable : classified.faults).push(...error.faults);
   }
 }

@@ -4,7 +4,7 @@
  */
 
 import { counterOf } from "../../../core/zxid.ts";
-import { hasWrite, type Startup, type Voting } from "./startup.ts";
+import { hasWrite, type Startup, type TimedRun, type Voting } from "./startup.ts";
 
 /**
  * - `comparable`: the zxids show which writes of the other server are missing. This assumes that two servers that
@@ -17,7 +17,7 @@ export type Comparison = "comparable" | "unverified" | "conflicting";
 /** Finds out whether the files can show that `own` has the writes of `other`. */
 export function compareData(own: Voting, other: Voting): Comparison {
   if (own === other) return "comparable";
-  const shared = findLastSharedWrite(own, other);
+  const shared = findLastSharedWrite(own.timedRuns, other.timedRuns);
   if (shared === "conflicting") return shared;
   const unlisted = [other.snapshot?.zxid ?? 0n, ...other.holes.map(({ upTo }) => upTo)];
   if (unlisted.some((zxid) => zxid > shared)) return "unverified";
@@ -42,10 +42,10 @@ export function hasReusedZxids(own: Startup, all: readonly { readonly startup: S
 }
 
 /** Returns 0 if the servers logged no write in common. */
-function findLastSharedWrite(one: Voting, other: Voting): bigint | "conflicting" {
+export function findLastSharedWrite(one: readonly TimedRun[], other: readonly TimedRun[]): bigint | "conflicting" {
   let shared = 0n;
-  for (const left of one.timedRuns) {
-    for (const right of other.timedRuns) {
+  for (const left of one) {
+    for (const right of other) {
       const first = left.first > right.first ? left.first : right.first;
       const last = left.last < right.last ? left.last : right.last;
       if (first > last) continue;

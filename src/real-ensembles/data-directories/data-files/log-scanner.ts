@@ -10,17 +10,17 @@ import { hasSignature } from "./data-file.ts";
 export type LogEnd = "whole" | "cut" | "empty" | "no-header" | "damaged";
 
 /** The default of jute.maxbuffer, and as much again (BinaryInputArchive.checkLength). */
-const defaultMaxRecordBytes = 2 * 0xf_ffff;
+export const defaultMaxRecordBytes = 2 * 0xf_ffff;
 
 /** A file is a `header` and records. A record is a `start` with its checksum and length, a body, and a `marker`. */
-const partBytes = { header: 16, start: 12, marker: 1 } as const;
+export const partBytes = { header: 16, start: 12, marker: 1 } as const;
 /** A body begins with a TxnHeader. */
-const txnHeaderBytes = 32;
-const zxidOffset = 12;
-const timeOffset = 20;
-const endMarker = "B";
+export const txnHeaderBytes = 32;
+export const zxidOffset = 12;
+export const timeOffset = 20;
+export const endMarker = "B";
 /** Longer runs of zeros count as padding. Reading all 64 MiB of it would be slow, above all in a compressed archive. */
-const maxZeroedBytes = 512 << 10;
+export const maxZeroedBytes = 512 << 10;
 
 /**
  * Follows FileTxnLog.FileTxnIterator.next. Records pass through in chunks, so no length in the file decides how much

@@ -2,6 +2,7 @@ import type { Scaled } from "../../../core/formats/containers/compose-servers.ts
 import type { Setup } from "../../../core/formats/containers/images.ts";
 import { splitLines } from "../../../core/text/line-and-column.ts";
 import type { Startup } from "../../data-directories/data-files/startup.ts";
+import type { Written } from "../../data-directories/data-files/written.ts";
 import type { Evidence } from "../model/finding.ts";
 import type { Document } from "./pasted-text/document.ts";
 
@@ -79,6 +80,7 @@ export interface ReadDirectory {
   /** The arguments of `diagnose`, if `explain` reads them as data directories too. */
   readonly diskArguments: readonly string[] | undefined;
   readonly startup: Startup;
+  readonly written: Written;
 }
 
 const dataFileName = /(?:^|[/\\])(snapshot|log)\.([0-9a-f]{1,16})(?:\.(?:gz|snappy))?$/;
