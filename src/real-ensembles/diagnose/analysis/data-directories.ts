@@ -5,7 +5,7 @@ import { adviseFirstQuorum, type QuorumAdvice } from "../../data-directories/quo
 import { sidFromName } from "../../logs/sid-from-name.ts";
 import { isMyidFile, type MyidFile, type ReadDirectory } from "../evidence/data-dir.ts";
 import type { Facts } from "../facts/facts.ts";
-import type { Evidence } from "../model/finding.ts";
+import type { Evidence, Finding } from "../model/finding.ts";
 
 export interface OwnedDirectory extends ReadDirectory {
   /** Empty if the directory's myid file was not given. */
@@ -20,6 +20,12 @@ export function listDirectories({ dataFiles, myids }: Facts): OwnedDirectory[] {
   });
 }
 
+/** Without a myid file, only the quoted files show which directory a finding is about. */
+export function isDirectoryOf({ sids, evidence }: Finding, directory: OwnedDirectory): boolean {
+  if (directory.sids.length > 0 && sids.length > 0) return directory.sids.some((sid) => sids.includes(sid));
+  return evidence.some(({ file }) => directory.folders.includes(file.replace(/(?:^|[/\\])[^/\\]*$/, "") || "."));
+}
+
 /** The myid files next to which no data was read. */
 export function listMyidsWithoutData(facts: Facts): MyidFile[] {
   const directories = listDirectories(facts);
@@ -29,15 +35,13 @@ export function listMyidsWithoutData(facts: Facts): MyidFile[] {
 /**
  * Asks what `explain` would say about the data directories. Undefined if none was read, or if it is unclear whose they
  * are.
- *
- * @param down the servers that are not to be started
  */
-export function adviseOnDisks(facts: Facts, down: readonly number[] = []): QuorumAdvice | undefined {
+export function adviseOnDisks(facts: Facts): QuorumAdvice | undefined {
   const disks = listDisks(facts);
   if (!disks) return undefined;
   const unlisted = sidsOf(disks).filter((sid) => !facts.members.has(sid));
   const members = [...facts.members.all, ...unlisted.map((sid): Member => ({ sid, role: "participant" }))];
-  return adviseFirstQuorum({ members, areMembersAssumed: unlisted.length > 0, disks, down });
+  return adviseFirstQuorum({ members, areMembersAssumed: unlisted.length > 0, disks, down: [] });
 }
 
 export function listEmptyServers(facts: Facts): number[] {

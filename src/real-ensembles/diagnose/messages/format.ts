@@ -13,7 +13,11 @@ export interface Servers {
 }
 
 /** Only `analysis/data-advice.ts` sets `dataAdvice`. */
-export type Advised = Servers & Pick<Finding, "dataAdvice" | "dataFound" | "copies" | "readable" | "disksRead">;
+export type Advised = Servers &
+  Pick<
+    Finding,
+    "dataAdvice" | "dataFound" | "copies" | "readable" | "disksRead" | "missingDisks" | "onlyCopies" | "damagedLogs"
+  >;
 
 export type Overwritten = Extract<Finding, { kind: "overwritten" }>;
 
@@ -28,6 +32,8 @@ export function findNewFiles({ had, last }: Overwritten): { above: string } | { 
   if (epochOf(zxid) === 0) return { above: zxid.toString(16) };
   return { since: last?.at?.replace(/(\d\d:\d\d:\d\d)[.,]\d+/, "$1") ?? null };
 }
+
+export const nameOfFile = (path: string) => path.replace(/^.*[/\\]/s, "");
 
 /** For a `server.N` line that has `port` twice. */
 export function suggestPortPair(port: number): string {

@@ -24,6 +24,29 @@ export interface Copy {
   readonly zxid: string | null;
 }
 
+/** A data directory with writes that no sound directory is shown to have, and that are not shown to be abandoned. */
+export interface OnlyCopy {
+  /** Empty if the directory's myid file was not given. */
+  readonly sids: readonly number[];
+  readonly directory: string;
+  /** The last write that a sound directory is shown to have too. Null if there is none. */
+  readonly after: string | null;
+  /** The last write in the files. Null if the end of a transaction log cannot be read. */
+  readonly upTo: string | null;
+  /** Present if a sound directory has different writes under the same zxids. */
+  readonly reusesZxids?: true;
+}
+
+/** A transaction log that stops its server's start. */
+export interface DamagedLog {
+  /** Empty if the input does not identify the server. */
+  readonly sids: readonly number[];
+  /** Null if the server's data directory was not given. */
+  readonly file: string | null;
+  /** The zxid at which the repaired file must end. Null if the end of the file was not read. */
+  readonly lastZxid: string | null;
+}
+
 /** The data of the whole `ensemble`, the data of a standalone `server`, or only a transaction `log` of such a server. */
 export type LostData = "ensemble" | "server" | "log";
 

@@ -179,13 +179,13 @@ test.each<[string, Files, object]>([
   [
     "one log is damaged, and another disk is empty",
     disks([9, "checksum"], emptied, [5]),
-    { ...compare("others-unsound"), newest },
+    { ...compare("has-more"), newest },
   ],
   ["one log is damaged, and both other disks are sound", disks([9, "checksum"], [9], [5]), { action: "replace" }],
   [
     "the only sound disk has a later epoch, but lacks writes",
     disks([9, "epoch"], [9, "epoch"], [laterEpoch]),
-    { ...compare("others-unsound"), newest: { sid: 3, zxid: "0x200000001" } },
+    { ...compare("has-more"), newest: { sid: 3, zxid: "0x200000001" } },
   ],
   ["the damaged disk has more writes", disks([9, "epoch"], [5], [5]), compare("has-more")],
   ["only the damaged disk was given", disks(badEpoch), { action: "replace" }],
@@ -232,7 +232,7 @@ test.each<[string, Files, object]>([
   [
     "the only sound disk was not given",
     disks([5, "epoch"], [5, "epoch"]),
-    { ...compare("others-unsound"), newest: { ...newest, sid: 1 } },
+    { ...compare("has-more"), newest: { ...newest, sid: 1 } },
   ],
   [
     "the other disks were emptied, and have a higher epoch",
@@ -307,7 +307,7 @@ describe("if no data directory starts", () => {
     for (const finding of diagnosis.findings) {
       const { fix } = describeFinding(finding, en);
       expect(finding.readable).toEqual(
-        all.map((fault, at) => ({ sid: at + 1, zxid: fault === "epoch" ? `0x10000000${5 + at}` : null })),
+        all.map((fault, at) => ({ sid: at + 1, zxid: fault === "emptied" ? null : `0x10000000${5 + at}` })),
       );
       expect(fix).toMatch(/No data directory in the input loads.*(?:Start the servers in any order|rules rebuild)/s);
       expect(fix).not.toContain("Pass only those folders");

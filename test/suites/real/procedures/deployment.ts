@@ -31,6 +31,10 @@ export class Deployment {
   reportOnCopies = "";
   /** What zkTxnLogToolkit.sh has printed for each file. */
   readonly printedLogs: string[] = [];
+  /** The repair of a log, unless the operator has given it up. `output` is what the tool has printed. */
+  repair:
+    | { readonly sid: number; readonly folders: string[]; readonly log: string; readonly output: string }
+    | undefined;
 
   /**
    * Creates the given servers, or that many voters, without starting them. A single server is standalone. Servers with

@@ -69,12 +69,11 @@ describe("compare", () => {
     await expectRecovered(deployment, fault);
   });
 
-  test("with two damaged logs shows the writes that the sound disk lacks, and stops there", async () => {
+  test("with two damaged logs leads to a repair if the sound disk lacks writes", async () => {
     const deployment = await Deployment.create(3);
-    await compareTwice(deployment, await damageTwoLogs(deployment, { isSoundDiskBehind: true }));
-    expect(deployment.printedLogs.join()).toContain("/later/2");
-    expect(deployment.sids.filter((sid) => deployment.dataFiles(sid, "log").length > 0)).toEqual(deployment.sids);
-    expect(deployment.sids.filter((sid) => deployment.isRunning(sid))).toEqual([]);
+    const fault = await damageTwoLogs(deployment, { isSoundDiskBehind: true });
+    await compareTwice(deployment, fault);
+    await expectRecovered(deployment, fault);
   });
 
   test("with a leader that lacks znodes leads to another leader, whose data then replaces the old one's", async () => {

@@ -78,14 +78,41 @@ async function leaveEmptyLog(deployment: Deployment): Promise<string> {
   return file;
 }
 
-/** Writes more nodes on the standalone S1, and damages the transaction log that has them. */
-async function damageLastLog(deployment: Deployment): Promise<void> {
-  await serveWithData(deployment, [1], "later");
-  await deployment.stop();
-  const file = lastLogFile(deployment, 1);
+/** Changes one byte of a server's last log, at this distance from the first occurrence of `text`. */
+function damageByte(deployment: Deployment, sid: number, text: string, offset: number): void {
+  const file = lastLogFile(deployment, sid);
   const bytes = fs.readFileSync(file);
-  fs.writeFileSync(file, bytes.fill("x", bytes.indexOf("/later/1"), bytes.indexOf("/later/1") + 4));
+  bytes.write("x", bytes.indexOf(text) + offset);
+  fs.writeFileSync(file, bytes);
+}
+
+/** Turns the path `/NAME/1` into `/NAME/x`, and returns the nodes as the repaired log has them. */
+function damagePath(deployment: Deployment, sids: readonly number[], name: string, nodes: Tree): Tree {
+  const path = `/${name}/1`;
+  for (const sid of sids) damageByte(deployment, sid, path, path.length - 1);
+  const { [path]: value = "", ...others } = nodes;
+  return { ...others, [`/${name}/x`]: value };
+}
+
+/** Writes more nodes on the standalone S1, and damages one's path. Returns them as the repaired log has them. */
+async function damageLastLog(deployment: Deployment): Promise<Tree> {
+  const later = await serveWithData(deployment, [1], "later");
+  await deployment.stop();
+  const repaired = damagePath(deployment, [1], "later", later);
   await deployment.startAndFail([1]);
+  return repaired;
+}
+
+/** Leaves 40 nodes only on S1, in a damaged log. S2 and S3 use its zxids again, and then pass them. */
+async function damageLastCopy(deployment: Deployment): Promise<Tree> {
+  await deployment.serve();
+  const nodes = await deployment.write(1, "keep", 39);
+  expect(await deployment.readTree(1)).toEqual(nodes);
+  await emptyMajority(deployment);
+  await deployment.write(2, "later");
+  await deployment.stop();
+  await serveWithData(deployment, [2, 3], "later-still");
+  return damagePath(deployment, [1], "keep", nodes);
 }
 
 /** Sets dataLogDir on a server that has its transaction logs in dataDir. */
@@ -139,12 +166,10 @@ export async function damageTwoLogs(
   await deployment.stop([isSoundDiskBehind ? 1 : 2]);
   const later = await deployment.write(3, "later");
   await deployment.stop();
-  for (const file of [2, 3].map((sid) => lastLogFile(deployment, sid))) {
-    const bytes = fs.readFileSync(file);
-    fs.writeFileSync(file, bytes.fill("x", bytes.indexOf("/keep/1") + 1, bytes.indexOf("/keep/1") + 5));
-  }
+  const nodes = { ...earlier, ...later };
+  const repaired = damagePath(deployment, [2, 3], "keep", nodes);
   await deployment.startAndFail([2, 3]);
-  return { survivors: { ...earlier, ...later } };
+  return { survivors: isSoundDiskBehind ? repaired : nodes };
 }
 
 /** Gives S3 the ensemble's last zxid without its nodes, and lets S3 lead. Returns the nodes that the others have. */
@@ -205,6 +230,48 @@ export const rehearsals: readonly Rehearsal[] = [
       fs.writeFileSync(join(deployment.dataDir(1), "version-2/currentEpoch"), "0");
       await deployment.startAndFail([1]);
       return { survivors: { ...earlier, ...(await deployment.write(2, "later")) } };
+    },
+  },
+  {
+    procedure: "repairData",
+    action: "compare",
+    title: "two servers were emptied and written again, and the third has a damaged log",
+    servers: 3,
+    kind: "database",
+    async cause(deployment) {
+      const survivors = await damageLastCopy(deployment);
+      await deployment.stop();
+      const check = () => expect(readLog(deployment, 2)).toContain("First digest mismatch");
+      return { survivors, input: collectDirectories(deployment), check };
+    },
+  },
+  {
+    procedure: "repairData",
+    action: "restore",
+    title: "two emptied servers have elected a leader, and the third fails to start with a damaged log",
+    servers: 3,
+    kind: "data-lost",
+    async cause(deployment) {
+      startInEpoch(deployment, 4);
+      const survivors = await damageLastCopy(deployment);
+      await deployment.startAndFail([1]);
+      return { survivors };
+    },
+  },
+  {
+    procedure: "repairData",
+    action: "compare",
+    title: "the end of a follower's log cannot be read, and the others have every write",
+    servers: 3,
+    kind: "database",
+    async cause(deployment) {
+      const survivors = await serveWithData(deployment);
+      await deployment.stop();
+      const file = lastLogFile(deployment, 1);
+      const bytes = fs.readFileSync(file);
+      const start = bytes.indexOf("/keep/1");
+      fs.writeFileSync(file, bytes.fill("B", start, start + 4096));
+      return { survivors, input: collectDirectories(deployment), check: () => expect(fs.existsSync(file)).toBe(true) };
     },
   },
   {
@@ -486,22 +553,39 @@ export const rehearsals: readonly Rehearsal[] = [
   {
     procedure: "repairData",
     action: "restore",
-    title: "a standalone server has a damaged log and a backup",
+    title: "a standalone server has a damaged log that can be repaired",
     servers: 1,
     kind: "database",
     async cause(deployment) {
-      const survivors = await serveWithData(deployment);
-      deployment.backup = deployment.copyData(1);
-      await damageLastLog(deployment);
-      return { survivors };
+      const earlier = await serveWithData(deployment);
+      return { survivors: { ...earlier, ...(await damageLastLog(deployment)) } };
     },
   },
   {
     procedure: "repairData",
     action: "restore",
-    title: "a standalone server has a damaged log and no backup",
+    title: "a standalone server has a backup, and the repair of its damaged log ends with an exception",
     servers: 1,
     kind: "database",
+    async cause(deployment) {
+      const survivors = await serveWithData(deployment);
+      deployment.backup = deployment.copyData(1);
+      await serveWithData(deployment, [1], "later");
+      await deployment.stop();
+      // The length of the path.
+      damageByte(deployment, 1, "/later/1", -4);
+      await deployment.startAndFail([1]);
+      const check = () => expect(deployment.printedLogs.at(-1)).toMatch(/create \/later,.*\n.*\nEOF reached/);
+      return { survivors, check };
+    },
+  },
+  {
+    procedure: "repairData",
+    action: "restore",
+    title: "a standalone server has a damaged log and no backup, and the operator does not repair it",
+    servers: 1,
+    kind: "database",
+    useAlternative: true,
     async cause(deployment) {
       const survivors = await serveWithData(deployment);
       // At its next start, the server writes a snapshot and begins a new log.

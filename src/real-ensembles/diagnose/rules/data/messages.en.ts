@@ -62,7 +62,10 @@ export const messages = {
     what: ({ sids }, names) =>
       `${names.first(sids)} has data that does not match the digest (checksum) recorded with its transactions.`,
     effect: () => wrongDataMaySpread,
-    fix: (finding, names) => repairData(names, finding),
+    fix: (finding, names) => {
+      if (finding.dataAdvice?.action === "replace") return repairData(names, finding);
+      return advice`If the data comes from a repaired transaction log, this error is expected: correct the znode of the repaired write, and skip the steps below. ${repairData(names, finding)}`;
+    },
   },
   diverged: {
     what: ({ sids, snapshot, truncated, past }, names) =>

@@ -52,7 +52,10 @@ export const messages = {
   digest: {
     what: ({ sids }, names) => `${names.first(sids)}的数据与事务中记录的摘要（校验和）不一致。`,
     effect: () => wrongDataMaySpread,
-    fix: (finding, names) => repairData(names, finding),
+    fix: (finding, names) => {
+      if (finding.dataAdvice?.action === "replace") return repairData(names, finding);
+      return advice`如果这份数据来自修复过的事务日志，这个错误在意料之中：改正被修复的写入所对应的 znode 即可，不必执行下面的步骤。${repairData(names, finding)}`;
+    },
   },
   diverged: {
     what: ({ sids, snapshot, truncated, past }, names) =>

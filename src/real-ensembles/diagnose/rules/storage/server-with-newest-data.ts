@@ -8,6 +8,7 @@ import {
   listMyidsWithoutData,
   type OwnedDirectory,
 } from "../../analysis/data-directories.ts";
+import { hasOtherWrites } from "../../analysis/only-copies.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { type Facts, findingFromFiles } from "../../facts/facts.ts";
 import type { FindingOf } from "../../model/finding.ts";
@@ -40,6 +41,8 @@ function findNewestData(facts: Facts): FindingOf<"newest-data">[] {
   const whole = highest.filter((one) => !highest.some((other) => lacksWritesOf(one.startup, other.startup)));
   const newest = whole.length > 0 ? whole : highest;
   const diverged = sound.filter((other) => newest.some((one) => mayLackWritesOf(one.startup, other.startup)));
+  const unloaded = directories.filter(({ startup }) => startup.kind === "refuses");
+  const unrelated = unloaded.filter((other) => newest.some((one) => hasOtherWrites(one, other)));
   const isComplete = (path: string) =>
     sound.some((one) => one.path === path && !lacksLogs(one.startup) && !hasUnreadRecords(one.startup));
   const evidence = newest.map(({ startup, path }) => citeFile(startup.lastFile ?? path, facts));
@@ -50,7 +53,7 @@ function findNewestData(facts: Facts): FindingOf<"newest-data">[] {
       zxid: hexZxid(zxid),
       directories: newest.map(({ path }) => path),
       incomplete: directories.map(({ path }) => path).filter((path) => !isComplete(path)),
-      diverged: diverged.map(({ path }) => path),
+      diverged: [...diverged, ...unrelated].map(({ path }) => path),
       withoutData: withoutData.map((file) => file.replace(/[/\\]?myid$/, "") || "."),
       inputs: listExplainInputs(directories, withoutData),
     }),
