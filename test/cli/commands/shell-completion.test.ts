@@ -27,7 +27,19 @@ test.each([
   ],
   [["--quiet", "expl"], ["explain"]],
   [["simulate", "--fail", "l"], ["leader"]],
-  [["explain", "--pause", "1,"], ["1,leader"]],
+  [
+    ["explain", "--pause", "1,"],
+    ["1,follower", "1,leader"],
+  ],
+  [
+    ["simulate", "--stop", ""],
+    ["all", "follower", "leader"],
+  ],
+  [["simulate", "--start", "l"], ["leader"]],
+  [
+    ["simulate", "--partition", ""],
+    ["follower", "leader"],
+  ],
   [["compare", "--protocols", "ra"], ["raft"]],
   [["compare", "--protocols", "raft,zo"], ["raft,zookeeper"]],
   [["diagnose", "--ignore", "clock-skew,slow-d"], ["clock-skew,slow-disk"]],
