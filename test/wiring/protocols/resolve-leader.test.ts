@@ -225,7 +225,7 @@ describe("a command that runs the scenario again", () => {
   test("compare names the protocol and the seed in which a step is impossible", async () => {
     const line = "compare --servers 3 --fail leader --restart 3 --protocols zookeeper,kafka-controller";
     expect((await runAndGetErrors(wordsOf(line))).join(" ")).toMatch(
-      /3 has not crashed.* kafka-controller with seed 1/,
+      /3 must be down for this step, but it has not crashed this happens in kafka-controller with seed 1/,
     );
   });
 });
