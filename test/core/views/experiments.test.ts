@@ -9,10 +9,10 @@ async function print(line: string): Promise<string> {
 
 describe("the headline", () => {
   test.each([
-    ["--start 1,2,3,4,5 --stop leader --start leader", "S3 leads first, then S5."],
-    ["--start 1,2,3,4,5 --stop leader --stop leader", "S3 leads first, then S5, then S4."],
-    ["--servers 5 --leader 1 --stop leader --stop leader", "S1 leads first, then S5, then S4."],
-    ["--servers 3 --partition leader --heal", "S3 leads first, then S2."],
+    ["--start 1,2,3,4,5 --stop leader --start leader", "S3 led first, and now S5 leads."],
+    ["--start 1,2,3,4,5 --stop leader --stop leader", "S3 led first, then S5, and now S4 leads."],
+    ["--servers 5 --leader 1 --stop leader --stop leader", "S1 led first, then S5, and now S4 leads."],
+    ["--servers 3 --partition leader --heal", "S3 led first, and now S2 leads."],
     ["--start 1,2,3,4,5 --stop leader --lang zh-CN", "Leader 依次是 S3、S5。"],
     ["--servers 7 --stop leader --stop leader --stop leader", "S4 leads in the end."],
   ])("of %s is %j", async (flags, headline) => {
