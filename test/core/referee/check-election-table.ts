@@ -247,6 +247,10 @@ export function checkOutcome(trace: RawTrace, outcome: OutcomeStatement): string
         if (outcome.how === "without-majority") return leader === null;
         return outcome.how === "is" ? isLog(trace) : became.join() === String(outcome.leader);
       }
+      case "in-turn": {
+        const all = [trace.header.cluster.leader ?? [], became].flat().filter((sid, at, sids) => sid !== sids[at - 1]);
+        return outcome.leaders.at(-1) === leader && all.join() === outcome.leaders.join();
+      }
       case "deserted":
         return leader === null && leading.length > 0;
       case "none":
@@ -341,6 +345,32 @@ function isInItsStep(statement: FooterStatement, raw: TraceReader): boolean {
   }
 }
 
+/** A follower failed in the step, the leader kept its state, and it has as many followers as stated. */
+function keepsQuorum(trace: RawTrace, statement: Extract<FooterStatement, { kind: "keeps-quorum" }>): boolean {
+  const {
+    leader,
+    support,
+    events: [line = 1],
+  } = statement;
+  const settled = eventOn(trace, line);
+  if (settled?.type !== "settled" || settled.leader !== leader) return false;
+  const earlier = trace.events.slice(0, line - 2);
+  const changes = earlier
+    .slice(earlier.findLastIndex(({ type }) => type === "step"))
+    .filter((event) => event.type === "state");
+  if (changes.some(({ sid }) => sid === leader)) return false;
+  if (!changes.some(({ from, to }) => from === "FOLLOWING" && to === "DOWN")) return false;
+  const servers = serversAfter(trace, line);
+  const supporters = trace.header.cluster.servers.filter(({ sid, weight }) => {
+    const server = servers.get(sid);
+    const follows = server?.state === "FOLLOWING" && server.leader === leader && !server.paused;
+    return weight !== 0 && (sid === leader || follows);
+  });
+  if (support.have < support.need) return false;
+  if (support.unit === "weight") return support.have === supporters.reduce((sum, { weight = 1 }) => sum + weight, 0);
+  return support.unit === "groups" || support.have === supporters.length;
+}
+
 export function checkStatement(trace: RawTrace, statement: FooterStatement): string[] {
   const cited = statement.events.map((line) => ({ line, event: eventOn(trace, line) }));
   const votes = cited.flatMap(({ line, event }) => (event?.type === "vote" ? [{ ...event, line }] : []));
@@ -348,6 +378,8 @@ export function checkStatement(trace: RawTrace, statement: FooterStatement): str
     switch (statement.kind) {
       case "idle":
         return trace.events.length === 0 && trace.header.cluster.leader === statement.leader;
+      case "keeps-quorum":
+        return keepsQuorum(trace, statement);
       case "late-votes":
         return statement.sids.every((sid) =>
           votes.some(({ sid: voter, vote, line }) => {
