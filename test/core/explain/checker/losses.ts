@@ -246,8 +246,8 @@ export function checkLoss(loss: Loss, answer: Answer, reading: ReferenceModel): 
 
 /** Returns a reason for losing that does not depend on votes: the server is down, is an observer, or has weight 0. */
 function findBasicReason(server: TraceServer, down: boolean): Criterion | undefined {
-  if (down) return "down";
   if (server.role === "observer") return "observer";
+  if (down) return "down";
   return server.weight === 0 ? "weight" : undefined;
 }
 
@@ -270,7 +270,7 @@ function checkLost(loss: Loss, server: TraceServer, decision: NumberedEvent<"dec
   if (state === "DOWN" && crashed) {
     assertEqual(
       { criterion: loss.criterion, own: loss.own, winner: loss.winner },
-      { criterion: "down", own: null, winner: decision.event.vote },
+      { criterion: findBasicReason(server, true), own: null, winner: decision.event.vote },
       "crashed",
     );
     return;
