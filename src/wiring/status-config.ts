@@ -3,10 +3,11 @@
 import { InputError } from "../core/errors/input-error.ts";
 import { quote } from "../core/errors/quote-value.ts";
 import { parseServerAddress } from "../core/formats/containers/server-line.ts";
+import { isOwnHost, isWildcard } from "../core/formats/hosts.ts";
 import { type Property, readProperties } from "../core/formats/java-properties.ts";
 import { propertiesToDescription } from "../core/importers/config/zoo-cfg.ts";
 import { defaultClientPort, mergeTargets, parseHostPort, type Target } from "../real-ensembles/status/addresses.ts";
-import { type Membership, splitSecurePort, wildcardHost } from "../real-ensembles/status/members.ts";
+import { type Membership, splitSecurePort } from "../real-ensembles/status/members.ts";
 import type { Io } from "./files/io.ts";
 import { readInputText } from "./input/load-scenario.ts";
 import { normalize } from "./protocols/parse-scenario.ts";
@@ -37,8 +38,6 @@ export async function readStatusConfig(
   };
 }
 
-const loopback = /^(?:localhost|127\.[\d.]+|\[::1\])$/i;
-
 /**
  * Returns the address to query for each `server.N` line. Skips lines with a wildcard host such as 0.0.0.0.
  *
@@ -53,8 +52,8 @@ export function readZooCfgTargets(text: string, file: string, tls: boolean): Tar
     const secureLine = tls ? secure : undefined;
     const server = key.startsWith("server.") ? parseServerAddress(secureLine ?? plain) : undefined;
     const { clientHost = "0.0.0.0", clientPort, endpoints = [] } = server ?? {};
-    const host = wildcardHost.test(clientHost) || loopback.test(clientHost) ? endpoints[0]?.host : clientHost;
-    if (host === undefined || wildcardHost.test(host)) return [];
+    const host = isOwnHost(clientHost) ? endpoints[0]?.host : clientHost;
+    if (host === undefined || isWildcard(host)) return [];
     const port = secureLine ? clientPort : (securePort ?? clientPort ?? setting("clientPort") ?? defaultClientPort);
     const address = `${host}:${port}`;
     const target = parseHostPort(address, tls);

@@ -1,6 +1,8 @@
 /** Compares the member lists of servers. Client addresses are left out, because the election does not use them. */
-import { type Endpoint, normalizeHost } from "../../core/formats/containers/server-line.ts";
-import { hasWildcardHost, isVoter, type Member, type Membership, wildcardHost } from "./members.ts";
+
+import type { Endpoint } from "../../core/formats/containers/server-line.ts";
+import { isWildcard, normalizeHost } from "../../core/formats/hosts.ts";
+import { hasWildcardHost, isVoter, type Member, type Membership } from "./members.ts";
 
 export interface OwnedList {
   /** The server that uses the list. Undefined if any line could be its own. */
@@ -78,7 +80,7 @@ export function areDifferentEnsembles(a: OwnedList, b: OwnedList): boolean {
   const [one = [], other = []] = [a, b].map(({ membership }) =>
     membership.members
       .flatMap(({ endpoints = [] }) => endpoints.map(({ host }) => normalizeHost(host)))
-      .filter((host) => !wildcardHost.test(host)),
+      .filter((host) => !isWildcard(host)),
   );
   if (a.membership.votersOnly !== b.membership.votersOnly || one.length === 0 || other.length === 0) return false;
   // In an ensemble of two, equal lists share no host if each server lists itself as 0.0.0.0.

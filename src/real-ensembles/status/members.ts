@@ -1,4 +1,5 @@
 import { type Endpoint, parseServerAddress } from "../../core/formats/containers/server-line.ts";
+import { isWildcard } from "../../core/formats/hosts.ts";
 import { isMapping } from "../../core/formats/object-type-guards.ts";
 import type { Server, Timing } from "../../core/scenario/model/cluster.ts";
 
@@ -28,8 +29,6 @@ export interface ConfigFile {
 
 /** A longer list is ignored, so that a faulty response cannot start a very long simulation. */
 const maxMembers = 255;
-
-export const wildcardHost = /^(?:0\.0\.0\.0|\[[0:]+\])$/;
 
 /**
  * Splits `host:2888:3888;2181;2281` (ZOOKEEPER-4276) into two lines that ZooKeeper 3.8 accepts: one with the client
@@ -114,7 +113,7 @@ function toMembership(members: Member[], votersOnly: boolean): Membership | unde
 }
 
 export function hasWildcardHost({ endpoints = [] }: Member): boolean {
-  return endpoints.some(({ host }) => wildcardHost.test(host));
+  return endpoints.some(({ host }) => isWildcard(host));
 }
 
 export function isVoter({ role }: Member): boolean {

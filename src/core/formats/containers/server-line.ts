@@ -60,9 +60,3 @@ function isPort(port: number): boolean {
 export function isBareIpv6(value: string): boolean {
   return /^[\da-f]{0,4}(?::[\da-f]{0,4}){4,}/i.test(value);
 }
-
-/** For comparing hosts. Other loopback addresses, such as 127.0.0.2, are different hosts to a socket. */
-export function normalizeHost(host: string): string {
-  const name = host.toLowerCase();
-  return name === "localhost" ? "127.0.0.1" : name;
-}

@@ -1,3 +1,4 @@
+import { isLoopback } from "../../../core/formats/hosts.ts";
 import type { PortListing } from "../evidence/hosts/listening-ports.ts";
 import { type Facts, findingFromFiles } from "../facts/facts.ts";
 import {
@@ -11,7 +12,7 @@ import {
 } from "../facts/hosts.ts";
 import { listFailedConnections } from "../facts/logs.ts";
 import { type Finding, includesAll, includesAny } from "../model/finding.ts";
-import { ipv4Of, loopbackListener } from "../parse/addresses.ts";
+import { ipv4Of } from "../parse/addresses.ts";
 import { mayBeRefused } from "../parse/java-errors.ts";
 
 export function checkListeningPorts(facts: Facts): Finding[] {
@@ -35,7 +36,7 @@ function checkElectionAddresses(
 ): Finding[] {
   const addresses = listeners.map(({ address, port }) => `${address}:${port}`);
   const lines = listeners.map(({ evidence }) => evidence);
-  const isLocal = listeners.every(({ address }) => loopbackListener.test(address));
+  const isLocal = listeners.every(({ address }) => isLoopback(address));
   if (isLocal && !isOneHost(facts) && !hostsSeveralServers(listing, electionPorts(sids, facts)))
     return [findingFromFiles("error", sids, lines, { kind: "loopback", addresses })];
   const reached = findExternalAddresses(listing, listeners, sids, facts);
@@ -88,7 +89,7 @@ function findExternalAddresses(
 /** A guess from similar ports, such as 3888 and 3889 on localhost. */
 function hostsSeveralServers({ listeners }: PortListing, [first = 0]: readonly number[]): boolean {
   const isNear = (port: number) => port !== first && (Math.abs(port - first) < 10 || port % 10_000 === first % 10_000);
-  return listeners.some(({ port, address }) => isNear(port) && loopbackListener.test(address));
+  return listeners.some(({ port, address }) => isNear(port) && isLoopback(address));
 }
 
 /** Only a leader listens on the quorum port. Returns its host, or null if the `netstat` outputs leave it unclear. */

@@ -1,8 +1,8 @@
-import { normalizeHost } from "../../../core/formats/containers/server-line.ts";
-import { type ConfigFile, type ConfigLine, findConfigOwner, isWildcard } from "../evidence/zoo-cfg.ts";
+import { isLoopback, isWildcard, normalizeHost } from "../../../core/formats/hosts.ts";
+import { type ConfigFile, type ConfigLine, findConfigOwner } from "../evidence/zoo-cfg.ts";
 import { type Facts, findingFromFiles, findingFromLogs, loggedReleases } from "../facts/facts.ts";
 import type { Evidence, Finding } from "../model/finding.ts";
-import { isLoopbackHost, isRemoteHost } from "../parse/addresses.ts";
+import { isRemoteHost } from "../parse/addresses.ts";
 
 /** `sids` is empty if the id of the file's server is unknown. */
 export function checkEachConfig<F>(
@@ -84,7 +84,7 @@ export function settingsByHost(key: string, { configs, myids }: Facts) {
     const host = owner === undefined ? onlyHost(config) : config.servers.get(owner)?.endpoints[0]?.host;
     const setting = config.settings.get(key);
     // If the peers have real host names, `localhost` does not tell which machine the server runs on.
-    const isAmbiguousLoopback = host !== undefined && isLoopbackHost(host) && onlyHost(config) === undefined;
+    const isAmbiguousLoopback = host !== undefined && isLoopback(host) && onlyHost(config) === undefined;
     if (host === undefined || isWildcard(host) || isAmbiguousLoopback || !setting) return [];
     return [{ owner, host, value: setting.value, evidence: setting.evidence, config }];
   });

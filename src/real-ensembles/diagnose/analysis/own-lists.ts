@@ -1,7 +1,7 @@
-import { normalizeHost } from "../../../core/formats/containers/server-line.ts";
+import { isWildcard, normalizeHost } from "../../../core/formats/hosts.ts";
 import { findDisjointMajorities } from "../../../core/trace/cluster/member-lists.ts";
 import { groupBy, sortUnique } from "../../../core/trace/lists.ts";
-import { type ConfigFile, findConfigOwner, isWildcard, versionOf } from "../evidence/zoo-cfg.ts";
+import { type ConfigFile, findConfigOwner, versionOf } from "../evidence/zoo-cfg.ts";
 import type { Facts } from "../facts/facts.ts";
 import { listServerLines } from "../facts/hosts.ts";
 

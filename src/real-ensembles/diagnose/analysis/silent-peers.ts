@@ -1,3 +1,4 @@
+import { isWildcard } from "../../../core/formats/hosts.ts";
 import { defaultTiming } from "../../../core/scenario/model/defaults.ts";
 import { groupBy, sortUnique } from "../../../core/trace/lists.ts";
 import { sameTimeoutMs } from "../../logs/server-states/server-states.ts";
@@ -11,7 +12,7 @@ import {
   lookingDurationMs,
 } from "../evidence/server-log/periods.ts";
 import type { ServerLog } from "../evidence/server-log/summary.ts";
-import { findConfigOwner, isWildcard } from "../evidence/zoo-cfg.ts";
+import { findConfigOwner } from "../evidence/zoo-cfg.ts";
 import { type Facts, findingFromLogs, graceMs, singleOccurrence } from "../facts/facts.ts";
 import type { Evidence, Finding, FindingOf } from "../model/finding.ts";
 import type { Occurrence } from "../model/occurrence.ts";

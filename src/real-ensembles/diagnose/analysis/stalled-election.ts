@@ -14,7 +14,7 @@ import type { Finding, FindingOf } from "../model/finding.ts";
 import type { LeftOutCause, MissingCause } from "../model/finding-types/replication-problems.ts";
 import { isKnownSid } from "../model/member.ts";
 import { evidenceOf, type Occurrence } from "../model/occurrence.ts";
-import { loopbackPattern } from "../parse/addresses.ts";
+import { isLoopbackAddress } from "../parse/addresses.ts";
 import { mayBeRefused } from "../parse/java-errors.ts";
 
 /** A healthy election takes less than this. */
@@ -202,7 +202,7 @@ function isRefusedAtLoopback(sid: number, looking: readonly ServerLog[]): boolea
   const failedAttempts = looking.flatMap(({ peers: { unreachable } }) => unreachable.get(sid) ?? []);
   return (
     failedAttempts.length > 0 &&
-    failedAttempts.every(({ cause, address }) => mayBeRefused(cause) && loopbackPattern.test(address))
+    failedAttempts.every(({ cause, address }) => mayBeRefused(cause) && isLoopbackAddress(address))
   );
 }
 

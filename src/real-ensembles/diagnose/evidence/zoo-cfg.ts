@@ -1,6 +1,7 @@
 import type { Neighbours } from "../../../core/formats/containers/compose-servers.ts";
 import type { IgnoredVariable } from "../../../core/formats/containers/entrypoint.ts";
 import { parseServerAddress, type ServerAddress } from "../../../core/formats/containers/server-line.ts";
+import { isWildcard } from "../../../core/formats/hosts.ts";
 import { type Property, readProperties } from "../../../core/formats/java-properties.ts";
 import { splitLines } from "../../../core/text/line-and-column.ts";
 import { maskSecrets } from "../../../core/text/mask-secrets.ts";
@@ -220,10 +221,6 @@ export function selectActiveConfigs<T extends Versioned>(configs: readonly T[]):
 function areFromSamePlace({ shown }: Versioned, other: Versioned): boolean {
   if (!shown || !other.shown) return shown === other.shown;
   return shown.host === other.shown.host;
-}
-
-export function isWildcard(host: string): boolean {
-  return host === "0.0.0.0" || host === "[::]";
 }
 
 /**

@@ -1,6 +1,6 @@
+import { isLoopback, isWildcard } from "../../../core/formats/hosts.ts";
 import type { FailureCount } from "../evidence/server-log/failure-counts.ts";
-import { isWildcard } from "../evidence/zoo-cfg.ts";
-import { isIpv4Loopback, resolvedAddress } from "../parse/addresses.ts";
+import { resolvedAddress } from "../parse/addresses.ts";
 import type { Facts } from "./facts.ts";
 
 /** The last line in which a server logs its election address. */
@@ -15,5 +15,5 @@ export function findChangedAddress(peer: number, triedAddress: string, facts: Pi
   const [, name, address = ""] = resolvedAddress.exec(latest) ?? [];
   const [, calledName, calledAddress] = resolvedAddress.exec(triedAddress) ?? [];
   const isElsewhere = name !== undefined && name === calledName && address !== calledAddress;
-  return isElsewhere && !isWildcard(address) && !isIpv4Loopback(address) ? latest : null;
+  return isElsewhere && !isWildcard(address) && !isLoopback(address) ? latest : null;
 }

@@ -87,8 +87,8 @@ const roles: ReadonlySet<StatusMode> = new Set<StatusMode>([
 
 const cloudName = /^ip-(\d+)-(\d+)-(\d+)-(\d+)(?:\.|$)/;
 
-/** `zk1.example.com` becomes `zk1`, and `ip-10-0-0-3` becomes `10.0.0.3`. */
-function normalizeHost(host: string): string {
+/** A prompt shows a short name: `zk1` for `zk1.example.com`, and `ip-10-0-0-3` for `10.0.0.3`. */
+function shortenHost(host: string): string {
   const parts = cloudName.exec(host)?.slice(1);
   if (parts) return parts.join(".");
   return /^[\d.]+$/.test(host) || host.includes(":") ? host : (host.split(".")[0] ?? host);
@@ -99,7 +99,7 @@ const namingStyles = ["name", "address", "container", "here"] as const;
 
 function namingStyleOf({ host }: StatusResponse): (typeof namingStyles)[number] {
   if (host === undefined) return "here";
-  const name = normalizeHost(host);
+  const name = shortenHost(host);
   if (/^\d+(?:\.\d+){3}(?::\d+)?$/.test(name) || name.split(":").length > 2) return "address";
   return /^(?=.*\d)[\da-f]{12}$/.test(name) ? "container" : "name";
 }
@@ -109,7 +109,7 @@ type Server = [StatusResponse, ...StatusResponse[]];
 
 function groupByServer(answers: readonly StatusResponse[]): Server[] {
   return groupBy(answers, ({ host, mode, port, evidence }) =>
-    host === undefined ? `${mode} ${port ?? evidence.line}` : `${normalizeHost(host)} ${mode}`,
+    host === undefined ? `${mode} ${port ?? evidence.line}` : `${shortenHost(host)} ${mode}`,
   );
 }
 
@@ -133,9 +133,9 @@ export function mergeHostAliases(
     const otherId = listedSidOf(other);
     if (id !== undefined && otherId !== undefined) return id === otherId;
     if (one.host === undefined || other.host === undefined) return undefined;
-    const host = normalizeHost(one.host);
-    const otherHost = normalizeHost(other.host);
-    const known = addresses.filter(({ name }) => name !== undefined && normalizeHost(name) === host);
+    const host = shortenHost(one.host);
+    const otherHost = shortenHost(other.host);
+    const known = addresses.filter(({ name }) => name !== undefined && shortenHost(name) === host);
     return known.length === 0 ? undefined : known.some(({ address }) => address === otherHost);
   };
   const aliases = new Map<StatusResponse, StatusResponse>();

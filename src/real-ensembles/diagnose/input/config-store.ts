@@ -1,6 +1,7 @@
 import type { DefinedContainer } from "../../../core/formats/containers/docker-commands.ts";
 import { selectCertainSettings, type Unevaluated } from "../../../core/formats/containers/entrypoint.ts";
 import type { KubernetesWorkloads } from "../../../core/formats/containers/kubernetes-workloads.ts";
+import { isWildcard } from "../../../core/formats/hosts.ts";
 import { splitLines } from "../../../core/text/line-and-column.ts";
 import type { LogRecord } from "../../logs/records.ts";
 import { type Container, containerOf } from "../evidence/containers.ts";
@@ -9,7 +10,6 @@ import type { ManifestFile } from "../evidence/manifests.ts";
 import type { EmbeddedFile } from "../evidence/pasted-text/embedded-files.ts";
 import {
   type ConfigFile,
-  isWildcard,
   membersOf,
   type NamedText,
   parseConfig,

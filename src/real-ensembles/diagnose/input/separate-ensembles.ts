@@ -1,8 +1,8 @@
+import { isLoopback, isWildcard } from "../../../core/formats/hosts.ts";
 import { groupBy } from "../../../core/trace/lists.ts";
 import type { MyidFile } from "../evidence/data-dir.ts";
 import type { TailBuffer } from "../evidence/server-log/tail-buffer.ts";
-import { type ConfigFile, folderOf, isWildcard, myidBelongsToConfig } from "../evidence/zoo-cfg.ts";
-import { isLoopbackHost } from "../parse/addresses.ts";
+import { type ConfigFile, folderOf, myidBelongsToConfig } from "../evidence/zoo-cfg.ts";
 import { findClosestGroup } from "../parse/ensemble-names.ts";
 import { ConfigStore } from "./config-store.ts";
 
@@ -107,12 +107,12 @@ function groupBySharedHosts(configs: readonly ConfigFile[]): ConfigFile[][] {
 
 function identifyingHosts(config: ConfigFile): string[] {
   const { container, servers } = config;
-  const hosts = listedHosts(config).map((host) => (isLoopbackHost(host) ? "localhost" : host));
+  const hosts = listedHosts(config).map((host) => (isLoopback(host) ? "localhost" : host));
   if (!container?.name) return hosts;
   return [container.name.toLowerCase(), ...hosts.filter((host) => host !== "localhost" || servers.size > 1)];
 }
 
-/** As with `zk1` and `zk1.example.com`. */
+/** Looser than `normalizeHost`, because lists with `zk1` and `zk1.example.com` probably describe one ensemble. */
 function mayBeSameHost(one: string, other: string): boolean {
   return one === other || one.startsWith(`${other}.`) || other.startsWith(`${one}.`);
 }

@@ -1,3 +1,5 @@
+import { isLoopback, isOwnHost, isWildcard } from "../../../core/formats/hosts.ts";
+
 /** By default, netstat, ss and lsof print these names from /etc/services instead of ZooKeeper's ports. */
 const portsByServiceName: Readonly<Record<string, number>> = { eforward: 2181, spcsdlobby: 2888, "ciphire-serv": 3888 };
 
@@ -20,7 +22,8 @@ export function stripResolvedIp(address: string): string {
 }
 
 export function remoteIpv4Of(address: string): string | undefined {
-  return /\/((?!127\.)\d+(?:\.\d+){3}):\d+$/.exec(address)?.[1];
+  const ip = /\/(\d+(?:\.\d+){3}):\d+$/.exec(address)?.[1];
+  return ip === undefined || isLoopback(ip) ? undefined : ip;
 }
 
 export function portOf(address: string): string | undefined {
@@ -43,44 +46,20 @@ export const resolvedAddress = /^([^/]+)\/([\d.]+|\[?[\da-f:]+\]?):(\d+)$/i;
 /** Like `resolvedAddress`, but the name is optional. */
 export const ipSocketAddress = /^(?:([^/]*)\/)?([\d.]+|\[?[\da-f:]+\]?):(\d+)$/i;
 
-/** Each of the following tests for the local host accepts a slightly different set of addresses. */
-
-export const containerLocalAddress = /^(?:localhost$|127\.|0\.0\.0\.0$|\[::1?\]$)/;
-
 /** Docker usually assigns 172.17.0.x to 172.31.0.x. */
 const dockerAddress = /^172\.(?:1[7-9]|2\d|3[01])\.0\./;
 
 export function isRemoteHost(host: string): boolean {
-  return /^\d{1,3}(?:\.\d{1,3}){3}$/.test(host) && !containerLocalAddress.test(host) && !dockerAddress.test(host);
+  return /^\d{1,3}(?:\.\d{1,3}){3}$/.test(host) && !isOwnHost(host) && !dockerAddress.test(host);
 }
 
-/** For an address in a client's log. */
-export function isOwnHost(address: string): boolean {
-  return /^(?:localhost|ip6-localhost|127\.|\[?::1\b|\[?0:0:0:0:0:0:0:1\b)/.test(address);
+/** For an address in a log, such as `zk2/127.0.1.1:3888`, `localhost/<unresolved>:3888` or `zk2(127.0.1.1):2181`. */
+export function isLoopbackAddress(address: string): boolean {
+  return stripPort(address).split(/[/()]/).some(isLoopback);
 }
-
-export const loopbackPattern = /(?:^|\/)(?:127\.|localhost\b|\[?(?:0:0:0:0:0:0:0:1|::1)\]?:)/;
-
-export function isIpv4Loopback(ip: string): boolean {
-  return ip.startsWith("127.");
-}
-
-export function isLocalTarget(host: string): boolean {
-  return /^(?:localhost$|127\.|::1$|0\.0\.0\.0$)/.test(host);
-}
-
-export function isLoopbackHost(host: string): boolean {
-  return host === "localhost" || isIpv4Loopback(host);
-}
-
-/** As netstat, ss and lsof print it. */
-export const loopbackListener = /^(?:127\.|\[?::1\]?$|localhost$|\[?::ffff:127\.)/;
-
-/** A server that connects to such an address reaches its own host. */
-const wildcardAddress = /(?:^|\/)(?:0\.0\.0\.0|\[::\]|\[0(?::0){7}\]):/;
 
 export function isWildcardAddress(address: string): boolean {
-  return wildcardAddress.test(address);
+  return isWildcard(ipOf(address));
 }
 
 /** A host name without a domain may be the name of a Docker container. */
@@ -90,5 +69,6 @@ export function mayBeContainerName(host: string): boolean {
 
 /** Returns "127.0.1.1" for "zk2/127.0.1.1:3888", and undefined for localhost. */
 export function resolvedLoopbackOf(address: string): string | undefined {
-  return /^(?!localhost)[a-z][^/]*\/(127\.[\d.]+)/i.exec(address)?.[1];
+  const [, name = "", ip = ""] = /^([a-z][^/]*)\/([\d.]+)/i.exec(address) ?? [];
+  return isLoopback(ip) && !isLoopback(name) ? ip : undefined;
 }

@@ -1,5 +1,5 @@
+import { isLoopback } from "../../../../core/formats/hosts.ts";
 import type { Evidence } from "../../model/finding.ts";
-import { isIpv4Loopback } from "../../parse/addresses.ts";
 import type { Document } from "../pasted-text/document.ts";
 
 interface HostsLine {
@@ -29,7 +29,7 @@ export function readHostEntries(document: Document): HostEntry[] {
   if (!mentionsHostsFile.test(document.text)) return [];
   return document.lines.flatMap((line, index): HostEntry[] => {
     const entry = parseHostsLine(line, true);
-    if (!entry || isIpv4Loopback(entry.address)) return [];
+    if (!entry || isLoopback(entry.address)) return [];
     return [{ host: document.hostAt(index), ...entry, evidence: document.evidenceAt(index) }];
   });
 }
@@ -56,7 +56,7 @@ export function readLocalHostNames(whole: Document): LocalHostName[] {
     const hasSimilarHosts = namesSimilarHost(whole.text, name);
     found.set(name, { name, address: entry.address, hasSimilarHosts, evidence: document.evidenceAt(index) });
   }
-  return [...found.values()].filter(({ address }) => isIpv4Loopback(address));
+  return [...found.values()].filter(({ address }) => isLoopback(address));
 }
 
 function parsePingHeader(line: string): HostsLine | undefined {
@@ -97,5 +97,5 @@ export function readHostAddresses(document: Document): HostAddress[] {
     const entry = parseHostsLine(line);
     return entry?.names.map((name) => ({ host, address: entry.address, name, isOnLoopback: false, evidence })) ?? [];
   });
-  return addresses.filter(({ address }) => !isIpv4Loopback(address));
+  return addresses.filter(({ address }) => !isLoopback(address));
 }

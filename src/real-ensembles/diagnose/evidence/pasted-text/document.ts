@@ -1,9 +1,9 @@
+import { isLoopback, isOwnHost } from "../../../../core/formats/hosts.ts";
 import { containsTypedCommand, parsePromptHost } from "../../../../core/text/detect-shell-prompt.ts";
 import { splitLines } from "../../../../core/text/line-and-column.ts";
 import { isHeadingDecoration, parseServerHeading } from "../../../logs/repair/server-headings.ts";
 import type { Evidence } from "../../model/finding.ts";
 import { evidenceAt } from "../../model/occurrence.ts";
-import { isLocalTarget } from "../../parse/addresses.ts";
 
 /** Pasted text, with the host and file that each line comes from. Line indexes start at 0. */
 export class Document {
@@ -175,12 +175,14 @@ const echoedHeading = /^[A-Za-z]+: +((?=[a-z])[\w.-]*[a-z][-_.]?\d{1,3})$/;
 const portPattern = /\b(?:nc|ncat|telnet) (?:-\S+ (?:\d+ )?)*\S+ (\d+)|\bport (?:found: )?(\d+)|^\S+ \[[\d.]+\] (\d+)/;
 
 /** These could be any machine: "localhost", or the "192" in `[root@192 ~]#`. */
-const genericHostName = /^(?:localhost(?:\.localdomain)?|\d{1,3})$/;
+function isGenericName(host: string): boolean {
+  return isLoopback(host) || /^\d{1,3}$/.test(host);
+}
 
 export function commandTarget(line: string): CommandTarget | undefined {
   const [, ...hosts] = networkCommand.exec(line) ?? [];
   const host = hosts.find(Boolean);
-  if (host !== undefined && !isLocalTarget(host) && !host.startsWith("$")) return { host, isPod: false };
+  if (host !== undefined && !isOwnHost(host) && !host.startsWith("$")) return { host, isPod: false };
   const pod = kubectlExec.exec(line)?.[1];
   if (pod !== undefined) return { host: pod, isPod: true };
   const [, by, name] = remoteCommand.exec(line) ?? [];
@@ -189,7 +191,7 @@ export function commandTarget(line: string): CommandTarget | undefined {
     parsePromptHost(line) ??
     [heading, echoedHeading, ansibleHeading].map((one) => one.exec(line)?.[1]).find(Boolean) ??
     parseFramedHost(line);
-  if (named !== undefined) return { host: genericHostName.test(named) ? undefined : named, isPod: false };
+  if (named !== undefined) return { host: isGenericName(named) ? undefined : named, isPod: false };
   return host === undefined ? undefined : { host: undefined, isPod: false };
 }
 

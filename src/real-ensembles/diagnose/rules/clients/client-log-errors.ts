@@ -5,7 +5,7 @@ import { type ClientLog, matchExpiredSession } from "../../evidence/client-log.t
 import { type Facts, findingFromFiles } from "../../facts/facts.ts";
 import type { Finding, FindingOf } from "../../model/finding.ts";
 import { isClientFault } from "../../model/finding-types/client-problems.ts";
-import { isOwnHost } from "../../parse/addresses.ts";
+import { isLoopbackAddress } from "../../parse/addresses.ts";
 
 export const clientLogRule: Rule<"client-log"> = {
   kind: "client-log",
@@ -76,9 +76,9 @@ function findClientErrors({ clients, expired }: Facts): FindingOf<"client-log">[
 /** In Strimzi's pods, a client connects through a proxy on localhost. Only the proxy's log shows why it fails. */
 function withoutProxied(clients: readonly ClientLog[]): readonly ClientLog[] {
   const usesLocalProxy = ({ trouble, servers }: ClientLog) =>
-    /^(?:silent|closed)$/.test(trouble) && servers.length > 0 && servers.every(isOwnHost);
+    /^(?:silent|closed)$/.test(trouble) && servers.length > 0 && servers.every(isLoopbackAddress);
   const isProxy = ({ trouble, servers }: ClientLog) =>
-    /^(?:refused|unreached|unresolved)$/.test(trouble) && servers.some((one) => !isOwnHost(one));
+    /^(?:refused|unreached|unresolved)$/.test(trouble) && servers.some((one) => !isLoopbackAddress(one));
   return clients.some(isProxy) ? clients.filter((one) => !usesLocalProxy(one)) : clients;
 }
 

@@ -1,10 +1,10 @@
+import { isOwnHost, isWildcard } from "../../../../core/formats/hosts.ts";
 import { groupBy, sortUnique } from "../../../../core/trace/lists.ts";
 import { checkEachConfig } from "../../analysis/config-checks.ts";
 import type { Rule } from "../../engine/rule.ts";
-import { type ConfigFile, findConfigOwner, isWildcard } from "../../evidence/zoo-cfg.ts";
+import { type ConfigFile, findConfigOwner } from "../../evidence/zoo-cfg.ts";
 import { type Facts, findingFromFiles } from "../../facts/facts.ts";
 import type { Evidence, FindingOf } from "../../model/finding.ts";
-import { containerLocalAddress } from "../../parse/addresses.ts";
 
 export const noSuchHostRule: Rule<"no-such-host"> = {
   kind: "no-such-host",
@@ -83,13 +83,10 @@ function findUnusableHosts(config: ConfigFile, { myids, configs }: Facts): Wrong
   // A plain name must be a container's. A host such as `10.0.0.1`, `zk1.example.com` or `$HOST` cannot be checked.
   const isKnown = (host: string) => areNamesUnknown || known.includes(host) || /[.:$]/.test(host);
   return [...config.servers.values()].flatMap(({ id, endpoints, evidence }): WrongHost[] => {
-    const host = endpoints.map((one) => one.host).find((one) => containerLocalAddress.test(one) || !isKnown(one));
-    if (
-      host === undefined ||
-      (containerLocalAddress.test(host) && (id === owner || (owner === undefined && isWildcard(host))))
-    )
+    const host = endpoints.map((one) => one.host).find((one) => isOwnHost(one) || !isKnown(one));
+    if (host === undefined || (isOwnHost(host) && (id === owner || (owner === undefined && isWildcard(host)))))
       return [];
-    return [{ id, host, self: containerLocalAddress.test(host), owner, known, evidence }];
+    return [{ id, host, self: isOwnHost(host), owner, known, evidence }];
   });
 }
 

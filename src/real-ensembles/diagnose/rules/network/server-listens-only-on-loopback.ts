@@ -1,3 +1,4 @@
+import { isLoopback } from "../../../../core/formats/hosts.ts";
 import { sidsOf, sortUnique } from "../../../../core/trace/lists.ts";
 import { checkListeningPorts } from "../../analysis/closed-ports.ts";
 import type { Rule } from "../../engine/rule.ts";
@@ -22,7 +23,7 @@ import { type FailedConnection, listFailedConnections, listFailuresOfEachLog } f
 import type { FindingOf, Severity } from "../../model/finding.ts";
 import { isKnownSid } from "../../model/member.ts";
 import { msOf } from "../../model/occurrence.ts";
-import { ipSocketAddress, isWildcardAddress, loopbackPattern, resolvedLoopbackOf } from "../../parse/addresses.ts";
+import { ipSocketAddress, isLoopbackAddress, isWildcardAddress, resolvedLoopbackOf } from "../../parse/addresses.ts";
 import { mayBeRefused } from "../../parse/java-errors.ts";
 
 export const loopbackRule: Rule<"loopback"> = {
@@ -35,7 +36,7 @@ export const loopbackRule: Rule<"loopback"> = {
   rank: "link",
   tags: ["link-broken", "server-trait"],
   check(facts, { settle }) {
-    const lines = facts.tallies.of("listens").filter((line) => loopbackPattern.test(addressOf(line)));
+    const lines = facts.tallies.of("listens").filter((line) => isLoopbackAddress(addressOf(line)));
     const former = lines.filter((line) => settle(toFindings("error", [line])).some(({ past }) => past));
     const current = lines.filter((line) => !former.includes(line) && line === lastListenLine(line.sid, facts));
     const harmed = current.filter((line) => isHarmedNow(line, facts));
@@ -62,7 +63,7 @@ function addressOf({ args }: FailureCount): string {
 }
 
 function isOtherHost(address: string): boolean {
-  return !loopbackPattern.test(address) && !isWildcardAddress(address);
+  return !isLoopbackAddress(address) && !isWildcardAddress(address);
 }
 
 function concerns({ log, peer, address, cause }: FailedConnection, { sid }: FailureCount): boolean {
@@ -140,7 +141,7 @@ function findInEtcHosts(facts: Facts): FindingOf<"loopback">[] {
 function seemsUnreachable(host: string, facts: Facts): boolean {
   const { logs, answers } = facts;
   const hasRefusedConnection = listFailedConnections(logs).some(
-    ({ cause, address }) => mayBeRefused(cause) && !loopbackPattern.test(address),
+    ({ cause, address }) => mayBeRefused(cause) && !isLoopbackAddress(address),
   );
   return (
     (hasRefusedConnection || answers.some(({ mode }) => mode === "not-serving")) &&
@@ -154,9 +155,9 @@ function findInServerLines(facts: Facts): FindingOf<"loopback">[] {
     const owner = findConfigOwner(config, myids, configs);
     const own = owner === undefined ? undefined : config.servers.get(owner);
     const others = [...config.servers.values()].filter(({ id }) => id !== owner);
-    const isLoopback = (one: ConfigServer) => one.endpoints.every(({ host }) => loopbackPattern.test(`${host}:`));
+    const isOnLoopback = (one: ConfigServer) => one.endpoints.every(({ host }) => isLoopback(host));
     const isOpen = config.settings.get("quorumListenOnAllIPs")?.value === "true" || config.neighbours !== undefined;
-    if (!own || isOpen || others.length === 0 || !isLoopback(own) || others.some(isLoopback)) return [];
+    if (!own || isOpen || others.length === 0 || !isOnLoopback(own) || others.some(isOnLoopback)) return [];
     // The server with the highest id can join anyway, because it opens all of its election connections itself.
     if (findServingServers(facts).includes(own.id)) return [];
     return [own];

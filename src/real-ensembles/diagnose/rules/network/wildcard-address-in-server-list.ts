@@ -1,8 +1,9 @@
+import { isWildcard } from "../../../../core/formats/hosts.ts";
 import { hasLostVoteThread, hasWrongAddressFor, isSameServer, isSuspectedWildcard } from "../../analysis/causes.ts";
 import { checkEachConfig } from "../../analysis/config-checks.ts";
 import { findSilentPeers } from "../../analysis/silent-peers.ts";
 import type { Rule } from "../../engine/rule.ts";
-import { type ConfigFile, isWildcard } from "../../evidence/zoo-cfg.ts";
+import type { ConfigFile } from "../../evidence/zoo-cfg.ts";
 import { type Facts, findingFromFiles, findingsOf, loggedReleases } from "../../facts/facts.ts";
 import { type FindingOf, peersOf, sidsAndPeers } from "../../model/finding.ts";
 import { mayHaveDefect } from "../../model/releases.ts";

@@ -1,3 +1,4 @@
+import { isLoopback } from "../../../../core/formats/hosts.ts";
 import type { Rule } from "../../engine/rule.ts";
 import type { SupervisorReport } from "../../evidence/processes/supervisors.ts";
 import { findingFromFiles } from "../../facts/facts.ts";
@@ -36,10 +37,13 @@ export const supervisedRule: Rule<"supervised"> = {
 };
 
 /** An entry of Exhibitor's server list that other hosts cannot use, such as `S:1:localhost`. */
-const localName = /^(?:[A-Z]:)?\d+:(?:unavailable|localhost|127\.[\d.]+)$/;
+function isLocalEntry(entry: string): boolean {
+  const host = /^(?:[A-Z]:)?\d+:(.+)$/.exec(entry)?.[1] ?? "";
+  return host === "unavailable" || isLoopback(host);
+}
 
 function findLocalList(reports: readonly SupervisorReport[]) {
-  const report = reports.find(({ list }) => list?.split(",").every((one) => localName.test(one)));
+  const report = reports.find(({ list }) => list?.split(",").every(isLocalEntry));
   return report?.list ? ({ seen: [report], problem: "nameless", list: report.list } as const) : undefined;
 }
 

@@ -1,6 +1,7 @@
+import { isWildcard } from "../../../../core/formats/hosts.ts";
 import { checkEachConfig, isEnsembleConfig, isReleaseBefore } from "../../analysis/config-checks.ts";
 import type { Rule } from "../../engine/rule.ts";
-import { type ConfigFile, isDynamic, isWildcard } from "../../evidence/zoo-cfg.ts";
+import { type ConfigFile, isDynamic } from "../../evidence/zoo-cfg.ts";
 import { type Facts, findingFromFiles } from "../../facts/facts.ts";
 import { determineLeadership } from "../../facts/leadership.ts";
 import type { Evidence, FindingOf } from "../../model/finding.ts";

@@ -1,9 +1,9 @@
-import { normalizeHost } from "../../../../core/formats/containers/server-line.ts";
+import { isWildcard, normalizeHost } from "../../../../core/formats/hosts.ts";
 import { groupBy } from "../../../../core/trace/lists.ts";
 import type { Collision } from "../../analysis/causes.ts";
 import { checkEachConfig, settingsByHost } from "../../analysis/config-checks.ts";
 import type { Rule } from "../../engine/rule.ts";
-import { type ConfigFile, isWildcard } from "../../evidence/zoo-cfg.ts";
+import type { ConfigFile } from "../../evidence/zoo-cfg.ts";
 import { type Facts, findingFromFiles } from "../../facts/facts.ts";
 import type { Evidence, FindingOf } from "../../model/finding.ts";
 import type { PortUse } from "../../model/finding-types/config-problems.ts";
