@@ -148,6 +148,15 @@ test("a paused server does nothing, and handles its pending messages in order wh
   expect(reported.servers[0]).toBe("1 FOLLOWING 3");
 });
 
+test("a server that resumes a second time does not handle its earlier messages again", async () => {
+  const steps = [{ pause: [1] }, { fail: [3] }, { resume: [1] }, { pause: [1] }, { resume: [1] }];
+  const reported = await runScenario({ servers: 3, leader: 3, steps });
+  const sent = reported.of("send", ({ sid, to }) => sid === 2 && to === 1);
+  const received = reported.of("receive", ({ sid, from }) => sid === 1 && from === 2);
+  expect(sent.length).toBeGreaterThan(0);
+  expect(received).toHaveLength(sent.length);
+});
+
 test("a paused server's pending messages are lost if it crashes", async () => {
   const steps = [{ start: [1] }, { pause: [1] }, { start: [2], for: 10 }, { fail: [1] }, { restart: [1], for: 0 }];
   const reported = await runScenario({
@@ -188,6 +197,12 @@ test("a leader steps down syncLimit ticks after its outgoing links are cut, beca
   // The pause keeps the followers from closing their connections, which the leader would notice too.
   const reported = await runScenario({ servers: 3, leader: 3, steps: [{ cut, for: 5000 }, { pause: [1, 2] }] });
   expect(reported.changes()).toEqual(["10000 3 LOOKING quorum-lost"]);
+});
+
+test("a leader that can send but hears no follower is replaced", async () => {
+  const cut = [1, 2].map((from) => ({ from, to: 3 }));
+  const reported = await runScenario({ servers: 3, leader: 3, steps: [{ cut }] });
+  expect(reported.servers.slice(0, 2)).toEqual(["1 FOLLOWING 2", "2 LEADING 2"]);
 });
 
 test("a wiped server forgets the electionEpoch that the scenario gave it", async () => {

@@ -167,6 +167,20 @@ test("an outage has a total, and no election is named by its number", async () =
   expect(text).not.toMatch(/ms voting|election \d/);
 });
 
+test("the time with two leaders is the sum over all partitions", async () => {
+  const cutOff = (...partition: number[][]) => [{ write: 1 }, { partition }, { heal: true }];
+  const steps = [...cutOff([1, 2], [3]), ...cutOff([1, 3], [2]), ...cutOff([1, 2], [3])];
+  const cluster = { servers: 3, leader: 3 };
+  expect(await explainScenario({ ...cluster, steps: steps.slice(0, 3) })).toContain("For 1.8 s");
+  expect(await explainScenario({ ...cluster, steps })).toContain("For 5.4 s in total");
+});
+
+test("running observers are not among the voters that are up", async () => {
+  const flags = ["--servers", "5", "--observers", "4,5", "--leader", "3", "--fail", "2,3"];
+  const { out } = await run(["explain", ...flags, "--brief", "--json"]);
+  expect(JSON.parse(out).answer).toMatchObject({ kind: "none", looking: [1, 4, 5], up: [1] });
+});
+
 test("a shortened step still says that its leader stepped down", async () => {
   const steps = [{ start: [1, 2] }, { start: [4] }, { fail: [1] }, { restart: [1] }, { fail: [2] }, { write: 1 }];
   const text = await explainScenario({ servers: 4, steps });

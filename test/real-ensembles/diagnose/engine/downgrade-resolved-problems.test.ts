@@ -12,6 +12,11 @@ test("a failure to follow becomes a note about the past once the followers have 
   expect(findings).toMatchObject([{ kind: "cannot-follow", severity: "note", past: true }]);
 });
 
+test("a blocked quorum port is not blamed on 0.0.0.0 if no server list has that address", async () => {
+  const { findings } = await diagnoseFolder(join(logsFolder, "leader-port-blocked"));
+  expect(findings).toMatchObject([{ kind: "cannot-follow", cause: "unreachable", wildcard: false }]);
+});
+
 test("an unreachable server is missing, even if its own log ends with FOLLOWING", async () => {
   const { service } = await diagnoseFolder(join(logsFolder, "slow-snapshot"));
   expect(service).toMatchObject({ leader: 3, following: [1], missing: [2] });
