@@ -64,8 +64,11 @@ export function firstStartSteps(steps: readonly Step[]): Map<number, number> {
 
 // Servers with different data.
 
-export function hasDifferentData(servers: readonly Server[]): boolean {
-  return servers.some(({ zxid, epoch }) => zxid !== servers[0]?.zxid || epoch !== servers[0]?.epoch);
+/** Also for values that are not parsed yet. Missing values are skipped. */
+export function hasDifferentData(servers: readonly { readonly zxid?: unknown; readonly epoch?: unknown }[]): boolean {
+  const differ = (values: readonly unknown[]) =>
+    new Set(values.filter((one) => one !== undefined).map(String)).size > 1;
+  return differ(servers.map(({ zxid }) => zxid)) || differ(servers.map(({ epoch }) => epoch));
 }
 
 /** Replaces a first `fail`: its servers have already crashed, and the others elect a leader with their data as given. */

@@ -195,7 +195,7 @@ describe("the leader in a sentence", () => {
 
   test.each([
     ["Five servers with zxids 8, 8, 8, 7, 7. The leader crashes.", "does not name the leader"],
-    ["sid,zxid,epoch\n1,8,1\n2,8,2\n3,8,1\nThe leader crashes.", "name the leader"],
+    ["sid,zxid,epoch\n1,8,1\n2,8,2\n3,8,1\nThe leader crashes.", "does not name the leader"],
     ["Five servers. The leader and two followers crash.", "is not understood"],
     ["五台服务器，leader 和一个 follower 宕机", "is not understood"],
     ["Five servers. The leader crashes. The new leader and S1 crash.", "is not understood"],
