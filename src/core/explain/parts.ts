@@ -8,7 +8,7 @@ import {
 import type { ElectionTracker } from "../timeline/election-tracker.ts";
 import { observersOf } from "../timeline/history.ts";
 import { isBetterVote } from "../trace/cluster/compare-votes.ts";
-import { groupSupportOf, supportOf } from "../trace/cluster/quorum.ts";
+import { groupSupportOf, isQuorum, supportOf } from "../trace/cluster/quorum.ts";
 import type { DecideEvent, Header, ServerState, TallyEvent, TraceCluster, VoteEvent } from "../trace/format/events.ts";
 import { groupBy, minOf, sidsOf, sortUnique } from "../trace/lists.ts";
 import { countBeforeLine, type EventIndex, lastBeforeLine } from "./event-index.ts";
@@ -241,7 +241,7 @@ function buildTooFewFacts(states: ReadonlyMap<number, ServerState>, { cluster }:
   const voters = cluster.servers.filter(({ role }) => role === "participant").map(({ sid }) => sid);
   const up = voters.filter((sid) => states.get(sid) !== "DOWN");
   const support = supportOf(cluster, up);
-  if (support.have >= support.need) return [];
+  if (isQuorum(support)) return [];
   const groups = groupSupportOf(cluster, up);
   return [{ kind: "too-few", up, support, ...(groups && { groups }), events: [] }];
 }

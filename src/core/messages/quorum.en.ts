@@ -1,4 +1,4 @@
-import { type GroupSupport, listHeavyVoters } from "../trace/cluster/quorum.ts";
+import { type GroupSupport, isQuorum, listHeavyVoters } from "../trace/cluster/quorum.ts";
 import type { TraceServer } from "../trace/format/events.ts";
 import type { Stuck } from "../trace/trackers/stuck-servers.ts";
 import { formatTooFewGroups, list, pluralForm, shortServers } from "./grammar.en.ts";
@@ -15,10 +15,10 @@ export function describeWeights(servers: readonly TraceServer[]): string {
 export function describeGroups(groups: readonly GroupSupport[] | undefined, holder: string): string {
   if (!groups?.length) return "";
   const where = (group: number) => (groups.length > 1 ? ` in group ${group}` : "");
-  const texts = groups.map(
-    ({ group, have, need, of: total }) =>
-      `${have} of ${total}${where(group)} (${have >= need ? "a majority" : `${need} needed`})`,
-  );
+  const texts = groups.map((support) => {
+    const verdict = isQuorum(support) ? "a majority" : `${support.need} needed`;
+    return `${support.have} of ${support.of}${where(support.group)} (${verdict})`;
+  });
   return ` The voting weight of ${holder} is ${list(texts)}.`;
 }
 

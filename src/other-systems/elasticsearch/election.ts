@@ -1,3 +1,4 @@
+import { isQuorum } from "../../core/trace/cluster/quorum.ts";
 import type { PingRoundEvent, RetryEvent } from "./events.ts";
 import {
   answersBySid,
@@ -162,7 +163,7 @@ function countJoins(node: Node, from: readonly number[]): ZenStep {
     state: node,
     effects: [{ kind: "event", event, ...(isRepeatingRounds(node) && { redundant: true as const }) }],
   };
-  return have < need ? counted : chainSteps(counted, (state) => publish(state, nodes));
+  return isQuorum(event) ? chainSteps(counted, (state) => publish(state, nodes)) : counted;
 }
 
 export function onJoinTimeout(node: Node): ZenStep {

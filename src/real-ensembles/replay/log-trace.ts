@@ -1,4 +1,4 @@
-import { supportOf } from "../../core/trace/cluster/quorum.ts";
+import { isQuorum, supportOf } from "../../core/trace/cluster/quorum.ts";
 import type {
   Header,
   ResultEvent,
@@ -114,7 +114,7 @@ export function buildLogTraceResult(
   const leader = leading.find(({ sid }) => {
     const following = servers.filter(({ state, leader }) => state === "FOLLOWING" && leader === sid);
     const support = supportOf(cluster, [sid, ...following.map((each) => each.sid)]);
-    return support.have >= support.need;
+    return isQuorum(support);
   });
   const electionEpoch = leader?.electionEpoch ?? Math.max(0, ...servers.map((each) => each.electionEpoch));
   return {

@@ -75,7 +75,7 @@ export function supportOf(cluster: TraceCluster, supporters: Iterable<number>): 
     return guessed ? { unit: "votes", have, need, of, guessed } : { unit: "votes", have, need, of };
   }
   const groups = groupSupportOf(cluster, supporting) ?? [];
-  const have = groups.filter((group) => group.have >= group.need).length;
+  const have = groups.filter((group) => isQuorum(group)).length;
   return { unit: "groups", have, need: majorityOf(groups.length), of: groups.length };
 }
 

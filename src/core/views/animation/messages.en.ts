@@ -2,7 +2,7 @@ import type { Proven } from "../../explain/facts.ts";
 import type { VoteRule } from "../../explain/short/statements.ts";
 import type { WriteList } from "../../messages/election-table.en.ts";
 import { duration, nameWrites, plural, pluralForm, servers } from "../../messages/grammar.en.ts";
-import type { ShownSupport, Support } from "../../trace/cluster/quorum.ts";
+import { isQuorum, type ShownSupport, type Support } from "../../trace/cluster/quorum.ts";
 import type { Vote } from "../../trace/format/events.ts";
 import { formatCandidate, supportText, type VoteText } from "../votes.en.ts";
 
@@ -65,9 +65,10 @@ export const messages = {
       behind.length > 0 ? ` ${withVerb(behind, "lacks", "lack")} the leader's last write (zxid ${zxid}).` : "";
     return `S${leader} leads.${lack}${ahead.length > 0 ? ` ${withVerb(ahead, "has", "have")} later writes.` : ""}`;
   },
-  looking({ sids, support: { have, need }, hasLeader }: Content<"looking">): string {
+  looking({ sids, support, hasLeader }: Content<"looking">): string {
     const looking = `${plural(sids.length, "voter is", "voters are")} LOOKING`;
-    if (have >= need) return `${looking}. A quorum is ${plural(need, "vote")}.`;
+    const { need } = support;
+    if (isQuorum(support)) return `${looking}. A quorum is ${plural(need, "vote")}.`;
     return hasLeader ? `${looking}.` : `${looking}. That is too few: a quorum is ${need} votes.`;
   },
   ownVotes: (sids: readonly number[]) => `First, ${withVerb(sids, "votes for itself", "vote for themselves")}.`,

@@ -1,4 +1,5 @@
 import { duration, formatSupport, nameWrites, servers } from "../../messages/grammar.zh-CN.ts";
+import { isQuorum } from "../../trace/cluster/quorum.ts";
 import { votedFor } from "../votes.zh-CN.ts";
 import type { AnimationMessages } from "./messages.en.ts";
 
@@ -8,9 +9,10 @@ export const messages: AnimationMessages = {
     const lack = behind.length > 0 ? `${servers(behind)} 缺少 ${nameWrites(zxid)}。` : "";
     return `S${leader} 是 Leader。${lack}${ahead.length > 0 ? `${servers(ahead)} 有更新的写入。` : ""}`;
   },
-  looking({ sids, support: { have, need }, hasLeader }) {
+  looking({ sids, support, hasLeader }) {
     const looking = `${sids.length} 台处于 LOOKING`;
-    if (have >= need) return `${looking}，过半需要 ${need} 票。`;
+    const { need } = support;
+    if (isQuorum(support)) return `${looking}，过半需要 ${need} 票。`;
     return hasLeader ? `${looking}。` : `${looking}，票数不够：过半需要 ${need} 票。`;
   },
   ownVotes: (sids) => `${servers(sids)} ${sids.length === 1 ? "" : "各自"}先投自己。`,

@@ -14,7 +14,7 @@ import {
 } from "../../messages/grammar.en.ts";
 import { messages as frame } from "../../messages/headings.en.ts";
 import { describeGroups } from "../../messages/quorum.en.ts";
-import type { GroupSupport, Support } from "../../trace/cluster/quorum.ts";
+import { type GroupSupport, isQuorum, type Support } from "../../trace/cluster/quorum.ts";
 import type { Rule, ServerState, StateReason } from "../../trace/format/events.ts";
 import { maxOf } from "../../trace/lists.ts";
 import { describeLoss } from "../losses.en.ts";
@@ -187,7 +187,7 @@ export const messages = {
       return winner.voters.length === 1 && winner.voters[0] === winner.leader
         ? `${who}. In this election, the logs show only its own vote for it.`
         : `${who}. The logs show ${pluralForm(winner.voters, "a vote", "votes")} for it from ${servers(winner.voters)}.`;
-    if (winner.support.have < winner.support.need)
+    if (!isQuorum(winner.support))
       return `${who}, although the trace shows no quorum for it: ${votedText(winner)}. ${whyNoQuorumIsSeen}`;
     if (by === null) return `${count}. The trace shows too little of the voting to say why S${winner.leader} won.`;
     return by === "only" ? `${count}. There was no other candidate.` : `${count}. ${capitalize(whyBest(winner, by))}.`;
@@ -368,8 +368,7 @@ export const messages = {
       : `${once} This happens ${rest.length} more times, with waits of up to ${longest} ms.`;
   },
   counted: (sids: readonly number[], vote: VoteText, support: Support, supporters: readonly number[]) => {
-    if (support.have < support.need || support.guessed)
-      return describeDecisionWithoutQuorum(sids, vote, support, supporters);
+    if (!isQuorum(support) || support.guessed) return describeDecisionWithoutQuorum(sids, vote, support, supporters);
     const same = sids.length === supporters.length && sids.every((sid, at) => sid === supporters[at]);
     if (same)
       return `${servers(sids)} ${pluralForm(sids, "votes", sids.length === 2 ? "both vote" : "all vote")} for ${formatCandidate(vote, sids)}. That is a quorum (${supportText(support)}).`;

@@ -2,7 +2,7 @@ import { formatSpan } from "../../messages/format-numbers.ts";
 import { explainUnknownQuorum, formatShare, formatSupport, list, servers } from "../../messages/grammar.zh-CN.ts";
 import { messages as frame } from "../../messages/headings.zh-CN.ts";
 import { describeGroups } from "../../messages/quorum.zh-CN.ts";
-import type { Support } from "../../trace/cluster/quorum.ts";
+import { isQuorum, type Support } from "../../trace/cluster/quorum.ts";
 import type { ServerState, StateReason } from "../../trace/format/events.ts";
 import { maxOf } from "../../trace/lists.ts";
 import { describeLoss } from "../losses.zh-CN.ts";
@@ -121,7 +121,7 @@ export const messages: ExplainMessages = {
     if (supporters.length === 0) return `${who}；trace 中没有投给它的选票。`;
     const count = `${who}：${votedText(winner)}`;
     if (support.guessed && (by === null || by === "only")) return `${count}（以日志所示为限）。`;
-    if (support.have < support.need) return `${count}，但 trace 中看不出它得票过半。${whyNoQuorumIsSeen}`;
+    if (!isQuorum(support)) return `${count}，但 trace 中看不出它得票过半。${whyNoQuorumIsSeen}`;
     if (by === null) return `${count}；trace 中的投票过程不全，看不出它为什么胜出。`;
     return by === "only" ? `${count}；除它之外没有可投的服务器。` : `${count}。${whyBest(winner, by)}。`;
   },
@@ -254,8 +254,7 @@ export const messages: ExplainMessages = {
     return `${who} 没有收到新消息：先等 ${first} ms，${more}，${again}。`;
   },
   counted: (sids, vote, support, supporters) => {
-    if (support.have < support.need || support.guessed)
-      return describeDecisionWithoutQuorum(sids, vote, support, supporters);
+    if (!isQuorum(support) || support.guessed) return describeDecisionWithoutQuorum(sids, vote, support, supporters);
     const same = sids.length === supporters.length && sids.every((sid, at) => sid === supporters[at]);
     const all = supporters.length === 1 ? "投" : "都投";
     const result = `${all}${votedFor(vote, supporters)}：${formatSupport(support)}，过半。`;

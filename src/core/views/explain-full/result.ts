@@ -3,6 +3,7 @@ import { toLossStatement, withoutComparison } from "../../explain/losses/stateme
 import { findWinnerVoters } from "../../explain/why-leader-won.ts";
 import type { TableMessages } from "../../messages/translations.ts";
 import { isBetterVote } from "../../trace/cluster/compare-votes.ts";
+import { isQuorum } from "../../trace/cluster/quorum.ts";
 import { condenseThreshold } from "../../trace/cluster/servers.ts";
 import { hasEpoch, shortZxid } from "../../zxid.ts";
 import { chooseVoteNotation, toRoundVoteText } from "../notation.ts";
@@ -39,7 +40,7 @@ function describeNoLeader(
   const { up, support, groups, best, looking, unseen } = answer;
   if (unseen) return explainMessages.noElection;
   if (up.length === 0) return explainMessages.nobodyUp;
-  const areTooFewUp = support.have < support.need && !support.guessed;
+  const areTooFewUp = !isQuorum(support) && !support.guessed;
   if (areTooFewUp) return explainMessages.tooFewUp(up, support, groups);
   if (!best) return explainMessages.nobody(looking);
   const tied = factsOfKind(parts.at(-1)?.facts ?? [], "short").flatMap(({ vote, support: { have } }) =>
@@ -49,7 +50,7 @@ function describeNoLeader(
   const notation = chooseVoteNotation(votes);
   const texts = votes.map((vote) => toRoundVoteText(vote, notation));
   if (support.guessed) return explainMessages.nobodyKnown(texts, best.support);
-  const isWaitingForBetterVote = best.support.have >= best.support.need;
+  const isWaitingForBetterVote = isQuorum(best.support);
   return isWaitingForBetterVote
     ? explainMessages.nobodyYet(toRoundVoteText(votes[0] ?? best.vote, notation), best.support)
     : explainMessages.nobodyShort(texts, best.support);

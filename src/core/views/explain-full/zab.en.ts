@@ -1,9 +1,10 @@
 import { plural, pluralForm, servers } from "../../messages/grammar.en.ts";
-import type { Support } from "../../trace/cluster/quorum.ts";
+import { isQuorum, type Support } from "../../trace/cluster/quorum.ts";
 
-function quorum({ have, need, of: total, unit }: Support): string {
+function quorum(support: Support): string {
+  const { have, need, of: total, unit } = support;
   const share = `${have} of ${plural(total, unit === "groups" ? "group" : "voting server")}`;
-  return have >= need ? `That is a quorum (${share})` : `That is ${share}, but a quorum is ${need}`;
+  return isQuorum(support) ? `That is a quorum (${share})` : `That is ${share}, but a quorum is ${need}`;
 }
 
 export interface ZxidListText {
@@ -117,15 +118,14 @@ export const zab = {
     `${servers(sids)} ${pluralForm(sids, "has", "have")} not written these changes to disk yet.`,
 
   notEstablished: (leader: number, epoch: number, sids: readonly number[], support: Support) =>
-    support.have >= support.need
+    isQuorum(support)
       ? `${servers(sids)} ${pluralForm(sids, "has", "have")} written epoch ${epoch} to disk. ${quorum(support)}. But too few of their acknowledgements have reached the elected leader, S${leader}, so the epoch has not begun.`
       : `Only ${servers(sids)} ${pluralForm(sids, "has", "have")} written epoch ${epoch} to disk. ${quorum(support)}. So the epoch does not begin.`,
   establishedLater: (leader: number, epoch: number) =>
     `A quorum has now answered leader S${leader}, so epoch ${epoch} begins.`,
 
   logged: (txns: ZxidListText, leader: number, sids: readonly number[], support: Support) => {
-    const enough = support.have >= support.need;
-    return enough
+    return isQuorum(support)
       ? `${Transactions(txns)} ${is(txns)} logged on ${servers(sids)}. ${quorum(support)}. But too few of their acknowledgements have reached leader S${leader}, so it has not committed ${theTransactions(txns)}.`
       : `${Transactions(txns)} ${is(txns)} logged only on ${servers(sids)}. ${quorum(support)}. Nothing is committed.`;
   },

@@ -1,10 +1,11 @@
 import { list, nameWrites, servers } from "../../messages/grammar.zh-CN.ts";
-import type { Support } from "../../trace/cluster/quorum.ts";
+import { isQuorum, type Support } from "../../trace/cluster/quorum.ts";
 import type { ExplainPhasesMessages, SyncDescription, ZxidListText } from "./zab.en.ts";
 
-function quorum({ have, need, of, unit }: Support): string {
+function quorum(support: Support): string {
+  const { have, need, of, unit } = support;
   const ofAll = unit === "groups" ? `${have}/${of} 组` : `${have}/${of}`;
-  return have >= need ? `${ofAll}，已过半` : `${ofAll}，需要 ${need}`;
+  return isQuorum(support) ? `${ofAll}，已过半` : `${ofAll}，需要 ${need}`;
 }
 
 function transactions({ count, zxids }: ZxidListText): string {
@@ -62,13 +63,13 @@ export const zab: ExplainPhasesMessages = {
   notWritten: (sids) => `${servers(sids)} 还没有写入磁盘。`,
 
   notEstablished: (leader, epoch, sids, support) =>
-    support.have >= support.need
+    isQuorum(support)
       ? `${servers(sids)} 已写入 epoch ${epoch}（${quorum(support)}），但 S${leader} 还没有收到过半的确认：这个 epoch 没有确立。`
       : `只有 ${servers(sids)} 写入了 epoch ${epoch}（${quorum(support)}）：这个 epoch 没有确立。`,
   establishedLater: (leader, epoch) => `S${leader} 收到了过半的确认：epoch ${epoch} 确立。`,
 
   logged: (what, leader, sids, support) => {
-    return support.have >= support.need
+    return isQuorum(support)
       ? `${transactions(what)}记入了 ${servers(sids)} 的日志（${quorum(support)}），但 Leader S${leader} 收到的确认还不够，所以没有提交。`
       : `${transactions(what)}只记入了 ${servers(sids)} 的日志（${quorum(support)}），什么也没有提交。`;
   },

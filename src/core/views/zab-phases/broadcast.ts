@@ -2,7 +2,7 @@ import { serverCell } from "../../messages/format-server-lists.ts";
 import type { Block, Cell, Table } from "../../render/document.ts";
 import type { Section } from "../../rounds/round-log.ts";
 import type { LeaderAttempt } from "../../rounds/zab-progress.ts";
-import { supportOf } from "../../trace/cluster/quorum.ts";
+import { isQuorum, supportOf } from "../../trace/cluster/quorum.ts";
 import { type Batch, batchOutcomeOf } from "../../writes/batches.ts";
 import { mergeRanges, rangeOf } from "../../writes/zxid-set.ts";
 import { votersAmong } from "../decisions.ts";
@@ -81,8 +81,8 @@ function loggedCell(batch: Batch, { cluster, messages, zab, signs }: ZabContext)
     case "lost":
       return [{ text: `${has} ${zab.lostHere}`, breakAt: has.length, tone: "lost" }];
     case "open": {
-      const isQuorum = support.have >= support.need && leader !== undefined;
-      return [{ text: `${has} ${isQuorum ? zab.unheard(leader) : zab.onlyLogged}`, breakAt: has.length }];
+      const isUnheard = isQuorum(support) && leader !== undefined;
+      return [{ text: `${has} ${isUnheard ? zab.unheard(leader) : zab.onlyLogged}`, breakAt: has.length }];
     }
   }
 }

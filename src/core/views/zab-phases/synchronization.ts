@@ -1,7 +1,7 @@
 import type { Block, Cell } from "../../render/document.ts";
 import type { AttemptMember, LeaderAttempt } from "../../rounds/zab-progress.ts";
 import { sanitize } from "../../text/strip-control-characters.ts";
-import { supportOf } from "../../trace/cluster/quorum.ts";
+import { isQuorum, supportOf } from "../../trace/cluster/quorum.ts";
 import type { PhaseEvent } from "../../trace/format/events.ts";
 import { sidsOf } from "../../trace/lists.ts";
 import { toValidRanges } from "../../writes/zxid-set.ts";
@@ -95,8 +95,7 @@ function endTexts({ leader, members }: LeaderAttempt, { cluster, zab, simulated 
   const support = supportOf(cluster, sidsOf(acknowledged));
   const texts: string[] = [];
   if (epoch !== undefined) {
-    const isQuorum = support.have >= support.need;
-    texts.push(zab.acknowledged(sidsOf(acknowledged), epoch, begins ? support : undefined, isQuorum));
+    texts.push(zab.acknowledged(sidsOf(acknowledged), epoch, begins ? support : undefined, isQuorum(support)));
   }
   if (serving.length > 0) {
     const same = sidsOf(serving).join() === sidsOf(acknowledged).join();

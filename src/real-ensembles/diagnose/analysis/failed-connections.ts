@@ -1,3 +1,4 @@
+import { isQuorum } from "../../../core/trace/cluster/quorum.ts";
 import { groupBy, sidsOf, sortUnique } from "../../../core/trace/lists.ts";
 import type { FailureCount } from "../evidence/server-log/failure-counts.ts";
 import { firstAttemptMs } from "../evidence/server-log/peer-tracker.ts";
@@ -189,11 +190,11 @@ function toConnectionFinding(group: Failures, facts: Facts): Finding {
   }
 
   const peerRuns = isPeerRunning(log, peer, facts);
-  const { have, need, guessed } = standing.support;
+  const lacksQuorum = !isQuorum(standing.support) && !standing.support.guessed;
   // A few seconds of refused connections are only a warning, because the peer may still be starting.
   const isShortRefusal = ({ log, seen }: FailedConnection) =>
     mayBeRefused(cause) && !log.roles.asLeader.quorumLost && log.until - (seen.first.ms ?? 0) < graceMs;
-  const severity = (have < need && !guessed && !group.every(isShortRefusal)) || peerRuns ? "error" : "warning";
+  const severity = (lacksQuorum && !group.every(isShortRefusal)) || peerRuns ? "error" : "warning";
   const movedTo = findChangedAddress(peer, address, facts);
   const detail = { kind: "unreachable", peer, peers, address, cause, peerRuns, movedTo, standing } as const;
   const finding = findingFromLogs(severity, sids, seen, detail);

@@ -1,3 +1,4 @@
+import { isQuorum } from "../../../core/trace/cluster/quorum.ts";
 import { groupBy, sortUnique } from "../../../core/trace/lists.ts";
 import { isOutState, isSilenceState, type ServerStates } from "../../logs/server-states/server-states.ts";
 import type { TimeSpan } from "../../logs/server-states/state-context.ts";
@@ -78,8 +79,8 @@ function findStall(span: TimeSpan, logged: readonly number[], { states, membersA
       const own = states.changeAt(sid, change.ms);
       return own?.state === "looking" && states.changeAt(sid, laterMs) === own;
     });
-    const { have, need, guessed } = members.supportOf(sids);
-    if (have >= need && !guessed && laterMs <= span.to) return [{ kind: "stalled", change, sids }];
+    const support = members.supportOf(sids);
+    if (isQuorum(support) && !support.guessed && laterMs <= span.to) return [{ kind: "stalled", change, sids }];
   }
   return [];
 }

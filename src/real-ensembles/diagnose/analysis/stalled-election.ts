@@ -283,10 +283,11 @@ function explainByVotes(
   const peersOfLeader = [...looking.peersWithLeader].filter(([, one]) => one.leader === leader);
   const rounds = peersOfLeader.map(([sid, { round }]) => ({ sid, round })).sort((a, b) => a.sid - b.sid);
   const sids = sidsOf(rounds);
-  const { have, need, guessed } = members.supportOf(sids);
-  if (have >= need) return new Set(rounds.map(({ round }) => round)).size > 1 ? { is: "rounds", rounds } : undefined;
+  const support = members.supportOf(sids);
+  if (isQuorum(support))
+    return new Set(rounds.map(({ round }) => round)).size > 1 ? { is: "rounds", rounds } : undefined;
   const isContested = [...looking.firstVoteMs.keys()].some((sid) => !looking.peersWithLeader.has(sid));
-  if (guessed || !isContested || !sids.includes(leader)) return undefined;
+  if (support.guessed || !isContested || !sids.includes(leader)) return undefined;
   const unheard = members.participants.filter((sid) => sid !== own && !looking.firstVoteMs.has(sid));
   return { is: "few", followers: sids.filter((sid) => sid !== leader), unheard };
 }
@@ -327,8 +328,8 @@ function findServersStalledByPeer(current: readonly ServerLog[], facts: Facts): 
   );
   const others = members.participants.filter((sid) => !silent.includes(sid));
   const isHeard = (sid: number) => up.some((log) => log.sid === sid || log.peers.heard.has(sid));
-  const { have, need, guessed } = members.supportOf(others.filter(isHeard));
-  return silent.length > 0 && have >= need && !guessed ? up : [];
+  const support = members.supportOf(others.filter(isHeard));
+  return silent.length > 0 && isQuorum(support) && !support.guessed ? up : [];
 }
 
 function isStuck({ looking, state, leaderFoundMs, roles }: ServerLog, { endMs }: Facts): boolean {

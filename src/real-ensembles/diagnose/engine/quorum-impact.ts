@@ -1,3 +1,4 @@
+import { isQuorum } from "../../../core/trace/cluster/quorum.ts";
 import { findDisconnectedVoters } from "../facts/disconnected-peers.ts";
 import type { Facts } from "../facts/facts.ts";
 import { determineLeadership, findServingServers, serversPossiblyServingElsewhere } from "../facts/leadership.ts";
@@ -21,7 +22,7 @@ export function addQuorumImpact(findings: readonly Finding[], facts: Facts, rule
   // A server can be reported as unreachable and still lead or follow.
   const withoutGone = stateWithout(absent.filter((sid) => !serves(sid)));
   const onlyServing = stateWithout(participants.filter((sid) => !serves(sid)));
-  const reachesNoQuorum = withoutAbsent.elsewhere.length > 0 && withoutAbsent.support.have < withoutAbsent.support.need;
+  const reachesNoQuorum = withoutAbsent.elsewhere.length > 0 && !isQuorum(withoutAbsent.support);
   // The server that logged the failures may itself be cut off: S1 cannot reach S2 and S3, but they serve and S1 does
   // not.
   const isIsolated = (finding: Finding) =>

@@ -1,5 +1,6 @@
 // Helpers that the messages of all languages share.
 
+import { isQuorum } from "../../../core/trace/cluster/quorum.ts";
 import { epochOf } from "../../../core/zxid.ts";
 import type { Finding, FindingOf } from "../model/finding.ts";
 import type { QuorumState } from "../model/finding-types/connection-problems.ts";
@@ -106,7 +107,7 @@ export const timeOf = (at: string) => /\d\d:\d\d:\d\d/.exec(at)?.[0] ?? at;
 
 /** If the rest has no quorum, servers that may have formed their own (`elsewhere`) may still be voting. */
 export const findUnableToVote = (sids: readonly number[], { elsewhere, support }: QuorumState) =>
-  support.guessed || support.have >= support.need ? sids : sids.filter((sid) => !elsewhere.includes(sid));
+  support.guessed || isQuorum(support) ? sids : sids.filter((sid) => !elsewhere.includes(sid));
 
 export const openPortCommands: Readonly<Record<FirewallTool, (ports: readonly number[]) => string>> = {
   firewalld: (ports) => `firewall-cmd --permanent ${ports.map((port) => `--add-port=${port}/tcp`).join(" ")}`,

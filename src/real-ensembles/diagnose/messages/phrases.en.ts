@@ -1,7 +1,7 @@
 import type { Scaled } from "../../../core/formats/containers/compose-servers.ts";
 import type { Setup } from "../../../core/formats/containers/images.ts";
 import { plural, pluralForm } from "../../../core/messages/grammar.en.ts";
-import type { Support } from "../../../core/trace/cluster/quorum.ts";
+import { isQuorum, type Support } from "../../../core/trace/cluster/quorum.ts";
 import { type Finding, periodMs } from "../model/finding.ts";
 import type { ForeignProtocol, QuorumState } from "../model/finding-types/connection-problems.ts";
 import type { FirewallTool } from "../model/finding-types/host-problems.ts";
@@ -79,7 +79,7 @@ function quorumStateText(names: Names, standing: QuorumState): string {
   if (without.length > 0 && mayBeRemoved)
     return `The member list may have changed, and the logs do not show whether ${names.of(mayBeRemoved)} still ${pluralForm(mayBeRemoved, "votes", "vote")}. To count the quorum, add the leader's zoo.cfg, with its dynamic file if it has one.`;
   if (without.length === 0 || support.guessed) return "";
-  if (elsewhere.length > 0 && support.have < support.need) {
+  if (elsewhere.length > 0 && !isQuorum(support)) {
     const minority = `${left.length === 0 ? "There is no" : `${names.of(left)} cannot form a`} quorum without ${names.of(without)}.`;
     return leader === null
       ? `${minority} However, ${names.of(elsewhere)} may still be running and have a leader. Only ${pluralForm(elsewhere, "its log", "their logs")} can show that.`
@@ -90,13 +90,13 @@ function quorumStateText(names: Names, standing: QuorumState): string {
   const bareQuorum = `${names.of(left)} ${pluralForm(left, "is", "are")} just enough for a quorum`;
   const stillQuorum = `${names.of(left)} still ${pluralForm(left, "has", "have")} a quorum`;
   if (unit === "groups") {
-    if (spare < 0)
+    if (!isQuorum(support))
       return `Without ${names.of(without)}, only ${countSupport(support)} (the group.N lines) ${have === 1 ? "is" : "are"} available, but a quorum needs ${need}. The ensemble cannot serve clients.`;
     return spare === 0
       ? `${bareQuorum}.`
       : `${stillQuorum}: ${have} of the ${of} server groups (the group.N lines) are available, and a quorum needs ${need}.`;
   }
-  if (spare < 0)
+  if (!isQuorum(support))
     return `${have === 0 ? "No voting server is" : `Only ${names.of(left)} ${pluralForm(left, "is", "are")}`} left, but a quorum needs ${need} of the ${of} voting servers. The ensemble cannot serve clients.`;
   if (spare === 0) return `${bareQuorum}, so the next failure stops the ensemble.`;
   return `${stillQuorum}, and can tolerate ${plural(spare, "more failure")}.`;

@@ -1,5 +1,6 @@
 import type { Scaled } from "../../../core/formats/containers/compose-servers.ts";
 import type { Setup } from "../../../core/formats/containers/images.ts";
+import { isQuorum } from "../../../core/trace/cluster/quorum.ts";
 import { type Finding, periodMs } from "../model/finding.ts";
 import type { ForeignProtocol, QuorumState } from "../model/finding-types/connection-problems.ts";
 import type { FirewallTool } from "../model/finding-types/host-problems.ts";
@@ -62,7 +63,7 @@ function quorumStateText(names: Names, standing: QuorumState): string {
   if (without.length > 0 && mayBeRemoved)
     return `成员列表可能改过，从日志看不出 ${names.of(mayBeRemoved)} 是否仍有投票权。要判断是否过半，请一并提供 Leader 的 zoo.cfg（如有动态配置文件，也请提供）`;
   if (without.length === 0 || support.guessed) return "";
-  if (elsewhere.length > 0 && support.have < support.need) {
+  if (elsewhere.length > 0 && !isQuorum(support)) {
     const few = `缺少 ${names.of(without)}，${left.length === 0 ? "就" : `${names.of(left)} `}无法过半`;
     return leader === null
       ? `${few}。不过 ${names.of(elsewhere)} 可能仍在运行并且有 Leader，这要看其日志才能确定`
@@ -71,13 +72,13 @@ function quorumStateText(names: Names, standing: QuorumState): string {
   const { have, need, of: all, unit } = support;
   const spare = have - need;
   if (unit === "groups") {
-    if (spare < 0)
+    if (!isQuorum(support))
       return `没有 ${names.of(without)}，${all} 个分组（group.N）中只有 ${have} 个可用，需要 ${need} 个，集群无法提供服务`;
     return spare === 0
       ? `${names.of(left)} 刚好过半`
       : `${names.of(left)} 仍然过半：${all} 个分组（group.N）中有 ${have} 个可用，需要 ${need} 个`;
   }
-  if (spare < 0)
+  if (!isQuorum(support))
     return `${all} 台中${have === 0 ? "一台也不剩" : `只剩 ${names.of(left)}`}，需要 ${need} 台，集群无法提供服务`;
   if (spare === 0) return `${names.of(left)} 刚好过半，再有一台出故障，集群就停止服务`;
   return `${names.of(left)} 仍然过半，还能再容忍 ${spare} 台故障`;

@@ -1,3 +1,4 @@
+import { isQuorum } from "../../../../core/trace/cluster/quorum.ts";
 import { sortUnique } from "../../../../core/trace/lists.ts";
 import { connectionFindings, findUnresolvedHosts } from "../../analysis/failed-connections.ts";
 import type { Rule } from "../../engine/rule.ts";
@@ -56,7 +57,7 @@ function findMissingPods(facts: Facts): FindingOf<"scaled-down">[] {
     if (missing.length === 0) return [];
     const wanted = Math.max(...pods.map(({ ordinal }) => ordinal)) + 1 - start;
     const standing = facts.members.standing(missing);
-    const severity = standing.support.have < standing.support.need ? "error" : "warning";
+    const severity = !isQuorum(standing.support) ? "error" : "warning";
     const detail = { kind: "scaled-down", set, namespace: namespace ?? "", count, wanted, missing, standing } as const;
     return [findingFromFiles(severity, [], [evidence], detail)];
   });
@@ -66,6 +67,5 @@ function isCausedByScaleDown(one: Finding, other: FindingOf<"scaled-down">): boo
   const isMissing = (sid: number) => other.missing.includes(sid);
   if ("peers" in one) return one.peers.every(isMissing);
   if (one.kind === "no-quorum") return one.missing.every(({ sid }) => isMissing(sid));
-  const { have, need } = other.standing.support;
-  return have < need || (one.sids.length > 0 && one.sids.every(isMissing));
+  return !isQuorum(other.standing.support) || (one.sids.length > 0 && one.sids.every(isMissing));
 }

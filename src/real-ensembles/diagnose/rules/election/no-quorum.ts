@@ -1,3 +1,4 @@
+import { isQuorum } from "../../../../core/trace/cluster/quorum.ts";
 import {
   disagreeOnOwnAddress,
   hasLostVoteThread,
@@ -132,7 +133,7 @@ function missingSids({ missing }: FindingOf<"no-quorum">): number[] {
 }
 
 function lacksVoters({ missing, support }: FindingOf<"no-quorum">): boolean {
-  return missing.length > 0 && support.have < support.need;
+  return missing.length > 0 && !isQuorum(support);
 }
 
 /** Its votes do not arrive, but the other servers log no error when they connect to it. */
@@ -141,7 +142,7 @@ function isUnheard({ why }: { readonly why: MissingCause }): boolean {
 }
 
 function isStalledByPeer(one: Finding): one is FindingOf<"no-quorum"> {
-  if (one.kind !== "no-quorum" || one.support.guessed || one.support.have < one.support.need) return false;
+  if (one.kind !== "no-quorum" || one.support.guessed || !isQuorum(one.support)) return false;
   return one.missing.some(({ why }) => why === "timeout");
 }
 

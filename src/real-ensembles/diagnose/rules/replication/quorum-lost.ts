@@ -1,3 +1,4 @@
+import { isQuorum } from "../../../../core/trace/cluster/quorum.ts";
 import { isSoonAfter, occurredOnce, repeatedElectionsCause } from "../../analysis/causes.ts";
 import { findLeaderLosses } from "../../analysis/lost-leader.ts";
 import type { Rule } from "../../engine/rule.ts";
@@ -40,7 +41,7 @@ export const quorumLostRule: Rule<"quorum-lost"> = {
       kind: "unreachable",
       because: "There is no quorum without the servers that are gone.",
       when: (effect, cause) =>
-        cause.standing.support.have < cause.standing.support.need &&
+        !isQuorum(cause.standing.support) &&
         isAmong(effect.sids[0], cause.sids) &&
         occurredOnce(effect) &&
         isSoonAfter(effect, cause),

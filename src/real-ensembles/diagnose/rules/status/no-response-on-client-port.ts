@@ -1,3 +1,4 @@
+import { isQuorum } from "../../../../core/trace/cluster/quorum.ts";
 import { sortUnique } from "../../../../core/trace/lists.ts";
 import { respondingSids, responsesInMode } from "../../analysis/status-responses.ts";
 import type { Rule } from "../../engine/rule.ts";
@@ -58,7 +59,7 @@ function findRemainingMinority(
 ): { sids: number[]; need: number; of: number } | undefined {
   const isKnown = configs.some(({ servers }) => servers.size > 0) && unreachable.every(({ sid }) => sid !== undefined);
   const { left, support } = members.standing(unreachable.flatMap(({ sid }) => sid ?? []));
-  if (!isKnown || support.have >= support.need || support.unit !== "votes") return undefined;
+  if (!isKnown || isQuorum(support) || support.unit !== "votes") return undefined;
   return { sids: [...left], need: support.need, of: support.of };
 }
 

@@ -1,3 +1,4 @@
+import { isQuorum } from "../../../../core/trace/cluster/quorum.ts";
 import { sortUnique } from "../../../../core/trace/lists.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { type Facts, findingFromLogs, singleOccurrence } from "../../facts/facts.ts";
@@ -44,8 +45,7 @@ function findEmptyDatabases(facts: Facts): FindingOf<"no-database">[] {
   ]).filter(isKnownSid);
   const isAnyLooking = logs.some(({ looking }) => looking !== undefined);
   if (lines.length + zxidEvidence.length === 0 || !isAnyLooking || determineLeadership(facts).isSeen) return [];
-  const { have, need } = members.standing(sids).support;
-  if (have >= need) return [];
+  if (isQuorum(members.standing(sids).support)) return [];
   const setting = configs.flatMap(({ settings }) => settings.get("db.autocreate")?.evidence ?? []).slice(0, 1);
   return [
     findingFromLogs("error", sids, [...lines, ...zxidEvidence, ...setting].map(singleOccurrence), {
