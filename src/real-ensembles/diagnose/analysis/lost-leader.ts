@@ -146,10 +146,10 @@ function isCloseInTime(a: Evidence, b: Evidence): boolean {
   return Math.abs((a.ms ?? 0) - (b.ms ?? 0)) < partitionWindowMs;
 }
 
-/** Counts groups if there are `group.N` lines. Returns 0 if there are weights that the input does not show. */
+/** In servers. Returns 0 with groups or weights, where no single number says it. */
 export function quorumSize({ members }: Facts): number {
-  const { need, guessed } = members.supportOf([]);
-  return guessed === "weights" ? 0 : need;
+  const { need, unit, guessed } = members.supportOf([]);
+  return unit === "groups" || guessed === "weights" ? 0 : need;
 }
 
 /** Returns null unless exactly one leader is named. */

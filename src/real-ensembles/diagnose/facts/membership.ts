@@ -58,6 +58,11 @@ export class Members {
     return isQuorum(this.supportOf(sids));
   }
 
+  /** Those of `sids` without which the others are no quorum. With groups or weights, the counts alone do not tell. */
+  findNeeded(sids: readonly number[]): number[] {
+    return sids.filter((lost) => !this.hasQuorum(sids.filter((sid) => sid !== lost)));
+  }
+
   /** A guessed quorum size proves nothing. */
   surelyLacksQuorum(sids: Iterable<number>): boolean {
     const support = this.supportOf(sids);

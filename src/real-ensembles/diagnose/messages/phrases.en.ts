@@ -87,18 +87,16 @@ function quorumStateText(names: Names, standing: QuorumState): string {
   }
   const { have, need, of, unit } = support;
   const spare = have - need;
-  const bareQuorum = `${names.of(left)} ${pluralForm(left, "is", "are")} just enough for a quorum`;
   const stillQuorum = `${names.of(left)} still ${pluralForm(left, "has", "have")} a quorum`;
   if (unit === "groups") {
     if (!isQuorum(support))
       return `Without ${names.of(without)}, only ${countSupport(support)} (the group.N lines) ${have === 1 ? "is" : "are"} available, but a quorum needs ${need}. The ensemble cannot serve clients.`;
-    return spare === 0
-      ? `${bareQuorum}.`
-      : `${stillQuorum}: ${have} of the ${of} server groups (the group.N lines) are available, and a quorum needs ${need}.`;
+    return `${stillQuorum}: ${have} of the ${of} server groups (the group.N lines) are available, and a quorum needs ${need}.`;
   }
   if (!isQuorum(support))
     return `${have === 0 ? "No voting server is" : `Only ${names.of(left)} ${pluralForm(left, "is", "are")}`} left, but a quorum needs ${need} of the ${of} voting servers. The ensemble cannot serve clients.`;
-  if (spare === 0) return `${bareQuorum}, so the next failure stops the ensemble.`;
+  if (spare === 0)
+    return `${names.of(left)} ${pluralForm(left, "is", "are")} just enough for a quorum, so the next failure stops the ensemble.`;
   return `${stillQuorum}, and can tolerate ${plural(spare, "more failure")}.`;
 }
 

@@ -74,9 +74,7 @@ function quorumStateText(names: Names, standing: QuorumState): string {
   if (unit === "groups") {
     if (!isQuorum(support))
       return `没有 ${names.of(without)}，${all} 个分组（group.N）中只有 ${have} 个可用，需要 ${need} 个，集群无法提供服务`;
-    return spare === 0
-      ? `${names.of(left)} 刚好过半`
-      : `${names.of(left)} 仍然过半：${all} 个分组（group.N）中有 ${have} 个可用，需要 ${need} 个`;
+    return `${names.of(left)} 仍然过半：${all} 个分组（group.N）中有 ${have} 个可用，需要 ${need} 个`;
   }
   if (!isQuorum(support))
     return `${all} 台中${have === 0 ? "一台也不剩" : `只剩 ${names.of(left)}`}，需要 ${need} 台，集群无法提供服务`;

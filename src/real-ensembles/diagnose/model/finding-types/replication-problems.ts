@@ -47,6 +47,7 @@ export type ReplicationFinding =
   | {
       readonly kind: "never-synchronised";
       readonly synced: readonly number[] | null;
+      /** The servers that a quorum needs, or 0 with groups or weights. */
       readonly need: number;
       /** Servers whose messages do not reach the leader. */
       readonly deaf: readonly number[];
@@ -59,6 +60,7 @@ export type ReplicationFinding =
   | {
       readonly kind: "quorum-lost";
       readonly synced: readonly number[] | null;
+      /** The servers that a quorum needs, or 0 with groups or weights. */
       readonly need: number;
       /** Whether the leader dropped followers that did not acknowledge a write in time. */
       readonly late: boolean;

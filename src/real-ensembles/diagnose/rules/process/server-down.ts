@@ -96,7 +96,7 @@ function reportGoneServers(
 ): FindingOf<"server-down">[] {
   if (gone.length === 0) return [];
   const standing = facts.members.standing([...new Set([...gone.map(({ sid }) => sid), ...reported])]);
-  const { have, need } = standing.support;
+  const hasNoSpare = facts.members.findNeeded(standing.left).length > 0;
   const { leader } = determineLeadership(facts);
   // The `no-quorum` rule reports this.
   if (!facts.members.mayHaveQuorum(standing.left)) return [];
@@ -115,7 +115,7 @@ function reportGoneServers(
       const isRecent =
         lastedMs < (mayHaveLeader || facts.logs.every((log) => !sids.includes(log.sid)) ? minDownMs : graceMs);
       if (isRecent && (mayHaveLeader || since === undefined)) return [];
-      const severity = have <= need && !isRecent ? "warning" : "note";
+      const severity = hasNoSpare && !isRecent ? "warning" : "note";
       return [
         findingFromLogs(severity, sids, seen, {
           kind: "server-down",
