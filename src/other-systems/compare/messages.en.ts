@@ -102,10 +102,10 @@ export const messages = {
   },
   ofSteps: (steps: readonly number[]) =>
     `"To step ${steps.join(", ")}" means that the period lasted until that step of the scenario.`,
-  /** `compare --runs` simulates many seeds, but its first two tables show only one run. */
   byProtocol: (parts: readonly { readonly text: string; readonly protocols: readonly string[] }[]) =>
     parts.map(({ text, protocols }) => `${text} (${protocols.join(", ")})`).join("; "),
   splitsOff: (servers: string) => `the network cuts off ${servers}`,
+  /** `compare --runs` simulates many seeds, but its first two tables show only one run. */
   ofSeed: (seed: number) => `The two tables show the run with seed ${seed}.`,
   believing: "A server shown in brackets wrongly believes that it is still the leader.",
   paperTimeout:
