@@ -107,7 +107,7 @@ const enforced: Record<string, readonly (number | bigint)[]> = {
   "extra unpacked size for padded transaction logs": [paddedLogBytes, maxPaddedLogs],
   "packed data held in memory, of a `.tar.gz` or a pipe": [maxMegabytes * 1e6],
   "parts of a path": [maxPathParts],
-  // This limit has no constant: test/wiring/files/read-archives-as-folders.test.ts checks the behaviour.
+  // This limit has no constant: test/wiring/files/read-archives-as-folders.slow.test.ts checks the behaviour.
   "archives inside each other": [2],
 };
 

@@ -64,7 +64,7 @@ test("the page follows a write once for its notes and once for its strips, not a
   expect(add.mock.calls.filter(([event]) => event.type === "propose")).toHaveLength(2);
 });
 
-test("the search of --why-not and quiz gives up early on a variant that never settles", async () => {
+slowTest("the search of --why-not and quiz gives up early on a variant that never settles", async () => {
   // The search starts more voters to make S110 win. The observer then cannot reach its leader, and keeps voting.
   const zxids = [3, 7, 8, 1, 3, 6, 4, 2, 9, 0];
   const scenario = {

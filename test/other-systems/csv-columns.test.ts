@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest";
 import { builtinScenarios } from "../../src/core/importers/builtin-scenarios.ts";
 import { protocols } from "../../src/wiring/protocols/registry.ts";
 import { run } from "../cli/fake-io.ts";
-import { sample } from "../support/tiers.ts";
+import { sample, slowTest } from "../support/tiers.ts";
 
 async function headerOf(argv: readonly string[], files: Record<string, string> = {}): Promise<string[]> {
   const { code, out, err } = await run(["simulate", ...argv, "--format", "csv"], { files });
@@ -30,7 +30,7 @@ const steps = [
 describe.each(Object.entries(protocols))("%s", (name, { load }) => {
   const own = builtinScenarios().filter(({ protocol }) => protocol === name);
 
-  test.each(
+  slowTest.each(
     sample(
       own.map((one) => one.name),
       1,

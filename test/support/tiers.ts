@@ -1,6 +1,6 @@
 /**
  * Lets a test file run only a sample with `--mode quick`, as in `npm test`. `npm run test:slow` and
- * `npx vitest run FILE` run all of it. tier-files.ts says which files each tier runs.
+ * `npx vitest run FILE` run all of it.
  */
 import { test } from "vitest";
 import { runs } from "./property-runs.ts";

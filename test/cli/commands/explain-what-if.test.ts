@@ -1,9 +1,11 @@
 /** Tests `explain --why-not` and `explain --what-if`. */
+
 import { execFileSync } from "node:child_process";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
+import { slowTest } from "../../support/tiers.ts";
 import { argumentsOf, run, runAndGetErrors } from "../fake-io.ts";
 import { runProgram } from "../run-program.ts";
 
@@ -29,7 +31,8 @@ test.each([
   expect(JSON.parse(shown).whatIf.after.leader).toBe(sid);
 });
 
-test("the suggested command quotes an awkward file name correctly", async () => {
+// It needs bash.
+slowTest("the suggested command quotes an awkward file name correctly", async () => {
   writeFileSync(join(folder, "it's mine.yaml"), "servers: 3\n");
   const { out } = await runProgram(["explain", "it's mine.yaml", "--why-not", "1"], { cwd: folder });
   const command = `'${process.execPath}' '${launcher}'${out.match(/ {2}zk-elect( explain .*)/)?.[1]}`;

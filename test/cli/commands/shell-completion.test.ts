@@ -1,5 +1,6 @@
 import { execFileSync } from "node:child_process";
 import { expect, test } from "vitest";
+import { slowTest } from "../../support/tiers.ts";
 import { run } from "../fake-io.ts";
 
 async function completeWords(...words: string[]): Promise<string[]> {
@@ -80,7 +81,8 @@ test.each(["bash", "zsh", "fish"])("the script for %s calls the program for its 
   expect((await run(["completion", shell])).out).toContain("zk-elect completion words -- ");
 });
 
-test.each([
+// These need bash.
+slowTest.each([
   ["simulate --set raft.preVote=", "", ["simulate", "--set", "raft.preVote="], ["false", "true"]],
   ["simulate --format=mar", "mar", ["simulate", "--format=mar"], ["markdown"]],
   ["simulate --lang ", "", ["simulate", "--lang", ""], ["en", "zh-CN", "zh-TW"]],

@@ -12,6 +12,7 @@ import type { Cluster } from "../../../src/core/scenario/model/cluster.ts";
 import { parseChanges } from "../../../src/core/scenario/what-if.ts";
 import { applyChanges } from "../../../src/wiring/protocols/parse-scenario.ts";
 import { property, runs } from "../../support/property-runs.ts";
+import { slowTest } from "../../support/tiers.ts";
 import { read } from "../scenario/helpers.ts";
 import { runOf } from "../simulation/arbitrary.ts";
 import { run, scenario } from "./what-if/run.ts";
@@ -93,7 +94,7 @@ function applyOrSkip(cluster: Cluster, change: string): Cluster {
   }
 }
 
-test("a run does not differ from itself, and swapping two runs mirrors the result", property, () => {
+slowTest("a run does not differ from itself, and swapping two runs mirrors the result", property, () => {
   const changes = fc.constantFrom("zxid=9", "epoch=7", "role=observer", "down", "up");
   let mirrored = 0;
   fc.assert(

@@ -1,6 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { serializeCluster } from "../../../src/core/scenario/normalize/to-json.ts";
+import { slowTest } from "../../support/tiers.ts";
 import { cluster } from "../scenario/arbitrary.ts";
 import { problemsOf, read } from "../scenario/helpers.ts";
 
@@ -55,7 +56,7 @@ function formatAsSource(value: unknown, note: string): string {
   return `{ ${fields.join("")} }`;
 }
 
-test("any cluster reads the same from an object literal as from JSON", async () => {
+slowTest("any cluster reads the same from an object literal as from JSON", async () => {
   const begin = fc.constantFrom("", "const cluster = ", "export default ", "module.exports = ", "// ours\n");
   const note = fc.constantFrom("", "// as before", "/* { */");
   await fc.assert(

@@ -1,6 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { run } from "../../cli/fake-io.ts";
+import { sample, slowTest } from "../../support/tiers.ts";
 import { problemsOf, read } from "../scenario/helpers.ts";
 
 /** S3 has the highest zxid, so it wins unless the last column says otherwise. */
@@ -164,7 +165,7 @@ test("the other notes are still read if one contradicts a flag", async () => {
   );
 });
 
-test("no notes make a valid scenario invalid", async () => {
+slowTest("no notes make a valid scenario invalid", async () => {
   const words = ["", "", "down", "leader", "leader crashed", "follower", "observer", "looking", "up", "OOM"];
   const flagLists = [
     "",
@@ -230,7 +231,7 @@ test.each([
 
 const clearMarks = ["note: crashed", "note: off", "failed: true", "state: down"];
 
-describe.each([...clearMarks, "note: crashed at noon"])("a server with %j fails only once", (mark) => {
+describe.each(sample([...clearMarks, "note: crashed at noon"]))("a server with %j fails only once", (mark) => {
   test.each([
     "fail: [3]",
     "leader: 3\nfail: S3",

@@ -7,7 +7,7 @@ import type { Cluster } from "../../../src/core/scenario/model/cluster.ts";
 import type { TraceLine } from "../../../src/core/trace/format/events.ts";
 import { builtin } from "../../../src/wiring/protocols/parse-scenario.ts";
 import { recorded, traceLogs } from "../../real-ensembles/replay/support/trace-logs.ts";
-import { sample } from "../../support/tiers.ts";
+import { sample, slowTest } from "../../support/tiers.ts";
 import { linesOf } from "../explain/build-trace.ts";
 import { zookeeperScenarios } from "../scenario/zookeeper-scenarios.ts";
 import { checkCaptions } from "./check-captions.ts";
@@ -34,7 +34,7 @@ test("the explanations and captions of random runs with empty, wiped and diverge
   expect(faults).toEqual([]);
 }, 0);
 
-test("the explanations and captions of the built-in scenarios are true", () => {
+slowTest("the explanations and captions of the built-in scenarios are true", () => {
   expect(zookeeperScenarios.flatMap(({ name }) => findFaults(name, linesOf(builtin(name) as Cluster)))).toEqual([]);
 });
 

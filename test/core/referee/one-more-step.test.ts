@@ -1,7 +1,7 @@
 /** Adding a step never rewrites the votes above it, and a zxid stays as it was typed. */
 import { expect, test } from "vitest";
 import { run } from "../../cli/fake-io.ts";
-import { sample } from "../../support/tiers.ts";
+import { sample, slowTest } from "../../support/tiers.ts";
 import { readPrintedTable } from "./printed-table.ts";
 import { simulateScenario, viewOfLines } from "./runs.ts";
 import { createRandom } from "./scenarios.ts";
@@ -92,9 +92,12 @@ async function checkLastStep(scenario: Scenario): Promise<void> {
   }
 }
 
-test.each(sample(beginnings))("after %s, any next step keeps the votes and explains new zxids", async (_, scenario) => {
-  for (const step of listNextSteps(scenario)) await checkLastStep({ ...scenario, steps: [...scenario.steps, step] });
-});
+slowTest.each(sample(beginnings))(
+  "after %s, any next step keeps the votes and explains new zxids",
+  async (_, scenario) => {
+    for (const step of listNextSteps(scenario)) await checkLastStep({ ...scenario, steps: [...scenario.steps, step] });
+  },
+);
 
 const walks = beginnings.flatMap(([name, scenario], at) =>
   [1, 2, 3].map((walk) => ({ name, scenario, seed: at * 3 + walk })),

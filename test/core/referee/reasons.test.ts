@@ -1,4 +1,5 @@
 /** Tests each reason for a loss and for staying LOOKING on a run that has it, and that a wrong reason is caught. */
+
 import { expect, test } from "vitest";
 import type { LossReason } from "../../../src/core/explain/losses/statements.ts";
 import type { Cluster } from "../../../src/core/scenario/model/cluster.ts";
@@ -6,6 +7,7 @@ import type { TraceLine } from "../../../src/core/trace/format/events.ts";
 import type { Obstacle } from "../../../src/core/trace/trackers/stuck-servers.ts";
 import { builtin } from "../../../src/wiring/protocols/parse-scenario.ts";
 import { logsOf, textOf, traceLogs } from "../../real-ensembles/replay/support/trace-logs.ts";
+import { slowTest } from "../../support/tiers.ts";
 import { listUnionMembers } from "../../support/union-members.ts";
 import { linesOf } from "../explain/build-trace.ts";
 import { findElectionTableFaults } from "./election-table.ts";
@@ -137,7 +139,7 @@ const obstacles: Record<Obstacle["kind"], readonly [run: Run, text: string, wron
   ],
 };
 
-test.each([
+slowTest.each([
   ["LossReason", "src/core/explain/losses/statements.ts", losses],
   ["Obstacle", "src/core/trace/trackers/stuck-servers.ts", obstacles],
 ])("each %s has an example", async (type, file, examples) => {

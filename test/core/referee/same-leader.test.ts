@@ -6,7 +6,7 @@ import { expect, test } from "vitest";
 import { run } from "../../cli/fake-io.ts";
 import { hasElectionLine } from "../../real-ensembles/logs/support/election-line.ts";
 import { recorded } from "../../real-ensembles/replay/support/trace-logs.ts";
-import { sample } from "../../support/tiers.ts";
+import { sample, slowTest } from "../../support/tiers.ts";
 import { type LogSet, listShortenedVersions } from "./runs.ts";
 
 /** A leader's sid, or what a command says if it names no leader with a quorum. */
@@ -49,17 +49,18 @@ async function collectVerdicts({ logs, config }: LogSet): Promise<Record<string,
   };
 }
 
-test.each(
-  sample(recorded),
-)("all commands name the same leader in %s and its shortened versions, or say that it is unknown", async (recording) => {
-  const disagreements: string[] = [];
-  for (const cut of listShortenedVersions(recording)) {
-    const verdicts = await collectVerdicts(cut);
-    const definite = new Set(Object.values(verdicts).filter((verdict) => verdict !== "unknown"));
-    if (definite.size > 1) disagreements.push(`${cut.name}: ${JSON.stringify(verdicts)}`);
-  }
-  expect(disagreements).toEqual([]);
-});
+slowTest.each(sample(recorded))(
+  "all commands name the same leader in %s and its shortened versions, or say that it is unknown",
+  async (recording) => {
+    const disagreements: string[] = [];
+    for (const cut of listShortenedVersions(recording)) {
+      const verdicts = await collectVerdicts(cut);
+      const definite = new Set(Object.values(verdicts).filter((verdict) => verdict !== "unknown"));
+      if (definite.size > 1) disagreements.push(`${cut.name}: ${JSON.stringify(verdicts)}`);
+    }
+    expect(disagreements).toEqual([]);
+  },
+);
 
 test("all commands name the leader in the last 200 lines of each log", async () => {
   const tails = listShortenedVersions("leader-crash").filter(({ name }) => name.endsWith("last 200 lines"));

@@ -48,7 +48,7 @@ steps:
 `;
 
 describe.each(Object.keys(protocols))("tables of %s are no wider than a terminal", (name) => {
-  test("for the built-in scenarios", property, async () => {
+  slowTest("for the built-in scenarios", property, async () => {
     const loaded = await protocols[name]?.load();
     // Test the protocol's own scenarios and every second other one. The next protocol gets the remaining half.
     const turn = Object.keys(protocols).indexOf(name) % 2;

@@ -1,4 +1,5 @@
 /** Tests scenario steps in which elections repeat forever, because a server can reach only some of the others. */
+
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import type { Cluster, LinkEnds } from "../../../src/core/scenario/model/cluster.ts";
@@ -6,6 +7,7 @@ import { simulate } from "../../../src/core/simulation/simulate.ts";
 import type { SettledEvent, TraceEvent } from "../../../src/core/trace/format/events.ts";
 import { run } from "../../cli/fake-io.ts";
 import { property } from "../../support/property-runs.ts";
+import { slowTest } from "../../support/tiers.ts";
 import { read } from "../scenario/helpers.ts";
 
 function eventsOf(cluster: Cluster): TraceEvent[] {
@@ -63,7 +65,7 @@ const link = fc
   .tuple(fc.constantFrom(...sids), fc.constantFrom(...sids))
   .map(([from, to]): LinkEnds[] => (from === to ? [] : [{ from, to }]));
 
-test("a reported livelock really continues if the simulation runs on", property, async () => {
+slowTest("a reported livelock really continues if the simulation runs on", property, async () => {
   const servers = sids.map((sid) => ({ sid }));
   const found = new Set<number | undefined>();
   const groups = fc.array(someSids, { minLength: 1, maxLength: 4 });

@@ -1,6 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { decodeStream } from "../../../src/core/text/detect-encoding.ts";
+import { slowTest } from "../../support/tiers.ts";
 
 async function decodeInChunks(bytes: Uint8Array, chunkSize: number): Promise<string> {
   async function* pieces() {
@@ -50,7 +51,7 @@ describe.each([1 << 16, 7, 3, 2, 1])("text that arrives in chunks of %i bytes", 
   });
 });
 
-test("any text in any chunks is decoded intact from UTF-8, and from UTF-16 with a byte order mark", async () => {
+slowTest("any text in any chunks is decoded intact from UTF-8, and from UTF-16 with a byte order mark", async () => {
   const text = fc.string({ unit: "binary", minLength: 1, maxLength: 30 }).filter((one) => !/^[\0\ufeff]|\0/.test(one));
   const encoded = fc.constantFrom(
     (one: string) => Buffer.from(one),

@@ -6,6 +6,7 @@ import { traceHeader } from "../../../src/core/simulation/trace-header.ts";
 import type { TraceLine } from "../../../src/core/trace/format/events.ts";
 import { GapFinder } from "../../../src/core/trace/read/detect-missing-lines.ts";
 import { property, runs } from "../../support/property-runs.ts";
+import { slowTest } from "../../support/tiers.ts";
 import { runOf } from "../simulation/arbitrary.ts";
 import { zabRun } from "../simulation/zab/arbitrary.ts";
 import { linesOf } from "./helpers.ts";
@@ -22,7 +23,7 @@ function traceOf(cluster: Cluster): TraceLine[] {
   return [...lines, result];
 }
 
-test("no complete trace is said to lack lines", property, () => {
+slowTest("no complete trace is said to lack lines", property, () => {
   fc.assert(
     fc.property(fc.oneof(zabRun, runOf()), ({ cluster }) => {
       const lines = traceOf(cluster);

@@ -38,7 +38,7 @@ async function readUntilError(
 }
 
 describe("NDJSON", () => {
-  test("a trace truncated anywhere is read up to the last complete line", async () => {
+  slowTest("a trace truncated anywhere is read up to the last complete line", async () => {
     for (let end = 0; end < text.length - 1; end += 31) {
       const read = await readUntilError([text.slice(0, end)]);
       // Count the complete lines, including one that lacks only its line break.

@@ -31,7 +31,7 @@ slowTest("301 nodes elect the lowest id after their master fails", async () => {
   expect(out).toMatch(/^S1 /);
 });
 
-test.each([
+slowTest.each([
   ["--servers 2000", 2000],
   ["--servers 2000 --leader 2000 --fail 2000", 1999],
 ])("%s is refused before the election is simulated", async (flags, electors) => {

@@ -17,6 +17,7 @@ import type { RaftTrace } from "../../../src/other-systems/raft/run.ts";
 import { readScenario } from "../../../src/wiring/protocols/parse-scenario.ts";
 import { run } from "../../cli/fake-io.ts";
 import { property, runs } from "../../support/property-runs.ts";
+import { slowTest } from "../../support/tiers.ts";
 import { randomRun } from "./arbitrary.ts";
 
 const languages = ["en", "zh-CN", "zh-TW"] as const;
@@ -44,7 +45,7 @@ function renderAllTexts(trace: RaftTrace): string[] {
   });
 }
 
-test("any complete or truncated run can be rendered in every language", property, () => {
+slowTest("any complete or truncated run can be rendered in every language", property, () => {
   fc.assert(
     fc.property(randomRun(), fc.nat(200), ({ cluster, options }, keep) => {
       const trace = traceOf(cluster, options);

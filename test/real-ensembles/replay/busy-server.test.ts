@@ -1,5 +1,7 @@
 // On a busy machine, the thread that runs the election lags behind the thread that logs the notifications.
+
 import { expect, test } from "vitest";
+import { slowTest } from "../../support/tiers.ts";
 import { ThreadedServer } from "./support/threaded-server.ts";
 import { traceLogs } from "./support/trace-logs.ts";
 
@@ -178,7 +180,7 @@ test("a vote from before the election counts if whole seconds put it in the seco
   expect(divergences).toEqual([]);
 });
 
-test("the replay agrees with a server whose threads take turns at random", async () => {
+slowTest("the replay agrees with a server whose threads take turns at random", async () => {
   const disagreeing: number[] = [];
   let decisionsAfterLateVote = 0;
   for (let seed = 0; seed < 1000; seed++) {

@@ -19,7 +19,7 @@ async function gradeAll(kind: string): Promise<string[][]> {
   return tries;
 }
 
-// runs.test.ts has the other kinds.
+// runs.slow.test.ts has the other kinds.
 const isDegraded = (kind: string) => !/^(intact|no-cfg|without-\d)$/.test(kind);
 
 test.each(

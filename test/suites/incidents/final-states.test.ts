@@ -1,4 +1,4 @@
-/** What `diagnose` says about the end of logs that are incomplete. `runs.test.ts` does so for recorded runs. */
+/** What `diagnose` says about the end of logs that are incomplete. `runs.slow.test.ts` does so for recorded runs. */
 
 import { readFileSync } from "node:fs";
 import { join } from "node:path";

@@ -1,4 +1,4 @@
-/** Checks the results and the recipes in docs/check.md that test/docs.test.ts does not run. */
+/** Checks the results and the recipes in docs/check.md that test/docs.slow.test.ts does not run. */
 import { execFileSync, spawnSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync, symlinkSync } from "node:fs";
 import { tmpdir } from "node:os";

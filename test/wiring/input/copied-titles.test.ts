@@ -2,6 +2,7 @@ import { expect, test } from "vitest";
 import { builtinScenarios } from "../../../src/core/importers/builtin-scenarios.ts";
 import { builtin, readScenario } from "../../../src/wiring/protocols/parse-scenario.ts";
 import { run } from "../../cli/fake-io.ts";
+import { slowTest } from "../../support/tiers.ts";
 
 const copyOf = async (name: string, format: string) => (await run(["scenarios", name, "--format", format])).out;
 
@@ -9,7 +10,7 @@ async function headlineOf(stdin: string, ...args: string[]) {
   return (await run(["simulate", "-", ...args], { stdin })).out.split("\n")[0];
 }
 
-test("a copy of any built-in scenario keeps its title until it is edited", async () => {
+slowTest("a copy of any built-in scenario keeps its title until it is edited", async () => {
   for (const { name } of builtinScenarios()) {
     const json = await copyOf(name, "json");
     for (const text of [await copyOf(name, "yaml"), json]) {

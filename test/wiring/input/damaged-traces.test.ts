@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { run } from "../../cli/fake-io.ts";
+import { slowTest } from "../../support/tiers.ts";
 
 const readers = [
   "table",
@@ -25,36 +26,34 @@ async function linesOf(scenario: string): Promise<string[]> {
 const read = (command: string, lines: readonly string[]) =>
   run([...command.split(" "), "-"], { stdin: `${lines.join("\n")}\n` });
 
-test.each([
-  "empty-disks",
-  "deposed-leader",
-  "grow-badly",
-  "five-server-restart --protocol raft",
-])("no command reports a bug for a cut, joined or filtered trace of %s", async (scenario) => {
-  const lines = await linesOf(scenario);
-  const types = new Set(lines.map((line) => JSON.parse(line).type));
-  const damaged = {
-    cut: lines.slice(0, 20),
-    "cut within a line": [...lines.slice(0, -1), '{"type":"res'],
-    joined: [...lines, ...lines],
-    "only the ends": [lines[0] ?? "", lines.at(-1) ?? ""],
-    "without S1": lines.filter((line) => JSON.parse(line).sid !== 1),
-    ...Object.fromEntries(
-      [...types].map((type) => [`without ${type}`, lines.filter((line) => JSON.parse(line).type !== type)]),
-    ),
-  };
-  const bugs: string[] = [];
-  for (const [damage, some] of Object.entries(damaged)) {
-    for (const command of readers) {
-      const { code, out, err } = await read(command, some);
-      if (code > 2) bugs.push(`${command}, ${damage}: ${err}`);
-      if (damage === "joined") expect(code, command).toBe(2);
-      if (command.endsWith("--json") && out !== "")
-        expect(() => JSON.parse(out), `${command}, ${damage}`).not.toThrow();
+slowTest.each(["empty-disks", "deposed-leader", "grow-badly", "five-server-restart --protocol raft"])(
+  "no command reports a bug for a cut, joined or filtered trace of %s",
+  async (scenario) => {
+    const lines = await linesOf(scenario);
+    const types = new Set(lines.map((line) => JSON.parse(line).type));
+    const damaged = {
+      cut: lines.slice(0, 20),
+      "cut within a line": [...lines.slice(0, -1), '{"type":"res'],
+      joined: [...lines, ...lines],
+      "only the ends": [lines[0] ?? "", lines.at(-1) ?? ""],
+      "without S1": lines.filter((line) => JSON.parse(line).sid !== 1),
+      ...Object.fromEntries(
+        [...types].map((type) => [`without ${type}`, lines.filter((line) => JSON.parse(line).type !== type)]),
+      ),
+    };
+    const bugs: string[] = [];
+    for (const [damage, some] of Object.entries(damaged)) {
+      for (const command of readers) {
+        const { code, out, err } = await read(command, some);
+        if (code > 2) bugs.push(`${command}, ${damage}: ${err}`);
+        if (damage === "joined") expect(code, command).toBe(2);
+        if (command.endsWith("--json") && out !== "")
+          expect(() => JSON.parse(out), `${command}, ${damage}`).not.toThrow();
+      }
     }
-  }
-  expect(bugs).toEqual([]);
-});
+    expect(bugs).toEqual([]);
+  },
+);
 
 test("quiz names the line at which a trace is cut", async () => {
   const { code, err } = await read("quiz", (await linesOf("five-server-restart")).slice(0, 20));

@@ -5,7 +5,7 @@ import type { WhatIfData, WhyNotData } from "../../../../src/core/explain/what-i
 import type { LostWriteCounts } from "../../../../src/core/messages/election-table.en.ts";
 import { run } from "../../../cli/fake-io.ts";
 import { property } from "../../../support/property-runs.ts";
-import { sampleRuns } from "../../../support/tiers.ts";
+import { sampleRuns, slowTest } from "../../../support/tiers.ts";
 
 async function explain(flags: string): Promise<string> {
   return (await run(["explain", ...flags.split(" ")])).out.replace(/\s+/g, " ");
@@ -69,7 +69,7 @@ const staleRuns = fc.constantFrom(3, 5).chain((servers) =>
   }),
 );
 
-test("the price of a change is what the changed scenario loses when it runs alone", property, async () => {
+slowTest("the price of a change is what the changed scenario loses when it runs alone", property, async () => {
   await fc.assert(
     fc.asyncProperty(staleRuns, async ({ servers, order: [leader, sid], earlier, writes }) => {
       const steps = `--fail ${sid} --write ${writes} --fail ${leader}`;

@@ -2,10 +2,11 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { stringify } from "yaml";
 import { serializeCluster, serializeStep } from "../../../../src/core/scenario/normalize/to-json.ts";
+import { slowTest } from "../../../support/tiers.ts";
 import { cluster } from "../arbitrary.ts";
 import { read } from "../helpers.ts";
 
-test("a serialized cluster reads back unchanged, as JSON and as YAML", async () => {
+slowTest("a serialized cluster reads back unchanged, as JSON and as YAML", async () => {
   await fc.assert(
     fc.asyncProperty(cluster, async (original) => {
       const description = serializeCluster(original);

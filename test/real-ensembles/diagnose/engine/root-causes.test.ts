@@ -2,6 +2,7 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { findRootCauses } from "../../../../src/real-ensembles/diagnose/engine/causes.ts";
 import { run } from "../../../cli/fake-io.ts";
+import { slowTest } from "../../../support/tiers.ts";
 import "../../../support/seed.ts";
 import { checkProblemIsReported } from "../support/check-finding.ts";
 import { samples } from "../support/samples.ts";
@@ -36,7 +37,7 @@ test("the root causes of a graph are the first node of each component that nothi
   fc.assert(property, { numRuns: 1000 });
 });
 
-test("every mixture of findings that contains an error reports a problem", () => {
+slowTest("every mixture of findings that contains an error reports a problem", () => {
   const errors = samples.filter(({ severity }) => severity === "error");
   checkProblemIsReported(errors, samples, 10_000);
 });

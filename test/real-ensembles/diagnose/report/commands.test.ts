@@ -6,6 +6,7 @@ import { formatShellCommand } from "../../../../src/core/text/shell-quote.ts";
 import { diagnose } from "../../../../src/library/logs.ts";
 import { describeFinding } from "../../../../src/real-ensembles/diagnose/report/describe-finding.ts";
 import { diagnoseMessagesOf } from "../../../../src/real-ensembles/diagnose/report/translations.ts";
+import { slowTest } from "../../../support/tiers.ts";
 import { withEachDataAdvice } from "../support/check-finding.ts";
 import { logOf } from "../support/log-builder.ts";
 import { samples } from "../support/samples.ts";
@@ -15,7 +16,7 @@ const latinWords =
   /(?<=[\p{Script=Han}，：；、。（“] ?)[a-z][\w.-]*(?: [!-~]+)+(?= ?[\p{Script=Han}，：；、。）（”])/gu;
 const terms = /^(?:headless Service|principal |service account|subject alternative name|zxid |server\.\d=)/;
 
-test("every command in a fix is marked as one, in English and Chinese", () => {
+slowTest("every command in a fix is marked as one, in English and Chinese", () => {
   const findings = samples.flatMap(withEachDataAdvice);
   const describeAll = (language: "en" | "zh-CN") =>
     findings.map((finding) => describeFinding(finding, diagnoseMessagesOf(language)));

@@ -2,7 +2,7 @@
 import { readdirSync } from "node:fs";
 import { expect, test } from "vitest";
 import { run, runIn } from "../../../cli/fake-io.ts";
-import { sample } from "../../../support/tiers.ts";
+import { sample, slowTest } from "../../../support/tiers.ts";
 import { readLogs, recordingFolders } from "../../logs/support/all-recordings.ts";
 import { cfg, logOf } from "../support/log-builder.ts";
 import type { Files } from "../support/test-rule.ts";
@@ -41,16 +41,17 @@ function checkReport({ out, code }: { readonly out: string; readonly code: numbe
   expect({ counted, hasProblems: code === 1 }, out).toEqual({ counted: printed, hasProblems: printed > 0 });
 }
 
-test.each(
-  sample([...recordingFolders, ...otherFolders]),
-)("the reports on %s begin with a verdict that agrees with the rest and the exit code", async (folder) => {
-  const logs = Object.entries(readLogs(folder));
-  const alone = logs.map((log) => [log]);
-  const allButOne = logs.length > 2 ? logs.map((log) => logs.filter((other) => other !== log)) : [];
-  for (const given of [logs, ...alone, ...allButOne]) checkReport(await diagnose(Object.fromEntries(given)));
-  // With the configurations.
-  checkReport(await runIn(folder, ["diagnose", "."]));
-});
+slowTest.each(sample([...recordingFolders, ...otherFolders]))(
+  "the reports on %s begin with a verdict that agrees with the rest and the exit code",
+  async (folder) => {
+    const logs = Object.entries(readLogs(folder));
+    const alone = logs.map((log) => [log]);
+    const allButOne = logs.length > 2 ? logs.map((log) => logs.filter((other) => other !== log)) : [];
+    for (const given of [logs, ...alone, ...allButOne]) checkReport(await diagnose(Object.fromEntries(given)));
+    // With the configurations.
+    checkReport(await runIn(folder, ["diagnose", "."]));
+  },
+);
 
 test.each([
   [

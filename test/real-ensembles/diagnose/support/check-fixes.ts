@@ -1,4 +1,4 @@
-/** Checks that each fix agrees with its report. `testRule` applies it to every case, and cuts.test.ts to every recording. */
+/** Checks that each fix agrees with its report. `testRule` applies it to every case, and cuts.slow.test.ts to every recording. */
 import type { Diagnosis, Situation } from "../../../../src/real-ensembles/diagnose/model/diagnosis.ts";
 import type { Finding } from "../../../../src/real-ensembles/diagnose/model/finding.ts";
 import { unknownSituation } from "../../../../src/real-ensembles/diagnose/report/check-fix.ts";

@@ -6,6 +6,7 @@ import { electionPatterns } from "../../../../src/real-ensembles/logs/patterns/e
 import { failurePatterns } from "../../../../src/real-ensembles/logs/patterns/failures.ts";
 import { LineReader } from "../../../../src/real-ensembles/logs/read/line-parser.ts";
 import type { Entry } from "../../../../src/real-ensembles/logs/records.ts";
+import { slowTest } from "../../../support/tiers.ts";
 import { logsFolder, parseLoggedMessage, read } from "../support/recordings.ts";
 
 const vote = { leader: 3, zxid: 0x100000008n, peerEpoch: 1, electionEpoch: 2 };
@@ -342,7 +343,7 @@ test("keywords are long enough for a fast search", () => {
   expect(short).toEqual([]);
 });
 
-test("a message is parsed the same way whatever precedes it", () => {
+slowTest("a message is parsed the same way whatever precedes it", () => {
   const reader = new LineReader([...electionPatterns, ...failurePatterns], []);
   const reportOf = (line: string) => reader.meaningOf(line)?.replace(/ +(?=")/g, "");
   const logs = readdirSync(logsFolder, { recursive: true, encoding: "utf8" }).filter((file) => file.endsWith(".log"));

@@ -5,6 +5,7 @@ import type { LogRecord } from "../../../../src/real-ensembles/logs/records.ts";
 import { openFiles } from "../../../../src/real-ensembles/logs/servers/open-files.ts";
 import { Servers } from "../../../../src/real-ensembles/logs/servers/servers.ts";
 import { runs } from "../../../support/property-runs.ts";
+import { slowTest } from "../../../support/tiers.ts";
 
 const startMs = Date.UTC(2026, 10, 22, 10);
 
@@ -51,7 +52,7 @@ async function join(files: Record<string, string>) {
 }
 
 describe("the files of one server", () => {
-  test("give each line once and in order, wherever they begin and end", async () => {
+  slowTest("give each line once and in order, wherever they begin and end", async () => {
     const span = fc.tuple(fc.nat(60), fc.integer({ min: 1, max: 40 }));
     await fc.assert(
       fc.asyncProperty(fc.array(span, { minLength: 1, maxLength: 6 }), async (spans) => {

@@ -4,10 +4,12 @@
  * We agree on a file if the report says that the server does not start exactly when the parser rejects the file. An
  * accepted file may still get other findings, such as a tick that is too short. The reasons are not compared.
  */
+
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import type { Finding } from "../../../../../src/real-ensembles/diagnose/model/finding.ts";
+import { slowTest } from "../../../../support/tiers.ts";
 import { diagnoseFiles } from "../../support/test-rule.ts";
 
 const recorded = readFileSync(join(import.meta.dirname, "../../../../../fixtures/oracle/config-parser.ndjson"), "utf8")
@@ -29,7 +31,7 @@ test("the recording has at least 200 accepted and 200 rejected files", () => {
   expect(Math.min(accepted, recorded.length - accepted)).toBeGreaterThanOrEqual(200);
 });
 
-test("diagnose says that a server does not start exactly if ZooKeeper's parser rejects the file", async () => {
+slowTest("diagnose says that a server does not start exactly if ZooKeeper's parser rejects the file", async () => {
   const disagreements: string[] = [];
   for (const { config, verdict } of recorded) {
     const { findings } = await diagnoseFiles({ "zoo.cfg": config, "data/myid": "1\n" });

@@ -60,7 +60,7 @@ function rewriteLogs(logs: Logs, rewrite: (text: string, sid: string) => string)
 const layoutsForPrefixes = ["Apache's", "Debian's", "Confluent's", "Strimzi's"];
 const withIndexes = (names: readonly string[]) => names.map((name, at) => [name, at] as const);
 
-// test/real-ensembles/logs/layout/known-log-layouts.test.ts shows that every combination of layout, version and prefix gives the same records.
+// test/real-ensembles/logs/layout/known-log-layouts.slow.test.ts shows that every combination of layout, version and prefix gives the same records.
 // So here each recording is tested once per layout and once per prefix, with a different version or layout each time.
 describe.each(
   sample(

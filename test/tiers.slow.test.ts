@@ -2,31 +2,18 @@ import { execFileSync } from "node:child_process";
 import { readdirSync, readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { parse } from "yaml";
-import { quickFiles, quickTests } from "./support/tier-files.ts";
 
 function listFiles(mode: string): string[] {
   const args = ["node_modules/vitest/vitest.mjs", "list", "--filesOnly", "--mode", mode];
   return execFileSync(process.execPath, args, { encoding: "utf8" }).match(/test\/\S+/g) ?? [];
 }
 
-test("the two tiers together run every test file, except those that need real servers", () => {
+test("npm test runs each test file unless it is marked slow or needs real servers, and the slow tier runs the rest", () => {
   const files = readdirSync("test", { recursive: true, encoding: "utf8" }).map((file) => `test/${file}`);
   const existing = files.filter((file) => /\.(test|spec)\.\w+$/.test(file) && !file.startsWith("test/suites/real/"));
-  expect(new Set([...listFiles("quick"), ...listFiles("slow")])).toEqual(new Set(existing));
-});
-
-test("everything that the quick tier lists exists", () => {
-  expect(quickTests.filter((path) => !quickFiles.some((file) => file.startsWith(path)))).toEqual([]);
-});
-
-test.each([
-  ["", []],
-  ["core/", ["rounds", "timeline"]],
-  ["real-ensembles/", ["archives"]],
-])("the quick tier has a test for every folder of src/%s except %j", (part, exceptions) => {
-  const folders = readdirSync(`src/${part}`, { withFileTypes: true }).filter((entry) => entry.isDirectory());
-  const untested = folders.filter(({ name }) => !quickFiles.some((file) => file.startsWith(`test/${part}${name}/`)));
-  expect(untested.map(({ name }) => name).sort()).toEqual(exceptions);
+  const marked = existing.filter((file) => file.includes(".slow."));
+  expect(new Set(listFiles("quick"))).toEqual(new Set(existing.filter((file) => !marked.includes(file))));
+  expect(listFiles("slow")).toEqual(expect.arrayContaining(marked));
 });
 
 test("the workflow has a job for each stage of .ci/run", () => {

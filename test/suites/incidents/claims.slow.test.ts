@@ -1,4 +1,4 @@
-/** What `diagnose` may and may not claim about recorded incidents. `runs.test.ts` checks every run in general. */
+/** What `diagnose` may and may not claim about recorded incidents. `runs.slow.test.ts` checks every run in general. */
 
 import { expect, test } from "vitest";
 import { diagnose } from "../../../src/index.ts";

@@ -1,4 +1,4 @@
-/** `testRule` judges the steps of every rule's cases with the same checker, and cuts.test.ts those of cut recordings. */
+/** `testRule` judges the steps of every rule's cases with the same checker, and cuts.slow.test.ts those of cut recordings. */
 import { readdirSync, readFileSync } from "node:fs";
 import { join, relative } from "node:path";
 import { gunzipSync } from "node:zlib";

@@ -1,4 +1,4 @@
-/** The story that `diagnose` tells. `runs.test.ts` checks its facts. */
+/** The story that `diagnose` tells. `runs.slow.test.ts` checks its facts. */
 
 import { expect, test } from "vitest";
 import type { Diagnosis } from "../../../src/real-ensembles/diagnose/model/diagnosis.ts";
