@@ -5,6 +5,7 @@ import { ElectionRunner } from "../src/core/simulation/election-runner.ts";
 import { WriteLedger } from "../src/core/writes/ledger.ts";
 import { ZxidSet } from "../src/core/writes/zxid-set.ts";
 import { logAfter, logUpTo, subtractLog, type TransactionLog } from "../src/core/zab/transaction-log.ts";
+import { emptyStatusDetails, selectLatestResponses } from "../src/real-ensembles/diagnose/evidence/status-responses.ts";
 import { fakeIo, run } from "./cli/fake-io.ts";
 import { slowTest } from "./support/tiers.ts";
 
@@ -28,6 +29,22 @@ test("subtractLog reads each range a few times", () => {
 
 test.each(Object.entries({ logUpTo, logAfter }))("%s finds a zxid without reading every range", (_, cut) => {
   expect(countReads((log) => cut(log, 500n << 32n))).toBeLessThan(50);
+});
+
+test("selectLatestResponses reads each of 1,000 leaders' responses a few times", () => {
+  let reads = 0;
+  const responses = Array.from({ length: 1000 }, (_, line) => ({
+    ...emptyStatusDetails,
+    sid: undefined,
+    host: undefined,
+    evidence: { file: "status.txt", line, text: "Mode: leader", at: "", ms: null },
+    get mode() {
+      reads++;
+      return "leader" as const;
+    },
+  }));
+  expect(selectLatestResponses(responses)).toHaveLength(1000);
+  expect(reads).toBeLessThan(20_000);
 });
 
 async function countLookups(command: string, failovers: number): Promise<number> {

@@ -9,6 +9,8 @@ export type StatusMode = ServerMode | "unreachable" | "running" | "unready";
 export interface StatusResponse {
   /** Looked up by host in the configurations and logs, or guessed from a name such as zk1. */
   readonly sid: number | undefined;
+  /** `sid` is only guessed, and the log of that server was pasted from another host, which gave no response. */
+  readonly isSidDoubtful?: true;
   readonly host: string | undefined;
   readonly port: number | null;
   /** The path in zkServer.sh's "Using config:" line. */
@@ -54,24 +56,30 @@ export function selectLatestResponses(answers: readonly StatusResponse[]): Statu
       .flatMap((group) => latestPerServer(group))
       .map((answer) => [answer.evidence, answer]),
   );
+  const promotions = findPromotions(answers);
+  const isDeposed = (answer: StatusResponse, at: number) =>
+    promotions.some(([server, promotedAt]) => promotedAt > at && server !== serverKeyOf(answer));
   return answers.flatMap((answer, at) => {
-    if (answer.mode === "leader" && isDeposed(answer, at, answers)) return [];
+    if (answer.mode === "leader" && isDeposed(answer, at)) return [];
     if (answer.mode !== "unreachable") return current.get(answer.evidence) ?? [];
     return answers.slice(at).some((later) => respondsLater(answer, later)) ? [] : [answer];
   });
 }
 
-/** Whether another server later changed from follower to leader. */
-function isDeposed(answer: StatusResponse, at: number, answers: readonly StatusResponse[]): boolean {
-  return answers.slice(at).some((later, offset) => {
-    if (later.mode !== "leader" || isSameServer(later, answer) || !isIdentified(later)) return false;
-    const before = answers.slice(0, at + offset);
-    return before.some((one) => one.mode === "follower" && isSameServer(one, later));
-  });
+/** For each server that changed from follower to leader, the index of its last response as leader. */
+function findPromotions(answers: readonly StatusResponse[]): [server: string, at: number][] {
+  const followers = new Set<string>();
+  const promotions = new Map<string, number>();
+  for (const [at, answer] of answers.entries()) {
+    const server = serverKeyOf(answer);
+    if (answer.mode === "follower" && isIdentified(answer)) followers.add(server);
+    if (answer.mode === "leader" && followers.has(server)) promotions.set(server, at);
+  }
+  return [...promotions];
 }
 
-function isSameServer(one: StatusResponse, other: StatusResponse): boolean {
-  return one.host === other.host && one.config === other.config;
+function serverKeyOf({ host, config }: StatusResponse): string {
+  return JSON.stringify([host, config]);
 }
 
 /** A configuration path such as zk2/zoo.cfg also identifies the sender. */
