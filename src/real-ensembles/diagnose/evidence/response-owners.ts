@@ -1,5 +1,6 @@
-import { areNamesZeroBased, sidFromName } from "../../logs/sid-from-name.ts";
+import { areNamesZeroBased, nameSameHost, sidFromName } from "../../logs/sid-from-name.ts";
 import { stripPort } from "../parse/addresses.ts";
+import type { Document } from "./pasted-text/document.ts";
 import type { ServerLog } from "./server-log/summary.ts";
 import type { StatusResponse } from "./status-responses.ts";
 import type { ConfigFile } from "./zoo-cfg.ts";
@@ -20,19 +21,31 @@ export function assignResponsesToServers(
   responses: readonly StatusResponse[],
   configs: readonly ConfigFile[],
   logs: readonly ServerLog[] = [],
+  documents: readonly Document[] = [],
 ): StatusResponse[] {
   const knownHosts = listKnownHosts(configs, logs);
   // If names count from 0, zk-0 is server 1. Users name their files as they like, so hosts and files can differ in this.
   const hostsCountFromZero = doHostsCountFromZero(responses, configs, logs);
   const filesCountFromZero = areNamesZeroBased(responses.map(({ evidence }) => evidence.file));
+  const unasked = listPastedHosts(logs, documents).filter(
+    ({ host }) => !responses.some((one) => one.host === host || nameSameHost(one.host ?? "", host)),
+  );
   return responses.map((response) => {
     const { file } = response.evidence;
     const host = response.host ?? hostInName(file, new Set(knownHosts.map((known) => known.host)));
-    const sid =
-      sidOfKnownHost(host, knownHosts) ??
-      sidFromNameInResponse(response, hostsCountFromZero) ??
-      sidFromName(file, filesCountFromZero);
-    return { ...response, sid };
+    const listed = sidOfKnownHost(host, knownHosts);
+    if (listed !== undefined) return { ...response, sid: listed };
+    const sid = sidFromNameInResponse(response, hostsCountFromZero) ?? sidFromName(file, filesCountFromZero);
+    const isSidDoubtful = unasked.some((one) => one.sid === sid);
+    return { ...response, sid, ...(isSidDoubtful && { isSidDoubtful }) };
+  });
+}
+
+/** The host in the prompt or command above each pasted log. */
+function listPastedHosts(logs: readonly ServerLog[], documents: readonly Document[]): KnownHost[] {
+  return logs.flatMap(({ sid, first }) => {
+    const host = documents.find(({ file }) => file === first.file)?.hostAt(first.line - 1);
+    return host === undefined ? [] : { sid, host };
   });
 }
 

@@ -9,12 +9,18 @@ import { mayBeRefused } from "../parse/java-errors.ts";
 import { type Facts, graceMs } from "./facts.ts";
 import { lastLogs } from "./logs.ts";
 
+export const smallestEnsemble = 3;
+
 /** Returns the status output that is pasted below the logs, if it shows a healthy ensemble. */
-export function closingResponses({ logs, answers }: Pick<Facts, "logs" | "answers">): readonly StatusResponse[] {
+export function closingResponses(facts: Pick<Facts, "logs" | "answers" | "members">): readonly StatusResponse[] {
+  const { logs, answers, members } = facts;
   const [first] = logs;
   if (!first || logs.some(({ last }) => last.file !== first.last.file)) return [];
   const line = Math.max(...logs.map(({ last }) => last.line));
   const below = answers.filter(({ evidence }) => evidence.file === first.last.file && evidence.line > line);
+  // If every server responds, it does not matter which is which.
+  const areFromAll = below.length >= Math.max(members.sids.length, smallestEnsemble);
+  if (!areFromAll && below.some(({ isSidDoubtful }) => isSidDoubtful)) return [];
   const areFromSameServer = logs.every((log) =>
     below.some(({ since }) => since !== undefined && log.first.line >= since),
   );

@@ -144,7 +144,8 @@ function findIds(singles: readonly Single[]): Map<LogFile, number> {
     let [known] = stated;
     for (const one of rotations) {
       if (one.isStated) known = one;
-      else if (known && !overlap(one, known) && !mayRunBeside(one, stated)) ids.set(one.file, known.first.sid);
+      else if (known && mayRunBeside(one, stated)) ids.set(one.file, unknownSid);
+      else if (known && !overlap(one, known)) ids.set(one.file, known.first.sid);
     }
   }
   const named = singles.filter(({ file, first }) => ids.has(file) || first.sid >= 0);

@@ -109,10 +109,35 @@ describe("a failed start that logs no id", () => {
     expect(verdict.kind).toBe("healthy");
   });
 
-  test("of another user does not stop the server that runs on its host", async () => {
+  test.each(["ash", "zk1"])("of another user does not stop the server that runs on %s", async (host) => {
     const later = failed.replace(/^\d{4}/gm, "2027");
-    const files = { [outFile("ash")]: s1, [outFile("ash", "bob")]: later, "b.log": s2, "c.log": s3 };
+    const files = { [outFile(host)]: s1, [outFile(host, "bob")]: later, "b.log": s2, "c.log": s3 };
     const { service, incidents } = await diagnoseFiles(files);
     expect({ missing: service.missing, incidents }).toEqual({ missing: [], incidents: [] });
+  });
+});
+
+describe("status output below the log of S1", () => {
+  const [failed = ""] = readLastStarts("today", "damaged-log");
+  const paste = (logHost: string, hosts: readonly string[]) => {
+    const statuses = hosts.map(
+      (host, at) => `[root@${host} ~]# zkServer.sh status\nMode: ${at === 1 ? "leader" : "follower"}\n`,
+    );
+    return { "paste.txt": `[root@${logHost} ~]# cat zookeeper.out\n${failed}${statuses.join("")}` };
+  };
+
+  test("does not end its error if only the name of another host suggests S1", async () => {
+    const files = paste("master", ["node1", "node2"]);
+    expect(await errorsOf(files)).toEqual([{ kind: "database", sids: [1] }]);
+    expect((await diagnoseFiles(files)).service.following).toEqual([]);
+  });
+
+  test.each([
+    ["its own host responds", "zk1", ["zk1", "zk2"]],
+    ["its own host responds under a longer name", "zk1", ["zk1.example.com", "zk2.example.com"]],
+    ["its own host responds beside a misleading name", "master", ["master", "node1"]],
+    ["all servers respond", "bastion", ["zk1", "zk2", "zk3"]],
+  ])("ends its error if %s", async (_, logHost, hosts) => {
+    expect(await errorsOf(paste(logHost, hosts))).toEqual([]);
   });
 });
