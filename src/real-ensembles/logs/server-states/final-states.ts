@@ -43,7 +43,16 @@ function markEndOfLog(states: ServerStates, sid: number, recorder: StateRecorder
   const lastMs = Math.max(final.evidence.ms, logged.last.ms, lastLineMs.get(sid) ?? final.ms);
   const isHeardLater = (recorder.lastHeard.get(sid)?.ms ?? lastMs) > lastMs + outOfOrderMs;
   const isOverdue = !isOutState(final.state) && endMs - lastMs > maxQuietMs;
-  if (isHeardLater || isOverdue) states.append({ sid, state: "unknown", ms: lastMs, evidence: logged.last });
+  const mayHaveChanged = isHeardLater && !looksUntilEnd(states, sid, lastMs, recorder);
+  if (mayHaveChanged || isOverdue) states.append({ sid, state: "unknown", ms: lastMs, evidence: logged.last });
+}
+
+/** A LOOKING server answers a server outside its list without logging it, so its votes can outlast its log. */
+function looksUntilEnd(states: ServerStates, sid: number, lastMs: number, { lastHeard }: StateRecorder): boolean {
+  const heard = lastHeard.get(sid);
+  if (heard?.entry.kind !== "notification" || heard.entry.state !== "LOOKING") return false;
+  if (states.context.endMs - heard.ms > outOfOrderMs) return false;
+  return states.finalState(sid) === "looking" && !states.sids.some((other) => states.servedAfter(other, lastMs));
 }
 
 function markGone(states: ServerStates, sid: number, losses: readonly LostContact[]): void {

@@ -77,7 +77,7 @@ export class StateRecorder {
   readonly servers = new Map<number, RecordedServer>();
   readonly timeouts: Timeout[] = [];
   /** The last line of another server that shows each server at work. */
-  readonly lastHeard = new Map<number, LogPoint>();
+  readonly lastHeard = new Map<number, LogRecord>();
   /** In ms since 1970. In very long logs, earlier changes are dropped. */
   completeSinceMs = Number.NEGATIVE_INFINITY;
   #firstMs: number | undefined;

@@ -5,6 +5,8 @@ import { ofKind } from "../../../../src/real-ensembles/diagnose/model/finding.ts
 import { run } from "../../../cli/fake-io.ts";
 import { sample } from "../../../support/tiers.ts";
 import { cutLogs, readRecording } from "../../diagnose/cuts/recording.ts";
+import { follows, leads, looks, starts } from "../../diagnose/support/ensemble-logs.ts";
+import { logOf, notificationEntry } from "../../diagnose/support/log-builder.ts";
 import { readSpecialLogs } from "../../diagnose/support/special-logs.ts";
 import { type Logs, logsOf, textOf, traceLogs } from "../../replay/support/trace-logs.ts";
 import { readLogs, recordingFolders, serverOf } from "../support/all-recordings.ts";
@@ -143,6 +145,15 @@ describe("the logs leave the members open", () => {
     expect(service.mayBeRemoved).toBeUndefined();
   });
 
+  test("no fix says to start a server that may have been removed, without a condition", async () => {
+    const { logs } = momentOf(byReconfig, "removed and killed 1");
+    const report = await print("diagnose", logs);
+    expect(report).toContain("If the leader's server list still has S1, start S1");
+    expect(report).not.toContain("Start S1");
+    expect(await print("diagnose", logs, "--lang", "zh-CN")).toMatch(/列表中仍有 ?S1， ?就启动 ?S1/);
+    expect(await print("diagnose", momentOf(byRestarts, "killed 3").logs)).toContain("Start S3");
+  });
+
   test("a leader that goes on with two of five possible voters still leads", async () => {
     const { logs } = momentOf(byReconfig, "removed 5");
     const line = (time: string, text: string) => `2026-12-29 ${time},000 [myid:4] - INFO  [main:Some@1] - ${text}\n`;
@@ -173,6 +184,22 @@ describe("earlier outages", () => {
     const summaries = outages.map(({ sids, hadTooFew }) => `${sids.join("")}${hadTooFew ? " too few" : ""}`);
     expect(summaries).toEqual(["5", "45", "145 too few", "245 too few", "3"]);
   });
+});
+
+test.each([
+  ["lasts if a server votes as LOOKING from the end of its log to the end of all logs", 60, true],
+  ["may be over if those votes end earlier", 45, false],
+])("an outage %s", async (_, lastVote, lasts) => {
+  const files = {
+    "zk1.log": logOf(1, ...follows(0, 1, 3), starts(20, 1), ...looks(20, 1), [35, "Notification time out: 12800"]),
+    "zk3.log": logOf(3, ...leads(0, 3), ...looks(20, 3), notificationEntry(lastVote, 1), [
+      60,
+      "Notification time out: 400",
+    ]),
+  };
+  const { incidents } = await diagnose(files);
+  expect(incidents.filter(({ kind }) => kind === "outage").map(({ to }) => to === null)).toEqual([lasts]);
+  expect((await print("diagnose", files)).includes("Earlier, the ensemble had 1 outage")).toBe(!lasts);
 });
 
 test("the zoo.cfg of a removed and stopped server neither counts nor differs", async () => {
