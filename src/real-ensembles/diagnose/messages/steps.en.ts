@@ -1,6 +1,8 @@
 /** The steps that start or stop servers. A fix that words such a step by itself gets no warning about the quorum. */
 
-import { capitalize } from "../../../core/messages/grammar.en.ts";
+import { capitalize, pluralForm } from "../../../core/messages/grammar.en.ts";
+import { includesAny } from "../model/finding.ts";
+import type { QuorumState } from "../model/finding-types/connection-problems.ts";
 import type { Advice, Step } from "./advice.ts";
 import { advice, command } from "./advice.ts";
 import type { Names } from "./names.ts";
@@ -17,6 +19,12 @@ export function start(names: Names, sids: readonly number[], text = `start ${nam
 
 export function startAgain(names: Names, sids: readonly number[]): Step {
   return start(names, sids, `start ${names.affected(sids)} again`);
+}
+
+export function startOrCheckLog(names: Names, sids: readonly number[], { mayBeRemoved = [] }: QuorumState): Advice {
+  const check = `or check ${pluralForm(sids, "its log", "their logs")} to see why the process exited`;
+  if (!includesAny(sids, mayBeRemoved)) return advice`${initial(start(names, sids))}, ${check}.`;
+  return advice`Do not start a server that was removed. If the leader's server list still has ${names.of(sids)}, ${start(names, sids)}, ${check}.`;
 }
 
 export function stop(target: Step["target"], text: string): Step {

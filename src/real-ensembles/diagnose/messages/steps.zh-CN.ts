@@ -1,6 +1,8 @@
 /** The warnings come from the steps of the English fix. Only a start is needed here, because its wording can change. */
 
 import { padAfterChinese } from "../../../core/messages/grammar.zh-CN.ts";
+import { includesAny } from "../model/finding.ts";
+import type { QuorumState } from "../model/finding-types/connection-problems.ts";
 import type { Advice, Step } from "./advice.ts";
 import { advice, command } from "./advice.ts";
 import type { Names } from "./names.ts";
@@ -9,6 +11,13 @@ export function start(names: Names, sids: readonly number[], text = `启动${pad
   const ifRunning = (up: readonly number[], down: readonly number[]) =>
     down.length === 0 ? `重启 ${names.of(up)}` : `重启 ${names.of(up)}，并启动 ${names.of(down)}`;
   return { action: "start", target: sids, text, ifRunning };
+}
+
+/** The caller must add the final punctuation. */
+export function startOrCheckLog(names: Names, sids: readonly number[], { mayBeRemoved = [] }: QuorumState): Advice {
+  const startOrCheck = advice`${start(names, sids)}，或在日志中查看退出的原因`;
+  if (!includesAny(sids, mayBeRemoved)) return startOrCheck;
+  return advice`不要启动已被移出集群的服务器。如果 Leader 的服务器列表中仍有 ${names.of(sids)}，就${startOrCheck}`;
 }
 
 export function findNewestData(copies: string): Advice {

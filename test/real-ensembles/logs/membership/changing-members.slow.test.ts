@@ -150,8 +150,17 @@ describe("the logs leave the members open", () => {
     const report = await print("diagnose", logs);
     expect(report).toContain("If the leader's server list still has S1, start S1");
     expect(report).not.toContain("Start S1");
-    expect(await print("diagnose", logs, "--lang", "zh-CN")).toMatch(/列表中仍有 ?S1， ?就启动 ?S1/);
+    const chinese = await print("diagnose", logs, "--lang", "zh-CN");
+    expect(chinese.replaceAll(" ", "")).toContain("列表中仍有S1，就启动S1");
     expect(await print("diagnose", momentOf(byRestarts, "killed 3").logs)).toContain("Start S3");
+  });
+
+  test.each(sample(moments))("$name, $action: the serving servers' logs give no such fix either", async (moment) => {
+    const logs = only(moment.logs, moment.serving);
+    const { findings } = await diagnose(logs);
+    const doubtful = findings.flatMap((one) => ("standing" in one ? (one.standing?.mayBeRemoved ?? []) : []));
+    const report = await print("diagnose", logs);
+    expect(doubtful.filter((sid) => report.includes(`Start S${sid}`))).toEqual([]);
   });
 
   test("a leader that goes on with two of five possible voters still leads", async () => {
