@@ -181,6 +181,7 @@ describe("the leader in a sentence", () => {
     "Stop S1. Start them again.",
     "再启动。",
     "启动所有服务器。",
+    "Stop S2. Restart S2. Start the others.",
   ])("%j after a crash is refused, not dropped", async (sentence) => {
     for (const servers of ["Three servers. S3 is the leader.", "sid,role\n1,follower\n2,follower\n3,leader\n"]) {
       const problems = await problemsOf(`${servers} Stop S3. ${sentence}`, "f");

@@ -3,6 +3,7 @@ import { InputError } from "../../errors/input-error.ts";
 import { quote } from "../../errors/quote-value.ts";
 import type { ScenarioFlags } from "../../scenario/flags/parse-flags.ts";
 import { positionAt } from "../../text/line-and-column.ts";
+import type { SkippedStart } from "./sentence/find-unparsed-words.ts";
 import { countServerRanges } from "./sentence/parse-server-reference.ts";
 import type { Fact } from "./sentence/parser-state.ts";
 import { tokenize } from "./sentence/tokenize.ts";
@@ -45,12 +46,16 @@ export function findStartAfterCrash(
 ): TextFragment | undefined {
   // Without such a step, the servers were down before the others started: "S3 is down. Start the cluster."
   const hasCrashStep = steps.some(({ flag }) => flag === "fail");
+  // "The others" are those that have not crashed, unless one that has crashed is back.
+  const hasRestartStep = steps.some(({ flag }) => flag === "restart");
+  const mayMeanCrashed = ({ refersBack, namesOthers }: SkippedStart) =>
+    namesOthers ? hasRestartStep : hasCrashStep || refersBack;
   let isAfterCrash = false;
   for (const sentence of sentences) {
     const { facts, skippedStarts } = sentence.parsed;
     const crash = facts.find((fact) => fact.says === "event" && fact.event === "fail");
     const start = skippedStarts.find(
-      ({ word, refersBack }) => (isAfterCrash || (crash && crash.at < word.at)) && (hasCrashStep || refersBack),
+      (one) => (isAfterCrash || (crash && crash.at < one.word.at)) && mayMeanCrashed(one),
     );
     if (start) return fragmentToQuote(sentence, start.word.at);
     isAfterCrash ||= crash !== undefined;

@@ -23,6 +23,8 @@ export interface SkippedStart {
   readonly word: Token;
   /** As in "start it", unlike in "start the cluster". */
   readonly refersBack: boolean;
+  /** As in "start the others". */
+  readonly namesOthers: boolean;
 }
 
 const eventKinds: ReadonlySet<TokenKind> = new Set<TokenKind>([
@@ -136,7 +138,8 @@ export function findSkippedStarts({ words, actions }: Pick<WordUsage, "words" | 
     const [from, to] = rangeAround(words, index, isBoundary);
     if (actions.some((at) => at >= from && at < to)) return [];
     const clauseHas = (kinds: readonly TokenKind[]) => words.slice(from, to).some(({ kind }) => kinds.includes(kind));
-    // "They start an election" and "start the others" bring no crashed server back.
-    return clauseHas(["talk", "elected", "others"]) ? [] : [{ word, refersBack: clauseHas(["it", "leader"]) }];
+    // "They start an election" brings no crashed server back.
+    if (clauseHas(["talk", "elected"])) return [];
+    return [{ word, refersBack: clauseHas(["it", "leader"]), namesOthers: clauseHas(["others"]) }];
   });
 }
