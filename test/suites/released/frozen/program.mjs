@@ -88,3 +88,7 @@ assert.equal(simulate({ servers: [{ sid: 1, history: [["1:1", "1:8"]] }, { sid: 
 const twoLeadersFail = { servers: 5, steps: [{ fail: "leader" }, { fail: "leader" }] };
 assert.equal(simulate(twoLeadersFail).leader, 3);
 assert.equal((await run({ servers: 3, leader: 3, steps: [{ pause: ["leader"] }] })).result.leader, 2);
+
+// Since 1.4
+const leaderReturns = simulate({ servers: 3, steps: [{ stop: "leader" }, { start: "leader" }] });
+assert.deepEqual([leaderReturns.leader, leaderReturns.servers[2].state], [2, "FOLLOWING"]);

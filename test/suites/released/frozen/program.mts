@@ -172,3 +172,6 @@ export const isInferred: boolean | undefined = simulate(withHistory).servers[0]?
 
 // Since 1.3.0
 export const failsLeader: All.ClusterDescription = { servers: 3, steps: [{ fail: "leader" }, { pause: ["leader"] }] };
+
+// Since 1.4.0
+export const namesRoles: All.ClusterDescription = { servers: 3, steps: [{ stop: "follower" }, { start: "all" }] };
