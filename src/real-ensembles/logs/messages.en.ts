@@ -96,9 +96,9 @@ export const messages = {
     return `note: ${what}; the logs are merged so that each cause comes before its effect`;
   },
   inferred: (sids: readonly number[]) =>
-    `note: members inferred from the logs: ${servers(sids)}; pass --config for the exact list`,
+    `note: members inferred from the logs: ${servers(sids)}; add zoo.cfg to the input for the exact list`,
   weightless: (sids: readonly number[]) =>
-    `note: ${servers(sids)} had a better vote, but no other server adopted it. This suggests that zoo.cfg defines groups and gives ${servers(sids)} weight 0. Pass zoo.cfg with --config so that quorums are counted correctly`,
+    `note: ${servers(sids)} had a better vote, but no other server adopted it. This suggests that zoo.cfg defines groups and gives ${servers(sids)} weight 0. Add zoo.cfg to the input so that quorums are counted correctly`,
   moreFiles: (count: number, text: string) => `${plural(count, "more file", "more files")}: ${text}`,
   configured: (file: string) => `note: members read from ${file}`,
   differ: (folder: string | undefined) =>

@@ -60,9 +60,9 @@ export const messages: LogMessages = {
         : `S${sid} 日志中的时间比 S${other} ${ms > 0 ? "晚" : "早"} ${zones}：是时区不同，不是时钟不准`;
     return `注意：${what}；各日志按因果顺序排列`;
   },
-  inferred: (sids) => `注意：根据日志推断成员为 ${servers(sids)}；要使用准确的成员列表，请指定 --config`,
+  inferred: (sids) => `注意：根据日志推断成员为 ${servers(sids)}；要使用准确的成员列表，请一并给出 zoo.cfg`,
   weightless: (sids) =>
-    `注意：投给 ${servers(sids)} 的选票更优，却没有别的服务器投它：在设有分组的 zoo.cfg 中，它的权重可能为 0；请用 --config 给出该文件，过半才能算对`,
+    `注意：投给 ${servers(sids)} 的选票更优，却没有别的服务器投它：在设有分组的 zoo.cfg 中，它的权重可能为 0；请一并给出该文件，过半才能算对`,
   moreFiles: (count, text) => `另有 ${count} 个文件：${text}`,
   configured: (file) => `注意：成员取自 ${file}`,
   differ: (folder) =>
