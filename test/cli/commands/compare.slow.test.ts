@@ -93,6 +93,7 @@ describe("zk-elect compare", () => {
 test.each([
   ["compare zookeeper raft", "zookeeper,raft"],
   ["compare raft vs zookeeper", "zookeeper,raft"],
+  ["compare raft --protocols raft,etcd", "zookeeper,raft,etcd"],
   ["compare curator", "zookeeper,curator"],
   ["compare --protocols zookeeper,KRaft", "zookeeper,raft"],
   ["compare ZooKeeper, Raft and Kafka", "zookeeper,raft,kafka-controller"],
