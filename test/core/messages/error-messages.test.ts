@@ -194,7 +194,7 @@ const problems: Samples<ErrorCode> = {
   leaderNeedsSid: ["leaderNeedsSid"],
   momentOfLeader: ["momentOfLeader"],
   noLeaderAtStep: ["noLeaderAtStep", 2],
-  leaderUnnamed: ["leaderUnnamed", "--leader"],
+  leaderUnnamed: ["leaderUnnamed", "--leader", 3],
   leaderFailsTwice: ["leaderFailsTwice", [3, 5], 4],
   noFollowerAtStep: ["noFollowerAtStep", 2],
   startRanFirst: ["startRanFirst", "--fail 3 --restart 3"],
