@@ -53,8 +53,8 @@ export class ElectionReplay {
   #waitingSinceMs = 0;
   /** True if the wait must have timed out, judging by the timestamps, but the line about it is still to come. */
   #isTimeoutOverdue = false;
-  /** After a reconfiguration, the member list is uncertain, so an unexpected vote does not prove an error. */
-  #isReconfigured = false;
+  /** After a reconfiguration or a guessed change of members, an unexpected vote does not prove an error. */
+  #isListUncertain = false;
 
   constructor(sid: number, context: ReplayContext, reporter: ServerReporter) {
     this.sid = sid;
@@ -86,8 +86,12 @@ export class ElectionReplay {
     this.#votes.forget();
   }
 
+  doubtMembers(): void {
+    this.#isListUncertain = true;
+  }
+
   noteReconfiguration(): void {
-    this.#isReconfigured = true;
+    this.doubtMembers();
     if (this.electionState) this.electionState = { ...this.electionState, logicalClock: 0 };
   }
 
@@ -186,7 +190,7 @@ export class ElectionReplay {
     const expected = this.#votes.matchLoggedVote(ballot);
     if (expected === undefined) return;
     const act = expected ? voteAct(expected) : ({ kind: "none" } as const);
-    const unknown = this.#isReconfigured;
+    const unknown = this.#isListUncertain;
     this.#context.diverge({ sid: this.sid, record, expected: act, found: voteAct(ballot), unknown });
     if (this.isLooking && !this.pendingJoin) this.#correctVote(ms, ballot);
   }
@@ -214,7 +218,7 @@ export class ElectionReplay {
       const { proposal } = this.electionState;
       const state: PeerState = proposal.leader === this.sid ? "LEADING" : "FOLLOWING";
       const expected = { kind: "decide", state, leader: proposal.leader } as const;
-      this.#reporter.diverge(expected, { kind: "none" }, this.#isReconfigured);
+      this.#reporter.diverge(expected, { kind: "none" }, this.#isListUncertain);
     }
     this.#interruptedProposal = null;
     this.electionState = { ...this.electionState, finalizing: false };
@@ -244,7 +248,7 @@ export class ElectionReplay {
           ? { kind: "none" }
           : { kind: "decide", state: this.electionState.peerState, leader: expected },
         { kind: "decide", state, leader: state === "LEADING" ? this.sid : null },
-        this.#isReconfigured || !this.hasVotes,
+        this.#isListUncertain || !this.hasVotes,
       );
       if (!decided && state === "FOLLOWING") this.#reportEarlyFollowing(before, ms);
       const leading = this.#context.leaderBesides(this.sid, ms);

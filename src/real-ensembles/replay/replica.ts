@@ -115,7 +115,8 @@ export class Replica {
   }
 
   /** A LOOKING server keeps the old membership until its next election. */
-  applyMembership(): void {
+  applyMembership(isGuess: boolean): void {
+    if (isGuess) this.#election.doubtMembers();
     if (!this.#election.isLooking) this.#election.configure(this.#context.electorateOf(this.sid));
   }
 

@@ -121,6 +121,11 @@ describe("a trace has each member list in turn", () => {
     expect(replay).toMatchObject({ agrees: true, elections: 12, unknown: 0 });
   });
 
+  test("without the new leader's log, a quorum of its unproven list is not called a difference", async () => {
+    const { "zookeeper-6.log": _, ...logs } = logsOf(byRestarts);
+    expect(JSON.parse(await print("trace", logs, "--replay", "--json"))).toMatchObject({ agrees: true, unknown: 2 });
+  });
+
   test("a removed leader whose log ends at once is not said to lead", async () => {
     const { result } = await traceLogs(logsOf(byReconfig));
     expect(result.servers.filter(({ state, inferred }) => state === "LEADING" && !inferred)).toMatchObject([
