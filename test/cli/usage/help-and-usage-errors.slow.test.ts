@@ -296,8 +296,11 @@ test("a file given after an option or as a command gets a suggestion for the rig
       "pass the file as an argument, without an option: zk-elect simulate my.yaml",
     ]);
   }
-  expect(await runAndGetErrors(["explain", "zk.log", "--config", "my.yaml", "--brief"], { files })).toEqual([
-    "pass the file as an argument, without an option: zk-elect explain zk.log my.yaml --brief",
+  expect(
+    await runAndGetErrors(["explain", "zk.log", "--config", "zoo.cfg"], { files: { ...files, "zoo.cfg": "" } }),
+  ).toEqual(["pass the file as an argument, without an option: zk-elect explain zk.log zoo.cfg"]);
+  expect(await runAndGetErrors(["simulate", "late-joiner", "--config", "my.yaml"], { files })).toEqual([
+    "pass the file as an argument, without an option: zk-elect simulate my.yaml",
   ]);
   expect(await runAndGetErrors(["my.yaml"], { files })).toEqual([
     'unknown command "my.yaml"; to use it as input, run: zk-elect simulate my.yaml',
