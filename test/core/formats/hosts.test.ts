@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { isLoopback, isOwnHost, isWildcard, normalizeHost } from "../../../src/core/formats/hosts.ts";
 import { isLoopbackAddress } from "../../../src/real-ensembles/diagnose/parse/addresses.ts";
+import { classifyLoopback } from "../../../src/real-ensembles/diagnose/parse/error-causes.ts";
 
 const loopback = [
   ...["localhost", "LocalHost", "localhost.localdomain", "ip6-localhost"],
@@ -26,6 +27,11 @@ test.each([
 ])("an address written as %s is loopback if its host is", (form) => {
   const hosts = [...loopback, ...wildcard, ...remote];
   expect(hosts.filter((host) => isLoopbackAddress(form.replace("HOST", host)))).toEqual(loopback);
+});
+
+test("a host whose name only begins with localhost resolves to loopback, and is not listed as loopback", () => {
+  expect(classifyLoopback(["localhost-2/127.0.1.1:3888"], [])).toEqual({ listed: undefined, resolved: ["127.0.1.1"] });
+  expect(classifyLoopback(["ip6-localhost/127.0.0.1:3888"], [])).toEqual({ listed: "ip6-localhost", resolved: [] });
 });
 
 test("localhost is the same host as 127.0.0.1, but not as 127.0.0.2", () => {

@@ -1,11 +1,13 @@
 /** Reads the responses to `srvr`, `stat`, `mntr`, `ruok` and AdminServer requests. */
 
+import { isLoopback } from "../../../core/formats/hosts.ts";
 import { splitLines } from "../../../core/text/line-and-column.ts";
 import { hexZxid } from "../../../core/zxid.ts";
 import { translateOsMessages } from "../../logs/os-messages.ts";
 import { sidFromName } from "../../logs/sid-from-name.ts";
 import { parseServerMode, parseStatusFields, type StatusFields } from "../../server-status-response.ts";
 import type { Evidence } from "../model/finding.ts";
+import { hostNameOf } from "../parse/addresses.ts";
 import { findMissingResponses, type MissingResponse } from "./missing-responses.ts";
 import { type CommandTarget, commandPort, commandTarget, type Document } from "./pasted-text/document.ts";
 import { assignLoopHosts } from "./pasted-text/for-loops.ts";
@@ -123,7 +125,8 @@ function toUnreachableResponse(document: Document, { host, isPod, port, line }: 
 function isServedAfter({ mode, host, evidence }: StatusResponse, lines: readonly string[]): boolean {
   if ((mode !== "not-serving" && mode !== "unreachable") || host !== undefined) return false;
   const below = lines.slice(evidence.line);
-  return below.some((line) => /Session establishment complete on server (?:localhost|127\.0\.0\.1)\b/.test(line));
+  const servers = below.flatMap((line) => /Session establishment complete on server ([^\s,]+)/.exec(line)?.[1] ?? []);
+  return servers.some((address) => isLoopback(hostNameOf(address)));
 }
 
 function toListedResponse(document: Document, { host, mode }: Status): StatusResponse {

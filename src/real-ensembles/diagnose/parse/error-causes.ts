@@ -1,7 +1,8 @@
 /** Names the cause that a finding's quoted error shows, so that its messages can choose the right words. */
 
+import { isLoopback } from "../../../core/formats/hosts.ts";
 import type { Evidence, FindingOf } from "../model/finding.ts";
-import { resolvedLoopbackOf } from "./addresses.ts";
+import { hostNameOf, resolvedLoopbackOf } from "./addresses.ts";
 
 /**
  * - `threads`: no thread could be started
@@ -77,7 +78,7 @@ export function classifyLoopback(addresses: readonly string[], quoted: readonly 
   const isFromServerLine = quoted.some(({ text }) => /server\.\d+ *=|SERVERS/.test(text));
   // Java prints an address without a name, as in "/127.0.0.1:3888", only if it was configured like that.
   const isListed = (address: string) =>
-    /^(?:localhost\b|\/)/.test(address) || (isFromServerLine && !resolvedLoopbackOf(address));
+    address.startsWith("/") || isLoopback(hostNameOf(address)) || (isFromServerLine && !resolvedLoopbackOf(address));
   return {
     listed: addresses.find(isListed)?.replace(/^\/|\/.*$|:\d+$/g, ""),
     resolved: [...new Set(addresses.flatMap((address) => resolvedLoopbackOf(address) ?? []))],

@@ -1,3 +1,4 @@
+import { isLoopback } from "../../../../core/formats/hosts.ts";
 import { groupBy, sortUnique } from "../../../../core/trace/lists.ts";
 import { settingsByHost } from "../../analysis/config-checks.ts";
 import type { Rule } from "../../engine/rule.ts";
@@ -33,7 +34,7 @@ export const sharedFolderRule: Rule<"shared-folder"> = {
       kind: "port-collision",
       errorsOnly: true,
       because: "If the ports are the same too, the host name is what is wrong.",
-      when: (_effect, cause) => cause.host !== "localhost",
+      when: (_effect, cause) => !isLoopback(cause.host),
     },
     {
       kind: "members-differ",
