@@ -23,7 +23,7 @@ const diagnose = (files: Files, ...options: string[]) =>
   run(["diagnose", ...Object.keys(files), ...options], { files });
 
 function checkReport({ out, code }: { readonly out: string; readonly code: number }): void {
-  if (code === 2) return;
+  expect(code).not.toBe(2);
   const [first = ""] = out.split("\n\n");
   const isProblemFirst = code === 1 && first.match(severity) !== null;
   expect(verdict.test(first) || isProblemFirst, `the verdict comes first:\n${out}`).toBe(true);
