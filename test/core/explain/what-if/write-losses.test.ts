@@ -80,7 +80,9 @@ slowTest("the price of a change is what the changed scenario loses when it runs 
       for (const change of smallest.changes) if (change.field === "epoch") epochs[change.sid - 1] = change.value;
       const staysUp = smallest.changes.some(({ field }) => field === "up");
       const changed = staysUp ? flags.replace(` --fail ${sid}`, "").replace(` --restart ${sid}`, "") : flags;
-      const alone = await explainAsJson(`${changed} --epoch ${epochs} --brief`);
+      const stopped = smallest.changes.flatMap((change) => (change.field === "down" ? change.sid : []));
+      const down = stopped.length > 0 ? ` --down ${stopped}` : "";
+      const alone = await explainAsJson(`${changed}${down} --epoch ${epochs} --brief`);
       expect(alone).toMatchObject({ answer: { leader: sid } });
       expect(smallest.lostWrites?.acknowledged).toBe(alone.lostWrites?.acknowledged);
     }),
