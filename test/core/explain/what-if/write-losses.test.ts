@@ -78,11 +78,12 @@ slowTest("the price of a change is what the changed scenario loses when it runs 
       if (smallest?.kind !== "found") return;
       const epochs = Array.from({ length: servers }, () => 0);
       for (const change of smallest.changes) if (change.field === "epoch") epochs[change.sid - 1] = change.value;
-      const staysUp = smallest.changes.some(({ field }) => field === "up");
-      const changed = staysUp ? flags.replace(` --fail ${sid}`, "").replace(` --restart ${sid}`, "") : flags;
-      const stopped = smallest.changes.flatMap((change) => (change.field === "down" ? change.sid : []));
-      const down = stopped.length > 0 ? ` --down ${stopped}` : "";
-      const alone = await explainAsJson(`${changed}${down} --epoch ${epochs} --brief`);
+      const sidsWith = (field: string) =>
+        smallest.changes.flatMap((one) => (one.field === field && "sid" in one ? one.sid : []));
+      let changed = flags;
+      for (const up of sidsWith("up")) changed = changed.replace(` --fail ${up}`, "").replace(` --restart ${up}`, "");
+      if (sidsWith("down").length > 0) changed += ` --down ${sidsWith("down")}`;
+      const alone = await explainAsJson(`${changed} --epoch ${epochs} --brief`);
       expect(alone).toMatchObject({ answer: { leader: sid } });
       expect(smallest.lostWrites?.acknowledged).toBe(alone.lostWrites?.acknowledged);
     }),
