@@ -7,6 +7,8 @@ import type { Ballot, CastVoteRegistry } from "./cast-votes.ts";
 /** Shared by the replicas of all servers. */
 export interface ReplayContext {
   verifier: QuorumVerifier;
+  /** The logs show that the members have changed, but do not prove the new list. */
+  areMembersGuessed: boolean;
   /**
    * Follows the server's own configuration, if that is known. Otherwise a server that is missing from the member list is
    * assumed to be a voter in its own.

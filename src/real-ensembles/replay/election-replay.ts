@@ -53,8 +53,7 @@ export class ElectionReplay {
   #waitingSinceMs = 0;
   /** True if the wait must have timed out, judging by the timestamps, but the line about it is still to come. */
   #isTimeoutOverdue = false;
-  /** After a reconfiguration or a guessed change of members, an unexpected vote does not prove an error. */
-  #isListUncertain = false;
+  #isReconfigured = false;
 
   constructor(sid: number, context: ReplayContext, reporter: ServerReporter) {
     this.sid = sid;
@@ -86,12 +85,13 @@ export class ElectionReplay {
     this.#votes.forget();
   }
 
-  doubtMembers(): void {
-    this.#isListUncertain = true;
+  /** An unexpected vote then does not prove an error. */
+  get #isListUncertain(): boolean {
+    return this.#isReconfigured || this.#context.areMembersGuessed;
   }
 
   noteReconfiguration(): void {
-    this.doubtMembers();
+    this.#isReconfigured = true;
     if (this.electionState) this.electionState = { ...this.electionState, logicalClock: 0 };
   }
 

@@ -115,8 +115,7 @@ export class Replica {
   }
 
   /** A LOOKING server keeps the old membership until its next election. */
-  applyMembership(isGuess: boolean): void {
-    if (isGuess) this.#election.doubtMembers();
+  applyMembership(): void {
     if (!this.#election.isLooking) this.#election.configure(this.#context.electorateOf(this.sid));
   }
 
