@@ -6,7 +6,7 @@ import { PassThrough } from "node:stream";
 import { expect, onTestFinished, test } from "vitest";
 import { run, runAndGetErrors } from "../../cli/fake-io.ts";
 import { start, waitForExit } from "../../cli/run-program.ts";
-import { isQuickTier } from "../../support/tiers.ts";
+import { isQuickTier, slowTest } from "../../support/tiers.ts";
 
 const program = join(import.meta.dirname, "../../../bin/zk-elect.cjs");
 
@@ -60,7 +60,7 @@ test.each([
   expect(await run([...argv, "--servers", "3"], { stdin: "8,9,8\n" })).toMatchObject({ code, out });
 });
 
-test.each(["simulate -", "simulate"])("%s does not replace the file that is its standard input", (words) => {
+slowTest.each(["simulate -", "simulate"])("%s does not replace the file that is its standard input", (words) => {
   const cwd = mkdtempSync(join(tmpdir(), "zk-elect-stdin-"));
   onTestFinished(() => rmSync(cwd, { recursive: true }));
   const table = "sid,zxid\n1,8\n2,9\n3,7\n";
