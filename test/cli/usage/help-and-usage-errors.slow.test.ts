@@ -296,12 +296,17 @@ test("a file given after an option or as a command gets a suggestion for the rig
       "pass the file as an argument, without an option: zk-elect simulate my.yaml",
     ]);
   }
-  expect(
-    await runAndGetErrors(["explain", "zk.log", "--config", "zoo.cfg"], { files: { ...files, "zoo.cfg": "" } }),
-  ).toEqual(["pass the file as an argument, without an option: zk-elect explain zk.log zoo.cfg"]);
-  expect(await runAndGetErrors(["simulate", "late-joiner", "--config", "my.yaml"], { files })).toEqual([
-    "pass the file as an argument, without an option: zk-elect simulate my.yaml",
-  ]);
+  for (const [typed = "", suggested] of [
+    ["explain zk.log --config zoo.cfg --brief", "explain zk.log zoo.cfg --brief"],
+    ["diagnose zk.log --file zoo.cfg", "diagnose zk.log zoo.cfg"],
+    ["explain late-joiner --config zoo.cfg", "explain zoo.cfg"],
+    ["simulate late-joiner --config my.yaml", "simulate my.yaml"],
+    ["simulate --config my.yaml --fail 2", "simulate my.yaml --fail 2"],
+  ]) {
+    expect(await runAndGetErrors(typed.split(" "), { files: { ...files, "zoo.cfg": "" } })).toEqual([
+      `pass the file as an argument, without an option: zk-elect ${suggested}`,
+    ]);
+  }
   expect(await runAndGetErrors(["my.yaml"], { files })).toEqual([
     'unknown command "my.yaml"; to use it as input, run: zk-elect simulate my.yaml',
   ]);
