@@ -10,7 +10,7 @@ import type { Occurrence } from "../../model/occurrence.ts";
 export const serverDownRule: Rule<"server-down"> = {
   kind: "server-down",
   summary:
-    "A server is gone or was never there, and the others continue. It is a note unless no further server may fail " +
+    "A server is gone or was never there, and the others continue. It is a note unless one more failure can end the quorum " +
     "and it has lasted a minute. It is also a note if only warnings are logged, because those do not show whether " +
     "the server came back.",
   severities: ["warning", "note"],
