@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { wrap } from "../../../../src/core/render/text-width.ts";
@@ -6,6 +6,7 @@ import { formatShellCommand } from "../../../../src/core/text/shell-quote.ts";
 import { diagnose } from "../../../../src/library/logs.ts";
 import { describeFinding } from "../../../../src/real-ensembles/diagnose/report/describe-finding.ts";
 import { diagnoseMessagesOf } from "../../../../src/real-ensembles/diagnose/report/translations.ts";
+import { listFiles } from "../../../support/list-files.ts";
 import { slowTest } from "../../../support/tiers.ts";
 import { withEachDataAdvice } from "../support/check-finding.ts";
 import { logOf } from "../support/log-builder.ts";
@@ -37,8 +38,7 @@ test.each([
   "备份，第二份",
 ])("the command for the folder %s stays on one line", async (name) => {
   const folder = join(import.meta.dirname, "../../../../fixtures/disks/a");
-  const entries = readdirSync(folder, { recursive: true, withFileTypes: true }).filter((entry) => entry.isFile());
-  const paths = entries.map((entry) => join(entry.parentPath, entry.name));
+  const paths = listFiles(folder);
   const files = Object.fromEntries(paths.map((path) => [path.replace(folder, name), readFileSync(path)]));
   const { findings } = JSON.parse(await diagnose(files, { format: "json" }));
   const { inputs } = findings.find(({ kind }: { kind: string }) => kind === "newest-data");
