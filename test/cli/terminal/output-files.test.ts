@@ -135,7 +135,10 @@ describe("a run that fails", () => {
 
 test("a path below a regular file is an error", async () => {
   writeFileSync(join(folder, "file"), "");
-  const err = "zk-elect: file/new: a part of the path is not a directory\n";
+  // Node.js 24 reports such a path as missing.
+  const err = expect.stringMatching(
+    /^zk-elect: (?:file\/new: a part of the path is not a directory|no scenario or file "file\/new";.*)\n$/,
+  );
   for (const command of ["simulate", "table"]) {
     expect(await inFolder([command, "file/new"])).toEqual({ code: 2, out: "", err });
   }
