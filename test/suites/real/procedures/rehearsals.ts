@@ -1,4 +1,5 @@
 /** The faults with which the procedures of `diagnose` are rehearsed. */
+
 import * as fs from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { expect } from "vitest";
@@ -7,6 +8,7 @@ import type * as procedures from "../../../../src/real-ensembles/diagnose/messag
 import type { DataAdvice } from "../../../../src/real-ensembles/diagnose/model/data-advice.ts";
 import type { Finding } from "../../../../src/real-ensembles/diagnose/model/finding.ts";
 import type { Member } from "../../../../src/real-ensembles/lab/server-config.ts";
+import { hangLimitMs } from "../../../support/property-runs.ts";
 import type { Tree } from "../zookeeper-client.ts";
 import { type Deployment, spare, zxidOfFile } from "./deployment.ts";
 
@@ -367,6 +369,9 @@ export const rehearsals: readonly Rehearsal[] = [
     async cause(deployment) {
       startInEpoch(deployment, 1);
       const survivors = await serveWithData(deployment);
+      // An observer serves a write before it has logged it.
+      const hasLogged = (value: string) => fs.readFileSync(lastLogFile(deployment, 4)).includes(value);
+      await expect.poll(() => Object.values(survivors).every(hasLogged), { timeout: hangLimitMs }).toBe(true);
       await deployment.stop();
       deployment.removeData([1, 2, 3]);
       await serveWithData(deployment, [1, 2, 3], "later");
