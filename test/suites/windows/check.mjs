@@ -12,7 +12,9 @@ import { drive, root, runOnConsole, runRedirected, setUp, tearDown, work } from 
 
 function runOnLinux(line) {
   const args = [join(root, "bin/zk-elect.cjs"), ...line.split(" ")];
-  const { status, stdout, stderr } = spawnSync(process.execPath, args, { cwd: work, env: {}, encoding: "utf8" });
+  // An empty pipe as standard input would get a note.
+  const options = { cwd: work, env: {}, encoding: "utf8", stdio: ["ignore", "pipe", "pipe"] };
+  const { status, stdout, stderr } = spawnSync(process.execPath, args, options);
   return { code: status, out: stdout, err: stderr };
 }
 
