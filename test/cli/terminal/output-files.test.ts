@@ -162,3 +162,9 @@ test("a bad output extension lists the formats, and table on a scenario suggests
   );
   expect(await table("a.txt")).toContain("a.txt:1: this input is not a trace; a trace begins with the header");
 });
+
+test("a hint is still given if another argument is a path below a regular file", async () => {
+  for (const name of ["file", "zoo.cfg"]) writeFileSync(join(folder, name), "");
+  const { code, err } = await inFolder(["diagnose", "file/new", "--file", "zoo.cfg"]);
+  expect({ code, err }).toEqual({ code: 2, err: expect.stringContaining("pass the file as an argument") });
+});
