@@ -3,7 +3,7 @@ import { keepsStartOrder, type StepOrigin } from "./apply-steps.ts";
 import type { FlagValues } from "./parse-flags.ts";
 import type { StepWithFlag } from "./step-flags.ts";
 
-/** What an importer knew about its file holds unless a flag overrides it. */
+/** Each hint of the importer holds unless a flag overrides it. */
 export function updateHints(
   ofFile: ImportHints | undefined,
   values: FlagValues,
