@@ -13,9 +13,9 @@ import {
 } from "../evidence/server-log/periods.ts";
 import type { ServerLog } from "../evidence/server-log/summary.ts";
 import { findConfigOwner } from "../evidence/zoo-cfg.ts";
-import { type Facts, findingFromLogs, graceMs, singleOccurrence } from "../facts/facts.ts";
+import { type Facts, findingFromLogs, graceMs, partitionWindowMs, singleOccurrence } from "../facts/facts.ts";
 import type { Evidence, Finding, FindingOf } from "../model/finding.ts";
-import type { Occurrence } from "../model/occurrence.ts";
+import { msOf, type Occurrence } from "../model/occurrence.ts";
 
 /** One drop is normal: a server drops any connection that it opened to a higher id, and waits for a call back. */
 export const minDropped = 3;
@@ -26,11 +26,52 @@ function isDroppedRepeatedly(dropped: Occurrence | undefined): dropped is Occurr
   return dropped.count >= minDropped || (dropped.count > 1 && apartMs >= graceMs);
 }
 
-/** Finds running peers whose votes did not reach a server. Checks the longest period that each server spent LOOKING. */
+/** Finds running peers whose votes did not reach a server. A link that fails again later gets a second finding. */
 export function findSilentPeers(facts: Facts): Finding[] {
-  const pairs = findSilentPairs(facts);
-  const each = groupBy(pairs, (one) => `${one.kind} ${one.sids[0]} ${"mutual" in one && one.mutual}`).map(mergePeers);
-  return [...findPartition(pairs, facts), ...each];
+  const unheard = facts.logs.flatMap((log) => findUnheardPeers(log, facts));
+  return splitIntoEpisodes(unheard).flatMap((episode) => {
+    const pairs = describeSilences(episode, facts);
+    const each = groupBy(pairs, (one) => `${one.kind} ${one.sids[0]} ${"mutual" in one && one.mutual}`).map(mergePeers);
+    return [...findPartition(pairs, facts), ...each];
+  });
+}
+
+/** An election in which the server of `log` did not hear `peer`. */
+interface Unheard {
+  readonly log: ServerLog;
+  readonly looking: LookingPeriod;
+  readonly peer: number;
+  readonly silence: TimeSpan;
+}
+
+/** For each peer: the server's longest election, and the last one since in which the peer was silent. */
+function findUnheardPeers(log: ServerLog, facts: Facts): Unheard[] {
+  const longest = longerPeriod(log.longestLooking, log.looking);
+  const later = longest === log.looking ? [] : [...log.laterLooking, log.looking];
+  // A log never shows votes from observers.
+  return facts.members.participants.flatMap((peer) => {
+    const check = (looking: LookingPeriod | undefined): Unheard[] => {
+      if (!looking || looking.hasUnknownSender || lookingDurationMs(looking) < graceMs) return [];
+      const silence = findSilence(peer, log, looking, facts);
+      return silence ? [{ log, looking, peer, silence }] : [];
+    };
+    return [...check(longest), ...later.flatMap(check).slice(-1)];
+  });
+}
+
+/** Groups the elections that took place at about the same time. Each group keeps the order of `all`. */
+function splitIntoEpisodes(all: readonly Unheard[]): Unheard[][] {
+  const startOf = ({ looking }: Unheard) => msOf(looking.since);
+  const episodeStarts: number[] = [];
+  let endMs = Number.NEGATIVE_INFINITY;
+  for (const one of all.toSorted((a, b) => startOf(a) - startOf(b))) {
+    if (startOf(one) > endMs + partitionWindowMs) episodeStarts.push(startOf(one));
+    endMs = Math.max(endMs, one.looking.until);
+  }
+  const episodes = groupBy(all, (one) => String(episodeStarts.findLast((ms) => ms <= startOf(one))));
+  const isLatestOfLink = (one: Unheard, _at: number, episode: readonly Unheard[]) =>
+    one === episode.findLast(({ log, peer }) => log === one.log && peer === one.peer);
+  return episodes.map((episode) => episode.filter(isLatestOfLink));
 }
 
 /** Two groups of servers receive votes only from within their own group. */
@@ -57,21 +98,13 @@ function mergePeers(group: readonly [Silence, ...Silence[]]): Silence {
   const evidence = group.flatMap((one) => one.evidence.slice(0, 1));
   const count = group.reduce((sum, one) => sum + one.count, 0);
   const rest = first.evidence.slice(1);
-  return { ...first, sids, peers, count, evidence: [...new Set([...evidence, ...rest])].slice(0, 4) };
+  const { last } = group.reduce((a, b) => ((b.last?.ms ?? 0) > (a.last?.ms ?? 0) ? b : a));
+  return { ...first, sids, peers, count, last, evidence: [...new Set([...evidence, ...rest])].slice(0, 4) };
 }
 
 type Silence = FindingOf<"one-way" | "wildcard-address">;
 
-function findSilentPairs(facts: Facts): Silence[] {
-  const pairs = facts.logs.flatMap((log) => {
-    const looking = longerPeriod(log.longestLooking, log.looking);
-    if (!looking || looking.hasUnknownSender || lookingDurationMs(looking) < graceMs) return [];
-    // A log never shows votes from observers.
-    return facts.members.participants.flatMap((peer) => {
-      const silence = findSilence(peer, log, looking, facts);
-      return silence ? [{ log, looking, peer, silence }] : [];
-    });
-  });
+function describeSilences(pairs: readonly Unheard[], facts: Facts): Silence[] {
   const reported = new Set<string>();
   return pairs.flatMap(({ log, looking, peer, silence }): Silence[] => {
     const mutual = pairs.some((other) => other.log.sid === peer && other.peer === log.sid);

@@ -1,7 +1,9 @@
 import type { Rule } from "../../engine/rule.ts";
+import { minStandstillMs, type Stall } from "../../evidence/server-log/stall-tracker.ts";
 import { isFragment, type ServerLog } from "../../evidence/server-log/summary.ts";
 import { findingFromLogs, singleOccurrence } from "../../facts/facts.ts";
 import type { FindingOf } from "../../model/finding.ts";
+import { msOf } from "../../model/occurrence.ts";
 
 export const standstillRule: Rule<"standstill"> = {
   kind: "standstill",
@@ -10,17 +12,27 @@ export const standstillRule: Rule<"standstill"> = {
   needs: ["server logs"],
   tags: ["blocks-leading"],
   endsBy: ["service"],
-  check: ({ logs }) => logs.flatMap(findStandstill),
+  check: ({ logs }) => logs.flatMap(findStandstills),
   basis: ({ dataMs }) => (dataMs === null ? "inferred" : "observed"),
   needsWholeLog: ({ dataMs }) => dataMs === null,
   servers: { cutOff: ({ sids }) => sids },
 };
 
-/** Shorter pauses are normal if a server has a lot of data. */
-const minStandstillMs = 60_000;
+/** Stalls that are further apart have nothing to do with each other. */
+const sameStallMs = 3_600_000;
 
-function findStandstill(log: ServerLog): FindingOf<"standstill">[] {
-  const { slowestDataAccess: access, slowestShutdown: shutdown } = log.stalls;
+function findStandstills(log: ServerLog): FindingOf<"standstill">[] {
+  const { slowDataAccess: access, slowShutdown: shutdown } = log.stalls;
+  const areApart = access && shutdown && Math.abs(msOf(access.to) - msOf(shutdown.to)) > sameStallMs;
+  if (!areApart) return describeStandstill(log, access, shutdown);
+  return [...describeStandstill(log, undefined, shutdown), ...describeStandstill(log, access, undefined)];
+}
+
+function describeStandstill(
+  log: ServerLog,
+  access: Stall | undefined,
+  shutdown: Stall | undefined,
+): FindingOf<"standstill">[] {
   // A long time between two log lines can also mean that lines were cut from the log.
   const canTrustPause = !log.hasGaps && (access !== undefined || !isFragment(log));
   const slowShutdown = shutdown && canTrustPause && shutdown.ms >= minStandstillMs ? shutdown : undefined;
