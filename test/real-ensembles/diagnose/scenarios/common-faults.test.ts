@@ -158,6 +158,7 @@ describe("myid", () => {
     ["myid file is missing", "myid-missing"],
     ["/var/lib/zookeeper/myid file is missing", "myid-missing"],
     ["serverid zk1 is not a number", "myid-not-number"],
+    ["serverid is not a number", "myid-not-number"],
     ["initLimit is not set", "invalid-config"],
   ])("a rejected configuration is classified by its cause: %s", async (reason, kind) => {
     const below = [
