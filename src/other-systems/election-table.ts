@@ -90,9 +90,8 @@ function firstRow<E extends OwnEvent>(
   const index = first?.segment.from ?? 0;
   const isUp = [...view.servers.at(index).values()].some(({ presence }) => presence !== "off");
   if (!isUp) return [];
-  return [
-    { label: messages.first, isInitialState: true, cells: cellsAt(index, context), line: view.lineBefore(index) },
-  ];
+  const label = index === 0 ? messages.first : messages.before;
+  return [{ label, isInitialState: true, cells: cellsAt(index, context), line: view.lineBefore(index) }];
 }
 
 /** Dims each cell that equals the one above it, and sanitizes the text of all cells. */

@@ -107,9 +107,8 @@ function renderPartitionElectionTable(
     names.length > maxPartitionColumns ? countCells(partitions, sids) : leaderCells(partitions, names, own);
   // Before any broker has started, a row with the initial leaders would mislead.
   const isUp = [...viewOf(trace).servers.at(first.from).values()].some(({ presence }) => presence !== "off");
-  const rows: ElectionTableRow[] = isUp
-    ? [{ label: messages.first, isInitialState: true, cells: cellsOf(before) }]
-    : [];
+  const label = first.from === 0 ? messages.first : messages.before;
+  const rows: ElectionTableRow[] = isUp ? [{ label, isInitialState: true, cells: cellsOf(before) }] : [];
   for (const { step, to } of steps) {
     const cells = cellsOf(partitionsAt(trace, to));
     const last = rows.at(-1)?.cells ?? [];

@@ -21,7 +21,7 @@ export function formatRowLabel(
   const logTime = "at" in cause ? formatLogTime(cause.at, showsDays) : undefined;
   switch (cause.kind) {
     case "first":
-      return messages.first;
+      return cause.isLater ? messages.before : messages.first;
     case "step":
       return formatStep(cause, messages);
     case "looking":

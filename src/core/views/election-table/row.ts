@@ -53,8 +53,8 @@ export interface StepRows {
 
 /** Why a row is there. `row-labels.ts` turns it into the label that each comment quotes. */
 export type RowCause =
-  /** "at first" */
-  | { readonly kind: "first" }
+  /** "at first", or "before" if the table begins with a later step. */
+  | { readonly kind: "first"; readonly isLater?: true }
   /** "S3 fails" */
   | StepCause
   /** "10 s later": servers become LOOKING. */

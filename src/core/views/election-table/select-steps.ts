@@ -54,7 +54,7 @@ export function isShortened({ full, step }: Selection): boolean {
   return !full && step === undefined;
 }
 
-/** Keeps only step `number`, if one is given. The end of the step before it becomes the row "at first". */
+/** Keeps only step `number`, if one is given. The end of the step before it becomes the row "before". */
 export function selectStep(number: number | undefined, steps: readonly StepRows[]): readonly StepRows[] {
   if (number === undefined) return steps;
   const at = steps.findIndex(({ segment }) => segment.number === number);
@@ -63,6 +63,6 @@ export function selectStep(number: number | undefined, steps: readonly StepRows[
   if (!step) return [];
   if (!before) return [step];
   const { moment, cellStates } = before;
-  const first: Row = { cause: { kind: "first" }, moment, cellStates, counts: [], changes: [] };
+  const first: Row = { cause: { kind: "first", isLater: true }, moment, cellStates, counts: [], changes: [] };
   return [{ ...step, rows: [first, ...step.rows] }];
 }
