@@ -70,6 +70,7 @@ function createMeasuredRuns({ protocol, presenter }: ProtocolModule, cluster: Cl
         run: meter.finish(result, { ...summary, eligible: result.eligible }),
         drawn,
         refusedSteps: refused.steps,
+        leaderStops: meter.leaderStops,
         lostWrites: acknowledged ? { acknowledged, possibly: 0 } : undefined,
       };
     },

@@ -16,6 +16,10 @@ export interface Comparison {
   readonly losses: readonly WriteLoss[];
   /** The numbers of the steps whose writes these protocols refused in their first run. */
   readonly refusals: readonly Group<readonly number[]>[];
+  /** Each step that, in the first run, stops the leader of only these protocols. */
+  readonly unevenStops: readonly Group<number>[];
+  /** For several runs: the histograms of the time without service, by the name of the protocol or preset. */
+  readonly outageHistograms: ReadonlyMap<string, Runs["histogram"] | undefined>;
 }
 
 /** A protocol's first run that lost writes which were acknowledged, or may have been. */

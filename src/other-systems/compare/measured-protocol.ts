@@ -23,5 +23,7 @@ interface MeasuredRun {
   readonly drawn: boolean;
   /** The numbers of the steps whose writes no leader took. */
   readonly refusedSteps: readonly number[];
+  /** The numbers of the steps that crash or pause the leader. */
+  readonly leaderStops: readonly number[];
   readonly lostWrites?: LostWriteCounts | undefined;
 }

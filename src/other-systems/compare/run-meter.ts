@@ -1,5 +1,6 @@
-import type { ServerState } from "../../core/trace/format/events.ts";
+import type { ServerState, StepEvent } from "../../core/trace/format/events.ts";
 import type { AnyEvent, MessageEvent, RoleEvent } from "../../core/trace/format/protocol-events.ts";
+import { parseStep } from "../../core/trace/parse-step.ts";
 import { Pauses } from "../../core/trace/trackers/pauses.ts";
 import { LeadershipTimes } from "./leader-time.ts";
 import type { Run, Summary } from "./results.ts";
@@ -19,6 +20,8 @@ export type ProtocolMeasurements = Summary & {
 
 /** Measures a run from its stream of events, without storing them. */
 export class RunMeter {
+  /** The numbers of the steps, from 1, that crash or pause a server while it leads. */
+  readonly leaderStops: number[] = [];
   readonly #times: LeadershipTimes;
   readonly #beganWithoutLeader: boolean;
   #messages = 0;
@@ -65,10 +68,18 @@ export class RunMeter {
       this.#messages++;
       if (from === "zookeeper" || to === "zookeeper") this.#usesZooKeeperService = true;
     } else if (event.type === "state") this.#onStateChange(event as RoleEvent);
-    else if (event.type === "step") this.#eligibleAtStepStart = undefined;
+    else if (event.type === "step") this.#onStep(event as StepEvent);
     else if (event.type === "session" && "change" in event && event.change === "expired" && "sid" in event) {
       this.#onSessionExpired(event.sid as number);
     }
+  }
+
+  #onStep({ index, action }: StepEvent): void {
+    this.#eligibleAtStepStart = undefined;
+    const { fail, pause } = parseStep(action);
+    const stopped = fail ?? pause ?? [];
+    if (this.#lastLeader !== null && !this.#isLeaderless && stopped.includes(this.#lastLeader))
+      this.leaderStops.push(index + 1);
   }
 
   #onStateChange({ sid, from, to }: RoleEvent): void {

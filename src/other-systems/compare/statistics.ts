@@ -67,6 +67,13 @@ export class RunStatistics {
     };
   }
 
+  /** Undefined if only a later step ended some outage, because that has no comparable length. */
+  histogramOfOutages(): Runs["histogram"] | undefined {
+    if (this.#withoutService.some(({ until }) => typeof until === "number")) return undefined;
+    const ended = this.#withoutService.flatMap(({ ms }) => ms ?? []);
+    return { buckets: buildHistogram(ended), none: this.#withoutService.length - ended.length };
+  }
+
   #numbers(of: (values: readonly number[]) => number, spanOf: (all: readonly Span[]) => Span): Numbers {
     const finite = (ms: number) => (Number.isFinite(ms) ? ms : null);
     const service = spanOf(this.#withoutService);
