@@ -207,6 +207,18 @@ export function checkStepClaim(statement: StepStatement, before: readonly StepSt
         ),
       };
     }
+    case "keeps-quorum": {
+      const { leader, support } = statement;
+      const changes = raw.all("state").filter(({ line }) => raw.stepAt(line) === statement.step);
+      const follows = (sid: number) => raw.stateAt(sid, last) === "FOLLOWING" && raw.leaderOf(sid, last) === leader;
+      const supporters = raw.header.cluster.servers.filter(({ sid }) => sid === leader || follows(sid));
+      return {
+        "a follower failed": changes.some(({ from, to }) => from === "FOLLOWING" && to === "DOWN"),
+        "the leader stays": raw.stateAt(leader, last) === "LEADING" && changes.every(({ sid }) => sid !== leader),
+        "it has this quorum":
+          support.have >= support.need && (support.unit === "weight" || support.have <= supporters.length),
+      };
+    }
     case "two-leaders":
       return checkTwoLeaders(statement, raw);
     case "stuck":

@@ -2,6 +2,7 @@
 
 import type { Timeline } from "../../timeline/timeline.ts";
 import { supportOf } from "../../trace/cluster/quorum.ts";
+import { findKeptQuorum } from "./kept-quorum.ts";
 import { Narrator } from "./narrator.ts";
 import type { StepStatement } from "./statements.ts";
 import { findWriteStatements } from "./writes.ts";
@@ -11,7 +12,8 @@ export function describeWhatHappened(timeline: Timeline): StepStatement[] {
   const narrator = new Narrator(timeline);
   const aboutElections = timeline.view.segments.flatMap((step) => narrator.tellStep(step));
   const aboutWrites = findWriteStatements(timeline);
-  const inOrder = [...aboutElections, ...aboutWrites].sort((a, b) => a.step - b.step || a.t - b.t);
+  const keptQuorums = timeline.view.steps.flatMap((step) => findKeptQuorum(timeline, step) ?? []);
+  const inOrder = [...aboutElections, ...aboutWrites, ...keptQuorums].sort((a, b) => a.step - b.step || a.t - b.t);
   return addQuorumSize(dropRepetitions(inOrder), timeline);
 }
 
@@ -74,7 +76,8 @@ const detailKinds: ReadonlySet<StepStatement["kind"]> = new Set([
 
 /** Drops details from the steps before the last one that elects a leader. Real logs have no steps, so they keep all. */
 export function shortenEarlierSteps(statements: readonly StepStatement[]): readonly StepStatement[] {
-  if (statements.length <= maxDetailed) return statements;
+  // The sentence on a kept quorum shares the item of its step, so it makes the list no longer.
+  if (statements.filter(({ kind }) => kind !== "keeps-quorum").length <= maxDetailed) return statements;
   const lastElectingStep = statements.findLast(({ kind }) => kind === "elected")?.step ?? 0;
   return statements.filter((statement) => {
     if (statement.step >= lastElectingStep) return true;
