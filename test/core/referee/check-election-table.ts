@@ -418,6 +418,16 @@ export function checkStatement(trace: RawTrace, statement: FooterStatement): str
             return own.line < won.line && then?.state === "LOOKING";
         }
       }
+      case "older-vote": {
+        const ignored = votes.find(({ sid, vote }) => sid === statement.sender && vote.leader === sid);
+        return statement.sids.every((sid) => {
+          const adopted = votes.find((one) => one.sid === sid);
+          if (!ignored || !adopted || ignored.electionEpoch >= adopted.electionEpoch) return false;
+          const later = trace.events.slice(adopted.line - 1).filter((one) => one.type === "vote" && one.sid === sid);
+          const isAdoptedLater = later.some((one) => one.type === "vote" && one.vote.leader === statement.sender);
+          return isAdoptedLater && winningField(ignored.vote, adopted.vote) !== undefined;
+        });
+      }
       case "tried-first":
         return Object.values(checkWrongTurn(statement, statement.events[0] ?? 1, read(trace))).every(Boolean);
       case "stuck":

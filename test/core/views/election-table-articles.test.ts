@@ -170,7 +170,7 @@ test.each([
 
 test("the election table says why a late server's own vote changes nothing", async () => {
   const { out } = await run(["simulate", "five-server-cold-start"]);
-  expect(out).toContain("Step 4  The vote of S4 changes nothing, because S3 is already the leader.");
+  expect(out).toContain("The votes of S4 and S5 change nothing, because S3 is already the leader.");
 });
 
 test.each([

@@ -144,5 +144,5 @@ test("a link that the scenario cuts for the whole run cannot be healed", () => {
 
 test("a closing note does not call a server the leader after it has failed", () => {
   const captions = scenesOf("five-server-cold-start", "fail-3@5").map(({ caption }) => caption);
-  expect(captions).toContain("The vote of S5 changed nothing, because S3 was already the leader.");
+  expect(captions).toContain("The votes of S4 and S5 changed nothing, because S3 was already the leader.");
 });

@@ -37,6 +37,8 @@ export interface ElectionTableRow {
   readonly count?: string;
   /** A row that is needed only if votes are shortened, such as the zxids when `(1, 8)` becomes `S1`. */
   readonly onlyShort?: boolean;
+  /** For a row such as "S1 starts, round 1": its two rows. A terminal shows them if they take no more lines. */
+  readonly unfolded?: readonly ElectionTableRow[];
   /** The count is enough to decide the election. */
   readonly hasQuorum?: boolean;
   /** The votes adopted since the previous row. Pictures draw them as arrows. */

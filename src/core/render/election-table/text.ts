@@ -26,6 +26,26 @@ export interface DrawnTable {
  * @param join names a merged column: to save space, equal columns merge under a heading such as "S1-S4"
  */
 export function drawElectionTable(table: ElectionTable, join: HeaderJoiner, style: TextStyle): DrawnTable[] {
+  let shown = table;
+  let drawn = drawInWidth(table, join, style);
+  for (const row of table.rows) {
+    if (!row.unfolded) continue;
+    const longer = { ...shown, rows: shown.rows.toSpliced(shown.rows.indexOf(row), 1, ...row.unfolded) };
+    const redrawn = drawInWidth(longer, join, style);
+    if (!takesNoMoreRoom(redrawn, drawn)) continue;
+    shown = longer;
+    drawn = redrawn;
+  }
+  return drawn;
+}
+
+/** A new legend would mean that the cells had to be abbreviated further. */
+function takesNoMoreRoom(one: readonly DrawnTable[], other: readonly DrawnTable[]): boolean {
+  const hasSameLegend = String(one[0]?.legend) === String(other[0]?.legend);
+  return hasSameLegend && one.flatMap(linesOf).length <= other.flatMap(linesOf).length;
+}
+
+function drawInWidth(table: ElectionTable, join: HeaderJoiner, style: TextStyle): DrawnTable[] {
   const full = drawBestLayout(findFullLayouts(table, style.width), style);
   if (full) return [full];
   const withoutEpochs = drawBestLayout(findLayoutsWithoutEpochs(table, style.width), style);

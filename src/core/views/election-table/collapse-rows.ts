@@ -40,6 +40,7 @@ function collapseStepRows(steps: readonly StepRows[], maxRows: number, view: Zoo
   return collapseSteps(steps, maxRows, {
     countRows,
     electsLeader: ({ elections }) => elections.some((election) => findElectedLeader(election) !== undefined),
+    losesLeader: ({ segment }) => view.ofType("state", segment).some(({ event }) => event.from === "LEADING"),
     findEssential: () => findStepsOfLoss(steps, view),
     toOneRow: collapseToOneRow,
     toPlaceholder: buildPlaceholder,

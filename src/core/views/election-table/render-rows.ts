@@ -9,13 +9,15 @@ import { buildArrows } from "./arrows.ts";
 import { spansSeveralDays } from "./log-times.ts";
 import { buildLegends, buildVoteDetailRows, describeOmittedEpochs } from "./narrow-table.ts";
 import { renderCells } from "./render-cells.ts";
-import { type DataRow, isLabelOnly, type Row, type RowCause } from "./row.ts";
+import { type DataRow, isLabelOnly, type Row, type RowCause, separateVotes } from "./row.ts";
 import { formatLabelWithoutCells, formatRowLabel, type LabelOptions } from "./row-labels.ts";
 
 export interface RowContext extends Wording, LabelOptions {
   readonly signs: Symbols;
   /** For a table with rows of zxids: the given zxids. A narrow table starts with them, because its votes have none. */
   readonly firstZxids?: DataRow | undefined;
+  /** Whether a row such as "S1 starts, round 1" also gets its `unfolded` form, which pictures do not need. */
+  readonly mayUnfold?: boolean;
 }
 
 export function buildElectionTable(rows: readonly Row[], rowContext: RowContext): ElectionTable {
@@ -70,7 +72,13 @@ function renderRow(row: Row, above: Row | undefined, context: RowContext): Elect
     // Only slides and pages draw these.
     ...buildArrows(row, above, context),
     line: traceLineOf(row),
+    ...(row.isFirstRound && context.mayUnfold && { unfolded: renderUnfolded(row, above, context) }),
   };
+}
+
+function renderUnfolded(row: Row, above: Row | undefined, context: RowContext): ElectionTableRow[] {
+  const [states, votes] = separateVotes(row);
+  return [renderRow(states, above, context), renderRow(votes, states, context)];
 }
 
 /** Such as "no leader", or "2. the network splits: S1 S2 | S3". */

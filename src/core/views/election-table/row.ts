@@ -164,6 +164,12 @@ export function isLabelOnly({ cause, counts }: Row): boolean {
   return parseStep(cause.action).partition !== undefined && !showsEffects;
 }
 
+/** Whether the step with this number is in a row "steps 4 to 8 are hidden". */
+export function isHiddenStep(step: number | undefined, rows: readonly Row[]): boolean {
+  if (step === undefined) return false;
+  return rows.some(({ cause }) => cause.kind === "left-out" && cause.from <= step && step <= cause.to);
+}
+
 export function splitFirstRound(row: Row): Row[] {
   return row.isFirstRound ? separateVotes(row) : [row];
 }
