@@ -32,10 +32,11 @@ export function findOlderVotes(timeline: Timeline, steps: readonly StepRows[]): 
 }
 
 /** The servers whose vote for themselves, in the row above `rows[at]`, beats the vote of `change`. */
-function findIgnored({ sid, vote }: VoteChange, rows: readonly Row[], at: number, timeline: Timeline) {
+function findIgnored({ sid, was, vote }: VoteChange, rows: readonly Row[], at: number, timeline: Timeline) {
   const [above, row] = [rows[at - 1], rows[at]];
   const adopted = row && timeline.voteAt(sid, row.moment);
-  if (!above || !adopted) return [];
+  // A change to a worse vote has its own reason: "a newer election had begun".
+  if (!above || !adopted || !isBetterVote(vote, was)) return [];
   const later = rows.slice(at + 1).flatMap(({ changes }) => changes.filter((change) => change.sid === sid));
   return later.flatMap(({ vote: better }) => {
     const sender = better.leader;
