@@ -86,7 +86,17 @@ test.each(languages)("the tables of a comparison are no wider than a terminal, i
   const messages = tableMessagesOf(language);
   const context = { tables: messages, compare: compareMessagesOf(language), decides, signs: symbolsFor(false) };
   const blocks = buildComparisonBlocks(
-    { header, rows, differences: [], count: 1, seeds: [1, 1], losses: [], refusals: [] },
+    {
+      header,
+      rows,
+      differences: [],
+      count: 1,
+      seeds: [1, 1],
+      losses: [],
+      refusals: [],
+      unevenStops: [],
+      outageHistograms: new Map(),
+    },
     context,
   );
   expect(linesOf(blocks, messages).filter((line) => widthOf(line) > width)).toEqual([]);

@@ -63,14 +63,14 @@ describe("the row zxid", () => {
 
   test("follows the first row of a table of one step", async () => {
     expect(await printFlat("simulate --servers 5 --start 1,2,3,4,5 --fail 3 --step 6")).toMatch(
-      /at first [A-Z ]+ zxid 0 0 1:0 1:0 1:0 6\. S3 fails/,
+      /before [A-Z ]+ zxid 0 0 1:0 1:0 1:0 6\. S3 fails/,
     );
   });
 
   test("follows hidden steps in which a server that is still LOOKING has voted", async () => {
-    const steps = "--start 1,2 --fail 2 --restart 2 --fail 1 --start 3 --pause 2";
+    const steps = "--start 1,2 --fail 2 --restart 2 --fail 1,2 --wipe 2 --restart 2 --start 3 --pause 2";
     expect(await printFlat(`simulate --servers 3 --zxid 4:32,5:21,5:21 ${steps}`)).toContain(
-      "hidden; use --full epoch 7 7 5 zxid 5:21 7:0 5:21 6. S3 starts",
+      "hidden; use --full epoch 7 0 5 zxid 5:21 0 5:21 8. S3 starts",
     );
   });
 

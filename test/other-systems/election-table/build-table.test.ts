@@ -70,7 +70,7 @@ test("the election table shows the leader, paused servers and two simultaneous l
 test("the election table of a single step starts with the servers' states before that step", () => {
   expect(renderLines(pausedLeaderTrace, { step: 2 }).slice(3, 7)).toEqual([
     "                  S1       S2     S3",
-    " at first         paused   LEADS  follows",
+    " before           paused   LEADS  follows",
     " S1 continues     LEADS    LEADS  follows",
     "   S1 steps down  follows  LEADS  follows",
   ]);
