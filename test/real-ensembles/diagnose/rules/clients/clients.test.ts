@@ -76,6 +76,17 @@ describe("clients that are rejected throughout the log", () => {
     const fresh = logOf(2, [0, "Snapshotting: 0x0 to /data/version-2/snapshot.0"]) + every(alone, 1);
     expect((await diagnoseTexts({ "zk2.log": fresh })).findings).toMatchObject([{ kind: "client-ahead", fresh: true }]);
   });
+
+  test.each([
+    ["en", /Fix: If S2 has the data that you want, restart the clients,.* only if several standalone servers .* 1\. /s],
+    ["zh-CN", /如果 S2 上的数据正是你需要的，重启这些客户端.*只有要把多台单机服务器组成集群时.* 1\. /s],
+  ])("of a standalone server are restarted before any step touches data, in %s", async (language, fix) => {
+    const refusal =
+      "Refusing session request for client /127.0.0.1:5000 as it has seen zxid 0x79 our last zxid is 0x16 client must try another server";
+    const files = { "zk2.log": every(refusal, 3) };
+    expect((await run(["diagnose", "zk2.log", "-f", "markdown", "--lang", language], { files })).out).toMatch(fix);
+    expect((await diagnoseTexts(files)).findings).toMatchObject([{ alone: true, dataAdvice: { action: "rebuild" } }]);
+  });
 });
 
 test("repeated plain connections to the TLS port are reported", async () => {
