@@ -9,8 +9,8 @@ export type StatusMode = ServerMode | "unreachable" | "running" | "unready";
 export interface StatusResponse {
   /** Looked up by host in the configurations and logs, or guessed from a name such as zk1. */
   readonly sid: number | undefined;
-  /** `sid` is only guessed, and the log of that server was pasted from another host, which gave no response. */
-  readonly isSidDoubtful?: true;
+  /** Set instead of `sid` if the log of the guessed server was pasted from another host, which gave no response. */
+  readonly doubtfulSid?: number;
   readonly host: string | undefined;
   readonly port: number | null;
   /** The path in zkServer.sh's "Using config:" line. */

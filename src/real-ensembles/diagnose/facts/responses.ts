@@ -5,6 +5,7 @@ import { lookingDurationMs } from "../evidence/server-log/periods.ts";
 import type { ServerLog } from "../evidence/server-log/summary.ts";
 import type { StatusMode, StatusResponse } from "../evidence/status-responses.ts";
 import { type ConfigFile, membersOf } from "../evidence/zoo-cfg.ts";
+import { isAmong } from "../model/finding.ts";
 import { mayBeRefused } from "../parse/java-errors.ts";
 import { type Facts, graceMs } from "./facts.ts";
 import { lastLogs } from "./logs.ts";
@@ -20,7 +21,7 @@ export function closingResponses(facts: Pick<Facts, "logs" | "answers" | "member
   const below = answers.filter(({ evidence }) => evidence.file === first.last.file && evidence.line > line);
   // If every server responds, it does not matter which is which.
   const areFromAll = below.length >= Math.max(members.sids.length, smallestEnsemble);
-  if (!areFromAll && below.some(({ isSidDoubtful }) => isSidDoubtful)) return [];
+  if (!areFromAll && below.some(({ doubtfulSid }) => doubtfulSid !== undefined)) return [];
   const areFromSameServer = logs.every((log) =>
     below.some(({ since }) => since !== undefined && log.first.line >= since),
   );
@@ -77,7 +78,8 @@ function hasLostPeers({ peers: { unreachable, heard } }: ServerLog, answers: rea
 
 function areAnswering(sids: readonly number[], answers: readonly StatusResponse[]): boolean {
   const silent = sids.filter((sid) => !answers.some((answer) => answer.sid === sid));
-  return silent.length <= answers.filter(({ sid }) => sid === undefined).length;
+  const unidentified = answers.filter(({ sid, doubtfulSid }) => sid === undefined && !isAmong(doubtfulSid, silent));
+  return silent.length <= unidentified.length;
 }
 
 /** Merging more would be too slow. */
