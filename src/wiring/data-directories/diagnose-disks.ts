@@ -2,11 +2,14 @@
 
 import { InputError } from "../../core/errors/input-error.ts";
 import { compareZxids } from "../../core/zxid.ts";
-import type { Startup } from "../../real-ensembles/data-directories/data-files/startup.ts";
+import { findLastSharedWrite } from "../../real-ensembles/data-directories/data-files/compare-data.ts";
+import { findLastInSnapshot } from "../../real-ensembles/data-directories/data-files/snapshot.ts";
+import type { Startup, TimedRun } from "../../real-ensembles/data-directories/data-files/startup.ts";
 import {
   describeLoaded,
   findNewestSnapshot,
   readWritten,
+  type Written,
 } from "../../real-ensembles/data-directories/data-files/written.ts";
 import { parseDataFileName, type ReadDirectory } from "../../real-ensembles/diagnose/evidence/data-dir.ts";
 import { readConfigFile } from "../../real-ensembles/diagnose/evidence/zoo-cfg.ts";
@@ -80,15 +83,23 @@ export async function addDirectories(
   }
   // Only older logs can show that a server has the writes of a damaged one that stopped before its last snapshot.
   const [compareFrom] = loaded
-    .filter(({ startup }) => startup.kind === "refuses" || (startup.kind === "votes" && startup.holes.length > 0))
+    .filter(({ startup }) => needsRepair(startup))
     .map(({ given }) => findNewestSnapshot(given.files.map((file) => ({ name: nameOf(file) }))))
     .sort(compareZxids);
+  const read: ReadDisk[] = [];
   for (const { given, startup } of loaded) {
     await reportFaults(classified, async () => {
-      const { path, dataFolder, logFolder, myidFile } = given;
-      const folders = [dataFolder, logFolder].filter((folder) => folder !== undefined);
-      const listFiles = () => folders.flatMap((folder) => access.list(folder));
+      const listFiles = () => foldersOf(given).flatMap((folder) => access.list(folder));
       const written = compareFrom === undefined ? describeLoaded(startup) : await readWritten(listFiles(), compareFrom);
+      read.push({ given, startup, written });
+    });
+  }
+  for (const disk of read) {
+    await reportFaults(classified, async () => {
+      const { given, startup } = disk;
+      const { path, myidFile } = given;
+      const folders = foldersOf(given);
+      const written = { ...disk.written, inSnapshot: await searchSnapshot(disk, read, access) };
       const directory: ReadDirectory = { path, folders, myidFile, configFiles, diskArguments, startup, written };
       for (const file of given.files) {
         const named = parseDataFileName(file, false);
@@ -97,6 +108,35 @@ export async function addDirectories(
       }
     });
   }
+}
+
+interface ReadDisk {
+  readonly given: GivenDirectory;
+  readonly startup: Startup;
+  readonly written: Written;
+}
+
+function needsRepair(startup: Startup): boolean {
+  return startup.kind === "refuses" || (startup.kind === "votes" && startup.holes.length > 0);
+}
+
+function foldersOf({ dataFolder, logFolder }: DataDirectory): string[] {
+  return [dataFolder, logFolder].filter((folder) => folder !== undefined);
+}
+
+/** Once a sound disk has purged its old logs, only its snapshot can show the writes of a damaged disk. */
+async function searchSnapshot(own: ReadDisk, all: readonly ReadDisk[], access: DiskAccess): Promise<TimedRun[]> {
+  const { given, startup, written } = own;
+  if (startup.kind !== "votes" || needsRepair(startup)) return [];
+  const found: TimedRun[] = [];
+  for (const { written: damaged } of all.filter((other) => needsRepair(other.startup))) {
+    if (damaged.runs.length === 0 || findLastSharedWrite(damaged.runs, written.runs) !== 0n) continue;
+    const files = foldersOf(given).flatMap((folder) => access.list(folder));
+    const snapshot = files.find(({ name }) => name === startup.snapshot?.name);
+    const write = snapshot && (await findLastInSnapshot(snapshot, access.gunzip, damaged.runs));
+    if (write) found.push(write);
+  }
+  return found;
 }
 
 async function reportFaults(classified: ClassifiedFiles, read: () => Promise<void>): Promise<void> {

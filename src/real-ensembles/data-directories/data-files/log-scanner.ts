@@ -18,6 +18,7 @@ export const partBytes = { header: 16, start: 12, marker: 1 } as const;
 export const txnHeaderBytes = 32;
 export const zxidOffset = 12;
 export const timeOffset = 20;
+export const typeOffset = 28;
 export const endMarker = "B";
 /** Longer runs of zeros count as padding. Reading all 64 MiB of it would be slow, above all in a compressed archive. */
 export const maxZeroedBytes = 512 << 10;

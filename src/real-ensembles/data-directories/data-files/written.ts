@@ -10,6 +10,7 @@ import {
   partBytes,
   timeOffset,
   txnHeaderBytes,
+  typeOffset,
   zxidOffset,
 } from "./log-scanner.ts";
 import type { Startup, TimedRun } from "./startup.ts";
@@ -25,6 +26,12 @@ export interface Written {
   readonly hasUnreadEnd: boolean;
   /** The last write that was followed by another of its session. Most clients wait for an answer in between. */
   readonly lastAnswered: bigint;
+  /** Each intact transaction after this one is known, and only opens or closes a session, or records an error. */
+  readonly lastChange: bigint;
+  /** The first zxid of the last log that has a transaction. A server begins a new log at each start. */
+  readonly lastLogStart: bigint;
+  /** For each damaged disk with which the logs share no write, its last write that this disk's snapshot shows. */
+  readonly inSnapshot: readonly TimedRun[];
   /** The zxid of the last complete record of each log, by path. A log whose end cannot be read has none. */
   readonly logEnds: ReadonlyMap<string, bigint>;
 }
@@ -37,6 +44,9 @@ export function describeLoaded(startup: Startup): Written {
     runs: data?.timedRuns ?? [],
     hasUnreadEnd: data?.remarks.some(({ kind }) => kind === "unread-records") ?? false,
     lastAnswered: data?.zxid ?? 0n,
+    lastChange: data?.zxid ?? 0n,
+    lastLogStart: data?.zxid ?? 0n,
+    inSnapshot: [],
     logEnds: new Map(),
   };
 }
@@ -63,11 +73,14 @@ export async function readWritten(files: readonly DataFile[], from: bigint): Pro
   const lastOfSession = new Map<bigint, bigint>();
   const logEnds = new Map<string, bigint>();
   let lastAnswered = 0n;
+  let lastChange = 0n;
+  let lastLogStart = 0n;
   let end: End = { hasUnreadEnd: false };
   for (const { file, first } of logs.slice(Math.max(firstNeeded, 0))) {
     let next = first;
-    const rest = await findRecords(file, ({ session, zxid, timeMs }) => {
+    const rest = await findRecords(file, ({ session, zxid, timeMs, type }) => {
       const run = runs.at(-1);
+      if (run?.last !== zxid - 1n || !typesWithoutData.has(type)) lastChange = zxid;
       if (run?.last === zxid - 1n) {
         run.last = zxid;
         run.timesMs.push(timeMs);
@@ -78,11 +91,18 @@ export async function readWritten(files: readonly DataFile[], from: bigint): Pro
       next = zxid + 1n;
     });
     const ofLog = describeEnd(rest, next);
-    if (next !== first || rest.length >= minRecordBytes) end = ofLog;
+    if (next !== first || rest.length >= minRecordBytes) {
+      end = ofLog;
+      lastLogStart = first;
+    }
     if (!ofLog.hasUnreadEnd) logEnds.set(file.path, ofLog.isComplete ? next : next - 1n);
   }
-  return { snapshot, runs, damagedLast: end.damagedLast, hasUnreadEnd: end.hasUnreadEnd, lastAnswered, logEnds };
+  const { damagedLast, hasUnreadEnd } = end;
+  return { snapshot, runs, damagedLast, hasUnreadEnd, lastAnswered, lastChange, lastLogStart, inSnapshot: [], logEnds };
 }
+
+/** ZooDefs.OpCode: createSession, closeSession and error. */
+const typesWithoutData: ReadonlySet<number> = new Set([-10, -11, -1]);
 
 const minRecordBytes = partBytes.start + txnHeaderBytes + partBytes.marker;
 const maxRecordBytes = partBytes.start + defaultMaxRecordBytes + partBytes.marker;
@@ -91,6 +111,7 @@ interface TxnHeader {
   readonly session: bigint;
   readonly zxid: bigint;
   readonly timeMs: number;
+  readonly type: number;
 }
 
 /** What follows a log's last intact record, without the padding. */
@@ -177,6 +198,7 @@ function readTxnHeader(view: DataView, record: number): TxnHeader {
     session: view.getBigUint64(at),
     zxid: view.getBigUint64(at + zxidOffset),
     timeMs: Number(view.getBigInt64(at + timeOffset)),
+    type: view.getInt32(at + typeOffset),
   };
 }
 

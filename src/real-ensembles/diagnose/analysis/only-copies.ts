@@ -32,7 +32,9 @@ export function findOnlyCopy(
   );
   // Servers that were restored from a backup have moved on too, but without writes that were acknowledged.
   const isRestAbandoned = haveMovedOn && written.lastAnswered <= kept && written.snapshot <= kept;
-  if (!reusesZxids && !written.hasUnreadEnd && (last <= kept || isRestAbandoned)) return undefined;
+  const holders = sound.filter((other) => hasPurgedWrites(other.written, written));
+  const isSafe = last <= kept || isRestAbandoned || members.hasQuorum(holders.flatMap((holder) => holder.sids));
+  if (!reusesZxids && !written.hasUnreadEnd && isSafe) return undefined;
   return {
     sids,
     directory: path,
@@ -40,6 +42,20 @@ export function findOnlyCopy(
     upTo: written.hasUnreadEnd ? null : hexZxid(last),
     ...(reusesZxids && { reusesZxids }),
   };
+}
+
+/** Whether a disk has every write of `damaged`, even if its logs no longer reach back that far. */
+function hasPurgedWrites({ runs, inSnapshot }: Written, damaged: Written): boolean {
+  const shown = findShared(damaged, [...runs, ...inSnapshot]);
+  if (shown === 0n) return false;
+  const last = findLastWrite(damaged);
+  const endsIntact = last === damaged.runs.at(-1)?.last;
+  if (shown >= (endsIntact ? damaged.lastChange : last)) return true;
+
+  // Later writes can hide the rest. If both servers had it from one leader, the one that got further has all of it.
+  // A server that was restarted in between may have run standalone, and used the same zxids for other writes.
+  const isOneTerm = epochOf(shown) === epochOf(last) && shown >= damaged.lastLogStart;
+  return isOneTerm && runs.some((run) => epochOf(run.last) === epochOf(last) && run.last >= last);
 }
 
 /** Whether the disks have different writes under the same zxid. */

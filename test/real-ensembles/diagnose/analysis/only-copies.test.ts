@@ -113,6 +113,46 @@ describe("a damaged disk is kept", () => {
   });
 });
 
+describe("after the other servers have purged their old logs, a damaged disk", () => {
+  const others = [2, 3];
+  /** No log of S2 and S3 reaches back to the writes so far. */
+  function purge(ensemble: Ensemble, sids = others): Ensemble {
+    for (let round = 0; round < 2; round++) {
+      for (const sid of others) ensemble.disk(sid).takeSnapshot();
+      ensemble.write(12, others, 0);
+    }
+    for (const sid of sids) ensemble.disk(sid).purge();
+    return ensemble.damage(1, flipBit(0));
+  }
+  const elected = () => new Ensemble(3).elect([3, 2, 1]).write(10, all);
+  const ranAlone = () => {
+    const ensemble = elected();
+    ensemble.disk(1).logs.push([]);
+    ensemble.disk(1).append([1n, 2n].map((at) => ({ zxid: 0x10000000an + at, timeMs: 5, session: 2, znode: 7 })));
+    return ensemble;
+  };
+
+  test.each<[string, Ensemble]>([
+    ["their snapshots show its last write", purge(elected().elect(others))],
+    ["only one of them has purged its logs", purge(elected().elect(others), [2])],
+    ["its last writes only end sessions", purge(elected().write(2, all, null).elect(others))],
+    ["later writes of the same leader hide its last ones", purge(elected().write(2, all, 0))],
+  ])("is replaced in five steps if %s", async (_, ensemble) => {
+    const finding = await findAdvised(ensemble.toFiles());
+    expect(finding.dataAdvice).toEqual({ action: "replace" });
+    expect(fixOf(finding).match(/^\d+\. /gm)).toHaveLength(5);
+  });
+
+  test.each<[string, Ensemble]>([
+    ["they were emptied, and have passed its zxids", purge(elected().wipe(others).elect(others))],
+    ["they lack its last write", purge(elected().write(1, [1]).wipe([3]).elect(others))],
+    ["later writes of another leader hide its last ones", purge(elected().write(2, all, 0).elect(others))],
+    ["it has written alone after a restart", purge(ranAlone())],
+  ])("is kept if %s", async (_, ensemble) => {
+    expect((await findAdvised(ensemble.toFiles())).dataAdvice).toEqual({ action: "compare", why: "has-more" });
+  });
+});
+
 describe("the repair of a log", () => {
   const repair = {
     en: /-r -y on .*reaches the end.*exception.*Rename the \.fixed file.*all its children.*digest mismatch/s,
@@ -204,10 +244,11 @@ describe("for any history of whole, behind, emptied and damaged disks", () => {
   const history = (size: number) => {
     const sids = Array.from({ length: size }, (_, at) => at + 1);
     const quorum = (size + 1) / 2;
+    const znode = fc.constantFrom(undefined, 0);
     const term = fc.record({
       wiped: fc.oneof(fc.constant<number[]>([]), fc.subarray(sids, { maxLength: quorum })),
       up: fc.shuffledSubarray(sids, { minLength: quorum }),
-      writes: fc.array(fc.tuple(fc.nat(4), fc.integer({ min: 0, max: size })), { maxLength: 2 }),
+      writes: fc.array(fc.tuple(fc.nat(4), fc.integer({ min: 0, max: size }), znode), { maxLength: 2 }),
       snapshots: fc.subarray(sids),
       purges: fc.boolean(),
     });
@@ -226,9 +267,9 @@ describe("for any history of whole, behind, emptied and damaged disks", () => {
     for (const { wiped, up, writes, snapshots, purges } of terms) {
       ensemble.wipe(wiped).elect(up).write(1, up);
       let following = up;
-      for (const [count, followers] of writes) {
+      for (const [count, followers, znode] of writes) {
         following = following.slice(0, followers);
-        ensemble.write(count, following);
+        ensemble.write(count, following, znode);
       }
       for (const disk of snapshots.filter((sid) => up.includes(sid)).map((sid) => ensemble.disk(sid))) {
         disk.takeSnapshot();

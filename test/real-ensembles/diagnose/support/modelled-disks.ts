@@ -1,7 +1,6 @@
 /** Plays an ensemble's life on its disks, and remembers which writes each one truly has. */
 import { epochOf, makeZxid } from "../../../../src/core/zxid.ts";
 import { adler32 } from "../../../../src/real-ensembles/data-directories/data-files/adler32.ts";
-import { buildDataFiles } from "../../../../src/real-ensembles/lab/data-files.ts";
 import { concat, int32, int64, setDataType, utf8, withLength } from "../../../../src/real-ensembles/lab/jute.ts";
 import { cfg } from "./log-builder.ts";
 import type { Files } from "./test-rule.ts";
@@ -10,6 +9,8 @@ export interface Write {
   readonly zxid: bigint;
   readonly timeMs: number;
   readonly session: number;
+  /** A snapshot shows only the last write to each znode. Null for the end of a session. */
+  readonly znode?: number | null;
 }
 
 /** Changes the bytes of a log. */
@@ -25,9 +26,22 @@ export const flipBit =
     log.writeUInt8(log.readUInt8(at) ^ (1 << bit), at);
   };
 
+const closeSessionType = -11;
+
+export function buildSnapshot(writes: readonly Write[]): Uint8Array {
+  const latest = new Map(writes.flatMap((write) => (write.znode === null ? [] : [[write.znode, write] as const])));
+  const nodes = [...latest].map(([znode, { zxid, timeMs }]) => {
+    const stat = concat(int64(0), int64(zxid), int64(0), int64(timeMs), new Uint8Array(28));
+    return concat(withLength(`/${znode}`), withLength(""), int64(-1), stat);
+  });
+  const body = concat(utf8("ZKSN"), int32(2), int64(-1), int32(0), int32(0), ...nodes, withLength("/"));
+  return concat(body, int64(adler32(body)), withLength("/"));
+}
+
 export function buildLog(writes: readonly Write[]): Buffer {
-  const records = writes.map(({ zxid, timeMs, session }) => {
-    const header = concat(int64(session), int32(0), int64(zxid), int64(timeMs), int32(setDataType));
+  const records = writes.map(({ zxid, timeMs, session, znode }) => {
+    const type = znode === null ? closeSessionType : setDataType;
+    const header = concat(int64(session), int32(0), int64(zxid), int64(timeMs), int32(type));
     const body = concat(header, withLength("/"), withLength(""), int32(0));
     return concat(int64(adler32(body)), withLength(body), utf8("B"));
   });
@@ -83,7 +97,9 @@ export class Disk {
   listFiles(): [string, Uint8Array][] {
     if (this.epoch === 0) return [];
     const epochs = { currentEpoch: this.damage === "epoch" ? 0 : this.epoch, acceptedEpoch: this.epoch };
-    const files = this.snapshots.flatMap((snapshot) => [...buildDataFiles({ ...epochs, snapshot, log: [] })]);
+    const files = Object.entries(epochs).map(([name, epoch]): [string, Uint8Array] => [name, utf8(String(epoch))]);
+    for (const last of this.snapshots)
+      files.push([`snapshot.${last.toString(16)}`, buildSnapshot(this.writes.filter(({ zxid }) => zxid <= last))]);
     for (const log of this.logs.filter(({ length }) => length > 0)) {
       const bytes = buildLog(log);
       if (log === this.lastLog && typeof this.damage === "function") this.damage(bytes);
@@ -134,7 +150,7 @@ export class Ensemble {
   }
 
   /** Lets these servers and the leader log writes. A client sends its next write only if a quorum has logged one. */
-  write(count: number, sids: readonly number[]): this {
+  write(count: number, sids: readonly number[], znode?: number | null): this {
     const leader = this.#leader;
     const disks = new Set([leader, ...sids.map((sid) => this.disk(sid))]);
     const isQuorum = disks.size > this.sids.length / 2;
@@ -142,7 +158,7 @@ export class Ensemble {
       const last = lastZxidOf(leader.writes);
       const zxid = epochOf(last) === leader.epoch ? last + 1n : makeZxid(leader.epoch, 1);
       const timeMs = this.#timeMs++;
-      const write = { zxid, timeMs, session: isQuorum ? 1 : timeMs };
+      const write = { zxid, timeMs, session: isQuorum ? 1 : timeMs, znode: znode === undefined ? timeMs : znode };
       for (const disk of disks) disk.append([write]);
       if (isQuorum) this.committed.add(write);
     }
