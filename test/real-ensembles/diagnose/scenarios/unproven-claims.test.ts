@@ -39,8 +39,37 @@ describe("two leaders", () => {
 
   test("are reported after one of them has stepped down", async () => {
     expect(await twoLeadersOf({ ...olderSide(160), ...newerSide })).toMatchObject([
-      { leaders: [2, 3], ended: { afterMs: 58_500, sids: [1, 2] } },
+      { leaders: [2, 3], ended: { afterMs: 58_500, leader: 2, sids: [1, 2, 3, 4, 5] } },
     ]);
+  });
+
+  describe("leave the lost writes on the side that took over the other's data", () => {
+    const takesSnapshot = (seconds: number, sid: number, leader: number): LogEntry[] => [
+      ...looks(seconds, sid),
+      notificationEntry(seconds + 0.1, leader, "LEADING"),
+      [seconds + 0.2, "FOLLOWING"],
+      [seconds + 0.3, "Getting a snapshot from leader 0x200000007"],
+      [seconds + 0.5, "Peer state changed: following - broadcast"],
+    ];
+    const holdersAfter = async (later: Logs) => {
+      const split = Object.entries({ ...olderSide(160), ...newerSide });
+      const logs = split.map(([sid, entries]) => [sid, [...entries, ...(later[Number(sid)] ?? [])]]);
+      return (await twoLeadersOf(Object.fromEntries(logs)))[0]?.ended?.sids;
+    };
+
+    test("if that side stopped first", async () => {
+      expect(await holdersAfter({ 1: takesSnapshot(170, 1, 3), 2: takesSnapshot(170, 2, 3) })).toEqual([1, 2]);
+    });
+
+    test("if the side that stopped first wins the next election", async () => {
+      const losers = [3, 4, 5].map((sid) => [sid, takesSnapshot(170, sid, 2)]);
+      const later = { 1: follows(170, 1, 2), 2: leads(170, 2), ...Object.fromEntries(losers) };
+      expect(await holdersAfter(later)).toEqual([3, 4, 5]);
+    });
+
+    test("but a snapshot from a server's own leader decides nothing", async () => {
+      expect(await holdersAfter({ 4: takesSnapshot(170, 4, 3) })).toEqual([1, 2, 3, 4, 5]);
+    });
   });
 
   test("are not reported if the older one steps down within syncLimit", async () => {
