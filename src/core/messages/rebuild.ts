@@ -27,6 +27,8 @@ export function splitFolders(all: readonly DataFolders[]): { common: string[]; o
 export interface Rebuild {
   /** The name of the server whose data is kept. Undefined if an earlier step lets the user choose the source. */
   readonly source?: string | undefined;
+  /** The name of the possible sources whose damaged log an earlier step has repaired in a copy. */
+  readonly repaired?: string | undefined;
   /** A step to take while the servers are stopped. */
   readonly change?: string | undefined;
   /** Says which files of the source are not to be copied. */

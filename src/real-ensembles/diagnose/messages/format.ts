@@ -15,10 +15,8 @@ export interface Servers {
 
 /** Only `analysis/data-advice.ts` sets `dataAdvice`. */
 export type Advised = Servers &
-  Pick<
-    Finding,
-    "dataAdvice" | "dataFound" | "copies" | "readable" | "disksRead" | "missingDisks" | "onlyCopies" | "damagedLogs"
-  >;
+  Pick<Finding, "dataAdvice" | "dataFound" | "copies" | "readable" | "onlyCopies"> &
+  Pick<Finding, "disksRead" | "disksUnchecked" | "missingDisks" | "damagedLogs" | "repairedInRebuild">;
 
 export type Overwritten = Extract<Finding, { kind: "overwritten" }>;
 

@@ -153,6 +153,30 @@ describe("after the other servers have purged their old logs, a damaged disk", (
   });
 });
 
+describe("a replacement that no disk has shown to be safe", () => {
+  const log = { "zk1.log": logOf(1, [0, "Unable to load database on disk", "java.io.IOException: CRC check failed"]) };
+  const damaged = () => withWrites().damage(1, flipBit(2));
+
+  test("says so first, and gives the command that checks the disks", async () => {
+    const finding = await findAdvised({ ...log, "zoo.cfg": cfg(all) });
+    expect(finding).toMatchObject({ dataAdvice: { action: "replace" }, disksUnchecked: true });
+    expect(fixOf(finding)).toMatch(/^Logs cannot show .* safe: S1 may .* each server.* zk-elect diagnose.*\nReplace /);
+    expect(fixOf(finding, "zh-CN")).toMatch(/^日志不能说明.*安全.*zk-elect diagnose.*\n用 Leader 的数据替换/);
+  });
+
+  test.each([
+    [[1], "each of S2 and S3"],
+    [[2, 3], "S1"],
+  ])("asks for the other disks if only those of %j were given", async (sids, missing) => {
+    const finding = await findAdvised({ ...log, ...damaged().toFiles(sids) });
+    expect(fixOf(finding)).toMatch(new RegExp(`^This input cannot show .* Make one folder for ${missing}\\.`));
+  });
+
+  test("needs no such warning once the disks are given", async () => {
+    expect(fixOf(await findAdvised({ ...log, ...damaged().toFiles() }))).toMatch(/^Replace the data of S1/);
+  });
+});
+
 describe("the repair of a log", () => {
   const repair = {
     en: /-r -y on .*reaches the end.*exception.*Rename the \.fixed file.*all its children.*digest mismatch/s,
@@ -186,6 +210,26 @@ describe("the repair of a log", () => {
     const finding = findings.find(({ damagedLogs }) => damagedLogs) ?? expect.fail("no repair is offered");
     checkMessages(finding);
     for (const language of ["en", "zh-CN"] as const) expect(fixOf(finding, language)).toMatch(repair[language]);
+  });
+
+  test.each([
+    ["en", /Copy the files of the source .* For S1, take the repaired copy/, "follow the rebuild in the other fix"],
+    ["zh-CN", /把数据来源的文件复制进去。对于 S1，要用修复后的副本/, "按本报告另一条解决方法重建集群"],
+  ] as const)("is printed once in a rebuild, which copies the repaired files, in %s", async (language, copy, hint) => {
+    const { findings } = await diagnoseFiles({ ...afterLoss, ...twoWiped().damage(1, flipBit(2)).toFiles() });
+    for (const finding of findings) checkMessages(finding);
+    const [rebuild = "", ...others] = findings.map((finding) => fixOf(finding, language));
+    expect(rebuild.match(/-r -y/g)).toHaveLength(1);
+    expect(rebuild).toMatch(copy);
+    expect(others.join()).not.toContain("-r -y");
+    expect(others.join()).toContain(hint);
+  });
+
+  test("comes before the copy of a source that the input names", async () => {
+    const finding = await findAdvised(afterLoss);
+    const named = { ...finding, dataAdvice: { action: "rebuild", source: 1 } } as const;
+    expect(fixOf(named)).toMatch(/-r -y .*Copy the files from the repaired copy of S1 into/s);
+    expect(fixOf(named, "zh-CN")).toMatch(/-r -y .*把 S1 修复后的副本中的文件/s);
   });
 
   test("says where each log ends, although the longest is damaged first", async () => {
