@@ -20,10 +20,8 @@ vi.mock("../../../../src/real-ensembles/diagnose/messages/procedures.en.ts", { s
 
 const exported = { ...procedures };
 
-test("every procedure that stops a server or changes its files has a rehearsal", () => {
-  // This one has no steps to perform. It only asks the operator to copy and read files.
-  const names = Object.keys(exported).filter((name) => name !== "saveAbandonedWrites");
-  expect(new Set(rehearsals.map(({ procedure }) => procedure))).toEqual(new Set(names));
+test("every procedure has a rehearsal", () => {
+  expect(new Set(rehearsals.map(({ procedure }) => procedure))).toEqual(new Set(Object.keys(exported)));
 });
 
 for (const rehearsal of rehearsals) {
@@ -132,6 +130,8 @@ async function diagnose(
     results.some(({ value }) => fix.includes(joinLines(layOutAdvice(value, { running: [] })).trim())),
     `${procedure} is in the fix: ${fix}`,
   ).toBe(true);
+  const repairs = decodeURIComponent(annotations.out).match(/ -r -y /g) ?? [];
+  if (fault.repairs !== undefined) expect(repairs, "the repairs in the report").toHaveLength(fault.repairs);
   // If the fix offers the procedures A and B, the rehearsal takes A.
   const [first = ""] = fix.split("\nB: ");
   return first.match(/(?<=^\d+\. ).*/gm) ?? [];

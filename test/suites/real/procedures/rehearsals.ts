@@ -11,12 +11,15 @@ import type { Member } from "../../../../src/real-ensembles/lab/server-config.ts
 import { hangLimitMs } from "../../../support/property-runs.ts";
 import type { Tree } from "../zookeeper-client.ts";
 import { type Deployment, spare, zxidOfFile } from "./deployment.ts";
+import { purgeOldFiles } from "./steps.ts";
 
 export interface Fault {
   /** The nodes that every server must have after the procedure. No server may have any others. */
   readonly survivors: Tree;
   /** The input of `diagnose`, as texts by file name. The default is the log and the zoo.cfg of every server. */
   readonly input?: Readonly<Record<string, string | Uint8Array>>;
+  /** How often the report prints the repair of a log. */
+  readonly repairs?: number;
   /** Checks a further promise of the procedure, after all servers serve again. */
   readonly check?: () => void;
 }
@@ -207,6 +210,49 @@ function collectDirectories(deployment: Deployment): Record<string, string | Uin
   return input;
 }
 
+/** Waits until the logs show that these servers have gone on serving for `ms`. Each session adds lines to the log. */
+async function serveOn(deployment: Deployment, sids: readonly number[], ms: number): Promise<void> {
+  const lastLineMs = (sid: number) =>
+    Date.parse(
+      `${readLog(deployment, sid)
+        .match(/^\d{4}-\S+ [\d:]+/gm)
+        ?.at(-1)}Z`,
+    );
+  const untilMs = Math.max(...sids.map(lastLineMs)) + ms;
+  await deployment.ensemble.waitFor(`${sids} to go on serving`, async () => {
+    await deployment.ensemble.sleep(1000);
+    for (const sid of sids) await deployment.readTree(sid);
+    return sids.every((sid) => lastLineMs(sid) > untilMs);
+  });
+}
+
+/** Lets S1 and S2 list only each other, so that they elect a leader of their own. Then corrects their list. */
+async function splitAndHeal(deployment: Deployment): Promise<Fault> {
+  const [left, right] = [[1, 2], deployment.except(1, 2)];
+  await deployment.serve(right);
+  const earlier = await serveWithData(deployment);
+  await deployment.stop(left);
+  for (const sid of left) deployment.setServerLines(sid, deployment.serverLines(sid).slice(0, 2));
+  // A shorter overlap of two leaders could be a difference of clocks, or an ordinary change of leader.
+  await serveOn(deployment, right, 6000);
+  const kept = await serveWithData(deployment, left, "left");
+  const lost = await serveWithData(deployment, right, "right");
+  await serveOn(deployment, deployment.sids, 25_000);
+
+  await deployment.stop([1]);
+  await deployment.waitForLog(2, /Have quorum of supporters.*LOOKING/s);
+  await deployment.stop([2]);
+  const leader = deployment.ensemble.findLeader() ?? expect.fail("the other side has no leader");
+  await deployment.stop([leader]);
+  for (const sid of left) deployment.setServerLines(sid, deployment.serverLines(sid));
+  // S1 and S2 have the higher epoch.
+  await deployment.serve(deployment.except(leader));
+  await deployment.serve();
+  expect(await deployment.readTree(3)).toEqual({ ...earlier, ...kept });
+  const check = () => expect(deployment.printedLogs.join(), "the logs of the winning side").not.toContain("/left");
+  return { survivors: { ...earlier, ...kept, ...lost }, check };
+}
+
 export const joinThree: Rehearsal = {
   procedure: "addStepsForExistingData",
   title: "three servers ran standalone, because all their server lines had the same id",
@@ -259,6 +305,58 @@ export const rehearsals: readonly Rehearsal[] = [
       await deployment.startAndFail([1]);
       return { survivors };
     },
+  },
+  {
+    procedure: "repairData",
+    action: "restore",
+    title: "the source of a rebuild has a damaged log, and `diagnose` gets the logs and the directories",
+    servers: 3,
+    kind: "data-lost",
+    async cause(deployment) {
+      startInEpoch(deployment, 4);
+      const survivors = await damageLastCopy(deployment);
+      await deployment.startAndFail([1]);
+      const logs = deployment.sids.map((sid) => [`zk${sid}.log`, readLog(deployment, sid)]);
+      const check = () => expect(deployment.repair?.sid).toBe(1);
+      return {
+        survivors,
+        input: { ...Object.fromEntries(logs), ...collectDirectories(deployment) },
+        repairs: 1,
+        check,
+      };
+    },
+  },
+  {
+    procedure: "repairData",
+    action: "replace",
+    title: "a follower has a damaged log, and the others have purged the logs with its writes",
+    servers: 3,
+    kind: "database",
+    async cause(deployment) {
+      for (const sid of [2, 3]) deployment.set(sid, "snapCount", "10");
+      await deployment.serve([2, 3]);
+      await deployment.serve();
+      // Without S2, a write needs S1. So S1 has logged each one when it is killed.
+      await deployment.stop([2]);
+      const survivors = await serveWithData(deployment, [1, 3]);
+      await deployment.serve();
+      await deployment.stop([1]);
+      damagePath(deployment, [1], "keep", survivors);
+      const hasOldLog = (sid: number) =>
+        deployment.dataFiles(sid, "log").some((file) => fs.readFileSync(file).includes("/keep"));
+      while ([2, 3].some(hasOldLog)) {
+        Object.assign(survivors, await deployment.write(2, `later-${Object.keys(survivors).length}`, 30));
+        for (const sid of [2, 3]) await purgeOldFiles(deployment, sid, "-n 3");
+      }
+      return { survivors, input: collectDirectories(deployment) };
+    },
+  },
+  {
+    procedure: "saveAbandonedWrites",
+    title: "two sides had a leader each, and the side that stopped first has won the next election",
+    servers: 5,
+    kind: "two-leaders",
+    cause: splitAndHeal,
   },
   {
     procedure: "repairData",
