@@ -27,6 +27,11 @@ test("the status of node1 does not speak for S1 if the log of S1 is from another
   expect(out).not.toContain("S1");
 });
 
+test("a doubtful leader says nothing about the other servers", async () => {
+  const { out } = await run(["diagnose", "paste.txt"], { files: paste("master", [refused], { node1: "leader" }) });
+  expect(out).toMatch(/^The status output shows that the ensemble has a leader\./);
+});
+
 test("the status of node1 speaks for S1 if the log of S1 is from node1", async () => {
   expect((await diagnoseFiles(paste("node1", [refused], twoHosts))).service.following).toEqual([1]);
 });
