@@ -75,10 +75,10 @@ export const countSupport = (support: Support) =>
 
 /** Returns "" if no server is absent, or the quorum is unknown. */
 function quorumStateText(names: Names, standing: QuorumState): string {
-  const { without, left, support, mayBeRemoved, elsewhere, leader } = standing;
-  if (without.length > 0 && mayBeRemoved)
-    return `The member list may have changed, and the logs do not show whether ${names.of(mayBeRemoved)} still ${pluralForm(mayBeRemoved, "votes", "vote")}. To count the quorum, add the leader's zoo.cfg, with its dynamic file if it has one.`;
-  if (without.length === 0 || support.guessed) return "";
+  const { without, left, support, mayBeRemoved, unseen, elsewhere, leader } = standing;
+  if (without.length === 0 || unseen) return "";
+  if (mayBeRemoved) return doubtfulQuorumText(names, mayBeRemoved, standing);
+  if (support.guessed) return "";
   if (elsewhere.length > 0 && !isQuorum(support)) {
     const minority = `${left.length === 0 ? "There is no" : `${names.of(left)} cannot form a`} quorum without ${names.of(without)}.`;
     return leader === null
@@ -98,6 +98,13 @@ function quorumStateText(names: Names, standing: QuorumState): string {
   if (spare === 0)
     return `${names.of(left)} ${pluralForm(left, "is", "are")} just enough for a quorum, so the next failure stops the ensemble.`;
   return `${stillQuorum}, and can tolerate ${plural(spare, "more failure")}.`;
+}
+
+function doubtfulQuorumText(names: Names, doubtful: readonly number[], { noSpare }: QuorumState): string {
+  if (noSpare === "always")
+    return "The member list may have changed. Either way, the next failure of a voting server stops the ensemble.";
+  const ifUnchanged = noSpare ? " If the list is unchanged, the next failure stops the ensemble." : "";
+  return `The member list may have changed, and the logs do not show whether ${names.of(doubtful)} still ${pluralForm(doubtful, "votes", "vote")}.${ifUnchanged} To count the quorum, add the leader's zoo.cfg, with its dynamic file if it has one.`;
 }
 
 export const withQuorumState = (names: Names, text: string, standing: QuorumState) =>

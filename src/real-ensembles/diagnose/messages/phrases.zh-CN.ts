@@ -59,10 +59,10 @@ export function repetition(finding: Finding): string {
 }
 
 function quorumStateText(names: Names, standing: QuorumState): string {
-  const { without, left, support, mayBeRemoved, elsewhere, leader } = standing;
-  if (without.length > 0 && mayBeRemoved)
-    return `成员列表可能改过，从日志看不出 ${names.of(mayBeRemoved)} 是否仍有投票权。要判断是否过半，请一并提供 Leader 的 zoo.cfg（如有动态配置文件，也请提供）`;
-  if (without.length === 0 || support.guessed) return "";
+  const { without, left, support, mayBeRemoved, unseen, elsewhere, leader } = standing;
+  if (without.length === 0 || unseen) return "";
+  if (mayBeRemoved) return doubtfulQuorumText(names, mayBeRemoved, standing);
+  if (support.guessed) return "";
   if (elsewhere.length > 0 && !isQuorum(support)) {
     const few = `缺少 ${names.of(without)}，${left.length === 0 ? "就" : `${names.of(left)} `}无法过半`;
     return leader === null
@@ -80,6 +80,12 @@ function quorumStateText(names: Names, standing: QuorumState): string {
     return `${all} 台中${have === 0 ? "一台也不剩" : `只剩 ${names.of(left)}`}，需要 ${need} 台，集群无法提供服务`;
   if (spare === 0) return `${names.of(left)} 刚好过半，再有一台出故障，集群就停止服务`;
   return `${names.of(left)} 仍然过半，还能再容忍 ${spare} 台故障`;
+}
+
+function doubtfulQuorumText(names: Names, doubtful: readonly number[], { noSpare }: QuorumState): string {
+  if (noSpare === "always") return "成员列表可能改过。无论是否改过，再有一台有投票权的服务器出故障，集群就停止服务";
+  const ifUnchanged = noSpare ? "如果没有改过，再有一台出故障，集群就停止服务。" : "";
+  return `成员列表可能改过，从日志看不出 ${names.of(doubtful)} 是否仍有投票权。${ifUnchanged}要判断是否过半，请一并提供 Leader 的 zoo.cfg（如有动态配置文件，也请提供）`;
 }
 
 export const withQuorumState = (names: Names, text: string, standing: QuorumState) => {

@@ -143,7 +143,8 @@ describe("the logs leave the members open", () => {
     const { logs, serving } = momentOf(name, action);
     const report = await print("diagnose", logs);
     expect(report).toMatch(/may have been removed from the ensemble\. To check that, add the leader's zoo\.cfg/);
-    expect(report).not.toMatch(/tolerate|next failure|voting servers are up/);
+    const unconditional = report.replace("If the list is unchanged, the next failure stops the ensemble.", "");
+    expect(unconditional).not.toMatch(/tolerate|next failure|voting servers are up/);
     expect(await print("diagnose", logs, "--lang", "zh-CN")).toContain("可能已被移出集群");
     const { service } = await diagnose({ ...logs, "zoo.cfg": configOf(voters) });
     expect(service.missing).toEqual(voters.filter((sid) => !serving.includes(sid)));
