@@ -32,6 +32,10 @@ interface Segment {
   readonly after: Snapshot;
 }
 
+function joinSegments(first: Segment, second: Segment): Segment {
+  return { before: first.before, events: [...first.events, ...second.events], after: second.after };
+}
+
 /**
  * Collects the selected elections and writes them as one trace. The default selection is the last election that chose a
  * leader, and everything after it.
@@ -67,11 +71,13 @@ export class SelectedElections implements ElectionListener {
   end(summary: ElectionSummary | undefined, after: Snapshot): void {
     const segment = { before: this.#before, events: this.#events, after };
     this.#events = [];
-    this.#last = segment;
+    // If the logs begin after the leader's election, only their first events show who leads.
+    const opening = this.elections === 0 ? this.#last : undefined;
+    this.#last = opening ? joinSegments(opening, segment) : segment;
     if (!summary) {
       // Events without an election, such as the leader's crash, go with the previous one, unless a filter is set.
       const last = this.#filter ? undefined : this.#kept.pop();
-      if (last) this.#kept.push({ before: last.before, events: [...last.events, ...segment.events], after });
+      if (last) this.#kept.push(joinSegments(last, segment));
       return;
     }
     this.elections++;
@@ -80,7 +86,7 @@ export class SelectedElections implements ElectionListener {
       return;
     }
     if (summary.outcome.kind === "elected") this.#kept = [segment];
-    else this.#kept.push(segment);
+    else this.#kept.push(this.#last);
     if (this.#kept.length > maxSegments) this.#kept.splice(1, 1);
   }
 

@@ -1,0 +1,73 @@
+/** A log speaks only for the time that it covers. */
+import { describe, expect, test } from "vitest";
+import { run } from "../../../cli/fake-io.ts";
+import { type Logs, logsOf, traceLogs } from "../support/trace-logs.ts";
+import { fromLastStart, listEarlierEnds, readServerLogs, toFiles } from "./cuts.ts";
+
+async function explain(files: Logs): Promise<string> {
+  return (await run(["explain", ...Object.keys(files)], { files })).out.replace(/\s+/g, " ");
+}
+
+async function statesOf(sid: number, files: Logs): Promise<string[]> {
+  const { events } = await traceLogs(files);
+  return events.flatMap((event) => (event.type === "state" && event.sid === sid ? event.to : []));
+}
+
+const tailsOf = (name: string) => toFiles(readServerLogs(name), () => -20);
+
+function onlyLogOf(sid: number, name: string): Logs {
+  return toFiles(readServerLogs(name).filter((log) => log.sid === sid));
+}
+
+describe("the leader is stopped, and its next start overwrites its log", () => {
+  const name = "rejoin-established";
+  const files = fromLastStart(readServerLogs(name));
+
+  test("the trace still has all its states", async () => {
+    expect(await statesOf(3, files)).toEqual(["LOOKING", "LEADING", "DOWN", "LOOKING", "FOLLOWING"]);
+    expect(await statesOf(3, files)).toEqual(await statesOf(3, logsOf(name)));
+  });
+
+  test("it lost the next election because it was down", async () => {
+    expect(await explain(files)).toContain("S3 down during the election, and came back later");
+  });
+});
+
+describe("the last lines of each log", () => {
+  test.each([
+    ["3.5.8-seq3-leader-killed", 3],
+    ["lagging-follower", 3],
+    ["rejoin-established", 5],
+  ])("%s: a join after the leader's last lines does not hide the leader", async (name, leader) => {
+    expect(await explain(tailsOf(name))).toMatch(new RegExp(`^S${leader} leads`));
+  });
+
+  test("a leader whose log has ended is no second leader", async () => {
+    const text = await explain(tailsOf("3.8.0-two-leaders-killed-120ms"));
+    expect(text).toMatch(/^S3 leads/);
+    expect(text).not.toContain("both LEADING");
+  });
+
+  test("logs that begin in an election after the leader's last line do not show a leader", async () => {
+    const files = toFiles(readServerLogs("hierarchical"), () => -10);
+    expect(await explain(files)).not.toMatch(/S\d leads/);
+  });
+
+  test("a vote with a higher epoch shows that an earlier leader is outdated", async () => {
+    const { result } = await traceLogs(tailsOf("with-restarted-members"));
+    expect(result.servers.filter(({ state, inferred }) => state === "LEADING" && !inferred)).toEqual([]);
+  });
+});
+
+describe("a server without a log", () => {
+  test("is back when it votes after a restart, although its electionEpoch is lower", async () => {
+    const files = onlyLogOf(3, "3.4.14-pause3-restart");
+    expect((await statesOf(1, files)).slice(-3)).toEqual(["DOWN", "LOOKING", "FOLLOWING"]);
+    expect(await explain(files)).toMatch(/^S3 leads/);
+  });
+
+  test("is no second leader after the election of another such server", async () => {
+    const logs = listEarlierEnds(readServerLogs("ensemble-restarts"))[1] ?? [];
+    expect(await explain(toFiles(logs.filter(({ sid }) => sid === 1)))).toMatch(/^S3 leads/);
+  });
+});
