@@ -73,7 +73,7 @@ test("a step and its first round share a row only if that saves a line", async (
 test("a note says why a restarted server first adopts a worse vote", async () => {
   const flags = "--servers 3 --stop follower --stop leader --start all";
   expect(unwrap(await print(flags))).toContain(
-    "Why not S3 at once? Its vote was still from an older election, and S1 could not use it until S3 had caught up.",
+    "Why not S3 at once? Its vote was still from an older election, so it did not count for S1 until S3 had caught up.",
   );
   expect(await print(`${flags} --lang zh`)).toContain("为什么不直接投给 S3？");
   expect(await print("--servers 3 --stop all --start all")).not.toContain("older election");
