@@ -9,7 +9,7 @@ import { InputError, type InputLocation, type LocatedError } from "../../errors/
 import { escapeControlCharacters, quote, summarizeSids } from "../../errors/quote-value.ts";
 import { parseServerAddress, parseServerRole, serverAddressForm } from "../../formats/containers/server-line.ts";
 import { type Property, readProperties } from "../../formats/java-properties.ts";
-import type { Description } from "../../scenario/model/description.ts";
+import type { PlannedDescription } from "../../scenario/model/description.ts";
 import { toGivenName } from "../../scenario/model/given-names.ts";
 import { maxServers, maxSid } from "../../scenario/model/limits.ts";
 import type { NamedServer } from "../../scenario/model/server-names.ts";
@@ -41,12 +41,12 @@ function hasConfigExtension(file: string): boolean {
   return /\.(?:cfg|conf|properties|dynamic)$/i.test(file);
 }
 
-export function readZooCfg(text: string, file: string): Description {
+export function readZooCfg(text: string, file: string): PlannedDescription {
   return propertiesToDescription(readProperties(text), file);
 }
 
 /** The properties may also come from container variables. */
-export function propertiesToDescription(written: readonly Property[], file: string): Description {
+export function propertiesToDescription(written: readonly Property[], file: string): PlannedDescription {
   const grouped = hasConfigExtension(file) ? [] : written.filter(({ key }) => key.startsWith("group."));
   const hasServers = written.some(({ key }) => key.startsWith("server."));
   if (!hasServers && grouped.length === 0) throw new InputError([noServersError(written, file)]);
@@ -207,7 +207,7 @@ class ZooCfgReader {
     }
   }
 
-  description(): Description {
+  description(): PlannedDescription {
     const servers = [...this.servers.values()];
     const place = (path: Path): InputLocation => {
       const [part, index, field] = path;
