@@ -1,15 +1,21 @@
-import { isMapping } from "../../formats/object-type-guards.ts";
-import { type Data, type Description, type ServerNote, sidsIn } from "../model/description.ts";
-import { addUnreadText } from "../model/import-notice.ts";
-import { markDown } from "../model/initial-states.ts";
-import type { ReportedStatus } from "../model/server-states.ts";
-import { type Explicit, reconcileNote } from "../parse-values/own-steps.ts";
+import { isMapping } from "../formats/object-type-guards.ts";
+import { type Data, type Description, fieldsOf, type ServerNote, sidsIn } from "./model/description.ts";
+import { addUnreadText } from "./model/import-notice.ts";
+import { listStillDown, markDown, meaningOfStart } from "./model/initial-states.ts";
+import type { ReportedStatus } from "./model/server-states.ts";
+import { type Explicit, reconcileNote } from "./parse-values/own-steps.ts";
 
-/** A file's notes are read before the flags are known. Takes back what they added, where the flags say otherwise. */
-export function undoContradictedNotes(base: Description, flags: Explicit): Description {
-  const hasLeader = isMapping(base.data) && base.data.leader !== undefined;
-  const notedDown = hasLeader ? [] : (base.notes ?? []).flatMap(({ sid, status }) => (status.isDown ? [sid] : []));
-  return undoNotes(base, ({ sid, status }) => reconcileNote(sid, status, flags, notedDown));
+/** A file's notes are read before it is known which steps run. Takes back what they added, where steps or flags say otherwise. */
+export function undoContradictedNotes(base: Description, explicit: Explicit): Description {
+  const data = fieldsOf(base);
+  const notedDown = (base.notes ?? []).flatMap(({ sid, status }) => (status.isDown ? [sid] : []));
+  const bringsBack =
+    meaningOfStart(explicit.steps, listStillDown(base.states), explicit.down ?? data.down) === "bringsBack";
+  return undoNotes(base, ({ sid, status, given }) => {
+    const namesLeader = status.role === "leader" && given.role !== "leader";
+    if (namesLeader) return reconcileNote(sid, status, { ...explicit, bringsBack }, []);
+    return reconcileNote(sid, status, { ...explicit, bringsBack, leader: explicit.leader ?? data.leader }, notedDown);
+  });
 }
 
 /** @param keep returns what still counts of a note, or undefined if the note is only to be quoted */

@@ -1,0 +1,156 @@
+import fc from "fast-check";
+import { describe, expect, test } from "vitest";
+import { run } from "../../cli/fake-io.ts";
+import { sampleRuns } from "../../support/tiers.ts";
+
+const csv = (states: string, column = "state") =>
+  `sid,zxid,${column}\n${states
+    .split(",")
+    .map((state, at) => `${at + 1},9,${state}\n`)
+    .join("")}`;
+
+const yaml = (states: string, field = "state") =>
+  `servers:\n${states
+    .split(",")
+    .map((state, at) => `- { sid: ${at + 1}, zxid: 9, ${field}: ${state} }\n`)
+    .join("")}`;
+
+const statefulSet = (replicas: number) => `apiVersion: apps/v1
+kind: StatefulSet
+metadata: { name: zk }
+spec:
+  serviceName: zk-hs
+  replicas: ${replicas}
+  template:
+    spec:
+      containers:
+        - name: zookeeper
+          image: zookeeper:3.8
+          command: [start.sh]
+          env:
+            - name: ZOO_SERVERS
+              value: ${[0, 1, 2].map((pod) => `server.${pod + 1}=zk-${pod}.zk-hs:2888:3888`).join(" ")}
+`;
+
+async function simulate(text: string, flags = "") {
+  const words = flags === "" ? [] : flags.split(" ");
+  const { code, out, err } = await run(["simulate", "in", "--json", ...words], { files: { in: text } });
+  if (code !== 0) return { code, err };
+  const lines = out.trimEnd().split("\n");
+  const { leader, servers } = JSON.parse(lines.at(-1) ?? "");
+  const down: number[] = servers.flatMap(({ sid, state }: { sid: number; state: string }) =>
+    state === "DOWN" ? sid : [],
+  );
+  return { code, err, leader, down, steps: JSON.parse(lines[0] ?? "").cluster.steps };
+}
+
+const oneUp = "sid,zxid,state\n1,9,up\n2,8,down\n3,7,down\n";
+const twoDown = csv("follower,follower,leader,down,down");
+
+describe("a server that is described as down stays down until a step starts it", () => {
+  test.each([
+    ["a start of a marked server leaves the running one", oneUp, "--start 2", 1, [3]],
+    ["a start of a marked server leaves the other dead one", twoDown, "--start 4", 3, [5]],
+    ["the started server can win later", twoDown, "--start 4 --fail 3", 4, [3, 5]],
+    ["the dead server does not complete a quorum", twoDown, "--stop 1,2 --start 4", null, [1, 2, 5]],
+    ["a start of a running server leaves the dead ones", twoDown, "--start 1", 3, [4, 5]],
+    ["so it does with notes", csv("follower,follower,leader,down,down", "note"), "--start 1", 3, [4, 5]],
+    ["start all starts them", twoDown, "--start all", 5, []],
+    ["the file's own step brings one back", `${yaml("up,down,down")}steps:\n- start: [2]\n`, "", 2, [3]],
+    ["flags replace the steps, not the states", `${yaml("up,up,leader,up,down")}fail: 1\n`, "--fail 3", 4, [3, 5]],
+    ["a note counts once its step is replaced", `${yaml("up,up,down", "note")}fail: 3\n`, "--write 1", 2, [3]],
+    ["a crashed leader comes back as a follower", csv("follower,follower,leader (down)"), "--start 3", 2, []],
+    ["a sentence restarts it", `${oneUp}\nS2 restarts.\n`, "", 1, [3]],
+    ["a flag brings back what a sentence crashed", `${twoDown}\nS3 crashes.\n`, "--start 3", 3, [4, 5]],
+    ["a start after the sentence's restart", `${oneUp}\nS2 restarts.\n`, "--start 3", 1, []],
+    ["a single pod stays alone", statefulSet(1), "", null, [2, 3]],
+    ["a pod joins the single one", statefulSet(1), "--start 2", 2, [3]],
+    ["--leader adds no pod", statefulSet(2), "--leader 1", 1, [3]],
+    ["--down keeps a pod off", statefulSet(3), "--down 2", 3, [2]],
+  ])("%s", async (_, text, flags, leader, down) => {
+    expect(await simulate(text, flags)).toMatchObject({ code: 0, leader, down });
+  });
+
+  test("in every form of input, the servers that no step names end as described", async () => {
+    const forms = [
+      csv,
+      (states: string) => csv(states, "note"),
+      yaml,
+      (states: string) => `${yaml(states)}steps:\n- write: 1\n`,
+      (states: string) => `${yaml(states, "note")}steps:\n- start: [1, 2, 3, 4, 5]\n`,
+    ];
+    const sids = [1, 2, 3, 4, 5];
+    const cases = fc.record({
+      form: fc.constantFrom(...forms),
+      order: fc.shuffledSubarray(sids, { minLength: 5 }),
+      downCount: fc.integer({ min: 1, max: 3 }),
+      hasLeader: fc.boolean(),
+      switched: fc.array(fc.constantFrom(...sids), { minLength: 1, maxLength: 4 }),
+    });
+    await fc.assert(
+      fc.asyncProperty(cases, async ({ form, order, downCount, hasLeader, switched }) => {
+        const down = new Set(order.slice(0, downCount));
+        const stateOf = (sid: number) => {
+          if (down.has(sid)) return "down";
+          return hasLeader && sid === order.at(-1) ? "leader" : "up";
+        };
+        const text = form(sids.map(stateOf).join());
+        const flags = switched.map((sid) => {
+          if (down.delete(sid)) return `--start ${sid}`;
+          down.add(sid);
+          return `--stop ${sid}`;
+        });
+        const result = await simulate(text, flags.join(" "));
+        expect(result, `${text}${flags.join(" ")}`).toMatchObject({ code: 0, down: [...down].sort() });
+      }),
+      sampleRuns(400),
+    );
+  });
+});
+
+test("steps that are possible only without the states ignore them, and a note says so", async () => {
+  const result = await simulate(twoDown, "--start 4 --stop 1,2 --stop leader");
+  expect(result.steps).toEqual([{ start: [4] }, { fail: [1, 2] }, { fail: [3] }]);
+  expect(result.err).toContain("those states are ignored");
+});
+
+test.each(["--stop 1 --start 1 --stop 1 --stop leader", "--start 4 --stop 1,2 --stop leader --stop leader"])(
+  "%s is refused, and the states are not ignored",
+  async (flags) => {
+    const { code, err } = await simulate(twoDown, flags);
+    expect({ code, err }).toEqual({ code: 2, err: expect.stringMatching(/no server leads.* 4|step 4/) });
+  },
+);
+
+describe("--down replaces the file's down", () => {
+  const file = "servers: 3\nleader: 2\ndown: [3]\n";
+
+  test("a note names the server that runs again", async () => {
+    const { down, err } = await simulate(file, "--down 1");
+    expect(down).toEqual([1]);
+    expect(err).toContain("so S3 runs. To prevent that, add 3 to --down");
+  });
+
+  test.each([
+    [file, "--down 1,3"],
+    [file, "--down 1 --start 3"],
+    ["servers: 3\ndown: [3]\n", "--down 1 --start 1+2"],
+  ])("no note if no server runs by surprise: %j %s", async (text, flags) => {
+    expect(await simulate(text, flags)).toMatchObject({ code: 0, err: "" });
+  });
+});
+
+describe("start all", () => {
+  const story = "--start 1,2,3 --stop leader --start leader";
+
+  test("starts the servers that are still off if none has crashed", async () => {
+    expect(await simulate("servers: 5\n", `${story} --start all`)).toMatchObject({ code: 0, down: [] });
+    const file = `${yaml("up,up,down")}steps: [stop follower, start follower, start all]\n`;
+    expect(await simulate(file)).toMatchObject({ code: 0, down: [] });
+  });
+
+  test("is not what restart all means", async () => {
+    expect((await simulate("servers: 5\n", `${story} --restart all`)).code).toBe(2);
+    expect((await simulate(`${yaml("up,up,down")}steps: [stop follower, start follower, restart all]\n`)).code).toBe(2);
+  });
+});
