@@ -22,14 +22,15 @@ export interface CommandContext extends Context {
   freeRows(): number;
 }
 
-export function createContext(untracked: Io, lang: Language | undefined): CommandContext {
+/** @param continued the user's command with `--then` before its steps, which a note may suggest */
+export function createContext(untracked: Io, lang: Language | undefined, continued?: string): CommandContext {
   const { io, freeRows } = trackFreeRows(untracked);
   const language = resolveLanguage(lang, io.env);
   return {
     io,
     language,
     freeRows,
-    notify: (notice) => io.notes.write(`zk-elect: ${formatNotice(notice, language)}\n`),
+    notify: (notice) => io.notes.write(`zk-elect: ${formatNotice(notice, language, continued)}\n`),
   };
 }
 

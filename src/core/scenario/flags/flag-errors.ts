@@ -27,8 +27,10 @@ const causedByOtherSteps: readonly ErrorCode[0][] = [
 function addCause(fault: ErrorCode, notices: readonly ImportNotice[] | undefined): ErrorCode {
   const withRestart = findNotice(notices, "late-start")?.withRestart;
   if (withRestart) return ["startRanFirst", withRestart];
+  const replaced = findNotice(notices, "replaced-steps");
+  if (replaced?.canContinue) return ["continueInstead"];
   const isNotStopped = fault[0] === "failFirst" || fault[0] === "pauseFirst" || fault[0] === "noneStopped";
-  return isNotStopped && findNotice(notices, "replaced-steps") ? ["stepsReplaced", fault] : fault;
+  return isNotStopped && replaced ? ["stepsReplaced", fault] : fault;
 }
 
 /** `[error code, flag to add first]`. For example, `--restart 3` needs `--fail 3` before it. */

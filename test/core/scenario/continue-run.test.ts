@@ -1,0 +1,130 @@
+import fc from "fast-check";
+import { describe, expect, test } from "vitest";
+import { builtinScenarios } from "../../../src/core/importers/builtin-scenarios.ts";
+import { run } from "../../cli/fake-io.ts";
+import { sampleRuns } from "../../support/tiers.ts";
+
+const files = {
+  "one-up.csv": "sid,zxid,state\n1,9,up\n2,8,down\n3,7,down\n",
+  "two-down.csv": "sid,state\n1,follower\n2,follower\n3,leader\n4,down\n5,down\n",
+  "named.yaml": "servers:\n- { sid: 1, host: zk-0 }\n- { sid: 2, host: zk-1 }\n- { sid: 3, host: zk-2 }\n",
+};
+
+const command = (line: string) => run(line.trim().split(/ +/), { files });
+
+async function traceOf(flags: string) {
+  const { code, out, err } = await command(`simulate --json ${flags}`);
+  expect(code, `${flags}: ${err}`).toBe(0);
+  const [header = "", ...events] = out.trimEnd().split("\n");
+  const result: { leader: number | null; servers: { sid: number; state: string }[] } = JSON.parse(events.pop() ?? "");
+  const down = result.servers.filter(({ state }) => state === "DOWN").map(({ sid }) => sid);
+  return { cluster: JSON.parse(header).cluster, events, result, down, err };
+}
+
+test("a continued run repeats every event of the original run, and then takes the new step", async () => {
+  const scenario = fc.oneof(
+    fc.constantFrom(...builtinScenarios().map(({ name }) => name)),
+    fc.constantFrom(
+      "",
+      "one-up.csv",
+      "two-down.csv --start 4 --stop 1,2 --stop leader",
+      "--servers 3 --fail 3",
+      "--servers 5 --start 1,2",
+      "--servers 5 --down 4,5",
+      "--zxid 8,8,8,7,7",
+      "--zxid 8,8,8,7,7 --fail 3,5",
+      "--servers 5 --leader 3 --down 5",
+      "--servers 5 --fail 2 --start 1,2,3",
+      "--start 1,2,3,4,5 --stop leader",
+      "--servers 5 --partition 1,2/3,4,5",
+    ),
+  );
+  await fc.assert(
+    fc.asyncProperty(scenario, fc.nat(), async (flags, choice) => {
+      const original = await traceOf(flags);
+      const { servers } = original.result;
+      const steps = [
+        { step: "--heal", down: original.down },
+        ...original.down.map((sid) => ({ step: `--start ${sid}`, down: original.down.filter((one) => one !== sid) })),
+        ...(original.down.length > 0 ? [{ step: "--start all", down: [] }] : []),
+        ...servers
+          .filter(({ state }) => state === "LEADING")
+          .map(({ sid }) => ({ step: `--stop ${sid}`, down: [...original.down, sid].sort((a, b) => a - b) })),
+      ];
+      const { step, down } = steps[choice % steps.length] ?? {};
+      const continued = await traceOf(`${flags} --then ${step}`);
+      expect(continued.events.slice(0, original.events.length)).toEqual(original.events);
+      expect(JSON.parse(continued.events[original.events.length] ?? "").type).toBe("step");
+      expect(continued.down).toEqual(down);
+    }),
+    sampleRuns(200),
+  );
+});
+
+test.each([
+  ["--then --start 3", [{ fail: [3, 5] }, { restart: [3] }]],
+  ["--then --stop leader --then --start leader", [{ fail: [3, 5] }, { fail: [2] }, { restart: [2] }]],
+  ["--servers 3 --then --fail 3 --start 3", [{ start: [1, 2, 3] }, { fail: [3] }, { restart: [3] }]],
+  ["--zxid 9,8,8 --then --stop leader", [{ start: [1, 2, 3] }, { fail: [1] }]],
+  ["two-down.csv --then --stop leader", [{ fail: [4, 5] }, { fail: [3] }]],
+  ["named.yaml --then --stop zk-0", [{ start: [1, 2, 3] }, { fail: [1] }]],
+  ["one-up.csv --then --stop 1 --start all", [{ start: [1] }, { fail: [1] }, { restart: [1] }, { start: [2, 3] }]],
+  [
+    "--servers 3 --members 1,2 --start 1+2 --members 1,2,3 --then --start 3",
+    [
+      { start: [1, 2], members: [1, 2] },
+      { start: [3], members: [1, 2, 3] },
+    ],
+  ],
+])("%s runs the steps as typed", async (flags, steps) => {
+  expect((await traceOf(flags)).cluster.steps).toEqual(steps);
+});
+
+test("a continued example loses its title and its expected leader, and gets no note", async () => {
+  const { cluster, err } = await traceOf("five-server-restart --then --start 3 --stop leader");
+  expect([cluster.title, cluster.expect, err]).toEqual([undefined, undefined, ""]);
+  expect((await traceOf("--zxid 9,8,8 --then --fail 1")).err).toBe("");
+});
+
+test("a note lists the roles after --then, where a command keeps their servers", async () => {
+  const { err } = await command("explain --servers 3 --stop leader --then --start leader --why-not 1");
+  expect(err).toContain("fail leader = fail 3; restart leader = restart 3");
+});
+
+test("compare continues each protocol's own run", async () => {
+  const { out } = await command("compare --servers 5 --then --stop leader --protocols zookeeper,raft");
+  expect(out).toMatch(/S5 fails \(zookeeper\); S[1-4] fails \(raft\)/);
+});
+
+test.each([
+  ["--then", "--then: expected a step after it"],
+  ["--then --down 1", "--down: this option says how the scenario begins"],
+  ["--then --start 1", "--start: server 1"],
+  ["--then --stop 3", "--stop: server 3 is already down"],
+  ["--then --start 3 --members 1,2,3", "--members: no --start or --restart uses this list"],
+  ["--then --members 1,2,3", "--members: no --start or --restart uses this list"],
+  [`--servers 3 --stop leader --then ${"--start leader --stop leader ".repeat(20)}`, "41"],
+])("simulate %s is refused", async (flags, message) => {
+  expect(await command(`simulate ${flags}`)).toMatchObject({ code: 2, err: expect.stringContaining(message) });
+});
+
+describe("if step flags replace a scenario's steps", () => {
+  test.each([
+    ["simulate five-server-restart --start 3", 0, "simulate five-server-restart --then --start 3"],
+    ["explain five-server-restart --restart 3 --brief", 2, "explain five-server-restart --then --restart 3 --brief"],
+    [
+      "simulate --lang zh --fail 1 five-server-restart --zxids=9 --then --start 1",
+      0,
+      "simulate --lang zh --zxids=9 --then --fail 1 five-server-restart --start 1",
+    ],
+  ])("%s suggests the same command with --then, which runs", async (typed, code, suggested) => {
+    const first = await command(typed);
+    expect(first).toMatchObject({ code, err: expect.stringContaining(`zk-elect ${suggested}\n`) });
+    expect(await command(suggested)).toMatchObject({ code: 0, err: "" });
+  });
+
+  test("no command is suggested that would be refused", async () => {
+    expect((await command("simulate five-server-restart --fail 3")).err).toMatch(/own step\. Steps after --then[^:]*$/);
+    expect((await command("simulate five-server-restart --restart 1")).err).not.toContain("--then");
+  });
+});
