@@ -31,8 +31,10 @@ export async function loadScenarioInput(
   if (names.some((name) => mayHoldDirectories(name, context.io))) {
     const { loadDisks } = await import("./disk-notes.ts");
     const disks = await loadDisks(names, flags, options, context);
-    if (disks)
-      return { cluster: disks.cluster, name: names[0], rerunArguments: disks.arguments, hasScenarioArguments: true };
+    if (disks) {
+      const { cluster, serverNames, arguments: rerunArguments } = disks;
+      return { cluster, serverNames, name: names[0], rerunArguments, hasScenarioArguments: true };
+    }
   }
   if (names.length > 1) throw new InputError([{ fault: ["tooManyArguments", '"simulate"', 1, names.length] }]);
   const name = await resolveInputName(names[0], flags, context);

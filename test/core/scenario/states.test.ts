@@ -114,13 +114,13 @@ test("steps that are possible only without the states ignore them, and a note sa
   expect(result.err).toContain("those states are ignored");
 });
 
-test.each(["--stop 1 --start 1 --stop 1 --stop leader", "--start 4 --stop 1,2 --stop leader --stop leader"])(
-  "%s is refused, and the states are not ignored",
-  async (flags) => {
-    const { code, err } = await simulate(twoDown, flags);
-    expect({ code, err }).toEqual({ code: 2, err: expect.stringMatching(/no server leads.* 4|step 4/) });
-  },
-);
+test.each([
+  "--stop 1 --start 1 --stop 1 --stop leader",
+  "--start 4 --stop 1,2 --stop leader --stop leader",
+])("%s is refused, and the states are not ignored", async (flags) => {
+  const { code, err } = await simulate(twoDown, flags);
+  expect({ code, err }).toEqual({ code: 2, err: expect.stringContaining("there is no leader") });
+});
 
 describe("--down replaces the file's down", () => {
   const file = "servers: 3\nleader: 2\ndown: [3]\n";

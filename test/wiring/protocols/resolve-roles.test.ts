@@ -1,6 +1,14 @@
 import { describe, expect, test } from "vitest";
 import { clusterJsonSchema } from "../../../src/core/scenario/schema/json-schema.ts";
-import { check, compare, explain, readScenario, run as runScenario, simulate } from "../../../src/index.ts";
+import {
+  check,
+  compare,
+  explain,
+  readScenario,
+  run as runScenario,
+  simulate,
+  simulateProtocol,
+} from "../../../src/index.ts";
 import { protocolExtensions } from "../../../src/wiring/protocols/registry.ts";
 import { run, runAndGetErrors } from "../../cli/fake-io.ts";
 import { problemsOf } from "../../core/scenario/helpers.ts";
@@ -252,4 +260,30 @@ describe("a role in the library", () => {
     const withSids = { servers: 3, steps: [{ fail: [3] }] };
     expect(await explain(scenario, { whyNot: 1 })).toBe(await explain(withSids, { whyNot: 1 }));
   });
+});
+
+test.each([
+  "--fail leader,4",
+  "--pause leader,4",
+  "--partition leader/4",
+  "--stop leader --start leader,4",
+])("%s among three servers names the unknown sid", async (flags) => {
+  const { code, err } = await runLine(`simulate --servers 3 ${flags}`);
+  expect({ code, err }).toEqual({ code: 2, err: expect.stringContaining("server 4") });
+});
+
+test("simulateProtocol crashes the leader of the protocol that it runs", async () => {
+  const scenario = { servers: 5, steps: [{ fail: "leader" }] };
+  const underRaft = await runScenario(scenario, { protocol: "raft" });
+  expect(underRaft.header.cluster).not.toMatchObject({ steps: [{}, { fail: [5] }] });
+  expect(await simulateProtocol("raft", scenario as never)).toEqual(underRaft.result);
+});
+
+test("an error says that --start lists who runs, if that is why a server is off", async () => {
+  expect((await runLine("simulate --servers 5 --stop 3 --start 4")).err).toContain(
+    "--start lists the servers that run",
+  );
+  for (const flags of ["--down 3 --stop 3", "--leader 1 --pause 3 --start 3"]) {
+    expect((await runLine(`simulate --servers 5 ${flags}`)).err).toMatch(/server 3 has not started\n/);
+  }
 });

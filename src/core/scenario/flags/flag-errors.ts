@@ -1,16 +1,17 @@
 import type { ErrorCode } from "../../errors/error-codes.ts";
 import type { LocatedError } from "../../errors/input-error.ts";
-import { findNotice, type ImportNotice } from "../model/import-notice.ts";
+import type { Description } from "../model/description.ts";
+import { findNotice } from "../model/import-notice.ts";
 
 /** Words the errors in terms of the flags that the user typed. Errors in a file stay as they are. */
 export function explainFlagErrors(
   faults: readonly LocatedError[],
-  notices?: readonly ImportNotice[],
+  description: Pick<Description, "notices" | "startListsAll"> = {},
 ): readonly LocatedError[] {
   const errors = rewriteFlagErrors(faults);
   const first = errors.find(({ path, fault }) => path?.startsWith("--") && causedByOtherSteps.includes(fault[0]));
   if (!first) return errors;
-  return errors.map((one) => (one === first ? { ...one, fault: addCause(one.fault, notices) } : one));
+  return errors.map((one) => (one === first ? { ...one, fault: addCause(one.fault, description) } : one));
 }
 
 const causedByOtherSteps: readonly ErrorCode[0][] = [
@@ -24,11 +25,15 @@ const causedByOtherSteps: readonly ErrorCode[0][] = [
 ];
 
 /** Notes are printed only for a valid scenario, so the error must say that other steps ran than the user expects. */
-function addCause(fault: ErrorCode, notices: readonly ImportNotice[] | undefined): ErrorCode {
+function addCause(
+  fault: ErrorCode,
+  { notices, startListsAll }: Pick<Description, "notices" | "startListsAll">,
+): ErrorCode {
   const withRestart = findNotice(notices, "late-start")?.withRestart;
   if (withRestart) return ["startRanFirst", withRestart];
   const replaced = findNotice(notices, "replaced-steps");
   if (replaced?.canContinue) return ["continueInstead"];
+  if (fault[0] === "notStarted" && startListsAll) return ["notInStart", fault[1]];
   const isNotStopped = fault[0] === "failFirst" || fault[0] === "pauseFirst" || fault[0] === "noneStopped";
   return isNotStopped && replaced ? ["stepsReplaced", fault] : fault;
 }

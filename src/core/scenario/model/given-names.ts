@@ -30,6 +30,20 @@ function spellingsOf(name: string): string[] {
   return [name.toLowerCase(), host, ...(/\p{L}/u.test(label) && !reservedWord.test(label) ? [label] : [])];
 }
 
+/** Such as `zk-1` and `node2`. The number of a host need not be its sid, unlike that in `S1` or `server1`. */
+const numberedHost = /(?<![\w.])(?!(?:s|server|sid|id|myid)-?\d)[a-z]+-?\d+(?!\w)/gi;
+
+/** Names the hosts in the values of flags that the input does not know, so that their digits count as the sid. */
+export function findGuessedSids(texts: readonly (string | undefined)[], names: Description["names"] = []) {
+  const sidsOf = (name: string) =>
+    new Set(names.filter((one) => spellingsOf(one.name).includes(name.toLowerCase())).map(({ sid }) => sid));
+  const typed = new Set(texts.flatMap((text) => text?.match(numberedHost) ?? []));
+  const servers = [...typed]
+    .filter((name) => sidsOf(name).size !== 1)
+    .map((name) => ({ name, sid: replaceNamesWithSids(name) }));
+  return servers.length > 0 ? [{ kind: "guessed-sids", servers } as const] : [];
+}
+
 export class NameResolver {
   /** By lower-case spelling. */
   readonly #sids = new Map<string, string>();
