@@ -58,16 +58,16 @@ test("--restart 1+2,3 is one step, and a note shows two", async () => {
 });
 
 test.each([
-  "3",
-  "leader",
-])("the error for a scenario with --restart %s says that its steps are replaced", async (who) => {
+  ["1", "--fail 1 --restart 1"],
+  ["leader", "--then --restart leader"],
+])("the error for a scenario with --restart %s says that its steps are replaced, and shows %s", async (who, flags) => {
   const { code, err } = await call(`simulate five-server-restart --restart ${who}`);
   expect([code, err]).toEqual([
     2,
     expect.stringMatching(/^zk-elect: --restart: your step flags replace the scenario's own/),
   ]);
-  expect(err).toContain(`--fail ${who} --restart ${who}\n`);
-  expect((await call(`simulate five-server-restart --fail ${who} --restart ${who}`)).code).toBe(0);
+  expect(err).toContain(`${flags}\n`);
+  expect((await call(`simulate five-server-restart ${flags}`)).code).toBe(0);
 });
 
 test("a note says when flags replace the steps of a scenario", async () => {
