@@ -31,6 +31,7 @@ test.each([
   "simulate --servers 5 --start 1+2+3+4+5",
   "simulate --servers 5 --start 1,2,3,4,5 --fail 3",
   "simulate --servers 5 --leader 3 --down 1",
+  "simulate --servers 5 --stop leader --start leader",
   "simulate --zxid 8,8,7",
   "simulate --servers 2",
   "simulate --servers 5 --protocol raft",

@@ -254,6 +254,7 @@ test.each(
 
 /** Arguments with which an option is accepted, if its usual input and value are not enough. */
 const acceptedUses: Record<string, string> = {
+  "--then": "three.yaml --then --fail 3",
   "--leader": "three.yaml --leader 1 --fail 1",
   "--restart": "three.yaml --fail 2 --restart 2",
   "--wipe": "three.yaml --fail 2 --wipe 2",
