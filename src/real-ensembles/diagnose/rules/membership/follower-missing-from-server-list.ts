@@ -22,6 +22,8 @@ export const noVoteRule: Rule<"no-vote"> = {
       return [findingFromLogs(isStatic ? "warning" : "note", [sid], [singleOccurrence(evidenceOf(record))], detail)];
     });
   },
+  // The server still has no vote when the cause is long past.
+  ignoresAsCause: (_finding, other) => other.past === true,
   causedBy: [
     { kind: "reconfig-refused", because: "The request to add the server was refused." },
     { anyOf: ["members-differ", "members-disagree"], because: "The server lists differ.", when: sharesServer },
