@@ -4,8 +4,10 @@ import { type Facts, findingFromFiles } from "../facts/facts.ts";
 import {
   clientPorts,
   electionPorts,
+  isHostOf,
   isHostServing,
   isOneHost,
+  listServerLines,
   peerPorts,
   serversOnHost,
   unidentifiedHosts,
@@ -16,16 +18,34 @@ import { ipv4Of } from "../parse/addresses.ts";
 import { mayBeRefused } from "../parse/java-errors.ts";
 
 export function checkListeningPorts(facts: Facts): Finding[] {
-  const hasServerList = facts.configs.some(({ servers }) => servers.size > 0);
   return facts.machines.listings.flatMap((listing) => {
     const sids = serversOnHost(listing.host, facts);
-    if (isHostServing(listing.host, sids, facts) || (sids.length === 0 && hasServerList)) return [];
-    const elections = electionPorts(sids, facts);
+    if (isHostServing(listing.host, sids, facts) || (sids.length === 0 && isOtherHost(listing, facts))) return [];
+    const elections = electionPorts(orAllListed(sids, facts), facts);
     const listeners = listing.listeners.filter(({ port }) => elections.includes(port));
     return listeners.length > 0
       ? checkElectionAddresses(listing, listeners, sids, facts)
       : findClosedPorts(listing, sids, facts);
   });
+}
+
+/** A host that is not identified may be any of the listed servers. */
+function orAllListed(sids: readonly number[], { configs }: Facts): readonly number[] {
+  return sids.length > 0 ? sids : listServerLines(configs).map(({ id }) => id);
+}
+
+/** Whether the server list suggests that an unidentified host runs no failing server, as a client's host does. */
+function isOtherHost({ host, listeners }: PortListing, facts: Facts): boolean {
+  const lines = listServerLines(facts.configs);
+  if (lines.length === 0) return false;
+  // The host of containers shows only their published ports.
+  if (facts.configs.every(({ origin }) => origin !== undefined)) return true;
+  const sids = orAllListed([], facts);
+  if (sids.every((sid) => isHostServing(undefined, [sid], facts))) return true;
+  const ports = [...clientPorts(sids, facts), ...peerPorts(sids, facts)];
+  if (host === undefined || listeners.some(({ port }) => ports.includes(port))) return false;
+  const listsAddresses = lines.some(({ endpoints }) => endpoints.some((one) => /^[\d.]+$|:/.test(one.host)));
+  return !listsAddresses && !sids.some((sid) => isHostOf(host, sid, facts));
 }
 
 function checkElectionAddresses(
@@ -37,7 +57,7 @@ function checkElectionAddresses(
   const addresses = listeners.map(({ address, port }) => `${address}:${port}`);
   const lines = listeners.map(({ evidence }) => evidence);
   const isLocal = listeners.every(({ address }) => isLoopback(address));
-  if (isLocal && !isOneHost(facts) && !hostsSeveralServers(listing, electionPorts(sids, facts)))
+  if (isLocal && !isOneHost(facts) && !hostsSeveralServers(listing, electionPorts(orAllListed(sids, facts), facts)))
     return [findingFromFiles("error", sids, lines, { kind: "loopback", addresses })];
   const reached = findExternalAddresses(listing, listeners, sids, facts);
   return reached.length > 0 ? [findingFromFiles("error", sids, lines, { kind: "loopback", addresses, reached })] : [];
@@ -48,11 +68,14 @@ function findClosedPorts(
   sids: readonly number[],
   facts: Facts,
 ): Finding[] {
-  const clients = clientPorts(sids, facts);
+  const candidates = orAllListed(sids, facts);
+  const clients = clientPorts(candidates, facts);
   const clientListeners = listeners.filter(({ port }) => clients.includes(port));
   const isUp = clientListeners.length > 0;
-  const isSeveral = facts.members.sids.length > 1 || facts.machines.listings.some((one) => one.host !== host);
-  const ports = (isUp ? electionPorts(sids, facts) : clients).filter(
+  // A host that the server list does not name may run a standalone server, or a proxy.
+  const isMember = facts.members.sids.length > 1 && (sids.length > 0 || candidates.length === 0);
+  const isSeveral = isMember || facts.machines.listings.some((one) => one.host !== host);
+  const ports = (isUp ? electionPorts(candidates, facts) : clients).filter(
     (port) => coversPort(port) && !listeners.some((one) => one.port === port),
   );
   if (ports.length === 0 || (isUp && !isSeveral)) return [];
