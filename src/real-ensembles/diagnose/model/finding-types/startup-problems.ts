@@ -74,6 +74,8 @@ export type StartupFinding =
       readonly wanted: number;
       readonly missing: readonly number[];
       readonly standing: QuorumState;
+      /** The pods' image. Present if nothing shows that it reads the server list. */
+      readonly unknownImage?: string;
     }
   /**
    * The myid files of some hosts do not match the server list. Example: zoo.cfg has `server.2=zk2:…`, but the myid file

@@ -152,9 +152,16 @@ export const messages = {
   "scaled-down": {
     what: ({ set, count, missing }, names) =>
       `${names.opening(missing)} ${verb(missing, "is", "are")} not running. The StatefulSet ${set} is scaled to ${plural(count, "replica")}, but the configuration lists more servers.`,
-    effect: ({ missing, standing }, names) => withQuorumState(names, `${names.of(missing)} cannot vote`, standing),
-    fix: ({ set, namespace, wanted }) =>
-      advice`Do not change the data or the server lines. Scale the StatefulSet up: ${command(`kubectl ${namespace === "" ? "" : `-n ${namespace} `}scale statefulset ${set} --replicas=${wanted}`)}. If an operator or a Helm chart manages the StatefulSet, set the same number of replicas there.`,
+    effect: ({ missing, standing, unknownImage }, names) => {
+      const effect = withQuorumState(names, `${names.of(missing)} cannot vote`, standing);
+      return unknownImage ? `${effect} This assumes that the image reads the server list.` : effect;
+    },
+    fix: ({ set, namespace, wanted, unknownImage }) => {
+      const checkFirst = unknownImage
+        ? advice`First check that the image ${unknownImage} reads the server list: run ${command("zkServer.sh status")} in a pod. If it prints "Mode: standalone", stop here, because each new pod would keep its own data. `
+        : "";
+      return advice`${checkFirst}Do not change the data or the server lines. Scale the StatefulSet up: ${command(`kubectl ${namespace === "" ? "" : `-n ${namespace} `}scale statefulset ${set} --replicas=${wanted}`)}. If an operator or a Helm chart manages the StatefulSet, set the same number of replicas there.`;
+    },
   },
   sidecar: {
     what: () =>

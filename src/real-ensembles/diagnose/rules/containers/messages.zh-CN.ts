@@ -142,9 +142,16 @@ export const messages = {
   "scaled-down": {
     what: ({ set, count, missing }, names) =>
       `${names.of(missing)} 没有运行：StatefulSet ${set} 的副本数是 ${count}，少于配置中的服务器数。`,
-    effect: ({ missing, standing }, names) => withQuorumState(names, `${names.of(missing)} 不能投票`, standing),
-    fix: ({ set, namespace, wanted }) =>
-      advice`数据和 server 行都不要动。恢复副本数：${command(`kubectl ${namespace === "" ? "" : `-n ${namespace} `}scale statefulset ${set} --replicas=${wanted}`)}。如果该 StatefulSet 由 operator 或 Helm chart 管理，在那里也要设成这个数。`,
+    effect: ({ missing, standing, unknownImage }, names) => {
+      const effect = withQuorumState(names, `${names.of(missing)} 不能投票`, standing);
+      return unknownImage ? `${effect}以上假定镜像会读取服务器列表。` : effect;
+    },
+    fix: ({ set, namespace, wanted, unknownImage }) => {
+      const checkFirst = unknownImage
+        ? advice`先确认镜像 ${unknownImage} 会读取服务器列表：在 Pod 中运行 ${command("zkServer.sh status")}。如果输出“Mode: standalone”，就不要扩容，否则每个新 Pod 都会各存一份数据。`
+        : "";
+      return advice`${checkFirst}数据和 server 行都不要动。恢复副本数：${command(`kubectl ${namespace === "" ? "" : `-n ${namespace} `}scale statefulset ${set} --replicas=${wanted}`)}。如果该 StatefulSet 由 operator 或 Helm chart 管理，在那里也要设成这个数。`;
+    },
   },
   sidecar: {
     what: () =>

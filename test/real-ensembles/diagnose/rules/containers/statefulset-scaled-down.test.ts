@@ -67,3 +67,47 @@ test("a scaled-down StatefulSet does not hide that the remaining pods have no qu
   const found = await findRootCauses({ "zk-0.log": log, "zoo.cfg": config, "sets.txt": statefulSetList("2/2") });
   expect(found.map(({ kind }) => kind)).toContain("no-quorum");
 });
+
+const onePodOf = (image: string, list: string) => ({
+  "zk.yaml": `${manifest(1)}  serviceName: zk-hs
+  template:
+    spec:
+      containers:
+      - image: ${image}
+        env:
+        - name: ZOO_SERVERS
+          value: "${list}"
+`,
+});
+const officialList = lines.map((line) => `${line};2181`).join(" ");
+const bareList = [0, 1, 2].map((pod) => `${host(pod)}:2888:3888`).join(" ");
+
+test.each([
+  ["zookeeper:3.9", officialList, ["scaled-down"]],
+  ["zookeeper:3.9", bareList, ["bad-variable"]],
+  ["bitnami/zookeeper:3.9", bareList, ["scaled-down"]],
+  ["bitnami/zookeeper:3.9", officialList, ["bad-variable"]],
+  ["confluentinc/cp-zookeeper:7.6.0", officialList, ["ignored-variable", "bad-variable"]],
+  ["wurstmeister/zookeeper", officialList, []],
+])("more pods are advised only if the image reads the server list: %s with %s", async (image, list, kinds) => {
+  const found = await findRootCauses(onePodOf(image, list));
+  expect(found.map(({ kind }) => kind)).toEqual(kinds);
+});
+
+test("more pods are not advised if the running pod is standalone", async () => {
+  const log = logOf(1, [0, "Either no config or no quorum defined in config, running in standalone mode"]);
+  const found = await findRootCauses({ "zk-0.log": log, "zoo.cfg": config, "sets.txt": statefulSetList("1/1") });
+  expect(found.map(({ kind }) => kind)).toEqual(["stand-alone"]);
+});
+
+test("the fix for an unknown image first checks that it reads the server list, unless a log shows that", async () => {
+  const files = onePodOf("acme/zookeeper", officialList);
+  expect(await findRootCauses(files)).toMatchObject([{ basis: "inferred", unknownImage: "acme/zookeeper" }]);
+  const { out } = await run(["diagnose", "zk.yaml"], { files });
+  expect(out.replace(/\s+/g, " ")).toMatch(/"Mode: standalone", stop here.* kubectl -n infra scale/);
+
+  const log = logOf(1, [0, "LOOKING"], unresolvedPodLine(1), unresolvedPodLine(2));
+  expect(await findRootCauses({ ...files, "zk-0.log": log })).toMatchObject([
+    { kind: "scaled-down", basis: "observed" },
+  ]);
+});
