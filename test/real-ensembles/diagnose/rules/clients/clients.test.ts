@@ -436,6 +436,8 @@ describe("TLS failures with clients", () => {
     ];
     const { findings } = await diagnoseTexts({ "zk2.log": thrice(...failed) });
     expect(findings).toMatchObject([{ kind: "client-refused", tls: { problem: "name" } }]);
+    const { out } = await run(["diagnose", "zk2.log"], { files: { "zk2.log": thrice(...failed) } });
+    expect(out.replace(/\s+/g, " ")).toContain("a stolen client certificate is accepted from any host");
   });
 
   test("are reported without a reason if warnings are not logged", async () => {

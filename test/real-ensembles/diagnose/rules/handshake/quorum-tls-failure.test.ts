@@ -116,6 +116,15 @@ test("only the last of several reasons is reported", async () => {
   expect(findings[0]).toMatchObject({ kind: "tls", problem: "name" });
 });
 
+test("a fix that offers to turn off host name verification says what that costs", async () => {
+  const mismatch = ["javax.net.ssl.SSLHandshakeException: Failed to verify both host address and host name"];
+  const log = logOf(1, [0, "LOOKING"], connectFailureLine(1, 3, mismatch), connectFailureLine(30, 3, mismatch));
+  const { out } = await run(["diagnose", "zk1.log"], { files: { "zk1.log": log } });
+  expect(out.replace(/\s+/g, " ")).toMatch(
+    /hostnameVerification=false also works, but then anyone .* pose as a server/,
+  );
+});
+
 test("a server that rejects all certificates is the only problem, despite earlier refusals and slow peers", async () => {
   const notYet = [
     "javax.net.ssl.SSLHandshakeException: PKIX path validation failed: validity check failed",
