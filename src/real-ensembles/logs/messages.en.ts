@@ -22,6 +22,7 @@ export const informationalWarningKinds: ReadonlySet<LogWarning["kind"]> = new Se
   "no-time",
   "repeated",
   "excerpt",
+  "mixed-lines",
   "older-config",
   "data-copy",
   "unlistable",
@@ -57,6 +58,10 @@ const warnings: Record<LogWarning["kind"], (...args: readonly (string | number)[
       : `assumed to be the log of S${sid}, based only on the name (${name})`,
   "same-server": (sid, other) =>
     `this log and ${other} both claim to be from S${sid}, and they cover overlapping times`,
+  "shared-file": (...sids) =>
+    `${servers(sids.map(Number))} write to this file at the same time, so it does not show what each of them did; give each server its own log folder`,
+  "mixed-lines": (...sids) =>
+    `the lines of ${servers(sids.map(Number))} are mixed in this file, so a line without a server id counts for none of them`,
   "unknown-notification": (count) =>
     `skipped a notification in an unknown format${repeatCount(Number(count))}; please report it`,
   guessed: (at) =>

@@ -27,6 +27,10 @@ const warnings: Record<
       ? `假定这些日志行来自 S${sid}，依据只是上方的文字提到了它`
       : `假定这是 S${sid} 的日志，依据只是名称（${name}）`,
   "same-server": (sid, other) => `这份日志与 ${other} 在同一时段都声称来自 S${sid}`,
+  "shared-file": (...sids) =>
+    `${servers(sids.map(Number))} 同时写这个文件，因此看不出每台服务器各自做了什么；请给每台服务器单独的日志目录`,
+  "mixed-lines": (...sids) =>
+    `此文件中混有 ${servers(sids.map(Number))} 的日志行，因此没有服务器 ID 的行不计入任何一台服务器`,
   "unknown-notification": (count) => `跳过了格式未知的通知${repeatCount(count)}；请向我们报告`,
   guessed: (at) =>
     `日志格式未知，因此在每行中查找已知的 ZooKeeper 消息${at === undefined ? "" : `，并假定“${at}”是时间戳`}`,

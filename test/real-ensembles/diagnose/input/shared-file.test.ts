@@ -1,0 +1,119 @@
+/** Servers that are started from one installation write to one file. */
+
+import { expect, test } from "vitest";
+import type { Diagnosis } from "../../../../src/real-ensembles/diagnose/model/diagnosis.ts";
+import { run } from "../../../cli/fake-io.ts";
+import { follows, leads, looks, starts } from "../support/ensemble-logs.ts";
+import { type LogEntry, logOf } from "../support/log-builder.ts";
+
+/** Kafka's layout shows neither the id nor the thread. */
+const inKafkaLayout = (...entries: readonly LogEntry[]) =>
+  logOf(0, ...entries).replace(
+    /^(\S+ \S+) \[myid:0\] .*? - (?!WARN)(.*)$/gm,
+    "[$1] INFO $2 (org.apache.zookeeper.server.Some)",
+  );
+/** Since 3.8, only the name of a thread may show the id. */
+const onThread = (thread: string, ...entries: readonly LogEntry[]) =>
+  logOf(0, ...entries).replaceAll("[myid:0] - WARN  [main:", `[myid:] - WARN  [${thread}:`);
+const ofPeer = (sid: number, ...entries: readonly LogEntry[]) => onThread(`QuorumPeer[myid=${sid}]`, ...entries);
+
+const begins = (seconds: number, sid: number): LogEntry[] => [
+  starts(seconds, sid),
+  [seconds, "tickTime set to 2000"],
+  [seconds, `${sid} is accepting connections now, my election bind port: /127.0.0.1:388${sid}`],
+  [seconds + 1, "LOOKING"],
+  [seconds + 1, `New election. My id = ${sid}, proposed zxid=0x0`],
+];
+const threeStarts: LogEntry[] = [
+  ...begins(0, 1),
+  ...begins(5, 2),
+  [7, "FOLLOWING"],
+  [7, "LEADING"],
+  ...begins(10, 3),
+  [12, "FOLLOWING"],
+];
+const timeout: LogEntry = [
+  20,
+  "Unexpected exception in LearnerHandler: ",
+  "java.net.SocketTimeoutException: Read timed out",
+];
+const diskFull: LogEntry = [20, "Severe unrecoverable error, exiting", "java.io.IOException: No space left on device"];
+
+async function diagnose(file: string, text: string) {
+  const { out, err } = await run(["diagnose", file, "--json"], { files: { [file]: text } });
+  return { ...(JSON.parse(out) as Diagnosis), err };
+}
+
+test("a shared file whose lines name no server is inconclusive, and the report says why", async () => {
+  const files = { "server.log": inKafkaLayout(...threeStarts) };
+  const { verdict, service, findings, err } = await diagnose("server.log", files["server.log"]);
+  expect(verdict).toEqual({ kind: "undecided", doubt: { why: "shared", files: ["server.log"] } });
+  expect({ findings, missing: service.missing }).toEqual({ findings: [], missing: [] });
+  expect(err).toContain("S1, S2 and S3 write to this file at the same time");
+  expect((await run(["diagnose", "server.log"], { files })).out).toContain("ZOO_LOG_DIR");
+  expect((await run(["diagnose", "server.log", "--lang", "zh"], { files })).out).toContain("ZOO_LOG_DIR");
+});
+
+test.each([
+  ["follower-silent", timeout],
+  ["disk-failed", diskFull],
+])("a fault without an id is reported, but not for the server that started last: %s", async (kind, fault) => {
+  const { findings, service } = await diagnose("server.log", inKafkaLayout(...threeStarts, fault));
+  expect(findings).toMatchObject([{ kind, sids: [] }]);
+  expect(service.missing).toEqual([]);
+});
+
+test("a server that is started again with another id does not share its file", async () => {
+  const log = inKafkaLayout(...begins(0, 1), ...begins(5, 2), ...begins(10, 1), [12, "FOLLOWING"], diskFull);
+  const { findings, err } = await diagnose("server.log", log);
+  expect(findings).toContainEqual(expect.objectContaining({ kind: "disk-failed", sids: [1] }));
+  expect(err).toBe("");
+});
+
+test("logs that are only concatenated keep their servers", async () => {
+  const [first, second] = [
+    inKafkaLayout(...begins(0, 1), [9, "FOLLOWING"]),
+    inKafkaLayout(...begins(5, 2), [9, "LEADING"]),
+  ];
+  const { findings, err } = await diagnose("server.log", first + second + inKafkaLayout(diskFull));
+  expect(findings).toContainEqual(expect.objectContaining({ kind: "disk-failed", sids: [2] }));
+  expect(err).toBe("");
+});
+
+const mixedWithIds = [
+  ...[1, 2, 3].map((sid) => ofPeer(sid, starts(0, sid))),
+  ...[1, 2, 3].map((sid) => ofPeer(sid, ...looks(1, sid))),
+  ofPeer(3, ...leads(2, 3)),
+  ...[1, 2].map((sid) => ofPeer(sid, ...follows(2, sid, 3))),
+].join("");
+
+test("mixed lines that all have an id are diagnosed as usual", async () => {
+  expect(await diagnose("all.log", mixedWithIds)).toMatchObject({
+    verdict: { kind: "healthy" },
+    service: { leader: 3 },
+    err: "",
+  });
+});
+
+test("among lines with ids, a leader's thread belongs to the leader, and other threads to no server", async () => {
+  const ofLeader = await diagnose("all.log", mixedWithIds + onThread("LearnerHandler-/127.0.0.1", timeout));
+  expect(ofLeader.findings).toMatchObject([{ kind: "follower-silent", sids: [3] }]);
+
+  const ofAny = await diagnose("all.log", mixedWithIds + onThread("Snapshot Thread", diskFull));
+  expect(ofAny.findings).toMatchObject([{ kind: "disk-failed", sids: [] }]);
+  expect(ofAny.err).toContain("a line without a server id counts for none of them");
+});
+
+test("an unknown error without an id does not leave mixed lines healthy", async () => {
+  const error = onThread("Snapshot Thread", [20, "Something odd has happened"]).replace("WARN ", "ERROR");
+  const routine = onThread("main", [3, "My election bind port: /127.0.0.1:3881"]);
+  const { findings } = await diagnose("all.log", mixedWithIds + routine + error);
+  expect(findings).toMatchObject([{ kind: "unknown-error" }]);
+});
+
+test("the output of zkServer.sh is shared if a second server appears in it without a start", async () => {
+  const overwritten = logOf(3, starts(0, 3), ...looks(1, 3)) + logOf(1, ...follows(2, 1, 2));
+  const { verdict } = await diagnose("zookeeper-ops-server-laptop.out", overwritten);
+  expect(verdict).toMatchObject({ doubt: { why: "shared" } });
+  expect((await diagnose("pasted.log", overwritten)).err).toBe("");
+});
