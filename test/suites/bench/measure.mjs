@@ -17,19 +17,32 @@ export function median(values) {
   return values.toSorted((a, b) => a - b)[Math.floor(values.length / 2)];
 }
 
-/** Runs a process. Returns its wall time in ms, and its peak memory in MiB if it was started with `peakMemoryFlags`. */
+/** Runs a process. Returns its wall time, and what `peakMemoryFlags` or `cpuTimeFlags` make it print. */
 export function timeProcess(command, args, exitCodes = [0], stdout = "ignore") {
   const begin = process.hrtime.bigint();
   const { status, stderr } = spawnSync(command, args, { stdio: ["ignore", stdout, "pipe"], encoding: "utf8" });
   const ms = Number(process.hrtime.bigint() - begin) / 1e6;
   if (!exitCodes.includes(status)) throw new Error(`${command} ${args.join(" ")} ended with ${status}\n${stderr}`);
-  return { ms, mebibytes: Number(/peak ([\d.]+)/.exec(stderr)?.[1]) };
+  return {
+    ms,
+    mebibytes: Number(/peak ([\d.]+)/.exec(stderr)?.[1]),
+    cpuMs: Number(/\ncpu ([\d.]+)/.exec(stderr)?.[1]),
+  };
 }
 
 /** Writes a preload script to `folder`, and returns the flags that make Node.js print its peak memory when it exits. */
 export function peakMemoryFlags(folder) {
   const preload = join(folder, "peak.cjs");
   const report = 'require("node:fs").writeSync(2, "\\npeak " + process.resourceUsage().maxRSS / 1024)';
+  writeFileSync(preload, `process.on("exit", () => ${report});`);
+  return ["--require", preload];
+}
+
+/** Like `peakMemoryFlags`, for the CPU time of all threads. It depends less on the machine's load than wall time does. */
+export function cpuTimeFlags(folder) {
+  const preload = join(folder, "cpu.cjs");
+  const report =
+    'require("node:fs").writeSync(2, "\\ncpu " + (process.cpuUsage().user + process.cpuUsage().system) / 1000)';
   writeFileSync(preload, `process.on("exit", () => ${report});`);
   return ["--require", preload];
 }
