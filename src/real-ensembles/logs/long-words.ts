@@ -8,7 +8,11 @@ const longRun = new RegExp(characterClasses.map((one) => `(?<!${one})${one}{${ma
 /** Removes the middle of each word or run of spaces that is longer than `maxRun`. No line break is removed. */
 export function shortenLongRuns(text: string): string {
   if (!hasLongLine(text)) return text;
-  return text.replace(longRun, (run) => run.slice(0, maxRun / 2) + run.slice(-maxRun / 2));
+  const shorten = (line: string) => line.replace(longRun, (run) => run.slice(0, maxRun / 2) + run.slice(-maxRun / 2));
+  return text
+    .split("\n")
+    .map((line) => (line.length > maxRun ? shorten(line) : line))
+    .join("\n");
 }
 
 function hasLongLine(text: string): boolean {

@@ -130,6 +130,21 @@ const logLineMarkers = [" - INFO  [", " - WARN  [", " - DEBUG [", " - TRACE [", 
 /** Keeps the start of a logged list of `server.N` lines, which could otherwise be mistaken for a zoo.cfg. */
 const memberList = /\bserver\.\d+=/;
 
+const kafkaLogLine = /^\[\d{4}-[\d :,-]+\] (?:INFO|WARN|DEBUG|TRACE) /;
+/** At each start, the broker logs its hundreds of settings, one per line. */
+const kafkaSetting = /^\t[a-z]+(?:\.[a-z]+)+ = /;
+/** The broker logs its connect string. */
+const addressList = /:\d{2,5}, ?[\w.-]+:\d/;
+/** Since Java 9, as in `[2026-11-22T10:00:00.000+0000][gc,heap]` or `[0.003s][info]`. */
+const gcLogLine = /^\[\d[\dT:.,+-]*s?\]\[/;
+const gcPause = /\bPause |\bstopped: /;
+
+function isOnlyLogLine(line: string): boolean {
+  if (gcLogLine.test(line)) return !gcPause.test(line);
+  const isKafkaLine = (kafkaLogLine.test(line) || kafkaSetting.test(line)) && !addressList.test(line);
+  return (isKafkaLine || logLineMarkers.some((marker) => line.includes(marker))) && !memberList.test(line);
+}
+
 /** Speeds up the search for command output in a long log. Keeps ERROR lines. */
 export function blankOutLogLines(text: string): string {
   let result = "";
@@ -138,7 +153,7 @@ export function blankOutLogLines(text: string): string {
     const next = text.indexOf("\n", start);
     const end = next < 0 ? text.length : next;
     const line = text.slice(start, end);
-    if (logLineMarkers.some((marker) => line.includes(marker)) && !memberList.test(line)) {
+    if (isOnlyLogLine(line)) {
       result += text.slice(copiedUpTo, start);
       copiedUpTo = end;
     }
