@@ -60,6 +60,8 @@ const warnings: Record<LogWarning["kind"], (...args: readonly (string | number)[
     `this log and ${other} both claim to be from S${sid}, and they cover overlapping times`,
   "shared-file": (...sids) =>
     `${servers(sids.map(Number))} write to this file at the same time, so it does not show what each of them did; give each server its own log folder`,
+  overwritten: (...sids) =>
+    `${servers(sids.map(Number))} write to this file at the same time, and may overwrite each other's lines; give each server its own log folder`,
   "mixed-lines": (...sids) =>
     `the lines of ${servers(sids.map(Number))} are mixed in this file, so a line without a server id counts for none of them`,
   "unknown-notification": (count) =>

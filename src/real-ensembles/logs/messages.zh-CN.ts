@@ -29,6 +29,8 @@ const warnings: Record<
   "same-server": (sid, other) => `这份日志与 ${other} 在同一时段都声称来自 S${sid}`,
   "shared-file": (...sids) =>
     `${servers(sids.map(Number))} 同时写这个文件，因此看不出每台服务器各自做了什么；请给每台服务器单独的日志目录`,
+  overwritten: (...sids) =>
+    `${servers(sids.map(Number))} 同时写这个文件，可能互相覆盖日志行；请给每台服务器单独的日志目录`,
   "mixed-lines": (...sids) =>
     `此文件中混有 ${servers(sids.map(Number))} 的日志行，因此没有服务器 ID 的行不计入任何一台服务器`,
   "unknown-notification": (count) => `跳过了格式未知的通知${repeatCount(count)}；请向我们报告`,

@@ -197,7 +197,7 @@ export interface LogWarning {
    * - `long-loop`, `many-replicas`: the number of items of a shell loop, or of replicas, that were read
    * - `clock-backwards`: the size of the jump in ms
    * - `no-server`: the number of records dropped because their server is unknown
-   * - `shared-file`, `mixed-lines`: the servers whose lines are mixed. With the first, their roles are not all known.
+   * - `shared-file`, `overwritten`, `mixed-lines`: the servers whose lines are mixed. The first hides their roles.
    * - `voted-server`: the sid, taken from the first vote received
    * - `assumed-server`: the sid, and the name that it was taken from, if any
    * - `guessed`: the timestamp found in `line`, if any. This warning means that the log's line format had to be
@@ -221,6 +221,7 @@ export interface LogWarning {
     | "voted-server"
     | "same-server"
     | "shared-file"
+    | "overwritten"
     | "mixed-lines"
     | "unknown-notification"
     | "broken-archive"

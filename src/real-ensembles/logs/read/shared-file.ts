@@ -50,8 +50,8 @@ export class SharedFile {
   get warning(): Omit<LogWarning, "file"> | undefined {
     if (!this.#isShared) return undefined;
     const args = sortUnique([...this.#sids]);
-    // The servers that share the output of zkServer.sh overwrite each other's lines.
-    if (this.#isScriptOutput || this.#hidesRoles) return { kind: "shared-file", args };
+    if (this.#hidesRoles) return { kind: "shared-file", args };
+    if (this.#isScriptOutput) return { kind: "overwritten", args };
     return this.#hidesAuthors ? { kind: "mixed-lines", args } : undefined;
   }
 

@@ -117,3 +117,9 @@ test("the output of zkServer.sh is shared if a second server appears in it witho
   expect(verdict).toMatchObject({ doubt: { why: "shared" } });
   expect((await diagnose("pasted.log", overwritten)).err).toBe("");
 });
+
+test("a shared output of zkServer.sh that shows every role is still healthy", async () => {
+  const { verdict, err } = await diagnose("zookeeper.out", mixedWithIds);
+  expect(verdict.kind).toBe("healthy");
+  expect(err).toContain("may overwrite each other's lines");
+});
