@@ -68,3 +68,11 @@ test("the lines of a broker and a garbage collector are searched only if they ha
   const text = blankOutLogLines([...others, ...kept, ...pasted].join(""));
   expect(text).toBe("\n".repeat(5) + [...kept, ...pasted].join(""));
 });
+
+test.each([
+  ["dmesg", "[123456.789012][ T1234] Out of memory: Killed process 4321 (java)\n"],
+  ["a script's log", "[2026-11-22 10:00:00] WARN zk1 exited with code 137\n"],
+  ["a prompt with the time", "[10:00:01][root@zk1 ~]# cat /data/myid\n7\n[10:00:02][root@zk1 ~]# cat zoo.cfg\n"],
+])("a line that only begins like theirs is searched: %s", (_, text) => {
+  expect(blankOutLogLines(text)).toBe(text);
+});

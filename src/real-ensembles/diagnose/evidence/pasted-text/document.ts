@@ -130,13 +130,13 @@ const logLineMarkers = [" - INFO  [", " - WARN  [", " - DEBUG [", " - TRACE [", 
 /** Keeps the start of a logged list of `server.N` lines, which could otherwise be mistaken for a zoo.cfg. */
 const memberList = /\bserver\.\d+=/;
 
-const kafkaLogLine = /^\[\d{4}-[\d :,-]+\] (?:INFO|WARN|DEBUG|TRACE) /;
+const kafkaLogLine = /^\[\d{4}-[\d :-]+,\d{3}\] (?:INFO|WARN|DEBUG|TRACE) /;
 /** At each start, the broker logs its hundreds of settings, one per line. */
 const kafkaSetting = /^\t[a-z]+(?:\.[a-z]+)+ = /;
 /** The broker logs its connect string. */
 const addressList = /:\d{2,5}, ?[\w.-]+:\d/;
-/** Since Java 9, as in `[2026-11-22T10:00:00.000+0000][gc,heap]` or `[0.003s][info]`. */
-const gcLogLine = /^\[\d[\dT:.,+-]*s?\]\[/;
+/** Since Java 9, as in `[2026-11-22T10:00:00.000+0000][gc,heap]` or `[0.003s][info][gc]`. Prompts and `dmesg` can begin alike. */
+const gcLogLine = /^(?:\[\d[\dT:.,+-]*s?\])+(?:\[(?:info|debug|trace) *\])?\[(?:gc|safepoint)\b/;
 const gcPause = /\bPause |\bstopped: /;
 
 function isOnlyLogLine(line: string): boolean {
