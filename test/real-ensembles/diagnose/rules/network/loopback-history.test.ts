@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest";
 import { describeFinding } from "../../../../../src/real-ensembles/diagnose/report/describe-finding.ts";
 import { diagnoseMessagesOf } from "../../../../../src/real-ensembles/diagnose/report/translations.ts";
 import { follows, leads, looks, starts } from "../../support/ensemble-logs.ts";
-import { type LogEntry, logOf } from "../../support/log-builder.ts";
+import { type LogEntry, logOf, notificationEntry } from "../../support/log-builder.ts";
 import { readSpecialLogs } from "../../support/special-logs.ts";
 import { checkInvalid, diagnoseFiles, type Files } from "../../support/test-rule.ts";
 
@@ -76,6 +76,19 @@ test("refusals before a restart are not compared with the address that a host ha
   expect(await listKinds(old)).toContain("other-address");
   const restarted = { ...old, "zk1.log": logOf(1, ...listens(7200, 1, realHost(1)), ...looks(7201, 1)) };
   expect(await listKinds(restarted)).not.toContain("other-address");
+});
+
+test("a server that hears only itself is reported, even if an earlier election took longer", async () => {
+  const waits = (at: number): LogEntry => [at, "Notification time out: 25600 ms"];
+  const slowElection = [
+    ...listens(0, 1, realHost(1)),
+    ...looks(1, 1),
+    notificationEntry(2, 2),
+    waits(300),
+    ...follows(301, 1, 3),
+  ];
+  const alone = [...listens(7200, 1, "zk1/127.0.1.1"), ...looks(7201, 1), notificationEntry(7201, 1), waits(7260)];
+  expect(await listLoopbacks({ "zk1.log": logOf(1, ...slowElection, ...alone) })).toEqual(["error 1"]);
 });
 
 describe("a server that serves although it listens on a loopback address", () => {
