@@ -22,15 +22,18 @@ const maxSessionMs = 180_000;
 /** Most clients use at most this timeout. */
 const usualSessionMs = 30_000;
 
-export function findLongestPause(lines: readonly string[]): ClientPause | undefined {
+export function findPauses(lines: readonly string[]): ClientPause[] {
   const sessionMs = Math.max(...lines.map((line) => Number(negotiated.exec(line)?.[1] ?? 0)));
   const isLost = lines.some((line) => sessionLost.test(line));
-  const pauses = lines.flatMap((line, at): ClientPause[] => {
+  return lines.flatMap((line, at): ClientPause[] => {
     const silenceMs = Number(silenceMessage.exec(line)?.[1] ?? 0);
     const pauseMs = Number(pauseMessage.exec(line)?.slice(1).find(Boolean) ?? 0);
     if (silenceMs >= (sessionMs || maxSessionMs)) return [{ at, ms: silenceMs }];
     return isLost && pauseMs >= (sessionMs || usualSessionMs) ? [{ at, ms: pauseMs }] : [];
   });
+}
+
+export function longestPause(pauses: readonly ClientPause[]): ClientPause | undefined {
   return pauses.reduce<ClientPause | undefined>(
     (longest, one) => (longest && longest.ms >= one.ms ? longest : one),
     undefined,

@@ -88,19 +88,23 @@ describe("a client", () => {
     expect(await problemsOf(beside(expired))).toEqual([]);
   });
 
-  test.each([
-    ["a minute", 660, ["error client-log"]],
-    ["two days", 2 * day, []],
-  ])("that was paused, and has a session %s later", async (_, at, problems) => {
-    const paused: LogEntry = [
-      600,
-      "Client session timed out, have not heard from server in 950000ms for session id 0x10000c40000",
-    ];
-    const files = {
-      "server.log.1": withoutId(...serves) + clientLog(paused),
+  const paused = (at: number, ms: number): LogEntry => [
+    at,
+    `Client session timed out, have not heard from server in ${ms}ms for session id 0x10000c40000`,
+  ];
+
+  test.each<[string, number, LogEntry[], string]>([
+    ["a minute later", 660, [], "error"],
+    ["two days later", 2 * day, [], "past"],
+    ["a minute after a shorter pause", 2 * day, [paused(2 * day - 60, 400_000)], "error"],
+  ])("that was paused, and has a session %s", async (_, at, later, state) => {
+    const { findings, verdict } = await diagnoseFiles({
+      "server.log.1": withoutId(...serves) + clientLog(paused(600, 950_000), ...later),
       "server.log": withoutId(works(at)) + clientLog(connects(at)),
-    };
-    expect(await problemsOf(files)).toEqual(problems);
+    });
+    const pauses = findings.filter(({ kind }) => kind === "client-log");
+    expect(pauses.map(({ past, severity }) => (past ? "past" : severity))).toEqual([state]);
+    expect(verdict.kind).toBe(state === "past" ? "healthy" : "problems");
   });
 });
 

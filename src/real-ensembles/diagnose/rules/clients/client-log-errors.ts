@@ -17,9 +17,10 @@ export const clientLogRule: Rule<"client-log"> = {
   severities: ["error", "warning", "note"],
   needs: ["client logs"],
   basis: "observed",
-  check: findClientErrors,
+  check: (facts) => [...findClientErrors(facts.clients, facts), ...findEndedPauses(facts)],
   isRedundant: (finding, facts, reported) =>
     finding.severity === "note" &&
+    !finding.past &&
     (isCutOffFromHealthyServers(finding, facts, reported) ||
       facts.logs.some(({ first }) => finding.evidence.some(({ file }) => file === first.file))),
   causedBy: [
@@ -49,7 +50,11 @@ function isReportedByServer(
   return severity === "note" && !isClientFault(trouble) && affectsClients;
 }
 
-function findClientErrors({ clients, expired }: Facts): FindingOf<"client-log">[] {
+function findEndedPauses(facts: Facts): FindingOf<"client-log">[] {
+  return findClientErrors(facts.endedPauses, facts).map((finding) => ({ ...finding, severity: "note", past: true }));
+}
+
+function findClientErrors(clients: readonly ClientLog[], { expired }: Facts): FindingOf<"client-log">[] {
   return groupBy(withoutProxied(clients), ({ trouble, hadSession }) => `${trouble} ${hadSession}`).map((group) => {
     const servers = [...new Set(group.flatMap((one) => one.servers))];
     const expiredSession = group.map((one) => matchExpiredSession(one, expired)).find(Boolean);
