@@ -104,6 +104,14 @@ test("among lines with ids, a leader's thread belongs to the leader, and other t
   expect(ofAny.err).toContain("a line without a server id counts for none of them");
 });
 
+test("a leader's thread belongs to no server while two servers lead", async () => {
+  const twoLead = mixedWithIds + ofPeer(2, ...looks(5, 2), ...leads(6, 2));
+  const { findings, explained } = await diagnose("all.log", twoLead + onThread("LearnerHandler-/127.0.0.1", timeout));
+  expect([...findings, ...(explained ?? [])].filter(({ kind }) => kind === "follower-silent")).toMatchObject([
+    { sids: [] },
+  ]);
+});
+
 test("an unknown error without an id does not leave mixed lines healthy", async () => {
   const error = onThread("Snapshot Thread", [20, "Something odd has happened"]).replace("WARN ", "ERROR");
   const routine = onThread("main", [3, "My election bind port: /127.0.0.1:3881"]);

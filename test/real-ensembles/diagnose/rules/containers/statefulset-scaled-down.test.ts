@@ -111,3 +111,11 @@ test("the fix for an unknown image first checks that it reads the server list, u
     { kind: "scaled-down", basis: "observed" },
   ]);
 });
+
+test("an election alone shows that an unknown image reads the server list", async () => {
+  const found = await findRootCauses({
+    ...onePodOf("acme/zookeeper", officialList),
+    "zk-0.log": logOf(1, [0, "LOOKING"]),
+  });
+  expect(found).toContainEqual(expect.objectContaining({ kind: "scaled-down", basis: "observed" }));
+});

@@ -76,3 +76,11 @@ test("an address that now belongs to another pod is not reported as a swap", asy
   };
   expect((await findingsOf(files)).join()).not.toContain("addresses-exchanged");
 });
+
+test("a server that has gone back to an earlier address is looked for there", async () => {
+  const binds = ["/10.0.0.3:3888", "/10.0.0.9:3888", "/10.0.0.3:3888"].map(
+    (place, at): LogEntry => [at / 10, `My election bind port: ${place}`],
+  );
+  const found = await findingsOf({ "zk1.log": firstServerLog, "zk3.log": logOf(3, ...binds, ...lookingLines(3)) });
+  expect(found.join()).toContain("error addresses-exchanged [1]");
+});
