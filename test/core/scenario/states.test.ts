@@ -66,6 +66,7 @@ describe("a server that is described as down stays down until a step starts it",
     ["a single pod stays alone", statefulSet(1), "", null, [2, 3]],
     ["a pod joins the single one", statefulSet(1), "--start 2", 2, [3]],
     ["--leader adds no pod", statefulSet(2), "--leader 1", 1, [3]],
+    ["--fail may repeat that a pod is missing", statefulSet(2), "--leader 1 --fail 3", 1, [3]],
     ["--down keeps a pod off", statefulSet(3), "--down 2", 3, [2]],
   ])("%s", async (_, text, flags, leader, down) => {
     expect(await simulate(text, flags)).toMatchObject({ code: 0, leader, down });
@@ -106,6 +107,13 @@ describe("a server that is described as down stays down until a step starts it",
       sampleRuns(400),
     );
   });
+});
+
+test.each([
+  ["--fail 3", "server 3 has not started"],
+  ["--leader 1 --fail 1 --fail 3", "server 3 is already down"],
+])("a missing pod does not vote until a step crashes it: %s is refused", async (flags, message) => {
+  expect(await simulate(statefulSet(2), flags)).toEqual({ code: 2, err: expect.stringContaining(message) });
 });
 
 test("steps that are possible only without the states ignore them, and a note says so", async () => {
