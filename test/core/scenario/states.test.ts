@@ -133,6 +133,11 @@ test.each([
   expect({ code, err }).toEqual({ code: 2, err: expect.stringContaining("there is no leader") });
 });
 
+test("the start that follows a first --partition is no reason to ignore the states", async () => {
+  const result = await simulate(statefulSet(2), "--partition 2,3/1 --stop 2 --stop 1,3 --start 1+2");
+  expect(result).toEqual({ code: 2, err: expect.stringContaining("server 3 has not started") });
+});
+
 describe("--down replaces the file's down", () => {
   const file = "servers: 3\nleader: 2\ndown: [3]\n";
 
