@@ -69,6 +69,7 @@ test.each([
   ["two-down.csv --then --stop leader", [{ fail: [4, 5] }, { fail: [3] }]],
   ["named.yaml --then --stop zk-0", [{ start: [1, 2, 3] }, { fail: [1] }]],
   ["one-up.csv --then --stop 1 --start all", [{ start: [1] }, { fail: [1] }, { restart: [1] }, { start: [2, 3] }]],
+  ["--then --members 1,2,3 --start 3", [{ fail: [3, 5] }, { restart: [3], members: [1, 2, 3] }]],
   [
     "--servers 3 --members 1,2 --start 1+2 --members 1,2,3 --then --start 3",
     [

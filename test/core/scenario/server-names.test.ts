@@ -22,6 +22,11 @@ describe("with data directories", () => {
     expect(byName.code).toBe(0);
     expect(byName).toEqual(await runIn(root, [...line.split(" "), "2"]));
   });
+
+  test("explain tells the steps after --then, and not how to start the ensemble", async () => {
+    expect((await runIn(root, ["explain", "pods"])).out).not.toContain("What happened");
+    expect((await runIn(root, ["explain", "pods", "--then", "--stop", "zk-0"])).out).toMatch(/step 2 +Leader S1 fails/);
+  });
 });
 
 describe("a host that the input does not name", () => {
