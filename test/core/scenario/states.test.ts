@@ -116,7 +116,8 @@ test.each([
   ["--fail 3", "server 3 has not started"],
   ["--leader 1 --fail 1 --fail 3", "server 3 is already down"],
 ])("a missing pod does not vote until a step crashes it: %s is refused", async (flags, message) => {
-  expect(await simulate(statefulSet(2), flags)).toEqual({ code: 2, err: expect.stringContaining(message) });
+  const parallel = statefulSet(2).replace("  template:", "  podManagementPolicy: Parallel\n  template:");
+  expect(await simulate(parallel, flags)).toEqual({ code: 2, err: expect.stringContaining(message) });
 });
 
 test("steps that are possible only without the states ignore them, and a note says so", async () => {
