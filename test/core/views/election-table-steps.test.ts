@@ -71,6 +71,12 @@ test("a step's label that does not fit beside the cells takes its own line", asy
   expect(await printRows("deposed-leader")).toContain("1. only S3 gets 2 writes");
 });
 
+test("a step's label stays beside its cells if a count on two lines makes room for it", async () => {
+  const text = await print("simulate --then --start 3");
+  expect(text).toMatch(/^ 1\. S3 and S5 fail +LOOKING /m);
+  expect(text).toMatch(/ S2: 3,\n +S3: 1\n/);
+});
+
 test("a round whose number would jump has none, and --rounds and explain --round keep that of the trace", async () => {
   const flags = "--servers 5 --start 5,4,3,2,1 --step 3";
   expect(await printRows(flags)).toContain("next round off off *(5, 0) (5, 0) (5, 0) S5: 3 ✔");

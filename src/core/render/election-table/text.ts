@@ -59,18 +59,26 @@ export function linesOf({ legend, head, rows }: DrawnTable): string[] {
   return [...legend, ...head, ...rows.flat()];
 }
 
-/** The layout with the fewest lines wins. Tight cells such as `(1,8)` are harder to read, so they must save two lines. */
+/** The layout with the fewest lines wins, unless it is harder to read. */
 function drawBestLayout(layouts: readonly TableLayout[], style: TextStyle): DrawnTable | undefined {
   let best: DrawnTable | undefined;
   let bestCost = Number.POSITIVE_INFINITY;
   for (const layout of layouts) {
     const drawn = drawLayout(layout, style);
-    const cost = linesOf(drawn).length + (layout.isTight ? 1 : 0);
+    const cost = linesOf(drawn).length + penaltyOf(layout, style);
     if (cost >= bestCost) continue;
     best = drawn;
     bestCost = cost;
   }
   return best;
+}
+
+/** In lines. Tight cells such as `(1,8)` must save two. A step whose label stands above its cells only loses a tie. */
+function penaltyOf(layout: TableLayout, { width }: TextStyle): number {
+  const columns = measureColumns(layout, width);
+  const steps = layout.table.rows.filter(({ isNumbered, cells }) => isNumbered && cells.length > 0);
+  const hasLabelAbove = steps.some((row) => wrapBesideCells(row, columns) === undefined);
+  return (layout.isTight ? 1 : 0) + (hasLabelAbove ? 0.5 : 0);
 }
 
 function drawLayout(layout: TableLayout, style: TextStyle): DrawnTable {
@@ -96,15 +104,18 @@ function drawHead(layout: TableLayout, { labelWidth, cellWidths, gap }: Columns)
 
 function drawRow(row: ElectionTableRow, columns: Columns, style: TextStyle): string[] {
   if (row.cells.length === 0) return drawWideLabel(row, style);
-  const { labelWidth, gap } = columns;
-  const indent = indentOf(row);
+  const labelLines = wrapBesideCells(row, columns);
+  if (labelLines) return drawBesideLabel(row, labelLines, columns, style);
+  return [...drawWideLabel(row, style), ...drawBesideLabel(row, [], columns, style)];
+}
+
+/** The lines of the label, or undefined if it does not fit beside the cells. */
+function wrapBesideCells(row: ElectionTableRow, { labelWidth, gap }: Columns): string[] | undefined {
   // With a gap of one space, the label could touch the `*` that marks a changed vote.
   const spaceForMark = wideGap - gap;
-  const labelLines = wrapLabel(row.label, labelWidth - indent.length - spaceForMark);
+  const lines = wrapLabel(row.label, labelWidth - indentOf(row).length - spaceForMark);
   // The second line of a numbered label would look like another step.
-  const fitsBeside = labelLines.length <= (row.isNumbered ? 1 : 2);
-  if (fitsBeside) return drawBesideLabel(row, labelLines, columns, style);
-  return [...drawWideLabel(row, style), ...drawBesideLabel(row, [], columns, style)];
+  return lines.length <= (row.isNumbered ? 1 : 2) ? lines : undefined;
 }
 
 /** A label on lines of its own. */
