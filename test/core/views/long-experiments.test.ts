@@ -91,3 +91,18 @@ test("explain says why the leader survives each failure of a follower, until it 
   expect(text).toContain("S2 fails. S3 still has a quorum (3 of 5), so it stays the leader.");
   expect(text.match(/still has a quorum/g)).toHaveLength(2);
 });
+
+test("explain does not count the quorum again if only an observer fails", async () => {
+  const cluster = "--servers 4 --observers 4 --leader 3";
+  expect(await print(`${cluster} --fail 4`, "explain")).not.toContain("still has a quorum");
+  expect(await print(`${cluster} --fail 1`, "explain")).toContain("still has a quorum (2 of 3)");
+});
+
+test("a server that catches up in a hidden step gets no note", async () => {
+  const restart = "--stop leader --start all ";
+  const flags = `--servers 3 ${restart.repeat(2)}--partition 1 --write 2 --heal ${restart.repeat(7)}--stop leader`;
+  const text = await print(flags);
+  expect(listHiddenSteps(text)).toContain(8);
+  expect(text).not.toContain("S1 lacked");
+  expect(await print(`${flags} --step 8`, "explain")).toContain("S1 lacked");
+});

@@ -18,6 +18,16 @@ test("the first election is not shown as the cost of a follower's failure", asyn
   expect(await compare(`${followerFails} --runs 5`)).toMatch(/ms without service .* 0 │ 5 │/);
 });
 
+test.each(["--pause 1", "--partition 1/2,3"])('"no leader" is hidden if %s follows the start', async (step) => {
+  expect(await compare(`--start 1,2,3 --then ${step} --protocols raft`)).not.toContain("│ no leader");
+});
+
+test("an outage that only a later step ends gets no histogram", async () => {
+  const text = await compare("--servers 3 --fail 1,2 --restart 1 --protocols raft --runs 5");
+  expect(text).toContain("│ raft │ to step 3 │");
+  expect(text).not.toContain("without service");
+});
+
 test("the JSON and the CSV still include the first election", async () => {
   const { rows }: ComparisonDocument = JSON.parse(await compare(`${followerFails} --json`));
   expect(rows.find(({ protocol }) => protocol === "elasticsearch")?.withoutLeaderMs).toBe(3003);
