@@ -26,7 +26,11 @@ export function helpCommand(program: Command, io: Io): Command {
       if (name !== undefined && !named) {
         const { isTerm } = await import("../../wiring/input/glossary-term-names.ts");
         if (isTerm(name)) {
-          throw new InputError([{ fault: ["questionAsCommand", quote(name), formatShellCommand(["rules", name])] }]);
+          throw new InputError([
+            {
+              fault: ["questionAsCommand", quote(name), formatShellCommand(["rules", name], io.isWindows, io.program)],
+            },
+          ]);
         }
         const names = program.commands.map((command) => command.name());
         throw new InputError([{ fault: unknownNameErrorCode("command", name, [...names, ...Object.keys(topics)]) }]);

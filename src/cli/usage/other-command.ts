@@ -3,10 +3,12 @@
 import type { Command } from "commander";
 import type { ErrorCode, InputKind } from "../../core/errors/error-codes.ts";
 import type { LocatedError } from "../../core/errors/input-error.ts";
-import { formatShellCommand } from "../../core/text/shell-quote.ts";
 import type { Io } from "../../wiring/files/io.ts";
 import { identifyInput } from "../../wiring/input/identify-input.ts";
 import { isPipe, toInputArgument } from "../../wiring/input/to-command-line.ts";
+import { formatCommand, listOptionsFor } from "./repair-command.ts";
+
+export type DefineCommand = (name: string) => Promise<Command | undefined>;
 
 const scenarioReaders = ["simulate", "explain", "playground", "quiz", "compare", "check", "lab"] as const;
 
@@ -37,7 +39,7 @@ const helpfulErrors: readonly ErrorCode[0][] = [
 export async function suggestOtherCommand(
   command: Command,
   faults: readonly LocatedError[],
-  io: Io,
+  { argv, io, define }: { readonly argv: readonly string[]; readonly io: Io; readonly define: DefineCommand },
 ): Promise<readonly LocatedError[] | undefined> {
   if (faults.some(isAboutPipe)) return faults.map(command.name() === "explain" ? suggestDiagnose : suggestExplain);
   const isAboutOption = ({ file, path }: LocatedError) =>
@@ -45,14 +47,19 @@ export async function suggestOtherCommand(
   if (faults.some((one) => isAboutOption(one) || helpfulErrors.includes(one.fault[0]))) return undefined;
   const [first = ""] = command.args;
   if (await hasSeveralRuns(command, io)) {
-    const suggested = formatShellCommand([command.name(), ...toInputArgument(first)], io.isWindows, io.program);
+    const suggested = formatCommand(
+      [command.name(), ...toInputArgument(first), ...listOptionsFor(command, argv, command)],
+      io,
+    );
     return [{ fault: ["oneAtATime", command.name(), suggested] }];
   }
   const input = await identifyMainInput(command.args, io);
   const [kind] = input?.kinds ?? [];
   if (!input || !kind || input.kinds.some((one) => readers[one].includes(command.name()))) return undefined;
-  const words = [readers[kind][0], ...command.args.flatMap(toInputArgument)];
-  const suggested = formatShellCommand(words, io.isWindows, io.program);
+  const [name] = readers[kind];
+  const reader = await define(name);
+  const options = reader ? listOptionsFor(reader, argv, command) : [];
+  const suggested = formatCommand([name, ...command.args.flatMap(toInputArgument), ...options], io);
   return [{ file: input.name, fault: ["otherInput", kind, command.name(), suggested] }];
 }
 

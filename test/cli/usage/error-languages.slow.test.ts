@@ -79,7 +79,7 @@ describe("with --lang zh-CN, the program", () => {
       ["trace.ndjson: 是 trace，不是场景描述；请用 zk-elect table 显示，用 zk-elect explain 解释"],
     ],
     ["simulate five-server-restar", ['没有场景或文件 "five-server-restar"；是否想写 five-server-restart？']],
-    ["simulate .", [".: simulate 不能读取配置目录；要检查它，请运行：zk-elect diagnose ."]],
+    ["simulate .", [".: simulate 不能读取配置目录；要检查它，请运行：zk-elect diagnose . --lang zh-CN"]],
     [
       "simulate --servers 5 --leader 9 --zxid 1,2",
       [
@@ -105,7 +105,7 @@ describe("with --lang zh-CN, the program", () => {
     ["table cut.ndjson", ["cut.ndjson:1: 不是 JSON 或被截断，每行应为一个 JSON 对象"]],
     [
       "table fields.yaml",
-      ["fields.yaml: table 不能读取场景文件；要查看它的选举，请运行：zk-elect simulate fields.yaml"],
+      ["fields.yaml: table 不能读取场景文件；要查看它的选举，请运行：zk-elect simulate fields.yaml --lang zh-CN"],
     ],
     ["table nowhere", ["nowhere: 没有这个文件或目录"]],
     ["simulate observer -o nowhere/new", ["nowhere/new: 没有这个文件或目录"]],
