@@ -68,7 +68,7 @@ export interface Platform {
   saveState(text: string): boolean;
   /** A new random seed from 0 to 2^32-1. */
   seed(): number;
-  /** The command that runs this program: `zk-elect`, or in a git checkout `npm start --` or `node bin/zk-elect.cjs`. */
+  /** The command that runs this program: `zk-elect`, or in a git checkout `npm start -s "--"` or `node bin/zk-elect.cjs`. */
   readonly program: string;
   readonly isWindows?: boolean;
   readonly env: Readonly<Record<string, string | undefined>>;

@@ -7,6 +7,7 @@ import { tmpdir } from "node:os";
 import { delimiter, dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { isMainThread, Worker, workerData } from "node:worker_threads";
+import { checkReadmesInPowerShell, findPowerShell } from "./powershell.mjs";
 
 const root = fileURLToPath(new URL("../../..", import.meta.url));
 const temporary = mkdtempSync(join(tmpdir(), "zk-elect-package-"));
@@ -54,7 +55,8 @@ function setUpNpm(major) {
     paths.push(join(folder, "node/bin"));
   }
   const env = { ...shellEnv, PATH: [...paths, process.env["PATH"]].join(delimiter) };
-  run(`npm install --prefix . npm@${major}`, folder, env);
+  // Node.js 20 comes with npm 10.8.2. Its npm.ps1 loses a bare `--`, unlike that of later versions.
+  run(`npm install --prefix . npm@${major === 10 ? "10.8.2" : major}`, folder, env);
   assert.equal(Number.parseInt(run("npm --version", folder, env), 10), major);
   return { ...env, npm_config_prefix: makeFolder(`npm-${major}`, "global") };
 }
@@ -74,7 +76,10 @@ function makeClone(name) {
 
 function checkReadmeInstalls(name, env) {
   const clone = makeClone(name);
-  assert.equal(run("npm start -s -- simulate no-quorum", clone, env), golden);
+  assert.equal(run('npm start -s "--" simulate no-quorum', clone, env), golden);
+  const pwsh = findPowerShell(join(temporary, "powershell"));
+  if (pwsh) checkReadmesInPowerShell({ pwsh, root, clone, npmFolder: join(temporary, name), env });
+  else process.stdout.write("skipped: the README's commands in PowerShell need pwsh or micromamba\n");
 
   const [globalInstall] = /^npm install --global .*/m.exec(read("README.md"));
   run(globalInstall, clone, env);

@@ -8,7 +8,7 @@ import { join } from "node:path";
 import { after, before, describe, test } from "node:test";
 import { Worker } from "node:worker_threads";
 import { parse } from "yaml";
-import { drive, root, runOnConsole, runRedirected, setUp, tearDown, work } from "./wine.mjs";
+import { drive, root, runInClone, runOnConsole, runRedirected, setUp, tearDown, work } from "./wine.mjs";
 
 function runOnLinux(line) {
   const args = [join(root, "bin/zk-elect.cjs"), ...line.split(" ")];
@@ -61,6 +61,12 @@ describe("on Windows", () => {
       assertShows(await runOnConsole([`set PAGER=${pager}`, "zk-elect compare"]), runOnLinux("compare").out);
     });
   }
+
+  test("a clone runs with the README's npm start", () => {
+    const [, start] = /`(npm start -s [^`]+)`/.exec(readFileSync(join(root, "README.md"), "utf8"));
+    const line = "simulate --servers 5 --fail 3,5";
+    assert.deepEqual(runInClone(`${start} ${line}`), runOnLinux(line));
+  });
 
   test("a suggested command is quoted for cmd.exe", async () => {
     const shown = await runOnConsole(['zk-elect simulate "my files\\five.yaml"'], { rows: 50 });

@@ -35,7 +35,7 @@ export function setUp() {
     const from = ["--platform", "win-64", "-c", "conda-forge", "--no-deps"];
     run("micromamba", ["create", "-y", "-p", node, ...from, "nodejs=20"], { env: process.env });
   }
-  for (const name of ["bin", "dist", "package.json"])
+  for (const name of ["bin", "dist", "package.json", "src/build/npm-start.cjs"])
     cpSync(join(root, name), join(node, "node_modules/zk-elect", name), { recursive: true });
   mkdirSync(work);
   // Otherwise the server exits after each console, and the next one can connect to it while it does.
@@ -66,9 +66,26 @@ function writeBatch(lines) {
  */
 export function runRedirected(command, locale = "C.UTF-8") {
   writeBatch([`${command} <NUL >..\\out.txt 2>..\\err.txt`, "echo %errorlevel% >..\\code.txt"]);
+  return runBatch(locale);
+}
+
+function runBatch(locale = "C.UTF-8") {
   run("wine", ["cmd", "/c", "test.cmd"], { cwd: work, env: { ...env, LC_ALL: locale }, stdio: "ignore" });
   const [code, out, err] = ["code", "out", "err"].map((name) => readFileSync(join(drive, `${name}.txt`), "utf8"));
   return { code: Number(code), out, err };
+}
+
+/** Runs `npm start` in the package's folder. It skips `prestart`, because the build needs esbuild for Windows. */
+export function runInClone(command) {
+  writeBatch([
+    "set PATH=C:\\node;%PATH%",
+    "set npm_config_ignore_scripts=true",
+    "set npm_config_update_notifier=false",
+    "cd C:\\node\\node_modules\\zk-elect",
+    `call ${command} <NUL >C:\\out.txt 2>C:\\err.txt`,
+    "echo %errorlevel% >C:\\code.txt",
+  ]);
+  return runBatch();
 }
 
 let consoles = 0;
