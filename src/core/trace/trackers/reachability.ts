@@ -45,15 +45,6 @@ export class Reachability {
     return this.isRunning(sid) && this.#split.reachesZooKeeper(sid);
   }
 
-  /** The running servers, in groups that reach each other. If single links are cut, each server has its own group. */
-  get sides(): number[][] {
-    const running = [...this.#up].filter((sid) => this.isRunning(sid));
-    if (this.#split.isWhole) return [running];
-    return [...new Set(running.map((sid) => this.#split.reachedBy(sid) ?? running))].map((side) =>
-      side.filter((sid) => this.isRunning(sid)),
-    );
-  }
-
   #handleState({ sid, to }: RoleEvent): boolean {
     const wasSilent = this.#silent.delete(sid);
     if (to === "DOWN") return this.#up.delete(sid);
