@@ -11,6 +11,8 @@ export default class SummaryReporter implements Reporter {
     );
     const failed = count("failed") + broken.length + errors.length;
     const skipped = count("skipped");
+    const isQuickTier = process.argv.join(" ").includes("--mode quick");
+    if (isQuickTier && skipped > 0) process.stdout.write("\nThe skipped tests are slow; npm run test:slow runs them.");
     process.stdout.write(`\n${count("passed")} passed, ${failed} failed${skipped > 0 ? `, ${skipped} skipped` : ""}\n`);
   }
 }

@@ -121,3 +121,9 @@ describe("S1 as the name of a server with another sid", () => {
     expect(err).not.toContain("read as a sid");
   });
 });
+
+test("a host that all servers share names none of them", async () => {
+  const files = { "zoo.cfg": [1, 2, 3].map((sid) => `server.${sid}=localhost:288${sid}:388${sid}\n`).join("") };
+  const errors = await runAndGetErrors(["simulate", "zoo.cfg", "--fail", "localhost"], { files });
+  expect(errors).toEqual([expect.stringMatching(/^--fail: .*"localhost"/)]);
+});

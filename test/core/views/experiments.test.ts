@@ -11,6 +11,7 @@ describe("the headline", () => {
   test.each([
     ["--start 1,2,3,4,5 --stop leader --start leader", "S3 led first, and now S5 leads."],
     ["--start 1,2,3,4,5 --stop leader --stop leader", "S3 led first, then S5, and now S4 leads."],
+    ["--servers 3 --stop leader --start leader --stop leader", "S3 led first, then S2, and now S3 leads."],
     ["--servers 5 --leader 1 --stop leader --stop leader", "S1 led first, then S5, and now S4 leads."],
     ["--servers 3 --partition leader --heal", "S3 led first, and now S2 leads."],
     ["--start 1,2,3,4,5 --stop leader --lang zh-CN", "Leader 依次是 S3、S5。"],

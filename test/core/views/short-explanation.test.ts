@@ -98,6 +98,15 @@ test("a server that was down and is back is not called down", async () => {
   expect(text).toContain("S3 down during the election, and came back later");
 });
 
+test("a server that came back and was then paused is not called down", async () => {
+  const text = await explainScenario({
+    servers: 5,
+    leader: 5,
+    steps: [{ fail: [5] }, { restart: [5] }, { pause: [5] }],
+  });
+  expect(text).toContain("S5 down during the election, and came back later");
+});
+
 test("late servers with different advantages get separate reasons", async () => {
   const servers = [8, 8, 8, 9, 8].map((zxid, at) => ({ sid: at + 1, zxid }));
   const text = await explainScenario({ servers, steps: [1, 2, 3, 4, 5].map((sid) => ({ start: [sid] })) });

@@ -34,3 +34,9 @@ test("a handover is listed apart from the election that follows it", async () =>
   expect(handover).toMatchObject({ looking: [], outcome: { kind: "handed-over", leader: 4 } });
   expect(next).toMatchObject({ looking: [{ sid: 3 }], outcome: { kind: "none" } });
 });
+
+test("an election takes until its leader decides, not until the last server follows", async () => {
+  const { start, decided, end } = (await listElections("leader-crash")).at(-1) ?? {};
+  expect([start?.at, decided?.at, end?.at].map((time) => time?.slice(-6))).toEqual(["45,078", "45,395", "45,400"]);
+  expect((await runIn(logsFolder, ["trace", "--list", "leader-crash"])).out).toMatch(/^4 .* 0\.317 s$/m);
+});

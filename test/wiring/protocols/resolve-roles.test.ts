@@ -287,3 +287,15 @@ test("an error says that --start lists who runs, if that is why a server is off"
     expect((await runLine(`simulate --servers 5 ${flags}`)).err).toMatch(/server 3 has not started\n/);
   }
 });
+
+test("compare --runs stops each run's own leader", async () => {
+  const rowOf = async (flags: string) => {
+    const { out } = await runLine(`compare --servers 5 --stop leader --protocols raft --json ${flags}`);
+    return JSON.parse(out).rows[0];
+  };
+  const alone: number[] = [];
+  for (const seed of [1, 2, 3, 4, 5, 6]) alone.push((await rowOf(`--seed ${seed}`)).leader);
+  const { leaders } = (await rowOf("--runs 6")).runs;
+  const together = leaders.flatMap(({ leader, runs }: { leader: number; runs: number }) => Array(runs).fill(leader));
+  expect(together.sort()).toEqual(alone.sort());
+});

@@ -118,7 +118,13 @@ testRule("long-limit", {
 });
 
 testRule("line-ends", {
-  valid: [{ name: "zoo.cfg has Unix line ends", files: configWith() }],
+  valid: [
+    { name: "zoo.cfg has Unix line ends", files: configWith() },
+    {
+      name: "the log has Windows line ends too, so the copy added them",
+      files: { ...edited("\n", "\r\n"), "zookeeper-1.log": logOf(1, [0, "LOOKING"]).replaceAll("\n", "\r\n") },
+    },
+  ],
   invalid: [
     {
       name: "zoo.cfg has Windows line ends and a Unix path",
