@@ -44,7 +44,8 @@ export class SplitLists {
   correct(proven: readonly ProvenList[], removed: readonly number[]): ProvenList[] {
     return proven.flatMap((one) => {
       const split = this.#splits.get(one.record);
-      if (!split) return one;
+      // A leader that is cut off from the rival may show only later that its list has the rival.
+      if (!split || one.voters.includes(split.rival)) return one;
       return split.end && removed.includes(split.rival) ? { ...one, record: split.end } : [];
     });
   }
