@@ -26,6 +26,11 @@ describe("the end of one log shows a refused connection, and no leader", () => {
     expect(await report(filesWith(), "--lang", "zh-CN")).not.toContain("过半，");
   });
 
+  test("a server that answers a status request is counted on", async () => {
+    const status = "$ echo srvr | nc zk2 2181\nThis ZooKeeper instance is not currently serving requests\n";
+    expect(await report({ ...filesWith(), "status.txt": status })).toContain("S1 and S2 are just enough for a quorum");
+  });
+
   test("a server that has just voted is counted on", async () => {
     expect(await report(filesWith(notificationEntry(30, 2)))).toContain("S1 and S2 are just enough for a quorum");
   });

@@ -70,3 +70,36 @@ test("a shorter list is a removal at once if all servers were killed together", 
   const restarts = (sid: number) => (sid > 2 ? [] : elects(30, sid, [1, 2]).toSpliced(4, 0, refusedEntry(30, 3)));
   expect(await listChanges(logsWith(restarts))).toEqual(["10:00:30 1,2,3"]);
 });
+
+test("a shorter list is a removal at once if the new logs begin too late to show the old leader's stop", async () => {
+  const restarts = (sid: number) => elects(30, sid, [1, 2]).toSpliced(4, 0, notificationEntry(30, 3));
+  const files = {
+    "zk1.log": logOf(1, ...restarts(1)),
+    "zk2.log": logOf(2, ...restarts(2)),
+    "zk5.log": logOf(5, ...elects(0, 5, five, [3, 4, 5])),
+  };
+  expect(await listChanges(files)).toEqual(["10:00:30 1,2,3"]);
+});
+
+test("in the log of one side, the old leader still leads while a follower names it", async () => {
+  const joinsS5 = elects(0, 1, five).toSpliced(-3, 0, notificationEntry(0.2, 5, "LEADING"));
+  const files = { "zk1.log": logOf(1, ...joinsS5, ...split(1)) };
+  const { result } = await traceLogs(files);
+  expect(result.servers.find(({ sid }) => sid === 5)).not.toHaveProperty("inferred");
+});
+
+test("the new leader's log alone shows the split, if a follower names the old leader", async () => {
+  const files = { "zk2.log": logOf(2, ...elects(0, 2, five), ...split(2)) };
+  const { out } = await run(["explain", "zk2.log"], { files });
+  expect(out).toMatch(/^S2 and S5 are LEADING at the same time/);
+});
+
+test("a longer list is a change, although its leader reaches the old leader only later", async () => {
+  const atFirst = (sid: number) => (sid > 3 ? [] : elects(0, sid, [1, 2, 3], [1, 3]));
+  const cutOff = (sid: number) => (sid === 1 || sid === 3 ? [broken(20, 2, sid)] : elects(30, sid, [2, 4, 5]));
+  const healed = (sid: number) => (sid === 5 ? [1, 3].map((from) => notificationEntry(60, from)) : []);
+  const logFor = (sid: number) => logOf(sid, ...atFirst(sid), ...cutOff(sid), ...healed(sid));
+  const files = Object.fromEntries(five.map((sid) => [`zk${sid}.log`, logFor(sid)]));
+  const { events } = await traceLogs(files);
+  expect(events.findLast(({ type }) => type === "members")).toMatchObject({ voters: five });
+});

@@ -53,6 +53,11 @@ describe("the last lines of each log", () => {
     expect(await explain(files)).not.toMatch(/S\d leads/);
   });
 
+  test("a leader that hands over in a reconfiguration does not stop, if its log goes on", async () => {
+    const files = toFiles(readServerLogs("left-behind"), () => -200);
+    expect(await statesOf(2, files)).toEqual(["LEADING", "FOLLOWING", "DOWN"]);
+  });
+
   test("a vote with a higher epoch shows that an earlier leader is outdated", async () => {
     const { result } = await traceLogs(tailsOf("with-restarted-members"));
     expect(result.servers.filter(({ state, inferred }) => state === "LEADING" && !inferred)).toEqual([]);
@@ -64,6 +69,12 @@ describe("a server without a log", () => {
     const files = onlyLogOf(3, "3.4.14-pause3-restart");
     expect((await statesOf(1, files)).slice(-3)).toEqual(["DOWN", "LOOKING", "FOLLOWING"]);
     expect(await explain(files)).toMatch(/^S3 leads/);
+  });
+
+  test("does not lose by its vote in another election", async () => {
+    const text = await explain(onlyLogOf(1, "upgrade-3.4.5-to-3.5.9"));
+    expect(text).toContain("S1 lower zxid");
+    expect(text).not.toContain("S3 lower zxid");
   });
 
   test("is no second leader after the election of another such server", async () => {
