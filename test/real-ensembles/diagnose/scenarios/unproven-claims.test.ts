@@ -51,8 +51,8 @@ describe("two leaders", () => {
       [seconds + 0.3, "Getting a snapshot from leader 0x200000007"],
       [seconds + 0.5, "Peer state changed: following - broadcast"],
     ];
-    const holdersAfter = async (later: Logs) => {
-      const split = Object.entries({ ...olderSide(160), ...newerSide });
+    const holdersAfter = async (later: Logs, unlogged?: number) => {
+      const split = Object.entries({ ...olderSide(160), ...newerSide }).filter(([sid]) => Number(sid) !== unlogged);
       const logs = split.map(([sid, entries]) => [sid, [...entries, ...(later[Number(sid)] ?? [])]]);
       return (await twoLeadersOf(Object.fromEntries(logs)))[0]?.ended?.sids;
     };
@@ -69,6 +69,24 @@ describe("two leaders", () => {
 
     test("but a snapshot from a server's own leader decides nothing", async () => {
       expect(await holdersAfter({ 4: takesSnapshot(170, 4, 3) })).toEqual([1, 2, 3, 4, 5]);
+    });
+
+    const electsAndTakesSnapshot = (seconds: number, sid: number, leader: number): LogEntry[] =>
+      follows(seconds, sid, leader).toSpliced(-1, 0, [seconds + 0.3, "Getting a snapshot from leader 0x200000007"]);
+
+    test.each([
+      ["joins", takesSnapshot],
+      ["elects", electsAndTakesSnapshot],
+    ])("nor does it if a server %s a leader without a log, while the other side leads again", async (_, syncs) => {
+      const goesOn: LogEntry = [200, "Processing srvr command from /127.0.0.1:1"];
+      const later = { 1: follows(162, 1, 2), 2: [...leads(162, 2), goesOn], 3: syncs(170, 3, 5), 4: syncs(170, 4, 5) };
+      expect(await holdersAfter(later, 5)).toEqual([1, 2, 3, 4]);
+    });
+
+    test("if the other side's leader wins an election of both", async () => {
+      const losers = [3, 4, 5].map((sid) => [sid, electsAndTakesSnapshot(170, sid, 2)]);
+      const later = { 1: follows(170, 1, 2), 2: leads(170, 2), ...Object.fromEntries(losers) };
+      expect(await holdersAfter(later)).toEqual([3, 4, 5]);
     });
   });
 
