@@ -1,10 +1,10 @@
 import { uncompress } from "snappyjs";
-import { epochOf } from "../../../core/zxid.ts";
 import { SequentialReader } from "../../archives/byte-reader.ts";
 import { BrokenArchiveError } from "../../archives/byte-stream.ts";
 import { adler32, matchesChecksum } from "./adler32.ts";
 import { type DataFile, type Gunzip, hasSignature, readStart } from "./data-file.ts";
 import type { TimedRun } from "./startup.ts";
+import { readZnodeWrites, type ZnodeWrite } from "./znodes.ts";
 
 /**
  * - `incomplete`: a server does not even try to load it (SnapStream.isValidSnapshot)
@@ -30,46 +30,31 @@ export async function checkSnapshot(file: DataFile, gunzip: Gunzip): Promise<Sna
   return (await checkSeal(unpack(file.read()))) === "intact" ? "intact" : "damaged";
 }
 
-/** A znode's StatPersisted begins with czxid, mzxid, ctime and mtime, so each time is this far behind its zxid. */
-const statTimeOffset = 16;
-const statPairBytes = statTimeOffset + 8;
-
-/** Returns the last write of `runs` that created or last changed a znode of an intact snapshot. */
+/**
+ * Compares `runs` with the writes that created or last changed the znodes of an intact snapshot. Returns a write with
+ * one of their zxids and another time if there is one, and otherwise the last write in common.
+ */
 export async function findLastInSnapshot(
   file: DataFile,
   gunzip: Gunzip,
   runs: readonly TimedRun[],
 ): Promise<TimedRun | undefined> {
-  const epochs = runs.map(({ first }) => epochOf(first));
-  const [lowest, highest] = [Math.min(...epochs), Math.max(...epochs)];
-  let found: TimedRun | undefined;
-  let rest = new Uint8Array(0);
+  let shared: TimedRun | undefined;
+  let conflicting: TimedRun | undefined;
+  const compare = ({ zxid, timeMs }: ZnodeWrite) => {
+    const run = runs.find(({ first, last }) => first <= zxid && zxid <= last);
+    if (!run) return;
+    const write = { first: zxid, last: zxid, timesMs: [timeMs] };
+    if (run.timesMs[Number(zxid - run.first)] !== timeMs) conflicting = write;
+    else if (zxid > (shared?.last ?? 0n)) shared = write;
+  };
   try {
-    for await (const chunk of findCompression(file, gunzip)?.unpack(file.read()) ?? file.read()) {
-      const bytes = new Uint8Array(rest.length + chunk.length);
-      bytes.set(rest);
-      bytes.set(chunk, rest.length);
-      const view = new DataView(bytes.buffer);
-      for (let at = 0; at + statPairBytes <= bytes.length; at++) {
-        const epoch = view.getUint32(at);
-        if (epoch < lowest || epoch > highest) continue;
-        const write = matchStat(view, at, runs);
-        if (write && write.last > (found?.last ?? 0n)) found = write;
-      }
-      rest = bytes.slice(1 - statPairBytes);
-    }
+    await readZnodeWrites(findCompression(file, gunzip)?.unpack(file.read()) ?? file.read(), compare);
   } catch (error) {
     // An intact snapshot may have damage after its last seal.
     if (!(error instanceof BrokenArchiveError)) throw error;
   }
-  return found;
-}
-
-function matchStat(view: DataView, at: number, runs: readonly TimedRun[]): TimedRun | undefined {
-  const zxid = view.getBigUint64(at);
-  const timeMs = Number(view.getBigInt64(at + statTimeOffset));
-  const isLogged = runs.some(({ first, timesMs }) => timesMs[Number(zxid - first)] === timeMs);
-  return isLogged ? { first: zxid, last: zxid, timesMs: [timeMs] } : undefined;
+  return conflicting ?? shared;
 }
 
 /** A seal is the checksum of all earlier bytes, and the string "/" (SnapStream.sealStream). */

@@ -30,7 +30,7 @@ export interface Written {
   readonly lastChange: bigint;
   /** The first zxid of the last log that has a transaction. A server begins a new log at each start. */
   readonly lastLogStart: bigint;
-  /** For each damaged disk with which the logs share no write, its last write that this disk's snapshot shows. */
+  /** For each damaged disk with which the logs share no write, what `findLastInSnapshot` finds on this disk. */
   readonly inSnapshot: readonly TimedRun[];
   /** The zxid of the last complete record of each log, by path. A log whose end cannot be read has none. */
   readonly logEnds: ReadonlyMap<string, bigint>;

@@ -1,11 +1,14 @@
 import { gunzipSync, gzipSync } from "node:zlib";
 import { expect, test } from "vitest";
 import { makeZxid } from "../../../../src/core/zxid.ts";
+import { findLastSharedWrite } from "../../../../src/real-ensembles/data-directories/data-files/compare-data.ts";
 import { findLastInSnapshot } from "../../../../src/real-ensembles/data-directories/data-files/snapshot.ts";
+import { readWritten } from "../../../../src/real-ensembles/data-directories/data-files/written.ts";
 import { buildSnapshot } from "../../diagnose/support/modelled-disks.ts";
-import { toDataFiles } from "./helpers.ts";
+import { readFolder, toDataFiles } from "./helpers.ts";
 
-const snapshot = buildSnapshot([1, 2, 9].map((at) => ({ zxid: makeZxid(1, at), timeMs: at, session: 1, znode: at })));
+const write = (at: number, znode = at) => ({ zxid: makeZxid(1, at), timeMs: at, session: 1, znode });
+const snapshot = buildSnapshot([write(2), write(1), write(9)]);
 
 async function* gunzip(chunks: AsyncIterable<Uint8Array>) {
   const parts: Buffer[] = [];
@@ -28,6 +31,26 @@ test("a write is found in a compressed snapshot", async () => {
   expect(await search("snapshot.1.gz", gzipSync(snapshot), [1, 2, 3])).toBe(makeZxid(1, 2));
 });
 
-test("a znode with the same zxid and another time shows no write", async () => {
-  expect(await search("snapshot.1", snapshot, [5, 6, 7])).toBeUndefined();
+test.each([
+  ["created", [write(2, 0), write(9, 0)], 2],
+  ["last changed", [write(1, 0), write(3, 0)], 3],
+])("the write that %s a znode is found", async (_, writes, counter) => {
+  expect(await search("snapshot.1", buildSnapshot(writes), [1, 2, 3])).toBe(makeZxid(1, counter));
+});
+
+test("a write with a logged zxid and another time is returned, although a later one is in common", async () => {
+  expect(await search("snapshot.1", snapshot, [7, 2, 3])).toBe(makeZxid(1, 1));
+});
+
+test("a znode that no write has created, such as /zookeeper/config, shows no write", async () => {
+  const config = buildSnapshot([{ ...write(0), zxid: 0n }, write(2, 0)]);
+  expect(await search("snapshot.1", config, [5, 6, 7])).toBeUndefined();
+});
+
+test("the snapshot of a real server shows a write of its log", async () => {
+  const files = toDataFiles(readFolder("one/written-by-3.9.5-1"));
+  const { runs } = await readWritten(files, 0n);
+  const file = files.find(({ name }) => name === "snapshot.100000077") ?? expect.fail("no snapshot");
+  const found = (await findLastInSnapshot(file, gunzip, runs)) ?? expect.fail("no write");
+  expect(findLastSharedWrite(runs, [found])).toBe(makeZxid(1, 0x77));
 });

@@ -131,12 +131,18 @@ describe("after the other servers have purged their old logs, a damaged disk", (
     ensemble.disk(1).append([1n, 2n].map((at) => ({ zxid: 0x10000000an + at, timeMs: 5, session: 2, znode: 7 })));
     return ensemble;
   };
+  /** The leader has passed the zxids that S1 used alone, and so sends it only the later writes. */
+  const rejoined = () => {
+    const ensemble = ranAlone().write(2, others);
+    ensemble.disk(1).logs.push([]);
+    return ensemble.write(3, all);
+  };
 
   test.each<[string, Ensemble]>([
     ["their snapshots show its last write", purge(elected().elect(others))],
     ["only one of them has purged its logs", purge(elected().elect(others), [2])],
     ["its last writes only end sessions", purge(elected().write(2, all, null).elect(others))],
-    ["later writes of the same leader hide its last ones", purge(elected().write(2, all, 0))],
+    ["later writes of the same leader hide its last ones", purge(elected().write(3, all, 0))],
   ])("is replaced in five steps if %s", async (_, ensemble) => {
     const finding = await findAdvised(ensemble.toFiles());
     expect(finding.dataAdvice).toEqual({ action: "replace" });
@@ -147,7 +153,8 @@ describe("after the other servers have purged their old logs, a damaged disk", (
     ["they were emptied, and have passed its zxids", purge(elected().wipe(others).elect(others))],
     ["they lack its last write", purge(elected().write(1, [1]).wipe([3]).elect(others))],
     ["later writes of another leader hide its last ones", purge(elected().write(2, all, 0).elect(others))],
-    ["it has written alone after a restart", purge(ranAlone())],
+    ["it has written alone after a restart", purge(ranAlone().write(3, others, null))],
+    ["it has written alone, and then joined them again", purge(rejoined())],
   ])("is kept if %s", async (_, ensemble) => {
     expect((await findAdvised(ensemble.toFiles())).dataAdvice).toEqual({ action: "compare", why: "has-more" });
   });

@@ -9,7 +9,7 @@ export interface Write {
   readonly zxid: bigint;
   readonly timeMs: number;
   readonly session: number;
-  /** A snapshot shows only the last write to each znode. Null for the end of a session. */
+  /** A snapshot shows only the first and the last write to each znode. Null for the end of a session. */
   readonly znode?: number | null;
 }
 
@@ -29,9 +29,10 @@ export const flipBit =
 const closeSessionType = -11;
 
 export function buildSnapshot(writes: readonly Write[]): Uint8Array {
-  const latest = new Map(writes.flatMap((write) => (write.znode === null ? [] : [[write.znode, write] as const])));
-  const nodes = [...latest].map(([znode, { zxid, timeMs }]) => {
-    const stat = concat(int64(0), int64(zxid), int64(0), int64(timeMs), new Uint8Array(28));
+  const changes = writes.filter(({ znode }) => znode !== null);
+  const nodes = [...new Map(changes.map((write) => [write.znode, write]))].map(([znode, last]) => {
+    const first = changes.find((write) => write.znode === znode) ?? last;
+    const stat = concat(...[first.zxid, last.zxid, first.timeMs, last.timeMs].map(int64), new Uint8Array(28));
     return concat(withLength(`/${znode}`), withLength(""), int64(-1), stat);
   });
   const body = concat(utf8("ZKSN"), int32(2), int64(-1), int32(0), int32(0), ...nodes, withLength("/"));
