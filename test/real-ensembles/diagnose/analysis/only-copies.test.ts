@@ -155,8 +155,18 @@ describe("after the other servers have purged their old logs, a damaged disk", (
     ["later writes of another leader hide its last ones", purge(elected().write(2, all, 0).elect(others))],
     ["it has written alone after a restart", purge(ranAlone().write(3, others, null))],
     ["it has written alone, and then joined them again", purge(rejoined())],
+    [
+      "they lack its damaged write, after which only a session ends",
+      purge(elected().write(1, [1]).write(1, [1], null).wipe([3]).elect(others)).damage(1, flipBit(10)),
+    ],
   ])("is kept if %s", async (_, ensemble) => {
     expect((await findAdvised(ensemble.toFiles())).dataAdvice).toEqual({ action: "compare", why: "has-more" });
+  });
+
+  test("is kept if only one snapshot shows its writes, and another server would be elected", async () => {
+    const emptied = new Ensemble(3).elect(all).elect(all).write(1, all);
+    const { findings } = await diagnoseFiles({ ...purge(elected()).toFiles([1, 3]), ...emptied.toFiles([2]) });
+    expect(findings.find(({ kind }) => kind === "database")?.onlyCopies).toMatchObject([{ sids: [1] }]);
   });
 });
 
@@ -177,6 +187,13 @@ describe("a replacement that no disk has shown to be safe", () => {
   ])("asks for the other disks if only those of %j were given", async (sids, missing) => {
     const finding = await findAdvised({ ...log, ...damaged().toFiles(sids) });
     expect(fixOf(finding)).toMatch(new RegExp(`^This input cannot show .* Make one folder for ${missing}\\.`));
+  });
+
+  test("says so too for a single disk with a hole", async () => {
+    const ensemble = withWrites();
+    const { logs } = ensemble.disk(1);
+    ensemble.disk(1).logs = [logs.flat().slice(0, 3), logs.flat().slice(6)];
+    expect(await findAdvised(ensemble.toFiles([1]))).toMatchObject({ kind: "data-hole", disksUnchecked: true });
   });
 
   test("needs no such warning once the disks are given", async () => {

@@ -51,6 +51,7 @@ describe("two leaders", () => {
       [seconds + 0.3, "Getting a snapshot from leader 0x200000007"],
       [seconds + 0.5, "Peer state changed: following - broadcast"],
     ];
+    const goesOn: LogEntry = [200, "Processing srvr command from /127.0.0.1:1"];
     const holdersAfter = async (later: Logs, unlogged?: number) => {
       const split = Object.entries({ ...olderSide(160), ...newerSide }).filter(([sid]) => Number(sid) !== unlogged);
       const logs = split.map(([sid, entries]) => [sid, [...entries, ...(later[Number(sid)] ?? [])]]);
@@ -78,9 +79,21 @@ describe("two leaders", () => {
       ["joins", takesSnapshot],
       ["elects", electsAndTakesSnapshot],
     ])("nor does it if a server %s a leader without a log, while the other side leads again", async (_, syncs) => {
-      const goesOn: LogEntry = [200, "Processing srvr command from /127.0.0.1:1"];
       const later = { 1: follows(162, 1, 2), 2: [...leads(162, 2), goesOn], 3: syncs(170, 3, 5), 4: syncs(170, 4, 5) };
       expect(await holdersAfter(later, 5)).toEqual([1, 2, 3, 4]);
+    });
+
+    test("nor does one after the server has already joined another leader", async () => {
+      const joins = (seconds: number, sid: number, leader: number) =>
+        takesSnapshot(seconds, sid, leader).map(
+          ([at, text]): LogEntry => [at, text.replace("snapshot from", "diff from the")],
+        );
+      const later = {
+        1: [...joins(165, 1, 3), ...follows(180, 1, 2)],
+        2: [...joins(165, 2, 3), ...leads(180, 2), goesOn],
+        4: [...joins(170, 4, 3), ...takesSnapshot(190, 4, 2)],
+      };
+      expect(await holdersAfter(later)).toEqual([1, 2, 3, 4, 5]);
     });
 
     test("if the other side's leader wins an election of both", async () => {
