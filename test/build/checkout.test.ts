@@ -92,6 +92,7 @@ describe("npm start", () => {
     execFileSync(process.execPath, ["src/build/npm-start.cjs", ...args], {
       cwd: root,
       env: { INIT_CWD: typedIn },
+      stdio: ["ignore", "pipe", "pipe"],
       encoding: "utf8",
     });
 
