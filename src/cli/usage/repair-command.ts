@@ -42,6 +42,11 @@ export function formatContinuedCommand(argv: readonly string[], command: Command
   return formatCommand([...before, "--then", ...after], io);
 }
 
+/** Keeps unknown options, so that they get their own hint. Without them, the command would answer another question. */
+export function dropInputs(args: readonly string[], command: Command, isInput: (word: string) => boolean): string[] {
+  return splitParts(args, command).flatMap(({ option, words }) => (!option && words.some(isInput) ? [] : words));
+}
+
 /** The words of the options in `argv`, without those that the command `to` would refuse. */
 export function listOptionsFor(to: Command, argv: readonly string[], from: Command): string[] {
   const formats = findOption("--format", to)?.argChoices ?? [];
