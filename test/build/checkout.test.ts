@@ -4,6 +4,7 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { beginBuild, buildIfChanged, installIfMissing } from "../../src/build/checkout.mjs";
+import { programName } from "../../src/cli/node/platform.ts";
 
 describe("setting up a checkout", () => {
   let root = "";
@@ -98,6 +99,10 @@ describe("npm start", () => {
 
   test("prints the default election if there are no arguments", () => {
     expect(start(root)).toBe(golden("five-server-restart"));
+  });
+
+  test("after npm start, hints quote the dashes for PowerShell", () => {
+    expect(programName("/clone/src/build/npm-start.cjs")).toBe('npm start -s "--"');
   });
 
   test("passes arguments on, with file names relative to where it was typed", () => {
