@@ -48,6 +48,7 @@ function summarizeEndedOverlaps({ overlaps }: Timeline): AnswerStatement[] {
     totals.set(key, {
       ...describeOverlap(overlap),
       ms: (earlier?.ms ?? 0) + overlap.ms,
+      isTimed: overlap.isTimed && (earlier?.isTimed ?? true),
       isTotal: earlier !== undefined,
       events: sortUnique([...(earlier?.events ?? []), ...overlap.events]),
     });
