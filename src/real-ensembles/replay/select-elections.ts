@@ -1,4 +1,5 @@
 import type { TraceEvent, TraceLine } from "../../core/trace/format/events.ts";
+import { sidsOf } from "../../core/trace/lists.ts";
 import type { ElectionSummary } from "../logs/election-summary.ts";
 import type { LogRecord } from "../logs/records.ts";
 import type { Divergence } from "./context.ts";
@@ -34,6 +35,11 @@ interface Segment {
 
 function joinSegments(first: Segment, second: Segment): Segment {
   return { before: first.before, events: [...first.events, ...second.events], after: second.after };
+}
+
+function keepsLeader({ before, after }: Segment): boolean {
+  const leaders = ({ servers }: Snapshot) => sidsOf(servers.filter(({ state }) => state === "LEADING"));
+  return leaders(before).some((sid) => leaders(after).includes(sid));
 }
 
 /**
@@ -86,7 +92,7 @@ export class SelectedElections implements ElectionListener {
       return;
     }
     if (summary.outcome.kind === "elected") this.#kept = [segment];
-    else this.#kept.push(this.#last);
+    else this.#kept.push(keepsLeader(segment) ? this.#last : segment);
     if (this.#kept.length > maxSegments) this.#kept.splice(1, 1);
   }
 

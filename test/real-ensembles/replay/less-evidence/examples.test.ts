@@ -13,7 +13,7 @@ async function statesOf(sid: number, files: Logs): Promise<string[]> {
   return events.flatMap((event) => (event.type === "state" && event.sid === sid ? event.to : []));
 }
 
-const tailsOf = (name: string) => toFiles(readServerLogs(name), () => -20);
+const tailsOf = (name: string, lines = 20) => toFiles(readServerLogs(name), () => -lines);
 
 function onlyLogOf(sid: number, name: string): Logs {
   return toFiles(readServerLogs(name).filter((log) => log.sid === sid));
@@ -56,6 +56,33 @@ describe("the last lines of each log", () => {
   test("a leader that hands over in a reconfiguration does not stop, if its log goes on", async () => {
     const files = toFiles(readServerLogs("left-behind"), () => -200);
     expect(await statesOf(2, files)).toEqual(["LEADING", "FOLLOWING", "DOWN"]);
+  });
+
+  test("a vote from an earlier join is not told as part of the election", async () => {
+    const text = await explain(tailsOf("leader-crash", 60));
+    expect(text).toMatch(/^S5 leads.* What happened 09:53:45 S1, S2, S4 and S5 are LOOKING/);
+    expect(text).not.toContain("votes for");
+    expect(await explain(tailsOf("leader-crash"))).not.toContain("votes for");
+  });
+
+  test("a vote that the trace omits does not delay its sender's crash until after the restart", async () => {
+    expect(await statesOf(1, tailsOf("follower-restarts", 60))).toEqual(["FOLLOWING", "DOWN", "LOOKING", "FOLLOWING"]);
+  });
+
+  test("a follower is not shown next to an old leader that it does not follow", async () => {
+    const logs = readServerLogs("paused-leader").filter(({ sid }) => sid === 1);
+    expect(await explain(toFiles(logs, () => -40))).toContain("What happened 16:55:45 S3 is LOOKING.");
+  });
+
+  test("two leaders get a duration only if the logs show all of it", async () => {
+    expect(await explain(logsOf("paused-leader"))).toContain("For 624 ms, S2 and S3 were LEADING");
+    const files = tailsOf("paused-leader", 60);
+    const text = await explain(files);
+    expect(text).toContain("For a while, S2 and S3 were LEADING");
+    expect(text).not.toContain("This lasts");
+    const trace = await run(["trace", ...Object.keys(files)], { files });
+    const table = await run(["table", "run.jsonl"], { files: { "run.jsonl": trace.out } });
+    expect(table.out).toContain("S2 and S3 were LEADING at the same time for a while.");
   });
 
   test("a vote with a higher epoch shows that an earlier leader is outdated", async () => {
