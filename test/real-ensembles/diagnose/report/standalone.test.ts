@@ -23,6 +23,10 @@ const connects = (at: number): LogEntry => [
   at,
   "Session establishment complete on server localhost/127.0.0.1:2181, session id = 0x10000c40001, negotiated timeout = 18000",
 ];
+const accepted = (at: number): LogEntry => [
+  at,
+  "Socket connection established, initiating session, client: /127.0.0.1:40000, server: localhost/127.0.0.1:2181",
+];
 const refused = (at: number, session = "0x10000c40000"): LogEntry => [
   at,
   `Session ${session} for server localhost/127.0.0.1:2181, Closing socket connection. Attempting reconnect except it is a SessionExpiredException.`,
@@ -54,6 +58,11 @@ describe("the opening", () => {
     expect(await reportOf(files, "zh-CN")).toContain("服务器可能已经停止");
   });
 
+  test("says so if the client is refused again after a connection", async () => {
+    const client = clientLog(refused(600), accepted(610), refused(620));
+    expect(await reportOf({ "zookeeper.out": withoutId(...serves), "app.log": client })).toContain(stopped);
+  });
+
   test("says so beside a warning too", async () => {
     const files = { "zookeeper.out": withoutId(...serves, slowWrite(70)), "app.log": clientLog(refused(600)) };
     expect(await problemsOf(files)).toEqual(["warning slow-disk"]);
@@ -63,6 +72,7 @@ describe("the opening", () => {
   test.each([
     ["before the last service", [refused(30)]],
     ["and then got a session", [refused(600), connects(610)]],
+    ["and then got a connection", [refused(600), accepted(610)]],
   ])("does not say so if the client was refused %s", async (_, entries) => {
     const files = { "zookeeper.out": withoutId(...serves), "app.log": clientLog(...entries) };
     expect(await reportOf(files)).not.toContain("may have stopped");
