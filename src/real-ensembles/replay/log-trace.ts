@@ -25,6 +25,8 @@ export interface EnsembleInfo extends Ensemble {
   readonly wasRefused: (sid: number) => boolean;
   readonly files: readonly string[];
   readonly skew: ReadonlyMap<number, number>;
+  /** Whether a shared file has hidden some changes of role. That is known only once the file is read. */
+  readonly lacksRoles?: () => boolean;
   readonly timing: Readonly<Record<string, number>>;
 }
 
@@ -54,7 +56,11 @@ export function buildLogTraceHeader(ensemble: EnsembleInfo, before: Snapshot, ev
     servers: before.members.map((member) => buildTraceServer(member, before, events, ensemble)),
   };
   const skew = Object.fromEntries(ensemble.skew);
-  const logs = { files: ensemble.files, ...(ensemble.skew.size > 0 && { skew }) };
+  const logs = {
+    files: ensemble.files,
+    ...(ensemble.skew.size > 0 && { skew }),
+    ...(ensemble.lacksRoles?.() && { lacksRoles: true as const }),
+  };
   return { type: "trace", version: 1, source: "log", protocol: "zookeeper", cluster, logs };
 }
 

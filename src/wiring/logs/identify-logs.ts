@@ -72,10 +72,15 @@ export async function openLogs(
     smallerIdPattern,
     abortedPattern,
   ];
-  const reading = { patterns, keepsUnnamed: false, warn };
+  let lacksRoles = false;
+  const noteAndWarn: ReadOptions["warn"] = (warning) => {
+    lacksRoles ||= warning.kind === "shared-file";
+    warn(warning);
+  };
+  const reading = { patterns, keepsUnnamed: false, warn: noteAndWarn };
   const all = await openEnsembles(sources, known.zone, () => known, reading);
   const [first] = all;
-  if (first && all.length === 1) return first;
+  if (first && all.length === 1) return { ...first, known: { ...first.known, lacksRoles: () => lacksRoles } };
   const groups = all.map((logs) => logs.known.files);
   throw new InputError([
     { fault: ["severalEnsembles", groupsToArguments(groups).map((words) => formatShellCommand([command, ...words]))] },

@@ -1,6 +1,6 @@
 import type { Timeline } from "../../timeline/timeline.ts";
 import { isQuorum, type Support } from "../../trace/cluster/quorum.ts";
-import type { ResultEvent, ServerState } from "../../trace/format/events.ts";
+import type { Header, ResultEvent, ServerState } from "../../trace/format/events.ts";
 import { groupBy, sidsOf, sortUnique } from "../../trace/lists.ts";
 import type { Answer, Proven } from "../explanation.ts";
 import { describeOverlap } from "./narrator.ts";
@@ -68,6 +68,7 @@ function describeNoLeader(answer: NoLeaderAnswer, timeline: Timeline): (AnswerCl
   if (!result) return [{ kind: "leader-unknown", why: "cut" }];
   const lacksVotes = header.source === "log" && view.ofType("vote").every(({ event }) => event.vote.leader === null);
   if (lacksVotes) return [{ kind: "leader-unknown", why: "no-votes" }, ...describeLastStates(timeline)];
+  if ((header as Header).logs?.lacksRoles) return [{ kind: "leader-unknown", why: "not-shown" }];
   if (answer.open && !findAgreedVote(answer)) return [{ kind: "leader-unknown", why: "open" }];
   if (outcome.kind === "unknown" || answer.unseen) return [describeUnseenLeader(result as ResultEvent)];
   return [describeWhyNoLeader(answer, timeline, result.t)];

@@ -21,6 +21,9 @@ export interface SeenLine {
 /** These mean something whichever server logged them. */
 const kindsWithoutAuthor: ReadonlySet<Entry["kind"]> = new Set(["failure", "exit", "member", "interval"]);
 
+/** The threads of one server can log this much out of order. */
+const jitterMs = 100;
+
 /** Watches the lines that have no container or heading, and notices when those of several servers are mixed. */
 export class SharedFile {
   hasLastMessageId = false;
@@ -32,6 +35,8 @@ export class SharedFile {
   readonly #leaders = new Set<number>();
   #lastWithId: SeenLine | undefined;
   #lastMs = Number.NEGATIVE_INFINITY;
+  /** The first line after `#lastWithId` at which the time goes back. */
+  #stepBack: { readonly number: number; readonly ms: number } | undefined;
   #lastRole: string | undefined;
   #secondServerLine = Number.POSITIVE_INFINITY;
   #isShared = false;
@@ -78,10 +83,14 @@ export class SharedFile {
   add(line: SeenLine): void {
     const { sid, ms = this.#lastMs, entry } = line;
     if (ms < this.#lastMs - outOfOrderMs) this.#inSequence.clear();
+    if (ms < this.#lastMs) this.#stepBack ??= { number: line.number, ms: this.#lastMs - ms };
     this.#lastMs = ms;
     this.hasLastMessageId = sid !== undefined;
     if (sid !== undefined && sid !== this.#lastWithId?.sid) this.#changeServer(sid, line);
-    if (sid !== undefined) this.#lastWithId = line;
+    if (sid !== undefined) {
+      this.#lastWithId = line;
+      this.#stepBack = undefined;
+    }
     if (entry?.kind === "state" || entry?.kind === "look" || entry?.kind === "start") this.#changeRole(sid, entry);
   }
 
@@ -90,9 +99,15 @@ export class SharedFile {
     const isStart = entry?.kind === "start";
     const previous = this.#lastWithId;
     if (previous && !isStart && (this.#isScriptOutput || this.#inSequence.has(sid))) this.#isShared = true;
-    if (previous && this.#sids.size === 1) this.#secondServerLine = isStart ? number : previous.number + 1;
+    if (previous && this.#sids.size === 1) this.#secondServerLine = isStart ? number : this.#lineAfterBlock(previous);
     this.#sids.add(sid);
     this.#inSequence.add(sid);
+  }
+
+  /** In the output of zkServer.sh, each server writes at its own offset, so its block ends where older text remains. */
+  #lineAfterBlock(lastWithId: SeenLine): number {
+    const step = this.#isScriptOutput ? this.#stepBack : undefined;
+    return step && step.ms > jitterMs ? step.number : lastWithId.number + 1;
   }
 
   #changeRole(sid: number | undefined, entry: Entry): void {

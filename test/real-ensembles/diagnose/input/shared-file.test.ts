@@ -131,3 +131,37 @@ test("a shared output of zkServer.sh that shows every role is still healthy", as
   expect(verdict.kind).toBe("healthy");
   expect(err).toContain("may overwrite each other's lines");
 });
+
+test("a shared output of zkServer.sh still names a leader that is losing its followers", async () => {
+  const ofHandler = (...entries: LogEntry[]) =>
+    logOf(1, ...entries).replaceAll("[main:", "[LearnerHandler-/10.0.0.3:40000:");
+  const log =
+    logOf(3, starts(0, 3), ...looks(1, 3), ...follows(2, 3, 1)) +
+    logOf(1, ...leads(2, 1)) +
+    ofHandler(
+      [3, "Follower sid: 3 : info : 10.0.0.3:2888:3888:participant"],
+      [30, "Unexpected exception causing shutdown while sock still open", "java.io.EOFException"],
+      [30, "******* GOODBYE /10.0.0.3:40000 ********"],
+    );
+  const { verdict, err } = await diagnose("zookeeper.out", log);
+  expect(verdict).toMatchObject({ doubt: { why: "one-view", leader: 1 } });
+  expect(err).toContain("may overwrite each other's lines");
+});
+
+test.each([
+  ["goes back after it", 3, true],
+  ["does not show its end", 9, false],
+])("the first block of zkServer.sh's output, if the time %s", async (_, seconds, keepsRoles) => {
+  const log = inKafkaLayout(...begins(0, 3), [8, "LEADING"], [seconds, "FOLLOWING"], ...begins(10, 1).slice(-1));
+  const { out } = await run(["explain", "zookeeper.out"], { files: { "zookeeper.out": log } });
+  expect(out.includes("S3 is LEADING")).toBe(keepsRoles);
+});
+
+test.each([
+  [["explain"]],
+  [["explain", "--full"]],
+  [["trace", "-f", "table"]],
+])("%j does not say that there is no leader if the roles have no id", async (command) => {
+  const { out } = await run([...command, "server.log"], { files: { "server.log": inKafkaLayout(...threeStarts) } });
+  expect(out.split("\n")[0]).toMatch(/logs do not show/);
+});
