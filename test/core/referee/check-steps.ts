@@ -310,14 +310,14 @@ export function checkTwoLeaders(
 
 /**
  * Returns the periods with several leaders that the explanation must report. In logs, a leader that has no later event
- * may have crashed unnoticed, so it is not counted.
+ * may have crashed unnoticed, so it is not counted. Nor is one whose next state only the others' logs show.
  */
 export function findCertainOverlaps(raw: RawTrace) {
   return raw.overlaps().filter(({ sids, from }) => {
     const isAlive = (sid: number) => {
       const next = raw.all("state", sid).find(({ line }) => line > from);
       return next
-        ? next.reason !== "crash"
+        ? next.reason !== "crash" && next.reason !== "heard"
         : raw.timeAt(from) - (raw.last("state", sid, from)?.t ?? Number.NEGATIVE_INFINITY) < 1000;
     };
     return !raw.isLog || sids.every(isAlive);

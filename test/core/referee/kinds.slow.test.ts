@@ -4,7 +4,13 @@ import { expect, test } from "vitest";
 import type { Cluster } from "../../../src/core/scenario/model/cluster.ts";
 import type { TraceLine } from "../../../src/core/trace/format/events.ts";
 import { builtin } from "../../../src/wiring/protocols/parse-scenario.ts";
-import { cfg, type LogEntry, logOf, notificationEntry } from "../../real-ensembles/diagnose/support/log-builder.ts";
+import {
+  cfg,
+  type LogEntry,
+  logOf,
+  notificationEntry,
+  refusedEntry,
+} from "../../real-ensembles/diagnose/support/log-builder.ts";
 import { traceLogs } from "../../real-ensembles/replay/support/trace-logs.ts";
 import { linesOf } from "../explain/build-trace.ts";
 import { checkAnswerClaim } from "./check-answer.ts";
@@ -84,6 +90,7 @@ const pairs = [1, 3, 5, 7, 9, 11].map((sid) => [sid, sid + 1]);
 
 const scenarios = [
   { servers: 3, leader: 3 },
+  { servers: 3, steps: [{ fail: [1] }, { fail: [3] }, { restart: [1, 3] }] },
   { servers: 3, leader: 1, steps: [{ fail: [3] }, { restart: [3] }, { fail: [2] }, { restart: [2] }] },
   { servers: { 1: "1:2", 2: 0, 3: 0 }, steps: [{ start: [2, 3] }, { write: 5 }, { start: [1] }] },
   { servers: { 1: { zxid: "2:1", epoch: 1 }, 2: 0, 3: 0 } },
@@ -116,6 +123,7 @@ function listLogSets(): Pick<LogSet, "logs" | "config">[] {
     logOf(3, ...start),
     logOf(3, ...start, notificationEntry(0.2, 1, "LOOKING", 3), [9, "Notification time out: 6400"]),
   ];
+  const refusals = (seconds: number) => [1, 2, 5].map((sid) => refusedEntry(seconds, sid));
   const withoutFollowers = {
     "1.log": logOf(1, [0, "LOOKING"]),
     "2.log": logOf(2, [0, "LOOKING"]),
@@ -123,6 +131,11 @@ function listLogSets(): Pick<LogSet, "logs" | "config">[] {
   };
   return [
     ...logs.map((log) => ({ logs: { "a.log": log }, config: cfg([1, 2, 3]) })),
+    // Three servers refuse connections, and nothing shows whether S4 runs.
+    {
+      logs: { "a.log": logOf(3, ...start, ...refusals(1), [9, "Notification time out: 6400"], ...refusals(9)) },
+      config: cfg([1, 2, 3, 4, 5]),
+    },
     { logs: withoutFollowers, config: cfg([1, 2, 3]) },
     ...["3.8.0-reconfig-add-server", "left-behind", "removed-member"].flatMap(listShortenedVersions),
   ];
