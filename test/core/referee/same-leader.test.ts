@@ -62,6 +62,11 @@ slowTest.each(sample(recorded))(
   },
 );
 
+test("followers whose logs begin after the election do not count against the leader's quorum", async () => {
+  const cuts = listShortenedVersions("leader-crash").filter(({ name }) => name.endsWith("even logs cut"));
+  expect(await Promise.all(cuts.map(collectVerdicts))).toMatchObject([{ table: 5, explain: 5 }]);
+});
+
 test("all commands name the leader in the last 200 lines of each log", async () => {
   const tails = listShortenedVersions("leader-crash").filter(({ name }) => name.endsWith("last 200 lines"));
   const verdicts = await Promise.all(tails.map(collectVerdicts));
