@@ -156,7 +156,9 @@ test("no election is invented for a leader whose log does not contain one", asyn
   const line = (text: string) => `2024-05-06 10:00:00,100 [myid:2] - INFO  [QuorumPeer:QuorumPeer@1] - ${text}\n`;
   const log = `${line("LEADING")}${line("Shutdown called. For the reason Not sufficient followers synced")}`;
   const { out } = await run(["explain", "a.log"], { files: { "a.log": log } });
-  expect(out).toBe("S2 is already the leader when this part of the logs starts, and no new leader is\nelected.\n");
+  expect(out).toBe(
+    "S2 leads. The trace does not show how it was elected.\n\nWhat happened\n  10:00:00  S2 is LEADING. The logs do not show how it reached this state.\n",
+  );
 });
 
 test("pasted notifications are read as the log of the server whose vote comes first", async () => {

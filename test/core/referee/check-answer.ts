@@ -20,10 +20,12 @@ export function checkAnswer(statements: readonly AnswerStatement[], raw: RawTrac
  * together.
  */
 function checkOverlapTotal(
-  { sids, ms, isTotal = false }: Extract<AnswerStatement, { kind: "two-leaders" }>,
+  { sids, ms, events, isTotal = false }: Extract<AnswerStatement, { kind: "two-leaders" }>,
   raw: RawTrace,
 ): Conditions {
-  const periods = raw.overlaps().filter((one) => String(one.sids) === String(sids));
+  // In logs, the answer may leave out a period that is not certain. `findOmissions` checks that it leaves out no other.
+  const isCounted = (from: number) => !raw.isLog || events.includes(from);
+  const periods = raw.overlaps().filter((one) => String(one.sids) === String(sids) && isCounted(one.from));
   return {
     "they were LEADING together for this long in total": periods.reduce((sum, one) => sum + one.ms, 0) === ms,
     "a sum is called a total": isTotal === periods.length > 1,

@@ -138,7 +138,9 @@ function isTrueCell(trace: RawTrace, sid: number, server: Server, text: string, 
   // In logs, a server's state is unknown before its first line if it was already running, and also if its next state
   // change starts from a different state.
   const isUnknown = isLog(trace) && !server.hasRun && (nextState ? nextState.from === "DOWN" && !startsNext : isUnseen);
-  if (text === "unknown") return isUnknown || (isLog(trace) && nextState !== undefined && nextState.from !== state);
+  const skipsChange = nextState !== undefined && nextState.from !== state;
+  if (text === "unknown")
+    return isUnknown || (isLog(trace) && (skipsChange || read(trace).mayHaveChangedUnseen(sid, line)));
   if (isUnknown) return false;
   if (server.paused) return text === "paused";
   if (text === "off") return !server.hasRun;

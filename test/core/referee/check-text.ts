@@ -49,16 +49,15 @@ export function checkPrintedPlaces(items: readonly Printed[], raw: RawTrace): st
     const hasSyncedBy = (modes: string) => (sid: number) =>
       raw.all("phase", sid).some((one) => one.detail.mode && modes.includes(one.detail.mode) && isHere(one));
     const [, late = ""] = /^The votes? of (.*) change[sd]? nothing/.exec(text) ?? [];
-    // One note covers the late votes of several steps. Step 0 is the text after the last step.
-    const hasVotedByNow = (sid: number) =>
-      raw.all("vote", sid).some(({ line }) => step === 0 || raw.stepAt(line) <= step);
+    // One note covers the late votes of several steps. It comes at the end: step 0 is the text after the last step.
+    const isAtEnd = step === 0 || step === raw.all("step").length;
     const isTrue =
       sidsIn(voters).every(hasVoted) &&
       sidsIn(learners).every(hasSynced) &&
       (seer === undefined || hasSeen(Number(seer))) &&
       sidsIn(deleters).every(hasSyncedBy("TRUNC SNAP")) &&
       sidsIn(restored).every(hasSyncedBy("SNAP")) &&
-      sidsIn(late).every(sidsIn(late).length > 1 ? hasVotedByNow : (sid) => raw.all("vote", sid).some(isHere));
+      sidsIn(late).every((sid) => raw.all("vote", sid).some((one) => isAtEnd || isHere(one)));
     return isTrue ? [] : [`printed at the wrong step or time: ${text}`];
   });
 }

@@ -85,6 +85,16 @@ export class RawTrace {
     return first?.from ?? this.result.servers.find((one) => one.sid === sid)?.state ?? "DOWN";
   }
 
+  /** In logs, a server that is next only heard of may have started already, and a replaced leader may have stopped. */
+  mayHaveChangedUnseen(sid: number, line: number): boolean {
+    if (!this.isLog) return false;
+    const next = this.all("state", sid).find((one) => one.line > line);
+    const state = this.stateAt(sid, line);
+    if (state === "DOWN") return next?.reason === "heard";
+    const isReplaced = this.all("state").some((one) => one.sid !== sid && one.to === "LEADING" && one.line <= line);
+    return state === "LEADING" && isReplaced && ["heard", "crash", undefined].includes(next?.reason);
+  }
+
   isPausedAt(sid: number, line: number): boolean {
     const names = (list: unknown) => Array.isArray(list) && list.includes(sid);
     const last = this.events.findLast((event) => {

@@ -95,9 +95,9 @@ const losses: Record<LossReason, readonly [sid: number, run: Run, wrong: LossRea
   leading: [5, run({ servers: 5, leader: 5, steps: [{ pause: [5] }, { resume: [5], for: 0 }] }), "down"],
   short: [1, loneVoter, "sid"],
   looking: [2, run({ servers: 3, steps: [{ start: [1, 2], for: 100 }] }), "short"],
-  follower: [3, recording("3.4.0-once5-leader-killed", "odd logs cut"), "looking"],
+  follower: [1, recording("three-confluent", "odd logs cut"), "looking"],
   "no-election": [1, cutFollower, "short"],
-  unknown: [1, recording("3.4.0-once5-leader-killed", "all logs cut"), "sid"],
+  unknown: [2, recording("3.5.8-seq3-leader-killed", "all logs cut"), "sid"],
 };
 
 test.each(Object.entries(losses))("the reason %s is given and checked", async (reason, [sid, trace, wrong]) => {

@@ -13,7 +13,7 @@ function isTrue(now: ServerSituation, sid: number, line: number, raw: RawTrace):
   const state = raw.stateAt(sid, line);
   switch (now.kind) {
     case "unknown":
-      return state === "unknown";
+      return state === "unknown" || raw.mayHaveChangedUnseen(sid, line);
     case "paused":
       return raw.isPausedAt(sid, line);
     case "off":
