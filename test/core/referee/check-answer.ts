@@ -23,8 +23,9 @@ function checkOverlapTotal(
   { sids, ms, events, isTotal = false }: Extract<AnswerStatement, { kind: "two-leaders" }>,
   raw: RawTrace,
 ): Conditions {
-  // In logs, the answer may leave out a period that is not certain. `findOmissions` checks that it leaves out no other.
-  const isCounted = (from: number) => !raw.isLog || events.includes(from);
+  // In logs, the answer may leave out a period that is not certain.
+  const certain = findCertainOverlaps(raw).map(({ from }) => from);
+  const isCounted = (from: number) => certain.includes(from) || events.includes(from);
   const periods = raw.overlaps().filter((one) => String(one.sids) === String(sids) && isCounted(one.from));
   return {
     "they were LEADING together for this long in total": periods.reduce((sum, one) => sum + one.ms, 0) === ms,

@@ -145,6 +145,22 @@ test("the referee catches this fault: logs with two leaders are explained with o
   expect(judge(lines, withoutTwoLeaders)).toContain("omitted from the answer: two servers were LEADING together");
 });
 
+test("the referee catches this fault: in logs, a certain period with two leaders is left out of the total", async () => {
+  const { lines } = await traceLogs(logsOf("paused-leader"), { config: configOf("paused-leader") });
+  const faults = judge(lines, ({ answer }) => ({
+    answer: answer.map((one) => (one.kind === "two-leaders" ? { ...one, ms: 0, events: [1] } : one)),
+  }));
+  expect(faults).toContain("not true that they were LEADING together for this long in total");
+});
+
+test("two leaders get no total time if the end of an earlier period is only heard of", async () => {
+  const lines = await slow(53);
+  const end = lines.findIndex((line) => line.type === "state" && line.from === "LEADING");
+  const heard = lines.map((line, at) => (at === end ? { ...line, reason: "heard" } : line));
+  const { answer } = explainLines(heard as TraceLine[]);
+  expect(answer).toContainEqual(expect.objectContaining({ kind: "two-leaders", isTotal: true, isTimed: false }));
+});
+
 test("merged vote changes are given a range of time, and the referee rejects the time of the first", async () => {
   const lines = await simulate("--servers 7 --leader 7 --zxid 5 --fail 7 --latency 1-50 --seed 4");
   const changes = explainLines(lines).printed.find(({ text }) => text.startsWith("S1-S5 change their votes"));

@@ -91,7 +91,8 @@ export class RawTrace {
     const next = this.all("state", sid).find((one) => one.line > line);
     const state = this.stateAt(sid, line);
     if (state === "DOWN") return next?.reason === "heard";
-    const isReplaced = this.all("state").some((one) => one.sid !== sid && one.to === "LEADING" && one.line <= line);
+    const since = this.last("state", sid, line)?.line ?? 0;
+    const isReplaced = this.all("state").some((one) => one.to === "LEADING" && since < one.line && one.line <= line);
     return state === "LEADING" && isReplaced && ["heard", "crash", undefined].includes(next?.reason);
   }
 

@@ -1,6 +1,8 @@
 /** Checks the timeline against the raw events, at every moment and for every server. */
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
+import { ElectionTracker } from "../../../src/core/timeline/election-tracker.ts";
+import { mayHaveQuorum } from "../../../src/core/timeline/outcome.ts";
 import { type ServerSituation, timelineOf } from "../../../src/core/timeline/timeline.ts";
 import type { TraceLine } from "../../../src/core/trace/format/events.ts";
 import { recorded, traceLogs } from "../../real-ensembles/replay/support/trace-logs.ts";
@@ -73,6 +75,28 @@ test.each(
     const { lines } = await traceLogs(logs, { config });
     expect({ name, faults: findFaults(lines) }).toEqual({ name, faults: [] });
   }
+});
+
+/** S3 is elected and freezes, and then S2 is elected. */
+async function logReplacedLeader(): Promise<TraceLine[]> {
+  const lines = await simulateScenario({ servers: 3, steps: [{ start: [1, 2, 3] }, { pause: [3] }] });
+  return lines.map((line) => (line.type === "trace" ? { ...line, source: "log" } : line));
+}
+
+test("the referee lets a replaced leader be unknown, but not its successor", async () => {
+  const raw = new RawTrace(await logReplacedLeader());
+  expect(raw.sids.filter((sid) => raw.stateAt(sid, raw.lastLine) === "LEADING")).toEqual([2, 3]);
+  expect(raw.sids.filter((sid) => raw.mayHaveChangedUnseen(sid, raw.lastLine))).toEqual([3]);
+});
+
+test("in logs, a leader that has served gets no quorum from servers that chose another leader", async () => {
+  const view = viewOfLines(await logReplacedLeader());
+  const tracker = new ElectionTracker(view.trace.header);
+  view.trace.events.forEach((event, index) => {
+    if (event.type === "state" || event.type === "decide" || event.type === "phase")
+      tracker.add(event, view.lineOf(index));
+  });
+  expect([2, 3].filter((leader) => mayHaveQuorum(tracker, leader))).toEqual([2]);
 });
 
 test("the referee's trace reader imports no code from src/", () => {
