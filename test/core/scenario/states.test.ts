@@ -77,6 +77,11 @@ describe("a server that is described as down stays down until a step starts it",
     expect(await simulate(text, flags)).toMatchObject({ code: 0, leader, down });
   });
 
+  test("under a leader, half of the servers crash before they start, because no majority is left", async () => {
+    const { steps } = await simulate(csv("leader,up,down,down"), "--start 3+4");
+    expect(steps).toEqual([{ fail: [3, 4] }, { restart: [3, 4] }]);
+  });
+
   test("in every form of input, the servers that no step names end as described", async () => {
     const forms = [
       csv,

@@ -95,6 +95,11 @@ test("mixed lines that all have an id are diagnosed as usual", async () => {
   });
 });
 
+test("a collector's timestamp does not make the rest of a long message a line without an id", async () => {
+  const log = (mixedWithIds + ofPeer(1, diskFull)).replace(/^(?=.)/gm, "2026-11-22T10:00:30.000000000Z ");
+  expect(await diagnose("all.log", log)).toMatchObject({ findings: [{ kind: "disk-failed", sids: [1] }], err: "" });
+});
+
 test("among lines with ids, a leader's thread belongs to the leader, and other threads to no server", async () => {
   const ofLeader = await diagnose("all.log", mixedWithIds + onThread("LearnerHandler-/127.0.0.1", timeout));
   expect(ofLeader.findings).toMatchObject([{ kind: "follower-silent", sids: [3] }]);

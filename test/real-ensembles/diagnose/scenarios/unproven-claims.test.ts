@@ -62,6 +62,12 @@ describe("two leaders", () => {
       expect(await holdersAfter({ 1: takesSnapshot(170, 1, 3), 2: takesSnapshot(170, 2, 3) })).toEqual([1, 2]);
     });
 
+    test("or that follows the other side's leader, even if its logs show no snapshot", async () => {
+      const joins = (sid: number) => takesSnapshot(170, sid, 3).filter(([, text]) => !text.includes("snapshot"));
+      expect(await holdersAfter({ 1: joins(1), 2: joins(2) })).toEqual([1, 2]);
+      expect(await holdersAfter({ 1: joins(1) })).toEqual([1, 2, 3, 4, 5]);
+    });
+
     test("if the side that stopped first wins the next election", async () => {
       const losers = [3, 4, 5].map((sid) => [sid, takesSnapshot(170, sid, 2)]);
       const later = { 1: follows(170, 1, 2), 2: leads(170, 2), ...Object.fromEntries(losers) };
