@@ -51,8 +51,8 @@ function setUpNpm(major) {
   // npm 12 needs Node.js 22 or later.
   if (major >= 12 && Number.parseInt(process.versions.node, 10) < 22) {
     if (spawnSync("micromamba", ["--version"]).status !== 0) return undefined;
-    run("micromamba create -q -y -p ./node -c conda-forge nodejs=24", folder);
-    paths.push(join(folder, "node/bin"));
+    run("micromamba create -q -y -p ./node-24 -c conda-forge nodejs=24", folder);
+    paths.push(join(folder, "node-24/bin"));
   }
   const env = { ...shellEnv, PATH: [...paths, process.env["PATH"]].join(delimiter) };
   // Node.js 20 comes with npm 10.8.2. Its npm.ps1 loses a bare `--`, unlike that of later versions.
