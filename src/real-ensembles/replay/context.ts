@@ -20,6 +20,8 @@ export interface ReplayContext {
   readonly casts: CastVoteRegistry;
   /** The epoch that each leader has established, by the leader's sid. */
   readonly established: Map<number, number>;
+  /** When another server last received a vote from each server whose own log has not shown its state yet. */
+  readonly heardMs: Map<number, number>;
   decided(ballot: Ballot, t: number, record: LogRecord): void;
   /** Called when a server follows `leader` although its `supporters` are no quorum. */
   followedEarly(leader: number, supporters: readonly number[], t: number, record: LogRecord): void;

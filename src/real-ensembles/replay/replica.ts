@@ -137,6 +137,10 @@ export class Replica {
 
   #startElection(logged: bigint | null, ms: number, ahead: Lookahead): void {
     const election = this.#election;
+    // Only a server that has just chosen its leader connects to it, so the log has missed an election.
+    const isFirstOwnState = this.#context.heardMs.has(this.sid) && this.#reporter.state === "FOLLOWING";
+    if (isFirstOwnState && this.#leaveReason?.reason === "leader-unreachable") this.#adoptState(ms, "FOLLOWING");
+    this.#context.heardMs.delete(this.sid);
     const isObserver = logged === observerZxid;
     const zxid = (isObserver ? null : logged) ?? this.zxid ?? 0n;
     const initial = ahead.initialVote(this.sid);
@@ -256,7 +260,11 @@ export class Replica {
   /** For a log that begins when the server is already in this state. */
   #adoptState(ms: number, state: PeerState): void {
     const from = this.#reporter.state;
-    if (from !== state) this.#reporter.changeState(ms, 0, from, state, "heard");
+    const { heardMs, timing } = this.#context;
+    // Since other logs last showed the server, an election may have changed its vote or its leader.
+    const mayBeOutdated = state !== "LEADING" && ms - (heardMs.get(this.sid) ?? ms) > timing.finalizeWait;
+    heardMs.delete(this.sid);
+    if (from !== state || mayBeOutdated) this.#reporter.changeState(ms, 0, from, state, "heard");
   }
 
   /** Handles a log line in which the server leaves LOOKING. */

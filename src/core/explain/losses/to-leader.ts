@@ -1,7 +1,7 @@
 import type { ElectionTracker, WonElection } from "../../timeline/election-tracker.ts";
 import { type EventAtLine, ownVote } from "../../timeline/standing.ts";
-import { isBetterVote } from "../../trace/cluster/compare-votes.ts";
-import type { Header, TraceServer, VoteEvent } from "../../trace/format/events.ts";
+import { isBetterVote, sameVote } from "../../trace/cluster/compare-votes.ts";
+import type { DecideEvent, Header, TraceServer, VoteEvent } from "../../trace/format/events.ts";
 import { defaultLatency, linkLatency } from "../../trace/trackers/network-split.ts";
 import type { Loss } from "../explanation.ts";
 import {
@@ -31,7 +31,8 @@ export function explainLossToLeader(server: TraceServer, won: WonElection, elect
   const obstacle = standing && findObstacle(standing, leader, supporters, won);
   if (!initial || !own) {
     // A server that backed the winner was not cut off. The trace only lacks its vote for itself.
-    const backedWinner = supporters.includes(sid) || standing?.decision?.event.leader === leader;
+    const hasVotedForWinner = supporters.includes(sid) || isSameBallot(standing?.vote?.event, won.decide.event);
+    const backedWinner = hasVotedForWinner || standing?.decision?.event.leader === leader;
     return obstacle && !backedWinner ? toCutOffLoss(votes, obstacle) : { ...votes, criterion: "unknown" };
   }
 
@@ -39,6 +40,10 @@ export function explainLossToLeader(server: TraceServer, won: WonElection, elect
   if (wasCompared && !isBetterVote(own, winner)) return { ...votes, criterion: findLosingField(own, winner) };
   if (obstacle) return toCutOffLoss(votes, obstacle);
   return explainLateVote(votes, initial, won, elections.header);
+}
+
+function isSameBallot(cast: VoteEvent | undefined, { vote, electionEpoch }: DecideEvent): boolean {
+  return cast?.electionEpoch === electionEpoch && sameVote(cast.vote, vote);
 }
 
 /** The server's vote for itself in this election or, if it took no part, its first one afterwards. */

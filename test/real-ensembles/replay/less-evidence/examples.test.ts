@@ -1,6 +1,10 @@
 /** A log speaks only for the time that it covers. */
 import { describe, expect, test } from "vitest";
+import { timelineOf } from "../../../../src/core/timeline/timeline.ts";
 import { run } from "../../../cli/fake-io.ts";
+import { viewOfLines } from "../../../core/referee/runs.ts";
+import { looks } from "../../diagnose/support/ensemble-logs.ts";
+import { logOf, notificationEntry } from "../../diagnose/support/log-builder.ts";
 import { type Logs, logsOf, traceLogs } from "../support/trace-logs.ts";
 import { fromLastStart, listEarlierEnds, readServerLogs, toFiles } from "./cuts.ts";
 
@@ -91,7 +95,44 @@ describe("the last lines of each log", () => {
   });
 });
 
+describe("other logs show a server before its own log begins, but miss its next election", () => {
+  const tailsAfterTwoKills = (lines: number) => tailsOf("3.8.0-two-leaders-killed-120ms", lines);
+
+  test("it does not keep its old vote", async () => {
+    const timeline = timelineOf(viewOfLines((await traceLogs(tailsOf("hierarchical", 60))).lines));
+    const situations = [2, 5].map((sid) => timeline.serverAt(sid, timeline.end));
+    expect(situations).toEqual([{ kind: "looking" }, { kind: "looking" }]);
+  });
+
+  test("its state is unknown until its own log begins", async () => {
+    const { lines } = await traceLogs(tailsAfterTwoKills(20));
+    const timeline = timelineOf(viewOfLines(lines));
+    const gaps = timeline.unknownStretches.filter(({ reason }) => reason === "gap");
+    expect(gaps.map(({ sid }) => sid)).toEqual(expect.arrayContaining([1, 2, 3]));
+  });
+
+  test.each([100, 200])("it has not chosen its old leader, in %i lines", async (lines) => {
+    expect(await explain(tailsAfterTwoKills(lines))).toMatch(/cannot connect to \w+ chosen leader and become/);
+    expect(await explain(tailsAfterTwoKills(lines))).not.toContain("chosen leader, S5");
+  });
+
+  test("a vote that arrived just before still counts", async () => {
+    expect(await explain(tailsAfterTwoKills(100))).toContain("S2 same zxid, lower sid");
+  });
+});
+
 describe("a server without a log", () => {
+  test("did not already follow the winner if it voted for it, even if that vote was not counted", async () => {
+    // S1 counts a quorum for S5 without the vote of S4, which only S2 has logged.
+    const votes = (...senders: number[]) => senders.map((from) => notificationEntry(1, from, "LOOKING", 5));
+    const text = await explain({
+      "zk1.log": logOf(1, ...looks(1, 1), notificationEntry(1, 1), ...votes(5, 1, 3), [1.3, "FOLLOWING"]),
+      "zk2.log": logOf(2, ...looks(1, 2), notificationEntry(1, 2), ...votes(4, 5, 2), [1.4, "FOLLOWING"]),
+    });
+    expect(text).toMatch(/^S5 /);
+    expect(text).toMatch(/S4 FOLLOWING; the trace does not show/);
+  });
+
   test("is back when it votes after a restart, although its electionEpoch is lower", async () => {
     const files = onlyLogOf(3, "3.4.14-pause3-restart");
     expect((await statesOf(1, files)).slice(-3)).toEqual(["DOWN", "LOOKING", "FOLLOWING"]);
