@@ -170,3 +170,19 @@ test.each([
   const { out } = await run([...command, "server.log"], { files: { "server.log": inKafkaLayout(...threeStarts) } });
   expect(out.split("\n")[0]).toMatch(/logs do not show/);
 });
+
+test("if some roles have no id, a replaced leader is not called silent, and its overlap gets no duration", async () => {
+  const log = [
+    ofPeer(1, ...leads(1, 1)),
+    ofPeer(2, ...follows(1, 2, 1)),
+    ofPeer(3, ...follows(1, 3, 1)),
+    ofPeer(2, ...follows(10, 2, 3)),
+    ofPeer(3, ...leads(10, 3)),
+    onThread("QuorumPeer", [10.6, "LOOKING"]),
+    ofPeer(1, ...looks(10.8, 1)),
+  ].join("");
+  const { out } = await run(["explain", "zookeeper.out"], { files: { "zookeeper.out": log } });
+  const text = out.replace(/\s+/g, " ");
+  expect(text).toContain("For a while, S1 and S3 were LEADING");
+  expect(text).toContain("S1 still LEADING at that time");
+});
