@@ -126,7 +126,7 @@ describe("a log without votes shows its server's state, and describes no server 
   const cause = "java.net.ConnectException: Connection refused\n";
   const unreachable = `${line("Exception when following the leader")}${cause}`;
 
-  const nothing = "These logs contain no votes, and they do not show which server leads.";
+  const nothing = "These logs contain no votes, and they do not show which server leads at the end.";
   test.each([
     ["cannot connect to its leader", unreachable, nothing],
     ["loses its quorum of followers", line("Shutdown called. For the reason Not sufficient followers synced"), nothing],
