@@ -180,6 +180,14 @@ test.each([
   expect(note === "" ? err === "" : err.includes(note)).toBe(true);
 });
 
+test("a single pod gets no note on the order of the pods", async () => {
+  const env = [{ name: "ZOO_SERVERS", value: [1, 2, 3].map((id) => `server.${id}=zk-${id - 1}:2888:3888`).join(" ") }];
+  const files = { "z.json": json(statefulSet({ image: "zookeeper", command, env }, 1)) };
+  const { err } = await run(["simulate", "z.json"], { files });
+  expect(err).toContain("starts no container");
+  expect(err).not.toContain("podManagementPolicy");
+});
+
 test("flags override the pod start order and the number of pods", async () => {
   const files = { "z.json": statefulSetWithProbe("OrderedReady", "true") };
   const first = async (...flags: string[]) =>
