@@ -5,7 +5,7 @@ import type { ZxidRange } from "./trace/format/events.ts";
 /** What `explain` adds if the cluster was read from data directories, and no flag has changed it. */
 export interface DownEnsemble {
   /** @param input the arguments that open the directories again */
-  render(input: readonly string[] | undefined, language: Language): Block[];
+  render(input: readonly string[] | undefined, language: Language, program?: string): Block[];
   summarize(language: Language): string[];
   quorums(): readonly FirstQuorum[];
 }

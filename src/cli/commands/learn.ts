@@ -74,9 +74,14 @@ function formatOverview(options: Options, context: CommandContext): string {
   const blocks: Block[] = [
     { kind: "title", text: title },
     ...lessonIds.map((id, at) => lessonEntry(at, lessons[id].title)),
-    { kind: "line", text: next("zk-elect learn 1") },
+    { kind: "line", text: next(`${programFor(options, context)} learn 1`) },
   ];
   return renderBlocks(blocks, options.format, resolveStyle(options, context));
+}
+
+/** Markdown is a handout for other people, who may start the program in another way. */
+function programFor({ format }: Options, { io }: CommandContext): string {
+  return format === "markdown" ? "zk-elect" : io.program;
 }
 
 function lessonEntry(at: number, text: string): Block {
@@ -101,11 +106,11 @@ async function formatSheet(number: number, options: Options, context: CommandCon
     print(buildLessonBlocks(found, language)),
     await renderLessonTable(found, format === "markdown" ? "markdown" : "table", style),
     print(formatter.sheet(found.questions, undefined)),
-    print(endBlocks(found, language)),
+    print(endBlocks(found, language, programFor(options, context))),
   ].join("\n");
 }
 
-function endBlocks({ number, id }: Lesson, language: Language, program = "zk-elect"): Block[] {
+function endBlocks({ number, id }: Lesson, language: Language, program: string): Block[] {
   const messages = loadLessonMessages(language);
   const next =
     number < lessonIds.length
@@ -121,7 +126,7 @@ async function teach(first: number | undefined, options: Options, context: Comma
   const style = resolveStyle(options, context);
   const { io, language } = context;
   const screen = new Screen(io, language);
-  const session: PromptSession = { screen, style, formatter: new QuizFormatter(language) };
+  const session: PromptSession = { screen, style, formatter: new QuizFormatter(language, io.program) };
   let progress = loadProgress(io);
   const save = (now: LessonProgress) => {
     progress = now;

@@ -68,7 +68,7 @@ interface QuizPlan {
 
 async function run(inputs: readonly string[], options: QuizOptions, context: CommandContext): Promise<number> {
   const { io, language } = context;
-  const formatter = new QuizFormatter(language);
+  const formatter = new QuizFormatter(language, io.program);
   const style = resolveStyle(options, context);
   const isInteractive =
     io.stdout.isTTY && !io.stdinIsPiped && options.format === "text" && options.output === undefined;
@@ -184,7 +184,8 @@ async function runSession(
   else if (!stopped) await printBlocks(session, [{ kind: "line", text: formatter.messages.nothing }]);
   if (stopped || !cluster) return;
   if (whatIf) await askWhatIf(cluster, whatIf, session, io);
-  await printBlocks(session, [{ kind: "line", text: formatter.messages.more, tone: "quiet" }]);
+  const more = formatter.messages.more(`${io.program} quiz --random`);
+  await printBlocks(session, [{ kind: "line", text: more, tone: "quiet" }]);
 }
 
 async function askWhatIf(cluster: Cluster, question: WhatIfQuestion, session: PromptSession, io: Io): Promise<void> {

@@ -10,10 +10,10 @@ function windowsQuote(text: string): string {
 }
 
 /** `input` is the scenario, as arguments or as text for standard input. */
-export function formatWhatIfCommand(input: readonly string[] | string, changes: string): string {
+export function formatWhatIfCommand(input: readonly string[] | string, changes: string, program = "zk-elect"): string {
   const piped = typeof input === "string";
   const words = piped ? ["-"] : input.map(shellQuote);
-  const command = ["zk-elect explain", ...words, `--what-if "${changes}"`].join(" ");
+  const command = [program, "explain", ...words, `--what-if "${changes}"`].join(" ");
   return piped ? `printf %s ${shellQuote(input)} | ${command}` : command;
 }
 

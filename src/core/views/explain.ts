@@ -47,7 +47,7 @@ function isDownEnsemble(source: Source): source is DownSource {
 function explainDisks({ cluster, down }: DownSource, { format }: ExplainOptions, tools: ExplainTools): ExplainResult {
   const style = tools.style();
   const input = tools.argumentsFor(cluster);
-  const blocks = down.render(typeof input === "string" ? undefined : input, style.messages.language);
+  const blocks = down.render(typeof input === "string" ? undefined : input, style.messages.language, tools.program);
   return { text: renderBlocks(blocks, format, style), met: true, describesDisks: "fully" };
 }
 

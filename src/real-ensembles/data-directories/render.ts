@@ -23,7 +23,7 @@ const messagesOf = createMessageLookup({ en, "zh-CN": zhCN });
 
 export function toDownEnsemble(cluster: Cluster, disks: DiskSet): DownEnsemble {
   return {
-    render: (input, language) => renderDisks(cluster, disks, input, language),
+    render: (input, language, program) => renderDisks(cluster, disks, input, language, program),
     summarize: (language) => summarizeDisks(cluster, disks, language),
     quorums: () => adviseFirstQuorum(toStoppedServers(cluster, disks)).quorums,
   };
@@ -35,6 +35,7 @@ function renderDisks(
   disks: DiskSet,
   input: readonly string[] | undefined,
   language: Language,
+  program: string | undefined,
 ): Block[] {
   const messages = messagesOf(language);
   const diskMessages = diskMessagesOf(language);
@@ -54,7 +55,7 @@ function renderDisks(
     ),
     ...renderQuorums(cluster, advice, messages),
     ...[...describeLoss(advice, messages), ...describeRemarks(disks, diskMessages), messages.copyFirst].map(line),
-    ...suggestRun(cluster, advice, input, messages),
+    ...suggestRun(cluster, advice, input, messages, program),
   ];
 }
 
@@ -192,6 +193,7 @@ function suggestRun(
   { best, worse }: QuorumAdvice,
   input: readonly string[] | undefined,
   messages: QuorumMessages,
+  program: string | undefined,
 ): Block[] {
   const shown = [...worse.toReversed(), best].find((quorum) => quorum && quorum.lacks.length > 0 && !quorum.hasHole);
   if (!shown || !input) return [];
@@ -200,6 +202,6 @@ function suggestRun(
   const order = groups.flatMap((sids) => (sids.length > 0 ? [sids.join("+")] : [])).join(",");
   return [
     { kind: "line", text: messages.seeLoss },
-    { kind: "command", text: formatShellCommand(["simulate", ...input, "--start", order]) },
+    { kind: "command", text: formatShellCommand(["simulate", ...input, "--start", order], false, program) },
   ];
 }

@@ -48,9 +48,12 @@ export class QuizFormatter {
   readonly language: Language;
   readonly messages: QuizMessages;
   readonly #table: ElectionTableMessages;
+  readonly #program: string;
 
-  constructor(language: Language) {
+  /** @param program the command that started the program, for hints */
+  constructor(language: Language, program = "zk-elect") {
     this.language = language;
+    this.#program = program;
     this.messages = quizMessagesOf(language);
     this.#table = electionTableMessagesOf(language);
   }
@@ -73,11 +76,13 @@ export class QuizFormatter {
     const { choices, answer, election } = question;
     const blocks: Block[] = [{ kind: "line", text: this.verdict(question, key) }];
     const command = choices.find((choice) => choice.key === key)?.command;
-    if (command !== undefined) blocks.push({ kind: "line", text: this.messages.see(command), tone: "quiet" });
+    // In JSON, a choice's command always begins with zk-elect.
+    const asStarted = command?.replace("zk-elect", () => this.#program);
+    if (asStarted !== undefined) blocks.push({ kind: "line", text: this.messages.see(asStarted), tone: "quiet" });
     if (isRandom && election && key !== answer) {
       blocks.push(
         { kind: "line", text: this.messages.explainElection, tone: "quiet" },
-        { kind: "command", text: formatShellCommand(["explain", ...election]) },
+        { kind: "command", text: formatShellCommand(["explain", ...election], false, this.#program) },
       );
     }
     return blocks;

@@ -57,12 +57,15 @@ type LogReadingOptions = Pick<ReadOptions, "patterns" | "warn" | "pods"> & {
   readonly keepsUnnamed: boolean;
 };
 
-/** @throws InputError if the logs belong to several ensembles */
+/**
+ * @param formatCommand returns the command that reads only these files
+ * @throws InputError if the logs belong to several ensembles
+ */
 export async function openLogs(
   sources: readonly LogSource[],
   known: KnownEnsemble,
   { warn }: Pick<ReadOptions, "warn">,
-  command: "trace" | "explain" = "trace",
+  formatCommand = (files: readonly string[]) => formatShellCommand(["trace", ...files]),
 ): Promise<OpenLogs> {
   const patterns = [
     ...electionPatterns,
@@ -82,9 +85,7 @@ export async function openLogs(
   const [first] = all;
   if (first && all.length === 1) return { ...first, known: { ...first.known, lacksRoles: () => lacksRoles } };
   const groups = all.map((logs) => logs.known.files);
-  throw new InputError([
-    { fault: ["severalEnsembles", groupsToArguments(groups).map((words) => formatShellCommand([command, ...words]))] },
-  ]);
+  throw new InputError([{ fault: ["severalEnsembles", groupsToArguments(groups).map(formatCommand)] }]);
 }
 
 /** @param configurationOf called for each ensemble. `groups[at]` lists its logs. */

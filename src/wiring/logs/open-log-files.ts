@@ -1,4 +1,5 @@
 import { InputError, type LocatedError, summarizeErrors } from "../../core/errors/input-error.ts";
+import { formatShellCommand } from "../../core/text/shell-quote.ts";
 import { sidsOf } from "../../core/trace/lists.ts";
 import {
   type ConfigFile,
@@ -80,7 +81,8 @@ export async function openLogFiles(
   });
   for (const fault of summarizeErrors(faults)) reportUnreadable(fault);
   for (const { file } of faults) unreadableFiles.add(file);
-  const logs = await openLogs(sources, ensemble, { warn }, command);
+  const formatCommand = (words: readonly string[]) => formatShellCommand([command, ...words], io.isWindows, io.program);
+  const logs = await openLogs(sources, ensemble, { warn }, formatCommand);
   const { known, logged, standaloneRecords } = logs;
   const hasUnreadableFiles = unreadableFiles.size > 0;
   if (standaloneRecords.length > 0) return { logs, hasUnreadableFiles };

@@ -45,7 +45,7 @@ async function explainWhyNot(
   const answer = runWhyNot(baseline, sid);
   const rerunArguments = "others" in found ? [] : tools.argumentsFor(found);
   const blocks = (messages: WhyNotMessages) =>
-    renderWhyNot(answer, (changes) => formatWhatIfCommand(rerunArguments, changes), messages);
+    renderWhyNot(answer, (changes) => formatWhatIfCommand(rerunArguments, changes, tools.program), messages);
   const json = () => renderExplanationJson(answer.before, {}, { whyNot: toWhyNotData(answer) });
   const followersAhead = answer.smallest?.kind === "found" ? answer.smallest.followersAhead : undefined;
   return { text: print(json, blocks, options, tools), met: expect?.met !== false, followersAhead };

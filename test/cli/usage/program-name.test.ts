@@ -1,0 +1,56 @@
+/** A command that is offered as the next step must run for a user who has not installed zk-elect. */
+
+import { expect, test } from "vitest";
+import { textOf } from "../../real-ensembles/replay/support/trace-logs.ts";
+import { run } from "../fake-io.ts";
+
+const program = "node zk.cjs";
+
+async function typeInto(argv: string[], ...lines: string[]): Promise<string> {
+  async function* keys() {
+    for (const line of lines) yield `${line}\n`;
+  }
+  return (await run([...argv, "--no-color"], { program, columns: 200, stdin: keys(), isTyped: true })).out;
+}
+
+test.each([
+  ["explain --why-not 4", "explain five-server-restart --what-if"],
+  ["learn", "learn 1"],
+  ["learn 1", "learn 2"],
+])("%s names the program as it was started", async (typed, next) => {
+  const { out } = await run(typed.split(" "), { program });
+  expect(out).toContain(`${program} ${next}`);
+  expect(out).not.toContain("zk-elect");
+});
+
+test.each([
+  "learn --markdown",
+  "learn 1 --markdown",
+  "learn 1 --json",
+  "quiz --json",
+])("%s is the same for everyone", async (typed) => {
+  const { out } = await run(typed.split(" "), { program });
+  expect(out).toContain("zk-elect ");
+  expect(out).not.toContain(program);
+});
+
+test.each([
+  [["quiz"]],
+  [["quiz", "--random", "--seed", "1", "--questions", "3"]],
+  [["learn", "1"]],
+])("%j names it after wrong answers", async (argv) => {
+  const out = await typeInto(argv, ..."bbbbbb", "", "q");
+  expect(out).toContain(`See it happen: ${program} simulate`);
+  expect(out).not.toContain("zk-elect");
+});
+
+test("the error about several ensembles names it", async () => {
+  const files = Object.fromEntries(
+    [1, 2, 3].flatMap((sid) => [
+      [`a/zk${sid}.log`, textOf("leader-crash", `zookeeper-${sid}.log`)],
+      [`b/zk${sid}.log`, textOf("observer-leader-crash", `zookeeper-${sid}.log`).replaceAll("09:56:", "09:53:")],
+    ]),
+  );
+  const { err } = await run(["explain", ...Object.keys(files)], { files, program });
+  expect(err).toContain(`${program} explain a, or ${program} explain b`);
+});
