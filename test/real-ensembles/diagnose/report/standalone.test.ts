@@ -50,6 +50,12 @@ describe("the opening", () => {
     ).toBeUndefined();
   });
 
+  test("does not claim that the server still runs when a new client is refused later", async () => {
+    const files = { "zookeeper.out": withoutId(...serves), "app.log": clientLog(refused(600, "0x0")) };
+    expect(await problemsOf(files)).toEqual(["error client-cut-off"]);
+    expect(await reportOf(files)).toContain("If the server still runs,");
+  });
+
   test("says that the server may have stopped if its client was refused later", async () => {
     const files = { "zookeeper.out": withoutId(...serves), "app.log": clientLog(refused(600)) };
     expect((await diagnoseFiles(files)).verdict.kind).toBe("healthy");
