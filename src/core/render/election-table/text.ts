@@ -73,7 +73,7 @@ function drawBestLayout(layouts: readonly TableLayout[], style: TextStyle): Draw
   return best;
 }
 
-/** In lines. Tight cells such as `(1,8)` must save two. A step whose label stands above its cells only loses a tie. */
+/** In lines. Tight cells such as `(1,8)` must save two. A step whose label is above its cells only loses a tie. */
 function penaltyOf(layout: TableLayout, { width }: TextStyle): number {
   const columns = measureColumns(layout, width);
   const steps = layout.table.rows.filter(({ isNumbered, cells }) => isNumbered && cells.length > 0);
@@ -109,7 +109,7 @@ function drawRow(row: ElectionTableRow, columns: Columns, style: TextStyle): str
   return [...drawWideLabel(row, style), ...drawBesideLabel(row, [], columns, style)];
 }
 
-/** The lines of the label, or undefined if it does not fit beside the cells. */
+/** The lines of the label, or undefined if it does not fit next to the cells. */
 function wrapBesideCells(row: ElectionTableRow, { labelWidth, gap }: Columns): string[] | undefined {
   // With a gap of one space, the label could touch the `*` that marks a changed vote.
   const spaceForMark = wideGap - gap;

@@ -11,7 +11,7 @@ interface Split {
   end?: LogRecord;
 }
 
-/** A shorter list is no removal while an omitted server still leads. */
+/** A shorter list is not a removal while an omitted server still leads. */
 export class SplitLists {
   readonly #lists: VoterLists;
   readonly #states: ReadonlyMap<number, PeerState | undefined>;
