@@ -133,6 +133,29 @@ describe("a server without a log", () => {
     expect(text).toMatch(/S4 FOLLOWING; the trace does not show/);
   });
 
+  test.each([
+    ["follower-restarts", 1],
+    ["five-strimzi", 2],
+  ])("%s: each of its joins is listed, even if the next follows within a second", async (name, sid) => {
+    const logs = readServerLogs(name);
+    const listOutcomes = async (files: Logs) => (await traceLogs(files)).elections.map(({ outcome }) => outcome.kind);
+    const whole = await listOutcomes(toFiles(logs));
+    expect(await listOutcomes(toFiles(logs.filter((log) => log.sid !== sid)))).toEqual(whole);
+    expect(await listOutcomes(fromLastStart(logs))).toEqual(whole);
+  });
+
+  test("has its own row for the start that its log shows, even without the leader's log", async () => {
+    const logs = readServerLogs("follower-restarts").filter(({ sid }) => sid !== 3);
+    const { elections } = await traceLogs(fromLastStart(logs));
+    expect(elections.at(-1)?.looking).toEqual([{ sid: 1, reason: "start" }]);
+  });
+
+  test("is not mistaken for the voter in the next sentence", async () => {
+    expect(await explain(onlyLogOf(3, "paused-leader"))).toContain(
+      "becomes LOOKING. It votes for itself: (sid, zxid) = (3, 1:0)",
+    );
+  });
+
   test("is back when it votes after a restart, although its electionEpoch is lower", async () => {
     const files = onlyLogOf(3, "3.4.14-pause3-restart");
     expect((await statesOf(1, files)).slice(-3)).toEqual(["DOWN", "LOOKING", "FOLLOWING"]);
