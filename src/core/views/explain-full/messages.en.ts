@@ -133,8 +133,6 @@ const lookingBecause: Partial<
     if (from === "LEADING") return `${stops} leading`;
     return `${stops} ${from === "FOLLOWING" || from === "OBSERVING" ? "following the leader" : "following or leading"}`;
   },
-  heard: (sids) =>
-    `The ${pluralForm(sids, "log", "logs")} of ${servers(sids)} ${pluralForm(sids, "is", "are")} missing. According to another server's log, ${servers(sids)} ${pluralForm(sids, "is", "are")} up`,
 };
 
 function describeDecisionWithoutQuorum(
@@ -248,6 +246,11 @@ export const messages = {
     return why === undefined
       ? `${servers(sids)} ${goes} (${reason})${when}. ${enters}`
       : `${why} and ${goes}${when}. ${enters}${detail && ` The log says: ${detail}.`}`;
+  },
+  seenLooking: (sids: readonly number[], epoch: string | undefined, afterMs: Span, isStep: boolean) => {
+    const inEpoch = epoch === undefined ? "" : ` in ${epoch}`;
+    const unseen = `The logs do not show how ${pluralForm(sids, "it", "they")} reached this state.`;
+    return `${servers(sids)} ${pluralForm(sids, "is", "are")} LOOKING${inEpoch}${describeDelay(afterMs, isStep)}. ${unseen}`;
   },
   stillLooking: (sids: readonly number[], vote: VoteText | undefined, epoch: number) =>
     `${servers(sids)} ${pluralForm(sids, "is", "are")} still LOOKING in election epoch ${epoch}${vote === undefined ? "" : `, and ${pluralForm(sids, "votes", "vote")} for ${formatCandidate(vote, sids)}`}.`,

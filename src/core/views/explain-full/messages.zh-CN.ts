@@ -81,7 +81,6 @@ const lookingBecause: Partial<Record<StateReason, (lost: number | null, from: Se
     if (from === "LEADING") return "不再担任 Leader";
     return from === "FOLLOWING" || from === "OBSERVING" ? "不再跟随 Leader" : "退出原来的角色";
   },
-  heard: () => "的日志缺失；从其他服务器的日志可知其在线",
 };
 
 function describeDecisionWithoutQuorum(
@@ -166,6 +165,11 @@ export const messages: ExplainMessages = {
   looking: (sids, { reason, from, lost, detail }, epoch, afterMs, isStep) => {
     const why = lookingBecause[reason]?.(lost, from);
     return `${servers(sids)}${why === undefined ? `（${reason}）` : ` ${why}`}，${afterMs[1] > 0 ? `在这一${isStep ? "步" : "段"}开始 ${formatSpan(afterMs, " 至 ")} ms 后` : ""}进入 LOOKING，当前是${epoch}。${detail && `日志写道：${detail}。`}`;
+  },
+  seenLooking: (sids, epoch, afterMs, isStep) => {
+    const when = afterMs[1] > 0 ? `在这一${isStep ? "步" : "段"}开始 ${formatSpan(afterMs, " 至 ")} ms 后` : "";
+    const inEpoch = epoch === undefined ? "" : `，当前是${epoch}`;
+    return `${servers(sids)} ${when}处于 LOOKING${inEpoch}；日志中没有进入这个状态的经过。`;
   },
   stillLooking: (sids, vote, epoch) =>
     `${servers(sids)} 仍在 LOOKING（选举轮次 ${epoch}）${vote === undefined ? "" : `，投${votedFor(vote, sids)}`}。`,

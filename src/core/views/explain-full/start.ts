@@ -80,6 +80,11 @@ function describeLooking(
     const isReasonInHeading = part.step && explanation.parts.length > 1 && (reason === "start" || reason === "restart");
     if (isReasonInHeading) return explainMessages.goesLooking(sidsOf(group), epoch);
     const after = spanOf(group.map(({ t }) => t - part.start));
+    if (reason === "heard") {
+      // A log that begins during an election does not show its epoch. The trace then has 0, which no election has.
+      const knownEpoch = electionEpoch > 0 ? epoch : undefined;
+      return explainMessages.seenLooking(sidsOf(group), knownEpoch, after, part.step !== null);
+    }
     const cause = { reason: sanitize(reason) as StateReason, from, lost, detail: sanitize(detail) };
     return explainMessages.looking(sidsOf(group), cause, epoch, after, part.step !== null);
   });

@@ -121,6 +121,30 @@ describe("other logs show a server before its own log begins, but miss its next 
   });
 });
 
+describe("the log of S1 begins long after S3 has received its vote", () => {
+  const start = [...looks(1, 3), notificationEntry(1, 3), notificationEntry(1, 1)];
+
+  test("a follower's first line is not told as another change", async () => {
+    const files = {
+      "zk1.log": logOf(1, [3, "Peer state changed: following - broadcast"]),
+      "zk3.log": logOf(3, ...start, notificationEntry(1, 1, "LOOKING", 3), [1.3, "LEADING"]),
+    };
+    expect(await statesOf(1, files)).toEqual(["LOOKING", "FOLLOWING", "FOLLOWING"]);
+    expect(await explain(files)).not.toContain("how it reached this state");
+  });
+
+  test.each([
+    ["en", "S1 is LOOKING, 2000 ms after", ["is missing", "election epoch 0"]],
+    ["zh-CN", "S1 在这一段开始 2000 ms 后处于 LOOKING；", ["缺失", "选举轮次 0"]],
+  ])("explain --full in %s neither calls the log missing nor invents an election epoch", async (lang, seen, wrong) => {
+    const files = { "zk1.log": logOf(1, notificationEntry(3, 3)), "zk3.log": logOf(3, ...start) };
+    const { out } = await run(["explain", ...Object.keys(files), "--full", "--lang", lang], { files });
+    const unwrap = (text: string) => text.replace(/\s/g, "");
+    expect(unwrap(out)).toContain(unwrap(seen));
+    for (const claim of wrong) expect(unwrap(out)).not.toContain(unwrap(claim));
+  });
+});
+
 describe("a server without a log", () => {
   test("did not already follow the winner if it voted for it, even if that vote was not counted", async () => {
     // S1 counts a quorum for S5 without the vote of S4, which only S2 has logged.
