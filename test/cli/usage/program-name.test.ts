@@ -1,8 +1,9 @@
 /** A command that is offered as the next step must run for a user who has not installed zk-elect. */
 
+import { join } from "node:path";
 import { expect, test } from "vitest";
 import { textOf } from "../../real-ensembles/replay/support/trace-logs.ts";
-import { run } from "../fake-io.ts";
+import { run, runIn } from "../fake-io.ts";
 
 const program = "node zk.cjs";
 
@@ -44,13 +45,22 @@ test.each([
   expect(out).not.toContain("zk-elect");
 });
 
-test("the error about several ensembles names it", async () => {
+test("the run that shows a loss of data names it", async () => {
+  const disks = join(import.meta.dirname, "../../suites/released/frozen/disks");
+  const { out } = await runIn(disks, ["explain", "one-wiped"], "", [], program);
+  expect(out).toContain(`${program} simulate one-wiped --start`);
+});
+
+test.each([
+  [false, "'a 1'"],
+  [true, '"a 1"'],
+])("the error about several ensembles names it, and quotes for the shell (Windows: %s)", async (isWindows, folder) => {
   const files = Object.fromEntries(
     [1, 2, 3].flatMap((sid) => [
-      [`a/zk${sid}.log`, textOf("leader-crash", `zookeeper-${sid}.log`)],
+      [`a 1/zk${sid}.log`, textOf("leader-crash", `zookeeper-${sid}.log`)],
       [`b/zk${sid}.log`, textOf("observer-leader-crash", `zookeeper-${sid}.log`).replaceAll("09:56:", "09:53:")],
     ]),
   );
-  const { err } = await run(["explain", ...Object.keys(files)], { files, program });
-  expect(err).toContain(`${program} explain a, or ${program} explain b`);
+  const { err } = await run(["explain", ...Object.keys(files)], { files, program, isWindows });
+  expect(err).toContain(`${program} explain ${folder}, or ${program} explain b`);
 });

@@ -56,6 +56,14 @@ describe("the opening", () => {
     expect(await reportOf(files)).toContain("If the server still runs,");
   });
 
+  test("does not claim that the server still runs when a new client times out later", async () => {
+    const [at, closing] = refused(600, "0x0");
+    const client = clientLog([at, closing, "java.net.ConnectException: Connection timed out"]);
+    expect(await reportOf({ "zookeeper.out": withoutId(...serves), "app.log": client })).toContain(
+      "If its host is still up,",
+    );
+  });
+
   test("says that the server may have stopped if its client was refused later", async () => {
     const files = { "zookeeper.out": withoutId(...serves), "app.log": clientLog(refused(600)) };
     expect((await diagnoseFiles(files)).verdict.kind).toBe("healthy");

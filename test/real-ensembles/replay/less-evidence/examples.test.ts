@@ -4,7 +4,7 @@ import { timelineOf } from "../../../../src/core/timeline/timeline.ts";
 import { run } from "../../../cli/fake-io.ts";
 import { viewOfLines } from "../../../core/referee/runs.ts";
 import { looks } from "../../diagnose/support/ensemble-logs.ts";
-import { logOf, notificationEntry } from "../../diagnose/support/log-builder.ts";
+import { type LogEntry, logOf, notificationEntry } from "../../diagnose/support/log-builder.ts";
 import { type Logs, logsOf, traceLogs } from "../support/trace-logs.ts";
 import { fromLastStart, listEarlierEnds, readServerLogs, toFiles } from "./cuts.ts";
 
@@ -30,6 +30,15 @@ describe("the leader is stopped, and its next start overwrites its log", () => {
   test("the trace still has all its states", async () => {
     expect(await statesOf(3, files)).toEqual(["LOOKING", "LEADING", "DOWN", "LOOKING", "FOLLOWING"]);
     expect(await statesOf(3, files)).toEqual(await statesOf(3, logsOf(name)));
+  });
+
+  test("the time in which it was down is no gap, even if the trace lacks the reason for its return", async () => {
+    const lines = (await traceLogs(files)).lines.map((line) => {
+      const isReturn = line.type === "state" && line.sid === 3 && line.from === "DOWN" && !line.inferred;
+      return isReturn ? { ...line, reason: "heard" as const } : line;
+    });
+    const { unknownStretches } = timelineOf(viewOfLines(lines));
+    expect(unknownStretches.filter(({ sid, reason }) => sid === 3 && reason === "gap")).toEqual([]);
   });
 
   test("it lost the next election because it was down", async () => {
@@ -145,7 +154,27 @@ describe("the log of S1 begins long after S3 has received its vote", () => {
   });
 });
 
+test("a leader does not begin a second term when its own log begins", async () => {
+  const votes = [notificationEntry(1, 1), notificationEntry(1, 3), notificationEntry(1, 1, "LOOKING", 3)];
+  const files = {
+    "zk1.log": logOf(1, ...looks(1, 1), ...votes, [1.3, "FOLLOWING"]),
+    "zk3.log": logOf(3, [60, "Peer state changed: leading"]),
+  };
+  expect(await statesOf(3, files)).toEqual(["LOOKING", "LEADING"]);
+});
+
 describe("a server without a log", () => {
+  test("did already follow a leader if its vote for the winner is from an earlier election", async () => {
+    const inSecondElection = (from: number): LogEntry => {
+      const [seconds, text] = notificationEntry(3, from, "LOOKING", 5);
+      return [seconds, text.replace("n.round:0x1", "n.round:0x2")];
+    };
+    const ofS4 = [notificationEntry(1, 4, "LOOKING", 5), notificationEntry(3, 4, "FOLLOWING", 5)];
+    const votes = [notificationEntry(1, 1), ...ofS4, ...[5, 1, 3].map(inSecondElection)];
+    const text = await explain({ "zk1.log": logOf(1, ...looks(1, 1), ...votes, [3.3, "FOLLOWING"]) });
+    expect(text).toContain("S4 already following a leader");
+  });
+
   test("did not already follow the winner if it voted for it, even if that vote was not counted", async () => {
     // S1 counts a quorum for S5 without the vote of S4, which only S2 has logged.
     const votes = (...senders: number[]) => senders.map((from) => notificationEntry(1, from, "LOOKING", 5));
