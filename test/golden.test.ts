@@ -182,7 +182,7 @@ test.each(
 )("%s: the built program prints the same output as the source code", async (_, args) => {
   const options = { encoding: "utf8", env: { ...process.env, LC_ALL: "C" }, stdio: "pipe" } as const;
   expect(execFileSync(process.execPath, [join(root, "bin/zk-elect.cjs"), ...args], options)).toBe(
-    await runAndGetOutput(args),
+    await runAndGetOutput(args, `node ${join("bin", "zk-elect.cjs")}`),
   );
 });
 
@@ -202,8 +202,8 @@ test("every golden file belongs to a test", () => {
   expect(found.sort()).toEqual(expected.filter((file) => !file.startsWith("..")).sort());
 });
 
-async function runAndGetOutput(args: string[]): Promise<string> {
-  const { code, out, err } = await run(args);
+async function runAndGetOutput(args: string[], program = "zk-elect"): Promise<string> {
+  const { code, out, err } = await run(args, { program });
   expect(code, err).toBe(0);
   return out;
 }
