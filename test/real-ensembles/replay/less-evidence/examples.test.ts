@@ -154,6 +154,34 @@ describe("the log of S1 begins long after S3 has received its vote", () => {
   });
 });
 
+describe("S2 has no log, and its vote reaches S1 shortly before S1 becomes LOOKING", () => {
+  const inSecondElection = ([seconds, text]: LogEntry): LogEntry => [seconds, text.replace("round:0x1", "round:0x2")];
+  const [, vote] = inSecondElection(notificationEntry(10, 2));
+  const replies = [2, 5].map((from) => notificationEntry(10.6, from, "FOLLOWING", 4));
+  const logOfS1 = logOf(
+    1,
+    ...looks(1, 1),
+    ...[1, 2, 3].map((from) => notificationEntry(1, from, "LOOKING", 3)),
+    [1.3, "FOLLOWING"],
+    [10, vote.replace("my state:LOOKING", "my state:FOLLOWING")],
+    ...looks(10.6, 1),
+    ...[notificationEntry(10.6, 1), ...replies, notificationEntry(10.6, 4, "LEADING")].map(inSecondElection),
+    [10.61, "FOLLOWING"],
+  );
+  const connects = (sid: number): LogEntry => [10.3, `Follower sid: ${sid} : info : zk${sid}:2888:3888:participant`];
+
+  test.each<[string, number, LogEntry[]]>([
+    ["the log of the new leader begins when S2 connects", 4, [connects(2)]],
+    ["the log of the new leader begins with its decision", 4, [[10.2, "LEADING"], connects(2)]],
+    ["another server connects to the old leader", 3, [...looks(1, 3), [1.3, "LEADING"], connects(5)]],
+    ["another server starts", 5, [[10.3, "Starting quorum peer, myid=5"]]],
+  ])("this is one election, even if %s", async (_, sid, entries) => {
+    const { elections } = await traceLogs({ "zk1.log": logOfS1, [`zk${sid}.log`]: logOf(sid, ...entries) });
+    expect(elections).toHaveLength(2);
+    expect(elections[1]?.looking.map((server) => server.sid)).toEqual(expect.arrayContaining([1, 2]));
+  });
+});
+
 test("a leader does not begin a second term when its own log begins", async () => {
   const votes = [notificationEntry(1, 1), notificationEntry(1, 3), notificationEntry(1, 1, "LOOKING", 3)];
   const files = {
