@@ -91,6 +91,14 @@ describe("a role as a flag's value", () => {
   ])("%s is refused", async (flags, message) => {
     expect(await runAndGetErrors(wordsOf(`simulate ${flags.trim()}`))).toEqual([expect.stringContaining(message)]);
   });
+
+  test.each(["en", "zh-CN"])("the hint in %s offers --then, which elects a leader first", async (lang) => {
+    const begin = `simulate --lang ${lang} --zxid 10,12,11`;
+    expect((await runLine(`${begin} --fail leader`)).err).toContain("--then");
+    const continued = await runLine(`${begin} --then --fail leader`);
+    expect(continued.code).toBe(0);
+    expect(continued.out).toMatch(/^[^\n]*S2[^\n]*S3/);
+  });
 });
 
 describe("a role in a file", () => {

@@ -180,6 +180,11 @@ describe("S2 has no log, and its vote reaches S1 shortly before S1 becomes LOOKI
     expect(elections).toHaveLength(2);
     expect(elections[1]?.looking.map((server) => server.sid)).toEqual(expect.arrayContaining([1, 2]));
   });
+
+  test("explain --full names the election epoch of the vote", async () => {
+    const { out } = await run(["explain", "zk1.log", "--full"], { files: { "zk1.log": logOfS1 } });
+    expect(out).toContain("S2 is LOOKING in election epoch 2.");
+  });
 });
 
 test("a leader does not begin a second term when its own log begins", async () => {
