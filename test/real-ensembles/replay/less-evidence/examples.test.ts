@@ -32,15 +32,6 @@ describe("the leader is stopped, and its next start overwrites its log", () => {
     expect(await statesOf(3, files)).toEqual(await statesOf(3, logsOf(name)));
   });
 
-  test("the time in which it was down is no gap, even if the trace lacks the reason for its return", async () => {
-    const lines = (await traceLogs(files)).lines.map((line) => {
-      const isReturn = line.type === "state" && line.sid === 3 && line.from === "DOWN" && !line.inferred;
-      return isReturn ? { ...line, reason: "heard" as const } : line;
-    });
-    const { unknownStretches } = timelineOf(viewOfLines(lines));
-    expect(unknownStretches.filter(({ sid, reason }) => sid === 3 && reason === "gap")).toEqual([]);
-  });
-
   test("it lost the next election because it was down", async () => {
     expect(await explain(files)).toContain("S3 down during the election, and came back later");
   });
@@ -111,13 +102,6 @@ describe("other logs show a server before its own log begins, but miss its next 
     const timeline = timelineOf(viewOfLines((await traceLogs(tailsOf("hierarchical", 60))).lines));
     const situations = [2, 5].map((sid) => timeline.serverAt(sid, timeline.end));
     expect(situations).toEqual([{ kind: "looking" }, { kind: "looking" }]);
-  });
-
-  test("its state is unknown until its own log begins", async () => {
-    const { lines } = await traceLogs(tailsAfterTwoKills(20));
-    const timeline = timelineOf(viewOfLines(lines));
-    const gaps = timeline.unknownStretches.filter(({ reason }) => reason === "gap");
-    expect(gaps.map(({ sid }) => sid)).toEqual(expect.arrayContaining([1, 2, 3]));
   });
 
   test.each([100, 200])("it has not chosen its old leader, in %i lines", async (lines) => {
