@@ -17,8 +17,6 @@ beforeAll(() => {
 
 afterAll(() => rmSync(folder, { recursive: true }));
 
-const launcher = join(import.meta.dirname, "../../../bin/zk-elect.cjs");
-
 test.each([
   ["five-server-restart", 4],
   ["five-server-restart", 5],
@@ -35,7 +33,7 @@ test.each([
 slowTest("the suggested command quotes an awkward file name correctly", async () => {
   writeFileSync(join(folder, "it's mine.yaml"), "servers: 3\n");
   const { out } = await runProgram(["explain", "it's mine.yaml", "--why-not", "1"], { cwd: folder });
-  const command = `'${process.execPath}' '${launcher}'${out.match(/ {2}zk-elect( explain .*)/)?.[1]}`;
+  const command = `'${process.execPath}' ${out.match(/ {2}node (.* explain .*)/)?.[1]}`;
   const shown = execFileSync("bash", ["--norc", "-c", command], { cwd: folder, encoding: "utf8" });
   expect(shown).toMatch(/leader +│ S3 +│ S1 /);
 });
