@@ -260,9 +260,10 @@ export class Replica {
   /** For a log that begins when the server is already in this state. */
   #adoptState(ms: number, state: PeerState): void {
     const from = this.#reporter.state;
-    const { heardMs, timing } = this.#context;
-    // Since other logs last showed the server, an election may have changed its vote or its leader.
-    const mayBeOutdated = state !== "LEADING" && ms - (heardMs.get(this.sid) ?? ms) > timing.finalizeWait;
+    const { heardMs, timing, states } = this.#context;
+    // Since other logs last showed the server, an election may have changed its vote, or replaced a lost leader.
+    const isOld = ms - (heardMs.get(this.sid) ?? ms) > timing.finalizeWait;
+    const mayBeOutdated = isOld && (state === "LOOKING" || ![...states.values()].includes("LEADING"));
     heardMs.delete(this.sid);
     if (from !== state || mayBeOutdated) this.#reporter.changeState(ms, 0, from, state, "heard");
   }

@@ -105,8 +105,10 @@ describe("other logs show a server before its own log begins, but miss its next 
   });
 
   test.each([100, 200])("it has not chosen its old leader, in %i lines", async (lines) => {
-    expect(await explain(tailsAfterTwoKills(lines))).toMatch(/cannot connect to \w+ chosen leader and become/);
-    expect(await explain(tailsAfterTwoKills(lines))).not.toContain("chosen leader, S5");
+    const text = await explain(tailsAfterTwoKills(lines));
+    expect(text).toMatch(/cannot connect to \w+ chosen leader and become/);
+    expect(text).not.toContain("chosen leader, S5");
+    expect(text).not.toContain("S3 is FOLLOWING.");
   });
 
   test("a vote that arrived just before still counts", async () => {
@@ -117,12 +119,12 @@ describe("other logs show a server before its own log begins, but miss its next 
 describe("the log of S1 begins long after S3 has received its vote", () => {
   const start = [...looks(1, 3), notificationEntry(1, 3), notificationEntry(1, 1)];
 
-  test("a follower's first line is not told as another change", async () => {
+  test("a follower's first line is no change while its leader still leads", async () => {
     const files = {
       "zk1.log": logOf(1, [3, "Peer state changed: following - broadcast"]),
       "zk3.log": logOf(3, ...start, notificationEntry(1, 1, "LOOKING", 3), [1.3, "LEADING"]),
     };
-    expect(await statesOf(1, files)).toEqual(["LOOKING", "FOLLOWING", "FOLLOWING"]);
+    expect(await statesOf(1, files)).toEqual(["LOOKING", "FOLLOWING"]);
     expect(await explain(files)).not.toContain("how it reached this state");
   });
 
