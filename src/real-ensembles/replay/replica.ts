@@ -261,7 +261,7 @@ export class Replica {
   #adoptState(ms: number, state: PeerState): void {
     const from = this.#reporter.state;
     const { heardMs, timing, states } = this.#context;
-    // Since other logs last showed the server, an election may have changed its vote, or replaced a lost leader.
+    // Since other logs last showed the server, an election may have changed its vote or, if nobody leads, its leader.
     const isOld = ms - (heardMs.get(this.sid) ?? ms) > timing.finalizeWait;
     const mayBeOutdated = isOld && (state === "LOOKING" || ![...states.values()].includes("LEADING"));
     heardMs.delete(this.sid);

@@ -119,7 +119,7 @@ describe("other logs show a server before its own log begins, but miss its next 
 describe("the log of S1 begins long after S3 has received its vote", () => {
   const start = [...looks(1, 3), notificationEntry(1, 3), notificationEntry(1, 1)];
 
-  test("a follower's first line is no change while its leader still leads", async () => {
+  test("a follower's first line is no change while a server still leads", async () => {
     const files = {
       "zk1.log": logOf(1, [3, "Peer state changed: following - broadcast"]),
       "zk3.log": logOf(3, ...start, notificationEntry(1, 1, "LOOKING", 3), [1.3, "LEADING"]),
