@@ -168,6 +168,17 @@ test.each([
   for (const text of ["round 1", "S2: 3", "LOOKING", "FOLLOWING", "LEADING"]) expect(shown).toContain(text);
 });
 
+test.each([
+  ["five-server-cold-start --then --stop leader", "S4 and S5"],
+  ["--servers 5 --start 1,2,3,4,5 --then --stop all --start all", "S4 and S5"],
+  ["--servers 5 --start 1,2,5,3,4 --then --stop 1,2,3 --start 1+2+3", "S3 and S4"],
+])("the note on late votes stays above a later election: %s", async (flags, late) => {
+  const { out } = await run(["simulate", "--no-color", ...flags.split(" ")], { columns: 200 });
+  const [above = "", below = ""] = out.split(/^ +Step 6 /m);
+  expect(above).toMatch(new RegExp(`Step 5 +The votes of ${late} changed nothing, because S. was already the leader`));
+  expect(below).not.toContain("nothing");
+});
+
 test("the election table says why a late server's own vote changes nothing", async () => {
   const { out } = await run(["simulate", "five-server-cold-start"]);
   expect(out).toContain("The votes of S4 and S5 change nothing, because S3 is already the leader.");
