@@ -176,6 +176,7 @@ const problems: Samples<ErrorCode> = {
   noScenario: ["noScenario", '"nowhere"'],
   noScenarioTerm: ["noScenarioTerm", '"recvset"', "zk-elect rules recvset"],
   noScenarioNumber: ["noScenarioNumber", '"5"', "--servers 5"],
+  stepAsOption: ["stepAsOption", '"--wait"', "[{wait: 100}]"],
   fieldAsOption: ["fieldAsOption", '"--title"', "title", "late-joiner"],
   noFileNear: ["noFileNear", "zookeeper.out"],
   noScenarioNear: ["noScenarioNear", '"observr"', ["observer"]],
