@@ -61,3 +61,8 @@ function trackFreeRows(io: Io): { readonly io: Io; freeRows(): number } {
     freeRows: () => free,
   };
 }
+
+/** How the output's commands begin. Markdown and pages are for other people, who may start the program in another way. */
+export function programFor({ format }: { readonly format: string }, { io }: CommandContext): string {
+  return format === "markdown" || format === "html" ? "zk-elect" : io.program;
+}

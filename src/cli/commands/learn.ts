@@ -10,7 +10,7 @@ import { buildLesson, buildLessonBlocks, type Lesson, loadLessonMessages } from 
 import { getLesson, lessonIds } from "../../teaching/learn/lessons.ts";
 import { QuizFormatter, toQuestionDocuments } from "../../teaching/quiz/format.ts";
 import { renderLessonTable, renderLessonTableParts } from "../../wiring/teaching.ts";
-import type { CommandContext, CommandDefinition } from "../context.ts";
+import { type CommandContext, type CommandDefinition, programFor } from "../context.ts";
 import { addTextOptions, type TextOptions } from "../options/output-options.ts";
 import { type LessonProgress, loadProgress, saveProgress } from "../terminal/lesson-progress.ts";
 import { askQuestions, type PromptSession, printBlocks } from "../terminal/quiz-prompt.ts";
@@ -77,11 +77,6 @@ function formatOverview(options: Options, context: CommandContext): string {
     { kind: "line", text: next(`${programFor(options, context)} learn 1`) },
   ];
   return renderBlocks(blocks, options.format, resolveStyle(options, context));
-}
-
-/** Markdown is a handout for other people, who may start the program in another way. */
-function programFor({ format }: Options, { io }: CommandContext): string {
-  return format === "markdown" ? "zk-elect" : io.program;
 }
 
 function lessonEntry(at: number, text: string): Block {

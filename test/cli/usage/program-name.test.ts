@@ -29,6 +29,8 @@ test.each([
   "learn 1 --markdown",
   "learn 1 --json",
   "quiz --json",
+  "explain --why-not 4 --markdown",
+  "explain --why-not 4 -f html",
 ])("%s is the same for everyone", async (typed) => {
   const { out } = await run(typed.split(" "), { program });
   expect(out).toContain("zk-elect ");
