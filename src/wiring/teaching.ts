@@ -6,6 +6,8 @@ import type { PrintOptions } from "../core/render/print.ts";
 import type { Style } from "../core/render/style.ts";
 import type { TableParts } from "../core/render/table-parts.ts";
 import type { Cluster } from "../core/scenario/model/cluster.ts";
+import { fieldsOf, type PlannedDescription } from "../core/scenario/model/description.ts";
+import { serializeCluster } from "../core/scenario/normalize/to-json.ts";
 import { parseChanges } from "../core/scenario/what-if.ts";
 import { traceHeader } from "../core/simulation/trace-header.ts";
 import { refuseOwnLists } from "../core/trace/cluster/member-lists.ts";
@@ -16,7 +18,8 @@ import { getLesson } from "../teaching/learn/lessons.ts";
 import type { WhatIfQuestion } from "../teaching/quiz/format.ts";
 import { explain } from "./explain.ts";
 import { loadProtocol } from "./protocols/load-protocol.ts";
-import { builtin } from "./protocols/parse-scenario.ts";
+import { applyChanges, builtin, normalize, toComparableText } from "./protocols/parse-scenario.ts";
+import { resolveRoles } from "./protocols/resolve-roles.ts";
 import { collectTrace, toWholeTrace } from "./simulate.ts";
 
 /** @throws InputError for any protocol other than ZooKeeper's */
@@ -53,6 +56,13 @@ export async function renderLessonTable(
   return tables.add(protocol.simulate(cluster, (event) => tables.add(event))) ?? "";
 }
 
+/** The scenario that "Your turn" asks the user to change. */
+interface QuizScenario {
+  readonly cluster: Cluster;
+  /** Still has the roles that its steps name. */
+  readonly description: PlannedDescription | undefined;
+}
+
 export interface WhatIfAttempt {
   readonly isRight: boolean;
   readonly leader: number | null;
@@ -66,23 +76,41 @@ const maxServers = 50;
 
 /** Tries a few servers that lost, highest sid first. Returns undefined if none wins after a single change. */
 export async function createWhatIfQuestion(
-  cluster: Cluster,
+  scenario: QuizScenario,
   leader: number | null,
   style: Style,
 ): Promise<WhatIfQuestion | undefined> {
+  const { cluster } = scenario;
   if (cluster.servers.length > maxServers) return undefined;
   const rivals = cluster.servers.filter(({ sid, role }) => role === "participant" && sid !== leader);
   for (const { sid } of rivals.reverse().slice(0, maxRivals)) {
-    const { whyNot } = (await explainAsJson(cluster, { whyNot: sid }, style)) as {
-      whyNot: { smallest: { kind: string; changes: readonly object[]; text: string } | null };
-    };
-    const { smallest } = whyNot;
-    if (smallest?.kind === "found" && smallest.changes.length === 1) {
-      const exampleSid = cluster.servers.find((server) => server.sid !== sid)?.sid ?? sid;
-      return { sid, exampleSid, smallestChange: smallest.text };
-    }
+    const smallestChange = await findSingleChange(cluster, sid, style);
+    if (smallestChange === undefined || !(await keepsRoles(scenario, smallestChange))) continue;
+    const exampleSid = cluster.servers.find((server) => server.sid !== sid)?.sid ?? sid;
+    return { sid, exampleSid, smallestChange };
   }
   return undefined;
+}
+
+async function findSingleChange(cluster: Cluster, sid: number, style: Style): Promise<string | undefined> {
+  const { whyNot } = (await explainAsJson(cluster, { whyNot: sid }, style)) as {
+    whyNot: { smallest: { kind: string; changes: readonly object[]; text: string } | null };
+  };
+  const { smallest } = whyNot;
+  return smallest?.kind === "found" && smallest.changes.length === 1 ? smallest.text : undefined;
+}
+
+/** `--why-not` keeps the sids of the original run. But in `--stop leader`, a server that is helped to win is the one to crash. */
+async function keepsRoles({ cluster, description }: QuizScenario, change: string): Promise<boolean> {
+  if (!description || !(await resolveRoles(description)).resolvedRoles) return true;
+  const changed = applyChanges(cluster, parseChanges(change));
+  const data = { ...fieldsOf(description), servers: serializeCluster(changed).servers };
+  try {
+    return toComparableText(normalize(await resolveRoles({ ...description, data }))) === toComparableText(changed);
+  } catch (error) {
+    if (error instanceof InputError) return false;
+    throw error;
+  }
 }
 
 /** @throws InputError if the answer is not a valid change for this cluster */

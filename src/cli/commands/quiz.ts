@@ -98,7 +98,7 @@ async function quizOnOneElection(
   const name = await resolveInputName(inputs[0], flags, context);
   const resolved = await resolveSource(name, inputs.slice(1), flags, {}, withLogNotices(context));
   if ("standalone" in resolved) return resolved;
-  const { source, arguments: words } = resolved;
+  const { source, arguments: words, description } = resolved;
   const cluster = source.kind === "cluster" ? source.cluster : undefined;
   // Undefined if the quiz is about a trace or about logs.
   const rerunArguments = cluster && (words ?? clusterToArguments(cluster));
@@ -112,7 +112,7 @@ async function quizOnOneElection(
     typeof rerunArguments === "string" ? undefined : rerunArguments,
     { allowsExtra: (count) => allowsExtraQuestion(options, count) },
   );
-  const whatIf = cluster && (await createWhatIfQuestion(cluster, trace.result?.leader ?? null, style));
+  const whatIf = cluster && (await createWhatIfQuestion({ cluster, description }, trace.result?.leader ?? null, style));
   return { questions, total: questions.length, cluster, whatIf };
 }
 
