@@ -55,7 +55,13 @@ describe("a server that is described as down stays down until a step starts it",
     ["the dead server does not complete a quorum", twoDown, "--stop 1,2 --start 4", null, [1, 2, 5]],
     ["a start of a running server leaves the dead ones", twoDown, "--start 1", 3, [4, 5]],
     ["so it does with notes", csv("follower,follower,leader,down,down", "note"), "--start 1", 3, [4, 5]],
-    ["start all starts them", twoDown, "--start all", 5, []],
+    ["start all brings them back, and keeps the leader", twoDown, "--start all", 3, []],
+    ["so it does as the file's step", `${yaml("leader,up,down")}steps: [start all]\n`, "", 1, []],
+    ["so it does after a sentence's crash", `${csv("leader,up,up,up,LOOKING")}\nS3 crashes.\n`, "--start all", 1, []],
+    ["so it does under --leader", csv("up,up,down"), "--leader 1 --start all", 1, []],
+    ["start all elects anew if no server is down", csv("leader,up,up"), "--start all", 3, []],
+    ["start all elects anew without a leader", csv("up,up,down"), "--start all", 3, []],
+    ["a start order replaces a leader and its down", "servers: 3\nleader: 1\ndown: [3]\n", "--start 1,2,3", 2, []],
     ["the file's own step brings one back", `${yaml("up,down,down")}steps:\n- start: [2]\n`, "", 2, [3]],
     ["flags replace the steps, not the states", `${yaml("up,up,leader,up,down")}fail: 1\n`, "--fail 3", 4, [3, 5]],
     ["a note counts once its step is replaced", `${yaml("up,up,down", "note")}fail: 3\n`, "--write 1", 2, [3]],
@@ -80,6 +86,32 @@ describe("a server that is described as down stays down until a step starts it",
   test("under a leader, half of the servers crash before they start, because no majority is left", async () => {
     const { steps } = await simulate(csv("leader,up,down,down"), "--start 3+4");
     expect(steps).toEqual([{ fail: [3, 4] }, { restart: [3, 4] }]);
+  });
+
+  const grouped = (states: string) =>
+    `servers:\n${states
+      .split(",")
+      .map((state, at) => `- { sid: ${at + 1}, group: 1, weight: ${at === 1 ? 5 : 1}, state: ${state} }\n`)
+      .join("")}`;
+
+  test.each([
+    ["observers do not fill a quorum", csv("down,down,leader,observer,observer"), "--start 1+2", "restart"],
+    [
+      "an observer that is down takes none away",
+      csv("observer (down),observer (down),leader,up"),
+      "--start 1+2",
+      "start",
+    ],
+    ["a heavy server takes it away alone", grouped("leader,down,up"), "--start 2", "restart"],
+    ["two light servers do not", grouped("down,leader,down"), "--start 1+3", "start"],
+  ])("a leader without a quorum notices the crash: %s", async (_, text, flags, last) => {
+    const { steps } = await simulate(text, flags);
+    expect(Object.keys(steps.at(-1))).toEqual([last]);
+  });
+
+  test("a LOOKING server joins later only if the others have a quorum by weight", async () => {
+    expect((await simulate(grouped("LOOKING,leader,LOOKING"))).steps).toEqual([{ start: [1, 3] }]);
+    expect((await simulate(grouped("leader,LOOKING,up"))).steps).toEqual([]);
   });
 
   test("in every form of input, the servers that no step names end as described", async () => {
@@ -171,6 +203,25 @@ describe("start all", () => {
     expect(await simulate("servers: 5\n", `${story} --start all`)).toMatchObject({ code: 0, down: [] });
     const file = `${yaml("up,up,down")}steps: [stop follower, start follower, start all]\n`;
     expect(await simulate(file)).toMatchObject({ code: 0, down: [] });
+  });
+
+  test.each([
+    ["servers: 3\ndown: [3]\n", "--start all", "S3"],
+    ["servers: 5\n", "--start 1,2,3 --stop 1 --start all", "S4 and S5"],
+  ])("names the servers that it leaves off, and the hint starts them: %j %s", async (file, flags, names) => {
+    const { err } = await simulate(file, flags);
+    expect(err).toContain(`"start all" leaves ${names} off`);
+    const hint = /--then .*/.exec(err)?.[0];
+    expect(await simulate(file, `${flags} ${hint}`)).toMatchObject({ code: 0, down: [], err: "" });
+  });
+
+  test.each([
+    ["servers: 3\n", "--start all --stop 1"],
+    ["servers: 3\nleader: 1\ndown: [3]\n", "--start all"],
+    ["servers: 5\n", "--start 1,2,3 --stop 1 --restart all"],
+    ["servers: 5\n", "--start 1,2,3 --stop leader --start leader"],
+  ])("has no note for %j %s", async (file, flags) => {
+    expect(await simulate(file, flags)).toMatchObject({ code: 0, err: "" });
   });
 
   test("is not what restart all means", async () => {
