@@ -38,7 +38,7 @@ export async function loadScenarioInput(
   }
   if (names.length > 1) throw new InputError([{ fault: ["tooManyArguments", '"simulate"', 1, names.length] }]);
   const name = await resolveInputName(names[0], flags, context);
-  const description = await loadDescriptionWithFlags(name, flags, context.io);
+  const description = await loadDescriptionWithFlags(name, flags, context.io, options);
   return {
     cluster: await buildCluster(description, { ...options, notesDefaultStart: true }, context.notify),
     serverNames: description.names,

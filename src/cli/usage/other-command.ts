@@ -29,6 +29,8 @@ const readers: Readonly<Record<InputKind, readonly [string, ...string[]]>> = {
 const helpfulErrors: readonly ErrorCode[0][] = [
   "isLog",
   "isTrace",
+  "cutBeforeThen",
+  "counterexampleRerun",
   "isStatus",
   "isDescription",
   "isOperatorResource",

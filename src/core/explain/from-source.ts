@@ -1,11 +1,8 @@
-import { type Path, pathToLocation } from "../errors/field-path.ts";
-import { InputError } from "../errors/input-error.ts";
 import type { ExplainTools, Source } from "../protocol-service.ts";
 import type { Cluster } from "../scenario/model/cluster.ts";
 import { simulate } from "../simulation/simulate.ts";
-import { traceHeader } from "../simulation/trace-header.ts";
+import { describeTracedScenario, traceHeader } from "../simulation/trace-header.ts";
 import { consumeTrace } from "../trace/consume-trace.ts";
-import { toJson } from "../trace/format/encode-as-ndjson.ts";
 import type { Header, ResultEvent, TraceEvent, TraceLine } from "../trace/format/events.ts";
 import { TraceView, type ZooKeeperView } from "../trace/trace-view.ts";
 import { type Conclusion, ConclusionTracker } from "./conclusion.ts";
@@ -65,12 +62,10 @@ export async function clusterOf(
 ): Promise<Cluster | Explanation> {
   if (source.kind === "cluster") return source.cluster;
   const { header, sink, result, line } = await feed(source, (header) => new Explainer(header, { condenses: true }));
-  if (header.check) throw new InputError([{ file: source.name, fault: ["counterexampleRerun"] }]);
   if (header.source === "log") return sink.finish(result, line);
+  const scenario = describeTracedScenario(header, source.name);
   if (!result) reportTruncatedTrace(line);
-  const { cluster } = toJson(header) as { cluster: unknown };
-  const place = (path: Path) => ({ file: source.name, line: 1, ...pathToLocation(["cluster", ...path]) });
-  return normalize({ data: cluster, faults: [], place });
+  return normalize(scenario);
 }
 
 export async function buildBriefExplanation(source: Source) {

@@ -1,5 +1,9 @@
+import { type Path, pathToLocation } from "../errors/field-path.ts";
+import { InputError } from "../errors/input-error.ts";
 import type { Cluster } from "../scenario/model/cluster.ts";
+import type { PlannedDescription } from "../scenario/model/description.ts";
 import { omitServerDefaults, serializeCluster } from "../scenario/normalize/to-json.ts";
+import { toJson } from "../trace/format/encode-as-ndjson.ts";
 import type { Header } from "../trace/format/events.ts";
 
 /** The header's `cluster` is a scenario that reproduces the run. */
@@ -18,4 +22,12 @@ export function traceHeader(cluster: Cluster): Header {
       ...(cluster.committed !== undefined && { committed: cluster.committed }),
     },
   };
+}
+
+/** The scenario in the header of a simulated trace, to run it again. */
+export function describeTracedScenario(header: Header, file: string): PlannedDescription {
+  if (header.check) throw new InputError([{ file, fault: ["counterexampleRerun"] }]);
+  const { cluster } = toJson(header) as { cluster: unknown };
+  const place = (path: Path) => ({ file, line: 1, ...pathToLocation(["cluster", ...path]) });
+  return { data: cluster, faults: [], place };
 }

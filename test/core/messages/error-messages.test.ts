@@ -311,6 +311,7 @@ const problems: Samples<ErrorCode> = {
   flagTwice: ["flagTwice", "--zxid 8", "--zxid 9"],
   zxidsOfRunning: ["zxidsOfRunning", 3, 5, "--zxid 8,8,-,7,-"],
   noLinesThen: ["noLinesThen", "09:53", "09:54"],
+  cutBeforeThen: ["cutBeforeThen"],
   counterexampleRerun: ["counterexampleRerun"],
   nothingToCheck: ["nothingToCheck"],
   tooManyVoters: ["tooManyVoters", 9, 7],

@@ -1,8 +1,11 @@
+import { readdirSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { gunzipSync } from "node:zlib";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { builtinScenarios } from "../../../src/core/importers/builtin-scenarios.ts";
 import { run } from "../../cli/fake-io.ts";
-import { sampleRuns } from "../../support/tiers.ts";
+import { sample, sampleRuns } from "../../support/tiers.ts";
 
 const files = {
   "one-up.csv": "sid,zxid,state\n1,9,up\n2,8,down\n3,7,down\n",
@@ -127,5 +130,69 @@ describe("if step flags replace a scenario's steps", () => {
   test("no command is suggested that would be refused", async () => {
     expect((await command("simulate five-server-restart --fail 3")).err).toMatch(/own step\. Steps after --then[^:]*$/);
     expect((await command("simulate five-server-restart --restart 1")).err).not.toContain("--then");
+  });
+});
+
+describe("a trace takes --then", () => {
+  const saved = async (flags: string) => (await command(`simulate --json ${flags}`)).out;
+  const onTrace = (trace: string, line: string) => run(line.split(" "), { files: { t: trace } });
+
+  test("its continuation equals all steps in one command", async () => {
+    const scenario = fc.oneof(
+      fc.constantFrom(...builtinScenarios().map(({ name }) => name)),
+      fc.constantFrom(
+        "one-up.csv",
+        "two-down.csv --start 4",
+        "--servers 3",
+        "--servers 5 --down 4,5",
+        "--zxid 8,8,8,7,7 --fail 3,5",
+        "--servers 5 --leader 3 --down 5 --latency 1-9 --seed 4",
+        "--servers 5 --then --stop leader",
+      ),
+    );
+    const steps = fc.constantFrom("--stop leader", "--start all", "--stop 1 --start 1", "--heal --write 1");
+    const commands = fc.constantFrom("simulate", "explain");
+    await fc.assert(
+      fc.asyncProperty(scenario, steps, commands, async (flags, step, name) => {
+        const whole = await command(`${name} ${flags} --then ${step} --json -q`);
+        const { code, out, err } = await onTrace(await saved(flags), `${name} t --then ${step} --json -q`);
+        expect(whole).toMatchObject({ code, out, err });
+      }),
+      sampleRuns(100),
+    );
+  });
+
+  test("it may come through a pipe, and gets no note about steps that the user did not write", async () => {
+    const stdin = await saved("--servers 3");
+    const { out, err } = await run(["explain", "--then", "--fail", "leader", "--brief"], { stdin });
+    expect([out, err]).toEqual([expect.stringContaining("S2"), ""]);
+  });
+
+  const released = join(import.meta.dirname, "../../suites/released/frozen/traces");
+
+  test.each(sample(readdirSync(released)))("the released trace %s is continued, if it is simulated", async (name) => {
+    const bytes = readFileSync(join(released, name));
+    const trace = String(name.endsWith(".gz") ? gunzipSync(bytes) : bytes);
+    const header = trace.startsWith("[") ? JSON.parse(trace)[0] : JSON.parse(trace.split("\n", 1)[0] ?? "");
+    const { code, err } = await onTrace(trace, "simulate t --then --heal --json -q");
+    if (header.source === "log") expect(err).toMatch(/^zk-elect: --then: an election from real logs[^\n]*\n$/);
+    else if (header.check) expect(err).toContain("cannot be simulated again");
+    else if (name === "cut.ndjson") expect(err).toContain("--then needs a whole trace");
+    else expect({ code, err }).toEqual({ code: 0, err: "" });
+  });
+
+  test.each(["simulate", "explain"])("%s gives one error for a trace that it cannot continue", async (name) => {
+    const trace = await saved("--servers 3");
+    const errorsOf = async (text: string, flags: string) =>
+      (await onTrace(text, `${name} t ${flags}`)).err.trimEnd().split("\n");
+    const truncated = trace.split("\n").slice(0, 4).join("\n");
+    expect(await errorsOf(truncated, "--then --stop 1")).toEqual([expect.stringMatching(/t:4: .*needs a whole trace/)]);
+    const ofLogs = trace.replace('"source":"simulation"', '"source":"log"');
+    expect(await errorsOf(ofLogs, "--then --stop 1")).toEqual([
+      expect.stringContaining("--then: an election from real"),
+    ]);
+    for (const flag of ["--seed 2", "--fail 2", "--protocol raft"]) {
+      expect(await errorsOf(trace, `${flag} --then --stop 1`)).toEqual([expect.stringContaining("only to a scenario")]);
+    }
   });
 });

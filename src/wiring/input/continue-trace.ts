@@ -1,0 +1,39 @@
+/** `simulate --json | explain --then …`: the header of a simulated trace is the scenario that the new steps continue. */
+
+import { InputError, type LocatedError } from "../../core/errors/input-error.ts";
+import type { ScenarioFlags } from "../../core/scenario/flags/apply-flags.ts";
+import { flagsToArgv } from "../../core/scenario/flags/to-flags.ts";
+import type { Description } from "../../core/scenario/model/description.ts";
+import { describeTracedScenario } from "../../core/simulation/trace-header.ts";
+import { consumeTrace } from "../../core/trace/consume-trace.ts";
+import type { Header } from "../../core/trace/format/events.ts";
+import { isHeader } from "../../core/trace/format/protocol-events.ts";
+import type { ProtocolOptions } from "../protocols/parse-scenario.ts";
+import { openTrace } from "./open-trace.ts";
+
+export async function readTraceToContinue(
+  name: string,
+  text: AsyncIterable<string>,
+  { laterSteps, ...earlierFlags }: ScenarioFlags,
+  options: ProtocolOptions,
+): Promise<Description> {
+  refuseFlags(earlierFlags, options);
+  // Lines that are missing from the middle do no harm, because the scenario runs again.
+  const { lines } = await openTrace(name, text, true, () => {});
+  let header: Header | undefined;
+  const { last, cut } = await consumeTrace(name, lines, (line) => {
+    if (isHeader(line)) header = line as Header;
+  });
+  if (header?.source !== "simulation") throw new InputError([{ path: "--then", fault: ["onlySimulated"] }]);
+  if (cut) throw new InputError([{ file: name, line: last, fault: ["cutBeforeThen"] }]);
+  // The user did not write these steps, so notes must not advise on them.
+  return { ...describeTracedScenario(header, name), implied: ["steps"] };
+}
+
+/** A trace or a log has already happened, so no flag can change it. */
+export function refuseFlags(flags: ScenarioFlags, options: ProtocolOptions): void {
+  if (flags.laterSteps) throw new InputError([{ path: "--then", fault: ["onlySimulated"] }]);
+  const given = new Set(flagsToArgv(flags, options).filter((word) => word.startsWith("--")));
+  const errors = [...given].map((path): LocatedError => ({ path, fault: ["onlyScenario"] }));
+  if (errors.length > 0) throw new InputError(errors);
+}
