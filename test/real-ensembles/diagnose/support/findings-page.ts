@@ -1,35 +1,53 @@
-/** Generates docs/findings.md from the rules. */
+/** Generates docs/findings.md from the rules, and from one test case of each. */
 
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { AnyRule } from "../../../../src/real-ensembles/diagnose/engine/rule.ts";
+import type { Evidence } from "../../../../src/real-ensembles/diagnose/model/finding.ts";
+import { describeFinding } from "../../../../src/real-ensembles/diagnose/report/describe-finding.ts";
+import { diagnoseMessagesOf } from "../../../../src/real-ensembles/diagnose/report/translations.ts";
 import { rules } from "../../../../src/real-ensembles/diagnose/rules/index.ts";
+import { diagnoseFiles, type Files } from "./test-rule.ts";
+
+/** A test case that must be reported. Its name completes the sentence "It is reported if …". */
+export interface Sample {
+  readonly name: string;
+  readonly files: Files;
+}
 
 const rulesFolder = join(import.meta.dirname, "../../../../src/real-ensembles/diagnose/rules");
 
-const introduction = `# Findings of \`diagnose\`
+const introduction = `<!-- npm run golden generates this page from src/real-ensembles/diagnose/rules/, and from the first invalid case of each rule's test. -->
 
-This page lists everything that [\`diagnose\`](diagnose.md) can report. \`npm run golden\` generates it from the rules in \`src/real-ensembles/diagnose/rules/\`.
+# Findings of \`diagnose\`
 
-- **Kind** is the \`kind\` in \`--json\`, and the value for \`--ignore\`.
-- **Severity** applies while the fault lasts. Notes do not count as problems.
-- **Input** is where the fault can show. "Containers" are Compose files, \`docker run\` commands, Kubernetes manifests and pod lists.
-- **Basis** is the \`basis\` in \`--json\`. It is "observed" if the quoted lines show the fault, and "inferred" if the fault is concluded from
-  missing lines or is only the likeliest cause. An inferred finding never comes before an observed cause for the same servers.
-- **Rule** is the source file, in the topic's folder of \`src/real-ensembles/diagnose/rules/\`.
+This page lists everything that [\`diagnose\`](diagnose.md) can report. To find your problem, search the page for a few words of your
+report or your log.
 
-[Follow a fix](diagnose.md#follow-a-fix) says when a fix removes data.
+Each heading is a kind of finding. That name is the \`kind\` in \`--json\`, and the value for \`--ignore\`. Each kind has one example.
+It shows the lines of a small input that reveal the fault, and then what \`diagnose\` says. Your own report also gives the effect and the fix.
 
-A finding that only follows from another one is left out of the text, and has \`"explained": true\` in \`--json\`. A note is never a cause.
-In a rule's source, \`causedBy\` and \`explains\` list its possible causes and symptoms.`;
+- **Severity** applies while the fault lasts. Errors and warnings give exit code 1, and notes do not.
+- **Input** says where the fault can show. "Containers" are Compose files, \`docker run\` commands, Kubernetes manifests and pod lists.
+- **Basis** is "observed" if the quoted lines show the fault. It is "inferred" if the fault is only the likeliest cause, or if
+  \`diagnose\` concludes it from lines that are missing.`;
 
-export function renderFindingsPage(): string {
+export async function renderFindingsPage(samples: ReadonlyMap<string, Sample>): Promise<string> {
   const sorted = rules.all.toSorted((a, b) => (a.kind < b.kind ? -1 : 1));
-  const sections = [introduction, ...topics().map((topic) => topicSection(topic, sorted))];
+  const topics = listTopics();
+  const sections = [introduction, `Topics: ${topics.map((topic) => `[${topic}](#${topic})`).join(", ")}.`];
+  for (const topic of topics) {
+    sections.push(`## ${topic.charAt(0).toUpperCase()}${topic.slice(1)}`);
+    const files = ruleFilesOf(topic);
+    for (const rule of sorted) {
+      const file = files.get(rule.kind);
+      if (file) sections.push(describeRule(rule, `${topic}/${file}`), await renderSample(rule, samples));
+    }
+  }
   return `${sections.join("\n\n")}\n`;
 }
 
-function topics(): string[] {
+function listTopics(): string[] {
   return readdirSync(rulesFolder, { withFileTypes: true })
     .flatMap((entry) => (entry.isDirectory() ? [entry.name] : []))
     .sort();
@@ -47,21 +65,35 @@ function ruleFilesOf(topic: string): Map<string, string> {
   );
 }
 
-function topicSection(topic: string, all: readonly AnyRule[]): string {
-  const files = ruleFilesOf(topic);
-  const rows = all
-    .filter(({ kind }) => files.has(kind))
-    .map(({ kind, summary, severities, needs, basis }) => [
-      `\`${kind}\``,
-      summary,
-      severities.join(", "),
-      needs.join(", "),
-      typeof basis === "string" ? basis : "either",
-      `\`${files.get(kind)}\``,
-    ]);
-  return `## ${topic.charAt(0).toUpperCase()}${topic.slice(1)}\n\n${table(["Kind", "Meaning", "Severity", "Input", "Basis", "Rule"], rows)}`;
+function describeRule({ kind, summary, severities, needs, basis }: AnyRule, file: string): string {
+  const bases = typeof basis === "string" ? basis : "observed or inferred";
+  const facts = `Severity: ${severities.join(" or ")}. Input: ${needs.join(", ")}. Basis: ${bases}.`;
+  return `### \`${kind}\`\n<!-- ${file} -->\n\n${summary}\n\n${facts}`;
 }
 
-function table(header: readonly string[], rows: readonly (readonly string[])[]): string {
-  return [header, header.map(() => "---"), ...rows].map((cells) => `| ${cells.join(" | ")} |`).join("\n");
+const maxQuotedLines = 3;
+
+async function renderSample({ kind }: AnyRule, samples: ReadonlyMap<string, Sample>): Promise<string> {
+  const sample = samples.get(kind);
+  if (!sample) throw new Error(`${kind} has no test case`);
+  const diagnosis = await diagnoseFiles(sample.files);
+  const finding = diagnosis.findings.find((found) => found.kind === kind);
+  if (!finding) throw new Error(`${kind} is not reported if ${sample.name}`);
+  const quotes = finding.evidence.map((evidence) => quoteInput(evidence, sample.files));
+  const lines = [...new Set(quotes)].slice(0, maxQuotedLines);
+  const { what } = describeFinding(finding, diagnoseMessagesOf("en"), diagnosis);
+  return `In this example, ${sample.name}:\n\n\`\`\`text\n${lines.join("\n")}\n\`\`\`\n\n> ${what}`;
+}
+
+/** The time, id, level and thread before each message of a server's log. */
+const logPrefix = /^.*\[myid:\d*\] - .*?@\d+\] - /;
+
+function quoteInput({ file, line, text }: Evidence, files: Files): string {
+  const isBinaryOrEmpty = text === "";
+  if (isBinaryOrEmpty) return file;
+  const [quoted = "", next = ""] = String(files[file])
+    .split(/\r?\n/)
+    .slice(line - 1);
+  const exception = /^[\w.]+(?:Exception|Error)\b/.test(next) ? `\n  ${next}` : "";
+  return `${file}: ${quoted.replace(logPrefix, "").trim()}${exception}`;
 }

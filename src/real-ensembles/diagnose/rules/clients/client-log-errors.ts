@@ -10,10 +10,9 @@ import { isLoopbackAddress } from "../../parse/addresses.ts";
 export const clientLogRule: Rule<"client-log"> = {
   kind: "client-log",
   summary:
-    "A client's log, such as Kafka's. It is an error if it shows the fault: an unresolved host name, another " +
-    "program's port, too small a `jute.maxbuffer`, a denied login or znode, a release that needs newer servers, " +
-    "or a pause beyond the session timeout. An expired session is a warning. If no server answers, it is a note, " +
-    "and the exit code is 4 without the servers' logs.",
+    "A client's log, such as Kafka's, shows trouble. It is an error if the log shows the cause, such as a host name " +
+    "that does not resolve, a denied login, or too small a `jute.maxbuffer`. An expired session is a warning. If " +
+    "the log shows only that no server answers, it is a note, and `diagnose` asks for the servers' logs.",
   severities: ["error", "warning", "note"],
   needs: ["client logs"],
   basis: "observed",

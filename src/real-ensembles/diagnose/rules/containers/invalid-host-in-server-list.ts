@@ -9,9 +9,9 @@ import type { Evidence, FindingOf } from "../../model/finding.ts";
 export const noSuchHostRule: Rule<"no-such-host"> = {
   kind: "no-such-host",
   summary:
-    "A server line names a host that cannot be the other server. With Compose or `docker run`: a name that no " +
-    "container has, `localhost` or 0.0.0.0 (the container itself), a container on another network, or any name without `--network`. In any " +
-    "configuration: 0.0.0.0 for a server other than the one that reads it.",
+    "A server line names a host that cannot be that server, such as 0.0.0.0 for another machine. In Compose or " +
+    "`docker run`, the name may belong to no container, or to a container on another network. It may also be " +
+    "`localhost`, which is the container itself.",
   severities: ["error"],
   needs: ["zoo.cfg", "containers"],
   basis: "observed",

@@ -7,9 +7,8 @@ import { isAmong } from "../../model/finding.ts";
 export const leftOutRule: Rule<"left-out"> = {
   kind: "left-out",
   summary:
-    "A server keeps looking although there is a leader, lists only removed members, or considers itself the " +
-    "leader while another has the quorum. The votes may show why: too few servers follow, or they answer with " +
-    "different rounds.",
+    "The ensemble has a leader, but one server does not join it. That server keeps looking, lists only members that " +
+    "were removed, or believes that it leads. If the votes show why, the finding says so.",
   severities: ["error"],
   needs: ["server logs"],
   basis: "observed",

@@ -9,10 +9,8 @@ import { exceptionMessageOf } from "../../parse/java-errors.ts";
 export const mishapRule: Rule<"mishap"> = {
   kind: "mishap",
   summary:
-    "An error after which the server continues. It concerns files (an unwritable member list or epoch, a failed " +
-    "purge, a damaged snapshot or log, unreadable settings), security (an unknown user, a missing SASL login, TLS " +
-    "keys, a Kerberos ticket), clients (authentication, another ensemble, a quota) or replication (slow " +
-    "synchronization, a missing or leftover transaction).",
+    "A server logged an error, and then continued. Examples are a failed purge, a damaged snapshot, a missing SASL " +
+    "login, an exceeded quota and a slow synchronization.",
   severities: ["warning", "note"],
   needs: ["server logs", "host output"],
   basis: ({ what }) => (what === "answer-misread" ? "inferred" : "observed"),

@@ -20,10 +20,9 @@ import { classifyDiskError, exceptionMessageOf } from "../../parse/java-errors.t
 export const unknownErrorRule: Rule<"unknown-error"> = {
   kind: "unknown-error",
   summary:
-    "An error that no rule knows, with its innermost exception. It is reported only if nothing else is found. For " +
-    "a server that serves, only errors since it last found a leader count. " +
-    "An exception in a log that ends during startup is a note. An exception that keeps repeating in the threads " +
-    "that elect and synchronize is reported unless another finding explains that server's trouble.",
+    "A server logged an error that no other kind covers. The finding quotes the innermost exception. It is reported " +
+    "if nothing else is found, or if the exception keeps repeating while the server elects or synchronizes. If the " +
+    "log ends during startup, it is a note.",
   severities: ["warning", "note"],
   needs: ["server logs"],
   basis: "observed",

@@ -12,10 +12,9 @@ import { isKnownSid } from "../../model/member.ts";
 export const killedRule: Rule<"killed"> = {
   kind: "killed",
   summary:
-    "Kubernetes, Docker, systemd or the kernel ended a server (out of memory, a liveness probe, SIGKILL), or Java " +
-    "crashed, as in an image for another CPU. Also a pod that restarts repeatedly (`CrashLoopBackOff`) or never " +
-    "ran: no node accepts it, its image cannot be pulled, its volume cannot be mounted, or its command is " +
-    "missing.",
+    "Kubernetes, Docker, systemd or the kernel ended a server, or Java crashed. Typical causes are too little " +
+    "memory and a liveness probe. This kind also covers a pod that keeps restarting (`CrashLoopBackOff`), and one " +
+    "that never ran, for example because its image cannot be pulled.",
   severities: ["error", "warning", "note"],
   needs: ["host output", "containers"],
   basis: "observed",

@@ -1,0 +1,69 @@
+/** Reads the pages of the manual, for the tests that check them. */
+import { readdirSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+
+export const root = join(import.meta.dirname, "../..");
+
+/** Whether the tests rewrite the samples, instead of checking them. */
+export const isUpdating = process.env["npm_lifecycle_event"] === "golden" || Boolean(process.env["UPDATE_DOCS"]);
+
+export const manualPages = [
+  "README.md",
+  "README.zh-CN.md",
+  ...readdirSync(join(root, "docs")).flatMap((name) => (name.endsWith(".md") ? [`docs/${name}`] : [])),
+];
+
+export function readPage(name: string): string {
+  return readFileSync(join(root, name), "utf8");
+}
+
+/** Matches a code block, and captures its language and its lines. */
+export const codeBlock = /^```(\w*)\n([\s\S]*?)^```$/gm;
+
+/** Returns the zk-elect commands that a page shows without their output: in `sh` and `text` blocks, and in code spans. */
+export function listCommandsWithoutOutput(page: string): string[] {
+  const lines = [...page.matchAll(codeBlock)].flatMap(([, language, body = ""]) =>
+    language === "sh" || language === "text" ? body.split("\n") : [],
+  );
+  const spans = Array.from(page.replace(codeBlock, "").matchAll(/`([^`\n]+)`/g), ([, span = ""]) => span);
+  const commands = [...lines, ...spans].filter((line) => /^(?:\w.* \| )?zk-elect /.test(line));
+  return [...new Set(commands.map((line) => line.replace(/ +#.*/, "")))];
+}
+
+/** The sentence in which a command borrows the table of `simulate`, or one group of its rows. */
+const borrowing = /takes the options of \[`simulate`\]\(#simulate\)(?: that ([\w ]+))?(?:, except ([^.]+))?\./;
+
+/** Returns the options that docs/commands.md gives to most commands, and those that it gives to each command. */
+export function listDocumentedOptions(): { common: string[]; byCommand: Map<string, string[]> } {
+  const sections = new Map(
+    readPage("docs/commands.md")
+      .replace(codeBlock, "")
+      .split(/^## /m)
+      .map((section) => [section.slice(0, section.indexOf("\n")), section]),
+  );
+  const ofSimulate = readOptionTable(sections.get("simulate"));
+  const byCommand = new Map<string, string[]>();
+  for (const [heading, section] of sections) {
+    if (!/^[a-z]+$/.test(heading)) continue;
+    const [sentence, group, exceptions = ""] = borrowing.exec(section.replaceAll("\n", " ")) ?? [];
+    const borrowed = ofSimulate.filter(
+      (row) => sentence && (!group || row.group === group) && !exceptions.includes(`\`${row.option}\``),
+    );
+    const options = [...readOptionTable(section), ...borrowed].map(({ option }) => option);
+    byCommand.set(heading, options);
+  }
+  const common = readOptionTable(sections.get("Options of most commands")).map(({ option }) => option);
+  return { common, byCommand };
+}
+
+/** A row in bold begins a group. */
+function readOptionTable(section = ""): { option: string; group: string }[] {
+  const [table = ""] = /^\| Option \|.*\n(?:\|.*\n)+/m.exec(section) ?? [];
+  const rows = [];
+  let group = "";
+  for (const [, title, option] of table.matchAll(/^\| (?:\*\*(.*)\*\*|(?:`-\w`, )?`(--[\w-]+))/gm)) {
+    if (title) group = title.toLowerCase();
+    if (option) rows.push({ option, group });
+  }
+  return rows;
+}
