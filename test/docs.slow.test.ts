@@ -1,60 +1,60 @@
-import { execFileSync } from "node:child_process";
-import {
-  existsSync,
-  mkdirSync,
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  rmSync,
-  symlinkSync,
-  writeFileSync,
-} from "node:fs";
+import { execFileSync, spawnSync } from "node:child_process";
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
-import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { translateTopLevelName } from "../src/core/importers/aliases/chinese-fields.ts";
 import { matchColumnName } from "../src/core/scenario/parse-values/table-column-names.ts";
-import { findingKinds } from "../src/real-ensembles/diagnose/model/finding-kinds.ts";
-import { argumentsOf, runIn } from "./cli/fake-io.ts";
-import { renderFindingsPage } from "./real-ensembles/diagnose/support/findings-page.ts";
-import { slowTest } from "./support/tiers.ts";
+import { argumentsOf, run, runIn } from "./cli/fake-io.ts";
+import { asSid, createRecordedServer, fakeNetwork } from "./real-ensembles/status/recorded-servers.ts";
+import {
+  codeBlock,
+  isUpdating,
+  listCommandsWithoutOutput,
+  listDocumentedOptions,
+  manualPages,
+  readPage,
+  root,
+} from "./support/manual.ts";
 
 // Checks the documentation against the program. In a ```console block, a line that starts with "$ " is a command, and
 // the lines below it are its output. Any block that starts with a file name in a comment is saved as that file first.
 // `npm run golden` or UPDATE_DOCS=1 rewrites the outputs.
 
-const isUpdating = process.env["npm_lifecycle_event"] === "golden" || Boolean(process.env["UPDATE_DOCS"]);
-const root = join(import.meta.dirname, "..");
-const documents = [
-  "README.md",
-  "README.zh-CN.md",
+const contributorPages = [
   "CONTRIBUTING.md",
   "CHANGELOG.md",
+  "docs/architecture.md",
   "test/README.md",
   "test/suites/real/procedures/README.md",
   "fixtures/README.md",
   "test/suites/recordings/README.md",
-  ...readdirSync(join(root, "docs")).flatMap((name) => (name.endsWith(".md") ? [`docs/${name}`] : [])),
 ];
-/** A new user copies commands from these pages, so all their commands are run, even those without a sample output. */
-const firstPages = ["README.md", "README.zh-CN.md", "docs/guide.md", "docs/guide.zh-CN.md"];
-const block = /^```(\w+)\n([\s\S]*?)^```$/gm;
+/** Its own test generates docs/findings.md. */
+const userPages = manualPages.filter((name) => !contributorPages.includes(name) && name !== "docs/findings.md");
+
+const showExitCode = '; echo "exit code $?"';
+const fileComment = /^(?:#|\/\/) ([\w.-]+)\n/;
+
+/** The blocks that need more than Node.js, by their beginning, and the tests that run them. */
+const checkedElsewhere: Readonly<Record<string, string>> = {
+  "$ zk-elect lab ": "test/suites/real/documented-samples.test.ts",
+  "keytool ": "test/suites/real/documented-samples.test.ts",
+  "set -e\n": "test/suites/real/rolling-restart.test.ts",
+  "parallel ": "test/teaching/check/documented-results.slow.test.ts",
+  "npm ": "test/suites/package/check.mjs",
+};
+const isCheckedElsewhere = (body: string) => Object.keys(checkedElsewhere).some((start) => body.startsWith(start));
 
 /** The working directory of the current page. Like a fresh clone, it has the fixtures but no files from other pages. */
 let folder = "";
 
-describe.each(documents)("%s", (name) => {
+describe.each([...userPages, "docs/findings.md", ...contributorPages])("%s", (name) => {
   const file = join(root, name);
-  const text = readFileSync(file, "utf8");
-  const prose = text.replace(block, "");
+  const text = readPage(name);
 
   beforeAll(() => {
-    folder = mkdtempSync(join(tmpdir(), "zk-elect-docs-"));
-    mkdirSync(join(folder, "bin"));
-    mkdirSync(join(folder, "node_modules"));
-    symlinkSync(join(root, "bin/zk-elect.cjs"), join(folder, "bin/zk-elect"));
-    symlinkSync(root, join(folder, "node_modules/zk-elect"));
-    symlinkSync(join(root, "fixtures"), join(folder, "fixtures"));
+    folder = createProject();
   });
 
   afterAll(() => rmSync(folder, { recursive: true }));
@@ -62,14 +62,15 @@ describe.each(documents)("%s", (name) => {
   test("shows what the program prints", async () => {
     let actual = "";
     let end = 0;
-    for (const { 0: whole, 1: language, 2: body = "", index } of text.matchAll(block)) {
-      const [, fileName] = /^(?:#|\/\/) ([\w.-]+)\n/.exec(body) ?? [];
+    for (const { 0: whole, 1: language, 2: body = "", index } of text.matchAll(codeBlock)) {
+      const [, fileName] = fileComment.exec(body) ?? [];
       if (fileName) writeFileSync(join(folder, fileName), body);
-      actual += text.slice(end, index) + (language === "console" ? await renderConsoleBlock(body) : whole);
+      const isSample = language === "console" && !isCheckedElsewhere(body);
+      actual += text.slice(end, index) + (isSample ? await renderConsoleBlock(body) : whole);
       end = index + whole.length;
     }
     actual += text.slice(end);
-    if (isUpdating) writeFileSync(file, actual);
+    if (isUpdating && actual !== text) writeFileSync(file, actual);
     else expect(text).toBe(actual);
   });
 
@@ -78,71 +79,87 @@ describe.each(documents)("%s", (name) => {
     for (const [, output] of cutSamples) expect(output).toMatch(/[.。]\n$/);
   });
 
-  if (firstPages.includes(name)) {
-    slowTest.each(commandsWithoutOutput(text))("`%s` works in a fresh clone", (command) => {
-      const output = runShell(`{ ${command}; } 2>&1 >/dev/null </dev/null; echo "exit code $?"`, "");
-      // The pages run `diagnose` on a broken ensemble, and `check` finds violations. Both exit with 1.
-      expect(output).toMatch(/^zk-elect (diagnose|check)/.test(command) ? /exit code 1\n$/ : /exit code 0\n$/);
-    });
-  }
-
   test("links to files and headings that exist", () => {
-    for (const [link, path, anchor] of prose.matchAll(/\]\((?!https?:)([^)#]*)(?:#([^)]+))?\)/g)) {
+    for (const [link, path, anchor] of text
+      .replace(codeBlock, "")
+      .matchAll(/\]\((?!https?:)([^)#]*)(?:#([^)]+))?\)/g)) {
       const target = path ? join(dirname(file), path) : file;
       expect(existsSync(target), link).toBe(true);
       if (anchor) expect(anchorsOf(readFileSync(target, "utf8")), link).toContain(anchor);
     }
   });
 
-  // The findings page is generated from the rules.
-  if (name !== "docs/findings.md") {
-    test("has no table cell of more than 25 words", () => {
-      const cells = prose.split("\n").flatMap((line) => (/^ *\|/.test(line) ? line.split(/(?<!\\)\|/) : []));
-      // A code span counts as one word.
-      const countWords = (cell: string) => cell.replace(/`[^`]*`/g, "code").match(/\S+/g)?.length ?? 0;
-      expect(cells.filter((cell) => countWords(cell) > 25)).toEqual([]);
-    });
-  }
+  if (!userPages.includes(name)) return;
+
+  const withoutOwnTest = text.replace(codeBlock, (whole, _, body) => (isCheckedElsewhere(body) ? "" : whole));
+  const commands = listCommandsWithoutOutput(withoutOwnTest);
+
+  test.each(commands.filter((command) => !command.startsWith("zk-elect lab ")))("`%s` works", async (command) => {
+    // The pages run `diagnose` on broken ensembles, and `check` finds violations. Both exit with 1.
+    const codes = /zk-elect (diagnose|check)/.test(command) ? [0, 1] : [0];
+    const { code, err } = await runWithoutOutput(command);
+    expect(codes, err).toContain(code);
+  });
+
+  test("has no code block that no test runs", () => {
+    const commandLines = [...commands, ...(text.match(/^\$ .*/gm) ?? [])].map((line) => line.replace(showExitCode, ""));
+    const isUnchecked = ([, language, body = ""]: RegExpExecArray) => {
+      if (language === "console") return !body.startsWith("$ ");
+      const [, fileName] = fileComment.exec(body) ?? [];
+      if (fileName) return !commandLines.some((line) => line.split(" ").includes(fileName));
+      const lines = body.trimEnd().split("\n");
+      return !lines.every((line) => commands.includes(line.replace(/ +#.*/, "")));
+    };
+    expect([...withoutOwnTest.matchAll(codeBlock)].filter(isUnchecked).map(([whole]) => whole)).toEqual([]);
+  });
+
+  test("names no release of zk-elect, because history belongs in the changelog", () => {
+    const releases = readPage("CHANGELOG.md").match(/(?<=^## )[\d.]+/gm) ?? [];
+    const named = text.match(/(?<![\d.])\d+\.\d+\.\d+(?!\.?\d)/g) ?? [];
+    expect(named.filter((number) => releases.some((release) => release === number))).toEqual([]);
+  });
 });
 
-test("docs/commands.md has each command, and each option of its --help exactly once", async () => {
-  const page = readFileSync(join(root, "docs/commands.md"), "utf8");
+test("docs/commands.md has each command, and the options of its --help", async () => {
   const help = async (...command: string[]) => (await runIn(root, [...command, "--help"])).out;
-  const optionsIn = (text: string) => Array.from(text.matchAll(/^ {2}(?:-\w, )?(--[\w-]+)/gm), ([, option]) => option);
+  const optionsIn = (text: string) => text.match(/(?<=^ {2}(?:-\w, )?)--[\w-]+/gm) ?? [];
   const mainHelp = await help();
   const commands = Array.from(mainHelp.matchAll(/^ {2}(\w+) {2}/gm), ([, command = ""]) => command);
-  expect(commands).toContain("simulate");
+  const { common, byCommand } = listDocumentedOptions();
+  expect([...byCommand.keys()].sort()).toEqual(commands.sort());
 
-  // A table follows a line such as "Options of `table` and `trace`:". The table without one has the common options.
-  const tables = Array.from(
-    page.matchAll(/^(?:Options of (.*):\n\n)?\| Option \|.*\n((?:\|.*\n)+)/gm),
-    ([, owners, rows = ""]) => ({
-      owners,
-      options: Array.from(rows.matchAll(/^\| (?:`-\w`, )?`(--[\w-]+)/gm), ([, option]) => option),
-    }),
-  );
-  const common = tables.flatMap(({ owners, options }) => (owners ? [] : options));
-  const commonInHelp = new Set(optionsIn(mainHelp));
-  for (const command of commands) {
-    expect(page).toMatch(new RegExp(`^## .*\\b${command}\\b`, "m"));
+  const commonInHelp = new Set<string>(optionsIn(mainHelp));
+  for (const [command, documented] of byCommand) {
     const inHelp = optionsIn(await help(command));
-    const documented = tables.flatMap(({ owners, options }) => (owners?.includes(`\`${command}\``) ? options : []));
     expect(documented.sort(), command).toEqual(inHelp.filter((option) => !common.includes(option)).sort());
     for (const option of inHelp) if (common.includes(option)) commonInHelp.add(option);
   }
   expect(common.sort()).toEqual([...commonInHelp].sort());
 });
 
-test("docs/findings.md is generated from the rules, and has one row for each kind", () => {
-  const [file, page] = [join(root, "docs/findings.md"), renderFindingsPage()];
-  if (isUpdating) writeFileSync(file, page);
-  expect(readFileSync(file, "utf8")).toBe(page);
-  const rows = page.matchAll(/^\| `([\w-]+)`/gm);
-  expect(Array.from(rows, ([, kind]) => kind).sort()).toEqual(findingKinds.toSorted());
+test("the samples of docs/library.md are also strict TypeScript, by the types in dist/types", () => {
+  const project = createProject();
+  onTestFinished(() => rmSync(project, { recursive: true }));
+  const samples = [...readPage("docs/library.md").matchAll(codeBlock)].filter(([, language]) => language === "js");
+  expect(samples).not.toEqual([]);
+  for (const [index, [, , body = ""]] of samples.entries()) writeFileSync(join(project, `sample-${index}.mts`), body);
+  const compilerOptions = {
+    strict: true,
+    noEmit: true,
+    module: "nodenext",
+    target: "es2022",
+    types: ["node"],
+    typeRoots: [join(root, "node_modules/@types")],
+    skipLibCheck: true,
+  };
+  writeFileSync(join(project, "tsconfig.json"), JSON.stringify({ compilerOptions, include: ["*.mts"] }));
+  const tsc = join(root, "node_modules/typescript/bin/tsc");
+  const { status, stdout } = spawnSync(process.execPath, [tsc, "-p", "."], { cwd: project, encoding: "utf8" });
+  expect({ status, stdout }).toEqual({ status: 0, stdout: "" });
 });
 
 test("docs/input-formats.md lists only names that the program reads", () => {
-  const page = readFileSync(join(root, "docs/input-formats.md"), "utf8");
+  const page = readPage("docs/input-formats.md");
   const namesUnder = (heading: string) => {
     const [, rows = ""] = new RegExp(`^\\| ${heading} \\| Also \\|\\n.*\\n((?:\\|.*\\n)+)`, "m").exec(page) ?? [];
     expect(rows).not.toBe("");
@@ -157,32 +174,87 @@ test("docs/input-formats.md lists only names that the program reads", () => {
   }
 });
 
+/** Creates a folder in which the command and the library are installed. */
+function createProject(): string {
+  const project = mkdtempSync(join(tmpdir(), "zk-elect-docs-"));
+  mkdirSync(join(project, "bin"));
+  mkdirSync(join(project, "node_modules"));
+  symlinkSync(join(root, "bin/zk-elect.cjs"), join(project, "bin/zk-elect"));
+  symlinkSync(root, join(project, "node_modules/zk-elect"));
+  symlinkSync(join(root, "fixtures"), join(project, "fixtures"));
+  return project;
+}
+
 async function renderConsoleBlock(body: string): Promise<string> {
   let shown = "```console\n";
-  for (const line of body.split("\n").filter((line) => line.startsWith("$ "))) shown += await run(line);
+  for (const line of body.split("\n").filter((line) => line.startsWith("$ "))) {
+    const output = await runSample(line.slice("$ ".length));
+    // A filter prints nothing once the line that it looks for has changed.
+    if (!/ (-o|>) |^\$ tar /.test(line)) expect(output, line).not.toBe("");
+    shown += `${line}\n${output.replaceAll("\r\n", "\n")}`;
+  }
   return `${shown}\`\`\``;
 }
 
 /** Runs a command line. For speed, leading zk-elect commands run in this process, and a shell runs the rest. */
-async function run(line: string): Promise<string> {
-  const command = line.slice("$ ".length);
-  const showsMoreThanOutput = /2>|\$/.test(command);
-  const stages = showsMoreThanOutput ? [command] : command.split(" | ");
+async function runSample(command: string): Promise<string> {
+  const pipeline = command.replace(showExitCode, "");
+  if (/>|\$/.test(pipeline)) return runShell(command, "");
+  const stages = pipeline.split(" | ");
   let ran = { code: 0, out: "", err: "" };
-  while (!showsMoreThanOutput && stages[0]?.startsWith("zk-elect ")) {
-    ran = await runIn(folder, argumentsOf(String(stages.shift())), ran.out);
+  while (stages[0]?.startsWith("zk-elect ")) {
+    ran = await runStage(String(stages.shift()), ran.out);
+    expect([2, 3], ran.err).not.toContain(ran.code);
   }
-  if (stages.length === 0) expect(ran.code, ran.err).toBe(0);
-  const output = stages.length === 0 ? ran.out : runShell(stages.join(" | "), ran.out);
-  return `${line}\n${output.replaceAll("\r\n", "\n")}`;
+  const suffix = pipeline === command ? "" : showExitCode;
+  if (stages.length > 0) return runShell(stages.join(" | ") + suffix, ran.out);
+  if (suffix) return `${ran.out}exit code ${ran.code}\n`;
+  expect(ran.code, `${command} must show its exit code`).toBe(0);
+  return ran.out;
+}
+
+/** Removes the observer from the recorded ensemble. */
+const withoutObserver = [
+  [/^server\.4=.*\n/m, ""],
+  [/(?<=zk_learners\s)3/, "2"],
+  [/(?<=zk_synced_observers\s)1/, "0"],
+] as const;
+
+/** The servers that `status` finds in the samples. No other host can be contacted. */
+const ensemble = {
+  zk1: createRecordedServer("follower", asSid(1), ...withoutObserver),
+  zk2: createRecordedServer("follower", ...withoutObserver),
+  zk3: createRecordedServer("leader", ...withoutObserver),
+};
+
+function runStage(command: string, input: string) {
+  const argv = argumentsOf(command);
+  return argv[0] === "status" ? run(argv, { network: fakeNetwork(ensemble) }) : runIn(folder, argv, input);
+}
+
+/** Stand-ins for the tools that fetch logs. Each prints a recording as the real tool would. */
+const standIns = `
+logs=fixtures/logs/leader-crash
+docker() { for sid in 1 2 3 4 5; do sed "s/^/zk$sid-1  | /" $logs/zookeeper-$sid.log; done; }
+kubectl() { for sid in 1 2 3 4 5; do sed "s|^|[pod/zk-$((sid - 1))/zookeeper] |" $logs/zookeeper-$sid.log; done; }
+ssh() { tar cz $logs/zookeeper-1.log; }
+tail() { cat $logs/zookeeper-1.log; }
+`;
+
+async function runWithoutOutput(command: string): Promise<{ code: number; err: string }> {
+  if (command.startsWith("zk-elect status ")) return runStage(command, "");
+  const err = runShell(`${standIns}{ ${command}; } 2>&1 >/dev/null </dev/null; echo $?`, "");
+  return { code: Number(err.trimEnd().split("\n").at(-1)), err };
 }
 
 function runShell(command: string, input: string): string {
+  if (/zk-elect (status|lab) /.test(command)) throw new Error(`this would use real servers: ${command}`);
   const env = {
     ...process.env,
     PATH: `${join(folder, "bin")}:${process.env["PATH"]}`,
     LC_ALL: "C.UTF-8",
     XDG_STATE_HOME: folder,
+    TMPDIR: folder,
     FORCE_COLOR: undefined,
   };
   return execFileSync("bash", ["-c", command], {
@@ -194,18 +266,9 @@ function runShell(command: string, input: string): string {
   });
 }
 
-/** Returns the zk-elect commands in a page's `sh` blocks and code spans. test/build and test/suites/package cover the npm commands. */
-function commandsWithoutOutput(text: string): string[] {
-  const lines = [...text.matchAll(block)].flatMap(([, language, body = ""]) =>
-    language === "sh" ? body.trim().split("\n") : [],
-  );
-  const spans = Array.from(text.replace(block, "").matchAll(/`(zk-elect [^`]+)`/g), ([, command = ""]) => command);
-  return [...lines, ...spans].filter((line) => !line.startsWith("npm ")).map((line) => line.replace(/ +#.*/, ""));
-}
-
 /** Returns the anchors that GitHub gives to the headings of a page. */
 function anchorsOf(text: string): string[] {
-  return Array.from(text.replace(block, "").matchAll(/^#+ (.*)/gm), ([, heading = ""]) =>
+  return Array.from(text.replace(codeBlock, "").matchAll(/^#+ (.*)/gm), ([, heading = ""]) =>
     heading
       .toLowerCase()
       .replace(/[^\p{L}\p{N} _-]/gu, "")

@@ -1,6 +1,7 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { commands } from "../../../../src/cli/main.ts";
+import { listDocumentedOptions } from "../../../support/manual.ts";
 import { readValue } from "./read-values.ts";
 import { runLine } from "./run-line.ts";
 
@@ -53,14 +54,9 @@ const untried: Readonly<Record<string, string>> = {
 };
 
 /** Returns items such as `trace --list`. The options of most commands have no command: `--json`. */
-function listDocumentedOptions(): string[] {
-  const page = readFile("../../../../docs/commands.md");
-  const tables = page.matchAll(/^(?:Options of (.*):\n\n)?\| Option \|.*\n((?:\|.*\n)+)/gm);
-  return [...tables].flatMap(([, owners, rows = ""]) => {
-    const options = rows.match(/(?<=^\| (?:`-\w`, )?`)--[\w-]+/gm) ?? [];
-    const names = owners?.match(/(?<=`)\w+(?=`)/g);
-    return names ? names.flatMap((name) => options.map((option) => `${name} ${option}`)) : options;
-  });
+function listOptionsToTry(): string[] {
+  const { common, byCommand } = listDocumentedOptions();
+  return [...common, ...[...byCommand].flatMap(([name, options]) => options.map((option) => `${name} ${option}`))];
 }
 
 function listTriedOptions({ line }: Case): string[] {
@@ -73,6 +69,6 @@ test("each option in docs/commands.md has a case for each of its commands, or el
   // A refusal does not show what an option does. Without real servers, it is all that lab can show.
   const telling = cases.filter(({ line, expected }) => expected["exit"] !== "2" || line.startsWith("lab "));
   const tried = new Set(telling.flatMap(listTriedOptions));
-  const missing = listDocumentedOptions().filter((option) => !tried.has(option));
+  const missing = listOptionsToTry().filter((option) => !tried.has(option));
   expect(missing.sort()).toEqual(Object.keys(untried).sort());
 });
