@@ -6,8 +6,9 @@ import type { PrintOptions } from "../core/render/print.ts";
 import type { Style } from "../core/render/style.ts";
 import type { TableParts } from "../core/render/table-parts.ts";
 import type { Cluster } from "../core/scenario/model/cluster.ts";
-import { fieldsOf, type PlannedDescription } from "../core/scenario/model/description.ts";
+import { type Description, fieldsOf } from "../core/scenario/model/description.ts";
 import { serializeCluster } from "../core/scenario/normalize/to-json.ts";
+import { listResolvedRoles } from "../core/scenario/warnings.ts";
 import { parseChanges } from "../core/scenario/what-if.ts";
 import { traceHeader } from "../core/simulation/trace-header.ts";
 import { refuseOwnLists } from "../core/trace/cluster/member-lists.ts";
@@ -19,7 +20,7 @@ import type { WhatIfQuestion } from "../teaching/quiz/format.ts";
 import { explain } from "./explain.ts";
 import { loadProtocol } from "./protocols/load-protocol.ts";
 import { applyChanges, builtin, normalize, toComparableText } from "./protocols/parse-scenario.ts";
-import { resolveRoles } from "./protocols/resolve-roles.ts";
+import { planScenario } from "./protocols/plan-scenario.ts";
 import { collectTrace, toWholeTrace } from "./simulate.ts";
 
 /** @throws InputError for any protocol other than ZooKeeper's */
@@ -60,7 +61,7 @@ export async function renderLessonTable(
 interface QuizScenario {
   readonly cluster: Cluster;
   /** Still has the roles that its steps name. */
-  readonly description: PlannedDescription | undefined;
+  readonly description: Description | undefined;
 }
 
 export interface WhatIfAttempt {
@@ -102,11 +103,11 @@ async function findSingleChange(cluster: Cluster, sid: number, style: Style): Pr
 
 /** `--why-not` keeps the sids of the original run. But in `--stop leader`, a server that is helped to win is the one to crash. */
 async function keepsRoles({ cluster, description }: QuizScenario, change: string): Promise<boolean> {
-  if (!description || !(await resolveRoles(description)).resolvedRoles) return true;
+  if (!description || listResolvedRoles(await planScenario(description)).length === 0) return true;
   const changed = applyChanges(cluster, parseChanges(change));
   const data = { ...fieldsOf(description), servers: serializeCluster(changed).servers };
   try {
-    return toComparableText(normalize(await resolveRoles({ ...description, data }))) === toComparableText(changed);
+    return toComparableText(normalize(await planScenario({ ...description, data }))) === toComparableText(changed);
   } catch (error) {
     if (error instanceof InputError) return false;
     throw error;

@@ -3,6 +3,7 @@ import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { applyFlags } from "../../src/core/scenario/flags/apply-flags.ts";
 import type { Cluster } from "../../src/core/scenario/model/cluster.ts";
+import { planSteps } from "../../src/core/scenario/plan/plan-steps.ts";
 import { simulate } from "../../src/core/simulation/simulate.ts";
 import { traceHeader } from "../../src/core/simulation/trace-header.ts";
 import type { Header, ResultEvent, TraceEvent, Vote } from "../../src/core/trace/format/events.ts";
@@ -118,7 +119,7 @@ slowTest("the quiz answers for 1,000 random elections match independently derive
   const kinds = new Set<string>();
   fc.assert(
     fc.property(fc.nat(2 ** 32 - 1), (seed) => {
-      const ran = run(normalize(applyFlags(undefined, generateRandomElection(seed))));
+      const ran = run(normalize(planSteps(applyFlags(undefined, generateRandomElection(seed)), {})));
       for (const { kind } of ran.questions) kinds.add(kind);
       expect(findQuestionErrors(ran)).toEqual([]);
       expect(ran.questions.length).toBeGreaterThan(0);

@@ -2,8 +2,9 @@ import { electionTableMessagesOf } from "../../core/messages/translations.ts";
 import { type Style, symbolsFor } from "../../core/render/style.ts";
 import { applyFlags, type ScenarioFlags } from "../../core/scenario/flags/apply-flags.ts";
 import { flagsToArgv } from "../../core/scenario/flags/to-flags.ts";
-import type { PlannedDescription } from "../../core/scenario/model/description.ts";
+import type { Description } from "../../core/scenario/model/description.ts";
 import { normalize } from "../../core/scenario/normalize/normalize.ts";
+import { planSteps } from "../../core/scenario/plan/plan-steps.ts";
 import { createSeededRandom } from "../../core/simulation/seeded-random.ts";
 import { simulate } from "../../core/simulation/simulate.ts";
 import { traceHeader } from "../../core/simulation/trace-header.ts";
@@ -69,8 +70,8 @@ function findMissedFailure(view: ZooKeeperView, all: readonly Question[], select
 }
 
 /** For the scenarios of the lessons and the random quiz, which use only ZooKeeper's own fields. */
-export function simulateScenario(description: PlannedDescription): WholeTrace<TraceEvent> {
-  const cluster = normalize(description, {});
+export function simulateScenario(description: Description): WholeTrace<TraceEvent> {
+  const cluster = normalize(planSteps(description, {}), {});
   const events: TraceEvent[] = [];
   const result = simulate(cluster, (event) => events.push(event));
   return { header: traceHeader(cluster), events, result };

@@ -5,6 +5,7 @@ import { readDescription } from "../../../src/core/importers/read-scenario-text.
 import { applyFlags, type ScenarioFlags, type StepFlag } from "../../../src/core/scenario/flags/apply-flags.ts";
 import { flagsFromCluster } from "../../../src/core/scenario/flags/to-flags.ts";
 import type { Cluster } from "../../../src/core/scenario/model/cluster.ts";
+import { planSteps } from "../../../src/core/scenario/plan/plan-steps.ts";
 import { builtin, normalize } from "../../../src/wiring/protocols/parse-scenario.ts";
 import { failure } from "./helpers.ts";
 
@@ -15,7 +16,9 @@ const partition = (text: string): StepFlag => ({ flag: "partition", text });
 
 /** Builds a cluster from flags, applied to the scenario text `file` if one is given. */
 async function withFlags(flags: ScenarioFlags, file?: string): Promise<Cluster> {
-  return normalize(applyFlags(file === undefined ? undefined : await readDescription(file, "c.yaml"), flags));
+  return normalize(
+    planSteps(applyFlags(file === undefined ? undefined : await readDescription(file, "c.yaml"), flags), {}),
+  );
 }
 
 const five = `title: Leader 3 fails
@@ -302,7 +305,9 @@ describe("invalid flags", () => {
 
   test("errors in a built-in scenario show its name instead of a file", async () => {
     expect(
-      await failure(() => normalize(applyFlags(builtinDescription("five-server-restart"), { servers: "3" }))),
+      await failure(() =>
+        normalize(planSteps(applyFlags(builtinDescription("five-server-restart"), { servers: "3" }), {})),
+      ),
     ).toEqual(["five-server-restart: steps[0].fail[1]: no server 5; servers are 1 to 3"]);
   });
 });

@@ -4,6 +4,8 @@ import { applyFlags } from "../../scenario/flags/apply-flags.ts";
 import { flagsToArgv } from "../../scenario/flags/to-flags.ts";
 import type { Description } from "../../scenario/model/description.ts";
 import { mergeNotices } from "../../scenario/model/import-notice.ts";
+import { joinSteps } from "../../scenario/plan/released.ts";
+import { toScenario } from "../../scenario/plan/scenario.ts";
 import { positionAt } from "../../text/line-and-column.ts";
 import { isSentence } from "./is-sentence.ts";
 import {
@@ -62,5 +64,6 @@ export function readProseOnly(text: string, file: string): Description {
   const args = ["simulate", ...flagsToArgv(conversion.flags, {})];
   const notices = mergeNotices(description.notices, [{ kind: "read-as", args }]);
   const startsTogether = sentences.some(({ parsed }) => parsed.startsTogether);
-  return { ...description, notices, ...(startsTogether && { startsTogether }) };
+  const flagSteps = description.flagSteps && joinSteps([], description.flagSteps, toScenario(description));
+  return { ...description, flagSteps, notices, ...(startsTogether && { startsTogether }) };
 }

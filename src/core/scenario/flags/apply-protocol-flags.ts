@@ -5,7 +5,7 @@ import { quote } from "../../errors/quote-value.ts";
 import { isMapping } from "../../formats/object-type-guards.ts";
 import { parseShallowJson } from "../../text/limit-json-nesting.ts";
 import { findEquivalentRelease } from "../model/cluster.ts";
-import type { PlannedDescription } from "../model/description.ts";
+import type { Description } from "../model/description.ts";
 import { mergeNotices } from "../model/import-notice.ts";
 import type { ProtocolExtensions } from "../model/protocol-specific-fields.ts";
 import { parseNumberWithUnit } from "../parse-values/quantities.ts";
@@ -19,7 +19,7 @@ const timing = "timing";
 const release = "release";
 
 /** A new protocol removes `expect` and `source`, which apply only to the original one. */
-export function applyProtocol(base: PlannedDescription, name: string): PlannedDescription {
+export function applyProtocol(base: Description, name: string): Description {
   if (!isMapping(base.data)) return base;
   const protocol = expandProtocolAbbreviation(name);
   const { protocol: originalProtocol = "zookeeper", preset = originalProtocol, ...data } = base.data;
@@ -33,10 +33,10 @@ export function applyProtocol(base: PlannedDescription, name: string): PlannedDe
 
 /** Applies `--set` values such as `raft.preVote=true`, `timing.tickTime=500` or `release=3.9.4`. */
 export function applySettings(
-  base: PlannedDescription,
+  base: Description,
   texts: readonly string[],
   extensions: ProtocolExtensions,
-): PlannedDescription {
+): Description {
   const settings = texts.map((text) => readSetting(text, extensions));
   let { data } = base;
   if (!isMapping(data)) return base;

@@ -4,10 +4,7 @@ import type { Description } from "../model/description.ts";
 import { findNotice } from "../model/import-notice.ts";
 
 /** Words the errors in terms of the flags that the user typed. Errors in a file stay as they are. */
-export function explainFlagErrors(
-  faults: readonly LocatedError[],
-  description: Pick<Description, "notices" | "startListsAll"> = {},
-): readonly LocatedError[] {
+export function explainFlagErrors(faults: readonly LocatedError[], description: Description): readonly LocatedError[] {
   const errors = rewriteFlagErrors(faults);
   const first = errors.find(({ path, fault }) => path?.startsWith("--") && causedByOtherSteps.includes(fault[0]));
   if (!first) return errors;
@@ -25,10 +22,7 @@ const causedByOtherSteps: readonly ErrorCode[0][] = [
 ];
 
 /** Notes are printed only for a valid scenario, so the error must say that other steps ran than the user expects. */
-function addCause(
-  fault: ErrorCode,
-  { notices, startListsAll }: Pick<Description, "notices" | "startListsAll">,
-): ErrorCode {
+function addCause(fault: ErrorCode, { notices, startListsAll }: Description): ErrorCode {
   const withRestart = findNotice(notices, "late-start")?.withRestart;
   if (withRestart) return ["startRanFirst", withRestart];
   const replaced = findNotice(notices, "replaced-steps");

@@ -21,7 +21,7 @@ export function podOrderOf(spec: unknown): PodOrder | undefined {
 export function applyPodOrder(
   order: PodOrder | undefined,
   description: Description,
-  off: readonly unknown[] = [],
+  off: readonly number[] = [],
 ): Description {
   const sids = sidsIn(fieldsOf(description.data));
   if (sids.length < 2 || sids.every((sid) => off.includes(sid))) return description;
@@ -32,7 +32,7 @@ export function applyPodOrder(
 }
 
 /** Null if no other pod could join it. */
-export function findFirstPod(sids: readonly unknown[], off: readonly unknown[]): number | null {
-  const started = sids.filter((sid) => !off.includes(sid)).map(Number);
+export function findFirstPod(sids: readonly number[], off: readonly number[]): number | null {
+  const started = sids.filter((sid) => !off.includes(sid));
   return started.length > 1 ? Math.min(...started) : null;
 }

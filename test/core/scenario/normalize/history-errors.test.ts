@@ -1,6 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { readDescription } from "../../../../src/core/importers/read-scenario-text.ts";
 import { applyFlags, type ScenarioFlags } from "../../../../src/core/scenario/flags/apply-flags.ts";
+import { planSteps } from "../../../../src/core/scenario/plan/plan-steps.ts";
 import { parseChanges } from "../../../../src/core/scenario/what-if.ts";
 import { applyChanges, normalize } from "../../../../src/wiring/protocols/parse-scenario.ts";
 import { failure, problemsOf, read } from "../helpers.ts";
@@ -145,7 +146,7 @@ committed: "1:8"
 
 describe("flags applied to a scenario file with transaction history", () => {
   const withFlags = async (flags: ScenarioFlags) =>
-    normalize(applyFlags(await readDescription(history, "c.yaml"), flags));
+    normalize(planSteps(applyFlags(await readDescription(history, "c.yaml"), flags), {}));
 
   test("--zxid removes log, snapshot and committed", async () => {
     const { servers, committed } = await withFlags({ zxid: "1:5,1:4" });
@@ -185,7 +186,7 @@ describe("flags applied to a scenario file with transaction history", () => {
   test("dropping the only server with the committed zxid is an error", async () => {
     const text = 'servers:\n- { sid: 1, zxid: "1:8" }\n- { sid: 2 }\ncommitted: "1:8"';
     const description = await readDescription(text, "c.yaml");
-    expect(await failure(() => normalize(applyFlags(description, { servers: "2,3" })))).toEqual([
+    expect(await failure(() => normalize(planSteps(applyFlags(description, { servers: "2,3" }), {})))).toEqual([
       "c.yaml:4:12: committed: zxid 1:8 is marked as committed, but no server has it",
     ]);
   });

@@ -1,0 +1,71 @@
+/** Notes on flags that may not do what the user meant. */
+
+import { listOf } from "../../formats/object-type-guards.ts";
+import { shellQuote } from "../../text/shell-quote.ts";
+import { splitList } from "../../text/split-list.ts";
+import { type Description, fieldsOf } from "../model/description.ts";
+import { findGuessedSids, type NameResolver } from "../model/given-names.ts";
+import { type ImportNotice, renamedServerNotices } from "../model/import-notice.ts";
+import { findLetteredServers, replaceNamesWithSids } from "../model/server-names.ts";
+import { findFirstStarts } from "../plan/first-starts.ts";
+import { findLateStart } from "../plan/released.ts";
+import type { Scenario } from "../plan/scenario.ts";
+import { type FlagValues, type ScenarioFlags, type StepFlag, toAsciiPunctuation } from "./parse-flags.ts";
+import { toSteps } from "./step-flags.ts";
+import { flagsToArgv } from "./to-flags.ts";
+
+export function findFlagNotices(
+  written: Description | undefined,
+  flags: ScenarioFlags,
+  values: FlagValues,
+  scenario: Scenario,
+  names: NameResolver,
+): ImportNotice[] {
+  const file = written ? fieldsOf(written) : {};
+  const { steps = [] } = values;
+  const notices = renamedServerNotices(
+    findLetteredServers(splitList(toAsciiPunctuation(names.resolve(flags.servers ?? "")))),
+  );
+  const count = (written?.flagSteps ?? listOf(file["steps"])).length;
+  if (count > 0 && steps.some(({ flag }) => flag !== "members")) notices.push({ kind: "replaced-steps", count });
+  const revived = listOf(file["down"]).filter((sid) => values.down?.every((one) => one !== sid));
+  if (revived.length > 0) notices.push({ kind: "replaced-down", sids: revived.map(Number) });
+  if (findLateStart(steps)) {
+    // The number of servers may have come from the `--start`.
+    const servers = written ? undefined : values.servers?.join();
+    const asTyped = { ...scenario, steps: toSteps(steps) };
+    notices.push({ kind: "late-start", withRestart: suggestRestart({ servers, ...flags }, asTyped) });
+  }
+  const [order] = [...(flags.steps ?? []), ...(flags.laterSteps ?? [])].flatMap(findIgnoredOrder);
+  if (order) notices.push(order);
+  return [...notices, ...findGuessedNames(written, flags)];
+}
+
+/** The user's flags with `--restart` for their only `--start`, if that names only crashed servers. */
+function suggestRestart(flags: ScenarioFlags, asTyped: Scenario): string | undefined {
+  if (findFirstStarts(asTyped).length > 0) return undefined;
+  const starts = asTyped.steps.filter(({ kind }) => kind === "start");
+  const restarts = starts.map(({ targets }): StepFlag => ({ flag: "restart", text: targets.join() }));
+  const steps = flags.steps?.flatMap((one) => (one.flag === "start" ? restarts : [one]));
+  return flagsToArgv({ ...flags, steps }, {})
+    .map(shellQuote)
+    .join(" ");
+}
+
+/** The names in `--servers` define their servers, so they are not guessed. */
+function findGuessedNames(written: Description | undefined, flags: ScenarioFlags): ImportNotice[] {
+  const { servers = "", leader, down, observers, steps = [], laterSteps = [] } = flags;
+  const listed = splitList(servers).map((name) => ({ name, sid: replaceNamesWithSids(name) }));
+  const texts = [leader, down, observers, ...[...steps, ...laterSteps].map(({ text }) => text)];
+  return findGuessedSids(texts, [...(written?.names ?? []), ...listed]);
+}
+
+const singleStepFlags: readonly StepFlag["flag"][] = ["fail", "stop", "restart", "pause", "resume"];
+
+/** `1+2,3` looks like an order, but only `--start` takes one. */
+function findIgnoredOrder({ flag, text }: StepFlag): ImportNotice[] {
+  const groups = toAsciiPunctuation(text).replaceAll(" ", "").split(",");
+  if (!singleStepFlags.includes(flag) || groups.length < 2 || !text.includes("+")) return [];
+  const inTurn = groups.map((group) => `--${flag} ${group.replaceAll("+", ",")}`).join(" ");
+  return [{ kind: "ignored-order", flag: `--${flag}`, inTurn }];
+}

@@ -1,0 +1,91 @@
+/**
+ * Turns a description into exact steps: the servers' states become steps, roles become sids, and a `start` of a crashed
+ * server becomes a `restart`. Impossible steps are kept, and `normalize` reports them.
+ */
+
+import { conditionsAtFirst } from "../beginning.ts";
+import type { Description, PlannedDescription } from "../model/description.ts";
+import type { ProtocolExtensions } from "../model/protocol-specific-fields.ts";
+import type { Target } from "../model/roles.ts";
+import { changeStep, namesRole, targetsOf, type WrittenStep } from "../model/written-step.ts";
+import { applyStep, type Conditions, normalizeStep } from "../normalize/steps.ts";
+import type { StepData } from "../schema/step-schema.ts";
+import { checkShape } from "../schema/validate-against-schema.ts";
+import { findFirstStarts } from "./first-starts.ts";
+import { describePlan, type Plan } from "./plan.ts";
+import { joinSteps } from "./released.ts";
+import { type FindLeader, resolveRoles } from "./resolve-roles.ts";
+import { refuseTooManyRoles } from "./role-errors.ts";
+import { toScenario } from "./scenario.ts";
+import { planHistory, planSetup } from "./setup.ts";
+
+/** @param findLeader runs the steps before one that names a role. Without it, the roles stay. */
+export function planSteps(
+  description: Description,
+  extensions: ProtocolExtensions,
+  findLeader?: FindLeader,
+): PlannedDescription {
+  const scenario = toScenario(description);
+  const unplanned: Plan = { description, scenario, setup: [], steps: description.flagSteps ?? [] };
+  if (!isWellFormed(description, extensions)) return describePlan(unplanned);
+  const draft = listSteps(unplanned);
+  refuseTooManyRoles(draft);
+  return describePlan(walkSteps(draft, extensions, findLeader));
+}
+
+/** Other fields do not matter yet. `normalize` reports all errors together. */
+function isWellFormed({ data }: Description, extensions: ProtocolExtensions): boolean {
+  const { broken } = checkShape(data, extensions);
+  return !["servers", "leader", "down", "steps"].some((field) => broken.has(field));
+}
+
+/** First the setup for the servers' states, then the events in sentences, the user's steps, and those after `--then`. */
+function listSteps({ description, scenario }: Plan): Plan {
+  const setup = planSetup(scenario);
+  const history = planHistory(scenario);
+  // Until the walk reaches them, the other starts count as restarts, so that they keep no server off.
+  const crashed = targetsOf([...setup, ...history].filter(({ kind }) => kind === "fail"));
+  const firstStarts = new Set(
+    findFirstStarts(scenario).filter(({ targets }) => !targets.some((one) => crashed.includes(one))),
+  );
+  const expectRestart = (step: WrittenStep) =>
+    step.kind === "start" && !firstStarts.has(step) ? changeStep(step, "restart") : step;
+  const own = scenario.steps.map(expectRestart);
+  const later = description.laterSteps?.map(expectRestart) ?? [];
+
+  const steps = [...joinSteps(joinSteps(setup, history, scenario), own, scenario), ...later];
+  const opening = setup.length > 0 ? setup : history.slice(0, 1);
+  return { description, scenario, setup: steps[0] === opening[0] ? opening : [], steps };
+}
+
+/** Goes through the steps once, and knows at each whether a server is up, paused, crashed or has never run. */
+function walkSteps(draft: Plan, extensions: ProtocolExtensions, findLeader: FindLeader | undefined): Plan {
+  const started = targetsOf(draft.steps.filter(({ kind }) => kind === "start"));
+  const conditions = conditionsAtFirst(draft.scenario, started);
+  const steps: WrittenStep[] = [];
+  for (const [index, written] of draft.steps.entries()) {
+    let step = written;
+    if (namesRole(written)) {
+      const soFar = { ...draft, steps: [...steps, ...draft.steps.slice(index)] };
+      if (!findLeader) return soFar;
+      step = resolveRoles(written, { plan: soFar, index: steps.length }, findLeader, extensions);
+    }
+    for (const exact of step.writtenKind === "start" ? startOrRestart(step, conditions) : [step]) {
+      applyStep(normalizeStep(exact.fields as StepData).action, conditions, extensions);
+      steps.push(exact);
+    }
+  }
+  return { ...draft, steps };
+}
+
+/** Only a server that has never run gets a `start`. The others restart, and do so first. */
+function startOrRestart(step: WrittenStep, conditions: Conditions): WrittenStep[] {
+  const hasNeverRun = (target: Target) => conditions.get(Number(target)) === "absent";
+  const returning = step.targets.filter((target) => !hasNeverRun(target));
+  const starting = step.targets.filter(hasNeverRun);
+  if (returning.length === 0) return [changeStep(step, "start")];
+  const haveAllCrashed = step.targets.every((target) => conditions.get(Number(target)) === "down");
+  if (!haveAllCrashed && !step.continues) return [step];
+  if (starting.length === 0) return [changeStep(step, "restart")];
+  return [changeStep(step, "restart", returning), changeStep(step, "start", starting)];
+}

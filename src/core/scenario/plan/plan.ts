@@ -1,0 +1,39 @@
+import type { Path } from "../../errors/field-path.ts";
+import type { InputLocation } from "../../errors/input-error.ts";
+import { type Description, fieldsOf, type PlannedDescription } from "../model/description.ts";
+import type { WrittenStep } from "../model/written-step.ts";
+import type { Scenario } from "./scenario.ts";
+
+export interface Plan {
+  readonly description: Description;
+  readonly scenario: Scenario;
+  /** All steps, in the order in which they run. */
+  readonly steps: readonly WrittenStep[];
+  /** The first steps, if they only give the servers the states that the input describes. */
+  readonly setup: readonly WrittenStep[];
+}
+
+/** Writes the steps into `data.steps`. An error in one of them still points at the flag or line that it came from. */
+export function describePlan(plan: Plan): PlannedDescription {
+  const { states, flagSteps, laterSteps, ...description } = plan.description;
+  const { steps, setup, scenario } = plan;
+  const data = fieldsOf(description);
+  return {
+    ...description,
+    data: steps.length > 0 ? { ...data, steps: steps.map(({ fields }) => fields) } : description.data,
+    plan: { steps, setup, states: scenario.states },
+    describesFailure: description.describesFailure === true && setup.length === 0,
+    ...(states && !("steps" in data) && { implied: [...(description.implied ?? []), "steps"] }),
+    place: (path, key) => (path[0] === "steps" ? locateStep(plan, path, key) : description.place(path, key)),
+  };
+}
+
+function locateStep({ description, steps }: Plan, path: Path, key: string | undefined): InputLocation {
+  const [, index, field] = path;
+  const step = steps[Number(index ?? 0)];
+  if (step?.flag) return { path: field === "members" ? "--members" : `--${step.flag}` };
+  if (!step || index === undefined || !("steps" in fieldsOf(description))) return description.place(path, key);
+  if (step.indexInFile === undefined) return description.place(["servers"], key);
+  const inFile = path.with(1, step.indexInFile);
+  return description.place(field === step.kind ? inFile.with(2, step.writtenKind) : inFile, key);
+}

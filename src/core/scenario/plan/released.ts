@@ -1,0 +1,80 @@
+/**
+ * Oddities that only released commands need. Scripts rely on their results, so they stay. None of them applies after
+ * `--then`. Each comment begins with a command that needs it.
+ */
+
+import type { StepValue } from "../flags/parse-flags.ts";
+import { type Description, fieldsOf } from "../model/description.ts";
+import { mergeNotices } from "../model/import-notice.ts";
+import { podOrderIn } from "../model/initial-states.ts";
+import { isRole } from "../model/roles.ts";
+import { createStep, namesRole, type WrittenStep } from "../model/written-step.ts";
+import type { Scenario } from "./scenario.ts";
+
+/**
+ * `simulate --fail 3 --start 1,2,3`: a single `--start` runs before the first `--fail`, wherever it is typed. A command
+ * with a word that those releases did not know runs as typed.
+ */
+export function moveLateStart(values: readonly StepValue[]): readonly StepValue[] {
+  const late = findLateStart(values);
+  if (!late) return values;
+  return values.toSpliced(late.start, 1).toSpliced(late.fail, 0, ...values.slice(late.start, late.start + 1));
+}
+
+export function findLateStart(
+  values: readonly (Pick<StepValue, "flag"> & Partial<StepValue>)[],
+): { start: number; fail: number } | undefined {
+  const flags = values.map(({ flag }) => flag);
+  const start = flags.indexOf("start");
+  const fail = flags.indexOf("fail");
+  if (fail === -1 || start < fail || start !== flags.lastIndexOf("start")) return undefined;
+  return values.some(({ flag, stepArguments = [] }) => hasNewerWord(flag, stepArguments)) ? undefined : { start, fail };
+}
+
+function hasNewerWord(flag: StepValue["flag"], stepArguments: readonly unknown[]): boolean {
+  if (flag === "members" || flag === "stop") return true;
+  const roles = stepArguments.flat(2).filter(isRole);
+  return flag === "fail" || flag === "pause" ? roles.some((role) => role !== "leader") : roles.length > 0;
+}
+
+/**
+ * `simulate --servers 5 --leader 3 --fail leader --start 4 --start 5`: S4 and S5 start late. `leader` counts as S3, so
+ * S4 is not taken for the server that crashed. Steps with `stop` are newer, and leave the sid open.
+ */
+export function findKnownLeader({ leader, saysStop }: Scenario): number | undefined {
+  return leader === null || saysStop ? undefined : leader;
+}
+
+/**
+ * `simulate --partition 1,2/3,4,5`: if no server runs yet, they start after a first `--partition`, in the split network.
+ * Returns `earlier` and then `steps`, apart from that.
+ */
+export function joinSteps(earlier: readonly WrittenStep[], steps: readonly WrittenStep[], scenario: Scenario) {
+  const [first, ...others] = steps;
+  const isSplit = first?.flag === "partition" && !namesRole(first);
+  if (!isSplit || scenario.leader !== null || steps.some(({ kind }) => kind === "start")) return [...earlier, ...steps];
+  const start = scenario.sids.filter((sid) => !scenario.down.includes(sid));
+  const starts = earlier.length > 0 ? earlier : [createStep("start", { start })];
+  return [first, ...starts.map((step) => ({ ...step, flag: "partition" })), ...others];
+}
+
+/**
+ * `simulate --servers 5 --start 1,2,3 --stop 1 --start all`: if servers have crashed, `all` means only those.
+ * `simulate --servers 3 --down 3 --start all`: as a first start, it leaves out the servers in `down`, unless only they are off.
+ */
+export function narrowStartAll(crashed: number[], off: number[], isFirstStart: boolean, { down }: Scenario): number[] {
+  if (crashed.length > 0) return crashed;
+  const unlisted = off.filter((sid) => !down.includes(sid));
+  return isFirstStart && unlisted.length > 0 ? unlisted : off;
+}
+
+/**
+ * `simulate table.csv --start 4 --stop 1,2 --stop leader`, where S3 leads and S4 and S5 are down: until 1.4.0, `--start`
+ * discarded the servers' states. Steps that are possible only without them still do.
+ */
+export function ignoreStates({ states, ...description }: Description): Description {
+  const data = { ...fieldsOf(description) };
+  if (podOrderIn(states)) delete data.leader;
+  const notices = description.notices?.filter(({ kind }) => kind !== "servers-not-started");
+  return { ...description, data, notices: mergeNotices(notices, [{ kind: "ignored-states" }]) };
+}

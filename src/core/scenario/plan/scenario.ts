@@ -1,0 +1,38 @@
+import type { Voter } from "../../election/quorum.ts";
+import { listOf } from "../../formats/object-type-guards.ts";
+import { type Description, fieldsOf, sidsIn, votersIn } from "../model/description.ts";
+import type { InitialStates } from "../model/initial-states.ts";
+import type { Target } from "../model/roles.ts";
+import { parseFileSteps, type WrittenStep } from "../model/written-step.ts";
+
+/** The part of a description that decides which servers run, and when. */
+export interface Scenario {
+  readonly sids: readonly number[];
+  readonly voters: readonly Voter[];
+  readonly leader: number | null;
+  /** The field `down`, or `--down`. */
+  readonly down: readonly number[];
+  readonly states: InitialStates;
+  /** The steps of the flags, or else those of the file. Those after `--then` are not among them. */
+  readonly steps: readonly WrittenStep[];
+  readonly saysStop: boolean;
+}
+
+/** Leaves out what is malformed, so flags can ask about a description before it is validated. */
+export function toScenario(description: Description): Scenario {
+  const data = fieldsOf(description);
+  return {
+    sids: sidsIn(data),
+    voters: votersIn(data),
+    leader: typeof data.leader === "number" ? data.leader : null,
+    down: listOf(data.down).filter((sid) => typeof sid === "number"),
+    states: description.states ?? { down: [] },
+    steps: description.flagSteps ?? parseFileSteps(data.steps),
+    saysStop: description.saysStop === true,
+  };
+}
+
+/** Without a leader, a server that is described as down has never run. Under one, it has crashed. */
+export function isOffAtFirst(target: Target, { leader, down, states }: Scenario): boolean {
+  return leader === null && [...down, ...states.down].some((sid) => sid === target);
+}

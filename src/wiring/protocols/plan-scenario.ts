@@ -1,0 +1,48 @@
+/** Plans a scenario with the protocol that runs it: only a run can tell which server a role means. */
+
+import type { ProtocolService } from "../../core/protocol-service.ts";
+import type { Cluster } from "../../core/scenario/model/cluster.ts";
+import { type Description, fieldsOf, type PlannedDescription } from "../../core/scenario/model/description.ts";
+import { findRoleStep } from "../../core/scenario/model/roles.ts";
+import { withSeed } from "../../core/scenario/normalize/network.ts";
+import { checkProtocolSupport, normalizeForAnyProtocol, toCluster } from "../../core/scenario/normalize/normalize.ts";
+import { switchProtocol } from "../../core/scenario/normalize/protocol-options.ts";
+import { planSteps } from "../../core/scenario/plan/plan-steps.ts";
+import { protocolExtensions } from "./registry.ts";
+
+type FindLeader = ProtocolService["findLeaderBefore"];
+
+/** Runs the scenario once for each step whose leader matters. `vary` can change its protocol or seed for that. */
+export async function planScenario(
+  description: Description,
+  vary = (cluster: Cluster) => cluster,
+): Promise<PlannedDescription> {
+  const planned = planSteps(description, protocolExtensions);
+  if (findRoleStep(planned) === undefined) return planned;
+  const { loadProtocol } = await import("./load-protocol.ts");
+  const { findLeaderBefore } = await loadProtocol(vary(toCluster(planned, protocolExtensions)).protocol);
+  return planScenarioWith(findLeaderBefore, description, vary);
+}
+
+export function planScenarioWith(
+  findLeader: FindLeader,
+  description: Description,
+  vary = (cluster: Cluster) => cluster,
+): PlannedDescription {
+  const leaders = new Map<number, number | null>();
+  return planSteps(description, protocolExtensions, (given, index, planned) => {
+    if (!leaders.has(index)) {
+      const cluster = vary(given);
+      checkProtocolSupport(cluster, planned, protocolExtensions);
+      leaders.set(index, findLeader(cluster, index));
+    }
+    return leaders.get(index) ?? null;
+  });
+}
+
+/** The cluster for another protocol and seed. `expect` describes only the scenario as given, so it is dropped. */
+export function planClusterFor(findLeader: FindLeader, written: Description, name: string, seed: number): Cluster {
+  const { expect, ...data } = fieldsOf(written);
+  const vary = (cluster: Cluster) => withSeed(switchProtocol(cluster, name, protocolExtensions), seed);
+  return vary(normalizeForAnyProtocol(planScenarioWith(findLeader, { ...written, data }, vary), protocolExtensions));
+}
