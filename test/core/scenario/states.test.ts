@@ -245,3 +245,32 @@ describe("start all", () => {
     expect((await simulate(`${yaml("up,up,down")}steps: [stop follower, start follower, restart all]\n`)).code).toBe(2);
   });
 });
+
+describe("a start is judged by each server's condition", () => {
+  test.each([
+    ["servers: 5\n", "--start 1+2+3 --stop 1 --start 1+4"],
+    ["servers: 5\nsteps: [start 1+2+3, stop 1, start 1+4]\n", ""],
+  ])("a crashed server restarts, and then a new one starts: %j %s", async (file, flags) => {
+    const { steps } = await simulate(file, flags);
+    expect(steps.slice(2)).toEqual([{ restart: [1] }, { start: [4] }]);
+  });
+
+  test.each([
+    ["--start 1,2,2", "--start: server 2 is already up"],
+    ["--stop leader --start 1", "--start: server 1 has not crashed; crash it first: --stop 1 --start 1"],
+    ["--start 1 --then --start 1+2", "--start: server 1 has not crashed; crash it first: --stop 1 --start 1"],
+  ])("a running server gets one error that fits the guess: %s", async (flags, error) => {
+    expect(await simulate("servers: 3\n", flags)).toEqual({ code: 2, err: `zk-elect: ${error}\n` });
+  });
+
+  test("an error in a file's start points at the word that was written", async () => {
+    const { err } = await simulate("servers: 3\nsteps:\n- stop: leader\n- start: [1]\n");
+    expect(err).toMatch(/^zk-elect: in:4:\d+: steps\[1\]\.start\[0\]: /);
+  });
+});
+
+test("--down keeps a server off when sentences begin with a partition", async () => {
+  expect(await simulate("There are 5 servers. S5 is cut off from the others.", "--down 3")).toMatchObject({
+    down: [3],
+  });
+});

@@ -4,8 +4,6 @@ import { applyFlags } from "../../scenario/flags/apply-flags.ts";
 import { flagsToArgv } from "../../scenario/flags/to-flags.ts";
 import type { Description } from "../../scenario/model/description.ts";
 import { mergeNotices } from "../../scenario/model/import-notice.ts";
-import { joinSteps } from "../../scenario/plan/released.ts";
-import { toScenario } from "../../scenario/plan/scenario.ts";
 import { positionAt } from "../../text/line-and-column.ts";
 import { isSentence } from "./is-sentence.ts";
 import {
@@ -64,6 +62,5 @@ export function readProseOnly(text: string, file: string): Description {
   const args = ["simulate", ...flagsToArgv(conversion.flags, {})];
   const notices = mergeNotices(description.notices, [{ kind: "read-as", args }]);
   const startsTogether = sentences.some(({ parsed }) => parsed.startsTogether);
-  const flagSteps = description.flagSteps && joinSteps([], description.flagSteps, toScenario(description));
-  return { ...description, flagSteps, notices, ...(startsTogether && { startsTogether }) };
+  return { ...description, notices, ...(startsTogether && { startsTogether }) };
 }

@@ -39,7 +39,6 @@ const fixedByEarlierStep = { isUp: ["failFirst", "--fail"], isNotPaused: ["pause
 const fixedByOtherFlag = {
   startInstead: "--start",
   resumeInstead: "--resume",
-  restartCrashed: "--restart",
   restartDown: "--restart",
 } as const;
 

@@ -68,7 +68,7 @@ function walkSteps(draft: Plan, extensions: ProtocolExtensions, findLeader: Find
     if (namesRole(written)) {
       const soFar = { ...draft, steps: [...steps, ...draft.steps.slice(index)] };
       if (!findLeader) return soFar;
-      step = resolveRoles(written, { plan: soFar, index: steps.length }, findLeader, extensions);
+      step = resolveRoles(written, { plan: soFar, index: steps.length, conditions }, findLeader, extensions);
     }
     for (const exact of step.writtenKind === "start" ? startOrRestart(step, conditions) : [step]) {
       applyStep(normalizeStep(exact.fields as StepData).action, conditions, extensions);
@@ -78,14 +78,17 @@ function walkSteps(draft: Plan, extensions: ProtocolExtensions, findLeader: Find
   return { ...draft, steps };
 }
 
-/** Only a server that has never run gets a `start`. The others restart, and do so first. */
+/** A server that has crashed restarts, and one that has never run starts. With both kinds, that makes two steps. */
 function startOrRestart(step: WrittenStep, conditions: Conditions): WrittenStep[] {
-  const hasNeverRun = (target: Target) => conditions.get(Number(target)) === "absent";
-  const returning = step.targets.filter((target) => !hasNeverRun(target));
-  const starting = step.targets.filter(hasNeverRun);
+  const restarts = (target: Target) => {
+    const condition = conditions.get(Number(target));
+    if (condition === "down" || condition === "absent") return condition === "down";
+    // The step is impossible for this server. The error then fits what the user probably meant.
+    return step.kind === "restart";
+  };
+  const returning = step.targets.filter(restarts);
+  const starting = step.targets.filter((target) => !restarts(target));
   if (returning.length === 0) return [changeStep(step, "start")];
-  const haveAllCrashed = step.targets.every((target) => conditions.get(Number(target)) === "down");
-  if (!haveAllCrashed && !step.continues) return [step];
   if (starting.length === 0) return [changeStep(step, "restart")];
   return [changeStep(step, "restart", returning), changeStep(step, "start", starting)];
 }

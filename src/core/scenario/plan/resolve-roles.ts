@@ -1,13 +1,12 @@
 /** Replaces the roles in a step with sids, so that clusters, traces and views know only sids. */
 
-import { initialConditions } from "../beginning.ts";
 import type { Action, Cluster } from "../model/cluster.ts";
 import type { PlannedDescription } from "../model/description.ts";
 import { collectStepCommands, type ProtocolExtensions } from "../model/protocol-specific-fields.ts";
 import { isAboutStopped, isRole, type Role, type Target } from "../model/roles.ts";
 import { changeStep, type WrittenStep } from "../model/written-step.ts";
 import { toCluster } from "../normalize/normalize.ts";
-import { type Conditions, checkStepPreconditions, type ServerCondition } from "../normalize/steps.ts";
+import type { Conditions, ServerCondition } from "../normalize/steps.ts";
 import { describePlan, type Plan } from "./plan.ts";
 import { narrowStartAll } from "./released.ts";
 import { type Run, refuseNoMatch, refuseUnclearLeader } from "./role-errors.ts";
@@ -19,22 +18,19 @@ export type FindLeader = (cluster: Cluster, index: number, description: PlannedD
 interface Position {
   readonly plan: Plan;
   readonly index: number;
+  readonly conditions: Conditions;
 }
 
 export function resolveRoles(
   step: WrittenStep,
-  { plan, index }: Position,
+  { plan, index, conditions }: Position,
   findLeader: FindLeader,
   extensions: ProtocolExtensions,
 ): WrittenStep {
   const description = describePlan(plan);
   const cluster = toCluster(description, extensions);
   // The cluster may begin with one more step, from `addBeginning`.
-  const addedCount = cluster.steps.length - plan.steps.length;
-  // `start: all` takes the place of such a step.
-  const clusterIndex = step.kind === "start" && addedCount > 0 ? 0 : index + addedCount;
-  const atFirst = initialConditions({ ...cluster, down: [] });
-  const conditions = checkStepPreconditions(atFirst, cluster.steps.slice(0, clusterIndex), extensions, () => {});
+  const clusterIndex = index + cluster.steps.length - plan.steps.length;
   const leaderBefore = (at: number) => (at === 0 ? cluster.leader : findLeader(cluster, at, description));
   const run: Run = { plan, description, index, cluster, clusterIndex, leaderBefore };
   refuseUnclearLeader(step, run);
