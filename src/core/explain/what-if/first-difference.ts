@@ -45,7 +45,7 @@ export type FirstDivergence =
    */
   | { readonly kind: "leader"; readonly leaders: readonly [number | null, number | null] };
 
-export function finalLeaderOf({ answer }: Explanation): number | null {
+export function finalLeaderOf({ answer }: Pick<Explanation, "answer">): number | null {
   return answer.kind === "none" ? null : answer.leader;
 }
 

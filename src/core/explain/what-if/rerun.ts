@@ -2,9 +2,10 @@ import { InputError } from "../../errors/input-error.ts";
 import type { Cluster } from "../../scenario/model/cluster.ts";
 import { type Change, formatChange, formatChanges, mergeChanges } from "../../scenario/model/what-if-change.ts";
 import { type FollowersAhead, findFollowersAhead } from "../../scenario/warnings.ts";
+import type { Explanation } from "../explanation.ts";
 import { finalLeaderOf, findFirstDivergence } from "./first-difference.ts";
 import type { ChangeFact, ExplainedRun, StartOrder, WhatIf } from "./results.ts";
-import { findWriteLoss, isHarmful, type WriteLoss } from "./write-losses.ts";
+import { findWriteLoss, isHarmful, type RunWrites, type WriteLoss } from "./write-losses.ts";
 
 /** Passed in, so that the search does not import the simulator. */
 export interface Runner {
@@ -18,22 +19,46 @@ export interface RerunnableScenario extends Runner {
   readonly before: ExplainedRun;
 }
 
+/** What a search needs of a run. The whole explanation of each variant of a long scenario would fill the memory. */
+export interface RunSummary extends Pick<Explanation, "servers" | "answer" | "others"> {
+  readonly writes: RunWrites;
+  /** When each step began, in ms, by its index. */
+  readonly stepStarts: ReadonlyMap<number, number>;
+}
+
+function summarizeRun({ explanation: { servers, answer, others, parts }, writes }: ExplainedRun): RunSummary {
+  const stepStarts = new Map<number, number>();
+  for (const { step, start } of parts) {
+    if (step && !stepStarts.has(step.index)) stepStarts.set(step.index, start);
+  }
+  return { servers, answer, others, writes, stepStarts };
+}
+
 export interface Trial {
   /** The requested changes, and any that raise the initial leader. */
   readonly changes: readonly Change[];
   readonly cluster: Cluster;
-  readonly run: ExplainedRun;
+  readonly run: RunSummary;
 }
 
-/** The built-in scenarios need about ten. */
+/** Most built-in scenarios need fewer than ten. */
 export const maxRuns = 300;
 
-/** Simulates and caches variants of a scenario, to find one in which server `sid` wins. */
+/** Asks what would make server `sid` win. The answer can take several searches, which try many of the same changes. */
+export interface Question {
+  readonly scenario: RerunnableScenario;
+  readonly sid: number;
+  /** By their changes, in `--what-if` syntax. */
+  readonly runs: Map<string, RunSummary>;
+}
+
+/** The variants of a scenario that one search has tried. */
 export class Trials {
   readonly cluster: Cluster;
   readonly sid: number;
   readonly #runner: Runner;
   readonly #before: ExplainedRun;
+  readonly #runs: Question["runs"];
   readonly #raisesLeader: boolean;
   readonly #keepsWrites: boolean;
   readonly #known = new Map<string, Trial | undefined>();
@@ -42,15 +67,16 @@ export class Trials {
    * With `raisesLeader`, the initial leader gets any newer data that a change gives to a follower. With `keepsWrites`,
    * a win that loses acknowledged writes does not count.
    */
-  constructor(scenario: RerunnableScenario, sid: number, { raisesLeader = false, keepsWrites = false } = {}) {
+  constructor({ scenario, sid, runs }: Question, { raisesLeader = false, keepsWrites = false } = {}) {
     const { cluster, before, ...runner } = scenario;
     this.cluster = cluster;
     this.sid = sid;
     this.#runner = runner;
     this.#before = before;
+    this.#runs = runs;
     this.#raisesLeader = raisesLeader;
     this.#keepsWrites = keepsWrites;
-    this.#known.set("", { changes: [], cluster, run: before });
+    this.#known.set("", { changes: [], cluster, run: summarizeRun(before) });
   }
 
   /** Undefined if the changes make the scenario invalid, or if `maxRuns` is reached. */
@@ -62,7 +88,7 @@ export class Trials {
 
   wins(changes: readonly Change[]): boolean {
     const trial = this.runWith(changes);
-    if (!trial || finalLeaderOf(trial.run.explanation) !== this.sid) return false;
+    if (!trial || finalLeaderOf(trial.run) !== this.sid) return false;
     return !this.#keepsWrites || !isHarmful(this.lostWritesOf(trial));
   }
 
@@ -75,7 +101,10 @@ export class Trials {
       const cluster = this.#runner.change(this.cluster, changes);
       const ahead = this.#raisesLeader && findFollowersAhead(cluster);
       if (ahead) return this.#try(mergeChanges(changes, [raiseLeader(cluster, ahead)]));
-      return { changes, cluster, run: this.#runner.run(cluster) };
+      const key = formatChanges(changes);
+      const run = this.#runs.get(key) ?? summarizeRun(this.#runner.run(cluster));
+      this.#runs.set(key, run);
+      return { changes, cluster, run };
     } catch (error) {
       if (error instanceof InputError) return undefined;
       throw error;

@@ -1,11 +1,15 @@
 import type { Cluster } from "../../scenario/model/cluster.ts";
 import { type Change, formatChanges, mergeChanges } from "../../scenario/model/what-if-change.ts";
+import { sameVote } from "../../trace/cluster/compare-votes.ts";
 import type { ElectionJoinedFact, Explanation, Loss, VoteChangedFact } from "../explanation.ts";
 import { finalLeaderOf } from "./first-difference.ts";
+import { findLowestNumber, findLowestZxid } from "./lowest-value.ts";
 import { moveInStartOrder, proposeFixes, proposeFixesWithoutEpoch, proposeNoCrash } from "./propose-changes.ts";
 import {
   findNewFollowersAhead,
+  type Question,
   type RerunnableScenario,
+  type RunSummary,
   startOrder,
   type Trial,
   Trials,
@@ -43,11 +47,22 @@ function findSwitchToWinner(
 /** A large ensemble can need many, because each fix starts at most one missing server. */
 const maxFixes = 30;
 
-/** Prefers a change that a person can make, even if it is larger: nobody can give a server an epoch. */
+type Found = Extract<SmallestChange, { kind: "found" }>;
+type NotFound = Extract<SmallestChange, { kind: "none" }>;
+
+/** A search keeps only summaries, so `after` is the changed scenario here, and not yet its run. */
+type SearchResult = NotFound | (Omit<Found, "after"> & { readonly after: Cluster });
+
 export function findSmallestChange(scenario: RerunnableScenario, sid: number): SmallestChange {
-  const smallest = findSafestChange(scenario, sid, proposeFixes);
+  const smallest = findPracticalChange({ scenario, sid, runs: new Map() });
+  return smallest.kind === "none" ? smallest : { ...smallest, after: scenario.run(smallest.after) };
+}
+
+/** Prefers a change that a person can make, even if it is larger: nobody can give a server an epoch. */
+function findPracticalChange(question: Question): SearchResult {
+  const smallest = findSafestChange(question, proposeFixes);
   if (smallest.kind === "none" || smallest.changes.every(({ field }) => field !== "epoch")) return smallest;
-  const other = findSafestChange(scenario, sid, proposeFixesWithoutEpoch);
+  const other = findSafestChange(question, proposeFixesWithoutEpoch);
   if (other.kind === "none" || other.followersAhead) return smallest;
   return isHarmful(other.lostWrites) ? smallest : other;
 }
@@ -55,16 +70,17 @@ export function findSmallestChange(scenario: RerunnableScenario, sid: number): S
 type Propose = typeof proposeFixes;
 
 /** Prefers a change that loses no acknowledged write, even if it is larger. */
-function findSafestChange(scenario: RerunnableScenario, sid: number, propose: Propose): SmallestChange {
-  const smallest = findPossibleChange(scenario, sid, propose);
+function findSafestChange(question: Question, propose: Propose): SearchResult {
+  const smallest = findPossibleChange(question, propose);
   if (smallest.kind === "none" || !isHarmful(smallest.lostWrites)) return smallest;
-  return findHarmlessChange(scenario, sid, propose) ?? smallest;
+  return findHarmlessChange(question, propose) ?? smallest;
 }
 
-function findHarmlessChange(scenario: RerunnableScenario, sid: number, propose: Propose): SmallestChange | undefined {
-  const trials = new Trials(scenario, sid, { raisesLeader: true, keepsWrites: true });
+function findHarmlessChange(question: Question, propose: Propose): SearchResult | undefined {
+  const trials = new Trials(question, { raisesLeader: true, keepsWrites: true });
+  const { sid, cluster } = trials;
   // A server that stays up gets the writes, so begin with that.
-  for (const first of [...proposeNoCrash(sid, scenario.cluster), []]) {
+  for (const first of [...proposeNoCrash(sid, cluster), []]) {
     const harmless = search(trials, propose, first);
     // An attempt must show that the server loses with less, not that it wins and loses writes.
     const isProven = harmless.kind === "found" && harmless.attempts.every(({ leader }) => leader !== sid);
@@ -74,28 +90,31 @@ function findHarmlessChange(scenario: RerunnableScenario, sid: number, propose: 
 }
 
 /** Prefers a change that a real ensemble could have: one that puts no follower ahead of the initial leader. */
-function findPossibleChange(scenario: RerunnableScenario, sid: number, propose: Propose): SmallestChange {
-  const smallest = search(new Trials(scenario, sid), propose);
+function findPossibleChange(question: Question, propose: Propose): SearchResult {
+  const smallest = search(new Trials(question), propose);
   if (smallest.kind === "none" || !smallest.followersAhead) return smallest;
-  const possible = search(new Trials(scenario, sid, { raisesLeader: true }), propose);
+  const possible = search(new Trials(question, { raisesLeader: true }), propose);
   return possible.kind === "found" ? possible : smallest;
 }
 
 /** Repeats three steps: simulate, find why the server lost, and remove that cause. */
-function search(trials: Trials, propose: Propose, first: readonly Change[] = []): SmallestChange {
+function search(trials: Trials, propose: Propose, first: readonly Change[] = []): SearchResult {
   const { sid } = trials;
   let changes = first;
+  const losses: Loss[] = [];
   for (let fixes = 0; fixes < maxFixes; fixes++) {
     const trial = trials.runWith(changes);
     if (!trial) break;
-    const { explanation } = trial.run;
-    const loss = explanation.others.find((other) => other.sid === sid);
+    const { run } = trial;
+    const loss = run.others.find((other) => other.sid === sid);
     if (trials.wins(changes)) return found(trials, changes);
     if (!loss) break;
-    const candidates = propose(loss, trial.cluster, explanation).map((fix) => mergeChanges(changes, fix));
+    losses.push(loss);
+    if (isEndlessChase(losses)) break;
+    const candidates = propose(loss, trial.cluster, run).map((fix) => mergeChanges(changes, fix));
     const next = candidates.find((candidate) => trials.wins(candidate)) ?? candidates.find(makesProgress(trials, loss));
     if (!next) {
-      const { servers, answer } = explanation;
+      const { servers, answer } = run;
       return notFound(trials, changes, reasonOf(loss, candidates.length > 0), { servers, answer, loss });
     }
     changes = next;
@@ -103,26 +122,46 @@ function search(trials: Trials, propose: Propose, first: readonly Change[] = [])
   return notFound(trials, changes, "not-found");
 }
 
+/**
+ * A server that gets newer data can pass it on, so that the winner's vote rises as much as its own. The search gives up
+ * the second time that this happens, because another fix may win together with the first raise.
+ */
+function isEndlessChase(losses: readonly Loss[]): boolean {
+  const [first, second, third] = losses.slice(-3);
+  if (!first || !second || !third) return false;
+  return winnerKeptPace(first, second) && winnerKeptPace(second, third);
+}
+
+function winnerKeptPace(before: Loss, after: Loss): boolean {
+  if (!before.own || !before.winner || !after.own || !after.winner) return false;
+  if (before.winner.leader !== after.winner.leader || sameVote(before.own, after.own)) return false;
+  const gainedZxids = after.own.zxid - before.own.zxid;
+  const gainedEpochs = after.own.peerEpoch - before.own.peerEpoch;
+  return (
+    after.winner.zxid === before.winner.zxid + gainedZxids &&
+    after.winner.peerEpoch === before.winner.peerEpoch + gainedEpochs
+  );
+}
+
 /** Progress is losing for another reason or to another vote, or starting a server while a quorum is still missing. */
 function makesProgress(trials: Trials, before: Loss) {
   return (changes: readonly Change[]): boolean => {
-    const explanation = trials.runWith(changes)?.run.explanation;
-    const loss = explanation?.others.find(({ sid }) => sid === before.sid);
+    const run = trials.runWith(changes)?.run;
+    const loss = run?.others.find(({ sid }) => sid === before.sid);
     if (!loss) return false;
     if (loss.criterion !== before.criterion) return true;
-    if (loss.criterion === "short")
-      return changes.some((change) => change.field === "up" && isUp(change.sid, explanation));
+    if (loss.criterion === "short") return changes.some((change) => change.field === "up" && isUp(change.sid, run));
     const one = loss.winner;
     const other = before.winner;
     return one?.leader !== other?.leader || one?.zxid !== other?.zxid || one?.peerEpoch !== other?.peerEpoch;
   };
 }
 
-function isUp(sid: number, explanation: Explanation | undefined): boolean {
-  return explanation?.answer.kind === "none" && explanation.answer.up.includes(sid);
+function isUp(sid: number, run: RunSummary | undefined): boolean {
+  return run?.answer.kind === "none" && run.answer.up.includes(sid);
 }
 
-function found(trials: Trials, changes: readonly Change[]): SmallestChange {
+function found(trials: Trials, changes: readonly Change[]): SearchResult {
   const isOwn = (change: Change) => !("sid" in change) || change.sid === trials.sid;
   const least = minimizeChanges(trials, [...changes.filter(isOwn), ...changes.filter((change) => !isOwn(change))]);
   const trial = least && trials.runWith(least.changes);
@@ -136,12 +175,12 @@ function found(trials: Trials, changes: readonly Change[]): SmallestChange {
     kind: "found",
     changes: trial.changes.map(asFact),
     text: formatChanges(trial.changes),
-    after: trial.run,
+    after: trial.cluster,
     attempts: least.attempts.map(({ change, instead, trial }) => ({
       change: asFact(change),
       instead: instead && asFact(instead),
       text: formatChanges(trial.changes),
-      leader: finalLeaderOf(trial.run.explanation),
+      leader: finalLeaderOf(trial.run),
     })),
     ...(isLeaderRaised && { raisedLeader: leader }),
     ...(followersAhead && { followersAhead }),
@@ -149,9 +188,7 @@ function found(trials: Trials, changes: readonly Change[]): SmallestChange {
   };
 }
 
-type After = Extract<SmallestChange, { kind: "none" }>["after"];
-
-function notFound(trials: Trials, changes: readonly Change[], reason: NoChange, after?: After): SmallestChange {
+function notFound(trials: Trials, changes: readonly Change[], reason: NoChange, after?: NotFound["after"]): NotFound {
   const facts = changes.map((change) => toChangeFact(change, trials.cluster));
   return { kind: "none", reason, changes: facts, text: formatChanges(changes), ...(after && { after }) };
 }
@@ -244,18 +281,14 @@ function laterStart(order: StartOrder, originalOrder: StartOrder, sid: number): 
   return next < place(originalOrder) ? { field: "start", order: moveInStartOrder(order, sid, next) } : null;
 }
 
-/** A binary search for the lowest zxid or epoch that still wins, below `smaller`, which is known to win. */
+/** Searches for the lowest zxid or epoch that still wins, below `smaller`, which is known to win. */
 function findLowestValue(trials: Trials, changes: readonly Change[], smaller: ReducedChanges): readonly Change[] {
   const { change } = smaller;
   const range = smaller.instead && rangeOf(trials.cluster, smaller.instead);
   if (!range) return smaller.changes;
-  let { was: low, value: high } = range;
-  while (high - low > 1n) {
-    const middle = (low + high) / 2n;
-    if (trials.wins(replaceChange(changes, change, withValue(change, middle)))) high = middle;
-    else low = middle;
-  }
-  return replaceChange(changes, change, withValue(change, high));
+  const changesWith = (value: bigint) => replaceChange(changes, change, withValue(change, value));
+  const findLowest = change.field === "zxid" ? findLowestZxid : findLowestNumber;
+  return changesWith(findLowest(range.was, range.value, (value) => trials.wins(changesWith(value))));
 }
 
 function rangeOf(cluster: Cluster, change: Change): { was: bigint; value: bigint } | undefined {
