@@ -66,7 +66,7 @@ async function repairLines(
   file: string,
 ): Promise<RepairedLog> {
   const { first, all } = await peek(chunks);
-  const head = first ? linesOf(latin1(first)).slice(0, maxLines).map(shortenLongRuns) : [];
+  const head = first ? linesOf(latin1(first), maxLines).map(shortenLongRuns) : [];
   if (isGrepExcerpt(head))
     return { ...(await repairLines(normalizeGrepPrefixes(all), meaningOf, file)), isExcerpt: true };
   const cutDates = findTruncatedDates(head);
@@ -127,9 +127,9 @@ function latin1(bytes: Uint8Array): string {
   return Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length).toString("latin1");
 }
 
-function linesOf(text: string): string[] {
-  const lines = text.split("\n");
-  // Drop the last line, which is either empty or continued in the next chunk.
+function linesOf(text: string, maxCount?: number): string[] {
+  const lines = text.split("\n", maxCount === undefined ? undefined : maxCount + 1);
+  // Drop the last line, which is empty, continued in the next chunk, or one too many.
   if (lines.length > 1) lines.pop();
   return lines.map(stripCarriageReturn);
 }

@@ -9,6 +9,8 @@ export interface WorkloadName {
 }
 
 export function readPodNames(text: string): string[] {
+  // A quick check, because the pattern below is tried on each line of a log.
+  if (!/\/\d+ +[A-Z]/.test(text)) return [];
   return Array.from(
     text.matchAll(/^[^\S\n]*(?:[a-z\d][\w-]* +)?(?:pod\/)?([a-z][\w.-]*) +\d+\/\d+ +[A-Z]/gm),
     ([, name = ""]) => name,

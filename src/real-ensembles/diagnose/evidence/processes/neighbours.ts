@@ -20,6 +20,8 @@ const localFailures: ReadonlySet<string> = new Set([
 ]);
 
 export function readNeighbourFailures(document: Document): NeighbourFailure[] {
+  // Most logs have no prefixes, and need not be split into lines.
+  if (!document.text.includes(" |") && !document.text.includes("[pod/")) return [];
   const lines = document.lines.flatMap((line, at) => {
     const [matched = "", ...names] = prefix.exec(line) ?? [];
     const name = names.find(Boolean);
