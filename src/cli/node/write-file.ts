@@ -45,27 +45,36 @@ function createDirect(file: string): OutputFile {
  * @param mode the permissions of the existing file, if there is one
  */
 function createAtomic(target: string, mode: number | undefined): OutputFile {
-  const folder = path.dirname(target);
-  const temporary = openTemporary(folder);
+  const temporary = openTemporary(path.dirname(target));
   fs.rmSync(temporary.name);
   return {
     write: (text) => writeAll(temporary.fd, text),
     commit: () => {
-      const { fd, name } = openTemporary(folder);
+      // Ctrl-C would leave the half-copied file behind, and the command is about to end anyway.
+      const ignore = () => {};
+      process.on("SIGINT", ignore);
       try {
-        copyAll(temporary.fd, fd);
-        if (mode !== undefined) fs.fchmodSync(fd, mode);
-        fs.closeSync(fd);
-        fs.renameSync(name, target);
-      } catch (error) {
-        fs.rmSync(name, { force: true });
-        throw error;
+        copyIntoPlace(temporary.fd, target, mode);
       } finally {
+        process.off("SIGINT", ignore);
         fs.closeSync(temporary.fd);
       }
     },
     discard: () => fs.closeSync(temporary.fd),
   };
+}
+
+function copyIntoPlace(from: number, target: string, mode: number | undefined): void {
+  const { fd, name } = openTemporary(path.dirname(target));
+  try {
+    copyAll(from, fd);
+    if (mode !== undefined) fs.fchmodSync(fd, mode);
+    fs.closeSync(fd);
+    fs.renameSync(name, target);
+  } catch (error) {
+    fs.rmSync(name, { force: true });
+    throw error;
+  }
 }
 
 function copyAll(from: number, to: number): void {
