@@ -31,7 +31,7 @@ export function createActorService(
     findLeaderBefore: (cluster, stepCount) =>
       runProtocol(protocol, cluster, optionsOf(cluster), undefined, { stepCount }).leader,
     tables: async (options, style) => createTracePrinter(presenter, options, style),
-    animations: async () => createAnimationPrinter(presenter),
+    animations: async (report) => createAnimationPrinter(presenter, report),
     explain: (source, options, { style }) => explainActorProtocol(presenter, simulate, source, options, style),
     decides: (language, preset) => presenter.decides(language, preset),
     measured: (cluster) => createMeasuredRuns(loaded, cluster, optionsOf(cluster)),

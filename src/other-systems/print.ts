@@ -1,7 +1,7 @@
 import { languages } from "../core/messages/languages.ts";
 import { electionTableMessagesOf, type TableMessages } from "../core/messages/translations.ts";
 import { checkStep, type TableOptions, type TracePrinter } from "../core/protocol-service.ts";
-import type { Animations } from "../core/render/animation.ts";
+import type { Animations, ReportProgress } from "../core/render/animation.ts";
 import type { Block } from "../core/render/document.ts";
 import { buildClusterTitleBlock, buildHeadingBlock, titleOf } from "../core/render/headings.ts";
 import { blocksToMermaid, type DiagramMessage } from "../core/render/mermaid.ts";
@@ -81,8 +81,11 @@ export function createTracePrinter(
   });
 }
 
-export function createAnimationPrinter(presenter: ProtocolModule["presenter"]): TracePrinter<Animations> {
-  return collectTrace((trace) => animationsOf(presenter, trace));
+export function createAnimationPrinter(
+  presenter: ProtocolModule["presenter"],
+  reportProgress?: ReportProgress,
+): TracePrinter<Animations> {
+  return collectTrace((trace) => animationsOf(presenter, trace, reportProgress));
 }
 
 function findElectionMessages(
@@ -97,13 +100,18 @@ function findElectionMessages(
   });
 }
 
-function animationsOf(presenter: ProtocolModule["presenter"], trace: ProtocolTrace): Animations {
+function animationsOf(
+  presenter: ProtocolModule["presenter"],
+  trace: ProtocolTrace,
+  reportProgress?: ReportProgress,
+): Animations {
   const options = { signs: symbolsFor(false), full: true, step: undefined, isSlide: true };
   const messages = findElectionMessages(presenter, trace);
   return Object.fromEntries(
-    languages.flatMap((language) => {
+    languages.flatMap((language, at) => {
       const blocks = presenter.electionTable?.(trace, { ...options, language }) ?? [];
       const animation = animateElectionTable(blocks, messages, titleOf(trace.header, language));
+      reportProgress?.((at + 1) / languages.length);
       return animation ? [[language, animation]] : [];
     }),
   );

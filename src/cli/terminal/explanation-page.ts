@@ -5,6 +5,8 @@ import { type ExplainResult, explain, type Source } from "../../wiring/explain.t
 import { loadProtocol } from "../../wiring/protocols/load-protocol.ts";
 import { collectTrace } from "../../wiring/simulate.ts";
 import type { CommandContext } from "../context.ts";
+import { noticeMessagesOf } from "../translations.ts";
+import type { ProgressLine } from "./progress-indicator.ts";
 import { createPagePrinter } from "./trace-printer.ts";
 
 type Tools = Parameters<typeof explain>[2];
@@ -18,6 +20,7 @@ export async function renderExplanationPage(
   options: Omit<ExplainOptions, "format">,
   tools: Omit<Tools, "style">,
   context: CommandContext,
+  progress: ProgressLine,
 ): Promise<ExplainResult> {
   const numberedLines = await collectTrace(source);
   const [first] = numberedLines;
@@ -26,6 +29,7 @@ export async function renderExplanationPage(
   const why: Record<string, string> = {};
   let met = true;
   for (const language of languages) {
+    progress.update(() => noticeMessagesOf(context.language).preparingPage);
     // A stream cannot be read twice, so make a new one for each language.
     const from: Source = source.kind === "cluster" ? source : { ...source, lines: once(numberedLines) };
     const own = await explain(

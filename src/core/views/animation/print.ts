@@ -1,7 +1,7 @@
 import { createMessageLookup, languages } from "../../messages/languages.ts";
 import { electionTableMessagesOf } from "../../messages/translations.ts";
 import type { TracePrinter } from "../../protocol-service.ts";
-import type { Animations } from "../../render/animation.ts";
+import type { Animations, ReportProgress } from "../../render/animation.ts";
 import { titleOf } from "../../render/headings.ts";
 import { symbolsFor } from "../../render/style.ts";
 import { hasOwnLists } from "../../trace/cluster/member-lists.ts";
@@ -14,20 +14,23 @@ import * as zh from "./messages.zh-CN.ts";
 
 export const animationMessagesOf = createMessageLookup({ en, "zh-CN": zh });
 
-export function createAnimationPrinter(): TracePrinter<Animations> {
+export function createAnimationPrinter(reportProgress?: ReportProgress): TracePrinter<Animations> {
   return collectView(
     (type) => type !== "timeout",
     (view) => {
-      const inLanguages = languages.map((language) => {
+      const inLanguages = languages.map((language, at) => {
+        const report = (share: number) => reportProgress?.((at + share) / languages.length);
+        report(0);
         const options = {
           messages: electionTableMessagesOf(language),
           animationMessages: animationMessagesOf(language),
           signs: symbolsFor(false),
           title: titleOf(view.trace.header, language),
         };
-        if (!hasOwnLists(view.trace.header.cluster)) return [language, buildElectionAnimation(view, options)];
+        if (!hasOwnLists(view.trace.header.cluster)) return [language, buildElectionAnimation(view, options, report)];
         return [language, buildResizeAnimation(view, { ...options, resizeMessages: resizeMessagesOf(language) })];
       });
+      reportProgress?.(1);
       return Object.fromEntries(inLanguages);
     },
   );

@@ -37,8 +37,13 @@ async function explainWhyNot(
   tools: ExplainTools,
 ): Promise<ExplainResult> {
   const found = await clusterOf(source, tools);
-  // The search discards a variant that never settles, so it need not run it up to the event limit.
-  const runner: Runner = { change: tools.applyChanges, run: (cluster) => simulateAndExplain(cluster, true) };
+  let simulations = 0;
+  const run: Runner["run"] = (cluster) => {
+    tools.reportSimulation?.(sid, ++simulations);
+    // The search discards a variant that never settles, so it need not run it up to the event limit.
+    return simulateAndExplain(cluster, true);
+  };
+  const runner: Runner = { change: tools.applyChanges, run };
   const baseline = "others" in found ? found : { cluster: found, before: simulateAndExplain(found), ...runner };
   const { servers, expect } = "others" in baseline ? baseline : baseline.before.explanation;
   checkServers([sid], servers, "--why-not");
