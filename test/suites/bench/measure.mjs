@@ -98,3 +98,16 @@ export function compareCommands(label, args, otherArgs, runs, otherLabel = other
   const comparison = `${ms < otherMs ? "" : "+"}${(ms - otherMs).toFixed(1)} ms, ratio ${(ms / otherMs).toFixed(2)}`;
   print(label, `${ms.toFixed(0)} ms, ${otherLabel} ${otherMs.toFixed(0)} ms: ${comparison}`);
 }
+
+/** Runs two commands in turn. Prints the ratio of their median CPU times, and the peak memory of the first. */
+export function compareCpuTimes(label, args, otherLabel, otherArgs, runs = 3) {
+  return inTemporaryFolder((folder) => {
+    const start = [...cpuTimeFlags(folder), ...peakMemoryFlags(folder), program];
+    const measure = (words) => timeProcess(process.execPath, [...start, ...words], [0, 1]);
+    const pairs = Array.from({ length: runs }, () => [measure(args), measure(otherArgs)]);
+    const [ms, otherMs] = [0, 1].map((at) => median(pairs.map((pair) => pair[at].cpuMs)));
+    const peak = Math.max(...pairs.map(([own]) => own.mebibytes));
+    const comparison = `${otherLabel} ${otherMs.toFixed(0)} ms: ratio ${(ms / otherMs).toFixed(2)}`;
+    print(label, `${ms.toFixed(0)} ms of CPU, ${comparison}, peak ${peak.toFixed(0)} MiB`);
+  });
+}

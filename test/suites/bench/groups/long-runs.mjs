@@ -1,17 +1,7 @@
 // Checks that time grows no faster than the number of steps. The target for each ratio to 300 steps is at most 12.
 // The page should take at most 4 times as long as the table.
-import { writeFileSync } from "node:fs";
-import { join } from "node:path";
+import { writeFailovers } from "../inputs/failovers.mjs";
 import { compareCommands, inTemporaryFolder } from "../measure.mjs";
-
-/** Writes a scenario that repeats "one write, the leader fails, it restarts", and returns its path. */
-function writeFailovers(folder, stepCount) {
-  const leaders = Array.from({ length: stepCount / 3 }, (_, at) => 5 - (at % 2));
-  const steps = leaders.flatMap((sid) => [{ write: 1 }, { fail: [sid] }, { restart: [sid] }]);
-  const file = join(folder, `${stepCount}.json`);
-  writeFileSync(file, JSON.stringify({ servers: 5, leader: 5, steps }));
-  return file;
-}
 
 export function bench() {
   return inTemporaryFolder((folder) => {
