@@ -28,9 +28,15 @@ describe.each([
 ])("the restarts of %s", (_, runs) => {
   const loop = (from: number, count: number) => Array.from({ length: count }, (_, at) => runs(from + 90 * at)).flat();
 
-  test("are a warning after a start hours later", async () => {
+  test("are over after a start hours later", async () => {
     expect(await statesOf("stopped-outside", logged(...loop(0, 8)))).toEqual(["error"]);
-    expect(await statesOf("stopped-outside", logged(...loop(0, 8), ...runs(5 * hours)))).toEqual(["warning"]);
+    expect(await statesOf("stopped-outside", logged(...loop(0, 8), ...runs(5 * hours)))).toEqual(["past"]);
+  });
+
+  test("are over once the last run has lasted three of their intervals", async () => {
+    const runsFor = (seconds: number): LogEntry => [7 * 90 + seconds, "Snapshotting: 0x41 to /data/snapshot.41"];
+    expect(await statesOf("stopped-outside", logged(...loop(0, 8), runsFor(260)))).toEqual(["error"]);
+    expect(await statesOf("stopped-outside", logged(...loop(0, 8), runsFor(280)))).toEqual(["past"]);
   });
 
   test("stay an error if a shorter series follows", async () => {
