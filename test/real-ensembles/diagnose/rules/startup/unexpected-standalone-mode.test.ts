@@ -1,9 +1,10 @@
 /** Tests servers that run standalone although other input shows that an ensemble was intended. */
 
-import { expect, test } from "vitest";
+import { describe, expect, test } from "vitest";
 import type { Diagnosis } from "../../../../../src/real-ensembles/diagnose/model/diagnosis.ts";
 import { run } from "../../../../cli/fake-io.ts";
 import { cfg, logOf } from "../../support/log-builder.ts";
+import { diagnoseFiles } from "../../support/test-rule.ts";
 
 const log = (path = "/opt/zookeeper/conf/zoo.cfg") =>
   logOf(
@@ -114,4 +115,28 @@ test.each([
   const files = { "logs/server.log": life(0, "ash"), [file]: life(minute, host) };
   const { out } = await run(["diagnose", ...Object.keys(files), "--json"], { files });
   expect((JSON.parse(out) as Diagnosis).findings).toMatchObject([{ kind: "stand-alone", severity }]);
+});
+
+describe("standalone logs without ids in two folders", () => {
+  const line = (minute: number, text: string) =>
+    `[2026-02-01 10:${minute + 10}:00,000] INFO ${text} (org.apache.zookeeper.Z)\n`;
+  const runs = (minute: number, host = "ash", port = 2181) =>
+    line(minute, "Either no config or no quorum defined in config, running in standalone mode") +
+    (host && line(minute, `Server environment:host.name=${host}`)) +
+    line(minute, `binding to port 0.0.0.0/0.0.0.0:${port}`) +
+    line(minute + 5, "Snapshotting: 0x2c to /srv/zk/version-2/snapshot.2c");
+
+  test.each([
+    ["one server if it keeps its host and port", runs(0), runs(10), "note"],
+    ["one server if it goes back to the first folder", runs(0) + runs(20), runs(10), "note"],
+    ["one server if only the domain of its host changes", runs(0, "ash.lan"), runs(10, "ash.local"), "note"],
+    ["two servers if their ports differ", runs(0), runs(10, "ash", 2182), "error"],
+    ["two servers if their hosts differ", runs(0), runs(10, "oak"), "error"],
+    ["two servers if one names no host", runs(0), runs(10, ""), "error"],
+    ["two servers if both hosts are localhost", runs(0, "localhost"), runs(10, "localhost.localdomain"), "error"],
+    ["two servers if they run at the same time", runs(0), runs(2), "error"],
+  ])("are %s", async (_, first, second, severity) => {
+    const { findings } = await diagnoseFiles({ "bin/zookeeper.out": first, "logs/server.log": second });
+    expect(findings).toMatchObject([{ kind: "stand-alone", severity }]);
+  });
 });
