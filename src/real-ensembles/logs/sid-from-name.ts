@@ -29,6 +29,16 @@ export function sidFromName(name: string, isPod: boolean): number | undefined {
 /** zkServer.sh writes `zookeeper-USER-server-HOST.out` and `.log`. */
 export const scriptLogName = /\bzookeeper-(?<user>[^/\\]*?)-server-(?<host>[^/\\]+?)(?=\.(?:log|out)\b[^/\\]*$)/;
 
+/** `zk1` and `zk1.example.com` are one host, but `zk.east.example.com` and `zk.west.example.com` are two. */
+export function isSameHost(host: string, other: string): boolean {
+  return host === other || host.startsWith(`${other}.`) || other.startsWith(`${host}.`);
+}
+
+/** The host in the name of a file that zkServer.sh wrote. */
+export function hostOfScriptLog(file: string): string | undefined {
+  return scriptLogName.exec(file)?.groups?.["host"];
+}
+
 /** Such as "zk" and 1 for each of `zk1.out`, `zk-01.log` and `zk1/zookeeper.log`. */
 export function findNumberedWords(name: string): { readonly word: string; readonly number: number }[] {
   return name.split(/[/\\]/).flatMap((part) => {
@@ -39,8 +49,8 @@ export function findNumberedWords(name: string): { readonly word: string; readon
 
 /** Whether the names of two files or containers show that they are from one host. */
 export function nameSameHost(name: string, other: string): boolean {
-  const [host, otherHost] = [name, other].map((one) => scriptLogName.exec(one)?.groups?.["host"]);
-  if (host !== undefined && otherHost !== undefined) return host === otherHost;
+  const [host, otherHost] = [name, other].map(hostOfScriptLog);
+  if (host !== undefined && otherHost !== undefined) return isSameHost(host, otherHost);
   const own = findNumberedWords(name);
   return findNumberedWords(other).some(({ word, number }) =>
     own.some((one) => one.word === word && one.number === number),

@@ -3,7 +3,7 @@ import { type LogSource, type ReadOptions, readLog } from "../read/read-log.ts";
 import type { LogRecord, LogWarning } from "../records.ts";
 import { readAheadPerLog, totalReadAhead } from "../server-states/merge-logs.ts";
 import { outOfOrderMs } from "../server-states/timed-record.ts";
-import { findNumberedWords, nameSameHost, scriptLogName, sidFromName } from "../sid-from-name.ts";
+import { findNumberedWords, hostOfScriptLog, nameSameHost, scriptLogName, sidFromName } from "../sid-from-name.ts";
 import { areCopies } from "./copies.ts";
 import { LogFile } from "./log-file.ts";
 
@@ -138,7 +138,7 @@ function findIdsFromZero(singles: readonly Single[]): [LogFile, number][] {
 /** A stated id also holds for the copies of its file, and for its rotations unless one states another id. */
 function findIds(singles: readonly Single[]): Map<LogFile, number> {
   const ids = new Map<LogFile, number>();
-  for (const rotations of groupBy(singles, ({ file }) => file.stem)) {
+  for (const rotations of groupByStem(singles)) {
     const stated = rotations.filter(({ isStated }) => isStated);
     if (new Set(stated.map(({ first }) => first.sid)).size > 1) continue;
     let [known] = stated;
@@ -155,6 +155,20 @@ function findIds(singles: readonly Single[]): Map<LogFile, number> {
     if (original) ids.set(file, ids.get(original.file) ?? original.first.sid);
   }
   return ids;
+}
+
+/** zkServer.sh begins a new file when its host gets a domain. That counts as a rotation if only one full name fits. */
+function groupByStem(singles: readonly Single[]): Single[][] {
+  const scriptLogs = singles.flatMap(({ file }) => (hostOfScriptLog(file.name) === undefined ? [] : file));
+  const stems = [...new Set(scriptLogs.map(({ stem }) => stem))];
+  const findFullStem = (stem: string) => {
+    const extension = stem.lastIndexOf(".");
+    const [short, ending] = [stem.slice(0, extension + 1), stem.slice(extension)];
+    const [full, ...others] = stems.filter((one) => one !== stem && one.startsWith(short) && one.endsWith(ending));
+    return full !== undefined && others.length === 0 ? full : stem;
+  };
+  const fullStems = new Map(stems.map((stem) => [stem, findFullStem(stem)]));
+  return groupBy(singles, ({ file }) => fullStems.get(file.stem) ?? file.stem);
 }
 
 /** Another user may try to start a server that already runs. That failure must not count as the server's end. */

@@ -101,12 +101,25 @@ describe("a failed start that logs no id", () => {
 
   test.each([
     ["of another user", outFile("ash", "bob"), outFile("ash")],
+    ["under the full name", outFile("ash"), outFile("ash.example.com")],
+    ["under the short name", outFile("ash.example.com"), outFile("ash")],
+    ["under a full name with another number", outFile("node4"), outFile("node4.example.com")],
+    ["under the full name in another folder", `old/${outFile("node1")}`, outFile("node1.example.com")],
     ["with the same name", "zk1.out", "zk1.log"],
     ["in the same folder", "zk1/zookeeper.out", "zk1/zookeeper.log"],
   ])("is ended by a later log %s on its host", async (_, first, later) => {
     const { findings, verdict } = await diagnoseFiles({ [first]: earlier, [later]: s1, "b.log": s2, "c.log": s3 });
     expect(findings.filter(({ kind }) => kind === "myid-missing")).toMatchObject([{ sids: [1], past: true }]);
     expect(verdict.kind).toBe("healthy");
+  });
+
+  test.each([
+    ["in another domain", "zk.east.example.com", "zk.west.example.com", "birch"],
+    ["with a longer name", "ash", "ashen", "birch"],
+    ["that is one of two with its short name", "zk", "zk.east.example.com", "zk.west.example.com"],
+  ])("is not ended by a host %s", async (_, ...hosts) => {
+    const names = [...hosts, "cedar"].map((host) => outFile(host));
+    expect(await errorsOf(nameLogs(names, [earlier, s1, s2, s3]))).toEqual(unnamedError);
   });
 
   test.each(["ash", "zk1"])("of another user does not stop the server that runs on %s", async (host) => {
