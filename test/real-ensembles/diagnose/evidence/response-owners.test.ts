@@ -42,3 +42,27 @@ test("a healthy ensemble stays healthy if the log of S1 was read on a host that 
   expect(verdict).toEqual({ kind: "healthy" });
   expect(service).toMatchObject({ leader: 3, missing: [] });
 });
+
+/** The log of S1 as zkServer.sh names it on `host`, and the status output in a file of its own. */
+function apart(host: string, modes: Readonly<Record<string, string>>) {
+  const statuses = Object.entries(modes).map(([name, mode]) => `[root@${name} ~]# zkServer.sh status\nMode: ${mode}\n`);
+  return { [`zookeeper-root-server-${host}.out`]: logOf(1, refused), "status.txt": statuses.join("") };
+}
+
+test.each([
+  ["master", []],
+  ["node1", [1]],
+  ["node1.example.com", [1]],
+])("if the file of S1 is named after %s, the status of node1 shows that %j follow", async (host, following) => {
+  expect((await diagnoseFiles(apart(host, twoHosts))).service).toMatchObject({ leader: 3, following, missing: [] });
+});
+
+test("the status of master, and not that of node1, speaks for S1 if its file is named after master", async () => {
+  const files = apart("master.example.com", { master: "leader", node1: "follower" });
+  expect((await diagnoseFiles(files)).service).toMatchObject({ leader: 1, following: [] });
+});
+
+test("a response that names no host keeps the id in the name of its file", async () => {
+  const files = { ...apart("master", { node2: "leader" }), "zk1.txt": "Zookeeper version: 3.8.4\nMode: follower\n" };
+  expect((await diagnoseFiles(files)).service.following).toEqual([1]);
+});
