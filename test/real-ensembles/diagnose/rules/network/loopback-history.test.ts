@@ -91,6 +91,14 @@ test("a server that hears only itself is reported, even if an earlier election t
   expect(await listLoopbacks({ "zk1.log": logOf(1, ...slowElection, ...alone) })).toEqual(["error 1"]);
 });
 
+test("a wait for its peers says nothing about the address of a server that has served since", async () => {
+  const waits: LogEntry = [60, "Notification time out: 25600 ms"];
+  const alone = [...listens(0, 1, localhost), ...looks(1, 1), notificationEntry(1, 1), waits];
+  const restarted = (...entries: LogEntry[]) => ({ "zk1.log": logOf(1, ...alone, ...entries) });
+  expect(await listLoopbacks(restarted(...listens(100, 1, localhost), ...looks(101, 1)))).toEqual(["error 1"]);
+  expect(await listLoopbacks(restarted(...serves(100, 1, localhost)))).toEqual([]);
+});
+
 describe("a server that serves although it listens on a loopback address", () => {
   const withS3 = (host: string) => ensemble(0, (sid) => (sid === 3 ? host : realHost(sid)));
 
