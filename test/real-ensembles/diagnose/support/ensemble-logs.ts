@@ -70,3 +70,8 @@ export function broken(seconds: number, to: number, sid: number, cause = "java.i
 export function losesLeader(seconds: number, cause = "java.io.EOFException"): LogEntry {
   return [seconds, "Exception when following the leader", cause];
 }
+
+/** Unlike `follows`, repeats no vote of the first election, which would look like a difference between the clocks. */
+export function rejoins(seconds: number, sid: number, leader: number): LogEntry[] {
+  return follows(seconds, sid, leader).filter(([, message]) => !message.startsWith("Notification: "));
+}

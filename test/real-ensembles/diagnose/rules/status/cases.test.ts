@@ -84,7 +84,10 @@ testRule("answer", {
 });
 
 testRule("commands-closed", {
-  valid: [{ name: "the whitelist allows all commands", files: configWith("4lw.commands.whitelist=*") }],
+  valid: [
+    { name: "the whitelist allows all commands", files: configWith("4lw.commands.whitelist=*") },
+    { name: "the whitelist has mntr after a space", files: configWith("4lw.commands.whitelist=ruok, mntr") },
+  ],
   invalid: [
     {
       name: "the whitelist allows only ruok",

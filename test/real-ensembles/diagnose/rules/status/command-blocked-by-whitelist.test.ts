@@ -3,7 +3,8 @@
 import { expect, test } from "vitest";
 import type { Diagnosis } from "../../../../../src/real-ensembles/diagnose/model/diagnosis.ts";
 import { run } from "../../../../cli/fake-io.ts";
-import { cfg } from "../../support/log-builder.ts";
+import { follows, starts } from "../../support/ensemble-logs.ts";
+import { cfg, type LogEntry, logOf } from "../../support/log-builder.ts";
 
 async function diagnoseInput(files: Record<string, string>) {
   const { code, out } = await run(["diagnose", ...Object.keys(files), "--json"], { files });
@@ -33,4 +34,17 @@ test("the finding names the image's variable for the whitelist", async () => {
 
 test("a question about the whitelist is not a refusal", async () => {
   expect((await diagnoseInput({ "a.txt": "Do I need 4lw.commands.whitelist=mntr for stat?\n" })).findings).toEqual([]);
+});
+
+test.each([
+  ["ruok", "error", true],
+  ["mntr", "warning", false],
+])("a refused %s in a server that restarts often has the severity %s", async (command, severity, probed) => {
+  const runs = [0, 65, 130, 195].flatMap((at): LogEntry[] => [
+    starts(at, 1),
+    ...follows(at, 1, 3),
+    [at + 30, `Command ${command} is not executed because it is not in the whitelist.`],
+  ]);
+  const { findings } = await diagnoseInput({ "zk1.log": logOf(1, ...runs) });
+  expect(findings).toContainEqual(expect.objectContaining({ kind: "command-blocked", severity, probed }));
 });
