@@ -3,8 +3,8 @@
 import { expect, test } from "vitest";
 import type { Diagnosis } from "../../../../src/real-ensembles/diagnose/model/diagnosis.ts";
 import { run } from "../../../cli/fake-io.ts";
-import { follows, leads, looks, starts } from "../support/ensemble-logs.ts";
-import { type LogEntry, logOf } from "../support/log-builder.ts";
+import { broken, follows, leads, looks, rejoins, starts } from "../support/ensemble-logs.ts";
+import { type LogEntry, logOf, refusedEntry } from "../support/log-builder.ts";
 
 /** Kafka's layout shows neither the id nor the thread. */
 const inKafkaLayout = (...entries: readonly LogEntry[]) =>
@@ -185,4 +185,67 @@ test("if some roles have no id, a replaced leader is not called silent, and its 
   const text = out.replace(/\s+/g, " ");
   expect(text).toContain("For a while, S1 and S3 were LEADING");
   expect(text).toContain("S1 still LEADING at that time");
+});
+
+const listProblems = async (text: string) =>
+  (await diagnose("server.log", text)).findings
+    .filter(({ severity }) => severity !== "note")
+    .map(({ severity, kind }) => `${severity} ${kind}`);
+const took = (seconds: number): LogEntry => [seconds, "FOLLOWING - LEADER ELECTION TOOK - 40 MS"];
+const rejects = (seconds: number): LogEntry => [
+  seconds,
+  "Exception causing close of session 0x0: ZooKeeperServer not running",
+];
+const at = (times: readonly number[], entry: (seconds: number) => LogEntry) => times.map(entry);
+const boots = (seconds: number): LogEntry => [seconds, "maxCnxns is not configured, using default value 0."];
+const blocked: LogEntry = [200, "Command ruok is not executed because it is not in the whitelist."];
+const noEpoch = "java.lang.InterruptedException: Timeout while waiting for epoch from quorum";
+
+test.each<[string, LogEntry[]]>([
+  ["repeated-elections", at([20, 21, 22, 23, 24], took)],
+  ["stopped-outside", at([30, 60, 90, 120, 150], boots)],
+  ["command-blocked", [...at([30, 60, 90, 120, 150], boots), blocked]],
+  ["never-synchronised", at([20, 40, 60], (seconds) => [seconds, "Unexpected exception", noEpoch])],
+])("lines without an id show the error %s only in the log of one server", async (kind, entries) => {
+  expect(await listProblems(inKafkaLayout(...entries))).toContain(`error ${kind}`);
+  expect(await listProblems(inKafkaLayout(...threeStarts, ...entries))).not.toContain(`error ${kind}`);
+});
+
+test("a server whose votes have no id is not said to get none", async () => {
+  const losses = at([13, 14, 15], (seconds) => broken(seconds, 2, 1));
+  expect(await listProblems(inKafkaLayout(...looks(11, 1), refusedEntry(12, 2), ...losses))).toContain(
+    "error ends-at-once",
+  );
+  expect(await listProblems(inKafkaLayout(...threeStarts, ...losses))).toEqual([]);
+});
+
+test("rejected clients without an id count only if they outlast the last election", async () => {
+  const rejections = [...threeStarts, ...at([20, 25, 30, 35], rejects), took(36)];
+  expect(await listProblems(inKafkaLayout(...rejections, rejects(37)))).toEqual([]);
+  expect(await listProblems(inKafkaLayout(...rejections, ...at([37, 47], rejects)))).toEqual(["error not-serving"]);
+});
+
+test("if the roles have no id, a request thread is replaced when any election ends", async () => {
+  const dies: LogEntry = [
+    20,
+    "Severe unrecoverable error, from thread : SyncThread:3",
+    "java.io.IOException: it broke",
+  ];
+  expect(await listProblems(inKafkaLayout(...threeStarts, took(13), dies))).toEqual(["error ended"]);
+  expect(await listProblems(inKafkaLayout(...threeStarts, dies, took(21)))).toEqual([]);
+});
+
+const failsToStart = onThread("main", [
+  20,
+  "Invalid config, exiting abnormally",
+  "Caused by: java.lang.IllegalArgumentException: /data/myid file is missing",
+]);
+const restarts = onThread("main", starts(30, 1)) + ofPeer(1, ...rejoins(31, 1, 3));
+
+test.each([
+  ["is over once a member has started, and all serve", restarts, []],
+  ["stays if no member has started since", "", ["error myid-missing"]],
+  ["stays if a member does not serve", restarts + ofPeer(2, ...looks(40, 2)), ["error myid-missing"]],
+])("a failed start without an id %s", async (_, later, problems) => {
+  expect(await listProblems(mixedWithIds + failsToStart + later)).toEqual(problems);
 });

@@ -12,7 +12,7 @@ export interface RecordedEntry {
 }
 
 const recordedLinePattern =
-  /^(\d{4}-\d\d-\d\d \d\d:\d\d:\d\d,\d{3}) \[myid:(\d*)\] - ([A-Z]+) +\[(.*):([\w$]+@\d+)\] - (.*)$/;
+  /^(\d{4}-\d\d-\d\d \d\d:\d\d:\d\d,\d{3}) \[myid:(\d*)\] - ([A-Z]+) +\[(.*):([\w$.]+@\d+)\] - (.*)$/;
 
 const parsedLogs = new Map<string, readonly RecordedEntry[]>();
 

@@ -14,6 +14,7 @@ export const repeatedElectionsRule: Rule<"repeated-elections"> = {
   severities: ["error", "warning"],
   needs: ["server logs"],
   basis: "observed",
+  needsOwnLog: true,
   rank: "symptom",
   tags: ["symptom-only"],
   endsBy: ["calm", "service", "closing-status"],

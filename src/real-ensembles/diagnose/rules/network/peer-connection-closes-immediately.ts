@@ -13,6 +13,7 @@ export const endsAtOnceRule: Rule<"ends-at-once"> = {
   severities: ["error"],
   needs: ["server logs"],
   basis: "inferred",
+  needsOwnLog: true,
   rank: "link",
   tags: ["link-broken"],
   endsBy: ["contact"],

@@ -16,6 +16,7 @@ export const wildcardAddressRule: Rule<"wildcard-address"> = {
   severities: ["error", "warning", "note"],
   needs: ["server logs", "zoo.cfg"],
   basis: ({ proven }) => (proven ? "observed" : "inferred"),
+  needsOwnLog: true,
   rank: "link",
   tags: ["link-broken"],
   fileGroup: "ensemble",

@@ -37,6 +37,7 @@ export const cannotFollowRule: Rule<"cannot-follow"> = {
     const isSingle = reason === "" && count <= sids.length;
     return cause === "read-timeout" || cause === "closed" || isSingle;
   },
+  needsOwnLog: ({ cause }) => cause !== "leader-older",
   servers: { involved: sidsAndLeader },
   enrich: explainRefusal,
   causedBy: [

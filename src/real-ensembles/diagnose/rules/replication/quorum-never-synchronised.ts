@@ -14,6 +14,7 @@ export const neverSynchronisedRule: Rule<"never-synchronised"> = {
   severities: ["error"],
   needs: ["server logs"],
   basis: "observed",
+  needsOwnLog: true,
   rank: "symptom",
   tags: ["blocks-leading"],
   endsBy: ["service", "closing-status"],

@@ -10,6 +10,7 @@ export const startUnfinishedRule: Rule<"start-unfinished"> = {
   severities: ["warning"],
   needs: ["server logs"],
   basis: "inferred",
+  needsOwnLog: true,
   stage: "dependent",
   check: (facts, earlier) => findUnfinishedStarts(facts, findServersReportedAbsent(earlier)),
 };

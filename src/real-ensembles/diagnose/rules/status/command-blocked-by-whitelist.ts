@@ -6,6 +6,7 @@ import { isRepeatedlyStopped } from "../../evidence/server-log/process-tracker.t
 import { type Facts, findingFromFiles, findingFromLogs } from "../../facts/facts.ts";
 import { isAt, listServerLines } from "../../facts/hosts.ts";
 import { determineLeadership } from "../../facts/leadership.ts";
+import { listOwnLives } from "../../facts/shared-files.ts";
 import type { FindingOf, Severity } from "../../model/finding.ts";
 
 export const commandBlockedRule: Rule<"command-blocked"> = {
@@ -60,14 +61,14 @@ function findWhitelistSetting(facts: Facts, sids: readonly number[]): { readonly
 const probeCommands: ReadonlySet<string> = new Set(["ruok", "srvr", "stat"]);
 
 function findRefusalsInLogs(facts: Facts): FindingOf<"command-blocked">[] {
-  const { tallies, kills, lives } = facts;
+  const { tallies, kills } = facts;
   const blocked = tallies.of("command-blocked");
   if (blocked.length === 0) return [];
   const commands = [...new Set(blocked.map(({ args }) => String(args["command"])))].sort();
   const sids = new Set(blocked.map(({ sid }) => sid));
   const isStopped =
     kills.some(({ by, sid }) => by === "probe" && (sid === undefined || sids.has(sid))) ||
-    lives.some((one) => sids.has(one.sid) && isRepeatedlyStopped(one));
+    listOwnLives(facts).some((one) => sids.has(one.sid) && isRepeatedlyStopped(one));
   const probed = isStopped && commands.some((command) => probeCommands.has(command));
   return [
     findingFromLogs(severityOf(probed, facts), [...sids], blocked, {

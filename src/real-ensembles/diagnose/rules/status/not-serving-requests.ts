@@ -6,7 +6,9 @@ import { isFragment } from "../../evidence/server-log/summary.ts";
 import type { StatusResponse } from "../../evidence/status-responses.ts";
 import { type Facts, findingFromLogs, graceMs } from "../../facts/facts.ts";
 import { electionPorts, serversOnHost } from "../../facts/hosts.ts";
+import { isMixedLog, lastElectionEndMs } from "../../facts/shared-files.ts";
 import { durationMs, type Evidence, type FindingOf, includesAll } from "../../model/finding.ts";
+import { msOf } from "../../model/occurrence.ts";
 
 export const notServingRule: Rule<"not-serving"> = {
   kind: "not-serving",
@@ -142,9 +144,15 @@ function fillsExcerpt({ sid, count }: FailureCount, { logs }: Facts): boolean {
 function isSteady(rejections: FailureCount, facts: Facts): boolean {
   if (fillsExcerpt(rejections, facts)) return true;
   const log = facts.logs.find(({ sid }) => sid === rejections.sid);
+  if (log && isMixedLog(log, facts)) return outlastsElections(rejections, facts);
   const lastedMs = durationMs(rejections);
   // A log at level WARN does not show whether the server served between rare rejections.
   return lastedMs >= graceMs && (log?.logsState || lastedMs <= rejections.count * graceMs);
+}
+
+/** Each server rejects clients for a moment after its start. In a mixed log, those moments add up. */
+function outlastsElections({ first, last }: FailureCount, facts: Facts): boolean {
+  return msOf(last) - Math.max(msOf(first), lastElectionEndMs(facts)) >= graceMs;
 }
 
 /** A restart after which the server never served clients, yet logged no fatal error. */
