@@ -19,11 +19,11 @@ describe.each(["en", "zh-CN"] as const)("advice in %s", (language) => {
 
   const fixes = samples.map((finding) => describeFinding(finding, messages).fix);
 
-  test("every upgrade goes to a release without a known loss of writes", () => {
-    const advised = /(?<=(?:upgrade (?:[a-z ]+ )?to|升级到|使用) )(?:3\.[\d.]+(?:, |、)?)+(?= or later| [或及])/gi;
-    const upgrades = fixes.flatMap((fix) => fix.replace(/在所有服务器都升级到 3\.6/, "").match(advised) ?? []);
+  test("every upgrade goes to the newest patch release, and not to one that will go stale", () => {
+    const upgrades = fixes.filter((fix) => /newest patch release|最新补丁版本/.test(fix));
     expect(upgrades.length).toBeGreaterThan(10);
-    expect(new Set(upgrades)).toEqual(new Set(["3.9.4"]));
+    const namesPatchRelease = /(?:upgrade (?:[a-z ]+ )?to|\buse|升级到|使用) 3\.\d+\.\d/i;
+    expect(fixes.filter((fix) => namesPatchRelease.test(fix))).toEqual([]);
   });
 
   test("every advice to add a member with reconfig names the setting and the permission that it needs", () => {

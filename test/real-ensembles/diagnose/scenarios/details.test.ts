@@ -67,7 +67,7 @@ describe("the release in the log", () => {
   ])("decides whether a fix suggests an upgrade, if it is %s", async (_, lines, expected) => {
     const report = await print("diagnose", { "zk1.log": logOf(1, ...lines, ...missed) });
     expect(report).toContain("never received a transaction");
-    expect(report.includes("upgrade all servers to 3.9.4")).toBe(expected);
+    expect(report.includes("upgrade all servers to the newest")).toBe(expected);
   });
 
   test("decides whether 0.0.0.0 as the server's own address is worth a note", async () => {

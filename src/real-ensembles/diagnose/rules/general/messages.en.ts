@@ -1,4 +1,4 @@
-import { advisedRelease } from "../../../../core/messages/advised-release.ts";
+import { advisedRelease } from "../../../../core/messages/advised-release.en.ts";
 import { list, pluralForm } from "../../../../core/messages/grammar.en.ts";
 import { type Advice, advice, command, setting } from "../../messages/advice.ts";
 import type { Known, Messages } from "../../messages/catalog.ts";
@@ -140,7 +140,7 @@ const mishaps: Readonly<Record<RecoverableError, MishapMessage>> = {
     effect: "The server's data may differ from the data of the other servers, and its clients may read old values.",
     fix: (finding, names, { mayHave }) =>
       mayHave("ignores-missed-proposal")
-        ? advice`${repairData(names, finding)}\nAfterwards, ${restartEach("upgrade all servers")} to ${advisedRelease} or later, one at a time. Releases before 3.9.4 do not stop when they miss a transaction.`
+        ? advice`${repairData(names, finding)}\nAfterwards, ${restartEach("upgrade all servers")} to ${advisedRelease}, one at a time. Releases before 3.9.4 do not stop when they miss a transaction.`
         : repairData(names, finding),
   },
   "snapshots-skipped": {
@@ -165,7 +165,7 @@ const mishaps: Readonly<Record<RecoverableError, MishapMessage>> = {
       `${who} has clients that use a protocol older than ZooKeeper 3.4${about === "" ? "" : ` (${about})`}`,
     effect:
       "ZooKeeper 3.9.0 to 3.9.2 sends these old clients a response that is one byte too long. The extra byte probably makes some of the clients reconnect repeatedly.",
-    fix: advice`${restartEach("Upgrade the servers")} to ${advisedRelease} or later, or upgrade these clients.`,
+    fix: advice`${restartEach("Upgrade the servers")} to ${advisedRelease}, or upgrade these clients.`,
   },
   "login-ended": {
     what: ({ who }) => `${who} cannot renew its Kerberos ticket`,

@@ -1,4 +1,4 @@
-import { advisedRelease } from "../../../../core/messages/advised-release.ts";
+import { advisedRelease } from "../../../../core/messages/advised-release.zh-CN.ts";
 import { list } from "../../../../core/messages/grammar.zh-CN.ts";
 import { type Advice, advice, command, setting } from "../../messages/advice.ts";
 import type { Known, Messages } from "../../messages/catalog.ts";
@@ -120,7 +120,7 @@ const mishaps: Readonly<Record<RecoverableError, MishapMessage>> = {
     effect: "该服务器的数据可能与其他服务器不同，其客户端可能读到旧值。",
     fix: (finding, names, { mayHave }) =>
       mayHave("ignores-missed-proposal")
-        ? advice`${repairData(names, finding)}\n之后，请逐台把所有服务器升级到 ${advisedRelease} 或更新的版本。3.9.4 之前的版本漏掉事务后会继续运行。`
+        ? advice`${repairData(names, finding)}\n之后，请逐台把所有服务器升级到 ${advisedRelease}。3.9.4 之前的版本漏掉事务后会继续运行。`
         : repairData(names, finding),
   },
   "snapshots-skipped": {
@@ -142,7 +142,7 @@ const mishaps: Readonly<Record<RecoverableError, MishapMessage>> = {
   "answer-misread": {
     what: (who, about) => `${who}有客户端使用 3.4 之前的协议${shown(about)}`,
     effect: "ZooKeeper 3.9.0 到 3.9.2 给它们的应答多一个字节：有些客户端很可能因此断开，并一再重连。",
-    fix: `把服务器升级到 ${advisedRelease} 或更新的版本，或者升级这些客户端。`,
+    fix: `把服务器升级到 ${advisedRelease}，或者升级这些客户端。`,
   },
   "login-ended": {
     what: (who) => `${who}无法更新它的 Kerberos 票据`,

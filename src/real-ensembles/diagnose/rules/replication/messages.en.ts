@@ -1,4 +1,4 @@
-import { advisedRelease } from "../../../../core/messages/advised-release.ts";
+import { advisedRelease } from "../../../../core/messages/advised-release.en.ts";
 import { capitalize, list, pluralForm } from "../../../../core/messages/grammar.en.ts";
 import { type Advice, advice, command, setting } from "../../messages/advice.ts";
 import type { Known, Messages } from "../../messages/catalog.ts";
@@ -79,7 +79,7 @@ function cannotFollowFix(finding: FindingOf<"cannot-follow">, names: Names, { ma
     case "own-wildcard":
       return advice`In each server's own configuration, replace 0.0.0.0 in the server line with the real address. If a server cannot listen on that address, also set ${setting("quorumListenOnAllIPs", true)}. Then ${restartEach()}.`;
     case "no-address":
-      return `${mayHave("pings-leader") ? `In ZooKeeper 3.6.0, a follower connects to the leader only if the leader answers a ping. Upgrade to ${advisedRelease} or later. As a workaround, allow ping (ICMP), or start with -Dzookeeper.multiAddress.reachabilityCheckEnabled=false. ` : ""}If ${serverKey(leader)} is 0.0.0.0 in any zoo.cfg, use the real address.`;
+      return `${mayHave("pings-leader") ? `In ZooKeeper 3.6.0, a follower connects to the leader only if the leader answers a ping. Upgrade to ${advisedRelease}. As a workaround, allow ping (ICMP), or start with -Dzookeeper.multiAddress.reachabilityCheckEnabled=false. ` : ""}If ${serverKey(leader)} is 0.0.0.0 in any zoo.cfg, use the real address.`;
     case "unresolved":
       return `Correct ${serverKey(leader)} in zoo.cfg on ${names.of(sids)}, or correct the host's entry in /etc/hosts or DNS.`;
     case "closed":
@@ -89,7 +89,7 @@ function cannotFollowFix(finding: FindingOf<"cannot-follow">, names: Names, { ma
     case "tls":
       return "Use the same sslQuorum setting on all servers, and compare their certificates, host names and trust stores (ssl.quorum.*).";
     case "gap":
-      return advice`Check that the servers other than the leader are a quorum. Then ${restart(names, leader === null ? [] : [leader], `restart ${names.leader(leader)}`)}, so that the leader reloads its transactions from disk. ZooKeeper 3.9.3 has a bug that causes missing transactions. If a server runs that release, ${restartEach("upgrade all servers")} to ${advisedRelease} or later.`;
+      return advice`Check that the servers other than the leader are a quorum. Then ${restart(names, leader === null ? [] : [leader], `restart ${names.leader(leader)}`)}, so that the leader reloads its transactions from disk. ZooKeeper 3.9.3 has a bug that causes missing transactions. If a server runs that release, ${restartEach("upgrade all servers")} to ${advisedRelease}.`;
     case "no-exception":
       return `The input lacks the exception that follows the quoted log line. Provide the full log of ${names.of(sids)}, and the log of ${names.leader(leader)} for the same time.`;
     case "other":

@@ -1,4 +1,4 @@
-import { advisedRelease } from "../../../../core/messages/advised-release.ts";
+import { advisedRelease } from "../../../../core/messages/advised-release.zh-CN.ts";
 import { list, padAfterChinese, padWithinChinese } from "../../../../core/messages/grammar.zh-CN.ts";
 import { type Advice, advice, command, setting } from "../../messages/advice.ts";
 import type { Known, Messages } from "../../messages/catalog.ts";
@@ -73,7 +73,7 @@ function cannotFollowFix(finding: FindingOf<"cannot-follow">, names: Names, { ma
     case "own-wildcard":
       return advice`在每台服务器自己的配置里，把 server 行中的 0.0.0.0 改成真实地址。如果服务器无法监听该地址，再设置 ${setting("quorumListenOnAllIPs", true)}。然后逐台重启${oneAtATime}。`;
     case "no-address":
-      return `${mayHave("pings-leader") ? `在 3.6.0 中，跟随者只有 ping 通 Leader 才会连接。请升级到 ${advisedRelease} 或更新的版本。在此之前放行 ping（ICMP），或用 -Dzookeeper.multiAddress.reachabilityCheckEnabled=false 启动。` : ""}如果某个 zoo.cfg 中的 ${serverKey(leader)} 是 0.0.0.0，请改成真实地址。`;
+      return `${mayHave("pings-leader") ? `在 3.6.0 中，跟随者只有 ping 通 Leader 才会连接。请升级到 ${advisedRelease}。在此之前放行 ping（ICMP），或用 -Dzookeeper.multiAddress.reachabilityCheckEnabled=false 启动。` : ""}如果某个 zoo.cfg 中的 ${serverKey(leader)} 是 0.0.0.0，请改成真实地址。`;
     case "unresolved":
       return `在${names.affected(sids)}上改正 zoo.cfg 中的 ${serverKey(leader)}，或它在 /etc/hosts 或 DNS 中的记录。`;
     case "closed":
@@ -83,7 +83,7 @@ function cannotFollowFix(finding: FindingOf<"cannot-follow">, names: Names, { ma
     case "tls":
       return "所有服务器的 sslQuorum 要一致，并比较它们的证书、主机名和信任库（ssl.quorum.*）。";
     case "gap":
-      return `先确认除 Leader 外的服务器仍然过半，再重启 ${names.leader(leader)}，使其从磁盘重新加载事务。ZooKeeper 3.9.3 有一个缺陷会导致事务缺失。如果有服务器运行该版本，请把所有服务器升级到 ${advisedRelease} 或更新的版本。`;
+      return `先确认除 Leader 外的服务器仍然过半，再重启 ${names.leader(leader)}，使其从磁盘重新加载事务。ZooKeeper 3.9.3 有一个缺陷会导致事务缺失。如果有服务器运行该版本，请把所有服务器升级到 ${advisedRelease}。`;
     case "no-exception":
       return `输入中缺少该行下方的异常。请提供${names.affected(sids)}的完整日志，以及 ${names.leader(leader)} 在同一时刻的日志。`;
     case "other":

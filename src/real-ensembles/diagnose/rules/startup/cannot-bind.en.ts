@@ -1,4 +1,4 @@
-import { advisedRelease } from "../../../../core/messages/advised-release.ts";
+import { advisedRelease } from "../../../../core/messages/advised-release.en.ts";
 import { advice, command, numberSteps, setting } from "../../messages/advice.ts";
 import { chooseBindFix } from "../../messages/bind-fix.ts";
 import type { Messages } from "../../messages/catalog.ts";
@@ -72,7 +72,7 @@ const cannotBind: Messages["cannot-bind"] = {
       case "foreign-addresses":
         return advice`In containers or behind NAT, set ${setting("quorumListenOnAllIPs", true)}. Otherwise, check the myid files: a server with the wrong id tries to listen on another host's address. On each host, myid must contain the number N of that host's server.N line.`;
       case "unresolved-name": {
-        const upgrade = mayHave("resolves-own-name-once") ? `, or upgrade to ${advisedRelease} or later` : "";
+        const upgrade = mayHave("resolves-own-name-once") ? `, or upgrade to ${advisedRelease}` : "";
         const domainHint = isPodHost(address)
           ? "\nIf the name never resolves, check whether the Kubernetes cluster uses another domain. The search line in /etc/resolv.conf of any pod shows the domain. If the server lines have a different domain, set clusterDomain to the cluster's domain in ZooKeeper's Helm values. If ZooKeeper is part of another Helm chart, the setting is zookeeper.clusterDomain."
           : "";

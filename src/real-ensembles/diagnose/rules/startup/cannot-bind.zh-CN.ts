@@ -1,4 +1,4 @@
-import { advisedRelease } from "../../../../core/messages/advised-release.ts";
+import { advisedRelease } from "../../../../core/messages/advised-release.zh-CN.ts";
 import { padAfterChinese } from "../../../../core/messages/grammar.zh-CN.ts";
 import { advice, command, numberSteps, setting } from "../../messages/advice.ts";
 import { chooseBindFix } from "../../messages/bind-fix.ts";
@@ -64,7 +64,7 @@ const cannotBind: Messages["cannot-bind"] = {
       case "foreign-addresses":
         return advice`在容器中或 NAT 之后，设置 ${setting("quorumListenOnAllIPs", true)}。否则请检查 myid 文件：ID 写错的服务器会去监听别的主机的地址。每台的 myid 必须是本机地址所在 server.N 行的编号 N。`;
       case "unresolved-name": {
-        const upgrade = mayHave("resolves-own-name-once") ? `或升级到 ${advisedRelease} 或更新的版本，` : "";
+        const upgrade = mayHave("resolves-own-name-once") ? `或升级到 ${advisedRelease}，` : "";
         const domainHint = isPodHost(address)
           ? "\n如果主机名一直无法解析，检查 Kubernetes 集群的域名（见任一 Pod 的 /etc/resolv.conf 中的 search 行）是否与 server 行中的不同。如果不同，在 ZooKeeper 的 Helm values 中把 clusterDomain 设为集群的域名；ZooKeeper 是子 chart 时，该设置是 zookeeper.clusterDomain。"
           : "";

@@ -1,4 +1,4 @@
-import { advisedRelease } from "../../../../core/messages/advised-release.ts";
+import { advisedRelease } from "../../../../core/messages/advised-release.en.ts";
 import { extractInvalidNumber } from "../../../../core/messages/format-numbers.ts";
 import { list, pluralForm } from "../../../../core/messages/grammar.en.ts";
 import { type Advice, advice, command, numberSteps } from "../../messages/advice.ts";
@@ -61,7 +61,7 @@ const standAlone: Messages["stand-alone"] = {
 };
 
 const settingFixes: Readonly<Record<SettingProblem, Advice>> = {
-  "client-port": `Versions before 3.5 do not accept a client port at the end of a server line. Remove ;2181 from the server lines and set clientPort instead, or upgrade to ${advisedRelease} or later.`,
+  "client-port": `Versions before 3.5 do not accept a client port at the end of a server line. Remove ;2181 from the server lines and set clientPort instead, or upgrade to ${advisedRelease}.`,
   "no-file": advice`Create the file (for example, run ${command("cp zoo_sample.cfg zoo.cfg")} in conf), or start the server with the path of an existing file. In a container, check whether a folder or an old volume is mounted over conf. Such a mount hides the image's files. Remove that mount, or put the file into the mounted folder.`,
   template:
     "A template variable in zoo.cfg was not replaced with its value. Look for the reason in the preceding log lines, and correct zoo.cfg.",

@@ -1,4 +1,4 @@
-import { advisedRelease } from "../../../../core/messages/advised-release.ts";
+import { advisedRelease } from "../../../../core/messages/advised-release.zh-CN.ts";
 import { extractInvalidNumber } from "../../../../core/messages/format-numbers.ts";
 import { list, padAfterChinese } from "../../../../core/messages/grammar.zh-CN.ts";
 import { type Advice, advice, command, numberSteps } from "../../messages/advice.ts";
@@ -57,7 +57,7 @@ const standAlone: Messages["stand-alone"] = {
 };
 
 const settingFixes: Readonly<Record<SettingProblem, Advice>> = {
-  "client-port": `3.5 之前的版本不支持 server 行末尾的客户端端口：去掉 ;2181，改为设置 clientPort，或升级到 ${advisedRelease} 或更新的版本。`,
+  "client-port": `3.5 之前的版本不支持 server 行末尾的客户端端口：去掉 ;2181，改为设置 clientPort，或升级到 ${advisedRelease}。`,
   "no-file": advice`在容器中，挂载到 conf 上的目录或旧的卷会遮住镜像自带的文件：去掉该挂载，或把文件放进去。否则写好该文件（可在 conf 目录中执行 ${command("cp zoo_sample.cfg zoo.cfg")}，再修改），或用现有文件的路径启动。`,
   template: "模板中的变量没有被替换：查看前面的几行，并改正 zoo.cfg。",
   port: "删掉报错那一行中端口号后面的内容。行尾多一个空格也会导致这个错误。",

@@ -1,4 +1,4 @@
-import { advisedRelease } from "../../../../core/messages/advised-release.ts";
+import { advisedRelease } from "../../../../core/messages/advised-release.en.ts";
 import { capitalize, list, plural, pluralForm } from "../../../../core/messages/grammar.en.ts";
 import { type Advice, advice, command, numberSteps } from "../../messages/advice.ts";
 import type { Messages } from "../../messages/catalog.ts";
@@ -142,7 +142,7 @@ export const messages = {
       if (!ports.includes("client"))
         return "No action is needed. To avoid these log lines, point the load balancer only at the client port, not at 2888 or 3888. From 3.5, a health check can use the AdminServer: http://HOST:8080/commands/ruok.";
       return mayHave("netty-needs-leader")
-        ? `This is probably ZOOKEEPER-3988, a bug in ZooKeeper's Netty connection handling. The bug affects versions 3.6.0 to 3.6.3 and 3.7.0. Upgrade to ${advisedRelease} or later. If clients do not use TLS, you can instead set serverCnxnFactory=org.apache.zookeeper.server.NIOServerCnxnFactory.`
+        ? `This is probably ZOOKEEPER-3988, a bug in ZooKeeper's Netty connection handling. The bug affects versions 3.6.0 to 3.6.3 and 3.7.0. Upgrade to ${advisedRelease}. If clients do not use TLS, you can instead set serverCnxnFactory=org.apache.zookeeper.server.NIOServerCnxnFactory.`
         : "Find out why there is no leader. If clients do not use TLS, you can avoid the exception with serverCnxnFactory=org.apache.zookeeper.server.NIOServerCnxnFactory.";
     },
   },

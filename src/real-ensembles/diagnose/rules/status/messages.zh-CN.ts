@@ -1,4 +1,4 @@
-import { advisedRelease } from "../../../../core/messages/advised-release.ts";
+import { advisedRelease } from "../../../../core/messages/advised-release.zh-CN.ts";
 import { list, padBeforeChinese } from "../../../../core/messages/grammar.zh-CN.ts";
 import { type Advice, advice, command, numberSteps } from "../../messages/advice.ts";
 import type { Messages } from "../../messages/catalog.ts";
@@ -123,7 +123,7 @@ export const messages = {
       if (!ports.includes("client"))
         return "无需处理。想减少这类日志，负载均衡器只开放客户端端口，不要开放 2888 和 3888；健康检查可以改用 AdminServer（3.5 起）：http://HOST:8080/commands/ruok。";
       return mayHave("netty-needs-leader")
-        ? `这很可能是 ZOOKEEPER-3988：3.6.0 到 3.6.3 以及 3.7.0 中 Netty 服务端的缺陷。请升级到 ${advisedRelease} 或更新的版本；如果客户端不使用 TLS，也可以设置 serverCnxnFactory=org.apache.zookeeper.server.NIOServerCnxnFactory。`
+        ? `这很可能是 ZOOKEEPER-3988：3.6.0 到 3.6.3 以及 3.7.0 中 Netty 服务端的缺陷。请升级到 ${advisedRelease}；如果客户端不使用 TLS，也可以设置 serverCnxnFactory=org.apache.zookeeper.server.NIOServerCnxnFactory。`
         : "查明为什么没有 Leader。如果客户端不使用 TLS，可以设置 serverCnxnFactory=org.apache.zookeeper.server.NIOServerCnxnFactory 来避开该异常。";
     },
   },
