@@ -26,6 +26,12 @@ describe.each(["en", "zh-CN"] as const)("advice in %s", (language) => {
     expect(fixes.filter((fix) => namesPatchRelease.test(fix))).toEqual([]);
   });
 
+  test("every advice to turn FIPS mode off names the variable with which Bitnami's image overrides the flag", () => {
+    const turningOff = fixes.filter((fix) => fix.includes("fips-mode=false"));
+    expect(turningOff.length).toBeGreaterThan(2);
+    for (const fix of turningOff) expect(fix).toContain("ZOO_FIPS_MODE=no");
+  });
+
   test("every advice to add a member with reconfig names the setting and the permission that it needs", () => {
     const adding = fixes.filter((fix) => fix.includes("reconfig -add"));
     expect(adding.length).toBeGreaterThan(3);

@@ -5,10 +5,11 @@ import { findCertificateRefusals, isCertificateProblem, type Refusal } from "../
 import type { Rule } from "../../engine/rule.ts";
 import { type Facts, findingFromLogs, findingsOf } from "../../facts/facts.ts";
 import { connectedSince } from "../../facts/history.ts";
+import { listFailedConnections } from "../../facts/logs.ts";
 import { type Finding, type FindingOf, includesAll, sidsAndPeers } from "../../model/finding.ts";
 import type { Certificate } from "../../model/finding-types/connection-problems.ts";
 import { isKnownSid } from "../../model/member.ts";
-import { classifyTlsError, parseValidityDate } from "../../parse/java-errors.ts";
+import { classifyTlsError, isCutHandshake, parseValidityDate } from "../../parse/java-errors.ts";
 
 export const tlsRule: Rule<"tls"> = {
   kind: "tls",
@@ -83,7 +84,23 @@ function findRejectedCertificates(facts: Facts): FindingOf<"tls">[] {
     ];
   });
   const known = addReasons([...all, ...unverified]);
-  return groupBy(known, ({ problem }) => problem).map((group) => toTlsFinding(group, facts));
+  return groupBy([...known, ...findLostAlerts(known, facts)], ({ problem }) => problem).map((group) =>
+    toTlsFinding(group, facts),
+  );
+}
+
+/**
+ * A server that rejects a certificate sends an alert, and closes the connection. With TLS 1.2, the caller is usually
+ * still writing, and then logs only a broken pipe. That counts as a rejection if another handshake did get an alert.
+ */
+function findLostAlerts(refusals: readonly Refusal[], { logs }: Facts): Refusal[] {
+  if (!refusals.some(({ problem }) => problem === "refused")) return [];
+  return listFailedConnections(logs).flatMap(({ log: { sid }, peer, address, seen }): Refusal[] => {
+    const isKnown = refusals.some(({ loggedBy, to }) => loggedBy === sid && to === peer);
+    if (isKnown || !isCutHandshake(seen.last.text)) return [];
+    const ends = { certificateOwner: sid, rejectedBy: peer, loggedBy: sid, to: peer };
+    return [{ problem: "refused", ...ends, address, exceptionText: "", seen, reasons: [] }];
+  });
 }
 
 /** A refusal that names no peer may be about any voter. Both ports use the same certificate. */
@@ -158,8 +175,7 @@ function isCausedByCertificate(one: Finding, other: FindingOf<"tls">): boolean {
     if (one.cause === "refused") return areExcluded(one.peers);
     return one.cause === "other" && (areExcluded(one.sids) || areExcluded(one.peers));
   }
-  if (one.kind === "tls")
-    return !one.certificate && one.problem === "other" && (areExcluded(one.sids) || areExcluded(one.peers));
+  if (one.kind === "tls" && one.problem !== "other") return false;
   if (one.kind === "cannot-follow") return one.cause === "tls" || (one.cause === "closed" && areExcluded(one.sids));
   // The logs may show who rejected a certificate, but not who owns it.
   const { of, by } = other.certificate;

@@ -11,6 +11,7 @@ const expired = [
 ];
 const untrusted = ["javax.net.ssl.SSLHandshakeException: PKIX path building failed: unable to find valid path"];
 const alert = "javax.net.ssl.SSLHandshakeException: Received fatal alert: certificate_unknown";
+const brokenPipe = "java.net.SocketException: Broken pipe";
 
 const connectFailureLine = (at: number, to: number, below: readonly string[]): LogEntry => [
   at,
@@ -20,7 +21,7 @@ const connectFailureLine = (at: number, to: number, below: readonly string[]): L
 const timeoutLine = (at: number): LogEntry => [at, "Notification time out: 25600 ms"];
 
 test("an expired certificate explains the other connection errors", async () => {
-  const pipe = ["java.net.SocketException: Broken pipe"];
+  const pipe = [brokenPipe];
   const { findings } = await diagnoseTexts({
     "zk1.log": logOf(
       1,
@@ -179,4 +180,50 @@ test("a certificate for another host name explains why no votes arrive", async (
   const { out } = await run(["diagnose", "zk2.log"], { files: { "zk2.log": log } });
   expect(out).toMatch(/host\sname\sdoes\snot\smatch/);
   expect(out).toContain("1 problem found");
+});
+
+/** Three servers that call each other twice. `errorOf` gives the exception of a call. */
+function failingCalls(errorOf: (from: number, to: number, at: number) => string): Record<string, string> {
+  const sids = [1, 2, 3];
+  const calls = (from: number) =>
+    [1, 20].flatMap((at) =>
+      sids.filter((to) => to !== from).map((to) => connectFailureLine(at, to, [errorOf(from, to, at)])),
+    );
+  return Object.fromEntries(
+    sids.map((sid) => [`zk${sid}.log`, logOf(sid, [0, "LOOKING"], ...calls(sid), timeoutLine(30))]),
+  );
+}
+
+async function printReport(files: Record<string, string>, language = "en"): Promise<string> {
+  return (await run(["diagnose", ...Object.keys(files), "-f", "markdown", "--lang", language], { files })).out;
+}
+
+// As on real 3.9.6 servers whose certificates lack the IP addresses: 20 of 21 calls ended with a broken pipe.
+test.each([1, 20])("broken pipes and one alert, at second %i, are one finding about all certificates", async (when) => {
+  const files = failingCalls((from, to, at) => (from === 1 && to === 3 && at === when ? alert : brokenPipe));
+  const { findings } = await diagnoseTexts(files);
+  expect(findings).toMatchObject([{ kind: "tls", problem: "refused", certificate: { of: [1, 2, 3], by: [1, 2, 3] } }]);
+  expect(findings[0]?.evidence[0]?.text).toContain("certificate_unknown");
+  expect(await printReport(files)).toMatch(/IP address.*restart S1, S2 and S3/);
+});
+
+test("broken pipes without an alert are a TLS failure, and no certificate or firewall is blamed", async () => {
+  const files = failingCalls(() => brokenPipe);
+  expect((await diagnoseTexts(files)).findings).toMatchObject([{ kind: "tls", sids: [1, 2, 3], certificate: null }]);
+  expect(await printReport(files)).toContain("IP address");
+  expect(await printReport(files)).not.toContain("firewall");
+});
+
+test("calls that time out are no TLS failure, even next to an alert", async () => {
+  const timeout = "java.net.SocketTimeoutException: connect timed out";
+  const { findings } = await diagnoseTexts(failingCalls((from, to) => (from === 1 && to === 3 ? alert : timeout)));
+  expect(findings.filter(({ kind }) => kind === "tls")).toMatchObject([{ certificate: { of: [1], by: [3] } }]);
+});
+
+test.each([
+  ["en", "IP address"],
+  ["zh-CN", "IP 地址"],
+])("in %s, a certificate with the wrong host name is reissued with the IP address too", async (language, address) => {
+  const files = failingCalls((_, to) => `javax.net.ssl.SSLHandshakeException: No name matching zk${to} found`);
+  expect(await printReport(files, language)).toContain(address);
 });
