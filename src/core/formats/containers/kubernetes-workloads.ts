@@ -30,8 +30,8 @@ export interface StatefulSet {
   /** Set if the id comes from a pod field that is never a number, such as `metadata.name`. */
   readonly wrongId: { readonly field: string; readonly text: string; readonly line: number } | undefined;
   readonly line: number;
-  /** `start` is the number in the first pod's name. `line` is that of `replicas:`. */
-  readonly pods: { readonly count: number; readonly start: number; readonly line: number };
+  /** `start` is the number in the first pod's name. `line` is that of `replicas:`. Unless that is set, `count` is 1. */
+  readonly pods: { readonly count: number; readonly isSet: boolean; readonly start: number; readonly line: number };
   /** Set if the start script computes the id from the pod number. `from` is the id of pod 0. */
   readonly numbered: { readonly from: number; readonly line: number } | undefined;
 }
@@ -49,7 +49,8 @@ export interface KubernetesWorkloads {
   readonly services: readonly Service[];
 }
 
-const kinds = /^[ \t{"-]*kind"?\s*:\s*"?(?:StatefulSet|Service|List)\b/m;
+/** In JSON and in YAML's flow style, `kind` may be in the middle of a line. */
+const kinds = /(?:^[ \t-]*|[{,][ \t]*)"?kind"?\s*:\s*["']?(?:StatefulSet|Service|List)\b/m;
 /** A command that was pasted along with the manifests. */
 const commandLine = /^(?:[$#%>] ?(?:kubectl|helm|oc|cat)\b|\[?[\w.-]+@[\w.-]+).*$/gm;
 
@@ -128,6 +129,7 @@ function readWorkload(object: KubernetesObject): KubernetesWorkloads {
     line: object.lineOf(["spec"], "serviceName"),
     pods: {
       count: typeof replicas === "number" ? replicas : 1,
+      isSet: typeof replicas === "number",
       start: typeof start === "number" ? start : 0,
       line: object.lineOf(["spec"], "replicas"),
     },

@@ -1,4 +1,6 @@
 import type { Evidence } from "../model/finding.ts";
+import { evidenceAt } from "../model/occurrence.ts";
+import type { ManifestFile } from "./manifests.ts";
 import type { Document } from "./pasted-text/document.ts";
 
 export interface ReplicaCount {
@@ -6,6 +8,22 @@ export interface ReplicaCount {
   readonly namespace: string | undefined;
   readonly count: number;
   readonly evidence: Evidence;
+}
+
+/**
+ * Adds the counts of parsed manifests to those that `readReplicaCounts` has found. The latter win, because they are in
+ * the order of the input, in which a command may have changed the count.
+ */
+export function addManifestCounts(found: readonly ReplicaCount[], manifests: readonly ManifestFile[]): ReplicaCount[] {
+  const parsed = manifests.flatMap(({ file, lines, sets }) =>
+    sets.flatMap(({ name, namespace, pods: { count, isSet, line } }) => {
+      if (!isSet || found.some(({ set }) => set === name)) return [];
+      // The line may hold the whole manifest.
+      const quoted = /"?replicas"?\s*:\s*\d+/.exec(lines[line - 1] ?? "")?.[0] ?? lines[line - 1];
+      return [{ set: name, namespace, count, evidence: evidenceAt(file, line - 1, quoted) }];
+    }),
+  );
+  return [...parsed, ...found];
 }
 
 /** A row of `kubectl get statefulset`. */
@@ -40,7 +58,7 @@ export function readReplicaCounts(document: Document): ReplicaCount[] {
   return [...found.values()];
 }
 
-/** Follows the Kubernetes objects in a text line by line, because a pasted text is often no valid YAML. */
+/** Reads manifests that no parser accepts: those that were shortened, or pasted between other text. */
 class ObjectReader {
   name: string | undefined;
   namespace: string | undefined;

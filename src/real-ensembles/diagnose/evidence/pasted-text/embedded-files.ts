@@ -62,7 +62,7 @@ const minSettings = 3;
 export function findEmbeddedFiles(document: Document): EmbeddedFile[] {
   const lines = stripLinePrefixes(document.lines);
   const compose = findYamlBlocks(lines, /^(\s*)services\s*:\s*$/, "compose");
-  const manifests = findYamlBlocks(lines, /^(\s*)apiVersion\s*:/, "manifest");
+  const manifests = findFlowManifest(lines) ?? findYamlBlocks(lines, /^(\s*)apiVersion\s*:/, "manifest");
   // `stripLinePrefixes` would mistake the server ids 1, 2, 3 for line numbers.
   const myids = readPrintedMyids(document).map((one): EmbeddedFile => ({ kind: "myid", ...one }));
   return [...findConfigs(lines), ...compose, ...manifests, ...myids];
@@ -153,6 +153,14 @@ function findYamlBlocks(lines: readonly string[], key: RegExp, kind: "compose" |
     while (isPart(lines[to])) to++;
     return [extractFile(kind, replaceTabs(lines), from, to, indent)];
   });
+}
+
+/** A manifest in JSON or in YAML's flow style. A command may precede it. */
+function findFlowManifest(lines: readonly string[]): EmbeddedFile[] | undefined {
+  const from = lines.findIndex((line) => line.startsWith("{"));
+  if (from < 0 || !/^\{\s*"?(?:apiVersion|kind)"?\s*:/.test(lines.slice(from, from + 2).join(""))) return undefined;
+  const to = lines.findLastIndex((line) => line.trimEnd().endsWith("}")) + 1;
+  return [extractFile("manifest", lines, from, to, 0)];
 }
 
 /** YAML forbids tabs, so use the indentation of a neighbouring line. */

@@ -1,6 +1,7 @@
 /** A StatefulSet with fewer pods than the configuration has servers. */
 
 import { expect, test } from "vitest";
+import { parse, stringify } from "yaml";
 import type { Diagnosis } from "../../../../../src/real-ensembles/diagnose/model/diagnosis.ts";
 import { run } from "../../../../cli/fake-io.ts";
 import { type LogEntry, logOf } from "../../support/log-builder.ts";
@@ -118,4 +119,54 @@ test("an election alone shows that an unknown image reads the server list", asyn
     "zk-0.log": logOf(1, [0, "LOOKING"]),
   });
   expect(found).toContainEqual(expect.objectContaining({ kind: "scaled-down", basis: "observed" }));
+});
+
+const onePod = onePodOf("bitnami/zookeeper:3.9", bareList)["zk.yaml"];
+
+const styles: Record<string, (object: unknown) => string> = {
+  JSON: (object) => JSON.stringify(object, null, 4),
+  "JSON on one line": (object) => JSON.stringify(object),
+  "a JSON list from kubectl": (object) =>
+    `$ kubectl get sts -o json\n${JSON.stringify({ apiVersion: "v1", items: [object], kind: "List" }, null, 4)}`,
+  "flow style": (object) => stringify(object, { collectionStyle: "flow" }),
+  "flow style on one line": (object) => stringify(object, { collectionStyle: "flow" }).replace(/\n */g, " "),
+  "YAML with four spaces": (object) => stringify(object, { indent: 4 }),
+};
+
+test.each(Object.entries(styles))("the replicas of a StatefulSet are read from %s", async (_, write) => {
+  const findIn = (text: string) => findRootCauses({ "zk.txt": write(parse(text)) });
+  const evidence = [{ text: expect.stringMatching(/^"?replicas"?: ?1$/) }];
+  expect(await findIn(onePod)).toMatchObject([{ kind: "scaled-down", count: 1, wanted: 3, evidence }]);
+  const threePods = onePod.replace("replicas: 1", "replicas: 3");
+  expect(await findIn(`${threePods}        command: [set-id-and-start.sh]\n`)).toEqual([]);
+  expect(await findIn(threePods)).toMatchObject([{ kind: "duplicate-sid" }]);
+  // Another tool, such as Kustomize, may set the number.
+  expect(await findIn(onePod.replace("  replicas: 1\n", ""))).toEqual([]);
+});
+
+test("the replicas are read from a manifest that also has a ConfigMap with zoo.cfg", async () => {
+  const configMap = stringify({ apiVersion: "v1", kind: "ConfigMap", data: { "zoo.cfg": config } });
+  const found = await findRootCauses({ "zk.yaml": `${configMap}---\n${onePod.replace(/ +env:.*/s, "")}` });
+  expect(found).toMatchObject([{ kind: "scaled-down", count: 1 }]);
+});
+
+test("the replicas are read from a shortened manifest, which is no valid YAML", async () => {
+  const pasted = `Our manifest is\n${manifest(1)}  ...\n  serviceName: zk-hs\n`;
+  expect(await findRootCauses({ "zoo.cfg": config, "mail.txt": pasted })).toMatchObject([{ kind: "scaled-down" }]);
+});
+
+test("a running StatefulSet with all its pods outranks a manifest in JSON", async () => {
+  const files = { "zk.json": JSON.stringify(parse(onePod)), "sets.txt": statefulSetList("3/3") };
+  expect(await findRootCauses(files)).toEqual([]);
+});
+
+test("a finding that quotes a manifest on one line hides its passwords", async () => {
+  const variables = [
+    "{ name: ZOO_CLIENT_PASSWORD, value: hunter2 }",
+    "{ name: ZOO_SERVER_ID, valueFrom: { fieldRef: { fieldPath: metadata.name } } }",
+  ];
+  const manifest = onePod + variables.map((one) => `        - ${one}\n`).join("");
+  const found = JSON.stringify(await findRootCauses({ "zk.json": JSON.stringify(parse(manifest)) }));
+  expect(found).toContain("ZOO_CLIENT_PASSWORD");
+  expect(found).not.toContain("hunter2");
 });
