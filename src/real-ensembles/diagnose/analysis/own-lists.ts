@@ -4,6 +4,7 @@ import { groupBy, sortUnique } from "../../../core/trace/lists.ts";
 import { type ConfigFile, findConfigOwner, versionOf } from "../evidence/zoo-cfg.ts";
 import type { Facts } from "../facts/facts.ts";
 import { listServerLines } from "../facts/hosts.ts";
+import { type Finding, ofKind } from "../model/finding.ts";
 
 /** Returns the field `twoLeaders` of a finding about the servers `ids`, if the files decide it. */
 export function judgeLists(ids: readonly number[], { configs, myids }: Facts): { twoLeaders?: boolean } {
@@ -16,6 +17,20 @@ export function judgeLists(ids: readonly number[], { configs, myids }: Facts): {
   });
   if (findDisjointMajorities(ofVoters.map(votersOf))) return { twoLeaders: true };
   return hasIdOnTwoHosts(listed) ? {} : { twoLeaders: false };
+}
+
+/** Whether the lists that these findings report may allow two leaders, now or in the middle of a rolling restart. */
+export function maySplit(findings: readonly Finding[]): boolean {
+  const present = findings.filter(({ past }) => !past);
+  const inFiles = ofKind("members-differ", present).filter(({ how }) => how === "missing" || how === "role");
+  const inLogs = ofKind("members-disagree", present)
+    .filter(({ sids, stranger }) => sids.some((sid) => sid !== stranger))
+    .map((one) => ({ ...one, ids: [one.stranger] }));
+  const differences = [...inFiles, ...inLogs];
+  if (differences.some(({ twoLeaders }) => twoLeaders)) return true;
+  // If two lists differ by only one server, their majorities always overlap.
+  const undecided = differences.flatMap(({ twoLeaders, ids }) => (twoLeaders === undefined ? ids : []));
+  return new Set(undecided).size > 1;
 }
 
 function votersOf({ servers }: ConfigFile): number[] {

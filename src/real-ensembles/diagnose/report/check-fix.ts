@@ -18,7 +18,7 @@ export const unknownSituation: Situation = {
 
 export function findWarnings(
   steps: readonly Step[],
-  { running, needed, spare, isCertain, higherEpoch }: Situation,
+  { running, needed, spare, isCertain, higherEpoch, maySplit }: Situation,
   { checks }: DiagnoseMessages,
   names: Names,
 ): string[] {
@@ -28,9 +28,11 @@ export function findWarnings(
     ({ sids, isEach, isRestart }) => isRestart && !isEach && sids.length < 2 && !includesAny(spare, sids),
   );
   const stopsOthers = stops.some(({ sids }) => sids.length === 0 || sids.some((sid) => !higherEpoch.includes(sid)));
+  const startsServer = steps.some(({ action, target }) => action !== "stop" && target !== "all");
 
   const warnings: string[] = [];
-  if (higherEpoch.length > 0 && stopsOthers) warnings.push(checks.higherEpoch(higherEpoch, names));
+  if (maySplit && startsServer) warnings.push(checks.maySplit);
+  else if (higherEpoch.length > 0 && stopsOthers) warnings.push(checks.higherEpoch(higherEpoch, names));
   if (atRisk.length > 0) warnings.push(checks.endsQuorum(atRisk, isCertain, names));
   else if (unsure) warnings.push(checks.mayServe(unsure.sids, names));
   return warnings;

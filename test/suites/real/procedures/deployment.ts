@@ -27,6 +27,13 @@ export class Deployment {
   /** The folder that a rebuild gives to every server. */
   prepared = "";
 
+  /** The servers that still run with the lines that a step has replaced. */
+  outdated: readonly number[] = [];
+  /** The servers that have stayed LOOKING in a rolling restart. */
+  readonly stalled: number[] = [];
+  /** The servers that a step has asked, if their answers rule out a split. */
+  unsplit: readonly number[] | undefined;
+
   /** What `diagnose` has printed for the copies that a step gave it. */
   reportOnCopies = "";
   /** What zkTxnLogToolkit.sh has printed for each file. */

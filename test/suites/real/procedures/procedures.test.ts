@@ -12,7 +12,15 @@ import { diagnoseMessagesOf } from "../../../../src/real-ensembles/diagnose/repo
 import { runProgram } from "../../../cli/run-program.ts";
 import { Deployment } from "./deployment.ts";
 import { collectLogsAndConfigs, expectNoFurtherRepair, writeInput } from "./diagnose-again.ts";
-import { damageTwoLogs, electHollowServer, type Fault, joinThree, type Rehearsal, rehearsals } from "./rehearsals.ts";
+import {
+  damageTwoLogs,
+  electHollowServer,
+  type Fault,
+  joinSplit,
+  joinThree,
+  type Rehearsal,
+  rehearsals,
+} from "./rehearsals.ts";
 import { performSteps } from "./steps.ts";
 
 // The spies show which procedure a fix comes from.
@@ -42,6 +50,17 @@ test("the comparison fails if servers are joined without the steps that give the
     steps.filter((step) => !/version-2|new folder/.test(step)),
   );
   await expect(expectRecovered(deployment, fault)).rejects.toThrow(/^the tree of S\d/);
+});
+
+test("the comparison fails if the two sides of a split are only restarted with identical server lines", async () => {
+  const deployment = await Deployment.create(joinSplit.servers);
+  const { survivors } = await joinSplit.cause(deployment);
+  await performSteps(deployment, [
+    "Stop all servers.",
+    "Make the server lines identical in all files.",
+    "Start all servers.",
+  ]);
+  await expect(expectRecovered(deployment, { survivors })).rejects.toThrow(/^the tree of S\d/);
 });
 
 describe("compare", () => {

@@ -253,6 +253,50 @@ async function splitAndHeal(deployment: Deployment): Promise<Fault> {
   return { survivors: { ...earlier, ...kept, ...lost }, check };
 }
 
+/** Lets servers list only the first `count` members. */
+function shortenLists(deployment: Deployment, sids: readonly number[], count: number): void {
+  for (const sid of sids) deployment.setServerLines(sid, deployment.serverLines(sid).slice(0, count));
+}
+
+function serveWithoutFourth(deployment: Deployment): Promise<Tree> {
+  shortenLists(deployment, [1, 2, 3], 3);
+  return serveWithData(deployment, [1, 2, 3]);
+}
+
+function collectConfigs({ ensemble, sids }: Deployment): Record<string, string> {
+  const read = (sid: number) => fs.readFileSync(ensemble.server(sid).configFile, "utf8");
+  return Object.fromEntries(sids.map((sid) => [`server-${sid}/zoo.cfg`, read(sid)]));
+}
+
+/** S1 and S2 list three members, and the others five. Both sides elect a leader in the same epoch, and take writes. */
+async function splitInOneEpoch(deployment: Deployment): Promise<Tree> {
+  const [left, right] = [[1, 2], deployment.except(1, 2)];
+  const earlier = await serveWithData(deployment);
+  await deployment.stop();
+  shortenLists(deployment, left, 3);
+  await deployment.serve(right);
+  const ofRight = await deployment.write(3, "right", 5);
+  await deployment.serve(left);
+  return { ...earlier, ...ofRight, ...(await deployment.write(1, "left")) };
+}
+
+export const joinSplit: Rehearsal = {
+  procedure: "joinPossibleSplit",
+  title: "two sides have taken writes under the same zxids, and one side was killed",
+  servers: 5,
+  kind: "members-differ",
+  async cause(deployment) {
+    const survivors = await splitInOneEpoch(deployment);
+    await deployment.stop([3, 4, 5]);
+    const check = () => {
+      expect(deployment.chosen, "the source").toBeGreaterThan(2);
+      const saved = deployment.safeCopies.get(1)?.flatMap((one) => fs.readdirSync(one).map((name) => join(one, name)));
+      expect(saved?.some((file) => fs.readFileSync(file).includes("/left/2"))).toBe(true);
+    };
+    return { survivors, check };
+  },
+};
+
 export const joinThree: Rehearsal = {
   procedure: "addStepsForExistingData",
   title: "three servers ran standalone, because all their server lines had the same id",
@@ -383,6 +427,43 @@ export const rehearsals: readonly Rehearsal[] = [
     cause: (deployment) => runSeparately(deployment),
   },
   joinThree,
+  joinSplit,
+  {
+    procedure: "joinPossibleSplit",
+    title: "two sides still have a leader each, and `diagnose` gets only the configurations",
+    servers: 5,
+    kind: "members-differ",
+    cause: async (deployment) => ({ survivors: await splitInOneEpoch(deployment), input: collectConfigs(deployment) }),
+  },
+  {
+    procedure: "joinPossibleSplit",
+    title: "two servers have grown to five in the files of the three new ones, which have never run",
+    servers: 5,
+    kind: "members-differ",
+    async cause(deployment) {
+      shortenLists(deployment, [1, 2], 2);
+      const survivors = await serveWithData(deployment, [1, 2]);
+      return { survivors, check: () => expect(deployment.prepared, "the folder of a rebuild").toBe("") };
+    },
+  },
+  {
+    procedure: "alignServerLines",
+    title: "only a fourth server lists itself, and is down",
+    servers: 4,
+    kind: "members-differ",
+    async cause(deployment) {
+      const survivors = await serveWithoutFourth(deployment);
+      return { survivors, check: () => expect(deployment.stalled).toEqual([]) };
+    },
+  },
+  {
+    procedure: "alignServerLines",
+    title: "the operator does not wait for the fourth server to join",
+    servers: 4,
+    kind: "members-differ",
+    useAlternative: true,
+    cause: async (deployment) => ({ survivors: await serveWithoutFourth(deployment) }),
+  },
   {
     procedure: "joinWithNewFolders",
     title: "one server ran standalone, and the others are an ensemble",
