@@ -64,6 +64,10 @@ export function stepsOf(fix: Advice): Step[] {
   return partsOf(fix).filter((part) => typeof part === "object" && "action" in part);
 }
 
+export function hasNumberedSteps(fix: Advice): boolean {
+  return partsOf(fix).some((part) => typeof part === "object" && "numberedLine" in part);
+}
+
 export function settingsOf(fix: Advice): string[] {
   return partsOf(fix).flatMap((part) => (typeof part === "object" && "key" in part ? [part.key] : []));
 }

@@ -6,6 +6,7 @@ import type { QuorumState } from "../model/finding-types/connection-problems.ts"
 import type { Advice, Step } from "./advice.ts";
 import { advice, command } from "./advice.ts";
 import type { Names } from "./names.ts";
+import type { Restart } from "./restart-fix.ts";
 
 /** Ends a sentence such as "Restart S1 and S2". */
 export const oneAtATime =
@@ -40,6 +41,13 @@ export function restart(names: Names, sids: readonly number[], text?: string): S
 export function restartEach(text = `restart the servers ${oneAtATime}`): Step {
   return { action: "restart", target: "each", text };
 }
+
+export const afterChange: Readonly<Record<Restart, (names: Names, sids: readonly number[]) => Advice>> = {
+  start: (names, sids) => advice`After the change, ${startAgain(names, sids)}.`,
+  restart: () => advice`After a change, ${restartEach(`restart the changed servers ${oneAtATime}`)}.`,
+  recreate: () =>
+    advice`After a change, ${restartEach("recreate the changed containers")} one at a time, keeping their data volumes (${command("docker compose up -d SERVICE")}, ${command("kubectl apply")}).`,
+};
 
 /** For a step that begins a sentence. */
 export function initial(step: Step): Step {

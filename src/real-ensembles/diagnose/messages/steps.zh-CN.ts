@@ -6,6 +6,7 @@ import type { QuorumState } from "../model/finding-types/connection-problems.ts"
 import type { Advice, Step } from "./advice.ts";
 import { advice, command } from "./advice.ts";
 import type { Names } from "./names.ts";
+import type { afterChange as englishAfterChange } from "./steps.en.ts";
 
 export function start(names: Names, sids: readonly number[], text = `启动${padAfterChinese(names.of(sids))}`): Step {
   const ifRunning = (up: readonly number[], down: readonly number[]) =>
@@ -19,6 +20,13 @@ export function startOrCheckLog(names: Names, sids: readonly number[], { mayBeRe
   if (!includesAny(sids, mayBeRemoved)) return startOrCheck;
   return advice`不要启动已被移出集群的服务器。如果 Leader 的服务器列表中仍有 ${names.of(sids)}，就${startOrCheck}`;
 }
+
+export const afterChange: typeof englishAfterChange = {
+  start: (names, sids) => advice`修改后，${start(names, sids, `重新启动${names.affected(sids).trimEnd()}`)}。`,
+  restart: () => "修改后，逐台重启改动过的服务器（集群有 Leader 时，等上一台重新加入后再重启下一台）。",
+  recreate: () =>
+    advice`修改后，逐个重建改动过的容器并保留数据卷（${command("docker compose up -d SERVICE")}、${command("kubectl apply")}）。`,
+};
 
 export function findNewestData(copies: string): Advice {
   return advice`要在${copies}中找出最新的数据，只对它们运行 ${command("zk-elect diagnose DIR1 DIR2")}，其中每个 DIR 含有一台服务器的 dataDir 和 dataLogDir。`;

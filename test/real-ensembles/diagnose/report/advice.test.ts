@@ -7,6 +7,8 @@ import { findWarnings, unknownSituation } from "../../../../src/real-ensembles/d
 import { describeFinding } from "../../../../src/real-ensembles/diagnose/report/describe-finding.ts";
 import { diagnoseMessagesOf } from "../../../../src/real-ensembles/diagnose/report/translations.ts";
 import { checkMessages, findPlainSteps } from "../support/check-finding.ts";
+import { findEditWithoutRestart } from "../support/check-fixes.ts";
+import { samples } from "../support/samples.ts";
 
 const en = diagnoseMessagesOf("en");
 const names = createNames([]);
@@ -33,6 +35,46 @@ describe("a step that stops a server", () => {
   test("does not replace the start of a server that may be down", () => {
     const finding: Finding = { ...common, kind: "disk-full", hosts: ["node7"], mounts: ["/"] };
     expect(describeFinding(finding, en, { situation: bareQuorum }).fix).toMatch(/Start S1 and node7, if not running/);
+  });
+});
+
+describe("a fix that edits a file", () => {
+  // `testRule` makes the same check for each case of a rule.
+  test("says what to restart, in every variant of every rule", () => {
+    const edits = samples.flatMap((finding) => {
+      const edit = findEditWithoutRestart(describeFinding(finding, en).fix);
+      return edit === undefined ? [] : `${finding.kind}: ${edit}`;
+    });
+    expect([...new Set(edits)]).toEqual([]);
+  });
+
+  test("is rejected without a restart", () => {
+    const edit = "Make the server lines identical in all files.";
+    expect(findEditWithoutRestart(edit)).toBe(edit);
+    expect(findEditWithoutRestart(`${edit} Then restart S1.`)).toBeUndefined();
+    expect(findEditWithoutRestart("Check that server.1 in zoo.cfg is right.")).toBeUndefined();
+  });
+
+  const logged = { file: "zk1.log", line: 1, at: null, ms: null, text: "" };
+  const finding: Finding = { ...common, kind: "myid-not-number", found: "one" };
+
+  test("starts a server whose log shows the failed start", () => {
+    expect(describeFinding({ ...finding, first: logged }, en).fix).toMatch(/\nAfter the change, start S1 again\.$/);
+  });
+
+  test("restarts servers in turn if only their files are known, and warns about the quorum", () => {
+    const { fix } = describeFinding(finding, en, { situation: bareQuorum });
+    expect(fix).toMatch(/^Caution: .*restart the changed servers one at a time/s);
+  });
+
+  test("recreates containers that get their settings from variables", () => {
+    expect(describeFinding(finding, en, { variables: {} }).fix).toContain("recreate the changed containers");
+  });
+
+  test("gets no second restart", () => {
+    const { fix } = describeFinding({ ...common, kind: "fips-digest", onlyClients: true }, en);
+    expect(fix).toContain("restart the servers");
+    expect(fix).not.toContain("After a change");
   });
 });
 

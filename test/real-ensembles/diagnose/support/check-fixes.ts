@@ -29,12 +29,32 @@ export function findBadFixes(diagnosis: Diagnosis, files: Readonly<Record<string
     if (/^\d+\. Make one folder for each server/m.test(fix) && !finding.dataAdvice)
       faults.push("was not decided on data");
     if (lacksWhitelist(fix) || lacksWhitelist(chinese)) faults.push(`advises a command that is not allowed: ${fix}`);
+    const edit = findEditWithoutRestart(fix);
+    if (edit !== undefined) faults.push(`does not say what to restart after: ${edit}`);
     if (!finding.past) {
       faults.push(...checkServers(fix, chinese, truthOf(diagnosis)));
       faults.push(...checkServers(...fixesOf(finding, worst), { running: everyServer, bare: everyServer }));
     }
     return faults.map((fault) => `the fix for ${finding.kind} ${fault}`);
   });
+}
+
+const editVerb =
+  /(?:^|[.,:] |\b(?:and|or|also|then|instead) )(?:set|add|remove|correct|change|replace|rename|move|write(?! permission)|retype|put|raise|lower|reduce|give|make|list|save|renew|reissue|use the same)\b/i;
+/** What a server reads only when it starts. */
+const readAtStart =
+  /zoo\.cfg|myid|server[ .](?:lines?|\d|N)|group\.|dynamic file|JAAS|-Xmx|JVM|\bZOO[A-Z_]+|\w=\w|Limit\b|tickTime|data(?:Log)?Dir|snapCount|maxbuffer|Cnxns|Timeout\b|whitelist|sslQuorum|ssl\.|certificate|\bweight|\bthe (?:line|value|path|ports)\b/;
+/** Edits of other programs, and edits that the sentence itself applies. */
+const isElsewhere = /client's|\bprobe\b|StatefulSet|kubectl|helm upgrade|setquota|\(chown|on the client\b/i;
+const restartVerb =
+  /\b(?:restart|recreate|upgrade the servers|delete the pod)\b|(?<!not |the |next |a |that )\bstart\b|create the container again/i;
+
+/** Returns the first sentence that changes a server's configuration, if the fix starts or restarts no server. */
+export function findEditWithoutRestart(fix: string): string | undefined {
+  const orders = fix.replace(/^(?:Caution|Do not restart).*\n/gm, "");
+  if (restartVerb.test(orders) || orders.startsWith("No action is needed")) return undefined;
+  const sentences = orders.split(/(?<=\.)\s/);
+  return sentences.find((one) => editVerb.test(one) && readAtStart.test(one) && !isElsewhere.test(one));
 }
 
 /** Only srvr is allowed by default. The AdminServer's paths, such as /commands/ruok, need no entry. */

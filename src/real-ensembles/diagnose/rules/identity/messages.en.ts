@@ -50,13 +50,13 @@ export const messages = {
     },
     effect: ({ free }) =>
       `If several servers have the same id, only one of them can take part in elections.${free.length === 0 ? "" : ` No server has the ${pluralForm(free, "id", "ids")} ${list(free)}.`}`,
-    fix: ({ how, setup, scaled }, _, { mayHave }) => {
+    fix: ({ how, setup, scaled }, names, { mayHave }) => {
       if (setup && scaled) return uniqueReplicaIdsFix(scaled, setup);
       if (setup)
         return `Give each container its own ${setup.id}. If the myid file in a volume still has the old id afterwards, correct that file too.`;
       if (how === "connection")
         return numberSteps([
-          "Compare the myid files of all servers (ZOO_MY_ID in containers), and correct any duplicate.",
+          advice`Compare the myid files of all servers (ZOO_MY_ID in containers). Correct any duplicate, and ${restart(names, [], "restart that server")}.`,
           "If all ids are unique, the server is connecting to itself. Check whether another server's host name resolves to this server's address (/etc/hosts, DNS).",
           mayHave("announces-wildcard")
             ? "Check whether another server has 0.0.0.0 in its own server line. That address does not work in ZooKeeper 3.5.0 to 3.5.7, or in 3.6.0."

@@ -1,0 +1,91 @@
+/** A server reads its files only when it starts. This chooses the restart that ends a fix which has none of its own. */
+
+import type { Finding, FindingOf, Kind } from "../model/finding.ts";
+import { classifySaslError } from "../parse/error-causes.ts";
+import { chooseBindFix } from "./bind-fix.ts";
+
+/**
+ * - "start": the fault stops the server
+ * - "restart": the server may be running
+ * - "recreate": the change is in the definition of a container, which a restart does not apply
+ */
+export type Restart = "start" | "restart" | "recreate";
+
+const isOneOf = (value: string | null, ...values: readonly string[]) => value !== null && values.includes(value);
+
+const unlessClocksDiffer = ({ reason }: { readonly reason: string | null }) =>
+  classifySaslError(reason) !== "clock" && "restart";
+
+/** The kinds whose fix edits a server's file or setting. A function returns false for the variants that edit none. */
+const restarts: { readonly [K in Kind]?: Restart | ((finding: FindingOf<K>) => Restart | false) } = {
+  aborted: ({ problem }) =>
+    !isOneOf(problem, "other", "output", "old-java", "daemon", "running", "authority") && "start",
+  "bad-greeting": ({ speaks }) => isOneOf(speaks, "newer", "ipv6", "tls") && "restart",
+  "bad-server-line": "restart",
+  "bad-variable": "recreate",
+  "cannot-bind": (finding) =>
+    !isOneOf(chooseBindFix(finding).kind, "started-twice", "probably-started-twice") && "start",
+  "cannot-follow": ({ cause }) => !isOneOf(cause, "unreachable", "other", "leader-older") && "restart",
+  "client-refused": ({ plain, tls }) => (tls ? tls.problem !== "other" : !plain) && "restart",
+  "commands-closed": "restart",
+  "disk-failed": ({ problem }) => isOneOf(problem, "sealed", "relative") && "start",
+  "duplicate-sid": ({ setup }) => (setup ? "recreate" : "restart"),
+  "ends-at-once": "restart",
+  "follower-silent": "restart",
+  groupless: "restart",
+  "id-not-read": "restart",
+  "id-twice": "restart",
+  "ignored-variable": "recreate",
+  "invalid-config": "start",
+  "key-store": "restart",
+  killed: ({ by }) => by === "memory" && "restart",
+  "leader-silent": "restart",
+  "long-limit": "restart",
+  mishap: ({ what }) =>
+    isOneOf(what, "init-short", "user-unknown", "no-login", "auth-refused", "ensemble-strange", "snapshots-skipped") &&
+    "restart",
+  "misplaced-line": "restart",
+  "misread-key": "restart",
+  "misread-value": "restart",
+  "myid-missing": "start",
+  "myid-not-number": "start",
+  "never-synchronised": ({ deaf }) => deaf.length === 0 && "restart",
+  "no-client-port": "restart",
+  "no-such-host": "recreate",
+  "not-in-list": ({ setup, pods }) => (setup || pods ? "recreate" : "start"),
+  "observer-untold": "restart",
+  "observer-votes": "restart",
+  "one-way": "restart",
+  "open-files": "restart",
+  "out-of-memory": "restart",
+  "pods-unnamed": ({ why }) => why === "service" && "recreate",
+  "port-collision": "restart",
+  probed: ({ ports }) => ports.includes("client") && "restart",
+  "refused-setting": "restart",
+  "sasl-failed": unlessClocksDiffer,
+  "sasl-refused": unlessClocksDiffer,
+  "setting-missing": "restart",
+  "short-ticks": "restart",
+  "slow-disk": "restart",
+  standstill: "restart",
+  "ticks-differ": "restart",
+  tls: "restart",
+  "tls-differs": "restart",
+  "too-many-connections": "restart",
+  "unit-returns": "start",
+  unreachable: ({ fronted }) => fronted === true && "restart",
+  unresolved: "restart",
+  "weightless-group": "restart",
+  "wildcard-address": "restart",
+};
+
+/** @param hasVariables whether the servers get their settings from the variables of a container */
+export function chooseRestart(finding: Finding, hasVariables: boolean): Restart | undefined {
+  // TypeScript cannot tell that the entry for `kind` accepts this finding.
+  const entry = restarts[finding.kind] as Restart | ((finding: Finding) => Restart | false) | undefined;
+  const restart = typeof entry === "function" ? entry(finding) : entry;
+  if (!restart) return undefined;
+  if (hasVariables) return "recreate";
+  // Only a log shows that the server has stopped. It may still run with an earlier version of its files.
+  return restart === "start" && finding.first === null ? "restart" : restart;
+}
