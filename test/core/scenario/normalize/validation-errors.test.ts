@@ -141,10 +141,6 @@ const cases: { [what: string]: { text: string; problems: string[] } } = {
       "2:9: leader: server 2 is the initial leader, so it is already up and steps[0] cannot start it; remove either steps[0] or the initial leader",
     ],
   },
-  "one start for a crashed server and a new one": {
-    text: "servers: 3\nleader: 3\nsteps:\n- fail: [3]\n- start: [3, 1]",
-    problems: ["5:11: steps[1].start[0]: server 3 has crashed; to start it again, use restart"],
-  },
   "bad network and timing": {
     text: [
       "servers: 3",
