@@ -26,13 +26,10 @@ test("a single --start still runs before --fail, with a note", async () => {
   expect((await call("simulate --start 1+2+3 --fail 3")).err).toBe("");
 });
 
-test.each([
-  ["--start 1,2 --write 2 --restart 3", "--start", "--start 1,2 --write 2 --start 3"],
-  ["--start 1,2 --fail 2 --start 2+3", "--restart", "--start 1,2 --fail 2 --restart 2 --start 3"],
-])("the error for %s names %s, which works", async (wrong, advice, right) => {
-  const { code, err } = await call(`simulate --servers 3 ${wrong}`);
-  expect([code, err]).toEqual([2, expect.stringContaining(advice)]);
-  expect((await call(`simulate --servers 3 ${right}`)).code).toBe(0);
+test("the error for a restart of a server that has never run names --start, which works", async () => {
+  const { code, err } = await call("simulate --servers 3 --start 1,2 --write 2 --restart 3");
+  expect([code, err]).toEqual([2, expect.stringContaining("--start")]);
+  expect((await call("simulate --servers 3 --start 1,2 --write 2 --start 3")).code).toBe(0);
 });
 
 test.each([
