@@ -44,6 +44,12 @@ test("if a server with a higher zxid loses, the slide gives the reason and omits
   expect(svg).toContain("Solid blue: the leader at the end. Solid orange: the closest comparison that a vote won.");
 });
 
+test("the slide does not explain the last leader's colour if it shows no earlier leader", async () => {
+  const svg = await slideOf({ servers: 3 });
+  expect(svg).toContain("LEADING");
+  expect(svg).not.toContain("Solid blue");
+});
+
 test("each side of a split has its own closest comparison", async () => {
   const svg = await slideOf({ servers: 5, leader: 5 }, "--partition", "1,2,3/4,5");
   const solid = [...svg.matchAll(/class="f-onChanged">(sid \d) &#62; (\d)</g)].map(

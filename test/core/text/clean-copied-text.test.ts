@@ -94,3 +94,8 @@ test("stripPasteArtifacts preserves the length of the text, and adds nothing but
     }),
   );
 });
+
+test("a table is no diff just because its border begins with +", () => {
+  const table = "+-----+------+\n| sid | zxid |\n| 1   | 8    |\n";
+  expect(stripPasteArtifacts(table)).toBe(table);
+});

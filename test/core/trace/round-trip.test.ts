@@ -3,7 +3,7 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { simulate } from "../../../src/core/simulation/simulate.ts";
 import { traceHeader } from "../../../src/core/simulation/trace-header.ts";
-import { toJson } from "../../../src/core/trace/format/encode-as-ndjson.ts";
+import { encodeLine, toJson } from "../../../src/core/trace/format/encode-as-ndjson.ts";
 import type { TraceLine } from "../../../src/core/trace/format/events.ts";
 import { property, runs } from "../../support/property-runs.ts";
 import { runOf } from "../simulation/arbitrary.ts";
@@ -93,4 +93,11 @@ test("zxids keep all their 64 bits", async () => {
   const [vote] = (await read(ndjson(big))).filter((line) => line.type === "vote");
   expect(vote?.vote.zxid).toBe(0x7fffffffffffff01n);
   expect(ndjson(big)).toContain('"zxid":"0x7fffffffffffff03"');
+});
+
+test("a control character in the name of a log is escaped in its events", () => {
+  const event = { type: "timeout", t: 0, sid: 1, log: "zk\u009b31m.log:7" } as TraceLine;
+  const line = encodeLine(event);
+  expect(line).not.toContain("\u009b");
+  expect(JSON.parse(line)).toEqual(event);
 });

@@ -1,6 +1,7 @@
 /** Tests that all views of a run give the same reasons. */
 import { expect, test } from "vitest";
-import { run } from "../../cli/fake-io.ts";
+import { run, runIn } from "../../cli/fake-io.ts";
+import { logsFolder } from "../../real-ensembles/logs/support/recordings.ts";
 
 async function print(command: string, scenario?: object): Promise<string> {
   const args = command.split(" ");
@@ -43,4 +44,9 @@ test.each(["simulate", "explain"])("%s keeps a zxid that was typed as 1:8, and d
   const text = await print(`${view} --servers 3 --leader 3 --zxid 1:8 --fail 3`);
   expect(text).toContain("(2, 1:8)");
   expect(text).toContain("The zxid 1:8 is write 8 of epoch 1");
+});
+
+test("the zxids are not called 0 if they were 0 only in the first election", async () => {
+  const { out: trace } = await runIn(logsFolder, ["trace", "3.5.8-seq3-leader-killed", "--all", "--json"]);
+  expect((await run(["table"], { stdin: trace })).out).toContain("because the zxids were equal");
 });

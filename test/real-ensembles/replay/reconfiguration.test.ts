@@ -123,3 +123,8 @@ test("a server that connects before it is added gets its own row, and not that o
   const { out } = await runIn(logsFolder, ["trace", "3.8.0-reconfig-add-server/zookeeper-3.log", "-f", "table"]);
   expect(out).toMatch(/S3 is elected .* LEADING +unknown\n +06:06:53 .* LEADING +FOLLOWING\n/);
 });
+
+test("a vote that an unknown member list may explain is unchecked, and no disagreement", async () => {
+  const { code, out } = await runIn(logsFolder, ["trace", "with-reconfigured-members", "--replay", "--json"]);
+  expect([code, JSON.parse(out)]).toMatchObject([0, { agrees: true, unknown: 1 }]);
+});

@@ -66,6 +66,7 @@ describe("a role as a flag's value", () => {
 
   test.each([
     ["--servers 3 --leader 1 --fail 1,2 --fail leader", "--fail: there is no leader when step 2 begins"],
+    ["--servers 5 --leader 3 --fail leader --fail old-leader", 'found "old-leader"'],
     ["--servers 3 --start 1 --pause leader", "--pause: there is no leader when step 2 begins"],
     ["--zxid 8,8,8,7,7 --fail leader", "name the leader, as in --leader 3"],
     ["--zxid 10,12,11 --fail leader", "as in --leader 2. To elect one anyway, put --then before this step"],
