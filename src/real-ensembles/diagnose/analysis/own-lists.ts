@@ -1,10 +1,11 @@
-import { isWildcard, normalizeHost } from "../../../core/formats/hosts.ts";
+import { isOwnHost, isWildcard, normalizeHost } from "../../../core/formats/hosts.ts";
 import { findDisjointMajorities } from "../../../core/trace/cluster/member-lists.ts";
 import { groupBy, sortUnique } from "../../../core/trace/lists.ts";
+import { isSameHost } from "../../logs/sid-from-name.ts";
 import { type ConfigFile, findConfigOwner, versionOf } from "../evidence/zoo-cfg.ts";
 import type { Facts } from "../facts/facts.ts";
 import { listServerLines } from "../facts/hosts.ts";
-import { type Finding, ofKind } from "../model/finding.ts";
+import { type Finding, type FindingOf, ofKind } from "../model/finding.ts";
 
 /** Returns the field `twoLeaders` of a finding about the servers `ids`, if the files decide it. */
 export function judgeLists(ids: readonly number[], { configs, myids }: Facts): { twoLeaders?: boolean } {
@@ -20,8 +21,12 @@ export function judgeLists(ids: readonly number[], { configs, myids }: Facts): {
 }
 
 /** Whether the lists that these findings report may allow two leaders, now or in the middle of a rolling restart. */
-export function maySplit(findings: readonly Finding[]): boolean {
+export function maySplit(findings: readonly Finding[], { configs }: Facts): boolean {
   const present = findings.filter(({ past }) => !past);
+  // The new hosts could form a quorum without the old ones. A single line often differs on purpose, as behind NAT.
+  const movesSeveral = ({ ids }: FindingOf<"members-differ">) => ids.filter((id) => isMoved(id, configs)).length > 1;
+  if (ofKind("members-differ", present).some((one) => one.how === "address" && movesSeveral(one))) return true;
+
   const inFiles = ofKind("members-differ", present).filter(({ how }) => how === "missing" || how === "role");
   const inLogs = ofKind("members-disagree", present)
     .filter(({ sids, stranger }) => sids.some((sid) => sid !== stranger))
@@ -31,6 +36,15 @@ export function maySplit(findings: readonly Finding[]): boolean {
   // If two lists differ by only one server, their majorities always overlap.
   const undecided = differences.flatMap(({ twoLeaders, ids }) => (twoLeaders === undefined ? ids : []));
   return new Set(undecided).size > 1;
+}
+
+/** Whether the files may mean different machines by `id`. */
+function isMoved(id: number, configs: readonly ConfigFile[]): boolean {
+  const hosts = configs
+    .flatMap(({ servers }) => servers.get(id)?.endpoints[0]?.host ?? [])
+    .filter((host) => !isOwnHost(host))
+    .map(normalizeHost);
+  return hosts.some((host) => hosts.some((other) => !isSameHost(host, other)));
 }
 
 function votersOf({ servers }: ConfigFile): number[] {

@@ -37,6 +37,15 @@ test("lines that differ only in their ports get a rolling restart", async () => 
 });
 
 test.each([
+  ["two other hosts", ["zk1", "new2", "new3"], savesDataFirst],
+  ["the full names of their hosts", ["zk1", "zk2.example.com", "zk3.example.com"], restartsInTurn],
+  ["one other host", ["zk1", "zk2.example.com", "new3"], restartsInTurn],
+])("lines with the same ids and %s get the fix that fits their majorities", async (_, hosts, expected) => {
+  const changed = cfg([], ...hosts.map((host, at) => `server.${at + 1}=${host}:2888:3888`));
+  expect(await fixesOf({ "a.cfg": cfg(upTo(3)), "b.cfg": changed })).toEqual([expect.stringMatching(expected)]);
+});
+
+test.each([
   [4, restartsInTurn],
   [5, savesDataFirst],
 ])("if the files do not decide the risk, 3 and %i servers are judged by their difference", async (count, expected) => {
