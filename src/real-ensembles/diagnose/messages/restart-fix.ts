@@ -26,7 +26,7 @@ const restarts: { readonly [K in Kind]?: Restart | ((finding: FindingOf<K>) => R
   "cannot-bind": (finding) =>
     !isOneOf(chooseBindFix(finding).kind, "started-twice", "probably-started-twice") && "start",
   "cannot-follow": ({ cause }) => !isOneOf(cause, "unreachable", "other", "leader-older") && "restart",
-  "client-refused": ({ plain, tls }) => (tls ? tls.problem !== "other" : !plain) && "restart",
+  "client-refused": ({ plain, tls }) => (tls ? !isOneOf(tls.problem, "other", "time") : !plain) && "restart",
   "commands-closed": "restart",
   "disk-failed": ({ problem }) => isOneOf(problem, "sealed", "relative") && "start",
   "duplicate-sid": ({ setup }) => (setup ? "recreate" : "restart"),
@@ -88,4 +88,13 @@ export function chooseRestart(finding: Finding, hasVariables: boolean): Restart 
   if (hasVariables) return "recreate";
   // Only a log shows that the server has stopped. It may still run with an earlier version of its files.
   return restart === "start" && finding.first === null ? "restart" : restart;
+}
+
+/** Whether the fix may give dataDir or dataLogDir another path. The restart would then leave the data behind. */
+export function mayChangeDataFolder(finding: Finding): boolean {
+  if (finding.kind === "misread-key" || finding.kind === "misread-value")
+    return finding.keys.some((key) => isOneOf(key, "dataDir", "dataLogDir"));
+  if (finding.kind === "disk-failed") return finding.problem === "relative";
+  if (finding.kind === "mishap") return finding.what === "snapshots-skipped";
+  return finding.kind === "slow-disk";
 }

@@ -71,6 +71,27 @@ describe("a fix that edits a file", () => {
     expect(describeFinding(finding, en, { variables: {} }).fix).toContain("recreate the changed containers");
   });
 
+  test("says to move the data before the restart, if it changes a data folder", () => {
+    const misread = (key: string) =>
+      describeFinding({ ...common, kind: "misread-value", key, keys: [key], read: "a # b", want: "path", comment: true }, en).fix;
+    const movesFirst = /move its files there while it is stopped.*After a change, restart/s;
+    expect(misread("dataDir")).toMatch(movesFirst);
+    expect(misread("ssl.keyStore.location")).not.toMatch(movesFirst);
+    const slowDisk = samples.find(({ kind }) => kind === "slow-disk") ?? expect.fail("no sample");
+    expect(describeFinding(slowDisk, en).fix).toMatch(movesFirst);
+  });
+
+  test("starts servers without a myid file together only if they have their data", () => {
+    const { fix } = describeFinding({ ...common, kind: "myid-missing", sids: [1, 2], first: logged }, en);
+    expect(fix).toMatch(/do not start those servers together.* Otherwise, start S1 and S2 again\.$/);
+  });
+
+  test("restarts no server for a client's expired certificate", () => {
+    const tls = { problem: "time", by: "server", ends: null, begins: null, reason: null } as const;
+    const { fix } = describeFinding({ ...common, kind: "client-refused", plain: false, tls }, en);
+    expect(fix).toMatch(/The servers need no change\.$/);
+  });
+
   test("gets no second restart", () => {
     const { fix } = describeFinding({ ...common, kind: "fips-digest", onlyClients: true }, en);
     expect(fix).toContain("restart the servers");

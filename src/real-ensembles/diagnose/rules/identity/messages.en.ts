@@ -5,7 +5,7 @@ import { shortenFileLabels } from "../../messages/format.ts";
 import type { Names } from "../../messages/names.ts";
 import { copiesOf, reconfigNeeds, serverListFile, uniqueReplicaIdsFix, verb } from "../../messages/phrases.en.ts";
 import { moveDataDir } from "../../messages/procedures.en.ts";
-import { initial, oneAtATime, restart, restartEach, start, stop } from "../../messages/steps.en.ts";
+import { initial, oneAtATime, restart, restartEach, start, startAgain, stop } from "../../messages/steps.en.ts";
 import { hasByteOrderMark } from "../../parse/setting-mistakes.ts";
 
 /** Some images do not overwrite the old myid file. */
@@ -115,7 +115,7 @@ export const messages = {
         return advice`The system may have emptied /tmp at boot, which removes both myid and the data.${moveDataDir(names, sids)}`;
       if (cut)
         return "In zoo.cfg, separate the folders in the dataDir path with / or \\\\. Java ignores a single backslash, so the server reads a different path.";
-      return "If several servers have also lost their data folder (version-2), do not start those servers together. They could elect a leader that has no data.\nWrite the server's id into the file myid in its dataDir.";
+      return advice`Write the server's id into the file myid in its dataDir. If several servers have also lost their data folder (version-2), do not start those servers together. They could elect a leader that has no data. Otherwise, ${startAgain(names, sids)}.`;
     },
   },
   "myid-not-number": {

@@ -87,7 +87,7 @@ const settingFixes: Readonly<Record<SettingProblem, Advice>> = {
     "Observers do not vote, so the ensemble needs voting servers, preferably three. On all servers, add a server line without :observer for each voting server.",
   nobody:
     "The member list is empty. Copy the server lines from a running server into the file that dynamicConfigFile names (zoo.cfg.dynamic). If a Kubernetes operator manages the servers, do this instead: copy that file to a safe place, then remove the original. The operator's script then writes a new file.",
-  other: "Correct zoo.cfg, then start the server again.",
+  other: "Correct zoo.cfg.",
 };
 
 function imageMismatchFix({ image, path }: { readonly image: string; readonly path: string }): string {

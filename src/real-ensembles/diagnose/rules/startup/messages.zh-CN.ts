@@ -75,7 +75,7 @@ const settingFixes: Readonly<Record<SettingProblem, Advice>> = {
   voters: "观察者没有投票权：在所有服务器上加入相同的、不带 :observer 的 server 行，最好有三个。",
   nobody:
     "成员列表是空的。从正在运行的服务器把 server 行复制到 dynamicConfigFile 所指的文件（zoo.cfg.dynamic）中。使用 operator 时，先备份再删除该文件，脚本会重新写入。",
-  other: "改正 zoo.cfg，再启动服务器。",
+  other: "改正 zoo.cfg。",
 };
 
 const imageMismatchFix = ({ image, path }: { readonly image: string; readonly path: string }) => {
