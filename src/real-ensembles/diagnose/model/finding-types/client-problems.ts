@@ -73,8 +73,8 @@ export interface AheadFinding {
    */
   readonly begun?: true;
   /**
-   * Present if the server that rejects the clients runs standalone. It has no leader, so it cannot get the newer data
-   * that those clients have seen.
+   * Present if the server that rejects the clients probably runs standalone: the zxids have epoch 0, and its log shows
+   * no later election. Without a leader, it cannot get the newer data that those clients have seen.
    */
   readonly alone?: true;
   /** Present if the server started with empty data. */

@@ -77,6 +77,19 @@ describe("clients that are rejected throughout the log", () => {
     expect((await diagnoseTexts({ "zk2.log": fresh })).findings).toMatchObject([{ kind: "client-ahead", fresh: true }]);
   });
 
+  test("show a standalone server by zxids of epoch 0 only if it has not joined an ensemble since", async () => {
+    const refusal =
+      "Refusing session request for client /10.0.0.9:5000 as it has seen zxid 0x3f1 our last zxid is 0x6b client must try another server";
+    const joins = "FOLLOWING - LEADER ELECTION TOOK - 200 MS";
+    const standalone = "Either no config or no quorum defined in config, running in standalone mode";
+    const isAloneAfter = async (first: string, second: string) => {
+      const { findings } = await diagnoseTexts({ "zk2.log": logOf(2, [0, first], [10, second], [20, refusal]) });
+      return "alone" in (findings.find(({ kind }) => kind === "client-ahead") ?? expect.fail("no finding"));
+    };
+    expect(await isAloneAfter(standalone, joins)).toBe(false);
+    expect(await isAloneAfter(joins, standalone)).toBe(true);
+  });
+
   test.each([
     ["en", /Fix: If S2 has the data that you want, restart the clients,.* only if several standalone servers .* 1\. /s],
     ["zh-CN", /如果 S2 上的数据正是你需要的，重启这些客户端.*只有要把多台单机服务器组成集群时.* 1\. /s],
