@@ -1,6 +1,7 @@
 /** A server reads its files only when it starts. This chooses the restart that ends a fix which has none of its own. */
 
 import type { Finding, FindingOf, Kind } from "../model/finding.ts";
+import type { ClientTls } from "../model/finding-types/connection-problems.ts";
 import { classifySaslError } from "../parse/error-causes.ts";
 import { chooseBindFix } from "./bind-fix.ts";
 
@@ -16,6 +17,8 @@ const isOneOf = (value: string | null, ...values: readonly string[]) => value !=
 const unlessClocksDiffer = ({ reason }: { readonly reason: string | null }) =>
   classifySaslError(reason) !== "clock" && "restart";
 
+const mayChangeServerTls = ({ by, problem }: ClientTls) => by === "client" || !isOneOf(problem, "other", "time");
+
 /** The kinds whose fix edits a server's file or setting. A function returns false for the variants that edit none. */
 const restarts: { readonly [K in Kind]?: Restart | ((finding: FindingOf<K>) => Restart | false) } = {
   aborted: ({ problem }) =>
@@ -26,7 +29,7 @@ const restarts: { readonly [K in Kind]?: Restart | ((finding: FindingOf<K>) => R
   "cannot-bind": (finding) =>
     !isOneOf(chooseBindFix(finding).kind, "started-twice", "probably-started-twice") && "start",
   "cannot-follow": ({ cause }) => !isOneOf(cause, "unreachable", "other", "leader-older") && "restart",
-  "client-refused": ({ plain, tls }) => (tls ? !isOneOf(tls.problem, "other", "time") : !plain) && "restart",
+  "client-refused": ({ plain, tls }) => (tls ? mayChangeServerTls(tls) : !plain) && "restart",
   "commands-closed": "restart",
   "disk-failed": ({ problem }) => isOneOf(problem, "sealed", "relative") && "start",
   "duplicate-sid": ({ setup }) => (setup ? "recreate" : "restart"),
