@@ -73,7 +73,10 @@ describe("a fix that edits a file", () => {
 
   test("says to move the data before the restart, if it changes a data folder", () => {
     const misread = (key: string) =>
-      describeFinding({ ...common, kind: "misread-value", key, keys: [key], read: "a # b", want: "path", comment: true }, en).fix;
+      describeFinding(
+        { ...common, kind: "misread-value", key, keys: [key], read: "a # b", want: "path", comment: true },
+        en,
+      ).fix;
     const movesFirst = /move its files there while it is stopped.*After a change, restart/s;
     expect(misread("dataDir")).toMatch(movesFirst);
     expect(misread("ssl.keyStore.location")).not.toMatch(movesFirst);

@@ -1,8 +1,8 @@
 import { groupBy } from "../../../../core/trace/lists.ts";
-import { judgeLists } from "../../analysis/own-lists.ts";
 import type { Rule } from "../../engine/rule.ts";
 import type { FailureCount } from "../../evidence/server-log/failure-counts.ts";
 import { findingFromLogs } from "../../facts/facts.ts";
+import { judgeLists } from "../../facts/own-lists.ts";
 import type { FindingOf } from "../../model/finding.ts";
 
 export const membersDisagreeRule: Rule<"members-disagree"> = {

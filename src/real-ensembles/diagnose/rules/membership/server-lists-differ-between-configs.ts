@@ -2,10 +2,10 @@ import { isWildcard, normalizeHost } from "../../../../core/formats/hosts.ts";
 import { groupBy, sortUnique } from "../../../../core/trace/lists.ts";
 import { disagreeOnOwnAddress, explainsTwoLeaders } from "../../analysis/causes.ts";
 import { ownersOf } from "../../analysis/config-checks.ts";
-import { judgeLists } from "../../analysis/own-lists.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { type ConfigFile, type ConfigServer, findConfigOwner, versionOf } from "../../evidence/zoo-cfg.ts";
 import { type Facts, findingFromFiles } from "../../facts/facts.ts";
+import { judgeLists } from "../../facts/own-lists.ts";
 import { type Evidence, type Finding, type FindingOf, includesAll } from "../../model/finding.ts";
 
 export const membersDifferRule: Rule<"members-differ"> = {

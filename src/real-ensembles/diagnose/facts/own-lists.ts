@@ -3,9 +3,9 @@ import { findDisjointMajorities } from "../../../core/trace/cluster/member-lists
 import { groupBy, sortUnique } from "../../../core/trace/lists.ts";
 import { isSameHost } from "../../logs/sid-from-name.ts";
 import { type ConfigFile, findConfigOwner, versionOf } from "../evidence/zoo-cfg.ts";
-import type { Facts } from "../facts/facts.ts";
-import { listServerLines } from "../facts/hosts.ts";
 import { type Finding, type FindingOf, ofKind } from "../model/finding.ts";
+import type { Facts } from "./facts.ts";
+import { listServerLines } from "./hosts.ts";
 
 /** Returns the field `twoLeaders` of a finding about the servers `ids`, if the files decide it. */
 export function judgeLists(ids: readonly number[], { configs, myids }: Facts): { twoLeaders?: boolean } {
