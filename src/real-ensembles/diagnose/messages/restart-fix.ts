@@ -60,6 +60,7 @@ const restarts: { readonly [K in Kind]?: Restart | ((finding: FindingOf<K>) => R
   "observer-votes": "restart",
   "one-way": "restart",
   "open-files": "restart",
+  "other-protocol": ({ speaks, port }) => speaks === "tls" && port === "client" && "restart",
   "out-of-memory": "restart",
   "pods-unnamed": ({ why }) => why === "service" && "recreate",
   "port-collision": "restart",
