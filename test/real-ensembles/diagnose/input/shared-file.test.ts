@@ -3,7 +3,7 @@
 import { expect, test } from "vitest";
 import type { Diagnosis } from "../../../../src/real-ensembles/diagnose/model/diagnosis.ts";
 import { run } from "../../../cli/fake-io.ts";
-import { broken, follows, leads, looks, rejoins, starts } from "../support/ensemble-logs.ts";
+import { broken, follows, leads, looks, losesLeader, rejoins, starts } from "../support/ensemble-logs.ts";
 import { type LogEntry, logOf, refusedEntry } from "../support/log-builder.ts";
 
 /** Kafka's layout shows neither the id nor the thread. */
@@ -217,6 +217,17 @@ test("a server whose votes have no id is not said to get none", async () => {
     "error ends-at-once",
   );
   expect(await listProblems(inKafkaLayout(...threeStarts, ...losses))).toEqual([]);
+});
+
+test("lines with an id count for their server, although other lines of the file have none", async () => {
+  const elections = [20, 40, 60, 80].flatMap((seconds) => [
+    ofPeer(3, ...leads(seconds, 3)),
+    ...[1, 2].map((sid) => ofPeer(sid, ...[losesLeader(seconds), ...follows(seconds, sid, 3)])),
+  ]);
+  const text = mixedWithIds + onThread("NIOWorkerThread-1", rejects(3)) + elections.join("");
+  const { findings, err } = await diagnose("server.log", text);
+  expect(err).toContain("a line without a server id counts for none of them");
+  expect(findings).toMatchObject([{ kind: "repeated-elections", sids: [1, 2, 3] }]);
 });
 
 test("rejected clients without an id count only if they outlast the last election", async () => {

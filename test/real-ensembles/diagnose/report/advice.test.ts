@@ -38,6 +38,16 @@ describe("a step that stops a server", () => {
   });
 });
 
+test.each([
+  ["start", 1],
+  ["restart", 1],
+  ["stop", 0],
+] as const)("if the lists may allow two leaders, a %s of a spare server gets %i warnings", (action, count) => {
+  const situation = { ...unknownSituation, spare: [1], maySplit: true } as const;
+  const warnings = findWarnings([{ action, target: [1], text: "" }], situation, en, names);
+  expect(warnings).toEqual(Array(count).fill(en.checks.maySplit));
+});
+
 describe("a fix that edits a file", () => {
   // `testRule` makes the same check for each case of a rule.
   test("says what to restart, in every variant of every rule", () => {

@@ -207,6 +207,14 @@ test.each([1, 20])("broken pipes and one alert, at second %i, are one finding ab
   expect(await printReport(files)).toMatch(/IP address.*restart S1, S2 and S3/);
 });
 
+test("an alert is quoted only once, even if later calls to that peer end with a broken pipe", async () => {
+  const log = logOf(1, [0, "LOOKING"], connectFailureLine(1, 3, [alert]), connectFailureLine(20, 3, [brokenPipe]));
+  const { findings } = await diagnoseTexts({ "zk1.log": log });
+  expect(findings).toMatchObject([
+    { kind: "tls", evidence: [{ text: expect.stringContaining("certificate_unknown") }] },
+  ]);
+});
+
 test("broken pipes without an alert are a TLS failure, and no certificate or firewall is blamed", async () => {
   const files = failingCalls(() => brokenPipe);
   expect((await diagnoseTexts(files)).findings).toMatchObject([{ kind: "tls", sids: [1, 2, 3], certificate: null }]);
