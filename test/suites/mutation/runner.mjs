@@ -141,7 +141,9 @@ export class MutantRunner {
   /** Ends the tests when the CPU time of the process passes `endMs`. Returns a function that removes the limit. */
   #limitCpu(endMs) {
     const timer = setInterval(() => {
-      if (cpuMs() > endMs) for (const worker of this.#workers) worker.terminate();
+      if (cpuMs() <= endMs) return;
+      for (const worker of this.#workers) worker.terminate();
+      this.#workers.clear();
     }, 500);
     return () => clearInterval(timer);
   }
