@@ -59,6 +59,7 @@ export function stepElection(server: ElectionState, input: ElectionInput): Resul
     case "receive":
       return receive(server, input.notification);
     case "timeout":
+      assertState(server, server.peerState === "LOOKING", "time out");
       return server.finalizing ? becomeDecided(server) : handleTimeout(server, input.delivered);
     case "established":
       return { state: withPeerEpoch(server, input.epoch), effects: [] };
@@ -125,7 +126,7 @@ interface Received {
 
 /** One turn of the loop in which a LOOKING server takes notifications from its queue. */
 function lookForLeader(server: ElectionState, senderIndex: number, n: Notification): Result {
-  const leaderIndex = n.vote.leader === null ? undefined : server.self.verifier.indexOf(n.vote.leader);
+  const leaderIndex = server.self.verifier.indexOf(n.vote.leader);
   if (server.finalizing) {
     const { wins, by } = compareVotes(n.vote, server.proposal, weightOf(server, leaderIndex));
     if (!wins) return { state: server, effects: keepVote[by] };
@@ -187,7 +188,7 @@ function countVote(
 ): Result {
   const { self } = server;
   const recvset = votes.put(senderIndex, leaderIndex, n);
-  const proposedIndex = proposal.leader === null ? undefined : self.verifier.indexOf(proposal.leader);
+  const proposedIndex = self.verifier.indexOf(proposal.leader);
   const finalizing =
     proposedIndex !== undefined &&
     self.verifier.isQuorum(recvset.supportOfProposal(proposedIndex, proposal, logicalClock));
@@ -211,7 +212,6 @@ function countVote(
 
 /** Ends the election after finalizeWait has passed without a better vote: the proposed server is the leader. */
 function becomeDecided(server: ElectionState): Result {
-  assertState(server, server.peerState === "LOOKING", "decide");
   const { proposal, logicalClock, round, recvset } = server;
   const current = { vote: proposal, electionEpoch: logicalClock, round };
   return {
@@ -225,7 +225,6 @@ function becomeDecided(server: ElectionState): Result {
  * its earlier messages were delivered.
  */
 function handleTimeout(server: ElectionState, delivered: boolean): Result {
-  assertState(server, server.peerState === "LOOKING", "time out");
   const next = Math.min(server.notTimeout * 2, server.self.maxNotificationInterval);
   const state = { ...server, notTimeout: next };
   const backoff: ElectionEffect = { kind: "backoff", waited: server.notTimeout };

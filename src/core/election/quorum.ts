@@ -20,7 +20,7 @@ export class QuorumVerifier {
   /** The servers that can vote (ZooKeeper's "participants"), in sid order. */
   readonly voters: readonly Voter[];
   readonly none: Support;
-  readonly #indexBySid: ReadonlyMap<number, number>;
+  readonly #indexBySid: ReadonlyMap<number | null, number>;
   readonly #groups: readonly number[];
   readonly #groupWeights: readonly number[];
   readonly #countedGroups: number;
@@ -37,8 +37,8 @@ export class QuorumVerifier {
     this.none = names.length === 1 ? 0 : names.map(() => 0);
   }
 
-  /** Returns the server's index in `voters`, or undefined for an observer or an unknown sid. */
-  indexOf(sid: number): number | undefined {
+  /** Returns the server's index in `voters`, or undefined for an observer, an unknown sid or an empty vote. */
+  indexOf(sid: number | null): number | undefined {
     return this.#indexBySid.get(sid);
   }
 

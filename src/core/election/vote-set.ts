@@ -82,7 +82,7 @@ export class VoteSet {
     const next = new VoteSet(this.#verifier, chunks);
     this.#writableChunk(chunks, voterIndex)[slotOf(voterIndex)] = notification;
     if (old) {
-      const oldLeaderIndex = old.vote.leader === null ? undefined : this.#verifier.indexOf(old.vote.leader);
+      const oldLeaderIndex = this.#verifier.indexOf(old.vote.leader);
       if (oldLeaderIndex === undefined) throw new Error(`the stored vote of server ${old.from} names no voter`);
       this.#writableChunk(chunks, oldLeaderIndex)[slotOf(oldLeaderIndex) + 1] = this.#updateCount(
         next.#countsOf(oldLeaderIndex),
@@ -155,7 +155,7 @@ export class VoteSet {
   /** Returns the sorted sids of the voters whose last notification supports this vote. Iterates over all voters. */
   supporters(vote: Vote, electionEpoch: number, equality: VoteEquality): number[] {
     const sids: number[] = [];
-    for (let voterIndex = 0; voterIndex < this.#verifier.voters.length; voterIndex++) {
+    for (const voterIndex of this.#verifier.voters.keys()) {
       const ballot = this.get(voterIndex);
       if (!ballot) continue;
       const same = ballot.electionEpoch === electionEpoch && sameVote(ballot.vote, vote);

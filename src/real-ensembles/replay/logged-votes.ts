@@ -198,7 +198,7 @@ export function inferLoggedDecision(
 /** The server's own vote counts even if the log omits it. */
 function withOwnVote(sid: number, { self, recvset, logicalClock, round }: ElectionState, vote: Vote): VoteSet {
   const own = self.verifier.indexOf(sid);
-  const leader = vote.leader === null ? undefined : self.verifier.indexOf(vote.leader);
+  const leader = self.verifier.indexOf(vote.leader);
   if (own === undefined || leader === undefined) return recvset;
   return recvset.put(own, leader, { from: sid, state: "LOOKING", round, vote, electionEpoch: logicalClock });
 }

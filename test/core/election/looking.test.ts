@@ -1,5 +1,6 @@
 /** Tests how a LOOKING server handles notifications from other LOOKING servers (lookForLeader). */
 import { describe, expect, test } from "vitest";
+import { newServer, pollMs } from "../../../src/core/election/election-state.ts";
 import { unknownZxid } from "../../../src/core/election/vote.ts";
 import {
   applyInput,
@@ -160,4 +161,16 @@ describe("timeouts", () => {
     const again = { kind: "look", zxid: 0n, currentEpoch: 0 } as const;
     expect(applyInput(waited.state, again).done.poll).toBe(200);
   });
+});
+
+// The simulator compares states by identity, to tell whether an election still makes progress.
+test.each(["LOOKING", "FOLLOWING"] as const)("a repeated vote of a %s server leaves the same state object", (state) => {
+  const notification = from(2, vote(3), { state });
+  const once = deliverNotifications(startLooking({ voters: 5 }), notification);
+  expect(deliverNotifications(once, { ...notification }).state).toBe(once.state);
+});
+
+test("before its first election, a server is not in finalizeWait", () => {
+  const self = { ...startLooking().state.self, minNotificationInterval: 50, finalizeWait: 200 };
+  expect(pollMs(newServer(self, 0))).toBe(50);
 });

@@ -93,3 +93,8 @@ test("support is the same whether voters are added at once, one by one, or added
     runs(300),
   );
 });
+
+test("an index beyond the voters is rejected, and does not count as a weight", () => {
+  const verifier = new QuorumVerifier(majority(3));
+  expect(() => verifier.add(verifier.none, 3)).toThrow("no voter or group has the index 3");
+});

@@ -129,6 +129,18 @@ test("a repeated notification returns the same set", () => {
   expect(set.put(0, 1, { ...notification, vote: { ...notification.vote }, round: 7 })).toBe(set);
 });
 
+test("the servers of an ensemble share one empty set", () => {
+  const verifier = new QuorumVerifier(three);
+  expect(VoteSet.empty(verifier)).toBe(VoteSet.empty(verifier));
+});
+
+test("a stored vote for a server that is no voter cannot be subtracted, and is rejected", () => {
+  const notification = buildNotification(1, "LOOKING", 0n);
+  const forStranger = { ...notification, vote: { ...notification.vote, leader: 9 } };
+  const set = VoteSet.empty(new QuorumVerifier(three)).put(0, 1, forStranger);
+  expect(() => set.put(0, 1, notification)).toThrow("the stored vote of server 1 names no voter");
+});
+
 test("decided votes match on leader and peerEpoch, but a LOOKING vote must match in all four fields", () => {
   const verifier = new QuorumVerifier(three);
   const decided = VoteSet.empty(verifier)
