@@ -6,6 +6,8 @@ import {
   epochOf,
   firstOfEpoch,
   hexZxid,
+  higherZxid,
+  lowerZxid,
   makeZxid,
   maxEpoch,
   maxZxid,
@@ -67,4 +69,10 @@ describe("parsing zxids", () => {
   test("readZxid returns 0 for an invalid value", () => {
     expect([readZxid("1:8"), readZxid("eight")]).toEqual([makeZxid(1, 8), 0n]);
   });
+});
+
+test("the higher and the lower of two zxids do not depend on their order", () => {
+  const [early, late] = [makeZxid(1, 9), makeZxid(2, 1)];
+  expect([higherZxid(early, late), higherZxid(late, early)]).toEqual([late, late]);
+  expect([lowerZxid(early, late), lowerZxid(late, early)]).toEqual([early, early]);
 });

@@ -1,5 +1,5 @@
 import type { QuorumVerifier } from "../election/quorum.ts";
-import { compareZxids, counterOf, makeZxid, maxZxid } from "../zxid.ts";
+import { compareZxids, counterOf, lowerZxid, makeZxid, maxZxid } from "../zxid.ts";
 import type { Packet, StepResult, ZabEffect } from "./packets.ts";
 import { planSync } from "./synchronize.ts";
 import { commit, type History, logTransactions } from "./transaction-history.ts";
@@ -99,7 +99,7 @@ export function initialLeader(
   const { zxid, currentEpoch } = history;
   const learners = new Map<number, LearnerView>();
   for (const [follower, view] of followers) {
-    const has = view.zxid < zxid ? view.zxid : zxid;
+    const has = lowerZxid(view.zxid, zxid);
     // New proposals would overwrite the extra transactions of a follower that starts ahead, so it gets none.
     const sent = view.zxid > zxid ? maxZxid : has;
     learners.set(follower, { votes: view.votes, stage: "ready", zxid: view.zxid, sent, acked: has });
@@ -119,7 +119,7 @@ export function initialLeader(
     committed: 0n,
   };
   const known = committed ?? lastQuorumAckedZxid(state);
-  const processed = known < zxid ? known : zxid;
+  const processed = lowerZxid(known, zxid);
   // The leader's in-memory data includes only the committed transactions. Later ones are only in its transaction log.
   const memory = { processed, committedLog: logUpTo(history.committedLog, processed) };
   return { ...state, history: { ...history, ...memory }, committed: processed };
@@ -247,7 +247,7 @@ function finishElection(state: LeaderState): Result {
 function synchronize(state: LeaderState, to: number): Result {
   const view = learnerViewOf(state, to);
   const { history, epoch, committed } = state;
-  const { mode, why, zxid, proposals, last } = planSync(view.zxid, history);
+  const { mode, why, zxid, proposals } = planSync(view.zxid, history);
   const send = (packet: Packet): ZabEffect => ({ kind: "send", to, packet });
   const snapshot = { log: logUpTo(history.log, zxid), treeOnly: logUpTo(history.treeOnly, zxid) };
   const sync: Packet =
@@ -255,12 +255,11 @@ function synchronize(state: LeaderState, to: number): Result {
   const effects: ZabEffect[] = [send(sync)];
   // A serving leader also sends its uncommitted proposals to a joining follower, but not to an observer
   // (Leader.startForwarding).
-  const uncommitted =
-    view.votes && state.stage === "broadcast" ? logAfter(history.log, max(last, committed)) : emptyLog;
+  const uncommitted = view.votes ? logAfter(history.log, committed) : emptyLog;
   if (uncommitted.length > 0) effects.push(send({ kind: "PROPOSAL", log: uncommitted }));
   effects.push(send({ kind: "NEWLEADER", epoch }));
   const sent = view.votes ? state.proposed : committed;
-  return { state: withLearnerView(state, to, { ...view, stage: "syncing", sent: max(sent, last) }), effects };
+  return { state: withLearnerView(state, to, { ...view, stage: "syncing", sent }), effects };
 }
 
 function handleNewLeaderAck(state: LeaderState, from: number): Result {
@@ -294,10 +293,6 @@ function serve(state: LeaderState): Result {
   };
   const ready = [...learners].filter(([, view]) => view.stage === "ready").map(([sid]) => upToDate(sid));
   return { state: next, effects: [{ kind: "serves", epoch }, ...ready] };
-}
-
-function max(a: bigint, b: bigint): bigint {
-  return a > b ? a : b;
 }
 
 /** The highest zxid counter that a transaction can have within an epoch (Leader.propose). */

@@ -1,4 +1,4 @@
-import { makeZxid } from "../zxid.ts";
+import { higherZxid, lowerZxid, makeZxid } from "../zxid.ts";
 import type { Packet, StepResult, SyncMilestone, ZabEffect } from "./packets.ts";
 import {
   commit,
@@ -258,14 +258,10 @@ function historyAfterSync(
   return {
     ...written,
     // A TRUNC does not delete the old snapshot file, which can have a higher zxid than the one taken now.
-    snapshot: mode === "TRUNC" ? max(before.snapshot, written.zxid) : written.zxid,
+    snapshot: mode === "TRUNC" ? higherZxid(before.snapshot, written.zxid) : written.zxid,
     // Transactions sent with a snapshot bypass committedLog.
     ...(mode === "SNAP" && { committedLog: emptyLog }),
   };
-}
-
-function max(a: bigint, b: bigint): bigint {
-  return a > b ? a : b;
 }
 
 function loggedEffects(log: TransactionLog): ZabEffect[] {
@@ -291,7 +287,7 @@ function log(state: LearnerState, more: TransactionLog): Result {
 
 function applyCommitted(state: LearnerState, zxid: bigint): LearnerState {
   const { history, commitLogCount } = state;
-  const known = zxid < history.zxid ? zxid : history.zxid;
+  const known = lowerZxid(zxid, history.zxid);
   return { ...state, history: commit(history, known, commitLogCount) };
 }
 

@@ -18,7 +18,6 @@ export interface SyncPlan {
   readonly zxid: bigint;
   /** The committed transactions that the leader sends after its DIFF or TRUNC packet. */
   readonly proposals: TransactionLog;
-  readonly last: bigint;
 }
 
 /**
@@ -40,9 +39,9 @@ export function planSync(zxid: bigint, leader: History): SyncPlan {
   // that epoch to remove, so the leader must not send it TRUNC.
   const isEpochStart = counterOf(zxid) === 0;
 
-  if (zxid === processed) return { mode: "DIFF", why: "same", zxid, proposals: emptyLog, last: zxid };
+  if (zxid === processed) return { mode: "DIFF", why: "same", zxid, proposals: emptyLog };
   if (zxid > maxCommittedLog && !isEpochStart)
-    return { mode: "TRUNC", why: "ahead", zxid: maxCommittedLog, proposals: emptyLog, last: maxCommittedLog };
+    return { mode: "TRUNC", why: "ahead", zxid: maxCommittedLog, proposals: emptyLog };
   if (zxid > maxCommittedLog) return snapshot("unknown", processed);
   if (zxid >= minCommittedLog) return proposalsFrom(committedLog, zxid, maxCommittedLog, processed);
   const onDisk = readNewestLogFile(zxid, minCommittedLog, leader);
@@ -61,7 +60,7 @@ function readNewestLogFile(zxid: bigint, minCommittedLog: bigint, { files, log }
 }
 
 function snapshot(why: SyncReason, zxid: bigint): SyncPlan {
-  return { mode: "SNAP", why, zxid, proposals: emptyLog, last: zxid };
+  return { mode: "SNAP", why, zxid, proposals: emptyLog };
 }
 
 /**
@@ -73,12 +72,11 @@ function snapshot(why: SyncReason, zxid: bigint): SyncPlan {
  */
 function proposalsFrom(log: TransactionLog, zxid: bigint, maxCommittedLog: bigint, processed: bigint): SyncPlan {
   const proposals = logAfter(log, zxid);
-  const last = proposals.length > 0 ? lastZxidOf(proposals) : zxid;
   if (containsZxid(log, zxid)) {
-    return { mode: "DIFF", why: proposals.length > 0 ? "behind" : "same", zxid: maxCommittedLog, proposals, last };
+    return { mode: "DIFF", why: proposals.length > 0 ? "behind" : "same", zxid: maxCommittedLog, proposals };
   }
-  if (counterOf(zxid) === 0) return { mode: "DIFF", why: "new-epoch", zxid: maxCommittedLog, proposals, last };
+  if (counterOf(zxid) === 0) return { mode: "DIFF", why: "new-epoch", zxid: maxCommittedLog, proposals };
   const next = proposals[0]?.first ?? zxid;
   if (epochOf(next) !== epochOf(zxid)) return snapshot("other-epoch", processed);
-  return { mode: "TRUNC", why: "diverged", zxid: lastZxidOf(logUpTo(log, zxid)), proposals, last };
+  return { mode: "TRUNC", why: "diverged", zxid: lastZxidOf(logUpTo(log, zxid)), proposals };
 }

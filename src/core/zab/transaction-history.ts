@@ -1,3 +1,4 @@
+import { higherZxid } from "../zxid.ts";
 import {
   appendToLog,
   emptyLog,
@@ -47,8 +48,7 @@ export interface History {
 /** Simulates startup: loads the snapshot and replays the transactions logged after it (ZKDatabase.loadDataBase). */
 export function loadDatabase(history: History, commitLogCount: number): History {
   const { log, snapshot } = history;
-  const last = lastZxidOf(log);
-  const zxid = last > snapshot ? last : snapshot;
+  const zxid = higherZxid(lastZxidOf(log), snapshot);
   const committedLog = trimCommittedLog(logAfter(log, snapshot), commitLogCount);
   return { ...history, zxid, processed: zxid, committedLog, beginsFile: true };
 }

@@ -272,3 +272,7 @@ describe("in broadcast", () => {
     expect(serving(false).hears({ kind: "INFORM", log: logOf("2:1-2:2") })).toEqual(["logged 2 2:2"]);
   });
 });
+
+test("a learner rejects a packet that only a learner sends", () => {
+  expect(() => learner().hears({ kind: "ACK", zxid: z("1:8") })).toThrow("a leader does not send ACK");
+});

@@ -335,3 +335,8 @@ test("by default, an initial leader has committed the transactions that a quorum
   const leader = new LeaderHarness({ state, effects: [] });
   expect(leader.write(1)).toEqual(["proposed 1 1:9", "2: PROPOSAL 1:7-1:9", "3: PROPOSAL 1:5-1:9"]);
 });
+
+test("a leader rejects a packet that only a leader sends", () => {
+  const packet = { kind: "UPTODATE" } as const;
+  expect(() => createLeader(3).input({ kind: "packet", from: 2, packet })).toThrow("a learner does not send UPTODATE");
+});

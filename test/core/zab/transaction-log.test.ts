@@ -68,3 +68,25 @@ test("operations on zxid ranges agree with the same operations on single zxids",
     }),
   );
 });
+
+test("every log of the zxids 1:1 to 1:5 can be subtracted from, and merged with, every other", () => {
+  const all = [1, 2, 3, 4, 5].map((counter) => z(`1:${counter}`));
+  const zxidsOf = (bits: number) => all.filter((_, index) => (bits >> index) & 1);
+  const logs = Array.from({ length: 2 ** all.length }, (_, bits) =>
+    zxidsOf(bits).reduce((log, zxid) => appendToLog(log, [{ first: zxid, last: zxid }]), emptyLog),
+  );
+  for (const [bits, log] of logs.entries()) {
+    const differences = logs.map((other) => subtractLog(log, other));
+    expect(differences).toEqual(logs.map((_, otherBits) => logs[bits & ~otherBits]));
+    const unions = logs.map((other) => mergeLogs(log, other));
+    expect(unions).toEqual(logs.map((_, otherBits) => logs[bits | otherBits]));
+  }
+});
+
+test("a result that is the whole log, or nothing, is not copied, because each write cuts the log of every server", () => {
+  const log = logOf("1:1-1:3 2:1");
+  expect(logUpTo(log, z("2:1"))).toBe(log);
+  expect(mergeLogs(log, emptyLog)).toBe(log);
+  expect(logAfter(log, z("2:1"))).toBe(emptyLog);
+  expect(subtractLog(log, log)).toBe(emptyLog);
+});
