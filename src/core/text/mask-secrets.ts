@@ -122,8 +122,9 @@ function secretAfter(text: string, word: string, start: number): Span | undefine
   const end = start + word.length;
   if (isSecretKey(word)) return valueOfKey(text, word, start);
   const found = matchAt(word === "value" ? valueThenName : (credentials.get(word) ?? urlPassword), text, end);
-  const [from, to] = found?.indices?.[1] ?? [];
-  if (from === undefined || to === undefined) return undefined;
+  const captured = found?.indices?.[1];
+  if (!captured) return undefined;
+  const [from, to] = captured;
   if (word !== "value") return { from, to };
   // Without `- ` or `{` before `value`, the name may belong to the next variable in the `env` list.
   return /(?:- |\{\s*)["']?$/.test(textBefore(text, start)) && isSecretKey(found?.[2] ?? "") ? { from, to } : undefined;

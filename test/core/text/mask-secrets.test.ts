@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { createExcerptMasker, maskSecrets } from "../../../src/core/text/mask-secrets.ts";
+import { createExcerptMasker, maskSecrets, maskSecretsIn } from "../../../src/core/text/mask-secrets.ts";
 
 test.each([
   ["ssl.keyStore.password=two words", "ssl.keyStore.password=***"],
@@ -13,6 +13,7 @@ test.each([
   ["bad entry password=one, two: three", "bad entry password=***"],
   ["bad entry token: one, two: three", "bad entry token: ***"],
   ["env: { password: one, sid: 1 }", "env: { password: ***, sid: 1 }"],
+  ["password=\npassword=a", "password=\npassword=***"],
   ["keytool -storepass abc -list", "keytool -storepass *** -list"],
   ['Server { user_bob="a \\" b" password="c"; };', 'Server { user_bob="***" password="***"; };'],
   ['required password="cut off he', 'required password="***'],
@@ -22,6 +23,8 @@ test.each([
     "- name: ZOO_PASSWORD\n  value: a b\n- name: A\n  value: c",
     "- name: ZOO_PASSWORD\n  value: ***\n- name: A\n  value: c",
   ],
+  ["- name: TOKEN\n  value: |\n    one\n    two\n  a: 1", "- name: TOKEN\n  value: ***\n    ***\n    ***\n  a: 1"],
+  ["- name: TOKEN\n  value: a --b c=d", "- name: TOKEN\n  value: ***"],
   ["- value: a b\n  name: ZOO_PASSWORD", "- value: ***\n  name: ZOO_PASSWORD"],
   [
     '[{"name":"TOKEN","value":"a"},{"name":"A","value":"c"}]',
@@ -49,14 +52,47 @@ test.each([
   "No password found for user: bob",
   "Could not send the SASL token: javax.security.sasl.SaslException: no credentials",
   "- name: A\n  value: c\n- name: ZOO_PASSWORD\n  valueFrom: {}",
+  "- value: a b\n  name: ZOO_MY_ID\n- name: TOKEN",
+  "- name: A\n  value: c\n  name: ZOO_PASSWORD",
+  "password was incorrect",
+  "Setting ssl.keyStore.password is missing",
   "docker run -u 1000:1000 zookeeper",
   "passwords.txt:12",
 ])("leaves %j as it is", (text) => {
   expect(maskSecrets(text)).toBe(text);
 });
 
-test("masks an excerpt that is a secret at its place in the source, and only there", () => {
-  const maskExcerpt = createExcerptMasker("password: zookeeper\nimage: zookeeper\n");
-  expect(maskExcerpt?.("zoo", 0)).toBe("***");
-  expect(maskExcerpt?.("zookeeper", 20)).toBe("zookeeper");
+test("masks the strings at any depth of plain data, and keeps its other values", () => {
+  const data = (secret: string) => ({
+    lines: [`token=${secret}`, { text: `pwd=${secret}` }],
+    sid: 1,
+    at: null,
+    zxid: 1n,
+  });
+  expect(maskSecretsIn(data("abc"))).toEqual(data("***"));
+});
+
+test("a source without secrets needs no masker", () => {
+  expect(createExcerptMasker("image: zookeeper\npassword:\n")).toBeUndefined();
+});
+
+test("every excerpt hides exactly its part of the secrets, from whichever place it is cut", () => {
+  // Only the secrets have capitals.
+  const source = "pwd=ABC\nsid=1\ntoken=DE\nport=2";
+  const maskExcerpt = createExcerptMasker(source);
+  for (let from = 0; from < source.length; from++) {
+    const excerpts = [...source.slice(from)].map((_, index) => source.slice(from, from + index + 1));
+    const expected = excerpts.map((excerpt) => excerpt.replace(/[A-Z]+/g, "***"));
+    expect(excerpts.map((excerpt) => maskExcerpt?.(excerpt, from))).toEqual(expected);
+  }
+});
+
+test.each([
+  ["at the secret", "zookeeper", 10, "***"],
+  ["before the secret", "zoo", 0, "***"],
+  ["at the same text elsewhere", "zookeeper", 20, "zookeeper"],
+  ["after its only place", "password: zookeeper", 20, "password: ***"],
+  ["nowhere in the source", "the words of an error message", 0, "the words of an error message"],
+])("finds an excerpt at or after its offset, or else before it: %s", (_, excerpt, offset, masked) => {
+  expect(createExcerptMasker("password: zookeeper\nimage: zookeeper\n")?.(excerpt, offset)).toBe(masked);
 });
