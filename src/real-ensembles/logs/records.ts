@@ -1,4 +1,5 @@
 import type { PeerState } from "../../core/trace/format/events.ts";
+import { epochOf } from "../../core/zxid.ts";
 
 /** A recognized log line, with its position, time and server. */
 export interface LogRecord {
@@ -237,4 +238,11 @@ export interface LogWarning {
     | "excerpt"
     | "nothing";
   readonly args: readonly (string | number)[];
+}
+
+/** The epoch of some leader that had a quorum by the time of this line. */
+export function epochShownBy(entry: Entry): number | undefined {
+  if (entry.kind === "notification") return entry.vote.peerEpoch;
+  const zxid = entry.kind === "sync" || entry.kind === "quorum" ? entry.zxid : null;
+  return zxid === null ? undefined : epochOf(zxid);
 }

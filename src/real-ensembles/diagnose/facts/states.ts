@@ -47,10 +47,11 @@ function chooseClock(logs: readonly ServerLog[], aheadMs: ReadonlyMap<number, nu
 function findLogEnds(current: readonly ServerLog[]): LogEnd[] {
   return current.flatMap(({ sid, state, isStarting, last, roles }): LogEnd | [] => {
     const isWatched = current.some((log) => log.sid !== sid && log.peers.wouldNoticeExit(sid));
-    const end = { sid, evidence: pointOf(last), isWatched };
+    const end = { sid, evidence: pointOf(last), newestEpoch: roles.newestEpoch, isWatched };
     if (state === undefined) return isStarting ? { ...end, role: "starting" } : [];
     if (state === "LOOKING") return { ...end, role: "looking" };
-    if (state === "LEADING") return { ...end, role: "leading", leader: sid };
+    const ownEpoch = roles.terms.findLast(({ to }) => to === undefined)?.epoch;
+    if (state === "LEADING") return { ...end, role: "leading", leader: sid, ownEpoch };
     return { ...end, role: "following", leader: roles.leader ?? undefined };
   });
 }

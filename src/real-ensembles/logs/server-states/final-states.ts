@@ -126,10 +126,12 @@ function markOutdatedRole(states: ServerStates, end: LogEnd): void {
   if (isOutdated) states.append({ sid, state: "unknown", ms, evidence });
 }
 
-/** Whether another server began to serve under a different leader after this one's last line. */
-function hasMissedElection(states: ServerStates, { leader }: LogEnd, lastLineMs: number): boolean {
+/** Whether a log shows a different leader, or a later epoch than this leader's, after this server's last line. */
+function hasMissedElection(states: ServerStates, { leader, ownEpoch }: LogEnd, lastLineMs: number): boolean {
   if (leader === undefined) return false;
   return states.context.logEnds.some((other) => {
+    const { epoch = 0, ms = lastLineMs } = other.newestEpoch ?? {};
+    if (epoch > (ownEpoch ?? epoch) && ms > lastLineMs + outOfOrderMs) return true;
     if (other.leader === undefined || other.leader === leader) return false;
     const final = states.finalChange(other.sid);
     return final?.state === "serving" && final.ms > lastLineMs + outOfOrderMs;

@@ -31,6 +31,10 @@ export interface LogEnd {
   readonly evidence: LogPoint;
   /** The server itself if it leads. Undefined if it has no leader, or its log names none. */
   readonly leader?: number | undefined;
+  /** The epoch that the server began, if it leads and its log shows that. */
+  readonly ownEpoch?: number | undefined;
+  /** The highest epoch that the log mentions, and when it last does. */
+  readonly newestEpoch: { readonly epoch: number; readonly ms: number } | undefined;
   /** Whether a peer with a log has a connection to the server, and would log its exit. */
   readonly isWatched: boolean;
 }

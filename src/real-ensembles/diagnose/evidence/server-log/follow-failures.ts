@@ -1,9 +1,9 @@
+import type { ChosenLeader } from "../../../logs/chosen-leader.ts";
 import type { Entry, LogRecord } from "../../../logs/records.ts";
 import type { Evidence } from "../../model/finding.ts";
 import type { FollowCause } from "../../model/finding-types/replication-problems.ts";
 import { countOccurrence, msOf, type Occurrence } from "../../model/occurrence.ts";
 import { classifyFollowError, leaderHostOf } from "../../parse/java-errors.ts";
-import type { ChosenLeader } from "./chosen-leader.ts";
 import type { RolePeriod } from "./periods.ts";
 
 /** Failed attempts to follow a leader, all with the same cause. */

@@ -1,10 +1,10 @@
 import { epochOf } from "../../../../core/zxid.ts";
-import type { Entry, LogRecord } from "../../../logs/records.ts";
+import { ChosenLeader } from "../../../logs/chosen-leader.ts";
+import { type Entry, epochShownBy, type LogRecord } from "../../../logs/records.ts";
 import type { Evidence } from "../../model/finding.ts";
 import type { DiskProblem } from "../../model/finding-types/replication-problems.ts";
 import { countOccurrence, msOf, type Occurrence } from "../../model/occurrence.ts";
 import { classifyDiskError } from "../../parse/java-errors.ts";
-import { ChosenLeader } from "./chosen-leader.ts";
 import { FollowFailures } from "./follow-failures.ts";
 import { FollowerTracker } from "./follower-tracker.ts";
 import { newRolePeriod, type RolePeriod } from "./periods.ts";
@@ -33,6 +33,8 @@ export class RoleTracker {
   readonly followers = new FollowerTracker();
   /** Cleared whenever the server gets in sync. */
   readonly diskErrors = new Map<DiskProblem, Occurrence & { readonly reason: string }>();
+  /** The highest epoch in a vote or in a leader's data, and the last line that has it. */
+  newestEpoch: { readonly epoch: number; readonly ms: number } | undefined;
   /** Undefined while the server is LOOKING, or if the log does not show when its role began. */
   #period: RolePeriod | undefined;
   readonly #leader: ChosenLeader;
@@ -61,6 +63,8 @@ export class RoleTracker {
     this.asFollower.add(record, evidence);
     this.#leader.add(record.entry);
     this.#trackRole(record, evidence);
+    const epoch = epochShownBy(record.entry);
+    if (epoch !== undefined && epoch >= (this.newestEpoch?.epoch ?? epoch)) this.newestEpoch = { epoch, ms: record.ms };
   }
 
   endTerm(ms: number): void {
