@@ -104,12 +104,14 @@ export function canWin({ role, weight }: TraceServer): boolean {
   return role === "participant" && weight !== 0;
 }
 
-/** Real logs must also show no election with a winner. */
-function ledFromTheStart(leader: number, { header, hasElected }: ElectionTracker): boolean {
+/** Real logs must also show no election with a winner, and no new term of the leader. */
+function ledFromTheStart(leader: number, { header, hasElected, standings }: ElectionTracker): boolean {
   const { servers, leader: first } = header.cluster;
   if (leader !== first) return false;
   if (header.source === "simulation") return true;
-  return !hasElected && !servers.some(({ sid, inferred = [] }) => sid === leader && inferred.includes("state"));
+  const change = standings.get(leader)?.changed?.event;
+  if (hasElected || (change && change.from !== "LEADING")) return false;
+  return !servers.some(({ sid, inferred = [] }) => sid === leader && inferred.includes("state"));
 }
 
 /** The vote with which a server entered the election. Null if that is unknown, or if it did not back the winner. */

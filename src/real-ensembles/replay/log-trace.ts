@@ -48,7 +48,8 @@ export function dropIdleNonMembers(
 }
 
 export function buildLogTraceHeader(ensemble: EnsembleInfo, before: Snapshot, events: readonly TraceEvent[]): Header {
-  const leader = before.servers.find(({ state }) => state === "LEADING")?.sid;
+  const leading = before.servers.filter(({ state }) => state === "LEADING");
+  const leader = (leading.find(({ inferred }) => !inferred) ?? leading[0])?.sid;
   const cluster: TraceCluster = {
     ...(leader !== undefined && { leader }),
     until: "established",

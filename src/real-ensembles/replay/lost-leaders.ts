@@ -1,4 +1,5 @@
 import { epochOf } from "../../core/zxid.ts";
+import { epochShownBy } from "../logs/records.ts";
 import type { TimedRecord } from "../logs/server-states/timed-record.ts";
 import type { LoggedNotification } from "./logged-votes.ts";
 
@@ -24,6 +25,9 @@ export class LostLeaders {
     if ((entry.kind === "state" || entry.kind === "phase") && entry.state === "LEADING") this.addLeader(sid, ms);
     if (entry.kind === "quorum" && sid === this.#latest?.sid) this.#latest = { sid, epoch: epochOf(entry.zxid) };
     if (entry.kind === "notification") this.#addVote(entry, ms);
+    // A higher epoch shows a successor, even if no log has its election.
+    const epoch = epochShownBy(entry) ?? 0;
+    if (epoch > (this.#latest?.epoch ?? epoch)) this.doubtLeader(ms);
     if (entry.kind !== "left" || entry.role !== "FOLLOWING" || leader == null) return;
     if (cause?.includes("changes proposed in reconfig")) this.deposed.add(leader);
     // After a timeout, the leader is more likely frozen or cut off, and still believes that it leads.
@@ -47,8 +51,6 @@ export class LostLeaders {
     if (state === "FOLLOWING") this.#reports.set(from, { leader: vote.leader, ms });
     else this.#reports.delete(from);
     if (state === "LEADING") this.#seenMs.set(from, ms);
-    // A higher epoch shows a successor, even if no log has its election.
-    if (vote.peerEpoch > (this.#latest?.epoch ?? vote.peerEpoch)) this.doubtLeader(ms);
   }
 
   /** In a split, the followers of the older leader still name it. */

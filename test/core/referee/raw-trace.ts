@@ -85,15 +85,30 @@ export class RawTrace {
     return first?.from ?? this.result.servers.find((one) => one.sid === sid)?.state ?? "DOWN";
   }
 
-  /** In logs, a server that is next only heard of may have started already, and a replaced leader may have stopped. */
+  /**
+   * In logs, a server that is next only heard of may have started already, and a replaced leader may have stopped. A role
+   * that the server's own log does not cover may have ended with any sign of an election.
+   */
   mayHaveChangedUnseen(sid: number, line: number): boolean {
     if (!this.isLog) return false;
     const next = this.all("state", sid).find((one) => one.line > line);
     const state = this.stateAt(sid, line);
     if (state === "DOWN") return next?.reason === "heard";
-    const since = this.last("state", sid, line)?.line ?? 0;
-    const isReplaced = this.all("state").some((one) => one.to === "LEADING" && since < one.line && one.line <= line);
-    return state === "LEADING" && isReplaced && ["heard", "crash", undefined].includes(next?.reason);
+    if (state === "LOOKING") return false;
+    const last = this.last("state", sid, line);
+    const others = this.all("state").filter((one) => (last?.line ?? 0) < one.line && one.line <= line);
+    if (state === "LEADING") {
+      const { leader = sid } = this.header.cluster;
+      if (!last && leader !== sid) return true;
+      const isReplaced = others.some(({ to }) => to === "LEADING");
+      if (isReplaced && ["heard", "crash", undefined].includes(next?.reason)) return true;
+    }
+    const isDoubtfulAtEnd = !next && this.result.servers.some((one) => one.sid === sid && one.inferred);
+    if (isDoubtfulAtEnd && state === "LEADING") return others.length > 0;
+    const signs = others.filter(({ from, to }) => from === "LEADING" || to === "LEADING" || to === "LOOKING");
+    if (!next && signs.some(({ from, inferred }) => from === "LEADING" && inferred)) return true;
+    const isUncovered = last?.inferred || isDoubtfulAtEnd || (!last && (next?.inferred || next?.reason === "heard"));
+    return Boolean(isUncovered) && signs.length > 0;
   }
 
   isPausedAt(sid: number, line: number): boolean {

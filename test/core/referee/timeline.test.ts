@@ -2,8 +2,9 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { ElectionTracker } from "../../../src/core/timeline/election-tracker.ts";
+import type { ServerSituation } from "../../../src/core/timeline/history.ts";
 import { mayHaveQuorum } from "../../../src/core/timeline/outcome.ts";
-import { type ServerSituation, timelineOf } from "../../../src/core/timeline/timeline.ts";
+import { timelineOf } from "../../../src/core/timeline/timeline.ts";
 import type { TraceLine } from "../../../src/core/trace/format/events.ts";
 import { recorded, traceLogs } from "../../real-ensembles/replay/support/trace-logs.ts";
 import { sample } from "../../support/tiers.ts";

@@ -12,7 +12,7 @@ import { linesOf } from "./helpers.ts";
 import { naiveOutages } from "./naive-outages.ts";
 
 function trackOutages(cluster: TraceCluster, events: readonly TraceEvent[]): OutageTracker {
-  const tracker = new OutageTracker(cluster, initialServerStates(cluster));
+  const tracker = new OutageTracker({ source: "simulation", cluster }, initialServerStates(cluster));
   for (const event of events) tracker.add(event);
   tracker.finish();
   return tracker;

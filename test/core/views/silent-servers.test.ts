@@ -118,10 +118,10 @@ test("a part of the logs without an election shows the existing leader, and no s
   expect(output).not.toMatch(/S2 down/);
 });
 
-test("a second LEADING server at the start of a part of the logs is shown as silent", async () => {
+test("a second LEADING server at the start of a part of the logs is shown as unknown", async () => {
   const leaders = frozenMajority()
     .replace('"leader":3', '"leader":2')
     .replace(/("sid":2,.*?)"FOLLOWING"/, '$1"LEADING"');
   const [header = "", , , , result = ""] = leaders.split("\n");
-  expect(await renderTableAndExplanation(`${header}\n${result}\n`)).toContain("at first FOLLOWING LEADING silent");
+  expect(await renderTableAndExplanation(`${header}\n${result}\n`)).toContain("at first FOLLOWING LEADING unknown");
 });

@@ -74,3 +74,7 @@ export function toCutOffLoss(votes: ComparedVotes, { how, line }: Obstacle): Los
   const events = line === 0 ? votes.events : sortUnique([...votes.events, line]);
   return { ...votes, criterion: "cut-off", how, events };
 }
+
+export function toUnknownLoss({ sid, winner }: Loss): Loss {
+  return { sid, criterion: "unknown", own: null, winner, comparison: undefined, events: [] };
+}

@@ -2,7 +2,7 @@ import type { WonElection } from "../../timeline/election-tracker.ts";
 import type { Timeline } from "../../timeline/timeline.ts";
 import { isQuorum, supportOf } from "../../trace/cluster/quorum.ts";
 import type { Answer, Loss, LossDetail } from "../explanation.ts";
-import { disqualifyingCriteria } from "./criteria.ts";
+import { disqualifyingCriteria, toUnknownLoss } from "./criteria.ts";
 
 /** Makes each reason more precise where the timeline knows more: "down" can become "came back later", for example. */
 export function addDetails(
@@ -18,6 +18,9 @@ export function addDetails(
 
   return losses.map((loss): Loss => {
     if (isOneOfSeveralLeaders(loss.sid, timeline)) return { ...loss, detail: "leading" };
+
+    const isRoleUnknown = loss.how === "away" && timeline.serverAt(loss.sid, moment).kind === "unknown";
+    if (isRoleUnknown) return toUnknownLoss(loss);
 
     const isPartitioned = isStalemate ? !disqualifyingCriteria.includes(loss.criterion) : loss.how === "partition";
     const side = isPartitioned ? findMinoritySide(loss.sid, moment, timeline) : undefined;

@@ -1,7 +1,7 @@
 import type { ElectionTracker, WonElection } from "../../timeline/election-tracker.ts";
 import { type EventAtLine, ownVote } from "../../timeline/standing.ts";
 import { isBetterVote, sameVote } from "../../trace/cluster/compare-votes.ts";
-import type { DecideEvent, Header, TraceServer, VoteEvent } from "../../trace/format/events.ts";
+import type { DecideEvent, Header, TraceServer, Vote, VoteEvent } from "../../trace/format/events.ts";
 import { defaultLatency, linkLatency } from "../../trace/trackers/network-split.ts";
 import type { Loss } from "../explanation.ts";
 import {
@@ -25,7 +25,8 @@ export function explainLossToLeader(server: TraceServer, won: WonElection, elect
   const own = ownVote(initial);
   const votes = compareWithWinner(sid, own, winner, [won.decide.line, initial?.line]);
 
-  const disqualification = findDisqualification(server, standing, standing?.state === "DOWN" && !initial, votes);
+  const isDown = standing?.state === "DOWN" && (!initial || isLaterVoteIrrelevant(own, winner, elections.header));
+  const disqualification = findDisqualification(server, standing, isDown, votes);
   if (disqualification) return disqualification;
 
   const obstacle = standing && findObstacle(standing, leader, supporters, won);
@@ -40,6 +41,14 @@ export function explainLossToLeader(server: TraceServer, won: WonElection, elect
   if (wasCompared && !isBetterVote(own, winner)) return { ...votes, criterion: findLosingField(own, winner) };
   if (obstacle) return toCutOffLoss(votes, obstacle);
   return explainLateVote(votes, initial, won, elections.header);
+}
+
+/**
+ * For a server that was not running. In a new ensemble, its later vote shows that it would have lost anyway. Once an
+ * ensemble has had a leader, the server's vote is probably worse only because the server was down.
+ */
+function isLaterVoteIrrelevant(own: Vote | null, winner: Vote, { source }: Header): boolean {
+  return source === "log" && winner.peerEpoch > 0 && own !== null && !isBetterVote(own, winner);
 }
 
 function isSameBallot(cast: VoteEvent | undefined, { vote, electionEpoch }: DecideEvent): boolean {

@@ -110,9 +110,11 @@ function isOverdue(candidate: number, { view, end }: Timeline, endMs: number): b
   return firstQuorum !== undefined && endMs - firstQuorum.event.t > overdueMs;
 }
 
-function describeLastStates({ view }: Timeline): AnswerStatement[] {
+function describeLastStates(timeline: Timeline): AnswerStatement[] {
+  const { view, end } = timeline;
   const last = new Map(view.ofType("state").map(({ event: { sid, to }, line }) => [sid, { sid, to, line }]));
-  return groupBy([...last.values()], ({ to }) => to).map((same) => ({
+  const known = [...last.values()].filter(({ sid }) => timeline.stateAt(sid, end) !== undefined);
+  return groupBy(known, ({ to }) => to).map((same) => ({
     kind: "last-seen",
     sids: sidsOf(same),
     state: same[0].to,

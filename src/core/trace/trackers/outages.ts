@@ -1,6 +1,15 @@
-import type { ServerState, StateEvent, StepAction, StepEvent, TraceCluster, TraceEvent } from "../format/events.ts";
+import type {
+  DecideEvent,
+  Header,
+  ServerState,
+  StateEvent,
+  StepAction,
+  StepEvent,
+  TraceEvent,
+} from "../format/events.ts";
 import { parseStep } from "../parse-step.ts";
 import { ActiveTimeClock } from "./active-time.ts";
+import { OutageEvidence } from "./outage-evidence.ts";
 import { ServingTracker } from "./serving.ts";
 
 /** A period from a failure until a leader serves clients again. */
@@ -14,7 +23,7 @@ export interface Outage {
   readonly ended: number;
   /** Without the time that a simulation idles between steps, so it can be less than `ended - began`. */
   readonly ms: number;
-  /** True if the first sign of the failure is a timeout, so the failure itself was earlier. */
+  /** True if the failure itself was earlier than its first sign, such as a timeout. */
   readonly isLowerBound: boolean;
   /** True if a running server had not noticed the failure yet, and so answered reads for part of the time. */
   readonly hadReads: boolean;
@@ -57,23 +66,28 @@ interface OpenOutage {
 
 /**
  * Finds the outages of a ZooKeeper trace, event by event. Events with the same timestamp are judged together, so a
- * state that lasts for 0 ms neither begins nor ends an outage, unless a scenario step ends in that state.
+ * state that lasts for 0 ms neither begins nor ends an outage, unless a scenario step ends in that state. For
+ * real logs, it leaves out each outage whose length they do not show.
  */
 export class OutageTracker {
   readonly #serving: ServingTracker;
+  /** Undefined for a simulation. */
+  readonly #evidence: OutageEvidence | undefined;
   readonly #clock = new ActiveTimeClock();
   readonly #outages: Outage[] = [];
   /** The leader that served clients when the events were last judged. */
   #leader: number | undefined;
   #open: OpenOutage | undefined;
+  #isComplete = true;
   /** The timestamp of the events that have not been judged yet. */
   #t = Number.NEGATIVE_INFINITY;
   /** The first of those events in which a server becomes LOOKING. */
   #firstLooking: StateEvent | undefined;
   #step: { readonly number: number; readonly action: StepAction; readonly activeMs: number } | undefined;
 
-  constructor(cluster: TraceCluster, states: ReadonlyMap<number, ServerState>) {
-    this.#serving = new ServingTracker(cluster, states);
+  constructor(header: Pick<Header, "source" | "cluster">, states: ReadonlyMap<number, ServerState>) {
+    this.#serving = new ServingTracker(header, states);
+    if (header.source === "log") this.#evidence = new OutageEvidence(header.cluster, states);
     this.#leader = this.#serving.leader;
   }
 
@@ -87,11 +101,11 @@ export class OutageTracker {
     }
     this.#clock.add(event);
     this.#serving.add(event);
+    this.#evidence?.add(event);
     if (type === "step") this.#onStep(event);
     else if (type === "state") this.#onState(event);
     else if (type === "settled") this.#onSettled();
-    else if (type === "decide" && event.via === "quorum" && event.sid === event.leader)
-      this.#open?.elected.add(event.sid);
+    else if (type === "decide" && event.via === "quorum") this.#onElection(event);
   }
 
   /** For real logs: the other servers hear nothing from `sid`, until its next change of state. */
@@ -114,6 +128,11 @@ export class OutageTracker {
     return this.#outages.splice(0);
   }
 
+  /** False once an outage has been left out. */
+  get isComplete(): boolean {
+    return this.#isComplete;
+  }
+
   /** A leader has served before, but none does now. */
   get isInOutage(): boolean {
     return this.#open !== undefined;
@@ -130,6 +149,11 @@ export class OutageTracker {
     if (parseStep(action).waitMs !== undefined) open.hadWaitStep = true;
     open.hadReadsBeforeStep ||= open.hadReadsInStep;
     open.hadReadsInStep = false;
+  }
+
+  /** In real logs, the winner's own decision may be missing. */
+  #onElection({ sid, leader }: DecideEvent): void {
+    if (sid === leader || this.#evidence) this.#open?.elected.add(leader);
   }
 
   #onSettled(): void {
@@ -158,15 +182,22 @@ export class OutageTracker {
     this.#firstLooking = undefined;
 
     const open = this.#open;
-    if (!open) return;
-    if (this.#leader === undefined) {
+    if (this.#leader !== undefined) {
+      if (open) this.#record(this.#end(open, this.#leader));
+      this.#open = undefined;
+      this.#evidence?.clear();
+    } else if (open) {
       const hasReads = this.#serving.isAnyRunning(open.unaware);
       open.hadReads ||= hasReads;
       open.hadReadsInStep ||= hasReads;
-    } else {
-      this.#outages.push(this.#end(open, this.#leader));
-      this.#open = undefined;
     }
+  }
+
+  #record(outage: Outage): void {
+    const length = this.#evidence?.judge(outage) ?? "exact";
+    if (length === "exact") this.#outages.push(outage);
+    else if (length === "at-least") this.#outages.push({ ...outage, isLowerBound: true });
+    else this.#isComplete = false;
   }
 
   #begin(): OpenOutage {

@@ -2,11 +2,11 @@ import { countLeading } from "../../binary-search.ts";
 import { isQuorum, supportOf } from "../cluster/quorum.ts";
 import { initialServerStates } from "../cluster/servers.ts";
 import type { Header, ServerState, StepEvent, TraceCluster } from "../format/events.ts";
-import type { AnyEvent, RoleEvent } from "../format/protocol-events.ts";
+import type { AnyEvent, AnyResult, RoleEvent } from "../format/protocol-events.ts";
 import { parseStep } from "../parse-step.ts";
 import { NetworkSplit } from "./network-split.ts";
 import { Pauses } from "./pauses.ts";
-import { findSilentServers } from "./silent-servers.ts";
+import { findSilentServers, type Silence } from "./silent-servers.ts";
 
 /**
  * The status of a server's process. `off`: not started yet. `stopped`: shut down, or exited by itself. `failed`:
@@ -26,29 +26,29 @@ export interface ServerStatus {
   readonly reaches?: readonly number[];
   /** True if the network keeps this server from a quorum. Crashed servers still count as reachable. */
   readonly isCutOff: boolean;
-  /** Real logs suggest that the server is frozen or cut off, because the others receive nothing from it. */
-  readonly isUnheard?: true;
+  /** Set if real logs show that the server should have left `state` by now. */
+  readonly silence?: Exclude<Silence["kind"], "gone">;
 }
 
-/** `end` is in ms, and undefined if the trace is truncated. */
+/** `result` is undefined if the trace is truncated. */
 export function trackServerStatuses(
   header: Header,
   events: readonly AnyEvent[],
-  end?: number,
+  result?: AnyResult,
 ): ServerTimeline<ServerStatus> {
   const { cluster } = header;
   let split = NetworkSplit.atFirst(cluster);
   let paused = Pauses.none;
   const initialReachOf = createReachLookup(split, cluster);
   const states = findInitialStates(cluster, events);
-  const silences = findSilentServers(header, events, states, end);
+  const silences = findSilentServers(header, events, states, result);
   const now = new Map(
     [...states].map(([sid, state]): [number, ServerStatus] => {
       // Real logs can begin with an old leader that has not noticed its replacement.
       const isReplacedLeader =
         header.source === "log" && state === "LEADING" && cluster.leader != null && sid !== cluster.leader;
       const presence = state === "DOWN" ? "off" : "up";
-      return [sid, { presence, state, ...initialReachOf(sid), ...(isReplacedLeader && { isUnheard: true }) }];
+      return [sid, { presence, state, ...initialReachOf(sid), ...(isReplacedLeader && { silence: "unknown" }) }];
     }),
   );
   const timeline = new ServerTimeline(now);
@@ -82,7 +82,7 @@ export function trackServerStatuses(
     for (const { sid, kind } of silences.get(index) ?? []) {
       updateStatus(sid, index, (before) => ({
         ...before,
-        ...(kind === "gone" ? { presence: "failed" } : { isUnheard: true }),
+        ...(kind === "gone" ? { presence: "failed" } : { silence: kind }),
       }));
     }
   });
@@ -104,7 +104,7 @@ function findInitialStates(cluster: TraceCluster, events: readonly AnyEvent[]): 
 }
 
 function afterState(
-  { isUnheard: _, ...before }: ServerStatus,
+  { silence: _, ...before }: ServerStatus,
   { sid, to, reason, term = before.term }: RoleEvent,
   paused: Pauses,
 ): ServerStatus {

@@ -1,5 +1,5 @@
 import type { CandidateCount } from "../../messages/vote-counts.ts";
-import type { ServerSituation } from "../../timeline/timeline.ts";
+import type { ServerSituation } from "../../timeline/history.ts";
 import { sameVote } from "../../trace/cluster/compare-votes.ts";
 import { isQuorum, type ShownSupport, shownSupportOf, supportOf } from "../../trace/cluster/quorum.ts";
 import type { Vote } from "../../trace/format/events.ts";
