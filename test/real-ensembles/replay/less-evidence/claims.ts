@@ -11,6 +11,8 @@ export interface Answers {
   /** By command, each on one line. */
   readonly texts: Readonly<Record<"table" | "explain" | "diagnose", string>>;
   readonly leaders: Readonly<Record<"trace" | "explain" | "diagnose", number | null | undefined>>;
+  /** What `explain` says about all elections. */
+  readonly history: string;
   readonly losses: readonly Loss[];
   /** NaN unless `explain` shows an election. */
   readonly electedMs: number;
@@ -25,7 +27,7 @@ export interface Truth {
 }
 
 /** To refuse the input is to say less. */
-async function orNothing<T>(answer: Promise<T>): Promise<T | undefined> {
+export async function orNothing<T>(answer: Promise<T>): Promise<T | undefined> {
   try {
     return await answer;
   } catch (error) {
@@ -51,7 +53,8 @@ export async function ask(files: Logs): Promise<Answers> {
   const elected = answer?.kind === "elected" ? last?.events.find(({ t }) => t >= answer.t) : undefined;
   const explained = Number(/^S(\d+) leads/.exec(texts.explain)?.[1]);
   const leaders = { trace: last?.result.leader, explain: explained, diagnose: service?.leader };
-  return { all, rows, texts, leaders, losses: others, electedMs: parseTime(timeOf(elected)), service };
+  const history = toOneLine(all && (await explain(all, { all: true })));
+  return { all, rows, texts, leaders, history, losses: others, electedMs: parseTime(timeOf(elected)), service };
 }
 
 const timeOf = (event: object | undefined) => (event && "at" in event ? String(event.at) : "");
@@ -67,7 +70,11 @@ function findCommands(pattern: RegExp, { texts }: Answers): string[] {
 
 export function findFalseClaims(said: Answers, truth: Truth): string[] {
   const { whole, spare } = truth;
-  const claims = findWrongAbsences(said, truth);
+  const claims = [
+    ...findWrongAbsences(said, truth),
+    ...findWrongSilences(said, whole),
+    ...findWrongOutages(said, whole),
+  ];
   if (whole.service?.leader) claims.push(...findCommands(saysOutage, said).map((command) => `${command}: an outage`));
   if (findCommands(saysTwoLeaders, whole).length > 0) return claims;
 
@@ -96,10 +103,51 @@ function findWrongAbsences(said: Answers, { lives }: Truth): string[] {
   return [...new Set(claims)];
 }
 
+/** A server is silent or frozen, although the complete logs do not show that. One that has crashed is silent too. */
+function findWrongSilences(said: Answers, whole: Answers): string[] {
+  const crashedLeaders = whole.all?.events.flatMap((event) =>
+    event.type === "state" && event.from === "LEADING" && event.to === "DOWN" ? event.sid : [],
+  );
+  const downAtEnd = whole.all?.result.servers.flatMap(({ sid, state }) => (state === "DOWN" ? sid : []));
+  const excused = [...findSilentServers(whole), ...(crashedLeaders ?? []), ...(downAtEnd ?? [])];
+  return findSilentServers(said).flatMap((sid) => (excused.includes(sid) ? [] : `S${sid} is silent`));
+}
+
+function findSilentServers({ rows, history }: Answers): number[] {
+  const [heading = [], ...body] = splitRows(rows);
+  const inTable = heading.filter((_, column) => body.some((cells) => cells[column] === "silent"));
+  const inText = history.match(/(S\d+(, | and | to |-)?)+ ((is|are) frozen|silent:)/g) ?? [];
+  return [...new Set([...inTable, ...inText].join(" ").match(/\d+/g))].map(Number);
+}
+
+/** One server may notice the start or the end of an outage this much later than another. */
+const outageSlackMs = 1500;
+
+/** An outage has a length that none in the complete logs has. */
+function findWrongOutages(said: Answers, whole: Answers): string[] {
+  const real = listOutages(whole);
+  const wrong = listOutages(said).filter(
+    ({ ms, isLowerBound }) =>
+      !real.some((one) => Math.abs(one.ms - ms) <= outageSlackMs || (isLowerBound && ms < one.ms)),
+  );
+  return wrong.map(({ ms }) => `an outage of ${ms} ms`);
+}
+
+export function listOutages({ history }: Answers): { ms: number; isLowerBound: boolean }[] {
+  return Array.from(history.matchAll(/write for (at least )?([\d,]+) ms/g), ([, atLeast, ms = ""]) => ({
+    ms: Number(ms.replaceAll(",", "")),
+    isLowerBound: atLeast !== undefined,
+  }));
+}
+
+function splitRows(rows: readonly string[]): string[][] {
+  const toCells = (row: string) => row.split("|").map((cell) => cell.replaceAll("*", "").trim());
+  return rows.filter((row) => row.startsWith("|")).map(toCells);
+}
+
 /** The servers that are off or down in a row with a time. `ms` is the start of that second. */
 function findOffCells({ all, rows }: Answers): { sid: number; ms: number }[] {
-  const toCells = (row: string) => row.split("|").map((cell) => cell.replaceAll("*", "").trim());
-  const [heading = [], ...body] = rows.filter((row) => row.startsWith("|")).map(toCells);
+  const [heading = [], ...body] = splitRows(rows);
   return body.flatMap((cells) => {
     const time = /\d\d:\d\d:\d\d/.exec(cells[1] ?? "")?.[0];
     const at = time && all?.events.map(timeOf).find((one) => one.includes(time));

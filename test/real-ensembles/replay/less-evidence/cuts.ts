@@ -78,6 +78,27 @@ export function fromLastStart(logs: readonly ServerLog[]): Logs {
   return toFiles(logs, (lines) => Math.max(0, lines.findLastIndex(isStart)));
 }
 
+/** By name: the logs as they were at quiet moments, with one of them missing or copied early, alone, and as tails. */
+export function listUnevenCuts(logs: readonly ServerLog[]): Map<string, Logs> {
+  const times = [...new Set(logs.flatMap(({ lines }) => lines.map(({ ms }) => ms)))].sort((a, b) => a - b);
+  const quiet = times.filter((ms, index) => ms > 0 && (times[index + 1] ?? ms) - ms > 1500);
+  const ends = [1, 2].flatMap((third) => quiet[Math.floor((quiet.length * third) / 3)] ?? []);
+  const until = (log: ServerLog, endMs: number) => ({ ...log, lines: log.lines.filter(({ ms }) => ms <= endMs) });
+  const cuts = new Map([
+    ["whole", toFiles(logs)],
+    ["50 lines", toFiles(logs, () => -50)],
+  ]);
+  for (const [index, endMs] of ends.entries())
+    cuts.set(`end ${index + 1}`, toFiles(logs.map((log) => until(log, endMs))));
+  for (const log of logs.slice(-3)) {
+    const others = logs.filter((other) => other !== log);
+    cuts.set(`only S${log.sid}`, toFiles([log]));
+    cuts.set(`without S${log.sid}`, toFiles(others));
+    cuts.set(`S${log.sid} copied early`, toFiles([...others, until(log, ends.at(-1) ?? Number.POSITIVE_INFINITY)]));
+  }
+  return cuts;
+}
+
 /** By name. A single log comes from a server that still works: the first such server, and the last. */
 export function listCuts(logs: readonly ServerLog[], working: readonly number[]): Map<string, Logs> {
   const singles = logs.filter(({ sid }) => sid === working[0] || sid === working.at(-1));
