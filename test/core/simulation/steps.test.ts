@@ -1,5 +1,8 @@
 /** Tests when a scenario step ends, and in which state it leaves the cluster. */
 import { describe, expect, test } from "vitest";
+import { findLeaderBefore } from "../../../src/core/simulation/simulate.ts";
+import { describeTracedScenario, traceHeader } from "../../../src/core/simulation/trace-header.ts";
+import { read } from "../scenario/helpers.ts";
 import { runScenario } from "./run-scenario.ts";
 
 describe("a step runs until the cluster settles", () => {
@@ -182,5 +185,35 @@ describe("the seed", () => {
   test("the seed has no effect on a network without randomness", async () => {
     const [one, two] = await Promise.all([1, 2].map((seed) => runScenario({ servers: 5, network: { seed } })));
     expect(one?.events).toEqual(two?.events);
+  });
+});
+
+test.each([
+  ["restart", [{ restart: [1] }]],
+  ["wipe", [{ wipe: [1] }, { restart: [1] }]],
+])("`%s` first crashes a server that Kafka's `shut-down` has left running", async (_, later) => {
+  const steps = [{ start: [1, 2, 3] }, { command: { "shut-down": [1] } }, ...later];
+  const reported = await runScenario({ protocol: "kafka-controller", servers: 3, steps });
+  const changes = reported.changes(2).map((change) => change.replace(/^\d+ /, ""));
+  expect(changes).toEqual(["1 DOWN crash", "1 LOOKING restart", "1 FOLLOWING joined"]);
+});
+
+test("the leader before a step does not depend on that step or later ones", async () => {
+  const cluster = await read("servers: 3\nsteps: [{ start: [1] }, { start: [2, 3] }, { fail: [3] }]");
+  expect([1, 2, 3].map((index) => findLeaderBefore(cluster, index))).toEqual([null, 3, 2]);
+});
+
+describe("the header of a trace", () => {
+  const titles = ["title: One", "title: { en: One, zh-CN: 一 }", "leader: 3\ncommitted: 0", ""];
+
+  test.each(titles)("has the scenario that was run: %j", async (more) => {
+    const cluster = await read(`servers: 3\n${more}`);
+    const header = traceHeader(cluster);
+    expect(Object.entries({ ...header, ...header.cluster }).filter(([, value]) => value === undefined)).toEqual([]);
+    expect(await read(JSON.stringify(describeTracedScenario(header, "t").data), "cluster.json")).toEqual(cluster);
+  });
+
+  test("names the preset", async () => {
+    expect(traceHeader({ ...(await read("servers: 3")), preset: "mine" }).preset).toBe("mine");
   });
 });
