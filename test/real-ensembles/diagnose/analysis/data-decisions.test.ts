@@ -1,11 +1,12 @@
 /** One row for each decision of `addDataAdvice`. The facts come from files, and the findings are written by hand. */
 import { describe, expect, test, vi } from "vitest";
-import { addDataAdvice } from "../../../../src/real-ensembles/diagnose/analysis/data-advice.ts";
+import { addDataAdvice, referToRebuilds } from "../../../../src/real-ensembles/diagnose/analysis/data-advice.ts";
 import type { Facts } from "../../../../src/real-ensembles/diagnose/facts/facts.ts";
 import type { Finding } from "../../../../src/real-ensembles/diagnose/model/finding.ts";
 import { rules } from "../../../../src/real-ensembles/diagnose/rules/index.ts";
 import { databaseRule } from "../../../../src/real-ensembles/diagnose/rules/storage/database-fails-to-load.ts";
 import { followerEntries, leaderEntries, serverLog, srvr, terminal } from "../support/case-inputs.ts";
+import { disks, writesOf } from "../support/data-inputs.ts";
 import { cfg, logOf } from "../support/log-builder.ts";
 import { diagnoseFiles, type Files } from "../support/test-rule.ts";
 
@@ -282,4 +283,149 @@ test("a server that cannot load its data is told the leader, unless it serves by
   for (const sid of [2, 3]) expect(await advise(files, { ...badLog, sids: [sid] })).not.toHaveProperty("leader");
   expect(await advise(files, { ...digest, sids: [4] })).not.toHaveProperty("leader");
   expect(await advise(three, badLog)).not.toHaveProperty("leader");
+});
+
+describe("the details of the steps", () => {
+  const omit = (pattern: RegExp, files: Files) =>
+    Object.fromEntries(Object.entries(files).filter(([name]) => !pattern.test(name)));
+  const sound = disks([5], [5], [5]);
+  /** Without a myid file, a folder's number would identify its server. */
+  const unnamed = Object.fromEntries(
+    Object.entries(omit(/myid/, sound)).map(([name, text]) => [
+      name.replace(/^zk(\d)/, (_, n) => "x".repeat(Number(n))),
+      text,
+    ]),
+  );
+  const suspect = { kind: "other-epoch", count: 2 } as const;
+
+  async function describeDisks(...given: Parameters<typeof advise>) {
+    const { disksRead, disksUnchecked, missingDisks } = await advise(...given);
+    return { disksRead, disksUnchecked, missingDisks };
+  }
+
+  test.each<[string, Files, object]>([
+    ["none", three, {}],
+    ["all", sound, { disksRead: true }],
+    ["two of three", omit(/^zk3/, sound), { missingDisks: [3] }],
+    ["one, and no list of members", omit(/^zk[23]|zoo/, sound), { missingDisks: [] }],
+    ["all, of unknown servers", unnamed, { disksRead: true }],
+    ["all, one of an unknown server", { ...unnamed, "x/myid": "1", "xx/myid": "2" }, { disksRead: true }],
+    ["two, of unknown servers", omit(/^xxx/, unnamed), { missingDisks: [] }],
+    ["two, and the third is empty", disks([5], [5], [5, "emptied"]), { disksRead: true }],
+  ])("a comparison asks only for the disks that it lacks. Given: %s", async (_, files, expected) => {
+    expect(await describeDisks(files, suspect)).toEqual(expected);
+  });
+
+  test("a standalone server has no other disks to ask for", async () => {
+    const alone = { kind: "database", problem: "other", alone: true } as const;
+    expect(await describeDisks(omit(/^zk[23]/, sound), alone)).toEqual({ disksRead: true });
+  });
+
+  test.each<[string, Files, Sketch, object]>([
+    ["no disk", three, badLog, { disksUnchecked: true }],
+    ["no disk, but the server has followed the leader", three, digest, {}],
+    ["all disks", sound, badLog, {}],
+    ["only its own disk", omit(/^zk[23]/, sound), badLog, { disksUnchecked: true, missingDisks: [2, 3] }],
+    ["only the other disks", omit(/^zk1/, sound), badLog, { disksUnchecked: true, missingDisks: [1] }],
+    ["one disk of an unknown server", omit(/^xx/, unnamed), badLog, { disksUnchecked: true, missingDisks: [] }],
+  ])("a replacement warns unless the disks were compared. Given: %s", async (_, files, sketch, expected) => {
+    expect(await adviceFor(files, sketch)).toEqual(replace);
+    expect(await describeDisks(files, sketch)).toEqual(expected);
+  });
+
+  test.each<[Sketch, boolean]>([
+    [{ kind: "two-leaders" }, true],
+    [{ kind: "client-ahead", fresh: true }, true],
+    [{ ...badLog, alone: true }, false],
+    [badLog, false],
+    [suspect, false],
+  ])("only a rebuild of the ensemble describes the data that was found: %j", async (sketch, isDescribed) => {
+    expect("dataFound" in (await advise(three, sketch))).toBe(isDescribed);
+  });
+
+  test.each<[current: string, accepted: string, { highestEpoch?: number; safeEpoch?: number }]>([
+    ["3", "3", { highestEpoch: 3 }],
+    ["2", "7", { highestEpoch: 7 }],
+    ["2", "2", { highestEpoch: 2, safeEpoch: 1003 }],
+    ["8", "2", { highestEpoch: 8, safeEpoch: 1008 }],
+    ["3", "x", { safeEpoch: 1003 }],
+    ["3", "", { safeEpoch: 1003 }],
+  ])("a rebuild of epoch 3 skips 1000 epochs if no file has accepted it: %j and %j", async (current, accepted, epochs) => {
+    const files = {
+      ...disks([writesOf(3, 2)]),
+      "zk1/version-2/currentEpoch": current,
+      "zk1/version-2/acceptedEpoch": accepted,
+    };
+    const { dataFound } = await advise(files, { kind: "two-leaders" });
+    expect({ ...dataFound, folders: undefined }).toEqual(epochs);
+  });
+
+  test.each<[string, Sketch, Sketch[], number[][] | undefined]>([
+    ["a standalone server's log", { ...badLog, alone: true }, [], [[1]]],
+    ["not a log that is replaced", badLog, [], undefined],
+    ["the log of a possible source", heldByS3, [badLog, { ...badLog, sids: [3] }], [[3]]],
+    ["the log of the source", overwritten, [badLog, badLog, { ...badLog, sids: [2] }], [[1]]],
+    ["not a snapshot", overwritten, [{ kind: "database", problem: "snapshot" }], undefined],
+  ])("a log is repaired only if its data may be kept: %s", async (_, sketch, others, sids) => {
+    expect((await advise(three, sketch, ...others)).damagedLogs?.map((log) => log.sids)).toEqual(sids);
+  });
+
+  test.each<[string, object, object, number[], boolean]>([
+    ["a rebuild repairs the same log", rebuild(null), compare("has-more"), [1], true],
+    ["the rebuild repairs only one of its logs", rebuild(null), compare("has-more"), [1, 2], false],
+    ["the other fix only compares", compare("has-more"), compare("has-more"), [1], false],
+    ["its own fix is a restore", rebuild(null), restore("log"), [1], false],
+  ])("a comparison refers to the repair in a rebuild, and no other fix does: %s", (_, first, second, sids, refers) => {
+    const logsOf = (some: number[]) => some.map((sid) => ({ sids: [sid], file: null, lastZxid: null }));
+    const findings = [
+      { ...badLog, dataAdvice: first, dataFound: { folders: [] }, damagedLogs: logsOf([1]) },
+      { ...badLog, dataAdvice: second, damagedLogs: logsOf(sids) },
+    ];
+    const referring = referToRebuilds(findings as unknown as Finding[]).map((one) => one.repairedInRebuild === true);
+    expect(referring).toEqual([false, refers]);
+  });
+});
+
+describe("the copies to choose from after a loss at 10:00:20", () => {
+  const last = { file: "zk1.log", line: 1, at: null, ms: Date.parse("2026-11-22T10:00:20Z"), text: "" };
+  const loss = { ...heldByS3, last };
+  const servesAt = (sid: number, seconds: number) => ({
+    [`zk${sid}.log`]: logOf(
+      sid,
+      [seconds, "FOLLOWING"],
+      [seconds, "Peer state changed: following - broadcast"],
+      [seconds + 1, "LOOKING"],
+    ),
+  });
+  const observer = { "zoo.cfg": cfg([1, 2, 3], "server.4=zk4:2888:3888:observer") };
+
+  test.each<[string, Files, Sketch[], number[] | undefined]>([
+    ["the holder and the stopped voters", five, [], [3, 4, 5]],
+    ["a voter that served only before the loss", { ...five, ...servesAt(4, 5) }, [], [3, 4, 5]],
+    ["not a voter that has served since", { ...five, ...servesAt(4, 30) }, [], [3, 5]],
+    ["not a voter that was overwritten", five, [{ ...overwritten, sids: [4] }], [3, 5]],
+    ["not a holder that has served since", { ...five, ...servesAt(3, 30) }, [], [4, 5]],
+    ["a stopped observer", observer, [], [3, 4]],
+    [
+      "none, if only an observer that has served since could rival the holder",
+      { ...observer, ...servesAt(4, 30) },
+      [],
+      undefined,
+    ],
+  ])("%s", async (_, files, others, sids) => {
+    expect((await advise(files, loss, ...others)).copies?.map(({ sid }) => sid)).toEqual(sids);
+  });
+
+  test.each<[string, Sketch, number[] | undefined]>([
+    [
+      "the other voters, if the new leader did not need them all",
+      { ...overwritten, had: "0x100000005" },
+      [1, 2, 3, 4, 5],
+    ],
+    ["not the new leader", { ...overwritten, had: "0x100000005", leader: 5 }, [1, 2, 3, 4]],
+    ["none, if a standalone server made the writes", overwritten, undefined],
+    ["not a server that has cut its log", { ...overwritten, isCut: true }, [2, 3, 4, 5]],
+  ])("of an overwritten server: %s", async (_, sketch, sids) => {
+    expect((await advise(five, { ...sketch, last } as Sketch)).copies?.map(({ sid }) => sid)).toEqual(sids);
+  });
 });
