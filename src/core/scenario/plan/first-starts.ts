@@ -1,6 +1,6 @@
 /**
- * A server is off until its first start. So the first starts change how a scenario begins, and must be found before
- * anything runs. Every other `start` brings back a server that has crashed.
+ * A `start` is either a first start or a restart. A server is off until its first start. So the first starts change how
+ * a scenario begins, and must be found before anything runs.
  */
 
 import { listStillDown, podOrderIn } from "../model/initial-states.ts";
@@ -11,14 +11,19 @@ import { isOffAtFirst, type Scenario } from "./scenario.ts";
 
 /**
  * What the first starts mean for the servers that they do not name:
- * - `bringsBack`: they name only servers that are down, so the others stay as described
+ * - `addsServers`: they name only servers that are down, so the others stay as described
  * - `listsWhoRuns`: they name another server too, so they say anew which servers run
  */
-export function meaningOfStart(scenario: Scenario): "none" | "bringsBack" | "listsWhoRuns" {
-  const started = targetsOf(findFirstStarts(scenario));
+export function meaningOfStart(scenario: Scenario): "none" | "addsServers" | "listsWhoRuns" {
+  const started = listFirstStarted(scenario);
   if (started.length === 0) return "none";
   const down: Target[] = [...scenario.down, ...listStillDown(scenario.states)];
-  return started.every((target) => down.includes(target)) ? "bringsBack" : "listsWhoRuns";
+  return started.every((target) => down.includes(target)) ? "addsServers" : "listsWhoRuns";
+}
+
+/** The servers that are off until a step starts them. */
+export function listFirstStarted(scenario: Scenario): Target[] {
+  return targetsOf(findFirstStarts(scenario));
 }
 
 export function findFirstStarts(scenario: Scenario): WrittenStep[] {
@@ -26,10 +31,10 @@ export function findFirstStarts(scenario: Scenario): WrittenStep[] {
   const firstStarts: WrittenStep[] = [];
   for (const step of scenario.steps) {
     const { kind, targets, failed } = step;
-    if (kind === "start" && (failed.length > 0 || !crashes.isReturn(targets))) {
+    if (kind === "start" && (failed.length > 0 || !crashes.isRestart(targets))) {
       firstStarts.push(step);
       crashes.addFirstStart(targets);
-    } else if (kind === "start" || kind === "restart") crashes.addReturn(targets);
+    } else if (kind === "start" || kind === "restart") crashes.addRestart(targets);
     crashes.addCrash(kind === "fail" ? targets : failed);
   }
   return firstStarts;
@@ -54,16 +59,18 @@ class Crashes {
     if (scenario.leader !== null) this.addCrash(scenario.down);
   }
 
-  /** Whether a `start` of these servers brings them back. */
-  isReturn(targets: readonly Target[]): boolean {
-    const marked: readonly Target[] = this.#scenario.states.down;
-    const unexplained = targets.filter((target) => !this.#mayHaveCrashed(target));
-    if (unexplained.length === 0) return true;
-    if (unexplained.some((target) => isOffAtFirst(target, this.#scenario) && !this.#haveRun.has(target))) return false;
-    // A server that is marked as down can come back together with a crashed one.
-    if (unexplained.length < targets.length && unexplained.every((target) => marked.includes(target))) return true;
-    // In `--stop leader --start 3`, the user has seen which server the role meant.
-    return !this.#hasStarted && unexplained.length <= this.#unknownCount;
+  /**
+   * Whether a `start` of these servers is a restart. It never is while nothing has crashed. A table's mark "down" is no
+   * crash yet: `setup.ts` decides later whether that server must crash.
+   */
+  isRestart(targets: readonly Target[]): boolean {
+    const others = targets.filter((target) => !this.#mayHaveCrashed(target));
+    if (others.length === 0) return true;
+    if (others.some((target) => this.#isStillOff(target))) return false;
+    const namesCrashed = others.length < targets.length;
+    // `--stop 1 --start 1+4`, where a table marks S4 as down: both come back in one step.
+    if (namesCrashed && others.every((target) => this.#isMarkedDown(target))) return true;
+    return this.#mayBeCrashedRoles(others);
   }
 
   addFirstStart(targets: readonly Target[]): void {
@@ -83,12 +90,25 @@ class Crashes {
     }
   }
 
-  addReturn(targets: readonly Target[]): void {
+  addRestart(targets: readonly Target[]): void {
     for (const target of targets) {
       if (target === "all") this.#unknownCount = 0;
       else if (!this.#crashed.delete(target)) this.#unknownCount = Math.max(0, this.#unknownCount - 1);
       if (!isRole(target)) this.#haveRun.add(target);
     }
+  }
+
+  #isStillOff(target: Target): boolean {
+    return isOffAtFirst(target, this.#scenario) && !this.#haveRun.has(target);
+  }
+
+  #isMarkedDown(target: Target): boolean {
+    return this.#scenario.states.down.some((sid) => sid === target);
+  }
+
+  /** In `--stop leader --start 3`, the user has seen which server the role meant. After a first start, S3 may be new. */
+  #mayBeCrashedRoles(targets: readonly Target[]): boolean {
+    return targets.length <= this.#unknownCount && !this.#hasStarted;
   }
 
   #mayHaveCrashed(target: Target): boolean {

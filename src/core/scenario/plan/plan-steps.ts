@@ -16,7 +16,7 @@ import { describePlan, type Plan } from "./plan.ts";
 import { joinSteps } from "./released.ts";
 import { type FindLeader, resolveRoles } from "./resolve-roles.ts";
 import { refuseTooManyRoles } from "./role-errors.ts";
-import { toScenario } from "./scenario.ts";
+import { type Scenario, toScenario } from "./scenario.ts";
 import { planHistory, planSetup } from "./setup.ts";
 
 /** @param findLeader runs the steps before one that names a role. Without it, the roles stay. */
@@ -43,19 +43,28 @@ function isWellFormed({ data }: Description, extensions: ProtocolExtensions): bo
 function listSteps({ description, scenario }: Plan): Plan {
   const setup = planSetup(scenario);
   const history = planHistory(scenario);
-  // Until the walk reaches them, the other starts count as restarts, so that they keep no server off.
-  const crashed = targetsOf([...setup, ...history].filter(({ kind }) => kind === "fail"));
-  const firstStarts = new Set(
-    findFirstStarts(scenario).filter(({ targets }) => !targets.some((one) => crashed.includes(one))),
-  );
-  const expectRestart = (step: WrittenStep) =>
-    step.kind === "start" && !firstStarts.has(step) ? changeStep(step, "restart") : step;
-  const own = scenario.steps.map(expectRestart);
-  const later = description.laterSteps?.map(expectRestart) ?? [];
-
+  const firstStarts = findFirstStartsAfter([...setup, ...history], scenario);
+  const own = assumeRestarts(scenario.steps, firstStarts);
+  const later = assumeRestarts(description.laterSteps ?? [], new Set());
   const steps = [...joinSteps(joinSteps(setup, history, scenario), own, scenario), ...later];
+
+  // Without a setup, the first event in the sentences tells the states. Neither counts if a partition has moved before it.
   const opening = setup.length > 0 ? setup : history.slice(0, 1);
   return { description, scenario, setup: steps[0] === opening[0] ? opening : [], steps };
+}
+
+/** The user's first starts, except those of a server that the `earlier` steps crash. */
+function findFirstStartsAfter(earlier: readonly WrittenStep[], scenario: Scenario): Set<WrittenStep> {
+  const crashed = targetsOf(earlier.filter(({ kind }) => kind === "fail"));
+  return new Set(findFirstStarts(scenario).filter(({ targets }) => !targets.some((one) => crashed.includes(one))));
+}
+
+/**
+ * A `start` step keeps its servers off from the beginning, and only a first start may do that. So each other `start`
+ * counts as a `restart`, until `startOrRestart` reaches it and decides.
+ */
+function assumeRestarts(steps: readonly WrittenStep[], firstStarts: ReadonlySet<WrittenStep>): WrittenStep[] {
+  return steps.map((step) => (step.kind === "start" && !firstStarts.has(step) ? changeStep(step, "restart") : step));
 }
 
 /** Goes through the steps once, and knows at each whether a server is up, paused, crashed or has never run. */

@@ -47,7 +47,7 @@ export function findKnownLeader({ leader, saysStop }: Scenario): number | undefi
 
 /**
  * `simulate --partition 1,2/3,4,5`: if no server runs yet, they start after a first `--partition`, in the split network.
- * Returns `earlier` and then `steps`, apart from that.
+ * In every other case, this returns `earlier` and then `steps`.
  */
 export function joinSteps(earlier: readonly WrittenStep[], steps: readonly WrittenStep[], scenario: Scenario) {
   const [first, ...others] = steps;

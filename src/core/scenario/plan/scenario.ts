@@ -32,7 +32,7 @@ export function toScenario(description: Description): Scenario {
   };
 }
 
-/** Without a leader, a server that is described as down has never run. Under one, it has crashed. */
+/** Without a leader, a server that is described as down has never run. */
 export function isOffAtFirst(target: Target, { leader, down, states }: Scenario): boolean {
   return leader === null && [...down, ...states.down].some((sid) => sid === target);
 }

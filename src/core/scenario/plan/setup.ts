@@ -3,8 +3,8 @@
 import { hasQuorumWithout } from "../model/description.ts";
 import { listStillDown, podOrderIn } from "../model/initial-states.ts";
 import type { Target } from "../model/roles.ts";
-import { changeStep, createStep, failsFirst, targetsOf, type WrittenStep } from "../model/written-step.ts";
-import { findFirstStarts, meaningOfStart } from "./first-starts.ts";
+import { changeStep, createStep, failsFirst, type WrittenStep } from "../model/written-step.ts";
+import { listFirstStarted, meaningOfStart } from "./first-starts.ts";
 import { isOffAtFirst, type Scenario } from "./scenario.ts";
 
 export function planSetup(scenario: Scenario): WrittenStep[] {
@@ -14,25 +14,26 @@ export function planSetup(scenario: Scenario): WrittenStep[] {
 /** All servers run by default. So those that are marked as down crash, and those that are LOOKING start afterwards. */
 function setUpUnderLeader(scenario: Scenario, leader: number): WrittenStep[] {
   const { down, looking = [] } = scenario.states;
-  const late = listLateJoiners(scenario, leader);
+  // A server that the user starts is off until then, so it usually need not crash.
+  const offUntilStarted = mustCrashBeforeStart(scenario, leader) ? [] : listFirstStarted(scenario);
   const fail = withoutListedDown(down, scenario).filter(
-    (sid) => !late.includes(sid) && !isCrashedBySteps(sid, scenario),
+    (sid) => !offUntilStarted.includes(sid) && !isCrashedBySteps(sid, scenario),
   );
   const start = meaningOfStart(scenario) === "listsWhoRuns" ? [] : withoutListedDown(looking, scenario);
   const steps = [createStep("fail", { fail }), createStep("start", { start })];
   return steps.filter(({ targets }) => targets.length > 0);
 }
 
-/** A server with a first start is off until then, so it need not crash. */
-function listLateJoiners(scenario: Scenario, leader: number): Target[] {
+/** Whether the servers that are marked as down crash although the user starts them. Their `start` is then a restart. */
+function mustCrashBeforeStart(scenario: Scenario, leader: number): boolean {
   const { states, voters } = scenario;
-  const started = targetsOf(findFirstStarts(scenario));
-  if (meaningOfStart(scenario) !== "bringsBack") return started;
+  if (meaningOfStart(scenario) !== "addsServers") return false;
   // A leader without a quorum notices that only through a crash. Otherwise it would sit out the election.
-  if (!hasQuorumWithout(states.down, voters)) return [];
+  if (!hasQuorumWithout(states.down, voters)) return true;
   // The leader has run, and so has a server that a sentence crashes. If the others crash too, one step can restart them all.
-  const haveRun = [leader, ...listStillDown({ ...states, down: [] })];
-  return haveRun.some((sid) => started.includes(sid)) ? [] : started;
+  const crashedInSentences = listStillDown({ ...states, down: [] });
+  const started = listFirstStarted(scenario);
+  return [leader, ...crashedInSentences].some((sid) => started.includes(sid));
 }
 
 /** If a table marks S3 as down and the user adds `--fail 3`, that is one crash, and the step says when it happens. */
@@ -46,23 +47,31 @@ function isCrashedBySteps(sid: number, { leader, states, steps }: Scenario): boo
 
 /** No server runs by default, so those that are up start. If all of them are, `addBeginning` starts them. */
 function setUpWithoutLeader(scenario: Scenario): WrittenStep[] {
-  const { sids, states, steps } = scenario;
-  const meaning = meaningOfStart(scenario);
-  if (meaning === "listsWhoRuns") return [];
-  const pods = podOrderIn(states) ? startPods(scenario) : [];
+  const { up } = scenario.states;
+  if (meaningOfStart(scenario) === "listsWhoRuns") return [];
+  const pods = startPods(scenario);
   if (pods.length > 0) return pods;
-  const { up } = states;
-  if (!up) return [];
-  // If the user's steps fail all other servers, starting only these would add an election that evens out the zxids.
-  const others = withoutListedDown(sids, scenario).filter((sid) => !up.includes(sid));
-  if (others.length > 0 && others.every((sid) => isCrashedBySteps(sid, scenario))) return [];
+  if (!up || areOthersCrashedBySteps(up, scenario)) return [];
   const start = withoutListedDown(up, scenario);
-  const hasOwnStart = meaning === "bringsBack" || steps[0]?.indexInFile !== undefined;
-  return start.length === 0 && hasOwnStart ? [] : [createStep("start", { start })];
+  // If no server is up, the user's steps must say who runs. Otherwise, validation refuses the empty `start`.
+  if (start.length === 0 && mayStartServers(scenario)) return [];
+  return [createStep("start", { start })];
 }
 
-/** A single pod has no order. */
+/** If so, starting only the servers in `up` would add an election that evens out the zxids. */
+function areOthersCrashedBySteps(up: readonly number[], scenario: Scenario): boolean {
+  const others = withoutListedDown(scenario.sids, scenario).filter((sid) => !up.includes(sid));
+  return others.length > 0 && others.every((sid) => isCrashedBySteps(sid, scenario));
+}
+
+function mayStartServers(scenario: Scenario): boolean {
+  const hasStepsInFile = scenario.steps[0]?.indexInFile !== undefined;
+  return hasStepsInFile || meaningOfStart(scenario) === "addsServers";
+}
+
+/** Empty unless Kubernetes starts the pods in order. A single pod has no order. */
 function startPods(scenario: Scenario): WrittenStep[] {
+  if (!podOrderIn(scenario.states)) return [];
   const { down, containers } = scenario.states;
   const pods = withoutListedDown(scenario.sids, scenario).filter((sid) => !down.includes(sid));
   if (pods.length < 2) return [];
