@@ -11,6 +11,8 @@ import { isHeader } from "../../core/trace/format/protocol-events.ts";
 import type { ProtocolOptions } from "../protocols/parse-scenario.ts";
 import { openTrace } from "./open-trace.ts";
 
+const defaultedFields = ["zxid", "epoch", "electionEpoch", "until"];
+
 export async function readTraceToContinue(
   name: string,
   text: AsyncIterable<string>,
@@ -26,8 +28,8 @@ export async function readTraceToContinue(
   });
   if (header?.source !== "simulation") throw new InputError([{ path: "--then", fault: ["onlySimulated"] }]);
   if (cut) throw new InputError([{ file: name, line: last, fault: ["cutBeforeThen"] }]);
-  // The user did not write these steps, so notes must not advise on them.
-  return { ...describeTracedScenario(header, name), implied: ["steps"] };
+  // The user did not write the steps, and a header lists the other fields even at their defaults. So they get no notes.
+  return { ...describeTracedScenario(header, name), implied: ["steps", ...defaultedFields] };
 }
 
 /** A trace or a log has already happened, so no flag can change it. */

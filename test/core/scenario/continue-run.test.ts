@@ -168,6 +168,14 @@ describe("a trace takes --then", () => {
     expect([out, err]).toEqual([expect.stringContaining("S2"), ""]);
   });
 
+  test.each([
+    ["--protocol raft --servers 3", "simulate"],
+    ["--protocol curator --servers 3", "simulate"],
+    ["--servers 3", "compare"],
+  ])("the defaults in the header of %s get no note from %s", async (flags, name) => {
+    expect(await onTrace(await saved(flags), `${name} t --then --fail 1`)).toMatchObject({ code: 0, err: "" });
+  });
+
   const released = join(import.meta.dirname, "../../suites/released/frozen/traces");
 
   test.each(sample(readdirSync(released)))("the released trace %s is continued, if it is simulated", async (name) => {
