@@ -256,6 +256,41 @@ describe("a start is judged by each server's condition", () => {
   });
 
   test.each([
+    [csv("up,up,up,down,down"), "--stop 1 --start 1+4", [{ start: [1, 2, 3] }, { fail: [1] }, { restart: [1] }]],
+    [
+      csv("up,up,up,down,down"),
+      "--stop follower --start follower+4",
+      [{ start: [1, 2, 3] }, { fail: [1] }, { restart: [1] }],
+    ],
+    [csv("up,up,leader,up,up"), "--stop 3 --start 3+4", [{ fail: [3] }, { restart: [3] }]],
+    [
+      "servers: 5\n",
+      "--start 1+2+3 --stop follower --start follower+4",
+      [{ start: [1, 2, 3] }, { fail: [1] }, { restart: [1] }],
+    ],
+    [
+      "servers: 4\nleader: 3\n",
+      "--stop follower --start 1 --stop 1 --start 1+4",
+      [{ fail: [1] }, { restart: [1] }, { fail: [1] }, { restart: [1] }],
+    ],
+  ])("the crashed server of such a start has run before: %j %s", async (file, flags, earlier) => {
+    expect((await simulate(file, flags)).steps).toEqual([...earlier, { start: [4] }]);
+  });
+
+  test("the for of such a start counts once", async () => {
+    const { steps } = await simulate("servers: 3\nsteps: [start 1+2, stop 1, { start: [1, 3], for: 50 }]\n");
+    expect(steps.slice(2)).toEqual([
+      { restart: [1], for: 0 },
+      { start: [3], for: 50 },
+    ]);
+  });
+
+  test("an error in such a start points at the sid that was written", async () => {
+    const { err } = await simulate("servers: 3\nsteps:\n- start: [1, 2]\n- stop: [1]\n- start: [1, 3, 9]\n");
+    expect(err).toMatch(/^zk-elect: in:5:17: steps\[2\]\.start\[2\]: no server 9/);
+  });
+
+  test.each([
     ["--start 1,2,2", "--start: server 2 is already up"],
     ["--stop leader --start 1", "--start: server 1 has not crashed; crash it first: --stop 1 --start 1"],
     ["--start 1 --then --start 1+2", "--start: server 1 has not crashed; crash it first: --stop 1 --start 1"],

@@ -22,6 +22,8 @@ export interface WrittenStep {
   readonly continues?: true;
   /** Such as `fail leader`, once sids have replaced its roles. */
   readonly withRoles?: string;
+  /** If a `start` was split into a restart and a first start: the targets of both, in their written order. */
+  readonly splitFrom?: readonly Target[];
 }
 
 export function createStep(kind: StepKind, fields: WrittenStep["fields"]): WrittenStep {
@@ -53,6 +55,17 @@ export function namesRole({ targets, sides }: WrittenStep): boolean {
 
 export function targetsOf(steps: readonly WrittenStep[]): Target[] {
   return steps.flatMap(({ targets }) => targets);
+}
+
+/** The servers that are off until a `start` among the steps. One that has crashed before its `start` is not. */
+export function listStartedAnew(steps: readonly WrittenStep[]): Target[] {
+  const crashed = new Set<Target>();
+  const started: Target[] = [];
+  for (const { kind, targets } of steps) {
+    if (kind === "fail") for (const target of targets) crashed.add(target);
+    if (kind === "start") started.push(...targets.filter((target) => !crashed.has(target)));
+  }
+  return started;
 }
 
 export function findFirstStepOf(sid: number, steps: readonly WrittenStep[]): WrittenStep | undefined {

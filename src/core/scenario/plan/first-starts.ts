@@ -5,7 +5,7 @@
 
 import { listStillDown, podOrderIn } from "../model/initial-states.ts";
 import { isRole, type Target } from "../model/roles.ts";
-import { targetsOf, type WrittenStep } from "../model/written-step.ts";
+import { listStartedAnew, type WrittenStep } from "../model/written-step.ts";
 import { findKnownLeader } from "./released.ts";
 import { isOffAtFirst, type Scenario } from "./scenario.ts";
 
@@ -23,7 +23,8 @@ export function meaningOfStart(scenario: Scenario): "none" | "addsServers" | "li
 
 /** The servers that are off until a step starts them. */
 export function listFirstStarted(scenario: Scenario): Target[] {
-  return targetsOf(findFirstStarts(scenario));
+  const firstStarts = new Set(findFirstStarts(scenario));
+  return listStartedAnew(scenario.steps.filter((step) => step.kind === "fail" || firstStarts.has(step)));
 }
 
 export function findFirstStarts(scenario: Scenario): WrittenStep[] {

@@ -7,7 +7,7 @@ import { conditionsAtFirst } from "../beginning.ts";
 import type { Description, PlannedDescription } from "../model/description.ts";
 import type { ProtocolExtensions } from "../model/protocol-specific-fields.ts";
 import type { Target } from "../model/roles.ts";
-import { changeStep, namesRole, targetsOf, type WrittenStep } from "../model/written-step.ts";
+import { changeStep, listStartedAnew, namesRole, targetsOf, type WrittenStep } from "../model/written-step.ts";
 import { applyStep, type Conditions, normalizeStep } from "../normalize/steps.ts";
 import type { StepData } from "../schema/step-schema.ts";
 import { checkShape } from "../schema/validate-against-schema.ts";
@@ -69,8 +69,7 @@ function assumeRestarts(steps: readonly WrittenStep[], firstStarts: ReadonlySet<
 
 /** Goes through the steps once, and knows at each whether a server is up, paused, crashed or has never run. */
 function walkSteps(draft: Plan, extensions: ProtocolExtensions, findLeader: FindLeader | undefined): Plan {
-  const started = targetsOf(draft.steps.filter(({ kind }) => kind === "start"));
-  const conditions = conditionsAtFirst(draft.scenario, started);
+  const conditions = conditionsAtFirst(draft.scenario, listStartedAnew(draft.steps));
   const steps: WrittenStep[] = [];
   for (const [index, written] of draft.steps.entries()) {
     let step = written;
@@ -99,5 +98,8 @@ function startOrRestart(step: WrittenStep, conditions: Conditions): WrittenStep[
   const starting = step.targets.filter((target) => !restarts(target));
   if (returning.length === 0) return [changeStep(step, "start")];
   if (starting.length === 0) return [changeStep(step, "restart")];
-  return [changeStep(step, "restart", returning), changeStep(step, "start", starting)];
+  const split = { ...step, splitFrom: step.targets };
+  // `for` counts once, and so only after the second step.
+  const fields = "for" in step.fields ? { ...step.fields, for: 0 } : step.fields;
+  return [changeStep({ ...split, fields }, "restart", returning), changeStep(split, "start", starting)];
 }

@@ -35,5 +35,12 @@ function locateStep({ description, steps }: Plan, path: Path, key: string | unde
   if (!step || index === undefined || !("steps" in fieldsOf(description))) return description.place(path, key);
   if (step.indexInFile === undefined) return description.place(["servers"], key);
   const inFile = path.with(1, step.indexInFile);
-  return description.place(field === step.kind ? inFile.with(2, step.writtenKind) : inFile, key);
+  return description.place(field === step.kind ? toWrittenTargets(inFile, step) : inFile, key);
+}
+
+/** Planning may have renamed the list of targets, or split it. */
+function toWrittenTargets(path: Path, { writtenKind, targets, splitFrom }: WrittenStep): Path {
+  const renamed = path.with(2, writtenKind);
+  const target = targets[Number(path[3])];
+  return splitFrom && target !== undefined ? renamed.with(3, splitFrom.indexOf(target)) : renamed;
 }

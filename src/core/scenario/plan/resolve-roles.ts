@@ -45,7 +45,7 @@ export function resolveRoles(
 
 /** The servers that can take each step. */
 const conditionsFor: Partial<Record<WrittenStep["kind"], readonly ServerCondition[]>> = {
-  start: ["absent"],
+  start: ["down", "absent"],
   fail: ["up", "paused"],
   pause: ["up"],
   restart: ["down"],
