@@ -309,3 +309,8 @@ test("--down keeps a server off when sentences begin with a partition", async ()
     down: [3],
   });
 });
+
+test("a note says that step flags replace the events of sentences", async () => {
+  const { err } = await simulate("There are 3 servers. S3 is the leader. S3 crashes.", "--fail 1");
+  expect(err).toContain("--then --fail 1");
+});
