@@ -29,7 +29,8 @@ export class ChosenLeader {
     // A deposed leader also says that it leads, but fewer servers name it.
     const votes = [...this.#votes.values()];
     const countVotes = (sid: number) => votes.filter(({ vote }) => vote.leader === sid).length;
-    const rivals = votes.flatMap(({ from, state }) => (state === "LEADING" || from === votedPeer ? from : []));
+    const rivals = votes.flatMap(({ from, state }) => (state === "LEADING" ? from : []));
+    if (votedPeer !== null) rivals.push(votedPeer);
     return rivals.reduce((best, sid) => (countVotes(sid) > countVotes(best) ? sid : best), this.selfDeclared);
   }
 

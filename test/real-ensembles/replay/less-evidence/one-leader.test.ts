@@ -2,6 +2,7 @@
 import { expect, test } from "vitest";
 import { diagnose, explain, traceLogs } from "../../../../src/index.ts";
 import { sample, slowTest } from "../../../support/tiers.ts";
+import { readLogs } from "../../logs/support/all-recordings.ts";
 import { type Logs, recorded } from "../support/trace-logs.ts";
 import { orNothing } from "./claims.ts";
 import { listUnevenCuts, readServerLogs } from "./cuts.ts";
@@ -35,4 +36,9 @@ slowTest.each(sample(ensembles))("no cut of %s has two different leaders", async
 test("all three commands name the successor of a deposed leader, even without that leader's log", async () => {
   const files = listUnevenCuts(readServerLogs("deposed-leader")).get("without S3") ?? {};
   expect(await findNamedLeaders(files)).toEqual({ trace: 2, explain: 2, diagnose: 2 });
+});
+
+test("they name the successor if its vote arrived just before the follower logged its new election", async () => {
+  const files = readLogs("fixtures/incidents/617-blocked-quorum-port/zk3");
+  expect(await findNamedLeaders(files)).toEqual({ trace: 4, explain: 4, diagnose: 4 });
 });
