@@ -1,7 +1,7 @@
 /** Generates docs/findings.md from the rules and their test cases. `npm run golden` rewrites the page. */
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { describe, expect, test, vi } from "vitest";
+import { expect, TestRunner, test, vi } from "vitest";
 import { findingKinds } from "../../../src/real-ensembles/diagnose/model/finding-kinds.ts";
 import { isUpdating, root } from "../../support/manual.ts";
 import { contains, testFiles } from "../../support/tier-files.ts";
@@ -17,11 +17,10 @@ vi.mock("./support/test-rule.ts", async (importOriginal) => {
   return { ...(await importOriginal<object>()), testRule: keepFirstCase };
 });
 
+const ofRules = testFiles.filter((file) => file.includes("/diagnose/rules/") && contains(file, /^testRule\(/m));
+for (const file of ofRules) await import(join(root, file));
 // Importing a test file also declares its other tests, which must not run a second time.
-describe.skip("the files with the cases", async () => {
-  const ofRules = testFiles.filter((file) => file.includes("/diagnose/rules/") && contains(file, /^testRule\(/m));
-  for (const file of ofRules) await import(join(root, file));
-});
+TestRunner.getCurrentSuite().clear();
 
 test("docs/findings.md is generated from the rules, and has a sample of each kind", async () => {
   const file = join(root, "docs/findings.md");
