@@ -12,6 +12,7 @@ import {
   isUpdating,
   listCommandsWithoutOutput,
   listDocumentedOptions,
+  listOptionsWithValues,
   manualPages,
   readPage,
   root,
@@ -137,6 +138,58 @@ test("docs/commands.md has each command, and the options of its --help", async (
   expect(common.sort()).toEqual([...commonInHelp].sort());
 });
 
+describe("the option tables of docs/commands.md", () => {
+  /** What must come before an example. The entry of an option wins over that of its command. */
+  const preceding: Readonly<Record<string, string>> = {
+    simulate: "--servers 5 --leader 5",
+    "simulate --servers": "",
+    "simulate --zxid": "",
+    "simulate --observers": "--servers 5",
+    "simulate --leader": "--servers 5",
+    "simulate --restart": "--servers 5 --fail 3",
+    "simulate --wipe": "--servers 5 --fail 3",
+    "simulate --resume": "--servers 5 --pause 3",
+    "simulate --members": "--servers 3",
+    "simulate --step": "--servers 5 --fail 3",
+    "simulate --rounds": "--servers 5",
+    explain: "five-server-restart",
+    "explain --election": "fixtures/logs/leader-crash",
+    trace: "fixtures/logs/leader-crash",
+    status: "zk1,zk2,zk3",
+    compare: "--protocols raft",
+    check: "--states 100",
+  };
+  const rows = listOptionsWithValues();
+  const isPlaceholder = (value: string) => /[A-Z|]|^a,b$|^zoo\.cfg$/.test(value);
+
+  test.each(rows.filter(({ value }) => !isPlaceholder(value)))("$command accepts $option $value", async (row) => {
+    const before = preceding[`${row.command} ${row.option}`] ?? preceding[row.command] ?? "";
+    const line = ["zk-elect", row.command, before, row.option, row.value].filter(Boolean).join(" ");
+    const { code, err } = await runStage(line, "", root);
+    expect([2, 3], err).not.toContain(code);
+  });
+
+  test("give the same defaults as the help", async () => {
+    const compared = [];
+    for (const { command, option, meaning } of rows) {
+      const { out } = await runIn(root, [command, "--help"]);
+      const entry = out.split(/^ {2}(?=-)/m).find((text) => text.startsWith(`${option} `)) ?? "";
+      const [, inHelp] = /\(default:\s+(\w+)\)/.exec(entry) ?? [];
+      const [, inManual] = /The default is (\w+)\./.exec(meaning) ?? [];
+      if (!inHelp || !inManual) continue;
+      expect(inManual, `${command} ${option}`).toBe(inHelp);
+      compared.push(option);
+    }
+    expect(compared).not.toEqual([]);
+  });
+});
+
+test("docs/library.md installs from a clone as the README does, whose command npm run test:package runs", () => {
+  const sourceIn = (name: string) => /^npm install .*(--allow-git=\w+) "?([\w+]+:\/\/)/m.exec(readPage(name))?.slice(1);
+  expect(sourceIn("README.md")).toBeDefined();
+  expect(sourceIn("docs/library.md")).toEqual(sourceIn("README.md"));
+});
+
 test("the samples of docs/library.md are also strict TypeScript, by the types in dist/types", () => {
   const project = createProject();
   onTestFinished(() => rmSync(project, { recursive: true }));
@@ -227,9 +280,9 @@ const ensemble = {
   zk3: createRecordedServer("leader", ...withoutObserver),
 };
 
-function runStage(command: string, input: string) {
+function runStage(command: string, input: string, cwd = folder) {
   const argv = argumentsOf(command);
-  return argv[0] === "status" ? run(argv, { network: fakeNetwork(ensemble) }) : runIn(folder, argv, input);
+  return argv[0] === "status" ? run(argv, { network: fakeNetwork(ensemble) }) : runIn(cwd, argv, input);
 }
 
 /** Stand-ins for the tools that fetch logs. Each prints a recording as the real tool would. */

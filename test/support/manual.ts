@@ -33,14 +33,28 @@ export function listCommandsWithoutOutput(page: string): string[] {
 /** The sentence in which a command borrows the table of `simulate`, or one group of its rows. */
 const borrowing = /takes the options of \[`simulate`\]\(#simulate\)(?: that ([\w ]+))?(?:, except ([^.]+))?\./;
 
-/** Returns the options that docs/commands.md gives to most commands, and those that it gives to each command. */
-export function listDocumentedOptions(): { common: string[]; byCommand: Map<string, string[]> } {
-  const sections = new Map(
+/** Returns the sections of docs/commands.md by their headings, without their code blocks. */
+function readCommandSections(): Map<string, string> {
+  return new Map(
     readPage("docs/commands.md")
       .replace(codeBlock, "")
       .split(/^## /m)
       .map((section) => [section.slice(0, section.indexOf("\n")), section]),
   );
+}
+
+/** Returns the rows of docs/commands.md whose option has a value, such as `--zxid 8,8,7` or `--tz ZONE`. */
+export function listOptionsWithValues(): { command: string; option: string; value: string; meaning: string }[] {
+  return [...readCommandSections()].flatMap(([command, section]) => {
+    if (!/^[a-z]+$/.test(command)) return [];
+    const rows = section.matchAll(/^\| `(--[\w-]+) ([^`]+)` \| (.*) \|$/gm);
+    return Array.from(rows, ([, option = "", value = "", meaning = ""]) => ({ command, option, value, meaning }));
+  });
+}
+
+/** Returns the options that docs/commands.md gives to most commands, and those that it gives to each command. */
+export function listDocumentedOptions(): { common: string[]; byCommand: Map<string, string[]> } {
+  const sections = readCommandSections();
   const ofSimulate = readOptionTable(sections.get("simulate"));
   const byCommand = new Map<string, string[]>();
   for (const [heading, section] of sections) {
