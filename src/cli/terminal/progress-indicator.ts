@@ -1,7 +1,8 @@
-import type { Io } from "../../wiring/files/io.ts";
+import type { Io, Sink } from "../../wiring/files/io.ts";
 
 const initialDelayMs = 1000;
 const redrawIntervalMs = 200;
+const eraseLine = "\r\u001b[K";
 
 /** A progress line on standard error. It appears only on a terminal, once the program has run for a second. */
 export class ProgressLine {
@@ -24,9 +25,9 @@ export class ProgressLine {
     this.#write(`\rzk-elect: ${text()}\u001b[K`);
   }
 
-  /** Call this before writing anything else to the terminal. */
+  /** Call this before writing to standard output, and when the work is done. */
   clear(): void {
-    if (this.#shown) this.#write("\r\u001b[K");
+    if (this.#shown) this.#write(eraseLine);
     this.#shown = false;
   }
 
@@ -40,4 +41,22 @@ export class ProgressLine {
     const { write, writeRaw = write } = this.#io.notes;
     writeRaw(text);
   }
+}
+
+/** Erases the progress line before each note or error, which can come from code that does not know of the line. */
+export function withProgressErased(stderr: Sink): Sink {
+  const { write, writeRaw = write } = stderr;
+  let isShown = false;
+  return {
+    ...stderr,
+    write: (text) => {
+      if (isShown) writeRaw(eraseLine);
+      isShown = false;
+      write(text);
+    },
+    writeRaw: (text) => {
+      isShown = text !== eraseLine;
+      writeRaw(text);
+    },
+  };
 }

@@ -5,7 +5,7 @@ import type { Network } from "../../real-ensembles/status/network.ts";
 /** A failed write throws. */
 export interface Sink {
   write(text: string): void;
-  /** Set if `write` escapes control codes. For the program's own codes, never for a user's text. */
+  /** Set if `write` escapes control codes. Only for the progress line, never for a user's text. */
   writeRaw?(text: string): void;
   readonly isTTY: boolean;
   /** Undefined if the stream is not a terminal. */

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { main } from "../../../src/cli/main.ts";
 import { ProgressLine } from "../../../src/cli/terminal/progress-indicator.ts";
 import { Output } from "../../../src/cli/terminal/write-output.ts";
-import { fakeIo } from "../fake-io.ts";
+import { fakeIo, run } from "../fake-io.ts";
 
 test("the first output erases the progress line, and later updates do not bring it back", () => {
   const ran = { code: -1, out: "", err: "", files: {} };
@@ -19,16 +19,16 @@ test("the first output erases the progress line, and later updates do not bring 
 });
 
 /** Runs a command with a clock that advances at each reading. `screen` has both streams, in the order of writing. */
-async function runWithClock(command: string, { stepMs = 1000, isTTY = true } = {}) {
+async function runWithClock(command: string, { stepMs = 1000, isTTY = true, stdin = "", code = 0 } = {}) {
   const ran = { code: -1, out: "", err: "", files: {} };
-  const io = fakeIo({}, ran);
+  const io = fakeIo(stdin === "" ? {} : { stdin }, ran);
   let screen = "";
   const write = (text: string) => {
     screen += text;
   };
   let nowMs = 0;
   const streams = { stdout: { ...io.stdout, write }, stderr: { ...io.stderr, write, isTTY } };
-  expect(await main(command.split(" "), { ...io, ...streams, elapsedMs: () => (nowMs += stepMs) })).toBe(0);
+  expect(await main(command.split(" "), { ...io, ...streams, elapsedMs: () => (nowMs += stepMs) })).toBe(code);
   return { screen, files: ran.files };
 }
 
@@ -81,4 +81,12 @@ test.each([
 ])("%s shows no progress without a terminal, or with --quiet", async (command) => {
   expect((await runWithClock(command, { isTTY: false })).screen).not.toContain("\r");
   expect((await runWithClock(`${command} --quiet`)).screen).not.toContain("\r");
+});
+
+test("an error while a page is prepared replaces the progress line", async () => {
+  const trace = await run(["simulate", "five-server-restart", "--json"]);
+  const stdin = trace.out.replace(/.*\n$/, "{ damaged }\n");
+  const slow = await runWithClock("table -f html", { stdin, code: 2 });
+  const quick = await runWithClock("table -f html", { stdin, code: 2, stepMs: 0 });
+  expect(slow.screen.split(`\r${eraseToEnd}`)).toEqual([expect.stringContaining("preparing the page"), quick.screen]);
 });
