@@ -122,17 +122,19 @@ function search(trials: Trials, propose: Propose, first: readonly Change[] = [])
   return notFound(trials, changes, "not-found");
 }
 
+type Votes = Pick<Loss, "own" | "winner">;
+
 /**
  * A server that gets newer data can pass it on, so that the winner's vote rises as much as its own. The search gives up
  * the second time that this happens, because another fix may win together with the first raise.
  */
-function isEndlessChase(losses: readonly Loss[]): boolean {
+export function isEndlessChase(losses: readonly Votes[]): boolean {
   const [first, second, third] = losses.slice(-3);
   if (!first || !second || !third) return false;
   return winnerKeptPace(first, second) && winnerKeptPace(second, third);
 }
 
-function winnerKeptPace(before: Loss, after: Loss): boolean {
+function winnerKeptPace(before: Votes, after: Votes): boolean {
   if (!before.own || !before.winner || !after.own || !after.winner) return false;
   if (before.winner.leader !== after.winner.leader || sameVote(before.own, after.own)) return false;
   const gainedZxids = after.own.zxid - before.own.zxid;

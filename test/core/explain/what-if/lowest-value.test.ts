@@ -3,7 +3,7 @@
 import fc from "fast-check";
 import { expect, test, vi } from "vitest";
 import { findLowestZxid } from "../../../../src/core/explain/what-if/lowest-value.ts";
-import { findSmallestChange } from "../../../../src/core/explain/what-if/why-not.ts";
+import { findSmallestChange, isEndlessChase } from "../../../../src/core/explain/what-if/why-not.ts";
 import type { Cluster } from "../../../../src/core/scenario/model/cluster.ts";
 import { parseChanges } from "../../../../src/core/scenario/what-if.ts";
 import { simulate } from "../../../../src/core/simulation/simulate.ts";
@@ -105,6 +105,18 @@ function search(cluster: Cluster, sid: number) {
 
 test("the search stops raising a zxid that the winner always gets too", () => {
   expect(search(scenario("rolling-restart"), 3)).toEqual({ text: "4.down", runs: 10 });
+});
+
+test.each([
+  ["both raises", [5n, 6n, 7n], true],
+  ["only the first raise", [5n, 6n, 6n], false],
+  ["only the second raise", [5n, 5n, 6n], false],
+])("the search gives up only after two raises in vain: the winner gets %s", (_, winnerZxids, givesUp) => {
+  const losses = winnerZxids.map((zxid, raises) => ({
+    own: { leader: 1, zxid: BigInt(raises), peerEpoch: 1 },
+    winner: { leader: 2, zxid, peerEpoch: 1 },
+  }));
+  expect(isEndlessChase(losses)).toBe(givesUp);
 });
 
 test("the search does not halve the zxid of a late epoch, and simulates no variant twice", async () => {

@@ -1,5 +1,6 @@
 /** Tests the output of `kubectl get pods -w`, which has one row per change of a pod. */
 import { expect, test } from "vitest";
+import { readPodNames } from "../../../../src/real-ensembles/diagnose/evidence/pasted-text/container-names.ts";
 import { run } from "../../../cli/fake-io.ts";
 import { logOf, refusedEntry } from "../support/log-builder.ts";
 
@@ -50,4 +51,8 @@ test("a rolling update that does not wait for the previous pod explains the miss
   expect((await diagnosePodRows(hasty)).found).toEqual([]);
   const patient = [...replacementRows("zk-2", "50s"), ...replacementRows("zk-1", "3s").slice(0, 3)];
   expect((await diagnosePodRows(patient, looking)).found).not.toContain("hasty-update");
+});
+
+test.each(["zk-0 1/1 Running 0 5m", "zk-0   1/1     Running   0   5m"])("the pod's name is read from %j", (row) => {
+  expect(readPodNames(row)).toEqual(["zk-0"]);
 });

@@ -2,6 +2,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
+import { stripMarkupFromText } from "../../../../src/real-ensembles/logs/repair/strip-markup.ts";
 import { run } from "../../../cli/fake-io.ts";
 import { slowTest } from "../../../support/tiers.ts";
 
@@ -80,4 +81,10 @@ test("exceptions are found if entries have a prefix of fields and their stack tr
     text.replace(/^(\d{4}\S+ \S+) .*?@\d+\] - /gm, "$1 tid=main level=INFO msg="),
   );
   expect(fields.findings).toEqual((await diagnoseChangedLogs((text) => text)).findings);
+});
+
+test("an escaped bracket is found far behind the time, but not on a line without one", () => {
+  const message = "Created server with tickTime 2000 for QuorumPeer";
+  expect(stripMarkupFromText(`09:53:31 ${message}\\[myid=1\\]`)).toBe(`09:53:31 ${message}[myid=1]`);
+  expect(stripMarkupFromText("grep '\\[myid' zk.log")).toBe("grep '\\[myid' zk.log");
 });
