@@ -113,5 +113,5 @@ function locateInSettings(
 }
 
 function hasPrefix(path: Path, start: Path): boolean {
-  return start.length <= path.length && start.every((part, at) => part === path[at]);
+  return start.every((part, at) => part === path[at]);
 }

@@ -1,11 +1,10 @@
 import type { MessagePart } from "../../errors/error-codes.ts";
 import type { Path } from "../../errors/field-path.ts";
-import { isMapping } from "../../formats/object-type-guards.ts";
 import { majorityOf } from "../../trace/cluster/quorum.ts";
 import { counterOf, epochOf, firstOfEpoch, hexZxid, isEpochStart, parseZxid, readZxid, shortZxid } from "../../zxid.ts";
 import type { Cluster, Server } from "../model/cluster.ts";
 import { unknownZxid } from "../model/defaults.ts";
-import type { Report } from "../model/description.ts";
+import { type Report, serversIn } from "../model/description.ts";
 import type { ClusterData, ServerData } from "../schema/cluster-schema.ts";
 
 function listServers(servers: ClusterData["servers"]): ServerData[] {
@@ -23,7 +22,7 @@ export function normalizeServers(
 ): Server[] {
   const list = fillUnknownZxids(listServers(description.servers ?? []), report);
   checkSids(list, describePath, report);
-  const hierarchical = checkGroups(list, report);
+  checkGroups(list, report);
   if (!list.some(isVoter)) {
     report({ path: ["servers"], fault: ["onlyObservers"] });
   }
@@ -32,11 +31,10 @@ export function normalizeServers(
   const leaderEpoch = initialLeader
     ? (initialLeader.epoch ?? description.epoch ?? epochOf(diskOf(initialLeader).zxid))
     : 0;
-  const defaults = { epoch: description.epoch, ...(hierarchical && { weight: 1 }) };
   const servers = list.map((written, index) => {
     const isUp = initialLeader !== undefined && !startedLater.has(written.sid);
     const server = normalizeServer(written, {
-      ...defaults,
+      epoch: description.epoch,
       electionEpoch: isUp ? 1 : 0,
       minEpoch: isUp ? leaderEpoch : 0,
     });
@@ -51,11 +49,10 @@ interface Defaults {
   /** For an epoch that is taken from the zxid. */
   minEpoch: number;
   electionEpoch: number;
-  weight?: number;
 }
 
 function normalizeServer(data: ServerData, defaults: Defaults): Server {
-  const weight = data.weight ?? (data.group === undefined ? undefined : defaults.weight);
+  const weight = data.weight ?? (data.group === undefined ? undefined : 1);
   const { log, history, zxid, snapshot } = diskOf(data);
   const epoch = data.epoch ?? defaults.epoch ?? Math.max(epochOf(zxid), defaults.minEpoch);
   return {
@@ -85,9 +82,9 @@ function diskOf(data: ServerData): Pick<Server, "log" | "history" | "zxid" | "sn
     const { snapshot: taken = 0n } = snapshot;
     return { history, zxid: isEpochStart(taken) && taken > newest ? taken : newest, ...snapshot };
   }
-  const last = log?.at(-1);
-  if (log && last !== undefined) return { log, zxid: last, ...snapshot };
   if (!log) return { zxid: readZxid(data.zxid ?? 0), ...snapshot };
+  const last = log.at(-1);
+  if (last !== undefined) return { log, zxid: last, ...snapshot };
   const zxid = readZxid(data.snapshot ?? data.zxid ?? 0);
   return { zxid, ...(zxid > 0n && { snapshot: zxid }) };
 }
@@ -101,8 +98,8 @@ function checkSids(list: readonly ServerData[], describePath: (path: Path) => Me
   }
 }
 
-/** Follows QuorumHierarchical.parse. Returns true if there are groups. */
-function checkGroups(list: readonly ServerData[], report: Report): boolean {
+/** Follows QuorumHierarchical.parse. */
+function checkGroups(list: readonly ServerData[], report: Report): void {
   const hierarchical = list.some((server) => isVoter(server) && server.group !== undefined);
   const sidsWithoutGroup = list
     .filter((server) => isVoter(server) && server.group === undefined)
@@ -120,7 +117,6 @@ function checkGroups(list: readonly ServerData[], report: Report): boolean {
       report({ path: [...path, "weight"], fault: ["weightAlone"] });
     }
   }
-  return hierarchical;
 }
 
 function isVoter(server: ServerData): boolean {
@@ -146,7 +142,7 @@ export function findAssumedZxids(
   data: unknown,
   cluster: Cluster,
 ): { readonly sids: number[]; readonly zxid: bigint } | undefined {
-  const written = isMapping(data) && Array.isArray(data["servers"]) ? data["servers"].filter(isMapping) : [];
+  const written = serversIn(data);
   const unknownSids = new Set(written.filter(({ zxid }) => zxid === unknownZxid).map(({ sid }) => sid));
   const servers = cluster.servers.filter(({ sid }) => unknownSids.has(sid));
   const [first] = servers;
@@ -162,7 +158,7 @@ function checkHistory(server: Server, written: ServerData, path: Path, report: R
   if (log) checkLog(log, [...path, "log"], report);
   if (history) checkRanges(history, [...path, "history"], report);
   if (history && written.log) report({ path: [...path, "log"], fault: ["logAndHistory"] });
-  if ((written.log || history) && written.zxid !== undefined && readZxid(written.zxid) !== zxid) {
+  if (written.zxid !== undefined && readZxid(written.zxid) !== zxid) {
     const fault = ["otherThanLog", shortZxid(readZxid(written.zxid)), shortZxid(zxid)] as const;
     report({ path: [...path, "zxid"], fault });
   }
@@ -244,8 +240,8 @@ export function checkCommitted(
 }
 
 /** Anything older than the log is assumed to be in a snapshot. */
-function hasTransaction({ zxid, log, history }: Server, committed: bigint): boolean {
+function hasTransaction({ zxid, log = [], history }: Server, committed: bigint): boolean {
   if (history) return committed === 0n || history.some(([first, last]) => first <= committed && committed <= last);
-  const first = log?.[0];
-  return log === undefined || first === undefined || committed < first ? zxid >= committed : log.includes(committed);
+  const [first] = log;
+  return first === undefined || committed < first ? zxid >= committed : log.includes(committed);
 }

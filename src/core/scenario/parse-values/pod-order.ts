@@ -1,4 +1,4 @@
-import { fieldsOf } from "../../formats/object-type-guards.ts";
+import { fieldsOf, listOf } from "../../formats/object-type-guards.ts";
 import { type Description, sidsIn } from "../model/description.ts";
 import { markDown, type PodOrder } from "../model/initial-states.ts";
 
@@ -10,7 +10,7 @@ export function podOrderOf(spec: unknown): PodOrder | undefined {
   const { podManagementPolicy = "OrderedReady", template } = fieldsOf(spec);
   if (podManagementPolicy !== "OrderedReady") return undefined;
   const { containers } = fieldsOf(fieldsOf(template)["spec"]);
-  const probes = (Array.isArray(containers) ? containers : []).map((container) => {
+  const probes = listOf(containers).map((container) => {
     const { readinessProbe, startupProbe } = fieldsOf(container);
     return JSON.stringify([readinessProbe, startupProbe]).replace(/",\s*"/g, " ");
   });

@@ -26,7 +26,7 @@ export function parseVoteTuple(text: string): readonly string[] | undefined {
 
 export function parseTupleHeading(text: string): readonly Column[] | undefined {
   for (const [, names = ""] of text.normalize("NFKC").matchAll(headingPattern)) {
-    const columns = names.split(/[,、]/).map((name) => matchColumnName(name.trim())?.column);
+    const columns = names.split(/[,、]/).map((name) => matchColumnName(name)?.column);
     const known = columns.filter((column) => column !== undefined);
     if (known.length === columns.length && known.includes("zxid")) return known;
   }
@@ -54,13 +54,13 @@ export function detectTupleOrder(
   const fitting = (heading ? [heading] : commonOrders).filter((order) => {
     const at = order.indexOf("sid");
     if (!votes.every(({ length }) => length === order.length)) return false;
-    if (sids) return at === -1 ? heading !== undefined : votes.every((vote, index) => vote[at] === sids[index]);
+    if (sids) return at === -1 || votes.every((vote, index) => vote[at] === sids[index]);
     return at !== -1 && new Set(votes.map((vote) => vote[at])).size === votes.length;
   });
   const [first, second] = fitting;
   // If the sids are known, every candidate already agrees with them.
   if (sids || !second) return first;
-  if (first?.length !== 2 || first[0] !== "sid") return undefined;
+  if (first?.length !== 2) return undefined;
   // The votes could be (sid, zxid) or (zxid, sid). Prefer the order that gives the sids 1, 2, 3 and so on.
   const orderWithSidsOneToN = fitting.find((order) => {
     const own = votes.map((vote) => Number(vote[order.indexOf("sid")]));
@@ -142,7 +142,7 @@ export function convertZxidPairs<Server extends Readonly<Record<string, unknown>
     return numbers?.length === 3 ? [numbers] : [];
   });
   const sids = servers.map(({ sid }) => String(sid));
-  const order = triples.length > 0 && triples.length === servers.length ? detectTupleOrder(triples, sids) : undefined;
+  const order = triples.length === servers.length ? detectTupleOrder(triples, sids) : undefined;
   if (order) {
     return servers.map((server, at) => {
       const numberOf = (field: "zxid" | "epoch") => parseCellValue(field, triples[at]?.[order.indexOf(field)] ?? "");

@@ -47,7 +47,7 @@ export function refuseUnclearLeader(step: WrittenStep, run: Run): void {
 function wouldEvenOutData({ plan, index, cluster }: Run): boolean {
   if (cluster.leader !== null || plan.steps.slice(0, index).some(({ kind }) => kind === "start")) return false;
   const first = cluster.steps[0]?.action;
-  if (first?.kind === "start" && first.failed !== undefined && index > 0) return false;
+  if (first?.kind === "start" && first.failed !== undefined) return false;
   return hasDifferentData(cluster.servers.filter(({ sid }) => !plan.scenario.down.includes(sid)));
 }
 
