@@ -1,4 +1,4 @@
-/** Tests the notes about unusual initial states and about tables that may omit servers. */
+/** Tests the wording of two notes. `notices.test.ts` tests when a note applies. */
 import { expect, test } from "vitest";
 import { run } from "../../cli/fake-io.ts";
 
@@ -18,11 +18,6 @@ test("followers that are ahead of their leader get a note", async () => {
   );
 });
 
-test("no note is printed for a late starter that is ahead, or for followers that are behind", async () => {
-  expect(await collectNotes("--servers 3 --zxid 8,8,9 --leader 2 --start 3")).toBe("");
-  expect(await collectNotes("--servers 5 --zxid 8,7,8,6,8 --leader 3 --fail 3")).toBe("");
-});
-
 test.each([
   ["sid,zxid\n1,8\n2,8\n4,7\n", "--servers 5 --start 1+2+4"],
   ["sid,zxid\n1,123\n3,122\n", "--servers 3 --start 1+3"],
@@ -30,10 +25,4 @@ test.each([
 ])("a table with gaps in its sids gets a note that suggests flags: %j", async (table, flags) => {
   expect(await collectNotes("t.csv", table)).toContain(flags);
   expect(await collectNotes(`t.csv ${flags}`, table)).toBe("");
-});
-
-test("a table with consecutive or arbitrary sids gets no note", async () => {
-  expect(await collectNotes("t.csv", "sid,zxid\n1,8\n2,8\n3,7\n")).toBe("");
-  expect(await collectNotes("t.csv", "sid,zxid\n10,8\n20,8\n30,7\n")).toBe("");
-  expect(await collectNotes("--servers 1,2,4 --zxid 8")).toBe("");
 });

@@ -3,13 +3,18 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import type { Cluster } from "../../../src/core/scenario/model/cluster.ts";
-import { type Change, formatChanges, numberFields } from "../../../src/core/scenario/model/what-if-change.ts";
+import {
+  type Change,
+  formatChanges,
+  mergeChanges,
+  numberFields,
+} from "../../../src/core/scenario/model/what-if-change.ts";
 import { serializeStep } from "../../../src/core/scenario/normalize/to-json.ts";
 import { parseChanges } from "../../../src/core/scenario/what-if.ts";
 import { applyChanges, builtin } from "../../../src/wiring/protocols/parse-scenario.ts";
 import { property, runs } from "../../support/property-runs.ts";
 import { cluster as anyCluster } from "./arbitrary.ts";
-import { failure, read } from "./helpers.ts";
+import { failure, formatSteps, read } from "./helpers.ts";
 
 function scenario(name: string): Cluster {
   const found = builtin(name);
@@ -142,6 +147,34 @@ test.each([
   ["late-joiner", "start=1,2,3,4,5", [1, 2, 3, 4, 5].map((sid) => ({ start: [sid] }))],
 ])("%s changed by %j has the expected scenario steps", (name, text, steps) => {
   expect(stepsOf(changeScenario(name, text))).toEqual(steps);
+});
+
+const afterFailure = "steps: [{ start: [1], failed: [2, 3] }, { start: [4] }]";
+
+test.each([
+  [afterFailure, "start=4,1", "start 4 failed 2,3; start 1"],
+  [afterFailure, "start=1+2,4", "start 1,2 failed 3; fail 2; start 4"],
+  [afterFailure, "start=1+2+3", "start 1,2,3; fail 2,3"],
+  [afterFailure, "2.up", "start 1,2 failed 3; start 4"],
+  ["steps: [{ wait: 5 }, { start: [2, 3] }, { start: [4] }]", "1.up", "wait 5; start 1,2,3; start 4"],
+  ["steps: [{ wait: 5 }, { start: [2, 3] }]", "start=3+4", "wait 5; start 3,4"],
+  ["steps: [{ start: [1] }, { start: [2] }, { fail: [2] }, { wipe: [2] }]", "2.up", "start 1; start 2"],
+  ["leader: 1\nsteps: [{ start: [2] }, { pause: [2] }]", "2.up", "pause 2"],
+  ["leader: 1\nsteps: [{ start: [2] }, { pause: [2] }]", "2.down", "fail 2"],
+])("four servers with %j, changed by %j, have the steps %j", async (fields, text, steps) => {
+  expect(formatSteps(applyChanges(await read(`servers: 4\n${fields}`), parseChanges(text)))).toBe(steps);
+});
+
+test("an invalid value is blamed on the change that set it", async () => {
+  const changes = "1.epoch=2 4.zxid=9 4.epoch=4294967296";
+  expect(await failure(() => changeScenario("five-server-restart", changes))).toEqual([
+    expect.stringMatching(/^--what-if: 4\.epoch=4294967296: /),
+  ]);
+});
+
+test("a later change replaces only the change of the same setting", () => {
+  const merged = mergeChanges(parseChanges("4.up 4.zxid=9 5.up start=1"), parseChanges("4.down start=2"));
+  expect(formatChanges(merged)).toBe("4.zxid=9 5.up 4.down start=2");
 });
 
 test("a step that becomes empty keeps its duration", async () => {

@@ -60,3 +60,50 @@ test("a step is serialized with its action, and with a `for` field if it has a t
   expect(serializeStep({ action: { kind: "heal" }, forMs: 0 })).toEqual({ heal: true, for: 0 });
   expect(serializeStep({ action: { kind: "partition", groups: [[1], [2]] } })).toEqual({ partition: [[1], [2]] });
 });
+
+const plain = { sid: 1, zxid: "0x8", epoch: 0, electionEpoch: 0, role: "participant" };
+const second = { ...plain, sid: 2 };
+
+test.each<object>([
+  {},
+  { title: "One", source: "here", release: "3.9.3", committed: "0x8", commitLogCount: 3, expect: { leader: null } },
+  { title: { en: "One", "zh-CN": "一" }, protocol: "raft", preset: "etcd", raft: { preVote: true } },
+  { title: { en: "One", "zh-TW": "一" }, network: { latency: [0, 1], cut: [{ from: 1 }, { to: 1 }] } },
+  {
+    network: {
+      latency: [1, 2],
+      slow: [
+        { from: 1, latency: 5 },
+        { to: 1, loss: 0.5 },
+      ],
+    },
+  },
+  {
+    servers: [
+      { ...plain, history: [["0x1", "0x8"]], damaged: true },
+      { ...second, log: ["0x8"], snapshot: "0x7" },
+    ],
+  },
+  {
+    servers: [
+      { ...plain, members: [1] },
+      { ...second, members: [1, 2] },
+    ],
+    steps: [
+      { start: [1], failed: [2], members: [1] },
+      { restart: [2], members: [1, 2] },
+      { fail: [2], at: "acknowledged" },
+    ],
+  },
+  {
+    steps: [
+      { start: [1] },
+      { write: { n: 1, via: 1 } },
+      { write: { n: 1, reach: [], via: 1 } },
+      { write: { n: 1, reach: [] } },
+    ],
+  },
+])("a scenario with %j is written back as it was read", async (fields) => {
+  const scenario = { servers: [plain, second], leader: null, until: "established", steps: [{ start: [1] }], ...fields };
+  expect(serializeCluster(await read(JSON.stringify(scenario), "c.json"))).toStrictEqual(scenario);
+});
