@@ -36,7 +36,7 @@ function leaderAt<E extends AnyEvent>(view: TraceView<E>, index: number): number
   const isUp = (sid: number) => view.servers.of(sid, index)?.presence === "up";
   const leaders = view.leadersAt(index).filter(({ sid }) => {
     const reached = view.servers.of(sid, index)?.reaches ?? sidsOf(cluster.servers);
-    return isUp(sid) && isQuorum(supportOf(cluster, reached.filter(isUp)));
+    return isQuorum(supportOf(cluster, reached.filter(isUp)));
   });
   return leaders.at(-1)?.sid ?? null;
 }

@@ -126,20 +126,16 @@ function createReachLookup(
   split: NetworkSplit,
   cluster: TraceCluster,
 ): (sid: number) => Pick<ServerStatus, "reaches" | "isCutOff"> {
-  if (split.isWhole) return () => ({ isCutOff: false });
   // All servers on one side share one array of sids, unless links are cut.
   const isCutOffBySide = new Map<readonly number[], boolean>();
   return (sid) => {
     const reaches = split.sideOf(sid);
     const reached = split.reachedBy(sid);
-    const isCutOff = (reached && isCutOffBySide.get(reached)) ?? isTooFew(reached, cluster);
-    if (reached) isCutOffBySide.set(reached, isCutOff);
+    if (!reached) return { isCutOff: false };
+    const isCutOff = isCutOffBySide.get(reached) ?? !isQuorum(supportOf(cluster, reached));
+    isCutOffBySide.set(reached, isCutOff);
     return { ...(reaches && { reaches }), isCutOff };
   };
-}
-
-function isTooFew(sids: readonly number[] | undefined, cluster: TraceCluster): boolean {
-  return sids !== undefined && !isQuorum(supportOf(cluster, sids));
 }
 
 /** One value per server, such as its state, and how it changes from event to event. */
