@@ -165,6 +165,26 @@ test("the fast validator agrees with valibot on values that are not objects", ()
   for (const type of schemas.keys()) for (const line of ["null", "1", "[]", "{}", '"trace"']) compare(type, line);
 });
 
+const anyRecord = v.record(v.string(), v.unknown());
+
+test.each<[string, v.GenericSchema, string[], string[]]>([
+  ["a count", v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(9)), ["0", "9"], ["-1", "10", "1.5", '"1"']],
+  ["a number", v.number(), ["1.5"], ["null"]],
+  ["a boolean", v.boolean(), ["true", "false"], ["0"]],
+  ["a text", v.pipe(v.string(), v.regex(/^\d$/)), ['"1"'], ['"a"', "1"]],
+  ["a list", v.array(v.number()), ["[]", "[1]"], ["{}", '[1, "a"]']],
+  ["an object", v.object({ a: v.optional(v.number()) }), ["{}", '{"a":1}'], ["null", "1", '{"a":"a"}', '{"b":1}']],
+  ["a record", anyRecord, ['{"a":1}'], ["null", "1", "[]", '{"constructor":1}']],
+  ["a record of numbers", v.record(v.string(), v.number()), [], ['{"a":1}']],
+  ["a choice with one container", v.union([v.null(), v.number(), anyRecord]), ["null", "1", "{}"], ["true"]],
+  ["a choice of two containers", v.union([v.array(v.number()), anyRecord]), [], ["[]", "{}"]],
+  ["a rule that it does not know", v.pipe(v.string(), v.minLength(2)), [], ['"ab"']],
+])("for %s, the fast validator accepts only what it can judge", (_, field, valid, others) => {
+  const check = createFastValidator(v.looseObject({ type: v.literal("test"), field }));
+  const isAccepted = (json: string) => check(JSON.parse(`{"type":"test","field":${json}}`)) !== undefined;
+  expect([...valid, ...others].filter(isAccepted)).toEqual(valid);
+});
+
 test("a long trace is read like a short one, and its errors are reported", async () => {
   const [header = "", ...others] = (await linesOf(sampleScenario)).map(encodeLine);
   const result = others.pop();

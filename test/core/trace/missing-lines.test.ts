@@ -2,10 +2,11 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { builtinScenarios } from "../../../src/core/importers/builtin-scenarios.ts";
 import type { TraceLine } from "../../../src/core/trace/format/events.ts";
-import { GapFinder } from "../../../src/core/trace/read/detect-missing-lines.ts";
+import { type Gap, GapFinder, watchForGaps } from "../../../src/core/trace/read/detect-missing-lines.ts";
 import { protocols } from "../../../src/wiring/protocols/registry.ts";
 import { run } from "../../cli/fake-io.ts";
 import { linesOf, ndjson, read, sampleScenario } from "./helpers.ts";
+import { crashes, follows, inLogs, looks, type Setting, type Story, state, tell, votes } from "./story.ts";
 
 const lines = await linesOf(sampleScenario);
 
@@ -82,4 +83,34 @@ test("table and explain report missing lines on standard error", async () => {
     expect(code).toBe(0);
     expect(err).toMatch(/^zk-elect: note: lines are missing from the trace before line \d+, including a change on S1;/);
   }
+});
+
+const raft = { header: { protocol: "raft" } };
+const observed = { servers: [{ role: "observer" }, {}, {}] } as const;
+const followed = state(1, "LOOKING", "leader-lost", { from: "FOLLOWING" });
+
+test.each<[string, Setting, Story, Gap[]]>([
+  ["a server decides without a vote", {}, [looks(1), follows(1, 3)], [{ sid: 1, place: 4 }]],
+  ["its first vote is missing", {}, [looks(1), votes(1, 3), follows(1, 3)], [{ sid: 1, place: 5 }]],
+  ["a server votes and decides", {}, [looks(1), votes(1, 1), follows(1, 3)], []],
+  ["a server crashes before it votes", {}, [looks(1), crashes(1)], []],
+  ["Raft has no such vote", raft, [looks(1), follows(1, 3)], []],
+  [
+    "logs are never complete",
+    { ...inLogs, result: { notifications: 2 } },
+    [looks(1), { type: "receive" }, follows(1, 3)],
+    [],
+  ],
+  ["an observer has followed", observed, [followed], [{ sid: 1, place: 2 }]],
+  ["an observer has followed in Raft", { ...observed, ...raft }, [followed], []],
+  ["a change is missing in Raft", raft, [state(1, "DOWN", "crash", { from: "LEADING" })], [{ sid: 1, place: 2 }]],
+])("the gaps that are reported if %s", async (_, setting, story, expected) => {
+  const { header, events, result } = tell({ leader: 3, ...setting }, story).trace;
+  const batch = [header, ...events, result as TraceLine].map((line, at) => ({ line, place: at + 1 }));
+  async function* batches() {
+    yield batch;
+  }
+  const gaps: Gap[] = [];
+  for await (const passed of watchForGaps(batches(), (gap) => gaps.push(gap))) expect(passed).toBe(batch);
+  expect(gaps).toEqual(expected);
 });

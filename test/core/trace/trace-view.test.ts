@@ -7,6 +7,7 @@ import type { Span } from "../../../src/core/trace/leaderships.ts";
 import { TraceView, viewOf, type WholeTrace } from "../../../src/core/trace/trace-view.ts";
 import { simulateProtocol } from "../../../src/library/simulate.ts";
 import { read } from "../scenario/helpers.ts";
+import { inLogs, members, type Setting, tell } from "./story.ts";
 
 /** Builds a trace of five servers from handwritten events. */
 function buildTrace(leader: number | null, events: readonly AnyEvent[], end?: number): WholeTrace {
@@ -177,6 +178,31 @@ describe("server status", () => {
     expect(servers.of(9, 10)).toBeUndefined();
   });
 
+  test("a server that failed before the first step has crashed, and a term outlasts a crash", () => {
+    const story = [step(0, { start: [1], failed: [2] }), state(1, 1, "LEADING", { term: 3 }), state(2, 1, "DOWN")];
+    const ended = new TraceView(buildTrace(null, story)).servers;
+    expect([ended.of(2, 3)?.presence, ended.of(3, 3)?.presence, ended.of(1, 3)?.term]).toEqual(["failed", "off", 3]);
+  });
+
+  test("a server that only a later event names is not listed before it", () => {
+    const added = new TraceView(buildTrace(1, [step(0, { wait: 1 }), state(1, 6, "LOOKING")])).servers;
+    expect([1, 2].map((index) => added.at(index).has(6))).toEqual([false, true]);
+  });
+
+  test.each<[Setting, number[]]>([
+    [{ ...inLogs, leader: 3 }, [2]],
+    [inLogs, []],
+    [{ leader: 3 }, []],
+  ])("of two initial leaders with %j, these are out of date: %j", (setting, outdated) => {
+    const first = tell({ ...setting, servers: [{}, { state: "LEADING" }, { state: "LEADING" }] }).servers;
+    expect([1, 2, 3].filter((sid) => first.of(sid, 0)?.silence)).toEqual(outdated);
+  });
+
+  test("cut links can keep a server from a quorum without a partition", () => {
+    const cut = new TraceView(buildTrace(1, [step(0, { cut: [{ from: 2 }] })])).servers;
+    expect([...cut.at(1).values()].map(({ isCutOff }) => isCutOff)).toEqual([false, true, false, false, false]);
+  });
+
   test("during a partition, the status lists the reachable servers and shows whether they are too few", () => {
     expect(servers.of(1, 3)).toMatchObject({ isCutOff: false });
     expect(servers.of(1, 4)).toMatchObject({ reaches: [1, 2], isCutOff: true });
@@ -217,6 +243,20 @@ test("trackPerServer tracks per-server data from protocol-specific events", () =
     [5, 1],
     [5, 3],
   ]);
+});
+
+test("a reconfiguration applies from the moment after its event", () => {
+  const view = tell({}, members(1, 2), members(1));
+  const countVoters = (index: number) =>
+    view.clusterAt(index).servers.filter(({ role }) => role === "participant").length;
+  expect([0, 1, 2].map(countVoters)).toEqual([3, 2, 1]);
+});
+
+test("with omitted events, the others keep their line numbers", () => {
+  const view = new TraceView(buildTrace(1, [settled(1), settled(2)]), [4, 9]);
+  expect([0, 1, 2].map((index) => view.lineBefore(index))).toEqual([1, 4, 9]);
+  expect(view.occurrence(1).line).toBe(9);
+  expect(() => view.occurrence(2)).toThrow("no event 2 of 2");
 });
 
 test("viewOf returns the same view for the same trace", () => {

@@ -1,7 +1,8 @@
 /** Tests that a truncated trace is read up to where it stops, and is distinguished from an invalid trace. */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { TraceError } from "../../../src/core/errors/input-error.ts";
+import { InputError, TraceError } from "../../../src/core/errors/input-error.ts";
+import { consumeTrace, consumeWholeTrace } from "../../../src/core/trace/consume-trace.ts";
 import { toJson } from "../../../src/core/trace/format/encode-as-ndjson.ts";
 import type { TraceEvent } from "../../../src/core/trace/format/events.ts";
 import { type NumberedTraceLine, readTraceInBatches } from "../../../src/core/trace/read/read-trace.ts";
@@ -225,4 +226,51 @@ test("the input is closed if the caller stops reading", async () => {
     message: "a second trace begins on this line; expected only one trace",
   });
   expect(closed).toBe(true);
+});
+
+describe("a command that consumes a trace", () => {
+  const [header, first] = textLines;
+  const ignore = () => {};
+
+  test.each([
+    ["a whole trace", text, lines.length, undefined],
+    ["a trace without its result", `${header}\n${first}\n`, 2, "cutTrace"],
+    ["a trace that ends with an unknown line", `${header}\n{"type":"weather"}\n`, 2, "cutTrace"],
+    ["a trace that ends within a line", `${header}\n${first}\n{"ty`, 2, "cutLine"],
+    ["an indented trace that ends within a line", `${header?.replace(",", ",\n")}\n{"ty`, 2, "cutLine"],
+  ])("learns the last line of %s", async (_, trace, last, fault) => {
+    const end = await consumeTrace("f", readTraceInBatches([trace]), ignore);
+    expect([end.last, end.cut?.fault[0]]).toEqual([last, fault]);
+  });
+
+  test("refuses an invalid line, and a truncated trace only if it needs the result", async () => {
+    await expect(consumeTrace("f", readTraceInBatches([`${header}\n{"ty\n`]), ignore)).rejects.toThrow(InputError);
+    await expect(consumeWholeTrace("f", readTraceInBatches([`${header}\n`]), ignore)).rejects.toThrow(InputError);
+    await expect(consumeWholeTrace("f", readTraceInBatches([text]), ignore)).resolves.toBeUndefined();
+  });
+});
+
+test("endless text without a line break is refused after 4 KiB", async () => {
+  let taken = 0;
+  function* chunks() {
+    while (++taken < 100) yield "x".repeat(1024);
+  }
+  expect([(await readUntilError(chunks())).error?.fault[0], taken]).toEqual(["notTrace", 4]);
+});
+
+test.each([
+  ["a short header", `${textLines[0]}\n`],
+  ["a header after blank lines", `\n${textLines[0]}\n`],
+  ["a very long header", `${textLines[0]?.replace("{", `{"comment":"${"x".repeat(1 << 16)}",`)}\n`],
+])("%s is yielded before the rest of the input is read", async (_, begin) => {
+  function* chunks() {
+    yield* [begin.slice(0, 1), begin.slice(1, -1), begin.slice(-1)];
+    throw new Error("the rest was read");
+  }
+  const types: string[] = [];
+  const readAll = async () => {
+    for await (const batch of readTraceInBatches(chunks())) types.push(...batch.map(({ line }) => line.type));
+  };
+  await expect(readAll()).rejects.toThrow("the rest was read");
+  expect(types).toEqual(["trace"]);
 });

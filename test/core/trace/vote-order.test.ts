@@ -19,3 +19,15 @@ test("readers of traces order votes exactly as the election does", () => {
     { seed: 1, numRuns: 2000 },
   );
 });
+
+test("a vote for no server loses to a vote for any server, and a missing vote equals only another missing one", () => {
+  const nobody = { leader: null, zxid: 0n, peerEpoch: 0 };
+  const first = { ...nobody, leader: 0 };
+  const pairs = [
+    [first, nobody],
+    [nobody, first],
+    [nobody, nobody],
+  ] as const;
+  expect(pairs.map(([a, b]) => isBetterVote(a, b))).toEqual([true, false, false]);
+  expect([sameVote(null, null), sameVote(first, null), sameVote(null, first)]).toEqual([true, false, false]);
+});
