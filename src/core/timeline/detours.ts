@@ -109,7 +109,7 @@ function extendJoin(
   const join = { sid, from: start?.index ?? segment.from, to };
   const attempts = own.slice(start ? 1 : 0);
   const isVain = ({ event }: Occurrence<StateEvent>) =>
-    event.to === "FOLLOWING" || (event.from === "FOLLOWING" && event.reason === "leader-unreachable");
+    event.to === "FOLLOWING" || event.reason === "leader-unreachable";
   if (attempts.length === 0 || !attempts.every(isVain)) return undefined;
   const choices = view.ofType("decide", join).filter(({ event }) => event.sid === sid);
   const tried = [...new Set(choices.map(({ event }) => event.leader))];
@@ -148,8 +148,8 @@ function findVainObservations(
 ): Detour[] {
   // In a step that repeats forever, the attempts are what repeats.
   if (segment.settled?.event.repeats !== undefined) return [];
-  return states.flatMap(({ event: { sid, from, to, reason }, index }) => {
-    if (from !== "OBSERVING" || to !== "LOOKING" || reason !== "leader-unreachable") return [];
+  return states.flatMap(({ event: { sid, from, reason }, index }) => {
+    if (from !== "OBSERVING" || reason !== "leader-unreachable") return [];
     const decision = view
       .ofType("decide", { from: segment.from, to: index })
       .findLast(({ event }) => event.sid === sid);
