@@ -340,8 +340,11 @@ function isInItsStep(statement: FooterStatement, raw: TraceReader): boolean {
         raw.isLog ||
         raw.overlaps().some(({ sids, from }) => String(sids) === String(statement.sids) && raw.stepAt(from) === step)
       );
-    case "late-votes":
-      return raw.on("vote", events).every(({ line }) => raw.stepAt(line) === step);
+    case "late-votes": {
+      // After the leader's term, the note on the votes of several steps stays with the last of them.
+      const steps = raw.on("vote", events).map(({ line }) => raw.stepAt(line));
+      return statement.isPast ? steps.at(-1) === step : steps.every((one) => one === step);
+    }
     default:
       return raw.stepAt(events.at(-1) ?? 1) === step;
   }

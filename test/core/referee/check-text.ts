@@ -49,15 +49,18 @@ export function checkPrintedPlaces(items: readonly Printed[], raw: RawTrace): st
     const hasSyncedBy = (modes: string) => (sid: number) =>
       raw.all("phase", sid).some((one) => one.detail.mode && modes.includes(one.detail.mode) && isHere(one));
     const [, late = ""] = /^The votes? of (.*) change[sd]? nothing/.exec(text) ?? [];
-    // One note covers the late votes of several steps. It comes at the end: step 0 is the text after the last step.
+    // One note covers the late votes of several steps. It comes with the last of them, or at the end, which is step 0.
     const isAtEnd = step === 0 || step === raw.all("step").length;
+    const isWithLast = sidsIn(late).some((sid) => raw.all("vote", sid).some(isHere));
+    const hasVotedLate = (sid: number) =>
+      raw.all("vote", sid).some(({ line }) => isAtEnd || (isWithLast && raw.stepAt(line) <= step));
     const isTrue =
       sidsIn(voters).every(hasVoted) &&
       sidsIn(learners).every(hasSynced) &&
       (seer === undefined || hasSeen(Number(seer))) &&
       sidsIn(deleters).every(hasSyncedBy("TRUNC SNAP")) &&
       sidsIn(restored).every(hasSyncedBy("SNAP")) &&
-      sidsIn(late).every((sid) => raw.all("vote", sid).some((one) => isAtEnd || isHere(one)));
+      sidsIn(late).every(hasVotedLate);
     return isTrue ? [] : [`printed at the wrong step or time: ${text}`];
   });
 }
