@@ -15,10 +15,17 @@ export interface Delivery {
 /** Called for each notification sent. `lost` is true if the network drops it. */
 export type OnSend = (to: number, notification: Notification, lost: boolean) => void;
 
-/** What a server is about to send: at most one broadcast, and direct replies by recipient. */
-interface Queued {
+interface Outbox {
+  /** What the server is about to send: at most one broadcast, and direct replies by recipient. */
   broadcast: Notification | undefined;
   direct: Map<number, Notification> | undefined;
+  /** By recipient: the notification that waits for a connection. */
+  readonly unsent: (Notification | undefined)[];
+  readonly lastSent: (Notification | undefined)[];
+}
+
+function emptyOutbox(): Outbox {
+  return { broadcast: undefined, direct: undefined, unsent: [], lastSent: [] };
 }
 
 /**
@@ -26,7 +33,6 @@ interface Queued {
  * recipient. After reconnecting, it sends its last notification again.
  */
 export class Network {
-  readonly #size: number;
   readonly #sids: readonly number[];
   readonly #channels: Channels<number>;
   /** True if the network drops some votes at random. */
@@ -35,9 +41,7 @@ export class Network {
   readonly #paused: boolean[];
   #groups: ReadonlySet<number>[] | null = null;
   #links: Links | null;
-  readonly #unsent: (Notification | undefined)[][] = [];
-  readonly #lastSent: (Notification | undefined)[][] = [];
-  readonly #queued: Queued[] = [];
+  readonly #outboxes: Outbox[];
   readonly #allVoters: ReadonlySet<number>;
   /** By sender: the voters in its member list, which get its broadcasts. */
   readonly #voters: ReadonlySet<number>[];
@@ -51,7 +55,6 @@ export class Network {
    */
   constructor(sids: readonly number[], voters: readonly number[], conditions: Conditions, links: Links | null) {
     const size = sids.length;
-    this.#size = size;
     this.#sids = sids;
     this.#links = links;
     const conditionsOf = links && ((from: number, to: number) => links.conditions(this.#sid(from), this.#sid(to)));
@@ -61,7 +64,7 @@ export class Network {
     this.#paused = new Array(size).fill(false);
     this.#allVoters = new Set(voters);
     this.#voters = new Array(size).fill(this.#allVoters);
-    for (let server = 0; server < size; server++) this.#reset(server);
+    this.#outboxes = sids.map(emptyOutbox);
   }
 
   setVoters(server: number, voters: readonly number[]): void {
@@ -72,10 +75,10 @@ export class Network {
     return this.#voters[server] ?? this.#allVoters;
   }
 
-  #reset(server: number): void {
-    this.#unsent[server] = [];
-    this.#lastSent[server] = [];
-    this.#queued[server] = { broadcast: undefined, direct: undefined };
+  #outboxOf(server: number): Outbox {
+    const outbox = this.#outboxes[server];
+    if (!outbox) throw new Error(`no server at index ${server}`);
+    return outbox;
   }
 
   #sid(server: number): number {
@@ -103,7 +106,7 @@ export class Network {
   /** Connects a starting server to every reachable server, in both directions. It calls no voter that it does not list. */
   open(server: number): void {
     this.#up[server] = true;
-    for (let other = 0; other < this.#size; other++) {
+    for (const other of this.#sids.keys()) {
       if (!this.#calls(server, other)) continue;
       this.#connect(server, other);
       this.#connect(other, server);
@@ -124,7 +127,7 @@ export class Network {
   close(server: number): void {
     this.#up[server] = false;
     this.#paused[server] = false;
-    this.#reset(server);
+    this.#outboxes[server] = emptyOutbox();
     this.#drop((from, to) => from === server || to === server);
   }
 
@@ -167,8 +170,8 @@ export class Network {
     const oldLinks = this.#links;
     this.#groups = groups;
     this.#links = links;
-    for (let from = 0; from < this.#size; from++) {
-      for (let to = 0; to < this.#size; to++) {
+    for (const from of this.#sids.keys()) {
+      for (const to of this.#sids.keys()) {
         const isWanted = this.#calls(from, to) || this.#calls(to, from);
         if (isWanted && !this.#isReachableWith(oldGroups, oldLinks, from, to)) this.#connect(from, to);
       }
@@ -185,7 +188,8 @@ export class Network {
 
   /** Returns the newest notification from one server to another, even if it is still waiting for a connection. */
   lastSent(from: number, to: number): Notification | undefined {
-    return this.#unsent[from]?.[to] ?? this.#lastSent[from]?.[to];
+    const { unsent, lastSent } = this.#outboxOf(from);
+    return unsent[to] ?? lastSent[to];
   }
 
   /** A new connection gets the latest notification again (SendWorker.run). */
@@ -195,32 +199,30 @@ export class Network {
   }
 
   #hasQueued(from: number, to: number): boolean {
-    const queued = this.#queued[from];
-    if (!queued) return false;
-    return (queued.broadcast !== undefined && this.#votersOf(from).has(to)) || queued.direct?.has(to) === true;
+    const { broadcast, direct } = this.#outboxOf(from);
+    return (broadcast !== undefined && this.#votersOf(from).has(to)) || direct?.has(to) === true;
   }
 
   /** Queues a notification for one server, replacing any that has not been sent yet. */
   queue(from: number, to: number, notification: Notification): void {
-    const queued = this.#queued[from];
-    if (!queued) return;
-    queued.direct ??= new Map();
-    queued.direct.set(to, notification);
+    const outbox = this.#outboxOf(from);
+    outbox.direct ??= new Map();
+    outbox.direct.set(to, notification);
     this.#dirty = true;
   }
 
   /** Queues a notification for every other voter, replacing any that have not been sent yet. */
   broadcast(from: number, notification: Notification): void {
-    const queued = this.#queued[from];
-    if (!queued) return;
-    queued.broadcast = notification;
-    if (queued.direct) for (const to of this.#votersOf(from)) queued.direct.delete(to);
+    const outbox = this.#outboxOf(from);
+    outbox.broadcast = notification;
+    if (outbox.direct) for (const to of this.#votersOf(from)) outbox.direct.delete(to);
     this.#dirty = true;
   }
 
   /** Checks whether the send queue to at least one other voter is empty (QuorumCnxManager.haveDelivered). */
   haveDelivered(from: number): boolean {
-    for (const to of this.#votersOf(from)) if (to !== from && this.#unsent[from]?.[to] === undefined) return true;
+    const { unsent } = this.#outboxOf(from);
+    for (const to of this.#votersOf(from)) if (to !== from && unsent[to] === undefined) return true;
     return false;
   }
 
@@ -231,16 +233,16 @@ export class Network {
   /** Sends the queued notifications on every open connection, in sender order. */
   flush(now: number, onSend: OnSend | undefined): void {
     this.#dirty = false;
-    for (let from = 0; from < this.#size; from++) {
-      const queued = this.#queued[from];
-      if (!queued || this.#paused[from]) continue;
-      const { broadcast, direct } = queued;
+    for (const from of this.#sids.keys()) {
+      if (this.#paused[from]) continue;
+      const outbox = this.#outboxOf(from);
+      const { broadcast, direct } = outbox;
       if (broadcast) {
-        queued.broadcast = undefined;
+        outbox.broadcast = undefined;
         this.#sendToVoters(now, from, broadcast, direct, onSend);
       }
       if (!direct) continue;
-      queued.direct = undefined;
+      outbox.direct = undefined;
       for (const [to, notification] of direct) {
         if (!broadcast || !this.#votersOf(from).has(to)) this.#sendOne(now, from, to, notification, onSend);
       }
@@ -278,9 +280,7 @@ export class Network {
 
   /** Returns false if the network drops the notification, or if there is no connection. It is then kept for later. */
   #recordSend(from: number, to: number, notification: Notification, onSend: OnSend | undefined): boolean {
-    const unsent = this.#unsent[from];
-    const lastSent = this.#lastSent[from];
-    if (!unsent || !lastSent) return false;
+    const { unsent, lastSent } = this.#outboxOf(from);
     if (!this.#linked(from, to)) {
       unsent[to] = notification;
       return false;

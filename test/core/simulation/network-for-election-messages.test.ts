@@ -72,7 +72,7 @@ test("haveDelivered is true unless a notification is waiting for every other vot
   network.open(2);
   network.flush(0, undefined);
   expect(network.haveDelivered(0)).toBe(true);
-  expect(new Network(1, [0], steady).haveDelivered(0)).toBe(false);
+  expect(new Network([1], [0], steady, null).haveDelivered(0)).toBe(false);
 });
 
 describe("a new connection resends the last notification", () => {
