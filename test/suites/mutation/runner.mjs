@@ -9,9 +9,11 @@ import { importStryker, silentLogger } from "./stryker.mjs";
 /** A mutant is in an endless loop if its code runs this many times as often as without the change. */
 const hitFactor = 100;
 const minHitLimit = 100_000;
-/** For a loop that does not pass the mutant. The limit is CPU time, which the load of the machine does not use up. */
-const cpuFactor = 5;
-const minCpuLimitMs = 10_000;
+/**
+ * For a loop that does not pass the mutant: the CPU time that one test may use. A quick test needs at most about a
+ * second. Unlike the time on a clock, CPU time is not used up by other programs.
+ */
+const maxTestCpuMs = 20_000;
 
 const pathOf = (file) => relative(".", file).replaceAll("\\", "/");
 
@@ -26,8 +28,8 @@ export class MutantRunner {
   #order = [];
   /** What each test file did without a mutant: its `hits` by mutant id, and its `durationMs`. */
   #baselines = new Map();
-  /** The CPU time of all runs without a mutant. */
-  #baselineCpuMs = 0;
+  /** The CPU time of the process when the current test began. */
+  #testStartCpuMs = 0;
   /** By source file, the test files that killed its mutants, latest first. */
   #killers = new Map();
   #workers = new Set();
@@ -60,6 +62,11 @@ export class MutantRunner {
     writeFileSync(join(folder, "stryker-setup.js.map"), JSON.stringify({ version: 3, sources: [], mappings: "" }));
     await this.#stryker.init();
 
+    this.#stryker.ctx.reporters.push({
+      onTestCaseResult: () => {
+        this.#testStartCpuMs = cpuMs();
+      },
+    });
     const rankOf = ({ moduleId }) => this.#order.indexOf(pathOf(moduleId));
     this.#stryker.ctx.config.sequence.sequencer = class extends BaseSequencer {
       async sort(files) {
@@ -77,11 +84,9 @@ export class MutantRunner {
   async measure(testFiles) {
     this.#order = testFiles.filter((file) => !this.#baselines.has(file));
     if (this.#order.length === 0) return;
-    const startMs = cpuMs();
     const result = await this.#stryker.dryRun({ testFiles: this.#order });
     const failure = result.errorMessage ?? this.#findFailure()?.description;
     if (failure) throw new Error(`The tests fail without a mutant: ${failure}`);
-    this.#baselineCpuMs += cpuMs() - startMs;
 
     for (const file of this.#stryker.ctx.state.getFiles()) {
       const coverage = file.meta.mutantCoverage ?? { static: {}, perTest: {} };
@@ -102,8 +107,7 @@ export class MutantRunner {
     if (this.#order.length === 0) return "not reached";
 
     const hits = Math.max(...this.#order.map((file) => this.#baselines.get(file).hits.get(mutant.id) ?? 0));
-    const endMs = cpuMs() + minCpuLimitMs + cpuFactor * this.#baselineCpuMs;
-    const stopWatching = this.#limitCpu(endMs);
+    const stopWatching = this.#limitCpu();
     const result = await this.#stryker.mutantRun({
       activeMutant: mutant,
       mutantActivation: "static",
@@ -111,10 +115,10 @@ export class MutantRunner {
       // An empty name matches every test of the file.
       testFilter: this.#order.map((file) => `${file}#`),
     });
-    stopWatching();
+    const hasUsedUpCpu = stopWatching();
 
     // Stryker's status "timeout" means the hit limit.
-    if (result.status === "timeout" || cpuMs() > endMs) return "killed";
+    if (result.status === "timeout" || hasUsedUpCpu) return "killed";
     // Stryker overlooks a file that fails before its first test.
     const failure = this.#findFailure();
     if (!failure) {
@@ -138,14 +142,20 @@ export class MutantRunner {
     return [...new Set([...killers, ...files.toSorted((a, b) => baselineOf(a).durationMs - baselineOf(b).durationMs)])];
   }
 
-  /** Ends the tests when the CPU time of the process passes `endMs`. Returns a function that removes the limit. */
-  #limitCpu(endMs) {
+  /** Ends a test that uses too much CPU time. Returns a function that removes the limit, and tells if it was reached. */
+  #limitCpu() {
+    let isReached = false;
+    this.#testStartCpuMs = cpuMs();
     const timer = setInterval(() => {
-      if (cpuMs() <= endMs) return;
+      if (cpuMs() - this.#testStartCpuMs <= maxTestCpuMs) return;
+      isReached = true;
       for (const worker of this.#workers) worker.terminate();
       this.#workers.clear();
     }, 500);
-    return () => clearInterval(timer);
+    return () => {
+      clearInterval(timer);
+      return isReached;
+    };
   }
 
   #findFailure() {
