@@ -36,7 +36,7 @@ export function checkExpectedLeader(
   report: Report,
 ): void {
   const condition = conditions.get(leader);
-  const down = condition === "down" || condition === "absent";
+  const down = condition === "crashed" || condition === "off";
   const fault = findReasonCannotLead(leader, servers) ?? (down ? (["leaderDown", leader] as const) : undefined);
   if (fault) report({ path: ["expect", "leader"], fault });
 }

@@ -49,8 +49,8 @@ export function normalizeMemberLists(
     const { path, sids } = current.get(sid) ?? common;
     if (condition === "up") run(sid);
     // Under an initial leader, a server in `down` runs until a generated step crashes it.
-    if (condition === "down" && sids.includes(sid) && sids.includes(leader ?? sid)) run(sid);
-    else if (condition === "down") first.set(sid, all);
+    if (condition === "crashed" && sids.includes(sid) && sids.includes(leader ?? sid)) run(sid);
+    else if (condition === "crashed") first.set(sid, all);
     if (condition === "up" && leader !== null && bySid.has(leader) && sid !== leader && !sids.includes(leader)) {
       report({ path, fault: ["leaderUnlisted", sid, leader] });
     }

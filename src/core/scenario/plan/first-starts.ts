@@ -3,11 +3,11 @@
  * a scenario begins, and must be found before anything runs.
  */
 
-import { listStillDown, podOrderIn } from "../model/initial-states.ts";
-import { isRole, type Target } from "../model/roles.ts";
-import { listStartedAnew, type WrittenStep } from "../model/written-step.ts";
-import { findKnownLeader } from "./released.ts";
-import { isOffAtFirst, type Scenario } from "./scenario.ts";
+import { listStillDown } from "../model/initial-states.ts";
+import type { Target } from "../model/roles.ts";
+import { listStartedAnew, namesRole, type WrittenStep } from "../model/written-step.ts";
+import { findFirstStartsAmongCrashes } from "./crashes.ts";
+import type { Scenario } from "./scenario.ts";
 
 /**
  * What the first starts mean for the servers that they do not name:
@@ -27,99 +27,13 @@ export function listFirstStarted(scenario: Scenario): Target[] {
   return listStartedAnew(scenario.steps.filter((step) => step.kind === "fail" || firstStarts.has(step)));
 }
 
+/** A table's mark "down" does not count as a crash here. `setup.ts` decides afterwards whether that server must crash. */
 export function findFirstStarts(scenario: Scenario): WrittenStep[] {
-  const crashes = new Crashes(scenario);
-  const firstStarts: WrittenStep[] = [];
-  for (const step of scenario.steps) {
-    const { kind, targets, failed } = step;
-    if (kind === "start" && (failed.length > 0 || !crashes.isRestart(targets))) {
-      firstStarts.push(step);
-      crashes.addFirstStart(targets);
-    } else if (kind === "start" || kind === "restart") crashes.addRestart(targets);
-    crashes.addCrash(kind === "fail" ? targets : failed);
-  }
-  return firstStarts;
+  if (mayHaveRestarts(scenario)) return findFirstStartsAmongCrashes(scenario);
+  return scenario.steps.filter(({ kind }) => kind === "start");
 }
 
-/** What the steps so far tell about crashes, without running them. */
-class Crashes {
-  readonly #scenario: Scenario;
-  readonly #knownLeader: number | undefined;
-  /** The sids that are down because of a crash. */
-  readonly #crashed = new Set<Target>();
-  readonly #haveRun = new Set<Target>();
-  /** The servers that are down because a role crashed. Only the run will tell their sids. */
-  #unknownCount = 0;
-  #hasRoleCrashed = false;
-  #hasStarted = false;
-
-  constructor(scenario: Scenario) {
-    this.#scenario = scenario;
-    this.#knownLeader = findKnownLeader(scenario);
-    // Under a leader, the servers in `down` have crashed. Without one, they have never run.
-    if (scenario.leader !== null) this.addCrash(scenario.down);
-  }
-
-  /**
-   * Whether a `start` of these servers is a restart. It never is while nothing has crashed. A table's mark "down" is no
-   * crash yet: `setup.ts` decides later whether that server must crash.
-   */
-  isRestart(targets: readonly Target[]): boolean {
-    const others = targets.filter((target) => !this.#mayHaveCrashed(target));
-    if (others.length === 0) return true;
-    if (others.some((target) => this.#isStillOff(target))) return false;
-    const namesCrashed = others.length < targets.length;
-    // `--stop 1 --start 1+4`, where a table marks S4 as down: both come back in one step.
-    if (namesCrashed && others.every((target) => this.#isMarkedDown(target))) return true;
-    return this.#mayBeCrashedRoles(others);
-  }
-
-  addFirstStart(targets: readonly Target[]): void {
-    const { sids, down } = this.#scenario;
-    const started = targets.includes("all") ? sids.filter((sid) => !down.includes(sid)) : targets;
-    for (const sid of started) this.#haveRun.add(sid);
-    this.#hasStarted = true;
-  }
-
-  addCrash(targets: readonly Target[]): void {
-    for (const target of targets) {
-      const known = target === "leader" ? (this.#knownLeader ?? target) : target;
-      this.#hasRoleCrashed ||= isRole(target);
-      if (known === "all") this.#unknownCount = Number.POSITIVE_INFINITY;
-      else if (isRole(known)) this.#unknownCount++;
-      else this.#crashed.add(known);
-    }
-  }
-
-  addRestart(targets: readonly Target[]): void {
-    for (const target of targets) {
-      if (target === "all") this.#unknownCount = 0;
-      else if (!this.#crashed.delete(target)) this.#unknownCount = Math.max(0, this.#unknownCount - 1);
-      if (!isRole(target)) this.#haveRun.add(target);
-    }
-  }
-
-  #isStillOff(target: Target): boolean {
-    return isOffAtFirst(target, this.#scenario) && !this.#haveRun.has(target);
-  }
-
-  #isMarkedDown(target: Target): boolean {
-    return this.#scenario.states.down.some((sid) => sid === target);
-  }
-
-  /** In `--stop leader --start 3`, the user has seen which server the role meant. After a first start, S3 may be new. */
-  #mayBeCrashedRoles(targets: readonly Target[]): boolean {
-    return targets.length <= this.#unknownCount && !this.#hasStarted;
-  }
-
-  #mayHaveCrashed(target: Target): boolean {
-    const { leader, states } = this.#scenario;
-    if (target === "all") {
-      // Missing pods have not crashed, and without a leader, neither have the servers that are marked as down.
-      const beginsWithCrash = leader !== null && !podOrderIn(states) && listStillDown(states).length > 0;
-      return beginsWithCrash || this.#hasRoleCrashed || this.#crashed.size > 0;
-    }
-    if (isRole(target) || this.#crashed.has(target)) return true;
-    return this.#hasRoleCrashed && (this.#haveRun.has(target) || target === leader);
-  }
+function mayHaveRestarts({ leader, down, steps }: Scenario): boolean {
+  if (leader !== null && down.length > 0) return true;
+  return steps.some((step) => step.kind === "fail" || step.failed.length > 0 || namesRole(step));
 }

@@ -12,12 +12,13 @@ import { applyStep, type Conditions, normalizeStep } from "../normalize/steps.ts
 import type { StepData } from "../schema/step-schema.ts";
 import { checkShape } from "../schema/validate-against-schema.ts";
 import { findFirstStarts } from "./first-starts.ts";
+import { planHistory } from "./history.ts";
 import { describePlan, type Plan } from "./plan.ts";
-import { joinSteps } from "./released.ts";
+import { startAfterPartition } from "./released.ts";
 import { type FindLeader, resolveRoles } from "./resolve-roles.ts";
 import { refuseTooManyRoles } from "./role-errors.ts";
 import { type Scenario, toScenario } from "./scenario.ts";
-import { planHistory, planSetup } from "./setup.ts";
+import { planSetup } from "./setup.ts";
 
 /** @param findLeader runs the steps before one that names a role. Without it, the roles stay. */
 export function planSteps(
@@ -43,28 +44,31 @@ function isWellFormed({ data }: Description, extensions: ProtocolExtensions): bo
 function listSteps({ description, scenario }: Plan): Plan {
   const setup = planSetup(scenario);
   const history = planHistory(scenario);
-  const firstStarts = findFirstStartsAfter([...setup, ...history], scenario);
-  const own = assumeRestarts(scenario.steps, firstStarts);
-  const later = assumeRestarts(description.laterSteps ?? [], new Set());
-  const steps = [...joinSteps(joinSteps(setup, history, scenario), own, scenario), ...later];
+  const own = assumeRestarts([...setup, ...history], scenario);
+  const later = (description.laterSteps ?? []).map(startToRestart);
+  const steps = startAfterPartition(setup, history, own, scenario) ?? [...setup, ...history, ...own];
 
-  // Without a setup, the first event in the sentences tells the states. Neither counts if a partition has moved before it.
+  // Notes and errors need to know which steps only tell the states. Without a setup, that is the first sentence.
   const opening = setup.length > 0 ? setup : history.slice(0, 1);
-  return { description, scenario, setup: steps[0] === opening[0] ? opening : [], steps };
-}
-
-/** The user's first starts, except those of a server that the `earlier` steps crash. */
-function findFirstStartsAfter(earlier: readonly WrittenStep[], scenario: Scenario): Set<WrittenStep> {
-  const crashed = targetsOf(earlier.filter(({ kind }) => kind === "fail"));
-  return new Set(findFirstStarts(scenario).filter(({ targets }) => !targets.some((one) => crashed.includes(one))));
+  const isOpeningFirst = steps[0] === opening[0];
+  return { description, scenario, setup: isOpeningFirst ? opening : [], steps: [...steps, ...later] };
 }
 
 /**
- * A `start` step keeps its servers off from the beginning, and only a first start may do that. So each other `start`
- * counts as a `restart`, until `startOrRestart` reaches it and decides.
+ * A `start` step keeps its servers off from the beginning, which is right only for a first start. So the user's other
+ * starts count as restarts, until the walk reaches them and knows each server's condition.
  */
-function assumeRestarts(steps: readonly WrittenStep[], firstStarts: ReadonlySet<WrittenStep>): WrittenStep[] {
-  return steps.map((step) => (step.kind === "start" && !firstStarts.has(step) ? changeStep(step, "restart") : step));
+function assumeRestarts(earlier: readonly WrittenStep[], scenario: Scenario): WrittenStep[] {
+  const firstStarts = new Set(findFirstStarts(scenario));
+  const crashed = targetsOf(earlier.filter(({ kind }) => kind === "fail"));
+  return scenario.steps.map((step) => {
+    const namesCrashed = step.targets.some((target) => crashed.includes(target));
+    return firstStarts.has(step) && !namesCrashed ? step : startToRestart(step);
+  });
+}
+
+function startToRestart(step: WrittenStep): WrittenStep {
+  return step.kind === "start" ? changeStep(step, "restart") : step;
 }
 
 /** Goes through the steps once, and knows at each whether a server is up, paused, crashed or has never run. */
@@ -90,7 +94,7 @@ function walkSteps(draft: Plan, extensions: ProtocolExtensions, findLeader: Find
 function startOrRestart(step: WrittenStep, conditions: Conditions): WrittenStep[] {
   const restarts = (target: Target) => {
     const condition = conditions.get(Number(target));
-    if (condition === "down" || condition === "absent") return condition === "down";
+    if (condition === "crashed" || condition === "off") return condition === "crashed";
     // The step is impossible for this server. The error then fits what the user probably meant.
     return step.kind === "restart";
   };

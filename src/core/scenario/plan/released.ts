@@ -11,6 +11,8 @@ import { isRole } from "../model/roles.ts";
 import { createStep, namesRole, type WrittenStep } from "../model/written-step.ts";
 import type { Scenario } from "./scenario.ts";
 
+type Steps = readonly WrittenStep[];
+
 /**
  * `simulate --fail 3 --start 1,2,3`: a single `--start` runs before the first `--fail`, wherever it is typed. A command
  * with a word that those releases did not know runs as typed.
@@ -47,12 +49,23 @@ export function findKnownLeader({ leader, saysStop }: Scenario): number | undefi
 
 /**
  * `simulate --partition 1,2/3,4,5`: if no server runs yet, they start after a first `--partition`, in the split network.
- * In every other case, this returns `earlier` and then `steps`.
+ * Returns all the steps in that order, or undefined if no partition comes first.
  */
-export function joinSteps(earlier: readonly WrittenStep[], steps: readonly WrittenStep[], scenario: Scenario) {
+export function startAfterPartition(
+  setup: Steps,
+  history: Steps,
+  own: Steps,
+  scenario: Scenario,
+): WrittenStep[] | undefined {
+  const inSentences = movePartition(setup, history, scenario);
+  const inFlags = movePartition(inSentences ?? [...setup, ...history], own, scenario);
+  return inFlags ?? (inSentences && [...inSentences, ...own]);
+}
+
+function movePartition(earlier: Steps, steps: Steps, scenario: Scenario): WrittenStep[] | undefined {
   const [first, ...others] = steps;
   const isSplit = first?.flag === "partition" && !namesRole(first);
-  if (!isSplit || scenario.leader !== null || steps.some(({ kind }) => kind === "start")) return [...earlier, ...steps];
+  if (!isSplit || scenario.leader !== null || steps.some(({ kind }) => kind === "start")) return undefined;
   const start = scenario.sids.filter((sid) => !scenario.down.includes(sid));
   const starts = earlier.length > 0 ? earlier : [createStep("start", { start })];
   return [first, ...starts.map((step) => ({ ...step, flag: "partition" })), ...others];

@@ -45,11 +45,11 @@ export function resolveRoles(
 
 /** The servers that can take each step. */
 const conditionsFor: Partial<Record<WrittenStep["kind"], readonly ServerCondition[]>> = {
-  start: ["down", "absent"],
+  start: ["crashed", "off"],
   fail: ["up", "paused"],
   pause: ["up"],
-  restart: ["down"],
-  wipe: ["down"],
+  restart: ["crashed"],
+  wipe: ["crashed"],
   resume: ["paused"],
 };
 
@@ -65,8 +65,8 @@ function listServersOfRole(
   const sidsThatAre = (wanted: readonly (ServerCondition | undefined)[] = []) =>
     candidates.map(({ sid }) => sid).filter((sid) => wanted.includes(conditions.get(sid)));
   if (role === "all" && writtenKind === "start") {
-    if (continues) return sidsThatAre(["down", "absent"]);
-    return narrowStartAll(sidsThatAre(["down"]), sidsThatAre(["absent"]), kind === "start", plan.scenario);
+    if (continues) return sidsThatAre(["crashed", "off"]);
+    return narrowStartAll(sidsThatAre(["crashed"]), sidsThatAre(["off"]), kind === "start", plan.scenario);
   }
   if (role === "all") return sidsThatAre(conditionsFor[kind]);
 

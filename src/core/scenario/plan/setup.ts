@@ -1,27 +1,38 @@
-/** The steps that give the servers their described states. They run before the user's own steps. */
+/**
+ * The steps that give the servers their described states. They run before the user's own steps.
+ *
+ *   The table has   By default            So the setup
+ *   a leader        every server runs     crashes those that are down, and then starts those that are LOOKING
+ *   no leader       no server runs        starts those that are up
+ *
+ * It leaves out what the user's steps do anyway. For example, `--start 2` keeps S2 off until then, so S2 need not crash.
+ */
 
 import { hasQuorumWithout } from "../model/description.ts";
 import { listStillDown, podOrderIn } from "../model/initial-states.ts";
-import type { Target } from "../model/roles.ts";
-import { changeStep, createStep, failsFirst, type WrittenStep } from "../model/written-step.ts";
+import { createStep, failsFirst, type WrittenStep } from "../model/written-step.ts";
 import { listFirstStarted, meaningOfStart } from "./first-starts.ts";
-import { isOffAtFirst, type Scenario } from "./scenario.ts";
+import type { Scenario } from "./scenario.ts";
 
 export function planSetup(scenario: Scenario): WrittenStep[] {
   return scenario.leader === null ? setUpWithoutLeader(scenario) : setUpUnderLeader(scenario, scenario.leader);
 }
 
-/** All servers run by default. So those that are marked as down crash, and those that are LOOKING start afterwards. */
 function setUpUnderLeader(scenario: Scenario, leader: number): WrittenStep[] {
-  const { down, looking = [] } = scenario.states;
-  // A server that the user starts is off until then, so it usually need not crash.
-  const offUntilStarted = mustCrashBeforeStart(scenario, leader) ? [] : listFirstStarted(scenario);
-  const fail = withoutListedDown(down, scenario).filter(
-    (sid) => !offUntilStarted.includes(sid) && !isCrashedBySteps(sid, scenario),
-  );
-  const start = meaningOfStart(scenario) === "listsWhoRuns" ? [] : withoutListedDown(looking, scenario);
-  const steps = [createStep("fail", { fail }), createStep("start", { start })];
-  return steps.filter(({ targets }) => targets.length > 0);
+  const steps: WrittenStep[] = [];
+  const crashing = listServersToCrash(scenario, leader);
+  if (crashing.length > 0) steps.push(createStep("fail", { fail: crashing }));
+  if (meaningOfStart(scenario) === "listsWhoRuns") return steps;
+  const joining = withoutListedDown(scenario.states.looking ?? [], scenario);
+  if (joining.length > 0) steps.push(createStep("start", { start: joining }));
+  return steps;
+}
+
+function listServersToCrash(scenario: Scenario, leader: number): number[] {
+  const down = withoutListedDown(scenario.states.down, scenario).filter((sid) => !isCrashedBySteps(sid, scenario));
+  if (mustCrashBeforeStart(scenario, leader)) return down;
+  const offUntilStarted = listFirstStarted(scenario);
+  return down.filter((sid) => !offUntilStarted.includes(sid));
 }
 
 /** Whether the servers that are marked as down crash although the user starts them. Their `start` is then a restart. */
@@ -45,17 +56,18 @@ function isCrashedBySteps(sid: number, { leader, states, steps }: Scenario): boo
   return leader !== null && states.down.every((one) => failingAtOnce.includes(one));
 }
 
-/** No server runs by default, so those that are up start. If all of them are, `addBeginning` starts them. */
 function setUpWithoutLeader(scenario: Scenario): WrittenStep[] {
-  const { up } = scenario.states;
   if (meaningOfStart(scenario) === "listsWhoRuns") return [];
   const pods = startPods(scenario);
   if (pods.length > 0) return pods;
-  if (!up || areOthersCrashedBySteps(up, scenario)) return [];
+  const { up } = scenario.states;
+  // No server is marked as down, so `addBeginning` starts them all.
+  if (!up) return [];
+  if (areOthersCrashedBySteps(up, scenario)) return [];
   const start = withoutListedDown(up, scenario);
-  // If no server is up, the user's steps must say who runs. Otherwise, validation refuses the empty `start`.
-  if (start.length === 0 && mayStartServers(scenario)) return [];
-  return [createStep("start", { start })];
+  if (start.length > 0) return [createStep("start", { start })];
+  // No server is up, so the user's steps must say who runs. Otherwise, validation refuses this empty `start`.
+  return mayStartServers(scenario) ? [] : [createStep("start", { start: [] })];
 }
 
 /** If so, starting only the servers in `up` would add an election that evens out the zxids. */
@@ -77,21 +89,6 @@ function startPods(scenario: Scenario): WrittenStep[] {
   if (pods.length < 2) return [];
   const inOrder = pods.toSorted((a, b) => a - b).map((sid) => createStep("start", { start: [sid] }));
   return containers === "firstAlone" ? inOrder.slice(0, 1) : inOrder;
-}
-
-/** The events in the sentences next to a table, without the crashes that the user's steps or `down` repeat. */
-export function planHistory(scenario: Scenario): WrittenStep[] {
-  const { down, states, steps } = scenario;
-  const isRepeated = (target: Target) =>
-    typeof target === "number" && (down.includes(target) || failsFirst(target, steps));
-  return (states.history ?? []).flatMap((step) => {
-    // Without a leader, a server that is down has never run. So "S2 restarts" is its first start.
-    const isFirstStart = step.kind === "restart" && step.targets.every((target) => isOffAtFirst(target, scenario));
-    if (isFirstStart) return { ...changeStep(step, "start"), writtenKind: "start" };
-    if (step.kind !== "fail") return step;
-    const targets = step.targets.filter((target) => !isRepeated(target));
-    return targets.length > 0 ? changeStep(step, "fail", targets) : [];
-  });
 }
 
 /** `addBeginning` deals with the servers in the field `down`. */
