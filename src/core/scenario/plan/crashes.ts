@@ -36,7 +36,7 @@ class Crashes {
     this.#scenario = scenario;
     this.#knownLeader = findKnownLeader(scenario);
     // Under a leader, the servers in `down` have crashed. Without one, they have never run.
-    if (scenario.leader !== null) this.addCrash(scenario.down);
+    if (scenario.leader !== null) this.addCrash(scenario.listedDown);
   }
 
   /** Whether a `start` of these servers is a restart. */
@@ -51,8 +51,8 @@ class Crashes {
   }
 
   addFirstStart(targets: readonly Target[]): void {
-    const { sids, down } = this.#scenario;
-    const started = targets.includes("all") ? sids.filter((sid) => !down.includes(sid)) : targets;
+    const { sids, listedDown } = this.#scenario;
+    const started = targets.includes("all") ? sids.filter((sid) => !listedDown.includes(sid)) : targets;
     for (const sid of started) this.#haveRun.add(sid);
     this.#hasStarted = true;
   }

@@ -17,7 +17,7 @@ import type { Scenario } from "./scenario.ts";
 export function meaningOfStart(scenario: Scenario): "none" | "addsServers" | "listsWhoRuns" {
   const started = listFirstStarted(scenario);
   if (started.length === 0) return "none";
-  const down: Target[] = [...scenario.down, ...listStillDown(scenario.states)];
+  const down: Target[] = [...scenario.listedDown, ...listStillDown(scenario.states)];
   return started.every((target) => down.includes(target)) ? "addsServers" : "listsWhoRuns";
 }
 
@@ -33,7 +33,7 @@ export function findFirstStarts(scenario: Scenario): WrittenStep[] {
   return scenario.steps.filter(({ kind }) => kind === "start");
 }
 
-function mayHaveRestarts({ leader, down, steps }: Scenario): boolean {
-  if (leader !== null && down.length > 0) return true;
+function mayHaveRestarts({ leader, listedDown, steps }: Scenario): boolean {
+  if (leader !== null && listedDown.length > 0) return true;
   return steps.some((step) => step.kind === "fail" || step.failed.length > 0 || namesRole(step));
 }

@@ -66,7 +66,7 @@ function movePartition(earlier: Steps, steps: Steps, scenario: Scenario): Writte
   const [first, ...others] = steps;
   const isSplit = first?.flag === "partition" && !namesRole(first);
   if (!isSplit || scenario.leader !== null || steps.some(({ kind }) => kind === "start")) return undefined;
-  const start = scenario.sids.filter((sid) => !scenario.down.includes(sid));
+  const start = scenario.sids.filter((sid) => !scenario.listedDown.includes(sid));
   const starts = earlier.length > 0 ? earlier : [createStep("start", { start })];
   return [first, ...starts.map((step) => ({ ...step, flag: "partition" })), ...others];
 }
@@ -75,9 +75,14 @@ function movePartition(earlier: Steps, steps: Steps, scenario: Scenario): Writte
  * `simulate --servers 5 --start 1,2,3 --stop 1 --start all`: if servers have crashed, `all` means only those.
  * `simulate --servers 3 --down 3 --start all`: as a first start, it leaves out the servers in `down`, unless only they are off.
  */
-export function narrowStartAll(crashed: number[], off: number[], isFirstStart: boolean, { down }: Scenario): number[] {
+export function narrowStartAll(
+  crashed: number[],
+  off: number[],
+  isFirstStart: boolean,
+  { listedDown }: Scenario,
+): number[] {
   if (crashed.length > 0) return crashed;
-  const unlisted = off.filter((sid) => !down.includes(sid));
+  const unlisted = off.filter((sid) => !listedDown.includes(sid));
   return isFirstStart && unlisted.length > 0 ? unlisted : off;
 }
 

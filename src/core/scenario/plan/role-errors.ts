@@ -48,13 +48,13 @@ function wouldEvenOutData({ plan, index, cluster }: Run): boolean {
   if (cluster.leader !== null || plan.steps.slice(0, index).some(({ kind }) => kind === "start")) return false;
   const first = cluster.steps[0]?.action;
   if (first?.kind === "start" && first.failed !== undefined) return false;
-  return hasDifferentData(cluster.servers.filter(({ sid }) => !plan.scenario.down.includes(sid)));
+  return hasDifferentData(cluster.servers.filter(({ sid }) => !plan.scenario.listedDown.includes(sid)));
 }
 
 /** A real leader has the newest data, so only such a server makes a good example. */
 function findBestVoter({ plan, cluster }: Run): number {
   const voters = cluster.servers.filter(
-    ({ sid, role, weight }) => role === "participant" && weight !== 0 && !plan.scenario.down.includes(sid),
+    ({ sid, role, weight }) => role === "participant" && weight !== 0 && !plan.scenario.listedDown.includes(sid),
   );
   const ranked = voters.toSorted((a, b) => a.epoch - b.epoch || compareZxids(a.zxid, b.zxid) || a.sid - b.sid);
   return ranked.at(-1)?.sid ?? 1;
@@ -68,7 +68,7 @@ function findFailedLeaders({ plan, index, cluster }: Run): number[] {
   const { leader, servers } = cluster;
   if (leader !== null) {
     const crashed = first?.kind === "fail" ? first.targets : [];
-    return crashed.includes(leader) || scenario.down.includes(leader) ? [leader] : [];
+    return crashed.includes(leader) || scenario.listedDown.includes(leader) ? [leader] : [];
   }
   // A container that never starts has not crashed.
   if (scenario.states.containers || first?.kind !== "start") return [];

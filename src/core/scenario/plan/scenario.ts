@@ -10,8 +10,8 @@ export interface Scenario {
   readonly sids: readonly number[];
   readonly voters: readonly Voter[];
   readonly leader: number | null;
-  /** The field `down`, or `--down`. */
-  readonly down: readonly number[];
+  /** The field `down`, or `--down`. The servers that a table marks as down are in `states`. */
+  readonly listedDown: readonly number[];
   readonly states: InitialStates;
   /** The steps of the flags, or else those of the file. Those after `--then` are not among them. */
   readonly steps: readonly WrittenStep[];
@@ -25,7 +25,7 @@ export function toScenario(description: Description): Scenario {
     sids: sidsIn(data),
     voters: votersIn(data),
     leader: typeof data.leader === "number" ? data.leader : null,
-    down: listOf(data.down).filter((sid) => typeof sid === "number"),
+    listedDown: listOf(data.down).filter((sid) => typeof sid === "number"),
     states: description.states ?? { down: [] },
     steps: description.flagSteps ?? parseFileSteps(data.steps),
     saysStop: description.saysStop === true,
@@ -33,6 +33,6 @@ export function toScenario(description: Description): Scenario {
 }
 
 /** Without a leader, a server that is described as down has never run. */
-export function isOffAtFirst(target: Target, { leader, down, states }: Scenario): boolean {
-  return leader === null && [...down, ...states.down].some((sid) => sid === target);
+export function isOffAtFirst(target: Target, { leader, listedDown, states }: Scenario): boolean {
+  return leader === null && [...listedDown, ...states.down].some((sid) => sid === target);
 }

@@ -92,6 +92,6 @@ function startPods(scenario: Scenario): WrittenStep[] {
 }
 
 /** `addBeginning` deals with the servers in the field `down`. */
-function withoutListedDown(sids: readonly number[], { down }: Scenario): number[] {
-  return sids.filter((sid) => !down.includes(sid));
+function withoutListedDown(sids: readonly number[], { listedDown }: Scenario): number[] {
+  return sids.filter((sid) => !listedDown.includes(sid));
 }
