@@ -4,7 +4,14 @@ import { mergeConfig, type Plugin, type ViteUserConfig } from "vitest/config";
 import projectConfig from "../../../vitest.config.ts";
 
 const sources: Record<string, string> = JSON.parse(readFileSync(process.env["MUTATED_SOURCES"] ?? "", "utf8"));
-const mutantsPlugin: Plugin = { name: "mutants", enforce: "pre", load: (id) => sources[id] };
+
+/** Another plugin loads the Chinese messages and appends an export, so replace only the text of the file itself. */
+function addSwitches(code: string, id: string): string | undefined {
+  const withSwitches = sources[id];
+  return withSwitches && code.replace(readFileSync(id, "utf8"), () => withSwitches);
+}
+
+const mutantsPlugin: Plugin = { name: "mutants", transform: { order: "pre", handler: addSwitches } };
 const additions = { plugins: [mutantsPlugin], test: { setupFiles: ["test/suites/mutation/setup.ts"] } };
 
 const { test } = projectConfig({ mode: "quick", command: "serve" });
