@@ -1,0 +1,109 @@
+/** Tests which parts the short explanation has, and how it shortens a long list. */
+import { expect, test } from "vitest";
+import { type Conclusion, conclusionOf } from "../../../src/core/explain/conclusion.ts";
+import type { ZooKeeperView } from "../../../src/core/trace/trace-view.ts";
+import { messages } from "../../../src/core/views/explain-short/messages.en.ts";
+import { renderShortExplanation } from "../../../src/core/views/explain-short/render.ts";
+import { allStart, allVote, type Ensemble, logs, traceOf } from "./scripted-trace.ts";
+import { voteFor, votes } from "./statements.ts";
+
+function explain(view: ZooKeeperView, step?: number, changes: Partial<Conclusion> = {}): string[] {
+  const blocks = renderShortExplanation(view, { ...conclusionOf(view), ...changes }, "en", step);
+  return blocks.map((block) => `${"label" in block ? `${block.label}|` : ""}${"text" in block ? block.text : ""}`);
+}
+
+const wait = 'step {"wait":1}';
+const elects = `${allVote}; S3 elects 3 2,3; S2 elects 3 2,3; S1 elects 3 1,3`;
+
+test("one step has neither the answer nor the reasons of the losers", () => {
+  const view = traceOf(`${wait}; ${elects}; ${wait}`);
+  expect(explain(view)[0]).toMatch(/^S3 leads/);
+  expect(explain(view)).toContainEqual(expect.stringMatching(/^Why /));
+  expect(explain(view, 1).join("\n")).not.toMatch(/^S3 leads|^Why |shortened|step 2/m);
+});
+
+test.each([
+  ["one of three servers runs", 1, undefined, true],
+  ["no server runs", 0, undefined, false],
+  ["all run, and none has voted", 3, undefined, false],
+  ["all run, and the best candidate has one vote", 3, 1, true],
+  ["all run, and it has a quorum", 3, 2, false],
+  ["one runs, and has no vote that counts", 1, 0, true],
+])("the need for a majority is explained only for a minority: %s", (_, running, voters, isExplained) => {
+  const best = voters === undefined ? null : { vote: voteFor(3), supporters: [], support: votes(voters, 3) };
+  const answer = { kind: "none", looking: [], up: [], support: votes(running, 3), best, events: [] } as const;
+  const [opening = ""] = explain(traceOf(allStart), undefined, { answer });
+  expect(opening.includes("A minority cannot tell")).toBe(isExplained);
+});
+
+test.each([
+  ["end during the election", 1, false],
+  ["end long after the last vote", 9000, true],
+])("servers have lost only if the election is over: logs that %s", (_, t, hasLosers) => {
+  const lines = explain(traceOf(`${allVote}; S3 counts 2,3`, { ...logs, result: { t } }));
+  expect(lines.some((line) => line.startsWith("Why "))).toBe(hasLosers);
+});
+
+test.each([true, false])("an expected leader is named only if it does not lead: met is %s", (met) => {
+  const lines = explain(traceOf(elects), undefined, { expect: { leader: 2, met } });
+  expect(lines.some((line) => /expect/i.test(line))).toBe(!met);
+});
+
+test("logs without votes give the last state of each server once, below the answer", () => {
+  const [opening, ...others] = explain(traceOf("S1 LOOKING start; S2 LOOKING start", logs));
+  expect(opening).not.toContain("LOOKING");
+  expect(others).toEqual(["S1 and S2 are LOOKING.", expect.stringContaining("diagnose")]);
+});
+
+test.each([
+  ["begins with the trace", "S2 starts left; S1 starts", []],
+  ["begins later", "S1 starts; 5000 S2 starts left", ["The state of S2 is unknown before 10:00:05."]],
+  ["has a gap", 'S1 starts; S2 starts; 10 S1 votes 2; 5000 S2 starts left {"from":"FOLLOWING"}', []],
+])("a state is unknown at first only if its log begins late: a log that %s", (_, script, sentences) => {
+  expect(explain(traceOf(script, logs)).filter((line) => line.startsWith("The state of"))).toEqual(sentences);
+});
+
+const itemScripts: Record<string, string> = {
+  ".": "members 1,2,3",
+  "!": "members 1,2,3; S2 LEADING reconfigured; S2 FOLLOWING reconfigured",
+};
+
+/** Each character of `pattern` is an item of a log: "." a minor one, and "!" a major one. A gap is shown as "(size)". */
+function outline(pattern: string): string {
+  const script = [...pattern].map((item, index) => `${index * 6000} ${itemScripts[item]}`).join("\n");
+  const items = explain(traceOf(script, { ...logs, leader: 3 })).flatMap((line) => {
+    if (line.includes("member list")) return line.includes("takes over") ? "!" : ".";
+    const [, size] = /(\d+) items are not shown/.exec(line) ?? [];
+    return size ? `(${size})` : [];
+  });
+  return items.join("");
+}
+
+const minor = (count: number) => ".".repeat(count);
+const major = (count: number) => "!".repeat(count);
+
+test.each([
+  ["40 items whole", minor(40), minor(40)],
+  ["the first 8 and the last 14 of 41 items", minor(41), `${minor(8)}(19)${minor(14)}`],
+  ["a major item", `${minor(20)}!${minor(20)}`, `${minor(8)}(12)!(6)${minor(14)}`],
+  ["a single item between two that stay", `${minor(9)}!${minor(31)}`, `${minor(9)}!(17)${minor(14)}`],
+  ["the last 12 major items in the middle", major(41), `${major(8)}(7)${major(26)}`],
+])("a list keeps %s", (_, pattern, shown) => {
+  expect(outline(pattern)).toBe(shown);
+});
+
+test.each<[string, string, Ensemble, string]>([
+  ["logs", "", logs, "Use --full"],
+  ["a simulation", wait, {}, "Use --step N for one step"],
+])("only the first gap says how to see everything in %s", (_, step, ensemble, hint) => {
+  const changes = "members 1,2,3;".repeat(25);
+  const view = traceOf(`${step}; ${changes} ${itemScripts["!"]}; ${changes}`, { ...ensemble, leader: 3 });
+  const gaps = explain(view).filter((line) => line.includes("not shown here"));
+  expect(gaps).toEqual([expect.stringContaining(hint), expect.stringMatching(/here\.$/)]);
+});
+
+test("the losers' section asks why nobody won only if nobody did", () => {
+  const headingOf = (script: string) => explain(traceOf(script)).find((line) => line.startsWith("Why "));
+  expect(headingOf(elects)).toBe(messages.whyNot);
+  expect(headingOf("S1 starts")).toBe(messages.whyNobody);
+});
