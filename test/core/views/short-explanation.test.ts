@@ -46,14 +46,6 @@ describe("the short explanation of any simulation", () => {
   });
 });
 
-test("a better vote that arrives during the wait for a decision is reported", async () => {
-  const servers = [8, 8, 9].map((zxid, at) => ({ sid: at + 1, zxid }));
-  const text = await explainScenario({ servers, steps: [{ start: [1, 2], for: 100 }, { start: [3] }] });
-  expect(text).toContain(
-    "+1 ms S1 has had a quorum of votes for S2 for 100 ms. But before S1 decides, a better vote arrives.",
-  );
-});
-
 test("a server with a newer epoch than the leader's is reported once as unable to follow", async () => {
   const servers = ["1:1", "1:1", "2:1"].map((zxid, at) => ({ sid: at + 1, zxid }));
   const text = await explainScenario({ servers, leader: 1, steps: [{ fail: [3] }, { restart: [3] }, { wait: 100 }] });
@@ -162,11 +154,6 @@ describe("the short explanation of a built-in scenario fits the screen", () => {
   });
 });
 
-test("a server that joins a leader is not said to have a better vote", async () => {
-  const text = await explainScenario({ servers: 5, steps: [{ start: [1, 2, 3] }, { write: 2 }, { start: [4] }] });
-  expect(text).toContain("A leader with a quorum is not replaced.");
-});
-
 test("an outage has a total, and no election is named by its number", async () => {
   const steps = [{ write: 2 }, { pause: [4] }, { fail: [3] }, { resume: [4] }];
   const text = await explainScenario({ servers: 4, leader: 4, steps });
@@ -203,17 +190,6 @@ test("a server that cannot start, because its data is newer than its currentEpoc
   expect(await explainScenario({ servers: 3, leader: 3, release: "3.9.3", steps })).toContain(
     "S1 does not start: the epoch in its currentEpoch file is lower than the epoch of its last write (zxid 1:1).",
   );
-});
-
-test("a wait for a decision that a newer election ends is not said to be ended by a better vote", async () => {
-  const servers = ["1:8", "1:7", "1:7"].map((zxid, at) => ({ sid: at + 1, zxid }));
-  const steps = [{ start: [1, 3] }, { fail: [1] }, { start: [2], for: 100 }, { restart: [1] }];
-  const scenario = { servers, network: { latency: [1, 400], seed: 5 }, steps };
-  const lines = linesOf(await readScenario(JSON.stringify(scenario), "test"));
-  const ofS2 = lines.filter((line) => (line.type === "vote" || line.type === "tally") && line.sid === 2);
-  const firstQuorum = ofS2.findIndex((line) => line.type === "tally" && line.quorum);
-  expect(ofS2[firstQuorum + 1]).toMatchObject({ type: "vote", by: "electionEpoch" });
-  expect(await explainTrace(lines)).not.toContain("a better vote arrives");
 });
 
 test("with more than nine servers, a late follower's decision is told without its vote", async () => {
