@@ -36,7 +36,7 @@ export function describeElection(
   const voters = timeline.votersFor(decision);
   const outdated = supporters.filter((sid) => {
     const now = timeline.serverAt(sid, decision.index);
-    if (sid === leader || sid === decision.event.sid) return false;
+    if (sid === leader) return false;
     if (now.kind === "vote") return now.vote.leader !== leader;
     return now.kind === "follows" && now.leader !== null && now.leader !== leader;
   });

@@ -6,8 +6,7 @@ import { type StepRows, withoutVotes } from "./row.ts";
 import { takeSnapshot } from "./snapshot.ts";
 
 export function adaptRowsToLogs(steps: readonly StepRows[], view: ZooKeeperView): StepRows[] {
-  const last = steps.at(-1);
-  return steps.flatMap((step) => splitByElection(step === last ? addNoWinnerRow(step, view) : step));
+  return steps.flatMap((step) => splitByElection(addNoWinnerRow(step, view)));
 }
 
 function addNoWinnerRow(step: StepRows, view: ZooKeeperView): StepRows {

@@ -24,8 +24,8 @@ export function findStepCause(segment: ZooKeeperSegment, view: ZooKeeperView): S
 }
 
 function isRefusedWrite(segment: ZooKeeperSegment, view: ZooKeeperView): boolean {
-  const { header, events, result } = view.trace;
-  if (header.source === "log" || !parseStep(segment.step?.action).write) return false;
+  const { events, result } = view.trace;
+  if (!parseStep(segment.step?.action).write) return false;
   // A truncated trace may end just before the proposal.
   const isComplete = segment.settled !== undefined || segment.to < events.length || result !== undefined;
   return isComplete && view.ofType("propose", segment).length === 0;
