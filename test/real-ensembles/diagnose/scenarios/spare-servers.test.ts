@@ -4,6 +4,7 @@ import { run } from "../../../cli/fake-io.ts";
 import { broken, follows, leads, looks, starts } from "../support/ensemble-logs.ts";
 import { cfg, type LogEntry, logOf, notificationEntry, refusedEntry } from "../support/log-builder.ts";
 import { diagnoseTexts } from "../support/rule-tester.ts";
+import { readSpecialLogs } from "../support/special-logs.ts";
 
 type Files = Record<string, string>;
 
@@ -48,6 +49,27 @@ test("a server that does not follow the leader is no spare, although no line say
   const text = await report(files);
   expect(text).toMatch(/S4 has probably been down since \S+ 3 of 5 voting servers are up/);
   expect(text).toContain("S1, S2 and S3 are just enough for a quorum");
+});
+
+describe("S1 follows S3, and no log shows S2 at work", () => {
+  function reportWithout(...down: number[]): Promise<string> {
+    const refused = [200, 300].flatMap((seconds) => down.map((sid) => refusedEntry(seconds, sid)));
+    const entries: LogEntry[] = [...follows(0, 1, 3), ...refused, [301, "Committing global session 0x1000000aa0001"]];
+    return report({ "zoo.cfg": cfg([1, 2, 3, 4, 5]), "zk1.log": logOf(1, ...entries) });
+  }
+
+  test("S2 is no spare", async () => {
+    expect(await reportWithout(5)).toContain("Effect: S5 cannot vote. Fix:");
+  });
+
+  test("S2 must be running if the leader has no quorum without it", async () => {
+    expect(await reportWithout(4, 5)).toContain("S1, S2 and S3 are just enough for a quorum");
+  });
+});
+
+test("one follower's log says that the member list may have changed, and how to count the quorum", async () => {
+  const text = await report({ "zk1.log": readSpecialLogs("shrunk")["zk1.log"] ?? "" });
+  expect(text).toContain("whether S4 and S5 still vote. To count the quorum, add the leader's zoo.cfg");
 });
 
 describe("S1 stops after a reconfiguration that may have removed it", () => {
