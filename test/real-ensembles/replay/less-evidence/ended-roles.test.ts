@@ -1,7 +1,7 @@
 /** A role ends with its evidence: where no log speaks for a server, its state is unknown. */
 import { describe, expect, test } from "vitest";
 import { run } from "../../../cli/fake-io.ts";
-import { looks } from "../../diagnose/support/ensemble-logs.ts";
+import { looks, startsWith } from "../../diagnose/support/ensemble-logs.ts";
 import { type LogEntry, logOf, notificationEntry } from "../../diagnose/support/log-builder.ts";
 import { readSpecialLogs } from "../../diagnose/support/special-logs.ts";
 import { readLogs } from "../../logs/support/all-recordings.ts";
@@ -83,6 +83,15 @@ describe("a server that starts a day after the election gets each peer's last vo
     expect(elections.map(({ outcome }) => outcome.kind)).toEqual(["elected", "joined"]);
   });
 
+  test("if the leader's clock is an hour behind, the old vote does not change that difference", async () => {
+    const earlier = (_: string, hour: string) => ` ${Number(hour) - 1}:`;
+    const { header } = await traceLogs({
+      ...files,
+      "zk5.out": files["zk5.out"]?.replace(/(?<=^\S+) (\d\d):/gm, earlier) ?? "",
+    });
+    expect(header.logs?.skew).toEqual({ 5: expect.closeTo(-3_600_000, -4) });
+  });
+
   test("a vote that its sender has since replaced cannot be resent, so it does show a clock difference", async () => {
     const votesAt = (seconds: number) => [
       notificationEntry(seconds, 1),
@@ -144,6 +153,20 @@ describe("who leads", () => {
   test("a server that was down does not lose by the epoch that it had afterwards", async () => {
     const text = await ask("explain", readSpecialLogs("quorum-returns"));
     expect(text).toContain("S3 lower epoch (1 < 3) S5 down during the election, and came back later");
+  });
+
+  test("a server that first starts after a new ensemble's election would have lost by its sid", async () => {
+    const text = await ask("explain", readLogs("fixtures/incidents/2001-kill-follower"));
+    expect(text).toContain("Why not the others S1, S2 same zxid, lower sid");
+  });
+
+  test("a higher epoch from before the data was wiped does not end the leader's term", async () => {
+    const startsAgain = (sid: number) => startsWith(600, sid, { zxid: "0x0", epoch: 0, leader: 3 });
+    const files = {
+      "zk1.log": logOf(1, ...startsWith(0, 1, { zxid: "0x700000001", epoch: 7, leader: 3 }), ...startsAgain(1)),
+      "zk3.log": logOf(3, ...startsAgain(3)),
+    };
+    expect(await serviceOf(files)).toMatchObject({ leader: 3, isSeen: true });
   });
 
   test("a leader whose log ends before a later epoch is not named", async () => {
