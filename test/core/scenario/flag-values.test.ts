@@ -106,6 +106,7 @@ test.each([
   ["servers: 3", "--start 1,2 --members 3,4 --start 3", ["--members noServer"]],
   [steps, "--restart 1", ["--restart stepsReplaced"]],
   [steps, "--fail 9 --restart 1", ["--fail noServer", "--restart stepsReplaced"]],
+  ["servers: 3\nleader: 3", "--pause 1 --start 1", ["--pause notStarted", "--start alreadyUp"]],
   [steps, "--resume 1", ["--resume stepsReplaced"]],
   [steps, "--restart leader", ["--restart stepsReplaced"]],
   [steps, "--start 1 --restart 9 --pause 1 --pause 1", ["--restart noServer", "--pause alreadyPaused"]],

@@ -1,12 +1,21 @@
 /** Each table has the inputs that call for a notice, and then those that differ from them in one condition. */
 import { describe, expect, test } from "vitest";
+import type { ImportNotice } from "../../../src/core/scenario/model/import-notice.ts";
+import type { PodOrder } from "../../../src/core/scenario/model/initial-states.ts";
+import { applyPodOrder } from "../../../src/core/scenario/parse-values/pod-order.ts";
 import {
   findDefaultStart,
   findScenarioNotices,
   listResolvedRoles,
   type ScenarioNotice,
 } from "../../../src/core/scenario/warnings.ts";
-import { applySettings, findIgnoredFields, readDescription } from "../../../src/wiring/protocols/parse-scenario.ts";
+import {
+  applySettings,
+  findIgnoredFields,
+  normalize,
+  readDescription,
+} from "../../../src/wiring/protocols/parse-scenario.ts";
+import { planScenario } from "../../../src/wiring/protocols/plan-scenario.ts";
 import { load } from "./helpers.ts";
 
 type Case = [file: string, flags: string, expected?: object];
@@ -111,6 +120,18 @@ describe("notices about the servers", () => {
   ]);
 });
 
+const notStarted = (...sids: number[]) => ({ kind: "servers-not-started", sids }) as const;
+
+test.each<[PodOrder | undefined, number[], ImportNotice, object[]]>([
+  ["inOrder", [3], notStarted(3), [{ kind: "pod-order", order: "inOrder", sids: [1, 2] }, notStarted(3)]],
+  ["inOrder", [2, 3], notStarted(2, 3), [notStarted(2, 3)]],
+  [undefined, [], { kind: "external-servers", sids: [1] }, [{ kind: "external-servers", sids: [1], local: [2, 3] }]],
+])("three containers in the order %s, of which %j are off, have their notices", async (order, off, notice, expected) => {
+  const written = { ...(await readDescription("servers: 3", "f")), notices: [notice] };
+  const description = await planScenario(applyPodOrder(order, written, off));
+  expect(findScenarioNotices(description, normalize(description))).toEqual(expected);
+});
+
 describe("notices about the steps", () => {
   const startsAll = "servers: 2\nsteps: [{ start: [1, 2] }]\n";
   testNotice("redundant-start", [
@@ -162,6 +183,7 @@ describe("notices about the steps", () => {
     ["servers: 5\ndown: [2, 3]", "--down 1,3", { sids: [2] }],
     ["servers: 5\ndown: [2, 3]", "--down 1 --write 1 --fail 2", { sids: [2, 3] }],
     ["servers: 5\ndown: [2, 3]", "--servers 2 --down 1", { sids: [2] }],
+    ["servers: 5\ndown: [2, 3]", "--leader 1 --down 3", { sids: [2] }],
     ["servers: 5\ndown: [2, 3]", "--seed 2"],
   ]);
 

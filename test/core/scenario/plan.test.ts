@@ -93,6 +93,7 @@ describe("roles", () => {
     ["--leader 3 --pause 1 --fail follower", "fail 2"],
     ["--leader 3 --pause 2 --pause 1 --resume follower", "resume 1"],
     ["--leader 3 --fail 3 --fail leader --restart leader,leader", "restart 5,3"],
+    ["--leader 3 --stop 1,3 --start leader", "restart 3"],
     ["--leader 3 --fail 3 --restart 3,leader", "restart 3"],
     ["--leader 3 --partition 1,2 --heal --fail follower", "fail 1"],
     ["--leader 3 --partition follower/1", "partition 2/1/3,4,5"],
@@ -146,4 +147,9 @@ test.each([
 ])("the notes %j with %j give the steps %j", async (notes, line, steps) => {
   const rows = notes.split(",").map((note, at) => `${at + 1},8,${note}\n`);
   expect(formatSteps((await load(`sid,zxid,note\n${rows.join("")}`, line)).cluster)).toBe(steps);
+});
+
+test("the list of steps as a whole keeps its place in the file", async () => {
+  const { description } = await load("servers: 3\nsteps: [{ wait: 1 }]");
+  expect(description.place(["steps"])).toMatchObject({ line: 2, path: "steps" });
 });

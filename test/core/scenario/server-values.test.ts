@@ -12,6 +12,7 @@ import {
 import { applyPodOrder, findFirstPod, podOrderOf } from "../../../src/core/scenario/parse-values/pod-order.ts";
 import { parseNumberWithUnit } from "../../../src/core/scenario/parse-values/quantities.ts";
 import { applyRemarks } from "../../../src/core/scenario/parse-values/remarks.ts";
+import { serversToDescription } from "../../../src/core/scenario/parse-values/server-fields.ts";
 import {
   isWholeName,
   matchColumnName,
@@ -181,6 +182,16 @@ describe("states", () => {
   ])("a former leader has crashed: %j means %j", (words, meaning) => {
     expect(markFormerLeaderDown(words)).toBe(meaning);
   });
+});
+
+test.each([
+  ["leader up up", undefined],
+  ["up up looking", undefined],
+  ["leader up looking", { down: [], looking: [3] }],
+  ["up up down", { down: [3], up: [1, 2], looking: [] }],
+])("servers in the states %j need steps for %j", (text, states) => {
+  const rows = text.split(" ").map((state, at) => ({ server: { sid: at + 1 }, status: parseStatusWords(state) ?? {} }));
+  expect(serversToDescription(rows).states).toEqual(states);
 });
 
 describe("remarks", () => {

@@ -126,10 +126,11 @@ test("a zxid from another epoch does not change the server's epoch", () => {
   expect(third).toMatchObject({ zxid: (7n << 32n) + 1n, epoch: 1 });
 });
 
-test("a server that becomes an observer loses its weight and group", () => {
-  const { servers } = changeScenario("hierarchical-groups", "9.role=observer 1.weight=3 1.group=2");
+test("only a server that becomes an observer loses its weight and group", () => {
+  const { servers } = changeScenario("hierarchical-groups", "9.role=observer 1.weight=3 1.group=2 2.role=participant");
   expect(servers.at(-1)).toEqual({ sid: 9, zxid: 8n, epoch: 1, acceptedEpoch: 1, electionEpoch: 1, role: "observer" });
   expect(servers[0]).toMatchObject({ weight: 3, group: 2, role: "participant" });
+  expect(servers[1]).toMatchObject({ weight: 1, group: 1 });
 });
 
 test.each([

@@ -61,6 +61,10 @@ test("a step is serialized with its action, and with a `for` field if it has a t
   expect(serializeStep({ action: { kind: "partition", groups: [[1], [2]] } })).toEqual({ partition: [[1], [2]] });
 });
 
+function listObjects(value: unknown): object[] {
+  return typeof value === "object" && value !== null ? [value, ...Object.values(value).flatMap(listObjects)] : [];
+}
+
 const plain = { sid: 1, zxid: "0x8", epoch: 0, electionEpoch: 0, role: "participant" };
 const second = { ...plain, sid: 2 };
 
@@ -103,7 +107,11 @@ test.each<object>([
       { write: { n: 1, reach: [] } },
     ],
   },
-])("a scenario with %j is written back as it was read", async (fields) => {
+])("a scenario with %j is written back as it was read, and shares no object with its cluster", async (fields) => {
   const scenario = { servers: [plain, second], leader: null, until: "established", steps: [{ start: [1] }], ...fields };
-  expect(serializeCluster(await read(JSON.stringify(scenario), "c.json"))).toStrictEqual(scenario);
+  const original = await read(JSON.stringify(scenario), "c.json");
+  const json = serializeCluster(original);
+  expect(json).toStrictEqual(scenario);
+  const own = listObjects(original);
+  expect(listObjects(json).filter((object) => own.includes(object))).toEqual([]);
 });

@@ -1,5 +1,6 @@
 /** Scenarios on both sides of each check. The other files of this folder test the wording of the errors. */
 import { describe, expect, test } from "vitest";
+import { checkShape } from "../../../../src/core/scenario/schema/validate-against-schema.ts";
 import { switchProtocol } from "../../../../src/wiring/protocols/parse-scenario.ts";
 import { faultsOf, formatSteps, load, read } from "../helpers.ts";
 
@@ -117,6 +118,7 @@ describe("steps, network and timing", () => {
     [`${led}steps: [{ fail: [1], at: acknowledged }]`],
     [`${led}steps: [{ fail: [1, 2], at: acknowledged }]`, "steps[0].at momentOfMany"],
     [`${led}steps: [{ fail: leader, at: acknowledged }]`, "steps[0].at momentOfLeader"],
+    [`${led}steps: [" fail 1-5000"]`, "steps[0] tooManyItems"],
     [`${led}steps: [{ fail: 1@2 }]`, "steps[0].fail failureInRound"],
     [`${led}steps: [{ fail: [{ node: 1, round: 2 }] }]`, "steps[0].fail[0] failureInRound"],
     [`${led}steps: [{ pause: [{ node: 1, round: 2 }] }]`, "steps[0].pause[0] expected"],
@@ -135,6 +137,8 @@ describe("steps, network and timing", () => {
     [`${three}timing: { minNotificationInterval: 60000 }`],
     [`${three}timing: { minNotificationInterval: 60001 }`, "timing.minNotificationInterval intervalsReversed"],
     [`${three}timing: { maxNotificationInterval: 199 }`, "timing.maxNotificationInterval intervalsReversed"],
+    [`${three}command: 1`, "unknownField"],
+    [`${three}leader: fail 1-5000`, "leader expected"],
     [`${three}timing: { loss: 1 }`, "timing unknownOf"],
     [`${three}protocol: raft\npreset: etcd`],
     [`${three}protocol: zookeeper\npreset: etcd`, "protocol expected"],
@@ -148,6 +152,15 @@ describe("steps, network and timing", () => {
       "steps[2].restart[0] startInstead",
     ]);
   });
+});
+
+test.each([
+  [["apples", "pears", "plums"], false],
+  [["apples", "pears", "plums", "quinces"], true],
+])("an object with only the unknown fields %j is no scenario, and has more than are shown: %s", (names, hasMore) => {
+  const { findings } = checkShape(Object.fromEntries(names.map((name) => [name, 1])), {});
+  const found = ["objectWith", ['"apples"', '"pears"', '"plums"'], hasMore];
+  expect(findings).toEqual([{ path: [], fault: ["expected", ["clusterDescription"], found] }]);
 });
 
 test("a server that starts later has not been through the leader's election", async () => {
