@@ -74,6 +74,10 @@ describe("input that is not a trace", () => {
     expect(await readTraceError(input)).toMatch(expected);
   });
 
+  test.each(["null", "1", "{}", '{"type":1}'])("the line %s has no type", async (line) => {
+    expect(await readTraceError(textLines.with(1, line).join("\n"))).toMatch(/^2:type: /);
+  });
+
   test("a header of another version is rejected", async () => {
     expect(await readTraceError(replaceInLine("trace", '"version":1', '"version":2'))).toMatch(
       /^1:version: expected 1, found 2/,

@@ -167,6 +167,7 @@ describe("servers that stay LOOKING", () => {
   test.each<[string, StepAction[], number[], string[]]>([
     ["???", [], [], []],
     ["??---", [], [], ["1,2 too-few 2"]],
+    ["??---", [split("1/2,3,4,5")], [], ["1,2 too-few 2"]],
     ["???", [{ pause: [2, 3] }], [], ["1 too-few 1"]],
     ["????", [split("1,2/3,4")], [], ["1,2 side 2", "3,4 side 2"]],
     ["???", [{ cut: [{ to: 1 }] }], [], ["1 side 1"]],
