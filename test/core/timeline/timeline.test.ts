@@ -197,6 +197,26 @@ describe("unknown periods", () => {
     expect(unknownStretches.map(({ reason, from, to }) => `${reason} ${from}-${to}`)).toEqual(expected);
   });
 
+  const leading = { sid: 3, state: "LEADING" };
+  const doubted = { ...leading, inferred: true };
+  const elected = [starts(1, 3), wins(3)];
+
+  test.each<[string, object[], Story, string[]]>([
+    [
+      "the result doubts it after another server's change",
+      [{ sid: 1, state: "DOWN" }, doubted],
+      [elected, crashes(1)],
+      ["S3 5-5"],
+    ],
+    ["the result does not doubt it", [leading], [elected, crashes(1)], []],
+    ["the result has a second leader", [doubted, { ...leading, sid: 2 }], [elected, crashes(1)], []],
+    ["its own change is the last", [doubted], elected, []],
+    ["it has stopped leading", [doubted], [elected, crashes(3, 1)], []],
+  ])("of the last leader, if %s", (_, servers, story, expected) => {
+    const { unknownStretches } = timeline({ ...inLogs, result: { servers } }, story);
+    expect(unknownStretches.map(({ sid, from, to }) => `S${sid} ${from}-${to}`)).toEqual(expected);
+  });
+
   test("hide the state of only that server, from their first to their last moment", () => {
     const found = timeline(inLogs, starts(1), others, skips);
     const unknownMoments = (sid: number) =>
@@ -258,6 +278,13 @@ describe("two leaders", () => {
       [],
     ],
     ["the old one has no log", {}, guessedFirst(), [], ["S1 6-6 line "]],
+    [
+      "the old one hands over, and is found crashed",
+      led,
+      [state(2, "LEADING", "reconfigured"), crashes(3)],
+      [],
+      ["S3 1-1 line 3"],
+    ],
     ["the result doubts the old one", doubts(1), both, [], ["S1 7-7 line "]],
     ["the result doubts the new one", doubts(2), both, ["10 ms"], []],
     ["a follower's log shows that the old one goes on", { servers: 5 }, followedFirst({}), ["10 ms"], []],
