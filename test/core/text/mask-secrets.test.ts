@@ -38,9 +38,12 @@ test.each([
   [`-e 'ZK_PASSWORD="a" b' zookeeper`, "-e 'ZK_PASSWORD=***' zookeeper"],
   ['--password "a" zk1', '--password "***" zk1'],
   ["curl -H 'Authorization: Bearer abc' zk1", "curl -H 'Authorization: ***' zk1"],
-])("masks the secret in %j, and masking again changes nothing", (text, masked) => {
+])("masks the secret in %j, also next to other lines, and masking again changes nothing", (text, masked) => {
   expect(maskSecrets(text)).toBe(masked);
   expect(maskSecrets(masked)).toBe(masked);
+  const longLine = "x".repeat(200);
+  expect(maskSecrets(`${text}\n${longLine}`)).toBe(`${masked}\n${longLine}`);
+  expect(maskSecrets(`${longLine}\n${text}`)).toBe(`${longLine}\n${masked}`);
 });
 
 test.each([

@@ -42,7 +42,7 @@ describe("committed proposals in memory", () => {
     const applied = commit(history, z("1:5"), 3);
     expect(zxidText(applied.processed)).toBe("1:5");
     expect(logText(applied.committedLog)).toBe("1:2-1:5");
-    expect(commit(applied, z("1:4"), 3)).toBe(applied);
+    for (const again of ["1:4", "1:5"]) expect(commit(applied, z(again), 3)).toBe(applied);
   });
 
   test("leaving a leader applies everything that is logged (fastForwardDataBase)", () => {
