@@ -22,6 +22,7 @@ import {
   writesOf,
 } from "../support/data-inputs.ts";
 import { cfg, type LogEntry, logOf } from "../support/log-builder.ts";
+import { diagnoseRecording } from "../support/repair-recordings.ts";
 import { diagnoseFiles, type Files } from "../support/test-rule.ts";
 
 async function printFirstFix(files: Files, language: "en" | "zh-CN"): Promise<string> {
@@ -379,4 +380,12 @@ test("a server that has truncated its log no longer counts as having more writes
 test("a leader whose znode count differs from that of both followers is the one that is reported", async () => {
   const { findings } = await diagnoseFiles(counts(25, 25, 24));
   expect(findings.filter(({ kind }) => kind === "znodes-differ")).toMatchObject([{ sids: [3], nodes: 24, usual: 25 }]);
+});
+
+test.each([
+  "two-emptied",
+  "planned-restore",
+])("%s: no second rebuild is ordered if the leader's log is missing", async (name) => {
+  const { findings } = await diagnoseRecording(name, undefined, 3);
+  expect(findings.flatMap(({ dataAdvice }) => dataAdvice ?? [])).toEqual([compare("maybe-rebuilt")]);
 });

@@ -147,6 +147,12 @@ describe("other findings", () => {
     expect(await adviceFor({ ...five, ...ledByS3, ...followers }, digest, other)).toEqual(expected);
   });
 
+  test("show that the only other disk with a server's last writes is damaged too, so these are kept", async () => {
+    const files = disks([9], [9], [5], [5], [5]);
+    expect(await adviceFor(files, digest)).toEqual(replace);
+    expect(await adviceFor(files, digest, { ...digest, sids: [2] })).toEqual(compare("has-more"));
+  });
+
   test("show that a server could not open its files, so these may be sound", async () => {
     const noSnapshot = { kind: "database", problem: "snapshot" } as const;
     expect(await adviceFor(three, noSnapshot, { kind: "open-files" })).toEqual(compare("unproven"));
@@ -246,6 +252,7 @@ describe("a znode count of 24, where 25 is usual", () => {
 
   test.each<[string, string[], object]>([
     ["both other voters agree", [odd, leader, answer("cat", "follower", 25)], replace],
+    ["the leader was asked twice", [odd, leader, leader], compare("unproven")],
     ["only an observer agrees with the leader", [odd, leader, answer("cat", "observer", 25)], compare("unproven")],
     ["the third count is of another zxid", [odd, leader, answer("cat", "follower", 25, "0x6")], compare("unproven")],
     ["the third server tells no count", [odd, leader, srvr("cat", "follower", "Zxid: 0x5")], compare("unproven")],
@@ -283,6 +290,7 @@ test("a server that cannot load its data is told the leader, unless it serves by
   for (const sid of [2, 3]) expect(await advise(files, { ...badLog, sids: [sid] })).not.toHaveProperty("leader");
   expect(await advise(files, { ...digest, sids: [4] })).not.toHaveProperty("leader");
   expect(await advise(three, badLog)).not.toHaveProperty("leader");
+  expect(await advise({ "paste.txt": `${srvr("ant", "leader")}\n` }, badLog)).not.toHaveProperty("leader");
 });
 
 describe("the details of the steps", () => {
@@ -368,6 +376,15 @@ describe("the details of the steps", () => {
     ["not a snapshot", overwritten, [{ kind: "database", problem: "snapshot" }], undefined],
   ])("a log is repaired only if its data may be kept: %s", async (_, sketch, others, sids) => {
     expect((await advise(three, sketch, ...others)).damagedLogs?.map((log) => log.sids)).toEqual(sids);
+  });
+
+  test.each([
+    ["checksum", { file: "zk1/version-2/log.100000001", lastZxid: "0x100000005" }],
+    ["epoch", { file: null, lastZxid: null }],
+    ["none", { file: null, lastZxid: null }],
+  ] as const)("a repair names the file only if that stops the disk from loading: fault %s", async (fault, log) => {
+    const { damagedLogs } = await advise(disks([5, fault]), { ...badLog, alone: true });
+    expect(damagedLogs).toEqual([{ sids: [1], ...log }]);
   });
 
   test.each<[string, object, object, number[], boolean]>([

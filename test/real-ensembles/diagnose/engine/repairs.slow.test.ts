@@ -1,7 +1,4 @@
 /** In each recording, real servers lose data, are rebuilt at `REPAIR`, and are all restarted at `AGAIN`. */
-import { readdirSync, readFileSync } from "node:fs";
-import { join } from "node:path";
-import { gunzipSync } from "node:zlib";
 import { describe, expect, test } from "vitest";
 import { blocksToMarkdown } from "../../../../src/core/render/markdown.ts";
 import type { Diagnosis } from "../../../../src/real-ensembles/diagnose/model/diagnosis.ts";
@@ -10,22 +7,8 @@ import { diagnoseMessagesOf } from "../../../../src/real-ensembles/diagnose/repo
 import { threeServers } from "../support/case-inputs.ts";
 import { follows, looks, starts, startsWith } from "../support/ensemble-logs.ts";
 import { cfg, type LogEntry, logOf, notificationEntry } from "../support/log-builder.ts";
+import { diagnoseRecording } from "../support/repair-recordings.ts";
 import { diagnoseFiles } from "../support/test-rule.ts";
-
-function diagnoseRecording(name: string, until?: "REPAIR" | "AGAIN", without?: number): Promise<Diagnosis> {
-  const folder = join(import.meta.dirname, "../../../../fixtures/repairs", name);
-  const read = (file: string) => readFileSync(join(folder, file));
-  const time = until && new RegExp(`${until} (.*)Z`).exec(String(read("observed.txt")))?.[1];
-  const end = time?.replace("T", " ").replace(".", ",") ?? "9";
-  const files: Record<string, string> = {};
-  for (const file of readdirSync(folder)) {
-    if (file.endsWith(".cfg")) files[file] = String(read(file));
-    if (!file.endsWith(".gz") || file === `zookeeper-${without}.log.gz`) continue;
-    const entries = String(gunzipSync(read(file))).split(/^(?=\d{4}-)/m);
-    files[file.replace(".gz", "")] = entries.filter((entry) => entry < end).join("");
-  }
-  return diagnoseFiles(files);
-}
 
 const listProblems = ({ findings }: Diagnosis) =>
   findings.filter(({ severity }) => severity !== "note").map(({ kind }) => kind);
@@ -62,14 +45,6 @@ describe.each([
 test("a rebuild of a healthy ensemble from an older copy is no loss", async () => {
   const diagnosis = await diagnoseRecording("planned-restore");
   expect([...listProblems(diagnosis), ...listPast(diagnosis)]).toEqual([]);
-});
-
-test.each([
-  "two-emptied",
-  "planned-restore",
-])("%s: no second rebuild is ordered if the leader's log is missing", async (name) => {
-  const diagnosis = await diagnoseRecording(name, undefined, 3);
-  expect(listAdvice(diagnosis)).toEqual([{ action: "compare", why: "maybe-rebuilt" }]);
 });
 
 test("a rebuild that copied only the epoch files is a loss", async () => {
