@@ -47,7 +47,6 @@ export class VoteChanges {
 
   /** Empties the buffer. Servers that changed to the same vote for the same reason share a group. */
   takeGroups(): VoteChangeGroup[] {
-    if (this.#pending.size === 0) return [];
     const groups = groupBy(this.#takeChanges(), ({ vote, rule }) =>
       [vote.leader, vote.zxid, vote.peerEpoch, rule].join(" "),
     );
