@@ -219,7 +219,7 @@ testStatements("joins", [
   ["a server joins twice", `${wait}; ${joinsTwice("left")}`, [{ observes: false }, {}], led],
   ["that repeats forever", loop, [{}], led],
   ["the leader is behind each time", `${wait}; ${joinsTwice("leader-behind")}`, [{}], led],
-  ["logs show that", joinsTwice("leader-behind"), [{}, {}], { ...logs, ...led }],
+  ["logs show that within one ms", joinsTwice("leader-behind").replace("500 ", ""), [{}, {}], { ...logs, ...led }],
 ]);
 
 const twoLoops = `${loop}; ${wait}; settled 3 {"repeats":500}`;
@@ -348,6 +348,7 @@ test.each<[string, object, string[]]>([
   ["an unsent write's server stays down", { steps: [unsent, { fail: [3] }] }, ["lost"]],
   ["that server returns", { steps: [unsent, { fail: [3] }, { restart: [3] }] }, ["deleted"]],
   ["a quorum has every write", { steps: [{ write: 1 }, { fail: [3] }] }, ["kept"]],
+  ["a quorum has only the first write", { steps: [{ write: 1 }, unsent, { fail: [3] }] }, ["lost"]],
   ["the scenario has no write", { servers: zxids("1:1", "1:1", "1:1"), steps: [{ fail: [3] }] }, []],
   ["the leader stays", { steps: [unsent, { fail: [1] }, { restart: [1] }] }, []],
 ])("the fate of writes is told once if %s", async (_, scenario, kinds) => {

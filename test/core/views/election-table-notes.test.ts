@@ -1,6 +1,7 @@
 /** Tests the headline, the legend and the notes of the election table. Cases that stand together differ in one fact. */
 import { expect, test } from "vitest";
 import { messages } from "../../../src/core/messages/election-table.en.ts";
+import { maxSlideRows } from "../../../src/core/render/election-table/collapse-rows.ts";
 import { symbolsFor } from "../../../src/core/render/style.ts";
 import { timelineOf } from "../../../src/core/timeline/timeline.ts";
 import type { Vote } from "../../../src/core/trace/format/events.ts";
@@ -29,7 +30,7 @@ import {
 import { findVoteChangeReasons } from "../../../src/core/views/election-table/vote-change-reasons.ts";
 import { ZxidKey } from "../../../src/core/views/election-table/zxid-key.ts";
 import { allStart, allVote, type Ensemble, logs, traceOf } from "./scripted-trace.ts";
-import { voteFor } from "./statements.ts";
+import { voteFor, votes } from "./statements.ts";
 
 type Case<Expected> = [when: string, script: string, ensemble: Ensemble, expected: Expected];
 
@@ -145,6 +146,10 @@ test.each([
   const legend = legendOf(script, ledLogs);
   expect(legend.includes(messages.strangers([1]))).toBe(isNamed);
   expect(legend).not.toContain(messages.unknownSince);
+});
+
+test("the legend names only the voters that are left after a change of members", () => {
+  expect(legendOf("members 2,3", ledLogs)).toContain(messages.neededSince([2, 3], votes(0, 2)));
 });
 
 test("the legend does not state members that are only inferred", () => {
@@ -459,4 +464,19 @@ test("the table of one step leaves out the writes that were sent in earlier step
   const stepsOfNotes = (before?: typeof view) => describeNotes(view, [], wording, before).map(({ step }) => step);
   expect(stepsOfNotes()).toEqual([1]);
   expect(stepsOfNotes(traceOf(wait, led))).toEqual([]);
+});
+
+test("too few running voters get no second note when one more of them becomes LOOKING", () => {
+  const tooFew = `${wait}; S5 DOWN crash; S4 DOWN crash; S3 DOWN crash; S1 starts left; settled`;
+  expect(notesOf("stuck", `${tooFew}; step {"wipe":[3]}; S2 starts left; settled`, fiveLed)).toEqual([]);
+});
+
+test.each([
+  [1, true],
+  [2, false],
+])("a slide that is one row too long stays whole only with a single election: it has %i", (count, isWhole) => {
+  const twoRows = `${wait}; S3 starts left; S3 elects 3 2,3; S3 serves;`;
+  const view = traceOf(`${`${wait};`.repeat(maxSlideRows - 2 * count)}${twoRows.repeat(count)}`, led);
+  const table = renderSlide(view, options).find((block) => block.kind === "election-table");
+  expect(table?.electionTable.rows.length === maxSlideRows + 1).toBe(isWhole);
 });
