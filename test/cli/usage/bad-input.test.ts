@@ -161,7 +161,7 @@ describe("an invalid trace", async () => {
 
   test("given to simulate gets a pointer to the commands that read traces", async () => {
     expect(await problemsOf("simulate", "trace.ndjson", lines.join("\n"))).toEqual([
-      " this input is a trace, not a scenario; read it with zk-elect table or zk-elect explain",
+      " this input is a trace, not a scenario; read it with zk-elect table or zk-elect explain, or continue it with --then",
     ]);
   });
 
