@@ -96,7 +96,7 @@ describe("a fix that edits a file", () => {
 
   test("starts servers without a myid file together only if they have their data", () => {
     const { fix } = describeFinding({ ...common, kind: "myid-missing", sids: [1, 2], first: logged }, en);
-    expect(fix).toMatch(/do not start those servers together.* Otherwise, start S1 and S2 again\.$/);
+    expect(fix).toMatch(/do not start those servers together.* If the data is still there, start S1 and S2 again\.$/);
   });
 
   test("restarts no server for a client's expired certificate", () => {

@@ -176,6 +176,12 @@ describe("who leads", () => {
     expect(await tableOf(files)).toContain("S4 stops unknown unknown FOLLOWING down");
   });
 
+  test("diagnose asks for longer logs, and not for more, if every server has one", async () => {
+    const text = await ask("diagnose", readSpecialLogs("tails-of-a-dead-leader"));
+    expect(text).toContain("Provide the complete logs of all servers.");
+    expect(text).not.toContain("Also provide");
+  });
+
   test("a leader that is elected again is not said to have led throughout", async () => {
     const text = await ask("explain", readSpecialLogs("tails-new-leader"));
     expect(text).toMatch(/^S2 leads/);
