@@ -31,7 +31,7 @@ test("a document has its zxids in hexadecimal, and its control characters escape
 
 test("a header's control characters are escaped, and a stored trace's secrets are masked when it is read", async () => {
   const ending = { electionEpoch: 0, rounds: 0, notifications: 0, servers: [] };
-  const crash = state(1, "DOWN", "crash", { detail: "password=hunter2" });
+  const crash = state(1, "DOWN", "crash", { detail: "password=hunter2", inferred: true });
   const { header, events, result } = tell(
     { cluster: { title: "\u009b password=hunter2" }, result: ending },
     crash,

@@ -77,6 +77,7 @@ describe("NDJSON", () => {
     ["a line of invalid JSON that ends with a line break", `${textLines[0]}\n${half}\n`],
     ["a line of invalid JSON followed by another line", `${textLines[0]}\n${half}\n${textLines[2]}`],
     ["a last line with a missing field", `${textLines[0]}\n{"type":"settled","t":1}`],
+    ["a complete but invalid object in an indented trace", `${textLines[0]?.replace(",", ",\n")}\n{"type"}`],
     ["a second header", `${textLines[0]}\n${textLines[0]}`],
     ["a whole line after the result", text + textLines[1]],
     ["half a line after the result", text + half],
