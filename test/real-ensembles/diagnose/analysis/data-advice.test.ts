@@ -108,6 +108,13 @@ test.each<[string, Files, object]>([
     disks([9, "epoch"], [9, "epoch"], [laterEpoch]),
     { ...compare("has-more"), newest: { sid: 3, zxid: "0x200000001" } },
   ],
+  ["the only disk that loads has no write", disks([9, "checksum"], [9, "checksum"], [0]), compare("others-unsound")],
+  ["one disk has started without data, and a sound one has every write", disks(badEpoch, [0], [5]), rebuild(3)],
+  [
+    "two disks have started without data, and may have had later writes",
+    disks(badEpoch, [0], [0]),
+    { ...compare("has-more"), newest: { ...newest, sid: 1 } },
+  ],
   ["the damaged disk has more writes", disks([9, "epoch"], [5], [5]), compare("has-more")],
   ["only the damaged disk was given", disks(badEpoch), { action: "replace" }],
   ["only a file name shows a later write", disks([writesOf(2, 5), "no-snapshot"], [5], [5]), compare("has-more")],
@@ -247,6 +254,11 @@ describe("if no data directory starts", () => {
     );
     expect(await printFirstFix({ ...disks(disk, disk, disk), ...Object.fromEntries(epochs) }, language)).toMatch(fix);
   });
+});
+
+test("a disk without a write is not among the copies to choose from", async () => {
+  const { findings } = await diagnoseFiles(disks(badEpoch, badEpoch, [0], [9], [laterEpoch]));
+  expect(findings.find(({ kind }) => kind === "database")?.copies?.map(({ sid }) => sid)).toEqual([1, 2, 4, 5]);
 });
 
 test("a disk with only wrong epoch files is among the copies to choose from", async () => {
