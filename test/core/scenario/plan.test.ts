@@ -38,6 +38,7 @@ test.each<[InitialStates, string, string]>([
   [twoDown, "--leader 3 --stop 1 --start 1+2+4", "2,4"],
   [twoDown, "--leader 3 --start 4", "4"],
   [twoDown, "--leader 3 --start all", ""],
+  [{ ...twoDown, containers: "inOrder" }, "--leader 3 --start all", "all"],
 ])("with the states %j, %s keeps these servers off until it starts them: %j", (states, line, sids) => {
   expect(listFirstStarted(toScenario(describeFive(states, line))).join()).toBe(sids);
 });

@@ -203,6 +203,12 @@ describe("server status", () => {
     expect([...cut.at(1).values()].map(({ isCutOff }) => isCutOff)).toEqual([false, true, false, false, false]);
   });
 
+  test("cut links can keep a server from a quorum on the larger side of a partition", () => {
+    const steps = [step(0, { partition: [[1, 2, 3, 4], [5]] }), step(1, { cut: [{ from: 2 }] })];
+    const cut = new TraceView(buildTrace(1, steps)).servers;
+    expect([...cut.at(2).values()].map(({ isCutOff }) => isCutOff)).toEqual([false, true, false, false, true]);
+  });
+
   test("during a partition, the status lists the reachable servers and shows whether they are too few", () => {
     expect(servers.of(1, 3)).toMatchObject({ isCutOff: false });
     expect(servers.of(1, 4)).toMatchObject({ reaches: [1, 2], isCutOff: true });

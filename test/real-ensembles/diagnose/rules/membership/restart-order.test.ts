@@ -70,6 +70,22 @@ test("a log with two unlisted servers gets the check for a split", async () => {
   expect([...new Set(await fixesOf(ignoring(4, 5)))]).toEqual([expect.stringMatching(savesDataFirst)]);
 });
 
+test("unlisted servers are no longer a risk once the server has restarted and follows a leader", async () => {
+  const before = ignoring(4, 5)["zk1.log"];
+  const restart = logOf(
+    1,
+    [600, "Reading configuration from: /conf/zoo.cfg"],
+    [601, "Starting quorum peer, myid=1"],
+    [602, "LOOKING"],
+    [603, "FOLLOWING"],
+    [604, "Peer state changed: following - broadcast"],
+  );
+  expect((await diagnoseFiles({ "zk1.log": before })).situation?.maySplit).toBe(true);
+  const { findings, situation } = await diagnoseFiles({ "zk1.log": before + restart });
+  expect(findings).toContainEqual(expect.objectContaining({ kind: "members-disagree", past: true }));
+  expect(situation?.maySplit).toBeUndefined();
+});
+
 test.each([
   [5, true],
   [4, false],
