@@ -101,7 +101,14 @@ export class FollowedLeaders {
   /** The followers of a new leader can get their role a moment before it does. */
   #findFollowersBefore(leader: number, t: number): number[] {
     const isOld = (sid: number) => t - (this.#changedMs.get(sid) ?? Number.NEGATIVE_INFINITY) > maxNoticeDelayMs;
-    return this.#learners.filter((sid) => sid !== leader && this.#leaders.get(sid) !== leader && isOld(sid));
+    const others = this.#learners.filter((sid) => sid !== leader && this.#leaders.get(sid) !== leader);
+    return others.filter((sid) => isOld(sid) && !this.#followsUnlistedLeader(sid));
+  }
+
+  /** An election with a list that omits a leader does not end that leader's term. The ensemble may have split. */
+  #followsUnlistedLeader(follower: number): boolean {
+    const leader = this.#cluster.servers.find(({ sid }) => sid === this.#leaders.get(follower));
+    return leader?.member === false && this.isLeading(leader.sid);
   }
 
   get #learners(): number[] {
