@@ -125,7 +125,10 @@ function buildFragmentTable(
 ): { parts: FragmentChains; places: Uint16Array } {
   const counts = new Uint16Array(hashTableSize);
   const seen = viewOf(sample);
-  for (let at = 0; at + 4 <= sample.length; at++) (counts[hashAt(seen, at)] as number)++;
+  for (let at = 0; at + 4 <= sample.length; at++) {
+    const hash = hashAt(seen, at);
+    counts[hash] = (counts[hash] ?? 0) + 1;
+  }
 
   const parts: (KeywordFragment | undefined)[] = [undefined];
   const places = new Uint16Array(hashTableSize);
