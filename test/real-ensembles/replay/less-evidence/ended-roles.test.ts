@@ -87,7 +87,7 @@ describe("a server that starts a day after the election gets each peer's last vo
     const earlier = (_: string, hour: string) => ` ${Number(hour) - 1}:`;
     const { header } = await traceLogs({
       ...files,
-      "zk5.out": files["zk5.out"]?.replace(/(?<=^\S+) (\d\d):/gm, earlier) ?? "",
+      "zk5.log": files["zk5.log"]?.replace(/(?<=^\S+) (\d\d):/gm, earlier) ?? "",
     });
     expect(header.logs?.skew).toEqual({ 5: expect.closeTo(-3_600_000, -4) });
   });
