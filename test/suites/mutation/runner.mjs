@@ -33,6 +33,7 @@ export class MutantRunner {
   /** By source file, the test files that killed its mutants, latest first. */
   #killers = new Map();
   #workers = new Set();
+  #setupFile;
 
   async start(sources) {
     // Git ignores coverage/. In node_modules/, Vitest would run Stryker's setup file only once.
@@ -54,12 +55,17 @@ export class MutantRunner {
     const { vitestWrapper } = await importStryker("vitest-runner", "vitest-wrapper.js");
     vitestWrapper.createVitest = (mode, { poolOptions, ...rest }) => createVitest(mode, rest);
 
+    this.#setupFile = join(folder, "stryker-setup.js");
+    // Stryker copies that file without the source map that it names, and Vite would warn.
+    writeFileSync(`${this.#setupFile}.map`, JSON.stringify({ version: 3, sources: [], mappings: "" }));
+    await this.#startVitest();
+  }
+
+  async #startVitest() {
     const { VitestTestRunner } = await importStryker("vitest-runner", "vitest-test-runner.js");
     const options = { vitest: { configFile: "test/suites/mutation/vitest.config.ts", related: false } };
     this.#stryker = new VitestTestRunner(options, silentLogger, "__stryker__");
-    this.#stryker.localSetupFile = join(folder, "stryker-setup.js");
-    // Stryker copies that file without the source map that it names, and Vite would warn.
-    writeFileSync(join(folder, "stryker-setup.js.map"), JSON.stringify({ version: 3, sources: [], mappings: "" }));
+    this.#stryker.localSetupFile = this.#setupFile;
     await this.#stryker.init();
 
     this.#stryker.ctx.reporters.push({
@@ -116,9 +122,14 @@ export class MutantRunner {
       testFilter: this.#order.map((file) => `${file}#`),
     });
     const hasUsedUpCpu = stopWatching();
+    if (hasUsedUpCpu) {
+      // Once its worker has been terminated, Vitest can wait for it forever in a later run.
+      await this.#startVitest();
+      return "killed";
+    }
 
     // Stryker's status "timeout" means the hit limit.
-    if (result.status === "timeout" || hasUsedUpCpu) return "killed";
+    if (result.status === "timeout") return "killed";
     // Stryker overlooks a file that fails before its first test.
     const failure = this.#findFailure();
     if (!failure) {
