@@ -19,7 +19,7 @@ export interface RerunnableScenario extends Runner {
   readonly before: ExplainedRun;
 }
 
-/** What a search needs of a run. The whole explanation of each variant of a long scenario would fill the memory. */
+/** The parts of a run that a search needs. The whole explanation of each variant of a long scenario would fill the memory. */
 export interface RunSummary extends Pick<Explanation, "servers" | "answer" | "others"> {
   readonly writes: RunWrites;
   /** When each step began, in ms, by its index. */

@@ -9,9 +9,9 @@ export interface WrittenStep {
   readonly writtenKind: StepKind;
   /** The servers that it starts, crashes, pauses, resumes or wipes. */
   readonly targets: readonly Target[];
-  /** Of a partition. */
+  /** For a partition, the servers on each side. */
   readonly sides: readonly (readonly Target[])[];
-  /** Of a `start`: the servers that have crashed before it. */
+  /** For a `start`, the servers that have crashed before it. */
   readonly failed: readonly Target[];
   /** The whole step as a file has it, such as `{ fail: [3], for: 100 }`. */
   readonly fields: Readonly<Record<string, unknown>>;

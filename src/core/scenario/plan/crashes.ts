@@ -20,7 +20,7 @@ export function findFirstStartsAmongCrashes(scenario: Scenario): WrittenStep[] {
   return firstStarts;
 }
 
-/** What the steps so far tell about crashes, without running them. */
+/** The crashes that the steps so far imply, found without running them. */
 class Crashes {
   readonly #scenario: Scenario;
   readonly #knownLeader: number | undefined;

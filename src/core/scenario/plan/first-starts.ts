@@ -12,7 +12,7 @@ import type { Scenario } from "./scenario.ts";
 /**
  * What the first starts mean for the servers that they do not name:
  * - `addsServers`: they name only servers that are down, so the others stay as described
- * - `listsWhoRuns`: they name another server too, so they say anew which servers run
+ * - `listsWhoRuns`: they name another server too, so they replace the list of servers that run
  */
 export function meaningOfStart(scenario: Scenario): "none" | "addsServers" | "listsWhoRuns" {
   const started = listFirstStarted(scenario);

@@ -41,7 +41,7 @@ function hasNewerWord(flag: StepValue["flag"], stepArguments: readonly unknown[]
 
 /**
  * `simulate --servers 5 --leader 3 --fail leader --start 4 --start 5`: S4 and S5 start late. `leader` counts as S3, so
- * S4 is not taken for the server that crashed. Steps with `stop` are newer, and leave the sid open.
+ * S4 is not treated as the server that crashed. Steps with `stop` are newer, and leave the sid open.
  */
 export function findKnownLeader({ leader, saysStop }: Scenario): number | undefined {
   return leader === null || saysStop ? undefined : leader;

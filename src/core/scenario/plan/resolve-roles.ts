@@ -11,7 +11,7 @@ import { describePlan, type Plan } from "./plan.ts";
 import { narrowStartAll } from "./released.ts";
 import { type Run, refuseNoMatch, refuseUnclearLeader } from "./role-errors.ts";
 
-/** Who leads when the cluster's step `index` begins. `description` locates the errors of that run. */
+/** Returns the leader when the cluster's step `index` begins. `description` locates the errors of that run. */
 export type FindLeader = (cluster: Cluster, index: number, description: PlannedDescription) => number | null;
 
 /** Where the walk has got to: all steps of `plan` before `index` are exact. */
