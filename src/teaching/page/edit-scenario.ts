@@ -1,6 +1,6 @@
 import { pathToLocation } from "../../core/errors/field-path.ts";
 import { InputError } from "../../core/errors/input-error.ts";
-import { initialConditions } from "../../core/scenario/beginning.ts";
+import { findBeginning, initialConditions } from "../../core/scenario/beginning.ts";
 import type { Action, Cluster, Step } from "../../core/scenario/model/cluster.ts";
 import { normalize } from "../../core/scenario/normalize/normalize.ts";
 import { checkStepPreconditions } from "../../core/scenario/normalize/steps.ts";
@@ -98,7 +98,7 @@ function withStep(cluster: Cluster, change: InsertedStep): Cluster | undefined {
     .map((step, index) => (index === count - 1 && ms !== undefined ? endAfter(step, ms) : step));
   const steps = [...earlier, { action }];
   let isPossible = true;
-  let conditions = checkStepPreconditions(initialConditions({ ...cluster, down: [] }), steps, {}, () => {
+  let conditions = checkStepPreconditions(initialConditions(findBeginning(cluster)), steps, {}, () => {
     isPossible = false;
   });
   if (!isPossible) return undefined;

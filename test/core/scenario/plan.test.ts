@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest";
 import { applyFlags } from "../../../src/core/scenario/flags/apply-flags.ts";
 import type { InitialStates } from "../../../src/core/scenario/model/initial-states.ts";
 import { createStep } from "../../../src/core/scenario/model/written-step.ts";
-import { listFirstStarted } from "../../../src/core/scenario/plan/first-starts.ts";
+import { findFirstStarts } from "../../../src/core/scenario/plan/first-starts.ts";
 import { toScenario } from "../../../src/core/scenario/plan/scenario.ts";
 import { normalize } from "../../../src/wiring/protocols/parse-scenario.ts";
 import { planScenario } from "../../../src/wiring/protocols/plan-scenario.ts";
@@ -40,7 +40,7 @@ test.each<[InitialStates, string, string]>([
   [twoDown, "--leader 3 --start all", ""],
   [{ ...twoDown, containers: "inOrder" }, "--leader 3 --start all", "all"],
 ])("with the states %j, %s keeps these servers off until it starts them: %j", (states, line, sids) => {
-  expect(listFirstStarted(toScenario(describeFive(states, line))).join()).toBe(sids);
+  expect(findFirstStarts(toScenario(describeFive(states, line))).servers.join()).toBe(sids);
 });
 
 describe("the steps for the servers' states", () => {
@@ -73,9 +73,9 @@ describe("the steps for the servers' states", () => {
   });
 
   test.each<[InitialStates, string, string]>([
-    [{ down: [], looking: [1, 2] }, "", "start 1,2"],
-    [{ down: [], looking: [1, 2] }, "--leader 1", "start 2"],
-    [{ down: [], looking: [1, 2] }, "--start 4", "start 4"],
+    [{ down: [], joinLater: [1, 2] }, "", "start 1,2"],
+    [{ down: [], joinLater: [1, 2] }, "--leader 1", "start 2"],
+    [{ down: [], joinLater: [1, 2] }, "--start 4", "start 4"],
     [{ ...twoDown, history: [crash(1)] }, "--start 4", "fail 5; fail 1; start 4"],
     [{ down: [5], history: [crash(1)] }, "--start 1+5", "fail 5; fail 1; restart 1,5"],
     [{ down: [3, 5] }, "--start 5+3", "fail 3,5; restart 5,3"],

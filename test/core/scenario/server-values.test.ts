@@ -187,8 +187,8 @@ describe("states", () => {
 test.each([
   ["leader up up", undefined],
   ["up up looking", undefined],
-  ["leader up looking", { down: [], looking: [3] }],
-  ["up up down", { down: [3], up: [1, 2], looking: [] }],
+  ["leader up looking", { down: [], joinLater: [3] }],
+  ["up up down", { down: [3], up: [1, 2], joinLater: [] }],
 ])("servers in the states %j need steps for %j", (text, states) => {
   const rows = text.split(" ").map((state, at) => ({ server: { sid: at + 1 }, status: parseStatusWords(state) ?? {} }));
   expect(serversToDescription(rows).states).toEqual(states);

@@ -43,7 +43,7 @@ export function findFlagNotices(
 
 /** The user's flags with `--restart` for their only `--start`, if that names only crashed servers. */
 function suggestRestart(flags: ScenarioFlags, asTyped: Scenario): string | undefined {
-  if (findFirstStarts(asTyped).length > 0) return undefined;
+  if (findFirstStarts(asTyped).markedSteps.some((step) => step.isFirstStart)) return undefined;
   const starts = asTyped.steps.filter(({ kind }) => kind === "start");
   const restarts = starts.map(({ targets }): StepFlag => ({ flag: "restart", text: targets.join() }));
   const steps = flags.steps?.flatMap((one) => (one.flag === "start" ? restarts : [one]));

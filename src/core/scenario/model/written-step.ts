@@ -18,6 +18,8 @@ export interface WrittenStep {
   /** Where it was written. A step that the servers' states imply has neither. */
   readonly flag?: string;
   readonly indexInFile?: number;
+  /** For a `start`: whether its servers are off until this step. See `plan/first-starts.ts`. */
+  readonly isFirstStart?: boolean;
   /** Set after `--then`. */
   readonly continues?: true;
   /** Such as `fail leader`, once sids have replaced its roles. */
@@ -30,6 +32,10 @@ export function createStep(kind: StepKind, fields: WrittenStep["fields"]): Writt
   const targets = acceptsRoles(kind) ? parseTargets(fields[kind]) : [];
   const sides = listOf(fields.partition).map(parseTargets);
   return { kind, writtenKind: kind, targets, sides, failed: parseTargets(fields.failed), fields };
+}
+
+export function createFirstStart(sids: readonly number[]): WrittenStep {
+  return { ...createStep("start", { start: sids }), isFirstStart: true };
 }
 
 /** Leaves out what is malformed. The schema reports that. */
@@ -55,17 +61,6 @@ export function namesRole({ targets, sides }: WrittenStep): boolean {
 
 export function targetsOf(steps: readonly WrittenStep[]): Target[] {
   return steps.flatMap(({ targets }) => targets);
-}
-
-/** The servers that are off until a `start` among the steps. One that has crashed before its `start` is not. */
-export function listStartedAnew(steps: readonly WrittenStep[]): Target[] {
-  const crashed = new Set<Target>();
-  const started: Target[] = [];
-  for (const { kind, targets } of steps) {
-    if (kind === "fail") for (const target of targets) crashed.add(target);
-    if (kind === "start") started.push(...targets.filter((target) => !crashed.has(target)));
-  }
-  return started;
 }
 
 export function findFirstStepOf(sid: number, steps: readonly WrittenStep[]): WrittenStep | undefined {

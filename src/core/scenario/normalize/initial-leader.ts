@@ -1,15 +1,22 @@
 import type { ErrorCode, MessagePart } from "../../errors/error-codes.ts";
 import type { Path } from "../../errors/field-path.ts";
 import { summarizeSids } from "../../errors/quote-value.ts";
-import { firstStartSteps, type InitialSetup, startsImplicitly } from "../beginning.ts";
+import { type Beginning, firstStartSteps, startsImplicitly } from "../beginning.ts";
 import type { Server, Step } from "../model/cluster.ts";
 import type { Report } from "../model/description.ts";
 import { checkSidList, type ServerCondition } from "./steps.ts";
 
-export function checkDownServers(setup: InitialSetup, report: Report): void {
-  const { down, servers } = setup;
-  checkSidList(["down"], down, new Map(servers.map((server) => [server.sid, server])), report);
-  if (startsImplicitly(setup) && servers.every(({ sid }) => down.includes(sid))) {
+/** How a scenario begins, and its steps from there. */
+export interface Course {
+  readonly beginning: Beginning;
+  readonly servers: readonly Server[];
+  readonly steps: readonly Step[];
+}
+
+export function checkDownServers(beginning: Beginning, servers: readonly Server[], report: Report): void {
+  const { sids, listedDown } = beginning;
+  checkSidList(["down"], listedDown, new Map(servers.map((server) => [server.sid, server])), report);
+  if (startsImplicitly(beginning) && sids.every((sid) => listedDown.includes(sid))) {
     report({ path: ["down"], fault: ["allDown"] });
   }
 }

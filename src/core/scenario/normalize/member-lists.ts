@@ -1,9 +1,10 @@
 import type { Path } from "../../errors/field-path.ts";
 import { sortUnique } from "../../trace/lists.ts";
-import { type InitialSetup, initialConditions } from "../beginning.ts";
+import { initialConditions } from "../beginning.ts";
 import type { Server, Step } from "../model/cluster.ts";
 import type { Report } from "../model/description.ts";
 import type { ClusterData } from "../schema/cluster-schema.ts";
+import type { Course } from "./initial-leader.ts";
 import { checkSidList } from "./steps.ts";
 
 /** A member list, and the field that gave it. */
@@ -18,10 +19,10 @@ interface WrittenList {
  */
 export function normalizeMemberLists(
   data: Partial<ClusterData>,
-  setup: InitialSetup,
+  { beginning, servers, steps }: Course,
   report: Report,
 ): { servers: Server[]; steps: Step[] } {
-  const { leader, servers, steps } = setup;
+  const { leader } = beginning;
   const all = servers.map(({ sid }) => sid);
   const bySid = new Map(servers.map((server) => [server.sid, server]));
   const written: WrittenList[] = [];
@@ -45,7 +46,7 @@ export function normalizeMemberLists(
     if (list.sids !== all && !list.sids.includes(sid)) report({ path: list.path, fault: ["notInOwnList", sid] });
   };
 
-  for (const [sid, condition] of initialConditions(setup)) {
+  for (const [sid, condition] of initialConditions(beginning)) {
     const { path, sids } = current.get(sid) ?? common;
     if (condition === "up") run(sid);
     // Under an initial leader, a server in `down` runs until a generated step crashes it.

@@ -2,22 +2,37 @@
 
 import { listStillDown, podOrderIn } from "../model/initial-states.ts";
 import { isRole, type Target } from "../model/roles.ts";
-import type { WrittenStep } from "../model/written-step.ts";
+import { targetsOf, type WrittenStep } from "../model/written-step.ts";
 import { findKnownLeader } from "./released.ts";
 import { isOffAtFirst, type Scenario } from "./scenario.ts";
 
-export function findFirstStartsAmongCrashes(scenario: Scenario): WrittenStep[] {
+/** Returns the user's steps, with `isFirstStart` set on the first starts. */
+export function markAmongCrashes(scenario: Scenario): WrittenStep[] {
   const crashes = new Crashes(scenario);
-  const firstStarts: WrittenStep[] = [];
-  for (const step of scenario.steps) {
+  return scenario.steps.map((step) => {
     const { kind, targets, failed } = step;
-    if (kind === "start" && (failed.length > 0 || !crashes.isRestart(targets))) {
-      firstStarts.push(step);
-      crashes.addFirstStart(targets);
-    } else if (kind === "start" || kind === "restart") crashes.addRestart(targets);
+    const isFirstStart = kind === "start" && (failed.length > 0 || !crashes.isRestart(targets));
+    if (isFirstStart) crashes.addFirstStart(targets);
+    else if (kind === "start" || kind === "restart") crashes.addRestart(targets);
     crashes.addCrash(kind === "fail" ? targets : failed);
-  }
-  return firstStarts;
+    return { ...step, isFirstStart };
+  });
+}
+
+/** A `start` is no first start after all if one of the `earlier` steps has crashed a server that it names. */
+export function unmarkRestarts(steps: readonly WrittenStep[], earlier: readonly WrittenStep[]): WrittenStep[] {
+  const crashed = targetsOf(earlier.filter(({ kind }) => kind === "fail"));
+  const namesCrashed = ({ targets }: WrittenStep) => targets.some((target) => crashed.includes(target));
+  return steps.map((step) => (namesCrashed(step) ? { ...step, isFirstStart: false } : step));
+}
+
+/**
+ * Whether the user also starts a server that has certainly run: the leader, or one that a sentence crashes.
+ * If the other servers that are down crash too, one step can restart them all.
+ */
+export function restartsWithOthers({ leader, states }: Scenario, started: readonly Target[]): boolean {
+  const crashedInSentences: Target[] = listStillDown({ ...states, down: [] });
+  return started.some((target) => target === leader || crashedInSentences.includes(target));
 }
 
 /** The crashes that the steps so far imply, found without running them. */

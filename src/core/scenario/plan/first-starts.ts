@@ -5,35 +5,46 @@
 
 import { listStillDown } from "../model/initial-states.ts";
 import type { Target } from "../model/roles.ts";
-import { listStartedAnew, namesRole, type WrittenStep } from "../model/written-step.ts";
-import { findFirstStartsAmongCrashes } from "./crashes.ts";
+import { namesRole, type WrittenStep } from "../model/written-step.ts";
+import { markAmongCrashes } from "./crashes.ts";
 import type { Scenario } from "./scenario.ts";
 
-/**
- * What the first starts mean for the servers that they do not name:
- * - `addsServers`: they name only servers that are down, so the others stay as described
- * - `listsWhoRuns`: they name another server too, so they replace the list of servers that run
- */
-export function meaningOfStart(scenario: Scenario): "none" | "addsServers" | "listsWhoRuns" {
-  const started = listFirstStarted(scenario);
-  if (started.length === 0) return "none";
-  const down: Target[] = [...scenario.listedDown, ...listStillDown(scenario.states)];
-  return started.every((target) => down.includes(target)) ? "addsServers" : "listsWhoRuns";
+export interface FirstStarts {
+  /** All of the user's steps, with `isFirstStart` set on the first starts. */
+  readonly markedSteps: readonly WrittenStep[];
+  /** The servers that are off until one of these steps starts them. */
+  readonly servers: readonly Target[];
+  /**
+   * False if they name only servers that are down: `--start 2` then adds S2, and the others stay as described.
+   * True if they name a running server too: they then replace the list of servers that run.
+   */
+  readonly listsWhoRuns: boolean;
 }
 
-/** The servers that are off until a step starts them. */
-export function listFirstStarted(scenario: Scenario): Target[] {
-  const firstStarts = new Set(findFirstStarts(scenario));
-  return listStartedAnew(scenario.steps.filter((step) => step.kind === "fail" || firstStarts.has(step)));
+export function findFirstStarts(scenario: Scenario): FirstStarts {
+  const markedSteps = mayHaveRestarts(scenario) ? markAmongCrashes(scenario) : markEveryStart(scenario.steps);
+  const servers = listFirstStarted(markedSteps);
+  const down: Target[] = [...scenario.listedDown, ...listStillDown(scenario.states)];
+  return { markedSteps, servers, listsWhoRuns: servers.some((target) => !down.includes(target)) };
 }
 
 /** A table's mark "down" does not count as a crash here. `setup.ts` decides afterwards whether that server must crash. */
-export function findFirstStarts(scenario: Scenario): WrittenStep[] {
-  if (mayHaveRestarts(scenario)) return findFirstStartsAmongCrashes(scenario);
-  return scenario.steps.filter(({ kind }) => kind === "start");
-}
-
 function mayHaveRestarts({ leader, listedDown, steps }: Scenario): boolean {
   if (leader !== null && listedDown.length > 0) return true;
   return steps.some((step) => step.kind === "fail" || step.failed.length > 0 || namesRole(step));
+}
+
+export function markEveryStart(steps: readonly WrittenStep[]): WrittenStep[] {
+  return steps.map((step) => ({ ...step, isFirstStart: step.kind === "start" }));
+}
+
+/** The servers that the marked steps name. One that has crashed before is left out, because it was not off. */
+export function listFirstStarted(steps: readonly WrittenStep[]): Target[] {
+  const crashed = new Set<Target>();
+  const started: Target[] = [];
+  for (const { kind, targets, isFirstStart } of steps) {
+    if (kind === "fail") for (const target of targets) crashed.add(target);
+    if (isFirstStart) started.push(...targets.filter((target) => !crashed.has(target)));
+  }
+  return started;
 }

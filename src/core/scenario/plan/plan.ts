@@ -4,13 +4,22 @@ import { type Description, fieldsOf, type PlannedDescription } from "../model/de
 import type { WrittenStep } from "../model/written-step.ts";
 import type { Scenario } from "./scenario.ts";
 
+type Steps = readonly WrittenStep[];
+
 export interface Plan {
   readonly description: Description;
   readonly scenario: Scenario;
   /** All steps, in the order in which they run. */
-  readonly steps: readonly WrittenStep[];
+  readonly steps: Steps;
   /** The first steps, if they only give the servers the states that the input describes. */
-  readonly setup: readonly WrittenStep[];
+  readonly setup: Steps;
+}
+
+/** See `Plan.setup`. If there is no table to tell the states, the first event in the sentences does. */
+export function findSetupSteps(steps: Steps, setup: Steps, history: Steps): Steps {
+  const opening = setup.length > 0 ? setup : history.slice(0, 1);
+  // `startAfterPartition` may have put another step before them.
+  return steps[0] === opening[0] ? opening : [];
 }
 
 /** Writes the steps into `data.steps`. An error in one of them still points at the flag or line that it came from. */

@@ -8,8 +8,8 @@ import { type Description, fieldsOf } from "../model/description.ts";
 import { mergeNotices } from "../model/import-notice.ts";
 import { podOrderIn } from "../model/initial-states.ts";
 import { isRole } from "../model/roles.ts";
-import { createStep, namesRole, type WrittenStep } from "../model/written-step.ts";
-import type { Scenario } from "./scenario.ts";
+import { createFirstStart, namesRole, type WrittenStep } from "../model/written-step.ts";
+import { type Scenario, withoutListedDown } from "./scenario.ts";
 
 type Steps = readonly WrittenStep[];
 
@@ -65,9 +65,8 @@ export function startAfterPartition(
 function movePartition(earlier: Steps, steps: Steps, scenario: Scenario): WrittenStep[] | undefined {
   const [first, ...others] = steps;
   const isSplit = first?.flag === "partition" && !namesRole(first);
-  if (!isSplit || scenario.leader !== null || steps.some(({ kind }) => kind === "start")) return undefined;
-  const start = scenario.sids.filter((sid) => !scenario.listedDown.includes(sid));
-  const starts = earlier.length > 0 ? earlier : [createStep("start", { start })];
+  if (!isSplit || scenario.leader !== null || steps.some((step) => step.isFirstStart)) return undefined;
+  const starts = earlier.length > 0 ? earlier : [createFirstStart(withoutListedDown(scenario.sids, scenario))];
   return [first, ...starts.map((step) => ({ ...step, flag: "partition" })), ...others];
 }
 
@@ -75,14 +74,9 @@ function movePartition(earlier: Steps, steps: Steps, scenario: Scenario): Writte
  * `simulate --servers 5 --start 1,2,3 --stop 1 --start all`: if servers have crashed, `all` means only those.
  * `simulate --servers 3 --down 3 --start all`: as a first start, it leaves out the servers in `down`, unless only they are off.
  */
-export function narrowStartAll(
-  crashed: number[],
-  off: number[],
-  isFirstStart: boolean,
-  { listedDown }: Scenario,
-): number[] {
+export function narrowStartAll(crashed: number[], off: number[], isFirstStart: boolean, scenario: Scenario): number[] {
   if (crashed.length > 0) return crashed;
-  const unlisted = off.filter((sid) => !listedDown.includes(sid));
+  const unlisted = withoutListedDown(off, scenario);
   return isFirstStart && unlisted.length > 0 ? unlisted : off;
 }
 

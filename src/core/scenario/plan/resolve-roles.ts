@@ -21,12 +21,23 @@ interface Position {
   readonly conditions: Conditions;
 }
 
+/** A plan that can run until the first of the `pending` steps, so that the run can tell what its roles mean. */
+export function planUntilRole(draft: Plan, done: readonly WrittenStep[], pending: readonly WrittenStep[]): Plan {
+  return { ...draft, steps: [...done, ...pending.map(assumeRestart)] };
+}
+
+/** A `start` step keeps its servers off from the beginning, which is right only for a first start. */
+function assumeRestart(step: WrittenStep): WrittenStep {
+  return step.kind === "start" && !step.isFirstStart ? changeStep(step, "restart") : step;
+}
+
 export function resolveRoles(
-  step: WrittenStep,
+  written: WrittenStep,
   { plan, index, conditions }: Position,
   findLeader: FindLeader,
   extensions: ProtocolExtensions,
 ): WrittenStep {
+  const step = assumeRestart(written);
   const description = describePlan(plan);
   const cluster = toCluster(description, extensions);
   // The cluster may begin with one more step, from `addBeginning`.

@@ -3,7 +3,7 @@
 import type { ErrorCode } from "../../errors/error-codes.ts";
 import { InputError } from "../../errors/input-error.ts";
 import { compareZxids } from "../../zxid.ts";
-import { hasDifferentData } from "../beginning.ts";
+import { hasDifferentData } from "../different-data.ts";
 import { explainFlagErrors } from "../flags/flag-errors.ts";
 import type { Cluster } from "../model/cluster.ts";
 import type { PlannedDescription } from "../model/description.ts";

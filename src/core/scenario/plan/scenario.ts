@@ -32,6 +32,11 @@ export function toScenario(description: Description): Scenario {
   };
 }
 
+/** The servers in the field `down` need no setup, because `beginning.ts` keeps them out. */
+export function withoutListedDown(sids: readonly number[], { listedDown }: Scenario): number[] {
+  return sids.filter((sid) => !listedDown.includes(sid));
+}
+
 /** Without a leader, a server that is described as down has never run. */
 export function isOffAtFirst(target: Target, { leader, listedDown, states }: Scenario): boolean {
   return leader === null && [...listedDown, ...states.down].some((sid) => sid === target);
