@@ -22,12 +22,12 @@ const causedByOtherSteps: readonly ErrorCode[0][] = [
 ];
 
 /** Notes are printed only for a valid scenario, so the error must say that other steps ran than the user expects. */
-function addCause(fault: ErrorCode, { notices, startListsAll }: Description): ErrorCode {
+function addCause(fault: ErrorCode, { notices, onlyStartedRun }: Description): ErrorCode {
   const withRestart = findNotice(notices, "late-start")?.withRestart;
   if (withRestart) return ["startRanFirst", withRestart];
   const replaced = findNotice(notices, "replaced-steps");
   if (replaced?.canContinue) return ["continueInstead"];
-  if (fault[0] === "notStarted" && startListsAll) return ["notInStart", fault[1]];
+  if (fault[0] === "notStarted" && onlyStartedRun) return ["notInStart", fault[1]];
   const isNotStopped = fault[0] === "failFirst" || fault[0] === "pauseFirst" || fault[0] === "noneStopped";
   return isNotStopped && replaced ? ["stepsReplaced", fault] : fault;
 }

@@ -2,7 +2,7 @@
 
 import { listStillDown, podOrderIn } from "../model/initial-states.ts";
 import { isRole, type Target } from "../model/roles.ts";
-import { targetsOf, type WrittenStep } from "../model/written-step.ts";
+import type { WrittenStep } from "../model/written-step.ts";
 import { findKnownLeader } from "./released.ts";
 import { isOffAtFirst, type Scenario } from "./scenario.ts";
 
@@ -17,13 +17,6 @@ export function markAmongCrashes(scenario: Scenario): WrittenStep[] {
     crashes.addCrash(kind === "fail" ? targets : failed);
     return { ...step, isFirstStart };
   });
-}
-
-/** A `start` is no first start after all if one of the `earlier` steps has crashed a server that it names. */
-export function unmarkRestarts(steps: readonly WrittenStep[], earlier: readonly WrittenStep[]): WrittenStep[] {
-  const crashed = targetsOf(earlier.filter(({ kind }) => kind === "fail"));
-  const namesCrashed = ({ targets }: WrittenStep) => targets.some((target) => crashed.includes(target));
-  return steps.map((step) => (namesCrashed(step) ? { ...step, isFirstStart: false } : step));
 }
 
 /**

@@ -5,7 +5,7 @@
 
 import { listStillDown } from "../model/initial-states.ts";
 import type { Target } from "../model/roles.ts";
-import { namesRole, type WrittenStep } from "../model/written-step.ts";
+import { namesRole, targetsOf, type WrittenStep } from "../model/written-step.ts";
 import { markAmongCrashes } from "./crashes.ts";
 import type { Scenario } from "./scenario.ts";
 
@@ -16,7 +16,8 @@ export interface FirstStarts {
   readonly servers: readonly Target[];
   /**
    * False if they name only servers that are down: `--start 2` then adds S2, and the others stay as described.
-   * True if they name a running server too: they then replace the list of servers that run.
+   * True if they name a running server too. Without a leader, only the named servers then run. Under a leader that they
+   * do not name, they only make their servers join late.
    */
   readonly listsWhoRuns: boolean;
 }
@@ -36,6 +37,13 @@ function mayHaveRestarts({ leader, listedDown, steps }: Scenario): boolean {
 
 export function markEveryStart(steps: readonly WrittenStep[]): WrittenStep[] {
   return steps.map((step) => ({ ...step, isFirstStart: step.kind === "start" }));
+}
+
+/** A `start` is no first start after all if one of the `earlier` steps has crashed a server that it names. */
+export function unmarkRestarts(steps: readonly WrittenStep[], earlier: readonly WrittenStep[]): WrittenStep[] {
+  const crashed = targetsOf(earlier.filter(({ kind }) => kind === "fail"));
+  const namesCrashed = ({ targets }: WrittenStep) => targets.some((target) => crashed.includes(target));
+  return steps.map((step) => (namesCrashed(step) ? { ...step, isFirstStart: false } : step));
 }
 
 /** The servers that the marked steps name. One that has crashed before is left out, because it was not off. */

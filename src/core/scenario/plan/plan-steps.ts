@@ -10,8 +10,7 @@ import { namesRole, type WrittenStep } from "../model/written-step.ts";
 import { applyStep, normalizeStep } from "../normalize/steps.ts";
 import type { StepData } from "../schema/step-schema.ts";
 import { checkShape } from "../schema/validate-against-schema.ts";
-import { unmarkRestarts } from "./crashes.ts";
-import { findFirstStarts, listFirstStarted } from "./first-starts.ts";
+import { findFirstStarts, listFirstStarted, unmarkRestarts } from "./first-starts.ts";
 import { planHistory } from "./history.ts";
 import { describePlan, findSetupSteps, type Plan } from "./plan.ts";
 import { startAfterPartition } from "./released.ts";
@@ -47,6 +46,7 @@ function listSteps({ description, scenario }: Plan): Plan {
   const setup = planSetup(scenario, firstStarts);
   const history = planHistory(scenario);
   const own = unmarkRestarts(firstStarts.markedSteps, [...setup, ...history]);
+  // Only a first `--partition` changes the usual order.
   const beforeThen = startAfterPartition(setup, history, own, scenario) ?? [...setup, ...history, ...own];
   const steps = [...beforeThen, ...(description.laterSteps ?? [])];
   return { description, scenario, steps, setup: findSetupSteps(steps, setup, history) };

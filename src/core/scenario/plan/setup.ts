@@ -1,9 +1,12 @@
 /**
  * The steps that give the servers the states in a table. They run before the user's own steps.
  *
- *   The table has   By default            So the setup
- *   a leader        every server runs     crashes those that are down, and then starts those that are LOOKING
- *   no leader       no server runs        starts those that are up
+ *   The table has   The setup
+ *   a leader        crashes the servers that are down, and then starts those that are LOOKING
+ *   no leader       starts the servers that are up
+ *
+ * With `--start 2` and the states "follower, down, leader", there is no setup: S2 is simply off until then.
+ * With "down, down, leader", the leader has no quorum, so S1 and S2 crash first, and S2 then restarts.
  */
 
 import { hasQuorumWithout } from "../model/description.ts";
