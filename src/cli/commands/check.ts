@@ -69,7 +69,7 @@ async function run(
   const { seed, ...unseeded } = toScenarioFlags(options);
   const flags = walks === undefined ? toScenarioFlags(options) : unseeded;
   const settings = parseSettings(options, walks === undefined ? undefined : seed);
-  const name = await resolveInputName(scenario, flags, context);
+  const name = await resolveInputName(scenario, flags, context, { hasOwnDefault: true });
   const cluster =
     scenario === undefined && name === defaultScenario
       ? await loadCluster(undefined, { ...flags, servers: "3" }, context, options)

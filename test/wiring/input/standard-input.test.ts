@@ -31,6 +31,12 @@ test("after an empty pipe, simulate runs the example with a note, but explain re
   });
 });
 
+test("after an empty pipe, check has its own default, and names no example", async () => {
+  const { out, err } = await run(["check", "--wait", "all"], { stdin: "" });
+  expect(out).toContain("Election among S1, S2 and S3");
+  expect(err).not.toContain("five-server-restart");
+});
+
 const command = `"${process.execPath}" "${program}"`;
 
 test("the empty pipe of execSync does not matter if flags describe the cluster", () => {
