@@ -75,6 +75,12 @@ describe("a write", () => {
     ["through a follower that only cannot hear the leader still reaches it", [cut(3, 1)], 1, [3]],
     ["through a server that is down reaches nobody", [{ fail: [1] }], 1, []],
     ["through a follower that still synchronizes reaches nobody", [{ fail: [1] }, { restart: [1], for: 4 }], 1, []],
+    [
+      "through a follower that has not noticed that its leader dropped it reaches nobody",
+      [{ pause: [1] }, cut(3, 1), { resume: [1], for: 1 }],
+      1,
+      [],
+    ],
     ["goes to a leader that has not noticed that it is cut off", [{ partition: [[3]], for: 1 }], undefined, [3]],
     ["does not go to a paused leader", [paused(3)], undefined, []],
   ])("%s", async (_, before, via, proposers) => {
@@ -89,6 +95,18 @@ describe("a write", () => {
     expect(writes).toEqual(["propose", "commit", "propose", "commit"]);
   });
 
+  test("that reaches all servers leaves no deadline for their ACKs", async () => {
+    const reported = await runScenario({ servers: 3, leader: 3, steps: [{ write: 1, for: 20_000 }, { wait: 1 }] });
+    expect(reported.changes()).toEqual([]);
+  });
+
+  test("is not held back from a follower that still synchronizes, and its ACK has no deadline", async () => {
+    const steps = [{ fail: [1] }, { restart: [1], for: 5 }, { write: { n: 1, reach: [] }, for: 11_000 }];
+    const reported = await runScenario({ servers: 3, leader: 3, steps });
+    expect(reported.of("logged", ({ t }) => t < 11_000).map(({ sid }) => sid)).toEqual([1]);
+    expect(reported.changes(2).filter((change) => change.includes("LOOKING"))).toEqual(["11000 2 LOOKING leader-lost"]);
+  });
+
   test("that is held back drops the followers after syncLimit, but not an observer, which never acknowledges", async () => {
     const servers = [1, 2, 3, { sid: 4, role: "observer" }];
     const steps = [{ wait: 500 }, { write: { n: 1, reach: [1] }, for: 11_000 }];
@@ -100,6 +118,20 @@ describe("a write", () => {
         .slice(0, 3)
         .filter((change) => change.endsWith("leader-lost")),
     ).toEqual(["11000 1 LOOKING leader-lost", "11000 2 LOOKING leader-lost"]);
+  });
+});
+
+describe("a leader's check of its quorum, every 2000 ms", () => {
+  test.each<[string, object[], string[]]>([
+    ["is not put off by packets", [{ wait: 500 }, { write: 1 }, { fail: [1, 2] }], ["2000 3 LOOKING quorum-lost"]],
+    [
+      "is made up for at once after a pause",
+      [{ fail: [1, 2], for: 100 }, { pause: [3], for: 2400 }, { resume: [3] }],
+      ["2500 3 LOOKING quorum-lost"],
+    ],
+  ])("%s", async (_, steps, expected) => {
+    const reported = await runScenario({ servers: 3, leader: 3, steps });
+    expect(reported.changes().filter((change) => change.includes(" 3 "))).toEqual(expected);
   });
 });
 
@@ -127,6 +159,18 @@ describe("until: elected", () => {
     expect(reported.changes(1)).toEqual(["202 2 DOWN crash", "2202 3 LOOKING quorum-lost"]);
   });
 
+  test("a leader counts its ticks from its first quorum, and keeps them when another follower joins", async () => {
+    const steps = [{ start: [2, 3] }, { start: [1] }, { fail: [1, 2] }];
+    const reported = await runScenario({ servers: 3, until: "elected", steps });
+    expect(reported.changes(2).at(-1)).toBe("2202 3 LOOKING quorum-lost");
+  });
+
+  test("a write does nothing, even if it is meant for only some servers", async () => {
+    const steps = [{ start: [1, 2, 3] }, { write: { n: 1, reach: [1] } }];
+    const reported = await runScenario({ servers: 3, until: "elected", steps });
+    expect([reported.of("propose"), reported.result.leader]).toEqual([[], 3]);
+  });
+
   test("a leader that never had a quorum keeps waiting for one", async () => {
     const steps = [{ start: [2, 3], for: 201 }, { fail: [2] }];
     const reported = await runScenario({ servers: 3, until: "elected", steps });
@@ -146,6 +190,11 @@ describe("a server that has accepted a later epoch than its leader's", () => {
     expect([await countAttempts(), await countAttempts({ wait: 9 }), await countAttempts({ pause: [1] })]).toEqual([
       1, 2, 1,
     ]);
+  });
+
+  test("does nothing more in a step that crashes it", async () => {
+    const { events } = await runScenario({ servers, steps: [...begin, { fail: [1] }] });
+    expect(events.slice(-3)).toMatchObject([{ type: "step" }, { sid: 1, to: "DOWN" }, { type: "settled" }]);
   });
 
   test("takes part in the next election", async () => {

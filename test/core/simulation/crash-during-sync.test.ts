@@ -56,6 +56,11 @@ test("a leader that crashes after writing currentEpoch has not started to synchr
   expect(reported.of("phase", ({ phase }) => phase === "synchronization")).toEqual([]);
 });
 
+test("a step that ends at a crash point is not reported as settled", async () => {
+  const steps = [{ start: [1, 2, 3] }, { fail: [3], at: "epoch-written", for: 1 }];
+  expect((await runScenario({ servers, steps })).of("settled")).toEqual([]);
+});
+
 test("since 3.8.5, a server may fail to restart because its transactions are newer than its currentEpoch (loadDataBase)", async () => {
   const before = [{ fail: [1] }, { fail: [2] }, { restart: [2] }, { write: 1 }, { restart: [1] }];
   const steps = [...before, { fail: [1], at: "transactions-written" }, { restart: [1] }, { pause: [1] }, { fail: [1] }];

@@ -167,6 +167,7 @@ describe("an election without a winner", () => {
   const following = from(2, vote(3), { state: "FOLLOWING" });
   const observer = runningNode(4, {}, { index: 1 });
   const observing = runningNode(4, { peerState: "OBSERVING" }, { index: 1 });
+  const unlisted = { ...observer, self: { ...observer.self, canVote: true } };
   /** S1 has never decided, so its reply to an observer names no leader. */
   const reply = from(1, vote(null));
 
@@ -187,12 +188,29 @@ describe("an election without a winner", () => {
     ["S1 cannot ask a server that does not list it", runningNode(2, {}, { members: [2, 3] }), [], [{ from: 1 }], true],
     ["an observer has its reply", observer, [from(4, vote(4)), reply], [], true],
     ["an observer lacks its reply", observer, [from(4, vote(4))], [], false],
+    ["a voter that S1 does not list has its reply", unlisted, [reply], [], true],
+    ["a voter that S1 does not list lacks its reply", unlisted, [], [], false],
+    ["S1 lacks the vote of an observer", observer, [reply], [], false],
     ["an observer has a leader, and so sends nothing", observing, [], [], true],
   ])("on a lossy network is settled only if no resend could tell anything new: %s", (_, other, got, cut, isSettled) => {
     const s1 = runningNode(1);
     const progress = watch([s1, other], 0.5, cut);
     for (const notification of got) progress.noteReceived(notification.from === 1 ? other : s1, notification, []);
     expect(progress.isSettled()).toBe(isSettled);
+  });
+
+  test("on a lossy network does not wait for two observers to hear each other", () => {
+    const observers = [4, 5].map((sid, index) => runningNode(sid, {}, { index }));
+    expect(watch(observers, 0.5).isSettled()).toBe(true);
+  });
+
+  test("on a lossy network forgets what a server has heard when it starts a new election", () => {
+    const [s1, s2] = [runningNode(1), runningNode(2)];
+    const progress = watch([s1, s2], 0.5);
+    progress.noteReceived(s1, looking2, []);
+    progress.noteReceived(s2, looking1, []);
+    progress.noteNewElection(s1);
+    expect(progress.isSettled()).toBe(false);
   });
 
   test("is refused at the first input beyond the limit of a step", () => {

@@ -89,6 +89,18 @@ describe("WaitForecast", () => {
     expect(refusedAt((ms) => 20 * ms, never)).toBe(1_000);
   });
 
+  test.each([
+    ["exactly 5% above the limit", 100, 20_000, 110, false],
+    ["more than 5% above the limit", 100, 20_000, 111, true],
+    ["from too short a time", 99, 20_000, 9999, false],
+    ["from too few events", 100, 19_999, 9999, false],
+  ])("refuses a wait only for a reliable and clear excess: a forecast %s", (_, nowMs, count, endMs, isRefused) => {
+    // The rate is 20,000 events in the sample's 100 ms and the 100 ms that are added to it.
+    const forecast = new WaitForecast(0, endMs, 100, 20_000);
+    forecast.exceedsLimit(0, 0, 0);
+    expect(forecast.exceedsLimit(nowMs, count, 0)).toBe(isRefused);
+  });
+
   test("does not extrapolate from the election at the start of a wait", () => {
     const electionMs = (ms: number) => Math.min(ms, 900);
     expect(refusedAt((ms) => 1_000 * electionMs(ms), electionMs)).toBeUndefined();

@@ -96,6 +96,21 @@ describe("a new connection resends the last notification", () => {
     expect(exchange(network).sort()).toEqual(["0>2:0", "1>2:1", "2>0:2", "2>1:2"]);
   });
 
+  test.each<[string, number[], number[], string[]]>([
+    ["only the first lists the other", [0, 1], [1, 2], ["0>1:8", "1>0:9"]],
+    ["neither lists the other", [0, 2], [1, 2], []],
+  ])("after a partition, two voters reconnect unless nobody calls: %s", (_, first, second, resent) => {
+    const network = networkOf(2);
+    network.setVoters(0, first);
+    network.setVoters(1, second);
+    network.queue(0, 1, notification(0, 8));
+    network.queue(1, 0, notification(1, 9));
+    exchange(network);
+    network.partition([new Set([0]), new Set([1])]);
+    network.heal();
+    expect(exchange(network)).toEqual(resent);
+  });
+
   test("a paused server resends only when it resumes", () => {
     const network = networkOf(2);
     network.broadcast(0, notification(0, 8));
@@ -199,4 +214,10 @@ test("nothing is due to arrive once the only notification in flight is lost with
   expect(network.nextArrival()).toBe(1);
   network.close(1);
   expect(network.nextArrival()).toBe(Number.POSITIVE_INFINITY);
+});
+
+test("a new network has nothing to send, and knows only its own servers", () => {
+  const network = networkOf(0);
+  expect(network.hasUnsent).toBe(false);
+  expect(() => network.haveDelivered(4)).toThrow("no server at index 4");
 });

@@ -20,6 +20,15 @@ test("if several entries match a link, the last one wins, field by field", async
   expect(links?.isLossy).toBe(true);
 });
 
+test.each([
+  ["{ from: 1, loss: 0 }", false],
+  ["{ from: 1, loss: 1 }", false],
+  ["{ from: 1, latency: 9 }", false],
+  ["{ from: 1, latency: 9 }, { from: 2, loss: 0.5 }", true],
+])("links are lossy only if one loses some packets, but not all: %s", async (slow, isLossy) => {
+  expect((await linksOf(`{ slow: [${slow}] }`))?.isLossy).toBe(isLossy);
+});
+
 test("a second cut keeps the links of the first one closed", async () => {
   const links = await linksOf("{}", "[{ start: [1] }, { cut: [{ from: 1 }] }]");
   const later = links?.cut([{ from: 1 }]).cut([{ from: 2 }]);

@@ -25,6 +25,15 @@ describe("a step runs until the cluster settles", () => {
     expect(reported.result).toMatchObject({ leader: null, electionEpoch: 1 });
   });
 
+  test.each([
+    [{ write: 1 }, 0],
+    [{ wait: 1 }, 1],
+    [{ heal: true }, 400],
+  ])("without a leader, only a step that may change the election waits for a resend: %j", async (step, ms) => {
+    const reported = await runScenario({ servers: 3, steps: [{ start: [1] }, step] });
+    expect(reported.result.t - reported.began(1)).toBe(ms);
+  });
+
   test("a step with `for` runs for that time, settled or not", async () => {
     const early = await runScenario({ servers: 3, steps: [{ start: [1, 2, 3], for: 100 }] });
     expect(early.result).toMatchObject({ t: 100, leader: null });
@@ -189,13 +198,21 @@ describe("the seed", () => {
 });
 
 test.each([
-  ["restart", [{ restart: [1] }]],
-  ["wipe", [{ wipe: [1] }, { restart: [1] }]],
-])("`%s` first crashes a server that Kafka's `shut-down` has left running", async (_, later) => {
-  const steps = [{ start: [1, 2, 3] }, { command: { "shut-down": [1] } }, ...later];
+  ["restart", ["1 DOWN crash", "1 LOOKING restart", "1 FOLLOWING joined"]],
+  ["wipe", ["1 DOWN crash"]],
+])("`%s` first crashes a server that Kafka's `shut-down` has left running", async (kind, expected) => {
+  const steps = [{ start: [1, 2, 3] }, { command: { "shut-down": [1] } }, { [kind]: [1] }];
   const reported = await runScenario({ protocol: "kafka-controller", servers: 3, steps });
   const changes = reported.changes(2).map((change) => change.replace(/^\d+ /, ""));
-  expect(changes).toEqual(["1 DOWN crash", "1 LOOKING restart", "1 FOLLOWING joined"]);
+  expect(changes).toEqual(expected);
+});
+
+test.each([
+  [{ leader: 3 }, "met"],
+  [{ leader: 2 }, "failed"],
+  [undefined, undefined],
+])("if S3 wins, the expectation %j is %s", async (expected, verdict) => {
+  expect((await runScenario({ servers: 3, expect: expected })).result.expect).toBe(verdict);
 });
 
 test("the leader before a step does not depend on that step or later ones", async () => {
