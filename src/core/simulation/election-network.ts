@@ -89,7 +89,6 @@ export class Network {
 
   /** Checks whether the link from `from` to `to` is intact, regardless of whether the servers are up. */
   isLinkIntact(from: number, to: number): boolean {
-    if (this.#groups === null && this.#links === null) return true;
     return this.#isReachableWith(this.#groups, this.#links, from, to);
   }
 
@@ -183,7 +182,7 @@ export class Network {
   }
 
   #linked(from: number, to: number): boolean {
-    return from !== to && this.#up[from] === true && this.#up[to] === true && this.isLinkIntact(from, to);
+    return this.#up[from] === true && this.#up[to] === true && this.isLinkIntact(from, to);
   }
 
   /** Returns the newest notification from one server to another, even if it is still waiting for a connection. */

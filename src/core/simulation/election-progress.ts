@@ -4,7 +4,7 @@ import { type Notification, sameVote } from "../election/vote.ts";
 import { InputError } from "../errors/input-error.ts";
 import type { Network } from "./election-network.ts";
 import { type ReplyLoop, ReplyLoopDetector } from "./reply-loop.ts";
-import { type Clock, listsAsVoter, type Node } from "./simulated-server.ts";
+import { type Clock, electionOf, listsAsVoter, type Node } from "./simulated-server.ts";
 
 /**
  * How many notifications and timeouts one scenario step may handle before the simulation gives up. The limit is high
@@ -149,14 +149,12 @@ function isLooking({ electionState, paused }: Node): boolean {
 
 /** Returns the notification that `sender` would send to `node` now, or undefined if it would send none. */
 function newestFor(node: Node, sender: Node): Notification | undefined {
-  if (!sender.electionState) return undefined;
+  const state = electionOf(sender);
   if (sender.self.canVote && !listsAsVoter(node, sender)) return undefined;
   // An observer or unlisted server receives votes only as replies to its own. It sends those only while it is LOOKING.
   if (!listsAsVoter(sender, node)) {
-    return node.electionState?.peerState === "LOOKING" && sender.self.canVote
-      ? observerReply(sender.electionState)
-      : undefined;
+    return electionOf(node).peerState === "LOOKING" && sender.self.canVote ? observerReply(state) : undefined;
   }
-  if (sender.electionState.peerState === "LOOKING") return proposalNotification(sender.electionState);
-  return sender.self.canVote ? decisionNotification(sender.electionState) : undefined;
+  if (state.peerState === "LOOKING") return proposalNotification(state);
+  return sender.self.canVote ? decisionNotification(state) : undefined;
 }

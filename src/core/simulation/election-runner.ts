@@ -5,7 +5,7 @@ import type { Notification } from "../election/vote.ts";
 import type { StateReason } from "../trace/format/events.ts";
 import type { Network } from "./election-network.ts";
 import type { ElectionProgress } from "./election-progress.ts";
-import { type Clock, killProcess, type Node } from "./simulated-server.ts";
+import { type Clock, electionOf, killProcess, type Node } from "./simulated-server.ts";
 import type { TraceReporter } from "./trace-reporter.ts";
 
 interface Surroundings {
@@ -140,7 +140,7 @@ export class ElectionRunner {
   }
 
   #noteRound({ logicalClock, round }: ElectionState): void {
-    if (round > this.highestRound(logicalClock)) this.#highestRoundByElection.set(logicalClock, round);
+    this.#highestRoundByElection.set(logicalClock, Math.max(round, this.highestRound(logicalClock)));
   }
 
   /** Returns 0 if no server voted in that election. */
@@ -173,14 +173,13 @@ export class ElectionRunner {
 
   deliverLoopback(): void {
     const due = this.#loopback;
-    if (due.length === 0) return;
     this.#loopback = [];
     for (const notification of due) this.deliver(this.#ensemble.node(notification.from), notification);
   }
 
   nextTimeout(): number {
     let next = Number.POSITIVE_INFINITY;
-    for (const node of this.#ensemble.nodes) if (!node.paused && node.pollUntil < next) next = node.pollUntil;
+    for (const node of this.#ensemble.nodes) if (!node.paused) next = Math.min(next, node.pollUntil);
     return next;
   }
 
@@ -217,9 +216,4 @@ export class ElectionRunner {
     node.inbox = [];
     for (const notification of inbox) this.deliver(node, notification);
   }
-}
-
-function electionOf(node: Node): ElectionState {
-  if (!node.electionState) throw new Error(`server ${node.sid} is down`);
-  return node.electionState;
 }

@@ -23,8 +23,8 @@ export class EventQueue<T> {
 
   /** Removes and returns all items that are due at the earliest time. */
   take(): T[] {
-    const time = this.#times.pop();
-    if (time === undefined) return [];
+    const time = this.next();
+    this.#times.pop();
     const bucket = this.#buckets.get(time) ?? [];
     this.#buckets.delete(time);
     return bucket;

@@ -111,7 +111,7 @@ export class LeaderConnections {
       changed = false;
       for (const node of this.#nodes) if (this.#reactToLosses(node)) changed = true;
       for (const node of this.#nodes) if (this.#tryAttach(node)) changed = true;
-      for (const node of this.#nodes) if (this.#tryToServe(node)) changed = true;
+      for (const node of this.#nodes) this.#tryToServe(node);
     }
   }
 
@@ -285,7 +285,7 @@ export class LeaderConnections {
   #dropLostLearners(leader: Node, { learners }: RoleConnections): boolean {
     let hasDropped = false;
     for (const [learner, side] of learners) {
-      const isLate = side.ackUntil !== undefined && this.#clock.now >= side.ackUntil;
+      const isLate = this.#clock.now >= (side.ackUntil ?? Number.POSITIVE_INFINITY);
       const maxSilenceMs = this.#limits.maxLearnerSilenceMs(learner, leader);
       if (isLate || this.#hasLostConnection(leader, learner, side, maxSilenceMs)) {
         this.#drop(leader, learner, side);
@@ -369,15 +369,12 @@ export class LeaderConnections {
     if (!connections || connections.leader || node.paused || isLeading(node)) return false;
     const leader = this.#chosenLeader(node);
     if (!leader || !isLeading(leader) || this.#cannotReply(node, leader)) return false;
-    if (!this.#connectionsByNode.has(leader)) return false;
     this.#zab.sendFollowerInfo(this.#attach(node, leader));
     return true;
   }
 
   #attach(node: Node, leader: Node): Link {
     const { learners } = this.#connectionsOf(leader);
-    const old = learners.get(node);
-    if (old) this.#drop(leader, node, old);
     const link = this.#links.open(leader, node);
     this.#links.hold(link, leader, this.#heldFrom);
     this.#connectionsOf(node).leader = { link, silentSince: undefined, heardAt: this.#clock.now };
@@ -386,13 +383,11 @@ export class LeaderConnections {
   }
 
   /** If Zab is not simulated, a leader serves as soon as a quorum has connected. */
-  #tryToServe(node: Node): boolean {
-    const connections = this.#connectionsByNode.get(node);
-    if (this.#simulatesZab || node.paused || !isLeading(node)) return false;
-    if (!connections || connections.established) return false;
-    if (!this.#isQuorum(node, this.#reachableLearners(node, connections))) return false;
+  #tryToServe(node: Node): void {
+    if (this.#simulatesZab || node.paused || !isLeading(node)) return;
+    const connections = this.#connectionsOf(node);
+    if (connections.established || !this.#isQuorum(node, this.#reachableLearners(node, connections))) return;
     connections.established = true;
     connections.since = this.#clock.now;
-    return true;
   }
 }

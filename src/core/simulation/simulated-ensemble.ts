@@ -66,10 +66,8 @@ export class SimulatedEnsemble {
     const { clock, network, elections, connections, report } = this;
     const onSend =
       report &&
-      ((toIndex: number, notification: Notification, lost: boolean) => {
-        const receiver = this.nodes[toIndex];
-        if (receiver) report.send(clock.now, receiver.sid, notification, lost);
-      });
+      ((toIndex: number, notification: Notification, lost: boolean) =>
+        report.send(clock.now, (this.nodes[toIndex] as Node).sid, notification, lost));
     do {
       this.beforeEvents?.();
       if (network.nextArrival() <= clock.now) elections.deliverArrivals();
@@ -185,9 +183,7 @@ export class SimulatedEnsemble {
   }
 
   #resumeSuspended(exceptSids: readonly number[]): void {
-    for (const node of this.#suspended) {
-      if (node.paused && !exceptSids.includes(node.sid)) this.elections.resume(node);
-    }
+    for (const node of this.#suspended) if (!exceptSids.includes(node.sid)) this.elections.resume(node);
     this.#suspended.clear();
   }
 }

@@ -88,6 +88,11 @@ export function newNode(
   };
 }
 
+export function electionOf(node: Node): ElectionState {
+  if (!node.electionState) throw new Error(`server ${node.sid} is down`);
+  return node.electionState;
+}
+
 /** Whether `node` sends its votes to `other`, and counts the votes of `other`. */
 export function listsAsVoter(node: Node, other: Node): boolean {
   return node.self.verifier.indexOf(other.sid) !== undefined;
