@@ -17,6 +17,7 @@ import {
   type Setting,
   type Story,
   serves,
+  settled,
   starts,
   state,
   step,
@@ -76,6 +77,34 @@ describe("a server that keeps its role for too long", () => {
     ["another wins as it notices", led, [looks(1, 2), leaves(3, 50), state(2, "LEADING", "elected", { t: 50 })], ""],
     ["another wins as the quorum goes", led, [looks(1, 2), state(2, "LEADING", "elected", { t: 20 }), looks(3)], ""],
     ["it was still waiting for a quorum", led, [looks(1, 2), later, state(3, "LOOKING", "quorum-never")], ""],
+    ["it notices soon, after another has only joined", led, [looks(1, 2), follows(1, 2), looks(3)], ""],
+    ["the result comes long after the last event", { ...led, result: { t: 5000 } }, looks(1, 2), "S3 unheard"],
+    ["the trace is truncated", { ...led, result: null }, [looks(1, 2), later], "S3 unheard"],
+    [
+      "only others report that its followers look",
+      led,
+      [reported(1, "LOOKING"), reported(2, "LOOKING"), later],
+      "S3 unheard",
+    ],
+    [
+      "its log ends, and a report ends its role",
+      {},
+      [elected, serves(3), looks(1), later, reported(3, "LOOKING")],
+      "S3 unheard",
+    ],
+    [
+      "only reports show its role begin",
+      {},
+      [reported(3, "LEADING"), follows(1, 3), looks(1), later, looks(3)],
+      "S3 unknown",
+    ],
+    ["only reports show its role end", led, [looks(1, 2), later, { ...stepsDown, inferred: true }], "S3 unknown"],
+    [
+      "it does so in two terms",
+      led,
+      [looks(1, 2), later, looks(3), wins(3), follows(1, 3), serves(3), looks(1), until(9000)],
+      "S3 unheard, S3 unheard",
+    ],
     ["it is found crashed", led, [looks(1, 2), later, crashes(3)], "S3 gone"],
     ["others find it crashed", led, [looks(1, 2), later, state(3, "DOWN", "crash", { inferred: true })], "S3 gone"],
     ["it exits", led, [looks(1, 2), later, state(3, "DOWN", "exited")], "S3 unheard"],
@@ -117,6 +146,7 @@ describe("a server that keeps its role for too long", () => {
       [stepsDown, looks(1)],
       "S2 unknown",
     ],
+    ["that follower's own log shows its crash", led, [stepsDown, looks(1), later, crashes(2)], "S2 gone"],
     ["that follower has no log", { ...led, ...doubting(2) }, [stepsDown, looks(1)], "S2 unknown"],
     [
       "others find that follower crashed",
@@ -162,6 +192,19 @@ describe("a server that keeps its role for too long", () => {
     const { header, events, states, result } = traceOf(setting, story);
     const silences = [...findSilentServers(header, events, states, result).values()].flat();
     expect(silences.map(({ sid, kind }) => `S${sid} ${kind}`).join(", ")).toBe(expected);
+  });
+
+  test("is silent from the event that leaves it without a quorum", () => {
+    const { header, events, states, result } = traceOf(led, [looks(1, 2), votes(1, 1), decides(1, 2), later]);
+    expect([...findSilentServers(header, events, states, result).keys()]).toEqual([1]);
+  });
+
+  test.each<[string, Story, object]>([
+    ["is marked as silent", [], { presence: "up", silence: "unheard" }],
+    ["counts as failed if it is later found crashed", crashes(3), { presence: "failed" }],
+  ])("%s", (_, end, status) => {
+    const { servers } = tell({ ...inLogs, ...led }, looks(1, 2), later, end);
+    expect(servers.of(3, 2)).toStrictEqual({ state: "LEADING", isCutOff: false, ...status });
   });
 });
 
@@ -213,7 +256,22 @@ describe("the leader that serves", () => {
     ],
     ["it is the only voter left", led, [looks(1, 2), members(3)], 3],
     ["it takes over the followers", { ...led, ...simulated }, [state(2, "LEADING", "reconfigured"), serves(2)], 2],
-    ["another server only claims to lead", led, [state(2, "LEADING", "heard")], 3],
+    ["another server only claims to lead", led, [state(2, "LEADING", "heard"), crashes(2)], 3],
+    ["a reconfiguration only changes a follower", led, [state(1, "FOLLOWING", "reconfigured"), crashes(2)], 3],
+    ["a server without a log only observes", led, [looks(1, 2), reported(1, "OBSERVING")], undefined],
+    ["a follower of another leader has no log", led, [looks(1, 2), decides(1, 2), reported(1, "FOLLOWING")], undefined],
+    [
+      "that server's own log then shows it following an unnamed leader",
+      led,
+      [looks(1, 2), reported(1, "FOLLOWING"), looks(1), state(1, "FOLLOWING", "heard")],
+      undefined,
+    ],
+    [
+      "a voter that does not follow is added",
+      { ...led, servers: [{ state: "LOOKING", role: "observer" }, { role: "observer" }, {}] },
+      [looks(2), members(1, 3)],
+      undefined,
+    ],
   ])("if %s", (_, setting, story, leader) => {
     const { header, events, states } = traceOf(setting, story);
     const tracker = new ServingTracker(header, states);
@@ -222,6 +280,14 @@ describe("the leader that serves", () => {
       return tracker.leader;
     });
     expect(leaders.at(-1)).toBe(leader);
+  });
+
+  test.each<[Setting, number[]]>([
+    [{ ...led, servers: [{ state: "DOWN" }, { state: "LOOKING" }, {}, { role: "observer" }] }, [3, 4]],
+    [{ servers: [{ state: "FOLLOWING" }] }, []],
+  ])("with %j is at first the leader of %j", (setting, sids) => {
+    const { header, states } = traceOf(setting, []);
+    expect([...new ServingTracker(header, states).serversWithLeader]).toEqual(sids);
   });
 
   test.each([
@@ -256,6 +322,12 @@ describe("the length of an outage that begins at 10 ms, and after which S2 serve
     ],
     ["a server is only heard to look", {}, [state(2, "LOOKING", "heard"), takesOver], "at-least"],
     ["no role ends", {}, [state(2, "LEADING", "reconfigured"), serves(2)], "unknown"],
+    [
+      "only a LOOKING server crashes",
+      { servers: [{ state: "LOOKING" }, {}, {}] },
+      [crashes(1), state(2, "LEADING", "reconfigured"), serves(2)],
+      "unknown",
+    ],
     ["no log shows that S2 became the leader", {}, [looks(1), serves(2)], "unknown"],
     ["another server became the leader", {}, [looks(1), wins(1), serves(2)], "unknown"],
     ["S2 has stepped down again", {}, [failure, wins(2), looks(2), serves(2)], "unknown"],
@@ -303,6 +375,30 @@ describe("the length of an outage that begins at 10 ms, and after which S2 serve
       "that report grows old while no server logs",
       twoGuessed,
       [failure, reported(1, "LOOKING"), crashes(2), state(2, "LOOKING", "restart", { t: 20_000 }), takesOver],
+      "unknown",
+    ],
+    [
+      "only a report shows that the last server with a log is down",
+      twoGuessed,
+      [failure, reported(1, "LOOKING"), reported(2, "DOWN"), state(2, "LOOKING", "restart", { t: 20_000 }), takesOver],
+      "unknown",
+    ],
+    [
+      "one of two servers with a log still runs",
+      { servers: 5 },
+      [failure, reported(3, "LOOKING"), crashes(1), leadsAt(20_000)],
+      "exact",
+    ],
+    [
+      "reports come before any server's own log",
+      {},
+      [reported(1, "LOOKING"), reported(2, "LOOKING"), leadsAt(20_000)],
+      "at-least",
+    ],
+    [
+      "a later report shows that one of them has a role again",
+      twoGuessed,
+      [failure, reported(1, "LOOKING"), reported(1, "OBSERVING"), leadsAt(20_000)],
       "unknown",
     ],
     ["they are no longer voters", twoGuessed, [failure, members(2), leadsAt(20_000)], "exact"],
@@ -353,6 +449,48 @@ describe("outages, event by event", () => {
     ],
     ["the winner counts votes in a simulation", simulated, [looks(1, 2, 3), takesOver], [{ hasElection: true }], true],
     ["the leader never had a quorum", {}, [state(3, "LOOKING", "quorum-never"), looks(1, 2), takesOver], [], true],
+    [
+      "another server never had a quorum",
+      {},
+      [state(1, "LOOKING", "quorum-never"), crashes(3), looks(2), takesOver],
+      [{ began: 20 }],
+      true,
+    ],
+    [
+      "a follower times out in the ms of a crash",
+      {},
+      [crashes(1), state(2, "LOOKING", "leader-silent", { t: 10 }), starts(1), takesOver],
+      [{ isLowerBound: true }],
+      true,
+    ],
+    [
+      "all servers notice at once, and so answer no reads",
+      {},
+      [looks(1, 2, 3).map((event) => ({ ...event, t: 10 })), takesOver],
+      [{ hadReads: false }],
+      true,
+    ],
+    [
+      "the winner crashes, and is then only heard to lead",
+      simulated,
+      [looks(1, 2, 3), wins(2), crashes(2), state(2, "LEADING", "heard"), follows(1, 2), serves(2)],
+      [{ hasElection: false }],
+      true,
+    ],
+    [
+      "a step settles in those 0 ms",
+      simulated,
+      [looks(1, 2), settled(null, { t: 20 }), decides(1, 3, { t: 20 })],
+      [{ ms: 0 }],
+      true,
+    ],
+    ...["send", "receive", "timeout"].map((type): [string, Setting, Story, object[], boolean] => [
+      `only a ${type} happens while a step idles`,
+      simulated,
+      [crashes(1, 2), { type, t: 500 }, settled(null, { t: 600 }), starts(1), decides(1, 3)],
+      [{ ms: 20 }],
+      true,
+    ]),
     ["the same leader has a quorum again", {}, [looks(1, 2), follows(1, 3)], [], false],
     ["only a follower's log shows the election", {}, [looks(1, 2, 3), joinsItself], [{ hasElection: true }], true],
     [
@@ -383,5 +521,32 @@ describe("outages, event by event", () => {
     for (const event of events) tracker.add(event);
     tracker.finish();
     expect(tracker).toMatchObject({ outages, isComplete });
+  });
+});
+
+describe("an outage that a step ends", () => {
+  const [pause, resume] = [(...pause: number[]) => step({ pause }), (...resume: number[]) => step({ resume })];
+
+  test.each<[string, Story, boolean, boolean]>([
+    ["no server runs", [pause(1, 2, 3), settled(null), resume(1, 2, 3)], false, false],
+    ["the leader runs all the time", [pause(1, 2), settled(null), resume(1, 2)], true, false],
+    [
+      "the leader ran only until it noticed",
+      [pause(1, 2), looks(3), settled(null), resume(1), wins(3), serves(3)],
+      false,
+      true,
+    ],
+    [
+      "the leader runs in an earlier step",
+      [pause(1, 2, 3), settled(null), resume(3), pause(3), resume(1, 2, 3)],
+      true,
+      false,
+    ],
+  ])("says whether reads were answered before and after that step: %s", (_, story, hadReadsBefore, hadReadsAfter) => {
+    const { header, events, states } = traceOf({ ...led, header: {} }, story);
+    const tracker = new OutageTracker(header, states);
+    for (const event of events) tracker.add(event);
+    tracker.finish();
+    expect(tracker.outages).toMatchObject([{ revival: { hadReadsBefore, hadReadsAfter } }]);
   });
 });

@@ -68,13 +68,18 @@ describe("input that is not a trace", () => {
     ["JSON of another kind", '{"servers":[{"sid":1}]}\n', /^1:: this input is not a trace/],
     ["an array of other objects", '[{"a":1},{"b":2}]', /^1:: this input is not a trace/],
     ["an array of numbers", "[1,2]", /^1:: this input is not a trace/],
+    [
+      "an object that only holds a header",
+      `{"type":"weather","of":${textLines[0]}}\n`,
+      /^1:: this input is not a trace/,
+    ],
     ["YAML", "servers: 5\n", /^1:: this input is not a trace/],
     ["an event without a header", `${textLines[1]}\n`, /^1:: the trace is missing its header line/],
   ])("is rejected: %s", async (_, input, expected) => {
     expect(await readTraceError(input)).toMatch(expected);
   });
 
-  test.each(["null", "1", "{}", '{"type":1}'])("the line %s has no type", async (line) => {
+  test.each(["null", "1", '"type"', "{}", '{"type":1}'])("the line %s has no type", async (line) => {
     expect(await readTraceError(textLines.with(1, line).join("\n"))).toMatch(/^2:type: /);
   });
 

@@ -76,6 +76,15 @@ describe("links", () => {
     expect(NetworkSplit.afterSteps(clusterOf({}), actions).reachedBy(1)).toEqual(reached);
   });
 
+  test("the servers of one side share one list, so that a large ensemble sorts it once", () => {
+    const now = NetworkSplit.afterSteps(clusterOf({}), [split("1,2/3")]);
+    expect(now.sideOf(1)).toBe(now.sideOf(2));
+  });
+
+  test.each([[["1", 2]], [[1, "2"]]])("the edited latency %j is ignored", (latency) => {
+    expect(linkLatency(clusterOf({ cluster: { network: { slow: [{ from: 1, latency }] } } }), 1, 2)).toBeUndefined();
+  });
+
   test.each([
     ["1/2,3", [2, 3]],
     ["2/1/3", [2]],
@@ -159,6 +168,11 @@ test.each<[string, number[], Story, boolean]>([
   expect(tracker.isVacant).toBe(isVacant);
 });
 
+test("the leaders are listed by sid", () => {
+  const tracker = new LeadershipTracker([10, 9]);
+  expect([tracker.leaders, tracker.count]).toEqual([[9, 10], 2]);
+});
+
 describe("servers that stay LOOKING", () => {
   const states: Record<string, ServerState> = { L: "LEADING", F: "FOLLOWING", "?": "LOOKING", "-": "DOWN" };
   const statesOf = (text: string) =>
@@ -178,6 +192,8 @@ describe("servers that stay LOOKING", () => {
     ["??FFL", [], [1], ["1 ahead 5", "2 not-joined 5"]],
     ["??L", [split("1,2/3")], [], []],
     ["?LL", [], [], []],
+    ["??L", [], [], ["1,2 not-joined 3"]],
+    ["?FLFL", [split("1,2,3/4,5")], [], ["1 unconfirmed 3"]],
   ])("with the states %s after %j, and %j ahead: %j", (text, actions, ahead, expected) => {
     const stuck = findStuckServers(tell({ servers: text.length }).trace.header, actions, statesOf(text), ahead);
     const detailOf = ({ obstacle }: (typeof stuck)[number]) =>

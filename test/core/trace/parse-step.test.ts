@@ -41,3 +41,8 @@ test.each([
   expect(parseStep(action)).toEqual(parsed);
   expect(serversOf(parseStep(action))).toEqual(sids);
 });
+
+test("a step is parsed once", () => {
+  const action = { fail: [1] };
+  expect(parseStep(action)).toBe(parseStep(action));
+});

@@ -51,6 +51,8 @@ test.each([
   [[{}], { unit: "votes", have: 1, need: 1, of: 1 }],
   [[{ group: 1 }, { group: 1 }], { unit: "votes", have: 1, need: 2, of: 2 }],
   [[{ group: 1, weight: 3 }, { group: 1 }], { unit: "weight", have: 3, need: 3, of: 4 }],
+  [[{ group: 1 }, {}], { unit: "groups", have: 1, need: 2, of: 2 }],
+  [[{}, { group: 1, weight: 0 }, {}], { unit: "votes", have: 1, need: 2, of: 2 }],
   [[{ group: 1 }, { group: 2 }], { unit: "groups", have: 1, need: 2, of: 2 }],
 ])("of the servers %j, the support of S1 is shown as %j", (fields, shown) => {
   expect(shownSupportOf({ servers: fields.map((own, at) => server(at + 1, own)) }, [1])).toEqual(shown);

@@ -62,6 +62,7 @@ describe("steps", () => {
       [2, 4, 6],
     ]);
     expect(steps).toEqual(segments.slice(1));
+    expect(segments[0]?.step).toBeUndefined();
     expect(new TraceView(buildTrace(1, [])).segments).toEqual([]);
   });
 });
@@ -135,6 +136,12 @@ describe("leaderships", () => {
     expect(view.vacancies).toEqual([]);
   });
 
+  test("a leadership has only a term that was stated when it began, and a leader that crashes at 0 ms overlaps nobody", () => {
+    const events = [state(0, 2, "LOOKING", { term: 4 }), state(0, 2, "LEADING"), state(0, 1, "DOWN")];
+    const { leaderships, overlaps } = new TraceView(buildTrace(1, events, 9));
+    expect([leaderships.map(({ term }) => term), overlaps]).toEqual([[undefined, undefined], []]);
+  });
+
   test("there is no vacancy before any server has started", () => {
     const events = [step(0, { wait: 10 }), step(10, { start: [1] }), state(10, 1, "LOOKING", { from: "DOWN" })];
     expect(new TraceView(buildTrace(null, events, 99)).vacancies.map(linesOf)).toEqual([[3, null]]);
@@ -182,6 +189,31 @@ describe("server status", () => {
     const story = [step(0, { start: [1], failed: [2] }), state(1, 1, "LEADING", { term: 3 }), state(2, 1, "DOWN")];
     const ended = new TraceView(buildTrace(null, story)).servers;
     expect([ended.of(2, 3)?.presence, ended.of(3, 3)?.presence, ended.of(1, 3)?.term]).toEqual(["failed", "off", 3]);
+  });
+
+  test("a status has a term and a side only if the trace shows them, and a pause outlasts a change of state", () => {
+    const story = [
+      step(0, { pause: [2] }),
+      step(0, { cut: [{ from: 2, to: 3 }] }),
+      state(1, 2, "LOOKING"),
+      state(1, 6, "LOOKING"),
+    ];
+    const ended = new TraceView(buildTrace(1, story)).servers;
+    const looking = { state: "LOOKING", reason: "elected", isCutOff: false };
+    expect([ended.of(2, 4), ended.of(6, 4)]).toStrictEqual([
+      { ...looking, presence: "paused" },
+      { ...looking, presence: "up" },
+    ]);
+  });
+
+  test("a step that affects no server leaves their statuses as they are", () => {
+    const waited = new TraceView(buildTrace(1, [step(0, { wait: 1 })])).servers;
+    expect(waited.of(1, 1)).toBe(waited.of(1, 0));
+  });
+
+  test("only a server's first change of state shows that it was down at first", () => {
+    const story = [state(0, 2, "DOWN"), state(1, 2, "LOOKING", { from: "DOWN" })];
+    expect(new TraceView(buildTrace(1, story)).servers.of(2, 0)?.state).toBe("FOLLOWING");
   });
 
   test("a server that only a later event names is not listed before it", () => {
@@ -236,19 +268,24 @@ describe("server status", () => {
 
 test("trackPerServer tracks per-server data from protocol-specific events", () => {
   const events = [state(0, 1, "LOOKING"), { type: "log", t: 1, sid: 1, end: 5 }, { type: "log", t: 2, sid: 2, end: 3 }];
-  const ends = new TraceView(buildTrace(1, events)).trackPerServer(
+  const ofNobody = [
+    { type: "log", t: 3, end: 9 },
+    { type: "log", t: 3, sid: 7, end: 9 },
+  ];
+  const ends = new TraceView(buildTrace(1, [...events, ...ofNobody])).trackPerServer(
     new Map([
       [1, { end: 0 }],
       [2, { end: 1 }],
     ]),
     (event) => ("end" in event ? { end: event.end as number } : undefined),
   );
-  expect([0, 1, 2, 3].map((index) => [...ends.at(index).values()].map(({ end }) => end))).toEqual([
+  expect([0, 1, 2, 5].map((index) => [...ends.at(index).values()].map(({ end }) => end))).toEqual([
     [0, 1],
     [0, 1],
     [5, 1],
     [5, 3],
   ]);
+  expect(ends.of(1, 1)).toBe(ends.of(1, 0));
 });
 
 test("a reconfiguration applies from the moment after its event", () => {
@@ -263,6 +300,13 @@ test("with omitted events, the others keep their line numbers", () => {
   expect([0, 1, 2].map((index) => view.lineBefore(index))).toEqual([1, 4, 9]);
   expect(view.occurrence(1).line).toBe(9);
   expect(() => view.occurrence(2)).toThrow("no event 2 of 2");
+});
+
+test("a view builds each lookup once", () => {
+  const view = tell({ leader: 3 }, members(1, 2));
+  const lookUp = () => [view.segments, view.ofType("members"), view.leaderships, view.servers, view.clusterAt(1)];
+  const first = lookUp();
+  for (const [at, again] of lookUp().entries()) expect(again).toBe(first[at]);
 });
 
 test("viewOf returns the same view for the same trace", () => {

@@ -1,10 +1,11 @@
 /** Tests that a truncated trace is read up to where it stops, and is distinguished from an invalid trace. */
 import fc from "fast-check";
-import { describe, expect, test } from "vitest";
+import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { InputError, TraceError } from "../../../src/core/errors/input-error.ts";
 import { consumeTrace, consumeWholeTrace } from "../../../src/core/trace/consume-trace.ts";
 import { toJson } from "../../../src/core/trace/format/encode-as-ndjson.ts";
 import type { TraceEvent } from "../../../src/core/trace/format/events.ts";
+import { LineParser } from "../../../src/core/trace/read/line-parser.ts";
 import { type NumberedTraceLine, readTraceInBatches } from "../../../src/core/trace/read/read-trace.ts";
 import { property } from "../../support/property-runs.ts";
 import { sampleRuns, slowTest } from "../../support/tiers.ts";
@@ -211,6 +212,16 @@ test("a long trace in a single chunk is yielded in batches", async () => {
   expect(most).toBeLessThanOrEqual(1000);
 });
 
+test.each([
+  [5000, false],
+  [5001, true],
+])("after a chunk with %i lines, the next is read with fast validation: %s", async (count, isFast) => {
+  const enable = vi.spyOn(LineParser.prototype, "enableFastValidation").mockResolvedValue();
+  onTestFinished(() => enable.mockRestore());
+  await readUntilError([`${textLines[0]}\n${'{"type":""}\n'.repeat(count - 1)}`]);
+  expect(enable.mock.calls.length > 0).toBe(isFast);
+});
+
 test("the input is closed if the caller stops reading", async () => {
   let closed = false;
   function* chunks(): Generator<string> {
@@ -244,11 +255,28 @@ describe("a command that consumes a trace", () => {
     expect([end.last, end.cut?.fault[0]]).toEqual([last, fault]);
   });
 
+  test("passes on an error of its own, and refuses a truncated trace without a header", async () => {
+    const own = Object.assign(new Error("own"), { cut: true });
+    const failAtResult = ({ type }: { type: string }) => {
+      if (type === "result") throw own;
+    };
+    await expect(consumeTrace("f", readTraceInBatches([text]), failAtResult)).rejects.toBe(own);
+    const withoutHeader = readTraceInBatches([`${header}\n${first}\n`], new Set(["trace"]));
+    await expect(consumeTrace("f", withoutHeader, ignore)).rejects.toThrow(InputError);
+  });
+
   test("refuses an invalid line, and a truncated trace only if it needs the result", async () => {
     await expect(consumeTrace("f", readTraceInBatches([`${header}\n{"ty\n`]), ignore)).rejects.toThrow(InputError);
     await expect(consumeWholeTrace("f", readTraceInBatches([`${header}\n`]), ignore)).rejects.toThrow(InputError);
     await expect(consumeWholeTrace("f", readTraceInBatches([text]), ignore)).resolves.toBeUndefined();
   });
+});
+
+test("an endless first line of JSON is read as one line of many, after 64 KiB", async () => {
+  const begin = '{"type":"trace","comment":"'.padEnd(1 << 16, "x");
+  // As a pretty-printed object, the header would go on in the second line.
+  const { error } = await readUntilError([begin, '",\n"version":2}']);
+  expect(error).toMatchObject({ line: 1, fault: ["cutLine"] });
 });
 
 test("endless text without a line break is refused after 4 KiB", async () => {
