@@ -63,9 +63,8 @@ export function isQuorum({ have, need }: Pick<Support, "have" | "need">): boolea
 /** Non-voters are ignored. */
 export function supportOf(cluster: TraceCluster, supporters: Iterable<number>): Support {
   const supporting = new Set(supporters);
-  const cached = majorityVotersCache.get(cluster);
-  const majority = cached === undefined ? findMajorityVoters(cluster) : cached;
-  if (cached === undefined) majorityVotersCache.set(cluster, majority);
+  if (!majorityVotersCache.has(cluster)) majorityVotersCache.set(cluster, findMajorityVoters(cluster));
+  const majority = majorityVotersCache.get(cluster);
   if (majority) {
     const { voters, guessed } = majority;
     let have = 0;

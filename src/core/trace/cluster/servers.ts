@@ -40,7 +40,6 @@ export function applyMembershipToCluster(cluster: TraceCluster, lists: MemberLis
 }
 
 export function expectedLeader({ cluster }: Header): number | null {
-  const expect = cluster["expect"];
-  if (typeof expect !== "object" || expect === null || !("leader" in expect)) return null;
-  return typeof expect.leader === "number" ? expect.leader : null;
+  const leader = (cluster["expect"] as { leader?: unknown } | null | undefined)?.leader;
+  return typeof leader === "number" ? leader : null;
 }

@@ -1,5 +1,5 @@
 import { initialServerStates } from "../cluster/servers.ts";
-import type { Header, ServerState, TraceLine } from "../format/events.ts";
+import type { Header, ServerState, TraceLine, VoteEvent } from "../format/events.ts";
 import { type AnyLine, type AnyResult, isHeader, isResult, type RoleEvent } from "../format/protocol-events.ts";
 import { WriteGapFinder } from "./detect-missing-writes.ts";
 
@@ -47,9 +47,11 @@ export class GapFinder {
     else if (isResult(line)) this.#checkResult(line, place);
     else if (line.type === "receive") this.#receiveCount++;
     else if (line.type === "state") this.#changeState(line as RoleEvent, place);
-    else if (line.type === "vote" && "sid" in line && "by" in line && line.by === "initial") {
-      this.#awaitingInitialVote.delete(line.sid as number);
-    }
+    else if (line.type === "vote") this.#noteVote(line as VoteEvent);
+  }
+
+  #noteVote({ sid, by }: VoteEvent): void {
+    if (by === "initial") this.#awaitingInitialVote.delete(sid);
   }
 
   #begin({ cluster, source, protocol, check }: Header): void {
@@ -73,12 +75,8 @@ export class GapFinder {
   }
 
   #changeState({ sid, from, to }: RoleEvent, place: number): void {
-    const isDecided = from === "LOOKING" && to !== "DOWN";
-    this.#recordGapUnless(
-      sid,
-      this.#matchesState(sid, from) && !(isDecided && this.#awaitingInitialVote.has(sid)),
-      place,
-    );
+    const decidesWithoutVote = to !== "DOWN" && this.#awaitingInitialVote.has(sid);
+    this.#recordGapUnless(sid, this.#matchesState(sid, from) && !decidesWithoutVote, place);
     this.#states.set(sid, to);
     if (this.#isZooKeeper && to === "LOOKING") this.#awaitingInitialVote.add(sid);
     else this.#awaitingInitialVote.delete(sid);

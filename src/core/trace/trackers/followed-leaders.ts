@@ -122,7 +122,7 @@ export class FollowedLeaders {
     this.#changedMs.set(sid, t);
     this.#leadersThatCausedTimeout.delete(sid);
     if (reason === "leader-silent" && leader !== undefined) this.#leadersThatCausedTimeout.add(leader);
-    if (to === "LOOKING" && leader !== undefined && leader !== sid) this.#leadersThatLostFollower.add(leader);
+    if (to === "LOOKING" && leader !== undefined) this.#leadersThatLostFollower.add(leader);
     this.#staleFollowers.delete(sid);
     this.#states.set(sid, to as ServerState);
     const mayHaveMoved = reason === "heard" && from !== "LOOKING";
