@@ -6,7 +6,8 @@ import { type FindingOf, includesAny } from "../../model/finding.ts";
 
 export const commandsClosedRule: Rule<"commands-closed"> = {
   kind: "commands-closed",
-  summary: "The whitelist lists neither `mntr` nor `srvr`. `mntr` is then refused; `srvr` is always allowed.",
+  summary:
+    "`4lw.commands.whitelist` is set, but lists neither `mntr` nor `srvr`. So the server refuses `mntr`. It still answers `srvr`, which ZooKeeper always allows.",
   severities: ["note"],
   needs: ["zoo.cfg"],
   basis: "observed",
