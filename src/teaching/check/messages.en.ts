@@ -66,8 +66,8 @@ export const messages = {
   lost: (from: number, to: number) => `A vote from S${from} to S${to} is lost.`,
   late: (from: readonly number[], to: number, better: number) =>
     from.length === 1
-      ? `A vote for S${better} from S${from[0]} reaches S${to} too late.`
-      : `Votes for S${better} from ${servers(from)} reach S${to} too late.`,
+      ? `A vote from S${from[0]} for S${better} reaches S${to} too late.`
+      : `Votes from ${servers(from)} for S${better} reach S${to} too late.`,
   decidesEarly: (sid: number, better: number) => `S${sid} decides before it gets any vote for S${better}.`,
   /** Labels a row of votes that is not one round. */
   later: "later",
