@@ -94,9 +94,10 @@ describe("a fix that edits a file", () => {
     expect(describeFinding(slowDisk, en).fix).toMatch(movesFirst);
   });
 
-  test("starts servers without a myid file together only if they have their data", () => {
+  test("starts servers without a myid file together only if they lost no data, or can copy it from a leader", () => {
     const { fix } = describeFinding({ ...common, kind: "myid-missing", sids: [1, 2], first: logged }, en);
-    expect(fix).toMatch(/do not start those servers together.* If the data is still there, start S1 and S2 again\.$/);
+    expect(fix).toContain("do not start those servers together");
+    expect(fix).toMatch(/ If no data was lost, or the other servers have a leader, start S1 and S2 again\.$/);
   });
 
   test("restarts no server for a client's expired certificate", () => {

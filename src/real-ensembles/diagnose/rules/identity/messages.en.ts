@@ -115,7 +115,7 @@ export const messages = {
         return advice`The system may have emptied /tmp at boot, which removes both myid and the data.${moveDataDir(names, sids)}`;
       if (cut)
         return "In zoo.cfg, separate the folders in the dataDir path with / or \\\\. Java ignores a single backslash, so the server reads a different path.";
-      return advice`Write the server's id into the file myid in its dataDir. If several servers have also lost their data folder (version-2), do not start those servers together. They could elect a leader that has no data. If the data is still there, ${startAgain(names, sids)}.`;
+      return advice`Write the server's id into the file myid in its dataDir. If several servers have also lost their data folder (version-2), do not start those servers together. They could elect a leader that has no data. If no data was lost, or the other servers have a leader, ${startAgain(names, sids)}.`;
     },
   },
   "myid-not-number": {
