@@ -2,6 +2,7 @@ import { describe, expect, test } from "vitest";
 import { advice } from "../../../../src/real-ensembles/diagnose/messages/advice.ts";
 import { createNames } from "../../../../src/real-ensembles/diagnose/messages/names.en.ts";
 import { restart, restartEach } from "../../../../src/real-ensembles/diagnose/messages/steps.en.ts";
+import type { Situation } from "../../../../src/real-ensembles/diagnose/model/diagnosis.ts";
 import type { Finding } from "../../../../src/real-ensembles/diagnose/model/finding.ts";
 import { findWarnings, unknownSituation } from "../../../../src/real-ensembles/diagnose/report/check-fix.ts";
 import { describeFinding } from "../../../../src/real-ensembles/diagnose/report/describe-finding.ts";
@@ -25,6 +26,17 @@ describe("a step that stops a server", () => {
     const warningsFor = (text: string) => findWarnings([restart(names, [1], text)], bareQuorum, en, names);
     expect(warningsFor("restart S1")).toEqual([expect.stringContaining("A step that stops S1 ends the quorum")]);
     expect(warningsFor("reboot the first host")).toEqual(warningsFor("restart S1"));
+  });
+
+  test.each([
+    ["en", "postpone that step until any missing server has rejoined"],
+    ["zh-CN", "尽量等它重新加入后再做这一步"],
+  ] as const)("waits for a missing server only if the quorum has none to spare, in %s", (language, wait) => {
+    const finding = samples.find(({ kind }) => kind === "follower-silent") ?? expect.fail("no sample");
+    const fixIn = (situation: Situation) => describeFinding(finding, diagnoseMessagesOf(language), { situation }).fix;
+    const fourOfFive = [1, 2, 3, 4];
+    expect(fixIn(bareQuorum)).toContain(wait);
+    expect(fixIn({ ...bareQuorum, running: fourOfFive, spare: fourOfFive, needed: [] })).not.toContain(wait);
   });
 
   test("includes an upgrade", () => {
