@@ -92,6 +92,27 @@ describe("a server that starts a day after the election gets each peer's last vo
     expect(header.logs?.skew).toEqual({ 5: expect.closeTo(-3_600_000, -4) });
   });
 
+  test("if that server's own clock is an hour ahead, two copies of the old vote do not outweigh its new vote", async () => {
+    const [start, ahead] = [20_000, 3600];
+    const received = [2, 1, 1].map((from) => notificationEntry(start + ahead, from));
+    const { header } = await traceLogs({
+      "zk1.log": logOf(1, ...looks(1, 1), notificationEntry(1, 1), notificationEntry(start, 2)),
+      "zk2.log": logOf(2, ...looks(start + ahead, 2), ...received),
+    });
+    expect(header.logs?.skew).toEqual({ 2: 3_600_000 });
+  });
+
+  test.each([
+    [1, 3601, -3_600_000],
+    [3601, 1, 3_600_000],
+  ])("a last vote that fits the other votes still counts: S2 votes at %i s, and S1 at %i s", async (two, one, ms) => {
+    // Each vote takes 100 ms, which cancels out only if both directions count.
+    const exchange = (seconds: number, sid: number, peer: number) =>
+      logOf(sid, ...looks(seconds, sid), notificationEntry(seconds, sid), notificationEntry(seconds + 0.1, peer));
+    const { header } = await traceLogs({ "zk1.log": exchange(one, 1, 2), "zk2.log": exchange(two, 2, 1) });
+    expect(header.logs?.skew).toEqual({ 2: ms });
+  });
+
   test("a vote that its sender has since replaced cannot be resent, so it does show a clock difference", async () => {
     const votesAt = (seconds: number) => [
       notificationEntry(seconds, 1),
