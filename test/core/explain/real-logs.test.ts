@@ -222,6 +222,23 @@ describe("a majority that agrees but has not decided", () => {
   });
 });
 
+test.each([
+  ["three LOOKING servers show no leader", [1, 2, 3], /there is no leader/i],
+  ["one server that names no other leave the leader open", [3], /do not show/],
+])("without zoo.cfg, the table and both explanations agree that the logs of %s", async (_, sids, answer) => {
+  const votesInVain = (sid: number) =>
+    logOf(sid, [0, `New election. My id = ${sid}, proposed zxid=0x0`], notificationEntry(0.1, sid), [
+      9,
+      "Notification time out: 6400",
+    ]);
+  const files = Object.fromEntries(sids.map((sid) => [`${sid}.log`, votesInVain(sid)]));
+  const { out: stdin } = await run(["trace", ...Object.keys(files)], { files });
+  for (const command of [["table"], ["explain"], ["explain", "--full"]]) {
+    const { out } = await run([...command, "-"], { stdin });
+    expect(out.split("\n")[0]).toMatch(answer);
+  }
+});
+
 describe("the short explanation of one server's log", () => {
   const explainTrace = async (stdin: string) => (await run(["explain", "-"], { stdin })).out.replace(/\s+/g, " ");
 

@@ -117,6 +117,12 @@ describe("whether a quorum is possible, although the logs do not show one", () =
     ["a server counted both, but has stopped looking", outOfTouch, [started, counts(3, 1, 2), follows(3, 1)], true],
     ["the members are guessed, and no log has a vote", guessed, started, true],
     ["the members are guessed from votes", guessed, [started, votes(1, 1)], false],
+    [
+      "a log has a vote, but names no other server",
+      { servers: [{ inferred: ["role"] }] },
+      [starts(1), votes(1, 1)],
+      true,
+    ],
     ["only an observer is known", { servers: [{ role: "observer" }] }, starts(1), true],
   ])("for any leader, if %s", (_, setting, story, isPossible) => {
     expect(mayHaveQuorum(track({ ...inLogs, ...setting }, story), null)).toBe(isPossible);
@@ -167,6 +173,12 @@ test.each<[string, Setting, Story, Outcome]>([
     endsInferred("LOOKING", 1, 2),
     [started, counts(3, 1, 3)],
     { kind: "none" },
+  ],
+  [
+    "that count is of an earlier vote",
+    { result: { ...endsInferred("LOOKING", 1, 2).result, t: 9000 } },
+    [started, counts(3, 1, 3), votes(3, 2)],
+    { kind: "unknown" },
   ],
 ])("the outcome of logs if %s", (_, setting, story, outcome) => {
   expect(timelineOf(tell({ ...inLogs, ...setting }, story)).outcome).toEqual(outcome);
