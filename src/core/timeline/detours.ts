@@ -126,6 +126,7 @@ function keepsQuorum(
   states: readonly Occurrence<StateEvent>[],
   timeline: Timeline,
 ): boolean {
+  // Only the end of a role can cost the quorum. A large election has too many other changes to count at each.
   const departures = states.filter(
     ({ event, index }) => index >= from && index < to && event.from !== "LOOKING" && event.from !== "DOWN",
   );

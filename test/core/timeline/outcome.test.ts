@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { findFinalLeader, mayHaveQuorum } from "../../../src/core/timeline/outcome.ts";
+import { endsMidElection, findFinalLeader, mayHaveQuorum } from "../../../src/core/timeline/outcome.ts";
 import { type Outcome, timelineOf } from "../../../src/core/timeline/timeline.ts";
 import {
   crashes,
@@ -33,6 +33,7 @@ test.each<[string, Setting, Story, number | null]>([
   ["the result of logs names none", inLogs, elected, 3],
   ["the result doubts the leader's state", { ...inLogs, ...endsInferred("LEADING", 3) }, elected, null],
   ["the result doubts another server's state", { ...inLogs, ...endsInferred("LOOKING", 1) }, elected, 3],
+  ["the result doubts another leader's state", { ...inLogs, ...endsInferred("LEADING", 1) }, elected, 3],
   ["a truncated simulation keeps its initial leader", { ...truncated, leader: 2 }, [], 2],
   ["logs never show their initial leader", { ...inLogs, leader: 2 }, [], null],
   ["a second server decides later", truncated, [started, wins(1), wins(2)], 2],
@@ -182,4 +183,12 @@ test.each<[string, Setting, Story, Outcome]>([
   ],
 ])("the outcome of logs if %s", (_, setting, story, outcome) => {
   expect(timelineOf(tell({ ...inLogs, ...setting }, story)).outcome).toEqual(outcome);
+});
+
+test.each([
+  ["log", true],
+  ["simulation", false],
+] as const)("only logs can end in the middle of an election: a %s", (source, isOpen) => {
+  const { header } = track({ header: { source } });
+  expect(endsMidElection(header, { t: 100, lastVote: 100, states: new Map([[1, "LOOKING"]]) })).toBe(isOpen);
 });

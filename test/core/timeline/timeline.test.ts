@@ -1,8 +1,9 @@
 /** Rare cases, told event by event. `../referee/timeline.test.ts` checks whole runs. */
 import { describe, expect, test } from "vitest";
-import { observersOf, trackLastWrites } from "../../../src/core/timeline/history.ts";
+import { observersOf, trackLastWrites, votersOf } from "../../../src/core/timeline/history.ts";
 import { timelineOf } from "../../../src/core/timeline/timeline.ts";
 import {
+  clusterOf,
   crashes,
   decides,
   enters,
@@ -86,6 +87,12 @@ test("a paused or crashed server keeps its leader, but is no follower", () => {
   expect([1, 2, 3].map((sid) => found.leaderOf(sid, found.end))).toEqual([6, 6, 5]);
   expect([found.stateAt(1, found.end), found.followersAt(6, found.end)]).toEqual(["FOLLOWING", [5]]);
   expect([...observersOf(found.view.trace.header.cluster)]).toEqual([4]);
+});
+
+test("the voters of a cluster are listed once, because every vote asks for them", () => {
+  const cluster = clusterOf({ servers: [{}, observer] });
+  expect([...votersOf(cluster)]).toEqual([1]);
+  expect(votersOf(cluster)).toBe(votersOf(cluster));
 });
 
 test("the voters for a decision are those with the same vote in the same election", () => {
