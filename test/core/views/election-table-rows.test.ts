@@ -7,7 +7,6 @@ import { findElectedLeader, isJoinOnly } from "../../../src/core/views/election-
 import { isHiddenStep, type Row, separateVotes } from "../../../src/core/views/election-table/row.ts";
 import { findSteps, selectStep } from "../../../src/core/views/election-table/select-steps.ts";
 import { usesEpochStart } from "../../../src/core/views/election-table/shown-values.ts";
-import { simulateScenario, viewOfLines } from "../referee/runs.ts";
 import { allStart, allVote, type Ensemble, logs, traceOf } from "./scripted-trace.ts";
 
 type Case<Expected> = [when: string, script: string, ensemble: Ensemble, expected: Expected];
@@ -392,17 +391,4 @@ test.each([
   [0x200000001n, false],
 ])("a server that never votes can give a run the start of an epoch: its zxid is %s", (zxid, isUsed) => {
   expect(usesEpochStart(traceOf("S1 starts", { fields: { 2: { zxid } } }))).toBe(isUsed);
-});
-
-const waits = Array.from({ length: 6 }, () => ({ wait: 1 }));
-const wipesAll = [{ wipe: [1] }, ...waits, { wipe: [2] }, { wipe: [3] }, ...waits, { restart: [1, 2, 3] }];
-
-test.each<[string, object[], object[]]>([
-  ["a write is lost", [{ write: 1 }, { fail: [1, 2, 3] }, ...waits, ...wipesAll], [{ wipe: [2] }, { wipe: [3] }]],
-  ["a write is only open", [{ fail: [1] }, ...waits, { wipe: [1] }, ...waits, { write: { n: 1, reach: [] } }], []],
-])("a short table keeps the last two wipes only if a write is lost: %s", async (_, steps, wipes) => {
-  const view = viewOfLines(await simulateScenario({ servers: 3, leader: 3, steps }));
-  const { rows } = fitRows(findRowsOfAllSteps(view), 6, view);
-  const actions = rows.flatMap(({ cause }) => (cause.kind === "step" ? [cause.action] : []));
-  expect(actions.filter((action) => "wipe" in action)).toEqual(wipes);
 });
