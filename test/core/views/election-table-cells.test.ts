@@ -104,6 +104,12 @@ test("the key to omitted epochs takes the highest zxid of each as its example, n
   expect(key?.match(/\d:\d/g)).toEqual(["2:4", "1:3"]);
 });
 
+test("a table has the key to omitted epochs only if its zxids have one", () => {
+  const tableWith = (one: bigint) => buildElectionTable([rowOf([votes(1, one)])], context);
+  expect(tableWith(zxid(1, 8)).epochLegend).toContain("1:8");
+  expect(tableWith(0n)).not.toHaveProperty("epochLegend");
+});
+
 const noEpoch = { newElectionEpoch: undefined };
 
 test.each<[RowCause, number]>([
@@ -145,6 +151,12 @@ test.each([
   const action = { start: [1, 2] };
   const label = formatRowLabel({ kind: "step", number: 1, action, leader: 5, joins }, messages);
   expect(label).toBe(messages.joins(messages.step(action, 5), joins, areNamed));
+});
+
+test("the label of a folded step names its winner instead of the servers that join", () => {
+  const action = { fail: [5] };
+  const label = formatRowLabel({ kind: "step", number: 1, action, leader: 5, joins: [1], wins: 2 }, messages);
+  expect(label).toBe(messages.wins(messages.step(action, 5), 2));
 });
 
 test.each([
@@ -199,6 +211,10 @@ test.each([
   expect({ elected }).toMatchObject({ elected: arrows });
 });
 
+test("a follower's decision has no arrows to its leader", () => {
+  expect(tableOf(`${allVote}; 201 S1 elects 3 1,3`).rows.at(-1)).not.toHaveProperty("elected");
+});
+
 test.each<[string, CellState[], bigint[], string[]]>([
   ["a voter has data", [votes(1), leads], [7n, 8n], ["7", "-"]],
   ["only a server that never votes has data", [votes(1), leads], [0n, 8n], []],
@@ -208,6 +224,16 @@ test.each<[string, CellState[], bigint[], string[]]>([
   expect(rows.slice(1).flatMap((row) => row.cells.map(({ text }) => text))).toEqual(texts);
   const withOwnRow = buildElectionTable([rowOf(cells, { data: [firstZxids] })], { ...context, firstZxids });
   expect(withOwnRow.rows.filter(({ onlyShort }) => onlyShort)).toEqual([]);
+});
+
+test("a server that votes in any row has its given zxid, and the rows of epochs and zxids have their own labels", () => {
+  const firstZxids = { field: "zxid", moment: 0, values: [zxid(1, 7)] } as const;
+  const epochs = { field: "peerEpoch", moment: 0, values: [2n] } as const;
+  const rows = [rowOf([follows(3)], { data: [epochs] }), rowOf([votes(1)])];
+  expect(buildElectionTable(rows, { ...context, firstZxids }).rows.slice(1, 3)).toMatchObject([
+    { label: messages.epoch, cells: [{ text: "2" }] },
+    { label: messages.zxid, cells: [{ text: "1:7", withoutEpoch: { text: "7" } }] },
+  ]);
 });
 
 test("a row with a quorum for one candidate is marked, and each row has the trace line of its last event", () => {

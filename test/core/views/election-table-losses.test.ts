@@ -16,3 +16,13 @@ test.each<[string, object[], object[]]>([
   const actions = rows.flatMap(({ cause }) => (cause.kind === "step" ? [cause.action] : []));
   expect(actions.filter((action) => "wipe" in action)).toEqual(wipes);
 });
+
+test("a short table keeps only the last of the steps whose writes are lost", async () => {
+  const unsent = { write: { n: 1, reach: [] } };
+  const losesWrite = (leader: number) => [...waits, unsent, { fail: [leader] }, { restart: [leader] }];
+  const steps = [...losesWrite(3), ...losesWrite(2), ...waits, { write: 1 }, ...waits];
+  const view = viewOfLines(await simulateScenario({ servers: 3, leader: 3, steps }));
+  const { rows } = fitRows(findRowsOfAllSteps(view), 6, view);
+  const writes = rows.flatMap(({ cause }) => (cause.kind === "step" && "write" in cause.action ? [cause.number] : []));
+  expect(writes).toEqual([16]);
+});

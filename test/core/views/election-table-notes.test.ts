@@ -18,7 +18,7 @@ import { renderVoteDiagram } from "../../../src/core/views/election-table/mermai
 import { findOlderVotes } from "../../../src/core/views/election-table/older-votes.ts";
 import { findPassedOverServer } from "../../../src/core/views/election-table/passed-over.ts";
 import { renderElectionTable } from "../../../src/core/views/election-table/render.ts";
-import type { StepRows, VoteChange } from "../../../src/core/views/election-table/row.ts";
+import type { Row, StepRows, VoteChange } from "../../../src/core/views/election-table/row.ts";
 import { findSteps } from "../../../src/core/views/election-table/select-steps.ts";
 import { renderSlide } from "../../../src/core/views/election-table/slide.ts";
 import {
@@ -26,7 +26,9 @@ import {
   findIdleCluster,
   findOutcomeStatement,
   findOverlaps,
+  findServiceStatements,
 } from "../../../src/core/views/election-table/summary.ts";
+import { chooseSentenceNotation } from "../../../src/core/views/election-table/table-notation.ts";
 import { findVoteChangeReasons } from "../../../src/core/views/election-table/vote-change-reasons.ts";
 import { ZxidKey } from "../../../src/core/views/election-table/zxid-key.ts";
 import { allStart, allVote, type Ensemble, logs, traceOf } from "./scripted-trace.ts";
@@ -56,6 +58,7 @@ test.each<Case<object>>([
   ["one never serves", `${takesOver(3, 2, "")}; ${takesOver(2, 1)}`, led, { how: "last" }],
   ["logs show three", `${takesOver(3, 2)}; ${takesOver(2, 1)}`.replaceAll(wait, ""), ledLogs, { how: "last" }],
   ["logs lack the election", "S3 LEADING heard", logs, { how: "is" }],
+  ["only the result names the leader", "S1 starts; S1 elects 3 1,3", { ...logs, result: { leader: 3 } }, { how: "is" }],
   ["they show another's", "S2 starts; S2 elects 2 1,2; S2 LOOKING left; S3 LEADING heard", logs, { how: "last" }],
   [
     "a follower's log has it",
@@ -88,6 +91,7 @@ test.each([
 });
 
 const electS2 = "S1 starts left; S2 starts left; S2 elects 2 1,2; S1 elects 2 1,2";
+const replacesSilently = `${electS2.replaceAll("left", "leader-silent")}; 9000 S2 serves`;
 
 test.each<Case<string | undefined>>([
   ["all start", `${allVote}; ${allDecide}`, logs, messages.startsUp([1, 2, 3], false)],
@@ -99,6 +103,8 @@ test.each<Case<string | undefined>>([
   ["it loses its quorum", `S3 LOOKING quorum-lost; ${electS2}`, ledLogs, messages.leaderDeserted(3)],
   ["it steps down", `S3 LOOKING left; ${electS2}`, ledLogs, messages.leaderLeaves(3, "gives-up")],
   ["it exits after the election", `${electS2}; S3 DOWN exited`, ledLogs, undefined],
+  ["it falls silent", replacesSilently, ledLogs, messages.leaderLeaves(3, "silent")],
+  ["it is found crashed later", `${replacesSilently}; S3 DOWN crash`, ledLogs, messages.leaderLeaves(3, "down")],
   ["two elections are won", `S3 DOWN exited; ${electS2}; ${electS2}`, ledLogs, undefined],
   [
     "a join follows the election",
@@ -138,6 +144,12 @@ test.each<Case<string>>([
   expect(legendOf(script, ensemble)).toContain(vote);
 });
 
+test("the legend takes its example from the last votes even if no row counts them", () => {
+  const view = traceOf("S1 starts left", led);
+  const rows = findRowsOfAllSteps(view).flatMap((step) => step.rows.map(({ support: _, ...row }) => row));
+  expect(renderLegend(view, rows, wording, new ZxidKey(view, wording))).toContain("(1, 0)");
+});
+
 test.each([
   ["is removed and runs on", "members 2,3", true],
   ["is removed and exits", "members 2,3; S1 DOWN exited", false],
@@ -170,6 +182,7 @@ const withZxids = (...zxids: bigint[]) =>
 test("the legend gives at most seven zxids in hex, and only those with an epoch and two digits", () => {
   const hexOf = (...zxids: bigint[]) => String(describeHex(withZxids(...zxids), wording)).match(/0x\w+/g);
   expect(hexOf(12n, 0x100000009n, 0x10000000an)).toEqual(["0x10000000a"]);
+  expect(describeHex(withZxids(12n), wording)).toEqual([]);
   expect(hexOf(...Array.from({ length: 8 }, (_, at) => 0x100000010n + BigInt(at)))).toHaveLength(7);
 });
 
@@ -200,6 +213,40 @@ test.each<[string, string, number, object[]]>([
   expect(findOverlaps(timelineOf(view), view.steps[firstStep]?.from ?? 0)).toMatchObject(notes);
 });
 
+test.each([
+  ["simulation", false],
+  ["log", true],
+] as const)("the note on two leaders says what they mean in a %s", (source, isLog) => {
+  const view = traceOf(`S2 starts left; S2 elects 2 1,2; 100 ${givesUp}`, { ...led, source });
+  expect(describeNotes(view, findRowsOfAllSteps(view), wording)[0]?.text).toContain(messages.overlapMeaning(isLog));
+});
+
+test("the table of one step has no note on two leaders of an earlier step", () => {
+  const view = traceOf(`${rival(0)}; ${givesUp}; ${wait}`, led);
+  const steps = findRowsOfAllSteps(view);
+  const hasNote = (shown: readonly StepRows[]) =>
+    describeNotes(view, shown, wording).some(({ text }) => /LEADING/.test(text));
+  expect([hasNote(steps), hasNote(steps.slice(1))]).toEqual([true, false]);
+});
+
+test.each([
+  ["simulation", false],
+  ["log", true],
+] as const)("only logs, which have no row of zxids, have a note on a snapshot's zxid: a %s", (source, hasNote) => {
+  const script = 'S1 syncs {"leader":3,"mode":"SNAP","zxid":"0x200000000"}; S1 LOOKING left; S1 votes 1 0x200000000';
+  const notes = describeNotes(traceOf(script, { ...led, source }), [], wording);
+  expect(notes.some(({ text }) => text === messages.fromSnapshot("2:0", [1], 3))).toBe(hasNote);
+});
+
+test.each([
+  ["one step", `${wait}; ${allVote}; ${allDecide}`],
+  ["several steps", `${elects}; ${wait}`],
+])("only the reasons for changed votes are marked below a table of %s", (_, script) => {
+  const view = traceOf(`${script}; S1 starts left; S1 joins 3`);
+  const blocks = renderFooter(view, findRowsOfAllSteps(view), wording);
+  expect(blocks.map((block) => "isMarked" in block && block.isMarked)).toEqual([true, false]);
+});
+
 test.each<Case<number>>([
   ["a simulation has a leader and no events", "", led, 1],
   ["it has no leader", "", {}, 0],
@@ -207,6 +254,15 @@ test.each<Case<number>>([
   ["logs have no events", "", ledLogs, 0],
 ])("only a scenario with a leader and no steps is idle: %s", (_, script, ensemble, count) => {
   expect(findIdleCluster(traceOf(script, ensemble))).toHaveLength(count);
+});
+
+test.each([
+  ["is LOOKING", "S2 starts left", false],
+  ["is paused", 'step {"pause":[2]}', false],
+  ["still follows", "", true],
+])("without a leader, reads may be answered only by a server that runs and follows: S2 %s", (_, script, canRead) => {
+  const view = traceOf(`${wait}; S3 DOWN crash; S1 starts left; ${script}`, led);
+  expect(findServiceStatements(view)).toMatchObject([{ kind: "no-service", canRead }]);
 });
 
 function notesOf(kind: string, script: string, ensemble: Ensemble) {
@@ -223,8 +279,11 @@ test.each<[string, string, object[]]>([
   ["it is then paused", `${joins(1)}; step {"pause":[3]}`, [{ isPast: true }]],
   ["it is then elected again", `${joins(1)}; ${takesOver(3, 3)}`, [{ isPast: true }]],
   ["another joins its next term", `${joins(1)}; ${takesOver(3, 3)}; ${joins(2)}`, [{ sids: [2], isPast: false }]],
+  ["a rival has crashed before", `${rival(0)}; S2 DOWN crash; ${joins(1)}`, [{ sids: [1], isPast: false }]],
   ["a server joins one that does not lead", joins(1, 2), []],
   ["it casts no vote of its own", `${wait}; S1 LOOKING left; S1 votes 3; S1 joins 3`, []],
+  ["its vote is empty", `${wait}; S1 LOOKING left; S1 abstains; S1 joins 3`, []],
+  ["only another votes for it", `${wait}; S1 LOOKING left; S2 LOOKING left; S2 votes 1; S1 joins 3; S2 joins 3`, []],
   ["it decides by votes", `${wait}; S1 starts left; S1 elects 3 1,3`, []],
 ])("the note on late votes fits the case that %s", (_, script, notes) => {
   expect(notesOf("late-votes", script, led)).toMatchObject(notes);
@@ -274,6 +333,12 @@ test.each<Case<object[]>>([
   ["the later vote has other data", `${allStart}; S1 votes 2 ${newer}; S1 votes 3 8 {"round":3}`, {}, []],
   ["the later vote is worse", `${allStart}; S1 votes 3 ${newer}; S1 votes 2 {"round":3}`, {}, []],
   ["the first change is for the worse", `${allStart}; S2 votes 1 ${newer}; S2 votes 3 {"round":3}`, {}, []],
+  [
+    "two servers ignore two different votes",
+    `${allStart}; S4 starts; S5 starts; S1 votes 3 ${newer}; S2 votes 3 ${newer}; S1 votes 4 {"round":3}; S2 votes 5 {"round":3}`,
+    { servers: 5 },
+    [{ sids: [1], sender: 4 }],
+  ],
 ])("a vote that seems to be ignored has a note only if its election was older: %s", (_, script, ensemble, notes) => {
   const view = traceOf(script, ensemble);
   expect(findOlderVotes(timelineOf(view), findRowsOfAllSteps(view))).toMatchObject(notes);
@@ -329,12 +394,25 @@ test.each<[string, bigint[], bigint[][], string[]]>([
   ["a write", [0n], [[write], [otherWrite]], [messages.split(1, 8)]],
   ["the start of an epoch", [0n], [[start], [write, start]], [messages.epochStart(2)]],
   ["a write, and then a start", [0n], [[write], [start]], [messages.split(1, 8), messages.epochStart(2)]],
-  ["a write beside a bare zxid", [0n, 7n], [[7n], [write]], [messages.split(1, 8), messages.bareZxid]],
+  ["a write beside a bare zxid", [7n, 0n], [[7n], [write]], [messages.split(1, 8), messages.bareZxid]],
   ["a given write", [write], [[otherWrite]], [messages.givenWrite(1, 8)]],
   ["a given start", [start], [[start]], [messages.split(2, 0)]],
 ])("the key explains each form of zxid once: %s", (_, given, shown, sentences) => {
   const key = new ZxidKey(withZxids(...given), wording);
   expect([...key.describeGiven(), ...shown.flatMap((zxids) => key.describeNew(zxids))]).toEqual(sentences);
+});
+
+test.each<[string, NonNullable<Ensemble["fields"]>, object]>([
+  ["all data is equal", {}, { split: false, withEpoch: false }],
+  ["a zxid is the start of an epoch", { 3: { zxid: start } }, { split: true, withEpoch: false }],
+  [
+    "a newer epoch has a lower counter",
+    { 2: { zxid: write }, 3: { zxid: start + 1n } },
+    { split: true, withEpoch: false },
+  ],
+  ["different epochs compete", { 3: { epoch: 2 } }, { split: false, withEpoch: true }],
+])("a sentence writes a vote with no more than it needs if %s", (_, fields, notation) => {
+  expect(chooseSentenceNotation(traceOf(allVote, { fields }))).toEqual(notation);
 });
 
 const options = { messages, signs: symbolsFor(false), title: undefined };
@@ -362,6 +440,21 @@ test.each<[string, string, number[]]>([
   const [rule, ...notes] = slideResultOf(script, fiveLed);
   expect(rule).toBe(messages.rules.plain);
   expect(notes.map((note) => Number(/step (\d)/i.exec(note)?.[1] ?? 0))).toEqual(steps);
+});
+
+test.each([
+  ["a kept quorum", 'step {"fail":[2]}; S2 DOWN crash; settled 5'],
+  ["servers that stay LOOKING without any leader", `${cutsOff([1], "S5 DOWN crash; S4 DOWN crash; S2 starts left")}`],
+])("a slide has no note on %s", (_, script) => {
+  const view = traceOf(script, fiveLed);
+  expect(findElectionStatements(view, findRowsOfAllSteps(view))).not.toEqual([]);
+  expect(slideResultOf(script, fiveLed)).toEqual([messages.rules.plain]);
+});
+
+test("a slide has no note on a server that is cut off in a hidden step", () => {
+  const view = traceOf(cutsOff([1]), fiveLed);
+  const hidden = { cause: { kind: "left-out", from: 1, to: 2 } } as Row;
+  expect(describeSlideResult(view, findRowsOfAllSteps(view), [hidden], wording)).toEqual([messages.rules.plain]);
 });
 
 test.each([
@@ -404,9 +497,48 @@ test.each<Case<object | undefined>>([
     { by: "sid", why: { kind: "back" } },
   ],
   ["is still down", `${failsS3}; ${twoWin}`, led, undefined],
+  [
+    "is back after another server has voted",
+    `${failsS3}; ${twoWin}; ${joins(1, 2)}; ${restarts(3)}`,
+    { leader: 1 },
+    { sid: 3, by: "sid", step: 3 },
+  ],
   ["is late like a better one", `${lateS3}; ${joinsLate(4, 2)}`, { servers: 4 }, { sid: 4 }],
 ])("a loser is a surprise only with a better vote or as a former leader: S3 %s", (_, script, ensemble, loser) => {
   expect({ loser: findPassedOverServer(timelineOf(traceOf(script, ensemble))) }).toMatchObject({ loser });
+});
+
+const pausesS3 = 'step {"pause":[3]}';
+const replacesS1 = "S1 starts left; S2 starts left; S1 votes 2; S2 elects 2 1,2; S1 elects 2 1,2; S2 serves; settled 2";
+
+test.each<Case<object[]>>([
+  ["is the only one", lateS3, {}, [{ kind: "passed-over", sid: 3 }]],
+  ["is one of two", `${lateS3}; ${joinsLate(4, 2)}`, { servers: 4 }, [{ kind: "late-votes", sids: [3, 4] }]],
+  [
+    "is one of two, and has the highest zxid",
+    `${lateS3}; ${joinsLate(4, 2)}`,
+    { servers: 4, fields: { 3: { zxid: 4n } } },
+    [{ kind: "passed-over", sid: 3 }],
+  ],
+  [
+    "decides by votes, and another joins",
+    `${lateS3}; ${wait}; 500 S4 starts; S4 votes 2; S4 elects 2 1,2,4; settled 2`,
+    { servers: 4 },
+    [{ kind: "passed-over", sid: 4 }],
+  ],
+  [
+    "was late for an earlier leader",
+    `${joins(3, 1)}; ${wait}; S3 starts left; ${pausesS3}; ${replacesS1}`,
+    { leader: 1 },
+    [
+      { kind: "late-votes", sids: [3], leader: 1 },
+      { kind: "passed-over", sid: 3, leader: 2 },
+    ],
+  ],
+])("a late server with the best vote has one note for each leader that it missed: it %s", (_, script, ensemble, notes) => {
+  const view = traceOf(script, ensemble);
+  const found = findElectionStatements(view, findRowsOfAllSteps(view));
+  expect(found.filter(({ kind }) => kind === "late-votes" || kind === "passed-over")).toMatchObject(notes);
 });
 
 test("the table of one step does not repeat why a server of an earlier step lost", () => {
@@ -479,4 +611,13 @@ test.each([
   const view = traceOf(`${`${wait};`.repeat(maxSlideRows - 2 * count)}${twoRows.repeat(count)}`, led);
   const table = renderSlide(view, options).find((block) => block.kind === "election-table");
   expect(table?.electionTable.rows.length === maxSlideRows + 1).toBe(isWhole);
+});
+
+test.each([
+  [3, true],
+  [4, false],
+])("up to three rows of zxids take no step's place on a slide: it has %i", (count, isWhole) => {
+  const script = `${`${wait};`.repeat(maxSlideRows - 1 - count)}${'step {"wipe":[1]};'.repeat(count)}`;
+  const table = renderSlide(traceOf(script, led), options).find((block) => block.kind === "election-table");
+  expect(table?.electionTable.rows.length === maxSlideRows + count).toBe(isWhole);
 });

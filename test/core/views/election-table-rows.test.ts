@@ -4,7 +4,7 @@ import { findRowsOfAllSteps } from "../../../src/core/views/election-table/build
 import { fitRows, splitFirstRounds } from "../../../src/core/views/election-table/collapse-rows.ts";
 import { addDataRows } from "../../../src/core/views/election-table/data-rows.ts";
 import { findElectedLeader, isJoinOnly } from "../../../src/core/views/election-table/elections.ts";
-import { isHiddenStep, type Row, separateVotes } from "../../../src/core/views/election-table/row.ts";
+import { isHiddenStep, isLabelOnly, type Row, separateVotes } from "../../../src/core/views/election-table/row.ts";
 import { findSteps, selectStep } from "../../../src/core/views/election-table/select-steps.ts";
 import { usesEpochStart } from "../../../src/core/views/election-table/shown-values.ts";
 import { allStart, allVote, type Ensemble, logs, traceOf } from "./scripted-trace.ts";
@@ -88,6 +88,7 @@ test.each<Case<string>>([
   ["they end after a follower's decision", `${allVote}; S1 elects 3 1,3`, logs, "looking round joined"],
   ["they end after a stop", `${allVote}; S1 DOWN exited`, logs, "looking round states"],
   ["they end while a leader serves", "S1 starts left", ledLogs, "first looking"],
+  ["they end after the leader's stop", "S1 starts left; S3 DOWN exited", ledLogs, "first looking states nobody"],
 ])("the rows fit the case that %s", (_, script, ensemble, kinds) => {
   expect(kindsOf(rowsOf(script, ensemble))).toBe(kinds);
 });
@@ -244,6 +245,11 @@ test.each([
   expect(kindsOf(findSteps(view).flatMap(({ rows }) => rows))).toBe(`first ${kinds}`);
 });
 
+test.each([{ full: true }, { step: 1 }])("futile voting keeps its rounds with %j", (selection) => {
+  const view = traceOf(`${wait}; ${vain}; settled 5`, fiveLed);
+  expect(kindsOf(findSteps(view, selection).flatMap(({ rows }) => rows))).toBe("first step round");
+});
+
 test("futile votes after a split get a row with the time of the last vote", () => {
   const rows = findSteps(traceOf(`${fiveWay}; ${vain}; settled 5`, fiveLed))[0]?.rows;
   expect(rows?.at(-1)).toMatchObject({ cause: { afterMs: 7 }, support: [{ sids: [1, 2] }] });
@@ -287,6 +293,17 @@ test.each<[string, string, object, string]>([
   expect(merged).toEqual({ joins: [], ...results });
 });
 
+test.each([
+  ["elected", "first step"],
+  ["round", "first step round elected"],
+])("a step is folded only if its zxids stand at its end: they are below the row '%s'", (kind, kinds) => {
+  const view = traceOf(`${reelects}; ${reelects}`, led);
+  const data = [{ field: "zxid", moment: 0, values: [] }] as const;
+  const addData = (row: Row) => (row.cause.kind === kind ? { ...row, data } : row);
+  const steps = findRowsOfAllSteps(view).map((step) => ({ ...step, rows: step.rows.map(addData) }));
+  expect(kindsOf(fitRows(steps, 7, view).shownSteps[0]?.rows ?? [])).toBe(kinds);
+});
+
 test.each<Case<number[] | undefined>>([
   ["the votes above show its quorum", `${allVote}; ${wins}`, {}, undefined],
   ["a voter has moved on", `${allStart}; S2 votes 3; S2 votes 1 8; ${wins}`, {}, [2, 3]],
@@ -311,6 +328,15 @@ test("one step begins with the end of the step before it, and only the first has
   expect(causesOf(1)).toEqual([{ kind: "first" }, expect.objectContaining({ number: 1 })]);
   expect(causesOf(2)).toEqual([{ kind: "first", isLater: true }, expect.objectContaining({ number: 2 })]);
   expect(causesOf(3)).toEqual([]);
+});
+
+test.each([
+  ["a wait", wait, false],
+  ["a refused write", write, true],
+  ["a split", split, true],
+  ["a split that servers vote after", `${split}; ${twoVote}`, false],
+])("only the row of a step with nothing to show has no cells: %s", (_, script, hasNoCells) => {
+  expect(rowsOf(script).map(isLabelOnly)[0]).toBe(hasNoCells);
 });
 
 test("a row of hidden steps hides its first and its last step, and no other", () => {
@@ -340,6 +366,26 @@ test.each<Case<string[]>>([
   const view = traceOf(script, ensemble);
   const rows = addDataRows(findRowsOfAllSteps(view), view).flatMap((step) => step.rows);
   expect(rows.flatMap(({ data = [] }) => data.map(({ field }) => field))).toEqual(fields);
+});
+
+const getsWrites = 'S1 syncs {"leader":3,"mode":"DIFF","zxid":"0x4"}; S1 saves 3; S1 serves 3';
+const afterVotes = `${wait}; S1 starts left; S1 votes 3; S1 joins 3; ${getsWrites}`;
+const votesWithThem = "5000 S1 LOOKING left; S1 votes 1 4";
+
+test.each([
+  ["in a step without votes", `${wait}; ${getsWrites}; ${wait}`, "first step ZXIDS step"],
+  ["after votes", `${afterVotes}; ${wait}`, "first step round joined step"],
+  ["and votes with them in that step", `${afterVotes}; ${votesWithThem}`, "first step round joined ZXIDS looking"],
+  [
+    "and votes with them two steps later",
+    `${afterVotes}; ${wait}; ${wait}; ${votesWithThem}`,
+    "first step round joined ZXIDS step step looking",
+  ],
+])("a row of zxids stands where the reader needs it if S1 gets writes %s", (_, script, outline) => {
+  const view = traceOf(script, { ...led, fields: { 3: { zxid: 4n } } });
+  const rows = addDataRows(findRowsOfAllSteps(view), view).flatMap((step) => step.rows);
+  expect(rows.map(({ cause, data }) => (data ? `${cause.kind} ZXIDS` : cause.kind)).join(" ")).toBe(outline);
+  for (const { values } of rows.flatMap(({ data = [] }) => data)) expect(values).toEqual([4n, 0n, 4n]);
 });
 
 test.each<Case<string | undefined>>([
@@ -378,6 +424,11 @@ test.each<Case<[number, number, boolean][]>>([
 ])("the last row counts each candidate's support, and checks only a quorum of votes: %s", (_, script, ensemble, counts) => {
   const support = rowsOf(script, ensemble).at(-1)?.support;
   expect(support?.map(({ vote, have, isEnough }) => [vote.leader, have, isEnough])).toEqual(counts);
+});
+
+test("the states that are split from their votes are LOOKING, at the same trace line", () => {
+  const [states] = rowsOf("S1 starts").flatMap(separateVotes);
+  expect(states?.cellStates.get(1)).toEqual({ kind: "looking", line: 3 });
 });
 
 test("the data below a split row stays below its votes", () => {

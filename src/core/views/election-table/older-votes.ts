@@ -40,7 +40,7 @@ function findIgnored({ sid, was, vote }: VoteChange, rows: readonly Row[], at: n
   const later = rows.slice(at + 1).flatMap(({ changes }) => changes.filter((change) => change.sid === sid));
   return later.flatMap(({ vote: better }) => {
     const sender = better.leader;
-    if (sender === null || sender === sid || !isBetterVote(better, vote)) return [];
+    if (sender === null || !isBetterVote(better, vote)) return [];
     const cell = above.cellStates.get(sender);
     if (cell?.kind !== "vote" || !sameVote(cell.vote, better)) return [];
     const ignored = timeline.voteAt(sender, above.moment);
