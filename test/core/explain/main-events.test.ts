@@ -219,6 +219,19 @@ testStatements("joins", [
   ["logs show that within one ms", joinsTwice("leader-behind").replace("500 ", ""), [{}, {}], { ...logs, ...led }],
 ]);
 
+testStatements("tried-first", [
+  ["a join follows a wrong turn", 'S1 starts left; S1 joins 3 {"wrongTurn":{"tried":[2]}}', [{ tried: [2] }], led],
+  ["a join is direct", "S1 starts left; S1 joins 3", [], led],
+]);
+
+const reelects = `S3 DOWN crash; S1 starts left; S2 starts left; 200 S2 elects 2 1,2; S1 elects 2 1,2; 210 S2 serves`;
+
+testStatements("outage", [
+  ["the trace ends with it", reelects, [{ t: 210, isResumed: false, outage: { leader: 2 } }], led],
+  ["the step goes on", `${reelects}; S1 serves 2; 900 S3 starts restart`, [{ t: 210 }], led],
+  ["another step follows", `${wait}; ${reelects}; ${wait}`, [{ step: 1 }], led],
+]);
+
 const twoLoops = `${loop}; ${wait}; settled 3 {"repeats":500}`;
 testStatements("repeats", [["a loop goes on in the next step", twoLoops, [{ ms: 500, step: 1 }, { step: 2 }], led]]);
 testStatements("step", [["a loop goes on in the next step", twoLoops, [{ step: 1 }, { step: 2 }], led]]);
@@ -260,6 +273,53 @@ testStatements("stays-in-tree", [
   ["another server gets the writes in a snapshot", bothInTree, [{ sids: [1] }], led],
 ]);
 testStatements("comes-back", [["a snapshot has truncated writes", bothInTree, [{ sids: [2] }], led]]);
+
+testStatements("cannot-start", [
+  ["a server's data is newer than its epoch", 'S1 DOWN epoch-behind {"zxid":"0x5"}', [{ sid: 1, zxid: 5n }]],
+  ["a server crashes", 'S1 DOWN crash {"zxid":"0x5"}', [], led],
+]);
+
+const getsSnapshot = (sid: number, epoch = 2, leader = 5) =>
+  `S${sid} syncs {"leader":${leader},"mode":"SNAP","zxid":"0x${epoch}00000000"}`;
+const votesWithIt = (sid: number, epoch = 2) => `S${sid} LOOKING left; S${sid} votes ${sid} 0x${epoch}00000000`;
+const fiveLed = { ...five, leader: 5 };
+
+testStatements("snapshot-zxid", [
+  ["no server votes with it", getsSnapshot(1), [], fiveLed],
+  [
+    "two servers vote with it",
+    `${getsSnapshot(2)}; ${getsSnapshot(1)}; ${votesWithIt(1)}; ${votesWithIt(2)}`,
+    [{ sids: [1, 2], leader: 5, zxid: 0x200000000n }],
+    fiveLed,
+  ],
+  [
+    "the first of them has an older one",
+    `${getsSnapshot(1, 1)}; ${getsSnapshot(2)}; ${votesWithIt(1, 1)}; ${votesWithIt(2)}`,
+    [{ sids: [2] }],
+    fiveLed,
+  ],
+  [
+    "the first got it from another leader",
+    `${getsSnapshot(1, 2, 4)}; ${getsSnapshot(2)}; ${votesWithIt(1)}; ${votesWithIt(2)}`,
+    [{ sids: [2] }],
+    fiveLed,
+  ],
+  [
+    "three servers get it in three steps, and vote in another order",
+    [...[1, 2, 3].map((sid) => `${wait}; ${getsSnapshot(sid)}`), ...[3, 2, 1].map((sid) => votesWithIt(sid))].join(";"),
+    [
+      { sids: [2], step: 2 },
+      { sids: [3], step: 3 },
+    ],
+    fiveLed,
+  ],
+]);
+
+test("statements about elections, writes and a kept quorum are in the order of their steps and times", () => {
+  const script = `${failS1}; settled 3; ${wait}; 5 ${catchesUp(2, 2)}; 9 S2 DOWN crash`;
+  const kinds = describeWhatHappened(timelineOf(traceOf(script, led))).map(({ kind }) => kind);
+  expect(kinds).toEqual(["step", "keeps-quorum", "step", "caught-up", "down"]);
+});
 
 test.each([
   ["won by votes", `${allVote}; ${wins}`, 3],

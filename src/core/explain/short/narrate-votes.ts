@@ -69,10 +69,10 @@ export class VoteNarrator {
       this.#list.add({ kind: "repeats", ms: settled.event.repeats }, settled);
       return;
     }
-    const { view, end } = this.#timeline;
+    const { view } = this.#timeline;
     const hasVoted = this.#list.statements.some(({ kind }) => kind === "looking" || kind === "vote-changed");
     // If the trace is truncated, or the logs end during an election, the servers may yet find a leader.
-    if (!hasVoted || !view.trace.result || (to === end && this.#timeline.outcome.kind === "open")) return;
+    if (!hasVoted || !view.trace.result || this.#timeline.outcome.kind === "open") return;
     this.#tellWhyStillLooking(to);
   }
 
