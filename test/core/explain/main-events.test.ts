@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { findLastWonElection } from "../../../src/core/explain/short/how-elected.ts";
 import { describeWhatHappened, shortenEarlierSteps } from "../../../src/core/explain/short/main-events.ts";
-import type { StepStatement } from "../../../src/core/explain/short/statements.ts";
+import { type StepStatement, stepAt } from "../../../src/core/explain/short/statements.ts";
 import { timelineOf } from "../../../src/core/timeline/timeline.ts";
 import { allStart, allVote, type Ensemble, logs, traceOf } from "../views/scripted-trace.ts";
 import { at, claims, votes } from "../views/statements.ts";
@@ -21,6 +21,7 @@ function testStatements(kind: StepStatement["kind"], cases: readonly Case[]): vo
 
 const led: Ensemble = { leader: 3 };
 const five: Ensemble = { servers: 5 };
+const longLogs: Ensemble = { ...logs, ...led, result: { t: 60_000 } };
 const withObserver: Ensemble = { servers: 4, fields: { 4: { role: "observer" } } };
 const wait = 'step {"wait":1}';
 const wins = "S3 elects 3 2,3";
@@ -37,11 +38,19 @@ testStatements("looking", [
   ["one server starts and one restarts", "S1 starts; S2 starts restart", [{ sids: [1] }, { sids: [2] }]],
   ["a server becomes LOOKING twice", "S1 LOOKING left; S1 LOOKING left; S1 LOOKING left", [{}, {}, {}]],
   ["the first vote is for another server", "S1 LOOKING start; S1 votes 2", [{ votes: [] }]],
+  ["a vote for itself replaces another", 'S1 LOOKING start; S1 votes 1 {"was":{"leader":2}}', [{ votes: [] }], logs],
   ["the first vote comes in a later step", `${wait}; S1 LOOKING start; ${wait}; S1 votes 1`, [{ votes: [] }]],
   ["an observer votes", "S4 starts", [{ votes: [] }], withObserver],
   ["a follower leaves", "S1 LOOKING leader-lost", [{ leader: 3 }], led],
   ["an observer leaves", "S4 LOOKING leader-lost", [{ leader: 3 }], { ...withObserver, ...led }],
   ["a leader steps down", "S3 LOOKING quorum-lost", [{ leader: undefined, silent: [] }], led],
+  ["its followers do not notice that", "S3 LOOKING quorum-lost", [{ silent: [1, 2] }], longLogs],
+  [
+    "a silent leader's followers leave",
+    "S1 LOOKING leader-silent; 200 S2 LOOKING leader-silent",
+    [{ silent: [] }, { silent: [] }],
+    longLogs,
+  ],
 ]);
 
 testStatements("quorum-size", [
@@ -64,6 +73,16 @@ testStatements("vote-changed", [
   ["a vote is empty", "S1 LOOKING start; S1 abstains", [], logs],
   ["there are five different changes", fiveChanges, [{}, {}, {}, {}, {}], { servers: 7 }],
   ["there are six different changes", `${fiveChanges}; S6 votes 7`, [{ sids: [6] }], { servers: 7 }],
+]);
+
+const votesAfterElection = `${allStart}; S2 votes 3; ${wins}; S1 votes 3; S1 elects 3 1,3`;
+const voteInTurn = `${allStart}; S1 votes 3; S1 elects 3 1,3; S2 votes 3; S2 elects 3 2,3; ${wins}`;
+
+testStatements("vote-changed", [
+  ["one of nine servers votes after the election", votesAfterElection, [{ sids: [2] }, { sids: [1] }], { servers: 9 }],
+  ["one of ten does", votesAfterElection, [{ sids: [2] }], { servers: 10 }],
+  ["two of nine vote and decide in turn", voteInTurn, [{ sids: [1] }, { sids: [2] }], { servers: 9 }],
+  ["two of ten do", voteInTurn, [{ sids: [1] }], { servers: 10 }],
 ]);
 
 testStatements("votes-changed", [
@@ -219,6 +238,13 @@ testStatements("joins", [
   ["logs show that within one ms", joinsTwice("leader-behind").replace("500 ", ""), [{}, {}], { ...logs, ...led }],
 ]);
 
+const rivalLeads = "S2 starts left; 100 S2 elects 2 1,2; 300 S2 LOOKING quorum-never";
+
+testStatements("two-leaders", [
+  ["a second server leads for a while", rivalLeads, [{ sids: [2, 3], t: 100, ms: 200, isOver: true }], led],
+  ["it leads alone", rivalLeads, []],
+]);
+
 testStatements("tried-first", [
   ["a join follows a wrong turn", 'S1 starts left; S1 joins 3 {"wrongTurn":{"tried":[2]}}', [{ tried: [2] }], led],
   ["a join is direct", "S1 starts left; S1 joins 3", [], led],
@@ -230,6 +256,14 @@ testStatements("outage", [
   ["the trace ends with it", reelects, [{ t: 210, isResumed: false, outage: { leader: 2 } }], led],
   ["the step goes on", `${reelects}; S1 serves 2; 900 S3 starts restart`, [{ t: 210 }], led],
   ["another step follows", `${wait}; ${reelects}; ${wait}`, [{ step: 1 }], led],
+  ["it begins on line 3 and ends on line 12", `S1 serves 3; 100 ${reelects}`, [{ events: [3, 12] }], led],
+  ["the leader resumes", 'step {"pause":[3]}; 500 step {"resume":[3]}', [{ step: 2, isResumed: true }], led],
+  [
+    "its last follower resumes",
+    `step {"pause":[1]}; S2 DOWN crash; 500 step {"resume":[1]}`,
+    [{ step: 2, isResumed: false }],
+    led,
+  ],
 ]);
 
 const twoLoops = `${loop}; ${wait}; settled 3 {"repeats":500}`;
@@ -268,7 +302,7 @@ const keepsInTree = syncs(1, "TRUNC", "inTree");
 const bothInTree = `${keepsInTree}; ${syncs(2, "SNAP", "inTree")}`;
 
 testStatements("stays-in-tree", [
-  ["a DIFF follows the TRUNC", `${keepsInTree}; ${receives}`, [{ sids: [1] }], led],
+  ["a DIFF follows the TRUNC", `${keepsInTree}; ${receives}`, [{ sids: [1], ranges: [[1n, 2n]] }], led],
   ["a snapshot follows it", `${keepsInTree}; ${syncs(1, "SNAP", "received")}`, [], led],
   ["another server gets the writes in a snapshot", bothInTree, [{ sids: [1] }], led],
 ]);
@@ -314,6 +348,11 @@ testStatements("snapshot-zxid", [
     fiveLed,
   ],
 ]);
+
+test("a step's own event belongs to that step, and an event before all steps to none", () => {
+  const view = traceOf(`S1 serves 3; ${wait}; S1 serves 3; ${wait}`, led);
+  expect([0, 1, 2, 3].map((index) => stepAt(view, index))).toEqual([0, 1, 1, 2]);
+});
 
 test("statements about elections, writes and a kept quorum are in the order of their steps and times", () => {
   const script = `${failS1}; settled 3; ${wait}; 5 ${catchesUp(2, 2)}; 9 S2 DOWN crash`;

@@ -56,9 +56,24 @@ test.each<[string, Partial<NoLeader>, string, Ensemble, object]>([
     endsWith({ sid: 1, state: "LOOKING" }, { sid: 2, state: "LOOKING", inferred: true }, { sid: 3, state: "DOWN" }),
     { why: "left-out", sids: [1] },
   ],
+  [
+    "a quorum has no log",
+    {},
+    "S1 starts",
+    { ...endsAt(9000), fields: { 2: { inferred: ["state"] }, 3: { inferred: ["state"] } } },
+    { why: "left-out", sids: [1] },
+  ],
   ["no log ends as LOOKING", { unseen: true }, allVote, endsWith({ sid: 3, state: "DOWN" }), unknown("not-shown")],
 ])("the answer without a leader fits the case that %s", (_, fields, script, ensemble, claim) => {
   expect(statementsOf({ ...none, ...fields }, script, ensemble)).toMatchObject([claim]);
+});
+
+test("logs without votes do not give the last state of a leader that is in doubt", () => {
+  const ensemble = endsWith({ sid: 3, state: "LEADING", inferred: true });
+  expect(statementsOf(none, "S3 LEADING heard; S1 LOOKING start", ensemble)).toMatchObject([
+    unknown("no-votes"),
+    { kind: "last-seen", sids: [1] },
+  ]);
 });
 
 const leads: Answer = { kind: "unseen", leader: 3, events: [] };

@@ -75,3 +75,67 @@ test.each<[string, object, string[]]>([
   const told = findWriteStatements(timelineOf(viewOfLines(lines))).map(({ kind }) => kind);
   expect(told.filter((kind) => kind !== "caught-up")).toEqual(kinds);
 });
+
+async function tell(scenario: object) {
+  const statements = findWriteStatements(timelineOf(viewOfLines(await simulateScenario(scenario))));
+  return statements.filter(({ kind }) => kind !== "caught-up");
+}
+
+const behindEmptyQuorum = (...steps: object[]) => ({
+  servers: zxids("1:5", "0", "0"),
+  steps: [{ start: [2, 3] }, ...steps],
+});
+
+test.each<[string, object, number[][]]>([
+  ["it joins after new writes got their zxids", behindEmptyQuorum({ write: 3 }, { start: [1] }), [[1]]],
+  ["it stays off", behindEmptyQuorum({ write: 3 }), []],
+  ["its write is only open", { servers: 5, leader: 5, steps: [{ write: { n: 1, reach: [1] } }] }, []],
+])("the data of S1 differs from the leader's only if it follows with lost writes: %s", async (_, scenario, sids) => {
+  expect((await tell(scenario)).flatMap((one) => (one.kind === "diverged" ? [one.sids] : []))).toEqual(sids);
+});
+
+/** S6 wins by its epoch. Five servers have the writes up to 8, and four of them also have 9. */
+const outvoted = [9, 9, 9, 9, 8, 3, 3].map((zxid, index) => ({ sid: index + 1, zxid, epoch: index === 5 ? 2 : 1 }));
+
+test.each([
+  [[1], [1]],
+  [[1, 5], []],
+])("if %j fail, undone writes share one statement, which names only copies of them all: %j", async (fail, left) => {
+  const told = await tell({ servers: outvoted, leader: 1, steps: [{ fail }] });
+  expect(told.filter(({ kind }) => kind === "undone")).toMatchObject([{ ranges: [[4n, 9n]], left }]);
+});
+
+test("committed writes that one election loses share a statement, although different servers keep them", async () => {
+  const writes = [{ write: 1 }, { fail: [1] }, { write: 1 }];
+  const steps = [...writes, { fail: [2, 3, 4, 5] }, { wipe: [3, 4, 5] }, { restart: [3, 4, 5] }];
+  expect(await tell({ servers: 5, leader: 5, steps })).toMatchObject([
+    { kind: "committed-lost", sids: [3, 4, 5], step: 6 },
+  ]);
+});
+
+/** S3 takes a snapshot with its unsent write, and fails before another server gets it. */
+const inSnapshot = [unsent, { fail: [1, 2, 3] }, { restart: [1, 3], for: 203 }, { fail: [3] }, { restart: [2] }];
+
+test.each<[string, object[], string[]]>([
+  ["stays down", [], ["lost"]],
+  ["returns", [{ restart: [3] }], ["stays-in-tree"]],
+])("a lost write in a snapshot is told once if its server %s", async (_, later, kinds) => {
+  const told = await tell({ servers: zxids("1:8", "1:8", "1:8"), leader: 3, steps: [...inSnapshot, ...later] });
+  expect(told.map(({ kind }) => kind)).toEqual(kinds);
+});
+
+test("statements of different kinds are in the order of their steps and times", () => {
+  const catchesUp = 'S1 syncs {"leader":3,"mode":"DIFF","received":[["0x1","0x2"]]}; S1 serves 3';
+  const view = traceOf(`${catchesUp}; 5 S2 DOWN epoch-behind; step {"wait":1}; ${catchesUp}`, { leader: 3 });
+  expect(findWriteStatements(timelineOf(view)).map(({ kind }) => kind)).toEqual([
+    "caught-up",
+    "cannot-start",
+    "caught-up",
+  ]);
+});
+
+test("a loss is told when the new leader serves, and not when it is elected", async () => {
+  const view = viewOfLines(await simulateScenario({ servers: 3, leader: 3, steps: [unsent, { fail: [3] }] }));
+  const { serving } = timelineOf(view).terms.at(-1) ?? {};
+  expect(findWriteStatements(timelineOf(view))).toMatchObject([{ kind: "lost", t: serving?.event.t }]);
+});

@@ -28,7 +28,7 @@ export class VoteChanges {
   readonly #view: ZooKeeperView;
   /** By sid, the event index of the latest vote that is not listed yet. */
   readonly #pending = new Map<number, number>();
-  readonly #lastListed = new Map<number, Vote>();
+  readonly #lastListed = new Map<number, Vote | undefined>();
 
   constructor(view: ZooKeeperView) {
     this.#view = view;
@@ -41,8 +41,7 @@ export class VoteChanges {
   /** Discards a server's buffered change. `vote` is its current vote, if that is already listed. */
   reset(sid: number, vote?: Vote): void {
     this.#pending.delete(sid);
-    if (vote) this.#lastListed.set(sid, vote);
-    else this.#lastListed.delete(sid);
+    this.#lastListed.set(sid, vote);
   }
 
   /** Empties the buffer. Servers that changed to the same vote for the same reason share a group. */
