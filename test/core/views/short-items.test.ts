@@ -135,3 +135,12 @@ test("an outage shares the item of the leader that ends it, or of any event at t
 test("a statement that has nothing new to say gets no item", () => {
   expect(itemsOf(at(keepsQuorum), at(keepsQuorum, 0, { step: 2 }))).toHaveLength(1);
 });
+
+test("a later election has its own item, although its wait is not told again", () => {
+  const election = [at(waited), at(elected({}))];
+  expect(itemsOf(...election, at(serves), ...election).map(({ isElection }) => isElection)).toEqual([
+    true,
+    false,
+    true,
+  ]);
+});

@@ -107,3 +107,48 @@ test("the losers' section asks why nobody won only if nobody did", () => {
   expect(headingOf(elects)).toBe(messages.whyNot);
   expect(headingOf("S1 starts")).toBe(messages.whyNobody);
 });
+
+const lateS3 =
+  "S1 starts; S2 starts; S1 votes 2; S2 elects 2 1,2; S1 elects 2 1,2; S2 serves; 500 S3 starts; S3 joins 2";
+
+test.each<[string, string, Ensemble, string]>([
+  ["its sid", elects, {}, "S1, S2|same zxid, lower sid"],
+  ["a lone sid", elects, { fields: { 2: { zxid: 8n }, 3: { zxid: 8n } } }, "S2|same zxid, lower sid (2 < 3)"],
+  ["its zxid", elects, { fields: { 3: { zxid: 8n } } }, "S1, S2|lower zxid (0 < 8)"],
+  ["its epoch", elects, { fields: { 3: { epoch: 2 } } }, "S1, S2|lower epoch (0 < 2)"],
+  ["being late", lateS3, { fields: { 3: { zxid: 8n } } }, "S3|higher zxid (8 > 0), but too late for the election"],
+  [
+    "too few votes",
+    "S1 starts; S2 starts; S1 votes 2; S2 counts 1,2",
+    { servers: 5 },
+    "S1, S2|not enough votes: a quorum is 3 of 5",
+  ],
+  ["being down, like all others", "S1 starts; S1 DOWN crash", {}, "S1|down"],
+])("a server that loses by %s gets that reason, with the numbers that all in its line share", (_, script, ensemble, line) => {
+  expect(explain(traceOf(script, ensemble))).toContain(line);
+});
+
+test("a short run with a leader has no note on minorities, shortened steps or lost writes", () => {
+  expect(explain(traceOf(`${wait}; ${elects}`)).join("\n")).not.toMatch(/minority|shortened|lost/);
+});
+
+test("lost writes come before the answer", () => {
+  const fields = { 1: { zxid: 4n }, 2: { zxid: 4n }, 3: { zxid: 4n } };
+  const view = traceOf('S1 DOWN crash; S2 DOWN crash; S3 DOWN crash; step {"wipe":[1,2,3]}', { leader: 3, fields });
+  expect(explain(view)[0]).toMatch(/^4 acknowledged writes are lost\. There is no leader/);
+});
+
+test.each([
+  ["simulation", 1],
+  ["log", 0],
+] as const)("a %s has %i notes on a zxid's colon below its first votes", (source, count) => {
+  const fields = { 1: { zxid: 0x100000008n }, 3: { zxid: 0x200000001n } };
+  const lines = explain(traceOf(elects, { source, fields }));
+  expect(lines.filter((line) => line.startsWith("|The zxid 1:8 is write 8"))).toHaveLength(count);
+});
+
+test("a shortened list keeps a step only for the items that count from it", () => {
+  const lines = explain(traceOf(`${wait}; members 1,2,3;`.repeat(30), { leader: 3 }));
+  const steps = lines.flatMap((line) => /^step (\d+)\|/.exec(line)?.[1] ?? []).map(Number);
+  expect(steps).toEqual([1, 2, 3, 4, 24, 25, 26, 27, 28, 29, 30]);
+});

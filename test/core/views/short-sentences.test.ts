@@ -26,7 +26,7 @@ function tell(statement: StepStatement, language: "en" | "zh-CN"): string {
 }
 
 const stepRows: Row<StepClaim>[] = [
-  [looking({ reason: "start" }), "S1 starts and becomes LOOKING.", "S1启动，进入LOOKING。"],
+  [looking({ reason: "start" }), "S1 starts and becomes LOOKING.$", "S1启动，进入LOOKING。$"],
   [looking({ reason: "restart" }), "S1 restarts and becomes LOOKING.", "S1重启，进入LOOKING。"],
   [leaves("leader-lost"), "S1 loses the connection to S3 and", "S1与S3的连接断开"],
   [looking({ reason: "leader-lost" }), "S1 loses the connection to its leader and", "S1与Leader的连接断开"],
