@@ -172,6 +172,14 @@ test.each<[string, Files, object]>([
     disks([withHole], [withHole], badEpoch),
     { ...compare("others-unsound"), newest },
   ],
+  [
+    "no epoch file is readable, and no disk has a write to rebuild from",
+    {
+      ...disks([0], [0], [0]),
+      ...Object.fromEntries([1, 2, 3].map((sid) => [`zk${sid}/version-2/currentEpoch`, "x"])),
+    },
+    compare("others-unsound"),
+  ],
   ["all epoch files are too low", disks(badEpoch, [9, "epoch"], badEpoch), rebuild(2)],
   [
     "all epoch files are too low, and the disks have diverged",

@@ -6,7 +6,7 @@ import type { Finding } from "../../../../src/real-ensembles/diagnose/model/find
 import { rules } from "../../../../src/real-ensembles/diagnose/rules/index.ts";
 import { databaseRule } from "../../../../src/real-ensembles/diagnose/rules/storage/database-fails-to-load.ts";
 import { followerEntries, leaderEntries, serverLog, srvr, terminal } from "../support/case-inputs.ts";
-import { disks, writesOf } from "../support/data-inputs.ts";
+import { badChecksum, disks, writesOf } from "../support/data-inputs.ts";
 import { cfg, logOf } from "../support/log-builder.ts";
 import { diagnoseFiles, type Files } from "../support/test-rule.ts";
 
@@ -291,6 +291,14 @@ test("a server that cannot load its data is told the leader, unless it serves by
   expect(await advise(files, { ...digest, sids: [4] })).not.toHaveProperty("leader");
   expect(await advise(three, badLog)).not.toHaveProperty("leader");
   expect(await advise({ "paste.txt": `${srvr("ant", "leader")}\n` }, badLog)).not.toHaveProperty("leader");
+  const unnamedLeader = { "zk2.log": ledByS3["zk2.log"], ...terminal(srvr("ant", "leader")) };
+  expect(await advise(unnamedLeader, badLog)).not.toHaveProperty("leader");
+});
+
+test("a server that cannot load its data is not told a leader whose only follower it was", async () => {
+  const files = { ...three, "zk1.log": logOf(1, badChecksum), "zk3.log": logOf(3, ...leaderEntries) };
+  expect(await advise(files, badLog)).not.toHaveProperty("leader");
+  expect(await advise({ ...files, ...ledByS3 }, badLog)).toHaveProperty("leader", 3);
 });
 
 describe("the details of the steps", () => {
@@ -365,7 +373,7 @@ describe("the details of the steps", () => {
       "zk1/version-2/acceptedEpoch": accepted,
     };
     const { dataFound } = await advise(files, { kind: "two-leaders" });
-    expect({ ...dataFound, folders: undefined }).toEqual(epochs);
+    expect(dataFound).toStrictEqual({ ...epochs, folders: expect.any(Array) });
   });
 
   test.each<[string, Sketch, Sketch[], number[][] | undefined]>([
