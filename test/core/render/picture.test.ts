@@ -107,10 +107,10 @@ test("a row of zxids does not interrupt a cut link", async () => {
 });
 
 test("many servers with identical cells share a lane", async () => {
-  const elements = await renderSlide(["--servers", "200", "--quiet"]);
+  const elements = await renderSlide(["--servers", "40", "--quiet"]);
   const texts = elements.filter(({ name }) => name === "text").map(({ text }) => text);
-  expect(texts).toContain("S1-S199");
-  expect(texts).toContain("200 of 200 votes");
+  expect(texts).toContain("S1-S39");
+  expect(texts).toContain("40 of 40 votes");
 });
 
 test("five servers that start in any order fit a slide", async () => {

@@ -13,6 +13,11 @@ const files = {
   "named.yaml": "servers:\n- { sid: 1, host: zk-0 }\n- { sid: 2, host: zk-1 }\n- { sid: 3, host: zk-2 }\n",
 };
 
+/** The "herd" examples repeat others with a thousand partitions, which `--then` does not look at. */
+const examples = builtinScenarios()
+  .map(({ name }) => name)
+  .filter((name) => !name.endsWith("-herd"));
+
 const command = (line: string) => run(line.trim().split(/ +/), { files });
 
 async function traceOf(flags: string) {
@@ -26,7 +31,7 @@ async function traceOf(flags: string) {
 
 test("a continued run repeats every event of the original run, and then takes the new step", async () => {
   const scenario = fc.oneof(
-    fc.constantFrom(...builtinScenarios().map(({ name }) => name)),
+    fc.constantFrom(...examples),
     fc.constantFrom(
       "",
       "one-up.csv",
@@ -139,7 +144,7 @@ describe("a trace takes --then", () => {
 
   test("its continuation equals all steps in one command", async () => {
     const scenario = fc.oneof(
-      fc.constantFrom(...builtinScenarios().map(({ name }) => name)),
+      fc.constantFrom(...examples),
       fc.constantFrom(
         "one-up.csv",
         "two-down.csv --start 4",

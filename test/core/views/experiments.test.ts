@@ -1,4 +1,4 @@
-import { describe, expect, test } from "vitest";
+import { beforeAll, describe, expect, test } from "vitest";
 import { run } from "../../cli/fake-io.ts";
 
 async function print(line: string): Promise<string> {
@@ -61,15 +61,19 @@ describe("--why-not", () => {
 describe("a quiz whose usual questions all come before the failure", () => {
   const quiz = "quiz --start 1,2,3,4,5 --fail leader --json";
   const questionsOf = async (line: string) => JSON.parse(await print(line)).questions as { answer: string }[];
+  let questions: { answer: string }[] = [];
+
+  beforeAll(async () => {
+    questions = await questionsOf(quiz);
+  });
 
   test("ends with one more question, about the election after the failure", async () => {
-    const questions = await questionsOf(quiz);
     expect(questions.slice(0, -1)).toEqual(await questionsOf(`${quiz} --questions 6`));
     expect(await print(quiz.replace("--json", "-f markdown"))).toMatch(/^\|.*S3 fails/m);
   });
 
   test.each([6, 7])("accepts %i right answers", async (count) => {
-    const answers = (await questionsOf(quiz)).slice(0, count).map(({ answer }) => answer);
+    const answers = questions.slice(0, count).map(({ answer }) => answer);
     expect(await questionsOf(`${quiz} --answers ${answers}`)).toHaveLength(count);
   });
 });

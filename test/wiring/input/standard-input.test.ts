@@ -54,9 +54,9 @@ test.each([
   "simulate",
   "explain",
   "compare",
-  "check",
-])("in a loop, %s says how to leave the pipe unread", async (name) => {
-  const argv = [name, "--zxid", "9,8,8"];
+  "check --states 99",
+])("in a loop, %s says how to leave the pipe unread", async (words) => {
+  const argv = [...words.split(" "), "--zxid", "9,8,8"];
   for (const stdin of ["8,9,8\n8,8,9\n", "staging\nproduction\n"]) {
     expect((await runAndGetErrors(argv, { stdin })).at(-1)).toMatch(/add --servers 3 or <\/dev\/null$/);
     expect((await runAndGetErrors(argv, { stdin, isWindows: true })).at(-1)).toMatch(/<NUL$/);
