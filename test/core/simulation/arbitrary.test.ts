@@ -3,6 +3,7 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import type { Cluster } from "../../../src/core/scenario/model/cluster.ts";
 import { simulate } from "../../../src/core/simulation/simulate.ts";
+import { slowTest } from "../../support/tiers.ts";
 import { runOf, verifierOf } from "./arbitrary.ts";
 
 const clusters = fc.sample(runOf(), { numRuns: 300, seed: 1 }).map(({ cluster }) => cluster);
@@ -18,7 +19,7 @@ function summarizeRun(cluster: Cluster): { elections: number; leader: number | n
   return { elections: stepsWithElection.size, leader };
 }
 
-test("four in five random runs elect a leader, one in four does so twice, and some never do", () => {
+slowTest("four in five random runs elect a leader, one in four does so twice, and some never do", () => {
   const runs = clusters.map(summarizeRun);
   const shareOf = (holds: (run: (typeof runs)[number]) => boolean) => runs.filter(holds).length / runs.length;
   expect(shareOf(({ elections }) => elections >= 1)).toBeGreaterThanOrEqual(0.8);

@@ -5,6 +5,7 @@ import { runProtocol } from "../../../src/other-systems/protocol-runner/run.ts";
 import { znodeRace } from "../../../src/other-systems/znode-race/protocol.ts";
 import { read } from "../../core/scenario/helpers.ts";
 import { property, runs } from "../../support/property-runs.ts";
+import { sampleRuns } from "../../support/tiers.ts";
 import { findViolations, type RawEvent, randomFaultScenario } from "../zookeeper-clients/faults.ts";
 
 const faultKinds = ["fail", "restart", "pause", "resume", "partition", "heal", "wait"] as const;
@@ -43,7 +44,7 @@ test("losing the leader fires one watch per partition and remaining replica", pr
         expect(creates).toHaveLength(partitions * others);
       },
     ),
-    runs(200),
+    sampleRuns(200),
   );
 });
 
