@@ -17,7 +17,7 @@ export interface FirstStarts {
   /**
    * False if they name only servers that are down: `--start 2` then adds S2, and the others stay as described.
    * True if they name a running server too. Without a leader, only the named servers then run. Under a leader that they
-   * do not name, they only make their servers join late.
+   * do not name, their servers join late, and the state LOOKING no longer counts.
    */
   readonly listsWhoRuns: boolean;
 }

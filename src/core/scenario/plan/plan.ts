@@ -15,7 +15,7 @@ export interface Plan {
   readonly setup: Steps;
 }
 
-/** See `Plan.setup`. If there is no table to tell the states, the first event in the sentences does. */
+/** See `Plan.setup`. If the table's states need no step, the first event in the sentences counts as the setup. */
 export function findSetupSteps(steps: Steps, setup: Steps, history: Steps): Steps {
   const opening = setup.length > 0 ? setup : history.slice(0, 1);
   // `startAfterPartition` may have put another step before them.
