@@ -33,6 +33,7 @@ test.each([
   ["top.json", [afterFailure], 2],
   ["top.json --seed 2", [afterFailure], 2],
   ["steps.json --fail 3,5", [afterFailure], 2],
+  [`${article} --members 5,4,3,2 --restart 3`, [afterFailure, { restart: [3], members: [2, 3, 4, 5] }], 2],
   ["--epoch 2,1,2,1,1 --fail 3,5", [afterFailure], 1],
   [`${article} --restart 3 --fail 2`, [afterFailure, { restart: [3] }, { fail: [2] }], 4],
 ])("%s elects with the given zxids and epochs", async (args, steps, leader) => {

@@ -54,6 +54,7 @@ describe("the steps for the servers' states", () => {
     [twoDown, "--fail 4,5 --down 1", "start 2,3,4,5; fail 4,5"],
     [twoDown, "--down 1,2,3 --start 4", "start 4"],
     [twoDown, "--partition 1", "partition 1/2,3,4,5; start 1,2,3"],
+    [allUp, "--partition 1 --stop 2 --start 2", "partition 1/2,3,4,5; start 1,2,3,4,5; fail 2; restart 2"],
     [twoDown, "--leader 3 --pause 4", "fail 5; pause 4"],
     [twoDown, "--leader 3 --down 4", "fail 4; fail 5"],
     [pods, "", "start 1; start 2; start 3"],
@@ -78,9 +79,18 @@ describe("the steps for the servers' states", () => {
     [{ down: [], joinLater: [1, 2] }, "--start 4", "start 4"],
     [{ ...twoDown, history: [crash(1)] }, "--start 4", "fail 5; fail 1; start 4"],
     [{ down: [5], history: [crash(1)] }, "--start 1+5", "fail 5; fail 1; restart 1,5"],
+    [{ down: [], history: [createStep("start", { start: [4] })] }, "", "start 4"],
     [{ down: [3, 5] }, "--start 5+3", "fail 3,5; restart 5,3"],
   ])("under the leader S3, %j with %j are %j", async (states, line, steps) => {
     expect(formatSteps(normalize(await planScenario(describeFive(states, line, { leader: 3 }))))).toBe(steps);
+  });
+
+  test.each([
+    ["--write 1", [{ start: [1, 2, 3] }]],
+    ["--partition 1", []],
+  ])("count as the setup only if they come first: %s", async (line, setup) => {
+    const { plan } = await planScenario(describeFive(twoDown, line));
+    expect(plan?.setup.map(({ fields }) => fields)).toEqual(setup);
   });
 });
 
