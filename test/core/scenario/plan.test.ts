@@ -1,9 +1,11 @@
 /** The exact steps that a description gives. `states.test.ts` checks how such runs end. */
 import { describe, expect, test } from "vitest";
 import { applyFlags } from "../../../src/core/scenario/flags/apply-flags.ts";
+import { fieldsOf } from "../../../src/core/scenario/model/description.ts";
 import type { InitialStates } from "../../../src/core/scenario/model/initial-states.ts";
 import { createStep } from "../../../src/core/scenario/model/written-step.ts";
 import { findFirstStarts } from "../../../src/core/scenario/plan/first-starts.ts";
+import { ignoreStates } from "../../../src/core/scenario/plan/released.ts";
 import { toScenario } from "../../../src/core/scenario/plan/scenario.ts";
 import { normalize } from "../../../src/wiring/protocols/parse-scenario.ts";
 import { planScenario } from "../../../src/wiring/protocols/plan-scenario.ts";
@@ -122,6 +124,7 @@ describe("roles", () => {
 
   test.each([
     ["", "--zxid 8,8,7 --fail leader", ["leaderUnnamed", "--leader", 2]],
+    ["", "--zxid 8,7,7 --down 3 --stop leader --start 3", ["leaderUnnamed", "--leader", 1]],
     ["", "--zxid 8,8,7 --fail 1,follower", ["leaderUnnamed", "--leader", 2]],
     ["", "--zxid 7,8,9,9 --epoch 2,1,3,3 --observers 3 --down 4 --fail leader", ["leaderUnnamed", "--leader", 1]],
     [
@@ -158,6 +161,22 @@ test.each([
 ])("the notes %j with %j give the steps %j", async (notes, line, steps) => {
   const rows = notes.split(",").map((note, at) => `${at + 1},8,${note}\n`);
   expect(formatSteps((await load(`sid,zxid,note\n${rows.join("")}`, line)).cluster)).toBe(steps);
+});
+
+test.each([
+  ["--write 1", 1],
+  ["--start 2+3", null],
+])("with the note that the leader S1 crashed and %s, the initial leader is %j", async (line, leader) => {
+  const { cluster } = await load("sid,zxid,note\n1,8,leader crashed\n2,8,\n3,8,\n", line);
+  expect(cluster.leader).toBe(leader);
+});
+
+test.each([
+  ["joining", undefined],
+  ["together", 1],
+] as const)("if the states of containers that start %s are ignored, the leader is %j", (containers, leader) => {
+  const description = describeFive({ ...twoDown, containers }, "", { leader: 1 });
+  expect(fieldsOf(ignoreStates(description)).leader).toBe(leader);
 });
 
 test("the list of steps as a whole keeps its place in the file", async () => {

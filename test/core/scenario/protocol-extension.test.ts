@@ -58,6 +58,14 @@ describe("a protocol that is not built in", () => {
     ]);
   });
 
+  test("does not have a bug in its options hidden by validation", async () => {
+    const bug = new Error("a bug");
+    const options = () => {
+      throw bug;
+    };
+    await expect(read(description, { fakeProtocol: { ...fakeOnlyExtensions.fakeProtocol, options } })).rejects.toBe(bug);
+  });
+
   test("works with --set, --what-if and the list of ignored fields", async () => {
     const base = await readDescription(text, "c.json");
     expect(applySettings(base, ["fakeProtocol.quiet=7"], fakeOnlyExtensions).data).toMatchObject({

@@ -221,6 +221,15 @@ describe("remarks", () => {
     });
     expect(applyRemarks(rows, explicit).notes.map(({ sid }) => sid)).toEqual(sids);
   });
+
+  test("a remark names the leader next to one that says nothing about the state", () => {
+    const remarks = [
+      { name: "colour", text: "red" },
+      { name: "status", text: "leader" },
+    ];
+    const { parsed } = applyRemarks([{ server: { sid: 1 }, status: {}, remarks }]);
+    expect(parsed[0]?.status.role).toBe("leader");
+  });
 });
 
 describe("votes", () => {

@@ -80,6 +80,7 @@ test.each([
     '--what-if: start: expected a start order such as 1,2,3 (one after another) or 1+2,3 (S1 and S2 together, then S3), found ""',
   ],
   ["4.zxid=9 4.zxid=8", "--what-if: 4.zxid is changed more than once; keep only one of these changes"],
+  ["start=1 start=2", "--what-if: start is changed more than once; keep only one of these changes"],
   ["4.up 4.down", "--what-if: 4.up/.down is changed more than once; keep only one of these changes"],
   [
     "4.\u001b[31m=9",

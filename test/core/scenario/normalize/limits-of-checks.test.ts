@@ -2,7 +2,7 @@
 import { describe, expect, test } from "vitest";
 import { checkShape } from "../../../../src/core/scenario/schema/validate-against-schema.ts";
 import { switchProtocol } from "../../../../src/wiring/protocols/parse-scenario.ts";
-import { faultsOf, formatSteps, load, read } from "../helpers.ts";
+import { faultsOf, formatSteps, load, problemsOf, read } from "../helpers.ts";
 
 /** Each item holds the fields of one server. */
 const servers = (...fields: string[]) =>
@@ -152,6 +152,23 @@ describe("steps, network and timing", () => {
       "steps[2].restart[0] startInstead",
     ]);
   });
+});
+
+describe("next to another error, a step is blamed only if the user wrote it", () => {
+  testFaults([
+    [`${servers("state: down")}epoch: x`, "epoch expected"],
+    [`${servers("state: up", "state: down")}epoch: x\nsteps: [{ fail: [9] }]`, "epoch expected", "steps[0].fail[0] noServer"],
+  ]);
+});
+
+test.each([
+  [100, []],
+  [102, ["and 2 more problems"]],
+])("of %i errors, the first 100 are listed, and then %j", async (count, rest) => {
+  const steps = Array.from({ length: count }, () => ({ fail: [9] }));
+  const problems = await problemsOf(JSON.stringify({ servers: 3, steps }), "f.json");
+  expect(problems.filter((line) => line.includes("no server 9"))).toHaveLength(100);
+  expect(problems.slice(100)).toEqual(rest);
 });
 
 test.each([
