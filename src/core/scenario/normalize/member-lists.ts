@@ -43,7 +43,7 @@ export function normalizeMemberLists(
     if (!list) return;
     if (!first.has(sid)) first.set(sid, list.sids);
     isAnyPartial ||= list.sids.length < all.length;
-    if (list.sids !== all && !list.sids.includes(sid)) report({ path: list.path, fault: ["notInOwnList", sid] });
+    if (!list.sids.includes(sid)) report({ path: list.path, fault: ["notInOwnList", sid] });
   };
 
   for (const [sid, condition] of initialConditions(beginning)) {
