@@ -105,6 +105,7 @@ test.each([
   ["servers: 3", "--start 1,2 --members 1,2 --members 1,2,3 --start 3", ["--members membersUnused"]],
   ["servers: 3", "--start 1,2 --members 3,4 --start 3", ["--members noServer"]],
   [steps, "--restart 1", ["--restart stepsReplaced"]],
+  [steps, "--restart 1,2", ["--restart stepsReplaced"]],
   [steps, "--fail 9 --restart 1", ["--fail noServer", "--restart stepsReplaced"]],
   ["servers: 3\nleader: 3", "--pause 1 --start 1", ["--pause notStarted", "--start alreadyUp"]],
   [steps, "--resume 1", ["--resume stepsReplaced"]],
@@ -137,6 +138,17 @@ test.each([
 test("an acceptedEpoch that the file itself contradicts is refused", async () => {
   const file = "servers: [{ sid: 1, epoch: 5, acceptedEpoch: 4 }]";
   expect(await faultsOf(() => load(file, "--seed 2"))).toEqual(["servers[0].acceptedEpoch acceptedBehind"]);
+});
+
+test.each([
+  ["", "--servers 3 --observers 1", "role", "--observers"],
+  ["servers: [1, 2, 3]", "--observers 1", "role", "--observers"],
+  ["", "--servers 3", "role", "--servers"],
+  ["", "--servers 3 --zxid 8", "zxid", "--zxid"],
+  ["", "--servers 3 --zxid 8", "epoch", "--servers"],
+])("with %j and %s, an error in the %s of S1 is blamed on %s", async (file, line, field, path) => {
+  const { description } = await load(file, line);
+  expect(description.place(["servers", 0, field])).toEqual({ path });
 });
 
 describe("a cluster as flags", () => {

@@ -67,6 +67,11 @@ describe("the steps for the servers' states", () => {
     [containers, "", "start 1,2,3"],
     [containers, "--leader 3 --fail 4,5", "fail 4,5"],
     [{ ...twoDown, history: [crash(1, 2)] }, "--fail 1", "start 1,2,3; fail 2; fail 1"],
+    [
+      { ...twoDown, history: [crash(1)] },
+      "--partition 2 --start 1",
+      "partition 2/1,3,4,5; start 1,2,3; fail 1; restart 1",
+    ],
     [{ ...twoDown, history: [crash(1)] }, "--down 1", "start 2,3"],
     [{ ...twoDown, history: [restart(4)] }, "", "start 1,2,3; start 4"],
     [{ ...twoDown, history: [crash(1), restart(1)] }, "", "start 1,2,3; fail 1; restart 1"],

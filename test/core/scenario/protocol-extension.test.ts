@@ -63,7 +63,9 @@ describe("a protocol that is not built in", () => {
     const options = () => {
       throw bug;
     };
-    await expect(read(description, { fakeProtocol: { ...fakeOnlyExtensions.fakeProtocol, options } })).rejects.toBe(bug);
+    await expect(read(description, { fakeProtocol: { ...fakeOnlyExtensions.fakeProtocol, options } })).rejects.toBe(
+      bug,
+    );
   });
 
   test("works with --set, --what-if and the list of ignored fields", async () => {

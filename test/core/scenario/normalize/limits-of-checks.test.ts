@@ -157,7 +157,11 @@ describe("steps, network and timing", () => {
 describe("next to another error, a step is blamed only if the user wrote it", () => {
   testFaults([
     [`${servers("state: down")}epoch: x`, "epoch expected"],
-    [`${servers("state: up", "state: down")}epoch: x\nsteps: [{ fail: [9] }]`, "epoch expected", "steps[0].fail[0] noServer"],
+    [
+      `${servers("state: up", "state: down")}epoch: x\nsteps: [{ fail: [9] }]`,
+      "epoch expected",
+      "steps[0].fail[0] noServer",
+    ],
   ]);
 });
 
