@@ -6,7 +6,8 @@ import { RoundLogBuilder } from "../../../src/core/rounds/round-log-builder.ts";
 import { simulate } from "../../../src/core/simulation/simulate.ts";
 import { traceHeader } from "../../../src/core/simulation/trace-header.ts";
 import type { TraceEvent, TraceLine, Vote } from "../../../src/core/trace/format/events.ts";
-import { property, runs } from "../../support/property-runs.ts";
+import { property } from "../../support/property-runs.ts";
+import { sampleRuns } from "../../support/tiers.ts";
 import { runOf } from "../simulation/arbitrary.ts";
 import { linesOf } from "../trace/helpers.ts";
 
@@ -173,6 +174,6 @@ test("the round log of any simulation has every step, vote, decision and state",
       for (const { sid, state } of result.servers)
         expect({ sid, state: last?.states.get(sid) }).toEqual({ sid, state });
     }),
-    runs(150),
+    sampleRuns(150),
   );
 });
