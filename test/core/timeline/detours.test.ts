@@ -100,6 +100,11 @@ describe("a wrong turn on the way to a sitting leader", () => {
     ["it looked before the step", [looks(1), begin, votes(1, 1), follows(1, 4), givesUp, joins, done], [4, 5, 6, 7, 8]],
     ["that server led only earlier", [begin, leadsBriefly(4), tries, givesUp, joins, done], [7, 8, 9, 10]],
     ["that server led only later", [begin, tries, givesUp, joins, leadsBriefly(4), done], [5, 6, 7, 8]],
+    [
+      "that server led until this step paused it",
+      [state(4, "LEADING", "elected"), looks(1), step({ pause: [4] }), follows(1, 4), givesUp, joins, done],
+      [5, 6, 7, 8],
+    ],
     ["another server led meanwhile", [begin, tries, leadsBriefly(3), givesUp, joins, done], [5, 6, 9, 10]],
     ["that server led meanwhile", [begin, tries, leadsBriefly(4), givesUp, joins, done], []],
     ["it left that server for another reason", [begin, tries, looks(1), joins, done], []],

@@ -67,6 +67,7 @@ test.each<[string, Setting, Story, object]>([
   ],
   ["it is heard to follow after a gap", led, [heard(1, "FOLLOWING")], { kind: "follows", leader: null }],
   ["only a phase names its leader", led, [enters(1, "discovery", 2)], { kind: "follows", leader: 2 }],
+  ["it logs a write", led, [{ type: "logged", sid: 1 }], { kind: "follows", leader: 3 }],
 ])("what S1 does if %s", (_, setting, story, situation) => {
   const found = timeline(setting, story);
   expect(found.serverAt(1, found.end)).toEqual(situation);
@@ -297,6 +298,13 @@ describe("two leaders", () => {
     ["a follower's log shows that the old one goes on", { servers: 5 }, followedFirst({}), ["10 ms"], []],
     ["that follower has no log", { servers: 5 }, followedFirst({ inferred: true }), [], ["S1 9-9 line 11"]],
     [
+      "only an observer stays with the old one",
+      { servers: [{}, {}, observer] },
+      [starts(1, 2, 3), wins(1), decides(3, 1), state(3, "OBSERVING", "elected"), wins(2), crashes(1)],
+      [],
+      ["S1 9-9 line 11"],
+    ],
+    [
       "a server follows the new one",
       { servers: 5 },
       [starts(1, 2, 3), wins(1), follows(3, 2), wins(2), crashes(1)],
@@ -337,6 +345,15 @@ describe("service", () => {
       outages: [{ ms: 70, lastIndex: 7 }],
       isLost: false,
     });
+  });
+
+  test.each<[string, Story, boolean]>([
+    ["has rejoined it", [looks(1), follows(1, 3)], true],
+    ["has been silent since its last term", [], false],
+  ])("logs may hide an outage while S2 is away, unless the leader's other follower is heard: it %s", (_, s1, isComplete) => {
+    const reelected = [looks(3, 2), wins(3), follows(2, 3), s1, serves(3)];
+    const away = [state(2, "LOOKING", "leader-lost", { t: 9000 }), follows(2, 3)];
+    expect(timeline({ ...inLogs, ...led }, reelected, away).service.isComplete).toBe(isComplete);
   });
 
   test.each<[string, Setting, Story, boolean]>([

@@ -15,7 +15,7 @@ import { renderCells } from "../../../src/core/views/election-table/render-cells
 import { buildElectionTable, type RowContext } from "../../../src/core/views/election-table/render-rows.ts";
 import type { Row, RowCause, StepRows } from "../../../src/core/views/election-table/row.ts";
 import { formatRowLabel } from "../../../src/core/views/election-table/row-labels.ts";
-import { listWrites, selectWriteNotes } from "../../../src/core/views/election-table/writes.ts";
+import { describeRanges, listWrites, selectWriteNotes } from "../../../src/core/views/election-table/writes.ts";
 import { allStart, allVote, type Ensemble, logs, traceOf } from "./scripted-trace.ts";
 import { at, voteFor } from "./statements.ts";
 
@@ -169,6 +169,10 @@ test.each([
   expect(formatRowLabel(cause, messages)).toBe(label);
 });
 
+test("a change of states in which no server stops is labelled with only its time", () => {
+  expect(formatRowLabel({ kind: "states", down: [], afterMs: 2000 }, messages)).toBe("2 s later");
+});
+
 const data = (...zxids: bigint[]): Ensemble => ({
   fields: Object.fromEntries(zxids.map((one, index) => [index + 1, { zxid: one }])),
 });
@@ -250,6 +254,26 @@ test.each([
   [7n, messages.range("5", "7")],
 ])("the writes from 5 to %s are listed as %s", (last, text) => {
   expect(listWrites([[5n, last]], messages, String).text).toBe(text);
+});
+
+const writes = { text: "5", count: 1 };
+
+test.each([
+  ["lost", messages.lost(writes, [1], undefined, [2])],
+  ["diverged", messages.diverged(writes, [1])],
+  ["copy-deleted", messages.copyDeleted(writes, [1], [4])],
+  ["deleted", messages.deleted(writes, [1])],
+  ["undone", messages.undone(writes, 3, [2], false)],
+  ["survived", messages.survived(writes, 3, [1])],
+  ["open", messages.open(writes, [1])],
+  ["committed-lost", messages.committedLost(writes, [1])],
+  ["stays-in-tree", messages.staysInTree(writes, [1])],
+  ["comes-back", messages.comesBack(writes, 3, [1])],
+  ["caught-up", messages.sends(3, [1], writes, false)],
+] as const)("the statement '%s' has its own sentence, with each server in its role", (kind, sentence) => {
+  const servers = { sids: [1], left: [2], leader: 3, keptBy: [4] };
+  const claim = { kind, ranges: [[5n, 5n]], ...servers, doubt: undefined, byEpoch: false, isSnapshot: false } as const;
+  expect(describeRanges(claim, messages, String)).toBe(sentence);
 });
 
 test("a catch-up has a note only for the last leader, and only if no row of zxids shows it", () => {

@@ -176,6 +176,14 @@ test("the legend counts neither servers without weight as voters, nor strangers 
   );
 });
 
+test.each([
+  ["one group", 1, 0],
+  ["two groups", 2, 1],
+])("the legend gives the weights first only if the quorum counts them directly: %s", (_, lastGroup, position) => {
+  const view = traceOf("", { fields: { 1: { group: 1, weight: 3 }, 2: { group: 1 }, 3: { group: lastGroup } } });
+  expect(describeQuorum(view, messages).indexOf(messages.weights(view.trace.header.cluster.servers))).toBe(position);
+});
+
 const withZxids = (...zxids: bigint[]) =>
   traceOf("", { servers: zxids.length, fields: Object.fromEntries(zxids.map((zxid, at) => [at + 1, { zxid }])) });
 
@@ -206,6 +214,7 @@ const givesUp = "S2 LOOKING quorum-never";
 test.each<[string, string, number, object[]]>([
   ["once", `${rival(0)}; ${givesUp}`, 0, [{ step: 1, ms: 100, isOver: true, isTimed: true }]],
   ["before the shown step", `${rival(0)}; ${givesUp}; ${wait}`, 1, []],
+  ["until the shown step pauses one", `${rival(0)}; step {"pause":[2]}`, 1, [{ isOver: true }]],
   ["again until the end", `${rival(0)}; ${givesUp}; ${rival(500)}`, 0, [{ step: undefined, ms: 200, isOver: false }]],
   ["again, first for an unknown time", `${rival(0)}; S2 LOOKING heard; ${rival(500)}`, 0, [{ isTimed: false }]],
 ])("one note sums up two leaders that meet %s", (_, script, firstStep, notes) => {
@@ -263,6 +272,14 @@ test.each([
 ])("without a leader, reads may be answered only by a server that runs and follows: S2 %s", (_, script, canRead) => {
   const view = traceOf(`${wait}; S3 DOWN crash; S1 starts left; ${script}`, led);
   expect(findServiceStatements(view)).toMatchObject([{ kind: "no-service", canRead }]);
+});
+
+test("each outage has its note in the step that ends it", () => {
+  const outage = (ms: number) => `step {"pause":[3]}; ${ms} step {"resume":[3]}; settled 3`;
+  expect(findServiceStatements(traceOf(`${outage(500)}; ${outage(900)}`, led))).toMatchObject([
+    { step: 2 },
+    { step: 4 },
+  ]);
 });
 
 function notesOf(kind: string, script: string, ensemble: Ensemble) {
@@ -490,6 +507,7 @@ test.each<Case<object | undefined>>([
   ["has a higher sid and is late", lateS3, {}, { sid: 3, by: "sid", why: { kind: "late" }, step: 2 }],
   ["has a lower zxid and is late", lateS3, { fields: { 2: { zxid: 4n } } }, undefined],
   ["led before its crash", `${failsS3}; ${twoWin}; ${restarts(3)}`, led, { by: undefined, why: { kind: "back" } }],
+  ["was elected before it", `${elects}; ${failsS3}; ${twoWin}; ${restarts(3)}`, {}, { sid: 3, by: undefined }],
   [
     "only followed before it",
     `${failsS3}; ${twoWin}; ${restarts(3)}`,
@@ -580,6 +598,12 @@ test("a diagram of logs draws each received vote from its sender", () => {
   );
   const diagram = renderVoteDiagram(view, { ...options, full: true });
   expect(diagram.match(/s\d-+>>.*/g)).toEqual(["s2->>s0: LOOKING", "s1-->>s0: (3, 0) FOLLOWING"]);
+});
+
+test("a diagram of a simulation crosses out only a lost vote", () => {
+  const sends = (to: number, lost = "") => `S1 votes 1 {"type":"send","to":${to},"state":"LOOKING"${lost}}`;
+  const view = traceOf(`${allStart}; ${sends(2)}; ${sends(3, ',"lost":true')}`);
+  expect(renderVoteDiagram(view, { ...options, full: true }).match(/s0-+(>>|x)s\d/g)).toEqual(["s0->>s1", "s0-xs2"]);
 });
 
 test.each([

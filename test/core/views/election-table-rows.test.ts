@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { findRowsOfAllSteps } from "../../../src/core/views/election-table/build-rows.ts";
 import { fitRows, splitFirstRounds } from "../../../src/core/views/election-table/collapse-rows.ts";
-import { addDataRows } from "../../../src/core/views/election-table/data-rows.ts";
+import { addDataRows, showOrigins } from "../../../src/core/views/election-table/data-rows.ts";
 import { findElectedLeader, isJoinOnly } from "../../../src/core/views/election-table/elections.ts";
 import { isHiddenStep, isLabelOnly, type Row, separateVotes } from "../../../src/core/views/election-table/row.ts";
 import { findSteps, selectStep } from "../../../src/core/views/election-table/select-steps.ts";
@@ -293,6 +293,16 @@ test.each<[string, string, object, string]>([
   expect(merged).toEqual({ joins: [], ...results });
 });
 
+test("the last election keeps its rows, although a step without an election follows", () => {
+  const view = traceOf(`${reelects}; ${reelects}; ${wait}`, led);
+  expect(kindsOf(fitRows(findRowsOfAllSteps(view), 6, view).rows)).toBe("first step step round elected step");
+});
+
+test("a step of one row is not folded, and so keeps its first round", () => {
+  const view = traceOf(`${wait}; ${leaves}; ${reelects}; ${reelects}`, led);
+  expect(fitRows(findRowsOfAllSteps(view), 6, view).rows[1]).toMatchObject({ isFirstRound: true });
+});
+
 test.each([
   ["elected", "first step"],
   ["round", "first step round elected"],
@@ -362,10 +372,12 @@ test.each<Case<string[]>>([
   ["different epochs meet", `${wait}; ${allVote}`, { fields: { 3: { epoch: 2 } } }, ["peerEpoch"]],
   ["a different epoch never votes", `${wait}; ${twoVote}`, { fields: { 3: { epoch: 2 } } }, []],
   ["logs have different epochs", allVote, { ...logs, fields: { 3: { epoch: 2 } } }, []],
-])("the table has rows of zxids or epochs only where they are needed: %s", (_, script, ensemble, fields) => {
+])("the table has rows of zxids or epochs only where they are needed, and gets them once: %s", (_, script, ensemble, fields) => {
   const view = traceOf(script, ensemble);
-  const rows = addDataRows(findRowsOfAllSteps(view), view).flatMap((step) => step.rows);
+  const steps = addDataRows(findRowsOfAllSteps(view), view);
+  const rows = steps.flatMap((step) => step.rows);
   expect(rows.flatMap(({ data = [] }) => data.map(({ field }) => field))).toEqual(fields);
+  expect(showOrigins(steps, view)).toEqual(steps);
 });
 
 const getsWrites = 'S1 syncs {"leader":3,"mode":"DIFF","zxid":"0x4"}; S1 saves 3; S1 serves 3';

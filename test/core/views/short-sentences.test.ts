@@ -122,6 +122,7 @@ const stepRows: Row<StepClaim>[] = [
   [{ kind: "takes-over", leader: 2 }, "S2 takes over as the leader, without an election.", "S2接任Leader"],
   [{ kind: "repeats", ms: 500 }, "repeat forever, every 500 ms.", "每500ms重复一次"],
 
+  [step({ fail: [1, 3] }, 3), "^Leader S3 fails together with S1.$", "^LeaderS3宕机，S1也宕机。$"],
   [step({ write: 2 }, 3), "Clients send 2 writes to the leader, S3.", "客户端向LeaderS3发来2次写入。"],
   [step({ write: 2 }), "2 writes are refused: there is no leader.", "没有Leader，2次写入被拒绝。"],
   [step({ write: { n: 2, via: 1 } }, 3), "Clients send 2 writes to S1.", "客户端向S1发来2次写入。"],
