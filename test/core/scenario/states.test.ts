@@ -203,6 +203,11 @@ describe("--down replaces the file's down", () => {
     expect(err).toContain("so S3 runs. To prevent that, add 3 to --down");
   });
 
+  test("the note also comes if the servers start after a first --partition", async () => {
+    const { err } = await simulate("servers: 3\ndown: [3]\n", "--down 1 --partition 1/2,3");
+    expect(err).toContain("so S3 runs");
+  });
+
   test.each([
     [file, "--down 1,3"],
     [file, "--down 1 --start 3"],
