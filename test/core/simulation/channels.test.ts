@@ -47,6 +47,14 @@ describe("a channel", () => {
     expect(channels.between(1, 3).arrivalTimeOverTcp(0, true)).toBe(1);
   });
 
+  test("is shared by all links, unless they have their own conditions", () => {
+    const same = channelsOf(1, 1, 0);
+    expect(same.between(1, 2)).toBe(same.between(2, 1));
+    const conditionsOf = (from: number) => ({ latency: { min: from, max: from }, loss: 0 });
+    const own = new Channels<number>(defaultNetwork, () => 0, conditionsOf);
+    expect([7, 3].map((from) => own.between(from, 1).arrival(0))).toEqual([7, 3]);
+  });
+
   test("loses a packet that is not retransmitted, and every packet at a loss of 100%", () => {
     expect(channelsOf(1, 1, 0.5, 0.4).between(1, 2).arrivalTimeOverTcp(0, false)).toBeUndefined();
     expect(channelsOf(1, 1, 1).between(1, 2).arrivalTimeOverTcp(0, true)).toBeUndefined();

@@ -1,9 +1,10 @@
 /** Tests single moments of a simulation, by putting its servers into states that a scenario reaches only by chance. */
-import { describe, expect, test, vi } from "vitest";
+import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { answer, poll } from "../../../src/core/election/effects.ts";
 import type { ElectionState } from "../../../src/core/election/election-state.ts";
+import { InputError } from "../../../src/core/errors/input-error.ts";
 import { EndlessStepDetector, quietMsOf } from "../../../src/core/simulation/endless-step.ts";
-import { runStep } from "../../../src/core/simulation/simulate.ts";
+import { findLeaderBefore, runStep, simulate } from "../../../src/core/simulation/simulate.ts";
 import { SimulatedEnsemble } from "../../../src/core/simulation/simulated-ensemble.ts";
 import type { Node } from "../../../src/core/simulation/simulated-server.ts";
 import type { StateReason, TraceEvent } from "../../../src/core/trace/format/events.ts";
@@ -161,8 +162,15 @@ describe("a step without progress", () => {
     );
   });
 
-  test("goes on if the caller accepts a stall", async () => {
-    expect((await watch({}, false)).checkAfter(1e9)).toBeUndefined();
+  test("goes on, unless the caller asks to give up on a stall", async () => {
+    const cluster = await read(JSON.stringify({ servers: 3, timing, steps: [{ start: [1] }] }), "cluster.json");
+    const isSettled = vi.spyOn(SimulatedEnsemble.prototype, "isSettled");
+    onTestFinished(() => isSettled.mockRestore());
+    isSettled.mockImplementation(function (this: SimulatedEnsemble) {
+      return this.clock.now > 210_000;
+    });
+    expect([simulate(cluster).leader, findLeaderBefore(cluster, 1)]).toEqual([null, null]);
+    expect(() => simulate(cluster, undefined, true)).toThrow(InputError);
   });
 
   test("with differing member lists repeats, after 10 resends since the last progress", async () => {

@@ -67,6 +67,7 @@ test("a server that first starts after the initial leader begins with logical cl
     leader: 2,
     steps: [{ start: [3] }, { fail: [3] }, { restart: [3] }],
   });
+  expect(reported.changes()[0]).toBe("0 3 LOOKING start");
   const own = reported.of("vote", ({ sid, by }) => sid === 3 && by === "initial");
   expect(own.map(({ electionEpoch }) => electionEpoch)).toEqual([1, 1]);
   const failed = await runScenario({ servers: 3, leader: 2, steps: [{ fail: [2] }] });

@@ -148,14 +148,15 @@ describe("a follower that cannot synchronize in time starts a new election", () 
     expect(reported.result.servers.map(({ lastZxid }) => zxidText(lastZxid ?? -1n))).toEqual(["1:0", "0:0", "1:0"]);
   });
 
-  test("after a short pause, a follower reads its pending packets and continues", async () => {
+  test("a follower that resumes just as its time is up reads its pending packets first, and continues", async () => {
+    // It last heard from the leader at 204 ms, and waits for 1500 ms.
     const reported = await runScenario({
       servers: 3,
       timing,
-      steps: [{ start: [1, 2, 3], for: 205 }, { pause: [1], for: 1000 }, { resume: [1] }],
+      steps: [{ start: [1, 2, 3], for: 205 }, { pause: [1], for: 1499 }, { resume: [1] }],
     });
     expect(reported.changes(1)).toEqual([]);
-    expect(phases(reported, 2)).toEqual(["1205 1 synchronization DIFF", "1207 1 broadcast"]);
+    expect(phases(reported, 2)).toEqual(["1704 1 synchronization DIFF", "1706 1 broadcast"]);
   });
 });
 

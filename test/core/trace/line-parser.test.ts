@@ -28,6 +28,12 @@ test.each<[string, (flag: boolean) => object]>([
   expect(() => parse(lineWith(false))).toThrow(expect.objectContaining({ path: expect.stringContaining(name) }));
 });
 
+test("the flag member is false or absent", () => {
+  const headerWith = (member: boolean) => ({ ...header, cluster: { servers: [{ ...server, member }] } });
+  expect(parse(headerWith(false))).toBeDefined();
+  expect(() => parse(headerWith(true))).toThrow(expect.objectContaining({ path: "cluster.servers[0].member" }));
+});
+
 test("a line keeps the order of its fields at every depth, and loses one that could change a prototype", () => {
   const text =
     '{"heard":[{"epoch":1,"sid":2}],"was":0,"epoch":1,"file":"acceptedEpoch","leader":1,"sid":1,"t":0,"type":"epoch"}';
