@@ -159,8 +159,8 @@ export class LeaderConnections {
   nextAckTimeout(): number {
     let next = Number.POSITIVE_INFINITY;
     if (this.#heldFrom === null) return next;
-    for (const [node, { learners }] of this.#connectionsByNode) {
-      if (node.paused) continue;
+    // A leader with such a deadline is never paused, because a step that pauses it releases the ACKs.
+    for (const { learners } of this.#connectionsByNode.values()) {
       for (const { ackUntil = next } of learners.values()) next = Math.min(next, ackUntil);
     }
     return next;
