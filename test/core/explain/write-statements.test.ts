@@ -67,6 +67,11 @@ test.each<[string, object, string[]]>([
   ["an unsent write's server stays down", { steps: [unsent, { fail: [3] }] }, ["lost"]],
   ["that server returns", { steps: [unsent, { fail: [3] }, { restart: [3] }] }, ["deleted"]],
   ["a quorum has every write", { steps: [{ write: 1 }, { fail: [3] }] }, ["kept"]],
+  [
+    "only the next leader got the write",
+    { servers: 5, steps: [{ write: { n: 1, reach: [2] } }, { fail: [3] }] },
+    ["survived"],
+  ],
   ["a quorum has only the first write", { steps: [{ write: 1 }, unsent, { fail: [3] }] }, ["lost"]],
   ["the scenario has no write", { servers: zxids("1:1", "1:1", "1:1"), steps: [{ fail: [3] }] }, []],
   ["the leader stays", { steps: [unsent, { fail: [1] }, { restart: [1] }] }, []],

@@ -1,6 +1,7 @@
 /** Tests which parts the short explanation has, and how it shortens a long list. */
 import { expect, test } from "vitest";
 import { type Conclusion, conclusionOf } from "../../../src/core/explain/conclusion.ts";
+import { messages as electionTable } from "../../../src/core/messages/election-table.en.ts";
 import type { ZooKeeperView } from "../../../src/core/trace/trace-view.ts";
 import { messages } from "../../../src/core/views/explain-short/messages.en.ts";
 import { renderShortExplanation } from "../../../src/core/views/explain-short/render.ts";
@@ -20,6 +21,7 @@ test("one step has neither the answer nor the reasons of the losers", () => {
   expect(explain(view)[0]).toMatch(/^S3 leads/);
   expect(explain(view)).toContainEqual(expect.stringMatching(/^Why /));
   expect(explain(view, 1).join("\n")).not.toMatch(/^S3 leads|^Why |shortened|step 2/m);
+  expect(explain(view, 1).join("\n")).toContain("S3 is elected");
 });
 
 test.each([
@@ -151,4 +153,21 @@ test("a shortened list keeps a step only for the items that count from it", () =
   const lines = explain(traceOf(`${wait}; members 1,2,3;`.repeat(30), { leader: 3 }));
   const steps = lines.flatMap((line) => /^step (\d+)\|/.exec(line)?.[1] ?? []).map(Number);
   expect(steps).toEqual([1, 2, 3, 4, 24, 25, 26, 27, 28, 29, 30]);
+});
+
+test("a leader without steps gets the sentence that nothing happens", () => {
+  expect(explain(traceOf("", { leader: 3 }))).toContain(electionTable.nothingHappens(3));
+});
+
+test("weights have a note above the list, and no note is empty", () => {
+  const view = traceOf(elects, { fields: { 1: { group: 1, weight: 3 }, 2: { group: 1 }, 3: { group: 1 } } });
+  const notes = explain(view).filter((line) => line.startsWith("|"));
+  expect(notes).toEqual([`|${electionTable.weights(view.trace.header.cluster.servers)}`]);
+});
+
+test("a shortened list keeps the last election, however many major items follow it", () => {
+  const script = `${`${itemScripts["."]};`.repeat(10)} ${elects}; ${`${itemScripts["!"]};`.repeat(30)}`;
+  const text = explain(traceOf(script)).join("\n");
+  expect(text).toContain("not shown here");
+  expect(text).toContain("S3 is elected");
 });

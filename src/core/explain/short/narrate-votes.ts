@@ -20,7 +20,7 @@ export class VoteNarrator {
   readonly #timeline: Timeline;
   readonly #list: StatementList;
   /** By sid, the "S1 becomes LOOKING" items that still wait for the server's first vote. */
-  readonly #awaitingFirstVote = new Map<number, DraftItem<"looking">>();
+  readonly #awaitingFirstVote = new Map<number, DraftItem<"looking"> | undefined>();
   readonly #counts = new Map<number, Count>();
   #hasToldBrokenWait = false;
 
@@ -56,8 +56,7 @@ export class VoteNarrator {
 
   /** Forgets the votes of a server that changes its state. `looking` is its item if it becomes LOOKING. */
   restart(sid: number, looking: DraftItem<"looking"> | undefined): void {
-    if (looking) this.#awaitingFirstVote.set(sid, looking);
-    else this.#awaitingFirstVote.delete(sid);
+    this.#awaitingFirstVote.set(sid, looking);
     this.#list.voteChanges.reset(sid);
     this.#counts.delete(sid);
   }
