@@ -160,6 +160,20 @@ describe("a follower that cannot synchronize in time starts a new election", () 
   });
 });
 
+test("a leader in discovery refuses a follower with newer data, which leaves for that reason", async () => {
+  // The slow link keeps S3, which leads from 251 ms on, in discovery until S2 has joined.
+  const reported = await runScenario({
+    servers: [1, { sid: 2, zxid: 5 }, 3],
+    network: { slow: [{ from: 1, to: 3, latency: 50 }] },
+    steps: [
+      { start: [1, 3], for: 252 },
+      { start: [2], for: 5 },
+    ],
+  });
+  expect(reported.of("refuse")).toMatchObject([{ t: 257, sid: 3, from: 2 }]);
+  expect(reported.changes(1).filter((change) => change.startsWith("257 2"))).toEqual(["257 2 LOOKING leader-behind"]);
+});
+
 const zxids = (simulation: SimulationRun) => simulation.result.servers.map(({ lastZxid }) => zxidText(lastZxid ?? -1n));
 
 describe("a write that reaches only some servers", () => {

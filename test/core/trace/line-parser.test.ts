@@ -46,6 +46,10 @@ test("a field of a later version is passed on as it is, even if it is called det
   for (const line of [state, { ...settled, detail: "password=hunter2" }]) expect(parse(line)).toStrictEqual(line);
 });
 
+test("an error masks a secret in the text that it quotes", () => {
+  expect(() => parse({ ...settled, t: "password=hunter2" })).toThrow('found "password=***"');
+});
+
 test("a line that is nested too deeply is refused", () => {
   const line = { ...settled, comment: JSON.parse("[".repeat(64) + "]".repeat(64)) };
   expect(() => parse(line)).toThrow(expect.objectContaining({ fault: ["deepJson", 64] }));

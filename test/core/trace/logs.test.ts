@@ -106,6 +106,7 @@ describe("a server that keeps its role for too long", () => {
       "S3 unheard, S3 unheard",
     ],
     ["it is found crashed", led, [looks(1, 2), later, crashes(3)], "S3 gone"],
+    ["it logs a phase first, and is found crashed", led, [serves(3), looks(1, 2), later, crashes(3)], "S3 gone"],
     ["others find it crashed", led, [looks(1, 2), later, state(3, "DOWN", "crash", { inferred: true })], "S3 gone"],
     ["it exits", led, [looks(1, 2), later, state(3, "DOWN", "exited")], "S3 unheard"],
     ["it has no log", { ...led, ...doubting(3) }, looks(1, 2), "S3 unknown"],
