@@ -47,7 +47,7 @@ function networkOf({ network }: TraceCluster): Readonly<Record<string, unknown>>
 
 /** The side of a partition that can reach the ZooKeeper service: the largest, or the first on a tie. */
 export function findZooKeeperSide(groups: readonly (readonly number[])[]): readonly number[] {
-  return groups.reduce((best, group) => (group.length > best.length ? group : best), groups[0] ?? []);
+  return groups.reduce((best, group) => (group.length > best.length ? group : best), []);
 }
 
 /** Each line is that of the last such step in the trace, or 0. */
