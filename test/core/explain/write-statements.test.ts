@@ -99,6 +99,10 @@ test.each<[string, object, number[][]]>([
   expect((await tell(scenario)).flatMap((one) => (one.kind === "diverged" ? [one.sids] : []))).toEqual(sids);
 });
 
+test("writes that may have been acknowledged are told as lost, even if their only server deletes them", async () => {
+  expect(await tell(behindEmptyQuorum({ start: [1] }))).toMatchObject([{ kind: "lost" }, { kind: "copy-deleted" }]);
+});
+
 /** S6 wins by its epoch. Five servers have the writes up to 8, and four of them also have 9. */
 const outvoted = [9, 9, 9, 9, 8, 3, 3].map((zxid, index) => ({ sid: index + 1, zxid, epoch: index === 5 ? 2 : 1 }));
 

@@ -411,7 +411,7 @@ test.each<[string, bigint[], bigint[][], string[]]>([
   ["a write", [0n], [[write], [otherWrite]], [messages.split(1, 8)]],
   ["the start of an epoch", [0n], [[start], [write, start]], [messages.epochStart(2)]],
   ["a write, and then a start", [0n], [[write], [start]], [messages.split(1, 8), messages.epochStart(2)]],
-  ["a write beside a bare zxid", [7n, 0n], [[7n], [write]], [messages.split(1, 8), messages.bareZxid]],
+  ["a write beside a bare zxid", [7n], [[7n], [write]], [messages.split(1, 8), messages.bareZxid]],
   ["a given write", [write], [[otherWrite]], [messages.givenWrite(1, 8)]],
   ["a given start", [start], [[start]], [messages.split(2, 0)]],
 ])("the key explains each form of zxid once: %s", (_, given, shown, sentences) => {
