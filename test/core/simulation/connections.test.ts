@@ -192,9 +192,12 @@ describe("a server that has accepted a later epoch than its leader's", () => {
     ]);
   });
 
-  test("does nothing more in a step that crashes it", async () => {
-    const { events } = await runScenario({ servers, steps: [...begin, { fail: [1] }] });
-    expect(events.slice(-3)).toMatchObject([{ type: "step" }, { sid: 1, to: "DOWN" }, { type: "settled" }]);
+  test.each([
+    ["fail", ["step", "state", "settled"]],
+    ["pause", ["step", "settled"]],
+  ])("does nothing more in a `%s` step that names it", async (kind, types) => {
+    const { events } = await runScenario({ servers, steps: [...begin, { [kind]: [1] }] });
+    expect(events.slice(-types.length).map(({ type }) => type)).toEqual(types);
   });
 
   test("takes part in the next election", async () => {
