@@ -239,6 +239,24 @@ test.each([
   }
 });
 
+test.each([
+  ["partition", [1, 5], "17:05:46", "17:05:51"],
+  ["swapped-ports", [3], "02:10:18,642", "02:11"],
+  ["left-behind", [3], "04:31:39,468", "04:32"],
+])("excerpts of %s from the servers %j do not deny the leader that the others have", async (folder, sids, from, to) => {
+  const excerptOf = (sid: number) =>
+    readFileSync(join(logs, folder, `zookeeper-${sid}.log`), "utf8")
+      .split(/^(?=\d{4}-)/m)
+      .filter((entry) => entry.slice(11) >= from && entry.slice(11) < to)
+      .join("");
+  const files = Object.fromEntries(sids.map((sid) => [`${sid}.log`, excerptOf(sid)]));
+  const { out: stdin } = await run(["trace", ...Object.keys(files)], { files });
+  for (const command of [["table"], ["explain"], ["explain", "--full"]]) {
+    const { out } = await run([...command, "-"], { stdin });
+    expect(out.split("\n")[0]).toMatch(/do not show/);
+  }
+});
+
 describe("the short explanation of one server's log", () => {
   const explainTrace = async (stdin: string) => (await run(["explain", "-"], { stdin })).out.replace(/\s+/g, " ");
 

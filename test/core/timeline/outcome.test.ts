@@ -118,6 +118,15 @@ describe("whether a quorum is possible, although the logs do not show one", () =
     ["a server counted both, but has stopped looking", outOfTouch, [started, counts(3, 1, 2), follows(3, 1)], true],
     ["the members are guessed, and no log has a vote", guessed, started, true],
     ["the members are guessed from votes", guessed, [started, votes(1, 1)], false],
+    ["they are guessed after a restart", guessed, [looks(2, 3), state(1, "LOOKING", "restart"), votes(1, 1)], false],
+    ["they are guessed from a later election", guessed, [looks(1, 2, 3), votes(1, 1)], true],
+    ["they are guessed, and one seems to be off", guessed, [starts(1, 2), votes(1, 1)], true],
+    [
+      "they are guessed, and only another's log shows one of them",
+      guessed,
+      [starts(1, 2), votes(1, 1), state(3, "DOWN", "crash", { inferred: true })],
+      true,
+    ],
     [
       "a log has a vote, but names no other server",
       { servers: [{ inferred: ["role"] }] },
