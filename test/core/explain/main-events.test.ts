@@ -70,6 +70,7 @@ testStatements("vote-changed", [
   ["a server returns to its vote", `${allStart}; S1 votes 2; S1 votes 1`, []],
   ["a server adopts a worse vote", `${allStart}; S2 votes 1`, [{ rule: "restart" }]],
   ["a first vote is for another server", "S1 LOOKING start; S1 votes 2", [{ rule: undefined }]],
+  ["a second election begins with a vote for another", "S1 starts; S1 LOOKING left; S1 votes 2", [{ was: [] }]],
   ["a vote is empty", "S1 LOOKING start; S1 abstains", [], logs],
   ["there are five different changes", fiveChanges, [{}, {}, {}, {}, {}], { servers: 7 }],
   ["there are six different changes", `${fiveChanges}; S6 votes 7`, [{ sids: [6] }], { servers: 7 }],
@@ -98,6 +99,7 @@ testStatements("wait-broken", [
   ["the quorum is counted again", `${quorumForS2}; 20 S1 counts 1,2; 60 S1 votes 3`, [{ ms: 50 }]],
   ["the quorum is gone by then", `${quorumForS2}; 20 S1 counts 1; 60 S1 votes 3`, []],
   ["the new vote is worse", `${quorumForS2}; 60 S1 votes 1`, []],
+  ["the server has begun another election", `${quorumForS2}; 20 S1 starts left; 60 S1 votes 3`, []],
   ["a newer election brings the vote", `${quorumForS2}; 60 S1 votes 3 {"by":"electionEpoch"}`, []],
   ["it happens to two servers", `${quorumForS2}; S2 counts 1,2; 60 S1 votes 3; S2 votes 3`, [{ sid: 1 }]],
 ]);
