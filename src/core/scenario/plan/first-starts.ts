@@ -39,7 +39,7 @@ export function markEveryStart(steps: readonly WrittenStep[]): WrittenStep[] {
   return steps.map((step) => ({ ...step, isFirstStart: step.kind === "start" }));
 }
 
-/** A `start` is no first start after all if one of the `earlier` steps has crashed a server that it names. */
+/** A `start` is not a first start after all if one of the `earlier` steps has crashed a server that it names. */
 export function unmarkRestarts(steps: readonly WrittenStep[], earlier: readonly WrittenStep[]): WrittenStep[] {
   const crashed = targetsOf(earlier.filter(({ kind }) => kind === "fail"));
   const namesCrashed = ({ targets }: WrittenStep) => targets.some((target) => crashed.includes(target));
