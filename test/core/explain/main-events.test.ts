@@ -257,6 +257,7 @@ const reelects = `S3 DOWN crash; S1 starts left; S2 starts left; 200 S2 elects 2
 testStatements("outage", [
   ["the trace ends with it", reelects, [{ t: 210, isResumed: false, outage: { leader: 2 } }], led],
   ["the step goes on", `${reelects}; S1 serves 2; 900 S3 starts restart`, [{ t: 210 }], led],
+  ["the first event has a time after its end", `900 ${wait}; 0 ${wait}; ${reelects}`, [{ step: 2, t: 210 }], led],
   ["another step follows", `${wait}; ${reelects}; ${wait}`, [{ step: 1 }], led],
   ["it begins on line 3 and ends on line 12", `S1 serves 3; 100 ${reelects}`, [{ events: [3, 12] }], led],
   ["the leader resumes", 'step {"pause":[3]}; 500 step {"resume":[3]}', [{ step: 2, isResumed: true }], led],

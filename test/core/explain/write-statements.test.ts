@@ -74,6 +74,11 @@ test.each<[string, object, string[]]>([
   ],
   ["a quorum has only the first write", { steps: [{ write: 1 }, unsent, { fail: [3] }] }, ["lost"]],
   ["the scenario has no write", { servers: zxids("1:1", "1:1", "1:1"), steps: [{ fail: [3] }] }, []],
+  [
+    "the scenario has no write, although a follower's return commits one from before",
+    { servers: zxids("1:8", "1:8", "1:9"), steps: [{ fail: [1] }, { restart: [1] }, { fail: [3] }] },
+    [],
+  ],
   ["the leader stays", { steps: [unsent, { fail: [1] }, { restart: [1] }] }, []],
 ])("the fate of writes is told once if %s", async (_, scenario, kinds) => {
   const lines = await simulateScenario({ servers: 3, leader: 3, ...scenario });
@@ -131,6 +136,25 @@ test.each<[string, object[], string[]]>([
 ])("a lost write in a snapshot is told once if its server %s", async (_, later, kinds) => {
   const told = await tell({ servers: zxids("1:8", "1:8", "1:8"), leader: 3, steps: [...inSnapshot, ...later] });
   expect(told.map(({ kind }) => kind)).toEqual(kinds);
+});
+
+/** Only S2 and S3 have the write, and S3 takes a snapshot with it. Then S2 is wiped, and S1 leads. */
+const wipedAfterSnapshot = [
+  ...[{ fail: [1] }, { write: 1 }, { fail: [2, 3] }, { restart: [2, 3] }],
+  ...[{ fail: [2, 3] }, { wipe: [2] }, { restart: [1, 2] }],
+];
+
+test.each<[string, object, object[], string]>([
+  ["was acknowledged", { servers: zxids("1:8", "1:8", "1:8"), leader: 3 }, wipedAfterSnapshot, "committed-lost"],
+  [
+    "may have been acknowledged",
+    { servers: zxids("0", "1:5", "2:1") },
+    [{ start: [1, 2, 3], for: 204 }, { fail: [3] }],
+    "lost",
+  ],
+])("a write that stays in a snapshot is also told as lost if it %s", async (_, cluster, steps, kind) => {
+  const told = await tell({ ...cluster, steps: [...steps, { restart: [3] }] });
+  expect(told).toMatchObject([{ kind }, { kind: "stays-in-tree", sids: [3] }]);
 });
 
 test("statements of different kinds are in the order of their steps and times", () => {

@@ -102,6 +102,7 @@ test.each<Case<string | undefined>>([
   ["it crashes", `S3 DOWN crash; ${electS2}`, ledLogs, messages.leaderLeaves(3, "down")],
   ["it loses its quorum", `S3 LOOKING quorum-lost; ${electS2}`, ledLogs, messages.leaderDeserted(3)],
   ["it steps down", `S3 LOOKING left; ${electS2}`, ledLogs, messages.leaderLeaves(3, "gives-up")],
+  ["a step pauses it", `${wait}; step {"pause":[3]}; ${electS2}`, ledLogs, undefined],
   ["it exits after the election", `${electS2}; S3 DOWN exited`, ledLogs, undefined],
   ["it falls silent", replacesSilently, ledLogs, messages.leaderLeaves(3, "silent")],
   ["it is found crashed later", `${replacesSilently}; S3 DOWN crash`, ledLogs, messages.leaderLeaves(3, "down")],

@@ -2,6 +2,7 @@
 import { expect, test } from "vitest";
 import { type Conclusion, conclusionOf } from "../../../src/core/explain/conclusion.ts";
 import { messages as electionTable } from "../../../src/core/messages/election-table.en.ts";
+import type { ResultEvent } from "../../../src/core/trace/format/events.ts";
 import type { ZooKeeperView } from "../../../src/core/trace/trace-view.ts";
 import { messages } from "../../../src/core/views/explain-short/messages.en.ts";
 import { renderShortExplanation } from "../../../src/core/views/explain-short/render.ts";
@@ -44,6 +45,15 @@ test.each([
 ])("servers have lost only if the election is over: logs that %s", (_, t, hasLosers) => {
   const lines = explain(traceOf(`${allVote}; S3 counts 2,3`, { ...logs, result: { t } }));
   expect(lines.some((line) => line.startsWith("Why "))).toBe(hasLosers);
+});
+
+test("no server has lost if the logs end with two leaders, and do not show whether the newer one still leads", () => {
+  const script = "S1 starts; S2 starts; S1 elects 1 1,3; 5 S2 elects 2 2,3";
+  const servers = traceOf(script, logs).trace.result?.servers as ResultEvent["servers"];
+  const withDoubt = servers.map((one) => (one.sid === 2 ? { ...one, inferred: true as const } : one));
+  const lines = explain(traceOf(script, { ...logs, result: { t: 50, leader: null, servers: withDoubt } }));
+  expect(lines[0]).toMatch(/^S1 and S2 are LEADING at the same time.* do not show/);
+  expect(lines.filter((line) => line.startsWith("Why "))).toEqual([]);
 });
 
 test.each([true, false])("an expected leader is named only if it does not lead: met is %s", (met) => {

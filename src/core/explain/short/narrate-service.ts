@@ -52,6 +52,7 @@ export class ServiceNarrator {
 
   /** The item gets the time of the event before `nextIndex`. */
   #tellOutage(outage: Outage, nextIndex: number, { step }: ZooKeeperSegment): void {
+    // Only in an edited trace can the first event have a time after an outage.
     if (nextIndex === 0) return;
     this.#untoldOutages.shift();
     const { view } = this.#timeline;
