@@ -127,6 +127,22 @@ test("committed writes that one election loses share a statement, although diffe
   ]);
 });
 
+const twoWrites = [
+  { write: 1, for: 10 },
+  { write: 1, for: 10 },
+];
+
+test.each<[string, number, object[]]>([
+  [
+    "deleted",
+    3,
+    [{ pause: [1, 2], for: 10 }, ...twoWrites, { fail: [1, 2, 3] }, { restart: [1, 2] }, { restart: [3] }],
+  ],
+  ["survived", 5, [{ pause: [1, 4, 5], for: 10 }, ...twoWrites, { fail: [1, 3, 4, 5] }, { restart: [1, 4, 5] }]],
+])("the writes of two steps share a statement if both have the fate %j", async (kind, servers, steps) => {
+  expect(await tell({ servers, leader: 3, steps })).toMatchObject([{ kind, ranges: [[1n, 2n]] }]);
+});
+
 /** S3 takes a snapshot with its unsent write, and fails before another server gets it. */
 const inSnapshot = [unsent, { fail: [1, 2, 3] }, { restart: [1, 3], for: 203 }, { fail: [3] }, { restart: [2] }];
 
