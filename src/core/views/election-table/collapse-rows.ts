@@ -79,9 +79,9 @@ export function countAllRows(steps: readonly StepRows[]): number {
 
 function collapseToOneRow(step: StepRows): StepRows {
   const rows = step.rows.filter((row) => !mustStay(row));
-  const [first] = rows;
-  const end = rows.at(-1);
-  if (!first || !end || first === end) return step;
+  const [first, ...later] = rows;
+  const end = later.at(-1);
+  if (!first || !end) return step;
   const { cause } = first;
   // The votes further down need a row of epochs or zxids in the middle of the step.
   if (!("joins" in cause) || rows.some((row) => row.data && row !== end)) return step;
