@@ -165,6 +165,16 @@ describe("until: elected", () => {
     expect(reported.changes(2).at(-1)).toBe("2202 3 LOOKING quorum-lost");
   });
 
+  test("the step in which a leader gets its quorum back does not wait for the leader's next check", async () => {
+    // S1 chooses S3 with the others, but can connect to it only after the heal.
+    const withoutS1 = [{ start: [1, 2, 3], for: 100 }, { cut: [{ from: 1, to: 3 }] }];
+    const steps = [...withoutS1, { fail: [2], for: 100 }, { heal: true }];
+    const reported = await runScenario({ servers: 3, until: "elected", steps });
+    // The check is due one tick, or 2000 ms, after the first quorum.
+    expect(reported.result.leader).toBe(3);
+    expect(reported.result.t).toBeLessThan(2000);
+  });
+
   test("a write does nothing, even if it is meant for only some servers", async () => {
     const steps = [{ start: [1, 2, 3] }, { write: { n: 1, reach: [1] } }];
     const reported = await runScenario({ servers: 3, until: "elected", steps });

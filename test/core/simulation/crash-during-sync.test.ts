@@ -56,6 +56,13 @@ test("a leader that crashes after writing currentEpoch has not started to synchr
   expect(reported.of("phase", ({ phase }) => phase === "synchronization")).toEqual([]);
 });
 
+test("a leader at its crash point does not answer a follower that registers in the same ms", async () => {
+  // S1 completes the quorum. Without latency, an answer to S2 would arrive before the crash.
+  const steps = [{ start: [1, 2, 3] }, { fail: [3], at: "epoch-accepted", for: 0 }];
+  const { result } = await runScenario({ servers, network: { latency: 0 }, steps });
+  expect(result.servers.map(({ acceptedEpoch }) => acceptedEpoch)).toEqual([1, 1, 2]);
+});
+
 test("a step that ends at a crash point is not reported as settled", async () => {
   const steps = [{ start: [1, 2, 3] }, { fail: [3], at: "epoch-written", for: 1 }];
   expect((await runScenario({ servers, steps })).of("settled")).toEqual([]);

@@ -113,6 +113,13 @@ test.each<[StateReason, LeaderState["stage"], boolean]>([
   expect(s1.paused).toBe(isPaused);
 });
 
+test("the followers of a leader that starts an election notice it in the same ms", async () => {
+  const { ensemble, s1 } = await ensembleAfter([{ wait: 1 }], { leader: 3 });
+  ensemble.startElection(ensemble.node(3), "quorum-lost");
+  ensemble.runDueEvents();
+  expect(s1.electionState?.peerState).toBe("LOOKING");
+});
+
 test.each([
   ["1:4", false],
   ["1:5", true],

@@ -2,7 +2,8 @@
 import { describe, expect, test } from "vitest";
 import { findLeaderBefore } from "../../../src/core/simulation/simulate.ts";
 import { describeTracedScenario, traceHeader } from "../../../src/core/simulation/trace-header.ts";
-import { read } from "../scenario/helpers.ts";
+import type { Header } from "../../../src/core/trace/format/events.ts";
+import { faultsOf, read } from "../scenario/helpers.ts";
 import { runScenario } from "./run-scenario.ts";
 
 describe("a step runs until the cluster settles", () => {
@@ -228,6 +229,11 @@ describe("the header of a trace", () => {
     const header = traceHeader(cluster);
     expect(Object.entries({ ...header, ...header.cluster }).filter(([, value]) => value === undefined)).toEqual([]);
     expect(await read(JSON.stringify(describeTracedScenario(header, "t").data), "cluster.json")).toEqual(cluster);
+  });
+
+  test("of a counterexample from `check` cannot be run again", async () => {
+    const header = { ...traceHeader(await read("servers: 3")), check: {} } as Header;
+    expect(await faultsOf(() => describeTracedScenario(header, "t"))).toEqual(["counterexampleRerun"]);
   });
 
   test("names the preset", async () => {

@@ -95,6 +95,11 @@ describe("the count of votes", () => {
     expect(supportersWritten(first, next)).toEqual(["1,2", ...written]);
   });
 
+  test("is taken again if only the server's clock changes, as when a log corrects it", () => {
+    const next = holding(votesOf("11"), before.proposal, 2);
+    expect(supportersWritten({ ...next, logicalClock: 1 }, next)).toEqual(["1,2"]);
+  });
+
   test("is not taken again while the server's state is the same", () => {
     const state = holding(votesOf("1"));
     const count = vi.spyOn(state.recvset, "supporters");
