@@ -327,8 +327,7 @@ export class LeaderConnections {
     const side = this.#sideOf(leader, sid);
     if (!side) return;
     this.#drop(leader, side.link.learner, side);
-    const connections = this.#connectionsByNode.get(side.link.learner);
-    if (connections) connections.leaveReason = "leader-behind";
+    this.#connectionsOf(side.link.learner).leaveReason = "leader-behind";
   }
 
   #whyLearnerGivesUp(node: Node, side: ConnectionToLeader): StateReason | undefined {

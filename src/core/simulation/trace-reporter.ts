@@ -116,7 +116,7 @@ export class TraceReporter {
   /** Emits a LOOKING server's vote count if it has changed. */
   tally(t: number, node: ReportedServer): void {
     const { electionState } = node;
-    if (electionState?.peerState !== "LOOKING" || electionState.proposal.leader === null) return;
+    if (electionState?.peerState !== "LOOKING") return;
     const { proposal: vote, logicalClock: electionEpoch, recvset: votes } = electionState;
     const lastTally = this.#lastTallies.get(node);
     if (lastTally?.votes === votes && lastTally.vote === vote && lastTally.electionEpoch === electionEpoch) return;

@@ -241,8 +241,6 @@ function toZabEvent(
     }
     case "logged":
       return { type: "logged", t, sid, leader, count: effect.count, zxid: effect.zxid };
-    default:
-      return undefined;
   }
 }
 
