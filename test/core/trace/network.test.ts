@@ -8,7 +8,7 @@ import { defaultLatency, linkLatency, NetworkSplit } from "../../../src/core/tra
 import { Pauses } from "../../../src/core/trace/trackers/pauses.ts";
 import { Reachability } from "../../../src/core/trace/trackers/reachability.ts";
 import { findServersAhead, findStuckServers } from "../../../src/core/trace/trackers/stuck-servers.ts";
-import { clusterOf, crashes, inLogs, looks, type Story, settled, starts, state, step, tell } from "./story.ts";
+import { clusterOf, crashes, inLogs, looks, type Story, settled, starts, state, step, tell, votes } from "./story.ts";
 
 const split = (sides: string) => ({ partition: sides.split("/").map((side) => side.split(",").map(Number)) });
 
@@ -140,6 +140,7 @@ test("a silent server is unreachable until its state changes, and one that is DO
 test.each<[string, Story, boolean]>([
   ["a change of role", looks(2), true],
   ["a crash", crashes(2), false],
+  ["a vote with a later version's field `to`", [votes(2, 2, { to: "DOWN" })], true],
   ["a restart", [step({ restart: [2] })], false],
 ])("after %s, a paused server is still paused: %s", (_, story, isPaused) => {
   const { events } = tell({ leader: 3 }, step({ pause: [2] }), story).trace;

@@ -118,6 +118,12 @@ describe("leaderships", () => {
     ]);
   });
 
+  test("a leader keeps its term after a pause, whatever fields a later version adds to the step", () => {
+    const resume = { ...step(9, { resume: [1] }), sid: 1, to: "LEADING", term: 8 };
+    const events = [state(0, 1, "LEADING", { term: 7 }), step(5, { pause: [1] }), resume];
+    expect(new TraceView(buildTrace(null, events)).leaderships.map(({ term }) => term)).toEqual([7, 7]);
+  });
+
   test("a leader that crashes while paused does not lead after it restarts", () => {
     const events = [step(0, { pause: [1] }), state(5, 1, "DOWN"), state(9, 1, "LOOKING"), step(10, { resume: [1] })];
     expect(new TraceView(buildTrace(1, events, 20)).leaderships.map(linesOf)).toEqual([[null, 2]]);
