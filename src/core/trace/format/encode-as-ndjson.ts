@@ -48,7 +48,7 @@ export function zxidsToHex(value: unknown): unknown {
 }
 
 function holdsBigint(value: unknown): boolean {
-  if (typeof value !== "object" || value === null) return typeof value === "bigint";
+  if (typeof value !== "object") return typeof value === "bigint";
   if (Array.isArray(value)) return value.some(holdsBigint);
   for (const key in value) if (holdsBigint(value[key as keyof typeof value])) return true;
   return false;
