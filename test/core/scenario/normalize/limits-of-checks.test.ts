@@ -154,6 +154,11 @@ describe("steps, network and timing", () => {
   });
 });
 
+test("only a start that gives a member list has the field `members`", async () => {
+  const { steps } = await read("servers: 3\nsteps: [{ start: [1, 2], members: [1, 2] }, { start: [3] }]");
+  expect(steps.map(({ action }) => "members" in action)).toEqual([true, false]);
+});
+
 describe("next to another error, a step is blamed only if the user wrote it", () => {
   testFaults([
     [`${servers("state: down")}epoch: x`, "epoch expected"],
