@@ -1,7 +1,17 @@
 import type { MessagePart } from "../../errors/error-codes.ts";
 import type { Path } from "../../errors/field-path.ts";
 import { majorityOf } from "../../trace/cluster/quorum.ts";
-import { counterOf, epochOf, firstOfEpoch, hexZxid, isEpochStart, parseZxid, readZxid, shortZxid } from "../../zxid.ts";
+import {
+  counterOf,
+  epochOf,
+  firstOfEpoch,
+  hexZxid,
+  higherZxid,
+  isEpochStart,
+  parseZxid,
+  readZxid,
+  shortZxid,
+} from "../../zxid.ts";
 import type { Cluster, Server } from "../model/cluster.ts";
 import { unknownZxid } from "../model/defaults.ts";
 import { type Report, serversIn } from "../model/description.ts";
@@ -80,7 +90,7 @@ function diskOf(data: ServerData): Pick<Server, "log" | "history" | "zxid" | "sn
     // A snapshot from the start of an epoch, such as 3:0, is newer than the last transaction.
     const newest = history.at(-1)?.[1] ?? 0n;
     const { snapshot: taken = 0n } = snapshot;
-    return { history, zxid: isEpochStart(taken) && taken > newest ? taken : newest, ...snapshot };
+    return { history, zxid: isEpochStart(taken) ? higherZxid(taken, newest) : newest, ...snapshot };
   }
   if (!log) return { zxid: readZxid(data.zxid ?? 0), ...snapshot };
   const last = log.at(-1);
@@ -129,7 +139,7 @@ function fillUnknownZxids(servers: readonly ServerData[], report: Report): Serve
     const last = parseZxid(history?.at(-1)?.[1] ?? log?.at(-1) ?? zxid ?? 0);
     return typeof last === "bigint" ? [last] : [];
   });
-  const highest = known.reduce((max, zxid) => (zxid > max ? zxid : max), 0n);
+  const highest = known.reduce(higherZxid, 0n);
   return servers.map((server, index) => {
     if (server.zxid !== unknownZxid) return server;
     if (known.length === 0) report({ path: ["servers", index, "zxid"], fault: ["noOtherZxid"] });
