@@ -161,7 +161,7 @@ describe("an invalid trace", async () => {
 
   test("given to simulate gets a pointer to the commands that read traces", async () => {
     expect(await problemsOf("simulate", "trace.ndjson", lines.join("\n"))).toEqual([
-      " this input is a trace, not a scenario; read it with zk-elect table or zk-elect explain, or continue it with --then",
+      " this input is a trace, not a scenario; read it with zk-elect table or zk-elect explain. If it comes from a simulation, you can also continue it with --then",
     ]);
   });
 

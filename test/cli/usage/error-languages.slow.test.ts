@@ -76,7 +76,9 @@ describe("with --lang zh-CN, the program", () => {
     ["simulate empty.yaml", ["empty.yaml: 内容为空，应为场景描述（JSON、YAML 或 zoo.cfg）"]],
     [
       "simulate trace.ndjson",
-      ["trace.ndjson: 是 trace，不是场景描述；请用 zk-elect table 显示，用 zk-elect explain 解释，或用 --then 继续"],
+      [
+        "trace.ndjson: 是 trace，不是场景描述；请用 zk-elect table 显示，或用 zk-elect explain 解释。如果它来自模拟，也可以用 --then 继续",
+      ],
     ],
     ["simulate five-server-restar", ['没有场景或文件 "five-server-restar"；是否想写 five-server-restart？']],
     ["simulate .", [".: simulate 不能读取配置目录；要检查它，请运行：zk-elect diagnose . --lang zh-CN"]],

@@ -230,12 +230,12 @@ describe("input that is not a scenario", () => {
     [
       "a trace",
       '{"type":"trace","version":1,"source":"simulation"}\n{"type":"step"}\n',
-      "this input is a trace, not a scenario; read it with zk-elect table or zk-elect explain, or continue it with --then",
+      "this input is a trace, not a scenario; read it with zk-elect table or zk-elect explain. If it comes from a simulation, you can also continue it with --then",
     ],
     [
       "a trace as an array",
       '[\n{ "version": 1, "type": "trace" },\n{ "type": "step" }]',
-      "this input is a trace, not a scenario; read it with zk-elect table or zk-elect explain, or continue it with --then",
+      "this input is a trace, not a scenario; read it with zk-elect table or zk-elect explain. If it comes from a simulation, you can also continue it with --then",
     ],
     [
       "a server log",
