@@ -80,6 +80,30 @@ describe("a fix", () => {
     expect(await withS2(...followerEntries)).not.toContain("Caution");
   });
 
+  test.each([
+    [1, 1, 1],
+    [1, 2, 1],
+    [1, 2, 2],
+  ])("names no server as needed if the containers have the ids %i, %i and %i", async (...ids) => {
+    const environmentOf = (id: number) => ({ ZOO_MY_ID: ids[id - 1] ?? id, ZOO_SERVERS: serverLines() });
+    const files = composeFile(services((id) => ({ image: "zookeeper:3.9", environment: environmentOf(id) })));
+    const report = await reportOf(files);
+    expect(report).toContain("Give each container its own ZOO_MY_ID");
+    expect(report).not.toContain("Caution");
+  });
+
+  test("names the needed servers despite a shared id if a leader shows who serves", async () => {
+    const { findings, situation } = await diagnoseFiles({
+      ...twoOfThree,
+      "zk1.log": logOf(1, ...followerEntries, ...repeatedRefusals(2)),
+      "zk1/myid": "1\n",
+      "zk2/myid": "1\n",
+      "zk3/myid": "3\n",
+    });
+    expect(findings).toContainEqual(expect.objectContaining({ kind: "duplicate-sid" }));
+    expect(situation).toMatchObject({ needed: [1, 3] });
+  });
+
   test("that lacks the warning is caught by the check of all fixes", async () => {
     const files = { ...twoOfThree, "zk1.log": logOf(1, ...followerEntries, ...repeatedRefusals(2), blockedCommand) };
     const { situation, ...withoutSituation } = await diagnoseFiles(files);
