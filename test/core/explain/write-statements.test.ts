@@ -183,8 +183,11 @@ test("statements of different kinds are in the order of their steps and times", 
   ]);
 });
 
-test("a loss is told when the new leader serves, and not when it is elected", async () => {
-  const view = viewOfLines(await simulateScenario({ servers: 3, leader: 3, steps: [unsent, { fail: [3] }] }));
+test.each([
+  ["lost", unsent],
+  ["kept", { write: 1 }],
+])("a write is told as %s when the new leader serves, and not when it is elected", async (kind, write) => {
+  const view = viewOfLines(await simulateScenario({ servers: 3, leader: 3, steps: [write, { fail: [3] }] }));
   const { serving } = timelineOf(view).terms.at(-1) ?? {};
-  expect(findWriteStatements(timelineOf(view))).toMatchObject([{ kind: "lost", t: serving?.event.t }]);
+  expect(findWriteStatements(timelineOf(view))).toMatchObject([{ kind, t: serving?.event.t }]);
 });
