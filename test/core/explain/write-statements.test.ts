@@ -143,6 +143,15 @@ test.each<[string, number, object[]]>([
   expect(await tell({ servers, leader: 3, steps })).toMatchObject([{ kind, ranges: [[1n, 2n]] }]);
 });
 
+test("uncommitted writes of two steps share a statement, which cites both proposals", async () => {
+  const steps = [{ pause: [1, 2], for: 10 }, ...twoWrites];
+  const view = viewOfLines(await simulateScenario({ servers: 3, leader: 3, steps }));
+  const proposals = view.ofType("propose").map(({ line }) => line);
+  expect(findWriteStatements(timelineOf(view))).toMatchObject([
+    { kind: "open", ranges: [[1n, 2n]], step: 3, events: expect.arrayContaining(proposals) },
+  ]);
+});
+
 /** S3 takes a snapshot with its unsent write, and fails before another server gets it. */
 const inSnapshot = [unsent, { fail: [1, 2, 3] }, { restart: [1, 3], for: 203 }, { fail: [3] }, { restart: [2] }];
 
