@@ -21,11 +21,11 @@ test("a collected view has only the selected events, and each keeps its line in 
   expect(print(printer, "S1 starts; S2 starts")).toEqual(["vote 3", "vote 5"]);
 });
 
-test.each([
-  ["has a row for each with --full", true, true],
-  ["leaves some out without --full", undefined, false],
-] as const)("a table of more steps than fit on a screen %s", (_, full, isWhole) => {
-  const printer = createElectionTablePrinter({ format: "table", full }, "table", plainStyle);
-  const table = print(printer, 'step {"heal":true};'.repeat(40), { leader: 3 }) ?? "";
-  expect(table.match(/heals/g)?.length === 40).toBe(isWhole);
+test("a table of more steps than fit on a screen has a row for each only with --full", () => {
+  const countRows = (full?: true) => {
+    const printer = createElectionTablePrinter({ format: "table", full }, "table", plainStyle);
+    return print(printer, 'step {"heal":true};'.repeat(40), { leader: 3 })?.match(/heals/g)?.length;
+  };
+  expect(countRows(true)).toBe(40);
+  expect(countRows()).toBeLessThan(40);
 });
