@@ -2,6 +2,7 @@
 import { expect, test } from "vitest";
 import type { WriteStatement } from "../../../src/core/explain/short/statements.ts";
 import { messages } from "../../../src/core/messages/election-table.en.ts";
+import { messages as chinese } from "../../../src/core/messages/election-table.zh-CN.ts";
 import { symbolsFor } from "../../../src/core/render/style.ts";
 import { findRowsOfAllSteps } from "../../../src/core/views/election-table/build-rows.ts";
 import { type CellState, isSameCellState, isUnresponsive } from "../../../src/core/views/election-table/cells.ts";
@@ -274,6 +275,14 @@ test.each([
   const servers = { sids: [1], left: [2], leader: 3, keptBy: [4] };
   const claim = { kind, ranges: [[5n, 5n]], ...servers, doubt: undefined, byEpoch: false, isSnapshot: false } as const;
   expect(describeRanges(claim, messages, String)).toBe(sentence);
+});
+
+test.each([
+  [[3], false],
+  [[1, 3], true],
+])("if %j had a surviving write, the new leader is called one of these servers: %s", (sids, isOneOfThem) => {
+  expect(messages.survived(writes, 3, sids).includes("one of these servers")).toBe(isOneOfThem);
+  expect(chinese.survived(writes, 3, sids).includes("其中之一")).toBe(isOneOfThem);
 });
 
 test("a catch-up has a note only for the last leader, and only if no row of zxids shows it", () => {
