@@ -137,12 +137,12 @@ test("a silent server is unreachable until its state changes, and one that is DO
   expect(reachability.reachedBy(1)).toEqual([1, 2]);
 });
 
-test.each<[string, Story, boolean]>([
-  ["a change of role", looks(2), true],
-  ["a crash", crashes(2), false],
-  ["a vote with a later version's field `to`", [votes(2, 2, { to: "DOWN" })], true],
-  ["a restart", [step({ restart: [2] })], false],
-])("after %s, a paused server is still paused: %s", (_, story, isPaused) => {
+test.each<[string, boolean, Story]>([
+  ["a change of role", true, looks(2)],
+  ["a crash", false, crashes(2)],
+  ["a vote with a later version's field `to`", true, [votes(2, 2, { to: "DOWN" })]],
+  ["a restart", false, [step({ restart: [2] })]],
+])("after %s, a paused server is still paused: %s", (_, isPaused, story) => {
   const { events } = tell({ leader: 3 }, step({ pause: [2] }), story).trace;
   expect(events.reduce((pauses, event) => pauses.after(event), Pauses.none).has(2)).toBe(isPaused);
 });
