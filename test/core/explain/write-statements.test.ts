@@ -144,11 +144,34 @@ test.each<[string, number, object[]]>([
 });
 
 test("uncommitted writes of two steps share a statement, which cites both proposals", async () => {
-  const steps = [{ pause: [1, 2], for: 10 }, ...twoWrites];
+  const steps = [{ pause: [1, 2], for: 10 }, ...twoWrites, { wait: 1 }];
   const view = viewOfLines(await simulateScenario({ servers: 3, leader: 3, steps }));
   const proposals = view.ofType("propose").map(({ line }) => line);
   expect(findWriteStatements(timelineOf(view))).toMatchObject([
-    { kind: "open", ranges: [[1n, 2n]], step: 3, events: expect.arrayContaining(proposals) },
+    { kind: "open", ranges: [[1n, 2n]], step: 4, events: expect.arrayContaining(proposals) },
+  ]);
+});
+
+test("uncommitted writes that different servers have do not share a statement", async () => {
+  const steps = [
+    { pause: [1, 4, 5], for: 10 },
+    { write: 1, for: 10 },
+    { pause: [2], for: 10 },
+    { write: 1, for: 10 },
+  ];
+  expect(await tell({ servers: 5, leader: 3, steps })).toMatchObject([
+    { kind: "open", ranges: [[1n, 1n]], sids: [2, 3] },
+    { kind: "open", ranges: [[2n, 2n]], sids: [3] },
+  ]);
+});
+
+test("writes that one server deletes in different steps are each told in their own step", async () => {
+  const deletesWrite = [unsent, { fail: [3] }, { restart: [3] }];
+  const leadsAgain = [{ fail: [1, 2] }, { restart: [1, 2] }];
+  const told = await tell({ servers: 3, leader: 3, steps: [...deletesWrite, ...leadsAgain, ...deletesWrite] });
+  expect(told.filter(({ kind }) => kind === "deleted")).toMatchObject([
+    { sids: [3], step: 3 },
+    { sids: [3], step: 8 },
   ]);
 });
 

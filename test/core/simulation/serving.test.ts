@@ -174,6 +174,18 @@ test("a leader in discovery refuses a follower with newer data, which leaves for
   expect(reported.changes(1).filter((change) => change.startsWith("257 2"))).toEqual(["257 2 LOOKING leader-behind"]);
 });
 
+test("a leader does not wait for a refused follower that is paused before it learns of the refusal", async () => {
+  // As above, but S2 is paused while its ACKEPOCH is on the way.
+  const reported = await runScenario({
+    servers: [1, { sid: 2, zxid: 5 }, 3],
+    network: { slow: [{ from: 1, to: 3, latency: 50 }] },
+    steps: [{ start: [1, 3], for: 252 }, { start: [2], for: 4 }, { pause: [2] }],
+  });
+  expect(reported.of("refuse")).toMatchObject([{ t: 257, sid: 3, from: 2 }]);
+  // A timeout for S2 would take several ticks of 2000 ms.
+  expect(reported.result.t).toBeLessThan(2000);
+});
+
 const zxids = (simulation: SimulationRun) => simulation.result.servers.map(({ lastZxid }) => zxidText(lastZxid ?? -1n));
 
 describe("a write that reaches only some servers", () => {
