@@ -80,16 +80,43 @@ describe("a fix", () => {
     expect(await withS2(...followerEntries)).not.toContain("Caution");
   });
 
+  const configOf = (count: number) => cfg([1, 2, 3, 4, 5].slice(0, count), "autopurge.purgeinterval=1");
+  const withIds = (count: number, ids: readonly number[]): Files => ({
+    "zoo.cfg": configOf(count),
+    ...Object.fromEntries(ids.map((id, at) => [`${"abcde"[at]}/myid`, `${id}\n`])),
+  });
+
   test.each([
-    [1, 1, 1],
-    [1, 2, 1],
-    [1, 2, 2],
-  ])("names no server as needed if the containers have the ids %i, %i and %i", async (...ids) => {
-    const environmentOf = (id: number) => ({ ZOO_MY_ID: ids[id - 1] ?? id, ZOO_SERVERS: serverLines() });
-    const files = composeFile(services((id) => ({ image: "zookeeper:3.9", environment: environmentOf(id) })));
-    const report = await reportOf(files);
-    expect(report).toContain("Give each container its own ZOO_MY_ID");
-    expect(report).not.toContain("Caution");
+    { count: 3, ids: [1, 2, 3], needed: [] },
+    { count: 3, ids: [1, 2, 1], needed: [1, 2] },
+    { count: 3, ids: [1, 3, 3], needed: [1, 3] },
+    { count: 3, ids: [1, 1, 1], needed: [] },
+    { count: 3, ids: [2, 2], needed: [] },
+    { count: 3, ids: [1, 2], needed: [] },
+    { count: 3, ids: [1, 2, 4], needed: [1, 2] },
+    { count: 2, ids: [0, 1], needed: [] },
+    { count: 2, ids: [1], needed: [1, 2] },
+    { count: 5, ids: [1, 2, 3, 3, 3], needed: [1, 2, 3] },
+  ])("names $needed as needed if $count members have the myid files $ids", async ({ count, ids, needed }) => {
+    expect((await diagnoseFiles(withIds(count, ids))).situation?.needed ?? []).toEqual(needed);
+  });
+
+  test("of another problem warns before a rolling restart while two of three servers share an id", async () => {
+    expect(await reportOf(withIds(3, [1, 2, 2]))).toMatch(
+      /purgeInterval were not set\. Fix: Caution: the ensemble may have .* one of S1 and S2 ends the quorum/,
+    );
+  });
+
+  test.each([
+    { count: 3, pods: 2, needed: [1, 2] },
+    { count: 2, pods: 1, needed: [] },
+  ])("names $needed as needed if $count members have $pods pods", async ({ count, pods, needed }) => {
+    const { findings, situation } = await diagnoseFiles({
+      "zoo.cfg": configOf(count).replace(/zk(\d)/g, (_, id) => `zk-${id - 1}.zk-hs`),
+      "zk.yaml": `apiVersion: apps/v1\nkind: StatefulSet\nmetadata:\n  name: zk\nspec:\n  replicas: ${pods}\n`,
+    });
+    expect(findings).toContainEqual(expect.objectContaining({ kind: "scaled-down" }));
+    expect(situation?.needed ?? []).toEqual(needed);
   });
 
   test("names the needed servers despite a shared id if a leader shows who serves", async () => {
