@@ -74,7 +74,7 @@ export const messages = {
     effect: ({ wanted, isRequired }) => {
       if (isRequired) return `The container exits at startup, because ${wanted} is missing.`;
       return isIdVariable(wanted)
-        ? "Every container gets the default server id, which is 1."
+        ? `A container without ${wanted} gets the default id, which is 1.`
         : "Each container runs standalone, not as part of an ensemble.";
     },
     fix: (finding, names) => {

@@ -70,7 +70,9 @@ export const messages = {
         : `这个镜像不读取 ${name}，只读取 ${wanted}。`,
     effect: ({ wanted, isRequired }) => {
       if (isRequired) return `由于缺少 ${wanted}，容器在启动时退出。`;
-      return isIdVariable(wanted) ? "容器会使用默认 ID（1）。" : "每个容器都以单机模式运行，没有其他成员。";
+      return isIdVariable(wanted)
+        ? `没有设置 ${wanted} 的容器会使用默认 ID（1）。`
+        : "每个容器都以单机模式运行，没有其他成员。";
     },
     fix: (finding, names) => {
       const { name, wanted, servers, isRequired } = finding;
