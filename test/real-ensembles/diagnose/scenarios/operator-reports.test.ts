@@ -94,11 +94,40 @@ describe("a fix", () => {
     { count: 3, ids: [2, 2], needed: [] },
     { count: 3, ids: [1, 2], needed: [] },
     { count: 3, ids: [1, 2, 4], needed: [1, 2] },
+    { count: 1, ids: [1], needed: [] },
     { count: 2, ids: [0, 1], needed: [] },
     { count: 2, ids: [1], needed: [1, 2] },
     { count: 5, ids: [1, 2, 3, 3, 3], needed: [1, 2, 3] },
   ])("names $needed as needed if $count members have the myid files $ids", async ({ count, ids, needed }) => {
     expect((await diagnoseFiles(withIds(count, ids))).situation?.needed ?? []).toEqual(needed);
+  });
+
+  test.each<[string, Files]>([
+    [
+      "is that of an observer",
+      { ...withIds(3, [1, 2, 4]), "zoo.cfg": `${configOf(3)}server.4=zk4:2888:3888:observer\n` },
+    ],
+    [
+      "repeats the id of a container",
+      {
+        ...composeFile(
+          Object.fromEntries(
+            [1, 2].map((id) => [
+              `zk${id}`,
+              { image: "zookeeper:3.9", environment: { ZOO_MY_ID: id, ZOO_SERVERS: serverLines() } },
+            ]),
+          ),
+        ),
+        "zk1/myid": "1\n",
+        "zoo.cfg": configOf(3),
+      },
+    ],
+    [
+      "lacks the id of a server that serves",
+      { ...withIds(3, [1, 2, 4]), "status.txt": "$ echo srvr | nc zk3 2181\nZxid: 0x100000002\nMode: follower\n" },
+    ],
+  ])("does not count S3 as missing if the third myid file %s", async (_, files) => {
+    expect((await diagnoseFiles(files)).situation).toMatchObject({ needed: [] });
   });
 
   test("of another problem warns before a rolling restart while two of three servers share an id", async () => {
