@@ -130,6 +130,14 @@ describe("a fix", () => {
     expect((await diagnoseFiles(files)).situation).toMatchObject({ needed: [] });
   });
 
+  test("names no server as needed if two of three share an id, and the third myid file is unknown", async () => {
+    const status = "$ echo srvr | nc zk3 2181\nThis ZooKeeper instance is not currently serving requests\n";
+    const neededWith = async (ids: number[]) =>
+      (await diagnoseFiles({ ...withIds(3, ids), "status.txt": status })).situation?.needed ?? [];
+    expect(await neededWith([1, 2])).toEqual([1, 2]);
+    expect(await neededWith([2, 2])).toEqual([]);
+  });
+
   test("of another problem warns before a rolling restart while two of three servers share an id", async () => {
     expect(await reportOf(withIds(3, [1, 2, 2]))).toMatch(
       /purgeInterval were not set\. Fix: Caution: the ensemble may have .* one of S1 and S2 ends the quorum/,
@@ -154,7 +162,6 @@ describe("a fix", () => {
       "zk1.log": logOf(1, ...followerEntries, ...repeatedRefusals(2)),
       "zk1/myid": "1\n",
       "zk2/myid": "1\n",
-      "zk3/myid": "3\n",
     });
     expect(findings).toContainEqual(expect.objectContaining({ kind: "duplicate-sid" }));
     expect(situation).toMatchObject({ needed: [1, 3] });
