@@ -39,6 +39,7 @@ import { maxLineBytes } from "../src/real-ensembles/logs/read/line-scanner.ts";
 import { maxReversedBytes } from "../src/real-ensembles/logs/repair/repair-log.ts";
 import { readAheadPerLog, totalReadAhead } from "../src/real-ensembles/logs/server-states/merge-logs.ts";
 import { maxSearchBytes, maxVoters } from "../src/teaching/check/check-election.ts";
+import { maxIds } from "../src/teaching/check/search/model.ts";
 import { maxFaults } from "../src/wiring/check.ts";
 import { maxRuns } from "../src/wiring/compare.ts";
 import { maxBytesWithoutText } from "../src/wiring/files/io.ts";
@@ -50,6 +51,7 @@ const enforced: Record<string, readonly (number | bigint)[]> = {
   "voting servers": [maxVoters],
   "faults of one kind": [maxFaults],
   "memory that `--states` asks for": [maxSearchBytes],
+  "different states of single servers in one search": [maxIds],
   steps: [scenario.maxSteps],
   "steps that name a role, such as `leader`": [scenario.maxRoleSteps],
   "links in one list (`slow`, `cut`)": [scenario.maxLinks],

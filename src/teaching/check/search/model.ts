@@ -29,6 +29,9 @@ export function splitBits(mask: number): number[] {
   return mask === 0 ? [] : [mask & -mask, ...splitBits(mask & (mask - 1))];
 }
 
+/** A state holds each id in 16 bits. */
+export const maxIds = 65_536;
+
 export class IdOverflowError extends Error {}
 
 /** Gives each distinct value a 16-bit id, starting at 0. Values with the same key count as equal. */
@@ -40,7 +43,7 @@ export class IdTable<Value> {
   idOf(key: string, value: Value): number {
     const known = this.#ids.get(key);
     if (known !== undefined) return known;
-    if (this.#values.length > 0xffff) throw new IdOverflowError();
+    if (this.#values.length >= maxIds) throw new IdOverflowError();
     this.#ids.set(key, this.#values.length);
     return this.#values.push(value) - 1;
   }
