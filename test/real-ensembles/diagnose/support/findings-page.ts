@@ -26,8 +26,10 @@ report or your log.
 
 Each heading is a kind of finding. That name is the \`kind\` in \`--json\`, and the value for \`--ignore\`. Each kind has one example.
 It shows the lines of a small input that reveal the fault, and then what \`diagnose\` says. Your own report also gives the effect and the fix.
+S2 means the server with id 2. A "server line" is a \`server.N=…\` line of the configuration, and those lines form the "server list".
 
-- **Severity** applies while the fault lasts. Errors and warnings give exit code 1, and notes do not.
+- **Severity** applies while the fault lasts. A fault that is over usually becomes a note. Errors and warnings give exit code 1,
+  and notes do not.
 - **Input** says where the fault can show. "Containers" are Compose files, \`docker run\` commands, Kubernetes manifests and pod lists.
 - **Basis** is "observed" if the quoted lines show the fault. It is "inferred" if the fault is only the likeliest cause, or if
   \`diagnose\` concludes it from lines that are missing.`;
@@ -67,8 +69,13 @@ function ruleFilesOf(topic: string): Map<string, string> {
 
 function describeRule({ kind, summary, severities, needs, basis }: AnyRule, file: string): string {
   const bases = typeof basis === "string" ? basis : "observed or inferred";
-  const facts = `Severity: ${severities.join(" or ")}. Input: ${needs.join(", ")}. Basis: ${bases}.`;
+  const facts = `Severity: ${listAlternatives(severities)}. Input: ${needs.join(", ")}. Basis: ${bases}.`;
   return `### \`${kind}\`\n<!-- ${file} -->\n\n${summary}\n\n${facts}`;
+}
+
+/** Returns "error, warning or note". British English has no comma before the "or". */
+function listAlternatives(words: readonly string[]): string {
+  return new Intl.ListFormat("en-GB", { type: "disjunction" }).format(words);
 }
 
 const maxQuotedLines = 3;

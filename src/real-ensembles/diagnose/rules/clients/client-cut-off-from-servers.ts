@@ -10,7 +10,8 @@ import { ofKind } from "../../model/finding.ts";
 export const clientCutOffRule: Rule<"client-cut-off"> = {
   kind: "client-cut-off",
   summary:
-    "A client cannot connect although the servers are healthy. It uses another port, or something blocks the way.",
+    "A client cannot connect, although the servers are healthy. The client uses the wrong port, or something blocks " +
+    "its connections.",
   severities: ["error"],
   needs: ["client logs"],
   basis: "inferred",

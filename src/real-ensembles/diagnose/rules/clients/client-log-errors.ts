@@ -10,9 +10,10 @@ import { isLoopbackAddress } from "../../parse/addresses.ts";
 export const clientLogRule: Rule<"client-log"> = {
   kind: "client-log",
   summary:
-    "A client's log, such as Kafka's, shows trouble. It is an error if the log shows the cause, such as a host name " +
-    "that does not resolve, a denied login, or too small a `jute.maxbuffer`. An expired session is a warning. If " +
-    "the log shows only that no server answers, it is a note, and `diagnose` asks for the servers' logs.",
+    "The log of a client, such as Kafka, shows a problem with ZooKeeper. The finding is an error if the log shows " +
+    "the cause, such as a host name that does not resolve, a denied login, or too small a `jute.maxbuffer`. An " +
+    "expired session is a warning. If the log shows only that no server answers, the finding is a note, and " +
+    "`diagnose` asks for the servers' logs.",
   severities: ["error", "warning", "note"],
   needs: ["client logs"],
   basis: "observed",

@@ -10,8 +10,8 @@ import { classifyTlsError, isKeyStoreError, parseValidityDate } from "../../pars
 export const clientRefusedRule: Rule<"client-refused"> = {
   kind: "client-refused",
   summary:
-    "Clients are rejected because they do not authenticate or do not use TLS. Or TLS with them fails, because a " +
-    "certificate has expired, is missing or is not trusted.",
+    "A server rejects clients that do not authenticate or do not use TLS. This kind also covers TLS handshakes with " +
+    "clients that fail because a certificate has expired, is missing or is not trusted.",
   severities: ["warning"],
   needs: ["server logs"],
   basis: "observed",

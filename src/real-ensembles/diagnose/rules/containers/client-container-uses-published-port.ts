@@ -4,7 +4,9 @@ import { findingFromFiles } from "../../facts/facts.ts";
 
 export const hostPortRule: Rule<"host-port"> = {
   kind: "host-port",
-  summary: "In a Compose file, a client connects to another container at a port of the host.",
+  summary:
+    "In a Compose file, a client connects to a ZooKeeper container at the port that is published on the Docker " +
+    "host. Between containers, only the container's own port works.",
   severities: ["error"],
   needs: ["containers"],
   basis: "observed",

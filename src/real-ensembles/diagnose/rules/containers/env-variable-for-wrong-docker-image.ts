@@ -6,9 +6,9 @@ import { findingFromFiles } from "../../facts/facts.ts";
 export const ignoredVariableRule: Rule<"ignored-variable"> = {
   kind: "ignored-variable",
   summary:
-    "The image does not read a variable that is set in a Compose file or in `docker run`. Examples: `ZOO_MY_ID` " +
-    "for Bitnami's image, which reads `ZOO_SERVER_ID`, or `ZOOKEEPER_SERVER_1` for an image that reads a single " +
-    "list.",
+    "A Compose file or a `docker run` command sets an environment variable that the image does not read. For " +
+    "example, Bitnami's image ignores `ZOO_MY_ID` and reads `ZOO_SERVER_ID`. An image that expects all servers in " +
+    "one variable ignores `ZOOKEEPER_SERVER_1`.",
   severities: ["error"],
   needs: ["containers"],
   basis: "observed",

@@ -22,7 +22,8 @@ const symptoms: readonly Kind[] = [
 export const sidecarRule: Rule<"sidecar"> = {
   kind: "sidecar",
   summary:
-    "Pods have an Istio sidecar, and `quorumListenOnAllIPs` is not set. It is reported only if no leader is shown.",
+    "The pods have an Istio sidecar, and `quorumListenOnAllIPs` is not `true`, so the servers probably cannot reach " +
+    "each other. `diagnose` reports this only if the input shows no leader.",
   severities: ["error"],
   needs: ["containers"],
   basis: "inferred",

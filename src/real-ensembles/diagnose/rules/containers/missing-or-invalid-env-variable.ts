@@ -5,7 +5,8 @@ import { findingFromFiles } from "../../facts/facts.ts";
 export const badVariableRule: Rule<"bad-variable"> = {
   kind: "bad-variable",
   summary:
-    "A variable that the container's image requires is missing, or the server list is in another image's format.",
+    "A container lacks an environment variable that its image requires, or has a server list in the format of a " +
+    "different image.",
   severities: ["error"],
   needs: ["containers"],
   basis: "observed",

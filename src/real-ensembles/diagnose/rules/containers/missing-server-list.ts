@@ -5,8 +5,8 @@ import { findingFromFiles } from "../../facts/facts.ts";
 export const noServerListRule: Rule<"no-server-list"> = {
   kind: "no-server-list",
   summary:
-    "Containers that should form an ensemble, or replicas of one service, have no server list (Compose, `docker " +
-    "run` or Kubernetes).",
+    "Several containers seem meant to form an ensemble, but have no server list. The containers can come from " +
+    "Compose, `docker run` or Kubernetes, and can be replicas of one service.",
   severities: ["error"],
   needs: ["containers"],
   basis: "inferred",

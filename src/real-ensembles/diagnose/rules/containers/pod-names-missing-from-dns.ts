@@ -5,8 +5,8 @@ import { findingsOf } from "../../facts/facts.ts";
 export const podsUnnamedRule: Rule<"pods-unnamed"> = {
   kind: "pods-unnamed",
   summary:
-    "Pods have no DNS names, because their Service selects other pods or is not headless, or because the server " +
-    "lines name another Service.",
+    "The pod names in the server lines do not exist in DNS. The Kubernetes Service selects other pods or is not " +
+    "headless, or the server lines name the wrong Service.",
   severities: ["error"],
   needs: ["containers"],
   basis: "observed",

@@ -5,7 +5,9 @@ import { determineLeadership } from "../../facts/leadership.ts";
 
 export const hastyUpdateRule: Rule<"hasty-update"> = {
   kind: "hasty-update",
-  summary: "A rolling update stopped a server before the previous one was back, as `kubectl get pods -w` shows.",
+  summary:
+    "A rolling update stopped a server before the previously restarted server was back. `diagnose` reads this from " +
+    "the output of `kubectl get pods -w`.",
   severities: ["error"],
   needs: ["containers"],
   basis: "observed",

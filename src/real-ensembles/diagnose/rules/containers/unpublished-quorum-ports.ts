@@ -10,7 +10,9 @@ import { ipOf, isRemoteHost } from "../../parse/addresses.ts";
 
 export const unpublishedRule: Rule<"unpublished"> = {
   kind: "unpublished",
-  summary: "Containers on several hosts do not publish their quorum or election ports.",
+  summary:
+    "The servers run in containers on different hosts, and a container does not publish its quorum port or its " +
+    "election port.",
   severities: ["error"],
   needs: ["containers", "host output"],
   basis: "observed",

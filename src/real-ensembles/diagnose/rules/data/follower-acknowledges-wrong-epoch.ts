@@ -4,7 +4,9 @@ import { findingFromLogs } from "../../facts/facts.ts";
 
 export const otherEpochRule: Rule<"other-epoch"> = {
   kind: "other-epoch",
-  summary: "A follower acknowledges a different epoch than its leader's. A single acknowledgement is a note.",
+  summary:
+    "A follower sends its leader an acknowledgement for the wrong epoch. The finding is a note if this happened " +
+    "once, and otherwise an error.",
   severities: ["error", "note"],
   needs: ["server logs"],
   basis: "observed",

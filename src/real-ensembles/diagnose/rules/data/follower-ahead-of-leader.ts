@@ -5,7 +5,7 @@ import { exceptionMessageOf } from "../../parse/java-errors.ts";
 
 export const aheadOfLeaderRule: Rule<"ahead-of-leader"> = {
   kind: "ahead-of-leader",
-  summary: "A follower has a newer epoch, or a later version of the member list, than its leader.",
+  summary: "A follower has a newer epoch than its leader, or a newer version of the server list.",
   severities: ["error"],
   needs: ["server logs"],
   basis: "observed",

@@ -6,7 +6,7 @@ import { findingFromFiles } from "../../facts/facts.ts";
 
 export const znodesDifferRule: Rule<"znodes-differ"> = {
   kind: "znodes-differ",
-  summary: "A server has a different number of znodes than most others at the same zxid.",
+  summary: "A server has a different number of znodes than most other servers, although they all report the same zxid.",
   severities: ["error"],
   needs: ["status output"],
   basis: "observed",

@@ -4,7 +4,7 @@ import { findingFromLogs } from "../../facts/facts.ts";
 
 export const zxidRolloverRule: Rule<"zxid-rollover"> = {
   kind: "zxid-rollover",
-  summary: "The counter part of the zxid ran out, which forces an election.",
+  summary: "The leader used up the 32-bit transaction counter in the zxid. ZooKeeper then forces an election.",
   severities: ["warning"],
   needs: ["server logs"],
   basis: "observed",

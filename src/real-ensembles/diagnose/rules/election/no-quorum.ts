@@ -15,7 +15,9 @@ import { mayBeRefused } from "../../parse/java-errors.ts";
 
 export const noQuorumRule: Rule<"no-quorum"> = {
   kind: "no-quorum",
-  summary: "Servers look for a leader without success. The finding says which servers are missing, and why.",
+  summary:
+    "Servers keep looking for a leader, but cannot elect one. The report says which servers are missing from the " +
+    "election, and why.",
   severities: ["error"],
   needs: ["server logs"],
   basis: "observed",

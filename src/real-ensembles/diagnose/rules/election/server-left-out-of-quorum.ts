@@ -7,8 +7,9 @@ import { isAmong } from "../../model/finding.ts";
 export const leftOutRule: Rule<"left-out"> = {
   kind: "left-out",
   summary:
-    "The ensemble has a leader, but one server does not join it. That server keeps looking, lists only members that " +
-    "were removed, or believes that it leads. If the votes show why, the finding says so.",
+    "The ensemble has a leader, but one server does not join that leader. The server keeps looking for a leader, " +
+    "lists only servers that were removed, or believes that it is the leader itself. The report gives the reason if " +
+    "the logged votes show one.",
   severities: ["error"],
   needs: ["server logs"],
   basis: "observed",

@@ -9,7 +9,9 @@ import { evidenceAt } from "../../model/occurrence.ts";
 
 export const harmlessRule: Rule<"harmless"> = {
   kind: "harmless",
-  summary: "Lines that look like trouble but are harmless, in a short log that shows nothing else.",
+  summary:
+    "A log has lines that look like a problem but are harmless. `diagnose` explains such lines only if it finds no " +
+    "error and no warning.",
   severities: ["note"],
   needs: ["server logs"],
   basis: "observed",

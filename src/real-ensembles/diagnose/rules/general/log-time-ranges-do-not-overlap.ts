@@ -4,7 +4,7 @@ import { findingFromLogs, singleOccurrence } from "../../facts/facts.ts";
 
 export const otherTimesRule: Rule<"other-times"> = {
   kind: "other-times",
-  summary: "Some logs have no period of time in common.",
+  summary: "Some of the logs cover periods of time that do not overlap.",
   severities: ["note"],
   needs: ["server logs"],
   basis: "observed",

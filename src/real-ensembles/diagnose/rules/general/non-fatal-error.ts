@@ -9,8 +9,9 @@ import { exceptionMessageOf } from "../../parse/java-errors.ts";
 export const mishapRule: Rule<"mishap"> = {
   kind: "mishap",
   summary:
-    "A server logged an error, and then continued. Examples are a failed purge, a damaged snapshot, a missing SASL " +
-    "login, an exceeded quota and a slow synchronization.",
+    "A server logged an error, but kept running. Examples are a failed purge of old files, a damaged snapshot, a " +
+    "missing SASL login, an exceeded quota and a slow synchronization. The finding is usually a warning. Minor " +
+    "cases, such as an exceeded soft quota, are notes.",
   severities: ["warning", "note"],
   needs: ["server logs", "host output"],
   basis: ({ what }) => (what === "answer-misread" ? "inferred" : "observed"),

@@ -4,7 +4,7 @@ import { evidenceOf } from "../../model/occurrence.ts";
 
 export const logCopyRule: Rule<"log-copy"> = {
   kind: "log-copy",
-  summary: "A log repeats another one, and is skipped.",
+  summary: "One log in the input is a copy of another log, or of a part of it. `diagnose` skips the copy.",
   severities: ["note"],
   needs: ["server logs"],
   basis: "observed",

@@ -20,9 +20,10 @@ import { classifyDiskError, exceptionMessageOf } from "../../parse/java-errors.t
 export const unknownErrorRule: Rule<"unknown-error"> = {
   kind: "unknown-error",
   summary:
-    "A server logged an error that no other kind covers. The finding quotes the innermost exception. It is reported " +
-    "if nothing else is found, or if the exception keeps repeating while the server elects or synchronizes. If the " +
-    "log ends during startup, it is a note.",
+    "A server logged an error that no other kind on this page covers. The report quotes the innermost exception. " +
+    "`diagnose` reports such an error if it finds no other problem, or if the exception keeps repeating during " +
+    "elections or synchronization. The finding is usually a warning. It can be a note if the error affects only one " +
+    "client's request, or if the log ends during startup.",
   severities: ["warning", "note"],
   needs: ["server logs"],
   basis: "observed",

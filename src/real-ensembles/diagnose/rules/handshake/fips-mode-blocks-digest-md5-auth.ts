@@ -6,8 +6,9 @@ import type { Finding, FindingOf } from "../../model/finding.ts";
 export const fipsDigestRule: Rule<"fips-digest"> = {
   kind: "fips-digest",
   summary:
-    "Servers of 3.9 or later are set to authenticate with DIGEST-MD5, which FIPS mode does not allow. For the logins " +
-    "of clients, it is a note until one fails.",
+    "A server of ZooKeeper 3.9 or later is configured to authenticate with DIGEST-MD5, which FIPS mode does not " +
+    "allow. The finding is an error if this affects logins between servers. If it affects only clients, the finding " +
+    "is a warning once a login has failed, and a note before that.",
   severities: ["error", "warning", "note"],
   needs: ["server logs"],
   basis: "observed",

@@ -9,7 +9,8 @@ import { detectProtocol } from "../../parse/foreign-traffic.ts";
 export const badGreetingRule: Rule<"bad-greeting"> = {
   kind: "bad-greeting",
   summary:
-    "The first bytes on the election port are not a greeting that the server understands, as with HTTP, TLS or SSH.",
+    "A connection to a server's election port begins with bytes that the server does not understand, such as HTTP, " +
+    "TLS or SSH. The finding is an error if any server is still looking for a leader, and otherwise a warning.",
   severities: ["error", "warning"],
   needs: ["server logs"],
   basis: "observed",

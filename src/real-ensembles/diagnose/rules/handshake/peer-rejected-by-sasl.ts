@@ -10,8 +10,8 @@ import { exceptionMessageOf } from "../../parse/java-errors.ts";
 export const saslRefusedRule: Rule<"sasl-refused"> = {
   kind: "sasl-refused",
   summary:
-    "A server is rejected because it does not authenticate, its ticket or password is not accepted, or no server " +
-    "line has the host of its Kerberos principal.",
+    "A server that requires SASL rejects another server. The rejected server does not authenticate, has a ticket or " +
+    "password that is not accepted, or has a Kerberos principal whose host is in no server line.",
   severities: ["error"],
   needs: ["server logs"],
   basis: "observed",

@@ -7,7 +7,7 @@ import { peersOf, sidsAndPeers } from "../../model/finding.ts";
 
 export const saslFailedRule: Rule<"sasl-failed"> = {
   kind: "sasl-failed",
-  summary: "A server tries to authenticate to others, and fails.",
+  summary: "A server tries to authenticate to other servers with SASL, and fails.",
   severities: ["error"],
   needs: ["server logs"],
   basis: "observed",

@@ -5,7 +5,9 @@ import { findingFromFiles } from "../../facts/facts.ts";
 
 export const tlsDiffersRule: Rule<"tls-differs"> = {
   kind: "tls-differs",
-  summary: "Only some servers have `sslQuorum`, and `portUnification` is off on some server.",
+  summary:
+    "Some servers use TLS between servers (`sslQuorum=true`), and others do not. Such a mix works only if every " +
+    "server has `portUnification=true`, and at least one server lacks that setting.",
   severities: ["error"],
   needs: ["zoo.cfg"],
   basis: "observed",

@@ -6,7 +6,9 @@ import { includesAll } from "../../model/finding.ts";
 
 export const otherProtocolRule: Rule<"other-protocol"> = {
   kind: "other-protocol",
-  summary: "Something speaks another protocol, such as HTTP, TLS or Kafka's, to the client port or the quorum port.",
+  summary:
+    "A program connects to the client port or the quorum port with the wrong protocol, such as HTTP, TLS or the " +
+    "Kafka protocol. The finding is usually a warning. A single packet of unrecognized text is a note.",
   severities: ["warning", "note"],
   needs: ["server logs"],
   basis: "observed",

@@ -13,7 +13,7 @@ import { classifyBindError } from "../../parse/java-errors.ts";
 
 export const idsMovedRule: Rule<"ids-moved"> = {
   kind: "ids-moved",
-  summary: "A server has the id of another host.",
+  summary: "A server runs with an id that the server list assigns to a different host.",
   severities: ["error"],
   needs: ["server logs", "myid"],
   basis: "observed",

@@ -7,7 +7,7 @@ import type { FindingOf } from "../../model/finding.ts";
 
 export const membersDisagreeRule: Rule<"members-disagree"> = {
   kind: "members-disagree",
-  summary: "The logs show that servers disagree about who is a member.",
+  summary: "The logs show that the servers disagree about which servers belong to the ensemble.",
   severities: ["error"],
   needs: ["server logs"],
   basis: "observed",

@@ -10,8 +10,9 @@ import type { Occurrence } from "../../model/occurrence.ts";
 export const oldListRule: Rule<"old-list"> = {
   kind: "old-list",
   summary:
-    "Servers connect to others that are no longer in any zoo.cfg. They were not restarted after the change, or " +
-    "learned the old list from the rest (ZOOKEEPER-3829).",
+    "A server keeps connecting to servers that no zoo.cfg lists any more. Either the server was not restarted after " +
+    "the list changed, or it received the old list from another server (ZOOKEEPER-3829). The finding is a warning " +
+    "if the ensemble has a leader, and otherwise an error.",
   severities: ["error", "warning"],
   needs: ["server logs", "zoo.cfg"],
   basis: "observed",

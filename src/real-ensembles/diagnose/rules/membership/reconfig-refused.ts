@@ -7,8 +7,9 @@ import { reconfigRefusals } from "../../model/finding-types/replication-problems
 export const reconfigRefusedRule: Rule<"reconfig-refused"> = {
   kind: "reconfig-refused",
   summary:
-    "A reconfiguration was refused: it is disabled, the client lacks the rights, or the new members have no " +
-    "quorum. It is an error if a pod needs it to join, and exits.",
+    "A server refused a `reconfig` request. For example, reconfiguration is disabled, the client lacks permission, " +
+    "or the new set of servers would have no quorum. The finding is an error if a pod exits because its request to " +
+    "join was refused, and otherwise a warning.",
   severities: ["error", "warning"],
   needs: ["server logs"],
   basis: "observed",

@@ -10,7 +10,9 @@ import { type Evidence, type Finding, type FindingOf, includesAll } from "../../
 
 export const membersDifferRule: Rule<"members-differ"> = {
   kind: "members-differ",
-  summary: "Some configurations lack a server, or give it a different address, role or id.",
+  summary:
+    "The servers' configuration files have different server lists. A server is missing from some files, or has a " +
+    "different address, role or id in them.",
   severities: ["error"],
   needs: ["zoo.cfg"],
   basis: "observed",

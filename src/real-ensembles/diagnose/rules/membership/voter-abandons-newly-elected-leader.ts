@@ -4,7 +4,7 @@ import { findingFromLogs } from "../../facts/facts.ts";
 
 export const voterLeftRule: Rule<"voter-left"> = {
   kind: "voter-left",
-  summary: "A new leader gave up, because servers that had voted for it were LOOKING again.",
+  summary: "A newly elected leader stepped down, because servers that had voted for it started a new election.",
   severities: ["warning"],
   needs: ["server logs"],
   basis: "observed",

@@ -5,7 +5,9 @@ import { findingsOf } from "../../facts/facts.ts";
 
 export const partitionRule: Rule<"partition"> = {
   kind: "partition",
-  summary: "The network split, and each side kept some of the servers.",
+  summary:
+    "The network split the servers into two groups that cannot reach each other. The finding is an error if the " +
+    "split leaves the ensemble without a leader. It can be a warning if one group still has a quorum.",
   severities: ["error", "warning"],
   needs: ["server logs"],
   basis: "inferred",

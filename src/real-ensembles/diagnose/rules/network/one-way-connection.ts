@@ -15,7 +15,10 @@ import { durationMs, type FindingOf, includesAll, isAmong, peersOf, sidsAndPeers
 
 export const oneWayRule: Rule<"one-way"> = {
   kind: "one-way",
-  summary: "A server does not hear another one that is running.",
+  summary:
+    "A server receives no votes from another server, although that other server is running. The finding is usually " +
+    "an error. It is a warning if the servers have since found a leader, but nothing shows that the missing votes " +
+    "arrive again.",
   severities: ["error", "warning"],
   needs: ["server logs"],
   basis: "inferred",

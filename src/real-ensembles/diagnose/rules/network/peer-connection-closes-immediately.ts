@@ -9,7 +9,9 @@ import type { Occurrence } from "../../model/occurrence.ts";
 
 export const endsAtOnceRule: Rule<"ends-at-once"> = {
   kind: "ends-at-once",
-  summary: "Connections are accepted and then closed before a vote arrives, as with a proxy or a sidecar.",
+  summary:
+    "A server's election connections to another server open, but then close before any vote arrives. A proxy or a " +
+    "sidecar between the servers can cause this.",
   severities: ["error"],
   needs: ["server logs"],
   basis: "inferred",

@@ -23,8 +23,9 @@ import { mayBeRefused } from "../../parse/java-errors.ts";
 export const unreachableRule: Rule<"unreachable"> = {
   kind: "unreachable",
   summary:
-    "Connections to a peer's election port keep failing: the peer is down, or the port is blocked. A brief " +
-    "timeout is a note.",
+    "A server cannot connect to the election port of another server. That other server is down, or the port is " +
+    "blocked. The finding is usually an error if the unreachable server is running or is needed for a quorum, and " +
+    "otherwise a warning. A brief timeout is a note.",
   severities: ["error", "warning", "note"],
   needs: ["server logs"],
   rank: "link",

@@ -6,7 +6,9 @@ import { type Finding, includesAll, peersOf, sidsAndPeers } from "../../model/fi
 
 export const unresolvedRule: Rule<"unresolved"> = {
   kind: "unresolved",
-  summary: "The host name of a peer does not resolve. A brief failure is a note.",
+  summary:
+    "A server cannot resolve the host name of another server. The finding is usually an error. A brief failure is a " +
+    "note.",
   severities: ["error", "note"],
   needs: ["server logs"],
   basis: "observed",

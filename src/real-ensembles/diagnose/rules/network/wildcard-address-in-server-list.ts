@@ -11,8 +11,10 @@ import { mayHaveDefect } from "../../model/releases.ts";
 export const wildcardAddressRule: Rule<"wildcard-address"> = {
   kind: "wildcard-address",
   summary:
-    "A server has 0.0.0.0 as its own election address, so servers with larger ids cannot connect back (3.5.0 to " +
-    "3.5.7, and 3.6.0). It is a note if nothing shows any harm.",
+    "A server has 0.0.0.0 as its own election address. In ZooKeeper 3.5.0 to 3.5.7 and 3.6.0, servers with higher " +
+    "ids then cannot connect back when that server contacts them. The finding is an error if a log shows that those " +
+    "connections do not arrive. If only the configuration shows the address, the finding is a note, or a warning if " +
+    "the container image has one of those versions.",
   severities: ["error", "warning", "note"],
   needs: ["server logs", "zoo.cfg"],
   basis: ({ proven }) => (proven ? "observed" : "inferred"),

@@ -5,7 +5,9 @@ import { exceptionMessageOf } from "../../parse/java-errors.ts";
 
 export const neighbourRule: Rule<"neighbour"> = {
   kind: "neighbour",
-  summary: "In the output of several containers, a program other than ZooKeeper ended for a reason of its own.",
+  summary:
+    "The combined output of several containers shows that a program other than ZooKeeper exited. Its error does not " +
+    "mention ZooKeeper.",
   severities: ["warning"],
   needs: ["host output"],
   basis: "observed",

@@ -7,7 +7,9 @@ import { findingsOf } from "../../facts/facts.ts";
 
 export const outOfMemoryRule: Rule<"out-of-memory"> = {
   kind: "out-of-memory",
-  summary: "A server ran out of memory or threads.",
+  summary:
+    "A server ran out of memory or threads. The finding is an error, and becomes a warning once the server has " +
+    "recovered.",
   severities: ["error", "warning"],
   needs: ["server logs"],
   basis: "observed",

@@ -6,8 +6,8 @@ import { findingFromFiles } from "../../facts/facts.ts";
 export const supervisedRule: Rule<"supervised"> = {
   kind: "supervised",
   summary:
-    "The log of the program that starts the servers shows that it stopped too many at once, lists a host without " +
-    "its name, or reports them as down.",
+    "The log of a program that manages the servers, such as Exhibitor or Monit, shows a problem. The program " +
+    "stopped too many servers at once, does not know its own host name, or reports that a server is down.",
   severities: ["error"],
   needs: ["host output"],
   basis: "observed",

@@ -4,7 +4,10 @@ import { determineLeadership } from "../../facts/leadership.ts";
 
 export const killedByHandRule: Rule<"killed-by-hand"> = {
   kind: "killed-by-hand",
-  summary: "Someone killed a server in the terminal session, for example to free its port, and did not start it again.",
+  summary:
+    "A pasted terminal session shows that someone killed a server, for example to free a port, and did not start " +
+    "the server again. The finding is a warning if the input shows that the ensemble has a leader, and otherwise an " +
+    "error.",
   severities: ["error", "warning"],
   needs: ["host output"],
   basis: "observed",

@@ -5,7 +5,8 @@ import { findingFromFiles } from "../../facts/facts.ts";
 export const unitReturnsRule: Rule<"unit-returns"> = {
   kind: "unit-returns",
   summary:
-    "systemd or Supervisor runs `zkServer.sh start`, which returns at once, and then treats the server as ended.",
+    "systemd or Supervisor runs `zkServer.sh start`. That command puts the server in the background and exits at " +
+    "once, so systemd or Supervisor concludes that the server has stopped.",
   severities: ["error"],
   needs: ["host output"],
   basis: "observed",

@@ -21,8 +21,9 @@ import { classifyDiskError, classifyFollowError, exceptionMessageOf, leaderHostO
 export const cannotFollowRule: Rule<"cannot-follow"> = {
   kind: "cannot-follow",
   summary:
-    "A server cannot follow the elected leader: a blocked port, a host name that resolves differently elsewhere, " +
-    "a large snapshot, a lower epoch, or transactions missing from what the leader sends.",
+    "A server cannot follow the elected leader. Typical causes are a blocked quorum port, a host name that resolves " +
+    "differently on different hosts, and a large snapshot. The leader may also have a lower epoch than the server, " +
+    "or send data in which transactions are missing.",
   severities: ["error"],
   needs: ["server logs"],
   // Restarting a server for another problem could make the server with the higher epoch overwrite data.

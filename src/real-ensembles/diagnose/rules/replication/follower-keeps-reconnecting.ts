@@ -7,8 +7,9 @@ import { exceptionMessageOf } from "../../parse/java-errors.ts";
 export const followerReturnsRule: Rule<"follower-returns"> = {
   kind: "follower-returns",
   summary:
-    "A follower joins the same leader five times within an hour, or its own log shows it leaving at once three " +
-    "times.",
+    "A follower keeps leaving and rejoining the same leader. The finding is an error if the follower's own log " +
+    "shows it leaving right after joining, at least three times. It is a warning if the follower's log is missing, " +
+    "and the leader's log shows at least five joins within an hour.",
   severities: ["error", "warning"],
   needs: ["server logs"],
   basis: "observed",

@@ -8,7 +8,10 @@ import type { Occurrence } from "../../model/occurrence.ts";
 
 export const followerSilentRule: Rule<"follower-silent"> = {
   kind: "follower-silent",
-  summary: "A follower paused, was cut off, or did not acknowledge writes, while its leader kept its quorum.",
+  summary:
+    "A leader stopped hearing from a follower, but kept its quorum. The follower was paused, lost its network " +
+    "connection, or did not acknowledge writes. The finding is usually a warning. It is an error if the follower " +
+    "timed out while it was still synchronizing with the leader.",
   severities: ["error", "warning"],
   needs: ["server logs"],
   basis: "observed",

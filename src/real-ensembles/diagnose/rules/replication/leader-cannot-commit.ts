@@ -4,7 +4,9 @@ import { findingFromLogs } from "../../facts/facts.ts";
 
 export const cannotCommitRule: Rule<"cannot-commit"> = {
   kind: "cannot-commit",
-  summary: "A leader may not commit, after a reconfiguration or because its own name did not resolve.",
+  summary:
+    "A server became the leader, but is not allowed to commit writes. This can happen after a reconfiguration, or " +
+    "if the server's own host name did not resolve.",
   severities: ["error"],
   needs: ["server logs"],
   basis: "observed",

@@ -9,8 +9,9 @@ import type { Occurrence } from "../../model/occurrence.ts";
 export const leaderLostRule: Rule<"leader-lost"> = {
   kind: "leader-lost",
   summary:
-    "Logs that contain only warnings show that the leader went away repeatedly. Twice is enough if a short " +
-    "excerpt shows that all followers lost it at once.",
+    "Followers repeatedly lost their connection to the leader. This kind is for logs at level WARN, which do not " +
+    "show elections. `diagnose` reports three or more losses. In short log excerpts, two losses are enough if " +
+    "several followers had them at the same moments.",
   severities: ["warning"],
   needs: ["server logs"],
   basis: "observed",

@@ -10,7 +10,9 @@ import { parseSyncedSids } from "../../parse/java-errors.ts";
 
 export const neverSynchronisedRule: Rule<"never-synchronised"> = {
   kind: "never-synchronised",
-  summary: "A leader is elected, perhaps repeatedly, but no quorum synchronizes with it.",
+  summary:
+    "A leader is elected, but too few followers synchronize with it to form a quorum. This may repeat after each " +
+    "election.",
   severities: ["error"],
   needs: ["server logs"],
   basis: "observed",

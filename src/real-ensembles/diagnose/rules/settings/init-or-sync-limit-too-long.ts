@@ -6,7 +6,9 @@ import type { FindingOf } from "../../model/finding.ts";
 
 export const longLimitRule: Rule<"long-limit"> = {
   kind: "long-limit",
-  summary: "`initLimit` or `syncLimit` is set as if it were in milliseconds.",
+  summary:
+    "`initLimit` or `syncLimit` amounts to 30 minutes or more. The value was probably meant as milliseconds, but " +
+    "the unit is ticks.",
   severities: ["warning"],
   needs: ["zoo.cfg"],
   basis: "observed",

@@ -10,8 +10,9 @@ import type { RefusedProblem } from "../../model/finding-types/config-problems.t
 export const refusedSettingRule: Rule<"refused-setting"> = {
   kind: "refused-setting",
   summary:
-    "ZooKeeper's parser rejects a value or a combination of settings. It is a warning if an older version, a JVM " +
-    "option or a line that was left out could make the file valid.",
+    "ZooKeeper rejects a value or a combination of settings in zoo.cfg. The finding is usually an error. It is a " +
+    "warning if the file might still be valid: with an older ZooKeeper, with a JVM option, or with a line that your " +
+    "copy leaves out.",
   severities: ["error", "warning"],
   needs: ["zoo.cfg"],
   basis: "observed",

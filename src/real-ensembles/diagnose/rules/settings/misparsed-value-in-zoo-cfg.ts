@@ -5,7 +5,9 @@ import { findingsOf } from "../../facts/facts.ts";
 export const misreadValueRule: Rule<"misread-value"> = {
   kind: "misread-value",
   summary:
-    "Java reads a value differently than a person does, because of a trailing comment, quotes, a unit or whitespace.",
+    "ZooKeeper does not read a value in zoo.cfg as it was meant. For example, the value has a trailing comment, " +
+    "quotes, a unit or extra whitespace. The finding is usually an error. It is a warning if a version before 3.7 " +
+    "just reads an invalid boolean as false.",
   severities: ["error", "warning"],
   needs: ["zoo.cfg"],
   basis: "observed",

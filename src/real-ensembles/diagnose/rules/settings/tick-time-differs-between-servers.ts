@@ -7,7 +7,8 @@ import { includesAll } from "../../model/finding.ts";
 export const ticksDifferRule: Rule<"ticks-differ"> = {
   kind: "ticks-differ",
   summary:
-    "Servers have different values of `tickTime`. It is an error if a follower times out between two pings of the leader.",
+    "The servers have different values of `tickTime`. The finding is an error if the difference is so large that a " +
+    "follower would time out between two pings from the leader. Otherwise it is a note.",
   severities: ["error", "note"],
   tags: ["difference"],
   needs: ["zoo.cfg"],

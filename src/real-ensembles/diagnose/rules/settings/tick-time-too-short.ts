@@ -6,7 +6,9 @@ import type { FindingOf } from "../../model/finding.ts";
 
 export const shortTicksRule: Rule<"short-ticks"> = {
   kind: "short-ticks",
-  summary: "`tickTime` is set as if it were in seconds.",
+  summary:
+    "`tickTime` is so short that a leader and its followers wait less than half a second for each other. The value " +
+    "was probably meant as seconds, but the unit is milliseconds.",
   severities: ["error"],
   needs: ["zoo.cfg"],
   basis: "observed",

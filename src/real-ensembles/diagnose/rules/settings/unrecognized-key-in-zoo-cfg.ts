@@ -5,8 +5,8 @@ import { findingsOf } from "../../facts/facts.ts";
 export const misreadKeyRule: Rule<"misread-key"> = {
   kind: "misread-key",
   summary:
-    "Java reads a key differently than a person does, because of a byte-order mark, unusual whitespace or its " +
-    "spelling.",
+    "ZooKeeper does not recognize a key in zoo.cfg. The key is misspelled, or contains an invisible character such " +
+    "as a byte order mark or unusual whitespace.",
   severities: ["error"],
   needs: ["zoo.cfg"],
   basis: "observed",

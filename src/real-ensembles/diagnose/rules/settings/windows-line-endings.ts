@@ -4,7 +4,10 @@ import { determineLeadership } from "../../facts/leadership.ts";
 
 export const lineEndsRule: Rule<"line-ends"> = {
   kind: "line-ends",
-  summary: "A configuration has Windows line endings, which `zkServer.sh` treats as part of each value.",
+  summary:
+    "A configuration file has Windows line endings (CRLF). `zkServer.sh` treats the carriage return as part of each " +
+    "value. The finding is a note if the ensemble has a leader and the input shows no harm, and otherwise a " +
+    "warning.",
   severities: ["warning", "note"],
   needs: ["zoo.cfg", "host output"],
   basis: "observed",

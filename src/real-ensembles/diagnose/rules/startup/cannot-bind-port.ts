@@ -23,8 +23,10 @@ import { classifyBindError } from "../../parse/java-errors.ts";
 export const cannotBindRule: Rule<"cannot-bind"> = {
   kind: "cannot-bind",
   summary:
-    "A server cannot listen on its election, quorum, client or AdminServer port. The port is in use or forbidden " +
-    "to its user, the address is not its own, or its own name does not resolve.",
+    "A server cannot listen on its election, quorum, client or AdminServer port. The port is in use, the server's " +
+    "user may not open the port, the address belongs to another host, or the server's own host name does not " +
+    "resolve. The finding is usually an error. It can be a warning if the server is running anyway, as when someone " +
+    "starts it a second time.",
   severities: ["error", "warning"],
   needs: ["server logs", "zoo.cfg"],
   basis: ({ presumed }) => (presumed ? "inferred" : "observed"),

@@ -5,7 +5,9 @@ import { includesAny } from "../../model/finding.ts";
 
 export const abortedRule: Rule<"aborted"> = {
   kind: "aborted",
-  summary: "A server does not start because of Java, its options, an agent, a script or systemd.",
+  summary:
+    "A server fails to start. Typical causes are the Java installation, a JVM option, a Java agent, a start script " +
+    "and systemd.",
   severities: ["error"],
   needs: ["server logs", "host output"],
   basis: "observed",

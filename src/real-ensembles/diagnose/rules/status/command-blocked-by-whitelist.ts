@@ -12,8 +12,9 @@ import type { FindingOf, Severity } from "../../model/finding.ts";
 export const commandBlockedRule: Rule<"command-blocked"> = {
   kind: "command-blocked",
   summary:
-    "The whitelist does not allow a four-letter word, according to the server or the caller. It is an error if a " +
-    "liveness probe uses the word, and the server is restarted for that.",
+    "A server refuses a four-letter command, such as `ruok`, that is not in `4lw.commands.whitelist`. The finding " +
+    "is an error if a liveness probe uses the command, so that the server gets restarted. Otherwise it is a note if " +
+    "the ensemble has a leader or only status output shows the refusal, and a warning in the remaining cases.",
   severities: ["error", "warning", "note"],
   needs: ["server logs", "status output"],
   basis: "observed",

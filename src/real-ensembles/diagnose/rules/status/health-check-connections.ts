@@ -7,7 +7,9 @@ import type { Occurrence } from "../../model/occurrence.ts";
 
 export const probedRule: Rule<"probed"> = {
   kind: "probed",
-  summary: "Health checks connect to the quorum or election port and hang up. It is reported only if nothing is wrong.",
+  summary:
+    "A program, probably a health check, connects to a server's port and disconnects without sending data. " +
+    "`diagnose` reports this only if it finds no error and no warning.",
   severities: ["note"],
   needs: ["server logs"],
   basis: "inferred",

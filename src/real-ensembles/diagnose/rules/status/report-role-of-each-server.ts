@@ -7,7 +7,7 @@ import { currentResponses, responsesOfServingPeers } from "../../facts/responses
 
 export const answerRule: Rule<"answer"> = {
   kind: "answer",
-  summary: "What a server reports about itself.",
+  summary: "This note repeats what each server reports about itself in status output, such as its role.",
   severities: ["note"],
   needs: ["status output"],
   basis: "observed",

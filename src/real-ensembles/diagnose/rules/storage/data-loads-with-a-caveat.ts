@@ -6,7 +6,9 @@ import { findingFromFiles } from "../../facts/facts.ts";
 export const dataCaveatRule: Rule<"data-caveat"> = {
   kind: "data-caveat",
   summary:
-    "A server skips a snapshot or part of a log, has no transaction log, or loads its data only with some releases or settings.",
+    "A server can load its data, but with a limitation. The server skips a snapshot or part of a transaction log, " +
+    "has no transaction log, or needs a certain version or setting. The finding is a warning if the server skips " +
+    "part of a transaction log, and otherwise a note.",
   severities: ["warning", "note"],
   needs: ["data files"],
   basis: "observed",

@@ -5,7 +5,9 @@ import { isHostServing, serversOnHost, unidentifiedHosts } from "../../facts/hos
 
 export const diskFullRule: Rule<"disk-full"> = {
   kind: "disk-full",
-  summary: "A disk is full, according to `df`.",
+  summary:
+    "The output of `df` shows a full disk. The finding is a warning if the server on that host still serves " +
+    "clients, and otherwise an error.",
   severities: ["error", "warning"],
   needs: ["host output"],
   basis: "observed",

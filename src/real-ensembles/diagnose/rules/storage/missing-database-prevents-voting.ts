@@ -8,7 +8,7 @@ import { isKnownSid } from "../../model/member.ts";
 
 export const noDatabaseRule: Rule<"no-database"> = {
   kind: "no-database",
-  summary: "A server may not vote, because its database is empty and `db.autocreate=false`.",
+  summary: "A server is not allowed to vote, because its database is empty and `db.autocreate` is `false`.",
   severities: ["error"],
   needs: ["server logs"],
   basis: "observed",

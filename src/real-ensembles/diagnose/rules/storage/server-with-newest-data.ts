@@ -16,7 +16,9 @@ import type { FindingOf } from "../../model/finding.ts";
 export const newestDataRule: Rule<"newest-data"> = {
   kind: "newest-data",
   summary:
-    "Of several data directories, this server's has the highest zxid and no hole. A warning if every start order loses writes.",
+    "The input has the data directories of several servers, and this finding says which directory has the newest " +
+    "data. Directories in which writes are missing do not count. The finding is usually a note. It is a warning if " +
+    "writes would be lost in whichever order you start the servers.",
   severities: ["warning", "note"],
   needs: ["data files"],
   basis: "observed",

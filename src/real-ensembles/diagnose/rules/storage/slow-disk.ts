@@ -7,7 +7,9 @@ import { isKnownSid } from "../../model/member.ts";
 
 export const slowDiskRule: Rule<"slow-disk"> = {
   kind: "slow-disk",
-  summary: "A write to the transaction log took 2 s, or three writes took more than 1 s.",
+  summary:
+    "A server's disk is slow. One write to the transaction log took 2 s or more, or at least three writes took more " +
+    "than 1 s each.",
   severities: ["warning"],
   needs: ["server logs"],
   basis: "observed",

@@ -5,7 +5,9 @@ import { ofKind } from "../../model/finding.ts";
 
 export const evenEnsembleRule: Rule<"even-ensemble"> = {
   kind: "even-ensemble",
-  summary: "The ensemble has an even number of voting servers, which tolerates no more failures than one server fewer.",
+  summary:
+    "The ensemble has an even number of voting servers. With one server fewer, the ensemble would tolerate just as " +
+    "many failures.",
   severities: ["warning"],
   needs: ["zoo.cfg"],
   basis: "observed",

@@ -4,7 +4,8 @@ import { findingsOf } from "../../facts/facts.ts";
 
 export const observerMissingPeerTypeRule: Rule<"observer-untold"> = {
   kind: "observer-untold",
-  summary: "A server line has `:observer`, but the server lacks `peerType=observer`.",
+  summary:
+    "A server line marks a server as `:observer`, but that server's own configuration lacks `peerType=observer`.",
   severities: ["note"],
   needs: ["server logs", "zoo.cfg"],
   basis: "observed",

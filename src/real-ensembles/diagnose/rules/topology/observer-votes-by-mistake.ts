@@ -4,7 +4,7 @@ import { findingsOf } from "../../facts/facts.ts";
 
 export const observerVotesRule: Rule<"observer-votes"> = {
   kind: "observer-votes",
-  summary: "A server has `peerType=observer`, but its server line lacks `:observer`, so it votes.",
+  summary: "A server has `peerType=observer`, but its server line lacks `:observer`. The server therefore votes.",
   severities: ["error"],
   needs: ["server logs", "zoo.cfg"],
   basis: "observed",

@@ -10,7 +10,10 @@ import type { PortUse } from "../../model/finding-types/config-problems.ts";
 
 export const portCollisionRule: Rule<"port-collision"> = {
   kind: "port-collision",
-  summary: "One port of a host is assigned to two purposes.",
+  summary:
+    "The configuration assigns the same port on one host twice: to two servers, or to two purposes of one server. " +
+    "The finding is usually an error. It is a warning if the servers share only their quorum port, because only the " +
+    "leader listens on that port.",
   severities: ["error", "warning"],
   needs: ["zoo.cfg"],
   basis: "observed",

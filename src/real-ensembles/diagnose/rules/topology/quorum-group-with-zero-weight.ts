@@ -4,7 +4,7 @@ import { findingFromFiles } from "../../facts/facts.ts";
 
 export const weightlessGroupRule: Rule<"weightless-group"> = {
   kind: "weightless-group",
-  summary: "Every server in a group has weight 0.",
+  summary: "Every server in one quorum group (a `group.N` line) has weight 0.",
   severities: ["warning"],
   needs: ["zoo.cfg"],
   basis: "observed",

@@ -6,7 +6,7 @@ import type { FindingOf } from "../../model/finding.ts";
 
 export const grouplessRule: Rule<"groupless"> = {
   kind: "groupless",
-  summary: "There are groups or weights, and a voting server is in no group.",
+  summary: "The configuration has `group.N` or `weight.N` lines, but a voting server belongs to no group.",
   severities: ["error"],
   needs: ["zoo.cfg"],
   basis: "observed",

@@ -152,7 +152,7 @@ testRule("host-port", {
   ],
   invalid: [
     {
-      name: "a container calls the port that is published on the host",
+      name: "a container connects to the port that is published on the Docker host",
       files: kafkaCalls(32181),
       finding: { severity: "error", addresses: ["zk:32181"], port: 2181 },
     },
@@ -163,7 +163,7 @@ testRule("ignored-variable", {
   valid: [{ name: "the id is in the variable that the image reads", files: bitnamiServers("ZOO_SERVER_ID") }],
   invalid: [
     {
-      name: "the id is in the variable of another image",
+      name: "the server id is set in a variable that belongs to a different image",
       files: bitnamiServers("ZOO_MY_ID"),
       finding: { severity: "error", name: "ZOO_MY_ID", wanted: "ZOO_SERVER_ID" },
       explains: ["duplicate-sid"],
@@ -191,7 +191,7 @@ testRule("pods-unnamed", {
   valid: [{ name: "the server list uses the service of the StatefulSet", files: withServerList("zk-headless") }],
   invalid: [
     {
-      name: "the server list uses another service",
+      name: "the server list names a different Service than the StatefulSet does",
       files: withServerList("hs"),
       finding: { severity: "error", why: "service", wanted: "zk-headless", has: "hs" },
     },
@@ -227,7 +227,7 @@ testRule("sidecar", {
   ],
   invalid: [
     {
-      name: "the StatefulSet injects the proxy and a pod does not serve",
+      name: "the StatefulSet injects the Istio sidecar, and a pod is not serving",
       files: injected,
       finding: { severity: "error", evidence: ["zk.yaml:10"] },
       explains: ["not-serving"],
@@ -258,7 +258,7 @@ testRule("bad-variable", {
   ],
   invalid: [
     {
-      name: "Bitnami's image has the official image's list",
+      name: "Bitnami's image is given a server list in the official image's format",
       files: composeFile(bitnamiServices({ ZOO_SERVERS: serverLines() })),
       finding: { severity: "error", problem: "list-format", addresses: addresses(",").split(",") },
     },

@@ -57,7 +57,7 @@ testRule("other-epoch", {
   ],
   invalid: [
     {
-      name: "a follower acknowledges another epoch once",
+      name: "a follower acknowledges the wrong epoch once",
       files: serverLog(3, ...leaderEntries, [1, wrongAck]),
       finding: { severity: "note", sids: [3], from: 2 },
     },
@@ -133,7 +133,7 @@ testRule("znodes-differ", {
   ],
   invalid: [
     {
-      name: "a 3.4 server lacks more than the znode that 3.5 adds",
+      name: "a 3.4 server has two znodes fewer than the others, and its older version explains only one",
       files: withReleases(["3.4.14", "3.8.4", "3.8.4"], 5),
       finding: { sids: [1] },
     },

@@ -46,7 +46,7 @@ testRule("two-leaders", {
   ],
   invalid: [
     {
-      name: "two hosts answer as the leader",
+      name: "two hosts each report that they are the leader",
       files: terminal(srvr("zk1", "leader"), srvr("zk2", "leader")),
       finding: { severity: "error", leaders: [1, 2] },
     },

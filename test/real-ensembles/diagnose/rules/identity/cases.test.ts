@@ -52,7 +52,7 @@ testRule("addresses-exchanged", {
   ],
   invalid: [
     {
-      name: "two servers are called at each other's address",
+      name: "S1 tries to reach S2 and S3 at each other's address",
       files: buildLogsWithPeerAddresses("10.0.0.3", "10.0.0.2"),
       finding: { severity: "error", sids: [1], peers: [2, 3] },
       explains: ["left-out"],
@@ -81,7 +81,7 @@ testRule("not-in-list", {
   valid: [{ name: "the id has a server line", files: { "zoo.cfg": threeServers, myid: "3\n" } }],
   invalid: [
     {
-      name: "the id has no server line",
+      name: "no server line has the id from the myid file",
       files: { "zoo.cfg": threeServers, myid: "4\n" },
       finding: { severity: "error", id: 4, listed: [1, 2, 3] },
     },
@@ -125,7 +125,7 @@ testRule("myid-not-number", {
   valid: [{ name: "myid has a number without a final line break", files: { "zoo.cfg": threeServers, myid: "1" } }],
   invalid: [
     {
-      name: "myid has a word",
+      name: "the myid file contains a word",
       files: { "zoo.cfg": threeServers, myid: "one\n" },
       finding: { severity: "error", found: "one", evidence: ["myid:1"] },
     },

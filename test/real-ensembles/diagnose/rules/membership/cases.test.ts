@@ -139,7 +139,7 @@ testRule("voter-left", {
   valid: [{ name: "the leader keeps its voters", files: serverLog(3, ...leaderEntries) }],
   invalid: [
     {
-      name: "the leader quits because a voter changed its vote",
+      name: "the leader steps down because a server changed its vote",
       files: serverLog(3, [0, "LEADING"], [1, "Quit leading due to voter changed mind."]),
       finding: { severity: "warning", sids: [3] },
     },

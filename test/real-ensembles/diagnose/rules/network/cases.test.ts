@@ -69,7 +69,7 @@ testRule("wildcard-address", {
   ],
   invalid: [
     {
-      name: "a server has 0.0.0.0 in its own line",
+      name: "a server has 0.0.0.0 in its own server line",
       files: thirdConfig(threeServers.replace("zk3:", "0.0.0.0:")),
       finding: { severity: "note", sids: [3] },
     },
@@ -117,7 +117,7 @@ testRule("one-way", {
   ],
   invalid: [
     {
-      name: "one server receives votes from a peer that receives none",
+      name: "votes between two servers arrive in only one direction",
       files: { "zoo.cfg": threeServers, "zk2.log": hearsOnly(2, [2]), "zk3.log": hearsOnly(3, [2, 3]) },
       finding: { severity: "error", mutual: false },
       explains: ["no-quorum"],
@@ -150,7 +150,7 @@ testRule("partition", {
   valid: [{ name: "all servers receive votes from each other", files: splitInto([1, 2, 3, 4]) }],
   invalid: [
     {
-      name: "two halves receive no votes from each other",
+      name: "two halves of the ensemble receive no votes from each other",
       files: splitInto([1, 2], [3, 4]),
       finding: {
         severity: "error",
@@ -180,7 +180,7 @@ testRule("other-address", {
   valid: [{ name: "/etc/hosts has the address of the peer", files: hostsFileAndAddress("10.0.0.2") }],
   invalid: [
     {
-      name: "/etc/hosts has an address that the peer does not have",
+      name: "/etc/hosts gives a server an address that the server does not have",
       files: hostsFileAndAddress("10.0.0.12"),
       finding: { severity: "error", name: "zk2", called: "10.0.0.2", own: ["10.0.0.12"] },
     },

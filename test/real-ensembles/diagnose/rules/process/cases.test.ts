@@ -247,7 +247,7 @@ testRule("unit-returns", {
   ],
   invalid: [
     {
-      name: "a simple unit starts the server in the background",
+      name: "a systemd unit of type simple starts the server in the background",
       files: unit("ExecStart=/opt/zk/bin/zkServer.sh start"),
       finding: { severity: "error", by: "systemd", evidence: ["paste.txt:2"] },
     },

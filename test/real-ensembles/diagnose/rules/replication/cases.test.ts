@@ -47,7 +47,7 @@ testRule("cannot-commit", {
   valid: [{ name: "the leader has a quorum and may commit", files: serverLog(3, ...leaderEntries) }],
   invalid: [
     {
-      name: "the leader is not the designated leader",
+      name: "the leader logs that it is not allowed to commit",
       files: serverLog(3, ...leaderEntries, [
         1,
         "This leader is not the designated leader, it will be initialized with allowedToCommit = false",

@@ -48,7 +48,7 @@ testRule("setting-missing", {
   ],
   invalid: [
     {
-      name: "an ensemble has no limits",
+      name: "the zoo.cfg of an ensemble sets neither initLimit nor syncLimit",
       files: edited("initLimit=10\nsyncLimit=5\n", ""),
       finding: { severity: "error", keys: ["initLimit", "syncLimit"] },
     },
@@ -59,7 +59,7 @@ testRule("misread-value", {
   valid: [{ name: "a boolean is true", files: configWith("sslQuorum=true") }],
   invalid: [
     {
-      name: "a boolean is yes",
+      name: 'a boolean setting has the value "yes"',
       files: configWith("sslQuorum=yes"),
       finding: { severity: "error", key: "sslQuorum", read: "yes", want: "switch" },
     },
@@ -127,7 +127,7 @@ testRule("line-ends", {
   ],
   invalid: [
     {
-      name: "zoo.cfg has Windows line ends and a Unix path",
+      name: "zoo.cfg has Windows line endings and a Unix path",
       files: edited("\n", "\r\n"),
       finding: { severity: "warning" },
     },
@@ -146,7 +146,7 @@ testRule("refused-setting", {
   ],
   invalid: [
     {
-      name: "the server lines have another client port",
+      name: "clientPort differs from the client port in the server lines",
       files: edited(":3888", ":3888;2182"),
       finding: { severity: "error", problem: "client-address", value: "2181", other: "2182" },
     },

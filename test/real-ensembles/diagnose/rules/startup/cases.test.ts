@@ -19,7 +19,7 @@ testRule("stand-alone", {
   valid: [{ name: "the servers form an ensemble", files: terminal(srvr("zk1", "leader"), srvr("zk2", "follower")) }],
   invalid: [
     {
-      name: "a listed server logs that it runs standalone",
+      name: "a server that is in the server list logs that it runs standalone",
       files: serverLog(1, standalone),
       finding: { severity: "error", sids: [1], meant: true },
     },

@@ -59,7 +59,7 @@ testRule("disk-failed", {
   ],
   invalid: [
     {
-      name: "the entry point writes to a read-only file system",
+      name: "the container's start script tries to write to a read-only file system",
       files: { "pod.log": "/docker-entrypoint.sh: line 15: /conf/zoo.cfg: Read-only file system\n" },
       finding: { severity: "error", full: false, problem: "sealed" },
     },
@@ -107,7 +107,7 @@ testRule("no-database", {
   valid: [{ name: "the servers have an empty database", files: proposes("0x0") }],
   invalid: [
     {
-      name: "the servers propose the zxid of a missing database",
+      name: "the servers log the zxid 0xffffffffffffffff, which means that they have no database",
       files: proposes("0xffffffffffffffff"),
       finding: { severity: "error", sids: [1, 2, 3] },
       explains: ["no-quorum"],

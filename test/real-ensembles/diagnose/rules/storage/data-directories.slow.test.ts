@@ -33,7 +33,7 @@ testRule("data-hole", {
   ],
   invalid: [
     {
-      name: "the only snapshot with the older writes is half-written",
+      name: "the older writes are only in a snapshot that was not written completely",
       files: filesOf("i/zk3"),
       finding: { severity: "error", sids: [3], after: "0x0", upTo: "0x400000005" },
     },
@@ -72,7 +72,7 @@ testRule("newest-data", {
   ],
   invalid: [
     {
-      name: "the names of the logs are equal, but their contents are not",
+      name: "the servers' transaction logs have the same file names but different contents",
       files: filesOf("a/zk1", "a/zk2", "a/zk3"),
       finding: { severity: "note", sids: [1], zxid: "0x10000000f", withoutData: ["a/zk2"] },
     },

@@ -32,7 +32,7 @@ testRule("port-collision", {
   ],
   invalid: [
     {
-      name: "localhost and 127.0.0.1 use the same ports",
+      name: "two servers, at localhost and 127.0.0.1, use the same ports",
       files: { "zoo.cfg": besideLocalhost("127.0.0.1:2888:3888") },
       finding: { severity: "error", host: "localhost", port: 2888 },
       explains: ["port-collision"],
@@ -111,7 +111,7 @@ testRule("observer-votes", {
   ],
   invalid: [
     {
-      name: "only peerType says observer",
+      name: "only peerType marks the server as an observer",
       files: fourthServer("server.4=zk4:2888:3888", "server.5=zk5:2888:3888", "peerType=observer"),
       finding: { severity: "error", sids: [4] },
     },
@@ -124,7 +124,7 @@ testRule("observer-untold", {
   ],
   invalid: [
     {
-      name: "only the server line says observer",
+      name: "only the server line marks the server as an observer",
       files: fourthServer(observerLine),
       finding: { severity: "note", sids: [4] },
     },
