@@ -48,7 +48,7 @@ export const messages = {
   scope: "This covers one election's vote, and not the synchronization after it.",
   /** Replaces `scope`. The default report must fit on 24 rows, so this has at most two. */
   knownBehaviour:
-    "Such a result is known behaviour of the vote. An elected server cannot commit until a quorum accepts its epoch (not searched here; see simulate two-elected).",
+    "This is known behaviour of ZooKeeper's election. An elected server cannot commit until a quorum accepts its epoch (not searched here; see simulate two-elected).",
   wipedDisk: "A wiped server has forgotten which epochs it accepted, so the synchronization may not make this safe.",
   ignoresNetwork: "In this election, the assumptions replace the scenario's latency and message loss.",
   ignoresOption: (option: string, step: number) =>

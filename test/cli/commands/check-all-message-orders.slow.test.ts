@@ -194,7 +194,7 @@ describe("the sentence that a violation is known behaviour", () => {
     const { code, out } = await runCheck(flags);
     expect(code).toBe(1);
     expect(joinLines(out)).toMatch(
-      /known behaviour of the vote.*cannot commit until a quorum accepts its epoch.*not searched.*simulate two-elected/,
+      /known behaviour of ZooKeeper's election.*cannot commit until a quorum accepts its epoch.*not searched.*simulate two-elected/,
     );
   });
 
