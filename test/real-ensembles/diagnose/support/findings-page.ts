@@ -78,8 +78,6 @@ function listAlternatives(words: readonly string[]): string {
   return new Intl.ListFormat("en-GB", { type: "disjunction" }).format(words);
 }
 
-const maxQuotedLines = 3;
-
 async function renderSample({ kind }: AnyRule, samples: ReadonlyMap<string, Sample>): Promise<string> {
   const sample = samples.get(kind);
   if (!sample) throw new Error(`${kind} has no test case`);
@@ -87,7 +85,7 @@ async function renderSample({ kind }: AnyRule, samples: ReadonlyMap<string, Samp
   const finding = diagnosis.findings.find((found) => found.kind === kind);
   if (!finding) throw new Error(`${kind} is not reported if ${sample.name}`);
   const quotes = finding.evidence.map((evidence) => quoteInput(evidence, sample.files));
-  const lines = [...new Set(quotes)].slice(0, maxQuotedLines);
+  const lines = [...new Set(quotes)];
   const { what } = describeFinding(finding, diagnoseMessagesOf("en"), diagnosis);
   return `In this example, ${sample.name}:\n\n\`\`\`text\n${lines.join("\n")}\n\`\`\`\n\n> ${what}`;
 }

@@ -11,9 +11,9 @@ export const clientLogRule: Rule<"client-log"> = {
   kind: "client-log",
   summary:
     "The log of a client, such as Kafka, shows a problem with ZooKeeper. The finding is an error if the log shows " +
-    "the cause, such as a host name that does not resolve, a denied login, or too small a `jute.maxbuffer`. An " +
-    "expired session is a warning. If the log shows only that no server answers, the finding is a note, and " +
-    "`diagnose` asks for the servers' logs.",
+    "the cause, such as a host name that does not resolve, a denied login, or too small a `jute.maxbuffer`. It is a " +
+    "warning if a server's log shows that the client's session expired. If the log shows only that no server " +
+    "answers, the finding is a note, and `diagnose` asks for the servers' logs.",
   severities: ["error", "warning", "note"],
   needs: ["client logs"],
   basis: "observed",

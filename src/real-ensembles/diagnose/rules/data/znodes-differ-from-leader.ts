@@ -6,7 +6,9 @@ import { findingFromFiles } from "../../facts/facts.ts";
 
 export const znodesDifferRule: Rule<"znodes-differ"> = {
   kind: "znodes-differ",
-  summary: "A server has a different number of znodes than most other servers, although they all report the same zxid.",
+  summary:
+    "A server has a different number of znodes than most other servers, although they all report the same zxid. If " +
+    "no number is the most common, the leader's number counts as right.",
   severities: ["error"],
   needs: ["status output"],
   basis: "observed",

@@ -7,7 +7,7 @@ export const tlsDiffersRule: Rule<"tls-differs"> = {
   kind: "tls-differs",
   summary:
     "Some servers use TLS between servers (`sslQuorum=true`), and others do not. Such a mix works only if every " +
-    "server has `portUnification=true`, and at least one server lacks that setting.",
+    "server has `portUnification=true`. If they all have that setting, there is no finding.",
   severities: ["error"],
   needs: ["zoo.cfg"],
   basis: "observed",

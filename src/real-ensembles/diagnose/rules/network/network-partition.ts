@@ -6,8 +6,8 @@ import { findingsOf } from "../../facts/facts.ts";
 export const partitionRule: Rule<"partition"> = {
   kind: "partition",
   summary:
-    "The network split the servers into two groups that cannot reach each other. The finding is an error if the " +
-    "split leaves the ensemble without a leader. It can be a warning if one group still has a quorum.",
+    "The network split the servers into two groups that cannot reach each other. The finding is an error if neither " +
+    "group has a quorum, and there is no leader. Otherwise it can be a warning.",
   severities: ["error", "warning"],
   needs: ["server logs"],
   basis: "inferred",
