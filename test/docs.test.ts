@@ -1,0 +1,31 @@
+/** The checks of the manual that need not run the program. test/docs.slow.test.ts has the others. */
+import { expect, test } from "vitest";
+import { codeBlock, listDocumentedOptions, manualPages, readPage } from "./support/manual.ts";
+
+test.each(["README.md", "README.zh-CN.md"])("the table of pages in %s links to every page of the manual", (readme) => {
+  const rows = readPage(readme).match(/^\| \[.*/gm) ?? [];
+  const linked = rows.flatMap((row) => row.match(/docs\/[\w.-]+\.md/g) ?? []);
+  const otherGuide = readme === "README.md" ? "docs/guide.zh-CN.md" : "docs/guide.md";
+  const pages = manualPages.filter((page) => page.startsWith("docs/"));
+  const missing = pages.filter((page) => !linked.includes(page));
+  expect(missing.sort()).toEqual(["docs/architecture.md", otherGuide]);
+});
+
+test("the examples inside sentences use only options that exist", () => {
+  const { common, byCommand } = listDocumentedOptions();
+  const otherSpellings = ["--sids", "--nodes", "--zxids", "--epochs", "--color", "--csv", "--svg"];
+  const ofNpmAndNode = ["--allow-git", "--no-allocation-site-pretenuring"];
+  const known = [...common, ...[...byCommand.values()].flat(), ...otherSpellings, ...ofNpmAndNode];
+  const isOwnCommandLine = (span: string) => {
+    const [first = ""] = span.split(" ");
+    return first.startsWith("--") || first.endsWith(".yaml") || byCommand.has(first);
+  };
+  for (const page of manualPages) {
+    const prose = readPage(page).replace(codeBlock, "");
+    const spans = Array.from(prose.matchAll(/`([^`\n]+)`/g), ([, span = ""]) => span);
+    const examples = spans.filter(isOwnCommandLine);
+    const options = examples.flatMap((example) => example.match(/--[a-z][\w-]*/g) ?? []);
+    const unknown = options.filter((option) => !known.includes(option));
+    expect(unknown, page).toEqual([]);
+  }
+});
