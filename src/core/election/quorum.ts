@@ -85,6 +85,10 @@ export function sumSupport(a: Support, b: Support): Support {
   return a.map((weight, group) => weight + itemAt(b, group));
 }
 
+export function isNoSupport(support: Support): boolean {
+  return typeof support === "number" ? support === 0 : support.every((weight) => weight === 0);
+}
+
 function totalWeight(voters: readonly Voter[]): number {
   return voters.reduce((sum, { weight }) => sum + weight, 0);
 }

@@ -1,4 +1,4 @@
-import { type QuorumVerifier, type Support, sumSupport } from "./quorum.ts";
+import { isNoSupport, type QuorumVerifier, type Support, sumSupport } from "./quorum.ts";
 import type { Notification } from "./vote.ts";
 import { sameVote, type Vote } from "./vote.ts";
 
@@ -110,19 +110,28 @@ export class VoteSet {
     return copy;
   }
 
-  /** With `sign` -1, the vote is subtracted. */
-  #updateCount(count: VoteTotal | undefined, voterIndex: number, ballot: Notification, sign: 1 | -1): VoteTotal {
+  /**
+   * With `sign` -1, the vote is subtracted. A total without votes is dropped. Otherwise the list would grow with each
+   * election that the other servers hold while this one stays LOOKING.
+   */
+  #updateCount(
+    count: VoteTotal | undefined,
+    voterIndex: number,
+    ballot: Notification,
+    sign: 1 | -1,
+  ): VoteTotal | undefined {
     const { vote, electionEpoch, state } = ballot;
     if (count && !isTotalFor(count, vote, electionEpoch)) {
       return { ...count, next: this.#updateCount(count.next, voterIndex, ballot, sign) };
     }
     const none = this.#verifier.none;
-    const looking = count ? count.looking : none;
-    const decided = count ? count.decided : none;
+    let looking = count ? count.looking : none;
+    let decided = count ? count.decided : none;
+    if (state === "LOOKING") looking = this.#verifier.add(looking, voterIndex, sign);
+    else decided = this.#verifier.add(decided, voterIndex, sign);
     const next = count?.next;
-    return state === "LOOKING"
-      ? { vote, electionEpoch, looking: this.#verifier.add(looking, voterIndex, sign), decided, next }
-      : { vote, electionEpoch, looking, decided: this.#verifier.add(decided, voterIndex, sign), next };
+    if (isNoSupport(looking) && isNoSupport(decided)) return next;
+    return { vote, electionEpoch, looking, decided, next };
   }
 
   /**

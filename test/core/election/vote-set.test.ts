@@ -122,6 +122,19 @@ test("a set with hundreds of voters counts correctly, and the shared empty set s
   expect(VoteSet.empty(verifier).supporters(vote, 1, "all")).toEqual([]);
 });
 
+test.each([
+  ["a majority", three],
+  ["groups", three.map((voter) => ({ ...voter, group: voter.sid }))],
+])("with %s, a voter can report 30,000 elections, and only its last vote counts", (_, voters) => {
+  const verifier = new QuorumVerifier(voters);
+  const report = buildNotification(1, "FOLLOWING", 0n);
+  let set = VoteSet.empty(verifier);
+  for (let electionEpoch = 1; electionEpoch <= 30_000; electionEpoch++)
+    set = set.put(0, 1, { ...report, electionEpoch });
+  expect(set.supportOfProposal(1, report.vote, 30_000)).toEqual(supportOf(verifier, [1]));
+  expect(set.supportOfProposal(1, report.vote, 29_999)).toEqual(verifier.none);
+});
+
 test("a repeated notification returns the same set", () => {
   const verifier = new QuorumVerifier(three);
   const notification = buildNotification(1, "LOOKING", 0n);
