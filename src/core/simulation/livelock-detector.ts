@@ -6,6 +6,11 @@ const minRepeats = 3;
 /** With random latency or loss, a different delay can still break the cycle. */
 const minRandomRepeats = 50;
 /**
+ * On a random network, a server that rarely hears the others lags behind their electionEpoch by a varying amount. An
+ * observer often does. The epochs then never grow evenly for long, so this many returns to one state count as well.
+ */
+const minUnevenReturns = 500;
+/**
  * With differing member lists, servers can give up on leaders at unrelated rhythms, so that no state repeats evenly.
  * This many leaders given up in one step count as a livelock too.
  */
@@ -23,12 +28,21 @@ interface EpochCounter {
   readonly value: number;
 }
 
-interface Sighting {
-  readonly clocks: readonly EpochCounter[];
-  readonly t: number;
-  /** When the cluster first reached this state, in virtual ms. Reset if the pattern breaks. */
+interface Repeats {
+  /** When the cluster first reached this state, in virtual ms. */
   readonly first: number;
   readonly times: number;
+}
+
+/** The returns to a state, however unevenly the epochs grew. */
+interface Returns extends Repeats {
+  readonly firstClocks: readonly EpochCounter[];
+}
+
+/** The count begins again if the pattern breaks. */
+interface Sighting extends Repeats {
+  readonly clocks: readonly EpochCounter[];
+  readonly t: number;
   readonly interval: number;
 }
 
@@ -44,6 +58,7 @@ export class LivelockDetector {
   /** How long elections must keep repeating on a random network. Undefined if the network is not random. */
   readonly #minLivelockMs: number | undefined;
   readonly #seen = new Map<string, Sighting>();
+  readonly #returns = new Map<string, Returns>();
   #checks = 0;
   #firstCheckMs: number | undefined;
 
@@ -77,11 +92,21 @@ export class LivelockDetector {
       ? { clocks, t: now, first: before.first, times: before.times + 1, interval }
       : { clocks, t: now, first: now, times: 0, interval };
     this.#seen.set(text, sighting);
-    const { first, times } = sighting;
-    if (this.#minLivelockMs === undefined) return times >= minRepeats ? interval : undefined;
-    return times >= minRandomRepeats && now - first >= this.#minLivelockMs
-      ? Math.round((now - first) / times)
-      : undefined;
+    const minMs = this.#minLivelockMs;
+    if (minMs === undefined) return sighting.times >= minRepeats ? interval : undefined;
+
+    const returns = this.#countReturn(text, clocks, now);
+    if (sighting.times >= minRandomRepeats && now - sighting.first >= minMs) return meanIntervalMs(sighting, now);
+    if (returns.times >= minUnevenReturns && now - returns.first >= minMs) return meanIntervalMs(returns, now);
+    return undefined;
+  }
+
+  #countReturn(state: string, clocks: readonly EpochCounter[], now: number): Returns {
+    const before = this.#returns.get(state);
+    const isAgain = before !== undefined && !areCatchingUp(before.firstClocks, clocks);
+    const returns = isAgain ? { ...before, times: before.times + 1 } : { firstClocks: clocks, first: now, times: 0 };
+    this.#returns.set(state, returns);
+    return returns;
   }
 
   #sample(now: number): ClusterSample {
@@ -102,6 +127,17 @@ export class LivelockDetector {
     });
     return { text: texts.join(" "), clocks };
   }
+}
+
+function meanIntervalMs({ first, times }: Repeats, now: number): number {
+  return Math.round((now - first) / times);
+}
+
+/** True if an epoch rises towards a higher one that stands still. The cycle can end when they meet. */
+function areCatchingUp(before: readonly EpochCounter[], after: readonly EpochCounter[]): boolean {
+  const unchanged = after.filter(({ value }, index) => value === before[index]?.value);
+  const grown = after.filter(({ value }, index) => value !== before[index]?.value);
+  return grown.some((low) => unchanged.some((high) => high.group === low.group && high.value > low.value));
 }
 
 /** True if all epochs that changed rose by the same amount, and no unchanged one was higher: [1, 3, 4] to [1, 5, 6]. */

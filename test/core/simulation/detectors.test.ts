@@ -33,7 +33,7 @@ describe("a livelock", () => {
     const nodes = [1, 2, 3].map((sid) => nodeAt(0, sid));
     let n = 0;
     const detector = new LivelockDetector(nodes, connected, () => cycle.timeoutAt?.(n) ?? 0, cycle.minRandomMs);
-    for (; n <= (cycle.minRandomMs || nodes[0]?.members ? 200 : 8); n++) {
+    for (; n <= (cycle.minRandomMs || nodes[0]?.members ? 600 : 8); n++) {
       for (const node of nodes) Object.assign(node, nodeAt(n, node.sid));
       const repeats = detector.check(msAt(n));
       if (repeats !== undefined) return [n, repeats];
@@ -81,6 +81,16 @@ describe("a livelock", () => {
     const random = { msAt: uneven, timeoutAt: (n: number) => n };
     expect(detect({ ...random, minRandomMs: 1 })).toEqual([50, 600]);
     expect(detect({ ...random, minRandomMs: 60 * 600 })).toEqual([60, 600]);
+  });
+
+  test("on a random network needs 500 returns and the minimum time if a server lags by a varying amount", () => {
+    const stateAt = (n: number, sid: number) => ({ logicalClock: sid === 1 ? n - (n % 3) : n });
+    expect(detect({ stateAt, minRandomMs: 1 })).toEqual([500, 600]);
+    expect(detect({ stateAt, minRandomMs: 550 * 600 })).toEqual([550, 600]);
+  });
+
+  test("on a random network is not reported while the others are catching up with a server's election", () => {
+    expect(detect({ stateAt: s1StaysAt(9999), minRandomMs: 1 })).toBeUndefined();
   });
 
   test("needs no repeated state after 200 checks, but only if the member lists differ", () => {
