@@ -426,6 +426,20 @@ describe("outages, event by event", () => {
       [{ ms: 70, hasElection: true, isLowerBound: false, endedBy: null }],
       true,
     ],
+    [
+      "the leader hears the votes of followers that left it earlier",
+      {},
+      [reported(1, "LOOKING"), reported(2, "LOOKING"), state(3, "LOOKING", "quorum-lost"), takesOver],
+      [{ isLowerBound: true }],
+      true,
+    ],
+    [
+      "a vote is heard only after a logged crash",
+      {},
+      [crashes(3), reported(1, "LOOKING"), looks(2), takesOver],
+      [{ isLowerBound: false }],
+      true,
+    ],
     ["only reports show the crashes", {}, [reportedCrashes, starts(1, 2), takesOver], [{ isLowerBound: true }], true],
     [
       "a follower times out",

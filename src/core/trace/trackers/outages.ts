@@ -206,7 +206,8 @@ export class OutageTracker {
     return {
       began: this.#t,
       beganActiveMs: this.#clock.now,
-      isLowerBound: beginsWithTimeout,
+      // A server that is only heard to vote has left its leader at some earlier time.
+      isLowerBound: beginsWithTimeout || reason === "heard",
       unaware: new Set(this.#serving.serversWithLeader),
       elected: new Set(),
       // The server that timed out answered reads until then.
