@@ -20,7 +20,7 @@ export function addDetails(
     if (isOneOfSeveralLeaders(loss.sid, timeline)) return { ...loss, detail: "leading" };
 
     const isRoleUnknown = loss.how === "away" && timeline.serverAt(loss.sid, moment).kind === "unknown";
-    if (isRoleUnknown) return toUnknownLoss(loss);
+    if (isRoleUnknown) return { ...toUnknownLoss(loss), own: loss.own };
 
     const isPartitioned = isStalemate ? !disqualifyingCriteria.includes(loss.criterion) : loss.how === "partition";
     const side = isPartitioned ? findMinoritySide(loss.sid, moment, timeline) : undefined;
@@ -86,6 +86,6 @@ function isAboutToDecide(answer: Answer): boolean {
 
 function findLastRole({ sid, own }: Loss, timeline: Timeline): LossDetail | undefined {
   const state = timeline.stateAt(sid, timeline.end);
-  if (state === "FOLLOWING") return "follower";
+  if (state === "FOLLOWING" && !own) return "follower";
   return state === "LOOKING" && own ? "looking" : undefined;
 }
