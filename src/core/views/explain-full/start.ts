@@ -15,10 +15,17 @@ export function describePartStart(
   context: ExplainContext,
 ): string[] {
   const looking = factsOfKind(facts, "looking");
+  const groups = groupLooking(part, looking);
+  const later = findCrashesAfterDecision(part);
+  const crashed = factsOfKind(facts, "crashed").filter((fact) => !later.includes(fact));
+  const describeCrashesAt = (place: number) => {
+    const here = crashed.filter((crash) => placeCrash(crash, groups, part) === place);
+    return describeCrashes(here, context);
+  };
   const texts = [
     ...describeStep(part, context),
-    ...describeCrashes(part, facts, context),
-    ...describeLooking(part, looking, before, context),
+    ...describeCrashesAt(0),
+    ...describeLooking(part, groups, before, context).flatMap((text, index) => [text, ...describeCrashesAt(index + 1)]),
     ...describeRejectedFollowers(part, looking, before, context),
     ...describeStillLooking(facts, context),
   ];
@@ -60,18 +67,38 @@ function describeQuorum(part: Part, before: readonly Part[], context: ExplainCon
   return texts;
 }
 
-function describeLooking(
-  part: Part,
-  looking: readonly LookingFact[],
-  before: readonly Part[],
-  { explainMessages, messages, signs, explanation }: ExplainContext,
-): string[] {
-  const groups = groupBy(looking, ({ t, from, reason, lost, electionEpoch, detail }) => {
+/** The facts that share a sentence. */
+type LookingGroup = readonly [LookingFact, ...LookingFact[]];
+
+function groupLooking(part: Part, looking: readonly LookingFact[]): LookingGroup[] {
+  return groupBy(looking, ({ sid, t, from, reason, lost, electionEpoch, detail }) => {
     // Times in real logs never match exactly.
     const time = isFromRealLogs(part) ? undefined : t;
     const leftState = reason === "left" ? from : undefined;
-    return `${time} ${reason} ${leftState} ${lost} ${electionEpoch} ${detail}`;
+    // The first start of a crash loop needs its own sentence, so that the crash can follow it.
+    const startsAgain =
+      reason === "start" && looking.some((one) => one.sid === sid && one.reason === reason && one.t < t);
+    return `${time} ${reason} ${startsAgain} ${leftState} ${lost} ${electionEpoch} ${detail}`;
   });
+}
+
+/** How many groups are told before a crash. In a simulation none are, because the crash is the step itself. */
+function placeCrash(crash: CrashedFact, groups: readonly LookingGroup[], part: Part): number {
+  if (!isFromRealLogs(part)) return 0;
+  const lastEarlier = groups.findLastIndex((group) => {
+    // A group can hold several restarts of one server.
+    const last = group.findLast(({ sid }) => sid === crash.sid);
+    return last !== undefined && minOf(last.events) < minOf(crash.events);
+  });
+  return lastEarlier + 1;
+}
+
+function describeLooking(
+  part: Part,
+  groups: readonly LookingGroup[],
+  before: readonly Part[],
+  { explainMessages, messages, signs, explanation }: ExplainContext,
+): string[] {
   return groups.map((group, index) => {
     const [{ from, reason, lost, electionEpoch, detail = "" }] = group;
     // The first mention of "election epoch" also gives its other names, such as `n.round`.
@@ -131,10 +158,7 @@ export function findCrashesAfterDecision(part: Part): CrashedFact[] {
   return factsOfKind(part.facts, "crashed").filter(({ t }) => t > decided);
 }
 
-function describeCrashes(part: Part, facts: readonly Fact[], { explainMessages }: ExplainContext): string[] {
-  const later = findCrashesAfterDecision(part);
-  const crashed = factsOfKind(facts, "crashed").filter((fact) => !later.includes(fact));
-  if (crashed.length === 0) return [];
+function describeCrashes(crashed: readonly CrashedFact[], { explainMessages }: ExplainContext): string[] {
   const leader = crashed.find(({ from }) => from === "LEADING")?.sid;
   const others = crashed.filter(({ sid, from }) => sid !== leader && from !== "DOWN");
   const unable = sidsOf(crashed.filter(({ from }) => from === "DOWN"));
