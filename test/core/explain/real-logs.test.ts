@@ -257,6 +257,19 @@ test.each([
   }
 });
 
+test.each([
+  ["left-behind", [3, 5], /do not show/],
+  ["left-behind", [2, 3, 5], /do not show/],
+  ["with-reconfigured-members", [2, 3, 4], /do not show/],
+  ["removed-member", [1, 3], /is no (working )?leader/],
+])("the logs of %s from %j deny a leader only if no voter still follows one", async (folder, sids, answer) => {
+  const stdin = await traceOf(folder, sids);
+  for (const command of [["table"], ["explain"], ["explain", "--full"]]) {
+    const { out } = await run([...command, "-"], { stdin });
+    expect(out.split("\n")[0]).toMatch(answer);
+  }
+});
+
 describe("the short explanation of one server's log", () => {
   const explainTrace = async (stdin: string) => (await run(["explain", "-"], { stdin })).out.replace(/\s+/g, " ");
 
