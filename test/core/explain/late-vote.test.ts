@@ -38,6 +38,12 @@ describe.each([
     expect(text).toContain("S2 the trace does not show the reason");
   });
 
+  test("has its late vote compared with the winner's in JSON", async () => {
+    const files = { "zk1.log": logOf(1, ...withoutS2, vote(603, 2, 2, 2, "FOLLOWING")), "zoo.cfg": cfg([1, 2, 3]) };
+    const { out } = await run(["explain", "zk1.log", "zoo.cfg", "--json"], { files });
+    expect(JSON.parse(out).others[1]).toMatchObject({ sid: 2, own: { leader: 2 }, comparison: { rule: "sid" } });
+  });
+
   test("is said to have no vote if none arrives", async () => {
     expect(await explain(...withoutS2)).toContain("S2 the trace does not show its vote");
   });

@@ -20,7 +20,7 @@ export function addDetails(
     if (isOneOfSeveralLeaders(loss.sid, timeline)) return { ...loss, detail: "leading" };
 
     const isRoleUnknown = loss.how === "away" && timeline.serverAt(loss.sid, moment).kind === "unknown";
-    if (isRoleUnknown) return { ...toUnknownLoss(loss), own: loss.own };
+    if (isRoleUnknown) return { ...toUnknownLoss(loss), own: loss.own, comparison: loss.comparison };
 
     const isPartitioned = isStalemate ? !disqualifyingCriteria.includes(loss.criterion) : loss.how === "partition";
     const side = isPartitioned ? findMinoritySide(loss.sid, moment, timeline) : undefined;
