@@ -93,6 +93,11 @@ describe("a livelock", () => {
     expect(detect({ stateAt: s1StaysAt(9999), minRandomMs: 1 })).toBeUndefined();
   });
 
+  test("on a random network is reported although a server beyond a partition stays in a later election", () => {
+    const stateAt = (n: number, sid: number) => ({ logicalClock: [9999, n - (n % 3), n][sid - 1] ?? 0 });
+    expect(detect({ stateAt, connected: (a, b) => a.sid + b.sid === 5, minRandomMs: 1 })).toEqual([500, 600]);
+  });
+
   test("needs no repeated state after 200 checks, but only if the member lists differ", () => {
     const stateAt = (n: number, sid: number) => ({ proposal: vote(sid, BigInt(n)) });
     expect(detect({ stateAt, nodeAt: () => ({ members: [1, 2, 3] }) })).toEqual([200, 600]);

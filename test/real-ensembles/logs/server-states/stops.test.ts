@@ -46,3 +46,11 @@ test("refusals prove nothing if the server logs between them", async () => {
   expect(await stopsIn({ 2: refusals })).toEqual(["S1 10:01:00"]);
   expect(await stopsIn({ 1: [notificationEntry(70, 3, "LEADING")], 2: refusals })).toEqual([]);
 });
+
+test.each<[string, LogEntry[]]>([
+  ["still leads", []],
+  ["has become LOOKING", [[59, "LOOKING"]]],
+])("a follower whose next line is a restart stops together with a leader that %s", async (_, ofLeader) => {
+  const later = { 1: [starts(300, 1)], 2: [...follows(30, 2, 3), refusedEntry(60, 3)], 3: ofLeader };
+  expect(await stopsIn(later)).toEqual(["S3 10:01:00", "S1 10:01:00"]);
+});
