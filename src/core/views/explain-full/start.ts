@@ -82,7 +82,7 @@ function groupLooking(part: Part, looking: readonly LookingFact[]): LookingGroup
   });
 }
 
-/** How many groups are told before a crash. In a simulation none are, because the crash is the step itself. */
+/** How many groups are printed before a crash. In a simulation, the crash is the step itself, so it comes first. */
 function placeCrash(crash: CrashedFact, groups: readonly LookingGroup[], part: Part): number {
   if (!isFromRealLogs(part)) return 0;
   const lastEarlier = groups.findLastIndex((group) => {
