@@ -66,11 +66,13 @@ export function describeLoss(
     case "short":
       return "not enough votes";
     case "unknown":
-      return own.length > 0 ? "the trace does not show the reason" : `the trace does not show ${their} vote`;
+      return own.length > 0
+        ? "the trace does not show the reason"
+        : `the trace does not show ${their} vote in this election`;
     case "looking":
       return "still LOOKING when the trace ends";
     case "follower":
-      return `FOLLOWING; the trace does not show ${their} vote`;
+      return `FOLLOWING; the trace does not show ${their} vote in this election`;
     case "no-election":
       return "no new leader was elected";
   }

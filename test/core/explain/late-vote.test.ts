@@ -45,6 +45,6 @@ describe.each([
   });
 
   test("is said to have no vote if none arrives", async () => {
-    expect(await explain(...withoutS2)).toContain("S2 the trace does not show its vote");
+    expect(await explain(...withoutS2)).toContain("S2 the trace does not show its vote in this election");
   });
 });
