@@ -9,8 +9,9 @@ import { chooseBindFix } from "./bind-fix.ts";
  * - "start": the fault stops the server
  * - "restart": the server may be running
  * - "recreate": the change is in the definition of a container, which a restart does not apply
+ * - "restart-alone", "recreate-alone": the same for a standalone server, whose clients have no other server to go to
  */
-export type Restart = "start" | "restart" | "recreate";
+export type Restart = "start" | "restart" | "recreate" | "restart-alone" | "recreate-alone";
 
 const isOneOf = (value: string | null, ...values: readonly string[]) => value !== null && values.includes(value);
 
@@ -83,15 +84,21 @@ const restarts: { readonly [K in Kind]?: Restart | ((finding: FindingOf<K>) => R
   "wildcard-address": "restart",
 };
 
-/** @param hasVariables whether the servers get their settings from the variables of a container */
-export function chooseRestart(finding: Finding, hasVariables: boolean): Restart | undefined {
+interface Setup {
+  /** Whether the servers get their settings from the variables of a container. */
+  readonly hasVariables: boolean;
+  readonly isStandalone: boolean;
+}
+
+export function chooseRestart(finding: Finding, { hasVariables, isStandalone }: Setup): Restart | undefined {
   // TypeScript cannot tell that the entry for `kind` accepts this finding.
   const entry = restarts[finding.kind] as Restart | ((finding: Finding) => Restart | false) | undefined;
   const restart = typeof entry === "function" ? entry(finding) : entry;
   if (!restart) return undefined;
-  if (hasVariables) return "recreate";
+  if (hasVariables || restart === "recreate") return isStandalone ? "recreate-alone" : "recreate";
   // Only a log shows that the server has stopped. It may still run with an earlier version of its files.
-  return restart === "start" && finding.first === null ? "restart" : restart;
+  if (restart === "start" && finding.first !== null) return "start";
+  return isStandalone ? "restart-alone" : "restart";
 }
 
 /** Whether the fix may give dataDir or dataLogDir another path. The restart would then leave the data behind. */

@@ -93,6 +93,22 @@ describe("a fix that edits a file", () => {
     expect(describeFinding(finding, en, { variables: {} }).fix).toContain("recreate the changed containers");
   });
 
+  describe("on a standalone server", () => {
+    const alone: Finding = { ...common, severity: "note", kind: "stand-alone", meant: false, hosts: [] };
+
+    test.each([{}, { variables: {} }])("announces the outage, and adds no rolling restart (%o)", (setup) => {
+      const endings = samples
+        .flatMap((one) => describeFinding(one, en, { ...setup, findings: [alone] }).fix.split("\n"))
+        .filter((line) => line.startsWith("After a change"));
+      expect(endings).not.toEqual([]);
+      expect(endings.filter((line) => !line.endsWith("Clients get no service until it is back."))).toEqual([]);
+    });
+
+    test.each([{ meant: true }, { past: true }] as const)("keeps the rolling restart of an ensemble (%o)", (change) => {
+      expect(describeFinding(finding, en, { findings: [{ ...alone, ...change }] }).fix).toContain("one at a time");
+    });
+  });
+
   test("says to move the data before the restart, if it changes a data folder", () => {
     const misread = (key: string) =>
       describeFinding(
