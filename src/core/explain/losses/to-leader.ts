@@ -1,7 +1,7 @@
 import type { ElectionTracker, WonElection } from "../../timeline/election-tracker.ts";
 import { type EventAtLine, ownVote } from "../../timeline/standing.ts";
 import { isBetterVote, sameVote } from "../../trace/cluster/compare-votes.ts";
-import type { DecideEvent, Header, TraceServer, Vote, VoteEvent } from "../../trace/format/events.ts";
+import type { DecideEvent, Header, TraceServer, VoteEvent } from "../../trace/format/events.ts";
 import { defaultLatency, linkLatency } from "../../trace/trackers/network-split.ts";
 import type { Loss } from "../explanation.ts";
 import {
@@ -16,6 +16,8 @@ import {
 
 type InitialVote = EventAtLine<VoteEvent>;
 
+const startupMs = 5000;
+
 /** Why a server lost an election that the trace shows: it could not lead, had a worse vote, was cut off, or was late. */
 export function explainLossToLeader(server: TraceServer, won: WonElection, elections: ElectionTracker): Loss {
   const { sid } = server;
@@ -25,7 +27,7 @@ export function explainLossToLeader(server: TraceServer, won: WonElection, elect
   const own = ownVote(initial);
   const votes = compareWithWinner(sid, own, winner, [won.decide.line, initial?.line]);
 
-  const isDown = standing?.state === "DOWN" && (!initial || isLaterVoteIrrelevant(own, winner, elections.header));
+  const isDown = standing?.state === "DOWN" && (!initial || isLaterVoteIrrelevant(initial, won, elections));
   const disqualification = findDisqualification(server, standing, isDown, votes);
   if (disqualification) return disqualification;
 
@@ -47,8 +49,23 @@ export function explainLossToLeader(server: TraceServer, won: WonElection, elect
  * For a server that was not running. In a new ensemble, its later vote shows that it would have lost anyway. Once an
  * ensemble has had a leader, the server's vote is probably worse only because the server was down.
  */
-function isLaterVoteIrrelevant(own: Vote | null, winner: Vote, { source }: Header): boolean {
-  return source === "log" && winner.peerEpoch > 0 && own !== null && !isBetterVote(own, winner);
+function isLaterVoteIrrelevant(later: InitialVote, won: WonElection, elections: ElectionTracker): boolean {
+  if (elections.header.source !== "log" || mayHaveBeenStarting(later, won, elections)) return false;
+  const own = ownVote(later);
+  const winner = won.decide.event.vote;
+  return winner.peerEpoch > 0 && own !== null && !isBetterVote(own, winner);
+}
+
+/** A real server runs for some seconds before its first vote, but the trace has it DOWN until that vote. */
+function mayHaveBeenStarting(
+  later: InitialVote,
+  { decide, standings }: WonElection,
+  elections: ElectionTracker,
+): boolean {
+  const { sid, t } = later.event;
+  const hasStopped = standings.get(sid)?.changed !== undefined;
+  if (hasStopped || elections.isUnknownAt(sid, decide.line)) return false;
+  return t - decide.event.t < startupMs;
 }
 
 function isSameBallot(cast: VoteEvent | undefined, { vote, electionEpoch }: DecideEvent): boolean {

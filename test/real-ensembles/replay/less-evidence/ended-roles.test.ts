@@ -176,6 +176,16 @@ describe("who leads", () => {
     expect(text).toContain("S3 lower epoch (1 < 3) S5 down during the election, and came back later");
   });
 
+  test("a server whose process was already starting during the election is not called down", async () => {
+    const text = await ask("explain", logsOf("restarted-ensemble"));
+    expect(text).toContain("S2 same zxid, lower sid (2 < 3)");
+  });
+
+  test("a server whose process started four seconds after the election was down", async () => {
+    const text = await ask("explain", logsOf("lagging-follower"));
+    expect(text).toContain("S1 down during the election, and came back later");
+  });
+
   test("a server that first starts after a new ensemble's election would have lost by its sid", async () => {
     const text = await ask("explain", readLogs("fixtures/incidents/2001-kill-follower"));
     expect(text).toContain("Why not the others S1, S2 same zxid, lower sid");
