@@ -26,9 +26,9 @@ export const afterChange: typeof englishAfterChange = {
   restart: () => "修改后，逐台重启改动过的服务器（集群有 Leader 时，等上一台重新加入后再重启下一台）。",
   recreate: () =>
     advice`修改后，逐个重建改动过的容器并保留数据卷（${command("docker compose up -d SERVICE")}、${command("kubectl apply")}）。`,
-  "restart-alone": () => "修改服务器后，重启这台服务器。在它恢复之前，客户端得不到服务。",
+  "restart-alone": () => "如果修改了服务器的配置，请重启这台服务器。在它恢复之前，客户端得不到服务。",
   "recreate-alone": () =>
-    advice`修改容器后，重建这个容器并保留数据卷（${command("docker compose up -d SERVICE")}、${command("kubectl apply")}）。在它恢复之前，客户端得不到服务。`,
+    advice`如果修改了容器的配置，请重建这个容器并保留数据卷（${command("docker compose up -d SERVICE")}、${command("kubectl apply")}）。在它恢复之前，客户端得不到服务。`,
 };
 
 export function findNewestData(copies: string): Advice {
