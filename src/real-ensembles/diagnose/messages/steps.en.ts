@@ -42,19 +42,15 @@ export function restartEach(text = `restart the servers ${oneAtATime}`): Step {
   return { action: "restart", target: "each", text };
 }
 
-function restartAlone(text: string): Step {
-  return { action: "restart", target: "all", text };
-}
-
 export const afterChange: Readonly<Record<Restart, (names: Names, sids: readonly number[]) => Advice>> = {
   start: (names, sids) => advice`After the change, ${startAgain(names, sids)}.`,
   restart: () => advice`After a change, ${restartEach(`restart the changed servers ${oneAtATime}`)}.`,
   recreate: () =>
     advice`After a change, ${restartEach("recreate the changed containers")} one at a time, keeping their data volumes (${command("docker compose up -d SERVICE")}, ${command("kubectl apply")}).`,
   "restart-alone": () =>
-    advice`After a change on the server, ${restartAlone("restart the server")}. Clients get no service until it is back.`,
+    advice`After a change on the server, ${restartEach("restart the server")}. Clients get no service until it is back.`,
   "recreate-alone": () =>
-    advice`After a change to the container, ${restartAlone("recreate the container")}, keeping its data volumes (${command("docker compose up -d SERVICE")}, ${command("kubectl apply")}). Clients get no service until it is back.`,
+    advice`After a change to the container, ${restartEach("recreate the container")}, keeping its data volumes (${command("docker compose up -d SERVICE")}, ${command("kubectl apply")}). Clients get no service until it is back.`,
 };
 
 /** For a step that begins a sentence. */

@@ -104,6 +104,16 @@ describe("a fix that edits a file", () => {
       expect(endings.filter((line) => !line.endsWith("Clients get no service until it is back."))).toEqual([]);
     });
 
+    test("keeps the rolling restart if the input has an election", () => {
+      const looked = { logs: 1, configs: 0, myids: 0, answers: 0, dataFiles: 0, servers: [], elections: 1 };
+      const findings = [{ ...alone, first: logged }];
+      expect(describeFinding(finding, en, { findings, looked }).fix).toContain("one at a time");
+    });
+
+    test("keeps a caution about the quorum", () => {
+      expect(describeFinding(finding, en, { findings: [alone], situation: bareQuorum }).fix).toMatch(/^Caution: /);
+    });
+
     test.each([{ meant: true }, { past: true }] as const)("keeps the rolling restart of an ensemble (%o)", (change) => {
       expect(describeFinding(finding, en, { findings: [{ ...alone, ...change }] }).fix).toContain("one at a time");
     });
