@@ -23,7 +23,8 @@ duplicate-myid/zookeeper-2.log and duplicate-myid/zookeeper-3.log.
   elections.
   Fix: Caution: the ensemble has no voting server to spare. A step that stops
   one of S1 and S2 ends the quorum, and no client is served until that server is
-  back. If you can bring a missing server back without that step, do so first.
+  back. If you can bring a missing server back while S1 and S2 keep running, do
+  so first.
     1. Correct the myid files (ZOO_MY_ID in containers), so that each id is used
        once.
     2. Restart the servers that had a wrong id, one at a time. If the ensemble

@@ -29,7 +29,7 @@ describe("a step that stops a server", () => {
   });
 
   test.each([
-    ["en", "If you can bring a missing server back without that step, do so first"],
+    ["en", "If you can bring a missing server back while S1 and S2 keep running, do so first"],
     ["zh-CN", "如果不做这一步也能让掉线的服务器重新加入，请先让它加入"],
   ] as const)("waits for a missing server only if the quorum has none to spare, in %s", (language, wait) => {
     const finding = samples.find(({ kind }) => kind === "follower-silent") ?? expect.fail("no sample");
