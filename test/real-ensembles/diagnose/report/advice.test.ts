@@ -28,6 +28,12 @@ describe("a step that stops a server", () => {
     expect(warningsFor("reboot the first host")).toEqual(warningsFor("restart S1"));
   });
 
+  test("gets a warning in the singular if the quorum depends on only one server", () => {
+    const weighted = { ...bareQuorum, needed: [1], spare: [2] };
+    const warnings = findWarnings([restart(names, [1])], weighted, en, names);
+    expect(warnings).toEqual([expect.stringContaining("while S1 keeps running")]);
+  });
+
   test.each([
     ["en", "If you can bring a missing server back while S1 and S2 keep running, do so first"],
     ["zh-CN", "如果不做这一步也能让掉线的服务器重新加入，请先让它加入"],
