@@ -33,7 +33,7 @@ export function findWarnings(
   const warnings: string[] = [];
   if (maySplit && startsServer) warnings.push(checks.maySplit);
   else if (higherEpoch.length > 0 && stopsOthers) warnings.push(checks.higherEpoch(higherEpoch, names));
-  if (atRisk.length > 0) warnings.push(checks.endsQuorum(atRisk, isCertain, names));
+  if (atRisk.length > 0) warnings.push(checks.endsQuorum(atRisk, needed, isCertain, names));
   else if (unsure) warnings.push(checks.mayServe(unsure.sids, names));
   return warnings;
 }

@@ -35,8 +35,17 @@ describe("a step that stops a server", () => {
   });
 
   test.each([
+    ["en", "while S1 and S2 keep running"],
+    ["zh-CN", "如果不停止 S1、S2"],
+  ] as const)("names every server that must keep running, even if it stops only one, in %s", (language, text) => {
+    const messages = diagnoseMessagesOf(language);
+    const warnings = findWarnings([restart(names, [1])], bareQuorum, messages, messages.createNames([]));
+    expect(warnings).toEqual([expect.stringContaining(text)]);
+  });
+
+  test.each([
     ["en", "If you can bring a missing server back while S1 and S2 keep running, do so first"],
-    ["zh-CN", "如果不做这一步也能让掉线的服务器重新加入，请先让它加入"],
+    ["zh-CN", "如果不停止 S1、S2，也能让掉线的服务器重新加入，请先让它加入"],
   ] as const)("waits for a missing server only if the quorum has none to spare, in %s", (language, wait) => {
     const finding = samples.find(({ kind }) => kind === "follower-silent") ?? expect.fail("no sample");
     const fixIn = (situation: Situation) => describeFinding(finding, diagnoseMessagesOf(language), { situation }).fix;
