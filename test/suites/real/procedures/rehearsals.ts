@@ -276,7 +276,11 @@ async function splitInOneEpoch(deployment: Deployment): Promise<Tree> {
   shortenLists(deployment, left, 3);
   await deployment.serve(right);
   const ofRight = await deployment.write(3, "right", 5);
+  // S3 would answer each vote with its own leader. That better vote cancels the wait before a decision, even though
+  // S1 and S2 then ignore it as a vote for a non-member. So they could stay LOOKING for minutes.
+  deployment.ensemble.pause([3]);
   await deployment.serve(left);
+  deployment.ensemble.resume([3]);
   return { ...earlier, ...ofRight, ...(await deployment.write(1, "left")) };
 }
 
