@@ -55,3 +55,10 @@ test.each([
 test("the status of a standalone server does not remove the caution for an ensemble of two", async () => {
   expect(await diagnose({ ...byStatus, "zoo.cfg": misread([1, 2]) })).toContain("no voting server to spare");
 });
+
+test("a standalone server's container is recreated for a missing variable, although its zoo.cfg is a file", async () => {
+  const definition =
+    "services:\n  zk:\n    image: confluentinc/cp-zookeeper:7.6.0\n    environment:\n      ZOOKEEPER_TICK_TIME: 2000\n";
+  const text = await diagnose({ ...byLog, "zoo.cfg": cfg([]), "docker-compose.yml": definition });
+  expect(text).toMatch(/ZOOKEEPER_CLIENT_PORT.*recreate the container, keeping its data volumes/);
+});
