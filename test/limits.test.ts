@@ -47,7 +47,8 @@ import { maxTargets } from "../src/wiring/status.ts";
 
 /** The figures of each row, by its "Quantity" cell. Sizes are in bytes. */
 const enforced: Record<string, readonly (number | bigint)[]> = {
-  "servers (listed, before `--servers` picks some)": [scenario.maxServers, maxWrittenServers],
+  "servers in an ensemble": [scenario.maxServers],
+  "servers in a file, if `--servers` picks the ensemble from them": [maxWrittenServers],
   "voting servers": [maxVoters],
   "faults of one kind": [maxFaults],
   "memory that `--states` asks for": [maxSearchBytes],
@@ -72,7 +73,7 @@ const enforced: Record<string, readonly (number | bigint)[]> = {
   "nesting of YAML": [maxDepth],
   "nesting of an export in JSON": [maxDepth],
   "expansions of YAML aliases": [maxAliases],
-  "rows (cells) of a transposed table": [scenario.maxFieldRows, scenario.maxFieldCells],
+  "size of a transposed table": [scenario.maxFieldRows, scenario.maxFieldCells],
   "length of a text in sentences": [maxProseLength],
   "length of one sentence": [maxSentenceLength],
   "servers described in sentences": [maxProseServers],
@@ -87,12 +88,12 @@ const enforced: Record<string, readonly (number | bigint)[]> = {
   "`--runs`": [maxRuns],
   "real servers": [lab.maxServers],
   "steps on real servers": [lab.maxSteps],
-  "writes in one step (in all steps if the member lists differ), or the counter of the initial leader's zxid": [
-    maxLabWrites,
-  ],
+  "writes in one step": [maxLabWrites],
+  "writes in all steps, if the servers have their own `members` lists": [maxLabWrites],
+  "counter of the initial leader's zxid": [maxLabWrites],
   "epoch on real servers": [lab.maxEpoch],
   "`--questions`": [maxQuestions],
-  "simulations tried in one search; further searches look for a possible or lossless change": [maxTrials],
+  "simulations tried in one search": [maxTrials],
   "time without progress in one tried simulation": [stalledAfterResends],
   "length of a line": [maxLineBytes],
   "length of a word or of a run of spaces (quotes, commas and semicolons end a word)": [maxRun],
