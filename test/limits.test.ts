@@ -48,7 +48,8 @@ import { maxTargets } from "../src/wiring/status.ts";
 /** The figures of each row, by its "Quantity" cell. Sizes are in bytes. */
 const enforced: Record<string, readonly (number | bigint)[]> = {
   "servers in an ensemble": [scenario.maxServers],
-  "servers in a file, if `--servers` picks the ensemble from them": [maxWrittenServers],
+  "servers in a scenario file, if `--servers` picks the ensemble from them": [maxWrittenServers],
+  "servers in a table": [scenario.maxServers],
   "voting servers": [maxVoters],
   "faults of one kind": [maxFaults],
   "memory that `--states` asks for": [maxSearchBytes],
