@@ -29,3 +29,10 @@ test("the examples inside sentences use only options that exist", () => {
     expect(unknown, page).toEqual([]);
   }
 });
+
+test("the package and its lock file have the newest version in the changelog", () => {
+  const [newest] = readPage("CHANGELOG.md").match(/(?<=^## )[\d.]+/m) ?? [];
+  for (const file of ["package.json", "package-lock.json"]) {
+    expect(JSON.parse(readPage(file)).version, file).toBe(newest);
+  }
+});
