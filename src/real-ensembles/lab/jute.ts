@@ -42,6 +42,24 @@ export const setDataType = 5;
 const createType = 1;
 const getChildrenType = 8;
 const syncType = 9;
+const pingType = 11;
+
+/** ClientCnxn.PING_XID. A ping and its reply have this in place of a request's number. */
+const pingXid = -2;
+
+/**
+ * A client that waits for a reply must send pings. ZooKeeper 3.8.0 can overlook a request until the next one arrives
+ * (ZOOKEEPER-4537).
+ */
+export const pingIntervalMs = 500;
+
+export function buildPing(): Uint8Array {
+  return withLength(concat(int32(pingXid), int32(pingType)));
+}
+
+export function isPingReply(packet: Uint8Array): boolean {
+  return viewOf(packet).getInt32(0) === pingXid;
+}
 
 export function buildConnectRequest(): Uint8Array {
   const version = int32(0);

@@ -1,6 +1,15 @@
 /** A minimal ZooKeeper client. It saves starting a JVM for zkCli.sh. */
 import { connect, type Socket } from "node:net";
-import { buildConnectRequest, concat, int32, int64, withLength } from "../../../src/real-ensembles/lab/jute.ts";
+import {
+  buildConnectRequest,
+  buildPing,
+  concat,
+  int32,
+  int64,
+  isPingReply,
+  pingIntervalMs,
+  withLength,
+} from "../../../src/real-ensembles/lab/jute.ts";
 import { loopback } from "../../../src/real-ensembles/lab/server-config.ts";
 
 /** ZooDefs.OpCode. */
@@ -83,10 +92,21 @@ export class Client {
   /** Returns the reply without its header, which is the xid, a zxid and an error code. */
   async #request(name: keyof typeof opCodes, ...body: readonly Uint8Array[]): Promise<Buffer> {
     this.#socket.write(withLength(concat(int32(++this.#xid), int32(opCodes[name]), ...body)));
-    const reply = await this.#receive();
+    const reply = await this.#waitForReply();
     const error = reply.readInt32BE(12);
     if (error !== 0) throw new Error(`${name} failed with the error code ${error}`);
     return reply.subarray(16);
+  }
+
+  async #waitForReply(): Promise<Buffer> {
+    const pings = setInterval(() => this.#socket.write(buildPing()), pingIntervalMs);
+    try {
+      let packet = await this.#receive();
+      while (isPingReply(packet)) packet = await this.#receive();
+      return packet;
+    } finally {
+      clearInterval(pings);
+    }
   }
 
   async #receive(): Promise<Buffer> {

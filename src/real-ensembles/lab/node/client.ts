@@ -1,6 +1,16 @@
 /** A minimal ZooKeeper client, for servers on this machine. */
 import { connect, type Socket } from "node:net";
-import { buildConnectRequest, concat, int32, parseReply, type Reply, withLength } from "../jute.ts";
+import {
+  buildConnectRequest,
+  buildPing,
+  concat,
+  int32,
+  isPingReply,
+  parseReply,
+  pingIntervalMs,
+  type Reply,
+  withLength,
+} from "../jute.ts";
 import { loopback } from "../server-config.ts";
 
 const answerTimeoutMs = 2000;
@@ -46,8 +56,8 @@ export class Session {
     while (this.#received.length >= 4 && this.#received.length >= 4 + this.#received.readUInt32BE()) {
       const packet = this.#received.subarray(4, 4 + this.#received.readUInt32BE());
       this.#received = this.#received.subarray(4 + packet.length);
-      if (this.#isOpen) this.replies.push(parseReply(packet));
-      else this.#sendRequests();
+      if (!this.#isOpen) this.#sendRequests();
+      else if (!isPingReply(packet)) this.replies.push(parseReply(packet));
     }
   }
 
@@ -55,5 +65,7 @@ export class Session {
     this.#isOpen = true;
     const packets = this.#requests.map((request, index) => withLength(concat(int32(index + 1), request)));
     this.#socket.write(concat(...packets));
+    const pings = setInterval(() => this.#socket.write(buildPing()), pingIntervalMs);
+    this.#socket.on("close", () => clearInterval(pings));
   }
 }
