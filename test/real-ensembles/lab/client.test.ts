@@ -1,8 +1,8 @@
 import { once } from "node:events";
 import { type AddressInfo, createServer, type Socket } from "node:net";
 import { setTimeout as sleep } from "node:timers/promises";
-import { expect, onTestFinished, test } from "vitest";
-import { buildSetRootRequest } from "../../../src/real-ensembles/lab/jute.ts";
+import { expect, onTestFinished, test, vi } from "vitest";
+import { buildSetRootRequest, pingIntervalMs } from "../../../src/real-ensembles/lab/jute.ts";
 import { Session } from "../../../src/real-ensembles/lab/node/client.ts";
 
 const fromHex = (text: string) => Buffer.from(text.replaceAll(" ", ""), "hex");
@@ -34,4 +34,41 @@ test("a session pings a server that has overlooked its request, and takes no pin
   while (session.replies.length === 0) await sleep(10);
 
   expect(session.replies.map(({ zxid }) => zxid)).toEqual([7n]);
+});
+
+/** Returns when a server that answers only the connect request has got the write. The test controls the ping timer. */
+async function openUnansweredSession(): Promise<{ session: Session; socket: Socket }> {
+  vi.useFakeTimers({ toFake: ["setInterval", "clearInterval"] });
+  const server = createServer().listen(0, "127.0.0.1");
+  await once(server, "listening");
+  const session = new Session((server.address() as AddressInfo).port, [buildSetRootRequest()]);
+  onTestFinished(() => {
+    session.close();
+    server.close();
+    vi.useRealTimers();
+  });
+  const [socket] = await once(server, "connection");
+  await once(socket, "data");
+  socket.write(connectReply);
+  await once(socket, "data");
+  return { session, socket };
+}
+
+test("a session keeps pinging while it has no answer", async () => {
+  const { socket } = await openUnansweredSession();
+
+  for (let count = 0; count < 3; count++) {
+    vi.advanceTimersByTime(pingIntervalMs);
+    expect(await once(socket, "data")).toEqual([ping]);
+  }
+});
+
+test("a closed session leaves no timer that would keep the process alive", async () => {
+  const { session, socket } = await openUnansweredSession();
+  expect(vi.getTimerCount()).toBe(1);
+
+  session.close();
+  await once(socket, "close");
+
+  expect(vi.getTimerCount()).toBe(0);
 });
