@@ -266,7 +266,7 @@ export type LossDetail =
   | "led"
   /** The server is one of several that are LEADING at the end. */
   | "leading"
-  /** The server is FOLLOWING at the end, but the trace does not show how it voted. */
+  /** The server is FOLLOWING at the end, and its initial vote could not be compared with the winner's. */
   | "follower"
   /** The server is still LOOKING at the end. */
   | "looking";

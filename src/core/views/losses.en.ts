@@ -4,7 +4,7 @@ import { votesOf } from "./votes.en.ts";
 
 /** `numbers` is the deciding comparison, such as "7 < 8". */
 export function describeLoss(
-  { reason, sids, own, ahead, better, latency, side }: LossStatement,
+  { reason, sids, ahead, better, latency, side }: LossStatement,
   numbers: string | undefined,
 ): string {
   const [them, their] = sids.length === 1 ? ["it", "its"] : ["them", "their"];
@@ -66,13 +66,11 @@ export function describeLoss(
     case "short":
       return "not enough votes";
     case "unknown":
-      return own.length > 0
-        ? "the trace does not show the reason"
-        : `the trace does not show ${their} vote in this election`;
+      return "the trace does not show the reason";
     case "looking":
       return "still LOOKING when the trace ends";
     case "follower":
-      return `FOLLOWING; the trace does not show ${their} vote in this election`;
+      return `FOLLOWING; the trace does not show why ${pluralForm(sids, "it", "they")} lost`;
     case "no-election":
       return "no new leader was elected";
   }

@@ -3,7 +3,7 @@ import { formatSpan } from "../messages/format-numbers.ts";
 import { formatShortfall } from "../messages/grammar.zh-CN.ts";
 
 export function describeLoss(
-  { reason, own, ahead, better, latency, side }: LossStatement,
+  { reason, ahead, better, latency, side }: LossStatement,
   numbers: string | undefined,
 ): string {
   const compared = numbers === undefined ? "" : `（${numbers}）`;
@@ -62,11 +62,11 @@ export function describeLoss(
     case "short":
       return "票数不够";
     case "unknown":
-      return own.length > 0 ? "从 trace 看不出原因" : "trace 中没有它在这次选举中的选票";
+      return "从 trace 看不出原因";
     case "looking":
       return "trace 结束时仍处于 LOOKING";
     case "follower":
-      return "处于 FOLLOWING；trace 中没有它在这次选举中的选票";
+      return "处于 FOLLOWING；从 trace 看不出落选的原因";
     case "no-election":
       return "没有选出新的 Leader";
   }

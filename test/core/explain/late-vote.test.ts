@@ -44,7 +44,7 @@ describe.each([
     expect(JSON.parse(out).others[1]).toMatchObject({ sid: 2, own: { leader: 2 }, comparison: { rule: "sid" } });
   });
 
-  test("is said to have no vote if none arrives", async () => {
-    expect(await explain(...withoutS2)).toContain("S2 the trace does not show its vote in this election");
+  test("gets no reason if no vote arrives", async () => {
+    expect(await explain(...withoutS2)).toContain("S2 the trace does not show the reason");
   });
 });

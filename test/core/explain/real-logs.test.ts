@@ -106,7 +106,7 @@ describe("a server that starts when there is already a leader", () => {
   ])("gets a reason that matches its own vote: %s", async (_, zxid, epoch, expected) => {
     const text = await explained(begins(zxid, epoch) + joins);
     expect(text).toContain(expected);
-    expect(text).toContain("S1 FOLLOWING; the trace does not show its vote in this election");
+    expect(text).toContain("S1 FOLLOWING; the trace does not show why it lost");
   });
 
   test("is compared with the vote that the other servers report", async () => {

@@ -39,6 +39,19 @@ describe("a server without a log", () => {
     expect(await tableOf(files)).toContain("14:36:38 LOOKING silent LOOKING");
   });
 
+  test.each([
+    ["only its changed vote arrived", "leader-log-one-hung", "S3", "votes for S4"],
+    ["the winner's decision is in no log", "paused-leader-own-log", "S1", "changes its vote to S3"],
+  ])("is not said to have no vote if %s", async (_, recording, server, vote) => {
+    const files = readSpecialLogs(recording);
+    const text = await ask("explain", files);
+    expect(text).toContain(`${server} ${vote}`);
+    expect(text).toContain(`${server} FOLLOWING; the trace does not show why it lost`);
+    expect(await ask("explain", files, "--lang", "zh")).toContain(
+      `${server} 处于 FOLLOWING；从 trace 看不出落选的原因`,
+    );
+  });
+
   test("is silent if it led, and a follower logged a timeout", async () => {
     expect(await tableOf(cutOf("paused-leader", "without S3"), [])).toContain("Leader S3 falls silent");
   });
