@@ -1,5 +1,6 @@
 /** The checks of the manual that need not run the program. test/docs.slow.test.ts has the others. */
 import { expect, test } from "vitest";
+import { defaultTiming } from "../src/core/scenario/model/defaults.ts";
 import { codeBlock, listDocumentedOptions, manualPages, readPage } from "./support/manual.ts";
 
 test.each(["README.md", "README.zh-CN.md"])("the table of pages in %s links to every page of the manual", (readme) => {
@@ -35,4 +36,14 @@ test("the package and its lock file have the newest version in the changelog", (
   for (const file of ["package.json", "package-lock.json"]) {
     expect(JSON.parse(readPage(file)).version, file).toBe(newest);
   }
+});
+
+test("docs/network.md gives the default of each field under timing", () => {
+  const documented: Record<string, number> = {};
+  for (const [, fields = "", defaults = ""] of readPage("docs/network.md").matchAll(/^\| (`.*`) \| .* \| (.*) \|$/gm)) {
+    const names = fields.match(/\w+/g) ?? [];
+    const values = defaults.match(/\d+/g) ?? [];
+    for (const [index, name] of names.entries()) documented[name] = Number(values[index]);
+  }
+  expect(documented).toEqual(defaultTiming);
 });
