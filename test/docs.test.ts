@@ -47,3 +47,9 @@ test("docs/network.md gives the default of each field under timing", () => {
   }
   expect(documented).toEqual(defaultTiming);
 });
+
+test("the Chinese README installs as the English one does, whose command npm run test:package runs", () => {
+  const installCommandsIn = (page: string) => readPage(page).match(/^npm install .*/gm);
+  expect(installCommandsIn("README.md")).not.toBeNull();
+  expect(installCommandsIn("README.zh-CN.md")).toEqual(installCommandsIn("README.md"));
+});
