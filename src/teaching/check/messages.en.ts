@@ -66,8 +66,8 @@ export const messages = {
   lost: (from: number, to: number) => `A vote from S${from} to S${to} is lost.`,
   late: (from: readonly number[], to: number, better: number) =>
     from.length === 1
-      ? `A vote from S${from[0]} for S${better} reaches S${to} too late.`
-      : `Votes from ${servers(from)} for S${better} reach S${to} too late.`,
+      ? `S${to} learns too late that S${from[0]} votes for S${better}.`
+      : `S${to} learns too late that ${servers(from)} vote for S${better}.`,
   decidesEarly: (sid: number, better: number) => `S${sid} decides before it gets any vote for S${better}.`,
   /** Labels a row of votes that is not one round. */
   later: "later",
