@@ -44,6 +44,15 @@ describe.each([
     expect(JSON.parse(out).others[1]).toMatchObject({ sid: 2, own: { leader: 2 }, comparison: { rule: "sid" } });
   });
 
+  test("is not said to have no vote in Chinese either", async () => {
+    const files = {
+      "zk1.log": logOf(1, ...withoutS2, vote(603, 2, 2, 2, "FOLLOWING"), vote(603.002, 2, 2, 3, "FOLLOWING")),
+      "zoo.cfg": cfg([1, 2, 3]),
+    };
+    const { out } = await run(["explain", "zk1.log", "zoo.cfg", "--lang", "zh"], { files });
+    expect(out).toMatch(/S2 +从 trace 看不出原因/);
+  });
+
   test("gets no reason if no vote arrives", async () => {
     expect(await explain(...withoutS2)).toContain("S2 the trace does not show the reason");
   });

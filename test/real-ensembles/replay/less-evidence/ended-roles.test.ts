@@ -52,6 +52,11 @@ describe("a server without a log", () => {
     );
   });
 
+  test("shares one line with the other followers whose reason is unknown", async () => {
+    const files = { "zk5.log": readLogs("fixtures/logs/cold-start-sequential")["zookeeper-5.log"] ?? "" };
+    expect(await ask("explain", files)).toContain("S1, S2, S4 FOLLOWING; the trace does not show why they lost");
+  });
+
   test("is silent if it led, and a follower logged a timeout", async () => {
     expect(await tableOf(cutOf("paused-leader", "without S3"), [])).toContain("Leader S3 falls silent");
   });

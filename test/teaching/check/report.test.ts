@@ -1,0 +1,7 @@
+import { expect, test } from "vitest";
+import { run } from "../../cli/fake-io.ts";
+
+test("a single late vote is told from its receiver's side", async () => {
+  const { out } = await run(["check", "--walks", "200", "--seed", "2", "--property", "agreement"]);
+  expect(out).toContain("S1 learns too late that S3 votes for S3.");
+});
