@@ -4,7 +4,7 @@ import { votesOf } from "./votes.en.ts";
 
 /** `numbers` is the deciding comparison, such as "7 < 8". */
 export function describeLoss(
-  { reason, sids, ahead, better, latency, side }: LossStatement,
+  { reason, sids, own, ahead, better, latency, side }: LossStatement,
   numbers: string | undefined,
 ): string {
   const [them, their] = sids.length === 1 ? ["it", "its"] : ["them", "their"];
@@ -66,7 +66,8 @@ export function describeLoss(
     case "short":
       return "not enough votes";
     case "unknown":
-      return "the trace does not show the reason";
+      // Even without an initial vote, the trace may have later votes of these servers.
+      return own.length > 0 ? "the trace does not show the reason" : `the trace shows too little about ${them}`;
     case "looking":
       return "still LOOKING when the trace ends";
     case "follower":

@@ -3,7 +3,7 @@ import { formatSpan } from "../messages/format-numbers.ts";
 import { formatShortfall } from "../messages/grammar.zh-CN.ts";
 
 export function describeLoss(
-  { reason, ahead, better, latency, side }: LossStatement,
+  { reason, own, ahead, better, latency, side }: LossStatement,
   numbers: string | undefined,
 ): string {
   const compared = numbers === undefined ? "" : `（${numbers}）`;
@@ -62,7 +62,7 @@ export function describeLoss(
     case "short":
       return "票数不够";
     case "unknown":
-      return "从 trace 看不出原因";
+      return own.length > 0 ? "从 trace 看不出原因" : "trace 中相关的记录太少";
     case "looking":
       return "trace 结束时仍处于 LOOKING";
     case "follower":

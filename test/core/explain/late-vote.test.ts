@@ -54,6 +54,6 @@ describe.each([
   });
 
   test("gets no reason if no vote arrives", async () => {
-    expect(await explain(...withoutS2)).toContain("S2 the trace does not show the reason");
+    expect(await explain(...withoutS2)).toContain("S2 the trace shows too little about it");
   });
 });

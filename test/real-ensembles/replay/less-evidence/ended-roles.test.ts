@@ -57,6 +57,12 @@ describe("a server without a log", () => {
     expect(await ask("explain", files)).toContain("S1, S2, S4 FOLLOWING; the trace does not show why they lost");
   });
 
+  test("does not put the reason for a missing leader in doubt", async () => {
+    const files = { "zk3.log": readLogs("fixtures/logs/cut-in-halves")["zookeeper-3.log"] ?? "" };
+    expect(await ask("explain", files)).toContain("S1, S2 the trace shows too little about them");
+    expect(await ask("explain", files, "--lang", "zh")).toContain("S1、S2 trace 中相关的记录太少");
+  });
+
   test("is silent if it led, and a follower logged a timeout", async () => {
     expect(await tableOf(cutOf("paused-leader", "without S3"), [])).toContain("Leader S3 falls silent");
   });
