@@ -173,6 +173,8 @@ export type Answer =
       readonly looking: readonly number[];
       /** The voting servers that are up at the end of the trace. */
       readonly up: readonly number[];
+      /** The voting servers whose state the logs do not show. Absent if there are none. */
+      readonly mayBeUp?: readonly number[];
       readonly support: Support;
       readonly groups?: readonly GroupSupport[];
       /** The vote with the most support among the LOOKING voters. An observer's vote does not count. */

@@ -11,6 +11,7 @@ export function buildNoLeaderAnswer(elections: ElectionTracker): Answer {
   const up = header.cluster.servers
     .filter((server) => server.role === "participant" && standings.get(server.sid)?.state !== "DOWN")
     .map(({ sid }) => sid);
+  const mayBeUp = [...votersOf(header.cluster)].filter((sid) => elections.isUnknownAt(sid, Number.POSITIVE_INFINITY));
   const looking = header.cluster.servers.filter(({ sid }) => standings.get(sid)?.state === "LOOKING");
   const best = findBestSupportedVote(elections);
   const groups = groupSupportOf(header.cluster, up);
@@ -20,6 +21,7 @@ export function buildNoLeaderAnswer(elections: ElectionTracker): Answer {
     ...(mayHaveUnseenLeader(elections, looking.length > 0) && { unseen: true }),
     looking: sidsOf(looking),
     up,
+    ...(mayBeUp.length > 0 && { mayBeUp }),
     support: supportOf(header.cluster, up),
     ...(groups && { groups }),
     best: best && { vote: best.vote, supporters: best.supporters, support: best.support },

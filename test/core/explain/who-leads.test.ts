@@ -42,14 +42,6 @@ test.each<[string, Partial<NoLeader>, string, Ensemble, object]>([
   ["the size of a quorum is guessed", { support: guessed }, allVote, logs, { kind: "no-leader" }],
   ["too few servers are up", tooFew, "S1 starts", logs, plain],
   [
-    "too few are up, and one has no log",
-    tooFew,
-    allStart,
-    { ...logs, servers: 4, fields: { 4: { inferred: ["state"] } } },
-    { kind: "no-leader" },
-  ],
-  ["too few are up, and one log begins late", tooFew, `${allStart} left; S3 DOWN exited`, logs, plain],
-  [
     "a leader may be unseen",
     { unseen: true },
     allVote,

@@ -86,15 +86,11 @@ function describeUnseenLeader({ servers }: ResultEvent): AnswerClaim {
 }
 
 function describeWhyNoLeader(answer: NoLeaderAnswer, timeline: Timeline, endMs: number): AnswerClaim {
-  const { view, end } = timeline;
+  const { view } = timeline;
   // Without the size of the quorum, the trace cannot show that servers or votes are too few.
   if (answer.support.guessed) return { kind: "no-leader" };
   const areTooFewUp = !isQuorum(answer.support);
-  if (areTooFewUp) {
-    // A server whose state is unknown at the end may be up.
-    const mayMoreBeUp = timeline.unknownStretches.some(({ to }) => to === end);
-    return mayMoreBeUp ? { kind: "no-leader" } : { kind: "answer", answer };
-  }
+  if (areTooFewUp) return { kind: "answer", answer };
   const agreed = findAgreedVote(answer);
   const candidate = agreed?.vote.leader;
   if (!agreed || candidate == null || view.trace.header.source !== "log") return { kind: "answer", answer };

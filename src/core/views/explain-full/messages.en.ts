@@ -202,6 +202,8 @@ export const messages = {
   nobodyAtCut: "The trace is incomplete, and there is no leader when the trace ends.",
   open: "The logs end before a leader is elected.",
   nobodyUp: "There is no leader: no voting server is up.",
+  mayBeUp: (sids: readonly number[]) =>
+    `There is no leader. The logs do not show whether ${servers(sids)} ${pluralForm(sids, "is", "are")} up.`,
   tooFewUp: (up: readonly number[], support: Support, groups: readonly GroupSupport[] | undefined) =>
     support.unit === "votes"
       ? `There is no leader: only ${support.have} of ${support.of} voting servers ${pluralForm(support.have, "is", "are")} up (${servers(up)}), and ${support.need} are needed.`

@@ -62,10 +62,15 @@ function dropRepeatedNotes(blocks: readonly Block[]): Block[] {
   });
 }
 
-function renderHeadline({ answer, unknown, parts }: Explanation, explainMessages: ExplainMessages): string {
+export function renderHeadline({ answer, unknown, parts }: Explanation, explainMessages: ExplainMessages): string {
   if (answer.kind !== "none") return describeAnswer(answer, explainMessages, parts);
   if (isCut({ unknown })) return explainMessages.nobodyAtCut;
   return answer.open ? explainMessages.open : describeAnswer(answer, explainMessages, parts);
+}
+
+/** If the trace does not show how the election ended, no server is known to have lost. */
+export function isOutcomeUnknown({ answer, unknown }: Explanation): boolean {
+  return answer.kind === "none" && (isCut({ unknown }) || answer.unseen === true || answer.open === true);
 }
 
 function isCut({ unknown }: Pick<Explanation, "unknown">): boolean {
@@ -118,12 +123,7 @@ function renderLosers(
   messages: TableMessages,
   explainMessages: ExplainMessages,
 ): Block[] {
-  // If the trace does not show how the election ended, no server is known to have lost.
-  if (
-    explanation.answer.kind === "none" &&
-    (isCut(explanation) || explanation.answer.unseen || explanation.answer.open)
-  )
-    return [];
+  if (isOutcomeUnknown(explanation)) return [];
   const hasElection = explanation.parts.length > 0 && explanation.answer.kind !== "in-office";
   if (explanation.source === "log" && !hasElection) return [];
   const others = explanation.others.filter(({ sid }) => includesSelectedServer([sid], selection));

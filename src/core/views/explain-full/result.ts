@@ -37,10 +37,11 @@ function describeNoLeader(
   parts: readonly Part[],
   explainMessages: ExplainMessages,
 ): string {
-  const { up, support, groups, best, looking, unseen } = answer;
+  const { up, mayBeUp, support, groups, best, looking, unseen } = answer;
   if (unseen) return explainMessages.noElection;
+  const areTooFewUp = up.length === 0 || (!isQuorum(support) && !support.guessed);
+  if (areTooFewUp && mayBeUp) return explainMessages.mayBeUp(mayBeUp);
   if (up.length === 0) return explainMessages.nobodyUp;
-  const areTooFewUp = !isQuorum(support) && !support.guessed;
   if (areTooFewUp) return explainMessages.tooFewUp(up, support, groups);
   if (!best) return explainMessages.nobody(looking);
   const tied = factsOfKind(parts.at(-1)?.facts ?? [], "short").flatMap(({ vote, support: { have } }) =>
