@@ -39,3 +39,21 @@ describe.each(["--brief", "--full", "--why-not=3"])("explain %s", (option) => {
 test("--why-not gives the reason if the logs show that nobody won", async () => {
   expect(await explain(unknownVoters, "--why-not=3")).toContain("S3 did not win. Not enough votes");
 });
+
+describe("if the servers without a log may have a leader", () => {
+  test.each(["--full", "--why-not=1"])("%s names no loser", async (option) => {
+    const text = await explain("logs/port-taken/zookeeper-2.log", option);
+    expect(text).toContain("These logs do not show which server leads.");
+    expect(text).not.toMatch(/did not win|not enough votes/i);
+  });
+
+  test.each([
+    ["is down", "logs/port-taken/zookeeper-2.log", 2, /S2 [^.]*down/],
+    ["is no member", "logs/left-behind/zookeeper-2.log", 2, /S2 did not win\. [^.]*member/],
+    ["is an observer", "special-logs/tails-of-a-dead-leader/zk4.log.gz", 4, /S4 did not win\. [^.]*observer/i],
+  ])("--why-not still says that a server %s", async (_, log, sid, reason) => {
+    const text = await explain(log, `--why-not=${sid}`);
+    expect(text).toContain("These logs do not show which server leads.");
+    expect(text).toMatch(reason);
+  });
+});
