@@ -21,8 +21,8 @@ const endsEarly = "logs/apache-conf/zookeeper-1.log";
 describe.each(["--brief", "--full", "--why-not=3"])("explain %s", (option) => {
   test("names the voters whose state is unknown, instead of counting them as down", async () => {
     const text = await explain(unknownVoters, option);
-    expect(text).toContain("There is no leader. The logs do not show whether S4 and S5 are up.");
-    expect(text).not.toContain("only 1 of 5");
+    expect(text).toContain("These logs show no leader. They do not show whether S4 and S5 are up.");
+    expect(text).not.toMatch(/voting servers (?:is|are) up/);
   });
 
   test("counts the running voters if only observers are unknown", async () => {
@@ -56,4 +56,21 @@ describe("if the servers without a log may have a leader", () => {
     expect(text).toContain("These logs do not show which server leads.");
     expect(text).toMatch(reason);
   });
+});
+
+test("the short text explains a minority only if the logs show one", async () => {
+  expect(await explain(unknownObservers)).toContain("A minority cannot");
+  expect(await explain(unknownVoters)).not.toContain("A minority cannot");
+});
+
+test("each election in --full counts the running voters only if all voters are known", async () => {
+  expect(await explain(unknownObservers, "--full")).toMatch(/Now \d of 3 voting servers/);
+  expect(await explain(unknownVoters, "--full")).toContain("A quorum is 3 of 5 voting servers.");
+});
+
+test.each(["--full", "--why-not=3"])("%s denies no leader if a log's trace is cut before any vote", async (option) => {
+  const files = { "zookeeper.log": readFileSync(join(fixtures, unknownVoters), "utf8") };
+  const [header] = (await run(["trace", "zookeeper.log", "--json"], { files })).out.split("\n");
+  const { out } = await run(["explain", "-", option], { stdin: `${header}\n` });
+  expect(out).toContain("These logs do not show which server leads.");
 });

@@ -135,7 +135,7 @@ export const messages: ExplainMessages = {
   nobodyAtCut: "trace 中断时还没有 Leader。",
   open: "日志结束时选举还在进行。",
   nobodyUp: "没有 Leader：有投票权的服务器都不在线。",
-  mayBeUp: (sids) => `没有 Leader。从日志看不出 ${servers(sids)} 是否在线。`,
+  mayBeUp: (sids) => `从这些日志看不到 Leader，也看不出 ${servers(sids)} 是否在线。`,
   tooFewUp: (up, support, groups) => {
     if (support.unit === "votes")
       return `没有 Leader：${support.of} 台有投票权的服务器中，只有 ${support.have} 台在线（${servers(up)}），需要 ${support.need} 台。`;
@@ -184,6 +184,7 @@ export const messages: ExplainMessages = {
     return `${of} 台服务器有投票权，过半需要 ${need} 票；${there}在线${pausedText(paused)}。`;
   },
   up: ({ need, of }, up, paused) => `${of} 台中有 ${up} 台在线${pausedText(paused)}，需要 ${need} 票。`,
+  quorumSize: ({ need, of: total }) => `${total} 台服务器有投票权，过半需要 ${need} 票。`,
   epochNow: (epoch) => `它们的选票现在带有 epoch ${epoch}，即上一任 Leader 的 epoch。`,
 
   ownVoteEach: (sids) => `${servers(sids)} ${sids.length === 1 ? "投" : "各投"}自己。`,

@@ -63,7 +63,7 @@ function dropRepeatedNotes(blocks: readonly Block[]): Block[] {
 }
 
 export function renderHeadline({ answer, unknown, parts }: Explanation, explainMessages: ExplainMessages): string {
-  if (answer.kind !== "none") return describeAnswer(answer, explainMessages, parts);
+  if (answer.kind !== "none" || answer.unseen) return describeAnswer(answer, explainMessages, parts);
   if (isCut({ unknown })) return explainMessages.nobodyAtCut;
   return answer.open ? explainMessages.open : describeAnswer(answer, explainMessages, parts);
 }

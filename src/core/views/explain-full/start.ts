@@ -58,8 +58,11 @@ function describeQuorum(part: Part, before: readonly Part[], context: ExplainCon
   const up = running - paused;
 
   const { quorum } = explanation;
+  const needsKnownNumberOfVotes = quorum.unit !== "groups" && !quorum.guessed;
+  const unlogged = explanation.unknown.flatMap((gap) => (gap.kind === "silent" ? gap.sids : []));
+  const hasUnknownVoter = isFromRealLogs(part) && voters.some(({ sid }) => unlogged.includes(sid));
+  if (hasUnknownVoter && needsKnownNumberOfVotes) return [explainMessages.quorumSize(quorum)];
   if (before.some(hasLookingServers)) {
-    const needsKnownNumberOfVotes = quorum.unit !== "groups" && !quorum.guessed;
     return needsKnownNumberOfVotes ? [explainMessages.up(quorum, up, paused)] : [];
   }
   const texts = [explainMessages.needed(quorum, up, paused)];
