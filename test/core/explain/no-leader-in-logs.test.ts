@@ -74,3 +74,17 @@ test.each(["--full", "--why-not=3"])("%s denies no leader if a log's trace is cu
   const { out } = await run(["explain", "-", option], { stdin: `${header}\n` });
   expect(out).toContain("These logs do not show which server leads.");
 });
+
+test("--full gives the size of the quorum in Chinese if a voter is unknown", async () => {
+  const text = await explain(unknownVoters, "--full", "--lang=zh-CN");
+  expect(text.replaceAll(" ", "")).toContain("5台服务器有投票权，过半需要3票。");
+});
+
+test("--full explains a quorum of groups even if a voter is unknown", async () => {
+  const read = (name: string) => readFileSync(join(fixtures, "logs/unresolved-host", name), "utf8");
+  const files = { "zookeeper.log": read("zookeeper-1.log"), "zoo.cfg": `${read("zoo-1.cfg")}\ngroup.1=1:2:3\n` };
+  const { out } = await run(["explain", "zookeeper.log", "zoo.cfg", "--full"], { files });
+  const text = out.replace(/\s+/g, " ");
+  expect(text).toContain("The logs contain no events from S3.");
+  expect(text).toContain("A quorum needs a majority in the only server group.");
+});

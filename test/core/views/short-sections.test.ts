@@ -39,6 +39,14 @@ test.each([
   expect(opening.includes("A minority cannot tell")).toBe(isExplained);
 });
 
+test("too few votes are a minority if a quorum is up without the unknown voter", () => {
+  const view = traceOf("S1 starts; S2 starts");
+  const best = { vote: voteFor(2), supporters: [2], support: votes(1, 3) };
+  const running = { looking: [1, 2], up: [1, 2], mayBeUp: [3], support: votes(2, 3) };
+  const [opening] = explain(view, undefined, { answer: { kind: "none", ...running, best, events: [] } });
+  expect(opening).toContain("A minority cannot tell");
+});
+
 test.each([
   ["end during the election", 1, false],
   ["end long after the last vote", 9000, true],
