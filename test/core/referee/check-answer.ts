@@ -55,10 +55,12 @@ function checkWholeAnswer(answer: Answer, raw: RawTrace): Conditions {
   const { events } = answer;
   const end = raw.lastLine;
   if (answer.kind === "none") {
-    const { support, best } = answer;
+    const { support, best, mayBeUp } = answer;
     const up = serversInState(raw, "LOOKING", "FOLLOWING", "LEADING");
     if (support.have < support.need) {
-      const isCountKnown = serversInState(raw, "unknown").length === 0;
+      const unknown = serversInState(raw, "unknown").filter((sid) => raw.votersAt(end).includes(sid));
+      if (mayBeUp) return { ...checkNoLeader(raw), "these voters are unknown": String(mayBeUp) === String(unknown) };
+      const isCountKnown = unknown.length === 0;
       return { ...checkNoLeader(raw), "only these voters are up": isCountKnown && isCountTrue(support, up, end, raw) };
     }
     return {

@@ -124,6 +124,14 @@ function listLogSets(): Pick<LogSet, "logs" | "config">[] {
     logOf(3, ...start, notificationEntry(0.2, 1, "LOOKING", 3), [9, "Notification time out: 6400"]),
   ];
   const refusals = (seconds: number) => [1, 2, 5].map((sid) => refusedEntry(seconds, sid));
+  const waitsAlone = (sid: number) =>
+    logOf(
+      sid,
+      [0, "Starting quorum peer"],
+      [0, `New election. My id = ${sid}, proposed zxid=0x0`],
+      notificationEntry(0.1, sid),
+      [3, "Notification time out: 3200"],
+    );
   const withoutFollowers = {
     "1.log": logOf(1, [0, "LOOKING"]),
     "2.log": logOf(2, [0, "LOOKING"]),
@@ -136,6 +144,8 @@ function listLogSets(): Pick<LogSet, "logs" | "config">[] {
       logs: { "a.log": logOf(3, ...start, ...refusals(1), [9, "Notification time out: 6400"], ...refusals(9)) },
       config: cfg([1, 2, 3, 4, 5]),
     },
+    // These logs are too short to name all members, so the size of a quorum is a guess.
+    { logs: { "1.log": waitsAlone(1), "2.log": waitsAlone(2) }, config: undefined },
     { logs: withoutFollowers, config: cfg([1, 2, 3]) },
     ...["3.8.0-reconfig-add-server", "left-behind", "removed-member"].flatMap(listShortenedVersions),
   ];
