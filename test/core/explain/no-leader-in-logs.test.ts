@@ -21,7 +21,7 @@ const endsEarly = "logs/apache-conf/zookeeper-1.log";
 describe.each(["--brief", "--full", "--why-not=3"])("explain %s", (option) => {
   test("names the voters whose state is unknown, instead of counting them as down", async () => {
     const text = await explain(unknownVoters, option);
-    expect(text).toContain("These logs show no leader. They do not show whether S4 and S5 are up.");
+    expect(text).toContain("These logs show no leader at the end. They do not show whether S4 and S5 are up.");
     expect(text).not.toMatch(/voting servers (?:is|are) up/);
   });
 
@@ -65,7 +65,7 @@ test("the short text explains a minority only if the logs show one", async () =>
 
 test("each election in --full counts the running voters only if all voters are known", async () => {
   expect(await explain(unknownObservers, "--full")).toMatch(/Now \d of 3 voting servers/);
-  expect(await explain(unknownVoters, "--full")).toContain("A quorum is 3 of 5 voting servers.");
+  expect(await explain(unknownVoters, "--full")).toContain("A quorum (more than half) is 3 of 5 voting servers.");
 });
 
 test.each(["--full", "--why-not=3"])("%s denies no leader if a log's trace is cut before any vote", async (option) => {

@@ -16,7 +16,9 @@ function answerOf(script: string) {
 test("a voter without a log may be up", () => {
   const answer = answerOf("S1 starts");
   expect(answer).toMatchObject({ up: [1], mayBeUp: [3] });
-  expect(describeAnswer(answer, messages)).toBe("These logs show no leader. They do not show whether S3 is up.");
+  expect(describeAnswer(answer, messages)).toBe(
+    "These logs show no leader at the end. They do not show whether S3 is up.",
+  );
 });
 
 test("a voter whose log only begins late has a known state at the end", () => {

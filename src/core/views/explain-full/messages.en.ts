@@ -203,7 +203,7 @@ export const messages = {
   open: "The logs end before a leader is elected.",
   nobodyUp: "There is no leader: no voting server is up.",
   mayBeUp: (sids: readonly number[]) =>
-    `These logs show no leader. They do not show whether ${servers(sids)} ${pluralForm(sids, "is", "are")} up.`,
+    `These logs show no leader at the end. They do not show whether ${servers(sids)} ${pluralForm(sids, "is", "are")} up.`,
   tooFewUp: (up: readonly number[], support: Support, groups: readonly GroupSupport[] | undefined) =>
     support.unit === "votes"
       ? `There is no leader: only ${support.have} of ${support.of} voting servers ${pluralForm(support.have, "is", "are")} up (${servers(up)}), and ${support.need} are needed.`
@@ -269,7 +269,8 @@ export const messages = {
   },
   up: ({ need, of: total }: Support, up: number, paused: number) =>
     `Now ${up} of ${plural(total, "voting server")} ${pluralForm(up, "is", "are")} up${pausedText(paused)}. A quorum is ${need}.`,
-  quorumSize: ({ need, of: total }: Support) => `A quorum is ${need} of ${plural(total, "voting server")}.`,
+  quorumSize: ({ need, of: total }: Support) =>
+    `A quorum (more than half) is ${need} of ${plural(total, "voting server")}.`,
   epochNow: (epoch: number) => `The votes now contain epoch ${epoch}, which was the previous leader's epoch.`,
 
   ownVoteEach: (sids: readonly number[]) =>

@@ -135,7 +135,7 @@ export const messages: ExplainMessages = {
   nobodyAtCut: "trace 中断时还没有 Leader。",
   open: "日志结束时选举还在进行。",
   nobodyUp: "没有 Leader：有投票权的服务器都不在线。",
-  mayBeUp: (sids) => `从这些日志看不到 Leader，也看不出 ${servers(sids)} 是否在线。`,
+  mayBeUp: (sids) => `这些日志结束时看不到 Leader，也看不出 ${servers(sids)} 是否在线。`,
   tooFewUp: (up, support, groups) => {
     if (support.unit === "votes")
       return `没有 Leader：${support.of} 台有投票权的服务器中，只有 ${support.have} 台在线（${servers(up)}），需要 ${support.need} 台。`;

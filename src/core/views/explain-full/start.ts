@@ -60,7 +60,7 @@ function describeQuorum(part: Part, before: readonly Part[], context: ExplainCon
   const { quorum } = explanation;
   const needsKnownNumberOfVotes = quorum.unit !== "groups" && !quorum.guessed;
   const unlogged = explanation.unknown.flatMap((gap) => (gap.kind === "silent" ? gap.sids : []));
-  const hasUnknownVoter = isFromRealLogs(part) && voters.some(({ sid }) => unlogged.includes(sid));
+  const hasUnknownVoter = voters.some(({ sid }) => unlogged.includes(sid));
   if (hasUnknownVoter && needsKnownNumberOfVotes) return [explainMessages.quorumSize(quorum)];
   if (before.some(hasLookingServers)) {
     return needsKnownNumberOfVotes ? [explainMessages.up(quorum, up, paused)] : [];
