@@ -13,6 +13,7 @@ import {
   listCommandsWithoutOutput,
   listDocumentedOptions,
   listOptionsWithValues,
+  listTableExamples,
   manualPages,
   readPage,
   root,
@@ -20,6 +21,7 @@ import {
 
 // Checks the documentation against the program. In a ```console block, a line that starts with "$ " is a command, and
 // the lines below it are its output. Any block that starts with a file name in a comment is saved as that file first.
+// A table with the columns "Arguments of `simulate`" and "Last leader" has one example in each row.
 // `npm run golden` or UPDATE_DOCS=1 rewrites the outputs.
 
 const contributorPages = [
@@ -102,8 +104,18 @@ describe.each([...userPages, "docs/findings.md", ...contributorPages])("%s", (na
     expect(codes, err).toContain(code);
   });
 
+  const tableExamples = listTableExamples(text);
+
+  test.each(tableExamples)("$command ends with the leader $leader", async ({ command, leader, file }) => {
+    const events = await traceEvents(command);
+    const sid = events.at(-1)?.leader;
+    expect(sid === null ? "none" : `S${sid}`).toBe(leader);
+    if (file) expect(await traceEvents("zk-elect simulate -", file)).toEqual(events);
+  });
+
   test("has no code block that no test runs", () => {
     const commandLines = [...commands, ...(text.match(/^\$ .*/gm) ?? [])].map((line) => line.replace(showExitCode, ""));
+    commandLines.push(...tableExamples.map(({ command }) => command));
     const isUnchecked = ([, language, body = ""]: RegExpExecArray) => {
       if (language === "console") return !body.startsWith("$ ");
       const [, fileName] = fileComment.exec(body) ?? [];
@@ -264,6 +276,13 @@ async function runSample(command: string): Promise<string> {
   if (suffix) return `${ran.out}exit code ${ran.code}\n`;
   expect(ran.code, `${command} must show its exit code`).toBe(0);
   return ran.out;
+}
+
+/** Returns the trace of a `simulate` command, without its header. */
+async function traceEvents(command: string, input = ""): Promise<{ leader?: number | null }[]> {
+  const { code, out, err } = await runStage(`${command} --format json`, input);
+  expect(code, err).toBe(0);
+  return JSON.parse(out).slice(1);
 }
 
 /** Removes the observer from the recorded ensemble. */

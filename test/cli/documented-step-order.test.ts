@@ -1,13 +1,13 @@
 import { expect, test } from "vitest";
-import { readPage } from "../support/manual.ts";
 import { run } from "./fake-io.ts";
 
-test("the steps whose order stays, according to docs/flags.md, bring S3 back", async () => {
-  const table = readPage("docs/flags.md").match(/Why the order stays.*?\n\n/s)?.[0] ?? "";
-  const rows = [...table.matchAll(/^\| `(.*?)`/gm)];
-  expect(rows).not.toEqual([]);
-  for (const [, steps = ""] of rows) {
-    const { out } = await run(["simulate", "--servers", "3", ...steps.split(" ")]);
-    expect(out, steps).toMatch(/S3 fails.*S3 is back/s);
-  }
+// The cases of docs/scenarios.md#bring-a-server-back.
+test.each([
+  "--then --fail 3 --start 3",
+  "--fail 3 --start all",
+  "--stop 2 --fail 3 --start 3",
+  "--start 1+2+3 --fail 3 --start 3",
+])("the steps %s keep their order, and bring S3 back", async (steps) => {
+  const { out } = await run(["simulate", "--servers", "3", ...steps.split(" ")]);
+  expect(out).toMatch(/S3 fails.*S3 is back/s);
 });

@@ -30,6 +30,28 @@ export function listCommandsWithoutOutput(page: string): string[] {
   return [...new Set(commands.map((line) => line.replace(/ +#.*/, "")))];
 }
 
+/** A row of a table whose first column is "Arguments of `simulate`". */
+interface TableExample {
+  readonly command: string;
+  /** Such as "S2", or "none". */
+  readonly leader: string | undefined;
+  /** The text of a file that must give the same run. */
+  readonly file: string | undefined;
+}
+
+export function listTableExamples(page: string): TableExample[] {
+  const tables = page.match(/^\| Arguments of `simulate` \|.*\n(?:\|.*\n)+/gm) ?? [];
+  const cellsOf = (row: string) => row.replaceAll("`", "").slice("| ".length, -" |".length).split(" | ");
+  return tables.flatMap((table) => {
+    const [headings = [], , ...rows] = table.trimEnd().split("\n").map(cellsOf);
+    return rows.map((cells) => ({
+      command: `zk-elect simulate ${cells[0]}`,
+      leader: cells[headings.indexOf("Last leader")],
+      file: cells[headings.indexOf("The same as a file")],
+    }));
+  });
+}
+
 /** The sentence in which a command borrows the table of `simulate`, or one group of its rows. */
 const borrowing = /takes the options of \[`simulate`\]\(#simulate\)(?: that ([\w ]+))?(?:, except ([^.]+))?\./;
 
