@@ -1,4 +1,5 @@
 // Builds grep patterns from the keywords that the program searches for in logs.
+import { fileURLToPath } from "node:url";
 import { build } from "esbuild";
 
 const source = `
@@ -15,7 +16,7 @@ const source = `
 
 /** Returns the grep pattern for `trace` and the one for `diagnose`. */
 export async function grepPatterns() {
-  const resolveDir = new URL("../../../../src/real-ensembles/logs", import.meta.url).pathname;
+  const resolveDir = fileURLToPath(new URL("../../../../src/real-ensembles/logs", import.meta.url));
   const { outputFiles } = await build({
     stdin: { contents: source, resolveDir, loader: "ts" },
     bundle: true,
