@@ -64,11 +64,13 @@ test("every subset of every ensemble gets the same result as in the Java code", 
   fc.assert(
     fc.property(votersOf(7), (voters) => {
       const verifier = new QuorumVerifier(voters);
-      for (let mask = 0; mask < 2 ** voters.length; mask++) {
-        const sids = voters.filter((_, index) => (mask >> index) & 1).map(({ sid }) => sid);
-        const expected = javaContainsQuorum(voters, new Set(sids));
-        if (verifier.containsQuorum(sids) !== expected) expect.fail(`${sids} should be ${expected}`);
-      }
+      const subsets = Array.from({ length: 2 ** voters.length }, (_, mask) =>
+        voters.filter((_, index) => (mask >> index) & 1).map(({ sid }) => sid),
+      );
+      const misjudged = subsets.filter(
+        (sids) => verifier.containsQuorum(sids) !== javaContainsQuorum(voters, new Set(sids)),
+      );
+      expect(misjudged).toEqual([]);
     }),
     runs(150),
   );

@@ -39,7 +39,11 @@ describe("the JSON Schema of a scenario", () => {
   });
 
   test("accepts every serialized cluster", () => {
-    fc.assert(fc.property(cluster, (any) => accepts(schema, JSON.parse(JSON.stringify(serializeCluster(any))))));
+    fc.assert(
+      fc.property(cluster, (any) => {
+        expect(accepts(schema, JSON.parse(JSON.stringify(serializeCluster(any))))).toBe(true);
+      }),
+    );
   });
 
   /** Scenarios that are valid, or invalid in one field. */

@@ -236,8 +236,8 @@ test("any text or change is either applied or rejected with an InputError", prop
       fc.array(anyChange, { minLength: 1, maxLength: 3 }),
       fc.string(),
       async (cluster, list, text) => {
-        await failure(() => applyChanges(cluster, list));
-        await failure(() => applyChanges(cluster, parseChanges(text)));
+        await expect(failure(() => applyChanges(cluster, list))).resolves.toBeInstanceOf(Array);
+        await expect(failure(() => applyChanges(cluster, parseChanges(text)))).resolves.toBeInstanceOf(Array);
       },
     ),
     runs(300),

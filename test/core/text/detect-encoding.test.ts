@@ -28,6 +28,10 @@ const legacyEncodings: [name: string, text: string, hex: string][] = [
   ["Big5", "title: 領導者失敗，5 台\n", "7469746c653a20bbe2bec9aacca5a2b1d1a1413520a5780a"],
 ];
 
+test.each(legacyEncodings)("%s is decoded if the first chunk shows the encoding", async (_, expected, hex) => {
+  expect(await decodeInChunks(Buffer.from(hex, "hex"), 1 << 16)).toBe(expected);
+});
+
 describe.each([1 << 16, 7, 3, 2, 1])("text that arrives in chunks of %i bytes", (piece) => {
   const text = "title: 五台服务器 é 😀\nservers: 5\n";
 
@@ -38,10 +42,6 @@ describe.each([1 << 16, 7, 3, 2, 1])("text that arrives in chunks of %i bytes", 
       expect(await decodeInChunks(encodeUtf16(text, true, big), piece)).toBe(text);
       if (piece > 40) expect(await decodeInChunks(encodeUtf16(text, false, big), piece)).toBe(text);
     }
-  });
-
-  test.each(legacyEncodings)("%s is decoded", async (_, expected, hex) => {
-    if (piece > 40) expect(await decodeInChunks(Buffer.from(hex, "hex"), piece)).toBe(expected);
   });
 
   test("no text is lost", async () => {

@@ -161,8 +161,10 @@ slowTest("the fast validator agrees with valibot for each missing or odd field v
   }
 });
 
-test("the fast validator agrees with valibot on values that are not objects", () => {
-  for (const type of schemas.keys()) for (const line of ["null", "1", "[]", "{}", '"trace"']) compare(type, line);
+test("the fast validator refuses values that are not events", () => {
+  for (const [type, check] of checks) {
+    for (const value of [null, 1, [], {}, "trace"]) expect(check(value), type).toBeUndefined();
+  }
 });
 
 const anyRecord = v.record(v.string(), v.unknown());

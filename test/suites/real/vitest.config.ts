@@ -13,6 +13,7 @@ export default defineConfig({
     include: ["test/suites/real/**/*.test.ts"],
     globalSetup: ["test/support/global-setup.ts"],
     reporters: ["default", join(import.meta.dirname, "../../support/summary-reporter.ts")],
+    expect: { requireAssertions: true },
     // One ensemble at a time keeps two cores busy.
     fileParallelism: false,
     // An ensemble's cleanup needs signals, which a worker thread does not receive.

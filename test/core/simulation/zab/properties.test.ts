@@ -18,7 +18,7 @@ test(
     fc.assert(
       fc.property(zabRun, ({ cluster, committed }) => {
         const check = new ZabCheck(traceHeader(cluster), { committed });
-        check.finish(simulate(cluster, (event) => check.add(event)));
+        expect(() => check.finish(simulate(cluster, (event) => check.add(event)))).not.toThrow();
       }),
       sampleRuns(200),
     );

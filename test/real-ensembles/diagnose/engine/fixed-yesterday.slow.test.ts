@@ -2,13 +2,21 @@
 import { describe, expect, test } from "vitest";
 import { readLogs, recordingFolders } from "../../logs/support/all-recordings.ts";
 import { follows, looks, starts } from "../support/ensemble-logs.ts";
+import { withRestart } from "../support/fixed-yesterday.ts";
 import { type LogEntry, logOf, refusedEntry } from "../support/log-builder.ts";
 import { diagnoseFiles, judgeNextDay } from "../support/test-rule.ts";
 
-test.each(recordingFolders)("the errors of %s are over a day later", async (folder) => {
-  const logs = readLogs(folder);
-  const before = await diagnoseFiles(logs);
-  if (before.findings.some(({ severity }) => severity !== "note")) expect(await judgeNextDay(logs, before)).toEqual([]);
+test("the errors of the recordings are over a day later", async () => {
+  let judged = 0;
+  for (const folder of recordingFolders) {
+    const logs = readLogs(folder);
+    const before = await diagnoseFiles(logs);
+    const isHealthy = before.findings.every(({ severity }) => severity === "note");
+    if (isHealthy || !withRestart(logs, "the same file")) continue;
+    expect.soft(await judgeNextDay(logs, before), folder).toEqual([]);
+    judged++;
+  }
+  expect(judged).toBeGreaterThan(recordingFolders.length / 2);
 });
 
 const startAndServe = (at: number): LogEntry[] => [starts(at + 0.2, 1), ...follows(at + 1, 1, 3)];

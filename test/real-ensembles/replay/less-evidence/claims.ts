@@ -53,7 +53,7 @@ export async function ask(files: Logs): Promise<Answers> {
   const elected = answer?.kind === "elected" ? last?.events.find(({ t }) => t >= answer.t) : undefined;
   const explained = Number(/^S(\d+) leads/.exec(texts.explain)?.[1]);
   const leaders = { trace: last?.result.leader, explain: explained, diagnose: service?.leader };
-  const history = toOneLine(all && (await explain(all, { all: true })));
+  const history = toOneLine(all && (await explain(all)));
   return { all, rows, texts, leaders, history, losses: others, electedMs: parseTime(timeOf(elected)), service };
 }
 
