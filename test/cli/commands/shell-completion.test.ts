@@ -81,6 +81,10 @@ test.each(["bash", "zsh", "fish"])("the script for %s calls the program for its 
   expect((await run(["completion", shell])).out).toContain("zk-elect completion words -- ");
 });
 
+test.each(["en", "zh-CN"])("the help in %s gives zsh its own script, which needs compinit", async (language) => {
+  expect((await run(["help", "completion", "--lang", language])).out).toMatch(/completion zsh.*\.zshrc.*compinit/);
+});
+
 // These need bash.
 slowTest.each([
   ["simulate --set raft.preVote=", "", ["simulate", "--set", "raft.preVote="], ["false", "true"]],
