@@ -1,7 +1,7 @@
 import { execFileSync, spawnSync } from "node:child_process";
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { dirname, join } from "node:path";
+import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { translateTopLevelName } from "../src/core/importers/aliases/chinese-fields.ts";
 import { matchColumnName } from "../src/core/scenario/parse-values/table-column-names.ts";
@@ -75,21 +75,6 @@ describe.each([...userPages, "docs/findings.md", ...contributorPages])("%s", (na
     actual += text.slice(end);
     if (isUpdating && actual !== text) writeFileSync(file, actual);
     else expect(text).toBe(actual);
-  });
-
-  test("cuts no sample inside a sentence", () => {
-    const cutSamples = text.matchAll(/^\$ .*\| head -n \d+\n((?:(?!\$ |```|\{).*\n)+)/gm);
-    for (const [, output] of cutSamples) expect(output).toMatch(/[.。]\n$/);
-  });
-
-  test("links to files and headings that exist", () => {
-    for (const [link, path, anchor] of text
-      .replace(codeBlock, "")
-      .matchAll(/\]\((?!https?:)([^)#]*)(?:#([^)]+))?\)/g)) {
-      const target = path ? join(dirname(file), path) : file;
-      expect(existsSync(target), link).toBe(true);
-      if (anchor) expect(anchorsOf(readFileSync(target, "utf8")), link).toContain(anchor);
-    }
   });
 
   if (!userPages.includes(name)) return;
@@ -223,6 +208,38 @@ test("the samples of docs/library.md are also strict TypeScript, by the types in
   expect({ status, stdout }).toEqual({ status: 0, stdout: "" });
 });
 
+describe("the cautions about continuing a trace", () => {
+  const continueTrace = async (first: string, second: string, input = "") => {
+    const { out: trace } = await runStage(`zk-elect simulate ${first} --json`, input, root);
+    return (await runStage(`zk-elect ${second}`, trace, root)).out;
+  };
+
+  test("a trace keeps no names", async () => {
+    const config = [1, 2, 3].map((sid) => `server.${sid}=zk-${sid - 1}:2888:3888\n`).join("");
+    expect((await runStage("zk-elect simulate - --then --fail zk-2", config, root)).out).toContain("S3 fails");
+    expect(await continueTrace("-", "simulate - --then --fail zk-2", config)).toContain("S2 fails");
+  });
+
+  test("a trace keeps no roles", async () => {
+    const scenario = "--servers 5 --fail leader";
+    const rest = "--protocols elasticsearch --json --then --write 1";
+    const leaderIn = (comparison: string) => JSON.parse(comparison).rows[0].leader;
+    // ZooKeeper first elects S5, and Elasticsearch S1.
+    expect(leaderIn((await runStage(`zk-elect compare ${scenario} ${rest}`, "", root)).out)).toBe(2);
+    expect(leaderIn(await continueTrace(scenario, `compare - ${rest}`))).toBe(1);
+  });
+
+  test.each([
+    "simulate",
+    "compare",
+  ])("%s continues the example after an empty pipe, unless given -", async (command) => {
+    const steps = ["--then", "--start", "3"];
+    const unnamed = await run([command, ...steps], { stdin: "" });
+    expect(unnamed).toMatchObject({ code: 0, err: expect.stringContaining("built-in example five-server-restart") });
+    expect((await run([command, "-", ...steps], { stdin: "" })).code).toBe(2);
+  });
+});
+
 test("docs/input-formats.md lists only names that the program reads", () => {
   const page = readPage("docs/input-formats.md");
   const namesUnder = (heading: string) => {
@@ -336,14 +353,4 @@ function runShell(command: string, input: string): string {
     encoding: "utf8",
     stdio: ["pipe", "pipe", "ignore"],
   });
-}
-
-/** Returns the anchors that GitHub gives to the headings of a page. */
-function anchorsOf(text: string): string[] {
-  return Array.from(text.replace(codeBlock, "").matchAll(/^#+ (.*)/gm), ([, heading = ""]) =>
-    heading
-      .toLowerCase()
-      .replace(/[^\p{L}\p{N} _-]/gu, "")
-      .replaceAll(" ", "-"),
-  );
 }

@@ -1,7 +1,9 @@
 /** The checks of the manual that need not run the program. test/docs.slow.test.ts has the others. */
+import { readdirSync } from "node:fs";
+import { join } from "node:path";
 import { expect, test } from "vitest";
 import { defaultTiming } from "../src/core/scenario/model/defaults.ts";
-import { codeBlock, listDocumentedOptions, manualPages, readPage } from "./support/manual.ts";
+import { codeBlock, listDocumentedOptions, manualPages, readPage, root } from "./support/manual.ts";
 
 test.each(["README.md", "README.zh-CN.md"])("the table of pages in %s links to every page of the manual", (readme) => {
   const rows = readPage(readme).match(/^\| \[.*/gm) ?? [];
@@ -10,6 +12,36 @@ test.each(["README.md", "README.zh-CN.md"])("the table of pages in %s links to e
   const pages = manualPages.filter((page) => page.startsWith("docs/"));
   const missing = pages.filter((page) => !linked.includes(page));
   expect(missing.sort()).toEqual(["docs/architecture.md", otherGuide]);
+});
+
+test("both READMEs put the same pages into four groups of readers", () => {
+  const groupsIn = (readme: string) => {
+    const [, ...groups] = readPage(readme).replaceAll(".zh-CN", "").split(/^### /m);
+    return groups.map((group) => group.match(/docs\/[\w-]+\.md/g));
+  };
+  expect(groupsIn("README.md")).toHaveLength(4);
+  expect(groupsIn("README.zh-CN.md")).toEqual(groupsIn("README.md"));
+});
+
+test("no sample shows only the first or last lines of its output", () => {
+  const commands = manualPages.flatMap((page) => readPage(page).match(/^\$ .*/gm) ?? []);
+  expect(commands).not.toEqual([]);
+  expect(commands.filter((command) => /\| (head|tail) /.test(command))).toEqual([]);
+});
+
+test("docs/architecture.md gives the size of each part to within a quarter", () => {
+  const filesIn = (folder: string) =>
+    readdirSync(join(root, "src", folder), { recursive: true, encoding: "utf8" })
+      .filter((path) => /\.(ts|mjs|css)$/.test(path))
+      .map((path) => join("src", folder, path));
+  const rows = [...readPage("docs/architecture.md").matchAll(/^\| `(.*\/)` \| ([\d,]+) \|/gm)];
+  expect(rows).not.toEqual([]);
+  for (const [, folders = "", documented = ""] of rows) {
+    const files = folders.split("`, `").flatMap(filesIn);
+    const lines = files.map(readPage).join("").split("\n").length;
+    const error = Math.abs(Number(documented.replace(",", "")) - lines);
+    expect(error, `${folders} has ${lines} lines`).toBeLessThan(lines / 4);
+  }
 });
 
 test("the examples inside sentences use only options that exist", () => {

@@ -73,7 +73,14 @@ export function findElectionStart(cluster: Cluster, allowsAnyDelay: boolean): El
   }).value;
 }
 
-/** An election without a winner counts, but joining a leader does not. */
+/**
+ * An election without a winner counts, but joining a leader does not. If the last step with an election has several,
+ * the first one with a winner is chosen.
+ *
+ * Suppose that S3 enters the election later than S1 and S2. With `allowsAnyDelay` (`--wait any`), the search begins
+ * once S3 has entered, and the others resend the votes that it missed. Otherwise it begins before that, so S1 and S2
+ * can decide without S3.
+ */
 function findLastElection(cluster: Cluster, allowsAnyDelay: boolean): ElectionPosition {
   const lastStep = cluster.steps.length - 1;
   const wholeRun = simulateWithFastStep(cluster, lastStep);

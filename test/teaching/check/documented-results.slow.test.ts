@@ -13,10 +13,30 @@ const root = join(import.meta.dirname, "../../..");
 const page = readFileSync(join(root, "docs/check.md"), "utf8");
 const runAndParseJson = async (line: string) => JSON.parse((await run(line.split(" "))).out);
 
-// The rows for four and five servers take too long.
-const rows = Array.from(page.matchAll(/^\| 3 \| `(.*)` \| (.*) \| (.*) \| (.*) \|$/gm), (match) => match.slice(1));
+test("the table of bounds has the results of the search", async () => {
+  const rows = [...page.matchAll(/^\| (\d) \| `(.*)` \| (.*) \|$/gm)];
+  expect(rows).not.toEqual([]);
+  for (const [row, servers, bounds, verdict] of rows) {
+    const result: ReturnType<typeof check> = await runAndParseJson(`check --servers ${servers} ${bounds} --json`);
+    const violated = result.violations.map((violation) => violation.property);
+    expect(result.complete, row).toBe(true);
+    expect(violated.sort(), row).toEqual(verdict === "hold" ? [] : ["agreement", "one-leader"]);
+  }
+});
 
-test.each(rows)("three servers with %s have %s states", async (flags, states, ...verdicts) => {
+// Larger searches take too long. Both properties hold for four servers with `--wait all` (4,925,444 states) and
+// `--wait own` (13,288,855), and for five with `--slow 2` (1,105,594).
+test.each([
+  ["--wait any", "11,448", "fails in 4 moves", "fails in 9 moves"],
+  ["--wait own", "3,683", "holds", "holds"],
+  ["--wait all", "1,325", "holds", "holds"],
+  ["--slow 1", "434", "holds", "holds"],
+  ["--slow 2", "5,402", "fails in 10 moves", "fails in 10 moves"],
+  ["--wait own --faults loss=1", "10,317", "fails in 7 moves", "fails in 11 moves"],
+  ["--wait all --faults loss=1", "3,808", "holds", "holds"],
+  ["--wait all --faults loss=2", "7,425", "fails in 12 moves", "fails in 12 moves"],
+  ["--wait all --faults crash=1", "13,539", "fails in 15 moves", "fails in 15 moves"],
+])("three servers with %s have %s states", async (flags, states, ...verdicts) => {
   const result: ReturnType<typeof check> = await runAndParseJson(`check ${flags} --json`);
   const verdictOf = (name: string) => {
     const violation = result.violations.find((one) => one.property === name);
@@ -47,9 +67,9 @@ test("three servers disagree without a fault if S3 starts 201 ms late", () => {
 const hasTools = ["parallel", "jq"].every((tool) => !spawnSync(tool, ["--version"]).error);
 
 describe.skipIf(!hasTools)("two shards under GNU parallel", () => {
-  /** Runs the documented recipe for a command with the built program, and returns the combined result. */
-  function runRecipe(command: string) {
-    const [, recipe = "exit 1"] = new RegExp(`\`\`\`sh\\n(parallel 'zk-elect ${command} [^\`]*)`).exec(page) ?? [];
+  /** Runs the documented recipe with the built program, and returns the combined result. */
+  function runRecipe() {
+    const [, recipe = "exit 1"] = /```sh\n(parallel [^`]*)/.exec(page) ?? [];
     const cwd = mkdtempSync(join(tmpdir(), "zk-elect-shards-"));
     try {
       symlinkSync(join(root, "bin/zk-elect.cjs"), join(cwd, "zk-elect"));
@@ -66,21 +86,6 @@ describe.skipIf(!hasTools)("two shards under GNU parallel", () => {
     );
     found.sort((a, b) => a.steps - b.steps);
     const shortest = ["agreement", "one-leader"].map((name) => found.find((one) => one.property === name));
-    expect(runRecipe("check")).toEqual({ walks: 4000, winners: expect.arrayContaining([4, 5]), shortest });
-  });
-
-  test("combine to the result of one comparison with all the runs", async () => {
-    const whole = await runAndParseJson("compare five-server-restart --latency 1-20 --runs 200 --seed 1 --json");
-    const combined = runRecipe("compare");
-    expect(combined).toHaveLength(whole.rows.length);
-    for (const { protocol, runs } of whole.rows) {
-      const leaders = expect.arrayContaining(runs.leaders);
-      expect(combined).toContainEqual({
-        protocol,
-        runs: 200,
-        leaders,
-        worstWithoutLeaderMs: runs.worst.withoutLeaderMs,
-      });
-    }
+    expect(runRecipe()).toEqual({ walks: 4000, winners: expect.arrayContaining([4, 5]), shortest });
   });
 });

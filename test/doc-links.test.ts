@@ -1,0 +1,55 @@
+import { existsSync, readdirSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { expect, test } from "vitest";
+import { codeBlock, manualPages, readPage, root } from "./support/manual.ts";
+
+const projectFiles = ["src", "bin", "test", "fixtures"].flatMap((folder) =>
+  readdirSync(join(root, folder), { recursive: true, encoding: "utf8" })
+    .filter((path) => !path.includes("node_modules"))
+    .map((path) => join(folder, path)),
+);
+const pages = [...manualPages, "CONTRIBUTING.md", ...projectFiles.filter((path) => path.endsWith("README.md"))];
+
+test("every page links to files and headings that exist", () => {
+  const links = [...pages, "CHANGELOG.md"].flatMap((page) => {
+    const prose = readPage(page).replace(codeBlock, "");
+    return Array.from(prose.matchAll(/\]\((?!https?:)([^)#]*)(?:#([^)]+))?\)/g), ([, path, anchor]) => ({
+      source: page,
+      target: path ? join(dirname(page), path) : page,
+      anchor,
+    }));
+  });
+  expect(links).not.toEqual([]);
+  expect(links.filter(isBroken)).toEqual([]);
+});
+
+test("messages, comments, tests and pages name only pages of the manual that exist", () => {
+  const code = projectFiles.filter((path) => /\.[cm]?[jt]s$/.test(path));
+  const mentions = [...code, ...pages, "package.json"].flatMap((source) => {
+    const matches = readPage(source).matchAll(/(docs\/[\w.-]+\.(?:md|svg|png))(?:#([\p{L}\d-]+))?/gu);
+    return Array.from(matches, ([, target = "", anchor]) => ({ source, target, anchor }));
+  });
+  expect(mentions).not.toEqual([]);
+  expect(mentions.filter(isBroken)).toEqual([]);
+});
+
+test.each(manualPages)("no two headings of %s have the same anchor", (page) => {
+  const anchors = anchorsOf(readPage(page));
+  expect(anchors).not.toEqual([]);
+  expect(anchors).toEqual([...new Set(anchors)]);
+});
+
+function isBroken({ target, anchor }: { target: string; anchor: string | undefined }): boolean {
+  if (!existsSync(join(root, target))) return true;
+  return anchor !== undefined && !anchorsOf(readPage(target)).includes(anchor);
+}
+
+/** Returns the anchors that GitHub gives to the headings of a page. */
+function anchorsOf(text: string): string[] {
+  return Array.from(text.replace(codeBlock, "").matchAll(/^#+ (.*)/gm), ([, heading = ""]) =>
+    heading
+      .toLowerCase()
+      .replace(/[^\p{L}\p{N} _-]/gu, "")
+      .replaceAll(" ", "-"),
+  );
+}
