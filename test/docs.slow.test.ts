@@ -21,7 +21,7 @@ import {
 
 // Checks the documentation against the program. In a ```console block, a line that starts with "$ " is a command, and
 // the lines below it are its output. Any block that starts with a file name in a comment is saved as that file first.
-// A table with the columns "Arguments of `simulate`" and "Last leader" has one example in each row.
+// A table with the columns "Arguments of `simulate`" and "Leader at the end" has one example in each row.
 // `npm run golden` or UPDATE_DOCS=1 rewrites the outputs.
 
 const contributorPages = [
@@ -208,6 +208,21 @@ test("the samples of docs/library.md are also strict TypeScript, by the types in
   expect({ status, stdout }).toEqual({ status: 0, stdout: "" });
 });
 
+test("each flag in the table of steps in docs/scenarios.md does the same as the step next to it", async () => {
+  const needs: Readonly<Record<string, string>> = { restart: "fail", wipe: "fail", resume: "pause", heal: "partition" };
+  const rows = [...readPage("docs/scenarios.md").matchAll(/^\| `(--(\w+)[^`]*)`[^|]*\| `(\w+: [^`]+)`/gm)];
+  expect(rows).not.toEqual([]);
+  for (const [, flag, kind = "", step] of rows) {
+    const earlier = needs[kind];
+    const flags = earlier ? `--${earlier} 3 ${flag}` : flag;
+    const steps = earlier ? `${earlier} 3, ${step}` : step;
+    const fromFlags = await traceEvents(`zk-elect simulate --servers 5 --leader 5 ${flags}`, "", root);
+    const fromFile = await traceEvents("zk-elect simulate -", `{ servers: 5, leader: 5, steps: [${steps}] }`, root);
+    expect(fromFlags, flag).toContainEqual(expect.objectContaining({ action: { [kind]: expect.anything() } }));
+    expect(fromFile, flag).toEqual(fromFlags);
+  }
+});
+
 describe("the cautions about continuing a trace", () => {
   const continueTrace = async (first: string, second: string, input = "") => {
     const { out: trace } = await runStage(`zk-elect simulate ${first} --json`, input, root);
@@ -296,8 +311,8 @@ async function runSample(command: string): Promise<string> {
 }
 
 /** Returns the trace of a `simulate` command, without its header. */
-async function traceEvents(command: string, input = ""): Promise<{ leader?: number | null }[]> {
-  const { code, out, err } = await runStage(`${command} --format json`, input);
+async function traceEvents(command: string, input = "", cwd = folder): Promise<{ leader?: number | null }[]> {
+  const { code, out, err } = await runStage(`${command} --format json`, input, cwd);
   expect(code, err).toBe(0);
   return JSON.parse(out).slice(1);
 }

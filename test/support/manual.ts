@@ -46,7 +46,7 @@ export function listTableExamples(page: string): TableExample[] {
     const [headings = [], , ...rows] = table.trimEnd().split("\n").map(cellsOf);
     return rows.map((cells) => ({
       command: `zk-elect simulate ${cells[0]}`,
-      leader: cells[headings.indexOf("Last leader")],
+      leader: cells[headings.indexOf("Leader at the end")],
       file: cells[headings.indexOf("The same as a file")],
     }));
   });
