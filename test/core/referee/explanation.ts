@@ -38,6 +38,7 @@ export function explainLines(lines: readonly TraceLine[]) {
   const conclusion = tracker.finish(raw.result, raw.lastLine);
   const timeline = timelineOf(withoutDetours(view));
   const blocks = renderShortExplanation(view, conclusion, "en");
+  if (blocks.length === 0) throw new Error("the explanation is empty, so nothing in it could be found false");
   const entries = blocks.flatMap((block) => (block.kind === "entry" ? [{ ...block, label: block.label ?? "" }] : []));
   const { table, page } = readNotes(view);
   const explainer = new Explainer(raw.header, { condenses: true });

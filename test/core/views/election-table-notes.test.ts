@@ -572,6 +572,7 @@ test.each([
   ["one of two steps", `${wait}; ${wait}`, 1, false],
 ])("the title stands only above all steps: %s", (_, script, step, hasTitle) => {
   const blocks = renderElectionTable(traceOf(script, led), { ...options, title: "A title", step });
+  expect(blocks.map(({ kind }) => kind)).toContain("election-table");
   expect(textOf(blocks).includes("A title")).toBe(hasTitle);
 });
 

@@ -45,8 +45,9 @@ test("a single step is described as if the scenario ended with it", property, ()
       // Remove the steps' time limits, because a step that is cut short may leave open who leads.
       const steps = cluster.steps.map(({ action }) => ({ action }));
       for (let step = 2; step < steps.length; step++) {
-        compared++;
-        expect(toldOf({ ...others, steps }, step)).toEqual(toldOf({ ...others, steps: steps.slice(0, step) }, step));
+        const told = toldOf({ ...others, steps }, step);
+        compared += told.length;
+        expect(told).toEqual(toldOf({ ...others, steps: steps.slice(0, step) }, step));
       }
     }),
     sampleRuns(60),

@@ -11,6 +11,7 @@ import { voteFor, votes } from "./statements.ts";
 
 function explain(view: ZooKeeperView, step?: number, changes: Partial<Conclusion> = {}): string[] {
   const blocks = renderShortExplanation(view, { ...conclusionOf(view), ...changes }, "en", step);
+  expect(blocks).not.toEqual([]);
   return blocks.map((block) => `${"label" in block ? `${block.label}|` : ""}${"text" in block ? block.text : ""}`);
 }
 

@@ -41,6 +41,8 @@ const cases = parseTable(readFile("table.txt"));
 
 test.each(cases.map(({ line, expected }) => [line, expected] as const))("%s", async (line, expected) => {
   const run = await runLine(line);
+  const mayPrintNothing = run.code === 2 || line.includes("--counterexample");
+  if (!mayPrintNothing) expect(run.text.trim()).not.toBe("");
   const found = Object.keys(expected).map((name) => [name, readValue(name, run)]);
   expect(Object.fromEntries(found), `${run.err}${run.text.slice(0, 2000)}`).toEqual(expected);
 });

@@ -8,7 +8,9 @@ import { day, runsAlone, slowWrite, startsAlone, withoutId, works } from "../sup
 import { diagnoseFiles, type Files } from "../support/test-rule.ts";
 
 async function reportOf(files: Files, language: "en" | "zh-CN" = "en"): Promise<string> {
-  return blocksToMarkdown(buildDiagnosisBlocks(await diagnoseFiles(files), diagnoseMessagesOf(language)));
+  const blocks = buildDiagnosisBlocks(await diagnoseFiles(files), diagnoseMessagesOf(language));
+  expect(blocks).not.toEqual([]);
+  return blocksToMarkdown(blocks);
 }
 
 async function problemsOf(files: Files): Promise<string[]> {
