@@ -1,7 +1,7 @@
 import { existsSync, readdirSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { expect, test } from "vitest";
-import { codeBlock, manualPages, readPage, root } from "./support/manual.ts";
+import { codeBlock, listDocumentedOptions, manualPages, readPage, root } from "./support/manual.ts";
 
 const projectFiles = ["src", "bin", "test", "fixtures"].flatMap((folder) =>
   readdirSync(join(root, folder), { recursive: true, encoding: "utf8" })
@@ -31,6 +31,26 @@ test("messages, comments, tests and pages name only pages of the manual that exi
   });
   expect(mentions).not.toEqual([]);
   expect(mentions.filter(isBroken)).toEqual([]);
+});
+
+test("a link named after a command leads to a page that runs that command, or to its options", () => {
+  const { byCommand } = listDocumentedOptions();
+  const links = manualPages.flatMap((page) => {
+    const matches = readPage(page).matchAll(/\[`(\w+)`\]\(([^)#]*)(?:#([^)]+))?\)/g);
+    return Array.from(matches, ([, name = "", path, anchor]) => ({
+      source: page,
+      name,
+      target: path ? join(dirname(page), path) : page,
+      anchor,
+    }));
+  });
+  const commandLinks = links.filter(({ name }) => byCommand.has(name));
+  const misleading = commandLinks.filter(({ name, target, anchor }) => {
+    if (target === "docs/commands.md") return anchor !== name;
+    return !readPage(target).includes(`zk-elect ${name}`);
+  });
+  expect(commandLinks).not.toEqual([]);
+  expect(misleading).toEqual([]);
 });
 
 test.each(manualPages)("no two headings of %s have the same anchor", (page) => {

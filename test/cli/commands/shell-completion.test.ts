@@ -85,6 +85,12 @@ test.each(["en", "zh-CN"])("the help in %s gives zsh its own script, which needs
   expect((await run(["help", "completion", "--lang", language])).out).toMatch(/completion zsh.*\.zshrc.*compinit/);
 });
 
+test.each(["en", "zh-CN"])("the help in %s pairs each script with its shell's startup file", async (language) => {
+  const { out } = await run(["help", "completion", "--lang", language]);
+  expect(out).toMatch(/completion bash.*\.bashrc/);
+  expect(out).toMatch(/completion fish.*config\.fish/);
+});
+
 // These need bash.
 slowTest.each([
   ["simulate --set raft.preVote=", "", ["simulate", "--set", "raft.preVote="], ["false", "true"]],
