@@ -11,11 +11,12 @@ import type { TableCatalog } from "./vote-tables.en.ts";
 import * as votesEn from "./vote-tables.en.ts";
 import * as votesZh from "./vote-tables.zh-CN.ts";
 
-export const electionTableMessagesOf = createMessageLookup({ en: tableEn, "zh-CN": tableZh });
-export const errorMessagesOf = createMessageLookup({ en: errorsEn, "zh-CN": errorsZh });
-export const explanationMessagesOf = createMessageLookup({ en: headingsEn, "zh-CN": headingsZh });
-export const scenarioGroupMessagesOf = createMessageLookup({ en: groupsEn, "zh-CN": groupsZh });
-const tableCatalogOf = createMessageLookup({ en: votesEn, "zh-CN": votesZh });
+// The annotations let the build drop these messages from the simulator in a page, which never looks them up.
+export const electionTableMessagesOf = /* @__PURE__ */ createMessageLookup({ en: tableEn, "zh-CN": tableZh });
+export const errorMessagesOf = /* @__PURE__ */ createMessageLookup({ en: errorsEn, "zh-CN": errorsZh });
+export const explanationMessagesOf = /* @__PURE__ */ createMessageLookup({ en: headingsEn, "zh-CN": headingsZh });
+export const scenarioGroupMessagesOf = /* @__PURE__ */ createMessageLookup({ en: groupsEn, "zh-CN": groupsZh });
+const tableCatalogOf = /* @__PURE__ */ createMessageLookup({ en: votesEn, "zh-CN": votesZh });
 
 export interface TableMessages extends TableCatalog {
   readonly language: Language;
