@@ -109,6 +109,7 @@ const myths: Readonly<Record<MythId, MythText>> = {
   "any-resize-order": {
     claim: "Two leaders can never both commit, not even while you add servers.",
     truth: "Two leaders can both commit if their member lists have majorities that share no server.",
+    details: "Each leader needs only a majority of its own list.",
   },
   "leader-last-is-safe": {
     claim: "Growing from three servers to five is safe if the leader restarts last.",
@@ -187,6 +188,7 @@ const myths: Readonly<Record<MythId, MythText>> = {
   "offline-preferred": {
     claim: "When a partition loses its leader, the preferred replica takes over.",
     truth: "When a partition loses its leader, the first replica that is live and in sync takes over.",
+    details: "The preferred replica may be down, or lack committed messages.",
   },
   "all-preferred": {
     claim: "All five of Kafka's leader selectors pick a partition's first replica.",

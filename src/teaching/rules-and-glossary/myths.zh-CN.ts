@@ -113,6 +113,7 @@ export const messages: MythMessages = {
     "any-resize-order": {
       claim: "两个 Leader 不可能都提交写入，扩容期间也一样。",
       truth: "如果两份成员列表可以各自过半而没有共同的服务器，两个 Leader 就都能提交写入。",
+      details: "每个 Leader 只需在自己的列表中过半。",
     },
     "leader-last-is-safe": {
       claim: "从三台扩容到五台，只要最后重启 Leader 就是安全的。",
@@ -185,6 +186,7 @@ export const messages: MythMessages = {
     "offline-preferred": {
       claim: "分区失去 Leader 时，由首选副本接替。",
       truth: "分区失去 Leader 时，由第一个存活且同步的副本接替。",
+      details: "首选副本可能已经宕机，或缺少已提交的消息。",
     },
     "all-preferred": {
       claim: "Kafka 的五种选择器都选首选副本。",
