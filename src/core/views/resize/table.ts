@@ -23,6 +23,8 @@ export interface ResizeTableOptions extends Wording {
   readonly full?: boolean | undefined;
   readonly step?: number | undefined;
   readonly isSlide?: boolean;
+  /** As in `TableOptions`. */
+  readonly heading?: readonly string[] | undefined;
 }
 
 /** A row with the servers' states. `extras` follow it: the member lists, and notes. */
@@ -44,12 +46,10 @@ export function renderResizeTable(view: ZooKeeperView, outcome: ResizeOutcome, o
   const why = options.step === undefined ? explainOutcome(outcome, options) : [];
   // A slide expects the legend as the first paragraph. In a terminal, the explanation comes first.
   const legend = isSlide ? [resizeMessages.legend, ...why] : [...why, resizeMessages.legend];
+  const summary = { subject: title, outcome: describeOutcome(outcome, options), legend };
+  const ownHeading = options.heading?.map((text): Block => ({ kind: "line", text }));
   return [
-    ...buildElectionTableHeading(
-      { subject: title, outcome: describeOutcome(outcome, options), legend },
-      view.trace.header,
-      messages,
-    ),
+    ...(ownHeading ?? buildElectionTableHeading(summary, view.trace.header, messages)),
     {
       kind: "election-table",
       electionTable: isSlide ? addNetwork(table, trackNetwork(view)) : table,
