@@ -1,7 +1,8 @@
-// The parts of `learn` and `quiz` that need the list of protocols. The rest is in teaching/.
+// The parts of `learn`, `playground` and `quiz` that need the list of protocols. The rest is in teaching/.
 
 import { InputError } from "../core/errors/input-error.ts";
-import type { Source } from "../core/protocol-service.ts";
+import type { Language } from "../core/messages/languages.ts";
+import type { ProtocolService, Source, TracePrinter } from "../core/protocol-service.ts";
 import type { PrintOptions } from "../core/render/print.ts";
 import type { Style } from "../core/render/style.ts";
 import type { TableParts } from "../core/render/table-parts.ts";
@@ -48,13 +49,32 @@ export async function renderLessonTable(
   style: Style,
   onTableParts?: PrintOptions["onTableParts"],
 ): Promise<string> {
-  const cluster = builtin(shows);
-  if (!cluster) throw new Error(`no scenario ${shows}`);
-  const protocol = await loadProtocol(cluster.protocol);
   const heading = loadLessonMessages(style.messages.language).lessons[id].legend;
-  const tables = await protocol.tables({ format, step: getLesson(id).step, heading, onTableParts }, () => style);
-  tables.add(traceHeader(cluster));
-  return tables.add(protocol.simulate(cluster, (event) => tables.add(event))) ?? "";
+  const options = { format, step: getLesson(id).step, heading, onTableParts };
+  return printBuiltin(shows, (protocol) => protocol.tables(options, () => style));
+}
+
+/** `first` is the number of the lesson, or the name of the scenario, that the page opens with. */
+export async function createPlayground(language: Language, first?: number | string): Promise<string> {
+  const { renderPlayground } = await import("../teaching/learn/playground.ts");
+  return renderPlayground(language, first, {
+    renderTable: async (lesson, style) => (await renderLessonTableParts(lesson, style)).blocks,
+    animate: (name) => printBuiltin(name, (protocol) => protocol.animations()),
+  });
+}
+
+async function printBuiltin<Output>(
+  name: string,
+  createPrinter: (protocol: ProtocolService) => Promise<TracePrinter<Output>>,
+): Promise<Output> {
+  const cluster = builtin(name);
+  if (!cluster) throw new Error(`no scenario ${name}`);
+  const protocol = await loadProtocol(cluster.protocol);
+  const printer = await createPrinter(protocol);
+  printer.add(traceHeader(cluster));
+  const output = printer.add(protocol.simulate(cluster, (event) => printer.add(event)));
+  if (output === undefined) throw new Error(`no output for scenario ${name}`);
+  return output;
 }
 
 /** The scenario that "Your turn" asks the user to change. */

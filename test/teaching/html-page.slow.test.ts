@@ -71,26 +71,35 @@ test("each server lists the votes that it received, and the leader's list has an
   expect(taken?.known?.[columns.indexOf("S4")]).toEqual([{ from: "S4", text: "(4, 7)", agrees: true }]);
 });
 
-test("the lessons page has the same questions as learn in every language", async () => {
-  const { out } = await run(["learn", "2", "-f", "html"]);
-  const { lessons = {}, first } = readPageData(out);
-  expect([first, Object.keys(lessons)]).toEqual(["2", ["en", "zh-CN", "zh-TW"]]);
-  for (const [language, all] of Object.entries(lessons)) {
-    expect(all).toHaveLength(16);
-    for (const { choices, text } of all.flatMap(({ questions }) => questions)) {
-      expect(
-        choices.filter(({ isRight }) => isRight),
-        text,
-      ).toHaveLength(1);
-      expect(
-        choices.every(({ feedback }) => feedback !== ""),
-        text,
-      ).toBe(true);
+test("each lesson of the page has an election to play, and the text, table and questions of learn", async () => {
+  const { lessons = [], scenarios = [], first } = readPageData((await run(["learn", "2", "-f", "html"])).out);
+  expect([first, lessons.length]).toEqual(["2", 16]);
+  const squeeze = (text: string) => text.replace(/[(（]\*[)）]|\s/g, "");
+  for (const [index, translations] of lessons.entries()) {
+    expect(Object.keys(translations)).toEqual(["en", "zh-CN", "zh-TW"]);
+    for (const [language, { heading, lines, figure, shows, animation, questions }] of Object.entries(translations)) {
+      expect(animation ?? scenarios.find(({ name }) => name === shows), heading).toBeDefined();
+      expect(lines.join("\n"), "the table is beside the text").not.toMatch(/below|下面|[:：]$/im);
+
+      const printed = squeeze((await run(["learn", String(index + 1), "--lang", language])).out);
+      const labels = figure.table.rows.map(({ label }) => label);
+      for (const texts of [lines, figure.legend, questions.map(({ text }) => text)]) {
+        expect(texts, heading).not.toEqual([]);
+        for (const text of texts) expect(printed).toContain(squeeze(text));
+      }
+      expect(printed).toContain(squeeze(labels.at(-1) ?? "no rows"));
+
+      for (const { choices } of questions) {
+        expect(
+          choices.filter(({ isRight }) => isRight),
+          heading,
+        ).toHaveLength(1);
+        expect(
+          choices.filter(({ reason }) => reason === "" || choices.some(({ text }) => text === reason)),
+          heading,
+        ).toEqual([]);
+      }
     }
-    const reported = JSON.parse((await run(["learn", "2", "--json", "--lang", language])).out);
-    expect(all[1]?.questions.map(({ text }) => text)).toEqual(
-      reported.questions.map(({ question }: { question: string }) => question),
-    );
   }
 });
 

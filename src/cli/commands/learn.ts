@@ -9,7 +9,7 @@ import type { LessonDocument, LessonsDocument } from "../../teaching/learn/build
 import { buildLesson, buildLessonBlocks, type Lesson, loadLessonMessages } from "../../teaching/learn/build-lesson.ts";
 import { getLesson, lessonIds } from "../../teaching/learn/lessons.ts";
 import { QuizFormatter, toQuestionDocuments } from "../../teaching/quiz/format.ts";
-import { renderLessonTable, renderLessonTableParts } from "../../wiring/teaching.ts";
+import { createPlayground, renderLessonTable, renderLessonTableParts } from "../../wiring/teaching.ts";
 import { type CommandContext, type CommandDefinition, programFor } from "../context.ts";
 import { addTextOptions, type TextOptions } from "../options/output-options.ts";
 import { type LessonProgress, loadProgress, saveProgress } from "../terminal/lesson-progress.ts";
@@ -53,10 +53,7 @@ async function run(number: number | undefined, options: Options, context: Comman
 }
 
 async function formatLessons(number: number | undefined, options: Options, context: CommandContext): Promise<string> {
-  if (options.format === "html") {
-    const { renderPlayground } = await import("../../teaching/learn/playground.ts");
-    return renderPlayground(context.language, number ?? 1);
-  }
+  if (options.format === "html") return createPlayground(context.language, number ?? 1);
   return number === undefined ? formatOverview(options, context) : formatSheet(number, options, context);
 }
 

@@ -55,8 +55,8 @@ async function renderPage(scenario: string | undefined, options: Options, contex
   const name = await resolveInputName(scenario, flags, context);
   const listed = scenarioGroups.flatMap<string>(({ names }) => names).find((one) => one === name);
   if (listed !== undefined && flagsToArgv(flags, options).length === 0 && context.io.find(listed) !== "file") {
-    const { renderPlayground } = await import("../../teaching/learn/playground.ts");
-    return renderPlayground(context.language, listed);
+    const { createPlayground } = await import("../../wiring/teaching.ts");
+    return createPlayground(context.language, listed);
   }
   const cluster = await loadCluster(name, flags, context, options);
   const protocolService = await loadProtocol(cluster.protocol);

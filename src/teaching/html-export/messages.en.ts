@@ -57,6 +57,8 @@ export const messages = {
   askLeader: "Who will be the leader?",
   right: "Right.",
   wrong: "Wrong.",
+  rightAnswer: "Right answer",
+  wrongAnswer: "Wrong answer",
 
   // Changing the scenario.
   tryIt: "Click a server to change what happens to it now.",
@@ -93,11 +95,39 @@ export const messages = {
   close: "Close",
 
   // Choosing an example or a lesson.
-  scenario: "Example or lesson",
+  scenario: "Example",
   lessons: "Lessons",
-  see: "Watch",
-  questions: "Questions",
+  playground: "Playground",
+  course: "How ZooKeeper elects its leader",
+  courseIntro: "{count} short lessons. In each, you read a few sentences, watch an election, and answer questions.",
+  startCourse: "Start lesson 1",
+
+  // A lesson.
+  lessonParts: "Parts of this lesson",
+  parts: { read: "Read", watch: "Watch", answer: "Answer" },
+  text: "Text",
+  questionNumber: "Question {number} of {count}",
+  nextQuestion: "Next question",
+  score: "You got {right} of {count} right.",
+  answerAgain: "Answer again",
+  moreDetail: "More detail, in a terminal:",
   nextLesson: "Next lesson",
+
+  // After the last lesson.
+  whatNext: "What to try next",
+  courseEnd: "That was the last lesson. Now try an election of your own.",
+  onThisPage: "On this page",
+  experiments: {
+    "five-server-restart": "Fail a server in the middle of an election",
+    "split-in-half": "Watch a network split stop the service, and then heal the network",
+    "grow-one-at-a-time": "Watch three servers grow to five safely",
+  },
+  inTerminal: "In a terminal",
+  commands: {
+    "quiz --random": "Answer new questions",
+    "rules --source": "Follow the election through ZooKeeper's source",
+    "explain logs/": "Find out from your own logs why a server leads",
+  },
 };
 
 export type PageMessages = typeof messages;

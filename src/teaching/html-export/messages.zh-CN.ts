@@ -54,6 +54,8 @@ export const messages: PageMessages = {
   askLeader: "谁会成为 Leader？",
   right: "对。",
   wrong: "不对。",
+  rightAnswer: "正确答案",
+  wrongAnswer: "答错了",
 
   tryIt: "点击一台服务器，改变它此刻的状态。",
   start: "启动 {name}",
@@ -87,9 +89,35 @@ export const messages: PageMessages = {
   savePng: "存为 PNG",
   close: "关闭",
 
-  scenario: "示例或课程",
+  scenario: "示例",
   lessons: "课程",
-  see: "看经过",
-  questions: "答题",
+  playground: "自由演示",
+  course: "ZooKeeper 怎样选出 Leader",
+  courseIntro: "共 {count} 节短课。每一课先读几句话，再看一次选举，最后答题。",
+  startCourse: "开始第 1 课",
+
+  lessonParts: "本课的环节",
+  parts: { read: "阅读", watch: "看经过", answer: "答题" },
+  text: "课文",
+  questionNumber: "第 {number} 题，共 {count} 题",
+  nextQuestion: "下一题",
+  score: "共 {count} 题，答对 {right} 题。",
+  answerAgain: "重新答题",
+  moreDetail: "在终端中查看细节：",
   nextLesson: "下一课",
+
+  whatNext: "接下来试什么",
+  courseEnd: "课程到此结束。现在自己动手试一试。",
+  onThisPage: "在本页中",
+  experiments: {
+    "five-server-restart": "在选举中途让一台服务器宕机",
+    "split-in-half": "看网络分区怎样使服务中断，再恢复网络",
+    "grow-one-at-a-time": "看三台服务器怎样安全地扩容到五台",
+  },
+  inTerminal: "在终端中",
+  commands: {
+    "quiz --random": "做更多题目，每次不同",
+    "rules --source": "对照 ZooKeeper 源码看选举",
+    "explain logs/": "从你自己的日志看 Leader 为什么当选",
+  },
 };

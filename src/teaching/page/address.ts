@@ -1,13 +1,13 @@
 /** The state of the page, which lives in the URL fragment: `#show=partition&changes=fail-5@2&scene=5&lang=zh-CN`. */
 
 export interface Address {
-  /** The name of a scenario, or the number of a lesson, from 1. */
+  /** The name of a scenario, the number of a lesson, from 1, or "lessons" for their list. */
   readonly show?: string | undefined;
   /** See `formatChanges`. */
   readonly changes?: string | undefined;
-  /** From 1. If absent, a lesson shows its introduction. */
+  /** From 1. If absent, a lesson shows its text. */
   readonly scene?: string | undefined;
-  /** "questions" for the quiz at the end of a lesson. */
+  /** "questions" for the quiz at the end of a lesson. With the list of lessons, "next" for what to try after them. */
   readonly part?: string | undefined;
   /** The selected server, such as "3" for S3, or "ZooKeeper" for the service. */
   readonly server?: string | undefined;

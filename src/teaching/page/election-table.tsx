@@ -1,5 +1,4 @@
 import { useLayoutEffect, useMemo } from "preact/hooks";
-import type { Animation } from "../../core/render/animation.ts";
 import {
   type CutLink,
   type ElectionTableCell,
@@ -20,33 +19,41 @@ import {
   wrapToEmWidth,
 } from "../../core/render/picture/svg.ts";
 import type { PageMessages } from "../html-export/messages.en.ts";
+import type { PageTable } from "../html-export/page-data.ts";
 import { useSize } from "./hooks.ts";
 
 /** Older rows are omitted, to keep long animations fast. */
 const maxCells = 200;
 const minRows = 5;
 const pxPerRem = 16;
+/** Keyboard users need the focus to scroll the table. */
+const scrollerAttributes = { class: "election-table-scroller", tabIndex: 0 };
 
 interface Props {
-  readonly animation: Animation;
-  readonly rowCount: number;
+  readonly table: PageTable;
+  /** For an animation: the rows so far, of which the newest stays in view. Without it, the table has its full height. */
+  readonly rowCount?: number;
   readonly messages: PageMessages;
 }
 
-export function ElectionTableView({ animation, rowCount, messages }: Props) {
+export function ElectionTableView({ table, rowCount, messages }: Props) {
   const [scroller, size] = useSize();
-  const { columns } = animation;
-  const first = Math.max(0, rowCount - Math.max(minRows, Math.floor(maxCells / columns.length)));
-  const rows = animation.rows.slice(first, rowCount);
+  const { columns } = table;
+  const maxRows = Math.max(minRows, Math.floor(maxCells / columns.length));
+  const rows = rowCount === undefined ? table.rows : table.rows.slice(Math.max(0, rowCount - maxRows), rowCount);
   const drawing = useMemo(
-    () => size && drawElectionTable(animation, rows, size.width, size.height),
-    [animation, rowCount, size],
+    () => size && drawElectionTable(table, rows, size.width, rowCount === undefined ? Infinity : size.height),
+    [table, rowCount, size],
   );
   useLayoutEffect(() => scroller.current?.scrollTo({ top: scroller.current.scrollHeight }), [drawing, size]);
   return (
     <>
-      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: keyboard users need the focus to scroll the table */}
-      <div class="election-table-scroller" ref={scroller} tabIndex={0} role="img" aria-label={messages.electionTable}>
+      <div
+        {...(rowCount !== undefined && scrollerAttributes)}
+        ref={scroller}
+        role="img"
+        aria-label={messages.electionTable}
+      >
         {drawing &&
           (["headings", "rows"] as const).map((part) => (
             <svg
@@ -71,15 +78,15 @@ export function ElectionTableView({ animation, rowCount, messages }: Props) {
 }
 
 interface Table {
-  readonly caption?: string;
+  readonly caption: string;
   readonly columns: readonly string[];
   readonly rows: readonly { readonly label: string; readonly cells: readonly string[] }[];
 }
 
-export function HtmlElectionTable({ caption, columns, rows }: Table) {
+function HtmlElectionTable({ caption, columns, rows }: Table) {
   return (
     <table>
-      {caption !== undefined && <caption>{caption}</caption>}
+      <caption>{caption}</caption>
       <thead>
         <tr>
           <td />
@@ -123,6 +130,7 @@ const heading = { height: 28, textHeight: 26, centreY: 15, padding: 4, maxFontSi
 const cellBox = { maxWidth: 134, margin: 12, narrowMargin: 4, padding: 8 };
 /** A step's label often takes two lines. In a larger font, it would run into the label of the next step. */
 const sideLabel = { width: 150, margin: 10, height: rowHeight + 8, stepSize: 14, indentedSize: 16 };
+const votesColumn = { width: 80, margin: 4, maxFontSize: 13 };
 const topLabel = { size: 13, lineHeight: 16, descent: 2, maxLines: 2, margin: 4 };
 /** A partition's shading reaches this far above and below a row. */
 const partitionOverhang = 3;
@@ -155,6 +163,8 @@ interface Columns extends Pick<Layout, "lane" | "cellWidth"> {
   /** Where the first column begins. 0 if there is no room for labels next to the rows. */
   readonly left: number;
   readonly columnWidth: number;
+  /** The middle of the column with the vote counts, if there is one. Labels above the rows have the counts instead. */
+  readonly votesX: number | undefined;
 }
 
 /** From the top down, a row has a gap for arrows and cut links, its label unless that is at the side, and its cells. */
@@ -170,19 +180,21 @@ interface PlacedRow {
 }
 
 function drawElectionTable(
-  animation: Animation,
+  table: PageTable,
   visibleRows: readonly ElectionTableRow[],
   panelWidth: number,
   panelHeight: number,
 ): ElectionTableDrawing {
-  const columns = placeColumns(animation, panelWidth);
+  const columns = placeColumns(table, panelWidth);
   const rows = placeRows(visibleRows, columns, panelWidth);
   const tops = rows.map(({ top }) => top);
   const height = (rows.at(-1)?.cells.bottom ?? 0) + bottomMargin;
+  const names = table.columns.map((name, column) => drawHeading(name, column, columns));
+  const votesWidth = columns.votesX === undefined ? 0 : votesColumn.width;
   return {
-    width: columns.left + columns.columnWidth * animation.columns.length,
+    width: columns.left + columns.columnWidth * table.columns.length + votesWidth,
     headings: {
-      markup: animation.columns.map((name, column) => drawHeading(name, column, columns)).join(""),
+      markup: names.join("") + drawVotes(table.votesHeading, heading.centreY, columns),
       height: heading.height,
     },
     rows: {
@@ -192,16 +204,20 @@ function drawElectionTable(
   };
 }
 
-function placeColumns(animation: Animation, panelWidth: number): Columns {
-  const count = animation.columns.length;
-  const minWidth = requiredColumnWidth(animation);
-  const fitsSideLabels = (panelWidth - sideLabel.width) / count >= Math.max(minColumnWidthForSideLabels, minWidth);
+function placeColumns(table: PageTable, panelWidth: number): Columns {
+  const count = table.columns.length;
+  const minWidth = requiredColumnWidth(table);
+  const votesWidth = table.votesHeading === undefined ? 0 : votesColumn.width;
+  const widthBetween = panelWidth - sideLabel.width - votesWidth;
+  const fitsSideLabels = widthBetween / count >= Math.max(minColumnWidthForSideLabels, minWidth);
   const left = fitsSideLabels ? sideLabel.width : 0;
-  const columnWidth = Math.max(minWidth, (panelWidth - left) / count);
-  const margin = columnWidth < minColumnWidthForComparisons ? cellBox.narrowMargin : cellBox.margin;
+  const columnWidth = Math.max(minWidth, (fitsSideLabels ? widthBetween : panelWidth) / count);
+  const isTight = columnWidth < Math.max(minColumnWidthForComparisons, minWidth + cellBox.margin);
+  const margin = isTight ? cellBox.narrowMargin : cellBox.margin;
   return {
     left,
     columnWidth,
+    votesX: fitsSideLabels && votesWidth > 0 ? panelWidth - votesWidth / 2 : undefined,
     lane: (column) => left + columnWidth * (column + 0.5),
     cellWidth: Math.min(cellBox.maxWidth, columnWidth - margin),
   };
@@ -254,7 +270,16 @@ function drawHeading(name: string, column: number, { lane, columnWidth }: Column
   return drawCentredText(fit, { x: lane(column), y: centreY, weight: 700 });
 }
 
-function drawRow(placed: PlacedRow, { lane, cellWidth }: Columns): string {
+function drawVotes(text: string | undefined, y: number, { votesX }: Columns): string {
+  if (text === undefined || votesX === undefined) return "";
+  const { width, margin, maxFontSize } = votesColumn;
+  const breaksAtCommas = text.replace(/(?<!,) /g, "\u00a0");
+  const fit = fitText(breaksAtCommas, { width: width - margin, height: rowHeight, maxFontSize, isBold: false });
+  return drawCentredText(fit, { x: votesX, y, colour: "quiet" });
+}
+
+function drawRow(placed: PlacedRow, columns: Columns): string {
+  const { lane, cellWidth } = columns;
   const { row, above, cuts, hasSideLabel, top, labelTop, cells } = placed;
   const layout: Layout = { lane, cellWidth, rows: [], height: 0 };
   // The shading joins that of the row above, unless a label is in between.
@@ -267,6 +292,7 @@ function drawRow(placed: PlacedRow, { lane, cellWidth }: Columns): string {
     ...drawCuts(cuts, { top, bottom: labelTop }, layout),
     ...(showsData(row) ? drawValues(row, cells, layout) : drawCells(row, cells, layout)),
     ...(hasSideLabel ? drawSideLabel(placed) : drawTopLabel(placed)),
+    drawVotes(row.count, (cells.top + cells.bottom) / 2, columns),
   ];
   return svgElement("g", {}, ...parts);
 }
@@ -297,22 +323,24 @@ function drawArrows({ taken = [], elected }: ElectionTableRow, place: RowPositio
   const isNarrow = width < minColumnWidthForComparisons;
   const closest = taken.findLast((vote) => vote.closest);
   const shown = isNarrow ? taken.map((vote) => (vote === closest ? vote : { ...vote, why: "" })) : taken;
-  const widenedLayout = { ...layout, cellWidth: Math.max(layout.cellWidth, isNarrow ? loneComparisonWidth : 0) };
+  const comparisonWidth = isNarrow
+    ? Math.max(layout.cellWidth, loneComparisonWidth)
+    : Math.min(layout.cellWidth, width - cellBox.margin);
   // In a narrow table, the row label already shows the vote count.
   const count = width < minColumnWidthForSideLabels ? "" : (elected?.count ?? "");
   return [
-    ...drawVoteArrows(shown, place, widenedLayout),
+    ...drawVoteArrows(shown, place, { ...layout, cellWidth: comparisonWidth }),
     ...(elected ? drawElectionArrows({ ...elected, count, wait: [] }, place, layout, 0) : []),
   ];
 }
 
-const requiredColumnWidthCache = new WeakMap<Animation, number>();
+const requiredColumnWidthCache = new WeakMap<PageTable, number>();
 
 /** The width that the cells need when they are abbreviated as far as possible. */
-function requiredColumnWidth(animation: Animation): number {
-  const known = requiredColumnWidthCache.get(animation);
+function requiredColumnWidth(table: PageTable): number {
+  const known = requiredColumnWidthCache.get(table);
   if (known !== undefined) return known;
-  const texts = new Set(animation.rows.flatMap(({ cells }) => cells.map((cell) => chooseCellText(cell, 0))));
+  const texts = new Set(table.rows.flatMap(({ cells }) => cells.map((cell) => chooseCellText(cell, 0))));
   const { fontSize, spacing } = tightestCell;
   let needed = minColumnWidth;
   for (const text of texts) {
@@ -321,6 +349,6 @@ function requiredColumnWidth(animation: Animation): number {
     needed = Math.max(needed, fontSize / size + spacing);
   }
   const width = Math.min(needed, maxRequiredColumnWidth);
-  requiredColumnWidthCache.set(animation, width);
+  requiredColumnWidthCache.set(table, width);
   return width;
 }

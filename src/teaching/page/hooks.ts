@@ -59,6 +59,21 @@ export function useKeys(actions: Readonly<Record<string, (() => void) | undefine
   });
 }
 
+/**
+ * Starts at the top when `view` changes, as if a new page had loaded. The focus goes to the question or the heading,
+ * because the control that had it is gone.
+ */
+export function useViewStart(view: string | number): void {
+  const previous = useRef(view);
+  useLayoutEffect(() => {
+    if (previous.current === view) return;
+    previous.current = view;
+    scrollTo(0, 0);
+    const heading = document.querySelector<HTMLElement>(".question h2") ?? document.querySelector("h1");
+    heading?.focus({ preventScroll: true });
+  }, [view]);
+}
+
 export function prefersReducedMotion(): boolean {
   return matchMedia("(prefers-reduced-motion: reduce)").matches;
 }

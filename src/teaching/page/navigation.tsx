@@ -1,3 +1,4 @@
+import type { ComponentChildren } from "preact";
 import type { Scene } from "../../core/render/animation.ts";
 import type { PageMessages } from "../html-export/messages.en.ts";
 import type { PageData } from "../html-export/page-data.ts";
@@ -7,8 +8,11 @@ interface Props {
   readonly language: string;
   readonly messages: PageMessages;
   readonly title: string;
-  /** As in `Address`. */
-  readonly show: string | undefined;
+  /** The scenario that the menu of examples shows. The course has no such menu. */
+  readonly example: string | undefined;
+  /** Leads to the list of lessons, or from there to the examples. */
+  readonly link: ComponentChildren;
+  readonly children: ComponentChildren;
   readonly steps: readonly StepEntry[];
   readonly scene: number;
   readonly onShow: (show: string) => void;
@@ -19,17 +23,18 @@ interface Props {
 
 const minStepsInList = 4;
 
-export function Header({ data, language, messages, title, show, steps, scene, ...on }: Props) {
-  const lessons = data.lessons?.[language] ?? [];
+export function Header({ data, language, messages, title, example, link, children, steps, scene, ...on }: Props) {
   return (
     <header>
-      <h1>{title}</h1>
+      {example === undefined && link}
+      <h1 tabIndex={-1}>{title}</h1>
       <nav>
-        {data.scenarios && (
+        {example !== undefined && link}
+        {example !== undefined && (
           <select
             class="examples"
             aria-label={messages.scenario}
-            value={show}
+            value={example}
             onChange={({ currentTarget }) => on.onShow(currentTarget.value)}
           >
             {Object.entries(data.topics?.[language] ?? {}).map(([topic, heading]) => (
@@ -43,15 +48,6 @@ export function Header({ data, language, messages, title, show, steps, scene, ..
                   ))}
               </optgroup>
             ))}
-            {lessons.length > 0 && (
-              <optgroup label={messages.lessons}>
-                {lessons.map(({ heading }, at) => (
-                  <option key={heading} value={String(at + 1)}>
-                    {heading}
-                  </option>
-                ))}
-              </optgroup>
-            )}
           </select>
         )}
         {steps.length >= minStepsInList && (
@@ -86,6 +82,7 @@ export function Header({ data, language, messages, title, show, steps, scene, ..
           </button>
         )}
       </nav>
+      {children}
     </header>
   );
 }

@@ -1,12 +1,12 @@
 import { useLayoutEffect, useMemo, useState } from "preact/hooks";
 import type { Animation } from "../../core/render/animation.ts";
 import type { PageMessages } from "../html-export/messages.en.ts";
-import type { PageData, PageLesson } from "../html-export/page-data.ts";
+import type { PageData } from "../html-export/page-data.ts";
 import { type Address, chooseLanguage, formatAddress } from "./address.ts";
 import { addChange, type Change, findSceneAfter, findSceneBefore, formatChanges, parseChanges } from "./changes.ts";
+import { Course, CourseLink, type CourseView, findCourseView, LessonParts, type LinkTo } from "./course.tsx";
 import type { Engine, Run } from "./engine.ts";
-import { prefersReducedMotion, useAddress } from "./hooks.ts";
-import { LessonText, Questions } from "./lesson.tsx";
+import { prefersReducedMotion, useAddress, useViewStart } from "./hooks.ts";
 import { Contents, Header, listSteps } from "./navigation.tsx";
 import { ShareDialog } from "./share-dialog.tsx";
 import { Stage } from "./stage.tsx";
@@ -20,24 +20,26 @@ export function Page({ data, engine }: { readonly data: PageData; readonly engin
   const [address, navigate] = useAddress(() => setPlaying(false));
   const language = chooseLanguage(address.lang, data.language, navigator.languages);
   const messages = data.messages[language];
-  const { show, lesson, scenario, nextLesson } = findSelection(data, address, language);
+  const { show, lessons, lesson, scenario, view } = findSelection(data, address, language);
   const runWith = useRunner(engine, scenario?.description ?? data.description);
   const requested = parseChanges(address.changes ?? "");
   const run = runWith(requested.filter((change) => change !== undefined));
-  const { changes, animation, scenes, index } = findPosition(data, run, address, language);
-  const part = lesson && lessonPartOf(address);
-  const title = (part ? lesson?.heading : headingOf(animation, index, messages)) ?? "";
+  const embedded = lesson?.animation ?? data.animations[language];
+  const { changes, animation, scenes, index } = findPosition(embedded, run, address, language);
+  const title = lesson?.heading ?? headingOf(view, animation, index, messages) ?? "";
+  useViewStart(view ? `${show} ${view}` : "example");
   useLayoutEffect(() => {
     document.documentElement.lang = language;
     document.title = title;
   }, [language, title]);
-  if (!animation || !messages) return null;
+  if (!messages) return null;
 
   const goTo = (scene: number) => navigate({ show, scene: String(scene + 1) });
-  const open = (fields: { show?: string; scene?: string; part?: string }) => {
+  const open = (fields: Address) => {
     setPlaying(false);
     navigate({ show, changes: undefined, scene: undefined, part: undefined, server: undefined, ...fields }, "push");
   };
+  const linkTo: LinkTo = (fields) => formatAddress({ show, lang: address.lang, ...fields });
   const { makeChange, undo } = createEditor(changes, runWith, language, (next, scene, plays) => {
     navigate({ show, changes: formatChanges(next.changes), scene: String(scene + 1), server: undefined }, "push");
     setPlaying(plays);
@@ -48,17 +50,18 @@ export function Page({ data, engine }: { readonly data: PageData; readonly engin
   };
   const steps = listSteps(scenes);
   const hasContents = !lesson && !address.scene && steps.length > maxStepsWithoutContents;
-  const hasStage = !part && !hasContents;
+  const hasStage = view ? view === "watch" : !hasContents;
   const isUnchanged = changes.length === 0;
 
   return (
     <>
-      <div class={hasStage ? "page fills-screen" : "page"}>
+      <div class={hasStage ? "page fills-screen" : "page"} data-course={view}>
         <Header
           data={data}
           language={language}
           messages={messages}
-          show={show}
+          example={view ? undefined : show}
+          link={<CourseLink view={view} firstExample={data.scenarios?.[0]?.name} messages={messages} linkTo={linkTo} />}
           title={title}
           steps={hasStage ? steps : []}
           scene={index}
@@ -66,22 +69,23 @@ export function Page({ data, engine }: { readonly data: PageData; readonly engin
           onScene={goTo}
           onLanguage={(lang) => navigate({ lang })}
           onShare={hasStage ? share : undefined}
+        >
+          {lesson && <LessonParts view={view} messages={messages} linkTo={linkTo} />}
+        </Header>
+        <Course
+          view={view}
+          lessons={lessons}
+          number={Number(show)}
+          sceneCount={scenes.length}
+          messages={messages}
+          linkTo={linkTo}
+          onOpen={open}
+          key={`course ${show}`}
         />
-        {lesson && part && (
-          <LessonPart
-            key={show}
-            lesson={lesson}
-            part={part}
-            messages={messages}
-            onWatch={() => open({ scene: "1" })}
-            onBack={() => open({ scene: String(scenes.length) })}
-            onNext={nextLesson === undefined ? undefined : () => open({ show: nextLesson })}
-          />
-        )}
         {hasContents && (
           <Contents steps={steps} messages={messages} onOpen={(scene) => open({ scene: String(scene + 1) })} />
         )}
-        {hasStage && (
+        {hasStage && animation && (
           <Stage
             key={show}
             animation={animation}
@@ -90,6 +94,7 @@ export function Page({ data, engine }: { readonly data: PageData; readonly engin
             isPlaying={isPlaying}
             server={address.server}
             notice={changes.length < requested.length ? messages.skippedChanges : undefined}
+            lines={lesson?.lines}
             onScene={goTo}
             onServer={(server) => navigate({ server })}
             onPlaying={setPlaying}
@@ -117,48 +122,41 @@ export function Page({ data, engine }: { readonly data: PageData; readonly engin
 }
 
 /** An unknown name in the address gives the page's first scenario or lesson. */
-function findSelection({ scenarios = [], lessons, first }: PageData, address: Address, language: string) {
-  const ownLessons = lessons?.[language] ?? [];
-  const isListed = scenarios.some(({ name }) => name === address.show) || ownLessons[Number(address.show) - 1];
-  const show = isListed ? address.show : (first ?? scenarios[0]?.name);
-  const lesson = ownLessons[Number(show) - 1];
+function findSelection(
+  { scenarios = [], lessons: translations = [], first }: PageData,
+  address: Address,
+  language: string,
+) {
+  const lessons = translations.flatMap((lesson) => lesson[language] ?? []);
+  const isList = address.show === "lessons" && lessons.length > 0;
+  const isKnown = isList || scenarios.some(({ name }) => name === address.show) || lessons[Number(address.show) - 1];
+  const show = isKnown ? address.show : (first ?? scenarios[0]?.name);
+  const lesson = lessons[Number(show) - 1];
   return {
     show,
+    lessons,
     lesson,
     scenario: scenarios.find(({ name }) => name === (lesson?.shows ?? show)),
-    nextLesson: Number(show) < ownLessons.length ? String(Number(show) + 1) : undefined,
+    view: isList || lesson ? findCourseView(address) : undefined,
   };
 }
 
-function findPosition({ animations }: PageData, run: Run | undefined, address: Address, language: string) {
+function findPosition(embedded: Animation | undefined, run: Run | undefined, address: Address, language: string) {
   const changes = run?.changes ?? [];
-  const animation = (changes.length === 0 && animations[language]) || run?.animation(language);
+  const animation = (changes.length === 0 && embedded) || run?.animation(language);
   const scenes = animation?.scenes ?? [];
   const index = Math.max(0, Math.min(scenes.length, Math.floor(Number(address.scene)) || 1) - 1);
   return { changes, animation, scenes, index };
 }
 
-interface LessonPartProps {
-  readonly lesson: PageLesson;
-  readonly part: "text" | "questions";
-  readonly messages: PageMessages;
-  readonly onWatch: () => void;
-  readonly onBack: () => void;
-  readonly onNext: (() => void) | undefined;
-}
-
-function LessonPart({ part, onWatch, onBack, onNext, ...shared }: LessonPartProps) {
-  if (part === "text") return <LessonText {...shared} onNext={onWatch} />;
-  return <Questions {...shared} onBack={onBack} onNext={onNext} />;
-}
-
-/** Undefined while the lesson's animation is shown. */
-function lessonPartOf({ part, scene }: Address): "text" | "questions" | undefined {
-  if (part === "questions") return part;
-  return scene ? undefined : "text";
-}
-
-function headingOf(animation: Animation | undefined, index: number, messages: PageMessages | undefined) {
+function headingOf(
+  view: CourseView | undefined,
+  animation: Animation | undefined,
+  index: number,
+  messages: PageMessages | undefined,
+) {
+  if (view === "list") return messages?.course;
+  if (view === "next") return messages?.whatNext;
   if (animation?.scenes[index]?.isOver) return animation.title;
   return animation?.subject ?? messages?.untitled;
 }
@@ -203,6 +201,7 @@ const maxCachedRuns = 8;
 function useRunner(engine: Engine | undefined, description: unknown): Runner {
   const runs = useMemo(() => new Map<string, Run | undefined>(), [description]);
   return (changes) => {
+    if (description === undefined) return undefined;
     const key = formatChanges(changes);
     if (!runs.has(key) && runs.size >= maxCachedRuns) runs.clear();
     if (!runs.has(key)) runs.set(key, engine?.(description, changes));

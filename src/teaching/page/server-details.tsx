@@ -2,6 +2,7 @@ import { useState } from "preact/hooks";
 import type { Animation, Scene } from "../../core/render/animation.ts";
 import type { PageMessages } from "../html-export/messages.en.ts";
 import { linesOf } from "./cluster/server-node.tsx";
+import { keepVotesWhole } from "./text.ts";
 
 interface Props {
   readonly animation: Animation;
@@ -64,8 +65,7 @@ export function ServerDetails({ animation, scene, selected, messages, onZxid }: 
       )}
       {name === undefined && !compared && (
         <p class="quiet">
-          {/* Use no-break spaces, so that a vote such as "(4, 8)" stays on one line. */}
-          {animation.rule.replace(/\([^()]{1,20}\)/g, (vote) => vote.replaceAll(" ", "\u00a0"))}{" "}
+          {keepVotesWhole(animation.rule)}{" "}
           {scene.follows && (
             <span class={animation.columns.length > maxWideColumns || scene.strips ? "" : "phone-only"}>
               {messages.arrowMeaning}

@@ -2,12 +2,14 @@ import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import type { Animation, MessageOutcome, Scene, Tally } from "../../core/render/animation.ts";
 import type { PageMessages } from "../html-export/messages.en.ts";
 import { ActionBar, canPick, type PendingSelection, toInsertedStep } from "./action-bar.tsx";
+import { Answers, Verdict } from "./answers.tsx";
 import type { Change } from "./changes.ts";
 import { ClusterView } from "./cluster/cluster-view.tsx";
 import { StripsView } from "./cluster/strips.tsx";
 import { ElectionTableView } from "./election-table.tsx";
 import { prefersReducedMotion, useKeys } from "./hooks.ts";
-import { createSceneQuestion } from "./prediction.ts";
+import { LessonText } from "./lesson.tsx";
+import { createSceneQuestion, type Question } from "./prediction.ts";
 import { ServerDetails } from "./server-details.tsx";
 
 interface Props {
@@ -18,29 +20,40 @@ interface Props {
   /** The selected server, as in `Address`. */
   readonly server: string | undefined;
   readonly notice: string | undefined;
+  /** The text of the lesson that this election belongs to. */
+  readonly lines: readonly string[] | undefined;
   readonly onScene: (index: number) => void;
   readonly onServer: (server: string | undefined) => void;
   readonly onPlaying: (isPlaying: boolean) => void;
   /** Returns false if the change is impossible. Undefined if the page cannot simulate the scenario. */
   readonly onChange: ((change: Change) => boolean) | undefined;
   readonly onUndo: (() => void) | undefined;
-  /** In a lesson, "back" in the first scene returns to the introduction. */
+  /** In a lesson, "back" in the first scene returns to the text. */
   readonly onBeforeFirst: (() => void) | undefined;
   readonly onAfterLast: (() => void) | undefined;
 }
 
 /** A phone shows one of these at a time. */
-const panels = ["cluster", "table"] as const;
+type Panel = "cluster" | "table" | "text";
 
-export function Stage({ animation, index, messages, isPlaying, server, notice, ...on }: Props) {
+interface Prediction {
+  /** The scene that shows what happened, and why. */
+  readonly scene: Scene | undefined;
+  readonly question: Question;
+  readonly given: string;
+}
+
+export function Stage({ animation, index, messages, isPlaying, server, notice, lines, ...on }: Props) {
   const { scenes, columns, sids } = animation;
   const [isQuiz, setQuiz] = useState(false);
   /** The scene in which a question is shown. */
   const [askedAt, setAskedAt] = useState<Scene | undefined>(undefined);
-  const [verdict, setVerdict] = useState<{ readonly at: Scene | undefined; readonly isRight: boolean }>();
+  const [prediction, setPrediction] = useState<Prediction | undefined>(undefined);
   const [picking, setPicking] = useState<PendingSelection | undefined>(undefined);
-  const [panel, setPanel] = useState<(typeof panels)[number]>("cluster");
+  const [panel, setPanel] = useState<Panel>("cluster");
+  const panels: Panel[] = lines ? ["cluster", "table", "text"] : ["cluster", "table"];
   const playButton = useRef<HTMLButtonElement>(null);
+  const nextButton = useRef<HTMLButtonElement>(null);
   const scene = scenes[index] as Scene;
   const shown = useArrivalDelay(scene, scenes[index - 1]);
   const last = scenes.length - 1;
@@ -63,6 +76,11 @@ export function Stage({ animation, index, messages, isPlaying, server, notice, .
     if (upcoming && !question) ask();
     else if (index === last) on.onAfterLast?.();
     else goTo(index + 1);
+  };
+  const answer = (asked: Question, given: string) => {
+    setPrediction({ scene: scenes[index + 1], question: asked, given });
+    goTo(index + 1);
+    nextButton.current?.focus({ preventScroll: true });
   };
   const togglePlaying = () => {
     if (!isPlaying && index === last) on.onScene(0);
@@ -105,30 +123,13 @@ export function Stage({ animation, index, messages, isPlaying, server, notice, .
   return (
     <>
       <main class="stage" data-panel={panel}>
-        <div class="narration">
-          <p class="caption" aria-live="polite">
-            {verdict?.at === scene && !question && (
-              <b class="verdict">{verdict.isRight ? messages.right : messages.wrong} </b>
-            )}
-            {question ? question.text : scene.caption}
-          </p>
-          {question && (
-            <p class="choices">
-              {question.choices.map((choice) => (
-                <button
-                  key={choice}
-                  type="button"
-                  onClick={() => {
-                    setVerdict({ at: scenes[index + 1], isRight: choice === question.answer });
-                    goTo(index + 1);
-                  }}
-                >
-                  {choice}
-                </button>
-              ))}
-            </p>
-          )}
-        </div>
+        <Narration
+          caption={scene.caption}
+          question={question}
+          prediction={isQuiz && prediction?.scene === scene ? prediction : undefined}
+          messages={messages}
+          onAnswer={answer}
+        />
         <section class="panel cluster-panel" aria-label={messages.cluster}>
           {scenes[0]?.tallies && (
             <VoteMeter tallies={question ? [] : (shown.tallies ?? [])} scene={scene} messages={messages} />
@@ -162,8 +163,14 @@ export function Stage({ animation, index, messages, isPlaying, server, notice, .
             />
           )}
         </section>
+        {lines && (
+          // biome-ignore lint/a11y/noNoninteractiveTabindex: keyboard users need the focus to scroll the text
+          <section class="panel text-panel" aria-label={messages.text} tabIndex={0}>
+            <LessonText lines={lines} />
+          </section>
+        )}
         <section class="panel election-table-panel" aria-label={messages.electionTable}>
-          <ElectionTableView animation={animation} rowCount={shown.rowCount} messages={messages} />
+          <ElectionTableView table={animation} rowCount={shown.rowCount} messages={messages} />
           <ServerDetails
             animation={animation}
             scene={scene}
@@ -198,14 +205,59 @@ export function Stage({ animation, index, messages, isPlaying, server, notice, .
         <span class="quiet count">
           {index + 1} / {last + 1}
         </span>
-        <button type="button" aria-pressed={isQuiz} onClick={() => setQuiz(!isQuiz)}>
+        <button
+          type="button"
+          aria-pressed={isQuiz}
+          disabled={!scenes.some(({ focus }) => focus)}
+          onClick={() => setQuiz(!isQuiz)}
+        >
           {messages.ask}
         </button>
-        <button type="button" class="next" onClick={forward} disabled={index === last && !on.onAfterLast}>
-          {index === last && on.onAfterLast ? messages.questions : messages.next} ›
+        <button
+          type="button"
+          class="next"
+          ref={nextButton}
+          onClick={forward}
+          disabled={index === last && !on.onAfterLast}
+        >
+          {index === last && on.onAfterLast ? messages.parts.answer : messages.next} ›
         </button>
       </footer>
     </>
+  );
+}
+
+interface NarrationProps {
+  readonly caption: string;
+  readonly question: Question | undefined;
+  readonly prediction: Prediction | undefined;
+  readonly messages: PageMessages;
+  readonly onAnswer: (question: Question, given: string) => void;
+}
+
+function Narration({ caption, question, prediction, messages, onAnswer }: NarrationProps) {
+  const text = useRef<HTMLParagraphElement>(null);
+  // The focus stops just before the choices, so that pressing Enter twice does not answer by accident.
+  useLayoutEffect(() => question && text.current?.focus({ preventScroll: true }), [question?.text]);
+  const asked = question ?? prediction?.question;
+  const given = question ? undefined : prediction?.given;
+  // After the answer, the caption needs the room of the other choices.
+  const choices = asked?.choices.filter((choice) => question || choice === given || choice === asked.answer) ?? [];
+  return (
+    <div class="narration">
+      <p class="caption" aria-live="polite" tabIndex={-1} ref={text}>
+        {given !== undefined && <Verdict isRight={given === asked?.answer} messages={messages} />}
+        {question ? question.text : caption}
+      </p>
+      {asked && (
+        <Answers
+          choices={choices.map((choice) => ({ text: choice, isRight: choice === asked.answer }))}
+          given={given}
+          messages={messages}
+          onAnswer={(choice) => onAnswer(asked, choice.text)}
+        />
+      )}
+    </div>
   );
 }
 

@@ -68,8 +68,13 @@ export class QuizFormatter {
     const chosen = question.choices.find((choice) => choice.key === key);
     const judge = key === question.answer ? right : wrong;
     const verdict = chosen === undefined ? shown : judge;
-    const why = chosen?.why === undefined ? this.#reason(question) : [chosen.why];
-    return this.#table.sentences([verdict(rightChoiceText(question)), ...why]);
+    return this.#table.sentences([verdict(rightChoiceText(question)), ...this.explainAnswer(question, key)]);
+  }
+
+  /** Why the right answer is right, for a user who chose `key`. */
+  explainAnswer(question: QuizQuestion, key: string | undefined): string[] {
+    const why = question.choices.find((choice) => choice.key === key)?.why;
+    return why === undefined ? this.#reason(question) : [why];
   }
 
   feedback(question: QuizQuestion, key: string | undefined, isRandom: boolean): Block[] {

@@ -152,5 +152,9 @@ export async function readLeaders(page) {
   return (await readScene(page)).servers.flatMap((server) => /^(S\d+) LEADING$/.exec(server)?.[1] ?? []);
 }
 
+/** Returns the text of each answer that is marked as right or wrong. */
+export const readMarks = (page) => page.locator(".answer:has(b)").allTextContents();
+export const readFocus = (page) => page.evaluate(() => document.activeElement.textContent);
+
 export const clickServer = (page, sid) => page.click(`.server[data-name="S${sid}"]`);
 export const clickAction = (page, action) => page.click(`[data-action="${action}"]`);

@@ -1,24 +1,28 @@
 // Runs axe-core on each kind of view, and checks that the page can be used without seeing it or without a mouse.
 import axe from "axe-core";
-import { clickAction, load, phone, readScene } from "../session.mjs";
+import { load, phone, readScene } from "../session.mjs";
 
 export async function run(session) {
   const { playground } = session;
   const views = [
     [`${playground}#scene=7&server=4`],
-    [`${playground}#show=partition&scene=9&lang=zh-CN`, "split"],
-    [`${playground}#changes=fail-1@0,nonsense`, "share"],
+    [`${playground}#show=partition&scene=9&lang=zh-CN`, '[data-action="split"]'],
+    [`${playground}#changes=fail-1@0,nonsense`, '[data-action="share"]'],
     [`${playground}#show=deposed-leader&scene=14`],
     [`${playground}#show=3`],
-    [`${playground}#show=3&part=questions`],
+    // In both quizzes, the last choice is wrong.
+    [`${playground}#show=3&scene=4`, "footer > [aria-pressed]", ".next", ".answer:last-child"],
+    [`${playground}#show=3&part=questions`, ".answer:last-child"],
+    [`${playground}#show=lessons`],
+    [`${playground}#show=lessons&part=next`],
     [session.pageOf("explain", "raft-stale-leader")],
   ];
   for (const options of [{ colorScheme: "light" }, { colorScheme: "dark", viewport: phone }]) {
     const page = await session.newPage(options);
     await page.addInitScript(axe.source);
-    for (const [url, action] of views) {
+    for (const [url, ...clicks] of views) {
       await load(page, url);
-      if (action) await clickAction(page, action);
+      for (const selector of clicks) await page.click(selector);
       const { violations } = await page.evaluate(() => globalThis.axe.run({ resultTypes: ["violations"] }));
       const found = violations.map(({ id, nodes }) => `${id} at ${nodes.map(({ target }) => target).join(", ")}`);
       session.checkEqual(found, [], `violations in ${options.colorScheme} mode at ${url.replace(/.*\//, "")}`);

@@ -1,5 +1,5 @@
 // Checks a presenter's controls, the quiz, and that the page moves only if the user allows motion.
-import { clickAction, clickServer, load, readScene } from "../session.mjs";
+import { clickAction, clickServer, load, readFocus, readMarks, readScene } from "../session.mjs";
 
 export async function run(session) {
   const page = await session.open(session.playground);
@@ -44,6 +44,14 @@ export async function run(session) {
     /^Right\..*reject the vote for S4/.test((await readScene(page)).caption),
     "the right answer is not accepted",
   );
+  session.checkEqual(await readMarks(page), ["(1, 8) ✓ Right answer"], "the marks after a right answer");
+  for (const key of ["Enter", "Tab", "Enter"]) await page.keyboard.press(key);
+  session.checkEqual(
+    [await readMarks(page), await readFocus(page)],
+    [["(1, 8) ✗ Wrong answer", "(2, 8) ✓ Right answer"], "Next ›"],
+    "the marks and the focus after a wrong answer by keyboard",
+  );
+  session.check(/^Wrong\. S1 changes its vote/.test((await readScene(page)).caption), "a wrong answer gets no reason");
   session.checkEqual(await page.evaluate(() => document.getAnimations().length), 0, "animations with reduced motion");
   await checkMotion(session);
   return "keys, slider, quiz and motion work";

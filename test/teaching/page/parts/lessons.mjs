@@ -1,25 +1,106 @@
-// Works through one lesson: reads it, plays its election, answers its questions and opens the next one.
-import { readLeaders, zkElect } from "../session.mjs";
+// Works through the whole course with a wrong answer in each lesson, and through one lesson by keyboard alone.
+import { findOverlaps } from "../overlaps.mjs";
+import { load, phone, readFocus, readLeaders, readMarks, readScene } from "../session.mjs";
+
+/** The letters of each lesson's right answers, as `learn` prints them. */
+const answerKey = "cb ab aab ba acb ca ab bc ab ca baa bab ba ab ba ba".split(" ");
 
 export async function run(session) {
-  const page = await session.open(session.pageOf("learn", "3"));
-  const { questions, lines } = JSON.parse(zkElect("learn", "3", "--json"));
-  session.check((await page.textContent(".lesson")).includes(lines[1]), "the lesson's text differs from that of learn");
-  await page.click(".next");
-  await page.keyboard.press("End");
-  session.checkEqual(await readLeaders(page), ["S2"], "the leader in the lesson's election");
-  await page.click(".next");
-  await page.click(".lesson .back");
-  session.checkEqual(await readLeaders(page), ["S2"], "the leader after going back from the questions");
-  await page.goBack();
-  for (const { answer, choices } of questions) {
-    const { text } = choices.find(({ key }) => key === answer);
-    await page.locator(".lesson section").last().getByRole("button", { name: text, exact: true }).click();
+  const page = await session.open(session.playground);
+  await page.click("a:text-is('Lessons')");
+  await page.click(".cards a >> nth=0");
+  for (const [index, letters] of answerKey.entries()) {
+    await page.waitForSelector(`h1:has-text("Lesson ${index + 1} of 16")`);
+    await takeLesson(session, page, `lesson ${index + 1}`, letters);
   }
-  const score = `${questions.length} / ${questions.length}`;
-  session.check((await page.textContent(".lesson")).includes(score), "right answers are not accepted");
-  await page.click(".next");
+  session.checkEqual(await readFocus(page), "What to try next", "the focus after the last lesson");
+  for (const url of await page.$$eval(".cards a", (links) => links.map(({ href }) => href))) {
+    await load(page, url);
+    session.check(url.includes(`show=${await page.inputValue(".examples")}&`), `${url} opens another example`);
+  }
+  await checkKeyboard(session);
+  return `${answerKey.length} lessons can be read, watched and answered, and one by keyboard alone`;
+}
+
+async function takeLesson(session, page, name, letters) {
+  const { text, ...reading } = await page.evaluate(readScreen);
+  session.checkEqual([reading, text.length], [{ part: "1. Read", hasTable: true }, 5], `the first screen of ${name}`);
+  session.checkEqual(await page.evaluate(findOverlaps), [], `overlaps in ${name}`);
+  await press(page, "ArrowRight", "End");
+  session.checkEqual(await page.evaluate(readScreen), { part: "2. Watch", hasTable: true, text }, `playing ${name}`);
+  await press(page, "ArrowRight");
+  for (const [index, letter] of [...letters].entries()) {
+    const choices = await page.locator(".answer").allTextContents();
+    const right = "abc".indexOf(letter);
+    const given = index === 0 ? (right + 1) % choices.length : right;
+    await page.locator(".answer").nth(given).press("Enter");
+    const marks = [`${choices[right]}✓ Right answer`];
+    if (given !== right) marks.push(`${choices[given]}✗ Wrong answer`);
+    session.checkEqual((await readMarks(page)).sort(), marks.sort(), `the marks in ${name}`);
+    const verdict = given === right ? /^Right\. \S/ : /^Wrong\. \S/;
+    session.check(verdict.test(await page.textContent(".reason")), `an answer in ${name} has no reason`);
+    if (index === letters.length - 1) {
+      const score = `You got ${letters.length - 1} of ${letters.length} right.`;
+      session.checkEqual(await page.textContent(".result b"), score, `the score of ${name}`);
+    }
+    // This continues only if the focus has moved to the next button.
+    await press(page, "Enter");
+  }
+}
+
+/** It runs on a phone, where the text of a playing election is behind a switch. */
+async function checkKeyboard(session) {
+  const page = await session.open(session.pageOf("learn", "3"), { viewport: phone });
+  const activate = async (label) => {
+    for (let tabs = 0; (await readFocus(page)).trim() !== label; tabs++) {
+      if (tabs > 30) throw new Error(`Tab does not reach "${label}"`);
+      await press(page, "Tab");
+    }
+    await press(page, "Enter");
+  };
+  const { text, hasTable } = await page.evaluate(readScreen);
+  session.check(text.length === 5 && hasTable, "a phone's first screen lacks the text or the table");
+  await press(page, "PageDown");
+  session.check((await page.evaluate(() => scrollY)) > 0, "PageDown skips the rest of the table");
+  await activate("Watch ›");
+  await activate("Text");
+  session.checkEqual((await page.evaluate(readScreen)).text, text, "the text on a phone");
+  await press(page, "End");
+  await activate("Answer ›");
+  await activate("5");
+  await press(page, "ArrowLeft");
+  session.checkEqual(await readLeaders(page), ["S2"], "the leader after going back from the questions");
+  for (const label of ["Answer ›", "S3", "Next question ›", "(3, 9)"]) await activate(label);
+  session.checkEqual(await page.textContent(".result b"), "You got 2 of 3 right.", "the score after going back");
+  await press(page, "Shift+Tab", "Shift+Tab");
+  await activate("Answer again");
+  session.check((await readFocus(page)).startsWith("The ensemble has 5"), "the first question is not asked again");
+  for (const label of ["3", "Next question ›", "S3", "Next question ›", "(3, 9)", "Next lesson ›"])
+    await activate(label);
+  await press(page, "Shift+Tab", "Enter");
+  await page.waitForSelector(".cards");
+  session.checkEqual(await page.locator(".cards a").count(), answerKey.length, "the lessons in the list");
+  await page.goBack();
   await page.reload();
-  session.check((await page.textContent("h1")).startsWith("Lesson 4"), "the address does not open the next lesson");
-  return "a lesson can be read, watched and answered";
+  await page.waitForSelector("main");
+  session.check((await readScene(page)).heading.startsWith("Lesson 4"), "the address does not open the next lesson");
+}
+
+async function press(page, ...keys) {
+  for (const key of keys) await page.keyboard.press(key);
+}
+
+/** Runs in the browser, and returns what is visible without scrolling. */
+function readScreen() {
+  const fold = document.querySelector("footer").getBoundingClientRect().top;
+  const findVisible = (selector) =>
+    [...document.querySelectorAll(selector)].filter(
+      (element) =>
+        element.checkVisibility({ visibilityProperty: true }) && element.getBoundingClientRect().bottom < fold,
+    );
+  return {
+    part: document.querySelector("[aria-current]").textContent,
+    hasTable: findVisible(".election-table-rows > g").length > 0,
+    text: findVisible(".lesson-text p").map((line) => line.textContent),
+  };
 }
