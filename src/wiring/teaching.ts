@@ -3,6 +3,7 @@
 import { InputError } from "../core/errors/input-error.ts";
 import type { Language } from "../core/messages/languages.ts";
 import type { ProtocolService, Source, TracePrinter } from "../core/protocol-service.ts";
+import type { Block } from "../core/render/document.ts";
 import type { PrintOptions } from "../core/render/print.ts";
 import type { Style } from "../core/render/style.ts";
 import type { TableParts } from "../core/render/table-parts.ts";
@@ -36,21 +37,30 @@ export async function loadQuizTrace(source: Source): Promise<WholeTrace<TraceEve
 /** The election table of the scenario that a lesson shows, as `simulate` prints it, or with the lesson's legend. */
 export async function renderLessonTableParts(lesson: Lesson, style: Style): Promise<TableParts> {
   let parts: TableParts | undefined;
-  await renderLessonTable(lesson, "table", style, (found) => {
-    parts = found;
+  await renderLessonTable(lesson, "table", style, {
+    onTableParts: (found) => {
+      parts = found;
+    },
   });
   if (!parts) throw new Error(`no election table for lesson ${lesson.id}`);
   return parts;
+}
+
+async function renderLessonTableBlocks(lesson: Lesson, style: Style): Promise<Block[]> {
+  const blocks: Block[] = [];
+  // Only the blocks are used, and Markdown is the cheapest text to lay out.
+  await renderLessonTable(lesson, "markdown", style, { onBlocks: (found) => blocks.push(...found) });
+  return blocks;
 }
 
 export async function renderLessonTable(
   { id, shows }: Lesson,
   format: "table" | "markdown",
   style: Style,
-  onTableParts?: PrintOptions["onTableParts"],
+  listeners?: Pick<PrintOptions, "onTableParts" | "onBlocks">,
 ): Promise<string> {
   const heading = loadLessonMessages(style.messages.language).lessons[id].legend;
-  const options = { format, step: getLesson(id).step, heading, onTableParts };
+  const options = { format, step: getLesson(id).step, heading, ...listeners };
   return printBuiltin(shows, (protocol) => protocol.tables(options, () => style));
 }
 
@@ -58,7 +68,7 @@ export async function renderLessonTable(
 export async function createPlayground(language: Language, first?: number | string): Promise<string> {
   const { renderPlayground } = await import("../teaching/learn/playground.ts");
   return renderPlayground(language, first, {
-    renderTable: async (lesson, style) => (await renderLessonTableParts(lesson, style)).blocks,
+    renderTable: renderLessonTableBlocks,
     animate: (name) => printBuiltin(name, (protocol) => protocol.animations()),
   });
 }

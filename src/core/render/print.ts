@@ -18,10 +18,13 @@ export interface PrintOptions {
   readonly command?: string | undefined;
   /** Receives terminal text in pieces too, for showing it row by row. */
   readonly onTableParts?: ((parts: TableParts | undefined) => void) | undefined;
+  /** Receives the content before its layout, for a page that draws the table itself. */
+  readonly onBlocks?: (blocks: readonly Block[]) => void;
 }
 
 export function printElectionTable(blocks: readonly Block[], options: PrintOptions, style: Style): string {
-  const { format, command, onTableParts } = options;
+  const { format, command, onTableParts, onBlocks } = options;
+  onBlocks?.(blocks);
   if (format === "table") onTableParts?.(blocksToTableParts(blocks, style));
   if (format === "markdown") return blocksToMarkdown(blocks);
   const slide = format === "svg" ? buildSlide(blocks) : undefined;

@@ -15,8 +15,6 @@ export interface TableParts {
   readonly rows: readonly string[];
   /** The text below the election table, starting with an empty line. It includes the columns that did not fit. */
   readonly footer: string;
-  /** The same content before its layout, for a page that draws the table itself. */
-  readonly blocks: readonly Block[];
 }
 
 /** Returns undefined if there is no election table. */
@@ -36,6 +34,5 @@ export function blocksToTableParts(blocks: readonly Block[], style: Style): Tabl
     columnHeadings: toText(table.head),
     rows: table.rows.map(toText),
     footer: toText([...otherColumns.flatMap((part) => ["", ...linesOf(part)]), ...texts.slice(at + 1)]),
-    blocks,
   };
 }
