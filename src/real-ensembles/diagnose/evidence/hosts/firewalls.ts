@@ -147,30 +147,35 @@ function parseFirewalldZone(
 
 const maxRowLength = 300;
 
-/** Parses rules such as `2181/tcp ALLOW Anywhere`. */
+/** A rule for incoming connections, such as `[ 1] 2181/tcp  ALLOW IN  Anywhere  # clients`. */
+const ufwRule = /^\s*(?:\[ *\d+\] *)?(\S.*?)\s+(ALLOW|LIMIT|DENY|REJECT)(?: IN)?\s+(?!OUT|FWD)(\S+)/;
+
+/** The first rule that matches decides. If it may match only some connections, the answer is unknown. */
 function parseUfwRules(lines: readonly string[], at: number): Firewall["isPortOpen"] {
   const below = lines.slice(at + 1).filter(({ length }) => length < maxRowLength);
-  const rows = below.flatMap((line) => {
-    const [, to = "", action, from = ""] =
-      /^\s*(?:\[ *\d+\] *)?(\S.*?)\s+(ALLOW|LIMIT|DENY|REJECT)(?: IN)?\s+(\S.*?)\s*$/.exec(line) ?? [];
-    return action === undefined
-      ? []
-      : [{ to, isOpen: action === "ALLOW" || action === "LIMIT", isAll: /^Anywhere/.test(from) }];
-  });
-  const allowsByDefault = lines.slice(at + 1, at + 6).some((line) => /^\s*Default: allow \(incoming\)/.test(line));
+  const nextStatus = below.findIndex((line) => /^\s*(?:Status|状态) ?[:：]/.test(line));
+  const rows = nextStatus < 0 ? below : below.slice(0, nextStatus);
+  const rules = rows.map((row) => ufwRule.exec(row)).filter((rule) => rule !== null);
+  const allowsByDefault = rows.some((row) => /^\s*Default: allow \(incoming\)/.test(row));
   return (port) => {
-    for (const { to, isOpen, isAll } of rows) {
-      if (!coversPort(to, port)) continue;
-      if (isAll) return isOpen;
-      if (isOpen) return undefined;
+    for (const [, to = "", action, from = ""] of rules) {
+      const covers = from.endsWith("/udp") ? false : coversPort(to, port);
+      const allows = action === "ALLOW" || action === "LIMIT";
+      if (covers && from.startsWith("Anywhere")) return allows;
+      if (covers !== false && allows) return undefined;
     }
     return allowsByDefault;
   };
 }
 
-/** `to` is the first column of a ufw rule, such as "Anywhere" or "2888,3888/tcp (v6)". */
-function coversPort(to: string, port: number): boolean {
-  if (to.startsWith("Anywhere")) return true;
-  const ranges = /^\d/.test(to) ? to.replace(/ .*$/, "").split(",") : [];
-  return ranges.some((range) => parsePortRanges(range)(port));
+/** `ufw status` does not show a profile's ports. These common ones have none of ZooKeeper's. */
+const otherProfile = /\b(?:OpenSSH|SSH|Nginx|Apache|WWW|Postfix|Dovecot|Samba|CUPS|Bind9)\b(?! Zoo| Kafka)/i;
+
+/** `to` is "[ADDRESS] [PORTS or PROFILE][/PROTOCOL] [on INTERFACE]". Undefined if the rule may or may not apply. */
+function coversPort(to: string, port: number): boolean | undefined {
+  if (/\/(?!tcp)[a-z]| on lo$/.test(to)) return false;
+  const [, address, ports] = /^(\S*[.:]\S* )?(\d+(?:[,:]\d+)*)(?:\/tcp)?(?: |$)/.exec(to) ?? [];
+  if (ports === undefined && !to.startsWith("Anywhere")) return otherProfile.test(to) ? false : undefined;
+  if (ports !== undefined && !parsePortRanges(ports)(port)) return false;
+  return address !== undefined || / on |\(v6\)/.test(to) ? undefined : true;
 }
