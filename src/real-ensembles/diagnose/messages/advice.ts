@@ -17,6 +17,8 @@ export type Step =
       /** Empty if the ids are unknown. "each" is a rolling change, and "all" is an announced outage. */
       readonly target: readonly number[] | "each" | "all";
       readonly text: string;
+      /** The report explains how to wait between two servers. */
+      readonly isRolling?: true;
     };
 
 interface Setting {
@@ -60,12 +62,8 @@ function partsOf(fix: Advice): Part[] {
   return typeof fix === "object" && "parts" in fix ? fix.parts.flatMap(partsOf) : [fix];
 }
 
-export function stepsOf(fix: Advice): Step[] {
-  return partsOf(fix).filter((part) => typeof part === "object" && "action" in part);
-}
-
-export function hasNumberedSteps(fix: Advice): boolean {
-  return partsOf(fix).some((part) => typeof part === "object" && "numberedLine" in part);
+export function hasSteps(fix: Advice): boolean {
+  return partsOf(fix).some((part) => typeof part === "object" && ("action" in part || "numberedLine" in part));
 }
 
 export function settingsOf(fix: Advice): string[] {
@@ -80,6 +78,8 @@ export interface FixLine {
   /** The number of the line in a list of steps. */
   readonly step?: number;
   text: string;
+  /** The starts and stops that the line orders. */
+  readonly orders: Step[];
 }
 
 interface Deployment {
@@ -90,11 +90,11 @@ interface Deployment {
 
 /** The first line is empty if the fix begins with numbered steps. */
 export function layOutAdvice(fix: Advice, { running, variables = {} }: Deployment): FixLine[] {
-  let line: FixLine = { text: "" };
+  let line: FixLine = { text: "", orders: [] };
   const lines = [line];
-  const startLine = (next: FixLine) => {
-    line = next;
-    lines.push(next);
+  const startLine = (next: Omit<FixLine, "orders">) => {
+    line = { ...next, orders: [] };
+    lines.push(line);
   };
   for (const part of partsOf(fix)) {
     if (typeof part === "string") {
@@ -104,7 +104,10 @@ export function layOutAdvice(fix: Advice, { running, variables = {} }: Deploymen
     } else if ("numberedLine" in part) startLine({ step: part.numberedLine, text: "" });
     else if ("command" in part) line.text += part.command;
     else if ("key" in part) line.text += wordSetting(part, variables[part.key]);
-    else line.text += wordStep(part, running);
+    else {
+      line.text += wordStep(part, running);
+      line.orders.push(part);
+    }
   }
   return lines;
 }

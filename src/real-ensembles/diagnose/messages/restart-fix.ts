@@ -6,12 +6,13 @@ import { classifySaslError } from "../parse/error-causes.ts";
 import { chooseBindFix } from "./bind-fix.ts";
 
 /**
+ * - "tune", "tune-container": the fix looks for a cause, or its change is optional, so it orders no restart
  * - "start": the fault stops the server
  * - "restart": the server may be running
  * - "recreate": the change is in the definition of a container, which a restart does not apply
  * - "restart-alone", "recreate-alone": the same for a standalone server, whose clients have no other server to go to
  */
-export type Restart = "start" | "restart" | "recreate" | "restart-alone" | "recreate-alone";
+export type Restart = "tune" | "tune-container" | "start" | "restart" | "recreate" | "restart-alone" | "recreate-alone";
 
 const isOneOf = (value: string | null, ...values: readonly string[]) => value !== null && values.includes(value);
 
@@ -29,13 +30,18 @@ const restarts: { readonly [K in Kind]?: Restart | ((finding: FindingOf<K>) => R
   "bad-variable": "recreate",
   "cannot-bind": (finding) =>
     !isOneOf(chooseBindFix(finding).kind, "started-twice", "probably-started-twice") && "start",
-  "cannot-follow": ({ cause }) => !isOneOf(cause, "unreachable", "other", "leader-older") && "restart",
+  "cannot-follow": ({ cause }) => {
+    if (isOneOf(cause, "closed", "read-timeout")) return "tune";
+    return !isOneOf(cause, "unreachable", "other", "leader-older") && "restart";
+  },
   "client-refused": ({ plain, tls }) => (tls ? mayChangeServerTls(tls) : !plain) && "restart",
-  "commands-closed": "restart",
+  "command-blocked": "recreate",
+  "commands-closed": "tune",
   "disk-failed": ({ problem }) => isOneOf(problem, "sealed", "relative") && "start",
   "duplicate-sid": ({ setup }) => (setup ? "recreate" : "restart"),
-  "ends-at-once": "restart",
-  "follower-silent": "restart",
+  "ends-at-once": "tune",
+  "follower-silent": ({ followers, hosts, mutual, isLimitUnknown }) =>
+    (mutual || isLimitUnknown || followers.length + hosts.length < 2) && "tune",
   groupless: "restart",
   "id-not-read": "restart",
   "id-twice": "restart",
@@ -43,7 +49,7 @@ const restarts: { readonly [K in Kind]?: Restart | ((finding: FindingOf<K>) => R
   "invalid-config": "start",
   "key-store": "restart",
   killed: ({ by }) => by === "memory" && "restart",
-  "leader-silent": "restart",
+  "leader-silent": "tune",
   "long-limit": "restart",
   mishap: ({ what }) =>
     isOneOf(what, "init-short", "user-unknown", "no-login", "auth-refused", "ensemble-strange", "snapshots-skipped") &&
@@ -53,15 +59,15 @@ const restarts: { readonly [K in Kind]?: Restart | ((finding: FindingOf<K>) => R
   "misread-value": "restart",
   "myid-missing": "start",
   "myid-not-number": "start",
-  "never-synchronised": ({ deaf }) => deaf.length === 0 && "restart",
+  "never-synchronised": ({ deaf }) => deaf.length === 0 && "tune",
   "no-client-port": "restart",
   "no-such-host": "recreate",
   "not-in-list": ({ setup, pods }) => (setup || pods ? "recreate" : "start"),
   "observer-untold": "restart",
   "observer-votes": "restart",
-  "one-way": "restart",
+  "one-way": "tune",
   "open-files": "restart",
-  "other-protocol": ({ speaks, port }) => speaks === "tls" && port === "client" && "restart",
+  "other-protocol": ({ speaks, port }) => speaks === "tls" && port === "client" && "tune",
   "out-of-memory": "restart",
   "pods-unnamed": ({ why }) => why === "service" && "recreate",
   "port-collision": "restart",
@@ -72,11 +78,11 @@ const restarts: { readonly [K in Kind]?: Restart | ((finding: FindingOf<K>) => R
   "setting-missing": "restart",
   "short-ticks": "restart",
   "slow-disk": "restart",
-  standstill: "restart",
+  standstill: "tune",
   "ticks-differ": "restart",
   tls: "restart",
   "tls-differs": "restart",
-  "too-many-connections": "restart",
+  "too-many-connections": "tune",
   "unit-returns": "start",
   unreachable: ({ fronted }) => fronted === true && "restart",
   unresolved: "restart",
@@ -95,11 +101,14 @@ export function chooseRestart(finding: Finding, { hasVariables, isStandalone }: 
   const entry = restarts[finding.kind] as Restart | ((finding: Finding) => Restart | false) | undefined;
   const restart = typeof entry === "function" ? entry(finding) : entry;
   if (!restart) return undefined;
+  if (restart === "tune") return hasVariables ? "tune-container" : "tune";
   if (hasVariables || restart === "recreate") return isStandalone ? "recreate-alone" : "recreate";
   // Only a log shows that the server has stopped. It may still run with an earlier version of its files.
   if (restart === "start" && finding.first !== null) return "start";
   return isStandalone ? "restart-alone" : "restart";
 }
+
+export const replacesContainer = (restart?: Restart) => restart === "recreate" || restart === "recreate-alone";
 
 /** Whether the fix may give dataDir or dataLogDir another path. The restart would then leave the data behind. */
 export function mayChangeDataFolder(finding: Finding): boolean {

@@ -8,10 +8,6 @@ import { advice, command } from "./advice.ts";
 import type { Names } from "./names.ts";
 import type { Restart } from "./restart-fix.ts";
 
-/** Ends a sentence such as "Restart S1 and S2". */
-export const oneAtATime =
-  "one at a time. If the ensemble has a leader, wait for each server to rejoin before you restart the next";
-
 export function start(names: Names, sids: readonly number[], text = `start ${names.affected(sids)}`): Step {
   const ifRunning = (up: readonly number[], down: readonly number[]) =>
     down.length === 0 ? `restart ${names.of(up)}` : `restart ${names.of(up)}, and start ${names.of(down)}`;
@@ -32,25 +28,31 @@ export function stop(target: Step["target"], text: string): Step {
   return { action: "stop", target, text };
 }
 
-/** The caller must add the final ".". */
 export function restart(names: Names, sids: readonly number[], text?: string): Step {
-  const usual = sids.length > 1 ? `restart ${names.affected(sids)} ${oneAtATime}` : `restart ${names.affected(sids)}`;
+  const usual = `restart ${names.affected(sids)}`;
+  if (text === undefined && sids.length > 1) return restartInTurn(usual, sids);
   return { action: "restart", target: sids, text: text ?? usual };
 }
 
-export function restartEach(text = `restart the servers ${oneAtATime}`): Step {
+export function restartInTurn(text = "restart the servers", target: Step["target"] = "each"): Step {
+  return { action: "restart", target, text: `${text} one at a time`, isRolling: true };
+}
+
+export function restartEach(text: string): Step {
   return { action: "restart", target: "each", text };
 }
 
 export const afterChange: Readonly<Record<Restart, (names: Names, sids: readonly number[]) => Advice>> = {
-  start: (names, sids) => advice`After the change, ${startAgain(names, sids)}.`,
-  restart: () => advice`After a change, ${restartEach(`restart the changed servers ${oneAtATime}`)}.`,
+  tune: () => " A new setting needs a restart.",
+  "tune-container": () => " A new setting needs a new container.",
+  start: (names, sids) => advice`\nAfter the change, ${startAgain(names, sids)}.`,
+  restart: () => advice`\nAfter a change, ${restartInTurn("restart the changed servers")}.`,
   recreate: () =>
-    advice`After a change, ${restartEach("recreate the changed containers")} one at a time, keeping their data volumes (${command("docker compose up -d SERVICE")}, ${command("kubectl apply")}).`,
+    advice`\nAfter a change, ${restartInTurn("recreate the changed containers")}, keeping their data volumes.`,
   "restart-alone": () =>
-    advice`After a change on the server, ${restartEach("restart the server")}. Clients get no service until it is back.`,
+    advice`\nAfter a change on the server, ${restartEach("restart the server")}. Clients get no service until it is back.`,
   "recreate-alone": () =>
-    advice`After a change to the container, ${restartEach("recreate the container")}, keeping its data volumes (${command("docker compose up -d SERVICE")}, ${command("kubectl apply")}). Clients get no service until it is back.`,
+    advice`\nAfter a change to the container, ${restartEach("recreate the container")}, keeping its data volumes. Clients get no service until it is back.`,
 };
 
 /** For a step that begins a sentence. */

@@ -22,13 +22,13 @@ export function startOrCheckLog(names: Names, sids: readonly number[], { mayBeRe
 }
 
 export const afterChange: typeof englishAfterChange = {
-  start: (names, sids) => advice`修改后，${start(names, sids, `重新启动${names.affected(sids).trimEnd()}`)}。`,
-  restart: () => "修改后，逐台重启改动过的服务器（集群有 Leader 时，等上一台重新加入后再重启下一台）。",
-  recreate: () =>
-    advice`修改后，逐个重建改动过的容器并保留数据卷（${command("docker compose up -d SERVICE")}、${command("kubectl apply")}）。`,
-  "restart-alone": () => "如果修改了服务器的配置，请重启这台服务器。在它恢复之前，客户端得不到服务。",
-  "recreate-alone": () =>
-    advice`如果修改了容器的配置，请重建这个容器并保留数据卷（${command("docker compose up -d SERVICE")}、${command("kubectl apply")}）。在它恢复之前，客户端得不到服务。`,
+  tune: () => "新的设置要重启后才生效。",
+  "tune-container": () => "新的设置要换用新容器才生效。",
+  start: (names, sids) => advice`\n修改后，${start(names, sids, `重新启动${names.affected(sids).trimEnd()}`)}。`,
+  restart: () => "\n修改后，逐台重启改动过的服务器。",
+  recreate: () => "\n修改后，逐个重建改动过的容器，并保留数据卷。",
+  "restart-alone": () => "\n如果修改了服务器的配置，请重启这台服务器。在它恢复之前，客户端得不到服务。",
+  "recreate-alone": () => "\n如果修改了容器的配置，请重建这个容器，并保留数据卷。在它恢复之前，客户端得不到服务。",
 };
 
 export function findNewestData(copies: string): Advice {

@@ -1,9 +1,9 @@
 /** Every printed fix passes through here, so that it agrees with the rest of the report. */
 
-import type { Step } from "../messages/advice.ts";
+import type { FixLine, Step } from "../messages/advice.ts";
 import type { Names } from "../messages/names.ts";
 import type { Situation } from "../model/diagnosis.ts";
-import { includesAny } from "../model/finding.ts";
+import { includesAll, includesAny } from "../model/finding.ts";
 import { isKnownSid } from "../model/member.ts";
 import type { DiagnoseMessages } from "./messages.en.ts";
 
@@ -16,26 +16,45 @@ export const unknownSituation: Situation = {
   unsettable: [],
 };
 
-export function findWarnings(
+/** Another fix must come before the whole of this one, if these steps could lose data until then. */
+export function findPrecondition(
   steps: readonly Step[],
-  { running, needed, spare, isCertain, higherEpoch, maySplit }: Situation,
+  { running, higherEpoch, maySplit }: Situation,
   { checks }: DiagnoseMessages,
   names: Names,
-): string[] {
+): string | undefined {
+  if (maySplit && steps.some(({ action, target }) => action !== "stop" && target !== "all")) return checks.maySplit;
+  const stopsOthers = findStops(steps, running).some(
+    ({ sids }) => sids.length === 0 || !includesAll(higherEpoch, sids),
+  );
+  return higherEpoch.length > 0 && stopsOthers ? checks.higherEpoch(higherEpoch, names) : undefined;
+}
+
+/** A numbered list gets each caution once. The next list gets it again, because the reader may follow only that one. */
+export function addCautions(lines: readonly FixLine[], situation: Situation, messages: DiagnoseMessages, names: Names) {
+  const given = new Set<string>();
+  return lines.map((line): FixLine => {
+    if (line.step === 1) given.clear();
+    const caution = findCaution(line.orders, situation, messages, names);
+    if (caution === undefined || given.has(caution)) return line;
+    given.add(caution);
+    return { ...line, text: `${caution}${messages.space}${line.text}` };
+  });
+}
+
+export function findCaution(
+  steps: readonly Step[],
+  { running, needed, spare, isCertain }: Situation,
+  { checks }: DiagnoseMessages,
+  names: Names,
+): string | undefined {
   const stops = findStops(steps, running);
   const atRisk = needed.filter((sid) => stops.some(({ sids, isEach }) => isEach || sids.includes(sid)));
+  if (atRisk.length > 0) return checks.endsQuorum(atRisk, needed, isCertain, names);
   const unsure = stops.find(
     ({ sids, isEach, isRestart }) => isRestart && !isEach && sids.length < 2 && !includesAny(spare, sids),
   );
-  const stopsOthers = stops.some(({ sids }) => sids.length === 0 || sids.some((sid) => !higherEpoch.includes(sid)));
-  const startsServer = steps.some(({ action, target }) => action !== "stop" && target !== "all");
-
-  const warnings: string[] = [];
-  if (maySplit && startsServer) warnings.push(checks.maySplit);
-  else if (higherEpoch.length > 0 && stopsOthers) warnings.push(checks.higherEpoch(higherEpoch, names));
-  if (atRisk.length > 0) warnings.push(checks.endsQuorum(atRisk, needed, isCertain, names));
-  else if (unsure) warnings.push(checks.mayServe(unsure.sids, names));
-  return warnings;
+  return unsure && checks.mayServe(unsure.sids, names);
 }
 
 interface Stop {

@@ -86,7 +86,7 @@ export const incidentMessages = {
   event: (event: IncidentEvent, names: Names) =>
     `${describeEvent(event, names)}${event.count > 1 ? ` This happens ${event.count} times.` : ""}`,
   unexplainedStops: (sids: readonly number[], names: Names) =>
-    `${names.subject(sids)} stopped without a known error, so the cause is probably outside ZooKeeper. Check systemd, Kubernetes or the kernel's log.`,
+    `Check systemd, Kubernetes or the kernel's log: ${names.of(sids)} stopped without a known error.`,
   omitted: (outages: number, absences: number, longestMs: number) =>
     `Not shown: ${countIncidents(outages, absences)}, of up to ${duration(longestMs)}. Use --json to list them.`,
   clock: (sid: number, names: Names) =>

@@ -78,7 +78,7 @@ export const incidentMessages: typeof english = {
   hadTooFew: "剩下的服务器不足以过半。",
   event: (event, names) => `${describeEvent(event, names)}${event.count > 1 ? `共发生 ${event.count} 次。` : ""}`,
   unexplainedStops: (sids, names) =>
-    `${names.subject(sids)}停止之前没有已知的错误，所以很可能是从外部停止的。请查看当时 systemd、Kubernetes 或内核的日志。`,
+    `请查看当时 systemd、Kubernetes 或内核的日志：${names.subject(sids)}停止之前没有已知的错误。`,
   omitted: (outages, absences, longestMs) =>
     `另有 ${countIncidents(outages, absences)}没有列出，最长 ${duration(longestMs)}。用 --json 可以列出全部。`,
   clock: (sid, names) => `各服务器的时钟不一致。各次中断的时间以 ${names.subject([sid])}的时钟为准。`,

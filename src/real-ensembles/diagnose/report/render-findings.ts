@@ -12,11 +12,13 @@ import { formatSpan } from "./times.ts";
 export class FindingWriter {
   readonly #diagnosis: Diagnosis;
   readonly #messages: DiagnoseMessages;
+  readonly #alreadySaid: Set<string>;
   #lastFix: string | undefined;
 
-  constructor(diagnosis: Diagnosis, messages: DiagnoseMessages) {
+  constructor(diagnosis: Diagnosis, messages: DiagnoseMessages, alreadySaid: Set<string>) {
     this.#diagnosis = diagnosis;
     this.#messages = messages;
+    this.#alreadySaid = alreadySaid;
   }
 
   write(raw: Finding): Block[] {
@@ -56,10 +58,12 @@ export class FindingWriter {
   writeFix(finding: Finding): Block[] {
     if (finding.past) return [];
     const messages = this.#messages;
-    const source = findHealedSplitBrain(finding, this.#diagnosis) ?? finding;
-    const { fix, fixLines, commands } = describeFinding(sanitizeDeep(source), messages, this.#diagnosis);
+    const source = sanitizeDeep(findHealedSplitBrain(finding, this.#diagnosis) ?? finding);
+    const { fix } = describeFinding(source, messages, this.#diagnosis);
     if (fix === this.#lastFix) return [{ kind: "entry", text: messages.fix(messages.sameFix) }];
     this.#lastFix = fix;
+    const context = { ...this.#diagnosis, alreadySaid: this.#alreadySaid };
+    const { fixLines, commands } = describeFinding(source, messages, context);
     return fixLines.map(({ step, text }, index): Block => {
       if (step !== undefined) return { kind: "entry", step, text, commands };
       return { kind: "entry", text: (index === 0 ? messages.fix(text) : text).trimEnd(), commands };

@@ -4,7 +4,7 @@ import type { Messages } from "../../messages/catalog.ts";
 import { formatCorrectedServerList, formatImageServerList, orExampleHosts } from "../../messages/format.ts";
 import { uniqueReplicaIdsFix, verb, withQuorumState } from "../../messages/phrases.en.ts";
 import { addStepsForExistingData } from "../../messages/procedures.en.ts";
-import { oneAtATime, restartEach } from "../../messages/steps.en.ts";
+import { restartInTurn } from "../../messages/steps.en.ts";
 import type { FindingOf } from "../../model/finding.ts";
 import { stripPort } from "../../parse/addresses.ts";
 import { isIdVariable } from "../../parse/setting-mistakes.ts";
@@ -169,7 +169,7 @@ export const messages = {
     effect: () =>
       "ZooKeeper accepts connections from other servers only on the pod's IP address. Before Istio 1.10, the sidecar forwards these connections to 127.0.0.1, where ZooKeeper does not listen.",
     fix: () =>
-      advice`Add ${setting("quorumListenOnAllIPs", true)} to zoo.cfg (the ConfigMap) for all servers, and ${restartEach(`restart the pods ${oneAtATime}`)}. Alternatively, bypass the sidecar by setting traffic.sidecar.istio.io/excludeInboundPorts and excludeOutboundPorts to "2888,3888". If the problem remains, run diagnose again with a server log.`,
+      advice`Add ${setting("quorumListenOnAllIPs", true)} to zoo.cfg (the ConfigMap) for all servers.\nThen ${restartInTurn("restart the pods")}. Alternatively, bypass the sidecar by setting traffic.sidecar.istio.io/excludeInboundPorts and excludeOutboundPorts to "2888,3888". If the problem remains, run diagnose again with a server log.`,
   },
   unpublished: {
     what: ({ sids, hosts, ports }, names) =>

@@ -31,7 +31,7 @@ export const messages = {
       `The leader rejects the follower that has the ${membership ? "later member list" : "newer data"}.`,
     fix: ({ sids, membership }, names) =>
       membership
-        ? `Do not change any data. Compare the dynamic configuration files (zoo.cfg.dynamic.*) of all servers: the name of the latest file ends in the highest number. Find out why ${names.of(sids[0])} uses an earlier file. For example, a start script may overwrite dynamicConfigFile in zoo.cfg.`
+        ? `Compare the dynamic configuration files (zoo.cfg.dynamic.*) of all servers: the name of the latest file ends in the highest number. Find out why ${names.of(sids[0])} uses an earlier file. For example, a start script may overwrite dynamicConfigFile in zoo.cfg. Do not change any data.`
         : advice`If you restored data by hand, check that the restored data is the same on all servers. The next election can replace the leader's data with that follower's, and after a wipe or a restore the newer data may lack writes. If the follower has all the data that you need, force an election:${electNewestData(names, sids)}`,
   },
   "data-lost": {
@@ -81,7 +81,7 @@ export const messages = {
       `The acknowledgement of ${names.of(from)} does not count, so the leader may not reach a quorum.`,
     fix: (finding, names) => {
       const sender = findSenderToRepair(finding);
-      if (!sender) return "Do not change any data because of this one line. If the line repeats, run diagnose again.";
+      if (!sender) return "If the line repeats, run diagnose again. Do not change any data because of this one line.";
       return advice`First ${restart(names, sender.sids)}. Follow the steps below only if the error returns. ${repairData(names, sender)}`;
     },
   },
@@ -126,6 +126,6 @@ export const messages = {
     effect: () =>
       "The leader steps down to start a new epoch. An epoch has room for 4,294,967,295 transactions, so a short election occurs each time that number is reached.",
     fix: (_, names) =>
-      advice`No action is needed. Another election occurs when the new epoch also reaches its limit on transactions. To choose the time of that election yourself, ${restart(names, [], "restart the leader")} before then. All other servers must be up during that restart.`,
+      advice`No action is needed. Another election occurs when the new epoch also reaches its limit on transactions.\nTo choose the time of that election yourself, ${restart(names, [], "restart the leader")} before then. All other servers must be up during that restart.`,
   },
 } satisfies Partial<Messages>;

@@ -28,7 +28,7 @@ export const messages = {
     effect: () => "Leader 会拒绝该跟随者。",
     fix: ({ sids, membership }, names) =>
       membership
-        ? `不要改动数据。比较所有服务器的动态配置文件（zoo.cfg.dynamic.*）：文件名末尾数字最大的那份最新。查明${padWithinChinese(names.of(sids[0]))}为什么在用较旧的文件，例如启动脚本是否改写了 zoo.cfg 中的 dynamicConfigFile。`
+        ? `比较所有服务器的动态配置文件（zoo.cfg.dynamic.*）：文件名末尾数字最大的那份最新。查明${padWithinChinese(names.of(sids[0]))}为什么在用较旧的文件，例如启动脚本是否改写了 zoo.cfg 中的 dynamicConfigFile。不要改动数据。`
         : advice`如果手工恢复过数据，先确认各台服务器上的数据相同。下一次选举可能用该跟随者的数据替换 Leader 的数据，而在清空或恢复之后，较新的数据也可能缺少写入。如果你需要的数据该跟随者都有，再触发一次选举：${electNewestData(names, sids)}`,
   },
   "data-lost": {
@@ -69,7 +69,7 @@ export const messages = {
     effect: ({ from }, names) => `${names.of(from)} 的确认无效，Leader 可能因此得不到过半的确认。`,
     fix: (finding, names) => {
       const sender = findSenderToRepair(finding);
-      if (!sender) return "不要只因为这一行就改动数据。如果这一行反复出现，再运行一次 diagnose。";
+      if (!sender) return "如果这一行反复出现，再运行一次 diagnose。不要只因为这一行就改动数据。";
       return advice`先${restart(names, sender.sids)}。只有该错误再次出现时，才执行下面的步骤。${repairData(names, sender)}`;
     },
   },
@@ -110,6 +110,6 @@ export const messages = {
     what: ({ sids }, names) => `${names.leader(sids[0])} 用完了本 epoch 的 zxid。`,
     effect: () => "Leader 主动退位，以便开始新的 epoch：每 4294967295 个事务会有一次短暂的选举。",
     fix: () =>
-      "不必处理。新 epoch 的事务数达到上限时，还会发生同样的选举。如果想自己选择时间，可以在那之前重启 Leader；重启时其余服务器必须都在线。",
+      "不必处理。新 epoch 的事务数达到上限时，还会发生同样的选举。\n如果想自己选择时间，可以在那之前重启 Leader；重启时其余服务器必须都在线。",
   },
 } satisfies Partial<Messages>;

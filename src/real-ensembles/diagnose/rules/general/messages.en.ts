@@ -5,7 +5,7 @@ import type { Known, Messages } from "../../messages/catalog.ts";
 import type { Names } from "../../messages/names.ts";
 import { repetition, verb } from "../../messages/phrases.en.ts";
 import { repairData } from "../../messages/procedures.en.ts";
-import { restart, restartEach } from "../../messages/steps.en.ts";
+import { restart, restartEach, restartInTurn } from "../../messages/steps.en.ts";
 import type { FindingOf } from "../../model/finding.ts";
 import type { RecoverableError } from "../../model/finding-types/process-problems.ts";
 
@@ -38,13 +38,13 @@ const mishaps: Readonly<Record<RecoverableError, MishapMessage>> = {
     effect:
       "A server that restarted with old configuration files uses an outdated member list to decide which servers form a quorum.",
     fix: ({ sids }, names) =>
-      advice`Look on all servers for the newest zoo.cfg.dynamic file: its name ends in the highest number. On ${names.affected(sids)}, back up the old file, and then replace the old file with the newest file. Then ${restart(names, sids)}.`,
+      advice`Look on all servers for the newest zoo.cfg.dynamic file: its name ends in the highest number. On ${names.affected(sids)}, back up the old file, and then replace the old file with the newest file.\nThen ${restart(names, sids)}.`,
   },
   "epoch-unwritten": {
     what: ({ who, about }) => `${who} cannot save its epoch number to disk${about === "" ? "" : ` (${about})`}`,
     effect: "The server cannot follow a new leader.",
     fix: ({ sids }, names) =>
-      advice`Give the user that runs ${names.affected(sids)} write access to dataDir, and check whether that disk is full or read-only. Then ${restart(names, sids)}.`,
+      advice`Give the user that runs ${names.affected(sids)} write access to dataDir, and check whether that disk is full or read-only.\nThen ${restart(names, sids)}.`,
   },
   "log-damaged": {
     what: ({ whom }) => `A transaction log of ${whom} is truncated`,
@@ -87,7 +87,7 @@ const mishaps: Readonly<Record<RecoverableError, MishapMessage>> = {
     what: ({ about }) => `The shell cannot read ${about === "" ? "a settings file" : about}`,
     effect: "The server starts without the settings from the unreadable file, such as the heap size.",
     fix: ({ sids }, names) =>
-      advice`In the settings file, correct the line that the error names. The mistake may also be in an earlier line. Quote values that contain spaces, and put no spaces around =. Then ${restart(names, sids)}.`,
+      advice`In the settings file, correct the line that the error names. The mistake may also be in an earlier line. Quote values that contain spaces, and put no spaces around =.\nThen ${restart(names, sids)}.`,
   },
   "keys-unread": {
     what: ({ who }) => `${who} cannot read a key store or trust store`,
@@ -99,14 +99,14 @@ const mishaps: Readonly<Record<RecoverableError, MishapMessage>> = {
     what: ({ who }) => `${who} cannot detect changes to its key store or trust store`,
     effect: "The server keeps using its old certificate, even after the certificate expires.",
     fix: ({ sids }, names) =>
-      advice`Check that the folder of the key store and trust store exists, and that the ZooKeeper user can read that folder. Then ${restart(names, sids)}.`,
+      advice`Check that the folder of the key store and trust store exists, and that the ZooKeeper user can read that folder.\nThen ${restart(names, sids)}.`,
   },
   "auth-unloaded": {
     what: ({ who, about }) =>
       `${who} cannot load ${about ? `the authentication provider ${about}` : "an authentication provider"}`,
     effect:
       "The server starts without the authentication provider, and rejects clients that use the provider's authentication scheme.",
-    fix: advice`Put the provider's jar and its dependencies in the lib folder of every server, or correct the class name (authProvider.N in zoo.cfg). Then ${restartEach()}.`,
+    fix: advice`Put the provider's jar and its dependencies in the lib folder of every server, or correct the class name (authProvider.N in zoo.cfg).\nThen ${restartInTurn()}.`,
   },
   "auth-refused": {
     what: ({ who, about }) =>
@@ -171,7 +171,7 @@ const mishaps: Readonly<Record<RecoverableError, MishapMessage>> = {
     what: ({ who }) => `${who} cannot renew its Kerberos ticket`,
     effect: "Once the Kerberos ticket expires, SASL authentication to and from this server fails.",
     fix: ({ sids }, names) =>
-      advice`Check that the server can reach the Kerberos server (KDC): run kinit with the server's keytab. Check that the clocks of the server and the KDC agree. Use a keytab (useKeyTab=true in the JAAS file), not only a ticket cache. Then ${restart(names, sids)}.`,
+      advice`Check that the server can reach the Kerberos server (KDC): run kinit with the server's keytab. Check that the clocks of the server and the KDC agree. Use a keytab (useKeyTab=true in the JAAS file), not only a ticket cache.\nThen ${restart(names, sids)}.`,
   },
   "learner-strange": {
     what: ({ whom }) => `Something other than a follower connects to the quorum port of ${whom}`,

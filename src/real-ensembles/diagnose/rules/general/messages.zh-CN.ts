@@ -4,7 +4,7 @@ import { type Advice, advice, command, setting } from "../../messages/advice.ts"
 import type { Known, Messages } from "../../messages/catalog.ts";
 import type { Names } from "../../messages/names.ts";
 import { repetition } from "../../messages/phrases.zh-CN.ts";
-import { oneAtATime, repairData, restart } from "../../messages/procedures.zh-CN.ts";
+import { repairData, restart } from "../../messages/procedures.zh-CN.ts";
 import type { FindingOf } from "../../model/finding.ts";
 import type { RecoverableError } from "../../model/finding-types/process-problems.ts";
 
@@ -29,13 +29,13 @@ const mishaps: Readonly<Record<RecoverableError, MishapMessage>> = {
     what: (who) => `${who}收到的成员名单比它自己的旧`,
     effect: "用旧配置文件重启的服务器，会按过时的成员名单计算过半。",
     fix: ({ sids }, names) =>
-      `比较所有服务器的 zoo.cfg.dynamic 文件：文件名末尾数字最大的那份最新。先备份${names.affected(sids)}的旧文件，换成最新的那份，再${restart(names, sids)}。`,
+      `比较所有服务器的 zoo.cfg.dynamic 文件：文件名末尾数字最大的那份最新。先备份${names.affected(sids)}的旧文件，换成最新的那份。\n然后${restart(names, sids)}。`,
   },
   "epoch-unwritten": {
     what: (who, about) => `${who}无法写入它的纪元（epoch）${shown(about)}`,
     effect: "该服务器无法跟随新的 Leader。",
     fix: ({ sids }, names) =>
-      `让运行${names.affected(sids)}的用户能写入 dataDir，并查看磁盘是否已满或只读，再${restart(names, sids)}。`,
+      `让运行${names.affected(sids)}的用户能写入 dataDir，并查看磁盘是否已满或只读。\n然后${restart(names, sids)}。`,
   },
   "log-damaged": {
     what: (who) => `${who}有一个事务日志不完整`,
@@ -76,7 +76,7 @@ const mishaps: Readonly<Record<RecoverableError, MishapMessage>> = {
     what: (_, about) => `shell 无法读取${about === "" ? "含有设置的文件" : ` ${about}`}`,
     effect: "服务器照样启动，但其中的设置（例如堆大小）没有生效。",
     fix: ({ sids }, names) =>
-      `改正报错的那一行，或前面的某一行：含空格的值要用成对的引号括起来，= 两边不能有空格。然后${restart(names, sids)}。`,
+      `改正报错的那一行，或前面的某一行：含空格的值要用成对的引号括起来，= 两边不能有空格。\n然后${restart(names, sids)}。`,
   },
   "keys-unread": {
     what: (who) => `${who}无法读取密钥库或信任库`,
@@ -87,12 +87,12 @@ const mishaps: Readonly<Record<RecoverableError, MishapMessage>> = {
     what: (who) => `${who}无法检测密钥库或信任库的更改`,
     effect: "该服务器继续使用旧证书，过期了也不换。",
     fix: ({ sids }, names) =>
-      `确认密钥库和信任库所在的目录存在，并且运行 ZooKeeper 的用户能读取该目录。然后${restart(names, sids)}。`,
+      `确认密钥库和信任库所在的目录存在，并且运行 ZooKeeper 的用户能读取该目录。\n然后${restart(names, sids)}。`,
   },
   "auth-unloaded": {
     what: (who, about) => `${who}无法加载客户端认证所用的类${about === "" ? "" : ` ${about}`}`,
     effect: "该服务器照样启动，但会拒绝用这种方式认证的客户端。",
-    fix: `把该类的 jar 及其依赖放入每台服务器的 lib 目录，或改正类名（zoo.cfg 中的 authProvider.N）。然后逐台重启服务器${oneAtATime}。`,
+    fix: `把该类的 jar 及其依赖放入每台服务器的 lib 目录，或改正类名（zoo.cfg 中的 authProvider.N）。\n然后逐台重启服务器。`,
   },
   "auth-refused": {
     what: (who, about) => `${who}拒绝了${about === "" ? "" : `用 "${about}" 方式`}认证的客户端`,
@@ -148,7 +148,7 @@ const mishaps: Readonly<Record<RecoverableError, MishapMessage>> = {
     what: (who) => `${who}无法更新它的 Kerberos 票据`,
     effect: "票据过期后，与该服务器之间的 SASL 认证都会失败。",
     fix: ({ sids }, names) =>
-      `检查该服务器能否连上 KDC（用其 keytab 运行 kinit）、两边的时钟是否一致，以及使用的是 keytab（JAAS 文件中 useKeyTab=true）而不只是票据缓存。然后${restart(names, sids)}。`,
+      `检查该服务器能否连上 KDC（用其 keytab 运行 kinit）、两边的时钟是否一致，以及使用的是 keytab（JAAS 文件中 useKeyTab=true）而不只是票据缓存。\n然后${restart(names, sids)}。`,
   },
   "learner-strange": {
     what: (who) => `${who}的 quorum 端口有程序在连接，但不是要跟随它的服务器`,

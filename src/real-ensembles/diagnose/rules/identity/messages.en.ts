@@ -5,7 +5,7 @@ import { shortenFileLabels } from "../../messages/format.ts";
 import type { Names } from "../../messages/names.ts";
 import { copiesOf, reconfigNeeds, serverListFile, uniqueReplicaIdsFix, verb } from "../../messages/phrases.en.ts";
 import { moveDataDir } from "../../messages/procedures.en.ts";
-import { initial, oneAtATime, restart, restartEach, start, startAgain, stop } from "../../messages/steps.en.ts";
+import { initial, restart, restartInTurn, start, startAgain, stop } from "../../messages/steps.en.ts";
 import { hasByteOrderMark } from "../../parse/setting-mistakes.ts";
 
 /** Some images do not overwrite the old myid file. */
@@ -64,7 +64,7 @@ export const messages = {
         ]);
       return numberSteps([
         "Correct the myid files (ZOO_MY_ID in containers), so that each id is used once.",
-        advice`${restartEach(`Restart the servers that had a wrong id, ${oneAtATime}`)}.`,
+        advice`${restartInTurn("Restart the servers that had a wrong id")}.`,
       ]);
     },
   },
@@ -83,10 +83,10 @@ export const messages = {
     fix: ({ sids, host, how }, names) => {
       const where = host === "" ? "" : ` on ${host},`;
       if (how === "changed")
-        return advice`Keep the myid file as it is. The server reads the new id only at startup, so${where} ${restart(names, sids)}.`;
+        return advice`To load the new id,${where} ${restart(names, sids)}. Keep the myid file as it is.`;
       return how === "elsewhere"
         ? "Find the zoo.cfg that the server was started with (ps shows its path). Correct the myid file in the dataDir of that zoo.cfg."
-        : advice`Check whether the myid file and the log come from the same server. If so, the server still uses its old id, because it reads myid only at startup. If the server should use the id from the myid file, ${restart(names, sids)}.`;
+        : advice`Check whether the myid file and the log come from the same server. If so, the server still uses its old id, because it reads myid only at startup.\nIf the server should use the id from the myid file, ${restart(names, sids)}.`;
     },
   },
   "ids-moved": {

@@ -6,7 +6,7 @@ import { chooseFollowFix } from "../../messages/connection-fix.ts";
 import { type Names, serverKey } from "../../messages/names.ts";
 import { repetition, verb } from "../../messages/phrases.en.ts";
 import { joinWithNewFolders, repairData } from "../../messages/procedures.en.ts";
-import { findNewestData, restart, restartEach } from "../../messages/steps.en.ts";
+import { findNewestData, restart, restartEach, restartInTurn } from "../../messages/steps.en.ts";
 import type { FindingOf } from "../../model/finding.ts";
 import type { FollowCause } from "../../model/finding-types/replication-problems.ts";
 
@@ -71,13 +71,13 @@ function cannotFollowFix(finding: FindingOf<"cannot-follow">, names: Names, { ma
     case "open-all-ports":
       return `${causes}Allow connections to ${ports?.length ? list(ports.map(String)) : "the quorum port (2888 by default)"} between all servers (firewall, security group, network policy). Check that each server listens on the address in its server line.`;
     case "wrong-host":
-      return advice`Find the real address of ${fix.name}, and correct /etc/hosts or DNS, starting with ${names.of(sids)}. Then ${restart(names, sids)}.`;
+      return advice`Find the real address of ${fix.name}, and correct /etc/hosts or DNS, starting with ${names.of(sids)}.\nThen ${restart(names, sids)}.`;
     case "leader-wildcard":
-      return advice`${address} is a local address on ${names.of(sids)}, not the leader's address. Put the real address in ${serverKey(leader)} in zoo.cfg on all servers, including the leader. Then ${restartEach()}.${mayHave("announces-wildcard") ? " If a server has 0.0.0.0 in its own server line, it tells the other servers to connect to 0.0.0.0. This happens in ZooKeeper 3.5.0 to 3.5.7 and in 3.6.0." : ""}`;
+      return advice`${address} is a local address on ${names.of(sids)}, not the leader's address. Put the real address in ${serverKey(leader)} in zoo.cfg on all servers, including the leader.\nThen ${restartInTurn()}.${mayHave("announces-wildcard") ? " If a server has 0.0.0.0 in its own server line, it tells the other servers to connect to 0.0.0.0. This happens in ZooKeeper 3.5.0 to 3.5.7 and in 3.6.0." : ""}`;
     case "open-port":
       return `${causes}${address === "" ? "Open the leader's quorum port (2888 by default)" : `Allow ${names.of(sids)} to connect to ${address} (firewall, security group)`}. Check that the leader's server line is the same on the leader and its followers. The leader's host name must also resolve to the same address on all these servers.`;
     case "own-wildcard":
-      return advice`In each server's own configuration, replace 0.0.0.0 in the server line with the real address. If a server cannot listen on that address, also set ${setting("quorumListenOnAllIPs", true)}. Then ${restartEach()}.`;
+      return advice`In each server's own configuration, replace 0.0.0.0 in the server line with the real address. If a server cannot listen on that address, also set ${setting("quorumListenOnAllIPs", true)}.\nThen ${restartInTurn()}.`;
     case "no-address":
       return `${mayHave("pings-leader") ? `In ZooKeeper 3.6.0, a follower connects to the leader only if the leader answers a ping. Upgrade to ${advisedRelease}. As a workaround, allow ping (ICMP), or start with -Dzookeeper.multiAddress.reachabilityCheckEnabled=false. ` : ""}If ${serverKey(leader)} is 0.0.0.0 in any zoo.cfg, use the real address.`;
     case "unresolved":
@@ -89,7 +89,7 @@ function cannotFollowFix(finding: FindingOf<"cannot-follow">, names: Names, { ma
     case "tls":
       return "Use the same sslQuorum setting on all servers, and compare their certificates, host names and trust stores (ssl.quorum.*).";
     case "gap":
-      return advice`Check that the servers other than the leader are a quorum. Then ${restart(names, leader === null ? [] : [leader], `restart ${names.leader(leader)}`)}, so that the leader reloads its transactions from disk. ZooKeeper 3.9.3 has a bug that causes missing transactions. If a server runs that release, ${restartEach("upgrade all servers")} to ${advisedRelease}.`;
+      return advice`Check that the servers other than the leader are a quorum.\nThen ${restart(names, leader === null ? [] : [leader], `restart ${names.leader(leader)}`)}, so that the leader reloads its transactions from disk. ZooKeeper 3.9.3 has a bug that causes missing transactions. If a server runs that release, ${restartEach("upgrade all servers")} to ${advisedRelease}.`;
     case "no-exception":
       return `The input lacks the exception that follows the quoted log line. Provide the full log of ${names.of(sids)}, and the log of ${names.leader(leader)} for the same time.`;
     case "other":
@@ -158,7 +158,7 @@ export const messages = {
       if (isLimitUnknown)
         return advice`Check in the log of ${whom} whether synchronization had finished. If it had not, raise ${setting("initLimit")}. Otherwise, check for long pauses (GC, a stopped process), a slow disk or network problems.`;
       if (loading)
-        return advice`Raise ${setting("initLimit")} in zoo.cfg on all servers. Synchronization takes longer with a large snapshot, a slow network or a slow disk. Beginning with ${names.of(sids[0])}, ${restartEach()}.`;
+        return advice`Raise ${setting("initLimit")} in zoo.cfg on all servers. Synchronization takes longer with a large snapshot, a slow network or a slow disk.\nBeginning with ${names.of(sids[0])}, ${restartInTurn()}.`;
       if (mutual)
         return advice`Check the network that connects ${names.leader(sids[0])} to ${whom}, in both directions. Look for packet loss, and for a firewall or VPN that drops connections. You can also raise ${setting("syncLimit")}.`;
       return followers.length + hosts.length > 1

@@ -5,7 +5,7 @@ import type { Known, Messages } from "../../messages/catalog.ts";
 import { chooseFollowFix } from "../../messages/connection-fix.ts";
 import { type Names, serverKey } from "../../messages/names.ts";
 import { reasonSuffix, repetition } from "../../messages/phrases.zh-CN.ts";
-import { joinWithNewFolders, oneAtATime, repairData, restart } from "../../messages/procedures.zh-CN.ts";
+import { joinWithNewFolders, repairData, restart } from "../../messages/procedures.zh-CN.ts";
 import { findNewestData } from "../../messages/steps.zh-CN.ts";
 import type { FindingOf } from "../../model/finding.ts";
 import type { FollowCause } from "../../model/finding-types/replication-problems.ts";
@@ -65,13 +65,13 @@ function cannotFollowFix(finding: FindingOf<"cannot-follow">, names: Names, { ma
     case "open-all-ports":
       return `${causes}在所有服务器之间开放 ${ports?.length ? list(ports.map(String)) : "quorum 端口（默认 2888）"}（防火墙、安全组、网络策略），并确认每台服务器监听的都是自己 server 行中的地址。`;
     case "wrong-host":
-      return `查明 ${fix.name} 的真实地址，改正不一致的记录（/etc/hosts 或 DNS，先查${padAfterChinese(names.of(sids))}），然后${restart(names, sids)}。`;
+      return `查明 ${fix.name} 的真实地址，改正不一致的记录（/etc/hosts 或 DNS，先查${padAfterChinese(names.of(sids))}）。\n然后${restart(names, sids)}。`;
     case "leader-wildcard":
-      return `${address} 是${names.affected(sids)}的本机地址，不是 Leader 的地址。在所有服务器（包括 Leader）的 zoo.cfg 中，给 ${serverKey(leader)} 写上真实地址，再逐台重启${oneAtATime}。${mayHave("announces-wildcard") ? "在 3.5.0 至 3.5.7 以及 3.6.0 中，如果服务器自己的 server 行写的是 0.0.0.0，就会让其他服务器去连接 0.0.0.0。" : ""}`;
+      return `${address} 是${names.affected(sids)}的本机地址，不是 Leader 的地址。在所有服务器（包括 Leader）的 zoo.cfg 中，给 ${serverKey(leader)} 写上真实地址。\n然后逐台重启。${mayHave("announces-wildcard") ? "在 3.5.0 至 3.5.7 以及 3.6.0 中，如果服务器自己的 server 行写的是 0.0.0.0，就会让其他服务器去连接 0.0.0.0。" : ""}`;
     case "open-port":
       return `${causes}${address === "" ? "开放 Leader 的 quorum 端口（默认 2888）" : `对${names.affected(sids)}开放 ${address}（防火墙、安全组）`}。确认 Leader 的 server 行在 Leader 和跟随者上写得一样，并且其主机名在这些服务器上都解析到同一个地址。`;
     case "own-wildcard":
-      return advice`在每台服务器自己的配置里，把 server 行中的 0.0.0.0 改成真实地址。如果服务器无法监听该地址，再设置 ${setting("quorumListenOnAllIPs", true)}。然后逐台重启${oneAtATime}。`;
+      return advice`在每台服务器自己的配置里，把 server 行中的 0.0.0.0 改成真实地址。如果服务器无法监听该地址，再设置 ${setting("quorumListenOnAllIPs", true)}。\n然后逐台重启。`;
     case "no-address":
       return `${mayHave("pings-leader") ? `在 3.6.0 中，跟随者只有 ping 通 Leader 才会连接。请升级到 ${advisedRelease}。在此之前放行 ping（ICMP），或用 -Dzookeeper.multiAddress.reachabilityCheckEnabled=false 启动。` : ""}如果某个 zoo.cfg 中的 ${serverKey(leader)} 是 0.0.0.0，请改成真实地址。`;
     case "unresolved":
@@ -83,7 +83,7 @@ function cannotFollowFix(finding: FindingOf<"cannot-follow">, names: Names, { ma
     case "tls":
       return "所有服务器的 sslQuorum 要一致，并比较它们的证书、主机名和信任库（ssl.quorum.*）。";
     case "gap":
-      return `先确认除 Leader 外的服务器仍然过半，再重启 ${names.leader(leader)}，使其从磁盘重新加载事务。ZooKeeper 3.9.3 有一个缺陷会导致事务缺失。如果有服务器运行该版本，请把所有服务器升级到 ${advisedRelease}。`;
+      return `先确认除 Leader 外的服务器仍然过半。\n然后重启 ${names.leader(leader)}，使其从磁盘重新加载事务。ZooKeeper 3.9.3 有一个缺陷会导致事务缺失。如果有服务器运行该版本，请把所有服务器升级到 ${advisedRelease}。`;
     case "no-exception":
       return `输入中缺少该行下方的异常。请提供${names.affected(sids)}的完整日志，以及 ${names.leader(leader)} 在同一时刻的日志。`;
     case "other":
@@ -147,7 +147,7 @@ export const messages = {
       if (isLimitUnknown)
         return advice`查看${whom}的日志，确认当时是否已经同步完。如果没有，调大 ${setting("initLimit")}；否则检查有没有长时间停顿（GC、进程被暂停）、慢磁盘或网络故障。`;
       if (loading)
-        return advice`在所有服务器的 zoo.cfg 中调大 ${setting("initLimit")}，先重启${padAfterChinese(names.of(sids[0]))}，再逐台重启其他服务器${oneAtATime}：数据很多、网络或磁盘较慢时，同步需要更长时间。`;
+        return advice`在所有服务器的 zoo.cfg 中调大 ${setting("initLimit")}：数据很多、网络或磁盘较慢时，同步需要更长时间。\n先重启${padAfterChinese(names.of(sids[0]))}，再逐台重启其他服务器。`;
       if (mutual)
         return advice`检查${padWithinChinese(names.of(sids[0]))}与${whom}之间的网络：有没有丢包，防火墙或 VPN 会不会断开连接；或调大 ${setting("syncLimit")}。`;
       return followers.length + hosts.length > 1

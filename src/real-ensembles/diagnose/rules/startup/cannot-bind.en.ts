@@ -76,12 +76,12 @@ const cannotBind: Messages["cannot-bind"] = {
         const domainHint = isPodHost(address)
           ? "\nIf the name never resolves, check whether the Kubernetes cluster uses another domain. The search line in /etc/resolv.conf of any pod shows the domain. If the server lines have a different domain, set clusterDomain to the cluster's domain in ZooKeeper's Helm values. If ZooKeeper is part of another Helm chart, the setting is zookeeper.clusterDomain."
           : "";
-        return advice`A server resolves its own name only at startup. Once the ${verb(sids, "name resolves", "names resolve")}, ${restart(names, sids)}. To prevent this problem, set ${setting("quorumListenOnAllIPs", true)}${upgrade}.${domainHint}`;
+        return advice`Once the ${verb(sids, "name resolves", "names resolve")}, ${restart(names, sids)}. A server resolves its own name only at startup. To prevent this problem, set ${setting("quorumListenOnAllIPs", true)}${upgrade}.${domainHint}`;
       }
       case "ip-version":
         return "If the JVM options have -Djava.net.preferIPv4Stack=true, remove that option. Otherwise, use IPv4 names or addresses in the server lines.";
       case "privileged-port":
-        return advice`Only root may use ports below 1024. Set ${portSettings[port]} in zoo.cfg, or choose any other port from 1024 up. Then ${startAgain(names, sids)}.`;
+        return advice`Only root may use ports below 1024. Set ${portSettings[port]} in zoo.cfg, or choose any other port from 1024 up.\nThen ${startAgain(names, sids)}.`;
       case "denied-port":
         return advice`Use another port, or allow ZooKeeper to use this port. Only root may use ports below 1024. SELinux may deny other ports: check with ${command("ausearch -m avc -ts recent")}, and allow the port with ${command("semanage port")}. Windows reserves some ports. To list the reserved ports, run ${command("netsh interface ipv4 show excludedportrange protocol=tcp")}.`;
       case "admin-port":

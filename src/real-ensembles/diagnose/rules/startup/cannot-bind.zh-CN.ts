@@ -68,12 +68,12 @@ const cannotBind: Messages["cannot-bind"] = {
         const domainHint = isPodHost(address)
           ? "\n如果主机名一直无法解析，检查 Kubernetes 集群的域名（见任一 Pod 的 /etc/resolv.conf 中的 search 行）是否与 server 行中的不同。如果不同，在 ZooKeeper 的 Helm values 中把 clusterDomain 设为集群的域名；ZooKeeper 是子 chart 时，该设置是 zookeeper.clusterDomain。"
           : "";
-        return advice`服务器只在启动时解析自己的主机名。等主机名能解析之后，${restart(names, sids)}。设置 ${setting("quorumListenOnAllIPs", true)}，${upgrade}可以避免这个问题。${domainHint}`;
+        return advice`等主机名能解析之后，${restart(names, sids)}。服务器只在启动时解析自己的主机名。设置 ${setting("quorumListenOnAllIPs", true)}，${upgrade}可以避免这个问题。${domainHint}`;
       }
       case "ip-version":
         return "如果 JVM 的选项中有 -Djava.net.preferIPv4Stack=true，去掉该选项；否则在 server 行中写 IPv4 的名称或地址。";
       case "privileged-port":
-        return advice`在 zoo.cfg 中设置 ${portSettings[port]}，或任何不小于 1024 的端口：更小的端口只有 root 能用。然后${start(names, sids, `重新启动${name.trimEnd()}`)}。`;
+        return advice`在 zoo.cfg 中设置 ${portSettings[port]}，或任何不小于 1024 的端口：更小的端口只有 root 能用。\n然后${start(names, sids, `重新启动${name.trimEnd()}`)}。`;
       case "denied-port":
         return advice`1024 以下的端口只有 root 能用，请换一个。其他端口可能被 SELinux 拒绝（用 ${command("ausearch -m avc -ts recent")} 查看，用 ${command("semanage port")} 允许），或被 Windows 保留（${command("netsh interface ipv4 show excludedportrange protocol=tcp")}）。`;
       case "admin-port":

@@ -7,7 +7,7 @@ import { chooseStandAloneFix } from "../../messages/data-fix.ts";
 import { formatImageServerList, hostsIn, timeOf } from "../../messages/format.ts";
 import { abortFixes } from "../../messages/phrases.en.ts";
 import { joinWithNewFolders, repairData } from "../../messages/procedures.en.ts";
-import { initial, restartEach, startAgain } from "../../messages/steps.en.ts";
+import { initial, restartInTurn, startAgain } from "../../messages/steps.en.ts";
 import type { FindingOf } from "../../model/finding.ts";
 import type { SettingProblem } from "../../model/finding-types/startup-problems.ts";
 import { classifyKeyStoreError, isApacheFolder, parseProcessId } from "../../parse/error-causes.ts";
@@ -138,7 +138,7 @@ export const messages = {
         ? advice`The trust store has no certificate that Java trusts. This happens if the store was created with ${command("openssl pkcs12 -nokeys")}.${numberSteps(
             [
               advice`On each server, import your CA certificate: ${command("keytool -importcert -alias ca -file ca.crt -keystore TRUSTSTORE")}.`,
-              advice`${initial(restartEach())}.`,
+              advice`${initial(restartInTurn())}.`,
             ],
           )}`
         : "Check the path, password and type of ssl.quorum.keyStore and ssl.quorum.trustStore. For client connections, check ssl.keyStore. The user that runs ZooKeeper must be able to read these files.",

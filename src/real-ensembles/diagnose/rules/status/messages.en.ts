@@ -4,7 +4,7 @@ import { type Advice, advice, command, numberSteps } from "../../messages/advice
 import type { Messages } from "../../messages/catalog.ts";
 import { formatWhitelistSetting, helmWhitelistKey, timeOf } from "../../messages/format.ts";
 import { noRouteHint, verb } from "../../messages/phrases.en.ts";
-import { restartEach } from "../../messages/steps.en.ts";
+import { restartInTurn } from "../../messages/steps.en.ts";
 
 const roles: Readonly<Record<string, string>> = {
   leader: "is the leader",
@@ -50,13 +50,10 @@ export const messages = {
     fix: ({ commands, variable }) => {
       if (!variable) {
         const orSrvr = commands.includes("srvr") ? "" : ", or the srvr command, which is always allowed";
-        return advice`Add ${list(commands)} to 4lw.commands.whitelist in the zoo.cfg of each server, and ${restartEach()}. If you do not want to change the whitelist, use the AdminServer${orSrvr}.`;
+        return advice`Add ${list(commands)} to 4lw.commands.whitelist in the zoo.cfg of each server.\nThen ${restartInTurn()}. If you do not want to change the whitelist, use the AdminServer${orSrvr}.`;
       }
-      const whereAndHow =
-        variable === helmWhitelistKey
-          ? advice`in the chart's values, and run ${command("helm upgrade")}`
-          : advice`in the environment of each server. Then ${restartEach("recreate the containers")} one at a time, keeping their data volumes (${command("docker compose up -d SERVICE")}, ${command("kubectl apply")})`;
-      return advice`Set ${formatWhitelistSetting(variable, commands)} ${whereAndHow}.`;
+      const where = variable === helmWhitelistKey ? "the chart's values" : "the environment of each server";
+      return `Set ${formatWhitelistSetting(variable, commands)} in ${where}.`;
     },
   },
   "commands-closed": {
@@ -96,7 +93,7 @@ export const messages = {
     fix: ({ sids, blocked, left }, names) => {
       if (blocked && sids.length > 0) return noRouteHint(names, sids);
       if (left)
-        return `Do not change the server lines, because the stopped servers may have newer data than the running servers.\nStart ${names.of(sids)}. If a server exits immediately, look for the reason at the end of its log.`;
+        return `Start ${names.of(sids)}. If a server exits immediately, look for the reason at the end of its log. Do not change the server lines, because the stopped servers may have newer data than the running servers.`;
       return "On the host that does not respond, check that ZooKeeper is running. Check which ports are set in zoo.cfg. Then read the end of the server's log.";
     },
   },

@@ -4,7 +4,6 @@ import { type Advice, advice, command, numberSteps } from "../../messages/advice
 import type { Messages } from "../../messages/catalog.ts";
 import { formatWhitelistSetting, helmWhitelistKey, timeOf } from "../../messages/format.ts";
 import { noRouteHint } from "../../messages/phrases.zh-CN.ts";
-import { oneAtATime } from "../../messages/procedures.zh-CN.ts";
 import { start } from "../../messages/steps.zh-CN.ts";
 
 function notServingFix(name: string, restartedAt: string | undefined): Advice {
@@ -43,14 +42,10 @@ export const messages = {
     fix: ({ commands, variable }) => {
       if (!variable) {
         const srvrOr = commands.includes("srvr") ? " " : "始终可用的 srvr 或 ";
-        return `把 ${list(commands)} 加入每台服务器 zoo.cfg 的 4lw.commands.whitelist 并逐台重启${oneAtATime}，或改用${srvrOr}AdminServer。`;
+        return `把 ${list(commands)} 加入每台服务器 zoo.cfg 的 4lw.commands.whitelist。\n然后逐台重启，或改用${srvrOr}AdminServer。`;
       }
       const where = variable === helmWhitelistKey ? " chart 的 values " : "每台服务器的环境变量";
-      const apply =
-        variable === helmWhitelistKey
-          ? advice`执行 ${command("helm upgrade")}`
-          : advice`逐个重建容器并保留数据卷（${command("docker compose up -d SERVICE")}、${command("kubectl apply")}）`;
-      return advice`在${where}中设置 ${formatWhitelistSetting(variable, commands)}，再${apply}。`;
+      return `在${where}中设置 ${formatWhitelistSetting(variable, commands)}。`;
     },
   },
   "commands-closed": {
@@ -82,7 +77,7 @@ export const messages = {
     fix: ({ sids, blocked, left }, names) => {
       if (blocked && sids.length > 0) return noRouteHint(names, sids);
       if (left)
-        return advice`不要删改 server 行：已停止的服务器上的数据可能更新。\n${start(names, sids)}；如果启动后马上退出，到日志末尾查找原因。`;
+        return advice`${start(names, sids)}；如果启动后马上退出，到日志末尾查找原因。不要删改 server 行：已停止的服务器上的数据可能更新。`;
       return "查看该主机上的进程是否在运行、zoo.cfg 中的端口是多少，以及日志的最后几行。";
     },
   },

@@ -202,7 +202,7 @@ export const messages = {
         case "remove-empty":
           return removeEmptyLogs(names, sids, finding.empty);
         case "too-long":
-          return advice`Check whether jute.maxbuffer was ever raised, or whether another server logs the same length. If so, set the system property jute.maxbuffer to more than that length on all servers (SERVER_JVMFLAGS), and ${start(names, sids)}.\nIf not, or if the error stays, a data file may be damaged. ${repair}`;
+          return advice`Check whether jute.maxbuffer was ever raised, or whether another server logs the same length.\nIf so, set the system property jute.maxbuffer to more than that length on all servers (SERVER_JVMFLAGS), and ${start(names, sids)}.\nIf not, or if the error stays, a data file may be damaged. ${repair}`;
         case "newer":
           return advice`${initial(start(names, sids))} with the ZooKeeper version that wrote the data. Older versions cannot read the transactions in those files.`;
         case "mixed-up":

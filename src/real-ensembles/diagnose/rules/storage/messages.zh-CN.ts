@@ -148,7 +148,7 @@ export const messages = {
         case "remove-empty":
           return removeEmptyLogs(names, sids, finding.empty);
         case "too-long":
-          return advice`检查是否调大过 jute.maxbuffer，或其他服务器是否报出同样的长度。如果是，就在所有服务器上把系统属性 jute.maxbuffer 调到比该长度大（SERVER_JVMFLAGS），再${start(names, sids, `启动${name.trimEnd()}`)}。\n如果不是，或仍然报错，数据文件可能已损坏。${repair}`;
+          return advice`检查是否调大过 jute.maxbuffer，或其他服务器是否报出同样的长度。\n如果是，就在所有服务器上把系统属性 jute.maxbuffer 调到比该长度大（SERVER_JVMFLAGS），再${start(names, sids, `启动${name.trimEnd()}`)}。\n如果不是，或仍然报错，数据文件可能已损坏。${repair}`;
         case "newer":
           return advice`用写入数据的那个版本${start(names, sids, `启动${name.trimEnd()}`)}：降级之后，旧版本读不了新的事务。`;
         case "mixed-up":

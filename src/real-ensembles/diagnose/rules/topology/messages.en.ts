@@ -5,7 +5,7 @@ import { suggestPortPair } from "../../messages/format.ts";
 import type { Names } from "../../messages/names.ts";
 import { portPurposes } from "../../messages/phrases.en.ts";
 import { separateDataDirs } from "../../messages/procedures.en.ts";
-import { initial, restartEach } from "../../messages/steps.en.ts";
+import { initial, restartInTurn } from "../../messages/steps.en.ts";
 import type { PortUse } from "../../model/finding-types/config-problems.ts";
 
 const portUseText = (names: Names, { id, what }: PortUse) =>
@@ -61,7 +61,7 @@ export const messages = {
       const steps = [
         `On all servers, write ${theLines} as server.N=HOST:${suggestPortPair(port)}.`,
         "Open both ports in the firewalls.",
-        advice`${initial(restartEach())}.`,
+        advice`${initial(restartInTurn())}.`,
       ];
       return advice`Use two different ports:${numberSteps(steps)}`;
     },

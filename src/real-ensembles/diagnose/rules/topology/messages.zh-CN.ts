@@ -4,7 +4,7 @@ import type { Messages } from "../../messages/catalog.ts";
 import { suggestPortPair } from "../../messages/format.ts";
 import type { Names } from "../../messages/names.ts";
 import { portPurposes } from "../../messages/phrases.zh-CN.ts";
-import { oneAtATime, separateDataDirs } from "../../messages/procedures.zh-CN.ts";
+import { separateDataDirs } from "../../messages/procedures.zh-CN.ts";
 import type { PortUse } from "../../model/finding-types/config-problems.ts";
 
 const portUseText = (names: Names, { id, what }: PortUse) =>
@@ -53,7 +53,7 @@ export const messages = {
       const steps = [
         `在所有服务器上写成 server.N=HOST:${suggestPortPair(port)}。`,
         "在防火墙中放行这两个端口。",
-        `逐台重启服务器${oneAtATime}。`,
+        `逐台重启服务器。`,
       ];
       return advice`使用两个不同的端口：${numberSteps(steps)}`;
     },
