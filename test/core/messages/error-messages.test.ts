@@ -133,6 +133,8 @@ const problems: Samples<ErrorCode> = {
   noInSync: ["noInSync", { from: 1, to: 3 }],
   tooFewBrokers: ["tooFewBrokers", 4, 3],
   tooFewEligible: ["tooFewEligible", 9, 3],
+  noContainerList: ["noContainerList"],
+  unreadContainers: ["unreadContainers"],
   noServerLine: ["noServerLine"],
   serversElsewhere: ["serversElsewhere", '"zoo.cfg.dynamic"'],
   sidAfterDot: ["sidAfterDot", 9007199254740991],

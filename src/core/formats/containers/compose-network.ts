@@ -15,10 +15,10 @@ export interface HostPortConnection {
 const minNumbered = 3;
 
 /** Services look like an ensemble if a client connects to several of them, or if they have names such as zk1, zk2, zk3. */
-export function looksLikeEnsemble(names: readonly string[], settings: readonly Variable[]): boolean {
-  const isList = ({ value }: Variable) => names.filter((name) => findPortsOfHost(value, name).length > 0).length > 1;
+export function looksLikeEnsemble(names: readonly string[], values: readonly string[]): boolean {
+  const isList = (value: string) => names.filter((name) => findPortsOfHost(value, name).length > 0).length > 1;
   const stems = new Set(names.map((name) => name.replace(/\d+$/, "")));
-  return settings.some(isList) || (names.length >= minNumbered && stems.size === 1 && !stems.has(names[0] ?? ""));
+  return values.some(isList) || (names.length >= minNumbered && stems.size === 1 && !stems.has(names[0] ?? ""));
 }
 
 export function findHostPortConnections(

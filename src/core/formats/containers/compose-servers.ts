@@ -45,6 +45,8 @@ export interface ComposeServer extends ContainerServer {
   readonly version: ImageVersion | undefined;
   /** The line to quote, if the container seems to belong to an ensemble but has no server list. */
   readonly unlisted?: number;
+  /** Set if the container is from a manifest. `withoutList` is the line to quote, if its only pod has no server list. */
+  readonly workload?: { readonly namespace: string; readonly withoutList: number | undefined };
   readonly scaled?: Scaled;
   readonly miscalled?: readonly HostPortConnection[];
   /** A container without profiles always starts. */
@@ -71,7 +73,8 @@ export async function readCompose(
   const { services } = project;
   const settings = services.flatMap(({ variables }) => variables.all);
   const withoutList = services.filter(cannotGetServerList).map(({ name }) => name);
-  const isEnsemble = withoutList.length > 1 && looksLikeEnsemble(withoutList, settings);
+  const values = settings.map(({ value }) => value);
+  const isEnsemble = withoutList.length > 1 && looksLikeEnsemble(withoutList, values);
   const hasFixedAddresses = /ipv4_address/.test(`${text}${override ?? ""}`);
   return services.filter(runsZooKeeper).map((service) => {
     const { name, task, fields, variables, imageLine } = service;

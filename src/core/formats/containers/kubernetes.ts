@@ -104,6 +104,7 @@ function serversOf(object: KubernetesObject, isWanted: (one: Container) => boole
   const { kind, metadata, spec } = object.fields;
   const { replicas } = fieldsOf(spec);
   const name = String(fieldsOf(metadata)["name"] ?? "");
+  const namespace = String(fieldsOf(metadata)["namespace"] ?? "");
   const copies = typeof replicas === "number" ? replicas : 1;
   const as = kind === "Deployment" || kind === "StatefulSet" ? kind : undefined;
   return extractContainers(object)
@@ -111,8 +112,11 @@ function serversOf(object: KubernetesObject, isWanted: (one: Container) => boole
     .map((one): ComposeServer => {
       const { image, variables } = one;
       const version = parseImageVersion(image, () => variables.definitionLine);
+      const server = buildContainerServer(name, image, variables, findOutsideSources(name, one));
+      const isAlone = copies === 1 && cannotGetServerList(one) && server.ignored.length === 0;
       return {
-        ...buildContainerServer(name, image, variables, findOutsideSources(name, one)),
+        ...server,
+        workload: { namespace, withoutList: isAlone ? object.lineOf(["metadata"], "name") : undefined },
         neighbours: undefined,
         published: undefined,
         copies,

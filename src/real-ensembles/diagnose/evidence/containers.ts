@@ -18,6 +18,7 @@ export interface Container {
   readonly setup: Setup | undefined;
   /** The line to quote, if the container should join an ensemble but has no server list. */
   readonly missingServerList: Evidence | undefined;
+  readonly workload: { readonly namespace: string; readonly withoutList: Evidence | undefined } | undefined;
   readonly scaled: Scaled | undefined;
   /** As when this container publishes `2182:2181`, and another one uses `zoo2:2182`. */
   readonly wrongPortAddresses: readonly {
@@ -34,14 +35,16 @@ export interface Container {
 }
 
 export function containerOf(server: DefinedContainer, source: SourceText, origin: string): Container {
-  const { name, setup, unlisted, neighbours, scaled, miscalled = [], badVariables, unevaluated } = server;
+  const { name, setup, unlisted, workload, neighbours, scaled, miscalled = [], badVariables, unevaluated } = server;
+  const quote = (line: number | undefined) => (line === undefined ? undefined : source.quote(line));
   return {
     name,
     origin,
     network: neighbours === "untold" || neighbours?.length === 0 ? "own" : neighbours && "named",
     setup,
     scaled,
-    missingServerList: unlisted === undefined ? undefined : source.quote(unlisted),
+    missingServerList: quote(unlisted),
+    workload: workload && { ...workload, withoutList: quote(workload.withoutList) },
     wrongPortAddresses: miscalled.map(({ line, ...one }) => ({ ...one, evidence: source.quote(line) })),
     badVariables: badVariables.map(({ line, ...one }) => ({
       ...one,

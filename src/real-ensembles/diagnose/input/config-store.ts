@@ -76,6 +76,7 @@ export class ConfigStore {
     this.objects.push({ ...objects, file, lines: splitLines(text) });
     if (this.configs.some(({ origin, file: other }) => (origin ?? other) === file)) return;
     for (const { name, settings } of objects.sets.filter((set) => set.settings.length > 0)) {
+      if (this.configs.some(({ container }) => container?.name === name && container.evidence.file === file)) continue;
       const config = parseConfig(`${file} (${name})`, new SourceText({ file, text }), settings);
       this.configs.push({ ...config, origin: file, isPartial: true });
     }
@@ -97,6 +98,10 @@ export class ConfigStore {
       .flatMap(({ unevaluated }) => unevaluated)
       .filter(({ kind }) => kind !== "config" || !hasPlainConfig);
     return [...new Map(all.map((one) => [`${one.kind} ${one.name}`, one])).values()];
+  }
+
+  get hasManifests(): boolean {
+    return this.containers.some(({ workload }) => workload) || this.objects.some(({ sets }) => sets.length > 0);
   }
 
   addEpoch(file: string, text: string): void {

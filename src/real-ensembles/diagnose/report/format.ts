@@ -7,7 +7,7 @@ import type { Finding } from "../model/finding.ts";
 import { describeFinding } from "./describe-finding.ts";
 import type { DiagnoseMessages } from "./messages.en.ts";
 import { sanitizeDeep } from "./render-findings.ts";
-import { buildDiagnosisBlocks } from "./render-report.ts";
+import { buildDiagnosisBlocks, listUnchecked } from "./render-report.ts";
 import { diagnoseMessagesOf } from "./translations.ts";
 
 type JsonForm<T> = Omit<T, "findings" | "explained"> & {
@@ -77,8 +77,7 @@ function renderGithubAnnotations(diagnosis: Diagnosis, messages: DiagnoseMessage
     const { why, get } = messages.doubt(messages.createNames(names), sanitizeDeep(verdict.doubt), service);
     lines.push(`::warning title=undecided::${escapeData(`${messages.undecided(why)}\n${wordAdvice(get)}`)}`);
   }
-  if (diagnosis.unchecked)
-    lines.push(`::notice title=unchecked::${escapeData(messages.unchecked(sanitizeDeep(diagnosis.unchecked)))}`);
+  for (const text of listUnchecked(diagnosis, messages)) lines.push(`::notice title=unchecked::${escapeData(text)}`);
   return lines.map((line) => `${line}\n`).join("");
 }
 

@@ -144,6 +144,8 @@ export type ConfigFinding =
       readonly kind: "no-server-list";
       /** The names of the containers. Empty if one of them has no name. */
       readonly hosts: readonly string[];
+      /** Present if each container is a Kubernetes workload of its own, such as a Deployment. */
+      readonly areWorkloads?: true;
       readonly id: string;
       readonly list: string;
       /** Present if the containers are replicas of one service, and so all start from the same definition. */

@@ -9,13 +9,16 @@ import type { FindingOf } from "../../model/finding.ts";
 import { stripPort } from "../../parse/addresses.ts";
 import { isIdVariable } from "../../parse/setting-mistakes.ts";
 
-function serverListFix({ hosts, id, list: variable, scaled }: FindingOf<"no-server-list">): Advice {
+function serverListFix({ hosts, id, list: variable, scaled, areWorkloads }: FindingOf<"no-server-list">): Advice {
   if (scaled)
     return advice`${uniqueReplicaIdsFix(scaled, { id, list: variable })} If this is only for testing, you can run a single replica instead.`;
   const note = hosts.length > 0 ? "" : " (one entry for each container)";
+  const services = areWorkloads
+    ? " Each of these hosts needs a headless Service with publishNotReadyAddresses: true."
+    : "";
   if (id === "")
-    return `This image can only run a standalone server. Use an image that supports ensembles, such as zookeeper:3.9. Give each container its own ZOO_MY_ID, and give all containers the same ZOO_SERVERS: ${formatImageServerList("ZOO_MY_ID", orExampleHosts(hosts))}${note}. If this is only for testing, you can run a single server instead.`;
-  return `Give each container its own ${id} (1, 2, …), and give all containers the same ${variable}: ${formatImageServerList(id, orExampleHosts(hosts))}${note}. If this is only for testing, you can run a single server instead.`;
+    return `This image can only run a standalone server. Use an image that supports ensembles, such as zookeeper:3.9. Give each container its own ZOO_MY_ID, and give all containers the same ZOO_SERVERS: ${formatImageServerList("ZOO_MY_ID", orExampleHosts(hosts))}${note}.${services} If this is only for testing, you can run a single server instead.`;
+  return `Give each container its own ${id} (1, 2, …), and give all containers the same ${variable}: ${formatImageServerList(id, orExampleHosts(hosts))}${note}.${services} If this is only for testing, you can run a single server instead.`;
 }
 
 export const messages = {

@@ -8,12 +8,15 @@ import type { FindingOf } from "../../model/finding.ts";
 import { stripPort } from "../../parse/addresses.ts";
 import { isIdVariable } from "../../parse/setting-mistakes.ts";
 
-function serverListFix({ hosts, id, list: variable, scaled }: FindingOf<"no-server-list">): Advice {
+function serverListFix({ hosts, id, list: variable, scaled, areWorkloads }: FindingOf<"no-server-list">): Advice {
   if (scaled) return advice`${uniqueReplicaIdsFix(scaled, { id, list: variable })}如果只是试用，一台就够了。`;
   const note = hosts.length > 0 ? "" : "（每个容器写一项）";
+  const services = areWorkloads
+    ? "其中每个主机名都要有对应的 Headless Service，并设置 publishNotReadyAddresses: true。"
+    : "";
   if (id === "")
-    return `这个镜像只能单机运行。换用支持集群的镜像，例如 zookeeper:3.9，为每个容器设置各自的 ZOO_MY_ID，并都设置 ZOO_SERVERS：${formatImageServerList("ZOO_MY_ID", orExampleHosts(hosts))}${note}。如果只是试用，一台就够了。`;
-  return `为每个容器设置各自的 ${id}（1、2……），并都设置相同的 ${variable}：${formatImageServerList(id, orExampleHosts(hosts))}${note}。如果只是试用，一台就够了。`;
+    return `这个镜像只能单机运行。换用支持集群的镜像，例如 zookeeper:3.9，为每个容器设置各自的 ZOO_MY_ID，并都设置 ZOO_SERVERS：${formatImageServerList("ZOO_MY_ID", orExampleHosts(hosts))}${note}。${services}如果只是试用，一台就够了。`;
+  return `为每个容器设置各自的 ${id}（1、2……），并都设置相同的 ${variable}：${formatImageServerList(id, orExampleHosts(hosts))}${note}。${services}如果只是试用，一台就够了。`;
 }
 
 export const messages = {

@@ -1,6 +1,8 @@
+import { looksLikeEnsemble } from "../../../../core/formats/containers/compose-network.ts";
 import { groupBy } from "../../../../core/trace/lists.ts";
 import type { Rule } from "../../engine/rule.ts";
-import { findingFromFiles } from "../../facts/facts.ts";
+import type { Container } from "../../evidence/containers.ts";
+import { type Facts, findingFromFiles } from "../../facts/facts.ts";
 
 export const noServerListRule: Rule<"no-server-list"> = {
   kind: "no-server-list",
@@ -10,13 +12,14 @@ export const noServerListRule: Rule<"no-server-list"> = {
   severities: ["error"],
   needs: ["containers"],
   basis: "inferred",
-  check({ containers }) {
-    const all = containers.flatMap(({ name, setup, missingServerList, scaled }) =>
-      setup && missingServerList ? [{ name, setup, unlisted: missingServerList, scaled }] : [],
+  check(facts) {
+    const containers = [...facts.containers, ...findSeparateWorkloads(facts)];
+    const all = containers.flatMap(({ name, setup, missingServerList, scaled, workload }) =>
+      setup && missingServerList ? [{ name, setup, unlisted: missingServerList, scaled, workload }] : [],
     );
     return groupBy(all, ({ setup, scaled }) => `${setup.list} ${setup.id} ${scaled?.as} ${scaled?.name}`).map(
       (group) => {
-        const [{ setup, scaled }] = group;
+        const [{ setup, scaled, workload }] = group;
         const lines = scaled ? [group[0].unlisted] : group.map(({ unlisted }) => unlisted);
         const hosts = scaled ? [scaled.name] : namesOf(group);
         const detail = {
@@ -25,6 +28,7 @@ export const noServerListRule: Rule<"no-server-list"> = {
           id: setup.id,
           list: setup.list,
           ...(scaled && { scaled }),
+          ...(workload && !scaled && { areWorkloads: true }),
         } as const;
         return findingFromFiles("error", [], lines, detail);
       },
@@ -32,8 +36,20 @@ export const noServerListRule: Rule<"no-server-list"> = {
   },
 };
 
+/** The workloads of one ensemble may each have their own file, so the reader of a manifest cannot tell. */
+function findSeparateWorkloads({ containers, objects }: Facts): Container[] {
+  const standalone = containers.filter(({ workload }) => workload?.withoutList);
+  const lines = objects.flatMap((manifest) => manifest.lines);
+  return groupBy(standalone, ({ workload }) => workload?.namespace)
+    .map((group) => groupBy(group, ({ name }) => name).map(([first]) => first))
+    .filter((group) => looksLikeEnsemble(namesOf(group), lines))
+    .flatMap((group) =>
+      group.map((container) => ({ ...container, missingServerList: container.workload?.withoutList })),
+    );
+}
+
 /** Empty if a container has no name, because a server list of only the others would be wrong. */
 function namesOf(containers: readonly { readonly name: string | undefined }[]): string[] {
   const names = containers.map(({ name }) => name);
-  return names.every((name) => name !== undefined) ? names : [];
+  return names.every((name) => name !== undefined) ? [...new Set(names)] : [];
 }
