@@ -87,7 +87,9 @@ function toUnnamedFinding(
 ): Finding {
   const ids = sortUnique(servers.map(({ id }) => id));
   const hosts = [...new Set(servers.flatMap(({ endpoints }) => endpoints.map(({ host }) => host)))];
-  return findingFromFiles("error", [], lines, { kind: "pods-unnamed", set: name, service, ids, hosts, ...detail });
+  // CoreDNS also resolves the pods of a Service that is not headless.
+  const severity = detail.why === "address" ? "warning" : "error";
+  return findingFromFiles(severity, [], lines, { kind: "pods-unnamed", set: name, service, ids, hosts, ...detail });
 }
 
 function lineAt({ file, lines }: ManifestFile, line: number): Evidence {

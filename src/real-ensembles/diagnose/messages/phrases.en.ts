@@ -219,6 +219,16 @@ export function uniqueReplicaIdsFix({ as, name }: Scaled, { id, list: variable }
   )}.`;
 }
 
+export const correctOldMyid =
+  "If a volume already has a myid file, correct that file too, because the image may keep it.";
+
+/** Kubernetes refuses the type OnDelete while the StatefulSet has the default rollingUpdate. */
+export const replacePodsByHand =
+  "set the StatefulSet's updateStrategy to OnDelete, remove its rollingUpdate field (kubectl edit), and delete one pod at a time";
+
+export const startPodsTogether =
+  "If Kubernetes does not create a pod because an earlier pod is not ready, set podManagementPolicy: Parallel. That field cannot be edited: delete the StatefulSet with --cascade=orphan, which keeps its pods, and create it again.";
+
 /** A server does not start if its zoo.cfg has both server lines and dynamicConfigFile. */
 export const serverListFile = "zoo.cfg (or to its dynamicConfigFile, if it sets one)";
 

@@ -28,8 +28,11 @@ const restarts: { readonly [K in Kind]?: Restart | ((finding: FindingOf<K>) => R
   "bad-greeting": ({ speaks }) => isOneOf(speaks, "newer", "ipv6", "tls") && "restart",
   "bad-server-line": "restart",
   "bad-variable": "recreate",
-  "cannot-bind": (finding) =>
-    !isOneOf(chooseBindFix(finding).kind, "started-twice", "probably-started-twice") && "start",
+  "cannot-bind": (finding) => {
+    const { kind } = chooseBindFix(finding);
+    if (kind === "id-not-set") return "recreate";
+    return !isOneOf(kind, "started-twice", "probably-started-twice") && "start";
+  },
   "cannot-follow": ({ cause }) => {
     if (isOneOf(cause, "closed", "read-timeout")) return "tune";
     return !isOneOf(cause, "unreachable", "other", "leader-older") && "restart";
@@ -84,6 +87,7 @@ const restarts: { readonly [K in Kind]?: Restart | ((finding: FindingOf<K>) => R
   "tls-differs": "restart",
   "too-many-connections": "tune",
   "unit-returns": "start",
+  unpublished: "recreate",
   unreachable: ({ fronted }) => fronted === true && "restart",
   unresolved: "restart",
   "weightless-group": "restart",
@@ -91,18 +95,18 @@ const restarts: { readonly [K in Kind]?: Restart | ((finding: FindingOf<K>) => R
 };
 
 interface Setup {
-  /** Whether the servers get their settings from the variables of a container. */
-  readonly hasVariables: boolean;
+  /** Whether the servers get their settings from the variables of a container, or run in pods. */
+  readonly needsNewContainer: boolean;
   readonly isStandalone: boolean;
 }
 
-export function chooseRestart(finding: Finding, { hasVariables, isStandalone }: Setup): Restart | undefined {
+export function chooseRestart(finding: Finding, { needsNewContainer, isStandalone }: Setup): Restart | undefined {
   // TypeScript cannot tell that the entry for `kind` accepts this finding.
   const entry = restarts[finding.kind] as Restart | ((finding: Finding) => Restart | false) | undefined;
   const restart = typeof entry === "function" ? entry(finding) : entry;
   if (!restart) return undefined;
-  if (restart === "tune") return hasVariables ? "tune-container" : "tune";
-  if (hasVariables || restart === "recreate") return isStandalone ? "recreate-alone" : "recreate";
+  if (restart === "tune") return needsNewContainer ? "tune-container" : "tune";
+  if (needsNewContainer || restart === "recreate") return isStandalone ? "recreate-alone" : "recreate";
   // Only a log shows that the server has stopped. It may still run with an earlier version of its files.
   if (restart === "start" && finding.first !== null) return "start";
   return isStandalone ? "restart-alone" : "restart";

@@ -2,7 +2,13 @@ import { list, plural, pluralForm } from "../../../../core/messages/grammar.en.t
 import { type Advice, advice, command, numberSteps, setting } from "../../messages/advice.ts";
 import type { Messages } from "../../messages/catalog.ts";
 import { formatCorrectedServerList, formatImageServerList, orExampleHosts } from "../../messages/format.ts";
-import { uniqueReplicaIdsFix, verb, withQuorumState } from "../../messages/phrases.en.ts";
+import {
+  correctOldMyid,
+  replacePodsByHand,
+  startPodsTogether,
+  uniqueReplicaIdsFix,
+  withQuorumState,
+} from "../../messages/phrases.en.ts";
 import { addStepsForExistingData } from "../../messages/procedures.en.ts";
 import { restartInTurn } from "../../messages/steps.en.ts";
 import type { FindingOf } from "../../model/finding.ts";
@@ -59,10 +65,7 @@ export const messages = {
     effect: () =>
       "Two pods were probably out of the ensemble at the same time. If the remaining servers are not a quorum, no clients are served until one of the two pods has rejoined.",
     fix: () =>
-      advice`Do not delete any data. Follow these steps:${numberSteps([
-        "Wait until the pods are running. The servers then elect a leader automatically.",
-        "Before the next update, give the StatefulSet a readinessProbe that succeeds only if the output of srvr has a Mode line. Alternatively, set updateStrategy to OnDelete and delete one pod at a time, with the leader last. Wait for each pod to rejoin before you delete the next pod.",
-      ])}`,
+      `Wait until the pods are running: the servers then elect a leader. Do not delete any data.\nFor the next update, ${replacePodsByHand}, with the leader last. Wait for each pod to rejoin before you delete the next pod.`,
   },
   "host-port": {
     what: ({ addresses, port }) =>
@@ -109,7 +112,8 @@ export const messages = {
       scaled
         ? "Each server runs standalone with its own data, so a client sees different data depending on which server it reaches."
         : "Each server runs standalone with its own data.",
-    fix: (finding, names) => addStepsForExistingData(names, finding, serverListFix(finding)),
+    fix: (finding, names) =>
+      addStepsForExistingData(names, finding, advice`${serverListFix(finding)} ${correctOldMyid}`),
   },
   "no-such-host": {
     what: ({ ids, hosts, self, contained, known, isolated }, names) => {
@@ -143,8 +147,10 @@ export const messages = {
         return `The host names in the server lines use the Service ${wanted}, but the StatefulSet ${set} has "serviceName: ${has}".`;
       return `The Service ${service} of the StatefulSet ${set} is not headless (it lacks "clusterIP: None").`;
     },
-    effect: ({ set, service, ids, hosts }, names) =>
-      `Names such as ${hosts[0] ?? `${set}-0.${service}`} do not resolve, so ${ids.length === 0 ? "the servers" : names.of(ids)} cannot be reached.`,
+    effect: ({ why, set, service, ids, hosts }, names) =>
+      why === "address"
+        ? `Names such as ${hosts[0] ?? `${set}-0.${service}`} may not resolve. That depends on the cluster's DNS server.`
+        : `Names such as ${hosts[0] ?? `${set}-0.${service}`} do not resolve, so ${ids.length === 0 ? "the servers" : names.of(ids)} cannot be reached.`,
     fix: ({ why, set, service, wanted, has }) => {
       if (why === "selector")
         return advice`Change the selector of the Service to the labels of the pods${has ? ` (${has})` : ""}. Check that ${command(`kubectl get endpoints ${service}`)} then lists the pods. No restart is needed.`;
@@ -154,7 +160,7 @@ export const messages = {
   },
   "scaled-down": {
     what: ({ set, count, missing }, names) =>
-      `${names.opening(missing)} ${verb(missing, "is", "are")} not running. The StatefulSet ${set} is scaled to ${plural(count, "replica")}, but the configuration lists more servers.`,
+      `The StatefulSet ${set} is scaled to ${plural(count, "replica")}, which leaves no pod for ${names.of(missing)}.`,
     effect: ({ missing, standing, unknownImage }, names) => {
       const effect = withQuorumState(names, `${names.of(missing)} cannot vote`, standing);
       return unknownImage ? `${effect} This assumes that the image reads the server list.` : effect;
@@ -163,7 +169,7 @@ export const messages = {
       const checkFirst = unknownImage
         ? advice`First check that the image ${unknownImage} reads the server list: run ${command("zkServer.sh status")} in a pod. If it prints "Mode: standalone", stop here, because each new pod would keep its own data. `
         : "";
-      return advice`${checkFirst}Do not change the data or the server lines. Scale the StatefulSet up: ${command(`kubectl ${namespace === "" ? "" : `-n ${namespace} `}scale statefulset ${set} --replicas=${wanted}`)}. If an operator or a Helm chart manages the StatefulSet, set the same number of replicas there.`;
+      return advice`${checkFirst}Scale the StatefulSet up: ${command(`kubectl ${namespace === "" ? "" : `-n ${namespace} `}scale statefulset ${set} --replicas=${wanted}`)}. If an operator, Helm or Kustomize manages the StatefulSet, check the number of replicas there. Do not change the data or the server lines.\n${startPodsTogether}`;
     },
   },
   sidecar: {

@@ -2,7 +2,13 @@ import { list } from "../../../../core/messages/grammar.zh-CN.ts";
 import { type Advice, advice, command, numberSteps, setting } from "../../messages/advice.ts";
 import type { Messages } from "../../messages/catalog.ts";
 import { formatCorrectedServerList, formatImageServerList, orExampleHosts } from "../../messages/format.ts";
-import { uniqueReplicaIdsFix, withQuorumState } from "../../messages/phrases.zh-CN.ts";
+import {
+  correctOldMyid,
+  replacePodsByHand,
+  startPodsTogether,
+  uniqueReplicaIdsFix,
+  withQuorumState,
+} from "../../messages/phrases.zh-CN.ts";
 import { addStepsForExistingData } from "../../messages/procedures.zh-CN.ts";
 import type { FindingOf } from "../../model/finding.ts";
 import { stripPort } from "../../parse/addresses.ts";
@@ -54,10 +60,7 @@ export const messages = {
     effect: () =>
       "两个 Pod 很可能同时不在集群中。如果剩余的服务器不过半，在这两个 Pod 之一重新加入之前，集群无法提供服务。",
     fix: () =>
-      advice`不要删除任何数据。按以下步骤处理：${numberSteps([
-        "等待所有 Pod 运行起来，服务器会自动选出 Leader。",
-        "下次更新之前，为 StatefulSet 设置 readinessProbe，仅当 srvr 的响应中有 Mode 行时才算就绪。也可以把 updateStrategy 设为 OnDelete，逐个删除 Pod，等上一个重新加入后再删下一个，最后删除 Leader。",
-      ])}`,
+      `等待所有 Pod 运行起来，服务器会自动选出 Leader。不要删除任何数据。\n下次更新时，${replacePodsByHand}，最后删除 Leader。等上一个 Pod 重新加入后，再删除下一个。`,
   },
   "host-port": {
     what: ({ addresses, port }) =>
@@ -102,7 +105,8 @@ export const messages = {
       scaled
         ? "各服务器以单机模式运行，数据互不同步，客户端连到不同的服务器会看到不同的数据。"
         : "各服务器以单机模式运行，数据互不同步。",
-    fix: (finding, names) => addStepsForExistingData(names, finding, serverListFix(finding)),
+    fix: (finding, names) =>
+      addStepsForExistingData(names, finding, advice`${serverListFix(finding)}${correctOldMyid}`),
   },
   "no-such-host": {
     what: ({ ids, hosts, self, contained, known, isolated }, names) => {
@@ -134,8 +138,10 @@ export const messages = {
         return `server 行中的主机名用的是 Service ${wanted}，而 StatefulSet ${set} 的 serviceName 是 ${has}。`;
       return `StatefulSet ${set} 的 Service ${service} 不是 Headless Service（缺少 clusterIP: None）。`;
     },
-    effect: ({ set, service, ids, hosts }, names) =>
-      `${hosts[0] ?? `${set}-0.${service}`} 这样的名字无法解析：连不上${ids.length === 0 ? "这些服务器" : ` ${names.of(ids)}`}。`,
+    effect: ({ why, set, service, ids, hosts }, names) =>
+      why === "address"
+        ? `${hosts[0] ?? `${set}-0.${service}`} 这样的名字可能无法解析，这取决于集群的 DNS 服务器。`
+        : `${hosts[0] ?? `${set}-0.${service}`} 这样的名字无法解析：连不上${ids.length === 0 ? "这些服务器" : ` ${names.of(ids)}`}。`,
     fix: ({ why, set, service, wanted, has }) => {
       if (why === "selector")
         return advice`把 Service 的 selector 改成 Pod 的标签${has ? `（${has}）` : ""}，之后 ${command(`kubectl get endpoints ${service}`)} 应当列出这些 Pod。Pod 不必重启。`;
@@ -146,7 +152,7 @@ export const messages = {
   },
   "scaled-down": {
     what: ({ set, count, missing }, names) =>
-      `${names.of(missing)} 没有运行：StatefulSet ${set} 的副本数是 ${count}，少于配置中的服务器数。`,
+      `StatefulSet ${set} 的副本数是 ${count}，因此 ${names.of(missing)} 没有对应的 Pod。`,
     effect: ({ missing, standing, unknownImage }, names) => {
       const effect = withQuorumState(names, `${names.of(missing)} 不能投票`, standing);
       return unknownImage ? `${effect}以上假定镜像会读取服务器列表。` : effect;
@@ -155,7 +161,7 @@ export const messages = {
       const checkFirst = unknownImage
         ? advice`先确认镜像 ${unknownImage} 会读取服务器列表：在 Pod 中运行 ${command("zkServer.sh status")}。如果输出“Mode: standalone”，就不要扩容，否则每个新 Pod 都会各存一份数据。`
         : "";
-      return advice`${checkFirst}数据和 server 行都不要动。恢复副本数：${command(`kubectl ${namespace === "" ? "" : `-n ${namespace} `}scale statefulset ${set} --replicas=${wanted}`)}。如果该 StatefulSet 由 operator 或 Helm chart 管理，在那里也要设成这个数。`;
+      return advice`${checkFirst}恢复副本数：${command(`kubectl ${namespace === "" ? "" : `-n ${namespace} `}scale statefulset ${set} --replicas=${wanted}`)}。如果该 StatefulSet 由 operator、Helm 或 Kustomize 管理，请核对那里的副本数。数据和 server 行都不要动。\n${startPodsTogether}`;
     },
   },
   sidecar: {

@@ -5,9 +5,9 @@ import { findingsOf } from "../../facts/facts.ts";
 export const podsUnnamedRule: Rule<"pods-unnamed"> = {
   kind: "pods-unnamed",
   summary:
-    "The pod names in the server lines do not exist in DNS. The Kubernetes Service selects other pods or is not " +
-    "headless, or the server lines name the wrong Service.",
-  severities: ["error"],
+    "The pod names in the server lines do not exist in DNS. The Kubernetes Service selects other pods, or the " +
+    "server lines name the wrong Service. A Service that is not headless gets a warning, because the names may resolve.",
+  severities: ["error", "warning"],
   needs: ["containers"],
   basis: "observed",
   check: (facts) => findingsOf("pods-unnamed", checkStatefulSets, facts),

@@ -3,7 +3,14 @@ import { type Advice, advice, command, numberSteps } from "../../messages/advice
 import type { Messages } from "../../messages/catalog.ts";
 import { shortenFileLabels } from "../../messages/format.ts";
 import type { Names } from "../../messages/names.ts";
-import { copiesOf, reconfigNeeds, serverListFile, uniqueReplicaIdsFix, verb } from "../../messages/phrases.en.ts";
+import {
+  copiesOf,
+  correctOldMyid,
+  reconfigNeeds,
+  serverListFile,
+  uniqueReplicaIdsFix,
+  verb,
+} from "../../messages/phrases.en.ts";
 import { moveDataDir } from "../../messages/procedures.en.ts";
 import { initial, restart, restartInTurn, start, startAgain, stop } from "../../messages/steps.en.ts";
 import { hasByteOrderMark } from "../../parse/setting-mistakes.ts";
@@ -51,9 +58,8 @@ export const messages = {
     effect: ({ free }) =>
       `If several servers have the same id, only one of them can take part in elections.${free.length === 0 ? "" : ` No server has the ${pluralForm(free, "id", "ids")} ${list(free)}.`}`,
     fix: ({ how, setup, scaled }, names, { mayHave }) => {
-      if (setup && scaled) return uniqueReplicaIdsFix(scaled, setup);
-      if (setup)
-        return `Give each container its own ${setup.id}. If the myid file in a volume still has the old id afterwards, correct that file too.`;
+      if (setup && scaled) return advice`${uniqueReplicaIdsFix(scaled, setup)} ${correctOldMyid}`;
+      if (setup) return `Give each container its own ${setup.id}. ${correctOldMyid}`;
       if (how === "connection")
         return numberSteps([
           advice`Compare the myid files of all servers (ZOO_MY_ID in containers). Correct any duplicate, and ${restart(names, [], "restart that server")}.`,
@@ -159,9 +165,9 @@ export const messages = {
       if (refused)
         return `If the refused reconfiguration was meant to add ${names.of(ids)}, fix the cause of the refusal, and run the reconfiguration again. Otherwise correct ${myids}.`;
       if (setup?.isNumbered)
-        return `The image gives the server id 1 to the first address in ${setup.list}, the id 2 to the second address, and so on. ${setup.id === "ZOO_SERVER_ID" ? `Add the id after each address (HOST:2888:3888::${id}), or set` : "Set"} ${setup.id} to the server's position in that list.`;
+        return `The image gives the server id 1 to the first address in ${setup.list}, the id 2 to the second address, and so on. ${setup.id === "ZOO_SERVER_ID" ? `Add the id after each address (HOST:2888:3888::${id}), or set` : "Set"} ${setup.id} to the server's position in that list. ${correctOldMyid}`;
       if (setup)
-        return `Correct ${setup.id}, or add the missing ${pluralForm(ids, "server", "servers")} to ${setup.list} in all containers.`;
+        return `Correct ${setup.id}, or add the missing ${pluralForm(ids, "server", "servers")} to ${setup.list} in all containers. ${correctOldMyid}`;
       if (removed)
         return advice`${names.of(id)} was a member of the ensemble before, so its myid file is right. If ${names.of(id)} was removed on purpose, leave ${names.of(id)} stopped. To add ${names.of(id)} again without dynamic reconfiguration, add server.${id} to ${serverListFile} on every server. With dynamic reconfiguration, follow these steps:${addByReconfig(names, id, "server list")}`;
       if (dynamic)

@@ -46,6 +46,7 @@ export const unresolvedRule: Rule<"unresolved"> = {
     },
     {
       anyOf: ["no-such-host", "pods-unnamed"],
+      errorsOnly: true,
       because: "The deployment files show why the names do not exist.",
       when: (effect, _cause, context) =>
         effect.hosts.length > 0 && includesAll(undefinedHosts(context.others), effect.hosts),

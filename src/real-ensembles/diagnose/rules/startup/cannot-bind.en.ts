@@ -4,9 +4,9 @@ import { chooseBindFix } from "../../messages/bind-fix.ts";
 import type { Messages } from "../../messages/catalog.ts";
 import { formatImageServerList, isPodHost, portSettings } from "../../messages/format.ts";
 import { serverKey } from "../../messages/names.ts";
-import { portPurposes, verb } from "../../messages/phrases.en.ts";
+import { correctOldMyid, portPurposes, verb } from "../../messages/phrases.en.ts";
 import { replaceStandalone } from "../../messages/procedures.en.ts";
-import { initial, restart, restartEach, startAgain, stop } from "../../messages/steps.en.ts";
+import { initial, restart, startAgain, stop } from "../../messages/steps.en.ts";
 
 const cannotBind: Messages["cannot-bind"] = {
   what: ({ sids, port, address, why, holder, loner, swapped, serves, presumed }, names) => {
@@ -54,10 +54,7 @@ const cannotBind: Messages["cannot-bind"] = {
       case "containers-apart":
         return `A container cannot listen on the host's address. In ${fix.variable} of each container, write 0.0.0.0 for the container's own entry (0.0.0.0:2888:3888), and keep the other entries. Or use the host network (network_mode: host, --network host).`;
       case "id-not-set":
-        return advice`${fix.variable} is not set, so every container has id 1.${numberSteps([
-          `Set the id of each container to the number N in its own server.N line (-e ${fix.variable}=N).`,
-          advice`${restartEach("Recreate the containers")}, keeping the data volumes.`,
-        ])}`;
+        return `Set the id of each container to the number N in its own server.N line (-e ${fix.variable}=N). ${fix.variable} is not set, so every container has id 1. ${correctOldMyid}`;
       case "started-twice":
         return advice`Use ${command("zkServer.sh restart")}, or the service manager, to ${restart(names, sids)}.`;
       case "probably-started-twice":

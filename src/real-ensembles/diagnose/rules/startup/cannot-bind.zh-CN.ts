@@ -5,7 +5,7 @@ import { chooseBindFix } from "../../messages/bind-fix.ts";
 import type { Messages } from "../../messages/catalog.ts";
 import { formatImageServerList, isPodHost, portSettings } from "../../messages/format.ts";
 import { serverKey } from "../../messages/names.ts";
-import { portPurposes } from "../../messages/phrases.zh-CN.ts";
+import { correctOldMyid, portPurposes } from "../../messages/phrases.zh-CN.ts";
 import { replaceStandalone, restart } from "../../messages/procedures.zh-CN.ts";
 import { start } from "../../messages/steps.zh-CN.ts";
 
@@ -54,7 +54,7 @@ const cannotBind: Messages["cannot-bind"] = {
       case "containers-apart":
         return `在每个容器的 ${fix.variable} 中，把它自己的那一项写成 0.0.0.0（0.0.0.0:2888:3888），其他各项不变，因为容器无法监听宿主机的地址。也可以让容器使用宿主机的网络（network_mode: host，--network host）。`;
       case "id-not-set":
-        return advice`没有设置 ${fix.variable}，所以每台的 ID 都是 1。${numberSteps([`为每个容器设置各自的 ID，即对应 server.N 行的编号 N（-e ${fix.variable}=N）。`, "重建容器，并保留数据卷。"])}`;
+        return `为每个容器设置各自的 ID，即对应 server.N 行的编号 N（-e ${fix.variable}=N）。现在没有设置 ${fix.variable}，所以每台的 ID 都是 1。${correctOldMyid}`;
       case "started-twice":
         return advice`需要时，用 ${command("zkServer.sh restart")} 或服务管理器${restart(names, sids)}。`;
       case "probably-started-twice":

@@ -78,7 +78,7 @@ function diskFix(finding: FindingOf<"disk-failed">, names: Names): Advice {
         advice`${initial(start(names, sids))}.`,
       ]);
     case "sealed":
-      return "A mounted ConfigMap is read-only. With readOnlyRootFilesystem, the container's own files are read-only too. Mount a writable volume (emptyDir) at the path in the error, or remove the startup step that writes to that path.";
+      return "Mount a writable volume at the path in the error, or remove the startup step that writes to that path. A volume for data must be persistent. A mounted ConfigMap is read-only. With readOnlyRootFilesystem, the container's own files are read-only too.";
     case "denied":
       return {
         log: advice`Set ZOO_LOG_DIR to a folder that is writable for the ZooKeeper user, then ${start(names, sids)}.`,

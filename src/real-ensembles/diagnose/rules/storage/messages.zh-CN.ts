@@ -191,7 +191,7 @@ export const messages = {
           advice`${start(names, sids, `启动${names.affected(sids).trimEnd()}`)}。`,
         ]),
         sealed:
-          "容器中的 ConfigMap 不可写；设置了 readOnlyRootFilesystem 时，容器自己的文件也不可写。请在报错的路径上挂载可写的卷（emptyDir），或去掉启动过程中写入该路径的步骤。",
+          "请在报错的路径上挂载可写的卷，或去掉启动过程中写入该路径的步骤。存放数据的卷必须是持久卷。容器中的 ConfigMap 不可写；设置了 readOnlyRootFilesystem 时，容器自己的文件也不可写。",
         denied: {
           log: advice`把 ZOO_LOG_DIR 设为运行 ZooKeeper 的用户可写的目录，再${start(names, sids, `启动${names.affected(sids).trimEnd()}`)}。`,
           config: advice`让运行 ZooKeeper 的用户能写入该文件及其所在目录（chown），或在那里挂载可写的卷，再${start(names, sids, `启动${names.affected(sids).trimEnd()}`)}。`,
