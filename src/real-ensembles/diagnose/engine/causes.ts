@@ -28,6 +28,19 @@ export function separateCausesFromEffects(
   return { causes: findings.filter((one) => roots.has(one)), explained: findings.filter((one) => !roots.has(one)) };
 }
 
+/** Without a leader, a warning is not enough: unless another error is reported, the lack of service is. */
+export function revealOutage(
+  { causes, explained }: LinkedFindings,
+  isLastingError: (finding: Finding) => boolean,
+  ensemble: Ensemble,
+  rules: RuleSet,
+): LinkedFindings {
+  if (ensemble.leader !== null || causes.some(isLastingError)) return { causes, explained };
+  const outages = explained.filter((finding) => rules.hasTag(finding, "no-service") && isLastingError(finding));
+  const revealed = separateCausesFromEffects(outages, ensemble, rules).causes;
+  return { causes: [...causes, ...revealed], explained: explained.filter((finding) => !revealed.includes(finding)) };
+}
+
 /** A problem that is over does not explain one that lasts. It does explain a warning or a loop from its own time. */
 function mayCause(cause: Finding, effect: Finding): boolean {
   // These warnings are about the next start.

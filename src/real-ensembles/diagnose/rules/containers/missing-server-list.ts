@@ -28,7 +28,7 @@ export const noServerListRule: Rule<"no-server-list"> = {
           id: setup.id,
           list: setup.list,
           ...(scaled && { scaled }),
-          ...(workload && !scaled && { areWorkloads: true }),
+          ...(workload && !scaled && { areWorkloads: true as const }),
         } as const;
         return findingFromFiles("error", [], lines, detail);
       },

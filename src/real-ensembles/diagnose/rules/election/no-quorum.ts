@@ -23,7 +23,7 @@ export const noQuorumRule: Rule<"no-quorum"> = {
   basis: "observed",
   needsWholeLog: true,
   rank: "symptom",
-  tags: ["symptom-only"],
+  tags: ["symptom-only", "no-service"],
   endsBy: ["closing-status"],
   check: (facts) => findingsOf("no-quorum", findStalledElections, facts),
   servers: { absent: missingSids },

@@ -15,7 +15,7 @@ export const noAnswerRule: Rule<"no-answer"> = {
   severities: ["error", "warning"],
   needs: ["status output"],
   basis: "observed",
-  tags: ["symptom-only", "seen-from-outside"],
+  tags: ["symptom-only", "no-service", "seen-from-outside"],
   check(facts) {
     const unanswered = responsesInMode("unreachable", facts);
     if (unanswered.length === 0) return [];

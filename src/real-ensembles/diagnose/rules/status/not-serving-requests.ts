@@ -19,7 +19,7 @@ export const notServingRule: Rule<"not-serving"> = {
   needs: ["server logs", "status output"],
   basis: "observed",
   rank: "symptom",
-  tags: ["symptom-only", "seen-from-outside"],
+  tags: ["symptom-only", "no-service", "seen-from-outside"],
   // Brief rejections are reported only from an excerpt, which may lack their repeats.
   endsBy: (finding) => (durationMs(finding) < graceMs ? ["service"] : ["service", "no-repeat"]),
   // Servers reject clients during every election.

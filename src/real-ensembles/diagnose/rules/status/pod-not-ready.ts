@@ -8,7 +8,7 @@ export const notReadyRule: Rule<"not-ready"> = {
   needs: ["status output"],
   basis: "observed",
   rank: "symptom",
-  tags: ["symptom-only"],
+  tags: ["symptom-only", "no-service"],
   check: (facts) => {
     const unready = responsesInMode("unready", facts);
     return unready.length === 0
