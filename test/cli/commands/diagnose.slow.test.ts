@@ -44,8 +44,8 @@ S3 has been missing since 09:53:45. Earlier, the ensemble had 1 outage.
   Cause: S3 stopped.
   09:53:45  Leader S3 stops. (leader-crash/zookeeper-1.log:420)
   09:53:45  S5 leads, and serves clients. (leader-crash/zookeeper-5.log:249)
-  S3 stopped without a known error, so the cause is probably outside ZooKeeper.
-  Check systemd, Kubernetes or the kernel's log.
+  Check systemd, Kubernetes or the kernel's log: S3 stopped without a known
+  error.
 
 Since 09:53:45: S3 serves no clients. This lasts until the end of the logs.
   Cause: the same as above.

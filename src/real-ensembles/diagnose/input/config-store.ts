@@ -18,6 +18,7 @@ import {
   selectActiveConfigs,
 } from "../evidence/zoo-cfg.ts";
 import { findLatestMemberList } from "../facts/membership.ts";
+import type { Diagnosis } from "../model/diagnosis.ts";
 import type { Member } from "../model/member.ts";
 
 export class ConfigStore {
@@ -100,8 +101,10 @@ export class ConfigStore {
     return [...new Map(all.map((one) => [`${one.kind} ${one.name}`, one])).values()];
   }
 
-  get hasManifests(): boolean {
-    return this.containers.some(({ workload }) => workload) || this.objects.some(({ sets }) => sets.length > 0);
+  get manifests(): Diagnosis["manifests"] {
+    const sets = this.objects.flatMap((manifest) => manifest.sets);
+    if (sets.some(({ pods }) => pods.count > 1)) return "statefulset";
+    return sets.length > 0 || this.containers.some(({ workload }) => workload) ? "workloads" : undefined;
   }
 
   addEpoch(file: string, text: string): void {

@@ -224,7 +224,7 @@ export const correctOldMyid =
 
 /** Kubernetes refuses the type OnDelete while the StatefulSet has the default rollingUpdate. */
 export const replacePodsByHand =
-  "set the StatefulSet's updateStrategy to OnDelete, remove its rollingUpdate field (kubectl edit), and delete one pod at a time";
+  "set updateStrategy: {type: OnDelete, rollingUpdate: null} in the StatefulSet's manifest, and delete one pod at a time";
 
 export const startPodsTogether =
   "If Kubernetes does not create a pod because an earlier pod is not ready, set podManagementPolicy: Parallel. That field cannot be edited: delete the StatefulSet with --cascade=orphan, which keeps its pods, and create it again.";

@@ -196,7 +196,7 @@ export function uniqueReplicaIdsFix({ as, name }: Scaled, { id, list: variable }
 export const correctOldMyid = "如果存储卷中已有 myid 文件，也要改正该文件，因为镜像可能会沿用它。";
 
 export const replacePodsByHand =
-  "把 StatefulSet 的 updateStrategy 设为 OnDelete，去掉其中的 rollingUpdate 字段（kubectl edit），再逐个删除 Pod";
+  "在 StatefulSet 的清单中设置 updateStrategy: {type: OnDelete, rollingUpdate: null}，再逐个删除 Pod";
 
 export const startPodsTogether =
   "如果前面的 Pod 没有就绪，导致 Kubernetes 不创建后面的 Pod，请设置 podManagementPolicy: Parallel。该字段不能直接修改：用 --cascade=orphan 删除 StatefulSet（Pod 会保留），再重新创建。";

@@ -4,11 +4,15 @@ import { createNames } from "../../../../src/real-ensembles/diagnose/messages/na
 import { restart, restartEach } from "../../../../src/real-ensembles/diagnose/messages/steps.en.ts";
 import type { Situation } from "../../../../src/real-ensembles/diagnose/model/diagnosis.ts";
 import type { Finding } from "../../../../src/real-ensembles/diagnose/model/finding.ts";
-import { findWarnings, unknownSituation } from "../../../../src/real-ensembles/diagnose/report/check-fix.ts";
+import {
+  findCaution,
+  findPrecondition,
+  unknownSituation,
+} from "../../../../src/real-ensembles/diagnose/report/check-fix.ts";
 import { describeFinding } from "../../../../src/real-ensembles/diagnose/report/describe-finding.ts";
 import { diagnoseMessagesOf } from "../../../../src/real-ensembles/diagnose/report/translations.ts";
 import { checkMessages, findPlainSteps } from "../support/check-finding.ts";
-import { findEditWithoutRestart } from "../support/check-fixes.ts";
+import { findEditWithoutRestart, findMisplacedCautions } from "../support/check-fixes.ts";
 import { samples } from "../support/samples.ts";
 
 const en = diagnoseMessagesOf("en");
@@ -23,40 +27,58 @@ describe("a step that stops a server", () => {
   });
 
   test("gets the same warning in any words", () => {
-    const warningsFor = (text: string) => findWarnings([restart(names, [1], text)], bareQuorum, en, names);
-    expect(warningsFor("restart S1")).toEqual([expect.stringContaining("A step that stops S1 ends the quorum")]);
+    const warningsFor = (text: string) => findCaution([restart(names, [1], text)], bareQuorum, en, names);
+    expect(warningsFor("restart S1")).toContain("stopping S1 ends the quorum");
     expect(warningsFor("reboot the first host")).toEqual(warningsFor("restart S1"));
   });
 
   test("gets a warning in the singular if the quorum depends on only one server", () => {
     const weighted = { ...bareQuorum, needed: [1], spare: [2] };
-    const warnings = findWarnings([restart(names, [1])], weighted, en, names);
-    expect(warnings).toEqual([expect.stringContaining("while S1 keeps running")]);
+    const warnings = findCaution([restart(names, [1])], weighted, en, names);
+    expect(warnings).toContain("while S1 keeps running");
   });
 
   test.each([
     ["en", "while S1 and S2 keep running"],
-    ["zh-CN", "如果不停止 S1、S2"],
+    ["zh-CN", "先别停止 S1、S2"],
   ] as const)("names every server that must keep running, even if it stops only one, in %s", (language, text) => {
     const messages = diagnoseMessagesOf(language);
-    const warnings = findWarnings([restart(names, [1])], bareQuorum, messages, messages.createNames([]));
-    expect(warnings).toEqual([expect.stringContaining(text)]);
+    const warnings = findCaution([restart(names, [1])], bareQuorum, messages, messages.createNames([]));
+    expect(warnings).toContain(text);
   });
 
   test.each([
-    ["en", "If you can bring a missing server back while S1 and S2 keep running, do so first"],
-    ["zh-CN", "如果不停止 S1、S2，也能让掉线的服务器重新加入，请先让它加入"],
+    ["en", "first try to bring a missing server back while S1 and S2 keep running"],
+    ["zh-CN", "先别停止 S1、S2，尽量让掉线的服务器重新加入"],
   ] as const)("waits for a missing server only if the quorum has none to spare, in %s", (language, wait) => {
-    const finding = samples.find(({ kind }) => kind === "follower-silent") ?? expect.fail("no sample");
+    const finding = samples.find(({ kind }) => kind === "ticks-differ") ?? expect.fail("no sample");
     const fixIn = (situation: Situation) => describeFinding(finding, diagnoseMessagesOf(language), { situation }).fix;
     const fourOfFive = [1, 2, 3, 4];
     expect(fixIn(bareQuorum)).toContain(wait);
     expect(fixIn({ ...bareQuorum, running: fourOfFive, spare: fourOfFive, needed: [] })).not.toContain(wait);
   });
 
+  test("has its caution directly before it, in every variant of every rule", () => {
+    const fixes = samples.map((finding) => {
+      const fixIn = (language: "en" | "zh-CN") =>
+        describeFinding(finding, diagnoseMessagesOf(language), { situation: bareQuorum }).fix;
+      return [fixIn("en"), fixIn("zh-CN")] as const;
+    });
+    expect(fixes.filter(([english]) => english.includes("\nCaution: "))).not.toEqual([]);
+    expect([...new Set(fixes.flatMap((both) => findMisplacedCautions(...both)))]).toEqual([]);
+  });
+
+  test("is not ordered for optional tuning", () => {
+    const finding = samples.find(({ kind }) => kind === "leader-silent") ?? expect.fail("no sample");
+    const { fix } = describeFinding(finding, en, { situation: bareQuorum });
+    expect(fix).toMatch(/^Check .* raise syncLimit.* A new setting needs a restart\.$/);
+  });
+
   test("includes an upgrade", () => {
     const finding: Finding = { ...common, kind: "mishap", what: "answer-misread", about: "", reason: null };
-    expect(describeFinding(finding, en, { situation: bareQuorum }).fix).toMatch(/^Caution: .*\nUpgrade the servers/);
+    expect(describeFinding(finding, en, { situation: bareQuorum }).fix).toMatch(
+      /^Caution: [^.]*\. Upgrade the servers/,
+    );
   });
 
   test("does not replace the start of a server that may be down", () => {
@@ -71,8 +93,8 @@ test.each([
   ["stop", 0],
 ] as const)("if the lists may allow two leaders, a %s of a spare server gets %i warnings", (action, count) => {
   const situation = { ...unknownSituation, spare: [1], maySplit: true } as const;
-  const warnings = findWarnings([{ action, target: [1], text: "" }], situation, en, names);
-  expect(warnings).toEqual(Array(count).fill(en.checks.maySplit));
+  const precondition = findPrecondition([{ action, target: [1], text: "" }], situation, en, names);
+  expect(precondition).toBe(count === 1 ? en.checks.maySplit : undefined);
 });
 
 describe("a fix that edits a file", () => {
@@ -101,7 +123,7 @@ describe("a fix that edits a file", () => {
 
   test("restarts servers in turn if only their files are known, and warns about the quorum", () => {
     const { fix } = describeFinding(finding, en, { situation: bareQuorum });
-    expect(fix).toMatch(/^Caution: .*restart the changed servers one at a time/s);
+    expect(fix).toMatch(/^Write .*\nCaution: .*restart the changed servers one at a time/s);
   });
 
   test("recreates containers that get their settings from variables", () => {
@@ -126,7 +148,7 @@ describe("a fix that edits a file", () => {
     });
 
     test("keeps a caution about the quorum", () => {
-      expect(describeFinding(finding, en, { findings: [alone], situation: bareQuorum }).fix).toMatch(/^Caution: /);
+      expect(describeFinding(finding, en, { findings: [alone], situation: bareQuorum }).fix).toMatch(/\nCaution: /);
     });
 
     test.each([{ meant: true }, { past: true }] as const)("keeps the rolling restart of an ensemble (%o)", (change) => {
@@ -140,7 +162,7 @@ describe("a fix that edits a file", () => {
         { ...common, kind: "misread-value", key, keys: [key], read: "a # b", want: "path", comment: true },
         en,
       ).fix;
-    const movesFirst = /move its files there while it is stopped.*After a change, restart/s;
+    const movesFirst = /move the server's files there while it is stopped.*After a change, restart/s;
     expect(misread("dataDir")).toMatch(movesFirst);
     expect(misread("ssl.keyStore.location")).not.toMatch(movesFirst);
     const slowDisk = samples.find(({ kind }) => kind === "slow-disk") ?? expect.fail("no sample");
@@ -150,7 +172,7 @@ describe("a fix that edits a file", () => {
   test("starts servers without a myid file together only if they lost no data, or can copy it from a leader", () => {
     const { fix } = describeFinding({ ...common, kind: "myid-missing", sids: [1, 2], first: logged }, en);
     expect(fix).toContain("do not start those servers together");
-    expect(fix).toMatch(/ If no data was lost, or the other servers have a leader, start S1 and S2 again\.$/);
+    expect(fix).toMatch(/\nIf no data was lost, or the other servers have a leader, start S1 and S2 again\.$/);
   });
 
   test("restarts no server for a client's expired certificate", () => {

@@ -80,7 +80,7 @@ function checkSentences(text: string, isChinese: boolean): void {
   // A command on a line of its own may end the text.
   const sentences = text.trimStart().replace(/[:：]\nzk-elect .*$/, isChinese ? "。" : ".");
   expect(sentences).toMatch(isChinese ? /。$/ : /^[\p{L}\p{N}(].*[.]$/su);
-  expect(text).not.toMatch(/undefined|NaN|\[object|null| {2}/);
+  expect(text).not.toMatch(/undefined|NaN|\[object|(?<!rollingUpdate: )null| {2}/);
   if (!isChinese) return;
   expect(text).toMatch(/\p{Script=Han}/u);
   // Punctuation is full-width, with no space around it.

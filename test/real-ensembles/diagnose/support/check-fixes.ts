@@ -47,11 +47,11 @@ const readAtStart =
 /** Edits of other programs, and edits that the sentence itself applies. */
 const isElsewhere = /client's|\bprobe\b|StatefulSet|kubectl|helm upgrade|setquota|\(chown|on the client\b/i;
 const restartVerb =
-  /\b(?:restart|recreate|upgrade the servers|delete the pod)\b|(?<!not |the |next |a |that )\bstart\b|create the container again/i;
+  /\b(?:restart|recreate|needs a new container|upgrade the servers|delete the pod)\b|(?<!not |the |next |a |that )\bstart\b|create the container again/i;
 
 /** Returns the first sentence that changes a server's configuration, if the fix starts or restarts no server. */
 export function findEditWithoutRestart(fix: string): string | undefined {
-  const orders = fix.replace(/^(?:Caution|Do not restart).*\n/gm, "");
+  const orders = fix.replace(/(?:Caution:|First follow the fix) [^.]*\.\s/g, "");
   if (restartVerb.test(orders) || orders.startsWith("No action is needed")) return undefined;
   const sentences = orders.split(/(?<=\.)\s/);
   return sentences.find((one) => editVerb.test(one) && readAtStart.test(one) && !isElsewhere.test(one));
@@ -92,10 +92,30 @@ function checkServers(fix: string, chinese: string, { running, bare }: Truth): s
   const needless = /\bstop (?:S\d|all|the server)/i.test(fix) ? [] : started.filter((sid) => running.includes(sid));
   const stopsAll = /(?<!future, )\brestart the (?:\w+ )?(?:servers|pods)/i.test(fix.replace(/Do not restart.*/, ""));
   const stopped = stopsAll ? bare : sidsAfter(/\b(?:restart|stop)/, fix).filter((sid) => bare.includes(sid));
-  const warns = /^(?:Do not restart.*\n)?Caution: .* ends the quorum/.test(fix) && /^(?:暂时.*\n)?注意：/.test(chinese);
+  const [beforeCaution = ""] = fix.split("Caution:");
+  const isLate = sidsAfter(/\b(?:restart|stop)/, beforeCaution).some((sid) => bare.includes(sid));
+  const warns = !isLate && /Caution: [^.]* ends? the quorum/.test(fix) && chinese.includes("注意：只要停止");
   return [
+    ...findMisplacedCautions(fix, chinese),
     ...needless.map((sid) => `starts S${sid}, which runs: ${fix} ${chinese}`),
     ...(stopped.length > 0 && !warns ? [`ends the quorum without a warning: ${fix}`] : []),
+  ];
+}
+
+/** The sentence after a caution must stop a server, in both languages. */
+export function findMisplacedCautions(fix: string, chinese: string): string[] {
+  const next = [
+    ...fix.matchAll(/Caution: [^.]*\. (.*?\.)(?:\s|$)/g),
+    ...chinese.matchAll(/注意：(?:只要|如果).*?。(.*?。)/g),
+  ];
+  const stopsServer = /\b(?:restart|stop|upgrade|recreate|delete the pod)\b|重启|启动|停止|升级|重建|删除/i;
+  const early = next.filter(([, sentence = ""]) => !stopsServer.test(sentence));
+  const cautionedLines = (text: string) =>
+    text.split("\n").flatMap((line, index) => (/Caution:|注意：(?:只要|如果)/.test(line) ? index : []));
+  const isSamePlace = String(cautionedLines(fix)) === String(cautionedLines(chinese));
+  return [
+    ...early.map(([text]) => `has a caution that is not directly before its step: ${text}`),
+    ...(isSamePlace ? [] : [`has its caution elsewhere in Chinese: ${chinese}`]),
   ];
 }
 
@@ -107,6 +127,5 @@ function checkText(fix: string, input: string): string[] {
     // A server line may end with the client port.
     ...(/:observer to the end|append :observer/.test(fix) ? ["puts :observer at the end of a line"] : []),
     ...(isOldImage && fix.includes("ZOO_CFG_EXTRA") ? ["uses ZOO_CFG_EXTRA, which the image does not read"] : []),
-    ...(/\n\d+\. .*Caution|[^\n]Caution|[^\n]Do not restart/s.test(fix) ? [`has a late warning: ${fix}`] : []),
   ];
 }

@@ -92,7 +92,7 @@ const mishaps: Readonly<Record<RecoverableError, MishapMessage>> = {
   "auth-unloaded": {
     what: (who, about) => `${who}无法加载客户端认证所用的类${about === "" ? "" : ` ${about}`}`,
     effect: "该服务器照样启动，但会拒绝用这种方式认证的客户端。",
-    fix: `把该类的 jar 及其依赖放入每台服务器的 lib 目录，或改正类名（zoo.cfg 中的 authProvider.N）。\n然后逐台重启服务器。`,
+    fix: "把该类的 jar 及其依赖放入每台服务器的 lib 目录，或改正类名（zoo.cfg 中的 authProvider.N）。\n然后逐台重启服务器。",
   },
   "auth-refused": {
     what: (who, about) => `${who}拒绝了${about === "" ? "" : `用 "${about}" 方式`}认证的客户端`,

@@ -62,7 +62,8 @@ export const messages = {
       if (setup) return `Give each container its own ${setup.id}. ${correctOldMyid}`;
       if (how === "connection")
         return numberSteps([
-          advice`Compare the myid files of all servers (ZOO_MY_ID in containers). Correct any duplicate, and ${restart(names, [], "restart that server")}.`,
+          "Compare the myid files of all servers (ZOO_MY_ID in containers), and correct any duplicate.",
+          advice`If you changed a file, ${restart(names, [], "restart that server")}.`,
           "If all ids are unique, the server is connecting to itself. Check whether another server's host name resolves to this server's address (/etc/hosts, DNS).",
           mayHave("announces-wildcard")
             ? "Check whether another server has 0.0.0.0 in its own server line. That address does not work in ZooKeeper 3.5.0 to 3.5.7, or in 3.6.0."
@@ -121,7 +122,7 @@ export const messages = {
         return advice`The system may have emptied /tmp at boot, which removes both myid and the data.${moveDataDir(names, sids)}`;
       if (cut)
         return "In zoo.cfg, separate the folders in the dataDir path with / or \\\\. Java ignores a single backslash, so the server reads a different path.";
-      return advice`Write the server's id into the file myid in its dataDir. If several servers have also lost their data folder (version-2), do not start those servers together. They could elect a leader that has no data. If no data was lost, or the other servers have a leader, ${startAgain(names, sids)}.`;
+      return advice`Write the server's id into the file myid in its dataDir. If several servers have also lost their data folder (version-2), do not start those servers together. They could elect a leader that has no data.\nIf no data was lost, or the other servers have a leader, ${startAgain(names, sids)}.`;
     },
   },
   "myid-not-number": {

@@ -120,7 +120,7 @@ export const messages = {
     effect: () => "该服务器无法建立 TLS 连接，因而无法启动，或无法与其他服务器通信。",
     fix: ({ reason }) =>
       classifyKeyStoreError(reason) === "nothing-trusted"
-        ? advice`信任库中没有 Java 信任的证书，用 ${command("openssl pkcs12 -nokeys")} 生成的信任库就是这样。${numberSteps([advice`在每台服务器上导入 CA 证书：${command("keytool -importcert -alias ca -file ca.crt -keystore TRUSTSTORE")}。`, `逐台重启服务器。`])}`
+        ? advice`信任库中没有 Java 信任的证书，用 ${command("openssl pkcs12 -nokeys")} 生成的信任库就是这样。${numberSteps([advice`在每台服务器上导入 CA 证书：${command("keytool -importcert -alias ca -file ca.crt -keystore TRUSTSTORE")}。`, "逐台重启服务器。"])}`
         : "检查 ssl.quorum.keyStore 和 ssl.quorum.trustStore（客户端用 ssl.keyStore）的路径、密码和类型，以及运行 ZooKeeper 的用户能否读取这些文件。",
   },
   "no-client-port": {

@@ -53,7 +53,7 @@ export const messages = {
       const steps = [
         `在所有服务器上写成 server.N=HOST:${suggestPortPair(port)}。`,
         "在防火墙中放行这两个端口。",
-        `逐台重启服务器。`,
+        "逐台重启服务器。",
       ];
       return advice`使用两个不同的端口：${numberSteps(steps)}`;
     },
