@@ -21,14 +21,13 @@ duplicate-myid/zookeeper-2.log and duplicate-myid/zookeeper-3.log.
   Error, 5 times from 09:57:27 to 09:57:30
   Effect: If several servers have the same id, only one of them can take part in
   elections.
-  Fix: Caution: the ensemble has no voting server to spare. A step that stops
-  one of S1 and S2 ends the quorum, and no client is served until that server is
-  back. If you can bring a missing server back while S1 and S2 keep running, do
-  so first.
+  Fix:
     1. Correct the myid files (ZOO_MY_ID in containers), so that each id is used
        once.
-    2. Restart the servers that had a wrong id, one at a time. If the ensemble
-       has a leader, wait for each server to rejoin before you restart the next.
+    2. Caution: stopping one of S1 and S2 ends the quorum, so first try to bring
+       a missing server back while S1 and S2 keep running. Restart the servers
+       that had a wrong id one at a time. If the ensemble has a leader, wait for
+       each server to rejoin before you restart the next.
 
 1 problem found in 3 logs of 2 servers and 3 configurations (1 election).
 `);

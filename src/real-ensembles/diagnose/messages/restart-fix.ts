@@ -112,8 +112,6 @@ export function chooseRestart(finding: Finding, { needsNewContainer, isStandalon
   return isStandalone ? "restart-alone" : "restart";
 }
 
-export const replacesContainer = (restart?: Restart) => restart === "recreate" || restart === "recreate-alone";
-
 /** Whether the fix may give dataDir or dataLogDir another path. The restart would then leave the data behind. */
 export function mayChangeDataFolder(finding: Finding): boolean {
   if (finding.kind === "misread-key" || finding.kind === "misread-value")

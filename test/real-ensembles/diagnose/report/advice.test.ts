@@ -134,9 +134,11 @@ describe("a fix that edits a file", () => {
     const alone: Finding = { ...common, severity: "note", kind: "stand-alone", meant: false, hosts: [] };
 
     test.each([{}, { variables: {} }])("announces the outage, and adds no rolling restart (%o)", (setup) => {
+      // Only an ensemble has TLS between servers.
       const endings = samples
+        .filter(({ kind }) => kind !== "tls")
         .flatMap((one) => describeFinding(one, en, { ...setup, findings: [alone] }).fix.split("\n"))
-        .filter((line) => line.startsWith("After a change"));
+        .filter((line) => line.includes("After a change"));
       expect(endings).not.toEqual([]);
       expect(endings.filter((line) => !line.endsWith("Clients get no service until it is back."))).toEqual([]);
     });

@@ -13,7 +13,7 @@ const byLog = {
     logOf(
       1,
       [0, "Either no config or no quorum defined in config, running in standalone mode"],
-      [60, "Exception causing close of session 0x0: Len error 369295616"],
+      [60, "fsync-ing the write ahead log in SyncThread:0 took 15000ms which will adversely effect operation latency."],
     ),
   ),
 };
@@ -53,7 +53,7 @@ test.each([
 });
 
 test("the status of a standalone server does not remove the caution for an ensemble of two", async () => {
-  expect(await diagnose({ ...byStatus, "zoo.cfg": misread([1, 2]) })).toContain("no voting server to spare");
+  expect(await diagnose({ ...byStatus, "zoo.cfg": misread([1, 2]) })).toContain("Caution: stopping one of S1 and S2");
 });
 
 test("a standalone server's container is recreated for a missing variable, although its zoo.cfg is a file", async () => {

@@ -98,7 +98,7 @@ describe("workloads without a server list", () => {
     ["are in one connect string", manifest(service, workload("east"), workload("west"), client)],
   ])("are an error if they %s", async (_, files) => {
     expect(await problemsIn(files)).toEqual(["error no-server-list"]);
-    expect(await report(files)).toContain("needs a headless Service");
+    expect(await report(files)).toMatch(/needs a headless Service.*not on a volume[^.]*\. Stop the clients/s);
   });
 
   test.each([
@@ -163,7 +163,7 @@ test.each([
   ["en", /one at a time/g, /to rejoin/g],
   ["zh-CN", /逐台重启/g, /重新加入后/g],
 ] as const)("a report explains the rolling restart once, in %s", async (language, order, explanation) => {
-  const config = `tickTime=20\ninitLimit=10\nsynclimit=5\ndataDir=/data\n${listOf((sid) => `zk${sid}`).replaceAll(" ", "\n")}\n`;
+  const config = `tickTime=20\ninitLimit=10\nsyncLimit=5\nmaxclientcnxns=9\ndataDir=/data # disk\n${listOf((sid) => `zk${sid}`).replaceAll(" ", "\n")}\n`;
   const text = await report({ "zoo.cfg": config }, language);
   expect(text.match(order)?.length).toBeGreaterThan(1);
   expect(text.match(explanation)).toHaveLength(1);
@@ -173,18 +173,16 @@ describe("that no server serves", () => {
   const statuses = sids.map(
     (sid) => `[ops@host${sid} ~]$ zkServer.sh status\nError contacting service. It is probably not running.\n`,
   );
-  const withFailures = (minutes: number[]) => ({
+  const files = {
     "status.txt": statuses.join(""),
-    "zk1.log": minutes
-      .map((minute) => failedConnection(minute, "host2/192.0.2.12", "NoRouteToHostException: No route to host"))
-      .join(""),
-  });
+    "zk1.log": failedConnection(1, "host2/192.0.2.12", "NoRouteToHostException: No route to host"),
+  };
 
   test("is not hidden by a warning", async () => {
-    expect(await problemsIn(withFailures([1]))).toEqual(["error not-serving", "warning unreachable"]);
+    expect(await problemsIn(files)).toEqual(["error not-serving", "warning unreachable"]);
   });
 
   test("is explained by an error", async () => {
-    expect(await problemsIn(withFailures([1, 2, 3]))).toEqual(["error unreachable"]);
+    expect(await problemsIn({ ...files, "zk2/myid": "two" })).toEqual(["error myid-not-number", "warning unreachable"]);
   });
 });

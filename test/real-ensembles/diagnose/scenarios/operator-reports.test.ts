@@ -64,7 +64,7 @@ describe("a fix", () => {
 
   test("first warns that the servers which it restarts may be the whole quorum", async () => {
     expect(await reportOf({ "zk1.log": logOf(1, ...dropped(0)) })).toMatch(
-      /Fix: Caution: the ensemble may have no voting server to spare\. .* one of S2 and S3 ends the quorum.* Restart S2 and S3/,
+      /Caution: stopping one of S2 and S3 may end the quorum[^.]*\. Restart S2 and S3/,
     );
   });
 
@@ -76,7 +76,7 @@ describe("a fix", () => {
 
   test("warns before a rolling restart only if no server can be spared", async () => {
     const withS2 = (...entries: LogEntry[]) => reportOf({ ...twoOfThree, "zk2.log": logOf(2, ...entries) });
-    expect(await withS2(looking, stillLooking)).toContain("Fix: Caution: the ensemble has no voting server to spare.");
+    expect(await withS2(looking, stillLooking)).toContain("Caution: stopping one of S1 and S3 ends the quorum");
     expect(await withS2(...followerEntries)).not.toContain("Caution");
   });
 
@@ -140,7 +140,7 @@ describe("a fix", () => {
 
   test("of another problem warns before a rolling restart while two of three servers share an id", async () => {
     expect(await reportOf(withIds(3, [1, 2, 2]))).toMatch(
-      /purgeInterval were not set\. Fix: Caution: the ensemble may have .* one of S1 and S2 ends the quorum/,
+      /purgeInterval were not set\. Fix: .* Caution: stopping one of S1 and S2 may end the quorum/,
     );
   });
 
@@ -197,7 +197,9 @@ describe("a fix", () => {
 
   test("for a higher epoch starts with its warning, and holds back the restarts of other fixes", async () => {
     const report = await reportOf({ "zoo.cfg": threeServers, "zk1.log": logOf(1, lowerEpoch, blockedCommand) });
-    expect(report).toMatch(/Fix: Do not restart the other servers yet.* Fix: Do not restart any server yet/);
+    expect(report).toMatch(
+      /Fix: Do not restart the other servers yet.* Fix: First follow the fix for the higher epoch/,
+    );
   });
 });
 

@@ -17,14 +17,14 @@ import { isIdVariable } from "../../parse/setting-mistakes.ts";
 
 function serverListFix({ hosts, id, list: variable, scaled, areWorkloads }: FindingOf<"no-server-list">): Advice {
   if (scaled)
-    return advice`${uniqueReplicaIdsFix(scaled, { id, list: variable })} If this is only for testing, you can run a single replica instead.`;
+    return advice`${uniqueReplicaIdsFix(scaled, { id, list: variable })} ${correctOldMyid} If this is only for testing, you can run a single replica instead.`;
   const note = hosts.length > 0 ? "" : " (one entry for each container)";
   const services = areWorkloads
     ? " Each of these hosts needs a headless Service with publishNotReadyAddresses: true."
     : "";
   if (id === "")
-    return `This image can only run a standalone server. Use an image that supports ensembles, such as zookeeper:3.9. Give each container its own ZOO_MY_ID, and give all containers the same ZOO_SERVERS: ${formatImageServerList("ZOO_MY_ID", orExampleHosts(hosts))}${note}.${services} If this is only for testing, you can run a single server instead.`;
-  return `Give each container its own ${id} (1, 2, …), and give all containers the same ${variable}: ${formatImageServerList(id, orExampleHosts(hosts))}${note}.${services} If this is only for testing, you can run a single server instead.`;
+    return `This image can only run a standalone server. Use an image that supports ensembles, such as zookeeper:3.9. Give each container its own ZOO_MY_ID, and give all containers the same ZOO_SERVERS: ${formatImageServerList("ZOO_MY_ID", orExampleHosts(hosts))}${note}.${services} ${correctOldMyid} If this is only for testing, you can run a single server instead.`;
+  return `Give each container its own ${id} (1, 2, …), and give all containers the same ${variable}: ${formatImageServerList(id, orExampleHosts(hosts))}${note}.${services} ${correctOldMyid} If this is only for testing, you can run a single server instead.`;
 }
 
 export const messages = {
@@ -112,8 +112,7 @@ export const messages = {
       scaled
         ? "Each server runs standalone with its own data, so a client sees different data depending on which server it reaches."
         : "Each server runs standalone with its own data.",
-    fix: (finding, names) =>
-      addStepsForExistingData(names, finding, advice`${serverListFix(finding)} ${correctOldMyid}`),
+    fix: (finding, names) => addStepsForExistingData(names, finding, serverListFix(finding)),
   },
   "no-such-host": {
     what: ({ ids, hosts, self, contained, known, isolated }, names) => {

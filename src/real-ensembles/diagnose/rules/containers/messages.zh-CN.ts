@@ -15,14 +15,15 @@ import { stripPort } from "../../parse/addresses.ts";
 import { isIdVariable } from "../../parse/setting-mistakes.ts";
 
 function serverListFix({ hosts, id, list: variable, scaled, areWorkloads }: FindingOf<"no-server-list">): Advice {
-  if (scaled) return advice`${uniqueReplicaIdsFix(scaled, { id, list: variable })}如果只是试用，一台就够了。`;
+  if (scaled)
+    return advice`${uniqueReplicaIdsFix(scaled, { id, list: variable })}${correctOldMyid}如果只是试用，一台就够了。`;
   const note = hosts.length > 0 ? "" : "（每个容器写一项）";
   const services = areWorkloads
     ? "其中每个主机名都要有对应的 Headless Service，并设置 publishNotReadyAddresses: true。"
     : "";
   if (id === "")
-    return `这个镜像只能单机运行。换用支持集群的镜像，例如 zookeeper:3.9，为每个容器设置各自的 ZOO_MY_ID，并都设置 ZOO_SERVERS：${formatImageServerList("ZOO_MY_ID", orExampleHosts(hosts))}${note}。${services}如果只是试用，一台就够了。`;
-  return `为每个容器设置各自的 ${id}（1、2……），并都设置相同的 ${variable}：${formatImageServerList(id, orExampleHosts(hosts))}${note}。${services}如果只是试用，一台就够了。`;
+    return `这个镜像只能单机运行。换用支持集群的镜像，例如 zookeeper:3.9，为每个容器设置各自的 ZOO_MY_ID，并都设置 ZOO_SERVERS：${formatImageServerList("ZOO_MY_ID", orExampleHosts(hosts))}${note}。${services}${correctOldMyid}如果只是试用，一台就够了。`;
+  return `为每个容器设置各自的 ${id}（1、2……），并都设置相同的 ${variable}：${formatImageServerList(id, orExampleHosts(hosts))}${note}。${services}${correctOldMyid}如果只是试用，一台就够了。`;
 }
 
 export const messages = {
@@ -105,8 +106,7 @@ export const messages = {
       scaled
         ? "各服务器以单机模式运行，数据互不同步，客户端连到不同的服务器会看到不同的数据。"
         : "各服务器以单机模式运行，数据互不同步。",
-    fix: (finding, names) =>
-      addStepsForExistingData(names, finding, advice`${serverListFix(finding)}${correctOldMyid}`),
+    fix: (finding, names) => addStepsForExistingData(names, finding, serverListFix(finding)),
   },
   "no-such-host": {
     what: ({ ids, hosts, self, contained, known, isolated }, names) => {

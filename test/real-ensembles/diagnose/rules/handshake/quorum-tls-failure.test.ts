@@ -204,7 +204,7 @@ test.each([1, 20])("broken pipes and one alert, at second %i, are one finding ab
   const { findings } = await diagnoseTexts(files);
   expect(findings).toMatchObject([{ kind: "tls", problem: "refused", certificate: { of: [1, 2, 3], by: [1, 2, 3] } }]);
   expect(findings[0]?.evidence[0]?.text).toContain("certificate_unknown");
-  expect(await printReport(files)).toMatch(/IP address.*restart S1, S2 and S3/);
+  expect(await printReport(files)).toMatch(/IP address.*restart S1, S2 and S3/s);
 });
 
 test("an alert is quoted only once, even if later calls to that peer end with a broken pipe", async () => {

@@ -96,5 +96,5 @@ test.each([
   });
   const other = diagnosis.findings.find(({ kind }) => kind === "ticks-differ") ?? expect.fail("no second finding");
   const { fix } = describeFinding(other, diagnoseMessagesOf("en"), diagnosis);
-  expect(fix.startsWith("Do not restart or start any server yet.")).toBe(waits);
+  expect(fix.startsWith("First follow the fix in this report that checks for a split")).toBe(waits);
 });
