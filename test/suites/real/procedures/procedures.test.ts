@@ -21,7 +21,7 @@ import {
   type Rehearsal,
   rehearsals,
 } from "./rehearsals.ts";
-import { performSteps } from "./steps.ts";
+import { performSteps, withoutCautions } from "./steps.ts";
 
 // The spies show which procedure a fix comes from.
 vi.mock("../../../../src/real-ensembles/diagnose/messages/procedures.en.ts", { spy: true });
