@@ -146,7 +146,7 @@ async function diagnose(
   expect(decodeURIComponent(annotations.out).replace(/server-(\d)(?!\/)/g, "S$1")).toContain(fix);
   const { results } = vi.mocked(exported[procedure] as () => Advice).mock;
   expect(
-    results.some(({ value }) => fix.includes(joinLines(layOutAdvice(value, { running: [] })).trim())),
+    results.some(({ value }) => withoutCautions(fix).includes(joinLines(layOutAdvice(value, { running: [] })).trim())),
     `${procedure} is in the fix: ${fix}`,
   ).toBe(true);
   const repairs = decodeURIComponent(annotations.out).match(/ -r -y /g) ?? [];
