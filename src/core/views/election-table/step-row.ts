@@ -1,6 +1,7 @@
 /** The row that names a scenario step, such as "2. S3 fails". */
 import { parseStep } from "../../trace/parse-step.ts";
 import type { ZooKeeperSegment, ZooKeeperView } from "../../trace/trace-view.ts";
+import { isRefusedWrite } from "../../writes/refusals.ts";
 import { type EventGroup, isJoin } from "./group-events.ts";
 import type { Row, StepCause } from "./row.ts";
 import { hasServingLeader, takeSnapshot, withCounts } from "./snapshot.ts";
@@ -21,14 +22,6 @@ export function findStepCause(segment: ZooKeeperSegment, view: ZooKeeperView): S
   if (!isRefusedWrite(segment, view)) return cause;
   const isLeaderless = !hasServingLeader(segment.from, view) && segment.settled?.event.leader == null;
   return { ...cause, refusal: { isLeaderless } };
-}
-
-function isRefusedWrite(segment: ZooKeeperSegment, view: ZooKeeperView): boolean {
-  const { events, result } = view.trace;
-  if (!parseStep(segment.step?.action).write) return false;
-  // A truncated trace may end just before the proposal.
-  const isComplete = segment.settled !== undefined || segment.to < events.length || result !== undefined;
-  return isComplete && view.ofType("propose", segment).length === 0;
 }
 
 /** Whether `group`, the step's first effect, needs no row of its own: servers at once become LOOKING, or join. */
