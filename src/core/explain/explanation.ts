@@ -107,6 +107,13 @@ export interface Field {
   readonly everybody: boolean;
   /** The running servers that cannot be elected: observers, and servers with weight 0. */
   readonly unable: readonly number[];
+  /** The servers in `sids` that voted, but were down when the winner was chosen. Absent if there are none. */
+  readonly down?: readonly number[];
+  /**
+   * The electable servers outside `sids` whose state during the election the logs do not show. `everybody` ignores them.
+   * Absent if there are none.
+   */
+  readonly mayBeUp?: readonly number[];
 }
 
 /** The main result of an explanation: which server leads at the end of the trace and why, or that none does. */

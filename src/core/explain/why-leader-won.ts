@@ -55,7 +55,7 @@ function buildAnswerWithoutElection(leader: number, elections: ElectionTracker):
 function buildElectedAnswer(leader: number, won: WonElection, elections: ElectionTracker): ElectedAnswer {
   const { cluster, standings, decide } = won;
   const { electionEpoch, t, vote, supporters } = decide.event;
-  const contenders = compareInitialVotes(won);
+  const contenders = compareInitialVotes(won, elections);
   const initialVoteLines = contenders.sids.flatMap((sid) => standings.get(sid)?.initial?.line ?? []);
   const allVoters = sortUnique([...supporters, ...findAgreeingVoters(won)]);
   const hasUncountedVoters = allVoters.length > supporters.length;
@@ -126,7 +126,7 @@ function findInitialVote(server: ServerStanding, won: WonElection): Vote | null 
 }
 
 /** The contenders are the electable servers that backed the winner, including the winner. */
-function compareInitialVotes(won: WonElection): Field {
+function compareInitialVotes(won: WonElection, elections: ElectionTracker): Field {
   const { standings } = won;
   const { servers } = won.cluster;
   const electable = servers.filter(canWin).flatMap(({ sid }) => standings.get(sid) ?? []);
@@ -136,12 +136,18 @@ function compareInitialVotes(won: WonElection): Field {
   });
   const highestEpoch = highest(contenders, ({ vote }) => BigInt(vote.peerEpoch));
   const highestZxid = highest(highestEpoch, ({ vote }) => vote.zxid);
+  const sids = sidsOf(contenders);
+  const isUnknown = (sid: number) => elections.isUnknownAt(sid, won.decide.line);
+  const down = sids.filter((sid) => standings.get(sid)?.state === "DOWN" && !isUnknown(sid));
+  const mayBeUp = sidsOf(electable).filter((sid) => !sids.includes(sid) && isUnknown(sid));
   return {
-    sids: sidsOf(contenders),
+    sids,
     highestEpoch: sidsOf(highestEpoch),
     highestZxid: sidsOf(highestZxid),
     unable: sidsOf(servers.filter((server) => !canWin(server) && standings.get(server.sid)?.state !== "DOWN")),
-    everybody: electable.every(({ sid, state }) => state === "DOWN" || contenders.some((other) => other.sid === sid)),
+    everybody: electable.every(({ sid, state }) => state === "DOWN" || sids.includes(sid)),
+    ...(down.length > 0 && { down }),
+    ...(mayBeUp.length > 0 && { mayBeUp }),
   };
 }
 

@@ -34,6 +34,7 @@ function checkReason(text: string, leader: number, raw: RawTrace): Conditions {
   const epoch = new RegExp(`(${serverList}) had the highest epoch \\((\\d+)\\)`).exec(reason);
   const zxid = new RegExp(`(${serverList}) had the highest zxid \\((?:epoch:counter = (\\d+):)?(\\d+)\\)`).exec(reason);
   return {
+    ...(scope === "were up" && checkWhoWasUp(reason, decision, raw)),
     "the leader had the best vote": areVotesFor(`S${leader}`, bySid),
     "the epoch is named if it ruled a server out": (epoch !== null) === byEpoch.length < rivals.length,
     "these servers had the highest epoch":
@@ -43,6 +44,16 @@ function checkReason(text: string, leader: number, raw: RawTrace): Conditions {
       !zxid ||
       (areVotesFor(zxid[1], byZxid) && (BigInt(zxid[2] ?? 0) << 32n) + BigInt(zxid[3] ?? 0) === decision.vote.zxid),
     "the sid is named if it ruled a server out": reason.includes("server id") === byZxid.length > 1,
+  };
+}
+
+function checkWhoWasUp(reason: string, { supporters, line }: Numbered<"decide">, raw: RawTrace): Conditions {
+  const votersIn = (state: string) => raw.votersAt(line).filter((sid) => raw.stateAt(sid, line) === state);
+  const named = [...reason.matchAll(/S(\d+)/g)].map(([, sid]) => Number(sid));
+  const compared = [...supporters, ...named];
+  return {
+    "no server that was down counts as up": !votersIn("DOWN").some((sid) => compared.includes(sid)),
+    "the trace shows who was up": votersIn("unknown").every((sid) => compared.includes(sid)),
   };
 }
 

@@ -3,6 +3,7 @@
 import type { StepStatement } from "../../../src/core/explain/short/statements.ts";
 import { checkWrongTurn } from "./check-outcomes.ts";
 import { checkStuck, checkVotesAreNeeded } from "./check-reasons.ts";
+import { checkCommit, checkWriteStep, findUntoldWrites } from "./check-write-steps.ts";
 import { checkWrite } from "./check-writes.ts";
 import { type Conditions, checkStepAndTime, haveSameServers, isCountTrue, listFaults } from "./conditions.ts";
 import { isSameVote, type RawTrace, winningField } from "./raw-trace.ts";
@@ -35,7 +36,7 @@ export function checkSteps(statements: readonly StepStatement[], raw: RawTrace):
       ...checkStepClaim(statement, before, raw),
     });
   });
-  return [...each, ...findOmissions(statements, raw)];
+  return [...each, ...findOmissions(statements, raw), ...findUntoldWrites(statements, raw)];
 }
 
 /** Returns the lines of the events that a statement reports. Its other lines only prove it. */
@@ -103,8 +104,11 @@ export function checkStepClaim(statement: StepStatement, before: readonly StepSt
         "the step is in the trace": raw.on("step", events)[0]?.action === statement.action,
         "the leader is LEADING":
           statement.leader === undefined ? leading.length === 0 : leading.includes(statement.leader),
+        ...checkWriteStep(statement, raw),
       };
     }
+    case "commits":
+      return checkCommit(statement, raw);
     case "looking": {
       const { sids, from, reason, leader, votes } = statement;
       const cast = raw.on("vote", events);
@@ -153,10 +157,12 @@ export function checkStepClaim(statement: StepStatement, before: readonly StepSt
         [last, last + 1].some((line) => raw.stateAt(sid, line) === "FOLLOWING" && raw.leaderOf(sid, line) === leader);
       const supported = (sid: number) =>
         raw.leaderOf(sid, began?.line ?? 0) ?? raw.voteAt(sid, began?.line ?? 0)?.leader;
+      const dead = statement.voters.filter((sid) => raw.stateAt(sid, began?.line ?? 0) === "DOWN");
       return {
         ...checkElection(statement, raw),
         "it became LEADING": began !== undefined,
         "the followers follow it": followers.every(isFollower),
+        "the voters that are down are named": raw.isLog || String(statement.down) === String(dead),
         "outdated voters support another server": outdated.every((sid) => supported(sid) !== leader),
       };
     }

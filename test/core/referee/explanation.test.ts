@@ -13,7 +13,7 @@ import { zookeeperScenarios } from "../scenario/zookeeper-scenarios.ts";
 import { checkCaptions } from "./check-captions.ts";
 import { captionsOf, explainLines, findExplanationFaults } from "./explanation.ts";
 import { listShortenedVersions, seeds, simulateScenario } from "./runs.ts";
-import { randomDiskScenario, randomScenario } from "./scenarios.ts";
+import { randomDiskScenario, randomScenario, randomWriteScenario } from "./scenarios.ts";
 
 function findFaults(name: string, lines: readonly TraceLine[]): string[] {
   const faults = [...findExplanationFaults(explainLines(lines)), ...checkCaptions(captionsOf(lines), lines)];
@@ -31,6 +31,13 @@ test("the explanations and captions of random runs with empty, wiped and diverge
   const faults: string[] = [];
   for (const seed of sample(seeds, 10))
     faults.push(...findFaults(`seed ${seed}`, await simulateScenario(randomDiskScenario(seed))));
+  expect(faults).toEqual([]);
+}, 0);
+
+test("the explanations of random runs give the fate of each write, whichever server gets it", async () => {
+  const faults: string[] = [];
+  for (const seed of sample(seeds, 10))
+    faults.push(...findFaults(`seed ${seed}`, await simulateScenario(randomWriteScenario(seed))));
   expect(faults).toEqual([]);
 }, 0);
 

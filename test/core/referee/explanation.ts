@@ -20,6 +20,7 @@ import { findSteps } from "../../../src/core/views/election-table/select-steps.t
 import { renderShortExplanation } from "../../../src/core/views/explain-short/render.ts";
 import { checkAnswer, checkText } from "./check-answer.ts";
 import type { Caption } from "./check-captions.ts";
+import { checkFullText } from "./check-full-text.ts";
 import { checkLostWrites } from "./check-lost-writes.ts";
 import { checkOpening } from "./check-opening.ts";
 import { checkLosses } from "./check-reasons.ts";
@@ -43,14 +44,16 @@ export function explainLines(lines: readonly TraceLine[]) {
   const { table, page } = readNotes(view);
   const explainer = new Explainer(raw.header, { condenses: true });
   for (const [at, event] of lines.slice(1, -1).entries()) explainer.add(event as TraceEvent, at + 2);
+  const full = explainer.finish(raw.result, raw.lastLine);
   return {
     raw,
+    full,
     answer: findAnswerStatements(conclusion.answer, timeline),
     steps: describeWhatHappened(timeline),
     losses: groupLosses(conclusion.others),
     text: blocks.map((block) => ("text" in block ? block.text : "")).join(" "),
     printed: [...readItems(entries, raw), ...table, ...page],
-    fates: explainer.finish(raw.result, raw.lastLine).transactions,
+    fates: full.transactions,
     views: {
       explain: blocks.map((block) => ("text" in block ? block.text : "")),
       "the table": table.map(({ text }) => text),
@@ -104,6 +107,7 @@ export function findExplanationFaults(explained: Explained): string[] {
     ...checkSteps(steps, raw),
     ...checkLosses(losses, decided, raw),
     ...checkLostWrites(explained, raw),
+    ...checkFullText(explained.full, raw),
     ...checkText(text, raw),
     ...checkPrintedPlaces(printed, raw),
   ];

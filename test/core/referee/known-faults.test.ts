@@ -228,3 +228,26 @@ test("the referee catches this fault: a returning server is shown with the old v
     "S3 takes a detour",
   ]);
 });
+
+test("the referee catches this fault: a dead server counts as up, because its old vote remains", async () => {
+  const lines = await simulate("--zxid 7,7,7,8,8 --leader 5 --fail 1,2,3 --fail 4 --restart 1,2");
+  const faults = judge(lines, ({ views, steps }) => ({
+    views: { ...views, explain: views.explain.map((text) => text.replace("that voted for S5", "that were up")) },
+    steps: steps.map((statement) => (statement.kind === "elected" ? { ...statement, down: [] } : statement)),
+  }));
+  expect(faults).toContain("no server that was down counts as up");
+  expect(faults).toContain("the voters that are down are named");
+});
+
+test("the referee catches this fault: a write has no fate", async () => {
+  const faults = judge(await simulate("--servers 3 --leader 3 --write 1 --fail 1,2 --write 1"), ({ steps }) => ({
+    steps: steps.flatMap((statement): StepStatement[] => {
+      if (statement.kind === "commits") return [];
+      if (statement.kind !== "step") return [statement];
+      const { refusal: _, ...withoutRefusal } = statement;
+      return [withoutRefusal];
+    }),
+  }));
+  expect(faults).toContain("omitted: the fate of the writes");
+  expect(faults).toContain("the writes that no leader proposed are refused");
+});

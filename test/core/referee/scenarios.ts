@@ -57,6 +57,19 @@ export function randomScenario(seed: number): object {
   return { servers, leader, network, steps: latency[1] === 1 && network.loss === 0 ? steps : limitCutSteps(steps) };
 }
 
+/** Like `randomScenario`, but after many steps a client writes to some server, whatever its state. */
+export function randomWriteScenario(seed: number): object {
+  const dice = new Dice(-seed);
+  const scenario = randomScenario(seed) as { servers: { sid: number }[]; steps: { for?: number }[] };
+  const steps = scenario.steps.flatMap((step) => {
+    if (dice.oneIn(3)) return [step];
+    const write = { n: 1 + dice.below(2), via: dice.pick(scenario.servers).sid };
+    // A short step lets the write arrive before the servers have noticed the change.
+    return [dice.oneIn(3) ? { ...step, for: dice.pick([1, 204]) } : step, { write, for: step.for }];
+  });
+  return { ...scenario, steps };
+}
+
 /** With cut links and a random network, elections may go on forever without an exact repetition. */
 function limitCutSteps(steps: readonly object[]): object[] {
   let isCut = false;

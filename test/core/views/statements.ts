@@ -34,6 +34,7 @@ export const claims = {
     voters: [2, 3],
     support: votes(2, 3),
     outdated: [],
+    down: [],
     followers: [],
   }),
   follows: withDefaults("follows", { sids: [1], leader: 3, leaderState: "LEADING", observes: false, isCounted: true }),

@@ -40,11 +40,13 @@ export function describeElection(
     if (now.kind === "vote") return now.vote.leader !== leader;
     return now.kind === "follows" && now.leader !== null && now.leader !== leader;
   });
+  const down = supporters.filter((sid) => timeline.stateAt(sid, decision.index) === "DOWN");
   const support = supportOf(timeline.view.clusterAt(decision.index), voters);
   // Only a simulation shows the exact order of events. In real logs, the servers' clocks differ.
   const isOrdered = timeline.view.trace.header.source === "simulation";
   const followers = timeline.followersAt(leader, moment);
-  return { kind: "elected", leader, via, voters, support, outdated: isOrdered ? outdated : [], followers };
+  const oldVotes = isOrdered ? { outdated, down } : { outdated: [], down: [] };
+  return { kind: "elected", leader, via, voters, support, ...oldVotes, followers };
 }
 
 /** The wait between reaching a quorum and deciding. Undefined if unknown, or if a scenario step came in between. */

@@ -76,8 +76,9 @@ const detailKinds: ReadonlySet<StepStatement["kind"]> = new Set([
 
 /** Drops details from the steps before the last one that elects a leader. Real logs have no steps, so they keep all. */
 export function shortenEarlierSteps(statements: readonly StepStatement[]): readonly StepStatement[] {
-  // The sentence on a kept quorum shares the item of its step, so it makes the list no longer.
-  if (statements.filter(({ kind }) => kind !== "keeps-quorum").length <= maxDetailed) return statements;
+  // A kept quorum or a commit usually shares the item of its step, so it makes the list no longer.
+  const items = statements.filter(({ kind }) => kind !== "keeps-quorum" && kind !== "commits");
+  if (items.length <= maxDetailed) return statements;
   const lastElectingStep = statements.findLast(({ kind }) => kind === "elected")?.step ?? 0;
   return statements.filter((statement) => {
     if (statement.step >= lastElectingStep) return true;

@@ -49,6 +49,8 @@ export interface WinnerNumbers {
   /** True if some of `voters` no longer support the leader. */
   readonly isPast: boolean;
   readonly field: Field;
+  /** True if `field` holds exactly the electable servers that were up. */
+  readonly comparesAllUp: boolean;
   readonly epoch: number;
   readonly zxid: string;
   /** True if `zxid` has the form epoch:counter. */
@@ -72,12 +74,12 @@ function describeLosingVote({ vote, by, sign, to }: ComparedVote): string {
 function whyBest(winner: WinnerNumbers, by: "peerEpoch" | "zxid" | "sid"): string {
   const { leader, field, epoch } = winner;
   const zxid = winner.isSplit ? `epoch:counter = ${winner.zxid}` : winner.zxid;
-  const { sids, highestEpoch, highestZxid, everybody } = field;
+  const { sids, highestEpoch, highestZxid } = field;
   const up =
     field.unable.length === 0
       ? "among the servers that were up"
       : "among the servers that were up and could be elected";
-  const scope = everybody ? up : `among the servers that voted for S${leader}`;
+  const scope = winner.comparesAllUp ? up : `among the servers that voted for S${leader}`;
   const epochs = highestEpoch.length < sids.length ? `${servers(highestEpoch)} had the highest epoch (${epoch})` : "";
   const largest = highestZxid.length === 2 ? "the higher server id (sid)" : "the highest server id (sid)";
   switch (by) {

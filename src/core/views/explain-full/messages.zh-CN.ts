@@ -30,9 +30,9 @@ function judged({ vote, by, sign, to }: ComparedVote): string {
 function whyBest(winner: WinnerNumbers, by: "peerEpoch" | "zxid" | "sid"): string {
   const { leader, field, epoch } = winner;
   const zxid = winner.isSplit ? `${winner.zxid}，冒号前是 epoch` : winner.zxid;
-  const { sids, highestEpoch, highestZxid, everybody } = field;
+  const { sids, highestEpoch, highestZxid } = field;
   const up = field.unable.length === 0 ? "当时在线的服务器中" : "当时在线、可以当选的服务器中";
-  const scope = everybody ? up : "投它的服务器中";
+  const scope = winner.comparesAllUp ? up : "投它的服务器中";
   const epochs = highestEpoch.length < sids.length ? `${servers(highestEpoch)} 的 epoch 最大（${epoch}）` : "";
   const largest = highestZxid.length === 2 ? "更大" : "最大";
   switch (by) {

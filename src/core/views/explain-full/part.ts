@@ -2,15 +2,17 @@ import type { DecidedFact, EstablishedFact, Fact, JoinedFact, Part } from "../..
 import { includesSelectedServer, isAboutSelectedServer, isInRounds, roundOf } from "../../explain/filter.ts";
 import { formatJavaReferences } from "../../explain/java-references.ts";
 import { isWriteToLeader } from "../../messages/scenario-steps.ts";
+import { electionTableMessagesOf } from "../../messages/translations.ts";
 import type { Block } from "../../render/document.ts";
 import { observersOf } from "../../timeline/history.ts";
 import { isQuorum, supportOf } from "../../trace/cluster/quorum.ts";
 import { groupBy, sidsOf } from "../../trace/lists.ts";
+import { parseStep } from "../../trace/parse-step.ts";
 import { shortZxid } from "../../zxid.ts";
 import { describeDecidedRoles, spanOf } from "../decisions.ts";
 import { chooseVoteNotation, describeNotation } from "../notation.ts";
 import type { ExplanationEntry } from "./context.ts";
-import { type ExplainContext, factsOfKind, formatVote, voteKeyOf } from "./context.ts";
+import { type ExplainContext, factsOfKind, formatVote, isCut, voteKeyOf } from "./context.ts";
 import { describePhases } from "./phases.ts";
 import { hasOnlyJoins, renderRounds } from "./rounds.ts";
 import { describePartStart, findCrashesAfterDecision, firstDecisionTime } from "./start.ts";
@@ -98,6 +100,7 @@ function outcomeEntries(part: Part, facts: readonly Fact[], before: readonly Par
     ...describeSnapshotVotes(facts, context),
     ...describePhases(part, facts, before, context),
     ...describeCommits(part, context),
+    ...describeRefusedWrite(part, context),
     ...describeTransactions(facts, before, context),
     ...describeMissingQuorum(part, facts, context),
     ...(part.repeats === undefined ? [] : [{ text: context.messages.repeats(part.repeats), kinds: [] }]),
@@ -218,16 +221,22 @@ function crashesAfter(part: Part, facts: readonly Fact[], { explainMessages }: E
   return [{ text: explainMessages.crashedLater(sidsOf(crashes), after), kinds: ["crashed"] }];
 }
 
-function describeCommits({ step, facts }: Part, { messages, selection }: ExplainContext): ExplanationEntry[] {
-  const all = factsOfKind(facts, "committed");
-  const committed = all.filter(({ sids }) => includesSelectedServer(sids, selection));
-  const isWrite = isWriteToLeader(step?.action) && factsOfKind(facts, "logged").length === 0;
-  if (all.length === 0 && isWrite) {
-    return [{ text: messages.nothingCommitted, kinds: [] }];
-  }
+function describeCommits({ facts }: Part, { messages, selection }: ExplainContext): ExplanationEntry[] {
+  const committed = factsOfKind(facts, "committed").filter(({ sids }) => includesSelectedServer(sids, selection));
   return committed.map(({ sid, count, zxid, sids }) => {
     return { text: messages.commit(count, sid, shortZxid(zxid), sids), kinds: ["committed"] };
   });
+}
+
+function describeRefusedWrite(part: Part, { messages, explanation }: ExplainContext): ExplanationEntry[] {
+  const { step, facts } = part;
+  if (!step || !parseStep(step.action).write) return [];
+  const isProposed = facts.some(({ kind }) => kind === "committed" || kind === "logged" || kind === "survived");
+  const mayBeProposedLater = isCut(explanation) && part === explanation.parts.at(-1);
+  if (isProposed || mayBeProposedLater) return [];
+  if (isWriteToLeader(step.action)) return [{ text: messages.nothingCommitted, kinds: [] }];
+  const table = electionTableMessagesOf(messages.language);
+  return [{ text: table.ends(table.refused(step.action, false)), kinds: [] }];
 }
 
 function describeMissingQuorum(part: Part, facts: readonly Fact[], context: ExplainContext): ExplanationEntry[] {

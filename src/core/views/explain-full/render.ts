@@ -9,7 +9,7 @@ import type { Symbols } from "../../render/style.ts";
 import { sanitize } from "../../text/strip-control-characters.ts";
 import { condenseThreshold } from "../../trace/cluster/servers.ts";
 import { groupBy, sidsOf, sortUnique } from "../../trace/lists.ts";
-import type { ExplanationSelection } from "./context.ts";
+import { type ExplanationSelection, isCut } from "./context.ts";
 import type { ExplainMessages } from "./messages.en.ts";
 import * as en from "./messages.en.ts";
 import * as zh from "./messages.zh-CN.ts";
@@ -71,10 +71,6 @@ export function renderHeadline({ answer, unknown, parts }: Explanation, explainM
 /** If the trace does not show how the election ended, no server is known to have lost. */
 export function isOutcomeUnknown({ answer, unknown }: Explanation): boolean {
   return answer.kind === "none" && (isCut({ unknown }) || answer.unseen === true || answer.open === true);
-}
-
-function isCut({ unknown }: Pick<Explanation, "unknown">): boolean {
-  return unknown.some(({ kind }) => kind === "cut");
 }
 
 function renderSections(parts: readonly Part[], context: Parameters<typeof renderPart>[2]): Block[] {

@@ -18,7 +18,8 @@ export function describeAnswer(answer: Answer, explainMessages: ExplainMessages,
       const { sids: voters, support: voted } = findWinnerVoters(answer);
       const winner = { leader, support, supporters, voters, voted, field, zxid, isSplit: hasEpoch(vote.zxid) };
       const isPast = answer.formerVoters !== undefined;
-      return explainMessages.leads({ ...winner, epoch: vote.peerEpoch, isPast }, by, inOffice);
+      const comparesAllUp = field.everybody && !field.down && !field.mayBeUp;
+      return explainMessages.leads({ ...winner, epoch: vote.peerEpoch, isPast, comparesAllUp }, by, inOffice);
     }
     case "reported":
       return explainMessages.leadsAgain(answer.leader, answer.told);

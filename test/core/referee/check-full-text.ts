@@ -1,0 +1,35 @@
+/** Checks the English text of each part of `explain --full` against the raw trace events. */
+
+import type { Explanation, Part } from "../../../src/core/explain/explanation.ts";
+import { tableMessagesOf } from "../../../src/core/messages/translations.ts";
+import { symbolsFor } from "../../../src/core/render/style.ts";
+import { renderPart } from "../../../src/core/views/explain-full/part.ts";
+import { explainMessagesOf } from "../../../src/core/views/explain-full/render.ts";
+import { type Conditions, listFaults } from "./conditions.ts";
+import type { RawTrace } from "./raw-trace.ts";
+
+export function checkFullText(explanation: Explanation, raw: RawTrace): string[] {
+  const context = {
+    explanation,
+    selection: { source: false },
+    messages: tableMessagesOf("en"),
+    explainMessages: explainMessagesOf("en"),
+    signs: symbolsFor(false),
+  };
+  return explanation.parts.flatMap((part, index) => {
+    const blocks = renderPart(part, explanation.parts.slice(0, index), context);
+    const text = blocks
+      .map((block) => ("text" in block ? block.text : ""))
+      .join(" ")
+      .replace(/\s+/g, " ");
+    const conditions = checkRefusal(text, part, raw);
+    return listFaults({ kind: `part ${part.number} of --full`, events: [] }, conditions);
+  });
+}
+
+function checkRefusal(text: string, { step }: Part, raw: RawTrace): Conditions {
+  if (!step || !/via S\d+ (is|are) refused|nothing is written/.test(text)) return {};
+  return {
+    "no leader proposed the writes": raw.all("propose").every(({ line }) => raw.stepAt(line) !== step.index + 1),
+  };
+}
