@@ -79,6 +79,8 @@ export interface Part {
   readonly at?: string;
   /** The length of one cycle in ms, if the events of this scenario step repeat forever. */
   readonly repeats?: number;
+  /** The servers with their roles during this election. Present only if the member list changes later. */
+  readonly servers?: readonly TraceServer[];
   /** The servers that are DOWN at the end of this scenario step or election, in sid order. */
   readonly down: readonly number[];
   /** Why servers are still LOOKING at the end of this scenario step. Absent if none is, or if a "too-few" fact says why. */
@@ -174,7 +176,7 @@ export type Answer =
       readonly kind: "none";
       /** True if the logs do not show whether there is a leader, or which server it is. */
       readonly unseen?: boolean;
-      /** True if the logs end in the middle of the election. */
+      /** True if the logs end just after a vote, and do not show how that election ended. */
       readonly open?: true;
       /** The servers that are LOOKING at the end. */
       readonly looking: readonly number[];

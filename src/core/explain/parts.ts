@@ -9,7 +9,15 @@ import type { ElectionTracker } from "../timeline/election-tracker.ts";
 import { observersOf } from "../timeline/history.ts";
 import { isBetterVote } from "../trace/cluster/compare-votes.ts";
 import { groupSupportOf, isQuorum, supportOf } from "../trace/cluster/quorum.ts";
-import type { DecideEvent, Header, ServerState, TallyEvent, TraceCluster, VoteEvent } from "../trace/format/events.ts";
+import type {
+  DecideEvent,
+  Header,
+  ServerState,
+  TallyEvent,
+  TraceCluster,
+  TraceServer,
+  VoteEvent,
+} from "../trace/format/events.ts";
 import { groupBy, minOf, sidsOf, sortUnique } from "../trace/lists.ts";
 import { countBeforeLine, type EventIndex, lastBeforeLine } from "./event-index.ts";
 import type { Fact, JoinedFact, Part, ShortFact } from "./explanation.ts";
@@ -53,6 +61,8 @@ export function buildPart(section: Section, index: number, traceContext: PartCon
   );
   const isExplained = repeats !== undefined || facts.some(({ kind }) => kind === "too-few");
   const stuck = isExplained ? [] : findStuckAfter(section, sections, header);
+  const { servers } = section.cluster;
+  const hasOtherMembers = !haveSameRoles(servers, traceContext.elections.header.cluster.servers);
   return {
     number: index + 1,
     step: step ? { index: step.index, action: step.action, events: [eventIndex.lineOf(step)] } : null,
@@ -60,10 +70,16 @@ export function buildPart(section: Section, index: number, traceContext: PartCon
     end,
     ...(at !== undefined && { at }),
     ...(repeats !== undefined && { repeats }),
+    ...(hasOtherMembers && { servers: servers.toSorted((a, b) => a.sid - b.sid) }),
     down: sortUnique(down),
     ...(stuck.length > 0 && { stuck }),
     facts,
   };
+}
+
+/** A change of members keeps the servers in their order. */
+function haveSameRoles(earlier: readonly TraceServer[], later: readonly TraceServer[]): boolean {
+  return earlier.every(({ role, member }, index) => role === later[index]?.role && member === later[index]?.member);
 }
 
 function firstLineOf({ step, looking }: Section, eventIndex: EventIndex): number {

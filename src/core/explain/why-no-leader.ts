@@ -1,6 +1,6 @@
 import type { ElectionTracker } from "../timeline/election-tracker.ts";
 import { votersOf } from "../timeline/history.ts";
-import { endsMidElection, mayHaveQuorum } from "../timeline/outcome.ts";
+import { endsMidElection, findRunningVoters, mayHaveQuorum } from "../timeline/outcome.ts";
 import { isBetterVote } from "../trace/cluster/compare-votes.ts";
 import { groupSupportOf, supportOf } from "../trace/cluster/quorum.ts";
 import { sidsOf } from "../trace/lists.ts";
@@ -8,21 +8,16 @@ import type { Answer } from "./explanation.ts";
 
 export function buildNoLeaderAnswer(elections: ElectionTracker): Answer {
   const { header, standings, result } = elections;
-  const up = header.cluster.servers
-    .filter((server) => server.role === "participant" && standings.get(server.sid)?.state !== "DOWN")
-    .map(({ sid }) => sid);
-  const mayBeUp = [...votersOf(header.cluster)].filter((sid) => elections.isUnknownAt(sid, Number.POSITIVE_INFINITY));
+  const running = findRunningVoters(elections);
   const looking = header.cluster.servers.filter(({ sid }) => standings.get(sid)?.state === "LOOKING");
   const best = findBestSupportedVote(elections);
-  const groups = groupSupportOf(header.cluster, up);
+  const groups = groupSupportOf(header.cluster, running.up);
   return {
     kind: "none",
     ...(isUnfinished(elections) && { open: true }),
     ...(mayHaveUnseenLeader(elections, looking.length > 0) && { unseen: true }),
     looking: sidsOf(looking),
-    up,
-    ...(mayBeUp.length > 0 && { mayBeUp }),
-    support: supportOf(header.cluster, up),
+    ...running,
     ...(groups && { groups }),
     best: best && { vote: best.vote, supporters: best.supporters, support: best.support },
     events: [...(best ? [best.line] : []), ...(result ? [result.line] : [])],

@@ -496,17 +496,20 @@ describe("logs that end in the middle of an election", () => {
     return [table.out.split("\n")[0], story.out.split("\n")[0]];
   };
 
-  test("are reported as ending early, not as unable to elect a leader", async () => {
-    const end = "The logs end before a leader is elected.";
+  test("are reported as open, not as unable to elect a leader", async () => {
+    const end = "The logs do not show how the election ended.";
     for (const [from, to] of [
       [0, 346],
       [453, 480],
     ] as const) {
-      expect(await reportOf(log.slice(from, to), "en")).toEqual([expect.stringMatching(/^The logs end before /), end]);
+      expect(await reportOf(log.slice(from, to), "en")).toEqual([
+        expect.stringMatching(/^The logs do not show how /),
+        end,
+      ]);
     }
     expect(await reportOf(log.slice(0, 500), "zh-CN")).toEqual([
-      expect.stringContaining("日志结束时选举还在进行"),
-      "日志结束时选举还在进行。",
+      expect.stringContaining("从日志看不出选举的结果"),
+      "从日志看不出选举的结果。",
     ]);
   });
 });

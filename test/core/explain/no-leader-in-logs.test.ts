@@ -31,7 +31,7 @@ describe.each(["--brief", "--full", "--why-not=3"])("explain %s", (option) => {
 
   test("names no loser if the logs end during the election", async () => {
     const text = await explain(endsEarly, option);
-    expect(text).toContain("The logs end before a leader is elected.");
+    expect(text).toContain("The logs do not show how the election ended.");
     expect(text).not.toMatch(/did not win|not enough votes/i);
   });
 });
@@ -63,8 +63,18 @@ test("the short text explains a minority only if the logs show one", async () =>
   expect(await explain(unknownVoters)).not.toContain("A minority cannot");
 });
 
-test("each election in --full counts the running voters only if all voters are known", async () => {
-  expect(await explain(unknownObservers, "--full")).toMatch(/Now \d of 3 voting servers/);
+test.each([
+  [[], "Why nobody was elected"],
+  [["--full"], "Why there is no leader"],
+])("a heading of explain %j denies a leader only if the headline does", async (options, denial) => {
+  expect(await explain(unknownObservers, ...options)).toContain(denial);
+  const text = await explain(unknownVoters, ...options);
+  expect(text).toContain("What the logs show about each server");
+  expect(text).not.toContain(denial);
+});
+
+test("each election in --full gives the size of the quorum", async () => {
+  expect(await explain(unknownObservers, "--full")).toContain("A quorum (more than half) is 2 of 3 voting servers.");
   expect(await explain(unknownVoters, "--full")).toContain("A quorum (more than half) is 3 of 5 voting servers.");
 });
 

@@ -246,6 +246,7 @@ export function checkOutcome(trace: RawTrace, outcome: OutcomeStatement): string
         if (outcome.leader !== leader && !isShown) return false;
         if (outcome.how === "stays") return !became.includes(outcome.leader);
         if (outcome.how === "last") return became.length > 1;
+        if (outcome.how === "last-known") return isLog(trace);
         if (outcome.how === "without-majority") return leader === null;
         return outcome.how === "is" ? isLog(trace) : became.join() === String(outcome.leader);
       }

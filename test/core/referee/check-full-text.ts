@@ -22,7 +22,7 @@ export function checkFullText(explanation: Explanation, raw: RawTrace): string[]
       .map((block) => ("text" in block ? block.text : ""))
       .join(" ")
       .replace(/\s+/g, " ");
-    const conditions = checkRefusal(text, part, raw);
+    const conditions = raw.isLog ? checkMembers(text, part, raw) : checkRefusal(text, part, raw);
     return listFaults({ kind: `part ${part.number} of --full`, events: [] }, conditions);
   });
 }
@@ -31,5 +31,20 @@ function checkRefusal(text: string, { step }: Part, raw: RawTrace): Conditions {
   if (!step || !/via S\d+ (is|are) refused|nothing is written/.test(text)) return {};
   return {
     "no leader proposed the writes": raw.all("propose").every(({ line }) => raw.stepAt(line) !== step.index + 1),
+  };
+}
+
+function checkMembers(text: string, { facts }: Part, raw: RawTrace): Conditions {
+  const decisions = raw.on(
+    "decide",
+    facts.flatMap(({ kind, events }) => (kind === "decided" ? events : [])),
+  );
+  const [, total] = /A quorum \(more than half\) is \d+ of (\d+)/.exec(text) ?? [];
+  const [, observer] = /is LEADING;[^.]* S(\d+) (?:is|are) OBSERVING/.exec(text) ?? [];
+  const voterLists = decisions.map(({ line }) => raw.votersAt(line));
+  return {
+    "the running servers are not counted": !/\d (of \d+ voting servers? )?(is|are) up/.test(text),
+    "the quorum is that of its time": !total || voterLists.every(({ length }) => length === Number(total)),
+    "the observer was no voter": !observer || voterLists.some((voters) => !voters.includes(Number(observer))),
   };
 }

@@ -49,7 +49,8 @@ function checkReason(text: string, leader: number, raw: RawTrace): Conditions {
 
 function checkWhoWasUp(reason: string, { supporters, line }: Numbered<"decide">, raw: RawTrace): Conditions {
   const votersIn = (state: string) => raw.votersAt(line).filter((sid) => raw.stateAt(sid, line) === state);
-  const named = [...reason.matchAll(/S(\d+)/g)].map(([, sid]) => Number(sid));
+  const [comparison = ""] = reason.split(". For ");
+  const named = [...comparison.matchAll(/S(\d+)/g)].map(([, sid]) => Number(sid));
   const compared = [...supporters, ...named];
   return {
     "no server that was down counts as up": !votersIn("DOWN").some((sid) => compared.includes(sid)),

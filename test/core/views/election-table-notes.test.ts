@@ -58,7 +58,18 @@ test.each<Case<object>>([
   ["one never serves", `${takesOver(3, 2, "")}; ${takesOver(2, 1)}`, led, { how: "last" }],
   ["logs show three", `${takesOver(3, 2)}; ${takesOver(2, 1)}`.replaceAll(wait, ""), ledLogs, { how: "last" }],
   ["logs lack the election", "S3 LEADING heard", logs, { how: "is" }],
-  ["only the result names the leader", "S1 starts; S1 elects 3 1,3", { ...logs, result: { leader: 3 } }, { how: "is" }],
+  [
+    "only the result names the leader",
+    "S1 starts; S1 elects 3 1,3",
+    { ...logs, result: { leader: 3 } },
+    { how: "last-known" },
+  ],
+  [
+    "the last row shows another leader than the result",
+    "S2 LEADING heard",
+    { ...logs, result: { leader: 3 } },
+    { kind: "unknown" },
+  ],
   ["they show another's", "S2 starts; S2 elects 2 1,2; S2 LOOKING left; S3 LEADING heard", logs, { how: "last" }],
   [
     "a follower's log has it",

@@ -146,7 +146,7 @@ const answerRows: Row<AnswerClaim>[] = [
   [twoLeaders({ isTotal: true }), "For 500 ms in total, S1", "，累计500ms。"],
   [twoLeaders({ isTimed: false }), "For a while, S1", "曾同时处于LEADING。"],
   [twoLeaders({ isOver: false }), "at the same time when the trace ends.", "trace结束时S1、S3同时处于LEADING。"],
-  [{ kind: "leader-unknown", why: "open" }, "The logs end before a leader is elected.", "选举还在进行"],
+  [{ kind: "leader-unknown", why: "open" }, "The logs do not show how the election ended.", "看不出选举的结果"],
   [{ kind: "leader-unknown", why: "left-out", sids: [1] }, "S1 has no leader. These logs do not", "S1没有找到Leader"],
   [{ kind: "no-leader" }, "There is no leader.", "没有Leader。"],
   [{ ...undecided, isOverdue: false }, "There is no leader yet: S3 has 2 of 3 votes", "还在等待更优的选票"],

@@ -1,3 +1,4 @@
+import { dependsOnUnknownVoters } from "../../timeline/outcome.ts";
 import type { Timeline } from "../../timeline/timeline.ts";
 import { isQuorum, type Support } from "../../trace/cluster/quorum.ts";
 import type { Header, ResultEvent, ServerState } from "../../trace/format/events.ts";
@@ -70,6 +71,7 @@ function describeNoLeader(answer: NoLeaderAnswer, timeline: Timeline): (AnswerCl
   if (lacksVotes) return [{ kind: "leader-unknown", why: "no-votes" }, ...describeLastStates(timeline)];
   if ((header as Header).logs?.lacksRoles) return [{ kind: "leader-unknown", why: "not-shown" }];
   if (answer.open && !findAgreedVote(answer)) return [{ kind: "leader-unknown", why: "open" }];
+  if (!answer.unseen && dependsOnUnknownVoters(answer)) return [{ kind: "answer", answer }];
   if (outcome.kind === "unknown" || answer.unseen) return [describeUnseenLeader(result as ResultEvent)];
   return [describeWhyNoLeader(answer, timeline, result.t)];
 }

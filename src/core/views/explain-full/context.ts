@@ -2,7 +2,7 @@ import type { Comparison, Explanation, Fact } from "../../explain/explanation.ts
 import type { FactFilter } from "../../explain/filter.ts";
 import type { TableMessages } from "../../messages/translations.ts";
 import type { Symbols } from "../../render/style.ts";
-import type { Vote, ZxidRange } from "../../trace/format/events.ts";
+import type { TraceCluster, Vote, ZxidRange } from "../../trace/format/events.ts";
 import { shortZxid } from "../../zxid.ts";
 import { formatRoundVote, formatZxidComparison, type RoundNotation, toRoundVoteText } from "../notation.ts";
 import type { VoteText } from "../votes.en.ts";
@@ -15,6 +15,8 @@ export interface ExplanationSelection extends FactFilter {
 
 export interface ExplainContext {
   readonly explanation: Explanation;
+  /** The members at the time of the part that is being told. */
+  readonly cluster: TraceCluster;
   readonly selection: ExplanationSelection;
   readonly notation: RoundNotation;
   readonly messages: TableMessages;

@@ -172,6 +172,7 @@ export const messages = {
     result: "Result",
     whyNot: frame.whyNot,
     whyNobody: "Why there is no leader",
+    eachServer: frame.eachServer,
     unknown: frame.unknown,
     way: "The path of one notification",
   },
@@ -202,7 +203,7 @@ export const messages = {
   unseen: (leader: number) => `S${leader} leads. The trace does not show how it was elected.`,
   tookOver: (leader: number) => `S${leader} leads: it took over when the members changed, without an election.`,
   nobodyAtCut: "The trace is incomplete, and there is no leader when the trace ends.",
-  open: "The logs end before a leader is elected.",
+  open: "The logs do not show how the election ended.",
   nobodyUp: "There is no leader: no voting server is up.",
   mayBeUp: (sids: readonly number[]) =>
     `These logs show no leader at the end. They do not show whether ${servers(sids)} ${pluralForm(sids, "is", "are")} up.`,
@@ -416,6 +417,8 @@ export const messages = {
   },
   short: (sids: readonly number[], vote: VoteText, support: Support, groups: readonly GroupSupport[] | undefined) =>
     `${formatCandidate(vote)} has ${support.unit === "groups" ? formatTooFewGroups(support) : `${votesOf(support)}, but a quorum is ${quorumText(support)}`}.${describeGroups(groups, "its voters")} So ${servers(sids)} ${pluralForm(sids, "stays", "stay")} LOOKING.`,
+  noneCounted: (sids: readonly number[], vote: VoteText) =>
+    `${servers(sids)} ${pluralForm(sids, "has", "have")} counted no votes for ${formatCandidate(vote, sids)}, and ${pluralForm(sids, "stays", "stay")} LOOKING.`,
   pending: (vote: VoteText, support: Support) =>
     support.guessed
       ? `${formatCandidate(vote)} has ${votesOf(support)}. The logs do not show how many votes are needed.`

@@ -107,6 +107,7 @@ export const messages: ExplainMessages = {
     result: "结果",
     whyNot: frame.whyNot,
     whyNobody: "为什么没有 Leader",
+    eachServer: frame.eachServer,
     unknown: frame.unknown,
     way: "一条通知的路径",
   },
@@ -133,7 +134,7 @@ export const messages: ExplainMessages = {
   unseen: (leader) => `S${leader} 是 Leader；trace 中没有它当选的经过。`,
   tookOver: (leader) => `S${leader} 是 Leader：成员变更时由它接任，没有经过选举。`,
   nobodyAtCut: "trace 中断时还没有 Leader。",
-  open: "日志结束时选举还在进行。",
+  open: "从日志看不出选举的结果。",
   nobodyUp: "没有 Leader：有投票权的服务器都不在线。",
   mayBeUp: (sids) => `这些日志结束时看不到 Leader，也看不出 ${servers(sids)} 是否在线。`,
   tooFewUp: (up, support, groups) => {
@@ -291,6 +292,7 @@ export const messages: ExplainMessages = {
   },
   short: (sids, vote, support, groups) =>
     `${formatCandidate(vote)}获得 ${groups ? `${support.have} ${unitOf(support)}${describeGroups(groups)}` : formatShare(support)}，${missing(support)}：${servers(sids)} 仍在 LOOKING。`,
+  noneCounted: (sids, vote) => `${servers(sids)} 没有统计到投给${votedFor(vote, sids)}的选票，仍在 LOOKING。`,
   pending: (vote, support) =>
     support.guessed
       ? `${formatCandidate(vote)}获得 ${formatShare(support)}；需要多少票，日志没有说明。`

@@ -18,11 +18,16 @@ import { hasOnlyJoins, renderRounds } from "./rounds.ts";
 import { describePartStart, findCrashesAfterDecision, firstDecisionTime } from "./start.ts";
 import { describeSnapshotVotes, describeTransactions } from "./writes.ts";
 
-export function renderPart(part: Part, before: readonly Part[], shared: Omit<ExplainContext, "notation">): Block[] {
+export function renderPart(
+  part: Part,
+  before: readonly Part[],
+  shared: Omit<ExplainContext, "notation" | "cluster">,
+): Block[] {
   const { selection, explainMessages, messages } = shared;
   const all = part.facts;
   const facts = all.filter((fact) => isAboutSelectedServer(fact, selection));
-  const context: ExplainContext = { ...shared, notation: chooseVoteNotation(votesOf(all)) };
+  const cluster = { servers: part.servers ?? shared.explanation.servers };
+  const context: ExplainContext = { ...shared, cluster, notation: chooseVoteNotation(votesOf(all)) };
   const rounds = [...new Set(facts.flatMap((fact) => roundOf(fact) ?? []))];
   const shown = rounds.filter((round) => isInRounds(round, selection));
   const blocks = groupRounds(
@@ -130,7 +135,7 @@ function decisionTexts(decided: readonly DecidedFact[], part: Part, context: Exp
 }
 
 function decisionSentences(decided: readonly DecidedFact[], part: Part, context: ExplainContext): string[] {
-  const { explainMessages, messages, explanation } = context;
+  const { explainMessages, messages, cluster } = context;
   const waited = groupBy(
     decided.filter((fact) => fact.waited !== undefined),
     // Times in real logs rarely match exactly.
@@ -151,7 +156,7 @@ function decisionSentences(decided: readonly DecidedFact[], part: Part, context:
       explainMessages.waitsOut(sidsOf(group), spanOf(group.map((fact) => fact.waited ?? 0)), waited.length > 1),
     ),
     ...(withActiveLeader.length > 0
-      ? [messages.become(describeDecidedRoles(withActiveLeader, observersOf(explanation)))]
+      ? [messages.become(describeDecidedRoles(withActiveLeader, observersOf(cluster)))]
       : []),
     ...withoutActiveLeader.map((group) => messages.decideOn(sidsOf(group), group[0].leader, group[0].leaderState)),
     ...(epoch === undefined ? [] : [messages.established(epoch)]),
@@ -171,14 +176,14 @@ function resultsFromDecisions({ sid, events }: EstablishedFact, decided: readonl
 const maxListedSupporterSets = 4;
 
 function countedTexts(decided: readonly DecidedFact[], context: ExplainContext): string[] {
-  const { explainMessages, explanation } = context;
-  const observers = observersOf(explanation);
+  const { explainMessages, explanation, cluster } = context;
+  const observers = observersOf(cluster);
   const ofLog = explanation.source === "log";
   return groupBy(decided, ({ vote }) => voteKeyOf(vote, context)).flatMap((facts) => {
     const groups = groupBy(facts, ({ supporters }) => supporters.join(" "));
     const vote = formatVote(facts[0].vote, context);
     const voters = sidsOf(facts).filter((sid) => !observers.has(sid));
-    const voted = supportOf({ servers: explanation.servers }, voters);
+    const voted = supportOf(cluster, voters);
     // Each server stops counting at a quorum.
     const hasUncountedVotes = voted.unit === "votes" && facts.every(({ support }) => support.have < voted.have);
     if (hasUncountedVotes && groups.length <= maxListedSupporterSets && voters.length === facts.length) {
@@ -198,10 +203,10 @@ function countedTexts(decided: readonly DecidedFact[], context: ExplainContext):
 }
 
 function describeJoins(joined: readonly JoinedFact[], context: ExplainContext): ExplanationEntry[] {
-  const { explainMessages, explanation } = context;
+  const { explainMessages, cluster } = context;
   return groupBy(joined, ({ leader, told }) => `${leader} ${told.join(" ")}`).map((group) => {
     const [{ leader, told }] = group;
-    const hasQuorum = isQuorum(supportOf({ servers: explanation.servers }, told));
+    const hasQuorum = isQuorum(supportOf(cluster, told));
     const better = group.flatMap(({ sid, own, elected, wouldHaveWon }) =>
       own && elected && wouldHaveWon
         ? [explainMessages.wouldHaveWon(sid, formatVote(own, context), formatVote(elected, context))]
@@ -242,10 +247,12 @@ function describeRefusedWrite(part: Part, { messages, explanation }: ExplainCont
 function describeMissingQuorum(part: Part, facts: readonly Fact[], context: ExplainContext): ExplanationEntry[] {
   const { explainMessages, messages, selection } = context;
   const stuck = (part.stuck ?? []).filter(({ sids }) => includesSelectedServer(sids, selection));
-  const short = factsOfKind(facts, "short").flatMap(({ sids, vote, support, groups, pending }) => {
+  const short = factsOfKind(facts, "short").flatMap(({ sids, vote, supporters, support, groups, pending }) => {
     if (pending) return explainMessages.pending(formatVote(vote, context), support);
     const others = sids.filter((sid) => !stuck.some((one) => one.sids.includes(sid)));
-    return others.length > 0 ? explainMessages.short(others, formatVote(vote, context), support, groups) : [];
+    if (others.length === 0) return [];
+    if (supporters.length === 0) return explainMessages.noneCounted(others, formatVote(vote, context));
+    return explainMessages.short(others, formatVote(vote, context), support, groups);
   });
   const few = factsOfKind(facts, "too-few").map(({ support }) => explainMessages.tooFew(support));
   const texts = [...short, ...stuck.map(messages.stuck), ...few];

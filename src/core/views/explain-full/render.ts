@@ -14,7 +14,7 @@ import type { ExplainMessages } from "./messages.en.ts";
 import * as en from "./messages.en.ts";
 import * as zh from "./messages.zh-CN.ts";
 import { renderPart } from "./part.ts";
-import { describeAnswer, describeLoss } from "./result.ts";
+import { chooseLossHeading, describeAnswer, describeLoss } from "./result.ts";
 import { describeTransactionFates } from "./writes.ts";
 
 export const explainMessagesOf = createMessageLookup({ en, "zh-CN": zh });
@@ -134,8 +134,7 @@ function renderLosers(
   const entries = groups.map((group): Block => {
     return { kind: "entry", label: formatServerRanges(sidsOf(group), "-").join(", "), text: group[0].text };
   });
-  const { whyNot, whyNobody } = explainMessages.headings;
-  return [{ kind, text: answer.kind === "none" ? whyNobody : whyNot }, ...entries];
+  return [{ kind, text: explainMessages.headings[chooseLossHeading(answer)] }, ...entries];
 }
 
 function unknownBlocks(unknown: readonly Unknown[], explainMessages: ExplainMessages): Block[] {

@@ -2,6 +2,7 @@ import type { Answer, Explanation, Loss, Part } from "../../explain/explanation.
 import { toLossStatement, withoutComparison } from "../../explain/losses/statements.ts";
 import { findWinnerVoters } from "../../explain/why-leader-won.ts";
 import type { TableMessages } from "../../messages/translations.ts";
+import { dependsOnUnknownVoters } from "../../timeline/outcome.ts";
 import { isBetterVote } from "../../trace/cluster/compare-votes.ts";
 import { isQuorum } from "../../trace/cluster/quorum.ts";
 import { condenseThreshold } from "../../trace/cluster/servers.ts";
@@ -40,10 +41,9 @@ function describeNoLeader(
 ): string {
   const { up, mayBeUp, support, groups, best, looking, unseen } = answer;
   if (unseen) return explainMessages.noElection;
-  const areTooFewUp = up.length === 0 || (!isQuorum(support) && !support.guessed);
-  if (areTooFewUp && mayBeUp) return explainMessages.mayBeUp(mayBeUp);
+  if (mayBeUp && dependsOnUnknownVoters(answer)) return explainMessages.mayBeUp(mayBeUp);
   if (up.length === 0) return explainMessages.nobodyUp;
-  if (areTooFewUp) return explainMessages.tooFewUp(up, support, groups);
+  if (!isQuorum(support) && !support.guessed) return explainMessages.tooFewUp(up, support, groups);
   if (!best) return explainMessages.nobody(looking);
   const tied = factsOfKind(parts.at(-1)?.facts ?? [], "short").flatMap(({ vote, support: { have } }) =>
     have === best.support.have ? [vote] : [],
@@ -56,6 +56,12 @@ function describeNoLeader(
   return isWaitingForBetterVote
     ? explainMessages.nobodyYet(toRoundVoteText(votes[0] ?? best.vote, notation), best.support)
     : explainMessages.nobodyShort(texts, best.support);
+}
+
+/** The heading above the losses must be no surer than the answer. */
+export function chooseLossHeading(answer: Answer): "whyNot" | "whyNobody" | "eachServer" {
+  if (answer.kind !== "none") return "whyNot";
+  return dependsOnUnknownVoters(answer) ? "eachServer" : "whyNobody";
 }
 
 export function describeLoss(

@@ -65,7 +65,12 @@ const castKinds: readonly Fact["kind"][] = ["initial-vote", "vote-changed", "ele
 const voteKinds: readonly Fact["kind"][] = ["vote-changed", "vote-lost", "election-joined", "agreed", "older-election"];
 
 function ownVotes(facts: readonly Fact[], context: ExplainContext): ExplanationEntry[] {
-  const cast = factsOfKind(facts, "initial-vote");
+  // A server can start again with the same vote, as when it learns of a newer member list.
+  const repetitions = groupBy(
+    factsOfKind(facts, "initial-vote"),
+    ({ sid, vote }) => `${sid} ${voteKeyOf(vote, context)}`,
+  );
+  const cast = repetitions.map(([first]) => first);
   const votes = cast.filter(({ vote }) => vote.leader !== null);
   const observers = cast.filter(({ vote }) => vote.leader === null);
   const texts = votes.map(({ sid, vote }) => ({ sid, vote: formatVote(vote, context) })).sort((a, b) => a.sid - b.sid);

@@ -1,6 +1,6 @@
 import type { CrashedFact, Fact, LookingFact, Part } from "../../explain/explanation.ts";
 import { sanitize } from "../../text/strip-control-characters.ts";
-import { listHeavyVoters } from "../../trace/cluster/quorum.ts";
+import { listHeavyVoters, supportOf } from "../../trace/cluster/quorum.ts";
 import type { StateReason } from "../../trace/format/events.ts";
 import { groupBy, minOf, sidsOf } from "../../trace/lists.ts";
 import { parseStep } from "../../trace/parse-step.ts";
@@ -46,27 +46,23 @@ function hasLookingServers({ facts }: Part): boolean {
   return facts.some(({ kind }) => kind === "looking");
 }
 
-/** How many voters are up, and how many a quorum needs. Only the first election explains the rule and the weights. */
+/** How many votes a quorum needs. Only the first election explains the rule and the weights. */
 function describeQuorum(part: Part, before: readonly Part[], context: ExplainContext): string[] {
-  const { explainMessages, messages, explanation } = context;
-  const voters = explanation.servers.filter(({ role }) => role === "participant");
-  const crashedLater = sidsOf(findCrashesAfterDecision(part));
-  const running = voters.filter(({ sid }) => crashedLater.includes(sid) || !part.down.includes(sid)).length;
-  const actions = [...before, part].flatMap(({ step }) => (step ? [step.action] : []));
-  const pauses = Pauses.afterSteps(actions);
-  const paused = voters.filter(({ sid }) => !part.down.includes(sid) && pauses.has(sid)).length;
-  const up = running - paused;
-
-  const { quorum } = explanation;
+  const { explainMessages, messages, cluster } = context;
+  const quorum = supportOf(cluster, []);
   const needsKnownNumberOfVotes = quorum.unit !== "groups" && !quorum.guessed;
-  const unlogged = explanation.unknown.flatMap((gap) => (gap.kind === "silent" ? gap.sids : []));
-  const hasUnknownVoter = voters.some(({ sid }) => unlogged.includes(sid));
-  if (hasUnknownVoter && needsKnownNumberOfVotes) return [explainMessages.quorumSize(quorum)];
+  // In logs, servers come and go during one part, and a server that no line mentions may be up or down.
+  if (isFromRealLogs(part) && needsKnownNumberOfVotes) return [explainMessages.quorumSize(quorum)];
+
+  const running = cluster.servers.filter(({ sid, role }) => role === "participant" && !part.down.includes(sid));
+  const pauses = Pauses.afterSteps([...before, part].flatMap(({ step }) => (step ? [step.action] : [])));
+  const paused = running.filter(({ sid }) => pauses.has(sid)).length;
+  const up = running.length - paused;
   if (before.some(hasLookingServers)) {
     return needsKnownNumberOfVotes ? [explainMessages.up(quorum, up, paused)] : [];
   }
   const texts = [explainMessages.needed(quorum, up, paused)];
-  if (listHeavyVoters(explanation.servers).length > 0) texts.push(messages.weights(explanation.servers));
+  if (listHeavyVoters(cluster.servers).length > 0) texts.push(messages.weights(cluster.servers));
   return texts;
 }
 

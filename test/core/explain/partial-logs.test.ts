@@ -1,0 +1,122 @@
+/** On real logs, `explain` and the table tell one story, and say no more than the logs show. */
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { gunzipSync } from "node:zlib";
+import { describe, expect, test } from "vitest";
+import { run } from "../../cli/fake-io.ts";
+import { type Logs, logsOf, recorded, textOf } from "../../real-ensembles/replay/support/trace-logs.ts";
+import { sample } from "../../support/tiers.ts";
+import { createRandom } from "../referee/scenarios.ts";
+
+const oneLog = (recording: string, sid: number) => ({ "zookeeper.log": textOf(recording, `zookeeper-${sid}.log`) });
+
+function packedLog(path: string): Logs {
+  return { "zookeeper.log": String(gunzipSync(readFileSync(join(import.meta.dirname, "../../../fixtures", path)))) };
+}
+
+async function explain(files: Logs, ...options: string[]): Promise<string> {
+  const { out } = await run(["explain", ...Object.keys(files), ...options], { files });
+  return out.replace(/\s+/g, " ");
+}
+
+/** `leading` are the servers that are LEADING in the last row. */
+async function readTable(files: Logs) {
+  const trace = await run(["trace", ...Object.keys(files), "--all", "--json"], { files });
+  const { out } = await run(["table", "-", "--format=markdown"], { stdin: trace.out });
+  const [headline = "", ...lines] = out.replaceAll("*", "").split("\n");
+  const rows = lines.filter((line) => line.startsWith("|")).map((line) => line.split("|").map((cell) => cell.trim()));
+  const lastRow = rows.findLast(([, , firstServer]) => firstServer) ?? [];
+  const leading = (rows[0] ?? []).filter((_, column) => lastRow[column]?.includes("LEADING"));
+  return { text: out, headline, lastRow, leading };
+}
+
+test("--full does not count servers that start later as up", async () => {
+  const text = await explain(oneLog("cold-start-sequential", 1), "--full");
+  expect(text).toContain("A quorum (more than half) is 3 of 5 voting servers.");
+  expect(text).not.toMatch(/(is|are) up/);
+});
+
+test("the winner is the best of the servers that were up only if the logs show who was up", async () => {
+  const files = oneLog("cold-start-sequential", 1);
+  expect(await explain(files)).toContain("Among the servers that voted for S3");
+  expect(JSON.parse(await explain(files, "--json")).answer.field.mayBeUp).toEqual([4, 5]);
+  expect(await explain(logsOf("cold-start-sequential"))).toContain("Among the servers that were up");
+});
+
+test("--full does not give 0 votes to a candidate for which a server has just voted", async () => {
+  const text = await explain(oneLog("members-disagree", 1), "--full");
+  expect(text).toContain("S1 has counted no votes for S4 (zxid 0), and stays LOOKING.");
+});
+
+test.each(
+  sample([100, 95, 105, 110, 120, 140, 160, 200]),
+)("the last %i lines of a healthy follower deny no leader", async (count) => {
+  const lines = textOf("cold-start-sequential", "zookeeper-1.log").split("\n");
+  const files = { "zookeeper.log": lines.slice(-count).join("\n") };
+  const { headline, lastRow } = await readTable(files);
+  expect(lastRow).toContain("FOLLOWING");
+  for (const text of [headline, await explain(files), await explain(files, "--full")]) {
+    expect(text).toMatch(/^The(se)? logs (do not show|contain no votes)|S3 (leads|is|becomes)/);
+    expect(text).not.toMatch(/before a leader is elected|there is no leader|nobody (is|was) elected/i);
+  }
+});
+
+test("a tail that begins during an election, and ends as a follower, leaves the winner open", async () => {
+  const files = packedLog("special-logs/tail-of-a-follower/zookeeper-1.log.gz");
+  for (const text of [(await readTable(files)).headline, await explain(files), await explain(files, "--full")])
+    expect(text).toMatch(/^The logs do not show how the election ended\./);
+});
+
+describe("an election before a change of members", () => {
+  test("is told with the members of its time", async () => {
+    const text = await explain(logsOf("left-behind"), "--full");
+    expect(text).toContain("S2 is LEADING; S1 is FOLLOWING.");
+    expect(text).toContain("S1 and S2 report that S2 is the leader. The reports come from a quorum");
+    expect(text).toContain("S3 votes for itself: (sid, zxid) = (3, 0).");
+    expect(text).not.toMatch(/observ|do not come from a quorum/i);
+  });
+
+  test("has those members in the JSON, unlike the last election", async () => {
+    const { parts } = JSON.parse(await explain(logsOf("left-behind"), "--json"));
+    const [voter, outsider] = [{ role: "participant" }, { member: false }];
+    expect(parts[0].servers).toMatchObject([voter, voter, voter, outsider, outsider]);
+    expect(parts.at(-1)).not.toHaveProperty("servers");
+  });
+});
+
+describe("a table's headline", () => {
+  test("names both leaders of a split that one log shows, as explain does", async () => {
+    const files = packedLog("special-logs/split-one-log/zk1.log.gz");
+    const both = "S2 and S5 are LEADING at the same time";
+    expect(await readTable(files)).toMatchObject({ headline: `${both}.`, leading: ["S2", "S5"] });
+    expect(await explain(files)).toContain(both);
+  });
+
+  test("does not say that a server leads whose state is unknown", async () => {
+    const table = await readTable(packedLog("incidents/2004-pause-follower/zk1/zookeeper.log.gz"));
+    expect(table).toMatchObject({ headline: "S2 is the last known leader.", leading: [] });
+  });
+
+  test("denies a leader only if the logs show that too few voters are up", async () => {
+    expect((await readTable(oneLog("no-quorum", 1))).headline).toMatch(/there is no leader/i);
+    const { headline, text } = await readTable(oneLog("left-behind", 3));
+    expect(headline).toContain("the logs do not show who the leader is");
+    expect(text).not.toMatch(/nobody is elected|clients cannot/);
+  });
+
+  test.each(sample(recorded))("agrees with the last row, wherever the logs of %s are cut", async (recording) => {
+    const draw = createRandom(recorded.indexOf(recording) + 1);
+    const logs = Object.entries(logsOf(recording));
+    const cutAll = (cut: (lines: string[]) => string[]) =>
+      Object.fromEntries(logs.map(([file, text]) => [file, cut(text.split("\n")).join("\n")]));
+    const heads = cutAll((lines) => lines.slice(0, 100 + draw(lines.length)));
+    const tails = cutAll((lines) => lines.slice(-100 - draw(lines.length)));
+    for (const files of [heads, tails]) {
+      const { headline, leading } = await readTable(files);
+      const outcome = headline.replace(/.*: /, "");
+      expect(outcome).toMatch(/lead|election/i);
+      const named = outcome.includes("last known") ? [] : (outcome.match(/S\d+/g) ?? []);
+      expect(leading, headline).toEqual(named);
+    }
+  });
+});
