@@ -3,7 +3,8 @@ import type { Description } from "../../scenario/model/description.ts";
 import { addUnreadText } from "../../scenario/model/import-notice.ts";
 import { maxProseLength } from "../prose/sentences.ts";
 import { splitProseFromList } from "../prose/separate-server-list.ts";
-import { isComment, readTable } from "./find-table.ts";
+import { isComment } from "./grid.ts";
+import { readTable } from "./read-table.ts";
 
 interface Comment {
   readonly text: string;

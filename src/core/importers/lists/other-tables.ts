@@ -9,9 +9,9 @@ import { sidFromName } from "../../scenario/model/server-names.ts";
 import { parseStatusWords } from "../../scenario/model/server-states.ts";
 import { checkShape } from "../../scenario/schema/validate-against-schema.ts";
 import { positionAt } from "../../text/line-and-column.ts";
-import { maxProseLength, maxSentenceLength, readSentence, type TextFragment } from "../prose/sentences.ts";
-import { blankOut } from "../prose/with-server-list.ts";
-import { isSidHeader, readTable } from "./find-table.ts";
+import { blankOut, maxProseLength, maxSentenceLength, readSentence, type TextFragment } from "../prose/sentences.ts";
+import { isRowOfSids } from "./other-layouts.ts";
+import { readTable } from "./read-table.ts";
 
 interface WrittenTable extends TextFragment {
   /** Without HTML tags and blank lines. The first is the header. */
@@ -140,7 +140,7 @@ function findTextTables(text: string): WrittenTable[] {
 /** Returns no lines if no table begins at the index `from`. */
 function takeRows(lines: readonly TextFragment[], from: number, separator: Separator): TextFragment[] {
   const header = parseRow(lines[from]?.text ?? "", from + 1, separator);
-  if (!isSidHeader(header) && !hasOnlyHeadings(header)) return [];
+  if (!isRowOfSids(header) && !hasOnlyHeadings(header)) return [];
   let hasRow = false;
   let end = from + 1;
   for (; lines[end]?.text; end++) {

@@ -4,8 +4,8 @@ import { parseRow, type Row, type Separator, separators } from "../../formats/ta
 import { parseStatusWords } from "../../scenario/model/server-states.ts";
 import { isStatusColumn } from "../../scenario/parse-values/server-fields.ts";
 import { matchColumnName, parseCellValue } from "../../scenario/parse-values/table-column-names.ts";
-import { isHeader, maxHeaderSearchLines } from "./find-table.ts";
-import { findSidCell } from "./rows-to-servers.ts";
+import { maxHeaderSearchLines } from "./grid.ts";
+import { cellText, findSidColumn, isHeader } from "./table.ts";
 
 /** Replaces the rows of the text's table with spaces. The other lines keep their offsets. */
 export function blankTableRows(text: string): string {
@@ -14,10 +14,11 @@ export function blankTableRows(text: string): string {
     const rowAt = (line: string, at: number) => parseRow(line, at + 1, separator);
     const header = lines.slice(0, maxHeaderSearchLines).map(rowAt).find(isHeader);
     if (!header) continue;
+    const sidIndex = findSidColumn(header);
     const sids = new Set<unknown>();
     const kept = lines.map((line, at) => {
       const row = rowAt(line, at);
-      const sid = parseCellValue("sid", findSidCell(row, header)?.text ?? "");
+      const sid = parseCellValue("sid", cellText(row, sidIndex));
       // A line such as "1, 2 crash" is about a server that already has its row.
       if (at < header.line || sids.has(sid) || !fitsHeader(row, header, separator)) return line;
       sids.add(sid);
@@ -31,7 +32,7 @@ export function blankTableRows(text: string): string {
 function fitsHeader(row: Row, header: Row, { isSure }: Separator): boolean {
   const { cells } = row;
   if (cells.length !== header.cells.length || /[.。]$/.test(cells.at(-1)?.text ?? "")) return false;
-  const sidCell = findSidCell(row, header);
+  const sidCell = cells[findSidColumn(header)];
   // If spaces separate the cells, "S4 is down" has three.
   if (!isSure && !cells.some((cell) => cell !== sidCell && /^\d/.test(cell.text))) return false;
   const [bad, secondBad] = cells.filter(({ text }, at) => !fitsColumn(text, header.cells[at]?.text ?? ""));

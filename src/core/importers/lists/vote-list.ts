@@ -12,7 +12,7 @@ import {
   votePattern,
 } from "../../scenario/parse-values/vote-tuples.ts";
 import { positionAt } from "../../text/line-and-column.ts";
-import { tableToDescription } from "./rows-to-servers.ts";
+import { tableToDescription } from "./read-table.ts";
 
 /** In characters. Real lists are much shorter. */
 export const maxVoteListLength = 10_000;

@@ -12,6 +12,7 @@ import {
   findStartAfterCrash,
   notUnderstoodError,
   rejectBareNumber,
+  rejectIncomplete,
   rejectTooManyServers,
 } from "./sentence-errors.ts";
 import {
@@ -23,7 +24,6 @@ import {
   splitAtBoundaries,
 } from "./sentences.ts";
 import { collectFacts, factsToFlags } from "./to-flags.ts";
-import { refuseIncomplete } from "./with-server-list.ts";
 
 /**
  * Reads a text that consists only of sentences, such as an exercise. Throws an InputError if a part that may affect the
@@ -47,12 +47,13 @@ export function readProseOnly(text: string, file: string): Description {
     ]);
   }
   rejectTooManyServers(sentences, conversion.unused, file);
-  rejectBareNumber(sentences, conversion.unused[0], plain, file);
+  const prose = { sentences, text: plain, file };
   const [unused] = conversion.unused;
+  rejectBareNumber(unused, prose);
   const { zxid, epoch, leader, steps } = conversion.flags;
   const needsLeader =
     (zxid ?? epoch) !== undefined && !steps && unused?.says === "event" && unused.who.any === undefined;
-  if (needsLeader) refuseIncomplete(sentences, unused, leader !== undefined, plain, file);
+  if (needsLeader) rejectIncomplete(unused, leader !== undefined, prose);
   const unclear =
     findNotUnderstood(sentences, conversion.unused) ??
     findStartAfterCrash(sentences, conversion.flags) ??

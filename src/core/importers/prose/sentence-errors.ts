@@ -7,7 +7,7 @@ import type { SkippedStart } from "./sentence/find-unparsed-words.ts";
 import { countServerRanges } from "./sentence/parse-server-reference.ts";
 import type { Fact } from "./sentence/parser-state.ts";
 import { tokenize } from "./sentence/tokenize.ts";
-import { maxSentenceLength, type Sentence, type TextFragment, toSimplifiedChinese } from "./sentences.ts";
+import { maxSentenceLength, type Prose, type Sentence, type TextFragment, toSimplifiedChinese } from "./sentences.ts";
 import { maxProseServers } from "./to-flags.ts";
 
 const maxQuotedLength = 60;
@@ -79,17 +79,26 @@ export function sentenceFault(text: string): ErrorCode {
   return count === undefined ? ["unclearSentence", quote(text.trim())] : ["tooManyInSentences", maxProseServers, count];
 }
 
+/** Finds the sentence that states a fact. */
+export function locateFact(fact: Fact, { sentences, text, file }: Prose) {
+  const sentence = sentences.find(({ parsed }) => parsed.facts.includes(fact)) ?? { text: "", at: 0 };
+  const place = { file, ...positionAt(text, sentence.at + sentence.text.search(/\S/)) };
+  return { place, quoted: quote(sentence.text.trim()) };
+}
+
 /** Refuses "Failed: 3", if `fact` is such an event. */
-export function rejectBareNumber(
-  sentences: readonly Sentence[],
-  fact: Fact | undefined,
-  text: string,
-  file: string,
-): void {
+export function rejectBareNumber(fact: Fact | undefined, prose: Prose): void {
   if (fact?.says !== "event" || !fact.who.mayBeSid || fact.who.any === undefined) return;
-  const { text: found = "", at = 0 } = sentences.find(({ parsed }) => parsed.facts.includes(fact)) ?? {};
-  const fault: ErrorCode = ["countOrSid", quote(found.trim()), fact.who.any];
-  throw new InputError([{ file, ...positionAt(text, at + found.search(/\S/)), fault }]);
+  const { place, quoted } = locateFact(fact, prose);
+  throw new InputError([{ ...place, fault: ["countOrSid", quoted, fact.who.any] }]);
+}
+
+/** Refuses "two servers crash", and "the leader crashes" without a known leader. */
+export function rejectIncomplete(fact: Fact | undefined, hasLeader: boolean, prose: Prose): void {
+  if (fact?.says !== "event") return;
+  const { place, quoted } = locateFact(fact, prose);
+  if (fact.who.roleOrPronoun === "leader" && !hasLeader) throw new InputError([{ ...place, fault: ["leaderUnsaid"] }]);
+  if (fact.who.any !== undefined) throw new InputError([{ ...place, fault: ["whichUnsaid", quoted] }]);
 }
 
 export function rejectTooManyServers(sentences: readonly Sentence[], unused: readonly Fact[], file: string): void {

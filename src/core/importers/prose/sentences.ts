@@ -6,6 +6,7 @@ import { hasKind, type Token, type TokenKind, tokenize } from "./sentence/tokeni
 
 export interface TextFragment {
   readonly text: string;
+  /** The offset of `text` in the text that it is a part of. */
   readonly at: number;
 }
 
@@ -13,6 +14,13 @@ export interface Sentence extends TextFragment {
   readonly parsed: ParsedSentence;
   /** The facts of a rule such as "If the leader fails, a new one is elected", which are kept out of `parsed`. */
   readonly generalRuleFacts?: readonly Fact[];
+}
+
+/** The sentences of an input. Their offsets refer to `text`. */
+export interface Prose {
+  readonly sentences: readonly Sentence[];
+  readonly text: string;
+  readonly file: string;
 }
 
 /** The dot of a list number such as "1." does not end a sentence. */
@@ -37,6 +45,17 @@ export function splitAtBoundaries(text: string, from: number, end: RegExp): read
     begin = to;
   }
   return [...parts, { text: text.slice(begin), at: from + begin }].filter((part) => part.text.trim() !== "");
+}
+
+/** Replaces the parts with spaces, so the remaining text keeps its offsets. */
+export function blankOut(text: string, parts: readonly TextFragment[]): string {
+  const pieces: string[] = [];
+  let begin = 0;
+  for (const { text: part, at } of parts) {
+    pieces.push(text.slice(begin, at), part.replace(/[^\n]/g, " "));
+    begin = at + part.length;
+  }
+  return (pieces.join("") + text.slice(begin)).trimEnd();
 }
 
 /** Reads even a general rule, such as "If the leader fails, …", as an event to simulate. */
@@ -113,6 +132,7 @@ const observerGlossaryEntry = /^[\s*-]*(?:observing|observers?|观察者)\s*[:(]
 interface Clause {
   readonly words: readonly Token[];
   readonly text: string;
+  /** The offset of `text` in the text that it is a part of. */
   readonly at: number;
 }
 

@@ -90,8 +90,7 @@ interface Columns {
 }
 
 /** Splits a column of votes such as `(1, 8)` into the columns that the table does not have yet. */
-export function expandVoteColumns<Table extends Columns>(table: Table, sidAt: number | undefined): Table {
-  if (sidAt === undefined) return table;
+export function expandVoteColumns<Table extends Columns>(table: Table, sidAt: number): Table {
   const { header, rows } = table;
   const known = header.cells.map(({ text }) => matchColumnName(text)?.column);
   const textAt = (row: Row, at: number) => row.cells[at]?.text ?? "";

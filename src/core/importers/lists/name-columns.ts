@@ -1,0 +1,119 @@
+/**
+ * Decides what each column of a table holds, from its heading and its cells.
+ *
+ *   myid, last zxid, term (years), zxdi
+ *   1,    8,         3,            8
+ *
+ * The first two are the fields sid and zxid. The third is a remark, although a term is usually an epoch. The last is
+ * reported as a typo.
+ */
+
+import { unknownNameErrorCode } from "../../errors/did-you-mean.ts";
+import type { ErrorCode } from "../../errors/error-codes.ts";
+import { quote } from "../../errors/quote-value.ts";
+import { parseStatusCell, parseStatusWords } from "../../scenario/model/server-states.ts";
+import { isRemarkName } from "../../scenario/parse-values/remarks.ts";
+import { isStatusColumn } from "../../scenario/parse-values/server-fields.ts";
+import {
+  type Column,
+  columnFields,
+  isWholeName,
+  matchColumnName,
+} from "../../scenario/parse-values/table-column-names.ts";
+import { parseVoteTuple } from "../../scenario/parse-values/vote-tuples.ts";
+import { cellText, isSidHeading, matchHeadings, type ReportCell, type Table } from "./table.ts";
+
+/** For each column, the field of a server that it holds, if any. */
+type Fields = readonly (Column | undefined)[];
+
+export interface Columns {
+  readonly fields: Fields;
+  /** The columns of other text, such as `rack` or `notes`. */
+  readonly remarkIndexes: readonly number[];
+}
+
+interface WrittenColumn {
+  readonly heading: string;
+  readonly cells: readonly string[];
+}
+
+export function nameColumns(table: Table, report: ReportCell): Columns {
+  const named = matchHeadings(table.header);
+  const states = columnAt(table, named.indexOf("role")).cells;
+  const statesSayWhoRuns = states.some((text) => parseStatusWords(text)?.isDown !== undefined);
+  const fields = named.map((field, index) =>
+    field && holdsField(columnAt(table, index), field, named, statesSayWhoRuns) ? field : undefined,
+  );
+  return { fields, remarkIndexes: findRemarkColumns(table, fields, report) };
+}
+
+function columnAt({ header, rows }: Table, index: number): WrittenColumn {
+  return { heading: cellText(header, index), cells: rows.map((row) => cellText(row, index)) };
+}
+
+/** These names of an epoch are also everyday words, as in "term (years)". */
+const everydayEpochName = /^(?!.*(?:epoch|[纪紀]元|任期)).*(?:term|[周週]期)/i;
+
+/** False if the heading names the field, but the cells or the other columns show that it means something else. */
+function holdsField(
+  { heading, cells }: WrittenColumn,
+  field: Column,
+  named: Fields,
+  statesSayWhoRuns: boolean,
+): boolean {
+  const hasDigits = cells.some((text) => /\d/.test(text));
+  if (field === "epoch" && everydayEpochName.test(heading)) return hasDigits && isWholeName(heading);
+  if (field === "counter") return named.includes("epoch") && !named.includes("zxid");
+  // Chinese articles also call a server's rank in the election its weight (权重). Without groups, it changes nothing.
+  if (field === "weight") return named.includes("group") || matchColumnName(heading)?.rank === 0;
+  if (!isStatusColumn(field)) return true;
+
+  // Next to explicit states, 0 and 1 under "crashes" are counts, and "Kafka (running)" may be about another program.
+  if (statesSayWhoRuns && field === "isDown" && hasDigits) return false;
+  if (statesSayWhoRuns && field === "isUp" && !isWholeName(heading)) return false;
+  // An empty cell means no, but is unclear if other rows say "no" explicitly.
+  const isAmbiguous =
+    field === "isUp" && cells.includes("") && cells.some((text) => text && parseStatusCell(field, text)?.isDown);
+  return !isAmbiguous && cells.every((text) => parseStatusCell(field, text));
+}
+
+/** Also reports repeated headings, and columns that look like misnamed fields. */
+function findRemarkColumns(table: Table, fields: Fields, report: ReportCell): number[] {
+  const indexes: number[] = [];
+  const seen = new Set<string>();
+  for (const [index, heading] of table.header.cells.entries()) {
+    if (seen.has(heading.text) && matchColumnName(heading.text)) {
+      report(heading, ["givenTwice", quote(heading.text)]);
+      continue;
+    }
+    seen.add(heading.text);
+    const holdsRowNumbersOrNames = heading.text === "" || isSidHeading(heading.text);
+    if (fields[index] || holdsRowNumbersOrNames) continue;
+    const fault = detectMisnamedField(columnAt(table, index), fields);
+    if (fault) report(heading, fault);
+    indexes.push(index);
+  }
+  return indexes;
+}
+
+function detectMisnamedField({ heading, cells }: WrittenColumn, fields: Fields): ErrorCode | undefined {
+  const known = matchColumnName(heading)?.column;
+  if (columnFields.some((field) => field === known) || isRemarkName(heading)) return undefined;
+  // Every table has its sid column, so "ssd" is not a typo for it. Without groups, "height" is none for a weight.
+  const hasGroups = fields.includes("group");
+  const otherFields = columnFields.filter((field) => field !== "sid" && (hasGroups || field !== "weight"));
+  const misspelt = known ? undefined : unknownNameErrorCode("field", heading, otherFields);
+  if (misspelt?.[0] === "unknownNear" && cells.some(mayBeValue)) return misspelt;
+  const hasZxids = fields.includes("zxid") || fields.includes("counter");
+  return !hasZxids && mayBeZxids(cells) ? ["maybeZxids", quote(heading)] : undefined;
+}
+
+function mayBeValue(text: string): boolean {
+  return /\d/.test(text) || parseStatusWords(text) !== undefined;
+}
+
+function mayBeZxids(cells: readonly string[]): boolean {
+  const given = cells.filter((text) => text !== "");
+  const isNumber = (text: string) => /^(?:0x[\da-f]+|[\d.,: -]+)$/i.test(text) || parseVoteTuple(text) !== undefined;
+  return given.length > 0 && given.every(isNumber);
+}

@@ -1,0 +1,100 @@
+/** Rearranges the rarer layouts of a table, so that each server has a row. */
+
+import { InputError } from "../../errors/input-error.ts";
+import type { Cell, Row } from "../../formats/tables.ts";
+import { maxFieldCells, maxFieldRows, maxServers } from "../../scenario/model/limits.ts";
+import { matchColumnName } from "../../scenario/parse-values/table-column-names.ts";
+import { type Grid, rowsBelow } from "./grid.ts";
+import { cellText, isHeader, isSid, isSidHeading, listSids, type Table, tooManyServersError } from "./table.ts";
+
+/**
+ * The layout of the articles:
+ *
+ *   sid,  1, 2
+ *   zxid, 8, 7
+ */
+export function findServerPerColumn(grid: Grid, file: string): Table | undefined {
+  const isSplitAtSpaces = !grid.separator.isSure;
+  const candidates = isSplitAtSpaces ? grid.possibleHeaders.map(withCornerCell) : grid.possibleHeaders;
+  const sidRow = candidates.find(isRowOfSids);
+  if (!sidRow) return undefined;
+  if (sidRow.cells.length - 1 > maxServers) throw tooManyServersError(sidRow, file);
+
+  const rows = [...rowsBelow(sidRow, grid)];
+  // Sentences have spaces too, so then every line must fit.
+  const fits = (row: Row) => row.cells.length === sidRow.cells.length && startsWithField(row);
+  if (isSplitAtSpaces && !rows.every(fits)) return undefined;
+
+  const fieldRows = rows.filter(({ isSeparated }) => isSeparated);
+  return fieldRows.some(startsWithField) ? transpose(sidRow, fieldRows, file) : undefined;
+}
+
+/** `sid, 1, 2, 3`. The corner may be empty. */
+export function isRowOfSids({ cells: [corner, ...others] }: Row): boolean {
+  if (!corner || others.length < 2) return false;
+  if (corner.text !== "" && !isSidHeading(corner.text)) return false;
+  return others.every(({ text }) => isSid(text));
+}
+
+/** Splitting `S1 S2 S3` at spaces does not detect the blank top-left corner. */
+function withCornerCell(row: Row): Row {
+  const startsWithServer = row.cells.length > 1 && isSid(cellText(row, 0));
+  return startsWithServer ? { ...row, cells: [emptyCellIn(row), ...row.cells] } : row;
+}
+
+function emptyCellIn({ line }: Row): Cell {
+  return { text: "", line, column: 1 };
+}
+
+function startsWithField(row: Row): boolean {
+  return matchColumnName(cellText(row, 0)) !== undefined;
+}
+
+function transpose(sidRow: Row, fieldRows: readonly Row[], file: string): Table {
+  const namedCorner = { ...(sidRow.cells[0] ?? emptyCellIn(sidRow)), text: "sid" };
+  const written = [{ ...sidRow, cells: sidRow.cells.with(0, namedCorner) }, ...fieldRows];
+  const maxRows = Math.max(maxFieldRows, Math.floor(maxFieldCells / sidRow.cells.length));
+  const tooMany = written[maxRows];
+  if (tooMany) throw new InputError([{ file, line: tooMany.line, column: 1, fault: ["tooManyFieldRows", maxRows] }]);
+
+  const columnAsRow = (index: number): Row => {
+    const cells = written.map((row) => row.cells[index] ?? emptyCellIn(row));
+    return { cells, line: sidRow.line, isSeparated: true };
+  };
+  const serverCount = Math.max(...written.map(({ cells }) => cells.length)) - 1;
+  return { header: columnAsRow(0), rows: Array.from({ length: serverCount }, (_, index) => columnAsRow(index + 1)) };
+}
+
+const maxGuessedWidth = 9;
+/** A header and two servers. */
+const minRows = 3;
+
+/**
+ * Some programs copy a table from a web page this way:
+ *
+ *   sid
+ *   zxid
+ *   1
+ *   8
+ *   2
+ *   7
+ */
+export function findCellPerLine(lines: readonly string[]): Table | undefined {
+  const cells = lines.flatMap((line, index): Cell[] =>
+    line.trim() === "" ? [] : [{ text: line.trim(), line: index + 1, column: 1 }],
+  );
+  for (let width = 2; width <= maxGuessedWidth && width * minRows <= cells.length; width++) {
+    const headerGoesOn = matchColumnName(cells[width]?.text ?? "") !== undefined;
+    if (headerGoesOn || cells.length % width > 0) continue;
+    const [header, ...rows] = groupIntoRows(cells, width);
+    if (header && isHeader(header) && !listSids({ header, rows }).includes(undefined)) return { header, rows };
+  }
+  return undefined;
+}
+
+function groupIntoRows(allCells: readonly Cell[], width: number): Row[] {
+  return Array.from({ length: allCells.length / width }, (_, index) => {
+    const cells = allCells.slice(index * width, (index + 1) * width);
+    return { cells, line: cells[0]?.line ?? 1, isSeparated: true };
+  });
+}

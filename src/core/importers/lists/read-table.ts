@@ -1,0 +1,36 @@
+import type { LocatedError } from "../../errors/input-error.ts";
+import type { Description } from "../../scenario/model/description.ts";
+import { expandVoteColumns } from "../../scenario/parse-values/vote-tuples.ts";
+import { findTable } from "./find-table.ts";
+import { nameColumns } from "./name-columns.ts";
+import { buildServers, readCells } from "./rows-to-servers.ts";
+import { expandSidRanges, keepServerRows } from "./server-rows.ts";
+import { findSidColumn, type ReportCell, type Table } from "./table.ts";
+
+/**
+ * Reads a table in four stages: find the grid, name the columns, read each cell, and build the servers. Returns
+ * undefined if the text has no table.
+ *
+ *   myid, last zxid, state,    rack
+ *   1-2,  8,         follower, a
+ *   3,    9,         leader,   b
+ */
+export function readTable(text: string, file: string): Description | undefined {
+  const table = findTable(text, file);
+  return table && tableToDescription(table, file);
+}
+
+/** Lists of votes and of servers make their own grid, and enter here. */
+export function tableToDescription(written: Table, file: string): Description {
+  const faults: LocatedError[] = [];
+  const report: ReportCell = ({ line, column }, fault) => faults.push({ file, line, column, fault });
+
+  let table = expandVoteColumns(written, findSidColumn(written.header));
+  table = keepServerRows(table, report);
+  const columns = nameColumns(table, report);
+  table = expandSidRanges(table, report, file);
+  const serverRows = readCells(table, columns, report);
+  const description = buildServers(serverRows, table, columns, file);
+
+  return { ...description, faults: [...faults, ...(written.faults ?? [])] };
+}

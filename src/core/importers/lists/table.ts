@@ -1,0 +1,79 @@
+/** A table of servers, and what its header says. All stages of the importer use this. */
+
+import type { ErrorCode } from "../../errors/error-codes.ts";
+import { InputError, type LocatedError } from "../../errors/input-error.ts";
+import type { Cell, Row } from "../../formats/tables.ts";
+import { maxServers } from "../../scenario/model/limits.ts";
+import { isStatusColumn } from "../../scenario/parse-values/server-fields.ts";
+import { type Column, matchColumnName, parseCellValue } from "../../scenario/parse-values/table-column-names.ts";
+
+/** The servers are in rows, whatever the layout of the input. */
+export interface Table {
+  readonly header: Row;
+  /** Only those that are not empty. */
+  readonly rows: readonly Row[];
+  /** Errors in the lines between the rows. */
+  readonly faults?: readonly LocatedError[];
+}
+
+export type ReportCell = (cell: Cell, fault: ErrorCode) => void;
+
+/** A row may be shorter than its header. */
+export function cellText(row: Row, columnIndex: number): string {
+  return row.cells[columnIndex]?.text ?? "";
+}
+
+/** Empty, or words without the punctuation of YAML and JSON. */
+const headingPattern = /^(?:$|[(（]?\p{L}[^:={}[\]]*$)/u;
+
+/** `sid, zxid, rack`: one heading is for the sid, and at least half are known. */
+export function isHeader({ cells }: Row): boolean {
+  if (cells.length < 2 || !cells.every(({ text }) => headingPattern.test(text))) return false;
+  const known = cells.flatMap(({ text }) => matchColumnName(text)?.column ?? []);
+  return known.includes("sid") && known.length * 2 >= cells.length;
+}
+
+/**
+ * Returns the field that each heading names, or undefined. If two name one field, as `server` and `myid` do, the better
+ * name wins, and then the one on the left. Several columns of yes and no are all read.
+ */
+export function matchHeadings(header: Row): (Column | undefined)[] {
+  const matches = header.cells.map(({ text }) => matchColumnName(text));
+  return matches.map((match, index) => {
+    if (!match) return undefined;
+    if (isStatusColumn(match.column)) return match.column;
+    const hasBetterHeading = matches.some((other, otherIndex) => {
+      if (other?.column !== match.column) return false;
+      return other.rank === match.rank ? otherIndex < index : other.rank < match.rank;
+    });
+    return hasBetterHeading ? undefined : match.column;
+  });
+}
+
+/** Every table has one. */
+export function findSidColumn(header: Row): number {
+  return matchHeadings(header).indexOf("sid");
+}
+
+export function isSidHeading(text: string): boolean {
+  return matchColumnName(text)?.column === "sid";
+}
+
+/** Reads `3`, `S3` or `zk3`. */
+export function parseSid(text: string): number | undefined {
+  const sid = parseCellValue("sid", text);
+  return typeof sid === "number" ? sid : undefined;
+}
+
+export function isSid(text: string): boolean {
+  return parseSid(text) !== undefined;
+}
+
+export function listSids({ header, rows }: Table): (number | undefined)[] {
+  const sidIndex = findSidColumn(header);
+  return rows.map((row) => parseSid(cellText(row, sidIndex)));
+}
+
+export function tooManyServersError(header: Row, file: string): InputError {
+  return new InputError([{ file, line: header.line, column: 1, fault: ["tooManyRows", maxServers] }]);
+}

@@ -1,0 +1,132 @@
+/** Applies sentences to a list of servers as flags: "S2 is the leader and crashes" is `--leader 2 --fail 2`. */
+
+import { InputError } from "../../errors/input-error.ts";
+import { applyFlags, type ScenarioFlags } from "../../scenario/flags/apply-flags.ts";
+import { undoContradictedNotes, undoNotes } from "../../scenario/flags/contradicted-notes.ts";
+import { flagsToArgv } from "../../scenario/flags/to-flags.ts";
+import { type Description, fieldsOf, sidsIn } from "../../scenario/model/description.ts";
+import { NameResolver } from "../../scenario/model/given-names.ts";
+import { findNotice, mergeNotices } from "../../scenario/model/import-notice.ts";
+import { targetsOf } from "../../scenario/model/written-step.ts";
+import { toScenario } from "../../scenario/plan/scenario.ts";
+import { checkShape } from "../../scenario/schema/validate-against-schema.ts";
+import { isAboveTable, isTitle } from "../lists/titles.ts";
+import { addMentionedServers, findKnownServers, listInitialLeaders } from "./mentioned-servers.ts";
+import type { Fact } from "./sentence/parser-state.ts";
+import { article } from "./sentence/tokenize.ts";
+import {
+  findNotUnderstood,
+  findStartAfterCrash,
+  locateFact,
+  notUnderstoodError,
+  rejectBareNumber,
+  rejectIncomplete,
+  rejectTooManyServers,
+} from "./sentence-errors.ts";
+import { dropOutcomes, type Prose, readSentence, type Sentence } from "./sentences.ts";
+import { collectFacts, factsToFlags } from "./to-flags.ts";
+
+/** Throws an InputError if a sentence is not understood or contradicts the list. */
+export function applySentences(list: Description, written: Prose): Description {
+  rejectBadCells(list);
+  const names = new NameResolver(list.names);
+  const sentences = dropOutcomes(written.sentences.map((sentence) => parseWithNames(sentence, names)));
+  const facts = collectFacts(sentences, written.text, written.file);
+
+  let description: Description = { ...list, notices: names.addNotices(list.notices) };
+  description = overruleNotes(description, sentences, facts);
+  description = addMentionedServers(description, facts);
+  const flags = toFlags(facts, { ...written, sentences }, description);
+  if (Object.keys(flags).length === 0) return description;
+
+  const args = [...(findNotice(description.notices, "read-as")?.args ?? []), ...flagsToArgv(flags, {})];
+  description = applyFlags(description, flags);
+  // Once sentences have told events, the user's flags no longer take back the notes on the servers.
+  if (description.flagSteps) description = { ...description, notes: [] };
+  description = moveStepsToStates(description);
+  return { ...description, notices: mergeNotices(description.notices, [{ kind: "read-as", args }]) };
+}
+
+/** Sentences refer to the servers' sids and states. With a bad one, they would get the blame. */
+function rejectBadCells(list: Description): void {
+  const { findings } = checkShape({ servers: fieldsOf(list).servers }, {});
+  const bad = findings.filter(({ path: [, , field] }) => field === "sid" || field === "role");
+  if (bad.length === 0) return;
+  throw new InputError([...list.faults, ...bad.map(({ path, fault }) => ({ ...list.place(path), fault }))]);
+}
+
+/** The sentence keeps its text, which errors quote. */
+function parseWithNames(sentence: Sentence, names: NameResolver): Sentence {
+  const { text, at } = sentence;
+  const withSids = replaceNames(text, names);
+  return withSids === text ? sentence : { ...readSentence({ text: withSids, at }), text };
+}
+
+/** Writes sids for the servers' names. In "A follower crashes", A is no name. */
+export function replaceNames(text: string, names: NameResolver): string {
+  return names.resolve(text, (word, offset) => {
+    const isArticle = word === "a" || (word === "A" && article.test(text.slice(offset)));
+    return !isArticle;
+  });
+}
+
+/** Sentences outrank a column of notes. If they do not fit the list, the notes on the servers that they name are dropped. */
+function overruleNotes(written: Description, sentences: readonly Sentence[], facts: readonly Fact[]): Description {
+  if (!written.notes?.length) return written;
+  const [leader] = facts.flatMap(listInitialLeaders);
+  const scenario = toScenario(written);
+  const list = undoContradictedNotes(written, { leader }, { ...scenario, leader: leader ?? scenario.leader });
+
+  const known = findKnownServers(addMentionedServers(list, facts));
+  const misfits = factsToFlags(sentences, facts, known)?.unused ?? [];
+  if (misfits.length === 0) return list;
+  const named = new Set(sentences.flatMap(({ parsed }) => parsed.namedSids));
+  return undoNotes(list, ({ sid, status }) => (named.has(sid) ? undefined : status));
+}
+
+/** Throws an InputError unless the flags say all that the sentences do. The more specific errors come first. */
+function toFlags(facts: readonly Fact[], prose: Prose, list: Description): ScenarioFlags {
+  const { sentences, text, file } = prose;
+  const known = findKnownServers(list);
+  rejectUnknownServers(prose, known.sids);
+  const { flags = {}, unused = [], aboutLeader = [] } = factsToFlags(sentences, facts, known) ?? {};
+  // A title such as "Leader crashes" says what the table is about. It adds no step unless the leader is known.
+  const misfits = [...aboutLeader.filter((fact) => isInTitle(fact, prose, list)), ...unused];
+  const hasLeader = known.leader !== undefined || flags.leader !== undefined;
+
+  rejectTooManyServers(sentences, misfits, file);
+  rejectBareNumber(misfits[0], prose);
+  rejectIncomplete(misfits[0], hasLeader, prose);
+  const unclear = findNotUnderstood(sentences, misfits) ?? findStartAfterCrash(sentences, flags);
+  if (unclear) throw notUnderstoodError(unclear, text, file);
+  return flags;
+}
+
+/** Refuses a remark such as "S9 votes for S1" if S9 is not in the list. */
+function rejectUnknownServers({ sentences, text, file }: Prose, sids: readonly number[]): void {
+  for (const sentence of sentences) {
+    const { facts, hasQuestion, namedSids } = sentence.parsed;
+    const isRemark = facts.length === 0 && !hasQuestion;
+    if (isRemark && namedSids.some((sid) => !sids.includes(sid))) throw notUnderstoodError(sentence, text, file);
+  }
+}
+
+function isInTitle(fact: Fact, prose: Prose, { tableLines }: Description): boolean {
+  const { line } = locateFact(fact, prose).place;
+  return isAboveTable(line, tableLines) && isTitle(prose.text.split("\n")[line - 1]?.trim() ?? "");
+}
+
+/** If the list has states, the sentences' steps become their history. The user's step flags then do not replace them. */
+function moveStepsToStates(written: Description): Description {
+  const { flagSteps: steps = [], states, ...description } = written;
+  if (!states) return written;
+  const data = fieldsOf(written);
+  const [first, second] = steps;
+  // Before a partition, a `start` stays a step, which keeps their order.
+  const firstSaysWhoIsUp = data.leader === undefined && first?.kind === "start" && second?.kind !== "partition";
+  if (!firstSaysWhoIsUp) return { ...description, describesFailure: false, states: { ...states, history: steps } };
+
+  const started = targetsOf(steps.filter(({ kind }) => kind === "start"));
+  const down = sidsIn(data).filter((sid) => !started.includes(sid));
+  return { ...description, states: { up: first.targets.map(Number), down, history: steps.slice(1) } };
+}
