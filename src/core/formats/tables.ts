@@ -23,6 +23,8 @@ export interface Cell {
   /** `line` and `column` count from 1. */
   readonly line: number;
   readonly column: number;
+  /** The cell holds only `*`. Its `text` is empty, because a star is usually a bullet, emphasis or a placeholder. */
+  readonly isStar?: true;
 }
 
 export interface Row {
@@ -44,6 +46,9 @@ const borderLine = /^[\s|+:=\-\u2500-\u257f]*$/;
 /** Jira or Confluence markup: `||sid||zxid||`. */
 const wikiHeader = /^\s*\|\|(?:[^|]+\|\|)+\s*$/;
 
+/** Also in the quotes of CSV, and as Markdown escapes it. */
+const loneStar = /^["`]?\\?\*+["`]?$/;
+
 /** @param maxCells the rest of a longer line is not parsed */
 export function parseRow(
   rawLine: string,
@@ -58,7 +63,9 @@ export function parseRow(
   const add = (end: number) => {
     const cell = line.slice(begin, end);
     const indent = cell.length - cell.trimStart().length;
-    cells.push({ text: stripCellMarkup(cell.trim()), line: lineNumber, column: begin + indent + 1 });
+    const column = begin + indent + 1;
+    if (loneStar.test(cell.trim())) cells.push({ text: "", line: lineNumber, column, isStar: true });
+    else cells.push({ text: stripCellMarkup(cell.trim()), line: lineNumber, column });
   };
   for (const { 0: part, index } of line.matchAll(new RegExp(`"(?:[^"]|"")*"|${pattern.source}`, "gu"))) {
     if (part.startsWith('"')) continue;
@@ -69,8 +76,9 @@ export function parseRow(
   if (cells.length < maxCells) add(line.length);
   const isSeparated = cells.length > 1;
   if (isFrame && cells[0]?.text === "") cells.shift();
-  while (cells.at(-1)?.text === "") cells.pop();
-  return { cells, line: lineNumber, isSeparated };
+  if (cells.every(({ text }) => text === "")) return { cells: [], line: lineNumber, isSeparated };
+  const lastIndex = cells.findLastIndex(({ text, isStar }) => text !== "" || isStar);
+  return { cells: cells.slice(0, lastIndex + 1), line: lineNumber, isSeparated };
 }
 
 /** A leading `=` or `'` marks a spreadsheet cell as text. */

@@ -45,8 +45,7 @@ test.each([
 const plain = "sid,zxid\n1,8\n2,8\n3,9\n";
 
 test.each([
-  [table("down", "", "", "x"), "down"],
-  [table("online", "yes", "no", ""), "online"],
+  [table("leader", "", "*", ""), "leader"],
   [table("leader", "2", "2", "2"), "leader"],
   [table("height", "2U", "1U", "1U"), "height"],
   [table("ssd,owner,uptime", "yes,Li,3d", "no,Wu,4d", "no,Li,1h"), "uptime"],

@@ -12,6 +12,13 @@ import { unknownNameErrorCode } from "../../errors/did-you-mean.ts";
 import type { ErrorCode } from "../../errors/error-codes.ts";
 import { quote } from "../../errors/quote-value.ts";
 import { parseStatusCell, parseStatusWords } from "../../scenario/model/server-states.ts";
+import {
+  type FailureColumn,
+  isFailureColumn,
+  meansDown,
+  readFailureColumn,
+  saysWhoFailed,
+} from "../../scenario/parse-values/failure-column.ts";
 import { isRemarkName } from "../../scenario/parse-values/remarks.ts";
 import { isStatusColumn } from "../../scenario/parse-values/server-fields.ts";
 import {
@@ -21,7 +28,7 @@ import {
   matchColumnName,
 } from "../../scenario/parse-values/table-column-names.ts";
 import { parseVoteTuple } from "../../scenario/parse-values/vote-tuples.ts";
-import { cellText, isSidHeading, matchHeadings, type ReportCell, type Table } from "./table.ts";
+import { cellText, cellTextOrStar, isSidHeading, matchHeadings, type ReportCell, type Table } from "./table.ts";
 
 /** For each column, the field of a server that it holds, if any. */
 type Fields = readonly (Column | undefined)[];
@@ -39,11 +46,7 @@ interface WrittenColumn {
 
 export function nameColumns(table: Table, report: ReportCell): Columns {
   const named = matchHeadings(table.header);
-  const states = columnAt(table, named.indexOf("role")).cells;
-  const statesSayWhoRuns = states.some((text) => parseStatusWords(text)?.isDown !== undefined);
-  const fields = named.map((field, index) =>
-    field && holdsField(columnAt(table, index), field, named, statesSayWhoRuns) ? field : undefined,
-  );
+  const fields = named.map((field, index) => (field && holdsField(table, index, named) ? field : undefined));
   return { fields, remarkIndexes: findRemarkColumns(table, fields, report) };
 }
 
@@ -55,26 +58,41 @@ function columnAt({ header, rows }: Table, index: number): WrittenColumn {
 const everydayEpochName = /^(?!.*(?:epoch|[纪紀]元|任期)).*(?:term|[周週]期)/i;
 
 /** False if the heading names the field, but the cells or the other columns show that it means something else. */
-function holdsField(
-  { heading, cells }: WrittenColumn,
-  field: Column,
-  named: Fields,
-  statesSayWhoRuns: boolean,
-): boolean {
-  const hasDigits = cells.some((text) => /\d/.test(text));
-  if (field === "epoch" && everydayEpochName.test(heading)) return hasDigits && isWholeName(heading);
+function holdsField(table: Table, index: number, named: Fields): boolean {
+  const field = named[index];
+  const { heading, cells } = columnAt(table, index);
+  if (field === "epoch" && everydayEpochName.test(heading))
+    return isWholeName(heading) && cells.some((text) => /\d/.test(text));
   if (field === "counter") return named.includes("epoch") && !named.includes("zxid");
   // Chinese articles also call a server's rank in the election its weight (权重). Without groups, it changes nothing.
   if (field === "weight") return named.includes("group") || matchColumnName(heading)?.rank === 0;
   if (!isStatusColumn(field)) return true;
 
-  // Next to explicit states, 0 and 1 under "crashes" are counts, and "Kafka (running)" may be about another program.
-  if (statesSayWhoRuns && field === "isDown" && hasDigits) return false;
-  if (statesSayWhoRuns && field === "isUp" && !isWholeName(heading)) return false;
-  // An empty cell means no, but is unclear if other rows say "no" explicitly.
-  const isAmbiguous =
-    field === "isUp" && cells.includes("") && cells.some((text) => text && parseStatusCell(field, text)?.isDown);
-  return !isAmbiguous && cells.every((text) => parseStatusCell(field, text));
+  const withStars = table.rows.map((row) => cellTextOrStar(row, index));
+  if (isFailureColumn(field)) {
+    const states = columnAt(table, named.indexOf("role")).cells;
+    return holdsFailures({ heading, cells: withStars }, field, states);
+  }
+  // A star under "leader" may mark the expected winner. As a remark, its column gets a note.
+  const hasOnlyStars = withStars.includes("*") && cells.every((text) => text === "");
+  return !hasOnlyStars && cells.every((text) => parseStatusCell(field, text));
+}
+
+/** @param states the cells of the column "state", which outranks a doubtful column */
+function holdsFailures({ heading, cells }: WrittenColumn, field: FailureColumn, states: readonly string[]): boolean {
+  if (!saysWhoFailed(field, cells)) return false;
+  const downByState = states.map((text) => parseStatusWords(text)?.isDown);
+  const statesSayWhoRuns = downByState.some((isDown) => isDown !== undefined);
+  // Next to explicit states, 0 and 1 under "crashes" are counts.
+  if (statesSayWhoRuns && field === "isDown" && cells.some((text) => /^\d/.test(text))) return false;
+
+  const answers = readFailureColumn(field, cells);
+  const isPlain = cells.every((text) => parseStatusCell(field, text)) && answers.every(({ unclear }) => !unclear);
+  // "Kafka (running)" may be about another program.
+  if (!isWholeName(heading) && field === "isUp") return isPlain && !statesSayWhoRuns;
+  // For a server that is "up", `yes (last May)` is history.
+  const contradictsState = answers.some(({ value }, row) => meansDown(field, value) && downByState[row] === false);
+  return isPlain || !contradictsState;
 }
 
 /** Also reports repeated headings, and columns that look like misnamed fields. */

@@ -20,7 +20,7 @@ export function findServerPerColumn(grid: Grid, file: string): Table | undefined
   if (!sidRow) return undefined;
   if (sidRow.cells.length - 1 > maxServers) throw tooManyServersError(sidRow, file);
 
-  const rows = [...rowsBelow(sidRow, grid)];
+  const rows = [...rowsBelow(sidRow, grid)].map((row) => withoutFootnoteStar(row, sidRow));
   // Sentences have spaces too, so then every line must fit.
   const fits = (row: Row) => row.cells.length === sidRow.cells.length && startsWithField(row);
   if (isSplitAtSpaces && !rows.every(fits)) return undefined;
@@ -40,6 +40,11 @@ export function isRowOfSids({ cells: [corner, ...others] }: Row): boolean {
 function withCornerCell(row: Row): Row {
   const startsWithServer = row.cells.length > 1 && isSid(cellText(row, 0));
   return startsWithServer ? { ...row, cells: [emptyCellIn(row), ...row.cells] } : row;
+}
+
+/** A star to the right of the last server belongs to no server. */
+function withoutFootnoteStar(row: Row, sidRow: Row): Row {
+  return { ...row, cells: row.cells.filter(({ isStar }, index) => !isStar || index < sidRow.cells.length) };
 }
 
 function emptyCellIn({ line }: Row): Cell {

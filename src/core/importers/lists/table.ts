@@ -23,6 +23,11 @@ export function cellText(row: Row, columnIndex: number): string {
   return row.cells[columnIndex]?.text ?? "";
 }
 
+/** For a column of yes and no, where a star is a mark. */
+export function cellTextOrStar(row: Row, columnIndex: number): string {
+  return row.cells[columnIndex]?.isStar ? "*" : cellText(row, columnIndex);
+}
+
 /** Empty, or words without the punctuation of YAML and JSON. */
 const headingPattern = /^(?:$|[(（]?\p{L}[^:={}[\]]*$)/u;
 

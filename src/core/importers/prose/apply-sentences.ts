@@ -7,11 +7,12 @@ import { flagsToArgv } from "../../scenario/flags/to-flags.ts";
 import { type Description, fieldsOf, sidsIn } from "../../scenario/model/description.ts";
 import { NameResolver } from "../../scenario/model/given-names.ts";
 import { findNotice, mergeNotices } from "../../scenario/model/import-notice.ts";
+import { markDown } from "../../scenario/model/initial-states.ts";
 import { targetsOf } from "../../scenario/model/written-step.ts";
 import { toScenario } from "../../scenario/plan/scenario.ts";
 import { checkShape } from "../../scenario/schema/validate-against-schema.ts";
 import { isAboveTable, isTitle } from "../lists/titles.ts";
-import { addMentionedServers, findKnownServers, listInitialLeaders } from "./mentioned-servers.ts";
+import { addMentionedServers, findKnownServers, listCrashing, listInitialLeaders } from "./mentioned-servers.ts";
 import type { Fact } from "./sentence/parser-state.ts";
 import { article } from "./sentence/tokenize.ts";
 import {
@@ -35,6 +36,7 @@ export function applySentences(list: Description, written: Prose): Description {
 
   let description: Description = { ...list, notices: names.addNotices(list.notices) };
   description = overruleNotes(description, sentences, facts);
+  description = unmarkLaterCrashes(description, sentences, facts);
   description = addMentionedServers(description, facts);
   const flags = toFlags(facts, { ...written, sentences }, description);
   if (Object.keys(flags).length === 0) return description;
@@ -76,12 +78,23 @@ function overruleNotes(written: Description, sentences: readonly Sentence[], fac
   const [leader] = facts.flatMap(listInitialLeaders);
   const scenario = toScenario(written);
   const list = undoContradictedNotes(written, { leader }, { ...scenario, leader: leader ?? scenario.leader });
-
-  const known = findKnownServers(addMentionedServers(list, facts));
-  const misfits = factsToFlags(sentences, facts, known)?.unused ?? [];
-  if (misfits.length === 0) return list;
+  if (fitsFacts(list, sentences, facts)) return list;
   const named = new Set(sentences.flatMap(({ parsed }) => parsed.namedSids));
   return undoNotes(list, ({ sid, status }) => (named.has(sid) ? undefined : status));
+}
+
+/** If the list marks S5 as failed, "Then S5 crashes" tells the same crash, and says when it happens. */
+function unmarkLaterCrashes(list: Description, sentences: readonly Sentence[], facts: readonly Fact[]): Description {
+  if (!list.states || fitsFacts(list, sentences, facts)) return list;
+  const crashing = facts.flatMap(listCrashing);
+  const down = list.states.down.filter((sid) => !crashing.includes(sid));
+  return { ...list, states: { ...list.states, ...markDown(down, sidsIn(fieldsOf(list))) } };
+}
+
+function fitsFacts(list: Description, sentences: readonly Sentence[], facts: readonly Fact[]): boolean {
+  const known = findKnownServers(addMentionedServers(list, facts));
+  const misfits = factsToFlags(sentences, facts, known)?.unused ?? [];
+  return misfits.length === 0;
 }
 
 /** Throws an InputError unless the flags say all that the sentences do. The more specific errors come first. */

@@ -1,6 +1,7 @@
 /** Tells the rows of a table from the sentences around it. */
 import { sidFromName } from "../../scenario/model/server-names.ts";
 import { parseStatusCell, parseStatusWords } from "../../scenario/model/server-states.ts";
+import { isFailureColumn, isMark, saysWhoFailed } from "../../scenario/parse-values/failure-column.ts";
 import { isStatusColumn } from "../../scenario/parse-values/server-fields.ts";
 import { matchColumnName } from "../../scenario/parse-values/table-column-names.ts";
 import { maxSentenceLength, type TextFragment } from "./sentences.ts";
@@ -25,14 +26,22 @@ export function isTableRow(written: string): boolean {
 
 function isRow(split: SplitLine): boolean {
   if (split.cells.length < 2) return false;
-  if (isRowOfAnswers(split.cells)) return true;
+  if (isRowOfAnswers(split.cells) || isRowOfFailures(split)) return true;
   return hasDigit(split.line) ? isDataRow(split) : isHeader(split);
 }
 
 /** `failed, no, no, yes`, in a table with one server per column. */
 export function isRowOfAnswers([name = "", ...answers]: readonly string[]): boolean {
   const column = matchColumnName(name)?.column;
-  return isStatusColumn(column) && answers.length > 1 && answers.every((answer) => parseStatusCell(column, answer));
+  if (!isStatusColumn(column) || answers.length < 2) return false;
+  return answers.every((answer) => parseStatusCell(column, answer) || isMark(answer));
+}
+
+/** `failed, no, n/a, yes (disk)`. Next to one plain answer, the other cells may be odd. `failed, S3,` names a server. */
+function isRowOfFailures({ cells: [name = "", ...answers], isSplitAtSpaces }: SplitLine): boolean {
+  const column = matchColumnName(name)?.column;
+  if (isSplitAtSpaces || !isFailureColumn(column) || answers.length < 2) return false;
+  return saysWhoFailed(column, answers) && answers.some((answer) => parseStatusCell(column, answer) || isMark(answer));
 }
 
 function isHeader({ line, cells, isSplitAtSpaces }: SplitLine): boolean {
