@@ -33,13 +33,11 @@ test("the error for a restart of a server that has never run names --start, whic
 });
 
 test.each([
-  ["--servers 3 --fail 3 --start 3", 0, "--servers 3 --fail 3 --restart 3"],
-  ["--servers 3 --fail leader --start 3", 2, "--servers 3 --fail leader --restart 3"],
-  ["--servers 3 --leader 3 --fail 3 --start 3", 2, "--servers 3 --leader 3 --fail 3 --restart 3"],
-  ["--fail 1,2,3 --start 1+2,3", 0, "--servers 3 --fail 1,2,3 --restart 1,2 --restart 3"],
-])("%s exits with %i, and suggests %s, which works", async (flags, exitCode, suggested) => {
+  ["--servers 3 --fail 3 --start 3", "--servers 3 --fail 3 --restart 3"],
+  ["--fail 1,2,3 --start 1+2,3", "--servers 3 --fail 1,2,3 --restart 1,2 --restart 3"],
+])("the note on %s suggests %s, which works", async (flags, suggested) => {
   const { code, err } = await call(`simulate ${flags}`);
-  expect([code, err]).toEqual([exitCode, expect.stringContaining(`use ${suggested}\n`)]);
+  expect([code, err]).toEqual([0, expect.stringContaining(`use ${suggested}\n`)]);
   expect((await call(`simulate ${suggested}`)).code).toBe(0);
 });
 

@@ -3,13 +3,15 @@
 import { listOf } from "../../formats/object-type-guards.ts";
 import { shellQuote } from "../../text/shell-quote.ts";
 import { splitList } from "../../text/split-list.ts";
+import { initialConditions } from "../beginning.ts";
 import { type Description, fieldsOf } from "../model/description.ts";
 import { findGuessedSids, type NameResolver } from "../model/given-names.ts";
-import { type ImportNotice, renamedServerNotices } from "../model/import-notice.ts";
+import { findNotice, type ImportNotice, renamedServerNotices } from "../model/import-notice.ts";
+import { listStillDown } from "../model/initial-states.ts";
 import { findLetteredServers, replaceNamesWithSids } from "../model/server-names.ts";
 import { findFirstStarts } from "../plan/first-starts.ts";
 import { findLateStart } from "../plan/released.ts";
-import type { Scenario } from "../plan/scenario.ts";
+import { type Scenario, toScenario } from "../plan/scenario.ts";
 import { type FlagValues, type ScenarioFlags, type StepFlag, toAsciiPunctuation } from "./parse-flags.ts";
 import { toSteps } from "./step-flags.ts";
 import { flagsToArgv } from "./to-flags.ts";
@@ -18,7 +20,6 @@ export function findFlagNotices(
   written: Description | undefined,
   flags: ScenarioFlags,
   values: FlagValues,
-  scenario: Scenario,
   names: NameResolver,
 ): ImportNotice[] {
   const file = written ? fieldsOf(written) : {};
@@ -30,15 +31,23 @@ export function findFlagNotices(
   if (count > 0 && steps.some(({ flag }) => flag !== "members")) notices.push({ kind: "replaced-steps", count });
   const revived = listOf(file["down"]).filter((sid) => values.down?.every((one) => one !== sid));
   if (revived.length > 0) notices.push({ kind: "replaced-down", sids: revived.map(Number) });
-  if (findLateStart(steps)) {
-    // The number of servers may have come from the `--start`.
-    const servers = written ? undefined : values.servers?.join();
-    const asTyped = { ...scenario, steps: toSteps(steps) };
-    notices.push({ kind: "late-start", withRestart: suggestRestart({ servers, ...flags }, asTyped) });
-  }
   const [order] = [...(flags.steps ?? []), ...(flags.laterSteps ?? [])].flatMap(findIgnoredOrder);
   if (order) notices.push(order);
   return [...notices, ...findGuessedNames(written, flags)];
+}
+
+export function findLateStartNotices(
+  written: Description | undefined,
+  flags: ScenarioFlags,
+  values: FlagValues,
+  scenario: Scenario,
+): ImportNotice[] {
+  const { steps = [] } = values;
+  if (!findLateStart(steps)) return [];
+  // The number of servers may have come from the `--start`.
+  const servers = written ? undefined : values.servers?.join();
+  const asTyped = { ...scenario, steps: toSteps(steps) };
+  return [{ kind: "late-start", withRestart: suggestRestart({ servers, ...flags }, asTyped) }];
 }
 
 /** The user's flags with `--restart` for their only `--start`, if that names only crashed servers. */
@@ -68,4 +77,23 @@ function findIgnoredOrder({ flag, text }: StepFlag): ImportNotice[] {
   if (!singleStepFlags.includes(flag) || groups.length < 2 || !text.includes("+")) return [];
   const inTurn = groups.map((group) => `--${flag} ${group.replaceAll("+", ",")}`).join(" ");
   return [{ kind: "ignored-order", flag: `--${flag}`, inTurn }];
+}
+
+/** For the servers that run according to the `written` states, but are off at first because of `--start`. */
+export function findTurnedOffNotices(written: Description, withFlags: Description): ImportNotice[] {
+  if (!written.saysWhoRuns || findNotice(withFlags.notices, "ignored-states")) return [];
+  const before = toScenario(written);
+  const after = toScenario(withFlags);
+  const { servers: firstStarted, listsWhoRuns } = findFirstStarts(after);
+  if (!listsWhoRuns) return [];
+
+  const conditions = initialConditions({ ...after, firstStarted });
+  const offAnyway = [...listStillDown(before.states), ...(before.states.joinLater ?? []), ...after.listedDown];
+  const sids = before.sids.filter((sid) => conditions.get(sid) === "off" && !offAnyway.includes(sid));
+  // Without a leader, the running servers start together anyway.
+  const firstTargets = after.steps.find(({ kind }) => kind === "start")?.targets ?? [];
+  const startTogether = firstTargets.includes("all") || sids.every((sid) => firstTargets.includes(sid));
+  const hasLeader = before.leader !== null || after.leader !== null;
+  if (sids.length === 0 || (startTogether && !hasLeader)) return [];
+  return [{ kind: "turned-off", sids, formerLeader: after.leader === null ? before.leader : null }];
 }

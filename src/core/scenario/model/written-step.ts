@@ -67,8 +67,13 @@ export function findFirstStepOf(sid: number, steps: readonly WrittenStep[]): Wri
   return steps.find(({ targets }) => targets.includes(sid));
 }
 
-/** Whether the steps crash or pause the server before they do anything else with it. */
-export function failsFirst(sid: number, steps: readonly WrittenStep[]): boolean {
-  const kind = findFirstStepOf(sid, steps)?.kind;
+/** Whether the steps crash or pause a server that is described as down, before they do anything else with it. */
+export function failsFirst(sid: number, steps: readonly WrittenStep[], leader: number | null): boolean {
+  // Under a leader, such a server has crashed, so `start all` includes it.
+  const kind = steps.find((step) => step.targets.includes(sid) || (leader !== null && startsAll(step)))?.kind;
   return kind === "fail" || kind === "pause";
+}
+
+function startsAll({ kind, targets }: WrittenStep): boolean {
+  return (kind === "start" || kind === "restart") && targets.includes("all");
 }

@@ -5,9 +5,9 @@ import { isOffAtFirst, type Scenario } from "./scenario.ts";
 
 /** The events in the sentences next to a table, without the crashes that the user's steps or `down` repeat. */
 export function planHistory(scenario: Scenario): WrittenStep[] {
-  const { listedDown, states, steps } = scenario;
+  const { leader, listedDown, states, steps } = scenario;
   const isRepeated = (target: Target) =>
-    typeof target === "number" && (listedDown.includes(target) || failsFirst(target, steps));
+    typeof target === "number" && (listedDown.includes(target) || failsFirst(target, steps, leader));
   const history = (states.history ?? []).flatMap((step): WrittenStep | [] => {
     // Without a leader, a server that is down has never run. So "S2 restarts" is its first start.
     const isFirstStart = step.kind === "restart" && step.targets.every((target) => isOffAtFirst(target, scenario));

@@ -15,7 +15,7 @@ type Steps = readonly WrittenStep[];
 
 /**
  * `simulate --fail 3 --start 1,2,3`: a single `--start` runs before the first `--fail`, wherever it is typed. A command
- * with a word that those releases did not know runs as typed.
+ * with a word that those releases did not know runs as typed, and so does one that is possible only as typed.
  */
 export function moveLateStart(values: readonly StepValue[]): readonly StepValue[] {
   const late = findLateStart(values);

@@ -4,7 +4,7 @@ import { failsFirst } from "../model/written-step.ts";
 import { type Scenario, withoutListedDown } from "./scenario.ts";
 
 export function isCrashedBySteps(sid: number, { leader, states, steps }: Scenario): boolean {
-  if (!failsFirst(sid, steps)) return false;
+  if (!failsFirst(sid, steps, leader)) return false;
   if (!states.containers) return true;
   // A missing container must never vote. So it can crash only under a leader, at once, and together with the others.
   const failingAtOnce = steps[0]?.kind === "fail" ? steps[0].targets : [];
