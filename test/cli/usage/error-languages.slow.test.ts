@@ -91,7 +91,7 @@ describe("with --lang zh-CN, the program", () => {
     ],
     ["simulate --rounds 0", ['--rounds: 应为从 1 开始的轮次或范围（例如 1-2），实际是 "0"']],
     ["simulate --jsno", ['未知选项 "--jsno"；是否想写 --json？']],
-    ["simulate one two", ['"simulate" 的参数太多；应为 1 个，实际有 2 个']],
+    ["table one two", ['"table" 的参数太多；应为 1 个，实际有 2 个']],
     ["simulat", ['未知命令 "simulat"；是否想写 simulate？']],
     ["frobnicate", ['未知命令 "frobnicate"；zk-elect help 可列出所有命令']],
     [

@@ -79,7 +79,7 @@ test.each([
   ["servers: [{ sid: 1, colour: red }]", (example: string) => `{"servers": [${example}, {"sid": 2}]}`],
 ])("the error for %j has an example that works", async (stdin, toScenario) => {
   const [error = ""] = await runAndGetErrors(["simulate", "-"], { stdin });
-  const [example = ""] = /\{.*\}/.exec(error) ?? [];
+  const [example = ""] = /\{.*?\}/.exec(error) ?? [];
   expect((await run(["simulate", "-"], { stdin: toScenario(example) })).code).toBe(0);
 });
 
