@@ -139,3 +139,35 @@ test.each([
   expect(out, err).not.toBe("");
   expect(JSON.parse(out).answer.leader).toBe(2);
 });
+
+test.each([
+  ["", "--leader 3 --fail leader,5"],
+  ["", "--leader 3 --stop leader --stop 5"],
+  ["", "--leader 3 --fail 5 --fail 3"],
+  ["", "--start 1,2,3,4,5 --fail 3,5"],
+  ["The servers start in order. S3 and S5 crash.", ""],
+  ["S3 is the leader. S5 crashes. Then the leader crashes.", ""],
+  ["S3 is the leader. It crashes. Then S5 crashes. S3 restarts.", ""],
+])("marks change nothing if %j %s tells the same crashes", async (sentences, flags) => {
+  const marked = await load(`${article("", "x")}\n${sentences}`, flags);
+  const plain = await load(`${article("", "")}\n${sentences}`, flags);
+  expect(marked.cluster).toEqual(plain.cluster);
+});
+
+test.each([
+  ["S3 is the leader and crashes.", "", "fail 5; fail 3"],
+  ["", "--leader 3 --fail leader", "fail 5; fail 3"],
+  ["", "--start 3 --stop 3", "start 1,2,4; start 3; fail 3"],
+])("the marks that %j %s does not repeat still count", async (sentences, flags, steps) => {
+  expect(formatSteps((await load(`${article("", "x")}\n${sentences}`, flags)).cluster)).toBe(steps);
+});
+
+test.each([
+  ["sid  zxid  failed  ssd\n1    8\n2    8\n3    8             x\n", ["start 1,2,3", "unread-fields"]],
+  ["sid  zxid  failed  ssd\n1    8\n2    8\n3    8     x\n", ["start 1,2", "unread-fields"]],
+  [csv("alive", ["yes", "yes", "*"]), ["start 1,2"]],
+  [csv("failed", ["*", "", "✓"]), ["start 1,2", "S1 markBesideYes"]],
+  ["sid,1,2,3\nzxid,8,8,8\nfailed,n/a,n/a,yes (disk)\n", ["start 1,2", "S1 unknown", "S2 unknown", "S3 readAsDown"]],
+])("%j gives %j", async (text, summary) => {
+  expect(await summarize(text)).toEqual(summary);
+});

@@ -15,6 +15,7 @@ import { parseStatusCell, parseStatusWords } from "../../scenario/model/server-s
 import {
   type FailureColumn,
   isFailureColumn,
+  isPlainColumn,
   meansDown,
   readFailureColumn,
   saysWhoFailed,
@@ -28,7 +29,7 @@ import {
   matchColumnName,
 } from "../../scenario/parse-values/table-column-names.ts";
 import { parseVoteTuple } from "../../scenario/parse-values/vote-tuples.ts";
-import { cellText, cellTextOrStar, isSidHeading, matchHeadings, type ReportCell, type Table } from "./table.ts";
+import { cellText, isSidHeading, listMarks, matchHeadings, type ReportCell, type Table } from "./table.ts";
 
 /** For each column, the field of a server that it holds, if any. */
 type Fields = readonly (Column | undefined)[];
@@ -67,32 +68,37 @@ function holdsField(table: Table, index: number, named: Fields): boolean {
   // Chinese articles also call a server's rank in the election its weight (权重). Without groups, it changes nothing.
   if (field === "weight") return named.includes("group") || matchColumnName(heading)?.rank === 0;
   if (!isStatusColumn(field)) return true;
-
-  const withStars = table.rows.map((row) => cellTextOrStar(row, index));
-  if (isFailureColumn(field)) {
-    const states = columnAt(table, named.indexOf("role")).cells;
-    return holdsFailures({ heading, cells: withStars }, field, states);
-  }
+  if (isFailureColumn(field)) return holdsFailures(table, index, field, named);
   // A star under "leader" may mark the expected winner. As a remark, its column gets a note.
-  const hasOnlyStars = withStars.includes("*") && cells.every((text) => text === "");
+  const hasOnlyStars = listMarks(table, index).includes("*") && cells.every((text) => text === "");
   return !hasOnlyStars && cells.every((text) => parseStatusCell(field, text));
 }
 
-/** @param states the cells of the column "state", which outranks a doubtful column */
-function holdsFailures({ heading, cells }: WrittenColumn, field: FailureColumn, states: readonly string[]): boolean {
+function holdsFailures(table: Table, index: number, field: FailureColumn, named: Fields): boolean {
+  const cells = listMarks(table, index);
   if (!saysWhoFailed(field, cells)) return false;
+  const states = columnAt(table, named.indexOf("role")).cells;
   const downByState = states.map((text) => parseStatusWords(text)?.isDown);
   const statesSayWhoRuns = downByState.some((isDown) => isDown !== undefined);
   // Next to explicit states, 0 and 1 under "crashes" are counts.
   if (statesSayWhoRuns && field === "isDown" && cells.some((text) => /^\d/.test(text))) return false;
 
-  const answers = readFailureColumn(field, cells);
-  const isPlain = cells.every((text) => parseStatusCell(field, text)) && answers.every(({ unclear }) => !unclear);
+  const isPlain = isPlainColumn(field, cells);
   // "Kafka (running)" may be about another program.
-  if (!isWholeName(heading) && field === "isUp") return isPlain && !statesSayWhoRuns;
+  if (field === "isUp" && !isWholeName(cellText(table.header, index))) return isPlain && !statesSayWhoRuns;
+  if (isPlain) return true;
   // For a server that is "up", `yes (last May)` is history.
+  const answers = readFailureColumn(field, cells);
   const contradictsState = answers.some(({ value }, row) => meansDown(field, value) && downByState[row] === false);
-  return isPlain || !contradictsState;
+  return !contradictsState && !hasShiftedCell(table, index);
+}
+
+/** Whether a cell of this column is written under a later heading, after an empty cell. */
+function hasShiftedCell({ header, rows, isSplitAtSpaces }: Table, index: number): boolean {
+  const nextHeading = header.cells[index + 1];
+  if (!isSplitAtSpaces || !nextHeading) return false;
+  const shortRows = rows.filter(({ cells }) => cells.length < header.cells.length);
+  return shortRows.some(({ cells }) => (cells[index]?.column ?? 0) >= nextHeading.column);
 }
 
 /** Also reports repeated headings, and columns that look like misnamed fields. */

@@ -21,7 +21,8 @@ const summaryLabel = /^(?:(?:grand )?totals?|sum|average|mean|合计|总计|總�
 const setting = /^[\w-]+\s*[:=]/;
 
 /** Drops totals and lines of text. Reports a second table, or else each setting: the user expects it to have an effect. */
-export function keepServerRows({ header, rows }: Table, report: ReportCell): Table {
+export function keepServerRows(table: Table, report: ReportCell): Table {
+  const { header, rows } = table;
   const sidIndex = findSidColumn(header);
   const serverRows: Row[] = [];
   const settings: Cell[] = [];
@@ -30,14 +31,14 @@ export function keepServerRows({ header, rows }: Table, report: ReportCell): Tab
     const sidText = cellText(row, sidIndex);
     if (firstCell && isSidHeading(sidText)) {
       report(firstCell, ["secondTable", header.line]);
-      return { header, rows: serverRows };
+      return { ...table, rows: serverRows };
     }
     if (row.cells.some(({ text }) => summaryLabel.test(text))) continue;
     if (row.isSeparated || isSid(sidText)) serverRows.push(row);
     else if (firstCell && setting.test(firstCell.text)) settings.push(firstCell);
   }
   for (const cell of settings) report(cell, unexpectedCellError(cell));
-  return { header, rows: serverRows };
+  return { ...table, rows: serverRows };
 }
 
 export function unexpectedCellError({ text }: Cell): ErrorCode {

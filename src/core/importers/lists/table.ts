@@ -12,6 +12,8 @@ export interface Table {
   readonly header: Row;
   /** Only those that are not empty. */
   readonly rows: readonly Row[];
+  /** Then an empty cell is not seen, and the cells after it move to the left. */
+  readonly isSplitAtSpaces?: boolean;
   /** Errors in the lines between the rows. */
   readonly faults?: readonly LocatedError[];
 }
@@ -23,9 +25,9 @@ export function cellText(row: Row, columnIndex: number): string {
   return row.cells[columnIndex]?.text ?? "";
 }
 
-/** For a column of yes and no, where a star is a mark. */
-export function cellTextOrStar(row: Row, columnIndex: number): string {
-  return row.cells[columnIndex]?.isStar ? "*" : cellText(row, columnIndex);
+/** The cells of a column of yes and no, where a star is a mark. */
+export function listMarks({ rows }: Table, columnIndex: number): string[] {
+  return rows.map((row) => (row.cells[columnIndex]?.isStar ? "*" : cellText(row, columnIndex)));
 }
 
 /** Empty, or words without the punctuation of YAML and JSON. */

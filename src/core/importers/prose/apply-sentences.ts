@@ -2,17 +2,17 @@
 
 import { InputError } from "../../errors/input-error.ts";
 import { applyFlags, type ScenarioFlags } from "../../scenario/flags/apply-flags.ts";
+import { dropLooseMarks } from "../../scenario/flags/apply-states.ts";
 import { undoContradictedNotes, undoNotes } from "../../scenario/flags/contradicted-notes.ts";
 import { flagsToArgv } from "../../scenario/flags/to-flags.ts";
 import { type Description, fieldsOf, sidsIn } from "../../scenario/model/description.ts";
 import { NameResolver } from "../../scenario/model/given-names.ts";
 import { findNotice, mergeNotices } from "../../scenario/model/import-notice.ts";
-import { markDown } from "../../scenario/model/initial-states.ts";
 import { targetsOf } from "../../scenario/model/written-step.ts";
 import { toScenario } from "../../scenario/plan/scenario.ts";
 import { checkShape } from "../../scenario/schema/validate-against-schema.ts";
 import { isAboveTable, isTitle } from "../lists/titles.ts";
-import { addMentionedServers, findKnownServers, listCrashing, listInitialLeaders } from "./mentioned-servers.ts";
+import { addMentionedServers, findKnownServers, listInitialLeaders } from "./mentioned-servers.ts";
 import type { Fact } from "./sentence/parser-state.ts";
 import { article } from "./sentence/tokenize.ts";
 import {
@@ -35,8 +35,8 @@ export function applySentences(list: Description, written: Prose): Description {
   const facts = collectFacts(sentences, written.text, written.file);
 
   let description: Description = { ...list, notices: names.addNotices(list.notices) };
+  description = dropLooseMarks(description, listFirstCrashes(facts, list));
   description = overruleNotes(description, sentences, facts);
-  description = unmarkLaterCrashes(description, sentences, facts);
   description = addMentionedServers(description, facts);
   const flags = toFlags(facts, { ...written, sentences }, description);
   if (Object.keys(flags).length === 0) return description;
@@ -83,12 +83,17 @@ function overruleNotes(written: Description, sentences: readonly Sentence[], fac
   return undoNotes(list, ({ sid, status }) => (named.has(sid) ? undefined : status));
 }
 
-/** If the list marks S5 as failed, "Then S5 crashes" tells the same crash, and says when it happens. */
-function unmarkLaterCrashes(list: Description, sentences: readonly Sentence[], facts: readonly Fact[]): Description {
-  if (!list.states || fitsFacts(list, sentences, facts)) return list;
-  const crashing = facts.flatMap(listCrashing);
-  const down = list.states.down.filter((sid) => !crashing.includes(sid));
-  return { ...list, states: { ...list.states, ...markDown(down, sidsIn(fieldsOf(list))) } };
+/** The servers that the sentences crash, unless they restart them before that. */
+function listFirstCrashes(facts: readonly Fact[], list: Description): number[] {
+  const { leader: leaderInList, down } = findKnownServers(list);
+  const [leader = leaderInList] = facts.flatMap(listInitialLeaders);
+  const events = facts.filter((fact) => fact.says === "event");
+  return down.filter((sid) => {
+    const first = events.find(
+      ({ who }) => who.sids.includes(sid) || (sid === leader && who.roleOrPronoun === "leader"),
+    );
+    return first?.event === "fail";
+  });
 }
 
 function fitsFacts(list: Description, sentences: readonly Sentence[], facts: readonly Fact[]): boolean {

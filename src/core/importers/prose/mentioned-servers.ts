@@ -74,7 +74,7 @@ export function listInitialLeaders(fact: Fact): number[] {
   return fact.says === "leader" && !fact.isOutcome ? [fact.sid] : [];
 }
 
-export function listCrashing(fact: Fact): readonly number[] {
+function listCrashing(fact: Fact): readonly number[] {
   return fact.says === "event" && fact.event === "fail" ? fact.who.sids : [];
 }
 

@@ -1,7 +1,12 @@
 /** Tells the rows of a table from the sentences around it. */
 import { sidFromName } from "../../scenario/model/server-names.ts";
 import { parseStatusCell, parseStatusWords } from "../../scenario/model/server-states.ts";
-import { isFailureColumn, isMark, saysWhoFailed } from "../../scenario/parse-values/failure-column.ts";
+import {
+  isFailureColumn,
+  isMark,
+  readFailureColumn,
+  saysWhoFailed,
+} from "../../scenario/parse-values/failure-column.ts";
 import { isStatusColumn } from "../../scenario/parse-values/server-fields.ts";
 import { matchColumnName } from "../../scenario/parse-values/table-column-names.ts";
 import { maxSentenceLength, type TextFragment } from "./sentences.ts";
@@ -37,11 +42,12 @@ export function isRowOfAnswers([name = "", ...answers]: readonly string[]): bool
   return answers.every((answer) => parseStatusCell(column, answer) || isMark(answer));
 }
 
-/** `failed, no, n/a, yes (disk)`. Next to one plain answer, the other cells may be odd. `failed, S3,` names a server. */
+/** `failed, no, n/a, yes (disk)`. Next to one answer, the other cells may be odd. `failed, S3,` names a server. */
 function isRowOfFailures({ cells: [name = "", ...answers], isSplitAtSpaces }: SplitLine): boolean {
   const column = matchColumnName(name)?.column;
   if (isSplitAtSpaces || !isFailureColumn(column) || answers.length < 2) return false;
-  return saysWhoFailed(column, answers) && answers.some((answer) => parseStatusCell(column, answer) || isMark(answer));
+  if (!saysWhoFailed(column, answers)) return false;
+  return answers.includes("") || readFailureColumn(column, answers).some(({ value }) => value !== undefined);
 }
 
 function isHeader({ line, cells, isSplitAtSpaces }: SplitLine): boolean {

@@ -88,7 +88,8 @@ export function findTurnedOffNotices(written: Description, withFlags: Descriptio
   if (!listsWhoRuns) return [];
 
   const conditions = initialConditions({ ...after, firstStarted });
-  const offAnyway = [...listStillDown(before.states), ...(before.states.joinLater ?? []), ...after.listedDown];
+  const down = [...listStillDown(before.states), ...before.listedDown, ...after.listedDown];
+  const offAnyway = [...down, ...(before.states.joinLater ?? [])];
   const sids = before.sids.filter((sid) => conditions.get(sid) === "off" && !offAnyway.includes(sid));
   // Without a leader, the running servers start together anyway.
   const firstTargets = after.steps.find(({ kind }) => kind === "start")?.targets ?? [];

@@ -44,10 +44,11 @@ export function readFailureColumn(column: FailureColumn, cells: readonly string[
   const markDoubt = findMarkDoubt(answers);
   return cells.map((text): Answer => {
     const { answer, hasRemark } = splitCell(column, text);
-    if (answer === "") return emptyCell;
+    if (answer === "" || (column === "isUp" && answer === "*")) return emptyCell;
     let value = answer;
     if (column === "isDown" && isMark(answer)) {
-      if (markDoubt) return leaveUnread(text, markDoubt);
+      const isPlainTick = answer === tick && markDoubt !== "mixedMarks";
+      if (markDoubt && !isPlainTick) return leaveUnread(text, markDoubt);
       if (failureMark.test(answer)) value = "yes";
     }
     const isDown = meansDown(column, value);
@@ -55,6 +56,12 @@ export function readFailureColumn(column: FailureColumn, cells: readonly string[
     if (!hasRemark) return { value };
     return { value, unclear: { text, doubt: isDown ? "readAsDown" : "readAsUp" } };
   });
+}
+
+/** Whether each cell is clear by itself, as yes and no are. Otherwise the column has "loose" marks. */
+export function isPlainColumn(column: FailureColumn, cells: readonly string[]): boolean {
+  if (!cells.every((text) => parseStatusCell(column, text))) return false;
+  return readFailureColumn(column, cells).every(({ unclear }) => !unclear);
 }
 
 function leaveUnread(text: string, doubt: CellDoubt): Answer {
@@ -101,8 +108,9 @@ export function isMark(text: string): boolean {
 /** Under "failed", a mark means yes only if it is what sets some servers apart. A cross can also mean no. */
 function findMarkDoubt(answers: readonly string[]): CellDoubt | undefined {
   const marks = new Set(answers.filter(isMark));
+  // Next to ticks, a star is a placeholder or a footnote.
+  if (marks.has(tick)) marks.delete("*");
   if (marks.size > 1) return "mixedMarks";
-  if (marks.has(tick)) return undefined;
   if (answers.some((answer) => meansDown("isDown", answer))) return "markBesideYes";
   return answers.every(isMark) ? "allMarked" : undefined;
 }
