@@ -205,9 +205,9 @@ test("different ports in one configuration explain two leaders", async () => {
   expect(await kindsOf(files)).toEqual(["two-leaders"]);
   const output = await diagnosisOf(files);
   expect(output).toContain("The reason is that the ports in the server lines of h3/zoo.cfg differ");
-  expect(output).toContain(
-    "Stop S3 now, so that clients write no more data to S3. To keep the data of S2, use procedure A.",
-  );
+  // The followers of S3 have its writes too, so new folders for S3 alone would leave different znodes.
+  expect(output).toMatch(/Fix: Stop the clients now\..* On every server, move the version-2 folders/);
+  expect(output).not.toContain("empty dataDir");
   // With only two configurations that disagree, the program cannot know which one is right.
   const even = { "h2/zoo.cfg": files["h2/zoo.cfg"] ?? "", "h3/zoo.cfg": files["h3/zoo.cfg"] };
   const logs = { "h2/zk.log": files["h2/zk.log"], "h3/zk.log": files["h3/zk.log"] };

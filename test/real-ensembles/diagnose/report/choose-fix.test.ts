@@ -10,7 +10,7 @@ import {
   chooseStandAloneFix,
   findSenderToRepair,
 } from "../../../../src/real-ensembles/diagnose/messages/data-fix.ts";
-import { chooseQuorumFix, chooseTwoLeadersFix } from "../../../../src/real-ensembles/diagnose/messages/election-fix.ts";
+import { chooseQuorumFix } from "../../../../src/real-ensembles/diagnose/messages/election-fix.ts";
 import type { FindingOf, Kind } from "../../../../src/real-ensembles/diagnose/model/finding.ts";
 import type { MissingCause } from "../../../../src/real-ensembles/diagnose/model/finding-types/replication-problems.ts";
 import { compareLanguages } from "../support/compare-languages.ts";
@@ -28,21 +28,6 @@ const whileRunning = (...running: number[]): Known => ({
   readOnly: [],
   mayHave: () => true,
   mayBeAtLeast: () => true,
-});
-
-describe("with two leaders", () => {
-  const choose = (...sids: number[]) =>
-    chooseTwoLeadersFix(
-      findingOf("two-leaders", { leaders: [2, 3], lists: { files: ["zoo.cfg"], sids, ports: false } }),
-    );
-
-  test("the only server with other server lines stops, and the data of the other leader stays", () => {
-    expect(choose(3)).toMatchObject({ kind: "stop-one", odd: 3, keep: [2] });
-  });
-
-  test("no server is singled out if several have other server lines, or none is known to", () => {
-    expect([choose(1, 3), choose()]).toEqual([{ kind: "rebuild" }, { kind: "rebuild" }]);
-  });
 });
 
 describe("without a quorum", () => {

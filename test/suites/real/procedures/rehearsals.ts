@@ -284,6 +284,11 @@ async function splitInOneEpoch(deployment: Deployment): Promise<Tree> {
   return { ...earlier, ...ofRight, ...(await deployment.write(1, "left")) };
 }
 
+function expectLeftSideSaved({ safeCopies }: Deployment): void {
+  const saved = safeCopies.get(1)?.flatMap((folder) => fs.readdirSync(folder).map((name) => join(folder, name)));
+  expect(saved?.some((file) => fs.readFileSync(file).includes("/left/2"))).toBe(true);
+}
+
 export const joinSplit: Rehearsal = {
   procedure: "joinPossibleSplit",
   title: "two sides have taken writes under the same zxids, and one side was killed",
@@ -294,8 +299,7 @@ export const joinSplit: Rehearsal = {
     await deployment.stop([3, 4, 5]);
     const check = () => {
       expect(deployment.chosen, "the source").toBeGreaterThan(2);
-      const saved = deployment.safeCopies.get(1)?.flatMap((one) => fs.readdirSync(one).map((name) => join(one, name)));
-      expect(saved?.some((file) => fs.readFileSync(file).includes("/left/2"))).toBe(true);
+      expectLeftSideSaved(deployment);
     };
     return { survivors, check };
   },
@@ -431,6 +435,21 @@ export const rehearsals: readonly Rehearsal[] = [
     cause: (deployment) => runSeparately(deployment),
   },
   joinThree,
+  {
+    procedure: "repairData",
+    action: "rebuild",
+    title: "two sides still have a leader and followers each, and have taken writes under the same zxids",
+    servers: 5,
+    kind: "two-leaders",
+    async cause(deployment) {
+      await splitInOneEpoch(deployment);
+      deployment.chosen = 3;
+      // A session also makes a server's log reach past the election of the other side.
+      for (const sid of deployment.sids)
+        expect(await deployment.readTree(sid)).toHaveProperty([sid < 3 ? "/left" : "/right"]);
+      return { survivors: await deployment.readTree(3), check: () => expectLeftSideSaved(deployment) };
+    },
+  },
   joinSplit,
   {
     procedure: "joinPossibleSplit",
