@@ -10,7 +10,6 @@ import type { AbortProblem } from "../model/finding-types/startup-problems.ts";
 import { type Advice, advice, command, numberSteps } from "./advice.ts";
 import { findUnableToVote, formatImageServerList, openPortCommands, usualPorts } from "./format.ts";
 import type { Names } from "./names.ts";
-import { replaceContainer } from "./procedures.en.ts";
 import { restart } from "./steps.en.ts";
 
 export const protocolNames: Readonly<Record<ForeignProtocol, string>> = {
@@ -182,7 +181,7 @@ export const abortFixes: Readonly<Record<AbortProblem, Advice>> = {
     "Look for the reason at the end of the console output (logs/zookeeper-*.out or zookeeper.out), or pass that file to diagnose too.",
   daemon:
     "Correct the mount path, command, network or port that Docker names in the error, then start the container again.",
-  "name-taken": advice`Start the existing container (${command("docker start")}). If you want a new container instead:${replaceContainer()}`,
+  "name-taken": advice`Start the existing container (${command("docker start")}). If you want a new container instead, give it another name. Keep the old container: it may hold the only copy of the data.`,
   supervisor: advice`Correct the systemd unit. If the unit runs ${command("zkServer.sh start")}, use Type=forking, and set PIDFile= to the file zookeeper_server.pid in dataDir. Or use Type=simple with ${command("zkServer.sh start-foreground")}.`,
   "own-name": "Add the host's own name and address to /etc/hosts.",
   "large-id":

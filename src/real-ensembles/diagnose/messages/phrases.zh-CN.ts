@@ -9,7 +9,7 @@ import type { AbortProblem } from "../model/finding-types/startup-problems.ts";
 import { type Advice, advice, command, numberSteps } from "./advice.ts";
 import { findUnableToVote, formatImageServerList, openPortCommands, usualPorts } from "./format.ts";
 import type { Names } from "./names.ts";
-import { replaceContainer, restart } from "./procedures.zh-CN.ts";
+import { restart } from "./procedures.zh-CN.ts";
 
 export const servedAfterRestart = "该服务器在重启之前不可用，重启之后恢复了服务。";
 
@@ -159,7 +159,7 @@ export const abortFixes: Readonly<Record<AbortProblem, Advice>> = {
   quotes: "JAVA_HOME 不要加引号，路径中也不要有括号：例如用 C:\\PROGRA~2\\Java\\jre8 代替 C:\\Program Files (x86)。",
   output: "在控制台输出（logs/zookeeper-*.out 或 zookeeper.out）的末尾查找原因，或把该文件也交给 diagnose。",
   daemon: "改正 Docker 报错中提到的挂载路径、命令、网络或端口，再启动容器。",
-  "name-taken": advice`启动已有的容器（${command("docker start")}）。如果要换成新的容器：${replaceContainer()}`,
+  "name-taken": advice`启动已有的容器（${command("docker start")}）。如果要换成新的容器，给它另起一个名字。请保留旧容器：数据可能只保存在那里。`,
   supervisor: advice`改正 systemd 的 unit。如果执行的是 ${command("zkServer.sh start")}，就用 Type=forking，并让 PIDFile= 指向 dataDir 中的 zookeeper_server.pid；也可以改用 Type=simple 和 ${command("zkServer.sh start-foreground")}。`,
   "own-name": "把本机的主机名和地址写进 /etc/hosts。",
   "large-id":

@@ -37,7 +37,13 @@ const cases = [
     "Add ruok to 4lw.commands.whitelist",
     "把 ruok 加入 4lw.commands.whitelist",
   ],
-  ["a container keeps its myid file", "diagnose compose.yml", "keeps an existing myid file", "保留已有的 myid 文件"],
+  ["a container without a volume loses its data", "diagnose compose.yml", "has no data volume", "没有数据卷"],
+  [
+    "a container may keep its myid file",
+    "diagnose compose.yml",
+    "Some container images keep an existing myid file",
+    "保留已有的 myid 文件",
+  ],
   ["a rebuild needs one member list", "rules rebuild", "all servers list the same members", "所有服务器列出的成员"],
   [
     "a backup without epoch files needs 1000 more",

@@ -882,18 +882,6 @@ export const rehearsals: readonly Rehearsal[] = [
     },
   },
   {
-    procedure: "replaceContainer",
-    title: "a stopped container has its data inside",
-    servers: 1,
-    kind: "aborted",
-    async cause(deployment) {
-      const survivors = await serveWithData(deployment);
-      await deployment.stop();
-      const error = 'docker: Error response from daemon: Conflict. The container name "/zookeeper" is already in use.';
-      return { survivors, input: { "terminal.txt": `$ docker run -d --name zookeeper zookeeper:3.8\n${error}\n` } };
-    },
-  },
-  {
     procedure: "freeDiskSpace",
     title: "a full disk has truncated the three newest snapshots of a standalone server",
     servers: 1,
