@@ -4,7 +4,12 @@ import { createHash } from "node:crypto";
 import * as fs from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test, vi } from "vitest";
-import { type Advice, joinLines, layOutAdvice } from "../../../../src/real-ensembles/diagnose/messages/advice.ts";
+import {
+  type Advice,
+  joinLines,
+  layOutAdvice,
+  wordAdvice,
+} from "../../../../src/real-ensembles/diagnose/messages/advice.ts";
 import * as procedures from "../../../../src/real-ensembles/diagnose/messages/procedures.en.ts";
 import type { Diagnosis } from "../../../../src/real-ensembles/diagnose/model/diagnosis.ts";
 import { describeFinding } from "../../../../src/real-ensembles/diagnose/report/describe-finding.ts";
@@ -16,10 +21,10 @@ import {
   damageTwoLogs,
   electHollowServer,
   type Fault,
-  joinSplit,
   joinThree,
   type Rehearsal,
   rehearsals,
+  splitInOneEpoch,
 } from "./rehearsals.ts";
 import { performSteps, withoutCautions } from "./steps.ts";
 
@@ -52,15 +57,25 @@ test("the comparison fails if servers are joined without the steps that give the
   await expect(expectRecovered(deployment, fault)).rejects.toThrow(/^the tree of S\d/);
 });
 
-test("the comparison fails if the two sides of a split are only restarted with identical server lines", async () => {
-  const deployment = await Deployment.create(joinSplit.servers);
-  const { survivors } = await joinSplit.cause(deployment);
-  await performSteps(deployment, [
-    "Stop all servers.",
-    "Make the server lines identical in all files.",
-    "Start all servers.",
-  ]);
-  await expect(expectRecovered(deployment, { survivors })).rejects.toThrow(/^the tree of S\d/);
+test("restarting a split leaves different znodes with equal counts, which the steps notice and repair", async () => {
+  const deployment = await Deployment.create(5);
+  const survivors = await splitInOneEpoch(deployment, { rightChildren: 2 });
+  const readTrees = () => Promise.all(deployment.sids.map((sid) => deployment.readTree(sid)));
+  const duringSplit = await readTrees();
+  await performSteps(deployment, ["Stop all servers.", "Make the server lines identical in all files."]);
+  await deployment.serve();
+  expect(await readTrees()).toEqual(duringSplit);
+  expect(duringSplit[0]).not.toEqual(duringSplit[4]);
+  expect(duringSplit.map((tree) => Object.keys(tree).length)).toEqual([6, 6, 6, 6, 6]);
+
+  const [checkForSplit = ""] = listSteps(wordAdvice(procedures.joinPossibleSplit()));
+  await performSteps(deployment, [checkForSplit]);
+  expect(deployment.unsplit).toBeUndefined();
+
+  // `diagnose` reports a split that has ended only if it lasted longer than this one.
+  const fix = procedures.saveAbandonedWrites(diagnoseMessagesOf("en").createNames([]), deployment.sids);
+  await performSteps(deployment, listSteps(wordAdvice(fix)));
+  await expectRecovered(deployment, { survivors });
 });
 
 describe("compare", () => {
@@ -153,7 +168,11 @@ async function diagnose(
   if (fault.repairs !== undefined) expect(repairs, "the repairs in the report").toHaveLength(fault.repairs);
   // If the fix offers the procedures A and B, the rehearsal takes A.
   const [first = ""] = fix.split("\nB: ");
-  return first.match(/(?<=^\d+\. ).*/gm) ?? [];
+  return listSteps(first);
+}
+
+function listSteps(fix: string): string[] {
+  return fix.match(/(?<=^\d+\. ).*/gm) ?? [];
 }
 
 /** Checks that every server has exactly the surviving nodes, gets a new write, and is not told to repair again. */

@@ -269,13 +269,13 @@ function collectConfigs({ ensemble, sids }: Deployment): Record<string, string> 
 }
 
 /** S1 and S2 list three members, and the others five. Both sides elect a leader in the same epoch, and take writes. */
-async function splitInOneEpoch(deployment: Deployment): Promise<Tree> {
+export async function splitInOneEpoch(deployment: Deployment, { rightChildren = 5 } = {}): Promise<Tree> {
   const [left, right] = [[1, 2], deployment.except(1, 2)];
   const earlier = await serveWithData(deployment);
   await deployment.stop();
   shortenLists(deployment, left, 3);
   await deployment.serve(right);
-  const ofRight = await deployment.write(3, "right", 5);
+  const ofRight = await deployment.write(3, "right", rightChildren);
   // S3 would answer each vote with its own leader. That better vote cancels the wait before a decision, even though
   // S1 and S2 then ignore it as a vote for a non-member. So they could stay LOOKING for minutes.
   deployment.ensemble.pause([3]);
@@ -289,7 +289,7 @@ function expectLeftSideSaved({ safeCopies }: Deployment): void {
   expect(saved?.some((file) => fs.readFileSync(file).includes("/left/2"))).toBe(true);
 }
 
-export const joinSplit: Rehearsal = {
+const joinSplit: Rehearsal = {
   procedure: "joinPossibleSplit",
   title: "two sides have taken writes under the same zxids, and one side was killed",
   servers: 5,
