@@ -152,12 +152,15 @@ async function cleanUpTmp(deployment: Deployment, sids: readonly number[], file 
   await deployment.stop();
   for (const sid of sids) fs.rmSync(join(deployment.dataDir(sid), file), { recursive: true });
   await deployment.startAndFail(sids);
-  // `diagnose` prints this procedure only if the error has a path in /tmp, and only release 3.4 logs the path.
-  const logs = sids.map((sid) => [
-    `server-${sid}/zookeeper.log`,
-    deployment.ensemble.server(sid).readLog("latest").replace("myid file is missing", "/tmp/zookeeper/$&"),
+  // The folder for temporary files is not /tmp on every machine.
+  const files = sids.flatMap((sid) => [
+    [`server-${sid}/zookeeper.log`, deployment.ensemble.server(sid).readLog("latest")],
+    [
+      `server-${sid}/zoo.cfg`,
+      fs.readFileSync(deployment.ensemble.server(sid).configFile, "utf8").replace(/^dataDir=/m, "$&/tmp"),
+    ],
   ]);
-  return { survivors, input: Object.fromEntries(logs) };
+  return { survivors, input: Object.fromEntries(files) };
 }
 
 /** Gives an early transaction of S2 and S3 a wrong checksum. All servers are then down. */

@@ -2,6 +2,7 @@ import { isSameServer } from "../../analysis/causes.ts";
 import { fullTextOf, idVariableOf } from "../../analysis/startup-failures.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { showsMissingMyid } from "../../evidence/pasted-text/printed-myids.ts";
+import { findConfigOwner } from "../../evidence/zoo-cfg.ts";
 import { type Facts, findingFromFiles, findingFromLogs } from "../../facts/facts.ts";
 import type { FindingOf } from "../../model/finding.ts";
 import { isKnownSid } from "../../model/member.ts";
@@ -40,17 +41,28 @@ const pathWithoutBackslashes = /(?:^|[\s"])[A-Z]:(?![\\/]).*myid file is missing
 /** Where the official, Bitnami and Confluent images write the myid file. */
 const imageDataDirs = /^(?:\/data|\/bitnami\/zookeeper\/data|\/var\/lib\/zookeeper\/data)\/$/;
 
+const tmpFolder = /^(?:\/var)?\/tmp(?:\/|$)/;
+
 function findInLogs(facts: Facts): FindingOf<"myid-missing">[] {
   return facts.tallies.of("myid-missing").map((tally) => {
     const path = tally.args["path"];
     return findingFromLogs("error", [tally.sid], [tally], {
       kind: "myid-missing",
       cut: pathWithoutBackslashes.test(fullTextOf(tally)),
-      ...(path && /^(?:\/var)?\/tmp\//.test(path) && { swept: true }),
+      ...((path ? tmpFolder.test(path) : hasDataDirInTmp(tally.sid, facts)) && { swept: true }),
       // An image writes myid to its standard folder. If ZooKeeper looks elsewhere, setting the variable cannot help.
       ...(path && !imageDataDirs.test(path) && idVariableOf(tally.sid, facts)),
     });
   });
+}
+
+/** Only ZooKeeper 3.4 logs the path. Without the server's own zoo.cfg, all files that may be its own must agree. */
+function hasDataDirInTmp(sid: number, { configs, myids }: Facts): boolean {
+  const withDataDir = configs.filter(({ settings }) => settings.has("dataDir"));
+  const ownedBy = (owner?: number) => withDataDir.filter((config) => findConfigOwner(config, myids, configs) === owner);
+  const candidates = isKnownSid(sid) ? [ownedBy(sid), ownedBy(undefined)] : [withDataDir];
+  const closest = candidates.find((files) => files.length > 0);
+  return closest?.every(({ settings }) => tmpFolder.test(settings.get("dataDir")?.value ?? "")) ?? false;
 }
 
 function findInShellErrors({ myids, configs }: Facts): FindingOf<"myid-missing">[] {

@@ -118,6 +118,14 @@ testRule("myid-missing", {
       files: invalidConfig("/data/zk/myid file is missing"),
       finding: { severity: "error", sids: [1] },
     },
+    {
+      name: "the log has no path, and zoo.cfg has a dataDir in /tmp",
+      files: {
+        ...invalidConfig("myid file is missing"),
+        "zoo.cfg": threeServers.replace(/dataDir=.*/, "dataDir=/tmp/zookeeper"),
+      },
+      finding: { severity: "error", sids: [1], swept: true },
+    },
   ],
 });
 

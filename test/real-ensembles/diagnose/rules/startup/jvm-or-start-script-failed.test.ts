@@ -322,7 +322,7 @@ test("a missing myid file in /tmp is blamed on the cleanup of /tmp", async () =>
     run(["diagnose", "a.log"], {
       files: { "a.log": logOf(1, [0, `Caused by: java.lang.IllegalArgumentException: ${path}/myid file is missing`]) },
     });
-  expect((await missing("/tmp/zookeeper")).out).toMatch(/emptied \/tmp/);
+  expect((await missing("/tmp/zookeeper")).out).toMatch(/cleanup of \/tmp/);
   expect((await missing("/data/zk")).out).not.toContain("/tmp");
 });
 
