@@ -177,8 +177,8 @@ describe("a replacement that no disk has shown to be safe", () => {
   test("says so first, and gives the command that checks the disks", async () => {
     const finding = await findAdvised({ ...log, "zoo.cfg": cfg(all) });
     expect(finding).toMatchObject({ dataAdvice: { action: "replace" }, disksUnchecked: true });
-    expect(fixOf(finding)).toMatch(/^Logs cannot show .* safe: S1 may .* each server.* zk-elect diagnose.*\nReplace /);
-    expect(fixOf(finding, "zh-CN")).toMatch(/^日志不能说明.*安全.*zk-elect diagnose.*\n用 Leader 的数据替换/);
+    expect(fixOf(finding)).toMatch(/^First check the disks: S1 may .* each server.* zk-elect diagnose.*\nReplace /);
+    expect(fixOf(finding, "zh-CN")).toMatch(/^先检查磁盘：.*zk-elect diagnose.*\n用 Leader 的数据替换/);
   });
 
   test.each([
@@ -186,7 +186,7 @@ describe("a replacement that no disk has shown to be safe", () => {
     [[2, 3], "S1"],
   ])("asks for the other disks if only those of %j were given", async (sids, missing) => {
     const finding = await findAdvised({ ...log, ...damaged().toFiles(sids) });
-    expect(fixOf(finding)).toMatch(new RegExp(`^This input cannot show .* Make one folder for ${missing}\\.`));
+    expect(fixOf(finding)).toMatch(new RegExp(`^First check the disks: .* Make one folder for ${missing}\\.`));
   });
 
   test("says so too for a single disk with a hole", async () => {

@@ -91,7 +91,9 @@ function isNeeded(sids: readonly number[], files: Files): boolean {
 
 /** Whether the user chooses the source, or first checks that it has every write. */
 function isChosen(fix: string): boolean {
-  return /^1\. (?:Choose the server|Look for the lost data)|First decide whose|Check whether it is complete/m.test(fix);
+  return /^1\. (?:Choose the server|Look for the lost data)|First decide whose|Check whether the newest sound/m.test(
+    fix,
+  );
 }
 
 function hasOnlyCopy(sids: readonly number[], files: Files): boolean {

@@ -82,7 +82,7 @@ test.each([
 test("the fix for a long transaction allows for a damaged length", async () => {
   const advice = await adviseOn([0, "Unable to load database on disk", lengthError(6_559_049)]);
   expect(advice).toContain("Check whether jute.maxbuffer was ever raised");
-  expect(advice).toContain("If not, or if the error stays, a data file may be damaged. Do not remove any data.");
+  expect(advice).toContain("If not, or if the error stays, a data file may be damaged. Save and check the data.");
 });
 
 test.each([
