@@ -77,6 +77,27 @@ describe("clients that are rejected throughout the log", () => {
     expect((await diagnoseTexts({ "zk2.log": fresh })).findings).toMatchObject([{ kind: "client-ahead", fresh: true }]);
   });
 
+  test.each([
+    ["with data", "compare", "0x5", false],
+    ["without data", "restore", "0x0", false],
+    ["with data, and rejects the client again", "restore", "0x2", true],
+  ])("if an emptied standalone server restarts %s, the advice is to %s", async (_, action, zxid, rejectsAgain) => {
+    const start = (time: number, snapshot: string) =>
+      logOf(
+        1,
+        [time, "Either no config or no quorum defined in config, running in standalone mode"],
+        [time + 1, `Snapshotting: ${snapshot} to /data/version-2/snapshot.${snapshot.slice(2)}`],
+      );
+    const refusal = (time: number) =>
+      logOf(1, [
+        time,
+        "Refusing session request for client /10.0.0.9:5000 as it has seen zxid 0x4 our last zxid is 0x0 client must try another server",
+      ]);
+    const log = start(0, "0x0") + refusal(2) + start(100, zxid) + (rejectsAgain ? refusal(110) : "");
+    const { findings } = await diagnoseTexts({ "zk1.log": log });
+    expect(findings.find(({ kind }) => kind === "client-ahead")).toMatchObject({ dataAdvice: { action } });
+  });
+
   test("show a standalone server by zxids of epoch 0 only if it has not joined an ensemble since", async () => {
     const refusal =
       "Refusing session request for client /10.0.0.9:5000 as it has seen zxid 0x3f1 our last zxid is 0x6b client must try another server";
