@@ -30,8 +30,10 @@ export class Client {
   #xid = 0;
 
   /** Sends the request for a session, without waiting for the answer. */
-  constructor(port: number, { acceptsReadOnly = false } = {}) {
+  constructor(port: number, { acceptsReadOnly = false, seenZxid = 0n } = {}) {
     const request = buildConnectRequest();
+    // The zxid follows the length and the protocol version.
+    request.set(int64(seenZxid), 8);
     request[request.length - 1] = Number(acceptsReadOnly);
     this.#socket = connect({ host: loopback, port, noDelay: true });
     // Ignore the error event, because the next read reports the error.

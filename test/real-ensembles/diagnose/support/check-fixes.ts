@@ -5,6 +5,7 @@ import { unknownSituation } from "../../../../src/real-ensembles/diagnose/report
 import { describeFinding } from "../../../../src/real-ensembles/diagnose/report/describe-finding.ts";
 import { diagnoseMessagesOf } from "../../../../src/real-ensembles/diagnose/report/translations.ts";
 import { findUnjustifiedSteps } from "./check-data-steps.ts";
+import { listedPairs } from "./listed-pairs.ts";
 
 /** What is true of the servers. It is taken from the findings, not from the `situation` that is under test. */
 interface Truth {
@@ -28,6 +29,7 @@ export function findBadFixes(diagnosis: Diagnosis, files: Readonly<Record<string
     const faults = [...checkText(fix, input), ...findUnjustifiedSteps(fix, finding, files)];
     if (/^\d+\. Make one folder for each server/m.test(fix) && !finding.dataAdvice)
       faults.push("was not decided on data");
+    if (!isListed(finding)) faults.push(`is not in the README of the rehearsals: ${finding.dataAdvice?.action}`);
     if (lacksWhitelist(fix) || lacksWhitelist(chinese)) faults.push(`advises a command that is not allowed: ${fix}`);
     const edit = findEditWithoutRestart(fix);
     if (edit !== undefined) faults.push(`does not say what to restart after: ${edit}`);
@@ -37,6 +39,10 @@ export function findBadFixes(diagnosis: Diagnosis, files: Readonly<Record<string
     }
     return faults.map((fault) => `the fix for ${finding.kind} ${fault}`);
   });
+}
+
+function isListed({ kind, dataAdvice }: Finding): boolean {
+  return !dataAdvice || listedPairs.some((pair) => pair.kind === kind && pair.action === dataAdvice.action);
 }
 
 const editVerb =

@@ -141,6 +141,7 @@ export const leaderSamples: readonly Detail[] = [
       }) as const,
   ),
   { kind: "two-leaders", leaders: [], hosts: ["10.0.0.1", "10.0.0.2"], both: [] },
+  { kind: "two-leaders", leaders: [4, 5], hosts: [], both: [], ended: { afterMs: 60_000, sids: [1, 4] } },
   { kind: "cannot-commit" },
   ...([...reconfigRefusals, "quorum"] as const).map((why) => ({ kind: "reconfig-refused", why }) as const),
   { kind: "reconfig-refused", why: "quorum", joins: true, waiting: [1] },

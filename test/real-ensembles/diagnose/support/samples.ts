@@ -322,6 +322,7 @@ const details: readonly Detail[] = [
   { kind: "cannot-bind", port: "election", address: "zoo1/10.0.0.1:3888", inUse: false, why: "foreign", swapped: true },
   { kind: "cannot-bind", port: "election", address: "", inUse: false, why: "foreign", unset: "ZOO_MY_ID" },
   { kind: "cannot-bind", port: "client", address: "", inUse: true, why: "in-use", serves: true },
+  { kind: "cannot-bind", port: "client", address: "", inUse: true, why: "in-use", loner: "zookeeper.out" },
   ...[
     { apart: { list: "ZOO_SERVERS" } },
     { services: { names: ["a", "b"], list: "ZOO_SERVERS", id: "ZOO_MY_ID" } },
@@ -352,6 +353,8 @@ const details: readonly Detail[] = [
     ] as const
   ).map((problem) => ({ kind: "database", problem, reason: "reason" }) as const),
   { kind: "database", problem: "no-snapshot", reason: "reason", leader: 3 },
+  { kind: "database", problem: "cut-short", reason: "reason", empty: ["log.5"] },
+  { kind: "data-hole", after: "0x100000002", upTo: "0x100000005" },
   ...(["no-snapshot", "log", "snapshot", "gap"] as const).map(
     (problem) => ({ kind: "database", problem, reason: "reason", alone: true }) as const,
   ),
@@ -521,6 +524,7 @@ const details: readonly Detail[] = [
     (how) => ({ kind: "members-disagree", stranger: 4, how }) as const,
   ),
   { kind: "members-disagree", stranger: 1, how: "vote" },
+  { kind: "members-disagree", stranger: 4, how: "vote", twoLeaders: false },
   { kind: "repeated-elections", elections: 5, withinMs: 400_000, triggers: [], slowDisks: [] },
   {
     kind: "repeated-elections",

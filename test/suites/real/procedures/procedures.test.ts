@@ -4,17 +4,13 @@ import { createHash } from "node:crypto";
 import * as fs from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test, vi } from "vitest";
-import {
-  type Advice,
-  joinLines,
-  layOutAdvice,
-  wordAdvice,
-} from "../../../../src/real-ensembles/diagnose/messages/advice.ts";
+import { type Advice, wordAdvice } from "../../../../src/real-ensembles/diagnose/messages/advice.ts";
 import * as procedures from "../../../../src/real-ensembles/diagnose/messages/procedures.en.ts";
 import type { Diagnosis } from "../../../../src/real-ensembles/diagnose/model/diagnosis.ts";
 import { describeFinding } from "../../../../src/real-ensembles/diagnose/report/describe-finding.ts";
 import { diagnoseMessagesOf } from "../../../../src/real-ensembles/diagnose/report/translations.ts";
 import { runProgram } from "../../../cli/run-program.ts";
+import { listedPairs } from "../../../real-ensembles/diagnose/support/listed-pairs.ts";
 import { Deployment } from "./deployment.ts";
 import { collectLogsAndConfigs, expectNoFurtherRepair, writeInput } from "./diagnose-again.ts";
 import {
@@ -35,6 +31,23 @@ const exported = { ...procedures };
 
 test("every procedure has a rehearsal", () => {
   expect(new Set(rehearsals.map(({ procedure }) => procedure))).toEqual(new Set(Object.keys(exported)));
+});
+
+const actionsForHollowLeader = ["compare", "replace"] as const;
+
+test("the README calls exactly the pairs rehearsed that have a rehearsal", () => {
+  const hollowLeader = actionsForHollowLeader.map((action) => ({
+    kind: "znodes-differ",
+    procedure: "repairData",
+    action,
+  }));
+  const performed = [...rehearsals, ...hollowLeader].map(
+    ({ kind, procedure, action }) => `${kind} ${procedure} ${action}`,
+  );
+  const claimed = listedPairs
+    .filter(({ isRehearsed }) => isRehearsed)
+    .map(({ kind, procedure, action }) => `${kind} ${procedure} ${action}`);
+  expect(new Set(claimed)).toEqual(new Set(performed));
 });
 
 for (const rehearsal of rehearsals) {
@@ -73,7 +86,7 @@ test("restarting a split leaves different znodes with equal counts, which the st
   expect(deployment.unsplit).toBeUndefined();
 
   // `diagnose` reports a split that has ended only if it lasted longer than this one.
-  const fix = procedures.saveAbandonedWrites(diagnoseMessagesOf("en").createNames([]), deployment.sids);
+  const fix = procedures.saveAbandonedWrites(diagnoseMessagesOf("en").createNames([]), [1, 3]);
   await performSteps(deployment, listSteps(wordAdvice(fix)));
   await expectRecovered(deployment, { survivors });
 });
@@ -111,7 +124,7 @@ describe("compare", () => {
   test("with a leader that lacks znodes leads to another leader, whose data then replaces the old one's", async () => {
     const deployment = await Deployment.create(3);
     const survivors = await electHollowServer(deployment);
-    for (const action of ["compare", "replace"] as const) {
+    for (const action of actionsForHollowLeader) {
       // Only after a write do the leader and its followers report the same zxid.
       Object.assign(survivors, await deployment.write(1, `before-${action}`));
       const input: Record<string, string> = {};
@@ -160,15 +173,14 @@ async function diagnose(
   // The program calls a server by the name of its folder if no log shows its id.
   expect(decodeURIComponent(annotations.out).replace(/server-(\d)(?!\/)/g, "S$1")).toContain(fix);
   const { results } = vi.mocked(exported[procedure] as () => Advice).mock;
-  expect(
-    results.some(({ value }) => withoutCautions(fix).includes(joinLines(layOutAdvice(value, { running: [] })).trim())),
-    `${procedure} is in the fix: ${fix}`,
-  ).toBe(true);
+  const texts = results.map(({ value }) => wordAdvice(value).trim());
+  // The fix may offer the procedures A and B.
+  const chosen = fix.split("\nB: ").find((part) => texts.some((text) => withoutCautions(part).includes(text)));
+  if (chosen === undefined) throw new Error(`${procedure} is not in the fix: ${fix}`);
   const repairs = decodeURIComponent(annotations.out).match(/ -r -y /g) ?? [];
   if (fault.repairs !== undefined) expect(repairs, "the repairs in the report").toHaveLength(fault.repairs);
-  // If the fix offers the procedures A and B, the rehearsal takes A.
-  const [first = ""] = fix.split("\nB: ");
-  return listSteps(first);
+  if (!chosen.includes("do all the steps for that server, then repeat")) return listSteps(chosen);
+  return finding.sids.flatMap((sid) => listSteps(chosen.replaceAll("that server", `S${sid}`)));
 }
 
 function listSteps(fix: string): string[] {

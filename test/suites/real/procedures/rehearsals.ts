@@ -9,7 +9,7 @@ import type { DataAdvice } from "../../../../src/real-ensembles/diagnose/model/d
 import type { Finding } from "../../../../src/real-ensembles/diagnose/model/finding.ts";
 import type { Member } from "../../../../src/real-ensembles/lab/server-config.ts";
 import { hangLimitMs } from "../../../support/property-runs.ts";
-import type { Tree } from "../zookeeper-client.ts";
+import { Client, type Tree } from "../zookeeper-client.ts";
 import { type Deployment, spare, zxidOfFile } from "./deployment.ts";
 import { purgeOldFiles } from "./steps.ts";
 
@@ -310,6 +310,7 @@ const joinSplit: Rehearsal = {
 
 export const joinThree: Rehearsal = {
   procedure: "addStepsForExistingData",
+  action: "rebuild",
   title: "three servers ran standalone, because all their server lines had the same id",
   servers: 3,
   kind: "id-twice",
@@ -504,6 +505,59 @@ export const rehearsals: readonly Rehearsal[] = [
     },
   },
   {
+    procedure: "joinWithNewFolders",
+    title: "two servers have other data and a higher epoch than the leader, whose data the operator keeps",
+    servers: 5,
+    kind: "cannot-follow",
+    async cause(deployment) {
+      startInEpoch(deployment, 4);
+      await serveWithData(deployment, [1, 2, 3], "old");
+      await deployment.stop();
+      deployment.removeData([3, 4, 5]);
+      const survivors = await serveWithData(deployment, [3, 4, 5]);
+      await deployment.start([1, 2]);
+      for (const sid of [1, 2]) await deployment.waitForLog(sid, /(?:is less than accepted epoch.*){3}/s);
+      const old = [1, 2].flatMap((sid) => deployment.dataFiles(sid));
+      // The earlier run of S3 would show a loss of data, which is another finding.
+      const logs = deployment.sids.map((sid) => [`zk${sid}.log`, deployment.ensemble.server(sid).readLog("latest")]);
+      const check = () => expect(old.filter((file) => fs.existsSync(file))).toEqual(old);
+      return { survivors, input: Object.fromEntries(logs), check };
+    },
+  },
+  {
+    procedure: "repairData",
+    action: "restore",
+    title: "a standalone server was emptied and rejects its client, and there is a backup",
+    servers: 1,
+    kind: "client-ahead",
+    async cause(deployment) {
+      const survivors = await serveWithData(deployment);
+      await deployment.stop();
+      deployment.backup = deployment.moveData(1);
+      await deployment.serve();
+      const client = new Client(deployment.ensemble.server(1).ports.client, { seenZxid: 4n });
+      await deployment.waitForLog(1, /Refusing session request/);
+      client.disconnect();
+      return { survivors };
+    },
+  },
+  {
+    procedure: "repairData",
+    action: "restore",
+    title: "a standalone server has no valid snapshot, and there is a backup",
+    servers: 1,
+    kind: "database",
+    async cause(deployment) {
+      const survivors = await serveWithData(deployment);
+      await deployment.stop();
+      deployment.backup = deployment.copyData(1);
+      for (const file of deployment.dataFiles(1, "snapshot"))
+        fs.writeFileSync(file, fs.readFileSync(file).fill("x", 0, 4));
+      await deployment.startAndFail([1]);
+      return { survivors };
+    },
+  },
+  {
     procedure: "repairData",
     action: "rebuild",
     title: "two of three servers cannot load their data, and `diagnose` gets the directories",
@@ -669,6 +723,7 @@ export const rehearsals: readonly Rehearsal[] = [
   },
   {
     procedure: "rescueOverwritten",
+    action: "rebuild",
     title: "a standalone server has joined two empty servers",
     servers: 3,
     kind: "overwritten",
@@ -684,6 +739,7 @@ export const rehearsals: readonly Rehearsal[] = [
   },
   {
     procedure: "rescueOverwritten",
+    action: "rebuild",
     title: "the leader of two emptied servers has sent a snapshot to the third",
     servers: 3,
     kind: "overwritten",
