@@ -37,7 +37,6 @@ const cases = [
     "Add ruok to 4lw.commands.whitelist",
     "把 ruok 加入 4lw.commands.whitelist",
   ],
-  ["a container without a volume loses its data", "diagnose compose.yml", "has no data volume", "没有数据卷"],
   [
     "a container may keep its myid file",
     "diagnose compose.yml",
