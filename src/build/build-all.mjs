@@ -1,5 +1,6 @@
 // Builds the program and the library. The first run of the program writes its V8 code caches.
 import { rmSync, writeFileSync } from "node:fs";
+import { parseArgs } from "node:util";
 import { build } from "esbuild";
 import { buildProgram } from "./bundle-cli.mjs";
 import { bundlePage, esbuildPlugin as pagePlugin } from "./bundle-html-page.mjs";
@@ -8,6 +9,9 @@ import { esbuildPlugin as builtinsPlugin } from "./embed-builtin-scenarios.mjs";
 import { copySchemas, esbuildPlugin as schemasPlugin } from "./embed-json-schemas.mjs";
 import { esbuildPlugin as traditionalPlugin } from "./generate-traditional-chinese.mjs";
 import { licencesOf } from "./licences.mjs";
+
+const { values } = parseArgs({ options: { "readable-names": { type: "boolean" } } });
+const hasReadableNames = values["readable-names"] === true;
 
 const common = {
   bundle: true,
@@ -26,7 +30,7 @@ const writeStamp = beginBuild(".", "bundles");
 for (const folder of ["dist/cli", "dist/lib"]) rmSync(folder, { recursive: true, force: true });
 
 const [program, library] = await Promise.all([
-  buildProgram(common),
+  buildProgram(common, { hasReadableNames }),
   // The library is meant to run in browsers too, so it must not import Node.js modules. It is not minified, to keep
   // stack traces readable.
   build({
@@ -49,4 +53,5 @@ const contents = { ...program.contents, library: inputsOf(library), page: page.f
 writeFileSync("dist/.contents.json", JSON.stringify(contents));
 writeFileSync("dist/THIRD_PARTY_LICENSES.txt", licencesOf([program, library, ...page]));
 copySchemas();
-writeStamp();
+// Without a stamp, `npm test` and `npm pack` build the usual program again.
+if (!hasReadableNames) writeStamp();
