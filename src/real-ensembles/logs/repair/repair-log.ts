@@ -24,10 +24,14 @@ import {
 
 /** How many lines at the start of a log decide which repairs it needs. */
 const maxLines = 400;
+const newline = 10;
 /** The narrowest terminal, in columns. */
 const minWidth = 40;
 /** A log that has its newest line first must be reversed in memory. */
 export const maxReversedBytes = 256 << 20;
+
+/** Such a line is not the start of an export, a heading, or the rest of the line above. */
+const startsWithDate = /^\[?\d{4}-\d\d-\d\d[ T]\d\d:\d\d:\d\d[,.]\d{3}\]? /;
 
 export interface RepairedLog {
   readonly chunks: AsyncIterable<Uint8Array>;
@@ -51,6 +55,7 @@ export async function repairLog(
 ): Promise<RepairedLog> {
   const { first, all } = await peek(chunks);
   if (!first) return repairLines(all, meaningOf, file);
+  if (startsWithDate.test(latin1(first.subarray(0, timestampSearchLength)))) return repairLines(all, meaningOf, file);
   const head = latin1(first);
   const separator = detectSeparator(head);
   if (separator !== undefined) return repairExport(all, meaningOf, file, (text) => csvToJsonLines(text, separator));
@@ -66,7 +71,7 @@ async function repairLines(
   file: string,
 ): Promise<RepairedLog> {
   const { first, all } = await peek(chunks);
-  const head = first ? linesOf(latin1(first), maxLines).map(shortenLongRuns) : [];
+  const head = first ? linesOf(latin1(cutAfterLines(first, maxLines))).map(shortenLongRuns) : [];
   if (isGrepExcerpt(head))
     return { ...(await repairLines(normalizeGrepPrefixes(all), meaningOf, file)), isExcerpt: true };
   const cutDates = findTruncatedDates(head);
@@ -75,6 +80,7 @@ async function repairLines(
   if (doubled) return repairLines(removeDuplicatedLines(all, doubled), meaningOf, file);
   if (isNewestFirst(head)) return reverseLog(all, file);
   if (isJavaUtilLogging(head)) return { chunks: joinTwoLineEntries(all), numberOf: (line) => line };
+  if (head.every((line) => startsWithDate.test(line))) return { chunks: all, numberOf: (line) => line };
   const whole = rejoinLines(all, head, meaningOf);
   const parseHeading = detectHeadings(head);
   return { chunks: parseHeading ? normalizeServerHeadings(whole, parseHeading) : whole, numberOf: (line) => line };
@@ -127,9 +133,19 @@ function latin1(bytes: Uint8Array): string {
   return Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length).toString("latin1");
 }
 
-function linesOf(text: string, maxCount?: number): string[] {
-  const lines = text.split("\n", maxCount === undefined ? undefined : maxCount + 1);
-  // Drop the last line, which is empty, continued in the next chunk, or one too many.
+function cutAfterLines(chunk: Uint8Array, count: number): Uint8Array {
+  const bytes = Buffer.from(chunk.buffer, chunk.byteOffset, chunk.length);
+  let end = 0;
+  for (let line = 0; line < count; line++) {
+    end = bytes.indexOf(newline, end) + 1;
+    if (end === 0) return chunk;
+  }
+  return chunk.subarray(0, end);
+}
+
+function linesOf(text: string): string[] {
+  const lines = text.split("\n");
+  // Drop the last line, which is empty or continued in the next chunk.
   if (lines.length > 1) lines.pop();
   return lines.map(stripCarriageReturn);
 }

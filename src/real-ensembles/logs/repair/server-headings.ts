@@ -73,17 +73,24 @@ function containerOf(command: string): string | undefined {
 
 /** Undefined if `lines`, which hold raw bytes as Latin-1 strings, have no headings. */
 export function detectHeadings(lines: readonly string[]): HeadingParser | undefined {
-  const findNames = (parse: HeadingParser) =>
-    lines.flatMap((line, at) => {
-      const found = parse(line);
-      if (found === undefined) return [];
-      return logLine.test(lines.slice(at + 1).find((one) => !blankOrFence.test(one)) ?? "") ? [found] : [];
-    });
+  const candidates = findLinesAboveLogs(lines);
+  const findNames = (parse: HeadingParser) => candidates.flatMap((line) => parse(line) ?? []);
   // One role alone separates nothing, and would hide the id in the file's name.
   const hasBothRoles = new Set(findNames(decoding(parseRoleHeading))).size > 1;
   if (hasBothRoles) return decoding((line) => parseServerHeading(line) ?? parseRoleHeading(line));
   const parse = decoding(parseServerHeading);
   return findNames(parse).length > 0 ? parse : undefined;
+}
+
+function findLinesAboveLogs(lines: readonly string[]): string[] {
+  const found: string[] = [];
+  let isAboveLog = false;
+  for (const line of lines.toReversed()) {
+    const isLogLine = logLine.test(line);
+    if (isAboveLog && !isLogLine) found.push(line);
+    if (!blankOrFence.test(line)) isAboveLog = isLogLine;
+  }
+  return found;
 }
 
 /** "myid-2.log" is the name invented for a log below "Server 2". */

@@ -69,6 +69,7 @@ export function joinTwoLineEntries(chunks: AsyncIterable<Uint8Array>): AsyncGene
 
 /** Returns undefined unless the two lines form an entry. A shared prefix, such as a container name, is kept once. */
 function joinedLine(first: string, second: string): string | undefined {
+  if (!second.includes(": ")) return undefined;
   let common = 0;
   while (common < second.length && first[common] === second[common]) common++;
   const own = second.slice(second.lastIndexOf(" ", common - 1) + 1);
