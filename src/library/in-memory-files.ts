@@ -8,6 +8,7 @@ import {
 import { exceedsSizeLimit } from "../real-ensembles/archives/unpack-limit.ts";
 import type { LogSource } from "../real-ensembles/logs/read/read-log.ts";
 import type { LogWarning } from "../real-ensembles/logs/records.ts";
+import { rereadable } from "../real-ensembles/logs/repair/chunks.ts";
 import { isDataFile, nameOf, parentOf } from "../wiring/data-directories/find-directories.ts";
 import type { DiskAccess } from "../wiring/data-directories/read-directory.ts";
 
@@ -17,7 +18,8 @@ type Content = string | Uint8Array | AsyncIterable<Uint8Array>;
 export type Files = Readonly<Record<string, string | Uint8Array | AsyncIterable<Uint8Array>>>;
 
 export function openFile(file: string, files: Files, warn: (warning: LogWarning) => void): LogSource {
-  return { file, chunks: rejectUnreadableFormats(file, bytesOf(file, files, warn)) };
+  const chunks = rereadable(() => rejectUnreadableFormats(file, bytesOf(file, files, warn)));
+  return { file, chunks, canReread: !isStream(files[file] ?? "") };
 }
 
 /** Undefined if a data file is a stream, because some of these files are read twice. */

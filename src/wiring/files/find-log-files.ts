@@ -7,6 +7,7 @@ import { isServerLog } from "../../real-ensembles/diagnose/evidence/client-log.t
 import { looksLikeStatusOutput } from "../../real-ensembles/diagnose/evidence/status-output.ts";
 import type { LogSource } from "../../real-ensembles/logs/read/read-log.ts";
 import type { LogWarning } from "../../real-ensembles/logs/records.ts";
+import { rereadable } from "../../real-ensembles/logs/repair/chunks.ts";
 import { fileError, systemErrorReason, urlErrorCode } from "./file-errors.ts";
 import { type FolderEntry, type Io, NotTextError } from "./io.ts";
 import { isLogName, isSampleName } from "./recognize-log-files.ts";
@@ -98,7 +99,20 @@ function isTextName(name: string): boolean {
 
 /** Reading warns about a damaged gzip file after its intact part, and throws InputError for an unreadable file. */
 export function openLog(file: string, io: Io, warn: Warn): LogSource {
-  return { file, chunks: chunksOf(file, io, warn) };
+  let hasWarned = false;
+  const warnOnce: Warn = (warning) => {
+    if (!hasWarned) warn(warning);
+    hasWarned = true;
+  };
+  return { file, chunks: rereadable(() => chunksOf(file, io, warnOnce)), canReread: canReread(file, io) };
+}
+
+function canReread(file: string, io: Io): boolean {
+  try {
+    return file !== "-" && io.raw(file).length !== undefined;
+  } catch {
+    return false; // The error is reported when the file is read.
+  }
 }
 
 async function* chunksOf(file: string, io: Io, warn: Warn): AsyncGenerator<Uint8Array> {

@@ -20,7 +20,7 @@ import type { LogRecord } from "../../real-ensembles/logs/records.ts";
 import { MergedLogs } from "../../real-ensembles/logs/server-states/merge-logs.ts";
 import { addInferredStates } from "../../real-ensembles/logs/server-states/missing-states.ts";
 import { dropDuplicateStarts } from "../../real-ensembles/logs/server-states/second-process.ts";
-import type { LogFile } from "../../real-ensembles/logs/servers/log-file.ts";
+import { type LogFile, rolledLogStem } from "../../real-ensembles/logs/servers/log-file.ts";
 import { openFiles } from "../../real-ensembles/logs/servers/open-files.ts";
 import { Servers } from "../../real-ensembles/logs/servers/servers.ts";
 import { areNamesZeroBased } from "../../real-ensembles/logs/sid-from-name.ts";
@@ -112,20 +112,31 @@ export async function openEnsembles(
   // A single file always counts as one ensemble.
   const groups = files.length > 1 ? groupFilesByEnsemble(files) : undefined;
   if (!groups) return [await openEnsemble(files, reading, configurationOf(0, [names], undefined))];
-  const groupIndexOf = (file: string) => {
-    const known = groups.findIndex((group) => group.includes(file));
-    return known < 0 ? (findClosestGroup(file, groups) ?? 0) : known;
-  };
-  const all = groups.map((_, at) => names.filter((file) => groupIndexOf(file) === at));
+  const indexes = assignToGroups(names, groups);
+  const all = groups.map((_, at) => names.filter((file) => indexes.get(file) === at));
   const records = files.flatMap((file) => file.records);
   return Promise.all(
-    all.map((group, at) => {
-      const own = records.filter(({ file }) => group.includes(file));
-      const others = records.filter(({ file }) => !group.includes(file));
-      const ownFiles = files.filter(({ name }) => group.includes(name));
+    all.map((_, at) => {
+      const own = records.filter(({ file }) => indexes.get(file) === at);
+      const others = records.filter(({ file }) => indexes.get(file) !== at);
+      const ownFiles = files.filter(({ name }) => indexes.get(name) === at);
       return openEnsemble(ownFiles, reading, configurationOf(at, all, { own, others }));
     }),
   );
+}
+
+/** Returns the index of each file's group. A file that is in none joins its rotations, or else the closest paths. */
+function assignToGroups(files: readonly string[], groups: readonly (readonly string[])[]): Map<string, number> {
+  const names = groups.map((group) => new Set(group));
+  const stems = groups.map((group) => new Set(group.map(rolledLogStem)));
+  const findIndex = (file: string) => {
+    const known = names.findIndex((group) => group.has(file));
+    if (known >= 0) return known;
+    const [rotations, ...others] = stems.filter((group) => group.has(rolledLogStem(file)));
+    if (rotations && others.length === 0) return stems.indexOf(rotations);
+    return findClosestGroup(file, groups) ?? 0;
+  };
+  return new Map(files.map((file) => [file, findIndex(file)]));
 }
 
 async function openEnsemble(

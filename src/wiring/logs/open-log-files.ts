@@ -12,6 +12,7 @@ import {
 import type { ConfiguredMember } from "../../real-ensembles/logs/membership/ensemble.ts";
 import type { LogSource } from "../../real-ensembles/logs/read/read-log.ts";
 import type { LogWarning } from "../../real-ensembles/logs/records.ts";
+import { rereadable } from "../../real-ensembles/logs/repair/chunks.ts";
 import type { Zone } from "../../real-ensembles/logs/time/time-zone.ts";
 import { mountArchives } from "../files/archives.ts";
 import { findFilesRecursively, findLogsCollectingErrors, openLog, toForwardSlashes } from "../files/find-log-files.ts";
@@ -109,16 +110,16 @@ export async function openLogFiles(
 }
 
 /** A read error goes to `onError`, so that the other logs can still be read. */
-function catchReadErrors({ file, chunks }: LogSource, onError: (fault: LocatedError) => void): LogSource {
+function catchReadErrors(source: LogSource, onError: (fault: LocatedError) => void): LogSource {
   async function* tolerant(): AsyncGenerator<Uint8Array> {
     try {
-      yield* chunks;
+      yield* source.chunks;
     } catch (error) {
       if (!(error instanceof InputError)) throw error;
       for (const fault of error.faults) onError(fault);
     }
   }
-  return { file, chunks: tolerant() };
+  return { ...source, chunks: rereadable(tolerant) };
 }
 
 interface Ensemble extends KnownEnsemble {

@@ -231,6 +231,7 @@ const problems: Samples<ErrorCode> = {
   archivePart: ["archivePart", "cat logs.zip.* > logs.zip"],
   encrypted: ["encrypted", "unzip logs.zip"],
   newestFirstTooLarge: ["newestFirstTooLarge", 256],
+  logReplaced: ["logReplaced"],
   unpacksToMore: ["unpacksToMore", "tar xzf logs.tar.gz"],
   longPipe: ["longPipe", 256],
   notServerLog: ["notServerLog"],

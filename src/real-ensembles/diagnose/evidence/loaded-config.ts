@@ -18,8 +18,11 @@ const readingMessage = /Reading configuration from: (\S+)/;
 export function readLoadedConfigPaths(document: Document): LoadedConfigPath[] {
   const { lines } = document;
   const at = lines.findLastIndex((line) => readingMessage.test(line));
-  const path = readingMessage.exec(lines[at] ?? "")?.[1]?.replace(/[^/]+\/\.\.\//g, "");
-  return path === undefined ? [] : [{ path, image: imageOf(path, document.text), evidence: document.evidenceAt(at) }];
+  // In V8, a part of the text would keep all of it in memory, for each file in which a server starts.
+  const line = structuredClone(lines[at] ?? "");
+  const path = readingMessage.exec(line)?.[1]?.replace(/[^/]+\/\.\.\//g, "");
+  if (path === undefined) return [];
+  return [{ path, image: imageOf(path, document.text), evidence: document.evidenceAt(at, line) }];
 }
 
 function imageOf(path: string, text: string): ImageVariables | undefined {

@@ -54,7 +54,9 @@ function findUnconnectedGroups(logs: readonly ServerLog[]): string[][] | undefin
 /** Uses only the first records of each log. */
 export function groupFilesByEnsemble(files: readonly LogFile[]): string[][] | undefined {
   const isUsable = ({ sid, tickMs }: LogRecord) => isKnownSid(sid) && tickMs !== Number.POSITIVE_INFINITY;
-  const streams = files.flatMap(({ records }) => groupBy(records.filter(isUsable), ({ stream }) => String(stream)));
+  // A few records may name only some of the members, which would look like another ensemble.
+  const inMemory = files.filter(({ isSetAside }) => !isSetAside);
+  const streams = inMemory.flatMap(({ records }) => groupBy(records.filter(isUsable), ({ stream }) => String(stream)));
   const logs = new Map<ServerLog, LogRecord[]>();
   for (const records of streams) {
     const log = new ServerLog(records[0]);

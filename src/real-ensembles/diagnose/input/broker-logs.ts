@@ -4,7 +4,7 @@ import { InputError } from "../../../core/errors/input-error.ts";
 import type { Reread } from "../evidence/client-sessions.ts";
 
 /** From Kafka's config/log4j.properties. ZooKeeper's own lines go to server.log. */
-const brokerLogName =
+export const brokerLogName =
   /(?:^|[/\\])(?:controller|state-change|log-cleaner|kafka-request|kafka-authorizer)\.log\b[^/\\]*$/;
 /** Each line is searched with the line break before it. */
 const notRoutine = /\n(?!\[\d{4}-[\d :,-]+\] (?:INFO|DEBUG|TRACE) )|Exception|[Zz]oo[Kk]eeper|:2181/;

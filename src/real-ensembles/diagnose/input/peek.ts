@@ -12,7 +12,7 @@ export interface FileHead {
 }
 
 /** A pipe may need several reads to deliver them. */
-const headBytes = 1 << 16;
+export const headBytes = 1 << 16;
 
 /** Reads the beginning of a file without consuming it. */
 export async function readFileHead(chunks: AsyncIterable<Uint8Array>): Promise<FileHead> {

@@ -39,3 +39,8 @@ export async function* prependChunk(first: Uint8Array, rest: AsyncIterator<Uint8
   yield first;
   for (let next = await rest.next(); !next.done; next = await rest.next()) yield next.value;
 }
+
+/** Each iteration calls `read` again. */
+export function rereadable(read: () => AsyncIterator<Uint8Array>): AsyncIterable<Uint8Array> {
+  return { [Symbol.asyncIterator]: read };
+}

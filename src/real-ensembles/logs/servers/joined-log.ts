@@ -64,10 +64,9 @@ export class JoinedLog {
   }
 
   append(part: Part): void {
-    this.#parts = [
-      ...this.#parts.filter(({ file, end }) => !file.isRead || end.ms >= part.first.ms - outOfOrderMs),
-      part,
-    ];
+    const past = this.#parts.filter(({ file, end }) => file.isRead && end.ms < part.first.ms - outOfOrderMs);
+    for (const { file, first } of past) file.forget(first.stream);
+    this.#parts = [...this.#parts.filter((earlier) => !past.includes(earlier)), part];
   }
 
   addCopy(part: Part): void {

@@ -1,11 +1,11 @@
 import { groupBy } from "../../../core/trace/lists.ts";
-import { type LogSource, type ReadOptions, readLog } from "../read/read-log.ts";
+import type { LogSource, ReadOptions } from "../read/read-log.ts";
 import type { LogRecord, LogWarning } from "../records.ts";
-import { readAheadPerLog, totalReadAhead } from "../server-states/merge-logs.ts";
 import { outOfOrderMs } from "../server-states/timed-record.ts";
 import { findNumberedWords, hostOfScriptLog, nameSameHost, scriptLogName, sidFromName } from "../sid-from-name.ts";
 import { areCopies } from "./copies.ts";
-import { LogFile } from "./log-file.ts";
+import type { LogFile } from "./log-file.ts";
+import { readFirstRecords } from "./read-in-turn.ts";
 
 /**
  * Reads the first records of each file. A log that does not state its server's id may get it from another file, and
@@ -26,12 +26,7 @@ export async function openFiles(sources: readonly LogSource[], options: ReadOpti
     onGuess: (stream) => guessed.add(stream),
     warn: (warning) => report(warning),
   };
-  const files = sources.map((source) => new LogFile(source.file, readLog(source, reading)));
-  const count = Math.min(readAheadPerLog, Math.ceil(totalReadAhead / files.length));
-  for (const file of files) {
-    do await file.readAhead(count);
-    while (!file.isRead && file.unused === 0);
-  }
+  const files = await readFirstRecords(sources, reading);
 
   const singles = findSingles(files, guessed);
   const known = findIds(singles);
@@ -44,8 +39,9 @@ export async function openFiles(sources: readonly LogSource[], options: ReadOpti
   for (const { file, stream } of wrong)
     file.records = file.records.map((record) => (record.stream === stream ? { ...record, sid: unknownSid } : record));
 
+  const filesByName = new Map(files.map((file) => [file.name, file]));
   report = (warning) => {
-    const file = isGuessWarning(warning) ? files.find(({ name }) => name === warning.file) : undefined;
+    const file = isGuessWarning(warning) ? filesByName.get(warning.file) : undefined;
     if (!file) return options.warn(warning);
     const sid = ids.get(file) ?? Number(warning.args[0]);
     const isReplaced = known.has(file) || wrong.some((one) => one.file === file && one.sid === sid);
