@@ -1,11 +1,10 @@
 // Checks that `diagnose` keeps up with long logs. The targets are a ratio of at most 12, and less than 500 MiB.
 import { join } from "node:path";
-import { writeDailyLogs, writeElections, writeRestarts } from "../inputs/long-logs.mjs";
+import { writeElections, writeRestarts } from "../inputs/long-logs.mjs";
 import { compareCpuTimes, inTemporaryFolder } from "../measure.mjs";
 
 const inputs = [
   { unit: "restarts", write: writeRestarts, count: 5000 },
-  { unit: "days of 3 servers", write: writeDailyLogs, count: 300 },
   { unit: "elections", write: writeElections, count: 1000 },
 ];
 

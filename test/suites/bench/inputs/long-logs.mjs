@@ -1,5 +1,5 @@
 // Writes folders of logs that cover a long time, by repeating recorded ones.
-import { appendFileSync, cpSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { appendFileSync, cpSync, mkdirSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 
@@ -21,15 +21,15 @@ export function writeRestarts(folder, count) {
 }
 
 /** Three servers record a crash of their leader. Then each writes a file a day, with 1,000 sessions of clients. */
-export function writeDailyLogs(folder, days) {
+export function writeDailyLogs(folder, days, nameOf = (date) => `zookeeper.log.${date}`) {
   for (const sid of [1, 2, 4]) {
     const crash = readFileSync(join(recordings, `leader-crash/zookeeper-${sid}.log`), "utf8");
     const endMs = parseTime(crash.match(timestamps).at(-1));
     mkdirSync(join(folder, `zk${sid}`), { recursive: true });
     for (let day = 0; day <= days; day++) {
       const ms = endMs + day * 24 * hourMs;
-      const file = join(folder, `zk${sid}/zookeeper.log.${formatTime(ms).slice(0, 10)}`);
-      writeFileSync(file, day === 0 ? crash : buildSessionLines(sid, ms));
+      const file = join(folder, `zk${sid}`, nameOf(formatTime(ms).slice(0, 10)));
+      appendFileSync(file, day === 0 ? crash : buildSessionLines(sid, ms));
     }
   }
 }
