@@ -20,15 +20,45 @@ export function writeAll(fd: number, text: string): void {
 }
 
 export function createOutputFile(file: string): OutputFile {
-  // Only a regular file can be replaced atomically. A device or pipe is written directly.
+  // This comes first, because it throws for a loop of links.
   const found = fs.statSync(file, { throwIfNoEntry: false });
-  return found && !found.isFile() ? createDirect(file) : createAtomic(resolveSymlink(file), found?.mode);
+  const target = resolveSymlinks(file);
+  const fd = descriptorOf(target);
+  if (fd !== undefined && (found?.isFile() || found?.isSocket())) return borrowDescriptor(fd);
+  // Only a regular file can be replaced atomically. A device or pipe is written directly.
+  return found && !found.isFile() ? createDirect(file) : createAtomic(target, found?.mode);
 }
 
-/** Follows the link even if its target does not exist yet. Writing there keeps the link intact. */
-function resolveSymlink(file: string): string {
+/**
+ * Follows links even if the target does not exist yet. Writing there keeps the links intact.
+ *
+ * Only the system may resolve `..`: after a linked folder, it means the parent of the real folder.
+ */
+function resolveSymlinks(file: string): string {
   const isLink = fs.lstatSync(file, { throwIfNoEntry: false })?.isSymbolicLink();
-  return isLink ? resolveSymlink(path.resolve(path.dirname(file), fs.readlinkSync(file))) : file;
+  if (!isLink) return file;
+  const folder = fs.realpathSync.native(path.dirname(file));
+  const link = path.join(folder, path.basename(file));
+  if (descriptorOf(link) !== undefined) return link;
+  const target = fs.readlinkSync(link);
+  return resolveSymlinks(path.isAbsolute(target) ? target : appendPath(folder, target));
+}
+
+/** Unlike `path.join`, this keeps each `..`. Windows itself resolves them by the text alone. */
+function appendPath(folder: string, name: string): string {
+  if (process.platform === "win32") return path.join(folder, name);
+  return folder.endsWith("/") ? folder + name : `${folder}/${name}`;
+}
+
+/** Returns 1 for `/dev/fd/1`. On Linux, `/dev/fd` is a link to the folder of this process. */
+function descriptorOf(file: string): number | undefined {
+  const isDescriptor = ["/dev/fd", `/proc/${process.pid}/fd`].includes(path.dirname(file));
+  return isDescriptor ? Number(path.basename(file)) : undefined;
+}
+
+/** Opening the path again would empty a file that the shell is writing, and would fail for a socket. */
+function borrowDescriptor(fd: number): OutputFile {
+  return { write: (text) => writeAll(fd, text), commit: () => {}, discard: () => {} };
 }
 
 function createDirect(file: string): OutputFile {
@@ -92,7 +122,7 @@ let temporaryNames = 0;
 
 function openTemporary(folder: string): { fd: number; name: string } {
   for (;;) {
-    const name = path.join(folder, `.zk-elect.${process.pid}.${temporaryNames++}.part`);
+    const name = appendPath(folder, `.zk-elect.${process.pid}.${temporaryNames++}.part`);
     try {
       return { fd: fs.openSync(name, "wx+"), name };
     } catch (error) {
