@@ -21,14 +21,27 @@ export function drawBoxTable(whole: Table, style: TableStyle): string {
   });
   const itemWidth = flexible === undefined ? 0 : longestLineWidth(table, flexible);
   for (const row of table.rows) {
-    cliTable.push(
-      row.map((cell, column) => {
-        const width = widths[column] ?? 0;
-        return column === flexible ? packCell(cell, itemWidth, width, style) : cellText(cell, width, style, isShort);
-      }),
-    );
+    const texts = row.map((cell, column) => {
+      const width = widths[column] ?? 0;
+      return column === flexible ? packCell(cell, itemWidth, width, style) : cellText(cell, width, style, isShort);
+    });
+    cliTable.push(...splitTallRow(texts));
   }
   return removeRowSeparators(cliTable.toString(), Math.max(1, ...heads.map((lines) => lines.length)));
+}
+
+/** The time that cli-table3 needs grows with the cube of a cell's height, and a livelock can give a cell thousands of lines. */
+const maxRowLines = 8;
+
+/** The parts look like one row, because no rules are drawn between rows. */
+function splitTallRow(texts: readonly string[]): string[][] {
+  const cells = texts.map((text) => text.split("\n"));
+  const height = Math.max(...cells.map((lines) => lines.length));
+  const rows: string[][] = [];
+  for (let top = 0; top < height; top += maxRowLines) {
+    rows.push(cells.map((lines) => lines.slice(top, top + maxRowLines).join("\n")));
+  }
+  return rows;
 }
 
 function addMarks(table: Table): Table {
