@@ -7,6 +7,7 @@ import {
 } from "../rounds/round-log.ts";
 import type { ElectionTracker } from "../timeline/election-tracker.ts";
 import { observersOf } from "../timeline/history.ts";
+import { abandonsLeaderAfter } from "../timeline/repetition.ts";
 import { isBetterVote } from "../trace/cluster/compare-votes.ts";
 import { groupSupportOf, isQuorum, supportOf } from "../trace/cluster/quorum.ts";
 import type {
@@ -59,7 +60,9 @@ export function buildPart(section: Section, index: number, traceContext: PartCon
   const down = [...states].flatMap(([sid, state]) =>
     state === "DOWN" && !traceContext.elections.isUnknownAt(sid, endLine - 1) ? [sid] : [],
   );
-  const isExplained = repeats !== undefined || facts.some(({ kind }) => kind === "too-few");
+  const repeatsElection =
+    repeats !== undefined && section.looking.some((event) => abandonsLeaderAfter(event, end - repeats));
+  const isExplained = repeatsElection || facts.some(({ kind }) => kind === "too-few");
   const stuck = isExplained ? [] : findStuckAfter(section, sections, header);
   const { servers } = section.cluster;
   const hasOtherMembers = !haveSameRoles(servers, traceContext.elections.header.cluster.servers);

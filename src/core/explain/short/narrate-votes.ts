@@ -1,4 +1,5 @@
 import { votersOf } from "../../timeline/history.ts";
+import { findRepetition } from "../../timeline/repetition.ts";
 import type { Timeline } from "../../timeline/timeline.ts";
 import { isBetterVote } from "../../trace/cluster/compare-votes.ts";
 import { supportOf } from "../../trace/cluster/quorum.ts";
@@ -6,6 +7,7 @@ import type { TallyEvent, VoteEvent } from "../../trace/format/events.ts";
 import type { Occurrence } from "../../trace/leaderships.ts";
 import { sidsOf } from "../../trace/lists.ts";
 import type { ZooKeeperSegment } from "../../trace/trace-view.ts";
+import type { Stuck } from "../../trace/trackers/stuck-servers.ts";
 import { type DraftItem, mergeInto, type StatementList } from "./statement-list.ts";
 
 /** How a server has counted the supporters of its current vote. */
@@ -61,14 +63,18 @@ export class VoteNarrator {
     this.#counts.delete(sid);
   }
 
-  endStep({ to, settled }: ZooKeeperSegment): void {
+  endStep(segment: ZooKeeperSegment): void {
+    const { to, settled } = segment;
     this.#awaitingFirstVote.clear();
     this.#list.flushVoteChanges();
-    if (settled?.event.repeats !== undefined) {
-      this.#list.add({ kind: "repeats", ms: settled.event.repeats }, settled);
+    const { view } = this.#timeline;
+    const repetition = findRepetition(segment, view);
+    if (settled && repetition) {
+      const { ms, undecided } = repetition;
+      if (undecided) this.#tellObstacles(to);
+      this.#list.add({ kind: "repeats", ms, ...(undecided && { undecided }) }, settled);
       return;
     }
-    const { view } = this.#timeline;
     const hasVoted = this.#list.statements.some(({ kind }) => kind === "looking" || kind === "vote-changed");
     // If the trace is truncated, or the logs end during an election, the servers may yet find a leader.
     if (!hasVoted || !view.trace.result || this.#timeline.outcome.kind === "open") return;
@@ -90,13 +96,19 @@ export class VoteNarrator {
     this.#list.add(claim, isOfEarlierStep ? betterVote : quorum, [quorum.line, betterVote.line]);
   }
 
+  #tellObstacles(moment: number): Stuck[] {
+    const lastEvent = this.#timeline.view.occurrence(moment - 1);
+    const stuck = this.#timeline.stuckAt(moment);
+    for (const group of stuck) this.#list.add({ kind: "stuck", ...group }, lastEvent);
+    return stuck;
+  }
+
   /** Some servers have a known obstacle, such as a cut link. The others simply have too few votes. */
   #tellWhyStillLooking(moment: number): void {
     const timeline = this.#timeline;
     const { view } = timeline;
     const lastEvent = view.occurrence(moment - 1);
-    const stuck = timeline.stuckAt(moment);
-    for (const group of stuck) this.#list.add({ kind: "stuck", ...group }, lastEvent);
+    const stuck = this.#tellObstacles(moment);
 
     const lacksVotes = (sid: number) =>
       !stuck.some(({ sids }) => sids.includes(sid)) && timeline.serverAt(sid, moment).kind === "vote";

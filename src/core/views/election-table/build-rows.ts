@@ -12,9 +12,10 @@
  * that belongs to one step: the events with the indexes `from` up to `to`, which begin at `start` ms.
  */
 
+import { findRepetition } from "../../timeline/repetition.ts";
 import { timelineOf } from "../../timeline/timeline.ts";
 import type { ZooKeeperSegment, ZooKeeperView } from "../../trace/trace-view.ts";
-import { dropRepeatedElections, findElections, findRepetition } from "./elections.ts";
+import { dropRepeatedElections, findElections } from "./elections.ts";
 import { buildEventRow } from "./event-rows.ts";
 import { type EventGroup, groupEvents } from "./group-events.ts";
 import { adaptRowsToLogs } from "./log-rows.ts";

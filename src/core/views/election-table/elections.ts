@@ -1,6 +1,7 @@
-import type { DecideEvent, StateEvent, StateReason, VoteEvent } from "../../trace/format/events.ts";
+import { findLookingServers } from "../../timeline/repetition.ts";
+import type { DecideEvent, StateEvent, VoteEvent } from "../../trace/format/events.ts";
 import type { Occurrence } from "../../trace/leaderships.ts";
-import { groupBy, sidsOf } from "../../trace/lists.ts";
+import { sidsOf } from "../../trace/lists.ts";
 import type { ZooKeeperSegment, ZooKeeperView } from "../../trace/trace-view.ts";
 
 /** A period in which servers are LOOKING together. */
@@ -26,10 +27,7 @@ export interface Election {
 /** A new election begins when a server becomes LOOKING for a second time, or after the previous election has ended. */
 export function findElections(segment: ZooKeeperSegment, view: ZooKeeperView): Election[] {
   const elections: Election[] = [];
-  const lookingAtFirst = [...view.servers.at(segment.from)].flatMap(([sid, { state, presence }]) =>
-    state === "LOOKING" && presence === "up" ? [sid] : [],
-  );
-  let still = new Set(lookingAtFirst);
+  let still = new Set(findLookingServers(segment.from, view));
   let current: Election | undefined;
   const begin = (from: number, start: number) => {
     if (current) current.to = from;
@@ -105,39 +103,6 @@ export function findElectedLeader({ decisions, inferredLeaders }: Election): num
     ({ sid, leader, via }) => via === "quorum" && (sid === leader || inferredLeaders.has(leader)),
   );
   return own?.leader;
-}
-
-/** Servers that choose a leader and then give up on it, again and again. */
-export interface AbandonedChoice {
-  readonly sids: readonly number[];
-  /** Undefined if the trace does not show it. */
-  readonly leader: number | undefined;
-  readonly reason: StateReason;
-  /** True if the leader cannot reach a quorum. */
-  readonly isCutOff: boolean;
-}
-
-export interface Repetition {
-  readonly ms: number;
-  readonly choices: readonly AbandonedChoice[];
-}
-
-/** Finds a livelock: servers keep choosing a leader and giving up on it. */
-export function findRepetition(segment: ZooKeeperSegment, view: ZooKeeperView): Repetition | undefined {
-  const settled = segment.settled?.event;
-  if (settled?.repeats === undefined) return undefined;
-  const { t, repeats: ms } = settled;
-  const { events } = segment;
-  const choices = events.flatMap((event, at): AbandonedChoice[] => {
-    if (event.type !== "state" || event.to !== "LOOKING" || event.from === "DOWN" || event.t <= t - ms) return [];
-    const { sid, reason } = event;
-    const choice = events.slice(0, at).findLast((one) => one.type === "decide" && one.sid === sid);
-    const leader = choice?.type === "decide" ? choice.leader : undefined;
-    const isCutOff = leader !== undefined && view.servers.of(leader, segment.to)?.isCutOff === true;
-    return [{ sids: [sid], leader, reason, isCutOff }];
-  });
-  const alike = groupBy(choices, ({ leader, reason, sids }) => `${leader} ${reason} ${leader === sids[0]}`);
-  return { ms, choices: alike.map((same) => ({ ...same[0], sids: [...new Set(same.flatMap(({ sids }) => sids))] })) };
 }
 
 /** Keeps only the first of several identical elections. Also drops the last election if no server has decided in it. */

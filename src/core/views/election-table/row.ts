@@ -1,11 +1,13 @@
 /** The election table as data. `build-rows.ts` finds the rows in a trace, and `render-rows.ts` words them. */
+
 import type { NoLeaderReason } from "../../messages/election-table.en.ts";
 import type { CandidateCount } from "../../messages/vote-counts.ts";
+import type { Repetition } from "../../timeline/repetition.ts";
 import type { MembersEvent, StepAction, Vote } from "../../trace/format/events.ts";
 import { parseStep } from "../../trace/parse-step.ts";
 import type { ZooKeeperSegment } from "../../trace/trace-view.ts";
 import type { CellState, VoteCount } from "./cells.ts";
-import type { Election, Repetition } from "./elections.ts";
+import type { Election } from "./elections.ts";
 
 /** All servers at one moment. Rows are in the order of the trace, and each has the same servers in the same order. */
 export interface Row {

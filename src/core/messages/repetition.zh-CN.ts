@@ -1,0 +1,7 @@
+import { duration, padBeforeChinese, servers } from "./grammar.zh-CN.ts";
+import type { RepetitionMessages } from "./repetition.en.ts";
+
+export const messages: RepetitionMessages = {
+  resendsForever: (ms, sids) =>
+    `同样的选票大约每 ${padBeforeChinese(duration(ms))}重发一次，没有尽头，${servers(sids)} 始终无法确定 Leader。`,
+};
