@@ -16,7 +16,6 @@ import { maxFacts, maxProseServers } from "../src/core/importers/prose/to-flags.
 import * as scenario from "../src/core/scenario/model/limits.ts";
 import { maxLength, maxReportedErrors } from "../src/core/scenario/model/limits.ts";
 import { inputsPerPair, inputsPerStep } from "../src/core/simulation/election-progress.ts";
-import { stalledAfterResends } from "../src/core/simulation/endless-step.ts";
 import { maxDepth } from "../src/core/text/limit-json-nesting.ts";
 import { maxEpoch, maxZxid } from "../src/core/zxid.ts";
 import { maxNameLength, maxPartitions } from "../src/other-systems/kafka-controller/options.ts";
@@ -95,7 +94,6 @@ const enforced: Record<string, readonly (number | bigint)[]> = {
   "epoch on real servers": [lab.maxEpoch],
   "`--questions`": [maxQuestions],
   "simulations tried in one search": [maxTrials],
-  "time without progress in one tried simulation": [stalledAfterResends],
   "length of a line": [maxLineBytes],
   "length of a word or of a run of spaces (quotes, commas and semicolons end a word)": [maxRun],
   "text searched for commands, answers and configurations next to a log": [maxHeadLines, maxConfigLength],

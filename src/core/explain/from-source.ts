@@ -42,7 +42,7 @@ export async function buildConclusionWithView(
   return { conclusion: sink.tracker.finish(result, line), view: new TraceView({ header, events, result }, lines) };
 }
 
-export function simulateAndExplain(cluster: Cluster, throwsOnStall = false): ExplainedRun {
+export function simulateAndExplain(cluster: Cluster): ExplainedRun {
   const header = traceHeader(cluster);
   // `--what-if` and `--why-not` need no individual notifications.
   const explainer = new Explainer(header, { condenses: true });
@@ -51,7 +51,7 @@ export function simulateAndExplain(cluster: Cluster, throwsOnStall = false): Exp
     explainer.add(event, line);
     writes.add(event, line);
   };
-  const { result, line } = feedCluster(cluster, { add }, throwsOnStall);
+  const { result, line } = feedCluster(cluster, { add });
   return { explanation: explainer.finish(result, line), result, writes: writes.finish() };
 }
 
@@ -94,10 +94,10 @@ async function feed<Sink extends EventSink>(source: Source, start: (header: Head
   return { header, sink, ...feedCluster(source.cluster, sink) };
 }
 
-function feedCluster(cluster: Cluster, sink: EventSink, throwsOnStall = false): { result: ResultEvent; line: number } {
+function feedCluster(cluster: Cluster, sink: EventSink): { result: ResultEvent; line: number } {
   let line = 1;
   const emit = (event: TraceEvent) => sink.add(event, ++line);
-  const result = simulate(cluster, emit, throwsOnStall);
+  const result = simulate(cluster, emit);
   return { result, line: line + 1 };
 }
 

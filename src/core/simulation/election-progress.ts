@@ -104,9 +104,9 @@ export class ElectionProgress {
   #hasHeard(node: Node, sender: Node): boolean {
     const newest = newestFor(node, sender);
     if (!newest || !this.#network.isLinkIntact(sender.index, node.index)) return true;
-    // A sender that is no longer LOOKING only replies to votes. If this server's votes cannot reach it, no reply will
-    // come.
-    const onlyReplies = sender.electionState?.peerState !== "LOOKING" || sender.members?.includes(node.sid) === false;
+    // A sender only replies if it has decided, or if this server is not one of its voters. If this server's votes
+    // cannot reach it, no reply will come.
+    const onlyReplies = sender.electionState?.peerState !== "LOOKING" || !listsAsVoter(sender, node);
     if (onlyReplies && !this.#network.isLinkIntact(node.index, sender.index)) return true;
     const last = this.#lastReceived.get(node)?.get(sender.sid);
     return (

@@ -1,4 +1,3 @@
-import { InputError } from "../errors/input-error.ts";
 import type { Cluster } from "../scenario/model/cluster.ts";
 import { hasOwnLists } from "../trace/cluster/member-lists.ts";
 import { LivelockDetector } from "./livelock-detector.ts";
@@ -7,14 +6,15 @@ import type { ReplyLoop } from "./reply-loop.ts";
 import type { SimulatedEnsemble } from "./simulated-ensemble.ts";
 import type { Node } from "./simulated-server.ts";
 
-/** An election is stalled if it makes no progress while each vote and its reply get through this many times. */
-export const stalledAfterResends = 200;
-
 /**
- * With differing member lists, each resent vote can give its sender a quorum that the reply of a leader takes away
- * again. After this many resends without progress, the step ends as one that repeats.
+ * A step only repeats if its servers resend their votes this often without progress. For example, each resent vote
+ * completes a quorum of old votes, and the reply of a follower then cancels the last wait.
  */
-const futileAfterResends = 10;
+const futileResends = 10;
+/** With random latency or loss, a late or lost reply can still break the cycle. */
+const futileRandomResends = 200;
+/** If loss is rare, the servers also resend until each link should have lost this many votes. */
+const futileLosses = 20;
 
 /** Notices that a step would never end: its election makes no progress, or the same things happen again and again. */
 export class EndlessStepDetector {
@@ -22,18 +22,14 @@ export class EndlessStepDetector {
   repetition: { readonly repeats: number } | ReplyLoop | undefined;
   readonly #ensemble: SimulatedEnsemble;
   readonly #beginMs: number;
-  readonly #stalledAfterMs: number;
   readonly #futileAfterMs: number;
   #checkedAbandonedLeaders: number;
   #livelocks: LivelockDetector | undefined;
 
-  /** @param throwsOnStall whether `check` throws if the election is stalled */
-  constructor(ensemble: SimulatedEnsemble, throwsOnStall: boolean) {
-    const { cluster } = ensemble;
+  constructor(ensemble: SimulatedEnsemble) {
     this.#ensemble = ensemble;
     this.#beginMs = ensemble.clock.now;
-    this.#stalledAfterMs = throwsOnStall ? resendsMs(cluster, stalledAfterResends) : Number.POSITIVE_INFINITY;
-    this.#futileAfterMs = hasOwnLists(cluster) ? resendsMs(cluster, futileAfterResends) : Number.POSITIVE_INFINITY;
+    this.#futileAfterMs = futileMsOf(ensemble.cluster);
     this.#checkedAbandonedLeaders = ensemble.abandonedLeaders;
   }
 
@@ -41,7 +37,6 @@ export class EndlessStepDetector {
   check(): void {
     const { cluster, clock, progress } = this.#ensemble;
     const idleMs = clock.now - Math.max(this.#beginMs, progress.lastProgressMs);
-    if (idleMs > this.#stalledAfterMs) throw new InputError([{ fault: ["unsettled", progress.inputs, clock.now] }]);
     const loop = this.#followReplyLoop();
     let repeats = idleMs > this.#futileAfterMs ? cluster.timing.maxNotificationInterval : undefined;
     if (this.#suspectsLivelock()) {
@@ -72,12 +67,18 @@ export function quietMsOf({ timing }: Cluster): number {
   return 2 * Math.max(maxNotificationInterval, tickTime * Math.max(initLimit, syncLimit));
 }
 
-function resendsMs(cluster: Cluster, resends: number): number {
-  const { network } = cluster;
+/** Returns the time without progress after which none is to be expected. */
+function futileMsOf(cluster: Cluster): number {
+  const { network, timing } = cluster;
   const links = [network, ...(network.slow ?? [])];
   const latencyMs = Math.max(...links.flatMap(({ latency }) => latency?.max ?? []));
-  const worstLoss = Math.max(...links.flatMap(({ loss }) => loss ?? []));
-  return (resends * (quietMsOf(cluster) / 2 + latencyMs)) / (1 - worstLoss) ** 2;
+  const resendMs = Math.max(quietMsOf(cluster) / 2, timing.finalizeWait) + latencyMs;
+  // A link that loses everything is cut, so waiting for it is no use.
+  const losses = links.flatMap(({ loss }) => loss ?? []).filter((loss) => loss > 0 && loss < 1);
+  const answeredResendMs = resendMs / (1 - Math.max(0, ...losses)) ** 2;
+  // Differing member lists get the short wait on any network, because a seed must keep its trace.
+  if (!isRandomNetwork(network) || hasOwnLists(cluster)) return futileResends * answeredResendMs;
+  return Math.max(futileRandomResends * answeredResendMs, ...losses.map((loss) => (futileLosses * resendMs) / loss));
 }
 
 function createLivelockDetector({ cluster, nodes, network, connections }: SimulatedEnsemble): LivelockDetector {
@@ -88,6 +89,6 @@ function createLivelockDetector({ cluster, nodes, network, connections }: Simula
     nodes,
     (a, b) => carries(a, b) || carries(b, a),
     (node) => connections.timeUntilTimeout(node),
-    isRandomNetwork(cluster.network) ? 2 * longestMs : undefined,
+    { isRandom: isRandomNetwork(cluster.network), minMs: 2 * longestMs },
   );
 }

@@ -3,18 +3,24 @@ import type { Node } from "./simulated-server.ts";
 
 /** Without randomness, a state that repeats this often at equal intervals is a livelock. */
 const minRepeats = 3;
+/** An observer hears of elections only when it asks, so its epochs jump. Those of the voters must then repeat longer. */
+const minVoterRepeats = 12;
 /** With random latency or loss, a different delay can still break the cycle. */
 const minRandomRepeats = 50;
 /**
- * On a random network, a server that rarely hears the others lags behind their electionEpoch by a varying amount. An
- * observer often does. The epochs then never grow evenly for long, so this many returns to one state count as well.
+ * Not every livelock is even: servers can miss elections, or give up on leaders at unrelated rhythms. So in any cluster,
+ * this many returns to one state count as well.
  */
 const minUnevenReturns = 500;
-/**
- * With differing member lists, servers can give up on leaders at unrelated rhythms, so that no state repeats evenly.
- * This many leaders given up in one step count as a livelock too.
- */
+/** With differing member lists, this many leaders given up in one step are enough, whatever the states. */
 const maxUnevenChecks = 200;
+
+interface Conditions {
+  /** Whether the network has random latency or loss. */
+  readonly isRandom: boolean;
+  /** How long elections must keep repeating, unless their timers repeat exactly. A timeout could still end them. */
+  readonly minMs: number;
+}
 
 interface ClusterSample {
   /** Leaves out the epochs, which keep rising even if the same election repeats forever. */
@@ -26,6 +32,7 @@ interface EpochCounter {
   /** Epochs are compared only within a group: "election 0" holds the electionEpochs in network partition 0. */
   readonly group: string;
   readonly value: number;
+  readonly isOfVoter: boolean;
 }
 
 interface Repeats {
@@ -55,8 +62,7 @@ export class LivelockDetector {
   /** The ms until a server's next timeout as a leader or learner, or Infinity. */
   readonly #timeUntilTimeout: (node: Node) => number;
   readonly #componentOf: ReadonlyMap<Node, number>;
-  /** How long elections must keep repeating on a random network. Undefined if the network is not random. */
-  readonly #minLivelockMs: number | undefined;
+  readonly #conditions: Conditions;
   readonly #seen = new Map<string, Sighting>();
   readonly #returns = new Map<string, Returns>();
   #checks = 0;
@@ -67,12 +73,12 @@ export class LivelockDetector {
     nodes: readonly Node[],
     connected: (a: Node, b: Node) => boolean,
     timeUntilTimeout: (node: Node) => number,
-    minRandomMs: number | undefined,
+    conditions: Conditions,
   ) {
     this.#nodes = nodes;
     this.#timeUntilTimeout = timeUntilTimeout;
     this.#componentOf = findComponents(nodes, connected);
-    this.#minLivelockMs = minRandomMs;
+    this.#conditions = conditions;
   }
 
   /** Call it after a server has given up on its leader. In a livelock, returns the ms between repetitions. */
@@ -81,24 +87,38 @@ export class LivelockDetector {
     if (this.#nodes[0]?.members && this.#checks++ === maxUnevenChecks) {
       return Math.round((now - this.#firstCheckMs) / maxUnevenChecks);
     }
-    const { text, clocks } = this.#sample(now);
-    const before = this.#seen.get(text);
+    const { isRandom, minMs } = this.#conditions;
+    const { text, clocks } = this.#sample();
+    const hasLasted = ({ times, first }: Repeats, minTimes: number) => times >= minTimes && now - first >= minMs;
+
+    if (isRandom) {
+      const sighting = this.#countEvenReturn(text, clocks, now);
+      if (hasLasted(sighting, minRandomRepeats)) return meanIntervalMs(sighting, now);
+    } else {
+      const state = `${text} ${this.#timers(now)}`;
+      const ofAll = this.#countEvenReturn(state, clocks, now);
+      if (ofAll.times >= minRepeats) return ofAll.interval;
+      const voterClocks = clocks.filter(({ isOfVoter }) => isOfVoter);
+      const ofVoters = this.#countEvenReturn(`voters ${state}`, voterClocks, now);
+      if (ofVoters.times >= minVoterRepeats) return ofVoters.interval;
+    }
+
+    const returns = this.#countReturn(text, clocks, now);
+    return hasLasted(returns, minUnevenReturns) ? meanIntervalMs(returns, now) : undefined;
+  }
+
+  #countEvenReturn(state: string, clocks: readonly EpochCounter[], now: number): Sighting {
+    const before = this.#seen.get(state);
     const interval = now - (before?.t ?? now);
     const isAgain =
       before !== undefined &&
       haveGrownEvenly(before.clocks, clocks) &&
-      (this.#minLivelockMs !== undefined || before.times === 0 || interval === before.interval);
+      (this.#conditions.isRandom || before.times === 0 || interval === before.interval);
     const sighting = isAgain
       ? { clocks, t: now, first: before.first, times: before.times + 1, interval }
       : { clocks, t: now, first: now, times: 0, interval };
-    this.#seen.set(text, sighting);
-    const minMs = this.#minLivelockMs;
-    if (minMs === undefined) return sighting.times >= minRepeats ? interval : undefined;
-
-    const returns = this.#countReturn(text, clocks, now);
-    if (sighting.times >= minRandomRepeats && now - sighting.first >= minMs) return meanIntervalMs(sighting, now);
-    if (returns.times >= minUnevenReturns && now - returns.first >= minMs) return meanIntervalMs(returns, now);
-    return undefined;
+    this.#seen.set(state, sighting);
+    return sighting;
   }
 
   #countReturn(state: string, clocks: readonly EpochCounter[], now: number): Returns {
@@ -109,24 +129,35 @@ export class LivelockDetector {
     return returns;
   }
 
-  #sample(now: number): ClusterSample {
+  /** The ms until each running server decides, or times out as a leader or learner. */
+  #timers(now: number): number[] {
+    return this.#nodes
+      .filter(isRunning)
+      .map((node) => (node.electionState?.finalizing ? node.pollUntil - now : this.#timeUntilTimeout(node)));
+  }
+
+  #sample(): ClusterSample {
     const clocks: EpochCounter[] = [];
     const texts = this.#nodes.map((node) => {
       const { electionState, history, leader, learner, paused } = node;
       if (!electionState || paused) return "";
       const { peerState, proposal, finalizing, logicalClock } = electionState;
+      const isOfVoter = node.self.canVote;
       const part = this.#componentOf.get(node) ?? 0;
-      clocks.push({ group: `election ${part}`, value: logicalClock });
+      clocks.push({ group: `election ${part}`, value: logicalClock, isOfVoter });
       const epochs = [epochOf(proposal.zxid), proposal.peerEpoch, epochOf(history.zxid), history.acceptedEpoch];
-      for (const value of [...epochs, history.currentEpoch]) clocks.push({ group: `epoch ${part}`, value });
-      const wait = finalizing ? node.pollUntil - now : this.#timeUntilTimeout(node);
+      for (const value of [...epochs, history.currentEpoch]) clocks.push({ group: `epoch ${part}`, value, isOfVoter });
       return [
         ...[peerState, proposal.leader, counterOf(proposal.zxid), counterOf(history.zxid)],
-        ...[leader?.stage, learner?.stage, finalizing, this.#minLivelockMs === undefined && wait],
+        ...[leader?.stage, learner?.stage, finalizing],
       ].join();
     });
     return { text: texts.join(" "), clocks };
   }
+}
+
+function isRunning({ electionState, paused }: Node): boolean {
+  return electionState !== null && !paused;
 }
 
 function meanIntervalMs({ first, times }: Repeats, now: number): number {
@@ -164,7 +195,7 @@ function haveGrownEvenly(before: readonly EpochCounter[], after: readonly EpochC
 /** Connected servers get the same number. */
 function findComponents(nodes: readonly Node[], connected: (a: Node, b: Node) => boolean): Map<Node, number> {
   const componentByNode = new Map<Node, number>();
-  const running = nodes.filter(({ electionState, paused }) => electionState && !paused);
+  const running = nodes.filter(isRunning);
   for (const [number, first] of running.entries()) {
     if (componentByNode.has(first)) continue;
     const open = [first];

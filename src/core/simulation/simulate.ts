@@ -15,13 +15,12 @@ import { SimulatedEnsemble } from "./simulated-ensemble.ts";
  * from the cluster's seed.
  *
  * @param emit called with each event as it happens; omit it for a faster run
- * @param throwsOnStall whether to throw as soon as the election is stalled, instead of at the event limit
  * @returns the last line of the trace, with the leader and each server's final state
  * @throws InputError if the cluster does not settle within the event limit
  */
-export function simulate(cluster: Cluster, emit?: (event: TraceEvent) => void, throwsOnStall = false): ResultEvent {
+export function simulate(cluster: Cluster, emit?: (event: TraceEvent) => void): ResultEvent {
   const ensemble = new SimulatedEnsemble(cluster, emit);
-  for (const [index, step] of cluster.steps.entries()) runStep(ensemble, step, index, throwsOnStall);
+  for (const [index, step] of cluster.steps.entries()) runStep(ensemble, step, index);
   return buildResult(ensemble);
 }
 
@@ -32,7 +31,7 @@ export function findLeaderBefore(cluster: Cluster, stepIndex: number): number | 
 }
 
 /** Performs a step's action, such as `fail: [3, 5]`, and simulates how the servers react. */
-export function runStep(ensemble: SimulatedEnsemble, step: Step, index: number, throwsOnStall = false): void {
+export function runStep(ensemble: SimulatedEnsemble, step: Step, index: number): void {
   const { cluster, clock, crashPoint, report } = ensemble;
   const { action, forMs } = step;
   const beginMs = clock.now;
@@ -46,15 +45,15 @@ export function runStep(ensemble: SimulatedEnsemble, step: Step, index: number, 
   if (action.kind === "wait") runFor(ensemble, index, beginMs, action.ms);
 
   // Any step then runs until nothing new happens, unless `for: 100` ends it 100 ms after it began.
-  if (forMs === undefined) runUntilSettled(ensemble, throwsOnStall);
+  if (forMs === undefined) runUntilSettled(ensemble);
   else runFor(ensemble, index, beginMs, forMs);
   crashPoint.stopWatching();
 }
 
 /** Jumps from event to event, until the servers are idle or only repeat themselves. */
-function runUntilSettled(ensemble: SimulatedEnsemble, throwsOnStall: boolean): void {
+function runUntilSettled(ensemble: SimulatedEnsemble): void {
   const { clock, crashPoint, report } = ensemble;
-  const endless = new EndlessStepDetector(ensemble, throwsOnStall);
+  const endless = new EndlessStepDetector(ensemble);
   while (!crashPoint.isReached && !endless.repetition && !ensemble.isSettled()) {
     clock.now = ensemble.nextEventMs();
     ensemble.runDueEvents();

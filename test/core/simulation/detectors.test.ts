@@ -1,7 +1,9 @@
 /** Tests when the simulator concludes that a step is settled, or only repeats itself. */
+
 import { describe, expect, test } from "vitest";
 import { answer, poll } from "../../../src/core/election/effects.ts";
 import type { ElectionState } from "../../../src/core/election/election-state.ts";
+import { QuorumVerifier } from "../../../src/core/election/quorum.ts";
 import type { Notification } from "../../../src/core/election/vote.ts";
 import type { Cluster, LinkEnds } from "../../../src/core/scenario/model/cluster.ts";
 import { defaultNetwork } from "../../../src/core/scenario/model/defaults.ts";
@@ -32,8 +34,9 @@ describe("a livelock", () => {
     const nodeAt = (n: number, sid: number) => runningNode(sid, stateAt(n, sid), cycle.nodeAt?.(n, sid));
     const nodes = [1, 2, 3].map((sid) => nodeAt(0, sid));
     let n = 0;
-    const detector = new LivelockDetector(nodes, connected, () => cycle.timeoutAt?.(n) ?? 0, cycle.minRandomMs);
-    for (; n <= (cycle.minRandomMs || nodes[0]?.members ? 600 : 8); n++) {
+    const conditions = { isRandom: cycle.minRandomMs !== undefined, minMs: cycle.minRandomMs ?? 1 };
+    const detector = new LivelockDetector(nodes, connected, () => cycle.timeoutAt?.(n) ?? 0, conditions);
+    for (; n <= 600; n++) {
       for (const node of nodes) Object.assign(node, nodeAt(n, node.sid));
       const repeats = detector.check(msAt(n));
       if (repeats !== undefined) return [n, repeats];
@@ -66,13 +69,23 @@ describe("a livelock", () => {
   });
 
   test.each<[string, Cycle]>([
-    ["the others are catching up with a server's election", { stateAt: s1StaysAt(99) }],
     ["one server's elections count faster", { stateAt: s1IsFaster }],
     ["that server is connected only through another", { stateAt: s1IsFaster, connected: (a, b) => a.sid + b.sid > 3 }],
     ["the epochs fall", { stateAt: (n) => ({ logicalClock: 99 - n }) }],
-    ["a vote has ever more writes", { stateAt: (n, sid) => ({ proposal: vote(sid, BigInt(n)) }) }],
     ["a timeout comes ever closer", { timeoutAt: (n) => 9000 - 600 * n }],
     ["the intervals differ", { msAt: uneven }],
+  ])("needs 500 returns to a state if %s", (_, cycle) => {
+    expect(detect(cycle)).toEqual([500, 600]);
+  });
+
+  test("needs 12 repetitions if only the electionEpoch of an observer grows unevenly", () => {
+    const observer = { self: { ...runningNode(1).self, canVote: false } };
+    expect(detect({ stateAt: s1IsFaster, nodeAt: s1Is(observer) })).toEqual([12, 600]);
+  });
+
+  test.each<[string, Cycle]>([
+    ["the others are catching up with a server's election", { stateAt: s1StaysAt(9999) }],
+    ["a vote has ever more writes", { stateAt: (n, sid) => ({ proposal: vote(sid, BigInt(n)) }) }],
   ])("is not reported if %s", (_, cycle) => {
     expect(detect(cycle)).toBeUndefined();
   });
@@ -183,6 +196,8 @@ describe("an election without a winner", () => {
   const observer = runningNode(4, {}, { index: 1 });
   const observing = runningNode(4, { peerState: "OBSERVING" }, { index: 1 });
   const unlisted = { ...observer, self: { ...observer.self, canVote: true } };
+  const verifier = new QuorumVerifier([2, 3].map((sid) => ({ sid, weight: 1, group: 0 })));
+  const withoutS1 = runningNode(2, {}, { members: [2, 3], self: { ...follower.self, verifier } });
   /** S1 has never decided, so its reply to an observer names no leader. */
   const reply = from(1, vote(null));
 
@@ -200,8 +215,9 @@ describe("an election without a winner", () => {
     ["S1 has that vote, but not the decision", follower, [looking1, from(2, vote(3))], [], false],
     ["the follower has not heard S1", follower, [following], [], false],
     ["S1 cannot ask the follower", follower, [], [{ from: 1 }], true],
-    ["S1 cannot ask a server that does not list it", runningNode(2, {}, { members: [2, 3] }), [], [{ from: 1 }], true],
+    ["S1 cannot ask a server that does not list it", withoutS1, [], [{ from: 1 }], true],
     ["an observer has its reply", observer, [from(4, vote(4)), reply], [], true],
+    ["an observer cannot ask S1", observer, [], [{ from: 4 }], true],
     ["an observer lacks its reply", observer, [from(4, vote(4))], [], false],
     ["a voter that S1 does not list has its reply", unlisted, [reply], [], true],
     ["a voter that S1 does not list lacks its reply", unlisted, [], [], false],

@@ -1,10 +1,9 @@
 /** Tests single moments of a simulation, by putting its servers into states that a scenario reaches only by chance. */
-import { describe, expect, onTestFinished, test, vi } from "vitest";
+import { describe, expect, test, vi } from "vitest";
 import { answer, poll } from "../../../src/core/election/effects.ts";
 import type { ElectionState } from "../../../src/core/election/election-state.ts";
-import { InputError } from "../../../src/core/errors/input-error.ts";
 import { EndlessStepDetector, quietMsOf } from "../../../src/core/simulation/endless-step.ts";
-import { findLeaderBefore, runStep, simulate } from "../../../src/core/simulation/simulate.ts";
+import { runStep } from "../../../src/core/simulation/simulate.ts";
 import { SimulatedEnsemble } from "../../../src/core/simulation/simulated-ensemble.ts";
 import type { Node } from "../../../src/core/simulation/simulated-server.ts";
 import type { StateReason, TraceEvent } from "../../../src/core/trace/format/events.ts";
@@ -135,9 +134,9 @@ describe("a step without progress", () => {
   const ownLists = { servers: [{ sid: 1, members: [1, 2] }, 2, 3] };
 
   /** The step begins at 100 ms. */
-  async function watch(more: object, throwsOnStall: boolean) {
+  async function watch(more: object) {
     const { ensemble } = await ensembleAfter([{ start: [1], for: 100 }], { timing, ...more });
-    const detector = new EndlessStepDetector(ensemble, throwsOnStall);
+    const detector = new EndlessStepDetector(ensemble);
     const checkAfter = (ms: number) => {
       ensemble.clock.now = 100 + ms;
       detector.check();
@@ -151,37 +150,27 @@ describe("a step without progress", () => {
     [{ syncLimit: 20 }, 4000],
     [{ maxNotificationInterval: 3000 }, 6000],
   ])("is quiet after twice its longest timeout: %j", async (more, ms) => {
-    const { ensemble } = await watch({ timing: { ...timing, ...more } }, false);
+    const { ensemble } = await watch({ timing: { ...timing, ...more } });
     expect(quietMsOf(ensemble.cluster)).toBe(ms);
   });
 
   test.each<[object, number]>([
-    [{}, 200 * 1001],
-    [{ latency: [1, 50] }, 200 * 1050],
-    [{ slow: [{ from: 2, latency: 500 }] }, 200 * 1500],
-    [{ loss: 0.5 }, 4 * 200 * 1001],
-    [{ slow: [{ from: 2, loss: 0.75 }] }, 16 * 200 * 1001],
-  ])("is stalled once 200 votes and replies could have got through the network %j", async (network, ms) => {
-    const { checkAfter } = await watch({ network }, true);
-    expect(checkAfter(ms)).toBeUndefined();
-    expect(() => checkAfter(ms + 1)).toThrow(
-      expect.objectContaining({ faults: [{ fault: ["unsettled", 2, ms + 101] }] }),
-    );
+    [{}, 10 * 1001],
+    [{ timing: { ...timing, finalizeWait: 50_000 } }, 10 * 50_001],
+    [{ network: { slow: [{ from: 2, latency: 500 }] } }, 10 * 1500],
+    [{ network: { latency: [1, 50] } }, 200 * 1050],
+    [{ network: { loss: 0.5 } }, 4 * 200 * 1001],
+    [{ network: { loss: 1 / 64 } }, 64 * 20 * 1001],
+    [{ network: { slow: [{ from: 2, loss: 0.75 }] } }, 16 * 200 * 1001],
+    [{ network: { slow: [{ from: 2, loss: 1 }] } }, 200 * 1001],
+    [{ network: { loss: 0.5 }, ...ownLists }, 4 * 10 * 1001],
+  ])("repeats once enough votes and replies could have got through: %j", async (more, ms) => {
+    const { checkAfter } = await watch(more);
+    expect([checkAfter(ms), checkAfter(ms + 1)]).toEqual([undefined, { repeats: 400 }]);
   });
 
-  test("goes on, unless the caller asks to give up on a stall", async () => {
-    const cluster = await read(JSON.stringify({ servers: 3, timing, steps: [{ start: [1] }] }), "cluster.json");
-    const isSettled = vi.spyOn(SimulatedEnsemble.prototype, "isSettled");
-    onTestFinished(() => isSettled.mockRestore());
-    isSettled.mockImplementation(function (this: SimulatedEnsemble) {
-      return this.clock.now > 210_000;
-    });
-    expect([simulate(cluster).leader, findLeaderBefore(cluster, 1)]).toEqual([null, null]);
-    expect(() => simulate(cluster, undefined, true)).toThrow(InputError);
-  });
-
-  test("with differing member lists repeats, after 10 resends since the last progress", async () => {
-    const { checkAfter, ensemble } = await watch(ownLists, false);
+  test("counts the resends since the last progress", async () => {
+    const { checkAfter, ensemble } = await watch({});
     expect([checkAfter(10_010), checkAfter(10_011)]).toEqual([undefined, { repeats: 400 }]);
     ensemble.progress.noteProgress();
     expect(checkAfter(10_012)).toBeUndefined();
@@ -192,7 +181,7 @@ describe("a step in which a server abandons its leader every 100 ms", () => {
   /** Returns how many have done so when the step is found to repeat. In each cycle, S1 counts `pace` elections. */
   async function countUntilLivelock(more: object, pace = 1) {
     const { ensemble } = await ensembleAfter(justStarted(1, 2, 3), more);
-    const detector = new EndlessStepDetector(ensemble, false);
+    const detector = new EndlessStepDetector(ensemble);
     for (let count = 1; count <= 70; count++) {
       for (const node of ensemble.nodes) change(node, { logicalClock: node.sid === 1 ? pace * count : count });
       ensemble.abandonedLeaders = count;
@@ -294,7 +283,7 @@ describe("S1 and S2 answer each other, which restarts the timer of S2, while S3 
     const { ensemble, progress, s3 } = await looping();
     progress.noteTimeout(s3);
     vi.spyOn(ensemble.connections, method).mockReturnValue(ms);
-    const detector = new EndlessStepDetector(ensemble, false);
+    const detector = new EndlessStepDetector(ensemble);
     detector.check();
     expect([detector.repetition, ensemble.clock.now]).toEqual([found, now]);
   });

@@ -40,8 +40,7 @@ async function explainWhyNot(
   let simulations = 0;
   const run: Runner["run"] = (cluster) => {
     tools.reportSimulation?.(sid, ++simulations);
-    // The search discards a variant that never settles, so it need not run it up to the event limit.
-    return simulateAndExplain(cluster, true);
+    return simulateAndExplain(cluster);
   };
   const runner: Runner = { change: tools.applyChanges, run };
   const baseline = "others" in found ? found : { cluster: found, before: simulateAndExplain(found), ...runner };
