@@ -72,13 +72,16 @@ function futileMsOf(cluster: Cluster): number {
   const { network, timing } = cluster;
   const links = [network, ...(network.slow ?? [])];
   const latencyMs = Math.max(...links.flatMap(({ latency }) => latency?.max ?? []));
-  const resendMs = Math.max(quietMsOf(cluster) / 2, timing.finalizeWait) + latencyMs;
+  const resendMs = Math.max(timing.maxNotificationInterval, timing.finalizeWait) + latencyMs;
+  const longestWaitMs = Math.max(resendMs, quietMsOf(cluster) / 2 + latencyMs);
   // A link that loses everything is cut, so waiting for it is no use.
   const losses = links.flatMap(({ loss }) => loss ?? []).filter((loss) => loss > 0 && loss < 1);
-  const answeredResendMs = resendMs / (1 - Math.max(0, ...losses)) ** 2;
+  const chanceOfReply = (1 - Math.max(0, ...losses)) ** 2;
+  const minMs = (futileResends * longestWaitMs) / chanceOfReply;
   // Differing member lists get the short wait on any network, because a seed must keep its trace.
-  if (!isRandomNetwork(network) || hasOwnLists(cluster)) return futileResends * answeredResendMs;
-  return Math.max(futileRandomResends * answeredResendMs, ...losses.map((loss) => (futileLosses * resendMs) / loss));
+  if (!isRandomNetwork(network) || hasOwnLists(cluster)) return minMs;
+  const resends = Math.max(futileRandomResends / chanceOfReply, ...losses.map((loss) => futileLosses / loss));
+  return Math.max(minMs, resends * resendMs);
 }
 
 function createLivelockDetector({ cluster, nodes, network, connections }: SimulatedEnsemble): LivelockDetector {

@@ -158,11 +158,12 @@ describe("a step without progress", () => {
     [{}, 10 * 1001],
     [{ timing: { ...timing, finalizeWait: 50_000 } }, 10 * 50_001],
     [{ network: { slow: [{ from: 2, latency: 500 }] } }, 10 * 1500],
-    [{ network: { latency: [1, 50] } }, 200 * 1050],
-    [{ network: { loss: 0.5 } }, 4 * 200 * 1001],
-    [{ network: { loss: 1 / 64 } }, 64 * 20 * 1001],
-    [{ network: { slow: [{ from: 2, loss: 0.75 }] } }, 16 * 200 * 1001],
-    [{ network: { slow: [{ from: 2, loss: 1 }] } }, 200 * 1001],
+    [{ network: { latency: [1, 50] } }, 200 * 450],
+    [{ network: { latency: [1, 50] }, timing: { ...timing, initLimit: 100 } }, 10 * 10_050],
+    [{ network: { loss: 0.5 } }, 4 * 200 * 401],
+    [{ network: { loss: 1 / 64 } }, 64 * 20 * 401],
+    [{ network: { slow: [{ from: 2, loss: 0.75 }] } }, 16 * 200 * 401],
+    [{ network: { slow: [{ from: 2, loss: 1 }] } }, 200 * 401],
     [{ network: { loss: 0.5 }, ...ownLists }, 4 * 10 * 1001],
   ])("repeats once enough votes and replies could have got through: %j", async (more, ms) => {
     const { checkAfter } = await watch(more);
