@@ -29,7 +29,7 @@ import {
   matchColumnName,
 } from "../../scenario/parse-values/table-column-names.ts";
 import { parseVoteTuple } from "../../scenario/parse-values/vote-tuples.ts";
-import { cellText, isSidHeading, listMarks, matchHeadings, type ReportCell, type Table } from "./table.ts";
+import { cellText, isSidHeading, listCells, listMarks, matchHeadings, type ReportCell, type Table } from "./table.ts";
 
 /** For each column, the field of a server that it holds, if any. */
 type Fields = readonly (Column | undefined)[];
@@ -40,19 +40,10 @@ export interface Columns {
   readonly remarkIndexes: readonly number[];
 }
 
-interface WrittenColumn {
-  readonly heading: string;
-  readonly cells: readonly string[];
-}
-
 export function nameColumns(table: Table, report: ReportCell): Columns {
   const named = matchHeadings(table.header);
   const fields = named.map((field, index) => (field && holdsField(table, index, named) ? field : undefined));
   return { fields, remarkIndexes: findRemarkColumns(table, fields, report) };
-}
-
-function columnAt({ header, rows }: Table, index: number): WrittenColumn {
-  return { heading: cellText(header, index), cells: rows.map((row) => cellText(row, index)) };
 }
 
 /** These names of an epoch are also everyday words, as in "term (years)". */
@@ -61,7 +52,8 @@ const everydayEpochName = /^(?!.*(?:epoch|[纪紀]元|任期)).*(?:term|[周週]
 /** False if the heading names the field, but the cells or the other columns show that it means something else. */
 function holdsField(table: Table, index: number, named: Fields): boolean {
   const field = named[index];
-  const { heading, cells } = columnAt(table, index);
+  const heading = cellText(table.header, index);
+  const cells = listCells(table, index);
   if (field === "epoch" && everydayEpochName.test(heading))
     return isWholeName(heading) && cells.some((text) => /\d/.test(text));
   if (field === "counter") return named.includes("epoch") && !named.includes("zxid");
@@ -77,7 +69,7 @@ function holdsField(table: Table, index: number, named: Fields): boolean {
 function holdsFailures(table: Table, index: number, field: FailureColumn, named: Fields): boolean {
   const cells = listMarks(table, index);
   if (!saysWhoFailed(field, cells)) return false;
-  const states = columnAt(table, named.indexOf("role")).cells;
+  const states = listCells(table, named.indexOf("role"));
   const downByState = states.map((text) => parseStatusWords(text)?.isDown);
   const statesSayWhoRuns = downByState.some((isDown) => isDown !== undefined);
   // Next to explicit states, 0 and 1 under "crashes" are counts.
@@ -113,14 +105,14 @@ function findRemarkColumns(table: Table, fields: Fields, report: ReportCell): nu
     seen.add(heading.text);
     const holdsRowNumbersOrNames = heading.text === "" || isSidHeading(heading.text);
     if (fields[index] || holdsRowNumbersOrNames) continue;
-    const fault = detectMisnamedField(columnAt(table, index), fields);
+    const fault = detectMisnamedField(heading.text, listCells(table, index), fields);
     if (fault) report(heading, fault);
     indexes.push(index);
   }
   return indexes;
 }
 
-function detectMisnamedField({ heading, cells }: WrittenColumn, fields: Fields): ErrorCode | undefined {
+function detectMisnamedField(heading: string, cells: readonly string[], fields: Fields): ErrorCode | undefined {
   const known = matchColumnName(heading)?.column;
   if (columnFields.some((field) => field === known) || isRemarkName(heading)) return undefined;
   // Every table has its sid column, so "ssd" is not a typo for it. Without groups, "height" is none for a weight.

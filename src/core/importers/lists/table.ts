@@ -25,6 +25,10 @@ export function cellText(row: Row, columnIndex: number): string {
   return row.cells[columnIndex]?.text ?? "";
 }
 
+export function listCells({ rows }: Table, columnIndex: number): string[] {
+  return rows.map((row) => cellText(row, columnIndex));
+}
+
 /** The cells of a column of yes and no, where a star is a mark. */
 export function listMarks({ rows }: Table, columnIndex: number): string[] {
   return rows.map((row) => (row.cells[columnIndex]?.isStar ? "*" : cellText(row, columnIndex)));
@@ -76,9 +80,8 @@ export function isSid(text: string): boolean {
   return parseSid(text) !== undefined;
 }
 
-export function listSids({ header, rows }: Table): (number | undefined)[] {
-  const sidIndex = findSidColumn(header);
-  return rows.map((row) => parseSid(cellText(row, sidIndex)));
+export function listSids(table: Table): (number | undefined)[] {
+  return listCells(table, findSidColumn(table.header)).map(parseSid);
 }
 
 export function tooManyServersError(header: Row, file: string): InputError {
