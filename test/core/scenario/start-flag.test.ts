@@ -75,9 +75,21 @@ test.each([
   [table("up up down"), "--start 3"],
   [table("up up down"), "--start 1+2"],
   [table("up up down"), "--start all"],
+  [table("up up down"), "--start 2,1"],
+  [table("up up up"), "--start 1,2,3"],
+  [table("- - x", "failed"), "--start 1,2,3"],
   [table("participant participant observer"), "--start 1,2,3"],
   ["sid,zxid\n1,7\n2,7\n3,7\n", "--start 1,2,3"],
   ["servers: 3\nleader: 1\n", "--start 3"],
 ])("%j with %s contradicts no state, and gets no note", async (stdin, flags) => {
   expect((await simulate(flags, stdin)).err).toBe("");
+});
+
+test("the note's example restarts the server that the user named", async () => {
+  expect((await simulate("--start 3", table("follower follower leader"))).err).toContain("--stop 3 --start 3");
+});
+
+test.each([1, 3])("--fail and --start of the running server %i get only one advice", async (sid) => {
+  const { err } = await simulate(`--fail ${sid} --start ${sid}`, table("follower follower leader"));
+  expect(err.trimEnd().split("\n")).toEqual([expect.stringContaining(`--fail ${sid} --restart ${sid}`)]);
 });

@@ -81,7 +81,9 @@ function findIgnoredOrder({ flag, text }: StepFlag): ImportNotice[] {
 
 /** For the servers that run according to the `written` states, but are off at first because of `--start`. */
 export function findTurnedOffNotices(written: Description, withFlags: Description): ImportNotice[] {
-  if (!written.saysWhoRuns || findNotice(withFlags.notices, "ignored-states")) return [];
+  const { notices } = withFlags;
+  const isExplained = findNotice(notices, "ignored-states") ?? findNotice(notices, "late-start")?.withRestart;
+  if (!written.saysWhoRuns || isExplained) return [];
   const before = toScenario(written);
   const after = toScenario(withFlags);
   const { servers: firstStarted, listsWhoRuns } = findFirstStarts(after);
@@ -91,10 +93,10 @@ export function findTurnedOffNotices(written: Description, withFlags: Descriptio
   const down = [...listStillDown(before.states), ...before.listedDown, ...after.listedDown];
   const offAnyway = [...down, ...(before.states.joinLater ?? [])];
   const sids = before.sids.filter((sid) => conditions.get(sid) === "off" && !offAnyway.includes(sid));
-  // Without a leader, the running servers start together anyway.
-  const firstTargets = after.steps.find(({ kind }) => kind === "start")?.targets ?? [];
-  const startTogether = firstTargets.includes("all") || sids.every((sid) => firstTargets.includes(sid));
-  const hasLeader = before.leader !== null || after.leader !== null;
-  if (sids.length === 0 || (startTogether && !hasLeader)) return [];
-  return [{ kind: "turned-off", sids, formerLeader: after.leader === null ? before.leader : null }];
+  const started = sids.filter((sid) => firstStarted.includes(sid) || firstStarted.includes("all"));
+  // Without a leader, the running servers start anyway. `--start 1,2,3` only gives their order.
+  const givesOnlyOrder = before.leader === null && after.leader === null && started.length === sids.length;
+  const example = started[0] ?? sids[0];
+  if (example === undefined || givesOnlyOrder) return [];
+  return [{ kind: "turned-off", sids, example, formerLeader: after.leader === null ? before.leader : null }];
 }
