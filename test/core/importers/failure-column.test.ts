@@ -65,15 +65,18 @@ test.each(Object.entries(tables))("in %s, one odd cell does not discard the othe
 test.each([
   ["failed", "no,no,yes (disk)", "1,2", '"yes (disk)" under "failed" is taken to mean that S3 is down'],
   ["failed", "no (fixed),,yes", "1,2", '"no (fixed)" under "failed" is taken to mean that S1 is up'],
-  ["failed", "n/a,n/a,yes", "1,2", '"n/a" under "failed" is not understood, so S1 and S2 are not marked as down'],
+  ["failed", "n/a,n/a,yes", "1,2", '"n/a" under "failed" is not understood, so that column does not mark S1 and S2'],
   ["failed", "🟢,🟢,", "1,2,3", '"🟢" under "failed" is not understood'],
   ["failed", ",,yes?", "1,2,3", '"yes?" under "failed" is not understood'],
   ["failed", "✅,✅,❌", "1,2,3", '"✅" and "❌" under "failed" are different marks'],
   ["failed", "x,,*", "1,2,3", '"x" and "*" under "failed" are different marks'],
   ["failed", "x,x,o", "1,2,3", '"x" and "o" under "failed" are different marks'],
-  ["failed", "×,×,yes", "1,2", '"×" under "failed" could mean no because other cells say yes, so S1 and S2 are not'],
-  ["failed", "×,×,×", "1,2,3", 'every server has "×" under "failed"'],
-  ["online", "yes,no,", "1,3", 'an empty cell under "online" is unclear because other cells say no, so S3 is not'],
+  ["failed", "×,×,yes", "1,2", '"×" under "failed" could mean no because other cells say yes'],
+  ["failed", "×,×,×", "1,2,3", '"×" under "failed" could mean yes or no'],
+  ["alive", "x,x,", "1,2,3", '"x" under "alive" could mean yes or no, so that column does not mark S1 and S2'],
+  ["alive", "*,*,", "1,2,3", '"*" under "alive" could mean yes or no'],
+  ["alive", ",,❌", "1,2,3", '"❌" under "alive" could mean yes or no'],
+  ["online", "yes,no,", "1,3", 'an empty cell under "online" is unclear because other cells say no'],
 ])("%s: %s starts %s, and one note says why", async (name, cells, started, note) => {
   const stdin = csv(name, cells.split(","));
   expect(formatSteps(await read(stdin))).toBe(`start ${started}`);
@@ -91,8 +94,6 @@ test.each([
   ["up", "3d,4d,0"],
   ["up", "1,40,0"],
   ["running", "kafka,hdfs,no"],
-  ["alive", "x,x,"],
-  ["alive", "*,*,"],
   ["Kafka (running)", "yes,n/a,no"],
 ])("the column %s: %s is ignored with a note", async (name, cells) => {
   expect(await summarize(csv(name, cells.split(",")))).toEqual(["start 1,2,3", "unread-fields"]);
@@ -166,8 +167,15 @@ test.each([
   ["sid  zxid  failed  ssd\n1    8\n2    8\n3    8             x\n", ["start 1,2,3", "unread-fields"]],
   ["sid  zxid  failed  ssd\n1    8\n2    8\n3    8     x\n", ["start 1,2", "unread-fields"]],
   [csv("alive", ["yes", "yes", "*"]), ["start 1,2"]],
+  [csv("alive", ["✅", "✅", ""]), ["start 1,2"]],
   [csv("failed", ["*", "", "✓"]), ["start 1,2", "S1 markBesideYes"]],
   ["sid,1,2,3\nzxid,8,8,8\nfailed,n/a,n/a,yes (disk)\n", ["start 1,2", "S1 unknown", "S2 unknown", "S3 readAsDown"]],
 ])("%j gives %j", async (text, summary) => {
   expect(await summarize(text)).toEqual(summary);
+});
+
+test("the note on an odd cell does not deny that another column marks its server as down", async () => {
+  const stdin = csv("state,failed", ["up,no", "up,no", "down,maybe"]);
+  expect(formatSteps(await read(stdin))).toBe("start 1,2");
+  expect((await run(["simulate", "-"], { stdin })).err).toContain("that column does not mark S3 as down");
 });

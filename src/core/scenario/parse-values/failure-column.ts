@@ -29,7 +29,7 @@ export interface Answer {
 export function saysWhoFailed(column: FailureColumn, cells: readonly string[]): boolean {
   const given = cells.map((cell) => splitCell(column, cell).answer).filter((answer) => answer !== "");
   const areAllPlain = cells.every((cell) => cell !== "" && parseStatusCell(column, cell));
-  if (areAllPlain || given.length === 0) return true;
+  if (areAllPlain || given.length === 0 || hasUnclearAliveMarks(column, cells)) return true;
 
   // Next to other numbers, 0 and 1 are no answers.
   const hasOtherNumbers = cells.some((cell) => /\d/.test(cell) && !parseStatusCell(column, cell));
@@ -39,6 +39,8 @@ export function saysWhoFailed(column: FailureColumn, cells: readonly string[]): 
 }
 
 export function readFailureColumn(column: FailureColumn, cells: readonly string[]): Answer[] {
+  if (hasUnclearAliveMarks(column, cells))
+    return cells.map((text) => (text === "" ? { value: undefined } : leaveUnread(text, "yesOrNo")));
   const answers = cells.map((cell) => splitCell(column, cell).answer);
   const emptyCell = column === "isUp" ? readEmptyUnderAlive(answers) : { value: undefined };
   const markDoubt = findMarkDoubt(answers);
@@ -112,7 +114,13 @@ function findMarkDoubt(answers: readonly string[]): CellDoubt | undefined {
   if (marks.has(tick)) marks.delete("*");
   if (marks.size > 1) return "mixedMarks";
   if (answers.some((answer) => meansDown("isDown", answer))) return "markBesideYes";
-  return answers.every(isMark) ? "allMarked" : undefined;
+  return answers.every(isMark) ? "yesOrNo" : undefined;
+}
+
+/** Under "alive", a cross among empty cells may tick a server or cross it out. */
+function hasUnclearAliveMarks(column: FailureColumn, cells: readonly string[]): boolean {
+  if (column !== "isUp" || !cells.includes("")) return false;
+  return cells.every((text) => text === "" || (isMark(text) && unifyMark(text) !== tick));
 }
 
 /** Under "alive", an empty cell means no, unless other cells say no explicitly. */
