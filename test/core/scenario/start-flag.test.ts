@@ -93,3 +93,10 @@ test.each([1, 3])("--fail and --start of the running server %i get only one advi
   const { err } = await simulate(`--fail ${sid} --start ${sid}`, table("follower follower leader"));
   expect(err.trimEnd().split("\n")).toEqual([expect.stringContaining(`--fail ${sid} --restart ${sid}`)]);
 });
+
+test("--restart all brings back a server that is down, also if a later step stops it", async () => {
+  const stdin = table("leader follower down");
+  expect(await simulate("--restart all --stop 3", stdin)).toEqual(
+    await simulate("--restart all --then --stop 3", stdin),
+  );
+});
