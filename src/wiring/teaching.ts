@@ -12,9 +12,10 @@ import { type Description, fieldsOf } from "../core/scenario/model/description.t
 import { serializeCluster } from "../core/scenario/normalize/to-json.ts";
 import { listResolvedRoles } from "../core/scenario/warnings.ts";
 import { parseChanges } from "../core/scenario/what-if.ts";
-import { traceHeader } from "../core/simulation/trace-header.ts";
 import { refuseOwnLists } from "../core/trace/cluster/member-lists.ts";
 import type { TraceEvent } from "../core/trace/format/events.ts";
+import type { AnyLine } from "../core/trace/format/protocol-events.ts";
+import type { NumberedTraceLine } from "../core/trace/read/read-trace.ts";
 import type { WholeTrace } from "../core/trace/trace-view.ts";
 import { type Lesson, loadLessonMessages } from "../teaching/learn/build-lesson.ts";
 import { getLesson } from "../teaching/learn/lessons.ts";
@@ -73,18 +74,31 @@ export async function createPlayground(language: Language, first?: number | stri
   });
 }
 
+interface BuiltinTrace {
+  readonly protocol: ProtocolService;
+  readonly lines: readonly NumberedTraceLine<AnyLine>[];
+}
+
+/** The playground prints each scenario in every language. */
+const builtinTraces = new Map<string, BuiltinTrace>();
+
 async function printBuiltin<Output>(
   name: string,
   createPrinter: (protocol: ProtocolService) => Promise<TracePrinter<Output>>,
 ): Promise<Output> {
-  const cluster = builtin(name);
-  if (!cluster) throw new Error(`no scenario ${name}`);
-  const protocol = await loadProtocol(cluster.protocol);
-  const printer = await createPrinter(protocol);
-  printer.add(traceHeader(cluster));
-  const output = printer.add(protocol.simulate(cluster, (event) => printer.add(event)));
+  const trace = builtinTraces.get(name) ?? (await simulateBuiltin(name));
+  builtinTraces.set(name, trace);
+  const printer = await createPrinter(trace.protocol);
+  let output: Output | undefined;
+  for (const { line } of trace.lines) output = printer.add(line);
   if (output === undefined) throw new Error(`no output for scenario ${name}`);
   return output;
+}
+
+async function simulateBuiltin(name: string): Promise<BuiltinTrace> {
+  const cluster = builtin(name);
+  if (!cluster) throw new Error(`no scenario ${name}`);
+  return { protocol: await loadProtocol(cluster.protocol), lines: await collectTrace({ kind: "cluster", cluster }) };
 }
 
 /** The scenario that "Your turn" asks the user to change. */

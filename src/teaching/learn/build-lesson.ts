@@ -3,7 +3,10 @@ import type { Language } from "../../core/messages/languages.ts";
 import type { Block } from "../../core/render/document.ts";
 import type { Style } from "../../core/render/style.ts";
 import { applyFlags } from "../../core/scenario/flags/apply-flags.ts";
+import type { ScenarioFlags } from "../../core/scenario/flags/parse-flags.ts";
 import { flagsToArgv } from "../../core/scenario/flags/to-flags.ts";
+import type { TraceEvent } from "../../core/trace/format/events.ts";
+import type { WholeTrace } from "../../core/trace/trace-view.ts";
 import type { QuestionDocument } from "../quiz/format.ts";
 import { createQuiz, type QuizQuestion, simulateScenario } from "../quiz/generate.ts";
 import { buildMythQuestion } from "../quiz/question-text.ts";
@@ -66,11 +69,21 @@ export function buildLessonBlocks({ number, lines }: Lesson, language: Language)
 function questionsFor(ask: LessonQuiz, style: Style): QuizQuestion[] {
   if ("myth" in ask) return [{ ...buildMythQuestion(ask.myth, style.messages.language), election: undefined }];
   const { election, kinds, mistake } = ask;
-  const isNamed = typeof election === "string";
-  const description = isNamed ? builtinDescription(election) : applyFlags(undefined, election);
+  const words = typeof election === "string" ? [election] : flagsToArgv(election, {});
+  return createQuiz(simulateOnce(election), kinds.length, style, words, { kinds, mistake });
+}
+
+/** The playground asks about each election in every language. */
+const traces = new Map<string | ScenarioFlags, WholeTrace<TraceEvent>>();
+
+function simulateOnce(election: string | ScenarioFlags): WholeTrace<TraceEvent> {
+  const known = traces.get(election);
+  if (known) return known;
+  const description = typeof election === "string" ? builtinDescription(election) : applyFlags(undefined, election);
   if (!description) throw new Error(`no scenario ${election}`);
-  const words = isNamed ? [election] : flagsToArgv(election, {});
-  return createQuiz(simulateScenario(description), kinds.length, style, words, { kinds, mistake });
+  const trace = simulateScenario(description);
+  traces.set(election, trace);
+  return trace;
 }
 
 export interface LessonsDocument {
