@@ -159,6 +159,11 @@ export function chooseCellText({ text, tight, short, shortest, shape }: Election
   );
 }
 
+/** "→S3" abbreviates FOLLOWING. page.css shows its legend only while such a cell is drawn. */
+export function hasFollowerArrow(cellText: string): boolean {
+  return cellText.startsWith("→");
+}
+
 interface Columns extends Pick<Layout, "lane" | "cellWidth"> {
   /** Where the first column begins. 0 if there is no room for labels next to the rows. */
   readonly left: number;
@@ -300,7 +305,8 @@ function drawRow(placed: PlacedRow, columns: Columns): string {
 function drawCells({ cells }: ElectionTableRow, place: RowPosition, layout: Layout): string[] {
   return cells.flatMap((cell, column) => {
     const text = chooseCellText(cell, layout.cellWidth - cellBox.padding);
-    return drawCell({ ...cell, text }, column, { place, layout, isLastRow: false });
+    const parts = drawCell({ ...cell, text }, column, { place, layout, isLastRow: false });
+    return hasFollowerArrow(text) ? svgElement("g", { "data-arrow": "true" }, ...parts) : parts;
   });
 }
 

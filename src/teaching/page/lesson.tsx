@@ -157,14 +157,20 @@ interface FooterProps {
   readonly onNext: (() => void) | undefined;
 }
 
+const screensPerKey = 0.7;
+
 function Footer({ back, next, nextButton = null, onBack, onNext }: FooterProps) {
-  // A presenter's remote sends PageDown, which must not skip the rest of a long table.
+  // A presenter's remote sends PageDown and PageUp, which must not skip the rest of a long table.
   const pageDown = () => {
     const isAtEnd = scrollY + innerHeight >= document.documentElement.scrollHeight - 1;
     if (isAtEnd) onNext?.();
-    else scrollBy(0, innerHeight * 0.7);
+    else scrollBy(0, innerHeight * screensPerKey);
   };
-  useKeys({ ArrowLeft: onBack, ArrowRight: onNext, PageDown: pageDown });
+  const pageUp = () => {
+    if (scrollY <= 0) onBack();
+    else scrollBy(0, -innerHeight * screensPerKey);
+  };
+  useKeys({ ArrowLeft: onBack, ArrowRight: onNext, PageDown: pageDown, PageUp: pageUp });
   return (
     <footer>
       <button type="button" class="back" onClick={onBack}>

@@ -13,9 +13,6 @@ interface Props {
   readonly onZxid: ((sid: number, zxid: string) => boolean) | undefined;
 }
 
-/** With more columns or with strips, "→" is explained on every screen, and otherwise only on phones. */
-const maxWideColumns = 6;
-
 export function ServerDetails({ animation, scene, selected, messages, onZxid }: Props) {
   const name = selected === undefined ? undefined : animation.columns[selected];
   const sid = selected === undefined ? undefined : animation.sids[selected];
@@ -65,12 +62,7 @@ export function ServerDetails({ animation, scene, selected, messages, onZxid }: 
       )}
       {name === undefined && !compared && (
         <p class="quiet">
-          {keepVotesWhole(animation.rule)}{" "}
-          {scene.follows && (
-            <span class={animation.columns.length > maxWideColumns || scene.strips ? "" : "phone-only"}>
-              {messages.arrowMeaning}
-            </span>
-          )}
+          {keepVotesWhole(animation.rule)} <span class="arrow-meaning">{messages.arrowMeaning}</span>
         </p>
       )}
     </div>

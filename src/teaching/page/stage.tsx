@@ -45,7 +45,9 @@ interface Prediction {
 
 export function Stage({ animation, index, messages, isPlaying, server, notice, lines, ...on }: Props) {
   const { scenes, columns, sids } = animation;
-  const [isQuiz, setQuiz] = useState(false);
+  const [wantsQuiz, setQuiz] = useState(false);
+  const canAsk = scenes.some(({ focus }) => focus);
+  const isQuiz = wantsQuiz && canAsk;
   /** The scene in which a question is shown. */
   const [askedAt, setAskedAt] = useState<Scene | undefined>(undefined);
   const [prediction, setPrediction] = useState<Prediction | undefined>(undefined);
@@ -205,12 +207,7 @@ export function Stage({ animation, index, messages, isPlaying, server, notice, l
         <span class="quiet count">
           {index + 1} / {last + 1}
         </span>
-        <button
-          type="button"
-          aria-pressed={isQuiz}
-          disabled={!scenes.some(({ focus }) => focus)}
-          onClick={() => setQuiz(!isQuiz)}
-        >
+        <button type="button" aria-pressed={isQuiz} disabled={!canAsk} onClick={() => setQuiz(!isQuiz)}>
           {messages.ask}
         </button>
         <button

@@ -3,7 +3,7 @@ import type { ElectionTableCell } from "../../../core/render/election-table/tabl
 import { shapeOf } from "../../../core/render/picture/cells.ts";
 import { type Colour, paintAttributes } from "../../../core/render/picture/colours.ts";
 import { drawCentredText, fitText } from "../../../core/render/picture/svg.ts";
-import { chooseCellText } from "../election-table.tsx";
+import { chooseCellText, hasFollowerArrow } from "../election-table.tsx";
 import { type ClusterLayout, labelLineHeight, minLabelRadius, serverLabelBox } from "./layout.ts";
 
 interface Props {
@@ -34,7 +34,8 @@ export function ServerNode({ name, cell, column, layout, label, isWaiting, isMar
   });
   const room = radius * 1.72;
   const isBold = cell.changed === true || fill === "leader";
-  const stateFit = fitText(chooseCellText(cell, room), {
+  const state = chooseCellText(cell, room);
+  const stateFit = fitText(state, {
     width: room,
     height: radius * 0.62,
     maxFontSize: radius * 0.42,
@@ -59,6 +60,7 @@ export function ServerNode({ name, cell, column, layout, label, isWaiting, isMar
       data-column={column}
       data-shape={shapeOf(cell)}
       data-text={cell.text}
+      data-arrow={hasState && hasFollowerArrow(state)}
       data-line={cell.line}
       style={{ transform: `translate(${centres[column]?.x}px, ${centres[column]?.y}px)` }}
       onClick={onPick}

@@ -18,6 +18,7 @@ export async function run(session) {
     await load(page, url);
     session.check(url.includes(`show=${await page.inputValue(".examples")}&`), `${url} opens another example`);
   }
+  await checkArrowLegend(session, page);
   await checkKeyboard(session);
   return `${answerKey.length} lessons can be read, watched and answered, and one by keyboard alone`;
 }
@@ -28,6 +29,11 @@ async function takeLesson(session, page, name, letters) {
   session.checkEqual(await page.evaluate(findOverlaps), [], `overlaps in ${name}`);
   await press(page, "ArrowRight", "End");
   session.checkEqual(await page.evaluate(readScreen), { part: "2. Watch", hasTable: true, text }, `playing ${name}`);
+  await press(page, "p");
+  const stuckButtons = await page.locator("[aria-pressed=true]:disabled").count();
+  session.checkEqual(stuckButtons, 0, `buttons that cannot be turned off in ${name}`);
+  await press(page, "ArrowRight", "PageUp");
+  session.checkEqual(await page.textContent("[aria-current]"), "2. Watch", `PageUp in the questions of ${name}`);
   await press(page, "ArrowRight");
   for (const [index, letter] of [...letters].entries()) {
     const choices = await page.locator(".answer").allTextContents();
@@ -48,6 +54,18 @@ async function takeLesson(session, page, name, letters) {
   }
 }
 
+async function checkArrowLegend(session, page) {
+  const readArrows = async () => ({
+    isDrawn: (await page.locator("svg text", { hasText: "→S3" }).count()) > 0,
+    isExplained: await page.isVisible(".arrow-meaning"),
+  });
+  await load(page, `${session.playground}#show=3&scene=1`);
+  session.checkEqual(await readArrows(), { isDrawn: false, isExplained: false }, "the arrow on a laptop");
+  await page.setViewportSize(phone);
+  await page.click("button[data-panel=table]");
+  session.checkEqual(await readArrows(), { isDrawn: true, isExplained: true }, "the arrow on a phone");
+}
+
 /** It runs on a phone, where the text of a playing election is behind a switch. */
 async function checkKeyboard(session) {
   const page = await session.open(session.pageOf("learn", "3"), { viewport: phone });
@@ -62,6 +80,8 @@ async function checkKeyboard(session) {
   session.check(text.length === 5 && hasTable, "a phone's first screen lacks the text or the table");
   await press(page, "PageDown");
   session.check((await page.evaluate(() => scrollY)) > 0, "PageDown skips the rest of the table");
+  await press(page, "PageUp");
+  session.checkEqual((await page.evaluate(readScreen)).text, text, "the text after PageUp");
   await activate("Watch ›");
   await activate("Text");
   session.checkEqual((await page.evaluate(readScreen)).text, text, "the text on a phone");
