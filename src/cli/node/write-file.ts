@@ -22,11 +22,13 @@ export function writeAll(fd: number, text: string): void {
 export function createOutputFile(file: string): OutputFile {
   // This comes first, because it throws for a loop of links.
   const found = fs.statSync(file, { throwIfNoEntry: false });
+  // Do not look at a device or pipe again: on Windows, each look at a named pipe opens a connection to it.
+  if (found && !found.isFile() && !found.isSocket()) return createDirect(file);
   const target = resolveSymlinks(file);
   const fd = descriptorOf(target);
-  if (fd !== undefined && (found?.isFile() || found?.isSocket())) return borrowDescriptor(fd);
-  // Only a regular file can be replaced atomically. A device or pipe is written directly.
-  return found && !found.isFile() ? createDirect(file) : createAtomic(target, found?.mode);
+  if (found && fd !== undefined) return borrowDescriptor(fd);
+  // Only a regular file can be replaced atomically.
+  return found?.isSocket() ? createDirect(file) : createAtomic(target, found?.mode);
 }
 
 /**
