@@ -1,10 +1,12 @@
-import type { Cluster } from "../scenario/model/cluster.ts";
+import type { Cluster, Network } from "../scenario/model/cluster.ts";
 import { hasOwnLists } from "../trace/cluster/member-lists.ts";
 import { LivelockDetector } from "./livelock-detector.ts";
 import { isRandomNetwork } from "./network-links.ts";
 import type { ReplyLoop } from "./reply-loop.ts";
 import type { SimulatedEnsemble } from "./simulated-ensemble.ts";
 import type { Node } from "./simulated-server.ts";
+
+type Latency = Network["latency"];
 
 /**
  * A step only repeats if its servers resend their votes this often without progress. For example, each resent vote
@@ -13,8 +15,8 @@ import type { Node } from "./simulated-server.ts";
 const futileResends = 10;
 /** With random latency or loss, a late or lost reply can still break the cycle. */
 const futileRandomResends = 200;
-/** If loss is rare, the servers also resend until each link should have lost this many votes. */
-const futileLosses = 20;
+/** If a reply is only rarely lost or late, the servers resend until that should have happened this often. */
+const futileMishaps = 20;
 
 /** Notices that a step would never end: its election makes no progress, or the same things happen again and again. */
 export class EndlessStepDetector {
@@ -71,7 +73,8 @@ export function quietMsOf({ timing }: Cluster): number {
 function futileMsOf(cluster: Cluster): number {
   const { network, timing } = cluster;
   const links = [network, ...(network.slow ?? [])];
-  const latencyMs = Math.max(...links.flatMap(({ latency }) => latency?.max ?? []));
+  const latencies = links.flatMap(({ latency }) => latency ?? []);
+  const latencyMs = Math.max(...latencies.map(({ max }) => max));
   const resendMs = Math.max(timing.maxNotificationInterval, timing.finalizeWait) + latencyMs;
   const longestWaitMs = Math.max(resendMs, quietMsOf(cluster) / 2 + latencyMs);
   // A link that loses everything is cut, so waiting for it is no use.
@@ -80,8 +83,24 @@ function futileMsOf(cluster: Cluster): number {
   const minMs = (futileResends * longestWaitMs) / chanceOfReply;
   // Differing member lists get the short wait on any network, because a seed must keep its trace.
   if (!isRandomNetwork(network) || hasOwnLists(cluster)) return minMs;
-  const resends = Math.max(futileRandomResends / chanceOfReply, ...losses.map((loss) => futileLosses / loss));
+  const chanceOfMishap = Math.min(...losses, lowestChanceOfLateReply(latencies, timing.finalizeWait));
+  const resends = Math.max(futileRandomResends / chanceOfReply, futileMishaps / chanceOfMishap);
   return Math.max(minMs, resends * resendMs);
+}
+
+/** A lower bound for the chance that a round trip outlasts `waitMs`, on the links where it can. Returns 1 if none can. */
+function lowestChanceOfLateReply(latencies: readonly Latency[], waitMs: number): number {
+  let lowest = 1;
+  for (const there of latencies) {
+    for (const back of latencies) {
+      const excessMs = there.max + back.max - waitMs;
+      if (excessMs <= 0) continue;
+      // Both latencies must be within `excessMs` of their maximum. At least half of those pairs are late.
+      const chanceNearMax = ({ min, max }: Latency) => Math.min(1, excessMs / (max - min + 1));
+      lowest = Math.min(lowest, (chanceNearMax(there) * chanceNearMax(back)) / 2);
+    }
+  }
+  return lowest;
 }
 
 function createLivelockDetector({ cluster, nodes, network, connections }: SimulatedEnsemble): LivelockDetector {

@@ -84,7 +84,8 @@ export class LivelockDetector {
   /** Call it after a server has given up on its leader. In a livelock, returns the ms between repetitions. */
   check(now: number): number | undefined {
     this.#firstCheckMs ??= now;
-    if (this.#nodes[0]?.members && this.#checks++ === maxUnevenChecks) {
+    const hasOwnLists = this.#nodes[0]?.members !== undefined;
+    if (hasOwnLists && this.#checks++ === maxUnevenChecks) {
       return Math.round((now - this.#firstCheckMs) / maxUnevenChecks);
     }
     const { isRandom, minMs } = this.#conditions;
@@ -98,6 +99,8 @@ export class LivelockDetector {
       const state = `${text} ${this.#timers(now)}`;
       const ofAll = this.#countEvenReturn(state, clocks, now);
       if (ofAll.times >= minRepeats) return ofAll.interval;
+      // Differing member lists wait for `maxUnevenChecks`, because a scenario must keep its trace.
+      if (hasOwnLists) return undefined;
       const voterClocks = clocks.filter(({ isOfVoter }) => isOfVoter);
       const ofVoters = this.#countEvenReturn(`voters ${state}`, voterClocks, now);
       if (ofVoters.times >= minVoterRepeats) return ofVoters.interval;

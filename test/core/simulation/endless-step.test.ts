@@ -61,6 +61,27 @@ describe("a server that hears the leader, but cannot reach it", () => {
     expect(events).toContainEqual(expect.objectContaining({ type: "decide", sid: 2, leader: 3 }));
   });
 
+  // The times are those of release 1.6.0, which waited up to the limit of events.
+  test.each([
+    [{ latency: [1, 101], seed: 1 }, 116_118_640],
+    [{ latency: [1, 110], seed: 12 }, 12_806_775],
+    [{ latency: [50, 102], seed: 5 }, 27_012_176],
+  ])("leaves the cycle when a rare reply comes after finalizeWait: %j", async (network, t) => {
+    expect(await findEnding({ ...oneWay, network })).toEqual({ type: "settled", t, leader: 3 });
+  });
+
+  test("does not wait for a late reply if the slowest one is just in time", async () => {
+    const ending = await findEnding({ ...oneWay, network: { latency: [1, 100], seed: 1 } });
+    expect(ending.repeats).toBe(60_000);
+    expect(ending.t).toBeLessThan(86_400_000);
+  });
+
+  test("is not named together with a paused server", async () => {
+    const steps = [{ fail: [4] }, { restart: [4], for: 1 }, { pause: [4] }, ...oneWay.steps];
+    const out = await print("simulate", { ...oneWay, servers: 4, observers: [4], steps });
+    expect(out).toContain("and S2 never decides on a leader.");
+  });
+
   test("does not wait for a link that loses everything", async () => {
     const network = { slow: [{ from: 2, to: 3, loss: 1 }] };
     expect(await findEnding({ ...oneWay, network })).toMatchObject({ leader: 3, repeats: 60_000 });
@@ -73,6 +94,12 @@ test("an observer does not hide a livelock of the voters, or change its period",
   expect(await print("simulate", watched)).toMatch(
     /^There is no leader\..* Step 4 .* This repeats forever, every 20\.2 s: S2 follows S4, loses that leader/,
   );
+});
+
+test("a livelock with differing member lists and an observer ends at the same time as in release 1.6.0", async () => {
+  const servers = [1, 2, 3, { sid: 4, members: [1, 3, 4, 5] }, { sid: 5, role: "observer" }];
+  const ending = await findEnding({ servers, leader: 1, steps: [{ fail: [2, 3] }] });
+  expect(ending).toMatchObject({ t: 4_103_206, leader: null, repeats: expect.any(Number) });
 });
 
 describe.each([
