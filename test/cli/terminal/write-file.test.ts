@@ -16,12 +16,12 @@ function save(file: string, text: string): void {
   output.commit();
 }
 
-test("a relative link in a linked folder starts from the real folder", () => {
+test.each(["link/out", "link/../b/out"])("the relative link %s starts from its real folder", (file) => {
   const folder = createFolder();
   fs.mkdirSync(join(folder, "a/b"), { recursive: true });
   fs.symlinkSync("a/b", join(folder, "link"));
   fs.symlinkSync("../run", join(folder, "a/b/out"));
-  save(join(folder, "link/out"), "table");
+  save(`${folder}/${file}`, "table");
   expect(fs.readFileSync(join(folder, "a/run"), "utf8")).toBe("table");
 });
 
