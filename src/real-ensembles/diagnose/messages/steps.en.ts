@@ -44,7 +44,7 @@ export function restartEach(text: string): Step {
 
 export const afterChange: Readonly<Record<Restart, (names: Names, sids: readonly number[]) => Advice>> = {
   tune: () => " A new setting needs a restart.",
-  "tune-container": () => " A new setting needs a new container.",
+  "tune-container": () => " A new setting needs a new container, which keeps only the data on volumes.",
   start: (names, sids) => advice`\nAfter the change, ${startAgain(names, sids)}.`,
   restart: () => advice`\nAfter a change, ${restartInTurn("restart the changed servers")}.`,
   recreate: () =>

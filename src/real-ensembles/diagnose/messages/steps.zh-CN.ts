@@ -23,7 +23,7 @@ export function startOrCheckLog(names: Names, sids: readonly number[], { mayBeRe
 
 export const afterChange: typeof englishAfterChange = {
   tune: () => "新的设置要重启后才生效。",
-  "tune-container": () => "新的设置要换用新容器才生效。",
+  "tune-container": () => "新的设置要换用新容器才生效，而新容器只保留数据卷上的数据。",
   start: (names, sids) => advice`\n修改后，${start(names, sids, `重新启动${names.affected(sids).trimEnd()}`)}。`,
   restart: () => "\n修改后，逐台重启改动过的服务器。",
   recreate: () => "\n修改后，逐个重建改动过的容器，并保留数据卷。",

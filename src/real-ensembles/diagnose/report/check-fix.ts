@@ -31,15 +31,23 @@ export function findPrecondition(
 }
 
 /** A numbered list gets each caution once. The next list gets it again, because the reader may follow only that one. */
-export function addCautions(lines: readonly FixLine[], situation: Situation, messages: DiagnoseMessages, names: Names) {
+export function addCautions(
+  lines: readonly FixLine[],
+  cautionFor: (steps: readonly Step[]) => string | undefined,
+  space: string,
+): FixLine[] {
   const given = new Set<string>();
-  return lines.map((line): FixLine => {
+  return lines.map((line) => {
     if (line.step === 1) given.clear();
-    const caution = findCaution(line.orders, situation, messages, names);
+    const caution = cautionFor(line.orders);
     if (caution === undefined || given.has(caution)) return line;
     given.add(caution);
-    return { ...line, text: `${caution}${messages.space}${line.text}` };
+    return { ...line, text: `${caution}${space}${line.text}` };
   });
+}
+
+export function stopsServer(steps: readonly Step[], { running }: Situation): boolean {
+  return steps.some(({ action, target }) => action !== "start" || includesAny(running, target));
 }
 
 export function findCaution(

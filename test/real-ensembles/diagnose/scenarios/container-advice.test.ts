@@ -1,7 +1,10 @@
 import { describe, expect, test } from "vitest";
 import { importDescription } from "../../../../src/core/importers/choose-importer.ts";
+import { unknownSituation } from "../../../../src/real-ensembles/diagnose/report/check-fix.ts";
+import { describeFinding } from "../../../../src/real-ensembles/diagnose/report/describe-finding.ts";
 import { buildDiagnosisBlocks } from "../../../../src/real-ensembles/diagnose/report/render-report.ts";
 import { diagnoseMessagesOf } from "../../../../src/real-ensembles/diagnose/report/translations.ts";
+import { samples } from "../support/samples.ts";
 import { diagnoseFiles, type Files } from "../support/test-rule.ts";
 
 async function report(files: Files, language: "en" | "zh-CN" = "en"): Promise<string> {
@@ -64,8 +67,19 @@ const podLog = (host: string) =>
 describe("a fix for containers", () => {
   test("saves the data, and replaces one workload at a time", async () => {
     const text = await report(ensemble({ image: "zookeeper:3.5.6" }));
-    expect(text).toMatch(/Back up any data that is not on a volume.*recreate.*to rejoin.*one workload at a time/s);
+    expect(text).toMatch(
+      /Back up any data that is not on a volume.*recreate.*to rejoin.*one workload at a time, and stop its old pod/s,
+    );
     expect(text).not.toContain("kubectl apply");
+  });
+
+  test("saves a pod's data in each list of steps that stops it, because the reader may follow only one", () => {
+    const messages = diagnoseMessagesOf("en");
+    const context = { manifests: "workloads", situation: { ...unknownSituation, running: sids } } as const;
+    const lists = samples.flatMap((finding) => describeFinding(finding, messages, context).fix.split(/\n(?=1\. )/));
+    const stopping = lists.filter((list) => /^\d\. .*\b(?:stop all servers|(?:Stop|Restart) S1)/m.test(list));
+    expect(stopping.length).toBeGreaterThan(10);
+    expect(stopping.filter((list) => !list.includes(messages.checks.newContainer))).toEqual([]);
   });
 
   test("names no command that could replace several Compose services", async () => {
