@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { readFirewalls } from "../../../../src/real-ensembles/diagnose/evidence/hosts/firewalls.ts";
 import { Document } from "../../../../src/real-ensembles/diagnose/evidence/pasted-text/document.ts";
+import { diagnoseFiles } from "../support/test-rule.ts";
 
 const status = (host: string, rules: string) =>
   `root@${host}:~# ufw status\nStatus: active\n\nTo  Action  From\n--  ------  ----\n${rules}\n`;
@@ -53,4 +54,16 @@ test.each([
 test("the rules of the next host do not count", () => {
   const text = status("zk1", "22/tcp  ALLOW  Anywhere") + status("zk2", "2888/tcp  ALLOW  Anywhere");
   expect(isQuorumPortOpen(text)).toEqual([false, true]);
+});
+
+test.each([
+  ["2888,3888/tcp on eth0  ALLOW  Anywhere", "unreachable"],
+  ["Anywhere  ALLOW  10.0.0.0/24", "unreachable"],
+  ["ZooKeeper  ALLOW  Anywhere", "unreachable"],
+  ["OpenSSH  ALLOW  Anywhere", "firewalled"],
+])("with %j, a timeout is reported as %s", async (rules, kind) => {
+  const timeoutAt = (minute: number) =>
+    `2026-03-02 10:0${minute}:01,100 [myid:1] - WARN  [main:QuorumCnxManager@401] - Cannot open channel to 2 at election address zk2/10.0.0.2:3888\njava.net.SocketTimeoutException: connect timed out\n`;
+  const files = { "zk1.log": [1, 2, 3].map(timeoutAt).join(""), "ufw.txt": status("zk2", rules) };
+  expect((await diagnoseFiles(files)).findings).toMatchObject([{ kind }]);
 });

@@ -64,7 +64,9 @@ function checkFirewall(wall: Firewall, facts: Facts): Blocked | undefined {
   if (!wall.isOn || (!isFixedByStopping && (wall.isGuessed || isHostServing(wall.host, sids, facts)))) return undefined;
   const all = peerPorts(sids, facts);
   const ports = all.filter((port) => wall.isPortOpen(port) === false);
-  const isUnknown = all.every((port) => wall.isPortOpen(port) === undefined);
+  // ufw always shows its rules, so there an unknown port has a rule that may allow it.
+  const mayGuess = wall.by !== "ufw" || wall.wasStopped;
+  const isUnknown = mayGuess && all.every((port) => wall.isPortOpen(port) === undefined);
   const failing = listFailedConnections(facts.logs);
   const cannotReachLeader = facts.logs.flatMap(({ sid, roles }) => {
     const failed = roles.asFollower.failedFollows.get("unreachable");
