@@ -1,6 +1,11 @@
 import type { KubernetesWorkloads } from "../../../core/formats/containers/kubernetes-workloads.ts";
 
-export interface ManifestFile extends KubernetesWorkloads {
+export interface Workloads extends KubernetesWorkloads {
+  /** A kustomization in the same folder names the file, so an overlay in any folder may change its `replicas`. */
+  readonly isKustomized?: boolean;
+}
+
+export interface ManifestFile extends Workloads {
   readonly file: string;
   readonly lines: readonly string[];
 }

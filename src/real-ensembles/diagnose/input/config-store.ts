@@ -1,12 +1,11 @@
 import type { DefinedContainer } from "../../../core/formats/containers/docker-commands.ts";
 import { selectCertainSettings, type Unevaluated } from "../../../core/formats/containers/entrypoint.ts";
-import type { KubernetesWorkloads } from "../../../core/formats/containers/kubernetes-workloads.ts";
 import { isWildcard } from "../../../core/formats/hosts.ts";
 import { splitLines } from "../../../core/text/line-and-column.ts";
 import type { LogRecord } from "../../logs/records.ts";
 import { type Container, containerOf } from "../evidence/containers.ts";
 import { type DataFile, type EpochFile, type MyidFile, readEpochFile, readMyidFile } from "../evidence/data-dir.ts";
-import type { ManifestFile } from "../evidence/manifests.ts";
+import type { ManifestFile, Workloads } from "../evidence/manifests.ts";
 import type { EmbeddedFile } from "../evidence/pasted-text/embedded-files.ts";
 import {
   type ConfigFile,
@@ -73,7 +72,7 @@ export class ConfigStore {
   }
 
   /** The settings of each StatefulSet are also stored as if they were a zoo.cfg. */
-  addKubernetesWorkloads(file: string, text: string, objects: KubernetesWorkloads): void {
+  addKubernetesWorkloads(file: string, text: string, objects: Workloads): void {
     this.objects.push({ ...objects, file, lines: splitLines(text) });
     if (this.configs.some(({ origin, file: other }) => (origin ?? other) === file)) return;
     for (const { name, settings } of objects.sets.filter((set) => set.settings.length > 0)) {

@@ -170,3 +170,15 @@ test("a finding that quotes a manifest on one line hides its passwords", async (
   expect(found).toContain("ZOO_CLIENT_PASSWORD");
   expect(found).not.toContain("hunter2");
 });
+
+test.each([
+  ["YAML", onePod],
+  ["JSON", JSON.stringify(parse(onePod))],
+])("the replicas in %s that Kustomize uses are not the number of pods", async (_, text) => {
+  const files = { "base/zk.yaml": text, "base/kustomization.yaml": "resources:\n- ./zk.yaml\n" };
+  expect(await findRootCauses(files)).toEqual([]);
+  const scaledDown = [{ kind: "scaled-down" }];
+  expect(await findRootCauses({ "sets.txt": statefulSetList("0/1"), ...files })).toMatchObject(scaledDown);
+  const unrelated = { ...files, "base/kustomization.yaml": "resources: [other-zk.yaml]\n" };
+  expect(await findRootCauses(unrelated)).toMatchObject(scaledDown);
+});
