@@ -43,10 +43,9 @@ S3 has been missing since 09:53:45. Earlier, the ensemble had 1 outage.
   Cause: S3 stopped.
   09:53:45  Leader S3 stops. (leader-crash/zookeeper-1.log:420)
   09:53:45  S5 leads, and serves clients. (leader-crash/zookeeper-5.log:249)
-  Check systemd, Kubernetes or the kernel's log: S3 stopped without a known
-  error.
+  Check systemd, Kubernetes or the kernel's log for why S3 stopped.
 
-Since 09:53:45: S3 serves no clients. This lasts until the end of the logs.
+Since 09:53:45: S3 serves no clients.
   Cause: the same as above.
 
 Checked 5 logs of 5 servers and 5 configurations (4 elections).

@@ -78,7 +78,7 @@ export const incidentMessages = {
   },
   lasting: ({ kind, sids }: Incident, from: string, names: Names) => {
     const what = kind === "outage" ? "No client can write" : `${names.subject(sids)} serves no clients`;
-    return `Since ${from}: ${what}. This lasts until the end of the logs.`;
+    return `Since ${from}: ${what}.`;
   },
   cause: (incident: Incident, names: Names) => `Cause: ${describeCause(incident, names)}`,
   sameCause: "Cause: the same as above.",
@@ -86,7 +86,7 @@ export const incidentMessages = {
   event: (event: IncidentEvent, names: Names) =>
     `${describeEvent(event, names)}${event.count > 1 ? ` This happens ${event.count} times.` : ""}`,
   unexplainedStops: (sids: readonly number[], names: Names) =>
-    `Check systemd, Kubernetes or the kernel's log: ${names.of(sids)} stopped without a known error.`,
+    `Check systemd, Kubernetes or the kernel's log for why ${names.of(sids)} stopped.`,
   omitted: (outages: number, absences: number, longestMs: number) =>
     `Not shown: ${countIncidents(outages, absences)}, of up to ${duration(longestMs)}. Use --json to list them.`,
   clock: (sid: number, names: Names) =>

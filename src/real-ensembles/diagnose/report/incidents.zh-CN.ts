@@ -71,14 +71,13 @@ export const incidentMessages: typeof english = {
   },
   lasting: ({ kind, sids }, from, names) => {
     const what = kind === "outage" ? "所有客户端都无法写入" : `${names.subject(sids)}没有提供服务`;
-    return `自 ${from} 起：${what}，直到日志结束仍未恢复。`;
+    return `自 ${from} 起：${what}。`;
   },
   cause: (incident, names) => `原因：${describeCause(incident, names)}`,
   sameCause: "原因：同上。",
   hadTooFew: "剩下的服务器不足以过半。",
   event: (event, names) => `${describeEvent(event, names)}${event.count > 1 ? `共发生 ${event.count} 次。` : ""}`,
-  unexplainedStops: (sids, names) =>
-    `请查看当时 systemd、Kubernetes 或内核的日志：${names.subject(sids)}停止之前没有已知的错误。`,
+  unexplainedStops: (sids, names) => `请到 systemd、Kubernetes 或内核的日志中查找${names.affected(sids)}停止的原因。`,
   omitted: (outages, absences, longestMs) =>
     `另有 ${countIncidents(outages, absences)}没有列出，最长 ${duration(longestMs)}。用 --json 可以列出全部。`,
   clock: (sid, names) => `各服务器的时钟不一致。各次中断的时间以 ${names.subject([sid])}的时钟为准。`,

@@ -161,7 +161,7 @@ describe("a wrong id", () => {
     expect(incidents).toMatchObject([{ kind: "absence", sids: [1] }]);
     const report = await reportOf(logs);
     expect(report).toContain(`Resolved: ${english}`);
-    expect(report).not.toContain("without a known error");
+    expect(report).not.toContain("Check systemd");
     expect(await reportOf(logs, "zh-CN")).toContain(chinese);
   });
 

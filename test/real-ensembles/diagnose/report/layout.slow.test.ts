@@ -129,7 +129,7 @@ describe("the report says each thing once", () => {
     const text = squeeze(await reportOn("05-term-leader"));
     expect(text.match(/Leader S\d stops/g)).toEqual(["Leader S2 stops", "Leader S3 stops"]);
     expect(text.match(/Check systemd/g)).toHaveLength(1);
-    expect(text).toContain("S2 and S3 stopped without a known error");
+    expect(text).toContain("for why S2 and S3 stopped");
   });
 
   test("a server that exits because its election port is in use has a known error", async () => {
@@ -141,7 +141,7 @@ describe("the report says each thing once", () => {
     const returns = [starts(600, 2), ...follows(601, 2, 3)];
     const text = squeeze(await reportOnFiles(ensemble({ 2: [...fails, ...returns], 3: [broken(59, 2, 3)] })));
     expect(text).toMatch(/S2 stops\..*S2 cannot listen on its election port/);
-    expect(text).not.toContain("without a known error");
+    expect(text).not.toContain("Check systemd");
   });
 });
 
