@@ -277,15 +277,9 @@ export function findOwnServerLine(
   config: ConfigFile,
   myids: readonly MyidFile[],
   configs: readonly ConfigFile[],
-): Evidence | undefined {
+): ConfigServer | undefined {
   const owner = findConfigOwner(config, myids, configs);
-  return owner === undefined ? undefined : config.servers.get(owner)?.evidence;
-}
-
-export function isOwnWildcard(config: ConfigFile, myids: readonly MyidFile[], configs: readonly ConfigFile[]): boolean {
-  const owner = findConfigOwner(config, myids, configs);
-  const own = owner === undefined ? undefined : config.servers.get(owner);
-  return own?.endpoints.every(({ host }) => isWildcard(host)) ?? false;
+  return owner === undefined ? undefined : config.servers.get(owner);
 }
 
 export interface NamedText {

@@ -1,5 +1,6 @@
 import { isLoopback, isWildcard } from "../../../core/formats/hosts.ts";
 import { groupBy } from "../../../core/trace/lists.ts";
+import { isSameHost } from "../../logs/sid-from-name.ts";
 import type { MyidFile } from "../evidence/data-dir.ts";
 import type { TailBuffer } from "../evidence/server-log/tail-buffer.ts";
 import { type ConfigFile, folderOf, myidBelongsToConfig } from "../evidence/zoo-cfg.ts";
@@ -94,9 +95,7 @@ function groupBySharedHosts(configs: readonly ConfigFile[]): ConfigFile[][] {
   let groups: { hosts: Set<string>; members: Set<ConfigFile> }[] = [];
   for (const config of configs) {
     const own = identifyingHosts(config);
-    const related = groups.filter(({ hosts }) =>
-      [...hosts].some((host) => own.some((one) => mayBeSameHost(one, host))),
-    );
+    const related = groups.filter(({ hosts }) => [...hosts].some((host) => own.some((one) => isSameHost(one, host))));
     const [group = { hosts: new Set<string>(), members: new Set<ConfigFile>() }, ...joined] = related;
     for (const host of [...own, ...joined.flatMap(({ hosts }) => [...hosts])]) group.hosts.add(host);
     for (const member of [config, ...joined.flatMap(({ members }) => [...members])]) group.members.add(member);
@@ -110,11 +109,6 @@ function identifyingHosts(config: ConfigFile): string[] {
   const hosts = listedHosts(config).map((host) => (isLoopback(host) ? "localhost" : host));
   if (!container?.name) return hosts;
   return [container.name.toLowerCase(), ...hosts.filter((host) => host !== "localhost" || servers.size > 1)];
-}
-
-/** Looser than `normalizeHost`, because lists with `zk1` and `zk1.example.com` probably describe one ensemble. */
-function mayBeSameHost(one: string, other: string): boolean {
-  return one === other || one.startsWith(`${other}.`) || other.startsWith(`${one}.`);
 }
 
 /**

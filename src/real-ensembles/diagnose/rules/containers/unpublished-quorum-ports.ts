@@ -1,7 +1,7 @@
 import { groupBy, sortUnique } from "../../../../core/trace/lists.ts";
 import { findHostAddressBindings } from "../../analysis/config-checks.ts";
 import type { Rule } from "../../engine/rule.ts";
-import { findConfigOwner } from "../../evidence/zoo-cfg.ts";
+import { findOwnServerLine } from "../../evidence/zoo-cfg.ts";
 import { type Facts, findingFromFiles } from "../../facts/facts.ts";
 import { peerPorts, serversOnHost, unidentifiedHosts } from "../../facts/hosts.ts";
 import { listFailedConnections } from "../../facts/logs.ts";
@@ -46,9 +46,8 @@ function findInDeploymentFiles({ configs, myids }: Facts): FindingOf<"unpublishe
   const bindsHostAddress = (id: number) => bound.some(({ sid }) => sid === id);
   const closed = configs.flatMap((config) => {
     const { published } = config;
-    const owner = findConfigOwner(config, myids, configs);
-    const own = owner === undefined ? undefined : config.servers.get(owner);
-    const others = [...config.servers.values()].filter(({ id }) => id !== owner);
+    const own = findOwnServerLine(config, myids, configs);
+    const others = [...config.servers.values()].filter(({ id }) => id !== own?.id);
     const arePeersRemote =
       others.length > 0 && others.every(({ endpoints }) => endpoints.every(({ host }) => isRemoteHost(host)));
     if (!published || !own || !arePeersRemote) return [];

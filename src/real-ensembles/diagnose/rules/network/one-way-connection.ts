@@ -10,8 +10,15 @@ import { findSilentPeers } from "../../analysis/silent-peers.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { type Facts, findingsOf } from "../../facts/facts.ts";
 import { heardSince } from "../../facts/history.ts";
-import type { Finding } from "../../model/finding.ts";
-import { durationMs, type FindingOf, includesAll, isAmong, peersOf, sidsAndPeers } from "../../model/finding.ts";
+import {
+  durationMs,
+  type Finding,
+  type FindingOf,
+  includesAll,
+  isAmong,
+  peersOf,
+  sidsAndPeers,
+} from "../../model/finding.ts";
 
 export const oneWayRule: Rule<"one-way"> = {
   kind: "one-way",

@@ -1,3 +1,4 @@
+import { isWildcard } from "../../../../core/formats/hosts.ts";
 import { groupBy, sidsOf, sortUnique } from "../../../../core/trace/lists.ts";
 import { hasWrongAddressFor, isAcrossPartition, leaderLossErrors } from "../../analysis/causes.ts";
 import { commonLeaderOf } from "../../analysis/lost-leader.ts";
@@ -5,7 +6,7 @@ import type { Rule } from "../../engine/rule.ts";
 import type { FailureCount } from "../../evidence/server-log/failure-counts.ts";
 import { isFragment, type ServerLog } from "../../evidence/server-log/summary.ts";
 import type { ZxidTracker } from "../../evidence/server-log/zxid-tracker.ts";
-import { findOwnServerLine, isOwnWildcard } from "../../evidence/zoo-cfg.ts";
+import { findOwnServerLine } from "../../evidence/zoo-cfg.ts";
 import { type Facts, findingFromLogs, singleOccurrence } from "../../facts/facts.ts";
 import { loggedOnSince } from "../../facts/history.ts";
 import { serversListedOnHost, serversOnHost } from "../../facts/hosts.ts";
@@ -219,7 +220,8 @@ function findFailedFollows(facts: Facts): FindingOf<"cannot-follow">[] {
     const leader =
       called !== undefined && others.length === 0 ? called : (commonLeaderOf(group) ?? onlyLeader(logs, sids));
     const seen = group.map((one) => one.seen);
-    const wildcards = configs.filter((config) => isOwnWildcard(config, myids, configs));
+    const ownLines = configs.flatMap((config) => findOwnServerLine(config, myids, configs) ?? []);
+    const wildcards = ownLines.filter(({ endpoints }) => endpoints.every(({ host }) => isWildcard(host)));
     const tried = tallies.of("leader-refused").filter(({ sid }) => sids.includes(sid));
     const address = leaderAddress(cause, reason, sought ?? findLeaderAddress(leader, tried, logs));
     const other = cause === "unreachable" ? findAlternativeAddress(address, sids, facts) : undefined;
@@ -236,8 +238,7 @@ function findFailedFollows(facts: Facts): FindingOf<"cannot-follow">[] {
       reason: /^Exception when /.test(reason) ? "" : exceptionMessageOf(reason),
     });
     // A `server.N` line with 0.0.0.0 is the likely reason why the follower has no address for its leader.
-    const lines =
-      cause === "no-address" ? wildcards.flatMap((config) => findOwnServerLine(config, myids, configs) ?? []) : [];
+    const lines = cause === "no-address" ? wildcards.map(({ evidence }) => evidence) : [];
     return { ...finding, evidence: [...finding.evidence, ...lines].slice(0, 4) };
   });
 }
