@@ -1,9 +1,13 @@
 import { describe, expect, test } from "vitest";
 import { importDescription } from "../../../../src/core/importers/choose-importer.ts";
+import { revealOutage } from "../../../../src/real-ensembles/diagnose/engine/causes.ts";
 import { unknownSituation } from "../../../../src/real-ensembles/diagnose/report/check-fix.ts";
 import { describeFinding } from "../../../../src/real-ensembles/diagnose/report/describe-finding.ts";
 import { buildDiagnosisBlocks } from "../../../../src/real-ensembles/diagnose/report/render-report.ts";
 import { diagnoseMessagesOf } from "../../../../src/real-ensembles/diagnose/report/translations.ts";
+import { rules } from "../../../../src/real-ensembles/diagnose/rules/index.ts";
+import { Servers } from "../../../../src/real-ensembles/logs/servers/servers.ts";
+import { withEachDataAdvice } from "../support/check-finding.ts";
 import { samples } from "../support/samples.ts";
 import { diagnoseFiles, type Files } from "../support/test-rule.ts";
 
@@ -65,8 +69,8 @@ const podLog = (host: string) =>
   sids.map((minute) => failedConnection(minute, host, `UnknownHostException: ${host}`)).join("");
 
 describe("a fix for containers", () => {
-  test("saves the data, and replaces one workload at a time", async () => {
-    const text = await report(ensemble({ image: "zookeeper:3.5.6" }));
+  test.each(["Deployment", "StatefulSet"])("saves the data, and replaces one %s at a time", async (kind) => {
+    const text = await report(ensemble({ kind, image: "zookeeper:3.5.6" }));
     expect(text).toMatch(
       /Back up any data that is not on a volume.*recreate.*to rejoin.*one workload at a time, and stop its old pod/s,
     );
@@ -76,7 +80,9 @@ describe("a fix for containers", () => {
   test("saves a pod's data in each list of steps that stops it, because the reader may follow only one", () => {
     const messages = diagnoseMessagesOf("en");
     const context = { manifests: "workloads", situation: { ...unknownSituation, running: sids } } as const;
-    const lists = samples.flatMap((finding) => describeFinding(finding, messages, context).fix.split(/\n(?=1\. )/));
+    const lists = samples
+      .flatMap(withEachDataAdvice)
+      .flatMap((finding) => describeFinding(finding, messages, context).fix.split(/\n(?=1\. )/));
     const stopping = lists.filter((list) => /^\d\. .*\b(?:stop all servers|(?:Stop|Restart) S1)/m.test(list));
     expect(stopping.length).toBeGreaterThan(10);
     expect(stopping.filter((list) => !list.includes(messages.checks.newContainer))).toEqual([]);
@@ -194,6 +200,14 @@ describe("that no server serves", () => {
 
   test("is not hidden by a warning", async () => {
     expect(await problemsIn(files)).toEqual(["error not-serving", "warning unreachable"]);
+  });
+
+  test("is not claimed while a server leads", () => {
+    const linked = { causes: [], explained: samples.filter(({ kind }) => kind === "not-serving").slice(0, 1) };
+    const causesWith = (leader: number | null) =>
+      revealOutage(linked, () => true, { leader, servers: new Servers() }, rules).causes;
+    expect(causesWith(null)).toHaveLength(1);
+    expect(causesWith(3)).toEqual([]);
   });
 
   test("is explained by an error", async () => {
