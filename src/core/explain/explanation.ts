@@ -79,6 +79,8 @@ export interface Part {
   readonly at?: string;
   /** The length of one cycle in ms, if the events of this scenario step repeat forever. */
   readonly repeats?: number;
+  /** True if clients send writes in this scenario step, and no leader accepts any of them. */
+  readonly refused?: true;
   /** The servers with their roles during this election. Present only if the member list changes later. */
   readonly servers?: readonly TraceServer[];
   /** The servers that are DOWN at the end of this scenario step or election, in sid order. */

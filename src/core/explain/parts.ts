@@ -20,6 +20,7 @@ import type {
   VoteEvent,
 } from "../trace/format/events.ts";
 import { groupBy, minOf, sidsOf, sortUnique } from "../trace/lists.ts";
+import { showsRefusal } from "../writes/refusals.ts";
 import { countBeforeLine, type EventIndex, lastBeforeLine } from "./event-index.ts";
 import type { Fact, JoinedFact, Part, ShortFact } from "./explanation.ts";
 import type { TransactionReport } from "./transaction-tracker.ts";
@@ -64,6 +65,10 @@ export function buildPart(section: Section, index: number, traceContext: PartCon
     repeats !== undefined && section.looking.some((event) => abandonsLeaderAfter(event, end - repeats));
   const isExplained = repeatsElection || facts.some(({ kind }) => kind === "too-few");
   const stuck = isExplained ? [] : findStuckAfter(section, sections, header);
+  const isRefused = showsRefusal(step, {
+    hasProposal: section.written.some(({ type }) => type === "propose"),
+    isComplete: next !== undefined || traceContext.elections.result !== undefined,
+  });
   const { servers } = section.cluster;
   const hasOtherMembers = !haveSameRoles(servers, traceContext.elections.header.cluster.servers);
   return {
@@ -73,6 +78,7 @@ export function buildPart(section: Section, index: number, traceContext: PartCon
     end,
     ...(at !== undefined && { at }),
     ...(repeats !== undefined && { repeats }),
+    ...(isRefused && { refused: true }),
     ...(hasOtherMembers && { servers: servers.toSorted((a, b) => a.sid - b.sid) }),
     down: sortUnique(down),
     ...(stuck.length > 0 && { stuck }),

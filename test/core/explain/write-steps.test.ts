@@ -83,6 +83,13 @@ test("--full says that a write via a server is refused, but only if no leader pr
   expect(accepted).not.toContain("refused");
 });
 
+test.each([
+  ["the leader", underS1({ fail: [5] }, { write: 1, for: 0 }, via(5))],
+  ["a new leader", underS1({ fail: [5] }, { write: { n: 1, reach: [2] } }, { fail: [1], for: 1 }, via(5))],
+])("--full tells a refusal first, although %s commits an earlier write in that step", async (_, scenario) => {
+  expect(await explain(scenario, "--full")).toMatch(/1 write via S5 is refused\..* commits /);
+});
+
 test.each([[[]], [["--full"]]])("a trace that is cut before a proposal shows no refusal, with %j", async (options) => {
   const files = { "run.json": JSON.stringify(underS1(via(2))) };
   const [header, step] = (await run(["simulate", "run.json", "--json"], { files })).out.split("\n");

@@ -28,10 +28,10 @@ export function checkFullText(explanation: Explanation, raw: RawTrace): string[]
 }
 
 function checkRefusal(text: string, { step }: Part, raw: RawTrace): Conditions {
-  if (!step || !/via S\d+ (is|are) refused|nothing is written/.test(text)) return {};
-  return {
-    "no leader proposed the writes": raw.all("propose").every(({ line }) => raw.stepAt(line) !== step.index + 1),
-  };
+  if (!step || !("write" in step.action)) return {};
+  const isCalledRefused = /via S\d+ (is|are) refused|nothing is written/.test(text);
+  const isProposed = raw.all("propose").some(({ line }) => raw.stepAt(line) === step.index + 1);
+  return { "the writes are called refused exactly if no leader proposed them": isCalledRefused !== isProposed };
 }
 
 function checkMembers(text: string, { facts }: Part, raw: RawTrace): Conditions {

@@ -24,10 +24,6 @@ export interface ExplainContext {
   readonly signs: Symbols;
 }
 
-export function isCut({ unknown }: Pick<Explanation, "unknown">): boolean {
-  return unknown.some(({ kind }) => kind === "cut");
-}
-
 export function formatVote(vote: Vote | null, { notation }: Pick<ExplainContext, "notation">): VoteText {
   return toRoundVoteText(vote, notation);
 }

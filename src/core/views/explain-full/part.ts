@@ -7,12 +7,11 @@ import type { Block } from "../../render/document.ts";
 import { observersOf } from "../../timeline/history.ts";
 import { isQuorum, supportOf } from "../../trace/cluster/quorum.ts";
 import { groupBy, sidsOf } from "../../trace/lists.ts";
-import { parseStep } from "../../trace/parse-step.ts";
 import { shortZxid } from "../../zxid.ts";
 import { describeDecidedRoles, spanOf } from "../decisions.ts";
 import { chooseVoteNotation, describeNotation } from "../notation.ts";
 import type { ExplanationEntry } from "./context.ts";
-import { type ExplainContext, factsOfKind, formatVote, isCut, voteKeyOf } from "./context.ts";
+import { type ExplainContext, factsOfKind, formatVote, voteKeyOf } from "./context.ts";
 import { describePhases } from "./phases.ts";
 import { hasOnlyJoins, renderRounds } from "./rounds.ts";
 import { describePartStart, findCrashesAfterDecision, firstDecisionTime } from "./start.ts";
@@ -98,6 +97,7 @@ function outcomeEntries(part: Part, facts: readonly Fact[], before: readonly Par
   const decided = factsOfKind(facts, "decided");
   const joined = factsOfKind(facts, "joined");
   const items: ExplanationEntry[] = [
+    ...describeRefusedWrite(part, context),
     ...describeWaits(facts, context),
     ...decisionTexts(decided, part, context),
     ...describeJoins(joined, context),
@@ -105,7 +105,6 @@ function outcomeEntries(part: Part, facts: readonly Fact[], before: readonly Par
     ...describeSnapshotVotes(facts, context),
     ...describePhases(part, facts, before, context),
     ...describeCommits(part, context),
-    ...describeRefusedWrite(part, context),
     ...describeTransactions(facts, before, context),
     ...describeMissingQuorum(part, facts, context),
     ...(part.repeats === undefined ? [] : [{ text: context.messages.repeats(part.repeats), kinds: [] }]),
@@ -233,12 +232,8 @@ function describeCommits({ facts }: Part, { messages, selection }: ExplainContex
   });
 }
 
-function describeRefusedWrite(part: Part, { messages, explanation }: ExplainContext): ExplanationEntry[] {
-  const { step, facts } = part;
-  if (!step || !parseStep(step.action).write) return [];
-  const isProposed = facts.some(({ kind }) => kind === "committed" || kind === "logged" || kind === "survived");
-  const mayBeProposedLater = isCut(explanation) && part === explanation.parts.at(-1);
-  if (isProposed || mayBeProposedLater) return [];
+function describeRefusedWrite({ step, refused }: Part, { messages }: ExplainContext): ExplanationEntry[] {
+  if (!step || !refused) return [];
   if (isWriteToLeader(step.action)) return [{ text: messages.nothingCommitted, kinds: [] }];
   const table = electionTableMessagesOf(messages.language);
   return [{ text: table.ends(table.refused(step.action, false)), kinds: [] }];

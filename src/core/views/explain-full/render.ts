@@ -9,7 +9,7 @@ import type { Symbols } from "../../render/style.ts";
 import { sanitize } from "../../text/strip-control-characters.ts";
 import { condenseThreshold } from "../../trace/cluster/servers.ts";
 import { groupBy, sidsOf, sortUnique } from "../../trace/lists.ts";
-import { type ExplanationSelection, isCut } from "./context.ts";
+import type { ExplanationSelection } from "./context.ts";
 import type { ExplainMessages } from "./messages.en.ts";
 import * as en from "./messages.en.ts";
 import * as zh from "./messages.zh-CN.ts";
@@ -66,6 +66,10 @@ export function renderHeadline({ answer, unknown, parts }: Explanation, explainM
   if (answer.kind !== "none" || answer.unseen) return describeAnswer(answer, explainMessages, parts);
   if (isCut({ unknown })) return explainMessages.nobodyAtCut;
   return answer.open ? explainMessages.open : describeAnswer(answer, explainMessages, parts);
+}
+
+function isCut({ unknown }: Pick<Explanation, "unknown">): boolean {
+  return unknown.some(({ kind }) => kind === "cut");
 }
 
 /** If the trace does not show how the election ended, no server is known to have lost. */
