@@ -19,6 +19,11 @@ async function explain(files: Logs, ...options: string[]): Promise<string> {
   return out.replace(/\s+/g, " ");
 }
 
+async function explainAll(files: Logs): Promise<string> {
+  const trace = await run(["trace", ...Object.keys(files), "--all", "--json"], { files });
+  return explain({ "trace.jsonl": trace.out }, "--full");
+}
+
 /** `leading` are the servers that are LEADING in the last row. */
 async function readTable(files: Logs) {
   const trace = await run(["trace", ...Object.keys(files), "--all", "--json"], { files });
@@ -74,6 +79,20 @@ describe("an election before a change of members", () => {
     expect(text).toContain("S1 and S2 report that S2 is the leader. The reports come from a quorum");
     expect(text).toContain("S3 votes for itself: (sid, zxid) = (3, 0).");
     expect(text).not.toMatch(/observ|do not come from a quorum/i);
+  });
+
+  test.each([
+    ["replaced", "S3 joins leader S4, because S2 and S4 report that S4 is the leader."],
+    ["shrunk", "S3 joins leader S2, because S1 and S2 report that S2 is the leader."],
+  ])("does not doubt a join by a list that the log of %s shows only at the next election", async (name, join) => {
+    const text = await explainAll(packedLog(`special-logs/${name}/zk3.log.gz`));
+    expect(text).toContain(`${join} The reports come from a quorum`);
+  });
+
+  test("omits a repeated vote, but not a return to an earlier one", async () => {
+    const text = await explainAll(packedLog("special-logs/shrunk/zk3.log.gz"));
+    expect(text).toContain("S2 votes for S3 (zxid 4:7). S2 votes for itself (zxid 4:7). S2 votes for S3 (zxid 4:7).");
+    expect(text).not.toContain("S1 votes for itself (zxid 4:7). S1 votes for itself");
   });
 
   test("has those members in the JSON, unlike the last election", async () => {

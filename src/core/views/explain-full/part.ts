@@ -100,7 +100,7 @@ function outcomeEntries(part: Part, facts: readonly Fact[], before: readonly Par
     ...describeRefusedWrite(part, context),
     ...describeWaits(facts, context),
     ...decisionTexts(decided, part, context),
-    ...describeJoins(joined, context),
+    ...describeJoins(joined, part, context),
     ...crashesAfter(part, facts, context),
     ...describeSnapshotVotes(facts, context),
     ...describePhases(part, facts, before, context),
@@ -201,11 +201,14 @@ function countedTexts(decided: readonly DecidedFact[], context: ExplainContext):
   });
 }
 
-function describeJoins(joined: readonly JoinedFact[], context: ExplainContext): ExplanationEntry[] {
-  const { explainMessages, cluster } = context;
+function describeJoins(joined: readonly JoinedFact[], part: Part, context: ExplainContext): ExplanationEntry[] {
+  const { explainMessages, explanation, cluster } = context;
+  // Logs may show a new member list only at the next election, although a joining server already uses it.
+  const nextPart = explanation.parts[part.number];
+  const nextCluster = { servers: nextPart?.servers ?? explanation.servers };
   return groupBy(joined, ({ leader, told }) => `${leader} ${told.join(" ")}`).map((group) => {
     const [{ leader, told }] = group;
-    const hasQuorum = isQuorum(supportOf(cluster, told));
+    const hasQuorum = isQuorum(supportOf(cluster, told)) || isQuorum(supportOf(nextCluster, told));
     const better = group.flatMap(({ sid, own, elected, wouldHaveWon }) =>
       own && elected && wouldHaveWon
         ? [explainMessages.wouldHaveWon(sid, formatVote(own, context), formatVote(elected, context))]

@@ -64,13 +64,19 @@ const castKinds: readonly Fact["kind"][] = ["initial-vote", "vote-changed", "ele
 
 const voteKinds: readonly Fact["kind"][] = ["vote-changed", "vote-lost", "election-joined", "agreed", "older-election"];
 
+/** A server can start again with the same vote, as when it learns of a newer member list. */
+function dropRepeatedVotes(facts: readonly Fact[], context: ExplainContext) {
+  const lastVotes = new Map<number, string>();
+  return factsOfKind(facts, "initial-vote").filter(({ sid, vote }) => {
+    const key = voteKeyOf(vote, context);
+    const isRepeated = lastVotes.get(sid) === key;
+    lastVotes.set(sid, key);
+    return !isRepeated;
+  });
+}
+
 function ownVotes(facts: readonly Fact[], context: ExplainContext): ExplanationEntry[] {
-  // A server can start again with the same vote, as when it learns of a newer member list.
-  const repetitions = groupBy(
-    factsOfKind(facts, "initial-vote"),
-    ({ sid, vote }) => `${sid} ${voteKeyOf(vote, context)}`,
-  );
-  const cast = repetitions.map(([first]) => first);
+  const cast = dropRepeatedVotes(facts, context);
   const votes = cast.filter(({ vote }) => vote.leader !== null);
   const observers = cast.filter(({ vote }) => vote.leader === null);
   const texts = votes.map(({ sid, vote }) => ({ sid, vote: formatVote(vote, context) })).sort((a, b) => a.sid - b.sid);
