@@ -111,9 +111,18 @@ describe("a table's headline", () => {
     expect(await explain(files)).toContain(both);
   });
 
-  test("does not say that a server leads whose state is unknown", async () => {
-    const table = await readTable(packedLog("incidents/2004-pause-follower/zk1/zookeeper.log.gz"));
-    expect(table).toMatchObject({ headline: "S2 is the last known leader.", leading: [] });
+  test("names a leader without a log that its follower loses and joins again, as explain does", async () => {
+    const files = packedLog("incidents/2004-pause-follower/zk1/zookeeper.log.gz");
+    const { headline, leading } = await readTable(files);
+    expect(headline).toMatch(/^S2 becomes .*the leader/);
+    expect(leading).toEqual(["S2"]);
+    expect(await explain(files)).toMatch(/^S2 leads/);
+  });
+
+  test("does not rest on a join to a leader that later stops unseen", async () => {
+    const { text, leading } = await readTable(packedLog("incidents/3170-power-cut/zk1/zookeeper.log.gz"));
+    expect(text).toMatch(/S1 stops +\| down +\| unknown/);
+    expect(leading).toEqual(["S3"]);
   });
 
   test("denies a leader only if the logs show that too few voters are up", async () => {
