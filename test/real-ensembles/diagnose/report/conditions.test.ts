@@ -43,6 +43,7 @@ const cases = [
     "Some container images keep an existing myid file",
     "保留已有的 myid 文件",
   ],
+  ["a rebuild in Compose needs volumes", "diagnose compose.yml", "has no data volume", "没有数据卷"],
   ["a rebuild needs one member list", "rules rebuild", "all servers list the same members", "所有服务器列出的成员"],
   [
     "a backup without epoch files needs 1000 more",
