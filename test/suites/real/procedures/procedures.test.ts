@@ -86,7 +86,9 @@ test("restarting a split leaves different znodes with equal counts, which the st
   expect(deployment.unsplit).toBeUndefined();
 
   // `diagnose` reports a split that has ended only if it lasted longer than this one.
-  const fix = procedures.saveAbandonedWrites(diagnoseMessagesOf("en").createNames([]), [1, 3]);
+  const fix = procedures.saveAbandonedWrites(diagnoseMessagesOf("en").createNames([]), [1, 2]);
+  // The worst source is on the side whose logs the steps print, because it lacks writes that those logs do not show.
+  deployment.chosen = 1;
   await performSteps(deployment, listSteps(wordAdvice(fix)));
   await expectRecovered(deployment, { survivors });
 });
