@@ -63,7 +63,9 @@ const ignoring = (...strangers: number[]) => {
 };
 
 test("a log with one unlisted server gets a rolling restart, after a comparison of the lists", async () => {
-  expect(await fixesOf(ignoring(4))).toEqual([expect.stringMatching(/more than one voting server.*the leader last/s)]);
+  expect(await fixesOf(ignoring(4))).toEqual([
+    expect.stringMatching(/replaced by another id.*more than one voting server.*the leader last/s),
+  ]);
 });
 
 test("a log with two unlisted servers gets the check for a split", async () => {
