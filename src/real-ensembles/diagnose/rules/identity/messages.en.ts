@@ -119,7 +119,7 @@ export const messages = {
       if (variable)
         return `The image creates the myid file from ${variable}, in the image's own data folder. However, the mounted zoo.cfg sets dataDir to a different folder. Set dataDir to the image's data folder (/data in the official image), and mount the volume there.`;
       if (swept)
-        return advice`If the server has never run, write its id into the file myid in its dataDir, and try again. Otherwise use a dataDir outside /tmp, because a cleanup of /tmp has probably removed myid, and perhaps the data:${moveDataDir(names, sids)}`;
+        return advice`On a new server, write its id into the file myid in its dataDir. Otherwise a cleanup of /tmp has probably removed myid, and perhaps the data:${moveDataDir(names, sids)}`;
       if (cut)
         return "In zoo.cfg, separate the folders in the dataDir path with / or \\\\. Java ignores a single backslash, so the server reads a different path.";
       return advice`Write the server's id into the file myid in its dataDir. If several servers have also lost their data folder (version-2), do not start those servers together. They could elect a leader that has no data.\nIf no data was lost, or the other servers have a leader, ${startAgain(names, sids)}.`;
