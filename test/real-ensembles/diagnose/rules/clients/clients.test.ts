@@ -77,25 +77,36 @@ describe("clients that are rejected throughout the log", () => {
     expect((await diagnoseTexts({ "zk2.log": fresh })).findings).toMatchObject([{ kind: "client-ahead", fresh: true }]);
   });
 
-  test.each([
-    ["with data", "compare", "0x5", false],
-    ["without data", "restore", "0x0", false],
-    ["with data, and rejects the client again", "restore", "0x2", true],
-  ])("if an emptied standalone server restarts %s, the advice is to %s", async (_, action, zxid, rejectsAgain) => {
-    const start = (time: number, snapshot: string) =>
-      logOf(
-        1,
-        [time, "Either no config or no quorum defined in config, running in standalone mode"],
-        [time + 1, `Snapshotting: ${snapshot} to /data/version-2/snapshot.${snapshot.slice(2)}`],
-      );
-    const refusal = (time: number) =>
-      logOf(1, [
-        time,
-        "Refusing session request for client /10.0.0.9:5000 as it has seen zxid 0x4 our last zxid is 0x0 client must try another server",
-      ]);
-    const log = start(0, "0x0") + refusal(2) + start(100, zxid) + (rejectsAgain ? refusal(110) : "");
-    const { findings } = await diagnoseTexts({ "zk1.log": log });
-    expect(findings.find(({ kind }) => kind === "client-ahead")).toMatchObject({ dataAdvice: { action } });
+  describe("by an emptied standalone server", () => {
+    const snapshot = (time: number, zxid: string): LogEntry => [
+      time,
+      `Snapshotting: ${zxid} to /data/version-2/snapshot.${zxid.slice(2)}`,
+    ];
+    const start = (time: number, zxid: string): LogEntry[] => [
+      [time, "Either no config or no quorum defined in config, running in standalone mode"],
+      snapshot(time + 1, zxid),
+    ];
+    const refusal = (time: number): LogEntry => [
+      time,
+      "Refusing session request for client /10.0.0.9:5000 as it has seen zxid 0x4 our last zxid is 0x0 client must try another server",
+    ];
+    const logWith = (later: LogEntry[]) => ({ "zk1.log": logOf(1, ...start(0, "0x0"), refusal(2), ...later) });
+
+    test.each([
+      ["compare", "it restarts with data", logWith(start(100, "0x5"))],
+      ["restore", "it restarts without data", logWith(start(100, "0x0"))],
+      ["restore", "it rejects them after a restart too", logWith([...start(100, "0x2"), refusal(110)])],
+      ["restore", "it writes a snapshot without a restart", logWith([snapshot(100, "0x5")])],
+      ["restore", "another server starts with data", { ...logWith([]), "zk2.log": logOf(2, ...start(100, "0x5")) }],
+    ])("lead to the advice to %s if %s", async (action, _, files) => {
+      const { findings } = await diagnoseTexts(files);
+      expect(findings.find(({ kind }) => kind === "client-ahead")).toMatchObject({ dataAdvice: { action } });
+    });
+
+    test("still lead to a backup after a restart, which may have restored nothing", async () => {
+      const { out } = await run(["diagnose", "zk1.log"], { files: logWith(start(100, "0x5")) });
+      expect(out.replace(/\s+/g, " ")).toContain("still missing, restore a backup: zk-elect rules rebuild");
+    });
   });
 
   test("show a standalone server by zxids of epoch 0 only if it has not joined an ensemble since", async () => {
