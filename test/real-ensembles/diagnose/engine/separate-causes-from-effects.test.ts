@@ -208,6 +208,7 @@ test("different ports in one configuration explain two leaders", async () => {
   // The followers of S3 have its writes too, so new folders for S3 alone would leave different znodes.
   expect(output).toMatch(/Fix: Stop the clients now\..* On every server, move the version-2 folders/);
   expect(output).not.toContain("empty dataDir");
+  expect(output).toContain("identical on all servers, including the ports. Do not start any server yet.");
   // With only two configurations that disagree, the program cannot know which one is right.
   const even = { "h2/zoo.cfg": files["h2/zoo.cfg"] ?? "", "h3/zoo.cfg": files["h3/zoo.cfg"] };
   const logs = { "h2/zk.log": files["h2/zk.log"], "h3/zk.log": files["h3/zk.log"] };
