@@ -347,7 +347,7 @@ describe("a part of a log, which may not name all servers", () => {
       .join("");
 
   test.each([
-    ["receives only its own vote", log(note(1, 1)), /The logs end before/],
+    ["receives only its own vote", log(note(1, 1)), /The logs do not show how the election ended/],
     [
       "leads",
       log(note(1, 1), "LEADING"),
@@ -357,7 +357,7 @@ describe("a part of a log, which may not name all servers", () => {
     [
       "times out while waiting for votes",
       log(note(1, 1), note(2, 2), note(1, 2), "Notification time out: 400 ms"),
-      /The logs end before/,
+      /The logs do not show how the election ended/,
     ],
   ])("gives no statement about a majority for a server that %s", async (_, stdin, answer) => {
     for (const options of [[], ["--full"], ["--brief"]]) {
