@@ -1,4 +1,5 @@
 import * as fs from "node:fs";
+import * as path from "node:path";
 
 /** Large, because the file type is detected from it. */
 const firstChunkBytes = 1 << 20;
@@ -34,6 +35,37 @@ export async function* readFileBytes(file: string): AsyncGenerator<Uint8Array> {
   } finally {
     if (handle) await handle.close();
     else fs.closeSync(fd);
+  }
+}
+
+/** A log is opened several times. If the server rotates it meanwhile, its name passes to another file. */
+export class RenameTracker {
+  readonly #inodes = new Map<string, bigint>();
+
+  /** The path of the file that had this name at the first call, or `file` itself if that file has left the folder. */
+  follow(file: string): string {
+    const current = inodeOf(file);
+    const first = this.#inodes.get(file) ?? current;
+    if (first !== undefined) this.#inodes.set(file, first);
+    if (first === current) return file;
+    return listSiblings(file).find((sibling) => inodeOf(sibling) === first) ?? file;
+  }
+}
+
+function inodeOf(file: string): bigint | undefined {
+  try {
+    return fs.statSync(file, { bigint: true }).ino;
+  } catch {
+    return undefined; // The error is reported when the file is read.
+  }
+}
+
+function listSiblings(file: string): string[] {
+  const folder = path.dirname(file);
+  try {
+    return fs.readdirSync(folder).map((name) => path.join(folder, name));
+  } catch {
+    return [];
   }
 }
 

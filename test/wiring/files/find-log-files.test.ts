@@ -1,11 +1,12 @@
 import { execFileSync } from "node:child_process";
-import { appendFileSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { appendFileSync, mkdirSync, mkdtempSync, renameSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { basename, join } from "node:path";
 import { gzipSync } from "node:zlib";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { createNodeIo } from "../../../src/cli/node/platform.ts";
 import { InputError } from "../../../src/core/errors/input-error.ts";
+import { decodeAllText } from "../../../src/real-ensembles/diagnose/input/peek.ts";
 import type { LogWarning } from "../../../src/real-ensembles/logs/records.ts";
 import { findLogs, openLog } from "../../../src/wiring/files/find-log-files.ts";
 import { isLogName } from "../../../src/wiring/files/recognize-log-files.ts";
@@ -138,6 +139,30 @@ describe("opening a log", () => {
     for await (const piece of openLog(file, io, (it) => warnings.push(it)).chunks) all.push(Buffer.from(piece));
     return { text: Buffer.concat(all).toString(), warnings };
   }
+
+  test("reads the same file again after it has grown and been rotated", async () => {
+    const file = join(folder, "live");
+    writeFileSync(file, "one\n");
+    const { chunks } = openLog(file, io, () => {});
+    expect(await decodeAllText(chunks)).toBe("one\n");
+    appendFileSync(file, "two\n");
+    renameSync(file, `${file}.1`);
+    expect(await decodeAllText(chunks)).toBe("one\ntwo\n");
+    writeFileSync(file, "three\n");
+    expect(await decodeAllText(chunks)).toBe("one\ntwo\n");
+    rmSync(`${file}.1`);
+    expect(await decodeAllText(chunks)).toBe("three\n");
+  });
+
+  test("warns once about a damaged gzip file that is read twice", async () => {
+    const file = join(folder, "cut");
+    writeFileSync(file, gzipSync("one\n").subarray(0, -4));
+    const warnings: LogWarning[] = [];
+    const { chunks } = openLog(file, io, (warning) => warnings.push(warning));
+    await decodeAllText(chunks);
+    await decodeAllText(chunks);
+    expect(warnings).toMatchObject([{ kind: "broken-archive" }]);
+  });
 
   test("reads a plain file", async () => {
     for (const short of ["", "a", "ab"]) expect((await bytesOf(Buffer.from(short))).text).toBe(short);
