@@ -1,12 +1,12 @@
 /**
- * Only the beginning of a long log is searched for routine messages, and only its end is read line by line. The same
+ * Only the beginning of a long log is searched for all routine messages, and only its end is read line by line. The same
  * goes for a log that is rotated into many files.
  */
 
 import { InputError } from "../../../core/errors/input-error.ts";
 import { withMinFirstChunk } from "../../../core/text/detect-encoding.ts";
 import { groupBy } from "../../../core/trace/lists.ts";
-import { firstMessage } from "../../logs/read/line-author.ts";
+import { commitPattern } from "../../logs/patterns/commits.ts";
 import { firstScanBytes } from "../../logs/read/line-scanner.ts";
 import type { LogSource } from "../../logs/read/read-log.ts";
 import { rolledLogStem } from "../../logs/servers/log-file.ts";
@@ -28,12 +28,19 @@ interface Rotation {
   readonly sids: readonly number[];
   /** Whether `findEmbeddedInputs` has anything to look at. */
   readonly mayHaveOtherInputs: boolean;
-  readonly hasStart: boolean;
 }
 
 export interface MiddleFile extends Pick<Rotation, "mayHaveOtherInputs"> {
-  /** After a failed start, only a commit may show that an earlier process still serves. */
-  readonly isNearStart: boolean;
+  /** Copies are recognized by the commits that they share, so none may be skipped. */
+  readonly mayHaveCopy: boolean;
+}
+
+interface RotatedLog {
+  readonly folder: string;
+  /** Oldest first. */
+  readonly rotations: readonly Rotation[];
+  readonly hasCommits: boolean;
+  readonly sid: string | undefined;
 }
 
 /** The newest file, those that `summarizeEnd` adds to it, and one that `--until` cuts. */
@@ -47,27 +54,49 @@ export async function findMiddleFiles(
   zone: Zone,
 ): Promise<Map<string, MiddleFile>> {
   const middle = new Map<string, MiddleFile>();
-  for (const names of groupBy(files, rolledLogStem)) {
-    if (names.length <= minLastFiles || brokerLogName.test(names[0])) continue;
-    const rotations: Rotation[] = [];
-    for (const file of names) {
-      const rotation = describeRotation(file, await readHead(open(file)), zone);
-      if (rotation) rotations.push(rotation);
-    }
+  const groups = groupBy(files, rolledLogStem).filter(([name]) => !brokerLogName.test(name));
+  if (groups.every((names) => names.length <= minLastFiles)) return middle;
+  const logs: RotatedLog[] = [];
+  for (const names of groups) logs.push(await describeLog(names, open, zone));
+  for (const log of logs) {
+    const { rotations } = log;
     // The log of each id may end in any of the files.
     if (new Set(rotations.flatMap(({ sids }) => sids)).size > 1) continue;
-    rotations.sort((a, b) => a.startMs - b.startMs);
     const stretches = groupBy(
       rotations,
       ({ startMs }) => `${period.beginsAfter(startMs)} ${period.hasEndedBy(startMs)}`,
     );
-    const nearStart = new Set(rotations.filter(({ hasStart }, index) => hasStart || rotations[index - 1]?.hasStart));
-    for (const rotation of stretches.flatMap(dropBothEnds)) {
-      const { file, mayHaveOtherInputs } = rotation;
-      middle.set(file, { mayHaveOtherInputs, isNearStart: nearStart.has(rotation) });
-    }
+    const mayHaveCopy = logs.some((other) => other !== log && other.hasCommits && mayShareServer(log, other));
+    for (const { file, mayHaveOtherInputs } of stretches.flatMap(dropBothEnds))
+      middle.set(file, { mayHaveOtherInputs, mayHaveCopy });
   }
   return middle;
+}
+
+const sidInHeader = /\[(?:myid[:=]|CommitProcessor:)(\d+)/;
+
+async function describeLog(
+  names: readonly [string, ...string[]],
+  open: (file: string) => LogSource,
+  zone: Zone,
+): Promise<RotatedLog> {
+  const rotations: Rotation[] = [];
+  let hasCommits = false;
+  let sid: string | undefined;
+  for (const file of names) {
+    const head = await readHead(open(file));
+    const rotation = describeRotation(file, head, zone);
+    if (rotation) rotations.push(rotation);
+    hasCommits ||= commitPattern.words.some((word) => head.includes(word));
+    sid ??= sidInHeader.exec(head)?.[1];
+  }
+  rotations.sort((a, b) => a.startMs - b.startMs);
+  return { folder: names[0].replace(/[^/\\]*$/, ""), rotations, hasCommits, sid };
+}
+
+function mayShareServer(log: RotatedLog, other: RotatedLog): boolean {
+  if (log.sid === undefined || other.sid === undefined) return log.folder === other.folder;
+  return log.sid === other.sid;
 }
 
 function dropBothEnds(rotations: readonly Rotation[]): Rotation[] {
@@ -117,7 +146,6 @@ function describeRotation(file: string, head: string, zone: Zone): Rotation | un
     file,
     startMs: new YearAndZoneResolver(zone, 0).ms(stamp),
     headBytes: head.length,
-    hasStart: head.includes(firstMessage),
     sids: findFirstTwoSids(head),
     mayHaveOtherInputs: hasOtherLines || settingWords.some((word) => head.includes(word)),
   };

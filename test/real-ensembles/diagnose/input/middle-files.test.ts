@@ -2,8 +2,10 @@ import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { type Files, openFile } from "../../../../src/library/in-memory-files.ts";
 import { diagnose } from "../../../../src/library/logs.ts";
+import { readExpiredSessions } from "../../../../src/real-ensembles/diagnose/evidence/client-log.ts";
 import { classifyFiles } from "../../../../src/real-ensembles/diagnose/input/classify-files.ts";
 import { findMiddleFiles } from "../../../../src/real-ensembles/diagnose/input/middle-files.ts";
+import { decodeAllText } from "../../../../src/real-ensembles/diagnose/input/peek.ts";
 import { Period } from "../../../../src/real-ensembles/diagnose/input/period.ts";
 import { commitPattern } from "../../../../src/real-ensembles/logs/patterns/commits.ts";
 import { readLog } from "../../../../src/real-ensembles/logs/read/read-log.ts";
@@ -76,12 +78,12 @@ async function readDays(files: Files, days: readonly number[]) {
   return read;
 }
 
-test("a middle file gives no routine record, and keeps only its last line", async () => {
+test("a middle file keeps only its last line", async () => {
   const kept = (await readDays(rotate(), [16, 17])).map(({ records, tail }) => {
     return { records, entries: tail.end.entries.length, lines: tail.text.trim().split("\n").length };
   });
   expect(kept).toEqual([
-    { records: 0, entries: 1, lines: 1 },
+    { records: 1, entries: 1, lines: 1 },
     { records: 1, entries: 10, lines: 10 },
   ]);
 });
@@ -119,4 +121,48 @@ test.each(["ERROR", "FATAL"])("a middle file keeps a line of level %s, and its e
   expect(kept?.tail.end.errors).toMatchObject([
     { text: "The moon is full", exception: "java.io.IOException: too bright" },
   ]);
+});
+
+const commits = lineOf(13, "Committing global session 0x100013").repeat(5);
+const start = lineOf(13, "Reading configuration from: /conf/zoo.cfg");
+
+test.each<[string, Files, number]>([
+  ["only the first and last commit between events", {}, 4],
+  ["no more commits beside another server's log", { "other.log": commits.replaceAll(":1", ":2") }, 4],
+  ["no more commits beside a log without any", { "zookeeper.out": laterLines }, 4],
+  ["all commits if the server has a second log", { "console/zookeeper.out": commits }, 10],
+  ["all commits beside a log without an id", { "zookeeper.out": commits.replaceAll(":1", ":") }, 10],
+])("a middle file gives %s", async (_, others, records) => {
+  const files = rotate((text, day) => (day === 13 ? commits + start + commits : text));
+  expect(await readDays({ ...files, ...others }, [13])).toMatchObject([{ records }]);
+});
+
+test("after a failed start and a day without clients, the next commit ends the absence", async () => {
+  const texts: Record<number, string> = { 13: readRecording("damaged-log"), 14: lineOf(14, "no news") };
+  const report = await diagnose(rotate((text, day) => texts[day] ?? text));
+  expect(report).toContain("2026-11-15 23:00:00  S1 serves clients.");
+});
+
+test("a short middle file keeps its expired sessions at their lines, and drops other lines", async () => {
+  const expiry = lineOf(13, "Expiring session 0x100013, timeout of 4000ms exceeded");
+  const files = rotate((text, day) => (day === 13 ? laterLines + expiry + laterLines : text));
+  const tails = (await readDays(files, [13])).map(({ tail }) => tail);
+  expect(tails.flatMap((tail) => readExpiredSessions("-", tail))).toMatchObject([{ evidence: { line: 31 } }]);
+  expect(tails[0]?.text.length).toBeLessThan(1500);
+});
+
+test("a middle file keeps the exception below a warning near its end", async () => {
+  const warning = `${lineOf(13, "The moon is full", "WARN ")}java.io.IOException: too bright\n`;
+  const [kept] = await readDays(
+    rotate((text, day) => (day === 13 ? text + warning + laterLines : text)),
+    [13],
+  );
+  expect(kept?.tail.end.lastException?.text).toBe("java.io.IOException: too bright");
+});
+
+test("the current file is read even if a rotation removes it after it was classified", async () => {
+  const files = { "zookeeper.log": laterLines };
+  const { sources } = await classifyFiles(Object.keys(files), opener(files), new Set(), () => {}, undefined, new Map());
+  files["zookeeper.log"] = "";
+  expect(await Promise.all(sources.map(({ source }) => decodeAllText(source.chunks)))).toEqual([laterLines]);
 });

@@ -1,4 +1,6 @@
+import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
+import { groupFilesByEnsemble } from "../../../../src/real-ensembles/diagnose/facts/group-logs.ts";
 import { electionPatterns } from "../../../../src/real-ensembles/logs/patterns/election-messages.ts";
 import type { LogRecord, LogWarning } from "../../../../src/real-ensembles/logs/records.ts";
 import { rereadable } from "../../../../src/real-ensembles/logs/repair/chunks.ts";
@@ -77,6 +79,23 @@ test.each([
   await expect(readAll(files)).rejects.toMatchObject({
     faults: [{ file: "zookeeper.log.50", fault: ["logReplaced"] }],
   });
+});
+
+test("a file that is set aside does not count as another ensemble", async () => {
+  const texts = ["east", "west"].flatMap((name) =>
+    [1, 2].map((sid) => {
+      const text = readFileSync(
+        new URL(`../../../../fixtures/logs/leader-crash/zookeeper-${sid}.log`, import.meta.url),
+        "utf8",
+      );
+      // Other milliseconds, so that the logs are not copies.
+      return [`${name}/zookeeper-${sid}.log`, name === "east" ? text : text.replace(/,\d{3} /g, ",999 ")] as const;
+    }),
+  );
+  const { files } = await open(new Map(texts));
+  expect(groupFilesByEnsemble(files)).toHaveLength(2);
+  for (const file of files.slice(2)) file.isSetAside = true;
+  expect(groupFilesByEnsemble(files)).toBeUndefined();
 });
 
 slowTest("rotations that do not fit in memory give each record and each warning once", async () => {
