@@ -1,59 +1,14 @@
-/** The choice of a start order, on disks that are written by hand. advice.test.ts checks it against a model. */
+/** The choice of a start order, on disks that are written by hand. advice.slow.test.ts checks it against a model. */
 import { describe, expect, test } from "vitest";
-import { lastZxidOf } from "../../../src/core/zab/transaction-log.ts";
-import { counterOf, epochOf } from "../../../src/core/zxid.ts";
-import {
-  emptyStartup,
-  type RemarkKind,
-  type Startup,
-} from "../../../src/real-ensembles/data-directories/data-files/startup.ts";
+import { emptyStartup, type Startup } from "../../../src/real-ensembles/data-directories/data-files/startup.ts";
 import type { Member, StoppedServers } from "../../../src/real-ensembles/data-directories/disk.ts";
 import { resolveHistories } from "../../../src/real-ensembles/data-directories/histories.ts";
 import { adviseFirstQuorum } from "../../../src/real-ensembles/data-directories/quorums.ts";
-import { z, zxidText } from "../../core/trace/zab-events.ts";
+import { zxidText } from "../../core/trace/zab-events.ts";
 import { logOf, logText } from "../../core/zab/builders.ts";
-
-interface DiskOptions {
-  readonly snapshot?: string;
-  /** Both default to the epoch of the last zxid. */
-  readonly epoch?: number;
-  readonly accepted?: number;
-  readonly hole?: readonly [after: string, upTo: string];
-  readonly remark?: RemarkKind;
-  /** Writes with another time are other writes, although they have the same zxids. */
-  readonly timeMs?: number;
-}
-
-/** A server that has logged these writes, such as `1:1-1:5 2:1`, after its snapshot. */
-function disk(writes: string, { snapshot = "0:0", hole, remark, timeMs = 0, ...given }: DiskOptions = {}): Startup {
-  const logged = logOf(writes);
-  const zxid = lastZxidOf(logged) || z(snapshot);
-  const { epoch = epochOf(zxid), accepted = epoch } = given;
-  return {
-    kind: "votes",
-    zxid,
-    epoch,
-    acceptedEpoch: accepted,
-    snapshot: { name: "snapshot", zxid: z(snapshot) },
-    lastFile: "log",
-    logged,
-    timedRuns: logged.map((run) => ({ ...run, timesMs: Array(counterOf(run.last - run.first) + 1).fill(timeMs) })),
-    holes: hole ? [{ after: z(hole[0]), upTo: z(hole[1]), file: "log" }] : [],
-    remarks: remark ? [{ kind: remark, file: "log" }] : [],
-  };
-}
-
-const five = disk("1:1-1:5");
-const nine = disk("1:1-1:9");
-/** A new epoch has begun without the last four writes of `nine`. */
-const movedOn = disk("1:1-1:5", { epoch: 2 });
-const withHole = disk("1:1-1:3 1:7-1:9", { hole: ["1:3", "1:6"] });
-const unreadable: Startup = { kind: "refuses", reason: "log", file: "log", lastRead: 0n, remarks: [] };
+import { disk, five, movedOn, nine, numberDisks, observer, unreadable, weighS3, withHole } from "./disks.ts";
 
 type Options = Partial<StoppedServers> & { readonly roles?: Readonly<Record<number, Partial<Member>>> };
-
-const numberDisks = (startups: readonly (Startup | undefined)[]) =>
-  startups.flatMap((startup, at) => (startup ? [{ sid: at + 1, startup }] : []));
 
 /** The disks of S1, S2 and so on. Undefined stands for a member whose disk was not given. */
 function advise(startups: readonly (Startup | undefined)[], { roles = {}, ...more }: Options = {}) {
@@ -70,9 +25,6 @@ function listQuorums(...given: Parameters<typeof advise>): string[] {
 
 const order = (first: number[], later: number[]) => ({ kind: "order", first, later });
 const rescue = (source: number, withHigherEpoch: number[]) => ({ kind: "rescue", source, withHigherEpoch });
-const observer = { role: "observer" } as const;
-/** Weights count only in a group. */
-const weighS3 = (weight: number) => ({ roles: { 1: { group: 1 }, 2: { group: 1 }, 3: { group: 1, weight } } });
 
 describe("the first quorums", () => {
   test("are the smallest ones, with the best leader first", () => {
