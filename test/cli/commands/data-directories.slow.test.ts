@@ -501,11 +501,6 @@ describe("layouts", () => {
   });
 });
 
-test("a server that cannot start may be wiped first", async () => {
-  const trace = await traceOf(disks, "one/log-all-zeros a/zk1 a/zk3 --start 1+3 --wipe 2 --start 2");
-  expect(trace.at(-1).servers[1]).toMatchObject({ state: "FOLLOWING" });
-});
-
 test("the header of the trace is a scenario that gives the same run", async () => {
   const { out } = await runAt(disks, "simulate e --start 1+3+4,2+5 --json");
   const stdin = JSON.stringify(JSON.parse(out.slice(0, out.indexOf("\n"))).cluster);

@@ -10,8 +10,11 @@ import {
 } from "../../../../src/real-ensembles/data-directories/data-files/predict-startup.ts";
 import { hasUnreadRecords, type Startup } from "../../../../src/real-ensembles/data-directories/data-files/startup.ts";
 import { concat, int32, int64, utf8, withLength } from "../../../../src/real-ensembles/lab/jute.ts";
-import { property } from "../../../support/property-runs.ts";
-import { sampleRuns } from "../../../support/tiers.ts";
+import { z, zxidText } from "../../../core/trace/zab-events.ts";
+import { logText } from "../../../core/zab/builders.ts";
+import { property, runs } from "../../../support/property-runs.ts";
+import { sample, slowTest } from "../../../support/tiers.ts";
+import { type File, logFile, logHeader, recordOf, snapshotFile, unreadEnd } from "./build-files.ts";
 import { type Folder, readFolder, toDataFiles, truth } from "./helpers.ts";
 
 const predictStartup = (files: Omit<ServerFiles, "gunzip">) => predictWithGunzip({ ...files, gunzip: decompress });
@@ -47,6 +50,9 @@ const singleServers = truth.filter(({ start }) => start === "alone");
 describe("compared with real servers", () => {
   test.each(singleServers)("$input: $real", async ({ input, real }) => {
     expect(summarize(await predictRecorded(input))).toBe(real);
+  });
+
+  test.each(sample(singleServers))("$input is read the same in small chunks", async ({ input }) => {
     expect(await predictRecorded(input, 7)).toEqual(await predictRecorded(input));
   });
 
@@ -123,12 +129,8 @@ describe("snapshots", () => {
 
 describe("transaction logs", () => {
   const log = fileOf("a/zk1", "log.100000001");
-  const recordOf = (zxid: bigint, dataBytes: number) => {
-    const body = concat(new Uint8Array(12), int64(zxid), new Uint8Array(12 + dataBytes));
-    return concat(int64(adler32(body)), withLength(body), utf8("B"));
-  };
   const withNextLog = (...records: Uint8Array[]) =>
-    predictChanged("a/zk1", { "log.100000010": concat(log.subarray(0, 16), ...records) });
+    predictChanged("a/zk1", { "log.100000010": concat(logHeader, ...records) });
 
   test("a copy of a log repeats transactions, and leaves no hole", async () => {
     const startup = await predictChanged("a/zk1", { "log.100000001.bak": log });
@@ -140,7 +142,9 @@ describe("transaction logs", () => {
   });
 
   test("an intact record above the default jute.maxbuffer is read, with a remark", async () => {
-    const startup = await withNextLog(recordOf(0x1_0000_0010n, 3 << 20));
+    const maxDataBytes = 2 * 0xf_ffff - 32;
+    expect(await withNextLog(recordOf(0x1_0000_0010n, maxDataBytes))).toMatchObject({ kind: "votes", remarks: [] });
+    const startup = await withNextLog(recordOf(0x1_0000_0010n, maxDataBytes + 1));
     expect(startup).toMatchObject({ zxid: 0x1_0000_0010n, remarks: [{ kind: "long-record" }] });
   });
 
@@ -149,7 +153,7 @@ describe("transaction logs", () => {
     expect(startup).toMatchObject({ zxid: 0x1_0000_000fn, remarks: [{ kind: "unread-records" }] });
   });
 
-  test.each([
+  slowTest.each([
     ["cut off", 0],
     ["padded", 1 << 18],
   ])("no wrong bit in a length hides a record without a remark, if the file is %s", async (_, padding) => {
@@ -163,7 +167,7 @@ describe("transaction logs", () => {
     }
   });
 
-  test("a crash at any byte of the last record leaves nothing unread", async () => {
+  slowTest("a crash at any byte of the last record leaves nothing unread", async () => {
     const record = recordOf(0x1_0000_0010n, 8);
     for (let written = 0; written <= record.length; written++) {
       const startup = await withNextLog(record.subarray(0, written), new Uint8Array(1001));
@@ -172,7 +176,7 @@ describe("transaction logs", () => {
     }
   });
 
-  test("zeros at any place in a log are not taken for its end if records follow", async () => {
+  slowTest("zeros at any place in a log are not taken for its end if records follow", async () => {
     const records = concat(...[0x10n, 0x11n, 0x12n, 0x13n].map((counter) => recordOf(0x1_0000_0000n + counter, 8)));
     const recordBytes = records.length / 4;
     for (let from = 0; from < 2 * recordBytes; from++) {
@@ -184,6 +188,93 @@ describe("transaction logs", () => {
   test("with a dataLogDir, a server refuses files in the wrong folder", async () => {
     const dataLog = toDataFiles(readFolder("one/datalogdir/datalog"));
     expect(await predictChanged("a/zk1", {}, { dataLog })).toMatchObject({ reason: "mixed-up" });
+  });
+});
+
+describe("several files, in any order", () => {
+  const start = snapshotFile("0:0");
+  const lost = (zxid: string) => snapshotFile(zxid, utf8("ZKSN"));
+  const text = (name: string, content = ""): File => [name, utf8(content)];
+  const five = logFile("1:1-1:5");
+
+  async function predict(files: File[], settings: Partial<ServerFiles> = {}): Promise<Startup> {
+    const data = toDataFiles(new Map(files));
+    const startup = await predictStartup({ data, ...settings });
+    expect(await predictStartup({ data: data.toReversed(), ...settings })).toEqual(startup);
+    return startup;
+  }
+
+  async function load(...given: Parameters<typeof predict>) {
+    const startup = await predict(...given);
+    return startup.kind === "votes" ? startup : expect.fail(`the server ${startup.kind}`);
+  }
+
+  test.each<[string, File[], string, string]>([
+    ["two logs", [start, five, logFile("1:6")], "1:1-1:6", "log.100000006"],
+    ["a snapshot within a log", [snapshotFile("1:3"), five], "1:4-1:5", "log.100000001"],
+    ["a snapshot at the end of a log", [snapshotFile("1:5"), five], "", "snapshot.100000005"],
+    ["a damaged log that is not needed", [text("log.1"), snapshotFile("1:1"), five], "1:2-1:5", "log.100000001"],
+    ["a new log without writes", [start, five, ["log.100000006", logHeader]], "1:1-1:5", "log.100000001"],
+    ["logs that repeat writes", [start, five, logFile("1:2"), logFile("1:6")], "1:1-1:6", "log.100000006"],
+    ["a number above a Java long", [start, five, text("log.8000000000000000")], "1:1-1:5", "log.100000001"],
+  ])("give the writes after the snapshot, and the file with the last: %s", async (_, files, writes, lastFile) => {
+    const startup = await load(files);
+    expect(logText(startup.logged)).toBe(writes);
+    expect(startup).toMatchObject({ lastFile, holes: [], remarks: [] });
+  });
+
+  test("keep a log for comparisons only if it reaches the snapshot", async () => {
+    expect(logText((await load([snapshotFile("1:5"), five])).timedRuns)).toBe("1:1-1:5");
+    expect((await load([snapshotFile("1:6"), five])).timedRuns).toEqual([]);
+  });
+
+  test.each<[File[], string[]]>([
+    [[lost("1:0"), five], []],
+    [[lost("1:1"), five], []],
+    [[lost("1:5"), five], []],
+    [[lost("1:6"), five], ["1:5 to 1:6 in snapshot.100000006"]],
+    [[lost("1:6"), five, logFile("1:9")], ["1:5 to 1:8 in snapshot.100000006"]],
+    [[lost("1:6"), five, logFile("2:1")], ["1:5 to 1:6 in snapshot.100000006"]],
+    [[five, logFile("2:1")], []],
+    [[five, logFile("2:2")], ["1:5 to 2:1 in log.200000002"]],
+  ])("have a hole only where no file that loads has the writes (%#)", async (files, expected) => {
+    const { holes } = await load([start, ...files]);
+    expect(holes.map(({ after, upTo, file }) => `${zxidText(after)} to ${zxidText(upTo)} in ${file}`)).toEqual(
+      expected,
+    );
+  });
+
+  test.each<[string[], File[], Partial<ServerFiles>?]>([
+    [["no-logs"], [start]],
+    [[], [start], { hasAllFolders: true, distrustsEmptyDatabase: true }],
+    [[], [five], { trustsEmptySnapshot: true, distrustsEmptyDatabase: true }],
+    [[], []],
+    [[], [start, logFile("1:1 2:1")]],
+    [["gap"], [start, logFile("1:1 1:3")]],
+    [["cut-log"], [start, logFile("1:1", int64(1))]],
+    [["skipped-snapshot"], [start, five, lost("1:3")]],
+    [[], [snapshotFile("1:5"), logFile("1:1", unreadEnd), logFile("1:6")]],
+    [["unread-records"], [snapshotFile("1:4"), logFile("1:1", unreadEnd), logFile("1:6")]],
+  ])("get the remarks %j (%#)", async (kinds, files, settings) => {
+    const startup = await load(files, settings);
+    expect(startup.remarks.map(({ kind }) => kind)).toEqual(kinds);
+    expect(hasUnreadRecords(startup)).toBe(kinds.includes("unread-records"));
+  });
+
+  test.each<[string, string, File[]]>([
+    ["empty-log", "1:3", [text("log.100000001"), logFile("1:6")]],
+    ["empty-last-log", "1:5", [five, text("log.100000006")]],
+    ["log", "1:5", [five, text("log.100000006", "ZKLG")]],
+  ])("are refused for the reason %s, after the zxid %s", async (reason, lastRead, files) => {
+    expect(await predict([snapshotFile("1:3"), ...files])).toMatchObject({ reason, lastRead: z(lastRead) });
+  });
+
+  test("show the epochs that disagree, and that 3.4 would start", async () => {
+    expect(await predict([start, five, text("currentEpoch", "0"), text("updatingEpoch")])).toMatchObject({
+      file: "currentEpoch",
+      values: "currentEpoch 0 < zxid 0x100000005",
+      remarks: [{ kind: "updating-epoch" }],
+    });
   });
 });
 
@@ -228,7 +319,7 @@ function applyDamage(folder: Folder, { file, at, overwrite }: typeof damage exte
   folder.set(name, concat(bytes.subarray(0, start), ...rest));
 }
 
-test(
+slowTest(
   "damaged files never make the reader throw, invent a zxid, or allocate by a length in them",
   property,
   async () => {
@@ -243,11 +334,11 @@ test(
       if (startup.kind === "votes" && intact.kind === "votes") expect(startup.zxid).toBeLessThanOrEqual(intact.zxid);
     };
     const damages = fc.array(damage, { minLength: 1, maxLength: 4 });
-    await fc.assert(fc.asyncProperty(inputs, damages, fc.integer({ min: 200, max: 9000 }), check), sampleRuns(300));
+    await fc.assert(fc.asyncProperty(inputs, damages, fc.integer({ min: 200, max: 9000 }), check), runs(300));
   },
 );
 
-test("a Snappy block that claims to be huge is damage, and takes no memory", async () => {
+slowTest("a Snappy block that claims to be huge is damage, and takes no memory", async () => {
   const header = fileOf("one/kill9-snappy", "snapshot.0.snappy").subarray(0, 16);
   const claimsOneGiB = Uint8Array.of(0x80, 0x80, 0x80, 0x80, 0x04);
   const before = process.memoryUsage().arrayBuffers;

@@ -1,8 +1,13 @@
 import { gunzipSync, gzipSync } from "node:zlib";
 import { expect, test } from "vitest";
 import { makeZxid } from "../../../../src/core/zxid.ts";
+import { BrokenArchiveError } from "../../../../src/real-ensembles/archives/byte-stream.ts";
 import { findLastSharedWrite } from "../../../../src/real-ensembles/data-directories/data-files/compare-data.ts";
-import { findLastInSnapshot } from "../../../../src/real-ensembles/data-directories/data-files/snapshot.ts";
+import { predictStartup } from "../../../../src/real-ensembles/data-directories/data-files/predict-startup.ts";
+import {
+  checkSnapshot,
+  findLastInSnapshot,
+} from "../../../../src/real-ensembles/data-directories/data-files/snapshot.ts";
 import { readWritten } from "../../../../src/real-ensembles/data-directories/data-files/written.ts";
 import { buildSnapshot } from "../../diagnose/support/modelled-disks.ts";
 import { readFolder, toDataFiles } from "./helpers.ts";
@@ -53,4 +58,37 @@ test("the snapshot of a real server shows a write of its log", async () => {
   const file = files.find(({ name }) => name === "snapshot.100000077") ?? expect.fail("no snapshot");
   const found = (await findLastInSnapshot(file, gunzip, runs)) ?? expect.fail("no write");
   expect(findLastSharedWrite(runs, [found])).toBe(makeZxid(1, 0x77));
+});
+
+test.each([
+  ["snapshot.1", "intact", snapshot],
+  ["snapshot.1", "damaged", snapshot.with(20, 7)],
+  ["snapshot.1", "incomplete", snapshot.subarray(0, -1)],
+  ["snapshot.1", "incomplete", snapshot.subarray(-5)],
+  ["snapshot.1.gz", "intact", gzipSync(snapshot)],
+  ["snapshot.1.gz", "damaged", gzipSync(snapshot.subarray(0, -1))],
+  ["snapshot.1.gz", "incomplete", snapshot],
+])("%s is %s, wherever the chunks end (%#)", async (name, state, bytes) => {
+  for (const chunkBytes of [1, 13, 4096]) {
+    const [file = expect.fail("no file")] = toDataFiles(new Map([[name, bytes]]), chunkBytes);
+    expect(await checkSnapshot(file, gunzip)).toBe(state);
+  }
+});
+
+test("an error of the file system is not taken for damage, but damage after the seal is ignored", async () => {
+  const failingWith = (error: Error, bytes: Uint8Array) => ({
+    name: "snapshot.1",
+    path: "snapshot.1",
+    async *read() {
+      yield bytes;
+      throw error;
+    },
+  });
+  const unreadable = failingWith(new Error("EIO"), snapshot.subarray(0, 50));
+  await expect(predictStartup({ data: [unreadable], gunzip })).rejects.toThrow("EIO");
+  await expect(findLastInSnapshot(unreadable, gunzip, [])).rejects.toThrow("EIO");
+  const brokenAtEnd = failingWith(new BrokenArchiveError(), snapshot);
+  expect(await checkSnapshot(brokenAtEnd, gunzip)).toBe("intact");
+  const run = { first: makeZxid(1, 2), last: makeZxid(1, 2), timesMs: [2] };
+  expect(await findLastInSnapshot(brokenAtEnd, gunzip, [run])).toEqual(run);
 });
