@@ -16,11 +16,10 @@ export interface DiskServer extends Member, Pick<Voting, "zxid" | "epoch" | "acc
 export function listDiskServers({ members, disks }: StoppedServers): DiskServer[] {
   const histories = resolveHistories(disks);
   return members.flatMap((member) => {
-    const { startup } = disks.find(({ sid }) => sid === member.sid) ?? {};
     const history = histories.get(member.sid);
-    if (!history || startup?.kind !== "votes") return [];
+    if (!history) return [];
+    const { startup, writes, unknownBefore } = history;
     const { zxid, epoch, acceptedEpoch, holes } = startup;
-    const { writes, unknownBefore } = history;
     return [{ ...member, zxid, epoch, acceptedEpoch, writes, unknownBefore, hasHole: holes.length > 0, startup }];
   });
 }

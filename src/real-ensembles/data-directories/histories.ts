@@ -15,14 +15,14 @@ export interface DiskHistory {
 }
 
 /** Returns the history of each server that can start, by sid. */
-export function resolveHistories(disks: StoppedServers["disks"]): Map<number, DiskHistory> {
+export function resolveHistories(disks: StoppedServers["disks"]): Map<number, DiskHistory & { startup: Voting }> {
   const voting = disks.flatMap(({ sid, startup }) => (startup.kind === "votes" ? [{ sid, startup }] : []));
   const resolved: Resolved[] = [];
   for (const { sid, startup } of voting.sort((a, b) => firstEpochOf(a.startup) - firstEpochOf(b.startup))) {
     const earlier = findEarlierWrites(firstEpochOf(startup), resolved);
     resolved.push({ sid, startup, history: { ...earlier, writes: [...earlier.writes, ...listOwnWrites(startup)] } });
   }
-  return new Map(resolved.map(({ sid, history }) => [sid, history]));
+  return new Map(resolved.map(({ sid, startup, history }) => [sid, { ...history, startup }]));
 }
 
 interface Resolved {

@@ -47,7 +47,7 @@ class StartupFailure extends Error {
 
   constructor(reason: RefusalReason, { path }: DataFile, values?: string) {
     super(reason);
-    this.refusal = { reason, file: path, ...(values !== undefined && { values }) };
+    this.refusal = { reason, file: path, values };
   }
 }
 

@@ -68,7 +68,7 @@ export interface Refusal {
   readonly reason: RefusalReason;
   readonly file: string;
   /** The values that disagree, such as "currentEpoch 3 > acceptedEpoch 2". */
-  readonly values?: string;
+  readonly values?: string | undefined;
   /** The last zxid that was read before the failure, or 0. The files may have later ones. */
   readonly lastRead: bigint;
   /** Present if only the epoch files stop the start. It is what the server would load without them. */
@@ -102,12 +102,12 @@ export function hasWrite({ snapshot, logged }: Voting, zxid: bigint): boolean {
   return zxid <= (snapshot?.zxid ?? 0n) || logged.some(({ first, last }) => first <= zxid && zxid <= last);
 }
 
-export function lacksLogs(startup: Startup): boolean {
-  return startup.kind === "votes" && startup.remarks.some(({ kind }) => kind === "no-logs");
+export function lacksLogs({ remarks }: Voting): boolean {
+  return remarks.some(({ kind }) => kind === "no-logs");
 }
 
-export function hasUnreadRecords(startup: Startup): boolean {
-  return startup.kind === "votes" && startup.remarks.some(({ kind }) => kind === "unread-records");
+export function hasUnreadRecords({ remarks }: Voting): boolean {
+  return remarks.some(({ kind }) => kind === "unread-records");
 }
 
 /** Whether the disk may once have had writes that it no longer shows. */

@@ -162,7 +162,7 @@ describe("transaction logs", () => {
         const records = [0x1_0000_0010n, 0x1_0000_0011n].map((zxid) => Buffer.from(recordOf(zxid, 8)));
         records[damaged]?.writeInt32BE(records[damaged].readInt32BE(8) ^ (1 << bit), 8);
         const startup = await withNextLog(...records, new Uint8Array(padding));
-        expect(startup.kind === "refuses" || hasUnreadRecords(startup), `record ${damaged}, bit ${bit}`).toBe(true);
+        expect(startup.kind !== "votes" || hasUnreadRecords(startup), `record ${damaged}, bit ${bit}`).toBe(true);
       }
     }
   });
@@ -172,7 +172,7 @@ describe("transaction logs", () => {
     for (let written = 0; written <= record.length; written++) {
       const startup = await withNextLog(record.subarray(0, written), new Uint8Array(1001));
       expect(startup.kind, `${written} bytes`).toBe("votes");
-      expect(hasUnreadRecords(startup), `${written} bytes`).toBe(false);
+      expect(startup.kind === "votes" && hasUnreadRecords(startup), `${written} bytes`).toBe(false);
     }
   });
 
@@ -181,7 +181,7 @@ describe("transaction logs", () => {
     const recordBytes = records.length / 4;
     for (let from = 0; from < 2 * recordBytes; from++) {
       const startup = await withNextLog(records.slice().fill(0, from, from + recordBytes), new Uint8Array(1001));
-      expect(hasUnreadRecords(startup), `from byte ${from}`).toBe(true);
+      expect(startup.kind === "votes" && hasUnreadRecords(startup), `from byte ${from}`).toBe(true);
     }
   });
 
