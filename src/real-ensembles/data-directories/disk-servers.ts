@@ -8,7 +8,7 @@ import { resolveHistories } from "./histories.ts";
 /** A member that can start. */
 export interface DiskServer extends Member, Pick<Voting, "zxid" | "epoch" | "acceptedEpoch"> {
   readonly writes: TransactionLog;
-  readonly unknownBefore: number | undefined;
+  readonly unknownBefore: number;
   readonly hasHole: boolean;
   readonly startup: Voting;
 }

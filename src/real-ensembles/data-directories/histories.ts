@@ -8,10 +8,10 @@ export interface DiskHistory {
   /** In ascending order, with one range per epoch unless there is a hole. */
   readonly writes: readonly ZxidSpan[];
   /**
-   * Set if no disk shows what came before this epoch. The server may then have more writes than are listed. It is
+   * No disk shows what came before this epoch. Unless it is 0, the server may have more writes than are listed. It is
    * assumed to have all that an older disk has.
    */
-  readonly unknownBefore?: number;
+  readonly unknownBefore: number;
 }
 
 /** Returns the history of each server that can start, by sid. */
@@ -46,12 +46,11 @@ function listOwnWrites({ snapshot, logged }: Voting): readonly ZxidSpan[] {
 
 /** All servers that reach an epoch got the same earlier writes from its leader. So one log that leads into it is proof. */
 function findEarlierWrites(epoch: number, resolved: readonly Resolved[]): DiskHistory {
-  if (epoch === 0) return { writes: [] };
   const older = resolved
     .filter(({ startup }) => firstEpochOf(startup) < epoch && startup.holes.length === 0)
     .sort((a, b) => compareZxids(b.startup.zxid, a.startup.zxid));
   const witness = older.find(({ startup }) => startup.logged.some(({ first }) => first === makeZxid(epoch, 1)));
   const { history } = witness ?? older[0] ?? {};
   const writes = history?.writes.filter(({ first }) => epochOf(first) < epoch) ?? [];
-  return witness ? { ...history, writes } : { writes, unknownBefore: epoch };
+  return { writes, unknownBefore: witness?.history.unknownBefore ?? epoch };
 }

@@ -198,7 +198,7 @@ function describeQuorum(
   const [leader] = members;
   const lacks = subtractLog(uniteWrites(servers), leader.writes);
   // A server that has completed an epoch has everything from before it.
-  const hasUnlisted = ({ unknownBefore = 0 }: DiskServer) => unknownBefore > leader.epoch;
+  const hasUnlisted = ({ unknownBefore }: DiskServer) => unknownBefore > leader.epoch;
   const ahead = servers.filter((server) => hasUnlisted(server) || hasDiverged(server, leader));
   // Leader.getEpochToPropose, and Learner.registerWithLeader.
   const newEpoch = Math.max(...members.map(({ acceptedEpoch }) => acceptedEpoch)) + 1;
@@ -256,7 +256,7 @@ function chooseServers(
   const isAsGood = (server: DiskServer) => {
     const quorum = quorumOf(server);
     if (server.hasHole || quorum?.hasHole || subtractLog(newest.writes, server.writes).length > 0) return false;
-    return (newest.unknownBefore ?? 0) <= server.epoch;
+    return newest.unknownBefore <= server.epoch;
   };
   const exclude = ranked.slice(0, ranked.findIndex(isAsGood));
   const rest = ranked.slice(exclude.length);

@@ -48,7 +48,7 @@ test("a disk that the zoo.cfg does not list is refused, unless --servers lists i
 });
 
 test("a server that cannot start may be wiped first", async () => {
-  const { out } = await simulate("one/log-all-zeros a/zk1 a/zk3 --start 1+3 --wipe 2 --start 2 --json");
+  const { out } = await simulate("one/log-all-zeros a/zk1 a/zk3 --start 1+3 --wipe 2 --start 2 --write 1 --json");
   expect(JSON.parse(out.trim().split("\n").at(-1) ?? "").servers[1]).toMatchObject({ sid: 2, state: "FOLLOWING" });
 });
 
