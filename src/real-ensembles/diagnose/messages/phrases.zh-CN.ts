@@ -199,7 +199,7 @@ export const replacePodsByHand =
   "在 StatefulSet 的清单中设置 updateStrategy: {type: OnDelete, rollingUpdate: null}，再逐个删除 Pod";
 
 export const startPodsTogether =
-  "如果前面的 Pod 没有就绪，导致 Kubernetes 不创建后面的 Pod，请设置 podManagementPolicy: Parallel。该字段不能直接修改：用 --cascade=orphan 删除 StatefulSet（Pod 会保留），再重新创建。";
+  "如果前面的 Pod 没有就绪，导致 Kubernetes 不创建后面的 Pod，请设置 podManagementPolicy: Parallel。该字段不能直接修改：用 --cascade=orphan 删除 StatefulSet（Pod 会保留），然后再次创建它。";
 
 export const serverListFile = "zoo.cfg（如果设置了 dynamicConfigFile，则改为该文件）";
 
