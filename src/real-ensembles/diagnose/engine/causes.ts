@@ -41,6 +41,17 @@ export function revealOutage(
   return { causes: [...causes, ...revealed], explained: explained.filter((finding) => !revealed.includes(finding)) };
 }
 
+/** A warning that explains a revealed outage has the more precise fix, so it comes before that error. */
+export function putOutageCausesFirst(sorted: readonly Finding[], ensemble: Ensemble, rules: RuleSet): Finding[] {
+  const [first] = sorted;
+  if (first?.severity !== "error" || !rules.hasTag(first, "no-service")) return [...sorted];
+  const causes = sorted.filter(
+    (finding) =>
+      finding.severity === "warning" && mayCause(finding, first) && hasCause(first, [finding], ensemble, rules),
+  );
+  return [...causes, ...sorted.filter((finding) => !causes.includes(finding))];
+}
+
 /** A problem that is over does not explain one that lasts. It does explain a warning or a loop from its own time. */
 function mayCause(cause: Finding, effect: Finding): boolean {
   // These warnings are about the next start.

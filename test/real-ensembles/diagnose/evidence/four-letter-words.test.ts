@@ -163,8 +163,20 @@ test("one file can have both status output and a log", async () => {
   const { out } = await run(["diagnose", "paste.txt", "--json"], { files: { "paste.txt": text } });
   expect(JSON.parse(out)).toMatchObject({
     looked: { logs: 1, answers: 1 },
-    findings: [{ kind: "unreachable" }, { kind: "not-serving", explained: true }],
+    findings: [
+      { kind: "unreachable", severity: "warning" },
+      { kind: "not-serving", severity: "error" },
+    ],
   });
+});
+
+test("a warning that does not explain an outage comes after it", async () => {
+  const files = {
+    "paste.txt": "$ echo srvr | nc zk1 2181\nThis ZooKeeper instance is not currently serving requests\n",
+    "zoo.cfg": cfg([1, 2]),
+  };
+  const { findings } = JSON.parse((await run(["diagnose", ...Object.keys(files), "--json"], { files })).out);
+  expect(findings).toMatchObject([{ kind: "not-serving" }, { severity: "warning" }]);
 });
 
 test("a log that ends early in an election explains why the server is not serving", async () => {

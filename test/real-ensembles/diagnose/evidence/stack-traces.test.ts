@@ -63,7 +63,11 @@ test("messages without a timestamp or level are read after status output", async
   const refused = (id: number) =>
     `Cannot open channel to ${id} at election address localhost/127.0.0.1:388${id}\njava.net.ConnectException: 拒绝连接\n`;
   const answer = "Error contacting service. It is probably not running.\n\n";
-  expect(await summariseFindings(answer + refused(2) + refused(3))).toEqual(["unreachable :3", "exit 1"]);
+  expect(await summariseFindings(answer + refused(2) + refused(3))).toEqual([
+    "unreachable :3",
+    "not-serving :1",
+    "exit 1",
+  ]);
 });
 
 test("another program's ConfigException does not show that ZooKeeper failed to start", async () => {

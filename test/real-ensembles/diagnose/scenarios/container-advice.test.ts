@@ -199,7 +199,7 @@ describe("that no server serves", () => {
   };
 
   test("is not hidden by a warning", async () => {
-    expect(await problemsIn(files)).toEqual(["error not-serving", "warning unreachable"]);
+    expect(await problemsIn(files)).toEqual(["warning unreachable", "error not-serving"]);
   });
 
   test("is not claimed while a server leads", () => {
