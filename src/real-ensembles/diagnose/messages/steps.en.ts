@@ -20,7 +20,7 @@ export function startAgain(names: Names, sids: readonly number[]): Step {
 export function startOrCheckLog(names: Names, sids: readonly number[], { mayBeRemoved = [] }: QuorumState): Advice {
   const check = `or check ${pluralForm(sids, "its log", "their logs")} to see why the process exited`;
   if (!includesAny(sids, mayBeRemoved)) return advice`${initial(start(names, sids))}, ${check}.`;
-  return advice`Do not start a server that was removed. If the leader's server list still has ${names.of(sids)}, ${start(names, sids)}, ${check}.`;
+  return advice`If the leader's server list still has ${names.of(sids)}, ${start(names, sids)}, ${check}. Do not start a server that was removed.`;
 }
 
 export function stop(target: Step["target"], text: string): Step {

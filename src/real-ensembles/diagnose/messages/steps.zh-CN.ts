@@ -17,7 +17,7 @@ export function start(names: Names, sids: readonly number[], text = `启动${pad
 export function startOrCheckLog(names: Names, sids: readonly number[], { mayBeRemoved = [] }: QuorumState): Advice {
   const startOrCheck = advice`${start(names, sids)}，或在日志中查看退出的原因`;
   if (!includesAny(sids, mayBeRemoved)) return startOrCheck;
-  return advice`不要启动已被移出集群的服务器。如果 Leader 的服务器列表中仍有 ${names.of(sids)}，就${startOrCheck}`;
+  return advice`如果 Leader 的服务器列表中仍有 ${names.of(sids)}，就${startOrCheck}。不要启动已被移出集群的服务器`;
 }
 
 export const afterChange: typeof englishAfterChange = {
