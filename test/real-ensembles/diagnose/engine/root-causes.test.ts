@@ -39,5 +39,5 @@ test("the root causes of a graph are the first node of each component that nothi
 
 slowTest("every mixture of findings that contains an error reports a problem", () => {
   const errors = samples.filter(({ severity }) => severity === "error");
-  checkProblemIsReported(errors, samples, 10_000);
+  expect(() => checkProblemIsReported(errors, samples, 10_000)).not.toThrow();
 });
