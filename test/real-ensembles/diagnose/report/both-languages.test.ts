@@ -1,4 +1,4 @@
-// `testRule` makes the same comparison for each case of a rule. The samples add the variants that no case reaches.
+// `testRule` makes the same comparison for each case and sample of a rule. This adds each advice about data.
 import { expect, test } from "vitest";
 import { sample } from "../../../support/tiers.ts";
 import { withEachDataAdvice } from "../support/check-finding.ts";
@@ -9,6 +9,6 @@ const kinds = [...new Set(samples.map(({ kind }) => kind))];
 
 test.each(kinds)("English and Chinese name the same things in the messages of %s", (kind) => {
   const ofKind = samples.filter((finding) => finding.kind === kind);
-  const findings = [...ofKind, ...sample(ofKind, 1).flatMap(withEachDataAdvice)];
+  const findings = sample(ofKind, 1).flatMap(withEachDataAdvice);
   expect(findings.flatMap((finding) => compareLanguages(finding))).toEqual([]);
 });

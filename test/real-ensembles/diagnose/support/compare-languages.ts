@@ -8,6 +8,12 @@ import { findNameDifferences } from "../../../support/same-names.ts";
 export function compareLanguages(finding: Finding, diagnosis?: Diagnosis): string[] {
   const english = describeFinding(finding, diagnoseMessagesOf("en"), diagnosis);
   const chinese = describeFinding(finding, diagnoseMessagesOf("zh-CN"), diagnosis);
+  return compareDescriptions(english, chinese);
+}
+
+type Description = ReturnType<typeof describeFinding>;
+
+export function compareDescriptions(english: Description, chinese: Description): string[] {
   const commands = [...english.commands, ...chinese.commands];
   return [
     ...findNameDifferences(english.what, chinese.what),
