@@ -1,0 +1,51 @@
+import { expect, test } from "vitest";
+import { serverLog, terminal } from "../../support/case-inputs.ts";
+import type { LogEntry } from "../../support/log-builder.ts";
+import { finding, listed, testCause } from "../../support/near-misses.ts";
+
+const full = finding("disk-failed", { problem: "full", full: true, reason: "No space left on device" });
+testCause(
+  full,
+  finding("disk-failed", { problem: "denied", full: false, reason: "Cannot write to data directory /data" }),
+  {
+    cause: [{ sids: [2] }, { problem: "gone" }, { severity: "warning" }],
+    effect: [{ problem: "relative" }, { reason: "Permission denied" }],
+  },
+);
+testCause(full, finding("disk-full"), { cause: [{ problem: "denied", full: false }] });
+testCause(finding("database"), finding("data-hole"), { cause: [{ sids: [2] }] });
+
+test("an empty transaction log that both the server and a listing show is one finding", async () => {
+  const files = {
+    ...serverLog(1, [
+      0,
+      "Unable to load database on disk",
+      "java.io.EOFException",
+      "\tat org.apache.zookeeper.server.persistence.FileHeader.deserialize(FileHeader.java:66)",
+    ]),
+    ...terminal(
+      "$ ls -l /data/version-2",
+      "-rw-r--r-- 1 zk zk 67108880 Nov 22 09:00 log.100000001",
+      "-rw-r--r-- 1 zk zk 0 Nov 22 09:30 log.200000001",
+      "-rw-r--r-- 1 zk zk 556 Nov 22 09:00 snapshot.0",
+    ),
+  };
+  expect(await listed("database", files)).toMatchObject([
+    { sids: [1], empty: [expect.stringContaining("log.200000001")] },
+  ]);
+});
+
+test("a disk is slow after one write of two seconds, or three shorter ones", async () => {
+  const writes = (sid: number, ...durations: number[]) =>
+    serverLog(
+      sid,
+      ...durations.map(
+        (ms, index): LogEntry => [
+          index * 10,
+          `fsync-ing the write ahead log in SyncThread:${sid} took ${ms}ms which will adversely effect operation latency.`,
+        ],
+      ),
+    );
+  const files = { ...writes(1, 2000), ...writes(2, 1999, 1999), ...writes(3, 1100, 1100, 1100) };
+  expect(await listed("slow-disk", files)).toMatchObject([{ sids: [1, 3], longestMs: 2000, lost: null }]);
+});
