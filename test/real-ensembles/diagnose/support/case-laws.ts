@@ -16,7 +16,7 @@ export function inReverseOrder(files: Files): Files {
 }
 
 /** These findings are hidden or changed by an error of any other server. */
-export const yieldsToOtherServers: readonly Kind[] = [
+const yieldsToOtherServers: readonly Kind[] = [
   // Fallbacks, for a report that has nothing better.
   "unknown-error",
   "followers-missing",
@@ -38,6 +38,7 @@ export const yieldsToOtherServers: readonly Kind[] = [
 
 /** Adds a server that cannot start. Returns undefined if each server has a log, or may have a part in `finding`. */
 export function withUnrelatedFault(files: Files, finding: Finding, { looked }: Diagnosis) {
+  if (yieldsToOtherServers.includes(finding.kind)) return undefined;
   const taken = [...finding.sids, ...rules.involved(finding), ...looked.servers];
   const sid = [3, 2, 1].find((id) => !taken.includes(id) && !(`zk${id}.log` in files));
   if (sid === undefined || finding.sids.length === 0 || finding.kind === "myid-missing") return undefined;
