@@ -8,6 +8,8 @@ import { reportOrder } from "./sort-findings.ts";
 export interface LinkedFindings {
   readonly causes: readonly Finding[];
   readonly explained: readonly Finding[];
+  /** The warnings that explain a revealed outage. Later stages no longer know which warnings are about the past. */
+  readonly outageCauses?: readonly Pick<Finding, "kind" | "first">[];
 }
 
 /** `leader` is the server that leads at the end of the logs, if any. */
@@ -38,16 +40,29 @@ export function revealOutage(
   if (ensemble.leader !== null || causes.some(isLastingError)) return { causes, explained };
   const outages = explained.filter((finding) => rules.hasTag(finding, "no-service") && isLastingError(finding));
   const revealed = separateCausesFromEffects(outages, ensemble, rules).causes;
-  return { causes: [...causes, ...revealed], explained: explained.filter((finding) => !revealed.includes(finding)) };
+  // No cause is a lasting error, so the report shows each as a warning at most.
+  const explainsOutage = (cause: Finding) =>
+    revealed.some(
+      (outage) => mayCause(cause, outage) && hasCause(outage, [{ ...cause, severity: "warning" }], ensemble, rules),
+    );
+  return {
+    causes: [...causes, ...revealed],
+    explained: explained.filter((finding) => !revealed.includes(finding)),
+    outageCauses: causes.filter(explainsOutage),
+  };
 }
 
 /** A warning that explains a revealed outage has the more precise fix, so it comes before that error. */
-export function putOutageCausesFirst(sorted: readonly Finding[], ensemble: Ensemble, rules: RuleSet): Finding[] {
-  const [first] = sorted;
-  if (first?.severity !== "error" || !rules.hasTag(first, "no-service")) return [...sorted];
+export function putOutageCausesFirst(
+  sorted: readonly Finding[],
+  { outageCauses = [] }: LinkedFindings,
+  rules: RuleSet,
+): Finding[] {
+  const [top] = sorted;
+  if (top?.severity !== "error" || !rules.hasTag(top, "no-service")) return [...sorted];
   const causes = sorted.filter(
-    (finding) =>
-      finding.severity === "warning" && mayCause(finding, first) && hasCause(first, [finding], ensemble, rules),
+    ({ severity, kind, first }) =>
+      severity === "warning" && outageCauses.some((cause) => cause.kind === kind && cause.first === first),
   );
   return [...causes, ...sorted.filter((finding) => !causes.includes(finding))];
 }
