@@ -1,0 +1,15 @@
+import { expect, test } from "vitest";
+import { runIn } from "../../../cli/fake-io.ts";
+
+const withoutSpaces = (text: string) => text.replace(/\s/g, "");
+const frozen = "test/suites/released/frozen";
+
+test.each([
+  ["fixtures/incidents/13-wipe-with-loss", "en", "discards all writes that the copied files lack, even newer ones."],
+  ["fixtures/incidents/13-wipe-with-loss", "zh-CN", "较新的写入也不例外"],
+  [`${frozen}/inputs/statefulset.yaml`, "en", "discards all writes that the chosen server lacks."],
+  [`${frozen}/inputs/statefulset.yaml`, "zh-CN", "重建会丢弃所选服务器没有的所有写入。"],
+])("a rebuild warns of newer writes only if it leaves files out: %s, %s", async (path, language, warning) => {
+  const { out } = await runIn(".", ["diagnose", path, "--lang", language]);
+  expect(withoutSpaces(out)).toContain(withoutSpaces(warning));
+});
