@@ -28,7 +28,9 @@ function isDroppedRepeatedly(dropped: Occurrence | undefined): dropped is Occurr
 
 /** Finds running peers whose votes did not reach a server. A link that fails again later gets a second finding. */
 export function findSilentPeers(facts: Facts): Finding[] {
-  const unheard = facts.logs.flatMap((log) => findUnheardPeers(log, facts));
+  // Of two servers that do not hear each other, the first one gets the finding.
+  const logs = facts.logs.toSorted((a, b) => msOf(a.first) - msOf(b.first) || a.sid - b.sid);
+  const unheard = logs.flatMap((log) => findUnheardPeers(log, facts));
   return splitIntoEpisodes(unheard).flatMap((episode) => {
     const pairs = describeSilences(episode, facts);
     const each = groupBy(pairs, (one) => `${one.kind} ${one.sids[0]} ${"mutual" in one && one.mutual}`).map(mergePeers);
