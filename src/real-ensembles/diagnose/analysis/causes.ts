@@ -106,12 +106,28 @@ export const repeatedElectionsCause: Cause<Finding> = {
     !isExplained(elections),
 };
 
-export const underlyingErrorCause: Cause<Finding> = {
-  anyOf: "all",
-  errorsOnly: true,
-  because: "Another error says why.",
-  when: (_effect, cause, context) => !context.hasTag(cause, "seen-from-outside"),
-};
+/** Whether `cause` may be about one of `sids`. A server without an id may be any server. */
+export function mayConcern(cause: Finding, sids: readonly number[], { involves, absent }: CauseContext): boolean {
+  if (sids.length === 0 || cause.sids.length === 0) return true;
+  return involves(cause, sids) || includesAny(absent(cause), sids);
+}
+
+export const underlyingErrorCauses: readonly Cause<Finding>[] = [
+  {
+    anyOf: "all",
+    errorsOnly: true,
+    because: "For each of the servers, another error says why.",
+    when: (_effect, cause, context) => !context.hasTag(cause, "seen-from-outside"),
+    forAll: (effect) => effect.sids,
+    covers: (effect, cause, context) => effect.sids.filter((sid) => mayConcern(cause, [sid], context)),
+  },
+  {
+    anyOf: "all",
+    errorsOnly: true,
+    because: "The host is not identified, and may be that of another error.",
+    when: (effect, cause, context) => effect.sids.length === 0 && !context.hasTag(cause, "seen-from-outside"),
+  },
+];
 
 export function hasLostVoteThread({ thread, said }: FindingOf<"ended">): boolean {
   return thread && voteThreads.test(`${said}`);

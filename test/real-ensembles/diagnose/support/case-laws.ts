@@ -30,10 +30,6 @@ const yieldsToOtherServers: readonly Kind[] = [
   "id-not-read",
   // The other server is the follower that the finding is about.
   "other-epoch",
-  // A known defect: the causes of these kinds do not compare the servers.
-  "killed",
-  "not-running",
-  "not-listening",
 ];
 
 /** Adds a server that cannot start. Returns undefined if each server has a log, or may have a part in `finding`. */

@@ -1,4 +1,4 @@
-import { underlyingErrorCause } from "../../analysis/causes.ts";
+import { underlyingErrorCauses } from "../../analysis/causes.ts";
 import { checkListeningPorts } from "../../analysis/closed-ports.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { findingsOf } from "../../facts/facts.ts";
@@ -12,5 +12,5 @@ export const notListeningRule: Rule<"not-listening"> = {
   rank: "symptom",
   tags: ["seen-from-outside"],
   check: (facts) => findingsOf("not-listening", checkListeningPorts, facts),
-  causedBy: [underlyingErrorCause],
+  causedBy: underlyingErrorCauses,
 };

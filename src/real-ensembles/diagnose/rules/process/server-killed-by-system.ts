@@ -1,5 +1,5 @@
 import { groupBy, sortUnique } from "../../../../core/trace/lists.ts";
-import { isBlockedByRefusedReconfig } from "../../analysis/causes.ts";
+import { isBlockedByRefusedReconfig, mayConcern } from "../../analysis/causes.ts";
 import type { EarlierFindings, Rule } from "../../engine/rule.ts";
 import { workloadOf } from "../../evidence/pasted-text/container-names.ts";
 import type { SystemKill } from "../../evidence/processes/system-kills.ts";
@@ -41,10 +41,11 @@ export const killedRule: Rule<"killed"> = {
       anyOf: ["process-down"],
       errorsOnly: true,
       because: "The server's log or its start script shows why it crashed.",
-      when: (effect, cause) =>
+      when: (effect, cause, context) =>
         ["crashed", "uncalled", "emulated"].includes(effect.by) &&
         cause.kind !== "killed" &&
-        cause.kind !== "stand-alone",
+        cause.kind !== "stand-alone" &&
+        mayConcern(cause, effect.sids, context),
     },
     {
       anyOf: "all",
@@ -53,7 +54,9 @@ export const killedRule: Rule<"killed"> = {
       when: (effect, cause, context) =>
         ["probe", "itself", "stopped"].includes(effect.by) &&
         cause.kind !== "killed" &&
-        !context.hasTag(cause, "symptom-only"),
+        !context.hasTag(cause, "symptom-only") &&
+        // Pods that fail alike share a template, so the log of one of them is enough.
+        mayConcern(cause, effect.sids, context),
     },
   ],
 };

@@ -1,5 +1,5 @@
 import { sortUnique } from "../../../../core/trace/lists.ts";
-import { underlyingErrorCause } from "../../analysis/causes.ts";
+import { underlyingErrorCauses } from "../../analysis/causes.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { findingFromFiles } from "../../facts/facts.ts";
 import { isHostServing, isOneHost, serversOnHost, unidentifiedHosts } from "../../facts/hosts.ts";
@@ -28,7 +28,7 @@ export const notRunningRule: Rule<"not-running"> = {
     const evidence = reported.map((one) => one.evidence);
     return [findingFromFiles("error", sids, evidence, { kind: "not-running", hosts: unidentifiedHosts(reported) })];
   },
-  causedBy: [underlyingErrorCause],
+  causedBy: underlyingErrorCauses,
 };
 
 const isUsualEnsembleSize = (running: number) => running >= 3 && running % 2 === 1;
