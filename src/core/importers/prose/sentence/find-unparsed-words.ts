@@ -69,6 +69,11 @@ export function clauseAround(words: readonly Token[], index: number): readonly T
   return words.slice(...rangeAround(words, index, isBoundary));
 }
 
+function sharesClause(words: readonly Token[], index: number, otherIndexes: readonly number[]): boolean {
+  const [from, to] = rangeAround(words, index, isBoundary);
+  return otherIndexes.some((at) => at >= from && at < to);
+}
+
 /** A remark gives no input to the simulation: a question, or a comment such as "S1 votes for S2". */
 export function isInRemark(words: readonly Token[], index: number): boolean {
   // The numbers in "they vote (1, 8) and (2, 9)" do not change the scenario.
@@ -116,18 +121,16 @@ export function findUnparsedWords(text: string, usage: WordUsage): readonly Unpa
   const isUnknown = unknownWordTest(text);
   return words.flatMap((word, index) => {
     const { kind, value } = word;
-    const [from, to] = rangeAround(words, index, isBoundary);
-    const isInClause = (at: number) => at >= from && at < to;
     const isSignificant = eventKinds.has(kind) || kind === "not" || value !== undefined;
     const isUnparsed =
       (isSignificant && !consumed.has(index)) ||
-      (isUnknown(word) && claims.some(isInClause)) ||
-      (alternativeWords.test(word.text) && actions.some(isInClause)) ||
+      (isUnknown(word) && sharesClause(words, index, claims)) ||
+      (alternativeWords.test(word.text) && sharesClause(words, index, actions)) ||
       contradictsTextOrder(usage, index);
     if (!isUnparsed) return [];
     const isEventOrValue = (other: Token) =>
       eventKinds.has(other.kind) || (value !== undefined && /^(?:zxid|epoch)$/.test(other.kind));
-    const isRemark = kind !== "joint" && !words.slice(from, to).some(isEventOrValue);
+    const isRemark = kind !== "joint" && !clauseAround(words, index).some(isEventOrValue);
     return [{ word, isRemark }];
   });
 }
