@@ -1,28 +1,13 @@
 /** One row for each decision of `addDataAdvice`. The facts come from files, and the findings are written by hand. */
-import { describe, expect, test, vi } from "vitest";
+import { describe, expect, test } from "vitest";
 import { addDataAdvice, referToRebuilds } from "../../../../src/real-ensembles/diagnose/analysis/data-advice.ts";
-import type { Facts } from "../../../../src/real-ensembles/diagnose/facts/facts.ts";
 import type { Finding } from "../../../../src/real-ensembles/diagnose/model/finding.ts";
 import { rules } from "../../../../src/real-ensembles/diagnose/rules/index.ts";
-import { databaseRule } from "../../../../src/real-ensembles/diagnose/rules/storage/database-fails-to-load.ts";
 import { followerEntries, leaderEntries, serverLog, srvr, terminal } from "../support/case-inputs.ts";
 import { badChecksum, disks, writesOf } from "../support/data-inputs.ts";
 import { cfg, logOf } from "../support/log-builder.ts";
-import { diagnoseFiles, type Files } from "../support/test-rule.ts";
-
-/** Only the fields that the decision reads. By default, it is an error about S1. */
-type Sketch = Partial<Finding> & Pick<Finding, "kind">;
-
-const complete = (sketch: Sketch) =>
-  ({ severity: "error", sids: [1], evidence: [], first: null, last: null, count: 1, ...sketch }) as Finding;
-
-async function readFacts(files: Files): Promise<Facts> {
-  const check = vi.spyOn(databaseRule, "check");
-  await diagnoseFiles(files);
-  const [facts] = check.mock.lastCall ?? [];
-  check.mockRestore();
-  return facts ?? expect.fail("no rule was run");
-}
+import { complete, readFacts, type Sketch } from "../support/sketches.ts";
+import type { Files } from "../support/test-rule.ts";
 
 async function advise(files: Files, sketch: Sketch, ...others: Sketch[]): Promise<Finding> {
   const finding = complete(sketch);
