@@ -2,7 +2,14 @@ import { describe, expect, test } from "vitest";
 import { parseTargets } from "../../src/real-ensembles/status/addresses.ts";
 import { readZooCfgTargets } from "../../src/wiring/status-config.ts";
 import { run, runAndGetErrors } from "../cli/fake-io.ts";
-import { type FakeServer, fakeNetwork, healthy, srvrOnly, status, stopped } from "../real-ensembles/status/recorded-servers.ts";
+import {
+  type FakeServer,
+  fakeNetwork,
+  healthy,
+  srvrOnly,
+  status,
+  stopped,
+} from "../real-ensembles/status/recorded-servers.ts";
 
 test.each([
   ["zk1", ["zk1:2181"]],

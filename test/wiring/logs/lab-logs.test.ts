@@ -3,7 +3,8 @@ import { planLab } from "../../../src/real-ensembles/lab/plan.ts";
 import type { LabRun } from "../../../src/real-ensembles/lab/verdict.ts";
 import { loadCluster } from "../../../src/wiring/input/load-scenario.ts";
 import { readLabLogs } from "../../../src/wiring/logs/lab-logs.ts";
-import { fakeIo } from "../../cli/fake-io.ts";
+import { logOf } from "../../real-ensembles/diagnose/support/log-builder.ts";
+import { createContext } from "../machine.ts";
 
 const election = ["LOOKING", "New election. My id = 2, proposed zxid=0x0"];
 const vote = (from: number, leader: number, state = "LOOKING") =>
@@ -12,8 +13,7 @@ const twoVotes = [...election, vote(2, 2), vote(1, 2)];
 
 /** Returns the lines of the log of S2 that contradict the algorithm. At first, S2 lists S1 to S3 of five servers. */
 async function findDivergences(messages: string[], listChanges: LabRun["listChanges"] = []): Promise<string[]> {
-  const io = fakeIo({});
-  const plan = planLab(await loadCluster("grow-badly", {}, { io: { ...io, notes: io.stderr }, notify: () => {} }));
+  const plan = planLab(await loadCluster("grow-badly", {}, createContext()));
   const lines = messages.map((message, index) => {
     const time = new Date(Date.UTC(2024, 0, 1) + index * 300).toISOString().replace("T", " ").replace(".", ",");
     return `${time.slice(0, -1)} [myid:2] - INFO  [QuorumPeer[myid=2]:FastLeaderElection@1] - ${message}\n`;
@@ -36,4 +36,33 @@ test("a better vote for an unlisted server may keep a real server from deciding"
   expect(await findDivergences([...quorum, unlisted, timeout])).toEqual([]);
   expect(await findDivergences([...quorum, unlisted, "LEADING"])).toEqual([]);
   expect(await findDivergences([...quorum, unlisted, timeout, "LEADING"])).toEqual(["LEADING"]);
+});
+
+test.each([
+  ["after the setup", "three-server-leader-fails", 5, 1, false],
+  ["of the setup if no other follows", "three-server-leader-fails", 10, 2, true],
+  ["of a scenario without a setup", "late-joiner", 0, 2, false],
+])("the trace has the elections %s", async (_, scenario, preludeLines, elections, hasOnlySetupElection) => {
+  const plan = planLab(await loadCluster(scenario, {}, createContext()));
+  const entries = [0, 600].flatMap((seconds) =>
+    [...twoVotes, "LEADING"].map((text, index) => [seconds + index, text] as const),
+  );
+  const logs = [
+    { file: "server-1/zookeeper.log", text: "", preludeLines: 0 },
+    { file: "server-2/zookeeper.log", text: logOf(2, ...entries), preludeLines },
+  ];
+  const read = await readLabLogs(plan, { logs, listChanges: [] }, () => {});
+  expect(read.lines.filter(({ type }) => type === "receive")).toHaveLength(2 * elections);
+  expect(read.hasOnlySetupElection).toBe(hasOnlySetupElection);
+});
+
+test("the trace has the scenario's weights and groups", async () => {
+  const servers = [
+    { sid: 1, group: 1, weight: 1 },
+    { sid: 2, group: 1, weight: 5 },
+  ];
+  const plan = planLab(await loadCluster("-", {}, createContext({}, { stdin: JSON.stringify({ servers }) })));
+  const logs = [{ file: "server-2/zookeeper.log", text: logOf(2, [0, "LOOKING"]), preludeLines: 0 }];
+  const { lines } = await readLabLogs(plan, { logs, listChanges: [] }, () => {});
+  expect(lines[0]).toMatchObject({ cluster: { servers } });
 });
