@@ -80,6 +80,7 @@ export interface FixLine {
   text: string;
   /** The starts and stops that the line orders. */
   readonly orders: Step[];
+  readonly hasCaution?: true;
 }
 
 interface Deployment {

@@ -42,8 +42,21 @@ export function addCautions(
     const caution = cautionFor(line.orders);
     if (caution === undefined || given.has(caution)) return line;
     given.add(caution);
-    return { ...line, text: `${caution}${space}${line.text}` };
+    return { ...line, text: `${caution}${space}${line.text}`, hasCaution: true };
   });
+}
+
+/** Outside a list, a step begins a line only to make room for its caution. Without one, it continues the paragraph. */
+export function joinPlainSteps(lines: readonly FixLine[], space: string): FixLine[] {
+  const joined: FixLine[] = [];
+  for (const line of lines) {
+    const previous = joined.at(-1);
+    const isPlainStep = line.orders.length > 0 && line.step === undefined && !line.hasCaution;
+    if (isPlainStep && previous?.orders.length === 0 && previous.step === undefined)
+      joined[joined.length - 1] = { ...line, text: `${previous.text}${space}${line.text}` };
+    else joined.push(line);
+  }
+  return joined;
 }
 
 export function stopsServer(steps: readonly Step[], { running }: Situation): boolean {

@@ -209,3 +209,13 @@ describe("the text that a finding quotes stays as it is", () => {
 test("a setting is worded inside a nested sentence", () => {
   checkMessages({ ...common, kind: "loopback", addresses: ["127.0.0.1:3888"] });
 });
+
+test.each([
+  ["en", /^Write .* no data\. If no data was lost/, /no data\.\nCaution: /],
+  ["zh-CN", /^在该服务器.*Leader。如果没有丢失数据/, /Leader。\n注意：/],
+] as const)("a step begins a new line only if it has a caution, in %s", (language, plain, cautioned) => {
+  const finding: Finding = { ...common, kind: "myid-missing", cut: false };
+  const messages = diagnoseMessagesOf(language);
+  expect(describeFinding(finding, messages).fix).toMatch(plain);
+  expect(describeFinding(finding, messages, { situation: bareQuorum }).fix).toMatch(cautioned);
+});
