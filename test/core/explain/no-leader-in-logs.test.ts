@@ -75,7 +75,7 @@ test.each([
 
 test("each election in --full gives the size of the quorum", async () => {
   expect(await explain(unknownObservers, "--full")).toContain("A quorum (more than half) is 2 of 3 voting servers.");
-  expect(await explain(unknownVoters, "--full")).toContain("A quorum (more than half) is 3 of 5 voting servers.");
+  expect(await explain(unknownVoters, "--full")).toContain("A quorum is 3 of 5 votes.");
 });
 
 test.each(["--full", "--why-not=3"])("%s denies no leader if a log's trace is cut before any vote", async (option) => {
@@ -87,7 +87,7 @@ test.each(["--full", "--why-not=3"])("%s denies no leader if a log's trace is cu
 
 test("--full gives the size of the quorum in Chinese if a voter is unknown", async () => {
   const text = await explain(unknownVoters, "--full", "--lang=zh-CN");
-  expect(text.replaceAll(" ", "")).toContain("5台服务器有投票权，过半需要3票。");
+  expect(text.replaceAll(" ", "")).toContain("过半需要5票中的3票。");
 });
 
 test("--full explains a quorum of groups even if a voter is unknown", async () => {

@@ -274,6 +274,7 @@ export const messages = {
     `Now ${up} of ${plural(total, "voting server")} ${pluralForm(up, "is", "are")} up${pausedText(paused)}. A quorum is ${need}.`,
   quorumSize: ({ need, of: total }: Support) =>
     `A quorum (more than half) is ${need} of ${plural(total, "voting server")}.`,
+  quorumReminder: ({ need, of: total }: Support) => `A quorum is ${need} of ${plural(total, "vote")}.`,
   epochNow: (epoch: number) => `The votes now contain epoch ${epoch}, which was the previous leader's epoch.`,
 
   ownVoteEach: (sids: readonly number[]) =>

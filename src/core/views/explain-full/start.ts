@@ -51,14 +51,17 @@ function describeQuorum(part: Part, before: readonly Part[], context: ExplainCon
   const { explainMessages, messages, cluster } = context;
   const quorum = supportOf(cluster, []);
   const needsKnownNumberOfVotes = quorum.unit !== "groups" && !quorum.guessed;
+  const isLaterElection = before.some(hasLookingServers);
   // In logs, servers come and go during one part, and a server that no line mentions may be up or down.
-  if (isFromRealLogs(part) && needsKnownNumberOfVotes) return [explainMessages.quorumSize(quorum)];
+  if (isFromRealLogs(part) && needsKnownNumberOfVotes) {
+    return [isLaterElection ? explainMessages.quorumReminder(quorum) : explainMessages.quorumSize(quorum)];
+  }
 
   const running = cluster.servers.filter(({ sid, role }) => role === "participant" && !part.down.includes(sid));
   const pauses = Pauses.afterSteps([...before, part].flatMap(({ step }) => (step ? [step.action] : [])));
   const paused = running.filter(({ sid }) => pauses.has(sid)).length;
   const up = running.length - paused;
-  if (before.some(hasLookingServers)) {
+  if (isLaterElection) {
     return needsKnownNumberOfVotes ? [explainMessages.up(quorum, up, paused)] : [];
   }
   const texts = [explainMessages.needed(quorum, up, paused)];
