@@ -182,3 +182,12 @@ test.each([
   const unrelated = { ...files, "base/kustomization.yaml": "resources: [other-zk.yaml]\n" };
   expect(await findRootCauses(unrelated)).toMatchObject(scaledDown);
 });
+
+test.each([
+  ["en", /Not checked .* the replicas of a Kustomize base/],
+  ["zh-CN", /未检查.*Kustomize base 的副本数/],
+])("a report says that it has not checked the replicas of a Kustomize base, in %s", async (language, note) => {
+  const files = { "zk.yaml": onePod, "kustomization.yaml": "resources: [zk.yaml]\n" };
+  const { out } = await run(["diagnose", "zk.yaml", "--format=markdown", "--lang", language], { files });
+  expect(out).toMatch(note);
+});
