@@ -58,6 +58,8 @@ export class FindingWriter {
   writeFix(finding: Finding): Block[] {
     if (finding.past) return [];
     const messages = this.#messages;
+    if (this.#lastFix !== undefined && isExplainedByWarning(finding, this.#diagnosis))
+      return [{ kind: "entry", text: messages.fix(messages.afterWarning) }];
     const source = sanitizeDeep(findHealedSplitBrain(finding, this.#diagnosis) ?? finding);
     const { fix } = describeFinding(source, messages, this.#diagnosis);
     if (fix === this.#lastFix) return [{ kind: "entry", text: messages.fix(messages.sameFix) }];
@@ -69,6 +71,12 @@ export class FindingWriter {
       return { kind: "entry", text: (index === 0 ? messages.fix(text) : text).trimEnd(), commands };
     });
   }
+}
+
+/** The usual fix only looks for a cause. A warning stands before the first error if it is that cause (`putOutageCausesFirst`). */
+function isExplainedByWarning(finding: Finding, { findings }: Diagnosis): boolean {
+  if (finding.kind !== "not-serving" || finding.restartedAt !== undefined) return false;
+  return findings[0]?.severity === "warning" && finding === findings.find(({ severity }) => severity === "error");
 }
 
 /** Its fix also applies to the side that was overwritten, because a restore would undo the other side's writes. */

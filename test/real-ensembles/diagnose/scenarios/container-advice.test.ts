@@ -202,6 +202,16 @@ describe("that no server serves", () => {
     expect(await problemsIn(files)).toEqual(["warning unreachable", "error not-serving"]);
   });
 
+  test.each([
+    ["en", /firewall-cmd.*Follow the fix above/s],
+    ["zh-CN", /firewall-cmd.*先按上面的方法处理/s],
+  ] as const)("starts no search for a cause that a warning has named, in %s", async (language, reference) => {
+    const text = await report(files, language);
+    expect(text).toMatch(reference);
+    expect(text).not.toContain("jps");
+    expect(await report({ "status.txt": files["status.txt"] }, language)).toContain("jps");
+  });
+
   test("is not claimed while a server leads", () => {
     const linked = { causes: [], explained: samples.filter(({ kind }) => kind === "not-serving").slice(0, 1) };
     const causesWith = (leader: number | null) =>
