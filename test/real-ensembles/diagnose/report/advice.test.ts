@@ -174,7 +174,7 @@ describe("a fix that edits a file", () => {
   test("starts servers without a myid file together only if they lost no data, or can copy it from a leader", () => {
     const { fix } = describeFinding({ ...common, kind: "myid-missing", sids: [1, 2], first: logged }, en);
     expect(fix).toContain("do not start those servers together");
-    expect(fix).toMatch(/\nIf no data was lost, or the other servers have a leader, start S1 and S2 again\.$/);
+    expect(fix).toMatch(/ If no data was lost, or the other servers have a leader, start S1 and S2 again\.$/);
   });
 
   test("restarts no server for a client's expired certificate", () => {
@@ -218,4 +218,22 @@ test.each([
   const messages = diagnoseMessagesOf(language);
   expect(describeFinding(finding, messages).fix).toMatch(plain);
   expect(describeFinding(finding, messages, { situation: bareQuorum }).fix).toMatch(cautioned);
+});
+
+test("the word on waiting follows its rolling restart, with no other change in between", () => {
+  const fixes = samples.map((finding) => describeFinding(finding, en).fix);
+  const between = fixes.flatMap(
+    (fix) => /one at a time[^.]*\. (.*)If the ensemble has a leader, wait/.exec(fix)?.[1] ?? [],
+  );
+  expect(between).toContain("");
+  expect(between.filter((text) => /\b(?:If|Or|Alternatively|set|use)\b/.test(text))).toEqual([]);
+});
+
+test.each([
+  ["en", /^Wait\. .*\nBack up .* Or restart S1\.$/],
+  ["zh-CN", /^请先等待。.*\n.*备份.*也可以重启 S1。$/],
+] as const)("waiting comes before the cautions of an optional restart, in %s", (language, expected) => {
+  const finding =
+    samples.find((sample) => sample.kind === "left-out" && sample.why?.is === "waits") ?? expect.fail("no sample");
+  expect(describeFinding(finding, diagnoseMessagesOf(language), { manifests: "workloads" }).fix).toMatch(expected);
 });

@@ -224,3 +224,11 @@ describe("that no server serves", () => {
     expect(await problemsIn({ ...files, "zk2/myid": "two" })).toEqual(["error myid-not-number", "warning unreachable"]);
   });
 });
+
+test.each([
+  "en",
+  "zh-CN",
+] as const)("the Service is fixed before the StatefulSet is recreated, in %s", async (language) => {
+  const text = await report({ "pod.log": podLog("zk-1.peers.default.svc.cluster.local") }, language);
+  expect(text).toMatch(/publishNotReadyAddresses.*--cascade=orphan/s);
+});

@@ -177,7 +177,7 @@ export const messages = {
     effect: () =>
       "ZooKeeper accepts connections from other servers only on the pod's IP address. Before Istio 1.10, the sidecar forwards these connections to 127.0.0.1, where ZooKeeper does not listen.",
     fix: () =>
-      advice`Add ${setting("quorumListenOnAllIPs", true)} to zoo.cfg (the ConfigMap) for all servers.\nThen ${restartInTurn("restart the pods")}. Alternatively, bypass the sidecar by setting traffic.sidecar.istio.io/excludeInboundPorts and excludeOutboundPorts to "2888,3888". If the problem remains, run diagnose again with a server log.`,
+      advice`Add ${setting("quorumListenOnAllIPs", true)} to zoo.cfg (the ConfigMap) for all servers.\nThen ${restartInTurn("restart the pods")}.\nAlternatively, bypass the sidecar by setting traffic.sidecar.istio.io/excludeInboundPorts and excludeOutboundPorts to "2888,3888". If the problem remains, run diagnose again with a server log.`,
   },
   unpublished: {
     what: ({ sids, hosts, ports }, names) =>

@@ -170,7 +170,7 @@ export const messages = {
     effect: () =>
       "ZooKeeper 只在 Pod 的地址上监听其他服务器的连接，而 sidecar（Istio 1.10 之前）转发到的是 127.0.0.1。",
     fix: () =>
-      advice`在所有服务器的 zoo.cfg（ConfigMap）中加上 ${setting("quorumListenOnAllIPs", true)}。\n然后逐个重启 Pod；或让 sidecar 不处理这些端口：traffic.sidecar.istio.io/excludeInboundPorts 和 excludeOutboundPorts 设为 "2888,3888"。如果问题仍未解决，请带上一台服务器的日志重新运行 diagnose。`,
+      advice`在所有服务器的 zoo.cfg（ConfigMap）中加上 ${setting("quorumListenOnAllIPs", true)}。\n然后逐个重启 Pod。\n也可以让 sidecar 不处理这些端口：traffic.sidecar.istio.io/excludeInboundPorts 和 excludeOutboundPorts 设为 "2888,3888"。如果问题仍未解决，请带上一台服务器的日志重新运行 diagnose。`,
   },
   unpublished: {
     what: ({ sids, hosts, ports }, names) =>

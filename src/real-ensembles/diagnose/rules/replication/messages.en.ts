@@ -73,7 +73,7 @@ function cannotFollowFix(finding: FindingOf<"cannot-follow">, names: Names, { ma
     case "wrong-host":
       return advice`Find the real address of ${fix.name}, and correct /etc/hosts or DNS, starting with ${names.of(sids)}.\nThen ${restart(names, sids)}.`;
     case "leader-wildcard":
-      return advice`${address} is a local address on ${names.of(sids)}, not the leader's address. Put the real address in ${serverKey(leader)} in zoo.cfg on all servers, including the leader.\nThen ${restartInTurn()}.${mayHave("announces-wildcard") ? " If a server has 0.0.0.0 in its own server line, it tells the other servers to connect to 0.0.0.0. This happens in ZooKeeper 3.5.0 to 3.5.7 and in 3.6.0." : ""}`;
+      return advice`${address} is a local address on ${names.of(sids)}, not the leader's address. Put the real address in ${serverKey(leader)} in zoo.cfg on all servers, including the leader.\nThen ${restartInTurn()}.${mayHave("announces-wildcard") ? "\nIf a server has 0.0.0.0 in its own server line, it tells the other servers to connect to 0.0.0.0. This happens in ZooKeeper 3.5.0 to 3.5.7 and in 3.6.0." : ""}`;
     case "open-port":
       return `${causes}${address === "" ? "Open the leader's quorum port (2888 by default)" : `Allow ${names.of(sids)} to connect to ${address} (firewall, security group)`}. Check that the leader's server line is the same on the leader and its followers. The leader's host name must also resolve to the same address on all these servers.`;
     case "own-wildcard":

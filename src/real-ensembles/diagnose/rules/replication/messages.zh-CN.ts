@@ -67,7 +67,7 @@ function cannotFollowFix(finding: FindingOf<"cannot-follow">, names: Names, { ma
     case "wrong-host":
       return `查明 ${fix.name} 的真实地址，改正不一致的记录（/etc/hosts 或 DNS，先查${padAfterChinese(names.of(sids))}）。\n然后${restart(names, sids)}。`;
     case "leader-wildcard":
-      return `${address} 是${names.affected(sids)}的本机地址，不是 Leader 的地址。在所有服务器（包括 Leader）的 zoo.cfg 中，给 ${serverKey(leader)} 写上真实地址。\n然后逐台重启。${mayHave("announces-wildcard") ? "在 3.5.0 至 3.5.7 以及 3.6.0 中，如果服务器自己的 server 行写的是 0.0.0.0，就会让其他服务器去连接 0.0.0.0。" : ""}`;
+      return `${address} 是${names.affected(sids)}的本机地址，不是 Leader 的地址。在所有服务器（包括 Leader）的 zoo.cfg 中，给 ${serverKey(leader)} 写上真实地址。\n然后逐台重启。${mayHave("announces-wildcard") ? "\n在 3.5.0 至 3.5.7 以及 3.6.0 中，如果服务器自己的 server 行写的是 0.0.0.0，就会让其他服务器去连接 0.0.0.0。" : ""}`;
     case "open-port":
       return `${causes}${address === "" ? "开放 Leader 的 quorum 端口（默认 2888）" : `对${names.affected(sids)}开放 ${address}（防火墙、安全组）`}。确认 Leader 的 server 行在 Leader 和跟随者上写得一样，并且其主机名在这些服务器上都解析到同一个地址。`;
     case "own-wildcard":

@@ -73,7 +73,7 @@ const cannotBind: Messages["cannot-bind"] = {
         const domainHint = isPodHost(address)
           ? "\nIf the name never resolves, check whether the Kubernetes cluster uses another domain. The search line in /etc/resolv.conf of any pod shows the domain. If the server lines have a different domain, set clusterDomain to the cluster's domain in ZooKeeper's Helm values. If ZooKeeper is part of another Helm chart, the setting is zookeeper.clusterDomain."
           : "";
-        return advice`Once the ${verb(sids, "name resolves", "names resolve")}, ${restart(names, sids)}. A server resolves its own name only at startup. To prevent this problem, set ${setting("quorumListenOnAllIPs", true)}${upgrade}.${domainHint}`;
+        return advice`Once the ${verb(sids, "name resolves", "names resolve")}, ${restart(names, sids)}. A server resolves its own name only at startup.\nTo prevent this problem, set ${setting("quorumListenOnAllIPs", true)}${upgrade}.${domainHint}`;
       }
       case "ip-version":
         return "If the JVM options have -Djava.net.preferIPv4Stack=true, remove that option. Otherwise, use IPv4 names or addresses in the server lines.";
@@ -92,7 +92,7 @@ const cannotBind: Messages["cannot-bind"] = {
           advice`${initial(startAgain(names, sids))}.`,
         ]);
       case "port-closed":
-        return advice`A server does not reopen the port by itself, so ${restart(names, sids)}. If the port closes again, fix the problem that the exception names. If there is no exception and sslQuorum=true is set, check that the Netty jars are installed.`;
+        return advice`A server does not reopen the port by itself, so ${restart(names, sids)}.\nIf the port closes again, fix the problem that the exception names. If there is no exception and sslQuorum=true is set, check that the Netty jars are installed.`;
       case "port-in-use":
         return numberSteps([
           advice`Find the process that uses the port (${command("ss -ltnp")}). It may be another server on that host, or a server with the same id.`,

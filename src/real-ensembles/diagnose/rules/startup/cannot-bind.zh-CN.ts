@@ -68,7 +68,7 @@ const cannotBind: Messages["cannot-bind"] = {
         const domainHint = isPodHost(address)
           ? "\n如果主机名一直无法解析，检查 Kubernetes 集群的域名（见任一 Pod 的 /etc/resolv.conf 中的 search 行）是否与 server 行中的不同。如果不同，在 ZooKeeper 的 Helm values 中把 clusterDomain 设为集群的域名；ZooKeeper 是子 chart 时，该设置是 zookeeper.clusterDomain。"
           : "";
-        return advice`等主机名能解析之后，${restart(names, sids)}。服务器只在启动时解析自己的主机名。设置 ${setting("quorumListenOnAllIPs", true)}，${upgrade}可以避免这个问题。${domainHint}`;
+        return advice`等主机名能解析之后，${restart(names, sids)}。服务器只在启动时解析自己的主机名。\n设置 ${setting("quorumListenOnAllIPs", true)}，${upgrade}可以避免这个问题。${domainHint}`;
       }
       case "ip-version":
         return "如果 JVM 的选项中有 -Djava.net.preferIPv4Stack=true，去掉该选项；否则在 server 行中写 IPv4 的名称或地址。";
@@ -87,7 +87,7 @@ const cannotBind: Messages["cannot-bind"] = {
           advice`${start(names, sids, `重新启动${name.trimEnd()}`)}。`,
         ]);
       case "port-closed":
-        return `${restart(names, sids)}：服务器不会自己重新监听。如果再次出现，解决异常所指的问题；如果没有异常，而设置了 sslQuorum=true，检查 netty 的 jar 是否都在。`;
+        return `${restart(names, sids)}：服务器不会自己重新监听。\n如果再次出现，解决异常所指的问题；如果没有异常，而设置了 sslQuorum=true，检查 netty 的 jar 是否都在。`;
       case "port-in-use":
         return numberSteps([
           advice`用 ${command("ss -ltnp")} 查出占用端口的进程。可能是同一主机上的另一台服务器，或 ID 相同的服务器。`,

@@ -42,7 +42,7 @@ export const messages = {
     fix: ({ commands, variable }) => {
       if (!variable) {
         const srvrOr = commands.includes("srvr") ? " " : "始终可用的 srvr 或 ";
-        return `把 ${list(commands)} 加入每台服务器 zoo.cfg 的 4lw.commands.whitelist。\n然后逐台重启。如果不想修改白名单，可以改用${srvrOr}AdminServer。`;
+        return `把 ${list(commands)} 加入每台服务器 zoo.cfg 的 4lw.commands.whitelist。\n然后逐台重启。\n如果不想修改白名单，可以改用${srvrOr}AdminServer。`;
       }
       const where = variable === helmWhitelistKey ? " chart 的 values " : "每台服务器的环境变量";
       return `在${where}中设置 ${formatWhitelistSetting(variable, commands)}。`;
