@@ -6,6 +6,7 @@ import { describeFinding } from "../../../../src/real-ensembles/diagnose/report/
 import { diagnoseMessagesOf } from "../../../../src/real-ensembles/diagnose/report/translations.ts";
 import { rules } from "../../../../src/real-ensembles/diagnose/rules/index.ts";
 import { Servers } from "../../../../src/real-ensembles/logs/servers/servers.ts";
+import { findMessageFaults } from "./message-laws.ts";
 import { samples } from "./samples.ts";
 import { diagnoseFiles, type Files } from "./test-rule.ts";
 
@@ -69,4 +70,35 @@ export function testWording<F extends Finding>(base: F, phrases: readonly string
 export async function listed<K extends Kind>(kind: K, files: Files): Promise<FindingOf<K>[]> {
   const { findings, explained } = await diagnoseFiles(files);
   return [...findings, ...explained].filter((found): found is FindingOf<K> => found.kind === kind);
+}
+
+type InputCase = readonly [name: string, files: Files, ...findings: object[]];
+
+/** Each input has exactly the given findings of `kind`. A field that is given as undefined must be absent. */
+export function testInputs(kind: Kind, cases: readonly InputCase[]): void {
+  for (const [name, files, ...expected] of cases)
+    test(`${kind}: ${name}`, async () => {
+      const found = await listed(kind, files);
+      const fields = found.map((actual, index) => {
+        const all: Record<string, unknown> = {
+          ...actual,
+          evidence: actual.evidence.map(({ file, line }) => `${file}:${line}`),
+        };
+        return Object.fromEntries(Object.keys(expected[index] ?? { kind }).map((key) => [key, all[key]]));
+      });
+      expect(fields).toEqual(expected);
+    });
+}
+
+/** Each change makes a difference to the reader, in the same parts of the English and the Chinese report. */
+export function testVariants<F extends Finding>(base: F, ...changes: Partial<F>[]): void {
+  test(`${base.kind} words ${[...new Set(changes.flatMap(Object.keys))].join(", ")} in both languages`, () => {
+    const variants = [{}, ...changes].map((change) => ({ ...base, count: 2, ...change }));
+    const texts = variants.map((variant) => JSON.stringify(describeFinding(variant, diagnoseMessagesOf("en"))));
+    expect(
+      changes.filter((_, index) => texts[index + 1] === texts[0]),
+      "changes without effect",
+    ).toEqual([]);
+    expect(findMessageFaults(variants)).toEqual([]);
+  });
 }

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { composeFile, officialServices, serverLines } from "../../support/compose-builder.ts";
-import { finding, listed, testCause, testWording } from "../../support/near-misses.ts";
+import { finding, listed, testCause, testVariants, testWording } from "../../support/near-misses.ts";
 
 const variable = finding("bad-variable", { name: "ZOO_SERVERS", problem: "bare-addresses" });
 testCause(variable, finding("stand-alone"), { cause: [{ problem: "no-client-port" }] });
@@ -33,3 +33,15 @@ test.each([
 test("a Compose file with one of three servers does not show which hosts exist", async () => {
   expect(await listed("no-such-host", composeFile({ zk1: officialServices()["zk1"] }))).toEqual([]);
 });
+
+const standingWith = (have: number) =>
+  ({ without: [3], left: [1], support: { unit: "votes", have, need: 2, of: 3 }, elsewhere: [], leader: null }) as const;
+const scaledDown = finding("scaled-down", { severity: "warning", sids: [], missing: [3], standing: standingWith(2) });
+testCause(scaledDown, finding("no-answer", { sids: [3] }), { effect: [{ sids: [] }, { sids: [2, 3] }] });
+testCause({ ...scaledDown, standing: standingWith(1) }, finding("no-answer"), { cause: [scaledDown] });
+testCause(scaledDown, finding("unresolved", { peers: [3] }), { effect: [{ peers: [2, 3] }] });
+testVariants(
+  finding("no-server-list", { hosts: ["a", "b", "c"], id: "ZOO_MY_ID", list: "ZOO_SERVERS" }),
+  { hosts: [] },
+  { areWorkloads: true },
+);

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { serverLog, srvr, startEntry, terminal } from "../../support/case-inputs.ts";
 import { looks, startsWith } from "../../support/ensemble-logs.ts";
 import { notificationEntry } from "../../support/log-builder.ts";
-import { finding, listed, testCause, testWording } from "../../support/near-misses.ts";
+import { finding, listed, testCause, testVariants, testWording } from "../../support/near-misses.ts";
 
 testCause(finding("overwritten"), finding("diverged"), { cause: [{ sids: [2] }, { past: true }] });
 testCause(finding("database"), finding("digest"), { cause: [{ sids: [2] }] });
@@ -43,3 +43,12 @@ test.each([
   };
   expect(await listed("overwritten", files)).toMatchObject(expected);
 });
+
+testVariants(
+  finding("overwritten", { taken: "0x3" }),
+  { reusedEpoch: 2 },
+  { abandoned: true },
+  { heldBy: [1, 2] },
+  { emptyVoters: [2] },
+);
+testVariants(finding("data-lost"), { abandoned: true });

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { serverLog } from "../../support/case-inputs.ts";
 import type { LogEntry } from "../../support/log-builder.ts";
-import { finding, listed, testCause } from "../../support/near-misses.ts";
+import { finding, listed, testCause, testVariants } from "../../support/near-misses.ts";
 
 const missing = (second: "refused" | "silent" | "timeout", third = second) => ({
   missing: [
@@ -100,3 +100,14 @@ test("of logs with only the ends of elections, the one with the most frequent el
     { sids: [2], elections: 9, withinMs: 240_000, endsOnly: true },
   ]);
 });
+
+testCause(finding("members-disagree", { stranger: 1 }), refused, {
+  cause: [{ stranger: 4 }, { sids: [4], stranger: 4 }],
+});
+testVariants(finding("repeated-elections"), { endsOnly: true });
+testVariants(
+  finding("no-quorum", { missing: [{ sid: 3, why: "timeout" }] }),
+  { unwalled: true },
+  { missing: [{ sid: 3, why: "mute" }] },
+  { missing: [{ sid: 3, why: "unheard" }] },
+);

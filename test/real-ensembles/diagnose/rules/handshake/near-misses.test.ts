@@ -96,3 +96,8 @@ test.each([
     { sids: [2], peer, observes: false, principal: null, reason: null },
   ]);
 });
+
+testCause(finding("fips-digest"), finding("ended", { said: "QuorumConnectionThread", reason: "it broke" }), {
+  cause: [{ onlyClients: true }],
+  effect: [{ said: "SyncThread" }],
+});

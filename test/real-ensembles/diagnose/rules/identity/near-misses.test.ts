@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { looking, startEntry, stillLooking, terminal } from "../../support/case-inputs.ts";
 import { logOf } from "../../support/log-builder.ts";
-import { finding, listed, testCause, testWording } from "../../support/near-misses.ts";
+import { finding, listed, testCause, testVariants, testWording } from "../../support/near-misses.ts";
 
 const unlisted = finding("not-in-list", { id: 1, ids: [1] });
 for (const kind of ["misread-key", "bad-server-line"] as const)
@@ -48,3 +48,19 @@ test.each([
   };
   expect(await listed("id-not-read", files)).toMatchObject([{ severity, how, sids: [1], file: 2 }]);
 });
+
+testCause(finding("id-twice", { id: 1 }), finding("duplicate-sid", { how: "files" }), {
+  cause: [{ id: 2 }],
+  effect: [{ how: "connection" }, { sids: [1, 2] }],
+});
+testCause(finding("members-differ", { how: "id", ids: [1] }), finding("duplicate-sid", { how: "files" }), {
+  cause: [{ how: "role" }, { ids: [2] }],
+});
+testCause(
+  finding("disk-failed", { problem: "gone", reason: "/tmp/zk" }),
+  finding("myid-missing", { sids: [], swept: true }),
+  { cause: [{ problem: "full" }, { reason: "/data" }], effect: [{ sids: [2] }] },
+);
+testVariants(finding("not-in-list"), { correctedTo: [2] }, { dynamic: true }, { removed: true });
+testVariants(finding("duplicate-sid"), { correctedTo: [2] });
+testVariants(finding("myid-missing"), { variable: "ZOO_MY_ID" }, { swept: true });

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { serverLog, startEntry, stillLooking, terminal } from "../../support/case-inputs.ts";
 import { broken, looks } from "../../support/ensemble-logs.ts";
 import { notificationEntry, timedOutEntry } from "../../support/log-builder.ts";
-import { finding, lineAt, listed, testCause, testWording } from "../../support/near-misses.ts";
+import { finding, lineAt, listed, testCause, testVariants, testWording } from "../../support/near-misses.ts";
 
 const otherServer = { sids: [4] };
 const twoPeers = { peers: [2, 3] };
@@ -92,3 +92,43 @@ test.each([
 testWording({ ...refused, address: "zk3:3888" }, ["If S3 is running, check that S3 listens on zk3:3888"], {
   cause: "timeout",
 });
+
+testCause(
+  finding("never-synchronised", { sids: [3], late: [2], deserted: { by: [4], to: 4 } }),
+  finding("one-way", { peers: [2, 3] }),
+  { cause: [{ late: [] }, { sids: [4] }] },
+);
+testCause(finding("members-differ", { how: "missing", ids: [3], files: ["a", "b"] }), refused, {
+  cause: [{ files: ["a"] }, { how: "role" }, { ids: [2] }],
+  effect: [{ peerRuns: true }],
+});
+testCause(
+  finding("killed", { sids: [], by: "memory", pod: "zk-1" }),
+  finding("unresolved", { hosts: ["zk-1.hs", "zk-2.hs"], peers: [2, 3] }),
+  { cause: [{ pod: "zk-2" }, { pod: "other-0" }, { by: "probe" }], effect: [{ hosts: [] }] },
+);
+testCause(
+  finding("killed", { sids: [2], by: "memory", pod: null }),
+  finding("unresolved", { hosts: ["zk-1.hs"], peers: [] }),
+  { cause: [{ sids: [3] }] },
+);
+testCause(
+  { ...refused, sids: [3], peers: [1] },
+  { ...refused, first: lineAt(5) },
+  { cause: [{ cause: "timeout" }, { peers: [2] }, { sids: [2] }, { first: lineAt(5) }] },
+);
+testCause({ ...refused, sids: [2, 3], peers: [1] }, refused, { cause: [{ sids: [3] }] });
+testVariants(finding("one-way", { mutual: false, silentMs: null }), { silentMs: 30_000 });
+testVariants(
+  finding("firewalled", { ports: [2888], callers: [2], peers: [1] }),
+  { ports: [] },
+  { peers: [] },
+  { callers: [] },
+);
+testVariants({ ...refused, cause: "timeout" }, { unwalled: true }, { pinged: "all" }, { pinged: "none" });
+testVariants(
+  finding("loopback", { addresses: ["zk1/127.0.1.1:3888"] }),
+  { addresses: ["/127.0.0.1:3888"] },
+  { reached: ["10.0.0.1"] },
+  { unlisted: true },
+);

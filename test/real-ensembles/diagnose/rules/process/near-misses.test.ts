@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { serverLog } from "../../support/case-inputs.ts";
 import { broken, follows, leads } from "../../support/ensemble-logs.ts";
 import { cfg, type LogEntry, logOf, notificationEntry } from "../../support/log-builder.ts";
-import { finding, listed, testCause, testWording } from "../../support/near-misses.ts";
+import { finding, listed, testCause, testVariants, testWording } from "../../support/near-misses.ts";
 
 const otherServer = { sids: [2] };
 const warning = { severity: "warning" } as const;
@@ -84,3 +84,7 @@ test.each([
   };
   expect((await listed("server-down", files)).map(({ sids }) => sids)).toEqual(expected);
 });
+
+testVariants(finding("unit-returns", { by: "systemd" }), { by: "supervisor" });
+testWording(finding("unit-returns", { by: "systemd" }), ["Type=forking"], { by: "supervisor" });
+testVariants(finding("out-of-memory", { reason: "Java heap space" }), { heapVariable: "ZOO_HEAP_SIZE" });

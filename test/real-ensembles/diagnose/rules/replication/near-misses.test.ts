@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { lostLeaderEntry, serverLog, startEntry } from "../../support/case-inputs.ts";
 import { follows, leads, looks } from "../../support/ensemble-logs.ts";
 import { cfg, type LogEntry, logOf, notificationEntry } from "../../support/log-builder.ts";
-import { finding, lineAt, listed, testCause, testWording } from "../../support/near-misses.ts";
+import { finding, lineAt, listed, testCause, testVariants, testWording } from "../../support/near-misses.ts";
 
 const otherServer = { sids: [4] };
 const onLeader = { sids: [3] };
@@ -209,3 +209,21 @@ test.each([
     { followers: [1], severity },
   ]);
 });
+
+testCause(finding("slow-disk", { lost: { leader: 1, at: "" } }), finding("quorum-lost"), {
+  cause: [{ lost: null }],
+  effect: [{ sids: [2] }],
+});
+testVariants(
+  finding("cannot-follow", { cause: "unreachable", leader: 3, address: "zk3:2888" }),
+  { refused: "not-leading" },
+  { refused: "unknown" },
+  { cause: "unresolved" },
+  { cause: "other", reason: "" },
+  { cause: "closed", repeats: true },
+);
+testVariants(
+  finding("follower-silent", { followers: [2], late: false, mutual: false, ended: false }),
+  { isLimitUnknown: true },
+  { loading: true },
+);

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { cfg } from "../../support/log-builder.ts";
-import { finding, listed, testCause, testWording } from "../../support/near-misses.ts";
+import { finding, listed, testCause, testVariants, testWording } from "../../support/near-misses.ts";
 
 const refused = finding("refused-setting", {
   problem: "needs",
@@ -32,3 +32,6 @@ test.each([
   const lines = ids.map((id, index) => `server.${id}=host${index}:2888:3888`);
   expect((await listed("id-twice", { "zoo.cfg": cfg([], ...lines) })).map(({ free }) => free)).toEqual([expected]);
 });
+
+testVariants(finding("ticks-differ", { tickMs: 200, otherTickMs: 2000, timeoutMs: 1000 }), { severity: "note" });
+testVariants(finding("misread-value"), { want: "port" });

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { followerEntries, leaderEntries, serverLog, startEntry } from "../../support/case-inputs.ts";
 import { type LogEntry, logOf } from "../../support/log-builder.ts";
-import { finding, listed, testCause, testWording } from "../../support/near-misses.ts";
+import { finding, listed, testCause, testVariants, testWording } from "../../support/near-misses.ts";
 
 const otherServer = { sids: [2] };
 const foreign = finding("cannot-bind", { port: "election", why: "foreign", inUse: false, address: "/10.0.0.1:3888" });
@@ -105,3 +105,23 @@ test("a standalone server that is started twice probably still serves", async ()
     }),
   ).toMatchObject([{ severity: "warning", port: "client", serves: true, presumed: true }]);
 });
+
+testCause(
+  finding("port-collision", {
+    uses: [
+      { id: 1, what: "election" },
+      { id: 2, what: "quorum" },
+    ],
+  }),
+  finding("cannot-bind", { port: "election" }),
+  { cause: [{ severity: "warning" }], effect: [{ port: "quorum" }, { sids: [2] }] },
+);
+testCause(finding("cannot-bind", { loner: "old.log" }), finding("stand-alone"), { cause: [{ sids: [2] }] });
+testVariants(
+  finding("cannot-bind", { port: "client", why: "in-use", inUse: true }),
+  { serves: true },
+  { serves: true, presumed: true },
+  { port: "metrics" },
+  { holder: "nginx" },
+  { loner: "old.log" },
+);

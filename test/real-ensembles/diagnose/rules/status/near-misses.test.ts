@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { configWith, serverLog, startEntry, terminal } from "../../support/case-inputs.ts";
 import { leads, looks } from "../../support/ensemble-logs.ts";
 import { cfg, type LogEntry, timedOutEntry } from "../../support/log-builder.ts";
-import { finding, listed, testCause, testWording } from "../../support/near-misses.ts";
+import { finding, listed, testCause, testVariants, testWording } from "../../support/near-misses.ts";
 import { diagnoseFiles } from "../../support/test-rule.ts";
 
 const otherServer = { sids: [2] };
@@ -74,3 +74,10 @@ test("only the server that keeps rejecting clients is named, with its own restar
     { sids: [2], restartedAt: expect.stringContaining("10:01:00") },
   ]);
 });
+
+testVariants(
+  finding("no-answer", { hosts: ["zk1"], ports: [2181], blocked: false }),
+  { left: { sids: [3], need: 2, of: 3 } },
+  { blocked: true },
+);
+testVariants(finding("not-serving", { isUp: true }), { restartedAt: "2026-11-22 10:00:00,000" });

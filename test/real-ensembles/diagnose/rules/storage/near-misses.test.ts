@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { serverLog, terminal } from "../../support/case-inputs.ts";
 import type { LogEntry } from "../../support/log-builder.ts";
-import { finding, listed, testCause } from "../../support/near-misses.ts";
+import { finding, listed, testCause, testVariants } from "../../support/near-misses.ts";
 
 const full = finding("disk-failed", { problem: "full", full: true, reason: "No space left on device" });
 testCause(
@@ -49,3 +49,32 @@ test("a disk is slow after one write of two seconds, or three shorter ones", asy
   const files = { ...writes(1, 2000), ...writes(2, 1999, 1999), ...writes(3, 1100, 1100, 1100) };
   expect(await listed("slow-disk", files)).toMatchObject([{ sids: [1, 3], longestMs: 2000, lost: null }]);
 });
+
+testVariants(
+  finding("data-hole", { after: "0x2", upTo: "0x5" }),
+  { severity: "warning" },
+  { stopsNewerReleases: true },
+);
+testVariants(
+  finding("newest-data", {
+    severity: "note",
+    zxid: "0x5",
+    directories: ["zk1"],
+    incomplete: [],
+    diverged: [],
+    withoutData: [],
+    inputs: ["zk1"],
+    first: null,
+  }),
+  { severity: "warning" },
+  { incomplete: ["a/zk2"] },
+  { diverged: ["a/zk2"] },
+  { withoutData: ["a/zk2"] },
+  { sids: [] },
+);
+testVariants(
+  finding("database", { problem: "cut-short", first: null }),
+  { isLastLog: true },
+  { problem: "mixed-up", assumesLayout: true },
+  { problem: "gap" },
+);
