@@ -167,3 +167,12 @@ test("a host that has ever timed out is listed, and leads to its server", () => 
   expect(followers.dropped.timedOutHosts).toEqual(["10.0.0.1"]);
   expect(followers.sidAt("10.0.0.1")).toBe(4);
 });
+
+test("a damaged log gives a leader at most 1000 followers", () => {
+  const { roles, peers } = summarize(
+    Array.from({ length: 1001 }, (_, index) => follower(index + 3)),
+    noQuorum,
+  );
+  expect(roles.asLeader.neverSynchronised?.connectedFollowers).toHaveLength(1000);
+  expect([roles.followers.connected.size, peers.known.size]).toEqual([1000, 1000]);
+});

@@ -157,3 +157,8 @@ test("containers have a common line count only if all counts are equal", async (
   expect((await tailOf("a | 1\nb | 1\na | 2\nb | 2\n")).linesPerContainer).toBe(2);
   expect((await tailOf("a | 1\nb | 1\na | 2\n")).linesPerContainer).toBeNull();
 });
+
+test("a damaged log gives at most 1000 releases", async () => {
+  const lines = Array.from({ length: 1001 }, (_, index) => `zk${index} | Server environment:zookeeper.version=3.8.4\n`);
+  expect((await tailOf(lines.join(""))).releases).toHaveLength(1000);
+});

@@ -188,3 +188,8 @@ test("each start has the epoch of its first vote, and the time at which the serv
     [undefined, 3000, false],
   ]);
 });
+
+test("an observer's vote names no candidate", () => {
+  const observerVote = vote(4).replace("n.leader:4", `n.leader:${-(2n ** 63n)}`);
+  expect([...track(vote(1), observerVote).candidateZxids.keys()]).toEqual([1]);
+});
