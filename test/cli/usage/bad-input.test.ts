@@ -228,3 +228,11 @@ test("table on a terminal asks for a trace", async () => {
     "no trace was given; pass a trace file, or use a pipe: zk-elect simulate --json | zk-elect table",
   ]);
 });
+
+test("of several unknown fields, each gets an example, and only the first gets a second one", async () => {
+  const { err } = await run(["simulate", "-"], { stdin: "servers: 3\nfoo: 1\nbar: 2\n" });
+  const [first, second] = err.split("\n");
+  expect(first).toContain(`unknown field "foo"; ${scenarioAdvice}`);
+  expect(second).toContain('unknown field "bar"; a valid example is');
+  expect(second).not.toContain("in turn");
+});
