@@ -313,7 +313,9 @@ describe("a log that is still being written", () => {
     expect(elections(out)).toHaveLength(2);
     expect(out.startsWith((await of([], before)).split("\n").slice(0, -2).join("\n"))).toBe(true);
     const table = ["--format", "table", "--config", "zoo.cfg"];
-    expect(await of(table, before, "", after)).toBe(await of(table, text));
+    const withPause = await of(table, before, "", after);
+    expect(withPause).toContain("is elected");
+    expect(withPause).toBe(await of(table, text));
   });
 
   test("has its elections listed one by one", async () => {

@@ -11,6 +11,7 @@ async function diagnoseRun(name: string, kind = "intact") {
   const json: Diagnosis = JSON.parse(await diagnose(files, { format: "json" }));
   const shown = json.findings.filter((finding) => !("explained" in finding && finding.explained));
   const text = (await diagnose(files, { format: "text" })).replace(/\s+/g, " ");
+  expect(text).toMatch(/problems? found|Inconclusive/);
   return { ...json, findings: shown, text };
 }
 

@@ -61,6 +61,7 @@ function countSpare(whole: Answers): number {
 
 async function checkCuts(logs: readonly ServerLog[], lives: ReadonlyMap<number, readonly Life[]>) {
   const whole = await ask(toFiles(logs));
+  expect(Object.values(whole.texts).map((text) => text.trim())).not.toContain("");
   const truth = { whole, lives, spare: countSpare(whole) };
   const alsoSaidOfWhole = findFalseClaims(whole, truth);
   const claims: string[] = [];
