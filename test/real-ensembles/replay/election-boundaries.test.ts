@@ -31,6 +31,16 @@ test.each<[string, Script, number[]]>([
   ["a second log begins in an election", [won, 5000, S2.hears(2, 2)], [0, 5000]],
   ["a vote arrives a second after the decision", [won, 1100, asks], [0]],
   ["a vote arrives later", [won, 1000, S3.enters("LEADING", "broadcast"), 1101, asks], [0, 1101]],
+  [
+    "a vote arrives just after an election without logged votes",
+    [won, 5000, S3.looks(), S3.is("LEADING"), asks],
+    [0, 5000],
+  ],
+  [
+    "a follower's log begins as the leader resigns",
+    [won, S3.resigns(""), S2.hearsReport(1, 3, asFollower), 5000, S3.winsWith(1, second), 9000, S3.looks()],
+    [0, 5000, 9000],
+  ],
   ["a phase shows the decision", [S3.votes(), S3.enters("LEADING", null), 5000, asks], [0, 5000]],
   ["a vote reaches the leader's twin", [won, 5000, twinOf(3).hears(2, 2, asLeader), 9000, asks], [0, 9000]],
   ["a report comes before a vote", [won, 5000, S3.hearsReport(2, 3, asLeader), 9000, asks], [0, 9000]],

@@ -99,4 +99,10 @@ describe("before 3.6", () => {
   ] as const)("a leader's quorum stands for its broadcast phase: %s", (release, phases) => {
     expect(phasesOf(3, [S3.winsWith(2, { release }), quorum])).toEqual(phases);
   });
+
+  test("a follower's synchronization has the logged mode", () => {
+    expect(phasesOf(1, [S1.elects(3, old), S1.syncs(7n, "SNAP")])).toEqual([
+      { phase: "synchronization", leader: 3, zxid: 7n, mode: "SNAP" },
+    ]);
+  });
 });

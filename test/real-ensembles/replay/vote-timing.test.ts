@@ -267,3 +267,11 @@ test.each<[string, Script, number]>([
     peerEpoch,
   });
 });
+
+test.each([
+  [99, "ignored"],
+  [100, "adopted"],
+])("the search for a decision is bounded: before %i more votes, a better vote is %s", (length, outcome) => {
+  const repeats = Array.from({ length }, () => S1.hears(2, 2));
+  expect(fromS3([S1.votes(), S1.adopts(2), S1.hears(3, 3), repeats, S1.is("FOLLOWING")])).toMatchObject([{ outcome }]);
+});
