@@ -47,6 +47,7 @@ test.each<[string, (string | string[])[], string[]]>([
   ["logs belong to the dataDir around them", [server("a"), logs("a/disk7")], ["a + a/disk7"]],
   ["logs with another number have no owner", [server("data-1"), logs("log-2")], ["data-1", "unpaired log-2"]],
   ["logs between two servers have no owner", [server("a"), server("b"), logs("c")], ["a", "b", "unpaired c"]],
+  ["logs belong to the dataDir inside their folder", [server("a/data"), server("b"), logs("a")], ["a/data + a", "b"]],
   ["logs alone have no owner", [logs("a")], ["unpaired a"]],
   [
     "a dataLogDir with a snapshot is known by its name",

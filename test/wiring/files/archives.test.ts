@@ -26,6 +26,7 @@ test.each<[string, string, Files, Setup]>([
   ["download", "download", { download: archive }, {}],
   ["case", "case/a.tar", { "case/a.tar": archive, "case/notes.md": "" }, {}],
   ["*.tar", "a.tar", { "a.tar": archive }, {}],
+  ["case/*.tar", "case/a.tar", { "case/a.tar": archive }, {}],
   ["*/a.tar", "case/a.tar", { "case/a.tar": archive }, {}],
   ["a.tar/old a.tar/*.log", "a.tar", { "a.tar": archive }, {}],
   ["all.tar", "all.tar/a.tar", { "all.tar": tarOf({ "a.tar": archive, "b.bin": archive }) }, {}],
