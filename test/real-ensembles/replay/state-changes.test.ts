@@ -38,10 +38,10 @@ test("a log that begins with election epoch 1 begins with a start", () => {
 
 test.each<[string, Script, string]>([
   ["begins with a timeout", [S1.timesOut(), 5000, S1.timesOut()], "LOOKING"],
-  ["begins with a vote", [S1.hears(2, 2), S1.is("FOLLOWING"), S1.looks()], "LOOKING FOLLOWING LOOKING"],
+  ["begins with a vote", [S3.looks(), S1.hears(2, 2), S1.is("FOLLOWING"), S1.looks()], "LOOKING FOLLOWING LOOKING"],
   [
     "begins with a vote and a phase",
-    [S1.hears(2, 2), S1.enters("FOLLOWING", null), S1.looks()],
+    [S3.looks(), S1.hears(2, 2), S1.enters("FOLLOWING", null), S1.looks()],
     "LOOKING FOLLOWING LOOKING",
   ],
   ["repeats a role", [S1.is("FOLLOWING"), 5000, S1.is("FOLLOWING")], "FOLLOWING"],
