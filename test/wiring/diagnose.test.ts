@@ -22,6 +22,12 @@ test.each<[RegExp, Files]>([
   [/^snapshot.0: .*snapshot.*$/, firstSnapshot],
   [/^compose.yml: no ZooKeeper settings/, { "compose.yml": "services:\n  web:\n    image: nginx\n" }],
   [
+    /^issue.md: no ZooKeeper settings/,
+    {
+      "issue.md": `Ours:\n\`\`\`\n${compose}    environment:\n      ZOO_MY_ID: $ID\n      ZOO_SERVERS: $LIST\n\`\`\`\n`,
+    },
+  ],
+  [
     /^compose.yml: .* from the variable LIST/,
     { "compose.yml": `${compose}    environment:\n      ZOO_SERVERS: $LIST\n` },
   ],

@@ -58,6 +58,12 @@ test("a live log is traced while it waits for more lines", async () => {
   expect(typesInPause).toContain("receive");
 });
 
+test("a finished log never counts as waiting for more lines", async () => {
+  let pauses = 0;
+  const { elections } = await traceElections(await open(), null, ignore, ignore, () => pauses++);
+  expect({ elections, pauses }).toEqual({ elections: 2, pauses: 0 });
+});
+
 test.each([
   [[3], 1],
   [[3, 2], 0],
