@@ -50,7 +50,7 @@ export const messages = {
     fix: ({ commands, variable }) => {
       if (!variable) {
         const orSrvr = commands.includes("srvr") ? "" : ", or the srvr command, which is always allowed";
-        return advice`Add ${list(commands)} to 4lw.commands.whitelist in the zoo.cfg of each server.\nThen ${restartInTurn()}.\nWithout this change, use the AdminServer${orSrvr}.`;
+        return advice`Add ${list(commands)} to 4lw.commands.whitelist in the zoo.cfg of each server.\nThen ${restartInTurn()}.\nTo avoid this change, use the AdminServer${orSrvr}.`;
       }
       const where = variable === helmWhitelistKey ? "the chart's values" : "the environment of each server";
       return `Set ${formatWhitelistSetting(variable, commands)} in ${where}.`;
