@@ -87,7 +87,7 @@ test.each(["--full", "--why-not=3"])("%s denies no leader if a log's trace is cu
 
 test("--full gives the size of the quorum in Chinese if a voter is unknown", async () => {
   const text = await explain(unknownVoters, "--full", "--lang=zh-CN");
-  expect(text.replaceAll(" ", "")).toContain("过半需要5票中的3票。");
+  expect(text.replaceAll(" ", "")).toContain("过半需要3票（共5票）。");
 });
 
 test("--full explains a quorum of groups even if a voter is unknown", async () => {

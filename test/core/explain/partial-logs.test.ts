@@ -151,7 +151,7 @@ describe("a table's headline", () => {
 
 test.each([
   ["en", /A quorum \(more than half\)/g, "A quorum is 2 of 3 votes."],
-  ["zh-CN", /有投票权/g, "过半需要 3 票中的 2 票。"],
+  ["zh-CN", /有投票权/g, "过半需要 2 票（共 3 票）。"],
 ])("--full defines the quorum only at the first election, in %s", async (language, definition, reminder) => {
   const text = await explain(logsOf("one-way"), "--full", "--format=markdown", "--lang", language);
   expect(text.match(definition)).toHaveLength(1);

@@ -186,7 +186,7 @@ export const messages: ExplainMessages = {
   },
   up: ({ need, of }, up, paused) => `${of} 台中有 ${up} 台在线${pausedText(paused)}，需要 ${need} 票。`,
   quorumSize: ({ need, of: total }) => `${total} 台服务器有投票权，过半需要 ${need} 票。`,
-  quorumReminder: ({ need, of: total }) => `过半需要 ${total} 票中的 ${need} 票。`,
+  quorumReminder: ({ need, of: total }) => `过半需要 ${need} 票（共 ${total} 票）。`,
   epochNow: (epoch) => `它们的选票现在带有 epoch ${epoch}，即上一任 Leader 的 epoch。`,
 
   ownVoteEach: (sids) => `${servers(sids)} ${sids.length === 1 ? "投" : "各投"}自己。`,
