@@ -7,7 +7,7 @@ import type { Finding } from "../model/finding.ts";
 import { describeFinding } from "./describe-finding.ts";
 import type { DiagnoseMessages } from "./messages.en.ts";
 import { sanitizeDeep } from "./render-findings.ts";
-import { buildDiagnosisBlocks, listUnchecked } from "./render-report.ts";
+import { buildDiagnosisBlocks, wordUnchecked } from "./render-report.ts";
 import { diagnoseMessagesOf } from "./translations.ts";
 
 type JsonForm<T> = Omit<T, "findings" | "explained"> & {
@@ -77,7 +77,8 @@ function renderGithubAnnotations(diagnosis: Diagnosis, messages: DiagnoseMessage
     const { why, get } = messages.doubt(messages.createNames(names), sanitizeDeep(verdict.doubt), service);
     lines.push(`::warning title=undecided::${escapeData(`${messages.undecided(why)}\n${wordAdvice(get)}`)}`);
   }
-  for (const text of listUnchecked(diagnosis, messages)) lines.push(`::notice title=unchecked::${escapeData(text)}`);
+  const unchecked = wordUnchecked(diagnosis, messages);
+  if (unchecked) lines.push(`::notice title=unchecked::${escapeData(unchecked)}`);
   return lines.map((line) => `${line}\n`).join("");
 }
 

@@ -40,7 +40,7 @@ describe("a step that stops a server", () => {
 
   test.each([
     ["en", "while S1 and S2 keep running"],
-    ["zh-CN", "先别停止 S1、S2"],
+    ["zh-CN", "不停止 S1、S2"],
   ] as const)("names every server that must keep running, even if it stops only one, in %s", (language, text) => {
     const messages = diagnoseMessagesOf(language);
     const warnings = findCaution([restart(names, [1])], bareQuorum, messages, messages.createNames([]));
@@ -49,7 +49,7 @@ describe("a step that stops a server", () => {
 
   test.each([
     ["en", "first try to bring a missing server back while S1 and S2 keep running"],
-    ["zh-CN", "先别停止 S1、S2，尽量让掉线的服务器重新加入"],
+    ["zh-CN", "先尝试在不停止 S1、S2 的前提下让掉线的服务器重新加入"],
   ] as const)("waits for a missing server only if the quorum has none to spare, in %s", (language, wait) => {
     const finding = samples.find(({ kind }) => kind === "ticks-differ") ?? expect.fail("no sample");
     const fixIn = (situation: Situation) => describeFinding(finding, diagnoseMessagesOf(language), { situation }).fix;

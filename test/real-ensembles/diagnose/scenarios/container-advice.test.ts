@@ -145,6 +145,14 @@ test.each([
   expect(text).not.toContain("3.5.7");
 });
 
+test.each([
+  ["en", /Not checked.*/g, /volumes, .* Kustomize base, and settings that depend on the container setup of zk/],
+  ["zh-CN", /未检查.*/g, /存储卷、.*副本数，以及取决于以下内容的设置：zk 的容器定义/],
+] as const)("one sentence lists all that was not checked, in %s", async (language, sentences, expected) => {
+  const text = await report(manifest(statefulSet({ more: "command: [/start.sh]" })), language);
+  expect(text.match(sentences)).toEqual([expect.stringMatching(expected)]);
+});
+
 test("a Service that is not headless is a warning, which does not explain a failed lookup", async () => {
   const files = manifest(service, statefulSet({ more: "command: [start]" }));
   expect(await report(files)).toMatch(/Warning\nEffect: Names such as zk-0.peers may not resolve/);
