@@ -106,9 +106,15 @@ export const repeatedElectionsCause: Cause<Finding> = {
     !isExplained(elections),
 };
 
-/** Whether `cause` may be about one of `sids`. A server without an id may be any server. */
+function mayHaveWrongId(finding: Finding): boolean {
+  // With the id of a peer, a server tries to listen on that peer's address.
+  if (finding.kind === "cannot-bind") return finding.port !== "client" && finding.why === "foreign";
+  return finding.kind === "not-in-list" || finding.kind === "duplicate-sid";
+}
+
+/** Whether `cause` may be about one of `sids`. A server with no id, or with a wrong one, may be any server. */
 export function mayConcern(cause: Finding, sids: readonly number[], { involves, absent }: CauseContext): boolean {
-  if (sids.length === 0 || cause.sids.length === 0) return true;
+  if (sids.length === 0 || cause.sids.length === 0 || mayHaveWrongId(cause)) return true;
   return involves(cause, sids) || includesAny(absent(cause), sids);
 }
 

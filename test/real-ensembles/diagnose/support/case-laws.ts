@@ -35,6 +35,8 @@ const yieldsToOtherServers: readonly Kind[] = [
 /** Adds a server that cannot start. Returns undefined if each server has a log, or may have a part in `finding`. */
 export function withUnrelatedFault(files: Files, finding: Finding, { looked }: Diagnosis) {
   if (yieldsToOtherServers.includes(finding.kind)) return undefined;
+  // A probe can fail for lack of a quorum.
+  if (finding.kind === "killed" && finding.by === "probe") return undefined;
   const taken = [...finding.sids, ...rules.involved(finding), ...looked.servers];
   const sid = [3, 2, 1].find((id) => !taken.includes(id) && !(`zk${id}.log` in files));
   if (sid === undefined || finding.sids.length === 0 || finding.kind === "myid-missing") return undefined;

@@ -58,6 +58,13 @@ export const killedRule: Rule<"killed"> = {
         // Pods that fail alike share a template, so the log of one of them is enough.
         mayConcern(cause, effect.sids, context),
     },
+    {
+      anyOf: "all",
+      errorsOnly: true,
+      because: "Without a quorum, a server with no fault of its own can fail its probe too.",
+      when: (effect, cause, { leader, hasTag }) =>
+        effect.by === "probe" && leader === null && cause.kind !== "killed" && !hasTag(cause, "symptom-only"),
+    },
   ],
 };
 

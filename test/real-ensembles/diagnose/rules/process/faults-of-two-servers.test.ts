@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { serverLog, terminal } from "../../support/case-inputs.ts";
+import { myidFiles, serverLog, srvr, terminal } from "../../support/case-inputs.ts";
 import { summarize } from "../../support/case-laws.ts";
 import { diagnoseFiles } from "../../support/test-rule.ts";
 
@@ -17,6 +17,7 @@ const crashing = (...sids: number[]) => [
     (sid) => `zk-${sid - 1}   ${sids.includes(sid) ? "0/1   CrashLoopBackOff   7" : "1/1   Running   0"}   15m`,
   ),
 ];
+const failedProbe = "2m  Warning  Unhealthy  pod/zk-0  Liveness probe failed:";
 
 describe("the missing myid file of S3", () => {
   test.each([
@@ -29,8 +30,38 @@ describe("the missing myid file of S3", () => {
     ["explains that the pod of S3 exits", crashing(3), []],
     ["explains that all pods exit alike", crashing(1, 2, 3), []],
     ["does not hide that only the pod of S2 exits", crashing(2), ["error killed [2]"]],
+    ["explains that S1 fails its probe without a quorum", [...crashing(1, 2, 3), failedProbe], []],
   ])("%s", async (_name, lines, others) => {
     const files = { ...serverLog(3, [0, "Invalid config, exiting abnormally", reason]), ...terminal(...lines) };
     expect((await diagnoseFiles(files)).findings.map(summarize)).toEqual(["error myid-missing [3]", ...others]);
+  });
+});
+
+test("under a leader, the error of S3 does not explain that S1 fails its probe", async () => {
+  const { findings } = await diagnoseFiles({
+    ...serverLog(3, [0, "Invalid config, exiting abnormally", reason]),
+    ...terminal(...crashing(1), failedProbe, srvr("zk2", "leader")),
+  });
+  expect(findings.map(summarize)).toContain("error killed [1]");
+});
+
+describe("a wrong id on the host of S3", () => {
+  const bindFailure = (why: string) =>
+    serverLog(2, [0, "Exception while listening", `java.net.BindException: ${why} (Bind failed)`]);
+
+  test.each([
+    ["not-in-list", myidFiles(1, 2, 4)],
+    ["duplicate-sid", myidFiles(1, 2, 2)],
+    ["cannot-bind", bindFailure("Cannot assign requested address")],
+  ])("explains that S3 is down: %s", async (kind, files) => {
+    for (const lines of [noProcess("zk3"), noPort("zk3"), crashing(3)]) {
+      const { findings } = await diagnoseFiles({ ...files, ...terminal(...lines) });
+      expect(findings.map((finding) => finding.kind)).toEqual([kind]);
+    }
+  });
+
+  test("is not suspected if a port of S2 is in use", async () => {
+    const files = { ...bindFailure("Address already in use"), ...terminal(...noProcess("zk3")) };
+    expect((await diagnoseFiles(files)).findings.map(summarize)).toContain("error not-running [3]");
   });
 });
