@@ -102,6 +102,10 @@ describe("a zoo.cfg", () => {
     expect(targets(text)).toEqual(["1 a:2000", "2 b:2001", "3 front:2002", "4 d:2003"]);
   });
 
+  test("gives the last of two client ports, as ZooKeeper does", () => {
+    expect(targets("clientPort=2181\nserver.1=a:1:2\nclientPort=2182")).toEqual(["1 a:2182"]);
+  });
+
   test("gives the secure port with --tls", () => {
     expect(targets("clientPort=2181\nsecureClientPort=2281\nserver.1=a:1:2", true)).toEqual(["1 a:2281"]);
   });
