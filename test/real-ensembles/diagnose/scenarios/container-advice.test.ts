@@ -220,6 +220,14 @@ describe("that no server serves", () => {
     expect(await report({ "status.txt": files["status.txt"] }, language)).toContain("jps");
   });
 
+  test("keeps its own fix after an unrelated error", async () => {
+    const outage = await diagnoseFiles({ "status.txt": files["status.txt"] });
+    const unrelated = await diagnoseFiles({ "zk4/myid": "four" });
+    const findings = [...unrelated.findings, ...outage.findings];
+    const blocks = buildDiagnosisBlocks({ ...outage, findings }, diagnoseMessagesOf("en"));
+    expect(JSON.stringify(blocks)).toMatch(/myid.*jps/);
+  });
+
   test("is not claimed while a server leads", () => {
     const linked = { causes: [], explained: samples.filter(({ kind }) => kind === "not-serving").slice(0, 1) };
     const causesWith = (leader: number | null) =>
