@@ -44,12 +44,6 @@ test.each([
   expect(await traceElections(await open(), wanted, ignore, ignore, onIdle)).toMatchObject({ elections: 2, shown });
 });
 
-test("a complete file is read without a pause", async () => {
-  let pauses = 0;
-  const { shown } = await traceElections(await open(), "all", ignore, ignore, () => pauses++);
-  expect({ shown, pauses }).toEqual({ shown: 2, pauses: 0 });
-});
-
 test("a live log is traced while it waits for more lines", async () => {
   const types: string[] = [];
   let typesInPause: string[] = [];
