@@ -120,6 +120,15 @@ test("a client's error is found in its own log, and in that of a server", async 
   }
 });
 
+test("a client without errors gets a note for its own log, but not for that of a server", async () => {
+  const connects =
+    "2026-11-22 10:00:30,000 INFO [main-SendThread(zk1:2181):ClientCnxn$SendThread@1] - Session establishment complete on server zk1:2181\n";
+  const { findings } = await diagnose({ "zk1.log": serverLog(1) + connects, "app.log": connects });
+  expect(findings.filter(({ kind }) => kind === "client-log")).toMatchObject([
+    { trouble: "none", evidence: [{ file: "app.log" }] },
+  ]);
+});
+
 test("a file that servers share is named as the reason for doubt", async () => {
   expect(await diagnose({ "server.log": sharedLog })).toMatchObject({
     verdict: { doubt: { why: "shared", files: ["server.log"] } },
@@ -151,6 +160,11 @@ describe("two ensembles", () => {
       "the logs of one",
       { ...prodLogs, "test/gc.log": "GC\n" },
       [{ ...looked(3, 1), files: expect.not.arrayContaining(["test/zoo.cfg"]) }, looked(0, 1)],
+    ],
+    [
+      "a log that ends in half a line",
+      { "prod/zk1.log": `${serverLog(1)}2026-11-22 10:00:30,000 [myid:1] - INFO  [main:Some@1] - Notification: my st` },
+      [looked(1, 1), looked(0, 1)],
     ],
     ["logs that fit neither", inFolder("logs", threeLogs()), [looked(3, 0), looked(0, 1), looked(0, 1)]],
     ["the logs of both", { ...prodLogs, ...inFolder("test", threeLogs(0.1)) }, [looked(3, 1), looked(3, 1)]],

@@ -97,6 +97,11 @@ test.each<[string, Script, number]>([
     [allLogs, S1.hearsReport(2, 2, asFollower), 5000, S1.seesCrash(2)],
     9000,
   ],
+  [
+    "the crash of a former leader that a late report names",
+    [S3.elects(2), S3.winsWith(1, second), S3.hearsReport(1, 2, asLeader), 5000, S3.seesCrash(2)],
+    9000,
+  ],
   ["a crash after a server has left its leader", [allLogs, S1.leaves(), 5000, S1.seesCrash(2)], 5000],
   ["a vote of a server without a log", [won, 8500, asks], 8500],
   ["a vote of a server that then restarts", [won, 8500, asks, S2.starts()], 9000],

@@ -154,3 +154,9 @@ test.each<[string, Script, number | null]>([
 ])("the leader of the result, if S3 %s", (_, script, leader) => {
   expect(trace([election(3, 1), 5000, script], withObserver).result.leader).toBe(leader);
 });
+
+test("a removed leader is inferred to be down after the handover, if its log has only a setting", () => {
+  const setting = S3.logs({ kind: "interval", which: "min", ms: 200 });
+  const takesOver = [S1.reconfigures([1, 2]), S1.is("LEADING")];
+  expect(trace([setting, S1.elects(3), 5000, takesOver]).finalStates[2]).toBe("DOWN?");
+});

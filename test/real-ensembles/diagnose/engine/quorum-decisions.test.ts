@@ -5,6 +5,7 @@ import type { Situation } from "../../../../src/real-ensembles/diagnose/model/di
 import type { Finding } from "../../../../src/real-ensembles/diagnose/model/finding.ts";
 import { myidFiles, srvr } from "../support/case-inputs.ts";
 import { follows, looks, starts } from "../support/ensemble-logs.ts";
+import type { LogEntry } from "../support/log-builder.ts";
 import { slowWrite } from "../support/long-logs.ts";
 import { complete, readFacts, rulesWith } from "../support/sketches.ts";
 import { cannotLoad, ensembleOf, logsOf, notServing, serves } from "../support/small-ensembles.ts";
@@ -64,6 +65,13 @@ describe("the count of remaining voters", () => {
 
   test("is kept if the finding itself costs no vote", async () => {
     expect(await count({}, s1Looks, [])).toMatchObject({ without: [] });
+  });
+
+  test("names an unreachable leader only if a server is seen to follow it", async () => {
+    const countWith = (s2: LogEntry[]) =>
+      count(misses([1], [2, 3]), ensembleOf({ 1: looks(60, 1), 2: s2, 3: serves(3) }));
+    expect(await countWith(serves(2))).toMatchObject({ elsewhere: [2, 3], leader: 3 });
+    expect(await countWith([slowWrite(60)])).toMatchObject({ elsewhere: [2, 3], leader: null });
   });
 
   test("allows for a quorum of unreachable servers, but not of deleted pods", async () => {

@@ -17,5 +17,10 @@ testInputs("stand-alone", [
   ],
   ["two peers refuse", { ...standaloneLog, ...ensembleOf({ 1: repeatedRefusals(2, 3) }) }, { sids: [] }],
   ["one server answers", { "paste.txt": srvr("a", "standalone") }, { meant: false }],
+  [
+    "a follower answers too, and no host is named",
+    { "a.txt": "Mode: standalone\n", "b.txt": "Mode: follower\n" },
+    { meant: true },
+  ],
   ["another host answers too", { "paste.txt": srvr("a", "standalone"), ...notServing(2) }, { meant: true }],
 ]);
