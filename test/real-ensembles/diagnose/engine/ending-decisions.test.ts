@@ -1,19 +1,10 @@
 import { describe, expect, test } from "vitest";
-import {
-  downgradePast,
-  markByClosingStatus,
-  markByLaterStatus,
-  markHistory,
-  markOver,
-} from "../../../../src/real-ensembles/diagnose/engine/resolved-problems.ts";
-import type { Ending } from "../../../../src/real-ensembles/diagnose/engine/rule.ts";
-import type { Finding, Kind } from "../../../../src/real-ensembles/diagnose/model/finding.ts";
+import type { Kind } from "../../../../src/real-ensembles/diagnose/model/finding.ts";
 import { problems } from "../support/ending-cases.ts";
-import { looks, rejoins, starts, startsWith } from "../support/ensemble-logs.ts";
-import { type LogEntry, notificationEntry } from "../support/log-builder.ts";
-import { day, joins, logOf, slowWrite, withoutId, works } from "../support/long-logs.ts";
-import { complete, type Declared, fileLine, loggedAt, logLine, readFacts, rulesWith } from "../support/sketches.ts";
-import { aborts, cannotLoad, ensembleOf, logsOf } from "../support/small-ensembles.ts";
+import { looks, losesLeader, rejoins, starts, startsWith } from "../support/ensemble-logs.ts";
+import { cfg, type LogEntry, notificationEntry, timedOutEntry } from "../support/log-builder.ts";
+import { day, joins, logOf, runsAlone, slowWrite, startsAlone, withoutId, works } from "../support/long-logs.ts";
+import { aborts, cannotLoad, ensembleOf, logsOf, notServing } from "../support/small-ensembles.ts";
 import { diagnoseFiles, type Files } from "../support/test-rule.ts";
 
 /** Such as "error" or "past note", for each finding of that kind in `--json`. */
@@ -23,23 +14,20 @@ async function stateOf(kind: Kind, files: Files): Promise<string> {
   return found.map(({ past, severity }) => (past ? `past ${severity}` : severity)).join() || "gone";
 }
 
-const linesOf = (kind: Kind) => problems[kind]?.logs?.[1] ?? expect.fail(`${kind} has no log of S1`);
-const restartsAt = (seconds: number, sid = 1) => startsWith(seconds, sid, { zxid: "0x0", epoch: 0, leader: 3 });
-
-/** The same after one stage, for a finding and a rule that the test makes up. */
-async function stateAfter(stage: typeof markOver, finding: Finding, files: Files, rule: Declared): Promise<string> {
-  const [left] = stage([finding], await readFacts(files), rulesWith({ [finding.kind]: rule }));
-  if (!left) return "gone";
-  return left.past ? `past ${left.severity}` : left.severity;
+/** The lines with which server `sid` logs a problem of that kind. */
+function linesOf(kind: Kind, sid = 1): LogEntry[] {
+  const entries = problems[kind]?.logs?.[1] ?? expect.fail(`${kind} has no log of S1`);
+  return entries.map(([seconds, text, ...below]) => [
+    seconds,
+    text.replace(/(?<=myid=|My id = )1/, `${sid}`),
+    ...below,
+  ]);
 }
 
-const error = loggedAt(10);
-const warning = loggedAt(10, { severity: "warning" });
-const note = loggedAt(10, { severity: "note" });
-const ofBoth = loggedAt(10, { sids: [1, 2] });
-const onlyS1 = (...entries: LogEntry[]) =>
-  ensembleOf({ 1: [...looks(0, 1), ...entries], 2: [...looks(0, 2), ...cannotLoad(10)] });
-const restarted = onlyS1(...restartsAt(100), works(4000));
+const delayed = (by: number, entries: LogEntry[]) =>
+  entries.map(([seconds, ...rest]): LogEntry => [seconds + by, ...rest]);
+const restartsAt = (seconds: number, sid = 1) => startsWith(seconds, sid, { zxid: "0x0", epoch: 0, leader: 3 });
+const refusedByLeader = [0, 5].map((seconds) => losesLeader(seconds, "java.net.ConnectException: Connection refused"));
 
 describe("a declared ending", () => {
   test.each<Kind>([
@@ -50,11 +38,8 @@ describe("a declared ending", () => {
     "tls",
   ])("ends %s only if all its servers show it", async (kind) => {
     const repaired = [...linesOf(kind), ...restartsAt(300), works(5000)];
-    const ofS2 = linesOf(kind).map(
-      ([seconds, text, ...below]): LogEntry => [seconds, text.replace(/(myid=|My id = )1/, "$12"), ...below],
-    );
     expect(await stateOf(kind, ensembleOf({ 1: repaired }))).toBe("past note");
-    expect(await stateOf(kind, ensembleOf({ 1: repaired, 2: ofS2 }))).toBe("error");
+    expect(await stateOf(kind, ensembleOf({ 1: repaired, 2: linesOf(kind, 2) }))).toBe("error");
   });
 
   test.each<[Kind, string, string, LogEntry[]]>([
@@ -72,42 +57,66 @@ describe("a declared ending", () => {
     expect(await stateOf(kind, ensembleOf({ 1: [...linesOf(kind), ...later] }))).toBe(state);
   });
 
-  test.each<[Ending, string, Files]>([
-    ["fresh-data", "past error", restarted],
-    ["election", "past note", onlyS1(starts(100, 1), ...looks(100, 1))],
-    ["later-failure", "past note", onlyS1(starts(100, 1), ...cannotLoad(101))],
-    ["rejoin", "past note", onlyS1(...rejoins(20, 1, 3))],
-    ["calm", "past error", onlyS1(...rejoins(20, 1, 3), works(40))],
-    ["no-repeat", "past error", onlyS1(...looks(100, 1))],
-  ])("%s leaves a %s, but only if all servers show it", async (ending, state, files) => {
-    expect(await stateAfter(markOver, error, files, { endsBy: [ending] })).toBe(state);
-    expect(await stateAfter(markOver, ofBoth, files, { endsBy: [ending] })).toBe("error");
-  });
-
-  test.each<[Ending, string, string, Finding]>([
-    ["running", "an error", "error", error],
-    ["service", "a lesser finding", "warning", warning],
-    ["restart", "a lesser finding", "past note", warning],
-    ["service", "an error without a time", "error", complete({ sids: [3] })],
-    ["restart", "an error without an id in its log", "past note", loggedAt(10, { sids: [] })],
-    ["restart", "an error without an id elsewhere", "error", loggedAt(10, { sids: [] }, "other.log")],
-  ])("%s, after a restart of S1, leaves %s as: %s", async (ending, _, state, finding) => {
-    expect(await stateAfter(markOver, finding, restarted, { endsBy: [ending] })).toBe(state);
-  });
-
-  test("contact is needed with all members if the list of peers is empty", async () => {
-    expect(await stateAfter(markOver, loggedAt(10, { peers: [] }), restarted, { endsBy: ["contact"] })).toBe(
-      "past error",
-    );
+  test.each<[Kind, string, string, LogEntry[]]>([
+    ["digest", "a start without data", "past note", restartsAt(100)],
+    ["aborted", "a start that reaches an election", "past note", [starts(100, 1), ...looks(100, 1)]],
+    ["myid-missing", "a start that fails later", "past note", [starts(100, 1), ...cannotLoad(101)]],
+    ["ended", "a new role", "past note", rejoins(20, 1, 3)],
+    ["not-serving", "a minute without it", "gone", looks(110, 1)],
+  ])("leaves %s, after %s, as: %s, but not on another server", async (kind, _, state, later) => {
+    const repaired = [...linesOf(kind), ...later];
+    expect(await stateOf(kind, ensembleOf({ 1: repaired }))).toBe(state);
+    expect(await stateOf(kind, ensembleOf({ 1: repaired, 2: linesOf(kind, 2) }))).toMatch(/^error/);
   });
 
   test.each<[string, string, LogEntry[]]>([
-    ["shows no state", "past error", [slowWrite(10), slowWrite(101)]],
-    ["only looks", "error", [...looks(10, 2), ...looks(101, 2)]],
-  ])("service of S1, while S2 %s, leaves: %s", async (_, state, entries) => {
-    const files = logsOf({ 1: joins(100), 2: entries });
-    expect(await stateAfter(markOver, ofBoth, files, { endsBy: ["service"] })).toBe(state);
-    expect(await stateAfter(markOver, loggedAt(10, { sids: [2] }), files, { endsBy: ["service"] })).toBe("error");
+    ["both servers stay up", "past note", [works(1000)]],
+    ["one of them does not serve", "error", looks(200, 2)],
+  ])("leaves a loop of restarts, if %s, as: %s", async (_, state, later) => {
+    const kind = "stopped-outside";
+    const files = ensembleOf({ 1: [...linesOf(kind), works(1000)], 2: [...linesOf(kind, 2), ...later] });
+    expect(await stateOf(kind, files)).toBe(state);
+  });
+
+  test("ends damage to the data of two servers only if both start without data", async () => {
+    const damage: LogEntry = [1, "Got zxid 0x100000007 expected 0x100000005"];
+    const emptied = (sid: number) => [damage, ...restartsAt(100, sid)];
+    expect(await stateOf("mishap", ensembleOf({ 1: emptied(1), 2: emptied(2) }))).toBe("past note");
+    expect(await stateOf("mishap", ensembleOf({ 1: emptied(1), 2: [damage] }))).toBe("warning");
+  });
+
+  test("ends the warning of a rule that also has errors only if it renews the process or its threads", async () => {
+    const slowSnapshot: LogEntry = [10, "Snapshot taken in 90000 ms"];
+    const threadEnds: LogEntry = [
+      10,
+      "Severe unrecoverable error, from thread : FollowerRequestProcessor:1",
+      "java.net.SocketException: Socket closed",
+    ];
+    expect(await stateOf("standstill", logsOf({ 1: [slowSnapshot, ...restartsAt(100)] }))).toBe("warning");
+    expect(await stateOf("ended", logsOf({ 1: [threadEnds] }))).toBe("warning");
+    expect(await stateOf("ended", logsOf({ 1: [threadEnds, ...rejoins(20, 1, 3)] }))).toBe("past note");
+  });
+
+  test("ends an error without an id only by a restart in the same log", async () => {
+    const failure = withoutId(...linesOf("fips-digest"));
+    const restart = withoutId(...runsAlone(100));
+    expect(await stateOf("fips-digest", { "a.log": failure + restart })).toBe("past note");
+    expect(await stateOf("fips-digest", { "a.log": failure, "b.log": restart })).toBe("error");
+  });
+
+  test("does not end an error that a file shows", async () => {
+    const files = { ...ensembleOf({ 1: restartsAt(100) }), "zk1/myid": "one\n" };
+    expect(await stateOf("myid-not-number", files)).toBe("error");
+  });
+
+  test.each<[string, string, LogEntry[]]>([
+    ["shows no state", "past note", [slowWrite(101)]],
+    ["only looks", "warning", looks(101, 2)],
+  ])("service of S1, while S2 %s, leaves their malformed votes as: %s", async (_, state, later) => {
+    const malformed = linesOf("mishap").slice(-1);
+    const ofS2 = [...malformed, ...later];
+    expect(await stateOf("mishap", logsOf({ 1: [...malformed, ...joins(100)], 2: ofS2 }))).toBe(state);
+    expect(await stateOf("mishap", logsOf({ 1: joins(100), 2: ofS2 }))).toBe("warning");
   });
 
   const allJoin = ensembleOf(Object.fromEntries([1, 2, 3].map((sid) => [sid, restartsAt(100, sid)])));
@@ -122,28 +131,21 @@ describe("a declared ending", () => {
   });
 
   const unlisted = aborts(10, "java.lang.RuntimeException: My id 7 not in the peer list");
-  const corrected = { "zk1.log": logOf(7, starts(9, 7), ...unlisted) + logOf(1, ...joins(100)) };
-  test.each<[string, string, Partial<Finding>]>([
-    ["in the last line under the wrong id", "past error", {}],
-    ["in its first line and in a file", "past error", { evidence: [logLine(9), fileLine("myid")] }],
-    ["before that start", "error", { evidence: [logLine(8)] }],
-    ["after that start", "error", { evidence: [logLine(50)] }],
-    ["that went on", "error", { last: logLine(50) }],
-    ["in another log", "error", { evidence: [logLine(10, "other.log")] }],
-    ["of another id", "error", { sids: [8] }],
-  ])("a corrected id leaves a problem %s as: %s", async (_, state, sketch) => {
-    expect(
-      await stateAfter(markOver, loggedAt(10, { sids: [7], ...sketch }), corrected, { endsBy: ["next-start"] }),
-    ).toBe(state);
+  const fips = (seconds: number, sid = 7) => logOf(sid, ...delayed(seconds, linesOf("fips-digest")));
+  const correctedAfter = (problem = "") =>
+    logOf(7, starts(9, 7)) + problem + logOf(7, ...unlisted) + logOf(1, ...joins(100));
+  test.each<[string, string, Files]>([
+    ["in the first moment under the wrong id", "past note", { "a.log": correctedAfter(fips(9)) }],
+    ["in the last moment under the wrong id", "past note", { "a.log": correctedAfter(fips(10)) }],
+    ["that went on in another log", "error", { "a.log": correctedAfter(fips(9)), "b.log": fips(50) }],
+    ["in another log", "error", { "a.log": correctedAfter(), "b.log": fips(9.5) }],
+    ["of another id", "error", { "a.log": correctedAfter(fips(10, 8)) }],
+  ])("a corrected id leaves a problem %s as: %s", async (_, state, files) => {
+    expect(await stateOf("fips-digest", files)).toBe(state);
   });
 });
 
 describe("long service", () => {
-  // S2 is restarted after the problem, and S1 is not.
-  const twoDays = logsOf({ 1: [...joins(0), works(2 * day)], 2: [...joins(0, 2), ...joins(100, 2), works(2 * day)] });
-  const warningAt = (seconds: number, sketch: Partial<Finding> = {}) =>
-    loggedAt(seconds, { severity: "warning", ...sketch });
-
   test.each<[string, string, LogEntry[]]>([
     ["of more than a day ago", "past note", [...joins(0), slowWrite(day - 1), works(2 * day)]],
     ["of just a day ago", "warning", [...joins(0), slowWrite(day), works(2 * day)]],
@@ -180,63 +182,103 @@ describe("long service", () => {
     );
   });
 
-  test.each<[string, string, Finding, Declared]>([
-    ["a warning that quotes a recent line", "warning", warningAt(10, { evidence: [logLine(day)] }), {}],
-    ["a warning that a file shows too", "warning", warningAt(10, { evidence: [logLine(10), fileLine("myid")] }), {}],
-    ["a warning of an unknown server", "warning", loggedAt(10, { severity: "warning", sids: [] }, "other.log"), {}],
-    ["a warning that involves an unseen server", "warning", warning, { servers: { involved: () => [4] } }],
-    ["a warning about the members", "warning", warningAt(10, { kind: "voter-left" }), {}],
-    ["a warning that is logged only once", "warning", warningAt(10, { kind: "cannot-bind" }), {}],
-    ["a note", "note", note, {}],
-    ["an error of the restarted server", "past error", loggedAt(10, { sids: [2] }), {}],
-    ["an error of both servers", "error", ofBoth, {}],
-  ])("leaves %s as: %s", async (_, state, finding, rule) => {
-    expect(await stateAfter(markHistory, finding, twoDays, rule)).toBe(state);
+  const servesAfter = (entries: LogEntry[], sid = 1) => [...entries, ...rejoins(300, sid, 3), works(2 * day)];
+  const timesOut = [...joins(0), ...delayed(60, linesOf("leader-silent"))];
+  const voterLeaves: LogEntry[] = [
+    [0, "LEADING"],
+    [1, "Quit leading due to voter changed mind."],
+  ];
+  test.each<[Kind, string, string, Files]>([
+    ["leader-silent", "its leader has no log", "warning", logsOf({ 1: servesAfter(timesOut) })],
+    [
+      "slow-disk",
+      "its server is unknown",
+      "warning",
+      { ...logsOf({ 2: servesAfter([], 2) }), "a.log": withoutId(slowWrite(10)) },
+    ],
+    ["voter-left", "only time has passed", "warning", logsOf({ 1: servesAfter(voterLeaves) })],
+    [
+      "mishap",
+      "the process that logged it still runs",
+      "warning",
+      logsOf({ 1: servesAfter([[1, "Error occurred while purging."]]) }),
+    ],
+    ["stand-alone", "it is only a note", "note", logsOf({ 1: [...startsAlone(0), works(2 * day)] })],
+    ["tls", "its server was restarted", "past note", logsOf({ 1: servesAfter([...linesOf("tls"), starts(299, 1)]) })],
+    [
+      "tls",
+      "one of its two servers was restarted",
+      "error",
+      logsOf({ 1: servesAfter([...linesOf("tls"), starts(299, 1)]), 2: servesAfter(linesOf("tls"), 2) }),
+    ],
+  ])("leaves %s, if %s, as: %s", async (kind, _, state, files) => {
+    expect(await stateOf(kind, files)).toBe(state);
   });
 
-  test.each([
-    ["past", "past note", "past note"],
-    ["warning", "warning", "past note"],
-    ["nothing", "gone", "gone"],
-  ] as const)("a problem that leaves %s is at first: %s, and days later: %s", async (left, atFirst, later) => {
-    const rule = { onceOver: () => left };
-    expect(await stateAfter(downgradePast, { ...error, past: true }, restarted, rule)).toBe(atFirst);
-    expect(await stateAfter(downgradePast, { ...error, past: true }, twoDays, rule)).toBe(later);
-    expect(await stateAfter(downgradePast, { ...note, past: true }, restarted, rule)).toBe("past note");
+  test("does not end a problem that a file shows too", async () => {
+    const logs = logsOf({ 1: [...linesOf("open-files"), ...joins(300), works(2 * day)] });
+    const unit = "[Service]\nExecStart=/opt/zookeeper/bin/zkServer.sh start-foreground\nLimitNOFILE=1024\n";
+    expect(await stateOf("open-files", logs)).toBe("past note");
+    expect(await stateOf("open-files", { ...logs, "zookeeper.service": unit })).toBe("warning");
   });
 });
 
-const atLevelWarn = logsOf({ 1: [slowWrite(10), slowWrite(60)], 2: cannotLoad(10) });
-test.each<[Ending, string, string, Finding]>([
-  ["service", "an error of both servers", "warning", ofBoth],
-  ["service", "an error of the server that exited", "error", loggedAt(10, { sids: [2] })],
-  ["service", "an error without a time", "error", complete({})],
-  ["service", "a note", "note", note],
-  ["silence", "an error of the server that logs on", "warning", error],
-  ["silence", "an error of both servers", "error", ofBoth],
-  ["restart", "an error", "error", error],
-])("at level WARN, the ending %s leaves %s as: %s", async (ending, _, state, finding) => {
-  expect(await stateAfter(downgradePast, finding, atLevelWarn, { endsBy: [ending] })).toBe(state);
+describe("a log at level WARN", () => {
+  const goesOn = (entries: LogEntry[]) => [...entries, slowWrite(60)];
+  const exits = [...refusedByLeader, ...cannotLoad(10)];
+  test.each<[Kind, string, string, Files]>([
+    ["cannot-follow", "one of its servers logs on", "warning", logsOf({ 1: goesOn(refusedByLeader), 2: exits })],
+    ["cannot-follow", "its only server has exited", "error", logsOf({ 1: goesOn([]), 2: exits })],
+    ["not-serving", "a status shows it", "error", { ...logsOf({ 1: goesOn([]) }), ...notServing(1) }],
+    [
+      "cannot-bind",
+      "one of its servers logs on",
+      "error,warning",
+      logsOf({ 1: goesOn(linesOf("cannot-bind")), 2: linesOf("cannot-bind") }),
+    ],
+    [
+      "other-epoch",
+      "it is only a note",
+      "note",
+      logsOf({
+        3: goesOn([
+          [1, "NEWLEADER ACK from sid: 2 is from a different epoch - current 0x500000000 received 0x400000000"],
+        ]),
+      }),
+    ],
+    ["fips-digest", "its server logs on without a restart", "error", logsOf({ 1: goesOn(linesOf("fips-digest")) })],
+  ])("leaves %s, if %s, as: %s", async (kind, _, state, files) => {
+    expect(await stateOf(kind, files)).toBe(state);
+  });
 });
 
 describe("a status", () => {
   const status = (host: string, mode: string) => `[root@${host} ~]# zkServer.sh status\nMode: ${mode}\n`;
-  const session = {
-    "a.txt": `${status("zk2", "leader")}[root@zk1 ~]# zkServer.sh start\nStarting zookeeper ... STARTED\n${status("zk1", "follower")}`,
-  };
-  const inLines = (...lines: number[]) => complete({ evidence: lines.map((line) => fileLine("a.txt", line)) });
+  const goodStatus = status("zk1", "follower");
+  const badConfig = (host: string) => `[root@${host} ~]# cat zoo.cfg\n${cfg([1, 2, 3], "syncLimit=0")}`;
+  const shownLog = (entries: LogEntry[]) => `[root@zk1 ~]# cat zookeeper.out\n${logOf(1, ...entries)}`;
 
-  test.each<[string, string, Finding]>([
-    ["above it on its host", "past note", inLines(3, 4)],
-    ["also on the host before", "error", inLines(2, 4)],
-    ["in its own line", "error", inLines(6)],
-    ["also below it", "error", inLines(4, 7)],
-    ["in no line", "error", inLines()],
-    ["in another file", "error", complete({ evidence: [fileLine("b.txt", 4)] })],
-    ["that is a note", "note", { ...inLines(4), severity: "note" }],
-  ])("leaves a finding %s as: %s", async (_, state, finding) => {
-    expect(await stateAfter(markByLaterStatus, finding, session, { endsBy: ["later-status"] })).toBe(state);
-    expect(await stateAfter(markByLaterStatus, finding, session, {})).toBe(finding.severity);
+  test.each<[Kind, string, string, Files]>([
+    ["refused-setting", "above it on its host", "past note", { "a.txt": badConfig("zk1") + goodStatus }],
+    ["refused-setting", "above it on another host", "error", { "a.txt": badConfig("zk2") + goodStatus }],
+    ["refused-setting", "below it", "error", { "a.txt": goodStatus + badConfig("zk1") }],
+    [
+      "database",
+      "above and below it",
+      "error",
+      { "a.txt": shownLog(cannotLoad(0)) + goodStatus + shownLog(cannotLoad(50)) },
+    ],
+    [
+      "database",
+      "in another file",
+      "error",
+      { "a.txt": shownLog(looks(0, 1)) + goodStatus, "b.txt": shownLog(cannotLoad(50)) },
+    ],
+    ["digest", "above it on its host", "error", { "a.txt": shownLog(linesOf("digest")) + goodStatus }],
+    ["stand-alone", "in its own line", "error", { "a.txt": status("zk2", "leader") + status("zk1", "standalone") }],
+    ["stand-alone", "that is only a note", "note", { "a.txt": shownLog(startsAlone(0)) + status("zk1", "standalone") }],
+  ])("leaves %s %s as: %s", async (kind, _, state, files) => {
+    expect(await stateOf(kind, files)).toBe(state);
   });
 
   test.each([
@@ -247,12 +289,22 @@ describe("a status", () => {
     expect(await stateOf("database", { "a.txt": text })).toBe(state);
   });
 
-  const twoUnnamed = { "a.txt": logOf(1, ...cannotLoad(0)) + status("alpha", "leader") + status("beta", "follower") };
-  test.each<[string, string, Finding]>([
-    ["an error of two servers", "past note", ofBoth],
-    ["an error of three servers", "error", loggedAt(10, { sids: [1, 2, 3] })],
-    ["a note", "note", note],
-  ])("of two unknown hosts below the log leaves %s as: %s", async (_, state, finding) => {
-    expect(await stateAfter(markByClosingStatus, finding, twoUnnamed, { endsBy: ["closing-status"] })).toBe(state);
+  const calls = (...peers: number[]) =>
+    [1, 20, 40].flatMap((seconds) => peers.map((peer) => timedOutEntry(seconds, peer)));
+  test.each<[string, string, LogEntry[]]>([
+    ["failed calls between two servers", "past note", calls(2)],
+    ["failed calls between three servers", "warning", calls(2, 3)],
+  ])("of two unknown hosts below the log leaves %s as: %s", async (_, state, entries) => {
+    const text = logOf(1, ...entries) + status("alpha", "leader") + status("beta", "follower");
+    expect(await stateOf("unreachable", { "a.txt": text })).toBe(state);
+  });
+
+  test("below the log leaves the note about a brief failure as it is", async () => {
+    const failure = logOf(1, ...looks(0, 1), [
+      1,
+      "Cannot open channel to 2 at election address zk2:3888",
+      "java.net.UnknownHostException: zk2",
+    ]);
+    expect(await stateOf("unresolved", { "a.txt": failure + goodStatus + status("zk2", "leader") })).toBe("note");
   });
 });

@@ -1,11 +1,8 @@
 /** Tables of findings that differ in one field. The other fields come from the first sample of their kind. */
 import { expect, test } from "vitest";
-import { separateCausesFromEffects } from "../../../../src/real-ensembles/diagnose/engine/causes.ts";
 import type { Finding, FindingOf, Kind } from "../../../../src/real-ensembles/diagnose/model/finding.ts";
 import { describeFinding } from "../../../../src/real-ensembles/diagnose/report/describe-finding.ts";
 import { diagnoseMessagesOf } from "../../../../src/real-ensembles/diagnose/report/translations.ts";
-import { rules } from "../../../../src/real-ensembles/diagnose/rules/index.ts";
-import { Servers } from "../../../../src/real-ensembles/logs/servers/servers.ts";
 import { findMessageFaults } from "./message-laws.ts";
 import { samples } from "./samples.ts";
 import { diagnoseFiles, type Files } from "./test-rule.ts";
@@ -21,34 +18,6 @@ export function finding<K extends Kind>(kind: K, fields: Fields<K> = {}): Findin
   const line = lineAt(0, `zk${fields.sids ?? 1}.log`);
   const common = { kind, severity: "error", sids: [1], count: 1, evidence: [line], first: line, last: line };
   return { ...samples.find((sample) => sample.kind === kind), ...common, ...fields } as FindingOf<K>;
-}
-
-interface NearMisses<Cause, Effect> {
-  readonly cause?: readonly Partial<Cause>[];
-  readonly effect?: readonly Partial<Effect>[];
-}
-
-/** The report leaves out `effect` because of `cause`. After any one of the changes in `unless`, it does not. */
-export function testCause<Cause extends Finding, Effect extends Finding>(
-  cause: Cause,
-  effect: Effect,
-  unless: NearMisses<Cause, Effect>,
-  leader: number | null = null,
-): void {
-  const isHidden = (causeChange = {}, effectChange = {}) => {
-    const pair = [
-      { ...cause, ...causeChange },
-      { ...effect, ...effectChange },
-    ] as const;
-    return separateCausesFromEffects(pair, { leader, servers: new Servers() }, rules).explained.includes(pair[1]);
-  };
-  test(`${cause.kind} explains ${effect.kind}, but not its near misses`, () => {
-    const wronglyHidden = [
-      ...(unless.cause ?? []).filter((change) => isHidden(change, {})),
-      ...(unless.effect ?? []).filter((change) => isHidden({}, change)),
-    ];
-    expect({ isHidden: isHidden(), wronglyHidden }).toEqual({ isHidden: true, wronglyHidden: [] });
-  });
 }
 
 /** The messages of `base`, in either language, have all `phrases`. After any one of the changes, they have none. */

@@ -1,8 +1,7 @@
-/** Findings and rules that are written by hand, to test one stage of the diagnosis. The facts still come from files. */
+/** Invented findings, to test one stage of the diagnosis. The facts still come from files. */
 import { expect, vi } from "vitest";
-import { type AnyRule, RuleSet } from "../../../../src/real-ensembles/diagnose/engine/rule.ts";
 import type { Facts } from "../../../../src/real-ensembles/diagnose/facts/facts.ts";
-import type { Evidence, Finding, Kind } from "../../../../src/real-ensembles/diagnose/model/finding.ts";
+import type { Finding } from "../../../../src/real-ensembles/diagnose/model/finding.ts";
 import { databaseRule } from "../../../../src/real-ensembles/diagnose/rules/storage/database-fails-to-load.ts";
 import { diagnoseFiles, type Files } from "./test-rule.ts";
 
@@ -20,31 +19,6 @@ export function complete(sketch: Partial<Finding>): Finding {
     count: 1,
     ...sketch,
   } as Finding;
-}
-
-export function fileLine(file: string, line = 1): Evidence {
-  return { file, line, at: null, ms: null, text: "" };
-}
-
-/** The seconds count as in long-logs.ts. */
-export function logLine(seconds: number, file = "zk1.log"): Evidence {
-  return { ...fileLine(file, seconds + 1), ms: Date.UTC(2026, 0, 5) + seconds * 1000 };
-}
-
-export function loggedAt(seconds: number, sketch: Partial<Finding> = {}, file = "zk1.log"): Finding {
-  const line = logLine(seconds, file);
-  return complete({ evidence: [line], first: line, last: line, ...sketch });
-}
-
-export type Declared = Partial<AnyRule>;
-
-/** A rule for each given kind, which declares only what is given. */
-export function rulesWith(declared: Partial<Record<Kind, Declared>>): RuleSet {
-  const entries = Object.entries(declared).map(([kind, rule]) => [
-    kind,
-    { kind, basis: "observed", severities: ["error", "warning"], ...rule },
-  ]);
-  return new RuleSet(Object.fromEntries(entries));
 }
 
 const factsByInput = new WeakMap<Files, Facts>();

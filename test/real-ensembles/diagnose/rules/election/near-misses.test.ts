@@ -14,7 +14,7 @@ import { logs, withConfig } from "../../support/data-inputs.ts";
 import { follows, leads, looks, rejoins, starts } from "../../support/ensemble-logs.ts";
 import { cfg, type LogEntry, notificationEntry, refusedEntry, timedOutEntry } from "../../support/log-builder.ts";
 import { works } from "../../support/long-logs.ts";
-import { finding, listed, testCause, testVariants } from "../../support/near-misses.ts";
+import { finding, listed, testVariants } from "../../support/near-misses.ts";
 import { listProblems } from "../../support/small-ensembles.ts";
 import { testExplains } from "../../support/test-explains.ts";
 
@@ -144,9 +144,19 @@ testExplains(
   "one-way",
   withConfig(logs([...stalls(), [50, "Notification time out: 400"]], hearsAtFirst(1))),
 );
-const support = { unit: "votes", have: 2, need: 2, of: 3 } as const;
-const stalled = finding("no-quorum", { sids: [1, 2], looking: [1, 2], support, missing: [{ sid: 3, why: "timeout" }] });
-testCause(stalled, finding("one-way", { peers: [2], silentMs: 9000 }), { effect: [{ peers: [4] }] });
+test("a missing peer is not blamed for the silence of a server that has left the election", async () => {
+  const first: LogEntry[] = [...stalls(), oldVote(31, 4), oldVote(31, 5), oldVote(45, 4), refusedEntry(50, 4)];
+  const fourth: LogEntry[] = [
+    [30, "LOOKING"],
+    ...[31, 35, 39, 44].flatMap((seconds) => [1, 2, 4, 5].map((sid) => oldVote(seconds, sid))),
+    [45, "Notification time out: 400"],
+    [46, "Exiting JVM with code 0"],
+  ];
+  first.sort(([a], [b]) => a - b);
+  const files = withConfig(logs(first, [], [], fourth), [1, 2, 3, 4, 5]);
+  expect(await listed("one-way", files)).toMatchObject([{ sids: [1], peers: [4] }]);
+  expect(await listProblems(files)).toEqual(["error one-way"]);
+});
 
 test.each([
   ["the members are unknown", "never-synchronised", logs([...givesUp, ...stalls()])],
