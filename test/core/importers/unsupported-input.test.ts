@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { slowTest } from "../../support/tiers.ts";
+import { isQuickTier } from "../../support/tiers.ts";
 import { problemsOf } from "../scenario/helpers.ts";
 
 const expected = '1:1: expected a scenario such as {"zxids": [8, 8, 7], "fail": [2]}, found';
@@ -68,8 +68,8 @@ describe("one error per mistake", () => {
     ]);
   });
 
-  slowTest("deeply indented YAML gets a depth error instead of a parser failure", async () => {
-    const text = Array.from({ length: 2000 }, (_, depth) => `${" ".repeat(depth)}a:`).join("\n");
+  test("deeply indented YAML gets a depth error instead of a parser failure", async () => {
+    const text = Array.from({ length: isQuickTier ? 70 : 2000 }, (_, depth) => `${" ".repeat(depth)}a:`).join("\n");
     expect(await problemsOf(text, "f")).toEqual(["f:65:65: this input is nested more than 64 levels deep"]);
   });
 });

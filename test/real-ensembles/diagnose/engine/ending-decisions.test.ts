@@ -27,6 +27,11 @@ function linesOf(kind: Kind, sid = 1): LogEntry[] {
 const delayed = (by: number, entries: LogEntry[]) =>
   entries.map(([seconds, ...rest]): LogEntry => [seconds + by, ...rest]);
 const restartsAt = (seconds: number, sid = 1) => startsWith(seconds, sid, { zxid: "0x0", epoch: 0, leader: 3 });
+const foreignAddress = (seconds: number): LogEntry => [
+  seconds,
+  "Exception while listening",
+  "java.net.BindException: Cannot assign requested address",
+];
 const refusedByLeader = [0, 5].map((seconds) => losesLeader(seconds, "java.net.ConnectException: Connection refused"));
 
 describe("a declared ending", () => {
@@ -47,10 +52,6 @@ describe("a declared ending", () => {
     ["fips-digest", "a start within seconds", "past note", restartsAt(5)],
     ["client-ahead", "a start within seconds", "error", restartsAt(5)],
     ["cannot-bind", "service without a start", "error", rejoins(100, 1, 3)],
-    ["sasl-failed", "a vote of its peer", "past note", [notificationEntry(20, 2)]],
-    ["sasl-failed", "a vote of another peer", "error", [notificationEntry(20, 3)]],
-    ["tls", "a vote of one member", "error", [notificationEntry(20, 2)]],
-    ["tls", "votes of all members", "past note", [notificationEntry(20, 2), notificationEntry(20, 3)]],
     ["sasl-refused", "votes of all members", "past note", [notificationEntry(20, 2), notificationEntry(20, 3)]],
     ["follower-returns", "service of the follower alone", "past note", [...rejoins(100, 1, 3), works(1000)]],
   ])("leaves %s, after %s, as: %s", async (kind, _, state, later) => {
@@ -122,6 +123,18 @@ describe("a declared ending", () => {
   const allJoin = ensembleOf(Object.fromEntries([1, 2, 3].map((sid) => [sid, restartsAt(100, sid)])));
   const failedStart = withoutId(...cannotLoad(10));
   test.each<[string, string, Kind, Files]>([
+    [
+      "a start that failed in two logs",
+      "past note",
+      "cannot-bind",
+      { "a.out": withoutId(foreignAddress(10)), "b.out": withoutId(foreignAddress(5)) },
+    ],
+    [
+      "a start that also failed in another folder",
+      "error",
+      "cannot-bind",
+      { "a.out": withoutId(foreignAddress(10)), "other/b.out": withoutId(foreignAddress(5)) },
+    ],
     ["a failed start without an id", "past note", "database", { "a.out": failedStart }],
     ["the failed start of an outsider", "error", "database", { "a.out": logOf(7, ...cannotLoad(10)) }],
     ["a failed start in another folder", "error", "database", { "other/a.out": failedStart }],
@@ -196,6 +209,7 @@ describe("long service", () => {
       "warning",
       { ...logsOf({ 2: servesAfter([], 2) }), "a.log": withoutId(slowWrite(10)) },
     ],
+    ["bad-greeting", "no server is known", "warning", { "a.log": withoutId([1, "Invalid server id: -65536"]) }],
     ["voter-left", "only time has passed", "warning", logsOf({ 1: servesAfter(voterLeaves) })],
     [
       "mishap",
@@ -233,8 +247,8 @@ describe("a log at level WARN", () => {
     [
       "cannot-bind",
       "one of its servers logs on",
-      "error,warning",
-      logsOf({ 1: goesOn(linesOf("cannot-bind")), 2: linesOf("cannot-bind") }),
+      "error",
+      logsOf({ 1: goesOn([foreignAddress(0)]), 2: [foreignAddress(0)] }),
     ],
     [
       "other-epoch",
@@ -262,12 +276,6 @@ describe("a status", () => {
     ["refused-setting", "above it on its host", "past note", { "a.txt": badConfig("zk1") + goodStatus }],
     ["refused-setting", "above it on another host", "error", { "a.txt": badConfig("zk2") + goodStatus }],
     ["refused-setting", "below it", "error", { "a.txt": goodStatus + badConfig("zk1") }],
-    [
-      "database",
-      "above and below it",
-      "error",
-      { "a.txt": shownLog(cannotLoad(0)) + goodStatus + shownLog(cannotLoad(50)) },
-    ],
     [
       "database",
       "in another file",

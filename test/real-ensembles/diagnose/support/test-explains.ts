@@ -8,13 +8,17 @@ export function testExplains(cause: Kind, effect: Kind, files: Files, ...nearMis
     const { findings, explained } = await diagnoseFiles(input);
     return { reported: findings.map(({ kind }) => kind), explained: explained.map(({ kind }) => kind) };
   };
-  test(`${cause} explains ${effect}, but not its near misses`, async () => {
+  const exceptions = nearMisses.length === 0 ? "" : ", but not its near misses";
+  test(`${cause} explains ${effect}${exceptions}`, async () => {
     const { reported, explained } = await kindsFor(files);
     expect(reported).toContain(cause);
     expect(explained).toContain(effect);
     for (const [index, input] of nearMisses.entries()) {
       const nearMiss = await kindsFor(input);
-      expect(nearMiss.reported, `near miss ${index + 1}`).toEqual(expect.arrayContaining([cause, effect]));
+      expect(nearMiss.reported, `near miss ${index + 1}`).toContain(cause);
+      // The cause and the effect can be of the same kind.
+      const others = nearMiss.reported.toSpliced(nearMiss.reported.indexOf(cause), 1);
+      expect(others, `near miss ${index + 1}`).toContain(effect);
       expect(nearMiss.explained, `near miss ${index + 1}`).not.toContain(effect);
     }
   });
