@@ -1,25 +1,30 @@
 import { expect, test } from "vitest";
+import { slowTest } from "../../../../support/tiers.ts";
+import { cfg } from "../../support/log-builder.ts";
 import {
   acknowledged,
-  broadcast,
   bug,
   type Case,
   cannotOpen,
   closes,
-  election,
+  commit,
+  config,
   eof,
   failsBeforeId,
   findAll,
   findingsOf,
+  findWith,
   follower,
   handlerFails,
   type Line,
+  logText,
   quorum,
   readTimeout,
   refused,
   repeat,
+  reportOn,
   slowFollower,
-  summarize,
+  snapshot,
   vote,
 } from "./lines.ts";
 
@@ -31,22 +36,15 @@ const handedOver =
 const from = (host: number, text: string) => ({ text, thread: `LearnerHandler-/10.0.0.${host}:5000` });
 const goodbye = (host: number, sid = "") => `******* GOODBYE ${sid}/10.0.0.${host}:5000 ********`;
 
-test("a term lasts from the quorum to the first line of another state", () => {
-  const { terms } = summarize(
-    quorum(),
-    1,
-    "LEADING",
-    follower(3),
-    2,
-    "LOOKING",
-    3,
-    election(),
-    "Have quorum of supporters, sids: [[2, 3]",
-  ).roles;
-  expect(terms).toMatchObject([
-    { sids: [1, 2], epoch: 1, to: 2000 },
-    { sids: [2, 3], to: undefined },
-  ]);
+test.each<Case<object[]>>([
+  ["it goes on", [quorum(), 1, "LEADING", follower(1)], [{ leaders: [2, 3], both: [1] }]],
+  ["its first line is cut off", "Have quorum of supporters, sids: [[1, 2]", [{ leaders: [2, 3], both: [1] }]],
+  ["it has ended", [quorum(), 1, "FOLLOWING"], []],
+])("a second leader is reported only during the term of the first: %s", async (_, lines, expected) => {
+  const rival = logText(3, 5, "LEADING", quorum("0x200000000").replace("1, 2", "1, 3"), 90, snapshot("0x200000001"));
+  expect(
+    await findWith({ "zk3.log": rival }, "two-leaders", "LEADING", lines, 90, snapshot("0x100000001")),
+  ).toMatchObject(expected);
 });
 
 test.each<Case<object>>([
@@ -103,16 +101,37 @@ test.each<Case<number[]>>([
     [cannotOpen(1, refused, "zk1/10.0.0.3"), cannotOpen(3), follower(1), follower(3), goodbye(3)],
     [],
   ],
-  ["not after its return", [follower(3), closes(3), follower(3)], []],
-  ["not after the role", [follower(3), closes(3), "LOOKING"], []],
-  ["not if it never connected", [closes(1), broadcast, closes(3)], []],
-  [
-    "if it connected before the log began",
-    [{ text: "Peer state changed: leading - broadcast", session: "0x1" }, closes(0), closes(3)],
-    [3],
-  ],
-])("a follower that has left is named %s", (_, lines, sids) => {
-  expect([...summarize(lines).roles.followers.departed.keys()]).toEqual(sids);
+
+  ["not after the role", [follower(3), closes(3), "LOOKING", "LEADING", quorum()], []],
+])("a follower that has left is named %s", async (_, lines, sids) => {
+  const findings = await findWith(
+    { "zoo.cfg": cfg([1, 2, 3, 4, 5]) },
+    "server-down",
+    "LEADING",
+    follower(4),
+    follower(5),
+    quorum(),
+    lines,
+    90,
+    commit("Leader"),
+  );
+  expect(findings.flatMap((finding) => finding.sids)).toEqual(sids);
+});
+
+test.each<Case<number[]>>([
+  ["it returns", [follower(1), closes(1), follower(1)], [1]],
+  ["the closed connection is from an earlier term", ["Peer state changed: leading - broadcast", closes(1)], [1]],
+  ["not if it stays away", [follower(1), closes(1)], []],
+])("a server of the quorum still follows after a closed connection: %s", async (_, lines, following) => {
+  expect((await reportOn(["LEADING", quorum(), lines], config)).service.following).toEqual(following);
+});
+
+test.each([
+  [3, false],
+  [0, true],
+])("a leader can lose a follower that connected before the log began: id %i", async (sid, isSeen) => {
+  const { service } = await reportOn([commit("Leader"), 1, closes(sid)], config);
+  expect(service).toMatchObject({ leader: 2, isSeen });
 });
 
 test.each([
@@ -186,11 +205,10 @@ test("a host that has ever timed out is listed, and leads to its server", async 
   expect(await findAll("follower-silent", lines)).toMatchObject([{ followers: [4], hosts: ["10.0.0.5"] }]);
 });
 
-test("a damaged log gives a leader at most 1000 followers", () => {
-  const { roles, peers } = summarize(
-    Array.from({ length: 1001 }, (_, index) => follower(index + 3)),
-    noQuorum,
-  );
-  expect(roles.asLeader.neverSynchronised?.connectedFollowers).toHaveLength(1000);
-  expect([roles.followers.connected.size, peers.known.size]).toEqual([1000, 1000]);
+slowTest.each([noQuorum, quorum()])("the report stops growing with the followers in a damaged log: %s", async (end) => {
+  const sizeWith = async (length: number) => {
+    const followers = Array.from({ length }, (_, index) => follower(index + 3));
+    return JSON.stringify(await reportOn(["LEADING", followers, end])).length;
+  };
+  expect(await sizeWith(1200)).toBe(await sizeWith(1100));
 });

@@ -1,18 +1,13 @@
 /** Short logs of server 2, written as lists of ZooKeeper's messages. */
-import { ServerLog } from "../../../../../src/real-ensembles/diagnose/evidence/server-log/summary.ts";
 import type { Finding, Kind } from "../../../../../src/real-ensembles/diagnose/model/finding.ts";
-import { withThreadDetails } from "../../../../../src/real-ensembles/logs/patterns/define.ts";
-import { electionPatterns } from "../../../../../src/real-ensembles/logs/patterns/election-messages.ts";
-import { failurePatterns } from "../../../../../src/real-ensembles/logs/patterns/failures.ts";
-import type { Entry, LogRecord } from "../../../../../src/real-ensembles/logs/records.ts";
-import { logOf } from "../../support/log-builder.ts";
+import { cfg, logOf } from "../../support/log-builder.ts";
 import { diagnoseFiles, type Files } from "../../support/test-rule.ts";
 
 /**
  * A string is a message, with any exception on a second line. A number sets the clock, in seconds.
- * An object adds the name of the `thread`. Only `recordsOf` takes other details, which the log reader infers.
+ * An object adds the name of the `thread`.
  */
-export type Line = string | number | { readonly text: string; readonly [detail: string]: unknown } | readonly Line[];
+export type Line = string | number | { readonly text: string; readonly thread: string } | readonly Line[];
 
 export type Case<Expected> = [title: string, lines: Line, expected: Expected];
 
@@ -22,16 +17,19 @@ function flatten(lines: Line) {
   for (const line of ([lines] as unknown[]).flat(Number.POSITIVE_INFINITY)) {
     if (typeof line === "number") seconds = line;
     else if (typeof line === "string") messages.push({ seconds, thread: "main", text: line });
-    else messages.push({ seconds, thread: "main", ...(line as { text: string }) });
+    else messages.push({ seconds, ...(line as { text: string; thread: string }) });
   }
   return messages;
 }
 
+export function logText(sid: number, ...lines: Line[]): string {
+  return flatten(lines)
+    .map(({ seconds, text, thread }) => logOf(sid, [seconds, text]).replace("[main:", `[${thread}:`))
+    .join("");
+}
+
 export function reportOn(lines: Line, otherFiles: Files = {}) {
-  const log = flatten(lines).map(({ seconds, text, thread }) =>
-    logOf(2, [seconds, text]).replace("[main:", `[${thread}:`),
-  );
-  return diagnoseFiles({ "zk2.log": log.join(""), ...otherFiles });
+  return diagnoseFiles({ "zk2.log": logText(2, lines), ...otherFiles });
 }
 
 /** As in `--json`, this includes the findings that another one explains. */
@@ -40,43 +38,16 @@ export async function findingsOf(...lines: Line[]): Promise<Finding[]> {
   return [...findings, ...explained];
 }
 
-export async function findAll<K extends Kind>(kind: K, ...lines: Line[]) {
-  return (await findingsOf(lines)).filter((finding): finding is Finding & { kind: K } => finding.kind === kind);
+export function findAll<K extends Kind>(kind: K, ...lines: Line[]) {
+  return findWith({}, kind, lines);
 }
 
-const patterns = [...electionPatterns, ...failurePatterns].map(withThreadDetails);
-
-function parseMessage(message: string, thread: string): Entry {
-  for (const { parse } of patterns) {
-    const entry = parse(message, thread);
-    if (entry) return entry;
-  }
-  throw new Error(`No pattern matches "${message}".`);
+export async function findWith<K extends Kind>(otherFiles: Files, kind: K, ...lines: Line[]) {
+  const { findings, explained } = await reportOn(lines, otherFiles);
+  return [...findings, ...explained].filter((finding): finding is Finding & { kind: K } => finding.kind === kind);
 }
 
-export function recordsOf(...lines: Line[]): LogRecord[] {
-  return flatten(lines).map(({ seconds, text, thread, ...details }, index) => {
-    const [message = "", cause] = text.split("\n");
-    const entry = { ...parseMessage(message, thread), ...details };
-    return {
-      file: "zk2.log",
-      line: index + 1,
-      stream: 0,
-      sid: 2,
-      at: "",
-      ms: Math.round(seconds * 1000),
-      entry,
-      cause,
-    };
-  });
-}
-
-export function summarize(...lines: Line[]): ServerLog {
-  const records = recordsOf(lines);
-  const log = new ServerLog(records[0] as LogRecord);
-  for (const record of records) log.add(record);
-  return log;
-}
+export const config = { "zoo.cfg": cfg([1, 2, 3]) };
 
 export const repeat = (line: Line, ...seconds: number[]): Line => seconds.map((time) => [time, line]);
 
@@ -89,7 +60,7 @@ export const upToDate = "Learner received UPTODATE message";
 export const broadcast = "Peer state changed: following - broadcast";
 export const slowFollower = "Closing connection to peer due to transaction timeout.";
 export const exit = (code: number) => `Exiting JVM with code ${code}`;
-export const election = (zxid = "0x0") => `New election. My id = 2, proposed zxid=${zxid}`;
+export const election = (zxid = "0x0", sid = 2) => `New election. My id = ${sid}, proposed zxid=${zxid}`;
 export const looks = ["LOOKING", election()];
 export const timeout = (nextMs: number) => `Notification time out: ${nextMs}`;
 export const took = (state: string) => `${state} - LEADER ELECTION TOOK - 200 MS`;
@@ -102,6 +73,10 @@ export const quorum = (zxid = "0x100000000") =>
 export const follower = (sid: number) => `Follower sid: ${sid} : info : zk${sid}:2888:3888:participant`;
 export const closes = (sid: number) => `Synchronously closing socket to learner ${sid}.`;
 export const acknowledged = (sid: number) => `Received NEWLEADER-ACK message from ${sid}`;
+export const commit = (role: "Leader" | "Learner") => ({
+  text: "Committing global session 0x1",
+  thread: `CommitProcessor:2:${role}SessionTracker`,
+});
 export const smallerId = (sid: number) => `Have smaller server identifier, so dropping the connection: (${sid}, 2)`;
 
 export const eof = "java.io.EOFException";

@@ -1,30 +1,33 @@
 import { expect, test } from "vitest";
-import { firstAttemptMs } from "../../../../../src/real-ensembles/diagnose/evidence/server-log/peer-tracker.ts";
-import {
-  type LookingPeriod,
-  longestSendGapMs,
-  longestSilence,
-} from "../../../../../src/real-ensembles/diagnose/evidence/server-log/periods.ts";
+import { srvr } from "../../support/case-inputs.ts";
+import { cfg } from "../../support/log-builder.ts";
 import {
   aborts,
   acknowledged,
+  broadcast,
   broken,
   type Case,
   cannotOpen,
+  config,
   connectTimeout,
   election,
   eof,
   findAll,
   findingsOf,
+  findWith,
   follower,
+  type Line,
   leaves,
+  logText,
   looks,
   maxCnxns,
+  readTimeout,
   refused,
   repeat,
+  reportOn,
   smallerId,
   start,
-  summarize,
+  timeout,
   vote,
 } from "./lines.ts";
 
@@ -52,95 +55,138 @@ test.each<Case<number[]>>([
   expect(findings.flatMap((finding) => ("peers" in finding ? finding.peers : [])).sort()).toEqual(peers);
 });
 
-test("an attempt that timed out began 5 s before its line", () => {
-  const { unreachable } = summarize(9, cannotOpen(1), cannotOpen(3, connectTimeout)).peers;
-  expect([...unreachable.values()].map(firstAttemptMs)).toEqual([9000, 4000]);
+test.each([
+  [connectTimeout, 5, ["warning"]],
+  [connectTimeout, 4.9, ["note"]],
+  [refused, 5, []],
+])("an attempt that timed out began 5 s before its line: %s, again after %d s", async (cause, seconds, severities) => {
+  const findings = await findAll("unreachable", start, repeat(cannotOpen(3, cause), 0, seconds));
+  expect(findings.map(({ severity }) => severity)).toEqual(severities);
 });
 
+const fiveServers = { "zoo.cfg": cfg([1, 2, 3, 4, 5]) };
 const following = vote(1, { state: "FOLLOWING", leader: 3 });
 
-test.each<Case<number>>([
-  ["a repeated vote", [start, vote(1), 5, vote(1)], 0],
-  ["a higher round", [following, 5, vote(1, { round: 2 })], 0],
-  ["a repeated report of a leader", [following, 5, following], 0],
-  ["a connection between votes", [vote(1), follower(1), 5, vote(1)], 0],
-  ["a repeated connection", repeat(follower(1), 0, 5), 0],
-  ["a lower round", [vote(1, { round: 2 }), follower(1), 5, vote(1)], 5000],
-  ["a new election in the same round", [following, 5, vote(1)], 5000],
-  ["a broken connection", [vote(1), broken(1), 5, vote(1)], 5000],
-  ["the server's own restart", [vote(1), 4, start, 5, vote(1)], 5000],
-])("contact with a peer begins anew only after a restart or a break: %s", (_, lines, first) => {
-  expect(summarize(lines).peers.heard.get(1)).toMatchObject({ first, last: 5000 });
+test.each<Case<string>>([
+  ["a repeated vote", [start, vote(1), 5, vote(1)], "unheard"],
+  ["a higher round", [following, 5, vote(1, { round: 2 })], "unheard"],
+  ["a repeated report of a leader", [following, 5, following], "unheard"],
+  ["a connection between votes", [vote(1), follower(1), 5, vote(1)], "unheard"],
+  ["a repeated connection", repeat(follower(1), 0, 5), "unheard"],
+  ["a lower round", [vote(1, { round: 2 }), follower(1), 5, vote(1)], "silent"],
+  ["a new election in the same round", [following, 5, vote(1)], "silent"],
+  ["a broken connection", [vote(1), broken(1), 5, vote(1)], "silent"],
+  ["the server's own restart", [vote(1), 4, start, 5, vote(1)], "silent"],
+])("contact with a peer begins anew only after a restart or a break: %s", async (_, lines, why) => {
+  // S2 counts as unheard once S1 has been in contact with it for 10 s.
+  const peer = logText(1, "LOOKING", 12, timeout(12800));
+  const [finding] = await findWith({ ...fiveServers, "zk1.log": peer }, "no-quorum", lines, "LOOKING");
+  expect(finding?.missing).toContainEqual({ sid: 2, why });
 });
 
-test("a broken connection proves only a lower id, and counts only if the peer closed it", () => {
-  const { peers } = summarize(broken(0), broken(1, "java.net.SocketException: Socket closed"), broken(3));
-  expect([...peers.known]).toEqual([0, 1]);
-  expect([...peers.broken.keys()]).toEqual([0, 3]);
-});
-
-test("each server has its latest address that is no wildcard", () => {
-  const listens = (host: string) => `My election bind port: ${host}:3888`;
-  const { hosts } = summarize(
-    listens("zk2/10.0.0.2"),
-    listens("/0.0.0.0"),
-    cannotOpen(1),
-    cannotOpen(1, refused, "new/10.0.0.9"),
-    noSecureChannel,
-  ).peers;
-  expect(Object.fromEntries(hosts)).toEqual({ 1: "new:3888", 2: "zk2:3888", 3: "zk3:3888" });
-});
-
-test("an election knows which peers had a leader, and which still have one", () => {
-  const lines = [looks, 1, following, 2, vote(3, { state: "LEADING" }), vote(1), vote(4)];
-  const peersWithLeader = new Map([[3, { leader: 3, round: 1 }]]);
-  expect(summarize(lines).looking).toMatchObject({
-    peersWithLeader,
-    peersThatHadLeader: new Set([1, 3]),
-    reportedLeader: 3,
-    leaderNamedMs: 1000,
-    hasUnknownSender: false,
-  });
-  expect(summarize(lines, "FOLLOWING").peersWithLeader).toEqual(peersWithLeader);
-  expect(summarize(lines, cutVote).looking?.hasUnknownSender).toBe(true);
-});
-
-test("each peer has its own longest silence", () => {
-  const log = summarize(
-    1,
-    looks,
-    2,
-    vote(1),
-    vote(2),
-    3,
-    vote(3),
-    cannotOpen(4),
-    9,
-    vote(1),
-    vote(2),
-    10,
-    vote(1),
-    vote(2),
-  );
-  const looking = log.looking as LookingPeriod;
-  expect([1, 3, 4, 5].map((peer) => longestSilence(looking, peer))).toEqual([
-    { from: 2000, to: 9000 },
-    { from: 3000, to: 10_000 },
-    { from: 3000, to: 10_000 },
-    { from: 1000, to: 10_000 },
-  ]);
-  expect(Object.fromEntries(looking.firstVoteMs)).toEqual({ 1: 2000, 3: 3000 });
-  expect(longestSendGapMs(looking)).toBe(7000);
-  expect(longestSendGapMs({ ...looking, until: 30_000 })).toBe(20_000);
+test("a broken connection proves only a lower id, and counts only if the peer closed it", async () => {
+  const breaks = [broken(0), broken(1, "java.net.SocketException: Socket closed"), broken(3)];
+  const lines = [looks, repeat(breaks, 1, 10, 20)];
+  expect(await findAll("no-quorum", lines)).toMatchObject([{ missing: [{ sid: 0 }, { sid: 1 }] }]);
+  expect(await findWith(config, "ends-at-once", lines)).toMatchObject([{ peers: [3] }]);
 });
 
 test.each([
-  [1000, 2001, true],
-  [2000, 3000, false],
-  [2900, 3100, true],
-  [0, 1000, undefined],
-])("with votes at 2 s, 2.5 s and 3 s, a separate vote between %i and %i ms is %s", (from, to, expected) => {
-  expect(summarize(repeat(vote(1), 2, 2.5, 3)).peers.votes.hasVoteWithin(1, { from, to })).toBe(expected);
+  ["new", 1],
+  ["own", 2],
+  ["secure", 3],
+])("a status response belongs to the server whose latest address, other than a wildcard, is %s", async (host, sid) => {
+  const lines = [
+    ["own/10.0.0.2", "/0.0.0.0"].map((address) => `My election bind port: ${address}:3888`),
+    cannotOpen(1),
+    cannotOpen(1, refused, "new/10.0.0.9"),
+    noSecureChannel.replace("zk3", "secure"),
+  ];
+  const status = { "status.txt": `${srvr(host, "leader")}\n${srvr("unknown", "leader")}` };
+  expect(await findWith(status, "two-leaders", lines)).toMatchObject([{ leaders: [sid], hosts: ["unknown"] }]);
+});
+
+const leading = vote(3, { state: "LEADING" });
+
+test("a peer that is LOOKING again no longer supports its leader", async () => {
+  const votes = [following, leading, vote(4, { state: "FOLLOWING", leader: 3 }), vote(1)];
+  expect(await findWith(fiveServers, "left-out", looks, votes, 20, timeout(25600))).toMatchObject([
+    { leader: 3, why: { is: "few", followers: [4], unheard: [5] } },
+  ]);
+});
+
+test("the votes of a finished election show who else follows", async () => {
+  const { service } = await reportOn([
+    looks,
+    following,
+    leading,
+    "FOLLOWING",
+    broadcast,
+    5,
+    "Established session 0x1 with negotiated timeout 30000 for client /10.0.0.9:5000",
+  ]);
+  expect(service).toMatchObject({ leader: 3, following: [1, 2] });
+});
+
+test.each([
+  [10, 1],
+  [11, 0],
+])("a server was left out if it joined two minutes after a peer first named the leader: at %i s", async (seconds, count) => {
+  const lines = [
+    looks,
+    seconds,
+    following,
+    repeat(timeout(60000), 70, 130),
+    following,
+    leading,
+    "FOLLOWING",
+    broadcast,
+  ];
+  expect(await findAll("left-out", lines)).toHaveLength(count);
+});
+
+/** S2 and S1 are both LOOKING for a minute. S1 hears S2, and logs its own vote each time that it sends one. */
+async function silencesOf(lines: Line, sentAt = [0, 10, 20, 30, 40, 50, 60]) {
+  const everySecond = Array.from({ length: 61 }, (_, seconds) => [
+    seconds,
+    vote(2),
+    repeat(vote(1), ...sentAt.filter((time) => Math.floor(time) === seconds)),
+  ]);
+  const peer = logText(1, "LOOKING", timeout(400), everySecond);
+  const findings = await findWith(
+    { ...config, "zk1.log": peer },
+    "one-way",
+    looks,
+    timeout(51200),
+    lines,
+    60,
+    timeout(51200),
+  );
+  return findings.filter(({ peer, isHeard }) => peer === 1 && isHeard).map(({ silentMs }) => silentMs);
+}
+
+test.each<Case<(number | null)[]>>([
+  ["no vote", vote(3), [null]],
+  ["a late first vote", repeat(vote(1), 40, 50), [40_000]],
+  ["a gap between votes", [2, vote(1), 20, vote(3), repeat(vote(1), 40, 50)], [38_000]],
+  ["an early last vote", repeat(vote(1), 2, 15), [45_000]],
+  ["a failed connection", [vote(1), 5, cannotOpen(1), 50, vote(1)], [45_000]],
+  ["a vote of an unknown sender", cutVote, []],
+  ["a peer that had a leader, and so only answered", [following, repeat(vote(1), 20, 40)], []],
+])("a peer's longest silence is reported: %s", async (_, lines, silences) => {
+  expect(await silencesOf(lines)).toEqual(silences);
+});
+
+test.each<[string, receivedAt: number[], sentAt: number[], silences: number[]]>([
+  ["it sent often", [0, 30], [0, 20, 40], [30_000]],
+  ["it paused as long", [0, 30], [0, 35, 40, 50], []],
+  ["it stopped as long before the end", [0, 45], [0, 10], []],
+  ["it sent nothing in that time", [40], [0, 40], []],
+  ["it only repeated a vote within a second", [40], [0, 0.5, 40], []],
+  ["it sent again after a second", [40], [0, 1, 40], [40_000]],
+  ["its log lacks the earlier votes", [40], [40], [40_000]],
+])("a silence is normal if the peer was not sending: %s", async (_, receivedAt, sentAt, silences) => {
+  expect(await silencesOf(repeat(vote(1), ...receivedAt), sentAt)).toEqual(silences);
 });
 
 test.each<Case<number[][]>>([
@@ -155,15 +201,16 @@ test.each<Case<number[][]>>([
   expect((await findAll("tls", lines)).map(({ certificate }) => certificate?.of)).toEqual(peers);
 });
 
-test("a failed handshake has the causes of its last attempt, and not those of another error", () => {
-  const failure = `Exception caught\n${tlsError}`;
-  const [first, second, third] = ["a.First", "a.Second", "a.Third"].map((name) => `Caused by: ${name}`) as [
-    string,
-    string,
-    string,
-  ];
-  expect(summarize(failure, first).peers.tls.clients[0]?.exceptionText).toMatch(/PKIX.*\na\.First$/);
-  expect(summarize(failure, first, failure, second, third, broken(1), first).peers.tls.clients).toMatchObject([
-    { seen: { count: 2 }, exceptionText: "\na.Second\na.Third", reason: { line: 5 } },
-  ]);
+const alert = "Exception caught\njavax.net.ssl.SSLHandshakeException: Received fatal alert: certificate_unknown";
+const causedBy = (cause: string) => `\nCaused by: ${cause}\n\t... 17 more`;
+const expired = causedBy("java.security.cert.CertPathValidatorException: validity check failed");
+const untrusted = causedBy(tlsError);
+const detail = causedBy("java.security.cert.CertificateException: last cause");
+
+test.each<Case<object>>([
+  ["one attempt", alert + expired, { reason: "validity check failed", by: "client" }],
+  ["two attempts", [alert + expired, alert + untrusted + detail], { problem: "untrusted", reason: "last cause" }],
+  ["another error", [alert + untrusted, broken(1, readTimeout) + detail], { reason: "PKIX path building failed" }],
+])("a failed handshake has the causes of its last attempt: %s", async (_, lines, tls) => {
+  expect(await findAll("client-refused", lines)).toMatchObject([{ tls }]);
 });

@@ -1,9 +1,7 @@
 import { expect, test } from "vitest";
-import { FailureCounts } from "../../../../../src/real-ensembles/diagnose/evidence/server-log/failure-counts.ts";
-import { evidenceOf } from "../../../../../src/real-ensembles/diagnose/model/occurrence.ts";
+import { run } from "../../../../cli/fake-io.ts";
 import { logOf } from "../../support/log-builder.ts";
 import {
-  aborts,
   broadcast,
   broken,
   bug,
@@ -11,17 +9,17 @@ import {
   cannotOpen,
   election,
   eof,
+  exit,
   failsBeforeId,
   findAll,
   findingsOf,
   handlerFails,
   inSync,
-  type Line,
   leaves,
   loaded,
+  logText,
   looks,
   maxCnxns,
-  recordsOf,
   repeat,
   reportOn,
   smallerId,
@@ -31,28 +29,15 @@ import {
   upToDate,
 } from "./lines.ts";
 
-function countFailures(...logs: Line[]): FailureCounts {
-  const counts = new FailureCounts();
-  for (const [stream, lines] of logs.entries()) {
-    for (const record of recordsOf(lines)) counts.add({ ...record, stream }, evidenceOf(record), undefined);
-  }
-  return counts;
-}
-
 const pause = (ms: number) => `Detected pause in JVM or host machine (eg GC): pause of approximately ${ms}ms`;
 const slowFsync = (ms: number) => `fsync-ing the write ahead log in SyncThread:2 took ${ms}ms`;
 
-test.each<[signature: string, Line, counts: number[]]>([
-  ["smaller-id", [smallerId(3), smallerId(4), smallerId(3), maxCnxns], [2, 1]],
-  ["pause", [pause(2000), `${pause(3000)}\n${eof}`], [2]],
-  ["snapshot", ["0x0", "0x1", "0x2"].map(snapshot), [1, 2]],
-  ["aborted", [bug, `${eof}: 1`, `${eof}: 2`, ""].map(aborts), [1, 3]],
-])("%s messages are counted together unless they mean different things", (signature, lines, counts) => {
-  expect(
-    countFailures(lines)
-      .of(signature)
-      .map(({ count }) => count),
-  ).toEqual(counts);
+test("errors that differ only in their numbers, or lack the exception, are counted together", async () => {
+  const lines = [bug, `${eof}: 1`, `${eof}: 2`, ""].map((cause) => `Unable to load database on disk\n${cause}`);
+  expect(await findingsOf(lines)).toMatchObject([
+    { first: { line: 1 }, count: 1 },
+    { first: { line: 3 }, count: 3 },
+  ]);
 });
 
 test("a restart outdates the earlier errors of its own log only", async () => {
@@ -63,11 +48,44 @@ test("a restart outdates the earlier errors of its own log only", async () => {
   expect(quoted.map(({ file, line }) => `${file}:${line}`).sort()).toEqual(["zk2.log:4", "zk4.log:1"]);
 });
 
-test("forgetting the events of one log keeps its lasting errors, and the other logs", () => {
+test.each([
+  ["0x0", true],
+  ["0x2", undefined],
+])("an empty snapshot after thousands of others shows that a server started afresh: %s", async (zxid, fresh) => {
+  const refusal =
+    "Refusing session request for client /10.0.0.9:5000 as it has seen zxid 0x500000009 our last zxid is 0x3 client must try another server";
+  const earlier = Array.from({ length: 2100 }, (_, index) => snapshot(`0x${index + 1}`));
+  const findings = await findAll(
+    "client-ahead",
+    earlier,
+    snapshot(zxid),
+    refusal,
+    900,
+    refusal.replace("5000", "5001"),
+  );
+  expect(findings.map((finding) => finding.fresh)).toEqual([fresh]);
+});
+
+async function findingsSinceFirstMinute(files: Record<string, string>): Promise<unknown> {
+  const { out } = await run(["diagnose", ...Object.keys(files), "--json", "--since", "10:01"], { files });
+  return JSON.parse(out).findings;
+}
+
+test("--since keeps an earlier error that still stops its server", async () => {
+  const files = {
+    "zk2.log": logText(2, start, `Unable to load database on disk\n${eof}`),
+    "zk1.log": logText(1, 120, cannotOpen(2)),
+  };
+  expect(await findingsSinceFirstMinute(files)).toMatchObject([{ kind: "database", sids: [2] }]);
+});
+
+test("--since leaves out earlier events, unless their server has exited", async () => {
   const event = "Quit leading due to voter changed mind";
-  const counts = countFailures([event, aborts(eof)], event);
-  counts.forgetEvents(0);
-  expect(counts.of("aborted", "voter-left")).toMatchObject([{ stream: 0, signature: "aborted" }, { stream: 1 }]);
+  const files = { "zk1.log": logText(1, event, exit(1), 120, start, event), "zk2.log": logText(2, event, 120, event) };
+  expect(await findingsSinceFirstMinute(files)).toMatchObject([
+    { sids: [1], count: 2 },
+    { sids: [2], count: 1 },
+  ]);
 });
 
 test.each<Case<number>>([

@@ -7,16 +7,22 @@ import {
   type Case,
   cannotOpen,
   closes,
+  commit,
+  config,
+  connectTimeout,
   diff,
   diskFull,
   election,
   eof,
   exit,
   findAll,
+  findingsOf,
+  findWith,
   follower,
   handlerFails,
   type Line,
   leaves,
+  logText,
   looks,
   maxCnxns,
   quorum,
@@ -27,7 +33,6 @@ import {
   smallerId,
   snapshot,
   start,
-  summarize,
   timeout,
   took,
   upToDate,
@@ -35,7 +40,6 @@ import {
 } from "./lines.ts";
 
 const leadingVote = vote(1, { myState: "LEADING" });
-const commit = { text: broadcast, session: "0x1" };
 
 /** The problems, or else why the verdict is open, and any role that the report gives S2. */
 async function outcomeOf(lines: Line): Promise<string> {
@@ -72,6 +76,7 @@ test.each<Case<string>>([
   ["a follower that closes an old connection", ["FOLLOWING", diff(), closes(1)], "one-view, follows"],
   ["only UPTODATE", upToDate, "no-states"],
   ["a lost leader", ["FOLLOWING", leaves(eof)], "few-lines"],
+  ["a follower's shutdown", ["FOLLOWING", "shutdown Follower"], "few-lines"],
   ["a restart", ["LEADING", exit(0), start], "starting"],
   ["20 s between votes", [looks, vote(1), 20, vote(1)], "no-quorum"],
   ["a minute between votes, with an unknown timeout", [smallerId(3), vote(1), 60, vote(1)], "no-quorum"],
@@ -95,6 +100,7 @@ test.each<Case<string>>([
     "excerpt, elected",
   ],
   ["New election without LOOKING", ["FOLLOWING", diff(), election()], "excerpt"],
+  ["an error without its exception", ["FOLLOWING", "Exception when following the leader"], "excerpt"],
   ["New election twice", [looks, election()], "excerpt"],
   ["New election right after a start", ["LOOKING", start, election()], "excerpt"],
   ["LOOKING without New election", [looks, vote(2), "FOLLOWING", 5, "LOOKING", vote(2, { round: 2 })], "excerpt"],
@@ -111,79 +117,151 @@ test.each<Case<string>>([
 const oldVote =
   "Notification: 1 (n.leader), 0x0 (n.zxid), 0x1 (n.round), LOOKING (n.state), 1 (n.sid), LOOKING (my state)";
 
-test.each<[property: string, shownBy: Line[], notShownBy: Line[]]>([
-  [
-    "hasElectionStart",
-    [start, maxCnxns, election(), timeout(400)],
-    [timeout(800), vote(1), { text: election(), zxid: null }],
-  ],
-  [
-    "observes",
-    ["OBSERVING", "shutdown Observer", ["OBSERVING", exit(1), start]],
-    [start, "FOLLOWING", "shutdown Follower"],
-  ],
-  ["lacksCause", ["Exception when following the leader"], [leaves(eof), "shutdown Follower"]],
-  ["isAtLeast36", [[vote(1), oldVote]], [oldVote]],
-  ["logsState", [[start, broken(1)]], [broken(1)]],
-  ["isStateFromSession", [commit], [start, broadcast, ["FOLLOWING", commit], [commit, "LOOKING"]]],
-])("%s holds only for the lines that show it", (property, shownBy, notShownBy) => {
-  for (const lines of shownBy) expect(summarize(lines), JSON.stringify(lines)).toHaveProperty(property, true);
-  for (const lines of notShownBy) expect(summarize(lines), JSON.stringify(lines)).toHaveProperty(property, false);
-});
-
-test("the round and the epoch come from the server's own vote", () => {
-  expect(summarize(vote(2, { round: 3, epoch: 4 }), vote(1))).toMatchObject({ round: 3, votedEpoch: 4 });
-});
-
-test("the times of a log are those of its first election after a start, its last role and its latest line", () => {
-  const log = summarize(looks, 5, start, 6, looks, 7, looks, 9, "LEADING", 8, quorum());
-  expect(log).toMatchObject({ firstElectionMs: 6000, leaderFoundMs: 9000, until: 9000 });
-  expect(summarize(repeat(broadcast, 1, 2)).leaderFoundMs).toBe(1000);
-});
-
-test.each<Case<[from: number, until: number]>>([
-  ["includes the wait before its first timeout", [10, timeout(6400)], [6800, 10_000]],
-  ["includes all of the longest wait", [70, timeout(60000)], [10_000, 70_000]],
-  ["goes on through a new round", [looks, 5, looks], [0, 5000]],
-  ["excludes the lines of the next process", [looks, 5, "clientPort is not set"], [0, 0]],
-  ["excludes a vote that arrives after it", [looks, 5, leadingVote], [0, 0]],
-])("an election %s", (_, lines, [ms, until]) => {
-  expect(summarize(lines).looking).toMatchObject({ since: { ms }, until });
-});
-
-test("the longest election is kept, with the slow ones after it", () => {
-  const elections = [6, 5, 9, 4, 5, 9].map((seconds, index) => [
-    index * 100,
-    looks,
-    index * 100 + seconds,
-    vote(1),
-    "FOLLOWING",
-  ]);
-  const { longestLooking, laterLooking } = summarize(elections);
-  expect(longestLooking?.since.ms).toBe(200_000);
-  expect(laterLooking.map(({ since }) => since.ms)).toEqual([400_000, 500_000]);
+test.each<Case<boolean>>([
+  ["a start", start, false],
+  ["a start at level WARN", maxCnxns, false],
+  ["a new election", election(), false],
+  ["the first timeout", timeout(400), false],
+  ["a later timeout", timeout(800), true],
+  ["a vote", vote(1), true],
+  ["LOOKING after a role", ["FOLLOWING", "LOOKING"], true],
+])("the voters are a guess unless the log shows an election from its start: %s", async (_, lines, isGuess) => {
+  const findings = await findAll("no-quorum", lines, cannotOpen(1), cannotOpen(3), 30, timeout(25600));
+  expect(findings.map(({ support }) => Boolean(support.guessed))).toEqual([isGuess]);
 });
 
 test.each<Case<number[]>>([
-  ["in the election count", [looks, smallerId(3), broken(4)], [3, 4]],
-  ["before the first known state count", [smallerId(3), broken(4), looks], [3, 4]],
-  ["in an earlier role do not count", ["FOLLOWING", smallerId(3), broken(4), looks], []],
-  ["before a lost leader do not count", ["FOLLOWING", smallerId(3), leaves(eof), looks], []],
-  ["to the server's own id do not count", [looks, smallerId(2)], []],
-])("connections that ended %s", (_, lines, peers) => {
-  const { looking } = summarize(lines);
-  expect(looking && [...looking.droppedConnections.keys(), ...looking.brokenConnections.keys()]).toEqual(peers);
+  ["OBSERVING", "OBSERVING", [1]],
+  ["an observer's shutdown", "shutdown Observer", [1]],
+  ["OBSERVING and a restart", ["OBSERVING", exit(1), start], [1]],
+  ["an observer's shutdown and a restart", ["shutdown Observer", start], [1]],
+  ["an observer's shutdown, then FOLLOWING", ["shutdown Observer", "FOLLOWING"], [1, 2]],
+  ["a start", start, [1, 2]],
+  ["FOLLOWING", "FOLLOWING", [1, 2]],
+  ["a follower's shutdown", "shutdown Follower", [1, 2]],
+])("a server counts as a voter unless it last observed: %s", async (_, lines, looking) => {
+  const stuck = [5, looks, vote(1), cannotOpen(3), cannotOpen(4), 30, timeout(25600)];
+  expect(await findAll("no-quorum", lines, stuck)).toMatchObject([{ looking }]);
 });
 
-test.each<Case<boolean>>([
-  ["a short election", [looks, timeout(400)], true],
-  ["an election with long waits", [looks, timeout(10000), timeout(400)], false],
-  ["an election with an unreachable peer", [looks, cannotOpen(1)], false],
-  ["a role", "LEADING", false],
-])("grep may have hidden a result only if the server was not stuck: %s", (_, lines, hasGaps) => {
-  const log = summarize(lines);
-  log.markAsFiltered();
-  expect(log.hasGaps).toBe(hasGaps);
+test.each<Case<number>>([
+  ["before 3.6", oldVote, 1],
+  ["since 3.6", [vote(1), oldVote], 0],
+])("a peer that does not answer blocks an elected leader only in old releases: %s", async (_, votes, count) => {
+  const lines = [looks, votes, "LEADING", repeat(cannotOpen(3, connectTimeout), 5, 15)];
+  expect(await findWith(config, "no-quorum", lines)).toHaveLength(count);
+});
+
+test.each<Case<number[] | undefined>>([
+  ["a commit", commit("Learner"), [2]],
+  ["a phase", broadcast, undefined],
+  ["a state before the commit", ["FOLLOWING", diff(), commit("Learner")], undefined],
+  ["a state after the commit", [commit("Learner"), 5, looks, "FOLLOWING", diff(), upToDate], undefined],
+])("a follower may be an observer if only a commit shows its role: %s", async (_, lines, mayObserve) => {
+  const { service } = await reportOn(lines, {
+    "zk1.log": logText(1, "LEADING", follower(2), quorum(), commit("Leader")),
+  });
+  expect(service.mayObserve).toEqual(mayObserve);
+});
+
+test.each([
+  [1, 3, "election"],
+  [3, 1, "no-quorum"],
+])("only a server in round 1 may be starting: its own round is %i, and a peer's is %i", async (own, other, outcome) => {
+  const votes = [vote(2, { round: own }), vote(1, { round: other })];
+  expect(await outcomeOf([looks, votes, cannotOpen(3), cannotOpen(4), 2, timeout(1600)])).toBe(outcome);
+});
+
+test.each([
+  [1, 2],
+  [0, 1],
+])("of two leaders, the one that voted in the other's epoch is newer: %i", async (epoch, leader) => {
+  const lines = [looks, vote(2, { epoch }), vote(3, { leader: 2 }), "LEADING", quorum("0x200000000")];
+  const { service } = await reportOn(lines, { "zk1.log": logText(1, 1, "LEADING", quorum()) });
+  expect(service.leader).toBe(leader);
+});
+
+test.each<Case<number>>([
+  ["an election after a start", [start, looks], 1],
+  ["an election without a start", looks, 0],
+  ["only a start", start, 0],
+])("logs that overlap briefly are of two servers only if both voted: %s", async (_, lines, count) => {
+  const other = { "other/zk2.log": logText(2, start, looks, 5.5, timeout(6400)) };
+  expect(await findWith(other, "duplicate-sid", 5, lines, 9, looks)).toHaveLength(count);
+});
+
+const leaderLog = (seconds: number) => ({
+  ...config,
+  "zk3.log": logText(3, "LEADING", follower(1), quorum().replace("1, 2", "1, 3"), seconds, commit("Leader")),
+});
+
+test.each<Case<number>>([
+  ["includes the wait before its first timeout", [70, timeout(25600)], 12_800],
+  ["includes all of the longest wait", [70, timeout(60000)], 60_000],
+  ["goes on through a new round", [50, looks, 70, looks], 20_000],
+  ["excludes the lines of the next process", [50, looks, 69, timeout(25600), 70, "clientPort is not set"], 19_000],
+  [
+    "is followed by a role that lasts from its first phase",
+    repeat("Peer state changed: leading - discovery", 55, 70),
+    15_000,
+  ],
+])("an election %s", async (_, lines, ms) => {
+  expect(await findWith(leaderLog(70), "left-out", lines)).toMatchObject([{ ms }]);
+});
+
+test.each([
+  [
+    [40, 20, 30],
+    [0, 2],
+  ],
+  [[30, 20, 40], [2]],
+  [
+    [40, 20, ...Array(25).fill(4)],
+    [0, 1],
+  ],
+  [
+    [40, 40],
+    [0, 1],
+  ],
+])("of elections of %j s without a peer's vote, the longest and the last slow one are reported", async (durations, reported) => {
+  const elections = durations.map((seconds, index) => [
+    index * 600,
+    looks,
+    Array(3).fill(smallerId(3)),
+    index * 600 + seconds,
+    vote(1),
+    "FOLLOWING",
+  ]);
+  const findings = await findWith(config, "wildcard-address", elections);
+  expect(findings.map(({ first }) => first?.at?.slice(11, 16)).sort()).toEqual(reported.map((index) => `10:${index}0`));
+});
+
+test("a vote that arrives after an election does not make it a slow one", async () => {
+  const lines = [looks, Array(3).fill(smallerId(3)), 15];
+  expect(await findWith(config, "wildcard-address", lines, vote(1), "LEADING")).toHaveLength(1);
+  expect(await findWith(config, "wildcard-address", lines, leadingVote, "LEADING")).toEqual([]);
+});
+
+const ended = Array(3).fill([smallerId(3), broken(1)]);
+
+test.each<Case<string[]>>([
+  ["in the election count", [looks, ended], ["ends-at-once", "wildcard-address"]],
+  ["before the first known state count", [ended, looks], ["ends-at-once", "wildcard-address"]],
+  ["in an earlier role do not count", ["FOLLOWING", ended, looks], []],
+  ["before a lost leader do not count", ["FOLLOWING", Array(3).fill(smallerId(3)), leaves(eof), looks], []],
+  ["to the server's own id do not count", [looks, Array(3).fill(smallerId(2))], []],
+])("connections that ended %s", async (_, lines, kinds) => {
+  const findings = await findingsOf(lines, 30, timeout(25600));
+  expect(findings.map(({ kind }) => kind).sort()).toEqual([...kinds, "no-quorum"].sort());
+});
+
+test.each<Case<string>>([
+  ["a short election", [400, 800, 1600].map(timeout), "excerpt"],
+  ["an election with long waits", [10000, 400, 800].map(timeout), "no-quorum"],
+  ["an election with an unreachable peer", [election(), cannotOpen(1), cannotOpen(3)], "election"],
+  ["a role", ["FOLLOWING", took("FOLLOWING"), broadcast], "one-view, follows"],
+])("grep may have hidden a result only if the server was not stuck: %s", async (_, lines, outcome) => {
+  expect(await outcomeOf([10, lines])).toBe(outcome);
 });
 
 const portTaken = aborts("java.net.BindException: Address already in use");
@@ -208,13 +286,13 @@ test("a second start is only a warning, even if the first process has no leader"
   expect(await findAll("cannot-bind", looks, failedStart, 3, vote(1))).toMatchObject([{ severity: "warning" }]);
 });
 
-test.each([
-  [failedStart, "LEADING"],
-  [[start], undefined],
-])("other evidence of a running server undoes only a start that failed: %#", (lines, state) => {
-  const log = summarize("LEADING", lines);
-  log.finish(() => true);
-  expect(log.state).toBe(state);
+test.each<Case<number | null>>([
+  ["a failed start", failedStart, 2],
+  ["a start without an error", start, null],
+])("a follower that stays connected shows that its leader outlived only a start that failed: %s", async (_, lines, leader) => {
+  const peer = logText(1, "LOOKING", election("0x0", 1), vote(2), "FOLLOWING", broadcast, 60, snapshot("0x100000001"));
+  const { service } = await reportOn([looks, "LEADING", quorum(), 9, lines], { "zk1.log": peer });
+  expect(service.leader).toBe(leader);
 });
 
 test("a missing client port is quoted from the first such line of the last process", async () => {

@@ -1,44 +1,45 @@
-/** The buffer bounds the memory that a log takes, which no report shows. */
+/** input/middle-files.test.ts checks how much of a file stays in memory. */
 import { expect, test } from "vitest";
-import { TailBuffer } from "../../../../../src/real-ensembles/diagnose/evidence/server-log/tail-buffer.ts";
+import { diagnose } from "../../../../../src/library/logs.ts";
+import { slowTest } from "../../../../support/tiers.ts";
+import { aborts, diskFull, type Line, logText, start } from "./lines.ts";
 
-async function tailOf(...chunks: string[]): Promise<TailBuffer> {
-  const tail = new TailBuffer();
+const version = (release: string) => `Server environment:zookeeper.version=${release}-a`;
+const logOfContainer = (name: string, sid: number, ...lines: Line[]) =>
+  logText(sid, lines).replace(/^(?=.)/gm, `${name} | `);
+const filler = Array(100).fill("word ".repeat(200));
+const failure = logOfContainer("zoo2", 2, start, aborts(diskFull));
+
+async function reportOnChunks(...chunks: string[]) {
   async function* read() {
     for (const chunk of chunks) yield Buffer.from(chunk);
   }
-  for await (const _ of tail.watch(read()));
-  return tail;
+  return JSON.parse(await diagnose({ "compose.log": read() }, { format: "json" }));
 }
 
-const filler = `${"word ".repeat(19)}word\n`;
+const releasesIn = async (...chunks: string[]) => (await reportOnChunks(...chunks)).situation.releases;
 
-test("the tail of a long file is its last 32 KiB, in whole lines", async () => {
-  const tail = await tailOf(filler.repeat(400), "end\n");
-  expect(tail).toMatchObject({ text: `${filler.repeat(327)}end\n`, isWhole: false, linesPerContainer: undefined });
-  tail.shorten(() => true);
-  expect(tail).toMatchObject({ text: `${filler.repeat(10)}end\n`, isWhole: false });
-});
-
-test("a whole file that is shortened keeps its harmless lines and its line numbers", async () => {
-  const harmless = "caught end of stream exception\n";
-  const tail = await tailOf(harmless, filler.repeat(12));
-  tail.shorten(() => false);
-  expect(tail.text).toBe(harmless + filler.repeat(12));
-  tail.shorten(() => true);
-  expect(tail).toMatchObject({ text: `${harmless}\n\n${filler.repeat(10)}`, firstLine: 1, isWhole: true });
+test("the end of a long log is read across chunks", async () => {
+  const clientError = {
+    text: "Client session timed out, have not heard from server in 4000ms",
+    thread: "main-SendThread(zk1:2181):ClientCnxn",
+  };
+  const chunks = [filler, clientError, "other"].map((lines) => logText(2, lines).replaceAll("[myid:2] ", ""));
+  const report = await reportOnChunks(...chunks);
+  expect(report.findings).toMatchObject([{ evidence: [{ line: 101 }] }]);
+  expect(report).toEqual(await reportOnChunks(chunks.join("")));
 });
 
 test("each container has its last release, even if a chunk ends inside the line", async () => {
-  const key = "Server environment:zookeeper.version=";
-  const tail = await tailOf(
-    `${key}3.4.6-a\na | ${key}3.5.9-a\nb | ${key}3.6.4-a\nb | ${key}?\na | ${key}3.`,
-    "8.4-a\n",
-  );
-  expect(tail.releases).toEqual(["3.4.6", "3.8.4", "3.6.4"]);
+  const text =
+    logOfContainer("zoo1", 1, start, filler, version("3.6.4"), version("?")) +
+    logOfContainer("zoo2", 2, version("3.5.9"), filler, version("3.8.4"));
+  expect(await releasesIn(text.slice(0, -5), text.slice(-5), failure)).toEqual(["3.6.4", "3.8.4"]);
 });
 
-test("a damaged log gives at most 1000 releases", async () => {
-  const lines = Array.from({ length: 1001 }, (_, index) => `zk${index} | Server environment:zookeeper.version=3.8.4\n`);
-  expect((await tailOf(lines.join(""))).releases).toHaveLength(1000);
+slowTest("the report stops growing with the releases in a damaged log", async () => {
+  const lines = Array.from({ length: 1200 }, (_, index) => `c${index} | ${version(`3.8.${index}`)}\n`);
+  const releases = await releasesIn(failure, lines.join(""));
+  expect(releases).toContain("3.8.4");
+  expect(releases).toEqual(await releasesIn(failure, lines.slice(0, 1100).join("")));
 });

@@ -1,29 +1,25 @@
 import { expect, test } from "vitest";
-import { ZxidTracker } from "../../../../../src/real-ensembles/diagnose/evidence/server-log/zxid-tracker.ts";
-import { evidenceOf } from "../../../../../src/real-ensembles/diagnose/model/occurrence.ts";
 import { logOf } from "../../support/log-builder.ts";
 import {
+  broadcast,
   type Case,
+  config,
   diff,
   election,
   findAll,
+  findWith,
   type Line,
   loaded,
+  logText,
   quorum,
-  recordsOf,
   reportOn,
   snap,
   snapshot,
   standalone,
   start,
+  timeout,
   vote,
 } from "./lines.ts";
-
-function track(...lines: Line[]): ZxidTracker {
-  const tracker = new ZxidTracker();
-  for (const record of recordsOf(lines)) tracker.add(record, evidenceOf(record));
-  return tracker;
-}
 
 const [low, middle, high] = ["0x200000001", "0x200000005", "0x200000009"] as const;
 const nextEpoch = "0x300000000";
@@ -104,100 +100,132 @@ test.each<Case<object[]>>([
   expect(findings.filter(({ kind }) => kind === "overwritten")).toMatchObject(expected);
 });
 
-test("a snapshot or a truncation replaces known data, and a diff does not", () => {
-  const { replacements } = track(snap(low), election(high), 1, diff(high), 2, snap(high), 3, trunc(low));
-  expect(replacements).toMatchObject([
-    { wasTruncated: false, joinedMs: 1000 },
-    { wasTruncated: true, joinedMs: 2000 },
-  ]);
+/** S2 wins with the older data at 10 s. S3 has more, and synchronizes just before S2 has its quorum. */
+function overwritesAfter(votes: Line, { sync = snap(low), voter = [] as Line } = {}) {
+  const files = { ...config, "zk1.log": logText(1, start, voter), "zk3.log": logText(3, election(high, 3), 9, sync) };
+  return findWith(files, "overwritten", election(low), votes, 10, quorum(nextEpoch));
+}
+
+test.each([
+  [snap(low), [{ isCut: false }]],
+  [trunc(low), [{ isCut: true }]],
+  [diff(low), []],
+])("a snapshot or a truncation replaces data, and a diff does not: %s", async (sync, expected) => {
+  expect(await overwritesAfter(vote(1), { sync })).toMatchObject(expected);
 });
 
-test("an observer's zxid is known only until it has served", () => {
-  expect(track(start, loaded(low), observes).lastZxid?.zxid).toBe(BigInt(low));
-  expect(track(start, loaded(low), observes, diff(low), observes).lastZxid).toBeUndefined();
+const lostByEmptyVote = { sids: [3], leader: 2, had: high, taken: low, emptyVoters: [1] };
+
+test.each<Case<boolean>>([
+  ["S1 proposes itself without data", vote(1), true],
+  ["S1 has data", vote(1, { zxid: low }), false],
+  ["S1 proposes another empty server", vote(1, { leader: 3 }), false],
+  ["S1 is not LOOKING", vote(1, { state: "LEADING" }), false],
+  ["S1 was empty in an earlier election", [vote(1), election(low)], false],
+  ["S3 votes for the winner too", [vote(1), vote(3, { leader: 2, zxid: low })], false],
+  ["S3 did so in an earlier election", [vote(3, { leader: 2, zxid: low }), election(low), vote(1)], true],
+])("the winner's log shows whether it needed an empty voter: %s", async (_, votes, isNeeded) => {
+  expect(await overwritesAfter(votes)).toMatchObject(isNeeded ? [lostByEmptyVote] : []);
 });
 
-test("a won election lists its own voters, and the servers that had no data", () => {
-  const earlier = [quorum(), election(low), vote(8, { leader: 2 }), vote(9)];
-  const votes = [
-    vote(3),
-    vote(4, { leader: 2, zxid: low }),
-    vote(5, { zxid: low }),
-    vote(6, { leader: 3 }),
-    vote(7, { state: "LEADING" }),
-  ];
-  const { wonElections, candidateZxids } = track(earlier, 1, election(low), votes, 2, quorum(nextEpoch));
-  expect(wonElections).toMatchObject([{ zxid: BigInt(low), epoch: 3, beganMs: 1000, ms: 2000 }]);
-  expect(wonElections[0]?.voters.toSorted()).toEqual([1, 2, 4]);
-  expect(wonElections.flatMap(({ emptyVoters }) => [...emptyVoters.keys()])).toEqual([3]);
-  expect(candidateZxids.get(2)).toBe(BigInt(low));
-});
-
-test("an election without data lasts until the next one, and notes the first data that it brought", () => {
-  const { emptyElections } = track(
-    election(),
-    snap(low),
-    diff(high),
-    1,
-    election(),
-    snap(),
-    2,
-    election(low),
-    diff(high),
-    3,
-    election(high),
+test.each<Case<boolean>>([
+  ["it gets the winner's data", snap(low), true],
+  ["it gets data of unknown age", snap(), true],
+  ["it first gets older data", [snap("0x100000001"), diff(low)], false],
+  ["it begins another election with data", [5, election(low, 1), 20, election(low, 1)], false],
+  ["it gets older data only in a later election", [20, election(low, 1), diff("0x100000001")], true],
+])("an empty voter's log shows whether it was empty in the winner's election: %s", async (_, lines, wasEmpty) => {
+  expect(await overwritesAfter([], { voter: [election("0x0", 1), lines] })).toMatchObject(
+    wasEmpty ? [lostByEmptyVote] : [],
   );
-  expect(emptyElections.map(({ untilMs, takenZxid }) => [untilMs, takenZxid])).toEqual([
-    [1000, BigInt(low)],
-    [2000, undefined],
-  ]);
 });
 
-test.each<Case<object>>([
-  ["its own vote", [vote(2, { epoch: 4 }), "FOLLOWING"], { epoch: 4, mayHaveNewEpoch: false }],
-  ["other votes", [vote(1, { leader: 2, epoch: 4 }), vote(2, { leader: 1, epoch: 4 })], { epoch: 2 }],
+test("a server whose log begins with a snapshot from the leader has dropped no known data", async () => {
+  const files = { ...config, "zk3.log": logText(3, 9, snap(low)) };
+  expect(await findWith(files, "overwritten", election(low), vote(1), 10, quorum(nextEpoch))).toEqual([]);
+});
+
+test("an observer's zxid is known only until it has served", async () => {
+  const overwritten = [observes, leaderVote("0x0", 2), snap()];
+  expect(await findAll("overwritten", start, loaded(low), overwritten)).toMatchObject([{ had: low }]);
+  expect(await findAll("overwritten", start, loaded(low), observes, diff(low), overwritten)).toEqual([]);
+});
+
+test("a vote shows that its candidate has no database, but an observer's vote names none", async () => {
+  const zxid = "0xffffffffffffffff";
+  const observerVote = vote(4, { zxid }).replace("n.leader:4", `n.leader:${-(2n ** 63n)}`);
+  expect(
+    await findAll("no-database", election(zxid), vote(1, { zxid }), observerVote, 30, timeout(25600)),
+  ).toMatchObject([{ sids: [1, 2] }]);
+});
+
+/** The lowest epoch in which a start with older data counts as a restore by hand, and not as a loss. */
+async function lowestRestoreEpoch(lines: Line): Promise<number | undefined> {
+  for (let epoch = 2; epoch <= 7; epoch++) {
+    const losses = await lossesOf([lines, 60, restartsAt(low), vote(2, { epoch }), vote(2, { epoch: 9 })]);
+    if (losses.length === 0) return epoch;
+  }
+  return undefined;
+}
+
+test.each<Case<number | undefined>>([
+  ["its own vote", [vote(2, { epoch: 4 }), "FOLLOWING"], 5],
+  ["other votes", [vote(1, { leader: 2, epoch: 4 }), vote(2, { leader: 1, epoch: 4 })], 3],
   [
     "votes outside an election",
     [vote(2, { epoch: 4, state: "FOLLOWING" }), vote(2, { epoch: 4, myState: "LEADING" })],
-    { epoch: 2 },
+    3,
   ],
-  ["an attempt to lead", "LEADING", { epoch: 2, mayHaveNewEpoch: true }],
-  ["a term as leader", [5, quorum(nextEpoch), "LEADING", election(nextEpoch)], { epoch: 3, joinedMs: 5000 }],
-  [
-    "a new leader",
-    [vote(1, { epoch: 4 }), vote(3), diff(high)],
-    { zxid: BigInt(high), epoch: 5, mayHaveNewEpoch: true, joinedMs: 0 },
-  ],
-  ["a leader's data", snap(nextEpoch), { epoch: 3, mayHaveNewEpoch: true, joinedMs: 0 }],
-  [
-    "an established leader",
-    [leaderVote(low, 6), snap(), election(low)],
-    { epoch: 6, mayHaveNewEpoch: true, joinedMs: 0 },
-  ],
-  ["a leader that it never joined", leaderVote(low, 6), { epoch: 2, apart: "refused" }],
-  ["a standalone run", [standalone, leaderVote(low, 6)], { epoch: 2, apart: "standalone" }],
-])("a restart knows how far the server had got after %s", (_, lines, position) => {
-  const [restart] = track(election(low), lines, restartsAt("0x0")).restarts.list;
-  expect(restart?.before).toEqual({ zxid: BigInt(low), joinedMs: Number.NEGATIVE_INFINITY, ...position });
+  ["a term as leader", [quorum("0x400000000"), "LEADING"], 5],
+  ["a leader that it never joined", leaderVote(low, 6), 3],
+  ["an attempt to lead, in an unknown epoch", "LEADING", undefined],
+  ["a sync, in an unknown epoch", diff(high), undefined],
+])("a restore needs a higher epoch than the server had after %s", async (_, lines, epoch) => {
+  expect(await lowestRestoreEpoch([election(high), lines])).toBe(epoch);
 });
 
-test("each start has the epoch of its first vote, and the time at which the server next joined", () => {
-  const restart = restartsAt(low);
-  const { list } = track(
-    [restart, vote(2, { epoch: 2 }), vote(2, { epoch: 3 })],
-    [restart, 1, leaderVote(low, 3), diff(low), vote(2, { epoch: 3 })],
-    [restart, 2, diff(low)],
-    [restart, 3, quorum(nextEpoch)],
-  ).restarts;
-  expect(list.map(({ epoch, joinedMs, hasFoundLeader }) => [epoch, joinedMs, hasFoundLeader])).toEqual([
-    [2, 1000, true],
-    [undefined, 1000, true],
-    [undefined, 2000, false],
-    [undefined, 3000, false],
+test.each<Case<number>>([
+  ["a new leader", [vote(1, { epoch: 4 }), vote(3), snap(high)], 6],
+  ["a leader with newer data", snap(nextEpoch), 4],
+  ["an established leader", [leaderVote(low, 6), snap()], 7],
+])("a restore of dropped data needs a higher epoch than that of %s", async (_, lines, epoch) => {
+  expect(await lowestRestoreEpoch([election(low), lines, election(high)])).toBe(epoch);
+});
+
+test("an epoch that a server has only after it joined shows no restore", async () => {
+  expect(await lossesOf([loses, diff(low), vote(2, { epoch: 7 })])).toMatchObject([{ severity: "error" }]);
+});
+
+test.each<Case<number>>([
+  ["stayed below it", diff(middle), 0],
+  ["reached it", diff(high), 1],
+  ["reached it, and then a new epoch began", [diff(high), diff(nextEpoch)], 1],
+])("a start with the lost zxid is a restore only if new writes had not reached it: they %s", async (_, lines, count) => {
+  const restore = [600, restartsAt(high), vote(2, { epoch: 7 }), "FOLLOWING", diff(high), broadcast];
+  const findings = await lossesOf([loses, diff(low), lines, restore]);
+  expect(findings.filter(({ severity }) => severity === "error")).toHaveLength(count);
+});
+
+const established = leaderVote(low, 2);
+
+test.each<[string, before: Line, after: Line, abandoned: true | undefined]>([
+  ["it could not join the leader", established, established, true],
+  ["it then starts twice", established, [restartsAt("0x0"), established], true],
+  ["it ran standalone", [standalone, established], [], true],
+  ["it was a member", [], established, undefined],
+  ["it then elects a new leader", established, [], undefined],
+  ["it then leads", established, [quorum(), established], undefined],
+])("a server was emptied on purpose only if it had been apart: %s", async (_, before, after, abandoned) => {
+  const findings = await lossesOf([
+    election(high),
+    before,
+    60,
+    restartsAt("0x0"),
+    after,
+    61,
+    "FOLLOWING",
+    snap(low),
+    broadcast,
   ]);
-});
-
-test("an observer's vote names no candidate", () => {
-  const observerVote = vote(4).replace("n.leader:4", `n.leader:${-(2n ** 63n)}`);
-  expect([...track(vote(1), observerVote).candidateZxids.keys()]).toEqual([1]);
+  expect(findings.map((finding) => finding.abandoned)).toEqual([abandoned]);
 });
