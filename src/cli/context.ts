@@ -30,7 +30,7 @@ export function createContext(untracked: Io, lang: Language | undefined, continu
     io,
     language,
     freeRows,
-    notify: (notice) => io.notes.write(`zk-elect: ${formatNotice(notice, language, continued)}\n`),
+    notify: (notice) => io.notes.write(`zk-elect: ${formatNotice(notice, language, io.program, continued)}\n`),
   };
 }
 
@@ -63,6 +63,6 @@ function trackFreeRows(io: Io): { readonly io: Io; freeRows(): number } {
 }
 
 /** How the output's commands begin. Markdown and pages are for other people, who may start the program in another way. */
-export function programFor({ format }: { readonly format: string }, { io }: CommandContext): string {
+export function programFor({ format }: { readonly format?: string }, { io }: { readonly io: Io }): string {
   return format === "markdown" || format === "html" ? "zk-elect" : io.program;
 }

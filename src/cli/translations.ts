@@ -1,4 +1,4 @@
-import { createMessageLookup } from "../core/messages/languages.ts";
+import { createLookupWithProgram, createMessageLookup } from "../core/messages/languages.ts";
 import * as notesEn from "./terminal/notes.en.ts";
 import * as notesZh from "./terminal/notes.zh-CN.ts";
 import * as helpEn from "./usage/help.en.ts";
@@ -8,4 +8,4 @@ import * as topicsZh from "./usage/help-topics.zh-CN.ts";
 
 export const helpMessagesOf = createMessageLookup<helpEn.HelpMessages>({ en: helpEn, "zh-CN": helpZh });
 export const helpTopicsOf = createMessageLookup({ en: topicsEn, "zh-CN": topicsZh });
-export const noticeMessagesOf = createMessageLookup({ en: notesEn, "zh-CN": notesZh });
+export const noticeMessagesOf = createLookupWithProgram({ en: notesEn, "zh-CN": notesZh });

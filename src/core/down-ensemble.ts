@@ -6,7 +6,7 @@ import type { ZxidRange } from "./trace/format/events.ts";
 export interface DownEnsemble {
   /** @param input the arguments that open the directories again */
   render(input: readonly string[] | undefined, language: Language, program?: string): Block[];
-  summarize(language: Language): string[];
+  summarize(language: Language, program?: string): string[];
   quorums(): readonly FirstQuorum[];
 }
 

@@ -81,7 +81,7 @@ test("each lesson of the page has the text and the questions of learn", async ()
       const paragraphs = screens.flatMap((screen) => screen.paragraphs);
       expect(paragraphs.join("\n"), "the figure is beside the text").not.toMatch(/below|下面|[:：]$/im);
 
-      const printed = squeeze((await run(["learn", String(index + 1), "--lang", language])).out);
+      const printed = squeeze((await run(["learn", String(index + 1)], { env: { ZK_ELECT_LANG: language } })).out);
       for (const texts of [paragraphs, questions.map(({ text }) => text)]) {
         expect(texts, heading).not.toEqual([]);
         for (const text of texts) expect(printed).toContain(squeeze(text));

@@ -7,6 +7,8 @@ import { formatShellCommand } from "../../core/text/shell-quote.ts";
 import type { Io } from "../../wiring/io.ts";
 import { langOption, resolveLanguage } from "../options/language-option.ts";
 import { helpTopicsOf } from "../translations.ts";
+import { formatTopic } from "../usage/help-format.ts";
+import type { Topic } from "../usage/help-topics.en.ts";
 
 /** Commander's own help command would answer a typo with the whole help text. */
 export function helpCommand(program: Command, io: Io): Command {
@@ -16,11 +18,11 @@ export function helpCommand(program: Command, io: Io): Command {
     .action(async (asked: string | undefined, { lang }: { lang?: Language }) => {
       // `help cluster` means `help scenario`, because `zk-elect schema` calls the scenario format "cluster".
       const name = asked === "cluster" ? "scenario" : asked;
-      const topics: Readonly<Record<string, string>> = helpTopicsOf(resolveLanguage(lang, io.env));
+      const topics: Readonly<Record<string, Topic>> = helpTopicsOf(resolveLanguage(lang, io.env));
       const named = program.commands.find((command) => command.name() === name);
       const topic = name !== undefined && Object.hasOwn(topics, name) ? topics[name] : undefined;
       if (topic !== undefined) {
-        io.stdout.write(topic);
+        io.stdout.write(formatTopic(topic, io.program));
         return;
       }
       if (name !== undefined && !named) {

@@ -100,13 +100,12 @@ async function formatSheet(number: number, options: Options, context: CommandCon
 
 function endBlocks({ number, id }: Lesson, language: Language, program: string): Block[] {
   const messages = lessonMessagesOf(language);
-  const next =
-    number < lessonIds.length
-      ? messages.next(`${program} learn ${number + 1}`)
-      : messages.end(`${program} quiz --random`);
+  const isLast = number === lessonIds.length;
+  const more = `${program} ${getLesson(id).more}`;
+  const next = isLast ? `${program} quiz --random` : `${program} learn ${number + 1}`;
   return [
-    { kind: "line", text: messages.more(`${program} ${getLesson(id).more}`), tone: "quiet" },
-    { kind: "line", text: next, tone: "quiet" },
+    { kind: "line", text: messages.more(more), commands: [more], tone: "quiet" },
+    { kind: "line", text: isLast ? messages.end(next) : messages.next(next), commands: [next], tone: "quiet" },
   ];
 }
 

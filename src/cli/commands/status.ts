@@ -133,7 +133,7 @@ async function queryUntilDone(
   { without, wait = 0 }: Options,
   { io, language }: CommandContext,
 ): Promise<StatusResult> {
-  const messages = statusMessagesOf(language);
+  const messages = statusMessagesOf(language, io.program);
   const endMs = io.elapsedMs() + wait * 1000;
   let shown: string | undefined;
   while (true) {

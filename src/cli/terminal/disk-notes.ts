@@ -44,7 +44,7 @@ export function printDiskNotes(
   { io, language }: CommandContext,
   { showsRun }: { showsRun: boolean },
 ): void {
-  const messages = diskMessagesOf(language);
+  const messages = diskMessagesOf(language, io.program);
   const warnings = describeFaults(cluster, disks, messages);
   const notes = [describeMembers(cluster, disks, messages), ...describeRemarks(disks, messages)];
   if (showsRun) {

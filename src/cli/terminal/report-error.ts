@@ -2,7 +2,6 @@ import { CommanderError } from "commander";
 import type { ErrorCode } from "../../core/errors/error-codes.ts";
 import { InputError, type LocatedError, maskFault, summarizeErrors } from "../../core/errors/input-error.ts";
 import type { Language } from "../../core/messages/languages.ts";
-import { programInExamples } from "../../core/text/shell-quote.ts";
 import { systemErrorReason } from "../../real-ensembles/files/file-errors.ts";
 import { ClosedPipeError, type Io } from "../../wiring/io.ts";
 import { formatLocatedError } from "./print-warnings.ts";
@@ -15,7 +14,7 @@ export const verdictCode = { healthy: exitCode.done, problems: exitCode.negative
 export function reportError(error: unknown, io: Io, language: Language): number {
   if (error instanceof ClosedPipeError) return exitCode.done;
   const print = ({ fault, ...place }: LocatedError) => {
-    const message = formatLocatedError({ ...place, fault: maskFault(fault) }, language, programInExamples(io.program));
+    const message = formatLocatedError({ ...place, fault: maskFault(fault) }, language, io.program);
     io.stderr.write(`zk-elect: ${message}\n`);
   };
   const faults = faultsOf(error);

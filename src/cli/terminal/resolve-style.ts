@@ -3,12 +3,13 @@ import type { Language } from "../../core/messages/languages.ts";
 import { tableMessagesOf } from "../../core/messages/translations.ts";
 import type { Style } from "../../core/render/style.ts";
 import type { Io } from "../../wiring/io.ts";
+import { programFor } from "../context.ts";
 import { isStdout, type TraceOutputOptions } from "../options/output-options.ts";
 
 const pipeWidth = 80;
 
 export function resolveStyle(
-  options: Pick<TraceOutputOptions, "ascii" | "color" | "output">,
+  options: Pick<TraceOutputOptions, "ascii" | "color" | "output"> & { readonly format?: string },
   { io, language }: { readonly io: Io; readonly language: Language },
 ): Style {
   const stdout = isStdout(options.output);
@@ -18,6 +19,7 @@ export function resolveStyle(
     width: terminal ? Math.max(io.stdout.columns ?? pipeWidth, 40) : pipeWidth,
     ascii: options.ascii === true || (terminal && !supportsUnicode(io.env)),
     chalk: new Chalk({ level: colorLevel(options.color && stdout, terminal, io.env) }),
+    program: programFor(options, { io }),
   };
 }
 

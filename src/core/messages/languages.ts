@@ -1,3 +1,5 @@
+import { programInExamples } from "../text/shell-quote.ts";
+
 /** A `NAME.<language>.ts` file. The build adds `traditional` to the simplified Chinese ones. */
 interface MessageModule<Messages> {
   readonly messages: Messages;
@@ -38,11 +40,21 @@ export function languageOfLocale(locale: string): Language {
   return parseLanguageName(name) ?? parseLanguageName(withoutRegion) ?? "en";
 }
 
+type MessageModules<Messages> = { readonly en: MessageModule<Messages> } & {
+  readonly [Code in Language]?: MessageModule<Messages>;
+};
+
 /** The lookup returns a language's messages, or those of its fallback if there is no translation. */
-export function createMessageLookup<Messages>(
-  modules: { readonly en: MessageModule<Messages> } & { readonly [Code in Language]?: MessageModule<Messages> },
-): (language: Language) => Messages {
+export function createMessageLookup<Messages>(modules: MessageModules<Messages>): (language: Language) => Messages {
   return (language) => resolveMessages(language, (code) => modules[code], modules.en);
+}
+
+/** For messages that suggest a command. They begin it with `program`, so that it keeps a typed `--lang`. */
+export function createLookupWithProgram<Messages>(
+  modules: MessageModules<(program: string) => Messages>,
+): (language: Language, program?: string) => Messages {
+  const lookUp = createMessageLookup(modules);
+  return (language, program) => lookUp(language)(programInExamples(program));
 }
 
 function resolveMessages<Messages>(

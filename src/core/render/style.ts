@@ -9,6 +9,8 @@ export interface Style {
   /** Text from the user is not converted. */
   readonly ascii: boolean;
   readonly chalk: ChalkInstance;
+  /** How the user started the program. Suggested commands keep its `--lang`. */
+  readonly program?: string;
 }
 
 export interface Symbols {

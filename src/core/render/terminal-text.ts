@@ -1,4 +1,6 @@
 /** Renders blocks as terminal text: wraps each to the width, colours it, and puts empty lines between some. */
+
+import { keepLanguage } from "../text/shell-quote.ts";
 import { drawBoxTable } from "./box-table/draw.ts";
 import type { Block } from "./document.ts";
 import { drawElectionTable, linesOf } from "./election-table/text.ts";
@@ -22,7 +24,8 @@ export function renderEachBlock(blocks: readonly Block[], style: Style): string[
     const previous = blocks[at - 1];
     // Consecutive entries form a list, whose labels are padded to one width.
     if (block.kind === "entry" && previous?.kind !== "entry") labelWidth = widestLabel(blocks, at);
-    const text = renderBlock(style.ascii ? toAscii(block) : block, labelWidth, style);
+    const shown = keepLanguageInCommands(block, style);
+    const text = renderBlock(style.ascii ? toAscii(shown) : shown, labelWidth, style);
     return previous && needsEmptyLine(previous, block) ? `\n${text}` : text;
   });
 }
@@ -126,6 +129,14 @@ function renderSubheading({ text, note = "", commands }: Heading, { chalk, width
 
 function fitsBeside(text: string, note: string, width: number): boolean {
   return widthOf(text) + widthOf(note) + 2 <= width;
+}
+
+/** Only the commands that a block lists are changed, because other text may be the user's. */
+function keepLanguageInCommands(block: Block, { program }: Style): Block {
+  if (!("commands" in block && block.commands)) return block;
+  let { text } = block;
+  for (const command of block.commands) text = text.replaceAll(command, () => keepLanguage(command, program));
+  return { ...block, text, commands: block.commands.map((command) => keepLanguage(command, program)) };
 }
 
 const asciiReplacements: Readonly<Record<string, string>> = { "…": "...", "×": "x", "§": "section " };

@@ -8,9 +8,14 @@ export function formatShellCommand(words: readonly string[], isWindows = false, 
 }
 
 /** How a general example begins: with the program's short name, and the `--lang` of `program`. */
-export function programInExamples(program: string): string {
+export function programInExamples(program = "zk-elect"): string {
   const [option = ""] = typedLanguage.exec(program) ?? [];
   return `zk-elect${option}`;
+}
+
+/** Gives the `--lang` of `program` to a zk-elect command that has none. */
+export function keepLanguage(command: string, program: string | undefined): string {
+  return command.includes(" --lang ") ? command : command.replace(/^zk-elect(?= )/, programInExamples(program));
 }
 
 /** cmd.exe knows only double quotes, and PowerShell reads `1,2` without quotes as a list. */

@@ -64,7 +64,7 @@ async function explainShort(source: Source, options: ExplainOptions, { style }: 
   const { conclusion, view } = await buildConclusionWithView(source, { isBrief: false });
   checkStep(options.step, view);
   const outputStyle = style();
-  const blocks = renderShortExplanation(view, conclusion, outputStyle.messages.language, options.step);
+  const blocks = renderShortExplanation(view, conclusion, outputStyle, options.step);
   const text = renderBlocks(blocks, options.format, outputStyle);
   const { result } = view.trace;
   return {
@@ -74,13 +74,17 @@ async function explainShort(source: Source, options: ExplainOptions, { style }: 
   };
 }
 
-async function explainBrief(source: Source, { style }: ExplainTools): Promise<ExplainResult> {
+async function explainBrief(source: Source, { style, program }: ExplainTools): Promise<ExplainResult> {
   const { conclusion, view } = await buildConclusionWithView(source, { isBrief: true });
   const { language } = style().messages;
   const messages = explainMessagesOf(language);
   const met = conclusion.expect?.met !== false;
   if (isDownEnsemble(source)) {
-    return { text: `${messages.paragraph(source.down.summarize(language))}\n`, met, describesDisks: "briefly" };
+    return {
+      text: `${messages.paragraph(source.down.summarize(language, program))}\n`,
+      met,
+      describesDisks: "briefly",
+    };
   }
   const sentences = renderOpening(findAnswerStatements(conclusion.answer, timelineOf(view)), view, language);
   const cut = conclusion.unknown.find(({ kind }) => kind === "cut");

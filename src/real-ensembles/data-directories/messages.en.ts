@@ -36,7 +36,7 @@ function order({ first, later }: StartOrder): string {
   return `Start only ${servers(first)}. Wait for a leader.${then}`;
 }
 
-export const messages = {
+export const messages = (program: string) => ({
   order,
   doNotStart: "Do not start the servers yet.",
   rescue: ({ source, withHigherEpoch }: Rescue) => {
@@ -58,7 +58,7 @@ export const messages = {
   choose: (copies: readonly string[]) =>
     `Choose the server whose data you want to keep. This is the source, and must have no hole. ${copies.join(" ")} To see the writes, print the log.* files with ${logTool}.`,
   rebuild: (rebuild: Rebuild) => [stopEverything, ...rebuildSteps(rebuild)],
-  seeRebuild: 'In that case, do not start the servers yet: "zk-elect rules rebuild" shows how to keep the data of one.',
+  seeRebuild: `In that case, do not start the servers yet: "${program} rules rebuild" shows how to keep the data of one.`,
   checkLogs: (sids: readonly number[]) =>
     `No transaction log was found for ${servers(sids)}. If a dataLogDir was left out, do not continue: pass that folder too.`,
   noQuorum: "Too few servers can start to form a quorum.",
@@ -122,6 +122,6 @@ export const messages = {
     `Some of those writes are in a snapshot of ${servers(sids)}, and can stay there. Such a server then serves other data than the leader (ZOOKEEPER-1549).`,
   copyFirst: "Copy the version-2 folders before you start any server.",
   seeLoss: "To see the loss:",
-};
+});
 
-export type QuorumMessages = typeof messages;
+export type QuorumMessages = ReturnType<typeof messages>;

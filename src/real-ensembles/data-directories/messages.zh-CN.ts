@@ -31,7 +31,7 @@ function order({ first, later }: StartOrder): string {
   return `先只启动 ${servers(first)}，等待选出领导者。${then}`;
 }
 
-export const messages: QuorumMessages = {
+export const messages = (program: string): QuorumMessages => ({
   order,
   doNotStart: "先不要启动服务器。",
   rescue: ({ source, withHigherEpoch }) => {
@@ -52,7 +52,7 @@ export const messages: QuorumMessages = {
   choose: (copies) =>
     `选定要保留数据的那台服务器，下面称为数据来源。它的数据不能有缺口。${copies.join("")}要查看写入，请用 ${logTool}打印 log.* 文件。`,
   rebuild: (rebuild) => [stopEverything, ...rebuildSteps(rebuild)],
-  seeRebuild: "如果是这样，先不要启动服务器：“zk-elect rules rebuild”说明了如何保留其中一台的数据。",
+  seeRebuild: `如果是这样，先不要启动服务器：“${program} rules rebuild”说明了如何保留其中一台的数据。`,
   checkLogs: (sids) =>
     `没有找到 ${servers(sids)} 的事务日志。如果漏掉了 dataLogDir，请不要继续，先把该目录也一并给出。`,
   noQuorum: "能启动的服务器太少，无法过半。",
@@ -105,4 +105,4 @@ export const messages: QuorumMessages = {
     `其中一些写入在 ${servers(sids)} 的快照里，可能会留下来。这样的服务器提供的数据会与领导者不同（ZOOKEEPER-1549）。`,
   copyFirst: "启动任何服务器之前，先复制各个 version-2 目录。",
   seeLoss: "查看丢失的过程：",
-};
+});

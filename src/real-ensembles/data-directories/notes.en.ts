@@ -32,7 +32,7 @@ function needed({ need, unit }: Support): string {
   return `${plural(need, unit === "groups" ? "group" : "vote")} ${pluralForm(need, "is", "are")} needed`;
 }
 
-export const messages = {
+export const messages = (program: string) => ({
   assumedMembers: (directories: number, support: Support) =>
     `${plural(directories, "directory", "directories")}, so ${plural(support.of, "voter is", "voters are")} assumed, and ${needed(support)}. If there are more, add the zoo.cfg or --servers.`,
   knownMembers: (source: string, support: Support) => `The members are those of ${source}, so ${needed(support)}.`,
@@ -49,19 +49,17 @@ export const messages = {
     return `S${sid} has a hole in its data: it starts without the writes${from} up to ${shortZxid(upTo)}, and does not notice (see ${file}).`;
   },
   holeStays: (sid: number) =>
-    `Joining a leader may not repair S${sid}. Before you start it, follow the steps that zk-elect diagnose prints for its directory.`,
+    `Joining a leader may not repair S${sid}. Before you start it, follow the steps that ${program} diagnose prints for its directory.`,
   hiddenLoss:
     "A run may lose more writes than it shows: it compares zxids, and on these disks they do not prove which writes a server has.",
-  reusedZxids:
-    "Some servers logged different writes under the same zxids, and can keep different data after they join. Before you start them, follow the steps that zk-elect explain prints.",
-  equalLoadingTimes:
-    "This run assumes that all servers load their data equally fast. Real ones do not, so start them in the order that zk-elect explain prints.",
+  reusedZxids: `Some servers logged different writes under the same zxids, and can keep different data after they join. Before you start them, follow the steps that ${program} explain prints.`,
+  equalLoadingTimes: `This run assumes that all servers load their data equally fast. Real ones do not, so start them in the order that ${program} explain prints.`,
   empty: (sids: readonly number[]) =>
     `Check that ${servers(sids)} really ${pluralForm(sids, "has", "have")} no data: a renamed version-2, or a broken link to it, looks the same.`,
   noLogs: (sid: number) =>
     `S${sid} has a snapshot, but no transaction log. If it has a dataLogDir, pass that too: it may have newer writes.`,
   sidFromName: (sid: number, directory: string) => `${directory} has no myid file, so its name gave the id ${sid}.`,
   remarks,
-};
+});
 
-export type DiskMessages = typeof messages;
+export type DiskMessages = ReturnType<typeof messages>;

@@ -1,4 +1,4 @@
-import { createMessageLookup } from "../../core/messages/languages.ts";
+import { createLookupWithProgram } from "../../core/messages/languages.ts";
 import type { Cluster } from "../../core/scenario/model/cluster.ts";
 import { traceHeader } from "../../core/simulation/trace-header.ts";
 import { sanitize } from "../../core/text/strip-control-characters.ts";
@@ -12,7 +12,7 @@ import * as en from "./notes.en.ts";
 import * as zhCN from "./notes.zh-CN.ts";
 import { adviseFirstQuorum } from "./quorums.ts";
 
-export const diskMessagesOf = createMessageLookup({ en, "zh-CN": zhCN });
+export const diskMessagesOf = createLookupWithProgram({ en, "zh-CN": zhCN });
 
 export function describeMembers(cluster: Cluster, { disks, members }: DiskSet, messages: DiskMessages): string {
   const support = supportOf(traceHeader(cluster).cluster, []);

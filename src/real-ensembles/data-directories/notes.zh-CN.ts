@@ -19,7 +19,7 @@ function needed({ need, unit }: Support): string {
   return unit === "groups" ? `需要 ${need} 个组` : `需要 ${need} 票`;
 }
 
-export const messages: DiskMessages = {
+export const messages = (program: string): DiskMessages => ({
   assumedMembers: (directories, support) =>
     `共 ${directories} 个目录，因此假定有 ${support.of} 台服务器参与投票，${needed(support)}。如果不止这些，请加上 zoo.cfg 或 --servers。`,
   knownMembers: (source, support) => `成员以 ${source} 为准，${needed(support)}。`,
@@ -35,11 +35,10 @@ export const messages: DiskMessages = {
     return `S${sid} 的数据有缺口：它缺少${from}直到 ${shortZxid(upTo)} 的写入，却会照常启动（见 ${file}）。`;
   },
   holeStays: (sid) =>
-    `S${sid} 加入集群后，缺口也未必能补上。启动它之前，请对它的目录运行 zk-elect diagnose，并按步骤处理。`,
+    `S${sid} 加入集群后，缺口也未必能补上。启动它之前，请对它的目录运行 ${program} diagnose，并按步骤处理。`,
   hiddenLoss: "实际丢失的写入可能比模拟显示的多：模拟只比较 zxid，而这些磁盘上的 zxid 不能证明服务器有哪些写入。",
-  reusedZxids:
-    "有些服务器在相同的 zxid 下记录了不同的写入，加入集群后数据仍可能不同。启动之前，请先按 zk-elect explain 给出的步骤处理。",
-  equalLoadingTimes: "这次模拟假定各服务器加载数据一样快。真实的服务器并非如此，请按 zk-elect explain 给出的顺序启动。",
+  reusedZxids: `有些服务器在相同的 zxid 下记录了不同的写入，加入集群后数据仍可能不同。启动之前，请先按 ${program} explain 给出的步骤处理。`,
+  equalLoadingTimes: `这次模拟假定各服务器加载数据一样快。真实的服务器并非如此，请按 ${program} explain 给出的顺序启动。`,
   empty: (sids) => `请确认 ${servers(sids)} 确实没有数据：version-2 被改名，或者是失效的链接时，看起来也是这样。`,
   noLogs: (sid) => `S${sid} 有快照，但没有事务日志。如果它另有 dataLogDir，请一并给出：其中可能有更新的写入。`,
   sidFromName: (sid, directory) => `${directory} 中没有 myid 文件，服务器 ID ${sid} 取自目录名。`,
@@ -53,4 +52,4 @@ export const messages: DiskMessages = {
     "temporary-epoch": (file) => `epoch 取自 ${file}。3.5.10、3.6.3 和 3.7.1 之前的版本会拒绝启动。`,
     "updating-epoch": (file) => `因为有 ${file}，ZooKeeper 3.4.6 到 3.4.14 仍然可以启动。`,
   },
-};
+});

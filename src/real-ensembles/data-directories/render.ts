@@ -1,5 +1,5 @@
 import type { DownEnsemble, FirstQuorum } from "../../core/down-ensemble.ts";
-import { createMessageLookup, type Language } from "../../core/messages/languages.ts";
+import { createLookupWithProgram, type Language } from "../../core/messages/languages.ts";
 import { checksumCommands, type DataFound } from "../../core/messages/rebuild.ts";
 import type { Block } from "../../core/render/document.ts";
 import type { Cluster } from "../../core/scenario/model/cluster.ts";
@@ -19,12 +19,12 @@ import { describeFaults, describeMembers, describeRemarks, diskMessagesOf } from
 import { adviseFirstQuorum, countVoters, maxListedVoters, type QuorumAdvice } from "./quorums.ts";
 import type { SourceChoice } from "./start-plan.ts";
 
-const messagesOf = createMessageLookup({ en, "zh-CN": zhCN });
+const messagesOf = createLookupWithProgram({ en, "zh-CN": zhCN });
 
 export function toDownEnsemble(cluster: Cluster, disks: DiskSet): DownEnsemble {
   return {
     render: (input, language, program) => renderDisks(cluster, disks, input, language, program),
-    summarize: (language) => summarizeDisks(cluster, disks, language),
+    summarize: (language, program) => summarizeDisks(cluster, disks, language, program),
     quorums: () => adviseFirstQuorum(toStoppedServers(cluster, disks)).quorums,
   };
 }
@@ -37,8 +37,8 @@ function renderDisks(
   language: Language,
   program: string | undefined,
 ): Block[] {
-  const messages = messagesOf(language);
-  const diskMessages = diskMessagesOf(language);
+  const messages = messagesOf(language, program);
+  const diskMessages = diskMessagesOf(language, program);
   const advice = adviseFirstQuorum(toStoppedServers(cluster, disks));
   const line = (text: string): Block => ({ kind: "line", text });
   const faults = describeFaults(cluster, disks, diskMessages);
@@ -60,8 +60,8 @@ function renderDisks(
 }
 
 /** The whole answer of `--brief`. It names no leader, because that depends on which servers load first. */
-function summarizeDisks(cluster: Cluster, disks: DiskSet, language: Language): string[] {
-  const messages = messagesOf(language);
+function summarizeDisks(cluster: Cluster, disks: DiskSet, language: Language, program: string | undefined): string[] {
+  const messages = messagesOf(language, program);
   const advice = adviseFirstQuorum(toStoppedServers(cluster, disks));
   const steps = listSteps(advice, disks, messages).map((text, at) => `${at + 1}. ${text}`);
   const sentences = [...describeAdvice(advice, messages), ...steps];

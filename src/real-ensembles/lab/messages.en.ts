@@ -9,10 +9,10 @@ const dataFixes: Partial<Record<DataField, string>> = {
   zxid: "use a zxid that the server could have received from the leader",
 };
 
-function describeProblem(problem: LabProblem): string {
+function describeProblem(problem: LabProblem, program: string): string {
   switch (problem.kind) {
     case "other-protocol":
-      return `the lab runs only ZooKeeper's own election, not ${problem.protocol}; use zk-elect simulate`;
+      return `the lab runs only ZooKeeper's own election, not ${problem.protocol}; use ${program} simulate`;
     case "too-many":
       return `the lab supports at most ${problem.max} ${problem.of}${problem.of === "writes" ? " at once" : ""}`;
     case "too-many-tracked":
@@ -20,7 +20,7 @@ function describeProblem(problem: LabProblem): string {
     case "fixed-setting":
       return `the lab supports only the default value (${problem.value}) for this field; remove the field`;
     case "network":
-      return "the lab cannot delay or drop messages, or cut a link in one direction only; remove these settings, or use zk-elect simulate";
+      return `the lab cannot delay or drop messages, or cut a link in one direction only; remove these settings, or use ${program} simulate`;
     case "crash-point":
       return 'the lab cannot crash a real server at an exact moment; remove the field "at"';
     case "other-step":
@@ -34,7 +34,7 @@ function describeProblem(problem: LabProblem): string {
     case "exact-time":
       return `this step must end after exactly ${problem.ms} ms, but the lab always waits until the servers have settled; remove the field "for"`;
     case "never-settles":
-      return "the lab cannot run this step. In the simulation, a server exits or fails to join a leader, so the lab would not know when the step has ended; use zk-elect simulate";
+      return `the lab cannot run this step. In the simulation, a server exits or fails to join a leader, so the lab would not know when the step has ended; use ${program} simulate`;
     case "not-a-follower":
       return `the lab cannot give S${problem.sid} this ${problem.field} while S${problem.leader} is the initial leader; ${dataFixes[problem.field] ?? `remove that field from S${problem.sid}`}`;
     case "leader-without-quorum":
@@ -83,8 +83,8 @@ function describeHolders(holders: Sids, serving: Sids, areAllServing: boolean): 
   return `on ${servers(holders)}${others.length > 0 ? `, but missing on ${servers(others)}` : ""}`;
 }
 
-export const messages = {
-  problem: describeProblem,
+export const messages = (program: string) => ({
+  problem: (problem: LabProblem) => describeProblem(problem, program),
   step: (number: number) => `step ${number}`,
   /** `zxids` lists the real ones, such as `S1 1:8, S2 1:7`. */
   changedZxids: (zxids: string) =>
@@ -94,8 +94,7 @@ export const messages = {
   prelude: (count: number, leader: number) => `Starting ${plural(count, "server")} with S${leader} as the leader`,
   waiting: (seconds: number) => `waiting for the servers: ${seconds} s`,
   onlyPrelude: "The steps caused no election. The logs show only the election of the initial leader.",
-  ownLists:
-    "The member lists differ, but a trace of real logs counts all servers as one ensemble. For the election table, use zk-elect simulate.",
+  ownLists: `The member lists differ, but a trace of real logs counts all servers as one ensemble. For the election table, use ${program} simulate.`,
   sameLeader: (leaders: Sids) =>
     leaders.length === 0
       ? "The real servers and the simulation agree: there is no leader."
@@ -122,6 +121,6 @@ export const messages = {
     `The servers did not reach a stable state ${step === 0 ? "during the election of the initial leader" : `after step ${step}`}, so the result is unknown. The machine may be too busy.`,
   kept: (folder: string) => `configurations, data and logs are in ${folder}`,
   staying: (connectString: string) => `the servers keep running until you press Ctrl-C; connect to ${connectString}`,
-};
+});
 
-export type LabMessages = typeof messages;
+export type LabMessages = ReturnType<typeof messages>;

@@ -9,10 +9,10 @@ const dataFixes: Partial<Record<DataField, string>> = {
   zxid: "请使用这台服务器可能从 Leader 收到的 zxid",
 };
 
-function describeProblem(problem: LabProblem): string {
+function describeProblem(problem: LabProblem, program: string): string {
   switch (problem.kind) {
     case "other-protocol":
-      return `lab 只能运行 ZooKeeper 自身的选举，不能运行 ${problem.protocol}；请改用 zk-elect simulate`;
+      return `lab 只能运行 ZooKeeper 自身的选举，不能运行 ${problem.protocol}；请改用 ${program} simulate`;
     case "too-many":
       return `lab 最多支持 ${problem.max} ${units[problem.of]}`;
     case "too-many-tracked":
@@ -20,7 +20,7 @@ function describeProblem(problem: LabProblem): string {
     case "fixed-setting":
       return `lab 只支持默认值 ${problem.value}；请删除这个字段`;
     case "network":
-      return "lab 不能制造延迟、丢包或单向中断；请删除这些设置，或改用 zk-elect simulate";
+      return `lab 不能制造延迟、丢包或单向中断；请删除这些设置，或改用 ${program} simulate`;
     case "crash-point":
       return "lab 不能让真实的服务器恰好在 at 字段指定的时刻宕机；请删除这个字段";
     case "other-step":
@@ -34,7 +34,7 @@ function describeProblem(problem: LabProblem): string {
     case "exact-time":
       return `场景要求这一步恰好在 ${problem.ms} ms 后结束，而 lab 的每一步都要等到集群稳定；请删除 for 字段`;
     case "never-settles":
-      return "lab 无法运行这一步：在模拟中有服务器退出或始终无法加入集群，lab 无法判断这一步何时结束；请改用 zk-elect simulate";
+      return `lab 无法运行这一步：在模拟中有服务器退出或始终无法加入集群，lab 无法判断这一步何时结束；请改用 ${program} simulate`;
     case "not-a-follower":
       return `S${problem.leader} 担任初始 Leader 时，lab 无法让 S${problem.sid} 持有这样的 ${problem.field}；${dataFixes[problem.field] ?? `请删除 S${problem.sid} 的这个字段`}`;
     case "leader-without-quorum":
@@ -78,8 +78,8 @@ function describeHolders(holders: Sids, serving: Sids, areAllServing: boolean): 
   return `${servers(holders)} 上有${others.length > 0 ? `，但 ${servers(others)} 上没有` : ""}`;
 }
 
-export const messages: LabMessages = {
-  problem: describeProblem,
+export const messages = (program: string): LabMessages => ({
+  problem: (problem) => describeProblem(problem, program),
   step: (number) => `第 ${number} 步`,
   changedZxids: (zxids) =>
     `注意：真实的 Leader 会把自己的 epoch 写进每次写入的 zxid，所以 zxid 与场景不同。实际的 zxid 是 ${zxids}`,
@@ -88,8 +88,7 @@ export const messages: LabMessages = {
   prelude: (count, leader) => `启动 ${count} 台服务器，让 S${leader} 担任 Leader`,
   waiting: (seconds) => `正在等待服务器：${seconds} 秒`,
   onlyPrelude: "这些步骤没有引发选举。日志中唯一的一次选举是为了产生初始 Leader。",
-  ownLists:
-    "各服务器的成员列表不同，而真实日志的 trace 把所有服务器算作一个集群。要看选举过程的表格，请用 zk-elect simulate。",
+  ownLists: `各服务器的成员列表不同，而真实日志的 trace 把所有服务器算作一个集群。要看选举过程的表格，请用 ${program} simulate。`,
   sameLeader: (leaders) => `真实集群${leads(leaders)}，与模拟结果一致。`,
   otherLeader: (real, expected) => `真实集群${leads(real)}，而模拟中${leads(expected)}。`,
   firstDifference: (step, real, expected) => `第 ${step} 步之后，真实集群${leads(real)}，而模拟中${leads(expected)}。`,
@@ -107,4 +106,4 @@ export const messages: LabMessages = {
     `${step === 0 ? "选举初始 Leader 时" : `第 ${step} 步之后`}，集群一直没有稳定下来，所以结果未知。可能是这台机器太忙。`,
   kept: (folder) => `配置、数据和日志保存在 ${folder}`,
   staying: (connectString) => `服务器会一直运行，按 Ctrl-C 结束；连接地址：${connectString}`,
-};
+});

@@ -1,6 +1,6 @@
-import { createMessageLookup } from "../../core/messages/languages.ts";
+import { createLookupWithProgram } from "../../core/messages/languages.ts";
 import * as en from "./messages.en.ts";
 import * as zhCN from "./messages.zh-CN.ts";
 
 /** Apart from all other messages, so that other commands need not load them. */
-export const labMessagesOf = createMessageLookup({ en, "zh-CN": zhCN });
+export const labMessagesOf = createLookupWithProgram({ en, "zh-CN": zhCN });

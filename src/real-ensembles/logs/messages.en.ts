@@ -93,7 +93,7 @@ const warnings: Record<LogWarning["kind"], (...args: readonly (string | number)[
       : "skipped the configuration in this archive, because the configuration outside the archive is probably newer. To read the skipped file, name the archive directly on the command line",
 };
 
-export const messages = {
+export const messages = (program: string) => ({
   warning: ({ kind, args }: Pick<LogWarning, "kind" | "args">) =>
     `${informationalWarningKinds.has(kind) ? "note" : "warning"}: ${warnings[kind](...args)}`,
   skew: (sid: number, ms: number, other: number) => {
@@ -111,7 +111,7 @@ export const messages = {
   moreFiles: (count: number, text: string) => `${plural(count, "more file", "more files")}: ${text}`,
   configured: (file: string) => `note: members read from ${file}`,
   differ: (folder: string | undefined) =>
-    `note: the configuration files${folder === undefined ? "" : ` in the folder ${folder}`} disagree about the ensemble's members, so a quorum shown here may not be the one that a server used; run zk-elect diagnose for details`,
+    `note: the configuration files${folder === undefined ? "" : ` in the folder ${folder}`} disagree about the ensemble's members, so a quorum shown here may not be the one that a server used; run ${program} diagnose for details`,
   alone: (sids: readonly number[], place: string) => {
     const [first, second] = sids;
     const who =
@@ -124,7 +124,7 @@ export const messages = {
   picked: (shown: number, total: number) =>
     `note: showing ${shown} of ${plural(total, "election")}; use --list to list them, or --all to show them all`,
   last: (total: number) =>
-    `note: showing the last of ${total} elections. To list them, run "zk-elect trace … --list". To explain another one, run "zk-elect explain … --election N"`,
+    `note: showing the last of ${total} elections. To list them, run "${program} trace … --list". To explain another one, run "${program} explain … --election N"`,
   disksNotRead: (command: string) => `note: reading the server logs. To read the data directories instead: ${command}`,
   reading: (megabytes: number) => `reading: ${megabytes} MB`,
 
@@ -170,7 +170,7 @@ export const messages = {
       expected.kind === "none" ? `expects no ${action} at this point` : `expects it to ${formatAction(expected, "to")}`;
     return `S${sid} ${formatAction(found, "does")}; the election algorithm ${expects}`;
   },
-};
+});
 
 function formatAction(text: FormattedAction, form: "does" | "to"): string {
   const s = form === "does" ? "s" : "";
@@ -184,4 +184,4 @@ function formatAction(text: FormattedAction, form: "does" | "to"): string {
   }
 }
 
-export type LogMessages = typeof messages;
+export type LogMessages = ReturnType<typeof messages>;

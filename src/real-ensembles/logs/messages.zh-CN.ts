@@ -57,7 +57,7 @@ const warnings: Record<
     `跳过了压缩包中的 ${count} 份配置，因为压缩包外的配置很可能更新；如需读取，请直接指定该压缩包`,
 };
 
-export const messages: LogMessages = {
+export const messages = (program: string): LogMessages => ({
   warning: ({ kind, args }) => `${informationalWarningKinds.has(kind) ? "注意" : "警告"}：${warnings[kind](...args)}`,
   skew: (sid, ms, other) => {
     const zones = formatZoneDifference(ms);
@@ -73,14 +73,14 @@ export const messages: LogMessages = {
   moreFiles: (count, text) => `另有 ${count} 个文件：${text}`,
   configured: (file) => `注意：成员取自 ${file}`,
   differ: (folder) =>
-    `注意：${folder === undefined ? "" : `目录 ${folder} 中`}各配置文件列出的集群成员不一致，所以这里显示的过半票数未必是各服务器实际使用的；详情请运行 zk-elect diagnose`,
+    `注意：${folder === undefined ? "" : `目录 ${folder} 中`}各配置文件列出的集群成员不一致，所以这里显示的过半票数未必是各服务器实际使用的；详情请运行 ${program} diagnose`,
   alone: (sids, place) =>
     `${padBeforeChinese(sids.length === 0 ? "服务器" : servers(sids))}${sids.length > 1 ? "各自" : ""}以单机模式运行（见日志 ${place}）：zoo.cfg 里没有 server.N 行，所以没有集群，也没有选举；请在每台服务器上写入相同的 server.N 行`,
   noElection: "注意：这些日志里没有选票，因此没有可显示的选举",
   diverged: (count) => `注意：有 ${count} 行与选举算法不符；--replay 会指出是哪些`,
   picked: (shown, of) => `注意：共 ${of} 次选举，这里是 ${shown} 次；--list 列出全部，--all 显示全部`,
   last: (of) =>
-    `注意：这是 ${of} 次选举中的最后一次；zk-elect trace … --list 列出全部，zk-elect explain … --election N 说明其中某一次`,
+    `注意：这是 ${of} 次选举中的最后一次；${program} trace … --list 列出全部，${program} explain … --election N 说明其中某一次`,
   disksNotRead: (command) => `注意：这里读的是服务器的运行日志。要改读数据目录：${command}`,
   reading: (megabytes) => `正在读取：${megabytes} MB`,
 
@@ -116,7 +116,7 @@ export const messages: LogMessages = {
     const expects = expected.kind === "none" ? `此时不应${action}` : `应当${formatAction(expected)}`;
     return `S${sid} ${formatAction(found)}；按选举算法${expects}`;
   },
-};
+});
 
 function formatAction(text: FormattedAction): string {
   switch (text.kind) {

@@ -47,7 +47,7 @@ const doubts: Record<Doubt, string> = {
 
 const showMembers = "Pass the servers' zoo.cfg, or allow conf in 4lw.commands.whitelist and pass the client ports.";
 
-const remedies: Partial<Record<StopDoubt, string>> = {
+const listRemedies = (program: string): Partial<Record<StopDoubt, string>> => ({
   sids: "Name the servers by their sids, and allow conf in 4lw.commands.whitelist on every server.",
   members: showMembers,
   majority: showMembers,
@@ -56,11 +56,11 @@ const remedies: Partial<Record<StopDoubt, string>> = {
   "not-serving":
     "Wait until they serve. If they are down, allow mntr in 4lw.commands.whitelist, so that the leader can confirm it.",
   unsynced: "Wait until the leader counts every follower.",
-  "lines-differ": "Give every server the same lines; zk-elect diagnose compares their zoo.cfg files.",
+  "lines-differ": `Give every server the same lines; ${program} diagnose compares their zoo.cfg files.`,
   "non-voter-weight": "Remove the observers and former members from the group.N and weight.N lines.",
   "no-leader": "Pass the address of every member, or wait until the election is over.",
   conflict: "Solve the problem above first.",
-};
+});
 
 const ifStopped = (names: Names) => `${list(names)} ${pluralForm(names, "stops", "stop")} now`;
 
@@ -75,7 +75,7 @@ const reasons = {
   lists: "it wins a simulation in which each server uses its own member list",
 };
 
-export const messages = {
+export const messages = (program: string) => ({
   columns: { sid: "sid", state: "state", zxid: "zxid", address: "address" },
   space: " ",
 
@@ -144,7 +144,7 @@ export const messages = {
       conflict: "The servers' answers contradict each other.",
       keeper: "--without supports only ZooKeeper.",
     },
-    remedies,
+    remedies: listRemedies(program),
   },
   waiting: (seconds: number, obstacle: string) => `Waiting for up to ${seconds} s. ${obstacle}`,
   notWaiting: {
@@ -158,8 +158,7 @@ export const messages = {
     `${list(names)}: standalone, so not part of an ensemble. Check the server.N lines in zoo.cfg.`,
   otherLeader: (names: Names) =>
     `${list(names)}: following a different leader than the one in this report, or already in a later epoch. Either the leader has just changed, or the servers belong to different ensembles.`,
-  membersDiffer:
-    "The servers list different voters, groups or weights. Compare their configurations with zk-elect diagnose.",
+  membersDiffer: `The servers list different voters, groups or weights. Compare their configurations with ${program} diagnose.`,
   twoLeaders: (areAllowed: boolean): string =>
     areAllowed
       ? "These lists allow two leaders, because two majorities can have no server in common. Acknowledged writes can then be lost."
@@ -179,7 +178,7 @@ export const messages = {
   followersMissing: (synced: number, followers: number) =>
     `The leader counts only ${synced} of its ${plural(followers, "follower")} as synchronized.`,
   znodesDiffer: (names: Names, nodes: number, usual: number, zxid: string) =>
-    `${list(names)} ${pluralForm(names, "has", "have")} ${plural(nodes, "znode")}, but another server has ${usual} at the same zxid (${zxid}). Clients can read different data. For a fix, save each server's srvr output, and pass the files to zk-elect diagnose.`,
+    `${list(names)} ${pluralForm(names, "has", "have")} ${plural(nodes, "znode")}, but another server has ${usual} at the same zxid (${zxid}). Clients can read different data. For a fix, save each server's srvr output, and pass the files to ${program} diagnose.`,
   leaderNotSeen: (sid: number | null) =>
     `zk-elect found no leader, although some servers still follow ${sid === null ? "one" : `S${sid}`}. You may not have listed the leader's address. If you did, the leader did not answer or has just failed.`,
   leaderServesNo: "Or the leader runs with leaderServes=no: its client port then always says that it is not serving.",
@@ -213,6 +212,6 @@ export const messages = {
     impossible:
       "cannot export the ensemble as a scenario: there must be exactly one leader, and the state of every member must be known. To see what the servers reported, run status without --format",
   },
-};
+});
 
-export type StatusMessages = typeof messages;
+export type StatusMessages = ReturnType<typeof messages>;

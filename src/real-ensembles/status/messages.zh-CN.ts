@@ -31,7 +31,7 @@ const reasons = {
   lists: "按每台服务器自己的成员列表模拟，它会胜出",
 };
 
-export const messages: StatusMessages = {
+export const messages = (program: string): StatusMessages => ({
   columns: { sid: "sid", state: "状态", zxid: "zxid", address: "地址" },
   space: "",
 
@@ -113,7 +113,7 @@ export const messages: StatusMessages = {
       "not-asked": "请给出每个成员的地址。",
       "not-serving": "请等它们恢复服务。如果它们已宕机，请在 4lw.commands.whitelist 中允许 mntr，以便由 Leader 确认。",
       unsynced: "请等到所有 Follower 都已同步。",
-      "lines-differ": "请让每台服务器使用相同的 server.N；可以用 zk-elect diagnose 比较它们的 zoo.cfg。",
+      "lines-differ": `请让每台服务器使用相同的 server.N；可以用 ${program} diagnose 比较它们的 zoo.cfg。`,
       "non-voter-weight": "请从 group.N 和 weight.N 中去掉 Observer 和已移除的成员。",
       "no-leader": "请给出每个成员的地址，或等选举结束。",
       conflict: "请先解决上面的问题。",
@@ -130,7 +130,7 @@ export const messages: StatusMessages = {
   notInEnsemble: (names) => `${list(names)}：以单机模式运行，不属于任何集群。请检查 zoo.cfg 中的 server.N。`,
   otherLeader: (names) =>
     `${list(names)}：跟随另一个 Leader，或 epoch 更大。可能刚换了 Leader，或者它们属于不同的集群。`,
-  membersDiffer: "各台服务器列出的投票成员、分组或权重不一致。请用 zk-elect diagnose 比较它们的配置。",
+  membersDiffer: `各台服务器列出的投票成员、分组或权重不一致。请用 ${program} diagnose 比较它们的配置。`,
   twoLeaders: (areAllowed) =>
     areAllowed
       ? "这些列表可以各自过半而没有共同的服务器，所以可能出现两个 Leader，已确认的写入可能因此丢失。"
@@ -147,7 +147,7 @@ export const messages: StatusMessages = {
     `${list(addresses)} 的 sid 有重复。可能是同一台服务器给了两次，或两台服务器的 myid 相同。`,
   followersMissing: (synced, followers) => `据 Leader 统计，${followers} 个 Follower 中只有 ${synced} 个已同步。`,
   znodesDiffer: (names, nodes, usual, zxid) =>
-    `${list(names)} 有 ${nodes} 个 znode，而另一台服务器在相同的 zxid（${zxid}）下有 ${usual} 个。客户端可能读到不同的数据。要查看修复方法，请保存每台服务器的 srvr 输出，再把这些文件交给 zk-elect diagnose。`,
+    `${list(names)} 有 ${nodes} 个 znode，而另一台服务器在相同的 zxid（${zxid}）下有 ${usual} 个。客户端可能读到不同的数据。要查看修复方法，请保存每台服务器的 srvr 输出，再把这些文件交给 ${program} diagnose。`,
   leaderNotSeen: (sid) =>
     `提供服务的服务器仍在跟随 Leader${sid === null ? "" : `（S${sid}）`}，但没有查询到这个 Leader。可能是没有给出它的地址；如果已经给出，则是它没有应答或刚刚宕机。`,
   leaderServesNo: "也可能是 Leader 设置了 leaderServes=no：这时它的客户端端口总是回答没有提供服务。",
@@ -177,4 +177,4 @@ export const messages: StatusMessages = {
     impossible:
       "无法生成场景：需要唯一的 Leader 和每个成员的状态；要查看各服务器报告了什么，请去掉 --format 再运行 status",
   },
-};
+});

@@ -15,7 +15,7 @@ import { statusMessagesOf } from "./translations.ts";
 
 export function renderStatus(status: StatusDocument, style: Style): string {
   const { chalk, width } = style;
-  const messages = statusMessagesOf(style.messages.language);
+  const messages = statusMessagesOf(style.messages.language, style.program);
   const paragraph = (sentences: readonly string[], colour = (line: string) => line) =>
     sentences.flatMap((sentence) => wrap(sentence, width)).map((line) => colour(line));
   const notes = (areHints: boolean) =>

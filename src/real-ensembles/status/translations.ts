@@ -1,5 +1,5 @@
-import { createMessageLookup } from "../../core/messages/languages.ts";
+import { createLookupWithProgram } from "../../core/messages/languages.ts";
 import * as en from "./messages.en.ts";
 import * as zhCN from "./messages.zh-CN.ts";
 
-export const statusMessagesOf = createMessageLookup({ en, "zh-CN": zhCN });
+export const statusMessagesOf = createLookupWithProgram({ en, "zh-CN": zhCN });

@@ -75,8 +75,7 @@ export const messages = {
   marks: (changed: string | undefined, quorum: string) =>
     `${changed ?? "Bold"} marks a change, and ${quorum} a quorum.`,
   risksData: "Too many servers have newer data than the leader, so the leader may lack committed writes.",
-  traceHint: (property: PropertyName) =>
-    `For the full example, rerun with: --counterexample ${property} | zk-elect table`,
+  traceHint: (command: string) => `For the whole run, add: ${command}`,
   slowHint:
     "A property may still fail with more slow connections. To look for such a case in random message orders, try --walks 100000.",
   incompleteHint: "To search further, raise --states, or try --slow 2 or --walks 100000.",

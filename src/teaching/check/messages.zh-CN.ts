@@ -57,7 +57,7 @@ export const messages: CheckMessages = {
   later: "随后",
   marks: (changed) => `${changed === undefined ? "粗体" : `${changed} `}表示改投。`,
   risksData: "数据比 Leader 新的服务器太多，Leader 可能缺少已提交的事务。",
-  traceHint: (property) => `要看反例的后续，请加上：--counterexample ${property} | zk-elect table`,
+  traceHint: (command) => `要看完整反例，请加上：${command}`,
   slowHint: "慢连接更多时，这些性质可能不成立。可以试试 --walks 100000。",
   incompleteHint: "要继续检查，请调大 --states，或改用 --slow 2、--walks 100000。",
 

@@ -5,6 +5,7 @@ import type { Block } from "../../core/render/document.ts";
 import type { ElectionTableRow } from "../../core/render/election-table/table.ts";
 import { type Style, symbolsFor } from "../../core/render/style.ts";
 import { widthOf } from "../../core/render/text-width.ts";
+import { programInExamples } from "../../core/text/shell-quote.ts";
 import { isBetterVote } from "../../core/trace/cluster/compare-votes.ts";
 import type { TraceEvent } from "../../core/trace/format/events.ts";
 import { TraceView } from "../../core/trace/trace-view.ts";
@@ -36,16 +37,19 @@ export function renderCheckReport(
   const messages = checkMessagesOf(language);
   const { sentences } = electionTableMessagesOf(language);
   const network = scenario.hasNetworkSettings ? [messages.ignoresNetwork] : [];
-  const toLine = (text: string): Block => ({ kind: "line", text });
   return [
     { kind: "line", text: describeWinners(result, scenario, style), tone: "strong" },
     toLine(sentences([describeCoverage(result, style), ...network])),
     ...(isKnownBehaviour(result, scenario) ? [] : [toLine(messages.scope)]),
     ...renderVerdicts(result, messages),
     ...describeMeaning(result, scenario, messages).map(toLine),
-    ...suggestNextSteps(result, messages).map(toLine),
+    ...suggestNextSteps(result, messages, style),
     ...renderViolations(result, style, isMarkdown),
   ];
+}
+
+function toLine(text: string): Block {
+  return { kind: "line", text };
 }
 
 function isViolated({ violations }: CheckResult, name: PropertyName): boolean {
@@ -90,11 +94,15 @@ function describeMeaning(result: CheckResult, scenario: ScenarioTraits, messages
   return warnings;
 }
 
-function suggestNextSteps({ violations, complete, bounds, walks }: CheckResult, messages: en.CheckMessages): string[] {
+function suggestNextSteps(result: CheckResult, messages: en.CheckMessages, { program }: Style): Block[] {
+  const { violations, complete, bounds, walks } = result;
   const worst = violations.at(-1);
-  if (worst) return [messages.traceHint(worst.property)];
-  if (complete) return bounds.slow === undefined ? [] : [messages.slowHint];
-  return walks === undefined ? [messages.incompleteHint] : [];
+  if (worst) {
+    const command = `--counterexample ${worst.property} | ${programInExamples(program)} table`;
+    return [{ kind: "line", text: messages.traceHint(command), commands: [command] }];
+  }
+  if (complete) return bounds.slow === undefined ? [] : [toLine(messages.slowHint)];
+  return walks === undefined ? [toLine(messages.incompleteHint)] : [];
 }
 
 export function describeCoverage(result: CheckResult, { messages: { language } }: Style): string {

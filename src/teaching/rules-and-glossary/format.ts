@@ -3,6 +3,7 @@ import type { Language } from "../../core/messages/languages.ts";
 import type { Block } from "../../core/render/document.ts";
 import { renderBlocks } from "../../core/render/print.ts";
 import type { Style } from "../../core/render/style.ts";
+import { keepLanguage } from "../../core/text/shell-quote.ts";
 import { buildSourceTourData, renderSourceTour, sourceTourMessagesOf } from "../../core/views/source-tour/render.ts";
 import { mythMessagesOf, rulesMessagesOf } from "../translations.ts";
 import type { Counted, RelatedEntry } from "./faq/answer-page.ts";
@@ -56,25 +57,24 @@ export function formatRules(
   format: "text" | "markdown" | "json" | "document",
   language: Language,
   style: () => Style,
-  program = "zk-elect",
 ): string {
   const { blocks, data } = buildRulesOutput(subject, language);
   if (format === "json" || format === "document") {
     const document: RulesDocument = { type: "rules", version: 1, language, ...data };
     return `${JSON.stringify(format === "json" ? omitTypeAndVersion(document) : document, undefined, 2)}\n`;
   }
-  const shown = blocks.map((block) => withProgram(block, program));
-  return renderBlocks(shown, format, style());
+  const outputStyle = style();
+  const shown = blocks.map((block) => withProgram(block, outputStyle));
+  return renderBlocks(shown, format, outputStyle);
 }
 
 /** A suggested command is a note, or an entry that is kept whole. The JSON shares it, and always has `zk-elect`. */
-function withProgram(block: Block, program: string): Block {
-  const start = /^zk-elect(?= )/;
-  if ("note" in block && block.note?.match(start)) {
-    const note = block.note.replace(start, program);
+function withProgram(block: Block, { program }: Style): Block {
+  if ("note" in block && block.note?.startsWith("zk-elect ")) {
+    const note = keepLanguage(block.note, program);
     return { ...block, note, commands: [note] };
   }
-  if (block.kind === "entry" && block.whole) return { ...block, text: block.text.replace(start, program) };
+  if (block.kind === "entry" && block.whole) return { ...block, text: keepLanguage(block.text, program) };
   return block;
 }
 

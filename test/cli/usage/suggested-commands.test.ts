@@ -1,5 +1,9 @@
+import { join } from "node:path";
 import { expect, test } from "vitest";
-import { argumentsOf, run } from "../fake-io.ts";
+import { commands as allCommands } from "../../../src/cli/main.ts";
+import { argumentsOf, run, runIn } from "../fake-io.ts";
+
+const fixtures = join(import.meta.dirname, "../../../fixtures");
 
 test.each([
   "explain zxid",
@@ -19,6 +23,30 @@ test.each([
     expect(command.match(/--lang/g), command).toHaveLength(1);
     const answer = await run(argumentsOf(command.replaceAll("'", '"')));
     expect(answer, command).toMatchObject({ code: 0, out: expect.stringMatching(/\p{Script=Han}/u) });
+  }
+});
+
+test.each([
+  "help",
+  ...[...Object.keys(allCommands), "scenario", "json"].map((page) => `help ${page}`),
+  "learn 13",
+  "check --wait any",
+  "lab --loss 0.1",
+  "diagnose disks/a",
+  "diagnose disks/bad-checksum",
+  "explain disks/bad-checksum",
+  "explain disks/cut-snapshot",
+  "explain disks/two-wiped --brief",
+  "simulate disks/cut-snapshot",
+  "explain logs/deposed-leader",
+])("%s gives a typed --lang to each command that prints for the user", async (typed) => {
+  const { out, err } = await runIn(fixtures, [...typed.split(" "), "--lang", "zh"]);
+  const unwrapped = (out + err).replace(/\n *(?=--lang|zh-CN)/g, " ");
+  const commands = unwrapped.match(/(?<!用法：)zk-elect(?: [!-{]+)+(?: \|)?/g) ?? [];
+  expect(commands).not.toEqual([]);
+  for (const command of commands) {
+    const isPiped = command.endsWith("|");
+    expect(command.match(/--lang zh-CN/g) ?? [], command).toHaveLength(isPiped ? 0 : 1);
   }
 });
 

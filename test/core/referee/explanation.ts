@@ -8,7 +8,7 @@ import { groupLosses } from "../../../src/core/explain/losses/statements.ts";
 import { describeWhatHappened } from "../../../src/core/explain/short/main-events.ts";
 import { findAnswerStatements } from "../../../src/core/explain/short/who-leads.ts";
 import { electionTableMessagesOf } from "../../../src/core/messages/translations.ts";
-import { symbolsFor } from "../../../src/core/render/style.ts";
+import { plainStyle, symbolsFor } from "../../../src/core/render/style.ts";
 import { withoutDetours } from "../../../src/core/timeline/detours.ts";
 import { timelineOf } from "../../../src/core/timeline/timeline.ts";
 import type { TraceEvent, TraceLine } from "../../../src/core/trace/format/events.ts";
@@ -38,7 +38,7 @@ export function explainLines(lines: readonly TraceLine[]) {
   for (const [at, event] of lines.slice(1, -1).entries()) tracker.add(event as TraceEvent, at + 2);
   const conclusion = tracker.finish(raw.result, raw.lastLine);
   const timeline = timelineOf(withoutDetours(view));
-  const blocks = renderShortExplanation(view, conclusion, "en");
+  const blocks = renderShortExplanation(view, conclusion, plainStyle());
   if (blocks.length === 0) throw new Error("the explanation is empty, so nothing in it could be found false");
   const entries = blocks.flatMap((block) => (block.kind === "entry" ? [{ ...block, label: block.label ?? "" }] : []));
   const { table, page } = readNotes(view);

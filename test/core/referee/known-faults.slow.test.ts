@@ -7,7 +7,7 @@ import { expect, test } from "vitest";
 import type { StepStatement } from "../../../src/core/explain/short/statements.ts";
 import type { Cluster } from "../../../src/core/scenario/model/cluster.ts";
 import type { TraceLine } from "../../../src/core/trace/format/events.ts";
-import { messages as en } from "../../../src/core/views/explain-short/messages.en.ts";
+import { shortExplanationMessagesOf } from "../../../src/core/views/explain-short/opening.ts";
 import { builtin } from "../../../src/wiring/protocols/parse-scenario.ts";
 import { argumentsOf, run } from "../../cli/fake-io.ts";
 import { configOf, logsOf, traceLogs } from "../../real-ensembles/replay/support/trace-logs.ts";
@@ -97,6 +97,7 @@ test("the referee catches this fault: the winner of an election is confused with
 
 test("the referee catches this fault: a wait that restarted is given as one long wait", async () => {
   // The fault uses the program's own sentence, so this test fails if the referee no longer recognizes that sentence.
+  const en = shortExplanationMessagesOf("en");
   const longWait = { kind: "waited", sid: 5, ms: 541 } as Parameters<typeof en.waited>[0];
   const faults = judge(await slow(1), ({ text }) => ({
     text: text.replace(/S\d has a quorum and gets no better vote\. .*? so it waits 541 ms\./, en.waited(longWait)),

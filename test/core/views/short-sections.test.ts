@@ -1,16 +1,20 @@
 /** Tests which parts the short explanation has, and how it shortens a long list. */
+
 import { expect, test } from "vitest";
 import { type Conclusion, conclusionOf } from "../../../src/core/explain/conclusion.ts";
 import { messages as electionTable } from "../../../src/core/messages/election-table.en.ts";
+import { plainStyle } from "../../../src/core/render/style.ts";
 import type { ResultEvent } from "../../../src/core/trace/format/events.ts";
 import type { ZooKeeperView } from "../../../src/core/trace/trace-view.ts";
-import { messages } from "../../../src/core/views/explain-short/messages.en.ts";
+import { shortExplanationMessagesOf } from "../../../src/core/views/explain-short/opening.ts";
 import { renderShortExplanation } from "../../../src/core/views/explain-short/render.ts";
 import { allStart, allVote, type Ensemble, logs, traceOf } from "./scripted-trace.ts";
 import { voteFor, votes } from "./statements.ts";
 
+const messages = shortExplanationMessagesOf("en");
+
 function explain(view: ZooKeeperView, step?: number, changes: Partial<Conclusion> = {}): string[] {
-  const blocks = renderShortExplanation(view, { ...conclusionOf(view), ...changes }, "en", step);
+  const blocks = renderShortExplanation(view, { ...conclusionOf(view), ...changes }, plainStyle(), step);
   expect(blocks).not.toEqual([]);
   return blocks.map((block) => `${"label" in block ? `${block.label}|` : ""}${"text" in block ? block.text : ""}`);
 }

@@ -46,6 +46,12 @@ test("a server that has fewer znodes at the same zxid is a problem", async () =>
   expect(text).toContain("zk3:2181 has 18 znodes, but another server has 28 at the same zxid (0x200000004).");
 });
 
+test("the command that gives the fix keeps a typed --lang", async () => {
+  const network = fakeNetwork(withThird([18]));
+  const { out } = await run(["status", "zk1,zk2,zk3", "--lang", "zh"], { network, columns: 500 });
+  expect(out).toContain("zk-elect --lang zh-CN diagnose");
+});
+
 test("the leader is reported if a majority has another count", async () => {
   const { notes } = await ask({ ...withThird([28]), zk1: serverOf("leader", [18]) });
   expect(notes).toMatchObject([{ addresses: ["zk1:2181"], nodes: 18, usual: 28 }]);

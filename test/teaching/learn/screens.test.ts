@@ -78,7 +78,7 @@ test("a screen's table has only the step and the details that its text is about"
 
 test("a Markdown handout sets a command in a sentence as code", async () => {
   expect((await run(["learn", "14", "-f", "markdown"])).out).toContain("\n`zk-elect status` asks all servers");
-  expect(await readHandout(14)).toContain("\nzk-elect status asks all servers");
+  expect(await readHandout(14)).toContain("\nzk-elect --lang en status asks all servers");
 });
 
 describe("an excerpt is real output", () => {

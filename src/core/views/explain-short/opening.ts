@@ -1,6 +1,6 @@
 import type { AnswerStatement } from "../../explain/short/who-leads.ts";
 import { countAcknowledgedLosses } from "../../explain/short/writes.ts";
-import { createMessageLookup, type Language } from "../../messages/languages.ts";
+import { createLookupWithProgram, type Language } from "../../messages/languages.ts";
 import { electionTableMessagesOf } from "../../messages/translations.ts";
 import type { ZooKeeperView } from "../../trace/trace-view.ts";
 import { explainMessagesOf } from "../explain-full/render.ts";
@@ -8,7 +8,7 @@ import { describeAnswer } from "../explain-full/result.ts";
 import * as en from "./messages.en.ts";
 import * as zh from "./messages.zh-CN.ts";
 
-export const shortExplanationMessagesOf = createMessageLookup({ en, "zh-CN": zh });
+export const shortExplanationMessagesOf = createLookupWithProgram({ en, "zh-CN": zh });
 
 /** The sentences of `explain --brief`, with which the short explanation opens too. Lost writes come first. */
 export function renderOpening(

@@ -31,7 +31,7 @@ async function diagnose(deployment: Deployment): Promise<string> {
   const cwd = deployment.createFolder();
   // A zoo.cfg would show a dataDir in /tmp, which has its own fix.
   for (const sid of deployment.sids) writeInput(cwd, { [`zk${sid}.log`]: deployment.ensemble.server(sid).readLog() });
-  const { out } = await runProgram(["diagnose", ".", "--lang", "en"], { cwd });
+  const { out } = await runProgram(["diagnose", "."], { cwd });
   return out.replace(/\n {5,}/g, " ");
 }
 
@@ -144,7 +144,7 @@ test("once an emptied voter has elected a stale one, the steps save the writes t
   await deployment.stop();
   deployment.backup = deployment.safeCopies.get(2);
   deployment.chosen = "backup";
-  const { out } = await runProgram(["rules", "rebuild", "--lang", "en"]);
+  const { out } = await runProgram(["rules", "rebuild"]);
   await performSteps(deployment, listSteps(out.replace(/\n {5,}/g, " "), "    1. "));
   await expectEverywhere(deployment, nodes);
 });
