@@ -60,7 +60,7 @@ export async function findDiagnosisInputs(
       listener.warn({ file, kind: "skipped", args: [] });
   }
   const guessed = searched.filter((file) => isNonComposeYaml(file) || mayBeTerminalOutput(file));
-  // The shell expands `base/*`, so a named file beside a kustomization may be unrelated too.
+  // The shell expands `base/*`, so a named file next to a kustomization may be unrelated too.
   guessed.push(...files.filter((file) => bases.has(parentOf(file)) && !isLog(file, io)));
   const areOnlyDisks = emptyArgumentErrors.length === 0 && files.every(isDiskFile);
   // `explain` takes neither single data files nor patterns.

@@ -5,7 +5,7 @@ import type { ScreenId } from "./screens.ts";
 interface ScreenText {
   /** The screen's one idea. */
   readonly title: string;
-  /** A page shows the figure beside them, so avoid "below". Commands are in backticks. */
+  /** A page shows the figure next to them, so avoid "below". Commands are in backticks. */
   readonly paragraphs: readonly string[];
   /** Added to the election table as rows, for what its cells cannot show. */
   readonly notes?: readonly string[];
@@ -81,7 +81,7 @@ export const messages: ScreenMessages = {
     paragraphs: [
       "A leader is elected on three main occasions: when the ensemble starts, when the leader fails, and when the leader loses its majority. There are no regular elections.",
       "Here the follower S1 fails first. There is no election, because S2 and S3 are still two of three. The clients of S1 connect to another server.",
-      "Then S2 fails too. S3 is healthy, but it is no majority on its own. It soon notices that, gives up leading, and serves no clients until another server returns.",
+      "Then S2 fails too. S3 is healthy, but it is not a majority on its own. It soon notices that, gives up leading, and serves no clients until another server returns.",
     ],
   },
 
@@ -98,7 +98,7 @@ export const messages: ScreenMessages = {
     paragraphs: [
       "Three servers survive one failure, five survive two, and seven survive three. Two servers survive none, so three is the smallest useful ensemble.",
       "Four survive no more failures than three, and six no more than five, because the majority grows by one as well. That is why the usual advice is an odd number.",
-      "Here two of four servers fail. Exactly half are left, and half is no majority.",
+      "Here two of four servers fail. Exactly half are left, and half is not a majority.",
     ],
     tryIt: "Do six servers survive three failures?",
   },
@@ -191,7 +191,7 @@ export const messages: ScreenMessages = {
     paragraphs: [
       "In broadcast mode, each write takes three steps. First the leader proposes it: it gives the write a zxid, and sends it to the followers. Each follower logs the write, and then acknowledges it: it tells the leader that it has the write.",
       "When a majority has acknowledged, counting the leader itself, the leader commits the write and tells the followers. Only then does each server apply the write: it changes the data that its clients read.",
-      "Here S1 is down, but the write does not wait for it. Broadcast goes on until the leader fails or loses its majority. Then recovery begins again.",
+      "Here S1 is down, but the write does not wait for it. Broadcast continues until the leader fails or loses its majority. Then recovery begins again.",
     ],
     notes: [
       "propose: S3 sends the write 1:9 to S2",
@@ -221,7 +221,7 @@ export const messages: ScreenMessages = {
     title: "an unconfirmed write may survive too",
     paragraphs: [
       "A leader can fail in the middle of a write. The new leader cannot always tell whether the last writes in its log were confirmed. So it keeps its whole log, and commits all of it, even a write that only a minority (less than half) had.",
-      "Here the write 1:9 has reached only S1 and the leader, S3, when S3 fails. Two of five is no majority, so the write was not confirmed. But it gives S1 the highest zxid, and S1 wins.",
+      "Here the write 1:9 has reached only S1 and the leader, S3, when S3 fails. Two of five is not a majority, so the write was not confirmed. But it gives S1 the highest zxid, and S1 wins.",
     ],
     notes: ["S1 sends the write 1:9 to its followers, and commits it"],
   },

@@ -9,7 +9,7 @@ interface Props {
   readonly messages: PageMessages;
 }
 
-/** What stands beside a lesson's text or question. */
+/** The figure next to a lesson's text or question. */
 export function Figure({ figure, messages }: Props) {
   return (
     <figure class="panel">

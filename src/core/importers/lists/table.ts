@@ -19,7 +19,7 @@ export interface Table {
   readonly separator?: Separator;
   /** Set if the input has a column for each server: its rows, except that of the sids. */
   readonly fieldRows?: readonly Row[];
-  /** The rows that have a sid, but are no server. */
+  /** The rows that have a sid, but are not servers. */
   readonly skipped?: readonly UnreadText[];
   /** Errors in the lines between the rows. */
   readonly faults?: readonly LocatedError[];

@@ -60,7 +60,7 @@ function withoutChineseRemark(words: string): string {
   for (let end = words.length; end > 0; end--) {
     const name = words.slice(0, end);
     if (endsWithNoun.test(name)) return name;
-    // One character, as in the city 三亚, is no server's number.
+    // One character, as in the city 三亚, is not a server's number.
     if (sidFromName(name) !== undefined && /\d|../.test(name)) return name;
     if (!/\p{Script=Han}$/u.test(name)) return /[\d.-]/.test(name) ? name : words;
   }
@@ -82,9 +82,9 @@ export function sidInRemark(remark: string): string | undefined {
   return /^\((?:s|server|sid|myid|id)[ =:.]*(\d+)\)$/i.exec(remark)?.[1];
 }
 
-/** The words that may be a state, as in `- down` or `[down]`. A question mark stays, so `down?` is no state. */
+/** The words that may be a state, as in `- down` or `[down]`. A question mark stays, so `down?` is not a state. */
 export function wordsOfRemark({ name, remark }: Label): string {
-  // In `never failed` or `former observer`, the first word is no name.
+  // In `never failed` or `former observer`, the first word is not a name.
   const isOnePhrase = /^[\p{L} ]+$/u.test(name + remark.charAt(0)) && sidFromName(name) === undefined;
   return isOnePhrase ? "" : remark.replace(/^[-–—:=]+|[[\]【】]/g, " ").trim();
 }

@@ -105,7 +105,7 @@ function overlapMs(a: TimeSpan, b: TimeSpan): number {
 function describeOutage(gap: Gap, logged: readonly number[], facts: Facts, findings: readonly Finding[]): Incident {
   const { states, membersAt } = facts;
   const isVoter = (sid: number) => [gap.from, gap.to].some((ms) => membersAt(ms).participants.includes(sid));
-  // No quorum needs an observer, so its stop is no part of the outage.
+  // No quorum needs an observer, so its stop is not part of the outage.
   const steps = listSteps(gap, logged.filter(isVoter), facts);
   const out = sortUnique(sidsOf(steps.filter(({ change }) => isOutState(change.state)).map(({ change }) => change)));
   const idle = logged.filter((sid) => isServingState(states.stateAt(sid, gap.from)) === false);

@@ -88,7 +88,7 @@ function mayNeedStart(voters: readonly number[], problems: readonly Finding[], f
   const missing = ofKind("no-quorum", problems).flatMap((finding) => sidsOf(finding.missing));
   if (includesAny(voters, [...missing, ...problems.flatMap(rules.absent)])) return true;
   const leadership = determineLeadership(facts);
-  // A short absence is no finding, but the reader will start that server next.
+  // A short absence is not a finding, but the reader will start that server next.
   if (leadership.isSeen) return includesAny(voters, leadership.missing);
   if (problems.length === 0) return false;
   return facts.members.surelyLacksQuorum(

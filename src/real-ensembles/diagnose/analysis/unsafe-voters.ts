@@ -129,7 +129,7 @@ function hasReturnedSince(sid: number, ms: number, { states }: Facts): boolean {
   return states.changesOf(sid).some((change) => change.state === "serving" && change.ms > ms);
 }
 
-/** Whether `sid` went on serving after `absent` had stopped, and before `untilMs`. It then has all writes of `absent`. */
+/** Whether `sid` still served after `absent` had stopped, and before `untilMs`. It then has all writes of `absent`. */
 function hasOutlasted(sid: number, absent: number, untilMs: number, { states }: Facts): boolean {
   const stop = states.absenceStart(absent);
   if (!stop || stop.bound === "earliest") return false;

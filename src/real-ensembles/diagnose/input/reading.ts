@@ -12,7 +12,7 @@ import { LogTraits } from "./collector.ts";
 import { addDirectories, findGivenDirectories } from "./diagnose-disks.ts";
 import { findMiddleFiles } from "./middle-files.ts";
 
-/** Rejects a text that is no scenario. It is passed in, because it knows the protocols of another wing. */
+/** Rejects a text that is not a scenario. It is passed in, because it knows the protocols of another wing. */
 export type ScenarioReader = (text: string, file: string) => Promise<unknown>;
 
 export interface DiagnosisOptions {

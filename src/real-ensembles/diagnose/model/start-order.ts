@@ -25,7 +25,7 @@ export type StartOrder = { readonly unsafe: readonly UnsafeVoter[] } & (
       /** Stop the unsafe voters, and start all of `kept`. The remaining servers wait for a leader. */
       readonly kind: "kept-first";
       readonly kept: readonly number[];
-      /** Present if `kept` are no quorum. Add unsafe voters until exactly this many voters run. */
+      /** Present if `kept` cannot form a quorum. Add unsafe voters until exactly this many voters run. */
       readonly addUntil?: number;
     }
   /** Start no server until the data is saved and compared. */
