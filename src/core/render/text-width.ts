@@ -21,9 +21,12 @@ const inTerm = terms
 
 const timeUnit = String.raw`(?:ms|s|min|h)\b|毫?秒|分(?![区區])|小[时時]`;
 
+/** What precedes each space of "zk-elect --lang zh-CN diagnose". */
+const commandStart = String.raw`zk-elect(?= --lang)|zk-elect --lang(?: [\w-]{2,5})?`;
+
 // Matches where a line may break: at a space, or after Chinese punctuation. Phrases such as "zxid 7 < 8", "(4, 8)", "3
 // of 5", "200 ms" and "第 2 轮" stay together.
-const wordEnds = String.raw`(?<![<>第共组組]|\bof(?= \d)|\b(?:zxid|sid|epoch)|\((?:sid|\d+),|\((?:sid, zxid|\d+, [\d:]+),) (?![<>]|of \d|(?<=\d )(?:${timeUnit})|[票台組组次轮輪])|(?<=[，：；、。）])(?=[\w\p{Script=Han}（(])`;
+const wordEnds = String.raw`(?<![<>第共组組]|${commandStart}|\bof(?= \d)|\b(?:zxid|sid|epoch)|\((?:sid|\d+),|\((?:sid, zxid|\d+, [\d:]+),) (?![<>]|of \d|(?<=\d )(?:${timeUnit})|[票台組组次轮輪])|(?<=[，：；、。）])(?=[\w\p{Script=Han}（(])`;
 const words = new RegExp(wordEnds, "u");
 // A line may also break between Chinese characters, but not before punctuation or after an opening bracket.
 const pieces = new RegExp(String.raw`${wordEnds}|(?<=\p{Script=Han})(?=[\p{Script=Han}（(])(?!${inTerm})`, "gu");

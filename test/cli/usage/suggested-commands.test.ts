@@ -41,8 +41,7 @@ test.each([
   "explain logs/deposed-leader",
 ])("%s gives a typed --lang to each command that prints for the user", async (typed) => {
   const { out, err } = await runIn(fixtures, [...typed.split(" "), "--lang", "zh"]);
-  const unwrapped = (out + err).replace(/\n *(?=--lang|zh-CN)/g, " ");
-  const commands = unwrapped.match(/(?<!用法：)zk-elect(?: [!-{]+)+(?: \|)?/g) ?? [];
+  const commands = (out + err).match(/(?<!用法：)zk-elect(?: [!-{]+)+(?: \|)?/g) ?? [];
   expect(commands).not.toEqual([]);
   for (const command of commands) {
     const isPiped = command.endsWith("|");
