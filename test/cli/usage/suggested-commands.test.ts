@@ -1,6 +1,8 @@
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { commands as allCommands } from "../../../src/cli/main.ts";
+import { plainStyle } from "../../../src/core/render/style.ts";
+import { blocksToText } from "../../../src/core/render/terminal-text.ts";
 import { argumentsOf, run, runIn } from "../fake-io.ts";
 
 const fixtures = join(import.meta.dirname, "../../../fixtures");
@@ -32,6 +34,7 @@ test.each([
   "learn 13",
   "check --wait any",
   "lab --loss 0.1",
+  "simulate --protocol kafka-controller --servers 3 --stop 1",
   "diagnose disks/a",
   "diagnose disks/bad-checksum",
   "explain disks/bad-checksum",
@@ -53,6 +56,19 @@ test("a command that --lang makes wider than the terminal stays on one line", as
   const listCommands = async (...flags: string[]) =>
     (await run(["rules", "--myths", ...flags])).out.match(/ simulate .*/g);
   expect(await listCommands("--lang", "zh-CN")).toEqual(await listCommands());
+});
+
+test("a command in a sentence stays on one line with its --lang and arguments", () => {
+  const command = "zk-elect diagnose DIR1 DIR2";
+  const style = { ...plainStyle("en", 30), program: "zk-elect --lang en" };
+  const text = blocksToText([{ kind: "line", text: `Run ${command} first.`, commands: [command] }], style);
+  expect(text).toBe("Run\nzk-elect --lang en diagnose DIR1 DIR2\nfirst.\n");
+});
+
+test.each(["en", "zh-CN"])("the command for a KRaft configuration keeps --lang %s", async (language) => {
+  const stdin = "process.roles=controller\ncontroller.quorum.voters=1@a:9093,2@b:9093,3@c:9093\n";
+  const { err } = await run(["simulate", "-", "--lang", language], { stdin });
+  expect(err).toContain(`zk-elect --lang ${language} simulate --servers 1,2,3 --protocol raft`);
 });
 
 test("a language from the environment needs no option", async () => {
