@@ -79,6 +79,14 @@ describe("a declared ending", () => {
     expect(await stateOf(kind, files)).toBe(state);
   });
 
+  test("lowers the rejections in two excerpts to a warning only if both go on without them", async () => {
+    const rejections = linesOf("not-serving").slice(1);
+    const goesOn: LogEntry[] = [...rejections, [110, "no news"]];
+    const third = looks(0, 3);
+    expect(await stateOf("not-serving", logsOf({ 1: goesOn, 2: goesOn, 3: third }))).toBe("warning");
+    expect(await stateOf("not-serving", logsOf({ 1: goesOn, 2: rejections, 3: third }))).toBe("error");
+  });
+
   test("ends damage to the data of two servers only if both start without data", async () => {
     const damage: LogEntry = [1, "Got zxid 0x100000007 expected 0x100000005"];
     const emptied = (sid: number) => [damage, ...restartsAt(100, sid)];
@@ -145,6 +153,7 @@ describe("a declared ending", () => {
 
   const unlisted = aborts(10, "java.lang.RuntimeException: My id 7 not in the peer list");
   const fips = (seconds: number, sid = 7) => logOf(sid, ...delayed(seconds, linesOf("fips-digest")));
+  const inContainer = (name: string, log: string) => log.replace(/^(?=.)/gm, `${name} | `);
   const correctedAfter = (problem = "") =>
     logOf(7, starts(9, 7)) + problem + logOf(7, ...unlisted) + logOf(1, ...joins(100));
   test.each<[string, string, Files]>([
@@ -152,6 +161,11 @@ describe("a declared ending", () => {
     ["in the last moment under the wrong id", "past note", { "a.log": correctedAfter(fips(10)) }],
     ["that went on in another log", "error", { "a.log": correctedAfter(fips(9)), "b.log": fips(50) }],
     ["in another log", "error", { "a.log": correctedAfter(), "b.log": fips(9.5) }],
+    [
+      "of an earlier container",
+      "error",
+      { "a.log": inContainer("zoo7", fips(1)) + inContainer("zoo1", correctedAfter()) },
+    ],
     ["of another id", "error", { "a.log": correctedAfter(fips(10, 8)) }],
   ])("a corrected id leaves a problem %s as: %s", async (_, state, files) => {
     expect(await stateOf("fips-digest", files)).toBe(state);

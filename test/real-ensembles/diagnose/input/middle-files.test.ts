@@ -154,6 +154,19 @@ test("a short middle file keeps its expired sessions at their lines, and drops o
   expect(tails[0]?.text.length).toBeLessThan(1500);
 });
 
+test("a long middle file is not taken for a whole one, whose lines count from 1", async () => {
+  const expiry = lineOf(13, "Expiring session 0x100013, timeout of 4000ms exceeded");
+  const files = rotate((text, day) => (day === 13 ? text + expiry : text));
+  const kept = await readDays(files, [13]);
+  expect(kept.map(({ tail }) => readExpiredSessions("-", tail))).toEqual([[]]);
+});
+
+test("a middle file that ends in other text keeps a line of its server", async () => {
+  const files = rotate((text, day) => (day === 13 ? laterLines + "plain words\n".repeat(100) : text));
+  const [kept] = await readDays(files, [13]);
+  expect(kept?.tail.text).toContain(lineOf(13, "no news"));
+});
+
 test("a middle file keeps the exception below a warning near its end", async () => {
   const warning = `${lineOf(13, "The moon is full", "WARN ")}java.io.IOException: too bright\n`;
   const [kept] = await readDays(

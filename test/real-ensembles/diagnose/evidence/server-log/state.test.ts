@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { diagnoseFiles } from "../../support/test-rule.ts";
 import {
   aborts,
   binding,
@@ -185,9 +186,23 @@ test.each<Case<number>>([
   ["an election after a start", [start, looks], 1],
   ["an election without a start", looks, 0],
   ["only a start", start, 0],
-])("logs that overlap briefly are of two servers only if both voted: %s", async (_, lines, count) => {
+])("logs that overlap briefly are of two servers only if both started and voted: %s", async (_, lines, count) => {
   const other = { "other/zk2.log": logText(2, start, looks, 5.5, timeout(6400)) };
   expect(await findWith(other, "duplicate-sid", 5, lines, 9, looks)).toHaveLength(count);
+});
+
+test("half a second of an election, without a start, does not prove a second server with that id", async () => {
+  const other = { "other/zk2.log": logText(2, start, looks, 5.2, timeout(6400), 30, timeout(25600)) };
+  const excerpt = [looks, 5.5, timeout(400)];
+  expect(await findWith(other, "duplicate-sid", 5, excerpt)).toEqual([]);
+  expect(await findWith(other, "duplicate-sid", 5, start, excerpt)).toHaveLength(1);
+});
+
+test("an election keeps its duration if another server's lines fill the end of a shared file", async () => {
+  const own = logText(2, looks, 30, cannotOpen(1), cannotOpen(3));
+  const others = logText(1, 30, "LOOKING", Array(50).fill("word ".repeat(200)));
+  const { findings } = await diagnoseFiles({ "all.log": own + others });
+  expect(findings).toMatchObject([{ kind: "no-quorum", sids: [2], ms: 30_000 }]);
 });
 
 const leaderLog = (seconds: number) => ({
@@ -234,6 +249,16 @@ test.each([
   ]);
   const findings = await findWith(config, "wildcard-address", elections);
   expect(findings.map(({ first }) => first?.at?.slice(11, 16)).sort()).toEqual(reported.map((index) => `10:${index}0`));
+});
+
+test("a peer's silence is no error once it has voted in a later, longer election", async () => {
+  const silent = (from: number, to: number) => [from, looks, Array(3).fill(smallerId(3)), to, vote(1), "FOLLOWING"];
+  const earlier = [silent(0, 30), silent(600, 620)];
+  const heard = [1200, looks, repeat(vote(3), 1201, 1220, 1239), 1240, vote(1), "FOLLOWING"];
+  const errorsAfter = async (...lines: Line[]) =>
+    (await findWith(config, "wildcard-address", lines)).filter(({ severity }) => severity === "error");
+  expect(await errorsAfter(earlier)).not.toEqual([]);
+  expect(await errorsAfter(earlier, heard)).toEqual([]);
 });
 
 test("a vote that arrives after an election does not make it a slow one", async () => {
@@ -306,6 +331,7 @@ test.each<Case<number>>([
   ["61 lines", Array(59).fill("other"), 0],
   ["too much text to count the lines", Array(40).fill("word ".repeat(200)), 0],
   ["a start", start, 0],
+  ["LOOKING without New election", ["LOOKING", 5, "FOLLOWING"], 1],
 ])("a single error is reported only in a short excerpt: %s", async (_, lines, count) => {
   expect(await findAll("cannot-follow", lines, leaves(refused))).toHaveLength(count);
 });
