@@ -21,7 +21,7 @@ const inTerm = terms
 
 const timeUnit = String.raw`(?:ms|s|min|h)\b|毫?秒|分(?![区區])|小[时時]`;
 
-/** What precedes each space of "zk-elect --lang zh-CN diagnose". */
+/** Matches the text before each space of "zk-elect --lang zh-CN diagnose". */
 const commandStart = String.raw`zk-elect(?= --lang)|zk-elect --lang(?: [\w-]{2,5})?`;
 
 // Matches where a line may break: at a space, or after Chinese punctuation. Phrases such as "zxid 7 < 8", "(4, 8)", "3
