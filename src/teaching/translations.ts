@@ -1,4 +1,8 @@
 import { createMessageLookup } from "../core/messages/languages.ts";
+import * as exercisesEn from "./learn/exercises/exercises.en.ts";
+import * as exercisesZh from "./learn/exercises/exercises.zh-CN.ts";
+import * as verdictsEn from "./learn/exercises/verdicts.en.ts";
+import * as verdictsZh from "./learn/exercises/verdicts.zh-CN.ts";
 import * as lessonsEn from "./learn/lessons.en.ts";
 import * as lessonsZh from "./learn/lessons.zh-CN.ts";
 import * as screensEn from "./learn/screens.en.ts";
@@ -18,6 +22,8 @@ import * as rulesZh from "./rules-and-glossary/rules.zh-CN.ts";
 
 export const lessonMessagesOf = createMessageLookup({ en: lessonsEn, "zh-CN": lessonsZh });
 export const screenMessagesOf = createMessageLookup({ en: screensEn, "zh-CN": screensZh });
+export const exerciseMessagesOf = createMessageLookup({ en: exercisesEn, "zh-CN": exercisesZh });
+export const verdictMessagesOf = createMessageLookup({ en: verdictsEn, "zh-CN": verdictsZh });
 export const faqMessagesOf = createMessageLookup({ en: faqEn, "zh-CN": faqZh });
 export const quorumAnswerMessagesOf = createMessageLookup({ en: sizesEn, "zh-CN": sizesZh });
 export const quizMessagesOf = createMessageLookup({ en: quizEn, "zh-CN": quizZh });

@@ -5,7 +5,9 @@ import type { Cluster } from "../../core/scenario/model/cluster.ts";
 import { sourceTourMessagesOf } from "../../core/views/source-tour/render.ts";
 import { branchSteps } from "../../core/views/source-tour/stops.ts";
 import type { TextFigure } from "../html-export/page-data.ts";
-import { screenMessagesOf } from "../translations.ts";
+import { exerciseMessagesOf, screenMessagesOf } from "../translations.ts";
+import type { ExerciseText } from "./exercises/exercises.en.ts";
+import { type Exercise, getExercise, hasExercise } from "./exercises/exercises.ts";
 import { getLesson, type LessonId } from "./lessons.ts";
 import { type CommandScenario, getScreenPlan, type LessonScenario, type ScreenId, type ScreenRun } from "./screens.ts";
 
@@ -23,23 +25,29 @@ export type ScreenFigure =
   | { readonly kind: "run"; readonly scenario: LessonScenario; readonly table: TableBlock }
   | TextFigure;
 
+export type LessonExercise = Exercise & ExerciseText;
+
 export interface LessonScreen {
   readonly title: string;
   /** Commands are in backticks. */
   readonly paragraphs: readonly string[];
   readonly figure: ScreenFigure;
+  /** It follows on a screen of its own. */
+  readonly exercise: LessonExercise | undefined;
   readonly experiment: { readonly question: string; readonly scenario: CommandScenario } | undefined;
 }
 
 export async function buildScreens(lesson: LessonId, style: Style, runner: LessonRunner): Promise<LessonScreen[]> {
+  const { language } = style.messages;
   const screens: LessonScreen[] = [];
   for (const id of getLesson(lesson).screens) {
-    const { title, paragraphs, tryIt } = screenMessagesOf(style.messages.language)[id];
+    const { title, paragraphs, tryIt } = screenMessagesOf(language)[id];
     const { experiment } = getScreenPlan(id);
     screens.push({
       title,
       paragraphs,
       figure: await buildFigure(id, style, runner),
+      exercise: hasExercise(id) ? { ...getExercise(id), ...exerciseMessagesOf(language)[id] } : undefined,
       experiment: tryIt && experiment ? { question: tryIt, scenario: experiment } : undefined,
     });
   }

@@ -1,6 +1,7 @@
 /** What each screen of the course shows. Its text is in `screens.<language>.ts`. */
 import type { JavaBranch } from "../../core/explain/java-branches.ts";
-import type { ScenarioFlags, StepFlag } from "../../core/scenario/flags/parse-flags.ts";
+import type { ScenarioFlags } from "../../core/scenario/flags/parse-flags.ts";
+import { fail, partition, restart, start, write } from "./steps.ts";
 
 /** The name of a built-in scenario, or the flags of `simulate`. */
 export type CommandScenario = string | ScenarioFlags;
@@ -25,12 +26,6 @@ interface ScreenPlan {
   /** The run that answers the screen's "Try it". */
   readonly experiment?: CommandScenario;
 }
-
-const start = (sids: string): StepFlag => ({ flag: "start", text: sids });
-const fail = (sids: string): StepFlag => ({ flag: "fail", text: sids });
-const restart = (sids: string): StepFlag => ({ flag: "restart", text: sids });
-const partition = (sides: string): StepFlag => ({ flag: "partition", text: sides });
-const write = (count: number): StepFlag => ({ flag: "write", text: String(count) });
 
 const threeServers = { servers: "3", leader: "3" };
 const fiveServers = { servers: "5", leader: "5" };

@@ -1,0 +1,107 @@
+/** The terminal and the page share this judge, so it must run in a browser. */
+import { conclusionOf } from "../../../core/explain/conclusion.ts";
+import type { Loss } from "../../../core/explain/explanation.ts";
+import { isQuorum } from "../../../core/trace/cluster/quorum.ts";
+import { parseStep, serversOf } from "../../../core/trace/parse-step.ts";
+import type { Step, ZooKeeperView } from "../../../core/trace/trace-view.ts";
+import { shortZxid } from "../../../core/zxid.ts";
+import { type AllowedStep, countSetupSteps, type Exercise } from "./exercises.ts";
+
+/** A rule of the exercise that a step breaks. */
+export type Refusal =
+  | { readonly kind: "not-allowed"; readonly allowed: readonly AllowedStep[] }
+  | { readonly kind: "spared"; readonly sid: number }
+  | { readonly kind: "not-two-sides" | "write-without-leader" }
+  | { readonly kind: "too-many-steps"; readonly limit: number };
+
+interface Rivals {
+  readonly leader: number;
+  readonly wanted: number;
+}
+
+/** Why the goal is not reached. */
+export type Miss =
+  | { readonly kind: "still-serving" | "no-election"; readonly leader: number }
+  | { readonly kind: "too-few-voters"; readonly running: number; readonly voters: number }
+  | { readonly kind: "no-majority-side" }
+  | { readonly kind: "running"; readonly running: number; readonly wanted: number }
+  | (Rivals & { readonly kind: "absent" | "cut-off" | "sid" })
+  | (Rivals & { readonly kind: "epoch" | "zxid"; readonly higher: string; readonly lower: string });
+
+/** An exercise is `open` while steps are left. */
+export type Verdict = { readonly stepsUsed: number; readonly leader: number | null } & (
+  | { readonly state: "open" | "solved" }
+  | { readonly state: "missed"; readonly miss: Miss }
+  | { readonly state: "refused"; readonly refusal: Refusal }
+);
+
+/** `view` is the trace of the setup and the learner's steps. A step that names several servers counts once for each. */
+export function judge(exercise: Exercise, view: ZooKeeperView): Verdict {
+  const steps = view.steps.slice(countSetupSteps(exercise));
+  const stepsUsed = steps.reduce((sum, { step }) => sum + (serversOf(parseStep(step.action))?.length ?? 1), 0);
+  const progress = { stepsUsed, leader: view.trace.result?.leader ?? null };
+  const limit = exercise.solution.length;
+
+  for (const step of steps) {
+    const refusal = findRefusal(exercise, step, view);
+    if (refusal) return { ...progress, state: "refused", refusal };
+  }
+  if (stepsUsed > limit) return { ...progress, state: "refused", refusal: { kind: "too-many-steps", limit } };
+
+  const miss = findMiss(exercise, view);
+  if (!miss) return { ...progress, state: "solved" };
+  return stepsUsed < limit ? { ...progress, state: "open" } : { ...progress, state: "missed", miss };
+}
+
+/** `kind` is the kind of a step, or the name of a step flag. */
+export function isAllowed({ allowed }: Exercise, kind: string): boolean {
+  const sameKinds: Readonly<Record<string, AllowedStep>> = { restart: "start", stop: "fail" };
+  return allowed.some((allowedKind) => allowedKind === (sameKinds[kind] ?? kind));
+}
+
+function findRefusal(exercise: Exercise, { step, from, to }: Step, view: ZooKeeperView): Refusal | undefined {
+  const { allowed, spared } = exercise;
+  const { kind, fail, write, partition } = parseStep(step.action);
+  if (!isAllowed(exercise, kind) || write?.reach) return { kind: "not-allowed", allowed };
+  if (spared !== undefined && fail?.includes(spared)) return { kind: "spared", sid: spared };
+  if (write && view.leadersAt(from).length === 0) return { kind: "write-without-leader" };
+  if (partition && countSides(view, to) !== 2) return { kind: "not-two-sides" };
+  return undefined;
+}
+
+function listRunning(view: ZooKeeperView, moment: number): number[] {
+  return [...view.servers.at(moment)].filter(([, { presence }]) => presence === "up").map(([sid]) => sid);
+}
+
+/** A side on which no server runs does not count, so a split need not name the servers that are down. */
+function countSides(view: ZooKeeperView, moment: number): number {
+  return new Set(listRunning(view, moment).map((sid) => view.servers.of(sid, moment)?.reaches?.join())).size;
+}
+
+function findMiss({ goal }: Exercise, view: ZooKeeperView): Miss | undefined {
+  const { answer, others } = conclusionOf(view);
+  if (answer.kind !== "none" && answer.leader !== goal.leader) {
+    const loss = others.find(({ sid }) => sid === goal.leader);
+    if (!loss) return { kind: "still-serving", leader: answer.leader };
+    return answer.kind === "in-office" ? { kind: "no-election", leader: answer.leader } : toMiss(loss, answer.leader);
+  }
+  if (answer.kind === "none" && goal.leader !== null) {
+    if (isQuorum(answer.support)) return { kind: "no-majority-side" };
+    return { kind: "too-few-voters", running: answer.support.have, voters: answer.support.of };
+  }
+  const running = listRunning(view, view.trace.events.length).length;
+  const wanted = goal.running ?? running;
+  return running === wanted ? undefined : { kind: "running", running, wanted };
+}
+
+function toMiss({ sid, criterion, own, winner }: Loss, leader: number): Miss {
+  const rivals = { leader, wanted: sid };
+  if (criterion === "peerEpoch" && own && winner) {
+    return { ...rivals, kind: "epoch", higher: String(winner.peerEpoch), lower: String(own.peerEpoch) };
+  }
+  if (criterion === "zxid" && own && winner) {
+    return { ...rivals, kind: "zxid", higher: shortZxid(winner.zxid), lower: shortZxid(own.zxid) };
+  }
+  if (criterion === "sid" || criterion === "cut-off") return { ...rivals, kind: criterion };
+  return { ...rivals, kind: "absent" };
+}

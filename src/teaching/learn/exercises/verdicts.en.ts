@@ -1,0 +1,70 @@
+import { joinList } from "../../../core/messages/format-server-lists.ts";
+import { plural } from "../../../core/messages/grammar.en.ts";
+import type { AllowedStep } from "./exercises.ts";
+import type { Miss, Refusal, Verdict } from "./judge.ts";
+
+const actions: Readonly<Record<AllowedStep, string>> = {
+  fail: "crash a server",
+  start: "start a server",
+  write: "make a write",
+  partition: "split the network",
+};
+
+function describeVerdict(verdict: Verdict): string {
+  const standing = verdict.leader === null ? "There is no leader." : `S${verdict.leader} leads.`;
+  switch (verdict.state) {
+    case "open":
+      return standing;
+    case "solved":
+      return `Solved! ${standing}`;
+    case "missed":
+      return `Not solved. ${describeMiss(verdict.miss)}`;
+    case "refused":
+      return describeRefusal(verdict.refusal);
+  }
+}
+
+function describeMiss(miss: Miss): string {
+  switch (miss.kind) {
+    case "still-serving":
+      return `S${miss.leader} leads a majority, so the service goes on.`;
+    case "too-few-voters":
+      return `There is no leader, because too few voters are running (${miss.running} of ${miss.voters}).`;
+    case "no-majority-side":
+      return "There is no leader, because no side of the network has a majority.";
+    case "running":
+      return `The task needs ${plural(miss.wanted, "running server")}, not ${miss.running}.`;
+    case "absent":
+      return `S${miss.leader} leads, and S${miss.wanted} was not running in time for the election.`;
+    case "cut-off":
+      return `S${miss.leader} leads, because S${miss.wanted} is cut off from the majority.`;
+    case "no-election":
+      return `S${miss.leader} never lost its majority, so no new leader was elected.`;
+    case "sid":
+      return `S${miss.leader} beat S${miss.wanted}: they had the same data, so the higher sid won.`;
+    case "epoch":
+    case "zxid":
+      return `S${miss.leader} beat S${miss.wanted}, because it had the higher ${miss.kind} (${miss.higher} > ${miss.lower}).`;
+  }
+}
+
+function describeRefusal(refusal: Refusal): string {
+  switch (refusal.kind) {
+    case "not-allowed": {
+      const allowed = refusal.allowed.map((kind) => actions[kind]);
+      return `Here you can only ${joinList(allowed, " or ")}.`;
+    }
+    case "spared":
+      return `In this exercise, S${refusal.sid} must keep running.`;
+    case "not-two-sides":
+      return "Split the running servers into exactly two sides.";
+    case "write-without-leader":
+      return "A write needs a leader, and there is none.";
+    case "too-many-steps":
+      return `You have only ${plural(refusal.limit, "step")}. Each server that fails or starts counts as one.`;
+  }
+}
+
+export const messages = { describeVerdict, describeRefusal };
+
+export type VerdictMessages = typeof messages;

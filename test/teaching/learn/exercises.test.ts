@@ -1,0 +1,101 @@
+import { describe, expect, test } from "vitest";
+import { InputError } from "../../../src/core/errors/input-error.ts";
+import type { StepFlag } from "../../../src/core/scenario/flags/parse-flags.ts";
+import { viewOf } from "../../../src/core/trace/trace-view.ts";
+import { toDescription } from "../../../src/teaching/learn/build-lesson.ts";
+import { type ExerciseId, getExercise, scenarioAfter } from "../../../src/teaching/learn/exercises/exercises.ts";
+import { judge, type Verdict } from "../../../src/teaching/learn/exercises/judge.ts";
+import { simulateScenario } from "../../../src/teaching/quiz/generate.ts";
+import { verdictMessagesOf } from "../../../src/teaching/translations.ts";
+
+function attempt(id: ExerciseId, steps: readonly StepFlag[]): Verdict {
+  const exercise = getExercise(id);
+  return judge(exercise, viewOf(simulateScenario(toDescription(scenarioAfter(exercise, steps)))));
+}
+
+function toSteps(written: string): StepFlag[] {
+  return written.split("; ").map((step) => {
+    const [flag, text] = step.split(" ");
+    return { flag, text } as StepFlag;
+  });
+}
+
+const say = (id: ExerciseId, written: string) => verdictMessagesOf("en").describeVerdict(attempt(id, toSteps(written)));
+
+function listAllowedSteps(id: ExerciseId): StepFlag[] {
+  const { setup, allowed } = getExercise(id);
+  const sids = Array.from({ length: Number(setup.servers) }, (_, index) => index + 1);
+  const side = (bits: number) => sids.filter((sid) => bits & (1 << (sid - 1)));
+  const splits = Array.from({ length: 2 ** (sids.length - 1) - 1 }, (_, index) => index + 1);
+  const values = {
+    fail: sids,
+    start: sids,
+    write: [1],
+    partition: splits.map((bits) => `${side(bits)}/${side(~bits)}`),
+  };
+  return allowed.flatMap((flag) => values[flag].map((value) => ({ flag, text: String(value) })));
+}
+
+/** Every sequence of at most `length` possible steps. */
+function* explore(id: ExerciseId, length: number, steps: readonly StepFlag[] = []): Generator<[string, Verdict]> {
+  let verdict: Verdict;
+  try {
+    verdict = attempt(id, steps);
+  } catch (error) {
+    if (error instanceof InputError) return;
+    throw error;
+  }
+  if (verdict.state === "refused") return;
+  yield [steps.map(({ flag, text }) => `${flag} ${text}`).join("; "), verdict];
+  if (steps.length === length) return;
+  for (const step of listAllowedSteps(id)) yield* explore(id, length, [...steps, step]);
+}
+
+const obviousAttempts: Record<ExerciseId, [steps: string, verdict: string]> = {
+  noMajority: ["fail 1; fail 2", "S5 leads."],
+  newerData: ["start 1; start 5", "S5 beat S2: they had the same data, so the higher sid won."],
+  whenElections: ["fail 3; start 3; fail 2", "S1 never lost its majority"],
+  startOrder: ["start 2; start 3; start 4; start 5", "S3 leads, and S4 was not running in time"],
+  observers: ["fail 1; fail 2; fail 4", "too few voters are running (1 of 3)"],
+  epochFirst: ["fail 2; fail 3; start 3", "S3 beat S1: they had the same data"],
+  tooLate: ["start 1; start 3; start 2; start 5", "S3 beat S4, because it had the higher zxid (9 > 8)."],
+  followerReturns: ["fail 1; start 3", "S2 beat S3, because it had the higher zxid (1:9 > 1:8)."],
+  confirmedSurvives: ["write 1; start 2; fail 3", "S2 beat S1: they had the same data"],
+  splitBrain: ["partition 1,2,3,4/5", "S4 beat S3: they had the same data"],
+  consistencyFirst: ["fail 5; partition 1,2,3/4,5", "S3 leads a majority, so the service goes on."],
+};
+
+describe.each(Object.keys(obviousAttempts) as ExerciseId[])("the exercise after %s", (id) => {
+  const { solution, goal } = getExercise(id);
+
+  test("is solved by its solution", () => {
+    expect(attempt(id, solution)).toEqual({ state: "solved", stepsUsed: solution.length, leader: goal.leader });
+  });
+
+  test("is not solved by the obvious attempt, and says why", () => {
+    const [steps, verdict] = obviousAttempts[id];
+    expect(say(id, steps)).toContain(verdict);
+    expect(say(id, steps)).not.toContain("Solved");
+  });
+
+  test("has no shorter solution", () => {
+    const states = [...explore(id, solution.length - 1)].map(([, { state }]) => state);
+    expect(new Set(states)).toEqual(new Set(["open"]));
+  });
+});
+
+test.each<[ExerciseId, string, string]>([
+  ["noMajority", "fail 2,3,4", "Solved!"],
+  ["noMajority", "fail 1,2,3,4", "You have only 3 steps."],
+  ["noMajority", "fail 5", "S5 must keep running."],
+  ["noMajority", "partition 5", "Here you can only crash a server."],
+  ["epochFirst", "stop 3; stop 2; restart 3", "Solved!"],
+  ["whenElections", "fail 2; start 2; fail 3", "S1 never lost its majority"],
+  ["confirmedSurvives", "fail 3; write 1", "A write needs a leader"],
+  ["splitBrain", "partition 4,5", "Solved!"],
+  ["splitBrain", "partition 3,5", "S3 is cut off from the majority."],
+  ["consistencyFirst", "partition 1,2/3,4/5", "exactly two sides"],
+  ["consistencyFirst", "fail 1; partition 2,3/4,5", "Solved!"],
+])("after %s, the steps %s get: %s", (id, steps, verdict) => {
+  expect(say(id, steps)).toContain(verdict);
+});
