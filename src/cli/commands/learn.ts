@@ -27,36 +27,57 @@ interface Options extends TextOptions<(typeof formats)[number]> {
   save: boolean;
 }
 
-export const learnCommand: CommandDefinition<number | undefined, Options> = {
+const lessonNumbers = lessonIds.map((_, index) => index + 1);
+
+/** The number of a lesson, the whole course, or undefined for the list of lessons. */
+type Choice = number | "all" | undefined;
+
+export const learnCommand: CommandDefinition<readonly string[], Options> = {
   define: () => {
-    const lesson = new Argument("[n]").choices(lessonIds.map((_, at) => String(at + 1))).argParser(parseLessonNumber);
+    const lesson = new Argument("[lesson...]");
+    // For the help and for completion. `choices()` would refuse a topic.
+    lesson.argChoices = lessonNumbers.map(String);
     return addTextOptions(new Command("learn").addArgument(lesson).option("--no-save"), formats);
   },
   run,
 };
 
-function parseLessonNumber(text: string): number {
-  const number = /^\d{1,3}$/.test(text) ? Number(text) : 0;
-  if (number >= 1 && number <= lessonIds.length) return number;
-  const expected = ["integer", 1, lessonIds.length] as const;
-  throw new InputError([{ path: "learn", fault: ["expected", expected, ["written", quote(text)]] }]);
-}
-
-async function run(number: number | undefined, options: Options, context: CommandContext): Promise<number> {
+async function run(words: readonly string[], options: Options, context: CommandContext): Promise<number> {
   const { io } = context;
+  const choice = words.length > 0 ? await parseChoice(words.join(" "), context.language) : undefined;
   const isInteractive =
     io.stdout.isTTY && !io.stdinIsPiped && options.format === "text" && options.output === undefined;
-  if (isInteractive) await teach(number, options, context);
+  if (isInteractive && choice !== "all") await teach(choice, options, context);
   else {
-    const text = await formatLessons(number, options, context);
+    const text = await formatLessons(choice, options, context);
     await writeOutput(io, options, (output) => output.write(text));
   }
   return exitCode.done;
 }
 
-async function formatLessons(number: number | undefined, options: Options, context: CommandContext): Promise<string> {
-  if (options.format === "html") return createPlayground(context.language, number ?? 1);
-  return number === undefined ? formatOverview(options, context) : formatSheet(number, options, context);
+async function parseChoice(text: string, language: Language): Promise<Choice> {
+  if (/^(?:all|全部)$/i.test(text)) return "all";
+  const number = await findLesson(text, language);
+  if (number !== undefined) return number;
+  throw new InputError([{ path: "learn", fault: ["unknownLesson", quote(text), lessonIds.length] }]);
+}
+
+/** `text` is a lesson's number, its id or a topic. */
+async function findLesson(text: string, language: Language): Promise<number | undefined> {
+  const [, digits] = /^(?:lesson|第)?\s*(\d+)\s*[课課]?$/i.exec(text) ?? [];
+  const named = lessonNumbers.find((number) => number === Number(digits) || lessonIds[number - 1] === text);
+  if (named !== undefined || digits !== undefined) return named;
+  const { lookUpLesson } = await import("../../teaching/rules-and-glossary/faq/look-up.ts");
+  return lookUpLesson(text, language);
+}
+
+async function formatLessons(choice: Choice, options: Options, context: CommandContext): Promise<string> {
+  const isOneLesson = typeof choice === "number";
+  if (options.format === "html") return createPlayground(context.language, isOneLesson ? choice : 1);
+  if (isOneLesson) return formatSheet(choice, options, context, endBlocks);
+  if (choice === undefined || options.format === "json") return formatOverview(options, context);
+  const sheets = await Promise.all(lessonNumbers.map((number) => formatSheet(number, options, context, detailBlocks)));
+  return sheets.join("\n");
 }
 
 function formatOverview(options: Options, context: CommandContext): string {
@@ -74,7 +95,12 @@ function formatOverview(options: Options, context: CommandContext): string {
 }
 
 /** Formats a lesson for reading, with the answers at the end. */
-async function formatSheet(number: number, options: Options, context: CommandContext): Promise<string> {
+async function formatSheet(
+  number: number,
+  options: Options,
+  context: CommandContext,
+  ending: typeof endBlocks,
+): Promise<string> {
   const style = resolveStyle(options, context);
   const { language } = style.messages;
   const { format } = options;
@@ -94,19 +120,24 @@ async function formatSheet(number: number, options: Options, context: CommandCon
     print([{ kind: "title", text: heading(number, lessonIds.length, found.title) }]),
     ...screens.map((screen, index) => formatScreen(sectionTitle(number, index + 1, screen.title), screen, output)),
     print(formatter.sheet(found.questions, undefined)),
-    print(endBlocks(found, language, output.program)),
+    print(ending(found, language, output.program)),
   ].join("\n");
 }
 
-function endBlocks({ number, id }: Lesson, language: Language, program: string): Block[] {
+function endBlocks(lesson: Lesson, language: Language, program: string): Block[] {
+  const { number } = lesson;
   const messages = lessonMessagesOf(language);
   const isLast = number === lessonIds.length;
-  const more = `${program} ${getLesson(id).more}`;
   const next = isLast ? `${program} quiz --random` : `${program} learn ${number + 1}`;
   return [
-    { kind: "line", text: messages.more(more), commands: [more], tone: "quiet" },
+    ...detailBlocks(lesson, language, program),
     { kind: "line", text: isLast ? messages.end(next) : messages.next(next), commands: [next], tone: "quiet" },
   ];
+}
+
+function detailBlocks({ id }: Lesson, language: Language, program: string): Block[] {
+  const more = `${program} ${getLesson(id).more}`;
+  return [{ kind: "line", text: lessonMessagesOf(language).more(more), commands: [more], tone: "quiet" }];
 }
 
 async function teach(first: number | undefined, options: Options, context: CommandContext): Promise<void> {

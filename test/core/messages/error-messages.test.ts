@@ -88,6 +88,7 @@ const problems: Samples<ErrorCode> = {
   unknownOf: ["unknownOf", "step", word, ["fail", "start"]],
   unknownField: ["unknownField", word, "{ sid: 1 }", "{ steps: [] }"],
   unknownOption: ["unknownOption", '"--x"', "simulate"],
+  unknownLesson: ["unknownLesson", word, 16],
   unknownTerm: ["unknownTerm", word, ["quorum"]],
   unknownNear: ["unknownNear", "step", word, ["fail"]],
   electsBy: ["electsBy", '"kraft"', "raft"],

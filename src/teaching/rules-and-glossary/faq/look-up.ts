@@ -4,7 +4,14 @@ import { quote } from "../../../core/errors/quote-value.ts";
 import { type Language, languages } from "../../../core/messages/languages.ts";
 import type { Block } from "../../../core/render/document.ts";
 import { sourceTourNames } from "../../../core/views/source-tour/stops.ts";
-import { faqMessagesOf, glossaryMessagesOf, rulesMessagesOf } from "../../translations.ts";
+import { lessonIds } from "../../learn/lessons.ts";
+import {
+  faqMessagesOf,
+  glossaryMessagesOf,
+  lessonMessagesOf,
+  rulesMessagesOf,
+  screenMessagesOf,
+} from "../../translations.ts";
 import { extractCandidateNames, normalizeTermName } from "../glossary.ts";
 import { listTermNames } from "../glossary-entries.ts";
 import { listRuleNames } from "../overview.ts";
@@ -12,6 +19,7 @@ import {
   buildGlossaryPage,
   buildPageForEntry,
   buildPageForNames,
+  buildPageForTerms,
   type FaqPage,
   listAllEntries,
   markAsBestMatch,
@@ -30,6 +38,7 @@ import { messages as en } from "./messages.en.ts";
 import { answerSystemQuestion, findOtherSystems, isAboutUncoveredSystem } from "./other-systems.ts";
 import { type FaqEntry, faqAnswers } from "./patterns.ts";
 import { parseQuorumQuestion } from "./quorum-sizes.ts";
+import { findLessonByTitle, type LessonMatch, searchLessons } from "./search-lessons.ts";
 import { buildDictionary, type Dictionary, type Token, tokenize } from "./tokenize.ts";
 import { buildZxidPage, findEpochStartIn, parseZxidTerm } from "./zxid-page.ts";
 
@@ -57,9 +66,7 @@ export function lookUpPage(phrase: string, language: Language): FaqPage {
   const { called, found } = listAllNames(language);
   const question = phrase.replace(listNumber, "");
   const systems = findOtherSystems(question);
-  const dictionary = dictionaries.get(language) ?? buildDictionary([...called, ...listQuestionWords()], found);
-  dictionaries.set(language, dictionary);
-  const words = tokenize(question, dictionary);
+  const words = splitIntoWords(question, language);
   if (systems.length > 0) {
     const about = answerSystemQuestion(systems, question, [...called, ...found], [...called, ...listQuestionWords()]);
     const page = about && buildPageForEntry(about, language);
@@ -74,10 +81,39 @@ export function lookUpPage(phrase: string, language: Language): FaqPage {
   const epochStart = findEpochStartIn(phrase);
   // The general definition of a zxid does not say what 1:0 is.
   if (epochStart && (!page || page.data.terms[0]?.id === "zxid")) return buildZxidPage(epochStart, language);
+  if (page && !page.data.nearest) return page;
+  const lesson = isAboutUncoveredSystem(question) ? undefined : searchLessons(words);
+  if (lesson) return appendLesson(page ?? buildPageForTerms([], language), lesson, language);
   if (page) return page;
   const known = [...new Set([...called, ...found].map(([name]) => name))];
   const suggestions = [...new Set(findNearestTerms(phrase, words, known, language))].slice(0, maxSuggestions);
   throw new InputError([{ fault: ["unknownTerm", quote(phrase), suggestions] }]);
+}
+
+/** The number of the lesson about a topic or a question. */
+export function lookUpLesson(phrase: string, language: Language): number | undefined {
+  return findLessonByTitle(phrase) ?? searchLessons(splitIntoWords(phrase, language))?.lesson;
+}
+
+function splitIntoWords(question: string, language: Language): Token[] {
+  const { called, found } = listAllNames(language);
+  const dictionary = dictionaries.get(language) ?? buildDictionary([...called, ...listQuestionWords()], found);
+  dictionaries.set(language, dictionary);
+  return tokenize(question, dictionary);
+}
+
+function appendLesson({ blocks, data }: FaqPage, { lesson, screen }: LessonMatch, language: Language): FaqPage {
+  const { title } = screenMessagesOf(language)[screen];
+  const heading = lessonMessagesOf(language).heading(lesson, lessonIds.length, title);
+  const command = `zk-elect learn ${lesson}`;
+  return {
+    blocks: [
+      ...blocks,
+      { kind: "heading", text: rulesMessagesOf(language).inCourse },
+      { kind: "entry", text: heading, note: command },
+    ],
+    data: { ...data, nearest: true, related: [...(data.related ?? []), { heading, command }].slice(0, maxRelated) },
+  };
 }
 
 function findNearestPage(question: string, words: readonly Token[], language: Language): FaqPage | undefined {

@@ -74,6 +74,13 @@ function piecesOf(phrase: string): Piece[] {
   return [...phrase.toLowerCase().matchAll(pieces)].map(({ 0: text, index: at }) => ({ text, at }));
 }
 
+/** For a search in running text: the stems of English words, and all pairs of adjacent Chinese characters. */
+export function listKeywords(text: string): string[] {
+  const words = text.toLowerCase().match(/\b(?!(?:the|an|is|that)\b)[a-z]{2,}/g) ?? [];
+  const pairs = [...text.matchAll(/(?=(\p{Script=Han}{2}))/gu)].map(([, pair = ""]) => pair);
+  return [...words.map(stem), ...pairs];
+}
+
 /** `elects`, `elected` and `electing` match each other. */
 function stem(word: string): string {
   return word.replace(/(?<=^[a-z]{3,})(?:ing|ed|es|s|e)$/, "");

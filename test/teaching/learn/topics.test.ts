@@ -1,0 +1,70 @@
+import { expect, test } from "vitest";
+import { run, runAndGetErrors } from "../../cli/fake-io.ts";
+
+const jsonOf = async (...args: string[]) => JSON.parse((await run([...args, "--json"])).out);
+
+test.each([
+  ["observers", 4],
+  ["quorum", 1],
+  ["epochs", 5],
+  ["split brain", 10],
+  ["stale reads", 8],
+  ["Kafka", 12],
+  ["how to add a server", 16],
+  ["源码", 11],
+  ["观察者", 4],
+  ["什么是脑裂", 10],
+  ["腦裂", 10],
+  ["lesson 3", 3],
+  ["第3课", 3],
+])("learn %s opens lesson %i", async (topic, number) => {
+  expect(await jsonOf("learn", ...topic.split(" "))).toMatchObject({ number });
+});
+
+test.each(["en", "zh-CN"])("the id and the title of each lesson open that lesson: %s", async (lang) => {
+  for (const { id, title, number } of (await jsonOf("learn", "--lang", lang)).lessons) {
+    for (const topic of [id, title]) expect.soft((await jsonOf("learn", topic)).number, topic).toBe(number);
+  }
+});
+
+test.each([
+  "0",
+  "17",
+  "200",
+  "1.5",
+  "x",
+  "the",
+  "banana",
+  "leader banana",
+  "香蕉",
+])("learn %s is refused", async (topic) => {
+  expect(await runAndGetErrors(["learn", topic])).toEqual([
+    `learn: no lesson matches "${topic}"; expected a number from 1 to 16, a topic such as observers, or all`,
+  ]);
+});
+
+test.each(["text", "markdown"])("learn all writes every handout in order, as %s", async (format) => {
+  const { out } = await run(["learn", "all", "-f", format]);
+  const numbers = [...out.matchAll(/Lesson (\d+) of 16/g)].map(([, number]) => Number(number));
+  expect(numbers).toEqual(Array.from({ length: 16 }, (_, index) => index + 1));
+  const [handout] = (await run(["learn", "4", "-f", format])).out.split(/\n+Next: /);
+  expect(out).toContain(handout);
+  expect(out).not.toContain("Next: ");
+});
+
+test("learn all --json lists the lessons", async () => {
+  expect(await jsonOf("learn", "all")).toEqual(await jsonOf("learn"));
+});
+
+test("rules names the lesson that answers a question which it cannot", async () => {
+  const question = "Does a client see its own write when it reads right after?";
+  const { code, out } = await run(["rules", question]);
+  expect(code).toBe(0);
+  expect(out).toMatch(/Lesson 8 of 16: a read can return old data\s+zk-elect learn 8/);
+  expect(await jsonOf("rules", question)).toMatchObject({ nearest: true, related: [{ command: "zk-elect learn 8" }] });
+  expect((await run(["learn", "8"])).out).toMatch(/its\s+own\s+confirmed\s+writes/);
+});
+
+test("rules names no lesson next to an exact answer", async () => {
+  expect((await run(["rules", "what is an observer"])).out).not.toContain("zk-elect learn");
+});
