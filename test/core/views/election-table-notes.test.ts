@@ -6,7 +6,7 @@ import { symbolsFor } from "../../../src/core/render/style.ts";
 import { timelineOf } from "../../../src/core/timeline/timeline.ts";
 import type { Vote } from "../../../src/core/trace/format/events.ts";
 import { findRowsOfAllSteps } from "../../../src/core/views/election-table/build-rows.ts";
-import { describeNotes, describeSlideResult, renderFooter } from "../../../src/core/views/election-table/footer.ts";
+import { renderFooter } from "../../../src/core/views/election-table/footer.ts";
 import {
   describeHex,
   describeQuorum,
@@ -15,6 +15,7 @@ import {
   renderLegend,
 } from "../../../src/core/views/election-table/header.ts";
 import { renderVoteDiagram } from "../../../src/core/views/election-table/mermaid.ts";
+import { describeNotes, describeSlideResult, describeStepNotes } from "../../../src/core/views/election-table/notes.ts";
 import { findOlderVotes } from "../../../src/core/views/election-table/older-votes.ts";
 import { findPassedOverServer } from "../../../src/core/views/election-table/passed-over.ts";
 import { renderElectionTable } from "../../../src/core/views/election-table/render.ts";
@@ -44,6 +45,10 @@ const allDecide = "S3 elects 3 2,3; S1 elects 3 1,3; S2 elects 3 2,3; S3 serves"
 const elects = `${wait}; ${allVote}; ${allDecide}`;
 const takesOver = (from: number, sid: number, serves = `S${sid} serves`) =>
   `${wait}; S${from} LOOKING left; S${sid} starts left; S${sid} elects ${sid} 1,2,3; ${serves}`;
+
+function footerOf(view: ReturnType<typeof traceOf>, steps: readonly StepRows[]) {
+  return renderFooter({ kind: "run", whole: view, view }, steps, wording, new ZxidKey(view, wording));
+}
 
 test.each<Case<object>>([
   ["the first leader leads on", wait, led, { how: "stays" }],
@@ -264,7 +269,7 @@ test.each([
   ["several steps", `${elects}; ${wait}`],
 ])("only the reasons for changed votes are marked below a table of %s", (_, script) => {
   const view = traceOf(`${script}; S1 starts left; S1 joins 3`);
-  const blocks = renderFooter(view, findRowsOfAllSteps(view), wording);
+  const blocks = footerOf(view, findRowsOfAllSteps(view));
   expect(blocks.map((block) => "isMarked" in block && block.isMarked)).toEqual([true, false]);
 });
 
@@ -502,7 +507,7 @@ test("a note of a hidden step is dropped if it needs the rows, and otherwise los
   const cause = { kind: "left-out", from: 1, to: 2 } as const;
   const hidden = steps.map((step) => ({ ...step, rows: step.rows.map((row) => ({ ...row, cause })) }));
   const kindsOf = (shown: readonly StepRows[], words: RegExp) =>
-    renderFooter(view, shown, wording).flatMap((block) => (words.test(JSON.stringify(block)) ? block.kind : []));
+    footerOf(view, shown).flatMap((block) => (words.test(JSON.stringify(block)) ? block.kind : []));
   expect([kindsOf(steps, /500 ms/), kindsOf(hidden, /500 ms/)]).toEqual([["entry"], []]);
   expect([kindsOf(steps, /LEADING/), kindsOf(hidden, /LEADING/)]).toEqual([["entry"], ["line"]]);
 });
@@ -625,9 +630,8 @@ test.each([
 test("the table of one step leaves out the writes that were sent in earlier steps", () => {
   const syncs = 'S1 syncs {"leader":3,"mode":"DIFF","received":[["0x1","0x2"]]}; S1 serves 3';
   const view = traceOf(`${wait}; ${syncs}; ${wait}`, led);
-  const stepsOfNotes = (before?: typeof view) => describeNotes(view, [], wording, before).map(({ step }) => step);
-  expect(stepsOfNotes()).toEqual([1]);
-  expect(stepsOfNotes(traceOf(wait, led))).toEqual([]);
+  expect(describeNotes(view, [], wording).map(({ step }) => step)).toEqual([1]);
+  expect(describeStepNotes(view, traceOf(wait, led), [], wording)).toEqual([]);
 });
 
 test("too few running voters get no second note when one more of them becomes LOOKING", () => {

@@ -24,18 +24,22 @@ export interface ElectionTableOptions extends Selection {
   readonly title: string | undefined;
 }
 
-export interface TracePart {
+export type TracePart = {
   /** All steps. */
   readonly whole: ZooKeeperView;
   /** Up to the end of the last step that is shown. */
   readonly view: ZooKeeperView;
-  /** With `--step`, up to the start of that step. */
-  readonly before?: ZooKeeperView;
-}
+} & (
+  | { readonly kind: "run" }
+  /** With `--step`. `before` ends at the start of that step. */
+  | { readonly kind: "step"; readonly before: ZooKeeperView }
+);
 
 export function selectPart(trace: ZooKeeperView, { full, step }: Selection): TracePart {
   const whole = full ? trace : withoutDetours(trace);
-  return step === undefined ? { whole, view: whole } : { whole, ...excerptStep(whole, step) };
+  return step === undefined
+    ? { kind: "run", whole, view: whole }
+    : { kind: "step", whole, ...excerptStep(whole, step) };
 }
 
 /** The rows of all steps in `view`, each ending with its outcome. */

@@ -1,0 +1,193 @@
+/** Chooses and words the notes on a run, or on one step. `footer.ts` arranges them below the table. */
+import type { WriteStatement } from "../../explain/short/statements.ts";
+import { findWriteStatements } from "../../explain/short/writes.ts";
+import type { ElectionTableMessages } from "../../messages/election-table.en.ts";
+import { timelineOf } from "../../timeline/timeline.ts";
+import type { ZooKeeperView } from "../../trace/trace-view.ts";
+import type { Wording } from "../notation.ts";
+import { describeRule } from "./header.ts";
+import { findPassedOverServer, type PassedOver } from "./passed-over.ts";
+import { isHiddenStep, type Row, type StepRows } from "./row.ts";
+import {
+  type FooterStatement,
+  findCommonStep,
+  findElectionStatements,
+  findIdleCluster,
+  findOverlaps,
+  findServiceStatements,
+} from "./summary.ts";
+import { describeWrite, selectWriteNotes } from "./writes.ts";
+
+export interface Note {
+  readonly text: string;
+  /** Undefined for a note on the whole run. */
+  readonly step?: number | undefined;
+  readonly about?: WriteStatement;
+  /** The note makes sense only next to the rows of its step. */
+  readonly needsRows?: boolean;
+}
+
+/** The notes that apply only to the steps that the table shows. */
+const detailKinds: ReadonlySet<(FooterStatement | WriteStatement)["kind"]> = new Set([
+  "outages",
+  "tried-first",
+  "repeats",
+  "caught-up",
+  "all-caught-up",
+] as const);
+
+export function describeNotes(view: ZooKeeperView, steps: readonly StepRows[], wording: Wording): Note[] {
+  const { messages } = wording;
+  return [
+    ...toElectionNotes(findElectionStatements(view, steps), view, messages),
+    ...findWrites(view, steps).flatMap((statement) => toWriteNotes(statement, wording)),
+    ...findServiceStatements(view).map((statement) => toNote(statement, messages)),
+  ];
+}
+
+/** For `--step`: only what is new in the last step of `view`. `before` is the trace up to that step. */
+export function describeStepNotes(
+  view: ZooKeeperView,
+  before: ZooKeeperView,
+  steps: readonly StepRows[],
+  wording: Wording,
+): Note[] {
+  const { messages } = wording;
+  const knownLoser = findPassedOverServer(timelineOf(before));
+  const elections = findElectionStatements(view, steps).filter(
+    (statement) => statement.kind !== "passed-over" || !isSameLoss(statement, knownLoser),
+  );
+
+  const knownWrites = findWrites(before, []);
+  const writes = findWrites(view, steps)
+    .filter(({ step }) => step >= view.steps.length)
+    .filter((statement) => !knownWrites.some((known) => isSameClaim(statement, known)));
+
+  // Later steps may restore the service, so the note says "now" and not "in the end".
+  const serviceNotes = findServiceStatements(view, before).map((statement) =>
+    statement.kind === "no-service" ? { text: messages.noServiceNow(statement.canRead) } : toNote(statement, messages),
+  );
+  return [
+    ...toElectionNotes(elections, view, messages),
+    ...writes.flatMap((statement) => toWriteNotes(statement, wording)),
+    ...serviceNotes,
+  ];
+}
+
+function isSameLoss(loss: PassedOver, known: PassedOver | undefined): boolean {
+  if (loss.sid !== known?.sid || loss.by !== known.by || !isSameData(loss.why, known.why)) return false;
+  const holdsForAnyLeader = loss.why.kind === "weight" || loss.why.kind === "side";
+  return holdsForAnyLeader || loss.leader === known.leader;
+}
+
+/** A state that lasts, such as an uncommitted write, is stated again at the end of each step. */
+function isSameClaim(statement: WriteStatement, known: WriteStatement): boolean {
+  const withoutPlace = ({ step, t, at, until, events, ...claim }: WriteStatement) => claim;
+  return isSameData(withoutPlace(statement), withoutPlace(known));
+}
+
+function isSameData(a: object, b: object): boolean {
+  const encodeBigint = (_: string, value: unknown) => (typeof value === "bigint" ? String(value) : value);
+  return JSON.stringify(a, encodeBigint) === JSON.stringify(b, encodeBigint);
+}
+
+function findWrites(view: ZooKeeperView, steps: readonly StepRows[]): WriteStatement[] {
+  const statements = selectWriteNotes(findWriteStatements(timelineOf(view)), steps);
+  if (view.trace.header.source === "log") return statements;
+  // In a simulation, the row `zxid` shows what a snapshot brought.
+  return statements.filter(({ kind }) => kind !== "snapshot-zxid");
+}
+
+/** All periods with several leaders share the first note. */
+function toElectionNotes(
+  statements: readonly FooterStatement[],
+  view: ZooKeeperView,
+  messages: ElectionTableMessages,
+): Note[] {
+  const notes = statements.filter(({ kind }) => kind !== "overlap").map((statement) => toNote(statement, messages));
+  const overlaps = statements.filter(({ kind }) => kind === "overlap");
+  if (overlaps.length === 0) return notes;
+  const sentences = overlaps.map((overlap) => describeStatement(overlap, messages));
+  sentences.push(messages.overlapMeaning(view.trace.header.source === "log"));
+  return [{ text: messages.sentences(sentences), step: findCommonStep(overlaps.map(({ step }) => step)) }, ...notes];
+}
+
+function toNote(statement: FooterStatement, messages: ElectionTableMessages): Note {
+  const { kind, step } = statement;
+  return { text: describeStatement(statement, messages), step, needsRows: detailKinds.has(kind) };
+}
+
+function toWriteNotes(about: WriteStatement, wording: Wording): Note[] {
+  const { kind, step } = about;
+  return describeWrite(about, wording).map((text) => ({ text, step, about, needsRows: detailKinds.has(kind) }));
+}
+
+/** For a slide: how votes are compared or why the best vote lost, and who is left without the leader. */
+export function describeSlideResult(
+  view: ZooKeeperView,
+  steps: readonly StepRows[],
+  shownRows: readonly Row[],
+  wording: Wording,
+): string[] {
+  const { messages } = wording;
+  const statements = findElectionStatements(view, steps);
+  const exceptions = statements.filter(
+    (statement) => statement.kind === "passed-over" || (statement.kind === "late-votes" && !statement.isPast),
+  );
+  const last = exceptions.at(-1);
+  const leftOut = statements
+    .filter(
+      (statement) =>
+        statement.kind === "stuck" && "leader" in statement.obstacle && !isHiddenStep(statement.step, shownRows),
+    )
+    .slice(-maxSlideStuckNotes)
+    .map((statement) => {
+      const text = describeStatement(statement, messages);
+      return steps.length > 1 && statement.step ? messages.inStep(statement.step, text) : text;
+    });
+  return [
+    last ? describeStatement(last, messages) : describeRule(view, wording),
+    ...describeOverlaps(view, steps, messages),
+    ...leftOut,
+  ];
+}
+
+const maxSlideStuckNotes = 2;
+
+function describeOverlaps(view: ZooKeeperView, steps: readonly StepRows[], messages: ElectionTableMessages): string[] {
+  const statements = findOverlaps(timelineOf(view), steps[0]?.segment.from ?? 0);
+  return statements.map((statement) => describeStatement(statement, messages));
+}
+
+export function describeIdleCluster(view: ZooKeeperView, messages: ElectionTableMessages): string | undefined {
+  return findIdleCluster(view).map((statement) => describeStatement(statement, messages))[0];
+}
+
+function describeStatement(statement: FooterStatement, messages: ElectionTableMessages): string {
+  switch (statement.kind) {
+    case "idle":
+      return messages.nothingHappens(statement.leader);
+    case "overlap":
+      return messages.overlap(statement.sids, statement.isTimed ? statement.ms : undefined, statement.isOver);
+    case "keeps-quorum":
+      return messages.keepsQuorum(statement.leader, statement.support);
+    case "late-votes":
+      return messages.lateVotes(statement.sids, statement.leader, statement.isPast);
+    case "passed-over":
+      return messages.passedOver(statement.sid, statement.leader, statement.by, statement.why);
+    case "older-vote":
+      return messages.olderVote(statement.sids, statement.sender);
+    case "tried-first":
+      return messages.triedFirst(statement.sid, statement.tried, statement.ms);
+    case "stuck":
+      if (statement.obstacle.kind !== "unreachable") return messages.stuck(statement);
+      return messages.sentences([messages.stuck(statement), messages.servesNobody(statement.sids)]);
+    case "repeats":
+      if (statement.undecided) return messages.resendsForever(statement.ms, statement.undecided);
+      return messages.repeats(statement.ms, statement.choices);
+    case "outages":
+      return messages.noService(statement.outages);
+    case "no-service":
+      return messages.noServiceAnyMore(statement.canRead);
+  }
+}
