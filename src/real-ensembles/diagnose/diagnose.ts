@@ -3,9 +3,9 @@ import { maskSecretsIn } from "../../core/text/mask-secrets.ts";
 import { buildFacts, type Collected } from "./facts/build-facts.ts";
 import { Collector } from "./input/collector.ts";
 import { leaveOutCopies } from "./input/diagnose-disks.ts";
-import { type Ensemble, findMixedEnsembles, groupIntoEnsembles, readLogs } from "./input/ensembles.ts";
+import { findMixedEnsembles, groupIntoEnsembles, readLogs } from "./input/ensembles.ts";
 import { classifyInput, type DiagnosisOptions, type Reading } from "./input/reading.ts";
-import { nameEnsemble } from "./input/separate-ensembles.ts";
+import { type ConfiguredEnsemble, nameEnsemble } from "./input/separate-ensembles.ts";
 import { findUnreadFiles, rejectEmptyDiagnosis } from "./input/unusable-files.ts";
 import { countParts, type Diagnosis } from "./model/diagnosis.ts";
 import { Period } from "./model/period.ts";
@@ -22,6 +22,11 @@ export interface DiagnosisResult {
   readonly faults: readonly LocatedError[];
 }
 
+interface EnsembleResult extends DiagnosedEnsemble {
+  readonly withoutLogs: readonly ConfiguredEnsemble[];
+  readonly unusable: readonly LocatedError[];
+}
+
 /**
  * Diagnoses files, whose types are detected from their content. Secrets in the result are masked.
  * @throws InputError if no file has anything to diagnose
@@ -29,29 +34,30 @@ export interface DiagnosisResult {
 export async function diagnose(files: readonly string[], options: DiagnosisOptions): Promise<DiagnosisResult> {
   const inUse = options.disks ? leaveOutCopies(files, (warning) => options.listener?.warn(warning)) : files;
   const reading = await classifyInput(inUse, options);
-  const diagnosis = await diagnoseEnsembles(reading);
-  rejectEmptyDiagnosis(diagnosis, files, reading);
+  const { diagnosis, unusable } = await diagnoseEnsembles(reading);
+  rejectEmptyDiagnosis(diagnosis, files, unusable, reading);
   return {
     diagnosis: maskSecretsIn(diagnosis),
-    unusableFileErrors: reading.classified.unusable.map(maskFault),
+    unusableFileErrors: unusable.map(maskFault),
     faults: [...(options.emptyArgumentErrors ?? []), ...reading.classified.faults].map(maskFault),
   };
 }
 
-async function diagnoseEnsembles(reading: Reading): Promise<Diagnosis> {
-  const ensembles = await groupIntoEnsembles(reading);
-  const results: DiagnosedEnsemble[] = [];
-  for (const ensemble of ensembles) {
-    const collected = await readLogs(ensemble, reading);
+async function diagnoseEnsembles(reading: Reading): Promise<{ diagnosis: Diagnosis; unusable: LocatedError[] }> {
+  const results: EnsembleResult[] = [];
+  for (const ensemble of await groupIntoEnsembles(reading)) {
+    const { collected, withoutLogs, unusable } = await readLogs(ensemble, reading);
     const diagnosis = diagnoseEnsemble(collected, reading.period, reading.ignored);
-    results.push({ diagnosis, files: ensemble.logs.known.files });
+    results.push({ diagnosis, files: ensemble.logs.known.files, withoutLogs, unusable });
   }
   reading.period.checkHasLine();
 
   let diagnosis = combineEnsembles(results);
-  const [only, ...others] = ensembles;
+  const [only, ...others] = results;
   if (only && others.length === 0) diagnosis = await splitEnsemble(diagnosis, only, reading);
-  return doubtUnreadFiles(diagnosis, () => findUnreadFiles(reading.classified));
+  const unusable = [...reading.classified.unusable, ...results.flatMap((result) => result.unusable)];
+  diagnosis = doubtUnreadFiles(diagnosis, () => findUnreadFiles(unusable, reading.classified));
+  return { diagnosis, unusable };
 }
 
 export function diagnoseEnsemble(collected: Collected, period: Period, ignored?: ReadonlySet<string>): Diagnosis {
@@ -62,7 +68,11 @@ export function diagnoseEnsemble(collected: Collected, period: Period, ignored?:
 }
 
 /** The first lines of the logs showed one ensemble. Later lines, or the configurations, may show several. */
-async function splitEnsemble(whole: Diagnosis, { logs, withoutLogs }: Ensemble, reading: Reading): Promise<Diagnosis> {
+async function splitEnsemble(
+  whole: Diagnosis,
+  { files: logFiles, withoutLogs }: EnsembleResult,
+  reading: Reading,
+): Promise<Diagnosis> {
   const groups = findMixedEnsembles(whole, reading);
   if (groups) return combineEnsembles(await Promise.all(groups.map((files) => diagnoseAgain(files, reading))));
   if (withoutLogs.length === 0) return whole;
@@ -72,7 +82,7 @@ async function splitEnsemble(whole: Diagnosis, { logs, withoutLogs }: Ensemble, 
     files: ensemble.files,
     name: nameEnsemble(ensemble, withoutLogs),
   }));
-  const files = logs.known.files.length > 0 ? logs.known.files : reading.files;
+  const files = logFiles.length > 0 ? logFiles : reading.files;
   if (countParts(whole.looked) > 0) results.unshift({ diagnosis: whole, files, name: files.join(" ") });
   return combineEnsembles(results);
 }
@@ -80,5 +90,6 @@ async function splitEnsemble(whole: Diagnosis, { logs, withoutLogs }: Ensemble, 
 /** The user has already seen the warnings about these files. */
 async function diagnoseAgain(files: readonly string[], options: DiagnosisOptions): Promise<DiagnosedEnsemble> {
   const reading = await classifyInput(files, { ...options, listener: undefined });
-  return { diagnosis: await diagnoseEnsembles(reading), files };
+  const { diagnosis } = await diagnoseEnsembles(reading);
+  return { diagnosis, files };
 }

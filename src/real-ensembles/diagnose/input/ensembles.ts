@@ -1,3 +1,4 @@
+import type { LocatedError } from "../../../core/errors/input-error.ts";
 import { type Manifests, readManifests } from "../../../core/formats/containers/kubernetes-workloads.ts";
 import { commitPattern } from "../../logs/patterns/commits.ts";
 import { withThreadDetails } from "../../logs/patterns/define.ts";
@@ -5,7 +6,7 @@ import { electionPatterns } from "../../logs/patterns/election-messages.ts";
 import { failurePatterns } from "../../logs/patterns/failures.ts";
 import { ReplayCounters } from "../../replay/counters.ts";
 import { type OpenLogs, readElections } from "../../replay/elections.ts";
-import { findReconnectedClients, type LogWithTail } from "../evidence/client-sessions.ts";
+import { findReconnectedClients } from "../evidence/client-sessions.ts";
 import type { Collected } from "../facts/build-facts.ts";
 import { InputStore } from "../facts/input-store.ts";
 import type { Diagnosis } from "../model/diagnosis.ts";
@@ -22,8 +23,16 @@ const patterns = [...[...electionPatterns, ...failurePatterns].map(withThreadDet
 export interface Ensemble {
   readonly logs: OpenLogs;
   readonly given: InputStore;
-  /** The ensembles in the given configurations that no log is known to belong to. */
-  withoutLogs: ConfiguredEnsemble[];
+  /** Empty unless the given configurations describe several ensembles. */
+  readonly configured: readonly ConfiguredEnsemble[];
+}
+
+interface LogResults {
+  readonly collected: Collected;
+  /** The configured ensembles that no log is known to belong to. */
+  readonly withoutLogs: readonly ConfiguredEnsemble[];
+  /** For the files that turned out not to be logs. */
+  readonly unusable: readonly LocatedError[];
 }
 
 /** Gives each ensemble's logs the other files that are closest to them. */
@@ -43,7 +52,7 @@ export async function groupIntoEnsembles({ classified, zone, warn }: Reading): P
       const manifests = readManifests(objects);
       for (const { file, inputs } of closest) for (const input of inputs) addInput(given, file, input, manifests);
       if (firstRecords) given.dropOtherEnsembles(firstRecords);
-      others[at] = { given, withoutLogs: separateEnsembles(given) };
+      others[at] = { given, configured: separateEnsembles(given) };
       return { members: given.configuredMembers, timing: {} };
     },
     { patterns, keepsUnnamed: true, pods, warn },
@@ -51,8 +60,7 @@ export async function groupIntoEnsembles({ classified, zone, warn }: Reading): P
   return opened.map((logs, at) => ({ logs, ...(others[at] as Omit<Ensemble, "logs">) }));
 }
 
-export async function readLogs(ensemble: Ensemble, reading: Reading): Promise<Collected> {
-  const { logs, given } = ensemble;
+export async function readLogs({ logs, given, configured }: Ensemble, reading: Reading): Promise<LogResults> {
   const { period, classified, listener } = reading;
   const collector = new Collector(given, logs.servers, period, logs.known.skew);
   const counters = new ReplayCounters(() => true);
@@ -66,23 +74,22 @@ export async function readLogs(ensemble: Ensemble, reading: Reading): Promise<Co
     return traits && ownFiles.has(file) ? [{ file, tail, traits }] : [];
   });
   const withElections = files.filter(({ traits }) => traits.hasElections);
-  claimConfigs(ensemble, withElections);
+  const ownEnsemble = findEnsembleOfLogs(configured, withElections);
+  if (ownEnsemble) given.addFilesOf(ownEnsemble.store);
   const collected = collector.finish(files, counters.elections);
+  const unusable: LocatedError[] = [];
   for (const { file, tail } of collected.unrecognized) {
     if (classified.logsWithEmbeddedInputs.has(file)) continue;
-    classified.unusable.push(await explainUnusableFile(file, tail, reading.readScenario));
+    unusable.push(await explainUnusableFile(file, tail, reading.readScenario));
   }
   const inPeriod = files.filter(({ tail }) => endsInPeriod(tail, period));
   const reconnected = await findReconnectedClients(collected.clients, inPeriod, reading.reread);
   const isExcerpt = collected.isExcerpt || (reading.mayLackFiles === true && files.length > 0);
-  return { ...collected, history: logs.known.history, reconnected, isExcerpt };
-}
-
-/** If the configurations describe several ensembles, the logs may show which is theirs. */
-function claimConfigs(ensemble: Ensemble, logs: readonly LogWithTail[]): void {
-  const own = findEnsembleOfLogs(ensemble.withoutLogs, logs);
-  if (own) ensemble.given.addFilesOf(own.store);
-  ensemble.withoutLogs = ensemble.withoutLogs.filter((other) => other !== own);
+  return {
+    collected: { ...collected, history: logs.known.history, reconnected, isExcerpt },
+    withoutLogs: configured.filter((ensemble) => ensemble !== ownEnsemble),
+    unusable,
+  };
 }
 
 /** Returns the files of each ensemble, to be read again separately. Standard input cannot be read twice. */

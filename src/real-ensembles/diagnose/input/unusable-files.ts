@@ -15,9 +15,10 @@ import type { Reading, ScenarioReader } from "./reading.ts";
 export function rejectEmptyDiagnosis(
   { looked, findings }: Diagnosis,
   files: readonly string[],
+  unusable: readonly LocatedError[],
   reading: Reading,
 ): void {
-  const { dataFileErrors, inputFiles, faults, unusable } = reading.classified;
+  const { dataFileErrors, inputFiles, faults } = reading.classified;
   const parts = countParts(looked);
   const hasOnlyLooseData = parts === looked.dataFiles && parts === dataFileErrors.length;
   if (parts > 0 && (findings.length > 0 || !hasOnlyLooseData)) return;
@@ -41,7 +42,10 @@ function explainEmptyInputs(inputFiles: ClassifiedFiles["inputFiles"]): LocatedE
 }
 
 /** The files that were not understood, and the pasted texts with an error. */
-export function findUnreadFiles({ unusable, sources, logsWithEmbeddedInputs }: ClassifiedFiles): string[] {
+export function findUnreadFiles(
+  unusable: readonly LocatedError[],
+  { sources, logsWithEmbeddedInputs }: ClassifiedFiles,
+): string[] {
   const others = unusable.filter(({ fault: [kind] }) => kind !== "emptyFile").map(({ file = "" }) => file);
   const pastes = sources.filter(
     ({ source, tail }) => logsWithEmbeddedInputs.has(source.file) && hasErrorLine(tail.text),
