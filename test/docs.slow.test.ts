@@ -334,10 +334,17 @@ ssh() { tar cz $logs/zookeeper-1.log; }
 tail() { cat $logs/zookeeper-1.log; }
 `;
 
+/** Several pages show the same command. One that names no file does the same on all of them. */
+const earlierResults = new Map<string, { code: number; err: string }>();
+
 async function runWithoutOutput(command: string): Promise<{ code: number; err: string }> {
+  const earlier = earlierResults.get(command);
+  if (earlier) return earlier;
   if (command.startsWith("zk-elect status ")) return runStage(command, "");
   const err = runShell(`${standIns}{ ${command}; } 2>&1 >/dev/null </dev/null; echo $?`, "");
-  return { code: Number(err.trimEnd().split("\n").at(-1)), err };
+  const result = { code: Number(err.trimEnd().split("\n").at(-1)), err };
+  if (!/\.| -o |>/.test(command)) earlierResults.set(command, result);
+  return result;
 }
 
 function runShell(command: string, input: string): string {

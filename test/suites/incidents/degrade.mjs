@@ -8,7 +8,8 @@ const formatTime = (ms) => new Date(ms).toISOString().slice(0, 23).replace("T", 
 const dayMs = 86_400_000;
 
 /** An entry is a line with a timestamp, and the stack trace below it. */
-export const splitEntries = (log) => log.split(/(?<=\n)(?=\d{4}-\d\d-\d\d )/);
+const splitEntries = (log) => log.split(/(?<=\n)(?=\d{4}-\d\d-\d\d )/);
+export const readEntries = (log) => splitEntries(log).map((text) => ({ ms: parseTime(text), text }));
 const splitLines = (log) => log.split(/(?<=\n)/);
 const splitProcesses = (log) => log.split(/(?<=\n)(?=\S+ \S+ \[myid:\].*Reading configuration from)/);
 const keepEntries = (log, isKept) =>
@@ -140,7 +141,9 @@ export function readRun(folder) {
   const truth = JSON.parse(fs.readFileSync(`${folder}/truth.json`, "utf8"));
   const sids = truth.final.servers.map(({ sid }) => sid);
   const readLog = (sid) => gunzipSync(fs.readFileSync(`${folder}/zk${sid}/zookeeper.log.gz`)).toString();
-  return { folder, truth, sids, logs: new Map(sids.map((sid) => [sid, readLog(sid)])) };
+  const logs = new Map(sids.map((sid) => [sid, readLog(sid)]));
+  const entries = new Map(sids.map((sid) => [sid, readEntries(logs.get(sid))]));
+  return { folder, truth, sids, logs, entries };
 }
 
 /**

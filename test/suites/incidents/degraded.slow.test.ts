@@ -7,14 +7,16 @@ import { grade } from "./checks.mjs";
 import { groups, readRun } from "./degrade.mjs";
 
 const root = "fixtures/incidents";
-const names = readdirSync(root).sort();
+const runs = readdirSync(root)
+  .sort()
+  .map((name) => readRun(`${root}/${name}`));
 
 /** Returns the faults of each run that the kind applies to. */
 async function gradeAll(kind: string): Promise<string[][]> {
   const tries: string[][] = [];
-  for (const name of names) {
-    const faults: string[][] | undefined = await grade(readRun(`${root}/${name}`), kind, library);
-    if (faults) tries.push(faults.map((fault) => `${fault.join(": ")} (${name})`));
+  for (const run of runs) {
+    const faults: string[][] | undefined = await grade(run, kind, library);
+    if (faults) tries.push(faults.map((fault) => `${fault.join(": ")} (${run.folder})`));
   }
   return tries;
 }
