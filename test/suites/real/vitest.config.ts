@@ -11,7 +11,7 @@ export default defineConfig({
   test: {
     root: join(import.meta.dirname, "../../.."),
     include: ["test/suites/real/**/*.test.ts"],
-    globalSetup: ["test/support/global-setup.ts"],
+    globalSetup: ["test/support/global-setup.ts", "test/suites/real/class-archive.ts"],
     reporters: ["default", join(import.meta.dirname, "../../support/summary-reporter.ts")],
     expect: { requireAssertions: true },
     // One ensemble at a time keeps two cores busy.
