@@ -33,3 +33,9 @@ test("file output and very long output bypass the pager", async () => {
   expect((await runOnTerminal(["simulate", "--servers", "60", "--json"])).paged).toBe("");
   expect((await runOnTerminal(["scenarios", "-o", "names"])).paged).toBe("");
 });
+
+test("output that a pipe gets in several chunks still goes to the pager", async () => {
+  const { direct, paged } = await runOnTerminal(["simulate", "--servers", "9", "--fail", "leader", "--json"]);
+  expect(direct).toBe("");
+  expect(paged.length).toBeGreaterThan(65_536);
+});
