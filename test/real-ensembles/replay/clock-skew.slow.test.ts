@@ -148,6 +148,8 @@ test("a server on a new host that votes like its unlogged predecessor causes no 
   const old = hears(2, 1, 1).repeat(3);
   const logs = { "zk1.log": hears(1, 20, 1), "zk2.log": `${hears(2, 1, 2)}${old}${hears(2, 20, 1)}` };
   expect((await traceLogs(logs)).header.logs?.skew).toBeUndefined();
-  const late = { ...logs, "zk2.log": `${hears(2, 1, 2)}${old}` };
-  expect((await traceLogs(late)).header.logs?.skew).toBeDefined();
+  const neverMet = { ...logs, "zk2.log": `${hears(2, 1, 2)}${old}` };
+  expect((await traceLogs(neverMet)).header.logs?.skew).toBeUndefined();
+  const answered = { ...neverMet, "zk1.log": `${hears(1, 20, 1)}${hears(1, 20, 2)}` };
+  expect((await traceLogs(answered)).header.logs?.skew).toEqual({ 2: -19_000 });
 });
