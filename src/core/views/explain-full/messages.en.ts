@@ -193,6 +193,7 @@ export const messages = {
     if (by === null) return `${count}. The trace shows too little of the voting to say why S${winner.leader} won.`;
     return by === "only" ? `${count}. There was no other candidate.` : `${count}. ${capitalize(whyBest(winner, by))}.`;
   },
+  noQuorumAtEnd: "At the end, the trace shows no leader with a quorum.",
   leadsAgain: (leader: number, reporters: readonly number[]) =>
     `S${leader} leads: it learned that ${servers(reporters)} ${pluralForm(reporters, "was", "were")} already following it.`,
   inOffice: (leader: number, ofLog: boolean) =>

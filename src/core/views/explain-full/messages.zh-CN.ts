@@ -125,6 +125,7 @@ export const messages: ExplainMessages = {
     if (by === null) return `${count}；trace 中的投票过程不全，看不出它为什么胜出。`;
     return by === "only" ? `${count}；除它之外没有可投的服务器。` : `${count}。${whyBest(winner, by)}。`;
   },
+  noQuorumAtEnd: "trace 结束时，看不出有得到过半支持的 Leader。",
   leadsAgain: (leader, told) => `S${leader} 是 Leader：它得知 ${servers(told)} 已在跟随它。`,
   inOffice: (leader, ofLog) =>
     ofLog

@@ -10,6 +10,7 @@ import { departurePatterns } from "../../logs/patterns/replication-errors.ts";
 import { abortedPattern, ensembleIdentityPatterns } from "../../logs/patterns/startup-errors.ts";
 import type { LogSource, ReadOptions } from "../../logs/read/read-log.ts";
 import type { LogRecord } from "../../logs/records.ts";
+import { LastLines } from "../../logs/server-states/last-lines.ts";
 import { MergedLogs } from "../../logs/server-states/merge-logs.ts";
 import { addInferredStates } from "../../logs/server-states/missing-states.ts";
 import { dropDuplicateStarts } from "../../logs/server-states/second-process.ts";
@@ -86,7 +87,9 @@ export async function openEnsembles(
 ): Promise<OpenLogs[]> {
   let streams = 0;
   const names = sources.map(({ file }) => file);
-  const files = await openFiles(sources, {
+  const lastLines = new LastLines();
+  const watched = sources.map((source) => lastLines.watch(source));
+  const files = await openFiles(watched, {
     ...reading,
     takesOwnVote: !reading.keepsUnnamed,
     unnamed: placeholderSid(),
@@ -96,7 +99,7 @@ export async function openEnsembles(
   });
   // A single file always counts as one ensemble.
   const groups = files.length > 1 ? groupFilesByEnsemble(files) : undefined;
-  if (!groups) return [await openEnsemble(files, reading, configurationOf(0, [names], undefined))];
+  if (!groups) return [await openEnsemble(files, lastLines, reading, configurationOf(0, [names], undefined))];
   const indexes = assignToGroups(names, groups);
   const all = groups.map((_, at) => names.filter((file) => indexes.get(file) === at));
   const records = files.flatMap((file) => file.records);
@@ -105,7 +108,7 @@ export async function openEnsembles(
       const own = records.filter(({ file }) => indexes.get(file) === at);
       const others = records.filter(({ file }) => indexes.get(file) !== at);
       const ownFiles = files.filter(({ name }) => indexes.get(name) === at);
-      return openEnsemble(ownFiles, reading, configurationOf(at, all, { own, others }));
+      return openEnsemble(ownFiles, lastLines, reading, configurationOf(at, all, { own, others }));
     }),
   );
 }
@@ -126,6 +129,7 @@ function assignToGroups(files: readonly string[], groups: readonly (readonly str
 
 async function openEnsemble(
   files: readonly LogFile[],
+  lastLines: LastLines,
   { keepsUnnamed, warn }: LogReadingOptions,
   { members: configured, latest, ownLists, timing }: Omit<KnownEnsemble, "zone">,
 ): Promise<OpenLogs> {
@@ -136,7 +140,12 @@ async function openEnsemble(
       ? records
       : dropUnknownServers(filterReconfigurationRecords(dropDuplicateStarts(records)), warn);
   });
-  const timeline = new MergedLogs(logs, (stream) => servers.processNumberOf(stream));
+  const names = files.map(({ name }) => name);
+  const timeline = new MergedLogs(
+    logs,
+    (stream) => servers.processNumberOf(stream),
+    (sid) => lastLines.timeOf(sid, names),
+  );
   const records = await timeline.open();
   const members = new Members(configured);
   for (const record of records) if (isKnownSid(record.sid)) members.addRecord(record);
@@ -145,7 +154,7 @@ async function openEnsemble(
     ownLists,
     isKnown: (sid) => members.isKnown(sid),
     wasRefused: (sid) => members.refused.has(sid),
-    files: files.map(({ name }) => name),
+    files: names,
     skew: timeline.skew,
     timing,
   };

@@ -24,6 +24,8 @@ interface Connections {
   readonly followsActive: boolean;
   /** Whether that process may still run, because this one found the client port in use. */
   isSecond: boolean;
+  electionPort: string | undefined;
+  usesWrongPort: boolean;
 }
 
 function createConnections(isStartLogged: boolean, earlier: Connections | undefined): Connections {
@@ -36,6 +38,8 @@ function createConnections(isStartLogged: boolean, earlier: Connections | undefi
     activeMs: undefined,
     followsActive: earlier !== undefined && mayHaveConnections(earlier),
     isSecond: false,
+    electionPort: undefined,
+    usesWrongPort: false,
   };
 }
 
@@ -76,14 +80,19 @@ export class ConnectionWatch {
         break;
       case "failure":
         own.isSecond ||= own.followsActive && isAbortedByTakenPort(record);
+        if (entry.signature === "listens") own.electionPort = entry.args["address"]?.split(":").at(-1);
         break;
-      case "unreachable": {
-        const peer = this.#servers.get(entry.to);
-        // A server that is still starting does not listen yet.
-        if (peer?.activeMs === undefined || peer.refusingSinceMs.has(sid)) break;
-        if (isRefused(record)) peer.refusingSinceMs.set(sid, ms);
-      }
+      case "unreachable":
+        own.usesWrongPort ||= this.#hasWrongPort(record);
+        this.#noteRefusal(entry.to, record, ms);
     }
+  }
+
+  #noteRefusal(to: number, record: LogRecord, ms: number): void {
+    const peer = this.#servers.get(to);
+    // A server that is still starting does not listen yet.
+    if (peer?.activeMs === undefined || peer.refusingSinceMs.has(record.sid)) return;
+    if (isRefused(record)) peer.refusingSinceMs.set(record.sid, ms);
   }
 
   /** Whether `sid` ended the connection without logging it. A running server logs each connection that it closes. */
@@ -101,6 +110,21 @@ export class ConnectionWatch {
     const own = this.#servers.get(sid);
     const sinceMs = own?.refusingSinceMs.get(peer);
     return sinceMs !== undefined && (own?.activeMs ?? sinceMs) > sinceMs;
+  }
+
+  refusingSinceMs(sid: number, peer: number): number | undefined {
+    return this.#servers.get(sid)?.refusingSinceMs.get(peer);
+  }
+
+  /** Whether `sid` has tried a port on which its peer does not listen, or does so in `nextAttempts`. */
+  usesWrongPort(sid: number, nextAttempts: readonly LogRecord[]): boolean {
+    return this.#servers.get(sid)?.usesWrongPort || nextAttempts.some((attempt) => this.#hasWrongPort(attempt));
+  }
+
+  #hasWrongPort({ entry }: LogRecord): boolean {
+    if (entry.kind !== "unreachable") return false;
+    const port = this.#servers.get(entry.to)?.electionPort;
+    return port !== undefined && !entry.address.endsWith(`:${port}`);
   }
 
   wasReset(sid: number, peer: number): boolean {

@@ -31,9 +31,13 @@ export class MergedLogs {
   /** The skew for display, without whole days if the logs have no dates. */
   clocksApart: ReadonlyMap<number, number> = new Map();
 
-  constructor(logs: readonly RecordBatches[], processNumberOf = (_stream: number) => 0) {
+  constructor(
+    logs: readonly RecordBatches[],
+    processNumberOf = (_stream: number) => 0,
+    lastLineMs = (_sid: number): number | undefined => undefined,
+  ) {
     this.#logs = logs.map((batches, index) => ({ index, batches, done: false, held: 0 }));
-    this.#streams = new MergeQueue((sid) => this.skew.get(sid) ?? 0, processNumberOf);
+    this.#streams = new MergeQueue((sid) => this.skew.get(sid) ?? 0, processNumberOf, lastLineMs);
   }
 
   /** Reads and returns the first records of every log, and estimates the clock skew. */
