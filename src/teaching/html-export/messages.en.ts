@@ -103,8 +103,8 @@ export const messages = {
   startCourse: "Start lesson 1",
 
   // A lesson.
-  lessonParts: "Parts of this lesson",
-  part: "Part {number}",
+  lessonParts: "Screens of this lesson",
+  part: "Screen {number}",
   questions: "Questions",
   watch: "Watch it step by step",
   findOut: "Find out",

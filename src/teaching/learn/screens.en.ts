@@ -31,7 +31,7 @@ export const messages: ScreenMessages = {
     title: "more than half is enough",
     paragraphs: [
       "All the servers together are the ensemble. More than half of them is called a majority, or a quorum: two of three, three of five, or four of seven.",
-      "The leader does not wait for every server. It commits a write as soon as a majority has logged it. Then the write is confirmed: the client is told that it succeeded.",
+      "The leader does not wait for every server. It commits a write as soon as a majority has logged it. Then the write is acknowledged: the client is told that it succeeded.",
       "Here two of five servers fail, and are down. Three are left, counting the leader, so the write is still committed.",
     ],
     tryIt: "What happens if a third server fails?",
@@ -125,7 +125,7 @@ export const messages: ScreenMessages = {
     title: "the epoch is compared first",
     paragraphs: [
       "Each server remembers the last epoch that it took part in, even if nothing was written in it. A vote carries this epoch of its candidate, and some tables write epoch 2 as e2. This completes the rule: the higher epoch wins, then the higher zxid, and then the higher sid.",
-      "This is a new example, and in its last step all servers restart. S3 has the highest zxid, from a write that was never confirmed. But S1 and S2 began epoch 2 while S3 was down, so S2 wins.",
+      "This is a new example, and in its last step all servers restart. S3 has the highest zxid, from a write that was never acknowledged. But S1 and S2 began epoch 2 while S3 was down, so S2 wins.",
     ],
     tryIt: "S1 has zxid 2:3, and the others have 1:70. Who wins?",
   },
@@ -171,7 +171,7 @@ export const messages: ScreenMessages = {
     paragraphs: [
       "An old leader returns like any other server. It may have writes that the new leader lacks, but synchronization goes only one way. A leader never copies from a follower, so the follower discards those writes.",
       "Here S3 was the leader. It logged two writes, and failed before any other server had them. The others elected S5. Now S3 returns, follows S5, and discards both.",
-      "This breaks no promise. No majority had logged these writes, so they were never confirmed to a client.",
+      "This breaks no promise. No majority had logged these writes, so they were never acknowledged to a client.",
     ],
     notes: ["S3 discards the writes 1:9 and 1:10"],
     tryIt: "What happens if S5 has committed new writes meanwhile?",
@@ -202,31 +202,31 @@ export const messages: ScreenMessages = {
   staleReads: {
     title: "a read can return old data",
     paragraphs: [
-      "All servers apply the same writes in the same order, but not at the same moment. A read asks only one server, so it can miss a write that was just confirmed to another client. This is called a stale read. But a connected client sees its own confirmed writes, and its view never goes back in time.",
+      "All servers apply the same writes in the same order, but not at the same moment. A read asks only one server, so it can miss a write that was just acknowledged to another client. This is called a stale read. But a connected client sees its own acknowledged writes, and its view never goes back in time.",
       "Any follower can lag. Here S1 has just been cut off from S2 and S3, which the table shows with a bar. S1 has not noticed yet.",
       "To get fresher data, a client calls sync() before it reads. Its server then catches up with the leader. Even that is no guarantee: sync() asks no majority, so a leader that has been replaced without knowing it can still answer with old data.",
     ],
-    notes: ["the write 1:9 is confirmed, but a read on S1 does not see it"],
+    notes: ["the write 1:9 is acknowledged, but a read on S1 does not see it"],
   },
 
   // Lesson 9
   confirmedSurvives: {
-    title: "a confirmed write survives its leader",
+    title: "an acknowledged write survives its leader",
     paragraphs: [
-      "A confirmed write is on a majority, and a new leader needs a majority too. Any two majorities share a server, and that server never votes for a candidate that lacks the write. That is why newer data wins. So the winner has every confirmed write, as long as the disks keep their data and the servers agree on who the voters are.",
-      "Here S1 and S2 log the write 1:9, and it is confirmed. The next majority is S1 and S3. S1 is in both, so it wins, and gives the write to S3.",
+      "An acknowledged write is on a majority, and a new leader needs a majority too. Any two majorities share a server, and that server never votes for a candidate that lacks the write. That is why newer data wins. So the winner has every acknowledged write, as long as the disks keep their data and the servers agree on who the voters are.",
+      "Here S1 and S2 log the write 1:9, and it is acknowledged. The next majority is S1 and S3. S1 is in both, so it wins, and gives the write to S3.",
     ],
   },
   unconfirmedKept: {
-    title: "an unconfirmed write may survive too",
+    title: "an unacknowledged write may survive too",
     paragraphs: [
-      "A leader can fail in the middle of a write. The new leader cannot always tell whether the last writes in its log were confirmed. So it keeps its whole log, and commits all of it, even a write that only a minority (less than half) had.",
-      "Here the write 1:9 has reached only S1 and the leader, S3, when S3 fails. Two of five is not a majority, so the write was not confirmed. But it gives S1 the highest zxid, and S1 wins.",
+      "A leader can fail in the middle of a write. The new leader cannot always tell whether the last writes in its log were acknowledged. So it keeps its whole log, and commits all of it, even a write that only a minority (less than half) had.",
+      "Here the write 1:9 has reached only S1 and the leader, S3, when S3 fails. Two of five is not a majority, so the write was not acknowledged. But it gives S1 the highest zxid, and S1 wins.",
     ],
     notes: ["S1 sends the write 1:9 to its followers, and commits it"],
   },
   unconfirmedLost: {
-    title: "an unconfirmed write may be lost",
+    title: "an unacknowledged write may be lost",
     paragraphs: [
       "This time, S3 fails before any follower has the write 1:9. The others know nothing of it. They elect S5, and go on without that write.",
       "The client sees the same in both runs: its connection breaks, and it gets no answer. A write without an answer may thus have succeeded or failed. The client must connect again, call sync(), and check whether its write happened.",
@@ -394,7 +394,7 @@ export const messages: ScreenMessages = {
   growByTwo: {
     title: "adding two at once risks split brain",
     paragraphs: [
-      "Here S1 and S2 still have the old list of three. They are a majority of it, and S2 leads. S3, S4 and S5 are a majority of the new list of five, and no server is in both majorities. By the new list, S2 has too few followers, so they elect S3. Both leaders go on to commit writes. When S1 and S2 later follow S3, they discard a confirmed write.",
+      "Here S1 and S2 still have the old list of three. They are a majority of it, and S2 leads. S3, S4 and S5 are a majority of the new list of five, and no server is in both majorities. By the new list, S2 has too few followers, so they elect S3. Both leaders go on to commit writes. When S1 and S2 later follow S3, they discard an acknowledged write.",
       "Restarting the leader last does not make this safe. If it crashes halfway through the change, both majorities can form in the same way.",
     ],
   },

@@ -248,7 +248,7 @@ export const messages: GlossaryMessages = {
     },
     TRUNC: {
       what: "a way to synchronize a follower: the follower truncates its log to remove the writes that the leader does not have",
-      not: "TRUNC loses no confirmed write while the servers keep their disks. The removed writes never reached a majority.",
+      not: "TRUNC loses no acknowledged write while the servers keep their disks. The removed writes never reached a majority.",
     },
     SNAP: {
       what: "a way to synchronize a follower that is too far behind to get the writes one by one: the leader sends a full snapshot",

@@ -239,7 +239,7 @@ export const terms = {
   UPTODATE: { names: [], java: ["Leader.UPTODATE", "Learner.syncWithLeader"], run: "simulate --phases" },
   commit: {
     names: ["committed"],
-    found: ["confirmed", "ack", "acknowledgement"],
+    found: ["confirmed", "acknowledged", "ack", "acknowledgement"],
     java: ["Leader.tryToCommit"],
     run: "simulate leader-fails-after-commit",
   },

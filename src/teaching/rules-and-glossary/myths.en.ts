@@ -10,8 +10,8 @@ interface MythText {
 const myths: Readonly<Record<MythId, MythText>> = {
   "newest-for-speed": {
     claim: "The server with the newest write wins so that less data must be copied.",
-    truth: "The server with the newest write wins so that no confirmed write is lost.",
-    details: "A server that has a confirmed write never votes for a server that lacks it.",
+    truth: "The server with the newest write wins so that no acknowledged write is lost.",
+    details: "A server that has an acknowledged write never votes for a server that lacks it.",
   },
   "second-to-start": {
     claim: "The second server to start usually leads.",
@@ -139,9 +139,10 @@ const myths: Readonly<Record<MythId, MythText>> = {
     details: "The leader does not wait for the rest, even if they are running.",
   },
   "reads-are-fresh": {
-    claim: "Once a write is confirmed, the clients of every server can read it.",
-    truth: "A client of another server may not see a confirmed write yet.",
-    details: "A confirmation means that a majority has logged the write, not that every server has applied it.",
+    claim: "Once a write is acknowledged, the clients of every server can read it.",
+    truth: "A client of another server may not see an acknowledged write yet.",
+    details:
+      "An acknowledgement to a client means that a majority has logged the write, not that every server has applied it.",
   },
   "client-port": {
     claim: "cnxnFactory.start() opens the network for the election.",

@@ -139,7 +139,7 @@ export const claims: readonly Claim[] = [
   },
   {
     screen: "staleReads",
-    says: ["the write 1:9 is confirmed, but a read on S1 does not see it", "写入 1:9 已经确认，但在 S1 上还读不到"],
+    says: ["the write 1:9 is acknowledged, but a read on S1 does not see it", "写入 1:9 已经确认，但在 S1 上还读不到"],
     happens: ["split 1 | 2,3", "S3 commits 1:9 on 2,3"],
     never: /^S1/,
   },
@@ -242,7 +242,7 @@ export const claims: readonly Claim[] = [
   {
     screen: "growByTwo",
     says: [
-      "When S1 and S2 later follow S3, they discard a confirmed write",
+      "When S1 and S2 later follow S3, they discard an acknowledged write",
       "S1 和 S2 转而跟随 S3，一次已确认的写入就被丢弃了",
     ],
     happens: [

@@ -113,7 +113,7 @@ describe("an excerpt is real output", () => {
 });
 
 test.each<[RegExp, ScreenId]>([
-  [/ensemble|majority|quorum|confirm/, "majority"],
+  [/ensemble|majority|quorum|acknowledged/, "majority"],
   [/\bsid\b|LOOKING|\bround|vote|candidate/, "noMajority"],
   [/epoch/, "newerData"],
   [/observ/i, "observers"],
@@ -121,7 +121,7 @@ test.each<[RegExp, ScreenId]>([
   [/\bms\b/, "inTime"],
   [/synchroniz/, "followerReturns"],
   [/Zab|snapshot|broadcast/, "recovery"],
-  [/acknowledg|propose|appl[yi]/, "broadcast"],
+  [/acknowledges?\b|propose|appl[yi]/, "broadcast"],
   [/syncLimit|tick/, "silence"],
   [/znode|session/, "znodes"],
   [/initLimit/, "oneCommits"],

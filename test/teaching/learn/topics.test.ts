@@ -62,7 +62,7 @@ test("rules names the lesson that answers a question which it cannot", async () 
   expect(code).toBe(0);
   expect(out).toMatch(/Lesson 8 of 16: a read can return old data\s+zk-elect learn 8/);
   expect(await jsonOf("rules", question)).toMatchObject({ nearest: true, related: [{ command: "zk-elect learn 8" }] });
-  expect((await run(["learn", "8"])).out).toMatch(/its\s+own\s+confirmed\s+writes/);
+  expect((await run(["learn", "8"])).out).toMatch(/its\s+own\s+acknowledged\s+writes/);
 });
 
 test("rules names no lesson next to an exact answer", async () => {

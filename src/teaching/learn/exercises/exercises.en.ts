@@ -65,7 +65,7 @@ export const messages: ExerciseMessages = {
     situation: "Three servers have the same data. S3 leads, and S2 is down.",
     task: "Make S1 the leader in three steps.",
     hint: "S1 needs newer data than S2, and S2 must get no chance to catch up.",
-    rule: "In the new majority, only S1 had the confirmed write, so S1 won and the write survived.",
+    rule: "In the new majority, only S1 had the acknowledged write, so S1 won and the write survived.",
   },
   splitBrain: {
     situation: "Five servers have the same data, and S5 leads.",
