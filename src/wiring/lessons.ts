@@ -3,13 +3,14 @@
 import type { Language } from "../core/messages/languages.ts";
 import type { ProtocolService, TracePrinter } from "../core/protocol-service.ts";
 import type { Block } from "../core/render/document.ts";
+import { viewOf } from "../core/trace/trace-view.ts";
 import { toDescription } from "../teaching/learn/build-lesson.ts";
 import type { LessonRunner } from "../teaching/learn/build-screens.ts";
 import type { LessonScenario } from "../teaching/learn/screens.ts";
 import { loadProtocol } from "./protocols/load-protocol.ts";
 import { normalize } from "./protocols/parse-scenario.ts";
 import { planScenario } from "./protocols/plan-scenario.ts";
-import { collectTrace } from "./simulate.ts";
+import { collectTrace, toWholeTrace } from "./simulate.ts";
 
 const clusterOf = oncePerScenario(async (scenario) => normalize(await planScenario(toDescription(scenario))));
 
@@ -20,6 +21,7 @@ const simulate = oncePerScenario(async (scenario) => {
 
 export const lessonRunner: LessonRunner = {
   clusterOf,
+  view: async (scenario) => viewOf(toWholeTrace((await simulate(scenario)).lines)),
   async render({ scenario, step, full }, style) {
     const blocks: Block[] = [];
     const onBlocks = (found: readonly Block[]) => blocks.push(...found);

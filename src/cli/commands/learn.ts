@@ -7,6 +7,7 @@ import { renderBlocks } from "../../core/render/print.ts";
 import type { LessonDocument, LessonsDocument } from "../../teaching/learn/build-lesson.ts";
 import { buildLesson, getLessonText, type Lesson } from "../../teaching/learn/build-lesson.ts";
 import { buildScreens } from "../../teaching/learn/build-screens.ts";
+import { formatExercise } from "../../teaching/learn/exercises/format.ts";
 import { formatScreen } from "../../teaching/learn/format-screen.ts";
 import { basicLessonCount, getLesson, lessonIds } from "../../teaching/learn/lessons.ts";
 import { QuizFormatter, toQuestionDocuments } from "../../teaching/quiz/format.ts";
@@ -14,8 +15,9 @@ import { lessonMessagesOf } from "../../teaching/translations.ts";
 import { createPlayground, lessonRunner } from "../../wiring/lessons.ts";
 import { type CommandContext, type CommandDefinition, programFor } from "../context.ts";
 import { addTextOptions, type TextOptions } from "../options/output-options.ts";
+import { takeLesson } from "../terminal/lesson.ts";
 import { type LessonProgress, loadProgress, noProgress, saveProgress } from "../terminal/lesson-progress.ts";
-import { askQuestions, type PromptSession, printBlocks } from "../terminal/quiz-prompt.ts";
+import { type PromptSession, printBlocks } from "../terminal/quiz-prompt.ts";
 import { exitCode } from "../terminal/report-error.ts";
 import { resolveStyle } from "../terminal/resolve-style.ts";
 import { Screen } from "../terminal/screen.ts";
@@ -114,13 +116,21 @@ async function formatSheet(
   }
   const print = (blocks: Block[]) => renderBlocks(blocks, format, style);
   const { heading, sectionTitle } = lessonMessagesOf(language);
-  const output = { format, style, program: programFor(options, context) };
   const screens = await buildScreens(found.id, style, lessonRunner);
+  const sections: string[] = [];
+  const solutions: Block[] = [];
+  for (const [index, screen] of screens.entries()) {
+    sections.push(formatScreen(sectionTitle(number, index + 1, screen.title), screen, { format, style }));
+    if (!screen.exercise) continue;
+    const { question, answer } = formatExercise(screen.exercise, `${number}.${index + 1}`, language);
+    sections.push(print(question));
+    solutions.push(answer);
+  }
   return [
     print([{ kind: "title", text: heading(number, lessonIds.length, found.title) }]),
-    ...screens.map((screen, index) => formatScreen(sectionTitle(number, index + 1, screen.title), screen, output)),
-    print(formatter.sheet(found.questions, undefined)),
-    print(ending(found, language, output.program)),
+    ...sections,
+    print([...formatter.sheet(found.questions, undefined), ...solutions]),
+    print(ending(found, language, programFor(options, context))),
   ].join("\n");
 }
 
@@ -155,23 +165,17 @@ async function teach(first: number | undefined, options: Options, context: Comma
   while (number !== undefined) {
     const lesson = buildLesson(number, style);
     save({ ...progress, at: number });
-    await showScreens(lesson, session, io.program);
-    const { right, asked, stopped } = await askQuestions(lesson.questions, lesson.questions.length, session);
+    const score = await takeLesson(lesson, session);
+    if (score === "back") {
+      await printBlocks(session, listBlocks(progress, language));
+      number = await askForLesson(number, session);
+      continue;
+    }
+    const { right, asked, stopped } = score;
     if (stopped) return;
     save({ at: number, done: { ...progress.done, [number]: { right, of: asked } } });
     await screen.print(`\n${renderBlocks(endBlocks(lesson, language, io.program), "text", style)}`);
     number = number < lessonIds.length ? await askForLesson(number + 1, session) : undefined;
-  }
-}
-
-async function showScreens({ id, number }: Lesson, session: PromptSession, program: string): Promise<void> {
-  const { screen: terminal, style } = session;
-  const messages = lessonMessagesOf(style.messages.language);
-  const screens = await buildScreens(id, style, lessonRunner);
-  for (const [index, screen] of screens.entries()) {
-    const title = messages.screenTitle(screen.title, index + 1, screens.length);
-    const heading = messages.heading(number, lessonIds.length, title);
-    await terminal.printPage(formatScreen(heading, screen, { format: "text", style, program }));
   }
 }
 

@@ -4,6 +4,7 @@ import { blocksToText } from "../../core/render/terminal-text.ts";
 import type { QuizFormatter } from "../../teaching/quiz/format.ts";
 import type { QuizQuestion } from "../../teaching/quiz/generate.ts";
 import type { RenderedChoice } from "../../teaching/quiz/question-text.ts";
+import { parseKey } from "./keys.ts";
 import type { Screen } from "./screen.ts";
 
 export interface PromptSession {
@@ -23,11 +24,15 @@ export function printBlocks({ screen, style }: PromptSession, blocks: readonly B
   return screen.print(blocksToText(blocks, style));
 }
 
-/** @param total undefined if the questions never end */
+/**
+ * @param total undefined if the questions never end
+ * @param reread shows the lesson again, after which the same question is asked
+ */
 export async function askQuestions(
   questions: Iterable<QuizQuestion>,
   total: number | undefined,
   session: PromptSession,
+  reread?: () => Promise<unknown>,
 ): Promise<Score> {
   const { screen, style, formatter } = session;
   let right = 0;
@@ -35,7 +40,12 @@ export async function askQuestions(
   for (const question of questions) {
     const text = blocksToText(formatter.question(question, asked + 1, total, right), style);
     await screen.print(screen.isEmpty ? text : `\n${text}`);
-    const choice = await askForChoice(question, session);
+    let choice = await askForChoice(question, session, reread !== undefined);
+    while (choice === "back") {
+      await reread?.();
+      await screen.printPage(text);
+      choice = await askForChoice(question, session, true);
+    }
     if (choice === "quit") return { right, asked, stopped: true };
     asked++;
     const key = choice === "skip" ? undefined : choice.key;
@@ -46,19 +56,26 @@ export async function askQuestions(
   return { right, asked, stopped: false };
 }
 
-/** The user skips a question by only pressing Enter. */
+/** The user skips a question by only pressing Enter. `b` is an answer, so only the word `back` goes back. */
 async function askForChoice(
   { choices }: QuizQuestion,
   session: PromptSession,
-): Promise<RenderedChoice | "skip" | "quit"> {
+  canGoBack: boolean,
+): Promise<RenderedChoice | "back" | "skip" | "quit"> {
   const { screen, formatter } = session;
   const keys = choices.map(({ key }) => key);
-  for (let prompt = `\n${formatter.messages.prompt(keys)}`; ; prompt = `${formatter.messages.unknownKey(keys)} `) {
+  for (
+    let prompt = `\n${formatter.messages.prompt(keys, canGoBack)}`;
+    ;
+    prompt = `${formatter.messages.unknownKey(keys)} `
+  ) {
     const line = await screen.ask(prompt);
     if (line === undefined) return "quit";
     const typed = line.toLowerCase().replace(/[).:]$/, "");
     const chosen = choices.find(({ key, text }) => key === typed || text.toLowerCase() === typed);
     if (chosen) return chosen;
-    if (typed === "") return "skip";
+    const key = parseKey(line);
+    if (key === "enter" || key === "skip" || key === "solution") return "skip";
+    if (key === "back" && canGoBack) return "back";
   }
 }

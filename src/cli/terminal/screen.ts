@@ -1,7 +1,8 @@
 import type { Language } from "../../core/messages/languages.ts";
 import { heightOf } from "../../core/render/text-width.ts";
 import type { Io } from "../../wiring/io.ts";
-import { noticeMessagesOf } from "../translations.ts";
+import { promptMessagesOf } from "../translations.ts";
+import { type Key, parseKey } from "./keys.ts";
 
 /** A prompt takes two lines: an empty one, and the one on which the user types. */
 const promptHeight = 2;
@@ -59,15 +60,27 @@ export class Screen {
     this.#linesSinceInput += height;
   }
 
-  /** Prints text that is read on its own, and waits for Enter. An empty line sets it off, if there is room. */
+  /** Prints text that is read on its own. An empty line sets it off, if there is room. */
   async printPage(text: string): Promise<void> {
     const isSetOff = !this.isEmpty && this.heightOf(text) < this.capacity;
     await this.print(isSetOff ? `\n${text}` : text);
-    await this.#waitForEnter();
   }
 
   async #waitForEnter(): Promise<void> {
-    await this.ask(`\n${noticeMessagesOf(this.#language).continue}`);
+    await this.askForKey(promptMessagesOf(this.#language).continue, []);
+  }
+
+  /** Asks until the user goes on, or types one of `keys`. Returns undefined if the user quits. */
+  async askForKey<Known extends Key>(prompt: string, keys: readonly Known[]): Promise<Known | "next" | undefined> {
+    let line = await this.ask(`\n${prompt}`);
+    while (line !== undefined) {
+      const typed = parseKey(line);
+      if (typed === "enter" || typed === "next") return "next";
+      const key = keys.find((known) => known === typed);
+      if (key) return key;
+      line = await this.askAgain(`${promptMessagesOf(this.#language).onlyKeys}\n${prompt}`);
+    }
+    return undefined;
   }
 
   async printParagraphs(text: string): Promise<void> {
@@ -78,12 +91,20 @@ export class Screen {
   async ask(prompt: string): Promise<string | undefined> {
     if (this.#hasQuit) return undefined;
     this.#io.stdout.write(prompt);
-    this.#erasableLines = this.#linesSinceInput + this.heightOf(prompt);
-    this.#linesSinceInput = 0;
     const next = await this.#inputLines.next();
+    // Unlike Enter, Ctrl-D leaves the cursor after the prompt.
+    if (next.done) this.#io.stdout.write("\n");
     const line = next.done ? "quit" : next.value.trim();
-    this.#hasQuit = /^(q|quit|exit)$/i.test(line);
+    this.#erasableLines = this.#linesSinceInput + this.heightOf(prompt + line);
+    this.#linesSinceInput = 0;
+    this.#hasQuit = parseKey(line) === "quit";
     return this.#hasQuit ? undefined : line;
+  }
+
+  /** After a reply that changed nothing. `erase` then clears the earlier prompt and its text too. */
+  askAgain(prompt: string): Promise<string | undefined> {
+    this.#linesSinceInput = this.#erasableLines;
+    return this.ask(prompt);
   }
 
   /** Erases the prompt that the user has just answered, and the text printed since the user's previous answer. */

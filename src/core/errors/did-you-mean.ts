@@ -26,14 +26,14 @@ export function findNearestWords(word: string, known: readonly string[]): string
 
 /** For each zk-elect name, the words that a user might type instead. */
 const synonyms: Readonly<Record<string, string>> = {
-  fail: "crash crashes kill stop down die dead shutdown terminate failure fault",
-  start: "up boot launch begin",
-  restart: "recover revive rejoin reboot",
-  partition: "split isolate netsplit disconnect",
+  fail: "crash crashes kill stop down die dead shutdown terminate failure fault 宕机 當機 停止 关闭 關閉",
+  start: "up boot launch begin 启动 啟動",
+  restart: "recover revive rejoin reboot 重启 重啟 恢复 恢復",
+  partition: "split isolate netsplit disconnect 分区 分區",
   heal: "reconnect unsplit",
-  pause: "freeze suspend hang sigstop",
+  pause: "freeze suspend hang sigstop 暂停 暫停",
   resume: "continue unpause sigcont",
-  write: "commit propose transaction transactions txn",
+  write: "commit propose transaction transactions txn 写入 寫入",
   wait: "sleep",
   servers: "nodes peers members participants size count replicas ensemble hosts sid sids ids myid myids",
   steps: "events actions",
@@ -80,16 +80,18 @@ export function resolveProtocolAlias(word: string): string {
 export function unknownNameErrorCode(kind: UnknownNameKind, word: string, known: readonly string[]): ErrorCode {
   const protocol = kind === "protocol" ? protocolOfSystem.get(word.toLowerCase()) : undefined;
   if (protocol !== undefined && known.includes(protocol)) return ["electsBy", quote(word), protocol];
-  const near =
-    known.find((name) => name === word.toLowerCase()) ??
-    known.find((name) => isSynonym(word, name)) ??
-    findClosestWord(word, known);
+  const near = findBySynonym(word, known) ?? findClosestWord(word, known);
   const meant = near === undefined ? findPartialMatches(word, known) : [near];
   return meant.length > 0 ? ["unknownNear", kind, quote(word), meant] : ["unknownOf", kind, quote(word), known];
 }
 
-function isSynonym(word: string, name: string): boolean {
-  return Object.hasOwn(synonyms, name) && synonyms[name]?.split(" ").includes(word.toLowerCase()) === true;
+export function findBySynonym<Name extends string>(word: string, known: readonly Name[]): Name | undefined {
+  const typed = word.toLowerCase();
+  return known.find((name) => name === typed) ?? known.find((name) => listSynonyms(name).includes(typed));
+}
+
+export function listSynonyms(name: string): string[] {
+  return Object.hasOwn(synonyms, name) ? (synonyms[name]?.split(" ") ?? []) : [];
 }
 
 const minPartialLength = 2;

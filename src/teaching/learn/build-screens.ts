@@ -2,6 +2,7 @@ import type { Animations } from "../../core/render/animation.ts";
 import type { Block } from "../../core/render/document.ts";
 import type { Style } from "../../core/render/style.ts";
 import type { Cluster } from "../../core/scenario/model/cluster.ts";
+import type { TraceView } from "../../core/trace/trace-view.ts";
 import { sourceTourMessagesOf } from "../../core/views/source-tour/render.ts";
 import { branchSteps } from "../../core/views/source-tour/stops.ts";
 import type { TextFigure } from "../html-export/page-data.ts";
@@ -14,6 +15,7 @@ import { type CommandScenario, getScreenPlan, type LessonScenario, type ScreenId
 /** Simulates the scenarios of the lessons, which may be of any protocol. */
 export interface LessonRunner {
   clusterOf(scenario: LessonScenario): Promise<Cluster>;
+  view(scenario: LessonScenario): Promise<TraceView>;
   /** What `simulate` prints. */
   render(run: ScreenRun, style: Style): Promise<readonly Block[]>;
   animate(scenario: LessonScenario): Promise<Animations>;

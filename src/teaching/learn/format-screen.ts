@@ -2,34 +2,24 @@ import type { Block } from "../../core/render/document.ts";
 import { escapeMarkdown } from "../../core/render/markdown.ts";
 import { renderBlocks } from "../../core/render/print.ts";
 import type { Style } from "../../core/render/style.ts";
-import { formatShellCommand } from "../../core/text/shell-quote.ts";
 import { splitAtCommands, toPlainText } from "../paragraph.ts";
-import { lessonMessagesOf } from "../translations.ts";
-import { toArguments } from "./build-lesson.ts";
 import type { LessonScreen, ScreenFigure } from "./build-screens.ts";
 
 export interface ScreenFormat {
   /** "markdown", or else terminal text. */
   readonly format: string;
   readonly style: Style;
-  /** The command that starts the program. */
-  readonly program: string;
 }
 
 export function formatScreen(heading: string, screen: LessonScreen, output: ScreenFormat): string {
-  const { paragraphs, figure, experiment } = screen;
-  const { format, style, program } = output;
+  const { paragraphs, figure } = screen;
+  const { format, style } = output;
   const print = (block: Block) => renderBlocks([block], format, style);
   const parts = [
     print({ kind: "heading", text: heading }),
     ...paragraphs.map((paragraph) => formatParagraph(paragraph, output)),
     formatFigure(figure, output),
   ];
-  if (experiment) {
-    const question = lessonMessagesOf(style.messages.language).tryIt(experiment.question);
-    const command = formatShellCommand(["simulate", ...toArguments(experiment.scenario)], false, program);
-    parts.push(print({ kind: "line", text: question }) + print({ kind: "command", text: command }));
-  }
   return parts.join("\n");
 }
 

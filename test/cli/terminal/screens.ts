@@ -30,3 +30,9 @@ export function expectToFit(screen: string): void {
   expect(lines.length, screen).toBeLessThanOrEqual(24);
   for (const line of lines) expect(widthOf(line), line).toBeLessThanOrEqual(80);
 }
+
+/** Types `lines`, and then quits. Item N of the result is what the Nth line brought up, and item 0 the first screen. */
+export function typeLines(command: string, lines: readonly string[]): Promise<string[]> {
+  const rest = [...lines];
+  return screensOf(command.split(" "), () => rest.shift() ?? "q");
+}

@@ -76,6 +76,8 @@ describe("on Windows", () => {
   test("learn reads answers from a console, and saves the progress", async () => {
     const replies = [
       ...[1, 2, 3].map((screen) => [new RegExp(`\\(${screen}/3\\).*Enter: continue`, "s"), ""]),
+      [/3 steps left>/, "fail 1,2,3"],
+      [/Solved!.*Enter: continue/s, ""],
       [/Question 1.*c\)/s, "c"],
       [/Question 2.*b\)/s, "b"],
       [/Question 3.*b\)/s, "a"],

@@ -94,7 +94,8 @@ test.each<[ExerciseId, string, string]>([
   ["confirmedSurvives", "fail 3; write 1", "A write needs a leader"],
   ["splitBrain", "partition 4,5", "Solved!"],
   ["splitBrain", "partition 3,5", "S3 is cut off from the majority."],
-  ["consistencyFirst", "partition 1,2/3,4/5", "exactly two sides"],
+  ["consistencyFirst", "partition 1,2/3,4/5", "Make two sides"],
+  ["consistencyFirst", "partition 1,2; partition 2,3", "already split"],
   ["consistencyFirst", "fail 1; partition 2,3/4,5", "Solved!"],
 ])("after %s, the steps %s get: %s", (id, steps, verdict) => {
   expect(say(id, steps)).toContain(verdict);

@@ -22,7 +22,7 @@ export async function readScreen(screen: ScreenId, language = "en"): Promise<str
   const lesson = screensOfLessons.findIndex((screens) => screens.includes(screen)) + 1;
   const position = screensOfLessons[lesson - 1]?.indexOf(screen) ?? 0;
   const [, ...sections] = (await readHandout(lesson, language)).split(/\n\n(?=\d+\.\d |Question 1|第 1 [题題])/);
-  return sections[position] ?? "";
+  return sections[position]?.split(/\n\n(?:Exercise|练习|練習) \d/)[0] ?? "";
 }
 
 /** For comparing text whose lines are wrapped. */

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { toArguments } from "../../../src/teaching/learn/build-lesson.ts";
 import { getScreenPlan, type ScreenId } from "../../../src/teaching/learn/screens.ts";
-import { argumentsOf, run } from "../../cli/fake-io.ts";
+import { run } from "../../cli/fake-io.ts";
 import { fakeNetwork, readRecording, threeVoters } from "../../real-ensembles/status/recorded-servers.ts";
 import { claims } from "./claims.ts";
 import { lessonNumbers, readHandout, readScreen, screenIds, withoutSpaces } from "./handout.ts";
@@ -37,33 +37,6 @@ describe("what a screen says about its run is in that run's trace", () => {
     expect(happens.slice(times.length), story.map(({ text }) => text).join("; ")).toEqual([]);
     if (never) expect(story.filter(({ text }) => never.test(text))).toEqual([]);
     if (seconds) expect((Math.max(...times) - Math.min(...times)) / 1000).toBeCloseTo(seconds, 1);
-  });
-});
-
-test.each([
-  "en",
-  "zh-CN",
-])("in %s, each Try it runs without a note, and ends as its lesson predicts", async (language) => {
-  const leaders: Partial<Record<ScreenId, number | null>> = {};
-  for (const screen of screenIds) {
-    const [, command] = /^(?:Try it: |试一试：).*\n +(.*)/m.exec(await readScreen(screen, language)) ?? [];
-    if (command === undefined) continue;
-    const { code, out, err } = await run([...argumentsOf(command), "--json"]);
-    expect({ code, err }, command).toEqual({ code: 0, err: "" });
-    leaders[screen] = JSON.parse(out.trim().split("\n").at(-1) ?? "").leader;
-  }
-  expect(leaders).toEqual({
-    majority: null,
-    noMajority: 3,
-    betterVote: 2,
-    newerData: 2,
-    failover: 4,
-    oddSizes: null,
-    observers: null,
-    epochFirst: 1,
-    tooLate: 3,
-    leaderReturns: 5,
-    consistencyFirst: 3,
   });
 });
 

@@ -11,7 +11,7 @@ import { type AllowedStep, countSetupSteps, type Exercise } from "./exercises.ts
 export type Refusal =
   | { readonly kind: "not-allowed"; readonly allowed: readonly AllowedStep[] }
   | { readonly kind: "spared"; readonly sid: number }
-  | { readonly kind: "not-two-sides" | "write-without-leader" }
+  | { readonly kind: "already-split" | "not-two-sides" | "write-without-leader" }
   | { readonly kind: "too-many-steps"; readonly limit: number };
 
 interface Rivals {
@@ -65,6 +65,7 @@ function findRefusal(exercise: Exercise, { step, from, to }: Step, view: ZooKeep
   if (!isAllowed(exercise, kind) || write?.reach) return { kind: "not-allowed", allowed };
   if (spared !== undefined && fail?.includes(spared)) return { kind: "spared", sid: spared };
   if (write && view.leadersAt(from).length === 0) return { kind: "write-without-leader" };
+  if (partition && countSides(view, from) > 1) return { kind: "already-split" };
   if (partition && countSides(view, to) !== 2) return { kind: "not-two-sides" };
   return undefined;
 }

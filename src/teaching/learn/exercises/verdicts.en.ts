@@ -10,6 +10,15 @@ const actions: Readonly<Record<AllowedStep, string>> = {
   partition: "split the network",
 };
 
+function listActions(allowed: readonly AllowedStep[]): string {
+  const phrases = allowed.map((kind) => actions[kind]);
+  return joinList(phrases, " or ");
+}
+
+function describeAllowedSteps(allowed: readonly AllowedStep[]): string {
+  return `In one step, you can ${listActions(allowed)}.`;
+}
+
 function describeVerdict(verdict: Verdict): string {
   const standing = verdict.leader === null ? "There is no leader." : `S${verdict.leader} leads.`;
   switch (verdict.state) {
@@ -50,14 +59,14 @@ function describeMiss(miss: Miss): string {
 
 function describeRefusal(refusal: Refusal): string {
   switch (refusal.kind) {
-    case "not-allowed": {
-      const allowed = refusal.allowed.map((kind) => actions[kind]);
-      return `Here you can only ${joinList(allowed, " or ")}.`;
-    }
+    case "not-allowed":
+      return `Here you can only ${listActions(refusal.allowed)}.`;
     case "spared":
       return `In this exercise, S${refusal.sid} must keep running.`;
+    case "already-split":
+      return "The network is already split, and you have only one split.";
     case "not-two-sides":
-      return "Split the running servers into exactly two sides.";
+      return "Make two sides, each with a running server.";
     case "write-without-leader":
       return "A write needs a leader, and there is none.";
     case "too-many-steps":
@@ -65,6 +74,6 @@ function describeRefusal(refusal: Refusal): string {
   }
 }
 
-export const messages = { describeVerdict, describeRefusal };
+export const messages = { describeAllowedSteps, describeVerdict, describeRefusal };
 
 export type VerdictMessages = typeof messages;

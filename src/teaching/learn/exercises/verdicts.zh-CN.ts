@@ -1,14 +1,21 @@
-import { list } from "../../../core/messages/grammar.zh-CN.ts";
 import type { AllowedStep } from "./exercises.ts";
 import type { Miss, Refusal, Verdict } from "./judge.ts";
 import type { VerdictMessages } from "./verdicts.en.ts";
 
 const actions: Readonly<Record<AllowedStep, string>> = {
-  fail: "让服务器宕机",
-  start: "启动服务器",
-  write: "写入",
+  fail: "让一台服务器宕机",
+  start: "启动一台服务器",
+  write: "写入一次",
   partition: "制造网络分区",
 };
+
+function listActions(allowed: readonly AllowedStep[]): string {
+  return allowed.map((kind) => actions[kind]).join("，或");
+}
+
+function describeAllowedSteps(allowed: readonly AllowedStep[]): string {
+  return `每一步可以${listActions(allowed)}。`;
+}
 
 function describeVerdict(verdict: Verdict): string {
   const standing = verdict.leader === null ? "现在没有 Leader。" : `现在的 Leader 是 S${verdict.leader}。`;
@@ -51,9 +58,11 @@ function describeMiss(miss: Miss): string {
 function describeRefusal(refusal: Refusal): string {
   switch (refusal.kind) {
     case "not-allowed":
-      return `本题只能${list(refusal.allowed.map((kind) => actions[kind]))}。`;
+      return `本题只能${listActions(refusal.allowed)}。`;
     case "spared":
       return `本题不能让 S${refusal.sid} 宕机。`;
+    case "already-split":
+      return "网络已经分区，本题只能分区一次。";
     case "not-two-sides":
       return "请把在线的服务器恰好分成两组。";
     case "write-without-leader":
@@ -63,4 +72,4 @@ function describeRefusal(refusal: Refusal): string {
   }
 }
 
-export const messages: VerdictMessages = { describeVerdict, describeRefusal };
+export const messages: VerdictMessages = { describeAllowedSteps, describeVerdict, describeRefusal };

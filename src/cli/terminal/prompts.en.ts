@@ -1,0 +1,42 @@
+import { joinList } from "../../core/messages/format-server-lists.ts";
+import { plural, pluralForm, servers } from "../../core/messages/grammar.en.ts";
+
+const anyOf = (steps: readonly string[]) =>
+  joinList(
+    steps.map((step) => `"${step}"`),
+    " or ",
+  );
+
+export const messages = {
+  continue: "(Enter: continue, q: stop) ",
+  screenKeys: "(Enter: continue, b: back, q: stop) ",
+  onlyKeys: "Only these keys work here:",
+
+  didYouMean: (step: string) => `Did you mean "${step}"? Type the step again.`,
+  whichServers: (example: string) => `Say which servers, as in "${example}".`,
+  stillRunning: (sids: readonly number[]) => `${servers(sids)} ${pluralForm(sids, "is", "are")} already running.`,
+  noLeader: "There is no leader now, so name a server by its number.",
+  nothingToUndo: "There is no step to undo.",
+
+  exercise: {
+    prompt: (stepsLeft: number) => `${stepsLeft === 0 ? "No steps" : plural(stepsLeft, "step")} left> `,
+    keys: "(h: hint, u: undo, Enter: show a solution, s: skip, b: back, q: stop)",
+    keysAfterMiss: "(r: try again, u: undo, h: hint, Enter: show a solution, s: skip, q: stop)",
+    keysAtEnd: "(Enter: continue, r: try again, b: back, q: stop) ",
+    usage: (examples: readonly string[]) => `Type a step such as ${anyOf(examples)}. (h: hint, s: skip)`,
+    usageAfterMiss: "Type r to try again, u to undo your last step, or s to skip.",
+    example: (step: string) => `For example: ${step}`,
+    hint: (hint: string) => `Hint: ${hint}`,
+    undone: "Undone. You are back here:",
+  },
+
+  play: {
+    row: (row: number, total: number) => `Row ${row} of ${total} (Enter: next row; a number: go to that row; q: stop) `,
+    end: (example: string) => `Add a step, such as "${example}" (u: undo, Enter: leave)> `,
+    usage: "Steps: fail 1, start 1, pause 1, resume 1, partition 1/2,3, heal, write, wipe 1",
+    fromPipe: "A scenario from a pipe takes no more steps. Save it to a file first.",
+    repeat: "To repeat this run:",
+  },
+};
+
+export type PromptMessages = typeof messages;
