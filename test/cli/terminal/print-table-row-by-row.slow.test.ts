@@ -13,7 +13,11 @@ test("--play shows a row at a time above its prompt, jumps to a row, and stops",
 
 test("--play names the winner only after the last row", async () => {
   const screens = await screensOf(["simulate", "--play"], () => "");
-  expect(screens.map((screen) => screen.includes("S2 becomes the leader"))).toEqual([...Array(6).fill(false), true]);
+  expect(screens.map((screen) => screen.includes("S2 becomes the leader"))).toEqual([
+    ...Array(6).fill(false),
+    true,
+    false,
+  ]);
 });
 
 test.each([
