@@ -36,7 +36,7 @@ test("the first question fits one screen and does not reveal its answer", async 
   expect(lines.length).toBeLessThan(24);
   expect(lines[0]).toBe("Question 1 of 6");
   expect(out).not.toContain("S2 is elected");
-  expect(lines.at(-1)).toMatch(/^a, b, c\? /);
+  expect(lines.at(-2)).toMatch(/^a, b, c\? /);
 });
 
 test("a right answer scores, and a wrong answer gets an explanation and a command to run", async () => {
