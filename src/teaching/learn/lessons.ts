@@ -32,6 +32,9 @@ const leaderFails: ScenarioFlags = {
   steps: [{ flag: "fail", text: "2" }],
 };
 
+/** S1 and S2 began epoch 2 without S3, and only S2 logged its first write. */
+const missedEpoch: ScenarioFlags = { servers: "3", zxid: "1:900,2:1,1:950", epoch: "2,2,1" };
+
 /** In teaching order. Do not rename one, because saved progress refers to it by its key. */
 export const lessons = {
   majority: {
@@ -79,7 +82,7 @@ export const lessons = {
     shows: "old-epoch-loses",
     more: "rules epoch",
     asks: [
-      { election: "epoch-beats-zxid", kinds: ["leader"] },
+      { election: missedEpoch, kinds: ["leader"] },
       { election: "higher-clock-loses", kinds: ["leader", "clock"] },
     ],
     answers: "acb",

@@ -53,6 +53,7 @@ export const messages: ScreenMessages = {
       "Each server first votes for itself, and sends that vote to all the others. When it receives a better vote, it adopts that vote and sends it on. So the best vote spreads until a majority holds it.",
       "Which vote is better? If two candidates have the same data, the one with the higher sid wins. That choice is arbitrary, but every server makes the same one.",
       "Here three new servers start together, all with zxid 0. S1 and S2 adopt the vote for S3. The check mark after the count means a majority.",
+      "Votes travel on their own network port, usually 3888. Followers then connect to the leader on port 2888, and clients use port 2181.",
     ],
     tryIt: "Who wins if S3 does not start?",
   },
@@ -72,7 +73,7 @@ export const messages: ScreenMessages = {
     paragraphs: [
       "Here the leader, S3, fails together with S5. The other three lose their leader, so they become LOOKING. In round 1, each votes for itself.",
       "In round 2, they have compared their votes. S4 adopts (2, 8), because zxid 8 beats 7. S1 has zxid 8 too, but adopts (2, 8) because sid 2 beats 1. Three of five votes are a majority, so S2 is elected.",
-      "By default, a LOOKING server serves no clients: it answers neither reads nor writes. Once the failure is noticed, this election takes about 0.2 seconds.",
+      "By default, a LOOKING server serves no clients: it answers neither reads nor writes. Once the failure is noticed, this election takes about 0.2 seconds. Clients then connect again, and keep their sessions: the ensemble still knows who they are.",
     ],
     tryIt: "Who wins if S4 has zxid 8 too?",
   },
@@ -163,13 +164,13 @@ export const messages: ScreenMessages = {
     paragraphs: [
       "A server that returns is LOOKING, and votes for itself. The others do not vote again. They reply that they have a leader, and the server joins that leader.",
       "Before it serves clients, its log must match the leader's log. So it reports its last zxid, and the leader sends what is missing. This is called synchronization.",
-      "Here S1 is down during two writes. It returns with zxid 1:8, and gets the writes 1:9 and 1:10 from S3.",
+      "Here S1 is down during two writes. It returns with zxid 1:8, and gets the writes 1:9 and 1:10 from S3. ZooKeeper calls such a list of missing writes a DIFF.",
     ],
   },
   leaderReturns: {
     title: "the old leader becomes a follower",
     paragraphs: [
-      "An old leader returns like any other server. It may have writes that the new leader lacks, but synchronization goes only one way. A leader never copies from a follower, so the follower discards those writes.",
+      "An old leader returns like any other server. It may have writes that the new leader lacks, but synchronization goes only one way. A leader never copies from a follower, so the follower discards those writes. ZooKeeper calls this TRUNC, for truncate.",
       "Here S3 was the leader. It logged two writes, and failed before any other server had them. The others elected S5. Now S3 returns, follows S5, and discards both.",
       "This breaks no promise. No majority had logged these writes, so they were never acknowledged to a client.",
     ],
@@ -182,7 +183,7 @@ export const messages: ScreenMessages = {
     title: "Zab recovers before it serves",
     paragraphs: [
       "The rules that keep the copies alike are a protocol named ZooKeeper Atomic Broadcast, or Zab. Atomic means that the servers get the same writes in the same order. Zab alternates between two modes: recovery, which sets up a leader, and broadcast, in which that leader handles writes.",
-      "Recovery has three phases: election, discovery and synchronization. In discovery, the winner finds the highest epoch among a majority, and adds one. Then it sends each follower the missing writes, one by one. A follower that is very far behind gets a snapshot instead, which is a full copy of the data. Once a majority is up to date, the leader serves clients.",
+      "Recovery has three phases: election, discovery and synchronization. In discovery, the winner finds the highest epoch among a majority, and adds one. Then it sends each follower the missing writes, one by one. A follower that is very far behind gets a snapshot (SNAP) instead, which is a full copy of the data. Once a majority is up to date, the leader serves clients.",
     ],
     notes: ["discovery: S3 begins epoch 2", "synchronization: S5 gets 100 writes, and S4 gets a snapshot"],
   },
@@ -254,6 +255,7 @@ export const messages: ScreenMessages = {
     paragraphs: [
       "Consistency (C) means that the servers act like one copy of the data. Availability (A) means that every running server keeps serving. The CAP theorem says that no system has both during a partition (P). ZooKeeper chooses consistency for its writes, although reads can be stale. So a side without a majority stops serving.",
       "Here four servers split into two and two. All four are running, but neither side has three votes. Nobody serves until the network is repaired.",
+      "For the same reason, it takes three data centres to survive the loss of any one. With only two, one of them has at least half of the voters.",
     ],
     tryIt: "Five servers split into three and two. Which side serves?",
   },

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import type { QuestionDocument } from "../../../src/teaching/quiz/format.ts";
 import { run } from "../../cli/fake-io.ts";
-import { lessonNumbers } from "./handout.ts";
+import { lessonNumbers, readHandout } from "./handout.ts";
 
 async function readQuestions(...argv: string[]): Promise<QuestionDocument[]> {
   return JSON.parse((await run([...argv, "--json"])).out).questions;
@@ -17,6 +17,18 @@ test.each(["en", "zh-CN"])("in %s, the longer of two statements is right about h
   );
   expect(guessed.length / myths.length).toBeGreaterThanOrEqual(0.4);
   expect(guessed.length / myths.length).toBeLessThanOrEqual(0.6);
+});
+
+test("in the first question of lesson 5, a majority has entered the newest epoch", async () => {
+  const [, votes = ""] = /Question 1.*?round 1([^\n]*)/s.exec(await readHandout(5)) ?? [];
+  expect(votes.match(/e\d/g)).toEqual(["e2", "e2", "e1"]);
+});
+
+test("no Chinese answer looks like a decimal", async () => {
+  for (const lesson of lessonNumbers) {
+    const [, answers] = (await readHandout(lesson, "zh-CN")).split("\n答案\n");
+    expect(answers).not.toMatch(/\d。\d/);
+  }
 });
 
 test("a learner who prefers 1:950 to 2:1 is told about the epoch", async () => {

@@ -89,6 +89,7 @@ test.each<[RegExp, ScreenId]>([
   [/ensemble|majority|quorum|acknowledged/, "majority"],
   [/\bsid\b|LOOKING|\bround|vote|candidate/, "noMajority"],
   [/epoch/, "newerData"],
+  [/session/, "failover"],
   [/observ/i, "observers"],
   [/election number|n\.round/, "electionNumber"],
   [/\bms\b/, "inTime"],
@@ -96,7 +97,7 @@ test.each<[RegExp, ScreenId]>([
   [/Zab|snapshot|broadcast/, "recovery"],
   [/acknowledges?\b|propose|appl[yi]/, "broadcast"],
   [/syncLimit|tick/, "silence"],
-  [/znode|session/, "znodes"],
+  [/znode/, "znodes"],
   [/initLimit/, "oneCommits"],
 ])("no text, table or question uses %s before the screen %s", async (term, screen) => {
   const handouts = await Promise.all(lessonNumbers.map((lesson) => readHandout(lesson)));
