@@ -38,11 +38,14 @@ test.each([
 });
 
 test.each([
-  [["quiz"]],
-  [["quiz", "--random", "--seed", "1", "--questions", "3"]],
-  [["learn", "1"]],
-])("%j names it after wrong answers", async (argv) => {
-  const out = await typeInto(argv, ..."bbbbbb", "", "q");
+  [["quiz"], []],
+  [["quiz", "--random", "--seed", "1", "--questions", "3"], []],
+  [
+    ["learn", "1"],
+    ["", "", "", "s"],
+  ],
+])("%j names it after wrong answers", async (argv, keysToQuestions) => {
+  const out = await typeInto(argv, ...keysToQuestions, ..."bbbbbb", "", "q");
   expect(out).toContain(`See it happen: ${program} simulate`);
   expect(out).not.toContain("zk-elect");
 });
