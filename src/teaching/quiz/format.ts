@@ -83,7 +83,8 @@ export class QuizFormatter {
     const command = choices.find((choice) => choice.key === key)?.command;
     // In JSON, a choice's command always begins with zk-elect.
     const asStarted = command?.replace("zk-elect", () => this.#program);
-    if (asStarted !== undefined) blocks.push({ kind: "line", text: this.messages.see(asStarted), tone: "quiet" });
+    if (asStarted !== undefined)
+      blocks.push({ kind: "line", text: this.messages.see(asStarted), commands: [asStarted], tone: "quiet" });
     if (isRandom && election && key !== answer) {
       blocks.push(
         { kind: "line", text: this.messages.explainElection, tone: "quiet" },

@@ -1,6 +1,6 @@
 import { expect } from "vitest";
 import { main } from "../../../src/cli/main.ts";
-import { widthOf } from "../../../src/core/render/text-width.ts";
+import { heightOf, widthOf } from "../../../src/core/render/text-width.ts";
 import { fakeIo } from "../fake-io.ts";
 
 /**
@@ -25,9 +25,10 @@ export async function screensOf(argv: readonly string[], reply: (screen: string)
   return screens;
 }
 
+/** Only a command may be wider: the terminal wraps it, so that it can still be copied. */
 export function expectToFit(screen: string): void {
-  const lines = screen.split("\n");
-  expect(lines.length, screen).toBeLessThanOrEqual(24);
+  const lines = screen.split("\n").filter((line) => !line.startsWith("zk-elect "));
+  expect(heightOf(screen, 80), screen).toBeLessThanOrEqual(24);
   for (const line of lines) expect(widthOf(line), line).toBeLessThanOrEqual(80);
 }
 
