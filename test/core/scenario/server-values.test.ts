@@ -9,16 +9,12 @@ import {
   parseStatusWords,
   statusesAgree,
 } from "../../../src/core/scenario/model/server-states.ts";
+import { parseCellValue, parseFieldValue } from "../../../src/core/scenario/parse-values/cell-values.ts";
 import { applyPodOrder, findFirstPod, podOrderOf } from "../../../src/core/scenario/parse-values/pod-order.ts";
 import { parseNumberWithUnit } from "../../../src/core/scenario/parse-values/quantities.ts";
 import { applyRemarks } from "../../../src/core/scenario/parse-values/remarks.ts";
 import { serversToDescription } from "../../../src/core/scenario/parse-values/server-fields.ts";
-import {
-  isWholeName,
-  matchColumnName,
-  parseCellValue,
-  parseFieldValue,
-} from "../../../src/core/scenario/parse-values/table-column-names.ts";
+import { isWholeName, matchColumnName } from "../../../src/core/scenario/parse-values/table-column-names.ts";
 import {
   convertZxidPairs,
   detectTupleOrder,

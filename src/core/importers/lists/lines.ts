@@ -12,10 +12,11 @@
 import { unlessRefused } from "../../errors/input-error.ts";
 import type { Row, Separator } from "../../formats/tables.ts";
 import type { Description } from "../../scenario/model/description.ts";
+import { parseCellValue } from "../../scenario/parse-values/cell-values.ts";
 import { splitLabel, withoutRemark } from "../../scenario/parse-values/labels.ts";
 import { isRemarkName } from "../../scenario/parse-values/remarks.ts";
 import { isStatusColumn } from "../../scenario/parse-values/server-fields.ts";
-import { type Column, matchColumnName, parseCellValue } from "../../scenario/parse-values/table-column-names.ts";
+import { type Column, matchColumnName } from "../../scenario/parse-values/table-column-names.ts";
 import { maxProseLength, maxSentenceLength, readSentence } from "../prose/sentences.ts";
 import { splitProseFromList } from "../prose/separate-server-list.ts";
 import { findTable } from "./find-table.ts";

@@ -6,9 +6,10 @@ import type { Cell, Row, Separator } from "../../formats/tables.ts";
 import type { UnreadText } from "../../scenario/model/import-notice.ts";
 import { maxServers } from "../../scenario/model/limits.ts";
 import { parseStatusWords } from "../../scenario/model/server-states.ts";
+import { parseCellValue } from "../../scenario/parse-values/cell-values.ts";
 import { withoutRemark } from "../../scenario/parse-values/labels.ts";
 import { isStatusColumn } from "../../scenario/parse-values/server-fields.ts";
-import { type Column, matchColumnName, parseCellValue } from "../../scenario/parse-values/table-column-names.ts";
+import { type Column, matchColumnName } from "../../scenario/parse-values/table-column-names.ts";
 
 /** The servers are in rows, whatever the layout of the input. */
 export interface Table {

@@ -1,4 +1,4 @@
-import { parseCellValue } from "./table-column-names.ts";
+import { parseCellValue } from "./cell-values.ts";
 
 const fields = {
   sid: "leader from to via",

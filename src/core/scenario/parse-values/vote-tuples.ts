@@ -4,7 +4,8 @@ import type { Cell, Row } from "../../formats/tables.ts";
 import type { Description } from "../model/description.ts";
 import { mergeNotices } from "../model/import-notice.ts";
 import { sidFromName } from "../model/server-names.ts";
-import { type Column, matchColumnName, parseCellValue } from "./table-column-names.ts";
+import { parseCellValue } from "./cell-values.ts";
+import { type Column, matchColumnName } from "./table-column-names.ts";
 
 export const voteNumberPattern = String.raw`(?:0x[\da-f]+|\d+(?::\d+)?)`;
 const open = String.raw`[(<⟨[]\s*`;

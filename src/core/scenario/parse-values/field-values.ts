@@ -1,11 +1,11 @@
 /** Converts values such as `30s`, `S2` and `1-3` to numbers. A field's name says which kind of value it takes. */
 
 import { isMapping } from "../../formats/object-type-guards.ts";
-import { parseStepFlag } from "../../scenario/flags/parse-flags.ts";
-import { maxServers } from "../../scenario/model/limits.ts";
-import { acceptsRoles, parseRole } from "../../scenario/model/roles.ts";
-import { parseNumberWithUnit } from "../../scenario/parse-values/quantities.ts";
-import { parseCellValue } from "../../scenario/parse-values/table-column-names.ts";
+import { parseStepFlag } from "../flags/parse-flags.ts";
+import { maxServers } from "../model/limits.ts";
+import { acceptsRoles, parseRole } from "../model/roles.ts";
+import { parseCellValue } from "./cell-values.ts";
+import { parseNumberWithUnit } from "./quantities.ts";
 
 const serverListFields: ReadonlySet<string> = new Set(
   "members down start failed fail stop restart wipe pause resume reach between close shut-down replicas isr".split(" "),
