@@ -49,10 +49,11 @@ const synonyms: Readonly<Record<string, string>> = {
   simulate: "run sim elect election play",
   scenarios: "list ls get examples",
   trace: "log logs",
-  diagnose: "check doctor debug status health",
+  diagnose: "check doctor debug status health analyze analyse",
   explain: "why show describe",
   compare: "diff vs",
   rules: "glossary define terms",
+  brief: "short",
   messages: "verbose details debug",
 };
 

@@ -90,6 +90,26 @@ test.each(["json", "markdown"])("the commands in %s are for others, and get no -
 test.each([
   ["quiz --count 5", "--questions 5"],
   ["explain --verbose", "--full"],
+  ["simulate --verbose", "--messages"],
+  ["explain --short", "--brief"],
+  ["analyze", "diagnose"],
 ])("%s suggests %s", async (typed, meant) => {
   expect((await run(typed.split(" "))).err).toContain(`did you mean ${meant}?`);
+});
+
+test.each([
+  ["--restart 1 --restart 2 --restart 3", "--fail 1 --restart 1 --fail 2 --restart 2 --fail 3 --restart 3"],
+  ["--restart 1,2 --restart 1", "--fail 1,2 --restart 1,2 --fail 1 --restart 1"],
+  ["--restart 1 --write 2 --fail 2 --restart 2,3", "--fail 1 --restart 1 --write 2 --fail 2 --fail 3 --restart 2,3"],
+  ["--wipe 1 --restart 1 --wipe 2", "--fail 1 --wipe 1 --restart 1 --fail 2 --wipe 2"],
+  ["--restart 1 --members 2,3 --restart 2", "--fail 1 --restart 1 --fail 2 --members 2,3 --restart 2"],
+  [
+    "--resume 1 --partition 1/2,3 --heal --resume 2",
+    "--pause 1 --resume 1 --partition 1/2,3 --heal --pause 2 --resume 2",
+  ],
+])("the hint for %s keeps the order of the steps", async (typed, meant) => {
+  for (const ensemble of ["--servers 3", "--servers 3 --leader 3", "--servers 5 --leader 3 --down 5 --then"]) {
+    expect((await run(`simulate ${ensemble} ${typed}`.split(" "))).err).toContain(`first: ${meant}\n`);
+    expect((await run(`simulate ${ensemble} ${meant} --json`.split(" "))).code).toBe(0);
+  }
 });

@@ -1,11 +1,19 @@
 import type { ErrorCode } from "../../errors/error-codes.ts";
 import type { LocatedError } from "../../errors/input-error.ts";
-import type { Description } from "../model/description.ts";
+import type { Description, PlannedDescription, ValidationIssue } from "../model/description.ts";
 import { findNotice } from "../model/import-notice.ts";
+import type { WrittenStep } from "../model/written-step.ts";
 
-/** Words the errors in terms of the flags that the user typed. Errors in a file stay as they are. */
-export function explainFlagErrors(faults: readonly LocatedError[], description: Description): readonly LocatedError[] {
-  const errors = rewriteFlagErrors(faults);
+/**
+ * Words the errors in terms of the flags that the user typed. Errors in a file stay as they are.
+ * @param issues the same errors, with the paths that tell their steps apart
+ */
+export function explainFlagErrors(
+  faults: readonly LocatedError[],
+  description: Description & Pick<PlannedDescription, "plan">,
+  issues: readonly ValidationIssue[] = [],
+): readonly LocatedError[] {
+  const errors = rewriteFlagErrors(faults, description.plan?.steps ?? [], issues);
   const first = errors.find(({ path, fault }) => path?.startsWith("--") && causedByOtherSteps.includes(fault[0]));
   if (!first) return errors;
   return errors.map((one) => (one === first ? { ...one, fault: addCause(one.fault, description) } : one));
@@ -32,8 +40,8 @@ function addCause(fault: ErrorCode, { notices, onlyStartedRun }: Description): E
   return isNotStopped && replaced ? ["stepsReplaced", fault] : fault;
 }
 
-/** `[error code, flag to add first]`. For example, `--restart 3` needs `--fail 3` before it. */
-const fixedByEarlierStep = { isUp: ["failFirst", "--fail"], isNotPaused: ["pauseFirst", "--pause"] } as const;
+/** For example, `--restart 3` needs `--fail 3` before it. */
+const fixedByEarlierStep = { isUp: "failFirst", isNotPaused: "pauseFirst" } as const;
 
 /** The right flag. For example, `--restart` on a paused server should have been `--resume`. */
 const fixedByOtherFlag = {
@@ -47,7 +55,11 @@ function isKey<T extends object>(key: PropertyKey, of: T): key is keyof T {
 }
 
 /** Makes the advice say `--restart` and not `restart:`. */
-function rewriteFlagErrors(faults: readonly LocatedError[]): readonly LocatedError[] {
+function rewriteFlagErrors(
+  faults: readonly LocatedError[],
+  steps: readonly WrittenStep[],
+  issues: readonly ValidationIssue[],
+): readonly LocatedError[] {
   return faults.flatMap((one): readonly LocatedError[] => {
     const { fault, path } = one;
     const [kind, sid] = fault;
@@ -57,10 +69,42 @@ function rewriteFlagErrors(faults: readonly LocatedError[]): readonly LocatedErr
     if (!isKey(kind, fixedByEarlierStep)) return [one];
     const similarErrors = faults.filter((other) => other.path === path && other.fault[0] === kind);
     if (similarErrors[0] !== one) return [];
-    const sids = similarErrors.map((other) => Number(other.fault[1]));
-    const [newErrorCode, usualFlag] = fixedByEarlierStep[kind];
-    // A single `--start` would run before a `--fail`.
-    const flag = path === "--start" ? "--stop" : usualFlag;
-    return [{ ...one, fault: [newErrorCode, sids, [flag, sids, path, sids].join(" ")] }];
+    const sids = new Set(similarErrors.map((other) => Number(other.fault[1])));
+    return [{ ...one, fault: [fixedByEarlierStep[kind], [...sids], suggestStops(path, steps, issues)] }];
   });
+}
+
+/** The user's steps from the first impossible `option` to the last, each after the crash or pause that it needs. */
+function suggestStops(option: string, steps: readonly WrittenStep[], issues: readonly ValidationIssue[]): string {
+  const stillRunning = issues.filter(({ fault }) => isKey(fault[0], fixedByEarlierStep));
+  const sidsToStop = (index: number) =>
+    stillRunning.filter(({ path }) => path[1] === index).map(({ fault }) => fault[1]);
+  const isImpossible = (step: WrittenStep, index: number) =>
+    `--${step.flag}` === option && sidsToStop(index).length > 0;
+  const first = steps.findIndex(isImpossible);
+  const flags: string[] = [];
+  let members = steps[first]?.fields.members;
+  for (const [offset, step] of steps.slice(first, steps.findLastIndex(isImpossible) + 1).entries()) {
+    const sids = sidsToStop(first + offset);
+    if (sids.length > 0) flags.push(`${stoppingFlagFor(step)} ${sids}`);
+    if (step.fields.members && step.fields.members !== members) {
+      members = step.fields.members;
+      flags.push(`--members ${members}`);
+    }
+    flags.push(formatStepFlag(step));
+  }
+  return flags.join(" ");
+}
+
+function stoppingFlagFor({ flag }: WrittenStep): string {
+  if (flag === "resume") return "--pause";
+  // A single `--start` would run before a `--fail`.
+  return flag === "start" ? "--stop" : "--fail";
+}
+
+function formatStepFlag({ kind, flag, targets, sides, fields }: WrittenStep): string {
+  if (kind === "heal") return "--heal";
+  if (kind === "write") return `--write ${fields.write}`;
+  if (kind === "partition") return `--partition ${sides.join("/")}`;
+  return `--${flag} ${targets.join(flag === "start" ? "+" : ",")}`;
 }
