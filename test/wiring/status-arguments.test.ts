@@ -38,7 +38,7 @@ test.each([
   [["conf/zoo.cfg.dynamic.100000000"], "no such file"],
   [[Array.from({ length: 101 }, (_, index) => `zk${index}`).join()], "expected at most 100"],
   [["zk1", "--timeout", "0"], "--timeout: expected a time in milliseconds"],
-  [["zk1", "--watch", "5s"], "--watch: expected a number of seconds"],
+  [["zk1", "--watch", "5x"], "--watch: expected a number of seconds"],
   [["zk1", "--watch", "-f", "yaml"], "--watch cannot be combined with --format yaml"],
   [["zk1", "--watch", "-o", "out.txt"], "--watch cannot be combined with --output"],
   [["http://zk1:8080", "--tls"], "--tls: expected https://"],

@@ -1,5 +1,6 @@
 import { Command, Option } from "commander";
 import { InputError } from "../../core/errors/input-error.ts";
+import { parseDuration } from "../../core/text/durations.ts";
 import { formatShellCommand } from "../../core/text/shell-quote.ts";
 import type { StatusDocument } from "../../real-ensembles/status/json-types.ts";
 import {
@@ -54,7 +55,8 @@ export const statusCommand: CommandDefinition<readonly string[], Options> = {
 const maxTimeoutMs = 600_000;
 
 function parseTimeout(text: string): number {
-  if (/^[1-9]\d*$/.test(text) && Number(text) <= maxTimeoutMs) return Number(text);
+  const ms = parseDuration(text);
+  if (ms && Number.isInteger(ms) && ms <= maxTimeoutMs) return ms;
   throw optionValueError("timeout", ["milliseconds", 1, maxTimeoutMs], text);
 }
 
@@ -67,16 +69,17 @@ const maxWaitSeconds = 86_400;
 const waitIntervalMs = 1000;
 
 function parseWait(text: string): number {
-  if (/^\d*\.?\d+$/.test(text) && Number(text) <= maxWaitSeconds) return Number(text);
+  const ms = parseDuration(text, 1000);
+  if (ms !== undefined && ms <= maxWaitSeconds * 1000) return ms / 1000;
   throw optionValueError("wait", ["seconds", 0, maxWaitSeconds], text);
 }
 
 /** A value such as `zk1:2181` is no interval, but the first server. */
 function parseWatch(value: string | true): { readonly intervalMs: number; readonly servers: readonly string[] } {
   if (value === true) return { intervalMs: 1000, servers: [] };
-  if (!/^-?\d*\.?\d+[a-z]{0,3}$/.test(value)) return { intervalMs: 1000, servers: [value] };
-  const seconds = Number(value);
-  if (seconds >= 0.1 && seconds <= 3600) return { intervalMs: Math.round(seconds * 1000), servers: [] };
+  const ms = parseDuration(value, 1000);
+  if (ms === undefined && !/^-?\d*\.?\d+[a-z]{0,3}$/.test(value)) return { intervalMs: 1000, servers: [value] };
+  if (ms && ms >= 100 && ms <= 3_600_000) return { intervalMs: Math.round(ms), servers: [] };
   throw optionValueError("watch", ["seconds", 0.1, 3600], value);
 }
 

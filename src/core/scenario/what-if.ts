@@ -4,13 +4,15 @@ import type { Path } from "../errors/field-path.ts";
 import { InputError, type InputLocation, type LocatedError } from "../errors/input-error.ts";
 import { quote, summarizeSids } from "../errors/quote-value.ts";
 import { parseZxid } from "../zxid.ts";
-import { toAsciiPunctuation } from "./flags/parse-flags.ts";
+import { parseSidList, parseStepFlag, toAsciiPunctuation } from "./flags/parse-flags.ts";
 import type { Cluster, Server, Step } from "./model/cluster.ts";
 import type { ProtocolExtensions } from "./model/protocol-specific-fields.ts";
-import { replaceNamesWithSids } from "./model/server-names.ts";
+import { hasRole } from "./model/roles.ts";
+import { serverNoun } from "./model/server-names.ts";
 import { type Change, formatChange, numberFields, targetOf } from "./model/what-if-change.ts";
 import { normalize } from "./normalize/normalize.ts";
 import { serializeCluster } from "./normalize/to-json.ts";
+import { parseCellValue, parseTypedZxid } from "./parse-values/cell-values.ts";
 import { invalidZxidErrorCode } from "./schema/cluster-schema.ts";
 
 const whatIfFlag = "--what-if";
@@ -18,10 +20,10 @@ const whatIfFlag = "--what-if";
 const fields = ["zxid", ...numberFields, "role", "up", "down"] as const;
 type Field = (typeof fields)[number];
 
+/** `start`, `4.up`, `server 4.zxid=9`, or a mistake such as `zxid=9`. */
+const changeStart = String.raw`start\b|(?:${serverNoun} )?[^ ,;=]+(?:=|\.[a-z])`;
 /** `;`, or a space or comma before the next change. `start=1,2` is not split. */
-const changeSeparator = /\s*;\s*|(?:\s*,\s*|\s+)(?=\d+\.|[a-z])/i;
-/** `S4` in `S4.zxid=9`, and `A,B` in `start=A,B`. */
-const namesOfServers = /[\p{L}\p{N}_-]+(?=\.[a-z])|(?<=\bstart=)[\p{L}\p{N}+,_-]+/giu;
+const changeSeparator = new RegExp(` ?; ?|(?: ?, ?|(?<!(?:^|[ ,;])${serverNoun}) )(?=${changeStart})`, "i");
 const example = "4.zxid=9";
 
 /** Parses a value such as `4.zxid=9 5.up`. `applyChanges` later checks the changes against the scenario. */
@@ -29,8 +31,8 @@ export function parseChanges(text: string): Change[] {
   const faults: LocatedError[] = [];
   const changes: Change[] = [];
   const parts = toAsciiPunctuation(text)
-    .replace(/\s*([=.+])\s*/g, "$1")
-    .replace(namesOfServers, replaceNamesWithSids)
+    .replace(/\s+/g, " ")
+    .replace(/ ?([=.+]) ?/g, "$1")
     .split(changeSeparator)
     .filter((part) => part !== "");
   if (parts.length === 0) faults.push(expected(whatIfFlag, ["change", example], ["nothing"]));
@@ -56,20 +58,21 @@ function findConflictingChanges(changes: readonly Change[]): LocatedError[] {
 function parseChange(text: string): Change | LocatedError {
   const [isStart, order] = /^start(?:=(.*))?$/i.exec(text) ?? [];
   if (isStart !== undefined) return parseStart(order ?? "");
-  const [, digits, name = "", value] = /^(\d+)\.([^=]*)(?:=(.*))?$/.exec(text) ?? [];
-  if (digits === undefined) return expected(whatIfFlag, ["change", example], ["written", quote(text)]);
+  const [, server = "", name = "", value] = /^([^=]+)\.([^=.]*)(?:=(.*))?$/.exec(text) ?? [];
+  const [sid, ...others] = parseSidList(server) ?? [];
+  if (sid === undefined || others.length > 0)
+    return expected(whatIfFlag, ["change", example], ["written", quote(text)]);
   const field = fields.find((known) => known.toLowerCase() === name.toLowerCase());
   return field
-    ? parseValue(Number(digits), field, value)
+    ? parseValue(sid, field, value)
     : { path: whatIfFlag, fault: unknownNameErrorCode("field", name, fields) };
 }
 
 function parseStart(value: string): Change | LocatedError {
-  const order = value.replace(/\s*,\s*/g, ",");
-  if (!/^\d+([+,]\d+)*$/.test(order)) {
-    return expected(`${whatIfFlag}: start`, ["startOrder"], ["written", quote(value)]);
-  }
-  return { field: "start", order: order.split(",").map((sids) => sids.split("+").map(Number)) };
+  const order = parseStepFlag("start", value);
+  // A role such as `leader` has no meaning before the run.
+  if (order && !hasRole(order)) return { field: "start", order: order as number[][] };
+  return expected(`${whatIfFlag}: start`, ["startOrder"], ["written", quote(value)]);
 }
 
 function parseValue(sid: number, field: Field, value: string | undefined): Change | LocatedError {
@@ -79,7 +82,7 @@ function parseValue(sid: number, field: Field, value: string | undefined): Chang
   }
   if (value === undefined || value === "") return { path, fault: ["missingField", ["value"]] };
   if (field === "zxid") {
-    const written = /^\d+$/.test(value) ? BigInt(value) : value;
+    const written = parseTypedZxid(value);
     const zxid = parseZxid(written);
     return typeof zxid === "bigint" ? { field, sid, value: zxid } : { path, fault: invalidZxidErrorCode(written) };
   }
@@ -88,8 +91,9 @@ function parseValue(sid: number, field: Field, value: string | undefined): Chang
     if (role) return { field, sid, value: role };
     return expected(path, ["either", "participant", "observer"], ["written", quote(value)]);
   }
-  if (!/^\d+$/.test(value)) return expected(path, ["anyInteger"], ["written", quote(value)]);
-  return { field, sid, value: Number(value) };
+  const number = parseCellValue(field, value);
+  if (typeof number === "string" || number < 0) return expected(path, ["anyInteger"], ["written", quote(value)]);
+  return { field, sid, value: Number(number) };
 }
 
 function expected(path: string, what: MessagePart, found: MessagePart): LocatedError {

@@ -194,6 +194,7 @@ const problems: Samples<ErrorCode> = {
   pipeToExplain: ["pipeToExplain", ["notLog"]],
   pipeBesideFlags: ["pipeBesideFlags", 3, "/dev/null"],
   serversAsTuples: ["serversAsTuples", '"--node"', "sid:zxid", "--servers 1,2 --zxid 9,8"],
+  startRange: ["startRange", "1,2,3", "1+2+3"],
   failureInRound: ["failureInRound", '"5@2"'],
   oneAtATime: ["oneAtATime", "explain", "zk-elect explain a.yaml"],
   onlyLogs: ["onlyLogs"],

@@ -215,7 +215,7 @@ describe("--protocol and --set", () => {
   test.each([
     ["", "timing.tickTime=2s", { timing: { tickTime: 2000 } }],
     ["timing: { initLimit: 3 }", "timing.tickTime=5", { timing: { initLimit: 3, tickTime: 5 } }],
-    ["", "raft.wait=2s", { raft: { wait: "2s" } }],
+    ["", "raft.heartbeat=2s", { raft: { heartbeat: 2000 } }],
     ["", "raft.x=3.8.4", { raft: { x: "3.8.4" } }],
     ["", "raft.seed=1", { raft: { seed: 1 } }],
     ["raft: { x: [1, 2] }", "raft.x[1]=null", { raft: { x: [1, null] } }],

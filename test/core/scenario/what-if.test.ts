@@ -69,7 +69,7 @@ test.each([
   ["4.zxid", "--what-if: 4.zxid: no value was given for this field; expected a value"],
   ["4.role=", "--what-if: 4.role: no value was given for this field; expected a value"],
   ["4.up=1", '--what-if: 4.up: the changes up and down take no value, found "1"'],
-  ["4.zxid=-1", '--what-if: 4.zxid: expected a zxid (an integer, "0x…" or "epoch:counter"), found "-1"'],
+  ["4.zxid=-1", '--what-if: 4.zxid: expected a zxid (an integer, "0x…" or "epoch:counter"), found -1'],
   [
     "4.zxid=18446744073709551616",
     "--what-if: 4.zxid: 18446744073709551616 does not fit in 64 bits (0x0 to 0xffffffffffffffff)",

@@ -90,3 +90,8 @@ test("--watch ignores writes, and sends only srvr while nothing changes", async 
     { word: "srvr" },
   ]);
 });
+
+test("the interval and the timeout may have a unit", async () => {
+  const { changes } = await watch(failover, "2000ms", "--timeout", "1s");
+  expect(changes.at(-1)).toContain("No leader was seen for 2 to 6 s.");
+});

@@ -123,7 +123,7 @@ test.each([
   ["--without 1 --watch", "--without: this cannot be used with --watch"],
   ["--without 1 -f yaml", "--without: this cannot be used with --format yaml"],
   ["--wait 5 --watch", "--wait: this cannot be used with --watch"],
-  ["--wait 5s", "--wait: expected a number of seconds"],
+  ["--wait 5x", "--wait: expected a number of seconds"],
 ])("status %s is rejected", async (flags, message) => {
   const errors = await runAndGetErrors(["status", "zk1,zk2,zk3", ...flags.split(" ")], { network: fakeNetwork(three) });
   expect(errors).toEqual([expect.stringContaining(message)]);

@@ -3,7 +3,7 @@
 import type { ErrorCode } from "../../errors/error-codes.ts";
 import { quote } from "../../errors/quote-value.ts";
 import type { Cell, Row } from "../../formats/tables.ts";
-import { findRangeFault, parseStepFlag } from "../../scenario/flags/parse-flags.ts";
+import { findRangeFault, parseSidList } from "../../scenario/flags/parse-flags.ts";
 import type { UnreadText } from "../../scenario/model/import-notice.ts";
 import { maxServers } from "../../scenario/model/limits.ts";
 import { withoutRemark } from "../../scenario/parse-values/labels.ts";
@@ -91,15 +91,15 @@ function expandSidRange(row: Row, sidIndex: number, report: ReportCell): readonl
   const cell = row.cells[sidIndex];
   if (!cell) return [row];
   const name = withoutRemark(cell.text);
-  if (name !== cell.text)
+  // `101,102` is one sid, as a spreadsheet formats it.
+  const sids = name === cell.text && isSid(name) ? undefined : parseSidList(cell.text);
+  if (!sids && name !== cell.text)
     return [{ ...row, cells: row.cells.with(sidIndex, { ...cell, text: name, written: cell.text }) }];
   const fault = findRangeFault("fail", cell.text);
   if (fault) {
     report(cell, fault);
     return [];
   }
-  if (isSid(cell.text)) return [row];
-  const [sids] = parseStepFlag("members", cell.text) ?? [];
-  if (!Array.isArray(sids)) return [row];
+  if (!sids) return [row];
   return sids.map((sid) => ({ ...row, cells: row.cells.with(sidIndex, { ...cell, text: String(sid) }) }));
 }

@@ -8,7 +8,7 @@ import { findEquivalentRelease } from "../model/cluster.ts";
 import type { Description } from "../model/description.ts";
 import { mergeNotices } from "../model/import-notice.ts";
 import type { ProtocolExtensions } from "../model/protocol-specific-fields.ts";
-import { parseNumberWithUnit } from "../parse-values/quantities.ts";
+import { convertValue } from "../parse-values/field-values.ts";
 
 interface Setting {
   readonly path: Path;
@@ -79,9 +79,8 @@ function readSetting(text: string, extensions: ProtocolExtensions): Setting {
       { path: `--set ${formatPath(path)}`, fault: unknownNameErrorCode("field", String(path[0]), known) },
     ]);
   }
-  const value = readValue(written);
-  const mayHaveUnit = path[0] === timing && typeof value === "string";
-  return { path, value: mayHaveUnit ? parseNumberWithUnit(String(path[1]), value) : value };
+  const field = path.findLast((key) => typeof key === "string") ?? "";
+  return { path, value: convertValue(field, readValue(written)) };
 }
 
 function readValue(written: string): unknown {

@@ -24,8 +24,19 @@ export function resolveCounts(
   // The author of a list of servers knows them by their sids.
   const areListed = written ? Array.isArray(fieldsOf(written).servers) : (values.servers?.length ?? 0) > 1;
   const notices = areListed ? [] : findObserverCount(typed.observers ?? "", sids, values);
-  if (partitions.size > 0) notices.push({ kind: "partition-numbers", partitions: [...partitions.values()] });
+  const replacesSteps = typed.steps?.some(({ flag }) => flag !== "members");
+  const inFile = replacesSteps ? [] : findSizesInFile(written?.partitionTexts, sids);
+  const unclear = [...inFile, ...partitions.values()];
+  if (unclear.length > 0) notices.push({ kind: "partition-numbers", partitions: unclear });
   return { flags, notices };
+}
+
+/** A stored file must keep its meaning, so its numbers stay sids even if they repeat. */
+function findSizesInFile(texts: Description["partitionTexts"], sids: readonly number[]): PartitionNumbers[] {
+  return [...new Set(texts)].flatMap((text) => {
+    const partition = readPartition(text, sids);
+    return partition && "sides" in partition ? { ...partition, reading: "sids-in-file" } : [];
+  });
 }
 
 function listSids(written: Description | undefined, values: FlagValues): number[] {

@@ -1,6 +1,7 @@
 /** Notes on flags that may not do what the user meant. */
 
 import { listOf } from "../../formats/object-type-guards.ts";
+import { repeatUnit } from "../../text/durations.ts";
 import { shellQuote } from "../../text/shell-quote.ts";
 import { splitList } from "../../text/split-list.ts";
 import { initialConditions } from "../beginning.ts";
@@ -33,6 +34,8 @@ export function findFlagNotices(
   if (revived.length > 0) notices.push({ kind: "replaced-down", sids: revived.map(Number) });
   const [order] = [...(flags.steps ?? []), ...(flags.laterSteps ?? [])].flatMap(findIgnoredOrder);
   if (order) notices.push(order);
+  const withUnits = repeatUnit(flags.latency ?? "");
+  if (withUnits) notices.push({ kind: "latency-unit", withUnits });
   return [...notices, ...findAddedServers(written, values), ...findGuessedNames(written, flags)];
 }
 

@@ -4,7 +4,7 @@ const letterSequences = ["abcdefghij", "甲乙丙丁戊己庚辛壬癸", "一二
 export const serverNoun =
   "(?:server|zookeeper|zk|node|host|machine|peer|no\\.|服务器|伺服器|节点|節點|机器|機器|主机|主機)";
 const chineseSuffixPattern = `\\s{0,3}(?:[号號台](?:${serverNoun}|[机機])?)`;
-const namePrefix = new RegExp(`(?<![\\p{L}\\p{N}_])(?:${serverNoun}[\\s_-]{0,3}|\\p{L}+-?|#)(?=\\d)`, "giu");
+const namePrefix = new RegExp(`(?<![\\p{L}\\p{N}_])(?:server\\.|${serverNoun}[\\s_-]{0,3}|\\p{L}+-?|#)(?=\\d)`, "giu");
 const nameSuffix = new RegExp(`(?<=\\d)${chineseSuffixPattern}`, "giu");
 const letter = new RegExp(
   `(?<![\\p{L}\\p{N}._:/-])(?:第|${serverNoun}[\\s_-]{0,3})?([${letterSequences.join("")}])(?:${chineseSuffixPattern})?(?![\\p{L}\\p{N}_:/-]|\\.\\w)`,
@@ -15,7 +15,7 @@ function sidOfLetter(name: string): string {
   return String(1 + Math.max(...letterSequences.map((order) => order.indexOf(name.toLowerCase()))));
 }
 
-/** `S3`, `zk-3`, `3号` and `C` all become 3. */
+/** `S3`, `zk-3`, `server.3`, `3号` and `C` all become 3. */
 export function replaceNamesWithSids(text: string): string {
   return text
     .replace(namePrefix, "")

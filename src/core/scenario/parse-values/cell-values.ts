@@ -7,10 +7,11 @@ import type { Field } from "./table-column-names.ts";
 const unknown = /^(?:|[-–—?？/]|n\/?a|null|none|unknown|未知|不详|不明)$/i;
 
 /**
+ * Reads one sid, zxid, epoch or other number of a server, whether from a cell, a field or a flag.
  * Accepts numbers as spreadsheets format them, and server names as sids. Other text stays a string.
  * @param name the column's heading; one such as "zxid (hex)" makes the numbers hexadecimal
  */
-export function parseCellValue(field: Field, cell: string, name = ""): unknown {
+export function parseCellValue(field: Field, cell: string, name = ""): number | bigint | string {
   const text = cell.normalize("NFKC").trim();
   if (field === "zxid" && unknown.test(text)) return unknownZxid;
   if (field === "zxid" && mayBeThousands(text)) return text;
@@ -20,6 +21,12 @@ export function parseCellValue(field: Field, cell: string, name = ""): unknown {
   if (digits === undefined) return field === "zxid" ? text.replace(/^(\d+)\s?[-–]\s?(\d+)$/, "$1:$2") : cell;
   const number = Number(digits);
   return Number.isSafeInteger(number) ? number : BigInt(digits);
+}
+
+/** On the command line, a point stands for a colon: `1.8` is 1:8. So `2.0` could be 2 or 2:0, and stays unread. */
+export function parseTypedZxid(text: string): number | bigint | string {
+  if (/^\d+\.0+$/.test(text)) return text;
+  return parseCellValue("zxid", text.replace(/^(\d+)\.(\d+)$/, "$1:$2"));
 }
 
 /** For a value from JSON or YAML. Only a name such as "zxid (hex)" changes a number. */
@@ -32,7 +39,9 @@ export function parseFieldValue(field: Field, value: unknown, name: string): unk
 
 function findNumberInName(field: Field, text: string): string | undefined {
   if (field === "sid") return sidFromName(text);
-  return field === "epoch" ? labelledEpoch.exec(text)?.[1] : undefined;
+  if (field !== "epoch" && field !== "acceptedEpoch" && field !== "electionEpoch") return undefined;
+  // ZooKeeper logs its epochs in hexadecimal.
+  return /^0x[\da-f]{1,8}$/i.test(text) ? String(Number(text)) : labelledEpoch.exec(text)?.[1];
 }
 
 /** `e1`, `epoch 1`, `第1届` */

@@ -1,7 +1,7 @@
 /** Converts values such as `30s`, `S2` and `1-3` to numbers. A field's name says which kind of value it takes. */
 
 import { isMapping } from "../../formats/object-type-guards.ts";
-import { parseStepFlag } from "../flags/parse-flags.ts";
+import { parseSidList } from "../flags/parse-flags.ts";
 import { maxServers } from "../model/limits.ts";
 import { acceptsRoles, parseRole } from "../model/roles.ts";
 import { parseCellValue } from "./cell-values.ts";
@@ -71,8 +71,8 @@ function isOneServer(value: unknown): boolean {
 export function parseServers(value: unknown): unknown[] | undefined {
   if (typeof value !== "string") return typeof value === "number" ? [value] : undefined;
   // As a cell of a table, `101,102` would be one number.
-  const [sids] = parseStepFlag("members", value) ?? [];
-  if (Array.isArray(sids)) return sids;
+  const sids = parseSidList(value);
+  if (sids) return sids;
   const sid = parseCellValue("sid", value);
   return typeof sid === "number" ? [sid] : undefined;
 }

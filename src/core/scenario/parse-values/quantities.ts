@@ -1,27 +1,21 @@
+import { parseDuration, parseDurationRange, repeatUnit } from "../../text/durations.ts";
 import { parseCellValue } from "./cell-values.ts";
 
 const fields = {
   sid: "leader from to via",
-  ms: "for wait latency tickTime finalizeWait minNotificationInterval maxNotificationInterval",
+  ms: `for wait tickTime finalizeWait minNotificationInterval maxNotificationInterval
+    heartbeat sessionTimeout turnMs replicaLagMs pingTimeout joinTimeout interval timeout`,
+  msOrRange: "latency electionTimeout",
   share: "loss",
   count: "seed initLimit syncLimit commitLogCount write n",
 } as const;
 
 type Kind = keyof typeof fields;
 
-const timeUnits: readonly (readonly [unit: RegExp, ms: number])[] = [
-  [/^(?:ms|milliseconds?|毫秒)$/i, 1],
-  [/^(?:s|secs?|seconds?|秒)$/i, 1000],
-  [/^(?:m|mins?|minutes?|分钟?)$/i, 60_000],
-];
-
 const readers: Readonly<Record<Kind, (text: string) => unknown>> = {
   sid: (text) => parseCellValue("sid", text),
-  ms: (text) => {
-    const [, number, name = ""] = /^(\d+(?:\.\d+)?)\s*(\D+)$/.exec(text.trim()) ?? [];
-    const [, factor] = timeUnits.find(([unit]) => unit.test(name)) ?? [];
-    return number === undefined || factor === undefined ? plainNumber(text) : Math.round(Number(number) * factor);
-  },
+  ms: (text) => parseDuration(text) ?? text,
+  msOrRange: (text) => (repeatUnit(text) ? text : (parseDuration(text) ?? parseDurationRange(text) ?? text)),
   share: (text) => {
     const [, number] = /^(\d+(?:\.\d+)?)\s*%$/.exec(text.trim()) ?? [];
     // Round, so that 0.7% becomes 0.007 and not 0.006999….
@@ -35,7 +29,7 @@ function plainNumber(text: string): number | string {
 }
 
 const kindsByField: ReadonlyMap<string, Kind> = new Map(
-  (Object.keys(fields) as Kind[]).flatMap((kind) => fields[kind].split(" ").map((field) => [field, kind] as const)),
+  (Object.keys(fields) as Kind[]).flatMap((kind) => fields[kind].split(/\s+/).map((field) => [field, kind] as const)),
 );
 
 /** Parses `30s`, `10%` or `S3`, if the field takes that kind of value. Other text is returned unchanged. */
