@@ -28,10 +28,26 @@ export function toGrid(lines: readonly string[], separator: Separator): Grid {
 
 /** Skips empty lines, borders and comments. */
 export function* rowsBelow(header: Row, { lines, separator }: Grid): Generator<Row> {
+  const headerLine = lines[header.line - 1] ?? "";
   for (const [index, line] of blankComments(lines.slice(header.line)).entries()) {
-    const row = parseRow(line, header.line + index + 1, separator);
+    const row = parseRow(
+      line,
+      header.line + index + 1,
+      hasCommaInCell(line, headerLine, separator) ? asciiComma : separator,
+    );
     if (row.cells.length > 0) yield row;
   }
+}
+
+const asciiComma: Separator = { pattern: /,/u, isFrame: false };
+
+/** People also mix the two commas by mistake. So a Chinese one is text only if the row has all its cells without it. */
+function hasCommaInCell(line: string, headerLine: string, { pattern }: Separator): boolean {
+  if (!line.includes("，") || !pattern.test("，") || headerLine.includes("，")) return false;
+  const splitAtCommas = (text: string) => text.replace(/"[^"]*"/g, "").split(",");
+  // The last comma of `3，9,` adds no cell.
+  if (/\d，/.test(line) && /[,，]$/.test(line.trimEnd())) return false;
+  return splitAtCommas(line).length === splitAtCommas(headerLine).length;
 }
 
 /** A line that starts with `#DIV/0!`, `#N/A` or `####` is a row and not a comment. */

@@ -12,6 +12,7 @@ import { unknownNameErrorCode } from "../../errors/did-you-mean.ts";
 import type { ErrorCode } from "../../errors/error-codes.ts";
 import { quote } from "../../errors/quote-value.ts";
 import { parseStatusCell, parseStatusWords } from "../../scenario/model/server-states.ts";
+import { isUnknown } from "../../scenario/parse-values/cell-values.ts";
 import {
   type FailureColumn,
   isFailureColumn,
@@ -30,10 +31,12 @@ import {
   matchColumnName,
 } from "../../scenario/parse-values/table-column-names.ts";
 import { parseVoteTuple } from "../../scenario/parse-values/vote-tuples.ts";
+import { isStartOrderName } from "./start-column.ts";
 import {
   cellText,
   fitsColumn,
   isSidHeading,
+  isValueOf,
   listCells,
   listMarks,
   matchHeadings,
@@ -64,6 +67,7 @@ function holdsField(table: Table, index: number, named: Fields): boolean {
   const field = named[index];
   const heading = cellText(table.header, index);
   const cells = listCells(table, index);
+  if (matchColumnName(heading)?.isLoose && !fitsLooseHeading(cells, heading, field)) return false;
   if (field === "epoch" && everydayEpochName.test(heading))
     return isWholeName(heading) && cells.some((text) => /\d/.test(text));
   if (field === "role" && isAboveSids(table, index)) return cells.every((text) => fitsColumn(text, field));
@@ -74,7 +78,15 @@ function holdsField(table: Table, index: number, named: Fields): boolean {
   if (isFailureColumn(field)) return holdsFailures(table, index, field, named);
   // A star under "leader" may mark the expected winner. As a remark, its column gets a note.
   const hasOnlyStars = listMarks(table, index).includes("*") && cells.every((text) => text === "");
-  return !hasOnlyStars && cells.every((text) => parseStatusCell(field, text));
+  const hasAnswer = cells.some((text) => parseStatusCell(field, text));
+  return !hasOnlyStars && hasAnswer && cells.every((text) => isValueOf(field, text));
+}
+
+/** "Node status" may hold the states of Kubernetes. But among numbers, an odd cell is a mistake to report. */
+function fitsLooseHeading(cells: readonly string[], heading: string, field: Column | undefined): boolean {
+  if (field === "sid" || field === "zxid") return true;
+  if (field === "role") return isWholeName(heading) && cells.every((text) => fitsColumn(text, field));
+  return cells.some((text) => !isUnknown(text) && fitsColumn(text, field));
 }
 
 /** With a column for each server, a line above the sids may be only a title. So its words get a note, not an error. */
@@ -140,6 +152,7 @@ function detectMisnamedField(
   const known = matchColumnName(heading)?.column;
   if (columnFields.some((field) => field === known) || isRemarkName(heading) || rowNumberName.test(heading))
     return undefined;
+  if (isStartOrderName(heading)) return undefined;
   // Every table has its sid column, so "ssd" is not a typo for it. Without groups, "height" is none for a weight.
   const hasGroups = fields.includes("group");
   const otherFields = columnFields.filter((field) => field !== "sid" && (hasGroups || field !== "weight"));

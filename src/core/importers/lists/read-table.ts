@@ -1,6 +1,7 @@
 import type { LocatedError } from "../../errors/input-error.ts";
 import type { Description } from "../../scenario/model/description.ts";
 import { expandVoteColumns } from "../../scenario/parse-values/vote-tuples.ts";
+import { splitOffRemarks } from "./cell-remarks.ts";
 import { findTable } from "./find-table.ts";
 import { nameColumns } from "./name-columns.ts";
 import { buildServers, readCells } from "./rows-to-servers.ts";
@@ -25,7 +26,7 @@ export function tableToDescription(written: Table, file: string): Description {
   const faults: LocatedError[] = [];
   const report: ReportCell = ({ line, column }, fault) => faults.push({ file, line, column, fault });
 
-  let table = expandVoteColumns(written, findSidColumn(written.header));
+  let table = expandVoteColumns(splitOffRemarks(written), findSidColumn(written.header));
   table = keepServerRows(table, report);
   const columns = nameColumns(table, report);
   table = expandSidRanges(table, report, file);

@@ -17,7 +17,9 @@ import {
   parseStatusCell,
   parseStatusWords,
   statusWords,
+  suggestsOtherStatus,
 } from "../../scenario/model/server-states.ts";
+import { marks } from "../../scenario/parse-values/labels.ts";
 import { isStatusColumn } from "../../scenario/parse-values/server-fields.ts";
 import { columnFields, type Field, matchColumnName } from "../../scenario/parse-values/table-column-names.ts";
 import { voteNumberPattern } from "../../scenario/parse-values/vote-tuples.ts";
@@ -28,6 +30,8 @@ export interface ServerEntry extends TextFragment {
   readonly fields: ReadonlyMap<string, string>;
   /** The numbers in brackets, such as 1 and 8 in `S1 (1, 8)`. Empty if there are none. */
   readonly vote: readonly string[];
+  /** Such as `← newest`. Empty if there is none. */
+  readonly remark: string;
   /** The first text that was not understood. Its offset counts from the start of the list. */
   readonly error?: { readonly offset: number; readonly fault: ErrorCode };
 }
@@ -46,6 +50,7 @@ export function parseServerEntry(part: TextFragment): ServerEntry | undefined {
   if (part.text.length > maxEntryLength) return undefined;
   const fields = new Map<string, string>();
   const draft: Draft = { unread: part.text, fields };
+  const remark = takeRemarks(draft);
   const name = takeName(draft);
   const vote = takeVote(draft);
   takeNamedNumbers(draft, name);
@@ -56,7 +61,7 @@ export function parseServerEntry(part: TextFragment): ServerEntry | undefined {
   const phrases = splitPhrases(draft.unread);
   const state = markFormerLeaderDown([...answers, ...phrases.map(({ text }) => text)].join(", "));
   if (state !== "") fields.set("state", state);
-  const entry = { ...part, fields, vote };
+  const entry = { ...part, fields, vote, remark };
   // The whole state comes first, because "former leader" is accepted only together with "down".
   if (parseStatusWords(state)) return entry;
   const unknown = phrases.find(({ text }) => !parseStatusWords(text));
@@ -65,6 +70,25 @@ export function parseServerEntry(part: TextFragment): ServerEntry | undefined {
 
 function erase(draft: Draft, start: number, end: number): void {
   draft.unread = draft.unread.slice(0, start) + " ".repeat(end - start) + draft.unread.slice(end);
+}
+
+/** A mark, words in brackets after a number, or an arrow that no further server or field follows. */
+const remarkInEntry = new RegExp(String.raw`${marks}|(?<=\d\)? ?)\([\p{L} ]+\)|(?:←|<-)(?:\D*|[^,;:=(]*)$`, "gu");
+
+/** Only what follows the first number can be a remark. */
+function takeRemarks(draft: Draft): string {
+  const firstDigit = draft.unread.search(/\d/);
+  const remarks = [...draft.unread.matchAll(remarkInEntry)].filter(
+    ({ 0: text, index }) => index > firstDigit && !isStateInBrackets(text),
+  );
+  for (const { 0: text, index } of remarks) erase(draft, index, index + text.length);
+  return remarks.map(([text]) => text).join("");
+}
+
+/** Also an unclear state such as `(old leader)`, which must be refused. */
+function isStateInBrackets(text: string): boolean {
+  if (!text.startsWith("(")) return false;
+  return parseStatusWords(text) !== undefined || /lead|领导|領導|主/i.test(text) || suggestsOtherStatus(text, {});
 }
 
 /** Takes `S3` from `- S3 (3, 8)` or `leader S3 (3, 8)`. */

@@ -142,6 +142,8 @@ function toTable(entries: readonly ServerEntry[], text: string): Table {
   const headings = [...new Set(entries.flatMap(({ fields }) => [...fields.keys()]))];
   const rows = entries.map((entry) => {
     const cells = headings.map((heading) => entry.fields.get(heading) ?? "");
+    const remarkIndex = headings.indexOf(entry.fields.has("zxid") ? "zxid" : "sid");
+    if (entry.remark !== "") cells[remarkIndex] += ` ${entry.remark}`;
     return rowFromCells(text, entry.at, cells);
   });
   return { header: rowFromCells(text, entries[0]?.at ?? 0, headings), rows };

@@ -5,11 +5,12 @@ import { InputError, type LocatedError } from "../../errors/input-error.ts";
 import type { Cell, Row, Separator } from "../../formats/tables.ts";
 import type { UnreadText } from "../../scenario/model/import-notice.ts";
 import { maxServers } from "../../scenario/model/limits.ts";
-import { parseStatusWords } from "../../scenario/model/server-states.ts";
-import { parseCellValue } from "../../scenario/parse-values/cell-values.ts";
-import { withoutRemark } from "../../scenario/parse-values/labels.ts";
+import { parseStatusCell, parseStatusWords } from "../../scenario/model/server-states.ts";
+import { isUnknown, parseCellValue } from "../../scenario/parse-values/cell-values.ts";
+import { splitRemark, withoutRemark } from "../../scenario/parse-values/labels.ts";
 import { isStatusColumn } from "../../scenario/parse-values/server-fields.ts";
 import { type Column, matchColumnName } from "../../scenario/parse-values/table-column-names.ts";
+import { parseZxid } from "../../zxid.ts";
 
 /** The servers are in rows, whatever the layout of the input. */
 export interface Table {
@@ -103,9 +104,16 @@ export function isSid(text: string): boolean {
 
 export function fitsColumn(cell: string, column: Column | undefined): boolean {
   if (cell === "" || column === undefined || isStatusColumn(column)) return true;
-  if (column === "role") return parseStatusWords(cell) !== undefined;
-  if (/^(?:0x[\da-f]+|\d+:\d+|-)$/i.test(cell)) return true;
-  return column === "sid" ? isSid(cell) : typeof parseCellValue("epoch", cell) !== "string";
+  return isValueOf(column, cell) || isValueOf(column, splitRemark(cell)?.value ?? cell);
+}
+
+export function isValueOf(column: Column, text: string): boolean {
+  if (isUnknown(text)) return true;
+  if (isStatusColumn(column)) return parseStatusCell(column, text) !== undefined;
+  if (column === "role") return parseStatusWords(text) !== undefined;
+  if (column === "sid") return isSid(text) || typeof parseZxid(text) === "bigint";
+  const value = parseCellValue(column === "counter" ? "epoch" : column, text);
+  return typeof value !== "string" || typeof parseZxid(value) === "bigint";
 }
 
 export function listSids(table: Table): (number | undefined)[] {

@@ -4,7 +4,10 @@ import { unknownZxid } from "../model/defaults.ts";
 import { sidFromName } from "../model/server-names.ts";
 import type { Field } from "./table-column-names.ts";
 
-const unknown = /^(?:|[-–—?？/]|n\/?a|null|none|unknown|未知|不详|不明)$/i;
+/** Also true for an empty cell. */
+export function isUnknown(cell: string): boolean {
+  return /^(?:|[-–—－?？/]|n\/?a|null|none|unknown|未知|不详|不明)$/i.test(cell);
+}
 
 /**
  * Reads one sid, zxid, epoch or other number of a server, whether from a cell, a field or a flag.
@@ -13,7 +16,7 @@ const unknown = /^(?:|[-–—?？/]|n\/?a|null|none|unknown|未知|不详|不�
  */
 export function parseCellValue(field: Field, cell: string, name = ""): number | bigint | string {
   const text = cell.normalize("NFKC").trim();
-  if (field === "zxid" && unknown.test(text)) return unknownZxid;
+  if (field === "zxid" && isUnknown(text)) return unknownZxid;
   if (field === "zxid" && mayBeThousands(text)) return text;
   const digits = wholeNumber(text) ?? findNumberInName(field, text);
   if (isHexHeading(name) && /^[\da-f]+$/i.test(digits ?? text)) return `0x${digits ?? text}`;

@@ -86,12 +86,36 @@ export function sidInRemark(remark: string): string | undefined {
 export function wordsOfRemark({ name, remark }: Label): string {
   // In `never failed` or `former observer`, the first word is not a name.
   const isOnePhrase = /^[\p{L} ]+$/u.test(name + remark.charAt(0)) && sidFromName(name) === undefined;
-  return isOnePhrase ? "" : remark.replace(/^[-–—:=]+|[[\]【】]/g, " ").trim();
+  return isOnePhrase ? "" : remark.replace(/^<?[-–—:=←]+|[[\]【】]/g, " ").trim();
+}
+
+export const marks = String.raw`[\p{So}\p{Mn}×†√]`;
+const anyMark = new RegExp(marks, "gu");
+
+export function withoutMarks(text: string): string {
+  return text.replace(anyMark, "").trim();
+}
+
+const clearRemark = new RegExp(String.raw`^(?:${marks}| )*(?:[([【].*[)\]】](?:${marks}| )*|(?:←|<-).*)?$`, "u");
+
+/** Marks, text in brackets, or text after an arrow that points back. */
+export function isClearRemark(text: string): boolean {
+  return text.length <= maxLabelLength && clearRemark.test(text);
+}
+
+const valueInCell = new RegExp(String.raw`^((?:${marks}| )*)(.+?)[*_\x60 ]*((?:${marks}|[([【←]|<-).*)?$`, "u");
+
+/** Splits `15 (newest)`, `15 ← newest` or `❌ down`. Undefined if the cell has no clear remark. */
+export function splitRemark(cell: string): { readonly value: string; readonly remark: string } | undefined {
+  if (cell.length > maxLabelLength) return undefined;
+  const [, before = "", value = "", after = ""] = valueInCell.exec(cell.normalize("NFKC").trim()) ?? [];
+  const remark = (before + after).trim();
+  return remark !== "" && /[\p{L}\p{N}\p{P}]/u.test(value) && isClearRemark(remark) ? { value, remark } : undefined;
 }
 
 /**
  * The name in a cell that must give the sid. `S1 to S3` and `2 or 3` stay whole, and are refused: here a remark must be
- * a state, a mark, or in brackets. `zk1 (myid=3)` is refused too, because it gives two sids.
+ * a state, or clearly a remark. `zk1 (myid=3)` is refused too, because it gives two sids.
  */
 export function withoutRemark(text: string): string {
   if (sidFromName(text) !== undefined) return text;
@@ -99,7 +123,7 @@ export function withoutRemark(text: string): string {
   const { name, remark } = label;
   const sid = sidFromName(name);
   if (sid === undefined || Number(sidInRemark(remark) ?? sid) !== Number(sid)) return text;
-  const isClear = /^[([【].*[)\]】]$|^[\p{So}\p{Mn}×†~ ]*$/u.test(remark) || parseStatusWords(wordsOfRemark(label));
+  const isClear = isClearRemark(remark.replaceAll("~", "")) || parseStatusWords(wordsOfRemark(label));
   return isClear ? name : text;
 }
 

@@ -109,8 +109,8 @@ export function expandVoteColumns<Table extends Columns>(table: Table, sidAt: nu
       known.includes(column) && column !== known[at] ? [] : [{ column, index }],
     );
     const splitVoteCell = (row: Row, textOf: (one: (typeof added)[number]) => string): Row => {
-      const { line, column } = row.cells[at] ?? { line: row.line, column: 1 };
-      const cells = added.map((one): Cell => ({ text: textOf(one), line, column }));
+      const vote = row.cells[at] ?? { line: row.line, column: 1 };
+      const cells = added.map((one): Cell => ({ ...vote, text: textOf(one) }));
       return { ...row, cells: row.cells.toSpliced(at, 1, ...cells) };
     };
     return {
