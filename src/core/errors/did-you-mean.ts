@@ -49,7 +49,7 @@ const synonyms: Readonly<Record<string, string>> = {
   simulate: "run sim elect election play",
   scenarios: "list ls get examples",
   trace: "log logs",
-  diagnose: "check doctor debug status health analyze analyse",
+  diagnose: "check doctor debug status health",
   explain: "why show describe",
   compare: "diff vs",
   rules: "glossary define terms",
