@@ -41,6 +41,10 @@ export class FollowerTracker {
   add(record: LogRecord, evidence: Evidence): void {
     const { entry, cause = "" } = record;
     this.justTimedOut = undefined;
+    if (this.#isIdleConnection(record)) {
+      this.#hasUnassignedTimeout = false;
+      return;
+    }
     this.#learners.note(record);
     this.dropped.note(record);
     switch (entry.kind) {
@@ -67,6 +71,21 @@ export class FollowerTracker {
     return this.#learners.sidAt(this.dropped.addressOf(host));
   }
 
+  /** A connection that timed out before it sent anything, as from telnet or a load balancer. */
+  #isIdleConnection({ entry, cause = "" }: LogRecord): boolean {
+    if (entry.kind !== "failure" || entry.args["unnamed"] === undefined || !/Read timed out/.test(cause)) return false;
+    // The stack trace can be wrong up to ZooKeeper 3.4.3. Only much later releases use these words.
+    if (entry.args["text"]?.includes("in LearnerHandler")) return true;
+    const { handler } = entry as ThreadAwareEntry;
+    return handler !== undefined && this.connected.size > 0 && !this.#learners.hasSentId(handler);
+  }
+
+  /** The leader also logs the id 0 for a connection that never sent its id. */
+  #namesFollower({ args, handler }: Failure & ThreadAwareEntry): boolean {
+    if (args["id"] !== "0") return true;
+    return handler === undefined ? this.connected.has(0) : this.#learners.sidAt(handler) === 0;
+  }
+
   #recordMessage(entry: Failure, cause: string, evidence: Evidence): void {
     const { signature, args } = entry;
     switch (signature) {
@@ -82,7 +101,7 @@ export class FollowerTracker {
         this.#recordTimeout(evidence, true);
         break;
       case "learner-closed":
-        this.#recordDeparture(Number(args["id"]), evidence);
+        if (this.#namesFollower(entry)) this.#recordDeparture(Number(args["id"]), evidence);
         break;
       case "goodbye": {
         const follower = this.#learners.sidAt(args["address"] ?? "");
@@ -111,8 +130,7 @@ export class FollowerTracker {
 
   #recordDeparture(follower: number, evidence: Evidence): void {
     this.#assignTimeout(follower);
-    // Id 0 stands for a connection that never sent its id.
-    const mayBeEarlier = this.#beginsInRole && follower > 0 && !this.departed.has(follower);
+    const mayBeEarlier = this.#beginsInRole && !this.departed.has(follower);
     if (this.connected.delete(follower) || (mayBeEarlier && this.departed.size < maxFollowers))
       this.departed.set(follower, countOccurrence(undefined, evidence));
   }

@@ -1,4 +1,4 @@
-import { expect, test } from "vitest";
+import { describe, expect, test } from "vitest";
 import { type LogEntry, logOf, refusedEntry } from "../../support/log-builder.ts";
 import { diagnoseTexts } from "../../support/rule-tester.ts";
 
@@ -44,4 +44,44 @@ test("in a log with only warnings, the stack trace distinguishes health checks f
 test("Netty's NullPointerException without a leader is recognized", async () => {
   const log = logOf(1, ...hangsUp("Exception caught", "java.lang.NullPointerException: null"), ...follows);
   expect((await diagnoseTexts({ "zk1.log": log })).findings).toMatchObject([{ kind: "probed", ports: ["client"] }]);
+});
+
+describe.each([
+  "Unexpected exception in LearnerHandler: ",
+  "Unexpected exception causing shutdown while sock still open",
+])("a timeout logged as %j", (message) => {
+  const inThreadOf = (host: string, ...entries: LogEntry[]) =>
+    logOf(2, ...entries).replaceAll("main:Some", `LearnerHandler-/${host}:40000:LearnerHandler`);
+  const readIn = (line: number) =>
+    `\tat org.apache.zookeeper.server.quorum.LearnerHandler.run(LearnerHandler.java:${line})`;
+  const leadsWith = (follower: number) =>
+    logOf(2, [0, "LOOKING"], [1, "LEADING"]) +
+    inThreadOf("10.0.0.1", [2, `Follower sid: ${follower} : info : zk:2888:3888:participant`]) +
+    logOf(2, [
+      3,
+      `Have quorum of supporters, sids: [[${follower}, 2]]; starting up and setting last processed zxid: 0x100000000`,
+    ]);
+  const timesOut = (host: string, ...stack: string[]) =>
+    inThreadOf(
+      host,
+      [900, message, "java.net.SocketTimeoutException: Read timed out", ...stack],
+      [900, "Synchronously closing socket to learner 0."],
+      [900, `******* GOODBYE /${host}:40000 ********`],
+    );
+
+  test.each([0, 1])("changes nothing for follower S%i if the connection never sent an id", async (follower) => {
+    const { service } = await diagnoseTexts({ "zk2.log": leadsWith(follower) });
+    const diagnosis = await diagnoseTexts({ "zk2.log": leadsWith(follower) + timesOut("10.0.0.9", readIn(472)) });
+    expect(diagnosis).toMatchObject({ verdict: { kind: "healthy" }, findings: [], service });
+  });
+
+  test("names only the host if the log has no stack trace", async () => {
+    const { findings } = await diagnoseTexts({ "zk2.log": leadsWith(1) + timesOut("10.0.0.9") });
+    expect(findings).toMatchObject([{ kind: "follower-silent", followers: [], hosts: ["10.0.0.9"] }]);
+  });
+
+  test("names a follower whose id really is 0", async () => {
+    const { findings } = await diagnoseTexts({ "zk2.log": leadsWith(0) + timesOut("10.0.0.1", readIn(657)) });
+    expect(findings).toMatchObject([{ kind: "follower-silent", followers: [0], hosts: [] }]);
+  });
 });
