@@ -15,7 +15,7 @@ import type { ServerLog } from "../evidence/server-log/summary.ts";
 import { findConfigOwner } from "../evidence/zoo-cfg.ts";
 import { type Facts, findingFromLogs, graceMs, partitionWindowMs, singleOccurrence } from "../facts/facts.ts";
 import type { Evidence, Finding, FindingOf } from "../model/finding.ts";
-import { msOf, type Occurrence } from "../model/occurrence.ts";
+import { msOf, type Occurrence, sumOccurrences } from "../model/occurrence.ts";
 
 /** One drop is normal: a server drops any connection that it opened to a higher id, and waits for a call back. */
 export const minDropped = 3;
@@ -98,10 +98,14 @@ function mergePeers(group: readonly [Silence, ...Silence[]]): Silence {
   const peers = sortUnique(group.flatMap((one) => one.peers));
   const sids = [...new Set(group.flatMap((one) => one.sids))];
   const evidence = group.flatMap((one) => one.evidence.slice(0, 1));
-  const count = group.reduce((sum, one) => sum + one.count, 0);
   const rest = first.evidence.slice(1);
-  const { last } = group.reduce((a, b) => ((b.last?.ms ?? 0) > (a.last?.ms ?? 0) ? b : a));
-  return { ...first, sids, peers, count, last, evidence: [...new Set([...evidence, ...rest])].slice(0, 4) };
+  return {
+    ...first,
+    sids,
+    peers,
+    ...sumOccurrences(group),
+    evidence: [...new Set([...evidence, ...rest])].slice(0, 4),
+  };
 }
 
 type Silence = FindingOf<"one-way" | "wildcard-address">;

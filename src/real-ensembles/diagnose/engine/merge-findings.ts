@@ -1,6 +1,7 @@
 import { groupBy, sortUnique } from "../../../core/trace/lists.ts";
 import type { Facts } from "../facts/facts.ts";
 import { type Evidence, type Finding, ofKind } from "../model/finding.ts";
+import { sumOccurrences } from "../model/occurrence.ts";
 import type { RuleSet } from "./rule.ts";
 
 /** Merges a fault in a log with the same fault in a file. Not if it is over: the file may have changed since. */
@@ -54,10 +55,9 @@ export function mergeRepeats(findings: readonly Finding[], rules: RuleSet): Find
     if (group.length === 1) return first;
     const sids = sortUnique(group.flatMap((one) => one.sids));
     const evidence = firstNewLines(group).slice(0, 4);
-    const logged = sids.length > 1 ? first.count : group.reduce((sum, one) => sum + one.count, 0);
-    const count = first.first ? logged : group.length;
-    const last = sids.length > 1 ? first.last : (group.at(-1)?.last ?? null);
-    const merged = { ...first, sids, evidence, last, count };
+    // For several servers, the report gives the count and period of the first.
+    const logged = sumOccurrences(sids.length > 1 ? [first] : group);
+    const merged = { ...first, sids, evidence, ...logged, count: first.first ? logged.count : group.length };
     if (!("keys" in merged)) return merged;
     return { ...merged, keys: [...new Set(group.flatMap((one) => ("keys" in one ? one.keys : [])))] };
   });

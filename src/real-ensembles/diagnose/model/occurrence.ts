@@ -2,13 +2,15 @@ import { hexZxid } from "../../../core/zxid.ts";
 import { isKnownSid } from "../../logs/membership/member.ts";
 import { memoize } from "../../logs/memoize.ts";
 import type { Entry, LogRecord } from "../../logs/records.ts";
-import type { Evidence } from "./finding.ts";
+import type { Evidence, Finding } from "./finding.ts";
 
 /** The first and last line of a repeated message, and its count. The lines in between are not kept. */
 export interface Occurrence {
   readonly first: Evidence;
   last: Evidence;
   count: number;
+  /** The line that a finding quotes, if that is not the first. */
+  readonly quoted?: Evidence;
 }
 
 /** Changes `occurrence` in place. */
@@ -18,6 +20,17 @@ export function countOccurrence(occurrence: Occurrence | undefined, evidence: Ev
   occurrence.count++;
   return occurrence;
 }
+
+/** Adds up occurrences or findings. The period covers every line that is counted. */
+export function sumOccurrences(parts: readonly Counted[]): Counted {
+  const byTime = (a: Evidence, b: Evidence) => (a.ms ?? 0) - (b.ms ?? 0);
+  const firstLines = parts.flatMap(({ first }) => first ?? []).sort(byTime);
+  const lastLines = parts.flatMap(({ last }) => last ?? []).sort(byTime);
+  const count = parts.reduce((sum, part) => sum + part.count, 0);
+  return { first: firstLines[0] ?? null, last: lastLines.at(-1) ?? null, count };
+}
+
+type Counted = Pick<Finding, "first" | "last" | "count">;
 
 export function evidenceOf(record: LogRecord): Evidence {
   const { file, line, at, ms, cause } = record;

@@ -160,7 +160,7 @@ export class FollowFailures {
     // After several leaders in turn, quote an error about the latest.
     const hasLeaderChanged = before !== undefined && leaderHostOf(before.reason) !== leaderHostOf(reason);
     const leaders = new Set([...(before?.leaders ?? []), ...(leader === null ? [] : [leader])]);
-    this.failedFollows.set(cause, { ...attempt, seen: hasLeaderChanged ? { ...seen, first: shown } : seen, leaders });
+    this.failedFollows.set(cause, { ...attempt, seen: hasLeaderChanged ? { ...seen, quoted: shown } : seen, leaders });
     this.failures++;
   }
 

@@ -105,7 +105,13 @@ test.each<Case<string>>([
 test("several unreachable leaders are all named, and the first error about the last one is quoted", async () => {
   const fails = (sid: number) => [finds(sid), leaves(`java.io.IOException: Failed connect to zk${sid}:2888`)];
   expect(await findingsOf(leaves(refused), 1, fails(1), 2, fails(3), 3, fails(3))).toMatchObject([
-    { kind: "cannot-follow", elected: [1, 3], count: 4, first: { at: expect.stringContaining("10:00:02") } },
+    {
+      kind: "cannot-follow",
+      elected: [1, 3],
+      count: 4,
+      first: { at: expect.stringContaining("10:00:00") },
+      evidence: [{ at: expect.stringContaining("10:00:02") }],
+    },
   ]);
 });
 
