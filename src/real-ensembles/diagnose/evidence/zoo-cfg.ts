@@ -11,6 +11,7 @@ import { areNamesZeroBased, sidFromName } from "../../logs/sid-from-name.ts";
 import type { Evidence } from "../model/finding.ts";
 import { evidenceAt } from "../model/occurrence.ts";
 import { invisibleCharacters, stripTrailingComment } from "../parse/java-properties-quirks.ts";
+import { readConfResponse } from "./conf-response.ts";
 import type { MyidFile } from "./data-dir.ts";
 import { findCrlfLine, restoreLineEndings } from "./line-endings.ts";
 import type { LineContext } from "./pasted-text/document.ts";
@@ -72,6 +73,8 @@ export interface ConfigFile {
   readonly isOpen?: boolean;
   /** Some settings may be missing, because the input does not show their values. */
   readonly isPartial?: boolean;
+  /** The server that gave these settings in response to `conf`. */
+  readonly reportedSid?: number | undefined;
   readonly container?: {
     readonly name: string | undefined;
     readonly image: string | undefined;
@@ -110,9 +113,15 @@ function pathOf({ file, shown }: ConfigLocation): string {
   return shown?.path ?? file;
 }
 
-export function readConfigFile(file: string, original: string): ConfigFile {
+/** @param path the file's own name, if it is shown in a longer text */
+export function readConfigFile(file: string, original: string, path = file): ConfigFile {
   const text = restoreLineEndings(original);
-  const config = parseConfig(file, new SourceText({ file, text }), readProperties(text, "java"));
+  const source = new SourceText({ file, text });
+  const properties = readProperties(text, "java");
+  // A response that someone has copied into zoo.cfg does stop the server.
+  const response = /\.(?:cfg|properties)$/.test(path) ? undefined : readConfResponse(properties);
+  if (response) return { ...parseConfig(file, source, response.settings), isPartial: true, reportedSid: response.sid };
+  const config = parseConfig(file, source, properties);
   const isOnWindows = /^[A-Za-z]:|\\/.test(config.settings.get("dataDir")?.value ?? "");
   // Only zkServer.sh stumbles over CRLF. It is not used on Windows, or with Kafka's `.properties` files.
   return isOnWindows || file.endsWith(".properties") ? config : { ...config, crlfLine: findCrlfLine(file, text) };
@@ -232,6 +241,7 @@ export function findConfigOwner(
   myids: readonly MyidFile[],
   configs: readonly ConfigFile[],
 ): number | undefined {
+  if (config.reportedSid !== undefined) return config.reportedSid;
   const myid = (myidShownOnSameHost(config, myids) ?? myids.find((one) => myidBelongsToConfig(one, config, configs)))
     ?.id;
   if (myid !== undefined) return myid;

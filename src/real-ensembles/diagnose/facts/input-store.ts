@@ -46,7 +46,7 @@ export class InputStore {
   addEmbeddedConfig(file: string, { text, line, shown }: EmbeddedFile): void {
     const host = shown?.host;
     const label = `${file}:${line}${host === undefined ? "" : ` (${host})`}`;
-    this.configs.push({ ...readConfigFile(file, text), file: label, shown });
+    this.configs.push({ ...readConfigFile(file, text, shown?.path), file: label, shown });
   }
 
   dropOtherEnsembles(records: EnsembleRecords): void {

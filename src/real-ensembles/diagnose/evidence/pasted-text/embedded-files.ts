@@ -52,7 +52,10 @@ export function hasMultipleConfigs(text: string): boolean {
   return findConfigs(stripLinePrefixes(splitLines(text))).length > 1;
 }
 
-const setting = /^\s*([A-Za-z][\w.-]*)\s*=\s*\S/;
+/** A response to `conf` ends without a line break, so the next one may begin after its version. */
+const setting = /^\s*(?:version=[\da-f]+(?=clientPort=))?([A-Za-z][\w.-]*)\s*=\s*\S/;
+/** A response to `conf` has "membership:" above its server lines. */
+const betweenSettings = /^\s*(?:#.*|membership:\s*)?$/;
 const commonKey = /^(?:server\.\d+|clientPort|dataDir|tickTime|initLimit|syncLimit|dynamicConfigFile)$/;
 /** A second occurrence starts the next configuration. */
 const uniqueKey = /^(?:clientPort|dataDir|tickTime)$/;
@@ -115,7 +118,7 @@ function findConfigs(lines: readonly string[]): EmbeddedFile[] {
     if (contexts[at]?.from === at) end(at);
     const key = setting.exec(line)?.[1];
     if (key === undefined) {
-      if (!/^\s*(?:#.*)?$/.test(line)) end(at);
+      if (!betweenSettings.test(line)) end(at);
       continue;
     }
     if (uniqueKey.test(key) && keys.includes(key)) end(at);
