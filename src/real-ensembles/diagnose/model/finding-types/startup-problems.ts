@@ -108,8 +108,8 @@ export type StartupFinding =
    * A server cannot find its myid file. The other fields give possible reasons:
    * - `cut`: dataDir is a Windows path, and Java removed its backslashes when it read zoo.cfg
    * - `swept`: dataDir is in a temporary folder that the system cleans up
-   * - `variable`: the Docker image writes myid to a folder other than dataDir. The value names the environment variable
-   *   that sets the id.
+   * - `variable`: the Docker image has not written myid to dataDir. The value names the environment variable that sets
+   *   the id.
    */
   | { readonly kind: "myid-missing"; readonly cut: boolean; readonly swept?: true; readonly variable?: string }
   /**

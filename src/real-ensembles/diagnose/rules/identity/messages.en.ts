@@ -116,14 +116,11 @@ export const messages = {
     what: ({ sids }, names) => `${names.first(sids)} cannot find its myid file.`,
     effect: () => "The server does not start.",
     fix: ({ sids, cut, swept, variable }, names, { hasStartOrder }) => {
-      if (variable)
-        return `The image creates the myid file from ${variable}, in the image's own data folder. However, the mounted zoo.cfg sets dataDir to a different folder. Set dataDir to the image's data folder (/data in the official image), and mount the volume there.`;
       if (swept)
-        return advice`On a new server, write its id into the file myid in its dataDir. Otherwise a cleanup of /tmp has probably removed myid, and perhaps the data:${moveDataDir(names, sids, hasStartOrder)}`;
+        return advice`${explainImageMyid(variable)}On a new server, write its id into the file myid in its dataDir. Otherwise a cleanup of /tmp has probably removed myid, and perhaps the data:${moveDataDir(names, sids, hasStartOrder)}`;
       if (cut)
         return "In zoo.cfg, separate the folders in the dataDir path with / or \\\\. Java ignores a single backslash, so the server reads a different path.";
-      const restoreMyid =
-        "If the server ran before, first check that its data volume is mounted. If the file is still missing, write the server's id into the file myid in its dataDir.";
+      const restoreMyid = `${explainImageMyid(variable)}If the server ran before, first check that its data volume is mounted. If the file is still missing, write the server's id into the file myid in its dataDir.`;
       if (hasStartOrder) return advice`${restoreMyid}\nThen ${startAgain(names, sids)}.`;
       return advice`${restoreMyid}\nIf no data was lost, or the other servers have a leader, ${startAgain(names, sids)}. Otherwise, run diagnose with the data directories of all servers.`;
     },
@@ -187,3 +184,12 @@ export const messages = {
     },
   },
 } satisfies Partial<Messages>;
+
+function explainImageMyid(variable: string | undefined): string {
+  if (variable === undefined) return "";
+  const detail =
+    variable === "ZOO_SERVER_ID"
+      ? ". Bitnami's image does so only if that folder is empty"
+      : " (/data in the official image)";
+  return `The image creates the myid file from ${variable} in its own data folder${detail}. If you use your own zoo.cfg, check that its dataDir is that folder.\n`;
+}
