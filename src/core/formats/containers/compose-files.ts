@@ -46,7 +46,15 @@ export async function readComposeFiles(given: NamedText, readSibling: SiblingFil
   return { parts, servers: await readCompose(texts, envFiles, unread) };
 }
 
-const defaultName = /(?:^|[/\\])((?:docker-)?compose)(\.override)?\.ya?ml$/;
+const defaultName = /(?:^|[/\\])(?:docker-)?compose(?:\.override)?\.ya?ml$/;
+/** Compose takes the first file of each list that exists. */
+const mainNames = ["compose.yaml", "compose.yml", "docker-compose.yml", "docker-compose.yaml"];
+const overrideNames = [
+  "compose.override.yml",
+  "compose.override.yaml",
+  "docker-compose.override.yml",
+  "docker-compose.override.yaml",
+];
 /** `-` is standard input. */
 const outsideFolder = /^-$|^[/\\]|\.\.[/\\]/;
 
@@ -57,11 +65,10 @@ async function listMergedFiles(ownName: string, readSibling: SiblingFileReader):
   const listed = env.get("COMPOSE_FILE")?.split(separator).map(stripDotSlash);
   if (listed?.includes(ownName)) return listed;
 
-  const [, stem, overrideSuffix] = defaultName.exec(ownName) ?? [];
-  if (stem === undefined) return [ownName];
-  const otherStem = overrideSuffix ? stem : `${stem}.override`;
-  for (const other of [`${otherStem}.yml`, `${otherStem}.yaml`]) {
-    if ((await readSibling(other)) !== undefined) return overrideSuffix ? [other, ownName] : [ownName, other];
+  if (!defaultName.test(ownName)) return [ownName];
+  const isOverride = overrideNames.includes(ownName);
+  for (const other of isOverride ? mainNames : overrideNames) {
+    if ((await readSibling(other)) !== undefined) return isOverride ? [other, ownName] : [ownName, other];
   }
   return [ownName];
 }
