@@ -66,10 +66,8 @@ export function profilesOf({ profiles }: Fields): string[] {
   return Array.isArray(profiles) ? profiles.map(String) : [];
 }
 
-async function readComposeFile(written: string, known: ReadonlyMap<string, string>, linesBefore: number) {
-  // The YAML parser rejects the `!!merge` tag. The padding keeps the offsets.
-  const text = written.replace(/!!merge +<</g, (key) => "<<".padEnd(key.length));
-  const { data, offset } = await readYaml(text);
+async function readComposeFile(text: string, known: ReadonlyMap<string, string>, linesBefore: number) {
+  const { data, offset } = await readYaml(text, "compose");
   const root = fieldsOf(mapStrings(data, (value) => interpolate(value, known)));
   const lineOf = (path: readonly (string | number)[], key?: string) =>
     linesBefore + positionAt(text, offset(["services", ...path], key)).line;

@@ -27,7 +27,7 @@ export async function parseKubernetesObjects(text: string, file = ""): Promise<K
   const objects: KubernetesObject[] = [];
   for (const document of splitDocuments(text)) {
     const source = document.lines.join("\n");
-    const { data, offset } = await readYaml(source);
+    const { data, offset } = await readYaml(source, "helm");
     const { items } = fieldsOf(data);
     for (const [index, fields] of (Array.isArray(items) ? items : [data]).map(fieldsOf).entries()) {
       const { kind, metadata } = fields;

@@ -59,7 +59,7 @@ export async function explainUnusableFile(
   readScenario: ScenarioReader,
 ): Promise<LocatedError> {
   const { text, isWhole } = tail;
-  const problems = isWhole && looksLikeCompose(text) ? (await readYaml(text)).errors.slice(0, 1) : [];
+  const problems = isWhole && looksLikeCompose(text) ? (await readYaml(text, "compose")).errors.slice(0, 1) : [];
   const located = problems.map(({ offset, fault }) => ({ file, ...positionAt(text, offset), fault }));
   return maskFaultsBySource(located, text)[0] ?? { file, fault: await findUnrelatedKind(file, tail, readScenario) };
 }

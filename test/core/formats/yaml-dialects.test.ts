@@ -1,0 +1,54 @@
+import fc from "fast-check";
+import { expect, test } from "vitest";
+import { readYaml } from "../../../src/core/formats/yaml.ts";
+import { positionAt } from "../../../src/core/text/line-and-column.ts";
+import { runs } from "../../support/property-runs.ts";
+
+/** `~` stands for any indentation. */
+const wrapped = `spec:
+  containers:
+  - command: "start \\
+~--servers=3
+~--heap=1G"
+    script: |
+      echo "it's [
+    args: [a,
+~{b: 'c
+~d'}, e
+~f
+~]
+    image: zk
+`;
+const container = {
+  command: "start --servers=3 --heap=1G",
+  script: "echo \"it's [\n",
+  args: ["a", { b: "c d" }, "e f"],
+  image: "zk",
+};
+
+test.each(["compose", "helm"] as const)("%s accepts any indentation inside quotes and brackets", async (dialect) => {
+  const indents = fc.array(fc.nat(7), { minLength: 6, maxLength: 6 });
+  const law = fc.asyncProperty(indents, fc.constantFrom("\n", "\r\n"), async ([...widths], lineEnd) => {
+    const text = wrapped.replaceAll("~", () => " ".repeat(widths.pop() ?? 0)).replaceAll("\n", lineEnd);
+    const { data, offset } = await readYaml(text, dialect);
+    expect(data).toEqual({ spec: { containers: [container] } });
+    expect(positionAt(text, offset(["spec", "containers", 0], "image")).line).toBe(13);
+  });
+  await fc.assert(law, runs(50));
+});
+
+test("only Helm accepts a repeated key, and takes the last value", async () => {
+  const text = "replicas: 3\nreplicas: 5\n";
+  const { data, offset } = await readYaml(text, "helm");
+  expect([data, positionAt(text, offset(["replicas"])).line]).toEqual([{ replicas: 5 }, 2]);
+  expect((await readYaml(text, "compose")).errors).toHaveLength(1);
+});
+
+test.each([
+  ["a missing quote", 'a: "x\nb: 1\nc: "y"\n', 1],
+  ["a mistake below a wrapped value", 'a: "x\ny"\nb: 1\nc: @\n', 4],
+  ["two objects without a separator", "kind: Service\nspec: {}\nkind: Pod\n", 3],
+])("%s is reported in its own line", async (_, text, line) => {
+  const { errors } = await readYaml(text, "helm");
+  expect(errors.map(({ offset }) => positionAt(text, offset).line)).toEqual([line]);
+});
