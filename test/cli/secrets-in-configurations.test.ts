@@ -114,9 +114,10 @@ test.each(
   expect(leaks).toEqual([]);
 });
 
-test("diagnose names the place of a password that breaks a Compose file, and masks it", async () => {
+test("diagnose names the place of a password that breaks a Compose file, and does not quote it", async () => {
   const files = { "secret.yml": compose(() => indented("ZOO_SERVER_PASSWORDS: >Plum77Tree")) };
   const { code, err } = await run(["diagnose", "secret.yml"], { files });
   expect(code).toBe(2);
-  expect(err).toMatch(/secret\.yml:5:30: .*"\*\*\*"/);
+  expect(err).toMatch(/secret\.yml:5:30: this line is not valid YAML/);
+  expect(err).not.toContain("77Tree");
 });

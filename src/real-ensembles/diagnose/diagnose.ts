@@ -6,13 +6,13 @@ import { leaveOutCopies } from "./input/diagnose-disks.ts";
 import { findMixedEnsembles, groupIntoEnsembles, readLogs } from "./input/ensembles.ts";
 import { classifyInput, type DiagnosisOptions, type Reading } from "./input/reading.ts";
 import { type ConfiguredEnsemble, nameEnsemble } from "./input/separate-ensembles.ts";
-import { findUnreadFiles, rejectEmptyDiagnosis } from "./input/unusable-files.ts";
+import { findUnreadFiles, listUnreadYaml, rejectEmptyDiagnosis } from "./input/unusable-files.ts";
 import { countParts, type Diagnosis } from "./model/diagnosis.ts";
 import { Period } from "./model/period.ts";
 import { runRules } from "./pipeline.ts";
 import { combineEnsembles, type DiagnosedEnsemble } from "./report/combine-reports.ts";
 import { describeEnsemble } from "./report/describe-ensemble.ts";
-import { decideVerdict, doubtUnreadFiles } from "./report/verdict.ts";
+import { decideVerdict, doubtUnreadFiles, doubtUnreadYaml } from "./report/verdict.ts";
 
 export interface DiagnosisResult {
   readonly diagnosis: Diagnosis;
@@ -56,8 +56,10 @@ async function diagnoseEnsembles(reading: Reading): Promise<{ diagnosis: Diagnos
   const [only, ...others] = results;
   if (only && others.length === 0) diagnosis = await splitEnsemble(diagnosis, only, reading);
   const unusable = [...reading.classified.unusable, ...results.flatMap((result) => result.unusable)];
+  const unreadYaml = listUnreadYaml(reading.classified);
+  diagnosis = doubtUnreadYaml(diagnosis, unreadYaml);
   diagnosis = doubtUnreadFiles(diagnosis, () => findUnreadFiles(unusable, reading.classified));
-  return { diagnosis, unusable };
+  return { diagnosis, unusable: [...unreadYaml.map(({ error }) => error), ...unusable] };
 }
 
 export function diagnoseEnsemble(collected: Collected, period: Period, ignored?: ReadonlySet<string>): Diagnosis {

@@ -353,6 +353,8 @@ export function isCompanionByContent(name: string, beginning: () => string): boo
     return shellCommand.test(beginning()) || columnHeadings.test(beginning()) || looksLikeStatusOutput(beginning());
   if (/\.(?:service|ini)$/i.test(name)) return serviceUnit.test(beginning());
   return (
-    /\.ya?ml$/i.test(name) && /^[ \t]*(?:kind|services) *:/m.test(beginning()) && /zookeeper|ZOO_/i.test(beginning())
+    /\.ya?ml$/i.test(name) &&
+    /^[ \t]*(?:kind|metadata|services) *:/m.test(beginning()) &&
+    /zookeeper|ZOO_/i.test(beginning())
   );
 }

@@ -3,6 +3,7 @@
 import { splitLines } from "../../text/line-and-column.ts";
 import { type ComposeServer, looksLikeCompose, readCompose } from "./compose-servers.ts";
 import { findEnvFileNames, parseEnvFile, stripDotSlash } from "./env-files.ts";
+import { findUnreadCompose, type UnreadYaml } from "./unread-yaml.ts";
 
 export interface NamedText {
   readonly file: string;
@@ -17,33 +18,42 @@ export interface ComposeFiles {
   readonly parts: readonly NamedText[];
   /** Their line numbers run through all parts. */
   readonly servers: readonly ComposeServer[];
+  readonly unread: readonly UnreadYaml[];
 }
 
 const maxFiles = 20;
 
 /** `given` may be any of the merged files. There are no servers if these are not Compose files with ZooKeeper. */
 export async function readComposeFiles(given: NamedText, readSibling: SiblingFileReader): Promise<ComposeFiles> {
-  if (!defaultName.test(given.file) && !/^services\s*:/m.test(given.text)) return { parts: [], servers: [] };
+  if (!defaultName.test(given.file) && !/^services\s*:/m.test(given.text))
+    return { parts: [], servers: [], unread: [] };
 
   const folder = given.file.replace(/[^/\\]*$/, "");
   const ownName = given.file.slice(folder.length);
   const parts: NamedText[] = [];
-  const unread: string[] = [];
+  const missing: string[] = [];
   for (const name of await listMergedFiles(ownName, readSibling)) {
     const isReadable = parts.length < maxFiles && !outsideFolder.test(name);
     const text = name === ownName ? given.text : isReadable && (await readSibling(name));
     if (typeof text === "string") parts.push({ file: `${folder}${name}`, text });
-    else unread.push(name);
+    else missing.push(name);
   }
   const texts = parts.map(({ text }) => text);
-  if (!texts.some(looksLikeCompose)) return { parts, servers: [] };
+  if (!texts.some(looksLikeCompose)) return { parts, servers: [], unread: [] };
 
   const envFiles = new Map<string, string>();
   for (const name of findEnvFileNames(texts.join("\n")).slice(0, maxFiles)) {
     const content = await readSibling(name);
     if (content !== undefined) envFiles.set(name, content);
   }
-  return { parts, servers: await readCompose(texts, envFiles, unread) };
+  const unread: UnreadYaml[] = [];
+  for (const { file, text } of parts) {
+    const invalid = await findUnreadCompose(text, file);
+    // Any of the merged files can change the servers.
+    if (invalid) unread.push({ ...invalid, mayBeZooKeeper: true });
+  }
+  const unreadNames = unread.map(({ error }) => error.file.slice(folder.length));
+  return { parts, unread, servers: await readCompose(texts, envFiles, [...missing, ...unreadNames]) };
 }
 
 const defaultName = /(?:^|[/\\])(?:docker-)?compose(?:\.override)?\.ya?ml$/;

@@ -1,11 +1,13 @@
 import { positionAt, splitLines } from "../../text/line-and-column.ts";
 import { fieldsOf, listOf } from "../object-type-guards.ts";
 import { readYaml } from "../yaml.ts";
+import type { YamlProblem } from "../yaml-errors.ts";
 import type { ComposeServer } from "./compose-servers.ts";
 import { buildContainerServer, serverIdVariables, serverListVariables } from "./entrypoint.ts";
 import { Variables } from "./env-variables.ts";
 import { isClientImage, parseImageVersion, variablesOfImage } from "./images.ts";
 import { mayHoldConfig } from "./ports-and-volumes.ts";
+import { toUnreadYaml, type UnreadYaml, type YamlDocument } from "./unread-yaml.ts";
 
 type Fields = Record<string, unknown>;
 type Path = readonly (string | number)[];
@@ -16,18 +18,27 @@ export interface KubernetesObject {
   readonly name: string;
   readonly namespace: string | undefined;
   readonly fields: Fields;
-  /** The lines of the object's YAML document. `firstLine` is the number of the first one in the file. */
-  readonly document: { readonly lines: readonly string[]; readonly firstLine: number };
+  readonly document: YamlDocument;
   /** The line of the value at `path`, or of its `key`. */
   lineOf(path: Path, key?: string): number;
 }
 
-/** Skips the documents that are not valid YAML, or have no `kind`. */
-export async function parseKubernetesObjects(text: string, file = ""): Promise<KubernetesObject[]> {
+export interface ParsedManifest {
+  readonly objects: readonly KubernetesObject[];
+  readonly unread: readonly UnreadYaml[];
+}
+
+/** Tells an object from other text between two `---`. */
+export const objectField = /^[ \t>{]*"?(?:apiVersion"?\s*:|kind"?\s*:\s*["']?[A-Z])/m;
+
+export async function parseKubernetesObjects(text: string, file = ""): Promise<ParsedManifest> {
   const objects: KubernetesObject[] = [];
+  const unread: UnreadYaml[] = [];
   for (const document of splitDocuments(text)) {
     const source = document.lines.join("\n");
-    const { data, offset } = await readYaml(source, "helm");
+    const { data, offset, errors } = await readYaml(source, "helm");
+    const problem = errors[0] ?? findMissingKind(data, offset([]));
+    if (problem && objectField.test(source)) unread.push(toUnreadYaml(file, document, problem));
     const { items } = fieldsOf(data);
     for (const [index, fields] of (Array.isArray(items) ? items : [data]).map(fieldsOf).entries()) {
       const { kind, metadata } = fields;
@@ -45,13 +56,18 @@ export async function parseKubernetesObjects(text: string, file = ""): Promise<K
       });
     }
   }
-  return objects;
+  return { objects, unread };
+}
+
+function findMissingKind(data: unknown, offset: number): YamlProblem | undefined {
+  const { apiVersion, metadata, kind } = fieldsOf(data);
+  return apiVersion && metadata && typeof kind !== "string" ? { offset, fault: ["noKind"] } : undefined;
 }
 
 /** A command that was pasted along with the manifests. */
 const commandLine = /^(?:[$#%>] ?(?:kubectl|helm|oc|cat)\b|\[?[\w.-]+@[\w.-]+).*$/gm;
 
-function splitDocuments(text: string): KubernetesObject["document"][] {
+function splitDocuments(text: string): YamlDocument[] {
   const lines = splitLines(text.replace(commandLine, ""));
   const ends = lines.flatMap((line, at) => (/^---/.test(line) ? [at] : []));
   const starts = [0, ...ends.map((end) => end + 1)];

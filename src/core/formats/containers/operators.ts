@@ -23,7 +23,7 @@ export function identifyOperator({ apiVersion, kind, spec }: KubernetesObject["f
  */
 export async function findOperatorResource(text: string): Promise<{ operator: string; command: string } | undefined> {
   if (!operators.some(({ group }) => text.includes(group))) return undefined;
-  const objects = await parseKubernetesObjects(text);
+  const { objects } = await parseKubernetesObjects(text);
   if (objects.some(({ kind }) => kind === "StatefulSet")) return undefined;
   for (const object of objects) {
     const found = identifyOperator(object.fields);

@@ -1,4 +1,4 @@
-import type { KubernetesObject } from "../../../core/formats/containers/kubernetes.ts";
+import type { KubernetesObject, ParsedManifest } from "../../../core/formats/containers/kubernetes.ts";
 import type { Evidence } from "../model/finding.ts";
 import { evidenceAt } from "../model/occurrence.ts";
 
@@ -39,9 +39,8 @@ const unrelatedKinds: ReadonlySet<string> = new Set([
   "StorageClass",
 ]);
 
-export function hasOnlyUnrelatedObjects(manifest: string): boolean {
-  const kinds = Array.from(manifest.matchAll(/^kind *: *["']?(\w+)/gm), ([, kind = ""]) => kind);
-  return kinds.length > 0 && kinds.every((kind) => unrelatedKinds.has(kind));
+export function hasOnlyUnrelatedObjects({ objects, unread }: ParsedManifest): boolean {
+  return objects.length > 0 && unread.length === 0 && objects.every(({ kind }) => unrelatedKinds.has(kind));
 }
 
 export const kustomizationNames: readonly string[] = ["kustomization.yaml", "kustomization.yml", "Kustomization"];

@@ -80,7 +80,7 @@ export async function readLogs({ logs, given, configured }: Ensemble, reading: R
   const unusable: LocatedError[] = [];
   for (const { file, tail } of collected.unrecognized) {
     if (classified.logsWithEmbeddedInputs.has(file)) continue;
-    unusable.push(await explainUnusableFile(file, tail, reading.readScenario));
+    unusable.push({ file, fault: await explainUnusableFile(file, tail, reading.readScenario) });
   }
   const inPeriod = files.filter(({ tail }) => endsInPeriod(tail, period));
   const reconnected = await findReconnectedClients(collected.clients, inPeriod, reading.reread);
@@ -138,6 +138,6 @@ function addInput(given: InputStore, file: string, input: Input, manifests: Mani
       given.observations.push(input.observations);
       break;
     default:
-      input.kind satisfies "helm-values" | "unrelated-objects" | "template";
+      input.kind satisfies "helm-values" | "unrelated-objects" | "template" | "unread-yaml";
   }
 }

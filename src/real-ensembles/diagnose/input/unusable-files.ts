@@ -1,9 +1,8 @@
 import type { ErrorCode } from "../../../core/errors/error-codes.ts";
-import { InputError, type LocatedError, maskFaultsBySource } from "../../../core/errors/input-error.ts";
+import { InputError, type LocatedError } from "../../../core/errors/input-error.ts";
 import { looksLikeCompose } from "../../../core/formats/containers/compose-servers.ts";
-import { readYaml } from "../../../core/formats/yaml.ts";
+import type { UnreadYaml } from "../../../core/formats/containers/unread-yaml.ts";
 import { detectKeeperConfig, detectKraftConfig } from "../../../core/importers/config/kraft.ts";
-import { positionAt } from "../../../core/text/line-and-column.ts";
 import { detectDataDump } from "../evidence/data-dir.ts";
 import { hasErrorLine } from "../evidence/pasted-text/embedded-files.ts";
 import type { TailBuffer } from "../evidence/server-log/tail-buffer.ts";
@@ -41,6 +40,12 @@ function explainEmptyInputs(inputFiles: ClassifiedFiles["inputFiles"]): LocatedE
   });
 }
 
+export function listUnreadYaml({ inputFiles }: ClassifiedFiles): UnreadYaml[] {
+  const all = inputFiles.flatMap(({ inputs }) => inputs.filter((input) => input.kind === "unread-yaml"));
+  // Each of the files that Compose merges brings the same error.
+  return [...new Map(all.map((unread) => [`${unread.error.file}:${unread.error.line}`, unread])).values()];
+}
+
 /** The files that were not understood, and the pasted texts with an error. */
 export function findUnreadFiles(
   unusable: readonly LocatedError[],
@@ -53,21 +58,10 @@ export function findUnreadFiles(
   return [...others, ...pastes.map(({ source }) => source.file)];
 }
 
-export async function explainUnusableFile(
-  file: string,
-  tail: TailBuffer,
-  readScenario: ScenarioReader,
-): Promise<LocatedError> {
-  const { text, isWhole } = tail;
-  const problems = isWhole && looksLikeCompose(text) ? (await readYaml(text, "compose")).errors.slice(0, 1) : [];
-  const located = problems.map(({ offset, fault }) => ({ file, ...positionAt(text, offset), fault }));
-  return maskFaultsBySource(located, text)[0] ?? { file, fault: await findUnrelatedKind(file, tail, readScenario) };
-}
-
 /** With any suffix of a rotation. */
 const logExtension = /\.(?:log|out)(?:[.-][\d._-]*\d)?(?:\.gz)?$/i;
 
-async function findUnrelatedKind(
+export async function explainUnusableFile(
   file: string,
   { text, isWhole }: TailBuffer,
   readScenario: ScenarioReader,

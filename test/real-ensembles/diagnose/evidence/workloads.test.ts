@@ -4,10 +4,7 @@ import { parseKubernetesObjects } from "../../../../src/core/formats/containers/
 import { readManifests } from "../../../../src/core/formats/containers/kubernetes-workloads.ts";
 import { containerOf, findCommonSetup } from "../../../../src/real-ensembles/diagnose/evidence/containers.ts";
 import { readMyidFile } from "../../../../src/real-ensembles/diagnose/evidence/data-dir.ts";
-import {
-  hasOnlyUnrelatedObjects,
-  isPlainManifest,
-} from "../../../../src/real-ensembles/diagnose/evidence/manifests.ts";
+import { isPlainManifest } from "../../../../src/real-ensembles/diagnose/evidence/manifests.ts";
 import { readUnsafeRollingUpdates } from "../../../../src/real-ensembles/diagnose/evidence/pods.ts";
 import { readWorkloadStatus } from "../../../../src/real-ensembles/diagnose/evidence/processes/process-lists.ts";
 import {
@@ -62,7 +59,7 @@ test("a manifest's size counts only if it is set, and no command shows another",
   const sets = Object.entries({ zk: "replicas: 3", zoo: "replicas: 3", "unset-zk": "" }).map(
     ([name, spec]) => `{kind: StatefulSet, metadata: {name: ${name}, labels: {app: zookeeper}}, spec: {${spec}}}`,
   );
-  const { workloads } = readManifests(await parseKubernetesObjects(sets.join("\n---\n")));
+  const { workloads } = readManifests((await parseKubernetesObjects(sets.join("\n---\n"))).objects);
   expect(workloads).toHaveLength(3);
   expect(addManifestCounts(readReplicaCounts(paste("zk 1/1 5d", "db 2/2 5d")), workloads)).toMatchObject([
     { set: "zoo", count: 3, evidence: { text: "replicas: 3" } },
@@ -74,12 +71,6 @@ test("a manifest's size counts only if it is set, and no command shows another",
 test("a plain manifest has no status and no other text", () => {
   const plain = "apiVersion: v1\nkind: Pod";
   expect([plain, `${plain}\n  status: {}`, `$ ls\n${plain}`, "kind: Pod"].filter(isPlainManifest)).toEqual([plain]);
-});
-
-test("a manifest is unrelated only if all its objects are", () => {
-  expect(["kind: Namespace", "kind: Namespace\nkind: Service", ""].filter(hasOnlyUnrelatedObjects)).toEqual([
-    "kind: Namespace",
-  ]);
 });
 
 test("a sidecar is reported unless the servers bypass it", () => {

@@ -17,6 +17,8 @@ export interface EmbeddedFile {
   readonly shown?: LineContext;
   /** For a myid file: its host, if the text names one. */
   readonly host?: string | undefined;
+  /** For YAML: the line at which it breaks off, if that line seems to belong to it. */
+  readonly brokenLine?: number;
 }
 
 const codeMarkup = /^[ \t>]*(?:```|~~~|\{(?:code|noformat)\b|<pre\b)|(?<!\$)\{(?:code|noformat)\}[ \r]*$/m;
@@ -154,8 +156,19 @@ function findYamlBlocks(lines: readonly string[], key: RegExp, kind: "compose" |
     let to = at + 1;
     while (isPart(lines[from - 1])) from--;
     while (isPart(lines[to])) to++;
-    return [extractFile(kind, replaceTabs(lines), from, to, indent)];
+    const block = extractFile(kind, replaceTabs(lines), from, to, indent);
+    return [isInsideYaml(lines, to) ? { ...block, brokenLine: to + 1 } : block];
   });
+}
+
+/** A document marker, a command, the end of a here-document, or a closing tag. */
+const endOfYaml = /^\s*(?:---|[$%] |[A-Z]+$|<\/)/;
+
+/** Prose follows an empty line, and has no indented field below it. */
+function isInsideYaml(lines: readonly string[], index: number): boolean {
+  const line = lines[index];
+  if (line === undefined || endOfYaml.test(line) || looksPasted(line)) return false;
+  return /\S/.test(lines[index - 1] ?? "") || /^ +(?:- )?[\w.-]+:/.test(lines[index + 1] ?? "");
 }
 
 /** A manifest in JSON or in YAML's flow style. A command may precede it. */

@@ -1,0 +1,53 @@
+import type { ErrorCode } from "../../errors/error-codes.ts";
+import { maskFaultsBySource } from "../../errors/input-error.ts";
+import { positionAt, splitLines } from "../../text/line-and-column.ts";
+import { readYaml } from "../yaml.ts";
+import type { YamlProblem } from "../yaml-errors.ts";
+
+export interface YamlDocument {
+  readonly lines: readonly string[];
+  /** The number of the first line in the file. */
+  readonly firstLine: number;
+}
+
+/** A Compose file, or one document of a manifest, that could not be parsed. */
+export interface UnreadYaml {
+  readonly document: YamlDocument;
+  readonly error: { readonly file: string; readonly line: number; readonly column: number; readonly fault: ErrorCode };
+  readonly mayBeZooKeeper: boolean;
+}
+
+/** A headless Service may belong to the ensemble without naming it. */
+const signOfZooKeeper = /zoo|\bzk|\b(?:2181|2888|3888)\b|\bserver\.[\d$]|clusterIP\W+None/i;
+
+/** Their messages are about scenarios, or quote the line, which may be the value of a Secret. */
+const unsuitableFaults: ReadonlySet<ErrorCode[0]> = new Set([
+  "expected",
+  "secondDocument",
+  "severalFields",
+  "yamlUnexpected",
+]);
+
+export function toUnreadYaml(file: string, document: YamlDocument, { offset, fault }: YamlProblem): UnreadYaml {
+  const text = document.lines.join("\n");
+  const { line, column } = positionAt(text, offset);
+  const [masked] = maskFaultsBySource([{ line, column, fault }], text);
+  let reason: ErrorCode = masked && !unsuitableFaults.has(fault[0]) ? masked.fault : ["yamlLine"];
+  if (/^[^"'#]*\{[{%]/.test(document.lines[line - 1] ?? "")) reason = ["yamlTemplate"];
+  return {
+    document,
+    error: { file, line: document.firstLine - 1 + line, column, fault: reason },
+    mayBeZooKeeper: signOfZooKeeper.test(text),
+  };
+}
+
+/** Returns undefined if Compose can parse the text. */
+export async function findUnreadCompose(text: string, file: string): Promise<UnreadYaml | undefined> {
+  const lines = splitLines(text);
+  const [problem] = (await readYaml(lines.join("\n"), "compose")).errors;
+  return problem && toUnreadYaml(file, { lines, firstLine: 1 }, problem);
+}
+
+export function hasLine({ lines, firstLine }: YamlDocument, line: number): boolean {
+  return lines[line - firstLine] !== undefined;
+}

@@ -1,0 +1,159 @@
+import fc from "fast-check";
+import { expect, test } from "vitest";
+import { parseAllDocuments, stringify } from "yaml";
+import { run } from "../../../cli/fake-io.ts";
+import { property } from "../../../support/property-runs.ts";
+import { sampleRuns } from "../../../support/tiers.ts";
+import { srvr } from "../support/case-inputs.ts";
+import { composeText, officialServices } from "../support/compose-builder.ts";
+import { cfg } from "../support/log-builder.ts";
+import {
+  configMap,
+  headlessService,
+  joinDocuments,
+  listVariable,
+  mountedConfig,
+  startScript,
+  statefulSet,
+} from "../support/manifest-texts.ts";
+
+const diagnose = (files: Record<string, string>, ...flags: string[]) =>
+  run(["diagnose", ...Object.keys(files), ...flags], { files });
+const withPods = (pods: number) => joinDocuments(headlessService, configMap(3), statefulSet(pods, mountedConfig));
+const asReport = (text: string) => `Our setup is below\n\n\`\`\`yaml\n${text}\`\`\`\n\nWhat is wrong?\n`;
+
+const faulty = [
+  withPods(5),
+  joinDocuments(statefulSet(5, mountedConfig), headlessService, configMap(3)),
+  joinDocuments(headlessService, statefulSet(3, listVariable(3))),
+  joinDocuments(`${headlessService}  selector: {app: other}\n`, statefulSet(3, startScript + listVariable(3))),
+  stringify({ services: officialServices() }, { lineWidth: 0 }).replace("ZOO_MY_ID: 3", "ZOO_MY_ID: 2"),
+];
+
+const typos: ((line: string) => string)[] = [
+  (line) => ` ${line}`,
+  (line) => line.slice(1),
+  (line) => line.trimStart(),
+  (line) => `\t${line.trimStart()}`,
+  (line) => line.replace(":", ""),
+  (line) => line.replace(":", "："),
+  (line) => line.replace(": ", ":"),
+  (line) => line.replace(": ", ': "'),
+  (line) => line.replace(": ", ": ["),
+  (line) => line.replace(/: .*/, ": {{ .Values.x }}: y"),
+  (line) => line.slice(0, -1),
+];
+
+const layouts = [
+  (text: string) => diagnose({ "all.yaml": text }),
+  (text: string) => run(["diagnose", "-"], { stdin: text.replaceAll("\n", "\r\n") }),
+  (text: string) => diagnose({ "report.md": asReport(text) }),
+  (text: string) =>
+    diagnose(Object.fromEntries(text.split(/^---\n/m).map((document, index) => [`${"abc"[index]}.yaml`, document]))),
+];
+
+test.each(faulty)("faulty setup %# has a problem in every layout", async (text) => {
+  for (const diagnoseIn of layouts) expect(await diagnoseIn(text)).toMatchObject({ code: 1, err: "" });
+});
+
+test("a syntax error in one line never makes a faulty setup pass", property, async () => {
+  const brokenTexts = faulty.flatMap((text) =>
+    text.split("\n").flatMap((line, index, lines) => typos.map((typo) => lines.with(index, typo(line)).join("\n"))),
+  );
+  const isInvalid = (text: string) => parseAllDocuments(text).some(({ errors }) => errors.length > 0);
+  const law = fc.asyncProperty(
+    fc.noBias(fc.constantFrom(...brokenTexts)).filter(isInvalid),
+    fc.nat(layouts.length - 1),
+    async (text, layout) => {
+      const result = await layouts[layout]?.(text);
+      expect(result?.out).not.toContain("No problem found");
+      expect([1, 2, 4]).toContain(result?.code);
+    },
+  );
+  await fc.assert(law, sampleRuns(500));
+});
+
+const invalid = withPods(5).replace("replicas: 5", 'replicas: "5');
+
+test("the report, the JSON and the error name the line that could not be read", async () => {
+  const files = { "zk.yaml": invalid };
+  expect(await diagnose(files)).toMatchObject({
+    code: 4,
+    out: expect.stringContaining("The YAML at zk.yaml:28 could not be read"),
+    err: expect.stringMatching(/^zk-elect: zk.yaml:28:13: a quoted string has no closing quote\n$/),
+  });
+  expect((await diagnose(files, "--lang=zh-CN")).out).toContain("zk.yaml:28 处的 YAML 无法读取");
+  expect(JSON.parse((await diagnose(files, "--json")).out).verdict.doubt.invalidYaml).toEqual([
+    { file: "zk.yaml", line: 28 },
+  ]);
+});
+
+test.each([
+  srvr("zk-0", "leader"),
+  cfg([1, 2, 3]),
+])("other healthy input does not vouch for invalid YAML (%#)", async (other) => {
+  const { code, out } = await diagnose({ "zk.yaml": invalid, "other.txt": other });
+  expect(code).toBe(4);
+  expect(out).not.toContain("No problem found");
+});
+
+test("an object without a kind is named", async () => {
+  const { code, err } = await diagnose({ "zk.yaml": withPods(5).replace("kind: StatefulSet", "Kind: StatefulSet") });
+  expect([code, err]).toEqual([4, expect.stringContaining("zk.yaml:22:1: this Kubernetes object has no kind")]);
+});
+
+test("an invalid Secret of another program is named, but is not quoted and changes no verdict", async () => {
+  const secret = "apiVersion: v1\nkind: Secret\ndata:\n  a: b\n  shop c2VjcmV0\n";
+  const { code, out, err } = await diagnose({ "all.yaml": joinDocuments(secret, withPods(3)) });
+  expect([code, err]).toEqual([0, expect.stringContaining("all.yaml:5:")]);
+  expect(out + err).not.toContain("c2VjcmV0");
+});
+
+test.each([withPods(3), composeText(officialServices())])("text around valid YAML is no error (%#)", async (text) => {
+  for (const paste of [
+    asReport(text),
+    `Hello all\n\n${text}\nIs this right?\n`,
+    `$ cat zk.yaml\n${text}${srvr("zk-0", "leader")}`,
+  ])
+    expect(await diagnose({ "paste.txt": paste })).toMatchObject({ code: 0, err: "" });
+});
+
+test("a value that goes on in the first column hides no problem", async () => {
+  const text = statefulSet(3, listVariable(3).replaceAll(" server.", "\nserver."));
+  const { findings } = JSON.parse((await diagnose({ "zk.yaml": text }, "--json")).out);
+  expect(findings).toMatchObject([{ kind: "duplicate-sid" }]);
+});
+
+test("an invalid override file is named once", async () => {
+  const files = { "compose.yaml": composeText(officialServices()), "compose.override.yaml": "services:\n  a: 'b\n" };
+  for (const given of [["compose.yaml"], Object.keys(files)]) {
+    const { code, err } = await run(["diagnose", ...given], { files });
+    expect([code, err]).toEqual([4, expect.stringMatching(/^zk-elect: compose.override.yaml:2:6: .*\n$/)]);
+  }
+  expect((await run(["simulate", "compose.yaml"], { files })).err).toContain("compose.override.yaml:2 is not valid");
+});
+
+test("a chart's template is skipped in a folder, and explained if it is named", async () => {
+  const template = statefulSet(3, "").replace("replicas: 3", "replicas: {{ .Values.count }}");
+  const files = { "app/compose.yaml": composeText(officialServices()), "app/templates/set.yaml": template };
+  expect(await run(["diagnose", "app"], { files, directories: ["app"] })).toMatchObject({
+    code: 0,
+    err: expect.stringContaining("set.yaml"),
+  });
+  expect(await diagnose({ "set.yaml": template })).toMatchObject({
+    code: 2,
+    err: expect.stringMatching(/set.yaml:7:.*helm template/),
+  });
+});
+
+test("simulate names invalid YAML, and refuses it if nothing else describes the ensemble", async () => {
+  const files = { "all.yaml": invalid, "set.yaml": statefulSet(3, '        command: "start\n') };
+  expect(await run(["simulate", "all.yaml"], { files })).toMatchObject({
+    code: 0,
+    err: expect.stringContaining("all.yaml:28"),
+  });
+  expect(await run(["simulate", "set.yaml"], { files })).toMatchObject({
+    code: 2,
+    err: expect.stringContaining("set.yaml:14"),
+  });
+});
