@@ -64,7 +64,7 @@ export interface Manifests {
 /** The objects may be from several files. */
 export function readManifests(objects: readonly KubernetesObject[]): Manifests {
   const sets = findZooKeeperObjects(objects).map((object) => readPodSet(object, objects));
-  const holders = [...sets.map(({ sources }) => sources[0]), ...objects.filter(holdsFiles)];
+  const holders = [...sets.map(({ sources }) => sources[0]), ...selectUsedFiles(objects, sets)];
   const configs = [...sets.flatMap(readVariables), ...holders.flatMap(readConfigs)].map((config) => {
     const isRewritten = sets.some(({ writesList, sources }) => writesList && sources.includes(config.object));
     const isReplaced = isRewritten && !listsExactlyThePods(config, sets);
@@ -74,12 +74,33 @@ export function readManifests(objects: readonly KubernetesObject[]): Manifests {
   return { workloads: sets.map((set) => readWorkload(set, configs)), configs };
 }
 
+/** The ConfigMaps and Secrets that a pod may use. */
+function selectUsedFiles(objects: readonly KubernetesObject[], sets: readonly PodSet[]): KubernetesObject[] {
+  const holders = objects.filter(holdsFiles);
+  if (sets.length === 0 || sets.some(mayUseAnyFile)) return holders;
+  return holders.filter((holder) => objects.some((object) => refersTo(object, holder)));
+}
+
+/** Pods without a list of their own: Kustomize may rename their ConfigMap, or a patch may add their volumes. */
+function mayUseAnyFile(set: PodSet): boolean {
+  const hasList = set.writesList || [...readVariables(set), ...set.sources.flatMap(readConfigs)].some(hasReadableList);
+  const definition = JSON.stringify(set.fields);
+  return !hasList && (/"(?:configMap|secret)/.test(definition) || !definition.includes('"volume'));
+}
+
+function refersTo(object: KubernetesObject, holder: KubernetesObject): boolean {
+  const reference = /"(?:configMap|secret)\w*":\{(?:[^{}]|\{[^{}]*\})*\}/g;
+  const references = JSON.stringify(object.fields["spec"] ?? "").match(reference) ?? [];
+  // As in `name` and `secretName`.
+  return mayShareNamespace(object, holder) && references.some((fields) => fields.includes(`ame":"${holder.name}"`));
+}
+
 const memberKey = /^(?:server|group|weight)\./;
 
 /** Clients such as Kafka mention ZooKeeper too, so names count only if no StatefulSet has a better sign. */
 function findZooKeeperObjects(objects: readonly KubernetesObject[]): KubernetesObject[] {
   const mentioning = objects.filter(
-    ({ kind, fields }) => kind !== "Job" && /zookeeper|ZOO_|zoo\.cfg/i.test(JSON.stringify(fields)),
+    (object) => !isClientTask(object) && /zookeeper|ZOO_|zoo\.cfg/i.test(JSON.stringify(object.fields)),
   );
   const certain = mentioning.filter((object) => extractContainers(object).some(runsZooKeeper));
   if (certain.some(isStatefulSet)) return certain;
@@ -89,6 +110,14 @@ function findZooKeeperObjects(objects: readonly KubernetesObject[]): KubernetesO
   const sets = mentioning.filter(isStatefulSet);
   const found = [...certain, ...sets.filter(isNamed)];
   return found.length > 0 ? found : sets.filter(({ fields }) => !connectString.test(JSON.stringify(fields)));
+}
+
+/** A Pod with its own command often has ZooKeeper's image only for zkCli.sh, so it needs another sign of a server. */
+function isClientTask(object: KubernetesObject): boolean {
+  if (object.kind !== "Pod") return object.kind === "Job";
+  return extractContainers(object).every(
+    (container) => container.isScripted && !runsZooKeeper({ ...container, image: "" }),
+  );
 }
 
 const connectString = /(?<!localhost|127\.0\.0\.1|"):2181|(?:zookeeper|zk)[._]?(?:connect|servers|host|quorum|url)/i;
@@ -110,8 +139,7 @@ function readPodSet(object: KubernetesObject, objects: readonly KubernetesObject
   const { name } = object;
   const spec = fieldsOf(object.fields["spec"]);
   const nearby = objects.filter((other) => mayShareNamespace(object, other));
-  // As in `name` and `secretName`.
-  const maps = nearby.filter((other) => holdsFiles(other) && JSON.stringify(spec).includes(`ame":"${other.name}"`));
+  const maps = objects.filter((other) => holdsFiles(other) && refersTo(object, other));
   const all = extractContainers(object, "value");
   const containers = all.some(runsZooKeeper) ? all.filter(runsZooKeeper) : all;
   return {

@@ -89,6 +89,8 @@ export interface Container {
   readonly variables: Variables;
   /** The manifest has `command` or `args`. */
   readonly isScripted: boolean;
+  /** The command or an init container may set the id, whatever the variables say. */
+  readonly mayScriptId: boolean;
   /** From a script, `envFrom`, an init container, a lifecycle hook or a volume. */
   readonly mayHaveMoreSettings: boolean;
 }
@@ -113,18 +115,31 @@ export function extractContainers(
           [String(name), { value: String(value), line: lineOf([...own, "env", at], part) }] as const,
       );
       const hasOwnConfigFolder = all.some(([name]) => /^(?:ZOOCFG|ZOO_CONF_DIR)/.test(name));
+      const isScripted = command !== undefined || args !== undefined;
       return {
         fields,
         path: own,
         image: image === undefined ? undefined : String(image),
         variables: new Variables(new Map(all), lineOf(own)),
-        isScripted: command !== undefined || args !== undefined,
+        isScripted,
+        mayScriptId: isScripted || (keepsMyid(String(image)) && listOf(initContainers).some(mayWriteMyid)),
         mayHaveMoreSettings:
           [command, args, envFrom, initContainers, lifecycle].some((field) => field !== undefined) ||
           mayHoldConfig(volumeMounts) ||
           hasOwnConfigFolder,
       };
     });
+}
+
+/** Confluent's image writes the file at each start. */
+function keepsMyid(image: string): boolean {
+  return variablesOfImage(image)?.id !== "ZOOKEEPER_SERVER_ID";
+}
+
+/** Many init containers only run `chown`. A script file or an image's own entrypoint can do anything. */
+function mayWriteMyid(initContainer: unknown): boolean {
+  const { command, args } = fieldsOf(initContainer);
+  return (command ?? args) === undefined || /myid|\.sh\b/i.test(JSON.stringify([command, args]));
 }
 
 export function podsOf({ fields, lineOf }: KubernetesObject) {
@@ -173,9 +188,9 @@ export function cannotGetServerList({ image, variables, mayHaveMoreSettings }: C
   return !mayHaveMoreSettings && variablesOfImage(image) !== undefined && !variables.get(...serverListVariables);
 }
 
-export function hasKnownId({ image, variables, isScripted, mayHaveMoreSettings }: Container): boolean {
+export function hasKnownId({ image, variables, mayScriptId, mayHaveMoreSettings }: Container): boolean {
   const id = variables.get(...serverIdVariables);
   const isZooKeeper = image !== undefined && /zookeeper/i.test(image) && !isClientImage(image);
   const hasImageAndList = isZooKeeper && variables.get(...serverListVariables) !== undefined;
-  return !isScripted && (id ? /^\d+$/.test(id.value) : hasImageAndList && !mayHaveMoreSettings);
+  return !mayScriptId && (id ? /^\d+$/.test(id.value) : hasImageAndList && !mayHaveMoreSettings);
 }

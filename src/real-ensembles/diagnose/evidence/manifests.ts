@@ -1,4 +1,6 @@
 import type { KubernetesObject, ParsedManifest } from "../../../core/formats/containers/kubernetes.ts";
+import { holdsFiles } from "../../../core/formats/containers/kubernetes-configs.ts";
+import { readManifests } from "../../../core/formats/containers/kubernetes-workloads.ts";
 import type { Evidence } from "../model/finding.ts";
 import { evidenceAt } from "../model/occurrence.ts";
 
@@ -40,7 +42,21 @@ const unrelatedKinds: ReadonlySet<string> = new Set([
 ]);
 
 export function hasOnlyUnrelatedObjects({ objects, unread }: ParsedManifest): boolean {
-  return objects.length > 0 && unread.length === 0 && objects.every(({ kind }) => unrelatedKinds.has(kind));
+  return objects.length > 0 && unread.length === 0 && objects.every(isUnrelated);
+}
+
+function isUnrelated(object: KubernetesObject): boolean {
+  if (unrelatedKinds.has(object.kind)) return true;
+  const mayBeForClient = holdsFiles(object)
+    ? !mentionsZooKeeper(object)
+    : ["Pod", "Job", "CronJob"].includes(object.kind);
+  if (!mayBeForClient) return false;
+  const { workloads, configs } = readManifests([object]);
+  return workloads.length + configs.length === 0;
+}
+
+export function mentionsZooKeeper({ fields }: KubernetesObject): boolean {
+  return /zookeeper|ZOO_|zoo\.cfg|server\.\$/i.test(JSON.stringify(fields));
 }
 
 export const kustomizationNames: readonly string[] = ["kustomization.yaml", "kustomization.yml", "Kustomization"];

@@ -31,12 +31,12 @@ const nonNumericFields = /^(?:metadata\.(?:name|namespace|uid)|status\.\w+|spec\
 
 function findInManifest(set: Workload): FindingOf<"myid-not-number">[] {
   if (!isStatefulSet(set)) return [];
-  return extractContainers(set).flatMap(({ image, isScripted, fields, path }) => {
+  return extractContainers(set).flatMap(({ image, mayScriptId, fields, path }) => {
     const variable = variablesOfImage(image)?.id;
     const env = listOf(fields["env"]).map(fieldsOf);
     const index = env.findLastIndex(({ name }) => name === variable);
     const field = String(fieldsOf(fieldsOf(env[index]?.["valueFrom"])["fieldRef"])["fieldPath"]);
-    if (!variable || isScripted || !nonNumericFields.test(field)) return [];
+    if (!variable || mayScriptId || !nonNumericFields.test(field)) return [];
     const line = quoteField(set, [...path, "env", index, "valueFrom", "fieldRef"], "fieldPath");
     const found = field === "metadata.name" ? `${set.name}-0` : field;
     return [findingFromFiles("error", [], [line], { kind: "myid-not-number", found, field, variable })];
