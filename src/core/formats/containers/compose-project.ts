@@ -1,7 +1,7 @@
 /** Expands variables, merges the override files and reads env files, as the Compose Specification describes. */
 
 import { positionAt, splitLines } from "../../text/line-and-column.ts";
-import { fieldsOf } from "../object-type-guards.ts";
+import { fieldsOf, textOf } from "../object-type-guards.ts";
 import { readYaml } from "../yaml.ts";
 import { type EnvFiles, parseEnvFile, stripDotSlash } from "./env-files.ts";
 import { type Variable, Variables } from "./env-variables.ts";
@@ -76,9 +76,9 @@ async function readComposeFile(text: string, known: ReadonlyMap<string, string>,
     const isList = Array.isArray(environment);
     const variables = Object.entries(isList ? environment : fieldsOf(environment)).map(([key, entry]) => {
       const line = isList ? lineOf([name, "environment", Number(key)]) : lineOf([name, "environment"], key);
-      const [variable = key, value] = isList ? String(entry).split(/=(.*)/s) : [key, entry];
+      const [variable = key, value] = isList ? textOf(entry).split(/=(.*)/s) : [key, entry];
       // A variable without a value takes it from the shell or from `.env`.
-      return [variable, { value: String(value ?? interpolate(`\${${variable}}`, known)), line }] as const;
+      return [variable, { value: textOf(value ?? interpolate(`\${${variable}}`, known)), line }] as const;
     });
     const tagOf = (...path: readonly string[]) => {
       const start = offset(["services", name, ...path.slice(0, -1)], path.at(-1));
@@ -141,7 +141,7 @@ function toServices(
   files: EnvFiles,
   known: ReadonlyMap<string, string>,
 ): ComposeService[] {
-  const envFiles = [fields["env_file"] ?? []].flat().map((one) => stripDotSlash(String(fieldsOf(one)["path"] ?? one)));
+  const envFiles = [fields["env_file"] ?? []].flat().map((one) => stripDotSlash(textOf(fieldsOf(one)["path"] ?? one)));
   const fromFiles = envFiles.flatMap((file) => [...parseEnvFile(files.get(file) ?? "", known)]);
   const all = new Map([...fromFiles.map(([key, value]) => [key, { value, line }] as const), ...environment]);
   const service = { name, imageLine, unreadFiles: envFiles.filter((file) => !files.has(file)) };

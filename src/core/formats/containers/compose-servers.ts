@@ -1,3 +1,4 @@
+import { textOf } from "../object-type-guards.ts";
 import {
   findHostNames,
   findHostPortConnections,
@@ -109,7 +110,7 @@ export async function readCompose(
 
 function imageOf({ fields }: ComposeService): string | undefined {
   const { image = null } = fields;
-  return image === null ? undefined : String(image);
+  return image === null ? undefined : textOf(image);
 }
 
 function runsZooKeeper(service: ComposeService): boolean {

@@ -2,7 +2,7 @@
 
 import { splitLines } from "../../text/line-and-column.ts";
 import { type Property, readProperties } from "../java-properties.ts";
-import { fieldsOf, listOf } from "../object-type-guards.ts";
+import { fieldsOf, listOf, textOf } from "../object-type-guards.ts";
 import { buildContainerServer, type ContainerSetting } from "./entrypoint.ts";
 import { hasPlaceholder, Variables } from "./env-variables.ts";
 import type { KubernetesObject } from "./kubernetes.ts";
@@ -32,7 +32,7 @@ export function holdsFiles({ kind }: Pick<KubernetesObject, "kind">): boolean {
 export function listValues({ kind, fields }: KubernetesObject): Value[] {
   if (holdsFiles({ kind })) {
     const field = kind === "Secret" ? "stringData" : "data";
-    return Object.entries(fieldsOf(fields[field])).map(([key, text]) => ({ path: [field, key], text: String(text) }));
+    return Object.entries(fieldsOf(fields[field])).map(([key, text]) => ({ path: [field, key], text: textOf(text) }));
   }
   const pod = fieldsOf(fieldsOf(fieldsOf(fields["spec"])["template"])["spec"]);
   const values: Value[] = [];
@@ -41,7 +41,7 @@ export function listValues({ kind, fields }: KubernetesObject): Value[] {
       for (const field of ["command", "args"]) {
         const path = ["spec", "template", "spec", group, index, field];
         values.push(
-          ...listOf(fieldsOf(container)[field]).map((text, word) => ({ path: [...path, word], text: String(text) })),
+          ...listOf(fieldsOf(container)[field]).map((text, word) => ({ path: [...path, word], text: textOf(text) })),
         );
       }
     }

@@ -1,7 +1,7 @@
 /** Decides for every command which workloads run ZooKeeper, how many pods they have, and what their server list is. */
 
 import type { Property } from "../java-properties.ts";
-import { fieldsOf, mappingsIn } from "../object-type-guards.ts";
+import { fieldsOf, mappingsIn, textOf } from "../object-type-guards.ts";
 import {
   buildContainerServer,
   type ContainerServer,
@@ -145,7 +145,7 @@ function readPodSet(object: KubernetesObject, objects: readonly KubernetesObject
   return {
     ...object,
     pods: podsOf(object),
-    serviceName: String(spec["serviceName"] ?? ""),
+    serviceName: textOf(spec["serviceName"] ?? ""),
     services: nearby.filter(({ kind }) => kind === "Service"),
     containers,
     servers: containers.map(({ image, variables }) =>

@@ -1,5 +1,5 @@
 import { positionAt, splitLines } from "../../text/line-and-column.ts";
-import { fieldsOf, listOf } from "../object-type-guards.ts";
+import { fieldsOf, listOf, textOf } from "../object-type-guards.ts";
 import { readYaml } from "../yaml.ts";
 import type { YamlProblem } from "../yaml-errors.ts";
 import type { ComposeServer } from "./compose-servers.ts";
@@ -48,8 +48,8 @@ export async function parseKubernetesObjects(text: string, file = ""): Promise<P
       objects.push({
         file,
         kind,
-        name: String(name),
-        namespace: namespace === undefined ? undefined : String(namespace),
+        name: textOf(name),
+        namespace: namespace === undefined ? undefined : textOf(namespace),
         fields,
         document,
         lineOf: (path, key) => document.firstLine - 1 + positionAt(source, offset([...root, ...path], key)).line,
@@ -111,18 +111,18 @@ export function extractContainers(
       const list = listOf(env).map(fieldsOf);
       const all = list.map(
         // Kubernetes looks up `valueFrom` when the pod starts.
-        ({ name, valueFrom, value = valueFrom === undefined ? "" : `$(${name})` }, at) =>
-          [String(name), { value: String(value), line: lineOf([...own, "env", at], part) }] as const,
+        ({ name, valueFrom, value = valueFrom === undefined ? "" : `$(${textOf(name)})` }, at) =>
+          [textOf(name), { value: textOf(value), line: lineOf([...own, "env", at], part) }] as const,
       );
       const hasOwnConfigFolder = all.some(([name]) => /^(?:ZOOCFG|ZOO_CONF_DIR)/.test(name));
       const isScripted = command !== undefined || args !== undefined;
       return {
         fields,
         path: own,
-        image: image === undefined ? undefined : String(image),
+        image: image === undefined ? undefined : textOf(image),
         variables: new Variables(new Map(all), lineOf(own)),
         isScripted,
-        mayScriptId: isScripted || (keepsMyid(String(image)) && listOf(initContainers).some(mayWriteMyid)),
+        mayScriptId: isScripted || (keepsMyid(textOf(image)) && listOf(initContainers).some(mayWriteMyid)),
         mayHaveMoreSettings:
           [command, args, envFrom, initContainers, lifecycle].some((field) => field !== undefined) ||
           mayHoldConfig(volumeMounts) ||
