@@ -47,6 +47,7 @@ test("only Helm accepts a repeated key, and takes the last value", async () => {
 test.each([
   ["a missing quote", 'a: "x\nb: 1\nc: "y"\n', 1],
   ["a mistake below a wrapped value", 'a: "x\ny"\nb: 1\nc: @\n', 4],
+  ["a pod's spec without its indentation", "spec:\n  template:\nspec:\n      containers: []\n", 3],
   ["two objects without a separator", "kind: Service\nspec: {}\nkind: Pod\n", 3],
 ])("%s is reported in its own line", async (_, text, line) => {
   const { errors } = await readYaml(text, "helm");
