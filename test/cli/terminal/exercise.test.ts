@@ -62,6 +62,10 @@ test.each([
   expect(solved).toContain("Solved!");
 });
 
+test.each(["S1 and S2 fail", "让 S1 和 S2 宕机"])("%s crashes both, and counts as two steps", async (line) => {
+  expect((await typeInExercise(line))[1]).toMatch(/S1 and S2 fail.*1 step left> $/s);
+});
+
 test("a miss says why, and the learner can undo, get a hint or begin again", async () => {
   const screens = await typeInExercise("fail 2", "fail 3", "start 3", "fail 1", "u", "h", "try again");
   const [task, , second, missed, refused, undone, hint, again] = screens;

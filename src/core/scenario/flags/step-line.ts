@@ -28,9 +28,14 @@ export function parseStepLine(line: string, impliedFlag?: StepFlag["flag"]): Ste
   return words.flatMap((word, index) => {
     const name = word.replace(/^-+/, "");
     const flag = findBySynonym(name, stepFlags) ?? findBySynonym(name.replace(/s$/i, ""), stepFlags);
-    const defaultValue = flag === "write" ? "1" : "";
-    return flag ? [{ flag, text: values[index] || defaultValue }] : [];
+    return flag ? [{ flag, text: toFlagValue(flag, values[index] ?? "") }] : [];
   });
+}
+
+function toFlagValue(flag: StepFlag["flag"], typed: string): string {
+  if (flag === "write") return typed || "1";
+  // In a partition, "and" could join two servers or two sides.
+  return flag === "partition" ? typed : typed.replace(/,? and | ?和 ?/gi, ",");
 }
 
 /** Drops quotes, and what joins one step to the next. */
