@@ -101,6 +101,9 @@ export const messages = {
   course: "How ZooKeeper elects its leader",
   courseIntro: "{count} short lessons. Each explains two or three ideas by example, and ends with questions.",
   startCourse: "Start lesson 1",
+  resumeCourse: "Continue with lesson {number}",
+  finishedLessons: "You have finished {finished} of {count} lessons. Only this browser stores your progress.",
+  forget: "Forget my progress",
 
   // A lesson.
   lessonParts: "Screens of this lesson",

@@ -95,6 +95,9 @@ export const messages: PageMessages = {
   course: "ZooKeeper 怎样选出 Leader",
   courseIntro: "共 {count} 课。每课用例子讲两三个要点，最后答题。",
   startCourse: "开始第 1 课",
+  resumeCourse: "继续学第 {number} 课",
+  finishedLessons: "共 {count} 课，已学完 {finished} 课。进度只保存在这个浏览器里。",
+  forget: "清除学习进度",
 
   lessonParts: "本课的环节",
   part: "第 {number} 节",

@@ -52,6 +52,7 @@ async function buildPageLesson(number: number, language: Language, runner: Lesso
   const { id, title, shows, questions, more } = buildLesson(number, style);
   const screens = await buildScreens(id, style, runner);
   return {
+    id,
     title,
     heading: messages.heading(number, lessonIds.length, title),
     group: number <= basicLessonCount ? messages.basics : messages.furtherStudy,

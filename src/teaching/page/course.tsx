@@ -6,6 +6,7 @@ import type { PageMessages } from "../html-export/messages.en.ts";
 import type { PageLesson } from "../html-export/page-data.ts";
 import type { Address } from "./address.ts";
 import { Questions, Reading } from "./lesson.tsx";
+import { forgetScores, loadScores } from "./progress.ts";
 import type { CourseView } from "./selection.ts";
 import { fillIn } from "./text.ts";
 
@@ -125,29 +126,55 @@ export function LessonParts({ lesson, screen, view, messages, linkTo }: PartsPro
 }
 
 function LessonList({ lessons, messages, linkTo }: CourseProps) {
-  const numbered = lessons.map(({ title, group }, index) => ({ title, group, number: index + 1 }));
+  const [scores, setScores] = useState(loadScores);
+  const numbered = lessons.map(({ id, title, group }, index) => ({
+    title,
+    group,
+    number: index + 1,
+    score: scores[id],
+  }));
+  const finished = numbered.filter(({ score }) => score);
+  const next = numbered[finished.at(-1)?.number ?? 0] ?? numbered.find(({ score }) => !score);
+  const number = next?.number ?? 1;
+  const forget = () => {
+    forgetScores();
+    setScores({});
+  };
   return (
     <main class="course">
       <p class="intro">
         {fillIn(messages.courseIntro, { count: lessons.length })}
-        <a class="button next" href={linkTo({ show: "1" })}>
-          {messages.startCourse} ›
+        <a class="button next" href={linkTo({ show: String(number) })}>
+          {number === 1 ? messages.startCourse : fillIn(messages.resumeCourse, { number })} ›
         </a>
       </p>
       {groupBy(numbered, ({ group }) => group).map((members) => (
         <Fragment key={members[0].group}>
           <h2>{members[0].group}</h2>
           <ol class="cards" start={members[0].number}>
-            {members.map(({ title, number }) => (
+            {members.map(({ title, number, score }) => (
               <li key={number}>
                 <a class="button" href={linkTo({ show: String(number) })}>
                   <b>{number}</b> <span>{title}</span>
+                  {score && (
+                    <small class="score" title={fillIn(messages.score, { right: score.right, count: score.of })}>
+                      ✓ {score.right}/{score.of}
+                    </small>
+                  )}
                 </a>
               </li>
             ))}
           </ol>
         </Fragment>
       ))}
+      {finished.length > 0 && (
+        <p class="intro quiet">
+          {fillIn(messages.finishedLessons, { finished: finished.length, count: lessons.length })}
+          <button type="button" class="small" data-action="forget" onClick={forget}>
+            {messages.forget}
+          </button>
+        </p>
+      )}
     </main>
   );
 }

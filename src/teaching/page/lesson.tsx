@@ -6,6 +6,7 @@ import { splitAtCommands } from "../paragraph.ts";
 import { Answers, Verdict } from "./answers.tsx";
 import { Figure } from "./figure.tsx";
 import { useKeys, useViewStart } from "./hooks.ts";
+import { saveScore } from "./progress.ts";
 import { fillIn, keepVotesWhole } from "./text.ts";
 
 interface Props {
@@ -72,7 +73,7 @@ interface QuestionsProps extends Props {
   readonly onGiven: (given: readonly number[]) => void;
 }
 
-export function Questions({ lesson: { questions, more }, given, next, messages, ...on }: QuestionsProps) {
+export function Questions({ lesson: { id, questions, more }, given, next, messages, ...on }: QuestionsProps) {
   const count = questions.length;
   const [index, setIndex] = useState(Math.min(given.length, count - 1));
   const section = useRef<HTMLElement>(null);
@@ -92,6 +93,10 @@ export function Questions({ lesson: { questions, more }, given, next, messages, 
   const right = given.filter((_, asked) => choiceFor(asked)?.isRight).length;
   const back = index === 0 ? on.onBack : () => setIndex(index - 1);
   const forward = isLast ? on.onNext : () => setIndex(index + 1);
+  const answer = (choice: number, isRight: boolean) => {
+    on.onGiven([...given, choice]);
+    if (isLast) saveScore(id, { right: right + Number(isRight), of: count });
+  };
   const startAgain = () => {
     on.onGiven([]);
     setIndex(0);
@@ -106,7 +111,7 @@ export function Questions({ lesson: { questions, more }, given, next, messages, 
             choices={question.choices}
             given={chosen?.text}
             messages={messages}
-            onAnswer={(_, choice) => on.onGiven([...given, choice])}
+            onAnswer={({ isRight }, choice) => answer(choice, isRight)}
           />
           <p class="reason" aria-live="polite">
             {/* On the screen, "Wrong." would look like a judgement of the reason. */}

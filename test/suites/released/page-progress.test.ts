@@ -1,0 +1,38 @@
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { afterEach, expect, test, vi } from "vitest";
+import { loadScores, saveScore } from "../../../src/teaching/page/progress.ts";
+
+const key = "zk-elect:progress:1";
+
+function useStorage(items: Record<string, string>): void {
+  vi.stubGlobal("localStorage", {
+    getItem: (name: string) => items[name] ?? null,
+    setItem: (name: string, value: string) => Object.assign(items, { [name]: value }),
+  });
+}
+
+afterEach(() => vi.unstubAllGlobals());
+
+test("the page reads the progress that a browser has stored, and adds to it in the same format", () => {
+  const items = JSON.parse(readFileSync(join(import.meta.dirname, "frozen/page-progress.json"), "utf8"));
+  const stored = { majority: { right: 2, of: 3 }, vote: { right: 2, of: 2 } };
+  useStorage(items);
+  expect(loadScores()).toEqual(stored);
+  saveScore("rounds", { right: 0, of: 3 });
+  expect(JSON.parse(items[key])).toMatchObject({ done: { ...stored, rounds: { right: 0, of: 3 } } });
+});
+
+test.each([
+  "",
+  "{",
+  "null",
+  "[]",
+  '{"done":"text"}',
+  '{"done":{"vote":null}}',
+  '{"done":{"vote":{"right":"2","of":2}}}',
+])("the page replaces the damaged progress %j", (text) => {
+  useStorage({ [key]: text });
+  saveScore("rounds", { right: 1, of: 3 });
+  expect(loadScores()).toEqual({ rounds: { right: 1, of: 3 } });
+});

@@ -1,0 +1,43 @@
+// Finishes a lesson with stored, blocked and damaged progress.
+import { readFileSync } from "node:fs";
+import { clickAction, load } from "../session.mjs";
+
+const stored = JSON.parse(readFileSync(new URL("../../../suites/released/frozen/page-progress.json", import.meta.url)));
+
+export async function run(session) {
+  const page = await session.open(session.playground);
+  const readList = () => page.locator(".course :is(.next, .score)").allTextContents();
+  const answerLesson3 = async (questions) => {
+    await load(page, `${session.playground}#show=3&part=questions`);
+    for (let answered = 0; answered < questions; answered++) {
+      await page.click(".answer");
+      await page.click(".next");
+    }
+    await page.click(".course-link");
+    await page.reload();
+    await page.waitForSelector(".cards");
+    return readList();
+  };
+  const untouched = ["Start lesson 1 ›"];
+
+  await page.evaluate((items) => Object.assign(localStorage, items), stored);
+  session.checkEqual(await answerLesson3(2), ["Continue with lesson 3 ›", "✓ 2/3", "✓ 2/2"], "an unfinished lesson");
+  session.checkEqual(await answerLesson3(3), ["Continue with lesson 4 ›", "✓ 2/3", "✓ 2/2", "✓ 2/3"], "a finished one");
+  await clickAction(page, "forget");
+  session.checkEqual(await readList(), untouched, "the list after forgetting");
+  session.checkEqual(await page.evaluate(() => localStorage.length), 0, "stored items after forgetting");
+
+  await page.evaluate(([key]) => localStorage.setItem(key, "{"), Object.keys(stored));
+  session.checkEqual(await answerLesson3(3), ["Continue with lesson 4 ›", "✓ 2/3"], "damaged storage");
+
+  await page.addInitScript(() =>
+    Object.defineProperty(globalThis, "localStorage", {
+      get() {
+        throw new DOMException("blocked", "SecurityError");
+      },
+    }),
+  );
+  await page.reload();
+  session.checkEqual(await answerLesson3(3), untouched, "blocked storage");
+  return "finished lessons are remembered and forgotten, and blocked or damaged storage does no harm";
+}
