@@ -30,6 +30,7 @@ export type ScreenFigure =
 export type LessonExercise = Exercise & ExerciseText;
 
 export interface LessonScreen {
+  readonly id: ScreenId;
   readonly title: string;
   /** Commands are in backticks. */
   readonly paragraphs: readonly string[];
@@ -46,6 +47,7 @@ export async function buildScreens(lesson: LessonId, style: Style, runner: Lesso
     const { title, paragraphs, tryIt } = screenMessagesOf(language)[id];
     const { experiment } = getScreenPlan(id);
     screens.push({
+      id,
       title,
       paragraphs,
       figure: await buildFigure(id, style, runner),

@@ -12,7 +12,7 @@ import type { PageFigure, PageLesson, PageQuestion, PageRun, PageScreen, PageTab
 import { loadPageRenderer } from "../html-export/render-page.ts";
 import { QuizFormatter } from "../quiz/format.ts";
 import type { QuizQuestion } from "../quiz/generate.ts";
-import { lessonMessagesOf } from "../translations.ts";
+import { lessonMessagesOf, screenMessagesOf } from "../translations.ts";
 import { buildLesson } from "./build-lesson.ts";
 import { buildScreens, type LessonRunner, type LessonScreen } from "./build-screens.ts";
 import { basicLessonCount, lessonIds } from "./lessons.ts";
@@ -64,12 +64,13 @@ async function buildPageLesson(number: number, language: Language, runner: Lesso
 }
 
 async function toPageScreen(screen: LessonScreen, language: Language, runner: LessonRunner): Promise<PageScreen> {
-  const { title, paragraphs, figure, experiment } = screen;
+  const { id, title, paragraphs, figure, experiment } = screen;
   return {
     title,
     paragraphs,
     figure: figure.kind === "run" ? toFigure([figure.table]) : figure,
     run: figure.kind === "run" ? await toPageRun(figure.scenario, language, runner) : undefined,
+    captions: screenMessagesOf(language)[id].captions,
     experiment: experiment && {
       question: lessonMessagesOf(language).tryIt(experiment.question),
       run: await toPageRun(experiment.scenario, language, runner),

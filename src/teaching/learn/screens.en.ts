@@ -9,6 +9,8 @@ interface ScreenText {
   readonly paragraphs: readonly string[];
   /** Added to the election table as rows, for what its cells cannot show. */
   readonly notes?: readonly string[];
+  /** When the page plays the run, these replace the captions of the scenes with these numbers, from 1. */
+  readonly captions?: Readonly<Record<number, string>>;
   /** Real output, which is shown in place of a table. */
   readonly excerpt?: readonly string[];
   /** The question that the screen's experiment answers. */
@@ -186,6 +188,13 @@ export const messages: ScreenMessages = {
       "Recovery has three phases: election, discovery and synchronization. In discovery, the winner finds the highest epoch among a majority, and adds one. Then it sends each follower the missing writes, one by one. A follower that is very far behind gets a snapshot (SNAP) instead, which is a full copy of the data. Once a majority is up to date, the leader serves clients.",
     ],
     notes: ["discovery: S3 begins epoch 2", "synchronization: S5 gets 100 writes, and S4 gets a snapshot"],
+    captions: {
+      1: "Five servers start, and have no leader. Recovery begins with its first phase, the election.",
+      9: "S3 is elected. Discovery: the highest epoch among a majority is 1, so S3 begins epoch 2.",
+      10: "Synchronization: S4 is very far behind, so S3 sends it a snapshot.",
+      11: "Synchronization: S5 lacks only 100 writes, so S3 sends them one by one.",
+      12: "A majority is up to date, so recovery ends. S3 serves clients, and broadcast begins.",
+    },
   },
   broadcast: {
     title: "propose, acknowledge, commit",
@@ -199,6 +208,11 @@ export const messages: ScreenMessages = {
       "acknowledge: S2 and S3 have logged it, which is two of three",
       "commit: S3 makes it final, and tells S2",
     ],
+    captions: {
+      4: "Propose: S3 gives a client's write the zxid 1:9, logs it, and sends it to its followers.",
+      5: "Acknowledge: S2 logs the write 1:9, and tells S3 that it has the write.",
+      6: "Commit: two of three servers have acknowledged the write, so S3 commits it and tells S2.",
+    },
   },
   staleReads: {
     title: "a read can return old data",
@@ -208,6 +222,10 @@ export const messages: ScreenMessages = {
       "To get fresher data, a client calls sync() before it reads. Its server then catches up with the leader. Even that is no guarantee: sync() asks no majority, so a leader that has been replaced without knowing it can still answer with old data.",
     ],
     notes: ["the write 1:9 is acknowledged, but a read on S1 does not see it"],
+    captions: {
+      2: "S1 is cut off from S2 and S3. It has not noticed yet, so it still answers reads.",
+      5: "S3 commits the write 1:9, but S1 still has only 1:8. A read on S1 now returns old data: a stale read.",
+    },
   },
 
   // Lesson 9

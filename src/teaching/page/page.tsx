@@ -21,7 +21,16 @@ export function Page({ data, engine }: { readonly data: PageData; readonly engin
   const [address, navigate] = useAddress(() => setPlaying(false));
   const language = chooseLanguage(address.lang, data.language, navigator.languages);
   const messages = data.messages[language];
-  const { show, lessons, lesson, view, screen, run: selected, paragraphs } = findSelection(data, address, language);
+  const {
+    show,
+    lessons,
+    lesson,
+    view,
+    screen,
+    run: selected,
+    paragraphs,
+    captions,
+  } = findSelection(data, address, language);
   const runWith = useRunner(engine, selected.description);
   const requested = parseChanges(address.changes ?? "");
   const run = runWith(requested.filter((change) => change !== undefined));
@@ -57,6 +66,7 @@ export function Page({ data, engine }: { readonly data: PageData; readonly engin
   const hasContents = !lesson && !address.scene && steps.length > maxStepsWithoutContents;
   const hasStage = view ? view === "watch" : !hasContents;
   const isUnchanged = changes.length === 0;
+  const caption = (isUnchanged && captions?.[index + 1]) || (scenes[index]?.caption ?? "");
 
   return (
     <>
@@ -95,6 +105,7 @@ export function Page({ data, engine }: { readonly data: PageData; readonly engin
             key={show}
             animation={animation}
             index={index}
+            caption={caption}
             messages={messages}
             isPlaying={isPlaying}
             server={address.server}
@@ -118,7 +129,7 @@ export function Page({ data, engine }: { readonly data: PageData; readonly engin
           title={title}
           link={location.href.replace(/#.*|$/s, () => formatAddress({ ...address, show, scene: String(index + 1) }))}
           builtin={isUnchanged ? selected.name : undefined}
-          caption={scenes[index]?.caption ?? ""}
+          caption={caption}
           onClose={() => setSharing(false)}
         />
       )}

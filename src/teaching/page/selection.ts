@@ -1,6 +1,6 @@
 /** What an address opens: an example, the list of lessons, or a place in a lesson. */
 import type { Scene } from "../../core/render/animation.ts";
-import type { PageData, PageLesson, PageRun } from "../html-export/page-data.ts";
+import type { PageData, PageLesson, PageRun, PageScreen } from "../html-export/page-data.ts";
 import type { Address } from "./address.ts";
 
 export type CourseView = "list" | "read" | "watch" | "answer" | "next";
@@ -11,6 +11,7 @@ interface Place {
   readonly run: PageRun;
   /** The lesson's text about that run. */
   readonly paragraphs?: readonly string[] | undefined;
+  readonly captions?: PageScreen["captions"];
 }
 
 interface Selection extends Place {
@@ -48,10 +49,10 @@ function findPlace({ screens, shows }: PageLesson, address: Address, view: Cours
 
   const shown = named?.run ? named : screens.find(({ run }) => run?.name === shows);
   if (!shown?.run) return { screen: 1, run: { name: shows } };
-  const { run, paragraphs, experiment } = shown;
+  const { run, paragraphs, captions, experiment } = shown;
   const screen = screens.indexOf(shown) + 1;
   if (address.part === "try" && experiment) return { screen, run: experiment.run, paragraphs: [experiment.question] };
-  return { screen, run, paragraphs };
+  return { screen, run, paragraphs, captions };
 }
 
 /** Languages divide the text of a row into different numbers of captions, so a scene's index depends on the language. */

@@ -15,6 +15,7 @@ import { ServerDetails } from "./server-details.tsx";
 interface Props {
   readonly animation: Animation;
   readonly index: number;
+  readonly caption: string;
   readonly messages: PageMessages;
   readonly isPlaying: boolean;
   /** The selected server, as in `Address`. */
@@ -43,7 +44,7 @@ interface Prediction {
   readonly given: string;
 }
 
-export function Stage({ animation, index, messages, isPlaying, server, notice, paragraphs, ...on }: Props) {
+export function Stage({ animation, index, caption, messages, isPlaying, server, notice, paragraphs, ...on }: Props) {
   const { scenes, columns, sids } = animation;
   const [wantsQuiz, setQuiz] = useState(false);
   const canAsk = scenes.some(({ focus }) => focus);
@@ -107,7 +108,7 @@ export function Stage({ animation, index, messages, isPlaying, server, notice, p
   useEffect(() => {
     if (!isPlaying) return;
     if (index === last) return on.onPlaying(false);
-    const timer = setTimeout(() => (upcoming ? ask() : on.onScene(index + 1)), readingMs(scene));
+    const timer = setTimeout(() => (upcoming ? ask() : on.onScene(index + 1)), readingMs(caption));
     return () => clearTimeout(timer);
   }, [isPlaying, scene, isQuiz]);
   useKeys({
@@ -126,7 +127,7 @@ export function Stage({ animation, index, messages, isPlaying, server, notice, p
     <>
       <main class="stage" data-panel={panel}>
         <Narration
-          caption={scene.caption}
+          caption={caption}
           question={question}
           prediction={isQuiz && prediction?.scene === scene ? prediction : undefined}
           messages={messages}
@@ -260,7 +261,7 @@ function Narration({ caption, question, prediction, messages, onAnswer }: Narrat
 }
 
 /** A Chinese character takes as long to read as three letters. */
-function readingMs({ caption }: Scene): number {
+function readingMs(caption: string): number {
   return 1800 + 40 * caption.replace(/\p{Script=Han}/gu, "...").length;
 }
 

@@ -105,6 +105,26 @@ test.each([
   expect(scenes.map(({ caption }) => caption)).toContain(expected);
 });
 
+test.each([
+  [1, 1, /S5 start/, /Recovery begins/],
+  [1, 9, /^S3 is elected/, /Discovery: /],
+  [1, 10, /^S4 lacked .* snapshot/, /^Synchronization: S4/],
+  [1, 11, /^S5 lacked .*1901 to 1:2000/, /^Synchronization: S5/],
+  [1, 12, /^A quorum now has the log/, /broadcast begins/],
+  [2, 4, /S3 adds the write with zxid 1:9/, /^Propose: /],
+  [2, 5, /^S2 gets the write/, /^Acknowledge: /],
+  [2, 6, /S3 commits it/, /^Commit: /],
+  [3, 2, /network splits/, /still answers reads/],
+  [3, 5, /S3 commits it/, /stale read/],
+])("in part %i of lesson 8, the lesson's caption of scene %i fits what happens", (screen, scene, happens, says) => {
+  const { run, captions = {} } = open(`show=8&screen=${screen}&scene=1`);
+  const { animation } = runOnPage(run.description as object);
+  expect(animation("en").scenes[scene - 1]?.caption).toMatch(happens);
+  expect(captions[scene]).toMatch(says);
+  expect(animation("zh-CN").scenes).toHaveLength(animation("en").scenes.length);
+  expect(Object.keys(lessonsIn("zh-CN")[7]?.screens[screen - 1]?.captions ?? {})).toEqual(Object.keys(captions));
+});
+
 sampleEach([0, 1, 2])("another language shows the same picture in run %i of lesson 12", (screen) => {
   const scenesIn = (language: string) => lessonsIn(language)[11]?.screens[screen]?.run?.animation?.scenes ?? [];
   const [english, chinese] = [scenesIn("en"), scenesIn("zh-CN")];
