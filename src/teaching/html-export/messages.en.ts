@@ -99,7 +99,8 @@ export const messages = {
   lessons: "Lessons",
   playground: "Playground",
   course: "How ZooKeeper elects its leader",
-  courseIntro: "{count} short lessons. Each explains two or three ideas by example, and ends with questions.",
+  courseIntro:
+    "{count} short lessons. Each explains two or three ideas by example, and ends with questions. In the exercises, you make elections happen.",
   startCourse: "Start lesson 1",
   resumeCourse: "Continue with lesson {number}",
   finishedLessons: "You have finished {finished} of {count} lessons. Only this browser stores your progress.",
@@ -110,7 +111,6 @@ export const messages = {
   part: "Screen {number}",
   questions: "Questions",
   watch: "Watch it step by step",
-  findOut: "Find out",
   continueLesson: "Continue",
   text: "Text",
   questionNumber: "Question {number} of {count}",
@@ -119,6 +119,26 @@ export const messages = {
   answerAgain: "Answer again",
   moreDetail: "More detail, in a terminal:",
   nextLesson: "Next lesson",
+
+  // An exercise.
+  exercise: "Exercise",
+  controls: {
+    fail: "Click a server to crash it.",
+    start: "Click a server to start it.",
+    switch: "Click a server to crash it, or to start it if it is down.",
+    switchOrWrite: "Click a server to crash or start it. “Write” sends a write to the leader.",
+    split: "Click the servers of one side, and then “Split now”.",
+    failOrSplit: "Click a server to crash it, or click “Split network”.",
+  },
+  yourSteps: "Your steps",
+  stepNumber: "Step {number}",
+  yourTurn: "{standing} Take your next step.",
+  hint: "Hint",
+  showSolution: "Solution",
+  oneSolution: "That is a solution.",
+  showResult: "Result",
+  tryAgain: "Try again",
+  skip: "Skip",
 
   // After the last lesson.
   whatNext: "What to try next",

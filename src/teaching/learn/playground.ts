@@ -16,7 +16,7 @@ import { lessonMessagesOf, screenMessagesOf } from "../translations.ts";
 import { buildLesson } from "./build-lesson.ts";
 import { buildScreens, type LessonRunner, type LessonScreen } from "./build-screens.ts";
 import { basicLessonCount, lessonIds } from "./lessons.ts";
-import type { LessonScenario } from "./screens.ts";
+import { getScreenPlan, type LessonScenario } from "./screens.ts";
 
 /**
  * The playground is a page with the lessons and all ZooKeeper scenarios, simulated in the browser. It opens at
@@ -64,13 +64,15 @@ async function buildPageLesson(number: number, language: Language, runner: Lesso
 }
 
 async function toPageScreen(screen: LessonScreen, language: Language, runner: LessonRunner): Promise<PageScreen> {
-  const { id, title, paragraphs, figure, experiment } = screen;
+  const { id, title, paragraphs, figure, exercise, experiment } = screen;
   return {
     title,
     paragraphs,
     figure: figure.kind === "run" ? toFigure([figure.table]) : figure,
     run: figure.kind === "run" ? await toPageRun(figure.scenario, language, runner) : undefined,
     captions: screenMessagesOf(language)[id].captions,
+    playsOnNext: getScreenPlan(id).playsOnNext === true,
+    exercise: exercise && { ...exercise, description: serializeCluster(await runner.clusterOf(exercise.setup)) },
     experiment: experiment && {
       question: lessonMessagesOf(language).tryIt(experiment.question),
       run: await toPageRun(experiment.scenario, language, runner),

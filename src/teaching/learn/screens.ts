@@ -23,7 +23,9 @@ interface ScreenPlan {
   readonly run?: ScreenRun;
   /** Branches of lookForLeader, as `rules --source` describes them. */
   readonly source?: readonly JavaBranch[];
-  /** The run that answers the screen's "Try it". */
+  /** On the page, Next plays the run. */
+  readonly playsOnNext?: true;
+  /** The run that a released link to the page with `part=try` opens. Do not change or add one. */
   readonly experiment?: CommandScenario;
 }
 
@@ -48,6 +50,7 @@ const screens = {
 
   betterVote: {
     run: { scenario: { servers: "3" } },
+    playsOnNext: true,
     experiment: { servers: "3", steps: [start("1+2")] },
   },
   newerData: {

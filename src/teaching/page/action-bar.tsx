@@ -27,6 +27,13 @@ export function canPick(picking: PendingSelection | undefined, column: number, {
   return first !== column && (isLinked(network, first, column) || isLinked(network, column, first));
 }
 
+export function toggleColumn({ kind, columns }: PendingSelection, column: number): PendingSelection {
+  return {
+    kind,
+    columns: columns.includes(column) ? columns.filter((other) => other !== column) : [...columns, column],
+  };
+}
+
 interface Props {
   readonly animation: Animation;
   readonly scene: Scene;
@@ -53,20 +60,23 @@ export function ActionBar({
   const { columns } = animation;
   const act = (kind: InsertedStep["kind"], ...picked: number[]) =>
     onChange(toInsertedStep({ kind, columns: picked }, animation, scene));
-  const button = (action: string, label: string, onClick: () => void, isDisabled = false) => (
-    <button key={action} type="button" class="small" data-action={action} disabled={isDisabled} onClick={onClick}>
-      {label.replace("{name}", columns[selected ?? 0] ?? "")}
-    </button>
+  const button = (action: string, label: string, onClick: () => void) => (
+    <ActionButton
+      key={action}
+      action={action}
+      label={label.replace("{name}", columns[selected ?? 0] ?? "")}
+      onClick={onClick}
+    />
   );
   if (picking) {
-    const isSide = picking.columns.length > 0 && picking.columns.length < columns.length;
     return (
-      <div class="actions picking">
-        <p role="status">{picking.kind === "cut" ? messages.pickOtherEnd : messages.pickSide}</p>
-        {picking.kind === "split" &&
-          button("confirm", messages.confirmSplit, () => act("split", ...picking.columns), !isSide)}
-        {button("cancel", messages.cancel, () => onPicking(undefined))}
-      </div>
+      <PickingBar
+        picking={picking}
+        serverCount={columns.length}
+        messages={messages}
+        onSplit={() => act("split", ...picking.columns)}
+        onCancel={() => onPicking(undefined)}
+      />
     );
   }
   const picked = selected === undefined ? [] : [selected];
@@ -89,5 +99,41 @@ export function ActionBar({
       {scene.network?.canHeal && button("heal", messages.heal, () => act("heal"))}
       {onUndo && button("undo", messages.undo, onUndo)}
     </div>
+  );
+}
+
+interface PickingProps {
+  readonly picking: PendingSelection;
+  readonly serverCount: number;
+  readonly messages: PageMessages;
+  readonly onSplit: () => void;
+  readonly onCancel: () => void;
+}
+
+export function PickingBar({ picking: { kind, columns }, serverCount, messages, onSplit, onCancel }: PickingProps) {
+  const isSide = columns.length > 0 && columns.length < serverCount;
+  return (
+    <div class="actions picking">
+      <p role="status">{kind === "cut" ? messages.pickOtherEnd : messages.pickSide}</p>
+      {kind === "split" && (
+        <ActionButton action="confirm" label={messages.confirmSplit} isDisabled={!isSide} onClick={onSplit} />
+      )}
+      <ActionButton action="cancel" label={messages.cancel} onClick={onCancel} />
+    </div>
+  );
+}
+
+interface ButtonProps {
+  readonly action: string;
+  readonly label: string;
+  readonly isDisabled?: boolean;
+  readonly onClick: () => void;
+}
+
+export function ActionButton({ action, label, isDisabled = false, onClick }: ButtonProps) {
+  return (
+    <button type="button" class="small" data-action={action} disabled={isDisabled} onClick={onClick}>
+      {label}
+    </button>
   );
 }

@@ -23,8 +23,13 @@ export function addressOfScreen(screen: number): Address {
   return { screen: String(screen) };
 }
 
-/** The questions follow the last screen. */
-export function addressAfter(screen: number, { screens }: PageLesson): Address {
+function addressOfExercise(screen: number): Address {
+  return { ...addressOfScreen(screen), part: "exercise" };
+}
+
+/** A screen leads to its exercise, and then to the next screen. The questions come last. */
+export function addressAfter(screen: number, { screens }: PageLesson, view: CourseView | undefined): Address {
+  if (view !== "exercise" && screens[screen - 1]?.exercise) return addressOfExercise(screen);
   return screen < screens.length ? addressOfScreen(screen + 1) : addresses.answer;
 }
 
@@ -41,7 +46,7 @@ interface CourseProps extends Props {
   readonly number: number;
   /** From 1. */
   readonly screen: number;
-  readonly onOpen: (fields: Address) => void;
+  readonly onOpen: (fields: Address, plays?: boolean) => void;
 }
 
 /** Draws nothing while `Stage` plays a screen's run, but keeps the answers given so far. */
@@ -51,20 +56,20 @@ export function Course(props: CourseProps) {
   if (view === "list") return <LessonList {...props} />;
   if (view === "next") return <WhatNext {...props} />;
   const lesson = lessons[number - 1];
-  if (!lesson || view === "watch") return null;
+  if (!lesson || view === "watch" || view === "exercise") return null;
   const shown = lesson.screens[screen - 1];
   if (view === "read" && shown) {
     const watch = { ...addressOfScreen(screen), scene: "1" };
+    const afterExercise = screen < lesson.screens.length ? messages.next : messages.questions;
     return (
       <Reading
         key={screen}
         screen={shown}
-        next={screen < lesson.screens.length ? messages.next : messages.questions}
+        next={shown.exercise ? messages.exercise : afterExercise}
         messages={messages}
         onWatch={() => onOpen(watch)}
-        onTry={() => onOpen({ ...watch, part: "try" })}
         onBack={() => onOpen(screen === 1 ? addresses.list : addressOfScreen(screen - 1))}
-        onNext={() => onOpen(addressAfter(screen, lesson))}
+        onNext={() => (shown.playsOnNext ? onOpen(watch, true) : onOpen(addressAfter(screen, lesson, view)))}
       />
     );
   }
@@ -105,22 +110,23 @@ interface PartsProps extends Props {
 }
 
 export function LessonParts({ lesson, screen, view, messages, linkTo }: PartsProps) {
-  const isAnswering = view === "answer";
+  const link = (label: string, address: Address, isCurrent: boolean, title?: string) => (
+    <a key={linkTo(address)} href={linkTo(address)} title={title} aria-current={isCurrent ? "step" : undefined}>
+      {label}
+    </a>
+  );
+  const isReading = view === "read" || view === "watch";
   return (
     <nav class="parts" aria-label={messages.lessonParts}>
-      {lesson.screens.map(({ title }, index) => (
-        <a
-          key={title}
-          href={linkTo(addressOfScreen(index + 1))}
-          title={title}
-          aria-current={!isAnswering && index + 1 === screen ? "step" : undefined}
-        >
-          {fillIn(messages.part, { number: index + 1 })}
-        </a>
-      ))}
-      <a href={linkTo(addresses.answer)} aria-current={isAnswering ? "step" : undefined}>
-        {messages.questions}
-      </a>
+      {lesson.screens.flatMap(({ title, exercise }, index) => {
+        const number = index + 1;
+        const isOpen = number === screen;
+        return [
+          link(fillIn(messages.part, { number }), addressOfScreen(number), isOpen && isReading, title),
+          exercise && link(messages.exercise, addressOfExercise(number), isOpen && view === "exercise", exercise.task),
+        ];
+      })}
+      {link(messages.questions, addresses.answer, view === "answer")}
     </nav>
   );
 }

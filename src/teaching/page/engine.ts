@@ -17,14 +17,21 @@ import { messages as traditionalAnimation } from "../../core/views/animation/mes
   script: "traditional",
 };
 import { messages as simplifiedAnimation } from "../../core/views/animation/messages.zh-CN.ts";
+import { holdPicture } from "../../core/views/animation/scene.ts";
 import { buildResizeAnimation } from "../../core/views/resize/animation.ts";
 import { messages as resize } from "../../core/views/resize/messages.en.ts";
 import { messages as traditionalResize } from "../../core/views/resize/messages.zh-CN.ts" with {
   script: "traditional",
 };
 import { messages as simplifiedResize } from "../../core/views/resize/messages.zh-CN.ts";
+import type { PageExercise } from "../html-export/page-data.ts";
+import { countSetupSteps } from "../learn/exercises/exercises.ts";
+import { judge, type Verdict } from "../learn/exercises/judge.ts";
+import { messages as verdicts } from "../learn/exercises/verdicts.en.ts";
+import { messages as traditionalVerdicts } from "../learn/exercises/verdicts.zh-CN.ts" with { script: "traditional" };
+import { messages as simplifiedVerdicts } from "../learn/exercises/verdicts.zh-CN.ts";
 import type { Change } from "./changes.ts";
-import { clusterToYaml, runScenario } from "./edit-scenario.ts";
+import { clusterToYaml, runScenario, type SimulatedRun } from "./edit-scenario.ts";
 
 export interface Run {
   /** Without those that could not be applied. */
@@ -32,29 +39,70 @@ export interface Run {
   animation(language: string): Animation;
   yaml(): string;
   trace(): string;
+  /** Set in an exercise. */
+  readonly state?: Verdict["state"];
+  /** Why the exercise does not allow a requested step. */
+  refusal?(language: string): string;
 }
 
 /** Returns undefined if the scenario is invalid. */
-export type Engine = (description: unknown, changes: readonly Change[]) => Run | undefined;
+export type Engine = (description: unknown, changes: readonly Change[], exercise?: PageExercise) => Run | undefined;
 
-const english = { messages: electionTable, animationMessages: animation, resizeMessages: resize };
+const english = { messages: electionTable, animationMessages: animation, resizeMessages: resize, verdicts };
 const catalogues: Readonly<Record<string, typeof english>> = {
   "zh-CN": {
     messages: simplifiedElectionTable,
     animationMessages: simplifiedAnimation,
     resizeMessages: simplifiedResize,
+    verdicts: simplifiedVerdicts,
   },
   "zh-TW": {
     messages: traditionalElectionTable,
     animationMessages: traditionalAnimation,
     resizeMessages: traditionalResize,
+    verdicts: traditionalVerdicts,
   },
 };
 
-const engine: Engine = (description, requested) => {
+const engine: Engine = (description, requested, exercise) => {
+  if (exercise) return runExercise(exercise, keepAppendedSteps(exercise, requested));
   const run = runScenario(description, requested);
+  return run && present(run);
+};
+
+/** A link can hold any change, but the judge sees only steps that wait for the end of the run. */
+function keepAppendedSteps(exercise: PageExercise, changes: readonly Change[]): readonly Change[] {
+  const setupSteps = countSetupSteps(exercise);
+  const end = changes.findIndex(
+    (change, index) => change.kind === "zxid" || change.at.ms !== undefined || change.at.steps !== setupSteps + index,
+  );
+  return end < 0 ? changes : changes.slice(0, end);
+}
+
+/** The animation begins where the setup ends, and gains a last scene with the verdict. */
+function runExercise(exercise: PageExercise, steps: readonly Change[]): Run | undefined {
+  const run = runScenario(exercise.description, steps);
   if (!run) return undefined;
-  const { cluster, changes, trace } = run;
+  const verdict = judge(exercise, new TraceView(run.trace()));
+  const describe = (language: string) => (catalogues[language] ?? english).verdicts.describeVerdict(verdict);
+  if (verdict.state === "refused") {
+    const before = runExercise(exercise, run.changes.slice(0, -1));
+    return before && { ...before, refusal: describe };
+  }
+  const frame = (whole: Animation, language: string) => {
+    const start = whole.scenes.findLast(({ moment }) => moment?.steps === countSetupSteps(exercise));
+    if (!start) throw new Error("no scene shows the setup of the exercise");
+    const played = whole.scenes.slice(whole.scenes.indexOf(start) + 1);
+    const result = played.slice(-1).map((end) => holdPicture(end, describe(language)));
+    return { ...whole, scenes: [holdPicture(start, exercise.situation), ...played, ...result] };
+  };
+  return { ...present(run, frame), state: verdict.state };
+}
+
+function present(
+  { cluster, changes, trace }: SimulatedRun,
+  frame = (whole: Animation, _language: string) => whole,
+): Run {
   const animate = (language: string) => {
     const { messages, animationMessages, resizeMessages } = catalogues[language] ?? english;
     const view = new TraceView(trace());
@@ -67,7 +115,7 @@ const engine: Engine = (description, requested) => {
   return {
     changes,
     animation: (language) => {
-      animations[language] ??= animate(language);
+      animations[language] ??= frame(animate(language), language);
       return animations[language];
     },
     yaml: () => clusterToYaml(cluster),
@@ -76,6 +124,6 @@ const engine: Engine = (description, requested) => {
       return [header, ...events, result].map((line) => encodeLine(line)).join("");
     },
   };
-};
+}
 
 Object.assign(globalThis, { zkElectEngine: engine });

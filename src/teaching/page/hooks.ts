@@ -69,7 +69,7 @@ export function useViewStart(view: string | number): void {
     if (previous.current === view) return;
     previous.current = view;
     scrollTo(0, 0);
-    const heading = document.querySelector<HTMLElement>(".lesson h2") ?? document.querySelector("h1");
+    const heading = document.querySelector<HTMLElement>(".lesson h2, .task h2") ?? document.querySelector("h1");
     heading?.focus({ preventScroll: true });
   }, [view]);
 }

@@ -20,11 +20,10 @@ interface Props {
 interface ReadingProps extends Props {
   readonly screen: PageScreen;
   readonly onWatch: () => void;
-  readonly onTry: () => void;
 }
 
 export function Reading({ screen, next, messages, ...on }: ReadingProps) {
-  const { title, paragraphs, figure, run, experiment } = screen;
+  const { title, paragraphs, figure, run } = screen;
   return (
     <>
       <main class="lesson reading">
@@ -38,14 +37,6 @@ export function Reading({ screen, next, messages, ...on }: ReadingProps) {
           )}
         </section>
         <Figure figure={figure} messages={messages} />
-        {experiment && (
-          <p class="intro experiment">
-            {experiment.question}
-            <button type="button" class="small" onClick={on.onTry}>
-              {messages.findOut} ›
-            </button>
-          </p>
-        )}
       </main>
       <Footer back={messages.back} next={next} onBack={on.onBack} onNext={on.onNext} />
     </>

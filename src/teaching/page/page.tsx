@@ -1,16 +1,17 @@
 import { useLayoutEffect, useMemo, useState } from "preact/hooks";
-import type { Animation } from "../../core/render/animation.ts";
+import type { Animation, Scene } from "../../core/render/animation.ts";
 import type { PageMessages } from "../html-export/messages.en.ts";
-import type { PageData } from "../html-export/page-data.ts";
+import type { PageData, PageExercise, PageScreen } from "../html-export/page-data.ts";
 import { type Address, chooseLanguage, formatAddress, parseAddress } from "./address.ts";
 import { addChange, type Change, findSceneAfter, findSceneBefore, formatChanges, parseChanges } from "./changes.ts";
 import { addressAfter, addressOfScreen, Course, CourseLink, LessonParts, type LinkTo } from "./course.tsx";
 import type { Engine, Run } from "./engine.ts";
+import { Exercise } from "./exercise.tsx";
 import { prefersReducedMotion, useAddress, useViewStart } from "./hooks.ts";
 import { Contents, Header, listSteps } from "./navigation.tsx";
 import { type CourseView, findSelection, findTranslatedScene } from "./selection.ts";
 import { ShareDialog } from "./share-dialog.tsx";
-import { Stage } from "./stage.tsx";
+import { Stage, type StageProps } from "./stage.tsx";
 
 /** A longer scenario opens with a table of contents, unless the link names a scene. */
 const maxStepsWithoutContents = 12;
@@ -21,17 +22,9 @@ export function Page({ data, engine }: { readonly data: PageData; readonly engin
   const [address, navigate] = useAddress(() => setPlaying(false));
   const language = chooseLanguage(address.lang, data.language, navigator.languages);
   const messages = data.messages[language];
-  const {
-    show,
-    lessons,
-    lesson,
-    view,
-    screen,
-    run: selected,
-    paragraphs,
-    captions,
-  } = findSelection(data, address, language);
-  const runWith = useRunner(engine, selected.description);
+  const selection = findSelection(data, address, language);
+  const { show, lessons, lesson, view, screen, run: selected, paragraphs, captions, exercise } = selection;
+  const runWith = useRunner(engine, selected.description, exercise);
   const requested = parseChanges(address.changes ?? "");
   const run = runWith(requested.filter((change) => change !== undefined));
   const { changes, animation, scenes, index } = findPosition(selected.animation, run, address, language);
@@ -44,15 +37,16 @@ export function Page({ data, engine }: { readonly data: PageData; readonly engin
   if (!messages) return null;
 
   const goTo = (scene: number) => navigate({ show, scene: String(scene + 1) });
-  const open = (fields: Address) => {
-    setPlaying(false);
+  const open = (fields: Address, plays = false) => {
+    setPlaying(plays && !prefersReducedMotion());
     navigate({ ...parseAddress(""), show, lang: address.lang, ...fields }, "push");
   };
   const linkTo: LinkTo = (fields) => formatAddress({ show, lang: address.lang, ...fields });
-  const { makeChange, undo } = createEditor(changes, runWith, language, (next, scene, plays) => {
+  const showRun = (next: Run, scene: number, plays: boolean) => {
     navigate({ show, changes: formatChanges(next.changes), scene: String(scene + 1), server: undefined }, "push");
     setPlaying(plays);
-  });
+  };
+  const { makeChange, undo } = createEditor(changes, runWith, language, showRun);
   const switchLanguage = (lang: string) => {
     if (index === 0) return navigate({ lang });
     const translated = findPosition(findSelection(data, address, lang).run.animation, run, address, lang);
@@ -62,11 +56,28 @@ export function Page({ data, engine }: { readonly data: PageData; readonly engin
     setPlaying(false);
     setSharing(true);
   };
-  const steps = listSteps(scenes);
+  const steps = exercise ? [] : listSteps(scenes);
   const hasContents = !lesson && !address.scene && steps.length > maxStepsWithoutContents;
-  const hasStage = view ? view === "watch" : !hasContents;
+  const hasStage = view ? ["watch", "exercise"].includes(view) : !hasContents;
   const isUnchanged = changes.length === 0;
-  const caption = (isUnchanged && captions?.[index + 1]) || (scenes[index]?.caption ?? "");
+  const caption = captionOf(scenes, index, changes, captions);
+  const stage: StageProps | undefined = animation && {
+    animation,
+    index,
+    caption,
+    messages,
+    isPlaying,
+    paragraphs,
+    server: address.server,
+    notice: changes.length < requested.length ? messages.skippedChanges : undefined,
+    onScene: goTo,
+    onServer: (server) => navigate({ server }),
+    onPlaying: setPlaying,
+    onChange: run && makeChange,
+    onUndo: isUnchanged ? undefined : undo,
+    onBeforeFirst: lesson && (() => open(addressOfScreen(screen))),
+    onAfterLast: lesson && (() => open(addressAfter(screen, lesson, view))),
+  };
 
   return (
     <>
@@ -100,25 +111,9 @@ export function Page({ data, engine }: { readonly data: PageData; readonly engin
         {hasContents && (
           <Contents steps={steps} messages={messages} onOpen={(scene) => open({ scene: String(scene + 1) })} />
         )}
-        {hasStage && animation && (
-          <Stage
-            key={show}
-            animation={animation}
-            index={index}
-            caption={caption}
-            messages={messages}
-            isPlaying={isPlaying}
-            server={address.server}
-            notice={changes.length < requested.length ? messages.skippedChanges : undefined}
-            paragraphs={paragraphs}
-            onScene={goTo}
-            onServer={(server) => navigate({ server })}
-            onPlaying={setPlaying}
-            onChange={run && makeChange}
-            onUndo={isUnchanged ? undefined : undo}
-            onBeforeFirst={lesson && (() => open(addressOfScreen(screen)))}
-            onAfterLast={lesson && (() => open(addressAfter(screen, lesson)))}
-          />
+        {stage && hasStage && !exercise && <Stage key={show} {...stage} />}
+        {stage && run && exercise && (
+          <Exercise key={`${show} ${screen}`} {...{ exercise, run, language, stage, runWith }} onRun={showRun} />
         )}
       </div>
       {isUnchanged && hasStage && <Why text={data.why?.[language]} />}
@@ -143,6 +138,12 @@ function findPosition(embedded: Animation | undefined, run: Run | undefined, add
   const scenes = animation?.scenes ?? [];
   const index = Math.max(0, Math.min(scenes.length, Math.floor(Number(address.scene)) || 1) - 1);
   return { changes, animation, scenes, index };
+}
+
+/** A lesson's own captions are true only of the unchanged run. */
+function captionOf(scenes: readonly Scene[], index: number, changes: readonly Change[], own: PageScreen["captions"]) {
+  const ownCaption = changes.length === 0 ? own?.[index + 1] : undefined;
+  return ownCaption ?? scenes[index]?.caption ?? "";
 }
 
 function headingOf(
@@ -194,13 +195,13 @@ function createEditor(
 /** So that stepping, Undo and Back need no new simulation. */
 const maxCachedRuns = 8;
 
-function useRunner(engine: Engine | undefined, description: unknown): Runner {
+function useRunner(engine: Engine | undefined, description: unknown, exercise: PageExercise | undefined): Runner {
   const runs = useMemo(() => new Map<string, Run | undefined>(), [description]);
   return (changes) => {
     if (description === undefined) return undefined;
     const key = formatChanges(changes);
     if (!runs.has(key) && runs.size >= maxCachedRuns) runs.clear();
-    if (!runs.has(key)) runs.set(key, engine?.(description, changes));
+    if (!runs.has(key)) runs.set(key, engine?.(description, changes, exercise));
     return runs.get(key);
   };
 }

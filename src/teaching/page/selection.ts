@@ -3,7 +3,7 @@ import type { Scene } from "../../core/render/animation.ts";
 import type { PageData, PageLesson, PageRun, PageScreen } from "../html-export/page-data.ts";
 import type { Address } from "./address.ts";
 
-export type CourseView = "list" | "read" | "watch" | "answer" | "next";
+export type CourseView = "list" | "read" | "watch" | "exercise" | "answer" | "next";
 
 interface Place {
   /** The lesson's screen, from 1. */
@@ -11,6 +11,7 @@ interface Place {
   readonly run: PageRun;
   /** The lesson's text about that run. */
   readonly paragraphs?: readonly string[] | undefined;
+  readonly exercise?: PageScreen["exercise"];
   readonly captions?: PageScreen["captions"];
 }
 
@@ -31,20 +32,23 @@ export function findSelection(data: PageData, address: Address, language: string
   const isKnown = isList || findScenario(address.show) || lessons[Number(address.show) - 1];
   const show = isKnown ? address.show : (first ?? scenarios[0]?.name);
   const lesson = lessons[Number(show) - 1];
-  const view = isList || lesson ? findCourseView(address) : undefined;
+  const view = isList || lesson ? findCourseView(address, lesson) : undefined;
   const ownRun = { name: show, description: data.description, animation: data.animations[language] };
   const place = lesson ? findPlace(lesson, address, view) : { screen: 1, run: ownRun };
   return { show, lessons, lesson, view, ...place, run: findScenario(place.run.name) ?? place.run };
 }
 
-function findCourseView({ show, part, scene }: Address): CourseView {
+function findCourseView({ show, screen, part, scene }: Address, lesson: PageLesson | undefined): CourseView {
   if (show === "lessons") return part === "next" ? "next" : "list";
   if (part === "questions") return "answer";
+  if (part === "exercise") return lesson?.screens[Number(screen) - 1]?.exercise ? "exercise" : "read";
   return scene ? "watch" : "read";
 }
 
 function findPlace({ screens, shows }: PageLesson, address: Address, view: CourseView | undefined): Place {
   const named = screens[Number(address.screen) - 1];
+  const exercise = view === "exercise" && named?.exercise;
+  if (exercise) return { screen: Number(address.screen), run: { description: exercise.description }, exercise };
   if (view !== "watch") return { screen: named ? Number(address.screen) : 1, run: {} };
 
   const shown = named?.run ? named : screens.find(({ run }) => run?.name === shows);
@@ -57,6 +61,7 @@ function findPlace({ screens, shows }: PageLesson, address: Address, view: Cours
 
 /** Languages divide the text of a row into different numbers of captions, so a scene's index depends on the language. */
 export function findTranslatedScene(scenes: readonly Scene[], index: number, translated: readonly Scene[]): number {
+  if (index === scenes.length - 1) return translated.length - 1;
   const isOfRow = ({ rowCount }: Scene) => rowCount === scenes[index]?.rowCount;
   const positionInRow = index - scenes.findIndex(isOfRow);
   return Math.min(translated.findIndex(isOfRow) + positionInRow, translated.findLastIndex(isOfRow));

@@ -1,7 +1,8 @@
+import type { ComponentChildren } from "preact";
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import type { Animation, MessageOutcome, Scene, Tally } from "../../core/render/animation.ts";
 import type { PageMessages } from "../html-export/messages.en.ts";
-import { ActionBar, canPick, type PendingSelection, toInsertedStep } from "./action-bar.tsx";
+import { ActionBar, canPick, type PendingSelection, toggleColumn, toInsertedStep } from "./action-bar.tsx";
 import { Answers, Verdict } from "./answers.tsx";
 import type { Change } from "./changes.ts";
 import { ClusterView } from "./cluster/cluster-view.tsx";
@@ -12,7 +13,7 @@ import { LessonText } from "./lesson.tsx";
 import { createSceneQuestion, type Question } from "./prediction.ts";
 import { ServerDetails } from "./server-details.tsx";
 
-interface Props {
+export interface StageProps {
   readonly animation: Animation;
   readonly index: number;
   readonly caption: string;
@@ -32,6 +33,18 @@ interface Props {
   /** In a lesson, "back" in the first scene returns to the text. */
   readonly onBeforeFirst: (() => void) | undefined;
   readonly onAfterLast: (() => void) | undefined;
+  readonly exercise?: ExerciseControls;
+}
+
+/** An exercise handles the clicks on servers, and has its own bar of actions. The task takes the room of the meter and strips. */
+interface ExerciseControls {
+  readonly actions: ComponentChildren;
+  readonly marked: readonly number[];
+  /** A new step plays without time for reading, and Next jumps to its result. */
+  readonly isQuick: boolean;
+  /** Why the steps worked. Set once the stage shows that the exercise is solved. */
+  readonly rule: string | undefined;
+  readonly onPick: (column: number) => void;
 }
 
 /** A phone shows one of these at a time. */
@@ -44,10 +57,21 @@ interface Prediction {
   readonly given: string;
 }
 
-export function Stage({ animation, index, caption, messages, isPlaying, server, notice, paragraphs, ...on }: Props) {
+export function Stage({
+  animation,
+  index,
+  caption,
+  messages,
+  isPlaying,
+  server,
+  notice,
+  paragraphs,
+  exercise,
+  ...on
+}: StageProps) {
   const { scenes, columns, sids } = animation;
   const [wantsQuiz, setQuiz] = useState(false);
-  const canAsk = scenes.some(({ focus }) => focus);
+  const canAsk = !exercise && scenes.some(({ focus }) => focus);
   const isQuiz = wantsQuiz && canAsk;
   /** The scene in which a question is shown. */
   const [askedAt, setAskedAt] = useState<Scene | undefined>(undefined);
@@ -78,7 +102,7 @@ export function Stage({ animation, index, caption, messages, isPlaying, server, 
   const forward = () => {
     if (upcoming && !question) ask();
     else if (index === last) on.onAfterLast?.();
-    else goTo(index + 1);
+    else goTo(exercise?.isQuick ? last : index + 1);
   };
   const answer = (asked: Question, given: string) => {
     setPrediction({ scene: scenes[index + 1], question: asked, given });
@@ -98,8 +122,7 @@ export function Stage({ animation, index, caption, messages, isPlaying, server, 
   const pick = (picked: number) => {
     on.onPlaying(false);
     if (!picking) return on.onServer(picked === selected ? undefined : nameInAddress(picked));
-    const others = picking.columns.filter((one) => one !== picked);
-    const next = { ...picking, columns: others.length < picking.columns.length ? others : [...others, picked] };
+    const next = toggleColumn(picking, picked);
     if (picking.kind === "cut") change(toInsertedStep(next, animation, scene));
     else setPicking(next);
   };
@@ -108,7 +131,8 @@ export function Stage({ animation, index, caption, messages, isPlaying, server, 
   useEffect(() => {
     if (!isPlaying) return;
     if (index === last) return on.onPlaying(false);
-    const timer = setTimeout(() => (upcoming ? ask() : on.onScene(index + 1)), readingMs(caption));
+    const delayMs = exercise?.isQuick ? glanceMs(scene) : readingMs(caption);
+    const timer = setTimeout(() => (upcoming ? ask() : on.onScene(index + 1)), delayMs);
     return () => clearTimeout(timer);
   }, [isPlaying, scene, isQuiz]);
   useKeys({
@@ -128,13 +152,14 @@ export function Stage({ animation, index, caption, messages, isPlaying, server, 
       <main class="stage" data-panel={panel}>
         <Narration
           caption={caption}
+          detail={exercise?.rule}
           question={question}
           prediction={isQuiz && prediction?.scene === scene ? prediction : undefined}
           messages={messages}
           onAnswer={answer}
         />
         <section class="panel cluster-panel" aria-label={messages.cluster}>
-          {scenes[0]?.tallies && (
+          {!exercise && scenes[0]?.tallies && (
             <VoteMeter tallies={question ? [] : (shown.tallies ?? [])} scene={scene} messages={messages} />
           )}
           <ClusterView
@@ -142,14 +167,15 @@ export function Stage({ animation, index, caption, messages, isPlaying, server, 
             scene={scene}
             shown={shown}
             messages={messages}
-            marked={picking?.columns ?? (selected === undefined ? [] : [selected])}
+            marked={exercise?.marked ?? picking?.columns ?? (selected === undefined ? [] : [selected])}
             canPick={(other) => canPick(picking, other, scene)}
-            onPick={pick}
+            onPick={exercise?.onPick ?? pick}
           />
-          {shown.strips && (
+          {!exercise && shown.strips && (
             <StripsView animation={animation} strips={shown.strips} labels={shown.labels} messages={messages} />
           )}
-          {on.onChange && (
+          {exercise?.actions}
+          {!exercise && on.onChange && (
             <ActionBar
               animation={animation}
               scene={scene}
@@ -178,7 +204,7 @@ export function Stage({ animation, index, caption, messages, isPlaying, server, 
             animation={animation}
             scene={scene}
             selected={selected}
-            showsRule={paragraphs === undefined}
+            showsRule={!paragraphs && !exercise}
             messages={messages}
             onZxid={on.onChange && ((sid, zxid) => change({ kind: "zxid", sid, zxid }))}
           />
@@ -188,7 +214,14 @@ export function Stage({ animation, index, caption, messages, isPlaying, server, 
         <button type="button" class="back" onClick={back} disabled={index === 0 && !on.onBeforeFirst}>
           ‹ {messages.back}
         </button>
-        <button type="button" class="play" ref={playButton} title={messages.keys} onClick={togglePlaying}>
+        <button
+          type="button"
+          class="play"
+          ref={playButton}
+          title={messages.keys}
+          disabled={last === 0}
+          onClick={togglePlaying}
+        >
           {isPlaying ? messages.stop : messages.play}
         </button>
         <input
@@ -209,7 +242,13 @@ export function Stage({ animation, index, caption, messages, isPlaying, server, 
         <span class="quiet count">
           {index + 1} / {last + 1}
         </span>
-        <button type="button" aria-pressed={isQuiz} disabled={!canAsk} onClick={() => setQuiz(!isQuiz)}>
+        <button
+          type="button"
+          hidden={exercise !== undefined}
+          aria-pressed={isQuiz}
+          disabled={!canAsk}
+          onClick={() => setQuiz(!isQuiz)}
+        >
           {messages.ask}
         </button>
         <button
@@ -219,22 +258,28 @@ export function Stage({ animation, index, caption, messages, isPlaying, server, 
           onClick={forward}
           disabled={index === last && !on.onAfterLast}
         >
-          {index === last && on.onAfterLast ? messages.continueLesson : messages.next} ›
+          {chooseNextLabel(index === last && on.onAfterLast !== undefined, exercise, messages)} ›
         </button>
       </footer>
     </>
   );
 }
 
+function chooseNextLabel(leavesStage: boolean, exercise: ExerciseControls | undefined, messages: PageMessages): string {
+  if (!leavesStage) return exercise?.isQuick ? messages.showResult : messages.next;
+  return exercise && !exercise.rule ? messages.skip : messages.continueLesson;
+}
+
 interface NarrationProps {
   readonly caption: string;
+  readonly detail: string | undefined;
   readonly question: Question | undefined;
   readonly prediction: Prediction | undefined;
   readonly messages: PageMessages;
   readonly onAnswer: (question: Question, given: string) => void;
 }
 
-function Narration({ caption, question, prediction, messages, onAnswer }: NarrationProps) {
+function Narration({ caption, detail, question, prediction, messages, onAnswer }: NarrationProps) {
   const text = useRef<HTMLParagraphElement>(null);
   // The focus stops just before the choices, so that pressing Enter twice does not answer by accident.
   useLayoutEffect(() => question && text.current?.focus({ preventScroll: true }), [question?.text]);
@@ -247,6 +292,7 @@ function Narration({ caption, question, prediction, messages, onAnswer }: Narrat
       <p class="caption" aria-live="polite" tabIndex={-1} ref={text}>
         {given !== undefined && <Verdict isRight={given === asked?.answer} messages={messages} />}
         {question ? question.text : caption}
+        {detail && <small> {detail}</small>}
       </p>
       {asked && (
         <Answers
@@ -263,6 +309,10 @@ function Narration({ caption, question, prediction, messages, onAnswer }: Narrat
 /** A Chinese character takes as long to read as three letters. */
 function readingMs(caption: string): number {
   return 1800 + 40 * caption.replace(/\p{Script=Han}/gu, "...").length;
+}
+
+function glanceMs({ flights = [] }: Scene): number {
+  return 400 + (flights.length > 0 ? flightMs : 0);
 }
 
 /** Must match the CSS animation `fly` in page.css. */

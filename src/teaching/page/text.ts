@@ -4,6 +4,6 @@ export function keepVotesWhole(text: string): string {
 }
 
 /** Fills in a message's placeholders, such as `{count}`. */
-export function fillIn(message: string, values: Readonly<Record<string, number>>): string {
+export function fillIn(message: string, values: Readonly<Record<string, number | string>>): string {
   return message.replace(/\{(\w+)\}/g, (_, name) => String(values[name]));
 }

@@ -84,10 +84,45 @@ test.each([
 });
 
 test.each([
+  [1, 2, "0x0,0x0,0x0,0x0,0x0 [{fail:[1,2,3]}]"],
+  [1, 3, "0x0,0x0,0x0,0x0,0x0 [{start:[1,2,3]}]"],
+  [2, 1, "0x0,0x0,0x0 [{start:[1,2]}]"],
+  [2, 2, "0x9,0x9,0x8 [{start:[1,2,3]}]"],
+  [3, 1, "0x8,0x8,0x8,0x8,0x7 [{fail:[3,5]}]"],
+  [4, 2, "0x0,0x0,0x0,0x0,0x0,0x0 [{fail:[1,2,3]}]"],
+  [4, 3, "0x0,0x0,0x0,0x0 [{fail:[2,3]}]"],
+  [5, 2, "0x200000003,0x100000046,0x100000046 [{start:[1,2,3]}]"],
+  [6, 2, "0x8,0x8,0x9 [{start:[1,3]},{start:[2]}]"],
+  [7, 2, "deposed-leader-late"],
+  [10, 3, "0x0,0x0,0x0,0x0,0x0 [{partition:[[1,2,3],[4,5]]}]"],
+])("a link to the experiment %i.%i plays the run that it played in 1.8.0", (lesson, screen, expected) => {
+  const { name, description } = open(`show=${lesson}&screen=${screen}&scene=1&part=try`).run;
+  const { servers, steps } = description as { servers: { zxid: string }[]; steps: object[] };
+  expect(name ?? `${servers.map(({ zxid }) => zxid)} ${JSON.stringify(steps).replaceAll('"', "")}`).toBe(expected);
+});
+
+test.each([
+  ["restart-3@2,fail-1@3", 2, "solved"],
+  ["fail-1@2,restart-3@3", 2, "missed"],
+  ["fail-1@2,restart-3@3,fail-2@4", 2, "missed"],
+  ["restart-3@2,pause-1@3", 1, "open"],
+  ["restart-3@2,fail-1@3-1ms", 1, "open"],
+  ["zxid-3-99,fail-1@2,restart-3@3", 0, "open"],
+  ["restart-3@1,fail-1@3", 0, "open"],
+  ["fail-9@2", 0, "open"],
+])("of a link with the changes %s, an exercise keeps %i, and is %s", (changes, kept, state) => {
+  const { run, exercise } = open("show=7&screen=1&part=exercise");
+  const played = runOnPage(run.description as object, changes, exercise);
+  expect([played.changes.length, played.state]).toEqual([kept, state]);
+  expect(played.animation("en").scenes[0]?.cells.map(({ text }) => text)).toEqual(["LEADING", "FOLLOWING", "down"]);
+});
+
+test.each([
   ["show=1", 1],
   ["show=1&screen=3", 3],
   ["show=2&screen=3", 1],
   ["show=2&screen=x", 1],
+  ["show=1&screen=2&part=exercise&scene=4", 2],
 ])("%s opens the text of screen %i", (fragment, screen) => {
   expect(open(fragment)).toMatchObject({ view: "read", screen });
 });

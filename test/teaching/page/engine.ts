@@ -4,6 +4,7 @@ import { parseChanges } from "../../../src/teaching/page/changes.ts";
 import { oneListScenarios } from "../../core/scenario/zookeeper-scenarios.ts";
 import "../../../src/teaching/page/engine.ts";
 import { builtinDescription } from "../../../src/core/importers/builtin-scenarios.ts";
+import type { PageExercise } from "../../../src/teaching/html-export/page-data.ts";
 import type { Engine, Run } from "../../../src/teaching/page/engine.ts";
 
 export const zooKeeperScenarios = oneListScenarios.flatMap(({ name, protocol }) =>
@@ -16,12 +17,13 @@ export const zooKeeperScenarios = oneListScenarios.flatMap(({ name, protocol }) 
  * @param scenario the name of a built-in scenario, or a scenario
  * @param changes the changes in the format of the page's URL
  */
-export function runOnPage(scenario: string | object, changes = ""): Run {
+export function runOnPage(scenario: string | object, changes = "", exercise?: PageExercise): Run {
   const { zkElectEngine } = globalThis as unknown as { zkElectEngine: Engine };
   const description = typeof scenario === "string" ? builtinDescription(scenario)?.data : scenario;
   const run = zkElectEngine(
     description,
     parseChanges(changes).filter((change) => change !== undefined),
+    exercise,
   );
   if (!run) throw new Error(`the page cannot run ${JSON.stringify(scenario)}`);
   return run;

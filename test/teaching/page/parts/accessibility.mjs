@@ -15,6 +15,8 @@ export async function run(session) {
     // In both quizzes, the last choice is wrong.
     [`${playground}#show=3&scene=4`, "footer > [aria-pressed]", ".next", ".answer:last-child"],
     [`${playground}#show=3&part=questions`, ".answer:last-child"],
+    [`${playground}#show=1&screen=3&part=exercise`, '[data-action="hint"]', '[data-name="S5"]'],
+    [`${playground}#show=9&screen=1&part=exercise`, '[data-action="solution"]'],
     [`${playground}#show=lessons`],
     [`${playground}#show=lessons&part=next`],
     [session.pageOf("explain", "raft-stale-leader")],

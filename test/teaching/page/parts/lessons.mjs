@@ -24,18 +24,12 @@ export async function run(session) {
   return `${answerKey.length} lessons with ${screens} screens can be read, watched and answered, and one by keyboard alone`;
 }
 
-/** Reads a screen, plays its run and its experiment, and goes on. */
+/** Reads a screen, plays its run, and skips its exercise. */
 async function takeScreen(session, page, name, part) {
   const { text, ...reading } = await page.evaluate(readScreen);
   session.checkEqual(reading, { part, hasFigure: true }, name);
   session.checkEqual(text, await page.locator(".lesson-text p").allTextContents(), `the visible text of ${name}`);
   session.checkEqual(await page.evaluate(findOverlaps), [], `overlaps in ${name}`);
-  if (await page.isVisible(".experiment")) {
-    await page.click(".experiment button");
-    const [question] = (await page.evaluate(readScreen)).text;
-    session.check(question.startsWith("Try it: "), `the experiment of ${name} lacks its question`);
-    await press(page, "ArrowLeft");
-  }
   if (await page.isVisible(".watch")) {
     await page.click(".watch");
     await press(page, "End");
@@ -44,16 +38,21 @@ async function takeScreen(session, page, name, part) {
     const stuckButtons = await page.locator("[aria-pressed=true]:disabled").count();
     session.checkEqual(stuckButtons, 0, `buttons that cannot be turned off in ${name}`);
   }
+  await leaveScreen(page);
+}
+
+async function leaveScreen(page) {
   await press(page, "ArrowRight");
+  if (await page.isVisible(".task")) await press(page, "ArrowRight");
 }
 
 /** Returns the number of screens. */
 async function takeLesson(session, page, name, letters) {
-  const parts = await page.locator(".parts a:not(:last-child)").allTextContents();
+  const parts = await page.locator(".parts a:has-text('Part')").allTextContents();
   for (const part of parts) await takeScreen(session, page, `${name}, ${part}`, part);
   await press(page, "PageUp");
   session.checkEqual(await page.textContent("[aria-current]"), parts.at(-1), `PageUp in the questions of ${name}`);
-  await press(page, "ArrowRight");
+  await leaveScreen(page);
   for (const [index, letter] of [...letters].entries()) {
     const choices = await page.locator(".answer").allTextContents();
     const right = "abc".indexOf(letter);
@@ -108,11 +107,12 @@ async function checkKeyboard(session) {
   await press(page, "End");
   session.checkEqual(await readLeaders(page), ["S2"], "the leader at the end of the run");
   await activate("Continue ›");
-  await activate("Questions ›");
+  await activate("Exercise ›");
+  await activate("Skip ›");
   await activate("5");
   await press(page, "ArrowLeft");
   session.checkEqual(await readFocus(page), "not every failure starts an election", "the focus after going back");
-  for (const label of ["Questions ›", "S3", "Next question ›", "(3, 9)"]) await activate(label);
+  for (const label of ["Exercise ›", "Skip ›", "S3", "Next question ›", "(3, 9)"]) await activate(label);
   session.checkEqual(await page.textContent(".result b"), "You got 2 of 3 right.", "the score after going back");
   await press(page, "Shift+Tab", "Shift+Tab");
   await activate("Answer again");

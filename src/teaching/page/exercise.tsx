@@ -1,0 +1,183 @@
+/** The task of an exercise, above a stage on which each click adds a step to the end of the run. */
+import { useLayoutEffect, useState } from "preact/hooks";
+import type { PageMessages } from "../html-export/messages.en.ts";
+import type { PageExercise } from "../html-export/page-data.ts";
+import { countSetupSteps } from "../learn/exercises/exercises.ts";
+import { ActionButton, type PendingSelection, PickingBar, toggleColumn } from "./action-bar.tsx";
+import { actionsFor, type Change, findSceneAfter, type InsertedStep } from "./changes.ts";
+import type { Run } from "./engine.ts";
+import { prefersReducedMotion, useKeys } from "./hooks.ts";
+import { Stage, type StageProps } from "./stage.tsx";
+import { fillIn, keepVotesWhole } from "./text.ts";
+
+interface Props {
+  readonly exercise: PageExercise;
+  readonly run: Run;
+  readonly language: string;
+  readonly stage: StageProps;
+  readonly runWith: (changes: readonly Change[]) => Run | undefined;
+  readonly onRun: (run: Run, scene: number, plays: boolean) => void;
+}
+
+export function Exercise({ exercise, run, language, stage, runWith, onRun }: Props) {
+  const { animation, index, messages } = stage;
+  const [hasHint, setHint] = useState(false);
+  const [isSolutionShown, setSolutionShown] = useState(false);
+  const [isHurrying, setHurrying] = useState(false);
+  const [picking, setPicking] = useState<PendingSelection | undefined>(undefined);
+  const [refusal, setRefusal] = useState<string | undefined>(undefined);
+  useLayoutEffect(() => setRefusal(undefined), [animation, index, picking]);
+  const isOpen = run.state === "open";
+  const outcome = index === animation.scenes.length - 1 ? run.state : undefined;
+  const sidsOf = (columns: readonly number[]) => columns.flatMap((column) => animation.sids[column] ?? []).sort();
+
+  /** Plays the run from the step `first`. Without that step, or without motion, it shows the end. */
+  const show = (next: Run, first?: Change) => {
+    const { scenes } = next.animation(language);
+    const plays = first !== undefined && !prefersReducedMotion();
+    setPicking(undefined);
+    setSolutionShown(false);
+    setHurrying(plays);
+    onRun(next, plays ? findSceneAfter(scenes, first) : scenes.length - 1, plays);
+  };
+  const { keepSteps, addStep, switchServer, solve } = createMoves(exercise, run, runWith, language);
+  const attempt = (next: Run) => {
+    if (next.changes.length > run.changes.length) show(next, next.changes.at(-1));
+    else setRefusal(next.refusal?.(language));
+  };
+  const pick = (column: number) => {
+    const onlySplits = exercise.allowed.every((kind) => kind === "partition");
+    if (isOpen && (picking || onlySplits)) setPicking(toggleColumn(picking ?? emptySplit, column));
+    else if (run.state !== "solved") attempt(switchServer(run, sidsOf([column])));
+  };
+  const beginSplit = () => {
+    setPicking(emptySplit);
+    // The clicked button goes away, and the servers come before it in the order of the Tab key.
+    document.querySelector<SVGElement>(".server")?.focus({ preventScroll: true });
+  };
+  const showSolution = () => {
+    const solved = solve();
+    show(solved, solved.changes[0]);
+    setSolutionShown(true);
+  };
+  const undo = run.changes.length > 0 ? () => show(keepSteps(run.changes.length - 1)) : undefined;
+  const toggleHint = () => setHint(!hasHint);
+  useKeys({ u: undo, h: toggleHint, Escape: () => setPicking(undefined) });
+
+  const labels = run.changes.map((change) => describeStep(change, animation.sids, messages));
+  const shownStep = (animation.scenes[index]?.moment?.steps ?? 0) - countSetupSteps(exercise);
+  const isQuick = isHurrying && stage.isPlaying;
+  const narrate = () => {
+    if (picking) return messages.controls.split;
+    if (run.changes.length === 0) return describeControls(exercise, messages);
+    if (outcome === "open") return fillIn(messages.yourTurn, { standing: stage.caption });
+    if (outcome === "solved" && isSolutionShown) return messages.oneSolution;
+    // Nobody could read the scenes' own captions at this speed.
+    return isQuick && !outcome ? `${labels[shownStep - 1]} …` : stage.caption;
+  };
+  const actions = picking ? (
+    <PickingBar
+      picking={picking}
+      serverCount={animation.columns.length}
+      messages={messages}
+      onSplit={() => attempt(addStep(run, "split", sidsOf(picking.columns)))}
+      onCancel={() => setPicking(undefined)}
+    />
+  ) : (
+    <div class="actions">
+      {exercise.allowed.includes("write") && (
+        <ActionButton
+          action="write"
+          label={messages.write}
+          isDisabled={!isOpen}
+          onClick={() => attempt(addStep(run, "write", []))}
+        />
+      )}
+      {exercise.allowed.includes("partition") && (
+        <ActionButton action="split" label={messages.split} isDisabled={!isOpen} onClick={beginSplit} />
+      )}
+      <p class="warning">{stage.notice}</p>
+      <ActionButton action="undo" label={messages.undo} isDisabled={!undo} onClick={() => undo?.()} />
+      <ActionButton action="again" label={messages.tryAgain} isDisabled={!undo} onClick={() => show(keepSteps(0))} />
+    </div>
+  );
+
+  return (
+    <>
+      <section class="panel task" aria-label={messages.exercise} data-outcome={refusal ? "refused" : outcome}>
+        <p class="quiet">{exercise.situation}</p>
+        <h2 tabIndex={-1}>{exercise.task}</h2>
+        <ol aria-label={messages.yourSteps}>
+          {exercise.solution.map((_, step) => (
+            <li key={step} class={labels[step] && "taken"}>
+              {labels[step] ?? fillIn(messages.stepNumber, { number: step + 1 })}
+            </li>
+          ))}
+        </ol>
+        <div class="choices">
+          <ActionButton action="hint" label={messages.hint} onClick={toggleHint} />
+          <ActionButton action="solution" label={messages.showSolution} onClick={showSolution} />
+        </div>
+        <p class="hint" role="status">
+          {hasHint && keepVotesWhole(exercise.hint)}
+        </p>
+      </section>
+      <Stage
+        {...stage}
+        caption={refusal ?? narrate()}
+        server={undefined}
+        onPlaying={(plays) => {
+          setHurrying(false);
+          stage.onPlaying(plays);
+        }}
+        exercise={{
+          actions,
+          isQuick,
+          marked: picking?.columns ?? [],
+          rule: outcome === "solved" ? exercise.rule : undefined,
+          onPick: pick,
+        }}
+      />
+    </>
+  );
+}
+
+const emptySplit: PendingSelection = { kind: "split", columns: [] };
+
+/** Each move returns the run that it leads to. */
+function createMoves(exercise: PageExercise, run: Run, runWith: Props["runWith"], language: string) {
+  const keepSteps = (count: number) => runWith(run.changes.slice(0, count)) ?? run;
+  const addStep = (before: Run, kind: InsertedStep["kind"], sids: readonly number[]) => {
+    const steps = countSetupSteps(exercise) + before.changes.length;
+    return runWith([...before.changes, { kind, sids, at: { steps } }]) ?? before;
+  };
+  /** Crashes a running server, and starts any other. */
+  const switchServer = (before: Run, sids: readonly number[]) => {
+    const animation = before.animation(language);
+    const presence = animation.scenes.at(-1)?.presence?.[animation.sids.indexOf(sids[0] ?? null)];
+    const [kind] = presence ? actionsFor[presence] : [];
+    return kind ? addStep(before, kind, sids) : before;
+  };
+  const solve = () =>
+    exercise.solution.reduce((before, { flag, text }) => {
+      if (flag === "write") return addStep(before, "write", []);
+      const sids = text.replace(/\/.*/, "").split(",").map(Number);
+      return flag === "partition" ? addStep(before, "split", sids) : switchServer(before, sids);
+    }, keepSteps(0));
+  return { keepSteps, addStep, switchServer, solve };
+}
+
+function describeControls({ allowed }: PageExercise, { controls }: PageMessages): string {
+  if (allowed.includes("partition")) return allowed.includes("fail") ? controls.failOrSplit : controls.split;
+  if (allowed.includes("write")) return controls.switchOrWrite;
+  if (allowed.includes("fail")) return allowed.includes("start") ? controls.switch : controls.fail;
+  return controls.start;
+}
+
+function describeStep(change: Change, allSids: readonly (number | null)[], messages: PageMessages): string {
+  if (change.kind === "zxid") throw new Error("an exercise cannot change a zxid");
+  const { kind, sids } = change;
+  if (kind !== "split") return fillIn(messages[kind], { name: `S${sids[0]}` });
+  const sides = [sids, allSids.filter((sid) => sid !== null && !sids.includes(sid))];
+  return sides.map((side) => side.map((sid) => `S${sid}`).join(" ")).join(" | ");
+}

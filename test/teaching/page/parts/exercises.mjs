@@ -1,0 +1,101 @@
+// Solves one exercise by mouse and one by keyboard, and shows every solution on a phone.
+import { clickAction, clickServer, load, phone, readFocus, readLeaders, readScene } from "../session.mjs";
+
+const places = "1.3 2.2 3.2 4.1 4.3 5.2 6.2 7.1 9.1 10.2 10.3".split(" ");
+
+export async function run(session) {
+  await solveByMouse(session);
+  await solveByKeyboard(session);
+  await checkMotion(session);
+  await checkSolutions(session);
+  return `one exercise is solved by mouse and one by keyboard, and ${places.length} solutions win and fit a phone`;
+}
+
+const urlOf = (session, place) => `${session.playground}#show=${place.replace(".", "&screen=")}&part=exercise`;
+
+/** `expected` is matched against "steps / caption / label of the main button". */
+async function checkShown(session, page, expected) {
+  const steps = await page.locator(".task .taken").allTextContents();
+  const shown = [steps.join(", "), await page.textContent(".caption"), await page.textContent(".next")].join(" / ");
+  session.check(expected.test(shown), `expected ${expected}, found "${shown}"`);
+}
+
+async function solveByMouse(session) {
+  const page = await session.open(`${session.playground}#show=3&screen=2`);
+  const shows = (expected) => checkShown(session, page, expected);
+  await page.click(".next");
+  await shows(/^ \/ Click a server .* Skip/);
+  session.checkEqual(await page.locator(".actions button").allTextContents(), ["Undo", "Try again"], "the actions");
+  await clickServer(page, 1);
+  await shows(/^ \/ .*S1 must keep running/);
+  for (const sid of [3, 3, 2]) await clickServer(page, sid);
+  await shows(/^Fail S3, Restart S3, Fail S2 \/ Not solved\. S1 never lost its majority.* Skip/);
+  await clickAction(page, "undo");
+  await shows(/^Fail S3, Restart S3 \/ S1 leads\. Take your next step/);
+  await clickAction(page, "again");
+  session.checkEqual(await page.textContent(".hint"), "", "the hint before it is asked for");
+  await clickAction(page, "hint");
+  session.check((await page.textContent(".hint")).includes("healthy leader"), "there is no hint");
+  await clickServer(page, 3);
+  // A step is added at the end, even if an earlier scene is shown.
+  await page.click(".back");
+  await page.click(".back");
+  for (const sid of [2, 3]) await clickServer(page, sid);
+  await page.reload();
+  await shows(/^Fail S3, Fail S2, Restart S3 \/ Solved! S3 leads\. A leader that loses its majority.* Continue/);
+  session.checkEqual(await readLeaders(page), ["S3"], "the leader of the solved exercise");
+  await page.selectOption(".languages", "zh-CN");
+  await shows(/重启 S3 \/ .* 继续学习/);
+  await page.click(".next");
+  session.check(await page.isVisible(".question"), "the questions do not follow the exercise");
+}
+
+async function solveByKeyboard(session) {
+  const page = await session.open(`${session.playground}#show=10&screen=3`);
+  const activate = async (...labels) => {
+    for (const label of labels) {
+      for (let tabs = 0; !(await readFocus(page)).trim().startsWith(label); tabs++) {
+        if (tabs > 40) throw new Error(`Tab does not reach "${label}"`);
+        await page.keyboard.press("Tab");
+      }
+      await page.keyboard.press("Enter");
+    }
+  };
+  await page.keyboard.press("ArrowRight");
+  session.check((await readFocus(page)).startsWith("Stop the service"), "the task does not get the focus");
+  await activate("S1");
+  await page.keyboard.press("u");
+  await activate("S5", "Split network");
+  session.check((await readFocus(page)).startsWith("S1"), "the focus does not move to the servers of a split");
+  await activate("S1", "S4", "Split now");
+  await checkShown(session, page, /^Fail S5, S1 S4 \| S2 S3 S5 \/ Solved!/);
+}
+
+async function checkMotion(session) {
+  const page = await session.newPage({ reducedMotion: "no-preference" });
+  await load(page, `${session.playground}#show=2`);
+  await page.click(".next");
+  await page.waitForSelector(".flight", { state: "attached" });
+
+  await load(page, urlOf(session, "7.1"));
+  await clickServer(page, 3);
+  await page.waitForSelector("[data-outcome=open]");
+  // Nothing moves from here on, unless it is clicked.
+  await page.evaluate(() => Object.assign(globalThis, { setTimeout: () => 0 }));
+  await clickServer(page, 1);
+  await checkShown(session, page, /\/ Fail S1 … \/ Result/);
+  await page.click(".next");
+  await checkShown(session, page, /Solved!/);
+}
+
+async function checkSolutions(session) {
+  const page = await session.newPage({ viewport: phone });
+  for (const place of places) {
+    await load(page, urlOf(session, place));
+    await clickAction(page, "solution");
+    const { caption } = await readScene(page);
+    session.check(caption.startsWith("That is a solution."), `the solution of ${place} ends with "${caption}"`);
+    const size = await page.$eval("html", (html) => ({ width: html.scrollWidth, height: html.scrollHeight }));
+    session.checkEqual(size, phone, `the size of exercise ${place}`);
+  }
+}
