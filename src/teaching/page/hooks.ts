@@ -71,6 +71,8 @@ export function useViewStart(view: string | number): void {
     scrollTo(0, 0);
     const heading = document.querySelector<HTMLElement>(".lesson h2, .task h2") ?? document.querySelector("h1");
     heading?.focus({ preventScroll: true });
+    // A small phone has room for the task and the cluster, but not for the header too.
+    heading?.closest(".task")?.scrollIntoView();
   }, [view]);
 }
 

@@ -22,7 +22,7 @@ export const messages: ExerciseMessages = {
     situation: "S1 to S5 have the zxids 7, 8, 7, 9 and 8. Only S2 is running.",
     task: "Start two more servers so that S2 wins.",
     hint: "Which servers have a worse vote than (2, 8)? Compare the zxids, and then the sids.",
-    rule: "S2 has a higher zxid than S1 and S3, and the zxid counts before the sid.",
+    rule: "S2 had a higher zxid than S1 and S3, and the zxid counts before the sid.",
   },
   whenElections: {
     situation: "Three servers have the same data, and S1 leads.",
