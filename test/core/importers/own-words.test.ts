@@ -96,7 +96,8 @@ describe("the note on an ignored column", () => {
     ["Name,Start order\nS1,2\nS2,10\nS3,1", "3,1,2", 3],
     ["sid,boot order,state\n1,1st,up\n2,1st,up\n3,2nd,up\n4,3rd,up\n5,-,down", "1+2,3,4", 3],
   ])("of %j suggests --start %s", async (table, order, leader) => {
-    expect((await simulate(table)).note).toContain(`add --start ${order}\n`);
+    const { err } = await run(["simulate", "-"], { stdin: table });
+    expect(err.match(/--start .*/g)).toEqual([`--start ${order}`]);
     expect(await simulate(table, "--start", order)).toEqual({ leader, note: "" });
   });
 
