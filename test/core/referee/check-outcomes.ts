@@ -80,6 +80,7 @@ function checkZxids(raw: RawTrace, step: Numbered<"step">, end: number, rows: re
   const last = rows.findLast(({ label }) => !label.startsWith("no leader") && label !== "epoch");
   if (last?.label !== "zxid") return { "a wipe has a row of zxids": !("wipe" in step.action) };
   const isShown = (sid: number, column: number) => {
+    if (last.cells[column]?.text === "") return !("wipe" in step.action);
     const [counter, epoch] = (last.cells[column]?.text ?? "").split(":").reverse().map(BigInt);
     const fits = (zxid: bigint) => counter === (zxid & 0xffff_ffffn) && (epoch ?? 0n) === zxid >> 32n;
     return findPossibleZxids(raw, sid, end).some(fits);

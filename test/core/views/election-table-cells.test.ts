@@ -288,12 +288,19 @@ test.each([
 test("a catch-up has a note only for the last leader, and only if no row of zxids shows it", () => {
   const sends = (leader: number, step: number) =>
     at({ kind: "all-caught-up", leader, sids: [1], most: 2 }, 0, { step }) as WriteStatement;
-  const below = (field: "zxid" | "peerEpoch") => rowOf([], { data: [{ field, moment: 0, values: [] }] });
+  const below = (field: "zxid" | "peerEpoch", values = [2n, undefined]) =>
+    rowOf([{ kind: "looking" }, { kind: "looking" }], { data: [{ field, moment: 0, values }] });
   const elected = rowOf([], { cause: { kind: "elected", leader: 3 } });
-  const rowsByStep = [[], [rowOf([]), below("zxid")], [below("peerEpoch")], [elected, below("zxid")]];
+  const rowsByStep = [
+    [],
+    [rowOf([]), below("zxid")],
+    [below("peerEpoch")],
+    [elected, below("zxid")],
+    [below("zxid", [undefined, 2n])],
+  ];
   const steps = rowsByStep.map((rows, index) => ({ segment: { number: index + 1 }, rows }) as unknown as StepRows);
-  const notes = selectWriteNotes([sends(2, 1), sends(3, 2), sends(3, 3), sends(3, 4)], steps);
-  expect(notes.map(({ step }) => step)).toEqual([3, 4]);
+  const notes = selectWriteNotes([sends(2, 1), sends(3, 2), sends(3, 3), sends(3, 4), sends(3, 5)], steps);
+  expect(notes.map(({ step }) => step)).toEqual([3, 4, 5]);
 });
 
 test.each([

@@ -1,6 +1,7 @@
 /** The rows `epoch` and `zxid`, the notation, and the sentences that must agree with them. */
 import { describe, expect, test } from "vitest";
 import { run } from "../../cli/fake-io.ts";
+import { readPrintedTable } from "../referee/printed-table.ts";
 
 const weights = JSON.stringify({
   servers: [3, 1, 1].map((weight, at) => ({ sid: at + 1, group: 1, weight })),
@@ -26,11 +27,27 @@ const byEpoch = "--servers 3 --leader 3 --write 2 --fail 3 --fail 1 --restart 3"
 
 describe("the row zxid", () => {
   test("shows 1:0 in the step in which each server gets it, if a later vote has it", async () => {
-    expect(await dataRowsOf("simulate --servers 5 --start 1,2,3,4,5 --fail 3")).toEqual([
-      "zxid 0 0 1:0 0 0",
-      "zxid 0 0 1:0 1:0 0",
-      "zxid 0 0 1:0 1:0 1:0",
+    const { rows } = readPrintedTable(await print("simulate --servers 5 --start 1,2,3,4,5 --fail 3 -f markdown"), 6);
+    expect(rows.filter(({ label }) => label === "zxid")).toMatchObject([
+      { step: 4, cells: [{ sid: 4, text: "1:0" }] },
+      { step: 5, cells: [{ sid: 5, text: "1:0" }] },
     ]);
+  });
+
+  test("is left out for a vote that a shortened join does not show", async () => {
+    const command = "simulate --start 1,2,3,4,5 --stop leader --start leader --stop all --start 5,4,3,2,1";
+    expect(await printFlat(command)).toMatch(/down FOLLOWING LEADING 7\. S3 is back.* S2 is back and joins/);
+    expect(await printFlat(`${command} --full`)).toContain("down FOLLOWING LEADING zxid 1:0 1:0 7. S3 is back");
+  });
+
+  test("gives a screen reader only the cells that are filled", async () => {
+    expect(await print("simulate --servers 3 --start 1,2,3 --fail 2 -f svg")).toContain("zxid; S3 1:0. 4. S2 fails");
+  });
+
+  test("shows what the empty cells began with if the votes are too narrow to show it", async () => {
+    const command = "simulate --servers 9 --start 1+2+3+4+5+6+7+8,9 --fail 8";
+    expect(await dataRowsOf(command, 80)).toEqual(["zxid 0 0 0", "zxid 1:0"]);
+    expect(await dataRowsOf(command, 140)).toEqual(["zxid 1:0"]);
   });
 
   test("is left out if no vote needs it", async () => {
@@ -84,7 +101,7 @@ describe("the row zxid", () => {
 describe("the row epoch", () => {
   test("ends the step that changes the epochs, and the votes have none", async () => {
     const text = await printFlat(`simulate ${byEpoch}`);
-    expect(text).toContain("S2 is elected FOLLOWING LEADING down epoch 1 1 0 zxid 2 1:0 2 3. S1 fails");
+    expect(text).toContain("S2 is elected FOLLOWING LEADING down epoch 1 1 0 zxid 1:0 3. S1 fails");
     expect(text).toContain("round 1 down (2, 1:0) (3, 2) 1 each");
     expect(text).toContain("The higher epoch wins, then the higher zxid, then the higher sid.");
   });
@@ -101,7 +118,7 @@ describe("the row epoch", () => {
 
   test("is left out if only equal epochs compete", async () => {
     const text = await printFlat("simulate --servers 5 --start 1,2,3,4,5 --fail 3");
-    expect(text).toContain("zxid 0 0 1:0 0 0");
+    expect(text).toContain("zxid 1:0 5. S5 starts");
     expect(text).not.toMatch(/epoch \d \d/);
   });
 });

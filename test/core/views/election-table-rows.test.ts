@@ -397,7 +397,8 @@ test.each([
   const view = traceOf(script, { ...led, fields: { 3: { zxid: 4n } } });
   const rows = addDataRows(findRowsOfAllSteps(view), view).flatMap((step) => step.rows);
   expect(rows.map(({ cause, data }) => (data ? `${cause.kind} ZXIDS` : cause.kind)).join(" ")).toBe(outline);
-  for (const { values } of rows.flatMap(({ data = [] }) => data)) expect(values).toEqual([4n, 0n, 4n]);
+  const expected = script.includes(votesWithThem) ? [4n, undefined, undefined] : [4n, 0n, 4n];
+  for (const { values } of rows.flatMap(({ data = [] }) => data)) expect(values).toEqual(expected);
 });
 
 test.each<Case<string | undefined>>([

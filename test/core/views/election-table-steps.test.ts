@@ -35,6 +35,7 @@ test("each note stands under the number of its step", async () => {
   const notes = inOneLine(await print("simulate --servers 3 --start 1,2,3 --fail 2 --restart 2")).split(/Step (?=\d)/);
   expect(notes.slice(1)).toEqual([
     expect.stringMatching(/^2 \* S1 changed its vote to S2/),
+    expect.stringMatching(/^3 The zxid 1:0 is the start of epoch 1/),
     expect.stringMatching(/^4 \* S1 changed its vote to S3.* Clients could not read or write for 207 ms/),
     expect.stringMatching(/^5 Why does S2 not lead again/),
   ]);
@@ -107,7 +108,7 @@ test("a zxid that changes between a step and its votes gets a row between them",
   const steps = [{ fail: [1] }, { write: { n: 2, reach: [] } }, { pause: [3] }, { restart: [1] }];
   const { out } = await run(["simulate", "-"], { stdin: JSON.stringify({ servers: 3, leader: 3, steps }) });
   expect(inOneLine(out)).toContain(
-    "zxid 0 0 2 3. S3 pauses down FOLLOWING paused zxid 0 2 2 10 s later down (2, 2) paused",
+    "zxid 0 0 2 3. S3 pauses down FOLLOWING paused zxid 2 10 s later down (2, 2) paused",
   );
 });
 

@@ -65,7 +65,7 @@ test("a step and its first round share a row only if that saves a line", async (
   expect(await print(tutorial)).toMatch(/^ 1\. S1 starts +LOOKING .*\n {3}round 1 +\(1, 0\)/m);
   expect(await print(`${tutorial} --lang zh`)).toMatch(/^ 1\. S1 启动 +LOOKING .*\n {3}第 1 轮交换 +\(1, 0\)/m);
   const wide = await print(
-    "--start 1,2,3 --stop leader --start leader --stop leader --start leader --stop leader --start leader",
+    "--start 1,2,3 --stop leader --start leader --stop leader --start leader --stop leader --start leader --write 1",
   );
   expect(wide).toMatch(/^ 1\. S1 starts, round 1 +\(1, 0\)/m);
 });

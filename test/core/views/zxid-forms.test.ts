@@ -19,7 +19,7 @@ test("failing the new leader keeps the articles' votes, header and notes", async
   expect(after.split("\n").slice(1, 4)).toEqual(before.split("\n").slice(1, 4));
   const text = after.replace(/\s+/g, " ");
   expect(text).toContain("round 1 (1, 8) (2, 8) down (4, 7) down");
-  expect(text).toContain("zxid 8 8 8 8 7 2. S2 fails");
+  expect(text).toContain("zxid 8 2. S2 fails");
   expect(text).toContain("S4 lacked the write with zxid 8 and got it from S2.");
   expect(text).not.toMatch(/\d:\d/);
 });

@@ -86,9 +86,10 @@ export function drawCell(cell: ElectionTableCell, column: number, { place, layou
 /** The values of a row such as `zxid`. */
 export function drawValues({ cells }: ElectionTableRow, { top, bottom }: RowPosition, layout: Layout): string[] {
   const room = { width: layout.cellWidth, height: bottom - top, maxFontSize: (bottom - top) * 0.72, isBold: false };
-  return cells.map(({ text }, column) =>
-    drawCentredText(fitText(text, room), { x: layout.lane(column), y: (top + bottom) / 2 + 2, weight: 500 }),
-  );
+  return cells.flatMap(({ text }, column) => {
+    if (text === "") return [];
+    return drawCentredText(fitText(text, room), { x: layout.lane(column), y: (top + bottom) / 2 + 2, weight: 500 });
+  });
 }
 
 function textColourOf(shape: CellShape, isLastRow: boolean): Colour {

@@ -178,11 +178,9 @@ function drawRow(electionTable: ElectionTable, row: ElectionTableRow, at: number
 
 function describeForScreenReader({ rule, why, electionTable }: Slide): string {
   const rows = electionTable.rows.map((row) => {
-    const { cells } = row;
-    return [
-      labelWithCount(row),
-      ...cells.map(({ text: cell }, column) => `${electionTable.columns[column]} ${cell}`),
-    ].join("; ");
+    const cells = row.cells.map(({ text }, column) => ({ text, server: electionTable.columns[column] }));
+    const filled = cells.filter(({ text }) => text !== "");
+    return [labelWithCount(row), ...filled.map(({ text, server }) => `${server} ${text}`)].join("; ");
   });
   return [rule, ...rows, why].join(". ").replace(/([.。])\. /g, "$1 ");
 }

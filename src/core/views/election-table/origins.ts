@@ -1,10 +1,17 @@
 /**
  * Finds where the table needs a row `zxid` or `epoch`, so that every number in a vote is given by the scenario, or stands
- * earlier in its candidate's column. If S4 votes with 1:0 in step 6 and got that zxid in step 4, step 4 ends with a row.
+ * earlier in its candidate's column. If S4 votes with 1:0 in step 6 and got that zxid in step 4, step 4 ends with a row
+ * that has 1:0 in the column of S4.
  */
+import { votersOf } from "../../timeline/history.ts";
+import { timelineOf } from "../../timeline/timeline.ts";
+import { sidsOf } from "../../trace/lists.ts";
 import type { ZooKeeperView } from "../../trace/trace-view.ts";
+import { findPassedOverServer } from "./passed-over.ts";
 import {
   type DataField,
+  type DataRow,
+  findData,
   findLastStates,
   isLabelOnly,
   type Row,
@@ -15,10 +22,21 @@ import {
 } from "./row.ts";
 import { readDataRow, shownValueAt } from "./shown-values.ts";
 
-/** Where the rows of one field stand: below or above another row. Each value is the moment that the row shows. */
-interface Places {
-  readonly below: Map<Row, number>;
-  readonly above: Map<Row, number>;
+/** Where the rows of one field stand: below or above another row. */
+type Places = Record<"below" | "above", Map<Row, Place>>;
+
+/** A row shows the values of `sids` at the event index `moment`. */
+interface Place {
+  readonly moment: number;
+  readonly sids: ReadonlySet<number>;
+}
+
+/** A value that the reader needs for a later vote, and where it belongs. */
+interface MissingCell {
+  readonly sid: number;
+  readonly moment: number;
+  readonly side: keyof Places;
+  readonly row: Row;
 }
 
 /** The rows for the events from `from` up to `to`: a step, several hidden steps, or all that precedes "at first". */
@@ -40,17 +58,36 @@ interface OwnVote {
 export function addOriginRows(steps: readonly StepRows[], field: DataField, view: ZooKeeperView): StepRows[] {
   const periods = steps.flatMap((step) => toPeriods(step, view));
   const rows = periods.flatMap((period) => period.rows);
-  const places = findExistingPlaces(rows, field);
+  const allSids = sidsOf(view.trace.header.cluster.servers);
+  const places = findExistingPlaces(rows, field, allSids);
   if (field === "peerEpoch") placeGivenEpochs(rows, places, view);
 
-  // A new row shows all servers, so its other values may need earlier rows too.
+  // A new whole row can show a value that changes again before its server votes, so the table is read once more.
   let count: number;
   do {
-    count = countPlaces(places);
-    new Reader(periods, places, field, view).readTable();
-  } while (countPlaces(places) > count);
+    count = countCells(places);
+    const missing = allSids.flatMap((sid) => new ColumnReader(sid, places, field, view).findMissingCells(periods));
+    for (const { sid, moment, side, row } of missing) {
+      const filled = places[side].get(row)?.sids ?? [];
+      places[side].set(row, { moment, sids: new Set(needsWholeRow(field, row) ? allSids : [...filled, sid]) });
+    }
+  } while (countCells(places) > count);
 
   return steps.map((step) => ({ ...step, rows: insertRows(step.rows, places, field, view) }));
+}
+
+export function removeOriginRows(step: StepRows): StepRows {
+  const rows = step.rows.map((row) => {
+    if (!row.data) return row;
+    const { data, ...plain } = row;
+    return data.filter(({ isOrigin }) => !isOrigin).reduce(withData, plain);
+  });
+  return { ...step, rows };
+}
+
+/** No vote shows its epoch, so the reader compares epochs in their row. Steps that are not shown may contain writes. */
+function needsWholeRow(field: DataField, { cause }: Row): boolean {
+  return field === "peerEpoch" || cause.kind === "left-out" || cause.kind === "first";
 }
 
 function toPeriods(step: StepRows, view: ZooKeeperView): Period[] {
@@ -67,9 +104,10 @@ function toPeriods(step: StepRows, view: ZooKeeperView): Period[] {
 
 function findOwnVotes({ segment, rows }: StepRows, view: ZooKeeperView): OwnVote[] {
   const votes: OwnVote[] = [];
+  const voters = votersOf(view.clusterAt(segment.from));
   // A server that is still LOOKING may have cast its vote in a hidden step.
   for (const [sid, { state }] of view.servers.at(segment.from)) {
-    if (state === "LOOKING") votes.push({ sid, moment: segment.from, row: undefined });
+    if (state === "LOOKING" && voters.has(sid)) votes.push({ sid, moment: segment.from, row: undefined });
   }
   const withCells = rows.filter((row) => row.cause.kind !== "first" && !isLabelOnly(row));
   for (const { event, index } of view.ofType("vote", segment)) {
@@ -77,100 +115,113 @@ function findOwnVotes({ segment, rows }: StepRows, view: ZooKeeperView): OwnVote
     const row = withCells.find(
       ({ moment, cellStates }) => moment > index && cellStates.get(event.sid)?.kind === "vote",
     );
+    if (!row && joinsUnseen(event.sid, rows, view)) continue;
     votes.push({ sid: event.sid, moment: index, row });
   }
   return votes;
 }
 
-function findExistingPlaces(rows: readonly Row[], field: DataField): Places {
-  const below = new Map<Row, number>();
+/** "S2 is back and joins" shows no vote. Its numbers then matter only to the note "Why not S2, whose zxid is higher?". */
+function joinsUnseen(sid: number, rows: readonly Row[], view: ZooKeeperView): boolean {
+  const joins = rows.some(({ cause }) => "joins" in cause && cause.wins === undefined && cause.joins.includes(sid));
+  if (!joins) return false;
+  const passedOver = findPassedOverServer(timelineOf(view));
+  return passedOver?.sid !== sid || passedOver.by === undefined;
+}
+
+function findExistingPlaces(rows: readonly Row[], field: DataField, allSids: readonly number[]): Places {
+  const below = new Map<Row, Place>();
+  const sids = new Set(allSids);
   for (const row of rows) {
-    const data = row.data?.find((one) => one.field === field);
-    if (data) below.set(row, data.moment);
+    const data = findData(row, field);
+    if (data) below.set(row, { moment: data.moment, sids });
   }
   return { below, above: new Map() };
 }
 
 /** No vote shows its epoch, so given epochs that differ need a row above the first vote. */
-function placeGivenEpochs(rows: readonly Row[], { below, above }: Places, view: ZooKeeperView): void {
+function placeGivenEpochs(rows: readonly Row[], { above }: Places, view: ZooKeeperView): void {
   if (new Set(readDataRow(view, "peerEpoch", 0).values).size === 1) return;
-  const first = rows.find((row) => below.has(row) || (!isLabelOnly(row) && votesIn(row).length > 0));
-  if (first && !below.has(first)) above.set(first, first.moment);
+  const first = rows.find((row) => !isLabelOnly(row) && votesIn(row).length > 0);
+  if (first) above.set(first, { moment: first.moment, sids: new Set(first.cellStates.keys()) });
 }
 
-function countPlaces({ below, above }: Places): number {
-  return below.size + above.size;
+function countCells({ below, above }: Places): number {
+  return [...below.values(), ...above.values()].reduce((sum, { sids }) => sum + sids.size, 0);
 }
 
-/** Reads the table once from the top, as a person does, and adds a place wherever a value would come as a surprise. */
-class Reader {
-  readonly #periods: readonly Period[];
+/** Reads one server's column from the top, as a person does, and notes each vote whose value comes as a surprise. */
+class ColumnReader {
+  readonly #sid: number;
   readonly #places: Places;
-  readonly #field: DataField;
-  readonly #view: ZooKeeperView;
+  readonly #valueAt: (moment: number) => bigint;
+  readonly #missing: MissingCell[] = [];
   /** The periods above the one that is being read. */
   readonly #earlier: Period[] = [];
-  /** The moment of the last row of the field, whose values the reader remembers. At 0, they are those of the scenario. */
+  /** The moment of the column's last value, which the reader remembers. At 0, it is that of the scenario. */
   #known = 0;
 
-  constructor(periods: readonly Period[], places: Places, field: DataField, view: ZooKeeperView) {
-    this.#periods = periods;
+  constructor(sid: number, places: Places, field: DataField, view: ZooKeeperView) {
+    this.#sid = sid;
     this.#places = places;
-    this.#field = field;
-    this.#view = view;
+    this.#valueAt = (moment) => shownValueAt(view, field, sid, moment);
   }
 
-  readTable(): void {
-    for (const period of this.#periods) {
+  findMissingCells(periods: readonly Period[]): MissingCell[] {
+    for (const period of periods) {
       this.#readPeriod(period);
       this.#earlier.push(period);
     }
+    return this.#missing;
   }
 
   #readPeriod(period: Period): void {
-    for (const { sid, moment, row } of period.ownVotes) if (!row) this.#showEarlierChange(sid, moment, period);
+    const votes = period.ownVotes.filter(({ sid }) => sid === this.#sid);
+    for (const { moment, row } of votes) if (!row) this.#showEarlierChange(moment, period);
     for (const row of period.rows) {
-      this.#readDataRow(this.#places.above.get(row), period);
-      for (const vote of period.ownVotes) if (vote.row === row) this.#readVote(vote, row, period);
-      this.#readDataRow(this.#places.below.get(row), period);
+      this.#readDataRow(this.#places.above.get(row));
+      for (const vote of votes) if (vote.row === row) this.#readVote(vote.moment, row, period);
+      this.#readDataRow(this.#places.below.get(row));
     }
   }
 
-  #readDataRow(moment: number | undefined, period: Period): void {
-    if (moment === undefined) return;
-    for (const { sid } of this.#view.trace.header.cluster.servers) this.#showEarlierChange(sid, moment, period);
-    this.#known = moment;
+  #readDataRow(place: Place | undefined): void {
+    if (place?.sids.has(this.#sid)) this.#known = place.moment;
   }
 
-  #readVote({ sid, moment }: OwnVote, row: Row, period: Period): void {
-    this.#showEarlierChange(sid, moment, period);
-    if (this.#isSame(sid, this.#known, moment)) return;
-    // The value changed in the vote's own period.
-    this.#places.above.set(row, row.moment);
-    this.#known = row.moment;
+  #readVote(moment: number, row: Row, period: Period): void {
+    this.#showEarlierChange(moment, period);
+    // A value that is still new has changed in the vote's own period.
+    if (this.#valueAt(moment) !== this.#valueAt(this.#known)) this.#show("above", row, row.moment);
   }
 
-  /** If the value at `moment` is new to the reader and comes from an earlier period, that period ends with a row. */
-  #showEarlierChange(sid: number, moment: number, current: Period): void {
-    if (this.#isSame(sid, this.#known, moment)) return;
-    const isOrigin = ({ from }: Period) => from <= this.#known || !this.#isSame(sid, from, moment);
+  /** If the value at `moment` is new to the reader and comes from an earlier period, that period ends with it. */
+  #showEarlierChange(moment: number, current: Period): void {
+    const value = this.#valueAt(moment);
+    if (value === this.#valueAt(this.#known)) return;
+    const isOrigin = ({ from }: Period) => from <= this.#known || this.#valueAt(from) !== value;
     if (isOrigin(current)) return;
     const origin = this.#earlier.findLast(isOrigin) ?? this.#earlier[0];
     const last = origin && findLastStates(origin.rows);
-    if (!last) return;
-    this.#places.below.set(last, origin.to);
-    this.#known = origin.to;
+    if (last) this.#show("below", last, origin.to);
   }
 
-  #isSame(sid: number, one: number, other: number): boolean {
-    return shownValueAt(this.#view, this.#field, sid, one) === shownValueAt(this.#view, this.#field, sid, other);
+  #show(side: keyof Places, row: Row, moment: number): void {
+    this.#missing.push({ sid: this.#sid, moment, side, row });
+    this.#known = moment;
   }
+}
+
+function readOriginRow({ moment, sids }: Place, field: DataField, view: ZooKeeperView): DataRow {
+  const { servers } = view.trace.header.cluster;
+  const values = servers.map(({ sid }) => (sids.has(sid) ? shownValueAt(view, field, sid, moment) : undefined));
+  return { field, moment, values, isOrigin: true };
 }
 
 /** A row holds only the data below it. So data above a row goes to the previous row, or between its states and votes. */
 function insertRows(rows: readonly Row[], places: Places, field: DataField, view: ZooKeeperView): Row[] {
-  const attach = (row: Row, moment: number | undefined) =>
-    moment === undefined ? row : withData(row, readDataRow(view, field, moment));
+  const attach = (row: Row, place: Place | undefined) =>
+    place && !findData(row, field) ? withData(row, readOriginRow(place, field, view)) : row;
   const result: Row[] = [];
   for (const plain of rows) {
     const row = attach(plain, places.below.get(plain));

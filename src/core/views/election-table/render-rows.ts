@@ -9,7 +9,7 @@ import { buildArrows } from "./arrows.ts";
 import { spansSeveralDays } from "./log-times.ts";
 import { buildLegends, buildVoteDetailRows, describeOmittedEpochs } from "./narrow-table.ts";
 import { renderCells } from "./render-cells.ts";
-import { type DataRow, isLabelOnly, type Row, type RowCause, separateVotes } from "./row.ts";
+import { type DataRow, findData, isLabelOnly, type Row, type RowCause, separateVotes } from "./row.ts";
 import { formatLabelWithoutCells, formatRowLabel, type LabelOptions } from "./row-labels.ts";
 
 export interface RowContext extends Wording, LabelOptions {
@@ -45,7 +45,9 @@ function addFirstZxids(rendered: ElectionTableRow[], rows: readonly Row[], conte
   const [first] = rows;
   if (!firstZxids || !first) return rendered;
   const votes = [...first.cellStates.keys()].map((sid) => rows.some((row) => row.cellStates.get(sid)?.kind === "vote"));
-  if (!firstZxids.values.some((zxid, column) => zxid > 0n && votes[column])) return rendered;
+  const hasGivenData = firstZxids.values.some((zxid, column) => zxid !== 0n && votes[column]);
+  const hasEmptyCells = rows.some((row) => findData(row, "zxid")?.values.includes(undefined));
+  if (!hasGivenData && !hasEmptyCells) return rendered;
   const { cells, ...label } = renderDataRow(firstZxids, context);
   const row = {
     ...label,
@@ -108,14 +110,15 @@ function renderRowsBelow(row: Row, context: RowContext): ElectionTableRow[] {
 }
 
 function renderDataRow({ field, values }: DataRow, { messages, notation }: RowContext): ElectionTableRow {
-  if (field === "peerEpoch") {
-    return { label: messages.epoch, isIndented: true, cells: values.map((epoch) => ({ text: String(epoch) })) };
-  }
-  const cells = values.map((zxid) => ({
-    text: formatElectionTableZxid(zxid, notation),
-    ...(notation.split && { withoutEpoch: { text: String(counterOf(zxid)) } }),
-  }));
-  return { label: messages.zxid, isIndented: true, cells };
+  const cells = values.map((value) => {
+    if (value === undefined) return { text: "" };
+    if (field === "peerEpoch") return { text: String(value) };
+    return {
+      text: formatElectionTableZxid(value, notation),
+      ...(notation.split && { withoutEpoch: { text: String(counterOf(value)) } }),
+    };
+  });
+  return { label: field === "peerEpoch" ? messages.epoch : messages.zxid, isIndented: true, cells };
 }
 
 function withStepNumber(label: string, cause: RowCause): string {

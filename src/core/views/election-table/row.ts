@@ -39,8 +39,10 @@ export type DataField = "peerEpoch" | "zxid";
 export interface DataRow {
   readonly field: DataField;
   readonly moment: number;
-  /** By column. */
-  readonly values: readonly bigint[];
+  /** By column. A cell that no later vote needs can be empty. */
+  readonly values: readonly (bigint | undefined)[];
+  /** The row is there only to show where a later vote's number came from. */
+  readonly isOrigin?: true;
 }
 
 /** The rows of one scenario step. Real logs have no steps, so there they are the rows of one election. */
@@ -139,8 +141,12 @@ export function votesIn({ cellStates }: Row): Vote[] {
 
 /** Those in the row's votes, and in the row `zxid` below it. */
 export function zxidsIn(row: Row): bigint[] {
-  const below = row.data?.find(({ field }) => field === "zxid")?.values ?? [];
+  const below = findData(row, "zxid")?.values.filter((zxid) => zxid !== undefined) ?? [];
   return [...votesIn(row).map(({ zxid }) => zxid), ...below];
+}
+
+export function findData(row: Row, field: DataField): DataRow | undefined {
+  return row.data?.find((data) => data.field === field);
 }
 
 export function withData(row: Row, data: DataRow): Row {
