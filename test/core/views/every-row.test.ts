@@ -38,3 +38,23 @@ test("a zxid that only a hidden step votes with gets no row", async () => {
   expect(text).toMatch(/steps \d+ to \d+ are hidden/);
   expect(text).not.toMatch(/zxid .*\n steps/);
 });
+
+const classroom = "--servers 5 --start 1,2,3,4,5 --fail 3 --restart 3 --fail 5 --restart 5";
+
+test.each([
+  ["three elections", classroom, 3],
+  ["three elections among hidden steps", `${classroom}${" --write 1".repeat(12)}`, 3],
+  [
+    "four elections that fit if the joins are shortened",
+    "--servers 9 --leader 9 --fail 9 --fail 8 --fail 7 --fail 6 --restart 6 --restart 7 --restart 8 --restart 9",
+    4,
+  ],
+  ["four elections that do not fit", `${classroom} --fail 3`, 1],
+  ["a large cluster", "--servers 15 --fail 15 --write 1 --fail 14", 1],
+])("rounds are shortened last: %s", async (_, flags, wholeElections) => {
+  expect((await print(flags)).match(/is elected/g)).toHaveLength(wholeElections);
+});
+
+test("a slide keeps only the rounds of its last election", async () => {
+  expect(await print(`${classroom} -f svg`)).not.toContain("S5 is elected");
+});

@@ -21,7 +21,7 @@ function listHiddenSteps(text: string): number[] {
 const tutorial = "--start 1,2,3,4,5 --stop leader --start leader --stop all --start 5,4,3,2,1";
 
 test("a long table keeps the steps that stop the leader, and hides late joins", async () => {
-  const text = await print(tutorial);
+  const text = await print(`${tutorial} --stop leader`);
   expect(text).toMatch(/^ 6\. S3 fails: S5 wins/m);
   expect(text).toMatch(/^ 8\. S1-S5 fail/m);
   expect(listHiddenSteps(text)).toEqual(expect.arrayContaining([4, 5]));

@@ -1,5 +1,5 @@
 import { reportTransactions } from "../../explain/short/writes.ts";
-import { collapseSteps } from "../../render/election-table/collapse-rows.ts";
+import { collapseSteps, isLargeCluster, maxScreenRows } from "../../render/election-table/collapse-rows.ts";
 import { isQuorum, supportOf } from "../../trace/cluster/quorum.ts";
 import { sortUnique } from "../../trace/lists.ts";
 import { parseStep } from "../../trace/parse-step.ts";
@@ -9,13 +9,59 @@ import { findElectedLeader } from "./elections.ts";
 import { isLabelOnly, type Row, type StepRows, selectJoined, splitFirstRound, votesIn } from "./row.ts";
 
 /** `rows` are those of `shownSteps`. If there is room, the first votes of an election get a row of their own. */
-export function fitRows(
+interface FittedRows {
+  readonly shownSteps: readonly StepRows[];
+  readonly rows: Row[];
+}
+
+const maxWholeElections = 3;
+
+/** Rounds are shortened last. A few elections keep theirs even if the table then needs more than one screen. */
+export function fitScreen(steps: readonly StepRows[], view: ZooKeeperView): FittedRows {
+  const servers = view.trace.header.cluster.servers.length;
+  const maxRows = maxScreenRows(servers);
+  if (isLargeCluster(servers) || countAllRows(steps) <= maxRows) return fitRows(steps, maxRows, view);
+
+  const electing = steps.filter(electsLeader);
+  if (electing.length > maxWholeElections) {
+    const othersCollapsed = steps.map((step) => (electsLeader(step) ? step : collapseToOneRow(step)));
+    const keptWhole = countAllRows(othersCollapsed) <= maxRows ? electing : [];
+    return listRows(collapseStepRows(steps, maxRows, keptWhole, view), maxRows, view);
+  }
+
+  // The limit grows by the rounds, so that they push no other step out of the table.
+  const rounds = countAllRows(electing) - countAllRows(electing.map(collapseToOneRow));
+  return listRows(collapseStepRows(steps, maxRows + rounds, electing, view), Number.POSITIVE_INFINITY, view);
+}
+
+export function fitRows(steps: readonly StepRows[], maxRows: number, view: ZooKeeperView): FittedRows {
+  return listRows(collapseStepRows(steps, maxRows, [], view), maxRows, view);
+}
+
+function listRows(steps: readonly StepRows[], maxRows: number, view: ZooKeeperView): FittedRows {
+  const shownSteps = showOrigins(steps, view);
+  return { shownSteps, rows: listHiddenVoters(splitFirstRounds(shownSteps, maxRows), view) };
+}
+
+/** First reduces steps to one row each, then omits steps. The last election and `keptWhole` keep all their rows. */
+function collapseStepRows(
   steps: readonly StepRows[],
   maxRows: number,
+  keptWhole: readonly StepRows[],
   view: ZooKeeperView,
-): { shownSteps: readonly StepRows[]; rows: Row[] } {
-  const shownSteps = showOrigins(collapseStepRows(steps, maxRows, view), view);
-  return { shownSteps, rows: listHiddenVoters(splitFirstRounds(shownSteps, maxRows), view) };
+): readonly StepRows[] {
+  return collapseSteps(steps, maxRows, {
+    countRows,
+    electsLeader,
+    losesLeader: ({ segment }) => view.ofType("state", segment).some(({ event }) => event.from === "LEADING"),
+    findEssential: () => [...keptWhole, ...findStepsOfLoss(steps, view)],
+    toOneRow: (step) => (keptWhole.includes(step) ? step : collapseToOneRow(step)),
+    toPlaceholder: buildPlaceholder,
+  });
+}
+
+function electsLeader({ elections }: StepRows): boolean {
+  return elections.some((election) => findElectedLeader(election) !== undefined);
 }
 
 /** A leader also counts the vote of a server that has since decided, crashed or changed its vote. */
@@ -32,18 +78,6 @@ function listHiddenVoters(rows: readonly Row[], view: ZooKeeperView): Row[] {
     if (isQuorum(supportOf(view.clusterAt(moment), shownSids))) return row;
     const decision = election?.decisions.findLast(({ sid }) => sid === cause.leader);
     return decision ? { ...row, voters: decision.supporters } : row;
-  });
-}
-
-/** First reduces steps to one row each, then omits steps. The last step that elects a leader keeps all its rows. */
-function collapseStepRows(steps: readonly StepRows[], maxRows: number, view: ZooKeeperView): readonly StepRows[] {
-  return collapseSteps(steps, maxRows, {
-    countRows,
-    electsLeader: ({ elections }) => elections.some((election) => findElectedLeader(election) !== undefined),
-    losesLeader: ({ segment }) => view.ofType("state", segment).some(({ event }) => event.from === "LEADING"),
-    findEssential: () => findStepsOfLoss(steps, view),
-    toOneRow: collapseToOneRow,
-    toPlaceholder: buildPlaceholder,
   });
 }
 

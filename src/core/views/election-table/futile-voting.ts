@@ -15,7 +15,7 @@ export function mergeFutileVoting(steps: readonly StepRows[], maxRows: number, v
   const shorten = (step: StepRows) => (keepsRounds(step.segment, view) ? step : mergeStep(step, view));
   if (!steps.some((step) => passesOnChangedVote(step, view))) return steps.map(shorten);
   const withReasons = steps.map((step) => (passesOnChangedVote(step, view) ? step : shorten(step)));
-  // A longer table would fold its earlier elections, which tell more than these rounds.
+  // A longer table may fold its earlier steps, which tell more than these rounds.
   return countAllRows(addDataRows(withReasons, view)) <= maxRows ? withReasons : steps.map(shorten);
 }
 
