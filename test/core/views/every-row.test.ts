@@ -58,3 +58,32 @@ test.each([
 test("a slide keeps only the rounds of its last election", async () => {
   expect(await print(`${classroom} -f svg`)).not.toContain("S5 is elected");
 });
+
+const unwrap = (text: string) => text.replace(/\s+/g, " ");
+const heardNothing = "heard nothing from the leader, and timed out (syncLimit).";
+const lostMajority = "S1 noticed that it had lost its majority.";
+
+test.each([
+  ["--pause 1", `Why 10 s later? S2 and S3 ${heardNothing} Clients`],
+  ["--partition 1", `Why 10 s later? S2 and S3 ${heardNothing} ${lostMajority}`],
+  ["--partition 3 --heal", `Step 1 Why 10 s later? S3 ${heardNothing}`],
+  ["--fail 2,3", `Why 2 s later? ${lostMajority} A leader checks this every 2 s.`],
+  ["--pause 2,3", `Why 10 s later? ${lostMajority} A leader waits 10 s for a silent follower (syncLimit).`],
+  ["--pause 1 --lang zh", "为什么是 10 秒后？S2、S3 一直收不到 Leader 的消息"],
+])("a note says why servers react late to %s", async (steps, note) => {
+  expect(unwrap(await print(`--servers 3 --leader 1 ${steps}`))).toContain(note);
+});
+
+test("a step has a note on a delay if, and only if, it has such a row", async () => {
+  let checked = 0;
+  for (const seed of someSeeds) {
+    const { rows, notes } = readPrintedTable(await printRandom(seed, "-f markdown"), 1);
+    const findDelays = (step: number, text: string, pattern: RegExp) =>
+      text.match(pattern)?.map((delay) => `step ${step}: ${delay}`) ?? [];
+    const shown = rows.flatMap(({ step, label }) => findDelays(step, label, /^[\d.]+ s later(?!.* up)/));
+    const explained = notes.flatMap(({ step, text }) => findDelays(step, text, /[\d.]+ s later(?=\?)/));
+    expect(explained, `seed ${seed}`).toEqual(shown);
+    checked += shown.length;
+  }
+  expect(checked).toBeGreaterThan(0);
+});

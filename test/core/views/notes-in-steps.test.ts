@@ -13,9 +13,11 @@ const cutOff = "S4 and S5 stay LOOKING: they cannot reach the leader, S3. They s
 
 test("a minority that is cut off gets one note, although the network heals later", async () => {
   const text = await print(healed);
-  expect(text).toContain(`Step 1 ${cutOff}`);
+  expect(text).toContain(
+    `Step 1 Why 10 s later? S4 and S5 heard nothing from the leader, and timed out (syncLimit). ${cutOff}`,
+  );
   expect(text.match(/stay LOOKING/g)).toHaveLength(1);
-  expect(await print(`${healed} --lang zh-CN`)).toMatch(/第 1 步 S4、S5 仍处于 LOOKING：.*不为客户端服务/);
+  expect(await print(`${healed} --lang zh-CN`)).toMatch(/第 1 步 为什么[^第]*S4、S5 仍处于 LOOKING：.*不为客户端服务/);
 });
 
 test("the slide names the step in which a minority is cut off", async () => {
@@ -29,7 +31,7 @@ test("a table of one step says who is still cut off", async () => {
 
 test("a server that is cut off again gets another note", async () => {
   const text = await print(`${healed} --partition 1,2,3,4/5`);
-  expect(text).toContain("Step 4 S5 stays LOOKING: it cannot reach the leader, S3. It serves no clients.");
+  expect(text).toMatch(/Step 4 .* S5 stays LOOKING: it cannot reach the leader, S3\. It serves no clients\./);
 });
 
 test.each([

@@ -69,7 +69,7 @@ function buildBeginRow(group: EventGroup, place: RowPlace): Row {
 function findLookingCause({ states }: EventGroup, time: RowTime): RowCause {
   const ahead = sidsOf(states.filter(({ reason }) => reason === "leader-behind"));
   const givingUp = sidsOf(states.filter(({ reason }) => giveUpReasons.includes(reason)));
-  return { kind: "looking", ...time, ahead, givingUp, joins: [] };
+  return { kind: "looking", ...time, events: states, ahead, givingUp, joins: [] };
 }
 
 /** Votes that nobody adopts while there is a leader are no round of an election. */

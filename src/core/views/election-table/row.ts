@@ -3,7 +3,7 @@
 import type { NoLeaderReason } from "../../messages/election-table.en.ts";
 import type { CandidateCount } from "../../messages/vote-counts.ts";
 import type { Repetition } from "../../timeline/repetition.ts";
-import type { MembersEvent, StepAction, Vote } from "../../trace/format/events.ts";
+import type { MembersEvent, StateEvent, StepAction, Vote } from "../../trace/format/events.ts";
 import { parseStep } from "../../trace/parse-step.ts";
 import type { ZooKeeperSegment } from "../../trace/trace-view.ts";
 import type { CellState, VoteCount } from "./cells.ts";
@@ -106,6 +106,8 @@ export interface StepCause extends MergedResults {
 
 export interface LookingCause extends RowTime, MergedResults {
   readonly kind: "looking";
+  /** The changes to LOOKING, each with its reason. */
+  readonly events: readonly StateEvent[];
   /** These have a newer epoch or newer data than their leader. */
   readonly ahead: readonly number[];
   /** These timed out before they could serve. */
