@@ -10,13 +10,20 @@ function timeText(outages: readonly Outage[]): string {
 
 const couldNot = (hadReads: boolean) => `could not ${hadReads ? "write" : "read or write"}`;
 
+const remedies = {
+  start: "started",
+  restart: "came back",
+  return: "came back",
+  running: "were running",
+  network: "reached each other again",
+};
+
 function revivedText(revived: RevivedOutages): string {
-  const { sids, endedByServers, ms, times, areAllEqual, hadReadsBefore, hadReadsAfter } = revived;
+  const { sids, endedBy, ms, times, areAllEqual, hadReadsBefore, hadReadsAfter } = revived;
   const who = sids.length > 0 ? shortServers(sids) : "enough servers";
-  const what = endedByServers ? "came back" : "reached each other again";
   const onlyWrites = hadReadsAfter && !hadReadsBefore ? `${couldNot(true)} ` : "";
   const after = ms === "0" ? "" : `, and ${onlyWrites}for ${areAllEqual ? "" : "up to "}${ms} ms after that`;
-  return `until ${who} ${what}${after}${times === 1 ? "" : ` (${times} times)`}`;
+  return `until ${who} ${remedies[endedBy]}${after}${times === 1 ? "" : ` (${times} times)`}`;
 }
 
 /** Shared by ZooKeeper's election table and its short explanation. */

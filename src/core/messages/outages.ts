@@ -2,14 +2,14 @@ import { parseStep } from "../trace/parse-step.ts";
 import type { Outage } from "../trace/trackers/outages.ts";
 import { formatThousands } from "./format-numbers.ts";
 
+/** `start` is a first start. `return`: servers resumed or restarted. `running`: some started, and others returned. */
+type Remedy = "start" | "restart" | "return" | "running" | "network";
+
 /** Outages that lasted until a scenario step brought servers back or repaired the network. */
 export interface RevivedOutages {
   /** The servers whose return ended the outage. Empty if there were several outages. */
   readonly sids: readonly number[];
-  /** No outage ended because the network was repaired. */
-  readonly endedByServers: boolean;
-  /** Every outage ended because servers restarted. */
-  readonly endedByRestart: boolean;
+  readonly endedBy: Remedy;
   /** How long the outage continued after that step. For several outages, the longest such time. */
   readonly ms: string;
   readonly times: number;
@@ -33,14 +33,21 @@ function summarizeRevivedOutages(outages: readonly Outage[]): RevivedOutages | u
   });
   return {
     sids: second ? [] : broughtBack.flat(),
-    endedByServers: broughtBack.every((sids) => sids.length > 0),
-    endedByRestart: all.every(({ action }) => parseStep(action).restart !== undefined),
+    endedBy: findRemedy(all.map(({ action }) => parseStep(action).kind)),
     ms: formatThousands(Math.max(...all.map(({ ms }) => ms))),
     times: all.length,
     areAllEqual: all.every(({ ms }) => ms === first.ms),
     hadReadsBefore: all.some(({ hadReadsBefore }) => hadReadsBefore),
     hadReadsAfter: all.some(({ hadReadsAfter }) => hadReadsAfter),
   };
+}
+
+function findRemedy(stepKinds: readonly string[]): Remedy {
+  const areAllAmong = (...kinds: string[]) => stepKinds.every((kind) => kinds.includes(kind));
+  if (areAllAmong("start")) return "start";
+  if (areAllAmong("restart")) return "restart";
+  if (areAllAmong("restart", "resume")) return "return";
+  return areAllAmong("start", "restart", "resume") ? "running" : "network";
 }
 
 export interface OutageTotal {

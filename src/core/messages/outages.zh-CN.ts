@@ -13,13 +13,13 @@ function timeText(outages: readonly Outage[]): string {
 
 const whatStopped = (hadReads: boolean) => (hadReads ? "写入" : "读写");
 
+const remedies = { start: "启动", restart: "重启", return: "恢复运行", running: "启动或恢复", network: "重新连通" };
+
 function describeRevived(revived: RevivedOutages): string {
-  const { sids, endedByServers, endedByRestart, ms, times, areAllEqual, hadReadsBefore, hadReadsAfter } = revived;
+  const { sids, endedBy, ms, times, areAllEqual, hadReadsBefore, hadReadsAfter } = revived;
   const what = whatStopped(hadReadsBefore);
   const who = sids.length > 0 ? `${servers(sids)} ` : "足够多的服务器";
-  let event = "重新连通";
-  if (endedByRestart) event = "重启";
-  else if (endedByServers) event = "恢复运行";
+  const event = remedies[endedBy];
   const delay = ms === "0" ? "" : `又过了${areAllEqual ? "" : "最多"} ${ms} ms`;
   if (hadReadsAfter && !hadReadsBefore && delay !== "")
     return `${who}${event}之前无法读写，之后${delay}，写入才恢复${times === 1 ? "" : `（共 ${times} 次）`}`;

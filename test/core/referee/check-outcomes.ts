@@ -42,7 +42,9 @@ function checkLeader(
   if (!settled) return { "no leader is denied": !label.startsWith("no leader") || !hasLeader };
   const hadLeader =
     raw.header.cluster.leader != null || raw.all("state").some(({ to, line }) => to === "LEADING" && line <= end);
-  const isColdStart = !hadLeader && ("start" in step.action || "failed" in step.action) && end < raw.lastLine - 1;
+  const isStarting =
+    "start" in step.action || "failed" in step.action || raw.all("state").every(({ line }) => line > end);
+  const isColdStart = !hadLeader && isStarting && !label.includes("refused") && end < raw.lastLine - 1;
   const running = raw.sids.filter((sid) => raw.stateAt(sid, end) !== "DOWN" && !raw.isPausedAt(sid, end));
   const { have, of } = raw.countShown(running, end);
   const [, numbers] = /running \((?:weight )?(.*)\)/.exec(label) ?? [];

@@ -87,3 +87,19 @@ test("a step has a note on a delay if, and only if, it has such a row", async ()
   }
   expect(checked).toBeGreaterThan(0);
 });
+
+test("a split before the first start does not blame the servers that are off", async () => {
+  const noLeaderRows = async (flags: string) => (await print(flags)).match(/no leader: .*/g);
+  expect(await noLeaderRows("--servers 6 --partition 3/3")).toEqual(["no leader: no side of the network has a quorum"]);
+  expect(await noLeaderRows("--servers 3 --start 1 --fail 1 --start 2+3")).toEqual([
+    "no leader: too few voters are running (0 of 3)",
+  ]);
+});
+
+test.each([
+  ["--start 3", "until S3 started,"],
+  ["--start 2", "until S2 came back,"],
+  ["--start 3 --lang zh", "S3 启动后"],
+])("only a server that has run before comes back: %s", async (step, words) => {
+  expect(unwrap(await print(`--servers 3 --start 1,2 --stop 2 ${step}`))).toContain(words);
+});

@@ -24,8 +24,9 @@ function needsNoLeaderRow(segment: ZooKeeperSegment, view: ZooKeeperView): boole
   const { wipe, start, failed } = parseStep(segment.step.action);
   // A wipe changes no running server.
   if (wipe) return false;
-  // Nobody expects a leader while the first servers are starting.
-  const isColdStart = (start ?? failed) !== undefined && isBeforeFirstLeader(segment, view);
+  // Nobody expects a leader before the first servers start, or while they are starting.
+  const isAnyStarted = view.ofType("state", { from: 0, to: segment.to }).length > 0;
+  const isColdStart = (!isAnyStarted || (start ?? failed) !== undefined) && isBeforeFirstLeader(segment, view);
   return !isColdStart || isLastStep(segment, view);
 }
 
