@@ -85,12 +85,12 @@ export async function explainActorProtocol(
     const { parts } = presenter.short.explain?.(located.trace) ?? explanation;
     const text = formatShortExplanation({ ...explanation, parts }, { all, short }, located.trace, step);
     const shortText = { ...text, answer: afterLosses(text.answer), others, cut: cutText };
-    if (options.brief) return { text: formatBrief(shortText.answer, cutText, language), met };
+    if (options.brief) return { text: formatBrief(shortText.answer, cutText, located.trace, language), met };
     return { text: print(buildShortExplanationBlocks(shortText, explanationMessages, messages)), met };
   }
   const text = formatFullExplanation(selectStep(explanation, step), all, located);
   const fullText = { ...text, answer: { ...text.answer, text: afterLosses(text.answer.text) } };
-  if (options.brief) return { text: formatBrief(fullText.answer.text, cutText, language), met };
+  if (options.brief) return { text: formatBrief(fullText.answer.text, cutText, located.trace, language), met };
   const blocks = buildFullExplanationBlocks(fullText, {
     messages,
     protocolMessages,
@@ -118,8 +118,12 @@ function selectStep(explanation: ProtocolExplanation<Fact>, step: number | undef
   return { ...explanation, parts: explanation.parts.filter(({ at }) => at !== undefined).slice(step - 1, step) };
 }
 
-function formatBrief(answer: string, cut: string | undefined, language: Language): string {
-  return `${explanationMessagesOf(language).sentences([answer, ...(cut === undefined ? [] : [cut])])}\n`;
+function formatBrief(answer: string, cut: string | undefined, trace: ProtocolTrace, language: Language): string {
+  const sentences = [answer];
+  if (cut !== undefined) sentences.push(cut);
+  const unexpected = findUnexpectedLeader(trace);
+  if (unexpected) sentences.push(electionTableMessagesOf(language).expected(unexpected.expected));
+  return `${explanationMessagesOf(language).sentences(sentences)}\n`;
 }
 
 /** The winner of a truncated trace is unknown, so the answer lists the servers that were leading when it broke off. */

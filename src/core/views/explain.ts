@@ -3,6 +3,7 @@ import { roundOf } from "../explain/filter.ts";
 import { buildBriefExplanation, buildConclusionWithView, buildExplanation } from "../explain/from-source.ts";
 import { renderExplanationJson } from "../explain/json.ts";
 import { findAnswerStatements } from "../explain/short/who-leads.ts";
+import { electionTableMessagesOf } from "../messages/translations.ts";
 import {
   checkStep,
   type ExplainOptions,
@@ -78,7 +79,8 @@ async function explainBrief(source: Source, { style, program }: ExplainTools): P
   const { conclusion, view } = await buildConclusionWithView(source, { isBrief: true });
   const { language } = style().messages;
   const messages = explainMessagesOf(language);
-  const met = conclusion.expect?.met !== false;
+  const { expect } = conclusion;
+  const met = expect?.met !== false;
   if (isDownEnsemble(source)) {
     return {
       text: `${messages.paragraph(source.down.summarize(language, program))}\n`,
@@ -89,6 +91,7 @@ async function explainBrief(source: Source, { style, program }: ExplainTools): P
   const sentences = renderOpening(findAnswerStatements(conclusion.answer, timelineOf(view)), view, language);
   const cut = conclusion.unknown.find(({ kind }) => kind === "cut");
   if (cut) sentences.push(describeUnknown(cut, messages));
+  if (expect && !met) sentences.push(electionTableMessagesOf(language).expected(expect.leader));
   return { text: `${messages.paragraph(sentences)}\n`, met };
 }
 

@@ -16,3 +16,18 @@ test.each([
   expect(await exitCodeIfExpecting(3)).toBe(0);
   expect(await exitCodeIfExpecting(1)).toBe(1);
 });
+
+test.each([
+  ["--brief", "servers: 3"],
+  ["--why-not 2", "servers: 3"],
+  ["--what-if 2.zxid=1", "servers: 3"],
+  ["--brief", "servers: 3, protocol: raft"],
+  ["--brief", "servers: 3, protocol: curator"],
+  ["--brief", "servers: 4, members: [1, 2, 3], leader: 3, steps: [{ start: 4, members: [1, 2, 3, 4] }]"],
+])("explain %s names the expectation that is not met: %s", async (flags, fields) => {
+  const explain = (stdin: string) => run(["explain", "-", ...flags.split(" ")], { stdin });
+  const { code, out, err } = await explain(`{ ${fields}, expect: { leader: null } }`);
+  expect(code, err).toBe(1);
+  expect(out).toContain("No leader was expected.");
+  expect((await explain(`{ ${fields} }`)).out).not.toContain("expected");
+});

@@ -1,10 +1,12 @@
 import { InputError, type LocatedError } from "../../errors/input-error.ts";
+import type { Explanation } from "../../explain/explanation.ts";
 import { clusterOf, simulateAndExplain } from "../../explain/from-source.ts";
 import { renderExplanationJson } from "../../explain/json.ts";
 import { type Runner, runWhatIf } from "../../explain/what-if/rerun.ts";
 import { toWhatIfData, toWhyNotData } from "../../explain/what-if/results.ts";
 import { runWhyNot } from "../../explain/what-if/why-not.ts";
 import { createMessageLookup } from "../../messages/languages.ts";
+import { electionTableMessagesOf } from "../../messages/translations.ts";
 import type { ExplainOptions, ExplainResult, ExplainTools, Source } from "../../protocol-service.ts";
 import type { Block } from "../../render/document.ts";
 import { renderBlocks } from "../../render/print.ts";
@@ -52,7 +54,7 @@ async function explainWhyNot(
     renderWhyNot(answer, (changes) => formatWhatIfCommand(rerunArguments, changes, tools.program), messages);
   const json = () => renderExplanationJson(answer.before, {}, { whyNot: toWhyNotData(answer) });
   const followersAhead = answer.smallest?.kind === "found" ? answer.smallest.followersAhead : undefined;
-  return { text: print(json, blocks, options, tools), met: expect?.met !== false, followersAhead };
+  return { text: print(json, blocks, expect, options, tools), met: expect?.met !== false, followersAhead };
 }
 
 async function explainWhatIf(
@@ -69,7 +71,11 @@ async function explainWhatIf(
   const { explanation } = answer.before;
   const json = () => renderExplanationJson(explanation, {}, { whatIf: toWhatIfData(answer) });
   const { followersAhead } = answer;
-  return { text: print(json, blocks, options, tools), met: explanation.expect?.met !== false, followersAhead };
+  return {
+    text: print(json, blocks, explanation.expect, options, tools),
+    met: explanation.expect?.met !== false,
+    followersAhead,
+  };
 }
 
 function checkOptions({ whyNot, whatIf, server, round, brief, source }: ExplainOptions): void {
@@ -83,7 +89,8 @@ function checkOptions({ whyNot, whatIf, server, round, brief, source }: ExplainO
 
 function print(
   json: () => string,
-  blocks: (messages: WhyNotMessages) => Block[],
+  render: (messages: WhyNotMessages) => Block[],
+  expect: Explanation["expect"],
   { format }: ExplainOptions,
   { style }: ExplainTools,
 ): string {
@@ -92,5 +99,9 @@ function print(
   const tables = outputStyle.messages;
   const { language } = tables;
   const messages = { tables, explain: explainMessagesOf(language), whatIf: whatIfMessagesOf(language) };
-  return renderBlocks(blocks(messages), format, outputStyle);
+  const blocks = render(messages);
+  if (expect?.met === false) {
+    blocks.push({ kind: "line", text: electionTableMessagesOf(language).expected(expect.leader), tone: "bad" });
+  }
+  return renderBlocks(blocks, format, outputStyle);
 }
