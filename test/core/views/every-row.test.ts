@@ -103,3 +103,20 @@ test.each([
 ])("only a server that has run before comes back: %s", async (step, words) => {
   expect(unwrap(await print(`--servers 3 --start 1,2 --stop 2 ${step}`))).toContain(words);
 });
+
+test("seven servers leave room for the label of an election", async () => {
+  expect(await print("--servers 7 --fail 7 --write 2 --fail 6")).toMatch(/^ {3}S6 is elected +→S6/m);
+});
+
+test("a count that is too long for its column continues on one more line", async () => {
+  expect(await print("--servers 5 --start 1+5,2+3,4")).toMatch(/S5: 2,\n +S2: 1, S3: 1\n/);
+});
+
+test("at 80 columns, no short label is broken, and no count takes three lines", async () => {
+  for (const seed of someSeeds) {
+    const text = await printRandom(seed, "-f table");
+    expect(text).not.toMatch(/^ {3}(elected|later|joins? S\d|S\d)( {2}|$)/m);
+    expect(text).not.toMatch(/^ +S\d: \d.*,$/m);
+    expect(text).not.toMatch(/^.{81}/m);
+  }
+});

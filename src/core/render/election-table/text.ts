@@ -73,12 +73,16 @@ function drawBestLayout(layouts: readonly TableLayout[], style: TextStyle): Draw
   return best;
 }
 
-/** In lines. Tight cells such as `(1,8)` must save two. A step whose label is above its cells only loses a tie. */
+/**
+ * In lines. Tight cells such as `(1,8)` must save two. A phrase such as "S5 is elected" above its cells counts twice.
+ * A step whose label is above its cells only loses a tie.
+ */
 function penaltyOf(layout: TableLayout, { width }: TextStyle): number {
   const columns = measureColumns(layout, width);
-  const steps = layout.table.rows.filter(({ isNumbered, cells }) => isNumbered && cells.length > 0);
-  const hasLabelAbove = steps.some((row) => wrapBesideCells(row, columns) === undefined);
-  return (layout.isTight ? 1 : 0) + (hasLabelAbove ? 0.5 : 0);
+  const labelsAbove = layout.table.rows.filter((row) => row.cells.length > 0 && !wrapBesideCells(row, columns));
+  const phrasesAbove = labelsAbove.filter((row) => !row.isNumbered && isPhrase(row));
+  const hasStepAbove = labelsAbove.some(({ isNumbered }) => isNumbered);
+  return (layout.isTight ? 1 : 0) + phrasesAbove.length + (hasStepAbove ? 0.5 : 0);
 }
 
 function drawLayout(layout: TableLayout, style: TextStyle): DrawnTable {
@@ -109,13 +113,21 @@ function drawRow(row: ElectionTableRow, columns: Columns, style: TextStyle): str
   return [...drawWideLabel(row, style), ...drawBesideLabel(row, [], columns, style)];
 }
 
+const maxPhraseWidth = 24;
+
+/** A label such as "S1 and S4 join S5" is read as one phrase, so it is never broken. */
+function isPhrase({ label }: ElectionTableRow): boolean {
+  return widthOf(label) <= maxPhraseWidth;
+}
+
 /** The lines of the label, or undefined if it does not fit next to the cells. */
 function wrapBesideCells(row: ElectionTableRow, { labelWidth, gap }: Columns): string[] | undefined {
-  // With a gap of one space, the label could touch the `*` that marks a changed vote.
-  const spaceForMark = wideGap - gap;
+  // With a gap of one space, the label could touch the `*` that marks a changed vote. A step always stands apart.
+  const spaceForMark = row.cells[0]?.changed || !row.isIndented ? wideGap - gap : 0;
   const lines = wrapLabel(row.label, labelWidth - indentOf(row).length - spaceForMark);
   // The second line of a numbered label would look like another step.
-  return lines.length <= (row.isNumbered ? 1 : 2) ? lines : undefined;
+  const mayBreak = !row.isNumbered && !isPhrase(row);
+  return lines.length <= (mayBreak ? 2 : 1) ? lines : undefined;
 }
 
 /** A label on lines of its own. */
@@ -133,11 +145,14 @@ function drawBesideLabel(
 ): string[] {
   const { labelWidth, gap, countsStart } = columns;
   const labelOn = (line: number) => indentOf(row) + (labelLines[line] ?? "");
-  const countLines = drawCount(row, style.width - countsStart, style);
+  const countLines = breakCount(row, columns, style);
+  const colour = (count = "") => (row.hasQuorum ? style.chalk.green(count) : count);
   const cells = row.cells.map((cell, column) => drawCell(cell, column, columns, style));
-  const lines = [pad(labelOn(0), labelWidth) + cells.join("") + " ".repeat(gap) + (countLines[0] ?? "")];
-  for (let line = 1; line < Math.max(labelLines.length, countLines.length); line++)
-    lines.push(pad(labelOn(line), countsStart) + (countLines[line] ?? ""));
+  const lines = [pad(labelOn(0), labelWidth) + cells.join("") + " ".repeat(gap) + colour(countLines[0])];
+  for (let line = 1; line < Math.max(labelLines.length, countLines.length); line++) {
+    const count = countLines[line] ?? "";
+    lines.push(pad(labelOn(line), Math.min(countsStart, style.width - widthOf(count))) + colour(count));
+  }
   return lines.map((line) => line.trimEnd());
 }
 
@@ -149,9 +164,9 @@ function drawCell(cell: ElectionTableCell, column: number, { cellWidths, gap }: 
   return " ".repeat(gap - 1) + mark + colourCell(cell, chalk) + " ".repeat(width - widthOf(cell.text));
 }
 
-function drawCount({ count, hasQuorum }: ElectionTableRow, width: number, { chalk }: TextStyle): string[] {
-  const lines = count ? wrapCount(count, width) : [];
-  return hasQuorum ? lines.map((line) => chalk.green(line)) : lines;
+/** What does not fit in the votes column continues on the next line, which also has the room below the cells. */
+function breakCount({ count }: ElectionTableRow, { labelWidth, countsStart }: Columns, { width }: TextStyle): string[] {
+  return count ? wrapCount(count, width - countsStart, width - labelWidth - wideGap) : [];
 }
 
 function colourCell({ text, tone, changed }: ElectionTableCell, chalk: Style["chalk"]): string {

@@ -71,10 +71,11 @@ export function indentOf({ isIndented }: ElectionTableRow): string {
 const betweenCandidates = /(?<=, )|(?<=，)(?![过過])/;
 
 /** Breaks only between two candidates. */
-export function wrapCount(count: string, width: number): string[] {
+export function wrapCount(count: string, firstWidth: number, laterWidth = firstWidth): string[] {
   const lines: string[] = [];
   for (const item of count.split(betweenCandidates)) {
     const joined = `${lines.at(-1)}${item}`;
+    const width = lines.length > 1 ? laterWidth : firstWidth;
     if (lines.length > 0 && widthOf(joined.trimEnd()) <= width) lines[lines.length - 1] = joined;
     else lines.push(item);
   }
