@@ -1,5 +1,4 @@
 /** The YAML parser's own messages are technical, and it often reports several errors for one typo. */
-import type { YAMLError } from "yaml";
 import type { ErrorCode } from "../errors/error-codes.ts";
 import { escapeControlCharacters, quote } from "../errors/quote-value.ts";
 import { maxDepth } from "../text/limit-json-nesting.ts";
@@ -7,6 +6,13 @@ import { maxDepth } from "../text/limit-json-nesting.ts";
 export interface YamlProblem {
   readonly offset: number;
   readonly fault: ErrorCode;
+}
+
+/** Part of the yaml package's YAMLError. The library's type declarations reach this file, and cannot name that package. */
+interface ParserError {
+  readonly code: string;
+  readonly message: string;
+  readonly pos: readonly [from: number, to: number];
 }
 
 const freeTextFields = /^(?:title|source|en|zh-CN|zh-TW)$/;
@@ -66,7 +72,7 @@ function findTypoInLine(line: string, fields: ReadonlySet<string>): YamlProblem 
   return undefined;
 }
 
-export function translateYamlError(error: YAMLError, text: string): YamlProblem {
+export function translateYamlError(error: ParserError, text: string): YamlProblem {
   const [from, to] = error.pos;
   const offset = Math.min(from, to, text.length);
   const begin = text.lastIndexOf("\n", offset - 1) + 1;
@@ -102,7 +108,7 @@ export function translateYamlError(error: YAMLError, text: string): YamlProblem 
   return { offset, fault: ["yamlUnexpected", found === "" ? ["end"] : ["written", quote(found)]] };
 }
 
-function nestingProblem({ message }: YAMLError, text: string, offset: number, line: string): YamlProblem {
+function nestingProblem({ message }: ParserError, text: string, offset: number, line: string): YamlProblem {
   const [, bracket] = /end with an? ([\]}])/.exec(message) ?? [];
   if (bracket) return { offset, fault: ["yamlBracket", bracket] };
   const [, field = "", second] = /^[\s-]*["']?([\w$-]+)["']?:\s.*?([a-z]\w*)?:(?:\s|$)/i.exec(line) ?? [];
