@@ -6,7 +6,7 @@ import { toDescription } from "../../../src/teaching/learn/build-lesson.ts";
 import { type ExerciseId, getExercise, scenarioAfter } from "../../../src/teaching/learn/exercises/exercises.ts";
 import { judge, type Verdict } from "../../../src/teaching/learn/exercises/judge.ts";
 import { simulateScenario } from "../../../src/teaching/quiz/generate.ts";
-import { verdictMessagesOf } from "../../../src/teaching/translations.ts";
+import { exerciseMessagesOf, verdictMessagesOf } from "../../../src/teaching/translations.ts";
 
 function attempt(id: ExerciseId, steps: readonly StepFlag[]): Verdict {
   const exercise = getExercise(id);
@@ -78,9 +78,11 @@ describe.each(Object.keys(obviousAttempts) as ExerciseId[])("the exercise after 
     expect(say(id, steps)).not.toContain("Solved");
   });
 
-  test("has no shorter solution", () => {
-    const states = [...explore(id, solution.length - 1)].map(([, { state }]) => state);
-    expect(new Set(states)).toEqual(new Set(["open"]));
+  test("has no shorter solution, unless its task is to start or crash a number of servers", () => {
+    const verdicts = [...explore(id, solution.length - 1)].map(([, verdict]) => verdict);
+    const countsServers = /^(?:Start the other four|Crash three)/.test(exerciseMessagesOf("en")[id].task);
+    expect(verdicts.some(({ leader }) => leader === goal.leader)).toBe(countsServers);
+    expect(new Set(verdicts.map(({ state }) => state))).toEqual(new Set(["open"]));
   });
 });
 

@@ -9,8 +9,8 @@ export type AllowedStep = "fail" | "start" | "write" | "partition";
 export interface Exercise {
   /** Each of its step flags must make exactly one step. */
   readonly setup: ScenarioFlags;
-  /** A `leader` of null means that the service must stop. `running` is a number of servers. */
-  readonly goal: { readonly leader: number | null; readonly running?: number };
+  /** Who must lead after the last step. Null means that the service must stop. */
+  readonly goal: { readonly leader: number | null };
   readonly allowed: readonly AllowedStep[];
   /** The server that must not be crashed. */
   readonly spared?: number;
@@ -42,13 +42,13 @@ const exercises = {
   },
   startOrder: {
     setup: { servers: "5", steps: [start("1")] },
-    goal: { leader: 4, running: 5 },
+    goal: { leader: 4 },
     allowed: ["start"],
     solution: [start("2"), start("4"), start("3"), start("5")],
   },
   observers: {
     setup: { servers: "5", observers: "4,5", leader: "3" },
-    goal: { leader: 3, running: 2 },
+    goal: { leader: 3 },
     allowed: ["fail"],
     solution: [fail("4"), fail("5"), fail("1")],
   },
@@ -60,7 +60,7 @@ const exercises = {
   },
   tooLate: {
     setup: { servers: "5", zxid: "8,8,9,8,9", steps: [start("4")] },
-    goal: { leader: 4, running: 5 },
+    goal: { leader: 4 },
     allowed: ["start"],
     solution: [start("1"), start("2"), start("3"), start("5")],
   },

@@ -24,7 +24,6 @@ export type Miss =
   | { readonly kind: "still-serving" | "no-election"; readonly leader: number }
   | { readonly kind: "too-few-voters"; readonly running: number; readonly voters: number }
   | { readonly kind: "no-majority-side" }
-  | { readonly kind: "running"; readonly running: number; readonly wanted: number }
   | (Rivals & { readonly kind: "absent" | "cut-off" | "sid" })
   | (Rivals & { readonly kind: "epoch" | "zxid"; readonly higher: string; readonly lower: string });
 
@@ -47,10 +46,10 @@ export function judge(exercise: Exercise, view: ZooKeeperView): Verdict {
     if (refusal) return { ...progress, state: "refused", refusal };
   }
   if (stepsUsed > limit) return { ...progress, state: "refused", refusal: { kind: "too-many-steps", limit } };
+  if (stepsUsed < limit) return { ...progress, state: "open" };
 
   const miss = findMiss(exercise, view);
-  if (!miss) return { ...progress, state: "solved" };
-  return stepsUsed < limit ? { ...progress, state: "open" } : { ...progress, state: "missed", miss };
+  return miss ? { ...progress, state: "missed", miss } : { ...progress, state: "solved" };
 }
 
 /** `kind` is the kind of a step, or the name of a step flag. */
@@ -70,13 +69,10 @@ function findRefusal(exercise: Exercise, { step, from, to }: Step, view: ZooKeep
   return undefined;
 }
 
-function listRunning(view: ZooKeeperView, moment: number): number[] {
-  return [...view.servers.at(moment)].filter(([, { presence }]) => presence === "up").map(([sid]) => sid);
-}
-
 /** A side on which no server runs does not count, so a split need not name the servers that are down. */
 function countSides(view: ZooKeeperView, moment: number): number {
-  return new Set(listRunning(view, moment).map((sid) => view.servers.of(sid, moment)?.reaches?.join())).size;
+  const running = [...view.servers.at(moment).values()].filter(({ presence }) => presence === "up");
+  return new Set(running.map(({ reaches }) => reaches?.join())).size;
 }
 
 function findMiss({ goal }: Exercise, view: ZooKeeperView): Miss | undefined {
@@ -90,9 +86,7 @@ function findMiss({ goal }: Exercise, view: ZooKeeperView): Miss | undefined {
     if (isQuorum(answer.support)) return { kind: "no-majority-side" };
     return { kind: "too-few-voters", running: answer.support.have, voters: answer.support.of };
   }
-  const running = listRunning(view, view.trace.events.length).length;
-  const wanted = goal.running ?? running;
-  return running === wanted ? undefined : { kind: "running", running, wanted };
+  return undefined;
 }
 
 function toMiss({ sid, criterion, own, winner }: Loss, leader: number): Miss {

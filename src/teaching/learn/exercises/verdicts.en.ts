@@ -41,8 +41,6 @@ function describeMiss(miss: Miss): string {
       return `There is no leader, because too few voters are running (${miss.running} of ${miss.voters}).`;
     case "no-majority-side":
       return "There is no leader, because no side of the network has a majority.";
-    case "running":
-      return `The task needs ${plural(miss.wanted, "running server")}, not ${miss.running}.`;
     case "absent":
       return `S${miss.leader} leads, and S${miss.wanted} was not running in time for the election.`;
     case "cut-off":

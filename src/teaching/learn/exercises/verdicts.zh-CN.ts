@@ -39,8 +39,6 @@ function describeMiss(miss: Miss): string {
       return `有投票权的服务器共 ${miss.voters} 台，在线的有 ${miss.running} 台，不过半，所以没有 Leader。`;
     case "no-majority-side":
       return "网络的哪一侧都不过半，所以没有 Leader。";
-    case "running":
-      return `题目要求 ${miss.wanted} 台服务器在线，现在是 ${miss.running} 台。`;
     case "absent":
       return `Leader 是 S${miss.leader}，而 S${miss.wanted} 不在线，没有赶上选举。`;
     case "cut-off":
