@@ -153,7 +153,7 @@ function detailBlocks({ id }: Lesson, language: Language, program: string): Bloc
 async function teach(first: number | undefined, options: Options, context: CommandContext): Promise<void> {
   const style = resolveStyle(options, context);
   const { io, language } = context;
-  const screen = new Screen(io, language);
+  const screen = new Screen(io, style);
   const session: PromptSession = { screen, style, formatter: new QuizFormatter(language, io.program) };
   let progress = loadProgress(io);
   const save = (now: LessonProgress) => {

@@ -75,7 +75,7 @@ async function run(inputs: readonly string[], options: QuizOptions, context: Com
   const asked = await (options.random ? quizOnRandomElections : quizOnOneElection)(inputs, options, context);
   if ("standalone" in asked) return reportLogsWithoutElection(asked, options, context);
   if (isInteractive && options.answers === undefined) {
-    await runSession(asked, { screen: new Screen(io, language), style, formatter }, io);
+    await runSession(asked, { screen: new Screen(io, style), style, formatter }, io);
     return exitCode.done;
   }
   const questions = firstOf(asked.questions, options.questions ?? asked.total ?? questionsPerSheet);

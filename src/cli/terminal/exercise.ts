@@ -9,158 +9,85 @@ import { isAllowed } from "../../teaching/learn/exercises/judge.ts";
 import { lessonMessagesOf, verdictMessagesOf } from "../../teaching/translations.ts";
 import { lessonRunner } from "../../wiring/lessons.ts";
 import { promptMessagesOf } from "../translations.ts";
-import type { Key } from "./keys.ts";
+import { parseKey } from "./keys.ts";
 import type { PromptSession } from "./quiz-prompt.ts";
-import { askForStep } from "./step-prompt.ts";
+import { takeTypedSteps } from "./typed-steps.ts";
 
-type Move =
-  | { readonly kind: "step" | "undo"; readonly attempt: Attempt }
-  | { readonly kind: "solution" | "retry" | "next" | "back" };
+/** An attempt to show, and how the learner got to it. */
+interface Move {
+  readonly by: "beginning" | "step" | "undo" | "solution";
+  readonly attempt: Attempt;
+}
 
-/** Where the learner goes. Undefined if they quit. */
-type Exit = "next" | "back" | undefined;
+type Exit = { readonly exit: "next" | "back" };
 
 const line = (text: string, tone?: "strong" | "quiet"): Block => ({ kind: "line", text, ...(tone && { tone }) });
 
-export class ExerciseScreen {
-  readonly #exercise: LessonExercise;
-  readonly #session: PromptSession;
+/** Returns where the learner goes afterwards, or undefined if they quit. */
+export async function takeExercise(heading: string, exercise: LessonExercise, { screen, style }: PromptSession) {
+  const { language } = style.messages;
+  const { exercise: prompts, nothingToUndo, onlyKeys } = promptMessagesOf(language);
+  const { describeVerdict, describeRefusal } = verdictMessagesOf(language);
+  const { allowed, solution } = exercise;
+  const impliedFlag = allowed.length === 1 ? allowed[0] : undefined;
+  const beginning: Move = { by: "beginning", attempt: await makeAttempt(exercise, [], lessonRunner) };
 
-  constructor(exercise: LessonExercise, session: PromptSession) {
-    this.#exercise = exercise;
-    this.#session = session;
+  let move: Move | Exit | undefined = beginning;
+  while (move && "attempt" in move) {
+    const attempt: Attempt = move.attempt;
+    const { state, stepsUsed } = attempt.verdict;
+    await screen.printPage(await formatMove(move));
+    const prompt = state === "solved" ? prompts.keysAtEnd : prompts.prompt(solution.length - stepsUsed);
+    move = await screen.askUntilDone<Move | Exit>(prompt, (typed) => readMove(typed, attempt));
   }
+  return move?.exit;
 
-  async run(heading: string): Promise<Exit> {
-    const beginning = await makeAttempt(this.#exercise, [], lessonRunner);
-    for (;;) {
-      await this.#showTask(heading, beginning);
-      const exit = await this.#tryOnce(beginning);
-      if (exit !== "retry") return exit;
+  async function readMove(typed: string, attempt: Attempt): Promise<Move | Exit | string> {
+    const key = parseKey(typed);
+    const { state } = attempt.verdict;
+    if (key === "skip" || key === "next" || (key === "enter" && state === "solved")) return { exit: "next" };
+    if (key === "back") return { exit: "back" };
+    if (key === "retry") return beginning;
+    if (key === "hint") return prompts.hint(exercise.hint);
+    if (key === "undo") return attempt.previous ? { by: "undo", attempt: attempt.previous } : nothingToUndo;
+    if (key === "enter" || key === "solution") {
+      return { by: "solution", attempt: await makeAttempt(exercise, solution, lessonRunner) };
     }
+    if (state === "solved") return onlyKeys;
+    if (state === "missed") return prompts.usageAfterMiss;
+    const taken = await takeTypedSteps(typed, (steps) => takeSteps(steps, attempt), language, impliedFlag);
+    return taken ?? prompts.usage(allowed.map((kind) => exampleSteps[kind]));
   }
 
-  async #tryOnce(beginning: Attempt): Promise<Exit | "retry"> {
-    let attempt = beginning;
-    while (attempt.verdict.state !== "solved") {
-      const move = await this.#askForMove(attempt);
-      if (move?.kind === "solution") {
-        await this.#showSolution();
-        break;
-      }
-      if (move?.kind !== "step" && move?.kind !== "undo") return move?.kind;
-      attempt = move.attempt;
-      await this.#showAttempt(attempt, move.kind === "undo");
-    }
-    return this.#session.screen.askForKey(this.#prompts.keysAtEnd, ["back", "retry"]);
-  }
-
-  #askForMove(attempt: Attempt): Promise<Move | undefined> {
-    const { allowed, solution } = this.#exercise;
-    const { prompt, usage, usageAfterMiss } = this.#prompts;
-    const isMissed = attempt.verdict.state === "missed";
-    return askForStep<Move>(
-      {
-        text: prompt(solution.length - attempt.verdict.stepsUsed),
-        usage: isMissed ? usageAfterMiss : usage(allowed.map((kind) => exampleSteps[kind])),
-        impliedFlag: allowed.length === 1 ? allowed[0] : undefined,
-        onKey: (key) => this.#pressKey(key, attempt),
-        onSteps: async (steps) => (isMissed ? usageAfterMiss : this.#takeSteps(steps, attempt)),
-      },
-      this.#session.screen,
-      this.#session.style,
-    );
-  }
-
-  #pressKey(key: Key | undefined, { previous }: Attempt): Move | string | undefined {
-    switch (key) {
-      case "hint":
-        return this.#prompts.hint(this.#exercise.hint);
-      case "undo":
-        return previous ? { kind: "undo", attempt: previous } : promptMessagesOf(this.#language).nothingToUndo;
-      case "enter":
-      case "solution":
-        return { kind: "solution" };
-      case "skip":
-      case "next":
-        return { kind: "next" };
-      case "retry":
-      case "back":
-        return { kind: key };
-      default:
-        return undefined;
-    }
-  }
-
-  async #takeSteps(steps: readonly StepFlag[], previous: Attempt): Promise<Move | string> {
-    const exercise = this.#exercise;
-    const { describeRefusal } = verdictMessagesOf(this.#language);
+  async function takeSteps(steps: readonly StepFlag[], previous: Attempt): Promise<Move | string> {
     // This comes first, or an error would advise how to repair a step that is not allowed anyway.
-    if (steps.some(({ flag }) => !isAllowed(exercise, flag))) {
-      return describeRefusal({ kind: "not-allowed", allowed: exercise.allowed });
-    }
+    if (steps.some(({ flag }) => !isAllowed(exercise, flag))) return describeRefusal({ kind: "not-allowed", allowed });
     const attempt = await makeAttempt(exercise, steps, lessonRunner, previous);
-    if (attempt.verdict.state !== "refused") return { kind: "step", attempt };
+    if (attempt.verdict.state !== "refused") return { by: "step", attempt };
     const { refusal } = attempt.verdict;
     const sentences = [describeRefusal(refusal)];
-    if (refusal.kind === "not-two-sides") sentences.push(this.#prompts.example(exampleSteps.partition));
-    return electionTableMessagesOf(this.#language).sentences(sentences);
+    if (refusal.kind === "not-two-sides") sentences.push(prompts.example(exampleSteps.partition));
+    return electionTableMessagesOf(language).sentences(sentences);
   }
 
-  async #showTask(heading: string, beginning: Attempt): Promise<void> {
-    await this.#show(
-      [{ kind: "heading", text: heading }],
-      [line(this.#exercise.situation), this.#task],
-      await this.#render(beginning),
-      listAllowedSteps(this.#exercise, this.#language),
-      [line(this.#prompts.keys, "quiet")],
-    );
-  }
-
-  async #showAttempt(attempt: Attempt, isUndone: boolean): Promise<void> {
-    const { keys, keysAfterMiss, undone } = this.#prompts;
+  async function formatMove({ by, attempt }: Move): Promise<string> {
+    const format = (...paragraphs: Block[][]) => paragraphs.map((blocks) => blocksToText(blocks, style)).join("\n");
     const { state } = attempt.verdict;
-    const verdict = verdictMessagesOf(this.#language).describeVerdict(attempt.verdict);
-    const ending =
-      state === "solved"
-        ? [line(verdict, "strong"), line(this.#exercise.rule)]
-        : [line(verdict), this.#task, line(state === "missed" ? keysAfterMiss : keys, "quiet")];
-    const tableAndNotes = await this.#render(attempt);
-    if (isUndone) tableAndNotes.unshift(line(undone));
+    const run = await renderAttempt(attempt, style, lessonRunner);
+    const task = line(lessonMessagesOf(language).task(exercise.task), "strong");
+    const rule = line(exercise.rule);
+    const keys = line(state === "missed" ? prompts.keysAfterMiss : prompts.keys, "quiet");
+    if (by === "beginning") {
+      const examples = listAllowedSteps(exercise, language);
+      return format([{ kind: "heading", text: heading }], [line(exercise.situation), task], run, examples, [keys]);
+    }
+    if (by === "solution") return format([task, line(describeSolution(exercise, language), "strong")], run, [rule]);
+    if (by === "undo") run.unshift(line(prompts.undone));
+
+    const verdict = describeVerdict(attempt.verdict);
+    const ending = state === "solved" ? [line(verdict, "strong"), rule] : [line(verdict), task, keys];
     // The last notes give way, so that the table and the verdict share a screen.
-    const { screen } = this.#session;
-    const fits = () => screen.heightOf(this.#toText([tableAndNotes, ending])) <= screen.capacity;
-    while (!fits() && tableAndNotes.at(-1)?.kind !== "election-table") tableAndNotes.pop();
-    await this.#show(tableAndNotes, ending);
-  }
-
-  async #showSolution(): Promise<void> {
-    const exercise = this.#exercise;
-    const table = await this.#render(await makeAttempt(exercise, exercise.solution, lessonRunner));
-    await this.#show([line(describeSolution(exercise, this.#language), "strong")], table, [line(exercise.rule)]);
-  }
-
-  #render(attempt: Attempt): Promise<Block[]> {
-    return renderAttempt(attempt, this.#session.style, lessonRunner);
-  }
-
-  #show(...paragraphs: (readonly Block[])[]): Promise<void> {
-    return this.#session.screen.printPage(this.#toText(paragraphs));
-  }
-
-  #toText(paragraphs: readonly (readonly Block[])[]): string {
-    return paragraphs.map((blocks) => blocksToText(blocks, this.#session.style)).join("\n");
-  }
-
-  get #task(): Block {
-    return line(lessonMessagesOf(this.#language).task(this.#exercise.task), "strong");
-  }
-
-  get #language() {
-    return this.#session.style.messages.language;
-  }
-
-  get #prompts() {
-    return promptMessagesOf(this.#language).exercise;
+    while (screen.heightOf(format(run, ending)) > screen.capacity && run.at(-1)?.kind !== "election-table") run.pop();
+    return format(run, ending);
   }
 }

@@ -4,8 +4,7 @@ import { formatScreen } from "../../teaching/learn/format-screen.ts";
 import { lessonIds } from "../../teaching/learn/lessons.ts";
 import { lessonMessagesOf } from "../../teaching/translations.ts";
 import { lessonRunner } from "../../wiring/lessons.ts";
-import { promptMessagesOf } from "../translations.ts";
-import { ExerciseScreen } from "./exercise.ts";
+import { takeExercise } from "./exercise.ts";
 import { askQuestions, type PromptSession, type Score } from "./quiz-prompt.ts";
 
 type Page = { readonly text: string } | { readonly heading: string; readonly exercise: LessonExercise };
@@ -43,8 +42,7 @@ async function turnPages(pages: readonly Page[], first: number, session: PromptS
 }
 
 async function showPage(page: Page, session: PromptSession) {
-  if ("exercise" in page) return new ExerciseScreen(page.exercise, session).run(page.heading);
-  const { screen, style } = session;
-  await screen.printPage(page.text);
-  return screen.askForKey(promptMessagesOf(style.messages.language).screenKeys, ["back"]);
+  if ("exercise" in page) return takeExercise(page.heading, page.exercise, session);
+  await session.screen.printPage(page.text);
+  return session.screen.askForDirection(true);
 }

@@ -28,13 +28,13 @@ export async function play(
   context: CommandContext,
 ): Promise<AnyResult> {
   const { io, language } = context;
-  const screen = new Screen(io, language);
+  const screen = new Screen(io, resolveStyle(options, context));
   const { text, parts, result } = await renderRun(input, options, context);
   let last: PlayedRun | undefined;
   if (parts) {
     const addSteps = (steps: readonly StepFlag[]) => continueRun(names, options, steps, context);
     const first = { parts, example: suggestStep(input, result), addSteps: input.rerunArguments && addSteps };
-    last = await stepThroughTable(first, screen, resolveStyle(options, context));
+    last = await stepThroughTable(first, screen, language);
   } else await screen.printParagraphs(text);
 
   if (last?.command) io.stdout.write(`\n${promptMessagesOf(language).play.repeat}\n  ${last.command}\n`);

@@ -12,8 +12,6 @@ export const messages = {
   screenKeys: "(Enter: continue, b: back, q: stop) ",
   onlyKeys: "Only these keys work here:",
 
-  didYouMean: (step: string) => `Did you mean "${step}"? Type the step again.`,
-  whichServers: (example: string) => `Say which servers, as in "${example}".`,
   stillRunning: (sids: readonly number[]) => `${servers(sids)} ${pluralForm(sids, "is", "are")} already running.`,
   noLeader: "There is no leader now, so name a server by its number.",
   nothingToUndo: "There is no step to undo.",

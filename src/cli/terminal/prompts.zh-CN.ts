@@ -6,8 +6,6 @@ export const messages: PromptMessages = {
   screenKeys: "（回车：继续，b：返回，q：结束）",
   onlyKeys: "这里只能使用以下按键：",
 
-  didYouMean: (step) => `是想输入 ${step} 吗？请重新输入这一步。`,
-  whichServers: (example) => `请写明服务器，例如 ${example}。`,
   stillRunning: (sids) => `${servers(sids)} 已经在运行。`,
   noLeader: "现在没有 Leader，请用编号指定服务器。",
   nothingToUndo: "没有可以撤销的步骤。",

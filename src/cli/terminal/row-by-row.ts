@@ -1,10 +1,10 @@
-import type { Style } from "../../core/render/style.ts";
+import type { Language } from "../../core/messages/languages.ts";
 import type { TableParts } from "../../core/render/table-parts.ts";
 import type { StepFlag } from "../../core/scenario/flags/parse-flags.ts";
 import { promptMessagesOf } from "../translations.ts";
-import type { Key } from "./keys.ts";
+import { type Key, parseKey } from "./keys.ts";
 import type { Screen } from "./screen.ts";
-import { askForStep } from "./step-prompt.ts";
+import { takeTypedSteps } from "./typed-steps.ts";
 
 export interface PlayedRun {
   readonly parts: TableParts;
@@ -25,34 +25,31 @@ interface Position {
 }
 
 /** Shows an election table one row at a time, and then the result. Returns the run with the steps that were added. */
-export async function stepThroughTable(first: PlayedRun, screen: Screen, style: Style): Promise<PlayedRun> {
+export async function stepThroughTable(first: PlayedRun, screen: Screen, language: Language): Promise<PlayedRun> {
   let position: Position = { run: first, shown: 0 };
   for (;;) {
     const { run, shown } = position;
     if (typeof shown === "number") await screen.print(renderFrame(run.parts, shown, screen));
     else await showResult(position, screen);
     if (shown === "result" && !run.addSteps) return run;
-    const next = await askForPosition(position, screen, style);
+    const next = await askForPosition(position, screen, language);
     if (!next || next.shown === "left") return run;
     screen.erase();
     position = next;
   }
 }
 
-function askForPosition(position: Position, screen: Screen, style: Style): Promise<Position | undefined> {
+function askForPosition(position: Position, screen: Screen, language: Language): Promise<Position | undefined> {
   const { run, shown, previous } = position;
-  const { play, nothingToUndo } = promptMessagesOf(style.messages.language);
-  return askForStep<Position>(
-    {
-      text: typeof shown === "number" ? play.row(shown, run.parts.rows.length) : play.end(run.example),
-      usage: play.usage,
-      onKey: (key, line) => (key === "undo" ? (previous ?? nothingToUndo) : moveInTable(position, key, line)),
-      onSteps: async (steps) =>
-        run.addSteps ? { run: await run.addSteps(steps), shown: "result", previous: position } : play.fromPipe,
-    },
-    screen,
-    style,
-  );
+  const { play, nothingToUndo } = promptMessagesOf(language);
+  const prompt = typeof shown === "number" ? play.row(shown, run.parts.rows.length) : play.end(run.example);
+  const addSteps = async (steps: readonly StepFlag[]): Promise<Position | string> =>
+    run.addSteps ? { run: await run.addSteps(steps), shown: "result", previous: position } : play.fromPipe;
+  return screen.askUntilDone<Position>(prompt, async (line) => {
+    const key = parseKey(line);
+    if (key === "undo") return previous ?? nothingToUndo;
+    return moveInTable(position, key, line) ?? (await takeTypedSteps(line, addSteps, language)) ?? play.usage;
+  });
 }
 
 function moveInTable(position: Position, key: Key | undefined, line: string): Position | undefined {

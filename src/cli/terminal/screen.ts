@@ -1,8 +1,9 @@
-import type { Language } from "../../core/messages/languages.ts";
+import type { Style } from "../../core/render/style.ts";
+import { blocksToText } from "../../core/render/terminal-text.ts";
 import { heightOf } from "../../core/render/text-width.ts";
 import type { Io } from "../../wiring/io.ts";
 import { promptMessagesOf } from "../translations.ts";
-import { type Key, parseKey } from "./keys.ts";
+import { parseKey } from "./keys.ts";
 
 /** A prompt takes two lines: an empty one, and the one on which the user types. */
 const promptHeight = 2;
@@ -13,7 +14,7 @@ const promptHeight = 2;
  */
 export class Screen {
   readonly #io: Io;
-  readonly #language: Language;
+  readonly #style: Style;
   readonly #inputLines: AsyncIterator<string>;
   /** The number of lines printed since the user last typed. */
   #linesSinceInput = 0;
@@ -21,9 +22,9 @@ export class Screen {
   #erasableLines = 0;
   #hasQuit = false;
 
-  constructor(io: Io, language: Language) {
+  constructor(io: Io, style: Style) {
     this.#io = io;
-    this.#language = language;
+    this.#style = style;
     this.#inputLines = splitIntoLines(io.stdin());
   }
 
@@ -54,7 +55,7 @@ export class Screen {
         return;
       }
     }
-    if (this.#linesSinceInput > 0 && this.#linesSinceInput + height > this.capacity) await this.#waitForEnter();
+    if (this.#linesSinceInput > 0 && this.#linesSinceInput + height > this.capacity) await this.askForDirection(false);
     if (this.#hasQuit) return;
     this.#io.stdout.write(text);
     this.#linesSinceInput += height;
@@ -66,19 +67,26 @@ export class Screen {
     await this.print(isSetOff ? `\n${text}` : text);
   }
 
-  async #waitForEnter(): Promise<void> {
-    await this.askForKey(promptMessagesOf(this.#language).continue, []);
+  /** Returns the direction in which the user turns the page, or undefined if they quit. */
+  async askForDirection(canGoBack: boolean): Promise<"next" | "back" | undefined> {
+    const messages = promptMessagesOf(this.#style.messages.language);
+    const reply = await this.askUntilDone(canGoBack ? messages.screenKeys : messages.continue, async (line) => {
+      const key = parseKey(line);
+      return key === "enter" || key === "next" || (key === "back" && canGoBack) ? { key } : messages.onlyKeys;
+    });
+    if (!reply) return undefined;
+    return reply.key === "back" ? "back" : "next";
   }
 
-  /** Asks until the user goes on, or types one of `keys`. Returns undefined if the user quits. */
-  async askForKey<Known extends Key>(prompt: string, keys: readonly Known[]): Promise<Known | "next" | undefined> {
+  /** `read` returns the result, or a sentence after which the prompt asks again. Returns undefined if the user quits. */
+  async askUntilDone<Result extends object>(prompt: string, read: (line: string) => Promise<Result | string>) {
     let line = await this.ask(`\n${prompt}`);
     while (line !== undefined) {
-      const typed = parseKey(line);
-      if (typed === "enter" || typed === "next") return "next";
-      const key = keys.find((known) => known === typed);
-      if (key) return key;
-      line = await this.askAgain(`${promptMessagesOf(this.#language).onlyKeys}\n${prompt}`);
+      const reply = await read(line);
+      if (typeof reply !== "string") return reply;
+      // `erase` must clear the earlier prompt and its text too.
+      this.#linesSinceInput = this.#erasableLines;
+      line = await this.ask(blocksToText([{ kind: "line", text: reply }], this.#style) + prompt);
     }
     return undefined;
   }
@@ -99,12 +107,6 @@ export class Screen {
     this.#linesSinceInput = 0;
     this.#hasQuit = parseKey(line) === "quit";
     return this.#hasQuit ? undefined : line;
-  }
-
-  /** After a reply that changed nothing. `erase` then clears the earlier prompt and its text too. */
-  askAgain(prompt: string): Promise<string | undefined> {
-    this.#linesSinceInput = this.#erasableLines;
-    return this.ask(prompt);
   }
 
   /** Erases the prompt that the user has just answered, and the text printed since the user's previous answer. */

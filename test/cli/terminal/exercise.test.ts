@@ -46,10 +46,11 @@ test.each([
   ["what now", 'Type a step such as "fail 2" or "start 3".'],
   ["3", "Type a step such as"],
   ["do not fail 3", "Type a step such as"],
-  ["fial 3", 'Did you mean "fail"?'],
-  ["fail", 'as in "fail 2"'],
+  ["fial 3", "Type a step such as"],
+  ["fail", "Type a step such as"],
+  ["start something", "Type a step such as"],
   ["fail 8,9", "no server 8; servers are 1 to 3"],
-  ["fail \u001b[31m", String.raw`found "\u001b[31m"`],
+  ["fail \u001b[31m", "Type a step such as"],
   ["fail 3; fail 3", "server 3 is already down"],
   ["fail 2,3; fail leader", "There is no leader now"],
   ["start 1", "S1 is already running."],
@@ -122,6 +123,7 @@ describe.each(sample(places))("the exercise after $id, in $lang", ({ id, lesson,
 
   test("is solved by typing the solution that it shows, which the handout has among its answers", async () => {
     const [, shown = ""] = await type([""]);
+    expect(shown).toMatch(/^(?:Your task|任务)/m);
     const [, solution = "none"] = /(?:A solution: |参考答案：)(.*)/.exec(shown) ?? [];
     expect((await type(solution.split("; "))).at(-1)).toMatch(success);
 
