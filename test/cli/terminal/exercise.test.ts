@@ -153,6 +153,7 @@ describe.each(sample(places))("the exercise after $id, in $lang", ({ id, lesson,
     const tries = Array.from({ length: 6 }, () => [pick(), pick(), pick(), pick(), "u", pick(), "r"]);
     for (const shown of await type([...tries.flat(), ""])) {
       expectToFit(shown);
+      expect(shown).not.toMatch(/\d。\d/);
       expect(shown).toMatch(/> $|r[:：].*$/);
     }
   });

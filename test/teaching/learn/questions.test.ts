@@ -24,10 +24,10 @@ test("in the first question of lesson 5, a majority has entered the newest epoch
   expect(votes.match(/e\d/g)).toEqual(["e2", "e2", "e1"]);
 });
 
-test("no Chinese answer looks like a decimal", async () => {
+test("no two numbers in the Chinese course look like one decimal", async () => {
   for (const lesson of lessonNumbers) {
-    const [, answers] = (await readHandout(lesson, "zh-CN")).split("\n答案\n");
-    expect(answers).not.toMatch(/\d。\d/);
+    const questions = await readQuestions("learn", String(lesson), "--lang", "zh-CN");
+    expect((await readHandout(lesson, "zh-CN")) + JSON.stringify(questions)).not.toMatch(/\d[。，]\d/);
   }
 });
 
