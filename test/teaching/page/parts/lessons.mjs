@@ -48,7 +48,7 @@ async function leaveScreen(page) {
 
 /** Returns the number of screens. */
 async function takeLesson(session, page, name, letters) {
-  const parts = await page.locator(".parts a:has-text('Part')").allTextContents();
+  const parts = await page.locator(".parts a:not([href*='part='])").allTextContents();
   for (const part of parts) await takeScreen(session, page, `${name}, ${part}`, part);
   await press(page, "PageUp");
   session.checkEqual(await page.textContent("[aria-current]"), parts.at(-1), `PageUp in the questions of ${name}`);
