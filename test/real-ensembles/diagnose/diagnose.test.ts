@@ -181,6 +181,12 @@ describe("two ensembles", () => {
     expect((await diagnose({ ...configs, ...logs })).ensembles).toMatchObject(ensembles);
   });
 
+  test("each name their files that are not logs", async () => {
+    const others = { "prod/a.log": "GC\n", "test/b.log": "GC\n" };
+    const { unusable } = await diagnose({ ...configs, ...prodLogs, ...inFolder("test", threeLogs(0.1)), ...others });
+    expect(unusable).toEqual(Object.keys(others));
+  });
+
   const faultyConfigs = { ...configs, "test/myid": "7" };
 
   test("have problems if one has, even if the other is undecided", async () => {
