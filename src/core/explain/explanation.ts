@@ -147,6 +147,8 @@ export type Answer =
       readonly field: Field;
       /** Whether a quorum follows the leader. */
       readonly inOffice: boolean;
+      /** True if voters have left the leader, and its other voters and its followers are too few for a quorum. */
+      readonly lostQuorum?: true;
     })
   | (Proven & {
       /**

@@ -3,7 +3,7 @@ import { votersOf } from "../timeline/history.ts";
 import { findFinalLeader, isFollowedByQuorum } from "../timeline/outcome.ts";
 import { ownVote, type ServerStanding } from "../timeline/standing.ts";
 import { sameVote } from "../trace/cluster/compare-votes.ts";
-import { supportOf } from "../trace/cluster/quorum.ts";
+import { isQuorum, supportOf } from "../trace/cluster/quorum.ts";
 import type { TraceServer, Vote } from "../trace/format/events.ts";
 import { sidsOf, sortUnique } from "../trace/lists.ts";
 import type { Answer, Field } from "./explanation.ts";
@@ -60,6 +60,8 @@ function buildElectedAnswer(leader: number, won: WonElection, elections: Electio
   const allVoters = sortUnique([...supporters, ...findAgreeingVoters(won)]);
   const hasUncountedVoters = allVoters.length > supporters.length;
   const formerVoters = allVoters.filter((sid) => sid !== leader && hasLeftLeader(sid, won, elections));
+  const inOffice = elections.result?.event.leader === leader || isFollowedByQuorum(elections, leader);
+  const lostQuorum = formerVoters.length > 0 && !inOffice && !mayKeepQuorum(allVoters, won, elections);
   return {
     kind: "elected",
     leader,
@@ -72,9 +74,17 @@ function buildElectedAnswer(leader: number, won: WonElection, elections: Electio
     ...(formerVoters.length > 0 && { formerVoters }),
     by: findDecidingCriterion(leader, won, contenders),
     field: contenders,
-    inOffice: elections.result?.event.leader === leader || isFollowedByQuorum(elections, leader),
+    inOffice,
+    ...(lostQuorum && { lostQuorum }),
     events: sortUnique([...initialVoteLines, decide.line, ...resultLines(elections)]),
   };
+}
+
+/** A log that begins after the election does not show whom its server follows, so such a follower counts too. */
+function mayKeepQuorum(voters: readonly number[], won: WonElection, elections: ElectionTracker): boolean {
+  const followers = sidsOf([...elections.standings.values()].filter(({ state }) => state === "FOLLOWING"));
+  const remaining = [...voters, ...followers].filter((sid) => !hasLeftLeader(sid, won, elections));
+  return isQuorum(supportOf(won.cluster, sortUnique([won.decide.event.leader, ...remaining])));
 }
 
 function hasLeftLeader(sid: number, { decide }: WonElection, { standings, network, paused }: ElectionTracker): boolean {

@@ -2,10 +2,10 @@
 import { describe, expect, test } from "vitest";
 import { run } from "../../cli/fake-io.ts";
 import { broken, follows, leads, looks, starts } from "../diagnose/support/ensemble-logs.ts";
-import { type LogEntry, logOf, notificationEntry, refusedEntry } from "../diagnose/support/log-builder.ts";
+import { cfg, type LogEntry, logOf, notificationEntry, refusedEntry } from "../diagnose/support/log-builder.ts";
 import { readSpecialLogs } from "../diagnose/support/special-logs.ts";
 import { readLogs } from "../logs/support/all-recordings.ts";
-import { type Logs, traceLogs } from "./support/trace-logs.ts";
+import { type Logs, logsOf, traceLogs } from "./support/trace-logs.ts";
 
 async function openingOf(command: string, files: Logs, ...options: string[]): Promise<string> {
   const { out } = await run([command, ...Object.keys(files), ...options], { files });
@@ -15,6 +15,14 @@ async function openingOf(command: string, files: Logs, ...options: string[]): Pr
 async function expectNoLeader(files: Logs): Promise<void> {
   expect(await openingOf("diagnose", files)).toMatch(/^(The ensemble does not work|These logs do not show a leader)/);
   expect(await openingOf("explain", files)).toMatch(/^There is no leader/);
+}
+
+async function expectDoubt(files: Logs): Promise<void> {
+  expect(await openingOf("diagnose", files)).toMatch(/^These logs do not show a leader/);
+  expect(await openingOf("explain", files)).toMatch(/^S\d has no leader\. These logs do not show whether the other/);
+  const { result } = await traceLogs(files);
+  expect(result.leader).toBeNull();
+  expect(result.servers.map(({ state }) => state)).not.toContain("DOWN");
 }
 
 describe("in real logs", () => {
@@ -30,11 +38,36 @@ describe("in real logs", () => {
     expect((await traceLogs(Object.fromEntries(withData))).header.logs?.skew).toBeUndefined();
   });
 
-  test("a server with wrong ports does not end the term of the others' leader", async () => {
+  describe("of a working ensemble, in which S1 has the wrong ports", () => {
     const files = readLogs("fixtures/episodes/today/wrong-peer-ports");
-    expect(await openingOf("explain", files)).toMatch(/^S3 leads/);
-    const ofFollowers = Object.entries(files).filter(([file]) => !file.includes("zk3"));
-    expect(await openingOf("explain", Object.fromEntries(ofFollowers))).toContain("S3 is elected");
+    const without = (name: string) =>
+      Object.fromEntries(Object.entries(files).filter(([file]) => !file.includes(name)));
+
+    test("the leader stays, also without its follower's log", async () => {
+      expect(await openingOf("explain", files)).toMatch(/^S3 leads/);
+      expect(await openingOf("explain", without("zk2"))).toMatch(/^S3 leads/);
+    });
+
+    test("the leader stays if the logs begin after its election", async () => {
+      const cut = (text: string) => text.slice(text.lastIndexOf("\n", text.indexOf("- broadcast")) + 1);
+      const rotated = Object.entries(without("zk1")).map(([file, text]) => [file, cut(text)]);
+      expect(await openingOf("explain", { ...files, ...Object.fromEntries(rotated) })).toMatch(/^S3 is elected/);
+    });
+
+    test("no server counts as down without the leader's log", () => expectDoubt(without("zk3")));
+
+    test("no server counts as down if the leader is idle", async () => {
+      const idle = Object.entries(files).map(([file, text]) => [
+        file,
+        text.replace(/^.*(Expiring|closeSession).*\n/gm, ""),
+      ]);
+      await expectDoubt(Object.fromEntries(idle));
+    });
+  });
+
+  test("a server without a log does not hide an outage after which the others restart", async () => {
+    const { "zookeeper-2.log": _, ...files } = logsOf("restored-copy");
+    expect(await openingOf("diagnose", files)).toContain("2 outages");
   });
 
   test("the end comes before the election of a leader whose voters have left", async () => {
@@ -47,12 +80,21 @@ describe("in real logs", () => {
   });
 });
 
+test("a first vote that was answered still shows that a clock is ahead", async () => {
+  const votes = (seconds: number, sid: number) =>
+    logOf(sid, starts(seconds, sid), ...looks(seconds, sid), notificationEntry(seconds, sid));
+  const files = {
+    "zk1.log": votes(0, 1) + logOf(1, notificationEntry(10, 2)),
+    "zk2.log": votes(70, 2) + logOf(2, notificationEntry(70, 1)),
+  };
+  expect((await traceLogs(files)).header.logs?.skew).toEqual({ 2: 60_000 });
+});
+
 interface Outage {
   /** These stop one after another. All other logs just end. */
   readonly stopped: readonly number[];
-  /** Its peers refuse it on port 3888. */
+  /** Its peers refuse it. */
   readonly restarted: number;
-  readonly electionPort?: number;
   /** This server logs a line between the refusals. */
   readonly busy?: number;
 }
@@ -60,9 +102,9 @@ interface Outage {
 const sids = [1, 2, 3];
 
 /** S3 leads at first. */
-function writeLogs({ stopped, restarted, electionPort = 3888, busy }: Outage): Logs {
+function writeLogs({ stopped, restarted, busy }: Outage): Logs {
   const logs = sids.map((sid) => {
-    const entries: LogEntry[] = [starts(0, sid), [0, `My election bind port: zk${sid}/10.0.0.${sid}:${electionPort}`]];
+    const entries: LogEntry[] = [starts(0, sid)];
     entries.push(...(sid === 3 ? leads(0, 3) : follows(0, sid, 3)));
     for (const [turn, peer] of stopped.entries()) {
       if (peer === sid) break;
@@ -85,17 +127,43 @@ function startsAlone(sid: number): LogEntry[] {
 }
 
 describe("if a server restarts and all its peers refuse it", () => {
-  const outages = [[], [1], [2], [1, 2], [2, 1]].flatMap((stopped) =>
-    sids.map((restarted) => ({ stopped, restarted })),
-  );
-
-  test.each(outages)("there is no leader after %j", (outage) => expectNoLeader(writeLogs(outage)));
+  test.each([
+    { stopped: [], restarted: 3 },
+    { stopped: [1], restarted: 2 },
+    { stopped: [1], restarted: 3 },
+    { stopped: [2], restarted: 1 },
+    ...sids.map((restarted) => ({ stopped: [1, 2], restarted })),
+  ])("there is no leader after %j", (outage) => expectNoLeader(writeLogs(outage)));
 
   test.each([
-    ["the leader still logs", { busy: 3 }],
-    ["its follower still logs", { busy: 2 }],
-    ["the peers listen on another port", { electionPort: 3999 }],
-  ])("the leader stays if %s", async (_, difference) => {
-    expect(await openingOf("explain", writeLogs({ stopped: [1], restarted: 1, ...difference }))).toMatch(/^S3 leads/);
+    { stopped: [], restarted: 1 },
+    { stopped: [1], restarted: 1 },
+    { stopped: [2], restarted: 2 },
+  ])("the leader and its follower may be idle or down after %j", (outage) => expectDoubt(writeLogs(outage)));
+
+  test("two silent servers of five are down, because they cannot serve alone", async () => {
+    const { result } = await traceLogs(writeLogs({ stopped: [], restarted: 1 }), { config: cfg([1, 2, 3, 4, 5]) });
+    expect(result.servers.slice(0, 3).map(({ state }) => state)).toEqual(["LOOKING", "DOWN", "DOWN"]);
+  });
+
+  test("a pipe gives the same answer as files", async () => {
+    const stdin = Object.values(writeLogs({ stopped: [1], restarted: 1 })).join("");
+    expect((await run(["explain", "-"], { stdin })).out).toMatch(/^S1 has no leader\./);
+  });
+
+  test.each([2, 3])("the leader stays if S%i still logs", async (busy) => {
+    expect(await openingOf("explain", writeLogs({ stopped: [1], restarted: 1, busy }))).toMatch(/^S3 leads/);
+  });
+
+  test("the leader stays if it still logs in the newer of its two files", async () => {
+    const files = writeLogs({ stopped: [1], restarted: 1, busy: 3 });
+    const [older = "", newer = ""] = (files["zk3.log"] ?? "").split(/^(?=.*Connection broken)/m);
+    expect(await openingOf("explain", { ...files, "zk3.log.1": older, "zk3.log": newer })).toMatch(/^S3 leads/);
+  });
+
+  test("a later answer ends the doubt", async () => {
+    const files = writeLogs({ stopped: [1], restarted: 1 });
+    const answered = files["zk1.log"] + logOf(1, notificationEntry(140, 3, "LEADING", 3));
+    expect(await openingOf("explain", { ...files, "zk1.log": answered })).toMatch(/^S3 leads/);
   });
 });

@@ -21,9 +21,7 @@ export function describeAnswer(answer: Answer, explainMessages: ExplainMessages,
       const isPast = answer.formerVoters !== undefined;
       const comparesAllUp = field.everybody && !field.down && !field.mayBeUp;
       const election = explainMessages.leads({ ...winner, epoch: vote.peerEpoch, isPast, comparesAllUp }, by, inOffice);
-      const votersLeft = voters.length - (answer.formerVoters?.length ?? 0);
-      const isDeserted = isPast && !inOffice && votersLeft < support.need;
-      return isDeserted ? explainMessages.paragraph([explainMessages.noQuorumAtEnd, election]) : election;
+      return answer.lostQuorum ? explainMessages.paragraph([explainMessages.noQuorumAtEnd, election]) : election;
     }
     case "reported":
       return explainMessages.leadsAgain(answer.leader, answer.told);

@@ -1,3 +1,4 @@
+import { isKnownSid } from "../membership/member.ts";
 import { isBeforeStart } from "../patterns/startup-errors.ts";
 import type { LogRecord } from "../records.ts";
 import { isAbortedByTakenPort } from "./second-process.ts";
@@ -24,8 +25,6 @@ interface Connections {
   readonly followsActive: boolean;
   /** Whether that process may still run, because this one found the client port in use. */
   isSecond: boolean;
-  electionPort: string | undefined;
-  usesWrongPort: boolean;
 }
 
 function createConnections(isStartLogged: boolean, earlier: Connections | undefined): Connections {
@@ -38,8 +37,6 @@ function createConnections(isStartLogged: boolean, earlier: Connections | undefi
     activeMs: undefined,
     followsActive: earlier !== undefined && mayHaveConnections(earlier),
     isSecond: false,
-    electionPort: undefined,
-    usesWrongPort: false,
   };
 }
 
@@ -80,19 +77,14 @@ export class ConnectionWatch {
         break;
       case "failure":
         own.isSecond ||= own.followsActive && isAbortedByTakenPort(record);
-        if (entry.signature === "listens") own.electionPort = entry.args["address"]?.split(":").at(-1);
         break;
-      case "unreachable":
-        own.usesWrongPort ||= this.#hasWrongPort(record);
-        this.#noteRefusal(entry.to, record, ms);
+      case "unreachable": {
+        const peer = this.#servers.get(entry.to);
+        // A server that is still starting does not listen yet.
+        if (peer?.activeMs === undefined || peer.refusingSinceMs.has(sid)) break;
+        if (isRefused(record)) peer.refusingSinceMs.set(sid, ms);
+      }
     }
-  }
-
-  #noteRefusal(to: number, record: LogRecord, ms: number): void {
-    const peer = this.#servers.get(to);
-    // A server that is still starting does not listen yet.
-    if (peer?.activeMs === undefined || peer.refusingSinceMs.has(record.sid)) return;
-    if (isRefused(record)) peer.refusingSinceMs.set(record.sid, ms);
   }
 
   /** Whether `sid` ended the connection without logging it. A running server logs each connection that it closes. */
@@ -116,17 +108,6 @@ export class ConnectionWatch {
     return this.#servers.get(sid)?.refusingSinceMs.get(peer);
   }
 
-  /** Whether `sid` has tried a port on which its peer does not listen, or does so in `nextAttempts`. */
-  usesWrongPort(sid: number, nextAttempts: readonly LogRecord[]): boolean {
-    return this.#servers.get(sid)?.usesWrongPort || nextAttempts.some((attempt) => this.#hasWrongPort(attempt));
-  }
-
-  #hasWrongPort({ entry }: LogRecord): boolean {
-    if (entry.kind !== "unreachable") return false;
-    const port = this.#servers.get(entry.to)?.electionPort;
-    return port !== undefined && !entry.address.endsWith(`:${port}`);
-  }
-
   wasReset(sid: number, peer: number): boolean {
     return this.#servers.get(peer)?.reset.has(sid) ?? false;
   }
@@ -137,5 +118,20 @@ export class ConnectionWatch {
 
   connectedTo(sid: number): number[] {
     return [...this.#servers].flatMap(([peer, { isOpen }]) => (isOpen?.get(sid) ? [peer] : []));
+  }
+
+  /** Also has the peers whose logs cannot show the connection, because they are missing or begin too late. */
+  possiblyConnectedTo(sid: number): number[] {
+    const peers = this.connectedTo(sid);
+    const own = this.#servers.get(sid);
+    if (!own) return peers;
+    for (const [peer, isOpen] of own.isOpen ?? []) {
+      if (isOpen && !this.#servers.has(peer)) peers.push(peer);
+    }
+    for (const [peer, { isOpen, brokenMs }] of this.#servers) {
+      const hasBroken = brokenMs.has(sid) || own.brokenMs.has(peer);
+      if (!isOpen && !hasBroken && peer !== sid && isKnownSid(peer)) peers.push(peer);
+    }
+    return peers;
   }
 }

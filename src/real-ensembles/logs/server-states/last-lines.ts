@@ -16,9 +16,8 @@ export class LastLines {
     return { ...source, onEnd };
   }
 
-  /** By the server's own clock. Undefined while no file has ended, as with a pipe. */
-  timeOf(sid: number, files: readonly string[]): number | undefined {
-    const ended = files.flatMap((file) => this.#times.get(file) ?? []);
-    return ended.length === 0 ? undefined : Math.max(...ended.flatMap((times) => times.get(sid) ?? []));
+  /** By the server's own clock. -Infinity if none of its files has ended, as with a pipe. */
+  timeOf(sid: number, files: readonly string[]): number {
+    return Math.max(...files.flatMap((file) => this.#times.get(file)?.get(sid) ?? []));
   }
 }

@@ -34,7 +34,7 @@ export class MergedLogs {
   constructor(
     logs: readonly RecordBatches[],
     processNumberOf = (_stream: number) => 0,
-    lastLineMs = (_sid: number): number | undefined => undefined,
+    lastLineMs = (_sid: number) => Number.NEGATIVE_INFINITY,
   ) {
     this.#logs = logs.map((batches, index) => ({ index, batches, done: false, held: 0 }));
     this.#streams = new MergeQueue((sid) => this.skew.get(sid) ?? 0, processNumberOf, lastLineMs);

@@ -8,6 +8,11 @@ export interface TimedRecord {
   readonly processNumber: number;
   /** The servers that this record shows to be dead, for example by a refused connection. */
   readonly died?: readonly number[];
+  /**
+   * The servers that all refuse this starting server, and log nothing more. Either they stopped together, or they are
+   * idle, and a firewall or a wrong address is in the way.
+   */
+  readonly unresponsive?: readonly number[];
 }
 
 /**
