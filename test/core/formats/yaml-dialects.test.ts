@@ -37,6 +37,13 @@ test.each(["compose", "helm"] as const)("%s accepts any indentation inside quote
   await fc.assert(law, runs(50));
 });
 
+test("a scenario stays strict, even after a manifest was read", async () => {
+  for (const text of ["servers: [1,\n2]\n", 'name: "a\nb"\n', "servers: 3\nservers: 5\n"]) {
+    expect((await readYaml(text, "helm")).errors).toEqual([]);
+    expect((await readYaml(text)).errors).toHaveLength(1);
+  }
+});
+
 test("only Helm accepts a repeated key, and takes the last value", async () => {
   const text = "replicas: 3\nreplicas: 5\n";
   const { data, offset } = await readYaml(text, "helm");
