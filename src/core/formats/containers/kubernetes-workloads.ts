@@ -85,7 +85,8 @@ function selectUsedFiles(objects: readonly KubernetesObject[], sets: readonly Po
 function mayUseAnyFile(set: PodSet): boolean {
   const hasList = set.writesList || [...readVariables(set), ...set.sources.flatMap(readConfigs)].some(hasReadableList);
   const definition = JSON.stringify(set.fields);
-  return !hasList && (/"(?:configMap|secret)/.test(definition) || !definition.includes('"volume'));
+  const showsVolumes = /"(?:volumes|volumeClaimTemplates)":/.test(definition);
+  return !hasList && (!showsVolumes || /"(?:configMap|secret)/.test(definition));
 }
 
 function refersTo(object: KubernetesObject, holder: KubernetesObject): boolean {

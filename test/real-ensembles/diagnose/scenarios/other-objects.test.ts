@@ -61,6 +61,11 @@ test("a ConfigMap is checked if it is alone, or if the pods may know it by anoth
   expect((await diagnose(configMap(3, "settings-7f9b"), statefulSet(5, mountedConfig))).kinds).toEqual(["not-in-list"]);
 });
 
+test("a ConfigMap is checked if the manifest shows the mounts, but not the volumes", async () => {
+  const mounts = `${startScript}        volumeMounts: [{name: settings, mountPath: /conf}]\n`;
+  expect((await diagnose(configMap(3), statefulSet(5, mounts))).kinds).toEqual(["not-in-list"]);
+});
+
 describe.each([
   ["valueFrom: {fieldRef: {fieldPath: metadata.name}}", "myid-not-number"],
   ['value: "1"', "duplicate-sid"],
