@@ -50,7 +50,7 @@ export async function readComposeFiles(given: NamedText, readSibling: SiblingFil
   for (const { file, text } of parts) {
     const invalid = await findUnreadCompose(text, file);
     // Any of the merged files can change the servers.
-    if (invalid) unread.push({ ...invalid, mayBeZooKeeper: true });
+    if (invalid) unread.push({ ...invalid, raisesDoubt: true });
   }
   const unreadNames = unread.map(({ error }) => error.file.slice(folder.length));
   return { parts, unread, servers: await readCompose(texts, envFiles, [...missing, ...unreadNames]) };

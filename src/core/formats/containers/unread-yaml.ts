@@ -14,7 +14,8 @@ export interface YamlDocument {
 export interface UnreadYaml {
   readonly document: YamlDocument;
   readonly error: { readonly file: string; readonly line: number; readonly column: number; readonly fault: ErrorCode };
-  readonly mayBeZooKeeper: boolean;
+  /** It may be about the ensemble, so the verdict cannot be healthy. */
+  readonly raisesDoubt: boolean;
 }
 
 /** A headless Service may belong to the ensemble without naming it. */
@@ -28,16 +29,18 @@ const unsuitableFaults: ReadonlySet<ErrorCode[0]> = new Set([
   "yamlUnexpected",
 ]);
 
-export function toUnreadYaml(file: string, document: YamlDocument, { offset, fault }: YamlProblem): UnreadYaml {
+export function toUnreadYaml(file: string, document: YamlDocument, problem: YamlProblem): UnreadYaml {
   const text = document.lines.join("\n");
-  const { line, column } = positionAt(text, offset);
-  const [masked] = maskFaultsBySource([{ line, column, fault }], text);
-  let reason: ErrorCode = masked && !unsuitableFaults.has(fault[0]) ? masked.fault : ["yamlLine"];
-  if (/^[^"'#]*\{[{%]/.test(document.lines[line - 1] ?? "")) reason = ["yamlTemplate"];
+  // The parser may stumble in the line before or after a placeholder.
+  const placeholder = text.search(/\{\{[^{}\n]*\.Values\./);
+  const { line, column } = positionAt(text, placeholder < 0 ? problem.offset : placeholder);
+  const [masked] = maskFaultsBySource([{ line, column, fault: problem.fault }], text);
+  let reason: ErrorCode = masked && !unsuitableFaults.has(problem.fault[0]) ? masked.fault : ["yamlLine"];
+  if (/\{[{%]/.test(document.lines[line - 1] ?? "")) reason = ["yamlTemplate"];
   return {
     document,
     error: { file, line: document.firstLine - 1 + line, column, fault: reason },
-    mayBeZooKeeper: signOfZooKeeper.test(text),
+    raisesDoubt: signOfZooKeeper.test(text),
   };
 }
 

@@ -113,9 +113,24 @@ test.each([withPods(3), composeText(officialServices())])("text around valid YAM
   for (const paste of [
     asReport(text),
     `Hello all\n\n${text}\nIs this right?\n`,
+    `Hello all\n${text}Thanks,\nBob\n`,
+    `配置如下：\n${text}启动集群\n`,
+    `[root@a zk]# cat zk.yaml\n${text}[root@a zk]#\n`,
+    `PS C:\\zk> type zk.yaml\n${text}PS C:\\zk>\n`,
+    `${text}\nNOTES:\nCHART NAME: zookeeper\n\n  port: 2181\n`,
     `$ cat zk.yaml\n${text}${srvr("zk-0", "leader")}`,
   ])
     expect(await diagnose({ "paste.txt": paste })).toMatchObject({ code: 0, err: "" });
+});
+
+test.each([
+  ["kind: StatefulSet", "kind StatefulSet", 26],
+  ["  replicas: 5", "replicas 5", 31],
+  ["  replicas: 5", "\treplicas: 5", 31],
+  ["    server.3", "server.3", 23],
+])("a pasted manifest with %j written as %j is not read in part", async (right, wrong, line) => {
+  const { err } = await diagnose({ "report.md": asReport(withPods(5).replace(right, wrong)) });
+  expect(err).toContain(`report.md:${line}:`);
 });
 
 test("a value that goes on in the first column hides no problem", async () => {
@@ -133,14 +148,25 @@ test("an invalid override file is named once", async () => {
   expect((await run(["simulate", "compose.yaml"], { files })).err).toContain("compose.override.yaml:2 is not valid");
 });
 
-test("a chart's template is skipped in a folder, and explained if it is named", async () => {
-  const template = statefulSet(3, "").replace("replicas: 3", "replicas: {{ .Values.count }}");
+const templated = statefulSet(3, "").replace("replicas: 3", "replicas: {{ .Values.count }}");
+
+test.each([
+  templated,
+  joinDocuments(headlessService, templated),
+  `{{ if .Values.enabled }}\n${statefulSet(3, startScript + listVariable(3))}{{ end }}\n`,
+  statefulSet(3, "").replace("name: zk", 'name: "{{ template "zk.name" . }}"'),
+  statefulSet(3, "").replace("  replicas: 3\n", "  replicas: 3\n    {{ toYaml .Values.more }}\n      a: b\n"),
+])("a chart's template in a folder is named, and changes no verdict (%#)", async (template) => {
   const files = { "app/compose.yaml": composeText(officialServices()), "app/templates/set.yaml": template };
   expect(await run(["diagnose", "app"], { files, directories: ["app"] })).toMatchObject({
     code: 0,
     err: expect.stringContaining("set.yaml"),
   });
-  expect(await diagnose({ "set.yaml": template })).toMatchObject({
+});
+
+test("a template that the user names is not passed over", async () => {
+  expect((await diagnose({ "set.yaml": templated, "zoo.cfg": cfg([1, 2, 3]) })).code).toBe(4);
+  expect(await diagnose({ "set.yaml": templated })).toMatchObject({
     code: 2,
     err: expect.stringMatching(/set.yaml:7:.*helm template/),
   });

@@ -161,14 +161,19 @@ function findYamlBlocks(lines: readonly string[], key: RegExp, kind: "compose" |
   });
 }
 
-/** A document marker, a command, the end of a here-document, or a closing tag. */
-const endOfYaml = /^\s*(?:---|[$%] |[A-Z]+$|<\/)/;
+/** An empty line, a document marker, a command, or the start of another block. */
+const endOfYaml = /^\s*(?:$|---|[$%] )|^(?:apiVersion|services):/;
+const innerYamlLine = /^ +(?:- )?[\w.-]+:|^(?:kind|metadata|spec|data):|^ +server\.\d+=/;
 
-/** Prose follows an empty line, and has no indented field below it. */
+/** Tells a broken line from the prose after a block: more of the YAML follows in the same paragraph. */
 function isInsideYaml(lines: readonly string[], index: number): boolean {
-  const line = lines[index];
-  if (line === undefined || endOfYaml.test(line) || looksPasted(line)) return false;
-  return /\S/.test(lines[index - 1] ?? "") || /^ +(?:- )?[\w.-]+:/.test(lines[index + 1] ?? "");
+  // The last line of a zoo.cfg in a ConfigMap has nothing below it.
+  if ([lines[index - 1], lines[index]].every((line = "") => setting.test(line))) return true;
+  for (const line of lines.slice(index)) {
+    if (endOfYaml.test(line) || looksPasted(line)) return false;
+    if (innerYamlLine.test(line)) return true;
+  }
+  return false;
 }
 
 /** A manifest in JSON or in YAML's flow style. A command may precede it. */
