@@ -1,6 +1,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { parseAllDocuments, stringify } from "yaml";
+import { maxConfigLength } from "../../../../src/real-ensembles/diagnose/input/peek.ts";
 import { run } from "../../../cli/fake-io.ts";
 import { property } from "../../../support/property-runs.ts";
 import { sampleRuns } from "../../../support/tiers.ts";
@@ -182,4 +183,11 @@ test("simulate names invalid YAML, and refuses it if nothing else describes the 
     code: 2,
     err: expect.stringContaining("set.yaml:14"),
   });
+});
+
+test("valid YAML is not called invalid where the search of a long paste ends", async () => {
+  const long = `${headlessService}  note: "${"x".repeat(maxConfigLength)}"\n`;
+  const { err } = await diagnose({ "report.md": asReport(joinDocuments(withPods(3), long)) });
+  expect(err).toContain("note:");
+  expect(err).not.toContain("closing quote");
 });

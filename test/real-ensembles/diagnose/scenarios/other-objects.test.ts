@@ -94,3 +94,9 @@ describe.each([
     expect((await diagnose(statefulSet(3, pod, images.confluent))).kinds).toContain(kind);
   });
 });
+
+test("the pods do not use a ConfigMap of the same name in another namespace", async () => {
+  const inNamespace = (name: string, text: string) => text.replace("metadata:", `metadata:\n  namespace: ${name}`);
+  const ensemble = [configMap(3), statefulSet(3, mountedConfig)].map((text) => inNamespace("prod", text));
+  expect(await diagnose(inNamespace("test", configMap(2)), ...ensemble)).toMatchObject({ code: 0, kinds: [] });
+});
