@@ -57,7 +57,7 @@ test.each([
 ])("a log is not parsed as a scenario: %s", async (file, text, kind) => {
   const tail = new TailBuffer();
   for await (const _ of tail.watch(inChunks(text)));
-  const { fault } = await explainUnusableFile(file, tail, async () => "any text is a scenario");
+  const fault = await explainUnusableFile(file, tail, async () => "any text is a scenario");
   expect(fault[0]).toBe(kind);
 });
 
