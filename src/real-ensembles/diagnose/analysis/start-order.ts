@@ -8,7 +8,7 @@ import type { Facts } from "../facts/facts.ts";
 import { determineLeadership } from "../facts/leadership.ts";
 import type { Members } from "../facts/membership.ts";
 import { maySplit } from "../facts/own-lists.ts";
-import { type Finding, includesAll, includesAny, ofKind } from "../model/finding.ts";
+import { type Finding, includesAll, includesAny, isAmong, ofKind } from "../model/finding.ts";
 import type { StartOrder, UnsafeVoter } from "../model/start-order.ts";
 import { listDamagedServers } from "./data-advice.ts";
 import { listDisks, listEmptyServers } from "./data-directories.ts";
@@ -87,13 +87,19 @@ export function findStartOrder(
 function mayNeedStart(voters: readonly number[], problems: readonly Finding[], facts: Facts, rules: RuleSet): boolean {
   const missing = ofKind("no-quorum", problems).flatMap((finding) => sidsOf(finding.missing));
   if (includesAny(voters, [...missing, ...problems.flatMap(rules.absent)])) return true;
-  const leadership = determineLeadership(facts);
   // A short absence is not a finding, but the reader will start that server next.
-  if (leadership.isSeen) return includesAny(voters, leadership.missing);
+  if (determineLeadership(facts).isSeen) return includesAny(voters, listAbsent(facts));
   if (problems.length === 0) return false;
   return facts.members.surelyLacksQuorum(
     voters.filter((sid) => isServingState(facts.states.finalState(sid)) !== false),
   );
+}
+
+/** Only the leader's log shows that a server without a log does not follow. */
+function listAbsent(facts: Facts): readonly number[] {
+  const { leader, following, missing, unlogged } = determineLeadership(facts);
+  if (!isAmong(leader, facts.loggedSids)) return missing;
+  return [...missing, ...unlogged.filter((sid) => !following.includes(sid))];
 }
 
 /** Emptied voters that have elected nobody need no rebuild, because the right leader sends them its data. */

@@ -1,12 +1,11 @@
 /** Finds the voters that have lost data, or may have. `start-order.ts` decides what follows from that. */
 
 import { sidsOf } from "../../../core/trace/lists.ts";
-import { counterOf } from "../../../core/zxid.ts";
-import type { Restart } from "../evidence/server-log/restart-tracker.ts";
-import { type Facts, graceMs } from "../facts/facts.ts";
+import { cached, type Facts, graceMs } from "../facts/facts.ts";
 import { findNextRebuildMs, isPartOfRebuild } from "../facts/repairs.ts";
 import { type Finding, ofKind } from "../model/finding.ts";
 import type { UnsafeVoter } from "../model/start-order.ts";
+import { listEmptiedStarts, mayHaveHadWrites } from "./empty-starts.ts";
 
 /** @param problems the errors and warnings, including the symptoms */
 export function findUnsafeVoters(problems: readonly Finding[], facts: Facts): UnsafeVoter[] {
@@ -24,40 +23,14 @@ function findLoss(sid: number, problems: readonly Finding[], facts: Facts): Unsa
     const zxid = loss.isPermanent ? loss.afterRestart.zxid : restart?.zxid;
     if (zxid !== undefined && zxid < loss.beforeRestart.zxid) return zxid === 0n ? "emptied" : "older";
   }
-  // In a new ensemble, empty servers and missing files put no write at risk.
-  if (!mayHaveWrites(facts)) return undefined;
-  // A server logs its zxid only at an election, so `data-lost` misses the loss of all that came after the first.
-  if (restart ? restart.joinedMs === undefined && isEmpty(restart) : isHeardEmpty(sid, facts)) return "emptied";
+  if (cached(listEmptiedStarts, facts).some((start) => start.sid === sid && start.electedMs === undefined))
+    return "emptied";
+  if (!mayHaveHadWrites(sid, facts)) return undefined;
 
   const errors = problems.filter(({ severity }) => severity === "error");
   const diskProblems = ofKind("disk-failed", errors).map(({ problem }) => problem);
   if (ofKind("myid-missing", errors).length > 0 || diskProblems.includes("gone")) return "no-folder";
   return ofKind("disk-full", errors).length > 0 || diskProblems.includes("full") ? "full-disk" : undefined;
-}
-
-/** A server of an ensemble without writes has the zxid 0 too, but keeps its epoch. */
-function isEmpty({ zxid, epoch }: Restart): boolean {
-  return zxid === 0n && epoch === 0;
-}
-
-/** A server without a database logs a negative zxid. */
-function hasWrites(zxid = 0n): boolean {
-  return BigInt.asIntN(64, zxid) > 0n && counterOf(zxid) > 0;
-}
-
-function mayHaveWrites({ data, states }: Facts): boolean {
-  const zxids = [...data.values()].flatMap(({ lastZxid, candidateZxids }) => [
-    lastZxid?.zxid,
-    ...candidateZxids.values(),
-  ]);
-  return zxids.some(hasWrites) || states.sids.some((sid) => states.servedAfter(sid, Number.NEGATIVE_INFINITY));
-}
-
-function isHeardEmpty(sid: number, { data, states }: Facts): boolean {
-  return [...data].some(
-    ([peer, { emptyVoters, lastZxid }]) =>
-      states.finalState(peer) === "looking" && hasWrites(lastZxid?.zxid) && emptyVoters.includes(sid),
-  );
 }
 
 /** The unsafe voters that may have helped to elect a leader which lacks writes. */
@@ -92,22 +65,17 @@ function findEarlierElectors(facts: Facts): UnsafeVoter[] {
 
 function listUnsafeVotes(facts: Facts): UnsafeVote[] {
   const votes: UnsafeVote[] = [];
-  for (const [sid, { restarts, wonElections }] of facts.data) {
+  for (const { sid, electedMs } of cached(listEmptiedStarts, facts)) {
+    if (electedMs !== undefined) votes.push({ sid, why: "emptied", ms: electedMs });
+  }
+  for (const [sid, { restarts }] of facts.data) {
     for (const restart of restarts.list) {
-      if (restart.hasFoundLeader !== false || !hasGoneBack(restart) || isPartOfRebuild(restart, facts)) continue;
-      votes.push({ sid, why: restart.zxid === 0n ? "emptied" : "older", ms: restart.joinedMs ?? restart.startMs });
-    }
-    // The voter's own log may have been lost with its data.
-    for (const { zxid, emptyVoters, ms } of wonElections) {
-      if (hasWrites(zxid)) for (const voter of emptyVoters.keys()) votes.push({ sid: voter, why: "emptied", ms });
+      const { zxid, before, hasFoundLeader, startMs, joinedMs = startMs } = restart;
+      if (hasFoundLeader !== false || !before || zxid >= before.zxid || isPartOfRebuild(restart, facts)) continue;
+      votes.push({ sid, why: zxid === 0n ? "emptied" : "older", ms: joinedMs });
     }
   }
   return votes.filter(({ sid }) => facts.members.participants.includes(sid));
-}
-
-function hasGoneBack(restart: Restart): boolean {
-  const { before, zxid } = restart;
-  return before !== undefined && (zxid < before.zxid || (isEmpty(restart) && before.epoch > 0));
 }
 
 function mayHaveMissedWrites({ ms }: UnsafeVote, votes: readonly UnsafeVote[], facts: Facts): boolean {

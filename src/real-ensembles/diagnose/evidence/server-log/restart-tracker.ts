@@ -32,6 +32,11 @@ export interface Restart {
   hasFoundLeader?: boolean;
 }
 
+/** A server of an ensemble without writes has the zxid 0 too, but keeps its epoch. */
+export function isEmptyStart({ zxid, epoch }: Restart): boolean {
+  return zxid === 0n && epoch === 0;
+}
+
 /** Limits the memory used for a crash loop. */
 const maxRestarts = 1000;
 
