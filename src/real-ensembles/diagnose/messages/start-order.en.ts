@@ -24,6 +24,8 @@ const reasons: Record<ReasonToCompare, string> = {
 };
 
 export const startOrderMessages = {
+  /** A repair can let the servers elect a leader, so the reader must know of the order before the fixes. */
+  readFirst: "Before you start or repair a server, read the start order below.",
   heading: (why: string) => `Start order: a plain start can lose writes. ${why}`,
   loss: (why: UnsafeVoter["why"], sids: readonly number[], names: Names) => `${names.of(sids)} ${losses[why]}.`,
   startNone: (why: ReasonToCompare) => `Do not start or restart any server yet. ${reasons[why]}`,
@@ -31,7 +33,7 @@ export const startOrderMessages = {
   stop: (sids: readonly number[], names: Names) =>
     `Stop ${names.of(sids)}, if running, and prevent an automatic restart.`,
   repair:
-    "Make the repairs in the fixes below, but start no server yet. Where a fix restarts a server, only stop that server.",
+    "Make the repairs in the fixes above, but start no server yet. Where a fix restarts a server, only stop that server.",
   startKept: (sids: readonly number[], names: Names) =>
     `Check that ${names.of(sids)} still ${pluralForm(sids, "has its", "have their")} data (version-2). Start ${names.of(sids)}, if not running.`,
   recoverDisks: (sids: readonly number[], names: Names) =>
@@ -45,7 +47,7 @@ export const startOrderMessages = {
   askDisks: (inputs: readonly string[]) =>
     advice`Start the servers only as the data directories allow: ${command(formatShellCommand(["explain", ...inputs]))}`,
   /** Before a step whose wording is fixed. */
-  keepOrder: "Start or restart servers only as the start order above allows.",
+  keepOrder: "Start or restart servers only as the start order below allows.",
   repairFirst:
     "First follow the fix in this report that saves the data of every server, and start or restart no server until then: a start could overwrite the only copy of some writes.",
 };

@@ -20,12 +20,13 @@ const reasons: Record<ReasonToCompare, string> = {
 };
 
 export const startOrderMessages: typeof english = {
+  readFirst: "启动或修复任何服务器之前，先看下面的启动顺序。",
   heading: (why) => `启动顺序：直接启动可能丢失写入。${why}`,
   loss: (why, sids, names) => `${names.subject(sids)}${losses[why]}。`,
   startNone: (why) => `暂时不要启动或重启任何服务器。${reasons[why]}`,
   checkNoLeader: advice`如果现在已经有 Leader（${askMode}），不要继续，改用所有服务器的最新日志重新诊断。`,
   stop: (sids, names) => `停止 ${names.of(sids)}（如果还在运行），并防止自动重启。`,
-  repair: "按下面的解决方法排除故障，但先不要启动任何服务器。需要重启的服务器，先只停止。",
+  repair: "按上面的解决方法排除故障，但先不要启动任何服务器。需要重启的服务器，先只停止。",
   startKept: (sids, names) =>
     `确认 ${names.of(sids)} 的数据（version-2）还在。启动 ${names.of(sids)}（如果没有运行）。`,
   recoverDisks: (sids, names) =>
@@ -38,7 +39,7 @@ export const startOrderMessages: typeof english = {
   compare: (names) => advice`${askForDisks(names, undefined)}然后按那份报告操作。`,
   askDisks: (inputs) =>
     advice`只按数据目录的分析结果启动服务器：${command(formatShellCommand(["explain", ...inputs]))}`,
-  keepOrder: "只能按上面的启动顺序启动或重启服务器。",
+  keepOrder: "只能按下面的启动顺序启动或重启服务器。",
   repairFirst:
     "先按本报告中保存所有服务器数据的那条建议操作，在此之前不要启动或重启任何服务器：启动可能覆盖某些写入仅有的副本。",
 };

@@ -10,7 +10,7 @@ import type { Restart } from "./restart-fix.ts";
 export function start(names: Names, sids: readonly number[], text = `start ${names.affected(sids)}`): Step {
   const ifRunning = (up: readonly number[], down: readonly number[]) =>
     down.length === 0 ? `restart ${names.of(up)}` : `restart ${names.of(up)}, and start ${names.of(down)}`;
-  return { action: "start", target: sids, text, ifRunning, ifOrdered: "follow the start order above" };
+  return { action: "start", target: sids, text, ifRunning, ifOrdered: "follow the start order below" };
 }
 
 /** Use `start` if the ids are known, unless the fix itself has stopped those servers. */
@@ -24,7 +24,7 @@ export function startAgain(names: Names, sids: readonly number[]): Step {
 
 export function startOrCheckLog(names: Names, sids: readonly number[], { mayBeRemoved = [] }: QuorumState): Advice {
   const check = `or check ${pluralForm(sids, "its log", "their logs")} to see why the process exited`;
-  const step = { ...start(names, sids), ifOrdered: `follow the start order above for ${names.of(sids)}` };
+  const step = { ...start(names, sids), ifOrdered: `follow the start order below for ${names.of(sids)}` };
   if (!includesAny(sids, mayBeRemoved)) return advice`${initial(step)}, ${check}.`;
   return advice`If the leader's server list still has ${names.of(sids)}, ${step}, ${check}. Do not start a server that was removed.`;
 }

@@ -10,12 +10,12 @@ import type { afterChange as englishAfterChange } from "./steps.en.ts";
 export function start(names: Names, sids: readonly number[], text = `启动${padAfterChinese(names.of(sids))}`): Step {
   const ifRunning = (up: readonly number[], down: readonly number[]) =>
     down.length === 0 ? `重启 ${names.of(up)}` : `重启 ${names.of(up)}，并启动 ${names.of(down)}`;
-  return { action: "start", target: sids, text, ifRunning, ifOrdered: "按上面的启动顺序操作" };
+  return { action: "start", target: sids, text, ifRunning, ifOrdered: "按下面的启动顺序操作" };
 }
 
 /** The caller must add the final punctuation. */
 export function startOrCheckLog(names: Names, sids: readonly number[], { mayBeRemoved = [] }: QuorumState): Advice {
-  const step = { ...start(names, sids), ifOrdered: `按上面的启动顺序处理 ${names.of(sids)}` };
+  const step = { ...start(names, sids), ifOrdered: `按下面的启动顺序处理 ${names.of(sids)}` };
   const startOrCheck = advice`${step}，或在日志中查看退出的原因`;
   if (!includesAny(sids, mayBeRemoved)) return startOrCheck;
   return advice`如果 Leader 的服务器列表中仍有 ${names.of(sids)}，就${startOrCheck}。不要启动已被移出集群的服务器`;

@@ -76,7 +76,7 @@ function renderGithubAnnotations(diagnosis: Diagnosis, messages: DiagnoseMessage
   });
   const order = describeStartOrder(diagnosis, messages);
   if (order)
-    lines.unshift(`::warning title=start-order::${escapeData(`${order.heading}\n${wordAdvice(order.steps).trim()}`)}`);
+    lines.push(`::warning title=start-order::${escapeData(`${order.heading}\n${wordAdvice(order.steps).trim()}`)}`);
   if (verdict.kind === "undecided") {
     const { why, get } = messages.doubt(messages.createNames(names), sanitizeDeep(verdict.doubt), service);
     lines.push(`::warning title=undecided::${escapeData(`${messages.undecided(why)}\n${wordAdvice(get)}`)}`);

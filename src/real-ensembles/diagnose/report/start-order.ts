@@ -1,4 +1,4 @@
-/** Puts the steps of the start order together. The report prints them once, above the findings. */
+/** Puts the steps of the start order together. The report prints them once, after the findings. */
 
 import { groupBy, sidsOf } from "../../../core/trace/lists.ts";
 import { type Advice, advice, numberSteps } from "../messages/advice.ts";

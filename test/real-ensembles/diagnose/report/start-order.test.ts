@@ -25,7 +25,7 @@ async function print(files: Record<string, string>, ...flags: string[]): Promise
 
 describe.each([
   ["empty-voter", /Stop S3,.*Start S1 and S2, if not running\.\n\d\. Wait up to/s],
-  ["unmounted", /Stop S2 and S3,.*Start S1,.*get that data back.*fewer than 2.*Fix: [^.]*volume is mounted/s],
+  ["unmounted", /Fix: [^.]*volume is mounted.*Stop S2 and S3,.*Start S1,.*get that data back.*fewer than 2/s],
   ["two-full", /Stop S1 and S3,.*Start S2,.*fewer than 2.*one at a time.*Wait up to/s],
 ])("the real outage %s", (name, steps) => {
   const logs = readSpecialLogs(name);
@@ -34,11 +34,12 @@ describe.each([
     const report = await print(logs);
     expect(report).toMatch(steps);
     expect(report.match(/Start order:/g)).toHaveLength(1);
-    expect(report.slice(report.indexOf("Fix:"))).not.toMatch(/start (?:S\d|at least)|No action/i);
+    expect(report.slice(0, report.indexOf("Start order:"))).not.toMatch(/start (?:S\d|at least)|No action/i);
   });
 
   test("gets the same order in Chinese", async () => {
-    const orderIn = async (language: string) => (await print(logs, "--lang", language)).split("::")[2] ?? "";
+    const orderIn = async (language: string) =>
+      (await print(logs, "--lang", language)).split("title=start-order::")[1] ?? "";
     expect(await orderIn("zh-CN")).toContain("启动顺序");
     expect(findNameDifferences(await orderIn("en"), await orderIn("zh-CN"))).toEqual([]);
   });
@@ -207,7 +208,7 @@ test("data directories decide the order if they are given", async () => {
 test("an emptied majority that has elected nobody gets the order, and no rebuild", async () => {
   const second = [...servesFirst(2), ...waits(100, 2, "0x0", [1, 3])];
   const report = await printLogs(servesFirst(1), second, [...servesFirst(3), ...waits(200, 3, "0x0", [1, 2])]);
-  expect(report).toMatch(/Stop S2 and S3,.*Start S1,.*fewer than 2.*::error [^:]*title=data-lost/s);
+  expect(report).toMatch(/::error [^:]*title=data-lost.*Stop S2 and S3,.*Start S1,.*fewer than 2/s);
   expect(report).not.toMatch(/Rebuild|Restore/);
 });
 
@@ -240,8 +241,8 @@ test("if all voters are emptied, only the fix that restores the data starts serv
 });
 
 test.each([
-  ["en", "start order above"],
-  ["zh-CN", "上面的启动顺序"],
+  ["en", "start order below"],
+  ["zh-CN", "下面的启动顺序"],
 ] as const)("in %s, every line of a fix that starts a server refers to the order", (language, reference) => {
   const startOrder = { kind: "kept-first", kept: [1, 2], unsafe: [{ sid: 3, why: "emptied" }] } as const;
   const situation: Situation = { ...unknownSituation, startOrder };

@@ -21,7 +21,7 @@ const wrongDataMaySpread =
 const repairLacksWrites = "A later repair kept data that lacks some or all of the lost writes.";
 
 const lookInSavedFolders =
-  "No action is needed if you gave up those writes on purpose. Otherwise, look for them in the folders that you saved before the repair, or in a backup.";
+  "Unless you gave up those writes on purpose, look for them in the folders that you saved before the repair, or in a backup.";
 
 export const messages = {
   "ahead-of-leader": {
@@ -126,6 +126,6 @@ export const messages = {
     effect: () =>
       "The leader steps down to start a new epoch. An epoch has room for 4,294,967,295 transactions, so a short election occurs each time that number is reached.",
     fix: (_, names) =>
-      advice`No action is needed. Another election occurs when the new epoch also reaches its limit on transactions.\nTo choose the time of that election yourself, ${restart(names, [], "restart the leader")} before then. All other servers must be up during that restart.`,
+      advice`This election is normal. Another one occurs when the new epoch also reaches its limit on transactions.\nTo choose the time of that election yourself, ${restart(names, [], "restart the leader")} before then. All other servers must be up during that restart.`,
   },
 } satisfies Partial<Messages>;

@@ -20,7 +20,7 @@ const wrongDataMaySpread =
 
 const repairLacksWrites = "这些丢失的写入，有一部分或全部不在后来修复时保留的数据中。";
 
-const lookInSavedFolders = "如果是有意放弃这些写入，不必处理；否则到修复前保存的目录或备份中查找。";
+const lookInSavedFolders = "如果不是有意放弃这些写入，请到修复前保存的目录或备份中查找。";
 
 export const messages = {
   "ahead-of-leader": {
@@ -112,6 +112,6 @@ export const messages = {
     what: ({ sids }, names) => `${names.leader(sids[0])} 用完了本 epoch 的 zxid。`,
     effect: () => "Leader 主动退位，以便开始新的 epoch：每 4294967295 个事务会有一次短暂的选举。",
     fix: () =>
-      "不必处理。新 epoch 的事务数达到上限时，还会发生同样的选举。\n如果想自己选择时间，可以在那之前重启 Leader；重启时其余服务器必须都在线。",
+      "这次选举是正常的。新 epoch 的事务数达到上限时，还会发生同样的选举。\n如果想自己选择时间，可以在那之前重启 Leader；重启时其余服务器必须都在线。",
   },
 } satisfies Partial<Messages>;

@@ -25,7 +25,7 @@ interface MishapMessage {
 }
 
 const repairFix = ({ sids }: FindingOf<"mishap">, names: Names) =>
-  `A full disk can truncate files. No action is needed if ${names.affected(sids)} ${verb(sids, "serves", "serve")} clients. If a start fails, run diagnose again with the log of that start.`;
+  `A full disk can truncate files. Check that ${names.affected(sids)} ${verb(sids, "serves", "serve")} clients. If a start fails, run diagnose again with the log of that start.`;
 
 const mishaps: Readonly<Record<RecoverableError, MishapMessage>> = {
   "members-unwritten": {
@@ -219,7 +219,7 @@ export const messages = {
     what: ({ files }) =>
       `${pluralForm(files, "A log was", "Some logs were")} given twice: ${list(files.map(({ file, of }) => `${file} repeats ${of}`))}.`,
     effect: () => "Lines that appear in both copies of the log are counted once.",
-    fix: () => "No action is needed.",
+    fix: () => "You can leave out the copy.",
   },
   mishap: {
     what: ({ sids, what, about, reason }, names) =>

@@ -15,7 +15,7 @@ interface MishapMessage {
 }
 
 const repairFix = ({ sids }: FindingOf<"mishap">, names: Names) =>
-  `磁盘写满可能导致文件不完整。如果${names.affected(sids)}在正常服务，就不用处理。如果启动失败，带上那次启动的日志再运行一次 diagnose。`;
+  `磁盘写满可能导致文件不完整。请确认${names.affected(sids)}在正常服务。如果启动失败，带上那次启动的日志再运行一次 diagnose。`;
 
 const shown = (about: string) => (about === "" ? "" : `（${about}）`);
 
@@ -190,7 +190,7 @@ export const messages = {
   "log-copy": {
     what: ({ files }) => `有日志给了两份：${list(files.map(({ file, of: other }) => `${file} 与 ${other} 相同`))}。`,
     effect: () => "重复的内容只算一次。",
-    fix: () => "不必处理。",
+    fix: () => "重复的那份可以不提供。",
   },
   mishap: {
     what: ({ sids, what, about, reason }, names) =>

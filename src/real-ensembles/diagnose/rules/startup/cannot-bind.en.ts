@@ -59,7 +59,7 @@ const cannotBind: Messages["cannot-bind"] = {
       case "started-twice":
         return advice`Use ${command("zkServer.sh restart")}, or the service manager, to ${restart(names, sids)}.`;
       case "probably-started-twice":
-        return advice`Check which program holds the port (${command("ss -ltnp")}). If it is this ZooKeeper server, no action is needed: next time, use ${command("zkServer.sh restart")} or the service manager. Otherwise the server is down, and needs a free clientPort.`;
+        return advice`Check which program holds the port (${command("ss -ltnp")}). If it is this ZooKeeper server, it was only started twice: next time, use ${command("zkServer.sh restart")} or the service manager. Otherwise the server is down, and needs a free clientPort.`;
       case "swapped-ids":
         return advice`If disks were attached to the wrong hosts, attach each disk to its own host again. Otherwise:${numberSteps(
           [

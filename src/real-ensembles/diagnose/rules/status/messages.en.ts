@@ -137,7 +137,7 @@ export const messages = {
         : `The server logs an exception for each connection. Elections and clients are not affected.${ports.includes("quorum") ? ` Only a leader listens on the quorum port, so ${verb(sids, names.of(sids), "a server that logged a connection to that port")} was the leader at that time.` : ""}`,
     fix: ({ ports }, _, { mayHave }) => {
       if (!ports.includes("client"))
-        return "No action is needed. To avoid these log lines, point the load balancer only at the client port, not at 2888 or 3888. From 3.5, a health check can use the AdminServer if it is enabled: http://HOST:8080/commands/ruok.";
+        return "These connections do no harm. To avoid these log lines, point the load balancer only at the client port, not at 2888 or 3888. From 3.5, a health check can use the AdminServer if it is enabled: http://HOST:8080/commands/ruok.";
       return mayHave("netty-needs-leader")
         ? `This is probably ZOOKEEPER-3988, a bug in ZooKeeper's Netty connection handling. The bug affects versions 3.6.0 to 3.6.3 and 3.7.0. Upgrade to ${advisedRelease}. If clients do not use TLS, you can instead set serverCnxnFactory=org.apache.zookeeper.server.NIOServerCnxnFactory.`
         : "Find out why there is no leader. If clients do not use TLS, you can avoid the exception with serverCnxnFactory=org.apache.zookeeper.server.NIOServerCnxnFactory.";

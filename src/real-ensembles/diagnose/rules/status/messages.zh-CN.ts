@@ -116,7 +116,7 @@ export const messages = {
         : `每次都会留下一个异常；选举和客户端不受影响。${ports.includes("quorum") ? `只有 Leader 才监听 quorum 端口，所以${sids.length > 1 ? "记录了该端口连接的服务器" : names.affected(sids)}当时是 Leader。` : ""}`,
     fix: ({ ports }, _, { mayHave }) => {
       if (!ports.includes("client"))
-        return "无需处理。想减少这类日志，负载均衡器只开放客户端端口，不要开放 2888 和 3888；健康检查可以改用 AdminServer（3.5 起，如果已启用）：http://HOST:8080/commands/ruok。";
+        return "这些连接没有危害。想减少这类日志，负载均衡器只开放客户端端口，不要开放 2888 和 3888；健康检查可以改用 AdminServer（3.5 起，如果已启用）：http://HOST:8080/commands/ruok。";
       return mayHave("netty-needs-leader")
         ? `这很可能是 ZOOKEEPER-3988：3.6.0 到 3.6.3 以及 3.7.0 中 Netty 服务端的缺陷。请升级到 ${advisedRelease}；如果客户端不使用 TLS，也可以设置 serverCnxnFactory=org.apache.zookeeper.server.NIOServerCnxnFactory。`
         : "查明为什么没有 Leader。如果客户端不使用 TLS，可以设置 serverCnxnFactory=org.apache.zookeeper.server.NIOServerCnxnFactory 来避开该异常。";
