@@ -8,6 +8,7 @@ import type { Facts } from "../facts/facts.ts";
 import { determineLeadership } from "../facts/leadership.ts";
 import type { Members } from "../facts/membership.ts";
 import { maySplit } from "../facts/own-lists.ts";
+import type { Diagnosis, Situation } from "../model/diagnosis.ts";
 import { type Finding, includesAll, includesAny, isAmong, ofKind } from "../model/finding.ts";
 import type { StartOrder, UnsafeVoter } from "../model/start-order.ts";
 import { listDamagedServers } from "./data-advice.ts";
@@ -100,6 +101,22 @@ function listAbsent(facts: Facts): readonly number[] {
   const { leader, following, missing, unlogged } = determineLeadership(facts);
   if (!isAmong(leader, facts.loggedSids)) return missing;
   return [...missing, ...unlogged.filter((sid) => !following.includes(sid))];
+}
+
+/** Logs often cannot tell a wiped or restored server from one that is only behind. The operator can. */
+export function describeHiddenLoss(facts: Facts, looked: Diagnosis["looked"]): Pick<Situation, "mayHideLoss"> {
+  const { members, logs, answers } = facts;
+  const showsServers = looked.logs + looked.answers > 0;
+  const hasLeader =
+    determineLeadership(facts).isSeen || answers.some(({ mode }) => mode === "leader" && logs.length === 0);
+  if (!showsServers || hasLeader || !hasSeveralVoters(facts)) return {};
+  return { mayHideLoss: { observers: members.sids.filter((sid) => !members.participants.includes(sid)) } };
+}
+
+/** One log may name no peer, but only a member of an ensemble has an id or waits for a leader. */
+function hasSeveralVoters({ members, loggedSids, tallies, answers }: Facts): boolean {
+  if (members.participants.length > 1 || answers.some(({ mode }) => mode === "not-serving")) return true;
+  return loggedSids.length > 0 && tallies.of("stand-alone").length === 0;
 }
 
 /** Emptied voters that have elected nobody need no rebuild, because the right leader sends them its data. */

@@ -1,6 +1,7 @@
 import { sortUnique } from "../../../core/trace/lists.ts";
 import { findIncidents } from "../analysis/incidents.ts";
 import { findCheckableManifests } from "../analysis/pod-names.ts";
+import { describeHiddenLoss } from "../analysis/start-order.ts";
 import { describeSituation } from "../engine/situation.ts";
 import { sourceFilesOf } from "../evidence/parsers.ts";
 import type { Collected } from "../facts/build-facts.ts";
@@ -36,7 +37,10 @@ export function describeEnsemble(
     service: determineLeadership(facts),
     ...(standalone && { standalone }),
     ...((findings.length > 0 || startOrder) && {
-      situation: { ...describeSituation(linked, facts, rules), ...(startOrder && { startOrder }) },
+      situation: {
+        ...describeSituation(linked, facts, rules),
+        ...(startOrder ? { startOrder } : describeHiddenLoss(facts, looked)),
+      },
     }),
     names: collectServerNames(facts),
     ...(unidentified.length > 0 && { unidentified }),

@@ -126,16 +126,16 @@ function printLogs(...logs: LogEntry[][]): Promise<string> {
   return print({ ...Object.fromEntries(files), "zoo.cfg": cfg(logs.map((_, index) => index + 1)) });
 }
 
-const oneLineFix = /^(?!.*Start order).*Fix: Start at least 1 of S1 and S2\.\n/s;
+const plainFix = /^(?!.*Start order).*Fix: If a server was wiped, [^.]*\. Start S1 and S2\.\n/s;
 
-test("an ordinary outage keeps its one-line fix", async () => {
+test("an ordinary outage gets no order", async () => {
   expect(await printLogs(servesFirst(1), servesFirst(2), [...servesFirst(3), ...waits(100, 3, zxid, [1, 2])])).toMatch(
-    oneLineFix,
+    plainFix,
   );
 });
 
-test("the first server of a new ensemble keeps its one-line fix", async () => {
-  expect(await printLogs([], [], waits(0, 3, "0x0", [1, 2]))).toMatch(oneLineFix);
+test("the first server of a new ensemble gets no order", async () => {
+  expect(await printLogs([], [], waits(0, 3, "0x0", [1, 2]))).toMatch(plainFix);
 });
 
 test("an emptied voter without a log is known by its vote", async () => {
@@ -149,7 +149,7 @@ test("an emptied observer needs no order", async () => {
     "zk3.log": logOf(3, ...waits(100, 3, zxid, [1, 2])),
     "zk4.log": logOf(4, ...servesFirst(4), ...waits(100, 4, "0x0", [1, 2])),
   });
-  expect(report).toMatch(oneLineFix);
+  expect(report).toMatch(plainFix);
 });
 
 describe("after the emptied S3 has elected S1", () => {
@@ -173,7 +173,7 @@ describe("after the emptied S3 has elected S1", () => {
   });
 
   test("a later outage is ordinary if S2 has returned", async () => {
-    expect(await printLogs(first, [...servesFirst(2), ...joins(200, 2)], third)).toMatch(oneLineFix);
+    expect(await printLogs(first, [...servesFirst(2), ...joins(200, 2)], third)).toMatch(plainFix);
   });
 
   test("a later outage is ordinary if S1 had served on without S2", async () => {
@@ -186,7 +186,7 @@ describe("after the emptied S3 has elected S1", () => {
       refusedEntry(90, 2),
       ...joins(100, 1),
     ];
-    expect(await printLogs(outlasts, [starts(0, 2), ...servesLater(2).slice(1)], third)).toMatch(oneLineFix);
+    expect(await printLogs(outlasts, [starts(0, 2), ...servesLater(2).slice(1)], third)).toMatch(plainFix);
   });
 });
 

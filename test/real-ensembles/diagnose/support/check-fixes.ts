@@ -89,7 +89,7 @@ function truthOf({ service, findings }: Diagnosis): Truth {
 }
 
 function sidsAfter(verb: RegExp, fix: string): number[] {
-  const step = new RegExp(`${verb.source} (?:at least \\d of |only |leader )?((?:S\\d+(?:, | and |、)?)+)`, "gi");
+  const step = new RegExp(`${verb.source} (?:only |leader )?((?:S\\d+(?:, | and |、)?)+)`, "gi");
   return [...fix.matchAll(step)].flatMap(([, list = ""]) => list.match(/\d+/g)?.map(Number) ?? []);
 }
 
