@@ -31,9 +31,9 @@ const conditions: Record<Assumption, string> = {
   "snapshots-agree": "they agree on the older writes in their snapshots",
 };
 
-function order({ first, later }: StartOrder): string {
+function order({ stopped, first, later }: StartOrder): string {
   const then = later.length > 0 ? ` Then start ${servers(later)}.` : "";
-  return `Start only ${servers(first)}. Wait for a leader.${then}`;
+  return `Stop ${servers(stopped)}, if running. Start only ${servers(first)}. Wait for a leader.${then}`;
 }
 
 export const messages = (program: string) => ({

@@ -26,9 +26,9 @@ const conditions: Record<Assumption, string> = {
   "snapshots-agree": "各自快照中较早的写入彼此一致",
 };
 
-function order({ first, later }: StartOrder): string {
+function order({ stopped, first, later }: StartOrder): string {
   const then = later.length > 0 ? `然后再启动 ${servers(later)}。` : "";
-  return `先只启动 ${servers(first)}，等待选出领导者。${then}`;
+  return `停止 ${servers(stopped)}（如果还在运行）。先只启动 ${servers(first)}，等待选出领导者。${then}`;
 }
 
 export const messages = (program: string): QuorumMessages => ({

@@ -14,6 +14,8 @@ import { type DiskServer, findDoubt, uniteWrites } from "./disk-servers.ts";
  */
 export interface StartOrder {
   readonly kind: "order";
+  /** These must not run while `first` elects its leader. */
+  readonly stopped: readonly number[];
   readonly first: readonly number[];
   /** These start once there is a leader. */
   readonly later: readonly number[];
@@ -89,7 +91,7 @@ export function findStartOrder({ cluster, started, ranked }: Candidates, leader:
   const beaten = ranked.slice(ranked.findIndex(({ sid }) => sid === leader) + 1).filter(({ hasHole }) => !hasHole);
   // The new epoch is above those that the first quorum has accepted. A later server with a higher one cannot join.
   const followers = beaten.sort((a, b) => b.acceptedEpoch - a.acceptedEpoch || a.sid - b.sid).map(({ sid }) => sid);
-  return orderServers(cluster, leader, followers, sidsOf(started.filter(({ hasHole }) => !hasHole)));
+  return orderServers(cluster, leader, followers, started);
 }
 
 /** @param followers the servers that would vote for `leader`, with the preferred one first */
@@ -97,7 +99,7 @@ function orderServers(
   cluster: TraceCluster,
   leader: number,
   followers: readonly number[],
-  all: readonly number[],
+  all: readonly DiskServer[],
 ): StartOrder | undefined {
   const formQuorum = (sids: readonly number[]) => isQuorum(supportOf(cluster, sids));
   if (!formQuorum([leader, ...followers])) return undefined;
@@ -109,5 +111,6 @@ function orderServers(
   // With weights, the leader's vote may not be needed.
   if (formQuorum(needed)) return undefined;
   const first = sortUnique([leader, ...needed]);
-  return { kind: "order", first, later: all.filter((sid) => !first.includes(sid)) };
+  const rest = all.filter(({ sid }) => !first.includes(sid));
+  return { kind: "order", stopped: sidsOf(rest), first, later: sidsOf(rest.filter(({ hasHole }) => !hasHole)) };
 }

@@ -100,9 +100,9 @@ describe("explain", () => {
   test.each([
     [
       "a",
-      "Start only S1 and S3. Wait for a leader. Then start S2. S1 must be in the first quorum: only S1 has the writes 1:8 to 1:15.",
+      "Stop S2, if running. Start only S1 and S3. Wait for a leader. Then start S2. S1 must be in the first quorum: only S1 has the writes 1:8 to 1:15.",
     ],
-    ["h", "Start only S1 and S2. Wait for a leader. Then start S3."],
+    ["h", "Stop S3, if running. Start only S1 and S2. Wait for a leader. Then start S3."],
     [
       "e",
       "Do not start the servers yet. No leader has everything: even S2 lacks the writes 1:8 to 1:10. If you can give up those writes, copy the version-2 folders, and keep to this order. Start only S1, S2 and S5. Wait",
@@ -110,7 +110,7 @@ describe("explain", () => {
     ["c", "Do not start the servers yet. No leader has everything: even S3 lacks the writes 1:8"],
     [
       "i",
-      "Start only S1 and S2. Wait for a leader. S3 must not be in the first quorum: it would win with worse data than others have. S3 has a hole",
+      "Stop S3, if running. Start only S1 and S2. Wait for a leader. S3 must not be in the first quorum: it would win with worse data than others have. S3 has a hole",
     ],
     [
       "i/zk1 i/zk2 b/zk3",
@@ -120,7 +120,7 @@ describe("explain", () => {
     ["two-wiped", "The disks do not show a safe start order: a snapshot hides whether S3 has the writes of S1."],
     [
       "cut-snapshot",
-      "Do not start the servers yet. No leader has everything: even S2 lacks the writes 1:9 to 1:12. If you can give up those writes, copy the version-2 folders, and keep to this order. Start only S1 and S2. Wait for a leader. The disks",
+      "Do not start the servers yet. No leader has everything: even S2 lacks the writes 1:9 to 1:12. If you can give up those writes, copy the version-2 folders, and keep to this order. Stop S3, if running. Start only S1 and S2. Wait for a leader. The disks",
     ],
     ["a/zk1 a/zk3", "To find a safe start order, pass the data directories of the other servers too."],
     [
@@ -222,7 +222,7 @@ describe("explain", () => {
     const whole: Parameters<typeof ensembleWith>[0] = [0n, [1, 1, 9], [2, 1, 3]];
     const folder = ensembleWith(whole, whole, [0n, [1, 1, 5], [2, 1, 3]]);
     expect(await textOf(folder, "explain .")).toMatch(
-      /^Start only S1 and S2\. Wait for a leader\. .*S3 must not be in/,
+      /^Stop S3, if running\. Start only S1 and S2\. Wait for a leader\. .*S3 must not be in/,
     );
   });
 
@@ -244,7 +244,7 @@ describe("explain", () => {
     const folder = folderWith({ a: "a" });
     rmSync(join(folder, "a/zk1/version-2/log.100000001"));
     expect(await textOf(folder, "explain a")).toContain(
-      "for S1. The following advice covers only the zxids that were read. Start only S1 and S3. Wait for a leader. Then start S2. S3 must be in the first quorum: only S3 has the writes 1:1 to 1:7.",
+      "for S1. The following advice covers only the zxids that were read. Stop S2, if running. Start only S1 and S3. Wait for a leader. Then start S2. S3 must be in the first quorum: only S3 has the writes 1:1 to 1:7.",
     );
   });
 
@@ -271,7 +271,9 @@ describe("explain", () => {
 
   test("--brief gives the start order in one line, and not the leader of a simulated run", async () => {
     const { out } = await runAt(disks, "explain a --brief");
-    expect(out).toMatch(/^Start only S1 and S3\. .* starting all servers at once, can lose .* acknowledged\.\n$/);
+    expect(out).toMatch(
+      /^Stop S2, if running\. Start only S1 and S3\. .* starting all servers at once, can lose .* acknowledged\.\n$/,
+    );
     expect(out).not.toContain("leads");
     expect(await textOf(disks, "explain observers --brief")).not.toContain("acknowledged");
     expect(await textOf(disks, "explain a --start 2+3,1 --brief")).toMatch(/^8 writes are lost that may .* S3 leads/);
@@ -291,7 +293,9 @@ describe("explain", () => {
     const weights = "group.1=1:2:3\nweight.1=1\nweight.2=1\nweight.3=";
     const explainWith = (weight: number) =>
       textOf(folderWith({ h: "h" }, { "zoo.cfg": `${zooCfg(1, 2, 3)}${weights}${weight}` }), "explain .");
-    expect(await explainWith(2)).toMatch(/^Start only S1 and S3\. Wait for a leader\. Then start S2\./);
+    expect(await explainWith(2)).toMatch(
+      /^Stop S2, if running\. Start only S1 and S3\. Wait for a leader\. Then start S2\./,
+    );
     expect(await explainWith(5)).toMatch(/^Do not start the servers yet\. S1 has every write .* saved folders of S1 /);
   });
 
@@ -363,7 +367,7 @@ describe("explain", () => {
   test("a large ensemble gets one row per possible leader", async () => {
     const folder = ensembleWith(...[9, 9, 8, 8, 8, 8, 8].map((last): [bigint, [1, 1, number]] => [0n, [1, 1, last]]));
     expect(await textOf(folder, "explain .")).toMatch(
-      /^Start only S1 to S4\. Wait for a leader\. Then start S5, S6 and S7\. S1 or S2 must be in the first quorum: only they have the write 1:9/,
+      /^Stop S5, S6 and S7, if running\. Start only S1 to S4\. Wait for a leader\. Then start S5, S6 and S7\. S1 or S2 must be in the first quorum: only they have the write 1:9/,
     );
     expect(await quorumsOf(folder, ".")).toMatchObject([{ leader: 2 }, { leader: 1 }, { leader: 7 }, { leader: 6 }]);
   });
@@ -374,7 +378,7 @@ describe("explain", () => {
     const { out, err } = await runAt(folder, "explain a");
     expect(out).not.toContain("first quorum");
     const [, command = ""] = /instead: zk-elect (.*)/.exec(err) ?? [];
-    expect(await textOf(folder, command)).toMatch(/^Start only S1 and S3.* 3 voters/);
+    expect(await textOf(folder, command)).toMatch(/^Stop S2, if running\. Start only S1 and S3.* 3 voters/);
   });
 });
 
@@ -453,7 +457,7 @@ describe("layouts", () => {
     const folder = folderWith({ i: "i" });
     execFileSync("sh", ["-c", "truncate -s 64M i/*/version-2/log.* && tar czf i.tgz i"], { cwd: folder });
     expect(await textOf(folder, "explain i.tgz")).toMatch(
-      /^Start only S1 and S2\. Wait for a leader\. .*S3 must not be in/,
+      /^Stop S3, if running\. Start only S1 and S2\. Wait for a leader\. .*S3 must not be in/,
     );
   });
 

@@ -23,7 +23,7 @@ function listQuorums(...given: Parameters<typeof advise>): string[] {
   );
 }
 
-const order = (first: number[], later: number[]) => ({ kind: "order", first, later });
+const order = (first: number[], later: number[], stopped = later) => ({ kind: "order", stopped, first, later });
 const rescue = (source: number, withHigherEpoch: number[]) => ({ kind: "rescue", source, withHigherEpoch });
 
 describe("the first quorums", () => {

@@ -175,7 +175,7 @@ test("the printed start order keeps 50,000 znodes that one server has, although 
   deployment.removeData([1]);
 
   const text = await runOnDisks(deployment, "explain", ["--brief"]);
-  expect(text).toMatch(/^Start only /);
+  expect(text).toMatch(/^Stop .*, if running\. Start only /);
   await followStartOrder(deployment, text);
   await expectOnEveryServer(deployment, names);
   await expectNoFurtherRepair(deployment);

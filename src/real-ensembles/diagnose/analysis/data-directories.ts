@@ -32,6 +32,11 @@ export function listMyidsWithoutData(facts: Facts): MyidFile[] {
   return facts.myids.filter(({ file }) => isMyidFile(file) && directories.every(({ myidFile }) => myidFile !== file));
 }
 
+export function hasDisksToCompare(facts: Facts): boolean {
+  const { length } = listDirectories(facts);
+  return length > 0 && length + listMyidsWithoutData(facts).length > 1;
+}
+
 /**
  * Asks what `explain` would say about the data directories. Undefined if none was read, or if it is unclear whose they
  * are.

@@ -9,10 +9,10 @@ import { determineLeadership } from "../facts/leadership.ts";
 import type { Members } from "../facts/membership.ts";
 import { maySplit } from "../facts/own-lists.ts";
 import type { Diagnosis, Situation } from "../model/diagnosis.ts";
-import { type Finding, includesAll, includesAny, isAmong, ofKind } from "../model/finding.ts";
-import type { StartOrder, UnsafeVoter } from "../model/start-order.ts";
+import { type Finding, type FindingOf, includesAll, includesAny, isAmong, ofKind } from "../model/finding.ts";
+import type { DiskPlan, StartOrder, UnsafeVoter } from "../model/start-order.ts";
 import { listDamagedServers } from "./data-advice.ts";
-import { listDisks, listEmptyServers } from "./data-directories.ts";
+import { adviseOnDisks, listDisks, listEmptyServers, listMyidsWithoutData } from "./data-directories.ts";
 import { findUnsafeElectors, findUnsafeVoters } from "./unsafe-voters.ts";
 
 interface Outage {
@@ -59,7 +59,7 @@ export function findStartOrder(
   const current = [...causes, ...explained].filter(({ past }) => !past);
   const problems = current.filter(({ severity }) => severity !== "note");
   // The fix for a split stops and saves every server, and all other fixes wait for it.
-  if (members.participants.length < 2 || facts.logs.length === 0 || maySplit(causes, facts)) return undefined;
+  if (members.participants.length < 2 || maySplit(causes, facts)) return undefined;
 
   const suspects = findUnsafeVoters(problems, facts);
   const electors = findUnsafeElectors(suspects, problems, facts);
@@ -71,7 +71,11 @@ export function findStartOrder(
   const candidates = [...electors, ...suspects, ...onDisk];
   const unsafe = members.participants.flatMap((sid) => candidates.find((voter) => voter.sid === sid) ?? []);
   const others = members.participants.filter((sid) => !sidsOf(unsafe).includes(sid));
-  if (unsafe.length === 0 || !mayNeedStart(others, problems, facts, rules)) return undefined;
+  const plan = newest && findDiskPlan(newest, suspects, facts);
+  // Without logs, the findings about the directories say what to do in all harder cases.
+  if (facts.logs.length === 0) return plan && { kind: "disks", inputs: newest.inputs, plan, unsafe: [] };
+  const isRisky = unsafe.length > 0 || (newest !== undefined && adviseOnDisks(facts)?.plan !== undefined);
+  if (!isRisky || !mayNeedStart(others, problems, facts, rules)) return undefined;
 
   const order = decideStartOrder({
     members,
@@ -81,7 +85,29 @@ export function findStartOrder(
   });
   const withData = [...others, ...sidsOf(unsafe.filter(({ why }) => hasElected || why !== "emptied"))];
   if (!newest || !includesAll(sidsOf(listDisks(facts) ?? []), withData)) return order;
-  return { kind: "disks", inputs: newest.inputs, ...(order?.kind === "compare" && { why: order.why }), unsafe };
+  return {
+    kind: "disks",
+    inputs: newest.inputs,
+    ...(order?.kind === "compare" && { why: order.why }),
+    ...(plan && { plan }),
+    unsafe,
+  };
+}
+
+/** Undefined if the order needs a caveat, which `explain` then gives. */
+function findDiskPlan(
+  newest: FindingOf<"newest-data">,
+  suspects: readonly UnsafeVoter[],
+  facts: Facts,
+): DiskPlan | undefined {
+  const { plan, best, doubt } = adviseOnDisks(facts) ?? {};
+  if (plan?.kind !== "order" || !best || determineLeadership(facts).isSeen) return undefined;
+  if (best.mayBeAcknowledged || doubt || newest.incomplete.length > 0) return undefined;
+  if (best.assumes.includes("all-voters-given") || facts.members.supportOf(plan.first).guessed) return undefined;
+  // The user may have copied only the myid file of a server.
+  const emptied = sidsOf(suspects.filter(({ why }) => why === "emptied"));
+  if (!listMyidsWithoutData(facts).every(({ id }) => isAmong(id, emptied))) return undefined;
+  return { first: plan.first, later: plan.later };
 }
 
 /** False if `voters` may be serving clients, and nothing shows that one of them is missing. */

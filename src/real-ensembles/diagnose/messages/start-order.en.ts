@@ -28,14 +28,18 @@ export const startOrderMessages = {
   readFirst: "Before you start or repair a server, read the start order below.",
   heading: (why: string) => `Start order: a plain start can lose writes. ${why}`,
   loss: (why: UnsafeVoter["why"], sids: readonly number[], names: Names) => `${names.of(sids)} ${losses[why]}.`,
+  disksDiffer: "Some servers lack writes that others have on their disks.",
   startNone: (why: ReasonToCompare) => `Do not start or restart any server yet. ${reasons[why]}`,
   checkNoLeader: advice`If a server leads by now (${askMode}), repeat this diagnosis with new logs of all servers instead.`,
+  onlyWithoutLeader: advice`Check that no server leads (${askMode}). These steps are only for an ensemble that is down.`,
   stop: (sids: readonly number[], names: Names) =>
     `Stop ${names.of(sids)}, if running, and prevent an automatic restart.`,
+  stopAll: "Stop all servers, and prevent an automatic restart.",
   repair:
     "Make the repairs in the fixes above, but start no server yet. Where a fix restarts a server, only stop that server.",
   startKept: (sids: readonly number[], names: Names) =>
     `Check that ${names.of(sids)} still ${pluralForm(sids, "has its", "have their")} data (version-2). Start ${names.of(sids)}, if not running.`,
+  startOnly: (sids: readonly number[], names: Names) => `Start only ${names.of(sids)}, if not running.`,
   recoverDisks: (sids: readonly number[], names: Names) =>
     `Some writes may be only on the ${pluralForm(sids, "disk", "disks")} of ${names.of(sids)}, so try to get that data back. Start each server that has all its data again. A backup does not count.`,
   add: (sids: readonly number[], quorum: number, names: Names) =>

@@ -23,12 +23,16 @@ export const startOrderMessages: typeof english = {
   readFirst: "启动或修复任何服务器之前，先看下面的启动顺序。",
   heading: (why) => `启动顺序：直接启动可能丢失写入。${why}`,
   loss: (why, sids, names) => `${names.subject(sids)}${losses[why]}。`,
+  disksDiffer: "有些服务器缺少其他服务器磁盘上已有的写入。",
   startNone: (why) => `暂时不要启动或重启任何服务器。${reasons[why]}`,
   checkNoLeader: advice`如果现在已经有 Leader（${askMode}），不要继续，改用所有服务器的最新日志重新诊断。`,
+  onlyWithoutLeader: advice`确认现在没有 Leader（${askMode}）。以下步骤只适用于已停止服务的集群。`,
   stop: (sids, names) => `停止 ${names.of(sids)}（如果还在运行），并防止自动重启。`,
+  stopAll: "停止所有服务器，并防止自动重启。",
   repair: "按上面的解决方法排除故障，但先不要启动任何服务器。需要重启的服务器，先只停止。",
   startKept: (sids, names) =>
     `确认 ${names.of(sids)} 的数据（version-2）还在。启动 ${names.of(sids)}（如果没有运行）。`,
+  startOnly: (sids, names) => `只启动 ${names.of(sids)}（如果没有运行）。`,
   recoverDisks: (sids, names) =>
     `有些写入可能只保存在 ${names.of(sids)} 的磁盘上，所以先设法找回这些数据。哪台找回了全部数据，就启动哪台。从备份恢复的不算。`,
   add: (sids, quorum, names) =>

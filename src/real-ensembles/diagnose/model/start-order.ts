@@ -19,6 +19,12 @@ export interface UnsafeVoter {
  */
 export type ReasonToCompare = "elected" | "damaged" | "none-intact" | "unclear";
 
+/** An order that keeps every write in the data directories. */
+export interface DiskPlan {
+  readonly first: readonly number[];
+  readonly later: readonly number[];
+}
+
 /** How to start the servers, if a plain start could lose writes. */
 export type StartOrder = { readonly unsafe: readonly UnsafeVoter[] } & (
   | {
@@ -32,9 +38,15 @@ export type StartOrder = { readonly unsafe: readonly UnsafeVoter[] } & (
   | { readonly kind: "compare"; readonly why: ReasonToCompare }
   /**
    * The data directories decide. `explain` prints the order, given the arguments `inputs`. `why` is present if the logs
-   * alone show no safe order.
+   * alone show no safe order. `unsafe` is empty if only the directories show the risk.
    */
-  | { readonly kind: "disks"; readonly inputs: readonly string[]; readonly why?: ReasonToCompare }
+  | {
+      readonly kind: "disks";
+      readonly inputs: readonly string[];
+      readonly why?: ReasonToCompare;
+      /** Present if the directories leave no doubt. Stop `later`, start `first`, and start `later` once there is a leader. */
+      readonly plan?: DiskPlan;
+    }
   /** The fix of a finding saves the data, and says when to start the servers. */
   | { readonly kind: "repair" }
 );

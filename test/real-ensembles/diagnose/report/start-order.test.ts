@@ -201,7 +201,7 @@ test("data directories decide the order if they are given", async () => {
     ...disks([5], [9], [0, "emptied"]),
   };
   const report = formatDiagnosis(await diagnoseFiles(files), "github", () => createStyle({}));
-  expect(report).toMatch(/Stop S3,.*only as the data directories allow: zk-elect explain /);
+  expect(report).toMatch(/Stop S3,.*Start only S1 and S2,/);
   expect(report).not.toMatch(/Start (?:S\d|at least)/);
 });
 

@@ -59,7 +59,7 @@ const cannotBind: Messages["cannot-bind"] = {
       case "started-twice":
         return advice`需要时，用 ${command("zkServer.sh restart")} 或服务管理器${restart(names, sids)}。`;
       case "probably-started-twice":
-        return advice`查看是哪个程序占用了端口（${command("ss -ltnp")}）。如果就是这台 ZooKeeper 服务器，则不必处理，下次请用 ${command("zkServer.sh restart")} 或服务管理器。否则服务器没有在运行，需要一个空闲的 clientPort。`;
+        return advice`查看是哪个程序占用了端口（${command("ss -ltnp")}）。如果就是这台 ZooKeeper 服务器，说明只是重复启动了，下次请用 ${command("zkServer.sh restart")} 或服务管理器。否则服务器没有在运行，需要一个空闲的 clientPort。`;
       case "swapped-ids":
         return advice`如果是磁盘挂到了别的主机上，把磁盘各自换回来。否则：${numberSteps([`在${name}的主机上，把本机地址所在 server 行的编号写入 myid 文件。`, `重启${name.trimEnd()}。`])}`;
       case "foreign-addresses":

@@ -169,8 +169,13 @@ export const messages = {
         ...(diverged.length > 0 ? [`The newest data may lack older writes that are in ${list(diverged)}.`] : []),
         ...(withoutData.length > 0 ? [`No data was read from ${list(withoutData)}.`] : []),
       ].join(" "),
-    fix: ({ severity, inputs }) =>
-      advice`${severity === "warning" ? "Do not start a stopped ensemble yet. See which writes are lost, and whether you can keep them" : "Before you start a stopped ensemble, see which servers must start first"}:\n${command(formatShellCommand(["explain", ...inputs]))}`,
+    fix: ({ severity, inputs }, _, { hasStartOrder }) => {
+      const explain = command(formatShellCommand(["explain", ...inputs]));
+      if (severity === "warning")
+        return advice`Do not start a stopped ensemble yet. See which writes are lost, and whether you can keep them:\n${explain}`;
+      if (hasStartOrder) return advice`Follow the start order below. To see what another order would lose:\n${explain}`;
+      return advice`Before you start a stopped ensemble, see which servers must start first:\n${explain}`;
+    },
   },
   "data-caveat": {
     what: ({ sids, caveat }, names) =>

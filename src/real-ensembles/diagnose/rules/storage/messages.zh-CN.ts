@@ -116,8 +116,12 @@ export const messages = {
         diverged.length > 0 ? `最新的数据可能缺少 ${list(diverged)} 中较早的写入。` : "",
         withoutData.length > 0 ? `${list(withoutData)} 中没有读到数据。` : "",
       ].join(""),
-    fix: ({ severity, inputs }) =>
-      advice`${severity === "warning" ? "先不要启动已停机的集群。查看哪些写入会丢失，以及能否保住" : "启动已停机的集群之前，先查看哪些服务器必须先启动"}：\n${command(formatShellCommand(["explain", ...inputs]))}`,
+    fix: ({ severity, inputs }, _, { hasStartOrder }) => {
+      const explain = command(formatShellCommand(["explain", ...inputs]));
+      if (severity === "warning") return advice`先不要启动已停机的集群。查看哪些写入会丢失，以及能否保住：\n${explain}`;
+      if (hasStartOrder) return advice`按下面的启动顺序操作。查看其他顺序会丢失哪些写入：\n${explain}`;
+      return advice`启动已停机的集群之前，先查看哪些服务器必须先启动：\n${explain}`;
+    },
   },
   "data-caveat": {
     what: ({ sids, caveat }, names) =>
