@@ -94,8 +94,8 @@ describe("the plan", () => {
 
   test("never starts a server with a hole", () => {
     const accepted = disk("1:1 1:3", { hole: ["1:1", "1:2"], accepted: 4 });
-    expect(advise([nine, accepted, five]).plan).toEqual(order([1, 3], []));
-    expect(advise([nine, five, withHole])).toMatchObject({ plan: order([1, 2], []), exclude: [3] });
+    expect(advise([nine, accepted, five]).plan).toEqual(order([1, 3], [], [2]));
+    expect(advise([nine, five, withHole])).toMatchObject({ plan: order([1, 2], [], [3]), exclude: [3] });
     expect(advise([nine, accepted, withHole])).toMatchObject({ plan: undefined, best: { leader: 1 } });
     expect(advise([withHole, withHole, five])).toMatchObject({
       plan: undefined,

@@ -1,17 +1,24 @@
-// Follows the start order in the simulator, for every outage of three and five voters.
+// Follows the start order, or the plain fix, in the simulator, for every outage of three and five voters.
 
 import { describe, expect, test } from "vitest";
 import { simulate } from "../../../../src/library/simulate.ts";
+import { emptyStartup } from "../../../../src/real-ensembles/data-directories/data-files/startup.ts";
+import { adviseFirstQuorum } from "../../../../src/real-ensembles/data-directories/quorums.ts";
 import { decideStartOrder } from "../../../../src/real-ensembles/diagnose/analysis/start-order.ts";
 import { Members } from "../../../../src/real-ensembles/diagnose/facts/membership.ts";
 import type { UnsafeVoter } from "../../../../src/real-ensembles/diagnose/model/start-order.ts";
+import { run } from "../../../cli/fake-io.ts";
 import { slowTest } from "../../../support/tiers.ts";
+import { five, nine, numberDisks } from "../../data-directories/disks.ts";
+import { looks, starts } from "../support/ensemble-logs.ts";
+import { cfg, logOf, notificationEntry, refusedEntry } from "../support/log-builder.ts";
 
 /** Only a current disk has the confirmed write 1:9. */
 const contents = {
   current: { zxid: "1:9", epoch: 1 },
-  stale: { zxid: "1:8", epoch: 1 },
+  stale: { zxid: "1:5", epoch: 1 },
   emptied: { zxid: 0, epoch: 0 },
+  restored: { zxid: "1:5", epoch: 1 },
 };
 type Disk = keyof typeof contents;
 type Step = { start: number[] } | { fail: number[] };
@@ -82,6 +89,83 @@ for (const disks of outages) {
     expect(findLosingPlans(disks)).toEqual([]);
   });
 }
+
+const printedFixes = new Map<string, string>();
+
+/** The logs show only who waits for whom, so the program cannot see any loss. */
+async function printFix(count: number, running: readonly number[]): Promise<string> {
+  const key = `${count} ${running}`;
+  const known = printedFixes.get(key);
+  if (known) return known;
+  const down = upTo(count).filter((sid) => !running.includes(sid));
+  const waiting = [1, 10, 30].flatMap((seconds) => [
+    ...running.map((peer) => notificationEntry(seconds, peer, "LOOKING", Math.max(...running))),
+    ...down.map((peer) => refusedEntry(seconds, peer)),
+  ]);
+  const files: Record<string, string> = { "zoo.cfg": cfg(upTo(count)) };
+  for (const sid of running) files[`zk${sid}.log`] = logOf(sid, starts(0, sid), ...looks(0, sid), ...waiting);
+  const { out } = await run(["diagnose", ...Object.keys(files), "-f", "markdown"], { files });
+  expect(out).not.toContain("Start order");
+  printedFixes.set(key, out);
+  return out;
+}
+
+/** As in "Start S1 and S3." or "Start S2 to S5." */
+function parseStarted(fix: string): number[] {
+  const [names = ""] = /Start S[^.]*/.exec(fix) ?? [];
+  return [...names.matchAll(/S(\d)(?: to S(\d))?/g)].flatMap(([, first, last = first]) =>
+    upTo(Number(last)).slice(Number(first) - 1),
+  );
+}
+
+/** The servers that `explain` starts first. */
+function compareData(disks: readonly Disk[]): readonly number[] {
+  const startups = { current: nine, stale: five, restored: five, emptied: emptyStartup };
+  const members = votersOf(disks.length).all;
+  const { plan } = adviseFirstQuorum({
+    members,
+    areMembersAssumed: false,
+    disks: numberDisks(disks.map((disk) => startups[disk])),
+    down: [],
+  });
+  if (plan?.kind !== "order") throw new Error(`no order for ${disks}`);
+  return plan.first;
+}
+
+/** The operator knows who has lost data, but acts on that only if the fix says so. */
+function followFix(fix: string, disks: readonly Disk[], running: number[]): Step[] {
+  const lost = [...sidsWith(disks, "emptied"), ...sidsWith(disks, "restored")];
+  const held = fix.includes("wiped, replaced or restored, stop it until the others have a leader") ? lost : [];
+  const others = [...running, ...parseStarted(fix)].filter((sid) => !held.includes(sid));
+  const mustCompare = others.length < disks.length / 2 && /If the others are too few.*zk-elect explain/.test(fix);
+  const first = mustCompare ? compareData(disks) : others;
+
+  const worstFirst = [...lost, ...sidsWith(disks, "stale"), ...sidsWith(disks, "current")];
+  const stopped = running.filter((sid) => !first.includes(sid));
+  const steps = together(running);
+  if (stopped.length > 0) steps.push({ fail: stopped });
+  steps.push(...inTurn(worstFirst.filter((sid) => first.includes(sid) && !running.includes(sid))));
+  return [...steps, ...together(worstFirst.filter((sid) => !first.includes(sid)))];
+}
+
+for (const emptied of outages) {
+  const restored = emptied.map((disk) => (disk === "emptied" ? "restored" : disk));
+  for (const disks of emptied.includes("emptied") ? [emptied, restored] : [emptied]) {
+    const isQuick = disks.length === 3 || (disks === emptied && isSorted(disks));
+    (isQuick ? test : slowTest)(`a confirmed write survives on ${disks} if the logs hide any loss`, async () => {
+      const runningSets = combine([false, true], disks.length).map((runs) => sidsWith(runs, true));
+      for (const running of runningSets.filter(({ length }) => length > 0 && length < disks.length / 2)) {
+        const steps = followFix(await printFix(disks.length, running), disks, running);
+        expect(keepsWrite(disks, steps), JSON.stringify(steps)).toBe(true);
+      }
+    });
+  }
+}
+
+test("a fix without the warning would lose the write", () => {
+  const disks: Disk[] = ["stale", "current", "restored"];
+  expect(keepsWrite(disks, followFix("Start S1 and S2.", disks, [3]))).toBe(false);
+});
 
 test("starting by sid loses the write in some of these outages", () => {
   const losing = listOutages(3).filter((disks) => !keepsWrite(disks, inTurn([1, 2, 3])));

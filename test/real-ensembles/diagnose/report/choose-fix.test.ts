@@ -38,14 +38,14 @@ describe("without a quorum", () => {
     return findingOf("no-quorum", { looking: [1], missing, support, ...more });
   }
 
-  test("only servers that are down are started, and no more than a quorum needs", () => {
+  test("only servers that are down are started", () => {
     const fix = chooseQuorumFix(lacking(["refused", "exited", "refused", "tls"]), whileRunning());
-    expect(fix).toMatchObject({ kind: "start", down: [2, 3, 4], atLeast: 2, others: [5] });
+    expect(fix).toMatchObject({ kind: "start", down: [2, 3, 4], others: [5] });
   });
 
   test("a server that is known to run is not started", () => {
     const fix = chooseQuorumFix(lacking(["refused", "refused", "refused"]), whileRunning(2, 3));
-    expect(fix).toMatchObject({ kind: "start", down: [4], atLeast: undefined, others: [2, 3] });
+    expect(fix).toMatchObject({ kind: "start", down: [4], others: [2, 3] });
   });
 
   test.each<[MissingCause[], object]>([

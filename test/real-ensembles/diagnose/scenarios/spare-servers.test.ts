@@ -24,7 +24,7 @@ describe("the end of one log shows a refused connection, and no leader", () => {
     const { findings } = await diagnoseTexts(filesWith());
     expect(findings).toMatchObject([{ kind: "unreachable", standing: { left: [1, 2], unseen: [2] } }]);
     expect(await report(filesWith())).toContain("Effect: S3 cannot vote. Fix:");
-    expect(await report(filesWith(), "--lang", "zh-CN")).not.toContain("过半，");
+    expect(await report(filesWith(), "--lang", "zh-CN")).not.toMatch(/过半，.*解决方法/);
   });
 
   test("a server that answers a status request is counted on", async () => {

@@ -6,7 +6,7 @@ import { runProgram } from "../../../cli/run-program.ts";
 import type { Tree } from "../zookeeper-client.ts";
 import { Deployment } from "./deployment.ts";
 import { expectNoFurtherRepair, writeInput } from "./diagnose-again.ts";
-import { performSteps } from "./steps.ts";
+import { diagnoseCopies, performSteps } from "./steps.ts";
 
 /** Leaves all servers stopped. The `stale` ones lack the last writes. */
 async function writeAndStop(deployment: Deployment, stale: readonly number[]): Promise<Tree> {
@@ -54,6 +54,58 @@ async function expectOrderKeeps(deployment: Deployment, report: string, nodes: T
   await expectNoFurtherRepair(deployment);
   expect(await diagnose(deployment)).not.toContain("Start order:");
 }
+
+/** For a loss that the logs do not show. */
+async function expectFixKeeps(deployment: Deployment, nodes: Tree): Promise<void> {
+  const report = await diagnose(deployment);
+  expect(report).not.toContain("Start order:");
+  const [, fix = report] = /Fix: (.*?) Deleted data files/.exec(report.replace(/\s+/g, " ")) ?? [];
+  await performSteps(deployment, [fix]);
+  await expectEverywhere(deployment, nodes);
+  await expectNoFurtherRepair(deployment);
+}
+
+/** Leaves S1 stale, and S3 with a backup from before the last writes. Only S2 has those. */
+async function restoreBackup(deployment: Deployment): Promise<Tree> {
+  await deployment.serve([2, 3]);
+  await deployment.serve();
+  const earlier = await deployment.write(3, "keep");
+  const backup = deployment.copyData(3);
+  await deployment.stop([1]);
+  const later = await deployment.write(2, "more");
+  // If S3 outlived S2, it would log its last zxid in an election.
+  await deployment.stop([3]);
+  await deployment.stop();
+  deployment.replaceData(3, backup);
+  deployment.wiped = [3];
+  return { ...earlier, ...later };
+}
+
+test("no write is lost if a voter runs with a restored backup, which no log shows", async () => {
+  const deployment = await Deployment.create(3);
+  const nodes = await restoreBackup(deployment);
+  await startInVain(deployment, [3]);
+  await expectFixKeeps(deployment, nodes);
+});
+
+test("no write is lost if a voter runs with a restored backup, and the data directories are compared", async () => {
+  const deployment = await Deployment.create(3);
+  const nodes = await restoreBackup(deployment);
+  await deployment.start([3]);
+  await deployment.waitForLog(3, /New election/);
+  await diagnoseCopies(deployment, "diagnose");
+  await expectOrderKeeps(deployment, deployment.reportOnCopies.replace(/\n {5,}/g, " "), nodes);
+});
+
+test("no write is lost if a stale voter runs, and a replaced machine has not started yet", async () => {
+  const deployment = await Deployment.create(3);
+  const nodes = await writeAndStop(deployment, [1]);
+  deployment.removeData([2]);
+  deployment.ensemble.server(2).clearLog();
+  deployment.wiped = [2];
+  await startInVain(deployment, [1]);
+  await expectFixKeeps(deployment, nodes);
+});
 
 test("no write is lost if an emptied voter runs, and one of the two stopped voters is stale", async () => {
   const deployment = await Deployment.create(3);

@@ -98,7 +98,7 @@ test("a note about a server's address does not hide that the server is not servi
 
 const idle = finding("not-serving", { hosts: [], isUp: true });
 testWording(idle, ["reports that it is"], { sids: [1, 2] }, { hosts: ["db7"] });
-testWording(finding("probed", { ports: ["election"] }), ["无需处理"], { ports: ["client"] });
+testWording(finding("probed", { ports: ["election"] }), ["没有危害"], { ports: ["client"] });
 
 test("a host that its peers cannot reach is not reported again for not answering, whatever else is wrong", async () => {
   const files = {
