@@ -43,7 +43,7 @@ export const messages: ScreenMessages = {
     paragraphs: [
       "Servers without a leader are LOOKING, and elect one. Each is a voter with one vote. The winner needs a majority of the whole ensemble, not just of the running servers: the missing ones might only be cut off by a network fault, and have a leader of their own.",
       "Here S3 to S5 are off: they never start. A vote names a candidate: (2, 0) is a vote for the server whose id, or sid, is 2, and whose last zxid is 0.",
-      "In each round, the servers exchange votes, and the table counts them. In round 2, S1 changes its vote (marked * in a terminal), and lesson 2 explains why. Both now vote for S2, but two votes of five elect nobody.",
+      "In each round, the servers exchange votes, and the table counts them. In round 2, S1 changes its vote (the table marks it), and lesson 2 explains why. Both now vote for S2, but two votes of five elect nobody.",
     ],
     tryIt: "Is there a leader if S3 starts too?",
   },
@@ -55,7 +55,7 @@ export const messages: ScreenMessages = {
       "Each server first votes for itself, and sends that vote to all the others. When it receives a better vote, it adopts that vote and sends it on. So the best vote spreads until a majority holds it.",
       "Which vote is better? If two candidates have the same data, the one with the higher sid wins. That choice is arbitrary, but every server makes the same one.",
       "Votes travel on their own network port, usually 3888. Followers then connect to the leader on port 2888, and clients use port 2181.",
-      "Here three new servers start together, all with zxid 0. S1 and S2 adopt the vote for S3. The check mark after the count means a majority.",
+      'Here three new servers start together, all with zxid 0. S1 and S2 adopt the vote for S3. The check mark after the count means a majority. Later tables say "next round" where they skip rounds in which no vote changed.',
     ],
     tryIt: "Who wins if S3 does not start?",
   },
@@ -121,14 +121,14 @@ export const messages: ScreenMessages = {
     paragraphs: [
       "One leader's time in office is called an epoch. Epochs are numbered, and each new leader begins a higher one.",
       "A zxid really has two parts: the epoch, and a counter of the writes in that epoch. So far you have seen only the counter. The zxid 1:8 is write 8 of epoch 1. ZooKeeper stores it as one 64-bit number, with the epoch in the upper half.",
-      "Here S2 replaces S3, and begins epoch 2. The counter starts again, so the next write has zxid 2:1. That is newer than any write of epoch 1.",
+      "Here S2 replaces S3, and begins epoch 2. The counter starts again, so the next write has zxid 2:1. That is newer than any write of epoch 1. Until that write, S2 has the zxid 2:0, which only marks the start of its epoch.",
     ],
   },
   epochFirst: {
     title: "the epoch is compared first",
     paragraphs: [
       "Each server remembers the last epoch that it took part in, even if nothing was written in it. A vote carries this epoch of its candidate, and some tables write epoch 2 as e2. This completes the rule: the higher epoch wins, then the higher zxid, and then the higher sid.",
-      "This is a new example, and in its last step all servers restart. S3 has the highest zxid, from a write that was never acknowledged. But S1 and S2 began epoch 2 while S3 was down, so S2 wins.",
+      "This is a new example. The table shows only its last step, in which all servers restart. S3 has the highest zxid, from a write that was never acknowledged. But S1 and S2 began epoch 2 while S3 was down, so S2 wins. They wrote nothing in epoch 2, so they restart with zxid 1:8.",
     ],
     tryIt: "S1 has zxid 2:3, and the others have 1:70. Who wins?",
   },
@@ -138,7 +138,7 @@ export const messages: ScreenMessages = {
       "Votes from different elections must not be mixed. So each server keeps an election number, and adds one to it whenever it becomes LOOKING. This is not the epoch, which rises only when a new leader takes office.",
       "A server ignores votes from an older election. If it hears of a newer election, it takes that number, and starts again from a vote for itself.",
       "Here S1 is in election 5, and the others are in election 1. They join election 5, but that gives S1 no advantage. The usual rule decides, and S3 wins.",
-      "ZooKeeper itself calls the election number electionEpoch, or n.round.",
+      "ZooKeeper itself calls the election number electionEpoch, or n.round. It has nothing to do with the rounds in the table.",
     ],
   },
 
@@ -173,7 +173,7 @@ export const messages: ScreenMessages = {
     title: "the old leader becomes a follower",
     paragraphs: [
       "An old leader returns like any other server. It may have writes that the new leader lacks, but synchronization goes only one way. A leader never copies from a follower, so the follower discards those writes. ZooKeeper calls this TRUNC, for truncate.",
-      "Here S3 was the leader. It logged two writes, and failed before any other server had them. The others elected S5. Now S3 returns, follows S5, and discards both.",
+      "Here S3 was the leader. It logged two writes, and failed before any other server had them. The others elected S5. The table begins there. Now S3 returns, follows S5, and discards both.",
       "This breaks no promise. No majority had logged these writes, so they were never acknowledged to a client.",
     ],
     notes: ["S3 discards the writes 1:9 and 1:10"],
@@ -200,7 +200,7 @@ export const messages: ScreenMessages = {
     title: "propose, acknowledge, commit",
     paragraphs: [
       "In broadcast mode, each write takes three steps. First the leader proposes it: it gives the write a zxid, and sends it to the followers. Each follower logs the write, and then acknowledges it: it tells the leader that it has the write.",
-      "When a majority has acknowledged, counting the leader itself, the leader commits the write and tells the followers. Only then does each server apply the write: it changes the data that its clients read.",
+      "When a majority has acknowledged, counting the leader itself, the leader commits the write and tells the followers. Only then does each server apply the write: it changes the data that its clients read. Last, the write is acknowledged to the client that sent it.",
       "Here S1 is down, but the write does not wait for it. Broadcast continues until the leader fails or loses its majority. Then recovery begins again.",
     ],
     notes: [
@@ -258,14 +258,14 @@ export const messages: ScreenMessages = {
     title: "silence counts as failure",
     paragraphs: [
       "When a program crashes, its connections close, and the others notice at once. But a silent server may be dead, paused or cut off, and nobody can tell which. So the leader and its followers exchange regular messages, called heartbeats. The setting syncLimit says how long they put up with silence. It counts ticks, ZooKeeper's unit of time, and is usually 5 ticks of 2 seconds.",
-      "Here the leader, S5, freezes for 30 seconds. After 10 seconds, the others elect S4. When S5 continues, it has lost its majority, and follows S4.",
+      "Here the leader, S5, freezes for 30 seconds. After 10 seconds, the others elect S4. When S5 continues, it has lost its majority, and follows S4. It may take a moment to notice that.",
     ],
   },
   splitBrain: {
     title: "the majority prevents split brain",
     paragraphs: [
       "A network partition splits the servers into sides that cannot reach each other. If each side had a leader that committed writes, their data would drift apart. This is called split brain. ZooKeeper prevents it, because each write needs a majority, and at most one side can have one.",
-      "Here the leader, S3, is cut off, and the other side elects S2. For 1.8 seconds, both are LEADING. S3 can still answer reads from its own data, but it can commit nothing. It gives up when it next counts its followers.",
+      "Here the leader, S3, is cut off, and the other side elects S2. For 1.8 seconds, both are LEADING, so the table says whom S1 follows. S3 can still answer reads from its own data, but it can commit nothing. It gives up when it next counts its followers.",
     ],
   },
   consistencyFirst: {

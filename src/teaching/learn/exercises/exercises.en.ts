@@ -16,7 +16,7 @@ export const messages: ExerciseMessages = {
     situation: "S5 leads five servers. Now you decide which of them fail.",
     task: "Stop the service without crashing S5.",
     hint: "A leader needs a majority, counting itself. How many of five are too few?",
-    rule: "Two of five are not a majority, so even a healthy leader has to give up.",
+    rule: "Two of five are not a majority, so even a healthy leader has to give up. It checks its majority every 2 seconds.",
   },
   newerData: {
     situation: "S1 to S5 have the zxids 7, 8, 7, 9 and 8. Only S2 is running.",
@@ -43,7 +43,7 @@ export const messages: ExerciseMessages = {
     rule: "Observers do not count, so two of the three voters are still a majority.",
   },
   epochFirst: {
-    situation: "Three servers have the same data, and S3 leads.",
+    situation: "Three servers have the same data, and S3 leads. All are in epoch 1.",
     task: "Make S1 the leader in three steps.",
     hint: "S1 loses every tie, so it needs a higher epoch than its rival. Let a new epoch begin while that rival is down.",
     rule: "S1 took part in epoch 2 while S3 was down, and the higher epoch beats the higher sid.",
@@ -53,7 +53,7 @@ export const messages: ExerciseMessages = {
       "S1 to S5 have the zxids 8, 8, 9, 8 and 9. Only S4 is running. Each step begins after the wait has ended.",
     task: "Start the other four in an order that makes S4 the leader.",
     hint: "Two servers have a better vote than S4. Can the election end without them?",
-    rule: "S3 and S5 have better votes, but a vote that comes after the wait changes nothing.",
+    rule: "S3 and S5 have better votes, but a vote that comes after the wait changes nothing. Lesson 7 explains what becomes of their write 9.",
   },
   followerReturns: {
     situation: "S1 leads. S3 is down, and has missed the write 1:9.",
@@ -62,7 +62,7 @@ export const messages: ExerciseMessages = {
     rule: "S3 caught up before the election, so the zxids were equal, and its higher sid won.",
   },
   confirmedSurvives: {
-    situation: "Three servers have the same data. S3 leads, and S2 is down.",
+    situation: "Three servers all have zxid 1:8. S3 leads, and S2 is down.",
     task: "Make S1 the leader in three steps.",
     hint: "S1 needs newer data than S2, and S2 must get no chance to catch up.",
     rule: "In the new majority, only S1 had the acknowledged write, so S1 won and the write survived.",

@@ -5,7 +5,7 @@ export const messages: ExerciseMessages = {
     situation: "五台服务器，Leader 是 S5。现在由你决定让哪些服务器宕机。",
     task: "不让 S5 宕机，使集群停止服务。",
     hint: "Leader 需要过半支持，它自己也算一台。五台里剩下几台就不够了？",
-    rule: "五台中的两台不过半，所以 Leader 即使没有故障，也只能停止服务。",
+    rule: "五台中的两台不过半，所以 Leader 即使没有故障，也只能停止服务。它每 2 秒检查一次是否过半。",
   },
   newerData: {
     situation: "S1 到 S5 的 zxid 依次是 7、8、7、9、8。目前只启动了 S2。",
@@ -32,7 +32,7 @@ export const messages: ExerciseMessages = {
     rule: "观察者不算在内，有投票权的三台还剩两台，仍然过半。",
   },
   epochFirst: {
-    situation: "三台服务器的数据相同，Leader 是 S3。",
+    situation: "三台服务器的数据相同，epoch 都是 1，Leader 是 S3。",
     task: "用三步让 S1 成为 Leader。",
     hint: "比 sid，S1 总是输，所以它的 epoch 必须比对手大。趁对手宕机时，开启一个新的 epoch。",
     rule: "S3 宕机期间，S1 进入了 epoch 2，而选票最先比较的就是 epoch。",
@@ -41,7 +41,7 @@ export const messages: ExerciseMessages = {
     situation: "S1 到 S5 的 zxid 依次是 8、8、9、8、9。目前只启动了 S4。每一步都在等待结束之后才开始。",
     task: "安排其余四台的启动顺序，让 S4 成为 Leader。",
     hint: "有两台服务器的选票比 S4 的更优。没有它们，选举能结束吗？",
-    rule: "S3 和 S5 的选票更优，但等待结束后才到的选票改变不了结果。",
+    rule: "S3 和 S5 的选票更优，但等待结束后才到的选票改变不了结果。它们多出的写入会怎样，见第 7 课。",
   },
   followerReturns: {
     situation: "Leader 是 S1。S3 已经宕机，错过了写入 1:9。",
@@ -50,7 +50,7 @@ export const messages: ExerciseMessages = {
     rule: "S3 在选举之前补齐了数据，zxid 相同，于是凭较大的 sid 胜出。",
   },
   confirmedSurvives: {
-    situation: "三台服务器的数据相同。Leader 是 S3，S2 已经宕机。",
+    situation: "三台服务器的 zxid 都是 1:8。Leader 是 S3，S2 已经宕机。",
     task: "用三步让 S1 成为 Leader。",
     hint: "S1 的数据必须比 S2 的新，而且不能给 S2 补齐数据的机会。",
     rule: "新的多数派里只有 S1 有已确认的写入，所以 S1 当选，写入也得以保留。",
