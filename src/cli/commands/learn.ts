@@ -15,6 +15,7 @@ import { lessonMessagesOf } from "../../teaching/translations.ts";
 import { createPlayground, lessonRunner } from "../../wiring/lessons.ts";
 import { type CommandContext, type CommandDefinition, programFor } from "../context.ts";
 import { addTextOptions, type TextOptions } from "../options/output-options.ts";
+import { parseKey } from "../terminal/keys.ts";
 import { takeLesson } from "../terminal/lesson.ts";
 import { type LessonProgress, loadProgress, noProgress, saveProgress } from "../terminal/lesson-progress.ts";
 import { type PromptSession, printBlocks } from "../terminal/quiz-prompt.ts";
@@ -174,7 +175,8 @@ async function teach(first: number | undefined, options: Options, context: Comma
     const { right, asked, stopped } = score;
     if (stopped) return;
     save({ at: number, done: { ...progress.done, [number]: { right, of: asked } } });
-    await screen.print(`\n${renderBlocks(endBlocks(lesson, language, io.program), "text", style)}`);
+    const result: Block = { kind: "line", text: session.formatter.messages.score(right, asked) };
+    await screen.print(`\n${renderBlocks([result, ...endBlocks(lesson, language, io.program)], "text", style)}`);
     number = number < lessonIds.length ? await askForLesson(number + 1, session) : undefined;
   }
 }
@@ -213,7 +215,9 @@ async function askForLesson(next: number, { screen, formatter }: PromptSession):
   for (let text = `\n${prompt(next)}`; ; text = `${unknown(lessonIds.length)} `) {
     const line = await screen.ask(text);
     if (line === undefined) return undefined;
-    const number = line === "" ? next : Number(line);
-    if (lessonIds[number - 1] !== undefined) return number;
+    const key = parseKey(line);
+    if (key === "enter" || key === "next") return next;
+    const number = key ? undefined : await findLesson(line, formatter.language);
+    if (number !== undefined) return number;
   }
 }

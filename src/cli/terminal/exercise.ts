@@ -48,7 +48,7 @@ export async function takeExercise(heading: string, exercise: LessonExercise, { 
     if (key === "skip" || key === "next" || (key === "enter" && state === "solved")) return { exit: "next" };
     if (key === "back") return { exit: "back" };
     if (key === "retry") return beginning;
-    if (key === "hint") return prompts.hint(exercise.hint);
+    if (key === "hint" || key === "unsure") return prompts.hint(exercise.hint);
     if (key === "undo") return attempt.previous ? { by: "undo", attempt: attempt.previous } : nothingToUndo;
     if (key === "enter" || key === "solution") {
       return { by: "solution", attempt: await makeAttempt(exercise, solution, lessonRunner) };
@@ -76,7 +76,7 @@ export async function takeExercise(heading: string, exercise: LessonExercise, { 
     const run = await renderAttempt(attempt, style, lessonRunner);
     const task = line(lessonMessagesOf(language).task(exercise.task), "strong");
     const rule = line(exercise.rule);
-    const keys = line(state === "missed" ? prompts.keysAfterMiss : prompts.keys, "quiet");
+    const keys = line(prompts.keys, "quiet");
     if (by === "beginning") {
       const examples = listAllowedSteps(exercise, language);
       return format([{ kind: "heading", text: heading }], [line(exercise.situation), task], run, examples, [keys]);

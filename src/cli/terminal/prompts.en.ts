@@ -18,10 +18,9 @@ export const messages = {
 
   exercise: {
     prompt: (stepsLeft: number) => `${stepsLeft === 0 ? "No steps" : plural(stepsLeft, "step")} left> `,
-    keys: "(h: hint, u: undo, Enter: show a solution, s: skip, b: back, q: stop)",
-    keysAfterMiss: "(r: try again, u: undo, h: hint, Enter: show a solution, s: skip, q: stop)",
+    keys: "(h: hint, u: undo, r: try again, Enter: solution, s: skip, b: back, q: stop)",
     keysAtEnd: "(Enter: continue, r: try again, b: back, q: stop) ",
-    usage: (examples: readonly string[]) => `Type a step such as ${anyOf(examples)}. (h: hint, s: skip)`,
+    usage: (examples: readonly string[]) => `Type a step such as ${anyOf(examples)}. (h: hint, u: undo)`,
     usageAfterMiss: "Type r to try again, u to undo your last step, or s to skip.",
     example: (step: string) => `For example: ${step}`,
     hint: (hint: string) => `Hint: ${hint}`,
@@ -29,8 +28,9 @@ export const messages = {
   },
 
   play: {
-    row: (row: number, total: number) => `Row ${row} of ${total} (Enter: next row; a number: go to that row; q: stop) `,
-    end: (example: string) => `Add a step, such as "${example}" (u: undo, Enter: leave)> `,
+    row: (row: number, total: number) =>
+      `Row ${row} of ${total} (Enter: next, q: stop; or type a row's number or a step) `,
+    end: (example: string) => `The end. Add a step, such as "${example}" (u: undo, Enter: leave)> `,
     usage: "Steps: fail 1, start 1, pause 1, resume 1, partition 1/2,3, heal, write, wipe 1",
     fromPipe: "A scenario from a pipe takes no more steps. Save it to a file first.",
     repeat: "To repeat this run:",

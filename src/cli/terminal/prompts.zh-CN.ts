@@ -12,10 +12,9 @@ export const messages: PromptMessages = {
 
   exercise: {
     prompt: (stepsLeft) => (stepsLeft === 0 ? "步数已用完> " : `还剩 ${stepsLeft} 步> `),
-    keys: "（h：提示，u：撤销，回车：显示答案，s：跳过，b：返回，q：结束）",
-    keysAfterMiss: "（r：重来，u：撤销，h：提示，回车：显示答案，s：跳过，q：结束）",
+    keys: "（h：提示，u：撤销，r：重来，回车：显示答案，s：跳过，b：返回，q：结束）",
     keysAtEnd: "（回车：继续，r：重来，b：返回，q：结束）",
-    usage: (examples) => `请输入一个步骤，例如 ${list(examples)}。（h：提示，s：跳过）`,
+    usage: (examples) => `请输入一个步骤，例如 ${list(examples)}。（h：提示，u：撤销）`,
     usageAfterMiss: "输入 r 重来，输入 u 撤销上一步，或输入 s 跳过。",
     example: (step) => `例如：${step}`,
     hint: (hint) => `提示：${hint}`,
@@ -23,8 +22,8 @@ export const messages: PromptMessages = {
   },
 
   play: {
-    row: (row, total) => `第 ${row}/${total} 行（回车：下一行，数字：跳到该行，q：结束）`,
-    end: (example) => `再加一步，例如 ${example}（u：撤销，回车：结束）> `,
+    row: (row, total) => `第 ${row}/${total} 行（回车：继续，数字：跳到该行，q：结束；也可以输入步骤）`,
+    end: (example) => `已播完。可再加一步，例如 ${example}（u：撤销，回车：结束）> `,
     usage: "步骤：fail 1、start 1、pause 1、resume 1、partition 1/2,3、heal、write、wipe 1",
     fromPipe: "来自管道的场景不能再添加步骤，请先把它保存为文件。",
     repeat: "要重现这次运行：",

@@ -4,6 +4,7 @@ import { blocksToText } from "../../core/render/terminal-text.ts";
 import type { QuizFormatter } from "../../teaching/quiz/format.ts";
 import type { QuizQuestion } from "../../teaching/quiz/generate.ts";
 import type { RenderedChoice } from "../../teaching/quiz/question-text.ts";
+import { findTypedChoice } from "../../teaching/quiz/typed-answer.ts";
 import { parseKey } from "./keys.ts";
 import type { Screen } from "./screen.ts";
 
@@ -71,11 +72,10 @@ async function askForChoice(
   ) {
     const line = await screen.ask(prompt);
     if (line === undefined) return "quit";
-    const typed = line.toLowerCase().replace(/[).:]$/, "");
-    const chosen = choices.find(({ key, text }) => key === typed || text.toLowerCase() === typed);
+    const chosen = findTypedChoice(line, choices);
     if (chosen) return chosen;
     const key = parseKey(line);
-    if (key === "enter" || key === "skip" || key === "solution") return "skip";
+    if (key === "enter" || key === "skip" || key === "solution" || key === "unsure") return "skip";
     if (key === "back" && canGoBack) return "back";
   }
 }

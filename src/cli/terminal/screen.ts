@@ -102,7 +102,8 @@ export class Screen {
     const next = await this.#inputLines.next();
     // Unlike Enter, Ctrl-D leaves the cursor after the prompt.
     if (next.done) this.#io.stdout.write("\n");
-    const line = next.done ? "quit" : next.value.trim();
+    // A Chinese keyboard may type full-width letters and digits.
+    const line = next.done ? "quit" : next.value.normalize("NFKC").trim();
     this.#erasableLines = this.#linesSinceInput + this.heightOf(prompt + line);
     this.#linesSinceInput = 0;
     this.#hasQuit = parseKey(line) === "quit";

@@ -23,7 +23,7 @@ export async function takeTypedSteps<Result>(
     const [first] = keepInputError(error).faults;
     if (!first) throw error;
     const { fault, path } = first;
-    if (fault[0] === "expected") return undefined;
+    if (fault[0] === "expected" || fault[0] === "roleAsServer") return undefined;
     // The usual advice of these two errors is to edit the command line.
     if (fault[0] === "failFirst") return promptMessagesOf(language).stillRunning(fault[1]);
     if (fault[0] === "noLeaderAtStep") return promptMessagesOf(language).noLeader;

@@ -26,14 +26,14 @@ export function findNearestWords(word: string, known: readonly string[]): string
 
 /** For each zk-elect name, the words that a user might type instead. */
 const synonyms: Readonly<Record<string, string>> = {
-  fail: "crash crashes kill stop down die dead shutdown terminate failure fault 宕机 當機 停止 关闭 關閉",
-  start: "up boot launch begin 启动 啟動",
-  restart: "recover revive rejoin reboot 重启 重啟 恢复 恢復",
-  partition: "split isolate netsplit disconnect 分区 分區",
-  heal: "reconnect unsplit",
-  pause: "freeze suspend hang sigstop 暂停 暫停",
-  resume: "continue unpause sigcont",
-  write: "commit propose transaction transactions txn 写入 寫入",
+  fail: "fails crash crashes kill stop stops down die dies dead shutdown turn-off terminate failure fault 宕机 當機 停止 停掉 关闭 關閉 关掉 關掉 杀 殺 挂 掛",
+  start: "starts up boot launch begin turn-on 启动 啟動",
+  restart: "restarts recover revive rejoin reboot back 重启 重啟 恢复 恢復",
+  partition: "split splits isolate netsplit disconnect cut cuts 分区 分區 隔离 隔離 隔开 隔開",
+  heal: "heals reconnect unsplit repair",
+  pause: "pauses freeze suspend hang sigstop 暂停 暫停",
+  resume: "resumes continue unpause wake-up sigcont",
+  write: "writes commit propose transaction transactions txn 写入 寫入 写 寫",
   wait: "sleep",
   servers: "nodes peers members participants size count replicas ensemble hosts sid sids ids myid myids",
   steps: "events actions",

@@ -39,7 +39,7 @@ test.each([
   "--fail 3 --fail 2 --restart 3",
   "S3 宕机，S2 宕机，S3 重启",
 ])("one line can have several steps: %s", async (line) => {
-  expect((await typeInExercise(line))[1]).toContain("Solved!");
+  expect((await typeInExercise(line))[1]).toMatch(/1\. S3 fails.*2\. S2 fails.*Solved!/s);
 });
 
 test.each([
@@ -105,6 +105,25 @@ test("at a question, back shows the text again, and b is an answer", async () =>
 test("the end of the input leaves an exercise on a new line", async () => {
   const ran = await run(["learn", "5"], { columns: 80, rows: 24, isTyped: true, stdin: "\n\n" });
   expect(ran).toMatchObject({ code: 0, err: "", out: expect.stringMatching(/3 steps left> \n$/) });
+});
+
+test.each([
+  ["oops", "Undone."],
+  ["start over", "3 steps left"],
+  ["restart", "3 steps left"],
+  ["I don't know", "Hint:"],
+  ["ｈ", "Hint:"],
+])("%s is a key, not a step", async (line, reply) => {
+  expect((await typeInExercise("fail 3", line))[2]).toContain(reply);
+});
+
+test.each(["lesson 5", "第5课", "５", "epoch"])("the list of lessons takes %s", async (line) => {
+  expect((await typeLines("learn", [line]))[1]).toContain("Lesson 5 of");
+});
+
+test("a lesson ends with its score, and a question that was given up is not right", async () => {
+  const screens = await typeInExercise("s", "", "选ａ。", "不知道", "election 5");
+  expect(screens.at(-2)).toMatch(/2 of 3.*Which lesson/s);
 });
 
 const places = lessonIds.flatMap((lesson, lessonIndex) =>

@@ -38,6 +38,23 @@ test("unknown text lists the steps and stays at the row, and b goes back", async
   expect(back).toContain("Row 1 of 5");
 });
 
+test("b stays at the empty table", async () => {
+  const [first, back] = await typeLines("simulate --play", ["b"]);
+  expect(back).toBe(first);
+});
+
+test("the next row also erases a line that was refused, and its answer", async () => {
+  const { out } = await run(["simulate", "--play"], { columns: 80, rows: 24, isTyped: true, stdin: "x\n\n" });
+  const [, printed = "", erased] = /^(.*?)\[(\d+)A/s.exec(out) ?? [];
+  // The terminal adds a line break for the first Enter.
+  expect(Number(erased)).toBe(printed.split("\n").length + 1);
+});
+
+test("the command that repeats the run keeps --full", async () => {
+  const screens = await typeLines("simulate --full --play", ["heal", "q"]);
+  expect(screens.at(-1)).toContain("--heal --full");
+});
+
 test("a long series of steps keeps the newest rows and the prompt on one screen", async () => {
   const lines = Array.from({ length: 5 }, () => ["fail leader", "start leader"]).flat();
   const screens = await typeLines("simulate --servers 3 --leader 3 --play", lines);

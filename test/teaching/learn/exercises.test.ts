@@ -102,3 +102,9 @@ test.each<[ExerciseId, string, string]>([
 ])("after %s, the steps %s get: %s", (id, steps, verdict) => {
   expect(say(id, steps)).toContain(verdict);
 });
+
+test("a write that reaches only some servers, as a shared link may have, is refused", () => {
+  const data = { servers: 3, leader: 3, steps: [{ fail: [2] }, { write: { n: 1, reach: [] } }] };
+  const view = viewOf(simulateScenario(toDescription({ data })));
+  expect(judge(getExercise("confirmedSurvives"), view).state).toBe("refused");
+});

@@ -1,0 +1,56 @@
+import { expect, test } from "vitest";
+import { parseStepFlag, type StepFlag } from "../../../src/core/scenario/flags/parse-flags.ts";
+import { parseStepLine } from "../../../src/core/scenario/flags/step-line.ts";
+import type { AllowedStep } from "../../../src/teaching/learn/exercises/exercises.ts";
+import { exampleSteps } from "../../../src/teaching/learn/exercises/format.ts";
+import { lessonMessagesOf } from "../../../src/teaching/translations.ts";
+
+/** Undefined if the line is refused. */
+function read(line: string, impliedFlag?: StepFlag["flag"]): string | undefined {
+  const steps = parseStepLine(line, impliedFlag).map(({ flag, text }) => ({ flag, values: parseStepFlag(flag, text) }));
+  if (steps.length === 0 || steps.some(({ values }) => !values)) return undefined;
+  return steps.flatMap(({ flag, values }) => values?.map((value) => `${flag} ${JSON.stringify(value)}`)).join("; ");
+}
+
+test.each([
+  ["fail [3]", ["shut down server 3", "take down s3 too", "turn off S3", "关掉S3", "S3挂了", "把S3停掉"]],
+  ["fail [1]", ["fail a"]],
+  ['fail ["leader"]', ["杀掉领导者"]],
+  ['fail ["follower"]', ["kill a follower"]],
+  ["fail [4,5]", ["crash S4 & S5"]],
+  ["fail [4]; fail [5]", ["crash 4, then 5", "fail 4 and then S5 fails;"]],
+  ["start [1]; start [3]", ["bring up S1 and S3", "start 1 then 3", "S1 and S3"]],
+  ["start [1,2]", ["start 1 and 2 together"]],
+  ["start [3]", ["start 3 again"]],
+  ["restart [3]", ["bring S3 back", "S3 is back"]],
+  ["resume [2]", ["wake up 2"]],
+  ["heal true", ["repair the network"]],
+  ["write 1", ["write once", "client writes", "写入一次", "写数据", "写"]],
+  ["write 1; fail [3]", ["写入，然后让S3宕机"]],
+  ["partition [[4,5]]", ["cut off S4 and S5", "isolate 4 and 5", "把S4、S5隔开", "隔离S4和S5"]],
+  [
+    "partition [[1,2,3],[4,5]]",
+    ["split 1,2,3 from 4,5", "split 1 2 3 vs 4 5", "网络分区：S1 S2 S3｜S4 S5", "分区 1、2、3 和 4、5"],
+  ],
+])("other ways to type %s", (steps, lines) => {
+  for (const line of lines) expect(read(line, "start"), line).toBe(steps);
+});
+
+test.each([
+  "do not fail 3",
+  "不要让S3宕机",
+  "is S3 down?",
+  "fail all but 3",
+  "fail 3 then what",
+  "take 3 off",
+  "shut off S3",
+  "a",
+])("%s is not taken for a step", (line) => {
+  expect(read(line, "start")).toBeUndefined();
+});
+
+test.each(["en", "zh-CN", "zh-TW"] as const)("in %s, the description of an example means that example", (language) => {
+  for (const [kind, text] of Object.entries(lessonMessagesOf(language).stepEffects)) {
+    expect(read(text) ?? "refused", text).toBe(read(exampleSteps[kind as AllowedStep]));
+  }
+});
