@@ -55,7 +55,7 @@ export const messages: ScreenMessages = {
       "Each server first votes for itself, and sends that vote to all the others. When it receives a better vote, it adopts that vote and sends it on. So the best vote spreads until a majority holds it.",
       "Which vote is better? If two candidates have the same data, the one with the higher sid wins. That choice is arbitrary, but every server makes the same one.",
       "Votes travel on their own network port, usually 3888. Followers then connect to the leader on port 2888, and clients use port 2181.",
-      'Here three new servers start together, all with zxid 0. S1 and S2 adopt the vote for S3. The check mark after the count means a majority. Later tables say "next round" where they skip rounds in which no vote changed.',
+      'Here three new servers start together, all with zxid 0. S1 and S2 adopt the vote for S3. The check mark after the count means a majority. If one server is rounds ahead of another, a table just says "next round".',
     ],
     tryIt: "Who wins if S3 does not start?",
   },
