@@ -34,7 +34,9 @@ describe("a heading", () => {
     "Server,Last zxid,Current state\nS1,41,up\nS2,40,up\nS3,42,down",
     "myid  数据ID  运行状态\nServer1  0x6  运行中\nServer2  0x4  运行中\nServer3  0x7  离线",
     withColumn("角色,运行状态", "Follower,正常", "Leader,宕机"),
-    withColumn("Initial state,Current state", "follower,up", "leader,down"),
+    withColumn("Server status,ZK status", "up,up", "up,down"),
+    withColumn("Node type", "participant", "observer"),
+    withColumn("Node alive", "yes", "no"),
     "host,zxid\nzk1,18\nzk2,17\nzk3,16",
     "IP,主机名,zxid\n10.0.0.3,zk1,18\n10.0.0.2,zk2,17\n10.0.0.1,zk3,16",
     "Name,S1,S2,S3\nzxid,9,8,7",
@@ -51,11 +53,45 @@ describe("a heading", () => {
     ["Node status", "Ready", "NotReady"],
     ["Node group", "1", "2"],
     ["Current term", "spring", "autumn"],
+    ["Current role", "leader", "follower"],
+    ["Current leader", "yes", "no"],
+    ["Current server", "3", "3"],
+    ["Current snapshot", "20240101", "20240101"],
+    ["Initial epoch", "1", ""],
+    ["Initial epoch", "1", "same"],
+    ["Initial state", "down", "down"],
+    ["Node alive", "no", "no"],
+    ["leader", "yes (old)", "yes (new)"],
   ])("%s with the cells %s and %s gets a note, and no error", async (heading, others, third) => {
     expect(await simulate(withColumn(heading, others, third))).toEqual({
       leader: 3,
       note: expect.stringContaining(`"${heading}"`),
     });
+  });
+
+  test.each([
+    ["Initial state", withColumn("Initial state,state", "up,follower", "down,follower")],
+    ["Initial state", withColumn("Initial state,Current state", "up,looking", "down,looking")],
+    ["Initial state", withColumn("Initial state,alive", "up,yes", "down,yes")],
+    ["Initial leader", "sid,Initial leader,state\n1,yes,looking\n2,no,looking\n3,no,looking"],
+    ["Node role", "sid,Node role,Node state\n1,leader,looking\n2,follower,looking\n3,follower,looking"],
+    ["Initial zxid", "sid,epoch,counter,Initial zxid\n1,1,7,5\n2,1,8,4\n3,1,9,3"],
+    ["Initial zxid", "sid,Initial zxid,Current zxid\n1,5,7\n2,4,8\n3,3,9"],
+    ["数据ID", "sid,数据ID\n1,相同\n2,相同\n3,相同"],
+    ["Node status", withColumn("Node status,Node status", "Ready,up", "Ready,up")],
+    ["Node role", "sid,Node role\n1,follower\n2,follower\n3,leader\nS1 is the leader and crashes."],
+  ])("%s gives way to the rest of %j", async (heading, table) => {
+    expect(await simulate(table)).toEqual({ leader: 3, note: expect.stringContaining(`"${heading}"`) });
+  });
+
+  test("with neutral words gets the same note as the plain one if --start turns a server off", async () => {
+    const plain = await simulate(withColumn("state", "up", "up"), "--start", "1,2");
+    expect(plain.note).toContain("S3");
+    expect(await simulate(withColumn("Node state", "up", "up"), "--start", "1,2")).toEqual(plain);
+  });
+
+  test("with neutral words does not hide a mistyped zxid", async () => {
+    expect((await simulate("sid,Current zxid\n1,8\n2,1O\n3,7")).leader).toBe("refused");
   });
 });
 
@@ -155,6 +191,7 @@ describe("a cell", () => {
     "8 or 9,up",
     "~~9~~,up",
     "9,leader (crashed at noon)",
+    "9,leader (old)",
   ])("is refused if its remark may change its value: %s", async (cells) => {
     expect((await simulate(`sid,zxid,state\n1,8,up\n2,7,up\n3,${cells}`)).leader).toBe("refused");
   });
@@ -163,6 +200,7 @@ describe("a cell", () => {
     for (const [heading, others, note] of [
       ["epoch", "2", "the epoch of S3 is not given; assuming 2"],
       ["state", "up", "S3 runs"],
+      ["Node state", "up", "S3 runs"],
       ["voting", "yes", `"${unknown}" under "voting"`],
     ] as const) {
       expect(await simulate(withColumn(heading, others, unknown))).toEqual({

@@ -32,12 +32,16 @@ function findValue(text: string, column: Column | undefined, mayHaveVotes: boole
   return isValueOf(column, value) ? value : undefined;
 }
 
+/** `leader (old)` does not say whether the server still runs. */
+const saysFormer = /^\((?:old|former|previous|ex|原|旧|舊|前任?)\)$/i;
+
 function findState(text: string, value: string, remark: string): string | undefined {
   // `❌ leader (down)` is one state with a mark.
   if (parseStatusWords(withoutMarks(text))) return withoutMarks(text);
   // In `leader (crashed at noon)`, the remark is the more important half, so it must be understood.
   const isUnderstood = parseStatusWords(wordsOfRemark({ name: "", remark })) !== undefined;
   if (!isUnderstood && suggestsOtherStatus(remark, parseStatusWords(value) ?? {})) return undefined;
+  if (saysFormer.test(remark)) return undefined;
   return isValueOf("role", value) ? value : undefined;
 }
 

@@ -29,12 +29,14 @@ import {
   columnFields,
   isWholeName,
   matchColumnName,
+  mayBePast,
 } from "../../scenario/parse-values/table-column-names.ts";
 import { parseVoteTuple } from "../../scenario/parse-values/vote-tuples.ts";
 import { isStartOrderName } from "./start-column.ts";
 import {
   cellText,
   fitsColumn,
+  hasLooseHeading,
   isSidHeading,
   isValueOf,
   listCells,
@@ -53,8 +55,13 @@ export interface Columns {
   readonly remarkIndexes: readonly number[];
 }
 
-export function nameColumns(table: Table, report: ReportCell): Columns {
-  const named = matchHeadings(table.header);
+export function nameColumns(table: Table, ignoredIndexes: readonly number[], report: ReportCell): Columns {
+  const headings = matchHeadings(table.header);
+  const named = headings.map((field, index) => {
+    const isIgnored =
+      ignoredIndexes.includes(index) || (hasLooseHeading(table, index) && !fitsLooseHeading(table, index, headings));
+    return isIgnored ? undefined : field;
+  });
   const fields = named.map((field, index) => (field && holdsField(table, index, named) ? field : undefined));
   return { fields, remarkIndexes: findRemarkColumns(table, fields, report) };
 }
@@ -67,7 +74,6 @@ function holdsField(table: Table, index: number, named: Fields): boolean {
   const field = named[index];
   const heading = cellText(table.header, index);
   const cells = listCells(table, index);
-  if (matchColumnName(heading)?.isLoose && !fitsLooseHeading(cells, heading, field)) return false;
   if (field === "epoch" && everydayEpochName.test(heading))
     return isWholeName(heading) && cells.some((text) => /\d/.test(text));
   if (field === "role" && isAboveSids(table, index)) return cells.every((text) => fitsColumn(text, field));
@@ -82,11 +88,27 @@ function holdsField(table: Table, index: number, named: Fields): boolean {
   return !hasOnlyStars && hasAnswer && cells.every((text) => isValueOf(field, text));
 }
 
-/** "Node status" may hold the states of Kubernetes. But among numbers, an odd cell is a mistake to report. */
-function fitsLooseHeading(cells: readonly string[], heading: string, field: Column | undefined): boolean {
-  if (field === "sid" || field === "zxid") return true;
-  if (field === "role") return isWholeName(heading) && cells.every((text) => fitsColumn(text, field));
-  return cells.some((text) => !isUnknown(text) && fitsColumn(text, field));
+function fitsLooseHeading(table: Table, index: number, named: Fields): boolean {
+  const field = named[index];
+  if (field === "sid") return true;
+  // "Node role" may hold the states of Kubernetes, or the result of the election. So it is read as remarks, which
+  // give way to flags, to sentences and to each other.
+  if (field === "role" || field === "type") return false;
+  if (isStatusColumn(field) && mayBePast(cellText(table.header, index)) && named.includes("role")) return false;
+  if (field === "zxid" && named.includes("epoch") && named.includes("counter")) return false;
+  return listCells(table, index).some((text) => !isUnknown(text) && fitsColumn(text, field));
+}
+
+/** The columns that may mean something else: those with a loose heading, and answers such as `yes (old)`. */
+export function findDoubtfulColumns(table: Table): number[] {
+  return matchHeadings(table.header).flatMap((field, index) => {
+    // Among zxids, an odd cell is a mistake to report. Without them, the winner would mean nothing.
+    if (!field || field === "sid" || field === "zxid") return [];
+    if (hasLooseHeading(table, index)) return index;
+    if (!isStatusColumn(field) || isFailureColumn(field)) return [];
+    const answers = table.rows.map((row) => row.cells[index]?.written ?? cellText(row, index));
+    return answers.every((text) => parseStatusCell(field, text)) ? [] : index;
+  });
 }
 
 /** With a column for each server, a line above the sids may be only a title. So its words get a note, not an error. */
@@ -127,12 +149,13 @@ function findRemarkColumns(table: Table, fields: Fields, report: ReportCell): nu
   const hasHosts = table.header.cells.some(({ text }) => isHostField(text));
   const seen = new Set<string>();
   for (const [index, heading] of table.header.cells.entries()) {
-    if (seen.has(heading.text) && matchColumnName(heading.text)) {
+    if (seen.has(heading.text) && matchColumnName(heading.text) && !hasLooseHeading(table, index)) {
       report(heading, ["givenTwice", quote(heading.text)]);
       continue;
     }
     seen.add(heading.text);
-    const holdsRowNumbersOrNames = /^#?$/.test(heading.text) || isSidHeading(heading.text);
+    const holdsRowNumbersOrNames =
+      /^#?$/.test(heading.text) || (isSidHeading(heading.text) && !hasLooseHeading(table, index));
     if (fields[index] || holdsRowNumbersOrNames) continue;
     const fault = detectMisnamedField(heading.text, listCells(table, index), fields, hasHosts);
     if (fault && !isAboveSids(table, index)) report(heading, fault);

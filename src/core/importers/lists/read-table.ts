@@ -1,9 +1,16 @@
 import type { LocatedError } from "../../errors/input-error.ts";
-import type { Description } from "../../scenario/model/description.ts";
+import {
+  type Description,
+  describeLocation,
+  fieldsOf,
+  type ValidationIssue,
+} from "../../scenario/model/description.ts";
+import { normalizeServers } from "../../scenario/normalize/servers.ts";
 import { expandVoteColumns } from "../../scenario/parse-values/vote-tuples.ts";
+import { checkShape } from "../../scenario/schema/validate-against-schema.ts";
 import { splitOffRemarks } from "./cell-remarks.ts";
 import { findTable } from "./find-table.ts";
-import { nameColumns } from "./name-columns.ts";
+import { findDoubtfulColumns, nameColumns } from "./name-columns.ts";
 import { buildServers, readCells } from "./rows-to-servers.ts";
 import { expandSidRanges, keepServerRows } from "./server-rows.ts";
 import { findSidColumn, type ReportCell, type Table } from "./table.ts";
@@ -23,12 +30,30 @@ export function readTable(text: string, file: string): Description | undefined {
 
 /** Lists of votes and of servers make their own grid, and enter here. */
 export function tableToDescription(written: Table, file: string): Description {
+  const table = expandVoteColumns(splitOffRemarks(written), findSidColumn(written.header));
+  const description = readRows(table, [], file);
+  const doubtful = findDoubtfulColumns(table);
+  if (doubtful.length === 0 || hasValidServers(description)) return description;
+  // A column that may mean something else gets a note, and is no reason to refuse the table.
+  const withoutDoubtful = readRows(table, doubtful, file);
+  return hasValidServers(withoutDoubtful) ? withoutDoubtful : description;
+}
+
+function hasValidServers(description: Description): boolean {
+  const areAllDown = description.states?.up?.length === 0;
+  if (areAllDown) return false;
+  const { data, findings } = checkShape({ servers: fieldsOf(description).servers }, {});
+  const report = (finding: ValidationIssue) => findings.push(finding);
+  if (findings.length === 0) normalizeServers(data, (path) => describeLocation(description.place(path)), report);
+  return findings.length === 0;
+}
+
+function readRows(written: Table, ignoredIndexes: readonly number[], file: string): Description {
   const faults: LocatedError[] = [];
   const report: ReportCell = ({ line, column }, fault) => faults.push({ file, line, column, fault });
 
-  let table = expandVoteColumns(splitOffRemarks(written), findSidColumn(written.header));
-  table = keepServerRows(table, report);
-  const columns = nameColumns(table, report);
+  let table = keepServerRows(written, report);
+  const columns = nameColumns(table, ignoredIndexes, report);
   table = expandSidRanges(table, report, file);
   const serverRows = readCells(table, columns, report);
   const description = buildServers(serverRows, table, columns, file);

@@ -92,6 +92,10 @@ export function isSidHeading(text: string): boolean {
   return matchColumnName(text)?.column === "sid";
 }
 
+export function hasLooseHeading({ header }: Pick<Table, "header">, columnIndex: number): boolean {
+  return matchColumnName(cellText(header, columnIndex))?.isLoose === true;
+}
+
 /** Reads `3`, `S3`, `zk3` or `zk3 (down)`. */
 export function parseSid(text: string): number | undefined {
   const sid = parseCellValue("sid", withoutRemark(text));
