@@ -196,6 +196,14 @@ describe("a cell", () => {
     expect((await simulate(`sid,zxid,state\n1,8,up\n2,7,up\n3,${cells}`)).leader).toBe("refused");
   });
 
+  test.each(["", "-", "N/A"])("%j among different epochs is accepted only for a server that is down", async (cell) => {
+    const table = `sid,zxid,epoch,state\n1,7,2,up\n2,8,1,up\n3,9,${cell},`;
+    expect((await simulate(`${table}up`)).leader).toBe("refused");
+    expect(await simulate(`${table}down`)).toEqual({ leader: 1, note: expect.stringContaining("assuming 2") });
+    expect(await simulate(withColumn("epoch", cell, cell))).toEqual({ leader: 3, note: "" });
+    expect((await simulate(`sid,epoch,counter\n1,2,7\n2,2,8\n3,${cell},9`)).leader).toBe("refused");
+  });
+
   test.each(["-", "N/A"])("%s means unknown, and a note says what is assumed", async (unknown) => {
     for (const [heading, others, note] of [
       ["epoch", "2", "the epoch of S3 is not given; assuming 2"],
