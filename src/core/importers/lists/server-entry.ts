@@ -17,9 +17,8 @@ import {
   parseStatusCell,
   parseStatusWords,
   statusWords,
-  suggestsOtherStatus,
 } from "../../scenario/model/server-states.ts";
-import { marks } from "../../scenario/parse-values/labels.ts";
+import { findRemarksInEntry } from "../../scenario/parse-values/labels.ts";
 import { isStatusColumn } from "../../scenario/parse-values/server-fields.ts";
 import { columnFields, type Field, matchColumnName } from "../../scenario/parse-values/table-column-names.ts";
 import { voteNumberPattern } from "../../scenario/parse-values/vote-tuples.ts";
@@ -72,23 +71,10 @@ function erase(draft: Draft, start: number, end: number): void {
   draft.unread = draft.unread.slice(0, start) + " ".repeat(end - start) + draft.unread.slice(end);
 }
 
-/** A mark, words in brackets after a number, or an arrow that no further server or field follows. */
-const remarkInEntry = new RegExp(String.raw`${marks}|(?<=\d\)? ?)\([\p{L} ]+\)|(?:←|<-)(?:\D*|[^,;:=(]*)$`, "gu");
-
-/** Only what follows the first number can be a remark. */
 function takeRemarks(draft: Draft): string {
-  const firstDigit = draft.unread.search(/\d/);
-  const remarks = [...draft.unread.matchAll(remarkInEntry)].filter(
-    ({ 0: text, index }) => index > firstDigit && !isStateInBrackets(text),
-  );
+  const remarks = findRemarksInEntry(draft.unread);
   for (const { 0: text, index } of remarks) erase(draft, index, index + text.length);
   return remarks.map(([text]) => text).join("");
-}
-
-/** Also an unclear state such as `(old leader)`, which must be refused. */
-function isStateInBrackets(text: string): boolean {
-  if (!text.startsWith("(")) return false;
-  return parseStatusWords(text) !== undefined || /lead|领导|領導|主/i.test(text) || suggestsOtherStatus(text, {});
 }
 
 /** Takes `S3` from `- S3 (3, 8)` or `leader S3 (3, 8)`. */

@@ -10,7 +10,7 @@
 
 import type { CellDoubt, UnclearCell } from "../model/import-notice.ts";
 import { parseStatusCell } from "../model/server-states.ts";
-import { splitRemark } from "./labels.ts";
+import { findAnswer } from "./labels.ts";
 import type { Column } from "./table-column-names.ts";
 
 /** Headed by a word such as "failed", or by one such as "alive". */
@@ -76,12 +76,9 @@ export function meansDown(column: FailureColumn, text: string | undefined): bool
   return text === undefined ? undefined : parseStatusCell(column, text)?.isDown;
 }
 
-/** `yes (disk)`, `yes, at noon` or `yes - disk` */
-const beforeRemark = /^[^(,;:]+?(?=[(,;:]|\s[-–—]\s)/;
-
 function splitCell(column: FailureColumn, cell: string): { answer: string; hasRemark: boolean } {
   const text = cell.normalize("NFKC").trim();
-  const start = beforeRemark.exec(text)?.[0] ?? splitRemark(text)?.value;
+  const start = findAnswer(text);
   // `1:30` is a time, and `crashed, now up` is one state.
   const hasRemark = start !== undefined && !/\d/.test(start) && !parseStatusCell(column, text);
   return { answer: unifyMark(hasRemark ? start.trim() : text), hasRemark };

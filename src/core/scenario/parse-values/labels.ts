@@ -1,4 +1,5 @@
 /**
+ * Finds the remark next to a name, a value or an answer.
  * A label is a cell or a field that names a server. What it says besides the name is a remark:
  *
  *   server3 (down)       the remark is "(down)"
@@ -7,7 +8,7 @@
  */
 
 import { serverNoun, sidFromName } from "../model/server-names.ts";
-import { parseStatusWords } from "../model/server-states.ts";
+import { parseStatusWords, suggestsOtherStatus } from "../model/server-states.ts";
 
 export interface Label {
   readonly name: string;
@@ -89,7 +90,7 @@ export function wordsOfRemark({ name, remark }: Label): string {
   return isOnePhrase ? "" : remark.replace(/^<?[-–—:=←]+|[[\]【】]/g, " ").trim();
 }
 
-export const marks = String.raw`[\p{So}\p{Mn}×†√]`;
+const marks = String.raw`[\p{So}\p{Mn}×†√]`;
 const anyMark = new RegExp(marks, "gu");
 
 export function withoutMarks(text: string): string {
@@ -111,6 +112,31 @@ export function splitRemark(cell: string): { readonly value: string; readonly re
   const [, before = "", value = "", after = ""] = valueInCell.exec(cell.normalize("NFKC").trim()) ?? [];
   const remark = (before + after).trim();
   return remark !== "" && /[\p{L}\p{N}\p{P}]/u.test(value) && isClearRemark(remark) ? { value, remark } : undefined;
+}
+
+/** `yes (disk)`, `yes, at noon` or `yes - disk` */
+const answerBeforeRemark = /^[^(,;:]+?(?=[(,;:]|\s[-–—]\s)/;
+
+/** After yes or no, any punctuation starts a remark. Undefined if the cell has no remark. */
+export function findAnswer(cell: string): string | undefined {
+  return answerBeforeRemark.exec(cell)?.[0] ?? splitRemark(cell)?.value;
+}
+
+/** A mark, words in brackets after a number, or an arrow that no further server or field follows. */
+const remarkInEntry = new RegExp(String.raw`${marks}|(?<=\d\)? ?)\([\p{L} ]+\)|(?:←|<-)(?:\D*|[^,;:=(]*)$`, "gu");
+
+/** In an entry of a free-form list, only what follows the first number can be a remark. */
+export function findRemarksInEntry(entry: string): RegExpExecArray[] {
+  const firstDigit = entry.search(/\d/);
+  return [...entry.matchAll(remarkInEntry)].filter(
+    ({ 0: text, index }) => index > firstDigit && !isStateInBrackets(text),
+  );
+}
+
+/** Also an unclear state such as `(old leader)`, which must be refused. */
+function isStateInBrackets(text: string): boolean {
+  if (!text.startsWith("(")) return false;
+  return parseStatusWords(text) !== undefined || /lead|领导|領導|主/i.test(text) || suggestsOtherStatus(text, {});
 }
 
 /**
