@@ -2,6 +2,7 @@
 
 import { InputError } from "../../core/errors/input-error.ts";
 import { quote, summarizeSids } from "../../core/errors/quote-value.ts";
+import { parseSidList } from "../../core/scenario/flags/parse-flags.ts";
 import { splitList } from "../../core/text/split-list.ts";
 import { parseTargets } from "./addresses.ts";
 import {
@@ -28,13 +29,19 @@ export function parseServerNames(text: string): ServerName[] {
   // A password in a URL can contain a comma.
   const parts = text.includes("@") ? [text] : splitList(text);
   try {
-    return parts.flatMap((part): ServerName[] =>
-      /^\d{1,15}$/.test(part) ? [Number(part)] : parseTargets(part, false).map(({ address }) => address),
+    return parts.flatMap(
+      (part): ServerName[] => parseSids(part) ?? parseTargets(part, false).map(({ address }) => address),
     );
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
     throw new InputError(error.faults.map((fault) => ({ ...fault, path: "--without" })));
   }
+}
+
+/** Reads `3`, `server.3` or `1-2`. Other names, even `s3`, are hosts: the number in one need not be its sid. */
+function parseSids(text: string): number[] | undefined {
+  const sids = /\p{L}/u.test(text.replace(/^server\./, "")) ? undefined : parseSidList(text);
+  return sids?.every(Number.isSafeInteger) ? sids : undefined;
 }
 
 /** @throws InputError if a name is known not to be one of the servers */

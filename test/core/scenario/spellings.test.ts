@@ -162,3 +162,8 @@ test("a partition in a file gets a note if its sids could be sizes", async () =>
     expect(await runWith(inFile(file), step)).toMatchObject({ code: 0, err: "" });
   expect((await runWith(["simulate - --fail 1", file], "partition: 3/3")).err).not.toContain("partition");
 });
+
+test.each(["1-8", "1.8", "4294967304"])("rules reads %s as a zxid only after the word zxid", async (text) => {
+  expect((await run(["rules", `zxid ${text}`])).out).toBe((await run(["rules", "1:8"])).out);
+  expect((await run(["rules", text])).out).not.toContain("0x100000008");
+});

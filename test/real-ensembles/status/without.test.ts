@@ -116,6 +116,14 @@ sampleEach<[Hosts, string, string]>([
 });
 
 test.each([
+  ["server.2", [2]],
+  ["1-2", [1, 2]],
+])("--without reads %s as other options do", async (servers, sids) => {
+  expect(await status(three, ["zk1,zk2,zk3", "--without", servers])).toMatchObject({ without: { sids } });
+});
+
+test.each([
+  ["--without s3", "--without: expected a sid, or one of the addresses"],
   ["--without 9", "--without: no server 9"],
   ["--without zk9", "--without: expected a sid, or one of the addresses"],
   ["--without 1,,2", "--without: expected an address"],

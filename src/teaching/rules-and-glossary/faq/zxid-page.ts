@@ -1,5 +1,6 @@
 /** Explains a zxid that the user has seen in a table or a log, such as `1:0` or `0x300000002`. */
 import type { Language } from "../../../core/messages/languages.ts";
+import { parseTypedZxid } from "../../../core/scenario/parse-values/cell-values.ts";
 import { counterOf, epochOf, hexZxid, isEpochStart, pairZxid, parseZxid } from "../../../core/zxid.ts";
 import { glossaryMessagesOf } from "../../translations.ts";
 import { type Entry, getGlossaryEntry } from "../glossary-entries.ts";
@@ -15,7 +16,9 @@ const portPair = /^\d{4,5}:\d{4,5}$/;
 export function parseZxidTerm(phrase: string): bigint | undefined {
   const plain = phrase.normalize("NFKC").trim();
   if (portPair.test(plain)) return undefined;
-  const zxid = parseZxid(plain.replace(/^zxid\s*=?\s*/i, ""));
+  const text = plain.replace(/^zxid\s*=?\s*/i, "");
+  // Without the word "zxid", `2181` may be a port, `3.8` a release, and `2-2` a split of the network.
+  const zxid = parseZxid(text === plain ? text : parseTypedZxid(text));
   return typeof zxid === "bigint" ? zxid : undefined;
 }
 
