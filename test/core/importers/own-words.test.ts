@@ -77,6 +77,7 @@ describe("a heading", () => {
     ["Node role", "sid,Node role,Node state\n1,leader,looking\n2,follower,looking\n3,follower,looking"],
     ["Initial zxid", "sid,epoch,counter,Initial zxid\n1,1,7,5\n2,1,8,4\n3,1,9,3"],
     ["Initial zxid", "sid,Initial zxid,Current zxid\n1,5,7\n2,4,8\n3,3,9"],
+    ["Initial zxid", "|sid|Initial zxid|vote|\n|1|5|(1, 7)|\n|2|4|(2, 8)|\n|3|3|(3, 9)|"],
     ["数据ID", "sid,数据ID\n1,相同\n2,相同\n3,相同"],
     ["Node status", withColumn("Node status,Node status", "Ready,up", "Ready,up")],
     ["Node role", "sid,Node role\n1,follower\n2,follower\n3,leader\nS1 is the leader and crashes."],

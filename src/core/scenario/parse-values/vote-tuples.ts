@@ -93,7 +93,9 @@ interface Columns {
 /** Splits a column of votes such as `(1, 8)` into the columns that the table does not have yet. */
 export function expandVoteColumns<Table extends Columns>(table: Table, sidAt: number): Table {
   const { header, rows } = table;
-  const known = header.cells.map(({ text }) => matchColumnName(text)?.column);
+  // A vote outranks a column such as "initial zxid".
+  const matches = header.cells.map(({ text }) => matchColumnName(text));
+  const known = matches.map((match, at) => (match?.isLoose && at !== sidAt ? undefined : match?.column));
   const textAt = (row: Row, at: number) => row.cells[at]?.text ?? "";
   for (const [at, cell] of header.cells.entries()) {
     const heading = parseTupleHeading(cell.text);
