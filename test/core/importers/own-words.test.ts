@@ -205,6 +205,10 @@ describe("a cell", () => {
     expect((await simulate(`sid,epoch,counter\n1,2,7\n2,2,8\n3,${cell},9`)).leader).toBe("refused");
   });
 
+  test("of an unknown epoch gets no lower epoch than its zxid has", async () => {
+    expect((await simulate("sid,zxid,epoch\n1,1:8,1\n2,2:1,-\n3,1:8,1")).note).toContain("assuming 2");
+  });
+
   test.each(["-", "N/A"])("%s means unknown, and a note says what is assumed", async (unknown) => {
     for (const [heading, others, note] of [
       ["epoch", "2", "the epoch of S3 is not given; assuming 2"],

@@ -192,6 +192,10 @@ describe("--wait", () => {
     return { ...ran, code, nowMs };
   }
 
+  test("takes a unit", async () => {
+    expect(await wait([oneDown], "--wait 2000ms")).toMatchObject({ nowMs: 2000 });
+  });
+
   test("ends at once if the ensemble is healthy", async () => {
     expect(await wait([three], "--wait 20")).toMatchObject({ code: 0, nowMs: 0, err: "" });
   });
