@@ -108,8 +108,16 @@ test("seven servers leave room for the label of an election", async () => {
   expect(await print("--servers 7 --fail 7 --write 2 --fail 6")).toMatch(/^ {3}S6 is elected +→S6/m);
 });
 
-test("a count that is too long for its column continues on one more line", async () => {
-  expect(await print("--servers 5 --start 1+5,2+3,4")).toMatch(/S5: 2,\n +S2: 1, S3: 1\n/);
+test.each([
+  "--start 1+5,2+3,4",
+  "--leader 5 --partition 1,2/3,4/5 --heal",
+  "--leader 5 --fail 3,4,5 --restart 4 --restart 3,5",
+])("a long count continues on one more line, within its column: %s", async (steps) => {
+  const text = await print(`--servers 5 ${steps}`);
+  const votesColumn = text.match(/^ +S1 .*(?=votes$)/m)?.[0].length;
+  const indents = text.match(/^ +(?=S\d: \d)/gm)?.map((spaces) => spaces.length);
+  expect(new Set(indents)).toEqual(new Set([votesColumn]));
+  expect(text).not.toMatch(/^ +S\d: \d.*,$/m);
 });
 
 test("at 80 columns, no short label is broken, and no count takes three lines", async () => {

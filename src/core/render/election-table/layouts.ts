@@ -2,7 +2,7 @@
 import { widthOf } from "../text-width.ts";
 import { dropShortOnlyRows, type HeaderJoiner, mergeEqualColumns, shortenCells, sliceColumns } from "./columns.ts";
 import type { CellForm, ElectionTable } from "./table.ts";
-import { measureCells, measureMaxHeadWidth, requiredWidth, type TableLayout, wideGap } from "./widths.ts";
+import { measureCells, measureMaxHeadWidth, requiredWidth, type TableLayout, wideGap, wrapCount } from "./widths.ts";
 
 /** The layouts that fit in `width` and show each vote in full, as `(1, 8)` or `(1,8)`. */
 export function findFullLayouts(table: ElectionTable, width: number): TableLayout[] {
@@ -79,7 +79,10 @@ function abbreviate(table: ElectionTable, form: CellForm): TableLayout {
 }
 
 function withCountVariants(layout: TableLayout): TableLayout[] {
-  return [{ ...layout, keepsCountsWhole: true }, layout];
+  const variants: TableLayout[] = [{ ...layout, maxCountLines: 1 }, layout];
+  const hasLongCount = layout.table.rows.some(({ count = "" }) => wrapCount(count, 0).length > 2);
+  if (hasLongCount) variants.push({ ...layout, maxCountLines: 2 });
+  return variants;
 }
 
 /** Offers a gap of one space too, if neighbouring cells would not run together. */

@@ -75,14 +75,17 @@ function drawBestLayout(layouts: readonly TableLayout[], style: TextStyle): Draw
 
 /**
  * In lines. Tight cells such as `(1,8)` must save two. A phrase such as "S5 is elected" above its cells counts twice.
- * A step whose label is above its cells only loses a tie.
+ * A count of three or more lines costs two more. A step whose label is above its cells only loses a tie.
  */
 function penaltyOf(layout: TableLayout, { width }: TextStyle): number {
   const columns = measureColumns(layout, width);
   const labelsAbove = layout.table.rows.filter((row) => row.cells.length > 0 && !wrapBesideCells(row, columns));
   const phrasesAbove = labelsAbove.filter((row) => !row.isNumbered && isPhrase(row));
   const hasStepAbove = labelsAbove.some(({ isNumbered }) => isNumbered);
-  return (layout.isTight ? 1 : 0) + phrasesAbove.length + (hasStepAbove ? 0.5 : 0);
+  const tallCounts = layout.table.rows.filter(
+    ({ count = "" }) => wrapCount(count, width - columns.countsStart).length > 2,
+  );
+  return (layout.isTight ? 1 : 0) + phrasesAbove.length + 2 * tallCounts.length + (hasStepAbove ? 0.5 : 0);
 }
 
 function drawLayout(layout: TableLayout, style: TextStyle): DrawnTable {
@@ -145,14 +148,11 @@ function drawBesideLabel(
 ): string[] {
   const { labelWidth, gap, countsStart } = columns;
   const labelOn = (line: number) => indentOf(row) + (labelLines[line] ?? "");
-  const countLines = breakCount(row, columns, style);
-  const colour = (count = "") => (row.hasQuorum ? style.chalk.green(count) : count);
+  const countLines = drawCount(row, style.width - countsStart, style);
   const cells = row.cells.map((cell, column) => drawCell(cell, column, columns, style));
-  const lines = [pad(labelOn(0), labelWidth) + cells.join("") + " ".repeat(gap) + colour(countLines[0])];
-  for (let line = 1; line < Math.max(labelLines.length, countLines.length); line++) {
-    const count = countLines[line] ?? "";
-    lines.push(pad(labelOn(line), Math.min(countsStart, style.width - widthOf(count))) + colour(count));
-  }
+  const lines = [pad(labelOn(0), labelWidth) + cells.join("") + " ".repeat(gap) + (countLines[0] ?? "")];
+  for (let line = 1; line < Math.max(labelLines.length, countLines.length); line++)
+    lines.push(pad(labelOn(line), countsStart) + (countLines[line] ?? ""));
   return lines.map((line) => line.trimEnd());
 }
 
@@ -164,9 +164,9 @@ function drawCell(cell: ElectionTableCell, column: number, { cellWidths, gap }: 
   return " ".repeat(gap - 1) + mark + colourCell(cell, chalk) + " ".repeat(width - widthOf(cell.text));
 }
 
-/** What does not fit in the votes column continues on the next line, which also has the room below the cells. */
-function breakCount({ count }: ElectionTableRow, { labelWidth, countsStart }: Columns, { width }: TextStyle): string[] {
-  return count ? wrapCount(count, width - countsStart, width - labelWidth - wideGap) : [];
+function drawCount({ count, hasQuorum }: ElectionTableRow, width: number, { chalk }: TextStyle): string[] {
+  const lines = count ? wrapCount(count, width) : [];
+  return hasQuorum ? lines.map((line) => chalk.green(line)) : lines;
 }
 
 function colourCell({ text, tone, changed }: ElectionTableCell, chalk: Style["chalk"]): string {

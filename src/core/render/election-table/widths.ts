@@ -22,8 +22,8 @@ export interface TableLayout {
   readonly isTight?: true;
   /** Longer column headings are wrapped. */
   readonly maxHeadWidth?: number;
-  /** Gives the labels less room, so that no count continues on the next line. */
-  readonly keepsCountsWhole?: true;
+  /** Gives the labels less room, so that no count takes more lines than this. */
+  readonly maxCountLines?: 1 | 2;
 }
 
 export interface Columns {
@@ -71,11 +71,10 @@ export function indentOf({ isIndented }: ElectionTableRow): string {
 const betweenCandidates = /(?<=, )|(?<=，)(?![过過])/;
 
 /** Breaks only between two candidates. */
-export function wrapCount(count: string, firstWidth: number, laterWidth = firstWidth): string[] {
+export function wrapCount(count: string, width: number): string[] {
   const lines: string[] = [];
   for (const item of count.split(betweenCandidates)) {
     const joined = `${lines.at(-1)}${item}`;
-    const width = lines.length > 1 ? laterWidth : firstWidth;
     if (lines.length > 0 && widthOf(joined.trimEnd()) <= width) lines[lines.length - 1] = joined;
     else lines.push(item);
   }
@@ -91,10 +90,17 @@ function allCellsWidth(layout: TableLayout): number {
   return measureCells(layout).reduce((sum, width) => sum + width + layout.gap, 0);
 }
 
-function countWidth({ table, gap, keepsCountsWhole }: TableLayout): number {
+function countWidth({ table, gap, maxCountLines = Number.POSITIVE_INFINITY }: TableLayout): number {
   if (table.votesHeading === undefined) return 0;
-  const texts = table.rows.flatMap(({ count = "" }) => (keepsCountsWhole ? [count] : wrapCount(count, 0)));
-  return gap + maxOf([table.votesHeading, ...texts].map(widthOf));
+  const widths = table.rows.map(({ count = "" }) => requiredCountWidth(count, maxCountLines));
+  return gap + maxOf([widthOf(table.votesHeading), ...widths]);
+}
+
+function requiredCountWidth(count: string, maxLines: number): number {
+  if (maxLines === 1) return widthOf(count);
+  let width = maxOf(wrapCount(count, 0).map(widthOf));
+  while (wrapCount(count, width).length > maxLines) width++;
+  return width;
 }
 
 function requiredLabelWidth(table: ElectionTable): number {
