@@ -74,6 +74,28 @@ test.each([
   expect(unwrap(await print(`--servers 3 --leader 1 ${steps}`))).toContain(note);
 });
 
+test("a delay that is longer than syncLimit is explained by the leader's next check", async () => {
+  expect(unwrap(await print("--servers 3 --zxid 2,1,1 --start 1+2+3 --pause 2,3"))).toContain(
+    `Why 12 s later? ${lostMajority} A leader checks this every 2 s. A leader waits 10 s`,
+  );
+});
+
+test.each([
+  ["{ from: 2, to: 1 }", "en", "Why 10 s later? The leader timed out waiting for S2, and disconnected it."],
+  ["{ from: 2, to: 1 }, { from: 4, to: 1 }", "en", "waiting for S2 and S4, and disconnected them."],
+  ["{ from: 2, to: 1 }", "zh", "为什么是 10 秒后？Leader 一直等不到 S2 的应答，超时后断开了连接。"],
+  ["{ from: 1, to: 2 }", "en", `Why 10 s later? S2 ${heardNothing}`],
+])("the note names the end of a one-way cut that timed out: %s, %s", async (links, lang, note) => {
+  const text = await print(`- --lang ${lang}`, `{ servers: 5, leader: 1, steps: [{ cut: [${links}] }] }`);
+  expect(unwrap(text)).toContain(note);
+});
+
+test("a leader that gives up is not said to have waited for its remaining follower", async () => {
+  const text = await print("-", "{ servers: 5, steps: [{ start: all, for: 100 }, { fail: [1, 2, 3] }] }");
+  expect(text).toContain("S5 gives up");
+  expect(text).not.toContain("disconnected");
+});
+
 test("a step has a note on a delay if, and only if, it has such a row", async () => {
   let checked = 0;
   for (const seed of someSeeds) {

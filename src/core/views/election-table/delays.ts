@@ -36,12 +36,17 @@ function describeReasons(cause: LookingCause, view: ZooKeeperView, { delay }: El
 
   if (deserted.length > 0) {
     const { syncLimit, tickTime } = timingOf(view);
-    const rule = cause.afterMs > tickTime ? delay.waitsForFollowers(syncLimit * tickTime) : delay.checksEvery(tickTime);
-    return [...deserted.map(delay.lostMajority), rule];
+    const sentences = deserted.map(delay.lostMajority);
+    const timeoutMs = syncLimit * tickTime;
+    // A leader first waits for silent followers, and then for its next check. The delay can have either part, or both.
+    const hasWaited = cause.afterMs > tickTime;
+    if (!hasWaited || cause.afterMs > timeoutMs) sentences.push(delay.checksEvery(tickTime));
+    if (hasWaited) sentences.push(delay.waitsForFollowers(timeoutMs));
+    return sentences;
   }
 
-  // A leader that gives up closes its connections, and the label says so.
-  const disconnected = serversWith("leader-lost");
-  if (disconnected.length === 0 || cause.givingUp.length > 0) return [];
-  return [delay.disconnected(disconnected)];
+  // A follower notices a closed connection at once. So if its leader has not given up, it was the leader that waited.
+  const areAllDropped = cause.events.every(({ reason }) => reason === "leader-lost");
+  const dropped = serversWith("leader-lost");
+  return areAllDropped && dropped.length > 0 ? [delay.disconnected(dropped)] : [];
 }
