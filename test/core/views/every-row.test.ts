@@ -39,6 +39,11 @@ test("a zxid that only a hidden step votes with gets no row", async () => {
   expect(text).not.toMatch(/zxid .*\n steps/);
 });
 
+test("a write has a whole row of zxids, even if an election follows in the same step", async () => {
+  const text = await print("-", "{ servers: 3, leader: 3, steps: [{ partition: [[3]], for: 9000 }, { write: 1 }] }");
+  expect(text).toMatch(/zxid +0 +0 +1\n/);
+});
+
 const classroom = "--servers 5 --start 1,2,3,4,5 --fail 3 --restart 3 --fail 5 --restart 5";
 
 test.each([

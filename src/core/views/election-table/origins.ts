@@ -6,6 +6,7 @@
 import { votersOf } from "../../timeline/history.ts";
 import { timelineOf } from "../../timeline/timeline.ts";
 import { sidsOf } from "../../trace/lists.ts";
+import { parseStep } from "../../trace/parse-step.ts";
 import type { ZooKeeperView } from "../../trace/trace-view.ts";
 import { findPassedOverServer } from "./passed-over.ts";
 import {
@@ -61,6 +62,7 @@ export function addOriginRows(steps: readonly StepRows[], field: DataField, view
   const allSids = sidsOf(view.trace.header.cluster.servers);
   const places = findExistingPlaces(rows, field, allSids);
   if (field === "peerEpoch") placeGivenEpochs(rows, places, view);
+  const wholeRows = new Set(steps.flatMap((step) => step.rows.filter((row) => needsWholeRow(field, row, step))));
 
   // A new whole row can show a value that changes again before its server votes, so the table is read once more.
   let count: number;
@@ -69,7 +71,7 @@ export function addOriginRows(steps: readonly StepRows[], field: DataField, view
     const missing = allSids.flatMap((sid) => new ColumnReader(sid, places, field, view).findMissingCells(periods));
     for (const { sid, moment, side, row } of missing) {
       const filled = places[side].get(row)?.sids ?? [];
-      places[side].set(row, { moment, sids: new Set(needsWholeRow(field, row) ? allSids : [...filled, sid]) });
+      places[side].set(row, { moment, sids: new Set(wholeRows.has(row) ? allSids : [...filled, sid]) });
     }
   } while (countCells(places) > count);
 
@@ -86,7 +88,8 @@ export function removeOriginRows(step: StepRows): StepRows {
 }
 
 /** No vote shows its epoch, so the reader compares epochs in their row. Steps that are not shown may contain writes. */
-function needsWholeRow(field: DataField, { cause }: Row): boolean {
+function needsWholeRow(field: DataField, { cause }: Row, { segment }: StepRows): boolean {
+  if (parseStep(segment.step?.action).kind === "write") return true;
   return field === "peerEpoch" || cause.kind === "left-out" || cause.kind === "first";
 }
 
