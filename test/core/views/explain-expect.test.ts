@@ -19,8 +19,6 @@ test.each([
 
 test.each([
   ["--brief", "servers: 3"],
-  ["--why-not 2", "servers: 3"],
-  ["--what-if 2.zxid=1", "servers: 3"],
   ["--brief", "servers: 3, protocol: raft"],
   ["--brief", "servers: 3, protocol: curator"],
   ["--brief", "servers: 4, members: [1, 2, 3], leader: 3, steps: [{ start: 4, members: [1, 2, 3, 4] }]"],
@@ -30,4 +28,12 @@ test.each([
   expect(code, err).toBe(1);
   expect(out).toContain("No leader was expected.");
   expect((await explain(`{ ${fields} }`)).out).not.toContain("expected");
+});
+
+test.each(["--why-not 2", "--what-if 2.zxid=1"])("explain %s says which run misses the expectation", async (flags) => {
+  const explain = async (leader: number | null) =>
+    (await run(["explain", "-", ...flags.split(" ")], { stdin: `{ servers: 3, expect: { leader: ${leader} } }` })).out;
+  expect(await explain(2)).toContain("The original run was expected to end with S2 as the leader, but did not.");
+  expect(await explain(null)).toContain("expected to end with no leader");
+  expect(await explain(3)).not.toContain("expected");
 });

@@ -6,7 +6,6 @@ import { type Runner, runWhatIf } from "../../explain/what-if/rerun.ts";
 import { toWhatIfData, toWhyNotData } from "../../explain/what-if/results.ts";
 import { runWhyNot } from "../../explain/what-if/why-not.ts";
 import { createMessageLookup } from "../../messages/languages.ts";
-import { electionTableMessagesOf } from "../../messages/translations.ts";
 import type { ExplainOptions, ExplainResult, ExplainTools, Source } from "../../protocol-service.ts";
 import type { Block } from "../../render/document.ts";
 import { renderBlocks } from "../../render/print.ts";
@@ -101,7 +100,7 @@ function print(
   const messages = { tables, explain: explainMessagesOf(language), whatIf: whatIfMessagesOf(language) };
   const blocks = render(messages);
   if (expect?.met === false) {
-    blocks.push({ kind: "line", text: electionTableMessagesOf(language).expected(expect.leader), tone: "bad" });
+    blocks.push({ kind: "line", text: messages.whatIf.unmetExpectation(expect.leader), tone: "bad" });
   }
   return renderBlocks(blocks, format, outputStyle);
 }
