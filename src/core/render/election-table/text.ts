@@ -75,7 +75,7 @@ function drawBestLayout(layouts: readonly TableLayout[], style: TextStyle): Draw
 
 /**
  * In lines. Tight cells such as `(1,8)` must save two. A phrase such as "S5 is elected" above its cells counts twice.
- * A count of three or more lines costs two more. A step whose label is above its cells only loses a tie.
+ * A count of three or more lines costs four more. A step whose label is above its cells only loses a tie.
  */
 function penaltyOf(layout: TableLayout, { width }: TextStyle): number {
   const columns = measureColumns(layout, width);
@@ -85,7 +85,7 @@ function penaltyOf(layout: TableLayout, { width }: TextStyle): number {
   const tallCounts = layout.table.rows.filter(
     ({ count = "" }) => wrapCount(count, width - columns.countsStart).length > 2,
   );
-  return (layout.isTight ? 1 : 0) + phrasesAbove.length + 2 * tallCounts.length + (hasStepAbove ? 0.5 : 0);
+  return (layout.isTight ? 1 : 0) + phrasesAbove.length + 4 * tallCounts.length + (hasStepAbove ? 0.5 : 0);
 }
 
 function drawLayout(layout: TableLayout, style: TextStyle): DrawnTable {

@@ -23,7 +23,7 @@ export interface TableLayout {
   /** Longer column headings are wrapped. */
   readonly maxHeadWidth?: number;
   /** Gives the labels less room, so that no count takes more lines than this. */
-  readonly maxCountLines?: 1 | 2;
+  readonly maxCountLines?: number;
 }
 
 export interface Columns {
