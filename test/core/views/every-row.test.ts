@@ -99,7 +99,7 @@ test("a leader that gives up is not said to have waited for its remaining follow
   // The pause makes S4 connect late, so that S5 times out first.
   const steps = "{ start: all, for: 100 }, { pause: 4, for: 10 }, { fail: [1, 2, 3], for: 3000 }, { resume: 4 }";
   const text = await print("-", `{ servers: 5, steps: [${steps}] }`);
-  expect(text).toContain("S5 gives up");
+  expect(text).toMatch(/later: S5 {2,}down.*\n +gives up\n/);
   expect(text).not.toContain("disconnected");
 });
 

@@ -125,9 +125,10 @@ function isPhrase({ label }: ElectionTableRow): boolean {
 
 /** The lines of the label, or undefined if it does not fit next to the cells. */
 function wrapBesideCells(row: ElectionTableRow, { labelWidth, gap }: Columns): string[] | undefined {
-  // With a gap of one space, the label could touch the `*` that marks a changed vote. A step always stands apart.
-  const spaceForMark = row.cells[0]?.changed || !row.isIndented ? wideGap - gap : 0;
-  const lines = wrapLabel(row.label, labelWidth - indentOf(row).length - spaceForMark);
+  // Only a short label within a step may come as close as one space, and only if no `*` fills that space.
+  const mayStandClose = row.isIndented && isPhrase(row) && !row.cells[0]?.changed;
+  const margin = mayStandClose ? 0 : wideGap - gap;
+  const lines = wrapLabel(row.label, labelWidth - indentOf(row).length - margin);
   // The second line of a numbered label would look like another step.
   const mayBreak = !row.isNumbered && !isPhrase(row);
   return lines.length <= (mayBreak ? 2 : 1) ? lines : undefined;
