@@ -285,6 +285,13 @@ test.each([
   expect(chinese.survived(writes, 3, sids).includes("其中之一")).toBe(isOneOfThem);
 });
 
+test("a catch-up of two servers keeps its note if the row of zxids shows only one", () => {
+  const statement = at({ kind: "all-caught-up", leader: 3, sids: [1, 2], most: 2 }, 0, { step: 1 }) as WriteStatement;
+  const data = [{ field: "zxid", moment: 0, values: [2n, undefined] }] as const;
+  const rows = [rowOf([{ kind: "looking" }, { kind: "looking" }], { data })];
+  expect(selectWriteNotes([statement], [{ segment: { number: 1 }, rows } as unknown as StepRows])).toEqual([statement]);
+});
+
 test("a catch-up has a note only for the last leader, and only if no row of zxids shows it", () => {
   const sends = (leader: number, step: number) =>
     at({ kind: "all-caught-up", leader, sids: [1], most: 2 }, 0, { step }) as WriteStatement;

@@ -60,6 +60,10 @@ test.each([
   expect((await print(flags)).match(/is elected/g)).toHaveLength(wholeElections);
 });
 
+test("the rounds of three elections do not shorten the other steps", async () => {
+  expect((await print(classroom)).match(/S\d joins S\d/g)).toHaveLength(4);
+});
+
 test("a slide keeps only the rounds of its last election", async () => {
   expect(await print(`${classroom} -f svg`)).not.toContain("S5 is elected");
 });
@@ -131,6 +135,11 @@ test.each([
   ["--start 3 --lang zh", "S3 启动后"],
 ])("only a server that has run before comes back: %s", async (step, words) => {
   expect(unwrap(await print(`--servers 3 --start 1,2 --stop 2 ${step}`))).toContain(words);
+});
+
+test("a note on many outages does not say that servers came back if one of them was new", async () => {
+  const text = await print(`--servers 3 --start 1,2 --stop 2 --start 3${" --stop 3 --start 3".repeat(4)}`);
+  expect(unwrap(text)).toContain("until enough servers were running");
 });
 
 test("seven servers leave room for the label of an election", async () => {
