@@ -30,6 +30,8 @@ interface Options extends TextOptions<(typeof formats)[number]> {
   save: boolean;
 }
 
+const numberedLesson = /^(?:lesson|第)?\s*(\d+)\s*[课課]?$/i;
+
 const lessonNumbers = lessonIds.map((_, index) => index + 1);
 
 /** The number of a lesson, the whole course, or undefined for the list of lessons. */
@@ -67,7 +69,7 @@ async function parseChoice(text: string, language: Language): Promise<Choice> {
 
 /** `text` is a lesson's number, its id or a topic. */
 async function findLesson(text: string, language: Language): Promise<number | undefined> {
-  const [, digits] = /^(?:lesson|第)?\s*(\d+)\s*[课課]?$/i.exec(text) ?? [];
+  const [, digits] = numberedLesson.exec(text) ?? [];
   const named = lessonNumbers.find((number) => number === Number(digits) || lessonIds[number - 1] === text);
   if (named !== undefined || digits !== undefined) return named;
   const { lookUpLesson } = await import("../../teaching/rules-and-glossary/faq/look-up.ts");
@@ -217,7 +219,7 @@ async function askForLesson(next: number, { screen, formatter }: PromptSession):
     if (line === undefined) return undefined;
     const key = parseKey(line);
     if (key === "enter" || key === "next") return next;
-    const number = key ? undefined : await findLesson(line, formatter.language);
-    if (number !== undefined) return number;
+    const number = Number(numberedLesson.exec(line)?.[1]);
+    if (lessonNumbers.includes(number)) return number;
   }
 }

@@ -117,8 +117,8 @@ test.each([
   expect((await typeInExercise("fail 3", line))[2]).toContain(reply);
 });
 
-test.each(["lesson 5", "第5课", "５", "epoch"])("the list of lessons takes %s", async (line) => {
-  expect((await typeLines("learn", [line]))[1]).toContain("Lesson 5 of");
+test.each(["lesson 5", "第5课", "５"])("the list of lessons takes %s, but no other word or number", async (line) => {
+  expect((await typeLines("learn", ["no", "17", line]))[3]).toContain("Lesson 5 of");
 });
 
 test("a lesson ends with its score, and a question that was given up is not right", async () => {
