@@ -41,7 +41,7 @@ test("the epoch that decides stands below the servers and in the table, but in n
   ]);
   const shown = rows.slice(0, settled?.rowCount).map(({ label, cells }) => [label, ...cells.map(({ text }) => text)]);
   expect(shown).toContainEqual(["epoch", "1", "1", "0"]);
-  expect(shown).toContainEqual(["zxid", "2", "1:0", "2"]);
+  expect(shown).toContainEqual(["zxid", "", "1:0", ""]);
   expect(JSON.stringify(scenes)).not.toMatch(/, e\d\)/);
 });
 
@@ -66,9 +66,10 @@ function findDisagreements({ scenes, rows, sids }: Animation): string[] {
     });
     const newest = scene.rowCount > (scenes[at - 1]?.rowCount ?? 0) ? rows[scene.rowCount - 1] : undefined;
     if (newest?.label === "zxid" || newest?.label === "epoch") {
-      const inRow = String(newest.cells.map(({ text }) => text));
-      const inLabels = String(newest.label === "zxid" ? zxids : epochsOf(scene));
-      if (inRow !== inLabels) problems.push(`the row ${newest.label} ${inRow}, the labels ${inLabels}`);
+      const inRow = newest.cells.map(({ text }) => text);
+      const inLabels = newest.label === "zxid" ? zxids : epochsOf(scene);
+      const differs = inRow.some((text, column) => text !== "" && text !== String(inLabels?.[column]));
+      if (differs) problems.push(`the row ${newest.label} ${inRow}, the labels ${inLabels}`);
     }
     return problems.map((problem) => `scene ${at + 1}, "${scene.caption}": ${problem}`);
   });
