@@ -45,6 +45,8 @@ const checkedElsewhere: Readonly<Record<string, string>> = {
   "keytool ": "test/suites/real/documented-samples.test.ts",
   "set -e\n": "test/suites/real/rolling-restart.test.ts",
   "parallel ": "test/teaching/check/documented-results.slow.test.ts",
+  "Lesson ": "test/doc-exercise.test.ts",
+  "第 ": "test/doc-exercise.test.ts",
   "npm ": "test/suites/package/check.mjs",
 };
 const isCheckedElsewhere = (body: string) => Object.keys(checkedElsewhere).some((start) => body.startsWith(start));
