@@ -143,9 +143,11 @@ test("the manual counts the recordings that agree, and explains each of the othe
   for (const name of differing) expect(readFileSync("docs/compare.md", "utf8")).toContain(`| \`${name}\` |`);
 });
 
-test("as many leader epochs differ as the manual says", async () => {
+test("as many leader epochs differ as the README of the recordings says", async () => {
   const pairs = (await Promise.all(names.map(pairValues))).flat();
   const epochs = pairs.filter(({ label }) => isLeaderEpoch(label));
   const differing = epochs.filter(({ real, simulated }) => real !== simulated);
-  expect(readFileSync("docs/accuracy.md", "utf8")).toContain(`${differing.length} of ${epochs.length} differ`);
+  expect(readFileSync("test/suites/recordings/README.md", "utf8")).toContain(
+    `${differing.length} of ${epochs.length} differ`,
+  );
 });
