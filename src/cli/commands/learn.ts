@@ -70,8 +70,7 @@ async function parseChoice(text: string, language: Language): Promise<Choice> {
 /** `text` is a lesson's number, its id or a topic. */
 async function findLesson(text: string, language: Language): Promise<number | undefined> {
   const [, digits] = numberedLesson.exec(text) ?? [];
-  const named = lessonNumbers.find((number) => number === Number(digits) || lessonIds[number - 1] === text);
-  if (named !== undefined || digits !== undefined) return named;
+  if (digits !== undefined) return lessonNumbers.find((number) => number === Number(digits));
   const { lookUpLesson } = await import("../../teaching/rules-and-glossary/faq/look-up.ts");
   return lookUpLesson(text, language);
 }

@@ -38,7 +38,7 @@ import { messages as en } from "./messages.en.ts";
 import { answerSystemQuestion, findOtherSystems, isAboutUncoveredSystem } from "./other-systems.ts";
 import { type FaqEntry, faqAnswers } from "./patterns.ts";
 import { parseQuorumQuestion } from "./quorum-sizes.ts";
-import { findLessonByTitle, type LessonMatch, searchLessons } from "./search-lessons.ts";
+import { findLessonByName, type LessonMatch, searchLessons } from "./search-lessons.ts";
 import { buildDictionary, type Dictionary, type Token, tokenize } from "./tokenize.ts";
 import { buildZxidPage, findEpochStartIn, parseZxidTerm } from "./zxid-page.ts";
 
@@ -92,7 +92,8 @@ export function lookUpPage(phrase: string, language: Language): FaqPage {
 
 /** The number of the lesson about a topic or a question. */
 export function lookUpLesson(phrase: string, language: Language): number | undefined {
-  return findLessonByTitle(phrase) ?? searchLessons(splitIntoWords(phrase, language))?.lesson;
+  const words = splitIntoWords(phrase, language);
+  return findLessonByName(phrase, words) ?? searchLessons(words)?.lesson;
 }
 
 function splitIntoWords(question: string, language: Language): Token[] {

@@ -34,8 +34,21 @@ export function searchLessons(words: readonly Token[]): LessonMatch | undefined 
   return candidates.toSorted((a, b) => b.score - a.score)[0]?.match;
 }
 
+/** The number of the lesson whose id, title or listed topic is the whole phrase, or else what the phrase asks about. */
+export function findLessonByName(phrase: string, words: readonly Token[]): number | undefined {
+  const names = languages.flatMap((language) => {
+    const { titles, topics } = lessonMessagesOf(language);
+    const topicsById: Partial<typeof titles> = topics;
+    return lessonIds.flatMap((id, index) =>
+      [id, titles[id], ...(topicsById[id]?.split(",") ?? [])].map((name) => ({ name, lesson: index + 1 })),
+    );
+  });
+  const find = (keywords: string[]) => names.find(({ name }) => listKeywords(name).join() === keywords.join())?.lesson;
+  return find(listKeywords(phrase)) ?? findLessonByTitle(phrase) ?? find(listTopicKeywords(words));
+}
+
 /** The number of the only lesson whose title has every word of the phrase. */
-export function findLessonByTitle(phrase: string): number | undefined {
+function findLessonByTitle(phrase: string): number | undefined {
   const isMatch = (title: string) => listKeywords(phrase).every((keyword) => listKeywords(title).includes(keyword));
   const [id, other] = lessonIds.filter((id) => languages.some((code) => isMatch(lessonMessagesOf(code).titles[id])));
   return id && !other ? lessonIds.indexOf(id) + 1 : undefined;
