@@ -92,7 +92,7 @@ const problems: Samples<ErrorCode> = {
   unknownField: ["unknownField", word, "{ sid: 1 }", "{ steps: [] }"],
   unknownOption: ["unknownOption", '"--x"', "simulate"],
   unknownLesson: ["unknownLesson", word, 16],
-  unknownTerm: ["unknownTerm", word, ["quorum"]],
+  unknownTerm: ["unknownTerm", word, ["quorum"], 4],
   unknownNear: ["unknownNear", "step", word, ["fail"]],
   electsBy: ["electsBy", '"kraft"', "raft"],
   fieldOf: ["fieldOf", word, "steps"],

@@ -76,6 +76,15 @@ test("rules names the lesson that answers a question which it cannot", async () 
   expect((await run(["learn", "8"])).out).toMatch(/its\s+own\s+acknowledged\s+writes/);
 });
 
+test.each([
+  ["hexadecimal", 13],
+  ["电脑", 14],
+])("rules %s is an unknown term, and the error names lesson %i", async (term, lesson) => {
+  const { code, out, err } = await run(["rules", term, "--json"]);
+  expect([code, out]).toEqual([2, ""]);
+  expect(err).toContain(`zk-elect learn ${lesson}`);
+});
+
 test("rules names no lesson next to an exact answer", async () => {
   expect((await run(["rules", "what is an observer"])).out).not.toContain("zk-elect learn");
 });

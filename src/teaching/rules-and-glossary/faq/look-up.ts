@@ -50,6 +50,9 @@ const looksLikeCode = /\w[(.#]\w|\w\(\)/;
 
 const maxSuggestions = 3;
 
+/** A phrase with fewer known words is a term. An unknown term is an error, even if a lesson mentions it. */
+const minQuestionWords = 4;
+
 const glossaryNames = ["glossary", "terms", "术语", "术语表", "術語", "術語表"];
 
 /** Building a dictionary takes longer than answering a question. */
@@ -83,11 +86,12 @@ export function lookUpPage(phrase: string, language: Language): FaqPage {
   if (epochStart && (!page || page.data.terms[0]?.id === "zxid")) return buildZxidPage(epochStart, language);
   if (page && !page.data.nearest) return page;
   const lesson = isAboutUncoveredSystem(question) ? undefined : searchLessons(words);
-  if (lesson) return appendLesson(page ?? buildPageForTerms([], language), lesson, language);
+  const isQuestion = words.filter(({ meanings }) => meanings.size > 0).length >= minQuestionWords;
+  if (lesson && (page || isQuestion)) return appendLesson(page ?? buildPageForTerms([], language), lesson, language);
   if (page) return page;
   const known = [...new Set([...called, ...found].map(([name]) => name))];
   const suggestions = [...new Set(findNearestTerms(phrase, words, known, language))].slice(0, maxSuggestions);
-  throw new InputError([{ fault: ["unknownTerm", quote(phrase), suggestions] }]);
+  throw new InputError([{ fault: ["unknownTerm", quote(phrase), suggestions, lesson?.lesson] }]);
 }
 
 /** The number of the lesson about a topic or a question. */
