@@ -27,6 +27,11 @@ function addressOfExercise(screen: number): Address {
   return { ...addressOfScreen(screen), part: "exercise" };
 }
 
+/** Where Back leads from whatever follows this screen. */
+function addressOfEnd(screen: number, { screens }: PageLesson): Address {
+  return screens[screen - 1]?.exercise ? addressOfExercise(screen) : addressOfScreen(screen);
+}
+
 /** A screen leads to its exercise, and then to the next screen. The questions come last. */
 export function addressAfter(screen: number, { screens }: PageLesson, view: CourseView | undefined): Address {
   if (view !== "exercise" && screens[screen - 1]?.exercise) return addressOfExercise(screen);
@@ -68,7 +73,7 @@ export function Course(props: CourseProps) {
         next={shown.exercise ? messages.exercise : afterExercise}
         messages={messages}
         onWatch={() => onOpen(watch)}
-        onBack={() => onOpen(screen === 1 ? addresses.list : addressOfScreen(screen - 1))}
+        onBack={() => onOpen(screen === 1 ? addresses.list : addressOfEnd(screen - 1, lesson))}
         onNext={() => (shown.playsOnNext ? onOpen(watch, true) : onOpen(addressAfter(screen, lesson, view)))}
       />
     );
@@ -81,7 +86,7 @@ export function Course(props: CourseProps) {
       next={isLast ? messages.whatNext : messages.nextLesson}
       messages={messages}
       onGiven={setGiven}
-      onBack={() => onOpen(addressOfScreen(lesson.screens.length))}
+      onBack={() => onOpen(addressOfEnd(lesson.screens.length, lesson))}
       onNext={() => onOpen(isLast ? addresses.next : { show: String(number + 1) })}
     />
   );

@@ -50,8 +50,9 @@ async function leaveScreen(page) {
 async function takeLesson(session, page, name, letters) {
   const parts = await page.locator(".parts a:not([href*='part='])").allTextContents();
   for (const part of parts) await takeScreen(session, page, `${name}, ${part}`, part);
+  const previous = await page.textContent(".parts a:nth-last-child(2)");
   await press(page, "PageUp");
-  session.checkEqual(await page.textContent("[aria-current]"), parts.at(-1), `PageUp in the questions of ${name}`);
+  session.checkEqual(await page.textContent("[aria-current]"), previous, `PageUp in the questions of ${name}`);
   await leaveScreen(page);
   for (const [index, letter] of [...letters].entries()) {
     const choices = await page.locator(".answer").allTextContents();
@@ -110,6 +111,8 @@ async function checkKeyboard(session) {
   await activate("Exercise ›");
   await activate("Skip ›");
   await activate("5");
+  await press(page, "ArrowLeft");
+  session.check(await page.isVisible(".task"), "going back leaves out the exercise");
   await press(page, "ArrowLeft");
   session.checkEqual(await readFocus(page), "not every failure starts an election", "the focus after going back");
   for (const label of ["Exercise ›", "Skip ›", "S3", "Next question ›", "(3, 9)"]) await activate(label);
