@@ -123,12 +123,10 @@ export const messages = {
   // An exercise.
   exercise: "Exercise",
   controls: {
-    fail: "Click a server to crash it.",
-    start: "Click a server to start it.",
-    switch: "Click a server to crash it, or to start it if it is down.",
-    switchOrWrite: "Click a server to crash or start it. “Write” sends a write to the leader.",
-    split: "Click the servers of one side, and then “Split now”.",
-    failOrSplit: "Click a server to crash it, or click “Split network”.",
+    fail: "Click a running server to crash it.",
+    start: "Click a stopped server to start it.",
+    write: "“Write” sends a write.",
+    partition: "Click “Split network” to choose the sides.",
   },
   yourSteps: "Your steps",
   stepNumber: "Step {number}",

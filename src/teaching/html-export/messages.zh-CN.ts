@@ -114,12 +114,10 @@ export const messages: PageMessages = {
 
   exercise: "练习",
   controls: {
-    fail: "点击一台服务器，让它宕机。",
-    start: "点击一台服务器，启动它。",
-    switch: "点击运行中的服务器让它宕机，点击已宕机的服务器让它重启。",
-    switchOrWrite: "点击服务器让它宕机或重启，或点击“写入”向 Leader 写一次。",
-    split: "先点击同一侧的服务器，再点击“立即分区”。",
-    failOrSplit: "点击一台服务器让它宕机，或点击“网络分区”。",
+    fail: "点击运行中的服务器，让它宕机。",
+    start: "点击未运行的服务器，启动它。",
+    write: "点击“写入”写一次。",
+    partition: "点击“网络分区”，把服务器分成两侧。",
   },
   yourSteps: "你的步骤",
   stepNumber: "第 {number} 步",

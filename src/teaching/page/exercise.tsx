@@ -68,8 +68,8 @@ export function Exercise({ exercise, run, language, stage, runWith, onRun }: Pro
   const shownStep = (animation.scenes[index]?.moment?.steps ?? 0) - countSetupSteps(exercise);
   const isQuick = isHurrying && stage.isPlaying;
   const narrate = () => {
-    if (picking) return messages.controls.split;
-    if (run.changes.length === 0) return describeControls(exercise, messages);
+    if (picking) return messages.pickSide;
+    if (run.changes.length === 0) return exercise.allowed.map((kind) => messages.controls[kind]).join(" ");
     if (outcome === "open") return fillIn(messages.yourTurn, { standing: stage.caption });
     if (outcome === "solved" && isSolutionShown) return messages.oneSolution;
     // Nobody could read the scenes' own captions at this speed.
@@ -165,13 +165,6 @@ function createMoves(exercise: PageExercise, run: Run, runWith: Props["runWith"]
       return flag === "partition" ? addStep(before, "split", sids) : switchServer(before, sids);
     }, keepSteps(0));
   return { keepSteps, addStep, switchServer, solve };
-}
-
-function describeControls({ allowed }: PageExercise, { controls }: PageMessages): string {
-  if (allowed.includes("partition")) return allowed.includes("fail") ? controls.failOrSplit : controls.split;
-  if (allowed.includes("write")) return controls.switchOrWrite;
-  if (allowed.includes("fail")) return allowed.includes("start") ? controls.switch : controls.fail;
-  return controls.start;
 }
 
 function describeStep(change: Change, allSids: readonly (number | null)[], messages: PageMessages): string {

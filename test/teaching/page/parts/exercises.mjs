@@ -24,7 +24,7 @@ async function solveByMouse(session) {
   const page = await session.open(`${session.playground}#show=3&screen=2`);
   const shows = (expected) => checkShown(session, page, expected);
   await page.click(".next");
-  await shows(/^ \/ Click a server .* Skip/);
+  await shows(/^ \/ Click a running server .* Click a stopped server .* Skip/);
   session.checkEqual(await page.locator(".actions button").allTextContents(), ["Undo", "Try again"], "the actions");
   await clickServer(page, 1);
   await shows(/^ \/ .*S1 must keep running/);
