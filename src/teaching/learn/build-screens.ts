@@ -10,7 +10,7 @@ import { exerciseMessagesOf, screenMessagesOf } from "../translations.ts";
 import type { ExerciseText } from "./exercises/exercises.en.ts";
 import { type Exercise, getExercise, hasExercise } from "./exercises/exercises.ts";
 import { getLesson, type LessonId } from "./lessons.ts";
-import { type CommandScenario, getScreenPlan, type LessonScenario, type ScreenId, type ScreenRun } from "./screens.ts";
+import { getScreenPlan, type LessonScenario, type ScreenId, type ScreenRun } from "./screens.ts";
 
 /** Simulates the scenarios of the lessons, which may be of any protocol. */
 export interface LessonRunner {
@@ -37,22 +37,19 @@ export interface LessonScreen {
   readonly figure: ScreenFigure;
   /** It follows on a screen of its own. */
   readonly exercise: LessonExercise | undefined;
-  readonly experiment: { readonly question: string; readonly scenario: CommandScenario } | undefined;
 }
 
 export async function buildScreens(lesson: LessonId, style: Style, runner: LessonRunner): Promise<LessonScreen[]> {
   const { language } = style.messages;
   const screens: LessonScreen[] = [];
   for (const id of getLesson(lesson).screens) {
-    const { title, paragraphs, tryIt } = screenMessagesOf(language)[id];
-    const { experiment } = getScreenPlan(id);
+    const { title, paragraphs } = screenMessagesOf(language)[id];
     screens.push({
       id,
       title,
       paragraphs,
       figure: await buildFigure(id, style, runner),
       exercise: hasExercise(id) ? { ...getExercise(id), ...exerciseMessagesOf(language)[id] } : undefined,
-      experiment: tryIt && experiment ? { question: tryIt, scenario: experiment } : undefined,
     });
   }
   return screens;

@@ -64,19 +64,19 @@ async function buildPageLesson(number: number, language: Language, runner: Lesso
 }
 
 async function toPageScreen(screen: LessonScreen, language: Language, runner: LessonRunner): Promise<PageScreen> {
-  const { id, title, paragraphs, figure, exercise, experiment } = screen;
+  const { id, title, paragraphs, figure, exercise } = screen;
+  const { playsOnNext = false, experiment } = getScreenPlan(id);
+  const { captions, tryIt = "" } = screenMessagesOf(language)[id];
+  const question = lessonMessagesOf(language).tryIt(tryIt);
   return {
     title,
     paragraphs,
     figure: figure.kind === "run" ? toFigure([figure.table]) : figure,
     run: figure.kind === "run" ? await toPageRun(figure.scenario, language, runner) : undefined,
-    captions: screenMessagesOf(language)[id].captions,
-    playsOnNext: getScreenPlan(id).playsOnNext === true,
+    captions,
+    playsOnNext,
     exercise: exercise && { ...exercise, description: serializeCluster(await runner.clusterOf(exercise.setup)) },
-    experiment: experiment && {
-      question: lessonMessagesOf(language).tryIt(experiment.question),
-      run: await toPageRun(experiment.scenario, language, runner),
-    },
+    experiment: experiment ? { question, run: await toPageRun(experiment, language, runner) } : undefined,
   };
 }
 

@@ -4,6 +4,7 @@ import { useState } from "preact/hooks";
 import { groupBy } from "../../core/trace/lists.ts";
 import type { PageMessages } from "../html-export/messages.en.ts";
 import type { PageLesson } from "../html-export/page-data.ts";
+import { ActionButton } from "./action-bar.tsx";
 import type { Address } from "./address.ts";
 import { Questions, Reading } from "./lesson.tsx";
 import { forgetScores, loadScores } from "./progress.ts";
@@ -138,12 +139,7 @@ export function LessonParts({ lesson, screen, view, messages, linkTo }: PartsPro
 
 function LessonList({ lessons, messages, linkTo }: CourseProps) {
   const [scores, setScores] = useState(loadScores);
-  const numbered = lessons.map(({ id, title, group }, index) => ({
-    title,
-    group,
-    number: index + 1,
-    score: scores[id],
-  }));
+  const numbered = lessons.map((lesson, index) => ({ ...lesson, number: index + 1, score: scores[lesson.id] }));
   const finished = numbered.filter(({ score }) => score);
   const next = numbered[finished.at(-1)?.number ?? 0] ?? numbered.find(({ score }) => !score);
   const number = next?.number ?? 1;
@@ -181,9 +177,7 @@ function LessonList({ lessons, messages, linkTo }: CourseProps) {
       {finished.length > 0 && (
         <p class="intro quiet">
           {fillIn(messages.finishedLessons, { finished: finished.length, count: lessons.length })}
-          <button type="button" class="small" data-action="forget" onClick={forget}>
-            {messages.forget}
-          </button>
+          <ActionButton action="forget" label={messages.forget} onClick={forget} />
         </p>
       )}
     </main>

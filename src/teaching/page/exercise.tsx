@@ -75,6 +75,9 @@ export function Exercise({ exercise, run, language, stage, runWith, onRun }: Pro
     // Nobody could read the scenes' own captions at this speed.
     return isQuick && !outcome ? `${labels[shownStep - 1]} …` : stage.caption;
   };
+  const button = (action: "write" | "split" | "undo" | "tryAgain", onClick: () => void, isDisabled: boolean) => (
+    <ActionButton action={action} label={messages[action]} isDisabled={isDisabled} onClick={onClick} />
+  );
   const actions = picking ? (
     <PickingBar
       picking={picking}
@@ -85,20 +88,11 @@ export function Exercise({ exercise, run, language, stage, runWith, onRun }: Pro
     />
   ) : (
     <div class="actions">
-      {exercise.allowed.includes("write") && (
-        <ActionButton
-          action="write"
-          label={messages.write}
-          isDisabled={!isOpen}
-          onClick={() => attempt(addStep(run, "write", []))}
-        />
-      )}
-      {exercise.allowed.includes("partition") && (
-        <ActionButton action="split" label={messages.split} isDisabled={!isOpen} onClick={beginSplit} />
-      )}
+      {exercise.allowed.includes("write") && button("write", () => attempt(addStep(run, "write", [])), !isOpen)}
+      {exercise.allowed.includes("partition") && button("split", beginSplit, !isOpen)}
       <p class="warning">{stage.notice}</p>
-      <ActionButton action="undo" label={messages.undo} isDisabled={!undo} onClick={() => undo?.()} />
-      <ActionButton action="again" label={messages.tryAgain} isDisabled={!undo} onClick={() => show(keepSteps(0))} />
+      {button("undo", () => undo?.(), !undo)}
+      {button("tryAgain", () => show(keepSteps(0)), !undo)}
     </div>
   );
 
@@ -126,6 +120,7 @@ export function Exercise({ exercise, run, language, stage, runWith, onRun }: Pro
         {...stage}
         caption={refusal ?? narrate()}
         server={undefined}
+        onChange={undefined}
         onPlaying={(plays) => {
           setHurrying(false);
           stage.onPlaying(plays);

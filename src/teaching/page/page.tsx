@@ -1,7 +1,7 @@
 import { useLayoutEffect, useMemo, useState } from "preact/hooks";
-import type { Animation, Scene } from "../../core/render/animation.ts";
+import type { Animation } from "../../core/render/animation.ts";
 import type { PageMessages } from "../html-export/messages.en.ts";
-import type { PageData, PageExercise, PageScreen } from "../html-export/page-data.ts";
+import type { PageData, PageExercise } from "../html-export/page-data.ts";
 import { type Address, chooseLanguage, formatAddress, parseAddress } from "./address.ts";
 import { addChange, type Change, findSceneAfter, findSceneBefore, formatChanges, parseChanges } from "./changes.ts";
 import { addressAfter, addressOfScreen, Course, CourseLink, LessonParts, type LinkTo } from "./course.tsx";
@@ -60,7 +60,7 @@ export function Page({ data, engine }: { readonly data: PageData; readonly engin
   const hasContents = !lesson && !address.scene && steps.length > maxStepsWithoutContents;
   const hasStage = view ? ["watch", "exercise"].includes(view) : !hasContents;
   const isUnchanged = changes.length === 0;
-  const caption = captionOf(scenes, index, changes, captions);
+  const caption = captions?.[index + 1] ?? scenes[index]?.caption ?? "";
   const stage: StageProps | undefined = animation && {
     animation,
     index,
@@ -138,12 +138,6 @@ function findPosition(embedded: Animation | undefined, run: Run | undefined, add
   const scenes = animation?.scenes ?? [];
   const index = Math.max(0, Math.min(scenes.length, Math.floor(Number(address.scene)) || 1) - 1);
   return { changes, animation, scenes, index };
-}
-
-/** A lesson's own captions are true only of the unchanged run. */
-function captionOf(scenes: readonly Scene[], index: number, changes: readonly Change[], own: PageScreen["captions"]) {
-  const ownCaption = changes.length === 0 ? own?.[index + 1] : undefined;
-  return ownCaption ?? scenes[index]?.caption ?? "";
 }
 
 function headingOf(

@@ -56,7 +56,8 @@ function findPlace({ screens, shows }: PageLesson, address: Address, view: Cours
   const { run, paragraphs, captions, experiment } = shown;
   const screen = screens.indexOf(shown) + 1;
   if (address.part === "try" && experiment) return { screen, run: experiment.run, paragraphs: [experiment.question] };
-  return { screen, run, paragraphs, captions };
+  // The lesson's captions are true only of the unchanged run.
+  return { screen, run, paragraphs, captions: address.changes ? undefined : captions };
 }
 
 /** Languages divide the text of a row into different numbers of captions, so a scene's index depends on the language. */

@@ -175,7 +175,7 @@ export function Stage({
             <StripsView animation={animation} strips={shown.strips} labels={shown.labels} messages={messages} />
           )}
           {exercise?.actions}
-          {!exercise && on.onChange && (
+          {on.onChange && (
             <ActionBar
               animation={animation}
               scene={scene}
@@ -242,15 +242,11 @@ export function Stage({
         <span class="quiet count">
           {index + 1} / {last + 1}
         </span>
-        <button
-          type="button"
-          hidden={exercise !== undefined}
-          aria-pressed={isQuiz}
-          disabled={!canAsk}
-          onClick={() => setQuiz(!isQuiz)}
-        >
-          {messages.ask}
-        </button>
+        {!exercise && (
+          <button type="button" aria-pressed={isQuiz} disabled={!canAsk} onClick={() => setQuiz(!isQuiz)}>
+            {messages.ask}
+          </button>
+        )}
         <button
           type="button"
           class="next"

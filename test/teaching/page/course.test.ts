@@ -160,6 +160,10 @@ test.each([
   expect(Object.keys(lessonsIn("zh-CN")[7]?.screens[screen - 1]?.captions ?? {})).toEqual(Object.keys(captions));
 });
 
+test("a changed run does not get the lesson's captions", () => {
+  expect(open("show=8&screen=2&scene=5&changes=fail-2@1").captions).toBeUndefined();
+});
+
 sampleEach([0, 1, 2])("another language shows the same picture in run %i of lesson 12", (screen) => {
   const scenesIn = (language: string) => lessonsIn(language)[11]?.screens[screen]?.run?.animation?.scenes ?? [];
   const [english, chinese] = [scenesIn("en"), scenesIn("zh-CN")];

@@ -32,7 +32,7 @@ async function solveByMouse(session) {
   await shows(/^Fail S3, Restart S3, Fail S2 \/ Not solved\. S1 never lost its majority.* Skip/);
   await clickAction(page, "undo");
   await shows(/^Fail S3, Restart S3 \/ S1 leads\. Take your next step/);
-  await clickAction(page, "again");
+  await clickAction(page, "tryAgain");
   session.checkEqual(await page.textContent(".hint"), "", "the hint before it is asked for");
   await clickAction(page, "hint");
   session.check((await page.textContent(".hint")).includes("healthy leader"), "there is no hint");
