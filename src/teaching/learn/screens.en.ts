@@ -197,21 +197,21 @@ export const messages: ScreenMessages = {
     },
   },
   broadcast: {
-    title: "propose, acknowledge, commit",
+    title: "propose, ACK, commit",
     paragraphs: [
-      "In broadcast mode, each write takes three steps. First the leader proposes it: it gives the write a zxid, and sends it to the followers. Each follower logs the write, and then acknowledges it: it tells the leader that it has the write.",
-      "When a majority has acknowledged, counting the leader itself, the leader commits the write and tells the followers. Only then does each server apply the write: it changes the data that its clients read. Last, the write is acknowledged to the client that sent it.",
+      "In broadcast mode, each write takes three steps. First the leader proposes it: it gives the write a zxid, and sends it to the followers. Each follower logs the write, and then tells the leader so, with a message called ACK.",
+      "With ACKs from a majority, counting its own, the leader commits the write and tells the followers. Each server then applies it: it changes the data that its clients read. Only now is the write acknowledged to the client.",
       "Here S1 is down, but the write does not wait for it. Broadcast continues until the leader fails or loses its majority. Then recovery begins again.",
     ],
     notes: [
       "propose: S3 sends the write 1:9 to S2",
-      "acknowledge: S2 and S3 have logged it, which is two of three",
+      "ACK: S2 and S3 have logged it, which is two of three",
       "commit: S3 makes it final, and tells S2",
     ],
     captions: {
       4: "Propose: S3 gives a client's write the zxid 1:9, logs it, and sends it to its followers.",
-      5: "Acknowledge: S2 logs the write 1:9, and tells S3 that it has the write.",
-      6: "Commit: two of three servers have acknowledged the write, so S3 commits it and tells S2.",
+      5: "ACK: S2 logs the write 1:9, and tells S3 so. The client has no answer yet.",
+      6: "Commit: two of three servers have logged the write, so S3 commits it. Now it is acknowledged to the client.",
     },
   },
   staleReads: {

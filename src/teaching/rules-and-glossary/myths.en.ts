@@ -134,8 +134,8 @@ const myths: Readonly<Record<MythId, MythText>> = {
     details: "Reads need no leader to put them in order, so only writes are passed on.",
   },
   "all-acknowledge": {
-    claim: "A write is committed when all running followers have acknowledged it.",
-    truth: "A write is committed when a majority of the voters has acknowledged it.",
+    claim: "A write is committed when all running followers have logged it.",
+    truth: "A write is committed when a majority of the voters has logged it.",
     details: "The leader does not wait for the rest, even if they are running.",
   },
   "reads-are-fresh": {

@@ -85,6 +85,12 @@ describe("an excerpt is real output", () => {
   });
 });
 
+test("in lesson 8, a follower sends an ACK, and only the reply to a client is called acknowledged", async () => {
+  const handout = await readHandout(8);
+  expect(handout).toMatch(/called\s+ACK.*acknowledged\s+to\s+the\s+client/s);
+  expect(handout).not.toMatch(/acknowledges?\b|(?:has|have)\s+acknowledged/i);
+});
+
 test.each<[RegExp, ScreenId]>([
   [/ensemble|majority|quorum|acknowledged/, "majority"],
   [/\bsid\b|LOOKING|\bround|vote|candidate/, "noMajority"],
@@ -95,7 +101,7 @@ test.each<[RegExp, ScreenId]>([
   [/\bms\b/, "inTime"],
   [/synchroniz/, "followerReturns"],
   [/Zab|snapshot|broadcast/, "recovery"],
-  [/acknowledges?\b|propose|appl[yi]/, "broadcast"],
+  [/ACK|propose|appl[yi]/, "broadcast"],
   [/syncLimit|tick/, "silence"],
   [/znode/, "znodes"],
   [/initLimit/, "oneCommits"],

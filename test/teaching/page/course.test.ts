@@ -147,7 +147,7 @@ test.each([
   [1, 11, /^S5 lacked .*1901 to 1:2000/, /^Synchronization: S5/],
   [1, 12, /^A quorum now has the log/, /broadcast begins/],
   [2, 4, /S3 adds the write with zxid 1:9/, /^Propose: /],
-  [2, 5, /^S2 gets the write/, /^Acknowledge: /],
+  [2, 5, /^S2 gets the write/, /^ACK: /],
   [2, 6, /S3 commits it/, /^Commit: /],
   [3, 2, /network splits/, /still answers reads/],
   [3, 5, /S3 commits it/, /stale read/],
