@@ -30,6 +30,7 @@ test.each([
   "[]",
   '{"done":"text"}',
   '{"done":{"vote":null}}',
+  '{"done":{"vote":{"right":-1,"of":2}}}',
   '{"done":{"vote":{"right":"2","of":2}}}',
 ])("the page replaces the damaged progress %j", (text) => {
   useStorage({ [key]: text });

@@ -117,6 +117,15 @@ test.each([
   expect(played.animation("en").scenes[0]?.cells.map(({ text }) => text)).toEqual(["LEADING", "FOLLOWING", "down"]);
 });
 
+test("an exercise ends with the verdict above the final cluster", () => {
+  const { run, exercise } = open("show=7&screen=1&part=exercise");
+  const { scenes } = runOnPage(run.description as object, "restart-3@2,fail-1@3", exercise).animation("en");
+  expect(scenes.at(-1)?.caption).toMatch(/^Solved!/);
+  expect(scenes.at(-1)?.cells.map(({ text }) => text)).toEqual(["down", "FOLLOWING", "LEADING"]);
+  // Another language may need one caption more for the last row.
+  expect(findTranslatedScene(scenes, scenes.length - 1, [...scenes, ...scenes.slice(-1)])).toBe(scenes.length);
+});
+
 test.each([
   ["show=1", 1],
   ["show=1&screen=3", 3],
