@@ -112,5 +112,8 @@ function orderServers(
   if (formQuorum(needed)) return undefined;
   const first = sortUnique([leader, ...needed]);
   const rest = all.filter(({ sid }) => !first.includes(sid));
-  return { kind: "order", stopped: sidsOf(rest), first, later: sidsOf(rest.filter(({ hasHole }) => !hasHole)) };
+  // A voter whose disk was not read may be running too.
+  const otherVoters = cluster.servers.filter(({ sid, role }) => role === "participant" && !first.includes(sid));
+  const stopped = sortUnique([...sidsOf(rest), ...sidsOf(otherVoters)]);
+  return { kind: "order", stopped, first, later: sidsOf(rest.filter(({ hasHole }) => !hasHole)) };
 }

@@ -105,7 +105,7 @@ describe("explain", () => {
     ["h", "Stop S3, if running. Start only S1 and S2. Wait for a leader. Then start S3."],
     [
       "e",
-      "Do not start the servers yet. No leader has everything: even S2 lacks the writes 1:8 to 1:10. If you can give up those writes, copy the version-2 folders, and keep to this order. Start only S1, S2 and S5. Wait",
+      "Do not start the servers yet. No leader has everything: even S2 lacks the writes 1:8 to 1:10. If you can give up those writes, copy the version-2 folders, and keep to this order. Stop S3 and S4, if running. Start only S1, S2 and S5. Wait",
     ],
     ["c", "Do not start the servers yet. No leader has everything: even S3 lacks the writes 1:8"],
     [

@@ -57,6 +57,10 @@ describe("the first quorums", () => {
 });
 
 describe("the plan", () => {
+  test("also stops a voter whose disk was not given", () => {
+    expect(advise([nine, five, five, five, undefined]).plan).toEqual(order([1, 2, 3], [4], [4, 5]));
+  });
+
   test("is none if all disks are equal", () => {
     expect(advise([five, five, five])).toMatchObject({
       plan: undefined,
