@@ -58,7 +58,7 @@ const restartVerb =
 /** Returns the first sentence that changes a server's configuration, if the fix starts or restarts no server. */
 export function findEditWithoutRestart(fix: string): string | undefined {
   const orders = fix.replace(/(?:Caution:|First follow the fix) [^.]*\.\s/g, "");
-  if (restartVerb.test(orders) || orders.startsWith("No action is needed")) return undefined;
+  if (restartVerb.test(orders) || /^(?:No action is needed|You can ignore)/.test(orders)) return undefined;
   const sentences = orders.split(/(?<=\.)\s/);
   return sentences.find((one) => editVerb.test(one) && readAtStart.test(one) && !isElsewhere.test(one));
 }

@@ -205,14 +205,14 @@ export const messages = {
     fix: ({ what }) =>
       ({
         "hang-up":
-          "No action is needed. Applications should close their ZooKeeper client before they exit. Health checks that only open the port also cause these log lines.",
-        refusal: "No action is needed, unless a client reports an error.",
+          "You can ignore these lines. Applications should close their ZooKeeper client before they exit. Health checks that only open the port also cause these log lines.",
+        refusal: "You can ignore these lines, unless a client reports an error.",
         expiry:
-          "No action is needed if these clients have exited. Otherwise, check the clients for long GC pauses and a slow network, or raise their session timeout.",
-        command: "No action is needed.",
-        early: advice`No action is needed if all servers have started by now. To check, run ${command("zkServer.sh status")} on each server.`,
+          "You can ignore these lines if the clients have exited. Otherwise, check the clients for long GC pauses and a slow network, or raise their session timeout.",
+        command: "You can ignore these lines.",
+        early: advice`You can ignore these lines if all servers have started by now. To check, run ${command("zkServer.sh status")} on each server.`,
         admin:
-          "No action is needed. To use the AdminServer, set admin.serverPort to a free port. To silence the error, set admin.enableServer=false.",
+          "You can ignore this error. To use the AdminServer, set admin.serverPort to a free port. To silence it, set admin.enableServer=false.",
       })[what],
   },
   "log-copy": {

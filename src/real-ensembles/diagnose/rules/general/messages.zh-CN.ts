@@ -177,14 +177,14 @@ export const messages = {
     },
     fix: ({ what }) =>
       ({
-        "hang-up": "不必处理。程序结束时应关闭自己的客户端；只测试端口通不通的健康检查也会留下这样的行。",
-        refusal: "不必处理，除非客户端自己报错。",
+        "hang-up": "可以忽略这些日志。程序结束时应关闭自己的客户端；只测试端口通不通的健康检查也会留下这样的行。",
+        refusal: "可以忽略这些日志，除非客户端自己报错。",
         expiry:
-          "如果这些客户端已经结束，不必处理。如果还在运行，检查那里有没有长时间停顿（GC）、网络是否太慢，或调大会话超时。",
-        command: "不必处理。",
-        early: advice`如果所有服务器后来都已启动，不必处理；在每台上运行 ${command("zkServer.sh status")} 就能看到。`,
+          "如果这些客户端已经结束，可以忽略这些日志。如果还在运行，检查那里有没有长时间停顿（GC）、网络是否太慢，或调大会话超时。",
+        command: "可以忽略这些日志。",
+        early: advice`如果所有服务器后来都已启动，可以忽略这些日志；在每台上运行 ${command("zkServer.sh status")} 就能看到。`,
         admin:
-          "不必处理。需要 AdminServer 时，把 admin.serverPort 设为空闲的端口；不需要时，设置 admin.enableServer=false，日志就不再报错。",
+          "可以忽略这个错误。需要 AdminServer 时，把 admin.serverPort 设为空闲的端口；不需要时，设置 admin.enableServer=false，日志就不再报错。",
       })[what],
   },
   "log-copy": {
