@@ -101,7 +101,7 @@ function findDiskPlan(
   facts: Facts,
 ): DiskPlan | undefined {
   const { plan, best, doubt } = adviseOnDisks(facts) ?? {};
-  if (plan?.kind !== "order" || !best || determineLeadership(facts).isSeen) return undefined;
+  if (plan?.kind !== "order" || !best || hasLeader(facts)) return undefined;
   if (best.mayBeAcknowledged || doubt || newest.incomplete.length > 0) return undefined;
   if (best.assumes.includes("all-voters-given") || facts.members.supportOf(plan.first).guessed) return undefined;
   // The user may have copied only the myid file of a server.
@@ -131,18 +131,22 @@ function listAbsent(facts: Facts): readonly number[] {
 
 /** Logs often cannot tell a wiped or restored server from one that is only behind. The operator can. */
 export function describeHiddenLoss(facts: Facts, looked: Diagnosis["looked"]): Pick<Situation, "mayHideLoss"> {
-  const { members, logs, answers } = facts;
-  const showsServers = looked.logs + looked.answers > 0;
-  const hasLeader =
-    determineLeadership(facts).isSeen || answers.some(({ mode }) => mode === "leader" && logs.length === 0);
-  if (!showsServers || hasLeader || !hasSeveralVoters(facts)) return {};
+  const { members } = facts;
+  const showsServers = looked.logs + looked.answers + looked.dataFiles > 0;
+  if (!showsServers || hasLeader(facts) || !hasSeveralVoters(facts)) return {};
   return { mayHideLoss: { observers: members.sids.filter((sid) => !members.participants.includes(sid)) } };
 }
 
+/** A status response can show a leader without telling which server that is. */
+function hasLeader(facts: Facts): boolean {
+  if (determineLeadership(facts).isSeen) return true;
+  return facts.logs.length === 0 && facts.answers.some(({ mode }) => mode === "leader" || mode === "follower");
+}
+
 /** One log may name no peer, but only a member of an ensemble has an id or waits for a leader. */
-function hasSeveralVoters({ members, loggedSids, tallies, answers }: Facts): boolean {
+function hasSeveralVoters({ members, loggedSids, myids, tallies, answers }: Facts): boolean {
   if (members.participants.length > 1 || answers.some(({ mode }) => mode === "not-serving")) return true;
-  return loggedSids.length > 0 && tallies.of("stand-alone").length === 0;
+  return loggedSids.length + myids.length > 0 && tallies.of("stand-alone").length === 0;
 }
 
 /** Emptied voters that have elected nobody need no rebuild, because the right leader sends them its data. */

@@ -55,7 +55,7 @@ export function findRiskyStart(
   const hasOwnStart = lines.some(({ orders }) =>
     orders.some(({ action, target }) => action === "launch" && target === "all"),
   );
-  if (!mayHideLoss || severity === "note" || hasOwnStart) return undefined;
+  if (!mayHideLoss || hasOwnStart) return undefined;
   const startsVoter = ({ action, target }: Step) => {
     // After an error, a restart brings back a voter just as a start does.
     if (action === "stop" || (action === "restart" && severity !== "error")) return false;

@@ -1,13 +1,15 @@
+import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { createStyle } from "../../../../src/library/style.ts";
 import type { Situation } from "../../../../src/real-ensembles/diagnose/model/diagnosis.ts";
 import { unknownSituation } from "../../../../src/real-ensembles/diagnose/report/check-fix.ts";
 import { describeFinding } from "../../../../src/real-ensembles/diagnose/report/describe-finding.ts";
 import { formatDiagnosis } from "../../../../src/real-ensembles/diagnose/report/format.ts";
-import { run } from "../../../cli/fake-io.ts";
+import { run, runIn } from "../../../cli/fake-io.ts";
 import { sample } from "../../../support/tiers.ts";
-import { disks, en } from "../support/data-inputs.ts";
+import { disks, en, writesOf } from "../support/data-inputs.ts";
 import { cfg, logOf } from "../support/log-builder.ts";
+import { diagnoseRecording } from "../support/repair-recordings.ts";
 import { samples } from "../support/samples.ts";
 import { readSpecialLogs } from "../support/special-logs.ts";
 import { diagnoseFiles, type Files } from "../support/test-rule.ts";
@@ -38,6 +40,20 @@ describe("the warning about a wiped server", () => {
     expect(await print(outage, "zh-CN")).toMatch(/被清空、更换或从备份恢复过.*启动 S1、S2。\n.*zk-elect explain/);
   });
 
+  test("is given if the input has only data directories", async () => {
+    const withHole = writesOf(1, 9).toSpliced(3, 1);
+    const [, afterWarning] = (await print(disks([7], [9], [5], [5], [withHole]))).split(warning);
+    expect(afterWarning).toContain("start only the other servers");
+  });
+
+  test("is given if only a note starts a voter", async () => {
+    const { out } = await runIn(join(import.meta.dirname, "../../../../fixtures/special-logs"), [
+      "diagnose",
+      "promoted-in-turn",
+    ]);
+    expect(out.replace(/\s+/g, " ")).toContain(`${warning} Start S1`);
+  });
+
   test("is given once if several fixes start servers", async () => {
     const report = await print({ "zk1.log": withoutMyid(1), "zk4.log": unlisted });
     expect(report).toMatch(/start S1/);
@@ -61,8 +77,8 @@ describe("the warning about a wiped server", () => {
 
   test("comes before the first start in every fix that has no procedure for the data", () => {
     const situation: Situation = { ...unknownSituation, mayHideLoss: { observers: [] } };
-    const problems = samples.filter(({ severity, dataAdvice }) => severity !== "note" && !dataAdvice);
-    const fixes = sample(problems, 300).map((finding) => describeFinding(finding, en, { situation }).fix);
+    const findings = samples.filter(({ dataAdvice }) => !dataAdvice);
+    const fixes = sample(findings, 300).map((finding) => describeFinding(finding, en, { situation }).fix);
     const startsServer = (text = "") => /(?<!not )\bstart S\d/i.test(text);
     expect(fixes.filter(startsServer)).not.toEqual([]);
     expect(fixes.filter((fix) => startsServer(fix.split(warning)[0]))).toEqual([]);
@@ -108,6 +124,14 @@ describe("a voter that starts empty", () => {
   });
 });
 
+test.each([
+  ["before", "REPAIR", { action: "restore" }],
+  ["after", undefined, { action: "compare", why: "maybe-rebuilt" }],
+] as const)("one emptied server's log leads to a restore only until the rebuild: %s", async (_, until, dataAdvice) => {
+  const { findings } = await diagnoseRecording("empty-leader-from-one-server", until, 1, 3);
+  expect(findings[0]).toMatchObject({ kind: "data-lost", dataAdvice });
+});
+
 describe("data directories", () => {
   const withOlderDisk = disks([7], [9], [5]);
   const order = /Stop S3, if running.*copy the version-2 folders.*Start only S1 and S2,.*Wait up to/s;
@@ -126,6 +150,11 @@ describe("data directories", () => {
     const report = await print({ ...outage, ...disks([7], [0, "emptied"], [5]) });
     expect(report).toContain("only as the data directories allow");
     expect(report).not.toContain("Start only");
+  });
+
+  test.each(["leader", "follower"])("give no order if an unnamed server answers as a %s", async (mode) => {
+    const report = await print({ ...withOlderDisk, "srvr.txt": `Zookeeper version: 3.8.0\nMode: ${mode}\n` });
+    expect(report).not.toContain("Start order");
   });
 
   test("alone give the same order", async () => {
@@ -158,9 +187,8 @@ describe("a report with a start order", () => {
 });
 
 test("no finding about the servers of a failed ensemble says that no action is needed", () => {
-  const unrelated = ["harmless", "stand-alone", "client-log"];
   const fixes = sample(
-    samples.filter(({ kind }) => !unrelated.includes(kind)),
+    samples.filter(({ kind }) => kind !== "stand-alone"),
     300,
   ).map((finding) => describeFinding(finding, en).fix);
   expect(fixes.filter((fix) => /no action is needed/i.test(fix))).toEqual([]);
