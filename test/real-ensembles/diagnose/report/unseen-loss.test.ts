@@ -8,6 +8,7 @@ import { formatDiagnosis } from "../../../../src/real-ensembles/diagnose/report/
 import { run, runIn } from "../../../cli/fake-io.ts";
 import { sample } from "../../../support/tiers.ts";
 import { disks, en, writesOf } from "../support/data-inputs.ts";
+import { startsWith } from "../support/ensemble-logs.ts";
 import { cfg, logOf } from "../support/log-builder.ts";
 import { diagnoseRecording } from "../support/repair-recordings.ts";
 import { samples } from "../support/samples.ts";
@@ -52,6 +53,13 @@ describe("the warning about a wiped server", () => {
       "promoted-in-turn",
     ]);
     expect(out.replace(/\s+/g, " ")).toContain(`${warning} Start S1`);
+  });
+
+  test("is given for each ensemble", async () => {
+    const diagnosis = await diagnoseFiles(outage);
+    const ensembles = ["prod", "test"].map((name) => ({ ...diagnosis, name, files: [] }));
+    const report = formatDiagnosis({ ...diagnosis, ensembles }, "markdown", () => createStyle({ language: "en" }));
+    expect(report.split(warning)).toHaveLength(3);
   });
 
   test("is given once if several fixes start servers", async () => {
@@ -132,6 +140,22 @@ test.each([
   expect(findings[0]).toMatchObject({ kind: "data-lost", dataAdvice });
 });
 
+test("a crash before the first write of a new transaction log loses no data", async () => {
+  const data = { zxid: "0x100000009", epoch: 1, leader: 3 };
+  const log = logOf(
+    1,
+    ...startsWith(0, 1, { zxid: "0x0", epoch: 0, leader: 3 }),
+    [50, "Creating new log file: log.10000000a"],
+    ...startsWith(100, 1, data),
+  );
+  expect(await print({ "zk1.log": log })).not.toContain("less data");
+});
+
+test("emptied servers that overwrite another give one finding", async () => {
+  const { findings } = await diagnoseRecording("empty-leader", "REPAIR");
+  expect(findings.filter(({ severity }) => severity !== "note")).toMatchObject([{ kind: "overwritten" }]);
+});
+
 describe("data directories", () => {
   const withOlderDisk = disks([7], [9], [5]);
   const order = /Stop S3, if running.*copy the version-2 folders.*Start only S1 and S2,.*Wait up to/s;
@@ -155,6 +179,14 @@ describe("data directories", () => {
   test.each(["leader", "follower"])("give no order if an unnamed server answers as a %s", async (mode) => {
     const report = await print({ ...withOlderDisk, "srvr.txt": `Zookeeper version: 3.8.0\nMode: ${mode}\n` });
     expect(report).not.toContain("Start order");
+  });
+
+  test("give no order if a voter's disk is missing", async () => {
+    expect(await print(disks([7], [9], [5], [5]))).not.toContain("Start only");
+  });
+
+  test("alone stay inconclusive, even with an order", async () => {
+    expect((await diagnoseFiles(withOlderDisk)).verdict.kind).toBe("undecided");
   });
 
   test("alone give the same order", async () => {
