@@ -38,7 +38,11 @@ function checkReport({ out, code }: { readonly out: string; readonly code: numbe
     (sum, [, count]) => sum + Number(count),
     0,
   );
-  expect({ counted, hasProblems: code === 1 }, out).toEqual({ counted: printed, hasProblems: printed > 0 });
+  // A start order is a problem even without a finding, unless its report is inconclusive.
+  const orders = out.split(/^Ensemble /m).filter((report) => /^Start order:/m.test(report));
+  const hasProblems = printed > 0 || orders.some((report) => !/^Inconclusive/m.test(report));
+  expect({ counted, hasProblems: code === 1 }, out).toEqual({ counted: printed, hasProblems });
+  if (orders.length > 0) expect(code, out).not.toBe(0);
 }
 
 slowTest.each(sample([...recordingFolders, ...otherFolders]))(
