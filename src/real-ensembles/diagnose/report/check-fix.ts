@@ -48,14 +48,15 @@ export function referToStartOrder(lines: readonly FixLine[], { startOrder, space
 
 /** The first line whose start could let a voter that has lost data unnoticed elect a leader. */
 export function findRiskyStart(
-  { severity, dataAdvice }: Finding,
+  { severity, dataAdvice, disksRead }: Finding,
   lines: readonly FixLine[],
   { mayHideLoss }: Situation,
 ): FixLine | undefined {
   const hasOwnStart = lines.some(({ orders }) =>
     orders.some(({ action, target }) => action === "launch" && target === "all"),
   );
-  if (!mayHideLoss || hasOwnStart) return undefined;
+  // With `disksRead`, the fix itself saves and compares the data before any start.
+  if (!mayHideLoss || hasOwnStart || disksRead) return undefined;
   const startsVoter = ({ action, target }: Step) => {
     // After an error, a restart brings back a voter just as a start does.
     if (action === "stop" || (action === "restart" && severity !== "error")) return false;

@@ -71,6 +71,7 @@ describe("the warning about a wiped server", () => {
 
   test.each([
     ["a leader is seen", { "zk1.log": withoutMyid(1), "zk2/srvr.txt": "Zookeeper version: 3.8.0\nMode: leader\n" }],
+    ["the fix first saves and compares the disks", disks([7], [9], [12, "epoch"], [5], [5])],
     ["there is a start order", readSpecialLogs("empty-voter")],
     ["the input has only configurations", { "zoo.cfg": cfg([1, 2, 3]), myid: "4" }],
     [
