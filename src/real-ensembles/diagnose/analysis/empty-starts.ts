@@ -41,7 +41,11 @@ function listOwnStarts(facts: Facts): EmptyStart[] {
   return [...facts.data].flatMap(([sid, witness]) => {
     const { list } = witness.restarts;
     const isWaiting = (restart: Restart) => restart.joinedMs === undefined && restart === list.at(-1);
-    const hasElected = (restart: Restart) => restart.hasFoundLeader === false && !isPartOfRebuild(restart, facts);
+    // A filtered log can lack the synchronization between the start and a later election.
+    const hasWonWithData = ({ joinedMs }: Restart) =>
+      witness.wonElections.some(({ ms, zxid }) => ms === joinedMs && zxid !== 0n);
+    const hasElected = (restart: Restart) =>
+      restart.hasFoundLeader === false && !hasWonWithData(restart) && !isPartOfRebuild(restart, facts);
     return list
       .filter((restart) => isEmptyStart(restart) && (isWaiting(restart) || hasElected(restart)))
       .map(({ startMs, joinedMs }) => ({ sid, ms: startMs, witness, electedMs: joinedMs }));

@@ -7,6 +7,7 @@ import { describeFinding } from "../../../../src/real-ensembles/diagnose/report/
 import { formatDiagnosis } from "../../../../src/real-ensembles/diagnose/report/format.ts";
 import { run, runIn } from "../../../cli/fake-io.ts";
 import { sample } from "../../../support/tiers.ts";
+import { readLogs } from "../../logs/support/all-recordings.ts";
 import { disks, en, writesOf } from "../support/data-inputs.ts";
 import { startsWith } from "../support/ensemble-logs.ts";
 import { cfg, logOf } from "../support/log-builder.ts";
@@ -122,6 +123,11 @@ describe("a voter that starts empty", () => {
     ["stale-leader-log", 1],
   ])("is known from a peer's log in %s", async (name, sid) => {
     expect(await listUnsafe(readSpecialLogs(name))).toEqual([sid]);
+  });
+
+  test("does not count if it has got the data before it is elected", async () => {
+    const { "zookeeper-1.log": _, ...logs } = readLogs("fixtures/special-logs/changed-lists/grown");
+    expect(await listUnsafe(logs)).toBeUndefined();
   });
 
   test("has lost data if it had created a transaction log", async () => {
