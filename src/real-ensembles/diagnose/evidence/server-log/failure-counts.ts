@@ -58,8 +58,8 @@ export class FailureCounts {
   add({ entry, sid, stream, cause = "" }: LogRecord, evidence: Evidence, start: Evidence | undefined): void {
     if (entry.kind !== "failure") return;
     let key = `${entry.signature} ${stream}`;
-    // Each data file has another zxid, so a long log would use up `maxEntries`. Only an empty one is of interest.
-    const isRoutine = (entry.signature === "snapshot" || entry.signature === "new-log") && entry.args["zxid"] !== "0x0";
+    // Each snapshot has another zxid, so a long log would use up `maxEntries`. Only an empty one is of interest.
+    const isRoutine = entry.signature === "snapshot" && entry.args["zxid"] !== "0x0";
     // No value in `args` contains a line break.
     for (const name in entry.args)
       if (name !== "text" && name !== "ms" && !isRoutine) key += `\n${name} ${entry.args[name]}`;
