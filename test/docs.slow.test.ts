@@ -71,7 +71,7 @@ describe.each([...userPages, "docs/findings.md", ...contributorPages])("%s", (na
       const [, fileName] = fileComment.exec(body) ?? [];
       if (fileName) writeFileSync(join(folder, fileName), body);
       const isSample = language === "console" && !isCheckedElsewhere(body);
-      actual += text.slice(end, index) + (isSample ? await renderConsoleBlock(body) : whole);
+      actual += text.slice(end, index) + (isSample ? await renderConsoleBlock(body, name) : whole);
       end = index + whole.length;
     }
     actual += text.slice(end);
@@ -284,10 +284,10 @@ function createProject(): string {
   return project;
 }
 
-async function renderConsoleBlock(body: string): Promise<string> {
+async function renderConsoleBlock(body: string, page: string): Promise<string> {
   let shown = "```console\n";
   for (const line of body.split("\n").filter((line) => line.startsWith("$ "))) {
-    const output = await runSample(line.slice("$ ".length));
+    const output = await runSample(line.slice("$ ".length), page);
     // A filter prints nothing once the line that it looks for has changed.
     if (!/ (-o|>) |^\$ tar /.test(line)) expect(output, line).not.toBe("");
     shown += `${line}\n${output.replaceAll("\r\n", "\n")}`;
@@ -296,7 +296,7 @@ async function renderConsoleBlock(body: string): Promise<string> {
 }
 
 /** Runs a command line. For speed, leading zk-elect commands run in this process, and a shell runs the rest. */
-async function runSample(command: string): Promise<string> {
+async function runSample(command: string, page: string): Promise<string> {
   const pipeline = command.replace(showExitCode, "");
   if (/>|\$/.test(pipeline)) return runShell(command, "");
   const stages = pipeline.split(" | ");
@@ -308,7 +308,9 @@ async function runSample(command: string): Promise<string> {
   const suffix = pipeline === command ? "" : showExitCode;
   if (stages.length > 0) return runShell(stages.join(" | ") + suffix, ran.out);
   if (suffix) return `${ran.out}exit code ${ran.code}\n`;
-  expect(ran.code, `${command} must show its exit code`).toBe(0);
+  // The READMEs must work in PowerShell too, where `$?` is not the exit code.
+  const isReadmeDiagnosis = page.startsWith("README") && command.startsWith("zk-elect diagnose ");
+  expect(ran.code, `${command} must show its exit code`).toBe(isReadmeDiagnosis ? 1 : 0);
   return ran.out;
 }
 
