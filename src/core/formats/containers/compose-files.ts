@@ -1,6 +1,7 @@
 /** Finds the files that `docker compose` reads together. */
 
 import { splitLines } from "../../text/line-and-column.ts";
+import { splitComposeDocuments } from "./compose-project.ts";
 import { type ComposeServer, looksLikeCompose, readCompose } from "./compose-servers.ts";
 import { findEnvFileNames, parseEnvFile, stripDotSlash } from "./env-files.ts";
 import { findUnreadCompose, type UnreadYaml } from "./unread-yaml.ts";
@@ -53,7 +54,9 @@ export async function readComposeFiles(given: NamedText, readSibling: SiblingFil
     if (invalid) unread.push({ ...invalid, raisesDoubt: true });
   }
   const unreadNames = unread.map(({ error }) => error.file.slice(folder.length));
-  return { parts, unread, servers: await readCompose(texts, envFiles, [...missing, ...unreadNames]) };
+  // Compose merges documents like files. But in a lone file, people also put `---` between the files of several hosts.
+  const merged = texts.length > 1 ? texts.flatMap(splitComposeDocuments) : texts;
+  return { parts, unread, servers: await readCompose(merged, envFiles, [...missing, ...unreadNames]) };
 }
 
 const defaultName = /(?:^|[/\\])(?:docker-)?compose(?:\.override)?\.ya?ml$/;

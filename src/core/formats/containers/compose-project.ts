@@ -62,6 +62,13 @@ export async function loadComposeProject(texts: readonly string[], files: EnvFil
   };
 }
 
+/** Each document keeps its `---`, so no line is lost. */
+export function splitComposeDocuments(text: string): string[] {
+  const unixText = splitLines(text).join("\n");
+  // A directive is invalid without the `---` below it.
+  return /^%(?:YAML|TAG) /m.test(unixText) ? [unixText] : unixText.split(/\n(?=---\s)/);
+}
+
 export function profilesOf({ profiles }: Fields): string[] {
   return Array.isArray(profiles) ? profiles.map(String) : [];
 }

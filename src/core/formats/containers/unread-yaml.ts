@@ -3,6 +3,7 @@ import { maskFaultsBySource } from "../../errors/input-error.ts";
 import { positionAt, splitLines } from "../../text/line-and-column.ts";
 import { readYaml } from "../yaml.ts";
 import type { YamlProblem } from "../yaml-errors.ts";
+import { splitComposeDocuments } from "./compose-project.ts";
 
 export interface YamlDocument {
   readonly lines: readonly string[];
@@ -46,9 +47,14 @@ export function toUnreadYaml(file: string, document: YamlDocument, problem: Yaml
 
 /** Returns undefined if Compose can parse the text. */
 export async function findUnreadCompose(text: string, file: string): Promise<UnreadYaml | undefined> {
-  const lines = splitLines(text);
-  const [problem] = (await readYaml(lines.join("\n"), "compose")).errors;
-  return problem && toUnreadYaml(file, { lines, firstLine: 1 }, problem);
+  const whole = { lines: splitLines(text), firstLine: 1 };
+  let start = 0;
+  for (const document of splitComposeDocuments(text)) {
+    const [problem] = (await readYaml(document, "compose")).errors;
+    if (problem) return toUnreadYaml(file, whole, { ...problem, offset: start + problem.offset });
+    start += document.length + "\n".length;
+  }
+  return undefined;
 }
 
 export function hasLine({ lines, firstLine }: YamlDocument, line: number): boolean {

@@ -149,6 +149,41 @@ test("an invalid override file is named once", async () => {
   expect((await run(["simulate", "compose.yaml"], { files })).err).toContain("compose.override.yaml:2 is not valid");
 });
 
+const ensemble = composeText(officialServices());
+const webService = composeText({ web: { image: "nginx" } });
+
+test.each([
+  ["another service", joinDocuments(ensemble, webService)],
+  ["volumes", joinDocuments("volumes:\n  data: {}\n", ensemble)],
+  ["a client's Pod", joinDocuments(ensemble, "apiVersion: v1\nkind: Pod\nmetadata: {name: shell}\n")],
+  ["a directive", joinDocuments("%YAML 1.1\n", ensemble)],
+  ["one document per host", joinDocuments(...Object.values(officialServices()).map((zk) => composeText({ zk })))],
+])("a Compose file with --- and %s is checked", async (_name, text) => {
+  expect(await diagnose({ "zk.yml": text })).toMatchObject({ code: 0, err: "" });
+  expect(await diagnose({ "zk.yml": text.replace('"ZOO_MY_ID":3', '"ZOO_MY_ID":2') })).toMatchObject({
+    code: 1,
+    out: expect.stringContaining("The id 2 is used twice"),
+    err: "",
+  });
+});
+
+test.each(["\n", "\r\n"])("an error in a later Compose document has its own line (%j)", async (newline) => {
+  const text = joinDocuments(ensemble, webService, "services:\n  a: 'b\n").replaceAll("\n", newline);
+  expect(await diagnose({ "zk.yml": text })).toMatchObject({ code: 4, err: expect.stringContaining("zk.yml:10:6:") });
+});
+
+test("every document of a Compose file and of its override file is merged", async () => {
+  const files = {
+    "compose.yaml": joinDocuments(webService, ensemble),
+    "compose.override.yaml": joinDocuments(webService, composeText({ zk3: { environment: { ZOO_MY_ID: 2 } } })),
+  };
+  expect(await run(["diagnose", "compose.yaml"], { files })).toMatchObject({
+    code: 1,
+    out: expect.stringContaining("compose.override.yaml:5"),
+    err: "",
+  });
+});
+
 const templated = statefulSet(3, "").replace("replicas: 3", "replicas: {{ .Values.count }}");
 
 test.each([
