@@ -12,11 +12,16 @@ import {
   type UnreadYaml,
   type YamlDocument,
 } from "../../../core/formats/containers/unread-yaml.ts";
+import { readYaml } from "../../../core/formats/yaml.ts";
 import { splitLines } from "../../../core/text/line-and-column.ts";
 import { type EmbeddedFile, looksPasted } from "../evidence/pasted-text/embedded-files.ts";
 
 /** In JSON and in YAML's flow style, `kind` may be in the middle of a line. */
 const kinds = /(?:^[ \t>-]*|[{,][ \t]*)"?kind"?\s*:\s*["']?(?:StatefulSet|Deployment|Service|ConfigMap|Secret|List)\b/m;
+
+const yamlName = /\.ya?ml$/i;
+/** In a Compose file, no word follows the key. */
+const sentenceOnServices = /^services: +\p{L}.*/gmu;
 
 /** Returns no objects unless one has a kind that can be checked. */
 export async function readYamlParts(
@@ -33,7 +38,8 @@ export async function readYamlParts(
     for (const whole of unread) parts.push(...(await readBlocks(whole, blocks)));
   }
   const composeBlocks = embedded.filter(({ kind }) => kind === "compose");
-  if (looksLikeCompose(text) || composeBlocks.some((block) => looksLikeCompose(block.text))) {
+  const isCompose = looksLikeCompose(yamlName.test(file) ? text : text.replace(sentenceOnServices, ""));
+  if (isCompose || composeBlocks.some((block) => looksLikeCompose(block.text))) {
     const whole = await findUnreadCompose(text, file);
     if (whole) parts.push(...(await readBlocks(whole, composeBlocks)));
   }
@@ -47,7 +53,7 @@ export async function readYamlParts(
 async function readBlocks(whole: UnreadYaml, blocks: readonly EmbeddedFile[]): Promise<ParsedManifest[]> {
   const { document, error } = whole;
   const own = selectOutermost(blocks.filter(({ line }) => hasLine(document, line)));
-  const isYamlFile = /\.ya?ml$/i.test(error.file) && !looksPasted(document.lines.join("\n"));
+  const isYamlFile = yamlName.test(error.file) && !looksPasted(document.lines.join("\n"));
   if (own.length === 0 || isYamlFile) return [{ objects: [], unread: [whole] }];
   return Promise.all(own.map((block) => readBlock(block, whole)));
 }
@@ -55,7 +61,7 @@ async function readBlocks(whole: UnreadYaml, blocks: readonly EmbeddedFile[]): P
 async function readBlock(block: EmbeddedFile, whole: UnreadYaml): Promise<ParsedManifest> {
   const { file } = whole.error;
   const { kind, text, line } = block;
-  const damage = findDamage(block, whole.document);
+  const damage = await findDamage(block, whole.document);
   if (damage) return { objects: [], unread: [{ ...whole, error: { file, column: 1, ...damage } }] };
   if (kind === "compose") {
     const invalid = await findUnreadCompose(text, file);
@@ -68,15 +74,17 @@ async function readBlock(block: EmbeddedFile, whole: UnreadYaml): Promise<Parsed
 }
 
 /** The block's own text hides these errors: it ends before a broken line, and has a guessed number of spaces for a tab. */
-function findDamage(
+async function findDamage(
   { kind, text, line, brokenLine }: EmbeddedFile,
   { lines, firstLine }: YamlDocument,
-): Pick<UnreadYaml["error"], "line" | "fault"> | undefined {
+): Promise<Pick<UnreadYaml["error"], "line" | "fault"> | undefined> {
   const written = lines.slice(line - firstLine, splitLines(text).length - firstLine + 1);
   // The guess is good for a pasted variable, which belongs with its neighbours.
   const isVariable = (content: string) => kind === "compose" && /^[\s-]*[A-Z][A-Z\d_]*[:=]/.test(content);
   const tabIndex = written.findIndex((content) => /^\t\s*\S|^ *\t[\s-]*[\w.]+:/.test(content) && !isVariable(content));
-  if (tabIndex >= 0) return { line: line + tabIndex, fault: ["yamlTab"] };
+  // A tab is valid inside a value of several lines, such as a script.
+  if (tabIndex >= 0 && (await readYaml(written.join("\n"), "helm")).isBroken)
+    return { line: line + tabIndex, fault: ["yamlTab"] };
   return brokenLine === undefined ? undefined : { line: brokenLine, fault: ["yamlLine"] };
 }
 

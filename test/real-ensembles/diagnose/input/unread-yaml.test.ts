@@ -113,6 +113,7 @@ test("an invalid Secret of another program is named, but is not quoted and chang
 test.each([withPods(3), composeText(officialServices())])("text around valid YAML is no error (%#)", async (text) => {
   for (const paste of [
     asReport(text),
+    `${asReport(text)}It affects two\nservices: Kafka and Solr.\n`,
     `Hello all\n\n${text}\nIs this right?\n`,
     `Hello all\n${text}Thanks,\nBob\n`,
     `配置如下：\n${text}启动集群\n`,
@@ -132,6 +133,15 @@ test.each([
 ])("a pasted manifest with %j written as %j is not read in part", async (right, wrong, line) => {
   const { err } = await diagnose({ "report.md": asReport(withPods(5).replace(right, wrong)) });
   expect(err).toContain(`report.md:${line}:`);
+});
+
+test.each([
+  [3, 0],
+  [5, 1],
+])("a tab inside a pasted script is valid (%i pods)", async (pods, code) => {
+  const script = "        command:\n        - |\n          cat <<END\n          \tusage: start.sh\n          END\n";
+  const report = asReport(withPods(pods).replace(startScript, script));
+  expect(await diagnose({ "report.md": report })).toMatchObject({ code, err: "" });
 });
 
 test("a value that goes on in the first column hides no problem", async () => {
