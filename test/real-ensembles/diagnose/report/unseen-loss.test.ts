@@ -158,6 +158,20 @@ test("a crash before the first write of a new transaction log loses no data", as
   expect(await print({ "zk1.log": log })).not.toContain("less data");
 });
 
+test("a new transaction log shows a write even if the clock was set back during the election", async () => {
+  const log = logOf(
+    1,
+    [500, "Starting quorum peer"],
+    [500, "LOOKING"],
+    [500, "New election. My id = 1, proposed zxid=0x0"],
+    [10, "Notification time out: 400"],
+    [11, "FOLLOWING"],
+    [50, "Creating new log file: log.100000001"],
+    ...startsWith(100, 1, { zxid: "0x0", epoch: 0, leader: 3 }),
+  );
+  expect(await print({ "zk1.log": log })).toContain("less data");
+});
+
 test("emptied servers that overwrite another give one finding", async () => {
   const { findings } = await diagnoseRecording("empty-leader", "REPAIR");
   expect(findings.filter(({ severity }) => severity !== "note")).toMatchObject([{ kind: "overwritten" }]);
