@@ -1,9 +1,10 @@
 /** Finds the files that `docker compose` reads together. */
 
 import { splitLines } from "../../text/line-and-column.ts";
+import { readYaml } from "../yaml.ts";
 import { splitComposeDocuments } from "./compose-project.ts";
-import { type ComposeServer, looksLikeCompose, readCompose } from "./compose-servers.ts";
-import { findEnvFileNames, parseEnvFile, stripDotSlash } from "./env-files.ts";
+import { type ComposeServer, definesServer, looksLikeCompose, readCompose } from "./compose-servers.ts";
+import { type EnvFiles, findEnvFileNames, parseEnvFile, stripDotSlash } from "./env-files.ts";
 import { findUnreadCompose, type UnreadYaml } from "./unread-yaml.ts";
 
 export interface NamedText {
@@ -54,9 +55,24 @@ export async function readComposeFiles(given: NamedText, readSibling: SiblingFil
     if (invalid) unread.push({ ...invalid, raisesDoubt: true });
   }
   const unreadNames = unread.map(({ error }) => error.file.slice(folder.length));
-  // Compose merges documents like files. But in a lone file, people also put `---` between the files of several hosts.
-  const merged = texts.length > 1 ? texts.flatMap(splitComposeDocuments) : texts;
-  return { parts, unread, servers: await readCompose(merged, envFiles, [...missing, ...unreadNames]) };
+  const documents = texts.flatMap(splitComposeDocuments);
+  const isMerged = texts.length > 1 || (documents.length > 1 && (await isOneProject(documents, envFiles)));
+  const servers = await readCompose(isMerged ? documents : texts, envFiles, [...missing, ...unreadNames]);
+  return { parts, unread, servers };
+}
+
+const topLevelKey = /^(?:version|name|include|services|networks|volumes|configs|secrets|x-.*)$/;
+
+/** Compose merges documents like files. But people also put `---` before another host's file, a manifest or a log. */
+async function isOneProject(documents: readonly string[], envFiles: EnvFiles): Promise<boolean> {
+  let withServers = 0;
+  for (const document of documents) {
+    const { data } = await readYaml(document, "compose");
+    const isCompose = typeof data === "object" && Object.keys(data ?? {}).every((key) => topLevelKey.test(key));
+    if (!isCompose) return false;
+    if (await definesServer(document, envFiles)) withServers++;
+  }
+  return withServers === 1;
 }
 
 const defaultName = /(?:^|[/\\])(?:docker-)?compose(?:\.override)?\.ya?ml$/;

@@ -64,9 +64,19 @@ export async function loadComposeProject(texts: readonly string[], files: EnvFil
 
 /** Each document keeps its `---`, so no line is lost. */
 export function splitComposeDocuments(text: string): string[] {
-  const unixText = splitLines(text).join("\n");
-  // A directive is invalid without the `---` below it.
-  return /^%(?:YAML|TAG) /m.test(unixText) ? [unixText] : unixText.split(/\n(?=---\s)/);
+  const documents: string[] = [];
+  let endsWithDirective = false;
+  for (const part of splitLines(text)
+    .join("\n")
+    .split(/\n(?=---\s)/)) {
+    // A `---` above an indented line cuts a mapping in two. If it stays, the parser reports it.
+    const isStray = /^---\s+? [\w"']/.test(part.replace(/#.*/g, ""));
+    const previous = endsWithDirective || isStray ? documents.pop() : undefined;
+    documents.push(previous === undefined ? part : `${previous}\n${part}`);
+    // A directive is invalid without the `---` below it.
+    endsWithDirective = /^%(?:YAML|TAG) /m.test(part);
+  }
+  return documents;
 }
 
 export function profilesOf({ profiles }: Fields): string[] {

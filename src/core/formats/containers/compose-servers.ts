@@ -113,6 +113,14 @@ function imageOf({ fields }: ComposeService): string | undefined {
   return image === null ? undefined : textOf(image);
 }
 
+/** False if the text only changes servers that another text defines. */
+export async function definesServer(text: string, files: EnvFiles): Promise<boolean> {
+  const { services } = await loadComposeProject([text], files);
+  return services
+    .filter(runsZooKeeper)
+    .some(({ fields }) => ["image", "build", "extends"].some((key) => key in fields));
+}
+
 function runsZooKeeper(service: ComposeService): boolean {
   const { fields, variables } = service;
   const hasId = variables.get(...serverIdVariables) !== undefined;

@@ -20,8 +20,8 @@ import { type EmbeddedFile, looksPasted } from "../evidence/pasted-text/embedded
 const kinds = /(?:^[ \t>-]*|[{,][ \t]*)"?kind"?\s*:\s*["']?(?:StatefulSet|Deployment|Service|ConfigMap|Secret|List)\b/m;
 
 const yamlName = /\.ya?ml$/i;
-/** In a Compose file, no word follows the key. */
-const sentenceOnServices = /^services: +\p{L}.*/gmu;
+/** In a Compose file, only a brace, an anchor, a tag or a comment follows the key. */
+const sentenceOnServices = /^services: +[^\s{&!#].*/gm;
 
 /** Returns no objects unless one has a kind that can be checked. */
 export async function readYamlParts(

@@ -114,6 +114,7 @@ test.each([withPods(3), composeText(officialServices())])("text around valid YAM
   for (const paste of [
     asReport(text),
     `${asReport(text)}It affects two\nservices: Kafka and Solr.\n`,
+    `${asReport(text)}It affects these\nservices: 2 brokers, and these\nservices: **Solr**.\n`,
     `Hello all\n\n${text}\nIs this right?\n`,
     `Hello all\n${text}Thanks,\nBob\n`,
     `配置如下：\n${text}启动集群\n`,
@@ -160,14 +161,16 @@ test("an invalid override file is named once", async () => {
 });
 
 const ensemble = composeText(officialServices());
+const perHost = joinDocuments(...Object.values(officialServices()).map((zk) => composeText({ zk })));
 const webService = composeText({ web: { image: "nginx" } });
 
 test.each([
   ["another service", joinDocuments(ensemble, webService)],
   ["volumes", joinDocuments("volumes:\n  data: {}\n", ensemble)],
   ["a client's Pod", joinDocuments(ensemble, "apiVersion: v1\nkind: Pod\nmetadata: {name: shell}\n")],
-  ["a directive", joinDocuments("%YAML 1.1\n", ensemble)],
-  ["one document per host", joinDocuments(...Object.values(officialServices()).map((zk) => composeText({ zk })))],
+  ["a directive", joinDocuments("%YAML 1.1\n", ensemble, webService)],
+  ["one document per host", perHost],
+  ["a long first document", perHost.replace("---", `${"# comment\n".repeat(7000)}---`)],
 ])("a Compose file with --- and %s is checked", async (_name, text) => {
   expect(await diagnose({ "zk.yml": text })).toMatchObject({ code: 0, err: "" });
   expect(await diagnose({ "zk.yml": text.replace('"ZOO_MY_ID":3', '"ZOO_MY_ID":2') })).toMatchObject({
@@ -192,6 +195,31 @@ test("every document of a Compose file and of its override file is merged", asyn
     out: expect.stringContaining("compose.override.yaml:5"),
     err: "",
   });
+});
+
+test.each([
+  [3, 0],
+  [2, 1],
+])("a later document and .env change a server of a lone file (id %i)", async (id, code) => {
+  const override = composeText({ zk3: { environment: { ZOO_MY_ID: "$ID" } } });
+  const files = { "zk.yml": joinDocuments(ensemble, override), ".env": `ID=${id}\n` };
+  expect(await run(["diagnose", "zk.yml"], { files })).toMatchObject({ code, err: "" });
+});
+
+test("a manifest below a Compose document is checked", async () => {
+  expect(await diagnose({ "zk.yml": joinDocuments(ensemble, withPods(5)) })).toMatchObject({ code: 1, err: "" });
+});
+
+test("a --- between two services is named", async () => {
+  const text = ensemble.replace("  zk3:", "---\n# third\n  zk3:");
+  expect(await diagnose({ "zk.yml": text })).toMatchObject({ code: 4, err: expect.stringContaining("zk.yml:4:1:") });
+});
+
+test("simulate merges the documents of one project, and refuses those of several hosts", async () => {
+  const simulate = (text: string) => run(["simulate", "zk.yml"], { files: { "zk.yml": text } });
+  const { out } = await simulate(ensemble);
+  expect(await simulate(joinDocuments(webService, ensemble))).toMatchObject({ code: 0, out, err: "" });
+  expect((await simulate(perHost)).err).toContain("zk.yml:3:1: found a second YAML document");
 });
 
 const templated = statefulSet(3, "").replace("replicas: 3", "replicas: {{ .Values.count }}");
