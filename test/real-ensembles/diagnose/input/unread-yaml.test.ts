@@ -143,6 +143,13 @@ test.each([
   const script = "        command:\n        - |\n          cat <<END\n          \tusage: start.sh\n          END\n";
   const report = asReport(withPods(pods).replace(startScript, script));
   expect(await diagnose({ "report.md": report })).toMatchObject({ code, err: "" });
+  const withRepeatedKey = report.replace(/.*replicas:.*\n/, "$&$&");
+  expect(await diagnose({ "report.md": withRepeatedKey })).toMatchObject({ code, err: "" });
+});
+
+test("in a YAML file, a word after services: is an error", async () => {
+  const { err } = await diagnose({ "zk.yml": "services: zk1:\n    image: zookeeper:3.9\n" });
+  expect(err).toContain("zk.yml:1:");
 });
 
 test("a value that goes on in the first column hides no problem", async () => {
