@@ -26,7 +26,7 @@ test("every page links to files and headings that exist", () => {
 test("messages, comments, tests and pages name only pages of the manual that exist", () => {
   const code = projectFiles.filter((path) => /\.[cm]?[jt]s$/.test(path));
   const mentions = [...code, ...pages, "package.json"].flatMap((source) => {
-    const matches = readPage(source).matchAll(/(docs\/[\w.-]+\.(?:md|svg|png))(?:#([\p{L}\d-]+))?/gu);
+    const matches = readPage(source).matchAll(/(docs\/[\w./-]+\.(?:md|svg|png))(?:#([\p{L}\d-]+))?/gu);
     return Array.from(matches, ([, target = "", anchor]) => ({ source, target, anchor }));
   });
   expect(mentions).not.toEqual([]);

@@ -64,8 +64,11 @@ const miscellaneousOutputs: [string, string[]][] = [
   ["five-server-restart.md", ["simulate", "five-server-restart", "--format", "markdown"]],
   ["five-server-restart.csv", ["simulate", "five-server-restart", "--format", "csv"]],
   // The README shows this image.
-  ["../../docs/five-server-restart.svg", ["simulate", "five-server-restart", "--format", "svg"]],
-  ["../../docs/five-server-restart.zh-CN.svg", ["simulate", "five-server-restart", "-f", "svg", "--lang", "zh-CN"]],
+  ["../../docs/images/five-server-restart.svg", ["simulate", "five-server-restart", "--format", "svg"]],
+  [
+    "../../docs/images/five-server-restart.zh-CN.svg",
+    ["simulate", "five-server-restart", "-f", "svg", "--lang", "zh-CN"],
+  ],
   ["five-server-restart.mermaid", ["simulate", "five-server-restart", "--format", "mermaid"]],
   ["five-server-restart.ascii.txt", ["simulate", "five-server-restart", "--ascii"]],
   [

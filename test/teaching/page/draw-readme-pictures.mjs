@@ -7,10 +7,10 @@ const maxBytes = 300_000;
 const solvedExercise = "show=10&screen=2&part=exercise&changes=split-1-2-3@0&scene=99";
 const fragments = {
   // In this scene S4 changes its vote, and its strip shows why.
-  "docs/playground.png": "scene=7&lang=en",
-  "docs/playground.zh-CN.png": "scene=7&lang=zh-CN",
-  "docs/lesson.png": `${solvedExercise}&lang=en`,
-  "docs/lesson.zh-CN.png": `${solvedExercise}&lang=zh-CN`,
+  "docs/images/playground.png": "scene=7&lang=en",
+  "docs/images/playground.zh-CN.png": "scene=7&lang=zh-CN",
+  "docs/images/lesson.png": `${solvedExercise}&lang=en`,
+  "docs/images/lesson.zh-CN.png": `${solvedExercise}&lang=zh-CN`,
 };
 
 await withSession(async (session) => {
