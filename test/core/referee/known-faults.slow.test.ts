@@ -1,7 +1,4 @@
-/**
- * Tests that the checks in this folder detect each bug that the explanation and the captions once had. Each test
- * reintroduces one bug.
- */
+/** Each test plants one bug in the explanation or the captions, which the checks in this folder must detect. */
 
 import { expect, test } from "vitest";
 import type { StepStatement } from "../../../src/core/explain/short/statements.ts";

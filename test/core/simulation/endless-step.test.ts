@@ -61,7 +61,7 @@ describe("a server that hears the leader, but cannot reach it", () => {
     expect(events).toContainEqual(expect.objectContaining({ type: "decide", sid: 2, leader: 3 }));
   });
 
-  // The times are those of release 1.6.0, which waited up to the limit of events.
+  // These times come from runs without loop detection.
   test.each([
     [{ latency: [1, 101], seed: 1 }, 116_118_640],
     [{ latency: [1, 110], seed: 12 }, 12_806_775],
@@ -113,7 +113,7 @@ test("an observer does not hide a livelock of the voters, or change its period",
   );
 });
 
-test("a livelock with differing member lists and an observer ends at the same time as in release 1.6.0", async () => {
+test("a livelock with differing member lists and an observer ends as soon as its loop is recognized", async () => {
   const servers = [1, 2, 3, { sid: 4, members: [1, 3, 4, 5] }, { sid: 5, role: "observer" }];
   const ending = await findEnding({ servers, leader: 1, steps: [{ fail: [2, 3] }] });
   expect(ending).toMatchObject({ t: 4_103_206, leader: null, repeats: expect.any(Number) });
