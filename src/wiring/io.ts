@@ -57,6 +57,8 @@ export interface Platform extends FileSystem {
    * `main` adds a typed `--lang`.
    */
   readonly program: string;
+  /** The absolute path of a file that is installed with the program, such as README.md. */
+  installedPath(name: string): string;
   readonly env: Readonly<Record<string, string | undefined>>;
   create(file: string): OutputFile;
   /** A path in a new temporary folder. The folder stays, because a browser reads it after the program has ended. */

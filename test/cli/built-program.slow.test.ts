@@ -1,12 +1,16 @@
+import { execFileSync } from "node:child_process";
 import { once } from "node:events";
-import { closeSync, existsSync, openSync } from "node:fs";
+import { closeSync, existsSync, mkdtempSync, openSync, rmSync, symlinkSync } from "node:fs";
+import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { describe, expect, test } from "vitest";
+import { describe, expect, onTestFinished, test } from "vitest";
 import { slowTest } from "../support/tiers.ts";
 import { run } from "./fake-io.ts";
 import { runProgram, start, waitForExit } from "./run-program.ts";
 
 // These tests run the built program in its own process, to cover what tests with a fake Io cannot.
+
+const packageFolder = join(import.meta.dirname, "../..");
 
 describe("the built program", () => {
   test.each([
@@ -19,8 +23,22 @@ describe("the built program", () => {
     [["scenarios"]],
     [["schema", "trace"]],
   ])("%s gives the same output as the source code", async (argv) => {
-    const { code, out, err } = await run(argv);
+    const { code, out, err } = await run(argv, { packageFolder });
     expect(await runProgram(argv)).toEqual({ code, out, err });
+  });
+
+  test.each([
+    ["bin/zk-elect.cjs", "en", "README.md"],
+    ["src/build/npm-start.cjs", "zh-CN", "README.zh-CN.md"],
+    ["bin/zk-elect.cjs", "zh-TW", "README.zh-CN.md"],
+  ])("says where the manual is, if started through a link to %s in %s", (script, language, readme) => {
+    const folder = mkdtempSync(join(tmpdir(), "zk-elect-link-"));
+    onTestFinished(() => rmSync(folder, { recursive: true }));
+    symlinkSync(join(packageFolder, script), join(folder, "zk-elect"));
+    const argv = ["zk-elect", "--help", "--lang", language];
+    const help = execFileSync(process.execPath, argv, { cwd: folder, encoding: "utf8" });
+    const [, path] = /[:：] ?(.*)\n$/.exec(help) ?? [];
+    expect(path).toBe(join(packageFolder, readme));
   });
 
   slowTest("reads every scenario format, loading its reader on demand", async () => {

@@ -42,8 +42,8 @@ event, with its time t in ms. zxids are strings such as "0x100000008".
       ["zk-elect schema trace", "every field"],
     ],
     `All other commands print one JSON document. With --json, some of them omit the
-fields type and version, to stay compatible with zk-elect 0.1. In a new script,
-use --format document instead, which always includes both fields.
+fields type and version. In a new script, use --format document instead, which
+always includes both fields.
 `,
     [["zk-elect schema", "list the formats"]],
   ],

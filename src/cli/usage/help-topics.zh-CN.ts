@@ -35,7 +35,7 @@ simulate 和 trace 输出 trace：每行一个 JSON 对象。第一行描述集�
       ["zk-elect schema trace", "全部字段"],
     ],
     `其他命令输出一个 JSON 文档。新脚本建议使用 --format document，
-它总是带有 type 和 version 字段。为兼容 0.1 版，有些命令的 --json 会省略它们。
+它总是带有 type 和 version 字段。有些命令的 --json 会省略它们。
 `,
     [["zk-elect schema", "列出全部格式"]],
   ],
