@@ -8,8 +8,8 @@ export const schemasFile = new URL("../../fixtures/schemas.json", import.meta.ur
 const readSchemas = () => JSON.stringify(JSON.parse(readFileSync(schemasFile, "utf8")));
 
 /** The schemas stay outside the bundles, so that only `zk-elect schema` reads them. */
-export function copySchemas() {
-  writeFileSync("dist/schemas.json", readSchemas());
+export function copySchemas(folder) {
+  writeFileSync(`${folder}/schemas.json`, readSchemas());
 }
 
 export const esbuildPlugin = {

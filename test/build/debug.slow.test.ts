@@ -1,0 +1,23 @@
+import { spawnSync } from "node:child_process";
+import { readFileSync } from "node:fs";
+import { expect, test } from "vitest";
+import { run } from "../cli/fake-io.ts";
+
+const runNode = (...args: string[]) => spawnSync(process.execPath, args, { encoding: "utf8" });
+
+test("npm run debug names the line in src/ that crashed, and its build otherwise prints the usual output", async () => {
+  const plantBug = 'data:text/javascript,Array.prototype.toSorted = () => { throw new TypeError("planted"); };';
+  const { status, stderr } = runNode("--import", plantBug, "src/build/debug.mjs", "simulate");
+  expect(status).toBe(3);
+  const [, file = "", line] = /\b(src\/\S+\.ts):(\d+):\d+/.exec(stderr) ?? [];
+  expect(readFileSync(file, "utf8").split("\n")[Number(line) - 1]).toContain(".toSorted(");
+
+  for (const argv of [
+    ["explain", "five-server-restart", "--lang", "zh-TW"],
+    ["schema", "trace"],
+  ]) {
+    const program = ".debug/cli/zk-elect.cjs";
+    const { out } = await run(argv, { program: `node ${program}` });
+    expect(runNode(program, ...argv)).toMatchObject({ status: 0, stdout: out });
+  }
+});
