@@ -64,6 +64,11 @@ describe("the output width", () => {
     expect(wide).toBeLessThanOrEqual(140);
     expect(wide).toBeGreaterThan(80);
   });
+
+  test("is that of a pipe in a file, even if the terminal is narrow and lacks Unicode", async () => {
+    const { files } = await run([...groups, "-o", "file"], { columns: 45, env: { LANG: "C" } });
+    expect(files["file"]).toBe((await run(groups)).out);
+  });
 });
 
 describe("output characters", () => {

@@ -131,6 +131,7 @@ describe("the note on an ignored column", () => {
   test.each([
     ["服务器,启动顺序\n1,第二\n2,第一\n3,第三", "2,1,3", 2],
     ["Name,Start order\nS1,2\nS2,10\nS3,1", "3,1,2", 3],
+    ["sid,zxid,start order\n2,8,3\n4,8,1\n6,8,2", "4,6,2", 6],
     ["sid,boot order,state\n1,1st,up\n2,1st,up\n3,2nd,up\n4,3rd,up\n5,-,down", "1+2,3,4", 3],
   ])("of %j suggests --start %s", async (table, order, leader) => {
     const { err } = await run(["simulate", "-"], { stdin: table });

@@ -78,6 +78,7 @@ test.each([
   ["--partition 3 --heal", `Step 1 Why 10 s later? S3 ${heardNothing}`],
   ["--fail 2,3", `Why 2 s later? ${lostMajority} A leader checks this every 2 s.`],
   ["--pause 2,3", `Why 10 s later? ${lostMajority} A leader waits 10 s for a silent follower (syncLimit).`],
+  ["--pause 2,3 --set timing.syncLimit=2", `Why 4 s later? ${lostMajority} A leader waits 4 s for a silent follower`],
   ["--pause 1 --lang zh", "为什么是 10 秒后？S2、S3 一直收不到 Leader 的消息"],
 ])("a note says why servers react late to %s", async (steps, note) => {
   expect(unwrap(await print(`--servers 3 --leader 1 ${steps}`))).toContain(note);
