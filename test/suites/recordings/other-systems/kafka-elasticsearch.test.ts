@@ -140,7 +140,7 @@ test("the manual counts the recordings that agree, and explains each of the othe
   const differing = Object.keys(knownDifferences);
   const agreeing = names.filter((name) => !differing.includes(name));
   expect(readFileSync("docs/accuracy.md", "utf8")).toContain(`${agreeing.length} of ${names.length} agree`);
-  for (const name of differing) expect(readFileSync("docs/compare.md", "utf8")).toContain(`| \`${name}\` |`);
+  for (const name of differing) expect(readFileSync("docs/accuracy.md", "utf8")).toContain(`| \`${name}\` |`);
 });
 
 test("as many leader epochs differ as the README of the recordings says", async () => {
