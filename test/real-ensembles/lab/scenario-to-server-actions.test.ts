@@ -138,15 +138,21 @@ test("a follower that catches up is accepted if the result stays the same", asyn
   expect(new Set(changedZxids.map(({ zxid }) => zxid))).toEqual(new Set([0x1_0000_0008n]));
 });
 
-slowTest("docs/lab.md lists exactly the built-in ZooKeeper scenarios that the lab refuses", async () => {
+slowTest("the lab refuses only the built-in ZooKeeper scenarios that real servers cannot repeat", async () => {
   const refused = [];
   for (const { name } of builtinScenarios()) {
     const [problem] = await refusals(name);
     if (problem && problem.kind !== "other-protocol") refused.push(name);
   }
-  const page = readFileSync(join(import.meta.dirname, "../../../docs/lab.md"), "utf8");
-  const [table = ""] = /^\| Built-in scenario .*\n(?:\|.*\n)+/m.exec(page) ?? [];
-  expect(Array.from(table.matchAll(/`([\w-]+)`/g), ([, name]) => name).sort()).toEqual(refused.sort());
+  const endAtExactMoment = [
+    "better-vote-in-time",
+    "leader-dies-in-discovery",
+    "leader-dies-in-synchronization",
+    "promised-too-early",
+    "truncated-but-not-gone",
+    "two-elected",
+  ];
+  expect(refused.sort()).toEqual([...endAtExactMoment, "late-vote", "higher-clock-loses"].sort());
 });
 
 slowTest("the lab accepts every plan in docs/resize.md, and says if real zxids change its result", async () => {

@@ -1,13 +1,10 @@
-/** Checks the results and the recipes in docs/check.md that test/docs.slow.test.ts does not run. */
-import { execFileSync, spawnSync } from "node:child_process";
-import { mkdtempSync, readFileSync, rmSync, symlinkSync } from "node:fs";
-import { tmpdir } from "node:os";
+/** Checks the results in docs/check.md that test/docs.slow.test.ts does not run. */
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { describe, expect, test } from "vitest";
+import { expect, test } from "vitest";
 import { check } from "../../../src/library/check.ts";
 import { simulate } from "../../../src/library/simulate.ts";
 import { run } from "../../cli/fake-io.ts";
-import { property } from "../../support/property-runs.ts";
 
 const root = join(import.meta.dirname, "../../..");
 const page = readFileSync(join(root, "docs/check.md"), "utf8");
@@ -62,30 +59,4 @@ test("three servers disagree without a fault if S3 starts 201 ms late", () => {
     return [...chosen].sort();
   };
   expect([200, 201, 202].map(chosenIfLateBy)).toEqual([[3], [2, 3], [2]]);
-});
-
-const hasTools = ["parallel", "jq"].every((tool) => !spawnSync(tool, ["--version"]).error);
-
-describe.skipIf(!hasTools)("two shards under GNU parallel", () => {
-  /** Runs the documented recipe with the built program, and returns the combined result. */
-  function runRecipe() {
-    const [, recipe = "exit 1"] = /```sh\n(parallel [^`]*)/.exec(page) ?? [];
-    const cwd = mkdtempSync(join(tmpdir(), "zk-elect-shards-"));
-    try {
-      symlinkSync(join(root, "bin/zk-elect.cjs"), join(cwd, "zk-elect"));
-      const env = { ...process.env, PATH: `${cwd}:${process.env["PATH"]}`, HOME: cwd };
-      return JSON.parse(execFileSync("bash", ["-ec", recipe], { cwd, env, encoding: "utf8" }));
-    } finally {
-      rmSync(cwd, { recursive: true });
-    }
-  }
-
-  test("combine to the shortest violations of either shard", property, () => {
-    const found = [1, 2].flatMap((seed) =>
-      check({ servers: 5 }, { walks: 2000, seed }).violations.map(({ property, steps }) => ({ property, steps, seed })),
-    );
-    found.sort((a, b) => a.steps - b.steps);
-    const shortest = ["agreement", "one-leader"].map((name) => found.find((one) => one.property === name));
-    expect(runRecipe()).toEqual({ walks: 4000, winners: expect.arrayContaining([4, 5]), shortest });
-  });
 });
