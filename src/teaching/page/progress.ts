@@ -1,4 +1,7 @@
-/** The finished lessons, in the browser's storage. The format is released: docs/playground.md describes it. */
+/**
+ * The finished lessons, in the browser's storage. The key and the format are released, and must keep working. The value
+ * is JSON, such as `{"done":{"majority":{"right":2,"of":3}}}`, with the lesson ids of `learn --json`.
+ */
 interface Score {
   readonly right: number;
   readonly of: number;
