@@ -44,7 +44,6 @@ const checkedElsewhere: Readonly<Record<string, string>> = {
   "$ zk-elect lab ": "test/suites/real/documented-samples.test.ts",
   "keytool ": "test/suites/real/documented-samples.test.ts",
   "set -e\n": "test/suites/real/rolling-restart.test.ts",
-  "parallel ": "test/teaching/check/documented-results.slow.test.ts",
   "Lesson ": "test/doc-exercise.test.ts",
   "第 ": "test/doc-exercise.test.ts",
   "npm ": "test/suites/package/check.mjs",
@@ -271,6 +270,12 @@ test("docs/input-formats.md lists only names that the program reads", () => {
     const value = field === "title" ? "text" : [1];
     for (const name of others) expect(translateTopLevelName(name, value), name).toBe(field);
   }
+});
+
+test("the Chinese guide gives each field a Chinese name that the program reads", () => {
+  const rows = [...readPage("docs/guide.zh-CN.md").matchAll(/^\| `(\w+)` \| `(\p{sc=Han}+)` \|/gmu)];
+  expect(rows).not.toEqual([]);
+  for (const [, field, name = ""] of rows) expect(translateTopLevelName(name), name).toBe(field);
 });
 
 /** Creates a folder in which the command and the library are installed. */

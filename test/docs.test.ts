@@ -3,7 +3,14 @@ import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { defaultTiming } from "../src/core/scenario/model/defaults.ts";
-import { codeBlock, listDocumentedOptions, manualPages, readPage, root } from "./support/manual.ts";
+import {
+  codeBlock,
+  listCommandsWithoutOutput,
+  listDocumentedOptions,
+  manualPages,
+  readPage,
+  root,
+} from "./support/manual.ts";
 
 test.each(["README.md", "README.zh-CN.md"])("the table of pages in %s links to every page of the manual", (readme) => {
   const rows = readPage(readme).match(/^\| \[.*/gm) ?? [];
@@ -21,6 +28,16 @@ test("both READMEs put the same pages into four groups of readers", () => {
   };
   expect(groupsIn("README.md")).toHaveLength(4);
   expect(groupsIn("README.zh-CN.md")).toEqual(groupsIn("README.md"));
+});
+
+test("both guides run the same commands, in sections of the same order", () => {
+  const outlineOf = (page: string) =>
+    readPage(page)
+      .replaceAll(" --lang zh", "")
+      .split(/^## /m)
+      .map((section) => [...(section.match(/^\$ .*/gm) ?? []), ...listCommandsWithoutOutput(section)]);
+  expect(outlineOf("docs/guide.md").flat()).not.toEqual([]);
+  expect(outlineOf("docs/guide.zh-CN.md")).toEqual(outlineOf("docs/guide.md"));
 });
 
 test("no sample shows only the first or last lines of its output", () => {
