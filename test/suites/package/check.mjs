@@ -84,6 +84,10 @@ function checkReadmeInstalls(name, env) {
   const [globalInstall] = /^npm install --global .*/m.exec(read("README.md"));
   run(globalInstall, clone, env);
   assert.equal(run(`"${env.npm_config_prefix}/bin/zk-elect" simulate no-quorum`, temporary, env), golden);
+
+  const [uninstall] = /npm uninstall [^`]+/.exec(read("README.md"));
+  run(uninstall, temporary, env);
+  assert.ok(!existsSync(`${env.npm_config_prefix}/bin/zk-elect`), `${uninstall} leaves the command`);
 }
 
 /** Returns a new project that has the current build installed. */
