@@ -16,6 +16,7 @@ import { isPipe } from "../real-ensembles/files/file-system.ts";
 import { type DiskInputs, readDisks } from "../real-ensembles/files/find-disks.ts";
 import type { LogContext } from "./input/caller.ts";
 import { buildCluster } from "./input/load-scenario.ts";
+import { applyInOrder } from "./input/step-order.ts";
 import type { Io } from "./io.ts";
 import { membersKey, readMemberLists } from "./logs/open-log-files.ts";
 import type { ProtocolOptions } from "./protocols/parse-scenario.ts";
@@ -67,7 +68,10 @@ export async function openDisks(
     throw new InputError([{ file: config.file, fault: ["configsDiffer"] }]);
   const used = doConfigsDiffer ? undefined : config;
   const serverNames = listNames(read, used?.config);
-  const cluster = await buildCluster(describeDisks(read, used?.members, flags, serverNames), options, context.notify);
+  const description = await applyInOrder(flags, (given, order) =>
+    describeDisks(read, used?.members, given, serverNames, order),
+  );
+  const cluster = await buildCluster(description, options, context.notify);
   checkStartedServers(cluster, read);
   const disks: DiskSet = {
     disks: read,

@@ -1,5 +1,6 @@
 /** Plans a scenario with the protocol that runs it: only a run can tell which server a role means. */
 
+import { InputError } from "../../core/errors/input-error.ts";
 import type { ProtocolService } from "../../core/protocol-service.ts";
 import type { Cluster } from "../../core/scenario/model/cluster.ts";
 import { type Description, fieldsOf, type PlannedDescription } from "../../core/scenario/model/description.ts";
@@ -22,6 +23,16 @@ export async function planScenario(
   const { loadProtocol } = await import("./load-protocol.ts");
   const { findLeaderBefore } = await loadProtocol(vary(toCluster(planned, protocolExtensions)).protocol);
   return planScenarioWith(findLeaderBefore, description, vary);
+}
+
+export async function isPossible(description: Description): Promise<boolean> {
+  try {
+    normalizeForAnyProtocol(await planScenario(description), protocolExtensions);
+    return true;
+  } catch (error) {
+    if (error instanceof InputError) return false;
+    throw error;
+  }
 }
 
 export function planScenarioWith(

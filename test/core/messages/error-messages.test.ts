@@ -210,7 +210,6 @@ const problems: Samples<ErrorCode> = {
   noFollowerAtStep: ["noFollowerAtStep", 2],
   withExamples: ["withExamples", ["unknownOption", '"-x"', "simulate"], "--start 1,2,3", "--fail 3"],
   oneArgument: ["oneArgument", "zk-elect simulate '(1,8) (2,9)'"],
-  startRanFirst: ["startRanFirst", "--fail 3 --restart 3"],
   continueInstead: ["continueInstead", "zk-elect simulate --then --start 3"],
   nothingAfterThen: ["nothingAfterThen"],
   beginningAfterThen: ["beginningAfterThen"],

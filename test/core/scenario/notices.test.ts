@@ -196,8 +196,8 @@ describe("notices about the steps", () => {
   testNotice("late-start", [
     ["", "--fail 3 --start 1,2,3", { withRestart: undefined }],
     ["servers: 3\ndown: [3]", "--fail 2 --start 3", { withRestart: undefined }],
-    ["", "--servers 3 --leader 1 --fail 3 --start 3", { withRestart: "--servers 3 --leader 1 --fail 3 --restart 3" }],
-    ["servers: 3", "--leader 1 --fail 3 --start 3", { withRestart: "--leader 1 --fail 3 --restart 3" }],
+    ["", "--servers 2 --fail 1,2 --start 1+2", { withRestart: "--servers 2 --fail 1,2 --restart 1,2" }],
+    ["servers: 2", "--fail 1,2 --start 1,2", { withRestart: "--fail 1,2 --restart 1 --restart 2" }],
     ["", "--start 1,2,3 --fail 3"],
     ["servers: 3", "--start 1,2,3"],
     ["servers: 3", "--leader 1 --stop 3 --start 3"],

@@ -36,12 +36,6 @@ test("an error after --then does not change the order before it", async () => {
   expect(err.trimEnd().split("\n")).toEqual([expect.stringMatching(/--stop: .*9/)]);
 });
 
-test("a command that is possible with its --start first keeps that order, and its note", async () => {
-  const { events, err } = await simulate("--servers 3 --leader 3 --fail 2 --start 2");
-  expect(events).toEqual((await simulate("--servers 3 --leader 3 --start 2 --fail 2")).events);
-  expect(err).toContain("a single --start runs before the first --fail");
-});
-
 sampleEach([
   table("leader follower down"),
   table("leader follower down", "notes"),
@@ -90,9 +84,12 @@ test("the note's example restarts the server that the user named", async () => {
   expect((await simulate("--start 3", table("follower follower leader"))).err).toContain("--stop 3 --start 3");
 });
 
-test.each([1, 3])("--fail and --start of the running server %i get only one advice", async (sid) => {
-  const { err } = await simulate(`--fail ${sid} --start ${sid}`, table("follower follower leader"));
-  expect(err.trimEnd().split("\n")).toEqual([expect.stringContaining(`--fail ${sid} --restart ${sid}`)]);
+test.each([
+  1, 3,
+])("--fail and --start of the running server %i keep the table's states, without a note", async (sid) => {
+  const stdin = table("follower follower leader");
+  const { events } = await simulate(`--fail ${sid} --restart ${sid}`, stdin);
+  expect(await simulate(`--fail ${sid} --start ${sid}`, stdin)).toMatchObject({ events, err: "" });
 });
 
 test("--restart all brings back a server that is down, also if a later step stops it", async () => {

@@ -298,8 +298,8 @@ describe("a start is judged by each server's condition", () => {
 
   test.each([
     ["--start 1,2,2", "--start: server 2 is already up"],
-    ["--stop leader --start 1", "--start: server 1 has not crashed; crash it first: --stop 1 --start 1"],
-    ["--start 1 --then --start 1+2", "--start: server 1 has not crashed; crash it first: --stop 1 --start 1"],
+    ["--stop leader --start 1", "--start: server 1 has not crashed; crash it first: --fail 1 --start 1"],
+    ["--start 1 --then --start 1+2", "--start: server 1 has not crashed; crash it first: --fail 1 --start 1"],
   ])("a running server gets one error that fits the guess: %s", async (flags, error) => {
     expect(await simulate("servers: 3\n", flags)).toEqual({ code: 2, err: `zk-elect: ${error}\n` });
   });

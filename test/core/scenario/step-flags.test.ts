@@ -33,7 +33,7 @@ test("the error for a restart of a server that has never run names --start, whic
 });
 
 test.each([
-  ["--servers 3 --fail 3 --start 3", "--servers 3 --fail 3 --restart 3"],
+  ["--servers 3 --leader 1 --down 3 --fail 2 --start 3", "--servers 3 --leader 1 --down 3 --fail 2 --restart 3"],
   ["--fail 1,2,3 --start 1+2,3", "--servers 3 --fail 1,2,3 --restart 1,2 --restart 3"],
 ])("the note on %s suggests %s, which works", async (flags, suggested) => {
   const { code, err } = await call(`simulate ${flags}`);

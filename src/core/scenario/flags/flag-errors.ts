@@ -31,8 +31,6 @@ const causedByOtherSteps: readonly ErrorCode[0][] = [
 
 /** Notes are printed only for a valid scenario, so the error must say that other steps ran than the user expects. */
 function addCause(fault: ErrorCode, { notices, onlyStartedRun }: Description): ErrorCode {
-  const withRestart = findNotice(notices, "late-start")?.withRestart;
-  if (withRestart) return ["startRanFirst", withRestart];
   const replaced = findNotice(notices, "replaced-steps");
   if (replaced?.canContinue) return ["continueInstead"];
   if (fault[0] === "notStarted" && onlyStartedRun) return ["notInStart", fault[1]];
@@ -86,7 +84,7 @@ function suggestStops(option: string, steps: readonly WrittenStep[], issues: rea
   let members = steps[first]?.fields.members;
   for (const [offset, step] of steps.slice(first, steps.findLastIndex(isImpossible) + 1).entries()) {
     const sids = sidsToStop(first + offset);
-    if (sids.length > 0) flags.push(`${stoppingFlagFor(step)} ${sids}`);
+    if (sids.length > 0) flags.push(`${step.flag === "resume" ? "--pause" : "--fail"} ${sids}`);
     if (step.fields.members && step.fields.members !== members) {
       members = step.fields.members;
       flags.push(`--members ${members}`);
@@ -94,12 +92,6 @@ function suggestStops(option: string, steps: readonly WrittenStep[], issues: rea
     flags.push(formatStepFlag(step));
   }
   return flags.join(" ");
-}
-
-function stoppingFlagFor({ flag }: WrittenStep): string {
-  if (flag === "resume") return "--pause";
-  // A single `--start` would run before a `--fail`.
-  return flag === "start" ? "--stop" : "--fail";
 }
 
 function formatStepFlag({ kind, flag, targets, sides, fields }: WrittenStep): string {

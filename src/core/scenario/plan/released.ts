@@ -7,15 +7,15 @@ import type { StepValue } from "../flags/parse-flags.ts";
 import { type Description, fieldsOf } from "../model/description.ts";
 import { mergeNotices } from "../model/import-notice.ts";
 import { podOrderIn } from "../model/initial-states.ts";
-import { isRole } from "../model/roles.ts";
-import { createFirstStart, namesRole, type WrittenStep } from "../model/written-step.ts";
+import { isRole, type Target } from "../model/roles.ts";
+import { createFirstStart, namesRole, targetsOf, type WrittenStep } from "../model/written-step.ts";
 import { type Scenario, withoutListedDown } from "./scenario.ts";
 
 type Steps = readonly WrittenStep[];
 
 /**
- * `simulate --fail 3 --start 1,2,3`: a single `--start` runs before the first `--fail`, wherever it is typed. A command
- * with a word that those releases did not know runs as typed, and so does one that is possible only as typed.
+ * `simulate --fail 3 --start 1,2,3`: a single `--start` that says which servers run comes before the first `--fail`.
+ * A command with a word that those releases did not know runs as typed. `wiring/input/step-order.ts` finds the others that do.
  */
 export function moveLateStart(values: readonly StepValue[]): readonly StepValue[] {
   const late = findLateStart(values);
@@ -37,6 +37,23 @@ function hasNewerWord(flag: StepValue["flag"], stepArguments: readonly unknown[]
   if (flag === "members" || flag === "stop") return true;
   const roles = stepArguments.flat(2).filter(isRole);
   return flag === "fail" || flag === "pause" ? roles.some((role) => role !== "leader") : roles.length > 0;
+}
+
+/**
+ * `simulate --servers 3 --fail 1,2,3 --start 1,2,3`: a `--start` that names every server gives their order, even if they
+ * have all crashed. The `steps` are planned, and end with those of the `--start`.
+ */
+export function startsOnlyCrashed(steps: Steps, { sids, listedDown }: Scenario): boolean {
+  const crashed = new Set<Target>();
+  for (const { flag, targets } of steps) {
+    if (flag === "fail") for (const target of targets) crashed.add(target);
+    if (flag === "restart") for (const target of targets) crashed.delete(target);
+  }
+  // `--fail` cannot crash a server that is already down.
+  for (const sid of listedDown) crashed.delete(sid);
+  const started = targetsOf(steps.filter(({ flag }) => flag === "start"));
+  const namesEveryServer = sids.every((sid) => started.includes(sid));
+  return started.length > 0 && !namesEveryServer && started.every((target) => crashed.has(target));
 }
 
 /**

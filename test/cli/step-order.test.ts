@@ -1,0 +1,125 @@
+import fc from "fast-check";
+import { expect, test } from "vitest";
+import { property } from "../support/property-runs.ts";
+import { sampleEach, sampleRuns } from "../support/tiers.ts";
+import { argumentsOf, run, runIn } from "./fake-io.ts";
+import { typeLines } from "./terminal/screens.ts";
+
+async function simulate(flags: string | readonly string[], stdin?: string) {
+  const words = typeof flags === "string" ? flags.split(" ") : flags;
+  const { code, out, err } = await run(["simulate", ...words, "--json"], stdin === undefined ? {} : { stdin });
+  expect(code, err).toBe(0);
+  const lines = out.trimEnd().split("\n");
+  const [, ...events] = lines.map((line) => JSON.parse(line));
+  const actions = events.filter(({ type }) => type === "step").flatMap(({ action }) => Object.entries(action));
+  return { events, err, steps: actions.map(([kind, value]) => `${kind} ${value}`).join("; ") };
+}
+
+interface Story {
+  readonly servers: number;
+  readonly leader: number;
+  readonly steps: readonly (readonly [word: "fail" | "start", sid: number])[];
+}
+
+/** Each step crashes a server that runs, or starts one that has crashed. */
+const stories = fc
+  .record({
+    servers: fc.constantFrom(3, 5),
+    leader: fc.nat(),
+    picks: fc.array(fc.nat(), { minLength: 2, maxLength: 5 }),
+  })
+  .map(({ servers, leader, picks }): Story => {
+    const crashed = new Set<number>();
+    const steps = picks.map((pick) => {
+      const sid = (pick % servers) + 1;
+      if (crashed.delete(sid)) return ["start", sid] as const;
+      crashed.add(sid);
+      return ["fail", sid] as const;
+    });
+    return { servers, leader: (leader % servers) + 1, steps };
+  });
+
+test("a story runs as told, in flags, in a file, after --then and at the prompt", property, async () => {
+  const law = fc.asyncProperty(stories, async ({ servers, leader, steps }) => {
+    const cluster = `--servers ${servers} --leader ${leader}`;
+    const [first, ...others] = steps.map(([word, sid]) => `--${word} ${sid}`);
+    const inFlags = await simulate([cluster, first, ...others].join(" "));
+    expect(inFlags.steps).toBe(steps.map(([word, sid]) => `${word === "start" ? "restart" : word} ${sid}`).join("; "));
+    expect(inFlags.err).toBe("");
+
+    const file = JSON.stringify({ servers, leader, steps: steps.map(([word, sid]) => ({ [word]: sid })) });
+    expect((await simulate("-", file)).events).toEqual(inFlags.events);
+    expect((await simulate([cluster, first, "--then", ...others].join(" "))).events).toEqual(inFlags.events);
+
+    // Each step is followed by a jump to its last row.
+    const lines = steps.flatMap(([word, sid]) => [`${word} ${sid}`, "999"]);
+    const screens = await typeLines(`simulate ${cluster} --play`, [...lines, "q"]);
+    const [, repeat = ""] = /To repeat this run:\n +(.*)/.exec(screens.join("")) ?? [];
+    expect((await simulate(argumentsOf(repeat).slice(1))).events).toEqual(inFlags.events);
+  });
+  await fc.assert(law, sampleRuns(150));
+});
+
+test("a lost quorum comes back with --start", async () => {
+  const { out, err } = await run("simulate --servers 3 --leader 2 --fail 3 --fail 1 --start 1".split(" "));
+  expect(out).toMatch(/S3 fails.*S1 fails.*S1 is back.*S2 is elected/s);
+  expect(err).toBe("");
+});
+
+test.each([
+  ["--servers 3 --fail 3 --start 3", "start 1,2,3; fail 3; restart 3"],
+  ["--servers 3 --leader 1 --fail 2,3 --start 3,2", "fail 2,3; restart 3; restart 2"],
+  ["--servers 3 --leader 1 --fail 2 --fail 3 --start 2+3 --fail 1", "fail 2; fail 3; restart 2,3; fail 1"],
+  ["--servers 5 --fail leader --fail leader --start 4", "start 1,2,3,4,5; fail 5; fail 4; restart 4"],
+  ["--servers 3 --fail leader --fail 2 --start 2,3", "start 1,2,3; fail 3; fail 2; restart 2; restart 3"],
+  ["--servers 3 --fail 3 --start all", "start 1,2,3; fail 3; restart 3"],
+  ["--start 1+2+3 --fail 3 --start 3", "start 1,2,3; fail 3; restart 3"],
+])("%s brings crashed servers back where it is typed", async (flags, steps) => {
+  const result = await simulate(flags);
+  expect(result.steps).toBe(steps);
+  expect(result.err).not.toContain("runs before the first --fail");
+});
+
+test.each([
+  ["--servers 3 --fail 3 --start 1,2,3", "start 1; start 2; start 3; fail 3"],
+  ["--servers 3 --fail 3 --start 2,3", "start 2; start 3; fail 3"],
+  ["--servers 3 --fail 1,2,3 --start 1,2,3", "start 1; start 2; start 3; fail 1,2,3"],
+  ["--servers 3 --leader 1 --down 3 --fail 2 --start 3", "fail 3; restart 3; fail 2"],
+  ["--servers 3 --leader 1 --down 3 --fail 3 --start 3", "fail 3; restart 3; fail 3"],
+  ["--servers 3 --leader 1 --fail 2 --restart 2 --start 2", "start 2; fail 2; restart 2"],
+  ["--servers 5 --leader 5 --fail leader --fail leader --start 1", "start 1; fail 5; fail 4"],
+  ["--servers 3 --leader 1 --fail 2 --start 3 --fail 3", "start 3; fail 2; fail 3"],
+])("%s says which servers run, so its --start comes first, with a note", async (flags, steps) => {
+  const result = await simulate(flags);
+  expect(result.steps).toBe(steps);
+  expect(result.err).toContain("runs before the first --fail");
+});
+
+test.each([
+  ["--leader 1 --fail 2 --start 2 --restart 2", "--restart: server 2 has not crashed"],
+  ["--leader 1 --fail 2,3 --start 2 --fail follower,follower", "--fail: "],
+  ["--fail 1,2,3 --start 1,2,3 --resume 1", "--resume: server 1 has not been paused"],
+])("an impossible step after the --start of %s is refused in the order typed", async (flags, error) => {
+  const { code, err } = await run(["simulate", "--servers", "3", ...flags.split(" ")]);
+  expect([code, err]).toEqual([2, expect.stringContaining(error)]);
+});
+
+sampleEach(["simulate", "explain", "compare --runs 1", "quiz --format markdown", "check --states 200"])(
+  "%s takes --start after --fail as it takes --restart",
+  async (command) => {
+    const answer = async (word: string) => {
+      const { code, out } = await run(`${command} --servers 3 --leader 2 --fail 3 --fail 1 --${word} 1`.split(" "));
+      return { code, out: out.replaceAll("--restart", "--start") };
+    };
+    const withStart = await answer("start");
+    expect(withStart.code).not.toBe(2);
+    expect(withStart).toEqual(await answer("restart"));
+  },
+);
+
+test("data directories take --start after --fail as they take --restart", async () => {
+  const answer = (word: string) => runIn("fixtures/disks/a", ["simulate", ".", "--fail", "1", `--${word}`, "1"]);
+  const { out } = await answer("start");
+  expect(out).toMatch(/S1 fails.*S1 is back/s);
+  expect(out).toBe((await answer("restart")).out);
+});
