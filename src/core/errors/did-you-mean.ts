@@ -1,3 +1,4 @@
+import { listStepWords } from "../text/step-words.ts";
 import type { ErrorCode, UnknownNameKind } from "./error-codes.ts";
 import { quote } from "./quote-value.ts";
 
@@ -24,16 +25,8 @@ export function findNearestWords(word: string, known: readonly string[]): string
   return known.filter((other) => differenceOf(other) <= 0.5).sort((a, b) => differenceOf(a) - differenceOf(b));
 }
 
-/** For each zk-elect name, the words that a user might type instead. */
+/** For each zk-elect name, the words that a user might type instead. `step-words.ts` has those for the steps. */
 const synonyms: Readonly<Record<string, string>> = {
-  fail: "fails crash crashes kill stop stops down die dies dead shutdown turn-off terminate failure fault 宕机 當機 停止 停掉 关闭 關閉 关掉 關掉 杀 殺 挂 掛",
-  start: "starts up boot launch begin turn-on 启动 啟動",
-  restart: "restarts recover revive rejoin reboot back 重启 重啟 恢复 恢復",
-  partition: "split splits isolate netsplit disconnect cut cuts 分区 分區 隔离 隔離 隔开 隔開",
-  heal: "heals reconnect unsplit repair",
-  pause: "pauses freeze suspend hang sigstop 暂停 暫停",
-  resume: "resumes continue unpause wake-up sigcont",
-  write: "writes commit propose transaction transactions txn 写入 寫入 写 寫",
   wait: "sleep",
   servers: "nodes peers members participants size count replicas ensemble hosts sid sids ids myid myids",
   steps: "events actions",
@@ -92,7 +85,7 @@ export function findBySynonym<Name extends string>(word: string, known: readonly
 }
 
 export function listSynonyms(name: string): string[] {
-  return Object.hasOwn(synonyms, name) ? (synonyms[name]?.split(" ") ?? []) : [];
+  return Object.hasOwn(synonyms, name) ? (synonyms[name]?.split(" ") ?? []) : listStepWords(name);
 }
 
 const minPartialLength = 2;

@@ -55,6 +55,9 @@ test.each([
   ["{ servers: 3, steps: [fial: 3] }", false],
   ["{ servers: 3, steps: [for: 3] }", false],
   ["{ servers: 3, steps: [宕机: 1.5] }", false],
+  ["{ servers: 3, steps: [crash: 1, recover: [1], 卡住: 2] }", false],
+  ["{ servers: 3, steps: [crash: 1, recover: [1], freeze: 2, 继续运行: 2] }", true],
+  ["{ servers: 3, steps: [isolate: [[1]]] }", false],
   ["{ servers: { 1: many } }", false],
   ["{ zxids: [8, many] }", false],
 ])("the printed schema and the reader agree on %s", async (text, isValid) => {

@@ -2,36 +2,37 @@
 
 import { isMapping } from "../../formats/object-type-guards.ts";
 import type { Data, Description } from "../../scenario/model/description.ts";
+import { listStepFields, listStepWordsInFiles, stepsWithWords } from "../../text/step-words.ts";
 
-/** Ambiguous words such as 恢复 (restart, resume or heal) are left out. */
 const names: Readonly<Record<string, string>> = {
   title: "标题 標題",
   servers: "服务器 伺服器 服务器列表 节点 節點 节点列表",
   epoch: "纪元 紀元",
   leader: "领导者 領導者 主节点 主節點",
   steps: "步骤 步驟",
-  start: "启动 啟動",
-  fail: "宕机 当机 當機 故障 崩溃 崩潰 挂掉",
-  stop: "停止",
-  restart: "重启 重啟 重新启动",
-  pause: "暂停 暫停",
-  partition: "分区 分區 网络分区",
-  heal: "网络恢复 網路恢復",
-  write: "写入 寫入",
   wait: "等待",
   network: "网络 網路",
   latency: "延迟 延遲",
   loss: "丢包率 丟包率",
   expect: "预期 預期",
 };
-const fieldByAlias = new Map(
-  Object.entries(names).flatMap(([name, all]) => all.split(" ").map((one) => [one, name] as const)),
-);
+
+function mapAliases(fields: readonly string[], aliasesOf: (field: string) => string[]): Map<string, string> {
+  return new Map(fields.flatMap((field) => aliasesOf(field).map((alias) => [alias, field] as const)));
+}
+
+const fieldByAlias = mapAliases([...Object.keys(names), ...stepsWithWords], chineseNamesOf);
+const stepByAlias = mapAliases(stepsWithWords, listStepWordsInFiles);
 
 export const chineseFieldNames: readonly string[] = [...fieldByAlias.keys()];
 
 export function chineseNamesOf(field: string): string[] {
-  return names[field]?.split(" ") ?? [];
+  return names[field]?.split(" ") ?? listStepFields(field);
+}
+
+/** Only under `steps`, because elsewhere a word such as `down` has another meaning. */
+function translateStepName(name: string): string {
+  return stepByAlias.get(name) ?? translateName(name);
 }
 
 function translateName(name: string): string {
@@ -40,7 +41,7 @@ function translateName(name: string): string {
 
 /** Only at the top level, because a `start` step has a field `failed` of its own. */
 const topLevelNames: readonly (readonly [name: RegExp, field: string])[] = [
-  [/^(?:failed|crashed)(?:_?(?:servers|nodes|sids))?$/i, "fail"],
+  [/^(?:failed|crash|crashed)(?:_?(?:servers|nodes|sids))?$/i, "fail"],
   [/^已?(?:宕机|當機|故障|崩溃|崩潰|失效|挂掉|掛掉)的?(?:服务器|伺服器|节点|節點)?$/, "fail"],
   [/^(?:nodes|(?:服务器|伺服器|节点|節點)[数數]量?)$/, "servers"],
   [/^(?:current_?leader|[当當]前(?:领导者|領導者|leader))$/i, "leader"],
@@ -65,7 +66,9 @@ export function translateChineseFields(description: Description): Description {
   const { steps } = data;
   const list = isMapping(steps) ? [steps] : steps;
   if (Array.isArray(list))
-    data["steps"] = list.map((step) => (isMapping(step) ? translateKeys(step) : translateStepString(step)));
+    data["steps"] = list.map((step) =>
+      isMapping(step) ? translateKeys(step, translateStepName) : translateStepString(step),
+    );
   for (const field of ["expect", "network"]) {
     const value = data[field];
     if (isMapping(value)) data[field] = translateKeys(value);
@@ -75,8 +78,10 @@ export function translateChineseFields(description: Description): Description {
     data,
     place: (path, key) => {
       let at: unknown = written;
-      const nameIn = (part: string | number) =>
-        isMapping(at) && typeof part === "string" ? findOriginalKey(at, part) : part;
+      const nameIn = (part: string | number) => {
+        if (!isMapping(at) || typeof part !== "string") return part;
+        return findOriginalKey(at, part, at === written ? translateTopLevelName : translateStepName);
+      };
       const parts = path.map((part) => {
         const name = nameIn(part);
         at = isMapping(at) || Array.isArray(at) ? (at as Record<string | number, unknown>)[name] : undefined;
@@ -87,9 +92,10 @@ export function translateChineseFields(description: Description): Description {
   };
 }
 
-/** `宕机 3,5` becomes `fail 3,5`. */
+/** `宕机 3,5` and `crash 3,5` become `fail 3,5`. */
 function translateStepString(step: unknown): unknown {
-  return typeof step === "string" ? step.replace(/^\s*\p{Script=Han}+/u, (word) => translateName(word.trim())) : step;
+  if (typeof step !== "string") return step;
+  return step.replace(/^\s*(?:\p{Script=Han}+|[a-z-]+(?=\s))/u, (word) => translateStepName(word.trim()));
 }
 
 function translateKeys(object: Data, translate: typeof translateTopLevelName = translateName): Record<string, unknown> {
@@ -105,8 +111,7 @@ function translateKeys(object: Data, translate: typeof translateTopLevelName = t
   );
 }
 
-function findOriginalKey(object: Data, name: string): string {
-  return Object.hasOwn(object, name)
-    ? name
-    : (Object.keys(object).find((one) => translateTopLevelName(one, object[one]) === name) ?? name);
+function findOriginalKey(object: Data, name: string, translate: typeof translateTopLevelName): string {
+  if (Object.hasOwn(object, name)) return name;
+  return Object.keys(object).find((key) => translate(key, object[key]) === name) ?? name;
 }

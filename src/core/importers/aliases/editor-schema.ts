@@ -1,5 +1,6 @@
 /** Validation sees a scenario after its short forms are expanded. An editor sees the file, so its schema needs them. */
 
+import { listStepWordsInFiles } from "../../text/step-words.ts";
 import { chineseNamesOf } from "./chinese-fields.ts";
 
 interface Schema {
@@ -10,7 +11,7 @@ interface Schema {
   $defs?: Record<string, Schema>;
 }
 
-/** Widens the JSON Schema of a scenario by the common short forms and the Chinese names. */
+/** Widens the JSON Schema of a scenario by the common short forms, the Chinese names and the other words for steps. */
 export function withShortForms(strict: object): object {
   const root: Schema = structuredClone(strict as Schema);
   const { $defs = {}, properties = {} } = root;
@@ -46,8 +47,10 @@ export function withShortForms(strict: object): object {
   });
 
   const steps = $defs["step"]?.anyOf?.map(({ $ref }) => String($ref).replace("#/$defs/", "")) ?? [];
-  for (const name of [...steps, "network", "expect"]) addChineseNames($defs[name] ?? {}, `#/$defs/${name}`);
-  addChineseNames(root, "#", ["sids", "zxids", "epochs"]);
+  const wordsInStep = (field: string) => [...new Set([...chineseNamesOf(field), ...listStepWordsInFiles(field)])];
+  for (const name of steps) addAliases($defs[name] ?? {}, `#/$defs/${name}`, wordsInStep);
+  for (const name of ["network", "expect"]) addAliases($defs[name] ?? {}, `#/$defs/${name}`, chineseNamesOf);
+  addAliases(root, "#", chineseNamesOf, ["sids", "zxids", "epochs"]);
   return root;
 }
 
@@ -59,14 +62,19 @@ function listOf(items: Schema, description: string): Schema {
  * An editor accepts a name in `patternProperties`, but does not offer it.
  * @param alternatives other fields that may replace the object's one required field
  */
-function addChineseNames(object: Schema, pointer: string, alternatives: readonly string[] = []): void {
-  const translated = Object.keys(object.properties ?? {}).filter((field) => chineseNamesOf(field).length > 0);
+function addAliases(
+  object: Schema,
+  pointer: string,
+  aliasesOf: (field: string) => string[],
+  alternatives: readonly string[] = [],
+): void {
+  const translated = Object.keys(object.properties ?? {}).filter((field) => aliasesOf(field).length > 0);
   if (translated.length === 0) return;
   object["patternProperties"] = Object.fromEntries(
-    translated.map((field) => [`^(${chineseNamesOf(field).join("|")})$`, { $ref: `${pointer}/properties/${field}` }]),
+    translated.map((field) => [`^(${aliasesOf(field).join("|")})$`, { $ref: `${pointer}/properties/${field}` }]),
   );
   const [needed] = object.required ?? [];
   if (needed === undefined) return;
   delete object.required;
-  object.anyOf = [needed, ...alternatives, ...chineseNamesOf(needed)].map((name) => ({ required: [name] }));
+  object.anyOf = [needed, ...alternatives, ...aliasesOf(needed)].map((name) => ({ required: [name] }));
 }
