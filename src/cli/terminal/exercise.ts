@@ -55,7 +55,7 @@ export async function takeExercise(heading: string, exercise: LessonExercise, { 
     }
     if (state === "solved") return onlyKeys;
     if (state === "missed") return prompts.usageAfterMiss;
-    const taken = await takeTypedSteps(typed, (steps) => takeSteps(steps, attempt), language, impliedFlag);
+    const taken = await takeTypedSteps(typed, (steps) => takeSteps(steps, attempt), language, { impliedFlag });
     return taken ?? prompts.usage(allowed.map((kind) => exampleSteps[kind]));
   }
 

@@ -33,7 +33,13 @@ export async function play(
   let last: PlayedRun | undefined;
   if (parts) {
     const addSteps = (steps: readonly StepFlag[]) => continueRun(names, options, steps, context);
-    const first = { parts, example: suggestStep(input, result), addSteps: input.rerunArguments && addSteps };
+    const serverCount = input.cluster.servers.length;
+    const first = {
+      parts,
+      serverCount,
+      example: suggestStep(input, result),
+      addSteps: input.rerunArguments && addSteps,
+    };
     last = await stepThroughTable(first, screen, language);
   } else await screen.printParagraphs(text);
 
@@ -58,6 +64,7 @@ async function continueRun(
   const words = ["simulate", ...(input.rerunArguments ?? []), ...(options.full ? ["--full"] : [])];
   return {
     parts: { ...whole.parts, headline: lastStep.parts.headline, footer: lastStep.parts.footer },
+    serverCount: input.cluster.servers.length,
     example: suggestStep(input, whole.result),
     command: formatShellCommand(words, io.isWindows, io.program),
     addSteps: (more) => continueRun(names, options, more, context),

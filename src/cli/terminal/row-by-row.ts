@@ -8,6 +8,7 @@ import { takeTypedSteps } from "./typed-steps.ts";
 
 export interface PlayedRun {
   readonly parts: TableParts;
+  readonly serverCount: number;
   /** A step that could come next. */
   readonly example: string;
   /** Repeats the run. Only a run with added steps has it. */
@@ -48,7 +49,7 @@ function askForPosition(position: Position, screen: Screen, language: Language):
   return screen.askUntilDone<Position>(prompt, async (line) => {
     const key = parseKey(line);
     if (key === "undo") return previous ?? nothingToUndo;
-    return moveInTable(position, key, line) ?? (await takeTypedSteps(line, addSteps, language)) ?? play.usage;
+    return moveInTable(position, key, line) ?? (await takeTypedSteps(line, addSteps, language, run)) ?? play.usage;
   });
 }
 

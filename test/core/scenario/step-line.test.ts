@@ -13,15 +13,18 @@ function read(line: string, impliedFlag?: StepFlag["flag"]): string | undefined 
 }
 
 test.each([
-  ["fail [3]", ["shut down server 3", "take down s3 too", "turn off S3", "关掉S3", "S3挂了", "把S3停掉"]],
+  [
+    "fail [3]",
+    ["shut down server 3", "take down s3 too", "turn off S3", "关掉S3", "S3挂了", "把S3停掉", "S3挂掉", "崩溃 3"],
+  ],
   ["fail [1]", ["fail a"]],
   ['fail ["leader"]', ["杀掉领导者"]],
   ['fail ["follower"]', ["kill a follower"]],
   ["fail [4,5]", ["crash S4 & S5"]],
   ["fail [4]; fail [5]", ["crash 4, then 5", "fail 4 and then S5 fails;"]],
   ["start [1]; start [3]", ["bring up S1 and S3", "start 1 then 3", "S1 and S3"]],
-  ["start [1,2]", ["start 1 and 2 together"]],
-  ["start [3]", ["start 3 again"]],
+  ["start [1,2]", ["start 1 and 2 together", "start 1 2 together", "server 1 and server 2 start"]],
+  ["start [3]", ["start 3 again", "server 3 starts"]],
   ["restart [3]", ["bring S3 back", "S3 is back"]],
   ["resume [2]", ["wake up 2"]],
   ["heal true", ["repair the network"]],

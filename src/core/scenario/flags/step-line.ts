@@ -1,12 +1,14 @@
 import { findBySynonym, listSynonyms } from "../../errors/did-you-mean.ts";
-import { type StepFlag, stepFlags, toAsciiPunctuation } from "./parse-flags.ts";
+import { parseSidList, parseStepFlag, type StepFlag, stepFlags, toAsciiPunctuation } from "./parse-flags.ts";
 
 type Flag = StepFlag["flag"];
 
 /** An English word must not be part of a name such as `backup` or `up.example`. Chinese needs no spaces. */
 function anyOf(words: readonly string[]): RegExp {
-  const patterns = words.map((word) =>
-    /^\w/.test(word) ? String.raw`(?<![a-z.-])-*${word.replace("-", "[ -]")}(?![a-z-]|\.\w)` : word,
+  // 挂掉 must be tried before 挂.
+  const longestFirst = words.toSorted((a, b) => b.length - a.length);
+  const patterns = longestFirst.map((word) =>
+    /^\w/.test(word) ? String.raw`(?<![a-z.-])-*${word.replaceAll("-", "[ -]")}(?![a-z-]|\.\w)` : word,
   );
   return new RegExp(`(${patterns.join("|")})`, "gi");
 }
@@ -16,38 +18,51 @@ const stepWord = anyOf(stepFlags.flatMap((flag) => [flag, ...listSynonyms(flag)]
 /** Only words that cannot change a step belong here. Any other word stays in the value, which is then refused. */
 const filler = anyOf([
   ..."please now let lets bring take shut off is are too again once the network client".split(" "),
-  ..."请 請 让 讓 把 了 掉 一次 数据 資料 网络 網路 客户端 用戶端".split(" "),
+  ..."请 請 让 讓 把 了 掉 一次 次 数据 資料 网络 網路 客户端 用戶端".split(" "),
   // On its own, "a" names S1.
   "a(?= client| follower)",
 ]);
+
+/** What the table prints around a step: its number, and who joins the leader after it. */
+const aroundLabel = /^\d+\. (?=\S)|(?: and|: S[^:]*) joins?$|,(?:S[^加]*)?加入$/g;
+
+/** As in "cut S1 off from S5". */
+const betweenSides = / from | vs |[与與]|(?: and |和)(?= ?\w+(?:, ?\w+)+$)/gi;
+
+export interface TypedStep extends StepFlag {
+  /** Words separate the sides of a partition, so the user means no further side. */
+  readonly namesEverySide?: true;
+}
 
 /**
  * Finds the step flags in a typed line, where they need no dashes: `fail 3`, `S3 crashes` or `--fail 3 --start 3`.
  * Their values are left to `parseFlags`. `impliedFlag` is for a line that has only a value.
  */
-export function parseStepLine(line: string, impliedFlag?: Flag): StepFlag[] {
-  const steps: StepFlag[] = [];
-  for (const clause of toAsciiPunctuation(line).split(/;|(?:--|\b)then\b|然[后後]/i)) {
+export function parseStepLine(line: string, impliedFlag?: Flag): TypedStep[] {
+  const steps: TypedStep[] = [];
+  const text = toAsciiPunctuation(line).replace(aroundLabel, "");
+  for (const clause of text.split(/;|(?:--|\b)then\b|然[后後]/i)) {
     const parts = clause.split(stepWord);
     const flags = parts.filter((_, index) => index % 2 === 1).map(findFlag);
     const values = parts.filter((_, index) => index % 2 === 0).map(trimValue);
     // Without a step word, no word is a filler: "shut off S3" must not start S3.
     const isBareValue = flags.length === 0 && /\d/.test(clause) && !clause.match(filler);
     // Either every value follows its word, or every value precedes it.
+    const areValuesFirst = values[0] !== "" && values.at(-1) === "";
     if (values[0] === "") values.shift();
-    else if (values.at(-1) === "") values.pop();
+    else if (areValuesFirst) values.pop();
     else if (isBareValue) flags.push(steps.at(-1)?.flag ?? impliedFlag);
     for (const [index, value] of values.entries()) {
       const flag = flags[index];
       if (!flag) return [];
-      steps.push({ flag, text: toFlagValue(flag, value) });
+      steps.push(toStep(flag, value, areValuesFirst));
     }
   }
   return steps;
 }
 
 function findFlag(word: string): Flag | undefined {
-  return findBySynonym(word.replace(/^-+/, "").replace(" ", "-"), stepFlags);
+  return findBySynonym(word.replace(/^-+/, "").replaceAll(" ", "-"), stepFlags);
 }
 
 function trimValue(text: string): string {
@@ -55,13 +70,33 @@ function trimValue(text: string): string {
 }
 
 /** Replaces the words between servers with the flag's signs. */
-function toFlagValue(flag: Flag, typed: string): string {
-  if (flag === "write") return typed || "1";
-  // Before a final list, as in "1,2,3 and 4,5", "and" separates sides too.
-  const sides =
-    flag === "partition" ? typed.replace(/ from | vs |[与與]|(?: and |和)(?= ?\w+(?:, ?\w+)+$)/gi, "/") : typed;
-  const list = sides.replace(/,? and | ?[&和] ?/gi, ",").replace(/\s+/g, " ");
-  return list.endsWith(" together") ? list.replace(" together", "").replace(/[, ]+/g, "+") : list;
+function toStep(flag: Flag, value: string, isValueFirst: boolean): TypedStep {
+  if (flag === "write") return { flag, text: value || "1" };
+  const sides = flag === "partition" ? value.replace(betweenSides, "/") : value;
+  const list = sides
+    .replace(/,? and | ?[&和] ?/gi, ",")
+    .replace(/\s+/g, " ")
+    .replace(/ ?\/ ?/g, "/");
+  // In the table, "S1 and S2 start" is one step.
+  const areTogether = list.endsWith(" together") || (flag === "start" && isValueFirst);
+  if (areTogether) return { flag, text: joinTogether(list.replace(" together", "")) };
+  return { flag, text: list, ...(sides !== value && { namesEverySide: true }) };
+}
+
+function joinTogether(list: string): string {
+  // `start` takes no range, such as the table's "S1-S5".
+  const names = list.replace(/\bS\d+-S\d+\b/gi, (range) => parseSidList(range)?.join() ?? range);
+  return names.replace(/ ?, ?|(?<=\d|\b\w) /g, "+");
+}
+
+/** Returns a partition such as "S1 from S5" whose sides leave servers out. As a flag, it would put them on another side. */
+export function findIncompleteSplit(steps: readonly TypedStep[], serverCount: number): TypedStep | undefined {
+  return steps.find(({ text, namesEverySide }) => {
+    // Equal numbers are the sizes of the sides.
+    if (!namesEverySide || /^(\d+)\/\1$/.test(text)) return false;
+    const named = parseStepFlag("partition", text)?.flat(2) ?? text.split(/[,/]/);
+    return named.length < serverCount;
+  });
 }
 
 /** `parseStepLine` reads this back. */

@@ -1,0 +1,32 @@
+import { expect, test } from "vitest";
+import { typeLines } from "./screens.ts";
+
+/** Types the lines under five healthy servers. Returns the answer to the first, and the steps that were taken. */
+async function type(lines: readonly string[], language = "en") {
+  const screens = await typeLines(`simulate --servers 5 --leader 5 --play --lang ${language}`, lines);
+  const [, steps = ""] = /simulate --servers 5 --leader 5 (?:--then )?(.*)/.exec(screens.at(-1) ?? "") ?? [];
+  return { answer: screens[1]?.replaceAll("\n", " ") ?? "", steps: steps.replace(/ --lang.*/, "") };
+}
+
+test.each([
+  ["cut S1 off from the leader", "partition S1", "en"],
+  ["disconnect 1 and 2 from 3-4", "partition 1,2", "en"],
+  ["split 1 vs 5", "partition 1", "en"],
+  ["把S1与S5隔开", "partition S1", "zh-CN"],
+])("%s would make a third side, so it is refused, and %s is suggested", async (line, suggested, language) => {
+  expect(await type([line], language)).toEqual({ answer: expect.stringContaining(suggested), steps: "" });
+  expect((await type([suggested], language)).steps).toBe(`--${suggested}`);
+});
+
+test.each([
+  ["split 1,2 from 3-5", "--partition 1,2/3-5"],
+  ["cut 1-4 off from the leader", "--partition 1-4/leader"],
+  ["partition 1/5", "--partition 1/5"],
+])("%s is taken", async (line, steps) => {
+  expect((await type([line])).steps).toBe(steps);
+});
+
+test.each(["wipe", "restart"])("%s of a running server says to crash it first, which works", async (word) => {
+  expect((await type([`${word} 1`])).answer).toContain("S1 is still running. Crash it first: fail 1");
+  expect((await type([`fail 1; ${word} 1`])).steps).toBe(`--fail 1 --${word} 1`);
+});
