@@ -26,12 +26,14 @@ export interface CommandContext extends Context {
 export function createContext(untracked: Io, lang: Language | undefined, continued?: string): CommandContext {
   const { io, freeRows } = trackFreeRows(untracked);
   const language = resolveLanguage(lang, io.env);
-  return {
-    io,
-    language,
-    freeRows,
-    notify: (notice) => io.notes.write(`zk-elect: ${formatNotice(notice, language, io.program, continued)}\n`),
+  let isExample = false;
+  const notify: Context["notify"] = (notice) => {
+    isExample ||= notice.kind === "steps-on-example";
+    // The note on the example has said this.
+    if (isExample && notice.kind === "replaced-steps") return;
+    io.notes.write(`zk-elect: ${formatNotice(notice, language, io.program, continued)}\n`);
   };
+  return { io, language, freeRows, notify };
 }
 
 /** The shell's next prompt. That of cmd.exe, like many others, takes two rows. */

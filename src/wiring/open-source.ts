@@ -64,6 +64,10 @@ export async function resolveSource(
   }
   const { detectLogFile, isDirectoryOrPattern, openLogsAsSource } = await import("./logs/to-trace.ts");
   const { isLog, io } = await detectLogFile(name, diskInputs.io);
+  if (!isLog && others.length > 0) {
+    const { refuseStrayWords } = await import("./stray-words.ts");
+    await refuseStrayWords(name, others, buildRerunArguments(name, flags, options), io);
+  }
   const openAsLogs = async (firstLogChunks?: AsyncIterable<Uint8Array>) => {
     refuseFlags(flags, options);
     const command = formatDisksCommand(diskInputs);

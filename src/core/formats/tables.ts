@@ -102,6 +102,8 @@ function stripCellMarkup(cell: string): string {
     cell
       .replace(/^=?"(.*)"$/su, "$1")
       .replace(/^'(?=\w)/, "")
+      // As in `**S3** (leader)`.
+      .replace(/^(\*\*?|__?|`)([^*_`]+)\1(?=[\s(（])/, "$2")
       .replace(/^[*_`]+|[*_`]+$/g, "")
       // Strip the brackets around a whole row: `(1, 8)`, `| (1, 8) |`.
       .replace(/^\|?\s*[(（](?=[^)）]*$)/, "")

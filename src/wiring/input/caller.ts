@@ -16,6 +16,8 @@ export type Notice =
   | { readonly kind: "silent-pipe"; readonly seconds: number }
   /** Standard input is an empty pipe, so the built-in `example` runs. */
   | { readonly kind: "empty-pipe"; readonly example: string }
+  /** The flags have steps but no servers, so the steps replace those of the built-in `example`. */
+  | { readonly kind: "steps-on-example"; readonly example: string }
   /** Lines are missing from the middle of a trace. */
   | { readonly kind: "trace-gap"; readonly gap: Gap }
   /** The trace of a simulation is cut off at `line`. The simulation is run again to get the whole election. */

@@ -79,10 +79,10 @@ test.each([
   ["--servers 3 --leader 3 --fail 1 --resume 1", ["restartDown", 1, "--restart"]],
   ["--servers 3 --start 1,2 --fail 3", ["notInStart", 3]],
   ["--servers 3 --down 3 --fail 3", ["notStarted", 3]],
-  ["--start 1", ["onlySteps"]],
-  ["--start 1,3", ["onlySteps"]],
-  ["--fail 1,2", ["onlySteps"]],
-  ["--partition 1,2/leader", ["onlySteps"]],
+  ["--start 1", ["noServers"]],
+  ["--start 1,3", ["noServers"]],
+  ["--fail 1,2", ["noServers"]],
+  ["--partition 1,2/leader", ["noServers"]],
   ["--leader 1 --fail 1", ["noServers"]],
 ])("%s is refused with %j", async (line, fault) => {
   expect((await refusal(() => load("", line)))?.faults.map((one) => one.fault)).toEqual([fault]);

@@ -209,7 +209,7 @@ describe("flags on top of a file", () => {
 describe("invalid flags", () => {
   test.each<[ScenarioFlags, string[]]>([
     [{}, ["no servers given; pass --servers, a file, or the name of a built-in scenario"]],
-    [{ steps: [start("2,3")] }, [expect.stringMatching(/^no servers given; .* put --then before the steps/)]],
+    [{ steps: [start("2,3")] }, [expect.stringMatching(/^no servers given/)]],
     [{ zxid: "8" }, ["no servers given; pass --servers, a file, or the name of a built-in scenario"]],
     [
       {

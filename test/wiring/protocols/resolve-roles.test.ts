@@ -82,7 +82,7 @@ describe("a role as a flag's value", () => {
     ["--servers 3 --stop follower,follower,follower", "--stop: step 2 needs another follower"],
     ["--servers 3 --stop all --stop all", '--stop: "all" matches no server in step 3'],
     ["--servers 3 --stop 7", "--stop: no server 7"],
-    ["--servers 3 --stop leader --start 1", "--start: server 1 has not crashed; crash it first: --stop 1 --start 1"],
+    ["--servers 3 --stop leader --start 1", "--start: server 1 has not crashed; crash it first: --fail 1 --start 1"],
     ["--servers 3 --partition all", '--partition: expected server ids, "leader" or "follower", found "all"'],
     ["--servers 3 --fail leader --restart 1", "--restart: server 1 has not crashed"],
     [

@@ -5,7 +5,7 @@ import { findNotice } from "../model/import-notice.ts";
 import type { WrittenStep } from "../model/written-step.ts";
 
 /**
- * Words the errors in terms of the flags that the user typed. Errors in a file stay as they are.
+ * Words the errors in terms of the flags, or the file, that the user typed.
  * @param issues the same errors, with the paths that tell their steps apart
  */
 export function explainFlagErrors(
@@ -61,7 +61,8 @@ function rewriteFlagErrors(
   return faults.flatMap((one): readonly LocatedError[] => {
     const { fault, path } = one;
     const [kind, sid] = fault;
-    if (!path?.startsWith("--") || typeof sid !== "number") return [one];
+    if (typeof sid !== "number") return [one];
+    if (!path?.startsWith("--")) return kind === "isUp" ? [{ ...one, fault: [kind, sid, `fail: ${sid}`] }] : [one];
     if (kind === "sidTaken") return [{ ...one, fault: ["listedTwice", sid] }];
     if (isKey(kind, fixedByOtherFlag)) return [{ ...one, fault: [kind, sid, fixedByOtherFlag[kind]] }];
     if (!isKey(kind, fixedByEarlierStep)) return [one];

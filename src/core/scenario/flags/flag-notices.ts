@@ -10,6 +10,7 @@ import { findGuessedSids, type NameResolver } from "../model/given-names.ts";
 import { findNotice, type ImportNotice, renamedServerNotices } from "../model/import-notice.ts";
 import { listStillDown } from "../model/initial-states.ts";
 import { findLetteredServers, replaceNamesWithSids } from "../model/server-names.ts";
+import { targetsOf } from "../model/written-step.ts";
 import { findFirstStarts } from "../plan/first-starts.ts";
 import { findLateStart } from "../plan/released.ts";
 import { type Scenario, toScenario } from "../plan/scenario.ts";
@@ -49,6 +50,15 @@ function findAddedServers(written: Description | undefined, values: FlagValues):
   const named = [leader, ...(steps ?? []).flatMap(({ stepArguments }) => stepArguments.flat(2))];
   const mayBeDown = !sids.some((sid) => named.includes(sid));
   return [{ kind: "added-servers", sids, down: mayBeDown ? [...down, ...sids] : undefined }];
+}
+
+/** Without a leader, `--start 1,2,3` already keeps the servers off at first, so `--down 3` changes nothing. */
+export function findStartedDownNotices({ down = [] }: FlagValues, scenario: Scenario): ImportNotice[] {
+  const { servers: started, listsWhoRuns } = findFirstStarts(scenario);
+  if (scenario.leader !== null || !listsWhoRuns) return [];
+  const crashed = targetsOf(scenario.steps.filter(({ kind }) => kind === "fail"));
+  const sids = down.filter((sid) => started.includes(sid) && !crashed.includes(sid));
+  return sids.length > 0 ? [{ kind: "started-down", sids }] : [];
 }
 
 export function findLateStartNotices(

@@ -1,0 +1,117 @@
+/** What people type first, and whether the answer gets them further. */
+import { describe, expect, test } from "vitest";
+import { sampleEach } from "../../support/tiers.ts";
+import { argumentsOf, run, runIn } from "../fake-io.ts";
+
+const call = (line: string, files: Record<string, string> = {}) => run(line.split(" "), { files });
+const linesOf = (text: string) => text.split("\n").filter((line) => line !== "");
+
+describe("step flags alone", () => {
+  sampleEach([
+    "simulate --fail 3",
+    "simulate --partition leader --seed 4 --json",
+    "simulate --fail 3 --start 3 --then --fail 2",
+    "explain --fail 3",
+    "compare --fail 3 --runs 1",
+  ])("%s acts on the default example, with one note", async (line) => {
+    const { code, out, err } = await call(line);
+    expect([code, out]).toEqual([0, (await call(line.replace(" ", " five-server-restart "))).out]);
+    expect(linesOf(err).filter((note) => note.includes("replace"))).toEqual([
+      expect.stringContaining("built-in example five-server-restart"),
+    ]);
+  });
+
+  test("get only that note if standard input is empty", async () => {
+    const { code, err } = await run(["simulate", "--fail", "3"], { stdin: "" });
+    expect([code, linesOf(err)]).toEqual([0, [expect.stringContaining("your steps replace")]]);
+  });
+
+  test("still define the servers if they name them all", async () => {
+    expect(await call("simulate --start 1,2,3")).toEqual(await call("simulate --servers 3 --start 1,2,3"));
+  });
+
+  test("do not lend the example's servers to other flags", async () => {
+    expect(await call("simulate --leader 3 --fail 3")).toMatchObject({
+      code: 2,
+      err: expect.stringContaining("no servers given"),
+    });
+  });
+
+  test("that need the example's own step suggest a command that runs", async () => {
+    const [, command = ""] = /use (zk-elect .*)/.exec((await call("simulate --restart 3")).err) ?? [];
+    expect((await run(argumentsOf(command))).out).toContain("S3 is back");
+  });
+});
+
+describe("--down next to --start", () => {
+  test("keeps its result, and gets a note whose flag crashes the server", async () => {
+    const { out, err } = await call("simulate --servers 5 --start 1,2,3,4,5 --down 3");
+    expect(out).toBe((await call("simulate --servers 5 --start 1,2,3,4,5")).out);
+    expect(linesOf(err)).toEqual([expect.stringMatching(/starts S3\. .* replace --down with --fail 3$/)]);
+    expect((await call("simulate --servers 5 --start 1,2,3,4,5 --fail 3")).out).toContain("S3 fails");
+  });
+
+  test.each([
+    "--down 3 --start 3",
+    "--down 3 --start 1,2",
+    "--down 3 --start 1,2,3 --fail 3",
+    "--leader 1 --down 3 --start 2,3",
+  ])("%s does what it says, and gets no such note", async (flags) => {
+    const { code, err } = await call(`simulate --servers 3 ${flags}`);
+    expect([code, err.includes("replace --down")]).toEqual([0, false]);
+  });
+});
+
+test.each(["restart", "wipe", "重启"])("%s of a running server in a file names the step before it", async (step) => {
+  const fileWith = (steps: string) => ({ "c.yaml": `servers: 3\nleader: 3\nsteps: [${steps}]\n` });
+  const { err } = await call("simulate c.yaml", fileWith(`${step}: 3`));
+  const [, crash] = /crash it first, with the step "(.*)"/.exec(err) ?? [];
+  expect((await call("simulate c.yaml", fileWith(`${crash}, ${step}: 3`))).code).toBe(0);
+});
+
+describe("a stray word after a scenario", () => {
+  const files = { "c.yaml": "servers: 3\nleader: 3\n" };
+
+  test.each(["c.yaml", "five-server-restart"])("is the only error about %s, whose command answers", async (name) => {
+    const { code, err } = await call(`explain ${name} S1 --fail leader`, files);
+    expect([code, linesOf(err)]).toEqual([2, [expect.stringContaining('unexpected argument "S1"')]]);
+    const [, command = ""] = /run: (.*)/.exec(err) ?? [];
+    expect((await run(argumentsOf(command), { files })).out).toContain("S1 lost to S2");
+  });
+
+  test("gets no command if it names no server", async () => {
+    expect((await call("explain c.yaml why?", files)).err).toMatch(/^[^\n]*"why\?"[^\n]*Remove it\n$/);
+  });
+
+  test("that belongs to a list is joined to it", async () => {
+    expect((await call("explain c.yaml --fail 2 3", files)).err).toContain("--fail 2,3");
+  });
+
+  test.each([
+    ["logs/leader-crash/zoo*.log", "leads"],
+    ["logs/leader-crash", "leads"],
+  ])("is not assumed for %s", async (logs, answer) => {
+    const { out } = await runIn("fixtures", ["explain", "scenarios/five-server-restart.yaml", logs]);
+    expect(out).toContain(answer);
+  });
+});
+
+test("an unknown field on several servers is one line", async () => {
+  const servers = [1, 2, 3, 4, 5].map((sid) => ({ sid, rack: "a", ...(sid === 4 && { colour: "red" }) }));
+  const { err } = await run(["simulate", "-"], { stdin: JSON.stringify({ servers }) });
+  expect(linesOf(err)).toEqual([
+    expect.stringContaining('servers[0]: here and in 4 more servers: unknown field "rack"'),
+    expect.stringContaining('servers[3]: unknown field "colour"'),
+  ]);
+});
+
+test.each([
+  "**S3** (leader)",
+  "*S3* (leader)",
+  "`S3` (leader)",
+  "__S3__（leader）",
+  "**S3 (leader)**",
+])("%s in a table is the leader", async (cell) => {
+  const stdin = `| Server | zxid |\n|--|--|\n| S1 | 9 |\n| S2 | 8 |\n| ${cell} | 9 |\n`;
+  expect((await run(["simulate", "-", "--fail", "leader"], { stdin })).out).toContain("Leader S3 fails");
+});
