@@ -212,7 +212,7 @@ describe("--down replaces the file's down", () => {
     [file, "--down 1,3"],
     [file, "--down 1 --start 3"],
     [`${file}steps: [{ start: [3] }]\n`, "--down 1"],
-    ["servers: 3\ndown: [3]\n", "--down 1 --start 1+2"],
+    ["servers: 3\ndown: [3]\n", "--down 1 --start 2"],
   ])("no note if no server runs by surprise: %j %s", async (text, flags) => {
     expect(await simulate(text, flags)).toMatchObject({ code: 0, err: "" });
   });

@@ -14,7 +14,7 @@ const cases: { [what: string]: { text: string; problems: string[] } } = {
       "- { fail: [1], heal: true }",
       "- fail",
       "- { fail: [1], fro: 5 }",
-      "- crash: [1]",
+      "- isolate: [1]",
     ].join("\n"),
     problems: [
       '3:3: steps[0]: unknown step "explode"; known: start, fail, restart, wipe, pause, resume, partition, cut, heal, write, wait, command',
@@ -24,7 +24,7 @@ const cases: { [what: string]: { text: string; problems: string[] } } = {
       "7:3: steps[4]: this step has more than one action (fail, heal); use one step per action",
       '8:3: steps[5]: expected a step such as { fail: [3] }, found "fail"',
       '9:16: steps[6]: unknown field "fro"; did you mean for?',
-      '10:3: steps[7]: unknown step "crash"; did you mean fail?',
+      '10:3: steps[7]: unknown step "isolate"; did you mean partition?',
     ],
   },
   "invalid values in steps": {
