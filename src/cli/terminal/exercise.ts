@@ -1,5 +1,5 @@
 import { electionTableMessagesOf } from "../../core/messages/translations.ts";
-import type { Block } from "../../core/render/document.ts";
+import { type Block, dropLastNote } from "../../core/render/document.ts";
 import { blocksToText } from "../../core/render/terminal-text.ts";
 import type { StepFlag } from "../../core/scenario/flags/parse-flags.ts";
 import type { LessonExercise } from "../../teaching/learn/build-screens.ts";
@@ -87,7 +87,7 @@ export async function takeExercise(heading: string, exercise: LessonExercise, { 
     const verdict = describeVerdict(attempt.verdict);
     const ending = state === "solved" ? [line(verdict, "strong"), rule] : [line(verdict), task, keys];
     // The last notes give way, so that the table and the verdict share a screen.
-    while (screen.heightOf(format(run, ending)) > screen.capacity && run.at(-1)?.kind !== "election-table") run.pop();
+    while (screen.heightOf(format(run, ending)) > screen.capacity) if (!dropLastNote(run)) break;
     return format(run, ending);
   }
 }

@@ -52,6 +52,8 @@ export type Block =
       readonly tone?: "strong" | "quiet" | "bad";
       /** Set on the first line above an election table. A slide shows it as its title. */
       readonly headline?: Headline;
+      /** A note that explains a number in the table. On a full screen, the other notes give way first. */
+      readonly isEssential?: boolean;
       /** The commands within `text`. They are not wrapped. */
       readonly commands?: readonly string[];
     }
@@ -64,6 +66,7 @@ export type Block =
       readonly whole?: boolean;
       /** Explains changed votes, so a terminal puts their `*` first. */
       readonly isMarked?: boolean;
+      readonly isEssential?: boolean;
       /** Makes the paragraph an item of a numbered list. */
       readonly step?: number;
       readonly commands?: readonly string[];
@@ -73,3 +76,15 @@ export type Block =
   | { readonly kind: "table"; readonly table: Table }
   /** To save width, identical columns may be merged. `join` then builds their heading. */
   | { readonly kind: "election-table"; readonly electionTable: ElectionTable; readonly join: HeaderJoiner };
+
+export function isEssential(block: Block): block is Extract<Block, { kind: "line" | "entry" }> {
+  return "isEssential" in block && block.isEssential === true;
+}
+
+/** Removes the last note below the election table that is not essential. Returns false if there is none. */
+export function dropLastNote(blocks: Block[]): boolean {
+  const last = blocks.findLastIndex((block) => !isEssential(block));
+  if (last < 0 || blocks[last]?.kind === "election-table") return false;
+  blocks.splice(last, 1);
+  return true;
+}

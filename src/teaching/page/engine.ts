@@ -18,6 +18,7 @@ import { messages as traditionalAnimation } from "../../core/views/animation/mes
 };
 import { messages as simplifiedAnimation } from "../../core/views/animation/messages.zh-CN.ts";
 import { holdPicture } from "../../core/views/animation/scene.ts";
+import { describeDecidingValues } from "../../core/views/election-table/notes.ts";
 import { buildResizeAnimation } from "../../core/views/resize/animation.ts";
 import { messages as resize } from "../../core/views/resize/messages.en.ts";
 import { messages as traditionalResize } from "../../core/views/resize/messages.zh-CN.ts" with {
@@ -83,7 +84,8 @@ function keepAppendedSteps(exercise: PageExercise, changes: readonly Change[]): 
 function runExercise(exercise: PageExercise, steps: readonly Change[]): Run | undefined {
   const run = runScenario(exercise.description, steps);
   if (!run) return undefined;
-  const verdict = judge(exercise, new TraceView(run.trace()));
+  const view = new TraceView(run.trace());
+  const verdict = judge(exercise, view);
   const describe = (language: string) => (catalogues[language] ?? english).verdicts.describeVerdict(verdict);
   if (verdict.state === "refused") {
     const before = runExercise(exercise, run.changes.slice(0, -1));
@@ -93,7 +95,11 @@ function runExercise(exercise: PageExercise, steps: readonly Change[]): Run | un
     const start = whole.scenes.findLast(({ moment }) => moment?.steps === countSetupSteps(exercise));
     if (!start) throw new Error("no scene shows the setup of the exercise");
     const played = whole.scenes.slice(whole.scenes.indexOf(start) + 1);
-    const result = played.slice(-1).map((end) => holdPicture(end, describe(language)));
+    // An exercise plays too fast for its captions to be read, so the last one repeats what explains the winner.
+    const { messages } = catalogues[language] ?? english;
+    const origins = describeDecidingValues(view, messages).filter(({ step }) => step === view.steps.length);
+    const caption = messages.sentences([describe(language), ...origins.map(({ text }) => text)]);
+    const result = played.slice(-1).map((end) => holdPicture(end, caption));
     return { ...whole, scenes: [holdPicture(start, exercise.situation), ...played, ...result] };
   };
   return { ...present(run, frame), state: verdict.state };

@@ -18,6 +18,32 @@ test("each step shows its rounds and the task, and a success names the rule", as
   expect(next).toContain("(3/3)");
 });
 
+test("the exercise on epochs shows them after each step, and says where the winning one came from", async () => {
+  const screens = await typeInExercise("fail 3", "fail 2", "start 3");
+  const lastEpochs = screens.slice(0, 4).map((screen) =>
+    screen
+      .match(/(?<=^ +epoch +)\d.*/gm)
+      ?.at(-1)
+      ?.split(/ +/)
+      .join(),
+  );
+  expect(lastEpochs).toEqual(["1,1,1", "2,2,1", "2,2,1", "3,2,3"]);
+  expect(screens[1]).toContain("As the new leader, S2 begins epoch 2.");
+  expect(screens[2]).not.toContain("begins");
+  for (const solved of [screens[3], (await typeInExercise("fail 3; fail 2; start 3"))[1]]) {
+    expect(solved).toContain("S1 got epoch 2 when it joined S2 in step 1.");
+    expectToFit(solved ?? "");
+  }
+});
+
+test("on a full screen, the note on a zxid such as 1:0 stays, and the others give way", async () => {
+  const screens = await typeLines("learn 10", ["", "", "s", "", "fail 5", "partition 1,2/3,4"]);
+  const split = screens[6] ?? "";
+  expect(split).toMatch(/\(4, 1:0\).*The zxid 1:0 is the start of epoch 1/s);
+  expect(split).not.toContain("Why 2 s later?");
+  expectToFit(split);
+});
+
 test("every way to write a step gives the same screen", async () => {
   const english = [
     "fail S3",

@@ -189,7 +189,7 @@ class Reader {
     const looksFalse = /\(\d+:\d+ > [1-9]\d*\)/.exec(texts);
     this.#check("notation", looksFalse === null, `${looksFalse} compares two forms of zxid by a sign`);
     if (zxids.some((text) => text.includes(":"))) {
-      this.#check("notation", /The zxid \d+:\d+ .*? of epoch/.test(texts), "the colon is not explained");
+      this.#check("notation", /(The|got) zxid \d+:\d+ .*? of epoch/.test(texts), "the colon is not explained");
     }
     if (zxids.some((text) => text.endsWith(":0"))) {
       const isExplained = texts.includes("not a write") && !legend.includes("(last write)");

@@ -45,7 +45,8 @@ export function checkPrintedPlaces(items: readonly Printed[], raw: RawTrace): st
     const hasSeen = (sid: number) =>
       raw.all("tally", sid).some((one) => one.quorum && one.vote.leader === Number(favourite) && isHere(one));
     const [, deleters = ""] = /^([^.:]*) deletes? writes? /.exec(text) ?? [];
-    const [, restored = ""] = /^([^.:]*) got zxid \S+ from a snapshot/.exec(text) ?? [];
+    // A sentence that names its step stands with a later election. `deciding-values.test.ts` checks that step.
+    const [, restored = ""] = /^([^.:]*) got zxid \S+ from a snapshot(?![^.]* in step)/.exec(text) ?? [];
     const hasSyncedBy = (modes: string) => (sid: number) =>
       raw.all("phase", sid).some((one) => one.detail.mode && modes.includes(one.detail.mode) && isHere(one));
     const [, late = ""] = /^The votes? of (.*) change[sd]? nothing/.exec(text) ?? [];

@@ -87,7 +87,7 @@ async function checkLastStep(scenario: Scenario): Promise<void> {
   for (const printed of [table, await print(scenario, "explain")]) {
     const text = printed.replace(/\s+/g, " ");
     expect(text, name).not.toMatch(hasTypedColon ? /\(\d, [1-9]\d*\)/ : /\b0:\d/);
-    expect(/The zxid \d+:\d+ .*? of epoch/.test(text), name).toBe(/\d:\d/.test(text));
+    expect(/(The|got) zxid \d+:\d+ .*? of epoch/.test(text), name).toBe(/\d:\d/.test(text));
     expect(text.includes("not a write"), name).toBe(/\d:0\b/.test(text));
   }
 }

@@ -72,8 +72,8 @@ describe("the row zxid", () => {
     expect(rows).toEqual(["zxid 0 1:3 1:3", "zxid 0 1:5 1:5"]);
   });
 
-  test("replaces the note on snapshots, which explain keeps", async () => {
-    const flags = "--servers 4 --start 1,2,3,4 --fail 3 --fail 1";
+  test("replaces the note on a snapshot that decides nothing, which explain keeps", async () => {
+    const flags = "--servers 4 --start 1,2,3,4 --fail 1,3";
     expect(await printFlat(`simulate ${flags}`)).not.toContain("got zxid 1:0");
     expect(await printFlat(`explain ${flags}`)).toContain("got zxid 1:0 from a snapshot");
   });

@@ -35,8 +35,9 @@ test("each note stands under the number of its step", async () => {
   const notes = inOneLine(await print("simulate --servers 3 --start 1,2,3 --fail 2 --restart 2")).split(/Step (?=\d)/);
   expect(notes.slice(1)).toEqual([
     expect.stringMatching(/^2 \* S1 changed its vote to S2/),
-    expect.stringMatching(/^3 The zxid 1:0 is the start of epoch 1/),
-    expect.stringMatching(/^4 \* S1 changed its vote to S3.* Clients could not read or write for 207 ms/),
+    expect.stringMatching(
+      /^4 \* S1 changed its vote to S3.* S3 got zxid 1:0 .* Clients could not read or write for 207 ms/,
+    ),
     expect.stringMatching(/^5 Why does S2 not lead again/),
   ]);
 });

@@ -36,6 +36,7 @@ export const claims = {
     outdated: [],
     down: [],
     followers: [],
+    decidedBy: [],
   }),
   follows: withDefaults("follows", { sids: [1], leader: 3, leaderState: "LEADING", observes: false, isCounted: true }),
   twoLeaders: withDefaults("two-leaders", { sids: [1, 3], ms: 500, isTimed: true, isOver: true }),

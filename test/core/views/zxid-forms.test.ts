@@ -25,6 +25,8 @@ test("failing the new leader keeps the articles' votes, header and notes", async
 });
 
 describe("a new form of zxid is explained once", () => {
+  const undecided = "--servers 3 --leader 3 --zxid 5 --fail 3 --fail 1";
+
   test("in the step of the table that first shows it", async () => {
     const text = await printFlat(`simulate ${laterWrite}`);
     expect(text).toContain(
@@ -38,7 +40,7 @@ describe("a new form of zxid is explained once", () => {
     expect(await printFlat(`explain ${laterWrite}`)).toMatch(
       /^(?:(?!\d:\d).)* zxid 1:1 [^.]*\. The zxid 1:1 is write 1/,
     );
-    const text = await printFlat(`explain ${mixed}`);
+    const text = await printFlat(`explain ${undecided}`);
     expect(text).toMatch(/\(2, 1:0\)\. S2 stays LOOKING: [^.]*\. The zxid 1:0 is the start of epoch 1, not a write\./);
     expect(text.match(/not a write/g)).toHaveLength(1);
   });
@@ -54,7 +56,7 @@ describe("a new form of zxid is explained once", () => {
   });
 
   test("in the legend of a slide", async () => {
-    const svg = await print(`simulate ${mixed} --format svg`);
+    const svg = await print(`simulate ${undecided} --format svg`);
     expect(svg.replace(/<[^>]*>/g, " ").replace(/\s+/g, " ")).toContain("The zxid 1:0 is the start of epoch 1");
   });
 });

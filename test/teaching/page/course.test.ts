@@ -117,6 +117,17 @@ test.each([
   expect(played.animation("en").scenes[0]?.cells.map(({ text }) => text)).toEqual(["LEADING", "FOLLOWING", "down"]);
 });
 
+test("a run and an exercise both say where the deciding epoch came from", () => {
+  const { run, exercise } = open("show=5&screen=2&part=exercise");
+  const captionsOf = (task: typeof exercise) =>
+    runOnPage(run.description as object, "fail-3@0,fail-2@1,restart-3@2", task)
+      .animation("en")
+      .scenes.map(({ caption }) => caption);
+  const origin = "S1 got epoch 2 when it joined S2 in step 1.";
+  expect(captionsOf(undefined).filter((caption) => caption.includes(origin))).toHaveLength(1);
+  expect(captionsOf(exercise).at(-1)).toContain(`Solved! S1 leads. ${origin}`);
+});
+
 test("an exercise ends with the verdict above the final cluster", () => {
   const { run, exercise } = open("show=7&screen=1&part=exercise");
   const { scenes } = runOnPage(run.description as object, "restart-3@2,fail-1@3", exercise).animation("en");

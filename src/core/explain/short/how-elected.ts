@@ -2,6 +2,7 @@ import type { LeaderTerm, Timeline } from "../../timeline/timeline.ts";
 import { supportOf } from "../../trace/cluster/quorum.ts";
 import type { DecideEvent } from "../../trace/format/events.ts";
 import type { Occurrence } from "../../trace/leaderships.ts";
+import { findDecidingValues } from "./deciding-values.ts";
 import type { StepClaim } from "./statements.ts";
 
 /** Servers that elect the same leader decide within this many ms of each other, unless messages are very slow. */
@@ -46,7 +47,8 @@ export function describeElection(
   const isOrdered = timeline.view.trace.header.source === "simulation";
   const followers = timeline.followersAt(leader, moment);
   const oldVotes = isOrdered ? { outdated, down } : { outdated: [], down: [] };
-  return { kind: "elected", leader, via, voters, support, ...oldVotes, followers };
+  const decidedBy = findDecidingValues(decision, timeline);
+  return { kind: "elected", leader, via, voters, support, ...oldVotes, followers, decidedBy };
 }
 
 /** The wait between reaching a quorum and deciding. Undefined if unknown, or if a scenario step came in between. */

@@ -2,19 +2,33 @@
 
 import type { Timeline } from "../../timeline/timeline.ts";
 import { supportOf } from "../../trace/cluster/quorum.ts";
+import { makeZxid } from "../../zxid.ts";
 import { findKeptQuorum } from "./kept-quorum.ts";
 import { Narrator } from "./narrator.ts";
-import type { StepStatement } from "./statements.ts";
+import type { StepStatement, WriteStatement } from "./statements.ts";
 import { findWriteStatements } from "./writes.ts";
 
 /** Returns the statements about all steps, in the order of their events. */
 export function describeWhatHappened(timeline: Timeline): StepStatement[] {
   const narrator = new Narrator(timeline);
   const aboutElections = timeline.view.segments.flatMap((step) => narrator.tellStep(step));
-  const aboutWrites = findWriteStatements(timeline);
+  const aboutWrites = withoutToldSnapshots(findWriteStatements(timeline), aboutElections);
   const keptQuorums = timeline.view.steps.flatMap((step) => findKeptQuorum(timeline, step) ?? []);
   const inOrder = [...aboutElections, ...aboutWrites, ...keptQuorums].sort((a, b) => a.step - b.step || a.t - b.t);
   return addQuorumSize(dropRepetitions(inOrder), timeline);
+}
+
+/** A zxid such as 2:0 that decides an election is told with that election. */
+function withoutToldSnapshots(
+  writes: readonly WriteStatement[],
+  elections: readonly StepStatement[],
+): WriteStatement[] {
+  const values = elections.flatMap((statement) => (statement.kind === "elected" ? statement.decidedBy : []));
+  const isTold = (server: number, zxid: bigint) =>
+    values.some(({ field, sid, epoch }) => field === "zxid" && sid === server && makeZxid(epoch) === zxid);
+  return writes.filter(
+    (write) => write.kind !== "snapshot-zxid" || !write.sids.every((sid) => isTold(sid, write.zxid)),
+  );
 }
 
 /** Says how many votes are needed, right after the first votes. */
@@ -54,7 +68,8 @@ function showsLoop(statement: StepStatement): boolean {
 /** A loop can go on in the next step, so only the statements about a step itself keep its number. */
 function toKeyWithoutTimes(statement: StepStatement): string {
   const isAboutStep = statement.kind === "step" || statement.kind === "repeats";
-  const timeless = { ...statement, step: isAboutStep ? statement.step : 0, t: 0, until: 0, events: [], ms: 0 };
+  const changing = { t: 0, until: 0, events: [], ms: 0, decidedBy: [] };
+  const timeless = { ...statement, step: isAboutStep ? statement.step : 0, ...changing };
   return JSON.stringify(timeless, (_, value) => (typeof value === "bigint" ? String(value) : value));
 }
 

@@ -31,11 +31,11 @@ export class ServiceNarrator {
   /** For the first leader of a new ensemble, it also tells how long the start took. */
   tellPhase(phase: Occurrence<PhaseEvent>, step: ZooKeeperSegment): void {
     if (!this.#servingIndexes.has(phase.index)) return;
-    const { sid: leader, t } = phase.event;
+    const { sid: leader, t, detail } = phase.event;
     const changes = this.#hasServed ? [] : this.#timeline.view.ofType("state", { from: step.from, to: phase.index });
     const start = changes.find(({ event }) => event.to === "LOOKING");
     const proof = start ? [start.line, phase.line] : [phase.line];
-    this.#list.add({ kind: "serves", leader, afterMs: start && t - start.event.t }, phase, proof);
+    this.#list.add({ kind: "serves", leader, afterMs: start && t - start.event.t, epoch: detail.epoch }, phase, proof);
     this.#hasServed = true;
   }
 

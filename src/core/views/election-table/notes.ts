@@ -1,7 +1,8 @@
 /** Chooses and words the notes on a run, or on one step. `footer.ts` arranges them below the table. */
+import { findDecidingValuesOfSteps } from "../../explain/short/deciding-values.ts";
 import type { WriteStatement } from "../../explain/short/statements.ts";
 import { findWriteStatements } from "../../explain/short/writes.ts";
-import type { ElectionTableMessages } from "../../messages/election-table.en.ts";
+import type { DecidingValue, ElectionTableMessages } from "../../messages/election-table.en.ts";
 import { timelineOf } from "../../timeline/timeline.ts";
 import type { ZooKeeperView } from "../../trace/trace-view.ts";
 import type { Wording } from "../notation.ts";
@@ -25,6 +26,10 @@ export interface Note {
   readonly about?: WriteStatement;
   /** The note makes sense only next to the rows of its step. */
   readonly needsRows?: boolean;
+  /** See `Block`. */
+  readonly isEssential?: boolean;
+  /** Set if the note tells where this value of the winner came from. */
+  readonly explains?: DecidingValue["field"];
 }
 
 /** The notes that apply only to the steps that the table shows. */
@@ -39,6 +44,7 @@ const detailKinds: ReadonlySet<(FooterStatement | WriteStatement)["kind"]> = new
 export function describeNotes(view: ZooKeeperView, steps: readonly StepRows[], wording: Wording): Note[] {
   const { messages } = wording;
   return [
+    ...describeDecidingValues(view, messages),
     ...toElectionNotes(findElectionStatements(view, steps), view, messages),
     ...findWrites(view, steps).flatMap((statement) => toWriteNotes(statement, wording)),
     ...findServiceStatements(view).map((statement) => toNote(statement, messages)),
@@ -68,10 +74,20 @@ export function describeStepNotes(
     statement.kind === "no-service" ? { text: messages.noServiceNow(statement.canRead) } : toNote(statement, messages),
   );
   return [
+    ...describeDecidingValues(view, messages).filter(({ step }) => step === view.steps.length),
     ...toElectionNotes(elections, view, messages),
     ...writes.flatMap((statement) => toWriteNotes(statement, wording)),
     ...serviceNotes,
   ];
+}
+
+/** Each note stands with the election that its value decides. */
+export function describeDecidingValues(view: ZooKeeperView, messages: ElectionTableMessages): Note[] {
+  return [...findDecidingValuesOfSteps(timelineOf(view))].flatMap(([step, values]) =>
+    values.map((value) => {
+      return { text: messages.decidingValue(value), step, needsRows: true, isEssential: true, explains: value.field };
+    }),
+  );
 }
 
 function isSameLoss(loss: PassedOver, known: PassedOver | undefined): boolean {

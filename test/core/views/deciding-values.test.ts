@@ -1,0 +1,191 @@
+/** Checks each sentence on where a winner's epoch or zxid came from against the raw events of the same run. */
+import fc from "fast-check";
+import { expect, test } from "vitest";
+import { run } from "../../cli/fake-io.ts";
+import { property } from "../../support/property-runs.ts";
+import { sampleRuns } from "../../support/tiers.ts";
+
+async function print(command: string): Promise<string> {
+  return (await run(command.split(" "))).out.replace(/\s+/g, " ");
+}
+
+const inTurn = "--servers 5 --start 1,2,3,4,5";
+const returns = `${inTurn} --fail 3 --restart 3 --fail 5`;
+const fromSnapshot = "S3 got zxid 2:0 from a snapshot when it joined S5 in step 7.";
+const missesEpoch = "--servers 3 --leader 3 --zxid 4 --fail 3 --fail 2 --restart 3";
+const generalNote = "a late joiner can get it in a snapshot";
+
+test.each([
+  [
+    returns,
+    8,
+    `${fromSnapshot} That is the start of epoch 2, not a write.`,
+    "S3 在第 7 步跟随 S5 时通过快照得到了 zxid 2:0。",
+  ],
+  [
+    "--servers 3 --zxid 1:8 --leader 3 --fail 3 --restart 3 --fail 1,3 --restart 3",
+    4,
+    "S2 got zxid 2:0 when it became the leader in step 1. That is the start of epoch 2, not a write.",
+    "S2 在第 1 步成为 Leader 时得到了 zxid 2:0。",
+  ],
+  [
+    missesEpoch,
+    3,
+    "S1 got epoch 1 when it joined S2 in step 1. Each new leader begins an epoch.",
+    "S1 在第 1 步跟随 S2 时进入了 epoch 1。",
+  ],
+])("every view of %s says where the value that decides step %i came from", async (flags, step, english, chinese) => {
+  for (const command of [`simulate ${flags}`, `explain ${flags}`]) {
+    const text = await print(command);
+    expect(text.split(english)).toHaveLength(2);
+    expect(text).not.toContain(generalNote);
+    expect(await print(`${command} --step ${step}`)).toContain(english);
+    expect(await print(`${command} --step ${step - 1}`)).not.toContain(english);
+    expect((await print(`${command} --lang zh-CN`)).replaceAll(" ", "")).toContain(chinese.replaceAll(" ", ""));
+  }
+  const slide = await print(`simulate ${flags} --format svg`);
+  expect(slide.replace(/<[^>]*>/g, " ").replace(/\s+/g, " ")).toContain(english);
+});
+
+test.each([
+  ["a write has made the zxids equal", `${inTurn} --write 1 --fail 3 --restart 3 --write 1 --fail 5`],
+  ["the scenario gives the zxid", "--zxid 2:0,1:8,1:8 --epoch 2"],
+  ["the scenario gives the epoch", "--zxid 8,8,8 --epoch 2,1,1"],
+])("no origin is told if %s", async (_, flags) => {
+  const text = await print(`simulate ${flags}`);
+  expect(text).toContain("is elected");
+  expect(text).not.toMatch(/S\d got (zxid|epoch)/);
+});
+
+test("a zxid such as 1:0 that decides nothing is defined once", async () => {
+  const text = await print("simulate --servers 5 --leader 5 --fail 5 --partition 1,2/3,4,5");
+  expect(text.split("1:0 is the start of epoch 1, not a write")).toHaveLength(2);
+  expect(text).not.toContain("got zxid");
+});
+
+test("output that shows epochs says that a new leader begins one", async () => {
+  expect(await print(`explain ${missesEpoch}`)).toMatch(/e0\).* S2 begins epoch 1\..* \(1, 4, e1\)/);
+  expect(await print("explain --servers 3 --leader 3 --zxid 4 --fail 3")).not.toContain("begins epoch");
+  const withoutWinner = await print("simulate --servers 5 --leader 5 --zxid 4 --fail 5 --fail 2,3,4 --restart 5");
+  expect(withoutWinner).toContain("Each new leader begins an epoch.");
+});
+
+interface RawVote {
+  readonly leader: number;
+  readonly zxid: string;
+  readonly peerEpoch: number;
+}
+
+/** The fields that the test reads. Each event has only those of its type. */
+interface RawEvent {
+  readonly type: string;
+  readonly sid: number;
+  readonly leader: number;
+  readonly by: string;
+  readonly via: string;
+  readonly vote: RawVote;
+  readonly electionEpoch: number;
+  readonly file: string;
+  readonly epoch: number;
+  readonly was: number;
+  readonly phase: string;
+  readonly detail: { readonly leader: number; readonly mode?: string; readonly zxid?: string };
+  readonly step: number;
+}
+
+async function readEvents(flags: string): Promise<RawEvent[]> {
+  const { out } = await run(`simulate ${flags} --json`.split(" "));
+  let step = 0;
+  return out
+    .trim()
+    .split("\n")
+    .map((line) => {
+      const event = JSON.parse(line);
+      if (event.type === "step") step++;
+      return { ...event, step };
+    });
+}
+
+/** The first sentence of each note that the election at `index` needs. */
+function expectedOrigins(events: readonly RawEvent[], index: number): string[] {
+  const earlier = events.slice(0, index);
+  const { sid, vote, electionEpoch } = events[index] as RawEvent;
+  const votes = earlier.filter(({ type }) => type === "vote");
+  const backers = votes.filter((cast) => cast.electionEpoch === electionEpoch && cast.vote.leader === sid);
+  const rivals = backers.flatMap(
+    (backer) => votes.findLast((own) => own.sid === backer.sid && own.by === "initial")?.vote ?? [],
+  );
+  const own = earlier.filter((event) => event.sid === sid);
+  const origins: string[] = [];
+
+  const [epoch, counter] = [Number(BigInt(vote.zxid) >> 32n), BigInt(vote.zxid) % 2n ** 32n];
+  const winsByZxid = rivals.some(({ peerEpoch, zxid }) => peerEpoch === vote.peerEpoch && zxid !== vote.zxid);
+  const source = own.find(({ type, phase, detail }) => {
+    if (type !== "phase" || detail.zxid !== vote.zxid) return false;
+    return detail.leader === sid ? phase === "broadcast" : detail.mode === "SNAP";
+  });
+  if (winsByZxid && epoch > 0 && counter === 0n && source) {
+    const { leader } = source.detail;
+    const how = leader === sid ? "when it became the leader" : `from a snapshot when it joined S${leader}`;
+    origins.push(`S${sid} got zxid ${epoch}:0 ${how} in step ${source.step}.`);
+    if (epoch === vote.peerEpoch) return origins;
+  }
+
+  const saved = own.find(
+    ({ file, epoch, was }) => file === "currentEpoch" && epoch === vote.peerEpoch && was !== epoch,
+  );
+  if (saved && rivals.some(({ peerEpoch }) => peerEpoch < vote.peerEpoch)) {
+    const how = saved.leader === sid ? "became the leader" : `joined S${saved.leader}`;
+    origins.unshift(`S${sid} got epoch ${vote.peerEpoch} when it ${how} in step ${saved.step}.`);
+  }
+  return origins;
+}
+
+/** Each choice crashes or restarts a server, or else writes. */
+function toFlags(size: number, zxid: string, startsInTurn: boolean, choices: readonly number[]): string {
+  const sids = Array.from({ length: size }, (_, index) => index + 1);
+  const down = new Set<number>();
+  const steps = choices.map((choice) => {
+    if (choice === 0) return "--write 1";
+    const sid = size - (choice % size);
+    if (down.delete(sid)) return `--restart ${sid}`;
+    down.add(sid);
+    return `--fail ${sid}`;
+  });
+  const beginning = startsInTurn ? `--start ${sids}` : `--leader ${size}`;
+  return [`--servers ${size} --zxid ${zxid}`, beginning, ...steps].join(" ");
+}
+
+const randomFlags = fc
+  .tuple(
+    fc.constantFrom(3, 3, 5),
+    fc.constantFrom("0", "0", "8", "1:8"),
+    fc.boolean(),
+    fc.array(fc.noBias(fc.integer({ min: 0, max: 15 })), { minLength: 5, maxLength: 12 }),
+  )
+  .map((parts) => toFlags(...parts));
+
+const originPattern = /S\d+ got (?:zxid|epoch) [^.]* in step \d+\./g;
+
+test("an election has a sentence on a value if, and only if, the raw trace bears it out", property, async () => {
+  let sentences = 0;
+  await fc.assert(
+    fc.asyncProperty(randomFlags, async (flags) => {
+      const events = await readEvents(flags);
+      const expected = events.flatMap(({ type, sid, leader, via, step }, index) => {
+        const isElection = type === "decide" && via === "quorum" && sid === leader;
+        return isElection ? expectedOrigins(events, index).map((text) => ({ step, text })) : [];
+      });
+      const notes = (await print(`simulate ${flags} --full`)).split(/ Step (?=\d)/).slice(1);
+      const told = notes.flatMap((note) =>
+        (note.match(originPattern) ?? []).map((text) => ({ step: Number.parseInt(note, 10), text })),
+      );
+      expect(told).toEqual(expected);
+      const last = expected.at(-1);
+      if (last) expect(await print(`explain ${flags} --step ${last.step}`)).toContain(last.text);
+      sentences += told.length;
+    }),
+    sampleRuns(150),
+  );
+  expect(sentences).toBeGreaterThan(5);
+});
