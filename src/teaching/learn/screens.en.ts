@@ -200,7 +200,7 @@ export const messages: ScreenMessages = {
     title: "propose, ACK, commit",
     paragraphs: [
       "In broadcast mode, each write takes three steps. First the leader proposes it: it gives the write a zxid, and sends it to the followers. Each follower logs the write, and then tells the leader so, with a message called ACK.",
-      "With ACKs from a majority, counting its own, the leader commits the write and tells the followers. Each server then applies it: it changes the data that its clients read. Only now is the write acknowledged to the client.",
+      "With ACKs from a majority, counting its own, the leader commits the write and tells the followers. Each server then applies it: it changes the data that its clients read. The write is acknowledged to the client once that client's own server has applied it.",
       "Here S1 is down, but the write does not wait for it. Broadcast continues until the leader fails or loses its majority. Then recovery begins again.",
     ],
     notes: [

@@ -70,6 +70,13 @@ test("output that shows epochs says that a new leader begins one", async () => {
   expect(withoutWinner).toContain("Each new leader begins an epoch.");
 });
 
+test.each([
+  ["--start 1,2 --write 1 --start 3", "whose zxid was higher at the time of the election?"],
+  ["--start 1,2,3", "whose zxid is higher?"],
+])("a late server's zxid is called higher only while it is: %s", async (steps, question) => {
+  expect(await print(`simulate --zxid 5,5,9 ${steps}`)).toContain(`Why not S3, ${question}`);
+});
+
 interface RawVote {
   readonly leader: number;
   readonly zxid: string;

@@ -112,7 +112,7 @@ describe("the row epoch", () => {
 
   test("shows the higher epoch of a server that a note asks about", async () => {
     const text = await printFlat("simulate empty-disks");
-    expect(text).toContain("Why not S1, whose epoch is higher?");
+    expect(text).toContain("Why not S1, whose epoch was higher at the time of the election?");
     expect(text).toContain("epoch 1 0 0");
   });
 

@@ -190,7 +190,7 @@ function describeStatement(statement: FooterStatement, messages: ElectionTableMe
     case "late-votes":
       return messages.lateVotes(statement.sids, statement.leader, statement.isPast);
     case "passed-over":
-      return messages.passedOver(statement.sid, statement.leader, statement.by, statement.why);
+      return messages.passedOver(statement.sid, statement.leader, statement.by, statement.why, statement.isOvertaken);
     case "older-vote":
       return messages.olderVote(statement.sids, statement.sender);
     case "tried-first":

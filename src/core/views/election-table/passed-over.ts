@@ -7,12 +7,15 @@ import type { BetterBy, PassedOverReason } from "../../messages/election-table.e
 import type { Timeline } from "../../timeline/timeline.ts";
 import { isBetterVote } from "../../trace/cluster/compare-votes.ts";
 import { sortUnique } from "../../trace/lists.ts";
+import { shownValueAt } from "./shown-values.ts";
 
 export interface PassedOver {
   readonly sid: number;
   readonly leader: number;
   /** The field in which the loser's vote was better. Undefined for a former leader. */
   readonly by: BetterBy | undefined;
+  /** By the time of the loser's vote, the leader has a value that is at least as high. */
+  readonly isOvertaken: boolean;
   readonly why: PassedOverReason;
   /** The step of the later of `events`. */
   readonly step: number;
@@ -46,8 +49,10 @@ export function findPassedOverServer(timeline: Timeline): PassedOver | undefined
   const [best] = surprises.sort((a, b) => (isBetterVote(a.own.event.vote, b.own.event.vote) ? -1 : 1));
   if (!best) return undefined;
   const { sid, by, why, own } = best;
-  const step = stepAt(view, Math.max(own.index, won.index));
-  return { sid, leader, by, why, step, events: sortUnique([own.line, won.line]) };
+  const moment = Math.max(own.index, won.index);
+  const canRise = by !== undefined && by !== "sid" && view.trace.header.source !== "log";
+  const isOvertaken = canRise && shownValueAt(view, by, leader, moment) >= own.event.vote[by];
+  return { sid, leader, by, isOvertaken, why, step: stepAt(view, moment), events: sortUnique([own.line, won.line]) };
 }
 
 /** Undefined for a reason that the table leaves to `explain`. */

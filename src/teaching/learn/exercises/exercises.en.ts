@@ -28,7 +28,7 @@ export const messages: ExerciseMessages = {
     situation: "Three servers have the same data, and S1 leads.",
     task: "Make S3 the leader in three steps, without crashing S1.",
     hint: "S3 would win an election. What makes a healthy leader give up?",
-    rule: "A leader that loses its majority gives up, and has no advantage in the next election.",
+    rule: "A leader that loses its majority gives up, and must compete in the next election. S3 had the same data as S1, so its higher sid won.",
   },
   startOrder: {
     situation: "Of five new servers, only S1 is running.",

@@ -17,7 +17,7 @@ export const messages: ExerciseMessages = {
     situation: "三台服务器的数据相同，Leader 是 S1。",
     task: "不让 S1 宕机，用三步让 S3 成为 Leader。",
     hint: "只要重新选举，S3 就能胜出。没有故障的 Leader 什么时候会放弃身份？",
-    rule: "Leader 失去过半支持就会放弃身份，在下一次选举中也没有任何优势。",
+    rule: "Leader 失去过半支持就会放弃身份，必须重新参加选举。S3 与 S1 的数据相同，所以 sid 更大的 S3 胜出。",
   },
   startOrder: {
     situation: "五台新服务器，目前只启动了 S1。",
