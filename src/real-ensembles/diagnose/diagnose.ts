@@ -4,9 +4,16 @@ import { buildFacts, type Collected } from "./facts/build-facts.ts";
 import { Collector } from "./input/collector.ts";
 import { leaveOutCopies } from "./input/diagnose-disks.ts";
 import { findMixedEnsembles, groupIntoEnsembles, readLogs } from "./input/ensembles.ts";
+import { showsServers } from "./input/read-input.ts";
 import { classifyInput, type DiagnosisOptions, type Reading } from "./input/reading.ts";
 import { type ConfiguredEnsemble, nameEnsemble } from "./input/separate-ensembles.ts";
-import { findUnreadFiles, listUnreadYaml, rejectEmptyDiagnosis } from "./input/unusable-files.ts";
+import {
+  findUnreadFiles,
+  listUnreadYaml,
+  listYamlErrors,
+  rejectEmptyDiagnosis,
+  skipUnrelatedFiles,
+} from "./input/unusable-files.ts";
 import { countParts, type Diagnosis } from "./model/diagnosis.ts";
 import { Period } from "./model/period.ts";
 import { runRules } from "./pipeline.ts";
@@ -55,11 +62,14 @@ async function diagnoseEnsembles(reading: Reading): Promise<{ diagnosis: Diagnos
   let diagnosis = combineEnsembles(results);
   const [only, ...others] = results;
   if (only && others.length === 0) diagnosis = await splitEnsemble(diagnosis, only, reading);
-  const unusable = [...reading.classified.unusable, ...results.flatMap((result) => result.unusable)];
-  const unreadYaml = listUnreadYaml(reading.classified);
+  const unreadYaml = listUnreadYaml(reading);
+  const yamlErrors = new Set(listYamlErrors(unreadYaml));
+  const errors = [...yamlErrors, ...reading.classified.unusable, ...results.flatMap((result) => result.unusable)];
+  const unusable = await skipUnrelatedFiles(diagnosis, errors, reading);
+  const otherErrors = unusable.filter((error) => !yamlErrors.has(error));
   diagnosis = doubtUnreadYaml(diagnosis, unreadYaml);
-  diagnosis = doubtUnreadFiles(diagnosis, () => findUnreadFiles(unusable, reading.classified));
-  return { diagnosis, unusable: [...unreadYaml.map(({ error }) => error), ...unusable] };
+  diagnosis = doubtUnreadFiles(diagnosis, () => findUnreadFiles(otherErrors, reading));
+  return { diagnosis, unusable };
 }
 
 export function diagnoseEnsemble(collected: Collected, period: Period, ignored?: ReadonlySet<string>): Diagnosis {
@@ -84,9 +94,16 @@ async function splitEnsemble(
     files: ensemble.files,
     name: nameEnsemble(ensemble, withoutLogs),
   }));
-  const files = logFiles.length > 0 ? logFiles : reading.files;
+  const files = logFiles.length > 0 ? logFiles : listOtherFiles(withoutLogs, reading);
   if (countParts(whole.looked) > 0) results.unshift({ diagnosis: whole, files, name: files.join(" ") });
   return combineEnsembles(results);
+}
+
+function listOtherFiles(ensembles: readonly ConfiguredEnsemble[], { classified }: Reading): string[] {
+  const taken = new Set(ensembles.flatMap(({ files }) => files));
+  const files = classified.inputFiles.filter(({ inputs }) => inputs.some(showsServers)).map(({ file }) => file);
+  const others = files.filter((file) => !taken.has(file));
+  return [...new Set(others.length > 0 ? others : files)];
 }
 
 /** The user has already seen the warnings about these files. */

@@ -1,4 +1,3 @@
-import type { LocatedError } from "../../core/errors/input-error.ts";
 import { toInputArgument } from "../../core/text/shell-quote.ts";
 import { isDataFile, isDiskFile, parentOf } from "../data-directories/find-directories.ts";
 import { type DiagnosisResult, diagnose } from "../diagnose/diagnose.ts";
@@ -22,13 +21,11 @@ import { mountArchives } from "./mount-archives.ts";
 
 export interface DiagnosisInputs {
   readonly files: readonly string[];
-  /** The files that the user did not name, but that were found in a folder or by a pattern. */
-  readonly searched: ReadonlySet<string>;
   /** Reads ordinary files, and those inside archives. */
   readonly io: FileSystem;
   readonly filter: Pick<
     DiagnosisOptions,
-    "possiblyUnrelatedFiles" | "mayLackFiles" | "emptyArgumentErrors" | "diskArguments"
+    "unnamedFiles" | "possiblyUnrelatedFiles" | "mayLackFiles" | "emptyArgumentErrors" | "diskArguments"
   >;
 }
 
@@ -46,7 +43,9 @@ export async function findDiagnosisInputs(
   });
   const { files: found, faults: emptyArgumentErrors } = findLogsCollectingErrors(paths, io, isCompanionFile);
   const named = new Set(paths.map((path) => toForwardSlashes(path, io)));
-  const searched = found.filter((file) => !named.has(file));
+  // With the arguments `. notes.md`, the search finds ./notes.md first.
+  const isUnnamed = (file: string) => !named.has(file) && !named.has(file.replace(/^\.\//, ""));
+  const searched = found.filter(isUnnamed);
   const files = [...new Set([...found, ...findLinkedData(searched, unlistable, io)])];
   const kustomized = files.filter(isKustomization).map(parentOf);
   const manifests = files.filter((file) => isNonComposeYaml(file) && !isKustomization(file));
@@ -69,29 +68,20 @@ export async function findDiagnosisInputs(
     ? [...named].flatMap((path) => (path === "-" ? path : toInputArgument(path)))
     : undefined;
   const possiblyUnrelatedFiles = new Set(guessed.filter((file) => !isKustomization(file)));
-  const filter = { possiblyUnrelatedFiles, mayLackFiles, emptyArgumentErrors, diskArguments };
-  return { files, searched: new Set(searched), io, filter };
+  const unnamedFiles = new Set(files.filter(isUnnamed));
+  const filter = { unnamedFiles, possiblyUnrelatedFiles, mayLackFiles, emptyArgumentErrors, diskArguments };
+  return { files, io, filter };
 }
 
 /** @throws InputError if no file has anything to diagnose */
-export async function diagnoseInputs(
-  { files, searched, io, filter }: DiagnosisInputs,
+export function diagnoseInputs(
+  { files, io, filter }: DiagnosisInputs,
   options: Pick<DiagnosisOptions, "zone" | "ignored" | "since" | "until" | "readScenario">,
   listener: LogListener,
 ): Promise<DiagnosisResult> {
   const open: DiagnosisOptions["open"] = (file, warn) => listener.watch(openLog(file, io, warn));
   const disks = createFileAccess(io, listener);
-  const result = await diagnose(files, { ...options, ...filter, open, disks, listener }).finally(() => listener.end());
-  // Without any log, it matters why each file is none.
-  if (result.diagnosis.looked.logs === 0) return result;
-  const clutter = result.unusableFileErrors.filter((error) => searched.has(error.file ?? "") && isClutter(error));
-  for (const { file = "" } of clutter) listener.warn({ file, kind: "skipped", args: [] });
-  return { ...result, unusableFileErrors: result.unusableFileErrors.filter((error) => !clutter.includes(error)) };
-}
-
-/** Such as the logs of Kafka and of the garbage collector. An empty log of ZooKeeper itself is worth its own line. */
-function isClutter({ file = "", fault: [kind] }: LocatedError): boolean {
-  return kind === "notLog" || (kind === "emptyFile" && !/(?:zoo|zk)[^/]*\.log$/i.test(file));
+  return diagnose(files, { ...options, ...filter, open, disks, listener }).finally(() => listener.end());
 }
 
 /** Every `conf` folder has one, and nobody expects it to be read. */

@@ -81,10 +81,12 @@ export function isLog(path: string, io: Pick<FileSystem, "beginning">): boolean 
 
 /** A text file may contain log lines: zk1.json, export.csv, issue.md, syslog.1. */
 function isTextName(name: string): boolean {
-  return /^(?!readme|package|changelog)(?:.*\.(?:txt|json|csv|md)|(?:messages|syslog)(?:[-.]\d+)?(?:\.gz)?)$/i.test(
-    name,
-  );
+  const mayHaveLog = /\.(?:txt|json|csv|md)$|^(?:messages|syslog)(?:[-.]\d+)?(?:\.gz)?$/i.test(name);
+  return mayHaveLog && !projectDocument.test(name);
 }
+
+/** These may quote an error or a command, but not from the user's servers. */
+const projectDocument = /^(?:readme|package|changelog|changes\b|release[-_]?notes|contributing|license)/i;
 
 /** Reading warns about a damaged gzip file after its intact part, and throws InputError for an unreadable file. */
 export function openLog(file: string, io: FileSystem, warn: Warn): LogSource {
@@ -331,7 +333,8 @@ const exportExtension = /\.(?:jsonl?|ndjson|[ct]sv)$/i;
 const exportHeadLength = 4000;
 
 function isLogByContent(name: string, beginning: () => string): boolean {
-  if (isUninformativeName(name)) return startsLikeLog(beginning());
+  // A start script names ZooKeeper's classes and a log level too.
+  if (isUninformativeName(name)) return startsLikeLog(beginning()) && !beginning().startsWith("#!");
   if (exportExtension.test(name)) return startsLikeLog(beginning().slice(0, exportHeadLength));
   return /\.(?:txt|eml)$/i.test(name) && startsLikeLog(beginning().slice(0, textHeadLength));
 }

@@ -77,9 +77,10 @@ describe("other files in a folder", () => {
     expect(unusable).toEqual(["./zk2.log"]);
   });
 
-  test("get a reason each if the user names them, or if there is no log", async () => {
+  test("get a reason each if the user names them, or if the folder has nothing else", async () => {
     expect(await diagnose({ ...log, ...clutter })).toMatchObject({ notes: [], unusable: Object.keys(clutter) });
-    expect((await diagnose({ ...config, ...clutter }, ["."])).unusable).toHaveLength(3);
+    expect((await diagnose({ ...config, ...clutter }, ["."])).unusable).toEqual(["./zk2.log"]);
+    expect(await refusalOf(() => diagnose({ "gc.log": "GC\n", "web.log": "" }, ["."]))).toMatch(/gc.log.*\n.*web.log/);
   });
 
   test("may be unrelated if they are text, or YAML other than Compose", async () => {

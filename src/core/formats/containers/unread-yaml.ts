@@ -20,7 +20,7 @@ export interface UnreadYaml {
 }
 
 /** A headless Service may belong to the ensemble without naming it. */
-const signOfZooKeeper = /zoo|\bzk|\b(?:2181|2888|3888)\b|\bserver\.[\d$]|clusterIP\W+None/i;
+export const signOfZooKeeper = /zoo|\bzk|\b(?:2181|2888|3888)\b|\bserver\.[\d$]|clusterIP\W+None/i;
 
 /** Their messages are about scenarios, or quote the line, which may be the value of a Secret. */
 const unsuitableFaults: ReadonlySet<ErrorCode[0]> = new Set([

@@ -45,6 +45,12 @@ export function hasOnlyUnrelatedObjects({ objects, unread }: ParsedManifest): bo
   return objects.length > 0 && unread.length === 0 && objects.every(isUnrelated);
 }
 
+/** An operator's CustomResourceDefinition has keys such as `tickTime:`, which only describe the settings. */
+export function hasOnlySchemas(text: string): boolean {
+  const kinds = text.match(/^kind *:.*/gm);
+  return kinds?.every((kind) => kind.includes("CustomResourceDefinition")) ?? false;
+}
+
 function isUnrelated(object: KubernetesObject): boolean {
   if (unrelatedKinds.has(object.kind)) return true;
   const mayBeForClient = holdsFiles(object)

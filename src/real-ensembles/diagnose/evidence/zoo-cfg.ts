@@ -334,6 +334,12 @@ export function findUnrenderedPlaceholder(
   return whole === undefined ? undefined : { line: at + 1, text: variable ?? whole };
 }
 
+/** ZooKeeper reads only the first line. There, a block or a comment of the template may begin. */
+export function findMyidPlaceholder(text: string): UnrenderedPlaceholder | undefined {
+  const [found] = /\{\{.*?(?:\}\}|$)|\{[%#].*?(?:[%#]\}|$)|<%.*?(?:%>|$)/.exec(splitLines(text)[0] ?? "") ?? [];
+  return found === undefined ? undefined : { line: 1, text: found };
+}
+
 /** The ids of the `server.N` lines that name `host`. */
 export function idsOnHost(host: string | undefined, configs: readonly ConfigFile[]): number[] {
   const lines = configs.flatMap(({ servers }) => [...servers.values()]);

@@ -7,7 +7,7 @@ import type { TimeArgument } from "../../logs/time/since-and-until.ts";
 import type { Zone } from "../../logs/time/time-zone.ts";
 import type { Reread } from "../evidence/client-sessions.ts";
 import { Period } from "../model/period.ts";
-import { type ClassifiedFiles, classifyFiles } from "./classify-files.ts";
+import { type ClassifiedFiles, classifyFiles, type FoundFiles } from "./classify-files.ts";
 import { LogTraits } from "./collector.ts";
 import { addDirectories, findGivenDirectories } from "./diagnose-disks.ts";
 import { findMiddleFiles } from "./middle-files.ts";
@@ -15,7 +15,7 @@ import { findMiddleFiles } from "./middle-files.ts";
 /** Rejects a text that is not a scenario. It is passed in, because it knows the protocols of another wing. */
 export type ScenarioReader = (text: string, file: string) => Promise<unknown>;
 
-export interface DiagnosisOptions {
+export interface DiagnosisOptions extends FoundFiles {
   readonly open: (file: string, warn: Warn) => LogSource;
   /** The time zone of timestamps that have none. */
   readonly zone: Zone;
@@ -27,8 +27,6 @@ export interface DiagnosisOptions {
   readonly since?: TimeArgument | undefined;
   /** Log lines after this time are ignored. */
   readonly until?: TimeArgument | undefined;
-  /** Such as a notes.txt in a log folder. They cause no error if other files are usable. */
-  readonly possiblyUnrelatedFiles?: ReadonlySet<string> | undefined;
   /** As after a truncated archive. */
   readonly mayLackFiles?: boolean | undefined;
   /** For each path that led to no file, such as a folder without logs. */
@@ -70,8 +68,7 @@ export async function classifyInput(files: readonly string[], options: Diagnosis
   const inDirectories = new Set(directories.flatMap((directory) => directory.files));
   const others = files.filter((file) => !inDirectories.has(file));
   const middleFiles = await findMiddleFiles(others, openQuietly, period, zone);
-  const guessed = options.possiblyUnrelatedFiles ?? new Set();
-  const classified = await classifyFiles(others, (file) => open(file, warn), guessed, warn, reread, middleFiles);
+  const classified = await classifyFiles(others, (file) => open(file, warn), options, warn, reread, middleFiles);
   if (disks) await addDirectories(classified, directories, disks, options.mayLackFiles ?? false, options.diskArguments);
   return { ...options, files, classified, period, traits, warn, reread };
 }

@@ -3,12 +3,45 @@ import { InputError, type LocatedError } from "../../../core/errors/input-error.
 import { looksLikeCompose } from "../../../core/formats/containers/compose-servers.ts";
 import type { UnreadYaml } from "../../../core/formats/containers/unread-yaml.ts";
 import { detectKeeperConfig, detectKraftConfig } from "../../../core/importers/config/kraft.ts";
+import { firstTimeTest } from "../../../core/trace/lists.ts";
 import { detectDataDump } from "../evidence/data-dir.ts";
 import { hasErrorLine } from "../evidence/pasted-text/embedded-files.ts";
 import type { TailBuffer } from "../evidence/server-log/tail-buffer.ts";
 import { countParts, type Diagnosis } from "../model/diagnosis.ts";
 import type { ClassifiedFiles } from "./classify-files.ts";
+import { showsServers } from "./read-input.ts";
 import type { Reading, ScenarioReader } from "./reading.ts";
+import { isInTemplateFolder } from "./unnamed-files.ts";
+
+/**
+ * Lists the files that the user does not mean as skipped, and returns the errors of the others. If the input has nothing
+ * else, it matters why each file is of no use.
+ */
+export async function skipUnrelatedFiles(
+  { looked }: Diagnosis,
+  errors: readonly LocatedError[],
+  { classified, unnamedFiles, readScenario, warn }: Reading,
+): Promise<LocatedError[]> {
+  const { unrelated, documents } = classified;
+  const isSkipped = (error: LocatedError) => {
+    const { file = "" } = error;
+    return unrelated.has(file) || (looked.logs > 0 && unnamedFiles?.has(file) === true && isClutter(error));
+  };
+  const kept = errors.filter((error) => !isSkipped(error));
+  if (countParts(looked) + kept.length > 0) {
+    for (const { file = "" } of [...errors.filter(isSkipped), ...documents]) warn({ file, kind: "skipped", args: [] });
+    return kept;
+  }
+  const reasons = [...errors];
+  for (const document of documents)
+    reasons.push({ file: document.file, fault: await explainUnusableFile(document.file, document, readScenario) });
+  return reasons;
+}
+
+/** Beside a server's log, such as the logs of Kafka. An empty log of ZooKeeper itself is worth its own line. */
+function isClutter({ file = "", fault: [kind] }: LocatedError): boolean {
+  return kind === "notLog" || (kind === "emptyFile" && !/(?:zoo|zk)[^/]*\.log$/i.test(file));
+}
 
 /** @throws InputError, with the reason for each file, if there was nothing to diagnose */
 export function rejectEmptyDiagnosis(
@@ -40,18 +73,46 @@ function explainEmptyInputs(inputFiles: ClassifiedFiles["inputFiles"]): LocatedE
   });
 }
 
-export function listUnreadYaml({ inputFiles }: ClassifiedFiles): UnreadYaml[] {
-  const all = inputFiles.flatMap(({ inputs }) => inputs.filter((input) => input.kind === "unread-yaml"));
+/** A folder may have a Helm chart beside the files that the user means. Its templates are named, but raise no doubt. */
+export function listUnreadYaml({ classified, unnamedFiles, possiblyUnrelatedFiles }: Reading): UnreadYaml[] {
+  const all = classified.inputFiles.flatMap(({ inputs }) => inputs.filter((input) => input.kind === "unread-yaml"));
   // Each of the files that Compose merges brings the same error.
-  return [...new Map(all.map((unread) => [`${unread.error.file}:${unread.error.line}`, unread])).values()];
+  const distinct = [...new Map(all.map((unread) => [`${unread.error.file}:${unread.error.line}`, unread])).values()];
+  const isFoundTemplate = (unread: UnreadYaml) =>
+    isTemplate(unread) && [unnamedFiles, possiblyUnrelatedFiles].some((files) => files?.has(unread.error.file));
+  if (!distinct.some(isFoundTemplate) || !showsServersWithoutTemplates(classified)) return distinct;
+  return distinct.map((unread) => (isFoundTemplate(unread) ? { ...unread, raisesDoubt: false } : unread));
+}
+
+function isTemplate({ error }: UnreadYaml): boolean {
+  return error.fault[0] === "yamlTemplate";
+}
+
+function showsServersWithoutTemplates({ sources, inputFiles, unrelated }: ClassifiedFiles): boolean {
+  const rendered = inputFiles.filter(
+    ({ inputs }) => !inputs.some((input) => input.kind === "unread-yaml" && isTemplate(input)),
+  );
+  return (
+    sources.some(({ source }) => !unrelated.has(source.file)) ||
+    rendered.some(({ inputs }) => inputs.some(showsServers))
+  );
+}
+
+/** One placeholder is enough to show that a file is a template. */
+export function listYamlErrors(unreadYaml: readonly UnreadYaml[]): LocatedError[] {
+  const isFirstInFile = firstTimeTest();
+  return unreadYaml
+    .filter((unread) => !isTemplate(unread) || isFirstInFile(unread.error.file))
+    .map(({ error }) => error);
 }
 
 /** The files that were not understood, and the pasted texts with an error. */
-export function findUnreadFiles(
-  unusable: readonly LocatedError[],
-  { sources, logsWithEmbeddedInputs }: ClassifiedFiles,
-): string[] {
-  const others = unusable.filter(({ fault: [kind] }) => kind !== "emptyFile").map(({ file = "" }) => file);
+export function findUnreadFiles(unusable: readonly LocatedError[], { classified, unnamedFiles }: Reading): string[] {
+  const { sources, logsWithEmbeddedInputs } = classified;
+  // Elsewhere, a file with a placeholder may have been copied from a server.
+  const isHarmless = ({ file = "", fault: [kind] }: LocatedError) =>
+    kind === "emptyFile" || (kind === "isTemplate" && unnamedFiles?.has(file) && isInTemplateFolder(file));
+  const others = unusable.filter((error) => !isHarmless(error)).map(({ file = "" }) => file);
   const pastes = sources.filter(
     ({ source, tail }) => logsWithEmbeddedInputs.has(source.file) && hasErrorLine(tail.text),
   );
@@ -63,7 +124,7 @@ const logExtension = /\.(?:log|out)(?:[.-][\d._-]*\d)?(?:\.gz)?$/i;
 
 export async function explainUnusableFile(
   file: string,
-  { text, isWhole }: TailBuffer,
+  { text, isWhole }: Pick<TailBuffer, "text" | "isWhole">,
   readScenario: ScenarioReader,
 ): Promise<ErrorCode> {
   // The tail of a large file is also empty if its last line is very long.

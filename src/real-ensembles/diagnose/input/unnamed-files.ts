@@ -1,0 +1,32 @@
+/** A folder such as a repository has many files that the user does not mean. This file decides which those are. */
+
+import { signOfZooKeeper } from "../../../core/formats/containers/unread-yaml.ts";
+import { isLogName, isStatusResponseName, looksLikeLog } from "../../recognize-files.ts";
+import { hasClientLines, isServerLog } from "../evidence/client-log.ts";
+import { hasErrorLine } from "../evidence/pasted-text/embedded-files.ts";
+
+const yamlName = /\.ya?ml$/i;
+const configName = /\.(?:cfg|properties|dynamic)\b/i;
+/** A client's Compose file mentions ZooKeeper too, but only in variables and in `depends_on`. */
+const serverInCompose =
+  /\b(?:image|build|context|dockerfile|file|service)"?:[ "']*[^\s,]{0,200}(?:zoo|\bzk)|\bZOO_|\b[23]888\b/i;
+
+/** For a file whose head has no server's log lines, configuration or command output. */
+export function mayShowProblem(file: string, head: string): boolean {
+  const name = file.replace(/^.*[/\\]/s, "");
+  if (yamlName.test(name)) return /^services\s*:/m.test(head) && serverInCompose.test(head);
+  const showsZooKeeper = signOfZooKeeper.test(name) || signOfZooKeeper.test(head) || isServerLog(head);
+  if (isLogName(name) || isStatusResponseName(name) || configName.test(name)) return showsZooKeeper;
+  // Any document of the project may mention ZooKeeper.
+  return hasClientLines(head) || (showsZooKeeper && (looksLikeLog(head) || hasErrorLine(head)));
+}
+
+/** A document or a JAAS file may name ZooKeeper's classes, but is not a log. */
+export function isDocument(file: string, head: string): boolean {
+  return /\.(?:md|conf|cfg|ya?ml)$/i.test(file) && !looksLikeLog(head);
+}
+
+/** Helm, Ansible, Puppet and Chef all use this name. */
+export function isInTemplateFolder(file: string): boolean {
+  return /(?:^|[/\\])templates[/\\]/.test(file);
+}
