@@ -7,15 +7,18 @@ import { failurePatterns } from "../../logs/patterns/failures.ts";
 import { ReplayCounters } from "../../replay/counters.ts";
 import { type OpenLogs, readElections } from "../../replay/elections.ts";
 import { findReconnectedClients } from "../evidence/client-sessions.ts";
+import type { ManifestFile } from "../evidence/manifests.ts";
 import type { Collected } from "../facts/build-facts.ts";
 import { InputStore } from "../facts/input-store.ts";
 import type { Diagnosis } from "../model/diagnosis.ts";
 import { findClosestGroup } from "../parse/ensemble-names.ts";
+import { findAlternatives } from "./alternatives.ts";
+import type { ClassifiedFiles } from "./classify-files.ts";
 import { Collector, endsInPeriod } from "./collector.ts";
 import { openEnsembles } from "./identify-logs.ts";
 import type { Input } from "./read-input.ts";
 import type { Reading } from "./reading.ts";
-import { type ConfiguredEnsemble, findEnsembleOfLogs, separateEnsembles } from "./separate-ensembles.ts";
+import { type ConfiguredEnsemble, findEnsembleOfLogs, listEnsembles, separateEnsembles } from "./separate-ensembles.ts";
 import { explainUnusableFile } from "./unusable-files.ts";
 
 const patterns = [...[...electionPatterns, ...failurePatterns].map(withThreadDetails), commitPattern];
@@ -43,21 +46,42 @@ export async function groupIntoEnsembles({ classified, zone, warn }: Reading): P
     sources.map(({ source }) => source),
     zone,
     (at, groups, firstRecords) => {
-      const given = new InputStore();
       const closest = inputFiles.filter(({ file }) => (findClosestGroup(file, groups) ?? at) === at);
-      // A workload and its ConfigMap may be in different files.
-      const objects = closest.flatMap(({ inputs }) =>
-        inputs.flatMap((input) => (input.kind === "kubernetes" ? input.objects : [])),
-      );
-      const manifests = readManifests(objects);
-      for (const { file, inputs } of closest) for (const input of inputs) addInput(given, file, input, manifests);
+      const { rest, alternatives } = separateAlternatives(closest);
+      const given = createStore(rest);
       if (firstRecords) given.dropOtherEnsembles(firstRecords);
-      others[at] = { given, configured: separateEnsembles(given) };
+      others[at] = { given, configured: [...separateEnsembles(given), ...alternatives] };
       return { members: given.configuredMembers, timing: {} };
     },
     { patterns, keepsUnnamed: true, pods, warn },
   );
   return opened.map((logs, at) => ({ logs, ...(others[at] as Omit<Ensemble, "logs">) }));
+}
+
+type InputFiles = ClassifiedFiles["inputFiles"];
+
+function listManifests(inputFiles: InputFiles): ManifestFile[] {
+  return inputFiles.flatMap(({ inputs }) => inputs.filter((input) => input.kind === "kubernetes"));
+}
+
+function createStore(inputFiles: InputFiles): InputStore {
+  const store = new InputStore();
+  // A workload and its ConfigMap may be in different files.
+  const manifests = readManifests(listManifests(inputFiles).flatMap(({ objects }) => objects));
+  for (const { file, inputs } of inputFiles) for (const input of inputs) addInput(store, file, input, manifests);
+  return store;
+}
+
+function separateAlternatives(inputFiles: InputFiles): { rest: InputFiles; alternatives: ConfiguredEnsemble[] } {
+  const manifests = listManifests(inputFiles);
+  const groups = findAlternatives(manifests);
+  if (groups.length === 0) return { rest: inputFiles, alternatives: [] };
+  const alternatives = groups.flatMap((files) => {
+    const store = createStore(inputFiles.filter(({ file }) => files.includes(file)));
+    return listEnsembles(store, files);
+  });
+  const manifestFiles = new Set(manifests.map(({ file }) => file));
+  return { rest: inputFiles.filter(({ file }) => !manifestFiles.has(file)), alternatives };
 }
 
 export async function readLogs({ logs, given, configured }: Ensemble, reading: Reading): Promise<LogResults> {

@@ -56,6 +56,13 @@ export function separateEnsembles(all: InputStore): ConfiguredEnsemble[] {
   return ensembles;
 }
 
+/** Like `separateEnsembles`, but what stays in `store` is an ensemble too. */
+export function listEnsembles(store: InputStore, files: readonly string[]): ConfiguredEnsemble[] {
+  const separated = separateEnsembles(store);
+  if (store.configs.length + store.workloads.length === 0) return separated;
+  return [...separated, { hosts: [...new Set(store.configs.flatMap(listedHosts))], files, store }];
+}
+
 /** Matches by the host names in the logs, or else by the closest path. */
 export function findEnsembleOfLogs(
   ensembles: readonly ConfiguredEnsemble[],
@@ -74,6 +81,7 @@ export function findEnsembleOfLogs(
 }
 
 export function nameEnsemble({ hosts, files, store }: ConfiguredEnsemble, all: readonly ConfiguredEnsemble[]): string {
+  if (hosts.length === 0) return files[0] ?? "";
   const isAmbiguous = all.some((other) => other.store !== store && other.hosts[0] === hosts[0]);
   return (isAmbiguous ? [...hosts, `(${files[0]})`] : hosts).join(" ");
 }
@@ -92,8 +100,13 @@ function listedHosts({ servers }: ConfigFile): string[] {
 /** Server lists with no host in common are separate ensembles. Groups that list no hosts are dropped. */
 function groupConfigsByEnsemble(configs: readonly ConfigFile[], myids: readonly MyidFile[]): ConfigFile[][] {
   const variants = labelAlternativeServices(configs, myids);
-  const groups = groupBy(configs, (config) => variants.get(config)).flatMap(groupBySharedHosts);
-  return groups.filter((group) => group.some((config) => listedHosts(config).length > 0));
+  const listsHosts = (group: readonly ConfigFile[]) => group.some((config) => listedHosts(config).length > 0);
+  return groupBy(configs, (config) => variants.get(config)).flatMap((variant) => {
+    const [first] = variant;
+    // An alternative Compose file needs no list to be an ensemble, because its server may run standalone.
+    const isWholeFile = first.origin !== undefined && variants.get(first) === first.origin;
+    return isWholeFile && !listsHosts(variant) ? [variant] : groupBySharedHosts(variant).filter(listsHosts);
+  });
 }
 
 function groupBySharedHosts(configs: readonly ConfigFile[]): ConfigFile[][] {
@@ -117,8 +130,8 @@ function identifyingHosts(config: ConfigFile): string[] {
 }
 
 /**
- * Compose services that never run together, as in different profiles, may share an id. They get different labels, and
- * so count as separate ensembles.
+ * Compose services that never run together, as in different profiles or projects, may share an id. They get different
+ * labels, and so count as separate ensembles.
  */
 function labelAlternativeServices(
   configs: readonly ConfigFile[],
@@ -131,19 +144,43 @@ function labelAlternativeServices(
     if (!profiles || origin !== firstSetting.file) return [];
     return [{ config, name, profiles, origin, profile: `${origin} ${profiles}`, id: ids.get(file) }];
   });
+  // Other files may be the parts of one ensemble, with one folder for each host.
+  const wholeEnsembles = groupBy(services, ({ origin }) => origin)
+    .filter((own) => own.every(({ config }) => listsOnly(config, own)))
+    .map(([{ origin }]) => origin);
   const labels = new Set<string>();
   for (const sameId of groupBy(services, ({ id }) => String(id))) {
     for (const [index, one] of sameId.entries()) {
-      for (const earlier of one.id === undefined ? [] : sameId.slice(0, index)) {
-        if (earlier.origin !== one.origin) {
-          if (earlier.name === one.name && folderOf(earlier.origin) === folderOf(one.origin)) labels.add(one.origin);
-        } else if (areExclusive(earlier.profiles, one.profiles)) labels.add(one.profile);
-      }
+      for (const earlier of one.id === undefined ? [] : sameId.slice(0, index))
+        for (const label of labelPair(earlier, one, wholeEnsembles)) labels.add(label);
     }
   }
   return new Map(
     services.map(({ config, origin, profile }) => [config, [profile, origin].find((one) => labels.has(one))]),
   );
+}
+
+interface Service {
+  readonly name: string | undefined;
+  readonly id: number | undefined;
+  readonly origin: string;
+  readonly profiles: readonly string[];
+  readonly profile: string;
+}
+
+/** For two services with the same id. Returns no label if they may run together. */
+function labelPair(earlier: Service, later: Service, wholeEnsembles: readonly string[]): string[] {
+  if (earlier.origin === later.origin) return areExclusive(earlier.profiles, later.profiles) ? [later.profile] : [];
+  const origins = [earlier.origin, later.origin];
+  const whole = origins.filter((origin) => wholeEnsembles.includes(origin));
+  const isSameService = earlier.name === later.name && folderOf(earlier.origin) === folderOf(later.origin);
+  return isSameService ? [...whole, later.origin] : whole;
+}
+
+/** A lone server whose list is unknown may have its peers in other files. */
+function listsOnly({ servers, isPartial }: ConfigFile, services: readonly Service[]): boolean {
+  if (servers.size === 0) return !isPartial || services.length > 1;
+  return [...servers.keys()].every((listed) => services.some(({ id }) => id === listed));
 }
 
 function areExclusive(profiles: readonly string[], others: readonly string[]): boolean {

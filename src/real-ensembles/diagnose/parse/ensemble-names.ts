@@ -30,7 +30,7 @@ export function findClosestGroup(file: string, groups: readonly (readonly string
   return scores.filter((each) => each === bestScore).length === 1 ? scores.indexOf(bestScore) : undefined;
 }
 
-function commonPrefixLength(one: readonly string[], other: readonly string[]): number {
+export function commonPrefixLength(one: readonly string[], other: readonly string[]): number {
   const firstDifference = one.findIndex((part, at) => part !== other[at]);
   return firstDifference < 0 ? one.length : firstDifference;
 }
