@@ -1,0 +1,318 @@
+/** Tests `diagnose` on a folder that has more in it than one ensemble's files. */
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { dirname, join } from "node:path";
+import { afterAll, describe, expect, test } from "vitest";
+import { runIn } from "../../../cli/fake-io.ts";
+import type { Files } from "../../../support/machine.ts";
+import { sample } from "../../../support/tiers.ts";
+import { dataDir, threeLogs } from "../../inputs.ts";
+import { composeText, officialServices, serverLines } from "../support/compose-builder.ts";
+import { cfg } from "../support/log-builder.ts";
+import {
+  configMap,
+  headlessService,
+  joinDocuments,
+  listVariable,
+  mountedConfig,
+  podLines,
+  startScript,
+  statefulSet,
+} from "../support/manifest-texts.ts";
+
+const root = mkdtempSync(join(tmpdir(), "zk-elect-repositories-"));
+afterAll(() => rmSync(root, { recursive: true }));
+
+function diagnose(files: Files, ...args: string[]) {
+  const folder = mkdtempSync(join(root, "repo-"));
+  for (const [name, content] of Object.entries(files)) {
+    mkdirSync(dirname(join(folder, name)), { recursive: true });
+    writeFileSync(join(folder, name), content);
+  }
+  return runIn(folder, ["diagnose", ".", ...args]);
+}
+
+/** The exit code, and then the kinds of findings for each ensemble. */
+async function summarize(files: Files) {
+  const { code, out } = await diagnose(files, "--json");
+  const report = JSON.parse(out);
+  const ensembles: { findings: { kind: string }[] }[] = report.ensembles ?? [report];
+  return [code, ...ensembles.map(({ findings }) => findings.map(({ kind }) => kind).join(" "))];
+}
+
+const compose = composeText(officialServices());
+const manifest = (pods: number, listed = pods) =>
+  joinDocuments(headlessService, statefulSet(pods, startScript + listVariable(listed)));
+
+const setups: [string, Files][] = [
+  ["a Compose file", { "compose.yaml": compose }],
+  ["a faulty Compose file", { "compose.yaml": compose.replace('"ZOO_MY_ID":3', '"ZOO_MY_ID":2') }],
+  ["a manifest", { "k8s/zk.yaml": manifest(3) }],
+  ["a faulty manifest", { "k8s/zk.yaml": manifest(5, 3) }],
+  ["a zoo.cfg", { "conf/zoo.cfg": cfg([1, 2, 3]) }],
+  ["logs", threeLogs()],
+];
+
+const otherFiles: Record<string, string> = {
+  "CONTRIBUTING.md": "# Contributing\n\nSend small changes.\n",
+  "LICENSE.txt": "Licensed under the Apache License.\n",
+  "release_notes.md": "* A pod no longer stays in ErrImagePull status.\n",
+  "docs/design.md": "# ZooKeeper\n\nEach server runs a QuorumPeer on port 2888.\n",
+  "docs/ingress.md": "```yaml\napiVersion: v1\nkind: Service\nmetadata:\n  name: 'web\n```\n",
+  "docs/topics.txt": "bin/kafka-topics.sh --zookeeper zk1:2181 --list\n",
+  "ansible.cfg": "[defaults]\ninventory = hosts\n",
+  "zookeeper_jaas.conf": "Server {\n  org.apache.zookeeper.server.auth.DigestLoginModule required;\n};\n",
+  "dashboard.json": `{"title": "ZooKeeper", "panels": [\n${'{"type": "graph"},\n'.repeat(4000)}{}]}\n`,
+  "users.csv": "name,age\nAda,36\n",
+  "empty.md": "",
+  "build.log": "2026-01-01 10:00:00 ERROR the tests failed\n",
+  "bin/start-zookeeper": "#!/bin/sh\njava -Dlevel=INFO org.apache.zookeeper.server.quorum.QuorumPeerMain\n",
+  "cache/compose.yaml": composeText({ cache: { image: "redis:7" } }),
+  "web/compose.yaml": "services:\n  web:\n    image: 'nginx\n",
+  "kafka/compose.yaml": composeText({ kafka: { image: "kafka", environment: { ZOOKEEPER_CONNECT: "zk1:2181" } } }),
+  "k8s/app.yaml": "# Needs ZooKeeper.\napiVersion: apps/v1\nkind: Deployment\nmetadata:\n  name: app\n",
+};
+
+describe("files that show nothing of the ensemble", () => {
+  test.each(sample(setups))("change nothing but the list of skipped files beside %s", async (_, setup) => {
+    const { code, out } = await diagnose(setup);
+    const additions = [otherFiles, ...Object.entries(otherFiles).map(([name, text]) => ({ [name]: text }))];
+    for (const added of additions) {
+      const result = await diagnose({ ...setup, ...added });
+      expect({ added: Object.keys(added), ...result }).toMatchObject({
+        added: Object.keys(added),
+        code,
+        out,
+        err: expect.stringMatching(/^(?:zk-elect: \S+ note: .* skipped, because .*\n)?$/),
+      });
+    }
+  });
+
+  test("are listed as skipped, and are read if the user names them", async () => {
+    const files = { "compose.yaml": compose, "notes.md": "Send small changes.\n" };
+    expect((await diagnose(files)).err).toContain("./notes.md: note: this file was skipped");
+    expect(await diagnose(files, "notes.md")).toMatchObject({
+      code: 4,
+      err: "zk-elect: ./notes.md: this input is neither a server log nor a configuration\n",
+    });
+  });
+
+  test("get their own reasons if the folder has nothing else", async () => {
+    const files = { "ansible.cfg": "[defaults]\n", "cluster.md": "| sid | zxid |\n|---|---|\n| 1 | 5 |\n| 2 | 6 |\n" };
+    const { code, err } = await diagnose(files);
+    expect(code).toBe(2);
+    expect(err).toMatch(/^.*ansible.cfg: this input is neither.*\n.*cluster.md: this input is a scenario.*\n$/);
+  });
+
+  test("do not hide a server's log that begins after another program's lines", async () => {
+    const preamble = "2026-01-01 10:00:00 INFO starting the shop\n".repeat(2000);
+    const logs = Object.entries(threeLogs()).map(([, text], index) => [`host${index + 1}.log`, preamble + text]);
+    const { out, err } = await diagnose(Object.fromEntries(logs), "--json");
+    expect(JSON.parse(out).looked.logs).toBe(3);
+    expect(err).not.toContain("skipped");
+  });
+
+  test("include an operator's schema, which has the names of settings", async () => {
+    const schema = `apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  name: zookeeperclusters.example.org
+spec:
+  properties:
+    initLimit:
+      type: integer
+    tickTime:
+      type: integer
+`;
+    expect(await summarize({ "compose.yaml": compose, "crd.yaml": schema })).toEqual([0, ""]);
+  });
+});
+
+test.each([
+  ["zookeeper.log", "something odd\n"],
+  ["node.log", "cannot start zookeeper\n"],
+  ["old/zoo.cfg", "<html>Not found</html>\n"],
+  ["issue.md", "ZooKeeper says:\n\njava.lang.IllegalStateException: odd\n"],
+  ["other/compose.yaml", composeText({ coord: { extends: { file: "zk.yml", service: "base" } } })],
+  ["other/compose.yaml", "services:\n  zk:\n    image: 'zookeeper\n"],
+  ["k8s/zk.yaml", manifest(3).replace("replicas: 3", 'replicas: "3')],
+  ["host2/zoo.cfg", cfg([1, 2, 3]).replace("/data", "{{ dir }}")],
+])("an unread %s that may be about ZooKeeper leaves the verdict undecided (%#)", async (name, text) => {
+  const { code, out } = await diagnose({ "compose.yaml": compose, [name]: text });
+  expect([code, out]).toEqual([4, expect.stringContaining(`./${name}`)]);
+});
+
+describe("templates", () => {
+  const template = statefulSet(3, "").replace("replicas: 3", "replicas: {{ .Values.count }}");
+  const chart = (count: number) =>
+    Object.fromEntries(
+      Array.from({ length: count }, (_, part) => [`chart/templates/${part}.yaml`, joinDocuments(template, template)]),
+    );
+
+  test.each([1, 4, 5, 9, 40])("a chart of %i files is refused in a few lines", async (count) => {
+    const { code, err } = await diagnose({ ...chart(count), "NOTES.md": "Install the chart.\n" });
+    const lines = err.trim().split("\n");
+    expect(code).toBe(2);
+    expect(lines.length).toBeLessThanOrEqual(5);
+    const named = lines.filter((line) => line.includes("helm template")).length;
+    expect(named + Number(/and (\d+) more files/.exec(err)?.[1] ?? 0)).toBe(count);
+  });
+
+  const role = {
+    "role/templates/myid": "{{ zookeeper_id }}\n",
+    "role/templates/zoo.cfg": cfg([1, 2, 3]).replace("/data", "{{ dir }}"),
+  };
+
+  test.each(setups)("a chart and an Ansible role do not change the report on %s", async (_, setup) => {
+    const { code, out } = await diagnose(setup);
+    expect(await diagnose({ ...setup, ...chart(2), ...role })).toMatchObject({ code, out });
+  });
+
+  test("a ConfigMap does not vouch for the template of its StatefulSet", async () => {
+    const files = { "config.yaml": `# zookeeper\n${configMap(3)}`, "set.yaml": template, "notes.md": "Apply both.\n" };
+    expect((await diagnose(files)).code).toBe(4);
+  });
+
+  test.each([
+    ["{{ id }}\n", "{{ id }}"],
+    ["{% for host in hosts %}\n{{ loop.index }}\n{% endfor %}\n", "{% for host in hosts %}"],
+    ["<%= @id %>", "<%= @id %>"],
+  ])("a myid with %j is a template, and not a wrong id", async (text, placeholder) => {
+    for (const name of ["templates/myid", "files/myid"]) {
+      const { code, out, err } = await diagnose({ [name]: text });
+      expect([code, out]).toEqual([2, ""]);
+      expect(err).toContain(`${name}:1: this input is a template: the placeholder ${placeholder} has`);
+    }
+    expect(await summarize({ "templates/myid": text, "templates/zoo.cfg": cfg([1, 2, 3]) })).toEqual([0, ""]);
+  });
+
+  test.each<[string, Files]>([
+    ["a word in a templates folder", { "templates/myid": "one\n" }],
+    ["a placeholder beside a finished zoo.cfg", { "zk1/myid": "{{ id }}\n", "zk1/zoo.cfg": cfg([1, 2, 3]) }],
+    ["a placeholder in an installation", { "data/myid": "{{ id }}\n", "conf/zoo.cfg": cfg([1, 2, 3]) }],
+    ["a placeholder in a data directory", { ...dataDir(1), "zk1/myid": "{{ id }}\n" }],
+  ])("%s is still a wrong myid", async (_, files) => {
+    expect(await summarize(files)).toEqual([1, expect.stringContaining("myid-not-number")]);
+  });
+});
+
+describe("alternatives", () => {
+  const withConfigMap = (pods: number) => statefulSet(pods, mountedConfig);
+  const layouts: Record<string, (name: string, pods: number, listed: number) => Files> = {
+    "one file in each folder": (name, pods, listed) => ({ [`${name}/zk.yaml`]: manifest(pods, listed) }),
+    "two files in one folder": (name, pods, listed) => ({ [`${name}.yaml`]: manifest(pods, listed) }),
+    "a shared Service": (name, pods, listed) => ({
+      "base/service.yaml": `# zookeeper\n${headlessService}`,
+      [`${name}/set.yaml`]: withConfigMap(pods),
+      [`${name}/config/zookeeper.yaml`]: `# zookeeper\n${configMap(listed)}`,
+    }),
+    "suffixes in one folder": (name, pods, listed) => ({
+      [`set-${name}.yaml`]: joinDocuments(headlessService, withConfigMap(pods)),
+      [`config-${name}.yaml`]: `# zookeeper\n${configMap(listed)}`,
+    }),
+    "different namespaces": (name, pods, listed) => ({
+      [`${name}/zk.yaml`]: manifest(pods, listed).replaceAll("metadata:\n", `metadata:\n  namespace: ${name}\n`),
+    }),
+  };
+
+  test.each(sample(Object.entries(layouts)))("each gets the findings that it has alone: %s", async (_, layOut) => {
+    const sizes = [
+      [3, 3],
+      [5, 5],
+      [5, 3],
+      [3, 5],
+    ] as const;
+    const findings = ["", "", "not-in-list", "scaled-down"];
+    for (const [dev, [devPods, devListed]] of sizes.entries()) {
+      for (const [prod, [prodPods, prodListed]] of sizes.entries()) {
+        const files = { ...layOut("dev", devPods, devListed), ...layOut("prod", prodPods, prodListed) };
+        expect(await summarize(files)).toEqual([dev < 2 && prod < 2 ? 0 : 1, findings[dev], findings[prod]]);
+      }
+    }
+  });
+
+  test("the report names the file of each", async () => {
+    const { out } = await diagnose({
+      "dev/zk.yaml": manifest(3),
+      "prod/zk.yaml": manifest(5),
+      "zoo.cfg": cfg([1, 2, 3]),
+    });
+    expect(out.match(/^Ensemble .*/gm)?.map((line) => /\.\/[^)]*/.exec(line)?.[0])).toEqual([
+      "./zoo.cfg",
+      "./dev/zk.yaml",
+      "./prod/zk.yaml",
+    ]);
+  });
+
+  test("one whose list cannot be read says so, and takes no list from the other", async () => {
+    const { code, out } = await diagnose({ "dev/zk.yaml": manifest(3), "prod/zk.yaml": withConfigMap(5) });
+    expect([code, out]).toEqual([0, expect.stringMatching(/prod\/zk.yaml\nThe server list could not be checked/)]);
+  });
+
+  const deployment = (name: string, id: number, size: number) => `apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: ${name}
+spec:
+  template:
+    spec:
+      containers:
+      - image: zookeeper:3.9
+        env:
+        - {name: ZOO_MY_ID, value: "${id}"}
+        - {name: ZOO_SERVERS, value: "${podLines(size).join(" ")}"}
+`;
+  const deployments = (folder: string, ids: readonly number[]) =>
+    Object.fromEntries(
+      ids.map((id, index) => [`${folder}/zk${index}.yaml`, deployment(`zk-${index}`, id, ids.length)]),
+    );
+
+  test("the Deployments of one folder stay together", async () => {
+    const dev = deployments("dev", [1, 2, 3]);
+    expect(await summarize({ ...dev, ...deployments("prod", [1, 2, 3, 4, 5]) })).toEqual([0, "", ""]);
+    expect(await summarize({ ...dev, ...deployments("prod", [1, 2, 3, 4, 4]) })).toEqual([1, "", "duplicate-sid"]);
+  });
+
+  test("workloads with one name and different ids are one ensemble", async () => {
+    const files = { "a/zk.yaml": deployment("zk", 1, 3), "b/zk.yaml": deployment("zk", 2, 5) };
+    expect(await summarize(files)).toEqual([1, expect.stringContaining("members-differ")]);
+  });
+
+  test("StatefulSets whose list spans their namespaces are one ensemble", async () => {
+    const inNamespace = (name: string, listed: number) =>
+      statefulSet(2, startScript + listVariable(listed))
+        .replace("metadata:\n", `metadata:\n  namespace: ${name}\n`)
+        .replace(/zk-(\d)\.peers/g, (_, pod) => `zk-${pod % 2}.peers.${pod < 2 ? "east" : "west"}`);
+    const files = { "east/zk.yaml": inNamespace("east", 4), "west/zk.yaml": inNamespace("west", 3) };
+    expect(await summarize(files)).toEqual([1, expect.stringContaining("members-differ")]);
+  });
+
+  test("a Kustomize patch is no alternative", async () => {
+    const patch = statefulSet(3, "").replace("  serviceName: peers\n", "");
+    expect(await summarize({ "base/zk.yaml": manifest(3), "prod/patch.yaml": patch })).toHaveLength(2);
+  });
+
+  const standalone = composeText({ zk1: { image: "zookeeper:3.9", environment: { ZOO_MY_ID: 1 } } });
+
+  test.each([
+    [compose, compose],
+    [compose, standalone],
+    [standalone, compose],
+    [standalone, standalone],
+  ])("Compose projects in two folders may use the same ids (%#)", async (first, second) => {
+    expect(await summarize({ "a/compose.yaml": first, "b/compose.yaml": second })).toEqual([0, "", ""]);
+  });
+
+  test("the Compose files of the hosts of one ensemble may not", async () => {
+    const host = (id: number) =>
+      composeText({
+        zk: {
+          image: "zookeeper:3.9",
+          network_mode: "host",
+          environment: { ZOO_MY_ID: id, ZOO_SERVERS: serverLines() },
+        },
+      });
+    const files = { "a/compose.yaml": host(1), "b/compose.yaml": host(2), "c/compose.yaml": host(2) };
+    expect(await summarize(files)).toEqual([1, "duplicate-sid"]);
+  });
+});
