@@ -111,7 +111,7 @@ export function findUnreadFiles(unusable: readonly LocatedError[], { classified,
   const { sources, logsWithEmbeddedInputs } = classified;
   // Elsewhere, a file with a placeholder may have been copied from a server.
   const isHarmless = ({ file = "", fault: [kind] }: LocatedError) =>
-    kind === "emptyFile" || (kind === "isTemplate" && unnamedFiles?.has(file) && isInTemplateFolder(file));
+    kind === "emptyFile" || (unnamedFiles?.has(file) && isInTemplateFolder(file));
   const others = unusable.filter((error) => !isHarmless(error)).map(({ file = "" }) => file);
   const pastes = sources.filter(
     ({ source, tail }) => logsWithEmbeddedInputs.has(source.file) && hasErrorLine(tail.text),

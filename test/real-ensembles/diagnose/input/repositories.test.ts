@@ -160,6 +160,7 @@ describe("templates", () => {
 
   const role = {
     "role/templates/myid": "{{ zookeeper_id }}\n",
+    "role/templates/zoo.dynamic": "{% for host in hosts %}\n{{ line(host) }}\n{% endfor %}\n",
     "role/templates/zoo.cfg": cfg([1, 2, 3]).replace("/data", "{{ dir }}"),
   };
 
