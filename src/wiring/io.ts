@@ -13,8 +13,23 @@ export interface Sink {
 
 export interface Terminal extends Sink {
   readonly rows?: number | undefined;
+  /** `columns` and `rows` now. The user may have resized the window since the program started. */
+  currentSize?(): Pick<Terminal, "columns" | "rows">;
   /** Waits for the user's pager to exit. Returns false if there is no pager, or it fails. */
   page?(text: string): Promise<boolean>;
+}
+
+/** Reads lines with the arrow keys and a history. */
+export interface LineEditor {
+  /**
+   * Returns undefined at the end of the input.
+   *
+   * @param prompt has no line break
+   * @param textAbove is already on the screen, and is printed again after Ctrl-Z and `fg`
+   */
+  read(prompt: string, textAbove: string): Promise<string | undefined>;
+  /** Gives the keys back to the terminal until the next `read`, so that Ctrl-C ends a long computation at once. */
+  release(): void;
 }
 
 /** Gets its real name only on `commit`, so it is never left half written. */
@@ -42,6 +57,8 @@ export interface Platform extends FileSystem {
   waitForStdin(ms: number): Promise<"text" | "end" | "silent">;
   /** Whether standard input is redirected from this file, as with `< file`. */
   isStdin?(file: string): boolean;
+  /** Undefined unless the user types at a terminal that can move its cursor. */
+  openLineEditor?(): Promise<LineEditor | undefined>;
   /** Since the program started. */
   elapsedMs(): number;
   /** Where the lesson progress is saved. Undefined if the user has no folder for it. */

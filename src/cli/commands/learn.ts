@@ -156,7 +156,7 @@ async function teach(first: number | undefined, options: Options, context: Comma
   const style = resolveStyle(options, context);
   const { io, language } = context;
   const screen = new Screen(io, style);
-  const session: PromptSession = { screen, style, formatter: new QuizFormatter(language, io.program) };
+  const session: PromptSession = { screen, formatter: new QuizFormatter(language, io.program) };
   let progress = loadProgress(io);
   const save = (now: LessonProgress) => {
     progress = now;
@@ -177,7 +177,8 @@ async function teach(first: number | undefined, options: Options, context: Comma
     if (stopped) return;
     save({ at: number, done: { ...progress.done, [number]: { right, of: asked } } });
     const result: Block = { kind: "line", text: session.formatter.messages.score(right, asked) };
-    await screen.print(`\n${renderBlocks([result, ...endBlocks(lesson, language, io.program)], "text", style)}`);
+    const ending = [result, ...endBlocks(lesson, language, io.program)];
+    await screen.print(`\n${renderBlocks(ending, "text", screen.style)}`);
     number = number < lessonIds.length ? await askForLesson(number + 1, session) : undefined;
   }
 }

@@ -75,7 +75,7 @@ async function run(inputs: readonly string[], options: QuizOptions, context: Com
   const asked = await (options.random ? quizOnRandomElections : quizOnOneElection)(inputs, options, context);
   if ("standalone" in asked) return reportLogsWithoutElection(asked, options, context);
   if (isInteractive && options.answers === undefined) {
-    await runSession(asked, { screen: new Screen(io, style), style, formatter }, io);
+    await runSession(asked, { screen: new Screen(io, style), formatter }, io);
     return exitCode.done;
   }
   const questions = firstOf(asked.questions, options.questions ?? asked.total ?? questionsPerSheet);
@@ -180,7 +180,7 @@ async function runSession(
   const { right, asked, stopped } = await askQuestions(questions, total, session);
   // Write the score directly to standard output, because `Screen` ignores output after the user has quit.
   const score: Block = { kind: "line", text: formatter.messages.score(right, asked), tone: "strong" };
-  if (asked > 0) io.stdout.write(`\n${renderBlocks([score], "text", session.style)}`);
+  if (asked > 0) io.stdout.write(`\n${renderBlocks([score], "text", session.screen.style)}`);
   else if (!stopped) await printBlocks(session, [{ kind: "line", text: formatter.messages.nothing }]);
   if (stopped || !cluster) return;
   if (whatIf) await askWhatIf(cluster, whatIf, session, io);
@@ -189,7 +189,7 @@ async function runSession(
 }
 
 async function askWhatIf(cluster: Cluster, question: WhatIfQuestion, session: PromptSession, io: Io): Promise<void> {
-  const { screen, style, formatter } = session;
+  const { screen, formatter } = session;
   const { messages } = formatter;
   await printBlocks(session, [
     { kind: "line", text: messages.open(question.sid, question.exampleSid), tone: "strong" },
@@ -204,7 +204,7 @@ async function askWhatIf(cluster: Cluster, question: WhatIfQuestion, session: Pr
       return;
     }
     try {
-      const { isRight, leader, changes } = await tryChange(cluster, question, typed, style);
+      const { isRight, leader, changes } = await tryChange(cluster, question, typed, screen.style);
       const wrong = changes > 1 ? messages.openSeveral(changes) : messages.openWrong(typed, leader);
       await printBlocks(session, [{ kind: "line", text: isRight ? messages.openRight(question.sid, typed) : wrong }]);
       if (isRight) return;

@@ -24,8 +24,8 @@ type Exit = { readonly exit: "next" | "back" };
 const line = (text: string, tone?: "strong" | "quiet"): Block => ({ kind: "line", text, ...(tone && { tone }) });
 
 /** Returns where the learner goes afterwards, or undefined if they quit. */
-export async function takeExercise(heading: string, exercise: LessonExercise, { screen, style }: PromptSession) {
-  const { language } = style.messages;
+export async function takeExercise(heading: string, exercise: LessonExercise, { screen }: PromptSession) {
+  const { language } = screen.style.messages;
   const { exercise: prompts, nothingToUndo, onlyKeys } = promptMessagesOf(language);
   const { describeVerdict, describeRefusal } = verdictMessagesOf(language);
   const { allowed, solution } = exercise;
@@ -71,6 +71,7 @@ export async function takeExercise(heading: string, exercise: LessonExercise, { 
   }
 
   async function formatMove({ by, attempt }: Move): Promise<string> {
+    const { style } = screen;
     const format = (...paragraphs: Block[][]) => paragraphs.map((blocks) => blocksToText(blocks, style)).join("\n");
     const { state } = attempt.verdict;
     const run = await renderAttempt(attempt, style, lessonRunner);

@@ -1,5 +1,5 @@
 import type { Lesson } from "../../teaching/learn/build-lesson.ts";
-import { buildScreens, type LessonExercise } from "../../teaching/learn/build-screens.ts";
+import { buildScreens, type LessonExercise, type LessonScreen } from "../../teaching/learn/build-screens.ts";
 import { formatScreen } from "../../teaching/learn/format-screen.ts";
 import { lessonIds } from "../../teaching/learn/lessons.ts";
 import { lessonMessagesOf } from "../../teaching/translations.ts";
@@ -7,7 +7,7 @@ import { lessonRunner } from "../../wiring/lessons.ts";
 import { takeExercise } from "./exercise.ts";
 import { askQuestions, type PromptSession, type Score } from "./quiz-prompt.ts";
 
-type Page = { readonly text: string } | { readonly heading: string; readonly exercise: LessonExercise };
+type Page = { readonly heading: string } & ({ readonly text: LessonScreen } | { readonly exercise: LessonExercise });
 
 /** Shows the screens and exercises, and asks the questions. Returns "back" if the user leaves by the first screen. */
 export async function takeLesson(lesson: Lesson, session: PromptSession): Promise<Score | "back"> {
@@ -18,15 +18,15 @@ export async function takeLesson(lesson: Lesson, session: PromptSession): Promis
   return askQuestions(lesson.questions, lesson.questions.length, session, reread);
 }
 
-async function buildPages({ id, number }: Lesson, { style }: PromptSession): Promise<Page[]> {
+async function buildPages({ id, number }: Lesson, { screen: { style } }: PromptSession): Promise<Page[]> {
   const messages = lessonMessagesOf(style.messages.language);
   const headingOf = (title: string) => messages.heading(number, lessonIds.length, title);
   const screens = await buildScreens(id, style, lessonRunner);
   return screens.flatMap((screen, index): Page[] => {
     const { title, exercise } = screen;
     const heading = headingOf(messages.screenTitle(title, index + 1, screens.length));
-    const text = formatScreen(heading, screen, { format: "text", style });
-    return exercise ? [{ text }, { heading: headingOf(messages.exercise), exercise }] : [{ text }];
+    const page = { heading, text: screen };
+    return exercise ? [page, { heading: headingOf(messages.exercise), exercise }] : [page];
   });
 }
 
@@ -43,6 +43,7 @@ async function turnPages(pages: readonly Page[], first: number, session: PromptS
 
 async function showPage(page: Page, session: PromptSession) {
   if ("exercise" in page) return takeExercise(page.heading, page.exercise, session);
-  await session.screen.printPage(page.text);
-  return session.screen.askForDirection(true);
+  const { screen } = session;
+  await screen.printPage(formatScreen(page.heading, page.text, { format: "text", style: screen.style }));
+  return screen.askForDirection(true);
 }

@@ -1,5 +1,4 @@
 import type { Block } from "../../core/render/document.ts";
-import type { Style } from "../../core/render/style.ts";
 import { blocksToText } from "../../core/render/terminal-text.ts";
 import type { QuizFormatter } from "../../teaching/quiz/format.ts";
 import type { QuizQuestion } from "../../teaching/quiz/generate.ts";
@@ -10,7 +9,6 @@ import type { Screen } from "./screen.ts";
 
 export interface PromptSession {
   readonly screen: Screen;
-  readonly style: Style;
   readonly formatter: QuizFormatter;
 }
 
@@ -21,8 +19,8 @@ export interface Score {
   readonly stopped: boolean;
 }
 
-export function printBlocks({ screen, style }: PromptSession, blocks: readonly Block[]): Promise<void> {
-  return screen.print(blocksToText(blocks, style));
+export function printBlocks({ screen }: PromptSession, blocks: readonly Block[]): Promise<void> {
+  return screen.print(blocksToText(blocks, screen.style));
 }
 
 /**
@@ -35,16 +33,17 @@ export async function askQuestions(
   session: PromptSession,
   reread?: () => Promise<unknown>,
 ): Promise<Score> {
-  const { screen, style, formatter } = session;
+  const { screen, formatter } = session;
   let right = 0;
   let asked = 0;
   for (const question of questions) {
-    const text = blocksToText(formatter.question(question, asked + 1, total, right), style);
+    const blocks = formatter.question(question, asked + 1, total, right);
+    const text = blocksToText(blocks, screen.style);
     await screen.print(screen.isEmpty ? text : `\n${text}`);
     let choice = await askForChoice(question, session, reread !== undefined);
     while (choice === "back") {
       await reread?.();
-      await screen.printPage(text);
+      await screen.printPage(blocksToText(blocks, screen.style));
       choice = await askForChoice(question, session, true);
     }
     if (choice === "quit") return { right, asked, stopped: true };

@@ -16,11 +16,15 @@ export function resolveStyle(
   const terminal = io.stdout.isTTY && stdout;
   return {
     messages: tableMessagesOf(language),
-    width: terminal ? Math.max(io.stdout.columns ?? pipeWidth, 40) : pipeWidth,
+    width: terminal ? toTextWidth(io.stdout.columns) : pipeWidth,
     ascii: options.ascii === true || (terminal && !supportsUnicode(io.env)),
     chalk: new Chalk({ level: colorLevel(options.color && stdout, terminal, io.env) }),
     program: programFor(options, { io }),
   };
+}
+
+export function toTextWidth(columns: number | undefined): number {
+  return Math.max(columns ?? pipeWidth, 40);
 }
 
 /** Returns false for a dumb terminal, or if the locale is set and does not use UTF-8. */

@@ -1,9 +1,10 @@
 import type { Style } from "../../core/render/style.ts";
 import { blocksToText } from "../../core/render/terminal-text.ts";
 import { heightOf } from "../../core/render/text-width.ts";
-import type { Io } from "../../wiring/io.ts";
+import type { Io, LineEditor } from "../../wiring/io.ts";
 import { promptMessagesOf } from "../translations.ts";
 import { parseKey } from "./keys.ts";
+import { toTextWidth } from "./resolve-style.ts";
 
 /** A prompt takes two lines: an empty one, and the one on which the user types. */
 const promptHeight = 2;
@@ -16,10 +17,10 @@ export class Screen {
   readonly #io: Io;
   readonly #style: Style;
   readonly #inputLines: AsyncIterator<string>;
-  /** The number of lines printed since the user last typed. */
-  #linesSinceInput = 0;
-  /** The number of terminal lines that `erase` will clear: the last prompt and the text printed before it. */
-  #erasableLines = 0;
+  #editor: LineEditor | undefined;
+  #textSinceInput = "";
+  /** The last prompt with its reply, and the text before it. Its height changes if the window is resized. */
+  #erasableText = "";
   #hasQuit = false;
 
   constructor(io: Io, style: Style) {
@@ -29,16 +30,25 @@ export class Screen {
   }
 
   get isEmpty(): boolean {
-    return this.#linesSinceInput + this.#erasableLines === 0;
+    return this.#textSinceInput + this.#erasableText === "";
+  }
+
+  /** Has the width of the window now, so ask again for each screen. */
+  get style(): Style {
+    return { ...this.#style, width: toTextWidth(this.#size.columns) };
+  }
+
+  get #size() {
+    return this.#io.stdout.currentSize?.() ?? this.#io.stdout;
   }
 
   /** The number of lines that fit above a prompt. */
   get capacity(): number {
-    return Math.max(1, (this.#io.stdout.rows || Number.POSITIVE_INFINITY) - promptHeight);
+    return Math.max(1, (this.#size.rows || Number.POSITIVE_INFINITY) - promptHeight);
   }
 
   heightOf(text: string): number {
-    return heightOf(text, this.#io.stdout.columns);
+    return heightOf(text, this.#size.columns);
   }
 
   /**
@@ -55,10 +65,11 @@ export class Screen {
         return;
       }
     }
-    if (this.#linesSinceInput > 0 && this.#linesSinceInput + height > this.capacity) await this.askForDirection(false);
+    const unread = this.#textSinceInput;
+    if (unread !== "" && this.heightOf(unread) + height > this.capacity) await this.askForDirection(false);
     if (this.#hasQuit) return;
     this.#io.stdout.write(text);
-    this.#linesSinceInput += height;
+    this.#textSinceInput += text;
   }
 
   /** Prints text that is read on its own. An empty line sets it off, if there is room. */
@@ -85,8 +96,8 @@ export class Screen {
       const reply = await read(line);
       if (typeof reply !== "string") return reply;
       // `erase` must clear the earlier prompt and its text too.
-      this.#linesSinceInput = this.#erasableLines;
-      line = await this.ask(blocksToText([{ kind: "line", text: reply }], this.#style) + prompt);
+      this.#textSinceInput = this.#erasableText;
+      line = await this.ask(blocksToText([{ kind: "line", text: reply }], this.style) + prompt);
     }
     return undefined;
   }
@@ -98,22 +109,41 @@ export class Screen {
   /** Shows a prompt and returns the trimmed reply. Returns undefined if the user quits or has already quit. */
   async ask(prompt: string): Promise<string | undefined> {
     if (this.#hasQuit) return undefined;
-    this.#io.stdout.write(prompt);
-    const next = await this.#inputLines.next();
+    const typed = await this.#readLine(prompt);
     // Unlike Enter, Ctrl-D leaves the cursor after the prompt.
-    if (next.done) this.#io.stdout.write("\n");
+    if (typed === undefined) this.#io.stdout.write("\n");
     // A Chinese keyboard may type full-width letters and digits.
-    const line = next.done ? "quit" : next.value.normalize("NFKC").trim();
-    this.#erasableLines = this.#linesSinceInput + this.heightOf(prompt + line);
-    this.#linesSinceInput = 0;
+    const line = typed?.normalize("NFKC").trim() ?? "quit";
+    // In the line editor, the cursor takes a column too, which can begin a new line.
+    const cursor = this.#editor ? " " : "";
+    this.#erasableText = `${this.#textSinceInput}${prompt}${typed ?? ""}${cursor}\n`;
+    this.#textSinceInput = "";
     this.#hasQuit = parseKey(line) === "quit";
     return this.#hasQuit ? undefined : line;
+  }
+
+  async #readLine(prompt: string): Promise<string | undefined> {
+    this.#editor ??= await this.#io.openLineEditor?.();
+    if (!this.#editor) {
+      this.#io.stdout.write(prompt);
+      const next = await this.#inputLines.next();
+      return next.done ? undefined : next.value;
+    }
+    const lastLine = prompt.lastIndexOf("\n") + 1;
+    const earlierLines = prompt.slice(0, lastLine);
+    this.#io.stdout.write(earlierLines);
+    return this.#editor.read(prompt.slice(lastLine), this.#textSinceInput + earlierLines);
+  }
+
+  /** Call this before work that can take seconds. Otherwise Ctrl-C acts only at the next prompt. */
+  allowInterrupt(): void {
+    this.#editor?.release();
   }
 
   /** Erases the prompt that the user has just answered, and the text printed since the user's previous answer. */
   erase(): void {
     // Move the cursor up, and erase everything below it.
-    this.#io.stdout.write(`\u001b[${this.#erasableLines}A\u001b[J`);
+    this.#io.stdout.write(`\u001b[${this.heightOf(this.#erasableText)}A\u001b[J`);
   }
 }
 

@@ -90,7 +90,7 @@ export function runInClone(command) {
 
 let consoles = 0;
 
-/** Runs commands on a console, and returns what it showed. Each reply is typed once its prompt is shown. */
+/** Runs commands on a console, and returns what it showed. Each reply, a line or a list of keys, is typed once its prompt is shown. */
 export async function runOnConsole(commands, { rows = 24, replies = [] } = {}) {
   // cmd.exe reads a batch file line by line, and the next test replaces the file. So it must exit on the same line.
   writeBatch([...commands, "echo exit code %errorlevel% & pause & exit 0"]);
@@ -98,7 +98,7 @@ export async function runOnConsole(commands, { rows = 24, replies = [] } = {}) {
   tmux("new-session", "-d", "-s", session, "-x", "80", "-y", `${rows}`, "-c", work, "wine cmd /c test.cmd");
   for (const [prompt, reply] of replies) {
     await waitFor(session, prompt);
-    tmux("send-keys", "-t", session, reply, "Enter");
+    tmux("send-keys", "-t", session, ...[reply].flat(), "Enter");
   }
   const shown = await waitFor(session, /exit code \d/);
   tmux("send-keys", "-t", session, "Enter");
