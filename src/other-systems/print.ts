@@ -60,7 +60,8 @@ export function createTracePrinter(
     const { messages } = outputStyle;
     const { language } = messages;
     const signs = symbolsFor(outputStyle.ascii);
-    const { full = false, step } = options;
+    const { step } = options;
+    const full = options.full === true || options.keepsRows === true;
     checkStep(step, viewOf(trace));
     if (presenter.electionTable && (isPicture(format) || !options.messages)) {
       const electionTable = presenter.electionTable(trace, { language, signs, full, step, isSlide: isPicture(format) });

@@ -28,6 +28,7 @@ export const messages = {
     usageAfterMiss: "Type r to try again, u to undo your last step, or s to skip.",
     example: (step: string) => `For example: ${step}`,
     hint: (hint: string) => `Hint: ${hint}`,
+    enterAgain: "Press Enter again to see a solution.",
     undone: "Undone. You are back here:",
   },
 
@@ -35,6 +36,12 @@ export const messages = {
     row: (row: number, total: number) =>
       `Row ${row} of ${total} (Enter: next, q: stop; or type a row's number or a step) `,
     end: (example: string) => `The end. Add a step, such as "${example}" (u: undo, Enter: leave)> `,
+    moreNotes: (example: string) => `Add a step, such as "${example}" (u: undo, Enter: more notes)> `,
+    enterAgain: "Press Enter again to leave and get the command that repeats this run.",
+    dropped: (count: number, isAll: boolean) =>
+      `Your step replaces ${isAll ? "the scenario's steps" : plural(count, "later step")}. Type u to undo that.`,
+    waits: "Your step is not possible yet, so it waits for the remaining rows.",
+    noCommand: (lastRow: number) => `No command could repeat a run with that step here. Go to row ${lastRow} first.`,
     usage: "Steps: fail 1, start 1, pause 1, resume 1, partition 1/2,3, heal, write, wipe 1",
     fromPipe: "A scenario from a pipe takes no more steps. Save it to a file first.",
     repeat: "To repeat this run:",

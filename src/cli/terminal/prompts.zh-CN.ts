@@ -20,12 +20,18 @@ export const messages: PromptMessages = {
     usageAfterMiss: "输入 r 重来，输入 u 撤销上一步，或输入 s 跳过。",
     example: (step) => `例如：${step}`,
     hint: (hint) => `提示：${hint}`,
+    enterAgain: "再按一次回车将显示答案。",
     undone: "已撤销，回到了这里：",
   },
 
   play: {
     row: (row, total) => `第 ${row}/${total} 行（回车：继续，数字：跳到该行，q：结束；也可以输入步骤）`,
     end: (example) => `已播完。可再加一步，例如 ${example}（u：撤销，回车：结束）> `,
+    moreNotes: (example) => `可再加一步，例如 ${example}（u：撤销，回车：更多说明）> `,
+    enterAgain: "再按一次回车将结束演示，并显示可重现这次运行的命令。",
+    dropped: (count, isAll) => `这一步取代了${isAll ? "场景原有的步骤" : `后面的 ${count} 步`}，输入 u 可以撤销。`,
+    waits: "这一步现在还不能执行，将排在剩余各行之后。",
+    noCommand: (lastRow) => `在这里加入这一步，就没有命令能重现这次运行。请先跳到第 ${lastRow} 行。`,
     usage: "步骤：fail 1、start 1、pause 1、resume 1、partition 1/2,3、heal、write、wipe 1",
     fromPipe: "来自管道的场景不能再添加步骤，请先把它保存为文件。",
     repeat: "要重现这次运行：",

@@ -1,98 +1,131 @@
-import type { Language } from "../../core/messages/languages.ts";
-import type { TableParts } from "../../core/render/table-parts.ts";
+/** The prompt of `simulate --play`: moves through a table, and takes steps. */
+import { blocksToText } from "../../core/render/terminal-text.ts";
 import type { StepFlag } from "../../core/scenario/flags/parse-flags.ts";
 import { promptMessagesOf } from "../translations.ts";
-import { type Key, parseKey } from "./keys.ts";
+import { parseKey } from "./keys.ts";
 import type { Screen } from "./screen.ts";
+import { type TableBlocks, TableScreens } from "./table-screens.ts";
 import { takeTypedSteps } from "./typed-steps.ts";
 
 export interface PlayedRun {
-  readonly parts: TableParts;
-  readonly serverCount: number;
+  readonly blocks: TableBlocks;
+  /** The line of the trace on which each step begins. */
+  readonly stepLines: readonly number[];
   /** A step that could come next. */
   readonly example: string;
-  /** Repeats the run. Only a run with added steps has it. */
+  /** Repeats the run. Only a run with typed steps has it. */
   readonly command?: string;
-  /** Undefined if the scenario cannot be read again. */
-  readonly addSteps: ((steps: readonly StepFlag[]) => Promise<PlayedRun>) | undefined;
+  /** Undefined if the scenario cannot be read again. For the result, see `placeSteps`. */
+  readonly addSteps:
+    | ((typed: readonly StepFlag[], stepsInView: number) => Promise<{ run: PlayedRun; keptSteps: number } | undefined>)
+    | undefined;
 }
 
 interface Position {
   readonly run: PlayedRun;
-  /** The number of rows in view. The result follows the last row, and after that the user has left. */
-  readonly shown: number | "result" | "left";
-  /** Where the user added this run's last step. */
-  readonly previous?: Position;
+  /** The number of rows in view. */
+  readonly shown: number;
+  /** Set after the last row. Counts the screens of the result from 0. */
+  readonly resultScreen?: number;
+  /** Where the user typed this run's last step. */
+  readonly previous: Position | undefined;
 }
 
-/** Shows an election table one row at a time, and then the result. Returns the run with the steps that were added. */
-export async function stepThroughTable(first: PlayedRun, screen: Screen, language: Language): Promise<PlayedRun> {
-  let position: Position = { run: first, shown: 0 };
+/** Without a position, the user leaves. */
+interface Move {
+  readonly to?: Position;
+  /** What a typed step has done to the rows that are not in view. */
+  readonly remarks?: readonly string[];
+}
+
+/** Shows an election table one row at a time, and then the result. Returns the run with the steps that were typed. */
+export async function stepThroughTable(first: PlayedRun, serverCount: number, screen: Screen): Promise<PlayedRun> {
+  const { play, nothingToUndo } = promptMessagesOf(screen.style.messages.language);
+  const drawnTables = new WeakMap<PlayedRun, TableScreens>();
+  let position: Position = { run: first, shown: 0, previous: undefined };
+  let remarks: readonly string[] = [];
   for (;;) {
-    const { run, shown } = position;
-    if (typeof shown === "number") await screen.print(renderFrame(run.parts, shown, screen));
-    else await showResult(position, screen);
-    if (shown === "result" && !run.addSteps) return run;
-    const next = await askForPosition(position, screen, language);
-    if (!next || next.shown === "left") return run;
+    const { run, resultScreen } = position;
+    const table = tableOf(run);
+    const total = table.rows.length;
+    // In a window of another size, the table can have fewer rows, and the result fewer screens.
+    const shown = resultScreen === undefined ? Math.min(position.shown, total) : total;
+    const results = resultScreen === undefined ? [] : table.renderResult();
+    const isAtEnd = resultScreen !== undefined && resultScreen >= results.length - 1;
+    await screen.print(results[resultScreen ?? 0] ?? results.at(-1) ?? table.renderRows(shown, formatRemarks()));
+    if (isAtEnd && !run.addSteps) return run;
+
+    const promptAtResult = isAtEnd ? play.end(run.example) : play.moreNotes(run.example);
+    const prompt = resultScreen === undefined ? play.row(shown, total) : promptAtResult;
+    const here = { ...position, shown };
+    const move = await screen.askUntilDone<Move>(prompt, async (line, lastLine) => {
+      if (!isAtEnd || !meansNext(line)) return readMove(line, here);
+      return here.previous && !meansNext(lastLine) ? play.enterAgain : {};
+    });
+    if (!move?.to) return run;
     screen.erase();
-    position = next;
+    position = move.to;
+    remarks = move.remarks ?? [];
+  }
+
+  function tableOf(run: PlayedRun): TableScreens {
+    const known = drawnTables.get(run);
+    const table =
+      known?.style.width === screen.style.width ? known : new TableScreens(run.blocks, run.stepLines, screen);
+    drawnTables.set(run, table);
+    return table;
+  }
+
+  function formatRemarks(): string {
+    const lines = remarks.map((text) => ({ kind: "line", text }) as const);
+    return lines.length === 0 ? "" : `\n${blocksToText(lines, screen.style)}`;
+  }
+
+  async function readMove(line: string, from: Position): Promise<Move | string> {
+    const { run, shown, resultScreen, previous } = from;
+    const total = tableOf(run).rows.length;
+    const toRow = (row: number): Move => ({ to: { run, shown: Math.max(0, Math.min(row, total)), previous } });
+    const toResult = (index: number): Move => ({ to: { ...from, resultScreen: index } });
+    if (/^\d+$/.test(line)) return toRow(Number(line));
+    switch (parseKey(line)) {
+      case "undo":
+        return previous ? { to: previous } : nothingToUndo;
+      case "back":
+        if (resultScreen === undefined) return toRow(shown - 1);
+        return resultScreen === 0 ? toRow(total) : toResult(resultScreen - 1);
+      case "enter":
+      case "next":
+        if (resultScreen !== undefined) return toResult(resultScreen + 1);
+        return shown < total ? toRow(shown + 1) : toResult(0);
+      default: {
+        const { language } = screen.style.messages;
+        return (await takeTypedSteps(line, (steps) => takeSteps(steps, from), language, { serverCount })) ?? play.usage;
+      }
+    }
+  }
+
+  async function takeSteps(steps: readonly StepFlag[], from: Position): Promise<Move | string> {
+    if (!from.run.addSteps) return play.fromPipe;
+    const old = tableOf(from.run);
+    const stepsInView = old.countSteps(from.shown);
+    const added = await from.run.addSteps(steps, stepsInView);
+    if (!added) return play.noCommand(old.rows.length);
+
+    const { run, keptSteps } = added;
+    const table = tableOf(run);
+    const dropped = from.run.stepLines.length - keptSteps;
+    const said = dropped === 0 ? [] : [play.dropped(dropped, keptSteps === 0)];
+    const rowsInView = table.countRows(stepsInView);
+    if (keptSteps === stepsInView) return { to: { run, shown: rowsInView + 1, previous: from }, remarks: said };
+
+    // The new table can unfold earlier steps, so the rows are counted back from the end of the step in view.
+    const unseenRows = old.countRows(stepsInView) - from.shown;
+    const shown = Math.max(0, rowsInView - unseenRows);
+    return { to: { run, shown, previous: from }, remarks: [...said, play.waits] };
   }
 }
 
-function askForPosition(position: Position, screen: Screen, language: Language): Promise<Position | undefined> {
-  const { run, shown, previous } = position;
-  const { play, nothingToUndo } = promptMessagesOf(language);
-  const prompt = typeof shown === "number" ? play.row(shown, run.parts.rows.length) : play.end(run.example);
-  const addSteps = async (steps: readonly StepFlag[]): Promise<Position | string> =>
-    run.addSteps ? { run: await run.addSteps(steps), shown: "result", previous: position } : play.fromPipe;
-  return screen.askUntilDone<Position>(prompt, async (line) => {
-    const key = parseKey(line);
-    if (key === "undo") return previous ?? nothingToUndo;
-    return moveInTable(position, key, line) ?? (await takeTypedSteps(line, addSteps, language, run)) ?? play.usage;
-  });
-}
-
-function moveInTable(position: Position, key: Key | undefined, line: string): Position | undefined {
-  const { run, shown } = position;
-  const total = run.parts.rows.length;
-  const isAtRow = typeof shown === "number";
-  if (/^\d+$/.test(line)) return { ...position, shown: Math.min(Number(line), total) };
-  if (key === "back") return { ...position, shown: isAtRow ? Math.max(0, shown - 1) : total };
-  if (key !== "enter" && key !== "next") return undefined;
-  if (!isAtRow) return { ...position, shown: "left" };
-  return { ...position, shown: shown < total ? shown + 1 : "result" };
-}
-
-async function showResult({ run: { parts }, previous }: Position, screen: Screen): Promise<void> {
-  const total = parts.rows.length;
-  const result = `\n${parts.headline}${parts.footer}`;
-  if (previous) {
-    // Old rows make room for the result, but only those that the user has seen.
-    const seen = typeof previous.shown === "number" ? previous.shown : countOldRows(parts, previous.run.parts);
-    await screen.print(renderFrame(parts, total, screen, seen, result));
-  } else await screen.print(renderFrame(parts, total, screen));
-  await screen.printParagraphs(result);
-}
-
-/** A long table hides earlier steps, so it may have fewer rows than before. */
-function countOldRows(grown: TableParts, old: TableParts): number {
-  return Math.min(old.rows.length, grown.rows.length - 1);
-}
-
-/**
- * Renders the first `shown` rows of the election table, with room for the text `below`. If the screen is too small, the
- * legend is left out first, and then up to `seen` of the oldest rows.
- */
-function renderFrame(parts: TableParts, shown: number, screen: Screen, seen = shown - 1, below = ""): string {
-  const { legend, abbreviations, columnHeadings, rows } = parts;
-  // Keep one line free, because pressing Enter adds a line. Otherwise the top of the table would scroll away and could
-  // not be erased.
-  const fits = (frame: string) => screen.heightOf(frame + below) < screen.capacity;
-  const from = (first: number) => columnHeadings + rows.slice(first, shown).join("");
-  const withLegend = `${legend}\n${abbreviations}${from(0)}`;
-  if (fits(withLegend)) return withLegend;
-  let first = Math.max(0, Math.min(seen, shown - screen.capacity));
-  while (first < seen && !fits(from(first))) first++;
-  return from(first);
+function meansNext(line: string | undefined): boolean {
+  const key = line === undefined ? undefined : parseKey(line);
+  return key === "enter" || key === "next";
 }

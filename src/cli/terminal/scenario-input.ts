@@ -20,11 +20,15 @@ export interface ScenarioInput {
   readonly hasScenarioArguments: boolean;
 }
 
-/** Turns the arguments and flags of `simulate` into one cluster. */
+/**
+ * Turns the arguments and flags of `simulate` into one cluster. With `isFromPrompt`, the user has not written the step
+ * flags, so an error does not say how they changed the scenario.
+ */
 export async function loadScenarioInput(
   names: readonly string[],
   options: ScenarioOptions & ProtocolOptions,
   context: CommandContext,
+  { isFromPrompt = false } = {},
 ): Promise<ScenarioInput> {
   const flags = toScenarioFlags(options);
   // The reader of data directories is large, so it is loaded only if an argument can lead to one.
@@ -38,7 +42,8 @@ export async function loadScenarioInput(
   }
   if (names.length > 1) throw new InputError([{ fault: ["tooManyArguments", '"simulate"', 1, names.length] }]);
   const name = await resolveInputName(names[0], flags, context);
-  const description = await loadDescriptionWithFlags(name, flags, context.io, options);
+  const loaded = await loadDescriptionWithFlags(name, flags, context.io, options);
+  const description = isFromPrompt ? { ...loaded, notices: [], onlyStartedRun: false } : loaded;
   return {
     cluster: await buildCluster(description, { ...options, notesDefaultStart: true }, context.notify),
     serverNames: description.names,

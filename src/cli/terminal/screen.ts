@@ -89,12 +89,20 @@ export class Screen {
     return reply.key === "back" ? "back" : "next";
   }
 
-  /** `read` returns the result, or a sentence after which the prompt asks again. Returns undefined if the user quits. */
-  async askUntilDone<Result extends object>(prompt: string, read: (line: string) => Promise<Result | string>) {
+  /**
+   * `read` returns the result, or a sentence after which the prompt asks again. `lastLine` is the line that got the
+   * last such sentence. Returns undefined if the user quits.
+   */
+  async askUntilDone<Result extends object>(
+    prompt: string,
+    read: (line: string, lastLine: string | undefined) => Promise<Result | string>,
+  ) {
+    let lastLine: string | undefined;
     let line = await this.ask(`\n${prompt}`);
     while (line !== undefined) {
-      const reply = await read(line);
+      const reply = await read(line, lastLine);
       if (typeof reply !== "string") return reply;
+      lastLine = line;
       // `erase` must clear the earlier prompt and its text too.
       this.#textSinceInput = this.#erasableText;
       line = await this.ask(blocksToText([{ kind: "line", text: reply }], this.style) + prompt);

@@ -2,7 +2,6 @@ import type { Block } from "./document.ts";
 import { blocksToMarkdown } from "./markdown.ts";
 import { buildSlide, slideToSvg } from "./picture/slide.ts";
 import type { Style } from "./style.ts";
-import { blocksToTableParts, type TableParts } from "./table-parts.ts";
 import { blocksToText } from "./terminal-text.ts";
 
 export const pictureFormats = ["svg", "mermaid"] as const;
@@ -16,16 +15,13 @@ export interface PrintOptions {
   readonly format: "table" | "markdown" | "svg";
   /** The command that produces this output. SVG pictures show it at the bottom. */
   readonly command?: string | undefined;
-  /** Receives terminal text in pieces too, for showing it row by row. */
-  readonly onTableParts?: ((parts: TableParts | undefined) => void) | undefined;
-  /** Receives the content before its layout, for a page that draws the table itself. */
+  /** Receives the content before its layout, for a caller that draws the table itself. */
   readonly onBlocks?: (blocks: readonly Block[]) => void;
 }
 
 export function printElectionTable(blocks: readonly Block[], options: PrintOptions, style: Style): string {
-  const { format, command, onTableParts, onBlocks } = options;
+  const { format, command, onBlocks } = options;
   onBlocks?.(blocks);
-  if (format === "table") onTableParts?.(blocksToTableParts(blocks, style));
   if (format === "markdown") return blocksToMarkdown(blocks);
   const slide = format === "svg" ? buildSlide(blocks) : undefined;
   return slide ? slideToSvg(slide, command, style.messages.language) : blocksToText(blocks, style);

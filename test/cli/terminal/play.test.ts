@@ -6,25 +6,73 @@ import { expectToFit, screensOf, typeLines } from "./screens.ts";
 
 const tableOf = (text = "") => /^ +S1 .*?\n\n/ms.exec(text)?.[0];
 
-test("a step that is typed early shows the remaining rows, and then its own", async () => {
-  const [, grown] = await typeLines("simulate --play", ["start 3"]);
-  expect(grown).toMatch(/at first.*S2 is elected.*S3 joins S2.*Add a step/s);
+const toResult = ["99", ""];
+
+test("typing start 1 to start 5 gives the articles' table of a first start", async () => {
+  const starts = [1, 2, 3, 4, 5].map((sid) => `start ${sid}`);
+  const screens = await typeLines("simulate --servers 5 --play", [...starts, ...toResult]);
+  expect(tableOf(screens.at(-2))).toBe(tableOf((await run(["simulate", "five-server-cold-start"])).out));
 });
 
-test("rows that the user has not seen do not make room for a step", async () => {
-  const screens = await typeLines("simulate rolling-restart --full --play", ["fail leader", "", ""]);
-  expect(screens[1]).toContain("at first");
-  for (const screen of screens) expectToFit(screen);
+test("a typed step is shown row by row, and names the winner last", async () => {
+  const screens = await typeLines("simulate --servers 5 --leader 3 --play", ["", "fail 3", "", "", "", ""]);
+  const newestRows = screens.slice(2, 6).map((screen) => screen.split("\n").at(-3)?.trim().split(/ {2,}/)[0]);
+  expect(newestRows).toEqual(["S3 fails", "round 1", "round 2", "S5 is elected"]);
+  expect(screens.findIndex((screen) => screen.includes("S5 becomes the leader"))).toBe(6);
+});
+
+test("in a long table, a typed step is not folded into one row", async () => {
+  const [, , typed, next] = await typeLines("simulate rolling-restart --play", ["99", "fail 1; start 1", "99"]);
+  expect(typed).toMatch(/S1 fails .*\n\nRow /);
+  expect(next).toMatch(/S1 is back .*\n +S1 joins .*\n(?: +zxid .*\n)?\nRow /);
 });
 
 test.each([
   "simulate",
   "simulate --servers 5 --leader 5 --then --fail 3",
-])("after %s, Enter leaves with the command that prints the same table", async (command) => {
-  const screens = await typeLines(`${command} --play`, ["start 3", "write", "u", "fail 9", "fail leader", ""]);
-  const [, repeat = ""] = /To repeat this run:\n +(.*)/.exec(screens[6] ?? "") ?? [];
+])("after %s, a second Enter leaves with the command that prints the same table", async (command) => {
+  const lines = ["99", "start 3", "write", "u", "fail 9", "fail leader", ...toResult];
+  const screens = await screensOf(`${command} --play`.split(" "), () => lines.shift() ?? "");
+  expect(screens.at(-2)).toMatch(/^Press Enter again to leave.*\nThe end/);
+  const [, repeat = ""] = /To repeat this run:\n +(.*)/.exec(screens.at(-1) ?? "") ?? [];
   expect(repeat).toMatch(/ --start 3 --fail leader$/);
-  expect(screens[5]).toContain(tableOf((await run(argumentsOf(repeat))).out));
+  expect(screens[7]).toContain(tableOf((await run(argumentsOf(repeat))).out));
+});
+
+test("another line between two Enters keeps the demonstration", async () => {
+  const screens = await typeLines("simulate --servers 3 --leader 3 --play", ["fail 1", "", "", "what", "", "write"]);
+  expect(screens[5]).toMatch(/^Press Enter again/);
+  expect(screens.at(-1)).toContain("--fail 1 --write 1");
+});
+
+test.each([
+  ["en", "S3 becomes the leader", /higher zxid/, "network heals"],
+  ["zh-CN", "S3 当选 Leader", /\* .*zxid/, "网络恢复"],
+])("in %s, a split's rows, result and reason share a screen with the prompt", async (lang, result, reason, healed) => {
+  const command = `simulate --servers 5 --start 1,2,3,4,5 --fail 3 --restart 3 --play --lang ${lang}`;
+  const screens = await typeLines(command, ["99", "split 1,2,3/4,5", ...toResult, "", "b", "heal", "u"]);
+  const [first = "", second, back, typed, undone] = screens.slice(4);
+  for (const screen of screens) expectToFit(screen);
+  for (const part of [" 8. ", result, "heal"]) expect(first).toContain(part);
+  expect(first).toMatch(reason);
+  expect(second).toMatch(/10,207.*> $/s);
+  expect(typed).toContain(healed);
+  expect([back, undone]).toEqual([first, first]);
+});
+
+test.each([
+  ["is typed", "", ["99", "split 1,2,3/4,5"]],
+  ["ends the scenario", " --partition 1,2,3/4,5", []],
+])("if a split %s, the first screen of its result says where the deciding zxid came from", async (_, flags, lines) => {
+  const command = `simulate --servers 5 --start 1,2,3,4,5 --fail 3 --restart 3${flags} --play`;
+  const first = (await typeLines(command, [...lines, ...toResult])).at(-2) ?? "";
+  expect(first).toMatch(/S3 got zxid 2:0.*Enter: more notes/s);
+});
+
+test("the prompt also takes a step while the notes of the scenario's own steps fill several screens", async () => {
+  const screens = await typeLines("simulate partition --play", [...toResult, "fail leader"]);
+  expect(screens[2]).toMatch(/Enter: more notes\)> $/);
+  expect(screens.at(-1)).toContain("partition --then --fail leader");
 });
 
 test("without an added step, no command is printed", async () => {
@@ -51,16 +99,19 @@ test("the next row also erases a line that was refused, and its answer", async (
 });
 
 test("the command that repeats the run keeps --full", async () => {
-  const screens = await typeLines("simulate --full --play", ["heal", "q"]);
+  const screens = await typeLines("simulate --full --play", ["9", "heal", "q"]);
   expect(screens.at(-1)).toContain("--heal --full");
 });
 
 test("a long series of steps keeps the newest rows and the prompt on one screen", async () => {
   const lines = Array.from({ length: 5 }, () => ["fail leader", "start leader"]).flat();
-  const screens = await typeLines("simulate --servers 3 --leader 3 --play", lines);
+  const screens = await typeLines(
+    "simulate --servers 3 --leader 3 --play",
+    lines.flatMap((line) => [line, ...toResult]),
+  );
+  for (const screen of screens) expectToFit(screen);
   for (let step = 2; step <= lines.length; step++) {
-    expectToFit(screens[step] ?? "");
-    expect(screens[step]).toMatch(new RegExp(`\n ${step}\\. .*> $`, "s"));
+    expect(screens[3 * step]).toMatch(new RegExp(`\n ${step}\\. .*> $`, "s"));
   }
 });
 
@@ -69,7 +120,7 @@ test.each([
   [2, 1],
 ])("added steps do not change the exit code of a scenario that expects S%i", async (leader, code) => {
   const files = { "a.yaml": `servers: 3\nexpect: { leader: ${leader} }\n` };
-  const ran = await run(["simulate", "a.yaml", "--play"], { columns: 80, isTyped: true, stdin: "fail 3\n\n", files });
+  const ran = await run(["simulate", "a.yaml", "--play"], { columns: 80, isTyped: true, stdin: "9\nfail 3\n", files });
   expect(ran).toMatchObject({ code, out: expect.stringContaining("a.yaml --then --fail 3") });
 });
 

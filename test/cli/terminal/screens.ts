@@ -27,7 +27,7 @@ export async function screensOf(argv: readonly string[], reply: (screen: string)
 
 /** Only a command may be wider: the terminal wraps it, so that it can still be copied. */
 export function expectToFit(screen: string): void {
-  const lines = screen.split("\n").filter((line) => !line.startsWith("zk-elect "));
+  const lines = screen.split("\n").filter((line) => !line.trimStart().startsWith("zk-elect "));
   expect(heightOf(screen, 80), screen).toBeLessThanOrEqual(24);
   for (const line of lines) expect(widthOf(line), line).toBeLessThanOrEqual(80);
 }

@@ -18,6 +18,8 @@ export interface DrawnTable {
   readonly head: readonly string[];
   /** The lines of each row. A long label or count makes a row take several. */
   readonly rows: readonly (readonly string[])[];
+  /** What each of `rows` shows. The width decides which rows are unfolded or left out. */
+  readonly shownRows: readonly ElectionTableRow[];
 }
 
 /**
@@ -94,6 +96,7 @@ function drawLayout(layout: TableLayout, style: TextStyle): DrawnTable {
     legend: [layout.epochLegend, layout.legend].flatMap((text) => (text === undefined ? [] : wrap(text, style.width))),
     head: drawHead(layout, columns).map((line) => style.chalk.dim(line)),
     rows: layout.table.rows.map((row) => drawRow(row, columns, style)),
+    shownRows: layout.table.rows,
   };
 }
 

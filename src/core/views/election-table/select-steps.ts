@@ -15,6 +15,8 @@ interface Selection {
   readonly full?: boolean;
   /** Shows only this step, counted from 1. */
   readonly step?: number | undefined;
+  /** Shows every round, but no detour. */
+  readonly keepsRows?: boolean;
 }
 
 export interface ElectionTableOptions extends Selection {
@@ -52,8 +54,8 @@ export function findSteps(
   return isShortened(selection) ? mergeFutileVoting(steps, maxRows, view) : steps;
 }
 
-export function isShortened({ full, step }: Selection): boolean {
-  return !full && step === undefined;
+export function isShortened({ full, step, keepsRows }: Selection): boolean {
+  return !full && !keepsRows && step === undefined;
 }
 
 /** Keeps only step `number`, if one is given. The end of the step before it becomes the row "before". */
