@@ -2,9 +2,12 @@ import { electionTableMessagesOf } from "../../core/messages/translations.ts";
 import { type Block, dropLastNote } from "../../core/render/document.ts";
 import { blocksToText } from "../../core/render/terminal-text.ts";
 import type { StepFlag } from "../../core/scenario/flags/parse-flags.ts";
+import { formatStepLine } from "../../core/scenario/flags/step-line.ts";
 import type { LessonExercise } from "../../teaching/learn/build-screens.ts";
 import { type Attempt, makeAttempt, renderAttempt } from "../../teaching/learn/exercises/attempt.ts";
-import { describeSolution, exampleSteps, listAllowedSteps } from "../../teaching/learn/exercises/format.ts";
+import { findExamples, listExamples } from "../../teaching/learn/exercises/examples.ts";
+import type { AllowedStep } from "../../teaching/learn/exercises/exercises.ts";
+import { describeSolution } from "../../teaching/learn/exercises/format.ts";
 import { isAllowed } from "../../teaching/learn/exercises/judge.ts";
 import { lessonMessagesOf, verdictMessagesOf } from "../../teaching/translations.ts";
 import { lessonRunner } from "../../wiring/lessons.ts";
@@ -38,11 +41,15 @@ export async function takeExercise(heading: string, exercise: LessonExercise, { 
     const { state, stepsUsed } = attempt.verdict;
     await screen.printPage(await formatMove(move));
     const prompt = state === "solved" ? prompts.keysAtEnd : prompts.prompt(solution.length - stepsUsed);
-    move = await screen.askUntilDone<Move | Exit>(prompt, (typed) => readMove(typed, attempt));
+    move = await screen.askUntilDone<Move | Exit>(prompt, (typed, lastTyped) => readMove(typed, lastTyped, attempt));
   }
   return move?.exit;
 
-  async function readMove(typed: string, attempt: Attempt): Promise<Move | Exit | string> {
+  async function readMove(
+    typed: string,
+    lastTyped: string | undefined,
+    attempt: Attempt,
+  ): Promise<Move | Exit | string> {
     const key = parseKey(typed);
     const { state } = attempt.verdict;
     if (key === "skip" || key === "next" || (key === "enter" && state === "solved")) return { exit: "next" };
@@ -50,13 +57,24 @@ export async function takeExercise(heading: string, exercise: LessonExercise, { 
     if (key === "retry") return beginning;
     if (key === "hint" || key === "unsure") return prompts.hint(exercise.hint);
     if (key === "undo") return attempt.previous ? { by: "undo", attempt: attempt.previous } : nothingToUndo;
+    if (key === "enter" && lastTyped !== "") return prompts.enterAgain;
     if (key === "enter" || key === "solution") {
       return { by: "solution", attempt: await makeAttempt(exercise, solution, lessonRunner) };
     }
+    return readSteps(typed, attempt);
+  }
+
+  async function readSteps(typed: string, attempt: Attempt): Promise<Move | string> {
+    const { state } = attempt.verdict;
     if (state === "solved") return onlyKeys;
     if (state === "missed") return prompts.usageAfterMiss;
     const taken = await takeTypedSteps(typed, (steps) => takeSteps(steps, attempt), language, { impliedFlag });
-    return taken ?? prompts.usage(allowed.map((kind) => exampleSteps[kind]));
+    return taken ?? prompts.usage(await suggestSteps(attempt, allowed));
+  }
+
+  async function suggestSteps(attempt: Attempt, kinds: readonly AllowedStep[]): Promise<string[]> {
+    const examples = await findExamples(exercise, attempt, lessonRunner);
+    return examples.filter(({ kind }) => kinds.includes(kind)).map(({ step }) => formatStepLine([step]));
   }
 
   async function takeSteps(steps: readonly StepFlag[], previous: Attempt): Promise<Move | string> {
@@ -66,7 +84,9 @@ export async function takeExercise(heading: string, exercise: LessonExercise, { 
     if (attempt.verdict.state !== "refused") return { by: "step", attempt };
     const { refusal } = attempt.verdict;
     const sentences = [describeRefusal(refusal)];
-    if (refusal.kind === "not-two-sides") sentences.push(prompts.example(exampleSteps.partition));
+    if (refusal.kind === "not-two-sides") {
+      sentences.push(...(await suggestSteps(previous, ["partition"])).map(prompts.example));
+    }
     return electionTableMessagesOf(language).sentences(sentences);
   }
 
@@ -79,7 +99,7 @@ export async function takeExercise(heading: string, exercise: LessonExercise, { 
     const rule = line(exercise.rule);
     const keys = line(prompts.keys, "quiet");
     if (by === "beginning") {
-      const examples = listAllowedSteps(exercise, language);
+      const examples = listExamples(exercise, await findExamples(exercise, attempt, lessonRunner), language);
       return format([{ kind: "heading", text: heading }], [line(exercise.situation), task], run, examples, [keys]);
     }
     if (by === "solution") return format([task, line(describeSolution(exercise, language), "strong")], run, [rule]);

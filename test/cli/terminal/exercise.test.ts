@@ -69,7 +69,7 @@ test.each([
 });
 
 test.each([
-  ["what now", 'Type a step such as "fail 2" or "start 3".'],
+  ["what now", 'Type a step such as "fail 2".'],
   ["3", "Type a step such as"],
   ["do not fail 3", "Type a step such as"],
   ["fial 3", "Type a step such as"],
@@ -101,6 +101,13 @@ test("a miss says why, and the learner can undo, get a hint or begin again", asy
   expect(undone).toContain(second);
   expect(hint).toMatch(/^Hint: .*1 step left> $/s);
   expect(again).toBe(task);
+});
+
+test("only the second of two Enters shows the solution", async () => {
+  const [, , first, , again, second] = await typeInExercise("fail 2", "", "h", "", "");
+  expect(first).toBe("Press Enter again to see a solution.\n2 steps left> ");
+  expect(again).toBe(first);
+  expect(second).toContain("A solution: fail 3");
 });
 
 test("where only one kind of step is allowed, its servers are enough, and the zxids stay in view", async () => {
@@ -167,7 +174,7 @@ describe.each(sample(places))("the exercise after $id, in $lang", ({ id, lesson,
   const success = /^(?:Solved!|成功了)/m;
 
   test("is solved by typing the solution that it shows, which the handout has among its answers", async () => {
-    const [, shown = ""] = await type([""]);
+    const [, , shown = ""] = await type(["", ""]);
     expect(shown).toMatch(/^(?:Your task|任务)/m);
     const [, solution = "none"] = /(?:A solution: |参考答案：)(.*)/.exec(shown) ?? [];
     expect((await type(solution.split("; "))).at(-1)).toMatch(success);
@@ -181,8 +188,23 @@ describe.each(sample(places))("the exercise after $id, in $lang", ({ id, lesson,
   test("is not solved by copying its examples", async () => {
     const [task = ""] = await type([]);
     const examples = task.match(/(?<=^ {2})[a-z]+(?: [\d,/]+)?/gm) ?? [];
-    expect(examples).toHaveLength(getExercise(id).allowed.length);
+    expect(examples).not.toEqual([]);
     expect((await type(examples)).join("")).not.toMatch(success);
+  });
+
+  test("names every allowed step, and suggests only those that it takes now", async () => {
+    const { allowed, solution } = getExercise(id);
+    const [task = ""] = await type([]);
+    for (const kind of allowed) expect(task).toContain(kind);
+    const listed = task.match(/(?<=^ {2})[a-z]+(?: [\d,/]+)?/gm) ?? [];
+    for (let done = 0; done < solution.length; done++) {
+      const steps = solution.slice(0, done).map(({ flag, text }) => `${flag} ${text}`);
+      const usage = (await type([...steps, "what"])).at(-1) ?? "";
+      const suggested = usage.match(/(?:fail|start|partition) [\d,/]+|write/g) ?? [];
+      expect(suggested).not.toEqual([]);
+      if (done === 0) expect(suggested).toEqual(listed);
+      for (const example of suggested) expect((await type([...steps, example])).at(-1), example).toMatch(/S1 +S2/);
+    }
   });
 
   test("answers each of a series of random lines on one screen of 80x24", async () => {
@@ -196,7 +218,7 @@ describe.each(sample(places))("the exercise after $id, in $lang", ({ id, lesson,
       return steps[seed % steps.length] ?? "";
     };
     const tries = Array.from({ length: 6 }, () => [pick(), pick(), pick(), pick(), "u", pick(), "r"]);
-    for (const shown of await type([...tries.flat(), ""])) {
+    for (const shown of await type([...tries.flat(), "", ""])) {
       expectToFit(shown);
       expect(shown).not.toMatch(/\d。\d/);
       expect(shown).toMatch(/> $|r[:：].*$/);

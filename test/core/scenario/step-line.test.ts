@@ -2,7 +2,6 @@ import { expect, test } from "vitest";
 import { parseStepFlag, type StepFlag } from "../../../src/core/scenario/flags/parse-flags.ts";
 import { parseStepLine } from "../../../src/core/scenario/flags/step-line.ts";
 import type { AllowedStep } from "../../../src/teaching/learn/exercises/exercises.ts";
-import { exampleSteps } from "../../../src/teaching/learn/exercises/format.ts";
 import { lessonMessagesOf } from "../../../src/teaching/translations.ts";
 
 /** Undefined if the line is refused. */
@@ -53,7 +52,9 @@ test.each([
 });
 
 test.each(["en", "zh-CN", "zh-TW"] as const)("in %s, the description of an example means that example", (language) => {
-  for (const [kind, text] of Object.entries(lessonMessagesOf(language).stepEffects)) {
+  const exampleSteps = { fail: "fail 4", start: "start 4", write: "write", partition: "partition 1,2/3,4,5" };
+  for (const [kind, describe] of Object.entries(lessonMessagesOf(language).stepEffects)) {
+    const text = describe(4);
     expect(read(text) ?? "refused", text).toBe(read(exampleSteps[kind as AllowedStep]));
   }
 });

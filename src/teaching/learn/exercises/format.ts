@@ -4,21 +4,7 @@ import type { Block } from "../../../core/render/document.ts";
 import { formatStepLine } from "../../../core/scenario/flags/step-line.ts";
 import { lessonMessagesOf, verdictMessagesOf } from "../../translations.ts";
 import type { LessonExercise } from "../build-screens.ts";
-import type { AllowedStep, Exercise } from "./exercises.ts";
-
-/** `stepEffects` in the lessons' messages says what each does. Together, they must solve no exercise. */
-export const exampleSteps: Readonly<Record<AllowedStep, string>> = {
-  fail: "fail 2",
-  start: "start 3",
-  write: "write",
-  partition: "partition 1,2/3,4,5",
-};
-
-export function listAllowedSteps({ allowed }: Exercise, language: Language): Block[] {
-  const { typeSteps, stepEffects } = lessonMessagesOf(language);
-  const entries = allowed.map((kind): Block => ({ kind: "entry", label: exampleSteps[kind], text: stepEffects[kind] }));
-  return [{ kind: "line", text: typeSteps }, ...entries];
-}
+import type { Exercise } from "./exercises.ts";
 
 export function describeSolution({ solution }: Exercise, language: Language): string {
   return lessonMessagesOf(language).solution(formatStepLine(solution));
