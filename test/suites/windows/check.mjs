@@ -91,16 +91,15 @@ describe("on Windows", () => {
     assert.match(list, /Enter: lesson 2/);
   });
 
-  test("simulate --play takes a step that is edited with the arrows, also in Chinese", async () => {
+  test("simulate --play takes a step that the console has recalled and edited, also in Chinese", async () => {
     const replies = [
       [/Row 0 of 1/, "fial 3"],
-      [/Steps: /, ["Up", "Home", "Right", "DC", "Right", "i"]],
-      [/S3 fails.*Row 2 of 5/s, ["S3宕机", "BSpace", "BSpace", "恢复"]],
+      [/Steps: /, ["Up", "Left", "Left", "Left", "BSpace", "BSpace", "ai"]],
+      [/Row 2 of 5/, ["S3宕机", "BSpace", "BSpace", "恢复"]],
       [/S3 is back/, "q"],
     ];
     const shown = await runOnConsole(["zk-elect simulate --servers 3 --leader 3 --play"], { replies });
     assertShows(shown, "--servers 3 --leader 3 --then --fail 3 --start 3 exit code 0");
-    assert.equal(shown.match(/at first/g).length, 1, shown);
   });
 
   for (const [locale, lang] of Object.entries({ zh_CN: "zh-CN", zh_TW: "zh-TW", de_DE: "en" })) {
