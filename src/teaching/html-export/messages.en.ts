@@ -108,7 +108,6 @@ export const messages = {
 
   // A lesson.
   lessonParts: "Screens of this lesson",
-  part: "Screen {number}",
   questions: "Questions",
   watch: "Watch it step by step",
   continueLesson: "Continue",

@@ -100,7 +100,6 @@ export const messages: PageMessages = {
   forget: "清除学习进度",
 
   lessonParts: "本课的环节",
-  part: "第 {number} 节",
   questions: "答题",
   watch: "逐步看经过",
   continueLesson: "继续学习",

@@ -53,6 +53,7 @@ async function buildPageLesson(number: number, language: Language, runner: Lesso
   const screens = await buildScreens(id, style, runner);
   return {
     id,
+    number,
     title,
     heading: messages.heading(number, lessonIds.length, title),
     group: number <= basicLessonCount ? messages.basics : messages.furtherStudy,

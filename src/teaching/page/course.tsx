@@ -128,7 +128,7 @@ export function LessonParts({ lesson, screen, view, messages, linkTo }: PartsPro
         const number = index + 1;
         const isOpen = number === screen;
         return [
-          link(fillIn(messages.part, { number }), addressOfScreen(number), isOpen && isReading, title),
+          link(`${lesson.number}.${number}`, addressOfScreen(number), isOpen && isReading, title),
           exercise && link(messages.exercise, addressOfExercise(number), isOpen && view === "exercise", exercise.task),
         ];
       })}
@@ -139,7 +139,7 @@ export function LessonParts({ lesson, screen, view, messages, linkTo }: PartsPro
 
 function LessonList({ lessons, messages, linkTo }: CourseProps) {
   const [scores, setScores] = useState(loadScores);
-  const numbered = lessons.map((lesson, index) => ({ ...lesson, number: index + 1, score: scores[lesson.id] }));
+  const numbered = lessons.map((lesson) => ({ ...lesson, score: scores[lesson.id] }));
   const finished = numbered.filter(({ score }) => score);
   const next = numbered[finished.at(-1)?.number ?? 0] ?? numbered.find(({ score }) => !score);
   const number = next?.number ?? 1;

@@ -12,7 +12,7 @@ export async function run(session) {
   let screens = 0;
   for (const [index, letters] of answerKey.entries()) {
     await page.waitForSelector(`h1:has-text("Lesson ${index + 1} of 16")`);
-    screens += await takeLesson(session, page, `lesson ${index + 1}`, letters);
+    screens += await takeLesson(session, page, index + 1, letters);
   }
   session.checkEqual(await readFocus(page), "What to try next", "the focus after the last lesson");
   for (const url of await page.$$eval(".cards a", (links) => links.map(({ href }) => href))) {
@@ -47,8 +47,14 @@ async function leaveScreen(page) {
 }
 
 /** Returns the number of screens. */
-async function takeLesson(session, page, name, letters) {
+async function takeLesson(session, page, number, letters) {
+  const name = `lesson ${number}`;
   const parts = await page.locator(".parts a:not([href*='part='])").allTextContents();
+  session.checkEqual(
+    parts,
+    parts.map((_, index) => `${number}.${index + 1}`),
+    `the tabs of ${name}`,
+  );
   for (const part of parts) await takeScreen(session, page, `${name}, ${part}`, part);
   const previous = await page.textContent(".parts a:nth-last-child(2)");
   await press(page, "PageUp");
