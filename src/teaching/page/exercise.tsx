@@ -128,6 +128,7 @@ export function Exercise({ exercise, run, language, stage, runWith, onRun }: Pro
         exercise={{
           actions,
           isQuick,
+          isUnfinished: run.changes.length > 0 && run.state !== "solved",
           marked: picking?.columns ?? [],
           rule: outcome === "solved" ? exercise.rule : undefined,
           onPick: pick,

@@ -42,6 +42,8 @@ interface ExerciseControls {
   readonly marked: readonly number[];
   /** A new step plays without time for reading, and Next jumps to its result. */
   readonly isQuick: boolean;
+  /** The learner has taken steps that do not solve it. Only Skip leaves it then, and not a key that came too late. */
+  readonly isUnfinished: boolean;
   /** Why the steps worked. Set once the stage shows that the exercise is solved. */
   readonly rule: string | undefined;
   readonly onPick: (column: number) => void;
@@ -101,8 +103,8 @@ export function Stage({
   };
   const forward = () => {
     if (upcoming && !question) ask();
-    else if (index === last) on.onAfterLast?.();
-    else goTo(exercise?.isQuick ? last : index + 1);
+    else if (index < last) goTo(exercise?.isQuick ? last : index + 1);
+    else if (!exercise?.isUnfinished) on.onAfterLast?.();
   };
   const answer = (asked: Question, given: string) => {
     setPrediction({ scene: scenes[index + 1], question: asked, given });
@@ -224,6 +226,11 @@ export function Stage({
         >
           {isPlaying ? messages.stop : messages.play}
         </button>
+        {exercise && (
+          <button type="button" class="forward" disabled={index === last} onClick={forward}>
+            {exercise.isQuick ? messages.showResult : messages.next} ›
+          </button>
+        )}
         <input
           type="range"
           aria-label={messages.scene}
@@ -242,28 +249,30 @@ export function Stage({
         <span class="quiet count">
           {index + 1} / {last + 1}
         </span>
-        {!exercise && (
-          <button type="button" aria-pressed={isQuiz} disabled={!canAsk} onClick={() => setQuiz(!isQuiz)}>
-            {messages.ask}
+        {/* A run ends by itself, so the button that moves through an exercise must never be the one that leaves it. */}
+        {exercise ? (
+          <button type="button" class="next" onClick={on.onAfterLast}>
+            {exercise.rule ? messages.continueLesson : messages.skip} ›
           </button>
+        ) : (
+          <>
+            <button type="button" aria-pressed={isQuiz} disabled={!canAsk} onClick={() => setQuiz(!isQuiz)}>
+              {messages.ask}
+            </button>
+            <button
+              type="button"
+              class="next"
+              ref={nextButton}
+              onClick={forward}
+              disabled={index === last && !on.onAfterLast}
+            >
+              {index === last && on.onAfterLast ? messages.continueLesson : messages.next} ›
+            </button>
+          </>
         )}
-        <button
-          type="button"
-          class="next"
-          ref={nextButton}
-          onClick={forward}
-          disabled={index === last && !on.onAfterLast}
-        >
-          {chooseNextLabel(index === last && on.onAfterLast !== undefined, exercise, messages)} ›
-        </button>
       </footer>
     </>
   );
-}
-
-function chooseNextLabel(leavesStage: boolean, exercise: ExerciseControls | undefined, messages: PageMessages): string {
-  if (!leavesStage) return exercise?.isQuick ? messages.showResult : messages.next;
-  return exercise && !exercise.rule ? messages.skip : messages.continueLesson;
 }
 
 interface NarrationProps {

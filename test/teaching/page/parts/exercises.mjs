@@ -1,5 +1,5 @@
 // Solves one exercise by mouse and one by keyboard, and shows every solution on a phone.
-import { clickAction, clickServer, load, phone, readFocus, readLeaders, readScene } from "../session.mjs";
+import { clickAction, clickServer, desktop, load, phone, readFocus, readLeaders, readScene } from "../session.mjs";
 
 const places = "1.3 2.2 3.2 4.1 4.3 5.2 6.2 7.1 9.1 10.2 10.3".split(" ");
 
@@ -7,6 +7,7 @@ export async function run(session) {
   await solveByMouse(session);
   await solveByKeyboard(session);
   await checkMotion(session);
+  for (const viewport of [desktop, phone]) await checkLateClicks(session, viewport);
   await checkSolutions(session);
   return `one exercise is solved by mouse and one by keyboard, and ${places.length} solutions win and fit a phone`;
 }
@@ -83,9 +84,30 @@ async function checkMotion(session) {
   // Nothing moves from here on, unless it is clicked.
   await page.evaluate(() => Object.assign(globalThis, { setTimeout: () => 0 }));
   await clickServer(page, 1);
-  await checkShown(session, page, /\/ Fail S1 … \/ Result/);
-  await page.click(".next");
+  await checkShown(session, page, /\/ Fail S1 … \/ Skip/);
+  await page.click("button:text-is('Result ›')");
   await checkShown(session, page, /Solved!/);
+}
+
+/** The second click on the place of Result, like a late one, comes after the run has ended. */
+async function checkLateClicks(session, viewport) {
+  const page = await session.newPage({ viewport, reducedMotion: "no-preference" });
+  await load(page, urlOf(session, "7.1"));
+  await page.evaluate(() => Object.assign(globalThis, { setTimeout: () => 0 }));
+  const clickResultTwice = async () => {
+    const { x, y, width, height } = await page.locator("button:text-is('Result ›')").boundingBox();
+    await page.mouse.click(x + width - 2, y + height / 2);
+    await page.mouse.click(x + width - 2, y + height / 2);
+  };
+  await clickServer(page, 3);
+  await clickResultTwice();
+  await page.keyboard.press("ArrowRight");
+  await checkShown(session, page, /^Restart S3 \/ .*Take your next step/);
+  await clickServer(page, 1);
+  await clickResultTwice();
+  await checkShown(session, page, /Solved!/);
+  await page.keyboard.press("ArrowRight");
+  session.check(await page.isVisible(".reading"), "the arrow key does not leave a solved exercise");
 }
 
 async function checkSolutions(session) {
