@@ -2,6 +2,7 @@
 export const messages = {
   name: "English",
   language: "Language",
+  pageTitle: "ZooKeeper leader election",
   /** The heading before the result, if a run has no title and none can be derived. */
   untitled: "Leader election",
 

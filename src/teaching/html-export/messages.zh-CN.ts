@@ -3,6 +3,7 @@ import type { PageMessages } from "./messages.en.ts";
 export const messages: PageMessages = {
   name: "简体中文",
   language: "语言",
+  pageTitle: "ZooKeeper Leader 选举",
   untitled: "Leader 选举",
 
   back: "上一步",

@@ -37,7 +37,7 @@ function pageHtml(
   const text = JSON.stringify(data);
   const isLong = text.length > maxPlainDataLength;
   const canRun = more.description !== undefined || more.scenarios !== undefined;
-  const title = animations[language]?.subject ?? "zk-elect";
+  const title = more.scenarios ? pageMessagesOf(language).pageTitle : (animations[language]?.subject ?? "zk-elect");
   // Block all network access from the page, even if the trace contains malicious text.
   const policy = "default-src 'none'; script-src 'unsafe-inline'; style-src 'unsafe-inline'; img-src data:";
   return `<!doctype html>

@@ -7,6 +7,8 @@ interface Props {
   readonly data: PageData;
   readonly language: string;
   readonly messages: PageMessages;
+  /** Stands above `title`. */
+  readonly pageTitle: string | undefined;
   readonly title: string;
   /** The scenario that the menu of examples shows. The course has no such menu. */
   readonly example: string | undefined;
@@ -23,11 +25,26 @@ interface Props {
 
 const minStepsInList = 4;
 
-export function Header({ data, language, messages, title, example, link, children, steps, scene, ...on }: Props) {
+export function Header({
+  data,
+  language,
+  messages,
+  pageTitle,
+  title,
+  example,
+  link,
+  children,
+  steps,
+  scene,
+  ...on
+}: Props) {
   return (
     <header>
       {example === undefined && link}
-      <h1 tabIndex={-1}>{title}</h1>
+      <hgroup>
+        {pageTitle && <p>{pageTitle}</p>}
+        <h1 tabIndex={-1}>{title}</h1>
+      </hgroup>
       <nav>
         {example !== undefined && link}
         {example !== undefined && (

@@ -29,11 +29,13 @@ export function Page({ data, engine }: { readonly data: PageData; readonly engin
   const run = runWith(requested.filter((change) => change !== undefined));
   const { changes, animation, scenes, index } = findPosition(selected.animation, run, address, language);
   const title = lesson?.heading ?? headingOf(view, animation, index, messages) ?? "";
+  // The page of a single run may show any protocol, and the list of lessons has such a heading already.
+  const pageTitle = data.scenarios && view !== "list" ? messages?.pageTitle : undefined;
   useViewStart(view ? `${show} ${screen} ${view}` : "example");
   useLayoutEffect(() => {
     document.documentElement.lang = language;
-    document.title = title;
-  }, [language, title]);
+    document.title = pageTitle ? `${title} · ${pageTitle}` : title;
+  }, [language, title, pageTitle]);
   if (!messages) return null;
 
   const goTo = (scene: number) => navigate({ show, scene: String(scene + 1) });
@@ -88,6 +90,7 @@ export function Page({ data, engine }: { readonly data: PageData; readonly engin
           messages={messages}
           example={view ? undefined : show}
           link={<CourseLink view={view} firstExample={data.scenarios?.[0]?.name} messages={messages} linkTo={linkTo} />}
+          pageTitle={pageTitle}
           title={title}
           steps={hasStage ? steps : []}
           scene={index}

@@ -8,6 +8,8 @@ export async function run(session) {
     !(await readScene(page)).heading.includes("S2") && !(await page.title()).includes("S2"),
     "the heading names the winner at once",
   );
+  session.check(/^ZooKeeper leader election/.test(await page.innerText("header")), "the first screen has no title");
+  session.check((await page.title()).endsWith("ZooKeeper leader election"), "the browser's tab has no title");
   for (const key of ["PageDown", "PageDown", "PageDown", "PageUp"]) await page.keyboard.press(key);
   session.checkEqual(await sceneNumber(), 3, "the scene after PageDown and PageUp");
 
