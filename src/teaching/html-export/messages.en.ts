@@ -110,6 +110,7 @@ export const messages = {
   // A lesson.
   lessonParts: "Screens of this lesson",
   questions: "Questions",
+  closingPicture: "In the end",
   watch: "Watch it step by step",
   continueLesson: "Continue",
   text: "Text",
@@ -128,6 +129,7 @@ export const messages = {
     write: "“Write” sends a write.",
     partition: "Click “Split network” to choose the sides.",
   },
+  betweenSentences: " ",
   yourSteps: "Your steps",
   stepNumber: "Step {number}",
   yourTurn: "{standing} Take your next step.",

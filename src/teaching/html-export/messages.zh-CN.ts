@@ -102,6 +102,7 @@ export const messages: PageMessages = {
 
   lessonParts: "本课的环节",
   questions: "答题",
+  closingPicture: "最后的状态",
   watch: "逐步看经过",
   continueLesson: "继续学习",
   text: "课文",
@@ -119,6 +120,7 @@ export const messages: PageMessages = {
     write: "点击“写入”写一次。",
     partition: "点击“网络分区”，把服务器分成两侧。",
   },
+  betweenSentences: "",
   yourSteps: "你的步骤",
   stepNumber: "第 {number} 步",
   yourTurn: "{standing}请继续操作。",

@@ -1,6 +1,7 @@
 /** The way through the lessons: their list, the screens and questions of each, and what to try after the last. */
 import { Fragment } from "preact";
 import { useState } from "preact/hooks";
+import type { Animation } from "../../core/render/animation.ts";
 import { groupBy } from "../../core/trace/lists.ts";
 import type { PageMessages } from "../html-export/messages.en.ts";
 import type { PageLesson } from "../html-export/page-data.ts";
@@ -52,12 +53,14 @@ interface CourseProps extends Props {
   readonly number: number;
   /** From 1. */
   readonly screen: number;
+  /** Of the screen's run, if it has one. */
+  readonly animation: Animation | undefined;
   readonly onOpen: (fields: Address, plays?: boolean) => void;
 }
 
 /** Draws nothing while `Stage` plays a screen's run, but keeps the answers given so far. */
 export function Course(props: CourseProps) {
-  const { view, lessons, number, screen, messages, onOpen } = props;
+  const { view, lessons, number, screen, animation, messages, onOpen } = props;
   const [given, setGiven] = useState<readonly number[]>([]);
   if (view === "list") return <LessonList {...props} />;
   if (view === "next") return <WhatNext {...props} />;
@@ -71,6 +74,7 @@ export function Course(props: CourseProps) {
       <Reading
         key={screen}
         screen={shown}
+        animation={animation}
         next={shown.exercise ? messages.exercise : afterExercise}
         messages={messages}
         onWatch={() => onOpen(watch)}

@@ -69,7 +69,8 @@ export function Exercise({ exercise, run, language, stage, runWith, onRun }: Pro
   const isQuick = isHurrying && stage.isPlaying;
   const narrate = () => {
     if (picking) return messages.pickSide;
-    if (run.changes.length === 0) return exercise.allowed.map((kind) => messages.controls[kind]).join(" ");
+    if (run.changes.length === 0)
+      return exercise.allowed.map((kind) => messages.controls[kind]).join(messages.betweenSentences);
     if (outcome === "open") return fillIn(messages.yourTurn, { standing: stage.caption });
     if (outcome === "solved" && isSolutionShown) return messages.oneSolution;
     // Nobody could read the scenes' own captions at this speed.

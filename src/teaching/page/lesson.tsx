@@ -1,10 +1,11 @@
 import type { Ref } from "preact";
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
+import type { Animation } from "../../core/render/animation.ts";
 import type { PageMessages } from "../html-export/messages.en.ts";
 import type { PageLesson, PageScreen } from "../html-export/page-data.ts";
 import { splitAtCommands } from "../paragraph.ts";
 import { Answers, Verdict } from "./answers.tsx";
-import { Figure } from "./figure.tsx";
+import { ClosingPicture, Figure } from "./figure.tsx";
 import { useKeys, useViewStart } from "./hooks.ts";
 import { saveScore } from "./progress.ts";
 import { fillIn, keepVotesWhole } from "./text.ts";
@@ -19,14 +20,15 @@ interface Props {
 
 interface ReadingProps extends Props {
   readonly screen: PageScreen;
+  readonly animation: Animation | undefined;
   readonly onWatch: () => void;
 }
 
-export function Reading({ screen, next, messages, ...on }: ReadingProps) {
+export function Reading({ screen, animation, next, messages, ...on }: ReadingProps) {
   const { title, paragraphs, figure, run } = screen;
   return (
     <>
-      <main class="lesson reading">
+      <main class="lesson reading" data-figure={figure.kind}>
         <section class="idea">
           <h2 tabIndex={-1}>{title}</h2>
           <LessonText paragraphs={paragraphs} />
@@ -36,7 +38,12 @@ export function Reading({ screen, next, messages, ...on }: ReadingProps) {
             </button>
           )}
         </section>
-        <Figure figure={figure} messages={messages} />
+        <div class="figures">
+          <Figure figure={figure} messages={messages} />
+          {animation && figure.kind === "table" && (
+            <ClosingPicture table={figure.table} animation={animation} messages={messages} />
+          )}
+        </div>
       </main>
       <Footer back={messages.back} next={next} onBack={on.onBack} onNext={on.onNext} />
     </>

@@ -25,17 +25,13 @@ export function Page({ data, engine }: { readonly data: PageData; readonly engin
   const selection = findSelection(data, address, language);
   const { show, lessons, lesson, view, screen, run: selected, paragraphs, captions, exercise } = selection;
   const runWith = useRunner(engine, selected.description, exercise);
-  const requested = parseChanges(address.changes ?? "");
+  const requested = listRequestedChanges(address, view);
   const run = runWith(requested.filter((change) => change !== undefined));
   const { changes, animation, scenes, index } = findPosition(selected.animation, run, address, language);
   const title = lesson?.heading ?? headingOf(view, animation, index, messages) ?? "";
-  // The page of a single run may show any protocol, and the list of lessons has such a heading already.
-  const pageTitle = data.scenarios && view !== "list" ? messages?.pageTitle : undefined;
+  const pageTitle = pageTitleOf(data, view, messages);
   useViewStart(view ? `${show} ${screen} ${view}` : "example");
-  useLayoutEffect(() => {
-    document.documentElement.lang = language;
-    document.title = pageTitle ? `${title} · ${pageTitle}` : title;
-  }, [language, title, pageTitle]);
+  useDocumentTitle(language, title, pageTitle);
   if (!messages) return null;
 
   const goTo = (scene: number) => navigate({ show, scene: String(scene + 1) });
@@ -106,6 +102,7 @@ export function Page({ data, engine }: { readonly data: PageData; readonly engin
           lessons={lessons}
           number={Number(show)}
           screen={screen}
+          animation={animation}
           messages={messages}
           linkTo={linkTo}
           onOpen={open}
@@ -135,6 +132,11 @@ export function Page({ data, engine }: { readonly data: PageData; readonly engin
   );
 }
 
+/** A lesson's text is about the unchanged run. */
+function listRequestedChanges({ changes = "" }: Address, view: CourseView | undefined) {
+  return view === "read" ? [] : parseChanges(changes);
+}
+
 function findPosition(embedded: Animation | undefined, run: Run | undefined, address: Address, language: string) {
   const changes = run?.changes ?? [];
   const animation = (changes.length === 0 && embedded) || run?.animation(language);
@@ -153,6 +155,18 @@ function headingOf(
   if (view === "next") return messages?.whatNext;
   if (animation?.scenes[index]?.isOver) return animation.title;
   return animation?.subject ?? messages?.untitled;
+}
+
+/** The page of a single run may show any protocol, and the list of lessons has such a heading already. */
+function pageTitleOf({ scenarios }: PageData, view: CourseView | undefined, messages: PageMessages | undefined) {
+  return scenarios && view !== "list" ? messages?.pageTitle : undefined;
+}
+
+function useDocumentTitle(language: string, title: string, pageTitle: string | undefined): void {
+  useLayoutEffect(() => {
+    document.documentElement.lang = language;
+    document.title = pageTitle ? `${title} · ${pageTitle}` : title;
+  }, [language, title, pageTitle]);
 }
 
 function Why({ text }: { readonly text: string | undefined }) {

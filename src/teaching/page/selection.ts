@@ -1,6 +1,7 @@
 /** What an address opens: an example, the list of lessons, or a place in a lesson. */
-import type { Scene } from "../../core/render/animation.ts";
-import type { PageData, PageLesson, PageRun, PageScreen } from "../html-export/page-data.ts";
+import type { Animation, Scene } from "../../core/render/animation.ts";
+import { type ElectionTableRow, showsData } from "../../core/render/election-table/table.ts";
+import type { PageData, PageLesson, PageRun, PageScreen, PageTable } from "../html-export/page-data.ts";
 import type { Address } from "./address.ts";
 
 export type CourseView = "list" | "read" | "watch" | "exercise" | "answer" | "next";
@@ -49,6 +50,7 @@ function findPlace({ screens, shows }: PageLesson, address: Address, view: Cours
   const named = screens[Number(address.screen) - 1];
   const exercise = view === "exercise" && named?.exercise;
   if (exercise) return { screen: Number(address.screen), run: { description: exercise.description }, exercise };
+  if (view === "read") return { screen: named ? Number(address.screen) : 1, run: (named ?? screens[0])?.run ?? {} };
   if (view !== "watch") return { screen: named ? Number(address.screen) : 1, run: {} };
 
   const shown = named?.run ? named : screens.find(({ run }) => run?.name === shows);
@@ -58,6 +60,16 @@ function findPlace({ screens, shows }: PageLesson, address: Address, view: Cours
   if (address.part === "try" && experiment) return { screen, run: experiment.run, paragraphs: [experiment.question] };
   // The lesson's captions are true only of the unchanged run.
   return { screen, run, paragraphs, captions: address.changes ? undefined : captions };
+}
+
+/** The scene that matches the last row of a screen's table, which may end before the run does. */
+export function findClosingScene({ rows, scenes }: Animation, table: PageTable): Scene | undefined {
+  const lastLine = table.rows.findLast(hasStates)?.line;
+  return scenes.findLast(({ rowCount }) => rows.slice(0, rowCount).findLast(hasStates)?.line === lastLine);
+}
+
+function hasStates(row: ElectionTableRow): boolean {
+  return row.cells.length > 0 && !showsData(row);
 }
 
 /** Languages divide the text of a row into different numbers of captions, so a scene's index depends on the language. */

@@ -148,6 +148,7 @@ export function Stage({
     p: () => setQuiz(!isQuiz),
     Escape: () => (picking ? setPicking(undefined) : on.onServer(undefined)),
   });
+  const next = chooseNextButton(index === last, exercise, { forward, leave: on.onAfterLast }, messages);
 
   return (
     <>
@@ -249,30 +250,29 @@ export function Stage({
         <span class="quiet count">
           {index + 1} / {last + 1}
         </span>
-        {/* A run ends by itself, so the button that moves through an exercise must never be the one that leaves it. */}
-        {exercise ? (
-          <button type="button" class="next" onClick={on.onAfterLast}>
-            {exercise.rule ? messages.continueLesson : messages.skip} ›
+        {!exercise && (
+          <button type="button" aria-pressed={isQuiz} disabled={!canAsk} onClick={() => setQuiz(!isQuiz)}>
+            {messages.ask}
           </button>
-        ) : (
-          <>
-            <button type="button" aria-pressed={isQuiz} disabled={!canAsk} onClick={() => setQuiz(!isQuiz)}>
-              {messages.ask}
-            </button>
-            <button
-              type="button"
-              class="next"
-              ref={nextButton}
-              onClick={forward}
-              disabled={index === last && !on.onAfterLast}
-            >
-              {index === last && on.onAfterLast ? messages.continueLesson : messages.next} ›
-            </button>
-          </>
         )}
+        <button type="button" class="next" ref={nextButton} onClick={next.onClick} disabled={!next.onClick}>
+          {next.label} ›
+        </button>
       </footer>
     </>
   );
+}
+
+/** An exercise's run ends by itself. So there, the button that leaves is never the one that moves through the run. */
+function chooseNextButton(
+  isAtEnd: boolean,
+  exercise: ExerciseControls | undefined,
+  { forward, leave }: { readonly forward: () => void; readonly leave: (() => void) | undefined },
+  messages: PageMessages,
+) {
+  if (exercise) return { label: exercise.rule ? messages.continueLesson : messages.skip, onClick: leave };
+  if (!isAtEnd) return { label: messages.next, onClick: forward };
+  return { label: leave ? messages.continueLesson : messages.next, onClick: leave };
 }
 
 interface NarrationProps {

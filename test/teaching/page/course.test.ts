@@ -1,8 +1,9 @@
 import { beforeAll, expect, test } from "vitest";
+import { showsData } from "../../../src/core/render/election-table/table.ts";
 import { engine } from "../../../src/teaching/html-export/html-page-assets.ts";
 import type { PageData } from "../../../src/teaching/html-export/page-data.ts";
 import { parseAddress } from "../../../src/teaching/page/address.ts";
-import { findSelection, findTranslatedScene } from "../../../src/teaching/page/selection.ts";
+import { findClosingScene, findSelection, findTranslatedScene } from "../../../src/teaching/page/selection.ts";
 import { createPlayground } from "../../../src/wiring/lessons.ts";
 import { sampleEach } from "../../support/tiers.ts";
 import { runOnPage } from "./engine.ts";
@@ -47,6 +48,19 @@ test("the first ten lessons are the basics", () => {
 });
 
 const open = (fragment: string) => findSelection(data, parseAddress(fragment), "en");
+
+test.each(["en", "zh-CN"])("the picture below a table shows the servers of the table's last row, in %s", (language) => {
+  for (const { number, screens } of lessonsIn(language)) {
+    for (const [index, { figure }] of screens.entries()) {
+      if (figure.kind !== "table") continue;
+      const { run } = findSelection(data, parseAddress(`show=${number}&screen=${index + 1}`), language);
+      const animation = run.animation ?? runOnPage(run.description as object).animation(language);
+      const drawn = findClosingScene(animation, figure.table)?.cells.map(({ text }) => text);
+      const lastRow = figure.table.rows.findLast((row) => row.cells.length > 0 && !showsData(row));
+      expect.soft(drawn ?? "no picture", `${number}.${index + 1}`).toEqual(lastRow?.cells.map(({ text }) => text));
+    }
+  }
+});
 
 test("a link without a screen plays the run that it played in 1.7.0", () => {
   const runs = lessonsIn("en").map((_, index) => open(`show=${index + 1}&scene=3`).run);

@@ -20,6 +20,7 @@ export async function run(session) {
     session.check(url.includes(`show=${await page.inputValue(".examples")}&`), `${url} opens another example`);
   }
   await checkArrowLegend(session, page);
+  await checkLaptop(session);
   await checkKeyboard(session);
   return `${answerKey.length} lessons with ${screens} screens can be read, watched and answered, and one by keyboard alone`;
 }
@@ -90,6 +91,28 @@ async function checkArrowLegend(session, page) {
   await page.setViewportSize(phone);
   await page.click("button[data-panel=table]");
   session.checkEqual(await readArrows(), { isDrawn: true, isExplained: true }, "the arrow on a phone");
+}
+
+async function checkLaptop(session) {
+  const page = await session.newPage({ viewport: { width: 1366, height: 768 } });
+  const readPicture = async (fragment) => {
+    await load(page, `${session.playground}#${fragment}`);
+    return page
+      .locator(".closing-picture .server:visible")
+      .evaluateAll((all) => all.map(({ dataset }) => dataset.text));
+  };
+  const afterFailures = ["down", "down", "FOLLOWING", "FOLLOWING", "LEADING"];
+  session.checkEqual(await readPicture("show=1&screen=2"), afterFailures, "the picture of 1.2");
+  session.checkEqual(await page.$eval("html", (html) => html.scrollHeight), 768, "the height with a picture");
+  session.checkEqual(await readPicture("show=1&screen=2&changes=fail-5@3"), afterFailures, "1.2 with a change");
+  session.checkEqual(await readPicture("show=4"), [], "the picture below a long table");
+  await readPicture("show=15");
+  session.checkEqual(await page.locator(".side").count(), 2, "the sides in 15.1, whose run heals the network later");
+  for (let number = 1; number <= answerKey.length; number++) {
+    await load(page, `${session.playground}#show=${number}`);
+    const { height } = await page.locator("h1").boundingBox();
+    session.check(height < 30, `the title of lesson ${number} takes two lines`);
+  }
 }
 
 /** It runs on a phone, where the text of a playing election is behind a switch. */
