@@ -7,7 +7,7 @@ export async function run(session) {
   await solveByMouse(session);
   await solveByKeyboard(session);
   await checkMotion(session);
-  for (const viewport of [desktop, phone]) await checkLateClicks(session, viewport);
+  for (const viewport of [desktop, { width: 360, height: 740 }]) await checkLateClicks(session, viewport);
   await checkSolutions(session);
   return `one exercise is solved by mouse and one by keyboard, and ${places.length} solutions win and fit a phone`;
 }
