@@ -5,30 +5,17 @@ import { supportOf } from "../../trace/cluster/quorum.ts";
 import { makeZxid } from "../../zxid.ts";
 import { findKeptQuorum } from "./kept-quorum.ts";
 import { Narrator } from "./narrator.ts";
-import type { StepStatement, WriteStatement } from "./statements.ts";
+import type { StepStatement } from "./statements.ts";
 import { findWriteStatements } from "./writes.ts";
 
 /** Returns the statements about all steps, in the order of their events. */
 export function describeWhatHappened(timeline: Timeline): StepStatement[] {
   const narrator = new Narrator(timeline);
   const aboutElections = timeline.view.segments.flatMap((step) => narrator.tellStep(step));
-  const aboutWrites = withoutToldSnapshots(findWriteStatements(timeline), aboutElections);
+  const aboutWrites = findWriteStatements(timeline);
   const keptQuorums = timeline.view.steps.flatMap((step) => findKeptQuorum(timeline, step) ?? []);
   const inOrder = [...aboutElections, ...aboutWrites, ...keptQuorums].sort((a, b) => a.step - b.step || a.t - b.t);
   return addQuorumSize(dropRepetitions(inOrder), timeline);
-}
-
-/** A zxid such as 2:0 that decides an election is told with that election. */
-function withoutToldSnapshots(
-  writes: readonly WriteStatement[],
-  elections: readonly StepStatement[],
-): WriteStatement[] {
-  const values = elections.flatMap((statement) => (statement.kind === "elected" ? statement.decidedBy : []));
-  const isTold = (server: number, zxid: bigint) =>
-    values.some(({ field, sid, epoch }) => field === "zxid" && sid === server && makeZxid(epoch) === zxid);
-  return writes.filter(
-    (write) => write.kind !== "snapshot-zxid" || !write.sids.every((sid) => isTold(sid, write.zxid)),
-  );
 }
 
 /** Says how many votes are needed, right after the first votes. */
@@ -71,6 +58,16 @@ function toKeyWithoutTimes(statement: StepStatement): string {
   const changing = { t: 0, until: 0, events: [], ms: 0, decidedBy: [] };
   const timeless = { ...statement, step: isAboutStep ? statement.step : 0, ...changing };
   return JSON.stringify(timeless, (_, value) => (typeof value === "bigint" ? String(value) : value));
+}
+
+/** A zxid such as 2:0 that decides one of these elections is told with that election. */
+export function withoutToldSnapshots(statements: readonly StepStatement[]): StepStatement[] {
+  const values = statements.flatMap((statement) => (statement.kind === "elected" ? statement.decidedBy : []));
+  const isTold = (server: number, zxid: bigint) =>
+    values.some(({ field, sid, epoch }) => field === "zxid" && sid === server && makeZxid(epoch) === zxid);
+  return statements.filter(
+    (statement) => statement.kind !== "snapshot-zxid" || !statement.sids.every((sid) => isTold(sid, statement.zxid)),
+  );
 }
 
 /** A longer list has its earlier steps shortened. */
