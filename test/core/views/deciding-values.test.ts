@@ -43,8 +43,43 @@ test.each([
     expect(await print(`${command} --step ${step - 1}`)).not.toContain(english);
     expect((await print(`${command} --lang zh-CN`)).replaceAll(" ", "")).toContain(chinese.replaceAll(" ", ""));
   }
-  const slide = await print(`simulate ${flags} --format svg`);
-  expect(slide.replace(/<[^>]*>/g, " ").replace(/\s+/g, " ")).toContain(english);
+  const slide = (await print(`simulate ${flags} --format svg`)).replace(/<[^>]*>/g, " ").replace(/\s+/g, " ");
+  expect(slide).toContain(english);
+  expect(slide).not.toContain(generalNote);
+});
+
+test("explain tells of a deciding snapshot once, also if only the step of the snapshot is asked for", async () => {
+  const snapshot = "S3 got zxid 2:0 from a snapshot";
+  expect((await print(`explain ${returns}`)).split(snapshot)).toHaveLength(2);
+  expect(await print(`explain ${returns} --step 7`)).toContain(
+    `${snapshot} when it joined S5. The zxid 2:0 is the start of epoch 2, not a write.`,
+  );
+});
+
+test.each(["simulate", "explain"])("in %s, the rule for zxids without a colon follows one with it", async (command) => {
+  const flags = "--servers 3 --zxid 5 --leader 3 --fail 3 --restart 3 --fail 1,3 --restart 3";
+  const text = await print(`${command} ${flags}`);
+  expect(text).toContain("The zxid 1:0 is from epoch 1. A zxid without a colon is from an earlier epoch");
+  expect(text.split("not a write")).toHaveLength(2);
+  expect(await print(`${command} ${returns}`)).not.toContain("is from epoch");
+});
+
+test("one sentence is enough if both an epoch and its start decide", async () => {
+  const text = await print("simulate --servers 5 --leader 5 --fail 1,5 --restart 5 --fail 2,3,4 --restart 1,2");
+  expect(text).toMatch(/higher epoch \(1 > 0\).*higher zxid \(1:0 > 0\) S5 got zxid 1:0 from a snapshot/);
+  expect(text).not.toContain("got epoch");
+});
+
+test.each([
+  [1, true],
+  [0, false],
+])("an epoch decides only against a server that could win: S1 has the weight %i", async (weight, isTold) => {
+  const servers = [1, 2, 3, 4, 5].map((sid) => ({ sid, zxid: 4, group: 1, weight: sid === 1 ? weight : 1 }));
+  const steps = [{ fail: [1, 5] }, { fail: [2, 3, 4] }, { restart: [1, 2, 3, 4] }];
+  const files = { "weights.json": JSON.stringify({ servers, leader: 5, steps }) };
+  const { out } = await run(["simulate", "weights.json"], { files });
+  expect(out).toContain("S4 leads");
+  expect(out.includes("S4 got epoch 1")).toBe(isTold);
 });
 
 test.each([

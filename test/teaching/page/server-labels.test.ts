@@ -45,6 +45,11 @@ test("the epoch that decides stands below the servers and in the table, but in n
   expect(JSON.stringify(scenes)).not.toMatch(/, e\d\)/);
 });
 
+test("the legend says where epochs come from, but only if the page shows them", () => {
+  expect(animate(epochDecides).rule).toContain("Each new leader begins an epoch.");
+  expect(animate("five-server-restart").rule).not.toContain("begins an epoch");
+});
+
 test("without colons or epochs, a label is the last write", () => {
   expect(animate("five-server-restart").scenes.at(-1)?.labels).toEqual(
     ["8", "8", "8", "8", "7"].map((zxid) => ({ zxid })),
