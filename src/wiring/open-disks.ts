@@ -68,8 +68,10 @@ export async function openDisks(
     throw new InputError([{ file: config.file, fault: ["configsDiffer"] }]);
   const used = doConfigsDiffer ? undefined : config;
   const serverNames = listNames(read, used?.config);
-  const description = await applyInOrder(flags, (given, order) =>
-    describeDisks(read, used?.members, given, serverNames, order),
+  const description = await applyInOrder(
+    flags,
+    (given, order) => describeDisks(read, used?.members, given, serverNames, order),
+    options,
   );
   const cluster = await buildCluster(description, options, context.notify);
   checkStartedServers(cluster, read);

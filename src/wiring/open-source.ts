@@ -44,7 +44,7 @@ export async function resolveSource(
 ): Promise<ResolvedSource | NoElection> {
   const { notify } = context;
   const cluster = async (base: Description | undefined): Promise<ResolvedSource> => {
-    const description = await addFlags(base, flags);
+    const description = await addFlags(base, flags, options);
     const built = await buildCluster(description, options, notify);
     const rerun = buildRerunArguments(name, flags, options);
     return { source: { kind: "cluster", cluster: built }, arguments: rerun, serverNames: base?.names, description };

@@ -73,6 +73,7 @@ test.each([
   ["--servers 5 --fail leader --fail leader --start 4", "start 1,2,3,4,5; fail 5; fail 4; restart 4"],
   ["--servers 3 --fail leader --fail 2 --start 2,3", "start 1,2,3; fail 3; fail 2; restart 2; restart 3"],
   ["--servers 3 --fail 3 --start all", "start 1,2,3; fail 3; restart 3"],
+  ["--servers 3 --protocol curator --fail leader --start 1", "start 1,2,3; fail 1; restart 1"],
   ["--start 1+2+3 --fail 3 --start 3", "start 1,2,3; fail 3; restart 3"],
 ])("%s brings crashed servers back where it is typed", async (flags, steps) => {
   const result = await simulate(flags);
@@ -88,6 +89,7 @@ test.each([
   ["--servers 3 --leader 1 --down 3 --fail 3 --start 3", "fail 3; restart 3; fail 3"],
   ["--servers 3 --leader 1 --fail 2 --restart 2 --start 2", "start 2; fail 2; restart 2"],
   ["--servers 5 --leader 5 --fail leader --fail leader --start 1", "start 1; fail 5; fail 4"],
+  ["--servers 3 --protocol curator --fail leader --start 2", "start 2; fail 2"],
   ["--servers 3 --leader 1 --fail 2 --start 3 --fail 3", "start 3; fail 2; fail 3"],
 ])("%s says which servers run, so its --start comes first, with a note", async (flags, steps) => {
   const result = await simulate(flags);
