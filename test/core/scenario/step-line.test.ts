@@ -21,13 +21,16 @@ test.each([
   ['fail ["follower"]', ["kill a follower"]],
   ["fail [4,5]", ["crash S4 & S5"]],
   ["fail [4]; fail [5]", ["crash 4, then 5", "fail 4 and then S5 fails;"]],
-  ["start [1]; start [3]", ["bring up S1 and S3", "start 1 then 3", "S1 and S3"]],
+  ["start [1]; start [3]", ["bring up S1 and S3", "start 1 then 3", "S1 and S3", "1,3 start", "1、3启动"]],
+  ["start [1,2]; start [3]", ["1+2,3 start", "S1+S2 and S3 start"]],
+  ["start [1,2,3]", ["S1, S2 and S3 start", "S1-S3 start", "S1、S2、S3 启动", "1 号、2 号和 3 号启动"]],
   ["start [1,2]", ["start 1 and 2 together", "start 1 2 together", "server 1 and server 2 start"]],
-  ["start [3]", ["start 3 again", "server 3 starts"]],
+  ["start [3]", ["start 3 again", "server 3 starts", "3 号启动"]],
   ["restart [3]", ["bring S3 back", "S3 is back"]],
   ["resume [2]", ["wake up 2"]],
   ["heal true", ["repair the network"]],
   ["write 1", ["write once", "client writes", "写入一次", "写数据", "写"]],
+  ["write 3", ["写入 3 次"]],
   ["write 1; fail [3]", ["写入，然后让S3宕机"]],
   ["partition [[4,5]]", ["cut off S4 and S5", "isolate 4 and 5", "把S4、S5隔开", "隔离S4和S5"]],
   [
@@ -46,6 +49,7 @@ test.each([
   "fail 3 then what",
   "take 3 off",
   "shut off S3",
+  "重启3次",
   "a",
 ])("%s is not taken for a step", (line) => {
   expect(read(line, "start")).toBeUndefined();

@@ -18,13 +18,16 @@ const stepWord = anyOf(stepFlags.flatMap((flag) => [flag, ...listSynonyms(flag)]
 /** Only words that cannot change a step belong here. Any other word stays in the value, which is then refused. */
 const filler = anyOf([
   ..."please now let lets bring take shut off is are too again once the network client".split(" "),
-  ..."请 請 让 讓 把 了 掉 一次 次 数据 資料 网络 網路 客户端 用戶端".split(" "),
+  ..."请 請 让 讓 把 了 掉 一次 数据 資料 网络 網路 客户端 用戶端".split(" "),
   // On its own, "a" names S1.
   "a(?= client| follower)",
 ]);
 
 /** What the table prints around a step: its number, and who joins the leader after it. */
 const aroundLabel = /^\d+\. (?=\S)|(?: and|: S[^:]*) joins?$|,(?:S[^加]*)?加入$/g;
+
+/** The servers of one step, as in the table's "S1 and S2 start" and "S1、S2 启动". "1,2 start" gives an order. */
+const startedTogether = /^[^+]*(?: and |和)[^+]*$|^S\d+(?:[,-] ?S\d+)+$/i;
 
 /** As in "cut S1 off from S5". */
 const betweenSides = / from | vs |[与與]|(?: and |和)(?= ?\w+(?:, ?\w+)+$)/gi;
@@ -71,22 +74,21 @@ function trimValue(text: string): string {
 
 /** Replaces the words between servers with the flag's signs. */
 function toStep(flag: Flag, value: string, isValueFirst: boolean): TypedStep {
-  if (flag === "write") return { flag, text: value || "1" };
+  if (flag === "write") return { flag, text: value.replace(/ ?次$/, "") || "1" };
   const sides = flag === "partition" ? value.replace(betweenSides, "/") : value;
   const list = sides
     .replace(/,? and | ?[&和] ?/gi, ",")
     .replace(/\s+/g, " ")
     .replace(/ ?\/ ?/g, "/");
-  // In the table, "S1 and S2 start" is one step.
-  const areTogether = list.endsWith(" together") || (flag === "start" && isValueFirst);
-  if (areTogether) return { flag, text: joinTogether(list.replace(" together", "")) };
+  if (list.endsWith(" together")) return { flag, text: list.replace(" together", "").replace(/[, ]+/g, "+") };
+  if (flag === "start" && isValueFirst && startedTogether.test(value)) return { flag, text: joinTogether(list) };
   return { flag, text: list, ...(sides !== value && { namesEverySide: true }) };
 }
 
 function joinTogether(list: string): string {
   // `start` takes no range, such as the table's "S1-S5".
   const names = list.replace(/\bS\d+-S\d+\b/gi, (range) => parseSidList(range)?.join() ?? range);
-  return names.replace(/ ?, ?|(?<=\d|\b\w) /g, "+");
+  return names.replace(/ ?, ?/g, "+");
 }
 
 /** Returns a partition such as "S1 from S5" whose sides leave servers out. As a flag, it would put them on another side. */
