@@ -16,7 +16,7 @@ export const messages = {
   crashFirst: (sids: readonly number[], step: string) =>
     `${servers(sids)} ${pluralForm(sids, "is", "are")} still running. Crash ${pluralForm(sids, "it", "them")} first: ${step}`,
   incompleteSplit: (step: string) =>
-    `These sides leave servers out. Name every server, or cut the first side off from all others: ${step}`,
+    `Every server needs a side. Name them all, or cut the first side off from all others: ${step}`,
   noLeader: "There is no leader now, so name a server by its number.",
   nothingToUndo: "There is no step to undo.",
 

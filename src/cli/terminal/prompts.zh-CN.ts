@@ -8,7 +8,7 @@ export const messages: PromptMessages = {
 
   stillRunning: (sids) => `${servers(sids)} 已经在运行。`,
   crashFirst: (sids, step) => `${servers(sids)} 还在运行，请先让它${sids.length > 1 ? "们" : ""}宕机：${step}`,
-  incompleteSplit: (step) => `有的服务器不属于任何一侧。请写出每台服务器，或者把第一侧与其余所有服务器隔开：${step}`,
+  incompleteSplit: (step) => `每台服务器都要属于某一侧。请逐台写出，或者把第一侧与其余所有服务器隔开：${step}`,
   noLeader: "现在没有 Leader，请用编号指定服务器。",
   nothingToUndo: "没有可以撤销的步骤。",
 
