@@ -81,6 +81,12 @@ test("an error names the word that the user wrote, at its place", async () => {
   ]);
 });
 
+test("an error quotes a line that only begins like a step as it was written", async () => {
+  expect(await problemsOf(fileWith("down to two servers"), "f.json")).toEqual([
+    expect.stringContaining('found "down to two servers"'),
+  ]);
+});
+
 const everyStep =
   "--servers 7 --start 1+2,3+4+5+6,7 --write 1 --write 3 --fail 1 --wipe 1 --restart 1 --fail 2,3 --wipe 2,3 " +
   "--restart 2,3 --pause 2 --resume 2 --pause 1,2 --resume 1,2 --partition 1,2/3-7 --heal --fail 1-4,6";

@@ -1,6 +1,7 @@
 /** The fields inside a server are translated by `matchColumnName` instead. */
 
 import { isMapping } from "../../formats/object-type-guards.ts";
+import { parseStepFlag, stepFlags } from "../../scenario/flags/parse-flags.ts";
 import type { Data, Description } from "../../scenario/model/description.ts";
 import { listStepFields, listStepWordsInFiles, stepsWithWords } from "../../text/step-words.ts";
 
@@ -95,7 +96,11 @@ export function translateChineseFields(description: Description): Description {
 /** `宕机 3,5` and `crash 3,5` become `fail 3,5`. */
 function translateStepString(step: unknown): unknown {
   if (typeof step !== "string") return step;
-  return step.replace(/^\s*(?:\p{Script=Han}+|[a-z-]+(?=\s))/u, (word) => translateStepName(word.trim()));
+  const [, english = "", value = ""] = /^\s*([a-z-]+)\s(.*)/.exec(step) ?? [];
+  const flag = stepFlags.find((name) => name === stepByAlias.get(english));
+  // An error must quote a line such as "down to two servers" as it was written.
+  if (flag) return parseStepFlag(flag, value) ? `${flag} ${value}` : step;
+  return step.replace(/^\s*\p{Script=Han}+/u, (word) => translateStepName(word.trim()));
 }
 
 function translateKeys(object: Data, translate: typeof translateTopLevelName = translateName): Record<string, unknown> {
