@@ -34,6 +34,9 @@ const wordsByStep: Readonly<Record<string, StepWords>> = {
   },
 };
 
+/** These words are simulated as a crash too, but ask for an orderly stop. */
+export const cleanStopWords: readonly string[] = "stop stops shutdown 停止 停掉 关闭 關閉 关掉 關掉".split(" ");
+
 const split = (words = "") => words.split(" ").filter((word) => word !== "");
 
 function wordsOf(step: string): StepWords | undefined {

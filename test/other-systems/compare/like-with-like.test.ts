@@ -64,3 +64,13 @@ test.each([
   const { err } = await run(command.split(" "), { files });
   expect(err.match(/stop is simulated as a crash/g) ?? []).toHaveLength(count);
 });
+
+test.each([
+  ["shutdown", true],
+  ["停止", true],
+  ["crash", false],
+])("the step %s of a file points to Kafka's shut-down: %s", async (word, isNoted) => {
+  const stdin = `servers: 3\nleader: 3\nsteps:\n  - ${word}: 3\n`;
+  const { code, err } = await run(["simulate", "-", "--protocol", "kafka-controller"], { stdin });
+  expect([code, err.includes("use the step shut-down")]).toEqual([0, isNoted]);
+});
