@@ -74,6 +74,8 @@ test.each([
   ["--servers 3 --fail leader --fail 2 --start 2,3", "start 1,2,3; fail 3; fail 2; restart 2; restart 3"],
   ["--servers 3 --fail 3 --start all", "start 1,2,3; fail 3; restart 3"],
   ["--servers 3 --protocol curator --fail leader --start 1", "start 1,2,3; fail 1; restart 1"],
+  ["--servers 5 --leader 5 --fail leader --fail leader --start 4", "fail 5; fail 4; restart 4"],
+  ["five-server-restart --fail leader --fail leader --start 2", "fail 3; fail 2; restart 2"],
   ["--start 1+2+3 --fail 3 --start 3", "start 1,2,3; fail 3; restart 3"],
 ])("%s brings crashed servers back where it is typed", async (flags, steps) => {
   const result = await simulate(flags);
