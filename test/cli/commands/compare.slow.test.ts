@@ -111,7 +111,7 @@ test("compare accepts only one scenario", async () => {
 describe("a note about ignored fields", () => {
   test("is not printed for the default example", async () => {
     expect(await run(["compare"])).toMatchObject({ code: 0, err: "" });
-    expect((await run(["compare", "--fail", "3"])).err).not.toBe("");
+    expect((await run(["compare", "--fail", "3"])).err).toMatch(/^[^\n]*built-in example[^\n]*\n$/);
     expect((await run(["compare", "--set", "raft.preVote=true", "--protocols", "zookeeper"])).err).toContain("preVote");
   });
 
