@@ -34,3 +34,12 @@ test.each(["wipe", "restart"])("%s of a running server says to crash it first, w
   expect((await type([`${word} 1`])).answer).toContain("S1 is still running. Crash it first: fail 1");
   expect((await type([`fail 1; ${word} 1`])).steps).toBe(`--fail 1 --${word} 1`);
 });
+
+test("a third side is refused after an earlier step too", async () => {
+  expect((await type(["write 1", "999", "cut S1 off from S5"])).steps).toBe("--write 1");
+});
+
+test("equal numbers are the sizes of the sides, and leave no server out", async () => {
+  const screens = await typeLines("simulate --servers 4 --leader 4 --play", ["split 2 vs 2"]);
+  expect(screens.at(-1)).toContain("--partition 2/2");
+});

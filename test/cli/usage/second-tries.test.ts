@@ -26,6 +26,10 @@ describe("step flags alone", () => {
     expect([code, linesOf(err)]).toEqual([0, [expect.stringContaining("your steps replace")]]);
   });
 
+  test("act on three servers in check, which does not speak of the example", async () => {
+    expect(await call("check --fail 3")).toEqual(await call("check --servers 3 --fail 3"));
+  });
+
   test("still define the servers if they name them all", async () => {
     expect(await call("simulate --start 1,2,3")).toEqual(await call("simulate --servers 3 --start 1,2,3"));
   });
@@ -81,6 +85,11 @@ describe("a stray word after a scenario", () => {
 
   test("gets no command if it names no server", async () => {
     expect((await call("explain c.yaml why?", files)).err).toMatch(/^[^\n]*"why\?"[^\n]*Remove it\n$/);
+  });
+
+  test("is not assumed after a zoo.cfg, where it may be a mistyped folder", async () => {
+    const config = [1, 2, 3].map((sid) => `server.${sid}=zk${sid}:2888:3888\n`).join("");
+    expect((await call("explain zoo.cfg dta", { "zoo.cfg": config })).err).toContain("dta: no such file");
   });
 
   test("that belongs to a list is joined to it", async () => {

@@ -92,6 +92,12 @@ test.each([
   expect(await simulate(`--fail ${sid} --start ${sid}`, stdin)).toMatchObject({ events, err: "" });
 });
 
+test("--fail leader and --start of that server keep the table's states, without a note", async () => {
+  const stdin = table("follower leader down");
+  const { events } = await simulate("--fail leader --restart 2", stdin);
+  expect(await simulate("--fail leader --start 2", stdin)).toMatchObject({ events, err: "" });
+});
+
 test("--restart all brings back a server that is down, also if a later step stops it", async () => {
   const stdin = table("leader follower down");
   expect(await simulate("--restart all --stop 3", stdin)).toEqual(
