@@ -58,9 +58,21 @@ describe("if the servers without a log may have a leader", () => {
   });
 });
 
-test("the short text explains a minority only if the logs show one", async () => {
-  expect(await explain(unknownObservers)).toContain("A minority cannot");
-  expect(await explain(unknownVoters)).not.toContain("A minority cannot");
+test.each([
+  unknownObservers,
+  unknownVoters,
+  endsEarly,
+  "logs/port-taken/zookeeper-2.log",
+])("the short text for %s points to diagnose, and does not explain majorities", async (log) => {
+  const text = await explain(log);
+  expect(text).toContain("Run zk-elect diagnose");
+  expect(text).not.toContain("A minority cannot");
+});
+
+test("the short text does not point to diagnose if there is a leader", async () => {
+  const text = await explain("logs/leader-crash/zookeeper-5.log");
+  expect(text).toContain("S5 leads");
+  expect(text).not.toContain("diagnose");
 });
 
 test.each([
