@@ -125,6 +125,10 @@ describe("a voter that starts empty", () => {
     expect(await listUnsafe(readSpecialLogs(name))).toEqual([sid]);
   });
 
+  test("is found if its first vote is logged a few milliseconds late", async () => {
+    expect(await listUnsafe(readSpecialLogs("late-line"))).toEqual([3]);
+  });
+
   test("does not count if it has got the data before it is elected", async () => {
     const { "zookeeper-1.log": _, ...logs } = readLogs("fixtures/special-logs/changed-lists/grown");
     expect(await listUnsafe(logs)).toBeUndefined();
