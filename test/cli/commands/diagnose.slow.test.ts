@@ -21,6 +21,9 @@ duplicate-myid/zookeeper-2.log and duplicate-myid/zookeeper-3.log.
   Error, 5 times from 09:57:27 to 09:57:30
   Effect: If several servers have the same id, only one of them can take part in
   elections.
+  Caution: if a server was wiped, replaced or restored, or lost data files, a
+  repair can lose writes. In that case, first run zk-elect explain on all data
+  folders, and follow that report.
   Fix:
     1. Correct the myid files (ZOO_MY_ID in containers), so that each id is used
        once.

@@ -36,6 +36,14 @@ export function mayHaveHadWrites(sid: number, facts: Facts): boolean {
   return mayHaveWritesBefore(endMs, facts) && mayHaveJoinedBefore(sid, endMs, facts);
 }
 
+/** As in a first installation: the server has started without data, and its log shows neither a leader nor a write. */
+export function isKnownEmpty(sid: number, { data, states }: Facts): boolean {
+  const tracker = data.get(sid);
+  const start = tracker?.restarts.list.at(-1);
+  if (!tracker || !start || states.isHeardAfterLog(sid)) return false;
+  return start.zxid === 0n && start.joinedMs === undefined && !Number.isFinite(tracker.firstWriteMs);
+}
+
 /** A server that has found a working leader has elected nobody, and has got the data back. */
 function listOwnStarts(facts: Facts): EmptyStart[] {
   return [...facts.data].flatMap(([sid, witness]) => {

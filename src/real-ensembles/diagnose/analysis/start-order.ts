@@ -13,6 +13,8 @@ import { type Finding, type FindingOf, includesAll, includesAny, isAmong, ofKind
 import type { DiskPlan, StartOrder, UnsafeVoter } from "../model/start-order.ts";
 import { listDamagedServers } from "./data-advice.ts";
 import { adviseOnDisks, listDisks, listEmptyServers, listMyidsWithoutData } from "./data-directories.ts";
+import { isKnownEmpty } from "./empty-starts.ts";
+import { missedFreshElection } from "./fresh-electors.ts";
 import { findUnsafeElectors, findUnsafeVoters } from "./unsafe-voters.ts";
 
 interface Outage {
@@ -133,8 +135,18 @@ function listAbsent(facts: Facts): readonly number[] {
 export function describeHiddenLoss(facts: Facts, looked: Diagnosis["looked"]): Pick<Situation, "mayHideLoss"> {
   const { members } = facts;
   const showsServers = looked.logs + looked.answers + looked.dataFiles > 0;
-  if (!showsServers || hasLeader(facts) || !hasSeveralVoters(facts)) return {};
+  if (!showsServers || !hasSeveralVoters(facts) || !mayLoseWrites(facts)) return {};
   return { mayHideLoss: { observers: members.sids.filter((sid) => !members.participants.includes(sid)) } };
+}
+
+/** Whether a repair could lose writes, if some voter has lost data. */
+function mayLoseWrites(facts: Facts): boolean {
+  const { participants } = facts.members;
+  const withData = participants.filter((sid) => !isKnownEmpty(sid, facts));
+  // One log may name no other voter.
+  if (!hasLeader(facts)) return withData.length > 0 || participants.length < 2;
+  const absent = withData.filter((sid) => listAbsent(facts).includes(sid) || facts.states.isOut(sid));
+  return absent.some((sid) => missedFreshElection(sid, facts));
 }
 
 /** A status response can show a leader without telling which server that is. */

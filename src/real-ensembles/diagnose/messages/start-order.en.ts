@@ -50,9 +50,8 @@ export const startOrderMessages = {
   compare: (names: Names) => advice`${askForDisks(names, undefined)} Follow that report.`,
   askDisks: (inputs: readonly string[]) =>
     advice`Start the servers only as the data directories allow: ${command(formatShellCommand(["explain", ...inputs]))}`,
-  /** Without an order, these two stand before and after the first start. */
-  stopIfWiped: "If a server was wiped, replaced or restored, stop it until the others have a leader.",
-  compareIfWiped: advice`Deleted data files count as wiped. If the others are too few, or that server has helped elect a leader, first run ${command("zk-elect explain")} on all data folders.`,
+  /** For a loss that only the reader can know of. */
+  ifWiped: advice`Caution: if a server was wiped, replaced or restored, or lost data files, a repair can lose writes. In that case, first run ${command("zk-elect explain")} on all data folders, and follow that report.`,
   /** Before a step whose wording is fixed. */
   keepOrder: "Start or restart servers only as the start order below allows.",
   repairFirst:

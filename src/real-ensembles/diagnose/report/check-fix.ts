@@ -2,7 +2,7 @@
 
 import { isKnownSid } from "../../logs/membership/member.ts";
 import { hasOwnOrder } from "../analysis/start-order.ts";
-import { type FixLine, type Step, wordAdvice } from "../messages/advice.ts";
+import type { FixLine, Step } from "../messages/advice.ts";
 import type { Names } from "../messages/names.ts";
 import type { Situation } from "../model/diagnosis.ts";
 import { type Finding, includesAll, includesAny } from "../model/finding.ts";
@@ -44,41 +44,6 @@ export function referToStartOrder(lines: readonly FixLine[], { startOrder, space
     const hasFixedWording = line.orders.some((step) => needsOrder(step) && step.action !== "start");
     return hasFixedWording ? { ...line, text: `${startOrder.keepOrder}${space}${line.text}`, hasCaution: true } : line;
   });
-}
-
-/** The first line whose start could let a voter that has lost data unnoticed elect a leader. */
-export function findRiskyStart(
-  { severity, dataAdvice, disksRead }: Finding,
-  lines: readonly FixLine[],
-  { mayHideLoss }: Situation,
-): FixLine | undefined {
-  const hasOwnStart = lines.some(({ orders }) =>
-    orders.some(({ action, target }) => action === "launch" && target === "all"),
-  );
-  // With `disksRead`, the fix itself saves and compares the data before any start.
-  if (!mayHideLoss || hasOwnStart || disksRead) return undefined;
-  const startsVoter = ({ action, target }: Step) => {
-    // After an error, a restart brings back a voter just as a start does.
-    if (action === "stop" || (action === "restart" && severity !== "error")) return false;
-    return typeof target === "string" || target.length === 0 || !includesAll(mayHideLoss.observers, target);
-  };
-  // The steps that replace a server's data first check that the others have a leader.
-  const unchecked = dataAdvice?.action === "replace" ? lines.filter(({ step }) => step === undefined) : lines;
-  return unchecked.find(({ orders }) => orders.some(startsVoter));
-}
-
-/** Numbered steps get the whole warning in front of them. */
-export function warnOfHiddenLoss(
-  lines: readonly FixLine[],
-  start: FixLine,
-  { startOrder, space }: DiagnoseMessages,
-): FixLine[] {
-  const { stopIfWiped } = startOrder;
-  const compare = wordAdvice(startOrder.compareIfWiped);
-  if (lines.some(({ step }) => step !== undefined))
-    return [{ text: `${stopIfWiped}${space}${compare}`, orders: [] }, ...lines.filter(({ text }) => text !== "")];
-  const warned = { ...start, text: `${stopIfWiped}${space}${start.text}` };
-  return lines.toSpliced(lines.indexOf(start), 1, warned, { text: compare, orders: [] });
 }
 
 /** A numbered list gets each caution once. The next list gets it again, because the reader may follow only that one. */

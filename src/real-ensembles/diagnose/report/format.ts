@@ -5,6 +5,7 @@ import { wordAdvice } from "../messages/advice.ts";
 import type { Diagnosis, EnsembleDiagnosis } from "../model/diagnosis.ts";
 import type { Finding } from "../model/finding.ts";
 import { describeFinding } from "./describe-finding.ts";
+import { needsLossCaution } from "./loss-caution.ts";
 import type { DiagnoseMessages } from "./messages.en.ts";
 import { sanitizeDeep } from "./render-findings.ts";
 import { buildDiagnosisBlocks, wordUnchecked, wordUnknownList } from "./render-report.ts";
@@ -64,14 +65,16 @@ function renderGithubAnnotations(diagnosis: Diagnosis, messages: DiagnoseMessage
   const { findings, verdict, service, ensembles } = diagnosis;
   if (ensembles) return ensembles.map((one) => renderGithubAnnotations(one, messages)).join("");
   const names = sanitizeDeep(diagnosis.names);
+  const cautioned = needsLossCaution(diagnosis) ? findings.find(({ past }) => !past) : undefined;
   const lines = findings.map((raw) => {
     const finding = sanitizeDeep(raw);
     const { what, effect, fix } = describeFinding(finding, messages, { ...diagnosis, names });
     const [shown] = finding.evidence;
     const place = shown ? [`file=${escapeProperty(shown.file)}`, `line=${shown.line}`] : [];
+    const caution = raw === cautioned ? [wordAdvice(messages.startOrder.ifWiped)] : [];
     const message = finding.past
       ? messages.resolved(what, undefined, [], messages.createNames(names))
-      : [what, messages.effect(effect), messages.fix(fix)].join("\n");
+      : [what, messages.effect(effect), ...caution, messages.fix(fix)].join("\n");
     return `::${levels[finding.severity]} ${[...place, `title=${finding.kind}`].join(",")}::${escapeData(message)}`;
   });
   const order = describeStartOrder(diagnosis, messages);

@@ -2,10 +2,12 @@ import type { Block } from "../../../core/render/document.ts";
 import { sanitize } from "../../../core/text/strip-control-characters.ts";
 import { sortUnique } from "../../../core/trace/lists.ts";
 import { shiftTimestamp } from "../../logs/time/shift-timestamp.ts";
+import { commandsOf, wordAdvice } from "../messages/advice.ts";
 import type { Diagnosis, Quote } from "../model/diagnosis.ts";
 import { type Finding, includesAll, ofKind } from "../model/finding.ts";
 import { rules } from "../rules/index.ts";
 import { describeFinding } from "./describe-finding.ts";
+import { needsLossCaution } from "./loss-caution.ts";
 import type { DiagnoseMessages } from "./messages.en.ts";
 import { formatSpan } from "./times.ts";
 
@@ -66,13 +68,21 @@ export class FindingWriter {
     );
     const { fix } = describeFinding(source, messages, this.#diagnosis);
     if (fix === this.#lastFix) return [{ kind: "entry", text: messages.fix(messages.sameFix) }];
+    const caution = this.#lastFix === undefined ? this.#writeLossCaution() : [];
     this.#lastFix = fix;
     const context = { ...this.#diagnosis, alreadySaid: this.#alreadySaid };
     const { fixLines, commands } = describeFinding(source, messages, context);
-    return fixLines.map(({ step, text }, index): Block => {
+    const steps = fixLines.map(({ step, text }, index): Block => {
       if (step !== undefined) return { kind: "entry", step, text, commands };
       return { kind: "entry", text: (index === 0 ? messages.fix(text) : text).trimEnd(), commands };
     });
+    return [...caution, ...steps];
+  }
+
+  #writeLossCaution(): Block[] {
+    if (!needsLossCaution(this.#diagnosis)) return [];
+    const { ifWiped } = this.#messages.startOrder;
+    return [{ kind: "entry", text: wordAdvice(ifWiped), commands: commandsOf(ifWiped) }];
   }
 }
 

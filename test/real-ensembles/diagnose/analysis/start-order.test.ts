@@ -128,17 +128,17 @@ function compareData(disks: readonly Disk[]): readonly number[] {
     disks: numberDisks(disks.map((disk) => startups[disk])),
     down: [],
   });
-  if (plan?.kind !== "order") throw new Error(`no order for ${disks}`);
+  // Without a plan, any order will do. The worst one leaves out the current servers.
+  if (!plan) return [...sidsWith(disks, "emptied"), ...sidsWith(disks, "restored"), ...sidsWith(disks, "stale")];
+  if (plan.kind !== "order") throw new Error(`no order for ${disks}`);
   return plan.first;
 }
 
 /** The operator knows who has lost data, but acts on that only if the fix says so. */
 function followFix(fix: string, disks: readonly Disk[], running: number[]): Step[] {
   const lost = [...sidsWith(disks, "emptied"), ...sidsWith(disks, "restored")];
-  const held = fix.includes("wiped, replaced or restored, stop it until the others have a leader") ? lost : [];
-  const others = [...running, ...parseStarted(fix)].filter((sid) => !held.includes(sid));
-  const mustCompare = others.length < disks.length / 2 && /If the others are too few.*zk-elect explain/.test(fix);
-  const first = mustCompare ? compareData(disks) : others;
+  const mustCompare = lost.length > 0 && /wiped, replaced or restored.*zk-elect explain.*Fix: /s.test(fix);
+  const first = mustCompare ? compareData(disks) : [...running, ...parseStarted(fix)];
 
   const worstFirst = [...lost, ...sidsWith(disks, "stale"), ...sidsWith(disks, "current")];
   const stopped = running.filter((sid) => !first.includes(sid));

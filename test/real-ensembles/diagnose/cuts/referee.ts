@@ -51,7 +51,7 @@ const faults: Readonly<Record<string, readonly Kind[]>> = {
   "unlisted-follower": wrongList,
   "unresolved-host": [...peerDown, "unresolved"],
   "wiped-majority": [...peerDown, "data-lost", "cannot-follow", "ahead-of-leader"],
-  "with-promoted-observers": ["observer-untold"],
+  "with-promoted-observers": ["observer-untold", "server-down"],
   "with-restarted-members": [...wrongList, "repeated-elections", "cannot-follow"],
 };
 

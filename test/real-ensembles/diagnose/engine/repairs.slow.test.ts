@@ -28,7 +28,10 @@ describe.each([
 ])("%s: %s", (name, _, kinds) => {
   test("the loss is a problem before the rebuild", async () => {
     const diagnosis = await diagnoseRecording(name, "REPAIR");
-    expect(listProblems(diagnosis)).toEqual(kinds);
+    const isS1Down = name.startsWith("two-emptied");
+    expect(listProblems(diagnosis)).toEqual(isS1Down ? [...kinds, "server-down"] : kinds);
+    // S1 has the only copy, so its start must wait for the rebuild.
+    if (isS1Down) expect(diagnosis.situation?.startOrder?.kind).toBe("repair");
     expect(listAdvice(diagnosis)).toHaveLength(kinds.length);
     expect(openingOf(diagnosis)).toMatch(/(?:were|may be) lost/);
   });

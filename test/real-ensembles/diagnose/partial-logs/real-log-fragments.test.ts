@@ -147,7 +147,7 @@ test("the first lines of each log are inconclusive while a peer is still unreach
     return (JSON.parse(out) as { verdict: object }).verdict;
   };
   expect(await doubtIn(files)).toMatchObject({ kind: "undecided", doubt: { why: "awaited", sids: [1] } });
-  // One log is longer than the other, so the logs were not cut to their first lines.
-  const longer = `${files["zk2.log"]}${logOf(2, [3, "Something"]).replace("WARN ", "INFO ")}`;
-  expect(await doubtIn({ ...files, "zk2.log": longer })).toEqual({ kind: "healthy" });
+  // One log goes on for minutes, so the logs were not cut to their first lines.
+  const longer = `${files["zk2.log"]}${logOf(2, [300, "Something"]).replace("WARN ", "INFO ")}`;
+  expect(await doubtIn({ ...files, "zk2.log": longer })).toEqual({ kind: "problems" });
 });

@@ -9,8 +9,8 @@ import { run, runIn } from "../../../cli/fake-io.ts";
 import { sample } from "../../../support/tiers.ts";
 import { readLogs } from "../../logs/support/all-recordings.ts";
 import { disks, en, writesOf } from "../support/data-inputs.ts";
-import { startsWith } from "../support/ensemble-logs.ts";
-import { cfg, logOf } from "../support/log-builder.ts";
+import { broken, leads, losesLeader, rejoins, startsWith } from "../support/ensemble-logs.ts";
+import { cfg, type LogEntry, logOf, refusedEntry } from "../support/log-builder.ts";
 import { diagnoseRecording } from "../support/repair-recordings.ts";
 import { samples } from "../support/samples.ts";
 import { readSpecialLogs } from "../support/special-logs.ts";
@@ -24,10 +24,10 @@ function editLogs(name: string, edit: (log: string) => string): Files {
   return Object.fromEntries(Object.entries(readSpecialLogs(name)).map(([file, log]) => [file, edit(log)]));
 }
 
-const warning = "If a server was wiped, replaced or restored, stop it until the others have a leader.";
+const warning = "Caution: if a server was wiped, replaced or restored, or lost data files";
 const outage = readSpecialLogs("older-copy");
 
-describe("the warning about a wiped server", () => {
+describe("the caution about a wiped server", () => {
   const withoutMyid = (sid: number) =>
     logOf(sid, [0, "Caused by: java.language.IllegalArgumentException: myid file is missing"]);
   const unlisted = logOf(4, [
@@ -36,10 +36,34 @@ describe("the warning about a wiped server", () => {
     "java.language.RuntimeException: My id 4 not in the peer list",
   ]);
 
-  test("stands before the start, and points to the comparison of the data", async () => {
-    expect(await print(outage)).toContain(`Fix: ${warning} Start S1 and S2.\n`);
-    expect(await print(outage)).toMatch(/Deleted data files count as wiped.*zk-elect explain/);
-    expect(await print(outage, "zh-CN")).toMatch(/被清空、更换或从备份恢复过.*启动 S1、S2。\n.*zk-elect explain/);
+  test("has its own paragraph before the first fix, and points to the comparison of the data", async () => {
+    expect(await print(outage)).toMatch(/\n- Caution: .*zk-elect explain.*\n- Fix: Start S1 and S2\.\n/);
+    expect(await print(outage, "zh-CN")).toMatch(/\n- 注意：.*被清空.*zk-elect explain.*\n- .{2,4}：启动 S1、S2。\n/);
+  });
+
+  test("is inside the first annotation for GitHub", async () => {
+    const files = { "zk1.log": withoutMyid(1), "zk4.log": unlisted };
+    const { out } = await run(["diagnose", ...Object.keys(files), "-f", "github"], { files });
+    expect(out).toMatch(/^::error file=.*%0ACaution: [^%]*%0AFix: /);
+    expect(out.split(warning)).toHaveLength(2);
+  });
+
+  test("is given if the repair starts nothing", async () => {
+    expect(await print(readSpecialLogs("port-blocked"))).toMatch(/Caution: .*\n- Fix: .*Open the election/);
+  });
+
+  test("is left out only if every voter is known to be empty", async () => {
+    const { "zk3.log": third = "", ...others } = readSpecialLogs("loopback-first-start");
+    expect(await print({ ...others, "zk3.log": third })).toMatch(/^(?!.*Caution).*\/etc\/hosts/s);
+    expect(await print(others)).toContain(warning);
+    const withData = third.replaceAll(/zxid([=:])0x0/g, "zxid$10x100000005");
+    expect(await print({ ...others, "zk3.log": withData })).toMatch(/Caution: |Start order: /);
+  });
+
+  test("is left out for a slow disk in a log that does not show the leader", async () => {
+    const slow =
+      "fsync-ing the write ahead log in SyncThread:1 took 9000ms which will adversely effect operation latency.";
+    expect(await print({ "zk1.log": logOf(1, [0, slow]) })).toMatch(/^(?!.*Caution).*Warning.*Fix: /s);
   });
 
   test("is given if the input has only data directories", async () => {
@@ -53,7 +77,7 @@ describe("the warning about a wiped server", () => {
       "diagnose",
       "promoted-in-turn",
     ]);
-    expect(out.replace(/\s+/g, " ")).toContain(`${warning} Start S1`);
+    expect(out.replace(/\s+/g, " ")).toMatch(/Caution: if a server was wiped.*Start S1/);
   });
 
   test("is given for each ensemble", async () => {
@@ -85,13 +109,79 @@ describe("the warning about a wiped server", () => {
     expect(report).not.toContain(warning);
   });
 
-  test("comes before the first start in every fix that has no procedure for the data", () => {
+  test("comes before every fix that starts a server", async () => {
+    const diagnosis = await diagnoseFiles(outage);
     const situation: Situation = { ...unknownSituation, mayHideLoss: { observers: [] } };
-    const findings = samples.filter(({ dataAdvice }) => !dataAdvice);
-    const fixes = sample(findings, 300).map((finding) => describeFinding(finding, en, { situation }).fix);
-    const startsServer = (text = "") => /(?<!not )\bstart S\d/i.test(text);
-    expect(fixes.filter(startsServer)).not.toEqual([]);
-    expect(fixes.filter((fix) => startsServer(fix.split(warning)[0]))).toEqual([]);
+    const reports = sample(samples, 300)
+      .filter(({ disksRead }) => !disksRead)
+      .map((finding) => ({ ...diagnosis, situation, incidents: [], findings: [finding] }))
+      .map((one) => formatDiagnosis(one, "markdown", () => createStyle({ language: "en" })));
+    const startsServer = (text = "") => /Fix:.*(?<!not )\bstart S\d/is.test(text);
+    expect(reports.filter(startsServer)).not.toEqual([]);
+    expect(reports.filter((report) => startsServer(report.split(warning)[0]))).toEqual([]);
+  });
+});
+
+describe("while there is a leader, the caution", () => {
+  const elected = readSpecialLogs("restored-and-elected");
+  const select = (logs: Files, sids: readonly number[]) =>
+    Object.fromEntries(Object.entries(logs).filter(([file]) => sids.some((sid) => file.endsWith(`${sid}.log`))));
+  const beforeStart = /Caution: if a server was wiped.*\n- Fix: Start S2/;
+
+  test.each([
+    [[1, 2, 3]],
+    [[1, 3]],
+    [[2, 3]],
+    [[1, 2]],
+    [[3]],
+  ])("is given if a restarted voter has helped to elect it without S2, by the logs of %j", async (sids) => {
+    expect(await print(select(elected, sids))).toMatch(beforeStart);
+  });
+
+  test.each([
+    ["follower", [1, 2, 3], readSpecialLogs("follower-dead")],
+    ["follower", [1, 2], readSpecialLogs("follower-dead")],
+    ["follower", [2], readSpecialLogs("follower-dead")],
+    ["leader", [1, 2, 3], readLogs("fixtures/logs/observer-leader-crash")],
+    ["leader", [1, 2], readLogs("fixtures/logs/observer-leader-crash")],
+    ["leader", [2], readLogs("fixtures/logs/observer-leader-crash")],
+  ])("is left out after a plain crash of the %s, by the logs of %j", async (_, sids, logs) => {
+    expect(await print(select(logs, sids))).toMatch(/^(?!.*Caution).*Fix: Start S3/s);
+  });
+
+  const data = { zxid: "0x100000005", epoch: 1, leader: 3 };
+  const startsFirst = (sid: number) => startsWith(0, sid, { ...data, leader: 2 });
+  const without2 = (seconds: number, sid: number) => [broken(seconds, 2, sid), refusedEntry(seconds, 2)];
+
+  test("is still given after a further election without a start", async () => {
+    const drop2 = (entries: LogEntry[]) =>
+      entries.flatMap(([at, text]): LogEntry[] =>
+        text.includes("n.sid:2") ? [] : [[at, text.replace("1, 2, 3", "1, 3")]],
+      );
+    const lives = (sid: number, ...again: LogEntry[]) =>
+      logOf(
+        sid,
+        ...startsFirst(sid),
+        ...drop2([...startsWith(100, sid, data), refusedEntry(101, 2), ...again]),
+        refusedEntry(201, 2),
+      );
+    const files = {
+      "zk1.log": lives(1, losesLeader(200), ...rejoins(200, 1, 3)),
+      "zk2.log": logOf(2, ...startsFirst(2)),
+      "zk3.log": lives(3, ...leads(200, 3)),
+    };
+    expect(await print(files)).toMatch(beforeStart);
+  });
+
+  test("is left out if the absent voter has followed that leader", async () => {
+    const lives = (sid: number, ...end: LogEntry[]) =>
+      logOf(sid, ...startsFirst(sid), ...startsWith(100, sid, data), ...end);
+    const files = {
+      "zk1.log": lives(1, ...without2(200, 1)),
+      "zk2.log": lives(2),
+      "zk3.log": lives(3, ...without2(200, 3)),
+    };
+    expect(await print(files)).toMatch(/^(?!.*Caution).*Fix: Start S2/s);
   });
 });
 

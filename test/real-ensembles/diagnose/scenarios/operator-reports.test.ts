@@ -180,7 +180,7 @@ describe("a fix", () => {
     const status = "$ echo srvr | nc zk2 2181\nThis ZooKeeper instance is not currently serving requests\n";
     const log = logOf(1, looking, ...repeatedRefusals(2, 3));
     expect(await reportOf({ "zoo.cfg": threeServers, "zk1.log": log, "status.txt": status })).toContain(
-      "have a leader. Start S3. Find out why no votes from S2 reach S1",
+      "Fix: Start S3. Find out why no votes from S2 reach S1",
     );
   });
 

@@ -24,6 +24,8 @@ const expectedFinding = (kind: Finding["kind"], sids: readonly number[], file: s
 };
 const followerException = "Exception when following the leader";
 const leaderSilentFinding = expectedFinding("leader-silent", [1, 2], "zookeeper-1.log", followerException);
+const downFinding = (sids: readonly number[], witness: number, says = "Cannot open channel to") =>
+  expectedFinding("server-down", sids, `zookeeper-${witness}.log`, says);
 const notListed = "server.4=127.0.0.1:22804:23804";
 
 /** The expected findings, in order, for each recording with a fault. All other recordings must have none. */
@@ -33,7 +35,10 @@ const expectedFindings: Record<string, readonly Expected[]> = {
   "3.8.0-leader-disk-full": [
     expectedFinding("disk-failed", [3], "zookeeper-3.log", "Severe unrecoverable error, from thread"),
   ],
+  "3.8.0-two-leaders-killed-120ms": [downFinding([4, 5], 1)],
+  "3.9.5-no-logback-conf": [downFinding([3], 1)],
   "accepted-epoch-behind": [expectedFinding("database", [1], "zookeeper-1.log", "Unable to load database on disk")],
+  "article-8-8-8-7-7": [downFinding([3, 5], 1)],
   "cut-in-halves": [
     expectedFinding("partition", [3, 4, 1, 2], "zookeeper-1.log", followerException),
     expectedFinding("even-ensemble", [1, 2, 3, 4], "zoo-1.cfg", "server.1=zoo1:2888:3888"),
@@ -67,6 +72,7 @@ const expectedFindings: Record<string, readonly Expected[]> = {
   "no-quorum": [
     expectedFinding("no-quorum", [1, 2], "zookeeper-1.log", "Cannot open channel to 3 at election address"),
   ],
+  "observer-leader-crash": [downFinding([3], 1)],
   "one-way": [
     expectedFinding("unreachable", [1, 3], "zookeeper-1.log", "Cannot open channel to 2 at election address"),
     expectedFinding("one-way", [3], "zookeeper-3.log", "Notification time out: 12800 ms"),
@@ -120,10 +126,13 @@ const expectedFindings: Record<string, readonly Expected[]> = {
     expectedFinding("data-lost", [1, 2], "zookeeper-1.log", "New election. My id = 1, proposed zxid=0x0"),
     expectedFinding("cannot-follow", [3], "zookeeper-3.log", "Exception when following the leader"),
   ],
+  "with-promoted-observers": [downFinding([1], 2)],
+  "with-reconfigured-members": [downFinding([2], 3)],
   // Each restart of a follower left the leader without a quorum of its own list.
   "with-restarted-members": [
     expectedFinding("quorum-lost", [3], "zookeeper-3.log", "Not sufficient followers synced"),
     expectedFinding("quorum-lost", [2], "zookeeper-2.log", "Not sufficient followers synced"),
+    downFinding([3], 2, "Connection broken for id 3"),
     expectedFinding("members-disagree", [2], "zookeeper-2.log", "Ignoring notification for non-cluster member sid 6"),
     expectedFinding("cannot-follow", [1], "zookeeper-1.log", followerException),
   ],

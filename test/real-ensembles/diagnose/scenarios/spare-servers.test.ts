@@ -23,7 +23,7 @@ describe("the end of one log shows a refused connection, and no leader", () => {
   test("a server that no line shows is not counted on", async () => {
     const { findings } = await diagnoseTexts(filesWith());
     expect(findings).toMatchObject([{ kind: "unreachable", standing: { left: [1, 2], unseen: [2] } }]);
-    expect(await report(filesWith())).toContain("Effect: S3 cannot vote. Fix:");
+    expect(await report(filesWith())).toContain("Effect: S3 cannot vote. Caution:");
     expect(await report(filesWith(), "--lang", "zh-CN")).not.toMatch(/过半，.*解决方法/);
   });
 
@@ -59,7 +59,7 @@ describe("S1 follows S3, and no log shows S2 at work", () => {
   }
 
   test("S2 is no spare", async () => {
-    expect(await reportWithout(5)).toContain("Effect: S5 cannot vote. Fix:");
+    expect(await reportWithout(5)).toContain("Effect: S5 cannot vote. Caution:");
   });
 
   test("S2 must be running if the leader has no quorum without it", async () => {

@@ -29,7 +29,7 @@ function readMoments(name: string): Moment[] {
   return Array.from(notes, ([, time = "", action = "", voters = "", answers = ""]) => {
     const serving = Array.from(answers.matchAll(/server (\d): .*Mode/g), ([, sid]) => Number(sid));
     const logs = cutLogs(recording, 0, Date.parse(time));
-    // A server is reported as down only after a minute, so the logs go on with a routine line.
+    // With a spare voter, a server is reported as down only after a minute, so the logs go on with a routine line.
     const later = new Date(Date.parse(time) + 120_000).toISOString().replace("T", " ").replace(".", ",").slice(0, -1);
     for (const sid of serving)
       logs[`zookeeper-${sid}.log`] += `${later} [myid:${sid}] - INFO  [PurgeTask:Purge@1] - Purge task completed.\n`;

@@ -34,8 +34,6 @@ export class Deployment {
   /** The servers that a step has asked, if their answers rule out a split. */
   unsplit: readonly number[] | undefined;
 
-  /** The servers that the operator knows to be wiped, replaced or restored, whatever the logs show. */
-  wiped: readonly number[] = [];
   /** What the operator does when the start order asks for the repairs in the fixes. */
   makeRepairs = () => {};
 

@@ -3,7 +3,7 @@ import * as fs from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { runProgram } from "../../../cli/run-program.ts";
-import type { Tree } from "../zookeeper-client.ts";
+import { Client, type Tree } from "../zookeeper-client.ts";
 import { Deployment } from "./deployment.ts";
 import { expectNoFurtherRepair, writeInput } from "./diagnose-again.ts";
 import { diagnoseCopies, performSteps } from "./steps.ts";
@@ -55,12 +55,24 @@ async function expectOrderKeeps(deployment: Deployment, report: string, nodes: T
   expect(await diagnose(deployment)).not.toContain("Start order:");
 }
 
-/** For a loss that the logs do not show. */
-async function expectFixKeeps(deployment: Deployment, nodes: Tree): Promise<void> {
-  const report = await diagnose(deployment);
+/** For a loss that the logs do not show. Returns what `explain` prints for the data folders. */
+async function followCaution(deployment: Deployment, fix: RegExp): Promise<string> {
+  const report = (await diagnose(deployment)).replace(/\s+/g, " ");
   expect(report).not.toContain("Start order:");
-  const [, fix = report] = /Fix: (.*?) Deleted data files/.exec(report.replace(/\s+/g, " ")) ?? [];
-  await performSteps(deployment, [fix]);
+  const [beforeFix, firstFix] = report.split("Fix: ");
+  expect(beforeFix).toMatch(/Caution: if a server was wiped.* run zk-elect explain on all data folders/);
+  expect(firstFix).toMatch(fix);
+  await diagnoseCopies(deployment, "explain");
+  return deployment.reportOnCopies;
+}
+
+async function expectCautionKeeps(deployment: Deployment, fix: RegExp, nodes: Tree): Promise<void> {
+  const comparison = (await followCaution(deployment, fix)).replace(/\s+/g, " ");
+  const [, stop = comparison, ...starts] =
+    /(Stop .*?\.) (Start only .*?\.) (Wait for a leader\.) (Then start .*?\.)/.exec(comparison) ?? [];
+  await performSteps(deployment, [stop]);
+  deployment.makeRepairs();
+  await performSteps(deployment, starts);
   await expectEverywhere(deployment, nodes);
   await expectNoFurtherRepair(deployment);
 }
@@ -77,7 +89,6 @@ async function restoreBackup(deployment: Deployment): Promise<Tree> {
   await deployment.stop([3]);
   await deployment.stop();
   deployment.replaceData(3, backup);
-  deployment.wiped = [3];
   return { ...earlier, ...later };
 }
 
@@ -85,7 +96,45 @@ test("no write is lost if a voter runs with a restored backup, which no log show
   const deployment = await Deployment.create(3);
   const nodes = await restoreBackup(deployment);
   await startInVain(deployment, [3]);
-  await expectFixKeeps(deployment, nodes);
+  await expectCautionKeeps(deployment, /^Start S1 and S2/, nodes);
+});
+
+test("no write is lost if a restored voter runs behind a firewall", async () => {
+  const deployment = await Deployment.create(3, { proxied: true });
+  const nodes = await restoreBackup(deployment);
+  deployment.ensemble.partition([[1, 2], [3]]);
+  await startInVain(deployment, [1, 3]);
+  deployment.makeRepairs = () => deployment.ensemble.heal();
+  await expectCautionKeeps(deployment, /firewall/, nodes);
+});
+
+test("no write is lost if a restored voter has already helped to elect a leader", async () => {
+  const deployment = await Deployment.create(3);
+  const nodes = await restoreBackup(deployment);
+  await deployment.serve([1, 3]);
+  const comparison = await followCaution(deployment, /^Start S2/);
+  await performSteps(deployment, listSteps(comparison.replace(/\n {5,}/g, " "), "    1. "));
+  await expectEverywhere(deployment, nodes);
+});
+
+test("a killed follower is reported without a caution, although the others log nothing more", async () => {
+  const deployment = await Deployment.create(3);
+  await deployment.serve([2, 3]);
+  await deployment.serve();
+  const client = await Client.open(deployment.ensemble.server(2).ports.client);
+  await client.create("/before", "1");
+  await deployment.stop([1]);
+  for (const sid of [2, 3]) await deployment.waitForLog(sid, /Connection broken for id 1/);
+  await deployment.waitForLog(3, /GOODBYE/);
+  await client.create("/after", "2");
+
+  const report = await diagnose(deployment);
+  await client.close();
+  expect(report).toMatch(/S1 has probably been down since.*Warning.*Fix: Start S1,/s);
+  expect(report).not.toContain("Caution");
+  await deployment.serve();
+  await expectEverywhere(deployment, { "/before": "1", "/after": "2" });
+  expect(await diagnose(deployment)).not.toContain("Warning");
 });
 
 test("no write is lost if a voter runs with a restored backup, and the data directories are compared", async () => {
@@ -102,9 +151,8 @@ test("no write is lost if a stale voter runs, and a replaced machine has not sta
   const nodes = await writeAndStop(deployment, [1]);
   deployment.removeData([2]);
   deployment.ensemble.server(2).clearLog();
-  deployment.wiped = [2];
   await startInVain(deployment, [1]);
-  await expectFixKeeps(deployment, nodes);
+  await expectCautionKeeps(deployment, /^Start S2 and S3/, nodes);
 });
 
 test("no write is lost if an emptied voter runs, and one of the two stopped voters is stale", async () => {

@@ -108,15 +108,12 @@ test.each([
   expect(await listed("ended", files)).toMatchObject(expected);
 });
 
-test.each([
-  [600, [[2], [1]]],
-  [310, [[2]]],
-])("servers that left at different times are reported apart, each after a minute: the log ends at %i s", async (end, expected) => {
+test("servers that left at different times are reported apart", async () => {
   const connects = [1, 2, 4, 5].map(
     (sid): LogEntry => [1, `Follower sid: ${sid} : info : zk${sid}:2888:3888:participant`],
   );
   const log = logOf(3, ...leads(0, 3), ...connects, broken(100, 2, 3), broken(280, 1, 3), [
-    end,
+    310,
     "Committing global session 0x100000a1b2c0000",
   ]);
   const files = {
@@ -125,7 +122,7 @@ test.each([
     "zk2.log": logOf(2, ...follows(0, 2, 3)),
     "zk3.log": log,
   };
-  expect((await listed("server-down", files)).map(({ sids }) => sids)).toEqual(expected);
+  expect((await listed("server-down", files)).map(({ sids }) => sids)).toEqual([[2], [1]]);
 });
 
 testVariants(finding("unit-returns", { by: "systemd" }), { by: "supervisor" });

@@ -1,0 +1,106 @@
+import { describe, expect, test } from "vitest";
+import { run, runIn } from "../../../../cli/fake-io.ts";
+import {
+  broken,
+  follows,
+  leads,
+  looks,
+  losesLeader,
+  rejoins,
+  starts,
+  startsWith,
+} from "../../support/ensemble-logs.ts";
+import { cfg, type LogEntry, logOf, refusedEntry } from "../../support/log-builder.ts";
+import { readSpecialLogs } from "../../support/special-logs.ts";
+
+async function diagnose(files: Record<string, string>) {
+  const { code, out } = await run(["diagnose", ...Object.keys(files)], { files });
+  return { code, text: out.replace(/\s+/g, " ") };
+}
+
+/** The logs of S1, S2 and so on. */
+function ensembleOf(size: number, ...logs: (readonly LogEntry[])[]): Record<string, string> {
+  const files = logs.map((entries, at) => [`zk${at + 1}.log`, logOf(at + 1, ...entries)]);
+  return { "zoo.cfg": cfg([1, 2, 3, 4, 5].slice(0, size)), ...Object.fromEntries(files) };
+}
+
+describe("if the logs end with the loss of a follower", () => {
+  const recorded = readSpecialLogs("follower-dead");
+
+  test.each([
+    [["zk1.log", "zk2.log", "zk3.log"]],
+    [["zk1.log", "zk2.log"]],
+    [["zk2.log"]],
+  ])("%j give a warning", async (names) => {
+    const { code, text } = await diagnose(Object.fromEntries(names.map((name) => [name, recorded[name] ?? ""])));
+    expect(text).toMatch(/S3 has probably been down since 16:30:42.*Warning.*Fix: Start S3/);
+    expect(code).toBe(1);
+  });
+
+  const first = [...follows(0, 1, 2), broken(100, 3, 1)];
+  const leader = [...leads(0, 2), broken(100, 3, 2)];
+  const third = follows(0, 3, 2);
+
+  test("it is reported although it has logged until the last moment", async () => {
+    const busy: LogEntry[] = [...third, [99.9, "Committing global session 0x100000a1b2c0000"]];
+    expect((await diagnose(ensembleOf(3, first, leader, busy))).text).toContain("S3 has probably been down");
+  });
+
+  test("a spare voter makes it no problem", async () => {
+    const others = [4, 5].map((sid) => [...follows(0, sid, 2), broken(100, 3, sid)]);
+    const { code, text } = await diagnose(ensembleOf(5, first, leader, third, ...others));
+    expect(text).toContain("S3 has been missing");
+    expect(code).toBe(0);
+  });
+
+  test.each([
+    [
+      "its own log was copied later, and shows its return",
+      first,
+      leader,
+      [...third, starts(110, 3), ...rejoins(110, 3, 2)],
+    ],
+    ["the other follower has stopped too soon to log the loss", follows(0, 1, 2), leader, third],
+    ["the leader stops next", [...first, losesLeader(101), broken(101, 2, 1), ...looks(101, 1)], leader, third],
+  ])("there is no warning if %s", async (_, ...logs) => {
+    const { code, text } = await diagnose(ensembleOf(3, ...logs));
+    expect(text).not.toContain("Warning");
+    expect(code).not.toBe(1);
+  });
+
+  test("a follower that only hangs is not started", async () => {
+    const { code, out } = await runIn("fixtures/incidents", ["diagnose", "09-pause-follower"]);
+    expect(out).not.toContain("Start S1");
+    expect(out).toContain("Check S1 for long pauses");
+    expect(code).toBe(1);
+  });
+});
+
+describe("a voter that has never answered", () => {
+  const startWithout3 = (zxid: string, epoch: number, ...later: LogEntry[]) =>
+    [1, 2].map((sid) => {
+      const entries = startsWith(0, sid, { zxid, epoch, leader: 2 }).filter(([, text]) => !text.includes("n.sid:3"));
+      const ofTwo = entries.map(([at, text]): LogEntry => [at, text.replace("[[1, 2, 3]]", "[[1, 2]]")]);
+      // Logs of equal length would look cut.
+      const refused = sid === 1 ? [refusedEntry(0.6, 3)] : [refusedEntry(0.6, 3), refusedEntry(0.7, 3)];
+      return [...ofTwo, ...refused, ...later];
+    });
+
+  test("is awaited in the first seconds of a new ensemble", async () => {
+    const { code, text } = await diagnose(ensembleOf(3, ...startWithout3("0x0", 0)));
+    expect(text).toContain("the logs end soon after startup, while S3 still could not be reached");
+    expect(code).toBe(4);
+  });
+
+  test.each([
+    [
+      "the new ensemble has run for minutes",
+      startWithout3("0x0", 0, [300, "Committing global session 0x100000a1b2c0000"]),
+    ],
+    ["the others have started with data", startWithout3("0x100000005", 1)],
+  ])("is down if %s", async (_, logs) => {
+    const { code, text } = await diagnose(ensembleOf(3, ...logs));
+    expect(text).toMatch(/Caution: .*Fix: Start S3/);
+    expect(code).toBe(1);
+  });
+});
