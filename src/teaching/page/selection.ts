@@ -1,6 +1,6 @@
 /** What an address opens: an example, the list of lessons, or a place in a lesson. */
 import type { Animation, Scene } from "../../core/render/animation.ts";
-import { type ElectionTableRow, showsData } from "../../core/render/election-table/table.ts";
+import { showsStates } from "../../core/render/election-table/table.ts";
 import type { PageData, PageLesson, PageRun, PageScreen, PageTable } from "../html-export/page-data.ts";
 import type { Address } from "./address.ts";
 
@@ -64,12 +64,8 @@ function findPlace({ screens, shows }: PageLesson, address: Address, view: Cours
 
 /** The scene that matches the last row of a screen's table, which may end before the run does. */
 export function findClosingScene({ rows, scenes }: Animation, table: PageTable): Scene | undefined {
-  const lastLine = table.rows.findLast(hasStates)?.line;
-  return scenes.findLast(({ rowCount }) => rows.slice(0, rowCount).findLast(hasStates)?.line === lastLine);
-}
-
-function hasStates(row: ElectionTableRow): boolean {
-  return row.cells.length > 0 && !showsData(row);
+  const lastLine = table.rows.findLast(showsStates)?.line;
+  return scenes.findLast(({ rowCount }) => rows.slice(0, rowCount).findLast(showsStates)?.line === lastLine);
 }
 
 /** Languages divide the text of a row into different numbers of captions, so a scene's index depends on the language. */
