@@ -1,13 +1,17 @@
 import { spawnSync } from "node:child_process";
 import { readFileSync } from "node:fs";
+import { resolve } from "node:path";
 import { expect, test } from "vitest";
 import { run } from "../cli/fake-io.ts";
 
-const runNode = (...args: string[]) => spawnSync(process.execPath, args, { encoding: "utf8" });
+/** npm sets INIT_CWD to the folder in which the user typed the command. */
+const env = { ...process.env, INIT_CWD: resolve("fixtures") };
+const runNode = (...args: string[]) => spawnSync(process.execPath, args, { encoding: "utf8", env });
 
 test("npm run debug names the line in src/ that crashed, and its build otherwise prints the usual output", async () => {
   const plantBug = 'data:text/javascript,Array.prototype.toSorted = () => { throw new TypeError("planted"); };';
-  const { status, stderr } = runNode("--import", plantBug, "src/build/debug.mjs", "simulate");
+  const scenario = "scenarios/five-server-restart.yaml";
+  const { status, stderr } = runNode("--import", plantBug, "src/build/debug.mjs", "simulate", scenario);
   expect(status).toBe(3);
   const [, file = "", line] = /\b(src\/\S+\.ts):(\d+):\d+/.exec(stderr) ?? [];
   expect(readFileSync(file, "utf8").split("\n")[Number(line) - 1]).toContain(".toSorted(");

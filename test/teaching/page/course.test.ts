@@ -5,13 +5,16 @@ import type { PageData } from "../../../src/teaching/html-export/page-data.ts";
 import { parseAddress } from "../../../src/teaching/page/address.ts";
 import { findClosingScene, findSelection, findTranslatedScene } from "../../../src/teaching/page/selection.ts";
 import { createPlayground } from "../../../src/wiring/lessons.ts";
+import { run as runCommand } from "../../cli/fake-io.ts";
 import { sampleEach } from "../../support/tiers.ts";
 import { runOnPage } from "./engine.ts";
 import { readPageData } from "./page-data.ts";
 
+let html: string;
 let data: PageData;
 beforeAll(async () => {
-  data = readPageData(await createPlayground("en"));
+  html = await createPlayground("en");
+  data = readPageData(html);
 }, 60_000);
 
 const lessonsIn = (language: string) => data.lessons?.flatMap((translations) => translations[language] ?? []) ?? [];
@@ -21,6 +24,13 @@ test.each(["en", "zh-CN", "zh-TW"])("the right answers have their released lette
     questions.map(({ choices }) => "abc"[choices.findIndex(({ isRight }) => isRight)]).join(""),
   );
   expect(letters.join(" ")).toBe("cba ab aab baab acb ca ab bcab abb cab baa baba ba ab ba ba");
+});
+
+test("the file of the playground is titled by its topic, and that of a single run by the run", async () => {
+  const titleOf = (page: string) => /<title>(.*?)<\/title>/.exec(page)?.[1];
+  expect(titleOf(html)).toBe("ZooKeeper leader election");
+  const { out } = await runCommand(["simulate", "five-server-restart", "--format", "html"]);
+  expect(titleOf(out)).toBe("Leader S3 fails together with S5");
 });
 
 test("only the reason for a wrong answer names the mistake", () => {

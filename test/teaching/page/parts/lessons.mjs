@@ -103,6 +103,8 @@ async function checkLaptop(session) {
   };
   const afterFailures = ["down", "down", "FOLLOWING", "FOLLOWING", "LEADING"];
   session.checkEqual(await readPicture("show=1&screen=2"), afterFailures, "the picture of 1.2");
+  const linesToLeader = await page.locator(".closing-picture path.s-followsLine[fill=none]").count();
+  session.checkEqual(linesToLeader, 2, "the lines from the followers to the leader in 1.2");
   session.checkEqual(await page.$eval("html", (html) => html.scrollHeight), 768, "the height with a picture");
   session.checkEqual(await readPicture("show=1&screen=2&changes=fail-5@3"), afterFailures, "1.2 with a change");
   session.checkEqual(await readPicture("show=4"), [], "the picture below a long table");
