@@ -1,5 +1,6 @@
 import { createInterface } from "node:readline";
 import { PassThrough } from "node:stream";
+import { setImmediate } from "node:timers/promises";
 import type { LineEditor } from "../../wiring/io.ts";
 
 const { stdin, stdout } = process;
@@ -14,7 +15,7 @@ export class TerminalLineEditor implements LineEditor {
   #typedAhead: string[] = [];
 
   async read(prompt: string, textAbove: string): Promise<string | undefined> {
-    stdin.setEncoding("utf8").setRawMode(true);
+    if (!stdin.isRaw) this.#typedAhead = this.#typedAhead.concat(await enterRawMode());
     // Readline gets one character at a time. Given several, it would take the lines that were typed ahead too, and
     // Node 20 would insert pasted or Chinese text at the end of the line, instead of at the cursor.
     const input = new PassThrough();
@@ -62,15 +63,31 @@ export class TerminalLineEditor implements LineEditor {
   }
 }
 
+/** Returns the keys that were typed before. Linux turns a Ctrl-D among them into NUL, which later means Ctrl-Space. */
+async function enterRawMode(): Promise<string[]> {
+  let text = "";
+  const collect = (more: string) => (text += more);
+  stdin.setEncoding("utf8").setRawMode(true).on("data", collect).resume();
+  // Node polls the terminal between two immediates.
+  await setImmediate();
+  await setImmediate();
+  stdin.off("data", collect).pause();
+  return splitIntoKeys(text.replaceAll("\0", "\x04"));
+}
+
 /** Returns no keys if the terminal is gone. Pauses `stdin` afterwards, so that it does not keep the process alive. */
 function waitForKeys(): Promise<string[]> {
   if (stdin.destroyed) return Promise.resolve([]);
   return new Promise((resolve) => {
     const onKeys = (text: string) => {
       stdin.off("data", onKeys).off("end", onEnd).off("error", onEnd).pause();
-      resolve([...text.replaceAll("\r\n", "\r")]);
+      resolve(splitIntoKeys(text));
     };
     const onEnd = () => onKeys("");
     stdin.on("data", onKeys).on("end", onEnd).on("error", onEnd).resume();
   });
+}
+
+function splitIntoKeys(text: string): string[] {
+  return [...text.replaceAll("\r\n", "\r")];
 }

@@ -69,6 +69,12 @@ describe.skipIf(!hasTmux)("at a prompt on a real terminal", { timeout: 120_000 }
     expect(shown.match(/Row \d/g)).toHaveLength(1);
   });
 
+  test("Ctrl-Space, which switches a Chinese input method, does not end the program", async () => {
+    await start(play);
+    press("C-Space", "Enter");
+    expect(await waitFor(/Row 1 of/)).toContain("at first");
+  });
+
   test("a reply of any length is erased with its screen", async () => {
     await start(play);
     // One of these ends in the last column.

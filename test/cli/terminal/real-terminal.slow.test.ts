@@ -1,6 +1,7 @@
 /** Tests behaviour that needs a real terminal. The `script` command creates one. */
 import { spawn, spawnSync } from "node:child_process";
 import { expect, test } from "vitest";
+import { hangLimitMs } from "../../support/property-runs.ts";
 
 const program = `${process.execPath} bin/zk-elect.cjs`;
 const hasTerminal = spawnSync("script", ["-qfc", "true", "/dev/null"]).status === 0;
@@ -42,4 +43,16 @@ test.skipIf(!hasTerminal)("on a real terminal, each Enter shows the next row", a
   await comes("S3 and S5 fail");
   child.stdin.end("q\n");
   await new Promise((ended) => child.once("close", ended));
+});
+
+/** `script` types `input`, and then Ctrl-D. */
+function typeAtOnce(command: string, input: string) {
+  const env = { ...process.env, TERM: "xterm" };
+  return spawnSync("script", ["-qefc", command, "/dev/null"], { input, env, encoding: "utf8", timeout: hangLimitMs });
+}
+
+test.skipIf(!hasTerminal)("a Ctrl-D that is typed before the first prompt ends the program", () => {
+  const { error, status, stdout } = typeAtOnce(`${program} simulate --play --lang en`, "");
+  expect({ error, status }).toEqual({ error: undefined, status: 0 });
+  expect(stdout).toContain("Row 0 of");
 });
