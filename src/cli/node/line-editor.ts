@@ -14,6 +14,11 @@ export class TerminalLineEditor implements LineEditor {
   /** Keys that no prompt has taken yet, such as the later lines of pasted text. */
   #typedAhead: string[] = [];
 
+  constructor() {
+    // Saving the code cache at exit can take seconds, in which the user may already type a command for the shell.
+    process.prependOnceListener("exit", () => this.release());
+  }
+
   async read(prompt: string, textAbove: string): Promise<string | undefined> {
     if (!stdin.isRaw) this.#typedAhead = this.#typedAhead.concat(await enterRawMode());
     // Readline gets one character at a time. Given several, it would take the lines that were typed ahead too, and

@@ -56,3 +56,9 @@ test.skipIf(!hasTerminal)("a Ctrl-D that is typed before the first prompt ends t
   expect({ error, status }).toEqual({ error: undefined, status: 0 });
   expect(stdout).toContain("Row 0 of");
 });
+
+test.skipIf(!hasTerminal)("the terminal leaves raw mode before the work that is done at exit", () => {
+  const report = `data:text/javascript,process.on("exit", () => console.log("raw=" + process.stdin.isRaw))`;
+  const command = `${process.execPath} --import '${report}' bin/zk-elect.cjs simulate --play`;
+  expect(typeAtOnce(command, "q\n").stdout).toContain("raw=false");
+});
