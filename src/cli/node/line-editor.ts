@@ -53,11 +53,11 @@ export class TerminalLineEditor implements LineEditor {
     stdin.setRawMode(false);
   }
 
-  /** In raw mode, Ctrl-C is only a key. The signal tells the shell why the program has ended. */
+  /** In raw mode, Ctrl-C is only a key. Like a terminal, this signals the whole job, so that a shell script ends too. */
   #interrupt(): void {
     stdout.write("^C\n");
     this.release();
-    process.kill(process.pid, "SIGINT");
+    process.kill(0, "SIGINT");
   }
 
   /** Returns after `fg`. Like a terminal, it stops the whole job: the shell may be waiting for npm, and not for Node. */

@@ -96,6 +96,12 @@ describe.skipIf(!hasTmux)("at a prompt on a real terminal", { timeout: 120_000 }
     await expectUsualMode();
   });
 
+  test("Ctrl-C also ends a script that has started the program", async () => {
+    await start(`sh -c '${play}; echo goes $((0 + 1)) step further'`);
+    press("C-c");
+    expect(await waitFor(/\n\$$/)).not.toContain("goes 1");
+  });
+
   test("Ctrl-Z stops a parent such as npm too, and fg shows the table and the unfinished line again", async () => {
     await start(`sh -c '${play}; true'`);
     press("Enter", "fail", "C-z");
