@@ -40,7 +40,7 @@ export const messages = {
     enterAgain: "Press Enter again to leave and get the command that repeats this run.",
     dropped: (count: number, isAll: boolean) =>
       `Your step replaces ${isAll ? "the scenario's steps" : plural(count, "later step")}. Type u to undo that.`,
-    waits: "Your step is not possible yet, so it waits for the remaining rows.",
+    waits: "Your step cannot go here, so it waits for the remaining rows.",
     noCommand: (lastRow: number) => `No command could repeat a run with that step here. Go to row ${lastRow} first.`,
     usage: "Steps: fail 1, start 1, pause 1, resume 1, partition 1/2,3, heal, write, wipe 1",
     fromPipe: "A scenario from a pipe takes no more steps. Save it to a file first.",

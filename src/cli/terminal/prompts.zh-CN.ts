@@ -30,7 +30,7 @@ export const messages: PromptMessages = {
     moreNotes: (example) => `可再加一步，例如 ${example}（u：撤销，回车：更多说明）> `,
     enterAgain: "再按一次回车将结束演示，并显示可重现这次运行的命令。",
     dropped: (count, isAll) => `这一步取代了${isAll ? "场景原有的步骤" : `后面的 ${count} 步`}，输入 u 可以撤销。`,
-    waits: "这一步现在还不能执行，将排在剩余各行之后。",
+    waits: "这一步不能插在这里，将排在剩余各行之后。",
     noCommand: (lastRow) => `在这里加入这一步，就没有命令能重现这次运行。请先跳到第 ${lastRow} 行。`,
     usage: "步骤：fail 1、start 1、pause 1、resume 1、partition 1/2,3、heal、write、wipe 1",
     fromPipe: "来自管道的场景不能再添加步骤，请先把它保存为文件。",

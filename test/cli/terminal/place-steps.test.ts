@@ -51,7 +51,7 @@ test.each([
   ["simulate --servers 5 --leader 3 --down 2", "1", "fail 1", "--down 2 --fail 1"],
 ])("in %s, at row %s, %s waits for the remaining rows", async (command, row, step, ending) => {
   const screens = await typeLines(`${command} --play`, [row, step]);
-  expect(screens[2]).toContain(`Your step is not possible yet, so it waits for the remaining rows.\n\nRow ${row} of`);
+  expect(screens[2]).toContain(`Your step cannot go here, so it waits for the remaining rows.\n\nRow ${row} of`);
   expect(commandIn(screens)).toContain(ending);
 });
 
