@@ -47,6 +47,7 @@ test("a line says which steps are dropped, and undo brings them back", async () 
 test.each([
   ["simulate", "1", "start 3", "five-server-restart --then --start 3"],
   ["simulate --servers 5 --start 1,2,3", "0", "fail 1", "--start 1,2,3 --then --fail 1"],
+  ["simulate --servers 5 --start 1,2,3", "1", "fail leader", "--start 1,2,3 --then --fail leader"],
   ["simulate --servers 5 --start 1,2,3", "2", "fail leader", "--start 1,2,3 --then --fail leader"],
   ["simulate --servers 5 --leader 3 --down 2", "1", "fail 1", "--down 2 --fail 1"],
 ])("in %s, at row %s, %s waits for the remaining rows", async (command, row, step, ending) => {
@@ -56,8 +57,8 @@ test.each([
 });
 
 test("a step that is possible nowhere gets the error about the cluster in view", async () => {
-  const screens = await typeLines("simulate --servers 3 --leader 3 --fail 1 --fail 2 --play", ["2", "wipe 3"]);
-  expect(screens[2]).toMatch(/^.*(?:S|server )3.*\nRow 2 of/);
+  const screens = await typeLines("simulate --servers 3 --leader 3 --fail 1 --fail 2 --play", ["2", "wipe 2,3"]);
+  expect(screens[2]).toMatch(/^S2 and S3 are still running.*\nRow 2 of/);
   expect(commandIn(screens)).toBeUndefined();
 });
 
