@@ -8,13 +8,16 @@ import { hasErrorLine } from "../evidence/pasted-text/embedded-files.ts";
 const yamlName = /\.ya?ml$/i;
 const configName = /\.(?:cfg|properties|dynamic)\b/i;
 /** A client's Compose file mentions ZooKeeper too, but only in variables and in `depends_on`. */
-const serverInCompose =
-  /\b(?:image|build|context|dockerfile|file|service)"?:[ "']*[^\s,]{0,200}(?:zoo|\bzk)|\bZOO_|\b[23]888\b/i;
+const signsOfServerInCompose = [
+  /\b(?:image|build|context|dockerfile|file|service)"?:[ "']*[^\s,]{0,200}(?:zoo|\bzk)/i,
+  /^ {1,4}(?:zookeeper|zoo|zk)[-_]?\d*:/im,
+  /\bZOO_|\b[23]888\b|zkServer|zookeeper-server-start|zoo\.cfg/i,
+];
 
 /** For a file whose head has no server's log lines, configuration or command output. */
 export function mayShowProblem(file: string, head: string): boolean {
   const name = file.replace(/^.*[/\\]/s, "");
-  if (yamlName.test(name)) return /^services\s*:/m.test(head) && serverInCompose.test(head);
+  if (yamlName.test(name)) return /^services\s*:/m.test(head) && signsOfServerInCompose.some((sign) => sign.test(head));
   const showsZooKeeper = signOfZooKeeper.test(name) || signOfZooKeeper.test(head) || isServerLog(head);
   if (isLogName(name) || isStatusResponseName(name) || configName.test(name)) return showsZooKeeper;
   // Any document of the project may mention ZooKeeper.

@@ -4,6 +4,7 @@ import { looksLikeCompose } from "../../../core/formats/containers/compose-serve
 import type { UnreadYaml } from "../../../core/formats/containers/unread-yaml.ts";
 import { detectKeeperConfig, detectKraftConfig } from "../../../core/importers/config/kraft.ts";
 import { firstTimeTest } from "../../../core/trace/lists.ts";
+import { isLogName } from "../../recognize-files.ts";
 import { detectDataDump } from "../evidence/data-dir.ts";
 import { hasErrorLine } from "../evidence/pasted-text/embedded-files.ts";
 import type { TailBuffer } from "../evidence/server-log/tail-buffer.ts";
@@ -111,7 +112,7 @@ export function findUnreadFiles(unusable: readonly LocatedError[], { classified,
   const { sources, logsWithEmbeddedInputs } = classified;
   // Elsewhere, a file with a placeholder may have been copied from a server.
   const isHarmless = ({ file = "", fault: [kind] }: LocatedError) =>
-    kind === "emptyFile" || (unnamedFiles?.has(file) && isInTemplateFolder(file));
+    kind === "emptyFile" || (unnamedFiles?.has(file) && isInTemplateFolder(file) && !isLogName(file));
   const others = unusable.filter((error) => !isHarmless(error)).map(({ file = "" }) => file);
   const pastes = sources.filter(
     ({ source, tail }) => logsWithEmbeddedInputs.has(source.file) && hasErrorLine(tail.text),
