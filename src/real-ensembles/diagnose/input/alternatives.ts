@@ -8,22 +8,53 @@ import { folderOf } from "../evidence/zoo-cfg.ts";
 import { commonPrefixLength, splitFileName } from "../parse/ensemble-names.ts";
 
 /**
- * Returns the files of each alternative, those with workloads first. A file without one, such as that of a Service, may
- * belong to several. Returns none if no workload is defined twice.
+ * Returns the files of each alternative, those with workloads first. A manifest without one, such as that of a Service,
+ * may belong to several. Returns none if no workload is defined twice.
+ * @param serverFiles such as zoo.cfg and myid; each joins the nearest alternative, if there is only one
  */
-export function findAlternatives(manifests: readonly ManifestFile[]): string[][] {
-  const workloads = readManifests(manifests.flatMap(({ objects }) => objects)).workloads.filter(isComplete);
-  const groups = splitWorkloads(workloads);
+export function findAlternatives(manifests: readonly ManifestFile[], serverFiles: readonly string[]): string[][] {
+  const groups = splitWorkloads(readWorkloads(manifests));
   if (groups.length < 2) return [];
+  const alternatives = joinParts(addNearestManifests(groups, manifests), manifests);
+  if (alternatives.length < 2) return [];
+  const taken = new Set(alternatives.flat());
+  const unclaimed = manifests.filter(({ file }) => !taken.has(file)).map(({ file }) => [file]);
+  const placed = serverFiles.map((file) => ({ file, owners: selectNearestGroups(file, alternatives) }));
+  const filesNear = (alternative: readonly string[]) =>
+    placed.filter(({ owners }) => owners.length === 1 && owners[0] === alternative).map(({ file }) => file);
+  return [...alternatives.map((alternative) => [...alternative, ...filesNear(alternative)]), ...unclaimed];
+}
+
+function readWorkloads(manifests: readonly ManifestFile[]): Workload[] {
+  return readManifests(manifests.flatMap(({ objects }) => objects)).workloads.filter(isComplete);
+}
+
+function addNearestManifests(groups: readonly string[][], manifests: readonly ManifestFile[]): string[][] {
   const withWorkloads = new Set(groups.flat());
   const others = manifests
     .filter(({ file }) => !withWorkloads.has(file))
-    .map((manifest) => ({ manifest, owners: selectBest(groups, (group) => countSharedFolders(manifest.file, group)) }));
+    .map((manifest) => ({ manifest, owners: selectNearestGroups(manifest.file, groups) }));
   return groups.map((group) => {
     const own = manifests.filter(({ file }) => group.includes(file));
     const nearby = others.filter(({ owners }) => owners.includes(group)).map(({ manifest }) => manifest);
     return [...group, ...selectClosestDefinitions(group, [...own, ...nearby])];
   });
+}
+
+/** Servers that need peers from other files are one ensemble. Among them, a second definition is a forgotten id. */
+function joinParts(groups: readonly string[][], manifests: readonly ManifestFile[]): string[][] {
+  const parts = groups.filter((group) => {
+    const workloads = readWorkloads(manifests.filter(({ file }) => group.includes(file)));
+    return workloads.some((workload) => workload.hasFixedId && countNeededServers(workload) > workloads.length);
+  });
+  return groupBy(groups, (group) => (parts.includes(group) ? undefined : group[0])).map((joined) => [
+    ...new Set(joined.flat()),
+  ]);
+}
+
+function countNeededServers({ list, unknownList }: Workload): number {
+  if (list) return list.settings.filter(({ key }) => key.startsWith("server.")).length;
+  return unknownList ? 2 : 1;
 }
 
 /** A Kustomize patch has the name of the workload, but only the fields that it changes. */
@@ -84,6 +115,10 @@ function selectClosest(files: readonly string[], targets: readonly string[]): st
   if (files.some((file) => targets.includes(file))) return files.filter((file) => targets.includes(file));
   const nearest = selectBest(files, (file) => countSharedFolders(file, targets));
   return selectBest(nearest, (file) => countSharedWords(file, targets));
+}
+
+function selectNearestGroups(file: string, groups: readonly string[][]): string[][] {
+  return selectBest(groups, (group) => countSharedFolders(file, group));
 }
 
 function countSharedFolders(file: string, others: readonly string[]): number {

@@ -72,16 +72,21 @@ function createStore(inputFiles: InputFiles): InputStore {
   return store;
 }
 
+const serverFileKinds: readonly Input["kind"][] = ["config", "myid", "epoch", "data-file"];
+
 function separateAlternatives(inputFiles: InputFiles): { rest: InputFiles; alternatives: ConfiguredEnsemble[] } {
-  const manifests = listManifests(inputFiles);
-  const groups = findAlternatives(manifests);
+  const serverFiles = inputFiles.filter(({ inputs }) => inputs.every(({ kind }) => serverFileKinds.includes(kind)));
+  const groups = findAlternatives(
+    listManifests(inputFiles),
+    serverFiles.map(({ file }) => file),
+  );
   if (groups.length === 0) return { rest: inputFiles, alternatives: [] };
   const alternatives = groups.flatMap((files) => {
     const store = createStore(inputFiles.filter(({ file }) => files.includes(file)));
     return listEnsembles(store, files);
   });
-  const manifestFiles = new Set(manifests.map(({ file }) => file));
-  return { rest: inputFiles.filter(({ file }) => !manifestFiles.has(file)), alternatives };
+  const taken = new Set(groups.flat());
+  return { rest: inputFiles.filter(({ file }) => !taken.has(file)), alternatives };
 }
 
 export async function readLogs({ logs, given, configured }: Ensemble, reading: Reading): Promise<LogResults> {

@@ -144,10 +144,7 @@ function labelAlternativeServices(
     if (!profiles || origin !== firstSetting.file) return [];
     return [{ config, name, profiles, origin, profile: `${origin} ${profiles}`, id: ids.get(file) }];
   });
-  // Other files may be the parts of one ensemble, with one folder for each host.
-  const wholeEnsembles = groupBy(services, ({ origin }) => origin)
-    .filter((own) => own.every(({ config }) => listsOnly(config, own)))
-    .map(([{ origin }]) => origin);
+  const wholeEnsembles = findWholeEnsembles(services);
   const labels = new Set<string>();
   for (const sameId of groupBy(services, ({ id }) => String(id))) {
     for (const [index, one] of sameId.entries()) {
@@ -161,11 +158,22 @@ function labelAlternativeServices(
 }
 
 interface Service {
+  readonly config: ConfigFile;
   readonly name: string | undefined;
   readonly id: number | undefined;
   readonly origin: string;
   readonly profiles: readonly string[];
   readonly profile: string;
+}
+
+/** Returns their Compose files. The other files may be the parts of one ensemble, with one folder for each host. */
+function findWholeEnsembles(services: readonly Service[]): string[] {
+  const files = groupBy(services, ({ origin }) => origin);
+  const isWhole = (own: readonly Service[]) => own.every(({ config }) => listsOnly(config, own));
+  const parts = files.filter((own) => !isWhole(own)).flat();
+  // A lone server may then be the missing one, with a wrong list and a wrong id.
+  const lacksServer = parts.some(({ config }) => config.servers.size > parts.length);
+  return files.filter((own) => isWhole(own) && (own.length > 1 || !lacksServer)).map(([{ origin }]) => origin);
 }
 
 /** For two services with the same id. Returns no label if they may run together. */

@@ -135,6 +135,9 @@ test.each([
   ["issue.md", "ZooKeeper says:\n\njava.lang.IllegalStateException: odd\n"],
   ["other/compose.yaml", composeText({ coord: { extends: { file: "zk.yml", service: "base" } } })],
   ["other/compose.yaml", "services:\n  zk:\n    image: 'zookeeper\n"],
+  ["other/compose.yaml", composeText({ zookeeper: { image: "corp/base" } })],
+  ["other/compose.yaml", composeText({ coord: { image: "corp/base", command: "zkServer.sh start-foreground" } })],
+  ["templates/zookeeper.log", "something odd\n"],
   ["k8s/zk.yaml", manifest(3).replace("replicas: 3", 'replicas: "3')],
   ["host2/zoo.cfg", cfg([1, 2, 3]).replace("/data", "{{ dir }}")],
 ])("an unread %s that may be about ZooKeeper leaves the verdict undecided (%#)", async (name, text) => {
@@ -250,6 +253,27 @@ describe("alternatives", () => {
     expect([code, out]).toEqual([0, expect.stringMatching(/prod\/zk.yaml\nThe server list could not be checked/)]);
   });
 
+  test("a zoo.cfg is checked against the StatefulSet of its folder", async () => {
+    const inFolder = (name: string, pods: number, listed: number) => ({
+      [`${name}/zk.yaml`]: withConfigMap(pods),
+      [`${name}/zoo.cfg`]: ["tickTime=2000", "initLimit=10", "syncLimit=5", "dataDir=/data", ...podLines(listed)].join(
+        "\n",
+      ),
+    });
+    expect(await summarize({ ...inFolder("dev", 3, 3), ...inFolder("prod", 5, 5) })).toEqual([0, "", ""]);
+    expect(await summarize({ ...inFolder("dev", 3, 3), ...inFolder("prod", 5, 3) })).toEqual([1, "", "not-in-list"]);
+  });
+
+  test("a ConfigMap that may belong to either is checked by itself", async () => {
+    const files = {
+      "dev/zk.yaml": withConfigMap(3),
+      "prod/zk.yaml": withConfigMap(3),
+      "lists/a.yaml": `# zookeeper\n${configMap(5)}`,
+      "lists/b.yaml": `# zookeeper\n${configMap(3).replace(":2888:3888", ":2888")}`,
+    };
+    expect(await summarize(files)).toEqual([1, "", "", "", expect.stringContaining("bad-server-line")]);
+  });
+
   const deployment = (name: string, id: number, size: number) => `apiVersion: apps/v1
 kind: Deployment
 metadata:
@@ -279,6 +303,16 @@ spec:
     expect(await summarize(files)).toEqual([1, expect.stringContaining("members-differ")]);
   });
 
+  test.each<[string, Record<string, [string, number]>]>([
+    ["a folder for each host", { "a/zk": ["zk", 1], "b/zk": ["zk", 2], "c/zk": ["zk", 2] }],
+    ["three equal copies", { "a/zk": ["zk", 1], "b/zk": ["zk", 1], "c/zk": ["zk", 1] }],
+    ["a copy that was not edited", { zk1: ["zk-0", 1], zk2: ["zk-1", 2], zk3: ["zk-1", 2] }],
+    ["a backup of one file", { zk1: ["zk-0", 1], zk2: ["zk-1", 2], zk3: ["zk-2", 2], "zk2-old": ["zk-1", 2] }],
+  ])("Deployments that need each other may not share an id: %s", async (_, servers) => {
+    const files = Object.entries(servers).map(([file, [name, id]]) => [`${file}.yaml`, deployment(name, id, 3)]);
+    expect(await summarize(Object.fromEntries(files))).toEqual([1, "duplicate-sid"]);
+  });
+
   test("StatefulSets whose list spans their namespaces are one ensemble", async () => {
     const inNamespace = (name: string, listed: number) =>
       statefulSet(2, startScript + listVariable(listed))
@@ -304,16 +338,21 @@ spec:
     expect(await summarize({ "a/compose.yaml": first, "b/compose.yaml": second })).toEqual([0, "", ""]);
   });
 
-  test("the Compose files of the hosts of one ensemble may not", async () => {
-    const host = (id: number) =>
-      composeText({
-        zk: {
-          image: "zookeeper:3.9",
-          network_mode: "host",
-          environment: { ZOO_MY_ID: id, ZOO_SERVERS: serverLines() },
-        },
-      });
-    const files = { "a/compose.yaml": host(1), "b/compose.yaml": host(2), "c/compose.yaml": host(2) };
-    expect(await summarize(files)).toEqual([1, "duplicate-sid"]);
+  const host = (id: number, list: object = { ZOO_SERVERS: serverLines() }) =>
+    composeText({ zk: { image: "zookeeper:3.9", network_mode: "host", environment: { ZOO_MY_ID: id, ...list } } });
+  const twoHosts = { "a/compose.yaml": host(1), "b/compose.yaml": host(2) };
+
+  test.each([
+    ["the same list", host(2)],
+    ["no list", host(2, {})],
+    ["a list of itself", host(2, { ZOO_SERVERS: "server.2=zk3:2888:3888;2181" })],
+  ])("the Compose files of the hosts of one ensemble may not, if the last has %s", async (_, last) => {
+    const files = { ...twoHosts, "c/compose.yaml": last };
+    expect(await summarize(files)).toEqual([1, expect.stringContaining("duplicate-sid")]);
+  });
+
+  test("a standalone project beside the files of all hosts is an alternative", async () => {
+    const files = { ...twoHosts, "c/compose.yaml": host(3), "local/compose.yaml": standalone };
+    expect(await summarize(files)).toEqual([0, "", ""]);
   });
 });
