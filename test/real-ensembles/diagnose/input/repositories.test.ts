@@ -112,6 +112,13 @@ describe("files that show nothing of the ensemble", () => {
     expect(err).not.toContain("skipped");
   });
 
+  test("do not include a client's error in a document", async () => {
+    const files = { "compose.yaml": compose, "ticket.md": "It says:\n\nKeeperErrorCode = NoAuth for /app\n" };
+    const { out, err } = await diagnose(files);
+    expect(out).toContain("./ticket.md");
+    expect(err).not.toContain("skipped");
+  });
+
   test("include an operator's schema, which has the names of settings", async () => {
     const schema = `apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
@@ -170,6 +177,10 @@ describe("templates", () => {
   test.each(setups)("a chart and an Ansible role do not change the report on %s", async (_, setup) => {
     const { code, out } = await diagnose(setup);
     expect(await diagnose({ ...setup, ...chart(2), ...role })).toMatchObject({ code, out });
+  });
+
+  test("a template that the user names leaves the verdict undecided", async () => {
+    expect((await diagnose({ "compose.yaml": compose, ...role }, "role/templates/zoo.cfg")).code).toBe(4);
   });
 
   test("a ConfigMap does not vouch for the template of its StatefulSet", async () => {
@@ -233,6 +244,11 @@ describe("alternatives", () => {
         expect(await summarize(files)).toEqual([dev < 2 && prod < 2 ? 0 : 1, findings[dev], findings[prod]]);
       }
     }
+  });
+
+  test("in one folder, each takes the ConfigMap with its suffix", async () => {
+    const layOut = layouts["suffixes in one folder"];
+    expect(await summarize({ ...layOut?.("dev", 3, 3), ...layOut?.("prod", 5, 3) })).toEqual([1, "", "not-in-list"]);
   });
 
   test("the report names the file of each", async () => {
@@ -349,6 +365,13 @@ spec:
   ])("the Compose files of the hosts of one ensemble may not, if the last has %s", async (_, last) => {
     const files = { ...twoHosts, "c/compose.yaml": last };
     expect(await summarize(files)).toEqual([1, expect.stringContaining("duplicate-sid")]);
+  });
+
+  test("hosts whose list is in a missing file may not share an id", async () => {
+    const withId = (id: number) =>
+      composeText({ zk: { image: "zookeeper:3.9", env_file: "../list.env", environment: { ZOO_MY_ID: id } } });
+    const files = { "a/compose.yaml": withId(1), "b/compose.yaml": withId(2), "c/compose.yaml": withId(2) };
+    expect(await summarize(files)).toEqual([1, "duplicate-sid"]);
   });
 
   test("a standalone project beside the files of all hosts is an alternative", async () => {
