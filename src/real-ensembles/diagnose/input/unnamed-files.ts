@@ -18,6 +18,8 @@ const signsOfServerInCompose = [
 export function mayShowProblem(file: string, head: string): boolean {
   const name = file.replace(/^.*[/\\]/s, "");
   if (yamlName.test(name)) return /^services\s*:/m.test(head) && signsOfServerInCompose.some((sign) => sign.test(head));
+  // An application may log a client's error without the name ZooKeeper.
+  if (/\bKeeper(?:ErrorCode|Exception)\b/.test(head)) return true;
   const showsZooKeeper = signOfZooKeeper.test(name) || signOfZooKeeper.test(head) || isServerLog(head);
   if (isLogName(name) || isStatusResponseName(name) || configName.test(name)) return showsZooKeeper;
   // Any document of the project may mention ZooKeeper.

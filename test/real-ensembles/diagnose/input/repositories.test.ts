@@ -112,10 +112,12 @@ describe("files that show nothing of the ensemble", () => {
     expect(err).not.toContain("skipped");
   });
 
-  test("do not include a client's error in a document", async () => {
-    const files = { "compose.yaml": compose, "ticket.md": "It says:\n\nKeeperErrorCode = NoAuth for /app\n" };
-    const { out, err } = await diagnose(files);
-    expect(out).toContain("./ticket.md");
+  test.each([
+    ["ticket.md", "It says:\n\nkazoo.exceptions.NoAuthError\n"],
+    ["app.log", "KeeperErrorCode = NoAuth for /app\n"],
+  ])("do not include a client's error in %s", async (name, text) => {
+    const { out, err } = await diagnose({ "compose.yaml": compose, [name]: text });
+    expect(out).toContain(`./${name}`);
     expect(err).not.toContain("skipped");
   });
 
