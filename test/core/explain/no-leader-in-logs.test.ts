@@ -69,6 +69,14 @@ test.each([
   expect(text).not.toContain("A minority cannot");
 });
 
+test("the short text points to diagnose only once if the logs contain no votes", async () => {
+  const log = readFileSync(join(fixtures, unknownVoters), "utf8").replace(/.*(?:Notification|New election).*\n/g, "");
+  const { out } = await run(["explain", "zookeeper.log"], { files: { "zookeeper.log": log } });
+  const text = out.replace(/\s+/g, " ");
+  expect(text).toContain("These logs contain no votes");
+  expect(text.split("Run zk-elect diagnose")).toHaveLength(2);
+});
+
 test("the short text does not point to diagnose if there is a leader", async () => {
   const text = await explain("logs/leader-crash/zookeeper-5.log");
   expect(text).toContain("S5 leads");
