@@ -37,6 +37,20 @@ describe("if the logs end with the loss of a follower", () => {
     expect(code).toBe(1);
   });
 
+  const status = (mode: string) => `Zookeeper version: 3.8.0\nMode: ${mode}\n`;
+  const ofSurvivors = { "zk1/srvr.txt": status("follower"), "zk2/srvr.txt": status("leader") };
+
+  test.each([
+    ["its own status", 0, { "zk2/srvr.txt": status("leader"), "zk3/srvr.txt": status("follower") }],
+    ["three nameless statuses", 0, { "srvr.txt": ["follower", "leader", "follower"].map(status).join("\n") }],
+    ["the survivors' statuses", 1, ofSurvivors],
+    ["two nameless statuses", 1, { "srvr.txt": ["follower", "leader"].map(status).join("\n") }],
+  ])("with %s, the exit code is %i", async (_, expected, responses) => {
+    const { code, text } = await diagnose({ ...recorded, ...responses });
+    expect(text.includes("Start S3")).toBe(expected === 1);
+    expect(code).toBe(expected);
+  });
+
   const first = [...follows(0, 1, 2), broken(100, 3, 1)];
   const leader = [...leads(0, 2), broken(100, 3, 2)];
   const third = follows(0, 3, 2);
