@@ -9,8 +9,8 @@ import { run, runIn } from "../../../cli/fake-io.ts";
 import { sample } from "../../../support/tiers.ts";
 import { readLogs } from "../../logs/support/all-recordings.ts";
 import { disks, en, writesOf } from "../support/data-inputs.ts";
-import { broken, leads, losesLeader, rejoins, startsWith } from "../support/ensemble-logs.ts";
-import { cfg, type LogEntry, logOf, refusedEntry } from "../support/log-builder.ts";
+import { broken, leads, looks, losesLeader, rejoins, startsWith } from "../support/ensemble-logs.ts";
+import { cfg, type LogEntry, logOf, notificationEntry, refusedEntry } from "../support/log-builder.ts";
 import { diagnoseRecording } from "../support/repair-recordings.ts";
 import { samples } from "../support/samples.ts";
 import { readSpecialLogs } from "../support/special-logs.ts";
@@ -60,10 +60,28 @@ describe("the caution about a wiped server", () => {
     expect(await print({ ...others, "zk3.log": withData })).toMatch(/Caution: |Start order: /);
   });
 
+  const slow =
+    "fsync-ing the write ahead log in SyncThread:1 took 9000ms which will adversely effect operation latency.";
+
   test("is left out for a slow disk in a log that does not show the leader", async () => {
-    const slow =
-      "fsync-ing the write ahead log in SyncThread:1 took 9000ms which will adversely effect operation latency.";
     expect(await print({ "zk1.log": logOf(1, [0, slow]) })).toMatch(/^(?!.*Caution).*Warning.*Fix: /s);
+  });
+
+  test("is given for a slow disk while a server is out", async () => {
+    const { findings } = await diagnoseFiles({ "zk1.log": logOf(1, [0, slow]) });
+    const diagnosis = { ...(await diagnoseFiles(outage)), findings };
+    expect(formatDiagnosis(diagnosis, "github", () => createStyle({ language: "en" }))).toContain(warning);
+  });
+
+  test("is given if the voters started empty, but then had a leader", async () => {
+    const serves = (sid: number) => startsWith(0, sid, { zxid: "0x0", epoch: 0, leader: 3 });
+    const refused = [100, 200].flatMap((seconds) => [refusedEntry(seconds, 2), refusedEntry(seconds, 3)]);
+    const files = {
+      "zk1.log": logOf(1, ...serves(1), losesLeader(100), ...looks(100, 1), ...refused),
+      "zk2.log": logOf(2, ...serves(2)),
+      "zk3.log": logOf(3, ...serves(3)),
+    };
+    expect(await print(files)).toMatch(/Caution: .*\n- Fix: Start S2 and S3/);
   });
 
   test("is given if the input has only data directories", async () => {
@@ -152,17 +170,17 @@ describe("while there is a leader, the caution", () => {
   const data = { zxid: "0x100000005", epoch: 1, leader: 3 };
   const startsFirst = (sid: number) => startsWith(0, sid, { ...data, leader: 2 });
   const without2 = (seconds: number, sid: number) => [broken(seconds, 2, sid), refusedEntry(seconds, 2)];
+  const withVoters = (voters: string, entries: LogEntry[]) =>
+    entries
+      .filter(([, text]) => !text.includes("n.sid:2"))
+      .map(([at, text]): LogEntry => [at, text.replace("1, 2, 3", voters)]);
 
   test("is still given after a further election without a start", async () => {
-    const drop2 = (entries: LogEntry[]) =>
-      entries.flatMap(([at, text]): LogEntry[] =>
-        text.includes("n.sid:2") ? [] : [[at, text.replace("1, 2, 3", "1, 3")]],
-      );
     const lives = (sid: number, ...again: LogEntry[]) =>
       logOf(
         sid,
         ...startsFirst(sid),
-        ...drop2([...startsWith(100, sid, data), refusedEntry(101, 2), ...again]),
+        ...withVoters("1, 3", [...startsWith(100, sid, data), refusedEntry(101, 2), ...again]),
         refusedEntry(201, 2),
       );
     const files = {
@@ -171,6 +189,28 @@ describe("while there is a leader, the caution", () => {
       "zk3.log": lives(3, ...leads(200, 3)),
     };
     expect(await print(files)).toMatch(beforeStart);
+  });
+
+  test("is given if the restarted voter hears of the winner before it has decided", async () => {
+    const restarts = startsWith(100, 1, data);
+    const decides = restarts.findIndex(([seconds]) => seconds > 100);
+    restarts.splice(decides, 0, notificationEntry(100.2, 3, "LEADING"));
+    const wins = startsWith(100, 3, data).slice(1);
+    const files = {
+      "zk1.log": logOf(1, ...startsFirst(1), ...withVoters("1, 3", restarts), ...without2(101, 1)),
+      "zk2.log": logOf(2, ...startsFirst(2)),
+      "zk3.log": logOf(3, ...startsFirst(3), losesLeader(100), ...withVoters("1, 3", wins), ...without2(101, 3)),
+    };
+    expect(await print(files)).toMatch(beforeStart);
+  });
+
+  test("is given at once although there is a spare voter", async () => {
+    const restarts = (sid: number) =>
+      logOf(sid, ...withVoters("1, 3, 4, 5", startsWith(100, sid, data)), refusedEntry(101, 2));
+    const files = Object.fromEntries([1, 3, 4, 5].map((sid) => [`zk${sid}.log`, restarts(sid)]));
+    // Logs of equal length would look cut.
+    files["zk1.log"] += logOf(1, refusedEntry(102, 2));
+    expect(await print({ ...files, "zoo.cfg": cfg([1, 2, 3, 4, 5]) })).toMatch(beforeStart);
   });
 
   test("is left out if the absent voter has followed that leader", async () => {
