@@ -83,7 +83,7 @@ describe("a server without a log", () => {
   test("is no spare", async () => {
     const text = await ask("diagnose", readSpecialLogs("leader-log-one-hung"));
     expect(text).toContain("S5 leads, and S3 and S4 follow");
-    expect(text).toContain("Effect: S1 cannot vote. Fix:");
+    expect(text).toMatch(/Effect: S1 cannot vote\. Caution: .* Fix: Start S1/);
   });
 });
 
