@@ -106,6 +106,11 @@ describe("a voter that has never answered", () => {
     expect(code).toBe(4);
   });
 
+  test("is not awaited if the user ignores the problem that keeps it away", async () => {
+    const { code, out } = await runIn("fixtures/logs/unresolved-host", ["diagnose", ".", "--ignore", "unresolved"]);
+    expect([code, out]).toEqual([0, expect.stringContaining("No problem found")]);
+  });
+
   test.each([
     [
       "the new ensemble has run for minutes",
