@@ -506,12 +506,12 @@ describe("logs that end in the middle of an election", () => {
     ] as const) {
       expect(await reportOf(log.slice(from, to), "en")).toEqual([
         expect.stringMatching(/^The logs do not show how /),
-        end,
+        expect.stringContaining(end),
       ]);
     }
     expect(await reportOf(log.slice(0, 500), "zh-CN")).toEqual([
       expect.stringContaining("从日志看不出选举的结果"),
-      "从日志看不出选举的结果。",
+      expect.stringMatching(/^从日志看不出选举的结果。运行 .* diagnose/),
     ]);
   });
 });

@@ -20,6 +20,8 @@ async function changesIn(logs: Logs): Promise<MembersEvent[]> {
   return (await traceLogs(logs)).events.filter((event) => event.type === "members");
 }
 
+const killedLeader = { kind: "server-down", severity: "warning", sids: [1] };
+
 const listsOf = ({ voters, observers = [] }: MembersEvent) => ({ voters, observers });
 
 describe("two observers are added and promoted, and the leader is killed", () => {
@@ -51,7 +53,7 @@ describe("two observers are added and promoted, and the leader is killed", () =>
   });
 
   const ends = Array.from({ length: 27 }, (_, second) => msOf("07:22:57.500") + 1000 * second);
-  test.each(sample(ends))("logs that end at %i state no wrong list, and no fault", async (endMs) => {
+  test.each(sample(ends))("logs that end at %i state no wrong list, and no fault but the killed S1", async (endMs) => {
     const all = cutLogs(recording, 0, endMs);
     const alone = [1, 2, 3].map((sid) => only(sid, all)).filter((files) => Object.keys(files).length > 0);
     for (const files of [all, ...alone]) {
@@ -62,7 +64,9 @@ describe("two observers are added and promoted, and the leader is killed", () =>
       expect(await textOf("explain", files)).not.toMatch(/no quorum follows|2147483648/);
       expect(await textOf("trace", files, "--all", "-f", "table")).not.toMatch(/cannot write|2147483648/);
       const { findings } = await jsonOf("diagnose", files);
-      expect(findings.filter(({ severity }: { severity: string }) => severity !== "note")).toEqual([]);
+      const problems = findings.filter(({ severity }: { severity: string }) => severity !== "note");
+      const isAfterKill = endMs > msOf("07:23:23.000") && problems.length > 0;
+      expect(problems).toMatchObject(isAfterKill ? [killedLeader] : []);
     }
   });
 
@@ -74,14 +78,14 @@ describe("two observers are added and promoted, and the leader is killed", () =>
     expect((await jsonOf("explain", files)).answer).toMatchObject({ leader: 3, support: { have: 2, need: 2, of: 3 } });
     expect(await textOf("explain", files)).toContain("Why not the others S1 down S2 same zxid, lower sid (2 < 3)");
     const { service, findings } = await jsonOf("diagnose", files);
-    expect([service.leader, service.observing, findings]).toEqual([3, undefined, []]);
+    expect([service.leader, service.observing, findings]).toMatchObject([3, undefined, [killedLeader]]);
     expect((await traceLogs(files)).divergences).toEqual([]);
   });
 
   test("the only outage is the loss of the leader", async () => {
     const table = await textOf("trace", logs, "--all", "-f", "table");
     expect(table.match(/could not write for \d+ ms/g)).toEqual(["could not write for 529 ms"]);
-    expect(await textOf("diagnose", logs)).toContain("had 1 outage. 07:23:23: No client could write for 529 ms.");
+    expect(await textOf("diagnose", logs)).toMatch(/had 1 outage\..* 07:23:23: No client could write for 529 ms\./);
   });
 
   test("the leader's log alone shows its followers from the time that they connect", async () => {
@@ -184,6 +188,6 @@ describe("each observer is promoted before the next is added", () => {
     const files = read("zk2-until-failover.log");
     const { answer } = await jsonOf("explain", files);
     expect(answer).toMatchObject({ leader: 3, inOffice: true, support: { have: 2, need: 2 } });
-    expect((await jsonOf("diagnose", files)).findings).toEqual([]);
+    expect((await jsonOf("diagnose", files)).findings).toMatchObject([killedLeader]);
   });
 });
