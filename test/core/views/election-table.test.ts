@@ -75,8 +75,8 @@ describe("a built-in scenario fits the screen", () => {
   test.each(sample(cases))("$name, $lang", async ({ name, lang }) => {
     const { out } = await run(["simulate", name, "--lang", lang]);
     const lines = out.trimEnd().split("\n");
-    // This scenario has seven steps, and a long note on its lost write.
-    expect(lines.length).toBeLessThanOrEqual(name === "promised-too-early" ? 42 : 40);
+    // This scenario has seven steps, a note on its deciding epoch, and a long one on its lost write.
+    expect(lines.length).toBeLessThanOrEqual(name === "promised-too-early" ? 44 : 40);
     expect(lines.filter((line) => columnsOf(line) > 80)).toEqual([]);
   });
 });
