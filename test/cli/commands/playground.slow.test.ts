@@ -60,7 +60,9 @@ describe.skipIf(!hasTerminal)("the built program with a stand-in for the browser
     const env = { PATH: process.env["PATH"], TMPDIR: folder };
     const { status, stdout } = spawnSync("script", ["-qefc", command, "/dev/null"], { cwd: folder, env });
     const opened = existsSync(record) ? readFileSync(record, "utf8").trimEnd() : undefined;
-    return { status, lines: String(stdout).trimEnd().split("\r\n"), opened, folder };
+    // A busy machine shows a progress line, and erases it again.
+    const shown = String(stdout).replace(/\r[^\r\n]*\p{Cc}\[K/gu, "");
+    return { status, lines: shown.trimEnd().split("\r\n"), opened, folder };
   }
 
   test("the browser gets the path that is printed, and the page is still there", () => {
