@@ -2,6 +2,7 @@ import type { LogPoint } from "../election-summary.ts";
 import { isBeforeStart } from "../patterns/startup-errors.ts";
 import type { Entry, LogRecord } from "../records.ts";
 import { isAbortedByTakenPort } from "./second-process.ts";
+import { outOfOrderMs } from "./timed-record.ts";
 
 /**
  * - `starting`, `looking`, `synchronizing`, `serving`: from the server's own log
@@ -86,6 +87,7 @@ export class StateRecorder {
   add(record: LogRecord, died?: readonly number[]): void {
     const { sid, entry } = record;
     if (died) for (const stopped of died) this.#recordStop(stopped, record);
+    if (entry.kind === "broken") this.#confirmStop(entry.to, record);
     const server = this.servers.get(sid) ?? this.#addServer(sid);
     // The configuration is logged before the start, by the next process.
     if (!server || isBeforeStart(entry)) return;
@@ -162,6 +164,14 @@ export class StateRecorder {
     // A server that does not serve logs often, so its last line is closer to the stop than a later refusal.
     else if (current.state === "serving") this.#change(sid, server, record, { state: "down", bound: "latest" });
     else this.#change(sid, server, current.last, { state: "down", bound: "earliest" });
+  }
+
+  /** A peer can begin the next election before its RecvWorker thread logs the disconnect, which dates the stop. */
+  #confirmStop(sid: number, disconnect: LogRecord): void {
+    const changes = this.servers.get(sid)?.changes ?? [];
+    const stop = changes.at(-1);
+    if (stop?.state !== "down" || stop.bound !== "latest" || disconnect.ms - stop.ms > outOfOrderMs) return;
+    changes[changes.length - 1] = { ...stop, bound: undefined, evidence: pointOf(disconnect) };
   }
 
   #recordLeaving(current: LoggedChange | undefined, entry: Extract<Entry, { kind: "left" }>, record: LogRecord): void {
