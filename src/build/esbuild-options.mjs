@@ -1,4 +1,4 @@
-// What the builds of the library, the program and `npm run debug` have in common.
+// The options that the builds of the library, the program and `npm run debug` have in common.
 import { fileURLToPath } from "node:url";
 import { esbuildPlugin as pagePlugin } from "./bundle-html-page.mjs";
 import { esbuildPlugin as builtinsPlugin } from "./embed-builtin-scenarios.mjs";

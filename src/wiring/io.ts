@@ -57,7 +57,7 @@ export interface Platform extends FileSystem {
   waitForStdin(ms: number): Promise<"text" | "end" | "silent">;
   /** Whether standard input is redirected from this file, as with `< file`. */
   isStdin?(file: string): boolean;
-  /** Undefined if the input is no terminal, or the terminal must edit its lines itself. */
+  /** Undefined if the input is not a terminal, or the terminal must edit its lines itself. */
   openLineEditor?(): Promise<LineEditor | undefined>;
   /** Since the program started. */
   elapsedMs(): number;

@@ -34,7 +34,7 @@ interface Position {
 /** Without a position, the user leaves. */
 interface Move {
   readonly to?: Position;
-  /** What a typed step has done to the rows that are not in view. */
+  /** The effect of a typed step on the rows that are not in view. */
   readonly remarks?: readonly string[];
 }
 

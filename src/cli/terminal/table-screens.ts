@@ -42,7 +42,7 @@ export class TableScreens {
   readonly #screen: Screen;
   /** The column headings, below a line that explains shortened cells. */
   readonly #head: string;
-  /** The tables of the columns that do not fit beside the first ones. */
+  /** The tables of the columns that do not fit next to the first ones. */
   readonly #otherColumns: readonly string[];
 
   /** @param stepLines the line of the trace on which each step begins */

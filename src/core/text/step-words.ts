@@ -1,7 +1,7 @@
 /** The words for each step, in files, at prompts and in the hints for unknown names. A hyphen may be typed as a space. */
 
 interface StepWords {
-  /** Chinese names of the field. They also stand at the top of a file, and tell a file from sentences. */
+  /** Chinese names of the field. They also appear at the top of a file, and distinguish a file from sentences. */
   readonly fields?: string;
   readonly synonyms: string;
   /** Not under a file's `steps`, where `disconnect: [1, 2]` could mean a single link. */

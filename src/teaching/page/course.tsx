@@ -53,7 +53,7 @@ interface CourseProps extends Props {
   readonly number: number;
   /** From 1. */
   readonly screen: number;
-  /** Of the screen's run, if it has one. */
+  /** Undefined if the screen has no run. */
   readonly animation: Animation | undefined;
   readonly onOpen: (fields: Address, plays?: boolean) => void;
 }

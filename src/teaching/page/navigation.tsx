@@ -7,7 +7,7 @@ interface Props {
   readonly data: PageData;
   readonly language: string;
   readonly messages: PageMessages;
-  /** Stands above `title`. */
+  /** Appears above `title`. */
   readonly pageTitle: string | undefined;
   readonly title: string;
   /** The scenario that the menu of examples shows. The course has no such menu. */

@@ -60,13 +60,13 @@ function toKeyWithoutTimes(statement: StepStatement): string {
   return JSON.stringify(timeless, (_, value) => (typeof value === "bigint" ? String(value) : value));
 }
 
-/** A zxid such as 2:0 that decides one of these elections is told with that election. */
-export function withoutToldSnapshots(statements: readonly StepStatement[]): StepStatement[] {
+/** A zxid such as 2:0 that decides one of these elections is reported with that election. */
+export function dropDecidingSnapshots(statements: readonly StepStatement[]): StepStatement[] {
   const values = statements.flatMap((statement) => (statement.kind === "elected" ? statement.decidedBy : []));
-  const isTold = (server: number, zxid: bigint) =>
+  const decides = (server: number, zxid: bigint) =>
     values.some(({ field, sid, epoch }) => field === "zxid" && sid === server && makeZxid(epoch) === zxid);
   return statements.filter(
-    (statement) => statement.kind !== "snapshot-zxid" || !statement.sids.every((sid) => isTold(sid, statement.zxid)),
+    (statement) => statement.kind !== "snapshot-zxid" || !statement.sids.every((sid) => decides(sid, statement.zxid)),
   );
 }
 

@@ -18,7 +18,7 @@ export interface DrawnTable {
   readonly head: readonly string[];
   /** The lines of each row. A long label or count makes a row take several. */
   readonly rows: readonly (readonly string[])[];
-  /** What each of `rows` shows. The width decides which rows are unfolded or left out. */
+  /** The content of each of `rows`. The width decides which rows are unfolded or left out. */
   readonly shownRows: readonly ElectionTableRow[];
 }
 

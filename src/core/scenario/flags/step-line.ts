@@ -23,7 +23,7 @@ const filler = anyOf([
   "a(?= client| follower)",
 ]);
 
-/** What the table prints around a step: its number, and who joins the leader after it. */
+/** The text that the table prints around a step: its number, and who joins the leader after it. */
 const aroundLabel = /^\d+\. (?=\S)|(?: and|: S[^:]*) joins?$|,(?:S[^加]*)?加入$/g;
 
 /** The servers of one step, as in the table's "S1 and S2 start" and "S1、S2 启动". "1,2 start" gives an order. */

@@ -39,7 +39,7 @@ export async function skipUnrelatedFiles(
   return reasons;
 }
 
-/** Beside a server's log, such as the logs of Kafka. An empty log of ZooKeeper itself is worth its own line. */
+/** Next to a server's log, such as the logs of Kafka. An empty log of ZooKeeper itself is worth its own line. */
 function isClutter({ file = "", fault: [kind] }: LocatedError): boolean {
   return kind === "notLog" || (kind === "emptyFile" && !/(?:zoo|zk)[^/]*\.log$/i.test(file));
 }
@@ -74,7 +74,7 @@ function explainEmptyInputs(inputFiles: ClassifiedFiles["inputFiles"]): LocatedE
   });
 }
 
-/** A folder may have a Helm chart beside the files that the user means. Its templates are named, but raise no doubt. */
+/** A folder may have a Helm chart next to the files that the user means. Its templates are named, but raise no doubt. */
 export function listUnreadYaml({ classified, unnamedFiles, possiblyUnrelatedFiles }: Reading): UnreadYaml[] {
   const all = classified.inputFiles.flatMap(({ inputs }) => inputs.filter((input) => input.kind === "unread-yaml"));
   // Each of the files that Compose merges brings the same error.
