@@ -340,9 +340,12 @@ function parseLearner(message: string): Entry | undefined {
   return { kind: "learner", sid, role: role ?? null, ...(unlisted !== undefined && { unlisted }) };
 }
 
+/** At DEBUG level, Leader.lead prints the members too. The first one shares its line with the message. */
+const memberLine = /^(?:set lastSeenQuorumVerifier to currentQuorumVerifier \()?server\.(\d{1,16})\s*=\s*(\S+)\s*$/;
+
 /** Parses a `server.N=…` configuration line printed by a start script or a reconfiguration. */
 function parseMember(message: string): Entry | undefined {
-  const match = /^server\.(\d{1,16})\s*=\s*(\S+)\s*$/.exec(message);
+  const match = memberLine.exec(message);
   const sid = match ? parseSid(match[1] as string) : undefined;
   return match && sid !== undefined ? { kind: "member", sid, value: match[2] as string } : undefined;
 }

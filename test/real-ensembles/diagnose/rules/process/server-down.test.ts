@@ -1,5 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { run, runIn } from "../../../../cli/fake-io.ts";
+import { readLogs } from "../../../logs/support/all-recordings.ts";
 import {
   broken,
   follows,
@@ -23,6 +24,12 @@ function ensembleOf(size: number, ...logs: (readonly LogEntry[])[]): Record<stri
   const files = logs.map((entries, at) => [`zk${at + 1}.log`, logOf(at + 1, ...entries)]);
   return { "zoo.cfg": cfg([1, 2, 3, 4, 5].slice(0, size)), ...Object.fromEntries(files) };
 }
+
+test("a dead voter is reported from logs at DEBUG level, in which the leader lists the members", async () => {
+  const { code, text } = await diagnose(readLogs("fixtures/logs/3.9.5-no-logback-conf"));
+  expect(text).toContain("S3 has probably been down since 06:08:22. 2 of 3 voting servers are up");
+  expect(code).toBe(1);
+});
 
 describe("if the logs end with the loss of a follower", () => {
   const recorded = readSpecialLogs("follower-dead");
