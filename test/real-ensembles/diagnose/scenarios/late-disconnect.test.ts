@@ -1,8 +1,11 @@
 // When a leader dies, one thread of a follower logs the broken connection, and another begins the next election.
 // The first is usually a few milliseconds ahead, but not on a busy machine.
-import { expect, test } from "vitest";
+import { describe, expect, test } from "vitest";
+import { run } from "../../../cli/fake-io.ts";
 import { sample } from "../../../support/tiers.ts";
 import { readLogs, recordingFolders } from "../../logs/support/all-recordings.ts";
+import { broken, follows, leads, looks, losesLeader, rejoins, starts } from "../support/ensemble-logs.ts";
+import { cfg, type LogEntry, logOf, refusedEntry } from "../support/log-builder.ts";
 import { readSpecialLogs } from "../support/special-logs.ts";
 import { diagnoseFiles } from "../support/test-rule.ts";
 
@@ -51,4 +54,41 @@ const foldersWithRace = recordingFolders.filter((folder) =>
 test.each(sample(foldersWithRace))("late disconnects do not change the diagnosis of %s", async (folder) => {
   const logs = readLogs(folder);
   expect(await summarize(withLateDisconnects(logs))).toEqual(await summarize(logs));
+});
+
+describe("if the leader refuses a connection before its disconnect is logged", () => {
+  /** S1 and S2 lose S3 at 100 s, and S3 starts again at 200 s. */
+  async function diagnoseStop(disconnectSeconds: number) {
+    const logOfSurvivor = (sid: number, role: string) => {
+      const entries: LogEntry[] = [
+        ...follows(0, sid, 3),
+        losesLeader(100),
+        ...looks(100, sid),
+        refusedEntry(100.1, 3),
+        broken(disconnectSeconds, 3, sid),
+        [100.4, role.toUpperCase()],
+        [100.7, `Peer state changed: ${role} - broadcast`],
+      ];
+      return logOf(sid, ...entries.sort(([one], [other]) => one - other));
+    };
+    const files = {
+      "zoo.cfg": cfg([1, 2, 3]),
+      "zk1.log": logOfSurvivor(1, "following"),
+      "zk2.log": logOfSurvivor(2, "leading"),
+      "zk3.log": logOf(3, ...leads(0, 3), starts(200, 3), ...rejoins(200, 3, 2)),
+    };
+    const { out } = await run(["diagnose", ...Object.keys(files)], { files });
+    const disconnectLine = files["zk1.log"].split("\n").findIndex((line) => line.includes("Connection broken")) + 1;
+    return { text: out.replace(/\s+/g, " "), disconnectLine };
+  }
+
+  test("the report cites the disconnect for the stop", async () => {
+    const { text, disconnectLine } = await diagnoseStop(100.15);
+    expect(text).toContain(`10:01:40 Leader S3 stops. (zk1.log:${disconnectLine})`);
+  });
+
+  test("a disconnect that comes seconds later does not date the stop", async () => {
+    const { text } = await diagnoseStop(103);
+    expect(text).toContain("S3 has stopped by now. The logs do not show when.");
+  });
 });

@@ -118,6 +118,24 @@ describe("a voter that has never answered", () => {
     expect([code, out]).toEqual([0, expect.stringContaining("No problem found")]);
   });
 
+  test("is still awaited if the ignored problem keeps only another server away", async () => {
+    const unresolved = (seconds: number): LogEntry => [
+      seconds,
+      "Cannot open channel to 4 at election address zk4/<unresolved>:3888",
+      "java.net.UnknownHostException: zk4",
+    ];
+    const logs = [1, 2, 3].map((sid) => [
+      ...startsWith(0, sid, { zxid: "0x0", epoch: 0, leader: 3 }),
+      refusedEntry(0.7, 5),
+      // Logs of equal length would look cut.
+      ...[1, 5, 10, 15, 20, 25].slice(sid).map(unresolved),
+    ]);
+    const files = ensembleOf(5, ...logs);
+    const { code, out } = await run(["diagnose", ...Object.keys(files), "--ignore", "unresolved"], { files });
+    expect(out.replace(/\s+/g, " ")).toContain("while S5 still could not be reached");
+    expect(code).toBe(4);
+  });
+
   test.each([
     [
       "the new ensemble has run for minutes",
