@@ -171,6 +171,8 @@ export class StateRecorder {
     const changes = this.servers.get(sid)?.changes ?? [];
     const stop = changes.at(-1);
     if (stop?.state !== "down" || stop.bound !== "latest" || disconnect.ms - stop.ms > outOfOrderMs) return;
+    // A firewall can reset a connection, but does not close it.
+    if (!/EOFException/.test(disconnect.cause ?? "")) return;
     changes[changes.length - 1] = { ...stop, bound: undefined, evidence: pointOf(disconnect) };
   }
 

@@ -58,14 +58,14 @@ test.each(sample(foldersWithRace))("late disconnects do not change the diagnosis
 
 describe("if the leader refuses a connection before its disconnect is logged", () => {
   /** S1 and S2 lose S3 at 100 s, and S3 starts again at 200 s. */
-  async function diagnoseStop(disconnectSeconds: number) {
+  async function diagnoseStop(disconnectSeconds: number, cause?: string) {
     const logOfSurvivor = (sid: number, role: string) => {
       const entries: LogEntry[] = [
         ...follows(0, sid, 3),
         losesLeader(100),
         ...looks(100, sid),
         refusedEntry(100.1, 3),
-        broken(disconnectSeconds, 3, sid),
+        broken(disconnectSeconds, 3, sid, cause),
         [100.4, role.toUpperCase()],
         [100.7, `Peer state changed: ${role} - broadcast`],
       ];
@@ -85,6 +85,11 @@ describe("if the leader refuses a connection before its disconnect is logged", (
   test("the report cites the disconnect for the stop", async () => {
     const { text, disconnectLine } = await diagnoseStop(100.15);
     expect(text).toContain(`10:01:40 Leader S3 stops. (zk1.log:${disconnectLine})`);
+  });
+
+  test("a reset does not date the stop, because a firewall may have sent it", async () => {
+    const { text } = await diagnoseStop(100.15, "java.net.SocketException: Connection reset");
+    expect(text).toContain("S3 has stopped by now. The logs do not show when.");
   });
 
   test("a disconnect that comes seconds later does not date the stop", async () => {
