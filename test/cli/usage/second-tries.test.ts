@@ -41,6 +41,14 @@ describe("step flags alone", () => {
     });
   });
 
+  test.each(["en", "zh-CN"])("say in %s how to bring back a server that the example crashes", async (language) => {
+    expect((await call(`simulate --start 3 --lang ${language}`)).err).toContain("--then");
+    expect(await call("simulate --then --start 3")).toMatchObject({
+      out: expect.stringContaining("S3 is back"),
+      err: "",
+    });
+  });
+
   test("that need the example's own step suggest a command that runs", async () => {
     const [, command = ""] = /use (zk-elect .*)/.exec((await call("simulate --restart 3")).err) ?? [];
     expect((await run(argumentsOf(command))).out).toContain("S3 is back");
