@@ -28,6 +28,7 @@ import {
   maxRatio,
   paddedLogBytes,
 } from "../src/real-ensembles/archives/unpack-limit.ts";
+import { maxZeroedBytes } from "../src/real-ensembles/data-directories/data-files/log-scanner.ts";
 import { maxConfigLength, maxHeadLines } from "../src/real-ensembles/diagnose/input/peek.ts";
 import { maxBytesWithoutText } from "../src/real-ensembles/files/file-system.ts";
 import * as lab from "../src/real-ensembles/lab/plan.ts";
@@ -103,6 +104,7 @@ const enforced: Record<string, readonly (number | bigint)[]> = {
   "election lines read ahead to find members and clock skew": [readAheadPerLog, totalReadAhead],
   "size of a configuration file": [maxConfigLength],
   "items of a shell `for` loop": [maxLoopItems],
+  "zeros in a transaction log that are searched for more records": [maxZeroedBytes],
   addresses: [maxTargets],
   "size of one answer": [maxResponseBytes],
   "bytes before the first text": [maxBytesWithoutText],
