@@ -3,7 +3,6 @@ import type { Block } from "../../core/render/document.ts";
 import { isLargeCluster } from "../../core/render/election-table/collapse-rows.ts";
 import { formatShellCommand } from "../../core/text/shell-quote.ts";
 import type { AnyLine, AnyResult } from "../../core/trace/format/protocol-events.ts";
-import { sidsOf } from "../../core/trace/lists.ts";
 import { loadProtocol } from "../../wiring/protocols/load-protocol.ts";
 import type { ProtocolOptions } from "../../wiring/protocols/parse-scenario.ts";
 import { simulateTrace } from "../../wiring/simulate.ts";
@@ -82,7 +81,7 @@ function createLoader(
 ): LoadVariant {
   // The choice of the default example, and the number of servers, can depend on the step flags.
   const fixedNames = names.length === 0 && name !== undefined ? [name] : names;
-  const servers = options.servers ?? (name === undefined ? [formatServers(sidsOf(cluster.servers))] : undefined);
+  const servers = options.servers ?? (name === undefined ? [String(cluster.servers.length)] : undefined);
   return async ({ steps, laterSteps }) => {
     const flags = {
       ...options,
@@ -93,10 +92,6 @@ function createLoader(
     const input = await loadScenarioInput(fixedNames, flags, withoutNotes(context), { isFromPrompt: true });
     return { steps, laterSteps, input };
   };
-}
-
-function formatServers(sids: readonly number[]): string {
-  return sids.every((sid, index) => sid === index + 1) ? String(sids.length) : sids.join(",");
 }
 
 async function renderRun(
