@@ -1,5 +1,5 @@
 import { spawnSync } from "node:child_process";
-import { readFileSync } from "node:fs";
+import { readFileSync, rmSync } from "node:fs";
 import { resolve } from "node:path";
 import { expect, test } from "vitest";
 import { run } from "../cli/fake-io.ts";
@@ -9,6 +9,7 @@ const env = { ...process.env, INIT_CWD: resolve("fixtures") };
 const runNode = (...args: string[]) => spawnSync(process.execPath, args, { encoding: "utf8", env });
 
 test("npm run debug names the line in src/ that crashed, and its build otherwise prints the usual output", async () => {
+  rmSync(".debug", { recursive: true, force: true });
   const plantBug = 'data:text/javascript,Array.prototype.toSorted = () => { throw new TypeError("planted"); };';
   const scenario = "scenarios/five-server-restart.yaml";
   const { status, stderr } = runNode("--import", plantBug, "src/build/debug.mjs", "simulate", scenario);
@@ -18,7 +19,7 @@ test("npm run debug names the line in src/ that crashed, and its build otherwise
 
   for (const argv of [
     ["explain", "five-server-restart", "--lang", "zh-TW"],
-    ["schema", "trace"],
+    ["schema", "diagnosis"],
   ]) {
     const program = ".debug/cli/zk-elect.cjs";
     const { out } = await run(argv, { program: `node ${program}` });

@@ -36,6 +36,12 @@ test("the exercise on epochs shows them after each step, and says where the winn
   }
 });
 
+test("the exercise on epochs announces none while the leader stays", async () => {
+  const [, followerDown] = await typeInExercise("fail 2");
+  expect(followerDown).toMatch(/down +LEADING/);
+  expect(followerDown).not.toContain("begins");
+});
+
 test("on a full screen, the note on a zxid such as 1:0 stays, and the others give way", async () => {
   const screens = await typeLines("learn 10", ["", "", "s", "", "fail 5", "partition 1,2/3,4"]);
   const split = screens[6] ?? "";

@@ -45,6 +45,14 @@ test("a line says which steps are dropped, and undo brings them back", async () 
 });
 
 test.each([
+  ["0", "the scenario's steps"],
+  ["1", "4 later steps"],
+])("a step at row %s of five steps replaces %s", async (row, dropped) => {
+  const [, , typed] = await typeLines("simulate five-server-cold-start --play", [row, "start 5"]);
+  expect(typed).toContain(`Your step replaces ${dropped}.`);
+});
+
+test.each([
   ["simulate", "1", "start 3", "five-server-restart --then --start 3"],
   ["simulate --servers 5 --start 1,2,3", "0", "fail 1", "--start 1,2,3 --then --fail 1"],
   ["simulate --servers 5 --start 1,2,3", "1", "fail leader", "--start 1,2,3 --then --fail leader"],

@@ -69,6 +69,13 @@ test.each([
   expect(first).toMatch(/S3 got zxid 2:0.*Enter: more notes/s);
 });
 
+test("if only some reasons fit below the table, they are those of the newest election", async () => {
+  const command = "simulate --servers 5 --start 1,2,3,4,5 --fail 3 --restart 3 --partition 1,2,3/4,5 --play";
+  const first = (await typeLines(command, toResult)).at(-2) ?? "";
+  expect(first).toContain("higher zxid (2:0 > 1:0)");
+  expect(first).not.toContain("S1 changed its vote to S2");
+});
+
 test("the prompt also takes a step while the notes of the scenario's own steps fill several screens", async () => {
   const screens = await typeLines("simulate partition --play", [...toResult, "fail leader"]);
   expect(screens[2]).toMatch(/Enter: more notes\)> $/);

@@ -100,6 +100,16 @@ describe("a stray word after a scenario", () => {
     expect((await call("explain zoo.cfg dta", { "zoo.cfg": config })).err).toContain("dta: no such file");
   });
 
+  test("is not assumed next to a folder of logs", async () => {
+    const { err } = await runIn("fixtures", [
+      "explain",
+      "scenarios/five-server-restart.yaml",
+      "logs/leader-crash",
+      "typo",
+    ]);
+    expect(err).toContain("typo: no such file");
+  });
+
   test("that belongs to a list is joined to it", async () => {
     expect((await call("explain c.yaml --fail 2 3", files)).err).toContain("--fail 2,3");
   });

@@ -64,6 +64,11 @@ test.each(["simulate", "explain"])("in %s, the rule for zxids without a colon fo
   expect(await print(`${command} ${returns}`)).not.toContain("is from epoch");
 });
 
+test("a run of only two steps still names the step", async () => {
+  const text = await print("simulate --servers 5 --leader 5 --partition 1,2,3/4,5 --partition 1,3/2,4,5");
+  expect(text).toContain("S2 got epoch 1 when it joined S3 in step 1.");
+});
+
 test("one sentence is enough if both an epoch and its start decide", async () => {
   const text = await print("simulate --servers 5 --leader 5 --fail 1,5 --restart 5 --fail 2,3,4 --restart 1,2");
   expect(text).toMatch(/higher epoch \(1 > 0\).*higher zxid \(1:0 > 0\) S5 got zxid 1:0 from a snapshot/);
@@ -110,6 +115,10 @@ test.each([
   ["--start 1,2,3", "whose zxid is higher?"],
 ])("a late server's zxid is called higher only while it is: %s", async (steps, question) => {
   expect(await print(`simulate --zxid 5,5,9 ${steps}`)).toContain(`Why not S3, ${question}`);
+});
+
+test("a late server's epoch is not called higher once the leader has begun the same epoch", async () => {
+  expect(await print("simulate --epoch 0,0,1 --start 1,2,3")).toContain("whose epoch was higher at the time");
 });
 
 interface RawVote {

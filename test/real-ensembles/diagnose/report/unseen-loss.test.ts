@@ -48,6 +48,14 @@ describe("the caution about a wiped server", () => {
     expect(out.split(warning)).toHaveLength(2);
   });
 
+  test("is still in an annotation for GitHub if a resolved problem comes first", async () => {
+    const resolved = (await diagnoseFiles(readSpecialLogs("port-freed"))).findings.filter(({ past }) => past);
+    expect(resolved).not.toEqual([]);
+    const current = await diagnoseFiles(outage);
+    const diagnosis = { ...current, findings: [...resolved, ...current.findings] };
+    expect(formatDiagnosis(diagnosis, "github", () => createStyle({ language: "en" }))).toContain(warning);
+  });
+
   test("is given if the repair starts nothing", async () => {
     expect(await print(readSpecialLogs("port-blocked"))).toMatch(/Caution: .*\n- Fix: .*Open the election/);
   });
