@@ -104,7 +104,7 @@ const enforced: Record<string, readonly (number | bigint)[]> = {
   "election lines read ahead to find members and clock skew": [readAheadPerLog, totalReadAhead],
   "size of a configuration file": [maxConfigLength],
   "items of a shell `for` loop": [maxLoopItems],
-  "zeros in a transaction log that are searched for more records": [maxZeroedBytes],
+  "run of zeros in a transaction log after which more data is noticed": [maxZeroedBytes],
   addresses: [maxTargets],
   "size of one answer": [maxResponseBytes],
   "bytes before the first text": [maxBytesWithoutText],
