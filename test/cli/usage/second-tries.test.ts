@@ -26,6 +26,14 @@ describe("step flags alone", () => {
     expect([code, linesOf(err)]).toEqual([0, [expect.stringContaining("your steps replace")]]);
   });
 
+  test("get that note also before --then", async () => {
+    expect((await call("simulate --fail 1 --then --fail 2")).err).toContain("built-in example");
+  });
+
+  test("keep the notes on other subjects", async () => {
+    expect((await call("simulate --stop 3 --protocol raft")).err).toContain("stop is simulated as a crash");
+  });
+
   test("act on three servers in check, which does not speak of the example", async () => {
     expect(await call("check --fail 3")).toEqual(await call("check --servers 3 --fail 3"));
   });
