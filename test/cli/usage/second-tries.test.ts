@@ -30,6 +30,14 @@ describe("step flags alone", () => {
     expect((await call("simulate --fail 1 --then --fail 2")).err).toContain("built-in example");
   });
 
+  test.each([
+    ["en", "keeps its steps if --then comes before all of yours"],
+    ["zh-CN", "--then 写在所有步骤之前"],
+  ])("are told in %s where --then keeps the example's steps", async (language, words) => {
+    expect((await call(`simulate --fail 1 --then --start 3 --lang ${language}`)).err).toContain(words);
+    expect(await call("simulate --then --start 3")).toMatchObject({ code: 0 });
+  });
+
   test("keep the notes on other subjects", async () => {
     expect((await call("simulate --stop 3 --protocol raft")).err).toContain("stop is simulated as a crash");
   });
