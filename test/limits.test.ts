@@ -104,7 +104,7 @@ const enforced: Record<string, readonly (number | bigint)[]> = {
   "election lines read ahead to find members and clock skew": [readAheadPerLog, totalReadAhead],
   "size of a configuration file": [maxConfigLength],
   "items of a shell `for` loop": [maxLoopItems],
-  "run of zeros in a transaction log after which more data is noticed": [maxZeroedBytes],
+  "consecutive zeros in a transaction log": [maxZeroedBytes],
   addresses: [maxTargets],
   "size of one answer": [maxResponseBytes],
   "bytes before the first text": [maxBytesWithoutText],

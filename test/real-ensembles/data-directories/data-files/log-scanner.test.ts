@@ -45,3 +45,12 @@ test.each([
 ])("a log is read on only while its rest can matter: after %s", (_, rest, readsOn) => {
   expect(new LogScanner(() => {}).push(concat(log, rest))).toBe(readsOn);
 });
+
+test.each([
+  [maxZeroedBytes - 100, true],
+  [maxZeroedBytes + 100, false],
+])("data after %i zeros is noticed: %s", (count, isNoticed) => {
+  const scanner = new LogScanner(() => {});
+  scanner.push(concat(log, new Uint8Array(count), next));
+  expect(scanner.hasUnreadData).toBe(isNoticed);
+});
