@@ -1,0 +1,42 @@
+import { expect, test } from "vitest";
+import { electionTableMessagesOf } from "../../../src/core/messages/translations.ts";
+import { parseStepLine } from "../../../src/core/scenario/flags/step-line.ts";
+import type { ZooKeeperView } from "../../../src/core/trace/trace-view.ts";
+import { describeNewEpochStarts } from "../../../src/core/views/election-table/current-rows.ts";
+import { currentVoteAt, doEpochsDifferAt } from "../../../src/core/writes/current-votes.ts";
+import { shortZxid } from "../../../src/core/zxid.ts";
+import { lessonRunner } from "../../../src/wiring/lessons.ts";
+
+async function viewAfter(steps: string, zxid = "0"): Promise<ZooKeeperView> {
+  const scenario = { servers: "3", zxid, steps: parseStepLine(`start 1+2+3; ${steps}`) };
+  return (await lessonRunner.view(scenario)) as ZooKeeperView;
+}
+
+async function describeLastStep(steps: string, zxid?: string): Promise<string | undefined> {
+  const view = await viewAfter(steps, zxid);
+  return describeNewEpochStarts(view, view.steps.at(-1) ?? { from: 0, to: 0 }, electionTableMessagesOf("en"));
+}
+
+test.each([
+  ["a serving leader has its last write", "fail 1", "0 0 0", false],
+  ["a late joiner has the start of the epoch", "fail 1; start 1", "1:0 0 0", false],
+  ["a leader that steps down keeps the start of its epoch", "fail 1; fail 2", "0 0 1:0", false],
+  ["a leader keeps the start that it was elected with", "fail 1; start 1; fail 3", "1:0 1:0 0", true],
+  ["a wiped server has nothing", "write; fail 1; wipe 1", "0 1:1 1:1", true],
+])("%s", async (_, steps, zxids, epochsDiffer) => {
+  const view = await viewAfter(steps);
+  const end = view.trace.events.length;
+  expect([1, 2, 3].map((sid) => shortZxid(currentVoteAt(view, sid, end).zxid)).join(" ")).toBe(zxids);
+  expect(doEpochsDifferAt(view, end)).toBe(epochsDiffer);
+});
+
+test("a zxid such as 1:0 is explained in the step in which it first appears", async () => {
+  expect(await describeLastStep("fail 1")).toBeUndefined();
+  expect(await describeLastStep("fail 1; start 1")).toMatch(/^S1 joined S3 .* copy .* 1:0.* S2 lacks it, [^.]*\.$/);
+  expect(await describeLastStep("fail 1; start 1; fail 2; start 2")).toBeUndefined();
+  expect(await describeLastStep("fail 1; fail 2")).toMatch(/^S3 led epoch 1 and did not crash/);
+});
+
+test("next to a zxid without a colon, the explanation says which is higher", async () => {
+  expect(await describeLastStep("fail 1; fail 2", "8")).toMatch(/without a colon .* is lower\.$/);
+});
