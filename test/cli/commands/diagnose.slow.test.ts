@@ -18,7 +18,7 @@ duplicate-myid/zookeeper-2.log and duplicate-myid/zookeeper-3.log.
   duplicate-myid/zookeeper-2.log:10  Starting quorum peer, myid=2
   duplicate-myid/zookeeper-3.log:10  Starting quorum peer, myid=2
   duplicate-myid/zookeeper-3.log:84  Exception while listening to address /127.0.0.1:23802: java.net.BindException: Address already in use
-  Error, 5 times from 09:57:27 to 09:57:30
+  Error [duplicate-sid], 5 times from 09:57:27 to 09:57:30
   Effect: If several servers have the same id, only one of them can take part in
   elections.
   Caution: if a server was wiped, replaced or restored, or lost data files, a

@@ -43,7 +43,7 @@ async function diagnoseLogs(logs: Readonly<Record<number, readonly LogEntry[]>>,
 test("a report without lasting problems begins with the present, and puts findings under their outage", async () => {
   const { code, text } = await runOn("01-majority-down", "diagnose");
   expect(text).toMatch(
-    /^The ensemble works at the end of the logs: S3 leads, and S1 and S2 follow\. Earlier, the ensemble had 1 outage\. 19:03:03 to 19:03:43: No client could write for 40 s\. Cause: S1 and S2 stopped\..* Resolved: S1 sent leader S3 an acknowledgement/,
+    /^The ensemble works at the end of the logs: S3 leads, and S1 and S2 follow\. Earlier, the ensemble had 1 outage\. 19:03:03 to 19:03:43: No client could write for 40 s\. Cause: S1 and S2 stopped\..* Resolved \[other-epoch\]: S1 sent leader S3 an acknowledgement/,
   );
   expect(text).not.toMatch(/version-2|running/);
   expect(code).toBe(1);
@@ -249,7 +249,9 @@ test.each([
 test("lost votes are resolved only if the logs show that they arrive again", async () => {
   // S1 gets a vote from S2 at 20:02:28.
   const repaired = await runOn("2012-blocked-election-port", "diagnose");
-  expect(repaired.text).toMatch(/Resolved: S1 received no votes from S2 [^.]*\. Those votes arrived again later\./);
+  expect(repaired.text).toMatch(
+    /Resolved \[one-way\]: S1 received no votes from S2 [^.]*\. Those votes arrived again later\./,
+  );
   expect(repaired.code).toBe(0);
   const bypassed = await runOn("77-blocked-election-port", "diagnose");
   expect(bypassed.text).toContain("the logs do not show that these votes arrive again");

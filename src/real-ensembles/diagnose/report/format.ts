@@ -73,7 +73,7 @@ function renderGithubAnnotations(diagnosis: Diagnosis, messages: DiagnoseMessage
     const place = shown ? [`file=${escapeProperty(shown.file)}`, `line=${shown.line}`] : [];
     const caution = raw === cautioned ? [wordAdvice(messages.startOrder.ifWiped)] : [];
     const message = finding.past
-      ? messages.resolved(what, undefined, [], messages.createNames(names))
+      ? messages.resolved(finding.kind, what, undefined, [], messages.createNames(names))
       : [what, messages.effect(effect), ...caution, messages.fix(fix)].join("\n");
     return `::${levels[finding.severity]} ${[...place, `title=${finding.kind}`].join(",")}::${escapeData(message)}`;
   });

@@ -32,7 +32,7 @@ export class FindingWriter {
     const lines = finding.evidence.map(quoteBlock);
     if (finding.past) {
       const { seen, others, names } = this.#describeOccurrence(finding);
-      return [{ kind: "heading", text: messages.resolved(what, seen, others, names) }, ...lines];
+      return [{ kind: "heading", text: messages.resolved(finding.kind, what, seen, others, names) }, ...lines];
     }
     return [
       { kind: "heading", text: what },
@@ -43,9 +43,11 @@ export class FindingWriter {
     ];
   }
 
-  writeSeverity(finding: Finding): Block {
+  /** @param all the findings that the line stands for. Their kinds are printed as `--ignore` takes them. */
+  writeSeverity(finding: Finding, all: readonly Finding[] = [finding]): Block {
+    const kinds = [...new Set(all.map(({ kind }) => kind))].join(",");
     const { seen, others, names } = this.#describeOccurrence(sanitizeDeep(finding));
-    return { kind: "entry", text: this.#messages.weight(finding.severity, seen, others, names) };
+    return { kind: "entry", text: this.#messages.weight(finding.severity, kinds, seen, others, names) };
   }
 
   #describeOccurrence(finding: Finding) {

@@ -4,7 +4,7 @@ import type { Names } from "../messages/names.ts";
 import type { Diagnosis } from "../model/diagnosis.ts";
 import type { DiagnoseMessages } from "./messages.en.ts";
 import type { FindingWriter } from "./render-findings.ts";
-import { type Chapter, countByKind, findRestatedWarning, type Story } from "./story.ts";
+import { type Chapter, countByKind, listRestatedWarnings, type Story } from "./story.ts";
 import { chooseTimeFormat, formatSpan, formatTime } from "./times.ts";
 
 export function storyBlocks(
@@ -26,8 +26,8 @@ export function storyBlocks(
         ? messages.lasting(incident, formatTime(from, diagnosis), names)
         : messages.finished(incident, ...formatSpan(from, to, diagnosis), names);
     blocks.push({ kind: "heading", text }, ...eventBlocks(chapter, all, names));
-    const warning = findRestatedWarning(chapter);
-    if (warning) blocks.push(writer.writeSeverity(warning));
+    const warnings = listRestatedWarnings(chapter);
+    if (warnings[0]) blocks.push(writer.writeSeverity(warnings[0], warnings));
     // The fix of a symptom is to look for its cause. After a stop, that is known.
     if (restated[0] && incident.cause !== "stopped") blocks.push(...writer.writeFix(restated[0]));
     if (unexplainedStops.length > 0)

@@ -79,7 +79,7 @@ test("a failed start is resolved if the same terminal later shows the server ser
     `[root@${host} bin]# ./zkServer.sh start-foreground\nUsing config: ${config}\n# 8080 is taken\nUnable to start AdminServer, exiting abnormally\n`;
   const reportOf = async (text: string) => {
     const { code, out } = await run(["diagnose", "a"], { files: { a: text } });
-    return [code, out.includes("Resolved: ")];
+    return [code, out.includes("Resolved [")];
   };
   expect(await reportOf(fails("vm") + status("vm", "Mode: standalone"))).toEqual([0, true]);
   expect(await reportOf(fails("vm") + status("vm", "Mode: leader"))).toEqual([0, true]);

@@ -160,7 +160,7 @@ describe("a wrong id", () => {
     expect(looked.servers).toEqual([1, 2, 3]);
     expect(incidents).toMatchObject([{ kind: "absence", sids: [1] }]);
     const report = await reportOf(logs);
-    expect(report).toContain(`Resolved: ${english}`);
+    expect(report).toMatch(new RegExp(`Resolved \\S+: ${english}`));
     expect(report).not.toContain("Check systemd");
     expect(await reportOf(logs, "zh-CN")).toContain(chinese);
   });

@@ -364,7 +364,7 @@ test("a connection that the leader closes after initLimit is not blamed on a pro
   const named = logOf(3, [0, "LEADING"], ...leader).replaceAll("[main:", "[LearnerHandler-/10.0.0.1:39638:");
   const output = await diagnosisOf({ "zk1.log": logOf(1, ...follower), "zk3.log": named });
   expect(output).toMatch(
-    /\n Leader S3 dropped S1: synchronization did not finish within the initLimit timeout.* Error, /,
+    /\n Leader S3 dropped S1: synchronization did not finish within the initLimit timeout.* Error \[follower-silent\], /,
   );
   expect(output).not.toContain("proxy");
 });

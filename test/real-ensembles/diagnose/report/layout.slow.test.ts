@@ -91,7 +91,7 @@ describe("the report says each thing once", () => {
   test("a resolved problem has its evidence, but no effect or fix", async () => {
     const text = await reportOn("07-term-follower");
     expect(squeeze(text)).toMatch(
-      /Resolved: Server S3 cannot follow leader S4: .* \(2 times at 19:04:41\) zk3\S+:176 /,
+      /Resolved \[cannot-follow\]: Server S3 cannot follow leader S4: .* \(2 times at 19:04:41\) zk3\S+:176 /,
     );
     expect(text).not.toMatch(/Effect:|Fix:/);
   });

@@ -155,7 +155,7 @@ test.each([
 
 test("a Service that is not headless is a warning, which does not explain a failed lookup", async () => {
   const files = manifest(service, statefulSet({ more: "command: [start]" }));
-  expect(await report(files)).toMatch(/Warning\nEffect: Names such as zk-0.peers may not resolve/);
+  expect(await report(files)).toMatch(/Warning \[pods-unnamed\]\nEffect: Names such as zk-0.peers may not resolve/);
   expect(await problemsIn({ ...files, "pod.log": podLog("zk-1.peers") })).toEqual([
     expect.stringMatching(/unresolved/),
     "warning pods-unnamed",

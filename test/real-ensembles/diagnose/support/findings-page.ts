@@ -14,7 +14,7 @@ const introduction = `<!-- npm run golden generates this page from src/real-ense
 This page lists everything that [\`diagnose\`](diagnose.md) can report. Your own report gives the evidence, the effect and the fix.
 To find out what a line of your log means, give that log to \`diagnose\`.
 
-A finding's **kind** is the value for \`--ignore\`. To see the kinds in your report, [add \`--json\`](diagnose.md#use-the-result-in-a-script).
+A finding's **kind** is the value for \`--ignore\`. A report prints it in brackets, as in \`Warning [even-ensemble]\`.
 The **severity** applies while the fault lasts. A fault that is over usually becomes a note. Errors and warnings give exit code 1, and notes do not.
 
 "Containers" are Compose files, \`docker run\` commands, Kubernetes manifests and pod lists. A "server line" is a \`server.N=…\` line of the
