@@ -183,6 +183,17 @@ test("a release maps to the first release with the same behaviour", async () => 
   ]);
 });
 
+test.each([
+  ["3.10", 0, '"release":"3.9.3"'],
+  ["3.1", 2, "found 3.1\n"],
+])("the release %s is read as written, in YAML, in JSON and in --set", async (release, code, text) => {
+  const files = { "a.yaml": `servers: 3\nrelease: ${release}\n`, "a.json": `{"servers": 3, "release": ${release}}` };
+  for (const args of [["a.yaml"], ["a.json"], ["--servers", "3", "--set", `release=${release}`]]) {
+    const result = await run(["simulate", ...args, "--json"], { files });
+    expect([result.code, result.out + result.err]).toEqual([code, expect.stringContaining(text)]);
+  }
+});
+
 test("a step that starts all servers gets a note that they start together", async () => {
   const files = { "a.yaml": "servers: 3\nsteps:\n- start: [1, 2, 3]\n", "b.yaml": "servers: 3\nstart: [S1, S2, S3]\n" };
   const note =

@@ -4,6 +4,7 @@ import { InputError, type InputLocation } from "../../errors/input-error.ts";
 import { quote } from "../../errors/quote-value.ts";
 import { isMapping } from "../../formats/object-type-guards.ts";
 import { parseShallowJson } from "../../text/limit-json-nesting.ts";
+import { isReleaseWithZero } from "../../text/release-number.ts";
 import { findEquivalentRelease } from "../model/cluster.ts";
 import type { Description } from "../model/description.ts";
 import { mergeNotices } from "../model/import-notice.ts";
@@ -80,6 +81,7 @@ function readSetting(text: string, extensions: ProtocolExtensions): Setting {
     ]);
   }
   const field = path.findLast((key) => typeof key === "string") ?? "";
+  if (isReleaseWithZero(field, written)) return { path, value: written };
   return { path, value: convertValue(field, readValue(written)) };
 }
 

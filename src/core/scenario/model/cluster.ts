@@ -188,10 +188,12 @@ const releaseRanges: readonly (readonly [upTo: readonly [eight: number, nine: nu
  * returned unchanged, and so is an unknown one after 3.8.6.
  */
 export function findEquivalentRelease(version: unknown): unknown {
-  const numbers = typeof version === "string" ? /^3\.(\d+)\.(\d+)$/.exec(version.trim()) : null;
+  if (typeof version !== "string") return version;
+  // From 3.10, the patch number makes no difference.
+  if (/^3\.[1-9]\d+(?:\.\d+)?$/.test(version.trim())) return "3.9.3";
+  const numbers = /^3\.(\d+)\.(\d+)$/.exec(version.trim());
   if (!numbers) return version;
   const [minor = 0, patch = 0] = numbers.slice(1).map(Number);
   if (minor < 8) return "3.8.0";
-  if (minor > 9) return "3.9.3";
   return releaseRanges.find(([[eight, nine]]) => patch <= (minor === 8 ? eight : nine))?.[1] ?? version;
 }
