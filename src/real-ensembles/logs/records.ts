@@ -37,7 +37,7 @@ export interface LoggedVote {
   readonly electionEpoch: number;
 }
 
-/** The meaning of a log line, such as "an election starts", independent of its wording in ZooKeeper 3.4 to 3.9. */
+/** The meaning of a log line, such as "an election starts", independent of its wording in ZooKeeper 3.4 to 3.10. */
 export type Entry =
   /** The process starts ("Starting quorum peer"). `isInferred` is set if the start was inferred from other lines. */
   | { readonly kind: "start"; readonly isInferred?: true }

@@ -40,7 +40,7 @@ function lastObservationOf(name: string) {
 }
 
 test("the final leader is compared in nearly all recordings", () => {
-  expect([recorded.filter(canCompareLeader).length, recorded.length]).toEqual([56, 58]);
+  expect([recorded.filter(canCompareLeader).length, recorded.length]).toEqual([57, 59]);
 });
 
 test.each(Object.keys(disagreeing))("%s agrees with the algorithm if each server has its own zoo.cfg", async (name) => {

@@ -45,7 +45,7 @@ export function isMessagePrefix(message: string): boolean {
   return truncatedPatterns.some(({ parse }) => parse(message, "") !== undefined);
 }
 
-/** The failure messages of ZooKeeper 3.4 to 3.9, and those that help to explain a failure. */
+/** The failure messages of ZooKeeper 3.4 to 3.10, and those that help to explain a failure. */
 export const failurePatterns: readonly Pattern[] = [
   ...startupErrorPatterns,
   ...connectionErrorPatterns,
