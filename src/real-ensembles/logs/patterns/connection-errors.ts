@@ -28,7 +28,7 @@ export const smallerIdPattern = defineFailure(
 const fipsServerPattern = defineFailure(
   "fips-server",
   ["because FIPS mode is enabled"],
-  /^SaslServer will not use DIGEST-MD5 as SASL mechanism, because FIPS mode is enabled\.?$/,
+  /^SaslServer will not use DIGEST-MD5 as SASL mechanism, because FIPS mode is enabled/,
 );
 
 /** The threads that accept the connections of other servers. */
@@ -65,7 +65,8 @@ export const connectionErrorPatterns: readonly Pattern[] = [
     /^Couldn't find the leader with id ?= ?(?<leader>-?\d+)/,
   ),
   // A peer's TLS certificate does not match its host name (ZKTrustManager.performHostVerification). Only the server
-  // that checks the certificate logs this; the peer does not learn the reason.
+  // that checks the certificate logs this; the peer does not learn the reason. A DEBUG message about a first attempt
+  // begins with the same words.
   defineFailure("host-unverified", ["Failed to verify host"], /^Failed to verify host(?:name| address): (?<host>\S+)$/),
   // The first read or write on an election connection failed, because of TLS or because the peer disconnected
   // (QuorumCnxManager.handleConnection, startConnection).
@@ -79,7 +80,7 @@ export const connectionErrorPatterns: readonly Pattern[] = [
   defineFailure(
     "sasl-stranger",
     ["SASL authorization completed, "],
-    /^SASL authorization completed, (?<principal>\S+) is not authorized to connect$/,
+    /^SASL authorization completed, (?<principal>\S+) is not authorized to connect/,
   ),
   // A connecting peer failed the required SASL authentication (SaslQuorumAuthServer.authenticate, LearnerHandler's
   // constructor).
@@ -100,7 +101,7 @@ export const connectionErrorPatterns: readonly Pattern[] = [
   defineFailure(
     "fips-digest",
     ["because FIPS mode is enabled"],
-    /^(?!Client\b|SaslServer\b)\S+ will not use DIGEST-MD5 as SASL mechanism, because FIPS mode is enabled\.?$/,
+    /^(?!Client\b|SaslServer\b)\S+ will not use DIGEST-MD5 as SASL mechanism, because FIPS mode is enabled/,
   ),
   // 3.9.6 logs this for each connection that it accepts, also for one from a client that does not use SASL.
   {

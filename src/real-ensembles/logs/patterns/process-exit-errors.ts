@@ -74,7 +74,7 @@ export const exitErrorPatterns: readonly Pattern[] = [
   defineFailure(
     "thread-died",
     ["Thread Thread[", "Exception occurred from thread", 'Exception in thread "'],
-    /^(?:Thread Thread\[.* died$|Exception occurred from thread |Exception in thread "(?:(?:Worker(?:Receiver|Sender)|QuorumPeer|QuorumConnectionThread)\b|(?:Send|Recv)Worker:|(?:Sync|Process)Thread\b|(?:Commit|(?:Follower|Observer)?Request)Processor:|LearnerHandler-|LearnerCnxAcceptor|ListenerHandler-|NIOServerCxn|SessionTracker|ConnnectionExpirer|RequestThrottler|Snapshot Thread|ReadOnlyRequestProcessor))/,
+    /^(?:Thread Thread\[.* died$|Exception occurred from thread |Exception in thread "(?:(?:Worker(?:Receiver|Sender)|QuorumPeer|QuorumConnectionThread)\b|(?:Send|Recv)Worker:|(?:Sync|Process)Thread\b|(?:Commit|(?:Follower|Observer)?Request)Processor:|LearnerHandler-|LearnerCnxAcceptor|ListenerHandler-|NIOServerCxn|SessionTracker|Connn?ectionExpirer|RequestThrottler|Snapshot Thread|ReadOnlyRequestProcessor))/,
   ),
   // The JVM crashed: matches HotSpot's crash report.
   defineFailure(

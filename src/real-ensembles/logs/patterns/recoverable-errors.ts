@@ -27,7 +27,7 @@ export const recoverableErrorPatterns: readonly Pattern[] = [
   defineFailure(
     "log-damaged",
     ["Last transaction was partial.", "Unable to read txnlog from disk"],
-    /^(?:Last transaction was partial\.|Unable to read txnlog from disk)$/,
+    /^(?:Last transaction was partial\.|Unable to read txnlog from disk)/,
   ),
   // A snapshot file is damaged or unreadable (FileSnap.deserialize and findNValidSnapshots, SnapStream).
   defineFailure(
@@ -50,7 +50,7 @@ export const recoverableErrorPatterns: readonly Pattern[] = [
   // 3.5).
   defineFailure("syncs-limited", ["too many concurrent s"], /^too many concurrent (?:snapshots: |sync\.?)/),
   // The automatic purge of old snapshots and logs failed (DatadirCleanupManager.PurgeTask.run).
-  defineFailure("unpurged", ["Error occurred while purging."], /^Error occurred while purging\.$/),
+  defineFailure("unpurged", ["Error occurred while purging."], /^Error occurred while purging\./),
   // A SASL user is unknown or has no password (handleNameCallback and handlePasswordCallback in
   // SaslQuorumServerCallbackHandler and SaslServerCallbackHandler).
   defineFailure(
@@ -69,7 +69,7 @@ export const recoverableErrorPatterns: readonly Pattern[] = [
   defineFailure(
     "learner-strange",
     [" is not FOLLOWERINFO or OBSERVERINFO!", " is not ACKEPOCH"],
-    /^(?:First packet .* is not FOLLOWERINFO or OBSERVERINFO!|.* is not ACKEPOCH)$/,
+    /^(?:First packet .* is not FOLLOWERINFO or OBSERVERINFO!|.* is not ACKEPOCH$)/,
   ),
   // A TLS key store or trust store could not be loaded (X509Util, X509AuthenticationProvider, JettyAdminServer, and
   // FileChangeWatcher when a changed store is reloaded).
@@ -81,7 +81,7 @@ export const recoverableErrorPatterns: readonly Pattern[] = [
       "No trust manager available to authenticate",
       "Failed to load authentication certificates for admin server",
     ],
-    /^(?:Error from callback$|Failed to create (?:key|trust) manager$|Error creating SSL context and options$|unable to set up SslAuthProvider\b|No trust manager available\b|Failed to load authentication certificates for admin server)/,
+    /^(?:Error from callback$|Failed to create (?:key|trust) manager|Error creating SSL context and options|unable to set up SslAuthProvider\b|No trust manager available\b|Failed to load authentication certificates for admin server)/,
   ),
   // The server is not watching its certificate files, so it will not notice when they change. The watched folder was
   // deleted or the watcher thread ended (FileChangeWatcher), or the watcher could not be set up
@@ -133,7 +133,7 @@ export const recoverableErrorPatterns: readonly Pattern[] = [
     /^Committing (?:0x)?[0-9a-f]+(?: without seeing txn|, but (?:got no|next) proposal)/,
   ),
   // A snapshot was skipped because the previous one is still being written (SyncRequestProcessor.run).
-  defineFailure("snapshots-skipped", ["Too busy to snap, skipping"], /^Too busy to snap, skipping$/),
+  defineFailure("snapshots-skipped", ["Too busy to snap, skipping"], /^Too busy to snap, skipping/),
   // A znode quota was exceeded (ZooKeeperServer.checkQuota since 3.7, if quotas are enforced; DataTree before that).
   defineFailure(
     "quota-exceeded",

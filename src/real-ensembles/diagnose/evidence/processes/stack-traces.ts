@@ -19,7 +19,7 @@ export interface StackTrace {
 const exceptionLine = /^\s*(?:Caused by: |Exception in thread "[^"]*" )?((?:[\w$]+\.)+[\w$]*(?:Exception|Error)\b.*)$/;
 /** These are assumed to come from a starting server, even without a stack trace. */
 const startupException =
-  /DatadirException|QuorumPeerConfig[$.]ConfigException|data directory|\bmyid file is missing|not in the peer list|No snapshot found|SSL isn't supported/;
+  /DatadirException|(?:QuorumPeerConfig[$.]|zookeeper\.common\.)ConfigException|data directory|\bmyid file is missing|not in the peer list|No snapshot found|SSL isn't supported/;
 const frame = /^\s*at |^\s*\.\.\. \d+ more/;
 /** An exception that is thrown elsewhere may not stop the server. */
 const startupFrame =
