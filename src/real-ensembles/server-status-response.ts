@@ -28,6 +28,8 @@ export interface StatusFields {
   /** The last processed zxid. The transaction log may already contain newer ones. */
   zxid?: bigint;
   nodes?: number;
+  /** Such as "3.8.4". */
+  release?: string;
   /** The server runs a release that has no znode /zookeeper/config of its own. */
   isBefore35?: boolean;
   /** The number of synchronized followers, from a leader's mntr. */
@@ -56,6 +58,8 @@ export function parseStatusFields(line: string): StatusFields {
     if (match) fields[name] = Number(match[1] ?? match[2] ?? match[3]);
   }
   if (/^(?:Zookeeper version: |zk_version\s+)3\.[0-4]\./.test(line)) fields.isBefore35 = true;
+  const release = /(?:^Zookeeper version: |^zk_version\s+|"version" ?: ?")(3\.\d+\.\d+)/.exec(line)?.[1];
+  if (release) fields.release = release;
   const command = refused.exec(line)?.[1];
   if (command) fields.refusedCommand = command;
   return fields;

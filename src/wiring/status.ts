@@ -16,22 +16,28 @@ export interface ConnectionOptions {
   readonly key?: string;
 }
 
-/** @throws InputError for a malformed address or an unusable file, before any server is contacted */
+/**
+ * @param warn is called for each server of a zoo.cfg that will not be asked, while others will
+ * @throws InputError for a malformed address or an unusable file, before any server is contacted
+ */
 export async function openStatusInput(
   args: readonly string[],
   options: ConnectionOptions,
   io: Io,
+  warn: (problem: LocatedError) => void,
 ): Promise<StatusInput> {
   const tls = [options.tls, options.ca, options.cert, options.key].some((option) => option !== undefined);
   const given: Target[] = [];
   const faults: LocatedError[] = [];
+  const skipped: LocatedError[] = [];
   const files: ConfigFile[] = [];
   for (const argument of args) {
     try {
       if (isConfigFile(argument, io)) {
-        const { targets, membership } = await (await import("./status-config.ts")).readStatusConfig(argument, tls, io);
-        given.push(...targets);
-        files.push({ name: argument, membership });
+        const config = await (await import("./status-config.ts")).readStatusConfig(argument, tls, io);
+        given.push(...config.targets);
+        skipped.push(...config.skipped);
+        files.push({ name: argument, membership: config.membership });
       } else {
         given.push(...parseTargets(argument, tls));
       }
@@ -45,8 +51,9 @@ export async function openStatusInput(
     faults.push({ path: "--tls", fault: ["expected", ["written", "https://"], ["written", quote(address)]] });
   }
   if (faults.length > 0) throw new InputError(faults);
-  if (targets.length === 0) throw new InputError([{ fault: ["noAddress"] }]);
+  if (targets.length === 0) throw new InputError(skipped.length > 0 ? skipped : [{ fault: ["noAddress"] }]);
   checkTargetCount(targets);
+  for (const problem of skipped) warn(problem);
 
   const network = await io.openNetwork();
   const send = await network.createClient({ timeoutMs: options.timeout, pem: await readPemFiles(options, io) });

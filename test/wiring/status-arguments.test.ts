@@ -76,7 +76,7 @@ test.each([
 describe("a zoo.cfg", () => {
   const servers = [1, 2, 3].map((sid) => `server.${sid}=zk${sid}:2888:3888`).join("\n");
   const targets = (text: string, tls = false) =>
-    readZooCfgTargets(text, "zoo.cfg", tls).map(({ sid, address }) => `${sid} ${address}`);
+    readZooCfgTargets(text, "zoo.cfg", tls).targets.map(({ sid, address }) => `${sid} ${address}`);
 
   test("gives the sids and members that the default whitelist hides", async () => {
     const hosts = { zk1: srvrOnly(healthy.zk1), zk2: srvrOnly(healthy.zk2), zk3: srvrOnly(healthy.zk3) };
@@ -110,6 +110,35 @@ describe("a zoo.cfg", () => {
     expect(targets("clientPort=2181\nsecureClientPort=2281\nserver.1=a:1:2", true)).toEqual(["1 a:2281"]);
   });
 
+  test.each([
+    ["server.1=a:1:2;front:2181;back:2281", "1 front:2181", "1 back:2281"],
+    ["secureClientPort=2999\nserver.1=a:1:2;front:2181;2281", "1 front:2181", "1 a:2281"],
+    ["clientPort=2000\nserver.1=a:1:2;;2281", "1 a:2000", "1 a:2281"],
+    ["secureClientPort=0\nserver.1=a:1:2", "1 a:2181", "1 a:2181"],
+  ])("with %j gives %s, and %s with --tls", (text, plain, secure) => {
+    expect([...targets(text), ...targets(text, true)]).toEqual([plain, secure]);
+  });
+
+  test.each([
+    ["server.1=zk1:2888:3888;;2281", 1],
+    ["secureClientPort=2281\nserver.1=zk1:2888:3888", 2],
+  ])("with only a secure port, as in %j, asks for --tls and guesses no port", async (text, line) => {
+    const network = fakeNetwork(healthy);
+    const { err, code } = await run(["status", "zoo.cfg"], { network, files: { "zoo.cfg": text } });
+    expect(err).toBe(
+      `zk-elect: zoo.cfg:${line}: server.1: this server is not asked, because its only client port, "zk1:2281", needs --tls\n`,
+    );
+    expect([code, network.requests]).toEqual([2, []]);
+  });
+
+  test("with one server that has only a secure port asks the others, and names that one", async () => {
+    const network = fakeNetwork(healthy);
+    const files = { "zoo.cfg": servers.replace("zk1:2888:3888", "$&;;2281") };
+    const { err } = await run(["status", "zoo.cfg"], { network, files });
+    expect(err).toMatch(/^zk-elect: zoo.cfg:1: server.1: .*needs --tls\n$/);
+    expect(new Set(network.requests.map(({ host }) => host))).toEqual(new Set(["zk2", "zk3"]));
+  });
+
   test("does not turn 0.0.0.0 into this machine", () => {
     expect(targets("server.1=0.0.0.0:1:2\nserver.2=b:1:2;0.0.0.0:2181")).toEqual(["2 b:2181"]);
   });
@@ -133,4 +162,15 @@ test("a host with the name of a built-in scenario gets a note, but only if its l
   });
   expect((await ask("late-joiner", stopped)).err).toBe("");
   expect((await ask("zk1", unknown)).err).toBe("");
+});
+
+test.each([
+  ["http://zk1:8080", "ECONNREFUSED", true],
+  ["http://zk1:8080", "ETIMEDOUT", false],
+  ["zk1:2181", "ECONNREFUSED", false],
+])("for %s and %s, whether the report says that the AdminServer may be off is %s", async (address, code, isSaid) => {
+  const { out } = await run(["status", address], {
+    network: fakeNetwork({ zk1: () => ({ failure: "connect", code }) }),
+  });
+  expect(out.includes("The AdminServer is off by default since ZooKeeper 3.10.")).toBe(isSaid);
 });

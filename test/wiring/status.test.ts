@@ -10,7 +10,7 @@ const pem = "-----BEGIN CERTIFICATE-----\n-----BEGIN PRIVATE KEY-----\n";
 const io = createIo({ members: zooCfg, "zk1/": "", "both.pem": pem }, { forbidden: ["zk2"] });
 
 function open(argument: string, network: Network = fakeNetwork({}), options = {}) {
-  return openStatusInput([argument], { timeout: 1, ...options }, { ...io, openNetwork: async () => network });
+  return openStatusInput([argument], { timeout: 1, ...options }, { ...io, openNetwork: async () => network }, () => {});
 }
 
 test.each([

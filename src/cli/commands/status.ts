@@ -1,5 +1,5 @@
 import { Command, Option } from "commander";
-import { InputError } from "../../core/errors/input-error.ts";
+import { InputError, type LocatedError } from "../../core/errors/input-error.ts";
 import { parseDuration } from "../../core/text/durations.ts";
 import { formatShellCommand } from "../../core/text/shell-quote.ts";
 import type { StatusDocument } from "../../real-ensembles/status/json-types.ts";
@@ -22,6 +22,7 @@ import { parseServerNames, type ServerName } from "../../real-ensembles/status/w
 import { type ConnectionOptions, openStatusInput } from "../../wiring/status.ts";
 import type { CommandContext, CommandDefinition } from "../context.ts";
 import { addTextOptions, isStdout, optionValueError, type TextOptions } from "../options/output-options.ts";
+import { formatLocatedError } from "../terminal/print-warnings.ts";
 import { exitCode, verdictCode } from "../terminal/report-error.ts";
 import { resolveStyle } from "../terminal/resolve-style.ts";
 import { mayBeRecoded, writeOutput } from "../terminal/write-output.ts";
@@ -85,14 +86,16 @@ function parseWatch(value: string | true): { readonly intervalMs: number; readon
 
 async function run(servers: readonly string[], options: Options, context: CommandContext): Promise<number> {
   const { io } = context;
+  const warn = (problem: LocatedError) =>
+    io.notes.write(`zk-elect: ${formatLocatedError(problem, context.language, io.program)}\n`);
   if (options.watch !== undefined) {
     const watch = parseWatch(options.watch);
     if (options.format === "yaml") throw new InputError([{ fault: ["notWithWatch", "--format yaml"] }]);
     if (!isStdout(options.output)) throw new InputError([{ fault: ["notWithWatch", "--output"] }]);
-    const input = await openStatusInput([...watch.servers, ...servers], options, io);
+    const input = await openStatusInput([...watch.servers, ...servers], options, io, warn);
     return printChanges(input, watch.intervalMs, options, context);
   }
-  const result = await queryUntilDone(await openStatusInput(servers, options, io), options, context);
+  const result = await queryUntilDone(await openStatusInput(servers, options, io, warn), options, context);
   const { status } = result;
   await noteBuiltinScenarios(status, context);
   // The other formats go to a program, which would silently leave these servers out.

@@ -30,16 +30,6 @@ export interface ConfigFile {
 /** A longer list is ignored, so that a faulty response cannot start a very long simulation. */
 const maxMembers = 255;
 
-/**
- * Splits `host:2888:3888;2181;2281` (ZOOKEEPER-4276) into two lines that ZooKeeper 3.8 accepts: one with the client
- * port, and one with the secure client port. The client port can be empty.
- */
-export function splitSecurePort(line: string): { readonly plain: string; readonly secure?: string } {
-  const [, server, client, secure] = /^([^;]*);([^;]*);((?:[^;]+:)?\d+)\s*$/.exec(line) ?? [];
-  if (secure === undefined || !parseServerAddress(`${server};${secure}`)) return { plain: line };
-  return { plain: `${server};${client}`, secure: `${server};${secure}` };
-}
-
 /** `text` is the response to `conf` or `/commands/configuration`. */
 export function parseOwnSid(text: string): number | undefined {
   const match = /^serverId=(\d{1,15})\r?\n|"server_id" ?: ?(\d{1,15})(?=\D)/m.exec(text);

@@ -135,7 +135,7 @@ function describeError(names: readonly string[], error: ResponseError, messages:
 function describeFailures(status: StatusDocument, messages: StatusMessages): string[] {
   const causeOf = ({ state, error }: ServerStatus) => JSON.stringify([state, error]);
   const serverByCause = new Map(status.servers.map((server) => [causeOf(server), server]));
-  return [...serverByCause].flatMap(([cause, { state, error }]) => {
+  const failures = [...serverByCause].flatMap(([cause, { state, error }]) => {
     const names = status.servers
       .filter((other) => causeOf(other) === cause)
       .map(({ address }) => nameOf(address, status));
@@ -143,6 +143,11 @@ function describeFailures(status: StatusDocument, messages: StatusMessages): str
     if (state === "NOT_SERVING") return messages.notServing(names);
     return state === "READ_ONLY" ? messages.readOnly(names) : [];
   });
+  return status.servers.some(isRefusingAdminServer) ? [...failures, messages.adminServerOff] : failures;
+}
+
+function isRefusingAdminServer({ address, error }: ServerStatus): boolean {
+  return address.includes("://") && error?.detail === "ECONNREFUSED";
 }
 
 function describeOutlook(status: StatusDocument, messages: StatusMessages): string[] {

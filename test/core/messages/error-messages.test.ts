@@ -278,6 +278,7 @@ const problems: Samples<ErrorCode> = {
   tooManyAddresses: ["tooManyAddresses", 101, 100],
   notWithWatch: ["notWithWatch", "--output"],
   notPem: ["notPem", "CERTIFICATE"],
+  onlySecurePort: ["onlySecurePort", '"zk1:2281"'],
   keyWithoutCert: ["keyWithoutCert"],
   unusableKey: ["unusableKey", "ERR_OSSL_X509_KEY_VALUES_MISMATCH"],
   longConfig: ["longConfig", 1],

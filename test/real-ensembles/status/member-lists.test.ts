@@ -68,7 +68,7 @@ describe("a zoo.cfg", () => {
     [";2182;2281", [], 2182],
     [";2182;2281", ["--tls"], 2281],
     [";;0.0.0.0:2281", ["--tls"], 2281],
-    [";;2281", [], 2181],
+    ["", [], 2181],
   ])("whose lines end in %s gives with %j the port %i", async (ports, flags, port) => {
     const files = { "zoo.cfg": configOf(ensemble).replaceAll("participant", `participant${ports}`) };
     const { code, servers } = await status(three, ["zoo.cfg", ...flags], files);

@@ -14,6 +14,13 @@ export interface ServerAddress {
   readonly clientPort: number | null;
   /** As in `;0.0.0.0:2181`. */
   readonly clientHost?: string;
+  /** The client address for TLS, as in `;2181;2281` or `;;2281`. Since ZooKeeper 3.10 (ZOOKEEPER-4276). */
+  readonly secure?: ClientAddress;
+}
+
+interface ClientAddress {
+  readonly host: string | undefined;
+  readonly port: number;
 }
 
 const maxPort = 65535;
@@ -23,18 +30,27 @@ const client = /^(?:(\[[0-9a-fA-F:.%\w]+\]|[^\s:;|[\]]+):)?(\d+)$/;
 /** Parses a value such as `host:2888:3888:observer;2181` (QuorumPeer.QuorumServer, initializeWithAddressString). */
 export function parseServerAddress(value: string): ServerAddress | undefined {
   // Java's `split` ignores semicolons at the end.
-  const [quorum = "", ...clients] = value
-    .replace(/(?<!;);+$/, "")
-    .split(";")
-    .map((part) => part.trim());
-  const [, clientHost, port] = client.exec(clients[0] ?? "") ?? [];
-  const clientPort = clients.length === 0 ? null : Number(port);
-  if (clients.length > 1 || (clientPort !== null && !isPort(clientPort))) return undefined;
+  const [quorum = "", plainPart, securePart, ...extraParts] = value.replace(/(?<!;);+$/, "").split(";");
+  const plain = readClientAddress(plainPart);
+  const secure = readClientAddress(securePart);
+  if ((plainPart && !plain) || (securePart && !secure) || extraParts.length > 0) return undefined;
   const parts = quorum.split("|").map((part) => readPart(part.trim()));
   const [role = "participant", ...otherRoles] = new Set(parts.flatMap((part) => part?.role ?? []));
   if (otherRoles.length > 0 || parts.includes(undefined)) return undefined;
   const endpoints = parts.flatMap((part) => part?.endpoint ?? []);
-  return { role, endpoints, clientPort, ...(clientHost !== undefined && { clientHost }) };
+  return {
+    role,
+    endpoints,
+    clientPort: plain?.port ?? null,
+    ...(plain?.host !== undefined && { clientHost: plain.host }),
+    ...(secure && { secure }),
+  };
+}
+
+function readClientAddress(value = ""): ClientAddress | undefined {
+  const [, host, digits] = client.exec(value.trim()) ?? [];
+  const port = Number(digits);
+  return isPort(port) ? { host, port } : undefined;
 }
 
 export function parseServerRole(value: string): "participant" | "observer" | undefined {

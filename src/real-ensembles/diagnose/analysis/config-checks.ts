@@ -1,7 +1,9 @@
 import { isLoopback, isWildcard, normalizeHost } from "../../../core/formats/hosts.ts";
 import { type ConfigFile, type ConfigLine, findConfigOwner } from "../evidence/zoo-cfg.ts";
-import { type Facts, findingFromFiles, findingFromLogs, loggedReleases } from "../facts/facts.ts";
+import { findConfigReleases } from "../facts/config-releases.ts";
+import { type Facts, findingFromFiles, findingFromLogs } from "../facts/facts.ts";
 import type { Evidence, Finding } from "../model/finding.ts";
+import { isOlder } from "../model/releases.ts";
 import { isRemoteHost } from "../parse/addresses.ts";
 
 /** `sids` is empty if the id of the file's server is unknown. */
@@ -102,12 +104,9 @@ export function isEnsembleConfig({ settings, servers }: ConfigFile): boolean {
 }
 
 /** `version` is like "3.7". Returns false if the server's version is unknown. */
-export function isReleaseBefore(version: string, { image, file, settings }: ConfigFile, facts: Facts): boolean {
-  const inPath = /zookeeper-(3\.\d+)\.\d/.exec(`${file} ${settings.get("dataDir")?.value}`)?.[1];
-  const own = image?.version ?? inPath;
-  const versions = own ? [own] : loggedReleases(facts);
-  const rank = (text: string) => Number(text.split(".")[0]) * 1000 + Number(text.split(".")[1]);
-  return versions.length > 0 && versions.every((one) => rank(one) < rank(version));
+export function isReleaseBefore(version: string, config: ConfigFile, facts: Facts): boolean {
+  const releases = findConfigReleases(config, facts);
+  return releases.length > 0 && releases.every((release) => isOlder(release, version));
 }
 
 export interface HostAddressBinding {

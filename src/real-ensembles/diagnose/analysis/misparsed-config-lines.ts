@@ -3,15 +3,21 @@
 import { parseServerAddress } from "../../../core/formats/containers/server-line.ts";
 import { groupBy } from "../../../core/trace/lists.ts";
 import type { ConfigFile, ConfigLine } from "../evidence/zoo-cfg.ts";
+import { findConfigReleases } from "../facts/config-releases.ts";
 import { type Facts, findingFromFiles } from "../facts/facts.ts";
 import type { Evidence, Finding, FindingOf } from "../model/finding.ts";
+import { isFixedInAny } from "../model/releases.ts";
 import { decodeAsLatin1, hasTrailingComment, invisibleCharacters } from "../parse/java-properties-quirks.ts";
+import { parsePurgeHours, purgeIntervalKey } from "../parse/setting-mistakes.ts";
 import { checkEachConfig, isReleaseBefore } from "./config-checks.ts";
 
 export function findMisreadLines(facts: Facts): Finding[] {
   return checkEachConfig(facts, (config, sids) => {
     const allowsWhitespace = toleratesWhitespace(config, facts);
-    const mistakes = config.lines.flatMap(
+    const lines = config.lines.filter(
+      (line) => !hasPurgeUnit(line) || !isFixedInAny(findConfigReleases(config, facts), "refuses-purge-unit"),
+    );
+    const mistakes = lines.flatMap(
       (line) => findMistake(line, config) ?? (allowsWhitespace ? undefined : findSpaceNextToPort(line, config)) ?? [],
     );
     return groupMistakes(mistakes).map((finding) =>
@@ -20,6 +26,10 @@ export function findMisreadLines(facts: Facts): Finding[] {
         : { ...finding, sids },
     );
   });
+}
+
+function hasPurgeUnit({ key, value }: ConfigLine): boolean {
+  return key === purgeIntervalKey && parsePurgeHours(value) !== undefined;
 }
 
 /** Up to 3.6, an invalid boolean such as `yes` is false (ZOOKEEPER-3721), except for two settings. */
@@ -34,7 +44,7 @@ function isReadAsFalse(finding: Finding, config: ConfigFile, facts: Facts): find
 const numberKeys = [
   ...["tickTime", "initLimit", "syncLimit", "clientPort", "secureClientPort", "observerMasterPort", "electionAlg"],
   ...["clientPortListenBacklog", "maxClientCnxns", "minSessionTimeout", "maxSessionTimeout"],
-  ...["connectToLearnerMasterLimit", "autopurge.snapRetainCount", "autopurge.purgeInterval"],
+  ...["connectToLearnerMasterLimit", "autopurge.snapRetainCount", purgeIntervalKey],
   ...["quorum.cnxn.threads.size", "multiAddress.reachabilityCheckTimeoutMs"],
 ];
 
@@ -61,6 +71,7 @@ interface Mistake {
         readonly read: string;
         readonly want: ExpectedValue;
         readonly comment: boolean;
+        readonly needsRelease?: "3.10";
       }
     | { readonly kind: "misplaced-line" };
 }
@@ -78,6 +89,7 @@ function groupMistakes(mistakes: readonly Mistake[]): Finding[] {
 function mistakeType(what: Mistake["what"]): string {
   if (what.kind === "misread-value") {
     if (what.comment) return "comment";
+    if (what.needsRelease) return "unit";
     return /^["'“]/.test(what.read) ? "quotes" : what.want;
   }
   if (what.kind !== "misread-key") return what.kind;
@@ -96,7 +108,7 @@ function findMistake(line: ConfigLine, { settings }: ConfigFile): Mistake | unde
   const misread = (want: ExpectedValue): Mistake => ({
     key,
     evidence,
-    what: { kind: "misread-value", read, want, comment },
+    what: { kind: "misread-value", read, want, comment, ...(hasPurgeUnit(line) && { needsRelease: "3.10" }) },
   });
   if (numberKeys.includes(key) && !isJavaInt(value)) return misread("number");
   // ZooKeeper ignores `group.N` and `weight.N` if `oraclePath` is set.

@@ -9,6 +9,8 @@ import type { SourceText } from "./zoo-cfg.ts";
 export interface Container extends Pick<DefinedContainer, "name" | "setup" | "unevaluated"> {
   /** The file, or the part of a pasted text, that defines the container. */
   readonly origin: string;
+  /** From the image's tag. */
+  readonly release: string | undefined;
   /**
    * "named" if it reaches other containers by name, "own" if none is known, undefined if it may use the host network.
    */
@@ -36,6 +38,7 @@ export function containerOf(server: DefinedContainer, source: SourceText, origin
   return {
     name,
     origin,
+    release: server.version?.text,
     network: neighbours === "untold" || neighbours?.length === 0 ? "own" : neighbours && "named",
     setup,
     scaled,

@@ -184,7 +184,7 @@ class ResponseBuilder {
   get answer(): StatusResponse | undefined {
     const { host, isPod } = this.#target;
     if (!this.mode || !this.#evidence) return undefined;
-    const { zxid, synced, voters, leader, refusedCommand, isBefore35 } = this.#fields;
+    const { zxid, synced, voters, leader, refusedCommand, release, isBefore35 } = this.#fields;
     return {
       sid: host === undefined ? undefined : sidFromName(host, isPod),
       host,
@@ -193,6 +193,7 @@ class ResponseBuilder {
       mode: this.mode,
       zxid: zxid === undefined ? null : hexZxid(zxid),
       nodes: this.#nodes,
+      release,
       isBefore35,
       synced: synced ?? null,
       voters: voters ?? null,

@@ -20,6 +20,7 @@ export interface StatusResponse {
   readonly isNonServingLeader?: true;
   readonly zxid: string | null;
   readonly nodes: { readonly count: number; readonly evidence: Evidence } | null;
+  readonly release?: string | undefined;
   readonly isBefore35?: boolean | undefined;
   /** The number of synchronized followers, from a leader's mntr. */
   readonly synced: number | null;

@@ -69,8 +69,8 @@ export function electionPorts(sids: readonly number[], facts: Facts): number[] {
 }
 
 export function clientPorts(sids: readonly number[], { configs }: Facts): number[] {
-  const inLines = listServerLines(configs).flatMap(({ id, clientPort }) =>
-    sids.includes(id) && clientPort !== null ? [clientPort] : [],
+  const inLines = listServerLines(configs).flatMap(({ id, clientPort, secure }) =>
+    sids.includes(id) ? (clientPort ?? secure?.port ?? []) : [],
   );
   const set = configs.flatMap(({ settings }) => Number(settings.get("clientPort")?.value ?? Number.NaN));
   const ports = [...inLines, ...set].filter((port) => Number.isInteger(port));

@@ -4,9 +4,17 @@
  * - `joined-lines`: several `server.N=` entries on one line
  * - `joined-addresses`: a list meant for ZOOKEEPER_SERVERS, but with prefixes or commas
  */
-export type ServerLineMistake = "bare-ipv6" | "joined-lines" | "joined-addresses" | "not-ascii" | "other";
+export type ServerLineMistake =
+  | "secure-port"
+  | "bare-ipv6"
+  | "joined-lines"
+  | "joined-addresses"
+  | "not-ascii"
+  | "other";
 
-export function classifyServerLine({ value, bare }: { value: string; bare?: boolean }): ServerLineMistake {
+export function classifyServerLine(line: { value: string; bare?: boolean; needsRelease?: string }): ServerLineMistake {
+  const { value, bare, needsRelease } = line;
+  if (needsRelease) return "secure-port";
   if (bare) return "bare-ipv6";
   if (/[,;\s]server\.\d+=/.test(value)) return "joined-lines";
   if (/^server\.\d+=|,[^,]+:\d+:\d+/.test(value)) return "joined-addresses";
@@ -30,6 +38,21 @@ export function isAddressKey(key: string): boolean {
 /** Every release rejects an invalid value of these two. Before 3.7, it meant false for the other switches. */
 export function isStrictSwitch(key: string): boolean {
   return key === "standaloneEnabled" || key === "reconfigEnabled";
+}
+
+export const purgeIntervalKey = "autopurge.purgeInterval";
+
+const msPerUnit: Readonly<Record<string, number>> = { ms: 1, s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000 };
+
+/**
+ * Converts an interval such as `30m` (Time.parseTimeInterval) to whole hours. Rounds up, because 0 turns purging off.
+ * Returns undefined for a value without a valid unit.
+ */
+export function parsePurgeHours(value: string): number | undefined {
+  const [, count, unit = ""] = /^([+-]?\d{1,10})(ms|MS|[smhdSMHD])$/.exec(value) ?? [];
+  const unitMs = msPerUnit[unit.toLowerCase()];
+  if (unitMs === undefined || Math.abs(Number(count)) >= 2 ** 31) return undefined;
+  return Math.max(0, Math.ceil((Number(count) * unitMs) / 3_600_000));
 }
 
 export function isIdVariable(name: string): boolean {

@@ -16,6 +16,8 @@ export type ConfigFinding =
       readonly keys: readonly string[];
       /** Whether the invalid `server.N` line has an IPv6 address without square brackets. */
       readonly bare: boolean;
+      /** Present if the lines end with a secure client port, which ZooKeeper accepts from this release. */
+      readonly needsRelease?: "3.10";
     }
   /**
    * The server misreads the names of the settings in `keys`, for example because of invisible characters. `read` is how
@@ -40,6 +42,8 @@ export type ConfigFinding =
        * Present if the ZooKeeper version in use reads the setting's invalid value as false, instead of rejecting it.
        */
       readonly readAsFalse?: true;
+      /** Present if `autopurge.purgeInterval` has a unit, which ZooKeeper accepts from this release. */
+      readonly needsRelease?: "3.10";
     }
   /**
    * ZooKeeper rejects the zoo.cfg setting `key`, either alone or in combination with another setting. `problem` says

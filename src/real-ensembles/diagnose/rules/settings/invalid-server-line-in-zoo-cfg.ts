@@ -3,20 +3,25 @@ import { groupBy } from "../../../../core/trace/lists.ts";
 import { checkEachConfig } from "../../analysis/config-checks.ts";
 import type { Rule } from "../../engine/rule.ts";
 import type { ConfigFile } from "../../evidence/zoo-cfg.ts";
-import { findingFromFiles } from "../../facts/facts.ts";
+import { findConfigReleases } from "../../facts/config-releases.ts";
+import { type Facts, findingFromFiles } from "../../facts/facts.ts";
 import type { FindingOf } from "../../model/finding.ts";
+import { isFixedInAny } from "../../model/releases.ts";
 import { decodeAsLatin1, invisibleCharacters } from "../../parse/java-properties-quirks.ts";
 
 export const badServerLineRule: Rule<"bad-server-line"> = {
   kind: "bad-server-line",
-  summary: "A server line cannot be parsed.",
+  summary:
+    "A server line cannot be parsed. A line that ends with a secure client port needs ZooKeeper 3.10, and is " +
+    "reported unless the input shows that release.",
   severities: ["error"],
   needs: ["zoo.cfg"],
   basis: "observed",
   tags: ["config-error", "config-line"],
   endsBy: ["later-status"],
   fileGroup: "ensemble",
-  check: (facts) => checkEachConfig(facts, findBadLines),
+  check: (facts) =>
+    checkEachConfig(facts, (config, sids) => [...findBadLines(config, sids), ...findSecurePorts(config, sids, facts)]),
   perFileFields: ["key", "keys", "value"],
 };
 
@@ -34,4 +39,16 @@ function findBadLines({ badLines }: ConfigFile, sids: readonly number[]): Findin
       bare: isBareIpv6(value),
     });
   });
+}
+
+function findSecurePorts(config: ConfigFile, sids: readonly number[], facts: Facts): FindingOf<"bad-server-line">[] {
+  const secureServers = [...config.servers.values()].filter(({ secure }) => secure);
+  const lines = config.lines.filter((line) => secureServers.some(({ evidence }) => evidence === line.evidence));
+  const [first] = lines;
+  if (!first || isFixedInAny(findConfigReleases(config, facts), "refuses-secure-port-in-line")) return [];
+  const { key, value } = first;
+  const keys = lines.map((line) => line.key);
+  const evidence = lines.map((line) => line.evidence);
+  const detail = { kind: "bad-server-line", key, value, keys, bare: false, needsRelease: "3.10" } as const;
+  return [findingFromFiles("error", sids, evidence, detail)];
 }

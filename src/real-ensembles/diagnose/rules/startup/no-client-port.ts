@@ -54,5 +54,5 @@ function isPortless({ settings, servers, isPartial }: ConfigFile, configs: reado
   const dynamic = settings.has("dynamicConfigFile") ? configs.filter((one) => !one.settings.has("dataDir")) : [];
   if (settings.has("dynamicConfigFile") && dynamic.length === 0) return false;
   const lines = [...servers.values(), ...dynamic.flatMap((one) => [...one.servers.values()])];
-  return lines.length > 0 && lines.every(({ clientPort }) => clientPort === null);
+  return lines.length > 0 && lines.every(({ clientPort, secure }) => clientPort === null && !secure);
 }

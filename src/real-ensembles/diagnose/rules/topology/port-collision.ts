@@ -56,13 +56,14 @@ interface AssignedPort extends PortUse {
 }
 
 function findRepeatedPorts(config: ConfigFile, owner: number | undefined): FindingOf<"port-collision">[] {
-  const uses = [...config.servers.values()].flatMap(({ id, endpoints, clientPort, evidence }): AssignedPort[] =>
+  const uses = [...config.servers.values()].flatMap(({ id, endpoints, clientPort, secure, evidence }): AssignedPort[] =>
     endpoints.flatMap(({ host, quorumPort, electionPort }) => {
       // 0.0.0.0 can mean a different machine for each server.
       const where = isWildcard(host) ? `${host} ${id}` : host;
       const use = (what: PortUse["what"], port: number): AssignedPort => ({ id, what, host: where, port, evidence });
       // Each container has its own network, so their client ports do not collide.
-      const client = clientPort === null || config.neighbours ? [] : [use("client", clientPort)];
+      const clientPorts = config.neighbours ? [] : [clientPort, secure?.port].flatMap((port) => port ?? []);
+      const client = clientPorts.map((port) => use("client", port));
       return [use("quorum", quorumPort), use("election", electionPort), ...client];
     }),
   );
@@ -117,7 +118,7 @@ function ownClientPort(
       : undefined);
   const host = uses.find(({ id }) => id === own)?.host;
   if (own == null || host === undefined) return [];
-  const isInServerLine = uses.some(({ id, what }) => id === own && what === "client");
+  const isInServerLine = servers.get(own)?.clientPort !== null;
   return isInServerLine ? [] : [{ id: own, what: "client", host, port, evidence: setting.evidence }];
 }
 

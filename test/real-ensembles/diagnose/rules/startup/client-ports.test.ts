@@ -9,6 +9,7 @@ testInputs("no-client-port", [
   ["no line has a port", { "zoo.cfg": portless(...lines("")) }, { evidence: ["zoo.cfg:5"] }],
   ["one line has a port", { "zoo.cfg": portless(...lines(";2181")) }],
   ["there is a secure port", { "zoo.cfg": portless(...lines(""), "secureClientPort=2281") }],
+  ["one line has only a secure port", { "zoo.cfg": portless(...lines(";;2281")) }],
   ["the dynamic file is unknown", dynamic],
   ["the dynamic file has a port", { ...dynamic, "zoo.cfg.dynamic": lines(";2181").join("\n") }],
   ["the dynamic file has none", { ...dynamic, "zoo.cfg.dynamic": lines("").join("\n") }, { severity: "error" }],
