@@ -109,6 +109,10 @@ function doubtfulQuorumText(names: Names, doubtful: readonly number[], { noSpare
 export const withQuorumState = (names: Names, text: string, standing: QuorumState) =>
   `${text}. ${quorumStateText(names, standing)}`.trimEnd();
 
+/** The effect of a broken link, for servers that have joined the ensemble in spite of it. */
+export const joinedAnyway = (names: Names, sids: readonly number[]) =>
+  `${names.subject(sids)} ${verb(sids, "is", "are")} in the ensemble now, but the logs do not show that the cause is gone. If it is still there, the next election can stall.`;
+
 export function cannotVoteText(names: Names, sids: readonly number[], standing: QuorumState): string {
   const absent = findUnableToVote(sids, standing);
   return absent.length === 0

@@ -93,6 +93,9 @@ export const withQuorumState = (names: Names, text: string, standing: QuorumStat
   return more === "" ? `${text}。` : `${text}。${more}。`;
 };
 
+export const joinedAnyway = (names: Names, sids: readonly number[]) =>
+  `${names.subject(sids)}目前在集群中，但从日志中看不出原因是否已经消除。如果没有消除，下一次选举可能卡住。`;
+
 export function cannotVoteText(names: Names, sids: readonly number[], standing: QuorumState): string {
   const absent = findUnableToVote(sids, standing);
   return absent.length === 0

@@ -114,7 +114,8 @@ function findPeersNotConnectingBack(
   finding: FindingOf<"unreachable">,
   all: readonly Finding[],
 ): Partial<Pick<FindingOf<"unreachable">, "evidence" | "uncalled">> {
-  const missed = all.filter(isSuspectedWildcard);
+  const isOver = (one: Finding) => one.past === true || one.severity !== "error";
+  const missed = all.filter(isSuspectedWildcard).filter((one) => finding.past || !isOver(one));
   if (missed.length === 0 || finding !== ofKind("unreachable", all).find(({ movedTo }) => movedTo !== null)) return {};
   const sids = sortUnique(missed.flatMap((one) => one.sids));
   const by = sortUnique(missed.flatMap(({ peers }) => peers));

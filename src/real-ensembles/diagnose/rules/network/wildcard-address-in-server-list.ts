@@ -13,7 +13,8 @@ export const wildcardAddressRule: Rule<"wildcard-address"> = {
   summary:
     "A server has 0.0.0.0 as its own election address. In ZooKeeper 3.5.0 to 3.5.7 and 3.6.0, servers with higher " +
     "ids then cannot connect back when that server contacts them. The finding is an error if a log shows that those " +
-    "connections do not arrive. If only the configuration shows the address, the finding is a note, or a warning if " +
+    "connections do not arrive. A firewall leaves the same lines in a log, so it can get this finding too. " +
+    "If only the configuration shows the address, the finding is a note, or a warning if " +
     "the container image has one of those versions.",
   severities: ["error", "warning", "note"],
   needs: ["server logs", "zoo.cfg"],
@@ -27,8 +28,13 @@ export const wildcardAddressRule: Rule<"wildcard-address"> = {
     ...(mayAnnounceWildcard(facts) ? checkEachConfig(facts, checkOwnAddress) : []),
   ],
   servers: { involved: sidsAndPeers, cutOff: peersOf },
-  // Restarts in a lucky order hide the defect until the next one.
-  onceOver: (_finding, _ending, facts) => (mayAnnounceWildcard(facts) ? "warning" : "past"),
+  endsBy: ({ peer }) => (peer === null ? [] : ["contact", "next-start", "rejoin"]),
+  onceOver(_finding, ending, facts) {
+    // A server can find its leader through the other servers, while this link stays broken.
+    if (ending === "rejoin") return "warning";
+    // Restarts in a lucky order hide the defect until the next one.
+    return mayAnnounceWildcard(facts) ? "warning" : "past";
+  },
   causedBy: [
     {
       kind: "unreachable",
