@@ -273,10 +273,13 @@ export function myidBelongsToConfig(myid: MyidFile, config: ConfigFile, configs:
   if (dataDir !== undefined && folder === dataDir) return true;
   const configFolder = folderOf(config.file);
   const isOnlyConfigInFolder = configs.filter(({ file }) => folderOf(file) === configFolder).length === 1;
-  return (
-    isOnlyConfigInFolder &&
-    (folder === configFolder || folder.startsWith(configFolder === "" ? "data" : `${configFolder}/`))
-  );
+  if (!isOnlyConfigInFolder) return false;
+  if (folder === configFolder) return true;
+  if (!folder.startsWith(configFolder === "" ? "data" : `${configFolder}/`)) return false;
+  // A subfolder that has a configuration of its own holds another server, or another ensemble.
+  const depth = configFolder === "" ? 0 : configFolder.split("/").length;
+  const subfolder = folder.split("/", depth + 1).join("/");
+  return !configs.some((other) => !isDynamic(other) && `${folderOf(other.file)}/`.startsWith(`${subfolder}/`));
 }
 
 /** Has only forward slashes, so that folders can be compared. */
