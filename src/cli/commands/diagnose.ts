@@ -71,7 +71,8 @@ async function run(paths: readonly string[], options: Options, context: CommandC
   }
 }
 
-const layoutKinds: ReadonlySet<LogWarning["kind"]> = new Set([
+const heldKinds: ReadonlySet<LogWarning["kind"]> = new Set([
+  "examples",
   "guessed",
   "half-line",
   "long-line",
@@ -87,7 +88,7 @@ class DiagnoseNotices extends LogNotices {
 
   override warn(warning: LogWarning): void {
     if (warning.kind === "skipped") this.#skipped.add(warning.file);
-    else if (layoutKinds.has(warning.kind)) this.#held.push(warning);
+    else if (heldKinds.has(warning.kind)) this.#held.push(warning);
     else super.warn(warning);
   }
 

@@ -30,6 +30,7 @@ export const informationalWarningKinds: ReadonlySet<LogWarning["kind"]> = new Se
   "looping-link",
   "skipped",
   "skipped-named",
+  "examples",
   "partly-searched",
   "long-loop",
   "many-replicas",
@@ -87,6 +88,8 @@ const warnings: Record<LogWarning["kind"], (...args: readonly (string | number)[
       ? "this file was skipped, because it does not look like input for this command. To read it, name it"
       : `this file and ${others.length} more (${listSomeFiles(others, ", ")}) were skipped, because they do not look like input for this command. To read one, name it`,
   "skipped-named": () => "this file was skipped, because it does not look like input for this command",
+  examples: () =>
+    "the logs and command output in this page were skipped, because they may be examples. To read them, name the page",
   "older-config": (count) =>
     Number(count) > 1
       ? `skipped ${count} configurations in this archive, because the configurations outside the archive are probably newer. To read the skipped files, name the archive directly on the command line`

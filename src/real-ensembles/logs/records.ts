@@ -233,6 +233,7 @@ export interface LogWarning {
     | "looping-link"
     | "skipped"
     | "skipped-named"
+    | "examples"
     | "guessed"
     | "no-time"
     | "repeated"

@@ -26,6 +26,15 @@ export function mayShowProblem(file: string, head: string): boolean {
   return hasClientLines(head) || (showsZooKeeper && (looksLikeLog(head) || hasErrorLine(head)));
 }
 
+export function isMarkdown(file: string): boolean {
+  return /\.md$/i.test(file);
+}
+
+/** A log that was merely saved under such a name begins with a log line. */
+export function isPage(file: string, head: string): boolean {
+  return isMarkdown(file) && !looksLikeLog(head.trimStart().split("\n", 1).join(""));
+}
+
 /** A document or a JAAS file may name ZooKeeper's classes, but is not a log. */
 export function isDocument(file: string, head: string): boolean {
   return /\.(?:md|conf|cfg|ya?ml)$/i.test(file) && !looksLikeLog(head);

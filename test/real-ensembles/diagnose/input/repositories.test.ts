@@ -8,7 +8,7 @@ import type { Files } from "../../../support/machine.ts";
 import { sample } from "../../../support/tiers.ts";
 import { dataDir, threeLogs } from "../../inputs.ts";
 import { composeText, officialServices, serverLines } from "../support/compose-builder.ts";
-import { cfg } from "../support/log-builder.ts";
+import { cfg, logOf } from "../support/log-builder.ts";
 import {
   configMap,
   headlessService,
@@ -113,7 +113,7 @@ describe("files that show nothing of the ensemble", () => {
   });
 
   test.each([
-    ["ticket.md", "It says:\n\nkazoo.exceptions.NoAuthError\n"],
+    ["ticket.txt", "It says:\n\nkazoo.exceptions.NoAuthError\n"],
     ["app.log", "KeeperErrorCode = NoAuth for /app\n"],
   ])("do not include a client's error in %s", async (name, text) => {
     const { out, err } = await diagnose({ "compose.yaml": compose, [name]: text });
@@ -141,7 +141,7 @@ test.each([
   ["zookeeper.log", "something odd\n"],
   ["node.log", "cannot start zookeeper\n"],
   ["old/zoo.cfg", "<html>Not found</html>\n"],
-  ["issue.md", "ZooKeeper says:\n\njava.lang.IllegalStateException: odd\n"],
+  ["issue.txt", "ZooKeeper says:\n\njava.lang.IllegalStateException: odd\n"],
   ["other/compose.yaml", composeText({ coord: { extends: { file: "zk.yml", service: "base" } } })],
   ["other/compose.yaml", "services:\n  zk:\n    image: 'zookeeper\n"],
   ["other/compose.yaml", composeText({ zookeeper: { image: "corp/base" } })],
@@ -152,6 +152,92 @@ test.each([
 ])("an unread %s that may be about ZooKeeper leaves the verdict undecided (%#)", async (name, text) => {
   const { code, out } = await diagnose({ "compose.yaml": compose, [name]: text });
   expect([code, out]).toEqual([4, expect.stringContaining(`./${name}`)]);
+});
+
+describe("a Markdown page that the user did not name", () => {
+  const page = (sample: string) => `# Guide\n\nYou may see this:\n\n\`\`\`\n${sample}\`\`\`\n`;
+  const failedStart = logOf(1, [0, "Invalid config, exiting abnormally", "Caused by: a.B: myid file is missing"]);
+  const examples: Files = {
+    "docs/faq.md": page(failedStart),
+    "docs/pods.md": page(
+      "$ kubectl get pods\nNAME  READY  STATUS  RESTARTS  AGE\nzk-0  0/1  CrashLoopBackOff  9  9m\n",
+    ),
+    "docs/status.md": page("$ zkServer.sh status\nError contacting service. It is probably not running.\n"),
+    "docs/client.MD": page("kazoo.exceptions.NoAuthError\n"),
+    "docs/odd.md": "ZooKeeper says:\n\njava.lang.IllegalStateException: odd\n",
+  };
+
+  test.each(sample(setups))("changes nothing with its examples beside %s, and gets a note", async (_, setup) => {
+    const { code, out } = await diagnose(setup);
+    const result = await diagnose({ ...setup, ...examples });
+    expect(result).toMatchObject({ code, out });
+    for (const name of Object.keys(examples))
+      expect(result.err).toContain(`./${name}: note: the logs and command output in this page were skipped`);
+  });
+
+  test.each(Object.entries(examples))("is read in full once it is named: %s", async (name, text) => {
+    const { code, err } = await diagnose({ "compose.yaml": compose, [name]: text }, name);
+    expect(code).not.toBe(0);
+    expect(err).not.toContain("skipped");
+  });
+
+  test.each([
+    ["zoo.cfg", cfg([1, 2, 3, 4]), "even-ensemble"],
+    ["Compose file", compose.replace('"ZOO_MY_ID":3', '"ZOO_MY_ID":2'), "duplicate-sid"],
+    ["manifest", manifest(3, 5), "scaled-down"],
+  ])("still has its %s checked", async (_, config, kind) => {
+    const files = {
+      "conf/zoo.cfg": cfg([1, 2, 3]).replaceAll("=zk", "=db"),
+      "guide.md": page(config) + page(failedStart),
+    };
+    const { code, out } = await diagnose(files);
+    expect([code, out]).toEqual([1, expect.stringContaining(`[${kind}]`)]);
+    expect(out).not.toContain("[myid-missing]");
+  });
+
+  test("is read in full if the folder has no other input", async () => {
+    const files = {
+      "issue.md": page(cfg([1, 2, 3])) + page(failedStart),
+      "a.md": page(cfg([1, 2, 3])),
+      "app.yaml": "# Needs ZooKeeper.\napiVersion: apps/v1\nkind: Deployment\nmetadata:\n  name: app\n",
+    };
+    expect(await summarize(files)).toEqual([1, "myid-missing"]);
+  });
+
+  test("is read in full if it is a plain log", async () => {
+    expect(await summarize({ "compose.yaml": compose, "zk1.md": failedStart })).toEqual([1, "myid-missing"]);
+  });
+});
+
+describe("a single server at the top of a folder", () => {
+  const single = composeText({ zookeeper: { image: "bitnami/zookeeper:3.9" } });
+  const installed = (folder: string, config: string) =>
+    Object.fromEntries(
+      [1, 2, 3].flatMap((sid) => [
+        [`${folder}/zk${sid}/${config}`, cfg([1, 2, 3]).replaceAll("=zk", `=${folder}`)],
+        [`${folder}/zk${sid}/data/myid`, `${sid}\n`],
+      ]),
+    );
+
+  test.each<[string, Files]>([
+    ["Compose files", { "plain/compose.yaml": compose, "tls/compose.yaml": compose }],
+    ["myid files below their zoo.cfg", { ...installed("east", "zoo.cfg"), ...installed("west", "zoo.cfg") }],
+    ["myid files beside a conf folder", { ...installed("east", "conf/zoo.cfg"), ...installed("west", "conf/zoo.cfg") }],
+  ])("does not own the ids of the ensembles in subfolders: %s", async (_, files) => {
+    const [code, ...kinds] = await summarize({ "compose.yaml": single, ...files });
+    expect([code, kinds.join("")]).toEqual([0, ""]);
+  });
+
+  test("does not hide a duplicate id in a subfolder", async () => {
+    const faulty = compose.replace('"ZOO_MY_ID":3', '"ZOO_MY_ID":2');
+    const { out } = await diagnose({
+      "compose.yaml": single,
+      "plain/compose.yaml": compose,
+      "tls/compose.yaml": faulty,
+    });
+    expect(out.match(/\[duplicate-sid\]/g)).toHaveLength(1);
+    expect(out).not.toContain("plain/compose.yaml:");
+  });
 });
 
 describe("templates", () => {
