@@ -5,7 +5,8 @@ import { join } from "node:path";
 export const root = join(import.meta.dirname, "../..");
 
 /** Whether the tests rewrite the samples, instead of checking them. */
-export const isUpdating = process.env["npm_lifecycle_event"] === "golden" || Boolean(process.env["UPDATE_DOCS"]);
+export const isUpdating =
+  /^golden\b/.test(process.env["npm_lifecycle_event"] ?? "") || Boolean(process.env["UPDATE_DOCS"]);
 
 export const manualPages = [
   "README.md",
