@@ -6,6 +6,11 @@ import { argumentsOf, run, runIn } from "../fake-io.ts";
 const call = (line: string, files: Record<string, string> = {}) => run(line.split(" "), { files });
 const linesOf = (text: string) => text.split("\n").filter((line) => line !== "");
 
+test("compare of several data directories suggests explain, with all of them", async () => {
+  const { code, err } = await runIn("fixtures/disks/a", ["compare", "zk1", "zk2", "zk3"]);
+  expect([code, linesOf(err)]).toEqual([2, [expect.stringMatching(/run: zk-elect explain zk1 zk2 zk3$/)]]);
+});
+
 describe("step flags alone", () => {
   sampleEach([
     "simulate --fail 3",

@@ -70,6 +70,7 @@ const stepRows: Row<StepClaim>[] = [
     "S1在50ms前已统计到S2得票过半",
   ],
   [{ kind: "waited", sid: 3, ms: 200 }, "S3 has had a quorum for 200 ms", "再等200ms"],
+  [{ kind: "waited", sid: 3, ms: 207 }, "S3 has had a quorum for 207 ms", "再等207ms"],
   [{ kind: "waited", sid: 3, ms: 400 }, "restart its 200 ms timer, so it waits 400 ms.", "所以共等了400ms。"],
 
   [

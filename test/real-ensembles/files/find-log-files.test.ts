@@ -212,6 +212,12 @@ describe("opening a log", () => {
     expect(findRelativeLogs("pipe")).toEqual(["pipe"]);
   });
 
+  test("a pipe has no known length, although the system reports a size of 0", () => {
+    const file = join(folder, "sizeless");
+    execFileSync("mkfifo", [file]);
+    expect(io.raw(file).length).toBeUndefined();
+  });
+
   test("reports an unreadable file", async () => {
     const reading = async () => {
       for await (const _ of openLog(join(folder, "logs"), io, () => {}).chunks);
