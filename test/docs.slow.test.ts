@@ -52,6 +52,8 @@ const isCheckedElsewhere = (body: string) => Object.keys(checkedElsewhere).some(
 
 /** The working directory of the current page. Like a fresh clone, it has the fixtures but no files from other pages. */
 let folder = "";
+/** The language that the current page tells its readers to set. */
+let pageLanguage: string | undefined;
 
 describe.each([...userPages, "docs/findings.md", ...contributorPages])("%s", (name) => {
   const file = join(root, name);
@@ -59,9 +61,13 @@ describe.each([...userPages, "docs/findings.md", ...contributorPages])("%s", (na
 
   beforeAll(() => {
     folder = createProject();
+    pageLanguage = /`export ZK_ELECT_LANG=([\w-]+)`/.exec(text)?.[1];
   });
 
-  afterAll(() => rmSync(folder, { recursive: true }));
+  afterAll(() => {
+    rmSync(folder, { recursive: true });
+    pageLanguage = undefined;
+  });
 
   test("shows what the program prints", async () => {
     let actual = "";
@@ -328,6 +334,7 @@ async function traceEvents(command: string, input = "", cwd = folder): Promise<{
 
 function runStage(command: string, input: string, cwd = folder) {
   const argv = argumentsOf(command);
+  if (pageLanguage) argv.push("--lang", pageLanguage);
   return argv[0] === "status" ? run(argv, { network: fakeNetwork(threeVoters) }) : runIn(cwd, argv, input);
 }
 
@@ -362,6 +369,7 @@ function runShell(command: string, input: string): string {
     ...process.env,
     PATH: `${join(folder, "bin")}:${process.env["PATH"]}`,
     LC_ALL: "C.UTF-8",
+    ZK_ELECT_LANG: pageLanguage,
     XDG_STATE_HOME: folder,
     TMPDIR: folder,
     FORCE_COLOR: undefined,

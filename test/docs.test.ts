@@ -33,11 +33,15 @@ test("both READMEs put the same pages into four groups of readers", () => {
 test("both guides run the same commands, in sections of the same order", () => {
   const outlineOf = (page: string) =>
     readPage(page)
-      .replaceAll(" --lang zh", "")
       .split(/^## /m)
       .map((section) => [...(section.match(/^\$ .*/gm) ?? []), ...listCommandsWithoutOutput(section)]);
   expect(outlineOf("docs/guide.md").flat()).not.toEqual([]);
   expect(outlineOf("docs/guide.zh-CN.md")).toEqual(outlineOf("docs/guide.md"));
+});
+
+test.each(["README.zh-CN.md", "docs/guide.zh-CN.md"])("%s sets the language before its first command", (page) => {
+  const [introduction] = readPage(page).split(codeBlock);
+  expect(introduction).toContain("`export ZK_ELECT_LANG=zh-CN`");
 });
 
 test("no sample shows only the first or last lines of its output", () => {

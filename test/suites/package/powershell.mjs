@@ -56,11 +56,14 @@ export function checkReadmesInPowerShell({ pwsh, root, clone, npmFolder, env }) 
       commands.some((command) => command.includes("| jq")),
       `${page} has no JSON pipe`,
     );
-    for (const command of commands.filter((one) => !done.has(one))) {
+    const [setInSh = ""] = /export ZK_ELECT_LANG[^`]+/.exec(readme) ?? [];
+    const [setInPowerShell = ""] = /\$env:ZK_ELECT_LANG[^`]+/.exec(readme) ?? [];
+    // The pages share most commands. The first one runs again, in the language that its page sets.
+    for (const command of commands.filter((command, index) => index === 0 || !done.has(command))) {
       done.add(command);
-      const expected = spawnSync("sh", ["-c", command], options);
+      const expected = spawnSync("sh", ["-c", `${setInSh}\n${command}`], options);
       assert.ok([0, 1].includes(expected.status), `${command}\n${expected.stderr}`);
-      const { status, stdout, stderr } = runInPowerShell(command);
+      const { status, stdout, stderr } = runInPowerShell(`${setInPowerShell}\n${command}`);
       assert.deepEqual(
         { status, stdout },
         { status: expected.status, stdout: expected.stdout },
