@@ -136,6 +136,8 @@ export type Entry =
       readonly sid: number;
       readonly role: "participant" | "observer" | null;
       readonly unlisted?: bigint;
+      /** Set for "Synchronizing with Learner sid: 4". Until then, either side can refuse the other's epoch. */
+      readonly isAccepted?: true;
     }
   /** A `server.N=…` configuration line that was printed in the log. */
   | { readonly kind: "member"; readonly sid: number; readonly value: string }

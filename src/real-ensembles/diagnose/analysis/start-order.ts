@@ -5,7 +5,7 @@ import { isServingState } from "../../logs/server-states/server-states.ts";
 import type { LinkedFindings } from "../engine/causes.ts";
 import type { RuleSet } from "../engine/rule.ts";
 import type { Facts } from "../facts/facts.ts";
-import { determineLeadership } from "../facts/leadership.ts";
+import { determineLeadership, findServingServers } from "../facts/leadership.ts";
 import type { Members } from "../facts/membership.ts";
 import { maySplit } from "../facts/own-lists.ts";
 import type { Diagnosis, Situation } from "../model/diagnosis.ts";
@@ -14,7 +14,7 @@ import type { DiskPlan, StartOrder, UnsafeVoter } from "../model/start-order.ts"
 import { listDamagedServers } from "./data-advice.ts";
 import { adviseOnDisks, listDisks, listEmptyServers, listMyidsWithoutData } from "./data-directories.ts";
 import { isKnownEmpty } from "./empty-starts.ts";
-import { missedFreshElection } from "./fresh-electors.ts";
+import { isReturnProvenSafe } from "./safe-return.ts";
 import { findUnsafeElectors, findUnsafeVoters } from "./unsafe-voters.ts";
 
 interface Outage {
@@ -132,21 +132,43 @@ function listAbsent(facts: Facts): readonly number[] {
 }
 
 /** Logs often cannot tell a wiped or restored server from one that is only behind. The operator can. */
-export function describeHiddenLoss(facts: Facts, looked: Diagnosis["looked"]): Pick<Situation, "mayHideLoss"> {
+export function describeHiddenLoss(
+  facts: Facts,
+  looked: Diagnosis["looked"],
+  findings: readonly Finding[],
+  rules: RuleSet,
+): Pick<Situation, "mayHideLoss"> {
   const { members } = facts;
   const showsServers = looked.logs + looked.answers + looked.dataFiles > 0;
-  if (!showsServers || !hasSeveralVoters(facts) || !mayLoseWrites(facts)) return {};
+  if (!showsServers || !hasSeveralVoters(facts) || !mayLoseWrites(facts, findings, rules)) return {};
   return { mayHideLoss: { observers: members.sids.filter((sid) => !members.participants.includes(sid)) } };
 }
 
 /** Whether a repair could lose writes, if some voter has lost data. */
-function mayLoseWrites(facts: Facts): boolean {
+function mayLoseWrites(facts: Facts, findings: readonly Finding[], rules: RuleSet): boolean {
   const { participants } = facts.members;
   const withData = participants.filter((sid) => !isKnownEmpty(sid, facts));
   // One log may name no other voter.
   if (!hasLeader(facts)) return withData.length > 0 || participants.length < 2;
-  const absent = withData.filter((sid) => listAbsent(facts).includes(sid) || facts.states.isOut(sid));
-  return absent.some((sid) => missedFreshElection(sid, facts));
+  return listMayReturn(facts, findings, rules).some(
+    (sid) => !isKnownEmpty(sid, facts) && !isReturnProvenSafe(sid, facts),
+  );
+}
+
+/** The voters that are not seen to serve, and that are absent or have a problem. An error may keep any voter out. */
+function listMayReturn(facts: Facts, findings: readonly Finding[], rules: RuleSet): number[] {
+  const { members, states } = facts;
+  const current = findings.filter(({ past }) => !past);
+  const problems = current.filter(({ severity }) => severity !== "note");
+  const named = [...current.flatMap(rules.absent), ...problems.flatMap((problem) => rules.involved(problem))];
+  const hasError = problems.some(({ severity }) => severity === "error");
+  // The logs of the others may name no voter that has failed to start.
+  const voters = members.isIncomplete
+    ? [...members.participants, ...named.filter((sid) => !members.has(sid))]
+    : members.participants;
+  const serving = findServingServers(facts);
+  const absent = [...listAbsent(facts), ...named];
+  return voters.filter((sid) => states.isOut(sid) || (!serving.includes(sid) && (hasError || absent.includes(sid))));
 }
 
 /** A status response can show a leader without telling which server that is. */

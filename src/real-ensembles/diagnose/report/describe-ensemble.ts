@@ -39,7 +39,7 @@ export function describeEnsemble(
     ...((findings.length > 0 || startOrder) && {
       situation: {
         ...describeSituation(linked, facts, rules),
-        ...(startOrder ? { startOrder } : describeHiddenLoss(facts, looked)),
+        ...(startOrder ? { startOrder } : describeHiddenLoss(facts, looked, findings, rules)),
       },
     }),
     names: collectServerNames(facts),

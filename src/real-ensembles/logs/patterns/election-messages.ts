@@ -335,6 +335,7 @@ function parseLearner(message: string): Entry | undefined {
   const match = learner.exec(message);
   const sid = match ? parseSid((match[1] ?? match[4]) as string) : undefined;
   if (!match || sid === undefined) return undefined;
+  if (match[4] !== undefined) return { kind: "learner", sid, role: null, isAccepted: true };
   const role = /:(participant|observer)\b/.exec(match[2] ?? "")?.[1] as "participant" | "observer" | undefined;
   const unlisted = match[3] === undefined ? undefined : BigInt(`0x${match[3]}`);
   return { kind: "learner", sid, role: role ?? null, ...(unlisted !== undefined && { unlisted }) };

@@ -106,6 +106,11 @@ describe("the caution about a wiped server", () => {
     expect(out.replace(/\s+/g, " ")).toMatch(/Caution: if a server was wiped.*Start S1/);
   });
 
+  test("is given if only a status response shows the leader", async () => {
+    const files = { "zk1.log": withoutMyid(1), "zk2/srvr.txt": "Zookeeper version: 3.8.0\nMode: leader\n" };
+    expect(await print(files)).toMatch(/Caution: if a server was wiped.*start S1/s);
+  });
+
   test("is given for each ensemble", async () => {
     const diagnosis = await diagnoseFiles(outage);
     const ensembles = ["prod", "test"].map((name) => ({ ...diagnosis, name, files: [] }));
@@ -121,7 +126,6 @@ describe("the caution about a wiped server", () => {
   });
 
   test.each([
-    ["a leader is seen", { "zk1.log": withoutMyid(1), "zk2/srvr.txt": "Zookeeper version: 3.8.0\nMode: leader\n" }],
     ["the fix first saves and compares the disks", disks([7], [9], [12, "epoch"], [5], [5])],
     ["there is a start order", readSpecialLogs("empty-voter")],
     ["the input has only configurations", { "zoo.cfg": cfg([1, 2, 3]), myid: "4" }],
@@ -219,6 +223,52 @@ describe("while there is a leader, the caution", () => {
     // Logs of equal length would look cut.
     files["zk1.log"] += logOf(1, refusedEntry(102, 2));
     expect(await print({ ...files, "zoo.cfg": cfg([1, 2, 3, 4, 5]) })).toMatch(beforeStart);
+  });
+
+  describe("if the leader S2 was killed", () => {
+    const again = (sid: number) => [
+      losesLeader(100),
+      ...withVoters("1, 3", startsWith(100, sid, data).slice(1)).map(
+        ([at, text]): LogEntry => [at, text.replace("n.round:0x1", "n.round:0x2")],
+      ),
+      ...without2(101, sid),
+    ];
+    const whole = {
+      "zk1.log": logOf(1, ...startsFirst(1), ...again(1)),
+      "zk2.log": logOf(2, ...startsFirst(2)),
+      "zk3.log": logOf(3, ...startsFirst(3), ...again(3)),
+    };
+    const [tailOf1, tailOf3] = [logOf(1, ...again(1).slice(1)), logOf(3, ...again(3).slice(1))];
+
+    test.each([
+      ["whole logs", whole],
+      ["a tail, if a peer has heard from that process before", { ...whole, "zk1.log": tailOf1 }],
+    ])("is left out for %s", async (_, files) => {
+      expect(await print(files)).toMatch(/^(?!.*Caution).*Fix: Start S2/s);
+    });
+
+    test("is given if the electors' logs begin with the election", async () => {
+      expect(await print({ ...whole, "zk1.log": tailOf1, "zk3.log": tailOf3 })).toMatch(beforeStart);
+    });
+
+    test("is given if one elector's log begins with the election, and the other has not heard from it before", async () => {
+      const unheard = startsFirst(3).filter(([, text]) => !text.includes("n.sid:1"));
+      const files = { ...whole, "zk1.log": tailOf1, "zk3.log": logOf(3, ...unheard, ...again(3)) };
+      expect(await print(files)).toMatch(beforeStart);
+    });
+  });
+
+  test.each([
+    ["is given if the absent voter has only connected", "Follower sid: 2 : info : zk2:2888:3888:participant", true],
+    ["is left out if it has got the data", "Synchronizing with Learner sid: 2 maxCommittedLog=0x100000005", false],
+  ])("%s, by the leader's log", async (_, line, isGiven) => {
+    const restarts = (sid: number) => withVoters("1, 3", startsWith(100, sid, data));
+    const text = await print({
+      "zk1.log": logOf(1, ...restarts(1), ...without2(200, 1)),
+      "zk3.log": logOf(3, ...restarts(3), [150, line], ...without2(200, 3)),
+    });
+    expect(text).toContain("Fix: Start S2");
+    expect(text.includes(warning)).toBe(isGiven);
   });
 
   test("is left out if the absent voter has followed that leader", async () => {

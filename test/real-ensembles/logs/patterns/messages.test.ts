@@ -253,12 +253,12 @@ const sampleMessages: [version: string, message: string, entry: Entry][] = [
   [
     "3.6",
     "Synchronizing with Learner sid: 4 maxCommittedLog=0x0 minCommittedLog=0x0 lastProcessedZxid=0x0 peerLastZxid=0x0",
-    { kind: "learner", sid: 4, role: null },
+    { kind: "learner", sid: 4, role: null, isAccepted: true },
   ],
   [
     "3.4.0",
     "Synchronizing with Follower sid: 4 maxCommittedLog =0 minCommittedLog = 0 peerLastZxid = 0",
-    { kind: "learner", sid: 4, role: null },
+    { kind: "learner", sid: 4, role: null, isAccepted: true },
   ],
   ["every version", "server.12 = zoo12:2888:3888", { kind: "member", sid: 12, value: "zoo12:2888:3888" }],
   ["3.8", "zookeeper.fastleader.minNotificationInterval = 200 ms", { kind: "interval", which: "min", ms: 200 }],

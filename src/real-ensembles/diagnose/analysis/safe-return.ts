@@ -1,0 +1,120 @@
+/**
+ * A voter that starts may have been restored, and no log shows that. Its vote can then elect a leader that lacks
+ * writes. An absent voter may have the only copy of them, and drops it when it joins that leader.
+ *
+ * The start may be outside the logs, so this file looks for proof that there was none, and not for the start.
+ */
+
+import { maxOf, minOf } from "../../../core/trace/lists.ts";
+import { outOfOrderMs } from "../../logs/server-states/timed-record.ts";
+import type { Restart } from "../evidence/server-log/restart-tracker.ts";
+import type { ServerLog } from "../evidence/server-log/summary.ts";
+import type { Facts } from "../facts/facts.ts";
+import { determineLeadership, findServingServers } from "../facts/leadership.ts";
+import { lastLogs } from "../facts/logs.ts";
+import { msOf } from "../model/occurrence.ts";
+
+const never = Number.NEGATIVE_INFINITY;
+
+/** From when the absent voter last joined a leader, over the end of that leader's term, to the present one's election. */
+interface Span {
+  readonly joinedMs: number;
+  readonly termEndMs: number;
+  readonly electedMs: number;
+}
+
+/**
+ * Whether the logs show that `absent` has followed the present leader, or that the other voters have run without a
+ * restart from its last service until that leader's election.
+ */
+export function isReturnProvenSafe(absent: number, facts: Facts): boolean {
+  const joinedMs = findLastJoinMs(absent, facts);
+  const electedMs = findElectionMs(facts);
+  if (joinedMs === never || electedMs === undefined) return false;
+  if (joinedMs >= electedMs) return true;
+
+  // A voter that the logs do not name may have restarted.
+  if (facts.members.isIncomplete && !facts.logs.some(({ hasElectionStart }) => hasElectionStart)) return false;
+  const span = { joinedMs, termEndMs: findTermEndMs(joinedMs, facts), electedMs };
+  const others = facts.members.participants.filter((sid) => sid !== absent);
+  return others.every((sid) => hasRunThrough(sid, span, facts));
+}
+
+/** The server's own log comes first, because a leader also logs a follower that then fails to copy its data. */
+function findLastJoinMs(sid: number, { states, data }: Facts): number {
+  if (states.sids.includes(sid) && !states.isHeardAfterLog(sid))
+    return states.changesOf(sid).findLast(({ state }) => state === "serving")?.ms ?? never;
+  return maxOf([...data.values()].flatMap(({ lastJoinMs }) => lastJoinMs.get(sid) ?? []));
+}
+
+/** The latest time at which the present leader can have been elected. */
+function findElectionMs(facts: Facts): number | undefined {
+  const { states } = facts;
+  const { leader } = determineLeadership(facts);
+  if (leader === null) return undefined;
+  const leaderLogEndMs = states.context.lastLineMs.get(leader) ?? never;
+  const roleStartsMs = findServingServers(facts).flatMap((sid) => {
+    const role = states.finalChange(sid);
+    if (role?.state !== "serving") return [];
+    // A follower counts only where the leader's log is missing, because it may have joined long after the election.
+    const counts = sid === leader ? role.isLeader : role.ms > leaderLogEndMs + outOfOrderMs;
+    if (!counts) return [];
+    const before = states.changeBefore(role);
+    return before?.state === "synchronizing" ? before.ms : role.ms;
+  });
+  return roleStartsMs.length === 0 ? undefined : maxOf(roleStartsMs);
+}
+
+/** Until when the logs show that the leader of `joinedMs` went on. No voter has elected another one before that. */
+function findTermEndMs(joinedMs: number, facts: Facts): number {
+  const { states } = facts;
+  const endsMs = findServingServers(facts).flatMap((sid) => {
+    const role = states.changeAt(sid, joinedMs + outOfOrderMs);
+    return role?.state === "serving" ? (states.changeAfter(role)?.ms ?? []) : [];
+  });
+  return endsMs.length === 0 ? joinedMs : minOf(endsMs);
+}
+
+/** A start does no harm if the voter then joins a working leader. */
+function hasRunThrough(sid: number, span: Span, facts: Facts): boolean {
+  const restarts = facts.data.get(sid)?.restarts.list.filter(({ startMs }) => isWithin(startMs, span)) ?? [];
+  if (!restarts.every((restart) => hasOnlyJoined(sid, restart, facts))) return false;
+  const logs = lastLogs(facts.logs);
+  // A log that begins between two roles may begin just after a start.
+  const hasServed = facts.states.changesOf(sid).some(({ state, ms }) => state === "serving" && ms < span.termEndMs);
+  const own = logs.find((log) => log.sid === sid && (hasServed || msOf(log.first) <= span.joinedMs));
+  if (own && covers(own, span)) return true;
+
+  // Without the voter's own log, a new contact may be a start.
+  const isNewInElection = (witness: ServerLog) => {
+    const ms = witness.peers.heard.get(sid)?.first ?? never;
+    const isLogged = logs.some((log) => log.sid === sid && msOf(log.first) <= ms && ms <= log.until);
+    return isWithin(ms, span) && !isLogged && facts.states.stateAt(witness.sid, ms) !== "serving";
+  };
+  return logs.some((log) => covers(log, span) && showsSameProcess(log, sid, span)) && !logs.some(isNewInElection);
+}
+
+function isWithin(ms: number, { joinedMs, electedMs }: Span): boolean {
+  return ms > joinedMs && ms <= electedMs;
+}
+
+/** Whether the log has every line from the time in which elections took place. */
+function covers({ first, until, hasInfoLines, hasGaps, isGrepOutput }: ServerLog, span: Span): boolean {
+  return hasInfoLines && !hasGaps && !isGrepOutput && msOf(first) <= span.termEndMs && until >= span.electedMs;
+}
+
+/** The witness has heard from one process of `peer` before and after the term's end, or has failed to reach it since. */
+function showsSameProcess({ peers }: ServerLog, peer: number, { termEndMs }: Span): boolean {
+  const contact = peers.heard.get(peer);
+  if (contact && contact.first >= termEndMs) return false;
+  return (contact !== undefined && contact.last >= termEndMs) || peers.unreachable.has(peer);
+}
+
+/** A server that has found a working leader has elected nobody, and has got that leader's data. */
+function hasOnlyJoined(sid: number, { startMs, joinedMs, hasFoundLeader }: Restart, { data }: Facts): boolean {
+  if (!hasFoundLeader || joinedMs === undefined) return false;
+  // The winner can say that it leads while its voter still waits for a better vote.
+  return ![...data.values()].some(({ wonElections }) =>
+    wonElections.some(({ ms, voters }) => ms > startMs && ms < joinedMs + outOfOrderMs && voters.includes(sid)),
+  );
+}
