@@ -1,11 +1,13 @@
 /** Collects what the logs show of other servers. The record of states draws the conclusions. */
 
+import { sidsOf, sortUnique } from "../../../core/trace/lists.ts";
 import type { LogPoint } from "../../logs/election-summary.ts";
 import type { LostContact, PeerReports, TimeSpan } from "../../logs/server-states/state-context.ts";
+import { outOfOrderMs } from "../../logs/server-states/timed-record.ts";
 import { type FailedConnections, firstAttemptMs } from "../evidence/server-log/peer-tracker.ts";
 import type { ServerLog } from "../evidence/server-log/summary.ts";
 import type { Evidence } from "../model/finding.ts";
-import type { Occurrence } from "../model/occurrence.ts";
+import { msOf, type Occurrence } from "../model/occurrence.ts";
 import { parseSyncedSids } from "../parse/java-errors.ts";
 import { type Facts, partitionWindowMs } from "./facts.ts";
 import { findChangedAddress } from "./listen-addresses.ts";
@@ -51,8 +53,26 @@ function findLoss(sid: number, log: ServerLog, facts: Known): LostContact | unde
     return failed.cause === "timeout" ? { ...loss, firstAttemptMs: firstAttemptMs(failed) } : loss;
   }
   // After a reconfiguration, a follower may have no election connections, so only its leader notices that it is gone.
-  const departure = log.roles.followers.departed.get(sid);
+  const departure = log.roles.followers.departed.get(sid) ?? findExitSeenByFollowers(sid, log, facts.logs);
   return departure && toLoss(departure, true);
+}
+
+/**
+ * For a server without a log, if the leader's log is missing too. An exit closes all its election connections at once.
+ * One closed connection proves nothing, because proxies close idle ones, and nobody needs them until the next election.
+ */
+function findExitSeenByFollowers(sid: number, log: ServerLog, logs: readonly ServerLog[]): Occurrence | undefined {
+  const closed = log.peers.broken.get(sid);
+  const { leader } = log.roles;
+  if (!closed || leader === null) return undefined;
+  const logged = sortUnique(sidsOf(logs));
+  if (logged.length < 2 || logged.includes(sid) || logged.includes(leader)) return undefined;
+  const hasLostOnlyIt = ({ state, roles, peers: { broken } }: ServerLog) => {
+    const line = broken.get(sid)?.last;
+    if (!line?.text.includes("EOFException") || Math.abs(msOf(line) - msOf(closed.last)) >= outOfOrderMs) return false;
+    return state === "FOLLOWING" && roles.isSynchronised && ![leader, ...logged].some((peer) => broken.has(peer));
+  };
+  return logs.every(hasLostOnlyIt) ? closed : undefined;
 }
 
 /**

@@ -11,7 +11,7 @@ export interface LostContact {
   readonly by: number;
   readonly first: LogPoint;
   readonly last: LogPoint;
-  /** A leader lost its connection to this follower. Otherwise, attempts to connect failed. */
+  /** A leader lost its connection to this follower, or the other followers did. Otherwise, attempts to connect failed. */
   readonly isDeparture: boolean;
   /** Set if the attempts timed out. The first began at this time, seconds before it was logged. */
   readonly firstAttemptMs?: number;

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { run, runIn } from "../../../../cli/fake-io.ts";
-import { readLogs } from "../../../logs/support/all-recordings.ts";
+import { readLogs, serverOf } from "../../../logs/support/all-recordings.ts";
 import {
   broken,
   follows,
@@ -94,6 +94,51 @@ describe("if the logs end with the loss of a follower", () => {
     expect(out).not.toContain("Start S1");
     expect(out).toContain("Check S1 for long pauses");
     expect(code).toBe(1);
+  });
+});
+
+describe("if one of five voters is dead, and its log is not given", () => {
+  const select = (folder: string, sids: readonly number[]) =>
+    Object.fromEntries(Object.entries(readLogs(folder)).filter(([file]) => sids.includes(serverOf(file))));
+
+  test.each([
+    ["the survivors", [1, 3, 4, 5], false],
+    ["the leader", [5], false],
+    ["the followers", [1, 3, 4], true],
+  ])("the logs of %s report it, with the exit code of all five", async (_, sids, hasCaution) => {
+    const { code, text } = await diagnose(select("fixtures/incidents/37-term-follower", sids));
+    expect(text).toMatch(/S2 has probably been down since 19:14:06.*Fix: Start S2/);
+    // Only the leader logs that S2 has followed it.
+    expect(text.includes("Caution")).toBe(hasCaution);
+    expect(code).toBe(0);
+  });
+
+  const session: LogEntry = [200, "Committing global session 0x100000a1b2c0000"];
+  const followers = (...ends: LogEntry[][]) => {
+    const logs = ends.map((end, at) => [`zk${at + 1}.log`, logOf(at + 1, ...follows(0, at + 1, 5), ...end, session)]);
+    return { "zoo.cfg": cfg([1, 2, 3, 4, 5]), ...Object.fromEntries(logs) };
+  };
+
+  test("two followers that lose it at once are enough", async () => {
+    const { code, text } = await diagnose(followers([broken(100, 3, 1)], [broken(100, 3, 2)]));
+    expect(text).toContain("Start S3");
+    expect(text).not.toContain("No problem found");
+    expect(code).toBe(0);
+  });
+
+  test.each([
+    ["one follower's log is all there is", [[broken(100, 3, 1)]]],
+    ["only one follower loses its connection", [[broken(100, 3, 1)], []]],
+    ["they lose it at different times", [[broken(100, 3, 1)], [broken(150, 3, 2)]]],
+    [
+      "the connections are reset",
+      [1, 2].map((sid) => [broken(100, 3, sid, "java.net.SocketException: Connection reset")]),
+    ],
+    ["a proxy closes all idle connections", [1, 2].map((sid) => [broken(100, 3, sid), broken(100, 3 - sid, sid)])],
+  ])("a voter is not taken for dead if %s", async (_, ends) => {
+    const { code, text } = await diagnose(followers(...ends));
+    expect(text).not.toContain("been down");
+    expect(code).not.toBe(1);
   });
 });
 
