@@ -6,6 +6,7 @@
  */
 
 import { maxOf, minOf } from "../../../core/trace/lists.ts";
+import type { StateChange } from "../../logs/server-states/state-recorder.ts";
 import { outOfOrderMs } from "../../logs/server-states/timed-record.ts";
 import type { Restart } from "../evidence/server-log/restart-tracker.ts";
 import type { ServerLog } from "../evidence/server-log/summary.ts";
@@ -35,15 +36,24 @@ export function isReturnProvenSafe(absent: number, facts: Facts): boolean {
 
   // A voter that the logs do not name may have restarted.
   if (facts.members.isIncomplete && !facts.logs.some(({ hasElectionStart }) => hasElectionStart)) return false;
-  const span = { joinedMs, termEndMs: findTermEndMs(joinedMs, facts), electedMs };
+  const span = { joinedMs, termEndMs: findTermEndMs(absent, joinedMs, facts), electedMs };
   const others = facts.members.participants.filter((sid) => sid !== absent);
   return others.every((sid) => hasRunThrough(sid, span, facts));
 }
 
 /** The server's own log comes first, because a leader also logs a follower that then fails to copy its data. */
-function findLastJoinMs(sid: number, { states, data }: Facts): number {
-  if (states.sids.includes(sid) && !states.isHeardAfterLog(sid))
-    return states.changesOf(sid).findLast(({ state }) => state === "serving")?.ms ?? never;
+function findLastJoinMs(sid: number, facts: Facts): number {
+  const { states } = facts;
+  if (states.sids.includes(sid) && !states.isHeardAfterLog(sid)) return findLastRole(sid, facts)?.ms ?? never;
+  return findLastSyncMs(sid, facts);
+}
+
+function findLastRole(sid: number, { states }: Facts): StateChange | undefined {
+  return states.changesOf(sid).findLast(({ state }) => state === "serving");
+}
+
+/** When any log last shows the server synchronizing with a leader or a follower. */
+function findLastSyncMs(sid: number, { data }: Facts): number {
   return maxOf([...data.values()].flatMap(({ lastJoinMs }) => lastJoinMs.get(sid) ?? []));
 }
 
@@ -66,10 +76,12 @@ function findElectionMs(facts: Facts): number | undefined {
 }
 
 /** Until when the logs show that the leader of `joinedMs` went on. No voter has elected another one before that. */
-function findTermEndMs(joinedMs: number, facts: Facts): number {
+function findTermEndMs(absent: number, joinedMs: number, facts: Facts): number {
   const { states } = facts;
+  // The present voters may have joined a leader long after its election.
+  const inTermMs = findLastRole(absent, facts)?.isLeader ? Math.max(joinedMs, findLastSyncMs(absent, facts)) : joinedMs;
   const endsMs = findServingServers(facts).flatMap((sid) => {
-    const role = states.changeAt(sid, joinedMs + outOfOrderMs);
+    const role = states.changeAt(sid, inTermMs + outOfOrderMs);
     return role?.state === "serving" ? (states.changeAfter(role)?.ms ?? []) : [];
   });
   return endsMs.length === 0 ? joinedMs : minOf(endsMs);

@@ -179,6 +179,15 @@ describe("while there is a leader, the caution", () => {
     expect(await print(select(logs, sids))).toMatch(/^(?!.*Caution).*Fix: Start S3/s);
   });
 
+  test.each([
+    "with-promoted-observers",
+    "with-reconfigured-members",
+  ])("is left out after a plain crash of a leader that the electors joined late, in %s", async (name) => {
+    expect(await print(readLogs(`fixtures/logs/${name}`))).toMatch(
+      /^(?!.*Caution: if a server was wiped).*Fix: .*start S\d/is,
+    );
+  });
+
   const data = { zxid: "0x100000005", epoch: 1, leader: 3 };
   const startsFirst = (sid: number) => startsWith(0, sid, { ...data, leader: 2 });
   const without2 = (seconds: number, sid: number) => [broken(seconds, 2, sid), refusedEntry(seconds, 2)];
