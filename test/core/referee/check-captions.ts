@@ -60,7 +60,7 @@ export function checkCaptionClaim(statement: CaptionStatement, raw: RawTrace, li
       return {
         "each had a role, and is now LOOKING": statement.sids.every((sid) => {
           const change = raw.all("state", sid).findLast((state) => state.line <= line);
-          return change?.to === "LOOKING" && (change.from === "LEADING" || change.from === "FOLLOWING");
+          return change?.to === "LOOKING" && change.from !== "DOWN";
         }),
       };
     case "own-votes":

@@ -89,8 +89,9 @@ export function captionsOf(lines: readonly TraceLine[]): Caption[] {
     signs: symbolsFor(false),
     notation: { split: true, withEpoch: true },
   };
-  return planScenes(view, findSteps(view), context, animationMessagesOf("en")).flatMap(({ statement, moment }) =>
-    statement ? [{ ...statement, moment }] : [],
+  const scenes = planScenes(view, findSteps(view), context, animationMessagesOf("en"));
+  return scenes.flatMap(({ lostRoles, statement, moment }) =>
+    [lostRoles, statement].flatMap((one) => (one ? [{ ...one, moment }] : [])),
   );
 }
 

@@ -3,7 +3,7 @@ import type { ComparedField, KnownVote } from "../../render/animation.ts";
 import { timelineOf } from "../../timeline/timeline.ts";
 import { firstDifference, isBetterVote, sameVote } from "../../trace/cluster/compare-votes.ts";
 import { supportOf } from "../../trace/cluster/quorum.ts";
-import type { Vote, VoteEvent } from "../../trace/format/events.ts";
+import type { StateEvent, Vote, VoteEvent } from "../../trace/format/events.ts";
 import type { Occurrence } from "../../trace/leaderships.ts";
 import { groupBy, sidsOf, sortUnique } from "../../trace/lists.ts";
 import type { ZooKeeperView } from "../../trace/trace-view.ts";
@@ -13,7 +13,6 @@ import { decidingRuleOf } from "../election-table/vote-change-reasons.ts";
 import { formatComparison, formatElectionTableVote, formatElectionTableZxid } from "../notation.ts";
 import { isRestartedWait } from "../timing.ts";
 import { FlightFinder } from "./flights.ts";
-import type { CaptionStatement } from "./messages.en.ts";
 import { buildLabelScene, buildScene, buildTallies, type PlannedScene, type SceneContext } from "./scene.ts";
 
 /** From FastLeaderElection.lookForLeader in release 3.8.0. */
@@ -60,10 +59,12 @@ function buildOpeningScenes(row: Row, above: Row | undefined, rowIndex: number, 
   const finder = new FlightFinder(row, context);
   const dropped = finder.droppedVotes(plain.network);
   const sent = finder.firstVotes(casts, plain.network);
+  const lost = findLostRoles(row, above, view);
+  const lostLeads = lost.filter(({ event }) => event.from === "LEADING");
   if (casts.length === 0 || counts.length === 0) {
     const flights = [dropped, sent, finder.replies(joinersOf(cause))].find(({ length }) => length > 0);
-    const statement = findLostRoles(row, casts, view);
-    return [{ ...plain, ...(flights && { flights }), ...(statement && { statement }) }];
+    const lostRoles = isOnlyTime(cause) ? lost : lostLeads;
+    return [{ ...plain, ...(flights && { flights }), ...describeLostRoles(lostRoles) }];
   }
   const before = new Map<number, CellState>(cellStates);
   for (const { event, line } of casts) before.set(event.sid, { kind: "looking", line: line - 1 });
@@ -84,6 +85,7 @@ function buildOpeningScenes(row: Row, above: Row | undefined, rowIndex: number, 
       ...buildScene({ cellStates: before, moment }, rowIndex, context),
       network: plain.network,
       flights: dropped,
+      ...describeLostRoles(lostLeads),
       ...(showsLookingCount && { statement: looking }),
     },
     { ...own, statement: { kind: "own-votes", ...votes }, source: sceneSourceCode.looking },
@@ -103,16 +105,26 @@ function findFirstCast(sid: number, moment: number, view: ZooKeeperView): Occurr
   return findFirstCast(sid, cast.index, view);
 }
 
-/** Says what happens in a row whose label is only a time, such as "1.8 s later". */
-function findLostRoles(
-  { cause, moment }: Row,
-  casts: readonly Occurrence<VoteEvent>[],
-  view: ZooKeeperView,
-): CaptionStatement | undefined {
-  if (cause.kind !== "looking" || cause.wins !== undefined || view.trace.header.source === "log") return undefined;
-  const named = [...cause.ahead, ...cause.givingUp, ...cause.joins];
-  if (named.length > 0 || casts.length === 0) return undefined;
-  return { kind: "lost-roles", sids: sidsOf(casts.map(({ event }) => event)), events: [view.lineBefore(moment)] };
+/** The changes from a role to LOOKING that the row shows first, and that its label does not tell. */
+function findLostRoles({ cause, moment }: Row, above: Row | undefined, view: ZooKeeperView): Occurrence<StateEvent>[] {
+  if (view.trace.header.source === "log" || cause.kind === "repeats") return [];
+  const named = cause.kind === "looking" ? [...cause.ahead, ...cause.givingUp] : [];
+  const changes = view.ofType("state", { from: above?.moment ?? 0, to: moment });
+  const lastChanges = new Map(changes.map((change) => [change.event.sid, change]));
+  return [...lastChanges.values()].filter(
+    ({ event: { sid, from, to } }) => to === "LOOKING" && from !== "DOWN" && !named.includes(sid),
+  );
+}
+
+/** Whether the row's label is only a time, such as "1.8 s later". */
+function isOnlyTime(cause: RowCause): boolean {
+  return cause.kind === "looking" && cause.ahead.length === 0 && cause.givingUp.length === 0;
+}
+
+function describeLostRoles(changes: readonly Occurrence<StateEvent>[]): Pick<PlannedScene, "lostRoles"> {
+  if (changes.length === 0) return {};
+  const sids = sidsOf(changes.map(({ event }) => event));
+  return { lostRoles: { kind: "lost-roles", sids, events: sortUnique(changes.map(({ line }) => line)) } };
 }
 
 function joinersOf(cause: RowCause): readonly number[] {

@@ -20,6 +20,8 @@ export interface SceneContext {
 export interface PlannedScene extends Omit<Scene, "caption"> {
   /** The label of the election table's row, which starts the caption. */
   readonly label?: string;
+  /** Who has just given up a role. The caption says this before `statement`. */
+  readonly lostRoles?: CaptionStatement;
   readonly statement?: CaptionStatement;
   readonly t: number;
   /** The scene shows the states just before the event at this index. */
