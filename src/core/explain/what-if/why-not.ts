@@ -4,7 +4,7 @@ import { sameVote } from "../../trace/cluster/compare-votes.ts";
 import type { ElectionJoinedFact, Explanation, Loss, VoteChangedFact } from "../explanation.ts";
 import { finalLeaderOf } from "./first-difference.ts";
 import { findLowestNumber, findLowestZxid } from "./lowest-value.ts";
-import { moveInStartOrder, proposeFixes, proposeFixesWithoutEpoch, proposeNoCrash } from "./propose-changes.ts";
+import { moveInStartOrder, proposeFixes, proposeFixesWithoutEpoch, proposeNoCrash, proposeSingleChanges } from "./propose-changes.ts";
 import {
   findNewFollowersAhead,
   type Question,
@@ -51,11 +51,38 @@ type Found = Extract<SmallestChange, { kind: "found" }>;
 type NotFound = Extract<SmallestChange, { kind: "none" }>;
 
 /** A search keeps only summaries, so `after` is the changed scenario here, and not yet its run. */
-type SearchResult = NotFound | (Omit<Found, "after"> & { readonly after: Cluster });
+type SearchSuccess = Omit<Found, "after"> & { readonly after: Cluster };
+type SearchResult = NotFound | SearchSuccess;
 
 export function findSmallestChange(scenario: RerunnableScenario, sid: number): SmallestChange {
-  const smallest = findPracticalChange({ scenario, sid, runs: new Map() });
-  return smallest.kind === "none" ? smallest : { ...smallest, after: scenario.run(smallest.after) };
+  const question: Question = { scenario, sid, runs: new Map() };
+  const practical = findPracticalChange(question);
+  if (practical.kind === "none") return practical;
+  // There is one attempt for each change that no other change implies.
+  const single = practical.attempts.length > 1 ? findSingleChange(question, practical) : undefined;
+  const smallest = single ?? practical;
+  return { ...smallest, after: scenario.run(smallest.after) };
+}
+
+/**
+ * `search` removes one cause after another, and so misses a change that removes several. That change must be as safe
+ * and as practical as `several`.
+ */
+function findSingleChange(question: Question, several: SearchSuccess): SearchSuccess | undefined {
+  const trials = new Trials(question, { raisesLeader: true, keepsWrites: !isHarmful(several.lostWrites) });
+  const { sid, cluster } = trials;
+  const needsEpoch = several.changes.some(({ field }) => field === "epoch");
+  for (const change of proposeSingleChanges(sid, cluster)) {
+    if ((change.field === "epoch" && !needsEpoch) || !trials.wins([change])) continue;
+    const single = found(trials, [change]);
+    if (isProven(single, sid)) return { ...single, ...(several.avoidsLoss && { avoidsLoss: true }) };
+  }
+  return undefined;
+}
+
+/** An attempt must show that the server loses with less, not that it wins and loses writes. */
+function isProven(result: SearchResult, sid: number): result is SearchSuccess {
+  return result.kind === "found" && result.attempts.every(({ leader }) => leader !== sid);
 }
 
 /** Prefers a change that a person can make, even if it is larger: nobody can give a server an epoch. */
@@ -82,9 +109,7 @@ function findHarmlessChange(question: Question, propose: Propose): SearchResult 
   // A server that stays up gets the writes, so begin with that.
   for (const first of [...proposeNoCrash(sid, cluster), []]) {
     const harmless = search(trials, propose, first);
-    // An attempt must show that the server loses with less, not that it wins and loses writes.
-    const isProven = harmless.kind === "found" && harmless.attempts.every(({ leader }) => leader !== sid);
-    if (isProven) return { ...harmless, avoidsLoss: true };
+    if (isProven(harmless, sid)) return { ...harmless, avoidsLoss: true };
   }
   return undefined;
 }
