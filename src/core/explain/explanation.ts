@@ -3,6 +3,7 @@
  * fact records one thing that happened, such as a vote change, and the trace lines that prove it.
  */
 
+import type { WipedWinner } from "../messages/election-table.en.ts";
 import type { GroupSupport, Support } from "../trace/cluster/quorum.ts";
 import type { LocalizedText, StepAction, TraceServer, Vote } from "../trace/format/events.ts";
 import type { Stuck } from "../trace/trackers/stuck-servers.ts";
@@ -318,6 +319,8 @@ export interface Explanation {
   /** The outcome of each transaction that a leader change affected, or that is still uncommitted at the end. */
   readonly transactions: readonly Fate[];
   readonly unknown: readonly Unknown[];
+  /** Present if a simulation elects a wiped server that real servers would not elect. Give the servers epoch 1. */
+  readonly wipedWinner?: WipedWinner;
   /**
    * The leader that the scenario expects, and whether the result matches. Absent if the scenario has no expectation.
    */

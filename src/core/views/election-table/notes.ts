@@ -2,6 +2,7 @@
 import { findDecidingValuesOfSteps } from "../../explain/short/deciding-values.ts";
 import type { WriteStatement } from "../../explain/short/statements.ts";
 import { findWriteStatements } from "../../explain/short/writes.ts";
+import { findWipedWinner } from "../../explain/wiped-winner.ts";
 import type { DecidingValue, ElectionTableMessages } from "../../messages/election-table.en.ts";
 import { timelineOf } from "../../timeline/timeline.ts";
 import type { ZooKeeperView } from "../../trace/trace-view.ts";
@@ -45,6 +46,7 @@ export function describeNotes(view: ZooKeeperView, steps: readonly StepRows[], w
   const { messages } = wording;
   return [
     ...describeDecidingValues(view, messages),
+    ...describeWipedWinner(view, messages),
     ...toElectionNotes(findElectionStatements(view, steps), view, messages),
     ...findWrites(view, steps).flatMap((statement) => toWriteNotes(statement, wording)),
     ...findServiceStatements(view).map((statement) => toNote(statement, messages)),
@@ -75,6 +77,7 @@ export function describeStepNotes(
   );
   return [
     ...describeDecidingValues(view, messages).filter(({ step }) => step === view.steps.length),
+    ...describeWipedWinner(view, messages).filter(({ step }) => step === view.steps.length),
     ...toElectionNotes(elections, view, messages),
     ...writes.flatMap((statement) => toWriteNotes(statement, wording)),
     ...serviceNotes,
@@ -88,6 +91,11 @@ export function describeDecidingValues(view: ZooKeeperView, messages: ElectionTa
       return { text: messages.decidingValue(value), step, needsRows: true, isEssential: true, explains: value.field };
     }),
   );
+}
+
+export function describeWipedWinner(view: ZooKeeperView, messages: ElectionTableMessages): Note[] {
+  const winner = findWipedWinner(view);
+  return winner ? [{ text: messages.wipedWinner(winner), step: winner.step, isEssential: true }] : [];
 }
 
 function isSameLoss(loss: PassedOver, known: PassedOver | undefined): boolean {
@@ -163,6 +171,7 @@ export function describeSlideResult(
     });
   return [
     last ? describeStatement(last, messages) : describeRule(view, wording),
+    ...describeWipedWinner(view, messages).map(({ text }) => text),
     ...describeOverlaps(view, steps, messages),
     ...leftOut,
   ];

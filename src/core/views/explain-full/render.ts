@@ -2,7 +2,7 @@ import type { Explanation, Fact, Part, Unknown } from "../../explain/explanation
 import { filterExplanation, includesSelectedServer, roundOf, stepNumbers } from "../../explain/filter.ts";
 import { formatServerRanges } from "../../messages/format-server-lists.ts";
 import { createMessageLookup } from "../../messages/languages.ts";
-import type { TableMessages } from "../../messages/translations.ts";
+import { electionTableMessagesOf, type TableMessages } from "../../messages/translations.ts";
 import type { Block } from "../../render/document.ts";
 import { buildHeadingBlock } from "../../render/headings.ts";
 import type { Symbols } from "../../render/style.ts";
@@ -36,6 +36,7 @@ export function renderFullExplanation(
   if (selection.round !== undefined) return isCut(explanation) ? [...sectionBlocks, ...unknown] : sectionBlocks;
   return [
     { kind: "line", text: renderHeadline(explanation, explainMessages), tone: "strong" },
+    ...renderWipedWinner(explanation, messages),
     ...fateBlocks(explanation, explainMessages, messages),
     ...expectedBlocks(explanation, messages),
     ...sectionBlocks,
@@ -100,6 +101,10 @@ function renderSections(parts: readonly Part[], context: Parameters<typeof rende
       return context.selection.round === undefined ? [buildHappenedHeading(part, explainMessages), ...blocks] : blocks;
     return [buildHeadingBlock(part, number, steps, messages), ...blocks];
   });
+}
+
+export function renderWipedWinner({ wipedWinner }: Explanation, { language }: TableMessages): Block[] {
+  return wipedWinner ? [{ kind: "line", text: electionTableMessagesOf(language).wipedWinner(wipedWinner) }] : [];
 }
 
 function fateBlocks(explanation: Explanation, explainMessages: ExplainMessages, { language }: TableMessages): Block[] {

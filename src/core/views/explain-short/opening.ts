@@ -1,5 +1,6 @@
 import type { AnswerStatement } from "../../explain/short/who-leads.ts";
 import { countAcknowledgedLosses } from "../../explain/short/writes.ts";
+import { findWipedWinner } from "../../explain/wiped-winner.ts";
 import { createLookupWithProgram, type Language } from "../../messages/languages.ts";
 import { electionTableMessagesOf } from "../../messages/translations.ts";
 import type { ZooKeeperView } from "../../trace/trace-view.ts";
@@ -23,6 +24,8 @@ export function renderOpening(
   for (const statement of statements) {
     if (statement.kind !== "last-seen") sentences.push(renderAnswerStatement(statement, language));
   }
+  const wipedWinner = findWipedWinner(view);
+  if (wipedWinner) sentences.push(table.wipedWinner(wipedWinner));
   return sentences;
 }
 

@@ -1,3 +1,5 @@
+import { WipedWinnerTracker } from "../../explain/wiped-winner.ts";
+import { electionTableMessagesOf } from "../../messages/translations.ts";
 import { checkStep, type TableOptions, type TracePrinter } from "../../protocol-service.ts";
 import { renderBlocks } from "../../render/print.ts";
 import { type Style, symbolsFor } from "../../render/style.ts";
@@ -12,14 +14,19 @@ export function createRoundsPrinter(
   style: () => Style,
 ): TracePrinter {
   let builder: RoundLogBuilder | undefined;
+  let wipes: WipedWinnerTracker | undefined;
   return {
     add: (anyLine) => {
       const line = anyLine as TraceLine;
       if (line.type === "trace") {
         checkServers(server ?? [], line.cluster.servers);
         builder = new RoundLogBuilder(line, format !== "csv");
+        wipes = new WipedWinnerTracker(line);
       } else if (line.type === "result") return print(line);
-      else builder?.add(line);
+      else {
+        builder?.add(line);
+        wipes?.add(line);
+      }
       return undefined;
     },
   };
@@ -39,6 +46,11 @@ export function createRoundsPrinter(
       outputStyle.messages,
       symbolsFor(outputStyle.ascii),
     );
+    const wipedWinner = wipes?.found;
+    if (wipedWinner && (step === undefined || step === wipedWinner.step)) {
+      const text = electionTableMessagesOf(outputStyle.messages.language).wipedWinner(wipedWinner);
+      blocks.push({ kind: "line", text });
+    }
     return renderBlocks(blocks, format, outputStyle);
   }
 }

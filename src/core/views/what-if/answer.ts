@@ -12,7 +12,7 @@ import { renderBlocks } from "../../render/print.ts";
 import { parseChanges } from "../../scenario/what-if.ts";
 import { formatWhatIfCommand } from "../../text/shell-quote.ts";
 import { checkServers } from "../check-options.ts";
-import { explainMessagesOf } from "../explain-full/render.ts";
+import { explainMessagesOf, renderWipedWinner } from "../explain-full/render.ts";
 import { renderWhatIf } from "./comparison.ts";
 import * as en from "./messages.en.ts";
 import * as zh from "./messages.zh-CN.ts";
@@ -49,8 +49,10 @@ async function explainWhyNot(
   checkServers([sid], servers, "--why-not");
   const answer = runWhyNot(baseline, sid);
   const rerunArguments = "others" in found ? [] : tools.argumentsFor(found);
-  const blocks = (messages: WhyNotMessages) =>
-    renderWhyNot(answer, (changes) => formatWhatIfCommand(rerunArguments, changes, tools.program), messages);
+  const blocks = (messages: WhyNotMessages) => [
+    ...renderWhyNot(answer, (changes) => formatWhatIfCommand(rerunArguments, changes, tools.program), messages),
+    ...renderWipedWinner(answer.before, messages.tables),
+  ];
   const json = () => renderExplanationJson(answer.before, {}, { whyNot: toWhyNotData(answer) });
   const followersAhead = answer.smallest?.kind === "found" ? answer.smallest.followersAhead : undefined;
   return { text: print(json, blocks, expect, options, tools), met: expect?.met !== false, followersAhead };
@@ -66,8 +68,12 @@ async function explainWhatIf(
   const found = await clusterOf(source, tools);
   if ("others" in found) throw new InputError([{ path: "--what-if", fault: ["onlySimulated"] }]);
   const answer = runWhatIf(found, changes, { change: tools.applyChanges, run: simulateAndExplain });
-  const blocks = (messages: WhyNotMessages) => renderWhatIf(answer, messages);
   const { explanation } = answer.before;
+  const withDefault = explanation.wipedWinner ? explanation : answer.after.explanation;
+  const blocks = (messages: WhyNotMessages) => [
+    ...renderWhatIf(answer, messages),
+    ...renderWipedWinner(withDefault, messages.tables),
+  ];
   const json = () => renderExplanationJson(explanation, {}, { whatIf: toWhatIfData(answer) });
   const { followersAhead } = answer;
   return {
