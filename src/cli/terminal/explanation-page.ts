@@ -35,7 +35,7 @@ export async function renderExplanationPage(
     const own = await explain(
       from,
       { ...options, format: "text" },
-      { ...tools, style: () => plainStyle(language, unlimitedWidth) },
+      { ...tools, isOnPage: true, style: () => plainStyle(language, unlimitedWidth) },
     );
     why[language] = own.text.trimEnd();
     met &&= own.met;

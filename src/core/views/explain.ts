@@ -61,11 +61,15 @@ function isShort({ format, full, server, round, source }: ExplainOptions): boole
   return format !== "json" && !full && server === undefined && round === undefined && !source;
 }
 
-async function explainShort(source: Source, options: ExplainOptions, { style }: ExplainTools): Promise<ExplainResult> {
+async function explainShort(
+  source: Source,
+  options: ExplainOptions,
+  { style, isOnPage }: ExplainTools,
+): Promise<ExplainResult> {
   const { conclusion, view } = await buildConclusionWithView(source, { isBrief: false });
   checkStep(options.step, view);
   const outputStyle = style();
-  const blocks = renderShortExplanation(view, conclusion, outputStyle, options.step);
+  const blocks = renderShortExplanation(view, conclusion, outputStyle, options.step, isOnPage);
   const text = renderBlocks(blocks, options.format, outputStyle);
   const { result } = view.trace;
   return {

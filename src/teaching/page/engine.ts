@@ -115,7 +115,7 @@ function present(
     const title = changes.length > 0 ? animationMessages.changedRun : titleOf(view.trace.header, language);
     const wording = { messages, signs: symbolsFor(false), title };
     if (hasOwnLists(cluster)) return buildResizeAnimation(view, { ...wording, resizeMessages, animationMessages });
-    return buildElectionAnimation(view, { ...wording, animationMessages });
+    return buildElectionAnimation(view, { ...wording, animationMessages, isChangeable: true });
   };
   const animations: Record<string, Animation> = {};
   return {

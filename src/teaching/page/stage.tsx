@@ -133,7 +133,8 @@ export function Stage({
   useEffect(() => {
     if (!isPlaying) return;
     if (index === last) return on.onPlaying(false);
-    const delayMs = exercise?.isQuick ? glanceMs(scene) : readingMs(caption);
+    const newDetail = scene.detail === scenes[index - 1]?.detail ? "" : (scene.detail ?? "");
+    const delayMs = exercise?.isQuick ? glanceMs(scene) : readingMs(caption + newDetail);
     const timer = setTimeout(() => (upcoming ? ask() : on.onScene(index + 1)), delayMs);
     return () => clearTimeout(timer);
   }, [isPlaying, scene, isQuiz]);
@@ -155,7 +156,7 @@ export function Stage({
       <main class="stage" data-panel={panel}>
         <Narration
           caption={caption}
-          detail={exercise?.rule}
+          detail={exercise?.rule ?? scene.detail}
           question={question}
           prediction={isQuiz && prediction?.scene === scene ? prediction : undefined}
           messages={messages}

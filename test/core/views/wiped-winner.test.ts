@@ -7,8 +7,8 @@ const story = "--servers 3 --leader 1 --fail 3 --wipe 3 --fail 1 --start 3";
 const note = "S3 lost its data, and wins only because S2 has epoch 0 too";
 
 async function print(line: string): Promise<string> {
-  const { stdout } = await run(argumentsOf(line));
-  return stdout.replace(/<[^>]*>/g, " ").replace(/\s+/g, " ");
+  const { out } = await run(argumentsOf(line));
+  return out.replace(/<[^>]*>/g, " ").replace(/\s+/g, " ");
 }
 
 const leaderOf = async (flags: string) => JSON.parse(await print(`explain --brief --json ${flags}`)).answer.leader;

@@ -21,11 +21,11 @@ const epochDecides = { servers: 3, leader: 3, steps: [{ write: 2 }, { fail: [3] 
 test("servers that joined late have the zxid 1:0 before they vote with it, and while they vote", () => {
   const { scenes, rule } = animate("five-server-cold-start", "fail-3@5");
   const settled = before(scenes, "S3 fails");
-  expect(zxidsOf(settled)).toEqual(["0", "0", "1:0", "1:0", "1:0"]);
+  // The leader has 1:0 only in memory, so its label is the last write.
+  expect(zxidsOf(settled)).toEqual(["0", "0", "0", "1:0", "1:0"]);
   expect(epochsOf(settled)).toEqual([1, 1, 1, 1, 1]);
   const voting = scenes.findLast(({ caption }) => caption.startsWith("First"));
   expect(voting?.cells.map(({ text }) => text)).toEqual(["(1, 0)", "(2, 0)", "down", "(4, 1:0)", "(5, 1:0)"]);
-  // The leader had 1:0 only in memory.
   expect(zxidsOf(voting)).toEqual(["0", "0", "0", "1:0", "1:0"]);
   expect(rule).toContain("1:0 is the start of epoch 1, not a write");
   expect(rule).not.toContain("last write");
@@ -47,13 +47,19 @@ test("the epoch that decides stands below the servers and in the table, but in n
 
 test("the legend says where epochs come from, but only if the page shows them", () => {
   expect(animate(epochDecides).rule).toContain("Each new leader begins an epoch.");
-  expect(animate("five-server-restart").rule).not.toContain("begins an epoch");
+  expect(animate({ servers: 3 }).rule).not.toContain("begins an epoch");
 });
 
-test("without colons or epochs, a label is the last write", () => {
-  expect(animate("five-server-restart").scenes.at(-1)?.labels).toEqual(
-    ["8", "8", "8", "8", "7"].map((zxid) => ({ zxid })),
-  );
+test("a plain election has plain labels, and epochs appear only once they differ", () => {
+  const { scenes } = animate("five-server-restart");
+  for (const { labels } of scenes.slice(
+    0,
+    scenes.findIndex(({ caption }) => caption.includes("is elected")),
+  )) {
+    expect(labels).toEqual(["8", "8", "8", "7", "7"].map((zxid) => ({ zxid })));
+  }
+  expect(zxidsOf(scenes.at(-1))).toEqual(["8", "8", "8", "8", "7"]);
+  expect(epochsOf(scenes.at(-1))).toEqual([2, 2, 1, 2, 1]);
 });
 
 test("a row of zxids appears after the scenes of its writes", () => {
@@ -81,7 +87,7 @@ function findDisagreements({ scenes, rows, sids }: Animation): string[] {
 }
 
 slowTest(
-  "in random runs, the labels agree with the votes and the rows, and every row appears",
+  "in random runs that cannot be changed, the labels agree with the votes and the rows, and every row appears",
   async () => {
     const options = {
       messages: electionTableMessagesOf("en"),

@@ -4,7 +4,13 @@ import { sameVote } from "../../trace/cluster/compare-votes.ts";
 import type { ElectionJoinedFact, Explanation, Loss, VoteChangedFact } from "../explanation.ts";
 import { finalLeaderOf } from "./first-difference.ts";
 import { findLowestNumber, findLowestZxid } from "./lowest-value.ts";
-import { moveInStartOrder, proposeFixes, proposeFixesWithoutEpoch, proposeNoCrash, proposeSingleChanges } from "./propose-changes.ts";
+import {
+  moveInStartOrder,
+  proposeFixes,
+  proposeFixesWithoutEpoch,
+  proposeNoCrash,
+  proposeSingleChanges,
+} from "./propose-changes.ts";
 import {
   findNewFollowersAhead,
   type Question,

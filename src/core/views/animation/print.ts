@@ -1,7 +1,7 @@
 import { createMessageLookup, languages } from "../../messages/languages.ts";
 import { electionTableMessagesOf } from "../../messages/translations.ts";
 import type { TracePrinter } from "../../protocol-service.ts";
-import type { Animations, ReportProgress } from "../../render/animation.ts";
+import { type Animations, canRerun, type ReportProgress } from "../../render/animation.ts";
 import { titleOf } from "../../render/headings.ts";
 import { symbolsFor } from "../../render/style.ts";
 import { hasOwnLists } from "../../trace/cluster/member-lists.ts";
@@ -26,6 +26,7 @@ export function createAnimationPrinter(reportProgress?: ReportProgress): TracePr
           animationMessages: animationMessagesOf(language),
           signs: symbolsFor(false),
           title: titleOf(view.trace.header, language),
+          isChangeable: canRerun(view.trace.header),
         };
         if (!hasOwnLists(view.trace.header.cluster)) return [language, buildElectionAnimation(view, options, report)];
         return [language, buildResizeAnimation(view, { ...options, resizeMessages: resizeMessagesOf(language) })];

@@ -68,7 +68,7 @@ export function buildScene(
 
 /** The servers as in `scene`, without its messages, counts and highlighted votes. */
 export function holdPicture(scene: Scene, caption: string): Scene {
-  const { cells, rowCount, follows = [], network, labels, strips, presence, moment, isOver } = scene;
+  const { cells, rowCount, follows = [], network, labels, strips, presence, moment, isOver, detail } = scene;
   return {
     caption,
     cells: cells.map(({ changed: _, ...cell }) => cell),
@@ -77,6 +77,7 @@ export function holdPicture(scene: Scene, caption: string): Scene {
     follows,
     ...(isOver && { isOver }),
     ...(labels && { labels }),
+    ...(detail && { detail }),
     ...(strips && { strips }),
     ...(presence && moment && { presence, moment }),
   };

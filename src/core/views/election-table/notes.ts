@@ -184,8 +184,15 @@ function describeOverlaps(view: ZooKeeperView, steps: readonly StepRows[], messa
   return statements.map((statement) => describeStatement(statement, messages));
 }
 
-export function describeIdleCluster(view: ZooKeeperView, messages: ElectionTableMessages): string | undefined {
-  return findIdleCluster(view).map((statement) => describeStatement(statement, messages))[0];
+/** Advises a flag, except on a page, which has buttons for the steps. */
+export function describeIdleCluster(
+  view: ZooKeeperView,
+  messages: ElectionTableMessages,
+  { isOnPage }: { readonly isOnPage: boolean },
+): string | undefined {
+  const [idle] = findIdleCluster(view);
+  if (!idle) return undefined;
+  return isOnPage ? messages.noElection : describeStatement(idle, messages);
 }
 
 function describeStatement(statement: FooterStatement, messages: ElectionTableMessages): string {

@@ -27,7 +27,9 @@ export function ClusterView({ animation, scene, shown, messages, marked, canPick
   const [area, size] = useSize();
   const { columns } = animation;
   const sides = scene.network?.sides ?? [];
-  const labelLines = scene.labels?.[0]?.epoch === undefined ? 1 : 2;
+  // The servers keep their places when epochs appear.
+  const hasEpochs = animation.scenes.some(({ labels }) => labels?.[0]?.epoch !== undefined);
+  const labelLines = scene.labels && hasEpochs ? 2 : 1;
   const layout = useMemo(
     () => size && layOutCluster(columns.length, sides, size, labelLines),
     [columns.length, JSON.stringify(sides), size, labelLines],

@@ -96,7 +96,7 @@ export function linesOf({ epoch, zxid }: ServerLabel): string[] {
 }
 
 function Label({ lines, layout }: { readonly lines: readonly string[]; readonly layout: ClusterLayout }) {
-  const { y, height, width: maxWidth } = serverLabelBox({ x: 0, y: 0 }, layout);
+  const { y, height, width: maxWidth } = serverLabelBox({ x: 0, y: 0 }, { ...layout, labelLines: lines.length });
   const room = { width: maxWidth - 4, height: labelLineHeight, maxFontSize: 12, isBold: false };
   const fits = lines.map((line) => fitText(onOneLine(line), room));
   const width = Math.max(...fits.map((fit) => fit.width)) + 8;

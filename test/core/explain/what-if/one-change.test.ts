@@ -42,7 +42,9 @@ function findSingleChange(cluster: Cluster, sid: number): string | undefined {
 
 const orders = [...permute([1, 2, 3]), ...permute([1, 2, 3, 4, 5]).filter((_, at) => at % 17 === 16)];
 
-test.each(sample(orders.map((order) => [order])))("after the starts %j, two changes mean that one is too few", async (order) => {
+test.each(
+  sample(orders.map((order) => [order])),
+)("after the starts %j, two changes mean that one is too few", async (order) => {
   const clusters = [
     await startInTurn(order),
     await startInTurn(order, [8, 9, 7, 9, 8]),
