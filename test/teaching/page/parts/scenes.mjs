@@ -48,7 +48,7 @@ function collectScenes(page, key) {
     while (position() !== scenes.at(-1)?.position) {
       scenes.push({
         position: position(),
-        caption: document.querySelector(".caption").textContent,
+        caption: document.querySelector(".caption").firstChild.textContent,
         servers: [...document.querySelectorAll(".server")].map(({ dataset }) => ({ ...dataset })),
         overlaps: globalThis.findOverlaps(),
       });

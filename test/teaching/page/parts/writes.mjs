@@ -49,7 +49,7 @@ async function collectStrips() {
   while (position() !== scenes.at(-1)?.position) {
     scenes.push({
       position: position(),
-      caption: document.querySelector(".caption").textContent,
+      caption: document.querySelector(".caption").firstChild.textContent,
       line: Number(document.querySelector(".strips svg")?.dataset.line),
       serverLine: Number(document.querySelector(".server").dataset.line),
       rows: all(".strip").map((row) => ({
