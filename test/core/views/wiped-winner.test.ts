@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { argumentsOf, run } from "../../cli/fake-io.ts";
+import { run } from "../../cli/fake-io.ts";
 import { sampleEach } from "../../support/tiers.ts";
 import { runOnPage } from "../../teaching/page/engine.ts";
 
@@ -7,7 +7,8 @@ const story = "--servers 3 --leader 1 --fail 3 --wipe 3 --fail 1 --start 3";
 const note = "S3 lost its data, and wins only because S2 has epoch 0 too";
 
 async function print(line: string): Promise<string> {
-  const { out } = await run(argumentsOf(line));
+  const { code, out } = await run(line.split(" "));
+  expect(code).toBe(0);
   return out.replace(/<[^>]*>/g, " ").replace(/\s+/g, " ");
 }
 

@@ -1,7 +1,7 @@
 /** Tests that a class can predict the next leader from the page alone. */
 import { expect, test } from "vitest";
 import type { Scene } from "../../../src/core/render/animation.ts";
-import { argumentsOf, run } from "../../cli/fake-io.ts";
+import { run } from "../../cli/fake-io.ts";
 import { sample } from "../../support/tiers.ts";
 import { runOnPage, traceOf } from "./engine.ts";
 import { readPageData } from "./page-data.ts";
@@ -35,7 +35,7 @@ test.each(sample(batches))("from seed %i, the labels give the winner after the l
     expect(lines.findLast(({ to }) => to === "LEADING")?.sid, `seed ${seed}`).toBe(predicted);
     predictions++;
   }
-  expect(predictions).toBeGreaterThan(0);
+  expect(predictions).toBeGreaterThan(6);
 });
 
 test("a zxid such as 1:0 is shown before any vote uses it, and explained only in that step", () => {
@@ -46,7 +46,7 @@ test("a zxid such as 1:0 is shown before any vote uses it, and explained only in
   expect(scenes.filter(({ detail, moment }) => detail && moment?.steps !== 3)).toEqual([]);
 });
 
-const pageOf = async (line: string) => JSON.stringify(readPageData((await run(argumentsOf(`${line} -f html`))).out));
+const pageOf = async (line: string) => JSON.stringify(readPageData((await run(`${line} -f html`.split(" "))).out));
 
 test("the page of simulate shows that zxid before the first change", async () => {
   expect(await pageOf("simulate --servers 3 --start 1+2+3 --fail 1 --restart 1")).toContain('"zxid":"1:0"');

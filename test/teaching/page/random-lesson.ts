@@ -35,5 +35,7 @@ export function randomLesson(seed: number, { splits = false } = {}): Lesson {
       steps.push({ partition: [side, sids.filter((other) => !side.includes(other))] }, { heal: true });
     }
   }
+  // Enough servers come back for the leader to fail once more.
+  for (const sid of [...down].slice(servers === 5 ? 1 : 0)) steps.push({ restart: [sid] });
   return { servers, ...(leader !== undefined && { leader }), steps };
 }

@@ -50,11 +50,14 @@ test.each(
     await startInTurn(order, [8, 9, 7, 9, 8]),
     await startInTurn(order, [], [{ fail: [3] }]),
   ];
+  const missed: string[] = [];
   for (const [at, cluster] of clusters.entries()) {
     for (const sid of order.filter((one) => one !== simulate(cluster).leader)) {
       const { kind, changes, text } = answerFor(cluster, sid);
       if (kind === "none" || changes.length === 1) continue;
-      expect.soft(findSingleChange(cluster, sid), `cluster ${at}, S${sid}: ${text}`).toBeUndefined();
+      const single = findSingleChange(cluster, sid);
+      if (single) missed.push(`in cluster ${at}, S${sid} needs only ${single}, not ${text}`);
     }
   }
+  expect(missed).toEqual([]);
 });
