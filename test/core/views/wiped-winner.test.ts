@@ -47,7 +47,7 @@ sampleEach(["simulate", "simulate --messages", "explain"])("%s has no note in an
 
 test.each([
   [story, true],
-  ["--servers 3 --leader 3 --fail 3 --wipe 3 --fail 1 --start 3", true],
+  ["--servers 3 --leader 2 --fail 1-3 --wipe 3 --start 2+3", true],
   ["--servers 5 --leader 1 --fail 1-5 --wipe 3,4,5 --start 2+3+4+5", true],
   // The wiped server loses by its sid, or by its zxid.
   ["--servers 3 --leader 1 --fail 2 --wipe 2 --fail 1 --start 2", false],

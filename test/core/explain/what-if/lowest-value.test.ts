@@ -122,5 +122,6 @@ sampleEach([
 slowTest("the search does not halve the zxid of a late epoch, and simulates no variant twice", async () => {
   const steps = [5, 4, 5, 4].flatMap((sid) => [{ write: 1 }, { fail: [sid] }, { restart: [sid] }]);
   const cluster = await readCluster({ servers: 5, leader: 5, steps });
-  expect(search(cluster, 1)).toEqual({ text: "1.zxid=1 5.down 5.zxid=1", runs: 18 });
+  // The search takes 18 runs. Eight more show that no server being up or down is enough alone.
+  expect(search(cluster, 1)).toEqual({ text: "1.zxid=1 5.down 5.zxid=1", runs: 26 });
 });
