@@ -16,7 +16,7 @@ export function describeLoss(
     case "down":
       return "down";
     case "unstarted":
-      return "not started";
+      return "not running";
     case "observer":
       return "an observer has no vote and cannot lead";
     case "member":

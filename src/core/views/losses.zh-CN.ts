@@ -14,7 +14,7 @@ export function describeLoss(
     case "down":
       return "已宕机";
     case "unstarted":
-      return "未启动";
+      return "未运行";
     case "observer":
       return "观察者，没有投票权，也不能当选";
     case "member":
