@@ -59,6 +59,8 @@ export async function suggestOtherCommand(
   const input = await identifyMainInput(command.args, io);
   const [kind] = input?.kinds ?? [];
   if (!input || !kind || input.kinds.some((one) => readers[one].includes(command.name()))) return undefined;
+  // With `--then`, a trace is read as a scenario, so the errors are about its content.
+  if (kind === "trace" && command.getOptionValue("laterSteps") !== undefined) return undefined;
   const [name] = readers[kind];
   const reader = await define(name);
   const options = reader ? listOptionsFor(reader, argv, command) : [];

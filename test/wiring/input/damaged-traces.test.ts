@@ -82,3 +82,11 @@ test("an edited field does not become a formula in CSV", async () => {
   expect(out).toContain(",'=1+1,");
   expect(out).not.toContain(",=");
 });
+
+test("--then names an unknown field in the header of a trace file", async () => {
+  const trace = (await linesOf("five-server-restart")).join("\n").replace('"cluster":{', '"cluster":{"colour":1,');
+  const { code, err } = await run(["simulate", "run.ndjson", "--then", "--start", "3"], {
+    files: { "run.ndjson": trace },
+  });
+  expect([code, err]).toEqual([2, expect.stringContaining('run.ndjson:1: cluster: unknown field "colour"')]);
+});
