@@ -121,3 +121,19 @@ test("a trace of any protocol can be read back", async () => {
     expect(lines.join("")).toBe(text);
   }
 });
+
+describe("a wrong kind of input gets one error, which names the right function", () => {
+  test.each([zk.explain, zk.table])("for the result of simulate", async (render) => {
+    const result = zk.simulate("five-server-restart") as unknown as zk.Subject;
+    await expect(render(result)).rejects.toThrow(/^expected a scenario, .*await run\(scenario\)$/);
+  });
+
+  test.each(["servers: 3\nleader: 3", '{"servers":3}', "三台服务器依次启动"])("for the text %j", async (text) => {
+    expect(() => zk.simulate(text)).toThrow(/^.*await readScenario\(text, fileName\)$/);
+    expect(zk.simulate(await zk.readScenario(text, "f")).servers).toHaveLength(3);
+  });
+
+  test("but a mistyped name gets the right name", () => {
+    expect(() => zk.simulate("late joiner")).toThrow("did you mean late-joiner?");
+  });
+});
