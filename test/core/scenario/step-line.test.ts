@@ -62,3 +62,28 @@ test.each(["en", "zh-CN", "zh-TW"] as const)("in %s, the description of an examp
     expect(read(text) ?? "refused", text).toBe(read(exampleSteps[kind as AllowedStep]));
   }
 });
+
+test.each([
+  "数据节点1",
+  "网络节点1",
+  "节点1数据",
+  "客户端2",
+  "client1",
+  "network_2",
+])("a filler word stays in the name %s", (name) => {
+  for (const line of [`fail ${name}`, `请让${name}宕机`])
+    expect(parseStepLine(line)).toEqual([{ flag: "fail", text: name }]);
+});
+
+test.each([
+  ["2台宕机", undefined],
+  ["宕机 2 台服务器", undefined],
+  ["一台宕机", undefined],
+  ["2号宕机", "fail [2]"],
+  ["第2台宕机", "fail [2]"],
+  ["第2、3台宕机", "fail [2,3]"],
+  ["客户端写入数据3次", "write 3"],
+  ["S1网络隔离", "partition [[1]]"],
+])("a count of servers is no sid, and a filler beside a name is removed: %s", (line, steps) => {
+  expect(read(line)).toBe(steps);
+});

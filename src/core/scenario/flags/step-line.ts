@@ -17,11 +17,24 @@ const stepWord = anyOf(stepFlags.flatMap((flag) => [flag, ...listSynonyms(flag)]
 
 /** Only words that cannot change a step belong here. Any other word stays in the value, which is then refused. */
 const filler = anyOf([
-  ..."please now let lets bring take shut off is are too again once the network client".split(" "),
-  ..."请 請 让 讓 把 了 掉 一次 数据 資料 网络 網路 客户端 用戶端".split(" "),
+  ..."please now let lets bring take shut off is are too again once the".split(" "),
+  ..."请 請 让 讓 把 了 掉 一次".split(" "),
   // On its own, "a" names S1.
   "a(?= client| follower)",
 ]);
+
+/** These are fillers too, but not in a name such as `数据节点1`, `节点1数据` or `client1`. */
+const fillerNoun = new RegExp(
+  [
+    String.raw`(?<![\w.-])(?:network|client)(?![\w-]|\.\w)`,
+    String.raw`(?:(?<!\d)(?:数据|資料|客户端|用戶端)|网络|網路)+(?=\d+ ?次|$|[^\p{L}\d_-])`,
+  ].join("|"),
+  "giu",
+);
+
+function removeFillers(text: string): string {
+  return text.replace(filler, " ").replace(fillerNoun, " ");
+}
 
 /** The text that the table prints around a step: its number, and who joins the leader after it. */
 const aroundLabel = /^\d+\. (?=\S)|(?: and|: S[^:]*) joins?$|,(?:S[^加]*)?加入$/g;
@@ -49,7 +62,7 @@ export function parseStepLine(line: string, impliedFlag?: Flag): TypedStep[] {
     const flags = parts.filter((_, index) => index % 2 === 1).map(findFlag);
     const values = parts.filter((_, index) => index % 2 === 0).map(trimValue);
     // Without a step word, no word is a filler: "shut off S3" must not start S3.
-    const isBareValue = flags.length === 0 && /\d/.test(clause) && !clause.match(filler);
+    const isBareValue = flags.length === 0 && /\d/.test(clause) && removeFillers(clause) === clause;
     // Either every value follows its word, or every value precedes it.
     const areValuesFirst = values[0] !== "" && values.at(-1) === "";
     if (values[0] === "") values.shift();
@@ -69,7 +82,7 @@ function findFlag(word: string): Flag | undefined {
 }
 
 function trimValue(text: string): string {
-  return text.replace(filler, " ").replace(/^[\s,:="'`“]+|(?:[\s,.。"'`”]|\band)+$/gi, "");
+  return removeFillers(text).replace(/^[\s,:="'`“]+|(?:[\s,.。"'`”]|\band)+$/gi, "");
 }
 
 /** Replaces the words between servers with the flag's signs. */
