@@ -18,6 +18,8 @@ export type Notice =
   | { readonly kind: "empty-pipe"; readonly example: string }
   /** The flags have steps but no servers, so the steps replace those of the built-in `example`. */
   | { readonly kind: "steps-on-example"; readonly example: string }
+  /** The flags have steps but no servers, and the steps name `count` servers. The example has the `usual` number. */
+  | { readonly kind: "guessed-size"; readonly count: number; readonly usual: number }
   /** Lines are missing from the middle of a trace. */
   | { readonly kind: "trace-gap"; readonly gap: Gap }
   /** The trace of a simulation is cut off at `line`. The simulation is run again to get the whole election. */
