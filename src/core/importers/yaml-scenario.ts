@@ -1,17 +1,18 @@
 import { findClosestWord } from "../errors/did-you-mean.ts";
 import { pathToLocation } from "../errors/field-path.ts";
-import { InputError, type LocatedError } from "../errors/input-error.ts";
+import { InputError, type LocatedError, orRefusal } from "../errors/input-error.ts";
 import { isMapping, mappingsIn } from "../formats/object-type-guards.ts";
 import { readYaml } from "../formats/yaml.ts";
 import { findPunctuationTypo } from "../formats/yaml-errors.ts";
 import { blankLongList } from "../formats/yaml-long-list.ts";
-import type { Description } from "../scenario/model/description.ts";
+import { type Description, fieldsOf } from "../scenario/model/description.ts";
 import { maxReportedErrors, maxSteps } from "../scenario/model/limits.ts";
 import { isHexHeading } from "../text/hex-heading.ts";
 import { positionAt } from "../text/line-and-column.ts";
 import { stepKinds } from "../trace/parse-step.ts";
 import { chineseFieldNames } from "./aliases/chinese-fields.ts";
 import { looksLikeServer } from "./aliases/server-shorthand.ts";
+import { canonicalize } from "./aliases/shorthand.ts";
 import { isSentence } from "./prose/is-sentence.ts";
 import { readProseOnly } from "./prose/prose-only.ts";
 
@@ -55,7 +56,19 @@ export async function readYamlScenario(text: string, file: string): Promise<Desc
     throw new InputError(faults);
   }
   const { data } = description;
-  return typeof data === "string" || isSentenceWithColon(data, text) ? readProseOnly(text, file) : description;
+  if (typeof data === "string" || isSentenceWithColon(data, text)) return readProseOnly(text, file);
+  return readLabelledSentences(description, text, file) ?? description;
+}
+
+/** A short label, as in `注: 共5个节点` or `Q: …`, looks like a mistyped field. It is one if no servers are described. */
+function readLabelledSentences(yaml: Description, text: string, file: string): Description | undefined {
+  const hasOnlyTexts = isMapping(yaml.data) && Object.values(yaml.data).every((value) => typeof value === "string");
+  if (!hasOnlyTexts || Object.keys(fieldsOf(canonicalize(yaml))).some((name) => knownFields.has(name)))
+    return undefined;
+  const prose = orRefusal(() => readProseOnly(text, file));
+  if (!(prose instanceof InputError)) return prose;
+  if (prose.faults.some(({ fault }) => fault[0] === "noDescription")) return undefined;
+  throw prose;
 }
 
 /** The description has no data if there are `errors`. */

@@ -25,7 +25,9 @@ import {
   rejectTooManyServers,
 } from "./sentence-errors.ts";
 import { dropOutcomes, type Prose, readSentence, type Sentence } from "./sentences.ts";
-import { collectFacts, factsToFlags } from "./to-flags.ts";
+import { addSkippedSentences } from "./skipped-sentences.ts";
+import { collectFacts, type FlagConversion, factsToFlags } from "./to-flags.ts";
+import { describeAsFlags, findUnderstoodFlags, formatFlags } from "./understood-flags.ts";
 
 /** Throws an InputError if a sentence is not understood or contradicts the list. */
 export function applySentences(list: Description, written: Prose): Description {
@@ -38,11 +40,21 @@ export function applySentences(list: Description, written: Prose): Description {
   description = dropLooseMarks(description, listFirstCrashes(facts, list));
   description = overruleNotes(description, sentences, facts);
   description = addMentionedServers(description, facts);
-  const flags = toFlags(facts, { ...written, sentences }, description);
-  if (Object.keys(flags).length === 0) return description;
+  const prose = { ...written, sentences, formatUnderstood: () => formatUnderstood(description, sentences) };
+  const { flags, used } = toFlags(facts, prose, description);
+  return addSentenceFlags({ ...description, notices: addSkippedSentences(description.notices, prose, used) }, flags);
+}
 
-  const args = [...(findNotice(description.notices, "read-as")?.args ?? []), ...flagsToArgv(flags, {})];
-  description = applyFlags(description, flags);
+/** The flags for the list, and for the sentences before the first one that is in doubt. */
+export function formatUnderstood(list: Description, sentences: readonly Sentence[]): string | undefined {
+  const flags = findUnderstoodFlags(sentences, findKnownServers(list));
+  return formatFlags(flags && describeAsFlags(addSentenceFlags(list, flags)));
+}
+
+function addSentenceFlags(list: Description, flags: ScenarioFlags): Description {
+  if (Object.keys(flags).length === 0) return list;
+  const args = [...(findNotice(list.notices, "read-as")?.args ?? []), ...flagsToArgv(flags, {})];
+  let description = applyFlags(list, flags);
   // Once sentences have told events, the user's flags no longer take back the notes on the servers.
   if (description.flagSteps) description = { ...description, notes: [] };
   description = moveStepsToStates(description);
@@ -103,11 +115,11 @@ function fitsFacts(list: Description, sentences: readonly Sentence[], facts: rea
 }
 
 /** Throws an InputError unless the flags say all that the sentences do. The more specific errors come first. */
-function toFlags(facts: readonly Fact[], prose: Prose, list: Description): ScenarioFlags {
-  const { sentences, text, file } = prose;
+function toFlags(facts: readonly Fact[], prose: Prose, list: Description): Pick<FlagConversion, "flags" | "used"> {
+  const { sentences, file } = prose;
   const known = findKnownServers(list);
   rejectUnknownServers(prose, known.sids);
-  const { flags = {}, unused = [], aboutLeader = [] } = factsToFlags(sentences, facts, known) ?? {};
+  const { flags = {}, used = [], unused = [], aboutLeader = [] } = factsToFlags(sentences, facts, known) ?? {};
   // A title such as "Leader crashes" says what the table is about. It adds no step unless the leader is known.
   const misfits = [...aboutLeader.filter((fact) => isInTitle(fact, prose, list)), ...unused];
   const hasLeader = known.leader !== undefined || flags.leader !== undefined;
@@ -116,16 +128,16 @@ function toFlags(facts: readonly Fact[], prose: Prose, list: Description): Scena
   rejectBareNumber(misfits[0], prose);
   rejectIncomplete(misfits[0], hasLeader, prose);
   const unclear = findNotUnderstood(sentences, misfits) ?? findStartAfterCrash(sentences, flags);
-  if (unclear) throw notUnderstoodError(unclear, text, file);
-  return flags;
+  if (unclear) throw notUnderstoodError(unclear, prose);
+  return { flags, used };
 }
 
 /** Refuses a remark such as "S9 votes for S1" if S9 is not in the list. */
-function rejectUnknownServers({ sentences, text, file }: Prose, sids: readonly number[]): void {
-  for (const sentence of sentences) {
+function rejectUnknownServers(prose: Prose, sids: readonly number[]): void {
+  for (const sentence of prose.sentences) {
     const { facts, hasQuestion, namedSids } = sentence.parsed;
     const isRemark = facts.length === 0 && !hasQuestion;
-    if (isRemark && namedSids.some((sid) => !sids.includes(sid))) throw notUnderstoodError(sentence, text, file);
+    if (isRemark && namedSids.some((sid) => !sids.includes(sid))) throw notUnderstoodError(sentence, prose);
   }
 }
 

@@ -23,7 +23,9 @@ import {
   readSentence,
   splitAtBoundaries,
 } from "./sentences.ts";
+import { addSkippedSentences } from "./skipped-sentences.ts";
 import { collectFacts, factsToFlags } from "./to-flags.ts";
+import { findUnderstoodFlags, formatFlags } from "./understood-flags.ts";
 
 /**
  * Reads a text that consists only of sentences, such as an exercise. Throws an InputError if a part that may affect the
@@ -35,19 +37,19 @@ export function readProseOnly(text: string, file: string): Description {
   const parts = splitAtBoundaries(plain, 0, boundaryPatterns.sentence);
   const sentences = dropOutcomes(parts.filter((part) => part.text.length <= maxSentenceLength).map(readSentence));
   const conversion = factsToFlags(sentences, collectFacts(sentences, plain, file));
+  const prose = { sentences, text: plain, file, formatUnderstood: () => formatFlags(findUnderstoodFlags(sentences)) };
   const tooLong = parts.find((part) => part.text.length > maxSentenceLength);
   if (tooLong && (conversion || isSentence(tooLong.text.slice(0, maxSentenceLength))))
-    throw notUnderstoodError(tooLong, plain, file);
+    throw notUnderstoodError(tooLong, prose);
   if (!conversion) {
     const withLongRange = sentences.find((sentence) => countLongRange(sentence.text) !== undefined);
-    if (withLongRange) throw notUnderstoodError(withLongRange, plain, file);
+    if (withLongRange) throw notUnderstoodError(withLongRange, prose);
     const [line = ""] = text.trim().split("\n", 1);
     throw new InputError([
       { file, ...positionAt(text, text.search(/\S/)), fault: ["noDescription", quote(line.trim())] },
     ]);
   }
   rejectTooManyServers(sentences, conversion.unused, file);
-  const prose = { sentences, text: plain, file };
   const [unused] = conversion.unused;
   rejectBareNumber(unused, prose);
   const { zxid, epoch, leader, steps } = conversion.flags;
@@ -58,10 +60,14 @@ export function readProseOnly(text: string, file: string): Description {
     findNotUnderstood(sentences, conversion.unused) ??
     findStartAfterCrash(sentences, conversion.flags) ??
     sentences.find(({ parsed }) => parsed.hasUnknownNumbers || parsed.hasUnreadEvent);
-  if (unclear) throw notUnderstoodError(unclear, plain, file);
+  if (unclear) throw notUnderstoodError(unclear, prose);
   const { describesFailure: _, ...description } = applyFlags(undefined, conversion.flags);
   const args = ["simulate", ...flagsToArgv(conversion.flags, {})];
-  const notices = mergeNotices(description.notices, [{ kind: "read-as", args }]);
+  const notices = addSkippedSentences(
+    mergeNotices(description.notices, [{ kind: "read-as", args }]),
+    prose,
+    conversion.used,
+  );
   const startsTogether = sentences.some(({ parsed }) => parsed.startsTogether);
   return { ...description, notices, ...(startsTogether && { startsTogether }) };
 }

@@ -3,6 +3,7 @@ import { InputError } from "../../errors/input-error.ts";
 import { quote } from "../../errors/quote-value.ts";
 import type { ScenarioFlags } from "../../scenario/flags/parse-flags.ts";
 import { positionAt } from "../../text/line-and-column.ts";
+import { maskSecrets } from "../../text/mask-secrets.ts";
 import type { SkippedStart } from "./sentence/find-unparsed-words.ts";
 import { countServerRanges } from "./sentence/parse-server-reference.ts";
 import type { Fact } from "./sentence/parser-state.ts";
@@ -13,8 +14,9 @@ import { maxProseServers } from "./to-flags.ts";
 const maxQuotedLength = 60;
 
 /** Keeps the word at `offset` visible. */
-function fragmentToQuote({ text, at }: TextFragment, offset: number): TextFragment {
-  if (text.trim().length <= maxQuotedLength) return { text, at };
+export function fragmentToQuote({ text, at }: TextFragment, offset: number): TextFragment {
+  // A secret is recognized only together with its key.
+  if (text.trim().length <= maxQuotedLength || maskSecrets(text) !== text) return { text, at };
   const clause = text.lastIndexOf(",", offset - 1) + 1;
   const from = offset - clause < maxQuotedLength - 15 ? clause : offset;
   return { text: text.slice(from), at: at + from };
@@ -63,9 +65,9 @@ export function findStartAfterCrash(
   return undefined;
 }
 
-export function notUnderstoodError(part: TextFragment, text: string, file: string): InputError {
+export function notUnderstoodError(part: TextFragment, { text, file, formatUnderstood }: Prose): InputError {
   const position = positionAt(text, part.at + part.text.search(/\S/));
-  return new InputError([{ file, ...position, fault: sentenceFault(part.text) }]);
+  return new InputError([{ file, ...position, fault: sentenceFault(part.text, formatUnderstood?.()) }]);
 }
 
 /** Returns the number of servers in a range such as "servers 1 to 150", if it is above the limit. */
@@ -73,10 +75,11 @@ export function countLongRange(text: string): number | undefined {
   return countServerRanges(tokenize(toSimplifiedChinese(text))).find((count) => count > maxProseServers);
 }
 
-export function sentenceFault(text: string): ErrorCode {
+export function sentenceFault(text: string, understood?: string): ErrorCode {
   if (text.length > maxSentenceLength) return ["longSentence", maxSentenceLength];
   const count = countLongRange(text);
-  return count === undefined ? ["unclearSentence", quote(text.trim())] : ["tooManyInSentences", maxProseServers, count];
+  if (count !== undefined) return ["tooManyInSentences", maxProseServers, count];
+  return ["unclearSentence", quote(text.trim()), understood];
 }
 
 /** Finds the sentence that states a fact. */
@@ -90,15 +93,17 @@ export function locateFact(fact: Fact, { sentences, text, file }: Prose) {
 export function rejectBareNumber(fact: Fact | undefined, prose: Prose): void {
   if (fact?.says !== "event" || !fact.who.mayBeSid || fact.who.any === undefined) return;
   const { place, quoted } = locateFact(fact, prose);
-  throw new InputError([{ ...place, fault: ["countOrSid", quoted, fact.who.any] }]);
+  throw new InputError([{ ...place, fault: ["countOrSid", quoted, fact.who.any, prose.formatUnderstood?.()] }]);
 }
 
 /** Refuses "two servers crash", and "the leader crashes" without a known leader. */
 export function rejectIncomplete(fact: Fact | undefined, hasLeader: boolean, prose: Prose): void {
   if (fact?.says !== "event") return;
   const { place, quoted } = locateFact(fact, prose);
-  if (fact.who.roleOrPronoun === "leader" && !hasLeader) throw new InputError([{ ...place, fault: ["leaderUnsaid"] }]);
-  if (fact.who.any !== undefined) throw new InputError([{ ...place, fault: ["whichUnsaid", quoted] }]);
+  if (fact.who.roleOrPronoun === "leader" && !hasLeader)
+    throw new InputError([{ ...place, fault: ["leaderUnsaid", prose.formatUnderstood?.()] }]);
+  if (fact.who.any !== undefined)
+    throw new InputError([{ ...place, fault: ["whichUnsaid", quoted, prose.formatUnderstood?.()] }]);
 }
 
 export function rejectTooManyServers(sentences: readonly Sentence[], unused: readonly Fact[], file: string): void {

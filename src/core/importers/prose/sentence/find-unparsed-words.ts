@@ -1,4 +1,5 @@
-import { hasText, type Token, type TokenKind } from "./tokenize.ts";
+import type { Fact } from "./parser-state.ts";
+import { hasKind, hasText, type Token, type TokenKind } from "./tokenize.ts";
 
 /** What the parser did with the words of a sentence. The numbers are indexes into `words`. */
 export interface WordUsage {
@@ -9,6 +10,7 @@ export interface WordUsage {
   readonly actions: readonly number[];
   /** Words that state something about a server, such as "leader" in "S3 is the leader". */
   readonly claims: readonly number[];
+  readonly facts: readonly Fact[];
 }
 
 /** A word such as "not" or "crash" that the parser skipped. Ignoring it could simulate the wrong scenario. */
@@ -105,6 +107,33 @@ function contradictsTextOrder({ words, actions }: WordUsage, index: number): boo
   return isTrailing && isEarlier && isLater;
 }
 
+/** As in "the first two crash" and "the last one is the leader". The parser does not choose servers by their position. */
+function choosesByPosition({ words, claims, facts }: WordUsage, index: number): boolean {
+  const word = words[index];
+  const isPosition = hasKind(word, ["first", "last"]) || hasText(word, /^(?:high|larg|bigg|new)est$/);
+  if ((!isPosition && word?.kind !== "others") || !sharesClause(words, index, claims)) return false;
+  // As in "S3 is the first server to crash".
+  if (clauseAround(words, index).some(({ kind }) => kind === "name")) return false;
+
+  const hasParticle = words[index + 1]?.text === "的";
+  const nounIndex = hasParticle ? index + 2 : index + 1;
+  const noun = words[nounIndex];
+  const isCount = noun?.kind === "number" && facts.some((fact) => "who" in fact && fact.who?.any === noun.value);
+  if (!isPosition) return noun?.kind === "number" && !isCount;
+  // A count takes the highest sids, which is right for "the last two crash".
+  if (isCount) return word?.text === "first" || (word?.kind === "first" && hasParticle);
+  const hasArticle = hasParticle || words[index - 1]?.text === "the";
+  return hasArticle && (hasKind(noun, ["number", "kind"]) || claims.includes(nounIndex));
+}
+
+/** No list of words is complete, so any unknown word may tell an event, unless the sentence is about the votes. */
+export function mayTellUnknownEvent(text: string, words: readonly Token[]): boolean {
+  const isAboutVotes = (word: Token) =>
+    hasKind(word, ["elected", "zxid", "epoch"]) ||
+    (word.kind === "talk" && /vot|quorum|majority|[票半]/.test(word.text));
+  return !words.some(isAboutVotes) && words.some(unknownWordTest(text));
+}
+
 function unknownWordTest(text: string): (word: Token) => boolean {
   const withoutNeutral = text.toLowerCase().replace(neutralWords, (found) => " ".repeat(found.length));
   return ({ kind, at }) => kind === "word" && withoutNeutral[at] !== " ";
@@ -126,6 +155,7 @@ export function findUnparsedWords(text: string, usage: WordUsage): readonly Unpa
       (isSignificant && !consumed.has(index)) ||
       (isUnknown(word) && sharesClause(words, index, claims)) ||
       (alternativeWords.test(word.text) && sharesClause(words, index, actions)) ||
+      choosesByPosition(usage, index) ||
       contradictsTextOrder(usage, index);
     if (!isUnparsed) return [];
     const isEventOrValue = (other: Token) =>

@@ -1,3 +1,4 @@
+import { type EventWord, findEventWords } from "./event-words.ts";
 import {
   markLastStart,
   readDisconnection,
@@ -13,6 +14,7 @@ import {
   findSkippedStarts,
   findUnparsedWords,
   isUnknownAndOffTopic,
+  mayTellUnknownEvent,
   type SkippedStart,
   type UnparsedWord,
 } from "./find-unparsed-words.ts";
@@ -46,6 +48,8 @@ export interface ParsedSentence {
   /** Nothing was understood, as in "The power goes out". */
   readonly isUnknownSentence: boolean;
   readonly hasUnknownNumbers: boolean;
+  readonly mayTellUnknownEvent: boolean;
+  readonly eventWords: readonly EventWord[];
   readonly namedSids: readonly number[];
   readonly mentionsVoting: boolean;
   readonly startsTogether: boolean;
@@ -74,9 +78,11 @@ export function parseSentence(text: string, words: readonly Token[]): ParsedSent
     hasQuestion,
     hasUnreadEvent: !isRead && words.some(({ kind }) => significantKinds.has(kind)),
     isUnknownSentence: !isRead && isUnknownAndOffTopic(text, words),
-    unparsedWords: findUnparsedWords(text, { words, consumed, actions, claims }),
+    unparsedWords: findUnparsedWords(text, { words, consumed, actions, claims, facts }),
     skippedStarts: findSkippedStarts({ words, actions }),
     hasUnknownNumbers,
+    mayTellUnknownEvent: mayTellUnknownEvent(text, words),
+    eventWords: findEventWords(text, state),
     namedSids: words.filter(isServerNameToken).map(({ value = 0 }) => value),
     mentionsVoting: words.some(isAboutVoting),
     startsTogether: words.some(({ kind }) => kind === "start") && words.some(({ kind }) => kind === "together"),

@@ -202,9 +202,14 @@ function findTokenMatches(text: string): readonly RegExpExecArray[] {
   return matches;
 }
 
+/** Without the word before it, `2/3` is a fraction. `1/2,3` gives the sides of a partition. */
+const listWithSlashes =
+  /(?<=(?:ids?|epochs?|servers|nodes|编号|服务器|节点)(?: ?(?:分别)?[为是=:]| are)? ?)\d+(?:(?:\/\d+)+|(?:-\d+){2,})(?![\d/]|[,、]\d)/g;
+
 /** `text` must be NFKC-normalized, in English or simplified Chinese. */
 export function tokenize(text: string): readonly Token[] {
-  return findTokenMatches(text.toLowerCase()).map((match): Token => {
+  const plain = text.toLowerCase().replace(listWithSlashes, (list) => list.replace(/\D/g, "、"));
+  return findTokenMatches(plain).map((match): Token => {
     const { 0: found, index } = match;
     const [kind] = tokenPatterns[match.indexOf(found, 1) - 1] ?? ["word"];
     const word = { kind, text: found, at: index };

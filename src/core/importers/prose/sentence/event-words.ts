@@ -1,0 +1,72 @@
+/** Finds the words that mention an event, so that a note can name the sentence if it adds no step. */
+import type { StepFlag } from "../../../scenario/flags/parse-flags.ts";
+import type { ParserState } from "./parser-state.ts";
+import { hasKind, type Token, type TokenKind } from "./tokenize.ts";
+
+export interface EventWord {
+  /** The flag for such an event. */
+  readonly flag: StepFlag["flag"];
+  readonly at: number;
+  /** As in "after the crash", which may refer to an event in another sentence. */
+  readonly isNoun?: boolean;
+  /** As in "start all servers", which needs no step unless the text starts only some. */
+  readonly isAboutAll?: boolean;
+}
+
+const flagsByKind: { readonly [kind in TokenKind]?: StepFlag["flag"] } = {
+  down: "fail",
+  lose: "fail",
+  failure: "fail",
+  start: "start",
+  back: "restart",
+  pause: "pause",
+  resume: "resume",
+  wipe: "wipe",
+  cut: "partition",
+  split: "partition",
+  heal: "heal",
+};
+
+/** The parser reads no writes and no added servers. These words only choose the flag that the note names. */
+const unreadEvents = [
+  {
+    flag: "write",
+    pattern:
+      /\b(?:writ(?:es?|ten|ing)\b|wrote|commit(?:s|ted)?\b|clients? [a-z]|znodes?|setdata|(?:creat|stor|sav|delet)e[sd]?\b|(?:an?|new|more) transactions?)|提交|写(?![出下明])|客户端(?!请求|的|提供)\p{L}|创建(?!.*集群)|(?:[个条笔]|新的?)事务(?! ?id)/u,
+  },
+  {
+    flag: "members",
+    pattern: /\b(?:add(?:s|ed|ing)?|grows?|expand(?:s|ed)?|scale[sd]?|reconfig)\b|新增|增加|添加|加了|扩容|扩展/,
+  },
+] as const;
+
+export function findEventWords(text: string, state: ParserState): EventWord[] {
+  const known = state.words.flatMap(({ kind, text: word, at }, index): EventWord[] => {
+    const flag = flagsByKind[kind];
+    if (!flag || word === "without" || isNegated(state.words, index) || isDefaultStart(state, index)) return [];
+    return [{ flag, at, isNoun: kind === "failure", isAboutAll: findObject(state.words, index)?.kind === "all" }];
+  });
+  return [...known, ...findUnreadEvents(text)].sort((a, b) => a.at - b.at);
+}
+
+export function findUnreadEvents(text: string): EventWord[] {
+  const lower = text.toLowerCase();
+  return unreadEvents.map(({ flag, pattern }) => ({ flag, at: lower.search(pattern) })).filter(({ at }) => at !== -1);
+}
+
+/** As in "no server crashes". */
+function isNegated(words: readonly Token[], index: number): boolean {
+  return words.slice(0, index).findLast((word) => !hasKind(word, ["fill", "kind", "is"]))?.kind === "not";
+}
+
+function findObject(words: readonly Token[], index: number): Token | undefined {
+  return words.slice(index + 1).find(({ kind }) => kind !== "fill");
+}
+
+/** "At startup" and "when the cluster starts" need no step. */
+function isDefaultStart({ words, consumed, facts }: ParserState, index: number): boolean {
+  const word = words[index];
+  if (word?.kind !== "start" || /join|加入/.test(word.text)) return false;
+  if (hasKind(findObject(words, index), ["it", "leader", "follower", "others", "all"])) return false;
+  return consumed.has(index) && !facts.some(({ says }) => says === "start" || says === "count");
+}

@@ -1,0 +1,100 @@
+/** Names what a text says, but its flags do not. */
+import type { Description } from "../../scenario/model/description.ts";
+import {
+  findNotice,
+  type ImportNotice,
+  mergeNotices,
+  type SkippedSentence,
+} from "../../scenario/model/import-notice.ts";
+import { type EventWord, findUnreadEvents } from "./sentence/event-words.ts";
+import type { Fact } from "./sentence/parser-state.ts";
+import { fragmentToQuote } from "./sentence-errors.ts";
+import {
+  blankOut,
+  maxSentenceLength,
+  type Prose,
+  readSentence,
+  type Sentence,
+  splitAtBoundaries,
+  toSimplifiedChinese,
+} from "./sentences.ts";
+import { isTableRow } from "./table-rows.ts";
+
+/** @param used the facts that the flags express */
+export function addSkippedSentences(
+  notices: readonly ImportNotice[] | undefined,
+  prose: Prose,
+  used: readonly Fact[],
+): ImportNotice[] {
+  const story = findStory(prose);
+  const sentences = prose.sentences.flatMap((sentence): SkippedSentence[] => {
+    const { parsed, generalRuleFacts = [] } = sentence;
+    const facts = [...parsed.facts, ...generalRuleFacts].filter((fact) => used.includes(fact));
+    const expressed = facts.flatMap(listFlagsFor);
+    const skipped = parsed.eventWords.filter((word) => !expressed.includes(word.flag) && !isImplied(word, used));
+    const [first] = skipped;
+    if (first)
+      return [{ text: fragmentToQuote(sentence, first.at).text.trim(), flags: skipped.map(({ flag }) => flag) }];
+    const isInStory = sentence.at > story.from && sentence.at < story.to;
+    return isInStory && facts.length === 0 && mayBeEvent(sentence) ? [{ text: sentence.text.trim(), flags: [] }] : [];
+  });
+  return addNotice(notices, sentences);
+}
+
+/**
+ * The reader of a list passes over short lines and clauses, such as "a client writes".
+ * @param text the input without the sentences that were recognized
+ */
+export function noteEventsInList(list: Description, text: string): Description {
+  const quoted = findNotice(list.notices, "unread-fields")?.unread.map((unread) => unread.text?.normalize("NFKC"));
+  const sentences = text.split("\n").flatMap((line, index) => {
+    if (line.length > maxSentenceLength || quoted?.includes(line.trim())) return [];
+    const isBesideTable = list.isTable === true && list.tableLines?.has(index + 1) === false;
+    return splitAtBoundaries(line, 0, /[,?!。;]|\.(?=\s|$)/).flatMap((part): SkippedSentence[] => {
+      const words = isBesideTable ? readSentence(part).parsed.eventWords : findEventsInEntry(part.text);
+      return words.length > 0 ? [{ text: part.text.trim(), flags: words.map(({ flag }) => flag) }] : [];
+    });
+  });
+  return sentences.length > 0 ? { ...list, notices: addNotice(list.notices, sentences) } : list;
+}
+
+/** The list's own reader takes states such as "down", headings, and fields such as `last write: 8`. */
+function findEventsInEntry(text: string): readonly EventWord[] {
+  return isTableRow(text) || /[:=]/.test(text) ? [] : findUnreadEvents(toSimplifiedChinese(text));
+}
+
+function addNotice(notices: readonly ImportNotice[] | undefined, added: readonly SkippedSentence[]): ImportNotice[] {
+  const sentences = [...(findNotice(notices, "skipped-sentences")?.sentences ?? []), ...added];
+  return mergeNotices(notices, sentences.length > 0 ? [{ kind: "skipped-sentences", sentences }] : []);
+}
+
+function isImplied({ flag, isNoun, isAboutAll }: EventWord, used: readonly Fact[]): boolean {
+  if (isNoun) return used.flatMap(listFlagsFor).includes("fail");
+  const namesStarts = used.some((fact) => fact.says === "start" && fact.who.sids.length > 0);
+  return flag === "start" && isAboutAll === true && !namesStarts;
+}
+
+/** The flags whose words the fact accounts for. */
+function listFlagsFor(fact: Fact): EventWord["flag"][] {
+  // "Five servers start" gives only their number, because they start by default.
+  if (fact.says === "count" || fact.says === "members" || fact.says === "start") return ["start"];
+  if (fact.says === "absent") return ["start", "fail"];
+  if (fact.says === "split") return ["partition"];
+  if (fact.says === "heal") return ["heal"];
+  if (fact.says !== "event") return [];
+  return fact.event === "restart" ? ["restart", "start"] : [fact.event];
+}
+
+/** The offsets of the first fact or list, and of the last question. Outside them are titles, and "Explain your answer". */
+function findStory({ sentences, text }: Prose): { from: number; to: number } {
+  const firstFact = sentences.find(({ parsed }) => parsed.facts.length > 0)?.at ?? text.length;
+  const list = blankOut(text, sentences).search(/\S/);
+  const from = list === -1 ? firstFact : Math.min(firstFact, list);
+  const lastQuestion = sentences.findLast(({ parsed, at }) => parsed.hasQuestion && at >= from);
+  return { from, to: lastQuestion?.at ?? text.length };
+}
+
+function mayBeEvent({ text, parsed }: Sentence): boolean {
+  const isHeading = /^\s*#|:\s*$/.test(text);
+  return parsed.mayTellUnknownEvent && !parsed.hasQuestion && !isHeading;
+}

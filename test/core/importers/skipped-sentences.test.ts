@@ -1,0 +1,193 @@
+import fc from "fast-check";
+import { expect, test } from "vitest";
+import { InputError } from "../../../src/core/errors/input-error.ts";
+import { readDescription } from "../../../src/core/importers/read-scenario-text.ts";
+import { findNotice } from "../../../src/core/scenario/model/import-notice.ts";
+import { run } from "../../cli/fake-io.ts";
+import { sampleRuns } from "../../support/tiers.ts";
+import { problemsOf } from "../scenario/helpers.ts";
+
+const led = "Five servers. S3 is the leader.";
+const table = "sid,zxid,role\n1,8,follower\n2,9,follower\n3,9,leader\n";
+
+async function notesOn(stdin: string, ...options: string[]): Promise<string[]> {
+  const { err } = await run(["simulate", "-", ...options], { stdin });
+  return err.split("\n").filter((line) => /no step was added|添加步骤/.test(line));
+}
+
+async function flagsOf(text: string): Promise<string | undefined> {
+  return findNotice((await readDescription(text, "f")).notices, "read-as")?.args.join(" ");
+}
+
+// None of these has an event that a sentence below would only repeat.
+const stories = [
+  ["Five servers start one by one."],
+  ["Five servers.", "S3 is the leader."],
+  ["Five servers.", "S3 is the leader.", "S4 crashes.", "Who leads?"],
+  ["Five servers with zxids 8, 8, 8, 7, 7.", "S3 is the leader.", "S3 is cut off from the rest."],
+  ["Five servers.", "Server 3 starts and votes for itself.", "Server 4 starts."],
+  ["5台服务器，3号是leader。", "4号宕机。", "谁是leader？"],
+  [table],
+  ["S1 (1, 8), S2 (2, 9), S3 (3, 9) leader.", "Who leads?"],
+];
+
+const combine = (...parts: string[][]) =>
+  fc.tuple(...parts.map((words) => fc.constantFrom(...words))).map((chosen) => chosen.join(""));
+
+const englishEvent = combine(
+  ["", "Then ", "After ", "If ", "When ", "Usually "],
+  ["S2 ", "the leader ", "a follower ", "a client ", "a new server ", "the last one ", "the network "],
+  [
+    "crashes",
+    "goes down",
+    "restarts",
+    "joins",
+    "is isolated",
+    "splits",
+    "pauses",
+    "writes a value",
+    "creates a znode",
+    "is added",
+  ],
+  [".", ", the others elect a new one.", " and the others vote."],
+);
+const chineseEvent = combine(
+  ["", "然后", "如果", "当"],
+  ["2号", "leader", "一台follower", "客户端", "新节点", "网络"],
+  ["宕机", "挂掉", "重启", "加入", "被隔离", "分区", "暂停", "写入数据", "写了一条数据", "扩容"],
+  ["。", "后，剩下的服务器重新选举。", "时，集群可以继续工作。"],
+);
+
+test("a sentence about an event changes the command, is quoted in a note, or is refused", async () => {
+  const property = fc.asyncProperty(
+    fc.constantFrom(...stories),
+    fc.oneof(englishEvent, chineseEvent),
+    fc.nat(),
+    async (story, event, place) => {
+      const text = story.toSpliced(place % (story.length + 1), 0, event).join("\n");
+      const before = await flagsOf(story.join("\n"));
+      const after = await readDescription(text, "f").catch((error: unknown) => {
+        if (!(error instanceof InputError)) throw error;
+      });
+      if (!after || after.faults.length > 0 || findNotice(after.notices, "read-as")?.args.join(" ") !== before) return;
+      const { sentences = [] } = findNotice(after.notices, "skipped-sentences") ?? {};
+      const { unread = [] } = findNotice(after.notices, "unread-fields") ?? {};
+      const quoted = [...sentences, ...unread].flatMap(({ text }) => text?.normalize("NFKC") ?? []);
+      expect(
+        quoted.filter((part) => event.normalize("NFKC").includes(part)),
+        text,
+      ).not.toEqual([]);
+    },
+  );
+  await fc.assert(property, sampleRuns(1000));
+});
+
+test.each([
+  ["Five servers start one by one.", "After the leader crashes, the others elect a new one.", "--fail"],
+  ["Five servers start one by one.", "The whole cluster restarts.", "--restart"],
+  ["Five servers. S1 starts.", "Then all start.", "--start"],
+  [led, "A client creates a znode.", "--write"],
+  [led, "S2 crashes and a client writes a value.", "--write"],
+  [led, "If the network splits, only one side can lead.", "--partition"],
+  [led, "A new server is added.", "--members"],
+  [table, "写入数据", "--write"],
+  [table, "Start it", "--start"],
+  ["Five servers. S1 starts.", "Start the others.", "--start"],
+  ["Five servers. S1 starts.", "Start all servers.", "--start"],
+  [table, "Five servers may start one by one.", "--start"],
+])("the note quotes a skipped sentence, and names its flag: %j, then %j", async (text, sentence, flag) => {
+  expect(await notesOn(`${text}\n${sentence}`)).toEqual([
+    `zk-elect: note: no step was added for "${sentence}"; to simulate such an event, use ${flag}`,
+  ]);
+});
+
+test("the note quotes an event in unknown words", async () => {
+  expect(await notesOn(`${led} The power goes out.`)).toEqual([
+    expect.stringContaining('for "The power goes out."; if'),
+  ]);
+  expect(await notesOn(`${table}The power goes out.`, "--lang", "zh")).toEqual([expect.stringContaining("goes out")]);
+});
+
+test("in an article, the note quotes three sentences, those with events first, and counts the rest", async () => {
+  const article = `${led} It is a nice day. Servers may crash. Clients write data. A server is added. Links can split.`;
+  expect(await notesOn(article.replace("It is a nice day", "The sun shines"))).toEqual([
+    'zk-elect: note: no step was added for "Servers may crash.", "Clients write data.", "A server is added." and 2 more; to simulate such events, use --fail, --write, --members and --partition',
+  ]);
+});
+
+test("the note shows the event in a long sentence, but no secret", async () => {
+  const opening = "Much later on that very long and rather rainy day in the office,";
+  expect(await notesOn(`${led} ${opening} a client writes.`)).toEqual([expect.stringContaining('"a client writes."')]);
+  expect((await notesOn(`${led} ${opening} we use password=top,write,hush now.`)).join()).not.toContain("top");
+});
+
+test.each([
+  "An exercise for today\nFive servers start together. Who leads at startup? Explain your answer.",
+  `${led} S3 crashes. After it crashes, who leads?`,
+  `${led} S3 crashes. Who leads after the crash?`,
+  `${led} S3 crashes and the others do not fail. Each server casts a vote.`,
+  `${led} If the leader fails, the others vote. Who leads?`,
+  "Five servers. S5 never starts.",
+  "Five servers. Start all servers.",
+  "三台服务器依次启动，谁是leader？请写出理由。",
+  `The servers of our test lab\n${table}`,
+  "sid,zxid,last write\n1,8,today\n2,9,today\n3,9,today",
+])("a text whose events are all simulated gets no such note: %j", async (text) => {
+  expect(await problemsOf(text, "f")).toEqual([]);
+  expect(await notesOn(text)).toEqual([]);
+});
+
+test.each([
+  `${led} The last one crashes.`,
+  `${led} The first crashes.`,
+  `${led} One crashes.`,
+  `${led} The other one is cut off.`,
+  `${led} Kill the last server.`,
+  `${led} Kill a follower.`,
+  `${led} Stop all servers.`,
+  `${led} 1/2 crash.`,
+  `${led} Kill 1-2.`,
+  `${led} S1 and S2 are followers. They crash.`,
+  `${led} S1 and S2 crash. Restart a server.`,
+  `${led} Stop S3, then start the others.`,
+  `${led} S3 crashes and a server starts.`,
+  `${led} Stop S3. Start S3 and S4.`,
+  `${led} Stop S1 and S2. Start S1. S2 starts first.`,
+  "Five servers. The first two crash.",
+  "Five servers. The first three start.",
+  "Five servers. The last one is the leader.",
+  "Five servers. The last server has zxid 9.",
+  "Three servers. S3 has zxid 9. The other two have zxid 8.",
+  "Five servers start in the order 3, 1, 5, 2, 4. The last one crashes.",
+  "5台服务器。最早的两台宕机。",
+])("a text is refused if the parser would pick other servers than it means: %s", async (text) => {
+  expect(await problemsOf(text, "f")).toEqual([expect.stringContaining("is not understood")]);
+});
+
+test.each([
+  ["Five servers. The last two crash.", "--servers 5 --fail 4,5"],
+  ["Five servers start one by one. The last one crashes.", "--servers 5 --start 1,2,3,4,5 --fail 5"],
+  ["Five servers. S2 is the first server to crash.", "--servers 5 --fail 2"],
+  [`${led} Server one crashes.`, "--servers 5 --leader 3 --fail 1"],
+  [`${led} S1 and S2 crash. Restart the servers.`, "--servers 5 --leader 3 --fail 1,2 --restart 1,2"],
+  [`${led} S1 crashes. S2 crashes. After they crash, who leads?`, "--servers 5 --leader 3 --fail 1 --fail 2"],
+  [`${led} Servers 1/2/4 crash.`, "--servers 5 --leader 3 --fail 1,2,4"],
+  ["3台服务器，myid为1/2/4，同时启动。", "--servers 1,2,4"],
+  ["Two servers with zxids 9/8.", "--servers 2 --zxid 9,8"],
+  ["Three servers. The network splits into servers 1/2,3.", "--servers 3 --partition 1/2,3"],
+  [`${led} Stop S3. Start S3.`, "--servers 5 --leader 3 --fail 3 --restart 3"],
+  [
+    `${led} Stop the leader. Start S3. Stop S2. Start S2.`,
+    "--servers 5 --leader 3 --fail 3 --restart 3 --fail 2 --restart 2",
+  ],
+  [`${led} Stop S2. Stop S3, then start S2.`, "--servers 5 --leader 3 --fail 2 --fail 3 --restart 2"],
+  ["Three servers. S1 starts. S2 starts. Stop S2. Start S2.", "--servers 3 --start 1,2 --fail 2 --restart 2"],
+  ["注: 共5个节点, 3号是leader, 3号宕机", "--servers 5 --leader 3 --fail 3"],
+  ["Q: three servers.", "--servers 3"],
+])("the servers are read as they are meant: %s", async (text, flags) => {
+  expect(await flagsOf(text)).toBe(`simulate ${flags}`);
+});
+
+test("a mistyped field is not taken for the label of a sentence", async () => {
+  expect((await problemsOf("titel: my test", "f")).join()).toContain('"titel"');
+});
