@@ -92,18 +92,24 @@ function hasRunThrough(sid: number, span: Span, facts: Facts): boolean {
   const restarts = facts.data.get(sid)?.restarts.list.filter(({ startMs }) => isWithin(startMs, span)) ?? [];
   if (!restarts.every((restart) => hasOnlyJoined(sid, restart, facts))) return false;
   const logs = lastLogs(facts.logs);
-  // A log that begins between two roles may begin just after a start.
-  const hasServed = facts.states.changesOf(sid).some(({ state, ms }) => state === "serving" && ms < span.termEndMs);
-  const own = logs.find((log) => log.sid === sid && (hasServed || msOf(log.first) <= span.joinedMs));
-  if (own && covers(own, span)) return true;
+  if (logs.some((witness) => hasUnexplainedContact(witness, sid, span, facts))) return false;
+  return logs
+    .filter((log) => covers(log, span))
+    .some((log) => (log.sid === sid ? beginsInTime(log, span, facts) : showsSameProcess(log, sid, span)));
+}
 
-  // Without the voter's own log, a new contact may be a start.
-  const isNewInElection = (witness: ServerLog) => {
-    const ms = witness.peers.heard.get(sid)?.first ?? never;
-    const isLogged = logs.some((log) => log.sid === sid && msOf(log.first) <= ms && ms <= log.until);
-    return isWithin(ms, span) && !isLogged && facts.states.stateAt(witness.sid, ms) !== "serving";
-  };
-  return logs.some((log) => covers(log, span) && showsSameProcess(log, sid, span)) && !logs.some(isNewInElection);
+/** Outside the peer's own log, a new contact during an election may be a start. */
+function hasUnexplainedContact(witness: ServerLog, peer: number, span: Span, { logs, states }: Facts): boolean {
+  const ms = witness.peers.heard.get(peer)?.first ?? never;
+  const isLogged = logs.some((log) => log.sid === peer && msOf(log.first) <= ms && ms <= log.until);
+  return isWithin(ms, span) && !isLogged && states.stateAt(witness.sid, ms) !== "serving";
+}
+
+/** A log that begins between two roles may begin just after a start. */
+function beginsInTime({ sid, first }: ServerLog, { joinedMs, termEndMs }: Span, { states }: Facts): boolean {
+  return (
+    msOf(first) <= joinedMs || states.changesOf(sid).some(({ state, ms }) => state === "serving" && ms < termEndMs)
+  );
 }
 
 function isWithin(ms: number, { joinedMs, electedMs }: Span): boolean {
