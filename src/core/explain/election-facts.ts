@@ -2,10 +2,10 @@
 
 import type { GroupSupport, Support } from "../trace/cluster/quorum.ts";
 import type { ServerState, StateReason, Vote } from "../trace/format/events.ts";
-import type { OfServer, Proven } from "./facts.ts";
+import type { MayBeInferred, OfServer, Proven } from "./facts.ts";
 
 /** A server became LOOKING, which starts an election. */
-export interface LookingFact extends OfServer {
+export interface LookingFact extends OfServer, MayBeInferred {
   readonly kind: "looking";
   readonly t: number;
   readonly from: ServerState;
@@ -34,6 +34,8 @@ export interface CrashedFact extends OfServer {
   readonly t: number;
   /** The server's state before the crash. */
   readonly from: ServerState;
+  /** Only for real logs: the server had stopped by `t`, but no line shows when. */
+  readonly bound?: "latest";
 }
 
 /** The server chose a leader because it had a quorum of votes, and no better vote arrived during finalizeWait. */
@@ -63,7 +65,7 @@ export interface DecidedFact extends OfServer {
 /**
  * A LOOKING server joined an existing leader. A quorum of servers, including the leader itself, had told it who leads.
  */
-export interface JoinedFact extends OfServer {
+export interface JoinedFact extends OfServer, MayBeInferred {
   readonly kind: "joined";
   readonly t: number;
   readonly electionEpoch: number;

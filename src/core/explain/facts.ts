@@ -18,6 +18,14 @@ export interface OfServer extends Proven {
   readonly sid: number;
 }
 
+export interface MayBeInferred {
+  /**
+   * Present if the server has no log for this time, so that only other servers' logs show this. `t` is then the time at
+   * which a vote of the server arrived. The server may have sent it much earlier.
+   */
+  readonly inferred?: true;
+}
+
 /**
  * A comparison of two votes, field by field.
  *

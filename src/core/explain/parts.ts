@@ -98,8 +98,8 @@ function firstLineOf({ step, looking }: Section, eventIndex: EventIndex): number
 
 function startFacts(section: Section, firstLine: number, eventIndex: EventIndex): Fact[] {
   const crashed = section.crashed.map((event): Fact => {
-    const { sid, t, from } = event;
-    return { kind: "crashed", sid, t, from, events: [eventIndex.lineOf(event)] };
+    const { sid, t, from, bound } = event;
+    return { kind: "crashed", sid, t, from, ...(bound && { bound }), events: [eventIndex.lineOf(event)] };
   });
   // Do not list a server as still LOOKING if the scenario step itself crashes it.
   const crashedByStep = new Set(section.crashed.filter(({ t }) => t === section.start).map(({ sid }) => sid));
@@ -110,7 +110,7 @@ function startFacts(section: Section, firstLine: number, eventIndex: EventIndex)
     return { kind: "still-looking", sid, electionEpoch, vote, events: last === 0 ? [] : [last] };
   });
   const looking = section.looking.map((event): Fact => {
-    const { sid, t, from, reason, electionEpoch, detail } = event;
+    const { sid, t, from, reason, electionEpoch, detail, inferred } = event;
     const lost = eventIndex.lostLeader(event) ?? null;
     const loggedReason = reason === "left" && detail !== undefined ? { detail } : {};
     return {
@@ -122,6 +122,7 @@ function startFacts(section: Section, firstLine: number, eventIndex: EventIndex)
       lost,
       electionEpoch,
       ...loggedReason,
+      ...(inferred && { inferred }),
       events: [eventIndex.lineOf(event)],
     };
   });
@@ -174,7 +175,7 @@ function leaderState(event: DecideEvent, section: Section, { eventIndex, seen, e
 }
 
 function joinedFact(event: DecideEvent, { header, eventIndex }: PartContext): JoinedFact {
-  const { sid, t, electionEpoch, leader, supporters } = event;
+  const { sid, t, electionEpoch, leader, supporters, inferred } = event;
   const line = eventIndex.lineOf(event);
   const initial = eventIndex.ownAt(event);
   const own = initial && initial.vote.leader !== null ? initial.vote : null;
@@ -190,6 +191,7 @@ function joinedFact(event: DecideEvent, { header, eventIndex }: PartContext): Jo
     own,
     elected: elected ?? null,
     wouldHaveWon: own && elected ? isEligible && isBetterVote(own, elected) : undefined,
+    ...(inferred && { inferred }),
     events: [...(initial ? [eventIndex.lineOf(initial)] : []), line],
   };
 }
@@ -296,8 +298,8 @@ function buildRoundFacts(row: ServerRound, round: number, cluster: TraceCluster,
 
 /** An initial vote, or a vote change whose cause is not in the trace. */
 function buildVoteFact(cast: VoteEvent, round: number, eventIndex: EventIndex): Fact {
-  const { sid, t, vote, was, electionEpoch, by } = cast;
-  const common = { sid, t, round, events: [eventIndex.lineOf(cast)] };
+  const { sid, t, vote, was, electionEpoch, by, inferred } = cast;
+  const common = { sid, t, round, ...(inferred && { inferred }), events: [eventIndex.lineOf(cast)] };
   if (by === "initial" || was === null) return { kind: "initial-vote", ...common, electionEpoch, vote };
   const comparison = comparisonOf(vote, was, by === "electionEpoch" ? undefined : by);
   return { kind: "vote-changed", ...common, from: null, vote, was, comparison };

@@ -2,7 +2,7 @@
 
 import type { Support } from "../trace/cluster/quorum.ts";
 import type { PeerState, Reason, Vote } from "../trace/format/events.ts";
-import type { Comparison, OfServer } from "./facts.ts";
+import type { Comparison, MayBeInferred, OfServer } from "./facts.ts";
 
 interface InRound extends OfServer {
   readonly t: number;
@@ -13,14 +13,14 @@ interface InRound extends OfServer {
 }
 
 /** The server voted for itself. */
-export interface InitialVoteFact extends InRound {
+export interface InitialVoteFact extends InRound, MayBeInferred {
   readonly kind: "initial-vote";
   readonly electionEpoch: number;
   readonly vote: Vote;
 }
 
 /** A notification made the server change its vote. */
-export interface VoteChangedFact extends InRound {
+export interface VoteChangedFact extends InRound, MayBeInferred {
   readonly kind: "vote-changed";
   /** The server whose notification caused the vote change; null if the trace does not show it. */
   readonly from: number | null;

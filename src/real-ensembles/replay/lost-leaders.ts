@@ -60,6 +60,12 @@ export class LostLeaders {
     if (!isNamed) this.#replacedMs.set(leader, ms);
   }
 
+  /** Whether a follower's connection to this leader ended just before `ms`. */
+  hasJustLost(leader: number, ms: number): boolean {
+    const lostMs = this.#lostMs.get(leader);
+    return lostMs !== undefined && ms - lostMs <= sameBreakMs;
+  }
+
   has(sid: number): boolean {
     const lostMs = this.#lostMs.get(sid);
     const seenMs = this.#seenMs.get(sid);

@@ -34,7 +34,7 @@ describe.each([
 
   test("is not said to have no vote if it votes after the decision", async () => {
     const text = await explain(...withoutS2, vote(603, 2, 2, 2, "FOLLOWING"), vote(603.002, 2, 2, 3, "FOLLOWING"));
-    expect(text).toContain("It votes for itself: (sid, zxid) = (2, 4)");
+    expect(text).toContain("A vote arrives from S2, for itself: (sid, zxid) = (2, 4)");
     expect(text).toContain("S2 the trace does not show the reason");
   });
 

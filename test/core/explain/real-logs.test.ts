@@ -276,7 +276,7 @@ describe("the short explanation of one server's log", () => {
 
   test("takes the leader's election from the follower's decision", async () => {
     expect(await explainTrace(await traceOf("leader-port-blocked", [1]))).toContain(
-      "S3 is elected by S1 and S3 (2 of 3) and becomes LEADING.",
+      "S3 is elected by S1 and S3 (2 of 3).",
     );
   });
 
@@ -305,11 +305,13 @@ describe("the election table of real logs", () => {
   test("does not indent the row of a server that stops, as it does the rounds of an election", async () => {
     const rows = await printRows(await traceOf("damaged-log", [1]));
     expect(rows).toContain("   S3 is elected FOLLOWING FOLLOWING LEADING");
-    expect(rows).toContain(" 02:10:35: S1 stops down FOLLOWING LEADING");
+    expect(rows).toContain(" by 02:10:35: S1 stops down FOLLOWING LEADING");
   });
 
   test("labels a change of state with only its time if no server stops", async () => {
-    expect(await printRows(await traceOf("leader-port-blocked", [1]))).toContain(" 17:05:35 (1, 0) FOLLOWING (3, 0)");
+    expect(await printRows(await traceOf("leader-port-blocked", [1]))).toContain(
+      " by 17:05:35 (1, 0) FOLLOWING (3, 0)",
+    );
   });
 
   test("does not say that a server votes too if it begins a new election", async () => {

@@ -121,7 +121,7 @@ test("the newest configuration gives the final members if no log does", async ()
 
 test("a server that connects before it is added gets its own row, and not that of the election", async () => {
   const { out } = await runIn(logsFolder, ["trace", "3.8.0-reconfig-add-server/zookeeper-3.log", "-f", "table"]);
-  expect(out).toMatch(/S3 is elected .* LEADING +unknown\n +06:06:53 .* LEADING +FOLLOWING\n/);
+  expect(out).toMatch(/S3 is elected .* LEADING +unknown\n +by 06:06:53 .* LEADING +FOLLOWING\n/);
 });
 
 test("a vote that an unknown member list may explain is unchecked, and no disagreement", async () => {

@@ -1,5 +1,6 @@
 import type { WonElection } from "../../timeline/election-tracker.ts";
 import type { Timeline } from "../../timeline/timeline.ts";
+import { findInferredServers } from "../../timeline/unknown-periods.ts";
 import { isQuorum, supportOf } from "../../trace/cluster/quorum.ts";
 import type { Answer, Loss, LossDetail } from "../explanation.ts";
 import { disqualifyingCriteria, toUnknownLoss } from "./criteria.ts";
@@ -19,7 +20,9 @@ export function addDetails(
   return losses.map((loss): Loss => {
     if (isOneOfSeveralLeaders(loss.sid, timeline)) return { ...loss, detail: "leading" };
 
-    const isRoleUnknown = loss.how === "away" && timeline.serverAt(loss.sid, moment).kind === "unknown";
+    const { kind } = timeline.serverAt(loss.sid, moment);
+    const isRoleUnknown =
+      loss.how === "away" && (kind === "unknown" || (kind === "follows" && mayHaveVoted(loss.sid, won, timeline)));
     if (isRoleUnknown) return { ...toUnknownLoss(loss), own: loss.own, comparison: loss.comparison };
 
     const isPartitioned = isStalemate ? !disqualifyingCriteria.includes(loss.criterion) : loss.how === "partition";
@@ -29,6 +32,12 @@ export function addDetails(
     const detail = loss.detail ?? findDetail(loss, answer, moment, timeline);
     return detail ? { ...loss, detail } : loss;
   });
+}
+
+/** Unless its own log shows since when a server follows, it may have taken part in the election, or have stopped. */
+function mayHaveVoted(sid: number, won: WonElection | undefined, { view }: Timeline): boolean {
+  if (!won) return false;
+  return won.standings.get(sid)?.changed?.event.reason === "heard" || findInferredServers(view).includes(sid);
 }
 
 function isOneOfSeveralLeaders(sid: number, { overlaps }: Timeline): boolean {

@@ -86,7 +86,9 @@ function findInitialVote(sid: number, won: WonElection, elections: ElectionTrack
 
   const { leader, electionEpoch } = won.decide.event;
   const isSameElection = decision?.event.leader === leader || (decision ?? vote)?.event.electionEpoch === electionEpoch;
-  return state === "LOOKING" || isSameElection ? (initial ?? later) : later;
+  if (state !== "LOOKING" && !isSameElection) return later;
+  // Other logs can miss the server's first vote in this election. Its vote in a later one is no substitute.
+  return vote?.event.inferred && vote.event.electionEpoch === electionEpoch ? initial : (initial ?? later);
 }
 
 /** Despite an obstacle, the vote may have been sent earlier, or passed on by a third server. */

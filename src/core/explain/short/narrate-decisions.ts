@@ -1,5 +1,6 @@
 import { wrongTurnBefore } from "../../timeline/detours.ts";
 import type { Timeline } from "../../timeline/timeline.ts";
+import { isHearsay } from "../../timeline/unknown-periods.ts";
 import { condenseThreshold } from "../../trace/cluster/servers.ts";
 import type { DecideEvent, StateEvent } from "../../trace/format/events.ts";
 import type { Occurrence } from "../../trace/leaderships.ts";
@@ -35,19 +36,20 @@ export class DecisionNarrator {
     }
     const wait = findWait(decision, timeline);
     if (wait) this.#list.add(wait, change, wait.events);
-    this.#list.add(describeElection(decision, change.index + 1, timeline), change, [decision.line, change.line]);
+    const election = describeElection(decision, change.index + 1, timeline);
+    this.#list.add({ ...election, isHearsay: isHearsay(change.event) }, change, [decision.line, change.line]);
   }
 
   /** Ignores the leader's own decision, which `tellLeader` tells. */
   tellFollower(decision: Occurrence<DecideEvent>, step: ZooKeeperSegment): void {
-    const { sid, leader, via } = decision.event;
+    const { sid, leader, via, inferred = false } = decision.event;
     if (sid === leader) return;
     // The state change is the event right after the decision.
     const observes = this.#timeline.stateAt(sid, decision.index + 2) === "OBSERVING";
     if (via === "joined") {
       const turn = wrongTurnBefore(decision.event);
       if (turn) this.#list.add({ kind: "tried-first", ...turn }, decision);
-      this.#list.addOrMerge({ kind: "joins", sids: [sid], leader, observes }, decision);
+      this.#list.addOrMerge({ kind: "joins", sids: [sid], leader, observes, isHearsay: inferred }, decision);
       return;
     }
     if (observes) {
@@ -94,7 +96,7 @@ export class DecisionNarrator {
     // A log with missing lines can look like a handover, so also require a membership change.
     const isHandover = reason === "reconfigured" && this.#timeline.view.ofType("members").length > 0;
     if (isHandover) this.#list.add({ kind: "takes-over", leader: sid }, change);
-    else this.#list.add({ kind: "seen", sids: [sid], state: "LEADING" }, change);
+    else this.#list.add({ kind: "seen", sids: [sid], state: "LEADING", isHearsay: isHearsay(change.event) }, change);
   }
 
   /** The "is elected" item of the chosen leader, if it is recent and the last in the list. */

@@ -15,6 +15,7 @@ interface VoteChange {
   /** The server's vote as last listed. Undefined if this is the first that is listed. */
   readonly was: Vote | undefined;
   readonly rule: VoteRule | undefined;
+  readonly isHearsay: boolean;
 }
 
 /** One item of the list, with its `vote` events in the order of the trace. */
@@ -46,13 +47,13 @@ export class VoteChanges {
 
   /** Empties the buffer. Servers that changed to the same vote for the same reason share a group. */
   takeGroups(): VoteChangeGroup[] {
-    const groups = groupBy(this.#takeChanges(), ({ vote, rule }) =>
-      [vote.leader, vote.zxid, vote.peerEpoch, rule].join(" "),
+    const groups = groupBy(this.#takeChanges(), ({ vote, rule, isHearsay }) =>
+      [vote.leader, vote.zxid, vote.peerEpoch, rule, isHearsay].join(" "),
     );
     if (groups.length <= maxGroups) return groups.map(describeGroup);
     const summarized = groups.slice(0, -1).flat();
     const summary: VoteChangeGroup = {
-      claim: { kind: "votes-changed", sids: sidsOf(summarized) },
+      claim: { kind: "votes-changed", sids: sidsOf(summarized), isHearsay: summarized.some((one) => one.isHearsay) },
       casts: castsOf(summarized),
     };
     return [summary, ...groups.slice(-1).map(describeGroup)];
@@ -63,10 +64,10 @@ export class VoteChanges {
     const changes: VoteChange[] = [];
     for (const index of [...this.#pending.values()].sort((a, b) => a - b)) {
       const cast = this.#view.occurrence(index);
-      const { sid, vote } = cast.event as VoteEvent;
+      const { sid, vote, inferred = false } = cast.event as VoteEvent;
       const was = this.#lastListed.get(sid);
       const rule = was && findVoteRule(was, vote);
-      if (!was || rule) changes.push({ cast, sid, vote, was, rule });
+      if (!was || rule) changes.push({ cast, sid, vote, was, rule, isHearsay: inferred });
       this.reset(sid, vote);
     }
     return changes;
@@ -74,9 +75,12 @@ export class VoteChanges {
 }
 
 function describeGroup(changes: readonly [VoteChange, ...VoteChange[]]): VoteChangeGroup {
-  const [{ vote, rule }] = changes;
+  const [{ vote, rule, isHearsay }] = changes;
   const was = changes.toSorted((a, b) => a.sid - b.sid).flatMap((change) => change.was ?? []);
-  return { claim: { kind: "vote-changed", sids: sidsOf(changes), vote, was, rule }, casts: castsOf(changes) };
+  return {
+    claim: { kind: "vote-changed", sids: sidsOf(changes), vote, was, rule, isHearsay },
+    casts: castsOf(changes),
+  };
 }
 
 function castsOf(changes: readonly VoteChange[]): Occurrence[] {

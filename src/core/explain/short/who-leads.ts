@@ -14,8 +14,8 @@ export type AnswerClaim =
   /** `leader` is LEADING, but has too few followers to serve clients. */
   | { readonly kind: "without-quorum"; readonly leader: number }
   | TwoLeadersClaim
-  /** "cut": the trace is truncated. "open": the logs end during the election. */
-  | { readonly kind: "leader-unknown"; readonly why: "cut" | "open" | "no-votes" | "not-shown" }
+  /** "cut": the trace is truncated. "open": the logs end during the election. "no-start": they lack its start. */
+  | { readonly kind: "leader-unknown"; readonly why: "cut" | "open" | "no-votes" | "no-start" | "not-shown" }
   /** The logs of `sids` end without a leader. The servers whose logs are missing may have one. */
   | { readonly kind: "leader-unknown"; readonly why: "left-out"; readonly sids: readonly number[] }
   /** The reason is unknown. */
@@ -68,12 +68,20 @@ function describeNoLeader(answer: NoLeaderAnswer, timeline: Timeline): (AnswerCl
   const { header, result } = view.trace;
   if (!result) return [{ kind: "leader-unknown", why: "cut" }];
   const lacksVotes = header.source === "log" && view.ofType("vote").every(({ event }) => event.vote.leader === null);
-  if (lacksVotes) return [{ kind: "leader-unknown", why: "no-votes" }, ...describeLastStates(timeline)];
+  if (lacksVotes) {
+    const why = hasVoteLines(header as Header, result as ResultEvent) ? "no-start" : "no-votes";
+    return [{ kind: "leader-unknown", why }, ...describeLastStates(timeline)];
+  }
   if ((header as Header).logs?.lacksRoles) return [{ kind: "leader-unknown", why: "not-shown" }];
   if (answer.open && !findAgreedVote(answer)) return [{ kind: "leader-unknown", why: "open" }];
   if (!answer.unseen && dependsOnUnknownVoters(answer)) return [{ kind: "answer", answer }];
   if (outcome.kind === "unknown" || answer.unseen) return [describeUnseenLeader(result as ResultEvent)];
   return [describeWhyNoLeader(answer, timeline, result.t)];
+}
+
+/** A log without the start of its election gives no `vote` event. A known zxid comes from a vote of an earlier election. */
+function hasVoteLines({ cluster }: Header, { notifications }: ResultEvent): boolean {
+  return notifications > 0 || cluster.servers.some(({ inferred }) => inferred && !inferred.includes("zxid"));
 }
 
 /** The vote that a quorum of the LOOKING servers holds. Null if there is none, or if the quorum was guessed. */

@@ -14,6 +14,7 @@
 
 import { findRepetition } from "../../timeline/repetition.ts";
 import { timelineOf } from "../../timeline/timeline.ts";
+import { isHearsay } from "../../timeline/unknown-periods.ts";
 import type { ZooKeeperSegment, ZooKeeperView } from "../../trace/trace-view.ts";
 import { dropRepeatedElections, findElections } from "./elections.ts";
 import { buildEventRow } from "./event-rows.ts";
@@ -93,10 +94,13 @@ function listStepAndReactions(groups: readonly EventGroup[], segment: ZooKeeperS
   return rows;
 }
 
-function timeOfGroup({ first }: EventGroup, previousRowMs: number): RowTime {
+function timeOfGroup({ kind, first, states }: EventGroup, previousRowMs: number): RowTime {
   const afterMs = first.t - previousRowMs;
-  const logTimestamp = first.at;
-  return logTimestamp === undefined ? { afterMs } : { afterMs, at: logTimestamp };
+  if (first.at === undefined) return { afterMs };
+  // The label of a stop names its servers, so it must hold for each of them.
+  const isUndated = kind === "down" ? states.some(isHearsay) : states.every(isHearsay);
+  const lastAt = states.at(-1)?.at;
+  return isUndated && lastAt ? { afterMs, at: lastAt, isLatest: true } : { afterMs, at: first.at };
 }
 
 /**

@@ -18,7 +18,8 @@ export function formatRowLabel(
   { showsElections = false, showsDays = false }: LabelOptions = {},
 ): string {
   const electionEpoch = showsElections && "newElectionEpoch" in cause ? cause.newElectionEpoch : undefined;
-  const logTime = "at" in cause ? formatLogTime(cause.at, showsDays) : undefined;
+  const timestamp = "at" in cause ? formatLogTime(cause.at, showsDays) : undefined;
+  const logTime = timestamp && "isLatest" in cause ? messages.atLatest(timestamp) : timestamp;
   switch (cause.kind) {
     case "first":
       return cause.isLater ? messages.before : messages.first;

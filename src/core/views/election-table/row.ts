@@ -119,6 +119,8 @@ export interface RowTime {
   readonly afterMs: number;
   /** The log timestamp of the row's first event. */
   readonly at?: string;
+  /** The row's changes may be much older than `at`, which is then the timestamp of the last of them. */
+  readonly isLatest?: true;
 }
 
 /** What a row mentions when it stands for several: who joined an existing leader, and who was elected. */

@@ -234,6 +234,10 @@ export const messages = {
     `${servers(sids)} ${pluralForm(sids, "does", "do")} not start: ${pluralForm(sids, "its", "their")} currentEpoch is older than the epoch of ${pluralForm(sids, "its", "their")} last zxid. A server in this state exits immediately.`,
   crashedLater: (sids: readonly number[], afterMs: Span) =>
     `${servers(sids)} ${pluralForm(sids, "fails", "fail")} after a leader has been chosen (${span(afterMs)} ms later).`,
+  stoppedByNow: (sids: readonly number[]) =>
+    `${servers(sids)} ${pluralForm(sids, "has", "have")} stopped by now. The logs do not show when.`,
+  foundDownLater: (sids: readonly number[], afterMs: Span) =>
+    `${servers(sids)} ${pluralForm(sids, "is", "are")} found to be down after a leader has been chosen (${span(afterMs)} ms later). The logs do not show when ${pluralForm(sids, "it", "they")} stopped.`,
   emptyRound: (rounds: readonly number[]) =>
     `Nothing happens in this round.${rounds.length === 0 ? "" : ` Rounds with votes: ${rounds.join(", ")}.`}`,
   repeated: (times: number, until: string) =>
@@ -257,6 +261,11 @@ export const messages = {
     const inEpoch = epoch === undefined ? "" : ` in ${epoch}`;
     const unseen = `The logs do not show how ${pluralForm(sids, "it", "they")} reached this state.`;
     return `${servers(sids)} ${pluralForm(sids, "is", "are")} LOOKING${inEpoch}${describeDelay(afterMs, isStep)}. ${unseen}`;
+  },
+  heardLooking: (sids: readonly number[], epoch: string | undefined, afterMs: Span) => {
+    const inEpoch = epoch === undefined ? "" : ` in ${epoch}`;
+    const unseen = `The logs do not show when ${pluralForm(sids, "it", "they")} became LOOKING.`;
+    return `${pluralForm(sids, "A vote arrives", "Votes arrive")} from ${servers(sids)}${inEpoch}${describeDelay(afterMs, false)}. ${unseen}`;
   },
   stillLooking: (sids: readonly number[], vote: VoteText | undefined, epoch: number) =>
     `${servers(sids)} ${pluralForm(sids, "is", "are")} still LOOKING in election epoch ${epoch}${vote === undefined ? "" : `, and ${pluralForm(sids, "votes", "vote")} for ${formatCandidate(vote, sids)}`}.`,
@@ -304,6 +313,10 @@ export const messages = {
       return `${who} ${formatCandidate(first.vote, sids)}${first.sign ? `: ${first.sign}` : ""}.${aside}`;
     const each = steps.map(({ vote, sign }) => `${formatCandidate(vote, sids)}${sign ? ` because ${sign}` : ""}`);
     return `${who} ${each.join(first.sign ? ", then to " : ", then the vote for ")}.${aside}`;
+  },
+  votesArrive: (sids: readonly number[], votes: readonly VoteText[]) => {
+    const arrive = sids.length > 1 || votes.length > 1 ? "Votes arrive" : "A vote arrives";
+    return `${arrive} from ${servers(sids)}, for ${votes.map((vote) => formatCandidate(vote, sids)).join(", then for ")}.`;
   },
   keeps: (sids: readonly number[], vote: VoteText, lost: readonly ComparedVote[]) =>
     `${servers(sids)} ${pluralForm(sids, "keeps its vote", "keep their votes")} for ${formatCandidate(vote, sids)}. ${lost.map(describeLosingVote).join(". ")}.`,
@@ -413,6 +426,8 @@ export const messages = {
       ? `${because} The reports come from a quorum that includes the leader, so there is no new election.`
       : `${because} The reports come from a quorum, so there is no new election.`;
   },
+  probablyJoins: (sids: readonly number[], leader: number) =>
+    `${servers(sids)} ${pluralForm(sids, "is", "are")} told that S${leader} is the leader, and probably ${pluralForm(sids, "joins", "join")} it.`,
   wouldHaveWon: (sid: number, vote: VoteText, elected: VoteText) => {
     const isTie = vote.zxid === elected.zxid && vote.epoch !== undefined && vote.epoch === elected.epoch;
     return `S${sid}'s vote for ${formatCandidate(vote, [sid])} is better than the winning vote for ${formatCandidate(elected)}${isTie ? ", because the higher server id wins a tie" : ""}. But S${elected.sid} is already the leader, so S${sid}'s vote changes nothing.`;

@@ -160,6 +160,9 @@ export const messages: ExplainMessages = {
   unable: (sids) =>
     `${servers(sids)} 无法启动：它的 currentEpoch 比最后一个 zxid 的 epoch 旧，服务器发现这一点就会立即退出。`,
   crashedLater: (sids, afterMs) => `选定 Leader 之后 ${formatSpan(afterMs, " 至 ")} ms，${servers(sids)} 宕机。`,
+  stoppedByNow: (sids) => `${servers(sids)} 此时已经停止；从日志看不出何时停止。`,
+  foundDownLater: (sids, afterMs) =>
+    `选定 Leader 之后 ${formatSpan(afterMs, " 至 ")} ms，发现 ${servers(sids)} 已经停止；从日志看不出何时停止。`,
   emptyRound: (rounds) =>
     `这一轮没有发生什么。${rounds.length === 0 ? "" : `有选票的是第 ${rounds.join("、")} 轮交换。`}`,
   repeated: (times, until) =>
@@ -173,6 +176,11 @@ export const messages: ExplainMessages = {
     const when = afterMs[1] > 0 ? `在这一${isStep ? "步" : "段"}开始 ${formatSpan(afterMs, " 至 ")} ms 后` : "";
     const inEpoch = epoch === undefined ? "" : `，当前是${epoch}`;
     return `${servers(sids)} ${when}处于 LOOKING${inEpoch}；日志中没有进入这个状态的经过。`;
+  },
+  heardLooking: (sids, epoch, afterMs) => {
+    const when = afterMs[1] > 0 ? `在这一段开始 ${formatSpan(afterMs, " 至 ")} ms 后，` : "";
+    const inEpoch = epoch === undefined ? "" : `，属于${epoch}`;
+    return `${when}收到 ${servers(sids)} 的选票${inEpoch}；从日志看不出发送方何时进入 LOOKING。`;
   },
   stillLooking: (sids, vote, epoch) =>
     `${servers(sids)} 仍在 LOOKING（选举轮次 ${epoch}）${vote === undefined ? "" : `，投${votedFor(vote, sids)}`}。`,
@@ -211,6 +219,8 @@ export const messages: ExplainMessages = {
     const each = steps.map(({ vote, sign }) => `${votedFor(vote, sids)}${sign ? `，因为 ${sign}` : ""}`);
     return `${who} 先${verb}${each.join("；再改投")}。${aside}`;
   },
+  votesArrive: (sids, votes) =>
+    `收到 ${servers(sids)} 的选票，投给${votes.map((vote) => votedFor(vote, sids)).join("；随后收到的投给")}。`,
   keeps: (sids, vote, lost) => `${servers(sids)} 仍投${votedFor(vote, sids)}：${lost.map(judged).join("；")}。`,
   alsoLost: (lost) => `${lost.map(judged).join("；")}。`,
   agrees: (sids, from, vote) => `${servers(sids)} 得知 ${servers(from)} 也投${votedFor(vote)}。`,
@@ -288,6 +298,7 @@ export const messages: ExplainMessages = {
       return `${servers(sids)} 根据 ${servers(told)} 的答复跟随 Leader S${leader}，但按已知的成员计算，这些答复没有过半。${whyNoQuorumIsSeen}`;
     return `${servers(sids)} 根据 ${servers(told)} 的答复跟随 Leader S${leader}：答复已过半${told.includes(leader) ? "，Leader 也在其中" : ""}；没有新的选举。`;
   },
+  probablyJoins: (sids, leader) => `${servers(sids)} 被告知 S${leader} 是 Leader，很可能随即加入。`,
   wouldHaveWon: (sid, vote, elected) => {
     const isTie = vote.zxid === elected.zxid && vote.epoch !== undefined && vote.epoch === elected.epoch;
     return `S${sid} 投给${votedFor(vote, [sid])}的选票${isTie ? "因 sid 更大而" : ""}胜过当选的 ${formatCandidate(elected)}，但 S${elected.sid} 已经是 Leader，这张票改变不了结果。`;

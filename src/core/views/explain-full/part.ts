@@ -206,26 +206,28 @@ function describeJoins(joined: readonly JoinedFact[], part: Part, context: Expla
   // Logs may show a new member list only at the next election, although a joining server already uses it.
   const nextPart = explanation.parts[part.number];
   const nextCluster = { servers: nextPart?.servers ?? explanation.servers };
-  return groupBy(joined, ({ leader, told }) => `${leader} ${told.join(" ")}`).map((group) => {
-    const [{ leader, told }] = group;
+  return groupBy(joined, ({ leader, told, inferred }) => `${leader} ${inferred ?? told.join(" ")}`).map((group) => {
+    const [{ leader, told, inferred }] = group;
     const hasQuorum = isQuorum(supportOf(cluster, told)) || isQuorum(supportOf(nextCluster, told));
     const better = group.flatMap(({ sid, own, elected, wouldHaveWon }) =>
       own && elected && wouldHaveWon
         ? [explainMessages.wouldHaveWon(sid, formatVote(own, context), formatVote(elected, context))]
         : [],
     );
-    return {
-      text: explainMessages.paragraph([explainMessages.joins(sidsOf(group), leader, told, hasQuorum), ...better]),
-      kinds: ["joined"],
-    };
+    const joins = inferred
+      ? explainMessages.probablyJoins(sidsOf(group), leader)
+      : explainMessages.joins(sidsOf(group), leader, told, hasQuorum);
+    return { text: explainMessages.paragraph([joins, ...better]), kinds: ["joined"] };
   });
 }
 
 function crashesAfter(part: Part, facts: readonly Fact[], { explainMessages }: ExplainContext): ExplanationEntry[] {
   const crashes = findCrashesAfterDecision(part).filter((fact) => facts.includes(fact));
-  if (crashes.length === 0) return [];
-  const after = spanOf(crashes.map(({ t }) => t - (firstDecisionTime(part) ?? t)));
-  return [{ text: explainMessages.crashedLater(sidsOf(crashes), after), kinds: ["crashed"] }];
+  return groupBy(crashes, ({ bound }) => String(bound)).map((group) => {
+    const after = spanOf(group.map(({ t }) => t - (firstDecisionTime(part) ?? t)));
+    const describe = group[0].bound ? explainMessages.foundDownLater : explainMessages.crashedLater;
+    return { text: describe(sidsOf(group), after), kinds: ["crashed"] };
+  });
 }
 
 function describeCommits({ facts }: Part, { messages, selection }: ExplainContext): ExplanationEntry[] {

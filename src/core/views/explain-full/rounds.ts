@@ -178,6 +178,11 @@ function describeVoteChanges(sids: readonly number[], facts: readonly Fact[], co
     const realChanges = changed.filter(
       ({ vote, was }, at) => !sameVote(vote, at === 0 ? was : (changed[at - 1]?.vote ?? null)),
     );
+    // Two logs can show the votes of a third server in different orders, so these need not be its changes.
+    if (realChanges.length > 0 && realChanges.every(({ inferred }) => inferred)) {
+      const votes = realChanges.map(({ vote }) => formatVote(vote, context));
+      return [sentence(explainMessages.votesArrive(sids, votes))];
+    }
     const steps = realChanges.map(({ vote, comparison }) => toComparedVote(vote, comparison, context));
     return [
       ...(steps.length > 0 ? [sentence(explainMessages.changes(sids, steps, findIgnoredAdvantage(changed)))] : []),

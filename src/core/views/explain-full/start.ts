@@ -73,14 +73,14 @@ function describeQuorum(part: Part, before: readonly Part[], context: ExplainCon
 type LookingGroup = readonly [LookingFact, ...LookingFact[]];
 
 function groupLooking(part: Part, looking: readonly LookingFact[]): LookingGroup[] {
-  return groupBy(looking, ({ sid, t, from, reason, lost, electionEpoch, detail }) => {
+  return groupBy(looking, ({ sid, t, from, reason, lost, electionEpoch, detail, inferred }) => {
     // Times in real logs never match exactly.
     const time = isFromRealLogs(part) ? undefined : t;
     const leftState = reason === "left" ? from : undefined;
     // The first start of a crash loop needs its own sentence, so that the crash can follow it.
     const startsAgain =
       reason === "start" && looking.some((one) => one.sid === sid && one.reason === reason && one.t < t);
-    return `${time} ${reason} ${startsAgain} ${leftState} ${lost} ${electionEpoch} ${detail}`;
+    return `${time} ${reason} ${startsAgain} ${leftState} ${lost} ${electionEpoch} ${detail} ${inferred}`;
   });
 }
 
@@ -102,7 +102,7 @@ function describeLooking(
   { explainMessages, messages, signs, explanation }: ExplainContext,
 ): string[] {
   return groups.map((group, index) => {
-    const [{ from, reason, lost, electionEpoch, detail = "" }] = group;
+    const [{ from, reason, lost, electionEpoch, detail = "", inferred }] = group;
     // The first mention of "election epoch" also gives its other names, such as `n.round`.
     const isFirstMention = index === 0 && !before.some(hasLookingServers);
     const epoch = messages.election(electionEpoch, isFirstMention ? signs.electionEpoch : undefined);
@@ -112,6 +112,7 @@ function describeLooking(
     if (reason === "heard") {
       // A log that begins during an election does not show its epoch. The trace then has 0, which no election has.
       const knownEpoch = electionEpoch > 0 ? epoch : undefined;
+      if (inferred) return explainMessages.heardLooking(sidsOf(group), knownEpoch, after);
       return explainMessages.seenLooking(sidsOf(group), knownEpoch, after, part.step !== null);
     }
     const cause = { reason: sanitize(reason) as StateReason, from, lost, detail: sanitize(detail) };
@@ -160,12 +161,15 @@ export function findCrashesAfterDecision(part: Part): CrashedFact[] {
   return factsOfKind(part.facts, "crashed").filter(({ t }) => t > decided);
 }
 
-function describeCrashes(crashed: readonly CrashedFact[], { explainMessages }: ExplainContext): string[] {
+function describeCrashes(all: readonly CrashedFact[], { explainMessages }: ExplainContext): string[] {
+  const crashed = all.filter(({ bound }) => !bound);
+  const undated = sidsOf(all.filter(({ bound }) => bound));
   const leader = crashed.find(({ from }) => from === "LEADING")?.sid;
   const others = crashed.filter(({ sid, from }) => sid !== leader && from !== "DOWN");
   const unable = sidsOf(crashed.filter(({ from }) => from === "DOWN"));
   return [
     ...(others.length > 0 || leader !== undefined ? [explainMessages.crashed(leader, sidsOf(others))] : []),
+    ...(undated.length > 0 ? [explainMessages.stoppedByNow(undated)] : []),
     ...(unable.length > 0 ? [explainMessages.unable(unable)] : []),
   ];
 }

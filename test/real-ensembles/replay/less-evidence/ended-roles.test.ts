@@ -40,12 +40,12 @@ describe("a server without a log", () => {
   });
 
   test.each([
-    ["only its changed vote arrived", "leader-log-one-hung", "S3", "votes for S4"],
-    ["the winner's decision is in no log", "paused-leader-own-log", "S1", "changes its vote to S3"],
+    ["only its changed vote arrived", "leader-log-one-hung", "S3", "for S4"],
+    ["the winner's decision is in no log", "paused-leader-own-log", "S1", "for S3"],
   ])("is not said to have no vote if %s", async (_, recording, server, vote) => {
     const files = readSpecialLogs(recording);
     const text = await ask("explain", files);
-    expect(text).toContain(`${server} ${vote}`);
+    expect(text).toContain(`A vote arrives from ${server}, ${vote}`);
     expect(text).toContain(`${server} FOLLOWING; the trace does not show why it lost`);
     expect(await ask("explain", files, "--lang", "zh")).toContain(
       `${server} 处于 FOLLOWING；从 trace 看不出落选的原因`,

@@ -76,7 +76,7 @@ describe("the last lines of each log", () => {
 
   test("a follower is not shown next to an old leader that it does not follow", async () => {
     const logs = readServerLogs("paused-leader").filter(({ sid }) => sid === 1);
-    expect(await explain(toFiles(logs, () => -40))).toContain("What happened 16:55:45 S3 is LOOKING.");
+    expect(await explain(toFiles(logs, () => -40))).toContain("What happened 16:55:45 A vote arrives from S3,");
   });
 
   test("two leaders get a duration only if the logs show all of it", async () => {
@@ -170,7 +170,7 @@ describe("S2 has no log, and its vote reaches S1 shortly before S1 becomes LOOKI
 
   test("explain --full names the election epoch of the vote", async () => {
     const { out } = await run(["explain", "zk1.log", "--full"], { files: { "zk1.log": logOfS1 } });
-    expect(out).toContain("S2 is LOOKING in election epoch 2.");
+    expect(out).toContain("A vote arrives from S2 in election epoch 2.");
   });
 });
 
@@ -184,7 +184,7 @@ test("a leader does not begin a second term when its own log begins", async () =
 });
 
 describe("a server without a log", () => {
-  test("did already follow a leader if its vote for the winner is from an earlier election", async () => {
+  test("is not said to have missed an election, although its last vote is from an earlier one", async () => {
     const inSecondElection = (from: number): LogEntry => {
       const [seconds, text] = notificationEntry(3, from, "LOOKING", 5);
       return [seconds, text.replace("n.round:0x1", "n.round:0x2")];
@@ -192,7 +192,7 @@ describe("a server without a log", () => {
     const ofS4 = [notificationEntry(1, 4, "LOOKING", 5), notificationEntry(3, 4, "FOLLOWING", 5)];
     const votes = [notificationEntry(1, 1), ...ofS4, ...[5, 1, 3].map(inSecondElection)];
     const text = await explain({ "zk1.log": logOf(1, ...looks(1, 1), ...votes, [3.3, "FOLLOWING"]) });
-    expect(text).toContain("S4 already following a leader");
+    expect(text).toContain("S4 the trace shows too little about it");
   });
 
   test("did not already follow the winner if it voted for it, even if that vote was not counted", async () => {
