@@ -121,7 +121,7 @@ export const messages = (program: string) => ({
       first === undefined ? "the server runs" : `${servers(sids)} ${second === undefined ? "runs" : "each run"}`;
     return `${who} standalone (see the log line at ${place}). zoo.cfg has no server.N lines, so there is no ensemble and no election. Add the same server.N lines on every server`;
   },
-  noElection: "note: these logs contain no votes, so there is no election to show",
+  noElection: "note: these logs contain no election to show",
   diverged: (count: number) =>
     `note: the logs disagree with the election algorithm in ${plural(count, "place")}; use --replay for details`,
   picked: (shown: number, total: number) =>

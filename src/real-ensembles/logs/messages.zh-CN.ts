@@ -77,7 +77,7 @@ export const messages = (program: string): LogMessages => ({
     `注意：${folder === undefined ? "" : `目录 ${folder} 中`}各配置文件列出的集群成员不一致，所以这里显示的过半票数未必是各服务器实际使用的；详情请运行 ${program} diagnose`,
   alone: (sids, place) =>
     `${padBeforeChinese(sids.length === 0 ? "服务器" : servers(sids))}${sids.length > 1 ? "各自" : ""}以单机模式运行（见日志 ${place}）：zoo.cfg 里没有 server.N 行，所以没有集群，也没有选举；请在每台服务器上写入相同的 server.N 行`,
-  noElection: "注意：这些日志里没有选票，因此没有可显示的选举",
+  noElection: "注意：这些日志里没有可显示的选举",
   diverged: (count) => `注意：有 ${count} 行与选举算法不符；--replay 会指出是哪些`,
   picked: (shown, of) => `注意：共 ${of} 次选举，这里是 ${shown} 次；--list 列出全部，--all 显示全部`,
   last: (of) =>
