@@ -103,7 +103,7 @@ describe("a leader without the others' logs wakes from a pause, and reads their 
     expect(short).toMatch(/14:36:38 +A vote arrives from S3, for itself: \(sid, zxid\) = \(3, 5\)\./);
     expect(short).toContain("A vote arrives from S1, for S3 (zxid 5): same zxid, higher sid (3 > 1).");
     expect(short).toContain("S3 is reported to be LEADING.");
-    expect(full).toContain("Votes arrive from S1 and S3 in election epoch 2");
+    expect(full).toContain("A vote arrives from S3 in election epoch 2. The logs do not show when it became LOOKING.");
     expect(full).toContain("A vote arrives from S1, for S3 (zxid 1:5).");
     expect(table).toContain("| by 14:36:38 |");
     expect(table).toContain("Where S1 and S3 have no log, their cells are inferred");
@@ -135,10 +135,15 @@ describe("a stop", () => {
     const logs = readLogs("fixtures/incidents/3170-power-cut");
     const { short, full, json, table } = await ask(logs);
     expect(short).toContain("Leader S2 has stopped by now. The logs do not show when.");
-    expect(full).toMatch(/S1, S2 and S3 are found to be down .* The logs do not show when they stopped\./);
+    expect(full).toContain("S1, S2 and S3 have stopped by now. The logs do not show when.");
     expect(table).toContain("by 09:43:11: S1, S2 and S3 stop");
     expect(factsOf(json)).toContainEqual(expect.objectContaining({ kind: "crashed", sid: 2, bound: "latest" }));
     expect((await ask(logs, "zh-CN")).short).toContain("Leader S2 此时已经停止。从日志看不出何时停止。");
+  });
+
+  test("that the logs reveal after a decision is only found then", async () => {
+    const { full } = await ask(select(readLogs("fixtures/logs/damaged-log"), (sid) => sid === 1));
+    expect(full).toContain("S1 is found to be down after a leader has been chosen (2539 ms later).");
   });
 
   test.each(["leader-crash", "with-promoted-observers"])("that ends a connection keeps its time: %s", async (name) => {
