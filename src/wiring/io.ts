@@ -26,8 +26,9 @@ export interface LineEditor {
    *
    * @param prompt has no line break
    * @param textAbove is already on the screen, and is printed again after Ctrl-Z and `fg`
+   * @param textOnInterrupt is printed before Ctrl-C ends the program
    */
-  read(prompt: string, textAbove: string): Promise<string | undefined>;
+  read(prompt: string, textAbove: string, textOnInterrupt?: string): Promise<string | undefined>;
   /** Gives the keys back to the terminal until the next `read`, so that Ctrl-C ends a long computation at once. */
   release(): void;
 }
@@ -59,6 +60,8 @@ export interface Platform extends FileSystem {
   isStdin?(file: string): boolean;
   /** Undefined if the input is not a terminal, or the terminal must edit its lines itself. */
   openLineEditor?(): Promise<LineEditor | undefined>;
+  /** For a prompt without a line editor: prints `text` before Ctrl-C ends the program. Returns a function that cancels this. */
+  printOnInterrupt?(text: string): () => void;
   /** Since the program started. */
   elapsedMs(): number;
   /** Where the lesson progress is saved. Undefined if the user has no folder for it. */

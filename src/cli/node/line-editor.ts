@@ -19,7 +19,7 @@ export class TerminalLineEditor implements LineEditor {
     process.prependOnceListener("exit", () => this.release());
   }
 
-  async read(prompt: string, textAbove: string): Promise<string | undefined> {
+  async read(prompt: string, textAbove: string, textOnInterrupt = ""): Promise<string | undefined> {
     if (!stdin.isRaw) this.#typedAhead = this.#typedAhead.concat(await enterRawMode());
     // Readline gets one character at a time. Given several, it would take the lines that were typed ahead too, and
     // Node 20 would insert pasted or Chinese text at the end of the line, instead of at the cursor.
@@ -33,7 +33,7 @@ export class TerminalLineEditor implements LineEditor {
       typed = line;
       editor.close();
     });
-    editor.on("SIGINT", () => this.#interrupt());
+    editor.on("SIGINT", () => this.#interrupt(textOnInterrupt));
     editor.on("SIGTSTP", () => {
       this.#suspend();
       stdout.write(textAbove);
@@ -54,8 +54,8 @@ export class TerminalLineEditor implements LineEditor {
   }
 
   /** In raw mode, Ctrl-C is only a key. Like a terminal, this signals the whole job, so that a shell script ends too. */
-  #interrupt(): void {
-    stdout.write("^C\n");
+  #interrupt(text: string): void {
+    stdout.write(`^C\n${text}`);
     this.release();
     process.kill(0, "SIGINT");
   }

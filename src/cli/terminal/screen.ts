@@ -14,6 +14,8 @@ const promptHeight = 2;
  * out of view.
  */
 export class Screen {
+  /** Printed if the user presses Ctrl-C at a prompt. */
+  textOnInterrupt: string | undefined;
   readonly #io: Io;
   readonly #style: Style;
   readonly #inputLines: AsyncIterator<string>;
@@ -134,13 +136,14 @@ export class Screen {
     this.#editor ??= await this.#io.openLineEditor?.();
     if (!this.#editor) {
       this.#io.stdout.write(prompt);
-      const next = await this.#inputLines.next();
+      const cancel = this.textOnInterrupt ? this.#io.printOnInterrupt?.(this.textOnInterrupt) : undefined;
+      const next = await this.#inputLines.next().finally(cancel);
       return next.done ? undefined : next.value;
     }
     const lastLine = prompt.lastIndexOf("\n") + 1;
     const earlierLines = prompt.slice(0, lastLine);
     this.#io.stdout.write(earlierLines);
-    return this.#editor.read(prompt.slice(lastLine), this.#textSinceInput + earlierLines);
+    return this.#editor.read(prompt.slice(lastLine), this.#textSinceInput + earlierLines, this.textOnInterrupt);
   }
 
   /** Call this before work that can take seconds. Otherwise Ctrl-C acts only at the next prompt. */
