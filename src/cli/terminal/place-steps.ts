@@ -52,6 +52,9 @@ export async function placeSteps(
   const appendAtEnd = () => append(current, cluster.steps.length);
   // If both fail, the first error is the one about the cluster in view.
   const appendInstead = (error: unknown) => appendAtEnd().catch(() => Promise.reject(error));
+  const loadInstead = () => load({ steps: typed.slice(0, 1), laterSteps: typed.slice(1) });
+  if (areAllOff(cluster))
+    return typed[0]?.flag === "start" ? { variant: await loadInstead(), keptSteps: 0 } : undefined;
   if (stepsInView >= cluster.steps.length) return appendAtEnd();
 
   const shortened = await findShortened(current, stepsInView, load);
@@ -61,13 +64,27 @@ export async function placeSteps(
   if (!isPossibleAfter(stepsInView, written[0], cluster)) return appendAtEnd();
 
   // The steps in view may be those that the servers' states imply, which a flag does not replace.
-  const variant = await load({ steps: typed.slice(0, 1), laterSteps: typed.slice(1) }).catch(keepInputError);
+  const variant = await loadInstead().catch(keepInputError);
   if (variant instanceof InputError) return stepsInView === 0 ? appendInstead(variant) : undefined;
   const replaced = variant.input.cluster;
   for (let keptSteps = replaced.steps.length - written.length; keptSteps >= stepsInView; keptSteps--) {
     if (beginAlike(cluster, replaced, keptSteps)) return { variant, keptSteps };
   }
   return undefined;
+}
+
+/** Only `--play` has such a run. Any other command would start the servers. */
+export function areAllOff({ leader, steps }: Cluster): boolean {
+  return leader === null && steps.length === 0;
+}
+
+/** The run up to the end of step `count`. Undefined if that run would begin differently. */
+export function cutAfterStep(input: ScenarioInput, count: number): ScenarioInput | undefined {
+  if (count >= input.cluster.steps.length) return input;
+  // The expected leader is that of the whole run.
+  const { expect: _, ...whole } = input.cluster;
+  const cluster = { ...whole, steps: whole.steps.slice(0, count) };
+  return beginAlike(whole, cluster, count) ? { ...input, cluster, rerunArguments: undefined } : undefined;
 }
 
 /** Finds the step flags that give only the first `count` steps of the current run. */

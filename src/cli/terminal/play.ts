@@ -1,21 +1,26 @@
 /** `simulate --play`: runs the scenario, and again whenever the user types a step. */
+import { InputError, keepInputError } from "../../core/errors/input-error.ts";
 import type { Block } from "../../core/render/document.ts";
 import { isLargeCluster } from "../../core/render/election-table/collapse-rows.ts";
 import { formatShellCommand } from "../../core/text/shell-quote.ts";
 import type { AnyLine, AnyResult } from "../../core/trace/format/protocol-events.ts";
+import type { Notify } from "../../wiring/input/caller.ts";
 import { loadProtocol } from "../../wiring/protocols/load-protocol.ts";
 import type { ProtocolOptions } from "../../wiring/protocols/parse-scenario.ts";
 import { simulateTrace } from "../../wiring/simulate.ts";
 import type { CommandContext } from "../context.ts";
 import type { TraceOutputOptions } from "../options/output-options.ts";
 import type { ScenarioOptions } from "../options/scenario-options.ts";
+import { type AsTyped, parseServerOptions } from "../options/server-options.ts";
 import { promptMessagesOf } from "../translations.ts";
 import { summarizeEnding } from "./hints.ts";
-import { type LoadVariant, placeSteps, type Variant } from "./place-steps.ts";
+import { areAllOff, cutAfterStep, type LoadVariant, type Placement, placeSteps, type Variant } from "./place-steps.ts";
+import { answerQuestion, parseQuestion } from "./questions.ts";
 import { resolveStyle } from "./resolve-style.ts";
 import { type PlayedRun, stepThroughTable } from "./row-by-row.ts";
 import { loadScenarioInput, type ScenarioInput } from "./scenario-input.ts";
 import { Screen } from "./screen.ts";
+import { keepSeenRows } from "./seen-rows.ts";
 import { printSimulateNotes } from "./simulate-notes.ts";
 import { splitAtTable, type TableBlocks } from "./table-screens.ts";
 import { createTracePrinter } from "./trace-printer.ts";
@@ -25,51 +30,100 @@ type Options = TraceOutputOptions & ScenarioOptions & ProtocolOptions;
 /** Returns the result without the typed steps, so that they cannot change the exit code. */
 export async function play(
   names: readonly string[],
-  input: ScenarioInput,
-  options: Options,
+  given: AsTyped<Options>,
   context: CommandContext,
 ): Promise<AnyResult> {
   const { io, language } = context;
+  const { input, typed } = await loadInputToPlay(names, given, context);
+  const options = parseServerOptions<Options>(typed, input.serverNames, context.notify);
+  await io.prepareHeapFor?.(input.cluster.servers.length);
   const screen = new Screen(io, resolveStyle(options, context));
   const load = createLoader(names, input, options, context);
   const serverCount = input.cluster.servers.length;
   const isLarge = isLargeCluster(serverCount);
-  const { text, blocks, stepLines, result } = await renderRun(input, options, context);
+  const { play: messages } = promptMessagesOf(language);
+  // Old rows leave the screen anyway, so no step needs to be folded into one row.
+  const keepsRows = !isLarge;
+  const isZooKeeper = (input.cluster.protocol ?? "zookeeper") === "zookeeper";
+  const firstOptions = { ...options, keepsRows: keepsRows && isZooKeeper };
+  const { text, blocks, stepLines, result } = await renderRun(input, firstOptions, context);
   let last: PlayedRun | undefined;
   if (blocks) {
     const given = { input, steps: options.steps ?? [], laterSteps: options.laterSteps ?? [] };
-    const addSteps = input.rerunArguments && addStepsTo(given);
-    const first = { blocks, stepLines, example: suggestStep(input, result), addSteps };
-    last = await stepThroughTable(first, serverCount, screen);
-  } else await screen.printParagraphs(text);
+    last = await stepThroughTable(toPlayedRun(given, blocks, stepLines, result), serverCount, screen);
+  } else if (areAllOff(input.cluster)) throw new InputError([{ path: "--down", fault: ["allDown"] }]);
+  else await screen.printParagraphs(text);
 
-  if (last?.command) io.stdout.write(`\n${promptMessagesOf(language).play.repeat}\n  ${last.command}\n`);
-  else printSimulateNotes(input, result, options, context);
+  if (last?.farewell) io.stdout.write(last.farewell);
+  else if (!areAllOff(input.cluster)) printSimulateNotes(input, result, options, context);
   return result;
 
-  function addStepsTo(current: Variant): PlayedRun["addSteps"] {
-    return async (typed, stepsInView) => {
+  function toPlayedRun(variant: Variant, blocks: TableBlocks, stepLines: number[], result: AnyResult): PlayedRun {
+    const addSteps: PlayedRun["addSteps"] = async (steps, stepsInView) => {
       if (isLarge) screen.allowInterrupt();
-      const placed = await placeSteps(current, stepsInView, typed, load);
-      return placed && { run: await renderVariant(placed.variant), keptSteps: placed.keptSteps };
+      const placed = await placeSteps(variant, stepsInView, steps, load);
+      return placed && { run: await renderPlacement(placed, run), keptSteps: placed.keptSteps };
     };
+    const run: PlayedRun = {
+      blocks,
+      stepLines,
+      example: suggestStep(variant.input, result),
+      addSteps: variant.input.rerunArguments && addSteps,
+      answer: (line, stepsInView, lastRow) => answer(line, variant.input, stepsInView, lastRow),
+    };
+    return run;
+  }
+
+  async function answer(line: string, whole: ScenarioInput, stepsInView: number, lastRow: number) {
+    const question = parseQuestion(line, whole.serverNames);
+    if (!question) return undefined;
+    const inView = cutAfterStep(whole, stepsInView);
+    if (!inView) return messages.askLater(lastRow);
+    if (areAllOff(inView.cluster)) return messages.nothingToExplain;
+    if (isLarge) screen.allowInterrupt();
+    return answerQuestion(question, inView, screen.style, io.program);
   }
 
   /** The table has all steps. The text below it is only about the last one. */
-  async function renderVariant(variant: Variant): Promise<PlayedRun> {
+  async function renderPlacement({ variant, keptSteps }: Placement, seen: PlayedRun): Promise<PlayedRun> {
     const { step: _onlyStep, ...wholeRun } = options;
-    // Old rows leave the screen anyway, so no step needs to be folded into one row.
-    const whole = await renderRun(variant.input, { ...wholeRun, keepsRows: !isLarge }, context);
+    const whole = await renderRun(variant.input, { ...wholeRun, keepsRows }, context);
     const lastStep = await renderRun(variant.input, { ...options, step: whole.stepLines.length }, context);
     if (!whole.blocks || !lastStep.blocks) throw new Error("the continued run has no election table");
+    const electionTable = keepSeenRows(
+      { table: seen.blocks.table.electionTable, stepLines: seen.stepLines },
+      { table: whole.blocks.table.electionTable, stepLines: whole.stepLines },
+      keptSteps,
+    );
+    const blocks = { ...lastStep.blocks, legend: whole.blocks.legend, table: { ...whole.blocks.table, electionTable } };
     const words = ["simulate", ...(variant.input.rerunArguments ?? []), ...(options.full ? ["--full"] : [])];
     return {
-      blocks: { ...lastStep.blocks, legend: whole.blocks.legend, table: whole.blocks.table },
-      stepLines: whole.stepLines,
-      example: suggestStep(variant.input, whole.result),
-      command: formatShellCommand(words, io.isWindows, io.program),
-      addSteps: addStepsTo(variant),
+      ...toPlayedRun(variant, blocks, whole.stepLines, whole.result),
+      farewell: `\n${messages.repeat}\n  ${formatShellCommand(words, io.isWindows, io.program)}\n`,
     };
+  }
+}
+
+/** `--down` of all servers leaves nothing to run. With `--play`, it means that the user will start them. */
+async function loadInputToPlay(
+  names: readonly string[],
+  typed: AsTyped<Options>,
+  context: CommandContext,
+): Promise<{ input: ScenarioInput; typed: AsTyped<Options> }> {
+  try {
+    return { input: await loadScenarioInput(names, typed, context), typed };
+  } catch (error) {
+    const areAllDown = keepInputError(error).faults.every(({ fault }) => fault[0] === "allDown");
+    const hasSteps = typed.steps !== undefined || typed.laterSteps !== undefined;
+    if (!areAllDown || (hasSteps && typed.steps?.[0]?.flag !== "start")) throw error;
+
+    const { down: _, ...withoutDown } = typed;
+    const notify: Notify = (notice) => notice.kind !== "default-start" && context.notify(notice);
+    const input = await loadScenarioInput(names, withoutDown, { ...context, notify });
+    if (hasSteps) return { input, typed: withoutDown };
+    // The only step must be the one that starts the servers.
+    if (input.cluster.steps.length > 1) throw error;
+    return { input: { ...input, cluster: { ...input.cluster, steps: [] } }, typed: withoutDown };
   }
 }
 
@@ -105,7 +159,7 @@ async function renderRun(
   };
   const protocol = await loadProtocol(cluster.protocol);
   const buffer = { write: (more: string) => (run.text += more) };
-  const printer = await createTracePrinter(protocol, { ...options, onBlocks }, buffer, context);
+  const printer = await createTracePrinter(protocol, { ...options, onBlocks, isLive: true }, buffer, context);
   let lineNumber = 0;
   const emit = (line: AnyLine) => {
     lineNumber++;
@@ -117,6 +171,7 @@ async function renderRun(
 }
 
 function suggestStep({ cluster }: ScenarioInput, result: AnyResult): string {
+  if (areAllOff(cluster)) return `start ${cluster.servers[0]?.sid}`;
   const { leader, highestDownVoter } = summarizeEnding(cluster.servers, result);
   if (highestDownVoter !== undefined) return `start ${highestDownVoter}`;
   const network = cluster.steps.findLast(({ action }) => action.kind === "partition" || action.kind === "heal");

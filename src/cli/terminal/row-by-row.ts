@@ -1,8 +1,9 @@
-/** The prompt of `simulate --play`: moves through a table, and takes steps. */
+/** The prompt of `simulate --play`: moves through a table, takes steps and answers questions. */
 import { blocksToText } from "../../core/render/terminal-text.ts";
 import type { StepFlag } from "../../core/scenario/flags/parse-flags.ts";
 import { promptMessagesOf } from "../translations.ts";
 import { parseKey } from "./keys.ts";
+import type { Answer } from "./questions.ts";
 import type { Screen } from "./screen.ts";
 import { type TableBlocks, TableScreens } from "./table-screens.ts";
 import { takeTypedSteps } from "./typed-steps.ts";
@@ -13,12 +14,19 @@ export interface PlayedRun {
   readonly stepLines: readonly number[];
   /** A step that could come next. */
   readonly example: string;
-  /** Repeats the run. Only a run with typed steps has it. */
-  readonly command?: string;
+  /** The text with the command that repeats the run. Only a run with typed steps has it. */
+  readonly farewell?: string;
+  /** Resolves to undefined if the line is not a question. */
+  readonly answer: (line: string, stepsInView: number, lastRow: number) => Promise<Answer | undefined>;
   /** Undefined if the scenario cannot be read again. For the result, see `placeSteps`. */
   readonly addSteps:
-    | ((typed: readonly StepFlag[], stepsInView: number) => Promise<{ run: PlayedRun; keptSteps: number } | undefined>)
+    | ((typed: readonly StepFlag[], stepsInView: number) => Promise<ContinuedRun | undefined>)
     | undefined;
+}
+
+interface ContinuedRun {
+  readonly run: PlayedRun;
+  readonly keptSteps: number;
 }
 
 interface Position {
@@ -36,6 +44,10 @@ interface Move {
   readonly to?: Position;
   /** The effect of a typed step on the rows that are not in view. */
   readonly remarks?: readonly string[];
+  /** The answer to a question, or to a line that is not understood. It takes the place of the notes. */
+  readonly answer?: string;
+  /** The row that the user has left for a later one. */
+  readonly jumpsFrom?: number;
 }
 
 /** Shows an election table one row at a time, and then the result. Returns the run with the steps that were typed. */
@@ -43,7 +55,7 @@ export async function stepThroughTable(first: PlayedRun, serverCount: number, sc
   const { play, nothingToUndo } = promptMessagesOf(screen.style.messages.language);
   const drawnTables = new WeakMap<PlayedRun, TableScreens>();
   let position: Position = { run: first, shown: 0, previous: undefined };
-  let remarks: readonly string[] = [];
+  let lastMove: Move = {};
   for (;;) {
     const { run, resultScreen } = position;
     const table = tableOf(run);
@@ -52,7 +64,9 @@ export async function stepThroughTable(first: PlayedRun, serverCount: number, sc
     const shown = resultScreen === undefined ? Math.min(position.shown, total) : total;
     const results = resultScreen === undefined ? [] : table.renderResult();
     const isAtEnd = resultScreen !== undefined && resultScreen >= results.length - 1;
-    await screen.print(results[resultScreen ?? 0] ?? results.at(-1) ?? table.renderRows(shown, formatRemarks()));
+    const result = lastMove.answer === undefined ? (results[resultScreen ?? 0] ?? results.at(-1)) : undefined;
+    screen.textOnInterrupt = run.farewell;
+    await screen.print(result ?? table.renderRows(shown, formatBelowRows(table, shown)));
     if (isAtEnd && !run.addSteps) return run;
 
     const promptAtResult = isAtEnd ? play.end(run.example) : play.moreNotes(run.example);
@@ -65,7 +79,7 @@ export async function stepThroughTable(first: PlayedRun, serverCount: number, sc
     if (!move?.to) return run;
     screen.erase();
     position = move.to;
-    remarks = move.remarks ?? [];
+    lastMove = move;
   }
 
   function tableOf(run: PlayedRun): TableScreens {
@@ -76,9 +90,18 @@ export async function stepThroughTable(first: PlayedRun, serverCount: number, sc
     return table;
   }
 
-  function formatRemarks(): string {
-    const lines = remarks.map((text) => ({ kind: "line", text }) as const);
-    return lines.length === 0 ? "" : `\n${blocksToText(lines, screen.style)}`;
+  function formatBelowRows(table: TableScreens, shown: number): string {
+    const { answer, remarks = [], jumpsFrom = shown } = lastMove;
+    if (answer !== undefined) return `\n${answer}`;
+    const lines = [...table.describeCurrentValues(shown, jumpsFrom), ...remarks];
+    return lines.length === 0 ? "" : `\n${formatLines(lines)}`;
+  }
+
+  function formatLines(lines: readonly string[]): string {
+    return blocksToText(
+      lines.map((text) => ({ kind: "line", text })),
+      screen.style,
+    );
   }
 
   async function readMove(line: string, from: Position): Promise<Move | string> {
@@ -86,7 +109,7 @@ export async function stepThroughTable(first: PlayedRun, serverCount: number, sc
     const total = tableOf(run).rows.length;
     const toRow = (row: number): Move => ({ to: { run, shown: Math.max(0, Math.min(row, total)), previous } });
     const toResult = (index: number): Move => ({ to: { ...from, resultScreen: index } });
-    if (/^\d+$/.test(line)) return toRow(Number(line));
+    if (/^\d+$/.test(line)) return { ...toRow(Number(line)), jumpsFrom: shown };
     switch (parseKey(line)) {
       case "undo":
         return previous ? { to: previous } : nothingToUndo;
@@ -97,11 +120,16 @@ export async function stepThroughTable(first: PlayedRun, serverCount: number, sc
       case "next":
         if (resultScreen !== undefined) return toResult(resultScreen + 1);
         return shown < total ? toRow(shown + 1) : toResult(0);
-      default: {
-        const { language } = screen.style.messages;
-        return (await takeTypedSteps(line, (steps) => takeSteps(steps, from), language, { serverCount })) ?? play.usage;
-      }
+      default:
+        return (await readQuestionOrSteps(line, from)) ?? { to: from, answer: formatLines(play.usage) };
     }
+  }
+
+  async function readQuestionOrSteps(line: string, from: Position): Promise<Move | string | undefined> {
+    const table = tableOf(from.run);
+    const answer = await from.run.answer(line, table.countSteps(from.shown), table.rows.length);
+    if (answer !== undefined) return typeof answer === "string" ? answer : { to: from, answer: answer.lines };
+    return takeTypedSteps(line, (steps) => takeSteps(steps, from), screen.style.messages.language, { serverCount });
   }
 
   async function takeSteps(steps: readonly StepFlag[], from: Position): Promise<Move | string> {
@@ -109,7 +137,8 @@ export async function stepThroughTable(first: PlayedRun, serverCount: number, sc
     const old = tableOf(from.run);
     const stepsInView = old.countSteps(from.shown);
     const added = await from.run.addSteps(steps, stepsInView);
-    if (!added) return play.noCommand(old.rows.length);
+    if (!added)
+      return from.run.stepLines.length === 0 ? play.noneRuns(from.run.example) : play.noCommand(old.rows.length);
 
     const { run, keptSteps } = added;
     const table = tableOf(run);

@@ -1,8 +1,12 @@
 /** Lays out the screens of `simulate --play`. Each leaves room for the prompt. */
+import { electionTableMessagesOf } from "../../core/messages/translations.ts";
 import { type Block, isEssential } from "../../core/render/document.ts";
-import { drawElectionTable, linesOf } from "../../core/render/election-table/text.ts";
+import { isLargeCluster } from "../../core/render/election-table/collapse-rows.ts";
+import type { CurrentValues, ElectionTableRow } from "../../core/render/election-table/table.ts";
+import { type DrawnTable, drawElectionTable, linesOf } from "../../core/render/election-table/text.ts";
 import type { Style } from "../../core/render/style.ts";
 import { blocksToText, renderEachBlock } from "../../core/render/terminal-text.ts";
+import { promptMessagesOf } from "../translations.ts";
 import type { Screen } from "./screen.ts";
 
 export interface TableBlocks {
@@ -28,8 +32,8 @@ interface DrawnRow {
   readonly text: string;
   /** The number of the step that has begun last. It is 0 before the first. */
   readonly step: number;
-  /** A row of zxids or epochs belongs to the row above it. */
-  readonly isDetail: boolean;
+  /** The rows of zxids and epochs below it, which appear together with it. */
+  data: string;
 }
 
 /** A run's table, drawn for one width. */
@@ -44,25 +48,41 @@ export class TableScreens {
   readonly #head: string;
   /** The tables of the columns that do not fit next to the first ones. */
   readonly #otherColumns: readonly string[];
+  /** The rows of zxids and epochs above the first row. */
+  readonly #firstData: string = "";
+  /** By step, the rows with what each server would vote with after it. */
+  readonly #currentRows = new Map<number, string>();
 
   /** @param stepLines the line of the trace on which each step begins */
   constructor(blocks: TableBlocks, stepLines: readonly number[], screen: Screen) {
     this.style = screen.style;
     this.#blocks = blocks;
     this.#screen = screen;
-    const [table, ...otherColumns] = drawElectionTable(blocks.table.electionTable, blocks.table.join, this.style);
+    const stepAt = (line: number) => stepLines.findLastIndex((stepLine) => stepLine <= line) + 1;
+    const { rows, current = [] } = blocks.table.electionTable;
+    const first = rows.find(({ line }) => line !== undefined);
+    this.#earlierSteps = Math.max(0, stepAt(first?.line ?? 0) - (first?.isInitialState ? 0 : 1));
+
+    const steps = new Set([
+      this.#earlierSteps,
+      ...rows.flatMap(({ line }) => (line === undefined ? [] : stepAt(line))),
+    ]);
+    const currentRows = [...steps].flatMap((step) => current[step]?.rows ?? []);
+    const [table, ...otherColumns] = drawWithRows(blocks.table, currentRows, this.style);
     if (!table) throw new Error("the election table has no columns");
     this.#head = toText([...table.legend, ...table.head]);
     this.#otherColumns = otherColumns.map((part) => toText(["", ...linesOf(part)]));
 
-    const stepAt = (line: number) => stepLines.findLastIndex((stepLine) => stepLine <= line) + 1;
-    const first = table.shownRows.find(({ line }) => line !== undefined);
-    this.#earlierSteps = Math.max(0, stepAt(first?.line ?? 0) - (first?.isInitialState ? 0 : 1));
-    let step = this.#earlierSteps;
-    this.rows = table.shownRows.map(({ line }, index) => {
-      if (line !== undefined) step = stepAt(line);
-      return { text: toText(table.rows[index] ?? []), step, isDetail: line === undefined };
-    });
+    const drawn: DrawnRow[] = [];
+    for (const [index, { line, afterStep }] of table.shownRows.entries()) {
+      const text = toText(table.rows[index] ?? []);
+      const above = drawn.at(-1);
+      if (afterStep !== undefined) this.#currentRows.set(afterStep, (this.#currentRows.get(afterStep) ?? "") + text);
+      else if (line !== undefined) drawn.push({ text, step: stepAt(line), data: "" });
+      else if (above) above.data += text;
+      else this.#firstData += text;
+    }
+    this.rows = drawn;
   }
 
   /** The number of steps that have begun when `shown` rows are in view. */
@@ -75,6 +95,42 @@ export class TableScreens {
     return this.rows.findLastIndex(({ step }) => step <= lastStep) + 1;
   }
 
+  /** The notes on the current values. A jump from row `from` may have skipped the one that explains a zxid such as 1:0. */
+  describeCurrentValues(shown: number, from: number): string[] {
+    const current = this.#currentAt(shown);
+    if (!current) return [];
+    const { language } = this.style.messages;
+    const step = this.countSteps(shown);
+    if (!this.#currentRows.has(step)) return this.#listValues(current);
+
+    const all = this.#blocks.table.electionTable.current ?? [];
+    const noted = all.findLastIndex(({ zxidNote }, at) => at <= step && zxidNote !== undefined);
+    const note = all[noted]?.zxidNote;
+    const { inStep } = electionTableMessagesOf(language);
+    const wasSkipped = note !== undefined && current.hasEpochStart && this.countRows(noted) > from;
+    const skippedNote = wasSkipped ? inStep(noted, note) : undefined;
+    return [current.epochNote, current.zxidNote ?? skippedNote].filter((text) => text !== undefined);
+  }
+
+  /** For a window that has no room for all columns. */
+  #listValues({ rows }: CurrentValues): string[] {
+    const { columns } = this.#blocks.table.electionTable;
+    const { play } = promptMessagesOf(this.style.messages.language);
+    if (isLargeCluster(columns.length)) return [play.noRoom];
+    return rows.map(({ label, cells }) =>
+      play.values(
+        label,
+        cells.map(({ text }, at) => `${columns[at]}=${text}`),
+      ),
+    );
+  }
+
+  /** Undefined in the middle of a step, and for other protocols. */
+  #currentAt(shown: number): CurrentValues | undefined {
+    const step = this.countSteps(shown);
+    return shown === this.countRows(step) ? this.#blocks.table.electionTable.current?.[step] : undefined;
+  }
+
   /** The first `shown` rows, and then `below`. On a full screen, the legend gives way, and then the oldest rows. */
   renderRows(shown: number, below = ""): string {
     const from = (first: number) => this.#renderTable(first, shown) + below;
@@ -82,8 +138,7 @@ export class TableScreens {
     const withLegend = legend.length === 0 ? from(0) : `${blocksToText(legend, this.style)}\n${from(0)}`;
     if (this.#fits(withLegend)) return withLegend;
     let first = Math.max(0, shown - this.#screen.capacity);
-    const isCutOff = (row: number) => row > 0 && this.rows[row]?.isDetail;
-    while (first < shown - 1 && (isCutOff(first) || !this.#fits(from(first)))) first++;
+    while (first < shown - 1 && !this.#fits(from(first))) first++;
     return from(first);
   }
 
@@ -111,19 +166,25 @@ export class TableScreens {
     return [this.renderRows(this.rows.length, renderBelow(chosen)), ...laterScreens];
   }
 
-  /** The rows of the last step, or as many of them as fill half of the screen. */
+  /** The rows of the last step, or as many of them as fill half of the screen, and the current values. */
   #renderNewestRows(): string {
     const total = this.rows.length;
+    const currentHeight = this.#screen.heightOf(this.#currentRows.get(this.countSteps(total)) ?? "");
     const isTooHigh = (first: number) =>
-      this.#screen.heightOf(this.#renderTable(first, total)) > this.#screen.capacity / 2;
+      this.#screen.heightOf(this.#renderTable(first, total)) - currentHeight > this.#screen.capacity / 2;
     let first = this.countRows(this.countSteps(total) - 1);
     while (first < total - 1 && isTooHigh(first)) first++;
     return this.#renderTable(first, total);
   }
 
+  /** At the end of a step, the current values take the place of the zxids and epochs below its last row. */
   #renderTable(from: number, to: number): string {
     const rows = this.rows.slice(from, to);
-    return this.#head + rows.map(({ text }) => text).join("");
+    const current = this.#currentAt(to) && this.#currentRows.get(this.countSteps(to));
+    const replaced = current ? rows.at(-1) : undefined;
+    const texts = rows.map((row) => (row === replaced ? row.text : row.text + row.data));
+    const firstData = from === 0 && to > 0 ? this.#firstData : "";
+    return this.#head + firstData + texts.join("") + (current ?? "");
   }
 
   /** The first text begins with an empty line. */
@@ -146,6 +207,16 @@ export class TableScreens {
   #fits(text: string): boolean {
     return this.#screen.heightOf(text) + replyHeight <= this.#screen.capacity;
   }
+}
+
+/** Leaves out `moreRows` if the table would need several parts with them, because only the first part is played. */
+function drawWithRows(
+  { electionTable, join }: TableBlocks["table"],
+  moreRows: readonly ElectionTableRow[],
+  style: Style,
+): DrawnTable[] {
+  const parts = drawElectionTable({ ...electionTable, rows: [...electionTable.rows, ...moreRows] }, join, style);
+  return parts.length === 1 ? parts : drawElectionTable(electionTable, join, style);
 }
 
 function toText(lines: readonly string[]): string {

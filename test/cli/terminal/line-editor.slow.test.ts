@@ -50,7 +50,7 @@ describe.skipIf(!hasTmux)("at a prompt on a real terminal", { timeout: 120_000 }
   test("the arrows, Home and End repair a line from the history", async () => {
     await start(play);
     press("ail 2x", "Enter");
-    await waitFor(/Steps: .*\nRow 0.*\)$/);
+    await waitFor(/Steps: .*\n\nRow 0.*\)$/);
     press("Up", "Home", "f", "End", "Left", "BSpace", "1", "DC", "Enter");
     expect(await waitFor(/Row 2/)).toMatch(/S1 fails +down/);
   });
@@ -94,6 +94,16 @@ describe.skipIf(!hasTmux)("at a prompt on a real terminal", { timeout: 120_000 }
     press("echo code $?", "Enter");
     await waitFor(new RegExp(`code ${code}\\n\\$$`));
     await expectUsualMode();
+  });
+
+  test.each(["", "TERM=dumb "])("in %j, Ctrl-C prints the command that repeats the run", async (setting) => {
+    await start(setting + play);
+    press("heal", "Enter");
+    await waitFor(/network heals/);
+    press("C-c");
+    await waitFor(/To repeat this run:\n.*\n\$$/s);
+    press("echo code $?", "Enter");
+    await waitFor(/code 130\n\$$/);
   });
 
   test("Ctrl-C also ends a script that has started the program", async () => {

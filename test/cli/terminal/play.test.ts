@@ -5,26 +5,30 @@ import { argumentsOf, run } from "../fake-io.ts";
 import { expectToFit, screensOf, typeLines } from "./screens.ts";
 
 const tableOf = (text = "") => /^ +S1 .*?\n\n/ms.exec(text)?.[0];
+/** `--play` has its own rows of zxids and epochs. */
+const statesOf = (text = "") => tableOf(text)?.replace(/^ +(?:zxid|epoch) .*\n/gm, "");
 
 const toResult = ["99", ""];
 
 test("typing start 1 to start 5 gives the articles' table of a first start", async () => {
   const starts = [1, 2, 3, 4, 5].map((sid) => `start ${sid}`);
   const screens = await typeLines("simulate --servers 5 --play", [...starts, ...toResult]);
-  expect(tableOf(screens.at(-2))).toBe(tableOf((await run(["simulate", "five-server-cold-start"])).out));
+  expect(statesOf(screens.at(-2))).toBe(tableOf((await run(["simulate", "five-server-cold-start"])).out));
 });
 
 test("a typed step is shown row by row, and names the winner last", async () => {
   const screens = await typeLines("simulate --servers 5 --leader 3 --play", ["", "fail 3", "", "", "", ""]);
-  const newestRows = screens.slice(2, 6).map((screen) => screen.split("\n").at(-3)?.trim().split(/ {2,}/)[0]);
+  const newestRows = screens
+    .slice(2, 6)
+    .map((screen) => statesOf(screen)?.trim().split("\n").at(-1)?.trim().split(/ {2,}/)[0]);
   expect(newestRows).toEqual(["S3 fails", "round 1", "round 2", "S5 is elected"]);
   expect(screens.findIndex((screen) => screen.includes("S5 becomes the leader"))).toBe(6);
 });
 
 test("in a long table, a typed step is not folded into one row", async () => {
   const [, , typed, next] = await typeLines("simulate rolling-restart --play", ["99", "fail 1; start 1", "99"]);
-  expect(typed).toMatch(/S1 fails .*\n\nRow /);
-  expect(next).toMatch(/S1 is back .*\n +S1 joins .*\n(?: +zxid .*\n)?\nRow /);
+  expect(typed).toMatch(/S1 fails .*\n +zxid now .*\n\nRow /);
+  expect(next).toMatch(/S1 is back .*\n +S1 joins .*\n +zxid now .*\n\nRow /);
 });
 
 test.each([
@@ -36,7 +40,7 @@ test.each([
   expect(screens.at(-2)).toMatch(/^Press Enter again to leave.*\nThe end/);
   const [, repeat = ""] = /To repeat this run:\n +(.*)/.exec(screens.at(-1) ?? "") ?? [];
   expect(repeat).toMatch(/ --start 3 --fail leader$/);
-  expect(screens[7]).toContain(tableOf((await run(argumentsOf(repeat))).out));
+  expect(statesOf(screens[7])).toBe(statesOf((await run(argumentsOf(repeat))).out));
 });
 
 test("another line between two Enters keeps the demonstration", async () => {
@@ -72,7 +76,7 @@ test.each([
 test("if only some reasons fit below the table, they are those of the newest election", async () => {
   const command = "simulate --servers 5 --start 1,2,3,4,5 --fail 3 --restart 3 --partition 1,2,3/4,5 --play";
   const first = (await typeLines(command, toResult)).at(-2) ?? "";
-  expect(first).toContain("higher zxid (2:0 > 1:0)");
+  expect(first).toMatch(/Step 8 +\* .*higher zxid/);
   expect(first).not.toContain("S1 changed its vote to S2");
 });
 
@@ -89,7 +93,7 @@ test("without an added step, no command is printed", async () => {
 
 test("unknown text lists the steps and stays at the row, and b goes back", async () => {
   const [, , refused, back] = await typeLines("simulate --play", ["2", "what", "b"]);
-  expect(refused).toMatch(/^Steps: .*\nRow 2 of 5/);
+  expect(refused).toMatch(/not understood\. Questions: why, why not 1\nSteps: .*\n\nRow 2 of 5/);
   expect(back).toContain("Row 1 of 5");
 });
 
@@ -99,7 +103,7 @@ test("b stays at the empty table", async () => {
 });
 
 test("the next row also erases a line that was refused, and its answer", async () => {
-  const { out } = await run(["simulate", "--play"], { columns: 80, rows: 24, isTyped: true, stdin: "x\n\n" });
+  const { out } = await run(["simulate", "--play"], { columns: 80, rows: 24, isTyped: true, stdin: "u\n\n" });
   const [, printed = "", erased] = /^(.*?)\[(\d+)A/s.exec(out) ?? [];
   // The terminal adds a line break for the first Enter.
   expect(Number(erased)).toBe(printed.split("\n").length + 1);
@@ -140,4 +144,39 @@ test.each(sample(builtinScenarios().map(({ name }) => name)))("%s takes the step
     return example;
   });
   expect(screens.at(-1), screens.at(-2)).toContain(`${name} --then`);
+});
+
+test("with all servers in --down, all are off until the user starts them", async () => {
+  const lines = ["", "fail 1", "why", "start 1", "start 3", "99", "q"];
+  const screens = await typeLines("simulate --zxid 9,8,7 --down 1,2,3 --play", lines);
+  expect(screens[1]).toMatch(/at first +off +off +off\n +zxid now +9 +8 +7\n/);
+  expect(screens[2]).toMatch(/^No server runs yet\. Start one first, as in "start 1"/);
+  expect(screens[3]).toMatch(/^No server has started yet/);
+  expect(screens[6]).toMatch(/LEADING +off +FOLLOWING/);
+  expect(screens[7]).toContain("zk-elect simulate --servers 3 --zxid 9,8,7 --start 1 --then --start 3");
+});
+
+test.each([
+  ["--play", 0],
+  ["--play --protocol raft", 0],
+  ["--start 2 --play", 0],
+  ["--fail 2 --play", 2],
+  ["--play --messages", 2],
+  ["--full", 2],
+])("all servers in --down with %s exits with %i", async (flags, code) => {
+  const world = { columns: 80, isTyped: true, stdin: "9\n\nstart 1\n" };
+  const ran = await run(`simulate --servers 3 --down 1-3 ${flags}`.split(" "), world);
+  expect(ran).toMatchObject({ code, err: code === 0 ? "" : expect.stringContaining("all servers are down") });
+});
+
+test.each([
+  ["--servers 3 --leader 3", /no election|没有发生选举/],
+  ["--servers 15 --start 1,2,3,4,5,6,7,8,9,10,11,12,13,14,15", /not shown|从略/],
+  ["rolling-restart", /S1/],
+])("simulate %s --play advises no flag, which the prompt could not take", async (scenario, said) => {
+  for (const lang of ["en", "zh-CN"]) {
+    const shown = (await typeLines(`simulate ${scenario} --play --lang ${lang}`, [...toResult, "why"])).slice(0, 4);
+    expect(shown.join("")).toMatch(said);
+    expect(shown.join("")).not.toMatch(/--[a-z]/);
+  }
 });

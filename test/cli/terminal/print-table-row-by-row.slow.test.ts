@@ -5,7 +5,7 @@ import { expectToFit, screensOf } from "./screens.ts";
 test("--play shows a row at a time above its prompt, jumps to a row, and stops", async () => {
   const typed = ["", "", "5", "1", "q"];
   const screens = await screensOf(["simulate", "--play"], () => typed.shift() ?? "q");
-  const lastRows = screens.slice(0, 5).map((screen) => screen.split("\n").at(-3)?.trim().split(/ {2,}/)[0]);
+  const lastRows = screens.slice(0, 5).map((screen) => screen.match(/(?<=^ +)(?!(?:zxid|epoch) now)\S.*?(?= {2})/gm)?.at(-1));
   expect(lastRows).toEqual(["S1", "at first", "S3 and S5 fail", "S2 is elected", "at first"]);
   expect(screens[2]).toMatch(/\nRow 2 of 5 \(.*\) $/);
   expect(screens.slice(5)).toEqual([""]);

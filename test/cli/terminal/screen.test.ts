@@ -5,7 +5,7 @@ import { fakeIo, run } from "../fake-io.ts";
 const terminal = { columns: 80, rows: 24, isTyped: true, stdin: "" };
 
 test("with a line editor, a prompt and the answer to a refused line look as they do without one", async () => {
-  const lines = ["what", "", "q"];
+  const lines = ["u", "", "q"];
   const plain = await run(["simulate", "--play"], { ...terminal, stdin: `${lines.join("\n")}\n` });
   const ran = { code: -1, out: "", err: "", files: {} };
   const read = async (prompt: string) => {
@@ -15,7 +15,7 @@ test("with a line editor, a prompt and the answer to a refused line look as they
   };
   const openLineEditor = async () => ({ read, release: () => {} });
   await main(["simulate", "--play"], { ...fakeIo(terminal, ran), openLineEditor });
-  expect(ran.out).toContain("Steps: ");
+  expect(ran.out).toContain("no step to undo");
   expect(ran.out).toBe(plain.out);
 });
 

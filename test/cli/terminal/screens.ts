@@ -4,11 +4,15 @@ import { heightOf, widthOf } from "../../../src/core/render/text-width.ts";
 import { fakeIo } from "../fake-io.ts";
 
 /**
- * Runs the program on an 80x24 terminal, and returns what it prints between one reply of the user and the next.
+ * Runs the program on a terminal, and returns what it prints between one reply of the user and the next.
  *
  * @param reply returns the line that the user types after seeing a screen
  */
-export async function screensOf(argv: readonly string[], reply: (screen: string) => string): Promise<string[]> {
+export async function screensOf(
+  argv: readonly string[],
+  reply: (screen: string) => string,
+  size = { columns: 80, rows: 24 },
+): Promise<string[]> {
   const ran = { code: -1, out: "", err: "", files: {} };
   const screens: string[] = [];
   const takeScreen = () => {
@@ -19,7 +23,7 @@ export async function screensOf(argv: readonly string[], reply: (screen: string)
   async function* stdin() {
     while (screens.length < 1000) yield `${reply(takeScreen())}\n`;
   }
-  const world = { columns: 80, rows: 24, stdin: stdin(), isTyped: true, env: { LANG: "C.UTF-8", NO_COLOR: "1" } };
+  const world = { ...size, stdin: stdin(), isTyped: true, env: { LANG: "C.UTF-8", NO_COLOR: "1" } };
   expect(await main(argv, fakeIo(world, ran))).toBe(0);
   takeScreen();
   return screens;

@@ -7,13 +7,13 @@ import { currentVoteAt, doEpochsDifferAt } from "../../../src/core/writes/curren
 import { shortZxid } from "../../../src/core/zxid.ts";
 import { lessonRunner } from "../../../src/wiring/lessons.ts";
 
-async function viewAfter(steps: string, zxid = "0"): Promise<ZooKeeperView> {
-  const scenario = { servers: "3", zxid, steps: parseStepLine(`start 1+2+3; ${steps}`) };
+async function viewAfter(steps: string): Promise<ZooKeeperView> {
+  const scenario = { servers: "3", steps: parseStepLine(`start 1+2+3; ${steps}`) };
   return (await lessonRunner.view(scenario)) as ZooKeeperView;
 }
 
-async function describeLastStep(steps: string, zxid?: string): Promise<string | undefined> {
-  const view = await viewAfter(steps, zxid);
+async function describeLastStep(steps: string): Promise<string | undefined> {
+  const view = await viewAfter(steps);
   return describeNewEpochStarts(view, view.steps.at(-1) ?? { from: 0, to: 0 }, electionTableMessagesOf("en"));
 }
 
@@ -32,11 +32,9 @@ test.each([
 
 test("a zxid such as 1:0 is explained in the step in which it first appears", async () => {
   expect(await describeLastStep("fail 1")).toBeUndefined();
-  expect(await describeLastStep("fail 1; start 1")).toMatch(/^S1 joined S3 .* copy .* 1:0.* S2 lacks it, [^.]*\.$/);
+  expect(await describeLastStep("fail 1; start 1")).toMatch(
+    /^S1 joined S3 .* copy .* 1:0.* higher than .* S2 lacks it: [^.]*\.$/,
+  );
   expect(await describeLastStep("fail 1; start 1; fail 2; start 2")).toBeUndefined();
   expect(await describeLastStep("fail 1; fail 2")).toMatch(/^S3 led epoch 1 and did not crash/);
-});
-
-test("next to a zxid without a colon, the explanation says which is higher", async () => {
-  expect(await describeLastStep("fail 1; fail 2", "8")).toMatch(/without a colon .* is lower\.$/);
 });

@@ -12,6 +12,19 @@ export interface ElectionTable {
   readonly legends?: Readonly<Record<CellForm, string | undefined>>;
   /** How to read the cells' `withoutEpoch`. Absent if the counters alone would mislead. */
   readonly epochLegend?: string;
+  /** Only if the user chooses the next step. Item N applies after step N, and item 0 before the first step. */
+  readonly current?: readonly CurrentValues[];
+}
+
+/** What each server would vote with at the end of a step. */
+export interface CurrentValues {
+  /** A row gets its `pastLabel` if it stays in the table after the next step. */
+  readonly rows: readonly (ElectionTableRow & { readonly pastLabel: string })[];
+  /** Says who began an epoch in this step. */
+  readonly epochNote: string | undefined;
+  /** Explains a zxid such as 1:0 that first appears in this step. */
+  readonly zxidNote: string | undefined;
+  readonly hasEpochStart: boolean;
 }
 
 /**
@@ -39,6 +52,8 @@ export interface ElectionTableRow {
   readonly count?: string;
   /** A row that is needed only if votes are shortened, such as the zxids when `(1, 8)` becomes `S1`. */
   readonly onlyShort?: boolean;
+  /** For a row of `CurrentValues`: the number of its step. */
+  readonly afterStep?: number;
   /** For a row such as "S1 starts, round 1": its two rows. A terminal shows them if they take no more lines. */
   readonly unfolded?: readonly ElectionTableRow[];
   /** The count is enough to decide the election. */

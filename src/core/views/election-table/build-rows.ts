@@ -122,7 +122,10 @@ function hideRoundJumps(rows: readonly Row[]): Row[] {
 
 /** A trace without events has only the row "at first". */
 function buildIdleStep(view: ZooKeeperView): StepRows[] {
-  const [initial] = buildInitialRows(view);
+  const { header, result } = view.trace;
+  // In `simulate --play`, all servers can be off until the user starts one.
+  const isWholeSimulation = header.source !== "log" && result !== undefined;
+  const [initial] = isWholeSimulation ? [takeSnapshot({ kind: "first" }, 0, view)] : buildInitialRows(view);
   return initial ? [{ segment: emptySegment, elections: [], rows: [initial] }] : [];
 }
 

@@ -1,8 +1,48 @@
 /** Words what each server would vote with now. */
 import type { ElectionTableMessages } from "../../messages/election-table.en.ts";
+import type { CurrentValues } from "../../render/election-table/table.ts";
+import { votersOf } from "../../timeline/history.ts";
+import type { Vote } from "../../trace/format/events.ts";
 import type { Range, ZooKeeperView } from "../../trace/trace-view.ts";
-import { currentVoteAt, findNewEpochStarts } from "../../writes/current-votes.ts";
-import { isBareZxid } from "../../zxid.ts";
+import { currentVoteAt, doEpochsDifferAt, findNewEpochStarts } from "../../writes/current-votes.ts";
+import { isEpochStart, shortZxid } from "../../zxid.ts";
+
+export function listCurrentValues(view: ZooKeeperView, messages: ElectionTableMessages): CurrentValues[] {
+  const beginning = { from: 0, to: view.steps[0]?.from ?? view.trace.events.length };
+  return [beginning, ...view.steps].map((step, number) => readCurrentValues(view, step, number, messages));
+}
+
+function readCurrentValues(
+  view: ZooKeeperView,
+  step: Range,
+  afterStep: number,
+  messages: ElectionTableMessages,
+): CurrentValues {
+  const voters = votersOf(view.clusterAt(step.to));
+  const votes = view.trace.header.cluster.servers.map(({ sid }) =>
+    voters.has(sid) ? currentVoteAt(view, sid, step.to) : undefined,
+  );
+  const toRow = (name: string, format: (vote: Vote) => string) => {
+    const cells = votes.map((vote) => ({ text: vote ? format(vote) : "-" }));
+    return { label: messages.current.label(name), pastLabel: name, isIndented: true, cells, afterStep };
+  };
+  const epochs = toRow(messages.epoch, ({ peerEpoch }) => String(peerEpoch));
+  const zxids = toRow(messages.zxid, ({ zxid }) => shortZxid(zxid));
+  const showsEpochs = doEpochsDifferAt(view, step.to);
+  return {
+    rows: showsEpochs ? [epochs, zxids] : [zxids],
+    epochNote: showsEpochs ? describeNewEpoch(view, step, messages) : undefined,
+    zxidNote: describeNewEpochStarts(view, step, messages),
+    hasEpochStart: votes.some((vote) => vote && isEpochStart(vote.zxid)),
+  };
+}
+
+function describeNewEpoch(view: ZooKeeperView, step: Range, messages: ElectionTableMessages): string | undefined {
+  const serving = view
+    .ofType("phase", step)
+    .findLast(({ event }) => event.phase === "broadcast" && event.sid === event.detail.leader)?.event;
+  return serving?.detail.epoch === undefined ? undefined : messages.beginsEpoch(serving.sid, serving.detail.epoch);
+}
 
 /** Explains each zxid such as 1:0 that first appears in `step`. Undefined if there is none. */
 export function describeNewEpochStarts(
@@ -15,8 +55,5 @@ export function describeNewEpochStarts(
       ? messages.current.copiedStart(origin.epoch, origin.leader, origin.receivers, origin.otherFollowers)
       : messages.current.keptStart(origin.epoch, origin.leader),
   );
-  if (sentences.length === 0) return undefined;
-  const { servers } = view.trace.header.cluster;
-  if (servers.some(({ sid }) => isBareZxid(currentVoteAt(view, sid, step.to).zxid))) sentences.push(messages.bareZxid);
-  return messages.sentences(sentences);
+  return sentences.length === 0 ? undefined : messages.sentences(sentences);
 }

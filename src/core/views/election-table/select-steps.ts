@@ -24,6 +24,8 @@ export interface ElectionTableOptions extends Selection {
   readonly signs: Symbols;
   /** The scenario's title. */
   readonly title: string | undefined;
+  /** See `TableOptions`. */
+  readonly isLive?: boolean;
 }
 
 export type TracePart = {
