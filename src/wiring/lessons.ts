@@ -22,11 +22,12 @@ const simulate = oncePerScenario(async (scenario) => {
 export const lessonRunner: LessonRunner = {
   clusterOf,
   view: async (scenario) => viewOf(toWholeTrace((await simulate(scenario)).lines)),
-  async render({ scenario, step, full }, style) {
+  async render({ scenario, step, full, isLive = false }, style) {
     const blocks: Block[] = [];
     const onBlocks = (found: readonly Block[]) => blocks.push(...found);
     // Only the blocks are used, and Markdown is the cheapest text to lay out.
-    await printRun(scenario, (protocol) => protocol.tables({ format: "markdown", step, full, onBlocks }, () => style));
+    const options = { format: "markdown", step, full, isLive, onBlocks } as const;
+    await printRun(scenario, (protocol) => protocol.tables(options, () => style));
     return blocks;
   },
   animate: oncePerScenario((scenario) => printRun(scenario, (protocol) => protocol.animations())),

@@ -1,3 +1,4 @@
+import type { TableOptions } from "../../core/protocol-service.ts";
 import type { Animations } from "../../core/render/animation.ts";
 import type { Block } from "../../core/render/document.ts";
 import type { Style } from "../../core/render/style.ts";
@@ -17,7 +18,7 @@ export interface LessonRunner {
   clusterOf(scenario: LessonScenario): Promise<Cluster>;
   view(scenario: LessonScenario): Promise<TraceView>;
   /** What `simulate` prints. */
-  render(run: ScreenRun, style: Style): Promise<readonly Block[]>;
+  render(run: ScreenRun & Pick<TableOptions, "isLive">, style: Style): Promise<readonly Block[]>;
   animate(scenario: LessonScenario): Promise<Animations>;
 }
 

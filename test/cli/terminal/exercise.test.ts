@@ -18,16 +18,16 @@ test("each step shows its rounds and the task, and a success names the rule", as
   expect(next).toContain("(3/3)");
 });
 
-test("the exercise on epochs shows them after each step, and says where the winning one came from", async () => {
+test("the exercise on epochs shows them while they differ, and says where the winning one came from", async () => {
   const screens = await typeInExercise("fail 3", "fail 2", "start 3");
-  const lastEpochs = screens.slice(0, 4).map((screen) =>
+  const lastEpochs = screens.slice(0, 3).map((screen) =>
     screen
-      .match(/(?<=^ +epoch +)\d.*/gm)
+      .match(/(?<=^ +epoch now +)\d.*/gm)
       ?.at(-1)
       ?.split(/ +/)
       .join(),
   );
-  expect(lastEpochs).toEqual(["1,1,1", "2,2,1", "2,2,1", "3,2,3"]);
+  expect(lastEpochs).toEqual([undefined, "2,2,1", "2,2,1"]);
   expect(screens[1]).toContain("As the new leader, S2 begins epoch 2.");
   expect(screens[2]).not.toContain("begins");
   for (const solved of [screens[3], (await typeInExercise("fail 3; fail 2; start 3"))[1]]) {
@@ -40,6 +40,11 @@ test("the exercise on epochs announces none while the leader stays", async () =>
   const [, followerDown] = await typeInExercise("fail 2");
   expect(followerDown).toMatch(/down +LEADING/);
   expect(followerDown).not.toContain("begins");
+});
+
+test("an exercise shows a zxid such as 1:0 before a vote uses it", async () => {
+  const screens = await typeLines("learn 4", ["", "start 2", "start 4", "start 3"]);
+  expect(screens.at(-2)).toMatch(/zxid now +0 +0 +1:0 +0 +0\n.*S3 joined S4 late and got a copy/s);
 });
 
 test("on a full screen, the note on a zxid such as 1:0 stays, and the others give way", async () => {
@@ -118,7 +123,7 @@ test("only the second of two Enters shows the solution", async () => {
 
 test("where only one kind of step is allowed, its servers are enough, and the zxids stay in view", async () => {
   const [, , , first, second] = await typeLines("learn 2", ["", "", "1", "S3"]);
-  expect(first).toMatch(/zxid +7 +8 +7 +9 +8/);
+  expect(first).toMatch(/zxid now +7 +8 +7 +9 +8/);
   expect(second).toContain("Solved!");
 });
 

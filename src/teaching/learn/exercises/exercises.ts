@@ -14,8 +14,6 @@ export interface Exercise {
   readonly allowed: readonly AllowedStep[];
   /** The server that must not be crashed. */
   readonly spared?: number;
-  /** The terminal shows the epochs after each step, although no votes have compared them yet. */
-  readonly showsEpochs?: true;
   /** A shortest one. The learner has as many steps as it has. */
   readonly solution: readonly StepFlag[];
 }
@@ -58,7 +56,6 @@ const exercises = {
     setup: { servers: "3", zxid: "1:8", leader: "3" },
     goal: { leader: 1 },
     allowed: ["fail", "start"],
-    showsEpochs: true,
     solution: [fail("3"), fail("2"), start("3")],
   },
   tooLate: {
