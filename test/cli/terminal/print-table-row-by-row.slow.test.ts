@@ -22,7 +22,7 @@ test("--play names the winner only after the last row", async () => {
 
 test.each([
   "five-server-cold-start",
-  "partition",
+  "partition --full",
   "rolling-restart --full",
   "repeated-failures --full",
   "hierarchical-groups",
