@@ -5,7 +5,9 @@ import { expectToFit, screensOf } from "./screens.ts";
 test("--play shows a row at a time above its prompt, jumps to a row, and stops", async () => {
   const typed = ["", "", "5", "1", "q"];
   const screens = await screensOf(["simulate", "--play"], () => typed.shift() ?? "q");
-  const lastRows = screens.slice(0, 5).map((screen) => screen.match(/(?<=^ +)(?!(?:zxid|epoch) now)\S.*?(?= {2})/gm)?.at(-1));
+  const lastRows = screens
+    .slice(0, 5)
+    .map((screen) => screen.match(/(?<=^ +)(?!(?:zxid|epoch) now)\S.*?(?= {2})/gm)?.at(-1));
   expect(lastRows).toEqual(["S1", "at first", "S3 and S5 fail", "S2 is elected", "at first"]);
   expect(screens[2]).toMatch(/\nRow 2 of 5 \(.*\) $/);
   expect(screens.slice(5)).toEqual([""]);
@@ -35,8 +37,10 @@ test.each([
     const argv = ["simulate", ...scenario.split(" "), "--lang", lang];
     const screens = await screensOf([...argv, "--play"], () => "");
     for (const screen of screens) expectToFit(screen);
-    const seen = new Set(screens.flatMap((screen) => screen.split("\n")));
-    const whole = (await run(argv)).out.split("\n");
+    // The first note on a screen repeats the label of its step.
+    const linesOf = (text: string) => text.replace(/^ {2}(?:Step \d+|第 \d+ 步)? */gm, "").split("\n");
+    const seen = new Set(screens.flatMap(linesOf));
+    const whole = linesOf((await run(argv)).out);
     expect(whole.filter((line) => !seen.has(line))).toEqual([]);
   }
 });
