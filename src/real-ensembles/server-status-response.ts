@@ -30,8 +30,6 @@ export interface StatusFields {
   nodes?: number;
   /** Such as "3.8.4". */
   release?: string;
-  /** The server runs a release that has no znode /zookeeper/config of its own. */
-  isBefore35?: boolean;
   /** The number of synchronized followers, from a leader's mntr. */
   synced?: number;
   /** From mntr. */
@@ -57,7 +55,6 @@ export function parseStatusFields(line: string): StatusFields {
     const match = pattern.exec(line);
     if (match) fields[name] = Number(match[1] ?? match[2] ?? match[3]);
   }
-  if (/^(?:Zookeeper version: |zk_version\s+)3\.[0-4]\./.test(line)) fields.isBefore35 = true;
   const release = /(?:^Zookeeper version: |^zk_version\s+|"version" ?: ?")(3\.\d+\.\d+)/.exec(line)?.[1];
   if (release) fields.release = release;
   const command = refused.exec(line)?.[1];

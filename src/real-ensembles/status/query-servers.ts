@@ -24,7 +24,7 @@ export interface ServerReport {
   readonly zxid?: bigint;
   /** The number of znodes. */
   readonly nodes?: number | undefined;
-  readonly isBefore35?: boolean | undefined;
+  readonly release?: string | undefined;
   /** A second answer, which is requested only if the znode counts differ. */
   readonly recount?: ServerReport | undefined;
   /** Requests were in progress, or the zxid changed between two responses. */
@@ -82,13 +82,13 @@ async function queryState(target: Target, send: Send): Promise<ServerReport> {
   if ("failure" in reply) return failed(reply.failure, reply.code);
   const isKeeper = /^(?:ClickHouse Keeper version:|This instance is not currently serving requests)/.test(reply.text);
   const response = parseResponse(isKeeper ? translateKeeper(reply.text) : reply.text);
-  const { mode, zxid, nodes, isBefore35, outstanding = 0 } = response;
+  const { mode, zxid, nodes, release, outstanding = 0 } = response;
   if (mode === "not-serving") return { target, sid: target.lastSid, isKeeper, state: "NOT_SERVING" };
   if ((reply.httpStatus ?? 200) !== 200) return failed("http", String(reply.httpStatus));
   if (mode === "refused") return failed("refused");
   const state = mode && servingStates[mode];
   if (state && zxid !== undefined && zxid <= maxZxid) {
-    return { target, sid: target.lastSid, isKeeper, state, zxid, nodes, isBefore35, isBusy: outstanding > 0 };
+    return { target, sid: target.lastSid, isKeeper, state, zxid, nodes, release, isBusy: outstanding > 0 };
   }
   // Never quote an HTTP response in the error, because a web server may echo the request's credentials.
   return failed("malformed", target.admin ? null : excerptOf(reply.text));

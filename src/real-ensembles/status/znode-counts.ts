@@ -30,9 +30,9 @@ export function findZnodeDifferences(reports: readonly ServerReport[]): StatusNo
 }
 
 function compareCounts(reports: readonly ServerReport[]) {
-  const counts = reports.filter(isServing).flatMap(({ target, state, zxid, nodes, isKeeper, isBefore35 }) => {
+  const counts = reports.filter(isServing).flatMap(({ target, state, zxid, nodes, isKeeper, release }) => {
     if (zxid === undefined || nodes === undefined || isKeeper) return [];
-    return { address: target.address, zxid: hexZxid(zxid), count: nodes, isBefore35, isLeader: state === "LEADING" };
+    return { address: target.address, zxid: hexZxid(zxid), count: nodes, release, isLeader: state === "LEADING" };
   });
   return compareZnodeCounts(counts);
 }

@@ -1,11 +1,12 @@
 /** Servers with the same zxid must have the same znodes. `diagnose` and `status` share this rule. */
 import { groupBy } from "../../../core/trace/lists.ts";
+import { isOlder } from "../model/releases.ts";
 
 export interface ZnodeCount {
   readonly zxid: string;
   readonly count: number;
   readonly isLeader: boolean;
-  readonly isBefore35?: boolean | undefined;
+  readonly release?: string | undefined;
 }
 
 export interface CountDifference<T> {
@@ -17,7 +18,8 @@ export interface CountDifference<T> {
 
 export function compareZnodeCounts<T extends ZnodeCount>(servers: readonly T[]): CountDifference<T>[] {
   // 3.5 adds the znode /zookeeper/config. During an upgrade, an older server has it only if it was sent a snapshot.
-  const isUpgrading = servers.some(({ isBefore35 }) => isBefore35) && servers.some(({ isBefore35 }) => !isBefore35);
+  const before35 = servers.filter(({ release }) => release !== undefined && isOlder(release, "3.5"));
+  const isUpgrading = before35.length > 0 && before35.length < servers.length;
   const tolerance = isUpgrading ? 1 : 0;
   return groupBy(servers, ({ zxid }) => zxid).flatMap((sameZxid) => {
     const byCount = groupBy(sameZxid, ({ count }) => String(count));

@@ -184,7 +184,7 @@ class ResponseBuilder {
   get answer(): StatusResponse | undefined {
     const { host, isPod } = this.#target;
     if (!this.mode || !this.#evidence) return undefined;
-    const { zxid, synced, voters, leader, refusedCommand, release, isBefore35 } = this.#fields;
+    const { zxid, synced, voters, leader, refusedCommand, release } = this.#fields;
     return {
       sid: host === undefined ? undefined : sidFromName(host, isPod),
       host,
@@ -194,7 +194,6 @@ class ResponseBuilder {
       zxid: zxid === undefined ? null : hexZxid(zxid),
       nodes: this.#nodes,
       release,
-      isBefore35,
       synced: synced ?? null,
       voters: voters ?? null,
       leader: leader ?? null,

@@ -21,7 +21,6 @@ export interface StatusResponse {
   readonly zxid: string | null;
   readonly nodes: { readonly count: number; readonly evidence: Evidence } | null;
   readonly release?: string | undefined;
-  readonly isBefore35?: boolean | undefined;
   /** The number of synchronized followers, from a leader's mntr. */
   readonly synced: number | null;
   /** From mntr. */

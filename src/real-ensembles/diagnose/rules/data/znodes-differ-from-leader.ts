@@ -13,9 +13,9 @@ export const znodesDifferRule: Rule<"znodes-differ"> = {
   needs: ["status output"],
   basis: "observed",
   check({ answers }) {
-    const counts = answers.flatMap(({ sid, host, mode, zxid, nodes, isBefore35 }) =>
+    const counts = answers.flatMap(({ sid, host, mode, zxid, nodes, release }) =>
       nodes && zxid !== null && memberModes.has(mode)
-        ? [{ sid, host, zxid, ...nodes, isBefore35, isLeader: mode === "leader" }]
+        ? [{ sid, host, zxid, ...nodes, release, isLeader: mode === "leader" }]
         : [],
     );
     return compareZnodeCounts(counts).map(({ differing, usual }) => {
