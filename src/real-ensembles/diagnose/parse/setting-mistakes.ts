@@ -42,6 +42,17 @@ export function isStrictSwitch(key: string): boolean {
 
 export const purgeIntervalKey = "autopurge.purgeInterval";
 
+export const settingUnits: ReadonlyMap<string, "ms" | "ticks" | "hours"> = new Map([
+  ["tickTime", "ms"],
+  ["minSessionTimeout", "ms"],
+  ["maxSessionTimeout", "ms"],
+  ["multiAddress.reachabilityCheckTimeoutMs", "ms"],
+  ["initLimit", "ticks"],
+  ["syncLimit", "ticks"],
+  ["connectToLearnerMasterLimit", "ticks"],
+  [purgeIntervalKey, "hours"],
+]);
+
 const msPerUnit: Readonly<Record<string, number>> = { ms: 1, s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000 };
 
 /**

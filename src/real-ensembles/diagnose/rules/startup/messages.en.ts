@@ -68,7 +68,7 @@ const settingFixes: Readonly<Record<SettingProblem, Advice>> = {
   port: "Remove whatever follows the port number in the line that the error names. Even a trailing space causes this error.",
   line: "Write one server.N=host:2888:3888 line per server. Use the same lines on all servers.",
   number:
-    "The error message quotes a value that is not a number. Find that value in zoo.cfg. Keep only the digits, and remove any bracket or trailing comment. If the value has a unit, convert it: tickTime is in milliseconds, and autopurge.purgeInterval in whole hours. If a start script generates zoo.cfg from container variables, correct the variable.",
+    "The error message quotes a value that is not a number. Find that value in zoo.cfg. Keep only the digits, and remove any bracket or trailing comment. If the value has a unit, convert it: tickTime and the session timeouts are in milliseconds, initLimit and syncLimit in ticks, and autopurge.purgeInterval in whole hours. If a start script generates zoo.cfg from container variables, correct the variable.",
   addresses: advice`Use only one address in each server line, or ${launch("start all servers")} with the JVM option -Dzookeeper.multiAddress.enabled=true (all must run 3.6 or later).`,
   class:
     "Find the jar file that contains the missing Java class, and add it to ZooKeeper's lib folder. The full ZooKeeper release includes that jar. Or, in zoo.cfg, remove the setting that names the class.",

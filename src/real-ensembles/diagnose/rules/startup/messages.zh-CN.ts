@@ -63,7 +63,7 @@ const settingFixes: Readonly<Record<SettingProblem, Advice>> = {
   port: "删掉报错那一行中端口号后面的内容。行尾多一个空格也会导致这个错误。",
   line: "每台服务器写一行 server.N=host:2888:3888，所有服务器上都一样。",
   number:
-    "在 zoo.cfg 中找到含有该值的那一行，只留下数字：后面不要有括号或注释。带单位的值要先换算：tickTime 是毫秒数，autopurge.purgeInterval 是整数小时。如果该文件由容器的启动脚本根据环境变量生成，就改正那个变量。",
+    "在 zoo.cfg 中找到含有该值的那一行，只留下数字：后面不要有括号或注释。带单位的值要先换算：tickTime 和会话超时是毫秒数，initLimit 和 syncLimit 是 tick 数，autopurge.purgeInterval 是整数小时。如果该文件由容器的启动脚本根据环境变量生成，就改正那个变量。",
   addresses:
     "每个 server 行只留一个地址，或为所有服务器加上 JVM 选项 -Dzookeeper.multiAddress.enabled=true（都要是 3.6 及以后的版本）。",
   class: "把含有这个类的 jar 放进 lib（完整的发行包里有），或从 zoo.cfg 中去掉这项设置。",

@@ -120,7 +120,7 @@ describe("a purge interval with a unit", () => {
 
   test.each(["30min", "30 m", "1.5h", "30Ms", "2147483648s"])("%s is wrong in 3.10 too", async (value) => {
     const { text } = await reportOf({ "zoo.cfg": withPurge(value), "zk2.log": logOfRelease(2, "3.10.0") });
-    expect(text).toContain("Convert autopurge.purgeInterval to whole hours.");
+    expect(text).toContain("Give autopurge.purgeInterval in whole hours.");
   });
 
   test("is reported apart from another setting with a unit, which no release accepts", async () => {
@@ -129,6 +129,18 @@ describe("a purge interval with a unit", () => {
       expect.not.objectContaining({ needsRelease: "3.10" }),
     ]);
   });
+});
+
+test.each([
+  [["tickTime=2s"], "Give tickTime in milliseconds. After"],
+  [
+    ["syncLimit=10s", "maxSessionTimeout=1m"],
+    "Give syncLimit in ticks (multiples of tickTime). Give maxSessionTimeout in milliseconds. After",
+  ],
+  [["maxClientCnxns=1k"], "After"],
+])("the fix for %j names the unit of each time, so that dropping the unit does not change it", async (lines, rest) => {
+  const config = cfg([2, 4, 6]).replace(/^(?:tickTime|syncLimit)=.*\n/gm, "") + lines.join("\n");
+  expect((await reportOf({ "zoo.cfg": config })).text).toContain(`without a unit or quotes. ${rest}`);
 });
 
 testVariants(finding("bad-server-line"), { needsRelease: "3.10" });
