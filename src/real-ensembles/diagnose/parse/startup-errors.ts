@@ -1,3 +1,4 @@
+import { parseServerAddress } from "../../../core/formats/containers/server-line.ts";
 import type { AbortProblem, SettingProblem } from "../model/finding-types/startup-problems.ts";
 
 const aborts: readonly (readonly [AbortProblem, RegExp])[] = [
@@ -62,6 +63,12 @@ const settings: readonly (readonly [SettingProblem, RegExp])[] = [
   ["voters", /^Observers w\/o (?:quorum|participants)/],
   ["nobody", /number of participants should be/],
 ];
+
+/** True if the error quotes a server line that would be valid in 3.10. */
+export function rejectsSecurePort(reason: string): boolean {
+  const [, value = ""] = /^(\S+) does not have the form /.exec(reason) ?? [];
+  return parseServerAddress(value)?.secure !== undefined;
+}
 
 export function classifySettingError(reason: string): SettingProblem {
   return settings.find(([, pattern]) => pattern.test(reason))?.[0] ?? "other";

@@ -11,6 +11,7 @@ import { initial, launch, restartInTurn, startAgain } from "../../messages/steps
 import type { FindingOf } from "../../model/finding.ts";
 import type { SettingProblem } from "../../model/finding-types/startup-problems.ts";
 import { classifyKeyStoreError, isApacheFolder, parseProcessId } from "../../parse/error-causes.ts";
+import { rejectsSecurePort } from "../../parse/startup-errors.ts";
 import { messages as bindMessages } from "./cannot-bind.en.ts";
 
 type StandAlone = FindingOf<"stand-alone">;
@@ -59,6 +60,9 @@ const standAlone: Messages["stand-alone"] = {
     return advice`If the other servers are already an ensemble with the data that you want, use procedure A. Otherwise use procedure B.\nA: ${joinWithNewFolders(names, finding, change)}\nB: ${repairData(names, finding, change)}`;
   },
 };
+
+const securePortFix =
+  "A secure client port in a server line needs ZooKeeper 3.10 or later. Remove the second semicolon and what follows it from each server line. Set secureClientPort to that port instead.";
 
 const settingFixes: Readonly<Record<SettingProblem, Advice>> = {
   "client-port": `Versions before 3.5 do not accept a client port at the end of a server line. Remove ;2181 from the server lines and set clientPort instead, or upgrade to ${advisedRelease}.`,
@@ -127,7 +131,7 @@ export const messages = {
     what: ({ sids, reason, problem }, names) =>
       `${names.first(sids)} does not accept its configuration: ${describeSettingError(problem, reason)}.`,
     effect: () => "The server does not start.",
-    fix: ({ problem }) => settingFixes[problem],
+    fix: ({ problem, reason }) => (rejectsSecurePort(reason) ? securePortFix : settingFixes[problem]),
   },
   "key-store": {
     what: ({ sids, reason }, names) => `${names.first(sids)} cannot use its key store or trust store: ${reason}.`,

@@ -11,6 +11,7 @@ import { start } from "../../messages/steps.zh-CN.ts";
 import type { FindingOf } from "../../model/finding.ts";
 import type { SettingProblem } from "../../model/finding-types/startup-problems.ts";
 import { classifyKeyStoreError, isApacheFolder, parseProcessId } from "../../parse/error-causes.ts";
+import { rejectsSecurePort } from "../../parse/startup-errors.ts";
 import { messages as bindMessages } from "./cannot-bind.zh-CN.ts";
 
 type StandAlone = FindingOf<"stand-alone">;
@@ -55,6 +56,9 @@ const standAlone: Messages["stand-alone"] = {
     return advice`如果其余服务器已经组成集群，并且有你要保留的数据，按方案 A 处理；否则按方案 B。\nA：${joinWithNewFolders(names, finding, change)}\nB：${repairData(names, finding, change)}`;
   },
 };
+
+const securePortFix =
+  "3.10 之前的版本不支持在 server 行中写 TLS 客户端端口：从每个 server 行中删掉第二个分号及其后的内容，改用 secureClientPort 设置该端口。";
 
 const settingFixes: Readonly<Record<SettingProblem, Advice>> = {
   "client-port": `3.5 之前的版本不支持 server 行末尾的客户端端口：去掉 ;2181，改为设置 clientPort，或升级到 ${advisedRelease}。`,
@@ -113,7 +117,7 @@ export const messages = {
     what: ({ sids, reason, problem }, names) =>
       `${names.first(sids)}的配置有误：${describeSettingError(problem, reason)}。`,
     effect: () => "该服务器无法启动。",
-    fix: ({ problem }) => settingFixes[problem],
+    fix: ({ problem, reason }) => (rejectsSecurePort(reason) ? securePortFix : settingFixes[problem]),
   },
   "key-store": {
     what: ({ sids, reason }, names) => `${names.first(sids)}无法使用自己的密钥库或信任库：${reason}。`,

@@ -185,6 +185,18 @@ test.each([
   expect(text).toContain("A server failed to start: Address unresolved: zk2:x.");
 });
 
+test.each([
+  ["zk2:2888:3888;2181;2281", true],
+  ["zk2:2888:3888;;2281", true],
+  ["zk2:2888;2181;2281", false],
+  ["zk2:2888:3888;2181;2281;2381", false],
+])("if only a log shows that %s is rejected, whether the fix names 3.10 is %s", async (value, isNamed) => {
+  const { text } = await reportOf({
+    "zk2.log": `${logOf(2, [0, "Invalid config, exiting abnormally"])}org.apache.zookeeper.server.quorum.QuorumPeerConfig$ConfigException: ${value} does not have the form server_config or server_config;client_config\n`,
+  });
+  expect(text.includes("needs ZooKeeper 3.10 or later")).toBe(isNamed);
+});
+
 test.each(["ConnnectionExpirer", "ConnectionExpirer"])("the death of the thread %s is reported", async (thread) => {
   const died = `Exception in thread "${thread}" java.lang.NullPointerException\n`;
   expect(await listed("ended", { "zk2.log": logOf(2, [0, "FOLLOWING"]) + died })).toMatchObject([{ thread: true }]);
