@@ -99,7 +99,7 @@ export const messages = (program: string) => ({
       `${list(names)}: the server wants a client certificate that it trusts (${code}). Pass one with --cert and --key.`,
   },
   adminServerOff:
-    "The AdminServer is off by default since ZooKeeper 3.10. Pass the client port instead, or set admin.enableServer=true in zoo.cfg and restart the server.",
+    "The AdminServer is off by default since ZooKeeper 3.10. If the server is running, pass its client port instead, or set admin.enableServer=true in zoo.cfg and restart the server.",
   isScenario: (name: string, command: string) =>
     `${name} is not a known host, but it is a built-in scenario. To see its election, run: ${command}`,
   notServing: (names: Names) =>

@@ -54,7 +54,7 @@ export const messages = (program: string): StatusMessages => ({
       `${list(names)}：服务器要求出示它信任的客户端证书（${code}）。请用 --cert 和 --key 给出。`,
   },
   adminServerOff:
-    "从 ZooKeeper 3.10 起，AdminServer 默认关闭。请改用客户端端口，或在 zoo.cfg 中设置 admin.enableServer=true 并重启服务器。",
+    "从 ZooKeeper 3.10 起，AdminServer 默认关闭。如果服务器正在运行，请改用它的客户端端口，或在 zoo.cfg 中设置 admin.enableServer=true 并重启服务器。",
   isScenario: (name, command) => `找不到主机 ${name}，但有一个同名的内置场景。要查看它的选举过程，请运行：${command}`,
   notServing: (names) => `${list(names)}：正在运行，但不提供服务。选举期间或无法过半时会这样。`,
   readOnly: (names) => `${list(names)}：没有加入多数派，只为只读客户端提供服务。`,
