@@ -101,6 +101,31 @@ testInputs("port-collision", [
     { port: 3888 },
   ],
   ["the secure port is free", { "zoo.cfg": withSuffix(";2181;2281") }],
+  [
+    "the line has only a secure port, and clientPort is the election port",
+    { "zoo.cfg": withSuffix(";;2281").replace("clientPort=2181", "clientPort=3888"), myid: "2\n" },
+    { port: 3888 },
+  ],
+]);
+
+const withOnlySecurePort = (...openPorts: number[]) => ({
+  "zoo.cfg": withSuffix(";;2281").replace("clientPort=2181\n", ""),
+  "ports.txt": `[root@zk2 ~]# netstat -lnt\n${openPorts.map((port) => `tcp6 0 0 :::${port} :::* LISTEN\n`).join("")}`,
+});
+
+testInputs("not-listening", [
+  ["the only client port is a secure one, and is open", withOnlySecurePort(2281, 3888)],
+  ["the only client port is a secure one, and is closed", withOnlySecurePort(22), { ports: [2281] }],
+]);
+
+const withInvalidSwitch = (image: string) => ({
+  "zoo.cfg": cfg([2, 4, 6], "syncEnabled=yes"),
+  "zk.yaml": statefulSet(3, "        command: [start.sh]", image),
+});
+
+testInputs("misread-value", [
+  ["the image's release reads yes as false", withInvalidSwitch("zookeeper:3.6.4"), { severity: "warning" }],
+  ["the image has version numbers of its own", withInvalidSwitch("pravega/zookeeper:0.2.15"), { severity: "error" }],
 ]);
 
 describe("a purge interval with a unit", () => {
