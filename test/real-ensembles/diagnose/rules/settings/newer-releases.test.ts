@@ -173,7 +173,7 @@ testVariants(finding("misread-value", { want: "number", comment: false, read: "3
 
 describe("with the logs of real servers", () => {
   test.each([
-    ["3.10.0-snapshot-leader-killed", []],
+    ["zookeeper-3.10-leader-killed", []],
     ["3.8.0-leader-disk-full", ["bad-server-line", "misread-value"]],
   ])("%s, the settings of 3.10 give %j", async (recording, kinds) => {
     const config = withSuffix(";2181;2281", cfg([1, 2, 3], "autopurge.purgeInterval=30m"));
