@@ -137,9 +137,10 @@ export class Replica {
 
   #startElection(logged: bigint | null, ms: number, ahead: Lookahead): void {
     const election = this.#election;
+    const hearsay = this.#context.heardMs.has(this.sid) ? this.#reporter.state : undefined;
     // Only a server that has just chosen its leader connects to it, so the log has missed an election.
-    const isFirstOwnState = this.#context.heardMs.has(this.sid) && this.#reporter.state === "FOLLOWING";
-    if (isFirstOwnState && this.#leaveReason?.reason === "leader-unreachable") this.#adoptState(ms, "FOLLOWING");
+    if (hearsay === "FOLLOWING" && this.#leaveReason?.reason === "leader-unreachable")
+      this.#adoptState(ms, "FOLLOWING");
     this.#context.heardMs.delete(this.sid);
     const isObserver = logged === observerZxid;
     const zxid = (isObserver ? null : logged) ?? this.zxid ?? 0n;
@@ -154,7 +155,9 @@ export class Replica {
     this.zxid = election.self.canVote && !this.#hasOnlyStates ? zxid : undefined;
     this.currentEpoch = initial?.vote.peerEpoch ?? this.currentEpoch ?? epochOf(zxid);
     const { before, state, effects } = election.begin(ms, zxid, this.currentEpoch, initial);
-    const { reason, detail } = this.#leaveReason ?? { reason: isStart ? this.#startReason() : "left" };
+    // A leader that only other logs have shown may have crashed long before its own log begins.
+    const unexplained = hearsay === "LEADING" ? "heard" : "left";
+    const { reason, detail } = this.#leaveReason ?? { reason: isStart ? this.#startReason() : unexplained };
     this.#leaveReason = null;
     if (from !== "LOOKING") this.#reporter.changeState(ms, state.logicalClock, from, "LOOKING", reason, detail);
     if (!this.#hasOnlyStates) election.perform(ms, before, effects);
