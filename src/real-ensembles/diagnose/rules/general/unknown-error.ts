@@ -1,8 +1,9 @@
 import { groupBy, sidsOf, sortUnique } from "../../../../core/trace/lists.ts";
-import { failurePatterns } from "../../../logs/patterns/failures.ts";
-import type { Rule } from "../../engine/rule.ts";
+import { isHarmlessWhileServing, isRequestError, isUnknown, lastsUntilRestart } from "../../analysis/error-meanings.ts";
+import type { EarlierFindings, Rule } from "../../engine/rule.ts";
 import { type LastError, lastBurst, toErrors } from "../../evidence/server-log/last-errors.ts";
 import type { Loop } from "../../evidence/server-log/loop-tracker.ts";
+import type { ServerLog } from "../../evidence/server-log/summary.ts";
 import { type Facts, findingFromLogs, singleOccurrence } from "../../facts/facts.ts";
 import { provedServiceSince } from "../../facts/history.ts";
 import { determineLeadership } from "../../facts/leadership.ts";
@@ -15,7 +16,9 @@ import {
   type Kind,
   type Severity,
 } from "../../model/finding.ts";
-import { classifyDiskError, exceptionMessageOf } from "../../parse/java-errors.ts";
+import { exceptionMessageOf } from "../../parse/java-errors.ts";
+
+type UnknownError = FindingOf<"unknown-error">;
 
 export const unknownErrorRule: Rule<"unknown-error"> = {
   kind: "unknown-error",
@@ -29,63 +32,27 @@ export const unknownErrorRule: Rule<"unknown-error"> = {
   basis: "observed",
   stage: "late",
   endsBy: ({ repeats }) => (repeats ? ["calm"] : []),
-  check(facts, { all, reported, settle }) {
-    const loops = settle(findExceptionLoops(facts, all));
-    if (!areAllNotes(loops)) return loops;
-    const hasLeader = determineLeadership(facts).isSeen;
-    const atEnd = areAllNotes(all) && !hasLeader && !facts.isExcerpt ? findFinalErrors(facts) : [];
-    const found = [...loops, ...atEnd, ...(areAllNotes(all) ? findErrorsWhileServing(facts) : [])];
-    const isUnexplained = !hasLeader && areAllNotes([...reported, ...found]);
-    if (isUnexplained) found.push(...errorsInLogsWithoutElections(facts));
-    return isUnexplained && found.length + all.length === 0 ? findStartupException(facts) : found;
-  },
+  check: findUnknownErrors,
 };
 
-/** Errors about one client, a shutdown, or a leader that is gone. */
-const unrelatedErrors =
-  /\b(?:clients?(?! port| certificate)|sessions?|session 0x|handshake|selection key|command|purging|[Ii]nterrupted|socket)\b|^Unexpected [Ee]xception:? ?$|^Failed connect to \//;
+/** Searches from the strongest evidence to the weakest, and stops once a finding accounts for the trouble. */
+function findUnknownErrors(facts: Facts, { all, reported, settle }: EarlierFindings): UnknownError[] {
+  const loops = settle(findExceptionLoops(facts, all));
+  if (!areAllNotes(loops)) return loops;
 
-const harmlessErrors =
-  /^Missing (?:node|stat|count|quota|limit)|^Failed to set parent cversion|^(?:Error|Exception) while closing|^Error closing|^Dumping request|^not all the |^Unhandled scenario for peer|only one server specified/;
+  const singleErrors = areAllNotes(all) ? [...findFinalErrors(facts), ...findErrorsWhileServing(facts)] : [];
+  const inServerLogs = [...loops, ...singleErrors];
+  if (determineLeadership(facts).isSeen || !areAllNotes([...reported, ...inServerLogs])) return inServerLogs;
 
-const harmlessWhileServing: readonly RegExp[] = [
-  /^Exception while (?:sending packets|connecting to quorum learner|submitting quorum connection)|^No queue of incoming messages/,
-  /^Unable to (?:access socket|insert )|^Failed to send last message|^BufferUnderflowException|^(?:Got a short|Read only \d+ bytes)/,
-  /^(?:connectToLeader|initLimit) exceeded|^Failed connect to |^Unexpected (?:exception causing shutdown|interruption)|^Next packet was supposed|^LearnerHandler is too far behind/,
-  /^Committed request not found|^Received an UPTODATE|^Attempting to start sending thread|^Oracle is not set|^Somehow session/,
-  /^Error (?:sending data|serializing|cancelling)|^IO exception while sending|^IOException : |^FIXMSG|^channelRead\(\)/,
-  /^Unexpected (?:null set for )?remote address|^Unexpected exception during unregister|^Problems while registering|dispose\(\) failed/,
-];
+  const inAllLogs = [...inServerLogs, ...errorsInLogsWithoutElections(facts)];
+  if (inAllLogs.length > 0 || all.length > 0) return inAllLogs;
 
-/** Errors that only affect the client that sent the request. */
-const requestErrors =
-  /^(?:Failed|Unable) to process|^Uncaught exception in authWriteRequest|^Invalid OpCode|^Missing AuthenticationProvider/;
-
-const closingExceptions =
-  /RejectedExecution|CancelledKey|ClosedChannel|AsynchronousClose|Interrupted|Socket closed|Broken pipe|Connection reset/;
-
-// Errors that leave a server damaged until it is restarted. They come from SecretUtils, X509Util, ZKConfig,
-// MetricsProviderBootstrap, NIOServerCnxnFactory, NettyServerCnxnFactory, ZooKeeperServer, FileTxnSnapLog,
-// CommitProcessor, SaslServerCallbackHandler, SecurityUtils and ServiceUtils.
-const lastingErrors: readonly string[] = [
-  "Exception occurred when reading secret from file",
-  "Error parsing config property",
-  "Error while configuration from",
-  "Cannot boot MetricsProvider",
-  "Selector failed to open",
-  "Error reconfiguring client port",
-  "X509 Auth provider not found",
-  "Auth provider not found",
-  "Error updating DB",
-  "Unable to truncate Txn log",
-  "Unexpected exception causing CommitProcessor to exit",
-  "Exception thrown by downstream processor",
-  "Failed to set name based on Kerberos",
-  "server principal name/hostname determination error",
-  "Fatal error, JVM should exit with code",
-];
+  return findStartupException(facts);
+}
 
 const minRepeats = 3;
+/** Further errors probably have the same cause. */
+const maxPerServer = 3;
 
 /** These do not say why a server keeps failing. */
 const loopSymptoms: ReadonlySet<Kind> = new Set([
@@ -100,7 +67,7 @@ const loopSymptoms: ReadonlySet<Kind> = new Set([
   "newest-data",
 ]);
 
-function findExceptionLoops({ logs }: Facts, others: readonly Finding[]): FindingOf<"unknown-error">[] {
+function findExceptionLoops({ logs }: Facts, others: readonly Finding[]): UnknownError[] {
   const causes = others.filter(({ kind, severity }) => severity !== "note" && !loopSymptoms.has(kind));
   const quoted = others.flatMap(({ last }) => last ?? []);
   const isQuoted = ({ last }: Loop) => quoted.some(({ file, line }) => file === last.file && line === last.line);
@@ -119,27 +86,31 @@ function findExceptionLoops({ logs }: Facts, others: readonly Finding[]): Findin
   });
 }
 
-function findFinalErrors(facts: Facts): FindingOf<"unknown-error">[] {
-  const { logs } = facts;
+/** Without a leader, a server's last errors may be the reason. */
+function findFinalErrors(facts: Facts): UnknownError[] {
+  if (determineLeadership(facts).isSeen || facts.isExcerpt) return [];
   // A standalone server's log does not show whether it still serves clients.
   if (findStandaloneStarts(facts).length > 0) return [];
-  const last = logs.flatMap(({ sid, errors, roles }) => {
-    // The `cannot-follow` rule reports these.
-    const isFailedLeaderConnection = ({ errorLine }: LastError) =>
-      (roles.asFollower.failedFollows.size > 0 || roles.asFollower.failedLeaderConnections !== undefined) &&
-      errorLine.text.startsWith("Failed connect to ");
-    const first = roles.isSynchronised
-      ? undefined
-      : lastBurst(errors).find((error) => isUnknown(error) && !isFailedLeaderConnection(error));
-    return first && !provedServiceSince(sid, first.errorLine.ms, facts) ? [{ sid, ...first }] : [];
+  const finalErrors = facts.logs.flatMap((log) => {
+    const error = findFinalError(log);
+    return error && !provedServiceSince(log.sid, error.errorLine.ms, facts) ? [{ sid: log.sid, ...error }] : [];
   });
-  return groupBy(last, ({ errorLine, reason }) => `${errorLine.text} ${reason}`).map((group) =>
+  return groupBy(finalErrors, ({ errorLine, reason }) => `${errorLine.text} ${reason}`).map((group) =>
     toFinding("warning", sidsOf(group), group),
   );
 }
 
+function findFinalError({ errors, roles }: ServerLog): LastError | undefined {
+  if (roles.isSynchronised) return undefined;
+  const { failedFollows, failedLeaderConnections } = roles.asFollower;
+  const hasFailedToFollow = failedFollows.size > 0 || failedLeaderConnections !== undefined;
+  const belongsToCannotFollow = ({ errorLine }: LastError) =>
+    hasFailedToFollow && errorLine.text.startsWith("Failed connect to ");
+  return lastBurst(errors).find((error) => isUnknown(error) && !belongsToCannotFollow(error));
+}
+
 /** In logs that end during startup, any exception may be the reason. */
-function findStartupException({ logs, logTails, logsWithoutElections }: Facts): FindingOf<"unknown-error">[] {
+function findStartupException({ logs, logTails, logsWithoutElections }: Facts): UnknownError[] {
   if (logs.some(({ start, isStarting, state }) => !(start || isStarting) || state)) return [];
   const starting = logsWithoutElections.filter(({ tail }) => tail.text.includes("Reading configuration from: "));
   return [...logTails, ...starting].flatMap(
@@ -152,26 +123,24 @@ function findStartupException({ logs, logTails, logsWithoutElections }: Facts): 
   );
 }
 
-/** Further errors probably have the same cause. */
-const maxPerServer = 3;
-
-/** Most errors from before a server's last election are ignored, because the server joined despite them. */
-function findErrorsWhileServing({ logs }: Facts): FindingOf<"unknown-error">[] {
-  const seen = logs.flatMap(({ sid, start, errors, state, looking, leaderFoundMs, exit }) => {
-    if (state === undefined || looking || exit) return [];
-    const own = errors.filter(({ errorLine: { ms, text } }) => {
-      const isLasting = lastingErrors.some((prefix) => text.startsWith(prefix));
-      return ms >= leaderFoundMs || (isLasting && ms >= (start?.ms ?? 0));
-    });
-    const unknown = own.filter(
-      (one) => isUnknown(one) && !harmlessWhileServing.some((known) => known.test(one.errorLine.text)),
-    );
-    return selectMostUrgent(groupBy(unknown, messageKey)).flatMap((group) => group.map((one) => ({ sid, ...one })));
+function findErrorsWhileServing({ logs }: Facts): UnknownError[] {
+  const seen = logs.flatMap((log) => {
+    const groups = selectMostUrgent(groupBy(listErrorsWhileServing(log), messageKey));
+    return groups.flat().map((error) => ({ sid: log.sid, ...error }));
   });
   return groupBy(seen, messageKey).map((group) => {
     const severity = isRequestError(group[0]) ? "note" : "warning";
     return { ...toFinding(severity, sidsOf(group), group), serves: true };
   });
+}
+
+function listErrorsWhileServing({ start, errors, state, looking, leaderFoundMs, exit }: ServerLog): LastError[] {
+  const isServing = state !== undefined && !looking && !exit;
+  if (!isServing) return [];
+  // The server has joined despite the errors before its last election, so most of those no longer matter.
+  const stillMatters = (error: LastError) =>
+    error.errorLine.ms >= leaderFoundMs || (lastsUntilRestart(error) && error.errorLine.ms >= (start?.ms ?? 0));
+  return errors.filter((error) => stillMatters(error) && isUnknown(error) && !isHarmlessWhileServing(error));
 }
 
 type ErrorGroup = readonly [LastError, ...LastError[]];
@@ -185,15 +154,12 @@ function selectMostUrgent(groups: readonly ErrorGroup[]): ErrorGroup[] {
   return groups.filter((group) => urgent.includes(group));
 }
 
-function isRequestError({ errorLine }: LastError): boolean {
-  return requestErrors.test(errorLine.text);
-}
-
+/** Errors that differ only in their numbers have the same key. */
 function messageKey({ errorLine, reason }: LastError): string {
   return `${errorLine.text} ${reason}`.replace(/\d[\da-fx]*/g, "0");
 }
 
-export function errorsInLogsWithoutElections({ logsWithoutElections, servers }: Facts): FindingOf<"unknown-error">[] {
+export function errorsInLogsWithoutElections({ logsWithoutElections, servers }: Facts): UnknownError[] {
   // The errors in a rotated file of another log are that log's.
   const logs = logsWithoutElections.filter(({ file }) => servers.logsIn(file).length === 0);
   const firsts = logs.flatMap(({ file, tail, sid }) => {
@@ -205,18 +171,6 @@ export function errorsInLogsWithoutElections({ logsWithoutElections, servers }: 
   );
 }
 
-function isUnknown({ errorLine, reason, isFromZooKeeper }: LastError): boolean {
-  if (!isFromZooKeeper) return false;
-  if (classifyDiskError(reason ?? "")) return true;
-  if (
-    unrelatedErrors.test(errorLine.text) ||
-    harmlessErrors.test(errorLine.text) ||
-    closingExceptions.test(reason ?? "")
-  )
-    return false;
-  return !failurePatterns.some((one) => one.parse(errorLine.text, "") !== undefined);
-}
-
 interface QuotedError {
   readonly errorLine: Evidence;
   readonly reason: string | null;
@@ -224,7 +178,7 @@ interface QuotedError {
 
 function toFinding(severity: Severity, sids: readonly number[], errors: readonly [QuotedError, ...QuotedError[]]) {
   const [{ errorLine, reason }] = errors;
-  const seen = errors.map((one) => singleOccurrence(one.errorLine));
+  const seen = errors.map((error) => singleOccurrence(error.errorLine));
   const detail = { kind: "unknown-error", said: errorLine.text, reason: reason && exceptionMessageOf(reason) } as const;
   return findingFromLogs(severity, sids, seen, detail);
 }
