@@ -1,8 +1,8 @@
 import { sortUnique } from "../../../core/trace/lists.ts";
 import { findIncidents } from "../analysis/incidents.ts";
 import { findCheckableManifests } from "../analysis/pod-names.ts";
+import { describeSituation } from "../analysis/situation.ts";
 import { describeHiddenLoss } from "../analysis/start-order.ts";
-import { describeSituation } from "../engine/situation.ts";
 import { sourceFilesOf } from "../evidence/parsers.ts";
 import type { Collected } from "../facts/build-facts.ts";
 import { type Facts, hasNoServerEvidence } from "../facts/facts.ts";

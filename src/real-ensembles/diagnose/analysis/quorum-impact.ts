@@ -1,5 +1,6 @@
 import { isQuorum } from "../../../core/trace/cluster/quorum.ts";
 import { sortUnique } from "../../../core/trace/lists.ts";
+import type { RuleSet } from "../engine/rule.ts";
 import { findDisconnectedVoters } from "../facts/disconnected-peers.ts";
 import { type Facts, graceMs } from "../facts/facts.ts";
 import {
@@ -9,7 +10,6 @@ import {
   serversPossiblyServingElsewhere,
 } from "../facts/leadership.ts";
 import type { Finding } from "../model/finding.ts";
-import type { RuleSet } from "./rule.ts";
 import { showsProcess } from "./situation.ts";
 
 /** Records whether a quorum remains without all the servers that any finding reports as absent. */

@@ -2,6 +2,8 @@
 
 import { sidsOf, sortUnique } from "../../../core/trace/lists.ts";
 import { isKnownSid } from "../../logs/membership/member.ts";
+import type { LinkedFindings } from "../engine/causes.ts";
+import type { RuleSet } from "../engine/rule.ts";
 import type { ServerLog } from "../evidence/server-log/summary.ts";
 import type { StatusResponse } from "../evidence/status-responses.ts";
 import { type Facts, graceMs, loggedReleases } from "../facts/facts.ts";
@@ -14,8 +16,6 @@ import type { Situation } from "../model/diagnosis.ts";
 import { type Finding, ofKind } from "../model/finding.ts";
 import { msOf } from "../model/occurrence.ts";
 import { isPodHost } from "../parse/addresses.ts";
-import type { LinkedFindings } from "./causes.ts";
-import type { RuleSet } from "./rule.ts";
 
 export function describeSituation({ causes, explained }: LinkedFindings, facts: Facts, rules: RuleSet): Situation {
   const { members, states } = facts;
