@@ -197,6 +197,10 @@ function isFromCommandOrManifest(finding: Finding): boolean {
   return finding.kind === "firewalled" || finding.kind === "unpublished" || finding.kind === "other-address";
 }
 
+export function peersUnlessBrief({ severity, peers }: FindingOf<"unreachable" | "unresolved">): readonly number[] {
+  return severity === "note" ? [] : peers;
+}
+
 /** A note on a brief failure only keeps the report from calling that failure "no problem". */
 export function isNoteBesideOthers(
   { severity, past }: Finding,

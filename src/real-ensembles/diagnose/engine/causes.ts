@@ -22,7 +22,7 @@ export function separateCausesFromEffects(
 ): LinkedFindings {
   const followsFrom = (effect: Finding, candidates: readonly Finding[]) => {
     const others = candidates.filter(
-      (other) => other !== effect && other.severity !== "note" && mayCause(other, effect),
+      (other) => other !== effect && other.severity !== "note" && mayCause(other, effect, rules),
     );
     return hasCause(effect, others, ensemble, rules);
   };
@@ -43,7 +43,8 @@ export function revealOutage(
   // No cause is a lasting error, so the report shows each as a warning at most.
   const explainsOutage = (cause: Finding) =>
     revealed.some(
-      (outage) => mayCause(cause, outage) && hasCause(outage, [{ ...cause, severity: "warning" }], ensemble, rules),
+      (outage) =>
+        mayCause(cause, outage, rules) && hasCause(outage, [{ ...cause, severity: "warning" }], ensemble, rules),
     );
   return {
     causes: [...causes, ...revealed],
@@ -68,19 +69,17 @@ export function putOutageCausesFirst(
 }
 
 /** A problem that is over does not explain one that lasts. It does explain a warning or a loop from its own time. */
-function mayCause(cause: Finding, effect: Finding): boolean {
-  // These warnings are about the next start.
-  if (cause.kind === "newest-data") return false;
-  if (cause.kind === "loopback" && cause.severity === "warning" && !cause.unlisted) return false;
+function mayCause(cause: Finding, effect: Finding, rules: RuleSet): boolean {
+  if (rules.concernsNextStart(cause)) return false;
   if (!cause.past || effect.past) return true;
-  const mayBeOver = effect.severity !== "error" || effect.kind === "repeated-elections";
+  const mayBeOver = effect.severity !== "error" || rules.hasTag(effect, "intermittent");
   return mayBeOver && (effect.last?.ms ?? Number.POSITIVE_INFINITY) <= (cause.last?.ms ?? 0) + graceMs;
 }
 
 function hasCause(effect: Finding, candidates: readonly Finding[], ensemble: Ensemble, rules: RuleSet): boolean {
   const { causedBy = [], ignoresAsCause } = rules.of(effect);
   const others = candidates.filter((other) => !ignoresAsCause?.(effect, other));
-  const errors = others.filter(({ severity, kind }) => severity === "error" && kind !== "no-quorum");
+  const errors = others.filter(({ severity }) => severity === "error");
   const context: CauseContext = {
     ...ensemble,
     others,

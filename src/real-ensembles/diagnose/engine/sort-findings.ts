@@ -14,10 +14,8 @@ export function reportOrder(findings: readonly Finding[], rules: RuleSet): (a: F
     if (rank === "first") return 0;
     return rank === "urgent" ? 1 : 2;
   };
-  // A refused `reconfig` may be why a server is not in the member list. It is then listed among the errors.
-  const hasOutsider = findings.some(({ kind }) => kind === "not-in-list" || kind === "members-disagree");
-  const weight = ({ kind, severity }: Finding) =>
-    severityOrder.indexOf(hasOutsider && kind === "reconfig-refused" ? "error" : severity);
+  const weight = (finding: Finding) =>
+    severityOrder.indexOf(rules.of(finding).sortsAsError?.(findings) ? "error" : finding.severity);
   const depth = (finding: Finding) => depths[rules.rank(finding)];
   const time = ({ first }: Finding) => first?.ms ?? Number.NEGATIVE_INFINITY;
   return (a, b) => urgency(a) - urgency(b) || weight(a) - weight(b) || depth(a) - depth(b) || time(a) - time(b);
@@ -30,7 +28,7 @@ export function putLastFailedStartFirst(sorted: readonly Finding[], { servers }:
   const isLaterStart = (finding: Finding, other: Finding) => {
     const [line, otherLine] = [lastLineOf(finding), lastLineOf(other)];
     if (!line || !otherLine || !servers.shareServer(line.file, otherLine.file)) return false;
-    return mayBeSameServer(finding, other) && (line.ms ?? 0) > (otherLine.ms ?? 0) + maxExitDelayMs;
+    return mayBeSameServer(finding, other, rules) && (line.ms ?? 0) > (otherLine.ms ?? 0) + maxExitDelayMs;
   };
   const ordered: Finding[] = [];
   for (const finding of sorted) {
@@ -40,8 +38,8 @@ export function putLastFailedStartFirst(sorted: readonly Finding[], { servers }:
   return ordered;
 }
 
-function mayBeSameServer(one: Finding, other: Finding): boolean {
-  const lacksOwnId = ({ kind, sids }: Finding) => sids.length === 0 || kind === "not-in-list";
+function mayBeSameServer(one: Finding, other: Finding, rules: RuleSet): boolean {
+  const lacksOwnId = (finding: Finding) => finding.sids.length === 0 || rules.hasTag(finding, "unlisted-id");
   return lacksOwnId(one) || lacksOwnId(other) || includesAny(one.sids, other.sids);
 }
 

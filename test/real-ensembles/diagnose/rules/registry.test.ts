@@ -13,6 +13,19 @@ test("every kind of finding has exactly one call of testRule", () => {
   expect(tested.sort()).toEqual([...findingKinds].sort());
 });
 
+const source = join(import.meta.dirname, "../../../../src/real-ensembles/diagnose");
+const readSource = (file: string) => readFileSync(join(source, file), "utf8");
+const listFiles = (folder: string) => readdirSync(join(source, folder)).map((file) => `${folder}/${file}`);
+
+test("the engine and the pipeline name no kind of finding", () => {
+  const named = [...listFiles("engine"), "pipeline.ts"].flatMap((file) => {
+    const text = readSource(file);
+    const isNamed = (kind: string) => text.includes(`"${kind}"`) || text.includes(`\`${kind}\``);
+    return findingKinds.filter(isNamed).map((kind) => `${file} names ${kind}`);
+  });
+  expect(named).toEqual([]);
+});
+
 describe("testRule fails", () => {
   const even = { name: "", files: { "zoo.cfg": cfg([1, 2, 3, 4]) }, finding: { severity: "warning" } } as const;
   const odd = { ...even, files: { "zoo.cfg": cfg([1, 2, 3]) } };

@@ -26,7 +26,8 @@ export const noQuorumRule: Rule<"no-quorum"> = {
   tags: ["symptom-only", "no-service"],
   endsBy: ["closing-status"],
   check: (facts) => findingsOf("no-quorum", findStalledElections, facts),
-  servers: { absent: missingSids },
+  // That servers are missing from an election does not say what keeps them out.
+  servers: { absent: missingSids, cutOff: () => [] },
   enrich: (finding, facts) => ({ ...finding, ...firewallHints(missingSids(finding), facts) }),
   // A finding about lost votes that this one already names adds nothing, and must not replace it.
   ignoresAsCause: (finding, other) => isReportedWithElection(other, finding),

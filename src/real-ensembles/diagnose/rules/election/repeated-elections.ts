@@ -18,7 +18,7 @@ export const repeatedElectionsRule: Rule<"repeated-elections"> = {
   basis: "observed",
   needsOwnLog: true,
   rank: "symptom",
-  tags: ["symptom-only"],
+  tags: ["symptom-only", "intermittent"],
   endsBy: ["calm", "service", "closing-status"],
   // The servers also serve between two elections of the loop.
   onceOver: (_finding, ending) => (ending === "service" ? "warning" : "past"),

@@ -15,6 +15,7 @@ export const mishapRule: Rule<"mishap"> = {
   severities: ["warning", "note"],
   needs: ["server logs", "host output"],
   basis: ({ what }) => (what === "answer-misread" ? "inferred" : "observed"),
+  tags: ["logged-once"],
   endsBy: listEndings,
   check: (facts) => [...findLoggedErrors(facts), ...findUnreadSettings(facts), ...findOutdatedClients(facts)],
   causedBy: [

@@ -13,6 +13,7 @@ export const fipsDigestRule: Rule<"fips-digest"> = {
   needs: ["server logs"],
   basis: "observed",
   rank: "link",
+  tags: ["logged-once"],
   endsBy: ["restart"],
   check: findBlockedLogins,
   explains: [

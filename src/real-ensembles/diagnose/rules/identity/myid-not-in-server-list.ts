@@ -16,7 +16,7 @@ export const notInListRule: Rule<"not-in-list"> = {
   severities: ["error"],
   needs: ["server logs", "myid", "containers"],
   basis: "observed",
-  tags: ["process-down", "failed-start", "startup-complaint"],
+  tags: ["process-down", "failed-start", "startup-complaint", "unlisted-id"],
   endsBy: ["restart", "later-status", "closing-status"],
   check: (facts) => [...findUnlistedIds(facts), ...findingsOf("not-in-list", checkStatefulSets, facts)],
   servers: { involved: presentIdsOf, recovered: presentIdsOf },

@@ -13,6 +13,7 @@ export const noVoteRule: Rule<"no-vote"> = {
   severities: ["warning", "note"],
   needs: ["server logs"],
   basis: "observed",
+  tags: ["lasting"],
   check({ lists, logs }) {
     return lists.outsiders.flatMap(({ sid, version, record }) => {
       const leader = logs.find(({ state, roles }) => state === "LEADING" && roles.followers.connected.has(sid));

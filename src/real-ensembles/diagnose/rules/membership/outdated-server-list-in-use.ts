@@ -16,6 +16,7 @@ export const oldListRule: Rule<"old-list"> = {
   severities: ["error", "warning"],
   needs: ["server logs", "zoo.cfg"],
   basis: "observed",
+  tags: ["lasting"],
   check(facts) {
     const listed = new Set(listEnsembleConfigs(facts).flatMap(({ servers }) => [...servers.keys()]));
     const callers = facts.logs.flatMap((log) => findCaller(log, listed, facts) ?? []);

@@ -24,4 +24,6 @@ export const reconfigRefusedRule: Rule<"reconfig-refused"> = {
   },
   // A refusal for lack of a quorum is probably the result of another problem.
   rank: ({ why }) => (why === "quorum" ? "server" : "host"),
+  // The refusal may be why a server is not in the member list.
+  sortsAsError: (all) => all.some(({ kind }) => kind === "not-in-list" || kind === "members-disagree"),
 };

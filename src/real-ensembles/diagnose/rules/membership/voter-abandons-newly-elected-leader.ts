@@ -8,6 +8,7 @@ export const voterLeftRule: Rule<"voter-left"> = {
   severities: ["warning"],
   needs: ["server logs"],
   basis: "observed",
+  tags: ["lasting"],
   check: ({ tallies }) =>
     groupBy(tallies.of("voter-left"), ({ sid }) => String(sid)).map((group) =>
       findingFromLogs("warning", [group[0].sid], group, { kind: "voter-left" }),

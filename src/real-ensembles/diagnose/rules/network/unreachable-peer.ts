@@ -5,19 +5,12 @@ import {
   isAcrossPartition,
   isNoteBesideOthers,
   isSuspectedWildcard,
+  peersUnlessBrief,
 } from "../../analysis/causes.ts";
 import { connectionFindings, findBriefFailures, firewallHints } from "../../analysis/failed-connections.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { findingsOf, graceMs } from "../../facts/facts.ts";
-import {
-  durationMs,
-  type Finding,
-  type FindingOf,
-  includesAll,
-  ofKind,
-  peersOf,
-  sidsAndPeers,
-} from "../../model/finding.ts";
+import { durationMs, type Finding, type FindingOf, includesAll, ofKind, sidsAndPeers } from "../../model/finding.ts";
 import { mayBeRefused } from "../../parse/java-errors.ts";
 
 export const unreachableRule: Rule<"unreachable"> = {
@@ -39,7 +32,7 @@ export const unreachableRule: Rule<"unreachable"> = {
   basis: "observed",
   // After a brief failure, only the complete log shows whether the peer came back.
   needsWholeLog: (finding) => finding.severity !== "note" && durationMs(finding) < graceMs,
-  servers: { involved: sidsAndPeers, absent: peersOf },
+  servers: { involved: sidsAndPeers, absent: peersUnlessBrief },
   enrich: (finding, facts, all) => ({
     ...finding,
     ...firewallHints(finding.peers, facts),

@@ -1,8 +1,8 @@
-import { isNoteBesideOthers, isSameServer, sharesServer } from "../../analysis/causes.ts";
+import { isNoteBesideOthers, isSameServer, peersUnlessBrief, sharesServer } from "../../analysis/causes.ts";
 import { connectionFindings, findBriefFailures, findUnresolvedHosts } from "../../analysis/failed-connections.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { findingsOf } from "../../facts/facts.ts";
-import { type Finding, includesAll, peersOf, sidsAndPeers } from "../../model/finding.ts";
+import { type Finding, includesAll, sidsAndPeers } from "../../model/finding.ts";
 
 export const unresolvedRule: Rule<"unresolved"> = {
   kind: "unresolved",
@@ -21,7 +21,7 @@ export const unresolvedRule: Rule<"unresolved"> = {
     ...findUnresolvedHosts(facts),
   ],
   isRedundant: isNoteBesideOthers,
-  servers: { involved: sidsAndPeers, absent: peersOf },
+  servers: { involved: sidsAndPeers, absent: peersUnlessBrief },
   causedBy: [
     {
       kind: "killed",

@@ -30,7 +30,7 @@ export const cannotBindRule: Rule<"cannot-bind"> = {
   severities: ["error", "warning"],
   needs: ["server logs", "zoo.cfg"],
   basis: ({ presumed }) => (presumed ? "inferred" : "observed"),
-  tags: ["blocks-leading", "failed-start"],
+  tags: ["blocks-leading", "failed-start", "logged-once"],
   endsBy: ["restart", "silence", "later-status", "closing-status"],
   check: (facts) => [
     ...addHostAddressBindings(findListenerErrors(facts), facts),

@@ -22,6 +22,7 @@ export const newestDataRule: Rule<"newest-data"> = {
   severities: ["warning", "note"],
   needs: ["data files"],
   basis: "observed",
+  concernsNextStart: true,
   check: findNewestData,
 };
 
