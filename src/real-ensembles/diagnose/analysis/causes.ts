@@ -2,7 +2,7 @@ import { isKnownSid } from "../../logs/membership/member.ts";
 import type { Cause, CauseContext, EarlierFindings } from "../engine/rule.ts";
 import { graceMs } from "../facts/facts.ts";
 import { type Finding, type FindingOf, includesAll, includesAny, isAmong, ofKind } from "../model/finding.ts";
-import type { FollowCause } from "../model/finding-types/replication-problems.ts";
+import type { FollowCause } from "../model/finding-types/replication.ts";
 
 /** The errors that followers see when their leader steps down or responds too slowly. */
 export const leaderLossErrors: ReadonlySet<FollowCause> = new Set<FollowCause>(["read-timeout", "closed"]);

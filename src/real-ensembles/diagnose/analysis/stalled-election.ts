@@ -12,7 +12,7 @@ import { determineLeadership, serversPossiblyServingElsewhere } from "../facts/l
 import { lastLogs } from "../facts/logs.ts";
 import { responsesOfServingPeers } from "../facts/responses.ts";
 import type { Finding, FindingOf } from "../model/finding.ts";
-import type { LeftOutCause, MissingCause } from "../model/finding-types/replication-problems.ts";
+import type { LeftOutCause, MissingCause } from "../model/finding-types/election.ts";
 import { evidenceOf, type Occurrence } from "../model/occurrence.ts";
 import { isLoopbackAddress } from "../parse/addresses.ts";
 import { mayBeRefused } from "../parse/java-errors.ts";

@@ -4,7 +4,7 @@ import { type Facts, findingFromLogs, graceMs } from "../facts/facts.ts";
 import { keptRunningSince } from "../facts/history.ts";
 import { findStandaloneStarts } from "../facts/logs.ts";
 import type { Evidence, Finding, FindingOf } from "../model/finding.ts";
-import type { DiskProblem } from "../model/finding-types/replication-problems.ts";
+import type { DiskProblem } from "../model/finding-types/storage.ts";
 import { msOf, type Occurrence } from "../model/occurrence.ts";
 import {
   classifyDatabaseError,

@@ -2,7 +2,7 @@
 
 import { sortUnique } from "../../../core/trace/lists.ts";
 import type { FindingOf } from "../model/finding.ts";
-import type { FollowCause } from "../model/finding-types/replication-problems.ts";
+import type { FollowCause } from "../model/finding-types/replication.ts";
 import { isWildcardAddress, resolvedLoopbackOf } from "../parse/addresses.ts";
 import { mayBeRefused } from "../parse/java-errors.ts";
 import type { Known } from "./catalog.ts";

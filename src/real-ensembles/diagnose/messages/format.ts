@@ -3,8 +3,8 @@
 import { isQuorum } from "../../../core/trace/cluster/quorum.ts";
 import { epochOf } from "../../../core/zxid.ts";
 import type { Finding, FindingOf } from "../model/finding.ts";
-import type { QuorumState } from "../model/finding-types/connection-problems.ts";
-import type { FirewallTool } from "../model/finding-types/host-problems.ts";
+import type { FirewallTool } from "../model/finding-types/network.ts";
+import type { QuorumState } from "../model/quorum-state.ts";
 import { setting } from "./advice.ts";
 
 /** The servers that a procedure is about. Every finding fits. */

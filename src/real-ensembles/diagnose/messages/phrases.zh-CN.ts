@@ -2,10 +2,11 @@ import type { Scaled } from "../../../core/formats/containers/compose-servers.ts
 import { formatPodCommand, type Setup } from "../../../core/formats/containers/images.ts";
 import { isQuorum } from "../../../core/trace/cluster/quorum.ts";
 import { type Finding, periodMs } from "../model/finding.ts";
-import type { ForeignProtocol, QuorumState } from "../model/finding-types/connection-problems.ts";
-import type { FirewallTool } from "../model/finding-types/host-problems.ts";
-import type { Supervisor } from "../model/finding-types/process-problems.ts";
-import type { AbortProblem } from "../model/finding-types/startup-problems.ts";
+import type { ForeignProtocol } from "../model/finding-types/handshake.ts";
+import type { FirewallTool } from "../model/finding-types/network.ts";
+import type { Supervisor } from "../model/finding-types/process.ts";
+import type { AbortProblem } from "../model/finding-types/startup.ts";
+import type { QuorumState } from "../model/quorum-state.ts";
 import { type Advice, advice, command, numberSteps } from "./advice.ts";
 import { findUnableToVote, formatImageServerList, openPortCommands, usualPorts } from "./format.ts";
 import type { Names } from "./names.ts";

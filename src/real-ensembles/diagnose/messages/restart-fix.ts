@@ -1,7 +1,7 @@
 /** A server reads its files only when it starts. This chooses the restart that ends a fix which has none of its own. */
 
 import type { Finding, FindingOf, Kind } from "../model/finding.ts";
-import type { ClientTls } from "../model/finding-types/connection-problems.ts";
+import type { ClientTls } from "../model/finding-types/clients.ts";
 import { classifySaslError } from "../parse/error-causes.ts";
 import { chooseBindFix } from "./bind-fix.ts";
 

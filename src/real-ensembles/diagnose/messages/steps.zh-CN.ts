@@ -2,7 +2,7 @@
 
 import { padAfterChinese } from "../../../core/messages/grammar.zh-CN.ts";
 import { includesAny } from "../model/finding.ts";
-import type { QuorumState } from "../model/finding-types/connection-problems.ts";
+import type { QuorumState } from "../model/quorum-state.ts";
 import { type Advice, advice, command, type Step } from "./advice.ts";
 import type { Names } from "./names.ts";
 import type { afterChange as englishAfterChange } from "./steps.en.ts";

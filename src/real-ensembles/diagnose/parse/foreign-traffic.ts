@@ -1,4 +1,4 @@
-import type { ForeignProtocol } from "../model/finding-types/connection-problems.ts";
+import type { ForeignProtocol } from "../model/finding-types/handshake.ts";
 
 const methods = /^(?:GET |POST|HEAD|PUT |OPTI|CONN|DELE|PATC|TRAC|PRI |HTTP)/;
 

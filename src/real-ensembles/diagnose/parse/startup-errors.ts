@@ -1,5 +1,5 @@
 import { parseServerAddress } from "../../../core/formats/containers/server-line.ts";
-import type { AbortProblem, SettingProblem } from "../model/finding-types/startup-problems.ts";
+import type { AbortProblem, SettingProblem } from "../model/finding-types/startup.ts";
 
 const aborts: readonly (readonly [AbortProblem, RegExp])[] = [
   ["agent-port", /Port already in use|agent.*BindException/],

@@ -12,7 +12,7 @@ import {
 } from "../../../../src/real-ensembles/diagnose/messages/data-fix.ts";
 import { chooseQuorumFix } from "../../../../src/real-ensembles/diagnose/messages/election-fix.ts";
 import type { FindingOf, Kind } from "../../../../src/real-ensembles/diagnose/model/finding.ts";
-import type { MissingCause } from "../../../../src/real-ensembles/diagnose/model/finding-types/replication-problems.ts";
+import type { MissingCause } from "../../../../src/real-ensembles/diagnose/model/finding-types/election.ts";
 import { compareLanguages } from "../support/compare-languages.ts";
 import { samples } from "../support/samples.ts";
 

@@ -1,5 +1,5 @@
 import { readdirSync, readFileSync } from "node:fs";
-import { join } from "node:path";
+import { basename, join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { findingKinds } from "../../../../src/real-ensembles/diagnose/model/finding-kinds.ts";
 import { cfg } from "../support/log-builder.ts";
@@ -16,6 +16,22 @@ test("every kind of finding has exactly one call of testRule", () => {
 const source = join(import.meta.dirname, "../../../../src/real-ensembles/diagnose");
 const readSource = (file: string) => readFileSync(join(source, file), "utf8");
 const listFiles = (folder: string) => readdirSync(join(source, folder)).map((file) => `${folder}/${file}`);
+
+test("the type of each kind is in the file of its rule's topic", () => {
+  const listKinds = (file: string, declaration: RegExp) =>
+    [...readSource(file).matchAll(declaration)].flatMap(([text]) => text.match(/(?<=")[\w-]+(?=")/g) ?? []);
+  const topics = listFiles("rules").filter((path) => !path.endsWith(".ts"));
+  const byRule = topics.flatMap((topic) =>
+    listFiles(topic)
+      .flatMap((file) => listKinds(file, /Rule<"[\w-]+"> =/g))
+      .map((kind) => `${basename(topic)}: ${kind}`),
+  );
+  const byType = listFiles("model/finding-types").flatMap((file) =>
+    listKinds(file, /readonly kind: [^;}]+/g).map((kind) => `${basename(file, ".ts")}: ${kind}`),
+  );
+  expect(byRule).toHaveLength(findingKinds.length);
+  expect(byType.sort()).toEqual(byRule.sort());
+});
 
 test("the engine and the pipeline name no kind of finding", () => {
   const named = [...listFiles("engine"), "pipeline.ts"].flatMap((file) => {

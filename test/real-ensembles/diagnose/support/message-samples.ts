@@ -1,11 +1,9 @@
 /** More samples for samples.ts: processes, leaders, addresses and status output. */
 
 import type { Detail } from "../../../../src/real-ensembles/diagnose/model/finding.ts";
-import {
-  exitCodes,
-  recoverableErrorNames,
-} from "../../../../src/real-ensembles/diagnose/model/finding-types/process-problems.ts";
-import { reconfigRefusals } from "../../../../src/real-ensembles/diagnose/model/finding-types/replication-problems.ts";
+import { recoverableErrorNames } from "../../../../src/real-ensembles/diagnose/model/finding-types/general.ts";
+import { reconfigRefusals } from "../../../../src/real-ensembles/diagnose/model/finding-types/membership.ts";
+import { exitCodes } from "../../../../src/real-ensembles/diagnose/model/finding-types/process.ts";
 
 const fullSupport = { unit: "votes", have: 3, need: 2, of: 3 } as const;
 

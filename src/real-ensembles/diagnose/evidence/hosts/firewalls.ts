@@ -1,5 +1,5 @@
 import type { Evidence } from "../../model/finding.ts";
-import type { FirewallTool } from "../../model/finding-types/host-problems.ts";
+import type { FirewallTool } from "../../model/finding-types/network.ts";
 import type { Document } from "../pasted-text/document.ts";
 import { acceptsEverything, allowsPort, parseIptablesChains, toolBehind } from "./iptables.ts";
 

@@ -1,4 +1,4 @@
-import type { FirewallTool } from "../../model/finding-types/host-problems.ts";
+import type { FirewallTool } from "../../model/finding-types/network.ts";
 import { parsePort } from "../../parse/addresses.ts";
 import type { Document } from "../pasted-text/document.ts";
 

@@ -1,6 +1,6 @@
 import { translateOsMessages } from "../../../logs/os-messages.ts";
 import type { Evidence } from "../../model/finding.ts";
-import type { FailedStartCause } from "../../model/finding-types/process-problems.ts";
+import type { FailedStartCause } from "../../model/finding-types/startup.ts";
 import type { Document } from "../pasted-text/document.ts";
 
 export interface FailedStartCommand {

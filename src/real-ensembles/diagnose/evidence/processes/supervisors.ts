@@ -1,6 +1,6 @@
 import { findTimestamps } from "../../../logs/time/parse-timestamp.ts";
 import type { Evidence } from "../../model/finding.ts";
-import type { Supervisor } from "../../model/finding-types/process-problems.ts";
+import type { Supervisor } from "../../model/finding-types/process.ts";
 import type { Document, LineContext } from "../pasted-text/document.ts";
 
 type Event = "stops" | "serves" | "down" | "list" | "other";

@@ -2,7 +2,7 @@
 
 import { groupBy } from "../../../../core/trace/lists.ts";
 import type { Evidence } from "../../model/finding.ts";
-import { type ExitCode, exitCodes, type Killer } from "../../model/finding-types/process-problems.ts";
+import { type ExitCode, exitCodes, type Killer } from "../../model/finding-types/process.ts";
 import {
   areDeploymentsZeroBased,
   isZooKeeperWorkload,

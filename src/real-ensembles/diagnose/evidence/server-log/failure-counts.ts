@@ -1,7 +1,7 @@
 import { memoize } from "../../../logs/memoize.ts";
 import type { LogRecord } from "../../../logs/records.ts";
 import type { Evidence } from "../../model/finding.ts";
-import { recoverableErrorNames } from "../../model/finding-types/process-problems.ts";
+import { recoverableErrorNames } from "../../model/finding-types/general.ts";
 import { countOccurrence, msOf, type Occurrence } from "../../model/occurrence.ts";
 
 /** How often one failure message occurs in one log. `signature` is its name in `src/real-ensembles/logs/patterns`. */

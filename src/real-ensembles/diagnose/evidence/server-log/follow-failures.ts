@@ -1,7 +1,7 @@
 import type { ChosenLeader } from "../../../logs/chosen-leader.ts";
 import type { Entry, LogRecord } from "../../../logs/records.ts";
 import type { Evidence } from "../../model/finding.ts";
-import type { FollowCause } from "../../model/finding-types/replication-problems.ts";
+import type { FollowCause } from "../../model/finding-types/replication.ts";
 import { countOccurrence, msOf, type Occurrence } from "../../model/occurrence.ts";
 import { classifyFollowError, leaderHostOf } from "../../parse/java-errors.ts";
 import type { RolePeriod } from "./periods.ts";

@@ -1,4 +1,4 @@
-import type { Harmless } from "../../model/finding-types/client-problems.ts";
+import type { Harmless } from "../../model/finding-types/general.ts";
 
 const patterns: readonly (readonly [Harmless, RegExp])[] = [
   // A client closed its connection (NIOServerCnxn.doIO, or handleFailedRead since 3.6).

@@ -2,7 +2,7 @@ import { epochOf } from "../../../../core/zxid.ts";
 import { ChosenLeader } from "../../../logs/chosen-leader.ts";
 import { type Entry, epochShownBy, type LogRecord } from "../../../logs/records.ts";
 import type { Evidence } from "../../model/finding.ts";
-import type { DiskProblem } from "../../model/finding-types/replication-problems.ts";
+import type { DiskProblem } from "../../model/finding-types/storage.ts";
 import { countOccurrence, msOf, type Occurrence } from "../../model/occurrence.ts";
 import { classifyDiskError } from "../../parse/java-errors.ts";
 import { FollowFailures } from "./follow-failures.ts";

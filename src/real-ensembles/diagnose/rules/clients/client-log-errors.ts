@@ -4,7 +4,7 @@ import type { CauseContext, Rule } from "../../engine/rule.ts";
 import { type ClientLog, matchExpiredSession } from "../../evidence/client-log.ts";
 import { type Facts, findingFromFiles } from "../../facts/facts.ts";
 import type { Finding, FindingOf } from "../../model/finding.ts";
-import { isClientFault } from "../../model/finding-types/client-problems.ts";
+import { isClientFault } from "../../model/finding-types/clients.ts";
 import { isLoopbackAddress } from "../../parse/addresses.ts";
 
 export const clientLogRule: Rule<"client-log"> = {

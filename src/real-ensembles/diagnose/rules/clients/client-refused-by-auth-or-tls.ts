@@ -4,7 +4,7 @@ import { isFragment } from "../../evidence/server-log/summary.ts";
 import type { FailedHandshake } from "../../evidence/server-log/tls-tracker.ts";
 import { type Facts, findingFromLogs } from "../../facts/facts.ts";
 import type { Evidence, FindingOf } from "../../model/finding.ts";
-import type { ClientTls } from "../../model/finding-types/connection-problems.ts";
+import type { ClientTls } from "../../model/finding-types/clients.ts";
 import { classifyTlsError, isKeyStoreError, parseValidityDate } from "../../parse/java-errors.ts";
 
 export const clientRefusedRule: Rule<"client-refused"> = {

@@ -10,7 +10,7 @@ import { findStalledElections } from "../../analysis/stalled-election.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { findingsOf } from "../../facts/facts.ts";
 import { type Finding, type FindingOf, includesAll, includesAny } from "../../model/finding.ts";
-import type { MissingCause } from "../../model/finding-types/replication-problems.ts";
+import type { MissingCause } from "../../model/finding-types/election.ts";
 import { mayBeRefused } from "../../parse/java-errors.ts";
 
 export const noQuorumRule: Rule<"no-quorum"> = {

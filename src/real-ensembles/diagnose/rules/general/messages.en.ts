@@ -7,7 +7,7 @@ import { repetition, verb } from "../../messages/phrases.en.ts";
 import { repairData } from "../../messages/procedures.en.ts";
 import { launch, restart, restartEach, restartInTurn } from "../../messages/steps.en.ts";
 import type { FindingOf } from "../../model/finding.ts";
-import type { RecoverableError } from "../../model/finding-types/process-problems.ts";
+import type { RecoverableError } from "../../model/finding-types/general.ts";
 
 interface MishapDetails {
   /** The server's name at the start of the sentence. */

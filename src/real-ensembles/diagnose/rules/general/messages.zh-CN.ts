@@ -6,7 +6,7 @@ import type { Names } from "../../messages/names.ts";
 import { repetition } from "../../messages/phrases.zh-CN.ts";
 import { repairData, restart } from "../../messages/procedures.zh-CN.ts";
 import type { FindingOf } from "../../model/finding.ts";
-import type { RecoverableError } from "../../model/finding-types/process-problems.ts";
+import type { RecoverableError } from "../../model/finding-types/general.ts";
 
 interface MishapMessage {
   readonly what: (who: string, about: string, names: Names) => string;

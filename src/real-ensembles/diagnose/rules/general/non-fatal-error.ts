@@ -3,7 +3,7 @@ import type { Ending, Rule } from "../../engine/rule.ts";
 import type { FailureCount } from "../../evidence/server-log/failure-counts.ts";
 import { type Facts, findingFromFiles, findingFromLogs } from "../../facts/facts.ts";
 import type { Finding, FindingOf } from "../../model/finding.ts";
-import { type RecoverableError, recoverableErrorNames } from "../../model/finding-types/process-problems.ts";
+import { type RecoverableError, recoverableErrorNames } from "../../model/finding-types/general.ts";
 import { exceptionMessageOf } from "../../parse/java-errors.ts";
 
 export const mishapRule: Rule<"mishap"> = {

@@ -8,7 +8,7 @@ import { type Facts, findingFromLogs, findingsOf } from "../../facts/facts.ts";
 import { connectedSince } from "../../facts/history.ts";
 import { listFailedConnections } from "../../facts/logs.ts";
 import { type Finding, type FindingOf, includesAll, sidsAndPeers } from "../../model/finding.ts";
-import type { Certificate } from "../../model/finding-types/connection-problems.ts";
+import type { Certificate } from "../../model/finding-types/handshake.ts";
 import { classifyTlsError, isCutHandshake, parseValidityDate } from "../../parse/java-errors.ts";
 
 export const tlsRule: Rule<"tls"> = {

@@ -2,7 +2,7 @@ import { groupBy, sidsOf } from "../../../../core/trace/lists.ts";
 import type { Rule } from "../../engine/rule.ts";
 import type { FailureCount } from "../../evidence/server-log/failure-counts.ts";
 import { findingFromLogs } from "../../facts/facts.ts";
-import { reconfigRefusals } from "../../model/finding-types/replication-problems.ts";
+import { reconfigRefusals } from "../../model/finding-types/membership.ts";
 
 export const reconfigRefusedRule: Rule<"reconfig-refused"> = {
   kind: "reconfig-refused",

@@ -7,7 +7,7 @@ import type { SystemKill } from "../../evidence/processes/system-kills.ts";
 import { type Facts, findingFromFiles } from "../../facts/facts.ts";
 import { determineLeadership } from "../../facts/leadership.ts";
 import { type FindingOf, includesAll } from "../../model/finding.ts";
-import type { Killer, PodEnsemble } from "../../model/finding-types/process-problems.ts";
+import type { Killer, PodEnsemble } from "../../model/finding-types/process.ts";
 
 export const killedRule: Rule<"killed"> = {
   kind: "killed",

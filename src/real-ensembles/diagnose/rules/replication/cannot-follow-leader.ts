@@ -14,7 +14,7 @@ import { serversListedOnHost, serversOnHost } from "../../facts/hosts.ts";
 import { determineLeadership } from "../../facts/leadership.ts";
 import { listFailedConnections } from "../../facts/logs.ts";
 import { durationMs, type Evidence, type FindingOf, includesAll, isAmong, sidsAndLeader } from "../../model/finding.ts";
-import type { FollowCause } from "../../model/finding-types/replication-problems.ts";
+import type { FollowCause } from "../../model/finding-types/replication.ts";
 import type { Occurrence } from "../../model/occurrence.ts";
 import { isWildcardAddress, portOf, resolvedIpv4Address } from "../../parse/addresses.ts";
 import { classifyDiskError, classifyFollowError, exceptionMessageOf, leaderHostOf } from "../../parse/java-errors.ts";

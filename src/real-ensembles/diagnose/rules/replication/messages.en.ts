@@ -8,7 +8,7 @@ import { repetition, verb } from "../../messages/phrases.en.ts";
 import { joinWithNewFolders, repairData } from "../../messages/procedures.en.ts";
 import { findNewestData, launch, restart, restartEach, restartInTurn } from "../../messages/steps.en.ts";
 import type { FindingOf } from "../../model/finding.ts";
-import type { FollowCause } from "../../model/finding-types/replication-problems.ts";
+import type { FollowCause } from "../../model/finding-types/replication.ts";
 
 const followProblem = (cause: FollowCause, address: string) => {
   if (address === "") return followProblems[cause];

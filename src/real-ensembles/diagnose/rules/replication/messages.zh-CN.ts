@@ -8,7 +8,7 @@ import { reasonSuffix, repetition } from "../../messages/phrases.zh-CN.ts";
 import { joinWithNewFolders, repairData, restart } from "../../messages/procedures.zh-CN.ts";
 import { findNewestData } from "../../messages/steps.zh-CN.ts";
 import type { FindingOf } from "../../model/finding.ts";
-import type { FollowCause } from "../../model/finding-types/replication-problems.ts";
+import type { FollowCause } from "../../model/finding-types/replication.ts";
 
 const followProblem = (cause: FollowCause, address: string) => {
   if (address === "") return followProblems[cause];

@@ -5,7 +5,7 @@ import { type ConfigFile, isDynamic } from "../../evidence/zoo-cfg.ts";
 import { type Facts, findingFromFiles } from "../../facts/facts.ts";
 import { determineLeadership } from "../../facts/leadership.ts";
 import type { Evidence, FindingOf } from "../../model/finding.ts";
-import type { RefusedProblem } from "../../model/finding-types/config-problems.ts";
+import type { RefusedProblem } from "../../model/finding-types/settings.ts";
 
 export const refusedSettingRule: Rule<"refused-setting"> = {
   kind: "refused-setting",

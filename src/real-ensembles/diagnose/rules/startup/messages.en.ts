@@ -9,7 +9,7 @@ import { abortFixes } from "../../messages/phrases.en.ts";
 import { joinWithNewFolders, repairData } from "../../messages/procedures.en.ts";
 import { initial, launch, restartInTurn, startAgain } from "../../messages/steps.en.ts";
 import type { FindingOf } from "../../model/finding.ts";
-import type { SettingProblem } from "../../model/finding-types/startup-problems.ts";
+import type { SettingProblem } from "../../model/finding-types/startup.ts";
 import { classifyKeyStoreError, isApacheFolder, parseProcessId } from "../../parse/error-causes.ts";
 import { rejectsSecurePort } from "../../parse/startup-errors.ts";
 import { messages as bindMessages } from "./cannot-bind.en.ts";

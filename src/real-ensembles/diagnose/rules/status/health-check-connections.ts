@@ -2,7 +2,7 @@ import { groupBy, sidsOf } from "../../../../core/trace/lists.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { type Facts, findingFromLogs } from "../../facts/facts.ts";
 import { areAllNotes, type FindingOf } from "../../model/finding.ts";
-import type { ProbedPort } from "../../model/finding-types/client-problems.ts";
+import type { ProbedPort } from "../../model/finding-types/status.ts";
 import type { Occurrence } from "../../model/occurrence.ts";
 
 export const probedRule: Rule<"probed"> = {

@@ -8,7 +8,7 @@ import type { DataFile, EpochFile } from "../../evidence/data-dir.ts";
 import { type Facts, findingFromFiles, findingsOf, loggedReleases } from "../../facts/facts.ts";
 import { determineLeadership } from "../../facts/leadership.ts";
 import type { Evidence, FindingOf } from "../../model/finding.ts";
-import type { DatabaseProblem } from "../../model/finding-types/startup-problems.ts";
+import type { DatabaseProblem } from "../../model/finding-types/storage.ts";
 import { mayHaveDefect } from "../../model/releases.ts";
 
 export const databaseRule: Rule<"database"> = {

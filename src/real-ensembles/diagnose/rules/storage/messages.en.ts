@@ -16,9 +16,7 @@ import {
 } from "../../messages/procedures.en.ts";
 import { initial, launch, start } from "../../messages/steps.en.ts";
 import type { FindingOf } from "../../model/finding.ts";
-import type { DataCaveat } from "../../model/finding-types/data-directories.ts";
-import type { DiskProblem } from "../../model/finding-types/replication-problems.ts";
-import type { DatabaseProblem } from "../../model/finding-types/startup-problems.ts";
+import type { DatabaseProblem, DataCaveat, DiskProblem } from "../../model/finding-types/storage.ts";
 import { classifyDeniedFile, isDenialUnproven } from "../../parse/error-causes.ts";
 
 const databaseProblems: Record<DatabaseProblem, string> = {

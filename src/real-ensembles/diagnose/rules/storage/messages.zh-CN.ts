@@ -15,9 +15,7 @@ import {
   sortDataFiles,
 } from "../../messages/procedures.zh-CN.ts";
 import { start } from "../../messages/steps.zh-CN.ts";
-import type { DataCaveat } from "../../model/finding-types/data-directories.ts";
-import type { DiskProblem } from "../../model/finding-types/replication-problems.ts";
-import type { DatabaseProblem } from "../../model/finding-types/startup-problems.ts";
+import type { DatabaseProblem, DataCaveat, DiskProblem } from "../../model/finding-types/storage.ts";
 import { classifyDeniedFile, isDenialUnproven } from "../../parse/error-causes.ts";
 
 const databaseProblems: Record<DatabaseProblem, string> = {

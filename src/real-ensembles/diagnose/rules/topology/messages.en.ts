@@ -6,7 +6,7 @@ import type { Names } from "../../messages/names.ts";
 import { portPurposes } from "../../messages/phrases.en.ts";
 import { separateDataDirs } from "../../messages/procedures.en.ts";
 import { initial, restartInTurn } from "../../messages/steps.en.ts";
-import type { PortUse } from "../../model/finding-types/config-problems.ts";
+import type { PortUse } from "../../model/finding-types/topology.ts";
 
 const portUseText = (names: Names, { id, what }: PortUse) =>
   id === null ? `the ${portPurposes[what]}` : `the ${portPurposes[what]} of ${names.of(id)}`;

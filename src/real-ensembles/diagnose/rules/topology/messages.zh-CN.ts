@@ -5,7 +5,7 @@ import { suggestPortPair } from "../../messages/format.ts";
 import type { Names } from "../../messages/names.ts";
 import { portPurposes } from "../../messages/phrases.zh-CN.ts";
 import { separateDataDirs } from "../../messages/procedures.zh-CN.ts";
-import type { PortUse } from "../../model/finding-types/config-problems.ts";
+import type { PortUse } from "../../model/finding-types/topology.ts";
 
 const portUseText = (names: Names, { id, what }: PortUse) =>
   id === null ? portPurposes[what] : `${names.of(id)} 的${padAfterChinese(portPurposes[what])}`;

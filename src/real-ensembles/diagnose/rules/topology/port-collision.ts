@@ -6,7 +6,7 @@ import type { Rule } from "../../engine/rule.ts";
 import type { ConfigFile } from "../../evidence/zoo-cfg.ts";
 import { type Facts, findingFromFiles } from "../../facts/facts.ts";
 import type { Evidence, FindingOf } from "../../model/finding.ts";
-import type { PortUse } from "../../model/finding-types/config-problems.ts";
+import type { PortUse } from "../../model/finding-types/topology.ts";
 
 export const portCollisionRule: Rule<"port-collision"> = {
   kind: "port-collision",

@@ -1,4 +1,16 @@
-export type StatusFinding =
+export type StatusDetail =
+  | ProbeFinding
+  | { readonly kind: "commands-closed"; readonly allowed: readonly string[] }
+  /**
+   * The server refuses four-letter commands such as `ruok`. `probed` is true if a liveness probe therefore fails and
+   * restarts the server. `variable` names the environment variable or Helm value that enables the commands.
+   */
+  | {
+      readonly kind: "command-blocked";
+      readonly commands: readonly string[];
+      readonly probed: boolean;
+      readonly variable?: string;
+    }
   /**
    * A server does not serve clients, usually because it has no leader.
    * - `isUp`: whether the server is known to be running. `zkServer.sh status` prints the same error for a stopped
@@ -26,19 +38,6 @@ export type StatusFinding =
       readonly host: string;
       readonly synced: number;
       readonly voters: number;
-    }
-  /**
-   * A server has a different number of znodes than other servers with the same `zxid`.
-   * - `nodes`: this server's znode count
-   * - `usual`: the count of most servers, or in a tie the leader's
-   * - `hosts`: the host names of servers whose id is unknown
-   */
-  | {
-      readonly kind: "znodes-differ";
-      readonly hosts: readonly string[];
-      readonly nodes: number;
-      readonly usual: number;
-      readonly zxid: string;
     }
   /**
    * A server does not answer a status command such as `srvr`. `ports` lists the ports that were tried. If `ports` is
@@ -77,3 +76,11 @@ export type StatusFinding =
         readonly mute?: true;
       }[];
     };
+
+interface ProbeFinding {
+  readonly kind: "probed";
+  readonly ports: readonly ProbedPort[];
+}
+
+/** A ZooKeeper port that receives connections without any data, typically from a health check. */
+export type ProbedPort = "election" | "quorum" | "client";

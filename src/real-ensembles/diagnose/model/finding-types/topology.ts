@@ -1,0 +1,33 @@
+export type TopologyDetail =
+  /**
+   * The configuration uses the same port twice on one host. If the mistake is within a line, as in
+   * `server.1=zk1:2888:2888`, the field `lines` has the server ids of all such lines.
+   */
+  | {
+      readonly kind: "port-collision";
+      readonly host: string;
+      readonly port: number;
+      readonly uses: readonly PortUse[];
+      readonly lines?: readonly number[];
+    }
+  | { readonly kind: "tiny-ensemble" | "even-ensemble"; readonly participants: number }
+  /**
+   * A server is configured as an observer in only one of the two places in zoo.cfg.
+   * - `observer-votes`: `peerType=observer` is set, but the `server.N` line lacks `:observer`. The server still votes.
+   * - `observer-untold`: the `server.N` line has `:observer`, but `peerType=observer` is not set. This is harmless.
+   */
+  | { readonly kind: "observer-votes" | "observer-untold" }
+  /**
+   * The voting servers in `ids` are in no `group.N` line. `weightsOnly` is present if the file sets weights but defines
+   * no groups.
+   */
+  | { readonly kind: "groupless"; readonly ids: readonly number[]; readonly weightsOnly?: true }
+  | { readonly kind: "weightless-group"; readonly group: number; readonly ids: readonly number[] }
+  /** Several servers on one host use this dataDir. */
+  | { readonly kind: "shared-folder"; readonly folder: string };
+
+/** One use of a port: as the client, quorum or election port of server `id` (null if the server is unknown). */
+export interface PortUse {
+  readonly id: number | null;
+  readonly what: "client" | "quorum" | "election";
+}
