@@ -101,24 +101,28 @@ function parseApacheHeader(text: string, from: number): Header | undefined {
   return { myid, thread, message: text.slice(from + header.length).trimEnd(), certain: true };
 }
 
-/** The thread and the class are optional, and come before or after the message. Only a class makes the header certain. */
+/** Reads `[thread] LEVEL [thread] Class - message (Class) [thread]`. Only the level and the message are required. */
 function parseLevelFirstHeader(text: string, from: number): Header | undefined {
   const match = matchAt(levelFirstLayout, text, from);
   if (!match) return undefined;
   const [upToLevel, myid, threadBeforeLevel] = match;
-  const [bracketed = "", thread = threadBeforeLevel] = matchAt(threadFirst, text, from + upToLevel.length) ?? [];
-  const rest = text.slice(from + upToLevel.length + bracketed.length);
+  const afterLevel = text.slice(from + upToLevel.length);
+  const [bracketed = "", threadAfterLevel] = matchAt(threadFirst, afterLevel, 0) ?? [];
+  const { message, className, threadAtEnd } = splitOffClass(afterLevel.slice(bracketed.length));
+  const thread = threadAtEnd ?? threadAfterLevel ?? threadBeforeLevel ?? className ?? "";
+  // Without a class, nothing shows where the header ends.
+  return { myid, thread, message, certain: className !== undefined };
+}
 
-  const leading = matchAt(classFirst, rest, 0);
+function splitOffClass(text: string): { message: string; className?: string; threadAtEnd?: string | undefined } {
+  const leading = matchAt(classFirst, text, 0);
   if (leading) {
-    const [named, className = ""] = leading;
-    return { myid, thread: thread ?? className, message: rest.slice(named.length).trimEnd(), certain: true };
+    const [whole, className = ""] = leading;
+    return { message: text.slice(whole.length).trimEnd(), className };
   }
-  const message = rest.trimEnd();
+  const message = text.trimEnd();
   const trailing = classLast.exec(message.slice(-maxTrailingClassLength));
-  if (trailing) {
-    const [named, className = "", lastThread = thread] = trailing;
-    return { myid, thread: lastThread ?? className, message: message.slice(0, -named.length), certain: true };
-  }
-  return { myid, thread: thread ?? "", message, certain: false };
+  if (!trailing) return { message };
+  const [whole, className = "", threadAtEnd] = trailing;
+  return { message: message.slice(0, -whole.length), className, threadAtEnd };
 }

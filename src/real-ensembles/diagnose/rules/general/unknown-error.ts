@@ -35,19 +35,31 @@ export const unknownErrorRule: Rule<"unknown-error"> = {
   check: findUnknownErrors,
 };
 
-/** Searches from the strongest evidence to the weakest, and stops once a finding accounts for the trouble. */
+/**
+ * Searches from the strongest evidence to the weakest, and stops once the trouble is accounted for.
+ * `all` has the findings of the other rules, and `reported` only those that are no mere symptoms.
+ */
 function findUnknownErrors(facts: Facts, { all, reported, settle }: EarlierFindings): UnknownError[] {
-  const loops = settle(findExceptionLoops(facts, all));
-  if (!areAllNotes(loops)) return loops;
+  // 1. A repeated exception counts even beside other problems. `settle` turns a loop that has ended into a note.
+  const found = settle(findExceptionLoops(facts, all));
+  if (hasProblem(found)) return found;
 
-  const singleErrors = areAllNotes(all) ? [...findFinalErrors(facts), ...findErrorsWhileServing(facts)] : [];
-  const inServerLogs = [...loops, ...singleErrors];
-  if (determineLeadership(facts).isSeen || !areAllNotes([...reported, ...inServerLogs])) return inServerLogs;
+  // 2. A single error counts only if no other rule has found a problem, of which it would probably be a part.
+  if (!hasProblem(all)) found.push(...findFinalErrors(facts), ...findErrorsWhileServing(facts));
 
-  const inAllLogs = [...inServerLogs, ...errorsInLogsWithoutElections(facts)];
-  if (inAllLogs.length > 0 || all.length > 0) return inAllLogs;
+  const isOutageUnexplained = !determineLeadership(facts).isSeen && !hasProblem([...reported, ...found]);
+  if (!isOutageUnexplained) return found;
 
-  return findStartupException(facts);
+  // 3. The reason may be in the log of a server that never got as far as an election.
+  found.push(...errorsInLogsWithoutElections(facts));
+
+  // 4. If there is not even a note, any exception is better than an empty report.
+  const isReportEmpty = found.length === 0 && all.length === 0;
+  return isReportEmpty ? findStartupException(facts) : found;
+}
+
+function hasProblem(findings: readonly Finding[]): boolean {
+  return !areAllNotes(findings);
 }
 
 const minRepeats = 3;
