@@ -158,13 +158,13 @@ describe("a Markdown page that the user did not name", () => {
   const page = (sample: string) => `# Guide\n\nYou may see this:\n\n\`\`\`\n${sample}\`\`\`\n`;
   const failedStart = logOf(1, [0, "Invalid config, exiting abnormally", "Caused by: a.B: myid file is missing"]);
   const examples: Files = {
-    "docs/faq.md": page(failedStart),
-    "docs/pods.md": page(
+    "pages/faq.md": page(failedStart),
+    "pages/pods.md": page(
       "$ kubectl get pods\nNAME  READY  STATUS  RESTARTS  AGE\nzk-0  0/1  CrashLoopBackOff  9  9m\n",
     ),
     "docs/status.md": page("$ zkServer.sh status\nError contacting service. It is probably not running.\n"),
     "docs/client.MD": page("kazoo.exceptions.NoAuthError\n"),
-    "docs/odd.md": "ZooKeeper says:\n\njava.lang.IllegalStateException: odd\n",
+    "pages/odd.md": "ZooKeeper says:\n\njava.lang.IllegalStateException: odd\n",
   };
 
   test.each(sample(setups))("changes nothing with its examples beside %s, and gets a note", async (_, setup) => {
