@@ -87,7 +87,8 @@ test.each([
   ["Five servers start one by one.", "The whole cluster restarts.", "--restart"],
   ["Five servers. S1 starts.", "Then all start.", "--start"],
   [led, "A client creates a znode.", "--write"],
-  [led, "S2 crashes and a client writes a value.", "--write"],
+  [`${led} S1 crashes.`, "Kill a follower.", "--fail"],
+  [`${led} S3 crashes. S1 and S2 are followers.`, "They crash.", "--fail"],
   [led, "If the network splits, only one side can lead.", "--partition"],
   [led, "A new server is added.", "--members"],
   [table, "写入数据", "--write"],
@@ -99,6 +100,14 @@ test.each([
   expect(await notesOn(`${text}\n${sentence}`)).toEqual([
     `zk-elect: note: no step was added for "${sentence}"; to simulate such an event, use ${flag}`,
   ]);
+});
+
+test.each([
+  [`${led} S2 crashes and a client writes a value.`, "and a client writes a value."],
+  [`${led} Stop S1 and kill a follower.`, "and kill a follower."],
+  ["5台服务器，3号是leader，客户端写入一条数据，然后3号宕机。", "客户端写入一条数据,"],
+])("the note does not quote the clauses that added steps: %s", async (text, clause) => {
+  expect(await notesOn(text)).toEqual([expect.stringContaining(`for "${clause}";`)]);
 });
 
 test("the note quotes an event in unknown words", async () => {
@@ -119,6 +128,7 @@ test("the note shows the event in a long sentence, but no secret", async () => {
   const opening = "Much later on that very long and rather rainy day in the office,";
   expect(await notesOn(`${led} ${opening} a client writes.`)).toEqual([expect.stringContaining('"a client writes."')]);
   expect((await notesOn(`${led} ${opening} we use password=top,write,hush now.`)).join()).not.toContain("top");
+  expect((await notesOn(`${led} S1 crashes, we use password=top,write,hush.`)).join()).not.toContain('"write,"');
 });
 
 test.each([
@@ -130,6 +140,11 @@ test.each([
   "Five servers. S5 never starts.",
   "Five servers. Start all servers.",
   "三台服务器依次启动，谁是leader？请写出理由。",
+  "三台服务器依次启动，每台的myid写在文件里。每次选举epoch都会增加。谁是leader？请写一下过程。",
+  "Three servers start one by one. Write your answer in the table.",
+  `${led} S3 crashes. The zxid is the id of the last committed transaction.`,
+  `${led} S3 crashes. S5 crashes. They are both down.`,
+  `Data stored on each server\n${table}`,
   `The servers of our test lab\n${table}`,
   "sid,zxid,last write\n1,8,today\n2,9,today\n3,9,today",
 ])("a text whose events are all simulated gets no such note: %j", async (text) => {
@@ -140,12 +155,17 @@ test.each([
 test.each([
   `${led} The last one crashes.`,
   `${led} The first crashes.`,
-  `${led} One crashes.`,
   `${led} The other one is cut off.`,
   `${led} Kill the last server.`,
   `${led} Kill a follower.`,
-  `${led} Stop all servers.`,
+  `${led} S4 is an observer. Kill a follower.`,
+  `${led} Stop the other server.`,
+  `${led} Stop the servers.`,
   `${led} 1/2 crash.`,
+  "Three servers. S1 starts. S2 starts. Kill a follower.",
+  "Three servers. S1 starts. The other two start.",
+  "Five servers. The leader is the last one.",
+  "Five servers start in the order 3, 1, 5, 2, 4. The last two crash.",
   `${led} Kill 1-2.`,
   `${led} S1 and S2 are followers. They crash.`,
   `${led} S1 and S2 crash. Restart a server.`,
@@ -158,7 +178,6 @@ test.each([
   "Five servers. The last one is the leader.",
   "Five servers. The last server has zxid 9.",
   "Three servers. S3 has zxid 9. The other two have zxid 8.",
-  "Five servers start in the order 3, 1, 5, 2, 4. The last one crashes.",
   "5台服务器。最早的两台宕机。",
 ])("a text is refused if the parser would pick other servers than it means: %s", async (text) => {
   expect(await problemsOf(text, "f")).toEqual([expect.stringContaining("is not understood")]);
@@ -168,11 +187,32 @@ test.each([
   ["Five servers. The last two crash.", "--servers 5 --fail 4,5"],
   ["Five servers start one by one. The last one crashes.", "--servers 5 --start 1,2,3,4,5 --fail 5"],
   ["Five servers. S2 is the first server to crash.", "--servers 5 --fail 2"],
+  ["Five servers start in the order 3, 1, 5, 2, 4. The last one crashes.", "--servers 5 --start 3,1,5,2,4 --fail 4"],
+  ["Five servers start in the order 3, 1, 5, 2, 4. The first one crashes.", "--servers 5 --start 3,1,5,2,4 --fail 3"],
+  ["Three servers start one by one. The last one is the leader. It crashes.", "--servers 3 --start 1,2,3 --fail 3"],
+  ["Five servers. The first one is the leader. It crashes.", "--servers 5 --leader 1 --fail 1"],
+  ["Three servers. S2 and S3 start. The other one starts later.", "--servers 3 --start 2+3,1"],
+  ["Three servers. S2 is the leader. S1 crashes. The other one crashes.", "--servers 3 --leader 2 --fail 1 --fail 3"],
+  ["Five servers. At first two servers crash.", "--servers 5 --fail 4,5"],
+  ["三台服务器，最后的zxid分别是8、9、7。", "--servers 3 --zxid 8,9,7"],
+  [`${led} One crashes.`, "--servers 5 --leader 3 --fail 1"],
+  [`${led} Stop that node. Start it again.`, "--servers 5 --leader 3 --fail 3 --restart 3"],
+  [`${led} 停掉1号和2号服务器。`, "--servers 5 --leader 3 --fail 1,2"],
+  [`${led} Kill a server in the cluster.`, "--servers 5 --leader 3 --fail 3"],
+  [`${led} When it crashes they elect a new leader.`, "--servers 5 --leader 3 --fail 3"],
+  [`${led} S1 crashes. Restart a follower. Kill a follower.`, "--servers 5 --leader 3 --fail 1 --restart 1 --fail 1"],
+  [`${led} S3 crashes. S3 restarts. Kill a follower.`, "--servers 5 --leader 3 --fail 3 --restart 3 --fail 3"],
+  ["Three servers. S1 starts. S2 starts. S3 starts. Kill a follower.", "--servers 3 --start 1,2,3 --fail 3"],
+  [`${led} Stop all servers. Restart them.`, "--servers 5 --leader 3 --fail 1,2,3,4,5 --restart 1,2,3,4,5"],
+  [`${led} Kill the followers.`, "--servers 5 --leader 3 --fail 1,2,4,5"],
+  [`${led} S1 crashes. Stop the others.`, "--servers 5 --leader 3 --fail 1 --fail 2,3,4,5"],
+  ["Two servers. The network splits into servers 1/2.", "--servers 2 --partition 1/2"],
   [`${led} Server one crashes.`, "--servers 5 --leader 3 --fail 1"],
   [`${led} S1 and S2 crash. Restart the servers.`, "--servers 5 --leader 3 --fail 1,2 --restart 1,2"],
   [`${led} S1 crashes. S2 crashes. After they crash, who leads?`, "--servers 5 --leader 3 --fail 1 --fail 2"],
   [`${led} Servers 1/2/4 crash.`, "--servers 5 --leader 3 --fail 1,2,4"],
   ["3台服务器，myid为1/2/4，同时启动。", "--servers 1,2,4"],
+  ["3台服务器，myid为1/2/3，1号是leader。", "--servers 3 --leader 1"],
   ["Two servers with zxids 9/8.", "--servers 2 --zxid 9,8"],
   ["Three servers. The network splits into servers 1/2,3.", "--servers 3 --partition 1/2,3"],
   [`${led} Stop S3. Start S3.`, "--servers 5 --leader 3 --fail 3 --restart 3"],

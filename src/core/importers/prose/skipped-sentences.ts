@@ -6,6 +6,7 @@ import {
   mergeNotices,
   type SkippedSentence,
 } from "../../scenario/model/import-notice.ts";
+import { maskSecrets } from "../../text/mask-secrets.ts";
 import { type EventWord, findUnreadEvents } from "./sentence/event-words.ts";
 import type { Fact } from "./sentence/parser-state.ts";
 import { fragmentToQuote } from "./sentence-errors.ts";
@@ -16,9 +17,12 @@ import {
   readSentence,
   type Sentence,
   splitAtBoundaries,
+  type TextFragment,
   toSimplifiedChinese,
 } from "./sentences.ts";
 import { isTableRow } from "./table-rows.ts";
+
+const clauseEnd = /[,?!。;]|\.(?=\s|$)|\s(?=(?:and|then)\s)/;
 
 /** @param used the facts that the flags express */
 export function addSkippedSentences(
@@ -31,14 +35,29 @@ export function addSkippedSentences(
     const { parsed, generalRuleFacts = [] } = sentence;
     const facts = [...parsed.facts, ...generalRuleFacts].filter((fact) => used.includes(fact));
     const expressed = facts.flatMap(listFlagsFor);
-    const skipped = parsed.eventWords.filter((word) => !expressed.includes(word.flag) && !isImplied(word, used));
-    const [first] = skipped;
-    if (first)
-      return [{ text: fragmentToQuote(sentence, first.at).text.trim(), flags: skipped.map(({ flag }) => flag) }];
+    const ignored = parsed.facts.filter((fact) => !facts.includes(fact));
+    const isExpressed = ({ flag, at }: EventWord) =>
+      expressed.includes(flag) && !ignored.some((fact) => fact.at === at);
+    const skipped = parsed.eventWords.filter((word) => !isExpressed(word) && !isImplied(word, used));
+    // The other clauses of a sentence may have added steps.
+    const parts = facts.length > 0 ? splitIntoClauses(sentence.text) : [{ text: sentence.text, at: 0 }];
+    if (skipped.length > 0) return parts.flatMap((part) => quoteEvents(part, skipped));
     const isInStory = sentence.at > story.from && sentence.at < story.to;
     return isInStory && facts.length === 0 && mayBeEvent(sentence) ? [{ text: sentence.text.trim(), flags: [] }] : [];
   });
   return addNotice(notices, sentences);
+}
+
+/** A secret is recognized only together with its key, so it is not split. */
+function splitIntoClauses(text: string): readonly TextFragment[] {
+  return maskSecrets(text) === text ? splitAtBoundaries(text, 0, clauseEnd) : [{ text, at: 0 }];
+}
+
+function quoteEvents(part: TextFragment, words: readonly EventWord[]): SkippedSentence[] {
+  const inside = words.filter(({ at }) => at >= part.at && at < part.at + part.text.length);
+  const [first] = inside;
+  if (!first) return [];
+  return [{ text: fragmentToQuote(part, first.at - part.at).text.trim(), flags: inside.map(({ flag }) => flag) }];
 }
 
 /**
@@ -50,7 +69,7 @@ export function noteEventsInList(list: Description, text: string): Description {
   const sentences = text.split("\n").flatMap((line, index) => {
     if (line.length > maxSentenceLength || quoted?.includes(line.trim())) return [];
     const isBesideTable = list.isTable === true && list.tableLines?.has(index + 1) === false;
-    return splitAtBoundaries(line, 0, /[,?!。;]|\.(?=\s|$)/).flatMap((part): SkippedSentence[] => {
+    return splitIntoClauses(line).flatMap((part): SkippedSentence[] => {
       const words = isBesideTable ? readSentence(part).parsed.eventWords : findEventsInEntry(part.text);
       return words.length > 0 ? [{ text: part.text.trim(), flags: words.map(({ flag }) => flag) }] : [];
     });

@@ -32,11 +32,12 @@ const unreadEvents = [
   {
     flag: "write",
     pattern:
-      /\b(?:writ(?:es?|ten|ing)\b|wrote|commit(?:s|ted)?\b|clients? [a-z]|znodes?|setdata|(?:creat|stor|sav|delet)e[sd]?\b|(?:an?|new|more) transactions?)|提交|写(?![出下明])|客户端(?!请求|的|提供)\p{L}|创建(?!.*集群)|(?:[个条笔]|新的?)事务(?! ?id)/u,
+      /\b(?:writ(?:es?|ten|ing)\b(?! (?:your|out)\b)|wrote|commit(?:s|ted)?\b(?<!last committed)|clients? [a-z]|znodes?|setdata|(?:creat|delet)e[sd]?\b|(?:stor|sav)es?\b|(?:an?|new|more) transactions?)|(?<!已)提交|写(?![出下明在]|一下)|客户端(?!请求|的|提供)\p{L}|创建(?!.*集群)|(?:[个条笔]|新的?)事务(?! ?id)/u,
   },
   {
     flag: "members",
-    pattern: /\b(?:add(?:s|ed|ing)?|grows?|expand(?:s|ed)?|scale[sd]?|reconfig)\b|新增|增加|添加|加了|扩容|扩展/,
+    pattern:
+      /\b(?:add(?:s|ed|ing)?|grows?|expand(?:s|ed)?|scale[sd]?|reconfig)\b|新增|增加(?=.{0,8}(?:服务器|节点|机器|[台个]))|添加|加了|扩容|扩展/,
   },
 ] as const;
 

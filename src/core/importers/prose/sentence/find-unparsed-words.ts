@@ -107,7 +107,7 @@ function contradictsTextOrder({ words, actions }: WordUsage, index: number): boo
   return isTrailing && isEarlier && isLater;
 }
 
-/** As in "the first two crash" and "the last one is the leader". The parser does not choose servers by their position. */
+/** As in "the first two crash" and "the last server has zxid 9", which would be read as other servers. */
 function choosesByPosition({ words, claims, facts }: WordUsage, index: number): boolean {
   const word = words[index];
   const isPosition = hasKind(word, ["first", "last"]) || hasText(word, /^(?:high|larg|bigg|new)est$/);
@@ -118,12 +118,13 @@ function choosesByPosition({ words, claims, facts }: WordUsage, index: number): 
   const hasParticle = words[index + 1]?.text === "的";
   const nounIndex = hasParticle ? index + 2 : index + 1;
   const noun = words[nounIndex];
+  if (noun?.text === "one" && facts.some(({ position }) => position !== undefined)) return false;
   const isCount = noun?.kind === "number" && facts.some((fact) => "who" in fact && fact.who?.any === noun.value);
   if (!isPosition) return noun?.kind === "number" && !isCount;
+  // "At first two servers crash" tells a time.
+  if (!hasParticle && words[index - 1]?.text !== "the") return false;
   // A count takes the highest sids, which is right for "the last two crash".
-  if (isCount) return word?.text === "first" || (word?.kind === "first" && hasParticle);
-  const hasArticle = hasParticle || words[index - 1]?.text === "the";
-  return hasArticle && (hasKind(noun, ["number", "kind"]) || claims.includes(nounIndex));
+  return isCount ? word?.kind === "first" : hasKind(noun, ["number", "kind", "down", "back", "pause", "cut"]);
 }
 
 /** No list of words is complete, so any unknown word may tell an event, unless the sentence is about the votes. */

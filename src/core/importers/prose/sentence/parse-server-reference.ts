@@ -1,5 +1,7 @@
 import { hasKind, hasText, type Token } from "./tokenize.ts";
 
+export type Position = "first" | "last" | "other";
+
 /** A phrase that refers to servers, such as "S1 and S2", "the leader", "it" or "two servers". */
 export interface ServerReference {
   readonly sids: readonly number[];
@@ -10,6 +12,10 @@ export interface ServerReference {
   readonly roleOrPronoun?: "leader" | "newLeader" | "successor" | "followers" | "it" | "others" | "all" | "network";
   /** "them", as opposed to "it". */
   readonly isPlural?: boolean;
+  /** The words of "kill a follower", which the servers that were named last must fit. "unknown" fits none. */
+  readonly describedAs?: "server" | "follower" | "unknown";
+  /** As in "the last one", where `sids` holds the 1 of "one". */
+  readonly position?: Position;
   /** A count instead of names: 2 for "two servers crash". */
   readonly any?: number;
   /** The count is only digits, as in "Failed: 3". */

@@ -10,6 +10,7 @@ interface FactPosition {
 export type ServerEventKind = "fail" | "restart" | "pause" | "resume";
 
 export type Fact = FactPosition &
+  Pick<ServerReference, "position"> &
   (
     | { readonly says: "count"; readonly count: number }
     | { readonly says: "members"; readonly sids: readonly number[] }
@@ -114,7 +115,8 @@ export class ParserState {
       this.claims.push(origin);
     const last = this.words[this.at - 1];
     const end = last ? last.at + last.text.length : 0;
-    this.facts.push({ ...content, at: this.words[origin]?.at ?? 0, end } as Fact);
+    const position = this.subject?.position;
+    this.facts.push({ ...content, ...(position && { position }), at: this.words[origin]?.at ?? 0, end } as Fact);
   }
 
   refuse(): void {

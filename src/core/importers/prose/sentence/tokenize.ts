@@ -202,13 +202,19 @@ function findTokenMatches(text: string): readonly RegExpExecArray[] {
   return matches;
 }
 
-/** Without the word before it, `2/3` is a fraction. `1/2,3` gives the sides of a partition. */
+/** Without the word before it, `2/3` is a fraction. A number after the list, as in `1/2/3,1号`, would join it. */
 const listWithSlashes =
   /(?<=(?:ids?|epochs?|servers|nodes|编号|服务器|节点)(?: ?(?:分别)?[为是=:]| are)? ?)\d+(?:(?:\/\d+)+|(?:-\d+){2,})(?![\d/]|[,、]\d)/g;
 
+/** In a partition, slashes separate the sides. */
+const partitionWords = /split|partition|divided|分[区裂割隔成为]/;
+
 /** `text` must be NFKC-normalized, in English or simplified Chinese. */
 export function tokenize(text: string): readonly Token[] {
-  const plain = text.toLowerCase().replace(listWithSlashes, (list) => list.replace(/\D/g, "、"));
+  const lower = text.toLowerCase();
+  const plain = partitionWords.test(lower)
+    ? lower
+    : lower.replace(listWithSlashes, (list) => list.replace(/\D/g, "、"));
   return findTokenMatches(plain).map((match): Token => {
     const { 0: found, index } = match;
     const [kind] = tokenPatterns[match.indexOf(found, 1) - 1] ?? ["word"];
