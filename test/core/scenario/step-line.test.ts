@@ -79,6 +79,7 @@ test.each([
   ["2台宕机", undefined],
   ["宕机 2 台服务器", undefined],
   ["一台宕机", undefined],
+  ["1台宕机", "fail [1]"],
   ["2号宕机", "fail [2]"],
   ["第2台宕机", "fail [2]"],
   ["第2、3台宕机", "fail [2,3]"],
