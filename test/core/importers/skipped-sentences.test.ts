@@ -124,6 +124,18 @@ test("in an article, the note quotes three sentences, those with events first, a
   ]);
 });
 
+test("the note quotes a repeated sentence once", async () => {
+  expect(await notesOn(`${led} A client writes. A client writes.`)).toEqual([
+    expect.stringContaining('for "A client writes."; to'),
+  ]);
+});
+
+test("the flags in a refusal have the size that the text gives later", async () => {
+  expect(await problemsOf("S1 starts. S2 starts. S2 explodes. There are five servers.", "f")).toEqual([
+    expect.stringContaining("Understood so far: zk-elect simulate --servers 5 --start 1,2"),
+  ]);
+});
+
 test("the note shows the event in a long sentence, but no secret", async () => {
   const opening = "Much later on that very long and rather rainy day in the office,";
   expect(await notesOn(`${led} ${opening} a client writes.`)).toEqual([expect.stringContaining('"a client writes."')]);
@@ -222,6 +234,7 @@ test.each([
   ],
   [`${led} Stop S2. Stop S3, then start S2.`, "--servers 5 --leader 3 --fail 2 --fail 3 --restart 2"],
   ["Three servers. S1 starts. S2 starts. Stop S2. Start S2.", "--servers 3 --start 1,2 --fail 2 --restart 2"],
+  [`${led} Stop S1 and S2. S2 and S1 start in turn.`, "--servers 5 --leader 3 --fail 1,2 --restart 2 --restart 1"],
   ["注: 共5个节点, 3号是leader, 3号宕机", "--servers 5 --leader 3 --fail 3"],
   ["Q: three servers.", "--servers 3"],
 ])("the servers are read as they are meant: %s", async (text, flags) => {
