@@ -177,7 +177,8 @@ test("the last lines of an election that goes on are not said to contain no vote
   expect(short).toContain("S1 and S2 are LOOKING.");
 });
 
-test("the key to the zxids explains one that the text shows", async () => {
-  const { short } = await ask(readLogs("fixtures/logs/restored-copy"));
-  expect(short).toContain("Zxids omit their epoch: 21 is 2:21.");
+test("the key to the zxids explains each epoch that the text shows", async () => {
+  const logs = readLogs("fixtures/logs/restored-copy");
+  expect((await ask(logs)).short).toContain("Zxids omit their epoch: 6 is 1:6 and 21 is 2:21.");
+  expect((await ask(logs, "zh-CN")).short).toContain("zxid 省略了 epoch：6 即 1:6，21 即 2:21。");
 });
