@@ -106,7 +106,7 @@ describe("a leader without the others' logs wakes from a pause, and reads their 
     expect(full).toContain("A vote arrives from S3 in election epoch 2. The logs do not show when it became LOOKING.");
     expect(full).toContain("A vote arrives from S1, for S3 (zxid 1:5).");
     expect(table).toContain("| by 14:36:38 |");
-    expect(table).toContain("Where S1 and S3 have no log, their cells are inferred");
+    expect(table).toContain("Cells of S1 and S3 are inferred");
     const voting = factsOf(json).filter(({ kind }) => ["looking", "initial-vote", "joined"].includes(kind));
     expect(new Set(voting.map((fact) => `S${fact.sid} ${"inferred" in fact}`))).toEqual(
       new Set(["S1 true", "S2 false", "S3 true"]),
@@ -130,6 +130,11 @@ describe("a leader without the others' logs wakes from a pause, and reads their 
   });
 });
 
+test("the table does not deny the log of a frozen leader, whose role it infers", async () => {
+  const run = await traceLogs(readLogs("fixtures/incidents/2003-pause-leader"));
+  expect(await table(run, { width: 2000 })).toContain("Cells of S2 are inferred from other servers' logs");
+});
+
 describe("a stop", () => {
   test("that only the next start reveals has no time", async () => {
     const logs = readLogs("fixtures/incidents/3170-power-cut");
@@ -149,7 +154,7 @@ describe("a stop", () => {
   test.each(["leader-crash", "with-promoted-observers"])("that ends a connection keeps its time: %s", async (name) => {
     const said = await ask(readLogs(`fixtures/logs/${name}`));
     expect(said.short).toMatch(/Leader S\d goes down\./);
-    expect(Object.values(said).join()).not.toMatch(/stopped by now|"bound"|\| by \d|no log/);
+    expect(Object.values(said).join()).not.toMatch(/stopped by now|"bound"|\| by \d|are inferred/);
   });
 
   test("that a LOOKING server finds at once leaves no role in that server's row", async () => {

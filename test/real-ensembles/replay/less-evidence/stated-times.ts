@@ -176,7 +176,7 @@ export function readFacts(json: string): Statement[] {
 
 /** The rows that have a time, in Markdown. The legend names the servers whose cells are inferred. */
 export function readTable(markdown: string): Statement[] {
-  const inferred = parseServers(new RegExp(`Where (${servers}) (?:has|have) no log`).exec(markdown)?.[1]);
+  const inferred = parseServers(new RegExp(`Cells of (${servers}) are inferred`).exec(markdown)?.[1]);
   const [heading = [], ...rows] = markdown
     .split("\n")
     .filter((row) => row.startsWith("|"))
