@@ -19,7 +19,7 @@ export function formatRowLabel(
 ): string {
   const electionEpoch = showsElections && "newElectionEpoch" in cause ? cause.newElectionEpoch : undefined;
   const timestamp = "at" in cause ? formatLogTime(cause.at, showsDays) : undefined;
-  const logTime = timestamp && "isLatest" in cause ? messages.atLatest(timestamp) : timestamp;
+  const logTime = timestamp && endsByItsTime(cause) ? messages.atLatest(timestamp) : timestamp;
   switch (cause.kind) {
     case "first":
       return cause.isLater ? messages.before : messages.first;
@@ -54,6 +54,12 @@ export function formatRowLabel(
     case "members":
       return messages.members(logTime, cause.change);
   }
+}
+
+/** A row that also says who wins or joins goes on after its time. */
+function endsByItsTime(cause: RowCause): boolean {
+  if (cause.kind === "looking" && (cause.wins !== undefined || cause.joins.length > 0)) return false;
+  return "isLatest" in cause;
 }
 
 /** A row without cells has room to list the sides of a partition. */

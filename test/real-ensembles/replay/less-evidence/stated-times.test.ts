@@ -135,6 +135,11 @@ test("the table does not deny the log of a frozen leader, whose role it infers",
   expect(await table(run, { width: 2000 })).toContain("Cells of S2 are inferred from other servers' logs");
 });
 
+test("a shortened row does not say that a server has joined by the time of an earlier vote", async () => {
+  const run = await traceLogs(select(readLogs("fixtures/logs/follower-restarts"), (sid) => sid === 1));
+  expect(await table(run, { width: 2000 })).toMatch(/^ *17:06:12: S1 joins/m);
+});
+
 describe("a stop", () => {
   test("that only the next start reveals has no time", async () => {
     const logs = readLogs("fixtures/incidents/3170-power-cut");
