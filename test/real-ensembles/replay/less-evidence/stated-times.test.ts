@@ -162,6 +162,21 @@ describe("a stop", () => {
     expect(Object.values(said).join()).not.toMatch(/stopped by now|"bound"|\| by \d|are inferred/);
   });
 
+  test("that a start reveals seconds after a follower lost its leader has no time", async () => {
+    const logs = select(readLogs("fixtures/logs/rejoin-established"), (sid) => sid === 1 || sid === 3);
+    const signsOfStop = /^.*(Connection broken|Cannot open channel).*\n/gm;
+    const rest = Object.entries(logs).map(([file, log]) => [file, log.replace(signsOfStop, "")]);
+    expect((await ask(Object.fromEntries(rest))).short).toMatch(/09:53:50 +Leader S3 has stopped by now/);
+  });
+
+  test("that has no time leaves its row without one, although another stop in that row has one", async () => {
+    const run = await traceLogs(readLogs("fixtures/incidents/3170-power-cut"), { all: true });
+    const first = run.events.find((event) => "bound" in event);
+    const events = run.events.map((event) => (event === first ? { ...event, bound: undefined } : event));
+    const text = await table({ ...run, events } as typeof run, { format: "markdown", full: true });
+    expect(text).toContain("by 09:43:11: S1, S2 and S3 stop");
+  });
+
   test("that a LOOKING server finds at once leaves no role in that server's row", async () => {
     const { table } = await ask(takeTails(readLogs("fixtures/incidents/31-majority-down")));
     expect(table).toContain("| 19:11:49: S1 stops | down | FOLLOWING | unknown |");
@@ -179,6 +194,17 @@ test.each([
   const { short, full } = await ask(logs);
   expect(short).toContain("Why not the others");
   expect(short + full).not.toContain("already following");
+});
+
+test("a server's own change of vote is told apart from the same vote of a server without a log", async () => {
+  const { short } = await ask(select(readLogs("fixtures/logs/leader-crash"), (sid) => sid === 1));
+  expect(short).toContain("S1 changes its vote to S4");
+  expect(short).toContain("A vote arrives from S2, for S4");
+});
+
+test("a server's vote after a restart does not stand in for its first vote, which no log shows", async () => {
+  const { json } = await ask(select(readLogs("fixtures/incidents/2001-kill-follower"), (sid) => sid === 1));
+  expect(JSON.parse(json).others).toContainEqual(expect.objectContaining({ sid: 2, criterion: "unknown", own: null }));
 });
 
 test("the last lines of an election that goes on are not said to contain no votes", async () => {
