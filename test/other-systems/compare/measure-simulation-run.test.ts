@@ -25,11 +25,13 @@ test("waitedForSession is not set if the leader stepped down, or for other serve
   expect(hasWaitedForSession(sessionExpiry(1))).toBe(false);
 });
 
-test("waitedForSession is set if the session of a crashed server that was next in line had to expire", () => {
+test("waitedForSession is set if the session of a stopped server that was next in line had to expire", () => {
   const crashed = { ...stateChange("DOWN"), sid: 3, from: "FOLLOWING" };
   const over = stateChange("LOOKING");
   const elected = { type: "state", t: 5003, sid: 2, from: "FOLLOWING", to: "LEADING", reason: "lowest" };
+  const paused = { type: "step", t: 0, index: 0, action: { pause: [3] } };
   expect(hasWaitedForSession(crashed, over, sessionExpiry(3), elected)).toBe(true);
+  expect(hasWaitedForSession(paused, over, sessionExpiry(3), elected)).toBe(true);
   expect(hasWaitedForSession(over, sessionExpiry(3), elected)).toBe(false);
   expect(hasWaitedForSession(crashed, sessionExpiry(3), over, elected)).toBe(false);
 });

@@ -1,7 +1,9 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { describe, expect, test } from "vitest";
+import type { Finding } from "../../../../src/real-ensembles/diagnose/model/finding.ts";
 import { findingKinds } from "../../../../src/real-ensembles/diagnose/model/finding-kinds.ts";
+import { rules } from "../../../../src/real-ensembles/diagnose/rules/index.ts";
 import { cfg } from "../support/log-builder.ts";
 import { checkInvalid, checkValid, requireCases } from "../support/test-rule.ts";
 
@@ -40,6 +42,13 @@ test("the engine and the pipeline name no kind of finding", () => {
     return findingKinds.filter(isNamed).map((kind) => `${file} names ${kind}`);
   });
   expect(named).toEqual([]);
+});
+
+test("server-down is the only note that reports a server as gone", () => {
+  const notes = rules.all
+    .filter(({ severities }) => severities.includes("note"))
+    .map(({ kind }) => ({ kind, severity: "note", sids: [1], peers: [2], until: null }) as unknown as Finding);
+  expect(notes.filter((note) => rules.absent(note).length > 0).map(({ kind }) => kind)).toEqual(["server-down"]);
 });
 
 describe("testRule fails", () => {

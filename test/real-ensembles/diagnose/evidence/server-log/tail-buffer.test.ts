@@ -1,6 +1,7 @@
 /** input/middle-files.test.ts checks how much of a file stays in memory. */
 import { expect, test } from "vitest";
 import { diagnose } from "../../../../../src/library/logs.ts";
+import { TailBuffer } from "../../../../../src/real-ensembles/diagnose/evidence/server-log/tail-buffer.ts";
 import { slowTest } from "../../../../support/tiers.ts";
 import { aborts, diskFull, type Line, logText, start } from "./lines.ts";
 
@@ -35,6 +36,16 @@ test("each container has its last release, even if a chunk ends inside the line"
     logOfContainer("zoo1", 1, start, filler, version("3.6.4"), version("?")) +
     logOfContainer("zoo2", 2, version("3.5.9"), filler, version("3.8.4"));
   expect(await releasesIn(text.slice(0, -5), text.slice(-5), failure)).toEqual(["3.6.4", "3.8.4"]);
+});
+
+test("a file that is read twice is in the tail once", async () => {
+  async function* read() {
+    yield Buffer.from(failure);
+  }
+  const tail = new TailBuffer();
+  for await (const _ of tail.watch(read()));
+  for await (const _ of tail.watch(read()));
+  expect([tail.text, tail.isWhole]).toEqual([failure, true]);
 });
 
 slowTest("the report stops growing with the releases in a damaged log", async () => {
