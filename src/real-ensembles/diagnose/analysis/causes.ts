@@ -197,6 +197,7 @@ function isFromCommandOrManifest(finding: Finding): boolean {
   return finding.kind === "firewalled" || finding.kind === "unpublished" || finding.kind === "other-address";
 }
 
+/** A note is about a brief failure, so its peers do not count as absent. */
 export function peersUnlessBrief({ severity, peers }: FindingOf<"unreachable" | "unresolved">): readonly number[] {
   return severity === "note" ? [] : peers;
 }

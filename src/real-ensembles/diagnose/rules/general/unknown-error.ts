@@ -35,10 +35,7 @@ export const unknownErrorRule: Rule<"unknown-error"> = {
   check: findUnknownErrors,
 };
 
-/**
- * Searches from the strongest evidence to the weakest, and stops once the trouble is accounted for.
- * `all` has the findings of the other rules, and `reported` only those that are no mere symptoms.
- */
+/** Searches from the strongest evidence to the weakest, and stops once the trouble is accounted for. */
 function findUnknownErrors(facts: Facts, { all, reported, settle }: EarlierFindings): UnknownError[] {
   // 1. A repeated exception counts even beside other problems. `settle` turns a loop that has ended into a note.
   const found = settle(findExceptionLoops(facts, all));
