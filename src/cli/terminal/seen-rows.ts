@@ -19,7 +19,8 @@ interface RowGroup {
 /** Returns the table of `next`, in which the first `keptSteps` steps have the zxids and epochs that `seen` showed. */
 export function keepSeenRows(seen: PlayedTable, next: PlayedTable, keptSteps: number): ElectionTable {
   const current = seen.table.current?.[keptSteps];
-  const seenGroups = groupRows(splitAfterStep(seen, keptSteps).earlier);
+  const seenRows = splitAfterStep(seen, keptSteps).earlier;
+  const seenGroups = groupRows(seenRows);
   const { earlier, later } = splitAfterStep(next, keptSteps);
   const groups = groupRows(earlier);
   // The table of a large cluster is shortened anew.
@@ -32,9 +33,10 @@ export function keepSeenRows(seen: PlayedTable, next: PlayedTable, keptSteps: nu
     .filter((row) => replaced.includes(row.pastLabel) || (comparesVotes && hasDifferentValues(row)))
     .map(({ pastLabel, afterStep: _, ...row }) => ({ ...row, label: pastLabel }));
 
+  const firstData = seenGroups[0] ? seenRows.slice(0, seenRows.indexOf(seenGroups[0].row)) : [];
   const earlierData = seenGroups.slice(0, -1).map(({ data }) => data);
   const kept = groups.flatMap(({ row }, at) => [row, ...(earlierData[at] ?? [])]);
-  return { ...next.table, rows: [...kept, ...staying, ...later] };
+  return { ...next.table, rows: [...firstData, ...kept, ...staying, ...later] };
 }
 
 function splitAfterStep({ table: { rows }, stepLines }: PlayedTable, step: number) {
