@@ -25,7 +25,7 @@ import { protocolElectionTableMessagesOf } from "./translations.ts";
 /** The election table of every protocol except ZooKeeper's own. If `step` is given, the trace must have that step. */
 export function renderProtocolElectionTable<E extends OwnEvent>(
   trace: ProtocolTrace<E>,
-  { language, full, step, isSlide = false }: Omit<ElectionTableOptions, "signs">,
+  { language, full, step, isSlide = false, isLive = false }: Omit<ElectionTableOptions, "signs">,
   extension: ElectionTableExtension<E>,
 ): Block[] {
   const view = viewOf<ProtocolEvent<E>>(trace);
@@ -40,7 +40,7 @@ export function renderProtocolElectionTable<E extends OwnEvent>(
   const requestedSteps = step === undefined ? allSteps : allSteps.filter(({ segment }) => segment.number === step);
   const maxRows = isSlide ? maxSlideRows : maxScreenRows(trace.header.cluster.servers.length);
   const isWhole = full || step !== undefined;
-  const shown = isWhole ? requestedSteps : collapseStepRows(requestedSteps, messages, maxRows, isSlide);
+  const shown = isWhole ? requestedSteps : collapseStepRows(requestedSteps, messages, maxRows, !isSlide && !isLive);
   let outcome = describeOutcome(requestedSteps, context);
   if (extension.lostWrites) {
     outcome = messages.clauses(outcome, messages.lostWrites({ acknowledged: extension.lostWrites, possibly: 0 }));
@@ -121,9 +121,9 @@ function collapseStepRows<E extends OwnEvent>(
   chapters: readonly StepRows<E>[],
   messages: ElectionTableMessages,
   maxRows: number,
-  isSlide: boolean,
+  advisesFlag: boolean,
 ): readonly StepRows<E>[] {
-  const describeGap = isSlide ? messages.omittedSteps : messages.moreSteps;
+  const describeGap = advisesFlag ? messages.moreSteps : messages.omittedSteps;
   return collapseSteps(chapters, maxRows, {
     countRows: ({ rows }) => rows.length,
     electsLeader: ({ elected }) => elected.length > 0,

@@ -78,6 +78,8 @@ export interface ElectionTableOptions {
   readonly step: number | undefined;
   /** A slide has room for fewer rows than a terminal. */
   readonly isSlide?: boolean;
+  /** See `TableOptions`. */
+  readonly isLive?: boolean;
 }
 
 /** Prints and explains the traces of one protocol, whose own events are `E` and whose explanation reports `F`. */

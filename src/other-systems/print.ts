@@ -60,11 +60,12 @@ export function createTracePrinter(
     const { messages } = outputStyle;
     const { language } = messages;
     const signs = symbolsFor(outputStyle.ascii);
-    const { step } = options;
+    const { step, isLive = false } = options;
     const full = options.full === true || options.keepsRows === true;
     checkStep(step, viewOf(trace));
     if (presenter.electionTable && (isPicture(format) || !options.messages)) {
-      const electionTable = presenter.electionTable(trace, { language, signs, full, step, isSlide: isPicture(format) });
+      const isSlide = isPicture(format);
+      const electionTable = presenter.electionTable(trace, { language, signs, full, step, isSlide, isLive });
       if (format === "mermaid")
         return blocksToMermaid(electionTable, findElectionMessages(presenter, trace), {
           messages: electionTableMessagesOf(language),

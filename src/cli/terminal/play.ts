@@ -44,9 +44,7 @@ export async function play(
   const { play: messages } = promptMessagesOf(language);
   // Old rows leave the screen anyway, so no step needs to be folded into one row.
   const keepsRows = !isLarge;
-  const isZooKeeper = (input.cluster.protocol ?? "zookeeper") === "zookeeper";
-  const firstOptions = { ...options, keepsRows: keepsRows && isZooKeeper };
-  const { text, blocks, stepLines, result } = await renderRun(input, firstOptions, context);
+  const { text, blocks, stepLines, result } = await renderRun(input, { ...options, keepsRows }, context);
   let last: PlayedRun | undefined;
   if (blocks) {
     const given = { input, steps: options.steps ?? [], laterSteps: options.laterSteps ?? [] };

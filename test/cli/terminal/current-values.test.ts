@@ -174,3 +174,18 @@ test("a large cluster whose columns do not fit says that it leaves the zxids out
   expect(first).toContain("too narrow");
   expect(first).not.toContain("zxid now");
 });
+
+test("a narrow window keeps the zxids that its short votes need", async () => {
+  const lines = ["99", "fail 1"];
+  const argv = "simulate --zxid 1:107,1:108,2:109,1:106,1:105 --start 1+2+3+4+5 --play".split(" ");
+  const [, elected, failed] = await screensOf(argv, () => lines.shift() ?? "q", { columns: 60, rows: 40 });
+  for (const screen of [elected, failed]) expect(screen).toMatch(/ zxid +1:107 +1:108 +2:109 /);
+});
+
+test.each(["3", "30"])("a long run of Raft with %s servers advises no flag", async (servers) => {
+  const steps = "--fail 1 --restart 1 --fail 2 --restart 2 ".repeat(8);
+  const command = `simulate --protocol raft --servers ${servers} --leader 1 ${steps}`;
+  expect((await run(command.trim().split(" "))).out).toContain("use --full");
+  const screens = await typeLines(`${command}--play`, ["8", "16", "999"]);
+  expect(screens.slice(0, 4).join("")).not.toContain("--full");
+});
