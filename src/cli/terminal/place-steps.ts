@@ -84,7 +84,9 @@ export function cutAfterStep(input: ScenarioInput, count: number): ScenarioInput
   // The expected leader is that of the whole run.
   const { expect: _, ...whole } = input.cluster;
   const cluster = { ...whole, steps: whole.steps.slice(0, count) };
-  return beginAlike(whole, cluster, count) ? { ...input, cluster, rerunArguments: undefined } : undefined;
+  return beginAlike(whole, cluster, count)
+    ? { ...input, cluster, rerunArguments: undefined, resolvedRoles: [] }
+    : undefined;
 }
 
 /** Finds the step flags that give only the first `count` steps of the current run. */

@@ -28,7 +28,7 @@ export function parseQuestion(line: string, names: Description["names"]): Questi
 
 export async function answerQuestion(
   question: Question,
-  { cluster, rerunArguments }: Pick<ScenarioInput, "cluster" | "rerunArguments">,
+  { cluster, rerunArguments, resolvedRoles = [] }: ScenarioInput,
   style: Style,
   program: string,
 ): Promise<Answer> {
@@ -46,8 +46,11 @@ export async function answerQuestion(
     const wrap = (line: string) => blocksToText([{ kind: "line", text: line }], style);
     // `--brief` leaves it to the terminal to break its line.
     if ("brief" in question) return { lines: wrap(text.trimEnd()) };
-    const note = followersAhead && formatNotice({ ...followersAhead, kind: "followers-ahead" }, language, program);
-    return { lines: note ? text + wrap(note) : text };
+    const notes = [
+      resolvedRoles.length > 0 && formatNotice({ kind: "fixed-roles", steps: resolvedRoles }, language, program),
+      followersAhead && formatNotice({ ...followersAhead, kind: "followers-ahead" }, language, program),
+    ];
+    return { lines: text + notes.map((note) => (note ? wrap(note) : "")).join("") };
   } catch (error) {
     const [first] = keepInputError(error).faults;
     if (!first) throw error;

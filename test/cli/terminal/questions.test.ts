@@ -50,6 +50,14 @@ test("why not says so if its smallest change is impossible in a real ensemble", 
   expect(packed(answered)).toContain(packed(err.replace("zk-elect: ", "")));
 });
 
+test("why not says that a role keeps its server in the changed run", async () => {
+  const [, , , answered = ""] = await typeLines("simulate --start 1+2+3 --play", ["99", "fail leader", "why not 1"]);
+  const { err } = await run("explain --start 1+2+3 --fail leader --why-not 1".split(" "));
+  expect(err).toContain("fail leader = fail 3");
+  expect(packed(answered)).toContain(packed(err.replace("zk-elect: ", "")));
+  expectToFit(answered);
+});
+
 test.each([
   ["--play", "5", "why not 9", "why not: no server 9"],
   ["--play", "5", "why not", "not understood. Questions: why, why not 1\nSteps: "],
