@@ -1,7 +1,7 @@
 /** Reads the page's captions as text, and compares the servers in them with the raw trace. */
 import { expect, test } from "vitest";
 import { sample } from "../../support/tiers.ts";
-import { type JsonLine, runOnPage, traceOf } from "./engine.ts";
+import { type JsonLine, readSids, runOnPage, traceOf } from "./engine.ts";
 import { randomLesson } from "./random-lesson.ts";
 
 const captionsOf = (scenario: string | object, language = "en") =>
@@ -13,13 +13,6 @@ test("a leader that gives up is named, although it at once votes for its followe
   expect(captionsOf("partition")).toContain("1.8 s later. S1 and S2 give up, and become LOOKING.");
   expect(captionsOf("partition", "zh-CN").join()).toContain("S1、S2 放弃原来的角色");
 });
-
-/** "S1, S3-S5" gives 1, 3, 4 and 5. */
-function readSids(text: string): number[] {
-  return [...text.matchAll(/S(\d+)(?:-S(\d+))?/g)].flatMap(([, first, last = first]) =>
-    Array.from({ length: Number(last) - Number(first) + 1 }, (_, at) => Number(first) + at),
-  );
-}
 
 const names = String.raw`(S\d+(?:(?:, | and |-)S\d+)*)`;
 const givesUp = new RegExp(`${names} gives? up(?! after)`, "g");

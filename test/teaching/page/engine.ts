@@ -41,6 +41,13 @@ export interface JsonLine {
   readonly outcome?: string;
   readonly by?: string;
   readonly state?: string;
+  readonly phase?: string;
+  readonly detail?: {
+    readonly leader?: number;
+    readonly epoch?: number;
+    readonly mode?: string;
+    readonly zxid?: string;
+  };
   readonly vote?: { readonly leader: number };
 }
 
@@ -50,4 +57,11 @@ export function traceOf(run: Run): JsonLine[] {
     .trim()
     .split("\n")
     .map((line) => JSON.parse(line));
+}
+
+/** "S1, S3-S5" gives 1, 3, 4 and 5. */
+export function readSids(text: string): number[] {
+  return [...text.matchAll(/S(\d+)(?:-S(\d+))?/g)].flatMap(([, first, last = first]) =>
+    Array.from({ length: Number(last) - Number(first) + 1 }, (_, at) => Number(first) + at),
+  );
 }
