@@ -27,3 +27,21 @@ test("a screen has the width that the window has now, and not the one at the sta
   await main(["simulate", "--play"], { ...io, stdout: { ...io.stdout, currentSize } });
   expect(ran.out).toBe(narrow.out);
 });
+
+test("without a line editor, Ctrl-C at a prompt prints only the latest command", async () => {
+  const ran = { code: -1, out: "", err: "", files: {} };
+  const waiting = new Set<{ text: string }>();
+  const printOnInterrupt = (text: string) => {
+    const handler = { text };
+    waiting.add(handler);
+    return () => void waiting.delete(handler);
+  };
+  let printed: string[] = [];
+  async function* stdin() {
+    yield* ["99\n", "start 3\n", "99\n", "start 5\n"];
+    printed = [...waiting].map(({ text }) => text);
+  }
+  await main(["simulate", "--play"], { ...fakeIo({ ...terminal, stdin: stdin() }, ran), printOnInterrupt });
+  expect(printed).toEqual([expect.stringContaining("--start 3 --start 5")]);
+  expect(waiting.size).toBe(0);
+});

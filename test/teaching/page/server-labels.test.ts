@@ -86,15 +86,25 @@ function findDisagreements({ scenes, rows, sids }: Animation): string[] {
   });
 }
 
+const options = {
+  messages: electionTableMessagesOf("en"),
+  animationMessages: animationMessagesOf("en"),
+  signs: symbolsFor(false),
+  title: undefined,
+};
+
+test("a run that cannot be changed does not explain a zxid that its labels hide", async () => {
+  const lines = await simulateScenario({ servers: 3, steps: [{ start: [1, 2] }, { start: [3] }] });
+  const lastScene = (isChangeable: boolean) =>
+    buildElectionAnimation(viewOfLines(lines), { ...options, isChangeable }).scenes.at(-1);
+  expect(lastScene(true)?.detail).toContain("1:0");
+  expect(zxidsOf(lastScene(false))).toEqual(["0", "0", "0"]);
+  expect(lastScene(false)?.detail).toBeUndefined();
+});
+
 slowTest(
   "in random runs that cannot be changed, the labels agree with the votes and the rows, and every row appears",
   async () => {
-    const options = {
-      messages: electionTableMessagesOf("en"),
-      animationMessages: animationMessagesOf("en"),
-      signs: symbolsFor(false),
-      title: undefined,
-    };
     const problems: string[] = [];
     for (const seed of seeds) {
       const scenario = seed % 3 === 0 ? randomScenario(seed) : randomDiskScenario(seed);
