@@ -10,7 +10,7 @@ import type { StateChange } from "../../logs/server-states/state-recorder.ts";
 import { outOfOrderMs } from "../../logs/server-states/timed-record.ts";
 import type { Restart } from "../evidence/server-log/restart-tracker.ts";
 import type { ServerLog } from "../evidence/server-log/summary.ts";
-import type { Facts } from "../facts/facts.ts";
+import { type Facts, graceMs } from "../facts/facts.ts";
 import { determineLeadership, findServingServers } from "../facts/leadership.ts";
 import { lastLogs } from "../facts/logs.ts";
 import { msOf } from "../model/occurrence.ts";
@@ -36,7 +36,7 @@ export function isReturnProvenSafe(absent: number, facts: Facts): boolean {
 
   // A voter that the logs do not name may have restarted.
   if (facts.members.isIncomplete && !facts.logs.some(({ hasElectionStart }) => hasElectionStart)) return false;
-  const span = { joinedMs, termEndMs: findTermEndMs(absent, joinedMs, facts), electedMs };
+  const span = { joinedMs, termEndMs: findTermEndMs(absent, joinedMs, electedMs, facts), electedMs };
   const others = facts.members.participants.filter((sid) => sid !== absent);
   return others.every((sid) => hasRunThrough(sid, span, facts));
 }
@@ -76,7 +76,7 @@ function findElectionMs(facts: Facts): number | undefined {
 }
 
 /** Until when the logs show that the leader of `joinedMs` went on. No voter has elected another one before that. */
-function findTermEndMs(absent: number, joinedMs: number, facts: Facts): number {
+function findTermEndMs(absent: number, joinedMs: number, electedMs: number, facts: Facts): number {
   const { states } = facts;
   // The present voters may have joined a leader long after its election.
   const inTermMs = findLastRole(absent, facts)?.isLeader ? Math.max(joinedMs, findLastSyncMs(absent, facts)) : joinedMs;
@@ -84,7 +84,9 @@ function findTermEndMs(absent: number, joinedMs: number, facts: Facts): number {
     const role = states.changeAt(sid, inTermMs + outOfOrderMs);
     return role?.state === "serving" ? (states.changeAfter(role)?.ms ?? []) : [];
   });
-  return endsMs.length === 0 ? joinedMs : minOf(endsMs);
+  const endMs = minOf(endsMs);
+  // A voter that was paused or cut off may notice the end only after the next election.
+  return endMs <= electedMs ? endMs : joinedMs;
 }
 
 /** A start does no harm if the voter then joins a working leader. */
@@ -95,7 +97,7 @@ function hasRunThrough(sid: number, span: Span, facts: Facts): boolean {
   if (logs.some((witness) => hasUnexplainedContact(witness, sid, span, facts))) return false;
   return logs
     .filter((log) => covers(log, span))
-    .some((log) => (log.sid === sid ? beginsInTime(log, span, facts) : showsSameProcess(log, sid, span)));
+    .some((log) => (log.sid === sid ? beginsInTime(log, span, facts) : showsSameProcess(log, sid, span, facts)));
 }
 
 /** Outside the peer's own log, a new contact during an election may be a start. */
@@ -122,10 +124,19 @@ function covers({ first, until, hasInfoLines, hasGaps, isGrepOutput }: ServerLog
 }
 
 /** The witness has heard from one process of `peer` before and after the term's end, or has failed to reach it since. */
-function showsSameProcess({ peers }: ServerLog, peer: number, { termEndMs }: Span): boolean {
+function showsSameProcess({ sid, peers }: ServerLog, peer: number, span: Span, facts: Facts): boolean {
+  const serving = findServingServers(facts);
+  // A witness that is cut off misses a start.
+  if (!serving.includes(sid)) return false;
   const contact = peers.heard.get(peer);
-  if (contact && contact.first >= termEndMs) return false;
-  return (contact !== undefined && contact.last >= termEndMs) || peers.unreachable.has(peer);
+  if (contact && !isOldContact(contact.first, span)) return false;
+  if (contact && contact.last >= span.termEndMs) return true;
+  return peers.unreachable.has(peer) && !serving.includes(peer);
+}
+
+/** A voter may hear from a new process before it notices that its leader is gone. */
+function isOldContact(ms: number, { joinedMs, termEndMs }: Span): boolean {
+  return ms < termEndMs && (ms < joinedMs + outOfOrderMs || ms < termEndMs - graceMs);
 }
 
 /** A server that has found a working leader has elected nobody, and has got that leader's data. */

@@ -10,7 +10,7 @@ import { sample } from "../../../support/tiers.ts";
 import { readLogs } from "../../logs/support/all-recordings.ts";
 import { disks, en, writesOf } from "../support/data-inputs.ts";
 import { broken, leads, looks, losesLeader, rejoins, startsWith } from "../support/ensemble-logs.ts";
-import { cfg, type LogEntry, logOf, notificationEntry, refusedEntry } from "../support/log-builder.ts";
+import { cfg, type LogEntry, logOf, notificationEntry, refusedEntry, timedOutEntry } from "../support/log-builder.ts";
 import { diagnoseRecording } from "../support/repair-recordings.ts";
 import { samples } from "../support/samples.ts";
 import { readSpecialLogs } from "../support/special-logs.ts";
@@ -264,6 +264,55 @@ describe("while there is a leader, the caution", () => {
       const unheard = startsFirst(3).filter(([, text]) => !text.includes("n.sid:1"));
       const files = { ...whole, "zk1.log": tailOf1, "zk3.log": logOf(3, ...unheard, ...again(3)) };
       expect(await print(files)).toMatch(beforeStart);
+    });
+
+    test("is given if an elector has started just before the other one notices the loss of the leader", async () => {
+      const start = [broken(99.9, 1, 3), notificationEntry(99.95, 1)];
+      const files = { "zk2.log": whole["zk2.log"], "zk3.log": logOf(3, ...startsFirst(3), ...start, ...again(3)) };
+      expect(await print(files)).toMatch(beforeStart);
+    });
+
+    test.each([
+      ["is given if an elector votes in its old round again, although no connection broke", "0x1", true],
+      ["is left out if it votes in the next round", "0x2", false],
+    ])("%s", async (_, round, isGiven) => {
+      const later = again(3).map(([at, text, ...below]): LogEntry => [at + 200, text, ...below]);
+      const [at, vote] = notificationEntry(300, 1);
+      const withData = `n.round:${round}, n.peerEpoch:0x1, n.zxid:${data.zxid}`;
+      later.splice(4, 0, [at, vote.replace("n.round:0x1, n.peerEpoch:0x0, n.zxid:0x0", withData)]);
+      const text = await print({ "zk2.log": whole["zk2.log"], "zk3.log": logOf(3, ...startsFirst(3), ...later) });
+      expect(text).toContain("Fix: Start S2");
+      expect(text.includes(warning)).toBe(isGiven);
+    });
+
+    test("is given if only a voter that has slept through the election dates the end of the term", async () => {
+      const tail = (sid: number, seconds: number) => {
+        const elected = withVoters("1, 3, 4", startsWith(seconds, sid, data)).filter(([at]) => at > seconds);
+        return logOf(sid, ...elected, ...without2(201, sid));
+      };
+      const replies = [notificationEntry(200, 3, "LEADING"), notificationEntry(200, 4, "FOLLOWING", 3)];
+      const [first, rejoin] = [[...startsFirst(5), notificationEntry(1, 4, "FOLLOWING", 2)], rejoins(200, 5, 3)];
+      const files = {
+        "zoo.cfg": cfg([1, 2, 3, 4, 5]),
+        "zk1.log": tail(1, 99.95),
+        "zk2.log": whole["zk2.log"],
+        "zk3.log": tail(3, 100),
+        "zk4.log": tail(4, 100),
+        "zk5.log": logOf(5, ...first, losesLeader(200), ...rejoin.toSpliced(3, 0, ...replies), ...without2(201, 5)),
+      };
+      expect(await print(files)).toMatch(beforeStart);
+    });
+
+    test("is given if S2 is only cut off, and the electors' logs begin after their votes", async () => {
+      const afterVotes = (sid: number) => [...again(sid).filter(([at]) => at > 100 && at < 101), timedOutEntry(160, 2)];
+      const timeouts = [95, 125, 160].flatMap((at) => [timedOutEntry(at, 1), timedOutEntry(at, 3)]);
+      const files = {
+        "zoo.cfg": cfg([1, 2, 3]),
+        "zk1.log": logOf(1, ...afterVotes(1)),
+        "zk2.log": logOf(2, ...startsFirst(2), ...looks(90, 2, "0x200000009"), ...timeouts),
+        "zk3.log": logOf(3, ...afterVotes(3)),
+      };
+      expect(await print(files)).toMatch(/Caution: if a server was wiped.*\n- Fix: /);
     });
   });
 
