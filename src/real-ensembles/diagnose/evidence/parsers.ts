@@ -121,6 +121,15 @@ export function sourceFilesOf({ addresses, ...others }: HostObservations): Set<s
   );
 }
 
+/** False if manifests, Compose files and other settings account for all of them. */
+export function hasCommandOutput(observations: Observations): boolean {
+  const { machines, replicas, ...general } = observations;
+  const hasListing = replicas.some(({ evidence }) => !evidence.text.startsWith("replicas:"));
+  return (
+    hasListing || !isEmpty(machines) || !isEmpty({ ...general, sidecars: [], connectStrings: [], hostEntries: [] })
+  );
+}
+
 /** Whether the input shows nothing, or only service units that start ZooKeeper correctly. */
 export function hasOnlyServiceUnits({ units, ...others }: HostObservations): boolean {
   return isEmpty(others) && units.every(({ exitsImmediately }) => !exitsImmediately);

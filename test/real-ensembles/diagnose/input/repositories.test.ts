@@ -195,6 +195,20 @@ describe("a Markdown page that the user did not name", () => {
     expect(out).not.toContain("[myid-missing]");
   });
 
+  test.each([
+    ["a StatefulSet", manifest(3)],
+    ["a Compose file with a client", `${compose}# KAFKA_ZOOKEEPER_CONNECT: zk1:2181,zk2:2181,zk3:2181\n`],
+  ])("gets no note about output if it has only %s", async (_, config) => {
+    const { err } = await diagnose({ "conf/zoo.cfg": cfg([1, 2, 3]), "guide.md": page(config) });
+    expect(err).not.toContain("skipped");
+  });
+
+  test("gets the note for a list of StatefulSets", async () => {
+    const listing = page("$ kubectl get statefulset\nNAME  READY  AGE\nzk  1/3  9m\n");
+    const { err } = await diagnose({ "compose.yaml": compose, "guide.md": listing });
+    expect(err).toContain("the logs and command output in this page were skipped");
+  });
+
   test("is read in full if the folder has no other input", async () => {
     const files = {
       "issue.md": page(cfg([1, 2, 3])) + page(failedStart),
