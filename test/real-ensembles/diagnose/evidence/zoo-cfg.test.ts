@@ -121,6 +121,7 @@ test.each([
   ["a\\data\\myid", "a/zoo.cfg", "b/zoo.cfg", true],
   ["ab/myid", "a/zoo.cfg", "b/zoo.cfg", false],
   ["data/myid", "zoo.cfg", "b/zoo.cfg", true],
+  ["a/data/myid", "a/zoo.cfg", "a/data/zoo.cfg.dynamic", true],
   ["a/myid", "a/1.cfg", "a/2.cfg", false],
   ["/var/zk/myid", "a/1.cfg", "a/2.cfg", true],
   ["compose (a)", "compose (a)", "compose (b)", true],

@@ -1,11 +1,13 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
+import { createStyle } from "../../../../src/library/style.ts";
 import type { Diagnosis } from "../../../../src/real-ensembles/diagnose/model/diagnosis.ts";
+import { formatDiagnosis } from "../../../../src/real-ensembles/diagnose/report/format.ts";
 import { run } from "../../../cli/fake-io.ts";
 import { sample } from "../../../support/tiers.ts";
 import { readLogs, recordingFolders } from "../../logs/support/all-recordings.ts";
 import { cfg } from "../support/log-builder.ts";
-import type { Files } from "../support/test-rule.ts";
+import { diagnoseFiles, type Files } from "../support/test-rule.ts";
 
 const findingsPage = readFileSync("docs/findings.md", "utf8");
 const label = /^ *(?:Error|Warning|Note|Resolved|错误|警告|提示|已恢复) \[([a-z,-]+)\]/gm;
@@ -36,4 +38,13 @@ test.each(sample(recordingFolders))("the kinds that are printed for %s work with
   const { out, code } = await diagnose(logs, ...labels.flatMap((one) => ["--ignore", one]));
   expect(code).not.toBe(2);
   expect(labelsIn(out)).toEqual([]);
+});
+
+test("an incident that stands for several warnings prints all their kinds", async () => {
+  const diagnosis = await diagnoseFiles(readLogs("fixtures/incidents/25-partition-leader"));
+  const silent = diagnosis.findings.filter(({ kind }) => kind === "leader-silent");
+  const lost = silent.map((one) => ({ ...one, kind: "quorum-lost" as const, synced: [2], need: 2, late: false }));
+  const findings = [...silent, ...lost];
+  const report = formatDiagnosis({ ...diagnosis, findings }, "markdown", () => createStyle({ language: "en" }));
+  expect(report).toContain("[leader-silent,quorum-lost");
 });

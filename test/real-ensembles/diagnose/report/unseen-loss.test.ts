@@ -266,6 +266,17 @@ describe("while there is a leader, the caution", () => {
       expect(await print(files)).toMatch(beforeStart);
     });
 
+    test("is given if an elector's log ends before the election, and the other does not show its vote", async () => {
+      const unheard = again(3).filter(([, text]) => !text.includes("n.sid:1"));
+      unheard.splice(-4, 0, [100.3, "Follower sid: 1 : info : zk1:2888:3888:participant"]);
+      const files = {
+        ...whole,
+        "zk1.log": logOf(1, ...startsFirst(1)),
+        "zk3.log": logOf(3, ...startsFirst(3), broken(99, 1, 3), ...unheard, refusedEntry(200, 2)),
+      };
+      expect(await print(files)).toMatch(beforeStart);
+    });
+
     test("is given if an elector has started just before the other one notices the loss of the leader", async () => {
       const start = [broken(99.9, 1, 3), notificationEntry(99.95, 1)];
       const files = { "zk2.log": whole["zk2.log"], "zk3.log": logOf(3, ...startsFirst(3), ...start, ...again(3)) };
