@@ -167,12 +167,13 @@ describe("a Markdown page that the user did not name", () => {
     "pages/odd.md": "ZooKeeper says:\n\njava.lang.IllegalStateException: odd\n",
   };
 
-  test.each(sample(setups))("changes nothing with its examples beside %s, and gets a note", async (_, setup) => {
+  test.each(sample(setups))("changes nothing with its examples beside %s, and gets a note", async (kind, setup) => {
     const { code, out } = await diagnose(setup);
     const result = await diagnose({ ...setup, ...examples });
     expect(result).toMatchObject({ code, out });
-    for (const name of Object.keys(examples))
-      expect(result.err).toContain(`./${name}: note: the logs and command output in this page were skipped`);
+    // Beside logs, one note lists all skipped files.
+    const note = kind === "logs" ? "" : ": note: the logs and command output in this page were skipped";
+    for (const name of Object.keys(examples)) expect(result.err).toContain(`./${name}${note}`);
   });
 
   test.each(Object.entries(examples))("is read in full once it is named: %s", async (name, text) => {
