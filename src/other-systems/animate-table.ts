@@ -1,10 +1,10 @@
+import { groupBy } from "../core/lists.ts";
 import type { Animation, Flight, Scene } from "../core/render/animation.ts";
 import { isLinked } from "../core/render/election-table/network-faults.ts";
 import { type ElectionTableRow, sidsOfColumns } from "../core/render/election-table/table.ts";
 import type { DiagramMessage } from "../core/render/mermaid.ts";
 import type { Slide } from "../core/render/picture/slide.ts";
 import type { Party } from "../core/trace/format/protocol-events.ts";
-import { groupBy } from "../core/trace/lists.ts";
 
 /**
  * Reveals one row at a time, with a scene for each of its captions. All protocols except ZooKeeper's own election are

@@ -1,8 +1,8 @@
 /** Decides what the animation says at each row of the election table. */
 import { countLeading } from "../core/binary-search.ts";
+import { maxOf, minOf, sidsOf } from "../core/lists.ts";
 import type { ElectionTableRow } from "../core/render/election-table/table.ts";
 import type { ProtocolEvent, ProtocolTrace } from "../core/trace/format/protocol-events.ts";
-import { maxOf, minOf, sidsOf } from "../core/trace/lists.ts";
 import { type ParsedStep, parseStep } from "../core/trace/parse-step.ts";
 import { lineOf, type Step, type TraceView, viewOf } from "../core/trace/trace-view.ts";
 import type { Fact, ProtocolExplanation, Statement } from "./presenter.ts";

@@ -1,10 +1,10 @@
+import { firstTimeTest } from "../core/lists.ts";
 import type { Language } from "../core/messages/languages.ts";
 import { electionTableMessagesOf } from "../core/messages/translations.ts";
 import { splitIntoCaptions } from "../core/render/animation.ts";
 import type { ElectionTableRow } from "../core/render/election-table/table.ts";
 import { widthOf } from "../core/render/text-width.ts";
 import { sanitize } from "../core/text/strip-control-characters.ts";
-import { firstTimeTest } from "../core/trace/lists.ts";
 import type { Topic } from "./caption-topics.ts";
 import type { Fact, ProtocolModule, ShortFactMessages } from "./presenter.ts";
 import { captionMessagesOf } from "./translations.ts";

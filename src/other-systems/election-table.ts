@@ -1,3 +1,4 @@
+import { firstTimeTest, sidsOf } from "../core/lists.ts";
 import type { ElectionTableMessages } from "../core/messages/election-table.en.ts";
 import { electionTableMessagesOf } from "../core/messages/translations.ts";
 import type { Block } from "../core/render/document.ts";
@@ -9,7 +10,6 @@ import { buildElectionTableHeading, buildFailedExpectationBlocks, titleOf } from
 import { sanitize } from "../core/text/strip-control-characters.ts";
 import type { OwnEvent, ProtocolEvent, ProtocolTrace } from "../core/trace/format/protocol-events.ts";
 import type { Span } from "../core/trace/leaderships.ts";
-import { firstTimeTest, sidsOf } from "../core/trace/lists.ts";
 import { parseStep } from "../core/trace/parse-step.ts";
 import { lineOf, viewOf } from "../core/trace/trace-view.ts";
 import type { ElectionTableOptions, Fact, Part, ShortFactMessages } from "./presenter.ts";

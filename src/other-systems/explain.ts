@@ -1,3 +1,4 @@
+import { firstTimeTest, sidsOf, sortUnique } from "../core/lists.ts";
 import type { ExplanationMessages } from "../core/messages/headings.en.ts";
 import type { Language } from "../core/messages/languages.ts";
 import { electionTableMessagesOf, explanationMessagesOf, type TableMessages } from "../core/messages/translations.ts";
@@ -23,7 +24,6 @@ import {
   type ProtocolResult,
   type ProtocolTrace,
 } from "../core/trace/format/protocol-events.ts";
-import { firstTimeTest, sidsOf, sortUnique } from "../core/trace/lists.ts";
 import { viewOf } from "../core/trace/trace-view.ts";
 import { renderExplanationJson } from "./explain-json.ts";
 import type { ProtocolMessages } from "./messages.en.ts";

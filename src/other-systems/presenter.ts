@@ -1,10 +1,10 @@
+import { groupBy } from "../core/lists.ts";
 import type { Language } from "../core/messages/languages.ts";
 import type { Block } from "../core/render/document.ts";
 import type { ArrowLabel } from "../core/render/mermaid.ts";
 import type { Symbols } from "../core/render/style.ts";
 import type { MessageEvent, OwnEvent, ProtocolEvent, ProtocolTrace } from "../core/trace/format/protocol-events.ts";
 import type { LineSchema } from "../core/trace/format/schema.ts";
-import { groupBy } from "../core/trace/lists.ts";
 import type { Segment } from "../core/trace/trace-view.ts";
 import type { Summary } from "./compare/results.ts";
 import type { Message, Protocol, UntimedEvent } from "./protocol-runner/protocol.ts";

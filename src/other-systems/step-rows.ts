@@ -1,9 +1,9 @@
+import { sidsOf } from "../core/lists.ts";
 import type { ElectionTableMessages } from "../core/messages/election-table.en.ts";
 import type { Block } from "../core/render/document.ts";
 import type { CellShape, ElectionTableCell, ElectionTableRow } from "../core/render/election-table/table.ts";
 import type { StepAction } from "../core/trace/format/events.ts";
 import type { AnyEvent, OwnEvent, ProtocolEvent } from "../core/trace/format/protocol-events.ts";
-import { sidsOf } from "../core/trace/lists.ts";
 import { parseStep } from "../core/trace/parse-step.ts";
 import type { Segment, TraceView } from "../core/trace/trace-view.ts";
 import type { ServerStatus } from "../core/trace/trackers/server-status.ts";

@@ -1,6 +1,6 @@
+import { groupBy } from "../lists.ts";
 import type { Support } from "../trace/cluster/quorum.ts";
 import type { StateReason } from "../trace/format/events.ts";
-import { groupBy } from "../trace/lists.ts";
 import type { Fact } from "./explanation.ts";
 
 /** A placeholder for one of `verifiers`. */

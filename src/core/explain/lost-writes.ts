@@ -1,5 +1,5 @@
+import { sidsOf, sortUnique } from "../lists.ts";
 import type { LostWriteCounts } from "../messages/election-table.en.ts";
-import { sidsOf, sortUnique } from "../trace/lists.ts";
 import type { WriteOutcome } from "../writes/outcomes.ts";
 import { countWrites } from "../writes/zxid-set.ts";
 import type { Fate } from "./write-facts.ts";

@@ -1,3 +1,4 @@
+import { groupBy, minOf, sidsOf, sortUnique } from "../lists.ts";
 import {
   findStuckAfter,
   type Proposal,
@@ -19,7 +20,6 @@ import type {
   TraceServer,
   VoteEvent,
 } from "../trace/format/events.ts";
-import { groupBy, minOf, sidsOf, sortUnique } from "../trace/lists.ts";
 import { showsRefusal } from "../writes/refusals.ts";
 import { countBeforeLine, type EventIndex, lastBeforeLine } from "./event-index.ts";
 import type { Fact, JoinedFact, Part, ShortFact } from "./explanation.ts";

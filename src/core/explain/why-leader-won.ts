@@ -1,3 +1,4 @@
+import { sidsOf, sortUnique } from "../lists.ts";
 import type { ElectionTracker, WonElection } from "../timeline/election-tracker.ts";
 import { votersOf } from "../timeline/history.ts";
 import { findFinalLeader, isFollowedByQuorum } from "../timeline/outcome.ts";
@@ -5,7 +6,6 @@ import { ownVote, type ServerStanding } from "../timeline/standing.ts";
 import { sameVote } from "../trace/cluster/compare-votes.ts";
 import { isQuorum, supportOf } from "../trace/cluster/quorum.ts";
 import type { TraceServer, Vote } from "../trace/format/events.ts";
-import { sidsOf, sortUnique } from "../trace/lists.ts";
 import type { Answer, Field } from "./explanation.ts";
 import { buildNoLeaderAnswer } from "./why-no-leader.ts";
 

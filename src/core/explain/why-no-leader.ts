@@ -1,9 +1,9 @@
+import { sidsOf } from "../lists.ts";
 import type { ElectionTracker } from "../timeline/election-tracker.ts";
 import { votersOf } from "../timeline/history.ts";
 import { endsMidElection, findRunningVoters, mayHaveQuorum } from "../timeline/outcome.ts";
 import { isBetterVote } from "../trace/cluster/compare-votes.ts";
 import { groupSupportOf, supportOf } from "../trace/cluster/quorum.ts";
-import { sidsOf } from "../trace/lists.ts";
 import type { Answer } from "./explanation.ts";
 
 export function buildNoLeaderAnswer(elections: ElectionTracker): Answer {

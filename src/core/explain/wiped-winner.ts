@@ -2,10 +2,11 @@
  * Servers that run under an initial leader have epoch 0 by default, which no real follower has. A wiped server has epoch
  * 0 too, so it can win an election that it would lose in a real ensemble.
  */
+
+import { sidsOf } from "../lists.ts";
 import type { WipedWinner } from "../messages/election-table.en.ts";
 import { initialServerStates } from "../trace/cluster/servers.ts";
 import type { DecideEvent, Header, TraceEvent } from "../trace/format/events.ts";
-import { sidsOf } from "../trace/lists.ts";
 import { parseStep } from "../trace/parse-step.ts";
 import type { ZooKeeperView } from "../trace/trace-view.ts";
 import { canWin } from "./why-leader-won.ts";

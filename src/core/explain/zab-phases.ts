@@ -1,7 +1,7 @@
+import { sidsOf, sortUnique } from "../lists.ts";
 import type { Section } from "../rounds/round-log.ts";
 import { supportOf } from "../trace/cluster/quorum.ts";
 import type { EpochEvent, Header, PhaseEvent } from "../trace/format/events.ts";
-import { sidsOf, sortUnique } from "../trace/lists.ts";
 import { rangeOf } from "../writes/zxid-set.ts";
 import type { EventIndex } from "./event-index.ts";
 import type { LoggedFact } from "./write-facts.ts";

@@ -1,8 +1,8 @@
 /** In the sequence diagram, every arrow is a message from the trace, and the rows of the election table are notes. */
 
+import { groupBy } from "../lists.ts";
 import type { ElectionTableMessages } from "../messages/election-table.en.ts";
 import type { Party } from "../trace/format/protocol-events.ts";
-import { groupBy } from "../trace/lists.ts";
 import type { Block } from "./document.ts";
 import { dropShortOnlyRows, findEqualColumns, mergeEqualColumns } from "./election-table/columns.ts";
 import {

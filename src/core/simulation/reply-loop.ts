@@ -1,6 +1,6 @@
 import type { ElectionEffect } from "../election/effects.ts";
 import type { Notification } from "../election/vote.ts";
-import { sortUnique } from "../trace/lists.ts";
+import { sortUnique } from "../lists.ts";
 
 /** After this many replies to replies, each side has given the same answer more than once. */
 const minLength = 6;

@@ -1,5 +1,5 @@
+import { sortUnique } from "../lists.ts";
 import type { ResultEvent } from "../trace/format/events.ts";
-import { sortUnique } from "../trace/lists.ts";
 import type { SimulatedEnsemble } from "./simulated-ensemble.ts";
 import { type Node, reportedVote } from "./simulated-server.ts";
 

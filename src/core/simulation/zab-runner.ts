@@ -1,7 +1,7 @@
+import { sortUnique } from "../lists.ts";
 import type { Cluster, Release } from "../scenario/model/cluster.ts";
 import { defaultRelease } from "../scenario/model/defaults.ts";
 import type { StateReason, TraceEvent, ZxidRange } from "../trace/format/events.ts";
-import { sortUnique } from "../trace/lists.ts";
 import {
   ackersOf,
   initialLeader,

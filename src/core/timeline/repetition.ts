@@ -1,5 +1,5 @@
+import { groupBy } from "../lists.ts";
 import type { StateEvent, StateReason } from "../trace/format/events.ts";
-import { groupBy } from "../trace/lists.ts";
 import type { ZooKeeperSegment, ZooKeeperView } from "../trace/trace-view.ts";
 
 /** Servers that choose a leader and then give up on it, again and again. */

@@ -1,6 +1,6 @@
+import { sidsOf } from "../lists.ts";
 import { isQuorum, supportOf } from "./cluster/quorum.ts";
 import type { AnyEvent, AnyResult } from "./format/protocol-events.ts";
-import { sidsOf } from "./lists.ts";
 import { TraceView } from "./trace-view.ts";
 
 /** The same trace, cut off at the end of a scenario step (`view`) and at its start (`before`). */

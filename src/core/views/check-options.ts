@@ -1,6 +1,6 @@
 import { InputError } from "../errors/input-error.ts";
 import { summarizeSids } from "../errors/quote-value.ts";
-import { maxOf } from "../trace/lists.ts";
+import { maxOf } from "../lists.ts";
 
 export function checkServers(
   asked: readonly number[],

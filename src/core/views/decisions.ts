@@ -1,10 +1,10 @@
+import { groupBy, maxOf, minOf, sidsOf, sortUnique } from "../lists.ts";
 import type { Span } from "../messages/format-numbers.ts";
 import type { StateTransitions } from "../messages/vote-tables.en.ts";
 import { groupByState } from "../render/servers-by-state.ts";
 import type { Section } from "../rounds/round-log.ts";
 import { observersOf } from "../timeline/history.ts";
 import type { ServerState, TraceCluster } from "../trace/format/events.ts";
-import { groupBy, maxOf, minOf, sidsOf, sortUnique } from "../trace/lists.ts";
 
 /** Leaders come first. If there are several, followers are also grouped by leader. */
 export function describeDecidedRoles(

@@ -4,8 +4,9 @@
  * Two writes can have the same zxid if an epoch is used again, so the ledger gives each write a unique id. Here, `ids`
  * is a range of those ids, and `toZxidRange` converts it to the zxids that users see.
  */
+
+import { sidsOf, sortUnique } from "../lists.ts";
 import type { ZxidRange } from "../trace/format/events.ts";
-import { sidsOf, sortUnique } from "../trace/lists.ts";
 import type { BatchOutcome } from "./batches.ts";
 import { findPossibleConfirmation, findServersWithRange, type PossibleConfirmation } from "./initial-zxids.ts";
 import { type Deletion, type Omission, type Removal, toZxidRange, type WriteLedger } from "./ledger.ts";

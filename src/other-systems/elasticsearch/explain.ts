@@ -1,4 +1,4 @@
-import { sortUnique } from "../../core/trace/lists.ts";
+import { sortUnique } from "../../core/lists.ts";
 import { parseStep } from "../../core/trace/parse-step.ts";
 import { oncePerTrace, viewOf } from "../../core/trace/trace-view.ts";
 import type { Summary } from "../compare/results.ts";

@@ -1,10 +1,10 @@
+import { groupBy } from "../../core/lists.ts";
 import { serverCell } from "../../core/messages/format-server-lists.ts";
 import type { Language } from "../../core/messages/languages.ts";
 import type { Block, Cell, CellLine } from "../../core/render/document.ts";
 import type { ElectionTableCell } from "../../core/render/election-table/table.ts";
 import type { Symbols } from "../../core/render/style.ts";
 import type { Occurrence } from "../../core/trace/leaderships.ts";
-import { groupBy } from "../../core/trace/lists.ts";
 import { type Range, viewOf } from "../../core/trace/trace-view.ts";
 import { renderProtocolElectionTable, renderReasons } from "../election-table.ts";
 import type { ElectionTableOptions, Section } from "../presenter.ts";

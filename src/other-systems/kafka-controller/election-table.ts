@@ -1,9 +1,9 @@
+import { sidsOf } from "../../core/lists.ts";
 import type { Language } from "../../core/messages/languages.ts";
 import { electionTableMessagesOf } from "../../core/messages/translations.ts";
 import type { Block } from "../../core/render/document.ts";
 import type { ElectionTableCell, ElectionTableRow } from "../../core/render/election-table/table.ts";
 import { sanitize } from "../../core/text/strip-control-characters.ts";
-import { sidsOf } from "../../core/trace/lists.ts";
 import { type Range, type Segment, viewOf } from "../../core/trace/trace-view.ts";
 import { renderProtocolElectionTable } from "../election-table.ts";
 import type { ElectionTableOptions } from "../presenter.ts";

@@ -1,4 +1,4 @@
-import { sortUnique } from "../../core/trace/lists.ts";
+import { sortUnique } from "../../core/lists.ts";
 import { lineOf, type Range, viewOf } from "../../core/trace/trace-view.ts";
 import {
   type AnyEvent,

@@ -1,7 +1,7 @@
+import { groupBy } from "../../core/lists.ts";
 import type { StepAction } from "../../core/trace/format/events.ts";
 import type { ProtocolEvent, ProtocolTrace } from "../../core/trace/format/protocol-events.ts";
 import type { Occurrence } from "../../core/trace/leaderships.ts";
-import { groupBy } from "../../core/trace/lists.ts";
 import type { TraceView } from "../../core/trace/trace-view.ts";
 import type { Statement } from "../presenter.ts";
 import type { KafkaEvent, PartitionChangeReason, PartitionKeptReason } from "./events.ts";

@@ -7,6 +7,7 @@ import { formatPath, type Path } from "../../core/errors/field-path.ts";
 import { InputError, type LocatedError } from "../../core/errors/input-error.ts";
 import { describeValue, quote, summarizeSids } from "../../core/errors/quote-value.ts";
 import { isMapping } from "../../core/formats/object-type-guards.ts";
+import { sortUnique } from "../../core/lists.ts";
 import type { Cluster } from "../../core/scenario/model/cluster.ts";
 import { maxMs, maxServers, maxSid } from "../../core/scenario/model/limits.ts";
 import type { ProtocolExtension } from "../../core/scenario/model/protocol-specific-fields.ts";
@@ -21,7 +22,6 @@ import {
   reject,
   required,
 } from "../../core/scenario/schema/valibot-helpers.ts";
-import { sortUnique } from "../../core/trace/lists.ts";
 import { counterOf } from "../../core/zxid.ts";
 import type { Options, Partition } from "./model.ts";
 

@@ -1,8 +1,8 @@
+import { sidsOf } from "../../core/lists.ts";
 import type { Language } from "../../core/messages/languages.ts";
 import type { Block, Cell } from "../../core/render/document.ts";
 import type { Symbols } from "../../core/render/style.ts";
 import { sanitize } from "../../core/text/strip-control-characters.ts";
-import { sidsOf } from "../../core/trace/lists.ts";
 import { lineOf, type Range, viewOf } from "../../core/trace/trace-view.ts";
 import type { Section } from "../presenter.ts";
 import { countRecords, findWrittenRecords } from "./explain-records.ts";

@@ -1,6 +1,6 @@
+import { maxOf, minOf, sidsOf } from "../../core/lists.ts";
 import type { Block } from "../../core/render/document.ts";
 import type { ElectionTableCell } from "../../core/render/election-table/table.ts";
-import { maxOf, minOf, sidsOf } from "../../core/trace/lists.ts";
 import { viewOf } from "../../core/trace/trace-view.ts";
 import type { ServerStatus } from "../../core/trace/trackers/server-status.ts";
 import { renderProtocolElectionTable, renderReasons } from "../election-table.ts";

@@ -1,7 +1,7 @@
 import * as v from "valibot";
+import { sidsOf, sortUnique } from "../../core/lists.ts";
 import type { StepAction } from "../../core/trace/format/events.ts";
 import type { Occurrence } from "../../core/trace/leaderships.ts";
-import { sidsOf, sortUnique } from "../../core/trace/lists.ts";
 import type { Part, ProtocolExplanation, Statement } from "../presenter.ts";
 import { type End, endOf, isUpToDate } from "./log.ts";
 import { buildLogFacts, type LogFact } from "./log-facts.ts";

@@ -1,4 +1,4 @@
-import { groupBy, sortUnique } from "../../core/trace/lists.ts";
+import { groupBy, sortUnique } from "../../core/lists.ts";
 import { parseStep } from "../../core/trace/parse-step.ts";
 import type { Statement } from "../presenter.ts";
 import { commonPrefixLength, type End, endOf, entriesAfter, isUpToDate, type Log, lengthOf, termAt } from "./log.ts";

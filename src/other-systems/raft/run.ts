@@ -1,7 +1,7 @@
+import { groupBy, maxOf, minOf, sortUnique } from "../../core/lists.ts";
 import type { ServerState } from "../../core/trace/format/events.ts";
 import type { AnyEvent, ProtocolEvent, ProtocolTrace, RoleEvent } from "../../core/trace/format/protocol-events.ts";
 import type { Leadership, Occurrence, Overlap } from "../../core/trace/leaderships.ts";
-import { groupBy, maxOf, minOf, sortUnique } from "../../core/trace/lists.ts";
 import { parseStep } from "../../core/trace/parse-step.ts";
 import { oncePerTrace, viewOf } from "../../core/trace/trace-view.ts";
 import type { RaftEvent } from "./events.ts";

@@ -1,10 +1,10 @@
+import { groupBy } from "../../core/lists.ts";
 import { serverCell } from "../../core/messages/format-server-lists.ts";
 import type { Language } from "../../core/messages/languages.ts";
 import type { Block, Cell, CellLine, Table } from "../../core/render/document.ts";
 import type { Symbols } from "../../core/render/style.ts";
 import { condenseThreshold } from "../../core/trace/cluster/servers.ts";
 import type { Occurrence } from "../../core/trace/leaderships.ts";
-import { groupBy } from "../../core/trace/lists.ts";
 import type { Section } from "../presenter.ts";
 import { commonPrefixLength, type End, endOf, entriesAfter, type Log } from "./log.ts";
 import type { Messages } from "./messages.en.ts";

@@ -1,5 +1,5 @@
+import { groupBy, maxOf, minOf } from "../../core/lists.ts";
 import type { Occurrence } from "../../core/trace/leaderships.ts";
-import { groupBy, maxOf, minOf } from "../../core/trace/lists.ts";
 import type { Statement } from "../presenter.ts";
 import type { BallotReason } from "./events.ts";
 import type { End } from "./log.ts";

@@ -1,7 +1,7 @@
+import { groupBy } from "../../core/lists.ts";
 import type { StepAction } from "../../core/trace/format/events.ts";
 import type { AnyEvent, ProtocolEvent, ProtocolTrace } from "../../core/trace/format/protocol-events.ts";
 import type { Leadership } from "../../core/trace/leaderships.ts";
-import { groupBy } from "../../core/trace/lists.ts";
 import { parseStep } from "../../core/trace/parse-step.ts";
 import { type Range, type Step, type TraceView, viewOf, type WholeTrace } from "../../core/trace/trace-view.ts";
 import { NetworkSplit } from "../../core/trace/trackers/network-split.ts";

@@ -1,9 +1,9 @@
+import { firstTimeTest } from "../../core/lists.ts";
 import type { Block } from "../../core/render/document.ts";
 import type { ElectionTableCell } from "../../core/render/election-table/table.ts";
 import type { ArrowLabel } from "../../core/render/mermaid.ts";
 import type { ServerState } from "../../core/trace/format/events.ts";
 import type { AnyEvent, MessageEvent } from "../../core/trace/format/protocol-events.ts";
-import { firstTimeTest } from "../../core/trace/lists.ts";
 import type { Range, TraceView } from "../../core/trace/trace-view.ts";
 import type { Fact, ProtocolExplanation, ShortFactMessages } from "../presenter.ts";
 import type { ProtocolRow } from "../step-rows.ts";

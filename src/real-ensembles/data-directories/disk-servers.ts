@@ -1,4 +1,4 @@
-import { sidsOf } from "../../core/trace/lists.ts";
+import { sidsOf } from "../../core/lists.ts";
 import { emptyLog, mergeLogs, type TransactionLog } from "../../core/zab/transaction-log.ts";
 import { compareData } from "./data-files/compare-data.ts";
 import type { Voting } from "./data-files/startup.ts";

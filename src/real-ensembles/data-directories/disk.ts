@@ -1,7 +1,7 @@
+import { sidsOf } from "../../core/lists.ts";
 import type { DataFolders } from "../../core/messages/rebuild.ts";
 import type { Cluster } from "../../core/scenario/model/cluster.ts";
 import type { TraceServer } from "../../core/trace/format/events.ts";
-import { sidsOf } from "../../core/trace/lists.ts";
 import type { Startup } from "./data-files/startup.ts";
 
 /** One server's data directory. */

@@ -1,6 +1,6 @@
 /** Finds the data directories in a list of paths. */
 
-import { groupBy } from "../../core/trace/lists.ts";
+import { groupBy } from "../../core/lists.ts";
 import { sidFromName } from "../logs/sid-from-name.ts";
 import { isRealConfigName } from "../recognize-files.ts";
 import { parseDataFileName } from "./data-files/data-file.ts";

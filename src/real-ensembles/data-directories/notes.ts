@@ -1,9 +1,9 @@
+import { sidsOf } from "../../core/lists.ts";
 import { createLookupWithProgram } from "../../core/messages/languages.ts";
 import type { Cluster } from "../../core/scenario/model/cluster.ts";
 import { traceHeader } from "../../core/simulation/trace-header.ts";
 import { sanitize } from "../../core/text/strip-control-characters.ts";
 import { supportOf } from "../../core/trace/cluster/quorum.ts";
-import { sidsOf } from "../../core/trace/lists.ts";
 import { compareData, hasReusedZxids } from "./data-files/compare-data.ts";
 import { isEmpty, lacksLogs, type Startup, selectRemarks } from "./data-files/startup.ts";
 import { type DiskSet, toStoppedServers } from "./disk.ts";

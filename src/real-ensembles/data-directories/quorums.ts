@@ -1,10 +1,10 @@
 /** When an ensemble is down, the first quorum that starts decides who leads, and so which writes survive. */
 
 import type { Assumption, FirstQuorum } from "../../core/down-ensemble.ts";
+import { sidsOf, sortUnique } from "../../core/lists.ts";
 import { isBetterVote } from "../../core/trace/cluster/compare-votes.ts";
 import { isQuorum, supportOf } from "../../core/trace/cluster/quorum.ts";
 import type { TraceCluster, ZxidRange } from "../../core/trace/format/events.ts";
-import { sidsOf, sortUnique } from "../../core/trace/lists.ts";
 import {
   containsZxid,
   emptyLog,

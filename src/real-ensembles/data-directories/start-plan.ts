@@ -1,8 +1,8 @@
 /** What the user should do with an ensemble that is down, if simply starting it can lose writes. */
 
+import { sidsOf, sortUnique } from "../../core/lists.ts";
 import { isQuorum, supportOf } from "../../core/trace/cluster/quorum.ts";
 import type { TraceCluster } from "../../core/trace/format/events.ts";
-import { sidsOf, sortUnique } from "../../core/trace/lists.ts";
 import { subtractLog } from "../../core/zab/transaction-log.ts";
 import { counterOf } from "../../core/zxid.ts";
 import { lacksLogs } from "./data-files/startup.ts";

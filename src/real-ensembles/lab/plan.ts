@@ -1,3 +1,4 @@
+import { sidsOf } from "../../core/lists.ts";
 import type { Action, Cluster, Server } from "../../core/scenario/model/cluster.ts";
 import { defaultCommitLogCount, defaultNetwork, defaultTiming } from "../../core/scenario/model/defaults.ts";
 import { buildInitialHistories } from "../../core/simulation/initial-history.ts";
@@ -6,7 +7,6 @@ import { runStep } from "../../core/simulation/simulate.ts";
 import { SimulatedEnsemble } from "../../core/simulation/simulated-ensemble.ts";
 import { hasOwnLists } from "../../core/trace/cluster/member-lists.ts";
 import type { ResultEvent, TraceEvent } from "../../core/trace/format/events.ts";
-import { sidsOf } from "../../core/trace/lists.ts";
 import type { StepKind } from "../../core/trace/parse-step.ts";
 import type { History } from "../../core/zab/transaction-history.ts";
 import { epochOf, makeZxid } from "../../core/zxid.ts";

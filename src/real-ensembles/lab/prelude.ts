@@ -2,8 +2,9 @@
  * Sets up a scenario that starts with a leader. The zxids of lagging followers cannot be prepared on disk, because
  * followers catch up right after the election. So the election comes first, and real writes then produce the zxids.
  */
+
+import { sidsOf } from "../../core/lists.ts";
 import type { Cluster, Server } from "../../core/scenario/model/cluster.ts";
-import { sidsOf } from "../../core/trace/lists.ts";
 import { counterOf, epochOf, makeZxid } from "../../core/zxid.ts";
 import type { Disk } from "./data-files.ts";
 import type { DataField, LabProblem } from "./errors.ts";

@@ -1,8 +1,8 @@
 import { compareVotes, type Vote } from "../../core/election/vote.ts";
+import { sidsOf } from "../../core/lists.ts";
 import { hasOwnLists } from "../../core/trace/cluster/member-lists.ts";
 import { isQuorum, supportOf } from "../../core/trace/cluster/quorum.ts";
 import type { PeerState } from "../../core/trace/format/events.ts";
-import { sidsOf } from "../../core/trace/lists.ts";
 import { listedBy, type Member } from "./server-config.ts";
 
 export interface PeerStatus {

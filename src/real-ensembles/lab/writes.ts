@@ -1,7 +1,7 @@
 /** Follows the acknowledged writes of a scenario that may lose some. Two leaders may use the same zxid. */
 
+import { groupBy } from "../../core/lists.ts";
 import type { TraceEvent, ZxidRange } from "../../core/trace/format/events.ts";
-import { groupBy } from "../../core/trace/lists.ts";
 import { parseStep } from "../../core/trace/parse-step.ts";
 import { pairZxid } from "../../core/zxid.ts";
 

@@ -1,4 +1,5 @@
 import { escapeJsonForTerminal } from "../../core/errors/quote-value.ts";
+import { groupBy } from "../../core/lists.ts";
 import type { Language } from "../../core/messages/languages.ts";
 import { type TableMessages, tableMessagesOf } from "../../core/messages/translations.ts";
 import { formatCsvLine } from "../../core/render/csv.ts";
@@ -6,7 +7,6 @@ import type { Cell } from "../../core/render/document.ts";
 import { blocksToMarkdown } from "../../core/render/markdown.ts";
 import { widthOf, wrapCell } from "../../core/render/text-width.ts";
 import { sanitize } from "../../core/text/strip-control-characters.ts";
-import { groupBy } from "../../core/trace/lists.ts";
 import type { ElectionSummary } from "../logs/election-summary.ts";
 import type { LogMessages } from "../logs/messages.en.ts";
 import { logMessagesOf } from "../logs/translations.ts";

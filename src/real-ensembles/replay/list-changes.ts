@@ -1,7 +1,7 @@
 /** A zoo.cfg shows today's members, but a server reads it only when it starts. So older starts may have had others. */
 
 import type { QuorumVerifier } from "../../core/election/quorum.ts";
-import { sidsOf } from "../../core/trace/lists.ts";
+import { sidsOf } from "../../core/lists.ts";
 import type { ElectionSummary } from "../logs/election-summary.ts";
 import type { LogRecord } from "../logs/records.ts";
 import type { Divergence } from "./context.ts";

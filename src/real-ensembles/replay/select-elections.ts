@@ -1,5 +1,5 @@
+import { sidsOf } from "../../core/lists.ts";
 import type { TraceEvent, TraceLine } from "../../core/trace/format/events.ts";
-import { sidsOf } from "../../core/trace/lists.ts";
 import type { ElectionSummary } from "../logs/election-summary.ts";
 import type { LogRecord } from "../logs/records.ts";
 import type { Divergence } from "./context.ts";

@@ -1,7 +1,7 @@
 import { InputError } from "../../core/errors/input-error.ts";
 import { quote } from "../../core/errors/quote-value.ts";
+import { groupBy } from "../../core/lists.ts";
 import { splitList } from "../../core/text/split-list.ts";
-import { groupBy } from "../../core/trace/lists.ts";
 
 export interface Target {
   /** The address to print. It never contains credentials. */

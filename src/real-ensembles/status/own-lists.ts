@@ -1,6 +1,7 @@
 /** Conclusions for servers that list different voters, as during a resize. */
+
+import { sidsOf, sortUnique } from "../../core/lists.ts";
 import { findDisjointMajorities } from "../../core/trace/cluster/member-lists.ts";
-import { sidsOf, sortUnique } from "../../core/trace/lists.ts";
 import { epochOf } from "../../core/zxid.ts";
 import { type EnsembleView, listsOf } from "./ensemble.ts";
 import type { LiveCluster } from "./live-cluster.ts";

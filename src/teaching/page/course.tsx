@@ -1,8 +1,8 @@
 /** The way through the lessons: their list, the screens and questions of each, and what to try after the last. */
 import { Fragment } from "preact";
 import { useState } from "preact/hooks";
+import { groupBy } from "../../core/lists.ts";
 import type { Animation } from "../../core/render/animation.ts";
-import { groupBy } from "../../core/trace/lists.ts";
 import type { PageMessages } from "../html-export/messages.en.ts";
 import type { PageLesson } from "../html-export/page-data.ts";
 import { ActionButton } from "./action-bar.tsx";

@@ -1,5 +1,6 @@
 import { pathToLocation } from "../../core/errors/field-path.ts";
 import { InputError } from "../../core/errors/input-error.ts";
+import { sidsOf } from "../../core/lists.ts";
 import { findBeginning, initialConditions } from "../../core/scenario/beginning.ts";
 import type { Action, Cluster, Step } from "../../core/scenario/model/cluster.ts";
 import { normalize } from "../../core/scenario/normalize/normalize.ts";
@@ -9,7 +10,6 @@ import { simulate } from "../../core/simulation/simulate.ts";
 import { traceHeader } from "../../core/simulation/trace-header.ts";
 import { toFlowStyle } from "../../core/text/yaml-flow-style.ts";
 import type { Header, ResultEvent, TraceEvent } from "../../core/trace/format/events.ts";
-import { sidsOf } from "../../core/trace/lists.ts";
 import { epochOf, makeZxid, parseZxid, readZxid, shortZxid } from "../../core/zxid.ts";
 import type { Change, ChangedZxid, InsertedStep } from "./changes.ts";
 

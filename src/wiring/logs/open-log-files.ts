@@ -1,6 +1,6 @@
 import { InputError, type LocatedError, summarizeErrors } from "../../core/errors/input-error.ts";
+import { sidsOf } from "../../core/lists.ts";
 import { formatShellCommand } from "../../core/text/shell-quote.ts";
-import { sidsOf } from "../../core/trace/lists.ts";
 import {
   type ConfigFile,
   findConfigOwner,

@@ -3,7 +3,7 @@ import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } 
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
-import { groupBy } from "../../../src/core/trace/lists.ts";
+import { groupBy } from "../../../src/core/lists.ts";
 import { argumentsOf, run, runIn } from "../../cli/fake-io.ts";
 import { fakeNetwork, healthy } from "../../real-ensembles/status/recorded-servers.ts";
 import { sample, slowTest } from "../../support/tiers.ts";

@@ -1,10 +1,10 @@
 /** The reasons for a loss that apply both with and without a winner. */
 
+import { sortUnique } from "../../lists.ts";
 import type { WonElection } from "../../timeline/election-tracker.ts";
 import type { ServerStanding } from "../../timeline/standing.ts";
 import { firstDifference } from "../../trace/cluster/compare-votes.ts";
 import type { TraceServer, Vote } from "../../trace/format/events.ts";
-import { sortUnique } from "../../trace/lists.ts";
 import type { Criterion, Loss } from "../explanation.ts";
 import { comparisonOf } from "../vote-comparison.ts";
 

@@ -1,6 +1,6 @@
+import { groupBy, sortUnique } from "../../lists.ts";
 import { firstDifference, isBetterVote } from "../../trace/cluster/compare-votes.ts";
 import type { Vote } from "../../trace/format/events.ts";
-import { groupBy, sortUnique } from "../../trace/lists.ts";
 import { epochOf } from "../../zxid.ts";
 import type { Criterion, Loss, LossDetail, Proven } from "../explanation.ts";
 import { findUncomparedField } from "../vote-comparison.ts";

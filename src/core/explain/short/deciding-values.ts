@@ -1,10 +1,11 @@
 /** A winner's epoch or zxid can rise without any write. This finds when it did, if that decided an election. */
+
+import { sidsOf } from "../../lists.ts";
 import type { DecidingValue } from "../../messages/election-table.en.ts";
 import type { Timeline } from "../../timeline/timeline.ts";
 import { firstDifference, isBetterVote } from "../../trace/cluster/compare-votes.ts";
 import type { DecideEvent, EpochEvent, PhaseEvent, Vote } from "../../trace/format/events.ts";
 import type { Occurrence } from "../../trace/leaderships.ts";
-import { sidsOf } from "../../trace/lists.ts";
 import type { ZooKeeperView } from "../../trace/trace-view.ts";
 import { ownVoteAt } from "../../writes/own-votes.ts";
 import { epochOf, isEpochStart } from "../../zxid.ts";

@@ -1,8 +1,8 @@
 import { countLeading } from "../../binary-search.ts";
+import { sortUnique } from "../../lists.ts";
 import type { EndedOutage, Timeline } from "../../timeline/timeline.ts";
 import type { PhaseEvent, TraceEvent } from "../../trace/format/events.ts";
 import type { Occurrence } from "../../trace/leaderships.ts";
-import { sortUnique } from "../../trace/lists.ts";
 import { parseStep } from "../../trace/parse-step.ts";
 import type { ZooKeeperSegment } from "../../trace/trace-view.ts";
 import type { Outage } from "../../trace/trackers/outages.ts";

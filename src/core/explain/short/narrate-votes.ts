@@ -1,3 +1,4 @@
+import { sidsOf } from "../../lists.ts";
 import { votersOf } from "../../timeline/history.ts";
 import { findRepetition } from "../../timeline/repetition.ts";
 import type { Timeline } from "../../timeline/timeline.ts";
@@ -5,7 +6,6 @@ import { isBetterVote } from "../../trace/cluster/compare-votes.ts";
 import { supportOf } from "../../trace/cluster/quorum.ts";
 import type { TallyEvent, VoteEvent } from "../../trace/format/events.ts";
 import type { Occurrence } from "../../trace/leaderships.ts";
-import { sidsOf } from "../../trace/lists.ts";
 import type { ZooKeeperSegment } from "../../trace/trace-view.ts";
 import type { Stuck } from "../../trace/trackers/stuck-servers.ts";
 import { type DraftItem, mergeInto, type StatementList } from "./statement-list.ts";

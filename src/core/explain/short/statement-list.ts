@@ -1,6 +1,6 @@
+import { sortUnique } from "../../lists.ts";
 import type { DecideEvent, StateEvent } from "../../trace/format/events.ts";
 import type { Occurrence } from "../../trace/leaderships.ts";
-import { sortUnique } from "../../trace/lists.ts";
 import type { ZooKeeperView } from "../../trace/trace-view.ts";
 import { type StepClaim, type StepStatement, timeOf } from "./statements.ts";
 import { VoteChanges } from "./vote-changes.ts";

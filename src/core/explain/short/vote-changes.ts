@@ -1,7 +1,7 @@
+import { groupBy, sidsOf } from "../../lists.ts";
 import { firstDifference, isBetterVote } from "../../trace/cluster/compare-votes.ts";
 import type { Vote, VoteEvent } from "../../trace/format/events.ts";
 import type { Occurrence } from "../../trace/leaderships.ts";
-import { groupBy, sidsOf } from "../../trace/lists.ts";
 import type { ZooKeeperView } from "../../trace/trace-view.ts";
 import type { StepClaim, VoteRule } from "./statements.ts";
 

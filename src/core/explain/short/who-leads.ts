@@ -1,8 +1,8 @@
+import { groupBy, sidsOf, sortUnique } from "../../lists.ts";
 import { dependsOnUnknownVoters } from "../../timeline/outcome.ts";
 import type { Timeline } from "../../timeline/timeline.ts";
 import { isQuorum, type Support } from "../../trace/cluster/quorum.ts";
 import type { Header, ResultEvent, ServerState } from "../../trace/format/events.ts";
-import { groupBy, sidsOf, sortUnique } from "../../trace/lists.ts";
 import type { Answer, Proven } from "../explanation.ts";
 import { describeOverlap } from "./narrator.ts";
 import type { TwoLeadersClaim } from "./statements.ts";

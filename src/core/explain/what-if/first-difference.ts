@@ -1,5 +1,5 @@
+import { sortUnique } from "../../lists.ts";
 import { observersOf } from "../../timeline/history.ts";
-import { sortUnique } from "../../trace/lists.ts";
 import { parseStep, serversOf } from "../../trace/parse-step.ts";
 import type {
   DecidedFact,

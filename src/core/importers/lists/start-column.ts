@@ -1,10 +1,10 @@
 /** A column of start order is not simulated, but a note gives the same order as a flag. */
 
+import { groupBy } from "../../lists.ts";
 import type { ImportNotice } from "../../scenario/model/import-notice.ts";
 import { sidFromName } from "../../scenario/model/server-names.ts";
 import { splitRemark } from "../../scenario/parse-values/labels.ts";
 import type { ParsedServer } from "../../scenario/parse-values/server-fields.ts";
-import { groupBy } from "../../trace/lists.ts";
 import { cellText, listCells, type Table } from "./table.ts";
 
 export function isStartOrderName(heading: string): boolean {

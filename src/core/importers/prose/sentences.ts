@@ -1,4 +1,4 @@
-import { maxOf } from "../../trace/lists.ts";
+import { maxOf } from "../../lists.ts";
 import { type ParsedSentence, parseSentence } from "./sentence/parse-sentence.ts";
 import { isServerNameToken } from "./sentence/parse-server-reference.ts";
 import type { Fact } from "./sentence/parser-state.ts";

@@ -1,5 +1,6 @@
 /** For a text that is refused, finds the flags for its beginning. The user can then finish the command. */
 import { unlessRefused } from "../../errors/input-error.ts";
+import { maxOf } from "../../lists.ts";
 import { applyFlags, type ScenarioFlags } from "../../scenario/flags/apply-flags.ts";
 import { flagsFromCluster, flagsToArgv } from "../../scenario/flags/to-flags.ts";
 import type { Cluster } from "../../scenario/model/cluster.ts";
@@ -8,7 +9,6 @@ import { findRoleStep } from "../../scenario/model/roles.ts";
 import { normalize } from "../../scenario/normalize/normalize.ts";
 import { serializeCluster } from "../../scenario/normalize/to-json.ts";
 import { planSteps } from "../../scenario/plan/plan-steps.ts";
-import { maxOf } from "../../trace/lists.ts";
 import type { Fact } from "./sentence/parser-state.ts";
 import type { Sentence } from "./sentences.ts";
 import { factsToFlags, type KnownServers } from "./to-flags.ts";

@@ -1,5 +1,5 @@
+import { sidsOf } from "../../lists.ts";
 import type { AnyEvent } from "../../trace/format/protocol-events.ts";
-import { sidsOf } from "../../trace/lists.ts";
 import { parseStep } from "../../trace/parse-step.ts";
 import type { TraceView } from "../../trace/trace-view.ts";
 import { NetworkSplit } from "../../trace/trackers/network-split.ts";

@@ -1,5 +1,5 @@
 /** Measures an election table as terminal text. All widths are in character cells. */
-import { maxOf } from "../../trace/lists.ts";
+import { maxOf } from "../../lists.ts";
 import { widestWord, widthOf, wrapCell } from "../text-width.ts";
 import type { ElectionTable, ElectionTableRow } from "./table.ts";
 

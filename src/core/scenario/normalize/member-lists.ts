@@ -1,5 +1,5 @@
 import type { Path } from "../../errors/field-path.ts";
-import { sortUnique } from "../../trace/lists.ts";
+import { sortUnique } from "../../lists.ts";
 import { initialConditions } from "../beginning.ts";
 import type { Server, Step } from "../model/cluster.ts";
 import type { Report } from "../model/description.ts";

@@ -1,5 +1,5 @@
+import { groupBy, sidsOf } from "../../lists.ts";
 import type { TraceCluster } from "../format/events.ts";
-import { groupBy, sidsOf } from "../lists.ts";
 
 /** The number of votes in favour of a server, compared with the number that a quorum needs. */
 export interface Support {

@@ -1,8 +1,8 @@
+import { sidsOf, sortUnique } from "../../lists.ts";
 import { isQuorum, supportOf } from "../cluster/quorum.ts";
 import { applyMembershipToCluster } from "../cluster/servers.ts";
 import type { DecideEvent, PhaseEvent, ServerState, TraceCluster } from "../format/events.ts";
 import type { AnyEvent, RoleEvent } from "../format/protocol-events.ts";
-import { sidsOf, sortUnique } from "../lists.ts";
 
 /** A healthy server notices within this time that it lost its leader or its quorum. */
 export const maxNoticeDelayMs = 1000;

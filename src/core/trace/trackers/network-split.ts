@@ -1,5 +1,5 @@
+import { sortUnique } from "../../lists.ts";
 import type { StepAction, TraceCluster } from "../format/events.ts";
-import { sortUnique } from "../lists.ts";
 import { type Link, objectsIn, parseLinks, parseStep } from "../parse-step.ts";
 
 /** Those in `network.cut`, and those with 100% loss in `network.slow`. */

@@ -1,7 +1,7 @@
+import { sidsOf } from "../../lists.ts";
 import { isQuorum, supportOf } from "../cluster/quorum.ts";
 import { applyMembershipToCluster } from "../cluster/servers.ts";
 import type { ServerState, StateEvent, TraceCluster, TraceEvent } from "../format/events.ts";
-import { sidsOf } from "../lists.ts";
 
 /** With the usual syncLimit, a running server logs the loss of its leader within this time. */
 const maxNoticeMs = 15_000;

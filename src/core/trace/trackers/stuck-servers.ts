@@ -1,6 +1,6 @@
+import { groupBy, sidsOf } from "../../lists.ts";
 import { type GroupSupport, groupSupportOf, isQuorum, type Support, supportOf } from "../cluster/quorum.ts";
 import type { Header, ServerState, StateEvent, StepAction } from "../format/events.ts";
-import { groupBy, sidsOf } from "../lists.ts";
 import { NetworkSplit } from "./network-split.ts";
 import { Pauses } from "./pauses.ts";
 

@@ -1,11 +1,11 @@
 import { findWait } from "../../explain/short/how-elected.ts";
+import { groupBy, sidsOf, sortUnique } from "../../lists.ts";
 import type { ComparedField, KnownVote } from "../../render/animation.ts";
 import { timelineOf } from "../../timeline/timeline.ts";
 import { firstDifference, isBetterVote, sameVote } from "../../trace/cluster/compare-votes.ts";
 import { supportOf } from "../../trace/cluster/quorum.ts";
 import type { StateEvent, Vote, VoteEvent } from "../../trace/format/events.ts";
 import type { Occurrence } from "../../trace/leaderships.ts";
-import { groupBy, sidsOf, sortUnique } from "../../trace/lists.ts";
 import type { ZooKeeperView } from "../../trace/trace-view.ts";
 import { type CellState, isSameCellState } from "../election-table/cells.ts";
 import type { Row, RowCause, VoteChange } from "../election-table/row.ts";

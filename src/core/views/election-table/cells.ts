@@ -1,9 +1,9 @@
+import { groupBy, sidsOf } from "../../lists.ts";
 import type { CandidateCount } from "../../messages/vote-counts.ts";
 import type { ServerSituation } from "../../timeline/history.ts";
 import { sameVote } from "../../trace/cluster/compare-votes.ts";
 import { isQuorum, type ShownSupport, shownSupportOf, supportOf } from "../../trace/cluster/quorum.ts";
 import type { Vote } from "../../trace/format/events.ts";
-import { groupBy, sidsOf } from "../../trace/lists.ts";
 import type { ZooKeeperView } from "../../trace/trace-view.ts";
 
 export type CellState = ServerSituation & {

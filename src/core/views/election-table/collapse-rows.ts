@@ -1,7 +1,7 @@
 import { reportTransactions } from "../../explain/short/writes.ts";
+import { sortUnique } from "../../lists.ts";
 import { collapseSteps, isLargeCluster, maxScreenRows } from "../../render/election-table/collapse-rows.ts";
 import { isQuorum, supportOf } from "../../trace/cluster/quorum.ts";
-import { sortUnique } from "../../trace/lists.ts";
 import { parseStep } from "../../trace/parse-step.ts";
 import type { ZooKeeperView } from "../../trace/trace-view.ts";
 import { showOrigins } from "./data-rows.ts";

@@ -1,7 +1,8 @@
 /** The note that says why servers become LOOKING only "10 s later". */
+
+import { sidsOf, sortUnique } from "../../lists.ts";
 import type { ElectionTableMessages } from "../../messages/election-table.en.ts";
 import type { StateReason } from "../../trace/format/events.ts";
-import { sidsOf, sortUnique } from "../../trace/lists.ts";
 import type { ZooKeeperView } from "../../trace/trace-view.ts";
 import { timingOf } from "../timing.ts";
 import type { Note } from "./notes.ts";

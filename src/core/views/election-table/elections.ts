@@ -1,7 +1,7 @@
+import { sidsOf } from "../../lists.ts";
 import { findLookingServers } from "../../timeline/repetition.ts";
 import type { DecideEvent, StateEvent, VoteEvent } from "../../trace/format/events.ts";
 import type { Occurrence } from "../../trace/leaderships.ts";
-import { sidsOf } from "../../trace/lists.ts";
 import type { ZooKeeperSegment, ZooKeeperView } from "../../trace/trace-view.ts";
 
 /** A period in which servers are LOOKING together. */

@@ -1,9 +1,9 @@
 /** Turns one group of events into a row: servers begin to vote, change their votes, decide, or go down. */
 
+import { sidsOf, sortUnique } from "../../lists.ts";
 import { votersOf } from "../../timeline/history.ts";
 import { timelineOf } from "../../timeline/timeline.ts";
 import type { StateReason, Vote } from "../../trace/format/events.ts";
-import { sidsOf, sortUnique } from "../../trace/lists.ts";
 import type { ZooKeeperView } from "../../trace/trace-view.ts";
 import { ownVoteAt } from "../../writes/own-votes.ts";
 import { isSameCellState } from "./cells.ts";

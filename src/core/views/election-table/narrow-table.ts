@@ -1,9 +1,10 @@
 /** What a table needs only if the terminal is so narrow that the cells are abbreviated. */
+
+import { groupBy } from "../../lists.ts";
 import type { ElectionTableMessages } from "../../messages/election-table.en.ts";
 import type { CellForm, ElectionTableRow } from "../../render/election-table/table.ts";
 import type { Symbols } from "../../render/style.ts";
 import type { Vote } from "../../trace/format/events.ts";
-import { groupBy } from "../../trace/lists.ts";
 import { compareZxids, counterOf, epochOf, hasEpoch, isBareZxid, isEpochStart, pairZxid } from "../../zxid.ts";
 import { formatElectionTableZxid, needsEpochs, type Wording } from "../notation.ts";
 import { countLeaders } from "./render-cells.ts";

@@ -3,9 +3,9 @@
  * The rows do not show election numbers, so a server seems to adopt a worse vote, against the printed rule.
  */
 import type { Proven } from "../../explain/facts.ts";
+import { sidsOf, sortUnique } from "../../lists.ts";
 import type { Timeline } from "../../timeline/timeline.ts";
 import { isBetterVote, sameVote } from "../../trace/cluster/compare-votes.ts";
-import { sidsOf, sortUnique } from "../../trace/lists.ts";
 import type { Row, StepRows, VoteChange } from "./row.ts";
 
 /** `sids` adopted a vote although `sender` had a better one, from an older election. They adopted that one later. */

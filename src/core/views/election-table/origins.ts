@@ -3,9 +3,10 @@
  * earlier in its candidate's column. If S4 votes with 1:0 in step 6 and got that zxid in step 4, step 4 ends with a row
  * that has 1:0 in the column of S4.
  */
+
+import { sidsOf } from "../../lists.ts";
 import { votersOf } from "../../timeline/history.ts";
 import { timelineOf } from "../../timeline/timeline.ts";
-import { sidsOf } from "../../trace/lists.ts";
 import { parseStep } from "../../trace/parse-step.ts";
 import type { ZooKeeperView } from "../../trace/trace-view.ts";
 import { findPassedOverServer } from "./passed-over.ts";

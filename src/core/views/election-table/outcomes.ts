@@ -1,7 +1,8 @@
 /** The row "no leader", which ends a scenario step. */
+
+import { sidsOf } from "../../lists.ts";
 import type { NoLeaderReason } from "../../messages/election-table.en.ts";
 import { isQuorum, shownSupportOf, supportOf } from "../../trace/cluster/quorum.ts";
-import { sidsOf } from "../../trace/lists.ts";
 import { parseStep } from "../../trace/parse-step.ts";
 import type { ZooKeeperSegment, ZooKeeperView } from "../../trace/trace-view.ts";
 import type { Row, StepRows } from "./row.ts";

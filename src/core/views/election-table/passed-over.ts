@@ -3,10 +3,10 @@ import type { Loss } from "../../explain/explanation.ts";
 import { findBetterField, reasonOf } from "../../explain/losses/statements.ts";
 import { findLastWonElection } from "../../explain/short/how-elected.ts";
 import { stepAt } from "../../explain/short/statements.ts";
+import { sortUnique } from "../../lists.ts";
 import type { BetterBy, PassedOverReason } from "../../messages/election-table.en.ts";
 import type { Timeline } from "../../timeline/timeline.ts";
 import { isBetterVote } from "../../trace/cluster/compare-votes.ts";
-import { sortUnique } from "../../trace/lists.ts";
 import { shownValueAt } from "./shown-values.ts";
 
 export interface PassedOver {

@@ -1,8 +1,8 @@
 /** Reads the cells of a row from the trace. */
 
+import { sidsOf } from "../../lists.ts";
 import { findLastShownLine, leadsQuorum } from "../../timeline/detours.ts";
 import { timelineOf } from "../../timeline/timeline.ts";
-import { sidsOf } from "../../trace/lists.ts";
 import type { ZooKeeperView } from "../../trace/trace-view.ts";
 import { countSupport, countVotes } from "./cells.ts";
 import type { Row, RowCause } from "./row.ts";

@@ -1,7 +1,7 @@
+import { groupBy, sidsOf } from "../../lists.ts";
 import type { BetterBy } from "../../messages/election-table.en.ts";
 import { firstDifference, isBetterVote } from "../../trace/cluster/compare-votes.ts";
 import type { Vote } from "../../trace/format/events.ts";
-import { groupBy, sidsOf } from "../../trace/lists.ts";
 import type { StepRows, VoteChange } from "./row.ts";
 
 export interface VoteChangeReason {

@@ -1,4 +1,5 @@
 import type { Field, Loss, ReportedFact } from "../../explain/explanation.ts";
+import { maxOf } from "../../lists.ts";
 import type { Span } from "../../messages/format-numbers.ts";
 import {
   capitalize,
@@ -16,7 +17,6 @@ import { messages as frame } from "../../messages/headings.en.ts";
 import { describeGroups } from "../../messages/quorum.en.ts";
 import { type GroupSupport, isQuorum, type Support } from "../../trace/cluster/quorum.ts";
 import type { Rule, ServerState, StateReason } from "../../trace/format/events.ts";
-import { maxOf } from "../../trace/lists.ts";
 import { describeLoss } from "../losses.en.ts";
 import { formatCandidate, formatLabelledPairs, quorumText, supportText, type VoteText, votesOf } from "../votes.en.ts";
 import { zab } from "./zab.en.ts";

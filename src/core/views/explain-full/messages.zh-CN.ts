@@ -1,10 +1,10 @@
+import { maxOf } from "../../lists.ts";
 import { formatSpan } from "../../messages/format-numbers.ts";
 import { explainUnknownQuorum, formatShare, formatSupport, list, servers } from "../../messages/grammar.zh-CN.ts";
 import { messages as frame } from "../../messages/headings.zh-CN.ts";
 import { describeGroups } from "../../messages/quorum.zh-CN.ts";
 import { isQuorum, type Support } from "../../trace/cluster/quorum.ts";
 import type { ServerState, StateReason } from "../../trace/format/events.ts";
-import { maxOf } from "../../trace/lists.ts";
 import { describeLoss } from "../losses.zh-CN.ts";
 import type { VoteText } from "../votes.en.ts";
 import { formatCandidate, formatLabelledPairs, votedFor } from "../votes.zh-CN.ts";

@@ -1,12 +1,12 @@
 import type { DecidedFact, EstablishedFact, Fact, JoinedFact, Part } from "../../explain/explanation.ts";
 import { includesSelectedServer, isAboutSelectedServer, isInRounds, roundOf } from "../../explain/filter.ts";
 import { formatJavaReferences } from "../../explain/java-references.ts";
+import { groupBy, sidsOf } from "../../lists.ts";
 import { isWriteToLeader } from "../../messages/scenario-steps.ts";
 import { electionTableMessagesOf } from "../../messages/translations.ts";
 import type { Block } from "../../render/document.ts";
 import { observersOf } from "../../timeline/history.ts";
 import { isQuorum, supportOf } from "../../trace/cluster/quorum.ts";
-import { groupBy, sidsOf } from "../../trace/lists.ts";
 import { shortZxid } from "../../zxid.ts";
 import { describeDecidedRoles, spanOf } from "../decisions.ts";
 import { chooseVoteNotation, describeNotation } from "../notation.ts";

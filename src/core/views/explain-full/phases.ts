@@ -8,7 +8,7 @@ import type {
   SynchronizedFact,
 } from "../../explain/explanation.ts";
 import { includesSelectedServer } from "../../explain/filter.ts";
-import { groupBy, sidsOf } from "../../trace/lists.ts";
+import { groupBy, sidsOf } from "../../lists.ts";
 import { compareZxids, epochOf, isEpochStart, shortZxid } from "../../zxid.ts";
 import {
   describeZxidRanges,

@@ -1,5 +1,6 @@
 import type { Explanation, Fact, Part, Unknown } from "../../explain/explanation.ts";
 import { filterExplanation, includesSelectedServer, roundOf, stepNumbers } from "../../explain/filter.ts";
+import { groupBy, sidsOf, sortUnique } from "../../lists.ts";
 import { formatServerRanges } from "../../messages/format-server-lists.ts";
 import { createMessageLookup } from "../../messages/languages.ts";
 import { electionTableMessagesOf, type TableMessages } from "../../messages/translations.ts";
@@ -8,7 +9,6 @@ import { buildHeadingBlock } from "../../render/headings.ts";
 import type { Symbols } from "../../render/style.ts";
 import { sanitize } from "../../text/strip-control-characters.ts";
 import { condenseThreshold } from "../../trace/cluster/servers.ts";
-import { groupBy, sidsOf, sortUnique } from "../../trace/lists.ts";
 import type { ExplanationSelection } from "./context.ts";
 import type { ExplainMessages } from "./messages.en.ts";
 import * as en from "./messages.en.ts";

@@ -2,11 +2,11 @@ import type { Fact, InitialVoteFact, Part, VoteChangedFact, VoteLostFact } from 
 import { roundOf } from "../../explain/filter.ts";
 import { formatJavaReferences } from "../../explain/java-references.ts";
 import { findUncomparedField } from "../../explain/vote-comparison.ts";
+import { groupBy, maxOf, sidsOf, sortUnique } from "../../lists.ts";
 import type { Block } from "../../render/document.ts";
 import { sameVote } from "../../trace/cluster/compare-votes.ts";
 import { condenseThreshold } from "../../trace/cluster/servers.ts";
 import type { Vote } from "../../trace/format/events.ts";
-import { groupBy, maxOf, sidsOf, sortUnique } from "../../trace/lists.ts";
 import type { ExplanationEntry } from "./context.ts";
 import { type ExplainContext, factsOfKind, formatVote, toComparedVote, voteKeyOf } from "./context.ts";
 import type { ComparedVote } from "./messages.en.ts";

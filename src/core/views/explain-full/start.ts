@@ -1,8 +1,8 @@
 import type { CrashedFact, Fact, LookingFact, Part } from "../../explain/explanation.ts";
+import { groupBy, minOf, sidsOf } from "../../lists.ts";
 import { sanitize } from "../../text/strip-control-characters.ts";
 import { listHeavyVoters, supportOf } from "../../trace/cluster/quorum.ts";
 import type { StateReason } from "../../trace/format/events.ts";
-import { groupBy, minOf, sidsOf } from "../../trace/lists.ts";
 import { parseStep } from "../../trace/parse-step.ts";
 import { Pauses } from "../../trace/trackers/pauses.ts";
 import { spanOf } from "../decisions.ts";

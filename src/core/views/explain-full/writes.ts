@@ -1,9 +1,9 @@
 /** Explains what became of the writes: in one step, and at the end of the run. */
 import type { Explanation, Fact, Part } from "../../explain/explanation.ts";
 import { toFateClaim } from "../../explain/short/writes.ts";
+import { groupBy, sidsOf } from "../../lists.ts";
 import type { Language } from "../../messages/languages.ts";
 import { electionTableMessagesOf } from "../../messages/translations.ts";
-import { groupBy, sidsOf } from "../../trace/lists.ts";
 import { mergeRanges } from "../../writes/zxid-set.ts";
 import { epochOf, shortZxid } from "../../zxid.ts";
 import { describeRanges } from "../election-table/writes.ts";

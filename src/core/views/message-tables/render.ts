@@ -1,4 +1,5 @@
 import { countLostWrites } from "../../explain/lost-writes.ts";
+import { groupBy, sidsOf } from "../../lists.ts";
 import { electionTableMessagesOf, type TableMessages } from "../../messages/translations.ts";
 import type { Block } from "../../render/document.ts";
 import { buildHeadingBlock, buildTitleBlock } from "../../render/headings.ts";
@@ -11,7 +12,6 @@ import { sanitize } from "../../text/strip-control-characters.ts";
 import { supportOf } from "../../trace/cluster/quorum.ts";
 import { condenseThreshold, expectedLeader, initialServerStates } from "../../trace/cluster/servers.ts";
 import type { Header, ReceiveEvent, ServerState, StateEvent, StateReason } from "../../trace/format/events.ts";
-import { groupBy, sidsOf } from "../../trace/lists.ts";
 import { parseStep } from "../../trace/parse-step.ts";
 import { electionEpochsOf, spanOf } from "../decisions.ts";
 import { chooseSectionNotation, describeNotation } from "../notation.ts";

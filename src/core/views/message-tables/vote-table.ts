@@ -1,3 +1,4 @@
+import { groupBy } from "../../lists.ts";
 import { serverCell } from "../../messages/format-server-lists.ts";
 import type { TableMessages } from "../../messages/translations.ts";
 import type { Cell, Table, Tone } from "../../render/document.ts";
@@ -6,7 +7,6 @@ import type { ReceivedVote, Round, ServerRound } from "../../rounds/round-log.ts
 import { sanitize } from "../../text/strip-control-characters.ts";
 import { supportOf } from "../../trace/cluster/quorum.ts";
 import type { ReceiveEvent, Rule, TallyEvent, TraceCluster, Vote } from "../../trace/format/events.ts";
-import { groupBy } from "../../trace/lists.ts";
 import { formatComparison, formatRoundVote, type RoundNotation } from "../notation.ts";
 import type { PhaseMessages } from "../zab-phases/messages.en.ts";
 

@@ -1,8 +1,8 @@
+import { groupBy, sidsOf } from "../../lists.ts";
 import type { Block } from "../../render/document.ts";
 import { buildFailedExpectationBlocks } from "../../render/headings.ts";
 import { timelineOf } from "../../timeline/timeline.ts";
 import { isQuorum } from "../../trace/cluster/quorum.ts";
-import { groupBy, sidsOf } from "../../trace/lists.ts";
 import { parseStep } from "../../trace/parse-step.ts";
 import type { ZooKeeperSegment, ZooKeeperView } from "../../trace/trace-view.ts";
 import { formatList, type MemberLists } from "./lists.ts";

@@ -1,6 +1,6 @@
+import { sidsOf } from "../../lists.ts";
 import { findDisjointMajorities } from "../../trace/cluster/member-lists.ts";
 import { isQuorum, majorityOf, type Support } from "../../trace/cluster/quorum.ts";
-import { sidsOf } from "../../trace/lists.ts";
 import type { ZooKeeperView } from "../../trace/trace-view.ts";
 
 /** The servers that count for `sid`, out of the voters in its own list. */

@@ -1,3 +1,4 @@
+import { groupBy, sidsOf } from "../../lists.ts";
 import { describeStepWithSides } from "../../messages/scenario-steps.ts";
 import type { Block } from "../../render/document.ts";
 import { addNetwork, trackNetwork } from "../../render/election-table/network-faults.ts";
@@ -6,7 +7,6 @@ import { buildElectionTableHeading, buildFailedExpectationBlocks } from "../../r
 import { timelineOf } from "../../timeline/timeline.ts";
 import { isQuorum } from "../../trace/cluster/quorum.ts";
 import type { StepAction } from "../../trace/format/events.ts";
-import { groupBy, sidsOf } from "../../trace/lists.ts";
 import type { ZooKeeperSegment, ZooKeeperView } from "../../trace/trace-view.ts";
 import { findRowsOfAllSteps } from "../election-table/build-rows.ts";
 import type { CellState } from "../election-table/cells.ts";

@@ -1,7 +1,7 @@
+import { groupBy, sidsOf } from "../../lists.ts";
 import type { ElectionTableMessages } from "../../messages/election-table.en.ts";
 import type { Symbols } from "../../render/style.ts";
 import type { StepAction } from "../../trace/format/events.ts";
-import { groupBy, sidsOf } from "../../trace/lists.ts";
 import { parseStep } from "../../trace/parse-step.ts";
 import type { ZooKeeperSegment } from "../../trace/trace-view.ts";
 import { rangeOf } from "../../writes/zxid-set.ts";

@@ -3,12 +3,12 @@ import type { FirstDivergence, ServerAction } from "../../explain/what-if/first-
 import { finalLeaderOf } from "../../explain/what-if/first-difference.ts";
 import type { ExplainedRun, WhatIf } from "../../explain/what-if/results.ts";
 import { findWinnerVoters } from "../../explain/why-leader-won.ts";
+import { groupBy, maxOf } from "../../lists.ts";
 import { serverCell } from "../../messages/format-server-lists.ts";
 import type { Block, Cell } from "../../render/document.ts";
 import { groupByState } from "../../render/servers-by-state.ts";
 import { sameVote } from "../../trace/cluster/compare-votes.ts";
 import { condenseThreshold } from "../../trace/cluster/servers.ts";
-import { groupBy, maxOf } from "../../trace/lists.ts";
 import { factsOfKind, formatComparison } from "../explain-full/context.ts";
 import { describeTransactionFates } from "../explain-full/writes.ts";
 import { chooseVoteNotation, type RoundNotation, toRoundVoteText } from "../notation.ts";

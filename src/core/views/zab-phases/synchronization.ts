@@ -1,9 +1,9 @@
+import { sidsOf } from "../../lists.ts";
 import type { Block, Cell } from "../../render/document.ts";
 import type { AttemptMember, LeaderAttempt } from "../../rounds/zab-progress.ts";
 import { sanitize } from "../../text/strip-control-characters.ts";
 import { isQuorum, supportOf } from "../../trace/cluster/quorum.ts";
 import type { PhaseEvent } from "../../trace/format/events.ts";
-import { sidsOf } from "../../trace/lists.ts";
 import { toValidRanges } from "../../writes/zxid-set.ts";
 import { shortZxid } from "../../zxid.ts";
 import { textCell } from "../message-tables/vote-table.ts";

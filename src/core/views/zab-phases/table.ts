@@ -1,8 +1,8 @@
+import { groupBy } from "../../lists.ts";
 import { serverCell } from "../../messages/format-server-lists.ts";
 import type { Cell, Table } from "../../render/document.ts";
 import type { AttemptMember, LeaderAttempt } from "../../rounds/zab-progress.ts";
 import { condenseThreshold } from "../../trace/cluster/servers.ts";
-import { groupBy } from "../../trace/lists.ts";
 import type { ZabContext } from "./context.ts";
 
 export interface Column {

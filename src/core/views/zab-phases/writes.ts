@@ -1,6 +1,6 @@
+import { groupBy, sidsOf } from "../../lists.ts";
 import type { RoundLog, Section } from "../../rounds/round-log.ts";
 import type { PhaseEvent } from "../../trace/format/events.ts";
-import { groupBy, sidsOf } from "../../trace/lists.ts";
 import { type Batch, type BatchOutcome, batchOutcomeOf } from "../../writes/batches.ts";
 import { mergeRanges, toValidRanges } from "../../writes/zxid-set.ts";
 import type { SectionContext } from "../message-tables/vote-table.ts";

@@ -1,4 +1,4 @@
-import { sortUnique } from "../../../core/trace/lists.ts";
+import { sortUnique } from "../../../core/lists.ts";
 import { findTimestamps } from "../../logs/time/parse-timestamp.ts";
 import type { Facts } from "../facts/facts.ts";
 import { determineLeadership } from "../facts/leadership.ts";

@@ -1,4 +1,4 @@
-import { sidsOf } from "../../../core/trace/lists.ts";
+import { sidsOf } from "../../../core/lists.ts";
 import { emptyStartup, type Startup } from "../../data-directories/data-files/startup.ts";
 import type { Member, StoppedServers } from "../../data-directories/disk.ts";
 import { adviseFirstQuorum, type QuorumAdvice } from "../../data-directories/quorums.ts";

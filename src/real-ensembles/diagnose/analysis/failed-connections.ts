@@ -1,5 +1,5 @@
+import { groupBy, sidsOf, sortUnique } from "../../../core/lists.ts";
 import { isQuorum } from "../../../core/trace/cluster/quorum.ts";
-import { groupBy, sidsOf, sortUnique } from "../../../core/trace/lists.ts";
 import type { FailureCount } from "../evidence/server-log/failure-counts.ts";
 import { firstAttemptMs } from "../evidence/server-log/peer-tracker.ts";
 import { isFragment, type ServerLog } from "../evidence/server-log/summary.ts";

@@ -1,5 +1,5 @@
+import { groupBy, sortUnique } from "../../../core/lists.ts";
 import { isQuorum } from "../../../core/trace/cluster/quorum.ts";
-import { groupBy, sortUnique } from "../../../core/trace/lists.ts";
 import { isOutState, isSilenceState, type ServerStates } from "../../logs/server-states/server-states.ts";
 import type { TimeSpan } from "../../logs/server-states/state-context.ts";
 import type { StateChange } from "../../logs/server-states/state-recorder.ts";

@@ -1,6 +1,6 @@
 /** Lists the outages and the long absences in the record of the servers' states. */
 
-import { sidsOf, sortUnique } from "../../../core/trace/lists.ts";
+import { sidsOf, sortUnique } from "../../../core/lists.ts";
 import {
   isOutState,
   isServingState,

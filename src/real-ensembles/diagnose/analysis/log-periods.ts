@@ -1,4 +1,4 @@
-import { groupBy } from "../../../core/trace/lists.ts";
+import { groupBy } from "../../../core/lists.ts";
 import { isKnownSid } from "../../logs/membership/member.ts";
 import { daysFromCivil } from "../../logs/time/time-zone.ts";
 import type { ServerLog } from "../evidence/server-log/summary.ts";

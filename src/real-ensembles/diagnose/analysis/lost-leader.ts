@@ -3,7 +3,7 @@
  * times out. Comparing the two sides tells a network partition from a leader that went silent.
  */
 
-import { sidsOf } from "../../../core/trace/lists.ts";
+import { sidsOf } from "../../../core/lists.ts";
 import { isKnownSid } from "../../logs/membership/member.ts";
 import { type Facts, findingFromLogs, partitionWindowMs } from "../facts/facts.ts";
 import { determineLeadership } from "../facts/leadership.ts";

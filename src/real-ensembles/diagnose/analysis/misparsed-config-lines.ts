@@ -1,7 +1,7 @@
 /** zoo.cfg lines that look correct, but that the server parses differently (QuorumPeerConfig.parseProperties). */
 
 import { parseServerAddress } from "../../../core/formats/containers/server-line.ts";
-import { groupBy } from "../../../core/trace/lists.ts";
+import { groupBy } from "../../../core/lists.ts";
 import type { ConfigFile, ConfigLine } from "../evidence/zoo-cfg.ts";
 import { findConfigReleases } from "../facts/config-releases.ts";
 import { type Facts, findingFromFiles } from "../facts/facts.ts";

@@ -1,5 +1,5 @@
+import { sortUnique } from "../../../core/lists.ts";
 import { isQuorum } from "../../../core/trace/cluster/quorum.ts";
-import { sortUnique } from "../../../core/trace/lists.ts";
 import type { RuleSet } from "../engine/rule.ts";
 import { findDisconnectedVoters } from "../facts/disconnected-peers.ts";
 import { type Facts, graceMs } from "../facts/facts.ts";

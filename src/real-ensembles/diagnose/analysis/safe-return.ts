@@ -5,7 +5,7 @@
  * The start may be outside the logs, so this file looks for proof that there was none, and not for the start.
  */
 
-import { maxOf, minOf } from "../../../core/trace/lists.ts";
+import { maxOf, minOf } from "../../../core/lists.ts";
 import type { StateChange } from "../../logs/server-states/state-recorder.ts";
 import { outOfOrderMs } from "../../logs/server-states/timed-record.ts";
 import type { Restart } from "../evidence/server-log/restart-tracker.ts";

@@ -1,6 +1,6 @@
 import { isWildcard } from "../../../core/formats/hosts.ts";
+import { groupBy, sortUnique } from "../../../core/lists.ts";
 import { defaultTiming } from "../../../core/scenario/model/defaults.ts";
-import { groupBy, sortUnique } from "../../../core/trace/lists.ts";
 import { sameTimeoutMs } from "../../logs/server-states/server-states.ts";
 import type { TimeSpan } from "../../logs/server-states/state-context.ts";
 import type { RecordedState } from "../../logs/server-states/state-recorder.ts";

@@ -1,6 +1,6 @@
 /** Collects the facts that every fix must agree with. `report/check-fix.ts` applies them. */
 
-import { sidsOf, sortUnique } from "../../../core/trace/lists.ts";
+import { sidsOf, sortUnique } from "../../../core/lists.ts";
 import { isKnownSid } from "../../logs/membership/member.ts";
 import type { LinkedFindings } from "../engine/causes.ts";
 import type { RuleSet } from "../engine/rule.ts";

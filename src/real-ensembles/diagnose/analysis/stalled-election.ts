@@ -1,6 +1,6 @@
+import { sidsOf, sortUnique } from "../../../core/lists.ts";
 import { defaultTiming } from "../../../core/scenario/model/defaults.ts";
 import { isQuorum } from "../../../core/trace/cluster/quorum.ts";
-import { sidsOf, sortUnique } from "../../../core/trace/lists.ts";
 import { isKnownSid } from "../../logs/membership/member.ts";
 import { lookingDurationMs } from "../evidence/server-log/periods.ts";
 import type { ServerLog } from "../evidence/server-log/summary.ts";

@@ -1,6 +1,6 @@
 /** The only place that decides in which order servers start. `messages/start-order.en.ts` words it. */
 
-import { sidsOf } from "../../../core/trace/lists.ts";
+import { sidsOf } from "../../../core/lists.ts";
 import { isServingState } from "../../logs/server-states/server-states.ts";
 import type { LinkedFindings } from "../engine/causes.ts";
 import type { RuleSet } from "../engine/rule.ts";

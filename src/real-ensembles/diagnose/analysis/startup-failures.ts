@@ -1,5 +1,5 @@
 import type { Setup } from "../../../core/formats/containers/images.ts";
-import { groupBy, sortUnique } from "../../../core/trace/lists.ts";
+import { groupBy, sortUnique } from "../../../core/lists.ts";
 import { outOfOrderMs } from "../../logs/server-states/timed-record.ts";
 import { findCommonSetup } from "../evidence/containers.ts";
 import type { FailureCount } from "../evidence/server-log/failure-counts.ts";

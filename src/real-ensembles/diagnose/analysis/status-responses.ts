@@ -1,4 +1,4 @@
-import { sidsOf } from "../../../core/trace/lists.ts";
+import { sidsOf } from "../../../core/lists.ts";
 import type { StatusMode, StatusResponse } from "../evidence/status-responses.ts";
 import { type Facts, findingFromFiles } from "../facts/facts.ts";
 import type { Common, Detail, Severity } from "../model/finding.ts";

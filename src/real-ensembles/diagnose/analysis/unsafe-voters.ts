@@ -1,6 +1,6 @@
 /** Finds the voters that have lost data, or may have. `start-order.ts` decides what follows from that. */
 
-import { sidsOf } from "../../../core/trace/lists.ts";
+import { sidsOf } from "../../../core/lists.ts";
 import { cached, type Facts, graceMs } from "../facts/facts.ts";
 import { findNextRebuildMs, isPartOfRebuild } from "../facts/repairs.ts";
 import { type Finding, ofKind } from "../model/finding.ts";

@@ -1,5 +1,5 @@
 /** Servers with the same zxid must have the same znodes. `diagnose` and `status` share this rule. */
-import { groupBy } from "../../../core/trace/lists.ts";
+import { groupBy } from "../../../core/lists.ts";
 import { isOlder } from "../model/releases.ts";
 
 export interface ZnodeCount {

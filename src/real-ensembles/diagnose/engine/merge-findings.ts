@@ -1,4 +1,4 @@
-import { groupBy, sortUnique } from "../../../core/trace/lists.ts";
+import { groupBy, sortUnique } from "../../../core/lists.ts";
 import type { Facts } from "../facts/facts.ts";
 import { type Evidence, type Finding, ofKind } from "../model/finding.ts";
 import { sumOccurrences } from "../model/occurrence.ts";

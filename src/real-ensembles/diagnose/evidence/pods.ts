@@ -1,6 +1,6 @@
 /** A row of `kubectl get pods`, such as `qa2 pod/zk-1 0/1 CrashLoopBackOff 5 (2m ago) 1d`. */
 
-import { groupBy } from "../../../core/trace/lists.ts";
+import { groupBy } from "../../../core/lists.ts";
 import type { Evidence } from "../model/finding.ts";
 import type { PodEnsemble } from "../model/finding-types/process.ts";
 import {

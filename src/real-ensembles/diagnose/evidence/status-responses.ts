@@ -1,4 +1,4 @@
-import { groupBy } from "../../../core/trace/lists.ts";
+import { groupBy } from "../../../core/lists.ts";
 import { sidFromName } from "../../logs/sid-from-name.ts";
 import type { ServerMode } from "../../server-status-response.ts";
 import type { Evidence } from "../model/finding.ts";

@@ -1,4 +1,4 @@
-import { sidsOf } from "../../../core/trace/lists.ts";
+import { sidsOf } from "../../../core/lists.ts";
 import { isKnownSid, type Member } from "../../logs/membership/member.ts";
 import type { MemberHistory } from "../../logs/membership/reconfiguration-history.ts";
 import type { StateRecorder } from "../../logs/server-states/state-recorder.ts";

@@ -1,4 +1,4 @@
-import { groupBy, sortUnique } from "../../../core/trace/lists.ts";
+import { groupBy, sortUnique } from "../../../core/lists.ts";
 import { isKnownSid } from "../../logs/membership/member.ts";
 import type { LogRecord } from "../../logs/records.ts";
 import { areCopies } from "../../logs/servers/copies.ts";

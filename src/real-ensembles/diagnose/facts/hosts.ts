@@ -1,5 +1,5 @@
 import { isSameHost, selectOnHost } from "../../../core/formats/hosts.ts";
-import { sidsOf, sortUnique } from "../../../core/trace/lists.ts";
+import { sidsOf, sortUnique } from "../../../core/lists.ts";
 import { sidFromName } from "../../logs/sid-from-name.ts";
 import type { StatusResponse } from "../evidence/status-responses.ts";
 import { type ConfigFile, type ConfigServer, idsOnHost } from "../evidence/zoo-cfg.ts";

@@ -1,6 +1,6 @@
 import { isOwnHost, isSameHost, isWildcard, normalizeHost } from "../../../core/formats/hosts.ts";
+import { groupBy, sortUnique } from "../../../core/lists.ts";
 import { findDisjointMajorities } from "../../../core/trace/cluster/member-lists.ts";
-import { groupBy, sortUnique } from "../../../core/trace/lists.ts";
 import { type ConfigFile, findConfigOwner, versionOf } from "../evidence/zoo-cfg.ts";
 import { type Finding, type FindingOf, ofKind } from "../model/finding.ts";
 import type { Facts } from "./facts.ts";

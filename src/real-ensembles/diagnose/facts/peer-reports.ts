@@ -1,6 +1,6 @@
 /** Collects what the logs show of other servers. The record of states draws the conclusions. */
 
-import { sidsOf, sortUnique } from "../../../core/trace/lists.ts";
+import { sidsOf, sortUnique } from "../../../core/lists.ts";
 import type { LogPoint } from "../../logs/election-summary.ts";
 import type { LostContact, PeerReports, TimeSpan } from "../../logs/server-states/state-context.ts";
 import { outOfOrderMs } from "../../logs/server-states/timed-record.ts";

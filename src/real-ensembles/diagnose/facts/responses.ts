@@ -1,5 +1,5 @@
 import { isSameHost } from "../../../core/formats/hosts.ts";
-import { groupBy } from "../../../core/trace/lists.ts";
+import { groupBy } from "../../../core/lists.ts";
 import { epochOf } from "../../../core/zxid.ts";
 import type { HostAddress } from "../evidence/hosts/addresses.ts";
 import { lookingDurationMs } from "../evidence/server-log/periods.ts";

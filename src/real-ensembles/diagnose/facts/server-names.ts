@@ -1,4 +1,4 @@
-import { groupBy, sidsOf } from "../../../core/trace/lists.ts";
+import { groupBy, sidsOf } from "../../../core/lists.ts";
 import { isKnownSid } from "../../logs/membership/member.ts";
 import type { StateRecorder } from "../../logs/server-states/state-recorder.ts";
 import { outOfOrderMs } from "../../logs/server-states/timed-record.ts";

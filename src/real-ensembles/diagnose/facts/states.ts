@@ -1,4 +1,4 @@
-import { sidsOf, sortUnique } from "../../../core/trace/lists.ts";
+import { sidsOf, sortUnique } from "../../../core/lists.ts";
 import { isKnownSid } from "../../logs/membership/member.ts";
 import { inferStates } from "../../logs/server-states/infer-states.ts";
 import type { ServerStates } from "../../logs/server-states/server-states.ts";

@@ -2,7 +2,7 @@
 
 import type { KubernetesObject } from "../../../core/formats/containers/kubernetes.ts";
 import { isStatefulSet, readManifests, type Workload } from "../../../core/formats/containers/kubernetes-workloads.ts";
-import { groupBy } from "../../../core/trace/lists.ts";
+import { groupBy } from "../../../core/lists.ts";
 import type { ManifestFile } from "../evidence/manifests.ts";
 import { folderOf } from "../evidence/zoo-cfg.ts";
 import { commonPrefixLength, splitFileName } from "../parse/ensemble-names.ts";

@@ -1,6 +1,6 @@
 import { podNumberIn } from "../../../core/formats/containers/server-line.ts";
 import { isLoopback, isSameHost, isWildcard } from "../../../core/formats/hosts.ts";
-import { groupBy } from "../../../core/trace/lists.ts";
+import { groupBy } from "../../../core/lists.ts";
 import type { MyidFile } from "../evidence/data-dir.ts";
 import type { TailBuffer } from "../evidence/server-log/tail-buffer.ts";
 import { type ConfigFile, folderOf, myidBelongsToConfig } from "../evidence/zoo-cfg.ts";

@@ -3,7 +3,7 @@ import { InputError, type LocatedError } from "../../../core/errors/input-error.
 import { looksLikeCompose } from "../../../core/formats/containers/compose-servers.ts";
 import type { UnreadYaml } from "../../../core/formats/containers/unread-yaml.ts";
 import { detectKeeperConfig, detectKraftConfig } from "../../../core/importers/config/kraft.ts";
-import { firstTimeTest } from "../../../core/trace/lists.ts";
+import { firstTimeTest } from "../../../core/lists.ts";
 import { isLogName } from "../../recognize-files.ts";
 import { detectDataDump } from "../evidence/data-dir.ts";
 import { hasErrorLine } from "../evidence/pasted-text/embedded-files.ts";

@@ -1,6 +1,6 @@
 /** Chooses the fixes for a server that cannot reach a peer, or cannot follow its leader. Each language words every kind. */
 
-import { sortUnique } from "../../../core/trace/lists.ts";
+import { sortUnique } from "../../../core/lists.ts";
 import type { FindingOf } from "../model/finding.ts";
 import type { FollowCause } from "../model/finding-types/replication.ts";
 import { isWildcardAddress, resolvedLoopbackOf } from "../parse/addresses.ts";

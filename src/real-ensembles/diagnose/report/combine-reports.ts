@@ -1,4 +1,4 @@
-import { sortUnique } from "../../../core/trace/lists.ts";
+import { sortUnique } from "../../../core/lists.ts";
 import type { Diagnosis } from "../model/diagnosis.ts";
 import { groupsToArguments } from "../parse/ensemble-names.ts";
 import { findWorstVerdict } from "./verdict.ts";

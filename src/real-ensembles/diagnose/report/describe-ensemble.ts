@@ -1,4 +1,4 @@
-import { sortUnique } from "../../../core/trace/lists.ts";
+import { sortUnique } from "../../../core/lists.ts";
 import { findIncidents } from "../analysis/incidents.ts";
 import { findCheckableManifests } from "../analysis/pod-names.ts";
 import { describeSituation } from "../analysis/situation.ts";

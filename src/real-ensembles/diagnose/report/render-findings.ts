@@ -1,6 +1,6 @@
+import { sortUnique } from "../../../core/lists.ts";
 import type { Block } from "../../../core/render/document.ts";
 import { sanitize } from "../../../core/text/strip-control-characters.ts";
-import { sortUnique } from "../../../core/trace/lists.ts";
 import { shiftTimestamp } from "../../logs/time/shift-timestamp.ts";
 import { commandsOf, wordAdvice } from "../messages/advice.ts";
 import type { Diagnosis, Quote } from "../model/diagnosis.ts";

@@ -1,6 +1,6 @@
 /** Puts the steps of the start order together. The report prints them once, after the findings. */
 
-import { groupBy, sidsOf } from "../../../core/trace/lists.ts";
+import { groupBy, sidsOf } from "../../../core/lists.ts";
 import { type Advice, advice, numberSteps } from "../messages/advice.ts";
 import type { Diagnosis } from "../model/diagnosis.ts";
 import { areAllNotes } from "../model/finding.ts";

@@ -1,6 +1,6 @@
 /** Logs exported as YAML, by `gcloud logging read` or `aws logs --output yaml`. */
 
-import { minOf } from "../../../core/trace/lists.ts";
+import { minOf } from "../../../core/lists.ts";
 import { jsonMessageOf } from "../layout/json-lines.ts";
 import { type ExportedRecords, recordToLine } from "./json.ts";
 

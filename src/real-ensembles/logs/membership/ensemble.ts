@@ -1,4 +1,4 @@
-import { sidsOf, sortUnique } from "../../../core/trace/lists.ts";
+import { sidsOf, sortUnique } from "../../../core/lists.ts";
 import type { LogRecord } from "../records.ts";
 import { type OrderedRecord, sortByTime } from "../server-states/timed-record.ts";
 import { findZeroWeightServers, type Member, Members } from "./members.ts";

@@ -3,8 +3,8 @@
  * And a leader logs the first majority of its voters that is in sync, which limits their number.
  */
 
+import { sortUnique } from "../../../core/lists.ts";
 import type { PeerState } from "../../../core/trace/format/events.ts";
-import { sortUnique } from "../../../core/trace/lists.ts";
 import type { LogRecord } from "../records.ts";
 import { calledPeerOf, commitMs } from "./additions.ts";
 import { connectMs } from "./members.ts";

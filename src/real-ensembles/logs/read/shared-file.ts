@@ -3,7 +3,7 @@
  * author, although in any other file it is from the same server as the line above.
  */
 
-import { sortUnique } from "../../../core/trace/lists.ts";
+import { sortUnique } from "../../../core/lists.ts";
 import type { Line } from "../layout/known-layouts.ts";
 import type { Entry, LogWarning } from "../records.ts";
 import { outOfOrderMs } from "../server-states/timed-record.ts";

@@ -1,5 +1,5 @@
+import { pushAll } from "../../../core/lists.ts";
 import type { PeerState } from "../../../core/trace/format/events.ts";
-import { pushAll } from "../../../core/trace/lists.ts";
 import type { Entry, LogRecord } from "../records.ts";
 import { outOfOrderMs } from "./timed-record.ts";
 

@@ -1,4 +1,4 @@
-import { pushAll } from "../../../core/trace/lists.ts";
+import { pushAll } from "../../../core/lists.ts";
 import type { Entry, LogRecord } from "../records.ts";
 
 const portTaken = /BindException: Address already in use/;

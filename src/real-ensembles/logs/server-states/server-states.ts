@@ -1,5 +1,5 @@
 import { countLeading } from "../../../core/binary-search.ts";
-import { maxOf } from "../../../core/trace/lists.ts";
+import { maxOf } from "../../../core/lists.ts";
 import type { LogPoint } from "../election-summary.ts";
 import { shiftTimestamp } from "../time/shift-timestamp.ts";
 import type { StateContext, TimeSpan } from "./state-context.ts";

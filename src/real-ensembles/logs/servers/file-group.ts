@@ -1,4 +1,4 @@
-import { groupBy } from "../../../core/trace/lists.ts";
+import { groupBy } from "../../../core/lists.ts";
 import type { LogRecord } from "../records.ts";
 import { sortByTime } from "../server-states/timed-record.ts";
 import { fingerprintOf, maxCompared } from "./copies.ts";

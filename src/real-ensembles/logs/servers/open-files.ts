@@ -1,4 +1,4 @@
-import { groupBy } from "../../../core/trace/lists.ts";
+import { groupBy } from "../../../core/lists.ts";
 import type { LogSource, ReadOptions } from "../read/read-log.ts";
 import type { LogRecord, LogWarning } from "../records.ts";
 import { outOfOrderMs } from "../server-states/timed-record.ts";

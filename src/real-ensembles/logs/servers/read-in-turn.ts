@@ -1,7 +1,7 @@
 /** Years of rotated logs do not fit in memory. Such a file is identified, closed, and read again when its turn comes. */
 
 import { InputError } from "../../../core/errors/input-error.ts";
-import { groupBy, pushAll } from "../../../core/trace/lists.ts";
+import { groupBy, pushAll } from "../../../core/lists.ts";
 import { type LogSource, type ReadOptions, readLog } from "../read/read-log.ts";
 import type { LogRecord } from "../records.ts";
 import { type RecordBatches, readAheadPerLog, totalReadAhead } from "../server-states/merge-logs.ts";

@@ -1,6 +1,6 @@
 /** A server cannot log why it was killed or never started. Kubernetes, Docker, systemd or the kernel reports it. */
 
-import { groupBy } from "../../../../core/trace/lists.ts";
+import { groupBy } from "../../../../core/lists.ts";
 import type { Evidence } from "../../model/finding.ts";
 import { type ExitCode, exitCodes, type Killer } from "../../model/finding-types/process.ts";
 import {

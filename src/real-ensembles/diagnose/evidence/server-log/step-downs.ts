@@ -1,4 +1,4 @@
-import { sortUnique } from "../../../../core/trace/lists.ts";
+import { sortUnique } from "../../../../core/lists.ts";
 import type { Entry, LoggedVote, LogRecord } from "../../../logs/records.ts";
 import type { Evidence } from "../../model/finding.ts";
 import { countOccurrence, msOf, type Occurrence } from "../../model/occurrence.ts";

@@ -1,4 +1,4 @@
-import { groupBy } from "../../../../core/trace/lists.ts";
+import { groupBy } from "../../../../core/lists.ts";
 import { isCutOffFromHealthyServers } from "../../analysis/client-failures.ts";
 import type { CauseContext, Rule } from "../../engine/rule.ts";
 import { type ClientLog, matchExpiredSession } from "../../evidence/client-log.ts";

@@ -1,4 +1,4 @@
-import { groupBy, sidsOf } from "../../../../core/trace/lists.ts";
+import { groupBy, sidsOf } from "../../../../core/lists.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { isFragment } from "../../evidence/server-log/summary.ts";
 import type { FailedHandshake } from "../../evidence/server-log/tls-tracker.ts";

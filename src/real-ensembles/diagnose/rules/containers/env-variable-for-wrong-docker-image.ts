@@ -1,5 +1,5 @@
 import { findProfileByIdVariable } from "../../../../core/formats/containers/images.ts";
-import { groupBy } from "../../../../core/trace/lists.ts";
+import { groupBy } from "../../../../core/lists.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { findingFromFiles } from "../../facts/facts.ts";
 

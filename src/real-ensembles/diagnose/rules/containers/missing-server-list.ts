@@ -1,6 +1,6 @@
 import { looksLikeEnsemble } from "../../../../core/formats/containers/compose-network.ts";
 import type { Workload } from "../../../../core/formats/containers/kubernetes-workloads.ts";
-import { groupBy } from "../../../../core/trace/lists.ts";
+import { groupBy } from "../../../../core/lists.ts";
 import type { Rule } from "../../engine/rule.ts";
 import type { Container } from "../../evidence/containers.ts";
 import { quoteField } from "../../evidence/manifests.ts";

@@ -1,4 +1,4 @@
-import { groupBy, sortUnique } from "../../../../core/trace/lists.ts";
+import { groupBy, sortUnique } from "../../../../core/lists.ts";
 import { findHostAddressBindings } from "../../analysis/config-checks.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { findOwnServerLine } from "../../evidence/zoo-cfg.ts";

@@ -1,4 +1,4 @@
-import { groupBy, sidsOf } from "../../../../core/trace/lists.ts";
+import { groupBy, sidsOf } from "../../../../core/lists.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { findingFromLogs } from "../../facts/facts.ts";
 

@@ -1,4 +1,4 @@
-import { groupBy, sortUnique } from "../../../../core/trace/lists.ts";
+import { groupBy, sortUnique } from "../../../../core/lists.ts";
 import type { ElectionSummary } from "../../../logs/election-summary.ts";
 import { sharesServer } from "../../analysis/causes.ts";
 import type { Rule } from "../../engine/rule.ts";

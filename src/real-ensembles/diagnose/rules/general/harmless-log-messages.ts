@@ -1,4 +1,4 @@
-import { groupBy } from "../../../../core/trace/lists.ts";
+import { groupBy } from "../../../../core/lists.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { findHarmlessKind } from "../../evidence/server-log/harmless-lines.ts";
 import { maxFragmentLines } from "../../evidence/server-log/summary.ts";

@@ -1,4 +1,4 @@
-import { groupBy, sidsOf } from "../../../../core/trace/lists.ts";
+import { groupBy, sidsOf } from "../../../../core/lists.ts";
 import type { Ending, Rule } from "../../engine/rule.ts";
 import type { FailureCount } from "../../evidence/server-log/failure-counts.ts";
 import { type Facts, findingFromFiles, findingFromLogs } from "../../facts/facts.ts";

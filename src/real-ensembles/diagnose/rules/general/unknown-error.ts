@@ -1,4 +1,4 @@
-import { groupBy, sidsOf, sortUnique } from "../../../../core/trace/lists.ts";
+import { groupBy, sidsOf, sortUnique } from "../../../../core/lists.ts";
 import { isHarmlessWhileServing, isRequestError, isUnknown, lastsUntilRestart } from "../../analysis/error-meanings.ts";
 import type { EarlierFindings, Rule } from "../../engine/rule.ts";
 import { type LastError, lastBurst, toErrors } from "../../evidence/server-log/last-errors.ts";

@@ -1,4 +1,4 @@
-import { sidsOf } from "../../../../core/trace/lists.ts";
+import { sidsOf } from "../../../../core/lists.ts";
 import { minDropped } from "../../analysis/silent-peers.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { hasRestartedBetween } from "../../evidence/server-log/failure-counts.ts";

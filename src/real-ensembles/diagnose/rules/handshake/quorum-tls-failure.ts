@@ -1,4 +1,4 @@
-import { groupBy, sidsOf, sortUnique } from "../../../../core/trace/lists.ts";
+import { groupBy, sidsOf, sortUnique } from "../../../../core/lists.ts";
 import { isKnownSid } from "../../../logs/membership/member.ts";
 import { sharesServer } from "../../analysis/causes.ts";
 import { connectionFindings } from "../../analysis/failed-connections.ts";

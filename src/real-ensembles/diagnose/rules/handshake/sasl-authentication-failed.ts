@@ -1,4 +1,4 @@
-import { groupBy, sortUnique } from "../../../../core/trace/lists.ts";
+import { groupBy, sortUnique } from "../../../../core/lists.ts";
 import { isSaslError, kerberosReason } from "../../analysis/handshake-failures.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { hasRestartedBetween, keepLatestProcess } from "../../evidence/server-log/failure-counts.ts";

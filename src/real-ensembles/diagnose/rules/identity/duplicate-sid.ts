@@ -1,4 +1,4 @@
-import { groupBy, sidsOf, sortUnique } from "../../../../core/trace/lists.ts";
+import { groupBy, sidsOf, sortUnique } from "../../../../core/lists.ts";
 import { isInEveryList } from "../../analysis/config-checks.ts";
 import { minDropped } from "../../analysis/silent-peers.ts";
 import {

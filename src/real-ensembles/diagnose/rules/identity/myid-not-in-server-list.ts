@@ -1,4 +1,4 @@
-import { groupBy, sortUnique } from "../../../../core/trace/lists.ts";
+import { groupBy, sortUnique } from "../../../../core/lists.ts";
 import { isEnsembleConfig } from "../../analysis/config-checks.ts";
 import { checkStatefulSets } from "../../analysis/pod-names.ts";
 import { containerSetup, fullTextOf, presentIdsOf } from "../../analysis/startup-failures.ts";

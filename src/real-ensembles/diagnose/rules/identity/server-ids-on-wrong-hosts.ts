@@ -1,5 +1,5 @@
 import { isSameHost } from "../../../../core/formats/hosts.ts";
-import { groupBy, sortUnique } from "../../../../core/trace/lists.ts";
+import { groupBy, sortUnique } from "../../../../core/lists.ts";
 import { isKnownSid } from "../../../logs/membership/member.ts";
 import { isInEveryList } from "../../analysis/config-checks.ts";
 import type { Rule } from "../../engine/rule.ts";

@@ -1,4 +1,4 @@
-import { sidsOf, sortUnique } from "../../../../core/trace/lists.ts";
+import { sidsOf, sortUnique } from "../../../../core/lists.ts";
 import type { Rule } from "../../engine/rule.ts";
 import type { ServerLog } from "../../evidence/server-log/summary.ts";
 import { findConfigOwner } from "../../evidence/zoo-cfg.ts";

@@ -1,5 +1,5 @@
 import { isWildcard, normalizeHost } from "../../../../core/formats/hosts.ts";
-import { groupBy, sortUnique } from "../../../../core/trace/lists.ts";
+import { groupBy, sortUnique } from "../../../../core/lists.ts";
 import { disagreeOnOwnAddress, explainsTwoLeaders } from "../../analysis/causes.ts";
 import { ownersOf } from "../../analysis/config-checks.ts";
 import type { Rule } from "../../engine/rule.ts";

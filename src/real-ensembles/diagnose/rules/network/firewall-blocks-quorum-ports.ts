@@ -1,4 +1,4 @@
-import { groupBy, sortUnique } from "../../../../core/trace/lists.ts";
+import { groupBy, sortUnique } from "../../../../core/lists.ts";
 import type { Rule } from "../../engine/rule.ts";
 import type { Firewall } from "../../evidence/hosts/firewalls.ts";
 import type { FailedConnections } from "../../evidence/server-log/peer-tracker.ts";

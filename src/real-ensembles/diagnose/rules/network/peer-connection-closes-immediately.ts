@@ -1,4 +1,4 @@
-import { groupBy, sortUnique } from "../../../../core/trace/lists.ts";
+import { groupBy, sortUnique } from "../../../../core/lists.ts";
 import { hasWrongAddressFor } from "../../analysis/causes.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { lookingDurationMs } from "../../evidence/server-log/periods.ts";

@@ -1,5 +1,5 @@
 import { isSameHost } from "../../../../core/formats/hosts.ts";
-import { groupBy } from "../../../../core/trace/lists.ts";
+import { groupBy } from "../../../../core/lists.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { type Facts, findingFromFiles } from "../../facts/facts.ts";
 import { isHostServing, serversOnHost } from "../../facts/hosts.ts";

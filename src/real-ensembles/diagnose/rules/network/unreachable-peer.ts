@@ -1,4 +1,4 @@
-import { sortUnique } from "../../../../core/trace/lists.ts";
+import { sortUnique } from "../../../../core/lists.ts";
 import {
   disagreeOnOwnAddress,
   hasWrongAddressFor,

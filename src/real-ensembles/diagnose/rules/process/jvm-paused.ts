@@ -1,4 +1,4 @@
-import { sortUnique } from "../../../../core/trace/lists.ts";
+import { sortUnique } from "../../../../core/lists.ts";
 import type { Rule } from "../../engine/rule.ts";
 import type { ServerLog } from "../../evidence/server-log/summary.ts";
 import { type Facts, findingFromFiles, findingFromLogs } from "../../facts/facts.ts";

@@ -1,4 +1,4 @@
-import { groupBy } from "../../../../core/trace/lists.ts";
+import { groupBy } from "../../../../core/lists.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { findingFromFiles } from "../../facts/facts.ts";
 import { exceptionMessageOf } from "../../parse/java-errors.ts";

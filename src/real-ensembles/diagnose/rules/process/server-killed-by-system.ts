@@ -1,4 +1,4 @@
-import { groupBy, sortUnique } from "../../../../core/trace/lists.ts";
+import { groupBy, sortUnique } from "../../../../core/lists.ts";
 import { isKnownSid } from "../../../logs/membership/member.ts";
 import { isBlockedByRefusedReconfig, mayConcern } from "../../analysis/causes.ts";
 import type { EarlierFindings, Rule } from "../../engine/rule.ts";

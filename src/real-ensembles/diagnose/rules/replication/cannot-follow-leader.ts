@@ -1,5 +1,5 @@
 import { isWildcard } from "../../../../core/formats/hosts.ts";
-import { groupBy, sidsOf, sortUnique } from "../../../../core/trace/lists.ts";
+import { groupBy, sidsOf, sortUnique } from "../../../../core/lists.ts";
 import { isKnownSid } from "../../../logs/membership/member.ts";
 import { hasWrongAddressFor, isAcrossPartition, leaderLossErrors } from "../../analysis/causes.ts";
 import { commonLeaderOf } from "../../analysis/lost-leader.ts";

@@ -1,4 +1,4 @@
-import { sortUnique } from "../../../../core/trace/lists.ts";
+import { sortUnique } from "../../../../core/lists.ts";
 import { outOfOrderMs } from "../../../logs/server-states/timed-record.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { isFragment, type ServerLog } from "../../evidence/server-log/summary.ts";

@@ -1,4 +1,4 @@
-import { sidsOf } from "../../../../core/trace/lists.ts";
+import { sidsOf } from "../../../../core/lists.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { findingFromLogs } from "../../facts/facts.ts";
 

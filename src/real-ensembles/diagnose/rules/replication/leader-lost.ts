@@ -1,4 +1,4 @@
-import { groupBy, sidsOf } from "../../../../core/trace/lists.ts";
+import { groupBy, sidsOf } from "../../../../core/lists.ts";
 import { leaderLossCauses } from "../../analysis/causes.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { isFragment, type ServerLog } from "../../evidence/server-log/summary.ts";

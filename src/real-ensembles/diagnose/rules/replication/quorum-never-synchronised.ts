@@ -1,4 +1,4 @@
-import { sortUnique } from "../../../../core/trace/lists.ts";
+import { sortUnique } from "../../../../core/lists.ts";
 import { leaderLossErrors } from "../../analysis/causes.ts";
 import { quorumSize } from "../../analysis/lost-leader.ts";
 import { findSilentPeers } from "../../analysis/silent-peers.ts";

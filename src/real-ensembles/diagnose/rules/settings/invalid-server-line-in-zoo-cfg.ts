@@ -1,5 +1,5 @@
 import { isBareIpv6 } from "../../../../core/formats/containers/server-line.ts";
-import { groupBy } from "../../../../core/trace/lists.ts";
+import { groupBy } from "../../../../core/lists.ts";
 import { checkEachConfig } from "../../analysis/config-checks.ts";
 import type { Rule } from "../../engine/rule.ts";
 import type { ConfigFile } from "../../evidence/zoo-cfg.ts";

@@ -1,4 +1,4 @@
-import { sortUnique } from "../../../../core/trace/lists.ts";
+import { sortUnique } from "../../../../core/lists.ts";
 import { checkEachConfig } from "../../analysis/config-checks.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { findingFromFiles } from "../../facts/facts.ts";

@@ -1,4 +1,4 @@
-import { groupBy, sidsOf, sortUnique } from "../../../../core/trace/lists.ts";
+import { groupBy, sidsOf, sortUnique } from "../../../../core/lists.ts";
 import { isKnownSid } from "../../../logs/membership/member.ts";
 import { areNamesZeroBased, sidFromName } from "../../../logs/sid-from-name.ts";
 import { type Collision, sharesServer } from "../../analysis/causes.ts";

@@ -1,4 +1,4 @@
-import { sidsOf } from "../../../../core/trace/lists.ts";
+import { sidsOf } from "../../../../core/lists.ts";
 import type { Rule } from "../../engine/rule.ts";
 import type { FailureCount } from "../../evidence/server-log/failure-counts.ts";
 import type { ServerLog } from "../../evidence/server-log/summary.ts";

@@ -1,4 +1,4 @@
-import { groupBy, sidsOf } from "../../../../core/trace/lists.ts";
+import { groupBy, sidsOf } from "../../../../core/lists.ts";
 import { connectionFindings } from "../../analysis/failed-connections.ts";
 import { describeKeyStoreError } from "../../analysis/handshake-failures.ts";
 import { classifyExits, endingsOfCrash } from "../../analysis/process-exits.ts";

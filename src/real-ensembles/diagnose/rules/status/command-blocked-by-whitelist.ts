@@ -1,4 +1,4 @@
-import { sortUnique } from "../../../../core/trace/lists.ts";
+import { sortUnique } from "../../../../core/lists.ts";
 import { findingFromResponses, responsesInMode } from "../../analysis/status-responses.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { findCommonSetup } from "../../evidence/containers.ts";

@@ -1,5 +1,5 @@
+import { sortUnique } from "../../../../core/lists.ts";
 import { isQuorum } from "../../../../core/trace/cluster/quorum.ts";
-import { sortUnique } from "../../../../core/trace/lists.ts";
 import { respondingSids, responsesInMode } from "../../analysis/status-responses.ts";
 import type { Rule } from "../../engine/rule.ts";
 import type { StatusResponse } from "../../evidence/status-responses.ts";

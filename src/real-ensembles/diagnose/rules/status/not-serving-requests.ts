@@ -1,5 +1,5 @@
 import { isSameHost } from "../../../../core/formats/hosts.ts";
-import { groupBy, sidsOf } from "../../../../core/trace/lists.ts";
+import { groupBy, sidsOf } from "../../../../core/lists.ts";
 import { findingFromResponses, responsesInMode, unidentifiedResponders } from "../../analysis/status-responses.ts";
 import type { EarlierFindings, Rule } from "../../engine/rule.ts";
 import type { FailureCount } from "../../evidence/server-log/failure-counts.ts";

@@ -1,4 +1,4 @@
-import { groupBy } from "../../../../core/trace/lists.ts";
+import { groupBy } from "../../../../core/lists.ts";
 import type { Refusal, RefusalReason } from "../../../data-directories/data-files/startup.ts";
 import { citeFile, listDirectories } from "../../analysis/data-directories.ts";
 import { classifyExits } from "../../analysis/process-exits.ts";

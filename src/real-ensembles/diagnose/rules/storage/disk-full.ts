@@ -1,4 +1,4 @@
-import { groupBy, sortUnique } from "../../../../core/trace/lists.ts";
+import { groupBy, sortUnique } from "../../../../core/lists.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { findingFromFiles } from "../../facts/facts.ts";
 import { isHostServing, serversOnHost, unidentifiedHosts } from "../../facts/hosts.ts";

@@ -1,5 +1,5 @@
+import { sortUnique } from "../../../../core/lists.ts";
 import { isQuorum } from "../../../../core/trace/cluster/quorum.ts";
-import { sortUnique } from "../../../../core/trace/lists.ts";
 import { isKnownSid } from "../../../logs/membership/member.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { type Facts, findingFromLogs, singleOccurrence } from "../../facts/facts.ts";

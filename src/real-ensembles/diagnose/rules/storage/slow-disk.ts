@@ -1,4 +1,4 @@
-import { sidsOf } from "../../../../core/trace/lists.ts";
+import { sidsOf } from "../../../../core/lists.ts";
 import { isKnownSid } from "../../../logs/membership/member.ts";
 import type { Rule } from "../../engine/rule.ts";
 import type { ServerLog } from "../../evidence/server-log/summary.ts";

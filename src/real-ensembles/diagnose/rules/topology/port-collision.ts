@@ -1,5 +1,5 @@
 import { isWildcard, normalizeHost } from "../../../../core/formats/hosts.ts";
-import { groupBy } from "../../../../core/trace/lists.ts";
+import { groupBy } from "../../../../core/lists.ts";
 import type { Collision } from "../../analysis/causes.ts";
 import { checkEachConfig, settingsByHost } from "../../analysis/config-checks.ts";
 import type { Rule } from "../../engine/rule.ts";

@@ -1,5 +1,5 @@
 import { isLoopback } from "../../../../core/formats/hosts.ts";
-import { groupBy, sortUnique } from "../../../../core/trace/lists.ts";
+import { groupBy, sortUnique } from "../../../../core/lists.ts";
 import { settingsByHost } from "../../analysis/config-checks.ts";
 import type { Rule } from "../../engine/rule.ts";
 import type { ConfigFile } from "../../evidence/zoo-cfg.ts";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { firstTimeTest, groupBy, maxOf, minOf, sortUnique } from "../../../src/core/trace/lists.ts";
+import { firstTimeTest, groupBy, maxOf, minOf, sortUnique } from "../../src/core/lists.ts";
 
 test("a key is new only the first time", () => {
   expect(["a", "b", "a"].filter(firstTimeTest())).toEqual(["a", "b"]);
