@@ -23,9 +23,15 @@ test.each([
   ],
   [
     "no server that needs two changes",
+    { servers: [{ sid: 1, zxid: 5 }, { sid: 2 }, { sid: 3, zxid: 5 }], steps: [{ start: [1, 3] }] },
+    3,
+    { sid: 1, exampleSid: 2, smallestChange: "1.zxid=6" },
+  ],
+  [
+    "a server that only needs to start",
     { servers: 3, steps: [{ start: [1, 3] }] },
     3,
-    { sid: 1, exampleSid: 2, smallestChange: "1.zxid=1" },
+    { sid: 2, exampleSid: 1, smallestChange: "start=1+2,3" },
   ],
   [
     "no server that would then crash as the leader",

@@ -75,16 +75,26 @@ describe("one error per mistake", () => {
 });
 
 test.each([
-  ["We have 3 nodes. The leader is server 2. Server 1 does not crash.", "Server 1 does not crash."],
-  ["5 servers with zxids 8, 8, 8, 7, 7. Server 3 is the leader. If 2 fail, who is next?", "If 2 fail, who is next?"],
+  ["We have 3 nodes. The leader is server 2. Server 1 does not crash.", "Server 1 does not crash.", "3 --leader 2"],
+  [
+    "5 servers with zxids 8, 8, 8, 7, 7. Server 3 is the leader. If 2 fail, who is next?",
+    "If 2 fail, who is next?",
+    "5 --zxid 8,8,8,7,7 --leader 3",
+  ],
   [
     "Six servers in two data centers. Server 6 is the leader. The link between them fails.",
     "Six servers in two data centers.",
+    "6",
   ],
-  ["三台服务器的权重分别为 1、1、3，zxid 分别为 5、6、7，谁当选？", "权重分别为 1、1、3"],
-  ["Some servers elect somebody, and then what?", "Some servers elect somebody"],
-])("a question that is not fully understood is quoted, with a fixed example of flags: %s", async (text, part) => {
+  ["三台服务器的权重分别为 1、1、3，zxid 分别为 5、6、7，谁当选？", "权重分别为 1、1、3", "3"],
+])("a question that is understood in part is quoted, with the flags for that part: %s", async (text, part, flags) => {
   const [problem] = await problemsOf(text, "f");
   expect(problem).toContain(part);
+  expect(problem).toMatch(new RegExp(`Understood so far: zk-elect simulate --servers ${flags}$`));
+});
+
+test("a question of which nothing is understood is quoted, with a fixed example of flags", async () => {
+  const [problem] = await problemsOf("Some servers elect somebody, and then what?", "f");
+  expect(problem).toContain("Some servers elect somebody");
   expect(problem).toMatch(/: zk-elect simulate --servers 5 --zxid 8,8,8,7,7 --leader 3 --fail 3,5$/);
 });

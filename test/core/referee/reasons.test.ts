@@ -89,7 +89,7 @@ const losses: Record<LossReason, readonly [sid: number, run: Run, wrong: LossRea
   ],
   pause: [5, named("paused-leader"), "down"],
   loss: [3, run({ servers: 3, network: { loss: 0.5, seed: 7 } }), "slow"],
-  away: [1, recording("partition", "all logs cut"), "led"],
+  away: [4, run({ servers: 5, network: { latency: [1, 900], seed: 59 } }), "led"],
   silent: [3, recording("deposed-leader"), "away"],
   led: [3, run({ servers: 3, network: { latency: [1, 600], seed: 1 } }), "away"],
   leading: [5, run({ servers: 5, leader: 5, steps: [{ pause: [5] }, { resume: [5], for: 0 }] }), "down"],
