@@ -218,6 +218,12 @@ describe("opening a log", () => {
     expect(io.raw(file).length).toBeUndefined();
   });
 
+  test("a path that leads through a file is told from a missing one", () => {
+    writeFileSync(join(folder, "plain"), "");
+    expect(io.find(join(folder, "missing"))).toBeUndefined();
+    expect(() => io.find(join(folder, "plain/inner"))).toThrow("ENOTDIR");
+  });
+
   test("reports an unreadable file", async () => {
     const reading = async () => {
       for await (const _ of openLog(join(folder, "logs"), io, () => {}).chunks);
