@@ -291,7 +291,8 @@ export class Ensemble {
   async sleep(ms: number): Promise<void> {
     for (const end = performance.now() + ms; performance.now() < end; ) {
       this.#options.onWait?.();
-      await sleep(Math.min(end - performance.now(), 200));
+      // The time can run out during `onWait`, and newer versions of Node.js warn of a negative delay.
+      await sleep(Math.max(0, Math.min(end - performance.now(), 200)));
       this.#checkNotDisposed();
     }
   }
