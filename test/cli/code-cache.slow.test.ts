@@ -114,11 +114,11 @@ test("a run with other V8 flags gets its own cache, and leaves the usual one alo
   const [usual] = times();
   run(undefined, ["--no-warnings"]);
   expect(times()).toEqual([usual]);
-  run(undefined, ["--max-old-space-size=500"]);
+  run(undefined, ["--stack-size=900"]);
   const both = times();
   expect(both).toHaveLength(2);
   expect(both).toContain(usual);
-  expect([run(undefined, ["--max-old-space-size=500"]), run()]).toEqual([expected, expected]);
+  expect([run(undefined, ["--stack-size=900"]), run()]).toEqual([expected, expected]);
   expect(times()).toEqual(both);
 });
 

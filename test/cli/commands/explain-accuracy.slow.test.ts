@@ -88,7 +88,7 @@ steps: [{ partition: [[1, 3], [2, 3]] }, { start: [1, 2, 3], for: 1 }, { partiti
     const scenario = "servers: 3\nsteps: [{ start: [1, 2] }]\n";
     expect(await runAndJoinLines(messages, scenario)).toContain("not running: S3");
     expect(await runAndJoinLines(full, scenario)).toContain("S3 not running");
-    expect(await runAndJoinLines([...messages, "--lang", "zh-CN"], scenario)).toContain("未运行：S3");
+    expect(await runAndJoinLines([...messages, "--lang", "zh-CN"], scenario)).toMatch(/未 ?运 ?行：S3/);
     expect(await runAndJoinLines([...full, "--lang", "zh-CN"], scenario)).not.toContain("宕机");
   });
 

@@ -103,7 +103,7 @@ describe.skipIf(!hasTmux)("at a prompt on a real terminal", { timeout: 120_000 }
     press("C-c");
     await waitFor(/To repeat this run:\n.*\n\$$/s);
     press("echo code $?", "Enter");
-    await waitFor(/code 130\n\$$/);
+    expect(await waitFor(/code \d+\n\$$/)).toContain("code 130");
   });
 
   test("Ctrl-C also ends a script that has started the program", async () => {

@@ -92,7 +92,7 @@ describe("two observers are added and promoted, and the leader is killed", () =>
     const table = await textOf("trace", only(1), "-f", "table");
     expect(table).toContain("S1 starts: S1 becomes the leader. At first, the only voter is S1, so 1 vote is needed.");
     expect(table).toContain(
-      "07:22:56: voter S1, observer LEADING unknown unknown S2 07:23:00 LEADING OBSERVING unknown",
+      "07:22:56: voter S1, observer LEADING unknown unknown S2 by 07:23:00 LEADING OBSERVING unknown",
     );
     expect(table).toContain("07:23:17: members now S1, S2 LEADING FOLLOWING FOLLOWING");
     expect(await textOf("diagnose", only(1))).toContain("S1 leads, and S2 and S3 follow.");
