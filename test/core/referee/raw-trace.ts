@@ -92,6 +92,8 @@ export class RawTrace {
   mayHaveChangedUnseen(sid: number, line: number): boolean {
     if (!this.isLog) return false;
     const next = this.all("state", sid).find((one) => one.line > line);
+    // A server that is found stopped within the next second may have stopped already.
+    if (next?.bound === "latest" && next.t - this.timeAt(line) <= 1000) return true;
     const state = this.stateAt(sid, line);
     if (state === "DOWN") return next?.reason === "heard";
     if (state === "LOOKING") return false;
