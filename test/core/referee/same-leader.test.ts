@@ -22,7 +22,7 @@ function readVerdict(text: string): Verdict {
       line,
     );
   if (named) return Number(named[1]);
-  if (/unknown|do not show|logs end before|at the same time/i.test(line)) return "unknown";
+  if (/unknown|do not show|show too little|logs end before|at the same time/i.test(line)) return "unknown";
   throw new Error(`no verdict in: ${line}`);
 }
 
