@@ -41,12 +41,15 @@ function sliceLogs(logs: Logs, from: number, to: number): Logs {
   });
 }
 
-/** Appends the second recording to the files of the first, one day later. */
+/** Appends the second recording to the files of the first, on a later day. */
 function concatenateLogs(first: Logs, second: Logs): Logs {
   const files = new Set([...Object.keys(first), ...Object.keys(second)]);
   const day = 86_400_000;
+  const dateOf = (logs: Logs) => Date.parse(String(/20\d\d-\d\d-\d\d/.exec(Object.values(logs).join(""))));
+  const daysEarlierMs = dateOf(first) - dateOf(second);
+  const shiftMs = daysEarlierMs > 0 ? daysEarlierMs + 2 * day : day;
   return Object.fromEntries(
-    [...files].map((file) => [file, `${first[file] ?? ""}${shiftTimestamps(second[file] ?? "", day)}`]),
+    [...files].map((file) => [file, `${first[file] ?? ""}${shiftTimestamps(second[file] ?? "", shiftMs)}`]),
   );
 }
 
