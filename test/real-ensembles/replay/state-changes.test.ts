@@ -12,6 +12,7 @@ test.each<[string, Script, string, string?]>([
   ["an exit", [following, S3.exits(), S3.is("LOOKING")], "restart"],
   ["the beginning of the log", [], "left"],
   ["a role that ends without a line", following, "left"],
+  ["a leader whose role ends without a line", leading, "left"],
   ["a timeout", [following, S3.leaves("Read timed out"), S3.is("LOOKING")], "leader-silent", "Read timed out"],
   ["a refusal", [following, S3.leaves("ConnectException")], "leader-unreachable", "ConnectException"],
   ["two reasons", [following, S3.leaves("EOFException"), S3.leaves("Read timed out")], "leader-lost", "EOFException"],
