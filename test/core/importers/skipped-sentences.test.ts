@@ -106,8 +106,27 @@ test.each([
   [`${led} S2 crashes and a client writes a value.`, "and a client writes a value."],
   [`${led} Stop S1 and kill a follower.`, "and kill a follower."],
   ["5台服务器，3号是leader，客户端写入一条数据，然后3号宕机。", "客户端写入一条数据,"],
+  ["三台服务器的 zxid 分别是 6、5、20。机房断电后，三台同时启动。", "机房断电后,"],
+  [`${table}机房断电后，三台同时启动。`, "机房断电后,"],
 ])("the note does not quote the clauses that added steps: %s", async (text, clause) => {
   expect(await notesOn(text)).toEqual([expect.stringContaining(`for "${clause}";`)]);
+});
+
+test.each([
+  "五台服务器的 zxid 分别是 6、5、20、1、1。机房断电后，三台同时启动。",
+  "三台服务器。1号启动。2号启动。机房断电后，三台同时启动。",
+])("the note names a counted start that the run lacks: %s", async (text) => {
+  expect(await notesOn(text)).toEqual([expect.stringMatching(/三台同时启动.*--fail and --start/)]);
+});
+
+test.each([
+  ["Three servers. S1 starts, but it cannot reach a majority. S2 starts.", "--servers 3 --start 1,2"],
+  ["Three servers. S1 starts but cannot reach a quorum.", "--servers 3 --start 1"],
+  ["Three servers. S3 is the leader. It cannot reach a majority.", "--servers 3 --leader 3 --partition 3/1,2"],
+  ["Three servers. S1 starts, but it cannot reach the others.", "--servers 3 --start 1 --partition 1/2,3"],
+])("a server that starts without a majority is not cut off: %s", async (text, flags) => {
+  expect(await flagsOf(text)).toBe(`simulate ${flags}`);
+  expect(await notesOn(text)).toEqual([]);
 });
 
 test("the note quotes an event in unknown words", async () => {

@@ -42,7 +42,9 @@ export function applySentences(list: Description, written: Prose): Description {
   description = addMentionedServers(description, facts);
   const prose = { ...written, sentences, formatUnderstood: () => formatUnderstood(description, sentences) };
   const { flags, used } = toFlags(facts, prose, description);
-  return addSentenceFlags({ ...description, notices: addSkippedSentences(description.notices, prose, used) }, flags);
+  const serverCount = findKnownServers(description).sids.length;
+  const notices = addSkippedSentences(description.notices, prose, { used, serverCount });
+  return addSentenceFlags({ ...description, notices }, flags);
 }
 
 /** The flags for the list, and for the sentences before the first one that is in doubt. */

@@ -66,7 +66,7 @@ export function readProseOnly(text: string, file: string): Description {
   const notices = addSkippedSentences(
     mergeNotices(description.notices, [{ kind: "read-as", args }]),
     prose,
-    conversion.used,
+    conversion,
   );
   const startsTogether = sentences.some(({ parsed }) => parsed.startsTogether);
   return { ...description, notices, ...(startsTogether && { startsTogether }) };

@@ -21,14 +21,14 @@ import {
   toSimplifiedChinese,
 } from "./sentences.ts";
 import { isTableRow } from "./table-rows.ts";
+import type { FlagConversion } from "./to-flags.ts";
 
 const clauseEnd = /[,?!。;]|\.(?=\s|$)|\s(?=(?:and|then)\s)/;
 
-/** @param used the facts that the flags express */
 export function addSkippedSentences(
   notices: readonly ImportNotice[] | undefined,
   prose: Prose,
-  used: readonly Fact[],
+  { used, serverCount }: Pick<FlagConversion, "used" | "serverCount">,
 ): ImportNotice[] {
   const story = findStory(prose);
   const sentences = prose.sentences.flatMap((sentence): SkippedSentence[] => {
@@ -38,9 +38,12 @@ export function addSkippedSentences(
     const ignored = parsed.facts.filter((fact) => !facts.includes(fact));
     const isExpressed = ({ flag, at }: EventWord) =>
       expressed.includes(flag) && !ignored.some((fact) => fact.at === at);
-    const skipped = parsed.eventWords.filter((word) => !isExpressed(word) && !isImplied(word, used));
-    // The other clauses of a sentence may have added steps.
-    const parts = facts.length > 0 ? splitIntoClauses(sentence.text) : [{ text: sentence.text, at: 0 }];
+    // As in "After a power cut, three servers start."
+    const countsAll = generalRuleFacts.some((fact) => fact.says === "count" && fact.count === serverCount);
+    const words = parsed.eventWords.map((word) => (countsAll ? { ...word, isAboutAll: true } : word));
+    const skipped = words.filter((word) => !isExpressed(word) && !isImplied(word, used));
+    // The other clauses of a sentence may be simulated.
+    const parts = facts.length > 0 || countsAll ? splitIntoClauses(sentence.text) : [{ text: sentence.text, at: 0 }];
     if (skipped.length > 0) return parts.flatMap((part) => quoteEvents(part, skipped));
     const isInStory = sentence.at > story.from && sentence.at < story.to;
     return isInStory && facts.length === 0 && mayBeEvent(sentence) ? [{ text: sentence.text.trim(), flags: [] }] : [];
@@ -61,7 +64,7 @@ function quoteEvents(part: TextFragment, words: readonly EventWord[]): SkippedSe
 }
 
 /**
- * The reader of a list passes over short lines and clauses, such as "a client writes".
+ * The reader of a list ignores short lines and clauses, such as "a client writes".
  * @param text the input without the sentences that were recognized
  */
 export function noteEventsInList(list: Description, text: string): Description {
