@@ -23,7 +23,7 @@ export function keepSeenRows(seen: PlayedTable, next: PlayedTable, keptSteps: nu
   const seenGroups = groupRows(seenRows);
   const { earlier, later } = splitAfterStep(next, keptSteps);
   const groups = groupRows(earlier);
-  // The table of a large cluster is shortened anew.
+  // After each step, the table of a large cluster may omit other rows than before.
   if (!current || groups.length !== seenGroups.length) return next.table;
 
   // The current values stay if they have replaced such a row, or if the class can check an election with them.

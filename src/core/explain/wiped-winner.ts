@@ -11,7 +11,7 @@ import { parseStep } from "../trace/parse-step.ts";
 import type { ZooKeeperView } from "../trace/trace-view.ts";
 import { canWin } from "./why-leader-won.ts";
 
-/** Finds only the first such election, because a real ensemble would go on differently after it. */
+/** Finds only the first such election, because a real ensemble would continue differently after it. */
 export class WipedWinnerTracker {
   #found: WipedWinner | undefined;
   #step = 0;

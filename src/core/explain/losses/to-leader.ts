@@ -87,7 +87,7 @@ function findInitialVote(sid: number, won: WonElection, elections: ElectionTrack
   const { leader, electionEpoch } = won.decide.event;
   const isSameElection = decision?.event.leader === leader || (decision ?? vote)?.event.electionEpoch === electionEpoch;
   if (state !== "LOOKING" && !isSameElection) return later;
-  // Other logs can miss the server's first vote in this election. Its vote in a later one is no substitute.
+  // Other logs can miss the server's first vote in this election. Its vote in a later one may differ.
   return vote?.event.inferred && vote.event.electionEpoch === electionEpoch ? initial : (initial ?? later);
 }
 
