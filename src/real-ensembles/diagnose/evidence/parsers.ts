@@ -126,8 +126,16 @@ export function hasCommandOutput(observations: Observations): boolean {
   const { machines, replicas, ...general } = observations;
   const hasListing = replicas.some(({ evidence }) => !evidence.text.startsWith("replicas:"));
   return (
-    hasListing || !isEmpty(machines) || !isEmpty({ ...general, sidecars: [], connectStrings: [], hostEntries: [] })
+    hasListing ||
+    !isEmpty({ ...machines, units: [] }) ||
+    !isEmpty({ ...general, sidecars: [], connectStrings: [], hostEntries: [] })
   );
+}
+
+/** Undefined if there are none. */
+export function keepServiceUnits({ machines: { units } }: Observations): Observations | undefined {
+  const none = mergeObservations([]);
+  return units.length === 0 ? undefined : { ...none, machines: { ...none.machines, units } };
 }
 
 /** Whether the input shows nothing, or only service units that start ZooKeeper correctly. */

@@ -186,6 +186,7 @@ describe("a Markdown page that the user did not name", () => {
     ["zoo.cfg", cfg([1, 2, 3, 4]), "even-ensemble"],
     ["Compose file", compose.replace('"ZOO_MY_ID":3', '"ZOO_MY_ID":2'), "duplicate-sid"],
     ["manifest", manifest(3, 5), "scaled-down"],
+    ["service unit", "[Service]\nExecStart=/opt/zookeeper/bin/zkServer.sh start\n", "unit-returns"],
   ])("still has its %s checked", async (_, config, kind) => {
     const files = {
       "conf/zoo.cfg": cfg([1, 2, 3]).replaceAll("=zk", "=db"),
@@ -208,6 +209,11 @@ describe("a Markdown page that the user did not name", () => {
     const listing = page("$ kubectl get statefulset\nNAME  READY  AGE\nzk  1/3  9m\n");
     const { err } = await diagnose({ "compose.yaml": compose, "guide.md": listing });
     expect(err).toContain("the logs and command output in this page were skipped");
+  });
+
+  test("gets no note for a correct service unit", async () => {
+    const unit = page("[Service]\nExecStart=/opt/zookeeper/bin/zkServer.sh start-foreground\n");
+    expect(await diagnose({ "conf/zoo.cfg": cfg([1, 2, 3]), "guide.md": unit })).toMatchObject({ code: 0, err: "" });
   });
 
   test("is read in full if the folder has no other input", async () => {
