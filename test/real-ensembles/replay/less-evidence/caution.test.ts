@@ -50,10 +50,10 @@ function listSubsets<T>([first, ...rest]: readonly T[]): T[][] {
 }
 
 /**
- * Each subset of the logs, whole and as `docker logs --tail` prints it. Logs that all end before the last start
- * show the ensemble before its loss, so they are left out.
+ * Each tail that `docker logs --tail` can print, and each subset of the logs, whole and as some tails. Logs that all end
+ * before the last start show the ensemble before its loss, so they are left out.
  */
-function listCuts(logs: Logs): { name: string; files: Logs }[] {
+function listCuts(logs: Logs): { name: string; cut: () => Logs }[] {
   const all = Object.entries(logs).map(([file, log]) => ({ file, lines: log.split(/(?<=\n)/) }));
   const starts = all.flatMap(({ lines }) => lines.filter((line) => startLine.test(line)));
   const lastStartMs = Math.max(...starts.map(parseTime));
@@ -62,10 +62,11 @@ function listCuts(logs: Logs): { name: string; files: Logs }[] {
   );
   return subsets.flatMap((subset) => {
     const longest = Math.max(...subset.map(({ lines }) => lines.length));
-    const lengths = [15, 40, 70, 100, 140, 200].filter((length) => length < longest);
-    return [...lengths, longest].map((length) => ({
+    const step = subset.length === all.length ? 1 : 25;
+    const lengths = Array.from({ length: Math.ceil(longest / step) }, (_, index) => longest - index * step);
+    return lengths.map((length) => ({
       name: `${length} lines of ${subset.map(({ file }) => file).join(", ")}`,
-      files: Object.fromEntries(subset.map(({ file, lines }) => [file, lines.slice(-length).join("")])),
+      cut: () => Object.fromEntries(subset.map(({ file, lines }) => [file, lines.slice(-length).join("")])),
     }));
   });
 }
@@ -85,11 +86,11 @@ const safeguard =
   /Caution: if a server was wiped|[Ss]tart order|First follow the fix in this report that saves the data/;
 
 describe("a report advises a start only after the caution, or with a start order", () => {
-  test.each(sample(recordings))("for the tails and subsets of $name", { timeout: 120_000 }, async ({ read }) => {
+  test.each(sample(recordings))("for the tails and subsets of $name", { timeout: 300_000 }, async ({ read }) => {
     const unguarded: string[] = [];
     let guarded = 0;
-    for (const { name, files } of sample(listCuts(read()), 10)) {
-      const text = await report(files);
+    for (const { name, cut } of sample(listCuts(read()), 10)) {
+      const text = await report(cut());
       if (start.test(text.split(safeguard)[0] ?? "")) unguarded.push(name);
       if (safeguard.test(text)) guarded++;
     }
