@@ -79,7 +79,9 @@ function provesAbsence(states: ServerStates, sid: number, loss: LostContact, see
   if (isDeparture) {
     // A leader that resumes after a pause loses all its former followers.
     const hasResumed = states.stateAt(by, first.ms) === "silent";
-    return !hasResumed && states.context.endMs - seenMs >= minSurvivalMs;
+    if (hasResumed) return false;
+    // Without its own log, a server was last seen when it joined, which says nothing about the time of its exit.
+    return !states.context.lastLineMs.has(sid) || states.context.endMs - seenMs >= minSurvivalMs;
   }
   if (isBlockedWhileServing(states, sid, loss)) return false;
   // A server that is still starting does not listen yet.
