@@ -163,6 +163,9 @@ describe("a Markdown page that the user did not name", () => {
       "$ kubectl get pods\nNAME  READY  STATUS  RESTARTS  AGE\nzk-0  0/1  CrashLoopBackOff  9  9m\n",
     ),
     "docs/status.md": page("$ zkServer.sh status\nError contacting service. It is probably not running.\n"),
+    "pages/reconfig.md": page(
+      "Committed new configuration:\nserver.1=a:2888:3888:participant\nserver.2=b:2888:3888:participant\nserver.3=c:2888:3888:observer\nversion=20000000c\n",
+    ),
     "docs/client.MD": page("kazoo.exceptions.NoAuthError\n"),
     "pages/odd.md": "ZooKeeper says:\n\njava.lang.IllegalStateException: odd\n",
   };
