@@ -115,6 +115,7 @@ test.each([
 test.each([
   "五台服务器的 zxid 分别是 6、5、20、1、1。机房断电后，三台同时启动。",
   "三台服务器。1号启动。2号启动。机房断电后，三台同时启动。",
+  "三台服务器，3号是leader。3号宕机。机房断电后，三台同时启动。",
 ])("the note names a counted start that the run lacks: %s", async (text) => {
   expect(await notesOn(text)).toEqual([expect.stringMatching(/三台同时启动.*--fail and --start/)]);
 });
@@ -122,9 +123,14 @@ test.each([
 test.each([
   ["Three servers. S1 starts, but it cannot reach a majority. S2 starts.", "--servers 3 --start 1,2"],
   ["Three servers. S1 starts but cannot reach a quorum.", "--servers 3 --start 1"],
+  ["Four servers. S1 starts. S2 starts but cannot reach a majority.", "--servers 4 --start 1,2"],
+  ["Three servers. S1 and S2 start, but they cannot reach a majority.", "--servers 3 --start 1+2 --partition 1,2/3"],
+  ["Three servers. S1 starts. S2 starts but cannot reach a majority.", "--servers 3 --start 1,2 --partition 2/1,3"],
+  ["Three servers. S1, S2 and S3 start, and then S3 cannot reach a majority.", "--servers 3 --partition 3/1,2"],
+  ["Three servers. S1 starts and S2 cannot reach a majority.", "--servers 3 --start 1 --partition 2/1,3"],
   ["Three servers. S3 is the leader. It cannot reach a majority.", "--servers 3 --leader 3 --partition 3/1,2"],
   ["Three servers. S1 starts, but it cannot reach the others.", "--servers 3 --start 1 --partition 1/2,3"],
-])("a server that starts without a majority is not cut off: %s", async (text, flags) => {
+])("a server without a majority is cut off, unless too few have started: %s", async (text, flags) => {
   expect(await flagsOf(text)).toBe(`simulate ${flags}`);
   expect(await notesOn(text)).toEqual([]);
 });

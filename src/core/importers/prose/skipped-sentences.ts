@@ -31,6 +31,7 @@ export function addSkippedSentences(
   { used, serverCount }: Pick<FlagConversion, "used" | "serverCount">,
 ): ImportNotice[] {
   const story = findStory(prose);
+  const hasFailure = used.flatMap(listFlagsFor).includes("fail");
   const sentences = prose.sentences.flatMap((sentence): SkippedSentence[] => {
     const { parsed, generalRuleFacts = [] } = sentence;
     const facts = [...parsed.facts, ...generalRuleFacts].filter((fact) => used.includes(fact));
@@ -38,8 +39,9 @@ export function addSkippedSentences(
     const ignored = parsed.facts.filter((fact) => !facts.includes(fact));
     const isExpressed = ({ flag, at }: EventWord) =>
       expressed.includes(flag) && !ignored.some((fact) => fact.at === at);
-    // As in "After a power cut, three servers start."
-    const countsAll = generalRuleFacts.some((fact) => fact.says === "count" && fact.count === serverCount);
+    // As in "After a power cut, three servers start." That is the default start, but it brings no server back.
+    const countsAll =
+      !hasFailure && generalRuleFacts.some((fact) => fact.says === "count" && fact.count === serverCount);
     const words = parsed.eventWords.map((word) => (countsAll ? { ...word, isAboutAll: true } : word));
     const skipped = words.filter((word) => !isExpressed(word) && !isImplied(word, used));
     // The other clauses of a sentence may be simulated.

@@ -1,7 +1,7 @@
 /** Finds the words that mention an event, so that a note can name the sentence if it adds no step. */
 import type { StepFlag } from "../../../scenario/flags/parse-flags.ts";
 import type { ParserState } from "./parser-state.ts";
-import { hasKind, hasText, type Token, type TokenKind } from "./tokenize.ts";
+import { hasKind, type Token, type TokenKind } from "./tokenize.ts";
 
 export interface EventWord {
   /** The flag for such an event. */
@@ -45,7 +45,6 @@ export function findEventWords(text: string, state: ParserState): EventWord[] {
   const known = state.words.flatMap(({ kind, text: word, at }, index): EventWord[] => {
     const flag = flagsByKind[kind];
     if (!flag || word === "without" || isNegated(state.words, index) || isDefaultStart(state, index)) return [];
-    if (kind === "cut" && lacksVotes(state, index)) return [];
     return [{ flag, at, isNoun: kind === "failure", isAboutAll: findObject(state.words, index)?.kind === "all" }];
   });
   return [...known, ...findUnreadEvents(text)].sort((a, b) => a.at - b.at);
@@ -54,13 +53,6 @@ export function findEventWords(text: string, state: ParserState): EventWord[] {
 export function findUnreadEvents(text: string): EventWord[] {
   const lower = text.toLowerCase();
   return unreadEvents.map(({ flag, pattern }) => ({ flag, at: lower.search(pattern) })).filter(({ at }) => at !== -1);
-}
-
-/** A server that has just started "cannot reach a majority" because it lacks votes, and not a link. */
-export function lacksVotes({ words, facts }: ParserState, index: number): boolean {
-  const offset = words[index]?.at ?? 0;
-  const hasJustStarted = facts.findLast(({ at }) => at < offset)?.says === "start";
-  return hasJustStarted && hasText(findObject(words, index), /^(?:majority|quorum)$/);
 }
 
 /** As in "no server crashes". */

@@ -49,6 +49,8 @@ export type Fact = FactPosition &
         readonly says: "split";
         readonly sides: readonly (readonly number[])[];
         readonly isLink?: true;
+        /** As in "cannot reach a majority", which is no partition while too few servers have started. */
+        readonly mayLackVotes?: true;
         readonly who?: ServerReference;
       }
     | { readonly says: "heal" }
