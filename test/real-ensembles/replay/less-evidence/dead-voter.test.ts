@@ -88,6 +88,14 @@ describe("without the log of a voter", () => {
     expect(text).not.toContain("may be down");
   });
 
+  test("a log that was copied before it rejoined raises no doubt if another log shows its return", async () => {
+    const logs = select("fixtures/incidents/2015-term-leader", [1, 2, 3, 5]);
+    const [file = "", log = ""] = Object.entries(logs)[0] ?? [];
+    const early = log.slice(0, log.indexOf("\n", log.lastIndexOf("Cannot open channel to 4 ")) + 1);
+    expect(early).toContain("Cannot open channel to 4 ");
+    expect(await report({ ...logs, [file]: early })).not.toContain("may be down");
+  });
+
   test("a connection that a reconfiguration has closed is no problem", async () => {
     expect(await report(select("fixtures/special-logs/handover", [1]))).toContain("No problem found");
   });
