@@ -163,9 +163,6 @@ describe("a Markdown page that the user did not name", () => {
       "$ kubectl get pods\nNAME  READY  STATUS  RESTARTS  AGE\nzk-0  0/1  CrashLoopBackOff  9  9m\n",
     ),
     "docs/status.md": page("$ zkServer.sh status\nError contacting service. It is probably not running.\n"),
-    "pages/reconfig.md": page(
-      "Committed new configuration:\nserver.1=a:2888:3888:participant\nserver.2=b:2888:3888:participant\nserver.3=c:2888:3888:observer\nversion=20000000c\n",
-    ),
     "docs/client.MD": page("kazoo.exceptions.NoAuthError\n"),
     "pages/odd.md": "ZooKeeper says:\n\njava.lang.IllegalStateException: odd\n",
   };
@@ -212,6 +209,13 @@ describe("a Markdown page that the user did not name", () => {
     const listing = page("$ kubectl get statefulset\nNAME  READY  AGE\nzk  1/3  9m\n");
     const { err } = await diagnose({ "compose.yaml": compose, "guide.md": listing });
     expect(err).toContain("the logs and command output in this page were skipped");
+  });
+
+  test("has no configuration in the output of reconfig", async () => {
+    const output =
+      "Committed new configuration:\nserver.1=a:2888:3888:participant\nserver.2=b:2888:3888:participant\nserver.3=c:2888:3888:observer\nversion=20000000c\n";
+    const { code, err } = await diagnose({ "conf/zoo.cfg": cfg([1, 2, 3]), "guide.md": page(output) });
+    expect([code, err]).toEqual([0, expect.stringContaining("command output in this page were skipped")]);
   });
 
   test("gets no note for a correct service unit", async () => {
