@@ -160,7 +160,8 @@ describe("a voter that has never answered", () => {
 
   test("is not awaited if the user ignores the problem that keeps it away", async () => {
     const { code, out } = await runIn("fixtures/logs/unresolved-host", ["diagnose", ".", "--ignore", "unresolved"]);
-    expect([code, out]).toEqual([0, expect.stringContaining("No problem found")]);
+    expect([code, out]).toEqual([0, expect.stringContaining("S3 may be down")]);
+    expect(out).not.toMatch(/Inconclusive|Fix:/);
   });
 
   test("is still awaited if the ignored problem keeps only another server away", async () => {
