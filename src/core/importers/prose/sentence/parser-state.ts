@@ -49,7 +49,7 @@ export type Fact = FactPosition &
         readonly says: "split";
         readonly sides: readonly (readonly number[])[];
         readonly isLink?: true;
-        /** As in "cannot reach a majority", which is no partition while too few servers have started. */
+        /** As in "cannot reach a majority", which is not a partition while too few servers have started. */
         readonly mayLackVotes?: true;
         readonly who?: ServerReference;
       }
