@@ -42,15 +42,12 @@ export async function answerQuestion(
   };
   try {
     const source = { kind: "cluster", cluster } as const;
-    const { text, followersAhead } = await explain(source, { format: "text", ...question }, tools);
+    const { text } = await explain(source, { format: "text", ...question }, tools);
     const wrap = (line: string) => blocksToText([{ kind: "line", text: line }], style);
     // `--brief` leaves it to the terminal to break its line.
     if ("brief" in question) return { lines: wrap(text.trimEnd()) };
-    const notes = [
-      resolvedRoles.length > 0 && formatNotice({ kind: "fixed-roles", steps: resolvedRoles }, language, program),
-      followersAhead && formatNotice({ ...followersAhead, kind: "followers-ahead" }, language, program),
-    ];
-    return { lines: text + notes.map((note) => (note ? wrap(note) : "")).join("") };
+    if (resolvedRoles.length === 0) return { lines: text };
+    return { lines: text + wrap(formatNotice({ kind: "fixed-roles", steps: resolvedRoles }, language, program)) };
   } catch (error) {
     const [first] = keepInputError(error).faults;
     if (!first) throw error;

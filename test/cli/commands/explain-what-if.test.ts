@@ -21,7 +21,6 @@ test.each([
   ["five-server-restart", 4],
   ["five-server-restart", 5],
   ["late-joiner", 5],
-  ["no-quorum", 1],
 ])("the suggested command for %s makes server %i the leader", async (name, sid) => {
   const { out } = await run(["explain", name, "--why-not", String(sid)]);
   const command = out.split("\n").find((line) => line.startsWith("  zk-elect explain "));

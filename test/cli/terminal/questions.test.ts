@@ -42,14 +42,6 @@ test("a question at the result keeps the prompt, and is not about a later expect
   expect(out).not.toContain("expected");
 });
 
-test("why not says so if its smallest change is impossible in a real ensemble", async () => {
-  const scenario = "--servers 3 --leader 3 --zxid 8 --fail 2 --fail 1 --start 1";
-  const [, , answered] = await typeLines(`simulate ${scenario} --play`, ["99", "why not 1"]);
-  const { err } = await run(`explain ${scenario} --why-not 1`.split(" "));
-  expect(err).toContain("real ensemble");
-  expect(packed(answered)).toContain(packed(err.replace("zk-elect: ", "")));
-});
-
 test("why not says that a role keeps its server in the changed run", async () => {
   const [, , , answered = ""] = await typeLines("simulate --start 1+2+3 --play", ["99", "fail leader", "why not 1"]);
   const { err } = await run("explain --start 1+2+3 --fail leader --why-not 1".split(" "));

@@ -27,20 +27,12 @@ test("a leader no longer has all votes once a voter has failed", async () => {
 
 test.each([
   ["five-server-restart", 4, "S4 lost to S2 in round 2:"],
-  ["--servers 3 --start 3,2,1", 2, "S2 lost to S3 in round 2:"],
-  // S1 joins a sitting leader.
-  ["--servers 3 --start 3,2,1", 1, "S1 lost to S3:"],
+  ["--servers 3 --start 3,2,1", 2, "S2 lost to S3 in round 2 of step 2:"],
   // The table calls these rounds "next round".
-  ["--zxid 8,8,8,7,7 --epoch 1 --leader 3 --fail 4,5 --write 1 --fail 3 --restart 5", 5, "S5 lost to S2:"],
-  ["--zxid 8,8,7 --epoch 1 --leader 1 --fail 1,2 --restart 1", 3, "S3 lost to S1:"],
+  ["--zxid 8,8,8,7,7 --epoch 1 --leader 3 --fail 4,5 --write 1 --fail 3 --restart 5", 5, "S5 lost to S2 in step 4:"],
+  ["--zxid 8,8,7 --epoch 1 --leader 1 --fail 1,2 --restart 1", 3, "S3 lost to S1 in step 2:"],
 ])("for %s, --why-not %i names a round only if the table has it", async (flags, sid, sentence) => {
   expect(await print(`explain ${flags} --why-not ${sid}`)).toContain(sentence);
-});
-
-test("a failed --why-not does not report a tried run in which the server is down", async () => {
-  const text = await print("explain --servers 3 --write 1 --fail 1 --write 1 --fail 2,3 --restart 1,2 --why-not 1");
-  expect(text).toContain("found no change that makes S1 win");
-  expect(text).not.toContain("even if");
 });
 
 test("the note on 1:0 names the snapshot, unless the sentence before it does", async () => {

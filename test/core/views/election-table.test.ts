@@ -175,13 +175,6 @@ test("the step in which a server returns explains why it does not lead", async (
   expect(await text(`${again} --step 1`)).not.toContain("Why does");
   const other = await text("simulate --servers 5 --leader 3 --fail 5 --fail 3 --restart 5");
   expect(other).toContain("Why not S5, whose sid is higher? It came back after S4 was elected");
-  const whyNot = await text("explain --servers 3 --leader 3 --fail 3 --restart 3 --why-not 3");
-  expect(whyNot).toContain("When S3 came back, S2 was already the leader");
-  expect(whyNot).toContain("S3 wins if it stays up.");
-  // For a server that never restarted, the only reason given is that it was down.
-  expect(await text("explain --servers 3 --leader 3 --fail 3 --why-not 3")).toContain(
-    "S3 was down. Smallest change S3 wins if it is up",
-  );
 });
 
 test("two LEADING servers are reported in every language, and a leader that does not serve is in parentheses", async () => {

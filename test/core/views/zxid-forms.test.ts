@@ -68,7 +68,7 @@ test.each([
   ["simulate --messages", "zxid 1:0 is newer than 5"],
   ["explain", "lower zxid (5 is from an earlier epoch than 1:0)"],
   ["explain --full", "zxid 1:0 is from a later epoch than 5"],
-  ["explain --why-not 1", "(5 is from an earlier epoch than 1:0). A zxid such as 1:9 means epoch 1"],
+  ["explain --why-not 1", "lower zxid (5 is from an earlier epoch than 1:0)"],
 ])("%s compares a bare zxid with one that has a colon in words", async (command, words) => {
   const text = await printFlat(`${command} ${mixed}`, 200);
   expect(text).toContain(words);

@@ -25,6 +25,10 @@ export function compareWithWinner(
 /** With these, a server cannot win, whatever its vote is. */
 export const disqualifyingCriteria: readonly Criterion[] = ["member", "down", "observer", "weight"];
 
+export function isOutvoted({ criterion }: Loss): boolean {
+  return criterion === "peerEpoch" || criterion === "zxid" || criterion === "sid";
+}
+
 export function findDisqualification(
   { role, weight, member }: TraceServer,
   standing: ServerStanding | undefined,

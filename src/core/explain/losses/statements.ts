@@ -4,6 +4,7 @@ import type { Vote } from "../../trace/format/events.ts";
 import { epochOf } from "../../zxid.ts";
 import type { Criterion, Loss, LossDetail, Proven } from "../explanation.ts";
 import { findUncomparedField } from "../vote-comparison.ts";
+import { isOutvoted } from "./criteria.ts";
 
 /** The most precise reason that a `Loss` has. Each has one sentence in `views/losses.en.ts`. */
 export type LossReason = Exclude<Criterion, "cut-off"> | NonNullable<Loss["how"]> | LossDetail;
@@ -26,8 +27,7 @@ export function reasonOf({ criterion, how, detail }: Loss): LossReason {
 
 /** If nobody was elected, a worse vote does not explain a loss: the best vote lacks a quorum too. */
 export function withoutComparison(loss: Loss): Loss {
-  const isCompared = loss.criterion === "peerEpoch" || loss.criterion === "zxid" || loss.criterion === "sid";
-  return { ...loss, criterion: isCompared ? "short" : loss.criterion, comparison: undefined };
+  return { ...loss, criterion: isOutvoted(loss) ? "short" : loss.criterion, comparison: undefined };
 }
 
 export function toLossStatement(loss: Loss): LossStatement {

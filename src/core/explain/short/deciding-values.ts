@@ -42,7 +42,7 @@ export function findDecidingValuesOfSteps(timeline: Timeline): Map<number, Decid
 }
 
 /** Undefined if the scenario gives the value. A crash can bring back an older zxid, but is not where it came from. */
-function findOrigin(
+export function findOrigin(
   field: DecidingValue["field"],
   { event: { leader: sid, vote }, index: end }: Occurrence<DecideEvent>,
   view: ZooKeeperView,

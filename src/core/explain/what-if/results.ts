@@ -104,8 +104,6 @@ export interface WhyNot {
   readonly before: Explanation;
   /** The reason why the server lost, or null if it is the leader. */
   readonly loss: Loss | null;
-  /** Down during the election, but running at the end. Always false for real logs. */
-  readonly isBack: boolean;
   /** The moment at which the server switched its vote to the winner, or null if it never did. */
   readonly gaveUp: VoteChangedFact | ElectionJoinedFact | null;
   /** Null if the server is already the leader. */
@@ -136,7 +134,7 @@ interface Outcome
 
 type Found = Extract<SmallestChange, { kind: "found" }>;
 
-export interface WhyNotData extends Omit<WhyNot, "before" | "smallest" | "isBack"> {
+export interface WhyNotData extends Omit<WhyNot, "before" | "smallest"> {
   /** True if the server named in `--why-not` is already the leader. */
   readonly leads: boolean;
   /**

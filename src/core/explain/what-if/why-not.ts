@@ -28,15 +28,13 @@ import { isHarmful } from "./write-losses.ts";
 export function runWhyNot(baseline: RerunnableScenario | Explanation, sid: number): WhyNot {
   const before = "before" in baseline ? baseline.before.explanation : baseline;
   const loss = before.others.find((other) => other.sid === sid);
-  if (!loss) return { sid, before, loss: null, isBack: false, gaveUp: null, smallest: null };
+  if (!loss) return { sid, before, loss: null, gaveUp: null, smallest: null };
   const gaveUp = findSwitchToWinner(before, loss);
   if (!("before" in baseline)) {
     const smallest = { kind: "none", reason: "log", changes: [], text: "" } as const;
-    return { sid, before, loss, isBack: false, gaveUp, smallest };
+    return { sid, before, loss, gaveUp, smallest };
   }
-  const end = baseline.before.result.servers.find((server) => server.sid === sid)?.state;
-  const isBack = loss.criterion === "down" && end !== undefined && end !== "DOWN";
-  return { sid, before, loss, isBack, gaveUp, smallest: findSmallestChange(baseline, sid) };
+  return { sid, before, loss, gaveUp, smallest: findSmallestChange(baseline, sid) };
 }
 
 function findSwitchToWinner(

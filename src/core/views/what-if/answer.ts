@@ -1,22 +1,27 @@
 import { InputError, type LocatedError } from "../../errors/input-error.ts";
 import type { Explanation } from "../../explain/explanation.ts";
-import { clusterOf, simulateAndExplain } from "../../explain/from-source.ts";
+import { buildConclusionWithView, clusterOf, simulateAndExplain } from "../../explain/from-source.ts";
 import { renderExplanationJson } from "../../explain/json.ts";
-import { type Runner, runWhatIf } from "../../explain/what-if/rerun.ts";
-import { toWhatIfData, toWhyNotData } from "../../explain/what-if/results.ts";
+import { findCounterfactual } from "../../explain/what-if/counterfactual.ts";
+import { findNextStep } from "../../explain/what-if/next-step.ts";
+import { findReasons } from "../../explain/what-if/reasons.ts";
+import { type RerunnableScenario, type Runner, runWhatIf } from "../../explain/what-if/rerun.ts";
+import { toWhatIfData, toWhyNotData, type WhyNot } from "../../explain/what-if/results.ts";
 import { runWhyNot } from "../../explain/what-if/why-not.ts";
 import { createMessageLookup } from "../../messages/languages.ts";
 import type { ExplainOptions, ExplainResult, ExplainTools, Source } from "../../protocol-service.ts";
 import type { Block } from "../../render/document.ts";
 import { renderBlocks } from "../../render/print.ts";
+import type { Style } from "../../render/style.ts";
 import { parseChanges } from "../../scenario/what-if.ts";
 import { formatWhatIfCommand } from "../../text/shell-quote.ts";
+import { timelineOf } from "../../timeline/timeline.ts";
 import { checkServers } from "../check-options.ts";
 import { explainMessagesOf, renderWipedWinner } from "../explain-full/render.ts";
 import { renderWhatIf } from "./comparison.ts";
 import * as en from "./messages.en.ts";
 import * as zh from "./messages.zh-CN.ts";
-import { renderWhyNot, type WhyNotMessages } from "./why-not.ts";
+import { renderLoss, renderLossInLogs, renderWinner, type WhyNotMessages } from "./why-not.ts";
 
 const whatIfMessagesOf = createMessageLookup({ en, "zh-CN": zh });
 
@@ -48,14 +53,39 @@ async function explainWhyNot(
   const { servers, expect } = "others" in baseline ? baseline : baseline.before.explanation;
   checkServers([sid], servers, "--why-not");
   const answer = runWhyNot(baseline, sid);
-  const rerunArguments = "others" in found ? [] : tools.argumentsFor(found);
-  const blocks = (messages: WhyNotMessages) => [
-    ...renderWhyNot(answer, (changes) => formatWhatIfCommand(rerunArguments, changes, tools.program), messages),
-    ...renderWipedWinner(answer.before, messages.tables),
-  ];
-  const json = () => renderExplanationJson(answer.before, {}, { whyNot: toWhyNotData(answer) });
-  const followersAhead = answer.smallest?.kind === "found" ? answer.smallest.followersAhead : undefined;
-  return { text: print(json, blocks, expect, options, tools), met: expect?.met !== false, followersAhead };
+  const met = expect?.met !== false;
+  if (options.format === "json") {
+    const followersAhead = answer.smallest?.kind === "found" ? answer.smallest.followersAhead : undefined;
+    return { text: renderExplanationJson(answer.before, {}, { whyNot: toWhyNotData(answer) }), met, followersAhead };
+  }
+
+  const style = tools.style();
+  const messages = messagesFor(style);
+  const blocks = await renderWhyNot(answer, baseline, tools, messages);
+  blocks.push(...renderWipedWinner(answer.before, messages.tables), ...renderUnmetExpectation(expect, messages));
+  return { text: renderBlocks(blocks, options.format, style), met };
+}
+
+async function renderWhyNot(
+  answer: WhyNot,
+  baseline: RerunnableScenario | Explanation,
+  tools: ExplainTools,
+  messages: WhyNotMessages,
+): Promise<Block[]> {
+  const { sid, before, loss } = answer;
+  if (!loss) return renderWinner(answer, messages);
+  if ("others" in baseline) return renderLossInLogs(answer, loss, messages);
+
+  const { cluster } = baseline;
+  const { view } = await buildConclusionWithView({ kind: "cluster", cluster }, { isBrief: true });
+  const counterfactual = findCounterfactual(answer, view);
+  const command =
+    counterfactual && !tools.isLive
+      ? formatWhatIfCommand(tools.argumentsFor(cluster), counterfactual.text, tools.program)
+      : undefined;
+  const reasons = findReasons(loss, before.answer, timelineOf(view));
+  const next = findNextStep(baseline, view, sid);
+  return renderLoss(answer, loss, { reasons, counterfactual, command, next }, messages);
 }
 
 async function explainWhatIf(
@@ -69,18 +99,21 @@ async function explainWhatIf(
   if ("others" in found) throw new InputError([{ path: "--what-if", fault: ["onlySimulated"] }]);
   const answer = runWhatIf(found, changes, { change: tools.applyChanges, run: simulateAndExplain });
   const { explanation } = answer.before;
+  const { followersAhead } = answer;
+  const met = explanation.expect?.met !== false;
+  if (options.format === "json") {
+    return { text: renderExplanationJson(explanation, {}, { whatIf: toWhatIfData(answer) }), met, followersAhead };
+  }
+
+  const style = tools.style();
+  const messages = messagesFor(style);
   const withDefault = explanation.wipedWinner ? explanation : answer.after.explanation;
-  const blocks = (messages: WhyNotMessages) => [
+  const blocks = [
     ...renderWhatIf(answer, messages),
     ...renderWipedWinner(withDefault, messages.tables),
+    ...renderUnmetExpectation(explanation.expect, messages),
   ];
-  const json = () => renderExplanationJson(explanation, {}, { whatIf: toWhatIfData(answer) });
-  const { followersAhead } = answer;
-  return {
-    text: print(json, blocks, explanation.expect, options, tools),
-    met: explanation.expect?.met !== false,
-    followersAhead,
-  };
+  return { text: renderBlocks(blocks, options.format, style), met, followersAhead };
 }
 
 function checkOptions({ whyNot, whatIf, server, round, brief, source }: ExplainOptions): void {
@@ -92,21 +125,11 @@ function checkOptions({ whyNot, whatIf, server, round, brief, source }: ExplainO
   if (given.length > 0) throw new InputError(given);
 }
 
-function print(
-  json: () => string,
-  render: (messages: WhyNotMessages) => Block[],
-  expect: Explanation["expect"],
-  { format }: ExplainOptions,
-  { style }: ExplainTools,
-): string {
-  if (format === "json") return json();
-  const outputStyle = style();
-  const tables = outputStyle.messages;
+function messagesFor({ messages: tables }: Style): WhyNotMessages {
   const { language } = tables;
-  const messages = { tables, explain: explainMessagesOf(language), whatIf: whatIfMessagesOf(language) };
-  const blocks = render(messages);
-  if (expect?.met === false) {
-    blocks.push({ kind: "line", text: messages.whatIf.unmetExpectation(expect.leader), tone: "bad" });
-  }
-  return renderBlocks(blocks, format, outputStyle);
+  return { tables, explain: explainMessagesOf(language), whatIf: whatIfMessagesOf(language) };
+}
+
+function renderUnmetExpectation(expect: Explanation["expect"], { whatIf }: WhyNotMessages): Block[] {
+  return expect?.met === false ? [{ kind: "line", text: whatIf.unmetExpectation(expect.leader), tone: "bad" }] : [];
 }

@@ -19,9 +19,16 @@ test("a scenario that is impossible itself gets the note once", async () => {
   expect(err.match(/cannot happen/g)).toHaveLength(1);
 });
 
-test("--why-not gives the initial leader the write that a follower needs, and says why", async () => {
+test("--why-not gives the initial leader the write that a follower needs", async () => {
   const { out, err } = await call("explain five-server-restart --why-not 1");
   expect(err).toBe("");
   expect(out).toContain('--what-if "1.zxid=9 3.zxid=9"');
-  expect(out).toContain("S3 changes too, because a follower never has newer data than its leader.");
+  expect(out).toContain("S1 would have won if it and the first leader, S3, had started with zxid 9.");
+});
+
+test("only the JSON of --why-not has a change that is impossible in a real ensemble, and it gets the note", async () => {
+  const question = "explain --servers 3 --leader 3 --zxid 8 --fail 2 --fail 1 --start 1 --why-not 1";
+  expect((await call(`${question} --json`)).err).toContain("real ensemble");
+  const { out, err } = await call(question);
+  expect(out + err).not.toMatch(/would have|real ensemble/);
 });

@@ -33,18 +33,7 @@ test("a server that lost by its zxid is given a higher zxid, and the earlier ele
   const text = await explain(inTurn);
   expect(text).toContain("lower zxid (0 < 1:0)");
   expect(text).toContain(
-    "S1 wins if it has zxid 1 instead of 0. This changes the starting values, and alters an earlier election: in step 2, S1 is elected instead of S2.",
+    "S1 would have won if it had started with zxid 1 instead of 0. Step 2 would have elected S1, not S2.",
   );
-  expect(await explain(`${inTurn} --lang zh`)).toMatch(/第 2 步当选的是 S1，\s?而不是 S2/);
-});
-
-test("a change is said to be to the starting values if the server voted with others", async () => {
-  const text = await explain("--servers 3 --leader 3 --write 2 --fail 3 --why-not 1");
-  expect(text).toContain("This changes the starting values. S1 got other values before it voted.");
-});
-
-test("a change to the values of the only election needs no such note", async () => {
-  const text = await explain("five-server-restart --why-not 4");
-  expect(text).toContain("S4 wins if it has zxid 8 instead of 7.");
-  expect(text).not.toContain("starting values");
+  expect(await explain(`${inTurn} --lang zh`)).toMatch(/第 2 步当选的\s?会是 S1，而不是 S2/);
 });

@@ -21,17 +21,17 @@ const stale = (sid: number) => `--servers 3 --leader 2 --fail ${sid} --write 2 -
 
 test("--why-not lets a server stay up, where a higher epoch would lose the writes that it missed", async () => {
   const text = await explain(`${stale(3)} --why-not 3`);
-  expect(text).toContain("Smallest change that loses no acknowledged write S3 wins if it stays up.");
-  expect(text).not.toContain("The changed run");
+  expect(text).toContain("S3 would have won if it had not failed.");
+  expect(text).not.toContain("would have been lost");
   const { whyNot } = await explainAsJson(`${stale(3)} --why-not 3`);
   expect(whyNot).toMatchObject({ loss: { criterion: "zxid" }, smallest: { text: "3.up", avoidsLoss: true } });
 });
 
-test("--why-not names the price if only a higher epoch wins", async () => {
+test("only the JSON of --why-not has a higher epoch that wins by losing writes, and it names the price", async () => {
   // With the writes, S1 would still lose to the higher sid.
-  const text = await explain(`${stale(1)} --why-not 1`);
-  expect(text).toContain("S1 wins if it has epoch 1 instead of 0");
-  expect(text).toContain("The changed run loses 2 acknowledged writes. The original run keeps them.");
+  expect(await explain(`${stale(1)} --why-not 1`)).not.toContain("would have won");
+  const { whyNot } = await explainAsJson(`${stale(1)} --why-not 1`);
+  expect(whyNot.smallest).toMatchObject({ text: "1.epoch=1 2.epoch=1", lostWrites: { acknowledged: 2 } });
 });
 
 test.each([

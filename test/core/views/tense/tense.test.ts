@@ -1,0 +1,108 @@
+/** The present tense is only for the end of the run that happened, and each "would" comes true when it is run. */
+import fc from "fast-check";
+import { expect, test } from "vitest";
+import { argumentsOf, run } from "../../../cli/fake-io.ts";
+import { property } from "../../../support/property-runs.ts";
+import { sampleRuns } from "../../../support/tiers.ts";
+import { judgeClaims, listSids, sentencesOf } from "./claims.ts";
+import { type Ending, endingOf, seeds, tellStory } from "./stories.ts";
+
+const languages = ["en", "zh-CN"];
+
+/** Markdown has the sentences of the terminal, and does not wrap them. */
+async function print(words: readonly string[], language: string): Promise<string> {
+  return (await run([...words, "--lang", language, "--format", "markdown"])).out.replaceAll("**", "");
+}
+
+const stepFlags = { started: "--start", 启动: "--start", resumed: "--resume", 让: "--resume" };
+
+/** "If S3 started now, S1 would win." */
+async function checkNextStep(condition: string, outcome: string, flags: readonly string[], now: Ending) {
+  const flag = Object.entries(stepFlags).find(([verb]) => condition.includes(verb))?.[1];
+  const step = flag ? [flag, String(listSids(condition))] : ["--heal"];
+  const { leader } = await endingOf([...flags, "--then", ...step]);
+  expect(listSids(outcome)[0] ?? null).toBe(leader);
+  expect(/stay|still|继续|还是/.test(outcome)).toBe(leader === now.leader);
+}
+
+const changeWords = {
+  up: /had not failed|had been up|没有宕机|一直在线/,
+  down: /had been down|一直不在线/,
+  start: /start order|启动顺序/,
+};
+
+/** "S3 would have won if …" must say what the command below it changes, and that command must elect S3. */
+async function checkCounterfactual(sentence: string, text: string, sid: number) {
+  const command = argumentsOf(/zk-elect .*--what-if.*/.exec(text)?.[0] ?? "");
+  const { whatIf } = JSON.parse((await run([...command, "--json"])).out);
+  expect(whatIf.after.leader).toBe(sid);
+  expect(whatIf.changes.length).toBeLessThanOrEqual(2);
+  for (const change of whatIf.changes as { field: string; sid?: number; text: string }[]) {
+    const words = changeWords[change.field as keyof typeof changeWords];
+    expect(sentence).toMatch(words ?? new RegExp(`${change.field} (是 )?${change.text.split("=")[1]}\\b`));
+    if (change.sid) expect(listSids(sentence)).toContain(change.sid);
+  }
+  return whatIf;
+}
+
+/** Returns how many sentences were run. */
+async function checkHypotheses(text: string, flags: readonly string[], sid: number, now: Ending): Promise<number> {
+  const hypotheses = sentencesOf(text).filter((sentence) => /\bwould\b|如果|假如|那样|但会/.test(sentence));
+  let whatIf: { lostWrites?: object; parting: object } | undefined;
+  for (const sentence of hypotheses) {
+    const [, condition, outcome = ""] = /^(If .* now|如果现在.*?)[,，](.*)/.exec(sentence) ?? [];
+    if (condition) await checkNextStep(condition, outcome, flags, now);
+    else if (/would have (?:won|stayed)|^假如/.test(sentence)) whatIf = await checkCounterfactual(sentence, text, sid);
+    else if (/would have been lost|那样会丢失/.test(sentence)) expect(whatIf?.lostWrites).toBeDefined();
+    else await checkEarlierElection(sentence, text, flags);
+  }
+  return hypotheses.length;
+}
+
+/** "Step 2 would have elected S1, not S2." Any other hypothesis fails here, until this file learns to run it. */
+async function checkEarlierElection(sentence: string, text: string, flags: readonly string[]) {
+  const step = Number(/^Step (\d+) would have elected|^那样的话，第 (\d+) 步/.exec(sentence)?.slice(1).join(""));
+  const [changed, original] = listSids(sentence);
+  const { servers, steps, ...rest } = JSON.parse(
+    (await run(["simulate", ...flags, "--json"])).out.split("\n")[0] ?? "",
+  ).cluster;
+  const leaderWith = async (own: object[]) => {
+    const files = { "a.json": JSON.stringify({ ...rest, servers: own, steps: steps.slice(0, step) }) };
+    return JSON.parse((await run(["explain", "a.json", "--brief", "--json"], { files })).out).answer.leader;
+  };
+  const values = [...text.matchAll(/(\d)\.(zxid|epoch)=([\d:]+)/g)];
+  const changedServers = servers.map((server: { sid: number }) => {
+    const own = values.filter(([, sid]) => Number(sid) === server.sid);
+    return { ...server, ...Object.fromEntries(own.map(([, , field, value]) => [field, value])) };
+  });
+  expect([await leaderWith(changedServers), await leaderWith(servers)], sentence).toEqual([changed, original]);
+}
+
+test(
+  "--why-not tells only the end of the run in the present tense, and its hypotheses come true",
+  property,
+  async () => {
+    let claims = 0;
+    let hypotheses = 0;
+    await fc.assert(
+      fc.asyncProperty(seeds, fc.nat(11), async (seed, pick) => {
+        const { flags, sids } = await tellStory(seed);
+        const ending = await endingOf(flags);
+        const losers = sids.filter((sid) => sid !== ending.leader);
+        const sid = losers[pick % losers.length] ?? 0;
+        for (const language of languages) {
+          const text = await print(["explain", ...flags, "--why-not", String(sid)], language);
+          const judged = judgeClaims(text, ending);
+          expect(
+            judged.filter(({ isTrue }) => !isTrue),
+            flags.join(" "),
+          ).toEqual([]);
+          claims += judged.length;
+          hypotheses += await checkHypotheses(text, flags, sid, ending);
+        }
+      }),
+      sampleRuns(60),
+    );
+    expect(Math.min(claims, hypotheses)).toBeGreaterThan(3);
+  },
+);
