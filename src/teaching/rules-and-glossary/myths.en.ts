@@ -41,13 +41,14 @@ const myths: Readonly<Record<MythId, MythText>> = {
     details: "If a follower fails and a majority is left, the leader simply goes on.",
   },
   "same-winner-always": {
-    claim: "Servers with the same data always elect the same leader.",
-    truth: "Timing can make another server win, even with the same data.",
-    details: "A better vote that arrives after the 200 ms wait is too late.",
+    claim: "The epochs, zxids and sids of the running servers decide who wins.",
+    truth: "The epochs, zxids, sids and the timing of the votes decide who wins.",
+    details:
+      "A better vote that arrives after the 200 ms wait is too late. So servers with the same data can elect different leaders.",
   },
   "only-one-elected": {
-    claim: "The election guarantees that only one server becomes LEADING.",
-    truth: "If messages are slow, two servers can become LEADING.",
+    claim: "With slow messages, the vote count keeps a second server from LEADING.",
+    truth: "With slow messages, the vote count lets two servers become LEADING.",
     details:
       "Both servers count a majority for themselves. But one of them has counted an outdated vote: that voter has since changed its vote.",
   },
@@ -113,14 +114,16 @@ const myths: Readonly<Record<MythId, MythText>> = {
     details: "A server follows one leader at a time, so the other leader gets no majority and gives up.",
   },
   "reported-leader-commits": {
-    claim: "A server that reports Mode: leader can always commit writes.",
-    truth: "A leader that is cut off still reports Mode: leader for a while.",
-    details: "It commits nothing, and steps down after about syncLimit ticks. So ask all servers, not just one.",
+    claim: "Mode: leader means that the server has a majority at this moment.",
+    truth: "Mode: leader means that the server had a majority some seconds ago.",
+    details:
+      "A leader that is cut off commits nothing, but steps down only after about syncLimit ticks. So ask all servers, not just one.",
   },
   "any-resize-order": {
-    claim: "Two leaders can never both commit, not even while you add servers.",
-    truth: "Two leaders can both commit if their member lists differ enough.",
-    details: "Each leader needs only a majority of its own list, and these two majorities may share no server.",
+    claim: "With member lists of three and five servers, a second leader lacks a majority.",
+    truth: "With member lists of three and five servers, there is room for two majorities.",
+    details:
+      "Each leader needs only a majority of its own list, and these two majorities may share no server. Then both leaders commit writes.",
   },
   "leader-last-is-safe": {
     claim: "Adding two servers at once by restarts is safe if the leader restarts last.",
@@ -210,14 +213,14 @@ const myths: Readonly<Record<MythId, MythText>> = {
       "So there is a herd effect, but it is small: brokers compete for one znode, not for one znode per partition. KRaft uses no znodes.",
   },
   "kafka-no-split-brain": {
-    claim: "Kafka never has two controllers.",
-    truth: "Kafka can have two controllers for a while.",
-    details: "Brokers reject the old one, because its epoch is older.",
+    claim: "Kafka elects a new controller after the old one has stopped working.",
+    truth: "Kafka elects a new controller without waiting for the old one to stop.",
+    details: "So there can be two controllers for a while. Brokers reject the old one, because its epoch is older.",
   },
   "offline-preferred": {
-    claim: "When a partition's leader fails, its first listed replica always takes over.",
-    truth: "When a partition's leader fails, a live, in-sync replica takes over.",
-    details: "The first listed replica, called the preferred one, may be down, or lack committed messages.",
+    claim: "When a partition's leader fails, the first other replica in its list takes over.",
+    truth: "When a partition's leader fails, the first live, in-sync replica takes over.",
+    details: "A replica that is listed earlier may be down, or lack committed messages.",
   },
   "all-preferred": {
     claim: "All five of Kafka's leader selectors pick a partition's first replica.",

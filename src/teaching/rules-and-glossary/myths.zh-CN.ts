@@ -47,13 +47,13 @@ export const messages: MythMessages = {
       details: "跟随者宕机时，只要剩下的仍然过半，Leader 就照常工作。",
     },
     "same-winner-always": {
-      claim: "数据不变时，每次选出的 Leader 都相同。",
-      truth: "即使数据相同，消息到达的先后也可能改变选举结果。",
-      details: "更优的选票如果在 200 ms 的等待结束后才到，就来不及了。",
+      claim: "谁当选，由在线服务器的 epoch、zxid 和 sid 决定。",
+      truth: "谁当选，由 epoch、zxid、sid 和选票到达的先后决定。",
+      details: "更优的选票如果在 200 ms 的等待结束后才到，就来不及了。所以即使数据相同，选出的 Leader 也可能不同。",
     },
     "only-one-elected": {
-      claim: "选举保证只有一台服务器进入 LEADING。",
-      truth: "消息很慢时，两台服务器可能都进入 LEADING。",
+      claim: "消息很慢时，计票规则会阻止第二台服务器进入 LEADING。",
+      truth: "消息很慢时，计票规则允许两台服务器同时进入 LEADING。",
       details: "它们都统计到过半的选票，但其中一台算上了一张过时的选票：投票者后来已经改投。",
     },
     "even-is-safer": {
@@ -116,14 +116,15 @@ export const messages: MythMessages = {
       details: "每台服务器同时只跟随一个 Leader，所以另一个 Leader 无法过半，最终放弃。",
     },
     "reported-leader-commits": {
-      claim: "报告 Mode: leader 的服务器一定能提交写入。",
-      truth: "被隔离的 Leader 在一段时间内仍会报告 Mode: leader。",
-      details: "它无法提交写入，大约 syncLimit 个 tick 之后退位。所以要询问所有服务器，不能只问一台。",
+      claim: "Mode: leader 表示这台服务器此刻有过半支持。",
+      truth: "Mode: leader 表示这台服务器不久前有过半支持。",
+      details:
+        "被隔离的 Leader 无法提交写入，但要过大约 syncLimit 个 tick 才退位。所以要询问所有服务器，不能只问一台。",
     },
     "any-resize-order": {
-      claim: "两个 Leader 不可能都提交写入，扩容期间也一样。",
-      truth: "成员列表相差较大时，两个 Leader 可能都提交写入。",
-      details: "每个 Leader 只需在自己的列表中过半，而这两个多数派可能互不重叠。",
+      claim: "三台和五台的成员列表并存时，第二个 Leader 凑不够过半支持。",
+      truth: "三台和五台的成员列表并存时，两个 Leader 各自凑得够过半支持。",
+      details: "每个 Leader 只需在自己的列表中过半，而这两个多数派可能互不重叠。这时两个 Leader 都能提交写入。",
     },
     "leader-last-is-safe": {
       claim: "不用 reconfig 给三台的集群一次加两台，只要最后重启 Leader 就安全。",
@@ -205,14 +206,14 @@ export const messages: MythMessages = {
       details: "所以有羊群效应，只是影响很小：broker 争抢的只有一个 znode，而不是每个分区一个。KRaft 不使用 znode。",
     },
     "kafka-no-split-brain": {
-      claim: "Kafka 不会有两个控制器。",
-      truth: "Kafka 可能短暂出现两个控制器。",
-      details: "旧控制器的 epoch 较旧，所以 broker 拒绝它。",
+      claim: "Kafka 等旧控制器停止工作之后，再选出新控制器。",
+      truth: "Kafka 不等旧控制器停止工作，就会选出新的控制器。",
+      details: "所以可能短暂出现两个控制器。旧控制器的 epoch 较旧，broker 会拒绝它。",
     },
     "offline-preferred": {
-      claim: "分区失去 Leader 时，总是由排在首位的副本（首选副本）接替。",
+      claim: "分区失去 Leader 时，由其余副本中排在最前面的一个接替。",
       truth: "分区失去 Leader 时，由第一个存活且同步的副本接替。",
-      details: "首选副本可能已经宕机，或缺少已提交的消息。",
+      details: "排在前面的副本可能已经宕机，或缺少已提交的消息。",
     },
     "all-preferred": {
       claim: "Kafka 的五种选择器都选首选副本。",
