@@ -174,6 +174,7 @@ export function buildProtocolTableBlocks(
 /** The text can contain names from an untrusted trace. */
 function sanitizeBlock(block: Block): Block {
   if (block.kind === "election-table") return block;
+  if (block.kind === "excerpt") return { ...block, lines: block.lines.map(stripControlCharacters) };
   if (block.kind !== "table") return { ...block, text: stripControlCharacters(block.text) };
   const rows = block.table.rows.map((row) =>
     row.map((cell) =>

@@ -5,6 +5,8 @@ import * as verdictsEn from "./learn/exercises/verdicts.en.ts";
 import * as verdictsZh from "./learn/exercises/verdicts.zh-CN.ts";
 import * as lessonsEn from "./learn/lessons.en.ts";
 import * as lessonsZh from "./learn/lessons.zh-CN.ts";
+import * as puzzlesEn from "./learn/puzzles.en.ts";
+import * as puzzlesZh from "./learn/puzzles.zh-CN.ts";
 import * as screensEn from "./learn/screens.en.ts";
 import * as screensZh from "./learn/screens.zh-CN.ts";
 import * as quizEn from "./quiz/messages.en.ts";
@@ -22,6 +24,7 @@ import * as rulesZh from "./rules-and-glossary/rules.zh-CN.ts";
 
 export const lessonMessagesOf = createMessageLookup({ en: lessonsEn, "zh-CN": lessonsZh });
 export const screenMessagesOf = createMessageLookup({ en: screensEn, "zh-CN": screensZh });
+export const puzzleMessagesOf = createMessageLookup({ en: puzzlesEn, "zh-CN": puzzlesZh });
 export const exerciseMessagesOf = createMessageLookup({ en: exercisesEn, "zh-CN": exercisesZh });
 export const verdictMessagesOf = createMessageLookup({ en: verdictsEn, "zh-CN": verdictsZh });
 export const faqMessagesOf = createMessageLookup({ en: faqEn, "zh-CN": faqZh });

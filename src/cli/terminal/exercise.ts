@@ -94,7 +94,7 @@ export async function takeExercise(heading: string, exercise: LessonExercise, { 
     const { style } = screen;
     const format = (...paragraphs: Block[][]) => paragraphs.map((blocks) => blocksToText(blocks, style)).join("\n");
     const { state } = attempt.verdict;
-    const run = await renderAttempt(attempt, style, lessonRunner);
+    const run = await renderAttempt(exercise, attempt, style, lessonRunner);
     const task = line(lessonMessagesOf(language).task(exercise.task), "strong");
     const rule = line(exercise.rule);
     const keys = line(prompts.keys, "quiet");

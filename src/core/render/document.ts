@@ -73,6 +73,8 @@ export type Block =
     }
   /** Never wrapped, so that it can be copied. */
   | { readonly kind: "command"; readonly text: string }
+  /** Lines of a log or of a program's output. They are never wrapped. */
+  | { readonly kind: "excerpt"; readonly lines: readonly string[] }
   | { readonly kind: "table"; readonly table: Table }
   /** To save width, identical columns may be merged. `join` then builds their heading. */
   | { readonly kind: "election-table"; readonly electionTable: ElectionTable; readonly join: HeaderJoiner };

@@ -30,6 +30,8 @@ function blockMarkdown(block: Block): string {
     }
     case "command":
       return `\`\`\`sh\n${block.text}\n\`\`\``;
+    case "excerpt":
+      return ["```text", ...block.lines, "```"].join("\n");
     case "table":
       return tableMarkdown(block.table);
     case "election-table":

@@ -44,6 +44,8 @@ function renderBlock(block: Block, labelWidth: number, style: Style): string {
       return drawBoxTable(block.table, style);
     case "command":
       return indent + block.text;
+    case "excerpt":
+      return block.lines.map((line) => (indent + line).trimEnd()).join("\n");
     case "title":
       return renderTitle(block, style);
     case "heading":
@@ -57,11 +59,12 @@ function needsEmptyLine(previous: Block, block: Block): boolean {
   const isAfterTable = previous.kind === "table" || previous.kind === "election-table";
   switch (block.kind) {
     case "line":
-      return isAfterTable || previous.kind === "entry";
+      return isAfterTable || previous.kind === "entry" || previous.kind === "excerpt";
     case "entry":
       return isAfterTable || previous.kind === "line";
     case "table":
     case "election-table":
+    case "excerpt":
       return previous.kind !== "subheading";
     case "command":
     case "subheading":

@@ -105,6 +105,7 @@ export const messages = {
   startCourse: "Start lesson 1",
   resumeCourse: "Continue with lesson {number}",
   finishedLessons: "You have finished {finished} of {count} lessons. Only this browser stores your progress.",
+  newMaterial: "new material",
   forget: "Forget my progress",
 
   // A lesson.

@@ -98,6 +98,7 @@ export const messages: PageMessages = {
   startCourse: "开始第 1 课",
   resumeCourse: "继续学第 {number} 课",
   finishedLessons: "共 {count} 课，已学完 {finished} 课。进度只保存在这个浏览器里。",
+  newMaterial: "有新内容",
   forget: "清除学习进度",
 
   lessonParts: "本课的环节",

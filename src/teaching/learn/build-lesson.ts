@@ -13,6 +13,7 @@ import { createQuiz, type QuizQuestion, simulateScenario } from "../quiz/generat
 import { buildMythQuestion } from "../quiz/question-text.ts";
 import { lessonMessagesOf, screenMessagesOf } from "../translations.ts";
 import { getLesson, type LessonId, type LessonQuiz, lessonIds } from "./lessons.ts";
+import { buildPuzzle } from "./puzzles.ts";
 import type { CommandScenario, LessonScenario } from "./screens.ts";
 
 export interface Lesson {
@@ -61,6 +62,7 @@ function placeAnswer(question: QuizQuestion, letter: string | undefined): QuizQu
 
 function questionsFor(ask: LessonQuiz, style: Style): QuizQuestion[] {
   if ("myth" in ask) return [{ ...buildMythQuestion(ask.myth, style.messages.language), election: undefined }];
+  if ("puzzle" in ask) return [buildPuzzle(ask.puzzle, style.messages.language)];
   const { election, kinds, mistake } = ask;
   return createQuiz(simulateOnce(election), kinds.length, style, toArguments(election), { kinds, mistake });
 }

@@ -41,12 +41,7 @@ function formatFigure(figure: ScreenFigure, { format, style }: ScreenFormat): st
       const stops = figure.stops.map(({ line, text }): Block => ({ kind: "entry", label: String(line), text }));
       return renderBlocks([{ kind: "subheading", text: figure.caption }, ...stops], format, style);
     }
-    case "excerpt": {
-      const isMarkdown = format === "markdown";
-      const lines = isMarkdown
-        ? ["```text", ...figure.lines, "```"]
-        : figure.lines.map((line) => `  ${line}`.trimEnd());
-      return `${lines.join("\n")}\n`;
-    }
+    case "excerpt":
+      return renderBlocks([figure], format, style);
   }
 }

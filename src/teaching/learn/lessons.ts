@@ -1,6 +1,7 @@
 import type { ScenarioFlags } from "../../core/scenario/flags/parse-flags.ts";
 import type { Mistake, Question } from "../quiz/questions.ts";
 import type { MythId } from "../rules-and-glossary/myths.ts";
+import type { PuzzleId } from "./puzzles.en.ts";
 import type { CommandScenario, ScreenId } from "./screens.ts";
 
 export type LessonQuiz =
@@ -9,7 +10,8 @@ export type LessonQuiz =
       readonly kinds: readonly Question["kind"][];
       readonly mistake?: Mistake;
     }
-  | { readonly myth: MythId };
+  | { readonly myth: MythId }
+  | { readonly puzzle: PuzzleId };
 
 interface Lesson {
   /** At most three. */
@@ -137,8 +139,14 @@ export const lessons = {
     screens: ["loop", "otherElections", "noAnnouncement"],
     shows: "five-server-restart",
     more: "rules --source",
-    asks: [{ myth: "held-vote-stays" }, { myth: "result-is-sent" }, { myth: "read-only" }],
-    answers: "baa",
+    asks: [
+      { myth: "held-vote-stays" },
+      { myth: "result-is-sent" },
+      { myth: "read-only" },
+      { election: "higher-clock-loses", kinds: ["vote"], mistake: "held-vote" },
+      { election: "higher-clock-loses", kinds: ["vote"], mistake: "older-election" },
+    ],
+    answers: "baacb",
   },
   others: {
     screens: ["znodes", "kafka", "raft"],
@@ -149,15 +157,16 @@ export const lessons = {
       { myth: "kafka-no-split-brain" },
       { myth: "offline-preferred" },
       { myth: "paxos" },
+      { puzzle: "queue" },
     ],
-    answers: "baba",
+    answers: "babab",
   },
   logs: {
     screens: ["loggedStart", "loggedVote", "loggedEnd"],
     shows: "five-server-restart",
     more: "help diagnose",
-    asks: [{ myth: "round-is-epoch" }, { myth: "id-in-zoo-cfg" }],
-    answers: "ba",
+    asks: [{ myth: "round-is-epoch" }, { myth: "id-in-zoo-cfg" }, { puzzle: "loggedVote" }, { puzzle: "loggedLeader" }],
+    answers: "bacc",
   },
   live: {
     screens: ["askOne", "askAll"],

@@ -96,7 +96,7 @@ function toPageQuestion(question: QuizQuestion, language: Language): PageQuestio
   const truth = question.choices.find(({ key }) => key === question.answer)?.text;
   const opening = question.kind === "myth" && truth ? [truth] : [];
   return {
-    figure: question.electionTable.length > 0 ? toFigure(question.electionTable) : undefined,
+    figure: toQuestionFigure(question),
     text: question.text,
     choices: question.choices.map(({ key, text }) => ({
       text,
@@ -104,6 +104,11 @@ function toPageQuestion(question: QuizQuestion, language: Language): PageQuestio
       reason: sentences([...opening, ...formatter.explainAnswer(question, key)]),
     })),
   };
+}
+
+function toQuestionFigure({ excerpt, electionTable }: QuizQuestion): PageFigure | undefined {
+  if (excerpt) return { kind: "excerpt", lines: excerpt };
+  return electionTable.length > 0 ? toFigure(electionTable) : undefined;
 }
 
 function toFigure(blocks: readonly Block[]): PageFigure {

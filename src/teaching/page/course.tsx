@@ -163,13 +163,14 @@ function LessonList({ lessons, messages, linkTo }: CourseProps) {
         <Fragment key={members[0].group}>
           <h2>{members[0].group}</h2>
           <ol class="cards" start={members[0].number}>
-            {members.map(({ title, number, score }) => (
+            {members.map(({ title, number, score, questions }) => (
               <li key={number}>
                 <a class="button" href={linkTo({ show: String(number) })}>
                   <b>{number}</b> <span>{title}</span>
                   {score && (
                     <small class="score" title={fillIn(messages.score, { right: score.right, count: score.of })}>
                       ✓ {score.right}/{score.of}
+                      {score.of < questions.length && <i> {messages.newMaterial}</i>}
                     </small>
                   )}
                 </a>

@@ -158,10 +158,11 @@ export function toQuestionDocuments(questions: readonly QuizQuestion[], given?: 
   }));
 }
 
-function renderQuestion({ electionTable, text, choices }: QuizQuestion, progress: string): Block[] {
+function renderQuestion({ electionTable, excerpt, text, choices }: QuizQuestion, progress: string): Block[] {
+  const figure: readonly Block[] = excerpt ? [{ kind: "excerpt", lines: excerpt }] : electionTable;
   return [
     { kind: "heading", text: progress },
-    ...electionTable,
+    ...figure,
     { kind: "line", text, tone: "strong" },
     ...choices.map((choice): Block => ({ kind: "entry", label: `${choice.key})`, text: choice.text })),
   ];

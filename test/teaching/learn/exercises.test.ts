@@ -63,13 +63,15 @@ const obviousAttempts: Record<ExerciseId, [steps: string, verdict: string]> = {
   confirmedSurvives: ["write 1; start 2; fail 3", "S2 beat S1: they had the same data"],
   splitBrain: ["partition 1,2,3,4/5", "S4 beat S3: they had the same data"],
   consistencyFirst: ["fail 5; partition 1,2,3/4,5", "S3 leads a majority, so the service goes on."],
+  growByTwo: ["partition 1,2,3/4,5", "Only S3 leads."],
 };
 
 describe.each(Object.keys(obviousAttempts) as ExerciseId[])("the exercise after %s", (id) => {
   const { solution, goal } = getExercise(id);
+  const leaders = goal === "two-leaders" ? [3, 5] : [goal.leader].filter((sid) => sid !== null);
 
   test("is solved by its solution", () => {
-    expect(attempt(id, solution)).toEqual({ state: "solved", stepsUsed: solution.length, leader: goal.leader });
+    expect(attempt(id, solution)).toEqual({ state: "solved", stepsUsed: solution.length, leaders });
   });
 
   test("is not solved by the obvious attempt, and says why", () => {
@@ -81,7 +83,7 @@ describe.each(Object.keys(obviousAttempts) as ExerciseId[])("the exercise after 
   test("has no shorter solution, unless its task is to start or crash a number of servers", () => {
     const verdicts = [...explore(id, solution.length - 1)].map(([, verdict]) => verdict);
     const countsServers = /^(?:Start the other four|Crash three)/.test(exerciseMessagesOf("en")[id].task);
-    expect(verdicts.some(({ leader }) => leader === goal.leader)).toBe(countsServers);
+    expect(verdicts.some((verdict) => verdict.leaders.join() === leaders.join())).toBe(countsServers);
     expect(new Set(verdicts.map(({ state }) => state))).toEqual(new Set(["open"]));
   });
 });
@@ -101,6 +103,21 @@ test.each<[ExerciseId, string, string]>([
   ["consistencyFirst", "fail 1; partition 2,3/4,5", "Solved!"],
 ])("after %s, the steps %s get: %s", (id, steps, verdict) => {
   expect(say(id, steps)).toContain(verdict);
+});
+
+test("of all splits, the judge accepts those after which two servers are LEADING, and names who leads", () => {
+  const solutions = listAllowedSteps("growByTwo").filter((split) => {
+    const { result } = simulateScenario(toDescription(scenarioAfter(getExercise("growByTwo"), [split])));
+    const leading = result?.servers.filter(({ state }) => state === "LEADING").map(({ sid }) => `S${sid}`) ?? [];
+    const verdicts = [
+      "Not solved. There is no leader.",
+      `Only ${leading} leads.`,
+      `Solved! ${leading.join(" and ")} lead.`,
+    ];
+    expect(say("growByTwo", `partition ${split.text}`)).toContain(verdicts[leading.length]);
+    return leading.length === 2;
+  });
+  expect(solutions).toEqual([{ flag: "partition", text: "2,3/1,4,5" }]);
 });
 
 test("a write that reaches only some servers, as a shared link may have, is refused", () => {

@@ -23,7 +23,7 @@ test.each(["en", "zh-CN", "zh-TW"])("the right answers have their released lette
   const letters = lessonsIn(language).map(({ questions }) =>
     questions.map(({ choices }) => "abc"[choices.findIndex(({ isRight }) => isRight)]).join(""),
   );
-  expect(letters.join(" ")).toBe("cba ab aab baab acb ca ab bcab abb cab baa baba ba ab ba ba");
+  expect(letters.join(" ")).toBe("cba ab aab baab acb ca ab bcab abb cab baacb babab bacc ab ba ba");
 });
 
 test("the file of the playground is titled by its topic, and that of a single run by the run", async () => {

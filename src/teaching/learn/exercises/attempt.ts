@@ -29,9 +29,15 @@ export async function makeAttempt(
 }
 
 /** One new step gets its rows and their notes. Otherwise the whole table leaves room only for the essential notes. */
-export async function renderAttempt(attempt: Attempt, style: Style, runner: LessonRunner): Promise<Block[]> {
+export async function renderAttempt(
+  { goal }: Exercise,
+  attempt: Attempt,
+  style: Style,
+  runner: LessonRunner,
+): Promise<Block[]> {
   const { scenario, stepCount, previous } = attempt;
-  const isOneStep = previous?.stepCount === stepCount - 1;
+  // Servers with different member lists can vote without end, and their rounds would fill several screens.
+  const isOneStep = previous?.stepCount === stepCount - 1 && goal !== "two-leaders";
   const blocks = await runner.render({ scenario, isLive: true, ...(isOneStep && { step: stepCount }) }, style);
   const table = blocks.find((block) => block.kind === "election-table");
   if (!table) throw new Error("no election table for an exercise");

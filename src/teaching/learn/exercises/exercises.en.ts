@@ -79,4 +79,11 @@ export const messages: ExerciseMessages = {
     hint: "A side needs three running servers. How can you divide four so that neither side has three?",
     rule: "Four servers are running, but neither side has three of the five, so both stop serving.",
   },
+  growByTwo: {
+    situation:
+      "S3 leads, and you are adding S4 and S5. They and S1 have the new list of five. S2 and S3 still have the old list of three.",
+    task: "Get two leaders with one split of the network.",
+    hint: "One side needs two servers with the old list, and the other needs three with the new list.",
+    rule: "S2 and S3 are two of the old three, and S1, S4 and S5 are three of the new five. These majorities share no server, so both leaders can commit writes.",
+  },
 };

@@ -1,16 +1,16 @@
 import type { ScenarioFlags, StepFlag } from "../../../core/scenario/flags/parse-flags.ts";
 import type { ScreenId } from "../screens.ts";
-import { fail, partition, start, write } from "../steps.ts";
+import { fail, members, partition, start, write } from "../steps.ts";
 
 /** `start` also brings a crashed server back, and `partition` makes two sides. */
 export type AllowedStep = "fail" | "start" | "write" | "partition";
 
 /** Any allowed steps that reach the goal are right. A goal must not depend on timing, or on a later lesson. */
 export interface Exercise {
-  /** Each of its step flags must make exactly one step. */
+  /** Each of its step flags must make exactly one step, except `members`, which makes none. */
   readonly setup: ScenarioFlags;
   /** Who must lead after the last step. Null means that the service must stop. */
-  readonly goal: { readonly leader: number | null };
+  readonly goal: { readonly leader: number | null } | "two-leaders";
   readonly allowed: readonly AllowedStep[];
   /** The server that must not be crashed. */
   readonly spared?: number;
@@ -88,6 +88,16 @@ const exercises = {
     allowed: ["fail", "partition"],
     solution: [fail("1"), partition("1,2,3/4,5")],
   },
+  growByTwo: {
+    setup: {
+      servers: "5",
+      steps: [members("1,2,3"), start("1+2+3"), members("1,2,3,4,5"), start("4+5"), fail("1"), start("1")],
+    },
+    goal: "two-leaders",
+    // On the page, a restarted server would keep its old list.
+    allowed: ["partition"],
+    solution: [partition("2,3/1,4,5")],
+  },
 } as const satisfies { readonly [Id in ScreenId]?: Exercise };
 
 export type ExerciseId = keyof typeof exercises;
@@ -106,5 +116,5 @@ export function scenarioAfter({ setup }: Exercise, steps: readonly StepFlag[]): 
 }
 
 export function countSetupSteps({ setup }: Exercise): number {
-  return setup.steps?.length ?? 0;
+  return setup.steps?.filter(({ flag }) => flag !== "members").length ?? 0;
 }

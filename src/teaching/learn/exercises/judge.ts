@@ -1,6 +1,7 @@
 /** The terminal and the page share this judge, so it must run in a browser. */
 import { conclusionOf } from "../../../core/explain/conclusion.ts";
 import type { Loss } from "../../../core/explain/explanation.ts";
+import { sidsOf } from "../../../core/lists.ts";
 import { isQuorum } from "../../../core/trace/cluster/quorum.ts";
 import { parseStep, serversOf } from "../../../core/trace/parse-step.ts";
 import type { Step, ZooKeeperView } from "../../../core/trace/trace-view.ts";
@@ -24,11 +25,12 @@ export type Miss =
   | { readonly kind: "still-serving" | "no-election"; readonly leader: number }
   | { readonly kind: "too-few-voters"; readonly running: number; readonly voters: number }
   | { readonly kind: "no-majority-side" }
+  | { readonly kind: "too-few-leaders"; readonly leader: number | undefined }
   | (Rivals & { readonly kind: "absent" | "cut-off" | "sid" })
   | (Rivals & { readonly kind: "epoch" | "zxid"; readonly higher: string; readonly lower: string });
 
 /** An exercise is `open` while steps are left. */
-export type Verdict = { readonly stepsUsed: number; readonly leader: number | null } & (
+export type Verdict = { readonly stepsUsed: number; readonly leaders: readonly number[] } & (
   | { readonly state: "open" | "solved" }
   | { readonly state: "missed"; readonly miss: Miss }
   | { readonly state: "refused"; readonly refusal: Refusal }
@@ -38,7 +40,8 @@ export type Verdict = { readonly stepsUsed: number; readonly leader: number | nu
 export function judge(exercise: Exercise, view: ZooKeeperView): Verdict {
   const steps = view.steps.slice(countSetupSteps(exercise));
   const stepsUsed = steps.reduce((sum, { step }) => sum + (serversOf(parseStep(step.action))?.length ?? 1), 0);
-  const progress = { stepsUsed, leader: view.trace.result?.leader ?? null };
+  const leaders = sidsOf(view.leadersAt(view.trace.events.length));
+  const progress = { stepsUsed, leaders };
   const limit = exercise.solution.length;
 
   for (const step of steps) {
@@ -48,7 +51,7 @@ export function judge(exercise: Exercise, view: ZooKeeperView): Verdict {
   if (stepsUsed > limit) return { ...progress, state: "refused", refusal: { kind: "too-many-steps", limit } };
   if (stepsUsed < limit) return { ...progress, state: "open" };
 
-  const miss = findMiss(exercise, view);
+  const miss = findMiss(exercise, leaders, view);
   return miss ? { ...progress, state: "missed", miss } : { ...progress, state: "solved" };
 }
 
@@ -75,7 +78,8 @@ function countSides(view: ZooKeeperView, moment: number): number {
   return new Set(running.map(({ reaches }) => reaches?.join())).size;
 }
 
-function findMiss({ goal }: Exercise, view: ZooKeeperView): Miss | undefined {
+function findMiss({ goal }: Exercise, leaders: readonly number[], view: ZooKeeperView): Miss | undefined {
+  if (goal === "two-leaders") return leaders.length === 2 ? undefined : { kind: "too-few-leaders", leader: leaders[0] };
   const { answer, others } = conclusionOf(view);
   if (answer.kind !== "none" && answer.leader !== goal.leader) {
     const loss = others.find(({ sid }) => sid === goal.leader);

@@ -1,5 +1,5 @@
 import { joinList } from "../../../core/messages/format-server-lists.ts";
-import { plural } from "../../../core/messages/grammar.en.ts";
+import { plural, pluralForm, servers } from "../../../core/messages/grammar.en.ts";
 import type { AllowedStep } from "./exercises.ts";
 import type { Miss, Refusal, Verdict } from "./judge.ts";
 
@@ -20,7 +20,9 @@ function describeAllowedSteps(allowed: readonly AllowedStep[]): string {
 }
 
 function describeVerdict(verdict: Verdict): string {
-  const standing = verdict.leader === null ? "There is no leader." : `S${verdict.leader} leads.`;
+  const { leaders } = verdict;
+  const standing =
+    leaders.length === 0 ? "There is no leader." : `${servers(leaders)} ${pluralForm(leaders, "leads", "lead")}.`;
   switch (verdict.state) {
     case "open":
       return standing;
@@ -41,6 +43,10 @@ function describeMiss(miss: Miss): string {
       return `There is no leader, because too few voters are running (${miss.running} of ${miss.voters}).`;
     case "no-majority-side":
       return "There is no leader, because no side of the network has a majority.";
+    case "too-few-leaders": {
+      const standing = miss.leader === undefined ? "There is no leader." : `Only S${miss.leader} leads.`;
+      return `${standing} A server counts only the votes of the servers in its own list.`;
+    }
     case "absent":
       return `S${miss.leader} leads, and S${miss.wanted} was not running in time for the election.`;
     case "cut-off":

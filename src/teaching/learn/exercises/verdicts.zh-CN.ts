@@ -1,3 +1,4 @@
+import { servers } from "../../../core/messages/grammar.zh-CN.ts";
 import type { AllowedStep } from "./exercises.ts";
 import type { Miss, Refusal, Verdict } from "./judge.ts";
 import type { VerdictMessages } from "./verdicts.en.ts";
@@ -18,7 +19,8 @@ function describeAllowedSteps(allowed: readonly AllowedStep[]): string {
 }
 
 function describeVerdict(verdict: Verdict): string {
-  const standing = verdict.leader === null ? "现在没有 Leader。" : `现在的 Leader 是 S${verdict.leader}。`;
+  const standing =
+    verdict.leaders.length === 0 ? "现在没有 Leader。" : `现在的 Leader 是 ${servers(verdict.leaders)}。`;
   switch (verdict.state) {
     case "open":
       return standing;
@@ -39,6 +41,10 @@ function describeMiss(miss: Miss): string {
       return `有投票权的服务器共 ${miss.voters} 台，在线的有 ${miss.running} 台，不过半，所以没有 Leader。`;
     case "no-majority-side":
       return "网络的哪一侧都不过半，所以没有 Leader。";
+    case "too-few-leaders": {
+      const standing = miss.leader === undefined ? "现在没有 Leader。" : `只有 S${miss.leader} 一个 Leader。`;
+      return `${standing}每台服务器只统计自己列表里的服务器投出的选票。`;
+    }
     case "absent":
       return `Leader 是 S${miss.leader}，而 S${miss.wanted} 不在线，没有赶上选举。`;
     case "cut-off":

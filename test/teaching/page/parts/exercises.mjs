@@ -1,7 +1,7 @@
 // Solves one exercise by mouse and one by keyboard, and shows every solution on a phone.
 import { clickAction, clickServer, desktop, load, phone, readFocus, readLeaders, readScene } from "../session.mjs";
 
-const places = "1.3 2.2 3.2 4.1 4.3 5.2 6.2 7.1 9.1 10.2 10.3".split(" ");
+const places = "1.3 2.2 3.2 4.1 4.3 5.2 6.2 7.1 9.1 10.2 10.3 16.2".split(" ");
 
 export async function run(session) {
   await solveByMouse(session);

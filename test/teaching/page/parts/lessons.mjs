@@ -3,7 +3,7 @@ import { findOverlaps } from "../overlaps.mjs";
 import { load, phone, readFocus, readLeaders, readMarks, readScene } from "../session.mjs";
 
 /** The letters of each lesson's right answers, as `learn` prints them. */
-const answerKey = "cba ab aab baab acb ca ab bcab abb cab baa baba ba ab ba ba".split(" ");
+const answerKey = "cba ab aab baab acb ca ab bcab abb cab baacb babab bacc ab ba ba".split(" ");
 
 export async function run(session) {
   const page = await session.open(session.playground);

@@ -23,6 +23,12 @@ export async function run(session) {
   await page.evaluate((items) => Object.assign(localStorage, items), stored);
   session.checkEqual(await answerLesson3(2), ["Continue with lesson 3 ›", "✓ 2/3", "✓ 2/2"], "an unfinished lesson");
   session.checkEqual(await answerLesson3(3), ["Continue with lesson 4 ›", "✓ 2/3", "✓ 2/2", "✓ 2/3"], "a finished one");
+  const older = JSON.stringify({ done: { logs: { right: 1, of: 2 }, live: { right: 2, of: 2 } } });
+  await page.evaluate(([key, value]) => localStorage.setItem(key, value), [Object.keys(stored)[0], older]);
+  await page.reload();
+  await page.waitForSelector(".cards");
+  const withNewQuestions = ["Continue with lesson 15 ›", "✓ 1/2 new material", "✓ 2/2"];
+  session.checkEqual(await readList(), withNewQuestions, "a finished lesson that has gained questions");
   await clickAction(page, "forget");
   session.checkEqual(await readList(), untouched, "the list after forgetting");
   session.checkEqual(await page.evaluate(() => localStorage.length), 0, "stored items after forgetting");
