@@ -121,7 +121,7 @@ export const messages: ScreenMessages = {
     paragraphs: [
       "One leader's time in office is called an epoch. Epochs are numbered, and each new leader begins a higher one.",
       "A zxid really has two parts: the epoch, and a counter of the writes in that epoch. So far you have seen only the counter. The zxid 1:8 is write 8 of epoch 1. ZooKeeper stores it as one 64-bit number, with the epoch in the upper half.",
-      "Here S2 replaces S3, and begins epoch 2. The counter starts again, so the next write has zxid 2:1. That is newer than any write of epoch 1. Until that write, S2 has the zxid 2:0, which only marks the start of its epoch.",
+      "Here S2 replaces S3, and begins epoch 2. The counter starts again, so the next write has zxid 2:1. That is newer than any write of epoch 1. Until that write, the last write of S2 is still 1:8, and 2:0 only marks the start of its epoch.",
     ],
   },
   epochFirst: {

@@ -102,7 +102,7 @@ export const messages: ScreenMessages = {
     paragraphs: [
       "一任 Leader 的任期称为一个 epoch（纪元）。每换一任 Leader，epoch 的编号就增大。",
       "zxid 其实是一个 64 位的数，由两部分组成：高 32 位是 epoch，低 32 位是这个 epoch 内写入的计数器。前几课只写出了计数器。完整的写法如 1:8，表示 epoch 1 的第 8 次写入。",
-      "本例中，S2 接替 S3，开启 epoch 2。计数器从头开始，所以下一次写入的 zxid 是 2:1，它比 epoch 1 的任何写入都新。在此之前，S2 的 zxid 是 2:0，这只表示新 epoch 的起点。",
+      "本例中，S2 接替 S3，开启 epoch 2。计数器从头开始，所以下一次写入的 zxid 是 2:1，它比 epoch 1 的任何写入都新。在此之前，S2 的最后一次写入仍是 1:8，而 zxid 2:0 不是写入，只表示新 epoch 的起点。",
     ],
   },
   epochFirst: {

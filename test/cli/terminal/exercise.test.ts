@@ -36,6 +36,12 @@ test("the exercise on epochs shows them while they differ, and says where the wi
   }
 });
 
+test("the text on epochs gives a new leader the zxid that the exercise shows for it", async () => {
+  const [text = "", , , elected] = await typeLines("learn 5", ["", "", "fail 3"]);
+  const [, zxid] = /Until that write, .*?(\d:\d)/.exec(text.replaceAll("\n", " ")) ?? [];
+  expect(elected).toMatch(new RegExp(`S2 is elected.*zxid now +\\S+ +${zxid} `, "s"));
+});
+
 test("the exercise on epochs announces none while the leader stays", async () => {
   const [, followerDown] = await typeInExercise("fail 2");
   expect(followerDown).toMatch(/down +LEADING/);
