@@ -3,7 +3,9 @@ import { InputError, keepInputError } from "../../core/errors/input-error.ts";
 import type { Block } from "../../core/render/document.ts";
 import { isLargeCluster } from "../../core/render/election-table/collapse-rows.ts";
 import { formatShellCommand } from "../../core/text/shell-quote.ts";
+import type { StepEvent } from "../../core/trace/format/events.ts";
 import type { AnyLine, AnyResult } from "../../core/trace/format/protocol-events.ts";
+import { parseStep } from "../../core/trace/parse-step.ts";
 import type { Notify } from "../../wiring/input/caller.ts";
 import { loadProtocol } from "../../wiring/protocols/load-protocol.ts";
 import type { ProtocolOptions } from "../../wiring/protocols/parse-scenario.ts";
@@ -22,7 +24,7 @@ import { loadScenarioInput, type ScenarioInput } from "./scenario-input.ts";
 import { Screen } from "./screen.ts";
 import { keepSeenRows } from "./seen-rows.ts";
 import { printSimulateNotes } from "./simulate-notes.ts";
-import { splitAtTable, type TableBlocks } from "./table-screens.ts";
+import { type PlayedStep, splitAtTable, type TableBlocks } from "./table-screens.ts";
 import { createTracePrinter } from "./trace-printer.ts";
 
 type Options = TraceOutputOptions & ScenarioOptions & ProtocolOptions;
@@ -44,11 +46,11 @@ export async function play(
   const { play: messages } = promptMessagesOf(language);
   // Old rows leave the screen anyway, so no step needs to be folded into one row.
   const keepsRows = !isLarge;
-  const { text, blocks, stepLines, result } = await renderRun(input, { ...options, keepsRows }, context);
+  const { text, blocks, steps, result } = await renderRun(input, { ...options, keepsRows }, context);
   let last: PlayedRun | undefined;
   if (blocks) {
     const given = { input, steps: options.steps ?? [], laterSteps: options.laterSteps ?? [] };
-    last = await stepThroughTable(toPlayedRun(given, blocks, stepLines, result), serverCount, screen);
+    last = await stepThroughTable(toPlayedRun(given, blocks, steps, result), serverCount, screen);
   } else if (areAllOff(input.cluster)) throw new InputError([{ path: "--down", fault: ["allDown"] }]);
   else await screen.printParagraphs(text);
 
@@ -56,15 +58,15 @@ export async function play(
   else if (!areAllOff(input.cluster)) printSimulateNotes(input, result, options, context);
   return result;
 
-  function toPlayedRun(variant: Variant, blocks: TableBlocks, stepLines: number[], result: AnyResult): PlayedRun {
-    const addSteps: PlayedRun["addSteps"] = async (steps, stepsInView) => {
+  function toPlayedRun(variant: Variant, blocks: TableBlocks, steps: PlayedStep[], result: AnyResult): PlayedRun {
+    const addSteps: PlayedRun["addSteps"] = async (typedSteps, stepsInView) => {
       if (isLarge) screen.allowInterrupt();
-      const placed = await placeSteps(variant, stepsInView, steps, load);
+      const placed = await placeSteps(variant, stepsInView, typedSteps, load);
       return placed && { run: await renderPlacement(placed, run), keptSteps: placed.keptSteps };
     };
     const run: PlayedRun = {
       blocks,
-      stepLines,
+      steps,
       example: suggestStep(variant.input, result),
       addSteps: variant.input.rerunArguments && addSteps,
       answer: (line, stepsInView, lastRow) => answer(line, variant.input, stepsInView, lastRow),
@@ -86,17 +88,17 @@ export async function play(
   async function renderPlacement({ variant, keptSteps }: Placement, seen: PlayedRun): Promise<PlayedRun> {
     const { step: _onlyStep, ...wholeRun } = options;
     const whole = await renderRun(variant.input, { ...wholeRun, keepsRows }, context);
-    const lastStep = await renderRun(variant.input, { ...options, step: whole.stepLines.length }, context);
+    const lastStep = await renderRun(variant.input, { ...options, step: whole.steps.length }, context);
     if (!whole.blocks || !lastStep.blocks) throw new Error("the continued run has no election table");
     const electionTable = keepSeenRows(
-      { table: seen.blocks.table.electionTable, stepLines: seen.stepLines },
-      { table: whole.blocks.table.electionTable, stepLines: whole.stepLines },
+      { table: seen.blocks.table.electionTable, steps: seen.steps },
+      { table: whole.blocks.table.electionTable, steps: whole.steps },
       keptSteps,
     );
     const blocks = { ...lastStep.blocks, legend: whole.blocks.legend, table: { ...whole.blocks.table, electionTable } };
     const words = ["simulate", ...(variant.input.rerunArguments ?? []), ...(options.full ? ["--full"] : [])];
     return {
-      ...toPlayedRun(variant, blocks, whole.stepLines, whole.result),
+      ...toPlayedRun(variant, blocks, whole.steps, whole.result),
       farewell: `\n${messages.repeat}\n  ${formatShellCommand(words, io.isWindows, io.program)}\n`,
     };
   }
@@ -151,7 +153,7 @@ async function renderRun(
   options: Options & { readonly keepsRows?: boolean },
   context: CommandContext,
 ) {
-  const run = { text: "", blocks: undefined as TableBlocks | undefined, stepLines: [] as number[] };
+  const run = { text: "", blocks: undefined as TableBlocks | undefined, steps: [] as PlayedStep[] };
   const onBlocks = (blocks: readonly Block[]) => {
     run.blocks = splitAtTable(blocks);
   };
@@ -161,11 +163,17 @@ async function renderRun(
   let lineNumber = 0;
   const emit = (line: AnyLine) => {
     lineNumber++;
-    if (line.type === "step") run.stepLines.push(lineNumber);
+    if (line.type === "step") run.steps.push({ line: lineNumber, split: findSplit(line as StepEvent, run.steps) });
     printer.line(line);
   };
   const result = simulateTrace(protocol, cluster, emit, printer.keepsEvents);
   return { ...run, result };
+}
+
+function findSplit({ action }: StepEvent, earlier: readonly PlayedStep[]): PlayedStep["split"] {
+  const { partition, heal } = parseStep(action);
+  if (partition) return { step: earlier.length + 1, sides: partition };
+  return heal ? undefined : earlier.at(-1)?.split;
 }
 
 function suggestStep({ cluster }: ScenarioInput, result: AnyResult): string {

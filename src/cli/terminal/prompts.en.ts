@@ -1,4 +1,4 @@
-import { joinList } from "../../core/messages/format-server-lists.ts";
+import { joinList, serverLabel } from "../../core/messages/format-server-lists.ts";
 import { plural, pluralForm, servers } from "../../core/messages/grammar.en.ts";
 
 const anyOf = (steps: readonly string[]) =>
@@ -46,6 +46,7 @@ export const messages = {
     askLater: (lastRow: number) => `This part of the run cannot be explained on its own. Go to row ${lastRow} first.`,
     nothingToExplain: "No server has started yet, so there is nothing to explain.",
     values: (label: string, values: readonly string[]) => `${label}: ${values.join(", ")}`,
+    sides: (sides: readonly (readonly number[])[]) => `The network is split: ${sides.map(serverLabel).join(" | ")}`,
     noRoom: "The window is too narrow for the zxids that the servers have now.",
     usage: [
       "That line was not understood. Questions: why, why not 1",

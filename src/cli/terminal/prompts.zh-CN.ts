@@ -1,3 +1,4 @@
+import { serverLabel } from "../../core/messages/format-server-lists.ts";
 import { list, servers } from "../../core/messages/grammar.zh-CN.ts";
 import type { PromptMessages } from "./prompts.en.ts";
 
@@ -36,6 +37,7 @@ export const messages: PromptMessages = {
     askLater: (lastRow) => `到这里为止的过程无法单独解释。请先跳到第 ${lastRow} 行。`,
     nothingToExplain: "还没有服务器启动，所以没有可解释的内容。",
     values: (label, values) => `${label}：${values.join(", ")}`,
+    sides: (sides) => `网络仍处于分区状态：${sides.map(serverLabel).join(" | ")}`,
     noRoom: "窗口太窄，无法显示各服务器当前的 zxid。",
     usage: [
       "没有看懂这一行。可以提问：为什么（why）、为什么不是 1（why not 1）",

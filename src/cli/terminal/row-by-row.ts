@@ -5,13 +5,12 @@ import { promptMessagesOf } from "../translations.ts";
 import { parseKey } from "./keys.ts";
 import type { Answer } from "./questions.ts";
 import type { Screen } from "./screen.ts";
-import { type TableBlocks, TableScreens } from "./table-screens.ts";
+import { type PlayedStep, type TableBlocks, TableScreens, type ZxidNote } from "./table-screens.ts";
 import { takeTypedSteps } from "./typed-steps.ts";
 
 export interface PlayedRun {
   readonly blocks: TableBlocks;
-  /** The line of the trace on which each step begins. */
-  readonly stepLines: readonly number[];
+  readonly steps: readonly PlayedStep[];
   /** A step that could come next. */
   readonly example: string;
   /** The text with the command that repeats the run. Only a run with typed steps has it. */
@@ -56,13 +55,14 @@ export async function stepThroughTable(first: PlayedRun, serverCount: number, sc
   const drawnTables = new WeakMap<PlayedRun, TableScreens>();
   let position: Position = { run: first, shown: 0, previous: undefined };
   let lastMove: Move = {};
+  let stepWithFollowerAhead: number | undefined;
   for (;;) {
     const { run, resultScreen } = position;
     const table = tableOf(run);
     const total = table.rows.length;
     // In a window of another size, the table can have fewer rows, and the result fewer screens.
     const shown = resultScreen === undefined ? Math.min(position.shown, total) : total;
-    const results = resultScreen === undefined ? [] : table.renderResult();
+    const results = resultScreen === undefined ? [] : table.renderResult(pickZxidNote(table, shown));
     const isAtEnd = resultScreen !== undefined && resultScreen >= results.length - 1;
     const result = lastMove.answer === undefined ? (results[resultScreen ?? 0] ?? results.at(-1)) : undefined;
     screen.textOnInterrupt = run.farewell;
@@ -84,17 +84,25 @@ export async function stepThroughTable(first: PlayedRun, serverCount: number, sc
 
   function tableOf(run: PlayedRun): TableScreens {
     const known = drawnTables.get(run);
-    const table =
-      known?.style.width === screen.style.width ? known : new TableScreens(run.blocks, run.stepLines, screen);
+    const table = known?.style.width === screen.style.width ? known : new TableScreens(run.blocks, run.steps, screen);
     drawnTables.set(run, table);
     return table;
   }
 
   function formatBelowRows(table: TableScreens, shown: number): string {
-    const { answer, remarks = [], jumpsFrom = shown } = lastMove;
+    const { answer, remarks = [] } = lastMove;
     if (answer !== undefined) return `\n${answer}`;
-    const lines = [...table.describeCurrentValues(shown, jumpsFrom), ...remarks];
+    const zxidNote = pickZxidNote(table, shown);
+    const lines = [...table.describeCurrentValues(shown), ...(zxidNote ? [zxidNote.text] : []), ...remarks];
     return lines.length === 0 ? "" : `\n${formatLines(lines)}`;
+  }
+
+  /** A follower that is ahead of its leader is explained only in the first step in which the user sees one. */
+  function pickZxidNote(table: TableScreens, shown: number): ZxidNote | undefined {
+    const note = table.findZxidNote(shown, lastMove.jumpsFrom ?? shown);
+    if (!note?.putsFollowerAhead) return note;
+    stepWithFollowerAhead ??= note.step;
+    return note.step === stepWithFollowerAhead ? note : undefined;
   }
 
   function formatLines(lines: readonly string[]): string {
@@ -137,12 +145,11 @@ export async function stepThroughTable(first: PlayedRun, serverCount: number, sc
     const old = tableOf(from.run);
     const stepsInView = old.countSteps(from.shown);
     const added = await from.run.addSteps(steps, stepsInView);
-    if (!added)
-      return from.run.stepLines.length === 0 ? play.noneRuns(from.run.example) : play.noCommand(old.rows.length);
+    if (!added) return from.run.steps.length === 0 ? play.noneRuns(from.run.example) : play.noCommand(old.rows.length);
 
     const { run, keptSteps } = added;
     const table = tableOf(run);
-    const dropped = from.run.stepLines.length - keptSteps;
+    const dropped = from.run.steps.length - keptSteps;
     const said = dropped === 0 ? [] : [play.dropped(dropped, keptSteps === 0)];
     const rowsInView = table.countRows(stepsInView);
     if (keptSteps === stepsInView) return { to: { run, shown: rowsInView + 1, previous: from }, remarks: said };

@@ -3,11 +3,11 @@
  * would thus rewrite what the class has seen.
  */
 import { type ElectionTable, type ElectionTableRow, showsData } from "../../core/render/election-table/table.ts";
+import type { PlayedStep } from "./table-screens.ts";
 
 interface PlayedTable {
   readonly table: ElectionTable;
-  /** The line of the trace on which each step begins. */
-  readonly stepLines: readonly number[];
+  readonly steps: readonly PlayedStep[];
 }
 
 /** A row, and the rows of zxids and epochs below it. */
@@ -39,8 +39,8 @@ export function keepSeenRows(seen: PlayedTable, next: PlayedTable, keptSteps: nu
   return { ...next.table, rows: [...firstData, ...kept, ...staying, ...later] };
 }
 
-function splitAfterStep({ table: { rows }, stepLines }: PlayedTable, step: number) {
-  const nextStepLine = stepLines[step] ?? Number.POSITIVE_INFINITY;
+function splitAfterStep({ table: { rows }, steps }: PlayedTable, step: number) {
+  const nextStepLine = steps[step]?.line ?? Number.POSITIVE_INFINITY;
   const firstLater = rows.findIndex(({ line = 0, isInitialState }) => line >= nextStepLine && !isInitialState);
   const end = firstLater < 0 ? rows.length : firstLater;
   return { earlier: rows.slice(0, end), later: rows.slice(end) };

@@ -36,6 +36,26 @@ interface DrawnRow {
   data: string;
 }
 
+export interface PlayedStep {
+  /** The line of the trace on which the step begins. */
+  readonly line: number;
+  /** The partition that holds after the step. */
+  readonly split: Split | undefined;
+}
+
+interface Split {
+  /** The number of the step that made it. */
+  readonly step: number;
+  readonly sides: readonly (readonly number[])[];
+}
+
+/** Explains a zxid such as 1:0 that first appears in `step`. */
+export interface ZxidNote {
+  readonly text: string;
+  readonly step: number;
+  readonly putsFollowerAhead: boolean;
+}
+
 /** A run's table, drawn for one width. */
 export class TableScreens {
   readonly style: Style;
@@ -43,6 +63,7 @@ export class TableScreens {
   /** The number of steps before the first row. Only `--step` leaves any out. */
   readonly #earlierSteps: number;
   readonly #blocks: TableBlocks;
+  readonly #steps: readonly PlayedStep[];
   readonly #screen: Screen;
   /** The column headings, below a line that explains shortened cells. */
   readonly #head: string;
@@ -53,12 +74,12 @@ export class TableScreens {
   /** By step, the rows with what each server would vote with after it. */
   readonly #currentRows = new Map<number, string>();
 
-  /** @param stepLines the line of the trace on which each step begins */
-  constructor(blocks: TableBlocks, stepLines: readonly number[], screen: Screen) {
+  constructor(blocks: TableBlocks, playedSteps: readonly PlayedStep[], screen: Screen) {
     this.style = screen.style;
     this.#blocks = blocks;
+    this.#steps = playedSteps;
     this.#screen = screen;
-    const stepAt = (line: number) => stepLines.findLastIndex((stepLine) => stepLine <= line) + 1;
+    const stepAt = (line: number) => playedSteps.findLastIndex((step) => step.line <= line) + 1;
     const { rows, current = [] } = blocks.table.electionTable;
     const first = rows.find(({ line }) => line !== undefined);
     this.#earlierSteps = Math.max(0, stepAt(first?.line ?? 0) - (first?.isInitialState ? 0 : 1));
@@ -95,21 +116,25 @@ export class TableScreens {
     return this.rows.findLastIndex(({ step }) => step <= lastStep) + 1;
   }
 
-  /** The notes on the current values. A jump from row `from` may have skipped the one that explains a zxid such as 1:0. */
-  describeCurrentValues(shown: number, from: number): string[] {
+  /** Says who began an epoch, or lists the current values if the table has no room for them. */
+  describeCurrentValues(shown: number): string[] {
     const current = this.#currentAt(shown);
     if (!current) return [];
-    const { language } = this.style.messages;
-    const step = this.countSteps(shown);
-    if (!this.#currentRows.has(step)) return this.#listValues(current);
+    if (!this.#currentRows.has(this.countSteps(shown))) return this.#listValues(current);
+    return current.epochNote === undefined ? [] : [current.epochNote];
+  }
 
+  /** The note of the step in view, or the last one that a jump from row `from` has skipped. */
+  findZxidNote(shown: number, from: number): ZxidNote | undefined {
+    const stepInView = this.countSteps(shown);
+    if (!this.#currentAt(shown)?.hasEpochStart || !this.#currentRows.has(stepInView)) return undefined;
     const all = this.#blocks.table.electionTable.current ?? [];
-    const noted = all.findLastIndex(({ zxidNote }, at) => at <= step && zxidNote !== undefined);
-    const note = all[noted]?.zxidNote;
-    const { inStep } = electionTableMessagesOf(language);
-    const wasSkipped = note !== undefined && current.hasEpochStart && this.countRows(noted) > from;
-    const skippedNote = wasSkipped ? inStep(noted, note) : undefined;
-    return [current.epochNote, current.zxidNote ?? skippedNote].filter((text) => text !== undefined);
+    const step = all.findLastIndex(({ zxidNote }, at) => at <= stepInView && zxidNote !== undefined);
+    const { zxidNote, putsFollowerAhead = false } = all[step] ?? {};
+    if (zxidNote === undefined) return undefined;
+    if (step === stepInView) return { text: zxidNote, step, putsFollowerAhead };
+    const { inStep } = electionTableMessagesOf(this.style.messages.language);
+    return this.countRows(step) > from ? { text: inStep(step, zxidNote), step, putsFollowerAhead } : undefined;
   }
 
   /** For a window that has no room for all columns. */
@@ -143,9 +168,11 @@ export class TableScreens {
   }
 
   /** The first screen has the newest rows, the result and its reasons. Notes that do not fit follow on more screens. */
-  renderResult(): string[] {
+  renderResult(zxidNote: ZxidNote | undefined): string[] {
     const newestRows = this.#renderNewestRows();
     const notes = repeatLabels(this.#blocks.notes);
+    // The table's own notes explain such a zxid only once a vote has it.
+    if (zxidNote?.putsFollowerAhead) notes.unshift({ kind: "line", text: zxidNote.text, isEssential: true });
     const renderBelow = (chosen: ReadonlySet<Block>) => {
       const headline = `\n${blocksToText([this.#blocks.headline], this.style)}`;
       return headline + this.#renderNotes(notes.filter((note) => chosen.has(note))).join("");
@@ -160,8 +187,9 @@ export class TableScreens {
     if (lastChosen?.kind === "subheading") chosen.delete(lastChosen);
 
     const rest = [...this.#otherColumns, ...this.#renderNotes(notes.filter((note) => !chosen.has(note)))];
-    const laterScreens = this.#fillScreens(rest).map((text) =>
-      this.#fits(newestRows + text) ? this.renderRows(this.rows.length, text) : text,
+    const sides = this.#renderSides(this.rows.length, this.rows.length);
+    const laterScreens = this.#fillScreens(rest, sides).map((text) =>
+      this.#fits(newestRows + text) ? this.renderRows(this.rows.length, text) : sides + text,
     );
     return [this.renderRows(this.rows.length, renderBelow(chosen)), ...laterScreens];
   }
@@ -184,7 +212,15 @@ export class TableScreens {
     const replaced = current ? rows.at(-1) : undefined;
     const texts = rows.map((row) => (row === replaced ? row.text : row.text + row.data));
     const firstData = from === 0 && to > 0 ? this.#firstData : "";
-    return this.#head + firstData + texts.join("") + (current ?? "");
+    return this.#renderSides(from, to) + this.#head + firstData + texts.join("") + (current ?? "");
+  }
+
+  /** Empty if the network is whole, or if these rows include the one that splits it. */
+  #renderSides(from: number, to: number): string {
+    const split = this.#steps[this.countSteps(to) - 1]?.split;
+    if (!split || this.rows.findIndex(({ step }) => step === split.step) >= from) return "";
+    const text = promptMessagesOf(this.style.messages.language).play.sides(split.sides);
+    return blocksToText([{ kind: "line", text }], this.style);
   }
 
   /** The first text begins with an empty line. */
@@ -193,12 +229,12 @@ export class TableScreens {
     return texts.map((text, index) => (index === 0 ? `\n${text}\n` : `${text}\n`));
   }
 
-  /** Only a text that is higher than the screen is broken. */
-  #fillScreens(texts: readonly string[]): string[] {
+  /** Only a text that is higher than the screen is broken. Each screen leaves room for `above`. */
+  #fillScreens(texts: readonly string[], above: string): string[] {
     const screens: string[] = [];
-    for (const text of texts.flatMap((whole) => (this.#fits(`\n${whole}`) ? whole : whole.split(/(?<=\n)/)))) {
+    for (const text of texts.flatMap((whole) => (this.#fits(`${above}\n${whole}`) ? whole : whole.split(/(?<=\n)/)))) {
       const last = screens.at(-1);
-      if (last !== undefined && this.#fits(last + text)) screens.splice(-1, 1, last + text);
+      if (last !== undefined && this.#fits(above + last + text)) screens.splice(-1, 1, last + text);
       else screens.push(text.startsWith("\n") ? text : `\n${text}`);
     }
     return screens;

@@ -149,6 +149,32 @@ test("a zxid such as 1:0 is explained when it appears, and stays in view during 
   expect(elected).toMatch(/epoch now +2 +2 +1\n.*\n\nAs the new leader, S1 begins epoch 2\.\n\nRow /);
 });
 
+test("a follower that is ahead of its leader is explained in that step, also at its result, and in no later one", async () => {
+  const steps = ["fail leader", "start 3", "fail 1", "start 1", "fail leader", "start leader"];
+  const lines = steps.flatMap((step) => [step, "99", ""]);
+  const [, ...screens] = await typeLines("simulate --servers 3 --leader 3 --play", lines);
+  const explaining = screens.flatMap((screen, index) => (/a\scrash\swould\serase/.test(screen) ? [index] : []));
+  expect(explaining).toEqual([4, 5]);
+  expect(screens[5]).toMatch(/zxid now +0 +0 +1:0\n.*start\sof\sepoch 1.*> $/s);
+  expect(screens[17]).toMatch(/zxid now .* 2:0/);
+});
+
+test.each([
+  ["--servers 4 --leader 2", "2/1,3,4", "S2 | S1 S3 S4"],
+  ["--servers 5 --start 1,2,3,4,5 --lang zh-CN", "2,3/1,4,5", "S2 S3 | S1 S4 S5"],
+  ["--servers 5 --leader 2 --protocol raft", "2,3/1,4,5", "S2 S3 | S1 S4 S5"],
+])("after %s, every screen has the sides %s once, until the network heals", async (setup, sides, label) => {
+  const later = ["fail 1", "start 1", "fail 4", "start 4"].flatMap((step) => [step, "", "99", "why", ""]);
+  const lines = ["99", `partition ${sides}`, "99", ...later, "heal", "99", ...later];
+  const screens = await typeLines(`simulate ${setup} --play`, lines);
+  const healed = lines.indexOf("heal") + 1;
+  for (const screen of screens.slice(2, healed)) {
+    expect(screen.replace(/\s+/g, " ").split(label), screen).toHaveLength(2);
+    expectToFit(screen);
+  }
+  expect(screens.slice(healed).join("")).not.toMatch(/is split|分区状态/);
+});
+
 test("a jump does not skip the explanation of a zxid that is still on the screen", async () => {
   const [, jumped, , , stepped] = await typeLines("simulate five-server-cold-start --play", ["99", "11", "", ""]);
   expect(jumped).toContain("Step 4: S4 joined S3 late");

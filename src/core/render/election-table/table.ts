@@ -24,6 +24,8 @@ export interface CurrentValues {
   readonly epochNote: string | undefined;
   /** Explains a zxid such as 1:0 that first appears in this step. */
   readonly zxidNote: string | undefined;
+  /** That zxid puts a follower ahead of its leader. */
+  readonly putsFollowerAhead: boolean;
   readonly hasEpochStart: boolean;
 }
 

@@ -33,6 +33,7 @@ function readCurrentValues(
     rows: showsEpochs ? [epochs, zxids] : [zxids],
     epochNote: showsEpochs ? describeNewEpoch(view, step, messages) : undefined,
     zxidNote: describeNewEpochStarts(view, step, messages),
+    putsFollowerAhead: findNewEpochStarts(view, step).some(({ kind }) => kind === "copy"),
     hasEpochStart: votes.some((vote) => vote && isEpochStart(vote.zxid)),
   };
 }
