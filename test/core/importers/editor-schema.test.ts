@@ -1,8 +1,11 @@
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
 import { expect, test } from "vitest";
 import { parse } from "yaml";
-import { builtinScenarios } from "../../../src/core/importers/builtin-scenarios.ts";
+import { findEquivalentRelease, releases } from "../../../src/core/scenario/model/cluster.ts";
 import { run } from "../../cli/fake-io.ts";
-import { codeBlock, listTableExamples, manualPages, readPage } from "../../support/manual.ts";
+import { listFiles } from "../../support/list-files.ts";
+import { codeBlock, listTableExamples, manualPages, readPage, root } from "../../support/manual.ts";
 import { slowTest } from "../../support/tiers.ts";
 import { problemsOf } from "../scenario/helpers.ts";
 import { accepts } from "../scenario/json-schema-check.ts";
@@ -22,8 +25,41 @@ slowTest("the printed schema accepts every scenario of the manual", () => {
   expect(listRejected(scenarios)).toEqual([]);
 });
 
-slowTest("the printed schema accepts the built-in scenarios", () => {
-  expect(listRejected(builtinScenarios().map(({ text }) => text))).toEqual([]);
+/** Values that are written as text. "Check a file in your editor" in docs/scenarios.md says that the schema omits them. */
+const omittedForms = ["wait: 30s", "zxid: 1-8", "zxid: (1, 8)"];
+
+slowTest("the printed schema accepts the fields that the manual's sentences quote", () => {
+  const { properties, $defs } = schema;
+  const stepNames = $defs.step.anyOf.map(({ $ref }: { $ref: string }) => $ref.replace("#/$defs/", ""));
+  const toScenario = (field: string, name: string) => {
+    if (stepNames.includes(name)) return `{ servers: 3, steps: [{ ${field} }] }`;
+    if (name in $defs.server.properties) return `{ servers: [{ sid: 1, ${field} }] }`;
+    if (name === "servers") return field;
+    return name in properties ? `{ servers: 3, ${field} }` : undefined;
+  };
+  const quoted = manualPages.flatMap((page) => [...readPage(page).matchAll(/`((\w+): [^`\n]+)`/g)]);
+  const checked = quoted.flatMap(([, field = "", name = ""]) => {
+    const scenario = toScenario(field, name);
+    return scenario ? { field, isAccepted: accepts(schema, parse(scenario)) } : [];
+  });
+  expect(checked.length).toBeGreaterThan(30);
+  const rejected = checked.filter(({ isAccepted }) => !isAccepted).map(({ field }) => field);
+  expect(new Set(rejected)).toEqual(new Set(omittedForms));
+});
+
+slowTest("the printed schema accepts every scenario among the fixtures", () => {
+  const files = listFiles(join(root, "fixtures")).filter((path) => /\.ya?ml$/.test(path));
+  const scenarios = files.map((path) => readFileSync(path, "utf8")).filter((text) => /^servers:/m.test(text));
+  expect(scenarios.length).toBeGreaterThan(60);
+  expect(listRejected(scenarios)).toEqual([]);
+});
+
+test("the printed schema accepts exactly the releases that can be simulated", () => {
+  const minors = ["2.9", "3.4", "3.7", "3.8", "3.9", "3.10", "3.11", "4.0"];
+  const versions = minors.flatMap((minor) => ["", ".0", ".4", ".6", ".7", ".14"].map((patch) => minor + patch));
+  const simulated = versions.filter((version) => releases.some((known) => known === findEquivalentRelease(version)));
+  expect(simulated).toContain("3.9.4");
+  expect(versions.filter((release) => accepts(schema, { servers: 3, release }))).toEqual(simulated);
 });
 
 test.each(["en", "zh-CN"])("the printed schema accepts the example of the help in %s", async (language) => {
@@ -51,6 +87,10 @@ test.each([
   ["{ sids: [1, 2, 4], epochs: [1, 1, 2], observers: [4] }", true],
   ["{ servers: [{ sid: 1 }, { sid: 2, observer: true }] }", true],
   ["{ 服务器: 3, 预期: { 领导者: 3 } }", true],
+  ["{ servers: 3, release: 3.9.4 }", true],
+  ["{ servers: 3, protocol: kafka }", true],
+  ["{ servers: [{ sid: 1, name: red }, { sid: 2, host: zk2.example.com }] }", true],
+  ["{ servers: 3, release: 3.9 }", false],
   ["{ leader: 3 }", false],
   ["{ servers: 3, steps: [fial: 3] }", false],
   ["{ servers: 3, steps: [for: 3] }", false],

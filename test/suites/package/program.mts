@@ -33,6 +33,10 @@ for (const event of (await run({ servers: [1, 2, 4] })).events) {
   else if (event.type === "candidate") leaders.add(event.lastLogIndex);
 }
 
+// The types accept the fields that the manual documents.
+simulate({ servers: [{ sid: 1, name: "red", host: "zk1.example.com" }], release: "3.9.4" });
+simulate({ servers: 3, release: "3.10" });
+
 const explainer = new Explainer(traceHeader(cluster), { condenses: false });
 for (const [index, event] of events.entries()) explainer.add(event, index + 2);
 const explanation: Types.Explanation = explainer.finish(result, trace.length);

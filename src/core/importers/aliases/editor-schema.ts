@@ -7,9 +7,13 @@ interface Schema {
   [keyword: string]: unknown;
   properties?: Record<string, Schema>;
   required?: string[];
+  enum?: string[];
   anyOf?: Schema[];
   $defs?: Record<string, Schema>;
 }
+
+/** The versions for which `findEquivalentRelease` knows a simulated release. */
+const knownVersion = /^3\.(?:[0-79]\.\d+|8\.[0-6]|[1-9]\d+(?:\.\d+)?)$/;
 
 /** Widens the JSON Schema of a scenario by the common short forms, the Chinese names and the other words for steps. */
 export function withShortForms(strict: object): object {
@@ -37,8 +41,13 @@ export function withShortForms(strict: object): object {
   Object.assign($defs["server"]?.properties ?? {}, {
     observer: { type: "boolean", description: "Short for role: observer" },
     failed: { type: "boolean", description: "Whether the server is down" },
+    name: { type: "string", description: "A name that flags can use in place of the sid" },
+    host: { type: "string", description: "The server's host, which flags can use in place of the sid" },
   });
+  properties["protocol"]?.enum?.push("kafka");
+  const { description, ...simulatedRelease } = properties["release"] ?? {};
   Object.assign(properties, {
+    release: { description, anyOf: [simulatedRelease, { type: "string", pattern: knownVersion.source }] },
     sids: listOf(sid, "The sid of each server"),
     zxids: listOf(zxid, "The zxid of each server"),
     epochs: listOf(fieldOf("server", "epoch"), "The epoch of each server"),
