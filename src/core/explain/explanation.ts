@@ -6,6 +6,7 @@
 import type { WipedWinner } from "../messages/election-table.en.ts";
 import type { GroupSupport, Support } from "../trace/cluster/quorum.ts";
 import type { LocalizedText, StepAction, TraceServer, Vote } from "../trace/format/events.ts";
+import type { TimeWithoutService } from "../trace/trackers/outages.ts";
 import type { Stuck } from "../trace/trackers/stuck-servers.ts";
 import type {
   CommittedFact,
@@ -299,7 +300,7 @@ export type Unknown =
   | { readonly kind: "condensed"; readonly servers: number };
 
 /** The full explanation of a trace. */
-export interface Explanation {
+export interface Explanation extends Partial<TimeWithoutService> {
   readonly title?: LocalizedText;
   readonly source: "simulation" | "log";
   /** The configured servers, in sid order. */

@@ -117,15 +117,15 @@ describe("outages", () => {
   });
 
   test("an outage lasts until the end if no quorum is left", async () => {
-    const { outages, isInOutage: isLost, isServed } = await trackerOf([{ fail: [3, 4, 5] }]);
-    expect({ outages, isLost, isServed }).toEqual({ outages: [], isLost: true, isServed: false });
+    const tracker = await trackerOf([{ fail: [3, 4, 5] }]);
+    expect([tracker.outages, tracker.isInOutage, tracker.sumUp().withoutServiceMs]).toEqual([[], true, null]);
   });
 });
 
 test("there is no outage if no leader has ever served", async () => {
   const started = { leader: undefined, steps: undefined };
-  const { outages, isInOutage: isLost, isServed } = await trackerOf([], started);
-  expect({ outages, isLost, isServed }).toEqual({ outages: [], isLost: false, isServed: true });
+  const tracker = await trackerOf([], started);
+  expect([tracker.outages, tracker.isInOutage, tracker.sumUp().withoutServiceMs]).toEqual([[], false, 0]);
   const elected = await trackerOf([{ fail: [5] }, { fail: [4] }], { until: "elected" });
   expect([elected.outages, elected.isInOutage]).toEqual([[], false]);
 });

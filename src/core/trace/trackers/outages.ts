@@ -1,3 +1,4 @@
+import { initialServerStates } from "../cluster/servers.ts";
 import type {
   DecideEvent,
   Header,
@@ -45,6 +46,20 @@ interface Revival {
   readonly hadReadsAfter: boolean;
 }
 
+/** All outages of a simulation together. */
+export interface TimeWithoutService {
+  /**
+   * How long clients could not write after failures, in ms and in total, as in `compare`. Null if no leader serves at
+   * the end. Absent for real logs, for a truncated trace, and with `until: elected`.
+   */
+  readonly withoutServiceMs: number | null;
+  /**
+   * The number (from 1) of the last step that had to end an outage, such as a restart, or null if none had to. The time
+   * that the ensemble waited for such a step is not part of `withoutServiceMs`.
+   */
+  readonly withoutServiceUntil: number | null;
+}
+
 /** What is known about an outage that has not ended yet. */
 interface OpenOutage {
   readonly began: number;
@@ -62,6 +77,12 @@ interface OpenOutage {
   /** True once a scenario step has ended, so only a later step can end the outage. */
   outlastedStep: boolean;
   hadWaitStep: boolean;
+}
+
+/** Undefined where no total is known: logs can hide outages, and with `until: elected` no server gets to serve. */
+export function trackSimulatedOutages(header: Header): OutageTracker | undefined {
+  if (header.source === "log" || header.cluster["until"] === "elected") return undefined;
+  return new OutageTracker(header, initialServerStates(header.cluster));
 }
 
 /**
@@ -138,8 +159,14 @@ export class OutageTracker {
     return this.#open !== undefined;
   }
 
-  get isServed(): boolean {
-    return this.#leader !== undefined;
+  /** Call this after the last event. */
+  sumUp(): TimeWithoutService {
+    this.finish();
+    if (this.#leader === undefined) return { withoutServiceMs: null, withoutServiceUntil: null };
+    return {
+      withoutServiceMs: this.#outages.reduce((sum, { ms }) => sum + ms, 0),
+      withoutServiceUntil: this.#outages.findLast(({ endedBy }) => endedBy !== null)?.endedBy ?? null,
+    };
   }
 
   #onStep({ index, action }: StepEvent): void {
