@@ -8,13 +8,17 @@ export function median(values: readonly number[]): number {
   return sorted.length % 2 === 1 ? upper : ((sorted[sorted.length / 2 - 1] ?? Number.NaN) + upper) / 2;
 }
 
+function maximum(values: readonly number[]): number {
+  return values.reduce((a, b) => Math.max(a, b));
+}
+
 const maxBuckets = 10;
 
 /** The bucket width is a round number, such as 1, 2, 5, 10 or 20. The values must be non-negative integers. */
 export function buildHistogram(values: readonly number[]): Bucket[] {
   if (values.length === 0) return [];
   const min = values.reduce((a, b) => Math.min(a, b));
-  const max = values.reduce((a, b) => Math.max(a, b));
+  const max = maximum(values);
   const width = widthFor(min, max);
   const first = Math.floor(min / width);
   const counts = new Array<number>(Math.floor(max / width) - first + 1).fill(0);
@@ -35,36 +39,54 @@ function widthFor(min: number, max: number): number {
 }
 
 export class RunStatistics {
+  /** The lists of measurements have the same order as `#seeds`. */
+  readonly #seeds: number[] = [];
   readonly #withoutLeaderMs: number[] = [];
   readonly #withoutService: Span[] = [];
   readonly #messages: number[] = [];
-  readonly #attempts: number[] = [];
+  readonly #attempts: (number | undefined)[] = [];
   readonly #twoLeaders: Span[] = [];
   readonly #writes = new Map<Run["write"], number>();
-  readonly #leaders = new Map<number | null, number>();
+  readonly #leaders = new Map<number | null, LeaderCount>();
 
-  add(run: Run): void {
+  add(run: Run, seed: number): void {
     const { leader, withoutLeaderMs, withoutServiceMs, withoutServiceUntil, messages, attempts, write } = run;
+    this.#seeds.push(seed);
     this.#withoutLeaderMs.push(withoutLeaderMs ?? Number.POSITIVE_INFINITY);
     this.#withoutService.push({ ms: withoutServiceMs, until: withoutServiceMs === null ? "end" : withoutServiceUntil });
     this.#messages.push(messages);
-    if (attempts) this.#attempts.push(attempts.count);
+    this.#attempts.push(attempts?.count);
     this.#twoLeaders.push({ ms: run.twoLeadersMs, until: run.twoLeadersUntil });
     this.#writes.set(write, (this.#writes.get(write) ?? 0) + 1);
-    this.#leaders.set(leader, (this.#leaders.get(leader) ?? 0) + 1);
+    const earlier = this.#leaders.get(leader) ?? { leader, runs: 0, seed };
+    this.#leaders.set(leader, { ...earlier, runs: earlier.runs + 1 });
   }
 
   finish(chance: boolean): Runs {
     const finite = this.#withoutLeaderMs.filter(Number.isFinite);
+    const worst = this.#numbers(maximum, worstSpan);
     return {
       count: this.#withoutLeaderMs.length,
       chance,
       median: this.#numbers(median, medianSpan),
-      worst: this.#numbers((values) => values.reduce((a, b) => Math.max(a, b)), worstSpan),
-      leaders: [...this.#leaders].map(([leader, runs]) => ({ leader, runs })).sort(mostRunsFirst),
+      worst,
+      worstSeeds: {
+        withoutLeaderMs: this.#findSeed(this.#withoutLeaderMs, maximum(this.#withoutLeaderMs)),
+        withoutServiceMs: this.#findSeed(this.#withoutService, worstSpan(this.#withoutService)),
+        twoLeadersMs: this.#findSeed(this.#twoLeaders, worstSpan(this.#twoLeaders)),
+        messages: this.#findSeed(this.#messages, worst.messages),
+        attempts: worst.attempts === null ? null : this.#findSeed(this.#attempts, worst.attempts),
+      },
+      leaders: [...this.#leaders.values()].sort(mostRunsFirst),
       histogram: { buckets: buildHistogram(finite), none: this.#withoutLeaderMs.length - finite.length },
       writes: [...this.#writes].map(([write, runs]) => ({ write, runs })).sort((a, b) => b.runs - a.runs),
     };
+  }
+
+  #findSeed<Value>(measurements: readonly Value[], value: Value): number {
+    const seed = this.#seeds[measurements.indexOf(value)];
+    if (seed === undefined) throw new Error("no run has this measurement");
+    return seed;
   }
 
   /** Undefined if only a later step ended some outage, because that has no comparable length. */
@@ -78,6 +100,7 @@ export class RunStatistics {
     const finite = (ms: number) => (Number.isFinite(ms) ? ms : null);
     const service = spanOf(this.#withoutService);
     const two = spanOf(this.#twoLeaders);
+    const attempts = this.#attempts.filter((count) => count !== undefined);
     return {
       withoutLeaderMs: finite(of(this.#withoutLeaderMs)),
       withoutServiceMs: service.ms,
@@ -85,7 +108,7 @@ export class RunStatistics {
       twoLeadersMs: two.ms,
       twoLeadersUntil: two.until,
       messages: of(this.#messages),
-      attempts: this.#attempts.length > 0 ? of(this.#attempts) : null,
+      attempts: attempts.length > 0 ? of(attempts) : null,
     };
   }
 }

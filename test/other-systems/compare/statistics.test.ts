@@ -94,9 +94,9 @@ describe("statistics over many runs", () => {
 
   test("give the median, the worst case and each leader's number of wins", () => {
     const gathering = new RunStatistics();
-    gathering.add(run);
-    gathering.add({ ...run, leader: 1, messages: 30, withoutLeaderMs: 300, attempts: { count: 4, unit: "term" } });
-    gathering.add({ ...run, leader: 1, messages: 20, withoutLeaderMs: 210, twoLeadersMs: 7 });
+    gathering.add(run, 1);
+    gathering.add({ ...run, leader: 1, messages: 30, withoutLeaderMs: 300, attempts: { count: 4, unit: "term" } }, 1);
+    gathering.add({ ...run, leader: 1, messages: 20, withoutLeaderMs: 210, twoLeadersMs: 7 }, 1);
     expect(gathering.finish(true)).toMatchObject({
       count: 3,
       chance: true,
@@ -113,7 +113,7 @@ describe("statistics over many runs", () => {
   test("rank an overlap until a later step as worse than any duration, and one to the end as worst", () => {
     const two = (...of: [number | null, Run["twoLeadersUntil"]][]) => {
       const gathering = new RunStatistics();
-      for (const [twoLeadersMs, twoLeadersUntil] of of) gathering.add({ ...run, twoLeadersMs, twoLeadersUntil });
+      for (const [twoLeadersMs, twoLeadersUntil] of of) gathering.add({ ...run, twoLeadersMs, twoLeadersUntil }, 1);
       const { median, worst } = gathering.finish(true);
       return [median.twoLeadersMs, median.twoLeadersUntil, worst.twoLeadersMs, worst.twoLeadersUntil];
     };
@@ -127,7 +127,7 @@ describe("statistics over many runs", () => {
     const service = (...of: [number | null, number | null][]) => {
       const gathering = new RunStatistics();
       for (const [withoutServiceMs, withoutServiceUntil] of of)
-        gathering.add({ ...run, withoutServiceMs, withoutServiceUntil });
+        gathering.add({ ...run, withoutServiceMs, withoutServiceUntil }, 1);
       const { median, worst } = gathering.finish(true);
       return [median.withoutServiceMs, median.withoutServiceUntil, worst.withoutServiceMs, worst.withoutServiceUntil];
     };
@@ -137,7 +137,7 @@ describe("statistics over many runs", () => {
 
   test("count the write outcomes if these vary", () => {
     const gathering = new RunStatistics();
-    for (const write of ["lost", "kept", "kept"] as const) gathering.add({ ...run, write });
+    for (const write of ["lost", "kept", "kept"] as const) gathering.add({ ...run, write }, 1);
     expect(gathering.finish(true).writes).toEqual([
       { write: "kept", runs: 2 },
       { write: "lost", runs: 1 },
@@ -147,11 +147,11 @@ describe("statistics over many runs", () => {
   test("rank runs without a final leader as worst, and count them separately", () => {
     const gathering = new RunStatistics();
     const none = { ...run, leader: null, leading: [], withoutLeaderMs: null, attempts: null };
-    for (const each of [run, none, none]) gathering.add(each);
+    for (const each of [run, none, none]) gathering.add(each, 1);
     const { median, worst, leaders, histogram } = gathering.finish(true);
     expect(median).toMatchObject({ withoutLeaderMs: null, attempts: 1 });
     expect(worst.withoutLeaderMs).toBeNull();
-    expect(leaders[0]).toEqual({ leader: null, runs: 2 });
+    expect(leaders[0]).toEqual({ leader: null, runs: 2, seed: 1 });
     expect(histogram).toEqual({ buckets: [{ fromMs: 200, toMs: 201, runs: 1 }], none: 2 });
   });
 });
