@@ -28,7 +28,7 @@ const conditions: Record<Assumption, string> = {
 
 function order({ stopped, first, later }: StartOrder): string {
   const then = later.length > 0 ? `然后再启动 ${servers(later)}。` : "";
-  return `停止 ${servers(stopped)}（如果还在运行）。先只启动 ${servers(first)}，等待选出领导者。${then}`;
+  return `停止 ${servers(stopped)}（如果还在运行）。先只启动 ${servers(first)}，等待选出 Leader。${then}`;
 }
 
 export const messages = (program: string): QuorumMessages => ({
@@ -47,7 +47,7 @@ export const messages = (program: string): QuorumMessages => ({
       : "如果可以放弃这些写入，先复制各个 version-2 目录，再按任意顺序启动服务器。",
   chooseSource: "从磁盘上看不出哪台服务器拥有全部写入。要保留某一台的数据，并丢弃它没有的写入：",
   chooseSide: ({ sid, others }) =>
-    `没有哪种启动顺序能保住全部写入：${servers(others)} 与 S${sid} 在相同的 zxid 下记录了不同的写入。很可能有服务器被清空过，或以单机模式运行过。除非领导者恰好发送快照，否则双方加入同一集群后数据仍然不同。ZooKeeper 无法合并它们，所以必须选择一方：`,
+    `没有哪种启动顺序能保住全部写入：${servers(others)} 与 S${sid} 在相同的 zxid 下记录了不同的写入。很可能有服务器被清空过，或以单机模式运行过。除非 Leader 恰好发送快照，否则双方加入同一集群后数据仍然不同。ZooKeeper 无法合并它们，所以必须选择一方：`,
   copy: (sid, zxid, readFrom) => `S${sid} 的数据到 zxid ${shortZxid(zxid)} 为止（${readFrom}）。`,
   choose: (copies) =>
     `选定要保留数据的那台服务器，下面称为数据来源。它的数据不能有缺口。${copies.join("")}要查看写入，请用 ${logTool}打印 log.* 文件。`,
@@ -56,7 +56,7 @@ export const messages = (program: string): QuorumMessages => ({
   checkLogs: (sids) =>
     `没有找到 ${servers(sids)} 的事务日志。如果漏掉了 dataLogDir，请不要继续，先把该目录也一并给出。`,
   noQuorum: "能启动的服务器太少，无法过半。",
-  onlyHoles: "先不要启动服务器：无论哪些服务器先过半，选出的领导者的数据都有缺口。",
+  onlyHoles: "先不要启动服务器：无论哪些服务器先过半，选出的 Leader 的数据都有缺口。",
   unread: (sids) => `无法确定哪台服务器的数据最新，因为读不到 ${servers(sids)} 的数据。`,
   partlyRead: (sids) => `无法确定哪台服务器的数据最新，因为 ${servers(sids)} 的事务日志已损坏，有一部分读不到。`,
   withoutLogs: (sids) => `无法确定安全的启动顺序，因为没有找到 ${servers(sids)} 的事务日志。`,
@@ -67,7 +67,7 @@ export const messages = (program: string): QuorumMessages => ({
   tooFewDisks: "要找出安全的启动顺序，请同时给出其他服务器的数据目录。",
   anyOrder: (assumes) => {
     const condition = assumes.length > 0 ? `如果${assumes.map((one) => conditions[one]).join("，且")}，` : "";
-    return `${condition}服务器可以按任意顺序启动：无论哪些先过半，选出的领导者都有这些磁盘上的全部写入。`;
+    return `${condition}服务器可以按任意顺序启动：无论哪些先过半，选出的 Leader 都有这些磁盘上的全部写入。`;
   },
   exclude: (sids) => `最先过半的服务器中不能有 ${servers(sids)}：其数据不是最好的，却会当选。`,
   include: (sids, only) => {
@@ -75,10 +75,10 @@ export const messages = (program: string): QuorumMessages => ({
     const why = only.length > 0 ? `只有${who}有 ${nameWrites(ranges(only))}` : `${who}的数据最新`;
     return `最先过半的服务器中必须有 ${servers(sids)}${sids.length > 1 ? " 中的一台" : ""}：${why}。`;
   },
-  downWithMore: (sids) => `以下建议不含已宕机的 ${servers(sids)}，但其磁盘上有领导者缺少的写入。`,
+  downWithMore: (sids) => `以下建议不含已宕机的 ${servers(sids)}，但其磁盘上有 Leader 缺少的写入。`,
   alwaysLacks: ({ leader, lacks }, down) => {
     const without = down.length > 0 ? `少了 ${servers(down)}，就` : "";
-    return `${without}没有哪个领导者拥有全部写入：即使是 S${leader}，也缺少 ${nameWrites(ranges(lacks))}。`;
+    return `${without}没有哪个 Leader 拥有全部写入：即使是 S${leader}，也缺少 ${nameWrites(ranges(lacks))}。`;
   },
   diskColumns: ["", "epoch", "最后的 zxid", "目录", "读自"],
   cannotStart: "无法启动",
@@ -87,7 +87,7 @@ export const messages = (program: string): QuorumMessages => ({
     const parts = [snapshot ?? [], transactions > 0 ? `${transactions} 个事务` : []].flat();
     return `${list(parts)}${hasHole ? "，有缺口" : ""}`;
   },
-  quorumColumns: ["最先过半", "领导者", "这些磁盘上有、而领导者缺少的写入"],
+  quorumColumns: ["最先过半", "Leader", "这些磁盘上有、而 Leader 缺少的写入"],
   servers,
   withEnoughOf: (leader, others) => `S${leader}，加上 ${servers(others)} 中足够多的服务器`,
   lacks: (quorum) => {
@@ -98,11 +98,11 @@ export const messages = (program: string): QuorumMessages => ({
     if (cannotJoin.length > 0) parts.push(`${servers(cannotJoin)} 起初无法加入，之后可能删掉这些写入`);
     return parts.join("；");
   },
-  mayBeAcknowledged: "领导者缺少的写入可能已经向客户端确认过。",
+  mayBeAcknowledged: "Leader 缺少的写入可能已经向客户端确认过。",
   onNoQuorum:
-    "拥有领导者所缺写入的服务器没有过半。但这些写入仍可能已经确认过：服务器可能丢失过数据、以单机模式运行过，或者是在运行时被复制的。",
+    "拥有 Leader 所缺写入的服务器没有过半。但这些写入仍可能已经确认过：服务器可能丢失过数据、以单机模式运行过，或者是在运行时被复制的。",
   mayKeepInSnapshot: (sids) =>
-    `其中一些写入在 ${servers(sids)} 的快照里，可能会留下来。这样的服务器提供的数据会与领导者不同（ZOOKEEPER-1549）。`,
+    `其中一些写入在 ${servers(sids)} 的快照里，可能会留下来。这样的服务器提供的数据会与 Leader 不同（ZOOKEEPER-1549）。`,
   copyFirst: "启动任何服务器之前，先复制各个 version-2 目录。",
   seeLoss: "查看丢失的过程：",
 });

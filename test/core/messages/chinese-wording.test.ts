@@ -17,3 +17,8 @@ test("the votes column has the same colon for one candidate and for several", ()
   expect(messages.count([countOf(2, [1, 2])], "✔")).toBe("S2：2 票，过半");
   expect(messages.count([countOf(2, [1, 2]), countOf(3, [3])], "✔")).toBe("S2：2 过半，S3：1");
 });
+
+test("only the lessons and the glossary, which introduce the word, call the leader 领导者", () => {
+  const files = chineseTexts.filter((text) => text["zh-CN"].includes("领导者")).map(({ file }) => file);
+  expect(files.filter((file) => !/screens|glossary/.test(file))).toEqual([]);
+});

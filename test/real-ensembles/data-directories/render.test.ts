@@ -45,7 +45,7 @@ describe("the advice", () => {
   const wait: Sentence = ["Do not start the servers yet.", "先不要启动服务器。"];
   const order: Sentence = [
     "Stop S3, if running. Start only S1 and S2. Wait for a leader. Then start S3.",
-    "停止 S3（如果还在运行）。先只启动 S1、S2，等待选出领导者。然后再启动 S3。",
+    "停止 S3（如果还在运行）。先只启动 S1、S2，等待选出 Leader。然后再启动 S3。",
   ];
   const needsS1: Sentence = [
     "S1 must be in the first quorum: only S1 has the writes 1:6 to 1:9.",
@@ -168,9 +168,9 @@ describe("the advice", () => {
 
   test.each<[Language, Startups, string]>([
     ["en", [nine, five, withHole], "Stop S3, if running. Start only S1 and S2. Wait for a leader."],
-    ["zh-CN", [nine, five, withHole], "停止 S3（如果还在运行）。先只启动 S1、S2，等待选出领导者。"],
-    ["zh-CN", [five, five, five], "服务器可以按任意顺序启动：无论哪些先过半，选出的领导者都有这些磁盘上的全部写入。"],
-    ["zh-CN", [six, movedOn, movedOn], "没有哪个领导者拥有全部写入：即使是 S3，也缺少 zxid 为 1:6 的写入。"],
+    ["zh-CN", [nine, five, withHole], "停止 S3（如果还在运行）。先只启动 S1、S2，等待选出 Leader。"],
+    ["zh-CN", [five, five, five], "服务器可以按任意顺序启动：无论哪些先过半，选出的 Leader 都有这些磁盘上的全部写入。"],
+    ["zh-CN", [six, movedOn, movedOn], "没有哪个 Leader 拥有全部写入：即使是 S3，也缺少 zxid 为 1:6 的写入。"],
     [
       "en",
       [disk("1:1-1:6 2:1"), disk("1:1-1:5 3:1")],
