@@ -332,6 +332,8 @@ const problems: Samples<ErrorCode> = {
   pixels: ["pixels", ".png"],
   startInTurn: ["startInTurn", '"--order"', "--start 1,2,3"],
   startTogether: ["startTogether", '"--together"', "--start 1+2+3"],
+  resizeByMembers: ["resizeByMembers", '"--add"', "zk-elect simulate --members 1,2,3,4 --start 4"],
+  unwantedPipe: ["unwantedPipe", "/dev/null"],
   noStepNumber: ["noStepNumber"],
   commandAsInput: ["commandAsInput", '"rules"', "zk-elect rules"],
   nameBehindOption: ["nameBehindOption", "zk-elect simulate late-joiner"],

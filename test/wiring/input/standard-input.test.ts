@@ -47,6 +47,7 @@ slowTest("the empty pipe of execSync does not matter if flags describe the clust
 test("explain still reports an empty pipe if the flags need a scenario", async () => {
   expect(await runAndGetErrors(["explain", "--fail", "3"], { stdin: "" })).toEqual([
     expect.stringContaining("-: this input is empty"),
+    expect.stringContaining("add </dev/null"),
   ]);
 });
 
@@ -63,6 +64,26 @@ sampleEach(["simulate", "explain", "compare", "check --states 99"])(
     expect(await run([...argv, "--servers", "3"], { stdin: "8,9,8\n" })).toMatchObject({ code, out });
   },
 );
+
+test.each([
+  "explain --seed 1",
+  "quiz --answers a",
+  "simulate --fail 3",
+  "compare",
+])("in a loop, %s says how to leave the pipe unread, although its flags describe no cluster", async (words) => {
+  const argv = words.split(" ");
+  for (const stdin of ["2\n3\n", "b,a\n", '{"seed":2}\n']) {
+    expect((await runAndGetErrors(argv, { stdin })).at(-1)).toMatch(/such as a loop, add <\/dev\/null$/);
+    expect((await runAndGetErrors([...argv, "-"], { stdin })).join()).not.toContain("/dev/null");
+  }
+});
+
+test.each([
+  ["simulate", "servers: 3\nleader: 7\n"],
+  ["table", "2\n3\n"],
+])("%s does not suggest ignoring the pipe %j", async (command, stdin) => {
+  expect((await runAndGetErrors([command], { stdin })).join()).not.toContain("/dev/null");
+});
 
 slowTest.each(["simulate -", "simulate"])("%s does not replace the file that is its standard input", (words) => {
   const cwd = mkdtempSync(join(tmpdir(), "zk-elect-stdin-"));
