@@ -83,8 +83,7 @@ export function listDocumentedOptions(): { common: string[]; byCommand: Map<stri
   for (const [heading, section] of sections) {
     if (!/^[a-z]+$/.test(heading)) continue;
     const [sentence, group, exceptions = ""] = borrowing.exec(section.replaceAll("\n", " ")) ?? [];
-    const [hidden = ""] = /^.* its help omits .*/m.exec(section) ?? [];
-    const isOmitted = (option: string) => `${exceptions} ${hidden}`.includes(`\`${option}\``);
+    const isOmitted = (option: string) => exceptions.includes(`\`${option}\``);
     const borrowed = ofSimulate.filter((row) => sentence && (!group || row.group === group) && !isOmitted(row.option));
     const options = [...readOptionTable(section), ...borrowed].map(({ option }) => option);
     byCommand.set(heading, options);
