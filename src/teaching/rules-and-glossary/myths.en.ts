@@ -218,7 +218,7 @@ const myths: Readonly<Record<MythId, MythText>> = {
     details: "So there can be two controllers for a while. Brokers reject the old one, because its epoch is older.",
   },
   "offline-preferred": {
-    claim: "When a partition's leader fails, the first other replica in its list takes over.",
+    claim: "When a partition's leader fails, the first other listed replica takes over.",
     truth: "When a partition's leader fails, the first live, in-sync replica takes over.",
     details: "A replica that is listed earlier may be down, or lack committed messages.",
   },
