@@ -151,6 +151,9 @@ export const messages: GlossaryMessages = {
       what: "the id of a write. The upper 32 bits are the epoch of the leader that proposed it, and the lower 32 bits count that leader's writes. A vote carries the last zxid of the proposed server",
       not: "The zxid is not one continuous counter. The count of writes restarts in each new epoch.",
     },
+    epoch: {
+      what: "one leader's time in office. Epochs are numbered, and each new leader begins a higher one. Votes are compared by epoch first, and servers reject a leader with an older epoch",
+    },
     electionEpoch: {
       not: "The electionEpoch only counts elections, and never decides who wins. Despite its name, it is not the leader's epoch.",
     },

@@ -55,7 +55,7 @@ export const terms = {
   decided: { names: [], java: ["QuorumPeer.makeLeader", "Leader.lead"], run: "simulate" },
   observing: { names: [], java: ["QuorumPeer.makeObserver", "Observer.observeLeader"], run: "simulate observer" },
 
-  vote: { names: ["ballot"], found: ["voting"], java: ["Vote"], run: "simulate" },
+  vote: { names: ["ballot"], found: ["voting", "brackets", "parentheses"], java: ["Vote"], run: "simulate" },
   notification: {
     names: [],
     found: ["message"],
@@ -105,6 +105,7 @@ export const terms = {
     java: ["Vote.zxid"],
     run: "simulate epoch-beats-zxid",
   },
+  epoch: { names: ["leader epoch"], java: ["Leader.getEpochToPropose"], run: "simulate old-epoch-loses" },
   electionEpoch: {
     names: ["election epoch", ...clockNames],
     java: ["FastLeaderElection.logicalclock"],
@@ -136,7 +137,7 @@ export const terms = {
   },
   tally: {
     names: [],
-    found: ["count", "voteSet"],
+    found: ["count", "count the votes", "voteSet"],
     java: ["FastLeaderElection.getVoteTracker", "SyncedLearnerTracker.hasAllQuorums"],
     run: "simulate --messages",
   },

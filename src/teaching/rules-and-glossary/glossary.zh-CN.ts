@@ -16,7 +16,7 @@ export const messages: GlossaryMessages = {
     election: {
       label: "选举",
       names: ["选主", "领导者选举", "Leader 选举"],
-      found: ["竞选", "投票机制"],
+      found: ["竞选", "投票机制", "投票规则"],
       what: "没有 Leader 的服务器选出 Leader 的过程。它们互相发送选票，收到更优的就改投，直到过半的服务器持有相同的选票。先比 epoch，再比最后的写入（zxid），最后比服务器 ID（sid），大者胜出",
       not: "发生选举不一定是出了故障。服务器启动时也要选举。",
     },
@@ -98,7 +98,11 @@ export const messages: GlossaryMessages = {
     decided: { not: "服务器进入 LEADING 后，要有过半的服务器跟随，才能为客户端服务。否则它会放弃，重新发起选举。" },
     observing: { not: "处于 OBSERVING 的服务器不参与选举。观察者只是旁听，以便知道该跟随谁。" },
 
-    vote: { names: ["选票"], found: ["投票"], not: "选票不是最终决定。服务器收到更优的选票就会改投。" },
+    vote: {
+      names: ["选票"],
+      found: ["投票", "票", "括号", "括号里的数字"],
+      not: "选票不是最终决定。服务器收到更优的选票就会改投。",
+    },
     notification: {
       names: ["通知"],
       not: "通知不是用来宣布选举结果的。服务器在自己处于 LOOKING 时发送通知，也用通知回复处于 LOOKING 的服务器。",
@@ -144,6 +148,11 @@ export const messages: GlossaryMessages = {
       found: ["最后的写入", "事务", "数据ID", "数据 ID"],
       what: "一次写入的编号：高 32 位是发起这次写入的 Leader 的 epoch，低 32 位是该 epoch 内的计数。选票携带的是被推举服务器最新的 zxid",
       not: "zxid 不是一直连续的。每个新的 epoch 都从头计数。",
+    },
+    epoch: {
+      names: ["纪元", "任期"],
+      found: ["任期编号", "任期号", "朝代", "时期", "届数", "周期", "leader 周期"],
+      what: "一任 Leader 的任期。每换一任 Leader，epoch 的编号就增大。选票最先比较的就是 epoch，服务器也会拒绝 epoch 较旧的 Leader",
     },
     electionEpoch: {
       names: ["选举轮次", "逻辑时钟"],

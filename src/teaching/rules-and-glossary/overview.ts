@@ -57,25 +57,6 @@ const runByQuestion: Record<keyof RulesMessages["questions"], string | undefined
 
 const clockNames = ["logicalclock", "logical clock", "n.round", "选举轮次", "選舉輪次", "逻辑时钟", "邏輯時鐘"];
 
-/** Names for a leader's epoch. Chinese articles translate the word in many ways. */
-const epochNames = [
-  ...[
-    "epoch",
-    "leader epoch",
-    "纪元",
-    "紀元",
-    "任期",
-    "任期编号",
-    "任期編號",
-    "任期号",
-    "任期號",
-    "朝代",
-    "时期",
-    "時期",
-  ],
-  ...["届数", "屆數", "周期", "週期", "leader 周期", "leader 週期"],
-];
-
 /** More search keywords for rules, questions and misconceptions, in all languages. */
 const otherNames: Readonly<Record<string, readonly string[]>> = {
   majority: ["quorum", "more than half", "过半", "過半"],
@@ -181,14 +162,12 @@ export function renderRulesPage(messages: RulesMessages): Block[] {
 
 /** `names` are names or search keywords of one term. All lists are empty for an unknown term. */
 export function findRulesForTerm(messages: RulesMessages, ...names: readonly string[]): RulesData {
-  const given = names.map(normalizeTermName);
-  const isEpoch = given.some((name) => epochNames.includes(name));
-  const asked = isEpoch ? [...given, "epoch"] : given;
+  const asked = names.map(normalizeTermName);
   const isAsked = ({ id, term: own = id }: { readonly id: string; readonly term?: string }) =>
     [id, own, ...(otherNames[id] ?? [])].map(normalizeTermName).some((name) => asked.includes(name));
   const { rules, questions, misunderstandings, epochs } = buildRulesData(messages);
   return {
-    epochs: isEpoch || epochs.some(isAsked) ? epochs : [],
+    epochs: asked.includes("epoch") || epochs.some(isAsked) ? epochs : [],
     rules: rules.filter(isAsked),
     questions: questions.filter(isAsked),
     misunderstandings: misunderstandings.filter(isAsked),
@@ -213,10 +192,7 @@ export function renderTermRules(
 export function listRuleNames(messages: RulesMessages) {
   const { rules, questions, epochs } = buildRulesData(messages);
   return {
-    called: [
-      ...epochNames.map((name) => [name, "epoch"] as const),
-      ...[...rules, ...epochs].map(({ id }) => [id, id] as const),
-    ],
+    called: [...[...rules, ...epochs].map(({ id }) => [id, id] as const)],
     found: [
       ...rules.map(({ id, term }) => [id, [term]] as const),
       // A question's id is also a keyword, if it is a single word such as "majority".

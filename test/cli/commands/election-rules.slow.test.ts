@@ -206,7 +206,7 @@ test.each(["en", "zh-CN", "zh-TW"])("rules glossary lists terms that can be look
 test("a term prints only its own entries, under any of its names", async () => {
   const { out } = await run(["rules", "epoch"]);
   expect(out).toMatch(
-    /^Four kinds of epoch .*\n {2}acceptedEpoch .*\n {2}currentEpoch .*\n {2}peerEpoch .*\n {2}electionEpoch /,
+    /\nFour kinds of epoch .*\n {2}acceptedEpoch .*\n {2}currentEpoch .*\n {2}peerEpoch .*\n {2}electionEpoch /,
   );
   expect(out).not.toContain("Why more than half?");
   const names = [

@@ -45,6 +45,9 @@ import { buildZxidPage, findEpochStartIn, parseZxidTerm } from "./zxid-page.ts";
 /** A prefix such as "1.", "Q2:" or "##" in a question that was copied from a list. */
 const listNumber = /^\s*(?:[qQ]?\d*\s*[.、:：)）]|#+)\s*/;
 
+/** A vote as a table writes it, such as (2, 1:8). In (2, 1:0), it is the zxid that needs an explanation. */
+const writtenVote = /[(（]\d+[,，] ?[\d:]+(?<!:0)(?:[,，] ?e\d+)?[)）]/;
+
 /** A call or a class member. */
 const looksLikeCode = /\w[(.#]\w|\w\(\)/;
 
@@ -67,7 +70,7 @@ export function lookUpPage(phrase: string, language: Language): FaqPage {
   const own = findExactPage(phrase, language);
   if (own) return own;
   const { called, found } = listAllNames(language);
-  const question = phrase.replace(listNumber, "");
+  const question = phrase.replace(listNumber, "").replace(writtenVote, " vote ");
   const systems = findOtherSystems(question);
   const words = splitIntoWords(question, language);
   if (systems.length > 0) {
@@ -195,7 +198,10 @@ function findNearestTerms(
   if (misspelt[0] === "unknownNear") return misspelt[3];
   const alike = findNamesSharingWords(phrase, known);
   if (alike.length > 0) return alike;
-  return findNearestWords(phrase, ["epoch", ...listAllEntries(language).map(({ term }) => term)]);
+  return findNearestWords(
+    phrase,
+    listAllEntries(language).map(({ term }) => term),
+  );
 }
 
 function findNamesSharingWords(phrase: string, known: readonly string[]): readonly string[] {

@@ -11,7 +11,7 @@ import { isNumeral } from "./quorum-sizes.ts";
 import type { Token } from "./tokenize.ts";
 
 type WordCategory = keyof FaqMessages;
-type Meaning = WordCategory | TermId | "epoch";
+type Meaning = WordCategory | TermId;
 
 /** These words never prevent a match. */
 const neutralMeanings: readonly Meaning[] = ["filler", "how", "what", "needs", "and", "server", "ensemble"];

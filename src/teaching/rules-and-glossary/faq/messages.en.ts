@@ -68,7 +68,7 @@ export const messages = {
     unreachable, dying, gone, lost, lose its leader, leaves`,
   acts: "work, function, operate, run",
   works: `available, availability, serve, service, survive, tolerate, tolerance, usable, operational,
-    function properly, alive, up, running, remain, left, stay, continue, handle requests`,
+    function properly, alive, up, running, remain, left, stay, continue, handle requests, still write, still accept writes`,
   elects:
     "elect, lead, choose, chosen, select, selection, pick, win, winner, won, become, promote, decide, determine, takes over, regain, reclaim, trigger an election",
   joins: "participate, take part, join, involve, count, eligible, allowed, agree, accept, confirm, acknowledge",

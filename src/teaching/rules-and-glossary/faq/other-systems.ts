@@ -98,7 +98,13 @@ export function answerSystemQuestion(
   const versions = words.filter(({ text }) => /^\d/.test(text));
   if (new Set([...means([...coveredMeanings, ...ids, "Zab"]), ...versions]).size < words.length) return undefined;
   const named = ids.filter((id) => means([id]).length > 0);
-  const isCompared = means(["Zab"]).length > 0 && means(["differ", "and"]).length > 0;
+  // "How is this different from Raft?" need not name ZooKeeper.
+  const impliesZab =
+    asked.length === 1 &&
+    asked[0]?.comparisonQuestion !== undefined &&
+    named.length === 0 &&
+    means(["differ"]).length > 0;
+  const isCompared = impliesZab || (means(["Zab"]).length > 0 && means(["differ", "and"]).length > 0);
   const question = isCompared
     ? asked.find(({ comparisonQuestion }) => comparisonQuestion !== undefined)?.comparisonQuestion
     : undefined;

@@ -55,17 +55,18 @@ export const faqAnswers: readonly Answer[] = [
   },
   {
     entry: { question: "service" },
-    patterns: ["fails", "fails howMany", "works|acts loses", "works|acts howMany", "works least howMany"],
-    alsoAllowed: "loses acts works howMany handles prevents when leader follower data least most majority",
+    patterns: ["works", "fails", "fails howMany", "works|acts loses", "works|acts howMany", "works least howMany"],
+    alsoAllowed: "clients loses acts works howMany handles prevents when leader follower data least most majority",
   },
   {
     entry: { question: "when" },
     patterns: [
       "who when election",
       "when election|elects|recovery|looking",
+      "why election",
       "fails election|elects|recovery leader|follower|server",
     ],
-    alsoAllowed: "who leader follower fails Zab recovery elects election handles returns",
+    alsoAllowed: "why who when leader follower fails Zab recovery elects election handles returns",
   },
   {
     entry: { question: "duration" },
@@ -74,7 +75,7 @@ export const faqAnswers: readonly Answer[] = [
   },
   {
     entry: { question: "why-leader" },
-    patterns: ["why leader", "why election", "purpose election", "why few leader", "why few leader not"],
+    patterns: ["why leader", "purpose election", "why few leader", "why few leader not"],
     alsoAllowed: "leader election purpose only when",
   },
   {
@@ -112,8 +113,14 @@ export const faqAnswers: readonly Answer[] = [
   },
   {
     entry: { misunderstanding: "late-takeover" },
-    patterns: ["leader returns", "late elects|leader|election", "late most data|zxid|sid"],
-    alsoAllowed: "leader elects election who when fails handles works acts not joins most zxid sid data",
+    patterns: [
+      "leader returns",
+      "why former leader not|returns",
+      "why former leader not returns",
+      "late elects|leader|election",
+      "late most data|zxid|sid",
+    ],
+    alsoAllowed: "leader follower elects election why who when fails handles works acts not joins most zxid sid data",
   },
   {
     entry: { question: "older" },
@@ -265,7 +272,7 @@ export const faqAnswers: readonly Answer[] = [
   {
     entry: { question: "for-clients" },
     patterns: [
-      "clients finds|notices leader",
+      "clients finds|notices leader|leadsNow",
       "clients handles",
       "clients election|elects|fails handles",
       "clients fails|election finds",
@@ -291,7 +298,7 @@ export const faqAnswers: readonly Answer[] = [
   },
   {
     entry: { terms: ["pk"] },
-    patterns: ["order zxid|sid|epoch|vote", "order election|elects|leader", "order who", "pk handles"],
+    patterns: ["order zxid|sid|epoch|vote", "order election|elects|leader", "order who|what", "pk handles"],
     alsoAllowed:
       "why who zxid sid epoch vote election elects leader differ when most least purpose peerEpoch electionEpoch not same",
   },
@@ -317,6 +324,8 @@ export const faqAnswers: readonly Answer[] = [
   },
   { entry: { terms: ["ports"] }, patterns: ["ports howMany|why|differ"], alsoAllowed: "purpose howMany" },
   { entry: { terms: ["pk"] }, patterns: ["changes vote", "pk when|why"], alsoAllowed: "when why handles" },
+  { entry: { terms: ["tally"] }, patterns: ["who tally"] },
+  { entry: { terms: ["outofelection"] }, patterns: ["late leadsNow", "late finds leader"], alsoAllowed: "joins" },
   { entry: { terms: ["participant"] }, patterns: ["who vote", "who vote election"], alsoAllowed: "joins election" },
   {
     entry: { myth: "newest-for-speed" },
