@@ -26,7 +26,11 @@ const wordsByStep: Readonly<Record<string, StepWords>> = {
     synonyms: "split splits isolate netsplit disconnect cut cuts 網路分割 隔离 隔離 隔开 隔開",
     isOnlyForPrompts: true,
   },
-  heal: { fields: "网络恢复 網路恢復", synonyms: "heals reconnect unsplit repair", isOnlyForPrompts: true },
+  heal: {
+    fields: "网络恢复 網路恢復",
+    synonyms: "heals reconnect unsplit repair 恢复网络 恢復網路 修复网络 修復網路",
+    isOnlyForPrompts: true,
+  },
   write: {
     fields: "写入 寫入",
     synonyms: "writes commit propose transaction transactions txn 写 寫",

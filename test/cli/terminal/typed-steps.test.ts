@@ -26,6 +26,9 @@ test.each([
   ["split 1,2 from 3-5", "--partition 1,2/3-5"],
   ["cut 1-4 off from the leader", "--partition 1-4/leader"],
   ["partition 1/5", "--partition 1/5"],
+  ["隔离1；恢复网络", "--partition 1 --heal"],
+  ["写入2条", "--write 2"],
+  ["寫入 2 筆資料", "--write 2"],
 ])("%s is taken", async (line, steps) => {
   expect((await type([line])).steps).toBe(steps);
 });

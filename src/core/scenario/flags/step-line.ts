@@ -27,7 +27,7 @@ const filler = anyOf([
 const fillerNoun = new RegExp(
   [
     String.raw`(?<![\w.-])(?:network|client)(?![\w-]|\.\w)`,
-    String.raw`(?:(?<!\d)(?:数据|資料|客户端|用戶端)|网络|網路)+(?=\d+ ?次|$|[^\p{L}\d_-])`,
+    String.raw`(?:(?<!\d)(?:数据|資料|客户端|用戶端)|网络|網路)+(?=\d+ ?[次条條]|$|[^\p{L}\d_-])`,
   ].join("|"),
   "giu",
 );
@@ -87,7 +87,8 @@ function trimValue(text: string): string {
 
 /** Replaces the words between servers with the flag's signs. */
 function toStep(flag: Flag, value: string, isValueFirst: boolean): TypedStep {
-  if (flag === "write") return { flag, text: value.replace(/ ?次$/, "") || "1" };
+  if (flag === "write")
+    return { flag, text: value.replace(/ ?(?:次|[条條个個笔筆](?:数据|資料|记录|記錄)?)$/, "") || "1" };
   const sides = flag === "partition" ? value.replace(betweenSides, "/") : value;
   const list = sides
     .replace(/,? and | ?[&和] ?/gi, ",")
