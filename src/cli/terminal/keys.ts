@@ -4,6 +4,7 @@ const wordsOfKeys = {
   next: "n|next|continue|ok|继续|繼續|下一页|下一頁",
   back: "b|back|go back|p|prev|previous|返回|上一页|上一頁",
   hint: "h|hint|提示",
+  help: "?|help|帮助|幫助|說明",
   undo: "u|undo|undo that|oops|撤销|撤銷|復原",
   retry: "r|retry|reset|restart|again|try again|start over|start again|重来|重來",
   skip: "s|skip|跳过|跳過",

@@ -79,14 +79,12 @@ export function areAllOff({ leader, steps }: Cluster): boolean {
 }
 
 /** The run up to the end of step `count`. Undefined if that run would begin differently. */
-export function cutAfterStep(input: ScenarioInput, count: number): ScenarioInput | undefined {
-  if (count >= input.cluster.steps.length) return input;
+export function cutAfterStep(cluster: Cluster, count: number): Cluster | undefined {
+  if (count >= cluster.steps.length) return cluster;
   // The expected leader is that of the whole run.
-  const { expect: _, ...whole } = input.cluster;
-  const cluster = { ...whole, steps: whole.steps.slice(0, count) };
-  return beginAlike(whole, cluster, count)
-    ? { ...input, cluster, rerunArguments: undefined, resolvedRoles: [] }
-    : undefined;
+  const { expect: _, ...whole } = cluster;
+  const shorter = { ...whole, steps: whole.steps.slice(0, count) };
+  return beginAlike(whole, shorter, count) ? shorter : undefined;
 }
 
 /** Finds the step flags that give only the first `count` steps of the current run. */

@@ -16,8 +16,8 @@ import type { ScenarioOptions } from "../options/scenario-options.ts";
 import { type AsTyped, parseServerOptions } from "../options/server-options.ts";
 import { promptMessagesOf } from "../translations.ts";
 import { summarizeEnding } from "./hints.ts";
-import { areAllOff, cutAfterStep, type LoadVariant, type Placement, placeSteps, type Variant } from "./place-steps.ts";
-import { answerQuestion, parseQuestion } from "./questions.ts";
+import { areAllOff, type LoadVariant, type Placement, placeSteps, type Variant } from "./place-steps.ts";
+import type { InView } from "./questions.ts";
 import { resolveStyle } from "./resolve-style.ts";
 import { type PlayedRun, stepThroughTable } from "./row-by-row.ts";
 import { loadScenarioInput, type ScenarioInput } from "./scenario-input.ts";
@@ -69,19 +69,15 @@ export async function play(
       steps,
       example: suggestStep(variant.input, result),
       addSteps: variant.input.rerunArguments && addSteps,
-      answer: (line, stepsInView, lastRow) => answer(line, variant.input, stepsInView, lastRow),
+      answer: (line, inView) => answer(line, variant.input, inView),
     };
     return run;
   }
 
-  async function answer(line: string, whole: ScenarioInput, stepsInView: number, lastRow: number) {
-    const question = parseQuestion(line, whole.serverNames);
-    if (!question) return undefined;
-    const inView = cutAfterStep(whole, stepsInView);
-    if (!inView) return messages.askLater(lastRow);
-    if (areAllOff(inView.cluster)) return messages.nothingToExplain;
+  async function answer(line: string, input: ScenarioInput, inView: InView) {
     if (isLarge) screen.allowInterrupt();
-    return answerQuestion(question, inView, screen.style, io.program);
+    const { answerLine } = await import("./questions.ts");
+    return answerLine(line, { ...inView, input, style: screen.style, io });
   }
 
   /** The table has all steps. The text below it is only about the last one. */

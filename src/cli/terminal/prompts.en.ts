@@ -33,8 +33,7 @@ export const messages = {
   },
 
   play: {
-    row: (row: number, total: number) =>
-      `Row ${row} of ${total} (Enter: next, q: stop; or type a row's number or a step) `,
+    row: (row: number, total: number) => `Row ${row} of ${total} (Enter: next, ?: help, q: stop; or type a step) `,
     end: (example: string) => `The end. Add a step, such as "${example}" (u: undo, Enter: leave)> `,
     moreNotes: (example: string) => `Add a step, such as "${example}" (u: undo, Enter: more notes)> `,
     enterAgain: "Press Enter again to leave and get the command that repeats this run.",
@@ -48,10 +47,16 @@ export const messages = {
     values: (label: string, values: readonly string[]) => `${label}: ${values.join(", ")}`,
     sides: (sides: readonly (readonly number[])[]) => `The network is split: ${sides.map(serverLabel).join(" | ")}`,
     noRoom: "The window is too narrow for the zxids that the servers have now.",
-    usage: [
-      "That line was not understood. Questions: why, why not 1",
+    help: [
       "Steps: fail 1, start 1, pause 1, resume 1, partition 1/2,3, heal, write, wipe 1",
+      "Questions: who leads? why not S1? what is an epoch?",
+      "Keys: Enter (next), b (back), a row's number, u (undo a step), q (stop)",
     ],
+    notUnderstood: "That line was not understood. Type ? to see the steps, questions and keys.",
+    noMatch: "Nothing matches that question well. Type ? to see what you can ask.",
+    tryIt: 'Nothing matches well. To see what would happen, type a step such as "fail 1".',
+    otherProtocol: "This run is not ZooKeeper's own election, so that answer may not apply here.",
+    more: (command: string) => `More: ${command}`,
     fromPipe: "A scenario from a pipe takes no more steps. Save it to a file first.",
     repeat: "To repeat this run:",
   },

@@ -26,7 +26,7 @@ export const messages: PromptMessages = {
   },
 
   play: {
-    row: (row, total) => `第 ${row}/${total} 行（回车：继续，数字：跳到该行，q：结束；也可以输入步骤）`,
+    row: (row, total) => `第 ${row}/${total} 行（回车：继续，?：帮助，q：结束；也可以输入步骤）`,
     end: (example) => `已播完。可再加一步，例如 ${example}（u：撤销，回车：结束）> `,
     moreNotes: (example) => `可再加一步，例如 ${example}（u：撤销，回车：更多说明）> `,
     enterAgain: "再按一次回车将结束演示，并显示可重现这次运行的命令。",
@@ -39,10 +39,17 @@ export const messages: PromptMessages = {
     values: (label, values) => `${label}：${values.join(", ")}`,
     sides: (sides) => `网络仍处于分区状态：${sides.map(serverLabel).join(" | ")}`,
     noRoom: "窗口太窄，无法显示各服务器当前的 zxid。",
-    usage: [
-      "没有看懂这一行。可以提问：为什么（why）、为什么不是 1（why not 1）",
+    help: [
       "步骤：fail 1、start 1、pause 1、resume 1、partition 1/2,3、heal、write、wipe 1",
+      "也可以用中文：1号宕机、启动1号、恢复网络、写入2条",
+      "提问：谁是 Leader？为什么不是 S1？什么是 epoch？",
+      "按键：回车（继续）、b（返回）、数字（跳到该行）、u（撤销一步）、q（结束）",
     ],
+    notUnderstood: "没有看懂这一行。输入 ? 可以查看步骤、提问和按键。",
+    noMatch: "没有找到与这个问题相符的答案。输入 ? 可以查看能问什么。",
+    tryIt: "没有找到相符的答案。想知道会怎样，可以直接输入步骤试一试，例如 fail 1",
+    otherProtocol: "这次运行的不是 ZooKeeper 自己的选举，以上答案未必适用。",
+    more: (command) => `详见：${command}`,
     fromPipe: "来自管道的场景不能再添加步骤，请先把它保存为文件。",
     repeat: "要重现这次运行：",
   },

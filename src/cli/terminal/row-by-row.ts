@@ -3,7 +3,7 @@ import { blocksToText } from "../../core/render/terminal-text.ts";
 import type { StepFlag } from "../../core/scenario/flags/parse-flags.ts";
 import { promptMessagesOf } from "../translations.ts";
 import { parseKey } from "./keys.ts";
-import type { Answer } from "./questions.ts";
+import type { Answer, InView } from "./questions.ts";
 import type { Screen } from "./screen.ts";
 import { type PlayedStep, type TableBlocks, TableScreens, type ZxidNote } from "./table-screens.ts";
 import { takeTypedSteps } from "./typed-steps.ts";
@@ -15,8 +15,8 @@ export interface PlayedRun {
   readonly example: string;
   /** The text with the command that repeats the run. Only a run with typed steps has it. */
   readonly farewell?: string;
-  /** Resolves to undefined if the line is not a question. */
-  readonly answer: (line: string, stepsInView: number, lastRow: number) => Promise<Answer | undefined>;
+  /** For a line that is neither a key nor a step. */
+  readonly answer: (line: string, inView: InView) => Promise<Answer>;
   /** Undefined if the scenario cannot be read again. For the result, see `placeSteps`. */
   readonly addSteps:
     | ((typed: readonly StepFlag[], stepsInView: number) => Promise<ContinuedRun | undefined>)
@@ -43,7 +43,7 @@ interface Move {
   readonly to?: Position;
   /** The effect of a typed step on the rows that are not in view. */
   readonly remarks?: readonly string[];
-  /** The answer to a question, or to a line that is not understood. It takes the place of the notes. */
+  /** The answer to a question, or the help. It takes the place of the notes. */
   readonly answer?: string;
   /** The row that the user has left for a later one. */
   readonly jumpsFrom?: number;
@@ -64,9 +64,10 @@ export async function stepThroughTable(first: PlayedRun, serverCount: number, sc
     const shown = resultScreen === undefined ? Math.min(position.shown, total) : total;
     const results = resultScreen === undefined ? [] : table.renderResult(pickZxidNote(table, shown));
     const isAtEnd = resultScreen !== undefined && resultScreen >= results.length - 1;
-    const result = lastMove.answer === undefined ? (results[resultScreen ?? 0] ?? results.at(-1)) : undefined;
+    const isAnswer = lastMove.answer !== undefined;
+    const result = isAnswer ? undefined : (results[resultScreen ?? 0] ?? results.at(-1));
     screen.textOnInterrupt = run.farewell;
-    await screen.print(result ?? table.renderRows(shown, formatBelowRows(table, shown)));
+    await screen.print(result ?? table.renderRows(shown, formatBelowRows(table, shown), { isAnswer }));
     if (isAtEnd && !run.addSteps) return run;
 
     const promptAtResult = isAtEnd ? play.end(run.example) : play.moreNotes(run.example);
@@ -128,16 +129,25 @@ export async function stepThroughTable(first: PlayedRun, serverCount: number, sc
       case "next":
         if (resultScreen !== undefined) return toResult(resultScreen + 1);
         return shown < total ? toRow(shown + 1) : toResult(0);
+      case "help":
+      case "hint":
+        return { to: from, answer: formatLines(play.help) };
       default:
-        return (await readQuestionOrSteps(line, from)) ?? { to: from, answer: formatLines(play.usage) };
+        return readStepsOrQuestion(line, from);
     }
   }
 
-  async function readQuestionOrSteps(line: string, from: Position): Promise<Move | string | undefined> {
+  async function readStepsOrQuestion(line: string, from: Position): Promise<Move | string> {
+    const { language } = screen.style.messages;
+    const taken = await takeTypedSteps(line, (steps) => takeSteps(steps, from), language, { serverCount });
+    if (taken !== undefined) return taken;
     const table = tableOf(from.run);
-    const answer = await from.run.answer(line, table.countSteps(from.shown), table.rows.length);
-    if (answer !== undefined) return typeof answer === "string" ? answer : { to: from, answer: answer.lines };
-    return takeTypedSteps(line, (steps) => takeSteps(steps, from), screen.style.messages.language, { serverCount });
+    const answer = await from.run.answer(line, {
+      stepsInView: table.countSteps(from.shown),
+      lastRow: table.rows.length,
+      zxidNote: table.findZxidNote(from.shown, -1)?.text,
+    });
+    return typeof answer === "string" ? answer : { to: from, answer: answer.lines };
   }
 
   async function takeSteps(steps: readonly StepFlag[], from: Position): Promise<Move | string> {

@@ -157,13 +157,15 @@ export class TableScreens {
   }
 
   /** The first `shown` rows, and then `below`. On a full screen, the legend gives way, and then the oldest rows. */
-  renderRows(shown: number, below = ""): string {
+  renderRows(shown: number, below = "", { isAnswer = false } = {}): string {
     const from = (first: number) => this.#renderTable(first, shown) + below;
     const { legend } = this.#blocks;
     const withLegend = legend.length === 0 ? from(0) : `${blocksToText(legend, this.style)}\n${from(0)}`;
     if (this.#fits(withLegend)) return withLegend;
     let first = Math.max(0, shown - this.#screen.capacity);
-    while (first < shown - 1 && !this.#fits(from(first))) first++;
+    // An answer is about the last step, so that step may take the lines that are kept for a reply.
+    const firstKept = isAnswer ? this.countRows(this.countSteps(shown) - 1) : shown;
+    while (first < shown - 1 && !this.#fits(from(first), first < firstKept ? replyHeight : 0)) first++;
     return from(first);
   }
 
@@ -240,8 +242,8 @@ export class TableScreens {
     return screens;
   }
 
-  #fits(text: string): boolean {
-    return this.#screen.heightOf(text) + replyHeight <= this.#screen.capacity;
+  #fits(text: string, spareLines = replyHeight): boolean {
+    return this.#screen.heightOf(text) + spareLines <= this.#screen.capacity;
   }
 }
 

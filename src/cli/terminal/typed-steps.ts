@@ -4,6 +4,7 @@ import type { StepFlag } from "../../core/scenario/flags/parse-flags.ts";
 import { findIncompleteSplit, parseStepLine } from "../../core/scenario/flags/step-line.ts";
 import { promptMessagesOf } from "../translations.ts";
 import { formatLocatedError } from "./print-warnings.ts";
+import { isQuestion } from "./typed-questions.ts";
 
 interface StepContext {
   /** For a line that has only a value. */
@@ -14,7 +15,7 @@ interface StepContext {
 
 /**
  * Passes the steps of a line to `take`, for an exercise or `simulate --play`. Returns a sentence if a step is
- * impossible, and undefined if the line is not understood.
+ * impossible, and undefined if the line is a question or is not understood.
  */
 export async function takeTypedSteps<Result>(
   line: string,
@@ -22,6 +23,8 @@ export async function takeTypedSteps<Result>(
   language: Language,
   { impliedFlag, serverCount = 0 }: StepContext,
 ): Promise<Result | string | undefined> {
+  // "Is S3 down" has the words of a step.
+  if (isQuestion(line)) return undefined;
   const steps = parseStepLine(line, impliedFlag);
   if (steps.length === 0) return undefined;
   const messages = promptMessagesOf(language);

@@ -91,9 +91,9 @@ test("without an added step, no command is printed", async () => {
   expect(screens.slice(4)).toEqual([screens[2], ""]);
 });
 
-test("unknown text lists the steps and stays at the row, and b goes back", async () => {
-  const [, , refused, back] = await typeLines("simulate --play", ["2", "what", "b"]);
-  expect(refused).toMatch(/not understood\. Questions: why, why not 1\nSteps: .*\n\nRow 2 of 5/);
+test("unknown text points to the help and stays at the row, and b goes back", async () => {
+  const [, , refused, back] = await typeLines("simulate --play", ["2", "hello", "b"]);
+  expect(refused).toMatch(/^That line was not understood\. Type \? .*\nRow 2 of 5/);
   expect(back).toContain("Row 1 of 5");
 });
 

@@ -5,12 +5,25 @@ import { argumentsOf, run } from "../fake-io.ts";
 import { expectToFit, typeLines } from "./screens.ts";
 
 const packed = (text = "") => text.replace(/\s/g, "");
-const explain = async (flags: string) => packed((await run(`explain ${flags}`.split(" "))).out);
+/** Without the command at its end. */
+const explain = async (flags: string) =>
+  packed((await run(`explain ${flags}`.split(" "))).out.replace(/^ +zk-elect .*/m, ""));
 
 test.each([
   ["why", "--brief"],
   ["Why?", "--brief"],
+  ["who leads?", "--brief"],
+  ["is there a leader", "--brief"],
+  ["why did S2 win the election?", "--brief"],
+  ["why 2", "--brief"],
   ["why not 4", "--why-not 4"],
+  ["why 4", "--why-not 4"],
+  ["Why didn't server 4 become the leader?", "--why-not 4"],
+  ["why did S2 beat S4", "--why-not 4"],
+  ["现在谁是leader", "--brief --lang zh-CN"],
+  ["为什么5号不是leader？", "--why-not 5 --lang zh-CN"],
+  ["S5怎么了", "--why-not 5 --lang zh-CN"],
+  ["服务器4怎么没当选", "--why-not 4 --lang zh-CN"],
   ["why not S4 ?", "--why-not 4"],
   ["为什么", "--brief --lang zh-CN"],
   ["为什么不是４？", "--why-not 4 --lang zh-CN"],
@@ -19,6 +32,7 @@ test.each([
   const lang = / --lang .*/.exec(flags)?.[0] ?? "";
   const [, last = "", answered = "", next] = await typeLines(`simulate --play${lang}`, ["5", line, "b"]);
   expect(packed(answered)).toContain(await explain(`five-server-restart ${flags}`));
+  expect(answered).not.toMatch(/--what-if|Nearest match|最接近/);
   expect(answered.split("\n").at(-1)).toBe(last.split("\n").at(-1));
   expectToFit(answered);
   expect(next).toMatch(/Row 4 of|第 4\//);
@@ -29,8 +43,7 @@ test("a question is about the run up to the step in view, with the typed steps",
   const [, , early, , loser = "", , typed] = await typeLines("simulate five-server-cold-start --play", lines);
   expect(packed(early)).toContain(await explain("--servers 5 --start 1 --brief"));
   expect(packed(typed)).toContain(await explain("--servers 5 --start 1,2,3 --fail 3 --brief"));
-  const { out } = await run(argumentsOf(/zk-elect explain .*/.exec(loser)?.[0] ?? ""));
-  expect(out).toMatch(/^If S2 has zxid 1 instead of 0, S2 leads.*S4 +│ DOWN/s);
+  expect(packed(loser)).toContain(await explain("--servers 5 --start 1,2,3 --why-not 2"));
 });
 
 test("a question at the result keeps the prompt, and is not about a later expectation", async () => {
@@ -42,26 +55,111 @@ test("a question at the result keeps the prompt, and is not about a later expect
   expect(out).not.toContain("expected");
 });
 
-test("why not says that a role keeps its server in the changed run", async () => {
-  const [, , , answered = ""] = await typeLines("simulate --start 1+2+3 --play", ["99", "fail leader", "why not 1"]);
-  const { err } = await run("explain --start 1+2+3 --fail leader --why-not 1".split(" "));
-  expect(err).toContain("fail leader = fail 3");
-  expect(packed(answered)).toContain(packed(err.replace("zk-elect: ", "")));
-  expectToFit(answered);
+test.each([
+  ["five-server-restart", "why did S3 fail", "--why-not 3"],
+  ["five-server-restart", "why not 1,4", "--brief"],
+  ["five-server-restart", "why 10 s later?", "--brief"],
+  ["five-server-restart", "why did the leader give up?", "--brief"],
+  ["five-server-restart", "what is the zxid of S4?", "--why-not 4"],
+  ["five-server-restart", "what just happened?", "--brief"],
+  ["raft-leader-fails", "why not 4", "--brief"],
+])("in %s, %s gets explain %s, and is told that this may not be its answer", async (name, line, flags) => {
+  const [, , answered] = await typeLines(`simulate ${name} --play`, ["99", line]);
+  const doubt = packed("Nearest match (it may not cover your whole question):");
+  expect(packed(answered)).toContain(doubt + (await explain(`${name} ${flags}`)));
 });
 
 test.each([
-  ["--play", "5", "why not 9", "why not: no server 9"],
-  ["--play", "5", "why not", "not understood. Questions: why, why not 1\nSteps: "],
-  ["--play", "5", "why not 1,2", "not understood"],
-  ["--play", "5", "why did S3 fail", "not understood"],
+  ["what is an epoch?", "one leader's time in office"],
+  ["什么是脑裂", "a failure in which two leaders"],
+  ["split brain", "a failure in which two leaders"],
+  ["Why do we need a majority?", "Why more than half?"],
+  ["why is there a leader?", "Why is there a leader?"],
+  ["why only one leader?", "Why is there a leader?"],
+  ["why 5 servers", "With 5 servers, 3 must be up"],
+  ["why was there an election?", "When is there an election?"],
+  ["为什么要重新选举", "When is there an election?"],
+  ["why does S4 have zxid 1:0?", "the start of epoch 1"],
+  ["what does (2, 8) mean?", "a proposal for who should lead"],
+  ["can an observer become leader?", "It is never elected"],
+  ["how is this different from Raft?", "How do Zab and Raft differ?"],
+  ["zxid相同怎么办", "On a tie, the highest id won"],
+  ["how does a new server find the leader?", "a late server uses them"],
+  ["需要几票才能当选", "Why more than half?"],
+  ["现在还能写吗", "When is the service available?"],
+  ["does the highest id always win?", '"The largest server id always wins."'],
+])("%s gets the start of an entry of rules, and a command that prints it too", async (line, start) => {
+  const [, , answered = ""] = await typeLines("simulate --play", ["99", line]);
+  expect(packed(answered)).toContain(packed(start));
+  expect(answered).not.toContain("may not apply");
+  const [, command = ""] = /^More:\s+(.*)/m.exec(answered) ?? [];
+  expect(packed((await run(argumentsOf(command))).out)).toContain(packed(start));
+});
+
+test.each([
+  ["why is the zxid of S4 higher than the leader's?", "Step 4: S4 joined S3 late"],
+  ["S4的zxid为什么比leader还大", "Step 4: S4 joined S3 late"],
+  ["why did S4 lose with the higher zxid?", "S4 started only after"],
+])("below a follower that is ahead of its leader, %s gets: %s", async (line, start) => {
+  const [, , answered] = await typeLines("simulate five-server-cold-start --play", ["99", line]);
+  expect(answered).toContain(`question):\n${start}`);
+});
+
+test("a misconception is called one, and an answer of rules does not pass for one about Raft", async () => {
+  const [, answered] = await typeLines("simulate raft-leader-fails --play", ["does the highest id always win?"]);
+  expect(answered).toMatch(/^Misconception: "The largest.*not ZooKeeper's own election/ms);
+});
+
+const split = "simulate --servers 4 --leader 2 --partition 2/1,3,4 --fail 1 --play";
+
+test.each(sample(["en", "zh-CN"], 1))("in %s, the longest answers leave the last step on the screen", async (lang) => {
+  const lines = ["why not 2", "why not 4", "what is 1:0?", "can clients read without a quorum?", "数据会丢吗", "help"];
+  const [, , ...screens] = await typeLines(`${split} --lang ${lang}`, ["99", ...lines]);
+  for (const screen of screens.slice(0, lines.length)) {
+    expect(screen).toMatch(/S2 \| S1 S3 S4\n.* 2\. S1 /s);
+    expectToFit(screen);
+  }
+});
+
+test.each([
+  ["--play", "5", "why not 9", "no server 9"],
+  ["--play", "5", "fial 3", "not understood"],
+  ["--play", "5", "fail", "not understood"],
+  ["--play", "5", "what is for lunch?", "Nothing matches"],
+  ["--play", "5", "what is a client?", "Nothing matches"],
+  ["--play", "5", "what if S2 fails?", 'type a step such as "fail 1"'],
   ["--servers 3 --play", "0", "why", "No server has started yet"],
-  ["--servers 3 --protocol raft --play", "99", "why not 1", "why not: "],
   ["--servers 5 --leader 3 --start 5 --play", "1", "why", "Go to row 3 first"],
-])("in simulate %s, at row %s, %s gets no explanation", async (flags, row, line, reply) => {
-  const [, , refused] = await typeLines(`simulate ${flags}`, [row, line]);
-  expect(refused).toContain(reply);
-  expect(refused).toMatch(new RegExp(`Row ${row === "99" ? "\\d+" : row} of [^\n]*$`));
+])("in simulate %s, at row %s, %s gets one line below the prompt", async (flags, row, line, reply) => {
+  const [, , refused = ""] = await typeLines(`simulate ${flags}`, [row, line]);
+  expect(refused.split("\n")).toEqual([expect.stringContaining(reply), expect.stringMatching(`^Row ${row} of `)]);
+});
+
+test.each([
+  "is S1 down",
+  "is 3 back",
+  "fail 1?",
+  "heal?",
+  "S1挂没挂",
+  "恢复网络吗",
+])("%s runs no step", async (line) => {
+  expect((await typeLines("simulate --play", ["99", line])).at(-1)).not.toContain("To repeat this run");
+  const [, , , , reply] = await typeLines("learn 5", ["", "", "fail 3", line]);
+  expect(reply).toMatch(/^Type a step.*2 steps left> $/s);
+});
+
+test.each(["en", "zh-CN", "zh-TW"])("in %s, the prompt takes every step and question of its help", async (lang) => {
+  const command = `simulate --servers 3 --leader 3 --play --lang ${lang}`;
+  const [, help = "", same] = await typeLines(command, ["help", "？"]);
+  expect(same).toBe(help);
+  const lists = help.split("\n\n").at(-2)?.split("\n").slice(0, -1) ?? [];
+  const examples = lists.flatMap((list) => list.replace(/^.*?[:：] ?/, "").split(/, |、|(?<=[?？]) ?(?=.)/));
+  expect(examples.length).toBeGreaterThan(10);
+  const [refusal] = (await typeLines(command, ["xyz"]))[1]?.split("\n") ?? [];
+  for (const screen of await typeLines(command, examples)) {
+    expect(screen).not.toContain(refusal);
+    expect(screen).not.toMatch(/Nothing matches|[没沒]有找到/);
+  }
 });
 
 test.each(sample(builtinScenarios().map(({ name }) => name)))("%s answers why at any row", async (name) => {
