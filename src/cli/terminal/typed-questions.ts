@@ -33,11 +33,11 @@ const plainWords = anyOf(
   `why how.come which.one no.one who which is was are did does do has have can will cannot not no nobody
   (?:is|was|are|did|does|do|has|ca|wo|could)n'?t (?:wins?|won|loses?|lost).th(?:e|is).election (?<!why.|why.is.there.)a
   an the it s this that there they we our here right now currently current new still again anymore back just only
-  then so and but instead of rather than over to in.charge in be being becomes? became get gets got take
+  then so and but instead of rather than over to at.the.moment in.charge in be being becomes? became get gets got take
   elected chosen picked leader leads? leading led wins? won winner winning loses? lost beats?
   follower following follows? server node cluster`,
   `[为為](?:什[么麼]|甚[么麼]|啥|何)? [凭憑]什[么麼] 怎[么麼] [领領][导導]者? 跟[随隨]者? 主[节節][点點] [节節][点點] 服[务務]器 伺服器
-  集群 [现現]在 目前 [当當]前 最[后後终終] 到底 [请請][问問] [赢贏]得[选選][举舉] 回[来來]
+  集群 [现現]在 目前 [当當]前 最[后後终終] 到底 哪一 [请請][问問] [赢贏]得[选選][举舉] 回[来來]
   [谁誰哪台臺个個号號是不没沒有能会會当當选選上中成变變出来來落赢贏输輸给給胜勝过過被了的得吗嗎呢啊而却卻还還又再就也都只新主这這那它]`,
   "gi",
 );
@@ -46,7 +46,13 @@ const whoWord = anyOf("who which is.there we.have", "[谁誰哪] 有");
 
 const resultWord = anyOf("wins? won loses? lost leads? elected becomes? became", "[赢贏输輸胜勝选選当當]");
 
-const whatIfWord = anyOf("if suppose would happens?", "如果 假如 假[设設] 要是 [会會](?:怎|如何|[发發]生) 的[话話]");
+const whatIfWord = anyOf(
+  "if suppose would happens.(?:when|after)",
+  "如果 假如 假[设設] 要是 [会會](?:怎|如何|[发發]生) 的[话話]",
+);
+
+/** `--why-not` says what would happen if a server that is down started. */
+const startWord = anyOf("back returns? (?:re)?start(?:s|ed)? recovers?", "恢[复復] 重[启啟] [启啟][动動] 回[来來]");
 
 /** `S4`, `server 4`, `4号` and `服务器4`. */
 const namedServer =
@@ -81,6 +87,6 @@ export function parseQuestion(line: string, names: Description["names"]): Questi
     isAboutLeader: hasOnlyPlainWords && (asksWhy || whoWord.test(text) || sids.length > 0),
     asksWhy,
     asksWhyZxid: asksWhy && /zxid/i.test(text) && !resultWord.test(text),
-    asksWhatIf: !asksWhy && whatIfWord.test(text),
+    asksWhatIf: !asksWhy && whatIfWord.test(text) && !(sids.length === 1 && startWord.test(text)),
   };
 }

@@ -20,7 +20,7 @@ test.each([
   ["why 4", "--why-not 4"],
   ["Why didn't server 4 become the leader?", "--why-not 4"],
   ["why did S2 beat S4", "--why-not 4"],
-  ["现在谁是leader", "--brief --lang zh-CN"],
+  ["现在的leader是哪一台？", "--brief --lang zh-CN"],
   ["为什么5号不是leader？", "--why-not 5 --lang zh-CN"],
   ["S5怎么了", "--why-not 5 --lang zh-CN"],
   ["服务器4怎么没当选", "--why-not 4 --lang zh-CN"],
@@ -62,6 +62,7 @@ test.each([
   ["five-server-restart", "why did the leader give up?", "--brief"],
   ["five-server-restart", "what is the zxid of S4?", "--why-not 4"],
   ["five-server-restart", "what just happened?", "--brief"],
+  ["five-server-restart", "what happens if S3 comes back?", "--why-not 3"],
   ["raft-leader-fails", "why not 4", "--brief"],
 ])("in %s, %s gets explain %s, and is told that this may not be its answer", async (name, line, flags) => {
   const [, , answered] = await typeLines(`simulate ${name} --play`, ["99", line]);
@@ -85,7 +86,7 @@ test.each([
   ["how is this different from Raft?", "How do Zab and Raft differ?"],
   ["zxid相同怎么办", "On a tie, the highest id won"],
   ["how does a new server find the leader?", "a late server uses them"],
-  ["需要几票才能当选", "Why more than half?"],
+  ["需要几票才能当选", "Five voters need three votes"],
   ["现在还能写吗", "When is the service available?"],
   ["does the highest id always win?", '"The largest server id always wins."'],
 ])("%s gets the start of an entry of rules, and a command that prints it too", async (line, start) => {

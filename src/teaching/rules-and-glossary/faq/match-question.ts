@@ -188,5 +188,6 @@ function canMean({ meanings: means }: Token, meanings: readonly string[]): boole
 
 function isQuorumEntry(entry: FaqEntry): boolean {
   if ("question" in entry) return quorumEntryIds.includes(entry.question);
+  if ("terms" in entry) return entry.terms.join() === "majority";
   return "myth" in entry && quorumEntryIds.includes(entry.myth);
 }

@@ -25,8 +25,13 @@ interface Answer {
 export const faqAnswers: readonly Answer[] = [
   {
     entry: { question: "majority" },
-    patterns: ["why|purpose majority", "howMany vote|tally", "majority split-brain"],
+    patterns: ["why|purpose majority", "majority split-brain"],
     alsoAllowed: "prevents handles works election elects leader vote needs data commit acts joins least not",
+  },
+  {
+    entry: { terms: ["majority"] },
+    patterns: ["howMany vote|tally"],
+    alsoAllowed: "majority works election elects leader data commit acts joins least not",
   },
   {
     entry: { myth: "second-to-start" },
@@ -64,6 +69,7 @@ export const faqAnswers: readonly Answer[] = [
       "who when election",
       "when election|elects|recovery|looking",
       "why election",
+      "why elects|changes looking",
       "fails election|elects|recovery leader|follower|server",
     ],
     alsoAllowed: "why who when leader follower fails Zab recovery elects election handles returns",
