@@ -5,7 +5,7 @@ import { terms } from "../../teaching/rules-and-glossary/glossary.ts";
 import { findTermsByName } from "../../teaching/rules-and-glossary/glossary-entries.ts";
 import { glossaryMessagesOf } from "../../teaching/translations.ts";
 
-export const termNames: readonly string[] = ["epoch", ...Object.keys(terms)];
+export const termNames: readonly string[] = Object.keys(terms);
 
 /** Whether `zk-elect rules` has an entry for the word, in any language. */
 export function isTerm(name: string): boolean {
